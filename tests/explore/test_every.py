@@ -17,7 +17,7 @@ from app.explore.every.judging import Histories, LawBroken
 from app.explore.every.limits import Limits, Small, cluster_of
 from app.explore.every.nodes import Nodes
 from app.explore.every.search import Search
-from app.explore.every.steps import NAMES, SHORT_CUTS, Moment
+from app.explore.every.steps import NAMES, SHORT_CUTS, SPENT, Moment
 from app.explore.every.values import essence_of
 from app.sim.expectations import run_scenario
 from app.sim.grammar import parse
@@ -205,6 +205,25 @@ def situations(
             pass
     assert search.is_complete
     return search.moments, seen
+
+
+def test_a_message_is_kept_that_matters_after_a_node_has_dropped_what_nothing_reads() -> None:
+    """The copy of a request changes nothing while the proposer is at work, and is answered afterwards."""
+    small = cluster_of("paxos", Limits(2, ("propose a at n1",), timeouts=0, crashes=0, duplicates=1))
+    assert arrivals(small, SHORT_CUTS) == arrivals(small, SHORT_CUTS - {SPENT})
+
+
+def arrivals(small: Small, short_cuts: Set[str]) -> set[Hashable]:
+    """Each message that arrives and changes something, with how all servers stand then."""
+    search = Search(small, short_cuts=short_cuts)
+    for _ in search.run():
+        pass
+    nodes, found = search.nodes, set[Hashable]()
+    for moment in search._moments:
+        stand = [nodes.nodes_seen.essences[search.node(moment, server)] for server in search.servers]
+        moves = [search.moves[step[0]] for step in search.possible_steps(moment)]
+        found |= {(*stand, nodes.messages.essences[it.what]) for it in moves if it.kind == "deliver"}
+    return found
 
 
 @pytest.mark.parametrize(

@@ -352,7 +352,8 @@ class Steps:
                 ]
                 last = following
         if process in self.unread_fields:
-            last = self.nodes.without_unread_fields(last, self.unread_fields[process])
+            read, last = last, self.nodes.without_unread_fields(last, self.unread_fields[process])
+            self.spent.goes_on(place_of(after, read), place_of(after, last))
         for message in outcome.sent:
             to = self.nodes.messages[message].receiver
             if to == process:
