@@ -5,6 +5,7 @@ from __future__ import annotations
 from app.explore.beginning import begin_search
 from app.explore.every.judging import Histories, Memories
 from app.explore.every.limits import Small
+from app.explore.every.names import Names
 from app.explore.every.nodes import Nodes
 
 
@@ -17,6 +18,7 @@ class Behaviour:
         self.cluster = begin_search(small.config).cluster
         self.nodes = Nodes(self.cluster)
         self.memories = Memories(self.cluster, self.nodes)
+        self.names = Names(self.nodes, self.memories)
         self.histories = Histories(small.config.services[0], small.trial)
 
 

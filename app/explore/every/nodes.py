@@ -6,8 +6,7 @@ from __future__ import annotations
 
 import copy
 import sys
-from collections import defaultdict
-from collections.abc import Callable, Hashable, Iterator, Sequence
+from collections.abc import Callable, Iterator, Sequence
 from itertools import chain
 from operator import is_not
 from pathlib import Path
@@ -105,9 +104,6 @@ class Nodes:
         """What nodes do after a crash, by the process, its lie and its disk, and how often they looked at the
         clock."""
         self._without_unread: dict[int, int] = {}
-        self.renamed_parts: dict[Hashable, dict[int, tuple[Any, Any]]] = defaultdict(dict)
-        """For other names of the servers: parts of essences by their identity, each with what it is then.
-        Nodes share most of them."""
         self.start = tuple(
             self.nodes_seen.number_of(Node(p.index, copy.deepcopy(p.state), p.disk, tuple(sorted(p.timers))))
             for p in self.processes

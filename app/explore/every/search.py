@@ -30,7 +30,7 @@ from itertools import count
 from typing import ClassVar
 
 from app.custom_protocols.sharing import Unrepeatable
-from app.explore.every.alike import Symmetry
+from app.explore.every.alike import symmetry_of
 from app.explore.every.behaviour import Behaviour
 from app.explore.every.judging import LawBroken
 from app.explore.every.limits import Small
@@ -66,11 +66,12 @@ class Search(Steps):
         short_cuts: Set[str] = SHORT_CUTS,
         behaviour: Behaviour | None = None,
     ) -> None:
+        behaviour = behaviour or Behaviour(small)
         super().__init__(small, short_cuts, behaviour)
         self.most = most
-        self.symmetry: Symmetry | None = None
-        if NAMES in self.short_cuts and self.cluster.processes[self.servers[0]].actor.alike:
-            self.symmetry = Symmetry(self.nodes, self.memories, self.possible, self.servers, small.ways)
+        self.symmetry = (
+            symmetry_of(behaviour.names, self.possible, small.ways) if NAMES in short_cuts else None
+        )
         self.leaves_out_less = LESS in self.short_cuts
         self.finding: Finding | None = None
         self.is_complete = False

@@ -83,11 +83,10 @@ what may still happen that change, the bits of messages that were taken away, an
 class Steps:
     """The steps that a small cluster can take, one at a time."""
 
-    def __init__(self, small: Small, short_cuts: Set[str], behaviour: Behaviour | None = None) -> None:
+    def __init__(self, small: Small, short_cuts: Set[str], behaviour: Behaviour) -> None:
         self.small = small
         self.short_cuts = short_cuts - {LESS} if small.in_time else short_cuts
         """In time, fewer messages let timers fire earlier."""
-        behaviour = behaviour or Behaviour(small)
         self.cluster, self.nodes = behaviour.cluster, behaviour.nodes.begin()
         self.memories, self.histories = behaviour.memories, behaviour.histories
         self.spent = Spent(self.nodes, SPENT in short_cuts)
