@@ -50,6 +50,10 @@ class Ledger(Generic[T]):
     def __getitem__(self, at: int) -> T:
         return self._shared[at - self.first]
 
+    def items(self) -> list[T]:
+        """Return what is kept, oldest first."""
+        return self._shared[: self._length]
+
     def copy(self) -> Ledger[T]:
         twin: Ledger[T] = Ledger(self._most)
         twin.first, twin._shared, twin._length = self.first, self._shared, self._length

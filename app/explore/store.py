@@ -15,10 +15,11 @@ from __future__ import annotations
 from collections.abc import Hashable, Iterable, Iterator, Mapping, Sequence
 from typing import Any, Literal, NamedTuple, cast
 
+from app.explore.every.changes import AT_ONCE, NUMBER, Moment
 from app.explore.every.judging import Histories, Memories
 from app.explore.every.limits import Limits, Small
 from app.explore.every.search import Search
-from app.explore.every.steps import AT_ONCE, NUMBER, Moment, Step
+from app.explore.every.steps import Step
 from app.history.operation import Operation
 from app.sim.config import read_config
 from protocols.quorum import QuorumOptions, QuorumState
@@ -107,7 +108,7 @@ class StoreSearch(Search):
             process = self.nodes.messages[message].receiver
             key = message, *self.situation_of(moment, process)
             if key not in self.steps_seen:
-                self.steps_seen[key] = [*self.arrives(process, *key[1:], message)]
+                self.steps_seen[key] = self.steps_of_message(process, *key[1:], message)
             found += self.steps_seen[key]
         for number, planned in enumerate(self.plan) if ending is None else ():
             may_ask = planned.after < 0 or self._has_returned(moment, planned.after)

@@ -7,8 +7,8 @@ from typing import Any
 
 import pytest
 
+from app.explore.every.changes import AT_ONCE
 from app.explore.every.chart import Situation
-from app.explore.every.steps import AT_ONCE
 from app.explore.every.ways import Map
 from app.sim.config import read_config
 from app.sim.expectations import run_scenario

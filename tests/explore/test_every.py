@@ -13,12 +13,13 @@ import quorumscope
 from app.__main__ import main
 from app.explore.every.answer import every_schedule, growing
 from app.explore.every.behaviour import Behaviours
+from app.explore.every.changes import NAMES, SHORT_CUTS, SPENT, Moment
 from app.explore.every.judging import Histories, LawBroken
 from app.explore.every.limits import Limits, Small, cluster_of
 from app.explore.every.nodes import Nodes
 from app.explore.every.search import Search
-from app.explore.every.steps import NAMES, SHORT_CUTS, SPENT, Moment
 from app.explore.every.values import essence_of
+from app.sim.errors import Refused
 from app.sim.expectations import run_scenario
 from app.sim.grammar import parse
 from app.sim.process import CRASHED
@@ -45,7 +46,10 @@ def slowly(small: Small) -> int:
         for commands, after in ways(sim, left, small):
             following = sim.copy()
             for command in commands:
-                following.execute(parse(command))
+                try:
+                    following.execute(parse(command))
+                except Refused:
+                    break
                 if "save" in commands[0] and command == commands[1]:
                     (node,) = commands[0].split()[1:2]
                     if following.cluster.machines[node].status != CRASHED:
@@ -91,6 +95,7 @@ def looks(sim: Simulation, left: Left) -> Hashable:
     [
         ("2pc", Limits(2, ("transfer 100 at n1",), timeouts=1, crashes=1)),
         ("raft", Limits(2, (), timeouts=2, crashes=1)),
+        ("ricart-agrawala", Limits(3, 2, timeouts=0, crashes=0)),
     ],
 )
 def test_it_counts_what_a_slow_search_counts(protocol: str, limits: Limits) -> None:

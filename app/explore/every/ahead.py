@@ -11,6 +11,14 @@ from collections.abc import Hashable, Iterator
 from typing import Any
 
 
+def each_bit(bits: int) -> Iterator[int]:
+    """Yield each bit of a number, the lowest first."""
+    while bits:
+        bit = bits & -bits
+        yield bit
+        bits ^= bit
+
+
 class PossibleEvents:
     """The table of what may still happen, which says what each bit of a number stands for."""
 
@@ -43,6 +51,10 @@ class PossibleEvents:
     def without_event(self, ahead: int, bits: int) -> int:
         """Return `ahead` without one of the events that these bits stand for."""
         return ahead ^ 1 << (ahead & bits).bit_length() - 1
+
+    def event_of(self, bit: int) -> Any:
+        """Return what the bit stands for."""
+        return self.events[bit.bit_length() - 1]
 
     def events_of(self, ahead: int) -> Iterator[Any]:
         """Yield what each of these bits stands for."""

@@ -9,8 +9,8 @@ from __future__ import annotations
 from collections.abc import Sequence
 
 from app.explore.every.ahead import PossibleEvents
+from app.explore.every.changes import NUMBER, WIDTH
 from app.explore.every.names import MEMORY, MESSAGE, NODE, Names, Renaming
-from app.explore.every.steps import NUMBER, WIDTH
 from app.explore.every.values import essence_of
 
 MOST = 200_000
@@ -49,7 +49,7 @@ class Symmetry:
     """The names that servers can exchange, so that what is asked for stays the same."""
 
     def __init__(self, names: Names, renamings: Sequence[Renaming], possible: PossibleEvents) -> None:
-        self.names, self.renamings, self.bits_to = names, renamings, possible.bits_to
+        self.renamings, self.bits_to = renamings, possible.bits_to
         self.processes = len(names.nodes.start)
         renamed = PossibleEvents(self.processes)
         for what in possible.events:
@@ -61,6 +61,8 @@ class Symmetry:
         self.unasked = {node for at, node in enumerate(names.nodes.start) if at not in renamings[0].places}
         self._numbers_at: list[dict[int, int]] = [{} for _ in (*names.nodes.start, *names.memories.laws)]
         """For each process and law: what its numbers are with all names."""
+        self._ranks: dict[int, int] = {}
+        """Numbers anew what this search has met, so that what is least does not depend on earlier ones."""
         width = (1 + len(self._numbers_at)) * WIDTH
         self.whole = (1 << width) - 1
         self.shifts = [place * width for place in range(len(renamings))]
@@ -110,8 +112,8 @@ class Symmetry:
             if place >= self.processes:
                 named, at = to.number_of(MEMORY, number), len(self._numbers_at) + self.processes - place
             elif number in self.unasked:
-                named, at = self.names.number_of(("unasked", number)), place + 1
+                named, at = -1 - number, place + 1
             else:
                 named, at = to.number_of(NODE, number), to.places.get(place, place) + 1
-            found += named << shift + at * WIDTH
+            found += self._ranks.setdefault(named, len(self._ranks)) << shift + at * WIDTH
         return found

@@ -11,9 +11,10 @@ from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
+from app.explore.every.changes import NUMBER, Moment
 from app.explore.every.judging import LawBroken
 from app.explore.every.search import Search
-from app.explore.every.steps import NUMBER, Moment, Move, Step
+from app.explore.every.steps import Move, Step
 from protocols.chart import Chart
 
 Stand = tuple[str, bool]

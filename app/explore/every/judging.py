@@ -77,7 +77,8 @@ class Memories:
             before = {
                 name: value
                 for name in process.shape.names
-                if (value := getattr(one.state, name)) != getattr(other.state, name)
+                if (value := getattr(one.state, name)) is not (now := getattr(other.state, name))
+                and value != now
             }
             found = self._changes[old, new] = before, self._concerned_laws(process.service, before)
         return found

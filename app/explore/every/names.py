@@ -2,13 +2,14 @@
 
 from __future__ import annotations
 
-from collections.abc import Hashable, Iterable, Mapping
+from collections.abc import Iterable, Mapping
 from functools import cached_property
 from itertools import permutations
 from typing import Any
 
 from app.explore.every.judging import Memories
 from app.explore.every.nodes import Nodes
+from app.explore.every.values import Numbers
 
 COMPOSED = {tuple, frozenset}
 """The classes of essences that have parts."""
@@ -23,16 +24,13 @@ class Names:
     def __init__(self, nodes: Nodes, memories: Memories) -> None:
         self.nodes, self.memories = nodes, memories
         self.servers = [p.node for p in nodes.processes if not p.machine.is_client]
-        self._numbers: dict[Hashable, int] = {}
+        self.numbers: Numbers[None] = Numbers()
+        """Equal essences have one number, whichever renaming has made them."""
 
     @cached_property
     def renamings(self) -> list[Renaming]:
         orders = permutations(self.servers)
         return [Renaming(dict(zip(self.servers, order, strict=True)), self) for order in orders]
-
-    def number_of(self, essence: Hashable) -> int:
-        """Return a number that is the same for equal essences, whichever renaming has made them."""
-        return self._numbers.setdefault(essence, len(self._numbers))
 
 
 class Renaming:
@@ -42,7 +40,7 @@ class Renaming:
         self.names = names
         nodes = of.nodes
         self.places = {nodes.index_of[old]: nodes.index_of[new] for old, new in names.items()}
-        self._number_of = of.number_of
+        self._numbers = of.numbers
         self._essences = nodes.nodes_seen.essences, nodes.messages.essences, of.memories.laws_seen.essences
         self._known: tuple[dict[int, int], ...] = {}, {}, {}
         self._parts: dict[int, tuple[Any, Any]] = {}
@@ -58,7 +56,7 @@ class Renaming:
                 essence = self.rename(essence)
             else:
                 essence = essence[0], self.places.get(essence[1], essence[1]), *self._rename_all(essence[2:])
-            found = self._known[kind][number] = self._number_of(essence)
+            found = self._known[kind][number] = self._numbers.number_of(None, essence)
         return found
 
     def rename(self, essence: Any) -> Any:

@@ -23,7 +23,7 @@ Time-outs are those of nodes: clients ask once, and wait.
 from __future__ import annotations
 
 from array import array
-from collections import deque
+from collections import defaultdict, deque
 from collections.abc import Hashable, Iterator, Set
 from dataclasses import dataclass
 from itertools import count
@@ -32,9 +32,10 @@ from typing import ClassVar
 from app.custom_protocols.sharing import Unrepeatable
 from app.explore.every.alike import symmetry_of
 from app.explore.every.behaviour import Behaviour
+from app.explore.every.changes import LESS, NAMES, SHORT_CUTS, Moment
 from app.explore.every.judging import LawBroken
 from app.explore.every.limits import Small
-from app.explore.every.steps import LESS, NAMES, SHORT_CUTS, Moment, Move, Steps
+from app.explore.every.steps import Move, Steps
 from app.sim.errors import Refused
 from app.sim.faults import raised_by
 
@@ -81,7 +82,7 @@ class Search(Steps):
         self._origins, self._moves = array("I", [0]), array("I", [0])
         """For each moment: the one that it came from, and by which move."""
         self._moments: list[Moment] = []
-        self._spent: dict[int, array[int]] = {}
+        self._spent: dict[int, list[int]] = defaultdict(list)
         """The bits of messages that were taken away at once, and after which moments."""
         self._tried: set[Moment] = set()
         """The latest moments that were found, with the names that servers had there."""
@@ -99,8 +100,8 @@ class Search(Steps):
             self.finding = Finding((), law)
         while not self.finding and not self.is_complete and self.moments < self.most:
             self._origins, self._moves = array("I", [0]), array("I", [0])
-            self.spent.needed_after_all.clear()
-            self.forget()
+            self.spent.needed_after_all = 0
+            self.steps_seen.clear()
             yield from self._breadth_first()
 
     def _breadth_first(self) -> Iterator[int]:
@@ -108,7 +109,8 @@ class Search(Steps):
         once more. A problem found that way may not be the nearest, so the search then begins anew with this
         knowledge."""
         start, again = self.start(), False
-        self._moments, self._spent, self._possible_by_stands = [start], {}, {}
+        self._moments, self._possible_by_stands = [start], {}
+        self._spent.clear()
         self._tried.clear()
         self.is_new(start)
         waiting = deque([(0, 0)])
@@ -134,7 +136,7 @@ class Search(Steps):
                 self._moves.append(move)
                 self._moments.append(following)
             if self.spent_bits:
-                self._spent.setdefault(self.spent_bits, array("I")).append(number)
+                self._spent[self.spent_bits].append(number)
             if self.finding:
                 if again or self.spent.needed_after_all:
                     self.finding = None
@@ -143,9 +145,8 @@ class Search(Steps):
     def _doubtful(self) -> Iterator[tuple[int, int]]:
         """Yield the moments after which a message was taken away that matters after all, each with its number
         of steps."""
-        bits = sum(self.possible.bits_of[message] for message in self.spent.needed_after_all)
-        self.spent.needed_after_all.clear()
-        self.forget()
+        bits, self.spent.needed_after_all = self.spent.needed_after_all, 0
+        self.steps_seen.clear()
         for taken in [taken for taken in self._spent if taken & bits]:
             for number in self._spent.pop(taken):
                 yield number, sum(1 for _ in self.moves_to(number))
@@ -191,14 +192,13 @@ class Search(Steps):
         self._tried.clear()
         self._possible_by_stands.clear()
         self._moments.clear()
-        self.forget()
+        self.clear()
 
     def _next_moments(self, moment: Moment, number: int) -> Iterator[tuple[int, Moment]]:
         """Yield each move that is possible now, and the moment after it. Stop at one that breaks a law or
         raises an exception."""
         try:
             for step in self.possible_steps(moment):
-                self.current_move = step[0]
                 yield step[0], self.next_moment(moment, step)
         except Unrepeatable:
             raise

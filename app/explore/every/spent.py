@@ -8,85 +8,109 @@ more.
 What a receiver comes to depends on what may still happen: a node that has decided ignores much, and more so
 when it will not crash any more. So all this is told apart by phases: whether there will be time-outs, and
 crashes.
+
+Messages are the bits that `PossibleEvents` has for them.
 """
 
 from __future__ import annotations
 
-from collections import defaultdict
-
+from app.explore.every.ahead import PossibleEvents, each_bit
 from app.explore.every.nodes import Nodes
 
-Place = int
-"""A node in one of the four phases, as one number: `node << 2 | phase`."""
+PHASES = 4
 
 
-def place_of(phase: int, node: int) -> Place:
-    """Return the place of a node in one of the four phases."""
-    return node << 2 | phase
+class Place:
+    """A node in one of the phases, and what is known of messages to it."""
+
+    __slots__ = ("earlier", "later", "needed", "node", "removed")
+
+    def __init__(self, node: int) -> None:
+        self.node = node
+        self.later: dict[Place, None] = {}
+        self.earlier: list[Place] = []
+        """What the node has become, and what it has been."""
+        self.needed = 0
+        """The messages that would change something here or later."""
+        self.removed = 0
+        """Those that were taken away here or earlier."""
+
+
+class Places(dict[int, Place]):
+    """The places of one phase, by their nodes."""
+
+    def __missing__(self, node: int) -> Place:
+        found = self[node] = Place(node)
+        return found
 
 
 class Spent:
     """The messages that a search leaves out because they no longer change anything, and those that mattered
     after all."""
 
-    def __init__(self, nodes: Nodes, is_used: bool = True) -> None:
+    def __init__(self, nodes: Nodes, possible: PossibleEvents, is_used: bool = True) -> None:
         """If it is not used, no message is ever taken away."""
-        self.nodes, self.is_used = nodes, is_used
-        self.needed_after_all: set[int] = set()
+        self.nodes, self.possible, self.is_used = nodes, possible, is_used
+        self.places = [Places() for _ in range(PHASES)]
+        self.needed_after_all = 0
         """Messages that were taken away and mattered after all."""
-        self.later: dict[Place, set[Place]] = defaultdict(set)
-        self.earlier: dict[Place, set[Place]] = defaultdict(set)
-        """What each node has become, and what it has been."""
-        self.still_needed: dict[Place, set[int]] = defaultdict(set)
-        """For each node, the messages that would change something there or later."""
-        self.removed: dict[Place, set[int]] = defaultdict(set)
-        """For each node, what was taken away there or earlier."""
 
-    def is_spent(self, place: Place, message: int) -> bool:
-        """Return whether the message can be taken away, now that its receiver is there."""
-        return message in self.removed[place] or (
-            message not in self.still_needed[place] and self.is_used and self._take(place, message)
-        )
+    def spent_among(self, place: Place, messages: int) -> int:
+        """Return those of the messages that can be taken away, now that their receiver is at this place."""
+        unknown = messages & ~(place.needed | place.removed)
+        if unknown and self.is_used:
+            for message in each_bit(unknown):
+                self._take(place, message)
+        return messages & place.removed
 
     def goes_on(self, place: Place, following: Place) -> None:
         """Note that a node has changed, or is in another phase."""
-        if following not in self.later[place]:
-            self.later[place].add(following)
-            self.earlier[following].add(place)
-            for message in self.still_needed[following] - self.still_needed[place]:
-                self._keep(place, message)
-            for message in self.removed[place] - self.removed[following]:
+        if following is not place and following not in place.later:
+            place.later[following] = None
+            following.earlier.append(place)
+            self._keep(place, following.needed)
+            for message in each_bit(place.removed & ~following.removed):
                 self._take(following, message)
 
+    def clear(self) -> None:
+        """Forget all places. They refer to one another, so nothing else would free their memory soon."""
+        for places in self.places:
+            for place in places.values():
+                place.later.clear()
+                place.earlier.clear()
+            places.clear()
+
     def is_idle(self, node: int, message: int) -> bool:
-        """Return whether the node stays as it is, and says nothing, when the message arrives."""
+        """Return whether the node stays as it is, and says nothing, when the message of that number
+        arrives."""
         done = self.nodes.deliver(node, message)[0]
         return not done.sent and done.nodes == (node,)
 
-    def _take(self, place: Place, message: int) -> bool:
+    def _take(self, place: Place, message: int) -> None:
         """Remove the message at this place and at all later ones, unless it would change something at one of
         them."""
+        number = self.possible.event_of(message)
         ahead, found = [place], {place}
         while ahead:
             place = ahead.pop()
-            if message in self.still_needed[place] or not self.is_idle(place >> 2, message):
+            if message & place.needed or not self.is_idle(place.node, number):
                 self._keep(place, message)
-                return False
-            more = [it for it in self.later[place] if it not in found and message not in self.removed[it]]
-            found.update(more)
-            ahead += more
+                return
+            for later in place.later:
+                if later not in found and not message & later.removed:
+                    found.add(later)
+                    ahead.append(later)
         for place in found:
-            self.removed[place].add(message)
-        return True
+            place.removed |= message
 
-    def _keep(self, place: Place, message: int) -> None:
-        """Note that the message matters at this place, and therefore at all places before it."""
+    def _keep(self, place: Place, messages: int) -> None:
+        """Note that the messages matter at this place, and therefore at all places before it."""
         ahead = [place]
         while ahead:
             place = ahead.pop()
-            if message not in self.still_needed[place]:
-                self.still_needed[place].add(message)
-                if message in self.removed[place]:
-                    self.removed[place].discard(message)
-                    self.needed_after_all.add(message)
-                ahead += self.earlier[place]
+            if messages & ~place.needed:
+                place.needed |= messages
+                if taken := place.removed & messages:
+                    place.removed ^= taken
+                    self.needed_after_all |= taken
+                ahead += place.earlier

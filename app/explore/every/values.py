@@ -10,6 +10,7 @@ from typing import Any, TypeVar, cast
 import msgspec
 from msgspec.structs import astuple
 
+from app.sim.records import slots_of
 from protocols.law import Ledger, Table
 from protocols.shared_list import SharedList
 
@@ -54,9 +55,21 @@ def _essence_of(kind: Any) -> Callable[[Any, Part], Hashable]:
             kind,
             frozenset([v if type(v) in PLAIN else part(v) for v in value]),
         )
-    if not issubclass(kind, Ledger | Table) and _has_attributes_alone(kind):
+    return _essence_of_object(kind)
+
+
+def _essence_of_object(kind: Any) -> Callable[[Any, Part], Hashable]:
+    """Return the same for any other class. Lists that share what they hold know how much of it is theirs."""
+    if issubclass(kind, Ledger):
+        return lambda value, part: (kind, value.first, *map(part, value.items()))
+    if issubclass(kind, Table):
+        return lambda value, part: (kind, *map(part, value.items()))
+    if issubclass(kind, SharedList):
+        own = [name for name in slots_of(kind) if name not in SharedList.__slots__]
+        return lambda value, part: (kind, *map(part, value), None, *[part(getattr(value, n)) for n in own])
+    if _has_attributes_alone(kind):
         return lambda value, part: (kind, *_attributes(vars(value), part))
-    return lambda value, part: (kind, *_parts(value, part))
+    return lambda value, part: (kind, *_parts_of_copy(value, part))
 
 
 def _has_attributes_alone(kind: Any) -> bool:
@@ -82,21 +95,9 @@ def _sorted_names(names: tuple[str, ...]) -> tuple[str, ...]:
     return tuple(sorted(names))
 
 
-def _parts(value: Any, part: Part) -> tuple[Hashable, ...]:
-    """Return the parts of any other object. Lists that share what they hold know how much of it is theirs."""
-    if isinstance(value, Ledger):
-        return value.first, *(part(value[at]) for at in range(value.first, len(value)))
-    if isinstance(value, Table):
-        return tuple(map(part, value.items()))
-    if isinstance(value, SharedList):
-        shared = SharedList.__slots__
-        own = [name for kind in type(value).__mro__ for name in getattr(kind, "__slots__", ())]
-        return (
-            *map(part, value),
-            None,
-            *(part(getattr(value, name)) for name in own if name not in shared),
-        )
-    told = value.__reduce_ex__(2)  # as it would be copied
+def _parts_of_copy(value: Any, part: Part) -> tuple[Hashable, ...]:
+    """Return the parts of which a copy of the object would be made."""
+    told = value.__reduce_ex__(2)
     return (told,) if isinstance(told, str) else tuple(map(part, told[1:3]))
 
 

@@ -6,10 +6,10 @@ from array import array
 from collections.abc import Iterator, Set
 from typing import Any
 
+from app.explore.every.changes import SHORT_CUTS
 from app.explore.every.chart import Charted, Situation
 from app.explore.every.limits import Limits, Small
 from app.explore.every.playing import Stage
-from app.explore.every.steps import SHORT_CUTS
 from app.explore.every.usual import usual_chart, usual_cluster
 from app.explore.toml import document
 from app.sim.config import read_config
