@@ -115,6 +115,6 @@ def report() -> list[Ratio]:
             found["traffic"] * share() / found["raftscope"], 1.5, True,
         ),
         Ratio("recording on / off", found["traffic"] / found["none"], 0.60, True),
-        Ratio("patches, reasons and laws too / bare heap loop", found["full"] / found["heap"], 0.10, True),
+        Ratio("patches, reasons and laws too / bare heap loop", found["full"] / found["heap"], 0.12, True),
         Ratio("the same, encoded for viewers / bare heap loop", found["sent"] / found["heap"], None, True),
     ]  # fmt: skip

@@ -6,16 +6,18 @@ batches, as a room does.
 
 from __future__ import annotations
 
+import statistics
+import time
 from collections.abc import Callable, Iterable
 
 from app.sim.build import build
-from app.sim.cluster import FOREVER, Record
+from app.sim.cluster import FOREVER, Cluster, Record
 from app.sim.config import read_config
 from app.sim.execute import execute
 from app.sim.grammar import parse
 from app.sim.previews import takes_load
 from benchmarks.kernel import bare_heap
-from benchmarks.measure import Ratio, rates
+from benchmarks.measure import ROUNDS, Ratio, rates
 from protocols.law import Laws
 from protocols.registry import PROTOCOLS
 
@@ -23,21 +25,43 @@ EVENTS = 20_000
 EVERY = "50ms"
 
 
-def at_work(service: str, record: Record, judged: bool = True) -> Callable[[], int]:
-    """A run of `service`; without `judged` no law looks at it."""
+def working(service: str, record: Record, judged: bool = True) -> Cluster:
+    """A cluster of `service`; without `judged` no law looks at it."""
+    cluster = build(read_config({"seed": 7, "services": [service]}), record)
+    if not judged:
+        cluster.laws = {name: Laws() for name in cluster.laws}
+    if takes_load(service):
+        execute(cluster, parse(f"load c1 {EVERY}"))
+    return cluster
 
+
+def run_batch(cluster: Cluster) -> float:
+    """The processor seconds that it takes."""
+    begun = time.process_time()
+    cluster.run(FOREVER, cluster.seq + 500)
+    cluster.events = []
+    return time.process_time() - begun
+
+
+def at_work(service: str, record: Record) -> Callable[[], int]:
     def run() -> int:
-        cluster = build(read_config({"seed": 7, "services": [service]}), record)
-        if not judged:
-            cluster.laws = {name: Laws() for name in cluster.laws}
-        if takes_load(service):
-            execute(cluster, parse(f"load c1 {EVERY}"))
+        cluster = working(service, record)
         while cluster.seq < EVENTS:
-            cluster.run(FOREVER, cluster.seq + 500)
-            cluster.events = []
+            run_batch(cluster)
         return cluster.seq
 
     return run
+
+
+def speed_with_laws(service: str) -> float:
+    """Beside the speed without. The two runs take turns batch by batch: the machine's speed changes by more
+    than laws cost, but not so quickly."""
+    judged, unjudged = working(service, "full"), working(service, "full", judged=False)
+    with_laws = without = 0.0
+    while judged.seq < EVENTS:
+        with_laws += run_batch(judged)
+        without += run_batch(unjudged)
+    return without / with_laws
 
 
 def report(services: Iterable[str] = PROTOCOLS) -> list[Ratio]:
@@ -47,11 +71,11 @@ def report(services: Iterable[str] = PROTOCOLS) -> list[Ratio]:
             {
                 "heap": bare_heap,
                 "full": at_work(service, "full"),
-                "unjudged": at_work(service, "full", judged=False),
                 "traffic": at_work(service, "traffic"),
                 "none": at_work(service, "none"),
             }
         )
+        laws = statistics.median(speed_with_laws(service) for _ in range(ROUNDS))
         ratios += [
             Ratio(
                 f"{service}: traffic recorded / bare heap loop",
@@ -61,6 +85,6 @@ def report(services: Iterable[str] = PROTOCOLS) -> list[Ratio]:
                 ", ".join(f"{name} {rate:,.0f}/s" for name, rate in found.items()),
             ),
             Ratio(f"{service}: recording on / off", found["traffic"] / found["none"], 0.60, True),
-            Ratio(f"{service}: laws on / off", found["full"] / found["unjudged"], 0.70, True),
+            Ratio(f"{service}: laws on / off", laws, 0.80, True),
         ]
     return ratios

@@ -8,7 +8,7 @@ from __future__ import annotations
 
 import copy
 from collections.abc import Callable, Iterable, Mapping
-from functools import wraps
+from functools import cached_property, wraps
 from typing import Any, ClassVar, Generic, Self, TypeVar
 
 from protocols.actor import State
@@ -209,6 +209,25 @@ def once_a_change(find: Callable[[S, Mapping[str, Any]], T]) -> Callable[[S, Map
     return find_once
 
 
+Judge = Callable[[str, Any, Mapping[str, Any]], Any]
+"""A law's `judge`. That of somebody's own law may return anything."""
+
+
+class Judges(dict[tuple[str, ...], tuple[tuple[str, Judge], ...]]):
+    """For fields that have changed: the id and the `judge` of each law that must be told. To look these up in
+    laws of ever different classes would cost as much as a small law."""
+
+    def __init__(self, laws: Iterable[tuple[Law[Any], frozenset[str]]]) -> None:
+        """Each law comes with the fields that it is told of."""
+        super().__init__()
+        self._laws = tuple(laws)
+
+    def __missing__(self, changed: tuple[str, ...]) -> tuple[tuple[str, Judge], ...]:
+        told = [(law.id, law.judge) for law, fields in self._laws if not fields.isdisjoint(changed)]
+        found = self[changed] = tuple(told)
+        return found
+
+
 class Laws:
     """The laws of a protocol, looked up by the fields that changed: most changes concern few of them."""
 
@@ -216,26 +235,15 @@ class Laws:
         self.all = tuple(laws)
         self.clients = clients
         """The clients' side whose laws are told of this service, too."""
-        self._concerned: dict[tuple[str, ...], tuple[Law[Any], ...]] = {}
-        self._told: dict[tuple[str, ...], tuple[Law[Any], ...]] = {}
 
-    def concerned(self, changed: Iterable[str]) -> tuple[Law[Any], ...]:
-        """Return the laws that a change of these fields can break."""
-        fields = tuple(changed)
-        found = self._concerned.get(fields)
-        if found is None:
-            found = tuple(law for law in self.all if not law.fields.isdisjoint(fields))
-            self._concerned[fields] = found
-        return found
+    @cached_property
+    def judges(self) -> Judges:
+        return Judges((law, law.fields) for law in self.all)
 
-    def client_laws_on_fields(self, changed: Iterable[str]) -> tuple[Law[Any], ...]:
-        """Return the laws of clients that must be told when these fields of a server change."""
-        fields = tuple(changed)
-        found = self._told.get(fields)
-        if found is None:
-            found = tuple(law for law in self.all if not law.of_servers.isdisjoint(fields))
-            self._told[fields] = found
-        return found
+    @cached_property
+    def judges_of_servers(self) -> Judges:
+        """Of the laws of clients, by the fields of a server."""
+        return Judges((law, law.of_servers) for law in self.all)
 
     def copy(self) -> Laws:
         return Laws((law.copy() for law in self.all), self.clients)

@@ -85,6 +85,6 @@ def _tell(cluster: Cluster, service: str) -> None:
             continue
         fields = zip(p.shape.fields, astuple(p.blank), astuple(p.state), strict=True)
         before = {field[0]: old for field, old, new in fields if field and old != new}
-        for law in cluster.laws[service].concerned(before):
-            if isinstance(law, Witness):
+        for law in cluster.laws[service].all:
+            if isinstance(law, Witness) and not law.fields.isdisjoint(before):
                 law.judge(p.node, p.state, before)

@@ -99,10 +99,10 @@ class RecordedCluster(Cluster):
 
     def _judge(self, p: Process, before: dict[str, Any], cause: int) -> None:
         """Remember what seems wrong with a state. The trace does not tell it, because it may be misread."""
-        for law in self.heard.hints.concerned(before):
-            data = None if law.id in self.heard.suspicions else law.judge(p.node, p.state, before)
+        for law, judge in self.heard.hints.judges[tuple(before)]:
+            data = None if law in self.heard.suspicions else judge(p.node, p.state, before)
             if data is not None:
-                self.heard.suspicions[law.id] = cause, data
+                self.heard.suspicions[law] = cause, data
 
     def _accuse(self, findings: Iterable[Finding], cause: int) -> None:
         """Record the laws that a message has broken, each once. What may be explained otherwise is a hint."""

@@ -348,20 +348,18 @@ class Cluster:
 
     def _judge(self, p: Process, before: dict[str, Any], cause: int) -> None:
         laws = self.laws.get(p.service)
-        if laws is None or p.is_excused:
+        if laws is None or (p.machine.lie is not None and p.is_excused):
             return
-        fields = tuple(before)
-        concerned = laws.concerned(fields)
+        fields, node, state, broken = (*before,), p.node, p.state, self.broken
+        judges = laws.judges[fields]
         if laws.clients:
-            concerned += self.laws[laws.clients].client_laws_on_fields(fields)
-        for law in concerned:
-            if self.broken[law.id]:
-                continue
-            data = law.judge(p.node, p.state, before)
-            if data is not None:
+            judges += self.laws[laws.clients].judges_of_servers[fields]
+        for law, judge in judges:
+            if not broken[law] and (data := judge(node, state, before)) is not None:
                 if not isinstance(data, dict):
-                    raise Faulty("own-verdict", law=type(law).__name__, value=str(data)[:60])
-                self.broken[law.id] = self.emit("violation", p.node, p.service, cause, (law.id, data))
+                    name = type(getattr(judge, "__self__", judge)).__name__
+                    raise Faulty("own-verdict", law=name, value=str(data)[:60])
+                broken[law] = self.emit("violation", node, p.service, cause, (law, data))
 
     # --- machines -----------------------------------------------------------------------------------------
 

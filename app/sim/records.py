@@ -21,7 +21,7 @@ from typing import Any
 import msgspec
 
 from protocols.actor import Actor, Part
-from protocols.law import Law
+from protocols.law import Judges, Law
 from protocols.registry import PROTOCOLS, until_replaced
 
 MARK = ("app.sim.records", "kind")
@@ -177,7 +177,7 @@ def every_kind(protocols: tuple[str, ...]) -> Iterator[type]:
                 yield value
 
 
-_NEVER = (Actor, Part, Law, BaseException)
+_NEVER = (Actor, Part, Law, Judges, BaseException)
 
 
 def name_of(value: type) -> str:

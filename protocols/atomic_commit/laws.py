@@ -8,7 +8,7 @@ has kept of it goes, too.
 from __future__ import annotations
 
 from collections.abc import Mapping
-from typing import Any, NamedTuple, Self
+from typing import Any, Self
 
 from protocols.atomic_commit.bank import updates_of
 from protocols.atomic_commit.checkpoint import Checkpoint, Log
@@ -17,13 +17,8 @@ from protocols.law import Law, once_a_change
 
 NOBODY: frozenset[str] = frozenset()
 
-
-class Change(NamedTuple):
-    """The changes of a log: records that a crash took, new ones, and those that a checkpoint replaced."""
-
-    lost: Log
-    added: Log
-    forgotten: Log = ()
+Change = tuple[Log, Log, Log]
+"""The changes of a log: records that a crash took, new ones, and those that a checkpoint replaced."""
 
 
 @once_a_change
@@ -33,13 +28,13 @@ def difference(s: CommitState, before: Mapping[str, Any]) -> Change:
     old, new = before.get("log", s.log), s.log
     if "checkpoint" not in before:
         if new[: len(old)] == old:
-            return Change((), new[len(old) :])
-        return Change(missing_records(old, new), missing_records(new, old))
+            return (), new[len(old) :], ()
+        return missing_records(old, new), missing_records(new, old), ()
     if records(s.checkpoint) > records(before["checkpoint"]):
         held = {r.txn for r in new}
-        return Change((), missing_records(new, old), tuple([r for r in old if r.txn not in held]))
+        return (), missing_records(new, old), tuple([r for r in old if r.txn not in held])
     # A crash before the checkpoint was on disk: what is back is not news.
-    return Change(missing_records(old, new), ())
+    return missing_records(old, new), (), ()
 
 
 def missing_records(log: Log, other: Log) -> Log:
@@ -75,9 +70,9 @@ class Decisions(Law[CommitState]):
 
     def take_back(self, txn: str, node: str, outcome: str) -> None:
         """Forget a decision that the node's log does not hold any more."""
-        rest = tuple(d for d in self.known.pop(txn, ()) if d != (node, outcome))
+        rest = [d for d in self.known.pop(txn, ()) if d[0] != node or d[1] != outcome]
         if rest:
-            self.known[txn] = rest
+            self.known[txn] = tuple(rest)
 
     def weigh(self, txn: str, node: str, outcome: str) -> dict[str, Any] | None:
         """Judge a new decision against those known."""

@@ -75,7 +75,8 @@ class Validity(Law[MultiPaxosState]):
             if node in self.started and not from_client:
                 return {"node": node, "slot": slot, "op": value, "ballot": str(ballot)}
             self.asked.put(slot, (*asked, value))
-        self.started |= {node}
+        if node not in self.started:
+            self.started |= {node}
         return None
 
     def copy(self) -> Self:
@@ -96,7 +97,8 @@ class Agreement(votes.Agreement[MultiPaxosState]):
             meet(self.votes, node, s)
             self.join(node, newly_accepted(s, before))
             return None
-        clash = self.clash(self.cast_for_good(node, s, before))
+        cast = self.cast_for_good(node, s, before)
+        clash = self.clash(cast) if cast or self.kept else None
         if clash is None:
             return None
         (slot, ballot, value), (_, later, other) = clash
@@ -107,7 +109,7 @@ class Agreement(votes.Agreement[MultiPaxosState]):
         """Return the votes that count from now on, because of this change."""
         if s.role == "recovering":
             return self.after_crash(node, {slot: (p.ballot, p.value) for slot, p in s.accepted.items()})
-        cast = self.going_on(node, newly_accepted(s, before))
+        cast = self.going_on(node, newly_accepted(s, before) if "accepted" in before else ())
         if "acceptances" in before and s.role == "leader":
             return (*cast, *newly_heard(node, s, before["acceptances"]))
         return cast
@@ -125,8 +127,9 @@ class OnlyChosenLearned(votes.CountsVotes[MultiPaxosState]):
             return None
         if node not in self.votes.acceptors:
             meet(self.votes, node, s)
-        for vote in newly_accepted(s, before):  # that it may yet be lost in a crash does not matter here
-            self.votes.add(node, vote)
+        if "accepted" in before:
+            for vote in newly_accepted(s, before):  # that it may yet be lost in a crash does not matter here
+                self.votes.add(node, vote)
         if "log" not in before:
             return None
         for slot in range(len(before["log"]) + 1, len(s.log) + 1):
@@ -182,13 +185,15 @@ class OneValuePerBallot(Law[MultiPaxosState]):
         self.latest: dict[str, list[Vote]] = {}
 
     def judge(self, node: str, s: MultiPaxosState, before: Mapping[str, Any]) -> dict[str, Any] | None:
-        latest = self.latest.pop(node, [])
+        latest = self.latest.pop(node, ())
         if s.role == "recovering":
             return None
         for slot, ballot, value in latest:
             known = self.values.get(slot, {})
             if ballot not in known:
                 self.values.put(slot, {**known, ballot: value})
+        if "accepted" not in before:
+            return None
         new = newly_accepted(s, before)
         for slot, ballot, value in new:
             first = self.values.get(slot, {}).get(ballot, value)

@@ -118,8 +118,9 @@ class Agreement(CountsVotes[S]):
 
     def clash(self, cast: Iterable[Cast]) -> tuple[Vote, Vote] | None:
         """Count these votes; gives the first that is chosen, after what was chosen beside it before."""
-        kept, self.kept = self.kept, ()
-        for acceptor, vote in (*kept, *cast):
+        if self.kept:
+            cast, self.kept = (*self.kept, *cast), ()
+        for acceptor, vote in cast:
             slot, _, value = vote
             first = self.votes.first(slot)
             if first is not None and first[1] == value:

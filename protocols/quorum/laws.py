@@ -60,7 +60,10 @@ def changed_work(s: QuorumState, before: Mapping[str, Any]) -> list[tuple[Work |
 def own_version(work: Work) -> Version | None:
     """Return the version that this write has made, or None."""
     c = work.command
-    return next((v for v in work.versions if (v.client, v.serial) == (c.client, c.serial)), None)
+    for version in work.versions:
+        if version.serial == c.serial and version.client == c.client:
+            return version
+    return None
 
 
 class Durable(Stores):
@@ -78,15 +81,15 @@ class Durable(Stores):
 
     def judge(self, node: str, s: QuorumState, before: Mapping[str, Any]) -> Broken:
         self.stores[node] = s.store
-        concerned = [node] if "store" in before else []
+        concerned = {node: None} if "store" in before else {}
         for old, work in changed_work(s, before):
             if work.phase != "read":
                 known = old.quorum if old and old.phase == work.phase else ()
                 for other in work.quorum:
                     if (other not in known) != (other == node):  # its own copy is on disk when it goes on
                         self.promise(other, work)
-                        concerned.append(other)
-        for other in dict.fromkeys(concerned):
+                        concerned[other] = None
+        for other in concerned:
             broken = self.forgotten_value(other)
             if broken:
                 return broken
@@ -104,9 +107,10 @@ class Durable(Stores):
         no promise."""
         store = self.stores.get(node, {})
         for key, promises in self.promised.get(node, {}).items():
-            held = [v.stamp for v in store.get(key, ())]
-            if held == [*promises]:
+            versions = store.get(key, ())
+            if len(versions) == len(promises) == 1 and versions[0].stamp in promises:
                 continue  # mostly it has just what it promised
+            held = [v.stamp for v in versions]
             for stamp, (value, home) in promises.items():
                 kept = (
                     stamp in held
@@ -132,8 +136,9 @@ class Written(Stores):
     def judge(self, node: str, s: QuorumState, before: Mapping[str, Any]) -> Broken:
         self.stores[node] = s.store
         for old, work in changed_work(s, before):
-            version = own_version(work) if work.phase == "write" else None
-            if version is None or not work.answered or (old is not None and old.answered):
+            is_new = work.answered and work.phase == "write" and not (old and old.answered)
+            version = own_version(work) if is_new else None
+            if version is None:
                 continue
             key = work.command.key
             replicas = [n for n in work.asked if n not in work.stood_in]

@@ -7,7 +7,7 @@ from collections.abc import Mapping
 from typing import Any, Self
 
 from protocols.edition import JUDGED_BY_MORE
-from protocols.law import Law
+from protocols.law import Law, once_a_change
 from protocols.saga.actor import Done, SagaOptions, SagaState
 
 
@@ -20,9 +20,10 @@ class Steps(Law[SagaState]):
 
     def note(self, node: str, s: SagaState, before: Mapping[str, Any]) -> list[tuple[str, Done]]:
         """Record the steps that have just changed, and return them."""
-        new = changed_steps(before["steps"], s.steps) if "steps" in before else []
+        new = changed_steps(s, before) if "steps" in before else []
         for txn, done in new:
-            self.steps[txn] = {**self.steps.get(txn, {}), done.number: (node, done.status)}
+            steps = self.steps[txn] = self.steps[txn].copy() if txn in self.steps else {}
+            steps[done.number] = node, done.status
         return new
 
     def copy(self) -> Self:
@@ -31,8 +32,10 @@ class Steps(Law[SagaState]):
         return twin
 
 
-def changed_steps(old: dict[str, Done], new: dict[str, Done]) -> list[tuple[str, Done]]:
-    """Return what is new in the table. Most often that is one more step, at its end."""
+@once_a_change
+def changed_steps(s: SagaState, before: Mapping[str, Any]) -> list[tuple[str, Done]]:
+    """Return what is new in the table of steps. Most often that is one more, at its end."""
+    old, new = before["steps"], s.steps
     last = next(reversed(new), None)
     if last is not None and last not in old and len(new) <= len(old) + 1:
         return [(last, new[last])]
@@ -41,9 +44,9 @@ def changed_steps(old: dict[str, Done], new: dict[str, Done]) -> list[tuple[str,
 
 def ended_sagas(s: SagaState, before: Mapping[str, Any]) -> list[str]:
     """Return the sagas that have just ended; a crash ends none."""
-    if not s.role or "sagas" not in before:
+    if not s.role or "sagas" not in before or before["sagas"].keys() <= s.sagas.keys():
         return []
-    return sorted([txn for txn in before["sagas"] if txn not in s.sagas])
+    return sorted(before["sagas"].keys() - s.sagas.keys())
 
 
 class ReverseOrder(Steps):

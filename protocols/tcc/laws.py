@@ -22,9 +22,11 @@ def changed_transactions(s: TccState, before: Mapping[str, Any]) -> list[str]:
     if "statement" not in before:
         return []
     old, new = before["statement"], s.statement
-    latest = next((txn for txn in reversed(new) if new[txn] is not old.get(txn)), None)
-    if latest is not None and {**old, latest: new[latest]} == new:
-        return [latest]
+    for txn in reversed(new):
+        if new[txn] is not old.get(txn):
+            if old | {txn: new[txn]} == new:
+                return [txn]
+            break
     return [txn for txn, lines in new.items() if lines is not old.get(txn)]
 
 
@@ -74,13 +76,6 @@ class Once(Law[TccState]):
         return self.__class__()
 
 
-def ended_transactions(s: TccState, before: Mapping[str, Any]) -> list[str]:
-    """Return the transactions that the coordinator has just done with; a crash ends none."""
-    if not s.role or "transactions" not in before:
-        return []
-    return [txn for txn in before["transactions"] if txn not in s.transactions]
-
-
 class Released(Law[TccState]):
     """When a transaction is over, nothing stays reserved for it."""
 
@@ -95,24 +90,38 @@ class Released(Law[TccState]):
 
     def judge(self, node: str, s: TccState, before: Mapping[str, Any]) -> dict[str, Any] | None:
         if "statement" in before:
-            self.open[node] = self.reserving_transactions(node, s, before)
-            for txn in changed_transactions(s, before):
-                if txn in self.open[node] and self.over.get(txn):
+            changed = changed_transactions(s, before)
+            reserving = self.open[node] = self.reserving_transactions(node, s, before, changed)
+            for txn in changed:
+                if txn in reserving and self.over.get(txn):
                     return {"node": node, "txn": txn}
-        for txn in ended_transactions(s, before):
-            self.over.setdefault(txn, True)
-            for other, reserving in self.open.items():
-                if txn in reserving:
-                    return {"node": other, "txn": txn}
+        if s.role and "transactions" in before:  # a crash ends none
+            for txn in before["transactions"]:
+                if txn not in s.transactions and (broken := self.end(txn)):
+                    return broken
         return None
 
-    def reserving_transactions(self, node: str, s: TccState, before: Mapping[str, Any]) -> tuple[str, ...]:
+    def end(self, txn: str) -> dict[str, Any] | None:
+        """Judge that the coordinator has done with a transaction."""
+        self.over.setdefault(txn, True)
+        for node, reserving in self.open.items():
+            if txn in reserving:
+                return {"node": node, "txn": txn}
+        return None
+
+    def reserving_transactions(
+        self, node: str, s: TccState, before: Mapping[str, Any], changed: list[str]
+    ) -> tuple[str, ...]:
         """Return the transactions for which a participant has reserved something."""
         if len(s.statement) < len(before["statement"]):
             return tuple([txn for txn, lines in s.statement.items() if lines == ("try",)])
-        different = changed_transactions(s, before)
-        kept = [txn for txn in self.open.get(node, ()) if txn not in different]
-        return (*kept, *[txn for txn in different if s.statement[txn] == ("try",)])
+        reserving = [*self.open.get(node, ())]
+        for txn in changed:
+            if txn in reserving:
+                reserving.remove(txn)
+            if s.statement[txn] == ("try",):
+                reserving.append(txn)
+        return tuple(reserving)
 
     def copy(self) -> Self:
         twin = self.__class__()
@@ -173,8 +182,9 @@ class AllOrNothing(Law[TccState]):
             if last == "cancel" and (other := self.find(txn, paid=True)):
                 return {"txn": txn, "node": other, "other": node}
         old = before.get("statement", NOTHING)
-        lost = old.keys() - s.statement.keys() if len(s.statement) < len(old) else ()
-        for txn in sorted(lost):
+        if len(s.statement) >= len(old):
+            return None
+        for txn in sorted(old.keys() - s.statement.keys()):
             if number(txn) > s.forgotten and (other := self.find(txn, paid=True)):
                 return {"txn": txn, "node": other, "other": node}
         return None

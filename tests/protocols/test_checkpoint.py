@@ -11,7 +11,7 @@ from app.sim.keyframe import freeze
 from app.sim.simulation import Simulation
 from protocols.atomic_commit.bank import Record
 from protocols.atomic_commit.checkpoint import part
-from protocols.atomic_commit.laws import Change, difference
+from protocols.atomic_commit.laws import difference
 from protocols.atomic_commit.log import CommitState
 from tests.protocols.commit_schedules import ASK, MISSED, Schedule, node, states, times
 
@@ -38,7 +38,7 @@ def test_what_stays_in_a_log_is_no_news_when_a_record_before_it_goes() -> None:
     first, second, third = (Record("precommit", "t1", ballot=n) for n in range(3))
     old = (*log("yes t1"), first, second, third, *log("commit t1"))
     state = CommitState(log=part((*old, *log("yes t2", "commit t2")), set())[1])
-    assert difference(state, {"log": old}) == Change((first, second), log("yes t2", "commit t2"))
+    assert difference(state, {"log": old}) == ((first, second), log("yes t2", "commit t2"), ())
 
 
 @pytest.mark.parametrize(

@@ -87,10 +87,10 @@ class Memories:
         laws = self.cluster.laws.get(service)
         if laws is None or not before:
             return ()
-        concerned = laws.concerned(before)
+        concerned = laws.judges[tuple(before)]
         if laws.clients:
-            concerned += self.cluster.laws[laws.clients].client_laws_on_fields(before)
-        return tuple(self.places[law.id] for law in concerned)
+            concerned += self.cluster.laws[laws.clients].judges_of_servers[tuple(before)]
+        return tuple(self.places[law] for law, _ in concerned)
 
 
 class Histories:
