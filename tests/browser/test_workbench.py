@@ -180,9 +180,7 @@ def test_what_is_written_runs_and_reaches_nothing(workbench: Workbench, mock: tu
 
 def test_what_is_sent_to_others_runs_when_they_want_it(workbench: Workbench, open_page: OpenPage) -> None:
     with workbench.begin("ring") as page:
-        change(page, 's.value = "token"', 's.value = "token"\n        print("mine")')
-        expect(page.locator(".bench-printed")).to_contain_text("mine")
-        page.locator("[data-bench=link]").click()
+        change(page, 's.value = "token"', 's.value = "token"\n        print("mine")', "[data-bench=link]")
         expect(page).to_have_url(re.compile("#code="))
         page.get_by_role("button", name="Share", exact=True).click()
         expect(page.locator(".p-export textarea")).to_have_value(re.compile("/workbench#code="))
@@ -194,6 +192,7 @@ def test_what_is_sent_to_others_runs_when_they_want_it(workbench: Workbench, ope
         other = open_page(page.url.removeprefix(workbench.address))
     state, clock = other.locator(".bench-state"), other.locator(".clock")
     expect(state).to_have_class("bench-state waiting")
+    expect(other.locator(".bench-editor")).to_contain_text('print("mine")')
     expect(clock).not_to_have_text(clock.inner_text())  # the recorded run goes on
     assert not other.workers, "nothing runs before somebody wants it"
     other.locator("[data-bench=run]").click()

@@ -392,6 +392,7 @@ export class Bench {
 
   /** The address that opens this, with its run; '' where it would be too long. */
   async link() {
+    await this.isCurrent(); // the run of what was typed a moment ago takes the place of the one that is shown
     const begun = await (await this.ask(`sent/${/** @type {any} */ (shown.made).id}`)).json();
     const {name, scenario, ran: source, ctx} = this;
     this.keep(); // so that it is known again
