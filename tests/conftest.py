@@ -22,6 +22,7 @@ from hypothesis.internal.conjecture import providers
 from app.rooms.hub import GARBAGE
 from app.sim import scenario
 from protocols.registry import PROTOCOLS, put
+from tests.lanes import in_lanes
 from tests.needs import look_everywhere, need, report
 from tests.once import once
 from tests.postgresql import Postgresql, shared
@@ -73,8 +74,9 @@ def postgresql(common_folder: Path) -> Iterator[Postgresql]:
 
 @pytest.hookimpl(optionalhook=True)
 def pytest_xdist_auto_num_workers(config: pytest.Config) -> int:
-    """Tests of a browser or a real client often wait: with them, there are two workers for each processor."""
-    return (os.cpu_count() or 1) * (1 if config.option.markexpr == "not browser" else 2)
+    """Tests of a browser or a real client often wait: with them, there are more workers than processors."""
+    processors = os.cpu_count() or 1
+    return processors if config.option.markexpr == "not browser" else 2 * processors + 1
 
 
 def pytest_sessionstart(session: pytest.Session) -> None:
@@ -99,11 +101,12 @@ def read_scenarios() -> dict[Path, bytes]:
     return scenario._KNOWN
 
 
-def pytest_collection_modifyitems(items: list[pytest.Item]) -> None:
-    """What takes longest begins first: at the end it would keep one worker busy while the others have nothing
-    to do. What a real browser does in real time, a busy machine can upset: such a test has a second try, and
-    the report names it. What runs in virtual time has none."""
-    items.sort(key=lambda item: item.get_closest_marker("long") is None)
+@pytest.hookimpl(trylast=True)
+def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
+    """What a real browser does in real time, a busy machine can upset: such a test has a second try, and the
+    report names it. What runs in virtual time has none."""
+    if beside := getattr(config, "workerinput", None):
+        items[:] = in_lanes(items, beside["workercount"])
     for item in items:
         if item.get_closest_marker("browser"):
             item.add_marker(pytest.mark.flaky(retries=1))

@@ -14,6 +14,7 @@ from pathlib import Path
 from typing import Any
 
 import httpx
+import pytest
 from kazoo.client import KazooClient
 from kazoo.exceptions import ConnectionLoss, OperationTimeoutError
 from kazoo.retry import KazooRetry
@@ -22,6 +23,8 @@ from websockets.exceptions import ConnectionClosed
 from app.sim.config import read_config
 from app.sim.timeline import Timeline
 from tests.serving import PATIENCE, Member
+
+pytestmark = pytest.mark.long
 
 ROOT = Path(__file__).parent.parent
 LOAD = {"clients": 1, "speed": 0.2, "script": [{"at": "0ms", "do": ["load c1 40ms"]}]}

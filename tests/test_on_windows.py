@@ -15,6 +15,8 @@ import pytest
 from tests.serving import PATIENCE
 from tests.test_program import ROOT, printed, program
 
+pytestmark = pytest.mark.long
+
 THERE = os.environ | {"PYTHONPATH": f"{ROOT}/tests/windows:{ROOT}"}
 
 

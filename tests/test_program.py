@@ -24,6 +24,8 @@ from app.settings import Settings
 from app.terminal import suit_terminal
 from tests.serving import PATIENCE, Member, serving, wait_until
 
+pytestmark = pytest.mark.long
+
 ROOT = Path(__file__).parent.parent
 
 

@@ -7,11 +7,14 @@ import sys
 from pathlib import Path
 
 import httpx
+import pytest
 
 from tests.postgresql import Postgresql
 from tests.serving import serving
 from tests.test_killed import ROOT
 from tests.test_shared import patiently
+
+pytestmark = pytest.mark.long
 
 
 def test_the_worker_that_runs_a_room_gets_the_connection_itself(

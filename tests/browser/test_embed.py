@@ -102,6 +102,7 @@ def test_a_frame_fits_on_paper_that_is_narrower_than_the_screen(open_page: OpenP
     frame = open_page("/embed/?scenario=10-leader-crash&paused=1", size=(720, 450), script=once)
     expect(frame.locator(".ready .stage-svg .node").first).to_be_visible()
     frame.wait_for_function("document.querySelector('.stages').style.length")
+    frame.evaluate("new Promise(drawn => { requestAnimationFrame(drawn); requestAnimationFrame = () => 0; })")
     frame.set_viewport_size({"width": 500, "height": 450})
     frame.emulate_media(media="print")
     box = frame.locator(".stage-svg").bounding_box()

@@ -5,7 +5,11 @@ from __future__ import annotations
 import asyncio
 from pathlib import Path
 
+import pytest
+
 from benchmarks.plan import whole
+
+pytestmark = pytest.mark.long
 
 COUNT = 12
 

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import gc
 import re
 from pathlib import Path
 from typing import Any
@@ -69,7 +68,6 @@ async def test_a_room_says_what_is_wrong_in_both_languages() -> None:
         await until(lambda: viewer.of("transport"))
     finally:
         await hub.stop()
-        gc.unfreeze()
     failed = viewer.of("transport")[-1]["transport"]["failed"]
     assert failed["en"].startswith(f"ring.py, line {line_of(RAISES, 's.missing')}: AttributeError")
     assert failed["zh"].startswith("ring.py 第 ")

@@ -13,6 +13,8 @@ from app.raft_lab.lab import find_go, find_lab
 from app.raft_lab.trying import Outcome, Trial
 from tests.raft_lab.test_raft_lab import LAB, registered
 
+pytestmark = pytest.mark.long
+
 __all__ = ["registered"]
 OWN = """package raft
 

@@ -16,6 +16,8 @@ from app.sim.errors import Refused
 from app.sim.timeline import Timeline
 from tests.raft_lab.test_raft_lab import LAB, registered
 
+pytestmark = pytest.mark.long
+
 __all__ = ["registered"]
 
 

@@ -22,6 +22,8 @@ from app.sim.errors import Refused
 from app.texts import LANGS, _always, catalogue
 from protocols.registry import PROTOCOLS
 
+pytestmark = pytest.mark.long
+
 LAB = Path(__file__).with_name("lab")
 MISTAKES = {
     "votes-twice": ("TestUnreliable", "one-vote"),

@@ -14,6 +14,8 @@ from app.raft_lab.trying import Trial, _trials, run
 from app.raft_lab.witness import Witness
 from tests.raft_lab.test_raft_lab import LAB, registered
 
+pytestmark = pytest.mark.long
+
 __all__ = ["registered"]
 
 

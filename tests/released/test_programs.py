@@ -10,7 +10,11 @@ from copy import deepcopy
 from pathlib import Path
 from typing import Any
 
+import pytest
+
 from tests.released.programs import FILES, command, digests, findings
+
+pytestmark = pytest.mark.long
 
 FOUND = json.loads(gzip.decompress((Path(__file__).parent / "programs-1.json.gz").read_bytes()))
 

@@ -1,6 +1,5 @@
 """An error in one room stops that room and says so; the others notice nothing."""
 
-import gc
 import logging
 from collections.abc import AsyncIterator, Callable
 from contextlib import asynccontextmanager
@@ -104,7 +103,6 @@ async def two_rooms() -> AsyncIterator[tuple[Hub, Person, Person]]:
         yield hub, *(join(room) for room in rooms)  # type: ignore[misc]
     finally:
         await hub.stop()
-        gc.unfreeze()
 
 
 @pytest.mark.parametrize("damage", BREAKS)

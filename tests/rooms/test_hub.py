@@ -50,7 +50,6 @@ async def test_the_pump_lets_time_go_by_where_somebody_watches() -> None:
         assert hub.healthy
     finally:
         await hub.stop()
-        gc.unfreeze()
     assert took > 0.45, "10 ms take half a second at 1/50"
     assert 2 <= len(person.of("events")) <= took * 50 + 2
     assert other.tree.current.timeline.time == 0
@@ -74,7 +73,6 @@ async def test_the_pump_rests_until_somebody_comes(monkeypatch: pytest.MonkeyPat
         assert live.tree.current.timeline.time < 10_000, "the rest was no time of the room's"
     finally:
         await hub.stop()
-        gc.unfreeze()
 
 
 async def test_a_room_that_nobody_uses_ends_and_a_permanent_one_does_not() -> None:
@@ -86,7 +84,6 @@ async def test_a_room_that_nobody_uses_ends_and_a_permanent_one_does_not() -> No
         await until(lambda: idle not in hub.rooms)
     finally:
         await hub.stop()
-        gc.unfreeze()
     assert set(hub.rooms) == {watched, live}
 
 

@@ -48,6 +48,8 @@ from tests.sweeping import for_each
 from tests.zookeeper.chaos import ZooKeeperChaos, zookeeper_config
 from tests.zookeeper.tour import tour
 
+pytestmark = pytest.mark.long
+
 FIRST = 6000
 """Of so many events, the lines of a transcript are read."""
 PLACEHOLDER = re.compile(r"\{(\w+)\}")

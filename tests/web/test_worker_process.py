@@ -15,6 +15,8 @@ import pytest
 from app.sim.errors import Refused
 from app.work.process import WorkerProcess, pack
 
+pytestmark = pytest.mark.long
+
 
 def endless() -> None:
     deque(itertools.count(), 0)

@@ -29,6 +29,8 @@ from protocols.zookeeper.errors import ZooKeeperError
 from protocols.zookeeper.jute import ConnectRequest
 from tests.zookeeper.live import Live, Plain, eventually, live, together
 
+pytestmark = pytest.mark.long
+
 OPEN = (ops.Acl(31, "world", "anyone"),)
 
 

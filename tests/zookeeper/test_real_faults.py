@@ -19,6 +19,8 @@ from protocols.zookeeper import operations as ops
 from tests.serving import PATIENCE
 from tests.zookeeper.live import Live, Plain, eventually, live
 
+pytestmark = pytest.mark.long
+
 LOST = (ConnectionLoss, SessionExpiredError)
 
 

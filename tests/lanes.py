@@ -1,0 +1,45 @@
+"""The order of tests, so that no processor is idle and all workers end together.
+
+Each worker is given an equal part of the list. One that has done its part takes over the second half of what
+another has left. So each part begins with what should stay where it is: tests of a browser, which share its
+pages, and long ones. It ends with quick tests, which anybody can take over.
+"""
+
+from __future__ import annotations
+
+from itertools import groupby
+
+import pytest
+
+LONG = 3
+"""A browser's test that is marked as long counts as so many."""
+
+
+def in_lanes(items: list[pytest.Item], workers: int) -> list[pytest.Item]:
+    """Return the tests in the order in which so many workers should be given them. One begins with the long
+    tests that need no browser, and one with quick ones: it computes while the others wait."""
+    browser = [item for item in items if item.get_closest_marker("browser")]
+    others = [item for item in items if not item.get_closest_marker("browser")]
+    long = [item for item in others if item.get_closest_marker("long")]
+    quick = [item for item in others if not item.get_closest_marker("long")]
+    beginnings = [*_share_files(browser, max(1, workers - 2)), long]
+    ordered: list[pytest.Item] = []
+    for worker, beginning in enumerate(beginnings, 1):
+        ordered += beginning
+        lacking = max(0, len(items) * worker // workers - len(ordered))
+        ordered += quick[:lacking]
+        del quick[:lacking]
+    return ordered + quick
+
+
+def _share_files(items: list[pytest.Item], workers: int) -> list[list[pytest.Item]]:
+    """Give each file to the worker that has least to do, the largest file first."""
+    files = [list(file) for _, file in groupby(items, lambda item: item.path)]
+    shares: list[list[pytest.Item]] = [[] for _ in range(workers)]
+    for file in sorted(files, key=_weight, reverse=True):
+        min(shares, key=_weight).extend(file)
+    return shares
+
+
+def _weight(items: list[pytest.Item]) -> int:
+    return sum(LONG if item.get_closest_marker("long") else 1 for item in items)
