@@ -210,10 +210,10 @@ class Actor(Generic[S, Options]):
         self.options = options
         self.assemble()
         self.handlers: dict[type[Message], Handler[S]] = {
-            m: self.handler("on_" + snake_case(m.__name__)) for m in self.messages
+            m: self.handler(_handler_name(m.__name__)) for m in self.messages
         }
         self.timeouts: dict[str, Callable[[S, Effects], None]] = {
-            t: self.handler(f"on_{t}_timeout") for t in self.timers
+            t: self.handler(_handler_name(t, is_timer=True)) for t in self.timers
         }
 
     def assemble(self) -> None:
@@ -306,6 +306,13 @@ def field_table(state: type[State], edition: int = LATEST) -> tuple[Field, ...]:
 def durable_fields(state: type[State]) -> tuple[str, ...]:
     """Return the names (Python's) of the fields that survive a crash."""
     return tuple(f.name for f in field_table(state) if f.durable)
+
+
+@cache
+def _handler_name(of: str, is_timer: bool = False) -> str:
+    """Return the name of the handler of a message or a timer. It is the same object each time: for a new one
+    Python would search all base classes again."""
+    return f"on_{of}_timeout" if is_timer else f"on_{snake_case(of)}"
 
 
 @cache

@@ -8,6 +8,8 @@ return. What was tried before, with the same operations done and the same object
 from __future__ import annotations
 
 import inspect
+from collections.abc import Callable
+from functools import lru_cache
 from typing import Any
 
 from app.history.operation import History, Operation
@@ -51,6 +53,11 @@ def explains(model: Model, history: History, now: int, limit: int) -> bool | Non
 
 def _given_arguments(model: Model, o: Operation) -> tuple[Any, ...]:
     """Return the arguments that the client has named, as many of them as the operation takes."""
-    names = inspect.signature(getattr(model, o.command.op)).parameters
-    given = (o.command.key, o.command.value) if len(names) > 2 else (o.command.key or o.command.value,)
-    return given[: len(names) - 1]
+    taken = _count_parameters(getattr(model, o.command.op)) - 1
+    given = (o.command.key, o.command.value) if taken > 1 else (o.command.key or o.command.value,)
+    return given[:taken]
+
+
+@lru_cache(maxsize=64)
+def _count_parameters(operation: Callable[..., Any]) -> int:
+    return len(inspect.signature(operation).parameters)

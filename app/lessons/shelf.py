@@ -53,8 +53,10 @@ class Shelf:
         return self._read_lesson(*folders[name])
 
     def _read_lesson(self, folder: Path, own: bool) -> Lesson:
+        if not own:
+            return _read_shipped(folder)
         known = self._lessons.get(folder)
-        if known is None or (own and known.version != version_of(folder)):
+        if known is None or known.version != version_of(folder):
             known = self._lessons[folder] = read_lesson(folder, own)
         return known
 
@@ -94,6 +96,12 @@ def _of_the_program() -> list[Path]:
     """Return the folders of the lessons that come with the program. They are looked up only once, because a
     page asks for dozens of lessons by name, and these folders stay as they are."""
     return _lessons_in(HOME) + _lessons_in(exam.HOME)
+
+
+@cache
+def _read_shipped(folder: Path) -> Lesson:
+    """Read a lesson that comes with the program, once for all shelves."""
+    return read_lesson(folder, False)
 
 
 def _place(lesson: Lesson) -> tuple[bool, bool, int, int, str]:
