@@ -16,6 +16,7 @@ from importlib import import_module
 from pathlib import Path
 
 import pytest
+from _pytest.tmpdir import tmppath_result_key
 from hypothesis import settings
 from hypothesis.internal.conjecture import providers
 
@@ -118,6 +119,7 @@ def pytest_collection_finish() -> None:
 
 
 def pytest_runtest_setup(item: pytest.Item) -> None:
+    item.stash.setdefault(tmppath_result_key, {})  # `tmp_path` misses it after a second try, and fails
     for mark in item.iter_markers("needs"):
         need(*mark.args)
 

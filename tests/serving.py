@@ -45,6 +45,7 @@ class Served:
         self.http = httpx.Client(
             base_url=address,
             timeout=PATIENCE,
+            verify=False,  # it speaks plain HTTP, and would read all certificates of the machine first
             limits=httpx.Limits(keepalive_expiry=2),  # the server closes them after five
         )
         self._server = server

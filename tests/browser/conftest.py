@@ -17,8 +17,6 @@ from tests.serving import Served, serving
 FLAGS = (
     "--no-sandbox",
     "--disable-gpu",
-    # Python in a page runs for seconds: to compile it again for speed would cost more than it saves.
-    "--js-flags=--liftoff-only",
     "--disable-quic",
     "--no-first-run",
     "--disable-background-networking",
@@ -27,13 +25,26 @@ FLAGS = (
     # The address bar's own pages, one or two for each window, cost as much as a small page of ours. The other
     # features are those that Playwright turns off: a list of one's own takes the place of its.
     "--disable-features=WebUIOmniboxPopup,WebUIOmniboxAimPopup,DestroyProfileOnBrowserClose,HttpsUpgrades,"
-    "MediaRouter,OptimizationHints,PaintHolding,ThirdPartyStoragePartitioning",
+    "MediaRouter,OptimizationHints,PaintHolding,ThirdPartyStoragePartitioning,"
+    "SpareRendererForSitePerProcess",
 )
 WIDE, PROJECTOR, PHONE = (1440, 900), (1024, 768), (390, 844)
 
 PATIENCE_MS = 60_000
 """How long a test waits for what must come: a busy machine is slow, not wrong."""
 expect.set_options(timeout=PATIENCE_MS)
+
+THRIFTY = (
+    *FLAGS,
+    # A page lives for seconds: to compile its scripts or its Python again for speed costs more than it saves.
+    "--js-flags=--liftoff-only --no-opt --no-maglev --single-threaded-gc",
+    # Fewer processes pass fewer messages.
+    "--in-process-gpu",
+    "--enable-features=NetworkServiceInProcess2",
+)
+"""For tests. Benchmarks measure a browser as people have it."""
+TICKS = 8
+"""Batches of events a second: pages draw only four pictures."""
 
 OpenPage = Callable[..., Page]
 
@@ -43,7 +54,7 @@ def browser() -> Iterator[Browser]:
     """For this folder: while it is open its event loop runs, and other tests could run none of their own."""
     need("Playwright's driver", "Chromium")
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=find(), args=list(FLAGS))
+        browser = playwright.chromium.launch(executable_path=find(), args=list(THRIFTY))
         draw_seldom(browser)
         yield browser
         browser.close()
@@ -51,7 +62,9 @@ def browser() -> Iterator[Browser]:
 
 @pytest.fixture(scope="package")
 def served() -> Iterator[Served]:
-    with serving(rooms_per_minute=100_000, max_rooms=1_000, live_loopback_drives=True) as served:
+    with serving(
+        rooms_per_minute=100_000, max_rooms=1_000, live_loopback_drives=True, ticks_per_second=TICKS
+    ) as served:
         yield served
 
 

@@ -14,7 +14,7 @@ from app.lessons.runner import run_lesson
 from app.lessons.terms import places_of_explanation
 from app.sim.trace import as_plain_values
 from tests.browser.conftest import PHONE, PROJECTOR, WIDE, OpenPage
-from tests.browser.pages import Pages, at_rest, barriers, choose, dress, room_of
+from tests.browser.pages import Pages, at_rest, barriers, choose, drawn, dress, room_of
 from tests.browser.test_looks import nothing_serious_in_any_theme
 from tests.serving import Served, serving
 
@@ -471,6 +471,7 @@ def test_znodes_are_what_the_log_says_and_the_shells_what_was_typed(open_page: O
     tree = page.locator("#panel tbody tr")
     page.keyboard.press("b")
     to_the_end(page)
+    drawn(page)  # the button follows the latest call that the panel shows
     expect(tree.nth(1)).to_contain_text("/app")
     expect(page.locator("#panel .lz-fresh").first).to_have_text("1")
     page.locator(".l-follow button").click()

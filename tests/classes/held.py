@@ -14,7 +14,10 @@ class Browser:
     def __init__(self, served: Served) -> None:
         self.served = served
         self.http = httpx.Client(
-            base_url=served.address, timeout=PATIENCE, limits=httpx.Limits(max_keepalive_connections=0)
+            verify=False,  # as in `Served`
+            base_url=served.address,
+            timeout=PATIENCE,
+            limits=httpx.Limits(max_keepalive_connections=0),
         )
 
     @property
