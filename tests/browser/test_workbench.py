@@ -260,6 +260,14 @@ def test_a_later_visit_finds_what_was_written_and_begins_with_the_python_that_wa
         expect(page.locator(".bench-editor")).to_contain_text("Span(20_000)")
         assert not [text for text in said if "A new start" in text]
 
+        page.locator("[data-bench=start]").select_option("ring")
+        expect(page.locator(".bench-editor")).to_contain_text("Span(10_000)")
+        with page.expect_popup() as opened:  # it has all that the tab has, as a page that is reloaded
+            page.evaluate("open('/healthz')")
+        without_python(opened.value, page.url)
+        expect(opened.value.locator(".bench-editor")).to_contain_text("Span(10_000)")
+        opened.value.close()
+
 
 PROMISE = """
         if m.ballot > s.promised:

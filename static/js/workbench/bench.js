@@ -340,7 +340,7 @@ export class Bench {
 
   /** Something else; the draft before stays among the drafts. @param {{name: string, source: string, scenario?: string, id?: string}} written */
   replaceProgram(written) {
-    drafts.begin(written.id);
+    drafts.begin(written.id, written);
     this.task = null;
     if (location.hash) history.replaceState(null, '', location.pathname + location.search);
     this.take(written);

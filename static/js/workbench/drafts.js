@@ -4,6 +4,7 @@ import {keepForGood} from '../core/lasting.js';
 
 const KEY = 'quorumscope.draft.';
 const MINE = 'quorumscope.draft';
+const CHOSEN = 'quorumscope.chosen';
 const MOST = 20;
 
 /** @typedef {{name: string, source: string, scenario: string}} Written */
@@ -33,10 +34,19 @@ export function drafts() {
 /** Whether that was written here, as far as the browser knows. @param {string} source */
 export const isMine = source => drafts().some(draft => draft.source === source);
 
-/** This tab's, also after a reload; in a new tab the latest of all. @returns {Draft|undefined} */
+/** This tab's, also after a reload, or what was chosen there and not changed; in a new tab the latest of all.
+ * @returns {{name: string, source: string, scenario?: string}|undefined} */
 export function latestDraft() {
   const all = drafts();
-  return all.find(({id}) => id === readDrafts()) ?? all[0];
+  return all.find(({id}) => id === readDrafts()) ?? readChosen() ?? all[0];
+}
+
+function readChosen() {
+  try {
+    return JSON.parse(sessionStorage.getItem(CHOSEN) ?? 'null');
+  } catch {
+    return null;
+  }
 }
 
 function readDrafts() {
@@ -47,10 +57,12 @@ function readDrafts() {
   }
 }
 
-/** What is written from now on is another draft. @param {string} [id] or that one again */
-export function begin(id = '') {
+/** What is written from now on is another draft. @param {string} [id] or that one again
+ * @param {object|null} [chosen] what it begins with: that is no draft until somebody changes it */
+export function begin(id = '', chosen = null) {
   try {
     sessionStorage.setItem(MINE, id);
+    sessionStorage.setItem(CHOSEN, JSON.stringify(chosen));
   } catch {
     /* then there is one draft for all tabs */
   }
