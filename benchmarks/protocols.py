@@ -6,10 +6,12 @@ batches, as a room does.
 
 from __future__ import annotations
 
+import gc
 import statistics
 import time
 from collections.abc import Callable, Iterable
 
+from app.rooms.hub import GARBAGE
 from app.sim.build import build
 from app.sim.cluster import FOREVER, Cluster, Record
 from app.sim.config import read_config
@@ -57,6 +59,9 @@ def speed_with_laws(service: str) -> float:
     """Beside the speed without. The two runs take turns batch by batch: the machine's speed changes by more
     than laws cost, but not so quickly."""
     judged, unjudged = working(service, "full"), working(service, "full", judged=False)
+    gc.set_threshold(GARBAGE)  # as in a server; else one of the two pays for a search through everything
+    gc.collect()
+    gc.freeze()
     with_laws = without = 0.0
     while judged.seq < EVENTS:
         with_laws += run_batch(judged)
