@@ -149,6 +149,7 @@ def _compile(lab: Lab, go: GoTool, overlay: Overlay, program: Path) -> None:
         if (lab.root / name).is_file():
             shutil.copyfile(lab.root / name, home / name)
     command = [go.tool, "test", "-c", "-vet=off", "-mod=mod", f"-modfile={home / 'go.mod'}"]
+    command.append("-ldflags=-s -w")  # as `go test` links what it runs: for no debugger, and sooner
     done = subprocess.run(
         [*command, f"-overlay={overlay.write()}", f"-o={program}", "."],
         cwd=lab.package,
