@@ -33,6 +33,16 @@ without a graphics card sixty keep more than one processor busy. And whoever cou
 found out."""
 
 
+NOTE_CONNECTIONS = """
+  globalThis.testConnections = [];
+  for (const kind of ['WebSocket', 'EventSource', 'Worker'])
+    globalThis[kind] = new Proxy(globalThis[kind], {
+      construct: (...how) => testConnections[testConnections.push(Reflect.construct(...how)) - 1],
+    });
+"""
+"""So that they can be ended when the page is left."""
+
+
 def draw_seldom(browser: Browser) -> None:
     """Whatever is opened in it from now on draws few pictures."""
     for name in ("new_context", "new_page"):
@@ -41,7 +51,7 @@ def draw_seldom(browser: Browser) -> None:
 
 def _opened(open_it: Callable[..., Any], **options: Any) -> Any:
     made = open_it(**options)
-    made.add_init_script(FEW_FRAMES)
+    made.add_init_script(FEW_FRAMES + NOTE_CONNECTIONS)
     return made
 
 
@@ -50,13 +60,15 @@ LEAVE = """() => {
   localStorage.clear();
   sessionStorage.clear();
   Storage.prototype.setItem = () => {};
-  requestAnimationFrame = () => 0;
+  for (let timer = setTimeout(() => {}); timer; timer--) clearTimeout(timer);
+  requestAnimationFrame = setTimeout = setInterval = () => 0;
+  for (const open of testConnections) (open.close ?? open.terminate).call(open);
   document.documentElement.replaceChildren();
   history.replaceState(null, '', '/left');
 }"""
-"""What a visitor leaves behind is forgotten, and what the page still does is neither kept nor drawn. To go to
-an empty page instead costs a fourth of what a test's own page costs. Its address is now that of no page: none
-that is opened next is taken for this one."""
+"""What a visitor leaves behind is forgotten, and what the page still does is neither kept nor drawn. Its
+connections end, or its room would go on playing. To go to an empty page instead costs a fourth of what a
+test's own page costs. Its address is now that of no page: none that is opened next is taken for this one."""
 
 
 class Pages:

@@ -15,6 +15,8 @@ from app.sim.errors import Refused
 from app.sim.scenario import LARGEST, load_scenario
 from tests.growth import FREE, grows, work
 
+pytestmark = pytest.mark.long
+
 
 def test_no_shape_of_configuration_takes_long() -> None:
     assert not grows(read_cluster)

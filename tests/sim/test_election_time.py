@@ -10,6 +10,8 @@ import pytest
 
 from app.outage.published import CURVES, ELECTIONS, MEDIANS, curve, election
 
+pytestmark = pytest.mark.long
+
 
 @pytest.mark.parametrize("timeout", list(MEDIANS), ids=lambda t: f"{t[0]}-{t[1]}ms")
 def test_elections_take_as_long_as_published(timeout: tuple[int, int]) -> None:
