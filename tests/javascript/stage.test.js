@@ -8,7 +8,7 @@ import {baseLens} from '../../static/js/lenses/base.js';
 import {growth} from '../../static/js/lenses/growth.js';
 import hdfs from '../../static/js/lenses/hdfs.js';
 import tcc from '../../static/js/lenses/tcc.js';
-import {splitByLine} from '../../static/js/stage/gestures.js';
+import {gestures, splitByLine} from '../../static/js/stage/gestures.js';
 import {layout, line, ringDashes} from '../../static/js/stage/layout.js';
 import {cutLinks, shapes, slowLinks} from '../../static/js/stage/links.js';
 import {stopAt, wallsOf} from '../../static/js/stage/wall.js';
@@ -475,4 +475,25 @@ test('without ZooKeeper an operator makes a NameNode active before anybody write
   assert.deepEqual(asked({leader: '', on: ''}), ['tell n2 transition-to-active', 'request c1 mkdir /dir4']);
   assert.deepEqual(asked({leader: 'n1', on: ''}), ['request c1 mkdir /dir4']);
   assert.deepEqual(asked({leader: '', on: ' on hdfs'}), ['request c1 mkdir /dir4 on hdfs']);
+});
+
+test('two quick clicks on a node are no double click if the mouse was in its menu between them', () => {
+  /** @type {string[]} */ const seen = [];
+  const root = Object.assign(new EventTarget(), {
+    getBoundingClientRect: () => ({left: 0, top: 0}),
+    closest: () => null,
+  });
+  const on = {
+    find: () => ({kind: 'node', id: 'n1'}),
+    hover() {},
+    tap: () => seen.push('tap'),
+    double: () => seen.push('double'),
+  };
+  gestures(/** @type {any} */ (root), /** @type {any} */ (on));
+  const click = ['pointerdown', 'pointerup', 'click'];
+  for (const type of [...click, 'pointerleave', ...click, ...click]) {
+    const event = Object.defineProperty(new Event(type), 'timeStamp', {value: 1000});
+    root.dispatchEvent(Object.assign(event, {button: 0, pointerType: 'mouse'}));
+  }
+  assert.deepEqual(seen, ['tap', 'tap', 'double']);
 });

@@ -97,7 +97,9 @@ export function gestures(root, on) {
   root.addEventListener('click', click);
   root.addEventListener('pointercancel', cancel);
   root.addEventListener('pointerleave', e => {
-    if (!press && e.pointerType === 'mouse') on.hover({kind: '', id: ''}, 0, 0);
+    if (press || e.pointerType !== 'mouse') return;
+    last = {time: 0, key: ''}; // who has been in a menu meanwhile makes no second tap
+    on.hover({kind: '', id: ''}, 0, 0);
   });
   root.addEventListener('contextmenu', e => {
     const p = point(/** @type {any} */ (e));
