@@ -76,6 +76,13 @@ class Cluster:
         self.in_flight: dict[int, Event] = {}
         self.moved: dict[int, Transit] = {}
 
+    def __del__(self) -> None:
+        """Take apart the cycles of references, so that all is freed at once. Outages and searches try
+        thousands of copies, and the garbage collector would take a third of their time."""
+        for p in self.processes:
+            if hasattr(p, "out"):  # neither a keyframe's nor NOBODY
+                del p.out, p.machine
+
     def check(self, command: Command) -> None:
         """Refuse a command that no cluster of this kind can carry out."""
 

@@ -12,6 +12,7 @@ from functools import lru_cache
 from itertools import compress
 from operator import is_not
 from typing import Any, Protocol
+from weakref import ref
 
 from msgspec.structs import astuple
 
@@ -297,7 +298,8 @@ class ProcessEffects(Effects):
 
     def __init__(self, kernel: Kernel, p: Process) -> None:
         super().__init__()
-        self.kernel = kernel
+        self.kernel: Callable[[], Kernel] = ref(kernel)  # type: ignore[assignment]
+        """Weakly, so that a cluster is freed with its last reference. No handler runs after that."""
         self.p = p
         self.records_timers = kernel.full
         self.timer_changes: list[tuple[str, Any]] = []
@@ -307,11 +309,11 @@ class ProcessEffects(Effects):
     @property
     def now(self) -> int:
         """The time on the machine's clock."""
-        return self.p.machine.reads(self.kernel.now)
+        return self.p.machine.reads(self.kernel().now)
 
     def set_timer(self, name: str, span: Span) -> None:
         """Draw a length from `span` and set the timer. The event of the running handler will be the next."""
-        p, kernel = self.p, self.kernel
+        p, kernel = self.p, self.kernel()
         if isinstance(span, Exponential):
             delay = max(1, p.stream.exponential(span.mean))
         else:
@@ -334,7 +336,7 @@ class ProcessEffects(Effects):
         if count < AGAIN:
             self.hurried = (count + 1, since)
             return
-        now = self.kernel.now
+        now = self.kernel().now
         if now < since + AGAIN * SOON and self.p.service in PROTOCOLS and self.p.service not in SHIPPED:
             raise Faulty("own-hurries", node=self.p.node, timer=name, most=SOON)
         self.hurried = (0, now)

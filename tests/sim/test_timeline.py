@@ -10,6 +10,7 @@ from typing import Any
 import pytest
 
 from app.sim import timeline
+from app.sim.build import build
 from app.sim.cluster import FOREVER
 from app.sim.commands import Crash
 from app.sim.config import ClusterConfig
@@ -295,6 +296,18 @@ def test_what_is_trimmed_is_gone_at_once() -> None:
         t.advance(60_000_000, 10 * CHUNK)
         assert t.oldest_event > 2 * CHUNK
         assert early() is None
+    finally:
+        gc.enable()
+
+
+def test_so_is_a_branch_that_was_tried() -> None:
+    """Searches and outages try thousands, with the garbage collector held back."""
+    cluster = build(CONFIG)
+    gc.disable()
+    try:
+        gc.collect()
+        cluster.copy().run(FOREVER, CHUNK)
+        assert gc.collect() == 0
     finally:
         gc.enable()
 
