@@ -23,6 +23,7 @@ from hypothesis.internal.conjecture import providers
 from app.rooms.hub import GARBAGE
 from app.sim import scenario
 from protocols.registry import PROTOCOLS, put
+from tests import time_slices
 from tests.lanes import in_lanes
 from tests.needs import look_everywhere, need, report
 from tests.once import once
@@ -34,6 +35,7 @@ os.environ["QUORUMSCOPE_DATABASE"] = ":memory:"
 sys.dont_write_bytecode = False
 os.environ.pop("PYTHONDONTWRITEBYTECODE", None)
 look_everywhere()
+time_slices.lengthen()
 # A script's background job ignores Ctrl+C, and so would all programs that tests start and end that way.
 signal.signal(signal.SIGINT, signal.default_int_handler)
 gc.set_threshold(GARBAGE)
