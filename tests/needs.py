@@ -15,6 +15,7 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Callable, Iterable
+from contextlib import AbstractContextManager, nullcontext
 from functools import cache
 from pathlib import Path
 from typing import NamedTuple
@@ -134,11 +135,21 @@ def main() -> None:
     root = _root()
     if missing and root is not None and shutil.which("apt-get"):
         print(f"Installing what tests need and this machine lacks: {', '.join(missing)} …", flush=True)
-        _install(root, [NEEDS[name] for name in missing])
+        with _compiling():
+            _install(root, [NEEDS[name] for name in missing])
         is_here.cache_clear()
     if not is_here("Chromium") and is_here("Playwright's driver"):
         print("Downloading a Chromium for the tests …", flush=True)
         download()
+
+
+def _compiling() -> AbstractContextManager[object]:
+    """Start `tests.compiling`, and wait for it at the end. What fails there, the tests will report. Under
+    `sudo` it would leave files of root in the user's clone."""
+    if "SUDO_USER" in os.environ:
+        return nullcontext()
+    unheard = subprocess.DEVNULL
+    return subprocess.Popen([sys.executable, "-m", "tests.compiling"], stdout=unheard, stderr=unheard)
 
 
 def _root() -> list[str] | None:
