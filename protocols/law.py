@@ -44,6 +44,14 @@ class Ledger(Generic[T]):
         self._shared.append(item)
         self._length += 1
 
+    def setdefault(self, at: int, item: T) -> T:
+        """Return the item in this place, or `item` if none is kept there. Beyond the last, it is added."""
+        at -= self.first
+        if at >= self._length:
+            self.add(item)
+            return item
+        return self._shared[at] if at >= 0 else item
+
     def __len__(self) -> int:
         return self.first + self._length
 
@@ -80,10 +88,10 @@ class Table(Generic[K, T]):
         return [(key, item) for key, (place, item) in self._shared.items() if first <= place < end]
 
     def setdefault(self, key: K, item: T) -> T:
-        known = self.get(key)
-        if known is not None:
-            return known
-        if key in self._shared or len(self._shared) != self._length or self._length == 2 * self._most:
+        found = self._shared.get(key)
+        if found and self._length - self._most <= found[0] < self._length:
+            return found[1]
+        if found or len(self._shared) != self._length or self._length == 2 * self._most:
             self._keep(self.items())
         self._shared[key] = self._length, item
         self._length += 1
@@ -94,14 +102,14 @@ class Table(Generic[K, T]):
         self._shared = {key: (place, item) for place, (key, item) in enumerate(items)}
         self._length = len(self._shared)
 
-    def __getattr__(self, name: str) -> Any:
-        """Read a moment that was kept when the items were in one map, `_known`, and their keys in a list."""
-        if name not in ("_shared", "_length") or "_known" not in vars(self):
-            raise AttributeError(name)
-        known, order = vars(self).pop("_known"), vars(self).pop("_order")
+    def __setstate__(self, kept: dict[str, Any]) -> None:
+        """Read a moment, also one of when the items were in one map, `_known`, and their keys in a list."""
+        if "_known" not in kept:
+            vars(self).update(kept)
+            return
+        self._most, known, order = kept["_most"], kept["_known"], kept["_order"]
         latest = [order[at] for at in range(len(order) - len(known), len(order))]
         self._keep([(key, known[key]) for key in latest])
-        return vars(self)[name]
 
     def copy(self) -> Table[K, T]:
         twin: Table[K, T] = Table(self._most)
@@ -142,14 +150,14 @@ class Latest(Generic[T]):
             self.forgotten = number - self._most
             self._pages.pop(self.forgotten // PAGE - 1, None)
 
-    def __getattr__(self, name: str) -> dict[int, dict[int, T]]:
-        """Make the pages of a moment that was kept when there was one map, `_known`, in their place."""
-        if name != "_pages" or "_known" not in vars(self):
-            raise AttributeError(name)
-        self._pages = {}
-        for number, item in vars(self).pop("_known").items():
+    def __setstate__(self, kept: dict[str, Any]) -> None:
+        """Read a moment, also one of when there was one map, `_known`, in the place of the pages."""
+        if "_known" not in kept:
+            vars(self).update(kept)
+            return
+        self._most, self._pages, self.forgotten = kept["_most"], {}, kept["forgotten"]
+        for number, item in kept["_known"].items():
             self._pages.setdefault(number // PAGE, {})[number] = item
-        return self._pages
 
     def copy(self) -> Latest[T]:
         twin: Latest[T] = Latest(self._most)

@@ -21,7 +21,7 @@ from typing import Any
 import msgspec
 
 from protocols.actor import Actor, Part
-from protocols.law import Judges, Law
+from protocols.law import Judges, Latest, Law, Table
 from protocols.registry import PROTOCOLS, until_replaced
 
 MARK = ("app.sim.records", "kind")
@@ -135,6 +135,9 @@ def _assembler(found: Any, fields: tuple[str, ...], lacking: bool) -> Callable[.
         made = (plain or found).__new__(found, *values[:own])
         if own and plain.__init__ is not object.__init__:  # a list's items, for example
             plain.__init__(made, *values[:own])
+        if found in (Table, Latest):  # they had other fields once
+            made.__setstate__(dict(zip(fields, values, strict=True)))
+            return made
         for name, value in zip(fields[own:], values[own:], strict=True):
             object.__setattr__(made, name, value)  # it may be frozen
         return made

@@ -22,8 +22,11 @@ def newly_accepted(s: MultiPaxosState, before: Mapping[str, Any]) -> list[Vote]:
     """Return what this change has accepted; most changes accept nothing, or one proposal."""
     if "accepted" not in before:
         return []
-    old = before["accepted"]
-    return [(slot, p.ballot, p.value) for slot, p in s.accepted.items() if old.get(slot) is not p]
+    old, new = before["accepted"], []
+    for slot, p in s.accepted.items():
+        if old.get(slot) is not p:
+            new.append((slot, p.ballot, p.value))
+    return new
 
 
 def newly_heard(node: str, s: MultiPaxosState, told: Mapping[int, tuple[str, ...]]) -> list[Cast]:
@@ -33,7 +36,9 @@ def newly_heard(node: str, s: MultiPaxosState, told: Mapping[int, tuple[str, ...
         known = told.get(slot, ())
         if names is not known:
             vote = slot, s.ballot, proposed_value(s, slot)
-            heard += [(name, vote) for name in names if name != node and name not in known]
+            for name in names:
+                if name not in known and name != node:
+                    heard.append((name, vote))
     return heard
 
 
@@ -127,14 +132,16 @@ class OnlyChosenLearned(votes.CountsVotes[MultiPaxosState]):
             return None
         if node not in self.votes.acceptors:
             meet(self.votes, node, s)
-        if "accepted" in before:
-            for vote in newly_accepted(s, before):  # that it may yet be lost in a crash does not matter here
+            for vote in newly_accepted(s, before):
                 self.votes.add(node, vote)
+        elif "accepted" in before:
+            for vote in newly_accepted(s, before):  # that it may yet be lost in a crash does not matter here
+                self.votes.count(node, vote)
         if "log" not in before:
             return None
-        for slot in range(len(before["log"]) + 1, len(s.log) + 1):
-            if not self.votes.is_chosen(slot, s.log.of(slot)):
-                return {"node": node, "slot": slot, "op": s.log.of(slot) or "no-op"}
+        for slot, value in s.log.beyond(before["log"]):
+            if not self.votes.is_chosen(slot, value):
+                return {"node": node, "slot": slot, "op": value or "no-op"}
         return None
 
 
@@ -223,10 +230,9 @@ class StateMachineSafety(Law[MultiPaxosState]):
     def judge(self, node: str, s: MultiPaxosState, before: Mapping[str, Any]) -> dict[str, Any] | None:
         for slot in range(before["executed"] + 1, s.executed + 1):
             value = s.log.of(slot)
-            if slot > len(self.executed):
-                self.executed.add((value, node))
-            elif slot > self.executed.first and self.executed[slot - 1][0] != value:
-                return {"slot": slot, "first": self.executed[slot - 1][1], "second": node}
+            first, by = self.executed.setdefault(slot - 1, (value, node))
+            if first != value:
+                return {"slot": slot, "first": by, "second": node}
         return None
 
     def copy(self) -> Self:

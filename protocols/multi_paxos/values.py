@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Iterable, Iterator
 from typing import TypeVar
 
 from protocols.shared_list import SharedList
@@ -27,6 +27,10 @@ class Values(SharedList[T]):
         """Return the values of slot `first` and later ones, at most `most` of them."""
         last = self._held if most is None else min(first - 1 + most, self._held)
         return tuple(self._shared[first - 1 : last])
+
+    def beyond(self, old: Values[T]) -> Iterator[tuple[int, T]]:
+        """Return the slots after the last one of `old`, each with its value."""
+        return enumerate(self._shared[old._held : self._held], old._held + 1)
 
     def append(self, values: Iterable[T]) -> Values[T]:
         """Return these values, and then `values`."""

@@ -8,6 +8,7 @@ writes handles nothing), or once another node has heard of it (what is sent is d
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
+from itertools import product
 from typing import Any, Self
 
 from protocols.law import Latest, Law, S
@@ -23,6 +24,12 @@ Slot = tuple[Proposed | None, dict[Proposed, frozenset[str]]]
 """What was first seen to be chosen there, and who voted for something else: votes for it change nothing."""
 UNDECIDED: Slot = None, {}
 NOBODY: frozenset[str] = frozenset()
+PROMISING = "promised", "promises", "ballot"
+
+
+def chosen(proposed: Proposed, cast: Mapping[Proposed, frozenset[str]]) -> Slot:
+    """Return a slot with these votes in which `proposed` is chosen."""
+    return proposed, {other: names for other, names in cast.items() if other[1] != proposed[1]}
 
 
 class Votes:
@@ -45,21 +52,35 @@ class Votes:
             if acceptor not in names:
                 self.slots.put(slot, (first, {**cast, proposed: names | {acceptor}}))
 
-    def first(self, slot: int) -> Proposed | None:
-        """Return what was first seen to be chosen in `slot`, or None."""
-        return self.slots.get(slot, UNDECIDED)[0]
+    def count(self, acceptor: str, vote: Vote) -> Proposed | None:
+        """Add a vote once all acceptors have joined, and record what it chooses. Returns what was chosen in
+        its slot before, if that is another value."""
+        slot, ballot, value = vote
+        first, cast = self.slots.get(slot, UNDECIDED)
+        if first is not None:
+            if first[1] == value:
+                return None  # most votes come when their value is chosen already
+            self.add(acceptor, vote)
+            return first
+        proposed = ballot, value
+        names = cast.get(proposed, NOBODY) | {acceptor}
+        if self.is_majority(names):
+            self.slots.put(slot, chosen(proposed, cast))
+        else:
+            self.slots.put(slot, (None, {**cast, proposed: names}))
+        return None
 
     def choose(self, slot: int, proposed: Proposed) -> None:
         """Record that `proposed` was chosen, whoever voted for it, unless something else was before."""
         first, cast = self.slots.get(slot, UNDECIDED)
         if first is None:
-            self.slots.put(slot, (proposed, {p: names for p, names in cast.items() if p[1] != proposed[1]}))
+            self.slots.put(slot, chosen(proposed, cast))
 
     def is_chosen(self, slot: int, value: Any) -> bool:
         """Return whether a majority has accepted `value` in one ballot. Of what is too long ago, it is
         believed."""
         first, cast = self.slots.get(slot, UNDECIDED)
-        if slot <= self.slots.forgotten or (first is not None and first[1] == value):
+        if (first is not None and first[1] == value) or slot <= self.slots.forgotten:
             return True
         for proposed, names in cast.items():
             if proposed[1] == value and self.is_majority(names):
@@ -113,7 +134,7 @@ class Agreement(CountsVotes[S]):
         """Return the votes that `node` has cast for good, because it handled something and accepted `new`."""
         cast = self.latest.pop(node, ())
         if new:
-            self.latest[node] = tuple([(node, vote) for vote in new])
+            self.latest[node] = ((node, new[0]),) if len(new) == 1 else tuple(product([node], new))
         return cast
 
     def clash(self, cast: Iterable[Cast]) -> tuple[Vote, Vote] | None:
@@ -121,13 +142,9 @@ class Agreement(CountsVotes[S]):
         if self.kept:
             cast, self.kept = (*self.kept, *cast), ()
         for acceptor, vote in cast:
-            slot, _, value = vote
-            first = self.votes.first(slot)
-            if first is not None and first[1] == value:
-                continue  # most votes come when their value is chosen already
-            self.votes.add(acceptor, vote)
-            if self.votes.is_chosen(slot, value) and first is not None:
-                return (slot, *first), vote
+            first = self.votes.count(acceptor, vote)
+            if first is not None and self.votes.is_chosen(vote[0], vote[2]):
+                return (vote[0], *first), vote
         return None
 
     def copy(self) -> Self:
@@ -152,6 +169,8 @@ class PromiseKept(Law[Any]):
 
     def judge(self, node: str, s: Any, before: Mapping[str, Any]) -> dict[str, Any] | None:
         self.now[node] = s.promised
+        if self.given.get(node) is s.promised and before.keys().isdisjoint(PROMISING):
+            return None  # mostly it accepts one more proposal of the same ballot
         concerned = [node]
         if not self.has_crashed(s):  # a node that goes on has kept on disk what it promised before
             self.give(node, before.get("promised", s.promised))

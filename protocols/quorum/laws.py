@@ -13,6 +13,8 @@ from protocols.quorum.state import QuorumOptions, QuorumState, Work
 from protocols.quorum.versions import Stamp, Version, Versions, covers, includes, merge
 
 Broken = dict[str, Any] | None
+Promises = dict[Stamp, tuple[str, str]]
+"""The writes of a key that a node has acknowledged, with their values, and for whom."""
 
 
 class QuorumLaw(Law[QuorumState]):
@@ -54,7 +56,11 @@ def changed_work(s: QuorumState, before: Mapping[str, Any]) -> list[tuple[Work |
     if s.done and "done" in before:
         c = s.done.command
         now = {**now, f"{c.client}/{c.serial}": s.done}
-    return [(earlier.get(name), work) for name, work in now.items() if earlier.get(name) is not work]
+    changed = []
+    for name, work in now.items():
+        if (old := earlier.get(name)) is not work:
+            changed.append((old, work))
+    return changed
 
 
 def own_version(work: Work) -> Version | None:
@@ -64,6 +70,15 @@ def own_version(work: Work) -> Version | None:
         if version.serial == c.serial and version.client == c.client:
             return version
     return None
+
+
+def still_held(promises: Promises, versions: Versions) -> Promises:
+    """Return the promises for these very versions."""
+    held = {}
+    for v in versions:
+        if promise := promises.get(v.stamp):
+            held[v.stamp] = promise
+    return held
 
 
 class Durable(Stores):
@@ -76,8 +91,8 @@ class Durable(Stores):
 
     def __init__(self, options: QuorumOptions) -> None:
         super().__init__(options)
-        self.promised: dict[str, dict[str, dict[Stamp, tuple[str, str]]]] = {}
-        """For each node and key: the writes that it has acknowledged, with their values, and for whom."""
+        self.promised: dict[str, dict[str, Promises]] = {}
+        """By node and key."""
 
     def judge(self, node: str, s: QuorumState, before: Mapping[str, Any]) -> Broken:
         self.stores[node] = s.store
@@ -108,20 +123,15 @@ class Durable(Stores):
         store = self.stores.get(node, {})
         for key, promises in self.promised.get(node, {}).items():
             versions = store.get(key, ())
-            if len(versions) == len(promises) == 1 and versions[0].stamp in promises:
-                continue  # mostly it has just what it promised
-            held = [v.stamp for v in versions]
-            for stamp, (value, home) in promises.items():
-                kept = (
-                    stamp in held
-                    or self.has_write(node, key, stamp)
-                    or (home and self.has_write(home, key, stamp))
-                )
-                if not kept:
-                    return {"node": node, "key": key, "value": value}
-            if len(promises) > len(held):
-                left = {stamp: promise for stamp, promise in promises.items() if stamp in held}
-                self.promised[node] = {**self.promised[node], key: left}
+            for stamp in promises:
+                if versions and versions[0].stamp is stamp:
+                    continue  # mostly it has just what it promised
+                if not includes(self.options.versions, versions, stamp):
+                    value, home = promises[stamp]
+                    if not (home and self.has_write(home, key, stamp)):
+                        return {"node": node, "key": key, "value": value}
+            if len(promises) > len(versions):
+                self.promised[node] = {**self.promised[node], key: still_held(promises, versions)}
         return None
 
 
@@ -141,14 +151,18 @@ class Written(Stores):
             if version is None:
                 continue
             key = work.command.key
-            replicas = [n for n in work.asked if n not in work.stood_in]
-            able = sorted(self.stores) if self.options.sloppy else replicas
-            have = [n for n in able if self.has_write(n, key, version.stamp)]
-            if len(have) < work.need:
-                return {
-                    "node": node, "key": key, "value": version.value, "have": len(have), "need": work.need
-                }  # fmt: skip
+            have = self.count_copies(work, version.stamp)
+            if have < work.need:
+                return {"node": node, "key": key, "value": version.value, "have": have, "need": work.need}
         return None
+
+    def count_copies(self, work: Work, stamp: Stamp) -> int:
+        """Return how many of the nodes that count have this write, up to as many as it needs."""
+        have, sloppy = 0, self.options.sloppy
+        for other in self.stores if sloppy else work.asked:
+            if have < work.need and (sloppy or other not in work.stood_in):
+                have += self.has_write(other, work.command.key, stamp)
+        return have
 
 
 class LaterWins(QuorumLaw):
@@ -211,9 +225,10 @@ class VersionUnique(QuorumLaw):
                 if not v.stamp.node:
                     continue  # it was there before time began
                 dot = (v.stamp.node, v.stamp.counter)
-                if node != v.stamp.node:  # its own may not be on disk yet
-                    self.writes.setdefault(dot, v)
-                first = self.writes.get(dot) or v
+                is_own = node == v.stamp.node  # then it may not be on disk yet
+                first = (self.writes.get(dot) or v) if is_own else self.writes.setdefault(dot, v)
+                if first is v:
+                    continue
                 if (first.client, first.serial, first.value) != (v.client, v.serial, v.value):
                     return {"node": dot[0], "number": dot[1], "first": first.value, "second": v.value}
         return None

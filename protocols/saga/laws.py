@@ -20,7 +20,7 @@ class Steps(Law[SagaState]):
 
     def note(self, node: str, s: SagaState, before: Mapping[str, Any]) -> list[tuple[str, Done]]:
         """Record the steps that have just changed, and return them."""
-        new = changed_steps(s, before) if "steps" in before else []
+        new = changed_steps(s, before)
         for txn, done in new:
             steps = self.steps[txn] = self.steps[txn].copy() if txn in self.steps else {}
             steps[done.number] = node, done.status
@@ -44,7 +44,7 @@ def changed_steps(s: SagaState, before: Mapping[str, Any]) -> list[tuple[str, Do
 
 def ended_sagas(s: SagaState, before: Mapping[str, Any]) -> list[str]:
     """Return the sagas that have just ended; a crash ends none."""
-    if not s.role or "sagas" not in before or before["sagas"].keys() <= s.sagas.keys():
+    if not s.role or before["sagas"].keys() <= s.sagas.keys():
         return []
     return sorted(before["sagas"].keys() - s.sagas.keys())
 
@@ -57,14 +57,14 @@ class ReverseOrder(Steps):
     fields = frozenset({"steps", "sagas"})
 
     def judge(self, node: str, s: SagaState, before: Mapping[str, Any]) -> dict[str, Any] | None:
-        for txn, done in self.note(node, s, before):
+        for txn, done in self.note(node, s, before) if "steps" in before else ():
             if done.status in ("compensated", "kept"):
                 later = [
                     n for n, (_, status) in self.steps[txn].items() if n > done.number and status == "done"
                 ]
                 if later:
                     return {"txn": txn, "number": done.number, "later": max(later)}
-        for txn in ended_sagas(s, before):
+        for txn in ended_sagas(s, before) if "sagas" in before else ():
             self.steps.pop(txn, None)
         return None
 
@@ -77,8 +77,9 @@ class AllOrNothing(Steps):
     fields = frozenset({"steps", "sagas"})
 
     def judge(self, node: str, s: SagaState, before: Mapping[str, Any]) -> dict[str, Any] | None:
-        self.note(node, s, before)
-        for txn in ended_sagas(s, before):
+        if "steps" in before:
+            self.note(node, s, before)
+        for txn in ended_sagas(s, before) if "sagas" in before else ():
             steps = self.steps.pop(txn, {})
             left = [n for n, (_, status) in steps.items() if status in ("done", "kept")]
             undone = [n for n, (_, status) in steps.items() if status in ("refused", "compensated")]

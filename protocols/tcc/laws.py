@@ -147,7 +147,10 @@ class AllReserved(Law[TccState]):
             self.tried.setdefault((node, txn), True)
             if s.statement[txn][-1] != "confirm":
                 continue
-            missing = [other for other in self.participants if not self.tried.get((other, txn))]
+            missing = []
+            for other in self.participants:
+                if other != node and not self.tried.get((other, txn)):
+                    missing.append(other)
             if missing:
                 return {"node": node, "txn": txn, "missing": min(missing)}
         return None
@@ -192,12 +195,13 @@ class AllOrNothing(Law[TccState]):
     def find(self, txn: str, paid: bool) -> str:
         """Return a participant that has confirmed (if `paid`), or one that has neither confirmed nor reserved
         (if not), or "" if there is none."""
+        last = "confirm" if paid else "cancel"
         for name, statement in self.statements.items():
             lines = statement.get(txn)
             if lines is None:
                 if not paid and number(txn) > self.forgotten[name]:
                     return name
-            elif lines[-1] == ("confirm" if paid else "cancel"):
+            elif lines[-1] == last:
                 return name
         return ""
 

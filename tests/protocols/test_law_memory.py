@@ -7,7 +7,7 @@ import random
 from rpds import HashTrieMap
 
 from app.sim.records import read, write
-from protocols.law import Ledger, Table
+from protocols.law import Latest, Ledger, Table
 
 MOST = 5
 
@@ -41,3 +41,18 @@ def test_a_table_is_read_as_it_was_written_when_it_had_two_lists() -> None:
     assert table.items() == [("g", 7), ("h", 8)]
     assert table.setdefault("i", 9) == 9
     assert table.items() == [("h", 8), ("i", 9)]
+
+
+def test_numbered_items_are_read_as_they_were_written_when_they_had_no_pages() -> None:
+    old: Latest[str] = Latest.__new__(Latest)
+    vars(old).update(_most=3, _known=HashTrieMap({7: "a", 9: "c"}), forgotten=6)
+    latest = read(write(old))
+    assert sorted(latest.items()) == [(7, "a"), (9, "c")]
+    latest.put(10, "d")
+    assert sorted(read(write(latest)).items()) == [(9, "c"), (10, "d")]
+
+
+def test_a_ledger_gives_the_first_item_of_a_place_unless_it_is_forgotten() -> None:
+    ledger: Ledger[str] = Ledger(2)
+    assert [ledger.setdefault(at, item) for at, item in enumerate("abcde")] == [*"abcde"]
+    assert [ledger.setdefault(at, "x") for at in range(5)] == [*"xxcde"]
