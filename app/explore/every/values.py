@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Callable, Hashable, Mapping, Set
+from collections.abc import Callable, Hashable, Mapping, Sequence, Set
 from functools import lru_cache
 from types import BuiltinFunctionType, FunctionType, MethodType
 from typing import Any, TypeVar, cast
@@ -31,31 +31,52 @@ def essence_of(value: Any) -> Hashable:
 @lru_cache(maxsize=1_000)
 def _essence_of(kind: Any) -> Callable[[Any, Part], Hashable]:
     """Return the function that computes the essence of values of this class. Most parts are plain: they are
-    looked at here, because a call for each would take longer than all the rest."""
+    looked at there, because a call for each would take longer than all the rest. Values have so few parts
+    that a loop is quicker than a comprehension."""
     if issubclass(kind, type) or kind in ROUTINES:
         return lambda value, part: cast(Hashable, value)
     if kind is bool or kind is float:
         return lambda value, part: (kind, value)  # 1 == True == 1.0
     if issubclass(kind, msgspec.Struct):
-        return lambda value, part: (kind, *[v if type(v) in PLAIN else part(v) for v in astuple(value)])
+        return _essence_of_struct
     if issubclass(kind, tuple | list):
-        return lambda value, part: (kind, *[v if type(v) in PLAIN else part(v) for v in value])
+        return _essence_of_sequence
     if issubclass(kind, Mapping):
-        return lambda value, part: (
-            kind,
-            frozenset(
-                [
-                    (key if type(key) in PLAIN else part(key), item if type(item) in PLAIN else part(item))
-                    for key, item in value.items()
-                ]
-            ),
-        )
+        return _essence_of_mapping
     if issubclass(kind, Set):
         return lambda value, part: (
             kind,
             frozenset([v if type(v) in PLAIN else part(v) for v in value]),
         )
     return _essence_of_object(kind)
+
+
+def _essence_of_struct(value: msgspec.Struct, part: Part) -> Hashable:
+    found: list[Hashable] = [type(value)]
+    for v in astuple(value):
+        found.append(v if type(v) in PLAIN else part(v))
+    return tuple(found)
+
+
+def _essence_of_sequence(value: Sequence[Any], part: Part) -> Hashable:
+    found: list[Hashable] = [type(value)]
+    for v in value:
+        found.append(v if type(v) in PLAIN else part(v))
+    return tuple(found)
+
+
+def _essence_of_mapping(value: Mapping[Any, Any], part: Part) -> Hashable:
+    found = []
+    for key, v in value.items():
+        found.append((key if type(key) in PLAIN else part(key), v if type(v) in PLAIN else part(v)))
+    return type(value), frozenset(found)
+
+
+def _essence_of_attributes(value: object, part: Part) -> Hashable:
+    found = []
+    for name, v in vars(value).items():
+        found.append((name, v if type(v) in PLAIN else part(v)))
+    return type(value), frozenset(found)
 
 
 def _essence_of_object(kind: Any) -> Callable[[Any, Part], Hashable]:
@@ -68,7 +89,7 @@ def _essence_of_object(kind: Any) -> Callable[[Any, Part], Hashable]:
         own = [name for name in slots_of(kind) if name not in SharedList.__slots__]
         return lambda value, part: (kind, *map(part, value), None, *[part(getattr(value, n)) for n in own])
     if _has_attributes_alone(kind):
-        return lambda value, part: (kind, *_attributes(vars(value), part))
+        return _essence_of_attributes
     return lambda value, part: (kind, *_parts_of_copy(value, part))
 
 
@@ -81,18 +102,6 @@ def _has_attributes_alone(kind: Any) -> bool:
         and not any(vars(each).get("__slots__") for each in kind.__mro__)
         and all(getattr(kind, hook, None) is getattr(object, hook, None) for hook in hooks)
     )
-
-
-def _attributes(values: Mapping[str, Any], part: Part) -> tuple[Hashable, ...]:
-    """Return the names of all attributes, sorted, and then their essences."""
-    names = _sorted_names(tuple(values))
-    found = map(values.__getitem__, names)
-    return (names, *[v if type(v) in PLAIN else part(v) for v in found])
-
-
-@lru_cache(maxsize=1_000)
-def _sorted_names(names: tuple[str, ...]) -> tuple[str, ...]:
-    return tuple(sorted(names))
 
 
 def _parts_of_copy(value: Any, part: Part) -> tuple[Hashable, ...]:
