@@ -25,7 +25,6 @@ Kind = Literal[
     "follow",  # it follows `peer`
     "lose",  # it has lost its leader, `peer`
     "resign",  # it gives up leading by itself; `why`
-    "depose",  # it learns of a newer term, from `peer`, and no longer leads
     "transfer",  # it hands leadership over to `peer`
     "cut",  # it has lost its connection to `peer`; `why`
     "join",  # it is connected to `peer` again

@@ -125,8 +125,3 @@ class RaftPlay(Play):
 
     def show_resign(self, event: Moment, me: str) -> None:
         self.tape.add("timeout", me, body=("quorum",), patch=self.changes_of_follower(None))
-
-    def show_depose(self, event: Moment, me: str) -> None:
-        self.tape.add(
-            "timeout", me, body=("quorum",), patch=[*self.term(event), *self.changes_of_follower(None)]
-        )

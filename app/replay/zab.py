@@ -74,5 +74,3 @@ class ZabPlay(Play):
 
     def show_resign(self, event: Moment, me: str) -> None:
         self.show_look(event, me)
-
-    show_depose = show_resign
