@@ -112,7 +112,7 @@ def report() -> list[Ratio]:
         Ratio("Raft, traffic recorded / simpy ping traffic", found["traffic"] / found["simpy"], 2.0, True),
         Ratio(
             "Raft's messages a second, traffic recorded / RaftScope's model, which records nothing",
-            found["traffic"] * share() / found["raftscope"], 1.5, True,
+            found["traffic"] * share() / found["raftscope"], 3, True,
         ),
         Ratio("recording on / off", found["traffic"] / found["none"], 0.60, True),
         Ratio("patches, reasons and laws too / bare heap loop", found["full"] / found["heap"], 0.12, True),

@@ -30,7 +30,7 @@ PHONE: dict[str, Any] = {
 }
 NETWORK = {"offline": False, "latency": 150, "downloadThroughput": 1.6e6 / 8, "uploadThroughput": 750e3 / 8}
 SLOWER = 4
-GOAL = 2.0
+GOAL = 0.7
 CLASS = "phone, from the join page to the class's picture"
 LARGE = 1_000
 """Characters of a socket's text that is compressed, as app/server/uvicorn_server.py does it."""
