@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import {layout} from '../../static/js/stage/layout.js';
-import {wallsOf} from '../../static/js/stage/wall.js';
+import {placeBeside, wallsOf} from '../../static/js/stage/wall.js';
 
 test('on a phone a partition’s wall passes between what is written under the nodes', () => {
   for (const [count, groups] of /** @type {[number, string[][]][]} */ ([
@@ -36,6 +36,32 @@ test('on a phone a partition’s wall passes between what is written under the n
         const isOn =
           Math.abs(x - label.x) < 40 * box.unit && y > label.name - 12 * box.unit && y < label.strip + box.cellHeight;
         assert.ok(!isOn, `${count} nodes: the wall crosses a log at ${x}, ${y}`);
+      }
+    }
+  }
+});
+
+test('on a phone what a side can do is written on that side, where no node covers it', () => {
+  const ids = ['n1', 'n2', 'n3', 'n4', 'n5'];
+  for (const height of [340, 420, 520]) {
+    const box = layout(390, height, ids, ['c1'], {top: 34});
+    for (const [i, first] of ids.entries()) {
+      const two = [first, ids[(i + 1) % 5]];
+      const [[a, b]] = wallsOf(box, [two, ids.filter(id => !two.includes(id))]);
+      const sideOf = (/** @type {{x: number, y: number}} */ p) =>
+        Math.sign((b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x));
+      for (const words of [
+        ['2 of 5', 'cannot commit'],
+        ['2/5', '无法提交'],
+      ]) {
+        const place = placeBeside(box, [a, b], two, words);
+        const what = `${words[0]} beside ${two}, ${height} high`;
+        assert.ok(place, what);
+        assert.equal(sideOf(place), sideOf(box.nodes[first]), what);
+        for (const {x, y} of Object.values(box.nodes)) {
+          const gaps = [Math.abs(x - place.x) - place.wide, Math.abs(y - place.y) - place.high];
+          assert.ok(Math.hypot(...gaps.map(gap => Math.max(0, gap))) > box.r, what);
+        }
       }
     }
   }

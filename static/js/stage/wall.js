@@ -8,6 +8,8 @@ import {Scene} from './situation.js';
 /** @typedef {import('../types.js').View} View */
 /** @typedef {{x: number, y: number}} Point */
 /** @typedef {[Point, Point]} Segment */
+/** @typedef {{node: Point, r: number, x: number, half: number, top: number, bottom: number}} Taken a disc, and what is written of it */
+/** @typedef {Point & {unit: number, wide: number, high: number}} Place of words: their size, and how far they reach from their middle */
 
 /** @param {string[][]} groups @param {string} a @param {string} b */
 export function isSeparated(groups, a, b) {
@@ -41,8 +43,8 @@ function findWalls(box, groups) {
   });
   if (gaps.length !== 2) return gaps.map(gap => [{x: box.cx, y: box.cy}, pointIn(box, gap, 0.5)]);
   const across = ([a, b] = MIDDLE) => /** @type {Segment} */ ([pointIn(box, gaps[0], a), pointIn(box, gaps[1], b)]);
-  const isFree = (/** @type {number} */ print) => (/** @type {number[]} */ way) => isClear(box, across(way), print);
-  return [across(box.narrow ? (WAYS.find(isFree(PRINT)) ?? WAYS.find(isFree(0))) : undefined)];
+  const passes = (/** @type {number} */ print) => (/** @type {number[]} */ way) => isClear(box, across(way), print);
+  return [across(box.narrow ? (WAYS.find(passes(PRINT)) ?? WAYS.find(passes(0))) : undefined)];
 }
 
 /** Between neighbours, outside the ring. @param {Layout} box @param {{from: number, to: number}} gap @param {number} share of the way between them */
@@ -65,21 +67,29 @@ const HALF = 44,
 
 /** Whether a wall meets no node, and neither its name and log nor small print that is so high. @param {Layout} box @param {Segment} wall
  * @param {number} print */
-function isClear({nodes, r, unit, cellHeight}, [a, b], print) {
-  const taken = Object.values(nodes).map(({label, ...node}) => ({
-    ...{node, x: label.x},
+function isClear(box, [a, b], print) {
+  const taken = takenBy(box, print);
+  for (let part = 0; part <= 1; part += 0.02)
+    if (!isFree(taken, {x: a.x + (b.x - a.x) * part, y: a.y + (b.y - a.y) * part})) return false;
+  return true;
+}
+
+/** On a phone: each node, and what stands over or under it. @param {Layout} box @param {number} print */
+const takenBy = ({nodes, r, unit, cellHeight}, print) =>
+  Object.values(nodes).map(({label, ...node}) => ({
+    ...{node, r: r + 5 * unit, x: label.x, half: HALF * unit},
     top: label.name - (label.up ? 15 + print : 15) * unit,
     bottom: label.strip + cellHeight + (label.up ? 0 : print * unit),
   }));
-  for (let part = 0; part <= 1; part += 0.02) {
-    const [x, y] = [a.x + (b.x - a.x) * part, a.y + (b.y - a.y) * part];
-    for (const it of taken) {
-      if (Math.abs(x - it.x) < HALF * unit && y > it.top && y < it.bottom) return false;
-      if (Math.hypot(x - it.node.x, y - it.node.y) < r + 5 * unit) return false;
-    }
-  }
-  return true;
-}
+
+/** Whether nothing is at a point, or so far to its sides and over and under it. @param {Taken[]} taken
+ * @param {Point} point */
+const isFree = (taken, {x, y}, wide = 0, high = 0) =>
+  taken.every(
+    ({node, ...it}) =>
+      (Math.abs(x - it.x) >= it.half + wide || y + high <= it.top || y - high >= it.bottom) &&
+      Math.hypot(Math.max(0, Math.abs(x - node.x) - wide), Math.max(0, Math.abs(y - node.y) - high)) >= it.r,
+  );
 
 /** How much of its way a message has gone when it touches the wall; half of it where there is none to be seen.
  * @param {Segment[]} walls @param {{x1: number, y1: number, x2: number, y2: number}} line @param {number} r the message's radius */
@@ -109,7 +119,8 @@ export function strengthOf(view, lens, group) {
 }
 
 const SIZE = 20,
-  SMALL = 14;
+  SMALL = 14,
+  EDGE = 4;
 
 /** What each side can do, for as long as the wall stands. */
 export class Sides {
@@ -124,22 +135,22 @@ export class Sides {
     const walls = box.low || box.bare ? [] : wallsOf(box, groups);
     const sides = walls.length === 1 ? groups : [];
     const strengths = sides.map(group => strengthOf(view, lens, group));
-    const key = JSON.stringify([box.w, box.h, box.cx, box.cy, box.ring, groups, strengths, i18n.lang()]);
+    const key = JSON.stringify([box.w, box.h, box.cx, box.cy, box.ring, box.clients, groups, strengths, i18n.lang()]);
     if (key === this.key) return;
     this.key = key;
     this.root.replaceChildren();
     strengths.forEach((side, i) => {
       if (!side) return;
-      const words = [
-        i18n.t('stage.side', {have: side.have, of: side.of}),
-        side.isEnough ? '' : i18n.t('stage.side.few'),
-      ];
-      this.write(box, placeBeside(box, walls[0], groups[i], words), words, side.isEnough);
+      const more = side.isEnough ? '' : i18n.t('stage.side.few');
+      for (const sum of [i18n.t('stage.side', {have: side.have, of: side.of}), `${side.have}/${side.of}`]) {
+        const place = placeBeside(box, walls[0], groups[i], [sum, more]);
+        if (place) return this.write(place, [sum, more], side.isEnough);
+      }
     });
   }
 
-  /** @param {Layout} box @param {Point} place @param {string[]} words @param {boolean} isEnough */
-  write({unit}, {x, y}, [sum, more], isEnough) {
+  /** @param {Place} place @param {string[]} words @param {boolean} isEnough */
+  write({x, y, unit}, [sum, more], isEnough) {
     const g = svg('g', {class: `side-words ${isEnough ? 'enough' : 'few'}`}, this.root);
     const first = more ? y - (SMALL / 2) * unit : y;
     text(svg('text', {class: 'big', x, y: first, 'font-size': SIZE * unit}, g), sum);
@@ -147,17 +158,48 @@ export class Sides {
   }
 }
 
-/** Clear of the wall's middle, towards those who are on that side. @param {Layout} box @param {Segment} wall @param {string[]} group
- * @param {string[]} words @returns {Point} */
-function placeBeside(box, [a, b], group, words) {
+/** On a phone, words that would be covered move along the wall and away from it, by so many px, and may be smaller: the least
+ * change first. */
+const STEPS = Array.from({length: 17}, (_, i) => 10 * i);
+const MOVES = [1, 0.8]
+  .flatMap(scale =>
+    STEPS.flatMap(by => [by, -by]).flatMap(along => STEPS.slice(0, 8).map(off => ({along, off, scale}))),
+  )
+  .map(move => ({...move, cost: Math.hypot(move.along, move.off) + 200 * (1 - move.scale)}))
+  .sort((a, b) => a.cost - b.cost);
+
+/** Beside the wall, towards those who are on that side; nowhere if there is no room. @param {Layout} box @param {Segment} wall
+ * @param {string[]} group @param {string[]} words @returns {Place|undefined} */
+export function placeBeside(box, [a, b], group, words) {
   const places = group.flatMap(id => (box.nodes[id] ? [box.nodes[id]] : []));
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const [nx, ny] = [-(b.y - a.y) / length, (b.x - a.x) / length];
   const middle = {x: (a.x + b.x) / 2, y: (a.y + b.y) / 2};
   const side = Math.sign(places.reduce((sum, p) => sum + (p.x - middle.x) * nx + (p.y - middle.y) * ny, 0)) || 1;
   const half = Math.max(widthOf(words[0]) * SIZE, widthOf(words[1]) * SMALL) / 2;
-  const away = (Math.abs(nx) * half + Math.abs(ny) * (words[1] ? 22 : 11) + 18) * box.unit;
-  return {x: middle.x + side * nx * away, y: middle.y + side * ny * away};
+  const placeOf = (/** @type {typeof MOVES[0]} */ {along, off, scale}) => {
+    const unit = scale * box.unit;
+    const [wide, high] = [half * unit, (words[1] ? 22 : 11) * unit];
+    const away = side * (Math.abs(nx) * wide + Math.abs(ny) * high + 18 * unit + off);
+    return {x: middle.x + ny * along + nx * away, y: middle.y - nx * along + ny * away, unit, wide, high};
+  };
+  return box.narrow ? MOVES.map(placeOf).find(hasRoomIn(box)) : placeOf(MOVES[0]);
+}
+
+/** Whether words are on a phone's stage, and clear of nodes, clients and what is written of them. @param {Layout} box
+ * @returns {(place: Place) => boolean} */
+function hasRoomIn(box) {
+  const nodes = takenBy(box, 0);
+  const clients = Object.values(box.clients).map(node => ({
+    ...{node, r: box.clientR + 5 * box.unit, x: node.x, half: HALF * box.unit},
+    ...{top: node.y, bottom: node.y + box.clientR + PRINT * box.unit},
+  }));
+  const top = Math.min(...nodes.flatMap(it => [it.top, it.node.y - it.r]));
+  return ({x, y, wide, high}) =>
+    Math.min(x, box.w - x) > wide + EDGE &&
+    y - high > top &&
+    y + high < box.h &&
+    isFree([...nodes, ...clients], {x, y}, wide, high);
 }
 
 /** In its own size. @param {string} words */
