@@ -137,7 +137,7 @@ def test_the_first_protocol_is_seen_before_python_has_come(open_page: OpenPage, 
     without_python(page, f"{served.address}/workbench")
     clock = page.locator(".ready .clock")
     expect(clock).not_to_have_text(clock.inner_text())
-    expect(page.locator(".caption")).to_contain_text("has the token")
+    expect(page.locator(".caption")).to_contain_text("got the token")
     expect(page.locator(".bench-state")).to_have_class("bench-state starting")
 
 
@@ -146,9 +146,9 @@ def test_what_is_written_runs_and_reaches_nothing(workbench: Workbench, mock: tu
     with workbench.begin("ring") as page:
         state, note = page.locator(".bench-state"), page.locator(".cm-note")
         expect(page.locator('.node[data-node="n5"]')).to_be_visible()
-        change(page, "Span(10_000)", "Soon(10_000)")
+        change(page, "Span(40_000)", "Soon(40_000)")
         expect(note).to_contain_text("NameError: name 'Soon' is not defined")
-        change(page, "Soon(10_000)", "Span(10_000)")
+        change(page, "Soon(40_000)", "Span(40_000)")
         expect(state).to_have_class("bench-state running")
         change(page, "class Token", "clas Token")
         expect(note).to_contain_text("Python cannot read this line")
@@ -217,7 +217,7 @@ def test_the_first_protocol_is_broken_and_the_story_waits_for_its_reader(workben
         for node in ("n1", "n2"):
             expect(page.locator(f".node[data-node={node}]")).to_contain_text("token")
         page.get_by_role("button", name="Code", exact=True).click()
-        expect(page.locator(".cm-ran", has_text="has the token")).to_be_visible()
+        expect(page.locator(".cm-ran", has_text="got the token")).to_be_visible()
         expect(page.locator(".bench-hunt")).to_contain_text("“one works” breaks")
 
         page.locator(".bench-drop").click()
@@ -248,7 +248,7 @@ def test_a_later_visit_finds_what_was_written_and_begins_with_the_python_that_wa
     workbench: Workbench,
 ) -> None:
     with workbench.begin("ring") as page:
-        change(page, "Span(10_000)", "Span(20_000)")
+        change(page, "Span(40_000)", "Span(20_000)")
         while not page.evaluate(KEPT):
             page.wait_for_timeout(100)
         said: list[str] = []
@@ -261,11 +261,11 @@ def test_a_later_visit_finds_what_was_written_and_begins_with_the_python_that_wa
         assert not [text for text in said if "A new start" in text]
 
         page.locator("[data-bench=start]").select_option("ring")
-        expect(page.locator(".bench-editor")).to_contain_text("Span(10_000)")
+        expect(page.locator(".bench-editor")).to_contain_text("Span(40_000)")
         with page.expect_popup() as opened:  # it has all that the tab has, as a page that is reloaded
             page.evaluate("open('/healthz')")
         without_python(opened.value, page.url)
-        expect(opened.value.locator(".bench-editor")).to_contain_text("Span(10_000)")
+        expect(opened.value.locator(".bench-editor")).to_contain_text("Span(40_000)")
         opened.value.close()
 
 

@@ -26,8 +26,8 @@ class Ring(Actor[Worker, Options]):
 
     def on_token(self, s, src, m, out):
         s.value = "token"
-        out.explain("has the token and works")
-        out.set_timer("done", Span(10_000))  # microseconds
+        out.explain("got the token")
+        out.set_timer("done", Span(40_000))  # microseconds
 
     def on_done_timeout(self, s, out):
         s.value = ""

@@ -26,8 +26,8 @@ class Ring(Actor[Worker, Options]):
 
     def on_token(self, s, src, m, out):
         s.value = "token"
-        out.explain("拿到令牌，开始工作")
-        out.set_timer("done", Span(10_000))  # 微秒
+        out.explain("拿到了令牌")
+        out.set_timer("done", Span(40_000))  # 微秒
 
     def on_done_timeout(self, s, out):
         s.value = ""
