@@ -30,6 +30,7 @@ def running_nginx(folder: Path, configuration: str) -> Iterator[str]:
     user = "user root;" if os.geteuid() == 0 else ""
     alone = f"{user} daemon off; pid {folder}/pid; error_log {folder}/log;"
     with _running("nginx", "-p", str(folder), "-c", str(file), "-e", f"{folder}/log", "-g", alone):
+        wait_until_open(address)
         yield f"http://{address}"
 
 
