@@ -3,7 +3,8 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import {layout} from '../../static/js/stage/layout.js';
-import {placeBeside, wallsOf} from '../../static/js/stage/wall.js';
+import {placeBeside} from '../../static/js/stage/sides.js';
+import {wallsOf} from '../../static/js/stage/wall.js';
 
 test('on a phone a partition’s wall passes between what is written under the nodes', () => {
   for (const [count, groups] of /** @type {[number, string[][]][]} */ ([

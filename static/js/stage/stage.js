@@ -14,9 +14,9 @@ import {ClientFigure, NodeFigure} from './nodes.js';
 import {QuorumArc} from './quorum.js';
 import {COMPARED, Rows} from './rows.js';
 import {Section} from './section.js';
+import {Sides} from './sides.js';
 import {Tree} from './tree.js';
 import {Waits} from './waits.js';
-import {Sides} from './wall.js';
 
 /** @typedef {import('../types.js').Ctx} Ctx */
 /** @typedef {import('../types.js').Shown} Shown */
