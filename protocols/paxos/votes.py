@@ -8,7 +8,6 @@ writes handles nothing), or once another node has heard of it (what is sent is d
 from __future__ import annotations
 
 from collections.abc import Iterable, Mapping, Sequence
-from itertools import product
 from typing import Any, Self
 
 from protocols.law import Latest, Law, S
@@ -134,7 +133,7 @@ class Agreement(CountsVotes[S]):
         """Return the votes that `node` has cast for good, because it handled something and accepted `new`."""
         cast = self.latest.pop(node, ())
         if new:
-            self.latest[node] = ((node, new[0]),) if len(new) == 1 else tuple(product([node], new))
+            self.latest[node] = tuple([(node, vote) for vote in new])
         return cast
 
     def clash(self, cast: Iterable[Cast]) -> tuple[Vote, Vote] | None:

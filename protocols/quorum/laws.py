@@ -227,8 +227,6 @@ class VersionUnique(QuorumLaw):
                 dot = (v.stamp.node, v.stamp.counter)
                 is_own = node == v.stamp.node  # then it may not be on disk yet
                 first = (self.writes.get(dot) or v) if is_own else self.writes.setdefault(dot, v)
-                if first is v:
-                    continue
                 if (first.client, first.serial, first.value) != (v.client, v.serial, v.value):
                     return {"node": dot[0], "number": dot[1], "first": first.value, "second": v.value}
         return None

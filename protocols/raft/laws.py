@@ -202,10 +202,9 @@ class StateMachineSafety(Law[RaftState]):
             if index > s.log.last_index:
                 return {"index": index, "first": node, "second": node}
             entry = s.log.entry(index)
-            if index > len(self.applied):
-                self.applied.add((entry, node))
-            elif index > self.applied.first and self.applied[index - 1][0] not in (entry, None):
-                return {"index": index, "first": self.applied[index - 1][1], "second": node}
+            first, by = self.applied.setdefault(index - 1, (entry, node))
+            if first not in (entry, None):
+                return {"index": index, "first": by, "second": node}
         return None
 
     def excuse(self, node: str) -> None:
