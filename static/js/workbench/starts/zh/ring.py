@@ -25,7 +25,7 @@ class Ring(Actor[Worker, Options]):
             self.on_token(s, self.me, Token(), out)
 
     def on_token(self, s, src, m, out):
-        s.value = "token"
+        s.value = "令牌"
         out.explain("拿到了令牌")
         out.set_timer("done", Span(40_000))  # 微秒
 
