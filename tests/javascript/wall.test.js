@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import {layout} from '../../static/js/stage/layout.js';
-import {placeBeside} from '../../static/js/stage/sides.js';
+import {fitBeside} from '../../static/js/stage/sides.js';
 import {wallsOf} from '../../static/js/stage/wall.js';
 
 test('on a phone a partition’s wall passes between what is written under the nodes', () => {
@@ -53,9 +53,9 @@ test('on a phone what a side can do is written on that side, where no node cover
         Math.sign((b.x - a.x) * (p.y - a.y) - (b.y - a.y) * (p.x - a.x));
       for (const words of [
         ['2 of 5', 'cannot commit'],
-        ['2/5', '无法提交'],
+        ['5 个中的 2 个', '无法提交'],
       ]) {
-        const place = placeBeside(box, [a, b], two, words);
+        const place = fitBeside({...box, table: null}, [a, b], two, words, '2/5')?.place;
         const what = `${words[0]} beside ${two}, ${height} high`;
         assert.ok(place, what);
         assert.equal(sideOf(place), sideOf(box.nodes[first]), what);
@@ -66,4 +66,36 @@ test('on a phone what a side can do is written on that side, where no node cover
       }
     }
   }
+});
+
+test('a wall has each node on its own side, also one that is cut off alone', () => {
+  for (const [w, h] of [
+    [1440, 660],
+    [1024, 530],
+    [390, 340],
+    [390, 520],
+  ])
+    for (const count of [2, 3, 4, 5, 7, 9, 25]) {
+      const ids = Array.from({length: count}, (_, i) => `n${i + 1}`);
+      const box = layout(w, h, ids, ['c1'], {top: 34});
+      for (const first of ids.keys())
+        for (let size = 1; size <= count / 2; size++) {
+          const few = [...ids, ...ids].slice(first, first + size);
+          const [[a, b]] = wallsOf(box, [few, ids.filter(id => !few.includes(id))]);
+          const sideOf = (/** @type {string} */ id) =>
+            Math.sign((b.x - a.x) * (box.nodes[id].y - a.y) - (b.y - a.y) * (box.nodes[id].x - a.x));
+          const beside = ids.filter(id => sideOf(id) === sideOf(few[0]));
+          assert.deepEqual(new Set(beside), new Set(few), `${few} of ${count}, ${w} by ${h}`);
+        }
+    }
+});
+
+test('what a side can do is not written across the table of logs', () => {
+  const box = layout(1440, 660, ['n1', 'n2', 'n3', 'n4', 'n5'], ['c1'], {top: 16});
+  const table = {left: box.cx - 130, right: box.cx + 130, top: box.cy - 85, bottom: box.cy + 85};
+  const most = ['n1', 'n2', 'n4', 'n5'];
+  const [wall] = wallsOf(box, [['n3'], most]);
+  const place = fitBeside({...box, table}, wall, most, ['2 of 5', 'cannot commit'], '2/5')?.place;
+  assert.ok(place);
+  assert.ok(Math.abs(place.x - box.cx) > 130 + place.wide || Math.abs(place.y - box.cy) > 85 + place.high);
 });

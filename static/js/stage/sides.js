@@ -6,6 +6,8 @@ import {Scene} from './situation.js';
 import {HALF, PRINT, isFree, takenBy, wallsOf} from './wall.js';
 
 /** @typedef {import('./layout.js').Layout} Layout */
+/** @typedef {import('./layout.js').Area} Area */
+/** @typedef {Layout & {table: Area|null}} Stage */
 /** @typedef {import('../types.js').Ctx} Ctx */
 /** @typedef {import('../types.js').View} View */
 /** @typedef {import('./wall.js').Point} Point */
@@ -35,22 +37,33 @@ export class Sides {
     this.key = '';
   }
 
-  /** @param {Layout} box @param {View} view @param {string[][]} groups @param {Ctx} ctx */
-  draw(box, view, groups, {lens, i18n}) {
+  /** @param {Layout} box @param {View} view @param {string[][]} groups @param {Ctx} ctx
+   * @param {Area|null} table where the logs are compared */
+  draw(box, view, groups, {lens, i18n}, table) {
     const walls = box.low || box.bare ? [] : wallsOf(box, groups);
     const sides = walls.length === 1 ? groups : [];
     const strengths = sides.map(group => strengthOf(view, lens, group));
-    const key = JSON.stringify([box.w, box.h, box.cx, box.cy, box.ring, box.clients, groups, strengths, i18n.lang()]);
+    const key = JSON.stringify([
+      box.w,
+      box.h,
+      box.cx,
+      box.cy,
+      box.ring,
+      box.clients,
+      table,
+      groups,
+      strengths,
+      i18n.lang(),
+    ]);
     if (key === this.key) return;
     this.key = key;
     this.root.replaceChildren();
     strengths.forEach((side, i) => {
       if (!side) return;
       const more = side.isEnough ? '' : i18n.t('stage.side.few');
-      for (const sum of [i18n.t('stage.side', {have: side.have, of: side.of}), `${side.have}/${side.of}`]) {
-        const place = placeBeside(box, walls[0], groups[i], [sum, more]);
-        if (place) return this.write(place, [sum, more], side.isEnough);
-      }
+      const sum = i18n.t('stage.side', {have: side.have, of: side.of});
+      const fit = fitBeside({...box, table}, walls[0], groups[i], [sum, more], `${side.have}/${side.of}`);
+      if (fit) this.write(fit.place, fit.words, side.isEnough);
     });
   }
 
@@ -63,7 +76,7 @@ export class Sides {
   }
 }
 
-/** On a phone, words that would be covered move along the wall and away from it, by so many px, and may be smaller: the least
+/** Words that would be covered move along the wall and away from it, by so many px, and may be smaller: the least
  * change first. */
 const STEPS = Array.from({length: 17}, (_, i) => 10 * i);
 const MOVES = [1, 0.8]
@@ -73,9 +86,19 @@ const MOVES = [1, 0.8]
   .map(move => ({...move, cost: Math.hypot(move.along, move.off) + 200 * (1 - move.scale)}))
   .sort((a, b) => a.cost - b.cost);
 
-/** Beside the wall, towards those who are on that side; nowhere if there is no room. @param {Layout} box @param {Segment} wall
+/** The longest form of the words that has room, and where. @param {Stage} box @param {Segment} wall @param {string[]} group
+ * @param {string[]} whole the sum, and what follows from it @param {string} short the sum in figures */
+export function fitBeside(box, wall, group, whole, short) {
+  for (const words of [whole, [short, whole[1]], [short, '']]) {
+    const place = placeBeside(box, wall, group, words);
+    if (place) return {place, words};
+  }
+  return null;
+}
+
+/** Beside the wall, towards those who are on that side; nowhere if there is no room. @param {Stage} box @param {Segment} wall
  * @param {string[]} group @param {string[]} words @returns {Place|undefined} */
-export function placeBeside(box, [a, b], group, words) {
+function placeBeside(box, [a, b], group, words) {
   const places = group.flatMap(id => (box.nodes[id] ? [box.nodes[id]] : []));
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const [nx, ny] = [-(b.y - a.y) / length, (b.x - a.x) / length];
@@ -88,10 +111,10 @@ export function placeBeside(box, [a, b], group, words) {
     const away = side * (Math.abs(nx) * wide + Math.abs(ny) * high + 18 * unit + off);
     return {x: middle.x + ny * along + nx * away, y: middle.y - nx * along + ny * away, unit, wide, high};
   };
-  return box.narrow ? MOVES.map(placeOf).find(hasRoomIn(box)) : placeOf(MOVES[0]);
+  return MOVES.map(placeOf).find(hasRoomIn(box));
 }
 
-/** Whether words are on a phone's stage, and clear of nodes, clients and what is written of them. @param {Layout} box
+/** Whether words are on the stage, and clear of nodes, clients, what is written of them, and the table. @param {Stage} box
  * @returns {(place: Place) => boolean} */
 function hasRoomIn(box) {
   const nodes = takenBy(box, 0);
@@ -100,9 +123,12 @@ function hasRoomIn(box) {
     ...{top: node.y, bottom: node.y + box.clientR + PRINT * box.unit},
   }));
   const top = Math.min(...nodes.flatMap(it => [it.top, it.node.y - it.r]));
+  const bottom = Math.max(...nodes.flatMap(it => [it.bottom, it.node.y + it.r]));
+  const {table} = box;
   return ({x, y, wide, high}) =>
+    (!table || x + wide < table.left || x - wide > table.right || y + high < table.top || y - high > table.bottom) &&
     Math.min(x, box.w - x) > wide + EDGE &&
     y - high > top &&
-    y + high < box.h &&
+    y + high < bottom &&
     isFree([...nodes, ...clients], {x, y}, wide, high);
 }

@@ -148,7 +148,7 @@ class Stage {
     this.rows.draw(box, this.logs(shown.view), ctx.playhead.wall());
     const network = networkAfter(shown.view.network, ctx.playhead.telling);
     this.links.draw(box, network, this.hovered);
-    this.sides.draw(box, shown.view, network.groups, ctx);
+    this.sides.draw(box, shown.view, network.groups, ctx, this.rows.area);
     this.arc.draw(box, recent, ctx, shown.playing, this.rows.area);
     this.root.classList.toggle('manual', shown.view.network.manual);
   }

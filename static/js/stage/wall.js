@@ -33,10 +33,11 @@ function findWalls(box, groups) {
   if (groups.length < 2 || ids.length < 2 || breaks(ids, groups) > Math.max(2, groups.length)) return [];
   const gaps = ids.flatMap((id, i) => {
     const next = ids[(i + 1) % ids.length];
-    return isSeparated(groups, id, next) ? [{from: box.nodes[id].angle, to: box.nodes[next].angle}] : [];
+    return isSeparated(groups, id, next) ? [{from: box.nodes[id].angle, to: box.nodes[next].angle, after: i}] : [];
   });
   if (gaps.length !== 2) return gaps.map(gap => [{x: box.cx, y: box.cy}, pointIn(box, gap, 0.5)]);
-  const across = ([a, b] = MIDDLE) => /** @type {Segment} */ ([pointIn(box, gaps[0], a), pointIn(box, gaps[1], b)]);
+  const within = ids.slice(gaps[0].after + 1, gaps[1].after + 1);
+  const across = ([a, b] = MIDDLE) => between(box, [pointIn(box, gaps[0], a), pointIn(box, gaps[1], b)], within);
   const passes = (/** @type {number} */ print) => (/** @type {number[]} */ way) => isClear(box, across(way), print);
   return [across(box.narrow ? (WAYS.find(passes(PRINT)) ?? WAYS.find(passes(0))) : undefined)];
 }
@@ -49,6 +50,20 @@ function pointIn({cx, cy, ring, r, unit}, {from, to}, share) {
   return {x: cx + Math.cos(angle) * radius, y: cy + Math.sin(angle) * radius};
 }
 
+/** A line from gap to gap runs through a node that is cut off alone, or behind it. Then it moves to halfway between the sides.
+ * @param {Layout} box @param {Segment} wall @param {string[]} within the nodes from its first end on to its second @returns {Segment} */
+function between({nodes, r}, [a, b], within) {
+  const length = Math.hypot(b.x - a.x, b.y - a.y);
+  const [ux, uy] = [(b.x - a.x) / length, (b.y - a.y) / length];
+  const height = (/** @type {Point} */ {x, y}) => (x - a.x) * uy - (y - a.y) * ux;
+  const lowest = Math.min(...within.map(id => height(nodes[id])));
+  const highest = Math.max(...Object.keys(nodes).flatMap(id => (within.includes(id) ? [] : [height(nodes[id])])));
+  if (lowest > r && highest < -r) return [a, b];
+  const by = (lowest + highest) / 2;
+  const moved = (/** @type {Point} */ {x, y}) => ({x: x + uy * by, y: y - ux * by});
+  return [moved(a), moved(b)];
+}
+
 /** Where a wall may pass between two pairs of neighbours: best in the middle of both. */
 const MIDDLE = [0.5, 0.5];
 const SHARES = [0.5, 0.56, 0.44, 0.62, 0.38, 0.68, 0.32, 0.74, 0.26];
@@ -58,6 +73,8 @@ const WAYS = SHARES.flatMap(a => SHARES.map(b => [a, b])).sort(
 /** Half as wide as what stands over or under a node, and how high its small print is. */
 export const HALF = 44,
   PRINT = 30;
+/** Half as wide as what stands beside a node. */
+const BESIDE = 70;
 
 /** Whether a wall meets no node, and neither its name and log nor small print that is so high. @param {Layout} box @param {Segment} wall
  * @param {number} print */
@@ -68,13 +85,20 @@ function isClear(box, [a, b], print) {
   return true;
 }
 
-/** On a phone: each node, and what stands over or under it. @param {Layout} box @param {number} print */
+/** How far the middle of a node's name and log is from where they are anchored, in their half width.
+ * @type {Record<string, number>} */
+const ANCHORED = {start: 1, middle: 0, end: -1};
+
+/** Each node, and what is written of it. @param {Layout} box @param {number} print */
 export const takenBy = ({nodes, r, unit, cellHeight}, print) =>
-  Object.values(nodes).map(({label, ...node}) => ({
-    ...{node, r: r + 5 * unit, x: label.x, half: HALF * unit},
-    top: label.name - (label.up ? 15 + print : 15) * unit,
-    bottom: label.strip + cellHeight + (label.up ? 0 : print * unit),
-  }));
+  Object.values(nodes).map(({label, ...node}) => {
+    const half = (label.anchor === 'middle' ? HALF : BESIDE) * unit;
+    return {
+      ...{node, r: r + 5 * unit, x: label.x + ANCHORED[label.anchor] * half, half},
+      top: label.name - (label.up ? 15 + print : 15) * unit,
+      bottom: label.strip + cellHeight + (label.up ? 0 : print * unit),
+    };
+  });
 
 /** Whether nothing is at a point, or so far to its sides and over and under it. @param {Taken[]} taken
  * @param {Point} point */
