@@ -97,11 +97,12 @@ class Durable(Stores):
     def judge(self, node: str, s: QuorumState, before: Mapping[str, Any]) -> Broken:
         self.stores[node] = s.store
         concerned = {node: None} if "store" in before else {}
-        for old, work in changed_work(s, before):
+        for old, work in changed_work(s, before) if "working" in before or "done" in before else ():
             if work.phase != "read":
                 known = old.quorum if old and old.phase == work.phase else ()
                 for other in work.quorum:
-                    if (other not in known) != (other == node):  # its own copy is on disk when it goes on
+                    is_new = (other not in known) != (other == node)  # its own is on disk when it goes on
+                    if is_new and (other in concerned or not self.renew(other, work)):
                         self.promise(other, work)
                         concerned[other] = None
         for other in concerned:
@@ -109,6 +110,17 @@ class Durable(Stores):
             if broken:
                 return broken
         return None
+
+    def renew(self, node: str, work: Work) -> bool:
+        """If `node` has just the one version that it acknowledges, as it mostly does, that is all it must
+        keep of the key: its other promises were judged when its store changed. Returns whether it is so. In a
+        sloppy quorum it never is, for there a promise depends on the store of another node, too."""
+        key, versions = work.command.key, work.versions
+        if self.options.sloppy or len(versions) != 1 or self.stores.get(node, {}).get(key) != versions:
+            return False
+        (version,) = versions
+        self.promised[node] = {**self.promised.get(node, {}), key: {version.stamp: (version.value, "")}}
+        return True
 
     def promise(self, node: str, work: Work) -> None:
         key, mine = work.command.key, self.promised.get(node, {})
@@ -145,7 +157,7 @@ class Written(Stores):
 
     def judge(self, node: str, s: QuorumState, before: Mapping[str, Any]) -> Broken:
         self.stores[node] = s.store
-        for old, work in changed_work(s, before):
+        for old, work in changed_work(s, before) if "working" in before or "done" in before else ():
             is_new = work.answered and work.phase == "write" and not (old and old.answered)
             version = own_version(work) if is_new else None
             if version is None:
@@ -227,6 +239,8 @@ class VersionUnique(QuorumLaw):
                 dot = (v.stamp.node, v.stamp.counter)
                 is_own = node == v.stamp.node  # then it may not be on disk yet
                 first = (self.writes.get(dot) or v) if is_own else self.writes.setdefault(dot, v)
+                if first is v:
+                    continue
                 if (first.client, first.serial, first.value) != (v.client, v.serial, v.value):
                     return {"node": dot[0], "number": dot[1], "first": first.value, "second": v.value}
         return None
