@@ -1,7 +1,8 @@
 """The search of all that can happen to small clusters: how many moments it tries in a processor second.
 
 Each protocol is searched as `quorumscope hunt NAME --every` does it: one small cluster after the other, each
-with more events than the last, up to so many moments.
+with more events than the last, up to so many moments. A short search is slower than a long one, for most of
+its handlers and laws run for the first time.
 """
 
 from __future__ import annotations
@@ -11,12 +12,15 @@ import statistics
 import sys
 import time
 from collections.abc import Iterable, Iterator
+from itertools import product
 
 from app.explore.every.answer import growing
+from app.explore.every.search import MOST
 from benchmarks.measure import Ratio
 
 SERVICES = ("2pc", "3pc", "raft", "paxos", "quorum")
-MOMENTS = 60_000
+SIZES = (60_000, MOST)
+"""Moments: about as many as a notebook tries, and as many as the command does."""
 ROUNDS = 3
 
 
@@ -29,13 +33,13 @@ def search(service: str, most: int) -> tuple[int, float]:
     return sum(moments.values()), time.process_time() - begun
 
 
-def report(services: Iterable[str] = SERVICES, most: int = MOMENTS) -> Iterator[Ratio]:
-    for service in services:
+def report(services: Iterable[str] = SERVICES, sizes: Iterable[int] = SIZES) -> Iterator[Ratio]:
+    for most, service in product(sizes, services):
         found = [search(service, most) for _ in range(ROUNDS)]
         rate = statistics.median(moments / spent for moments, spent in found)
         yield Ratio(f"{service}: moments a processor second", rate, 30_000, True, f"of {found[0][0]:,}")
 
 
 if __name__ == "__main__":
-    for ratio in report(sys.argv[2:] or SERVICES, int(sys.argv[1])):
+    for ratio in report(sys.argv[2:] or SERVICES, [int(sys.argv[1])]):
         print(ratio, flush=True)
