@@ -90,6 +90,21 @@ test('a wall has each node on its own side, also one that is cut off alone', () 
     }
 });
 
+test('a wall touches none of five nodes, also on a phone', () => {
+  const ids = ['n1', 'n2', 'n3', 'n4', 'n5'];
+  for (let height = 340; height <= 520; height += 20) {
+    const box = layout(390, height, ids, ['c1'], {top: 34});
+    for (const [i, first] of ids.entries()) {
+      const two = [first, ids[(i + 1) % 5]];
+      const [[a, b]] = wallsOf(box, [two, ids.filter(id => !two.includes(id))]);
+      for (const [id, {x, y}] of Object.entries(box.nodes)) {
+        const far = Math.abs((b.x - a.x) * (y - a.y) - (b.y - a.y) * (x - a.x)) / Math.hypot(b.x - a.x, b.y - a.y);
+        assert.ok(far > box.r + 5 * box.unit, `${id}, ${two} apart, ${height} high`);
+      }
+    }
+  }
+});
+
 test('what a side can do is not written across the table of logs', () => {
   const box = layout(1440, 660, ['n1', 'n2', 'n3', 'n4', 'n5'], ['c1'], {top: 16});
   const table = {left: box.cx - 130, right: box.cx + 130, top: box.cy - 85, bottom: box.cy + 85};

@@ -50,20 +50,22 @@ function pointIn({cx, cy, ring, r, unit}, {from, to}, share) {
   return {x: cx + Math.cos(angle) * radius, y: cy + Math.sin(angle) * radius};
 }
 
-/** A line from gap to gap runs through a node that is cut off alone, or behind it. Then it moves to halfway between the sides.
+/** A line from gap to gap may touch a node, and runs behind one that is cut off alone. Then it moves to halfway between the sides.
  * @param {Layout} box @param {Segment} wall @param {string[]} within the nodes from its first end on to its second @returns {Segment} */
-function between({nodes, r}, [a, b], within) {
+function between({nodes, r, unit}, [a, b], within) {
   const length = Math.hypot(b.x - a.x, b.y - a.y);
   const [ux, uy] = [(b.x - a.x) / length, (b.y - a.y) / length];
   const height = (/** @type {Point} */ {x, y}) => (x - a.x) * uy - (y - a.y) * ux;
   const lowest = Math.min(...within.map(id => height(nodes[id])));
   const highest = Math.max(...Object.keys(nodes).flatMap(id => (within.includes(id) ? [] : [height(nodes[id])])));
-  if (lowest > r && highest < -r) return [a, b];
+  if (Math.min(lowest, -highest) > r + CLEAR * unit) return [a, b];
   const by = (lowest + highest) / 2;
   const moved = (/** @type {Point} */ {x, y}) => ({x: x + uy * by, y: y - ux * by});
   return [moved(a), moved(b)];
 }
 
+/** So far a wall keeps from the rim of a node, where there is room. */
+const CLEAR = 8;
 /** Where a wall may pass between two pairs of neighbours: best in the middle of both. */
 const MIDDLE = [0.5, 0.5];
 const SHARES = [0.5, 0.56, 0.44, 0.62, 0.38, 0.68, 0.32, 0.74, 0.26];
