@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import {layout} from '../../static/js/stage/layout.js';
+import {splitInWords} from '../../static/js/stage/overlay.js';
 import {fitBeside} from '../../static/js/stage/sides.js';
 import {wallsOf} from '../../static/js/stage/wall.js';
 
@@ -68,7 +69,7 @@ test('on a phone what a side can do is written on that side, where no node cover
   }
 });
 
-test('a wall has each node on its own side, also one that is cut off alone', () => {
+test('a wall has each node on its own side, also one that is cut off alone, and ends over the caption', () => {
   for (const [w, h] of [
     [1440, 660],
     [1024, 530],
@@ -86,6 +87,7 @@ test('a wall has each node on its own side, also one that is cut off alone', () 
             Math.sign((b.x - a.x) * (box.nodes[id].y - a.y) - (b.y - a.y) * (box.nodes[id].x - a.x));
           const beside = ids.filter(id => sideOf(id) === sideOf(few[0]));
           assert.deepEqual(new Set(beside), new Set(few), `${few} of ${count}, ${w} by ${h}`);
+          assert.ok(Math.max(a.y, b.y) < h, `${few} of ${count}, ${w} by ${h}`);
         }
     }
 });
@@ -113,4 +115,12 @@ test('what a side can do is not written across the table of logs', () => {
   const place = fitBeside({...box, table}, wall, most, ['2 of 5', 'cannot commit'], '2/5')?.place;
   assert.ok(place);
   assert.ok(Math.abs(place.x - box.cx) > 130 + place.wide || Math.abs(place.y - box.cy) > 85 + place.high);
+});
+
+test('a partition of many is told by how many nodes each side has, without clients', () => {
+  const ids = Array.from({length: 25}, (_, i) => `n${i + 1}`);
+  const told = (/** @type {string[][]} */ ...groups) =>
+    splitInWords(groups, {c1: {client: true}}, (_, values) => values);
+  assert.deepEqual(told(['n1', 'c1'], ['n2', 'n3']), {groups: 'n1 c1 | n2 n3'});
+  assert.deepEqual(told([...ids.slice(0, 8), 'c1'], ids.slice(8)), {sizes: '8 | 17'});
 });

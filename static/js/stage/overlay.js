@@ -14,6 +14,15 @@ import {isStuck} from './situation.js';
 
 /** In µs: what is nearer to now than that is told by its events, as several may share a moment. */
 const LEAST = 1000;
+/** More names than these would cover the ring on a phone. */
+const MOST_NAMES = 10;
+
+/** Who is on each side of a partition, or how many nodes are. @param {string[][]} groups
+ * @param {Record<string, {client?: boolean}>} nodes @param {(k: string, p?: any) => string} t */
+export function splitInWords(groups, nodes, t) {
+  if (groups.flat().length <= MOST_NAMES) return t('stage.split', {groups: groups.map(g => g.join(' ')).join(' | ')});
+  return t('stage.split.sizes', {sizes: groups.map(g => g.filter(id => !nodes[id]?.client).length).join(' | ')});
+}
 
 class Overlay {
   /** @param {HTMLElement} root @param {Ctx} ctx */
@@ -131,12 +140,12 @@ class Overlay {
   /** @param {Shown} shown */
   drawBanner({view, playing}) {
     const {t} = this.ctx.i18n;
-    const {network, messages} = /** @type {import('../types.js').View} */ (view);
+    const {network, messages, nodes} = /** @type {import('../types.js').View} */ (view);
     const idle = !playing && !Object.values(messages).some(m => isOf(m, this.ctx.playhead.services));
     /** @type {string[]} */
     const words = [];
     if (network.manual) words.push(t(idle ? 'stage.manual.none' : 'stage.manual'));
-    if (network.groups.length) words.push(t('stage.split', {groups: network.groups.map(g => g.join(' ')).join(' | ')}));
+    if (network.groups.length) words.push(splitInWords(network.groups, nodes, t));
     for (const rule of network.rules) words.push(ruleInWords(rule, t));
     hide(this.banner, !words.length);
     replace(this.banner, words.join('\n'), () => words.map(word => h('span', {}, [word])));

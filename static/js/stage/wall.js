@@ -19,7 +19,7 @@ export const breaks = (ids, groups) => ids.filter((id, i) => isSeparated(groups,
 export function wallsOf(box, groups) {
   const last = known.get(box);
   if (last?.groups === groups) return last.walls;
-  const walls = findWalls(box, groups);
+  const walls = findWalls(box, groups).map(([a, b]) => /** @type {Segment} */ ([cutOff(box, a, b), cutOff(box, b, a)]));
   known.set(box, {groups, walls});
   return walls;
 }
@@ -40,6 +40,12 @@ function findWalls(box, groups) {
   const across = ([a, b] = MIDDLE) => between(box, [pointIn(box, gaps[0], a), pointIn(box, gaps[1], b)], within);
   const passes = (/** @type {number} */ print) => (/** @type {number[]} */ way) => isClear(box, across(way), print);
   return [across(box.narrow ? (WAYS.find(passes(PRINT)) ?? WAYS.find(passes(0))) : undefined)];
+}
+
+/** A wall ends where the stage does: the caption is under it. @param {Layout} box @param {Point} end @param {Point} other the wall's other end */
+function cutOff({h, unit}, end, other) {
+  const y = h - CLEAR * unit;
+  return end.y > y && other.y < y ? {x: other.x + ((end.x - other.x) * (y - other.y)) / (end.y - other.y), y} : end;
 }
 
 /** Between neighbours, outside the ring. @param {Layout} box @param {{from: number, to: number}} gap @param {number} share of the way between them */
@@ -64,7 +70,7 @@ function between({nodes, r, unit}, [a, b], within) {
   return [moved(a), moved(b)];
 }
 
-/** So far a wall keeps from the rim of a node, where there is room. */
+/** So far a wall keeps from the caption, and from the rim of a node where there is room. */
 const CLEAR = 8;
 /** Where a wall may pass between two pairs of neighbours: best in the middle of both. */
 const MIDDLE = [0.5, 0.5];
