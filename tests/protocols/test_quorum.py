@@ -482,3 +482,17 @@ def test_a_single_node_is_told_the_one_number_that_fits(options: dict[str, int],
         Timeline(read_config({"services": ["quorum"], "nodes": 1, "options": {"quorum": options}}))
     assert refused.value.message("en") == sentence
     assert " 到 " not in refused.value.message("zh")
+
+
+@pytest.mark.parametrize("sloppy", [False, True])
+def test_a_replica_that_loses_the_latest_write_it_has_acknowledged_breaks_a_law(sloppy: bool) -> None:
+    config = {"services": ["quorum"], "nodes": 3, "options": {"quorum": {"sloppy": sloppy, "w": 3}}}
+    sim = Simulation(read_config(config))
+    for value in "12":
+        sim.execute(parse(f"request c1 put x {value} at n1"))
+        sim.cluster.run(sim.cluster.now + 500_000, 10_000)
+    for command in ("crash n2", "erase n2"):
+        assert not sim.cluster.broken["quorum-durable"]
+        sim.execute(parse(command))
+    (breach,) = [e.body for e in sim.cluster.events if e.kind == "violation"]
+    assert breach == ("quorum-durable", {"node": "n2", "key": "x", "value": "2"})
