@@ -77,8 +77,6 @@ class ClientLaw(Law[QuorumClientState]):
 
 def versions_of_put(a: Outcome) -> Versions:
     """Return the version that a put has made, or what it found in its place."""
-    if len(a.versions) == 1:
-        return a.versions
     own = tuple(v for v in a.versions if v.serial == a.serial and v.value == a.value)
     return own or a.versions
 

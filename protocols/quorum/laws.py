@@ -97,7 +97,7 @@ class Durable(Stores):
     def judge(self, node: str, s: QuorumState, before: Mapping[str, Any]) -> Broken:
         self.stores[node] = s.store
         concerned = {node: None} if "store" in before else {}
-        for old, work in changed_work(s, before) if "working" in before or "done" in before else ():
+        for old, work in changed_work(s, before):
             if work.phase != "read":
                 known = old.quorum if old and old.phase == work.phase else ()
                 for other in work.quorum:
@@ -157,7 +157,7 @@ class Written(Stores):
 
     def judge(self, node: str, s: QuorumState, before: Mapping[str, Any]) -> Broken:
         self.stores[node] = s.store
-        for old, work in changed_work(s, before) if "working" in before or "done" in before else ():
+        for old, work in changed_work(s, before):
             is_new = work.answered and work.phase == "write" and not (old and old.answered)
             version = own_version(work) if is_new else None
             if version is None:
@@ -239,8 +239,6 @@ class VersionUnique(QuorumLaw):
                 dot = (v.stamp.node, v.stamp.counter)
                 is_own = node == v.stamp.node  # then it may not be on disk yet
                 first = (self.writes.get(dot) or v) if is_own else self.writes.setdefault(dot, v)
-                if first is v:
-                    continue
                 if (first.client, first.serial, first.value) != (v.client, v.serial, v.value):
                     return {"node": dot[0], "number": dot[1], "first": first.value, "second": v.value}
         return None
