@@ -47,12 +47,19 @@ class Faulty(Exception):
         super().__init__(str(self.refused))
 
 
+SUGGESTING = {
+    "condition-told", "no-such-event", "no-such-scenario", "unknown-law", "unknown-option", "unknown-refusal",
+}  # fmt: skip
+"""The refusals that ask "did you mean". The others say what there is, so they must name all."""
+
+
 def find(name: str, known: Any, code: str, **params: Any) -> None:
-    """Refuse a name that is not among the known ones, saying which are."""
+    """Refuse a name that is not among the known ones, saying which are: the most similar one first."""
     if name in known:
         return
     close = difflib.get_close_matches(name, list(known), 1)
-    rest = ", ".join(close or sorted(known)) or "–"
+    others = [] if close and code in SUGGESTING else sorted({*known} - {*close})
+    rest = ", ".join(close + others) or "–"
     raise Refused(code, name=str(name)[:60], known=rest, **params)
 
 
