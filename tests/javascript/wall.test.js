@@ -117,10 +117,11 @@ test('what a side can do is not written across the table of logs', () => {
   assert.ok(Math.abs(place.x - box.cx) > 130 + place.wide || Math.abs(place.y - box.cy) > 85 + place.high);
 });
 
-test('a partition of many is told by how many nodes each side has, without clients', () => {
+test('a large side of a partition is told by its number of nodes, and a small one by its names', () => {
   const ids = Array.from({length: 25}, (_, i) => `n${i + 1}`);
-  const told = (/** @type {string[][]} */ ...groups) =>
-    splitInWords(groups, {c1: {client: true}}, (_, values) => values);
-  assert.deepEqual(told(['n1', 'c1'], ['n2', 'n3']), {groups: 'n1 c1 | n2 n3'});
-  assert.deepEqual(told([...ids.slice(0, 8), 'c1'], ids.slice(8)), {sizes: '8 | 17'});
+  const t = (/** @type {string} */ _, /** @type {any} */ {groups, count}) => groups ?? `${count} nodes`;
+  const told = (/** @type {string[][]} */ ...groups) => splitInWords(groups, {c1: {client: true}}, t);
+  assert.equal(told(['n1', 'c1'], ['n2', 'n3', 'n4']), 'n1 c1 | n2 n3 n4');
+  assert.equal(told([...ids.slice(0, 8), 'c1'], ids.slice(8)), '8 nodes | 17 nodes');
+  assert.equal(told(['c1'], ids), 'c1 | 25 nodes');
 });

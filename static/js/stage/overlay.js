@@ -14,14 +14,18 @@ import {isStuck} from './situation.js';
 
 /** In µs: what is nearer to now than that is told by its events, as several may share a moment. */
 const LEAST = 1000;
-/** More names than these would cover the ring on a phone. */
-const MOST_NAMES = 10;
+/** More names than these would cover the ring on a phone; so many on one side are still named then. */
+const MOST_NAMES = 10,
+  FEW = 2;
 
 /** Who is on each side of a partition, or how many nodes are. @param {string[][]} groups
  * @param {Record<string, {client?: boolean}>} nodes @param {(k: string, p?: any) => string} t */
 export function splitInWords(groups, nodes, t) {
-  if (groups.flat().length <= MOST_NAMES) return t('stage.split', {groups: groups.map(g => g.join(' ')).join(' | ')});
-  return t('stage.split.sizes', {sizes: groups.map(g => g.filter(id => !nodes[id]?.client).length).join(' | ')});
+  const sides = groups.map(group => {
+    const count = group.filter(id => !nodes[id]?.client).length;
+    return groups.flat().length > MOST_NAMES && count > FEW ? t('stage.split.side', {count}) : group.join(' ');
+  });
+  return t('stage.split', {groups: sides.join(' | ')});
 }
 
 class Overlay {
