@@ -34,6 +34,13 @@ def test_a_room_says_what_is_true(service: str) -> None:
         assert len(seen["early"]) <= EARLY.get(service, 0), seen["early"]
 
 
+def test_no_read_is_promised_what_a_failed_write_has_left(monkeypatch: pytest.MonkeyPatch) -> None:
+    acts = ((6, "request c1 get x at n1"), (12, "partition n3 | n1 n2"), (13, "request c1 put x 8 at n3"))
+    monkeypatch.setattr(runs, "ACTS", acts)
+    seen = watch(room_run("quorum", 45, acts=True), "en")
+    assert seen["wrong"] == 0, errors(seen)
+
+
 def test_a_server_alone_speaks_of_no_others() -> None:
     seen = watch(alone_run("raft", SECONDS), "en")
     assert seen["wrong"] == 0, errors(seen)

@@ -24,6 +24,11 @@ const old = (pic, key) => {
   const newest = Math.max(...holders.map(({s}) => stamp(s.store[key])));
   return holders.filter(({s}) => stamp(s.store[key]) < newest).map(({id}) => id);
 };
+/** How many have the newest value that a running node has, or a newer one on their disk. */
+const fresh = (pic, key) => {
+  const stamps = nodes => nodes.map(({s}) => stamp(s.store?.[key] ?? []));
+  return stamps(pic.all).filter(at => at >= Math.max(...stamps(pic.running))).length;
+};
 /** Each client may have been told for how many replicas its requests wait. */
 const isSet = (pic, name, value) =>
   value === undefined || [{}, ...pic.clients].slice(pic.clients.length && 1).every(id => Number(value) === (pic.asks(id)[name] || pic.option(name)));
@@ -53,8 +58,16 @@ export const QUORUM = {
       'so many are needed': found.some(work => work.need === Number(p.need)),
     };
   },
-  'quorum.overlap': (p, pic) => ({'just these have an old value': same(names(p.nodes), old(pic, p.key)), ...settings(p, pic)}),
-  'quorum.stale': (p, pic) => QUORUM['quorum.overlap'](p, pic),
+  'quorum.stale': (p, pic) => ({'just these have an old value': same(names(p.nodes), old(pic, p.key)), ...settings(p, pic)}),
+  'quorum.overlap': (p, pic) => ({
+    ...QUORUM['quorum.stale'](p, pic),
+    'every read meets the new one': fresh(pic, p.key) + Number(p.r) > Number(p.n),
+  }),
+  'quorum.too-few': (p, pic) => ({
+    ...settings(p, pic),
+    'so many have it': fresh(pic, p.key) === Number(p.have),
+    'a read can miss it': Number(p.have) + Number(p.r) <= Number(p.n),
+  }),
   'quorum.alone': (_p, pic) => ({'there is one copy': pic.option('n') === 1}),
   'quorum.steady': settings,
   'quorum.own': (p, pic) => ({

@@ -17,7 +17,7 @@ export function situation(scene) {
     conflict(servers),
     standIn(scene, servers),
     first ? progress(scene, first, n) : null,
-    isOneForAll ? different(servers, {n, w, r}) : null,
+    isOneForAll ? different(scene, servers, {n, w, r}) : null,
     atRest(scene, n === 1 ? tell('quorum.alone', {}, CALM) : steady),
     ...answered(servers).map(request => progress(scene, request, n)),
   ];
@@ -87,20 +87,19 @@ function progress(scene, {id, work}, n) {
   return tell(reads ? 'quorum.reads' : 'quorum.writes', params, WORK, client, serial);
 }
 
-/** Replicas that have an older value than others. @param {Server[]} servers @param {{n: number, w: number, r: number}} numbers */
-function different(servers, {n, w, r}) {
+/** Replicas that have an older value than others. A write that has failed may have left the newest one on too few.
+ * @param {Scene} scene @param {Server[]} servers @param {{n: number, w: number, r: number}} numbers */
+function different(scene, servers, {n, w, r}) {
   const keys = new Set(servers.flatMap(({s}) => Object.keys(s.store ?? {})));
   for (const key of keys) {
     const holders = servers.filter(({s}) => s.store?.[key]?.length);
     const newest = Math.max(...holders.map(({s}) => s.store[key][0].stamp.at));
     const nodes = holders.filter(({s}) => s.store[key][0].stamp.at < newest).map(({id}) => id);
-    if (nodes.length)
-      return tell(
-        w + r > n ? 'quorum.overlap' : 'quorum.stale',
-        {nodes, key, n, w, r},
-        w + r > n ? TURN : TROUBLE,
-        key,
-      );
+    if (!nodes.length) continue;
+    if (w + r <= n) return tell('quorum.stale', {nodes, key, n, w, r}, TROUBLE, key);
+    const have = scene.members.filter(id => scene.state(id).store?.[key]?.[0]?.stamp.at >= newest).length;
+    if (have + r <= n) return tell('quorum.too-few', {key, have, n, r}, TURN, key);
+    return tell('quorum.overlap', {nodes, key, n, w, r}, TURN, key);
   }
   return null;
 }
