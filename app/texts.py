@@ -16,16 +16,19 @@ LANGS: tuple[Lang, ...] = get_args(Lang)
 
 DRAWN = (
     *("law", "like", "message", "note", "panels", "protocol", "quorum", "role", "rule", "situation"),
-    *("stage", "story", "server", "actions"),
+    *("stage", "story", "server", "actions", "board", "pill"),
 )
 """Kinds of texts that pictures and what is said of them need, whatever happens in them."""
-SPOKEN = {"law", "like", "message", "note", "protocol", "quorum", "role", "rule", "situation", "welcome"}
+SPOKEN = {
+    *("board", "law", "like", "message", "note", "pill", "protocol", "quorum", "role", "rule", "situation"),
+    "welcome",
+}
 """Those that a protocol, or what is told of it, has for itself."""
 PICTURE = {
     *("story", "actions.time", "panels.did", "panels.event", "panels.follow", "panels.reason", "stage.aria"),
     *("stage.client", "stage.clients", "stage.clock", "stage.connection", "stage.era", "stage.event"),
     *("stage.lie", "stage.lies", "stage.nobody", "stage.node", "stage.none", "stage.quorum", "stage.side"),
-    *("stage.pace", "stage.status", "stage.trap"),
+    *("stage.board", "stage.pace", "stage.status", "stage.trap"),
 }
 """What a page needs besides for its picture and the caption."""
 AROUND = {"actions", "invitation", "protocol", "race", "service", "stage"}

@@ -5,6 +5,9 @@
  * Use them as `@typedef {import('./types.js').View} View`, or inline.
  */
 
+/** @import {Moment} from './lenses/boards/moment.js' */
+/** @import {Board, Operation} from './lenses/boards/types.js' */
+
 /** @typedef {Record<string, any>} Fields */
 
 /** @typedef {[rule: string, data: Fields]} Why */
@@ -257,6 +260,9 @@
  * @property {(message: Message) => string} messageKey which sentence says it: its type, and `.variant` if there are several
  * @property {(message: Message) => Fields} messageParams
  * @property {(message: Message, i18n: I18n) => string} describeMessage
+ * @property {(message: Message, i18n: I18n) => string} pill the two to four words that it carries in flight
+ * @property {((moment: Moment, followed: Operation|null) => Board)|null} board what each machine holds; null for the ring alone
+ * @property {(moment: Moment) => Operation[]} operations those that are open or have just ended, oldest first
  * @property {(event: Event) => Quorum|null} quorum
  * @property {boolean} [needsLeader] whether no write can succeed while no server leads a majority
  * @property {boolean} [endsWithoutClients] without a client it is a run that is over, and nothing can be done in it

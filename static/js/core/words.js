@@ -2,12 +2,13 @@
 
 /** @typedef {import('../types.js').Ctx} Ctx */
 
+/** The kinds of texts whose second part names a service. */
+const SPOKEN = new Set(['rule', 'message', 'quorum', 'situation', 'pill', 'board']);
+
 /** The lens whose words a catalogue key belongs to: `rule.zab.commit` is ZAB's. @param {Ctx} ctx @param {string} key */
 function speaker(ctx, key) {
   const [kind, words] = key.split('.', 2);
-  return kind === 'rule' || kind === 'message' || kind === 'quorum' || kind === 'situation'
-    ? (ctx.lenses.all.get(words) ?? ctx.lens)
-    : ctx.lens;
+  return SPOKEN.has(kind) ? (ctx.lenses.all.get(words) ?? ctx.lens) : ctx.lens;
 }
 
 /** @param {Ctx} ctx */

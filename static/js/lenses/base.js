@@ -94,6 +94,17 @@ export function baseLens(service, described, clients = {}) {
       );
     },
 
+    pill(m, i18n) {
+      const keys = [this.messageKey(m), m.type].flatMap(key =>
+        [described.words ?? service, 'client'].map(words => `pill.${words}.${key}`),
+      );
+      const key = keys.find(one => i18n.has(one));
+      return key ? i18n.t(key, this.messageParams(m)) : m.type;
+    },
+
+    board: null,
+    operations: () => [],
+
     quorum(e) {
       if (e.service !== service) return null;
       const found = e.why.find(([, data]) => Array.isArray(data.quorum) && data.of);

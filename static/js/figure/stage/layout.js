@@ -8,7 +8,7 @@
  * @typedef {{x: number, y: number, anchor: 'start'|'middle'|'end', cells: number, name: number, strip: number,
  *   up: boolean, end: number, room: number}} Label up: small print grows upwards from the name; end: where there is no more
  *   room for it; room: how wide the name may be, to a client or the stage's edge
- * @typedef {{w: number, h: number, cx: number, cy: number, ring: number, r: number, unit: number, cell: number,
+ * @typedef {{type: number, column?: boolean, w: number, h: number, cx: number, cy: number, ring: number, r: number, unit: number, cell: number,
  *   cellHeight: number, name: number, clientR: number, narrow: boolean, bare: boolean, low?: boolean, packed?: boolean, nodes: Record<string, Place>,
  *   clients: Record<string, {x: number, y: number, side: number}>, more: More|null}} Layout
  * @typedef {{left: number, right: number, top: number, bottom: number}} Area
@@ -24,17 +24,17 @@ function mostClients({narrow, low, packed, h}, clientR, top) {
 
 /**
  * @param {number} w @param {number} h room for the ring, without the caption
- * @param {string[]} nodes @param {string[]} clients @param {{scale?: number, top?: number, bare?: boolean, names?: number}} [options] bare: no
+ * @param {string[]} nodes @param {string[]} clients @param {{scale?: number, top?: number, bare?: boolean, names?: number, type?: number}} [options] type: the smallest size of text, in px; bare: no
  *  labels, so no room for them; names: how much larger they are than usual, and who sits far away needs no more than them
  * @returns {Layout}
  */
-export function layout(w, h, nodes, clients, {scale = 1, top = 0, bare = false, names = 1} = {}) {
+export function layout(w, h, nodes, clients, {scale = 1, top = 0, bare = false, names = 1, type = 16} = {}) {
   const narrow = w < 640 && (bare || w < (w < 480 ? 1.25 : 1.05) * h); // there is no room beside the nodes, but over and under them
   const least = bare ? 0.55 : 0.72 * Math.max(1, 0.9 * scale);
   const unit = Math.min(1.7, Math.max(least, scale * Math.min(w / (narrow ? 430 : 960), h / (narrow ? 480 : 580))));
   const angles = ringAngles(nodes.length);
   const sizes = {
-    ...{unit, narrow, bare, name: 15.5 * unit * names},
+    ...{type, unit, narrow, bare, name: 15.5 * unit * names},
     ...{cell: (narrow ? (nodes.length > 5 ? 22 : 25) : 29) * unit, cellHeight: 21 * unit},
   };
   const room =

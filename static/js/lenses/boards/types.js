@@ -1,0 +1,65 @@
+/**
+ * What a lens says of its board and phases: plain data, which figure/board draws. Texts are in the reader's language.
+ * A `colour` is the name of a token of static/css/tokens.css, such as `era-3` or `propose`.
+ */
+
+/** How words are printed: as good news, as bad news, or in grey. @typedef {'good'|'bad'|'muted'} Tone */
+
+/** One or two short lines. @typedef {{text: string, sub?: string, tone?: Tone}} Note */
+
+/**
+ * What one machine holds in one column.
+ * @typedef {object} BoardCell
+ * @property {string} text
+ * @property {string} [sub] a second line, left out where rows are low
+ * @property {string} [brief] the one line for low rows, if `text` alone would say too little
+ * @property {'solid'|'dashed'|'hollow'|'doomed'|'none'} look settled; not known to be settled; an outline; about to be
+ *   removed; words alone
+ * @property {string} [colour]
+ * @property {boolean} [lit] it is what we follow
+ */
+
+/**
+ * @typedef {object} Column
+ * @property {string} key the same for as long as it is the same column
+ * @property {string} title
+ * @property {boolean} [lit] it is what we follow, and is shown before all others
+ * @property {Note} [foot] what the column comes to
+ */
+
+/**
+ * @typedef {object} Row
+ * @property {string} id the node
+ * @property {Record<string, BoardCell>} cells by the key of their column
+ * @property {string} [title] in place of its role
+ * @property {string} [sub] in place of its term
+ * @property {string} [earlier] said in place of cells where all of them lie before the columns shown
+ * @property {Note} [note] at the end of the row
+ * @property {number} [timer] a bar at the end of the row, filled from 0 to 1
+ */
+
+/**
+ * @typedef {object} Board
+ * @property {'logs'|'lanes'|'ballots'|'replicas'|'state'} kind
+ * @property {Column[]} columns oldest first; the oldest give way where space is short
+ * @property {Row[]} rows one for each machine, in the order of the ring
+ * @property {string} [notes] the title over the rows' notes. With it, even an empty one, room is kept for them
+ * @property {{after: string, text: string}} [line] drawn behind the column with this key: what is committed
+ * @property {Note} [remark] under the rows
+ */
+
+/**
+ * An election, a write or a transaction.
+ * @typedef {object} Operation
+ * @property {string} key the same for as long as it is the same operation
+ * @property {string} title
+ * @property {string[]} steps its phases, with their counts
+ * @property {number} at the index of the present phase; `steps.length` once it is over
+ * @property {boolean} [failed] it has ended at the present phase, or cannot get past it
+ * @property {boolean} [election]
+ * @property {string} [client] who has asked for it
+ * @property {number} [serial] the number of that client's request
+ * @property {import('../../types.js').Fields} [about] for the lens itself: its board is told which operation we follow
+ */
+
+export {};
