@@ -49,6 +49,8 @@ class Moment(NamedTuple):
     service: str
     time: int | None = None
     """In virtual microseconds, where messages have gone on since that event."""
+    plain: bool = False
+    """Whether only values are shown, as in the first lessons."""
 
 
 class Drawing(NamedTuple):
@@ -100,6 +102,7 @@ def _drawing(moment: Moment, lang: Lang, size: Size, sizes: dict[str, int]) -> D
         "seq": moment.seq,
         "time": moment.time,
         "service": moment.service,
+        "plain": moment.plain,
         "lang": lang,
         "texts": picture_texts(lang, [moment.service]),
         "width": size.width,

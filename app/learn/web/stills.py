@@ -88,8 +88,8 @@ def draw_lesson(lessons: Lessons, name: str, lang: Lang, place: Place) -> bytes:
     """Draw what a lesson's page shows until its scripts have loaded. Raises Refused."""
     about = run_of_lesson(lessons.folder, name, lessons.brought).lesson.about
     it = _of_lesson(lessons, name, about.step[0].id)
-    svg = EXACT.sub(r"\1", drawing(it.moment, lang, *STAGES[place]).svg)
-    return f'<div class="{"values-only" if about.plain else ""}">{svg}</div>'.encode()
+    moment = it.moment._replace(plain=about.plain)
+    return EXACT.sub(r"\1", drawing(moment, lang, *STAGES[place]).svg).encode()
 
 
 def draw_small_stills(lessons: Lessons, name: str) -> bytes:

@@ -6,15 +6,16 @@ import {I18n} from '../../core/i18n.js';
 import {Lenses} from '../lenses.js';
 import {teachWords} from '../../core/words.js';
 import {playable} from '../recording.js';
+import {valuesOnly} from '../valuesonly.js';
 import {stillOf} from './still.js';
 import {Narrator} from '../narrator/narrator.js';
 import {colouredWords} from '../stage/wording.js';
 import {mountStage} from '../stage/stage.js';
 
-/** @typedef {{run: import('../../core/wire.js').Recording, seq: number, time: number|null, lang: 'en'|'zh', texts: Record<string, string>, service: string, width: number, height: number, sizes: Record<string, string>}} Asked */
+/** @typedef {{run: import('../../core/wire.js').Recording, seq: number, time: number|null, lang: 'en'|'zh', texts: Record<string, string>, service: string, plain: boolean, width: number, height: number, sizes: Record<string, string>}} Asked */
 
 /** @param {Asked} asked @param {Record<string, import('../../types.js').MakeLens>} makers @returns {string} JSON: the drawing, and the words */
-export function draw({run, seq, time, lang, texts, service, width, height, ...rest}, makers) {
+export function draw({run, seq, time, lang, texts, service, plain, width, height, ...rest}, makers) {
   Object.assign(sizes, rest.sizes);
   const i18n = new I18n(lang, {load: async () => texts});
   i18n.catalogues[lang] = texts;
@@ -23,7 +24,7 @@ export function draw({run, seq, time, lang, texts, service, width, height, ...re
   const ctx = playable('', run, lenses, i18n, {raf: () => 0, wall: () => 0});
   ctx.showing.names = [service];
   teachWords(ctx);
-  ctx.lens = lenses.of(service);
+  ctx.lens = plain ? valuesOnly(lenses.of(service)) : lenses.of(service);
   const root = Object.assign(h('div', {class: 'stage'}), {clientWidth: width, clientHeight: height});
   const still = stillOf(mountStage(root, ctx), ctx, seq, '', time ?? undefined);
   const narrator = new Narrator(ctx);

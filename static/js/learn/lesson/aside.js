@@ -57,7 +57,7 @@ class Aside {
   turn() {
     const {selection, layers} = this.ctx;
     const tab = this.challenge && isTyped(this.challenge) ? 'shell' : this.step.panel;
-    if (!tab || tab === 'map') return; // a room has none
+    if (!tab || tab === 'map' || tab === 'logs') return; // a room has no map, and its logs are on the board
     if (tab === 'lamport' || tab === 'vector') {
       layers.lend('diagram');
       return;

@@ -14,6 +14,7 @@ import {Player} from './player.js';
 import {fetchLesson, fetchWorld} from './source.js';
 import {Spotlight} from '../../figure/stage/spotlight.js';
 import {asTaught} from './taught.js';
+import {unconcluded} from '../../figure/unconcluded.js';
 import {byId, mountSwitches, relabel, wordsOf} from '../../pages/page.js';
 import {mountShares} from '../../pages/share/buttons.js';
 import {mountStages} from '../../figure/stages.js';
@@ -29,6 +30,8 @@ const LEFT = `quorumscope.lesson.${name}`;
 /** How often a lesson of one's own is asked for anew. */
 const LOOK = 1000;
 const TERMS_DELAY_MS = 4000;
+/** What a step may ask for as a panel, and gets on the stage: a request's way, and the board. */
+const NO_PANELS = ['journey', 'logs'];
 
 class LessonPage {
   /** @param {Page} page @param {I18n} i18n @param {Lenses} lenses */
@@ -45,7 +48,8 @@ class LessonPage {
 
   /** Builds everything; after a change of the lesson once more, at the same step. @param {Lesson} lesson */
   async begin(lesson) {
-    this.lenses.onStage = asTaught(() => this.player?.step ?? lesson.steps[0]);
+    const taught = asTaught(() => this.player?.step ?? lesson.steps[0]);
+    this.lenses.onStage = lens => (this.player?.phase === 'ask' ? unconcluded(taught(lens)) : taught(lens));
     const world = await fetchWorld(name, this.i18n, this.lenses, this.page);
     byId('stage').replaceChildren();
     byId('panel').replaceChildren();
@@ -62,7 +66,7 @@ class LessonPage {
     /** @type {import('../../types.js').Step|undefined} */ let at;
     let wanted = /** @type {string|null} */ (null);
     const turn = () => {
-      const to = journey.call ? 'journey' : player.step.panel === 'journey' ? null : player.step.panel;
+      const to = journey.call ? 'journey' : NO_PANELS.includes(player.step.panel ?? '') ? null : player.step.panel;
       if (wanted !== to) panel.show((wanted = to));
     };
     const player = (this.player = new Player(world, lesson, () => {
@@ -70,6 +74,8 @@ class LessonPage {
       tellSigns(byId('card').querySelector('.l-words')?.textContent ?? '');
       if (at !== player.step) {
         at = player.step;
+        byId('stage').classList.toggle('on-board', at.panel === 'logs');
+        world.playhead.changed({size: true});
         journey.follow(at.panel === 'journey' ? latestCall(world.store, at.end.seq) : 0);
         world.selection.set({node: (at.panel === 'node' && at.focus.find(([kind]) => kind === 'node')?.[1][0]) || ''});
       }

@@ -1,20 +1,21 @@
 /** In a lesson, the stage shows no more of a protocol than the course has explained. */
 
-import {valuesOnly} from './valuesonly.js';
+import {valuesOnly} from '../../figure/valuesonly.js';
 
-/** @typedef {import('../../types.js').Lens} Lens */
+/** @import {I18n, Lens, Message} from '../../types.js' */
 /** What has been explained in a step: `letters` are the messages that have been named, or null for all. @typedef {{plain: boolean, letters: string[]|null}} Taught */
 
-/** What a lesson's stage makes of a lens. A message wears its letter as soon as it has been named.
+/** What a lesson's stage makes of a lens. A message's plain words are always shown, its name only once it has been named.
  * @param {() => Taught|undefined} now @returns {(lens: Lens) => Lens} */
 export function asTaught(now) {
   /** @type {WeakMap<Lens, Lens>} */
   const made = new WeakMap();
+  const isNamed = (/** @type {Message} */ m) => now()?.letters?.includes(m.type) ?? true;
   const without = (/** @type {Lens} */ lens) => ({
     ...lens,
-    message(/** @type {import('../../types.js').Message} */ m) {
-      const letters = now()?.letters;
-      return !letters || letters.includes(m.type) ? lens.message(m) : {...lens.message(m), tag: ''};
+    pill(/** @type {Message} */ m, /** @type {I18n} */ i18n) {
+      const words = lens.pill(m, i18n);
+      return words.includes(m.type) && !isNamed(m) ? '' : words;
     },
   });
   return lens => {

@@ -22,15 +22,19 @@ const cell = (
   /** @type {string} */ dash,
 ) => svg`<rect x=${x} y="15" width="18" height="18"
   rx="3" fill=${`var(--${era})`} stroke="var(--ink)" stroke-width="1.5" stroke-dasharray=${dash} fill-opacity=${dash ? 0.35 : 1}></rect>`;
+const pill = (/** @type {string} */ fill) =>
+  svg`<rect x="13" y="15" width="38" height="18" rx="9" fill=${fill} stroke="var(--append)" stroke-width="2"></rect>`;
+const phase = (/** @type {number} */ x, /** @type {string} */ colour) =>
+  svg`<path d=${`M${x} 16 h17 l5 8 l-5 8 h-17 l5 -8 Z`} fill=${`var(--${colour})`}></path>`;
 const route = svg`<line x1="6" y1="24" x2="58" y2="24" stroke="var(--append)" stroke-opacity="0.35"></line>`;
 
 /** @type {[string, any][]} */
 export const LEGEND = [
-  ['node', frame(svg`${disc}${letter('x=7')}`)],
+  ['node', frame(svg`${disc}${letter('n1')}`)],
   [
     'leader',
     frame(
-      svg`${disc}${rim('', 3.5)}${letter('x=7')}${badge('M-12 8 L-13.5 -7 L-6 -1.5 L0 -11 L6 -1.5 L13.5 -7 L12 8 Z')}`,
+      svg`${disc}${rim('', 3.5)}${letter('n1')}${badge('M-12 8 L-13.5 -7 L-6 -1.5 L0 -11 L6 -1.5 L13.5 -7 L12 8 Z')}`,
     ),
   ],
   ['candidate', frame(svg`${disc}${rim('5 4', 2.5)}${badge('M0 -12.5 L12.5 0 L0 12.5 L-12.5 0 Z')}`)],
@@ -51,28 +55,21 @@ export const LEGEND = [
     transform="rotate(-90 32 24)"></circle>`),
   ],
   [
-    'votes',
-    frame(svg`${disc}${rim('5 4', 2)}<circle cx="32" cy="14" r="3" fill="white"></circle>
-    <circle cx="41" cy="21" r="3" fill="white"></circle><circle cx="38" cy="31" r="2.5" fill="none" stroke="white"></circle>
-    <circle cx="26" cy="31" r="2.5" fill="none" stroke="white"></circle><circle cx="23" cy="21" r="3" fill="white" fill-opacity="0.5"></circle>`),
-  ],
-  [
     'request',
-    frame(svg`${route}<circle cx="36" cy="24" r="9" fill="var(--append)"></circle><text x="36" y="28" text-anchor="middle"
-    class="p-drawing-tag">A</text>`),
+    frame(svg`${route}${pill('var(--append)')}<text x="32" y="28" text-anchor="middle" class="p-drawing-tag">x=7</text>`),
   ],
   [
     'reply',
-    frame(svg`${route}<circle cx="28" cy="24" r="8" fill="var(--surface, var(--paper))" stroke="var(--append)" stroke-width="2.5"></circle>
-    <path d="M24 24 H32 M28 20 V28" stroke="var(--append)" stroke-width="2"></path>`),
+    frame(svg`${route}${pill('var(--surface, var(--paper))')}
+    <path d="M27 24 l4 4 l7 -8" fill="none" stroke="var(--append)" stroke-width="2"></path>`),
   ],
-  ['heartbeat', frame(svg`${route}<circle cx="36" cy="24" r="4.5" fill="var(--append)"></circle>`)],
+  ['heartbeat', frame(svg`${route}<circle cx="36" cy="24" r="4.5" fill="var(--append)" opacity="0.5"></circle>`)],
   [
     'dropped',
     frame(svg`${route}<circle cx="30" cy="24" r="8" fill="var(--append)" opacity="0.4"></circle>
     <path d="M26 20 L34 28 M34 20 L26 28" stroke="var(--ink)" stroke-width="2"></path>`),
   ],
-  ['log', frame(svg`${cell(3, 'era-1', '')}${cell(23, 'era-2', '')}${cell(43, 'era-2', '3 2')}`)],
+  ['board', frame(svg`${cell(3, 'era-1', '')}${cell(23, 'era-2', '')}${cell(43, 'era-2', '3 2')}`)],
   [
     'client',
     frame(svg`<circle cx="32" cy="24" r="14" fill="var(--client)"></circle><text x="32" y="28.5" text-anchor="middle"
@@ -84,9 +81,7 @@ export const LEGEND = [
     <path d="M32 4 V44" stroke="var(--ink)" stroke-width="2.5" stroke-dasharray="5 4"></path>`),
   ],
   [
-    'quorum',
-    frame(svg`<path d="M12 34 A22 22 0 0 1 52 34" fill="none" stroke="var(--accent)" stroke-width="4"></path>
-    <circle cx="12" cy="34" r="6" fill="var(--node)"></circle><circle cx="32" cy="14" r="6" fill="var(--node)"></circle>
-    <circle cx="52" cy="34" r="6" fill="var(--node)"></circle>`),
+    'phases',
+    frame(svg`${phase(1, 'good')}${phase(21, 'accent')}${phase(41, 'crashed')}`),
   ],
 ];

@@ -3,6 +3,7 @@
 import {BASE, entitle} from '../../core/base.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {fetchJson} from '../../core/api.js';
+import {unconcluded} from '../../figure/unconcluded.js';
 import {Agenda} from './agenda.js';
 import {Trial} from './challenge.js';
 import {followCommands} from './detour.js';
@@ -70,6 +71,8 @@ export class Desk {
     this.view = new View(this);
     this.scheduled = false;
     this.moving = false;
+    /** What the stage hides. */
+    this.hidden = '';
     /** The vote that is open. */
     this.vote = '';
     /** The step of the lesson at which the class is. */
@@ -177,6 +180,7 @@ export class Desk {
       render(this.template(), root);
       this.trial.watch();
       this.lessonView?.draw();
+      this.chooseLens();
       this.script?.follow(this.model.everybody ?? {});
       this.board?.draw();
       const {body} = document;
@@ -198,6 +202,21 @@ export class Desk {
       body.classList.toggle('exploring', Boolean(this.follower?.exploring) || this.model.drives);
       if (role === 'projector') this.view.fit?.();
     });
+  }
+
+  /** No stage shows what the lesson has not explained yet, nor the conclusion that a question asks for. */
+  chooseLens() {
+    const {ctx, model, lessonView, course} = this;
+    const taught = course?.steps.length ? lessonView?.taught : undefined;
+    const asks = Boolean(model.question) && model.question?.phase !== 'revealed';
+    const hidden = `${Boolean(taught)} ${course?.step?.plain} ${asks}`;
+    if (hidden === this.hidden) return;
+    this.hidden = hidden;
+    ctx.lenses.onStage = lens => {
+      const less = taught?.(lens) ?? lens;
+      return asks ? unconcluded(less) : less;
+    };
+    ctx.playhead.changed({all: true});
   }
 
   template() {

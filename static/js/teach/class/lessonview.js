@@ -43,14 +43,9 @@ export class LessonView {
     );
   }
 
-  /** What the step is about stands out on every stage, and what the lesson has not explained yet is on none. @param {any[]} focus */
+  /** What the step is about stands out on every stage. @param {any[]} focus */
   point(focus) {
-    const {course, spotlight} = this;
-    const {ctx} = this.desk;
-    if (course.steps.length && ctx.lenses.onStage !== this.taught) {
-      ctx.lenses.onStage = this.taught;
-      ctx.playhead.changed({all: true});
-    }
+    const {spotlight} = this;
     if (JSON.stringify(focus) !== JSON.stringify(spotlight.focus)) spotlight.aim(focus);
   }
 }

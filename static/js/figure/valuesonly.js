@@ -1,8 +1,8 @@
-/** A stage for those who know no protocol yet: values, and who leads. Terms, logs, timers, votes, majorities, disks and the letters of messages come with the lessons that explain them. */
+/** A stage for those who know no protocol yet: values, and who leads. Terms, logs, timers, votes, majorities, disks and the board come with the lessons that explain them. */
 
-import {CALM, atRest, tell} from '../../lenses/situations/telling.js';
+import {CALM, atRest, tell} from '../lenses/situations/telling.js';
 
-/** @typedef {import('../../types.js').Lens} Lens */
+/** @typedef {import('../types.js').Lens} Lens */
 
 /** @type {WeakMap<Lens, Lens>} */
 const made = new WeakMap();
@@ -15,7 +15,7 @@ export function valuesOnly(lens) {
 }
 
 /** An amount on a message is a value. @param {ReturnType<Lens['message']>} glyph */
-const withoutLetter = glyph => ({...glyph, tag: /\d/.test(glyph.tag) ? glyph.tag : '', sign: ''});
+const amountOf = ({tag}) => (/\d/.test(tag) ? tag : '');
 
 /** In a store of copies, each server coordinates what clients ask of it: that is no rank. @param {Lens} lens @param {any} s */
 const showsLeader = (lens, s) => !lens.apples && lens.standing(s) === 'leads';
@@ -24,12 +24,14 @@ const showsLeader = (lens, s) => !lens.apples && lens.standing(s) === 'leads';
 const lensOfValues = lens => ({
   ...lens,
   standing: s => (showsLeader(lens, s) ? 'leads' : 'follows'),
+  board: null,
+  operations: () => [],
+  pill: (m, i18n) => (m.service === lens.client ? lens.pill(m, i18n) : amountOf(lens.message(m))),
   writes: false,
   quorum: () => null,
   ...(lens.apples && {apples: (s, here) => ({.../** @type {any} */ (lens).apples(s, here), marks: ''})}),
   role: s => (showsLeader(lens, s) ? lens.role(s) : ''),
   letter: () => '',
-  message: m => withoutLetter(lens.message(m)),
   centre: (s, i18n) => (lens.holding ? '' : lens.centre(s, i18n)), // else it is the state of a transaction
   era: () => 0,
   eraText: () => '',
