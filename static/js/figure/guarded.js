@@ -8,8 +8,8 @@ import {plainLens} from './unlensed.js';
 /** @type {Set<unknown>} */
 const SHIPPED = new Set(Object.values(shipped));
 /** Questions whose answers the views use without checking them. */
-const LISTS = ['lines', 'signs', 'marks'],
-  OBJECTS = ['message', 'messageParams', 'cell', 'lastCells', 'fields'];
+const LISTS = ['lines', 'signs', 'marks', 'operations'],
+  OBJECTS = ['message', 'messageParams', 'cell', 'lastCells', 'fields', 'board'];
 
 /**
  * The lens that `make` returns, until it first throws. From then on the same object is the standard lens, because views

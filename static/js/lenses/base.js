@@ -4,6 +4,7 @@
  * call each other through `this`, so one that is replaced is heard everywhere.
  */
 
+import {plainBoard} from './boards/plain.js';
 import {ordinary} from './invitations.js';
 import {commandText, eraNumber, shortText} from './values.js';
 
@@ -102,7 +103,7 @@ export function baseLens(service, described, clients = {}) {
       return key ? i18n.t(key, this.messageParams(m)) : m.type;
     },
 
-    board: null,
+    board: plainBoard,
     operations: () => [],
 
     quorum(e) {

@@ -1,5 +1,6 @@
 /** How Raft is drawn: all that the pages know of Raft's fields, messages and rules by name. */
 
+import {board, operations} from './boards/raft.js';
 import {situation} from './situations/raft.js';
 import {candidateHue, commandText} from './values.js';
 
@@ -20,6 +21,8 @@ function votersIn(states) {
 export default base => ({
   ...base,
   situation,
+  board,
+  operations,
   needsLeader: true,
   compacted,
 

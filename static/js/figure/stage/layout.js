@@ -8,7 +8,7 @@
  * @typedef {{x: number, y: number, anchor: 'start'|'middle'|'end', cells: number, name: number, strip: number,
  *   up: boolean, end: number, room: number}} Label up: small print grows upwards from the name; end: where there is no more
  *   room for it; room: how wide the name may be, to a client or the stage's edge
- * @typedef {{type: number, column?: boolean, w: number, h: number, cx: number, cy: number, ring: number, r: number, unit: number, cell: number,
+ * @typedef {{type: number, column?: boolean, gutter?: {left: number, right: number}, w: number, h: number, cx: number, cy: number, ring: number, r: number, unit: number, cell: number,
  *   cellHeight: number, name: number, clientR: number, narrow: boolean, bare: boolean, low?: boolean, packed?: boolean, nodes: Record<string, Place>,
  *   clients: Record<string, {x: number, y: number, side: number}>, more: More|null}} Layout
  * @typedef {{left: number, right: number, top: number, bottom: number}} Area

@@ -4,7 +4,10 @@
  */
 
 import {inCommonColumns} from '../columns.js';
-import {set, svg, text} from '../../core/dom.js';
+import {h, hide, icon, set, svg, text} from '../../core/dom.js';
+import {BoardFigure} from '../board/board.js';
+import {divide} from '../board/parts.js';
+import {columnLayout} from './column.js';
 import {effects, Fading} from './effects.js';
 import {gestures, splitByLine} from './gestures.js';
 import {layout, ringDashes} from './layout.js';
@@ -42,6 +45,7 @@ export class Stage {
     this.everyFrame = true;
     this.svg = svg('svg', {class: 'stage-svg', role: 'group'}, root);
     this.ring = svg('circle', {class: 'ring', 'aria-hidden': 'true'}, this.svg);
+    this.board = new BoardFigure(this.svg, root, ctx);
     const arcs = svg('g', {}, this.svg);
     this.tree = new Tree(this.svg);
     this.section = new Section(this.svg);
@@ -60,6 +64,11 @@ export class Stage {
     this.messages = new Messages(canvas, ctx);
     /** @type {Map<string, NodeFigure|ClientFigure>} */ this.figures = new Map();
     /** @type {any} */ this.box = null;
+    /** @type {import('../board/parts.js').Parts} */ this.parts = {ring: null, board: null, canSwap: false};
+    /** Which part somebody has chosen to see, where there is room for only one. */
+    this.part = '';
+    this.swap = h('button', {class: 'stage-swap', type: 'button', onclick: () => this.showOther()}, [icon('pair')]);
+    root.append(this.swap);
     this.names = '';
     this.drawn = 0;
     /** The view that the figures were drawn for, and when. @type {{view: Shown['view'], at: number}} */ this.whole = {
@@ -101,7 +110,7 @@ export class Stage {
   draw(shown, changed) {
     if (!shown.view) return;
     this.shown = shown;
-    const names = Object.keys(shown.view.nodes).join();
+    const names = `${Object.keys(shown.view.nodes)} ${Boolean(this.ctx.lens.board)}`;
     if (changed.all || changed.size || changed.theme || names !== this.names) this.arrange(shown.view, names);
     if (!this.box || names !== this.names) return; // others have come while the stage had no room
     const now = this.ctx.playhead.wall();
@@ -117,6 +126,8 @@ export class Stage {
         this.drawFigures(shown, turns);
       }
     }
+    if (this.whole.at === now || this.turned === now)
+      this.board.draw(shown, this.parts, this.box.type, !changed.all && !changed.size && !changed.scrubbed);
     this.messages.draw(shown, this.recent);
   }
 
@@ -183,18 +194,16 @@ export class Stage {
     const ids = Object.keys(view.nodes).filter(
       id => !view.nodes[id].client || this.ctx.lens.client in view.nodes[id].services,
     );
-    const style = getComputedStyle(this.root);
-    const number = (/** @type {string} */ name) => parseFloat(style.getPropertyValue(name)) || 0;
-    this.box = layout(
+    this.box = this.layOut(
       w,
-      h - number('--stage-bottom'),
+      h,
       ids.filter(id => !view.nodes[id].client),
       ids.filter(id => view.nodes[id].client),
-      {
-        ...{scale: number('--stage-scale') || 1, names: number('--stage-names') || 1},
-        ...{top: number('--stage-top'), bare: number('--stage-bare') > 0},
-      },
     );
+    hide(this.swap, !this.parts.canSwap);
+    const other = this.ctx.i18n.t(`stage.board.show.${this.parts.ring ? 'board' : 'ring'}`);
+    set(this.swap, {'aria-label': other, title: other});
+    this.svg.classList.toggle('board-alone', !this.parts.ring);
     const cast = [...Object.keys(this.box.nodes), ...Object.keys(this.box.clients)];
     if (names !== this.names) this.names = names;
     if (cast.join() !== [...this.figures.keys()].join()) this.cast(view, cast);
@@ -208,6 +217,30 @@ export class Stage {
     });
     for (const figure of this.figures.values()) figure.place(this.box);
     this.messages.place(this.box);
+  }
+
+  /** Divides the stage, and places nodes and clients. @param {number} w @param {number} h @param {string[]} nodes @param {string[]} clients */
+  layOut(w, h, nodes, clients) {
+    const style = getComputedStyle(this.root);
+    const asked = (/** @type {string} */ name) => style.getPropertyValue(`--stage-${name}`).trim();
+    const number = (/** @type {string} */ name) => parseFloat(asked(name)) || 0;
+    const [top, bare, height] = [number('top'), number('bare') > 0, h - number('bottom')];
+    const type = Math.round(Math.max(number('type') || 16, Math.min(w / 86, (height - top) / 27)));
+    const rows = this.ctx.lens.board && !bare ? nodes.length : 0;
+    this.parts = divide({w, h: height, top, type}, rows, this.part || asked('part'));
+    const {ring, board, gutter} = this.parts;
+    if (board && gutter) {
+      const kind = (this.shown && this.board.read(this.shown)?.board.kind) ?? '';
+      return columnLayout(board, gutter, nodes, clients, type, kind);
+    }
+    const options = {scale: number('scale') || 1, names: number('names') || 1, top, bare, type, alone: !board};
+    return layout(ring?.w ?? w, ring?.h ?? height, nodes, clients, options);
+  }
+
+  /** Where only one part has room, the other takes its place. */
+  showOther() {
+    this.part = this.parts.ring ? 'board' : 'ring';
+    this.ctx.playhead.changed({size: true});
   }
 
   /** Who stays keeps their figure. @param {import('../../types.js').View} view @param {string[]} ids */
@@ -252,7 +285,9 @@ export class Stage {
     const message = this.messages.hit(x, y, node ? 0 : touch ? 22 : 12); // one that leaves a node lies over its rim
     if (message) return {kind: 'message', id: message};
     if (node) return {kind: 'node', id: node[0]};
-    const link = linkAt(box, x, y, touch ? 14 : 7);
+    const row = this.board.rowAt(x, y);
+    if (row) return {kind: 'node', id: row};
+    const link = !box.column && linkAt(box, x, y, touch ? 14 : 7);
     return link ? {kind: 'link', id: link} : {kind: '', id: ''};
   }
 
@@ -283,7 +318,7 @@ export class Stage {
     if (t.kind === 'node') ctx.selection.set({node: t.id});
     if (t.kind === 'message') ctx.dialogs.message(t.id, this.outside({x, y}));
     else if (t.kind === 'link') ctx.dialogs.link(t.id, this.outside({x, y}));
-    else if (box.nodes[t.id]) ctx.dialogs.node(t.id, {...this.placeOf('node', t.id), pointer});
+    else if (box.nodes[t.id]) ctx.dialogs.node(t.id, {...(this.board.rowAt(x, y) ? this.outside({x, y, away: 16}) : this.placeOf('node', t.id)), pointer});
     else ctx.dialogs.client(t.id, this.placeOf('node', t.id));
   }
 

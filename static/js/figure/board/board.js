@@ -1,0 +1,66 @@
+/** The board of a stage and its strip of phases: asks the lens about the shown moment, and draws the answer. */
+
+import {h, hide, replace, svg} from '../../core/dom.js';
+import {Moment} from '../../lenses/boards/moment.js';
+import {boardShapes} from './draw.js';
+import {Following} from './following.js';
+import {withHead} from './heads.js';
+import {phaseShapes} from './phases.js';
+import {drawShapes} from './shapes.js';
+import {captionOf, tableOf, tableRows} from './table.js';
+
+/** @import {Ctx, Shown} from '../../types.js' */
+/** @import {Parts} from './parts.js' */
+
+export class BoardFigure {
+  /** @param {Element} picture the stage's SVG @param {HTMLElement} root @param {Ctx} ctx */
+  constructor(picture, root, ctx) {
+    this.ctx = ctx;
+    this.root = svg('g', {class: 'board', 'aria-hidden': 'true'}, picture);
+    this.table = h('table');
+    this.spoken = h('div', {class: 'hidden'}, [this.table]);
+    root.append(this.spoken);
+    this.following = new Following();
+    /** @type {import('./grid.js').Grid|null} */ this.grid = null;
+    /** What was drawn last, and where. */
+    this.drawn = '';
+  }
+
+  /** The board of a moment, and what is followed. @param {Shown} shown */
+  read({view, time, playing}) {
+    const {lens, i18n, store, playhead} = this.ctx;
+    if (!view || !lens.board) return null;
+    const moment = new Moment(view, lens, time, i18n, store);
+    const {operation, isPale} = this.following.choose(moment, playhead.wall(), playing || playhead.isRead);
+    const board = lens.board(moment, isPale ? null : operation);
+    return {operation, isPale, board: {...board, rows: board.rows.map(row => withHead(row, view, this.ctx))}};
+  }
+
+  /** @param {Shown} shown @param {Parts} parts @param {number} type @param {boolean} moves whether changes are seen to happen */
+  draw(shown, {board: area, ring}, type, moves) {
+    const {i18n} = this.ctx;
+    const found = this.read(shown);
+    const drawn = JSON.stringify([found, area, type, i18n.lang(), i18n.extent]);
+    if (drawn === this.drawn) return;
+    this.drawn = drawn;
+    hide(this.spoken, !found);
+    if (found) {
+      const [caption, cells] = [captionOf(found.board, found.operation, i18n.t), tableOf(found.board, i18n.t)];
+      replace(this.table, `${caption}${cells}`, () => tableRows(caption, cells));
+    }
+    if (!found || !area) {
+      this.grid = null;
+      return drawShapes(this.root, [], false);
+    }
+    const {grid, shapes} = boardShapes(found.board, area, type, i18n, Boolean(ring));
+    this.grid = grid;
+    drawShapes(this.root, [...shapes, phaseShapes(found.operation, found.isPale, area, type)], moves);
+  }
+
+  /** The node in whose row a point is, or ''. @param {number} x @param {number} y */
+  rowAt(x, y) {
+    const {grid} = this;
+    if (!grid || x < grid.card.left || x > grid.card.right) return '';
+    return grid.rows.find(one => Math.abs(one.y - y) <= one.height / 2)?.row.id ?? '';
+  }
+}

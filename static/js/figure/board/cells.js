@@ -1,0 +1,98 @@
+/** The shapes of a board's columns, of the notes at the end of its rows, and of what stands under them. */
+
+import {textWidth} from '../../core/widths.js';
+import {lineShapes} from './shapes.js';
+
+/** @import {Board, BoardCell} from '../../lenses/boards/types.js' */
+/** @import {Grid} from './grid.js' */
+/** @import {Shape} from './shapes.js' */
+
+/** Each column is a group, so that it slides as a whole. @param {Grid} grid @returns {Shape[]} */
+export function columnShapes(grid) {
+  const {type, card, top, foot, feet} = grid;
+  return grid.columns.map(({column, x, width}) => {
+    const place = {x: width / 2, room: width - 0.3 * type, type};
+    const band = {y: card.top + 4, width, height: card.bottom - card.top - 8, rx: 0.5 * type};
+    const said = column.foot && {...column.foot, sub: feet > 1 ? column.foot.sub : ''};
+    return [
+      'g',
+      {key: column.key, class: 'column', transform: `translate(${x} 0)`},
+      ['rect', {...band, class: column.lit ? 'band lit' : 'band'}],
+      ['g', {}, ...lineShapes({text: column.title, tone: 'muted'}, {...place, y: top})],
+      ['g', {}, ...(said ? lineShapes(said, {...place, y: foot + (said.sub ? 0.6 * type : 0)}) : [])],
+      ['g', {}, ...grid.rows.map(({row, y}) => cellShape(row.id, row.cells[column.key], width, y, grid))],
+    ];
+  });
+}
+
+/** @param {string} id @param {BoardCell|undefined} cell @param {number} width @param {number} y @param {Grid} grid
+ * @returns {Shape|null} */
+function cellShape(id, cell, width, y, {type, height: row, isTall}) {
+  if (!cell) return null;
+  const height = Math.min(row - 0.25 * type, 3.1 * type);
+  const words = isTall ? {text: cell.text, sub: cell.sub} : {text: cell.brief ?? cell.text};
+  const colour = cell.colour || 'era-0';
+  const look = `board-cell moves ${cell.look}${cell.lit ? ' lit' : ''}${colour.startsWith('era-') ? ' pale' : ''}`;
+  return [
+    'g',
+    {key: `${id} ${cell.text} ${cell.sub}`, class: look, style: `--hue: var(--${colour})`, 'data-label-of': id},
+    ['rect', {x: 0.2 * type, y: y - height / 2, width: width - 0.4 * type, height, rx: 0.45 * type}],
+    ...lineShapes(words, {x: width / 2, y, room: width - 0.8 * type, type}),
+  ];
+}
+
+/** A row says where its log ends if that is before the columns shown. @param {Grid} grid @returns {Shape[]} */
+export function earlierShapes({rows, columns, type}) {
+  const last = columns.at(-1);
+  return rows.flatMap(({row, y}) => {
+    if (!last || !row.earlier || columns.some(({column}) => row.cells[column.key])) return [];
+    const x = columns[0].x + 0.3 * type;
+    return lineShapes({text: '', sub: row.earlier}, {x, y, room: last.x + last.width - x, type, anchor: 'start'});
+  });
+}
+
+/** @param {Board} board @param {Grid} grid @returns {Shape[]} */
+export function noteShapes({notes: title = ''}, {notes: {x, room}, rows, top, type, isTall}) {
+  if (!room) return [];
+  const place = {x, room, type, anchor: 'start'};
+  /** @type {Shape[]} */
+  const notes = rows.flatMap(({row: {id, note, timer}, y}) => {
+    if (!note) return timer === undefined ? [] : [timerShape(id, timer, {x, y, room, type})];
+    const lines = lineShapes({...note, sub: isTall || !note.text ? note.sub : ''}, {...place, y});
+    return [['g', {key: `${id} ${note.text}`, class: 'board-note', 'data-label-of': id}, ...lines]];
+  });
+  return [['g', {key: 'title'}, ...lineShapes({text: title, tone: 'muted'}, {...place, y: top})], ...notes];
+}
+
+/** @param {string} id @param {number} part @param {{x: number, y: number, room: number, type: number}} place @returns {Shape} */
+function timerShape(id, part, {x, y, room, type}) {
+  const bar = {x, y: y - 0.3 * type, height: 0.6 * type, rx: 0.3 * type};
+  return [
+    'g',
+    {key: `${id} timer`, class: 'board-timer', 'data-label-of': id},
+    ['rect', {...bar, width: 0.9 * room}],
+    ['rect', {...bar, width: Math.round(0.9 * room * Math.max(0, part)), class: 'run'}],
+  ];
+}
+
+/** The line behind what is committed, with its word where that has room, and the remark. @param {Board} board @param {Grid} grid
+ * @returns {(Shape|null)[]} */
+export function footShapes({line, remark}, {columns, card, foot, feet, type, middles, height, bottom}) {
+  const [left, right] = [card.left + 0.6 * type, card.right - 0.6 * type];
+  const used = Math.max(0, ...columns.map(({column}) => (column.foot ? (column.foot.sub ? 2 : 1) : 0)));
+  const said = remark && used < feet ? [remark.text, remark.sub].filter(Boolean).join(' ') : '';
+  const after = columns.find(({column}) => column.key === line?.after);
+  const x = after ? after.x + after.width : 0;
+  const isFree = !said || right - textWidth(said, type) > x;
+  const word = line && isFree && !columns.some(one => one.column.foot && one.x < x) ? line.text : '';
+  const place = {y: foot, type, anchor: 'end'};
+  const last = {...place, x: right, y: foot + (feet - 1) * 1.25 * type, room: right - left};
+  /** @type {Shape} */
+  const rule = [
+    'g',
+    {class: 'column', transform: `translate(${x} 0)`},
+    ['line', {class: 'board-line', y1: middles[0] - height / 2, y2: bottom + (word ? 1.2 * type : 0)}],
+    ...lineShapes({text: word, tone: 'good'}, {...place, x: -0.5 * type, room: x - left - 0.5 * type}),
+  ];
+  return [after ? rule : null, ['g', {}, ...lineShapes({text: said, tone: remark?.tone}, last)]];
+}

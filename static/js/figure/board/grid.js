@@ -1,0 +1,113 @@
+/** Where the rows and columns of a board stand: pure geometry. Lengths are in em of the figure's type. */
+
+import {textWidth} from '../../core/widths.js';
+import {MOST_ROWS} from './parts.js';
+
+/** @import {Board, Column, Row} from '../../lenses/boards/types.js' */
+/** @import {Area} from './parts.js' */
+/** @typedef {ReturnType<typeof gridOf>} Grid */
+
+/** The height of the strip of phases. */
+export const STRIP_EM = 2.1;
+const GAP_EM = 0.45,
+  TITLES_EM = 1.9,
+  LINE_EM = 1.25,
+  /** A row of this height has two lines. */
+  TALL_EM = 2.75,
+  WIDE_EM = 40;
+
+/** The rows' places and the card around them, which do not depend on what the rows say.
+ * @param {Area} area @param {number} type @param {number} count @param {string} kind */
+export function frameOf(area, type, count, kind) {
+  const card = {...area, top: area.top + (STRIP_EM + GAP_EM) * type};
+  const first = card.top + TITLES_EM * type;
+  const spare = (card.bottom - first) / type - 0.5;
+  const feet = kind === 'ballots' ? Math.max(1, Math.min(3, Math.floor((spare - 2 * count) / LINE_EM))) : 1;
+  const height = Math.min(4.6, (spare - feet * LINE_EM) / count) * type;
+  const bottom = first + count * height;
+  card.bottom = bottom + (feet * LINE_EM + 0.5) * type;
+  const r = Math.min(1.2 * type, 0.46 * height);
+  return {
+    ...{card, type, feet, bottom, height, r},
+    top: card.top + 0.55 * TITLES_EM * type,
+    foot: bottom + 0.75 * type,
+    disc: card.left + 0.6 * type + r,
+    middles: Array.from({length: count}, (_, i) => first + (i + 0.5) * height),
+  };
+}
+
+/** @param {Board} board @param {Area} area @param {number} type */
+export function gridOf(board, area, type) {
+  const rows = folded(board.rows);
+  const frame = frameOf(area, type, Math.min(board.rows.length, MOST_ROWS), board.kind);
+  const wide = (area.right - area.left) / type;
+  const isTall = frame.height >= TALL_EM * type;
+  const head = {x: frame.disc + frame.r + 0.5 * type, room: headEm(board, wide) * type};
+  const notes = {room: notesEm(board, wide) * type, x: 0};
+  notes.x = area.right - 0.5 * type - notes.room;
+  const [left, right] = [head.x + head.room + 0.3 * type, notes.x - (notes.room ? 0.7 * type : 0)];
+  const columns = columnsOf(board, {left, right}, type, isTall);
+  return {
+    ...{...frame, area, head, notes, isTall, columns},
+    free: {left, right: (columns[0]?.x ?? right) - 0.5 * type},
+    rows: rows.map((one, i) => ({...one, y: frame.middles[i], height: frame.height})),
+  };
+}
+
+/** @param {Board} board @param {number} wide */
+const headEm = ({kind}, wide) => (wide >= WIDE_EM ? 7.4 : wide >= 30 || kind !== 'logs' ? 6.3 : 4.5);
+
+/** Where space is short, only notes with a title stay. @param {Board} board @param {number} wide */
+const notesEm = ({notes}, wide) => (notes === undefined ? 0 : wide >= WIDE_EM ? 11 : notes ? Math.min(11, 0.36 * wide) : 0);
+
+/** Above nine, identical rows are one. The last row stands for all that are still left over. @param {Row[]} rows
+ * @returns {{row: Row, others: string[]}[]} */
+function folded(rows) {
+  if (rows.length <= MOST_ROWS) return rows.map(row => ({row, others: []}));
+  /** @type {Map<string, {row: Row, others: string[]}>} */ const kinds = new Map();
+  for (const row of rows) {
+    const key = JSON.stringify({...row, id: '', timer: row.timer === undefined});
+    if (kinds.has(key)) kinds.get(key)?.others.push(row.id);
+    else kinds.set(key, {row, others: []});
+  }
+  const all = [...kinds.values()];
+  if (all.length <= MOST_ROWS) return all;
+  const [id, ...others] = all.splice(MOST_ROWS - 1).flatMap(one => [one.row.id, ...one.others]);
+  return [...all, {row: {id, title: '…', cells: {}}, others}];
+}
+
+/** The newest columns that fit, but the lit one in any case. @param {Board} board @param {{left: number, right: number}} span
+ * @param {number} type @param {boolean} isTall @returns {{column: Column, x: number, width: number}[]} */
+function columnsOf(board, {left, right}, type, isTall) {
+  const room = board.kind === 'lanes' ? Math.min(10.5 * type, 0.6 * (right - left)) : right - left;
+  const all = board.columns.map(column => ({column, x: 0, width: Math.min(room, widthOf(column, board, type, isTall))}));
+  const lit = all.findIndex(({column}) => column.lit);
+  let shown = board.kind === 'state' ? fitting(all, room) : fitting([...all].reverse(), room).reverse();
+  if (lit >= 0 && !shown.includes(all[lit])) shown = fitting(all.slice(lit), room);
+  const spare = room - shown.reduce((sum, {width}) => sum + width, 0);
+  let x = board.kind === 'lanes' ? right - room : left;
+  for (const one of shown) {
+    if (board.kind !== 'logs') one.width = Math.max(one.width, Math.min(14 * type, one.width + spare / shown.length));
+    one.x = x;
+    x += one.width;
+  }
+  return shown;
+}
+
+/** @template {{width: number}} T @param {T[]} columns @param {number} room @returns {T[]} the first ones that fit */
+function fitting(columns, room) {
+  let used = 0;
+  return columns.filter(({width}) => (used += width) <= room + 0.01);
+}
+
+/** @param {Column} column @param {Board} board @param {number} type @param {boolean} isTall */
+function widthOf({key, title, foot}, {rows, kind}, type, isTall) {
+  const cells = rows.flatMap(({cells: {[key]: cell}}) =>
+    cell ? (isTall ? [cell.text, cell.sub ?? ''] : [cell.brief ?? cell.text]) : [],
+  );
+  const widest = Math.max(
+    ...cells.map(words => textWidth(words, type) + 1.1 * type),
+    ...[title, foot?.text ?? '', foot?.sub ?? ''].map(words => textWidth(words, type) + 0.4 * type),
+  );
+  return Math.min((kind === 'logs' ? 11 : 18) * type, Math.max(4.8 * type, widest));
+}

@@ -1,0 +1,74 @@
+/** The head of each row: the node's disc, its role and term, and on which side of a partition it is. */
+
+import {roleWord} from '../../core/words.js';
+import {lineShapes} from './shapes.js';
+
+/** @import {Ctx, View} from '../../types.js' */
+/** @import {Row} from '../../lenses/boards/types.js' */
+/** @import {Grid} from './grid.js' */
+/** @import {Shape} from './shapes.js' */
+/** `side` is its side of a partition, from 1; else 0. @typedef {Row & {status: string, standing: string, side: number}} HeadedRow */
+
+const CROWN = 'M-8 0 L-9 -10 L-4 -6 L0 -12 L4 -6 L9 -10 L8 0 Z';
+
+/** The row, with all that its head says. @param {Row} row @param {View} view @param {Ctx} ctx @returns {HeadedRow} */
+export function withHead(row, view, ctx) {
+  const {lens, i18n} = ctx;
+  const {status, how, services} = view.nodes[row.id];
+  const state = services[lens.service]?.state ?? {};
+  const down = status === 'up' ? '' : i18n.t(`stage.status.${(status === 'crashed' && how) || status}`);
+  return {
+    ...row,
+    status,
+    standing: status === 'crashed' ? 'follows' : lens.standing(state),
+    side: view.network.groups.findIndex(group => group.includes(row.id)) + 1,
+    title: down || (row.title ?? roleWord(ctx, lens, state)),
+    sub: row.sub ?? lens.eraText(state, i18n),
+  };
+}
+
+/** Where there is room for one line, that is the term, which the ring does not say.
+ * @param {Grid} grid @param {Ctx['i18n']} i18n @param {boolean} hasDiscs false where the nodes' own figures stand there
+ * @returns {Shape[]} */
+export function headShapes(grid, i18n, hasDiscs) {
+  const {head, type, isTall} = grid;
+  return grid.rows.map(({row, others, y}) => {
+    const {id, title = '', sub = '', status = 'up', standing = ''} = /** @type {HeadedRow} */ (row);
+    const second = others.length ? i18n.t('stage.board.others', {count: others.length}) : sub;
+    const isBrief = second && (head.room < 5 * type || !isTall);
+    return [
+      'g',
+      {key: id, class: `board-head ${status} ${standing}`, 'data-label-of': id},
+      ['g', {}, ...lineShapes({text: isBrief ? '' : title, sub: second}, {...head, y, type, anchor: 'start'})],
+      hasDiscs ? discShape(id, standing, y, grid) : null,
+    ];
+  });
+}
+
+/** @param {string} id @param {string} standing @param {number} y @param {Grid} grid @returns {Shape} */
+function discShape(id, standing, y, {disc, r, type, isTall}) {
+  const wide = Math.max(r, 0.32 * type * Math.min(3, id.length) + 0.15 * type);
+  return [
+    'g',
+    {transform: `translate(${disc} ${y})`},
+    ['rect', {x: -wide, y: -r, width: 2 * wide, height: 2 * r, rx: r}],
+    ['text', {'font-size': type, 'text-anchor': 'middle', class: 'board-name'}, id],
+    standing === 'leads' && isTall ? ['path', {d: CROWN, transform: `translate(0 ${2 - r}) scale(${r / 20})`}] : null,
+  ];
+}
+
+/** A dashed line between neighbours that a partition separates. Where a side's rows are not neighbours, each row is marked.
+ * @param {Grid} grid @returns {Shape[]} */
+export function cutShapes({rows, card, type}) {
+  const sides = rows.map(({row}) => /** @type {HeadedRow} */ (row).side);
+  const cuts = rows.filter((_, i) => i && sides[i] && sides[i - 1] && sides[i] !== sides[i - 1]);
+  if (!cuts.length || cuts.length < new Set(sides.filter(Boolean)).size)
+    return cuts.map(({y, height}) => [
+      'line',
+      {class: 'board-cut', x1: card.left + 6, x2: card.right - 6, y1: y - height / 2, y2: y - height / 2},
+    ]);
+  return rows.map(({y, height}, i) => [
+    'rect',
+    {class: `board-side side-${sides[i] % 3}`, x: card.left + 1, y: y - height / 2 + 2, width: 0.3 * type, height: height - 4},
+  ]);
+}

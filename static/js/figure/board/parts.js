@@ -1,0 +1,34 @@
+/** How a stage is divided between the ring and the board: pure geometry. Lengths are in em of the figure's type. */
+
+/** @typedef {{left: number, right: number, top: number, bottom: number}} Area */
+/** `ring` begins at the stage's left edge. With the board alone, messages fly in the `gutter`.
+ * @typedef {{ring: {w: number, h: number}|null, board: Area|null, gutter?: {left: number, right: number}, canSwap: boolean}} Parts */
+
+/** Above this number, identical rows are folded. */
+export const MOST_ROWS = 9;
+const BESIDE_EM = 51,
+  RING_EM = 15,
+  GUTTER_EM = 10;
+
+/** The least height of a board: its phases, titles, rows of one line, and foot. @param {number} rows */
+const leastEm = rows => 6.2 + 1.55 * Math.min(rows, MOST_ROWS);
+
+/** @param {{w: number, h: number, top: number, type: number}} room @param {number} rows 0 without a board
+ * @param {string} part 'board' or 'ring': what stays where both do not fit @returns {Parts} */
+export function divide({w, h, top, type}, rows, part) {
+  const [wide, high] = [w / type, (h - top) / type];
+  const margin = wide < 34 ? 0.5 * type : 1.25 * type;
+  const board = (/** @type {number} */ left, from = top) => ({left, right: w - margin, top: from, bottom: h - 2});
+  if (!rows || high < leastEm(rows) || wide < 22) return {ring: {w, h}, board: null, canSwap: false};
+  if (wide >= BESIDE_EM) {
+    const ring = Math.round(0.42 * w);
+    return {ring: {w: ring, h}, board: board(ring), canSwap: false};
+  }
+  if (high >= RING_EM + leastEm(rows) + 1) {
+    const ring = h - Math.min(high - RING_EM, 6.2 + 2.9 * Math.min(rows, MOST_ROWS)) * type;
+    return {ring: {w, h: ring}, board: board(margin, ring), canSwap: false};
+  }
+  if (rows > MOST_ROWS || part !== 'board') return {ring: {w, h}, board: null, canSwap: rows <= MOST_ROWS};
+  const gutter = {left: 4, right: (wide < 36 ? 2.6 : GUTTER_EM) * type};
+  return {ring: null, board: board(gutter.right), gutter, canSwap: true};
+}

@@ -1,0 +1,62 @@
+/** The strip over the board: the phases of the operation that we follow, with the present one lit. */
+
+import {textWidth} from '../../core/widths.js';
+import {STRIP_EM} from './grid.js';
+import {lineShapes} from './shapes.js';
+
+/** @import {Operation} from '../../lenses/boards/types.js' */
+/** @import {Area} from './parts.js' */
+/** @import {Shape} from './shapes.js' */
+
+/** @param {Operation} operation @param {number} i */
+const lookOf = ({at, failed}, i) => (i < at ? 'done' : i > at ? 'later' : failed ? 'failed' : 'present');
+
+/** Where space is short, the phases farthest from the present one lose their words first, and then the title goes.
+ * @param {Operation} operation @param {number} room @param {number} type @returns {string[]} the title and the phases */
+function wordsOf({title, steps, at}, room, type) {
+  const present = Math.min(at, steps.length - 1);
+  const words = [title, ...steps.map((step, i) => (i < at ? `✓ ${step}` : step))];
+  const farthest = [...steps.keys()].filter(i => i !== present).sort((a, b) => Math.abs(b - present) - Math.abs(a - present) || a - b);
+  for (const i of [...farthest, -1]) {
+    if (words.reduce((sum, one) => sum + widthOf(one, type), 0) <= room) break;
+    words[i + 1] = '';
+  }
+  return words;
+}
+
+/** @param {string} words @param {number} type */
+const widthOf = (words, type) => (words ? textWidth(words, type) + 1.2 * type : 1.1 * type);
+
+/** @param {Operation|null} operation @param {boolean} isPale @param {Area} area @param {number} type @returns {Shape} */
+export function phaseShapes(operation, isPale, {left, right, top}, type) {
+  if (!operation) return ['g', {class: 'phases'}];
+  const words = wordsOf(operation, right - left, type);
+  const [title, ...widths] = words.map((one, i) => (one || i ? widthOf(one, type) : 0));
+  const spare = right - left - title - widths.reduce((sum, width) => sum + width, 0);
+  const worded = words.slice(1).filter(Boolean).length;
+  const y = top + (STRIP_EM * type) / 2;
+  let x = left + title;
+  /** @type {Shape[]} */
+  const steps = widths.map((least, i) => {
+    const width = least + (words[i + 1] ? spare / worded : 0);
+    x += width;
+    return [
+      'g',
+      {class: `phase ${lookOf(operation, i)}`},
+      ['path', {d: arrow(x - width, x - 3, top, STRIP_EM * type)}],
+      ...lineShapes({text: words[i + 1]}, {x: x - width / 2, y, room: width - 0.8 * type, type}),
+    ];
+  });
+  return [
+    'g',
+    {class: isPale ? 'phases pale' : 'phases'},
+    ['g', {}, ...lineShapes({text: words[0]}, {x: left + 0.6 * type, y, room: title, type, anchor: 'start'})],
+    ...steps,
+  ];
+}
+
+/** @param {number} from @param {number} to @param {number} top @param {number} height */
+function arrow(from, to, top, height) {
+  const [tip, half] = [0.2 * height, height / 2];
+  return `M${from - tip / 2} ${top} H${to - tip / 2} l${tip} ${half} l${-tip} ${half} H${from - tip / 2} l${tip} ${-half} Z`;
+}

@@ -1,0 +1,58 @@
+/** A drawing as plain data, and the SVG that is kept in step with it. */
+
+import {set, svg, text} from '../../core/dom.js';
+import {fitText} from '../../core/widths.js';
+
+/** A shape keeps its element for as long as it has the same `key`, or without one the same place. Its children are
+ * shapes, or one text.
+ * @typedef {[tag: string, attributes: Record<string, string|number|boolean>, ...children: any[]]} Shape */
+
+/** How long a shape that leaves is still seen, in wall ms. */
+const LEAVES_MS = 450;
+
+/** @type {WeakMap<Element, Map<string, Element>>} */
+const elements = new WeakMap();
+
+/** @param {Element} parent @param {(Shape|null)[]} shapes
+ * @param {boolean} moves whether those of the class `moves` are seen to come and go */
+export function drawShapes(parent, shapes, moves) {
+  const before = elements.get(parent) ?? new Map();
+  /** @type {Map<string, Element>} */ const now = new Map();
+  shapes.forEach((shape, i) => {
+    if (!shape) return;
+    const [tag, {key = i, ...attributes}, ...children] = shape;
+    const name = `${tag} ${key}`;
+    const el = before.get(name) ?? svg(tag, moves ? {'data-new': ''} : {}, parent);
+    set(el, attributes);
+    now.set(name, el);
+    if (typeof children[0] === 'string') text(el, children[0]);
+    else drawShapes(el, children, moves);
+  });
+  for (const [name, el] of before) if (!now.has(name)) remove(el, moves);
+  elements.set(parent, now);
+}
+
+/** @param {Element} el @param {boolean} moves */
+function remove(el, moves) {
+  if (!moves || !el.classList.contains('moves')) return el.remove();
+  el.setAttribute('data-gone', '');
+  setTimeout(() => el.remove(), LEAVES_MS);
+}
+
+/** One line, or two around `y`, each cut to its room. The second is grey.
+ * @param {{text: string, sub?: string, tone?: string}} note
+ * @param {{x: number, y: number, room: number, type: number, anchor?: string}} place @returns {Shape[]} */
+export function lineShapes({text: first, sub, tone = ''}, {x, y, room, type, anchor = 'middle'}) {
+  const lines = [
+    [first, `strong ${tone}`],
+    [sub, 'faint'],
+  ].filter(([words]) => words);
+  return lines.map(([words = '', look = ''], i) => [
+    'text',
+    {x, y: y + (i - (lines.length - 1) / 2) * 1.2 * type, 'font-size': type, 'text-anchor': anchor, class: look},
+    fitText(words, type, look === 'faint' ? REGULAR * room : room),
+  ]);
+}
+
+/** How much more fits into the same room in regular type than in semi-bold. */
+const REGULAR = 1.07;

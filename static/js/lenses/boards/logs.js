@@ -1,0 +1,79 @@
+/** The board of logs, from a lens's answers about entries. A protocol adds its notes, and says what is lit. */
+
+import {eraLook} from '../values.js';
+
+/** @import {Cell, I18n} from '../../types.js' */
+/** @import {Moment} from './moment.js' */
+/** @import {Board, BoardCell, Row} from './types.js' */
+
+/** No stage has room for more columns. */
+const MOST_COLUMNS = 12;
+
+/** A command's short text in words. @param {string} label @param {I18n} i18n */
+export function commandWords(label, {t}) {
+  if (label === '∅') return t('stage.board.no-op');
+  const [, key, sign] = /^(\S+)([?×])$/.exec(label) ?? [];
+  return key ? t(sign === '?' ? 'stage.board.read' : 'stage.board.delete', {key}) : label;
+}
+
+/** A node's log, by the columns that all logs share. @param {Moment} moment @param {string} id */
+function logOf(moment, id) {
+  const {lens} = moment;
+  const s = moment.state(id);
+  const entries = lens.entries(s) ?? [];
+  const offset = lens.logOffset?.(s, moment.members.map(other => moment.state(other))) ?? 0;
+  const cellOf = (/** @type {number} */ i) => (entries[i] === undefined ? null : lens.cell(entries[i], i, s));
+  const compacted = lens.compacted?.(s) ?? 0;
+  const first = (cellOf(0)?.index ?? compacted + 1) + offset;
+  return {id, s, compacted, last: first + entries.length - 1, at: (/** @type {number} */ index) => cellOf(index - first)};
+}
+
+/**
+ * A column's key is its position in the logs.
+ * @param {Moment} moment
+ * @param {{lit?: number, era?: (cell: Cell) => string, title?: (index: number) => string}} [options] the column that we
+ *   follow; a cell's second line; a column's title
+ * @returns {Board}
+ */
+export function logsBoard(moment, {lit = 0, era, title} = {}) {
+  const {lens, i18n} = moment;
+  const logs = moment.members.map(id => logOf(moment, id));
+  const end = Math.max(1, lit, ...logs.map(log => log.last));
+  const last = Math.min(end, moment.upTo, lit ? lit + MOST_COLUMNS - 1 : end);
+  const indices = Array.from({length: Math.min(last, MOST_COLUMNS)}, (_, i) => last - i).reverse();
+  const second = era ?? (cell => cell.name ?? (cell.era ? i18n.t(`stage.era.${lens.described.era ?? 'term'}`, cell) : ''));
+  const committed = indices.findLast(index => logs.some(log => log.at(index)?.committed || index <= log.compacted));
+  /** @type {Row[]} */
+  const rows = logs.map(log => {
+    const value = moment.view.nodes[log.id].status === 'crashed' ? '' : lens.centre(log.s, i18n);
+    return {
+      id: log.id,
+      cells: Object.fromEntries(indices.flatMap(index => cellsAt(log, index, second, i18n))),
+      earlier: log.last > 0 ? i18n.t('stage.board.earlier', {index: log.last}) : '',
+      ...(value ? {note: {text: '', sub: i18n.t('stage.board.holds', {value})}} : {}),
+    };
+  });
+  return {
+    kind: 'logs',
+    notes: '',
+    rows,
+    columns: indices.map(index => ({
+      key: String(index),
+      title: title?.(index) ?? i18n.t('stage.board.index', {index}),
+      lit: index === lit,
+    })),
+    ...(committed ? {line: {after: String(committed), text: i18n.t('stage.board.committed')}} : {}),
+  };
+}
+
+/** @param {ReturnType<typeof logOf>} log @param {number} index @param {(cell: Cell) => string} second @param {I18n} i18n
+ * @returns {[number, BoardCell][]} */
+function cellsAt(log, index, second, i18n) {
+  const cell = log.at(index);
+  if (!cell) return index <= log.compacted ? [[index, {text: i18n.t('stage.board.snapshot'), look: 'hollow'}]] : [];
+  if (!cell.label) return [];
+  const text = commandWords(cell.longLabel ?? cell.label, i18n);
+  const sub = second(cell);
+  const look = cell.committed ? 'solid' : 'dashed';
+  return [[index, {text, sub, brief: sub ? `${text} · ${sub}` : text, look, colour: `era-${eraLook(cell.era)}`}]];
+}

@@ -1,0 +1,46 @@
+/**
+ * The board of a lens that describes none. It is the one adapter for the questions by which lenses once drew into and
+ * around a node: `centre`, `holding`, `apples` and `lines`.
+ */
+
+import {eraLook} from '../values.js';
+import {logsBoard} from './logs.js';
+
+/** @import {Moment} from './moment.js' */
+/** @import {Board, BoardCell} from './types.js' */
+
+/** Its logs, if it keeps any; else a table of its state. @param {Moment} moment @returns {Board} */
+export function plainBoard(moment) {
+  const facts = moment.members.map(id => factsOf(moment, id));
+  if (moment.members.some(id => moment.lens.entries(moment.state(id))?.length)) {
+    const board = logsBoard(moment);
+    const rows = board.rows.map((row, i) => {
+      const [text = '', sub] = facts[i].map(([label, cell]) => `${label} ${cell.text}`.trim());
+      return {...row, note: {text, sub, tone: /** @type {const} */ ('muted')}};
+    });
+    return {...board, rows};
+  }
+  const labels = new Set(facts.flat().map(([label]) => label));
+  return {
+    kind: 'state',
+    columns: [...labels].sort().map(key => ({key, title: key})),
+    rows: moment.members.map((id, i) => ({id, cells: Object.fromEntries(facts[i])})),
+  };
+}
+
+/** What a node holds, each with its label. @param {Moment} moment @param {string} id @returns {[string, BoardCell][]} */
+function factsOf(moment, id) {
+  const {lens, i18n} = moment;
+  const [s, here] = [moment.state(id), moment.at(id)];
+  const holding = lens.holding?.(s, here);
+  const apples = lens.apples?.(s, here).apples.map(({label}) => label);
+  const value = apples?.join(' ') ?? holding?.value ?? lens.centre(s, i18n);
+  const lock = typeof holding?.locked === 'string' ? holding.locked : holding?.locked && i18n.t('stage.board.locked');
+  const sub = [holding?.label, lock].filter(Boolean).join(', ');
+  /** @type {[string, BoardCell][]} */
+  const lines = lens.lines(s, here).map(({label, value: text, era}) => [
+    label || ' ',
+    era ? {text, look: 'solid', colour: `era-${eraLook(era)}`} : {text: text || '✓', look: 'none'},
+  ]);
+  return value ? [['', {text: value, sub, look: 'hollow', colour: lens.tint?.(s, here)}], ...lines] : lines;
+}

@@ -1,0 +1,192 @@
+/** Raft's board and phases: the logs, and in an election each timer and each vote with its reason. */
+
+import {majority} from '../situations/leaders.js';
+import {votersOf} from '../situations/raft.js';
+import {commandText} from '../values.js';
+import {commandWords, logsBoard} from './logs.js';
+
+/** @import {Fields} from '../../types.js' */
+/** @import {Moment} from './moment.js' */
+/** @import {Board, Note, Operation, Row} from './types.js' */
+/** @typedef {{id: string, s: Fields}} Server */
+
+/** @param {Fields} s */
+const start = s => s.snapshot?.lastIncludedIndex ?? 0;
+/** @param {Fields} s */
+const lastIndex = s => start(s) + (s.log?.length ?? 0);
+/** The term in which it stands, or would. @param {Fields} s */
+const termOf = s => s.currentTerm + Number(s.role === 'pre-candidate');
+
+/** Those that run in one of these roles, the latest term first. @param {Moment} moment @param {...string} roles @returns {Server[]} */
+const inRole = (moment, ...roles) =>
+  moment.up
+    .map(id => ({id, s: moment.state(id)}))
+    .filter(({s}) => roles.includes(s.role))
+    .sort((a, b) => termOf(b.s) - termOf(a.s) || (b.s.votes?.length ?? 0) - (a.s.votes?.length ?? 0));
+
+/** @param {Moment} moment @param {string} id */
+const reachesMajority = (moment, id) => moment.reach(id, votersOf(moment)).length >= majority(votersOf(moment));
+
+/** @param {Moment} moment @returns {Operation[]} */
+export function operations(moment) {
+  const leaders = inRole(moment, 'leader');
+  const clients = Object.keys(moment.view.nodes).filter(id => moment.view.nodes[id].client);
+  const entries = [...leaders.flatMap(one => ownEntry(moment, one)), ...clients.flatMap(id => request(moment, id, leaders))];
+  const all = [...leaders.slice(0, 1).map(leader => wonElection(moment, leader)), ...entries];
+  return [...all.sort((a, b) => a.about?.index - b.about?.index), ...openElection(moment, leaders)];
+}
+
+/** @param {Moment} moment @param {string} node the candidate, or '' @param {Fields} params */
+function electionSteps({i18n: {t}}, node, params) {
+  const keys = node ? ['timed-out', params.isPreVote ? 'pre-votes' : 'votes', 'leads'] : ['timers', 'voting', 'leader'];
+  return keys.map(key => t(`board.raft.${key}`, {node, ...params}));
+}
+
+/** @param {Moment} moment @param {Server} leader @returns {Operation} */
+function wonElection(moment, {id, s}) {
+  const {t} = moment.i18n;
+  const steps = [t('board.raft.timed-out', {node: id}), t('board.raft.majority'), t('board.raft.leads', {node: id})];
+  const index = start(s) + (s.log ?? []).findIndex((/** @type {Fields} */ entry) => entry.term === s.currentTerm);
+  const title = t('board.raft.election.term', {term: s.currentTerm});
+  return {key: `election ${s.currentTerm} ${id}`, title, steps, at: steps.length, election: true, about: {index}};
+}
+
+/** Somebody stands, or timers run because no leader reaches a majority. @param {Moment} moment @param {Server[]} leaders @returns {Operation[]} */
+function openElection(moment, leaders) {
+  const {t} = moment.i18n;
+  const candidates = inRole(moment, 'candidate', 'pre-candidate');
+  const candidate = candidates.find(({id}) => reachesMajority(moment, id)) ?? candidates[0];
+  const isLed = leaders.some(({id}) => reachesMajority(moment, id));
+  if (candidate) {
+    const {id, s} = candidate;
+    const term = termOf(s);
+    const count = {have: s.votes?.length ?? 0, need: majority(votersOf(moment)), isPreVote: s.role !== 'candidate'};
+    const steps = electionSteps(moment, id, count);
+    const failed = !reachesMajority(moment, id) || leaders.some(one => one.s.currentTerm >= term);
+    const title = t('board.raft.election.term', {term});
+    return [{key: `election ${term} ${id}`, title, steps, at: 1, failed, election: true, about: {node: id, term}}];
+  }
+  if (isLed || !moment.up.length) return [];
+  const failed = !moment.up.some(id => reachesMajority(moment, id));
+  return [{key: 'timers', title: t('board.raft.election'), steps: electionSteps(moment, '', {}), at: 0, failed, election: true}];
+}
+
+/** How many copies of an entry a leader knows of, its own among them. @param {Moment} moment @param {Server} leader @param {number} index */
+function confirmed(moment, {id, s}, index) {
+  const voters = s.configuration?.voters?.length ? s.configuration.voters : moment.members;
+  const have = voters.filter((/** @type {string} */ peer) => peer === id || s.matchIndex?.[peer] >= index).length;
+  return moment.i18n.t('board.raft.confirmed', {have, need: majority(voters)});
+}
+
+/** A no-op or a configuration that a leader has appended in its term. @param {Moment} moment @param {Server} leader @returns {Operation[]} */
+function ownEntry(moment, leader) {
+  const {s} = leader;
+  const {t} = moment.i18n;
+  const at = (s.log ?? []).findLastIndex((/** @type {Fields} */ entry) => entry.term === s.currentTerm && !entry.command?.client);
+  if (at < 0) return [];
+  const index = start(s) + at + 1;
+  const isDone = index <= s.commitIndex;
+  const copies = isDone ? t('board.raft.stored') : confirmed(moment, leader, index);
+  return [
+    {
+      key: `entry ${s.currentTerm} ${index}`,
+      title: t(s.log[at].command ? 'board.raft.members' : 'board.raft.no-op'),
+      steps: [t('board.raft.appends', {node: leader.id}), copies, t('board.raft.commit')],
+      at: isDone ? 3 : 1,
+      failed: !isDone && !reachesMajority(moment, leader.id),
+      about: {index, leader: leader.id},
+    },
+  ];
+}
+
+/** What a client waits for, or was answered last. @param {Moment} moment @param {string} client @param {Server[]} leaders @returns {Operation[]} */
+function request(moment, client, leaders) {
+  const {i18n, view, lens} = moment;
+  const {pending, answers} = view.nodes[client].services[lens.client]?.state ?? {};
+  const op = pending ?? answers?.at(-1);
+  if (!op?.op || view.nodes[client].status !== 'up') return [];
+  const {serial} = op;
+  const placeIn = (/** @type {Server} */ {s}) =>
+    (s.log ?? []).findLastIndex((/** @type {Fields} */ {command}) => command?.client === client && command.serial === serial);
+  const leader = leaders.find(one => placeIn(one) >= 0);
+  const index = leader ? start(leader.s) + placeIn(leader) + 1 : pending ? Infinity : 0;
+  const isOpen = Boolean(pending && leader && index > leader.s.commitIndex);
+  const isAnswered = moment.flying.some(m => m.dst === client && m.fields.status === 'ok' && m.fields.serial === serial);
+  const copies = leader && isOpen ? confirmed(moment, leader, index) : i18n.t('board.raft.stored');
+  const middle = op.op === 'get' && !leader ? [] : [copies, i18n.t('board.raft.commit')];
+  const steps = [i18n.t('board.raft.request'), ...middle, i18n.t('board.raft.answer', {client})];
+  const title = commandWords(commandText(op), i18n);
+  return [
+    {
+      ...{key: `request ${client} ${serial}`, client, serial, steps},
+      title: op.op === 'put' ? i18n.t('board.raft.write', {what: title}) : title,
+      at: !pending ? steps.length : isOpen ? 1 : leader || isAnswered ? steps.length - 1 : 0,
+      failed: Boolean(pending) && !isAnswered && !(leader ? [leader] : leaders).some(({id}) => reachesMajority(moment, id)),
+      about: {index, leader: leader?.id},
+    },
+  ];
+}
+
+/** @param {Moment} moment @param {Operation|null} followed @returns {Board} */
+export function board(moment, followed) {
+  const {index = 0, leader = '', node = ''} = followed?.about ?? {};
+  if (followed?.election && followed.at < followed.steps.length) {
+    const logs = logsBoard(moment);
+    const notes = moment.i18n.t(node ? 'board.raft.voting' : 'board.raft.timer');
+    return {...logs, notes, rows: logs.rows.map(row => electionRow(moment, row, node))};
+  }
+  const logs = logsBoard(moment, {lit: leader ? index : 0});
+  return leader && followed ? {...logs, remark: copiesOf(moment, moment.state(leader), index)} : logs;
+}
+
+/** How many logs have a leader's entry: we see that before the leader hears of it. @param {Moment} moment @param {Fields} s
+ * @param {number} index @returns {Note|undefined} */
+function copiesOf(moment, s, index) {
+  const termAt = (/** @type {Fields} */ its) => its.log?.[index - 1 - start(its)]?.term;
+  if (index <= s.commitIndex) return undefined;
+  const count = moment.members.filter(id => termAt(moment.state(id)) === termAt(s)).length;
+  const key = termAt(s) === s.currentTerm ? 'board.raft.copies' : 'board.raft.copies.old';
+  return {text: moment.i18n.t(key, {count, of: moment.members.length}), tone: 'muted'};
+}
+
+/** Its vote or its timer. Once somebody stands, the last entries, which voters compare, are lit.
+ * @param {Moment} moment @param {Row} row @param {string} candidate @returns {Row} */
+function electionRow(moment, row, candidate) {
+  if (!moment.up.includes(row.id)) return {...row, note: undefined};
+  const last = lastIndex(moment.state(row.id));
+  const cells = candidate && row.cells[last] ? {...row.cells, [last]: {...row.cells[last], lit: true}} : row.cells;
+  const timer = moment.state(row.id).role === 'leader' ? undefined : moment.timer(row.id, 'election');
+  return {...row, cells, timer, note: candidate ? voteOf(moment, row.id, candidate) : undefined};
+}
+
+/** The reasons that a voter gives, and the key of their words. @type {Record<string, string>} */
+const REASONS = {
+  'vote-granted': 'yes',
+  'pre-vote-granted': 'would',
+  'vote-denied-log': 'newer-log',
+  'vote-denied-term': 'newer-term',
+  'vote-ignored-leader-alive': 'led',
+  'pre-vote-denied': 'would-not',
+};
+
+/** @param {Moment} moment @param {string} id @param {string} candidate @returns {Note|undefined} */
+function voteOf(moment, id, candidate) {
+  const {t} = moment.i18n;
+  const s = moment.state(id);
+  const term = termOf(moment.state(candidate));
+  const note = (/** @type {string} */ key, /** @type {Fields} */ params, /** @type {Note['tone']} */ tone) => ({
+    text: t(`board.raft.vote.${key}`, params),
+    sub: t(`board.raft.why.${key}`, params),
+    tone,
+  });
+  if (s.role === 'candidate' || s.role === 'pre-candidate') return note('own', {count: s.votes?.length ?? 0}, undefined);
+  if (s.votedFor && s.votedFor !== id && s.currentTerm === term)
+    return note('yes', {candidate: s.votedFor}, s.votedFor === candidate ? 'good' : undefined);
+  const began = moment.events.findLastIndex(e => e.node === candidate && e.why.some(([rule]) => rule.startsWith('start-')));
+  const [rule = '', data = {}] =
+    moment.events
+      .slice(began + 1)
+      .flatMap(e => (e.node === id ? e.why : []))
+      .findLast(([one, said]) => one in REASONS && said.candidate === candidate) ?? [];
+  return rule ? note(REASONS[rule], data, rule.endsWith('granted') ? 'good' : 'bad') : undefined;
+}
