@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import {piece} from '../judge/page.js';
+import {textWidth} from '../../static/js/core/widths.js';
 import {baseLens} from '../../static/js/lenses/base.js';
 import paxos from '../../static/js/lenses/paxos.js';
 import zookeeper from '../../static/js/lenses/zookeeper.js';
@@ -11,8 +12,8 @@ import {ClientFigure, NodeFigure} from '../../static/js/figure/stage/nodes.js';
 import {Section} from '../../static/js/figure/stage/section.js';
 
 const NAMES = ['n1', 'n2', 'n3', 'n4', 'n5'];
-const PHONE = layout(390, 480, NAMES, ['c1']);
-const WALL = layout(1920, 890, NAMES, ['c1'], {names: 1.7});
+const PHONE = layout(390, 250, NAMES, ['c1'], {type: 13, alone: false});
+const WALL = layout(1920, 890, NAMES, ['c1'], {type: 24});
 
 /** @param {string} id @param {any} box */
 function nodeOn(id, box) {
@@ -22,27 +23,59 @@ function nodeOn(id, box) {
 }
 const number = (element, name) => Number(element.getAttribute(name));
 
-test('terms can be read from afar on a wall, and long ones are said shortly there', () => {
-  const figure = nodeOn('n1', WALL);
-  const said = {value: 'x=5', letter: 'L', standing: 'leads', eraText: 'promised 12.n3', eraShort: '12.n3'};
-  for (const model of [said, {...said, eraText: 'term 1', eraShort: '1'}]) {
-    figure.drawWords(model, WALL.r);
-    assert.ok(number(figure.era, 'font-size') >= 14, `${figure.era.textContent}: ${number(figure.era, 'font-size')}`);
-    assert.ok(number(figure.pill, 'width') < 1.8 * WALL.r);
+const LEADER = {
+  status: 'up',
+  standing: 'leads',
+  signs: [],
+  player: '',
+  roleText: 'leader',
+  eraText: 'term 2',
+  value: 'x=5',
+  rising: 1,
+};
+const CLIENT = {name: 'c1', status: 'up', waiting: -1, note: '', watching: '', told: null};
+const linesOf = figure => figure.words.lines.map(line => line.textContent).filter(Boolean);
+const signsOf = figure => figure.signs.root.children.map(sign => sign.getAttribute('class').split(' ')[1]);
+
+function drawn(box, model) {
+  const figure = 'note' in model ? new ClientFigure('c1', piece()) : new NodeFigure('n1', piece());
+  figure.place(box);
+  figure.draw(model);
+  return figure;
+}
+
+test('a label tells term and value only where no board does, and a column has no labels', () => {
+  assert.deepEqual(linesOf(drawn(WALL, LEADER)), ['leader', 'term 2 · x=5']);
+  assert.deepEqual(linesOf(drawn(PHONE, LEADER)), ['leader']);
+  assert.deepEqual(linesOf(drawn(WALL, {...LEADER, value: 'x='.padEnd(80, '5')})), ['leader', 'term 2']);
+  for (const model of [LEADER, {...CLIENT, note: 'reads x'}])
+    assert.deepEqual(linesOf(drawn({...WALL, column: true}, model)), []);
+});
+
+test('a crashed node keeps its name and wears a cross, also in a column', () => {
+  for (const box of [PHONE, {...PHONE, column: true}]) {
+    const figure = drawn(box, {...LEADER, status: 'crashed', standing: 'follows'});
+    assert.deepEqual([figure.name.textContent, signsOf(figure)], ['n1', ['crashed']]);
+    assert.ok(number(figure.name, 'font-size') >= box.type);
   }
 });
 
-test('large names below their nodes stand clear of them', () => {
-  for (const names of [1, 1.7]) {
-    const {nodes, r, unit, name} = layout(594, 578, NAMES, ['c1'], {names, scale: 0.85});
-    for (const {y, label} of [nodes.n3, nodes.n4]) assert.ok(label.name - 0.72 * name > y + r + 7 * unit, `${names}`);
-  }
+test('a name that is too long for its disc stands in the label', () => {
+  const figure = nodeOn('zookeeper-3', layout(1366, 480, ['zookeeper-3', 'b', 'c'], []));
+  figure.draw(LEADER);
+  assert.deepEqual([figure.name.textContent, linesOf(figure)[0]], ['3', 'zookeeper-3 · leader']);
 });
 
-test('on a phone a crown keeps away from the log of the node above it', () => {
-  const crownOf = id => Number(/translate\((\S+)/.exec(nodeOn(id, PHONE).badge.getAttribute('transform'))[1]);
-  assert.ok(crownOf('n4') > 0, 'n5 is above it, on the left');
-  assert.ok(crownOf('n3') < 0);
+test('a client shows what it watches or that it has the lock, within its label', () => {
+  assert.deepEqual(linesOf(drawn(WALL, {...CLIENT, note: 'done: x=1', watching: 'watches /a'})), [
+    'done: x=1',
+    'watches /a',
+  ]);
+  const figure = drawn(PHONE, {...CLIENT, watching: `watches /${'a-very-long-name/'.repeat(9)}`});
+  assert.deepEqual(signsOf(figure), ['watches']);
+  assert.match(linesOf(figure).at(-1), /…$/);
+  assert.ok(linesOf(figure).every(line => textWidth(line, PHONE.type) <= figure.words.room));
+  assert.deepEqual(signsOf(drawn(WALL, {...CLIENT, told: {kind: 'locks'}})), ['lock']);
 });
 
 test("a timer's ring grows in steps that can be seen, up to its end", () => {
@@ -61,42 +94,14 @@ test("a timer's ring grows in steps that can be seen, up to its end", () => {
 
 test("a timer's ring that only grows waits for its turn, and one that begins anew does not", () => {
   const figure = nodeOn('n1', WALL);
-  const drawn = (part, turns) => {
+  const filled = (part, turns) => {
     figure.drawTimer(part, turns);
     return parseFloat(figure.timer.getAttribute('stroke-dasharray'));
   };
-  const before = drawn(0.5, true);
-  assert.equal(drawn(0.6, false), before);
-  assert.ok(drawn(0.6, true) > before);
-  assert.equal(drawn(0, false), 0);
-});
-
-test('a client shows what it watches, on the stage', () => {
-  const figure = new ClientFigure('c1', piece());
-  for (const box of [PHONE, WALL]) {
-    figure.place(box);
-    const shown = watches => {
-      figure.drawWatches(watches);
-      return figure.watches.getAttribute('class').includes('none') ? '' : figure.watched.textContent;
-    };
-    assert.equal(shown([]), '');
-    assert.equal(shown(['/lock']), '/lock');
-    assert.equal(shown(['/lock', '/members']), '/lock +1');
-    assert.match(shown([`/${'a-very-long-name/'.repeat(9)}`]), /…/);
-    const left = box.clients.c1.x + number(figure.watched, 'x');
-    assert.ok(left > 0 && left < box.w);
-  }
-});
-
-test('a client that has a lock shows a padlock, and none that it watches', () => {
-  const figure = new ClientFigure('c1', piece());
-  figure.place(WALL);
-  figure.drawWatches(['c2']);
-  const eye = figure.eye.getAttribute('d');
-  figure.drawWatches([], true);
-  assert.match(figure.watches.getAttribute('class'), /locks/);
-  assert.notEqual(figure.eye.getAttribute('d'), eye);
-  assert.equal(figure.watched.textContent, '');
+  const before = filled(0.5, true);
+  assert.equal(filled(0.6, false), before);
+  assert.ok(filled(0.6, true) > before);
+  assert.equal(filled(0, false), 0);
 });
 
 test('a client of ZooKeeper watches each path once, whatever for', () => {
@@ -131,18 +136,4 @@ test('who is in the critical section stands in the middle of the ring, and nobod
   assert.equal(section.root.getAttribute('class'), 'section free');
   section.draw(WALL, null);
   assert.equal(section.root.getAttribute('class'), 'section none');
-});
-
-test('small print over the highest node stays on the stage', () => {
-  const lines = [{label: 't1', value: 'start'}];
-  for (const [height, top, shown] of [
-    [330, 0, 0],
-    [480, 34, 1],
-  ]) {
-    const figure = nodeOn('n1', layout(390, height, ['n1', 'n2', 'n3', 'n4'], ['c1'], {top}));
-    figure.lines.draw(lines, true);
-    const rows = figure.lines.rows.filter(({line}) => line.getAttribute('class') !== 'none');
-    assert.equal(rows.length, shown, `${height}`);
-    for (const {line} of rows) assert.ok(number(line, 'y') > number(line, 'font-size') * 0.7);
-  }
 });

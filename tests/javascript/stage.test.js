@@ -9,12 +9,12 @@ import {growth} from '../../static/js/lenses/growth.js';
 import hdfs from '../../static/js/lenses/hdfs.js';
 import tcc from '../../static/js/lenses/tcc.js';
 import {gestures, splitByLine} from '../../static/js/figure/stage/gestures.js';
+import {discsOf, distanceTo, usualPart} from '../../static/js/figure/stage/labels.js';
 import {layout, line, ringDashes} from '../../static/js/figure/stage/layout.js';
 import {cutLinks, shapes, slowLinks} from '../../static/js/figure/stage/links.js';
 import {stopAt, wallsOf} from '../../static/js/figure/stage/wall.js';
 import {Messages} from '../../static/js/figure/stage/messages.js';
 import {clientModel} from '../../static/js/figure/stage/model.js';
-import {roomFor} from '../../static/js/figure/stage/quorum.js';
 import {presets} from '../../static/js/room/views/partition.js';
 
 const named = (letter, count) => Array.from({length: count}, (_, i) => `${letter}${i + 1}`);
@@ -30,97 +30,64 @@ function collisions(discs, w, h) {
   ]);
 }
 
-const between = (x, low, high) => x > low && x < high;
-
-/** Where a node's label and the strip below it are: left, top, right, bottom. */
-function strip(box, id) {
-  const {label} = box.nodes[id],
-    width = label.cells * box.cell;
-  const left = label.x - {start: 0, middle: width / 2, end: width}[label.anchor];
-  const [top, bottom] = width ? [label.strip, label.strip + box.cellHeight] : [label.name, label.name];
-  return [left, Math.min(label.name - 11 * box.unit, top), left + width, Math.max(label.name, bottom)];
-}
-
 /** What covers a label, and which labels run off the stage or into each other. */
-function covered(box, ids, discs, w, h) {
-  const strips = ids.map(id => [id, ...strip(box, id)]);
-  return strips.flatMap(([id, left, top, right, bottom], i) => [
-    ...(left < 0 || right > w || top < 0 || bottom > h + 2 ? [`the label of ${id} is outside`] : []),
-    ...discs
-      .filter(
-        ([, p, r]) => Math.hypot(Math.max(left - p.x, 0, p.x - right), Math.max(top - p.y, 0, p.y - bottom)) < r - 1,
-      )
-      .map(([other]) => `the label of ${id} on ${other}`),
-    ...strips
+function covered(box, discs) {
+  const labels = Object.entries({...box.nodes, ...box.clients}).filter(([, {label}]) => label);
+  return labels.flatMap(([id, {label: a}], i) => [
+    ...(a.left < 0 || a.right > box.w || a.top < 0 || a.bottom > box.h ? [`the label of ${id} is outside`] : []),
+    ...discs.filter(([, p, r]) => distanceTo(p, a) < r).map(([other]) => `the label of ${id} on ${other}`),
+    ...labels
       .slice(i + 1)
-      .filter(([, l, t, r, b]) => left < r && l < right && top < b && t < bottom)
+      .filter(([, {label: b}]) => a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom)
       .map(([other]) => `labels of ${id} and ${other}`),
   ]);
 }
 
-test('nothing on the stage overlaps at any size', () => {
-  const sizes = [
-    [966, 480, 16, 1],
-    [1024, 470, 40, 1.3],
-    [390, 480, 34, 1],
-    [390, 420, 34, 1],
-    [640, 480, 16, 1],
-    [1600, 700, 16, 1],
-  ];
-  for (const [w, h, top, scale] of sizes)
-    for (let n = 1; n <= 25; n++)
-      for (let c = 0; c <= 12; c++) {
-        const ids = named('n', n);
-        const box = layout(w, h, ids, named('c', c), {top, scale});
+/** Width, height and type: beside a board, on a phone, and the whole stage. */
+const PARTS = [
+  [560, 410, 16],
+  [380, 400, 16],
+  [390, 250, 13],
+  [390, 480, 13],
+  [360, 170, 13],
+  [1366, 480, 16],
+  [1920, 890, 24],
+];
+
+test('nothing on the stage overlaps at any size, and each client has a place', () => {
+  for (const [w, h, type] of PARTS)
+    for (const n of [1, 2, 3, 4, 5, 6, 7, 8, 9, 14, 25])
+      for (const c of [0, 2, 3, 12]) {
+        const box = layout(w, h, named('n', n), named('c', c), {type, alone: c !== 3});
         const discs = [
-          ...ids.map(id => [id, box.nodes[id], box.r + 5 * box.unit]),
+          ...Object.entries(box.nodes).map(([id, p]) => [id, p, box.r]),
           ...Object.entries(box.clients).map(([id, p]) => [id, p, box.clientR]),
-          ...(box.more ? [['more', box.more, 8 * box.unit]] : []),
+          ...(box.more ? [['more', box.more, type / 2]] : []),
         ];
-        assert.deepEqual(
-          [...collisions(discs, w, h), ...covered(box, ids, discs, w, h)],
-          [],
-          `${w}x${h} n=${n} c=${c}`,
-        );
+        const crowns = Object.values(box.nodes)
+          .map(p => discsOf(p, box.r)[1])
+          .map(crown => ['a crown', crown, crown.r]);
+        const what = `${w}x${h} n=${n} c=${c}`;
+        assert.deepEqual([...collisions(discs, w, h), ...covered(box, [...discs, ...crowns])], [], what);
+        assert.equal(Object.keys(box.clients).length + (box.more?.ids.size ?? 0), c, what);
+        assert.ok(Object.keys(box.clients).length >= Math.min(c, 2), what);
       }
 });
 
-test('the ring passes no name, and the sum of a quorum covers no node', () => {
-  for (const [w, h, top, scale] of [
-    [1440, 580, 16, 1],
-    [1024, 470, 40, 1.3],
-    [390, 480, 34, 1],
-    [390, 300, 34, 1],
-    [360, 230, 34, 1],
-  ])
-    for (let n = 2; n <= 9; n++) {
-      const ids = named('n', n),
-        box = layout(w, h, ids, ['c1'], {top, scale}),
-        {unit, r, ring, cx, cy} = box;
-      const crossed =
-        box.narrow || box.low
-          ? []
-          : ids.filter(id => {
-              const [left, high, , low] = strip(box, id),
-                right = left + 45 * unit;
-              const far = [left, right].flatMap(x => [high, low].map(y => Math.hypot(x - cx, y - cy)));
-              return box.nodes[id].label.anchor !== 'middle' && Math.min(...far) < ring + 3 * unit;
-            });
-      assert.deepEqual(crossed, [], `${w}x${h} n=${n}`);
-      for (const words of ['', 'n1 can commit', 'and so much more that it has no room'.repeat(3)]) {
-        const {x, y, size, both} = roomFor(ids.at(-1), '3 of 5', words, box),
-          half = 1.5 * size * unit;
-        const near = ids.filter(
-          id => Math.hypot(Math.max(0, Math.abs(box.nodes[id].x - x) - half), y - box.nodes[id].y) < r,
-        );
-        assert.deepEqual(size ? near : [], [], `${w}x${h} n=${n} ${words}`);
-        assert.ok(!both || words.length < 20);
-        if (h > 250) assert.ok(size, `${w}x${h} n=${n}`);
-      }
-    }
+test('the ring fills its part, has room for a role at each of five nodes, and stays when clients come', () => {
+  for (const [w, h, type, r] of [
+    [560, 410, 16, 31],
+    [380, 400, 16, 27],
+    [390, 250, 13, 22],
+  ]) {
+    const [box, later] = [1, 4].map(c => layout(w, h, named('n', 5), named('c', c), {type, alone: false}));
+    assert.ok(box.r > r && 2 * (box.ring + box.r) > 0.75 * Math.min(w, h), `${w}: ${box.r}, ${box.ring}`);
+    for (const {label} of Object.values(box.nodes)) assert.ok(label.right - label.left > 5.5 * type, `${w}`);
+    assert.deepEqual([later.ring, later.cy], [box.ring, box.cy]);
+  }
 });
 
-test('the ring is open where a node stands, and closed between two; on a phone no name or log is on its line', () => {
+test('the ring is open where a node stands, and no label is on its line', () => {
   for (const [w, h] of [
     [1440, 580],
     [390, 453],
@@ -137,36 +104,21 @@ test('the ring is open where a node stands, and closed between two; on a phone n
         return parts.findIndex(part => (at -= part) < 0) % 2 === 0;
       };
       for (const {angle} of Object.values(box.nodes))
-        assert.ok(!drawn(angle) && (box.narrow || drawn(angle + Math.PI / n)), `${w} ${n}`);
+        assert.ok(!drawn(angle) && (n > 9 || parts.some((part, i) => i % 2 === 0 && part > 0)), `${w} ${n}`);
       const behind = ids.filter(id => {
-        const [left, top, right, bottom] = strip(box, id);
+        const {label} = box.nodes[id];
         return Array.from({length: 720}, (_, i) => (i * Math.PI) / 360).some(
           a =>
             drawn(a) &&
-            between(box.cx + box.ring * Math.cos(a), left, right) &&
-            between(box.cy + box.ring * Math.sin(a), top, bottom),
+            label &&
+            !distanceTo(
+              {x: box.cx + box.ring * Math.cos(a), y: box.cy + box.ring * Math.sin(a)},
+              usualPart(label, box.type),
+            ),
         );
       });
       assert.deepEqual(behind, [], `${w} ${n}`);
     }
-});
-
-test('on a phone what a client did stands clear of the nodes', () => {
-  for (let h = 400; h < 560; h += 10)
-    for (let n = 2; n <= 9; n++)
-      for (const c of [1, 2, 3]) {
-        const box = layout(390, h, named('n', n), named('c', c), {top: 34});
-        const words = Object.entries(box.clients).map(([id, p]) => [
-          id,
-          {x: p.x, y: p.y + box.clientR + 12 * box.unit},
-          8 * box.unit,
-        ]);
-        assert.deepEqual(
-          collisions([...Object.entries(box.nodes).map(([id, p]) => [id, p, box.r]), ...words], 390, h),
-          [],
-          `${h} n=${n} c=${c}`,
-        );
-      }
 });
 
 test('a small stage has room for everybody', () => {
@@ -184,41 +136,6 @@ test('a small stage has room for everybody', () => {
         ];
         assert.deepEqual(collisions(discs, w, h), [], `${w}x${h} n=${n} c=${c}`);
       }
-});
-
-test('on a very low stage a third client has a place of its own', () => {
-  for (const [w, h] of [
-    [360, 230],
-    [360, 198],
-    [360, 176],
-    [360, 118],
-    [390, 240],
-  ])
-    for (let n = 3; n <= 5; n++)
-      for (const c of [1, 2, 3]) {
-        const box = layout(w, h, named('n', n), named('c', c), {top: 34});
-        const discs = [
-          ...named('n', n).map(id => [id, box.nodes[id], box.r]),
-          ...Object.entries(box.clients).map(([id, p]) => [id, p, box.clientR]),
-        ];
-        assert.deepEqual(collisions(discs, w, h), [], `${w}x${h} n=${n} c=${c}`);
-      }
-});
-
-test('on a low stage clients stand clear of the names of three nodes', () => {
-  for (const [w, h] of [
-    [360, 240],
-    [360, 198],
-    [390, 240],
-  ]) {
-    const box = layout(w, h, named('n', 3), ['c1', 'c2'], {top: 34});
-    const names = Object.entries(box.nodes).flatMap(([id, {label}]) => {
-      const away = {start: 1, middle: 0, end: -1}[label.anchor];
-      return [10, 40].map(far => [`${id} ${far}`, {x: label.x + away * far * box.unit, y: label.name - 5}, 5]);
-    });
-    const clients = Object.entries(box.clients).map(([id, place]) => [id, place, box.clientR]);
-    for (const name of names) assert.deepEqual(collisions([name, ...clients], w, h), [], `${w}x${h}`);
-  }
 });
 
 test('a line across the ring tells its sides', () => {
@@ -390,6 +307,18 @@ test('a client whose transfer was aborted wears no tick', () => {
   assert.deepEqual(notes, ['stage.client.got', 'stage.client.refused']);
 });
 
+test('a client says in words what it waits for and what it got', () => {
+  const t = (key, params) => `${key.replace('stage.client.', '')} ${Object.values(params ?? {})}`;
+  const ctx = {lens, selection: {get: () => ({})}, i18n: {t}};
+  const note = state => clientModel(ctx, {nodes: {c1: {status: 'up', services: {client: {state}}}}}, 'c1', 0).note;
+  const get = {op: 'get', key: 'x'};
+  assert.equal(note({pending: get}), 'reads x');
+  assert.equal(note({answers: [{...get, result: '2'}]}), 'read x,2');
+  assert.match(note({answers: [{...get, result: null}]}), /^read.nothing x/);
+  assert.equal(note({pending: {op: 'put', key: 'x', value: '2'}}), 'asks x=2');
+  assert.equal(note({pending: {op: 'transfer', value: '-1000'}}), 'asks transfer 1000');
+});
+
 test('the cells of an HDFS log say which segment begins and ends', () => {
   const cells = ['start-segment', 'mkdir', 'end-segment'].map((op, i) =>
     hdfs(baseLens('hdfs', {})).cell({txid: i + 4, op, path: '/a'}, i, {role: 'journalnode'}),
@@ -442,30 +371,6 @@ test('messages that wait for a busy server stand on half of their line at most',
   const offsets = [...messages.spread.offsets.values()];
   assert.deepEqual([offsets.length, Math.max(...offsets) + 0], [30, 0]);
   assert.ok(Math.min(...offsets) >= -100, `${offsets}`);
-});
-
-test('a sum is written beside a table in the middle, and not across it', () => {
-  const ids = named('n', 5),
-    box = layout(1440, 580, ids, ['c1'], {top: 16});
-  const half = 0.3 * box.ring;
-  const table = {left: box.cx - half, right: box.cx + half, top: box.cy - half, bottom: box.cy + half};
-  for (const id of ids) {
-    const {x, y, size} = roomFor(id, '3 of 5', '', box, table);
-    const words = 1.5 * size * box.unit;
-    const isAcross = x + words > table.left && x - words < table.right && y > table.top && y < table.bottom;
-    assert.ok(!size || !isAcross, id);
-  }
-});
-
-test('in a small frame no client stands on the name of a node', () => {
-  const box = layout(420, 215, named('n', 5), named('c', 3));
-  for (const {label} of Object.values(box.nodes)) {
-    const far = label.x + (label.anchor === 'start' ? label.room : -label.room);
-    for (const c of Object.values(box.clients)) {
-      const isBeside = Math.abs(c.y - label.name) < box.clientR;
-      assert.ok(!isBeside || Math.sign(c.x - far) === Math.sign(c.x - box.cx), `${label.x} ${far} ${c.x}`);
-    }
-  }
 });
 
 test('without ZooKeeper an operator makes a NameNode active before anybody writes', () => {

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import raft from '../../static/js/lenses/raft.js';
+import {distanceTo, usualPart} from '../../static/js/figure/stage/labels.js';
 import {layout} from '../../static/js/figure/stage/layout.js';
 import {splitInWords} from '../../static/js/figure/stage/overlay.js';
 import {fitBeside, strengthOf} from '../../static/js/figure/stage/sides.js';
@@ -30,15 +31,16 @@ test('on a phone a partition’s wall passes between what is written under the n
       520,
       Array.from({length: count}, (_, i) => `n${i + 1}`),
       ['c1'],
-      {top: 34},
+      {top: 34, type: 13},
     );
     const [[a, b]] = wallsOf(box, groups);
     for (let part = 0; part <= 1; part += 0.02) {
       const [x, y] = [a.x + (b.x - a.x) * part, a.y + (b.y - a.y) * part];
       for (const {label} of Object.values(box.nodes)) {
-        const isOn =
-          Math.abs(x - label.x) < 40 * box.unit && y > label.name - 12 * box.unit && y < label.strip + box.cellHeight;
-        assert.ok(!isOn, `${count} nodes: the wall crosses a log at ${x}, ${y}`);
+        assert.ok(
+          distanceTo({x, y}, usualPart(label, box.type)),
+          `${count} nodes: the wall crosses a label at ${x}, ${y}`,
+        );
       }
     }
   }
@@ -47,7 +49,7 @@ test('on a phone a partition’s wall passes between what is written under the n
 test('on a phone what a side can do is written on that side, where no node covers it', () => {
   const ids = ['n1', 'n2', 'n3', 'n4', 'n5'];
   for (const height of [340, 420, 520]) {
-    const box = layout(390, height, ids, ['c1'], {top: 34});
+    const box = layout(390, height, ids, ['c1'], {top: 34, type: 13});
     for (const [i, first] of ids.entries()) {
       const two = [first, ids[(i + 1) % 5]];
       const [[a, b]] = wallsOf(box, [two, ids.filter(id => !two.includes(id))]);
@@ -57,7 +59,7 @@ test('on a phone what a side can do is written on that side, where no node cover
         ['2 of 5', 'cannot commit'],
         ['5 个中的 2 个', '无法提交'],
       ]) {
-        const place = fitBeside({...box, table: null}, [a, b], two, words, '2/5')?.place;
+        const place = fitBeside(box, [a, b], two, words, '2/5')?.place;
         const what = `${words[0]} beside ${two}, ${height} high`;
         assert.ok(place, what);
         assert.equal(sideOf(place), sideOf(box.nodes[first]), what);
@@ -79,7 +81,7 @@ test('a wall has each node on its own side, also one that is cut off alone, and 
   ])
     for (const count of [2, 3, 4, 5, 7, 9, 25]) {
       const ids = Array.from({length: count}, (_, i) => `n${i + 1}`);
-      const box = layout(w, h, ids, ['c1'], {top: 34});
+      const box = layout(w, h, ids, ['c1'], {top: 34, type: 13});
       for (const first of ids.keys())
         for (let size = 1; size <= count / 2; size++) {
           const few = [...ids, ...ids].slice(first, first + size);
@@ -96,7 +98,7 @@ test('a wall has each node on its own side, also one that is cut off alone, and 
 test('a wall touches none of five nodes, also on a phone', () => {
   const ids = ['n1', 'n2', 'n3', 'n4', 'n5'];
   for (let height = 340; height <= 520; height += 20) {
-    const box = layout(390, height, ids, ['c1'], {top: 34});
+    const box = layout(390, height, ids, ['c1'], {top: 34, type: 13});
     for (const [i, first] of ids.entries()) {
       const two = [first, ids[(i + 1) % 5]];
       const [[a, b]] = wallsOf(box, [two, ids.filter(id => !two.includes(id))]);
@@ -106,16 +108,6 @@ test('a wall touches none of five nodes, also on a phone', () => {
       }
     }
   }
-});
-
-test('what a side can do is not written across the table of logs', () => {
-  const box = layout(1440, 660, ['n1', 'n2', 'n3', 'n4', 'n5'], ['c1'], {top: 16});
-  const table = {left: box.cx - 130, right: box.cx + 130, top: box.cy - 85, bottom: box.cy + 85};
-  const most = ['n1', 'n2', 'n4', 'n5'];
-  const [wall] = wallsOf(box, [['n3'], most]);
-  const place = fitBeside({...box, table}, wall, most, ['2 of 5', 'cannot commit'], '2/5')?.place;
-  assert.ok(place);
-  assert.ok(Math.abs(place.x - box.cx) > 130 + place.wide || Math.abs(place.y - box.cy) > 85 + place.high);
 });
 
 test('a large side of a partition is told by its number of nodes, and a small one by its names', () => {

@@ -1,7 +1,6 @@
 /** Whether a sentence is true of the picture above it: what it claims is computed anew from the state of that moment. */
 
 import {COMMIT, COMPENSATION} from './claims/commit.js';
-import {COUNTS} from './claims/counts.js';
 import {LEADERS} from './claims/leaders.js';
 import {MULTI_PAXOS, RAFT} from './claims/raft.js';
 import {PAXOS, ZAB, ZOOKEEPER} from './claims/agreement.js';
@@ -38,19 +37,16 @@ export class Judge {
   /** @param {Record<string, string>} texts the catalogue of the language that is read */
   constructor(texts) {
     this.read = makeReader(texts);
-    this.readSum = makeReader(texts, /^stage\.quorum\.sum$/);
-    this.readCount = makeReader(texts, /^(quorum|stage\.quorum\.any)/);
     this.scrutiny = new Scrutiny(texts);
     /** Sentences of which nothing is known. @type {Set<string>} */ this.strange = new Set();
   }
 
-  /** What is false on a whole stage. @param {{sentence: string, sum: string, count: string, labels: Record<string, any>, laws: string,
+  /** What is false on a whole stage. @param {{sentence: string, labels: Record<string, any>, laws: string,
    * facts: string, judged: string[]}} stage @param {any} view @param {any} lens @returns {string[]} */
-  errorsOn({sentence, sum, count, labels, laws, facts, judged}, view, lens) {
+  errorsOn({sentence, labels, laws, facts, judged}, view, lens) {
     const picture = new Picture(view, lens);
     return [
       ...(sentence ? this.errors(sentence, view, lens) : []),
-      ...(sum ? this.errorsInMiddle(sum, count, view, lens) : []),
       ...Object.entries(labels).flatMap(([id, label]) => this.scrutiny.errorsAt(label, id, picture)),
       ...this.scrutiny.errorsInChips(laws, facts, picture, judged),
     ];
@@ -69,22 +65,6 @@ export class Judge {
         TIMELESS.test(key) ? [] : broken(key, claimsOf(key)(params, picture)),
       ),
     );
-  }
-
-  /** The same for the middle of the ring: how many a node counts, and what it concludes. @param {string} sum @param {string} words
-   * @param {any} view @param {any} lens @returns {string[]} */
-  errorsInMiddle(sum, words, view, lens) {
-    const [counted] = this.readSum(sum);
-    const readings = this.readCount(words).filter(({key}) => key in COUNTS);
-    if (!counted || (words && !readings.length)) return [`nobody can tell whether it is true: ${sum} ${words}`];
-    const picture = new Picture(view, lens);
-    const {node, of} = counted.params;
-    const size = {
-      'the one that counts has not crashed': picture.view.nodes[node].status !== 'crashed',
-      'there are so many': Number(of) <= picture.members.length,
-    };
-    const found = readings.map(({key, params}) => broken(key, COUNTS[key]({node, ...counted.params, ...params}, picture)));
-    return [...broken('stage.quorum.sum', size), ...fewest(found)];
   }
 }
 

@@ -1,25 +1,12 @@
-/** What can be read around a ring: roles, what stands in the nodes, the logs beside them, and the chips over them. */
+/** What can be read around a ring: the labels of nodes, the notes of clients, and the chips over them. */
 
 /** A figure's own words. @param {any} figure */
-const wordsOf = figure =>
-  'nameRole' in figure
-    ? {
-        role: said(figure.nameRole),
-        value: said(figure.value),
-        era: said(figure.era),
-        ...(isShown(figure.holding.root)
-          ? {account: said(figure.holding.label), holds: said(figure.holding.value), becomes: said(figure.holding.holder)}
-          : {account: '', holds: '', becomes: ''}),
-        lines: figure.lines.rows.filter(row => isShown(row.line)).map(row => [said(row.label), said(row.value)]),
-        cells: figure.strip.slots
-          .filter(({g}) => isShown(g))
-          .map(({g, label}) => ({text: said(label), committed: classesOf(g).includes('committed')})),
-      }
-    : {note: said(figure.note)};
+function wordsOf(figure) {
+  const [first, second] = figure.words.lines.map(said);
+  return 'note' in figure ? {note: [first, second].filter(Boolean).join(' ')} : {role: first, state: second};
+}
 
 const said = element => element.textContent.trim();
-const classesOf = element => (element.getAttribute('class') ?? '').split(' ');
-const isShown = element => !classesOf(element).includes('none');
 
 /** The laws of what a stage shows, its clients' among them; none that was broken before the run is judged. @param {any} ctx @returns {string[]} */
 function lawsOf({store, lens, playhead}) {

@@ -19,14 +19,10 @@ export function judgeStages({prototype}, texts, notes) {
     const {view} = this.shown;
     for (const {ctx, stage, caption} of partsOf(views)) {
       if (!view || this.glide) continue;
-      const {arc} = stage;
       notes.pictures++;
-      const counts = Number(arc.words.getAttribute('opacity')) > 0;
       const isTold = caption.words.checkVisibility() && caption.speech?.kind === 'situation';
       const seen = {
         sentence: isTold ? claimOf(caption.speech) : '',
-        sum: counts ? arc.big.textContent : '',
-        count: counts ? arc.small.textContent : '',
         ...wordsAround(stage.figures, overlay, ctx),
       };
       for (const error of judge.errorsOn(seen, view, ctx.lens)) notes.untrue.add(`${error} (event ${view.seq})`);

@@ -1,7 +1,7 @@
-/** Whether the words around a ring are true of its picture: at the nodes, in them, at the clients and in the corners. */
+/** Whether the words around a ring are true of its picture: at the nodes, at the clients and in the corners. */
 
 import {shortText} from '../../static/js/lenses/values.js';
-import {LINES, MIDDLE, NUMBERS, PLAIN_LINES, ROLES, uncommitted} from './claims/labels.js';
+import {MIDDLE, NUMBERS, ROLES} from './claims/labels.js';
 import {majority} from './picture.js';
 import {makeReader} from './reader.js';
 
@@ -26,8 +26,7 @@ export class Scrutiny {
     this.texts = texts;
     this.readRole = makeReader(texts, /^(role|stage\.status|stage\.lie)\.|^stage\.(trap|clock(\.ahead)?)$/);
     this.readNumber = makeReader(texts, /^(stage\.era|note\..*\.(ballot|promised|view|battle|number))/);
-    this.readLine = makeReader(texts, /^note\./);
-    this.readNote = makeReader(texts, /^stage\.client\.(asks|got|refused)$/);
+    this.readNote = makeReader(texts, /^stage\.client\.(asks|got|refused|reads|read|read\.nothing)$/);
     this.readLaws = makeReader(texts, /^stage\.laws\.(one|hold|stuck|impaired|broken)$/);
     this.readFacts = makeReader(texts, /^(stage\.facts|note\..*\.facts)/);
   }
@@ -38,16 +37,12 @@ export class Scrutiny {
     return Object.entries(holds).flatMap(([claim, is]) => (is ? [] : [`${id}: not that ${claim}`]));
   }
 
-  node({role, value, era, lines, cells, account, holds, becomes}, id, pic) {
+  node({role, state}, id, pic) {
     const s = pic.state(id);
     const roles = role ? role.split(FROM) : [];
     return {
       ...Object.fromEntries(roles.map(word => [`it is ${word}`, this.read(this.readRole(word), ROLES, (is, params) => is(pic, id, params))])),
-      [`its number is ${era}`]: !era || this.numberIs(era, s),
-      [`it holds ${value}`]: !value || this.isLetter(value, s, pic) || holdsValue(value, s, pic),
-      [`its account has ${holds} ${becomes}`]: !account || !holds || this.accountHas(account, Number(holds), becomes, s, pic),
-      ...Object.fromEntries(lines.map(line => [`“${line.join(' ')}”`, this.lineIs(line, s)])),
-      'a majority has what is committed': uncommitted(cells, id, pic) === 0,
+      ...Object.fromEntries((state ? state.split(FROM) : []).map(part => [`it has ${part}`, this.has(part, s, pic)])),
     };
   }
 
@@ -61,10 +56,9 @@ export class Scrutiny {
     return block ? block.id.startsWith(era) : this.read(this.readNumber(era), NUMBERS, (number, params) => partOf(number, s) === Object.values(params)[0]);
   }
 
-  lineIs([label, value], s) {
-    if (label in PLAIN_LINES) return partOf(PLAIN_LINES[label], s) === value;
-    const known = this.readLine(label).filter(({key}) => key in LINES);
-    return !known.length || known.some(({key}) => partOf(LINES[key], s) === value);
+  /** Its term, its value or its account. */
+  has(part, s, pic) {
+    return this.numberIs(part, s) || this.isLetter(part, s, pic) || holdsValue(part, s, pic) || this.accountHas(part, s, pic);
   }
 
   /** The role once more, what a transaction has come to, or what a general does. */
@@ -75,14 +69,15 @@ export class Scrutiny {
     return value === order || (value.length === 1 && [pic.lens.letter(s), ...Object.values(s.states ?? {})].includes(value));
   }
 
-  /** What is not decided yet can still be undone, and stands behind an arrow. */
-  accountHas(account, amount, becomes, s, pic) {
-    if (pic.lens.service === 'hdfs') return String(amount) === partOf(MIDDLE.hdfs, s);
+  /** What is not decided yet can still be undone, so it is not counted. */
+  accountHas(part, s, pic) {
+    const [account, amount] = part.split(' ');
+    if (pic.lens.service === 'hdfs') return amount === partOf(MIDDLE.hdfs, s);
     const kept = s.accounts?.[account];
-    if (typeof kept === 'object') return kept.available === amount;
+    if (kept === undefined) return false;
+    if (typeof kept === 'object') return kept.available === Number(amount);
     const vote = s.inDoubt?.length ? s.log.findLast(r => r.kind === 'yes' && s.inDoubt.includes(r.txn)) : null;
-    const change = vote?.updates?.find(update => update.account === account);
-    return change ? amount === change.before && becomes === `→ ${change.after}` : amount === kept && !becomes;
+    return Number(amount) === (vote?.updates?.find(update => update.account === account)?.before ?? kept);
   }
 
   client({note}, id, pic) {
@@ -91,10 +86,13 @@ export class Scrutiny {
     const answer = s.answers?.at(-1);
     const told = {
       'stage.client.asks': () => Boolean(s.pending),
+      'stage.client.reads': ({key}) => s.pending?.op === 'get' && s.pending.key === key,
+      'stage.client.read': ({key, result}) => !s.pending && answer?.key === key.trim() && shortText(answer.result) === result.trim(),
+      'stage.client.read.nothing': ({key}) => !s.pending && answer?.key === key && answer.result === null,
       'stage.client.got': () => !s.pending && Boolean(answer) && !pic.lens.refuses(answer.result),
       'stage.client.refused': () => !s.pending && Boolean(answer) && pic.lens.refuses(answer.result),
     };
-    return {[`“${note}”`]: !reading || told[reading.key]()};
+    return {[`“${note}”`]: !reading || told[reading.key](reading.params)};
   }
 
   /** The chips over the ring. @param {string} laws @param {string} facts @param {import('./picture.js').Picture} pic

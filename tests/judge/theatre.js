@@ -3,7 +3,7 @@
  * What stands on the stage is read frame by frame.
  */
 
-import {piece} from './page.js';
+import './page.js';
 import {readFileSync, readdirSync} from 'node:fs';
 import {I18n} from '../../static/js/core/i18n.js';
 import {Lenses} from '../../static/js/figure/lenses.js';
@@ -13,9 +13,6 @@ import {Story} from '../../static/js/core/story.js';
 import {teachWords} from '../../static/js/core/words.js';
 import {textOf} from '../../static/js/figure/narrator/floor.js';
 import {Narrator} from '../../static/js/figure/narrator/narrator.js';
-import {effects} from '../../static/js/figure/stage/effects.js';
-import {layout} from '../../static/js/figure/stage/layout.js';
-import {QuorumArc} from '../../static/js/figure/stage/quorum.js';
 import {weightOf} from '../../static/js/figure/stage/weight.js';
 
 /** Wall ms between two frames of the browser. */
@@ -84,20 +81,6 @@ export async function play(run, lang, look) {
   const clock = new Clock();
   const ctx = await makeContext(run, lang, clock);
   const {store, playhead, lens} = ctx;
-  const arc = new QuorumArc(piece());
-  const cast = Object.keys(run.view.nodes);
-  const box = layout(
-    900,
-    600,
-    cast.filter(id => !run.view.nodes[id].client),
-    cast.filter(id => run.view.nodes[id].client),
-  );
-  playhead.addView({
-    everyFrame: true,
-    draw(shown) {
-      if (shown.view) arc.draw(box, effects(shown, store, lens), ctx, shown.playing);
-    },
-  });
   const speed = run.config.speed ?? 0.02;
   store.receive({
     type: 'welcome',
@@ -118,14 +101,11 @@ export async function play(run, lang, look) {
     clock.tick();
     const {shown} = playhead;
     if (!shown.view || playhead.presented < clock.now) continue;
-    const visible = Number(arc.words.getAttribute('opacity')) > 0;
     look(
       {
         wall: clock.now,
         sentence: textOf(ctx.narrator.speechOf(lens.service).parts),
         told: ctx.narrator.voices.get(lens.service).floor.topic,
-        sum: visible ? arc.big.textContent : '',
-        count: visible ? arc.small.textContent : '',
         shown,
         view: shown.view,
       },

@@ -29,18 +29,18 @@ async function watch({run, lang, late}) {
     frames++;
     sentences.add(frame.sentence);
     reader.look(frame);
-    const {sentence, sum, count} = frame;
+    const {sentence} = frame;
     views.push(frame.view);
     const view = views.at(-1 - late) ?? views[0];
     around ??= new Around(ctx, view);
     if (frame.view !== drawn.view) drawn = {view: frame.view, words: around.draw(frame.shown)};
-    const words = JSON.stringify([sentence, sum, count, drawn.words]);
+    const words = JSON.stringify([sentence, drawn.words]);
     if (words !== last.words || view !== last.view)
       last = {words, view, found: judge.errorsOn({...frame, ...drawn.words}, view, ctx.lens)};
     const {found} = last;
     if (found.length) wrong++;
     for (const error of found) {
-      const known = errors.get(error) ?? {frames: 0, wall: frame.wall, sentence: `${sentence} · ${sum} ${count}`};
+      const known = errors.get(error) ?? {frames: 0, wall: frame.wall, sentence};
       errors.set(error, {...known, frames: known.frames + 1});
     }
   });

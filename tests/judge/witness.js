@@ -1,9 +1,7 @@
 /** Looks at the stage of a page that is drawn nowhere, whatever its visitor does, with each picture: what stands there must be true. */
 
-import {piece} from './page.js';
+import './page.js';
 import {contextOf} from '../../static/js/figure/narrator/narrator.js';
-import {effects} from '../../static/js/figure/stage/effects.js';
-import {QuorumArc} from '../../static/js/figure/stage/quorum.js';
 import {Around} from './around.js';
 import {Judge} from './judge.js';
 import {claimOf} from './labels.js';
@@ -14,19 +12,14 @@ class Stage {
   constructor(shared, view) {
     this.cast = castOf(shared, view);
     this.ctx = contextOf(shared, shared.lens.service);
-    this.arc = new QuorumArc(piece());
     this.around = new Around(this.ctx, view);
   }
 
   /** @param {any} shown */
   draw(shown) {
-    const {ctx, arc, around} = this;
-    arc.draw(around.box, effects(shown, ctx.store, ctx.lens), ctx, shown.playing);
-    const counts = Number(arc.words.getAttribute('opacity')) > 0;
+    const {ctx, around} = this;
     return {
       sentence: claimOf(ctx.narrator.speechOf(ctx.lens.service)),
-      sum: counts ? arc.big.textContent : '',
-      count: counts ? arc.small.textContent : '',
       ...around.draw(shown),
     };
   }
@@ -54,7 +47,7 @@ export class Witness {
     if (ctx.playhead.glide) return; // on the way to another moment
     this.sentences.add(seen.sentence);
     for (const error of judge.errorsOn(seen, view, this.stage.ctx.lens))
-      if (!this.wrong.has(error)) this.wrong.set(error, `${seen.sentence} · ${seen.sum} ${seen.count} (event ${view.seq})`);
+      if (!this.wrong.has(error)) this.wrong.set(error, `${seen.sentence} (event ${view.seq})`);
   }
 
   /** What was false since this was asked last, and how many sentences there have been. */

@@ -1,10 +1,7 @@
-/** What the words at a node, in it and at a client claim, by the text that says it: roles, numbers, small print. */
+/** What the words at a node and at a client claim, by the text that says it: roles, numbers, values. */
 
-import {commandText, shortText} from '../../../static/js/lenses/values.js';
-import {majority} from '../picture.js';
+import {shortText} from '../../../static/js/lenses/values.js';
 
-const COUNTERS = 2 ** 32;
-const zxid = number => `${Math.floor(number / COUNTERS)}.${number % COUNTERS}`;
 const last = table => Object.entries(table ?? {}).at(-1) ?? [];
 const plays = role => (pic, id) => pic.runs(id) && pic.state(id).role === role;
 const isIn = phase => (pic, id) => pic.runs(id) && pic.state(id).phase === phase;
@@ -53,7 +50,7 @@ export const ROLES = {
   'role.ricart-agrawala.waiting': (pic, id) => pic.state(id).number > 0 && !pic.state(id).inside,
 };
 
-/** The number that a node goes by, and its small print: what stands in the state for each of these texts. @type {Record<string, (s: any) => any>} */
+/** The number that a node goes by: what stands in the state for each of these texts. @type {Record<string, (s: any) => any>} */
 export const NUMBERS = {
   'stage.era.term': s => s.currentTerm,
   'stage.era.epoch': s => (s.role === 'journalnode' ? s.lastPromisedEpoch : (s.currentEpoch ?? s.epoch)),
@@ -67,31 +64,7 @@ export const NUMBERS = {
   'note.snapshot.number': s => last(s.records)[0],
 };
 
-/** @type {Record<string, (s: any) => any>} */
-export const LINES = {
-  'note.paxos.accepted': s => `${shortText(s.accepted.ballot)} ${s.accepted.value}`,
-  'note.paxos.has-promised': s => shortText(s.promised),
-  'note.paxos.proposes': s => s.value,
-  'note.zab.round': s => s.round,
-  'note.zab.vote': s => s.vote.leader,
-  'note.zookeeper.clients': s => Object.values(s.clients).filter(link => link.session).length,
-  'note.hdfs.synced': s => s.synced,
-  'note.snapshot.account': s => last(s.records)[1].balance,
-  'note.snapshot.way': s => {
-    const {channels, open} = last(s.records)[1];
-    return Object.values(channels).reduce((sum, amount) => sum + amount, 0) + (open.length ? ' …' : '');
-  },
-  'note.tcc.reserved': s => Object.values(s.accounts).find(account => account.reserved).reserved,
-  'note.multi-paxos.waits': s => s.log.length + 1,
-};
-
-/** The same for those that no text names. @type {Record<string, (s: any) => any>} */
-export const PLAIN_LINES = {
-  zxid: s => zxid(s.lastProcessed),
-  znodes: s => s.tree.znodes,
-};
-
-/** What stands in the middle of a node, other than a value that it stores. @type {Record<string, (s: any) => any>} */
+/** What a label says that a node holds, other than a value that it stores. @type {Record<string, (s: any) => any>} */
 export const MIDDLE = {
   paxos: s => s.learned,
   'proof-of-work': s => s.chain.at(-1).height,
@@ -101,32 +74,3 @@ export const MIDDLE = {
   zookeeper: s => (s.role === 'looking' ? `→${s.vote?.leader}` : s.tree.znodes),
   hdfs: s => s.edits.at(-1)?.txid ?? 0,
 };
-
-/** An entry's words at a place in a log, or '' where there is none; a snapshot has all before it. @type {Record<string, (s: any, index: number) => string|null>} */
-const ENTRIES = {
-  raft(s, index) {
-    const start = s.snapshot?.lastIncludedIndex ?? 0;
-    const isErased = !s.currentTerm; // it may have had anything
-    return isErased || index <= start ? null : s.log[index - 1 - start] ? commandText(s.log[index - 1 - start].command) : '';
-  },
-  'multi-paxos': (s, index) =>
-    index <= s.log.length ? commandText(s.log[index - 1]) : commandText(s.chosen[index] ?? s.accepted[index]?.value ?? ''),
-};
-
-/** The fewest that were ever enough to commit: members change. @param {any} pic */
-function enoughOnce(pic) {
-  const configurations = pic.all.flatMap(({s}) => [s.configuration, ...(s.log ?? []).map(entry => entry.command)]);
-  const sizes = configurations.flatMap(it => (it?.voters?.length ? [it.voters.length] : []));
-  return majority(Math.min(pic.option('voters')?.length || pic.members.length, ...sizes));
-}
-
-/** How many cells are drawn as committed, although no majority has their entries. @param {{text: string, committed: boolean}[]} cells */
-export function uncommitted(cells, id, pic) {
-  const entryAt = ENTRIES[pic.lens.service];
-  if (!entryAt || !cells.length) return 0;
-  const all = pic.lens.log(pic.state(id));
-  const haveIt = (/** @type {any} */ entry) =>
-    entry ? pic.count(s => [null, entry.label].includes(entryAt(s, entry.index))) : 0;
-  const enough = enoughOnce(pic);
-  return cells.filter(({committed}, i) => committed && haveIt(all[all.length - cells.length + i]) < enough).length;
-}

@@ -28,18 +28,19 @@ class Seen {
   }
 }
 
-/** @param {Seen} seen @param {any} model */
-function lookAtNode(seen, model) {
+/** @param {Seen} seen @param {any} model @param {any} lens @param {any} here */
+function lookAtNode(seen, model, lens, here) {
   if (model.down) return;
+  const {state = {}} = here.view.nodes[here.id].services[lens.service] ?? {};
+  const basket = lens.apples?.(state, here);
   seen.sign(STANDINGS[model.standing], model.standing in STANDINGS);
   seen.sign('ring in a server', model.timer >= 0);
-  seen.sign('vote dots', model.votes.length);
-  seen.sign('cells of a log', model.cells.length);
-  seen.sign('padlock', model.holding?.locked);
-  seen.sign('colour of an era', model.era);
-  for (const {kind} of model.basket?.apples ?? []) seen.sign(`${kind} apple`, true);
-  seen.sign('parcel', model.basket?.parcels.length);
-  seen.sign('W and R under an apple', model.basket?.marks);
+  seen.sign('cells of a log', lens.lastCells(state, 1).cells.length);
+  seen.sign('padlock', lens.holding?.(state, here)?.locked);
+  seen.sign('colour of an era', lens.era(state));
+  for (const {kind} of basket?.apples ?? []) seen.sign(`${kind} apple`, true);
+  seen.sign('parcel', basket?.parcels.length);
+  seen.sign('W and R under an apple', basket?.marks);
   for (const {sign} of model.signs) seen.sign(`${sign} sign`, true);
   for (const words of [model.roleText, model.eraText, ...model.lines.map(line => line.label)]) seen.words.add(words);
 }
@@ -52,11 +53,11 @@ function lookAtClient(seen, model) {
   seen.sign('ring round a client', model.waiting >= 0);
   const kind = model.told?.kind;
   if (kind) seen.sign(IN_LINE[kind] ?? `${kind} apple`, true);
-  seen.sign('eye of a watch', model.watches.length);
+  seen.sign('eye of a watch', model.watching);
 }
 
 /** What an event makes fly or flash. @param {Seen} seen @param {any} event @param {any} view @param {any} ctx */
-function lookAtEvent(seen, event, view, {lens, i18n}) {
+function lookAtEvent(seen, event, view, {lens}) {
   const m = event.kind === 'send' && view.messages[event.seq];
   if (m && [lens.service, lens.client].includes(m.service)) {
     const {tag, reply, small, sign, ok} = lens.message(m);
@@ -66,11 +67,7 @@ function lookAtEvent(seen, event, view, {lens, i18n}) {
   }
   seen.sign('tick of a disk', event.kind === 'save' && event.service === lens.service && lens.writes !== false);
   seen.sign('cut network', view.network.groups.length > 1 || view.network.cut.length);
-  const quorum = lens.quorum(event);
-  if (!quorum) return;
-  seen.sign('arc', true);
-  const params = {...quorum.data, node: event.node, have: quorum.members.length, of: quorum.of, entry: ''};
-  seen.words.add(i18n.t(i18n.has(quorum.key) ? quorum.key : 'stage.quorum.any', params));
+  seen.sign('arc', lens.quorum(event));
 }
 
 /** @param {any} lesson @returns {Promise<Seen[]>} */
@@ -92,7 +89,8 @@ async function look({recording, steps}) {
         lookAtEvent(seen, event, view, stage);
         if (!event.patch.length) continue;
         if (event.seq <= steps[0].start.seq && event.service !== stage.lens.service) continue; // not started yet
-        if (event.node in box.nodes) lookAtNode(seen, nodeModel(stage, view, event.node, view.time, box, []));
+        const here = {view, id: event.node, time: view.time, i18n: ctx.i18n};
+        if (event.node in box.nodes) lookAtNode(seen, nodeModel(stage, view, event.node, view.time, box, []), stage.lens, here);
         else if (event.node in view.nodes) lookAtClient(seen, clientModel(stage, view, event.node, view.time));
       }
     }

@@ -1,64 +1,68 @@
-/**
- * Where everything stands on the stage: pure geometry, from a size and the names to positions. Nodes on a ring,
- * their labels and log strips outside it, clients in the corners.
- */
+/** Where everything stands in the ring's part of the stage: nodes on a ring, labels outside it, clients in the corners. */
+
+import {CROWN_RADII, discsOf, distanceTo, LINE_EM, optionsAround, Space, usualPart, WANTED_EM} from './labels.js';
 
 /**
- * @typedef {{x: number, y: number, angle: number, label: Label}} Place
- * @typedef {{x: number, y: number, anchor: 'start'|'middle'|'end', cells: number, name: number, strip: number,
- *   up: boolean, end: number, room: number}} Label up: small print grows upwards from the name; end: where there is no more
- *   room for it; room: how wide the name may be, to a client or the stage's edge
- * @typedef {{type: number, column?: boolean, gutter?: {left: number, right: number}, w: number, h: number, cx: number, cy: number, ring: number, r: number, unit: number, cell: number,
- *   cellHeight: number, name: number, clientR: number, narrow: boolean, bare: boolean, low?: boolean, packed?: boolean, nodes: Record<string, Place>,
- *   clients: Record<string, {x: number, y: number, side: number}>, more: More|null}} Layout
- * @typedef {{left: number, right: number, top: number, bottom: number}} Area
+ * @typedef {import('./labels.js').Label} Label
+ * @typedef {{x: number, y: number, angle: number, label?: Label}} Place without a label where there is no room for one
+ * @typedef {{x: number, y: number, side: number, label?: Label}} ClientPlace
+ * @typedef {{type: number, column?: boolean, gutter?: {left: number, right: number}, alone?: boolean,
+ *   w: number, h: number, cx: number, cy: number, ring: number, r: number,
+ *   unit: number, clientR: number, narrow: boolean, bare: boolean, nodes: Record<string, Place>,
+ *   clients: Record<string, ClientPlace>, more: More|null}} Layout
  * @typedef {{x: number, y: number, ids: Set<string>}} More clients for whom there is no room: one place stands for all
+ * @typedef {{w: number, h: number, scale: number, top: number, bare: boolean, type: number, alone: boolean}} Frame
  */
 
-const MOST_CELLS = 9;
-/** So many clients are drawn, or as many as a small stage has room for. @param {any} box @param {number} clientR @param {number} top */
-function mostClients({narrow, low, packed, h}, clientR, top) {
-  if (!narrow && !low) return 8;
-  return packed || (low && h - top < 4 * clientR + 30) ? 2 : 3; // the third stands over the first
-}
+const MARGIN_PX = 4;
+/** More nodes than these have no labels. */
+const MOST_LABELS = 9;
+/** The ring is tried at these shares of its largest size. */
+const SHARES = Array.from({length: 14}, (_, i) => 1 - 0.04 * i);
+/** The ring always leaves room for two clients, so that no node moves when one comes. */
+const USUAL_CLIENTS = ['a', 'b'];
 
 /**
  * @param {number} w @param {number} h room for the ring, without the caption
- * @param {string[]} nodes @param {string[]} clients @param {{scale?: number, top?: number, bare?: boolean, names?: number, type?: number}} [options] type: the smallest size of text, in px; bare: no
- *  labels, so no room for them; names: how much larger they are than usual, and who sits far away needs no more than them
+ * @param {string[]} nodes @param {string[]} clients
+ * @param {{scale?: number, top?: number, bare?: boolean, type?: number, alone?: boolean}} [options] type: the smallest size of
+ *   text, in px; bare: no labels, so no room for them; alone: no board is beside the ring, so labels have a second line
  * @returns {Layout}
  */
-export function layout(w, h, nodes, clients, {scale = 1, top = 0, bare = false, names = 1, type = 16} = {}) {
-  const narrow = w < 640 && (bare || w < (w < 480 ? 1.25 : 1.05) * h); // there is no room beside the nodes, but over and under them
-  const least = bare ? 0.55 : 0.72 * Math.max(1, 0.9 * scale);
-  const unit = Math.min(1.7, Math.max(least, scale * Math.min(w / (narrow ? 430 : 960), h / (narrow ? 480 : 580))));
+export function layout(w, h, nodes, clients, {scale = 1, top = 0, bare = false, type = 16, alone = true} = {}) {
+  const frame = {w, h, scale, top, bare, type, alone};
+  const merits = SHARES.map(share => meritOf(arrange(frame, nodes, USUAL_CLIENTS, share)) + share);
+  return arrange(frame, nodes, clients, SHARES[merits.indexOf(Math.max(...merits))]);
+}
+
+/** What a smaller ring gains: room for the clients above all, then for words. @param {Layout} box */
+function meritOf({nodes, clients, type}) {
+  const worth = (/** @type {{label?: Label}} */ {label}) =>
+    label ? Math.min(1, (label.right - label.left) / (WANTED_EM * type)) ** 2 * (0.6 + 0.2 * label.lines) : 0;
+  const mean = (/** @type {{label?: Label}[]} */ places) =>
+    places.reduce((sum, p) => sum + worth(p), 0) / (places.length || 1);
+  const above = Object.values(clients);
+  return 9 * above.length + 1.2 * mean(Object.values(nodes)) + 0.3 * mean(above);
+}
+
+/** @param {Frame} frame @param {string[]} nodes @param {string[]} clients @param {number} share of the largest ring @returns {Layout} */
+function arrange(frame, nodes, clients, share) {
+  const {w, h, type, bare, alone} = frame;
   const angles = ringAngles(nodes.length);
-  const sizes = {
-    ...{type, unit, narrow, bare, name: 15.5 * unit * names},
-    ...{cell: (narrow ? (nodes.length > 5 ? 22 : 25) : 29) * unit, cellHeight: 21 * unit},
-  };
-  const room =
-    bare || nodes.length === 1 ? {over: 0, under: 0} : labelRoom(nodes.length, narrow, unit, clients.length, h);
-  const ring = ringSize(w, h - top, angles, unit, narrow, nodes.length, room, bare);
-  const box = {w, h, ...sizes, ...ring, cx: w / 2, cy: centreY(h, top, angles, ring, room)};
-  const crowd = narrow && clients.length > 2; // one stands under another, over a node
-  const clientR = Math.max(17, Math.min((crowd ? 18 : 26) * unit, ring.r * 0.72));
-  const places = nodes.map((id, i) => [id, nodePlace(box, angles[i], nodes.length)]);
-  const shown = clients.slice(0, mostClients(box, clientR, top));
-  const result = /** @type {Layout} */ ({
-    ...box,
-    clientR,
-    nodes: Object.fromEntries(places),
+  const {ring, r, cy} = ringSize(frame, angles, share);
+  const places = angles.map(angle => ({x: w / 2 + ring * Math.cos(angle), y: cy + ring * Math.sin(angle), angle}));
+  /** @type {Layout} */
+  const box = {
+    ...{w, h, type, bare, alone, ring, r, cx: w / 2, cy, narrow: w < 480},
+    unit: Math.max(bare ? 0.55 : 0.72, Math.min(1.7, discRadius(frame) / 36)),
+    clientR: Math.max(1.15 * type * (bare ? 0.75 : 1), 0.72 * r),
+    nodes: Object.fromEntries(nodes.map((id, i) => [id, places[i]])),
+    clients: {},
     more: null,
-    clients: clientPlaces(box, shown, clientR, top, nodes.length),
-  });
-  if (shown.length < clients.length) result.more = morePlace(result, clients.slice(shown.length));
-  for (const {label, ...place} of Object.values(result.nodes)) {
-    label.cells = result.packed ? 0 : cellRoom(result, label);
-    label.room = label.anchor === 'middle' ? Infinity : nameRoom(result, label);
-    label.end = label.up ? Math.max(top - 16 * unit, -4 * unit) : printRoom(result, place, label);
-  }
-  return result;
+  };
+  placeClients(box, clients, frame.top);
+  if (!bare) placeLabels(box, frame.top);
+  return box;
 }
 
 /** From twelve o'clock, clockwise; two stand side by side. @param {number} n */
@@ -67,246 +71,92 @@ function ringAngles(n) {
   return Array.from({length: n}, (_, i) => -Math.PI / 2 + (i * 2 * Math.PI) / n);
 }
 
-/** Labels at the very top and bottom stand above and below when the neighbours are near. @param {number} n */
-const crowded = n => n >= 7;
-
-/** So many stand so near to each other that only their names have room, all round the ring. @param {number} n */
-const isCrowded = n => n > 9;
-
-/** Room kept for labels over the highest and under the lowest node, and for two lines of small print where no client is
- *  pushed onto the ring by that. @param {number} n @param {boolean} narrow @param {number} unit @param {number} clients @param {number} h */
-function labelRoom(n, narrow, unit, clients, h) {
-  if (isCrowded(n)) return {over: 26 * unit, under: 26 * unit};
-  const over = narrow || crowded(n) ? 46 * unit : 0;
-  const under = n > 2 && n % 2 === 0 ? Math.max(over, 26 * unit) : narrow ? over : 0; // the name of the lowest node is below the ring
-  return {over, under: narrow && (n === 3 ? h > 340 : h > 440 && clients < 3) ? under + 36 * unit : under};
+/** Of a node whose neighbours leave it room. @param {Frame} frame */
+function discRadius({w, h, top, scale, type}) {
+  const fitting = scale * Math.min(0.078 * (h - top), 0.06 * w);
+  return Math.min(0.12 * (h - top), Math.max(1.75 * type, fitting));
 }
 
-/** @param {number} w @param {number} h @param {number[]} angles @param {number} unit @param {boolean} narrow @param {number} n
- *  @param {{over: number, under: number}} room @param {boolean} bare */
-function ringSize(w, h, angles, unit, narrow, n, {over, under}, bare) {
-  const r = (narrow && n > 5 ? 33 : 46) * unit * Math.sqrt(5 / Math.max(5, n));
-  if (n === 1) return {ring: 0, r: Math.min(64 * unit, r * 1.4)};
-  if (isCrowded(n)) return packedRing(w, h - over - under, unit, n);
-  const spanX = Math.max(...angles.map(a => Math.abs(Math.cos(a))), 0.001);
-  const side = (narrow ? 30 : w < 640 ? 126 : 112) * unit;
-  const byHeight = (h - 2 * r - over - under - 20 * unit) / Math.max(0.001, extent(angles, Math.sin));
-  const byWidth = (w / 2 - r - side) / spanX;
-  const whole = (h - r - over - 14 * unit) / 2; // its foot hangs lower than the lowest of three nodes
-  const ring = Math.max(
-    r * 1.3,
-    Math.min(byHeight, byWidth, n === 3 ? whole : Infinity, n === 2 ? 190 * unit : 235 * unit),
-  );
-  if (!narrow && !bare && n > 2 && ring < 2.1 * r) return lowRing(h, angles, unit);
-  return {ring, r: narrow && !bare ? Math.max(15, Math.min(r, roomBetween(angles, ring, unit))) : r};
+/** The whole circle is in the frame, and so are the discs and the highest crown.
+ * @param {Frame} frame @param {number[]} angles @param {number} share */
+function ringSize(frame, angles, share) {
+  const {w, h, top, type} = frame;
+  const n = angles.length;
+  const usual = discRadius(frame);
+  if (n < 2) return {ring: 0, r: 1.3 * usual, cy: (top + h) / 2};
+  const [lowest, widest] = [Math.sin, Math.cos].map(fn => Math.max(...angles.map(fn)));
+  const high = h - top - 2 * MARGIN_PX;
+  const over = (/** @type {number} */ r) => (n === 2 ? 0 : (1 + CROWN_RADII) * r);
+  const ringFor = (/** @type {number} */ r) =>
+    share * Math.min((high - over(r)) / 2, (high - over(r) - r) / (1 + lowest), (w / 2 - MARGIN_PX - r) / widest);
+  const between = (/** @type {number} */ r) => ringFor(r) * Math.sin(Math.PI / n); // half the way to a neighbour
+  const radiusFor = (/** @type {number} */ r) =>
+    Math.min(usual, Math.max(0.62 * between(r), Math.min(1.1 * type, 0.94 * between(r))));
+  const r = radiusFor(radiusFor(radiusFor(usual)));
+  const ring = Math.max(1, ringFor(r));
+  const under = Math.max(ring, lowest * ring + r);
+  const spare = high - over(r) - ring - under;
+  const forLabels = lowest > 0.7 ? Math.min(spare, (frame.alone ? 2 : 1) * LINE_EM * type + MARGIN_PX) : 0;
+  return {ring, r, cy: top + MARGIN_PX + over(r) + ring + (spare - (frame.bare ? 0 : forLabels)) / 2};
 }
 
-/** As large as the stage allows, the nodes as large as their neighbours do. @param {number} w @param {number} h @param {number} unit @param {number} n */
-function packedRing(w, h, unit, n) {
-  const between = Math.sin(Math.PI / n); // half the way from node to node, of the ring's radius
-  const ring = Math.min(h, w - 80 * unit) / 2 / (1 + between);
-  return {ring, r: Math.min(0.75 * between * ring, between * ring - 6 * unit), packed: true};
+/** Corners first, then further along the edges, wherever no node stands. @param {Layout} box @param {string[]} ids @param {number} top */
+function placeClients(box, ids, top) {
+  const {w, h, cx, ring, r, clientR, type, bare} = box;
+  const note = bare ? 0 : LINE_EM * type + MARGIN_PX;
+  const edge = clientR + 2 * MARGIN_PX;
+  const beside = ring + r + 12 * type; // clear of the nodes' labels
+  const away = Math.min(w / 2 - edge - (w - h > 8 * type ? type : 0), beside);
+  const [upper, lower, step] = [top + edge, h - edge - note, 2 * edge + 2 * note];
+  const rows = [upper, lower, ...(away === beside ? [upper + step, lower - step] : [])];
+  const discs = Object.values(box.nodes).flatMap(place => discsOf(place, r));
+  /** @type {ClientPlace[]} */ const places = [];
+  for (const y of rows)
+    for (const side of [-1, 1]) {
+      const x = cx + side * away;
+      const isClear = discs.every(disc => Math.hypot(disc.x - x, disc.y - y) > disc.r + edge);
+      const isApart = places.every(other => other.side !== side || Math.abs(other.y - y) >= 2 * edge + note);
+      if (isClear && isApart && (y === upper || places.length > 1)) places.push({x, y, side});
+    }
+  const last = ids.length > places.length && places.length > 2 ? places.pop() : null;
+  box.clients = Object.fromEntries(ids.slice(0, places.length).map((id, i) => [id, places[i]]));
+  if (ids.length <= places.length) return;
+  const {x, y} = last ?? {x: cx + away - clientR - 1.2 * type, y: top + 0.8 * type};
+  box.more = {x, y, ids: new Set(ids.slice(places.length))};
 }
 
-/** On a very low stage the nodes are smaller, and the ring fills its height. @param {number} h @param {number[]} angles @param {number} unit */
-function lowRing(h, angles, unit) {
-  const across = extent(angles, Math.sin);
-  const ring = Math.max(24, (h - 16 * unit) / (across + 0.84));
-  return {ring, r: Math.max(15, 0.42 * ring), low: true};
+/** @param {Layout} box @param {number} top */
+function placeLabels({w, h, r, clientR, type, alone, nodes, clients, more}, top) {
+  const discs = [
+    ...Object.values(nodes).flatMap(place => discsOf(place, r)),
+    ...Object.values(clients).map(({x, y}) => ({x, y, r: clientR + MARGIN_PX})),
+    ...(more ? [{...more, r: type}] : []),
+  ];
+  const space = new Space({left: MARGIN_PX, right: w - MARGIN_PX, top, bottom: h}, discs, type);
+  const places = Object.values(nodes);
+  if (places.length <= MOST_LABELS)
+    for (const place of places) place.label = space.take(optionsAround(place, r, type, alone ? 2 : 1));
+  for (const place of Object.values(clients))
+    place.label = space.take(
+      [2, 1].map(lines => ({x: place.x, top: place.y + clientR + 1.5 * MARGIN_PX, lines, way: 0})),
+    );
+  space.widen();
 }
 
-/** The radius that leaves room for a label between neighbours that stand over each other.
- * @param {number[]} angles @param {number} ring @param {number} unit */
-function roomBetween(angles, ring, unit) {
-  const gaps = angles.slice(1).map((a, i) => ({
-    gap: Math.abs(Math.sin(a) - Math.sin(angles[i])) * ring,
-    side: Math.cos(a) * Math.cos(angles[i]) > 0.2,
-  }));
-  return Math.min(...gaps.filter(g => g.side).map(g => (g.gap - 54 * unit) / 2));
-}
-
-/** @param {number[]} angles @param {(a: number) => number} fn */
-function extent(angles, fn) {
-  return Math.max(...angles.map(fn)) - Math.min(...angles.map(fn));
-}
-
-/** In the middle of what the labels leave, and the ring itself not over the edge: three nodes leave its foot bare. @param {number} h @param {number} top @param {number[]} angles
- *  @param {{ring: number}} ring @param {{over: number, under: number}} room */
-function centreY(h, top, angles, {ring}, {over, under}) {
-  const low = Math.min(...angles.map(Math.sin)) * ring;
-  const high = Math.max(...angles.map(Math.sin)) * ring;
-  return Math.min((top + over + h - under) / 2 - (low + high) / 2, Math.max(h / 2, h - ring - 4));
-}
-
-/** @param {any} box @param {number} angle @param {number} n @returns {Place} */
-function nodePlace(box, angle, n) {
-  const x = box.cx + box.ring * Math.cos(angle);
-  const y = box.cy + box.ring * Math.sin(angle);
-  if (box.packed) return {x, y, angle, label: labelAround(box, angle)};
-  return {x, y, angle, label: box.narrow ? labelOver(box, x, y, angle) : labelBeside(box, x, y, angle, n)};
-}
-
-/** Beside the node, outwards; over or under it at the poles of a crowded ring.
- * @param {any} box @param {number} x @param {number} y @param {number} angle @param {number} n @returns {Label} */
-function labelBeside(box, x, y, angle, n) {
-  const {unit, r} = box;
-  const flat = Math.abs(Math.cos(angle));
-  if (n === 1 || (crowded(n) && flat < 0.2)) return labelOver(box, x, y, angle);
-  const right = Math.cos(angle) > -0.01;
-  const reach = r + (14 + 14 * (1 - flat)) * unit;
-  const hangs = Math.sin(angle) > 0 && !crowded(n) && flat > 0.1; // low nodes' small print hangs down: it begins higher, but where the ring passes
-  const middle = y + (hangs ? -12 : 14) * Math.sin(angle) * unit;
-  return {
-    x: x + (right ? reach : -reach),
-    y: middle,
-    anchor: right ? 'start' : 'end',
-    cells: 4,
-    name: middle - 7 * unit,
-    strip: middle + 1 * unit,
-    up: false,
-    end: 0,
-    room: 0,
-  };
-}
-
-/** Outside the ring, in the node's direction. @param {any} box @param {number} angle @returns {Label} */
-function labelAround({cx, cy, ring, r, unit}, angle) {
-  const away = ring + r + 15 * unit;
-  const across = Math.cos(angle);
-  const y = cy + away * Math.sin(angle) + 5 * unit;
-  return {
-    x: cx + away * across,
-    y,
-    anchor: Math.abs(across) < 0.3 ? 'middle' : across > 0 ? 'start' : 'end',
-    cells: 0,
-    name: y,
-    strip: y,
-    up: false,
-    end: y,
-    room: 0,
-  };
-}
-
-/** Centred over the node in the upper half, under it in the lower. @param {any} box @param {number} x @param {number} y
- *  @param {number} angle @returns {Label} */
-function labelOver(box, x, y, angle) {
-  const {unit, r, cellHeight} = box;
-  const up = Math.sin(angle) < -0.6;
-  const gap = r + 9 * unit;
-  const name = up ? y - gap - cellHeight - 7 * unit : y + gap + 0.78 * box.name;
-  return {
-    x,
-    y: name,
-    anchor: 'middle',
-    cells: 3,
-    name,
-    strip: up ? y - gap - cellHeight : name + 7 * unit,
-    up,
-    end: 0,
-    room: 0,
-  };
-}
-
-/** Corners first, then further along the edges. @param {any} box @param {string[]} ids @param {number} r @param {number} top
- *  @param {number} n */
-function clientPlaces(box, ids, r, top, n) {
-  const {w, h, unit, narrow} = box;
-  if (box.low) return lowCorners(box, ids, r, top, n);
-  const edge = r + (narrow ? 12 : Math.max(30, w * 0.075)) * unit;
-  const upper = top + r + (w < 640 ? 26 : 74) * unit; // on a small stage as high as can be: the names beside the ring's shoulders are near
-  const lower = h - r - 24 * unit;
-  const down = 2 * r + 34 * unit;
-  return Object.fromEntries(
-    ids.map((id, i) => {
-      const side = i % 2 ? 1 : -1;
-      const depth = Math.floor(i / 4) * down;
-      const low = !narrow && Math.floor(i / 2) % 2;
-      const y = low ? lower - depth : upper + (narrow ? Math.floor(i / 2) * down : depth);
-      return [id, {x: side < 0 ? edge : w - edge, y, side}];
-    }),
-  );
-}
-
-/** The ring fills what is between the corners. Beside three nodes the upper ones are free: the names of two are in the lower.
- * @param {any} box @param {string[]} ids @param {number} r @param {number} top @param {number} n */
-function lowCorners({w, h}, ids, r, top, n) {
-  const [upper, lower] = [top + r + 6, h - r - 20];
-  const [first, last] = n === 3 ? [upper, lower] : [lower, upper];
-  return Object.fromEntries(
-    ids.map((id, i) => {
-      const side = i % 2 ? 1 : -1;
-      return [id, {x: side < 0 ? r + 10 : w - r - 10, y: i < 2 ? first : last, side}];
-    }),
-  );
-}
-
-/** Over the second client. @param {Layout} box @param {string[]} ids @returns {More} */
-function morePlace({clients, clientR, unit}, ids) {
-  const {x, y} = Object.values(clients)[1];
-  return {x, y: y - clientR - 14 * unit, ids: new Set(ids)};
-}
-
-/** How far a name beside a node may reach. @param {Layout} box @param {Label} label */
-function nameRoom({w, clients, clientR, name}, {x, name: y, anchor}) {
-  const away = anchor === 'start' ? 1 : -1;
-  const beside = Object.values(clients).filter(c => c.side === away && Math.abs(c.y - y) < clientR + 0.7 * name);
-  const ends = beside.map(c => away * (c.x - x) - clientR);
-  return Math.min(away > 0 ? w - x : x, ...ends) - 4;
-}
-
-/** How many cells of a log fit between a label and whatever is beside it. @param {Layout} box @param {Label} label */
-function cellRoom(box, label) {
-  const margin = 10 * box.unit;
-  if (label.anchor === 'middle') {
-    const half = Math.min(label.x - margin, box.w - margin - label.x, 70 * box.unit);
-    return Math.max(2, Math.min(box.narrow ? 3 : 5, Math.floor((2 * half) / box.cell)));
-  }
-  const away = label.anchor === 'start' ? 1 : -1;
-  let limit = away > 0 ? box.w - margin : margin;
-  for (const c of Object.values(box.clients)) {
-    const beside = Math.abs(c.y - label.y) < box.clientR + 56 * box.unit && c.side === away;
-    if (beside)
-      limit = away > 0 ? Math.min(limit, c.x - box.clientR - margin) : Math.max(limit, c.x + box.clientR + margin);
-  }
-  const room = away * (limit - label.x) - 15 * box.unit; // the dots that stand for what is left out
-  return Math.max(box.low ? 0 : 2, Math.min(MOST_CELLS, Math.floor(room / box.cell)));
-}
-
-/** How far down small print may reach: to the next node or client under it, or the caption. @param {Layout} box @param {{x: number, y: number}} place
- *  @param {Label} label */
-function printRoom(box, place, label) {
-  const reach = box.r + 44 * box.unit;
-  const under = Object.values(box.nodes).filter(p => p.y > place.y + box.r && Math.abs(p.x - label.x) < reach);
-  const away = label.anchor === 'end' ? -1 : 1;
-  const clients = Object.values(box.clients).filter(
-    c => c.y > label.y && (c.x - label.x) * away > -box.clientR && (c.x - label.x) * away < 80 * box.unit + box.clientR,
-  );
-  return Math.min(
-    box.h + 6 * box.unit,
-    ...under.map(p => p.y - box.r - 6 * box.unit),
-    ...clients.map(c => c.y - box.clientR - 2 * box.unit),
-  );
-}
-
-/** Half the part of the ring that a node takes, as an angle. @param {{ring: number, r: number, unit: number}} box */
-const rimAngle = ({ring, r, unit}) => 2 * Math.asin(Math.min(1, (r + 5 * unit) / 2 / ring));
-
-/** How far from a node, as an angle, the ring's line may begin: at the node's rim, or where its name and log are past.
+/** How far from a node, as an angle, the ring's line may begin: at the node's rim, or where its label is past.
  * @param {Layout} box @param {Place} place @param {1|-1} way clockwise, or against it */
-export function lineFrom(box, {x, y, angle, label}, way) {
-  const {cx, cy, ring, unit, cellHeight} = box;
-  const stands = label.anchor === 'middle' && !box.bare && !box.packed;
-  const [high, low] = label.up ? [label.name - 15 * unit, y] : [y, label.strip + cellHeight + 3 * unit];
-  const behind = (/** @type {number} */ at) => {
-    const height = cy + ring * Math.sin(at);
-    return stands && height > high && height < low && Math.abs(cx + ring * Math.cos(at) - x) < 50 * unit;
-  };
-  let from = rimAngle(box);
-  while (from < Math.PI && behind(angle + way * from)) from += 0.02;
+export function lineFrom({cx, cy, ring, r, type}, {angle, label}, way) {
+  const rim = 2 * Math.asin(Math.min(1, (r + 2) / 2 / ring));
+  const words = label && usualPart(label, type);
+  let from = rim;
+  for (let turn = rim; words && turn < rim + (WANTED_EM * type + r) / ring; turn += 0.02) {
+    const at = angle + way * turn;
+    if (!distanceTo({x: cx + ring * Math.cos(at), y: cy + ring * Math.sin(at)}, words)) from = turn + 0.02;
+  }
   return from;
 }
 
-/** The ring's line ends at the nodes' rims, as it would be seen through those that are dimmed, and at their names.
+/** The ring's line ends at the nodes' rims, as it would be seen through those that are dimmed, and at their labels.
  * @param {Layout} box @returns {Record<string, number|string>} dashes of a circle, which begins at three o'clock */
 export function ringDashes(box) {
   const places = Object.values(box.nodes);
@@ -315,7 +165,7 @@ export function ringDashes(box) {
   const dashes = ends.flatMap(([, from], i) => {
     const [before, after] = ends[(i + 1) % ends.length];
     const line = apart - before - from;
-    if (line * box.ring < (box.narrow ? 14 * box.unit : 0)) return [0, apart + after - from]; // a crumb between a name and a node
+    if (line * box.ring < box.type) return [0, apart + after - from]; // a crumb between a label and a node
     return [line, before + after];
   });
   return {

@@ -2,6 +2,7 @@
 
 import {line} from './layout.js';
 import {svg} from '../../core/dom.js';
+import {textWidth} from '../../core/widths.js';
 import {breaks, isSeparated, wallsOf} from './wall.js';
 
 /** @typedef {import('./layout.js').Layout} Layout */
@@ -24,7 +25,7 @@ export class Links {
     this.drawSlow(box, network);
     for (const [a, b] of cutLinks(network)) this.drawCut(box, a, b, network.cut);
     for (const [a, b] of wallsOf(box, network.groups))
-      svg('line', {class: 'bar', x1: a.x, y1: a.y, x2: b.x, y2: b.y, 'stroke-width': 5 * box.unit}, this.root);
+      svg('line', {class: 'bar', x1: a.x, y1: a.y, x2: b.x, y2: b.y, 'stroke-width': 4 * box.unit}, this.root);
     for (const d of shapes(box, network.groups))
       svg('path', {class: 'side', d, 'stroke-width': 2 * box.r + 22 * box.unit}, this.root);
   }
@@ -44,11 +45,16 @@ export class Links {
     });
     this.root.classList.toggle('all-slow', slow.length > FEW);
     for (const {l} of slow) svg('line', {class: 'slow', x1: l.x1, y1: l.y1, x2: l.x2, y2: l.y2}, this.root);
+    /** @type {{x: number, y: number, wide: number}[]} */ const written = [];
     for (const {src, dst, both, micros, l} of slow.slice(0, MOST_DELAYS)) {
       const at = both ? 0.36 : 0.64; // beside the middle, where lines cross; one-way near its end
       const arrow = both ? '' : l.ux > 0 ? ' →' : ' ←';
       const words = `${micros < 10_000 ? Math.round(micros / 100) / 10 : Math.round(micros / 1000)} ms${arrow}`;
-      const place = {x: l.x1 + (l.x2 - l.x1) * at, y: l.y1 + (l.y2 - l.y1) * at, 'font-size': 13 * box.unit};
+      const place = {x: l.x1 + (l.x2 - l.x1) * at, y: l.y1 + (l.y2 - l.y1) * at, 'font-size': box.type};
+      const wide = textWidth(words, box.type);
+      if (written.some(it => Math.abs(it.x - place.x) < (it.wide + wide) / 2 && Math.abs(it.y - place.y) < box.type))
+        continue;
+      written.push({...place, wide});
       svg('text', {class: 'delay', ...place, 'data-link': `${src} ${dst}`}, this.root).textContent = words;
     }
   }

@@ -2,7 +2,7 @@
 
 import {bodyOf} from '../../core/events.js';
 import {roleWord} from '../../core/words.js';
-import {candidateHue} from '../../lenses/values.js';
+import {candidateHue, shortText} from '../../lenses/values.js';
 
 /** @import {Ctx, Lens, NodeView, View} from '../../types.js' */
 /** @typedef {import('./layout.js').Layout} Layout */
@@ -19,11 +19,9 @@ export function nodeModel(ctx, view, id, time, box, recent) {
   const here = {view, id, time, i18n};
   const down = node.status === 'crashed';
   const standing = down ? 'follows' : lens.standing(state);
-  const {before, cells} = lens.lastCells(state, box.nodes[id].label.cells);
   const mine = recent.filter(r => r.event.node === id && r.event.service === lens.service);
   /** @type {import('../../types.js').NodeSign[]} */
   const signs = down ? [] : [...byzantineSigns(node, i18n), ...lens.signs(state, here)];
-  const counted = down ? null : lens.votes(state);
   const lines = down ? [] : lens.lines(state, here);
   const holding =
     down || node.status === 'paused' || standing === 'looks' ? null : (lens.holding?.(state, here) ?? null);
@@ -36,35 +34,26 @@ export function nodeModel(ctx, view, id, time, box, recent) {
   return {
     status: node.status,
     told: verbOnItsWay(ctx, id),
-    player: shortNickname(player),
+    player,
     backs: down ? '' : backedHue(lens, view, state) || (lens.tint?.(state, here) ?? ''),
     waitsFor: node.status === 'up' ? (lens.waitsFor?.(state, here) ?? '') : '',
     standing,
-    cells,
-    before,
     down,
-    holding,
-    snapshot: snapshotBlock(lens, state, i18n, box),
-    signs: holding?.locked ? signs.filter(s => s.sign !== 'lock') : signs, // the padlock is in its middle
-    era: lens.era(state),
-    eraText: lens.eraText(state, i18n),
-    eraShort: lens.eraShort(state),
+    signs:
+      holding?.locked && !signs.some(s => s.sign === 'lock') ? [...signs, {sign: 'lock', title: holding.title}] : signs,
+    eraText: down ? '' : lens.eraText(state, i18n),
     lines,
-    basket,
-    letter: lens.letter(state),
-    value:
-      basket || holding || down || node.status === 'paused' || standing === 'looks' ? '' : lens.centre(state, i18n),
+    value: down || standing === 'looks' ? '' : holdingText(holding) || lens.centre(state, i18n),
     timer: ringOf(lens, node, time),
     busy: service.busyUntil > time,
-    votes: counted ? votes(ctx, view, id, state, counted, box) : [],
     rising: youngest(mine, 'restart') ?? 1,
     flash: youngest(mine, 'timeout', e => lens.rings(bodyOf.timeout(e).timer)) ?? 0,
     saved: 1 - Math.min(youngest(mine, 'save') ?? 1, youngest(mine, 'saved') ?? 1),
     chosen: ctx.selection.get().node === id,
-    roleText:
-      box.narrow && Object.keys(box.nodes).length > 5
-        ? shortNickname(player)
-        : (player ? [shortNickname(player), ...words.slice(1)] : words).filter(Boolean).join(' · '), // the picture tells the role, too
+    roleText: words
+      .slice(player ? 1 : 0, box.alone ? undefined : 1)
+      .filter(Boolean)
+      .join(' · '), // a player's name takes the role's place
     aria: spokenDescription(
       ctx,
       id,
@@ -98,21 +87,8 @@ function verbOnItsWay({playhead}, id) {
 const byzantineSigns = ({byzantine}, i18n) =>
   byzantine ? [{sign: 'lies', title: i18n.t('stage.lies', {lie: i18n.t(`stage.lie.${byzantine}`)})}] : [];
 
-/** What a snapshot has taken over of its log. @param {Lens} lens @param {any} state @param {import('../../types.js').Ctx['i18n']} i18n @param {Layout} box */
-function snapshotBlock(lens, state, i18n, box) {
-  const upTo = box.packed ? 0 : (lens.compacted?.(state) ?? 0);
-  return upTo ? {upTo, words: i18n.t('story.snapshot', {index: upTo})} : null;
-}
-
-const LONGEST_NAME = 13;
-/** A nickname that has room beside a node. @param {string} name */
-const shortNickname = name =>
-  [...name].length > LONGEST_NAME
-    ? `${[...name]
-        .slice(0, LONGEST_NAME - 1)
-        .join('')
-        .trim()}…`
-    : name;
+/** An account and its balance; a tree has no short words. @param {import('../../types.js').Holding|null} holding */
+const holdingText = holding => (holding && !holding.tree ? `${holding.label} ${holding.value}`.trim() : '');
 
 /** Everything about a node that the picture shows, in words. @param {Ctx} ctx @param {string} id @param {string[]} words
  *  @param {any} state @param {import('../../types.js').NodeLine[]} lines @param {import('../../types.js').NodeSign[]} signs @param {boolean} down */
@@ -209,21 +185,6 @@ function timerPart(timer, time) {
   return due > setAt ? (time - setAt) / (due - setAt) : 1;
 }
 
-/** @param {Ctx} ctx @param {View} view @param {string} id @param {any} state @param {string[]} counted @param {Layout} box */
-function votes(ctx, view, id, state, counted, box) {
-  const {lens} = ctx;
-  const held = new Set(counted);
-  const flying = new Set(
-    flyingMessages(ctx, view)
-      .filter(m => m.dst === id)
-      .map(m => lens.ballot(m, state)),
-  );
-  return Object.entries(box.nodes).map(([name, place]) => ({
-    angle: place.angle,
-    state: held.has(name) ? 'held' : flying.has(name) ? 'flying' : 'missing',
-  }));
-}
-
 /** The messages that this stage shows: those of its service. @param {Ctx} ctx @param {View} view */
 export const flyingMessages = ({lens}, view) =>
   Object.values(view.messages).filter(m => m.service === lens.service || m.service === lens.client);
@@ -237,6 +198,7 @@ export function clientModel(ctx, view, id, time) {
   const note =
     told?.note ?? (node.status === 'up' ? clientNote(lens, i18n, state) : i18n.t(`stage.status.${node.status}`));
   const watches = node.status === 'up' ? (lens.watches?.(state) ?? []) : [];
+  const watching = watches.length ? i18n.t('stage.client.watches', {paths: watches.join(', ')}) : '';
   const name = `role.client.${id}`; // who has one in the lessons
   return {
     name: i18n.has?.(name) ? i18n.t(name) : id,
@@ -244,21 +206,35 @@ export function clientModel(ctx, view, id, time) {
     asked: verbOnItsWay(ctx, id),
     waiting: patienceOf(lens, node, time),
     note,
-    watches,
+    watching,
     told,
     chosen: ctx.selection.get().node === id,
-    aria: [
-      i18n.t('stage.client.aria', {client: id, note: note || i18n.t('stage.client.idle')}),
-      ...(watches.length ? [i18n.t('stage.client.watches', {paths: watches.join(', ')})] : []),
-    ].join(', '),
+    aria: [i18n.t('stage.client.aria', {client: id, note: note || i18n.t('stage.client.idle')}), watching]
+      .filter(Boolean)
+      .join(', '),
   };
 }
 
 /** What it asks, or what it was answered last. @param {Lens} lens @param {import('../../types.js').Ctx['i18n']} i18n @param {any} state */
 function clientNote(lens, i18n, state) {
-  if (state.pending) return i18n.t('stage.client.asks', {op: lens.say('op', state.pending)});
-  const last = state.answers?.[state.answers.length - 1];
-  return last
-    ? i18n.t(lens.refuses(last.result) ? 'stage.client.refused' : 'stage.client.got', {op: lens.say('op', last)})
-    : '';
+  const request = state.pending ?? state.answers?.at(-1);
+  if (!request) return '';
+  const {key, result} = request;
+  const isRead = request.op === 'get';
+  const op = requestText(lens, i18n, request);
+  if (state.pending) return isRead ? i18n.t('stage.client.reads', {key}) : i18n.t('stage.client.asks', {op});
+  if (lens.refuses(result)) return i18n.t('stage.client.refused', {op});
+  if (!isRead) return i18n.t('stage.client.got', {op});
+  return i18n.t((result ?? null) === null ? 'stage.client.read.nothing' : 'stage.client.read', {
+    key,
+    result: shortText(result),
+  });
+}
+
+/** A request without the signs that abbreviate it in a log. @param {Lens} lens @param {import('../../types.js').Ctx['i18n']} i18n
+ * @param {any} request */
+function requestText(lens, i18n, request) {
+  const {op, key, value} = request;
+  if (op === 'transfer') return i18n.t('stage.client.transfer', {amount: String(value ?? '').replace(/^-/, '')});
+  return op === 'delete' ? i18n.t('stage.client.delete', {key}) : lens.say('op', request);
 }

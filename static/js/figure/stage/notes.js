@@ -1,78 +1,77 @@
-/** What a protocol adds to a node: small print under its name, and signs on its rim (a lock, a hand that stops). */
+/** What stands at a disc: the words beside it, and signs on its rim (a lock, a cross). */
 
-import {eraLook} from '../../lenses/values.js';
 import {set, svg, text} from '../../core/dom.js';
+import {fitText, textWidth} from '../../core/widths.js';
+import {LINE_EM} from './labels.js';
 
-/** @typedef {import('./layout.js').Layout} Layout */
-/** @typedef {import('../../types.js').NodeLine} NodeLine */
-/** @typedef {import('../../types.js').NodeSign} NodeSign */
+/** @typedef {import('./labels.js').Label} Label */
 
-const LINE = 13;
-
-/** Lines of small print: `promised 3.n1`. */
-export class Lines {
-  /** @param {Element} parent */
-  constructor(parent) {
-    this.root = svg('g', {class: 'lines'}, parent);
-    /** @type {{line: any, label: any, value: any}[]} */ this.rows = [];
-    this.key = '';
-  }
-
-  /** @param {Layout} box @param {import('./layout.js').Label} label */
-  place(box, label) {
-    this.box = box;
-    this.label = label;
-    this.key = '';
-  }
-
-  /** @param {NodeLine[]} lines @param {boolean} below whether a strip of cells comes first */
-  draw(lines, below) {
-    if (this.box?.low || this.box?.packed) lines = []; // there is no room for them
-    const key = `${below}|${lines.map(l => `${l.label}=${l.value}.${l.era ?? ''}`).join('|')}`;
-    if (key === this.key) return;
-    this.key = key;
-    const {unit, cellHeight} = /** @type {Layout} */ (this.box);
-    const {x, name, strip, anchor, up, end, room} = /** @type {import('./layout.js').Label} */ (this.label);
-    lines = lines.flatMap(line =>
-      this.box?.narrow || widthOfWords(`${line.label} ${line.value}`) * LINE * unit > room ? linesAsRows(line) : line,
-    );
-    const step = (LINE + 4) * unit;
-    const start = up ? name - 18 * unit : strip + (below ? cellHeight + 4 * unit : 0);
-    const fits = Math.max(0, Math.floor((up ? start - end : end - start) / step + 0.2));
-    // Above a node, the first line takes the place of the strip of cells if there is none. The others are over the name.
-    const underName = up && !below ? 1 : 0;
-    lines = lines.slice(0, fits + underName);
-    const baseline = (/** @type {number} */ i) =>
-      !up ? start + (i + 0.8) * step : i < underName ? name + step : start - (lines.length - 1 - i) * step;
-    while (this.rows.length < lines.length) this.rows.push(this.row());
-    this.rows.forEach(({line, label, value}, i) => {
-      const shown = lines[i];
-      const over = up && i >= underName ? ' over-name' : '';
-      set(line, {class: shown ? `line${over}${shown.era ? ` era-${eraLook(shown.era)}` : ''}` : 'none'});
-      if (!shown) return;
-      set(line, {
-        x,
-        y: baseline(i),
-        'text-anchor': anchor,
-        'font-size': LINE * unit,
-      });
-      text(label, `${shown.label} `);
-      text(value, shown.value);
-    });
-  }
-
-  row() {
-    const line = svg('text', {}, this.root);
-    return {line, label: svg('tspan', {class: 'line-label'}, line), value: svg('tspan', {class: 'line-value'}, line)};
-  }
+/** A name as it fits into a disc: whole, or its number, or its beginning. @param {string} name @param {number} r
+ * @param {number} type the smallest size @returns {{words: string, size: number}} */
+export function nameIn(name, r, type) {
+  const room = 1.85 * r;
+  const short = [name, /\d+$/.exec(name)?.[0]].find(words => words && textWidth(words, type) <= room);
+  const words = short ?? (fitText(name, type, room) || (r > 0.6 * type ? [...name][0] : ''));
+  return {words, size: Math.max(type, Math.min(0.74 * r, (1.4 * r) / textWidth(words, 1)))};
 }
 
-/** About how wide, in its own size. @param {string} words */
-export const widthOfWords = words => [...words].reduce((sum, c) => sum + (c > '\u2e80' ? 1 : 0.52), 0);
+/** The lines of a label. */
+export class Words {
+  /** @param {Element} parent @param {string[]} classes of each line */
+  constructor(parent, classes) {
+    this.lines = classes.map(name => svg('text', {class: name}, parent));
+    /** @type {Label|undefined} */ this.label = undefined;
+    this.type = this.room = 0;
+  }
 
-/** Where there is no room beside a node, what a line lists stands in rows. @param {NodeLine} line @returns {NodeLine[]} */
-function linesAsRows({label, value, era}) {
-  return value.split(', ').map((part, i) => ({label: i ? '' : label, value: part, era}));
+  /** @param {Label|undefined} label @param {number} type @param {{x: number, y: number}} [origin] of the parent */
+  place(label, type, {x, y} = {x: 0, y: 0}) {
+    this.label = label && {...label, x: label.x - x, left: label.left - x, right: label.right - x, top: label.top - y};
+    this.type = type;
+    this.room = label ? label.right - label.left : 0;
+  }
+
+  /** @param {string} words */
+  fits(words) {
+    return textWidth(words, this.type) <= this.room;
+  }
+
+  /** Those of the parts that fit into one line; the first go before the others. @param {string[]} parts */
+  join(parts) {
+    return parts.reduce((line, part) => {
+      const longer = line && part ? `${line} · ${part}` : line || part;
+      return this.fits(longer) ? longer : line;
+    }, '');
+  }
+
+  /** A text in as many lines as there are, shortened if it must be. @param {string} words */
+  wrap(words) {
+    const breaks = [...words.matchAll(/[ ：，]/g)].map(found => found.index + 1);
+    const mayBreak = this.label?.lines === 2 && !this.fits(words);
+    const at = mayBreak ? breaks.findLast(end => this.fits(words.slice(0, end).trim())) : 0;
+    return (at ? [words.slice(0, at).trim(), words.slice(at)] : [words]).map(line =>
+      fitText(line, this.type, this.room),
+    );
+  }
+
+  /** @param {string[]} lines each of which fits */
+  draw(lines) {
+    const {label, type} = this;
+    let row = 0;
+    this.lines.forEach((element, i) => {
+      const words = label && row < label.lines ? (lines[i] ?? '') : '';
+      text(element, words);
+      if (!label || !words) return;
+      const half = textWidth(words, type) / 2;
+      const [x, anchor] =
+        label.x - half < label.left
+          ? [label.left, 'start']
+          : label.x + half > label.right
+            ? [label.right, 'end']
+            : [label.x, 'middle'];
+      set(element, {x, y: label.top + (row++ + 0.5) * LINE_EM * type, 'text-anchor': anchor, 'font-size': type});
+    });
+  }
 }
 
 /** On a 20 by 20 grid around the origin. @type {Record<string, string>} */
@@ -86,10 +85,15 @@ const SIGNS = {
   back: 'M-6 -2 H2 A4 4 0 0 1 2 6 H-3 M-2.5 -6 L-6.5 -2 L-2.5 2',
   undone: 'M-5 -5 L5 5 M5 -5 L-5 5',
   lies: 'M-7.5 -3.5 C-3 -6 3 -6 7.5 -3.5 C8 3 3 5 0 1 C-3 5 -8 3 -7.5 -3.5 Z M-4.5 -1.5 H-2.5 M2.5 -1.5 H4.5',
+  crashed: 'M-5 -5 L5 5 M5 -5 L-5 5',
+  paused: 'M-3.2 -5 V5 M3.2 -5 V5',
+  watches: 'M-8 0 Q0 -9 8 0 Q0 9 -8 0 Z M-1 0 a1 1 0 1 0 2 0 a1 1 0 1 0 -2 0 Z',
   flag: 'M-5 9 V-8 L6 -4.5 L-5 -1',
 };
 
-/** Signs side by side from the node's upper right. */
+/** Where signs stand on the rim, in quarters of a turn from three o'clock. The crown and the disk's tick have the other places. */
+const QUARTERS = [-0.45, -1.55, 1.5, 1];
+
 export class Signs {
   /** @param {Element} parent */
   constructor(parent) {
@@ -97,27 +101,16 @@ export class Signs {
     this.key = '';
   }
 
-  /** @param {Layout} box @param {number} side where the crown is not: 1 is the right */
-  place(box, side) {
-    this.box = box;
-    this.side = side;
-    this.key = '?';
-  }
-
-  /** @param {NodeSign[]} signs */
-  draw(signs) {
-    const key = signs.map(s => `${s.sign}${s.title}`).join('|');
+  /** @param {{sign: string, title: string}[]} signs @param {number} r the disc's radius */
+  draw(signs, r) {
+    const key = `${r} ${signs.map(s => `${s.sign}${s.title}`).join('|')}`;
     if (key === this.key) return;
     this.key = key;
-    const {r, unit, narrow} = /** @type {Layout} */ (this.box);
-    const beside = !narrow; // the label is at the right: signs go round the rim, away from it
-    const turn = (-25.5 * unit) / (1.075 * r);
     this.root.replaceChildren(
-      ...signs.map(({sign, title}, i) => {
-        const x = beside ? Math.cos(turn * i - Math.PI / 4) * 1.075 * r : (this.side ?? 1) * (r * 0.76 + i * 25 * unit);
-        const y = beside ? Math.sin(turn * i - Math.PI / 4) * 1.075 * r : -r * 0.76;
-        const g = svg('g', {class: `note-sign ${sign}`, transform: `translate(${x} ${y}) scale(${unit})`});
-        text(svg('title', {}, g), title);
+      ...signs.slice(0, QUARTERS.length).map(({sign, title}, i) => {
+        const [x, y] = [Math.cos, Math.sin].map(fn => 1.05 * r * fn((QUARTERS[i] * Math.PI) / 2));
+        const g = svg('g', {class: `note-sign ${sign}`, transform: `translate(${x} ${y}) scale(${0.25 + r / 50})`});
+        if (title) text(svg('title', {}, g), title);
         svg('circle', {r: 12}, g);
         svg('path', {d: SIGNS[sign] ?? SIGNS.flag}, g);
         return g;

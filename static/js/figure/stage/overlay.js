@@ -55,9 +55,7 @@ class Overlay {
       h('div', {class: 'stage-top'}, [
         h('div', {class: 'stage-top-left'}, [this.laws, this.banner]),
         h('div', {class: 'stage-top-right'}, [
-          h('div', {class: 'facts-row'}, [this.beside, this.facts]),
-          this.past,
-          this.hint,
+          h('div', {class: 'facts-row'}, [this.beside, this.facts, this.hint, this.past]),
         ]),
       ]),
       this.announcer.live,
@@ -181,20 +179,18 @@ class Overlay {
       );
   }
 
-  /** What can be done here, until somebody who may has done some of it. A second client stands in its place.
-   * @param {Shown} shown */
+  /** What can be done here, until somebody who may has done some of it. @param {Shown} shown */
   drawHint(shown) {
     const {actions, playhead, showing, i18n, store, lens} = this.ctx;
     const nodes = Object.values(shown.view?.nodes ?? {});
     const over = lens.endsWithoutClients && !nodes.some(node => node.client);
-    const crowded = showing.pair || nodes.filter(node => node.client).length > 1;
     const crash = nodes.every(
       node => node.client || Object.keys(node.services).every(name => store.services[name]?.crashes),
     );
     const tried = ['node', 'network', 'message'].some(group => actions.done.has(group));
     hide(
       this.hint,
-      over || tried || crowded || !shown.live || !playhead.mayDrive || Boolean(document.body.dataset.seat),
+      over || tried || showing.pair || !shown.live || !playhead.mayDrive || Boolean(document.body.dataset.seat),
     );
     text(this.hint, i18n.t(crash ? 'stage.hint' : 'stage.hint.pause'));
   }

@@ -2,6 +2,7 @@
 
 import {set, svg, text} from '../../core/dom.js';
 import {eraLook} from '../../lenses/values.js';
+import {nameIn} from './notes.js';
 
 /** @typedef {import('./layout.js').Layout} Layout */
 /** @typedef {import('../../types.js').Insider} Insider */
@@ -21,7 +22,7 @@ export class Section {
 
   /** @param {Layout} box @param {Insider[]|null} insiders null where there is no such thing */
   draw(box, insiders) {
-    const isShown = insiders && box.ring && !box.low && !box.bare;
+    const isShown = insiders && box.ring - box.r > 2.5 * box.type && !box.bare;
     const key = isShown ? JSON.stringify([box.w, box.h, box.ring, insiders]) : '';
     if (key === this.key) return;
     this.key = key;
@@ -51,7 +52,9 @@ export class Section {
       figure.g.style.transform = `translate(${x}px, ${y}px)`;
       set(figure.disc, {r: 0.86 * r});
       if (i >= 0) figure.disc.style.fill = `var(--${insiders[i].hue})`;
-      set(figure.label, {'font-size': r * (id.length > 2 ? 0.5 : 0.72)});
+      const {words, size} = nameIn(id, 0.86 * r, box.type);
+      text(figure.label, words);
+      set(figure.label, {'font-size': size});
     }
   }
 
@@ -59,7 +62,6 @@ export class Section {
   makeFigure(id) {
     const g = svg('g', {}, this.root);
     const made = {g, disc: svg('circle', {}, g), label: svg('text', {}, g)};
-    text(made.label, id);
     this.figures.set(id, made);
     return made;
   }

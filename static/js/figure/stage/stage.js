@@ -3,7 +3,6 @@
  * pointing. It draws the shown moment and nothing else; every change goes through an action.
  */
 
-import {inCommonColumns} from '../columns.js';
 import {h, hide, icon, set, svg, text} from '../../core/dom.js';
 import {BoardFigure} from '../board/board.js';
 import {divide} from '../board/parts.js';
@@ -16,7 +15,6 @@ import {Messages} from './messages.js';
 import {clientModel, nodeModel, patienceOf, ringOf} from './model.js';
 import {ClientFigure, NodeFigure} from './nodes.js';
 import {QuorumArc} from './quorum.js';
-import {COMPARED, Rows} from './rows.js';
 import {Section} from './section.js';
 import {Sides} from './sides.js';
 import {Tree} from './tree.js';
@@ -49,7 +47,6 @@ export class Stage {
     const arcs = svg('g', {}, this.svg);
     this.tree = new Tree(this.svg);
     this.section = new Section(this.svg);
-    this.rows = new Rows(this.svg);
     this.links = new Links(this.svg);
     this.sides = new Sides(this.svg);
     this.waitsFor = new Waits(this.svg);
@@ -157,23 +154,11 @@ export class Stage {
     this.waitsFor.draw(box, waiting);
     this.tree.draw(box, ctx.lens.tree?.(shown.view) ?? null);
     this.section.draw(box, ctx.lens.inside?.(shown.view) ?? null);
-    this.rows.draw(box, this.logs(shown.view), ctx.playhead.wall());
     const network = networkAfter(shown.view.network, ctx.playhead.telling);
     this.links.draw(box, network, this.hovered);
-    this.sides.draw(box, shown.view, network.groups, ctx, this.rows.area);
-    this.arc.draw(box, recent, ctx, shown.playing, this.rows.area);
+    this.sides.draw(box, shown.view, network.groups, ctx);
+    this.arc.draw(box, recent, ctx, shown.playing);
     this.root.classList.toggle('manual', shown.view.network.manual);
-  }
-
-  /** The latest entries of each node that keeps a log. @param {import('../../types.js').View} view */
-  logs(view) {
-    const {lens} = this.ctx,
-      {nodes} = view;
-    return Object.keys(this.box.nodes).flatMap(id => {
-      const state = nodes[id].services[lens.service]?.state;
-      const cells = state ? inCommonColumns(lens.lastCells(state, COMPARED).cells, state, view, lens) : [];
-      return cells.length ? [{id, down: nodes[id].status === 'crashed', cells}] : [];
-    });
   }
 
   /** While time stands still for a reader, nothing else asks for pictures. @param {Shown} shown */
@@ -233,7 +218,7 @@ export class Stage {
       const kind = (this.shown && this.board.read(this.shown)?.board.kind) ?? '';
       return columnLayout(board, gutter, nodes, clients, type, kind);
     }
-    const options = {scale: number('scale') || 1, names: number('names') || 1, top, bare, type, alone: !board};
+    const options = {scale: number('scale') || 1, top, bare, type, alone: !board};
     return layout(ring?.w ?? w, ring?.h ?? height, nodes, clients, options);
   }
 
@@ -257,13 +242,13 @@ export class Stage {
   }
 
   /** Those whom there is no room to draw. @param {import('./layout.js').Layout} box */
-  placeMore({more, unit}) {
+  placeMore({more, type}) {
     const count = more?.ids.size ?? 0;
     text(this.more, count ? `+${count}` : '');
     set(this.more, {
       x: more?.x ?? 0,
       y: more?.y ?? 0,
-      'font-size': 15 * unit,
+      'font-size': type,
       'aria-hidden': !count,
       'aria-label': count ? this.ctx.i18n.t('stage.clients.more', {count}) : '',
     });

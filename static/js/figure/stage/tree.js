@@ -2,6 +2,8 @@
 
 import {set, svg, text} from '../../core/dom.js';
 import {eraLook} from '../../lenses/values.js';
+import {fitText} from '../../core/widths.js';
+import {nameIn} from './notes.js';
 
 /** @typedef {import('./layout.js').Layout} Layout */
 /** @typedef {import('../../lenses/blocks.js').Block} Block */
@@ -29,7 +31,7 @@ export class Tree {
 
   /** @param {Layout} box @param {import('../../lenses/blocks.js').BlockTree|null} tree */
   draw(box, tree) {
-    if (!tree || !box.ring || box.low || box.bare) return this.clear();
+    if (!tree || box.ring - box.r < 2.5 * box.type || box.bare) return this.clear();
     const key = JSON.stringify([box.w, box.h, box.ring, tree]);
     if (key === this.key) return;
     this.key = key;
@@ -45,8 +47,8 @@ export class Tree {
     });
     const places = new Map(shown.map(b => [b.id, spot(b)]));
     this.drawLines(shown, places, size);
-    this.drawBlocks(shown, places, size);
-    this.drawMiners(tree.tips, places, size);
+    this.drawBlocks(shown, places, size, box.type);
+    this.drawMiners(tree.tips, places, size, box.type);
   }
 
   clear() {
@@ -82,8 +84,8 @@ export class Tree {
     });
   }
 
-  /** @param {Block[]} blocks @param {Map<string, Spot>} places @param {number} size */
-  drawBlocks(blocks, places, size) {
+  /** @param {Block[]} blocks @param {Map<string, Spot>} places @param {number} size @param {number} type */
+  drawBlocks(blocks, places, size, type) {
     const ids = new Set(blocks.map(b => b.id));
     for (const [id, {g}] of this.blocks)
       if (!ids.has(id)) {
@@ -97,10 +99,11 @@ export class Tree {
       set(figure.g, {class: `tree-block era-${eraLook(block.era)}${kind}`});
       figure.g.style.transform = `translate(${x}px, ${y}px)`;
       set(figure.rect, {x: -size / 2, y: -size / 2, width: size, height: size, rx: size * 0.16});
-      text(figure.label, block.miner || '0');
-      set(figure.label, {'font-size': size * (block.miner.length > 2 ? 0.36 : 0.44)});
-      text(figure.pays, block.pays.length ? `→ ${block.pays[0]}` : '');
-      set(figure.pays, {y: size * 0.82, 'font-size': size * 0.42});
+      const name = nameIn(block.miner || '0', size / 2, type);
+      text(figure.label, name.words);
+      set(figure.label, {'font-size': name.size});
+      text(figure.pays, block.pays.length ? fitText(`→${block.pays[0]}`, type, 2 * size) : '');
+      set(figure.pays, {y: size / 2 + 0.7 * type, 'font-size': type});
     }
   }
 
@@ -112,8 +115,8 @@ export class Tree {
     return made;
   }
 
-  /** @param {Record<string, string>} tips @param {Map<string, Spot>} places @param {number} size */
-  drawMiners(tips, places, size) {
+  /** @param {Record<string, string>} tips @param {Map<string, Spot>} places @param {number} size @param {number} type */
+  drawMiners(tips, places, size, type) {
     /** @type {Map<string, number>} */
     const before = new Map();
     for (const [id, tip] of Object.entries(tips)) {
@@ -127,8 +130,9 @@ export class Tree {
       const x = place.x + ((n % IN_ROW) - (beside - 1) / 2) * 0.56 * size;
       const y = place.y - (0.82 + Math.floor(n / IN_ROW) * 0.56) * size;
       figure.g.style.transform = `translate(${x}px, ${y}px)`;
-      set(figure.disc, {r: size * 0.26});
-      set(figure.label, {'font-size': size * (id.length > 2 ? 0.2 : 0.27)});
+      set(figure.disc, {r: size * 0.27});
+      text(figure.label, size * 0.54 > type ? nameIn(id, size * 0.27, type).words : '');
+      set(figure.label, {'font-size': type});
     }
   }
 
@@ -136,7 +140,6 @@ export class Tree {
   makeMiner(id) {
     const g = svg('g', {}, this.root);
     const made = {g, disc: svg('circle', {}, g), label: svg('text', {}, g)};
-    text(made.label, id);
     this.miners.set(id, made);
     return made;
   }

@@ -23,8 +23,8 @@ export class Waits {
       if (!l) continue;
       svg('line', {x1: l.x1, y1: l.y1, x2: l.x2, y2: l.y2, 'stroke-width': 2.4 * box.unit}, this.root);
       const [x, y] = [(l.x1 + l.x2) / 2, (l.y1 + l.y2) / 2];
-      svg('circle', {cx: x, cy: y, r: 12 * box.unit}, this.root);
-      text(svg('text', {x, y, 'font-size': 17 * box.unit}, this.root), '?');
+      svg('circle', {cx: x, cy: y, r: 0.8 * box.type}, this.root);
+      text(svg('text', {x, y, 'font-size': box.type}, this.root), '?');
     }
   }
 }

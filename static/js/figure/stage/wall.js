@@ -1,9 +1,10 @@
 /** A partition as a wall across the ring: where it stands, and where messages stop at it. */
 
+import {distanceTo, usualPart} from './labels.js';
+
 /** @typedef {import('./layout.js').Layout} Layout */
 /** @typedef {{x: number, y: number}} Point */
 /** @typedef {[Point, Point]} Segment */
-/** @typedef {{node: Point, r: number, x: number, half: number, top: number, bottom: number}} Taken a disc, and what is written of it */
 
 /** @param {string[][]} groups @param {string} a @param {string} b */
 export function isSeparated(groups, a, b) {
@@ -38,14 +39,19 @@ function findWalls(box, groups) {
   if (gaps.length !== 2) return gaps.map(gap => [{x: box.cx, y: box.cy}, pointIn(box, gap, 0.5)]);
   const within = ids.slice(gaps[0].after + 1, gaps[1].after + 1);
   const across = ([a, b] = MIDDLE) => between(box, [pointIn(box, gaps[0], a), pointIn(box, gaps[1], b)], within);
-  const passes = (/** @type {number} */ print) => (/** @type {number[]} */ way) => isClear(box, across(way), print);
-  return [across(box.narrow ? (WAYS.find(passes(PRINT)) ?? WAYS.find(passes(0))) : undefined)];
+  const words = Object.values(box.nodes).flatMap(({label}) => (label ? [usualPart(label, box.type)] : []));
+  return [across(WAYS.find(way => isClear(box, across(way), words)))];
 }
 
-/** A wall ends where the stage does: the caption is under it. @param {Layout} box @param {Point} end @param {Point} other the wall's other end */
-function cutOff({h, unit}, end, other) {
-  const y = h - CLEAR * unit;
-  return end.y > y && other.y < y ? {x: other.x + ((end.x - other.x) * (y - other.y)) / (end.y - other.y), y} : end;
+/** A wall ends where the ring's part of the stage does. @param {Layout} box @param {Point} end @param {Point} other the wall's other end */
+function cutOff({w, h, unit}, end, other) {
+  const edge = CLEAR * unit;
+  const share = (/** @type {'x'|'y'} */ axis, /** @type {number} */ size) => {
+    const within = Math.max(edge, Math.min(size - edge, end[axis]));
+    return within === end[axis] ? 1 : (within - other[axis]) / (end[axis] - other[axis]);
+  };
+  const part = Math.min(1, share('x', w), share('y', h));
+  return {x: other.x + (end.x - other.x) * part, y: other.y + (end.y - other.y) * part};
 }
 
 /** Between neighbours, outside the ring. @param {Layout} box @param {{from: number, to: number}} gap @param {number} share of the way between them */
@@ -78,44 +84,16 @@ const SHARES = [0.5, 0.56, 0.44, 0.62, 0.38, 0.68, 0.32, 0.74, 0.26];
 const WAYS = SHARES.flatMap(a => SHARES.map(b => [a, b])).sort(
   ([a, b], [c, d]) => Math.hypot(a - 0.5, b - 0.5) - Math.hypot(c - 0.5, d - 0.5),
 );
-/** Half as wide as what stands over or under a node, and how high its small print is. */
-export const HALF = 44,
-  PRINT = 30;
-/** Half as wide as what stands beside a node. */
-const BESIDE = 70;
 
-/** Whether a wall meets no node, and neither its name and log nor small print that is so high. @param {Layout} box @param {Segment} wall
- * @param {number} print */
-function isClear(box, [a, b], print) {
-  const taken = takenBy(box, print);
-  for (let part = 0; part <= 1; part += 0.02)
-    if (!isFree(taken, {x: a.x + (b.x - a.x) * part, y: a.y + (b.y - a.y) * part})) return false;
+/** Whether a wall meets no node and no label. @param {Layout} box @param {Segment} wall @param {import('./labels.js').Area[]} words */
+function isClear({nodes, r, unit}, [a, b], words) {
+  for (let part = 0; part <= 1; part += 0.02) {
+    const point = {x: a.x + (b.x - a.x) * part, y: a.y + (b.y - a.y) * part};
+    const meets = (/** @type {Point} */ {x, y}) => Math.hypot(x - point.x, y - point.y) < r + 5 * unit;
+    if (Object.values(nodes).some(meets) || words.some(area => !distanceTo(point, area))) return false;
+  }
   return true;
 }
-
-/** How far the middle of a node's name and log is from where they are anchored, in their half width.
- * @type {Record<string, number>} */
-const ANCHORED = {start: 1, middle: 0, end: -1};
-
-/** Each node, and what is written of it. @param {Layout} box @param {number} print */
-export const takenBy = ({nodes, r, unit, cellHeight}, print) =>
-  Object.values(nodes).map(({label, ...node}) => {
-    const half = (label.anchor === 'middle' ? HALF : BESIDE) * unit;
-    return {
-      ...{node, r: r + 5 * unit, x: label.x + ANCHORED[label.anchor] * half, half},
-      top: label.name - (label.up ? 15 + print : 15) * unit,
-      bottom: label.strip + cellHeight + (label.up ? 0 : print * unit),
-    };
-  });
-
-/** Whether nothing is at a point, or so far to its sides and over and under it. @param {Taken[]} taken
- * @param {Point} point */
-export const isFree = (taken, {x, y}, wide = 0, high = 0) =>
-  taken.every(
-    ({node, ...it}) =>
-      (Math.abs(x - it.x) >= it.half + wide || y + high <= it.top || y - high >= it.bottom) &&
-      Math.hypot(Math.max(0, Math.abs(x - node.x) - wide), Math.max(0, Math.abs(y - node.y) - high)) >= it.r,
-  );
 
 /** How much of its way a message has gone when it touches the wall; half of it where there is none to be seen.
  * @param {Segment[]} walls @param {{x1: number, y1: number, x2: number, y2: number}} line @param {number} r the message's radius */

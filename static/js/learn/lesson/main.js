@@ -18,7 +18,6 @@ import {unconcluded} from '../../figure/unconcluded.js';
 import {byId, mountSwitches, relabel, wordsOf} from '../../pages/page.js';
 import {mountShares} from '../../pages/share/buttons.js';
 import {mountStages} from '../../figure/stages.js';
-import {tellSigns} from '../../figure/stage/tells.js';
 
 /** @import {Changed} from '../../types.js' */
 /** @typedef {import('./source.js').Lesson} Lesson */
@@ -71,7 +70,6 @@ class LessonPage {
     };
     const player = (this.player = new Player(world, lesson, () => {
       this.card?.draw();
-      tellSigns(byId('card').querySelector('.l-words')?.textContent ?? '');
       if (at !== player.step) {
         at = player.step;
         byId('stage').classList.toggle('on-board', at.panel === 'logs');

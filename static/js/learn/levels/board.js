@@ -15,19 +15,12 @@ import {messageBrief, moveLabel, moveText, ownerOf} from './words.js';
 
 const FLIGHT_MS = 450;
 const reducedMotion = wantsNoMotion();
-const LABEL = {x: 0, y: 0, anchor: 'start', cells: 9, name: 0, strip: 0, up: false, end: 0, room: 0};
+const MOST_CELLS = 9;
 const MESSAGE_SIGNS = {drop: '✕', duplicate: '×2'};
 
 /** The geometry that a figure asks for. Each stands in the middle of its own drawing. @param {string[]} servers @returns {any} */
 function boxOf(servers) {
-  const place = (/** @type {number} */ i) => ({
-    x: 0,
-    y: 0,
-    label: LABEL,
-    angle: 2 * Math.PI * (i / servers.length - 0.25),
-  });
-  const nodes = Object.fromEntries(servers.map((id, i) => [id, place(i)]));
-  return {w: 0, cx: 0, r: 36, unit: 0.8, name: 12, cell: 20, cellHeight: 16, nodes};
+  return {r: 30, type: 16, alone: true, nodes: Object.fromEntries(servers.map(id => [id, {x: 0, y: 0}]))};
 }
 
 /** While time stands still, how long something has lasted says nothing. @param {unknown} text */
@@ -50,7 +43,7 @@ export class Board {
 
   /** @param {string} id */
   figureOf(id) {
-    const drawing = svg('svg', {class: 'lv-figure', viewBox: '-44 -44 88 88', 'aria-hidden': 'true'});
+    const drawing = svg('svg', {class: 'lv-figure', viewBox: '-44 -50 88 88', 'aria-hidden': 'true'});
     const figure = new NodeFigure(id, drawing);
     figure.label.remove(); // the row says all that
     set(figure.root, {tabindex: -1, role: 'presentation'});
@@ -79,16 +72,16 @@ export class Board {
     const {i18n, lens} = this.ctx;
     const model = nodeModel(this.ctx, view, id, view.time, this.box, []);
     const {drawing, figure} = /** @type {ReturnType<Board['figureOf']>} */ (this.figures.get(id));
-    figure.draw({...model, timer: -1, eraText: '', eraShort: ''}); // the row says the term
+    figure.draw({...model, timer: -1});
     const {state} = view.nodes[id].services[lens.service];
-    const era = state.currentTerm === 0 ? i18n.t('levels.brief.term', {term: 0}) : model.eraText; // a room hides term 0
+    const era = state.currentTerm === 0 ? i18n.t('levels.brief.term', {term: 0}) : lens.eraText(state, i18n); // a room hides term 0
     const shown = this.level.show.map(label => ({label, value: shortText(state[label])}));
     const unsaved = view.unsaved[id]?.filter((/** @type {string} */ name) =>
       ['log', ...this.level.show].includes(name),
     );
     return html`${drawing}<div class="lv-state" role="group" aria-label=${model.aria}>
-      <b>${id}</b> <span class="lv-role">${[withoutZeroTime(model.roleText), era].filter(Boolean).join(' · ')}</span>
-      <span class="lv-log">${model.cells.map(cell)}</span>
+      <b>${id}</b> <span class="lv-role">${[withoutZeroTime(model.roleText), era, model.value].filter(Boolean).join(' · ')}</span>
+      <span class="lv-log">${lens.lastCells(state, MOST_CELLS).cells.map(cell)}</span>
       ${[...model.lines, ...shown].map(({label, value}) => html`<span class="lv-field">${label} <b>${withoutZeroTime(value)}</b></span> `)}
       ${unsaved?.length ? html`<span class="lv-field unsaved">${i18n.t('levels.unsaved', {fields: unsaved})}</span>` : nothing}
     </div>`;
@@ -96,14 +89,8 @@ export class Board {
 
   /** @param {string} id @param {any} view */
   client(id, view) {
-    const {i18n, lens} = this.ctx;
-    const model = clientModel(this.ctx, view, id, view.time);
-    const {pending, answers} = view.nodes[id].services[lens.client]?.state ?? {};
-    const last = pending || model.told ? null : answers?.at(-1);
-    const hasRead = last?.op === 'get' && !lens.refuses(last.result); // a proof can rest on the value that it got
-    const note = hasRead
-      ? i18n.t('stage.client.read', {op: lens.say('op', last), result: shortText(last.result)})
-      : model.note;
+    const {i18n} = this.ctx;
+    const {note} = clientModel(this.ctx, view, id, view.time);
     return html`<span class="lv-figure lv-client">${id}</span>
       <div class="lv-state"><span class="lv-role">${note || i18n.t('levels.client')}</span></div>`;
   }

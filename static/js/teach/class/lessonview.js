@@ -3,8 +3,6 @@
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {Spotlight} from '../../figure/stage/spotlight.js';
 import {asTaught} from '../../learn/lesson/taught.js';
-import {plainText} from '../../core/reading.js';
-import {tellSigns} from '../../figure/stage/tells.js';
 import {Course, wordElements} from './course.js';
 
 /** @import {Desk} from './desk.js' */
@@ -34,7 +32,6 @@ export class LessonView {
     const words = taught ? course.saying(id, ctx.playhead.shown, model.question) : null;
     this.point(taught ? course.focus(id, ctx.playhead.shown) : []);
     document.body.classList.toggle('taught', Boolean(words));
-    tellSigns(plainText(words ?? []));
     render(
       words?.length
         ? html`<div class="caption k-caption"><p class="caption-words">${wordElements(words)}</p></div>`
