@@ -1,0 +1,58 @@
+/** What Raft's board and phases claim. */
+
+const start = s => s.snapshot?.lastIncludedIndex ?? 0;
+const entryAt = (s, index) => s.log?.[index - 1 - start(s)];
+const reasons = (events, id, rule) =>
+  events.filter(e => e.node === id).flatMap(e => e.why.flatMap(([one, data]) => (one === rule ? [data] : [])));
+
+function isCellTrue(cell, s, index) {
+  const entry = entryAt(s, index);
+  if (!entry) return index <= start(s) ? cell?.text === 'snapshot' : !cell;
+  const {command} = entry;
+  const says = command ? command.op !== 'put' || cell?.text === `${command.key}=${command.value}` : cell?.text === 'no-op';
+  return says && cell?.sub === `term ${entry.term}` && (cell.look === 'solid') === index <= s.commitIndex;
+}
+
+function isNoteTrue({id, note}, {state, events}) {
+  const s = state(id);
+  const [, verb, whom] = /^(votes for|refuses|has) (\w+)/.exec(note?.text ?? '') ?? [];
+  if (verb === 'votes for') return s.votedFor === whom;
+  if (verb === 'has') return s.votes.length === Number(whom);
+  const rule = note?.sub === 'its own log is newer' ? 'vote-denied-log' : 'vote-denied-term';
+  return !verb || reasons(events, id, rule).some(({candidate}) => candidate === whom);
+}
+
+function isPhaseTrue({steps, at, election, client, serial, about}, {state, members, up}) {
+  const [, what, have, need] = /^(\S+): (\d+) of (\d+) needed$/.exec(steps[at] ?? '') ?? [];
+  if (what && Number(need) !== Math.floor(members.length / 2) + 1) return false;
+  if (what === 'Confirmed') {
+    const {term} = entryAt(state(about.leader), about.index);
+    const holders = members.filter(id => entryAt(state(id), about.index)?.term === term || start(state(id)) >= about.index);
+    return Number(have) <= holders.length && state(about.leader).commitIndex < about.index;
+  }
+  if (what) return state(about.node).votes.length === Number(have);
+  if (election && at === steps.length) return up.some(id => state(id).role === 'leader' && steps.at(-1) === `${id} leads`);
+  return !client || (at === steps.length) === (state(client).pending?.serial !== serial);
+}
+
+export default function claims(frame) {
+  const {board, state, members, operations} = frame;
+  const committed = Math.max(...members.map(id => Math.max(state(id).commitIndex ?? 0, start(state(id)))));
+  const counted = board.columns.filter(({foot}) => foot);
+  return {
+    'each machine has its row': board.rows.map(row => row.id).join() === members.join(),
+    'each cell is in that log': board.rows.every(({id, cells}) =>
+      board.columns.every(({key}) => isCellTrue(cells[key], state(id), Number(key))),
+    ),
+    'the line is behind what is committed':
+      !board.line || Number(board.line.after) === Math.min(committed, Number(board.columns.at(-1).key)),
+    'so many logs have an entry': counted.every(({key, foot}) =>
+      members.some(one => {
+        const term = entryAt(state(one), Number(key))?.term;
+        return members.filter(id => entryAt(state(id), Number(key))?.term === term).length === parseInt(foot.text, 10);
+      }),
+    ),
+    'each has voted as its row says': board.rows.every(row => isNoteTrue(row, frame)),
+    'each operation has come so far': operations.every(one => isPhaseTrue(one, frame)),
+  };
+}

@@ -1,0 +1,65 @@
+/**
+ * Holds the boards and phases of a run against its trace, and their shapes against each other. Reads one run from its input.
+ *
+ * A protocol's oracle is the file SERVICE.js beside this one. Its default export gets a frame (see `frameOf`), whose texts
+ * are English, and returns its claims as `{what is claimed: whether it holds}`.
+ */
+
+import '../page.js';
+import {existsSync, readFileSync} from 'node:fs';
+import {boardShapes} from '../../../static/js/figure/board/draw.js';
+import {Following} from '../../../static/js/figure/board/following.js';
+import {withHead} from '../../../static/js/figure/board/heads.js';
+import {divide} from '../../../static/js/figure/board/parts.js';
+import {phaseShapes} from '../../../static/js/figure/board/phases.js';
+import {Moment} from '../../../static/js/lenses/boards/moment.js';
+import {Clock, makeContext} from '../theatre.js';
+import {faultsOf} from './shapes.js';
+
+const STAGES = {laptop: {w: 1366, h: 456, top: 50, type: 16}, phone: {w: 390, h: 530, top: 34, type: 13}};
+
+/** `operations` are all that the lens lists, `operation` is the one that is followed, `events` the whole trace so far. */
+function frameOf(ctx, view, events) {
+  const {lens, i18n, store} = ctx;
+  const moment = new Moment(view, lens, view.time, i18n, store);
+  const {operation, isPale} = new Following().choose(moment, 0, false);
+  const board = lens.board(moment, isPale ? null : operation);
+  const members = Object.keys(view.nodes).filter(id => !view.nodes[id].client);
+  return {
+    ...{view, events, members, operation, operations: lens.operations(moment)},
+    board: {...board, rows: board.rows.map(row => withHead(row, view, ctx))},
+    up: members.filter(id => view.nodes[id].status === 'up'),
+    state: id => view.nodes[id].services[view.nodes[id].client ? lens.client : lens.service]?.state ?? {},
+  };
+}
+
+function faultsInLayout({board, operation}, i18n) {
+  return Object.entries(STAGES).flatMap(([name, stage]) => {
+    const area = divide(stage, board.rows.length, 'board').board;
+    const shapes = [...boardShapes(board, area, stage.type, i18n).shapes, phaseShapes(operation, false, area, stage.type)];
+    return faultsOf(shapes, area, stage.type, name === 'laptop').map(fault => `${name}: ${fault}`);
+  });
+}
+
+const {run, lang, late} = JSON.parse(readFileSync(0, 'utf8'));
+const file = new URL(`./${run.show}.js`, import.meta.url);
+const oracle = lang === 'en' && existsSync(file) ? (await import(file)).default : () => ({});
+const ctx = await makeContext(run, lang, new Clock());
+ctx.store.openRecording('r', {...run, events: run.batches.flatMap(batch => batch.events), now: run.batches.at(-1).now});
+const events = ctx.store.range(1, ctx.store.head);
+const telling = events.filter((e, i) => e.time !== events[i + 1]?.time && (e.patch.length || !e.service || e.kind === 'send'));
+const errors = new Map();
+const seen = new Set();
+telling.forEach((event, i) => {
+  const frame = frameOf(ctx, ctx.store.viewAt(event.seq), events.slice(0, event.seq));
+  const drawn = JSON.stringify([frame.board, frame.operation]);
+  const earlier = late && frameOf(ctx, ctx.store.viewAt(telling[Math.max(0, i - late)].seq), []);
+  const claims = oracle(earlier ? {...frame, board: earlier.board} : frame);
+  const found = [
+    ...Object.keys(claims).flatMap(claim => (claims[claim] ? [] : `not that ${claim}`)),
+    ...(seen.has(drawn) ? [] : faultsInLayout(frame, ctx.i18n)),
+  ];
+  seen.add(drawn);
+  for (const error of found) if (!errors.has(error)) errors.set(error, `${error} (event ${event.seq}, ${event.time / 1000} ms)`);
+});
+console.log(JSON.stringify({boards: seen.size, errors: [...errors.values()]}));

@@ -1,0 +1,45 @@
+"""Boards and phases are true of the trace, and none of their words covers another or is cut off."""
+
+import json
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from protocols.registry import PROTOCOLS
+from tests.judge.runs import NODE, room_run
+from tests.sweeping import sampled
+from app.sim.trace import encode
+
+HOME = Path(__file__).with_name("boards")
+JUDGED = sorted(name for name in PROTOCOLS if (HOME / f"{name}.js").is_file())
+SECONDS = 60
+
+
+def watch(run, lang, late=0):
+    """With `late`, each board is held against the state of that many moments later."""
+    asked = encode({"run": run, "lang": lang, "late": late})
+    done = subprocess.run([NODE, HOME / "watch.js"], input=asked, stdout=subprocess.PIPE, check=True)
+    return json.loads(done.stdout)
+
+
+@pytest.mark.parametrize("service", sampled(JUDGED, ["raft"]))
+def test_a_board_says_what_is_true(service):
+    run = room_run(service, SECONDS, acts=True)
+    for lang in ("en", "zh"):
+        seen = watch(run, lang)
+        assert seen["errors"] == []
+        assert seen["boards"] > 3
+
+
+@pytest.mark.parametrize("service", sampled(JUDGED, ["raft"]))
+def test_the_judge_notices_a_board_that_comes_late(service):
+    errors = watch(room_run(service, SECONDS, acts=True), "en", late=20)["errors"]
+    assert any(error.startswith("not that") for error in errors)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("service", sorted({*PROTOCOLS} - {*JUDGED}))
+def test_a_plain_board_can_be_read(service):
+    errors = watch(room_run(service, SECONDS / 2, acts=True), "en")["errors"]
+    assert [error for error in errors if "is cut off" not in error] == []
