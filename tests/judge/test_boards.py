@@ -6,10 +6,10 @@ from pathlib import Path
 
 import pytest
 
+from app.sim.trace import encode
 from protocols.registry import PROTOCOLS
 from tests.judge.runs import NODE, room_run
 from tests.sweeping import sampled
-from app.sim.trace import encode
 
 HOME = Path(__file__).with_name("boards")
 JUDGED = sorted(name for name in PROTOCOLS if (HOME / f"{name}.js").is_file())

@@ -42,12 +42,11 @@ function cellShape(id, cell, width, y, {type, height: row, isTall}) {
 }
 
 /** A row says where its log ends if that is before the columns shown. @param {Grid} grid @returns {Shape[]} */
-export function earlierShapes({rows, columns, type}) {
-  const last = columns.at(-1);
+export function earlierShapes({rows, columns, notes, type}) {
   return rows.flatMap(({row, y}) => {
-    if (!last || !row.earlier || columns.some(({column}) => row.cells[column.key])) return [];
+    if (!columns.length || !row.earlier || columns.some(({column}) => row.cells[column.key])) return [];
     const x = columns[0].x + 0.3 * type;
-    return lineShapes({text: '', sub: row.earlier}, {x, y, room: last.x + last.width - x, type, anchor: 'start'});
+    return lineShapes({text: '', sub: row.earlier}, {x, y, room: notes.x - x, type, anchor: 'start'});
   });
 }
 
@@ -75,16 +74,18 @@ function timerShape(id, part, {x, y, room, type}) {
   ];
 }
 
-/** The line behind what is committed, with its word where that has room, and the remark. @param {Board} board @param {Grid} grid
+/** The line behind what is committed, with its word where that has room, and the remark, which gives way to the
+ * columns' feet, and to that word if it is grey. @param {Board} board @param {Grid} grid
  * @returns {(Shape|null)[]} */
 export function footShapes({line, remark}, {columns, card, foot, feet, type, middles, height, bottom}) {
   const [left, right] = [card.left + 0.6 * type, card.right - 0.6 * type];
-  const used = Math.max(0, ...columns.map(({column}) => (column.foot ? (column.foot.sub ? 2 : 1) : 0)));
-  const said = remark && used < feet ? [remark.text, remark.sub].filter(Boolean).join(' ') : '';
   const after = columns.find(({column}) => column.key === line?.after);
   const x = after ? after.x + after.width : 0;
-  const isFree = !said || right - textWidth(said, type) > x;
-  const word = line && isFree && !columns.some(one => one.column.foot && one.x < x) ? line.text : '';
+  const words = [remark?.text, remark?.sub].filter(Boolean).join(' ');
+  const from = right - textWidth(words, type);
+  const isCovered = columns.some(({column, ...at}) => column.foot && feet <= (column.foot.sub ? 2 : 1) && at.x + at.width > from);
+  const said = isCovered || (remark?.tone === 'muted' && from < Math.max(left, x)) ? '' : words;
+  const word = line && (!said || from > x) && !columns.some(one => one.column.foot && one.x < x) ? line.text : '';
   const place = {y: foot, type, anchor: 'end'};
   const last = {...place, x: right, y: foot + (feet - 1) * 1.25 * type, room: right - left};
   /** @type {Shape} */

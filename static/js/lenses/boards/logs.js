@@ -49,10 +49,11 @@ export function logsBoard(moment, {lit = 0, era, title} = {}) {
     return {
       id: log.id,
       cells: Object.fromEntries(indices.flatMap(index => cellsAt(log, index, second, i18n))),
-      earlier: log.last > 0 ? i18n.t('stage.board.earlier', {index: log.last}) : '',
+      earlier: log.last > 0 ? i18n.t('stage.board.earlier', {index: log.last}) : i18n.t('stage.board.empty'),
       ...(value ? {note: {text: '', sub: i18n.t('stage.board.holds', {value})}} : {}),
     };
   });
+  const isDashed = rows.some(({cells}) => Object.values(cells).some(({look}) => look === 'dashed'));
   return {
     kind: 'logs',
     notes: '',
@@ -62,6 +63,7 @@ export function logsBoard(moment, {lit = 0, era, title} = {}) {
       title: title?.(index) ?? i18n.t('stage.board.index', {index}),
       lit: index === lit,
     })),
+    ...(isDashed ? {remark: {text: i18n.t('stage.board.dashed'), tone: 'muted'}} : {}),
     ...(committed ? {line: {after: String(committed), text: i18n.t('stage.board.committed')}} : {}),
   };
 }

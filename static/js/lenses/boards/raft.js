@@ -14,6 +14,8 @@ import {commandWords, logsBoard} from './logs.js';
 const start = s => s.snapshot?.lastIncludedIndex ?? 0;
 /** @param {Fields} s */
 const lastIndex = s => start(s) + (s.log?.length ?? 0);
+/** @param {Fields} s @param {number} index */
+const termAt = (s, index) => s.log?.[index - 1 - start(s)]?.term;
 /** The term in which it stands, or would. @param {Fields} s */
 const termOf = s => s.currentTerm + Number(s.role === 'pre-candidate');
 
@@ -129,24 +131,22 @@ function request(moment, client, leaders) {
 
 /** @param {Moment} moment @param {Operation|null} followed @returns {Board} */
 export function board(moment, followed) {
+  const {t} = moment.i18n;
   const {index = 0, leader = '', node = ''} = followed?.about ?? {};
-  if (followed?.election && followed.at < followed.steps.length) {
-    const logs = logsBoard(moment);
-    const notes = moment.i18n.t(node ? 'board.raft.voting' : 'board.raft.timer');
-    return {...logs, notes, rows: logs.rows.map(row => electionRow(moment, row, node))};
-  }
   const logs = logsBoard(moment, {lit: leader ? index : 0});
-  return leader && followed ? {...logs, remark: copiesOf(moment, moment.state(leader), index)} : logs;
-}
-
-/** How many logs have a leader's entry: we see that before the leader hears of it. @param {Moment} moment @param {Fields} s
- * @param {number} index @returns {Note|undefined} */
-function copiesOf(moment, s, index) {
-  const termAt = (/** @type {Fields} */ its) => its.log?.[index - 1 - start(its)]?.term;
-  if (index <= s.commitIndex) return undefined;
-  const count = moment.members.filter(id => termAt(moment.state(id)) === termAt(s)).length;
-  const key = termAt(s) === s.currentTerm ? 'board.raft.copies' : 'board.raft.copies.old';
-  return {text: moment.i18n.t(key, {count, of: moment.members.length}), tone: 'muted'};
+  const deposed = inRole(moment, 'leader').slice(1);
+  const rows = logs.rows.map(row => (deposed.some(({id}) => id === row.id) ? {...row, title: t('board.raft.old')} : row));
+  if (followed?.election && followed.at < followed.steps.length) {
+    const notes = t(node ? 'board.raft.voting' : 'board.raft.timer');
+    return {...logs, notes, rows: rows.map(row => electionRow(moment, row, node))};
+  }
+  const s = moment.state(leader);
+  if (!leader || index <= s.commitIndex) return {...logs, rows};
+  const count = moment.members.filter(id => termAt(moment.state(id), index) === termAt(s, index)).length;
+  const foot = {text: t('board.raft.copies', {count})};
+  const columns = logs.columns.map(column => (column.lit ? {...column, foot} : column));
+  const isOld = termAt(s, index) !== s.currentTerm;
+  return {...logs, rows, columns, ...(isOld ? {remark: {text: t('board.raft.copies.old'), tone: 'bad'}} : {})};
 }
 
 /** Its vote or its timer. Once somebody stands, the last entries, which voters compare, are lit.

@@ -1,0 +1,75 @@
+import assert from 'node:assert/strict';
+import {test} from 'node:test';
+import {Following} from '../../static/js/figure/board/following.js';
+import {gridOf} from '../../static/js/figure/board/grid.js';
+import {divide} from '../../static/js/figure/board/parts.js';
+import {phaseShapes} from '../../static/js/figure/board/phases.js';
+import {tableOf} from '../../static/js/figure/board/table.js';
+
+const LAPTOP = {w: 1366, h: 456, top: 50, type: 16};
+const AREA = divide(LAPTOP, 5, 'board').board;
+const names = count => Array.from({length: count}, (_, i) => `n${i + 1}`);
+const logs = (rows, columns, lit = 0) => ({
+  kind: 'logs',
+  columns: Array.from({length: columns}, (_, i) => ({key: `${i + 1}`, title: `index ${i + 1}`, lit: i + 1 === lit})),
+  rows: names(rows).map(id => ({id, cells: {1: {text: 'x=1', sub: 'term 1', look: id === 'n2' ? 'dashed' : 'solid'}}})),
+});
+
+test('the board is beside the ring on a laptop, under it on a phone, and one of them stays in half a window', () => {
+  const beside = divide(LAPTOP, 5, 'ring');
+  assert.ok(beside.ring.w <= beside.board.left);
+  const above = divide({w: 390, h: 530, top: 34, type: 13}, 5, 'ring');
+  assert.ok(above.ring.h <= above.board.top);
+  const [board, ring] = ['board', 'ring'].map(part => divide({...LAPTOP, w: 683}, 5, part));
+  assert.deepEqual([board.ring, board.canSwap, ring.board, ring.canSwap], [null, true, null, true]);
+});
+
+test('old columns give way, but never the one that is followed', () => {
+  const shown = lit => gridOf(logs(5, 12, lit), AREA, 16).columns.map(({column}) => column.key);
+  assert.equal(shown(0).at(-1), '12');
+  assert.ok(!shown(0).includes('2'));
+  assert.equal(shown(2)[0], '2');
+});
+
+test('above nine nodes, identical rows are folded', () => {
+  assert.equal(gridOf(logs(9, 1), AREA, 16).rows.length, 9);
+  const folded = gridOf(logs(25, 1), AREA, 16).rows.map(({row, others}) => `${row.id} ${others.length}`);
+  assert.deepEqual(folded, ['n1 23', 'n2 0']);
+});
+
+test('the table says what a dashed cell means', () => {
+  const [, first, second] = tableOf(logs(2, 1), key => key);
+  assert.deepEqual(first, ['n1', 'x=1, term 1, stage.board.cell.solid']);
+  assert.deepEqual(second, ['n2', 'x=1, term 1, stage.board.cell.dashed']);
+});
+
+test('a narrow strip keeps the words of the present phase', () => {
+  const operation = {title: 'Write x=2', steps: ['Request', 'Confirmed: 2 of 3 needed', 'Commit', 'Answer'], at: 1};
+  const drawn = JSON.stringify(phaseShapes(operation, false, {left: 0, right: 330, top: 0}, 13));
+  assert.match(drawn, /"Confirmed: 2 of 3 needed"/);
+  assert.doesNotMatch(drawn, /Answer/);
+});
+
+const open = (key, more) => ({key, steps: ['a', 'b'], at: 0, ...more});
+const issued = (node, kind) => ({node, kind, why: [['issue', {op: {serial: 1}}]]});
+const momentOf = (...operations) => ({
+  lens: {operations: () => operations},
+  events: [issued('c1', 'request'), issued('c2', 'timeout')],
+});
+
+test('what somebody asks for goes before an election, and that before a background write, which is pale', () => {
+  const all = [open('load', {client: 'c2'}), open('vote', {election: true}), open('mine', {client: 'c1'})];
+  const chosen = [3, 2, 1].map(count => new Following().choose(momentOf(...all.slice(0, count)), 0, true));
+  assert.deepEqual(
+    chosen.map(({operation, isPale}) => `${operation.key} ${isPale}`),
+    ['mine false', 'vote false', 'load true'],
+  );
+});
+
+test('a result stays until it has been read', () => {
+  const following = new Following();
+  following.choose(momentOf(open('mine', {client: 'c1'})), 0, true);
+  const later = momentOf(open('mine', {client: 'c1', at: 2}), open('load', {client: 'c2'}));
+  assert.equal(following.choose(later, 2000, true).operation.key, 'mine');
+  assert.equal(following.choose(later, 3000, true).operation.key, 'load');
+});
