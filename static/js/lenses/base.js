@@ -96,11 +96,12 @@ export function baseLens(service, described, clients = {}) {
     },
 
     pill(m, i18n) {
-      const keys = [this.messageKey(m), m.type].flatMap(key =>
+      const keys = [...clientKeys(m), this.messageKey(m), m.type].flatMap(key =>
         [described.words ?? service, 'client'].map(words => `pill.${words}.${key}`),
       );
-      const key = keys.find(one => i18n.has(one));
-      return key ? i18n.t(key, this.messageParams(m)) : m.type;
+      const own = keys.filter(one => !one.startsWith('pill.client.'));
+      const key = [...own, ...keys].find(one => i18n.has(one));
+      return key ? i18n.t(key, {...m.fields.command, ...this.messageParams(m)}) : m.type;
     },
 
     board: plainBoard,
@@ -179,6 +180,12 @@ const REFERENCES = {
   value: 'value',
   result: 'value',
 };
+
+/** Keys that say more of a client's message than its type does. @param {import('../types.js').Message} m */
+function clientKeys({type, fields}) {
+  if (type === 'ClientRequest') return [`${type}.${fields.command?.op}`];
+  return type === 'ClientReply' && !(fields.result ?? fields.leader) ? [`${type}.${fields.status}.bare`] : [];
+}
 
 /** @param {Service} described */
 const fieldsOf = described => new Set((described.groups ?? []).flatMap(([, fields]) => fields));

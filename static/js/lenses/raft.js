@@ -68,6 +68,7 @@ export default base => ({
   message: m => ({
     ...base.message(m),
     ...(isVoteReply(m) && m.dst ? {color: candidateHue(m.dst)} : {}),
+    ...(isVoteRequest(m) && m.src ? {color: candidateHue(m.src)} : {}),
     small: isHeartbeat(m),
   }),
   backs: s => s.votedFor ?? '',
@@ -82,6 +83,18 @@ export default base => ({
     count: m.fields.entries?.length ?? 0,
     index: m.fields.snapshot?.lastIncludedIndex,
   }),
+
+  pill(m, i18n) {
+    const {entries = [], term} = m.fields;
+    const newest = entries.at(-1)?.command;
+    const params = {what: commandText(newest), more: entries.length - 1};
+    if (entries.length === 1) return i18n.t(`pill.raft.store.${entryKind(newest)}`, params);
+    if (entryKind(newest) === 'command') return i18n.t('pill.raft.store.several', params);
+    if (m.type === 'PreVoteReply') return i18n.t(`pill.raft.PreVoteReply.${m.fields.voteGranted ? 'yes' : 'no'}`);
+    if (m.type === 'AppendEntriesReply' && !m.fields.success && !m.fields.conflictIndex)
+      return i18n.t('pill.raft.Vote.no', {term}); // the leader's term is over
+    return base.pill.call(this, m, i18n);
+  },
 
   /** The snapshot is listed once there is one, and the address once it has changed; a leader hears from none. */
   fields(fields) {
@@ -152,8 +165,15 @@ const omitField = (s, name) => Object.fromEntries(Object.entries(s).filter(([fie
 /** @param {State} s */
 const isCandidate = s => s.role === 'candidate' || s.role === 'pre-candidate';
 
+/** @param {any} command */
+const entryKind = command =>
+  !command ? 'noop' : command.voters ? 'members' : command.op === 'get' ? 'read' : 'command';
+
 /** @param {Message} m */
 const isHeartbeat = m => m.type === 'AppendEntries' && !m.fields.entries?.length;
+
+/** @param {Message} m */
+const isVoteRequest = m => m.type === 'RequestVote' || m.type === 'PreVote';
 
 /** @param {Message} m */
 const isVoteReply = m => m.type === 'RequestVoteReply' || m.type === 'PreVoteReply';

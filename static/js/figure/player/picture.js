@@ -4,7 +4,7 @@
  */
 
 import {svg} from '../../core/dom.js';
-import {drawLost, drawMessage} from '../stills/still.js';
+import {drawMessages} from '../stills/still.js';
 
 const WORDS = '.e-words p, .caption-words, .caption-source, .stage-name';
 
@@ -31,8 +31,7 @@ export function drawingOf({ctx, picture}) {
     const g = svg('g', {transform: `translate(${box.left - left} ${box.top - top})`}, root);
     if (ctx.spotlight.shown) g.dataset.spot = '';
     g.append(copyInMotion(/** @type {Element} */ (stage.root.querySelector('.stage-svg'))));
-    for (const one of stage.messages.gone) drawLost(one, g);
-    for (const figure of stage.messages.figures) drawMessage(figure, g);
+    drawMessages(stage.messages, g);
   }
   for (const el of picture.querySelectorAll(WORDS)) for (const line of lettering(el)) write(line, left, top, root);
   return {text: new XMLSerializer().serializeToString(root), width, height};

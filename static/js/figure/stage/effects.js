@@ -84,12 +84,22 @@ function flight(drop, store) {
   return m ? Math.max(0, m.arrives - drop.time) : 0;
 }
 
+/** The share of its way at which a dropped message ends. @param {TraceEvent} drop @param {Message} m @param {number} wall */
+export const lostAt = (drop, m, wall) => wall || share(m, drop.time) || 0.5;
+
+/** The message on whose arrival this one was sent back, if the events are at hand.
+ * @param {Message} m @param {import('../../types.js').Ctx['store']} store @returns {Message|null} */
+export function requestOf(m, store) {
+  const arrival = store.event(store.event(m.id)?.cause ?? 0);
+  const sent = arrival?.kind === 'deliver' && store.event(bodyOf.deliver(arrival).id);
+  return sent && sent.node === m.dst ? {...m, ...bodyOf.send(sent), id: sent.seq, src: sent.node} : null;
+}
+
 /** Where on its line a dropped message is to be drawn, and how much of it is left.
  * @param {TraceEvent} drop @param {Message} m @param {number} time @param {number} long
  * @param {number} [wall] the share of its way at which a wall stops it */
 export function fading(drop, m, time, long, wall = 0) {
-  const died = share(m, drop.time);
-  const stop = wall || (died > 0 ? died : 0.5);
+  const stop = lostAt(drop, m, wall);
   if (share(m, time) < stop) return {at: share(m, time), left: 1, dead: false};
   const end = Math.max(drop.time, m.arrives - ((m.arrives - m.from) * (1 - stop)) / (1 - m.at));
   return {at: stop, left: 1 - (time - end) / long, dead: true};

@@ -3,10 +3,13 @@
  * time went another way than foreseen, the next picture puts them right.
  */
 
-import {h} from '../../core/dom.js';
+import {h, svg} from '../../core/dom.js';
+import {drawShapes, pillShapes, route} from './glyphs.js';
+import {lengthOf, placeAt} from './pills.js';
 
 /** @typedef {import('./messages.js').Figure} Figure */
 /** @typedef {import('./messages.js').Trail} Trail */
+/** @typedef {import('./pills.js').Pill} Pill */
 
 /** In px: so far from its place nobody misses it, and from farther away than a leap it does not glide there. */
 const SLACK = 4,
@@ -77,7 +80,8 @@ export class Flights {
   constructor(canvas) {
     this.root = h('div', {class: 'stage-flights', 'aria-hidden': 'true'});
     canvas.after(this.root);
-    /** @type {Map<Figure|Trail, Glider>} */ this.gliders = new Map();
+    /** @type {Map<Figure|Trail|Pill, Glider>} */ this.gliders = new Map();
+    /** The way of each pill, which stands still. @type {Map<Pill, Element>} */ this.routes = new Map();
     /** Elements that wait for the next flight: discs by what is drawn on them, trails by their colour.
      * @type {Map<ImageBitmap|string, HTMLElement[]>} */
     this.spare = new Map();
@@ -87,22 +91,29 @@ export class Flights {
    * @param {number} time the shown one @param {number} flow µs of it in a wall ms @param {number} ratio */
   show(figures, trails, time, flow, ratio) {
     const now = Number(document.timeline.currentTime);
-    const steer = (/** @type {Figure|Trail} */ one, /** @type {Figure} */ figure, /** @type {() => Glider} */ make) =>
-      this.steer(one, figure, make, time, flow, now);
-    const shown = new Set([...figures, ...trails]);
+    const steer = (
+      /** @type {Figure|Trail|Pill} */ one,
+      /** @type {Figure} */ figure,
+      /** @type {() => Glider} */ make,
+    ) => this.steer(one, figure, make, time, flow, now);
+    const shown = new Set([...trails, ...figures.map(figure => figure.pill ?? figure)]);
     for (const [one, glider] of this.gliders) if (!shown.has(one)) this.drop(one, glider);
     for (const trail of trails) steer(trail, /** @type {Figure} */ (trail.end), () => this.makeTrail(trail));
-    for (const figure of figures) steer(figure, figure, () => this.makeDisc(figure, ratio));
+    for (const figure of figures) {
+      const {pill} = figure;
+      steer(pill ?? figure, figure, () => (pill ? this.makePill(figure, pill) : this.makeDisc(figure, ratio)));
+    }
   }
 
-  /** @param {Figure|Trail} one @param {Figure} figure whose pace it has @param {() => Glider} make @param {number} time @param {number} flow @param {number} now */
-  steer(one, {m, l, x, y, waiting, stands}, make, time, flow, now) {
+  /** @param {Figure|Trail|Pill} one @param {Figure} figure whose pace it has @param {() => Glider} make @param {number} time @param {number} flow @param {number} now */
+  steer(one, {m, l, x, y, at, waiting, stands}, make, time, flow, now) {
     let glider = this.gliders.get(one);
     if (!glider) this.gliders.set(one, (glider = make()));
     const pace =
-      waiting || stands || m.arrives <= m.from ? 0 : ((flow * (1 - m.at)) / (m.arrives - m.from)) * glider.length;
+      waiting || stands || m.arrives <= m.from ? 0 : ((flow * (1 - m.at)) / (m.arrives - m.from)) * lengthOf(l);
     const wait = m.from > time ? (m.from - time) / flow : 0;
-    glider.glideTo((x - l.x1) * l.ux + (y - l.y1) * l.uy, pace, now, wait);
+    const far = 'lines' in one ? at * lengthOf(l) : (x - l.x1) * l.ux + (y - l.y1) * l.uy;
+    glider.glideTo(far, pace, now, wait);
   }
 
   /** @param {Figure} figure @param {number} ratio */
@@ -116,21 +127,42 @@ export class Flights {
     );
   }
 
+  /** @param {Figure} figure @param {Pill} pill */
+  makePill({glyph, l}, pill) {
+    const way = svg('svg', {class: 'route'});
+    drawShapes(route(glyph, pill), way);
+    this.root.prepend(way);
+    this.routes.set(pill, way);
+    const el = this.root.appendChild(h('div', {class: 'said'}));
+    drawShapes(pillShapes(glyph, pill), svg('svg', {}, el));
+    const place = (/** @type {number} */ far) => {
+      const {x, y} = placeAt(pill, far / lengthOf(l));
+      return `translate(${x}px, ${y}px)`;
+    };
+    return new Glider(el, place, pill.stop * lengthOf(l));
+  }
+
   /** A faint line back to the sender. @param {Trail} trail */
   makeTrail(trail) {
     const {l} = trail,
       length = lengthOf(l);
     const el = this.spare.get(trail.line)?.pop() ?? h('i', {class: 'trail'});
     if (!el.parentNode) this.root.prepend(el); // under the discs
-    Object.assign(el.style, {width: `${length}px`, background: trail.line});
+    Object.assign(el.style, {width: `${length}px`, background: trail.line, opacity: trail.pale ? 0.14 : 0.32});
     const turn = `translate(${l.x1}px, ${l.y1}px) rotate(${Math.atan2(l.uy, l.ux)}rad) translateY(-50%)`;
     return new Glider(el, far => `${turn} scaleX(${Math.max(0, far / length)})`, length);
   }
 
-  /** @param {Figure|Trail} one @param {Glider} glider */
+  /** @param {Figure|Trail|Pill} one @param {Glider} glider */
   drop(one, glider) {
     this.gliders.delete(one);
     glider.remove();
+    if ('lines' in one) {
+      glider.el.remove();
+      this.routes.get(one)?.remove();
+      this.routes.delete(one);
+      return;
+    }
     const look = 'image' in one ? one.image : one.line;
     if (this.spare.has(look)) this.spare.get(look)?.push(glider.el);
     else this.spare.set(look, [glider.el]);
@@ -145,12 +177,10 @@ export class Flights {
   renew() {
     this.gliders.clear();
     this.spare.clear();
+    this.routes.clear();
     this.root.replaceChildren();
   }
 }
-
-/** @param {import('./messages.js').Line} l */
-const lengthOf = ({x1, y1, x2, y2}) => Math.hypot(x2 - x1, y2 - y1);
 
 /** @param {ImageBitmap} image @param {number} size */
 function disc(image, size) {

@@ -183,11 +183,22 @@ export function spot(box, id) {
   return box.more?.ids.has(id) ? {x: box.more.x, y: box.more.y, r: 10 * box.unit} : null;
 }
 
-/** The line between two rims; none from a node to itself. @param {Layout} box @param {string} src @param {string} dst */
+/** The line between two rims; none from a node to itself. @param {Layout} box @param {string} src @param {string} dst
+ * @returns {{x1: number, y1: number, x2: number, y2: number, ux: number, uy: number, rims?: number[]}|null} rims: in a column, the x at which it turns off to its two nodes */
 export function line(box, src, dst) {
-  const a = spot(box, src);
-  const b = spot(box, dst);
+  let a = spot(box, src);
+  let b = spot(box, dst);
   if (!a || !b || src === dst) return null;
+  if (box.gutter) {
+    const rim = box.gutter.right - 2;
+    if (box.nodes[src] && box.nodes[dst]) {
+      const uy = Math.sign(b.y - a.y),
+        x = rim - (uy > 0 ? 0.7 : 1.4) * box.type; // one lane down, one lane up
+      return {x1: x, y1: a.y, x2: x, y2: b.y, ux: 0, uy, rims: [rim, rim]};
+    }
+    if (box.nodes[src]) a = {x: rim, y: a.y, r: 0};
+    if (box.nodes[dst]) b = {x: rim, y: b.y, r: 0};
+  }
   const length = Math.hypot(b.x - a.x, b.y - a.y) || 1;
   const ux = (b.x - a.x) / length;
   const uy = (b.y - a.y) / length;

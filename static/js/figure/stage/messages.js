@@ -2,16 +2,18 @@
  * Messages in flight, over the ring. A message's place is a function of the message and the shown time; glyphs are
  * drawn once each and stamped. A message that flies on is the same object in the next view, so what does not change
  * about it (its line, its glyph) is looked up once, and a frame only moves its figure. A few that do nothing but fly
- * are moved by the browser; all others are drawn on a canvas.
+ * are moved by the browser; all others are drawn on a canvas. pills.js chooses the messages that are pills with
+ * words; the others are dots.
  */
 
 import {LONGEST} from '../../core/playhead.js';
 import {share} from '../../core/reduce.js';
-import {FAMILIES, palette} from './colours.js';
-import {Fading, fading, effectDuration, messageBeforeDrop} from './effects.js';
+import {Fading, fading, effectDuration, lostAt, messageBeforeDrop, requestOf} from './effects.js';
 import {Flights} from './flights.js';
+import {cross, heading, lineColour, outline, route, spoken} from './glyphs.js';
 import {line} from './layout.js';
 import {flyingMessages} from './model.js';
+import {along, placeAt, planPills} from './pills.js';
 import {Sheet} from './sheet.js';
 import {Stamps} from './stamps.js';
 import {isSeparated, stopAt, wallsOf} from './wall.js';
@@ -19,11 +21,13 @@ import {isSeparated, stopAt, wallsOf} from './wall.js';
 /** @import {Ctx, Event, Message, MessageLook} from '../../types.js' */
 /** @typedef {import('./layout.js').Layout} Layout */
 /** @typedef {NonNullable<ReturnType<typeof line>>} Line */
-/** @typedef {{color: string, line: string, l: Line, end: Figure|null, count: number}} Trail
+/** @typedef {{line: string, pale: boolean, l: Line, end: Figure|null, count: number}} Trail
  *   what goes the same way in one colour has one trail, as long as the farthest of them has come */
 /** @typedef {{m: Message, id: number, l: Line, glyph: MessageLook, image: ImageBitmap, trail: Trail, r: number,
- *   at: number, waiting: boolean, stands: boolean, x: number, y: number}} Figure stands: at a partition's wall */
-/** @typedef {{x: number, y: number, r: number, l: Line, glyph: MessageLook, image: ImageBitmap, left: number, dead: boolean}} Lost */
+ *   at: number, waiting: boolean, stands: boolean, x: number, y: number, words: string, stop: number, pill?: Pill,
+ *   centre: {x: number, y: number}, left: number, dead: boolean}} Figure stands: at a partition's wall; stop: the share of its line
+ *   at which it ends; centre: its pill's; dead: it was lost here, and fades until nothing is `left` */
+/** @typedef {import('./pills.js').Pill} Pill */
 
 /** So many are drawn on whole pixels: at half the cost, and no eye follows a single one. */
 const CROWD = 100;
@@ -37,9 +41,9 @@ const OPENS = 6;
 /** The arrow and the rings that a figure may have reach so far beyond it. */
 const AROUND = 9;
 
-/** Everything that is drawn: figures with their trails, and what was lost. @param {Figure[]} figures @param {Lost[]} gone
+/** Everything that is drawn: figures with their trails and pills. @param {Figure[]} figures
  * @returns {import('./sheet.js').Bounds} */
-function boundsOf(figures, gone) {
+function boundsOf(figures) {
   let [left, top, right, bottom] = [Infinity, Infinity, -Infinity, -Infinity];
   const hold = (/** @type {number} */ x, /** @type {number} */ y, /** @type {number} */ r) => {
     left = Math.min(left, x - r);
@@ -47,11 +51,13 @@ function boundsOf(figures, gone) {
     right = Math.max(right, x + r);
     bottom = Math.max(bottom, y + r);
   };
-  for (const {x, y, r, l} of figures) {
+  for (const {x, y, r, l, pill, centre} of figures) {
     hold(x, y, r + AROUND);
     hold(l.x1, l.y1, 1);
+    if (!pill) continue;
+    for (const side of [-1, 1]) hold(centre.x + (side * pill.w) / 2, centre.y + (side * pill.h) / 2, AROUND);
+    hold(l.rims?.[1] ?? l.x2, l.y2, pill.type);
   }
-  for (const {x, y, r} of gone) hold(x, y, r + AROUND);
   return [Math.floor(left), Math.floor(top), Math.ceil(right), Math.ceil(bottom)];
 }
 
@@ -63,18 +69,19 @@ export class Messages {
     this.flights = new Flights(canvas);
     this.pen = this.sheet.pen;
     this.ctx = ctx;
-    this.stamps = new Stamps();
+    this.stamps = new Stamps(getComputedStyle(canvas), 1);
     /** @type {Map<string, Line|null>} */ this.lines = new Map();
     /** @type {Map<string, Trail>} */ this.trails = new Map();
     /** @type {WeakMap<Message, Figure|null>} */ this.known = new WeakMap();
     /** @type {any} whose glyphs the figures wear */ this.lens = null;
     /** @type {Figure[]} as they were drawn last: what can be hit */ this.figures = [];
-    /** @type {Lost[]} as they were drawn last */ this.gone = [];
+    /** @type {Figure[]} those that were lost, as they were drawn last */ this.gone = [];
     this.hovered = 0;
     this.fades = new Fading(ctx.playhead);
     /** The sides of a partition, and how far messages come. @type {{groups: string[][], stops: Map<string, number>}} */
     this.walls = {groups: [], stops: new Map()};
-    /** @type {Record<string, string>} */ this.colours = {};
+    /** The pills, and what they were planned for. @type {{said: import('./pills.js').Said[], pills: Map<number, Pill>}} */
+    this.plan = {said: [], pills: new Map()};
     /** @type {{messages: any, offsets: Map<number, number>}} */
     this.spread = {messages: null, offsets: new Map()};
   }
@@ -84,9 +91,7 @@ export class Messages {
     this.box = box;
     this.ratio = Math.min(2, devicePixelRatio || 1);
     this.sheet.renew(this.ratio);
-    const style = getComputedStyle(this.canvas);
-    this.colours = palette(style);
-    this.stamps.renew(this.colours, style.fontFamily, this.ratio);
+    this.stamps = new Stamps(getComputedStyle(this.canvas), this.ratio);
     this.walls = {groups: [], stops: new Map()};
     this.lines.clear();
     this.flights.renew();
@@ -104,6 +109,7 @@ export class Messages {
     if (this.lens !== this.ctx.lens) this.forget();
     this.figures = this.moveFigures(shown);
     const gone = (this.gone = recent.flatMap(({event}) => (event.kind === 'drop' ? this.lostOne(event, shown) : [])));
+    this.placePills([...this.figures, ...gone]);
     const fly = playhead.glides && !playhead.reduced() && this.onlyFly(shown, gone);
     const flying = fly ? [...this.figures, ...this.leavingSoon(shown)] : this.figures;
     const trails = this.measureTrails(flying);
@@ -112,15 +118,31 @@ export class Messages {
     const drawn = fly ? [] : this.figures;
     if (!drawn.length && !gone.length) return this.sheet.clear();
     if (!fly) playhead.moves = true;
-    this.sheet.turn(boundsOf(drawn, gone));
+    const all = [...gone, ...drawn];
+    this.sheet.turn(boundsOf(all));
     pen.imageSmoothingEnabled = drawn.length < CROWD;
     if (!fly) this.drawTrails(trails);
-    for (const one of gone) this.drawLost(one);
-    for (const figure of drawn) this.drawMessage(figure, shown);
+    for (const {glyph, pill, dead} of all) if (pill && !dead) this.stamps.paint(pen, route(glyph, pill));
+    for (const figure of all) if (!figure.pill) this.drawDot(figure, shown);
+    for (const figure of all) if (figure.pill) this.drawPill(figure);
     return undefined;
   }
 
-  /** Few, and none that somebody holds, follows or points at. @param {import('../../types.js').Shown} shown @param {Lost[]} gone */
+  /** Plans anew only when the messages that have words change. @param {Figure[]} figures */
+  placePills(figures) {
+    const wordy = figures.filter(figure => figure.words);
+    const {said, pills} = this.plan;
+    if (wordy.length !== said.length || wordy.some(({m, stop}, i) => m !== said[i].m || stop !== said[i].stop)) {
+      const now = wordy.map(({m, l, words, glyph, stop}) => ({m, l, words, stop, reply: glyph.reply}));
+      this.plan = {said: now, pills: planPills(now, /** @type {Layout} */ (this.box), pills)};
+    }
+    for (const figure of wordy) {
+      figure.pill = this.plan.pills.get(figure.id);
+      if (figure.pill) figure.centre = placeAt(figure.pill, figure.at);
+    }
+  }
+
+  /** Few, and none that somebody holds, follows or points at. @param {import('../../types.js').Shown} shown @param {Figure[]} gone */
   onlyFly({playing}, gone) {
     const {ctx, figures} = this;
     return (
@@ -129,7 +151,7 @@ export class Messages {
       !this.hovered &&
       !ctx.selection.get().message &&
       !ctx.journey?.messages &&
-      gone.every(one => one.dead) &&
+      gone.every(one => one.dead && !one.pill) &&
       !figures.some(({m}) => m.held)
     );
   }
@@ -144,7 +166,10 @@ export class Messages {
           .filter(m => m.from > time && !m.held)
           .flatMap(m => this.figureOf(m) ?? [])
       : [];
-    for (const figure of figures) this.move(figure, time, 0);
+    for (const figure of figures) {
+      this.move(figure, time, 0);
+      figure.pill = undefined;
+    }
     return figures;
   }
 
@@ -153,6 +178,7 @@ export class Messages {
     this.lens = this.ctx.lens;
     this.known = new WeakMap();
     this.trails.clear();
+    this.plan = {said: [], pills: new Map()};
   }
 
   /** Every message's figure, where it is now. @param {import('../../types.js').Shown} shown */
@@ -209,29 +235,28 @@ export class Messages {
   makeFigure(m) {
     const l = this.lineOf(m.src, m.dst);
     if (!l) return null;
-    const glyph = this.ctx.lens.message(m);
-    const r = this.radius(glyph);
-    const key = `${glyph.color}|${m.src}>${m.dst}`;
+    const {lens, i18n} = this.ctx;
+    const glyph = this.lookOf(m);
+    const r = /** @type {Layout} */ (this.box).type * (glyph.small ? 0.3 : 0.47);
+    const key = `${glyph.color} ${glyph.small} ${m.src}>${m.dst}`;
     let trail = this.trails.get(key);
-    if (!trail)
-      this.trails.set(
-        key,
-        (trail = {color: glyph.color, line: this.colours[`${glyph.color}-line`], l, end: null, count: 0}),
-      );
+    if (!trail) {
+      trail = {line: this.stamps.colour(lineColour(glyph)), pale: glyph.small, l, end: null, count: 0};
+      this.trails.set(key, trail);
+    }
     return {
-      m,
-      id: m.id,
-      l,
-      glyph,
-      r,
-      trail,
-      image: this.stamps.imageOf(glyph, r),
-      at: 0,
-      waiting: false,
-      stands: false,
-      x: 0,
-      y: 0,
+      ...{m, id: m.id, l, glyph, r, trail, image: this.stamps.imageOf(glyph, r)},
+      words: glyph.small ? '' : lens.pill(m, i18n),
+      ...{at: 0, stop: 1, waiting: false, stands: false, x: 0, y: 0, centre: {x: 0, y: 0}, left: 1, dead: false},
     };
+  }
+
+  /** A yes to a heartbeat says as little as the heartbeat. @param {Message} m @returns {MessageLook} */
+  lookOf(m) {
+    const {lens, store} = this.ctx;
+    const look = lens.message(m);
+    const request = look.reply && look.ok && !look.small && requestOf(m, store);
+    return request && lens.message(request).small ? {...look, small: true} : look;
   }
 
   /** @param {string} src @param {string} dst */
@@ -250,11 +275,13 @@ export class Messages {
     const at = Math.min(gone, stop);
     const waiting = at >= 1; // arrived, but not handled yet
     figure.stands = gone > stop;
-    const along = waiting ? slot - r : slot;
+    const ahead = waiting ? slot - r : slot;
+    figure.stop = m.held ? Math.min(stop, Math.max(0.5, m.at)) : stop;
     figure.at = at;
     figure.waiting = waiting;
-    figure.x = l.x1 + (l.x2 - l.x1) * at + l.ux * along;
-    figure.y = l.y1 + (l.y2 - l.y1) * at + l.uy * along;
+    figure.x = l.x1 + (l.x2 - l.x1) * at + l.ux * ahead;
+    figure.y = l.y1 + (l.y2 - l.y1) * at + l.uy * ahead;
+    if (figure.pill) figure.centre = placeAt(figure.pill, at);
   }
 
   /** How far it comes before a partition stops it. @param {Figure} figure */
@@ -265,12 +292,6 @@ export class Messages {
     let stop = stops.get(key);
     if (stop === undefined) stops.set(key, (stop = stopAt(wallsOf(/** @type {Layout} */ (this.box), groups), l, r)));
     return stop;
-  }
-
-  /** @param {any} glyph */
-  radius(glyph) {
-    const {unit, narrow} = /** @type {Layout} */ (this.box);
-    return (glyph.small ? 6.2 : glyph.reply ? 8.6 : 10.8) * Math.max(0.9, unit) * (narrow ? 0.92 : 1);
   }
 
   /** Held and waiting messages stand still, so they are moved apart along their lines, oldest first.
@@ -320,84 +341,63 @@ export class Messages {
   drawTrails(trails) {
     const {pen} = this;
     pen.lineWidth = 1.4;
-    for (const colour of FAMILIES) {
-      const mine = trails.filter(t => t.color === colour);
-      if (!mine.length) continue;
-      pen.globalAlpha = mine.reduce((sum, t) => sum + t.count, 0) > 60 ? 0.16 : 0.32;
-      pen.strokeStyle = this.colours[`${colour}-line`];
+    const crowded = trails.reduce((sum, trail) => sum + trail.count, 0) > 60;
+    for (const {l, end, line, pale} of trails) {
+      pen.globalAlpha = pale || crowded ? 0.14 : 0.32;
+      pen.strokeStyle = line;
       pen.beginPath();
-      for (const {l, end} of mine) {
-        pen.moveTo(l.x1, l.y1);
-        pen.lineTo(/** @type {Figure} */ (end).x, /** @type {Figure} */ (end).y);
-      }
+      pen.moveTo(l.x1, l.y1);
+      pen.lineTo(/** @type {Figure} */ (end).x, /** @type {Figure} */ (end).y);
       pen.stroke();
     }
     pen.globalAlpha = 1;
   }
 
+  /** Whether somebody has selected it, points at it or follows it. @param {Figure} figure */
+  isChosen({id}) {
+    return (
+      this.ctx.selection.get().message === id || this.hovered === id || Boolean(this.ctx.journey?.messages?.has(id))
+    );
+  }
+
+  /** What is lost fades, and so does what is not part of a journey that is followed. @param {Figure} figure */
+  opacityOf(figure) {
+    return this.ctx.journey?.messages && !this.isChosen(figure) ? 0.3 : Math.min(1, 1.6 * figure.left);
+  }
+
   /** @param {Figure} figure @param {import('../../types.js').Shown} shown */
-  drawMessage({m, l, x, y, r, glyph, image, waiting}, shown) {
-    const followed = this.ctx.journey?.messages;
-    const chosen = this.ctx.selection.get().message === m.id || this.hovered === m.id || Boolean(followed?.has(m.id));
-    if (m.held || chosen) this.ringAround(x, y, r, m.held, chosen);
-    if (followed && !chosen) this.pen.globalAlpha = 0.3;
-    this.stamp(image, x, y);
-    this.pen.globalAlpha = 1;
-    if (!shown.playing && !waiting) this.arrow(x, y, r, l, this.colours[`${glyph.color}-line`]);
+  drawDot(figure, {playing}) {
+    const {pen, stamps} = this;
+    const {m, x, y, image, dead, waiting} = figure;
+    const opacity = this.opacityOf(figure);
+    if (dead) return stamps.paint(pen, cross(figure), opacity);
+    const size = image.width / stamps.ratio;
+    pen.globalAlpha = opacity;
+    pen.drawImage(image, x - size / 2, y - size / 2, size, size);
+    pen.globalAlpha = 1;
+    const chosen = this.isChosen(figure);
+    if (m.held || chosen) stamps.paint(pen, outline(figure, chosen));
+    if (!playing && !waiting) stamps.paint(pen, heading(figure), opacity);
+    return undefined;
   }
 
-  /** @param {ImageBitmap} image @param {number} x @param {number} y */
-  stamp(image, x, y) {
-    const size = image.width / (this.ratio ?? 1);
-    this.pen.drawImage(image, x - size / 2, y - size / 2, size, size);
+  /** @param {Figure} figure */
+  drawPill(figure) {
+    const chosen = this.isChosen(figure);
+    this.stamps.paint(this.pen, spoken(figure), this.opacityOf(figure));
+    if (!figure.dead && (figure.m.held || chosen)) this.stamps.paint(this.pen, outline(figure, chosen));
   }
 
-  /** Held: a dotted ring, plainly something to click. @param {number} x @param {number} y @param {number} r
-   *  @param {boolean} held @param {boolean} chosen */
-  ringAround(x, y, r, held, chosen) {
-    const {pen} = this;
-    pen.save();
-    pen.lineWidth = chosen ? 2.6 : 1.8;
-    pen.strokeStyle = this.colours[chosen ? 'accent' : 'ink'];
-    if (held && !chosen) pen.setLineDash([3, 3]);
-    pen.beginPath();
-    pen.arc(x, y, r + 4, 0, 7);
-    pen.stroke();
-    pen.restore();
-  }
-
-  /** Which way it goes, for a picture that stands still. @param {number} x @param {number} y @param {number} r
-   *  @param {{ux: number, uy: number}} l @param {string} colour */
-  arrow(x, y, r, {ux, uy}, colour) {
-    const {pen} = this;
-    const tip = r + 7.5;
-    const base = r + 2;
-    pen.fillStyle = colour;
-    pen.beginPath();
-    pen.moveTo(x + ux * tip, y + uy * tip);
-    pen.lineTo(x + ux * base - uy * 4, y + uy * base + ux * 4);
-    pen.lineTo(x + ux * base + uy * 4, y + uy * base - ux * 4);
-    pen.fill();
-  }
-
-  /** A dropped one fades where it died. @param {Event} event @param {import('../../types.js').Shown} shown @returns {Lost[]} none once it has faded */
+  /** A dropped one fades where it died. @param {Event} event @param {import('../../types.js').Shown} shown @returns {Figure[]} none once it has faded */
   lostOne(event, shown) {
     const m = messageBeforeDrop(event, this.ctx.store);
-    const l = m && this.lineOf(m.src, m.dst);
-    if (!l) return [];
-    const glyph = this.ctx.lens.message(m);
-    const r = this.radius(glyph);
-    const {at, dead, ...found} = fading(
-      event,
-      m,
-      shown.time,
-      effectDuration(shown.speed),
-      this.wallFor(event, m, l, r),
-    );
+    const figure = m && this.figureOf(m);
+    if (!figure) return [];
+    const wall = this.wallFor(event, m, figure.l, figure.r);
+    const {at, dead, ...found} = fading(event, m, shown.time, effectDuration(shown.speed), wall);
     const left = dead ? Math.min(found.left, 1 - this.fades.ageOf(event, shown)) : found.left;
-    if (left <= 0) return [];
-    const [x, y] = [l.x1 + (l.x2 - l.x1) * at, l.y1 + (l.y2 - l.y1) * at];
-    return [{x, y, r, l, glyph, image: this.stamps.imageOf(glyph, r), left, dead}];
+    const stop = Math.min(lostAt(event, m, wall), m.held ? Math.max(0.5, m.at) : 1);
+    return left > 0 ? [{...figure, ...along(figure.l, at), at, stop, left, dead}] : [];
   }
 
   /** The share of its way at which a partition has stopped it, or 0. @param {Event} event @param {Message} m @param {Line} l @param {number} r */
@@ -406,41 +406,13 @@ export class Messages {
     return isSeparated(groups, m.src, m.dst) ? stopAt(wallsOf(/** @type {Layout} */ (this.box), groups), l, r) : 0;
   }
 
-  /** @param {Lost} one */
-  drawLost({x, y, r, image, left, dead}) {
-    const {pen} = this;
-    pen.globalAlpha = dead ? 0.55 * Math.min(1, left * 1.6) : 1;
-    this.stamp(image, x, y);
-    pen.globalAlpha = Math.min(1, left * 1.6);
-    if (dead) this.cross(x, y, Math.max(6, r * 0.8));
-    pen.globalAlpha = 1;
-  }
-
-  /** @param {number} x @param {number} y @param {number} s */
-  cross(x, y, s) {
-    const {pen} = this;
-    for (const [colour, width] of /** @type {[string, number][]} */ ([
-      [this.colours.paper, 5.5],
-      [this.colours.alarm, 2.8],
-    ])) {
-      pen.strokeStyle = colour;
-      pen.lineWidth = width;
-      pen.lineCap = 'round';
-      pen.beginPath();
-      pen.moveTo(x - s, y - s);
-      pen.lineTo(x + s, y + s);
-      pen.moveTo(x + s, y - s);
-      pen.lineTo(x - s, y + s);
-      pen.stroke();
-    }
-  }
-
-  /** The message under a point: the nearest within reach. @param {number} x @param {number} y @param {number} reach */
+  /** The message under a point: the pill that is there, else the nearest dot within reach. @param {number} x @param {number} y @param {number} reach */
   hit(x, y, reach) {
     let best = 0;
     let nearest = Infinity;
     for (const p of this.movedOn()) {
-      const away = Math.hypot(p.x - x, p.y - y);
+      if (p.pill && Math.abs(p.centre.x - x) <= p.pill.w / 2 && Math.abs(p.centre.y - y) <= p.pill.h / 2) return p.id;
+      const away = p.pill ? Infinity : Math.hypot(p.x - x, p.y - y);
       if (away > Math.max(p.r + 4, reach) || away >= nearest) continue;
       nearest = away;
       best = p.id;
@@ -459,6 +431,7 @@ export class Messages {
 
   /** Where a message is. @param {number} id */
   placeOf(id) {
-    return this.movedOn().find(figure => figure.id === id);
+    const found = this.movedOn().find(figure => figure.id === id);
+    return found?.pill ? found.centre : found;
   }
 }

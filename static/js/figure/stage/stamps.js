@@ -1,62 +1,65 @@
-/** What messages look like: each glyph is drawn once in each size, and stamped from then on. */
+/** Paints the shapes of messages on a canvas, in the theme's colours. A dot is painted once, and stamped from then on. */
+
+import {dot} from './glyphs.js';
 
 export class Stamps {
-  constructor() {
+  /** For one size and theme. @param {CSSStyleDeclaration} style @param {number} ratio device pixels for each of the page's */
+  constructor(style, ratio) {
+    this.style = style;
+    this.font = style.fontFamily;
+    this.ratio = ratio;
     /** @type {Map<string, ImageBitmap>} */ this.images = new Map();
     /** @type {Record<string, string>} */ this.colours = {};
-    this.font = '';
-    this.ratio = 1;
   }
 
-  /** After a change of size or theme. @param {Record<string, string>} colours @param {string} font
-   * @param {number} ratio device pixels for each of the page's */
-  renew(colours, font, ratio) {
-    Object.assign(this, {colours, font, ratio});
-    this.images.clear();
+  /** The first of its variables that the theme has. @param {string} css */
+  colour(css) {
+    return (this.colours[css] ??=
+      (css.match(/--[\w-]+/g) ?? []).map(name => this.style.getPropertyValue(name).trim()).find(Boolean) ?? '');
   }
 
-  /** @param {any} glyph @param {number} r @returns {ImageBitmap} */
-  imageOf(glyph, r) {
-    const key = `${glyph.color}|${glyph.reply}|${glyph.ok}|${glyph.tag}|${glyph.sign}|${r}`;
+  /** @param {import('../../types.js').MessageLook} look @param {number} r @returns {ImageBitmap} */
+  imageOf(look, r) {
+    const key = `${look.color}|${look.reply}|${look.small}|${r}`;
     let image = this.images.get(key);
-    if (!image) this.images.set(key, (image = this.draw(glyph, r)));
+    if (!image) {
+      const size = Math.ceil(2 * r + 6);
+      const canvas = new OffscreenCanvas(size * this.ratio, size * this.ratio);
+      const pen = /** @type {any} */ (canvas.getContext('2d'));
+      pen.scale(this.ratio, this.ratio);
+      this.paint(pen, dot(look, r, size / 2, size / 2));
+      this.images.set(key, (image = canvas.transferToImageBitmap()));
+    }
     return image;
   }
 
-  /** @param {any} glyph @param {number} r */
-  draw(glyph, r) {
-    const {colours, ratio} = this;
-    const size = Math.ceil(2 * r + 6);
-    const image = new OffscreenCanvas(size * ratio, size * ratio);
-    const pen = /** @type {any} */ (image.getContext('2d'));
-    pen.scale(ratio, ratio);
-    pen.translate(size / 2, size / 2);
-    const colour = colours[glyph.color];
-    const edge = colours[`${glyph.color}-edge`];
-    pen.beginPath();
-    pen.arc(0, 0, glyph.reply ? r - 1.2 : r, 0, 7);
-    pen.fillStyle = glyph.reply ? colours.paper : colour;
-    pen.fill();
-    if (glyph.reply && edge) this.stroke(pen, edge, 4.6);
-    this.stroke(pen, glyph.reply ? colour : edge || colours.paper, glyph.reply ? 2.4 : 1.4);
-    const word = glyph.reply ? (glyph.sign ?? (glyph.ok ? '+' : '−')) : glyph.tag;
-    if (word && r > 7) this.letter(pen, word, edge || (glyph.reply ? colour : colours.paper), r);
-    return image.transferToImageBitmap();
-  }
-
-  /** @param {any} pen @param {string} colour @param {number} width */
-  stroke(pen, colour, width) {
-    pen.strokeStyle = colour;
-    pen.lineWidth = width;
-    pen.stroke();
-  }
-
-  /** @param {any} pen @param {string} word @param {string} colour @param {number} r */
-  letter(pen, word, colour, r) {
-    pen.fillStyle = colour;
-    pen.font = `700 ${Math.round(r * 1.22)}px ${this.font}`;
-    pen.textAlign = 'center';
-    pen.textBaseline = 'middle';
-    pen.fillText(word, 0, r * 0.08);
+  /** @param {CanvasRenderingContext2D} pen @param {import('./glyphs.js').Shape[]} shapes */
+  paint(pen, shapes, opacity = 1) {
+    for (const [tag, it, words = ''] of shapes) {
+      pen.save();
+      pen.globalAlpha = opacity * (it.opacity ?? 1);
+      pen.fillStyle = this.colour(it.fill);
+      pen.beginPath();
+      if (tag === 'circle') pen.arc(it.cx, it.cy, it.r, 0, 7);
+      else if (tag === 'rect') pen.roundRect(it.x, it.y, it.width, it.height, it.rx);
+      else if (tag === 'polyline') for (const pair of it.points.match(/\S+ \S+/g)) pen.lineTo(...point(pair));
+      else {
+        pen.font = `${it['font-weight']} ${it['font-size']}px ${this.font}`;
+        pen.textAlign = 'center';
+        pen.fillText(words, it.x, it.y);
+      }
+      if (it.fill !== 'none') pen.fill();
+      if (it.stroke) {
+        pen.strokeStyle = this.colour(it.stroke);
+        pen.lineWidth = it['stroke-width'];
+        pen.lineCap = it['stroke-linecap'] ?? 'butt';
+        if (it['stroke-dasharray']) pen.setLineDash(point(it['stroke-dasharray']));
+        pen.stroke();
+      }
+      pen.restore();
+    }
   }
 }
+
+/** @param {string} pair of numbers */
+const point = pair => /** @type {[number, number]} */ (pair.split(' ').map(Number));

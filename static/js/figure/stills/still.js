@@ -2,6 +2,7 @@
  * as shapes instead of on a canvas, so that it can be printed at any size. */
 
 import {svg} from '../../core/dom.js';
+import {cross, dot, drawShapes, heading, lineColour, outline, route, spoken} from '../stage/glyphs.js';
 
 /** @param {import('../stage/stage.js').Stage} stage @param {import('../../types.js').Ctx} ctx @param {number} seq @param {string} label
  *  @param {number} [at] in virtual µs, where messages have gone on since that event @returns {SVGSVGElement} */
@@ -31,60 +32,29 @@ export function stillOf(stage, ctx, seq, label, at) {
   still.setAttribute('class', 'lt-still stage');
   still.setAttribute('role', 'img');
   still.setAttribute('aria-label', label);
-  const over = svg('g', {class: 'still-messages'}, still);
-  for (const figure of stage.messages.figures) drawMessage(figure, over);
+  drawMessages(stage.messages, svg('g', {class: 'still-messages'}, still));
   return still;
 }
 
-/** As static/js/figure/stage/stamps.js draws it. @param {Pick<import('../stage/messages.js').Figure, 'l'|'x'|'y'|'r'|'glyph'> & {m: {held?: boolean}}} figure @param {Element} root */
-export function drawMessage({m, l, x, y, r, glyph}, root) {
-  const colour = `var(--${glyph.color})`;
-  const line = `var(--${glyph.color}-line, ${colour})`;
-  const edge = `var(--${glyph.color}-edge, ${glyph.reply ? colour : 'var(--paper)'})`;
-  svg('line', {x1: l.x1, y1: l.y1, x2: x, y2: y, stroke: line, 'stroke-opacity': 0.35, 'stroke-width': 1.4}, root);
-  const g = svg('g', {transform: `translate(${x} ${y})`}, root);
-  if (m.held)
-    svg('circle', {r: r + 4, fill: 'none', stroke: 'var(--ink)', 'stroke-width': 1.8, 'stroke-dasharray': '3 3'}, g);
-  svg(
-    'circle',
-    {
-      r: glyph.reply ? r - 1.2 : r,
-      fill: glyph.reply ? 'var(--paper)' : colour,
-      stroke: glyph.reply ? colour : edge,
-      'stroke-width': glyph.reply ? 2.4 : 1.4,
-    },
-    g,
-  );
-  const word = glyph.reply ? (glyph.sign ?? (glyph.ok ? '+' : '−')) : glyph.tag;
-  if (word && r > 7) {
-    const fill = `var(--${glyph.color}-edge, ${glyph.reply ? colour : 'var(--paper)'})`;
-    const text = svg(
-      'text',
-      {fill, 'font-size': r * 1.22, 'font-weight': 700, 'text-anchor': 'middle', 'dominant-baseline': 'central'},
-      g,
-    );
-    text.textContent = word;
+/** What the stage has on its canvas, as elements: lines, then dots, then pills.
+ * @param {import('../stage/messages.js').Messages} messages @param {Element} root */
+export function drawMessages({figures, gone}, root) {
+  const all = [...gone, ...figures];
+  const layer = (/** @type {{left: number}} */ {left}) =>
+    left < 1 ? svg('g', {opacity: Math.min(1, 1.6 * left)}, root) : root;
+  for (const {l, x, y, glyph, pill, dead} of all) {
+    const faint = {stroke: lineColour(glyph), 'stroke-opacity': glyph.small ? 0.14 : 0.35, 'stroke-width': 1.4};
+    if (!dead || !glyph.small) svg('line', {x1: l.x1, y1: l.y1, x2: x, y2: y, ...faint}, root);
+    if (pill && !dead) drawShapes(route(glyph, pill), root);
   }
-  const tip = r + 7.5;
-  svg(
-    'path',
-    {
-      d: `M${l.ux * tip} ${l.uy * tip} L${l.ux * (r + 2) - l.uy * 4} ${l.uy * (r + 2) + l.ux * 4} L${l.ux * (r + 2) + l.uy * 4} ${l.uy * (r + 2) - l.ux * 4} Z`,
-      fill: line,
-    },
-    g,
-  );
-}
-
-/** One that was lost flies on to where it died, and fades there under a cross. @param {import('../stage/messages.js').Lost} one @param {Element} root */
-export function drawLost({dead, left, ...figure}, root) {
-  if (!dead) return drawMessage({...figure, m: {}}, root);
-  const {x, y, r, glyph} = figure,
-    s = Math.max(6, 0.8 * r);
-  const g = svg('g', {transform: `translate(${x} ${y})`, opacity: Math.min(1, 1.6 * left)}, root);
-  svg('circle', {r, fill: `var(--${glyph.color})`, opacity: 0.55}, g);
-  const d = `M${-s} ${-s} L${s} ${s} M${s} ${-s} L${-s} ${s}`;
-  svg('path', {d, stroke: 'var(--paper)', 'stroke-width': 5.5, 'stroke-linecap': 'round'}, g);
-  svg('path', {d, stroke: 'var(--alarm)', 'stroke-width': 2.8, 'stroke-linecap': 'round'}, g);
-  return undefined;
+  for (const figure of all) {
+    const {m, glyph, r, pill, dead, waiting} = figure;
+    const {x, y} = pill ? figure.centre : figure; // the smallest stills show the dot under a pill
+    if (!dead) drawShapes(dot(glyph, r, x, y), root);
+    if (pill) continue;
+    if (dead) drawShapes(cross(figure), layer(figure));
+    else drawShapes([...(waiting ? [] : heading(figure)), ...(m.held ? outline(figure, false) : [])], root);
+  }
+  for (const figure of all.filter(({pill}) => pill))
+    drawShapes([...spoken(figure), ...(figure.m.held && !figure.dead ? outline(figure, false) : [])], layer(figure));
 }

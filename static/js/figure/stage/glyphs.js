@@ -1,0 +1,117 @@
+/** What messages look like, as shapes in the terms of SVG. Stills keep them as elements; stamps.js paints them on a canvas. */
+
+import {svg} from '../../core/dom.js';
+
+/** @import {MessageLook} from '../../types.js' */
+/** @typedef {import('./messages.js').Figure} Figure */
+/** @typedef {import('./pills.js').Pill} Pill */
+/** @typedef {[tag: 'circle'|'rect'|'polyline'|'text', attributes: Record<string, any>, words?: string]} Shape */
+
+const PAPER = 'var(--paper)',
+  INK = 'var(--ink)',
+  ALARM = 'var(--alarm)';
+
+/** A pale colour has a darker one for lines. @param {MessageLook} look */
+export const lineColour = ({color}) => `var(--${color}-line, var(--${color}))`;
+
+/** @param {Shape[]} shapes @param {Element} root */
+export function drawShapes(shapes, root) {
+  for (const [tag, attributes, words] of shapes) {
+    const el = svg(tag, attributes, root);
+    if (words) el.textContent = words;
+  }
+}
+
+/** @param {number[]} points @param {string} stroke @param {number} width @returns {Shape} */
+const path = (points, stroke, width, opacity = 1) => [
+  'polyline',
+  {points: points.join(' '), fill: 'none', stroke, 'stroke-width': width, 'stroke-linecap': 'round', opacity},
+];
+
+/** @param {MessageLook} look @param {number} r @returns {Shape[]} */
+export function dot(look, r, cx = 0, cy = 0) {
+  const edge = `var(--${look.color}-edge, ${PAPER})`;
+  const paint = look.reply
+    ? {r: r - 1, fill: PAPER, stroke: lineColour(look), 'stroke-width': look.small ? 1.6 : 2.4}
+    : {r, fill: `var(--${look.color})`, stroke: edge, 'stroke-width': 1.4};
+  return [['circle', {cx, cy, ...paint, opacity: look.small ? 0.55 : 1}]];
+}
+
+/** @param {number} x @param {number} y @param {number} w @param {number} h @param {number} rx */
+const around = (x, y, w, h, rx) => ({x: x - w / 2, y: y - h / 2, width: w, height: h, rx: Math.min(rx, h / 2)});
+
+/** A request is filled, a reply hollow. A veil of ink over the fill gives the words their contrast in every theme.
+ * @param {MessageLook} look @param {Pill} pill @returns {Shape[]} */
+export function pillShapes(look, {lines, w, h, type}, x = 0, y = 0, lost = false) {
+  const box = around(x, y, w, h, 0.85 * type);
+  const hollow = look.reply || lost;
+  const on = `var(--${look.color}-edge, ${PAPER})`;
+  const font = {fill: hollow ? INK : on, 'font-size': type, 'font-weight': 600, 'text-anchor': 'middle'};
+  /** @type {Shape[]} */
+  const body = hollow
+    ? [['rect', {...box, fill: PAPER, stroke: lost ? ALARM : lineColour(look), 'stroke-width': 2}]]
+    : [
+        ['rect', {...box, fill: `var(--${look.color})`, stroke: on, 'stroke-width': 1.4}],
+        ['rect', {...box, fill: INK, opacity: 0.16}],
+      ];
+  return body.concat(
+    lines.flatMap((words, i) => {
+      const middle = y + 1.15 * type * (i - (lines.length - 1) / 2);
+      /** @type {Shape} */ const text = ['text', {x, y: middle + 0.34 * type, ...font}, words];
+      return lost
+        ? [path([x - (w - type) / 2, middle + 1, x + (w - type) / 2, middle + 1], ALARM, 1.4, 0.7), text]
+        : [text];
+    }),
+  );
+}
+
+/** @param {number} x @param {number} y its tip @param {{ux: number, uy: number}} way @param {number} s */
+const arrowhead = (x, y, {ux, uy}, s) => [
+  ...[x - s * (ux + 0.6 * uy), y - s * (uy - 0.6 * ux), x, y],
+  ...[x - s * (ux - 0.6 * uy), y - s * (uy + 0.6 * ux)],
+];
+
+/** The whole way of a message that has words, from its sender to an arrowhead; fainter if it will not get there.
+ * @param {MessageLook} look @param {Pill} pill @returns {Shape[]} */
+export function route(look, {l, m, stop, type}) {
+  const opacity = stop < 1 && !m.held ? 0.35 : 1;
+  const colour = lineColour(look);
+  const [start, end] = l.rims ?? [l.x1, l.x2];
+  const way = end === l.x2 ? l : {ux: 1, uy: 0};
+  return [
+    path([start, l.y1, l.x1, l.y1, l.x2, l.y2, end, l.y2], colour, 1.6, opacity / 2),
+    path(arrowhead(end, l.y2, way, type / 2), colour, 2, opacity),
+  ];
+}
+
+/** Which way a dot goes, for a picture that stands still. @param {Figure} figure @returns {Shape[]} */
+export const heading = ({x, y, r, l, glyph}) => [
+  path(arrowhead(x + l.ux * (r + 6), y + l.uy * (r + 6), l, 4.5), lineColour(glyph), 1.6, glyph.small ? 0.4 : 1),
+];
+
+/** Around one that is held (dotted: plainly something to click) or chosen. @param {Figure} figure @param {boolean} chosen @returns {Shape[]} */
+export function outline({x, y, r, pill, centre}, chosen) {
+  const box = pill
+    ? around(centre.x, centre.y, pill.w + 7, pill.h + 7, pill.type + 2)
+    : around(x, y, 2 * r + 8, 2 * r + 8, r + 4);
+  const line = chosen
+    ? {stroke: 'var(--accent)', 'stroke-width': 2.6}
+    : {stroke: INK, 'stroke-width': 1.8, 'stroke-dasharray': '3 3'};
+  return [['rect', {...box, fill: 'none', ...line}]];
+}
+
+/** Where one was lost. A heartbeat leaves a quiet mark, a pill has the cross on its corner. @param {Figure} figure @returns {Shape[]} */
+export function cross({glyph, pill, centre, l, ...figure}) {
+  const {x, y} = pill
+    ? {x: centre.x + (l.ux < 0 ? -1 : 1) * (pill.w / 2 - 4), y: centre.y + (l.uy < 0 ? -1 : 1) * (pill.h / 2 - 3)}
+    : figure;
+  const s = glyph.small ? 3 : 5;
+  const points = [x - s, y - s, x + s, y + s, x, y, x + s, y - s, x - s, y + s];
+  return glyph.small ? [path(points, 'var(--muted)', 1.5, 0.6)] : [path(points, PAPER, 5.5), path(points, ALARM, 2.8)];
+}
+
+/** A figure's pill where it is now. @param {Figure} figure @returns {Shape[]} */
+export function spoken(figure) {
+  const {glyph, pill, centre, dead} = figure;
+  return pill ? [...pillShapes(glyph, pill, centre.x, centre.y, dead), ...(dead ? cross(figure) : [])] : [];
+}
