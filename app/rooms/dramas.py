@@ -15,6 +15,7 @@ from dataclasses import dataclass, field
 from app.rooms.audience import Audience
 from app.rooms.branch import MAX, Branch
 from app.rooms.clock import Clock
+from app.rooms.opening import Opening
 from app.rooms.record import Record
 from app.sim.cluster import Cluster
 from app.sim.commands import Command, Load
@@ -68,6 +69,7 @@ class Dramas:
         orders = [parse(text) for step in record.config.script for text in step.do]
         self._loaded_services = {order.service for order in orders if isinstance(order, Load)}
         """Protocols for which the script sets a client to work."""
+        self._opening = Opening() if live else None
         self._silence = 0.0
         self._plays: dict[str, Play] = {}
         self._branch: Branch | None = None
@@ -84,8 +86,11 @@ class Dramas:
         if branch is not self._branch:
             self._branch, self._plays = branch, {}
         self._silence = max(0.0, self._silence - wall_seconds)
+        election = self._opening.tick(branch) if self._opening else None
         if not branch.playing or self._audience.class_driver is not None:
             return
+        if election and not self._silence and not self._clock.has_clients and is_undisturbed(self._cluster):
+            self._execute_next(election)
         wanted = self._protocols_to_play(branch)
         for service in [service for service in self._plays if service not in wanted]:
             self._end(self._plays.pop(service))

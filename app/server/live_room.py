@@ -24,8 +24,7 @@ if TYPE_CHECKING:
 log = logging.getLogger("quorumscope")
 
 BEGUN = 400_000
-"""Virtual microseconds that the live room has behind it when it opens: ZooKeeper has a leader and can answer,
-and Raft is about to elect its first."""
+"""Virtual microseconds that the live room has behind it when it opens: ZooKeeper has a leader and can answer."""
 
 
 def make_live(hub: Hub) -> Room:

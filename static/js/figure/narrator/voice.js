@@ -16,6 +16,10 @@ import {SituationTeller} from './situations.js';
 
 /** @typedef {import('../../types.js').Shown} Shown */
 
+/** The welcome stays while an election is on, up to this wall time, and the picture keeps up for this virtual time each time. */
+const LONGEST_WELCOME_MS = 6000,
+  KEEP_UP_US = 10_000;
+
 export class Voice {
   /** @param {import('../../types.js').Ctx} ctx @param {import('./narrator.js').Narrator} narrator */
   constructor(ctx, narrator) {
@@ -79,7 +83,7 @@ export class Voice {
 
   /** Says what is to be seen here. While time goes on, nothing else is said until that has been read.
    * @param {Shown} shown @returns {boolean} whether the welcome has the floor */
-  welcome({view, playing}) {
+  welcome({view, playing, time}) {
     const {i18n, story, lens, playhead} = this.ctx;
     const key = `welcome.${lens.service}`,
       now = playhead.wall();
@@ -93,6 +97,13 @@ export class Voice {
       this.floor.begin(now, 0);
       this.welcomeUntil = now + this.floor.keepUntilRead();
       story.meet(key);
+    }
+    const states = servers.flatMap(node => node.services[lens.service]?.state ?? []);
+    if (states.some(state => lens.standing(state) === 'looks')) {
+      // the first election is seen in one go, and does not stop for a sentence
+      const until = Math.min(now + GLANCE_MS, this.floor.since + LONGEST_WELCOME_MS);
+      this.welcomeUntil = Math.max(this.welcomeUntil, until);
+      playhead.pace.keepUp(now, Math.max(playhead.pace.keepsUpUntil, time + KEEP_UP_US));
     }
     return true;
   }
