@@ -41,6 +41,8 @@ ACCELERATION_SECONDS, BRAKE_SECONDS = 0.08, 0.12
 
 PATIENT_SECONDS, DOUBLING_SECONDS = 6.0, 0.85
 """When an experiment begins to speed up, and how long its speed then takes to double."""
+ELECTION_SPEEDUP, ELECTION_US = 2.0, 400_000
+"""The most that an experiment speeds up the messages of an election, and how long before its end that holds."""
 LONGEST_EXPERIMENT_SECONDS = 15.0
 """The page that began an experiment ends it. If that page has left, the room does after this time."""
 
@@ -81,6 +83,8 @@ class Scout:
         self._commands = line.journal[-1:]
         self._sent = {id: sent.time for id, sent in line.sim.cluster.in_flight.items()}
         self._actions: deque[Action] = deque()
+        self._elections: list[int] = []
+        """The times at which an election is won."""
         self.known_until = line.time
 
     def fits(self, line: Timeline, services: Collection[str]) -> bool:
@@ -91,9 +95,17 @@ class Scout:
         """Return what is going on now, or else what comes first; None if nothing is known to come."""
         while self._actions and self._actions[0].end <= now:
             self._actions.popleft()
-        if not self._actions or self.known_until < self._actions[0].end + LONGEST_FLIGHT_US:
+        needed = (
+            max(self._actions[0].end + LONGEST_FLIGHT_US, now + ELECTION_US) if self._actions else FOREVER
+        )
+        if self.known_until < needed:
             self._run_ahead(now + HORIZON_US)
         return self._actions[0] if self._actions else None
+
+    def sees_election(self, now: int) -> bool:
+        """Return whether an election is about to be won."""
+        self._elections = [time for time in self._elections if time > now]
+        return any(time <= now + ELECTION_US for time in self._elections)
 
     def _run_ahead(self, until: int) -> None:
         if self._sim is None:
@@ -105,7 +117,12 @@ class Scout:
             self._sim = None
             return
         self.known_until = self._sim.now
-        for event in self._sim.take():
+        events = self._sim.take()
+        marks = [(mark, e.time) for e in events if e.service in self._services for mark in _election_marks(e)]
+        self._elections += [time for mark, time in marks if mark == "election"]
+        if marks and marks[0][0] == "election":  # it was under way at the crash, and is no silence
+            self._aftermath_until = 0
+        for event in events:
             self._note(event)
         self._sent = {id: sent.time for id, sent in self._sim.cluster.in_flight.items()}
 
@@ -123,6 +140,13 @@ class Scout:
         while self._actions and self._actions[-1].end >= start:
             start = min(start, self._actions.pop().start)
         self._actions.append(Action(start, event.time))
+
+
+def _election_marks(event: Event) -> list[str]:
+    """Return the marks with which the event begins or ends an election."""
+    rules = protocol_of(event.service).rules
+    marks = (rules[name].mark for name, _ in event.why if name in rules)
+    return [mark for mark in marks if mark in ("candidate", "election")]
 
 
 def is_news(event: Event, services: Collection[str]) -> bool:
@@ -165,10 +189,12 @@ class Tempo:
 
     def speed(self, line: Timeline, services: Collection[str], usual: float, wall_seconds: float) -> float:
         """Return the speed of the next tick, for people who look at these services."""
-        slowest = usual * (self.experiment.speedup if self.experiment else 1)
         reachable = max(self._speed, usual) * math.exp(min(wall_seconds, 1) / ACCELERATION_SECONDS)
         racing = min(self._racing_speed(line, services, usual, wall_seconds), reachable)
-        self._speed = min(max(slowest, racing), 1.0)
+        speedup = self.experiment.speedup if self.experiment else 1
+        if self._scout and self._scout.sees_election(line.time):
+            speedup = min(speedup, ELECTION_SPEEDUP)
+        self._speed = min(max(usual * speedup, racing), 1.0)
         return self._speed
 
     def _racing_speed(

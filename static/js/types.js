@@ -310,6 +310,7 @@
  * @property {(id: string) => Fields} state
  * @property {boolean} isAsked whether a client waits for an answer of this service
  * @property {Fields} options those of the service
+ * @property {string} cutOff a running node that leads, or led when the network was cut, and reaches no majority; or ''
  */
 
 /**
@@ -333,9 +334,10 @@
  * @property {Conclude} [order] after an order to a node
  * @property {Conclude} [obstacle] why a request or an order cannot succeed, however long one waits
  * @property {boolean} [takesLong]
+ * @property {(experiment: import('./figure/narrator/experiment.js').Experiment) => boolean} [elects] whether an election has begun
  */
 /** All that is true now, the most urgent first; null where there is nothing to say. @typedef {Told|null|(Told|null)[]} Situations */
-/** Three for each situation, and what the service is asked for. @typedef {Record<'calm'|'crashed'|'cut'|'paused'|'lying', Invitation[]> & {ask: Invitation}} Invitations */
+/** Three for each situation, and what the service is asked for. @typedef {Record<'calm'|'crashed'|'cut'|'paused'|'lying', Invitation[]> & {ask: Invitation, oldLeader?: Invitation}} Invitations */
 
 /** What a lens's file exports as its default. @typedef {(base: Lens) => Lens} MakeLens */
 

@@ -38,6 +38,7 @@ class Piece {
   append(...more) {
     this.children.push(...more);
   }
+  remove() {}
   replaceChildren(...children) {
     this.children = children;
   }

@@ -9,7 +9,7 @@ from typing import Any
 from app.sim.trace import as_plain_values
 from tests.visitors.walk import Pressed
 
-LONGEST_SECONDS = 12
+LONGEST_SECONDS, LONGEST_ELECTION_SECONDS = 12, 15
 """On the page's own clock, which a busy machine does not change."""
 LEADING = ("leader", "leading", "coordinator", "active", "primary", "commander")
 
@@ -78,6 +78,9 @@ PROMISES: dict[str, Callable[[Facts], Any]] = {
     "restart": lambda f: f.target in f.up,
     "restart-all": lambda f: all(node["status"] != "crashed" for node in f.view["nodes"].values()),
     "cut": lambda f: f.view["network"]["cut"],
+    "old-leader": lambda f: (
+        f.is_asked and len(f.reach(re.findall(r"\bn\d+", f.pressed.commands[0])[0])) < f.majority
+    ),
     "heal": lambda f: not f.view["network"]["cut"],
     "honest": lambda f: not f.view["nodes"][f.target].get("byzantine"),
     "lie-more|traitor|two-faced|silent-primary|lying-backup": lambda f: (
@@ -103,6 +106,16 @@ def leads(p: Any, f: Facts) -> bool:
     return f.state(p["leader"])["role"] in LEADING and len(f.reach(p["leader"])) == p["have"] >= f.majority
 
 
+def is_stranded(p: Any, f: Facts) -> bool:
+    """Return whether the client has sent something to that node, which has no majority and gave no result."""
+    sent = [e for e in f.pressed.events if e.kind == "send" and e.node == p["client"]]
+    return (
+        any(e.body[0] == p["old"] for e in sent)
+        and len(f.reach(p["old"])) == p["have"] < p["need"] == f.majority
+        and not f.applied("answered", node=p["client"], server=p["old"])
+    )
+
+
 def keeps(p: Any, f: Facts) -> bool:
     return all(f.state(node)["store"]["x"] for node in p["nodes"])
 
@@ -123,6 +136,8 @@ CLAIMS: dict[str, Callable[[Any, Facts], Any]] = {
     r"elected\.newest": lambda p, f: f.applied("established"),
     r"elected\.cut-off": lambda p, f: len(f.reach(p["old"])) == p["have"] < f.majority,
     r"elected\.(majority-back|disturbed)": lambda p, f: f.pressed.name in ("restart", "restart-all", "heal"),
+    r"old-leader\.leads": lambda p, f: is_stranded(p, f) and f.state(p["old"])["role"] in LEADING,
+    r"old-leader\.gave-up": lambda p, f: is_stranded(p, f) and f.state(p["old"])["role"] not in LEADING,
     "still-leads": lambda p, f: leads(p, f) and set(p["nodes"]) == set(f.members) - set(f.reach(p["leader"])),
     "rejoined": lambda p, f: leads(p, f) and all(f.state(n)["leaderId"] == p["leader"] for n in p["nodes"]),
     "committed": lambda p, f: f.answer(p)["server"] == p["server"] and p["need"] == f.majority,
@@ -198,7 +213,8 @@ def check(pressed: Pressed) -> None:
         assert pressed.notices, f"silence after {pressed}"
         return
     assert pressed.conclusion, str(pressed)
-    assert pressed.seconds <= LONGEST_SECONDS, str(pressed)
+    longest = LONGEST_ELECTION_SECONDS if "election" in pressed.marks else LONGEST_SECONDS
+    assert pressed.seconds <= longest, str(pressed)
     facts = Facts(pressed)
     assert entry_for(pressed.name, PROMISES)(facts), f"not what the label promises: {pressed}"
     own = pressed.conclusion if facts.is_asked or not pressed.interrupts else pressed.conclusion[:1]

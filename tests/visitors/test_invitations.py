@@ -14,6 +14,7 @@ from app.resources import SCENARIOS
 from app.rooms.metrics import Metrics
 from app.rooms.record import Record
 from app.rooms.room import Room
+from app.rooms.tempo import ELECTION_SPEEDUP
 from app.settings import Settings
 from app.sim.config import ClusterConfig
 from app.sim.errors import Refused
@@ -24,7 +25,7 @@ from protocols.registry import PROTOCOLS
 from tests.judge.runs import LIVE
 from tests.rooms.people import TOKEN, make_room
 from tests.sweeping import sampled
-from tests.visitors.promises import check
+from tests.visitors.promises import LEADING, check
 from tests.visitors.visitors import Browser, Visitor, browsing
 from tests.visitors.walk import possible, press, press_any, walk
 
@@ -256,3 +257,82 @@ def test_no_button_is_silent_in_a_room_that_stands_still(
         assert len(visitor.given) > given or said, name
     assert visitor.given, "nothing could be done"
     assert drives == (line.journal != [])
+
+
+def settled_visitor(browser: Browser, service: str) -> Visitor:
+    room = make_room(ClusterConfig(services=[service], seed=7))
+    room.tree.current.timeline.advance(SETTLED)
+    visitor = Visitor(room, browser, service)
+    visitor.look_for(0.5)
+    return visitor
+
+
+@pytest.mark.parametrize(
+    ("service", "result"),
+    [("raft", "leads"), ("multi-paxos", "leads"), ("zab", "gave-up"), ("zookeeper", "gave-up")],
+)
+def test_in_a_partition_the_old_leader_can_be_asked_and_commits_nothing(
+    browser: Browser, service: str, result: str
+) -> None:
+    visitor = settled_visitor(browser, service)
+    nodes = visitor.room.tree.current.timeline.view()["nodes"]
+    servers = [name for name in nodes if not nodes[name]["client"]]
+    [old] = [name for name in servers if nodes[name]["services"][service]["state"]["role"] in LEADING]
+    visitor.room.command(f"partition {old} | {' '.join(name for name in servers if name != old)}", None)
+    label = "Write to the old leader"
+    assert visitor.look_until(lambda: visitor.page.buttons.get(label) == "false", patience=60)
+    for _ in range(2):  # the second time, the client is still busy with the first
+        pressed = press(visitor, label)
+        check(pressed)
+        [said] = pressed.conclusion
+        assert (said["key"], said["params"]["old"]) == (f"conclusion.old-leader.{result}", old)
+
+
+def test_buttons_keep_their_places(browser: Browser) -> None:
+    visitor = settled_visitor(browser, "raft")
+    for label, names in [
+        ("Crash the leader", ["crash-more", "restart", "still"]),
+        ("Crash one more", ["crash-more", "restart", "still", "restart-all"]),
+        ("Restart all", ["crash-leader", "cut", "write"]),
+        ("Cut the network", ["old-leader", "heal", "still"]),
+        ("Heal the network", ["crash-leader", "cut", "write"]),
+    ]:
+        press(visitor, label)
+        assert list(possible(visitor).values()) == names
+
+
+@pytest.mark.parametrize(("service", "second_crash"), [("zab", False), ("raft", True)])
+def test_time_does_not_race_through_an_election(browser: Browser, service: str, second_crash: bool) -> None:
+    """ZAB's lasts until the experiment hurries. Raft's is under way at the second crash."""
+    visitor = settled_visitor(browser, service)
+    line = visitor.room.tree.current.timeline
+    began = line.head
+
+    def has_applied(rule: str) -> bool:
+        return any(name == rule for e in line.events(began, line.head) for name, _ in e.why)
+
+    visitor.look("Crash the leader")
+    assert visitor.look_until(lambda: has_applied("start-election" if second_crash else "new-epoch"))
+    if second_crash:
+        nodes = line.view()["nodes"]
+        roles = {n: nodes[n]["services"]["raft"]["state"]["role"] for n in visitor.room.config.nodes}
+        voter = next(n for n, role in roles.items() if role == "follower" and nodes[n]["status"] == "up")
+        visitor.look(control=("node.crash", voter))
+    since, time = visitor.seconds, line.time
+    assert visitor.look_until(lambda: has_applied("become-leader" if second_crash else "established"))
+    speed = (line.time - time) / 1e6 / (visitor.seconds - since)
+    assert speed <= ELECTION_SPEEDUP * visitor.room.config.speed
+
+
+def test_whoever_comes_to_the_empty_live_room_sees_an_election(browser: Browser, monkeypatch) -> None:
+    room = enter("raft")
+    line = room.tree.current.timeline
+    line.advance(SETTLED)
+    for now, expected in [(0, 1), (5, 0), (5 + SILENCE, 1)]:
+        monkeypatch.setattr("app.rooms.opening.monotonic", lambda now=now: now)
+        head = line.head
+        visitor = Visitor(room, browser, "raft", drives=False)
+        visitor.look_for(4)
+        won = [e for e in line.events(head + 1, line.head) for rule, _ in e.why if rule == "become-leader"]
+        assert len(won) == expected
+        visitor.leave()

@@ -24,8 +24,12 @@ const MOST_QUEUED = 2;
 /** Its earlier name, which custom lenses import. */
 export const asking = requestInvitation;
 
-export const crashLeader = invitation('crash-leader', 'close', s =>
-  s.leader ? [`crash ${s.leader}`] : 'actions.why.no-leader',
+/** The room can be ahead of the picture, and in an election. */
+export const crashLeader = invitation(
+  'crash-leader',
+  'close',
+  s => (s.leader ? [`crash ${s.leader}`] : 'actions.why.no-leader'),
+  {isReady: s => Boolean(s.leader)},
 );
 export const crashOne = invitation('crash-one', 'close', s =>
   s.up.length && !s.crashable.length ? 'actions.why.never-crashes' : crashes(s.crashable.at(-1)),
@@ -78,6 +82,20 @@ export const cut = invitation('cut', 'split', ({members, leader}) => {
 
 export const write = requestInvitation('write', s => `put x ${s.number}`);
 
+/** Once the other side of a partition has a leader of its own. @param {(s: ClusterNow) => string[]} commands */
+export const toOldLeader = commands =>
+  invitation('old-leader', 'ask', s => {
+    if (!s.client) return 'actions.why.no-client';
+    if (!s.cutOff) return 'invitation.none-cut-off';
+    return s.leader && s.leader !== s.cutOff ? commands(s) : 'invitation.no-new-leader';
+  });
+
+/** A request that waits behind another goes wherever that one was answered, so the client must be free. @type {Invitation} */
+export const writeToOldLeader = {
+  ...toOldLeader(s => [`request ${s.client} put y ${s.number} at ${s.cutOff}${s.on}`]),
+  isReady: s => !s.clients[s.client]?.pending,
+};
+
 /**
  * @param {Invitation[]} calm while all is well
  * @param {Invitation} [ask] what shows best what the service does: *What can they still do?* asks for it, and *Send to both*
@@ -106,6 +124,7 @@ export function ordinary({leads, writes}) {
     cut: possible(apart),
     paused: possible(paused),
     lying: possible(lying),
+    ...(leads && writes ? {oldLeader: writeToOldLeader} : {}),
   };
 }
 

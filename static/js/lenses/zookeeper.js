@@ -1,6 +1,6 @@
 /** How ZooKeeper is drawn: the ensemble is ZAB's; what comes on top are znodes, clients' sessions, and what clients are told. */
 
-import {crashLeader, invitation, invitations} from './invitations.js';
+import {crashLeader, invitation, invitations, toOldLeader} from './invitations.js';
 import {growth} from './growth.js';
 import {aheadOf, holderOf, situation, znodesOf} from './situations/zookeeper.js';
 import {watchedBy} from './watches.js';
@@ -89,7 +89,7 @@ export default plain => {
       };
     },
 
-    invitations: invitations([crashLeader, create, lock], create),
+    invitations: {...invitations([crashLeader, create, lock], create), oldLeader},
 
     weight: rule => WEIGHTS[rule] ?? base.weight(rule),
   };
@@ -106,6 +106,10 @@ const HELLO = `ask '${JSON.stringify({
 const create = invitation('create', 'ask', s =>
   s.client ? [`tell ${s.client} ${HELLO}${s.on}`] : 'actions.why.no-client',
 );
+const oldLeader = {
+  ...toOldLeader(s => [`connect ${s.cutOff}`, HELLO].map(order => `tell ${s.client} ${order}${s.on}`)),
+  isReady: (/** @type {import('../types.js').ClusterNow} */ s) => s.clients[s.client]?.server !== s.cutOff,
+};
 /** A client that has the lock, or is in line for it, would wait for itself: another one asks. */
 const lock = invitation('lock', 'ask', s => {
   const stay = Object.keys(s.clients);

@@ -31,12 +31,16 @@ export class Experiment {
     const commands = new Set(events.filter(e => e.kind === 'command').map(e => e.seq));
     const direct = events.filter(e => commands.has(e.cause));
     this.hasCommands = commands.size > 0;
+    /** As they were typed. @type {string[]} */
+    this.commands = events.filter(e => commands.has(e.seq)).map(e => e.body[0]);
     /** What the service or its clients were asked to do. @type {TraceEvent[]} */
     this.asks = direct.filter(e => ASKS.has(e.kind) && this.concerns(e));
     this.faults = direct.filter(e => FAULTS.has(e.kind));
     this.setsTrap = direct.some(e => e.kind === 'trap');
     /** A request that these faults have hit on its way. @type {Experiment|undefined} */
     this.interrupted = this.asks.length ? undefined : earlier?.asks.length ? earlier : earlier?.interrupted;
+    /** The leader that a partition had cut off before, or ''. */
+    this.cutOff = '';
     this.began = direct[0]?.time ?? 0;
     /** Virtual µs since then. */
     this.elapsed = 0;

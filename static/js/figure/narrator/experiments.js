@@ -3,6 +3,7 @@
  * then a conclusion, and the buttons suggest what to try next. The page that began it tells the room when it is over.
  */
 
+import {cutOffLeader} from '../../core/cutoff.js';
 import {readingTime} from '../../core/reading.js';
 import {situationOf} from '../../lenses/situations/scene.js';
 import {say} from '../../lenses/conclusions/saying.js';
@@ -23,8 +24,8 @@ const QUESTION_MS = 1700;
 /** Where the room does not hurry, the question gives way to the situation after this wall time. */
 const UNHURRIED_QUESTION_MS = 6000;
 /** An experiment is overdue after this virtual time, or twice that where answers take long. A room that hurries but has very
- * many events may not get that far: there it is overdue after the wall time. */
-const DEADLINE = {virtualUs: 2_000_000, wallMs: 11_400};
+ * many events may not get that far: there it is overdue after the wall time, which is longer if an election is shown. */
+const DEADLINE = {virtualUs: 2_000_000, wallMs: 11_400, electionWallMs: 14_400};
 const REPAIRS = ['heal', 'restart', 'resume', 'honest'];
 
 export class Experiments {
@@ -121,8 +122,10 @@ export class Experiments {
     if (!before) return undefined;
     const earlier = this.open.get(service);
     earlier?.advance(store.range(earlier.seq + 1, before.seq), before, before.time);
-    this.experiments.set(service, new Experiment(lenses.of(service), before, store.range(first, last), earlier));
-    return this.experiments.get(service);
+    const experiment = new Experiment(lenses.of(service), before, store.range(first, last), earlier);
+    experiment.cutOff = cutOffLeader(store, experiment.lens, before);
+    this.experiments.set(service, experiment);
+    return experiment;
   }
 
   /** @param {Experiment} experiment @param {Shown} shown */
@@ -152,11 +155,13 @@ export class Experiments {
   }
 
   /** @param {Experiment} experiment @param {number} time */
-  isOverdue({began, lens, conclusions}, time) {
+  isOverdue(experiment, time) {
+    const {began, lens, conclusions} = experiment;
     const {store, playhead} = this.ctx;
     const wallMs = (store.tempo.even(time) - store.tempo.even(began)) / (playhead.speed * 1000);
     const virtualUs = DEADLINE.virtualUs * (lens.takesLong || conclusions.takesLong ? 2 : 1);
-    return time - began > virtualUs || (this.hurries && wallMs > DEADLINE.wallMs);
+    const mostMs = conclusions.elects?.(experiment) ? DEADLINE.electionWallMs : DEADLINE.wallMs;
+    return time - began > virtualUs || (this.hurries && wallMs > mostMs);
   }
 
   /** Once it has been read, a conclusion stays until there is something else to say. @param {Conclusion} conclusion

@@ -26,6 +26,8 @@ const withLeader = kind => ({
       before,
       asks,
     } = experiment;
+    const turned = oldLeaderAsked(experiment, kind);
+    if (turned) return say('ask.old-leader', turned);
     const [elected] = experiment.all('lead');
     if (elected && !asks.length) return say('ask.elected', {leader: elected.node});
     const isLeader = !asks.length && fault.kind === 'crash' && fault.node === leaderOf(before, kind);
@@ -33,11 +35,31 @@ const withLeader = kind => ({
   },
   fault: experiment => noMajority(experiment.scene, kind) ?? leadership(experiment, kind),
   request: experiment => committed(experiment, kind),
-  obstacle({scene, request, asks}) {
+  obstacle(experiment) {
+    const {scene, request, asks} = experiment;
     const why = noMajority(scene, kind);
-    return why && [request ? say('no-answer', request) : say('no-service', {client: asks[0].node}), why];
+    if (why) return [request ? say('no-answer', request) : say('no-service', {client: asks[0].node}), why];
+    const turned = oldLeaderAsked(experiment, kind);
+    if (!turned) return null;
+    const leads = leaders(scene.view, scene.lens).includes(turned.old);
+    return say(leads ? 'old-leader.leads' : 'old-leader.gave-up', turned, 'heal');
   },
+  elects: experiment => experiment.all('start-election', 'prepare', 'look-for-leader').length > 0,
 });
+
+/** If a write was sent to a node that is cut off from the majority, and leads or has led: who asked whom.
+ * @param {Experiment} experiment @param {Kind} kind */
+function oldLeaderAsked(experiment, kind) {
+  const {commands, scene, asks, request} = experiment;
+  const [, old] = commands.join('\n').match(/^(?:request \S+ put .* at|tell \S+ connect) (\S+)/) ?? [];
+  const isSent = request ? experiment.all('issue')[0]?.data.op.serial === request.serial : asks.length > 1;
+  if (!isSent || !scene.up.includes(old)) return null;
+  const voters = kind.voters(scene),
+    have = scene.reach(old, voters).length,
+    need = majority(voters);
+  const hasLed = leaders(scene.view, scene.lens).includes(old) || old === experiment.cutOff;
+  return hasLed && have < need ? {client: asks[0].node, old, have, need, of: voters.length} : null;
+}
 
 /** The node that leads a majority, or ''. @param {Scene} scene @param {Kind} kind */
 function leaderOf(scene, kind) {
@@ -83,7 +105,7 @@ function whatElse({scene, faults}, old, voters) {
   if (isRepair) return [say(old ? 'elected.disturbed' : 'elected.majority-back', {old})];
   const have = scene.reach(old, voters).length;
   const isCutOff = scene.up.includes(old) && have < majority(voters);
-  return isCutOff ? [say('elected.cut-off', {old, have, of: voters.length})] : null;
+  return isCutOff ? [say('elected.cut-off', {old, have, of: voters.length}, 'old-leader')] : null;
 }
 
 /** @param {Experiment} experiment @param {Kind} kind */
@@ -136,13 +158,14 @@ export const zookeeper = {
   ...zab,
   question(experiment) {
     const [ask] = experiment.asks;
-    if (!ask) return zab.question?.(experiment) ?? null;
+    if (!ask || oldLeaderAsked(experiment, ZAB)) return zab.question?.(experiment) ?? null;
     return say(isLock(ask) ? 'ask.lock' : 'ask.create', {client: ask.node});
   },
   order(experiment) {
     const [ask] = experiment.asks;
     const mine = (/** @type {string} */ rule) => experiment.all(rule).filter(({node}) => node === ask.node);
     if (mine('session-expired').length) return say('zookeeper.expired', {client: ask.node});
+    if (oldLeaderAsked(experiment, ZAB) && !mine('answer-to').length) return null; // the obstacle is the result
     return isLock(ask) ? locked(ask.node, mine) : created(experiment, ask.node, mine);
   },
 };

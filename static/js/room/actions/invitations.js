@@ -3,8 +3,10 @@
  */
 
 import {leaders} from '../../core/leaders.js';
+import {cutOffLeader} from '../../core/cutoff.js';
 import {crashOne, cut, restartAll, restarts} from '../../lenses/invitations.js';
 import {ASKS, beginExperiment, branchOff, experiment, hasExperiments, mayAct, onService} from './common.js';
+import {inPlaces} from './places.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
 /** @typedef {import('../../types.js').ClusterNow} ClusterNow */
@@ -45,8 +47,12 @@ function clusterNow(ctx, lens, view) {
     on,
     isAsked: clients.some(id => nodes[id].services[lens.client]?.state.pending),
     options: lens.described.options ?? {},
+    cutOff: cutOffLeader(ctx.store, lens, view),
   };
 }
+
+/** How many buttons fit under the picture. */
+const MOST = 4;
 
 /** The view that a command given now would meet: the room can be ahead of the picture. @param {Ctx} ctx */
 const viewToActOn = ({playhead, store}) => (playhead.following && store.viewAt(store.head)) || playhead.shown.view;
@@ -56,14 +62,14 @@ const viewToActOn = ({playhead, store}) => (playhead.following && store.viewAt(s
 export function offered(ctx) {
   const {lens, showing, narrator} = ctx;
   const now = clusterNow(ctx, lens, ctx.playhead.shown.view);
-  const list = invited(ctx);
+  const list = showing.pair ? invited(ctx) : inPlaces(invited(ctx), lens.invitations);
   const isAllowed = (/** @type {Invitation} */ one) => isPossible(one, now) && mayGive(ctx, one, now);
   const place = (/** @type {string} */ name) => list.findIndex(one => one.name === name);
   const wanted = showing.pair ? [] : (narrator?.experiments?.suggestions(lens.service) ?? []);
   const other = lens.invitations.calm.find(one => one.name === wanted[0] && place(one.name) < 0 && isAllowed(one));
-  if (other && place('still') >= 0) list[place('still')] = other;
-  if (place('restart') >= 0 && restarts(now).length > 1 && isAllowed(restartAll))
-    list.splice(place('restart') + 1, 0, restartAll);
+  if (other && place('still') >= 0 && list.length < MOST) list.push(other);
+  if (place('restart') >= 0 && list.length < MOST && restarts(now).length > 1 && isAllowed(restartAll))
+    list.push(restartAll);
   const suggested = wanted.find(name => place(name) >= 0 && isAllowed(list[place(name)])) ?? '';
   return {list, suggested, params: one => one.params?.(now) ?? {}};
 }
@@ -95,7 +101,9 @@ function fitting(ctx) {
   const {lens, lenses, showing, playhead} = ctx;
   const now = clusterNow(ctx, lens, playhead.shown.view);
   const fits = (/** @type {Lens} */ {invitations}) => {
-    if (now.isCut && now.crashed.length) return invitations.cut;
+    const old = now.cutOff && invitations.oldLeader && !showing.pair ? [invitations.oldLeader] : [];
+    if (now.isCut && now.crashed.length) return [...old, ...invitations.cut];
+    if (old.length) return [...invitations.cut.filter(one => one.name !== 'restart'), ...old];
     if (now.isCut) return invitations.cut.map(one => (one.name === 'restart' ? crashOne : one)).filter(mayCrash);
     if (now.crashed.length || now.starts.length) return invitations.crashed;
     if (now.paused.length) return invitations.paused;
@@ -189,13 +197,16 @@ const WAITING_SPEEDUP = 12,
   LONGEST_WAIT_US = 1_000_000;
 
 /** Lets the room run on until the invitation's precondition holds. While something is broken, that may never be, so nothing
- * is waited for. @param {Ctx} ctx @param {Lens} lens @param {Invitation} invitation
+ * is waited for, unless the invitation is made for that. @param {Ctx} ctx @param {Lens} lens @param {Invitation} invitation
  * @returns {Promise<boolean>} false if something else was pressed meanwhile, or the wait was in vain */
-async function untilReady(ctx, lens, {isReady}) {
+async function untilReady(ctx, lens, invitation) {
+  const {isReady} = invitation;
   const {store, playhead, actions, i18n} = ctx;
   const isDue = () => {
     const now = clusterNow(ctx, lens, viewToActOn(ctx));
-    return !isReady || now.isCut || now.up.length < now.members.length || isReady(now);
+    const isBroken = now.isCut || now.up.length < now.members.length;
+    const isInVain = invitation === lens.invitations.oldLeader ? !isPossible(invitation, now) : isBroken;
+    return !isReady || isInVain || isReady(now);
   };
   if (!playhead.following || !hasExperiments(ctx) || isDue()) return true;
   const {branch, head, now: began} = store;

@@ -2,25 +2,22 @@
 
 import {invitationId, offered, toAction} from '../actions/invitations.js';
 import {h, icon, set, text} from '../../core/dom.js';
+import {kindOf} from '../actions/places.js';
 import {Race} from './race.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
-
-/** So many ms after a pointer has moved here, somebody is about to press what they see. */
-const AIMING = 600;
+/** @typedef {import('../../types.js').Invitation} Invitation */
+/** A place in the row, and what stands there. Its element stays, and so does the keyboard's focus.
+ * @typedef {{el: HTMLElement, id: string, kind: string, label: string, lenses: unknown[]}} Button */
 
 class Invitations {
   /** @param {HTMLElement} root @param {Ctx} ctx */
   constructor(root, ctx) {
     this.ctx = ctx;
-    this.key = '';
     /** The action of the button that was pressed last. */ this.pressed = '';
-    /** @type {import('../../types.js').Lens[]} whose invitations they are */ this.lenses = [];
-    /** @type {{id: string, el: HTMLButtonElement}[]} */ this.buttons = [];
+    /** @type {Button[]} */ this.buttons = [];
+    /** The one under the mouse, which does not become one of another kind. @type {Button|null} */ this.aimed = null;
     this.list = h('div', {class: 'invitation-list', role: 'group'});
-    /** When the pointer moved here last: nothing is exchanged under it. */ this.aimed = -AIMING;
-    /** @type {any} */ this.timer = 0;
-    for (const kind of ['pointermove', 'pointerdown']) this.list.addEventListener(kind, () => this.aim());
     const table = h('table', {class: 'race'});
     this.race = new Race(table, ctx);
     root.append(this.list, table);
@@ -28,32 +25,39 @@ class Invitations {
 
   /** @param {import('../../types.js').Shown} shown */
   draw(shown) {
-    const {ctx, list: group} = this;
+    const {ctx, buttons} = this;
     const {lens, i18n, actions} = ctx;
     const {list, suggested, params} = offered(ctx);
-    const labels = list.map(one => i18n.t(`invitation.${one.name}`, params(one)));
-    const key = [lens.service, ...ctx.showing.names, ...labels].join();
-    const lenses = ctx.showing.names.map((/** @type {string} */ name) => ctx.lenses.of(name));
-    const isOther = (/** @type {any} */ one, /** @type {number} */ i) => one !== this.lenses[i];
-    if (performance.now() - this.aimed > AIMING && (key !== this.key || lenses.some(isOther))) {
-      // a lens may come later than its name
-      Object.assign(this, {key, lenses});
-      this.fill(list, labels);
-      group.setAttribute('aria-label', i18n.t('invitation'));
-    }
+    for (const [i, one] of list.entries())
+      this.fill(buttons[i] ?? this.addButton(), one, i18n.t(`invitation.${one.name}`, params(one)));
+    while (buttons.length > list.length && buttons.at(-1) !== this.aimed) buttons.pop()?.el.remove();
+    set(this.list, {'aria-label': i18n.t('invitation')});
     this.race.draw(shown);
-    for (const {id, el} of this.buttons) {
+    for (const {id, el} of buttons) {
       const may = actions.enabled(id);
       set(el, {'aria-disabled': may !== true, title: may === true ? '' : i18n.t(may)});
       el.classList.toggle('suggested', id === `invitation.${lens.service}.${suggested}`);
     }
   }
 
-  /** Keep the buttons as they are for a moment, and look again after it. */
-  aim() {
-    this.aimed = performance.now();
-    clearTimeout(this.timer);
-    this.timer = setTimeout(() => this.ctx.playhead.changed({all: true}), AIMING + 20);
+  addButton() {
+    const el = h('button', {
+      type: 'button',
+      class: 'button large invitation',
+      onclick: (/** @type {MouseEvent} */ e) => this.press(button.id, e?.detail),
+      onpointerenter: (/** @type {PointerEvent} */ e) => this.aim(e.pointerType === 'mouse' ? button : null),
+      onpointerleave: () => this.aim(null),
+    });
+    /** @type {Button} */ const button = {el, id: '', kind: '', label: '', lenses: []};
+    this.buttons.push(button);
+    this.list.append(el);
+    return button;
+  }
+
+  /** @param {Button|null} button */
+  aim(button) {
+    this.aimed = button;
+    this.ctx.playhead.changed({transport: true});
   }
 
   /** The second click of a double click is not meant for a button that has just taken the first one's place.
@@ -61,33 +65,24 @@ class Invitations {
   press(id, clicks = 1) {
     if (clicks > 1 && id !== this.pressed) return;
     this.pressed = id;
-    this.aimed = -AIMING;
     return this.ctx.actions.run(id);
   }
 
-  /** @param {import('../../types.js').Invitation[]} list @param {string[]} labels */
-  fill(list, labels) {
-    const {actions, lens} = this.ctx;
-    this.buttons = list.map((invitation, i) => {
-      const id = invitationId(lens, invitation);
-      actions.add(toAction(lens, invitation, () => this.race.begin()));
-      const label = h('span');
-      text(label, labels[i]);
-      return {
-        id,
-        el: h(
-          'button',
-          {
-            type: 'button',
-            class: 'button large invitation',
-            'data-action': id,
-            onclick: (/** @type {MouseEvent} */ e) => this.press(id, e?.detail),
-          },
-          [icon(invitation.icon), label],
-        ),
-      };
-    });
-    this.list.replaceChildren(...this.buttons.map(({el}) => el));
+  /** @param {Button} button @param {Invitation} invitation @param {string} label */
+  fill(button, invitation, label) {
+    const {actions, lens, showing} = this.ctx;
+    const id = invitationId(lens, invitation),
+      kind = kindOf(invitation.name, lens.invitations);
+    const lenses = [lens, ...showing.names.map((/** @type {string} */ name) => this.ctx.lenses.of(name))];
+    const isSameTab = lenses.length === button.lenses.length && lenses.every((one, i) => one === button.lenses[i]);
+    const isHeld = button === this.aimed && kind !== button.kind;
+    if (isSameTab && (isHeld || (id === button.id && label === button.label))) return;
+    Object.assign(button, {id, kind, label, lenses});
+    actions.add(toAction(lens, invitation, () => this.race.begin()));
+    const words = h('span');
+    text(words, label);
+    set(button.el, {'data-action': id});
+    button.el.replaceChildren(icon(invitation.icon), words);
   }
 }
 
