@@ -6,9 +6,9 @@ from __future__ import annotations
 import json
 import re
 from collections.abc import Iterable
-from typing import TYPE_CHECKING, Any, Literal
+from typing import TYPE_CHECKING, Any, Literal, NamedTuple
 
-from app.pictures.picture import Moment, Size, Word, drawing
+from app.pictures.picture import PHONE_TYPE_PX, TYPE_PX, Moment, Part, Size, Word, drawing
 from app.sim.config import ClusterConfig
 from app.sim.describe import describe_services
 from app.texts import Lang
@@ -17,12 +17,24 @@ if TYPE_CHECKING:
     from markupsafe import Markup
 
 Place = Literal["wide", "phone", "card"]
-ROOMS: dict[Place, tuple[Size, int, int]] = {
-    "wide": (Size(1440, 746), 16, 126),
-    "phone": (Size(390, 560), 34, 112),
-    "card": (Size(740, 480), 16, 8),
+
+
+class Stage(NamedTuple):
+    """A page's stage as its styles make it, in the order in which `drawing` takes it."""
+
+    size: Size
+    top: int
+    bottom: int
+    bare: bool = False
+    type_px: int = TYPE_PX
+    part: Part = "ring"
+
+
+ROOMS: dict[Place, Stage] = {
+    "wide": Stage(Size(1440, 746), 50, 126, part="board"),
+    "phone": Stage(Size(390, 560), 34, 112, type_px=PHONE_TYPE_PX, part="board"),
+    "card": Stage(Size(740, 480), 30, 14),
 }
-"""The size of a room's stage, with what is free above and below the ring."""
 EXACT = re.compile(r"(\.\d\d)\d{3,}")
 """Numbers that are more exact than a screen."""
 

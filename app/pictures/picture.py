@@ -19,6 +19,11 @@ if TYPE_CHECKING:  # a server in a visitor's browser has no XML
     from xml.etree.ElementTree import Element
 
 Theme = Literal["light", "dark"]
+Part = Literal["ring", "board"]
+TYPE_PX, PHONE_TYPE_PX = 16, 13
+"""The smallest text of a stage, as static/css/stage.css has it."""
+BOTH_PARTS_EM = 52
+"""The width at which a board has room beside its ring."""
 DOCUMENT = "js/figure/stills/document.js"
 DRAW = "js/figure/stills/draw.js"
 NOWHERE = ("js/core/base.js", "js/core/server.js")
@@ -62,11 +67,19 @@ class Drawing(NamedTuple):
 
 
 def drawing(
-    moment: Moment, lang: Lang, size: Size, top: int = 16, bottom: int = 16, bare: bool = False
+    moment: Moment,
+    lang: Lang,
+    size: Size,
+    top: int = 16,
+    bottom: int = 16,
+    bare: bool = False,
+    type_px: int = TYPE_PX,
+    part: Part = "ring",
 ) -> Drawing:
-    """Draw a moment. `top` and `bottom` are left free in the picture. A `bare` one leaves no room for
-    labels."""
-    sizes = {"--stage-scale": 1, "--stage-top": top, "--stage-bottom": bottom, "--stage-bare": int(bare)}
+    """Draw a moment. `top` and `bottom` are left free in the picture. A `bare` one is a ring without room for
+    labels. No text is smaller than `type_px`, and `part` stays where ring and board do not both fit."""
+    asked = {"scale": 1, "top": top, "bottom": bottom, "bare": int(bare), "type": type_px, "part": part}
+    sizes = {f"--stage-{name}": str(value) for name, value in asked.items()}
     return _thread.submit(_drawing, moment, lang, size, sizes).result()
 
 
@@ -82,7 +95,9 @@ def picture(
     caption stands below the ring, or what is `said` there instead."""
     from xml.etree.ElementTree import Element, tostring
 
-    drawn = drawing(moment, lang, size, bottom=round(4.8 * _letters(size)) if words else 16)
+    bottom = round(4.8 * _letters(size)) if words else 16
+    type_px = max(PHONE_TYPE_PX, min(TYPE_PX, size.width // BOTH_PARTS_EM))
+    drawn = drawing(moment, lang, size, bottom=bottom, type_px=type_px)
     root, variables = with_plain_attributes(drawn.svg, theme)
     root.attrib |= {
         "xmlns": "http://www.w3.org/2000/svg",
@@ -96,7 +111,7 @@ def picture(
     return tostring(root, encoding="unicode")
 
 
-def _drawing(moment: Moment, lang: Lang, size: Size, sizes: dict[str, int]) -> Drawing:
+def _drawing(moment: Moment, lang: Lang, size: Size, sizes: dict[str, str]) -> Drawing:
     asked = {
         "run": moment.run,
         "seq": moment.seq,
@@ -107,7 +122,7 @@ def _drawing(moment: Moment, lang: Lang, size: Size, sizes: dict[str, int]) -> D
         "texts": picture_texts(lang, [moment.service]),
         "width": size.width,
         "height": size.height,
-        "sizes": {name: str(value) for name, value in sizes.items()},
+        "sizes": sizes,
     }
     drawn = json.loads(_drawer()(json.dumps(asked)))
     return Drawing(drawn["drawing"], [Word(**word) for word in drawn["words"]])

@@ -11,9 +11,9 @@ from app.learn.lessons.compiled import lesson_as_json
 from app.learn.lessons.moments import stills_of_lesson
 from app.learn.lessons.runner import Run
 from app.learn.submitted_work import run_of_lesson
-from app.pages.stills import EXACT, Place, mark_words
+from app.pages.stills import EXACT, Place, Stage, mark_words
 from app.pictures.painted import png
-from app.pictures.picture import Moment, Size, Theme, Word, drawing, picture
+from app.pictures.picture import PHONE_TYPE_PX, Moment, Size, Theme, Word, drawing, picture
 from app.pictures.small import sheet_of
 from app.sim.describe import describe_services
 from app.sim.errors import Refused, find
@@ -30,11 +30,11 @@ SHARP = 1.25
 """Points of a PNG for each pixel: 1200 × 750, which sites that unfold addresses like."""
 FRAME = Size(720, 340)
 """Of the stage in a frame of the usual size."""
-STAGES: dict[Place, tuple[Size, int, int]] = {
-    "wide": (Size(1440, 585), 22, 16),
-    "phone": (Size(390, 526), 22, 16),
+STAGES: dict[Place, Stage] = {
+    "wide": Stage(Size(1440, 585), 14, 10),
+    "phone": Stage(Size(390, 526), 14, 10, type_px=PHONE_TYPE_PX),
 }
-"""Of a lesson, with what is free above and below the ring."""
+"""Of a lesson."""
 
 
 class StillAddress(NamedTuple):

@@ -10,21 +10,19 @@ const made = new WeakMap();
 export function unconcluded(lens) {
   let less = made.get(lens);
   if (!less) {
-    less = {...lens, operations: () => [], board: lens.board && (moment => cellsOf(lens.board?.(moment, null)))};
+    const board = lens.board?.bind(lens);
+    less = {...lens, operations: () => [], board: board ? moment => cellsOf(board(moment, null)) : null};
     made.set(lens, less);
   }
   return less;
 }
 
-/** The room for notes stays, so that nothing jumps when they come back. @param {Board|null|undefined} board @returns {Board|null} */
-const cellsOf = board =>
-  board
-    ? {
-        ...board,
-        columns: board.columns.map(column => ({...column, foot: undefined})),
-        rows: board.rows.map(row => ({...row, note: undefined})),
-        notes: board.notes && '',
-        line: undefined,
-        remark: undefined,
-      }
-    : null;
+/** The room for notes stays, so that nothing jumps when they come back. @param {Board} board @returns {Board} */
+const cellsOf = board => ({
+  ...board,
+  columns: board.columns.map(column => ({...column, foot: undefined})),
+  rows: board.rows.map(row => ({...row, note: undefined})),
+  notes: board.notes && '',
+  line: undefined,
+  remark: undefined,
+});

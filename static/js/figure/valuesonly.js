@@ -3,6 +3,7 @@
 import {CALM, atRest, tell} from '../lenses/situations/telling.js';
 
 /** @typedef {import('../types.js').Lens} Lens */
+/** @typedef {import('../lenses/boards/types.js').Board} Board */
 
 /** @type {WeakMap<Lens, Lens>} */
 const made = new WeakMap();
@@ -17,19 +18,28 @@ export function valuesOnly(lens) {
 /** An amount on a message is a value. @param {ReturnType<Lens['message']>} glyph */
 const amountOf = ({tag}) => (/\d/.test(tag) ? tag : '');
 
+/** The lessons on a store of copies speak of its apples. @param {Lens} lens */
+const isStore = lens => lens.service === 'quorum';
+
+/** Only what each replica holds. @param {Board} board @returns {Board} */
+const applesOf = ({kind, columns: [{key}], rows}) => ({
+  kind,
+  columns: [{key, title: ''}],
+  rows: rows.map(({id, cells}) => ({id, title: '', sub: '', cells: cells[key] ? {[key]: {...cells[key], sub: ''}} : {}})),
+});
+
 /** In a store of copies, each server coordinates what clients ask of it: that is no rank. @param {Lens} lens @param {any} s */
-const showsLeader = (lens, s) => !lens.apples && lens.standing(s) === 'leads';
+const showsLeader = (lens, s) => !isStore(lens) && lens.standing(s) === 'leads';
 
 /** @param {Lens} lens @returns {Lens} */
 const lensOfValues = lens => ({
   ...lens,
   standing: s => (showsLeader(lens, s) ? 'leads' : 'follows'),
-  board: null,
+  board: lens.board && isStore(lens) ? moment => applesOf(/** @type {Board} */ (lens.board?.(moment, null))) : null,
   operations: () => [],
   pill: (m, i18n) => (m.service === lens.client ? lens.pill(m, i18n) : amountOf(lens.message(m))),
   writes: false,
   quorum: () => null,
-  ...(lens.apples && {apples: (s, here) => ({.../** @type {any} */ (lens).apples(s, here), marks: ''})}),
   role: s => (showsLeader(lens, s) ? lens.role(s) : ''),
   letter: () => '',
   centre: (s, i18n) => (lens.holding ? '' : lens.centre(s, i18n)), // else it is the state of a transaction
@@ -41,7 +51,7 @@ const lensOfValues = lens => ({
   compacted: () => 0,
   hidesLaws: true,
   facts: () => '',
-  hidesPatience: !lens.apples, // the lessons on time-outs have apples
+  hidesPatience: !isStore(lens), // the lessons on time-outs have apples
   lines: () => [],
   ring: () => '',
   situation: lens.situation && (scene => atRest(scene, tell('rest.try', {}, CALM))),

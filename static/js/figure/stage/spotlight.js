@@ -28,7 +28,7 @@ export class Spotlight {
     /** @type {Objects} */ this.focus = [];
     /** @type {Objects|null} */ this.pointed = null;
     this.shown = '';
-    this.count = 0;
+    /** Those that were lit or dimmed: a board's cells come and go. @type {Element[]} */ this.figures = [];
     this.linked = false;
   }
 
@@ -66,9 +66,9 @@ export class Spotlight {
   light(lit) {
     const key = [...lit].join();
     const figures = this.root.querySelectorAll('[data-node], [data-label-of]');
-    if (key === this.shown && this.count === figures.length) return;
+    if (key === this.shown && (!key || [...figures].every((el, i) => el === this.figures[i]))) return;
     this.shown = key;
-    this.count = figures.length;
+    this.figures = [...figures];
     light(this.root, lit);
   }
 }

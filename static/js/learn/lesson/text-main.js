@@ -31,6 +31,7 @@ async function drawStills(i18n, page) {
     figure.replaceChildren(
       ...services.flatMap(service => {
         ctx.lens = asTaught(() => JSON.parse(taught))(ctx.lenses.of(service));
+        root.classList.toggle('with-rows', Boolean(ctx.lens.board) && services.length === 1);
         const still = stillOf(stage, ctx, Number(seq), i18n.t('lesson.text.still', {at}));
         light(still, lit);
         return services.length > 1 ? [h('p', {class: 'lt-service'}, [serviceName(ctx, service)]), still] : [still];
