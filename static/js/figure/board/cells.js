@@ -32,11 +32,12 @@ function cellShape(id, cell, width, y, {type, height: row, isTall}) {
   const height = Math.min(row - 0.25 * type, 3.1 * type);
   const words = isTall ? {text: cell.text, sub: cell.sub} : {text: cell.brief ?? cell.text};
   const colour = cell.colour || 'era-0';
+  const hue = `var(--${colour})`; // as attributes: the pages' policy allows no inline styles
   const look = `board-cell moves ${cell.look}${cell.lit ? ' lit' : ''}${colour.startsWith('era-') ? ' pale' : ''}`;
   return [
     'g',
-    {key: `${id} ${cell.text} ${cell.sub}`, class: look, style: `--hue: var(--${colour})`, 'data-label-of': id},
-    ['rect', {x: 0.2 * type, y: y - height / 2, width: width - 0.4 * type, height, rx: 0.45 * type}],
+    {key: `${id} ${cell.text} ${cell.sub}`, class: look, 'data-label-of': id},
+    ['rect', {x: 0.2 * type, y: y - height / 2, width: width - 0.4 * type, height, rx: 0.45 * type, fill: hue, stroke: hue}],
     ...lineShapes(words, {x: width / 2, y, room: width - 0.8 * type, type}),
   ];
 }
