@@ -111,6 +111,11 @@ export default base => ({
     zxid: split(zxidOf(m)),
     lastZxid: split(m.fields.lastZxid ?? 0),
   }),
+  /** A zxid of 0 is no transaction, or in a real server's logs an unknown one: it is not printed. */
+  pill(m, i18n) {
+    const key = `pill.zab.${this.messageKey(m)}.empty`;
+    return !zxidOf(m) && i18n.has(key) ? i18n.t(key, m.fields) : base.pill.call(this, m, i18n);
+  },
 
   say: (name, value) => base.say(name, readable(value)),
   fields: readable,

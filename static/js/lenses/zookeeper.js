@@ -1,6 +1,7 @@
 /** How ZooKeeper is drawn: the ensemble is ZAB's; what comes on top are znodes, clients' sessions, and what clients are told. */
 
 import {crashLeader, invitation, invitations, toOldLeader} from './invitations.js';
+import {clipped, errorName, requestText, shortPath} from './requests.js';
 import {growth} from './growth.js';
 import {aheadOf, holderOf, situation, znodesOf} from './situations/zookeeper.js';
 import {watchedBy} from './watches.js';
@@ -75,18 +76,26 @@ export default plain => {
     },
     messageParams(m) {
       const f = m.fields;
-      const op = f.operation ?? f.command?.operation ?? f.command?.body ?? f.txn?.command?.body;
       return {
         ...base.messageParams(m),
         ...f,
         zxid: zxidText(f.zxid ?? f.txn?.zxid),
         lastZxid: zxidText(f.lastZxid),
-        op: operationText(op),
+        op: operationText(carried(f)),
         session: f.session ? `0x${f.session.toString(16)}` : '0x0',
         timeout: `${Math.round((f.timeout ?? 0) / 1000)} ms`,
         result: resultText(f.result),
-        error: ERRORS[-failureOf(f).error] ?? String(failureOf(f).error),
+        error: errorName(failureOf(f).error) ?? String(failureOf(f).error),
       };
+    },
+    pill(m, i18n) {
+      if (!(m.type in TAGS || carried(m.fields))) return base.pill.call(this, m, i18n);
+      const {result, path} = m.fields;
+      const said = result?.path ? shortPath(result.path) : clipped(resultText(result));
+      const key = this.messageKey(m);
+      const full = `pill.zookeeper.${key === 'Reply' && said && said !== 'OK' ? 'Reply.result' : key}`;
+      const short = {op: requestText(carried(m.fields), i18n), path: shortPath(path ?? ''), result: said};
+      return i18n.t(full, {...this.messageParams(m), ...short});
     },
 
     invitations: {...invitations([crashLeader, create, lock], create), oldLeader},
@@ -187,23 +196,6 @@ const WEIGHTS = {
   'not-this-connection': 0,
   'no-such-connection': 1,
 };
-/** @type {Record<number, string>} */
-const ERRORS = {
-  4: 'ConnectionLoss',
-  8: 'BadArguments',
-  101: 'NoNode',
-  102: 'NoAuth',
-  103: 'BadVersion',
-  108: 'NoChildrenForEphemerals',
-  110: 'NodeExists',
-  111: 'NotEmpty',
-  112: 'SessionExpired',
-  114: 'InvalidACL',
-  115: 'AuthFailed',
-  118: 'SessionMoved',
-  121: 'NoWatcher',
-  125: 'QuotaExceeded',
-};
 
 /** What stands against a request: its error, or of a multi that of the one operation by which it failed; 0 for nothing.
  * @param {any} reply @returns {{error: any, at: number}} `at` which operation, from 0; -1 all of it */
@@ -219,6 +211,9 @@ const UNDONE = -2;
 
 /** @param {number|undefined} zxid */
 const zxidText = zxid => `${Math.floor((zxid ?? 0) / COUNTERS)}.${(zxid ?? 0) % COUNTERS}`;
+
+/** The operation, or the transaction's body, in a message. @param {import('../types.js').Fields} f */
+const carried = f => f.operation ?? f.command?.operation ?? f.command?.body ?? f.txn?.command?.body;
 
 /** `create /a`. @param {any} op */
 function operationText(op) {

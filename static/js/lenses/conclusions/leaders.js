@@ -1,5 +1,6 @@
 /** What comes of an experiment where a leader needs a majority: Raft, Multi-Paxos, ZAB and ZooKeeper. */
 
+import {WRITES, errorName} from '../requests.js';
 import {leaders} from '../../core/leaders.js';
 import {followingOf, lackOfMajority, majority} from '../situations/leaders.js';
 import {votersOf as raftVoters} from '../situations/raft.js';
@@ -159,14 +160,14 @@ export const zookeeper = {
   question(experiment) {
     const [ask] = experiment.asks;
     if (!ask || oldLeaderAsked(experiment, ZAB)) return zab.question?.(experiment) ?? null;
-    return say(isLock(ask) ? 'ask.lock' : 'ask.create', {client: ask.node});
+    return say(isLock(ask) ? 'ask.lock' : isHello(ask) ? 'ask.create' : 'ask.change', {client: ask.node});
   },
   order(experiment) {
     const [ask] = experiment.asks;
     const mine = (/** @type {string} */ rule) => experiment.all(rule).filter(({node}) => node === ask.node);
     if (mine('session-expired').length) return say('zookeeper.expired', {client: ask.node});
     if (oldLeaderAsked(experiment, ZAB) && !mine('answer-to').length) return null; // the obstacle is the result
-    return isLock(ask) ? locked(ask.node, mine) : created(experiment, ask.node, mine);
+    return isLock(ask) ? locked(ask.node, mine) : written(experiment, ask.node, mine);
   },
 };
 
@@ -174,6 +175,8 @@ export const zookeeper = {
 
 /** @param {import('../../types.js').Event} ask */
 const isLock = ask => /\brun lock /.test(ask.body[0]);
+/** The button's own request, whose znode is told from all others by its name. @param {import('../../types.js').Event} ask */
+const isHello = ask => ask.body[0].includes('"/hello-"');
 
 /** By what the client's program says. @param {string} client @param {Mine} mine */
 function locked(client, mine) {
@@ -189,18 +192,27 @@ function lost(experiment, client) {
   const {scene} = experiment;
   const {requests = [], unsent = []} = experiment.clientIn(scene, client);
   if (requests.length || unsent.length || !leaderOf(scene, ZAB)) return null;
+  if (!isHello(experiment.asks[0])) return say('zookeeper.unknown', {client});
   const isCreated = experiment.all('apply').some(({data}) => data.op.startsWith('create /hello-'));
   return say(isCreated ? 'zookeeper.lost.created' : 'zookeeper.lost', {client});
 }
 
-/** @param {Experiment} experiment @param {string} client @param {Mine} mine */
-function created(experiment, client, mine) {
+/** What has come of a write, from a button, the explorer or the shell. @param {Experiment} experiment @param {string} client
+ * @param {Mine} mine */
+function written(experiment, client, mine) {
   const {scene} = experiment;
-  const answer = mine('answer-to').find(({data}) => data.request.startsWith('create /hello-'));
+  const isWrite = (/** @type {{data: Record<string, any>}} */ {data}) => WRITES.has(data.request.split(' ')[0]);
+  const asked = mine('client-asks').find(isWrite)?.data.request;
+  const answer = mine('answer-to').find(({data}) => data.request === asked);
+  const {typing, lines = []} = experiment.clientIn(scene, client);
+  if (!asked) return typing || lines.length ? null : say('zookeeper.unchanged', {client});
   if (!answer) return mine('server-silent').length || mine('server-hung-up').length ? lost(experiment, client) : null;
-  if (answer.data.error !== 'OK') return say('zookeeper.failed', {client, error: answer.data.error});
-  const voters = ZAB.voters(scene);
+  const {request, error, zxid} = answer.data;
   const log = scene.members.flatMap(id => scene.state(id).log ?? []);
-  const path = log.find(txn => txn.zxid === Number(answer.data.zxid))?.command?.body?.path ?? '/hello-…';
-  return say('zookeeper.created', {client, path, of: voters.length, need: majority(voters)});
+  const body = log.find(txn => txn.zxid === Number(zxid))?.command?.body;
+  if (error !== 'OK' || body?.txn === 'error')
+    return say('zookeeper.refused', {request, error: errorName(body?.code) ?? error});
+  const voters = ZAB.voters(scene);
+  const params = {client, request, path: body?.path, of: voters.length, need: majority(voters)};
+  return say(body?.txn === 'create' ? 'zookeeper.created' : 'zookeeper.changed', params);
 }

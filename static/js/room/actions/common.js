@@ -37,6 +37,7 @@ export async function experiment(ctx, texts) {
   for (const text of texts) last = (await send(ctx, text, false)).seq;
   const isLong = ctx.lens.answersLate && texts.some(text => ASKS.test(text));
   beginExperiment(ctx, [first, last], isLong ? LONG_WAY_SPEEDUP : 1);
+  return last;
 }
 
 /** Where an answer takes very many messages, they fly so much faster. */

@@ -4,7 +4,8 @@
  */
 
 import {bodyOf, fieldsOf, sends} from '../../core/events.js';
-import {command, mayAct, newClient, onService, quoteWord} from './common.js';
+import {command, experiment, hasExperiments, mayAct, newClient, onService, quoteWord} from './common.js';
+import {WRITES} from '../../lenses/requests.js';
 import {session} from '../../core/page.js';
 import {SERVICE, clientService, clientsOf, hex} from '../../figure/zookeeper-values.js';
 
@@ -95,24 +96,34 @@ export class Hand {
     return (this.name = name);
   }
 
-  /** @param {string} order @param {...string} args */
-  async tell(order, ...args) {
+  /** @param {string} order @param {string} argument
+   * @param {boolean} isWatched whether its way is played on the stage, to a conclusion; else the room skips to the answer */
+  async tell(order, argument, isWatched) {
     this.ctx.journey.show();
     const name = await this.client();
     const several = onService(this.ctx, SERVICE);
-    const done = await command(this.ctx, `${['tell', name, order, ...args.map(quoteWord)].join(' ')}${several}`);
-    return {name, ...done};
+    const text = `tell ${name} ${order} ${quoteWord(argument)}${several}`;
+    if (isWatched && hasExperiments(this.ctx) && this.isIdle(name)) return {name, seq: await experiment(this.ctx, [text])};
+    return {name, ...(await command(this.ctx, text))};
+  }
+
+  /** Whether a client has all its answers. Somebody who types on without waiting is not kept waiting. @param {string} name */
+  isIdle(name) {
+    const {store} = this.ctx;
+    const s = store.viewAt(store.head)?.nodes[name]?.services[clientService(this.ctx)]?.state ?? {};
+    return !(s.typing || s.lines?.length || s.requests?.length || s.unsent?.length);
   }
 
   /** A line of the shell. @param {string} line */
   line(line) {
-    return this.tell('zk', line);
+    return this.tell('zk', line, /^(create|set|setAcl|delete) /.test(line));
   }
 
   /** Asks for one operation, as protocols/zookeeper/operations.py has it. @param {Record<string, any>} operation
+   * @param {boolean} [isAlone] it is not one of a series
    * @returns {Promise<{outcome: Promise<Outcome>}>} once it is on its way; then, what becomes of it */
-  async ask(operation) {
-    const {name, seq} = await this.tell('ask', JSON.stringify(operation));
+  async ask(operation, isAlone = true) {
+    const {name, seq} = await this.tell('ask', JSON.stringify(operation), isAlone && WRITES.has(operation.op));
     const {store} = this.ctx;
     const side = clientService(this.ctx);
     const xid = store.viewAt(seq)?.nodes[name].services[side].state.xid;

@@ -226,7 +226,7 @@ export class Explorer {
             ? t('zk.underway.part', {what, done: done + 1, of: all})
             : t('zk.underway', {what}),
       );
-      outcome = await this.request(operation);
+      outcome = await this.request(operation, all === 1);
       const {error, at} = outcome;
       const wasDone = lost && i === 0 && error === NODE_EXISTS && at === 0; // before its answer was lost
       if (error !== 0 && !wasDone) {
@@ -245,11 +245,12 @@ export class Explorer {
     return outcome;
   }
 
-  /** @param {Record<string, any>} operation @returns {Promise<{error: number|null|undefined, at: number, said: string}>} `at`: which part of a multi failed;
+  /** @param {Record<string, any>} operation @param {boolean} [isAlone] it is not one of a series
+   * @returns {Promise<{error: number|null|undefined, at: number, said: string}>} `at`: which part of a multi failed;
    *   `error` undefined: it was not sent */
-  async request(operation) {
+  async request(operation, isAlone = true) {
     try {
-      const reply = await (await this.hand.ask(operation)).outcome;
+      const reply = await (await this.hand.ask(operation, isAlone)).outcome;
       const {error, at} = failureOf(reply);
       if (reply.call) this.lastCall = reply.call;
       return {error, at, said: error === 0 ? '' : this.errorText(error, at < 0 ? operation : operation.operations[at])};

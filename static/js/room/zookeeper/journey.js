@@ -6,6 +6,7 @@
 
 import {bodyOf, fieldsOf, sends} from '../../core/events.js';
 import {SERVICE, hex} from '../../figure/zookeeper-values.js';
+import {WRITES} from '../../lenses/requests.js';
 
 /** @import {Ctx, Event} from '../../types.js' */
 /** @typedef {{stage: string, seq: number, time: number, node: string, rules: string[]}} Stop */
@@ -196,17 +197,3 @@ class Walk {
       done && (!this.isWrite || (this.applying.size === 0 && stops.filter(s => s.stage === 'told').length >= told));
   }
 }
-
-export const WRITES = new Set([
-  'create',
-  'create2',
-  'createContainer',
-  'createTTL',
-  'delete',
-  'setData',
-  'setACL',
-  'multi',
-  'check',
-  'reconfig',
-  'closeSession',
-]);

@@ -4,7 +4,8 @@ import {bodyOf, sends} from '../../core/events.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {COPY_KEYS, copy} from '../../core/clipboard.js';
 import {handOf} from '../actions/hand.js';
-import {WRITES, stretch} from './journey.js';
+import {WRITES} from '../../lenses/requests.js';
+import {stretch} from './journey.js';
 import {widenPanel} from './widen.js';
 import {clientsOf, colourOf, leaderOf} from '../../figure/zookeeper-values.js';
 

@@ -1,0 +1,65 @@
+/** ZooKeeper's requests, transactions and errors, in the few words that a pill or a cell has room for. */
+
+export const WRITES = new Set([
+  'create',
+  'create2',
+  'createContainer',
+  'createTTL',
+  'delete',
+  'setData',
+  'setACL',
+  'multi',
+  'check',
+  'reconfig',
+  'closeSession',
+]);
+
+/** @type {Record<number, string>} */
+const ERRORS = {
+  4: 'ConnectionLoss',
+  8: 'BadArguments',
+  101: 'NoNode',
+  102: 'NoAuth',
+  103: 'BadVersion',
+  108: 'NoChildrenForEphemerals',
+  110: 'NodeExists',
+  111: 'NotEmpty',
+  112: 'SessionExpired',
+  114: 'InvalidACL',
+  115: 'AuthFailed',
+  118: 'SessionMoved',
+  121: 'NoWatcher',
+  125: 'QuotaExceeded',
+};
+
+/** @param {number} code @returns {string|undefined} */
+export const errorName = code => ERRORS[-code];
+
+/** The most characters of a path, or of a result, in the figure. */
+const MOST_CHARACTERS = 12;
+
+/** @param {string} text */
+export function clipped(text) {
+  const characters = [...text];
+  return characters.length > MOST_CHARACTERS ? `${characters.slice(0, MOST_CHARACTERS - 1).join('')}…` : text;
+}
+
+/** A long path loses its parents, then its middle; a sequence number its leading zeros. @param {string} path */
+export function shortPath(path) {
+  const whole = path.replace(/0{3,9}(?=\d+$)/, zeros => (/\d{10}$/.test(path) ? '' : zeros));
+  if ([...whole].length <= MOST_CHARACTERS) return whole;
+  const name = [...whole.replace(/^.+\//, '…/')];
+  return name.length <= MOST_CHARACTERS ? name.join('') : `${name.slice(0, 7).join('')}…${name.slice(-4).join('')}`;
+}
+
+/** As the shell calls them. @type {Record<string, string>} */
+const VERBS = {setData: 'set', getData: 'get', getChildren: 'ls', getChildren2: 'ls', setACL: 'setAcl', getACL: 'getAcl'};
+
+/** `create /app`, of an operation or of a transaction's body. @param {any} what @param {import('../types.js').I18n} i18n */
+export function requestText(what, i18n) {
+  const name = String(what?.op ?? what?.txn ?? '');
+  const path = what?.path ? shortPath(what.path) : '';
+  const key = `board.zookeeper.${name}${path && '.path'}`;
+  if (i18n.has(key)) return i18n.t(key, {path});
+  return `${VERBS[name] ?? name.replace(/^(create|delete).+/, '$1')} ${path}`.trim();
+}
