@@ -1,17 +1,18 @@
 /** How ZAB is drawn: votes as they change, phases, zxids as epoch and counter, the colours of a broadcast. */
 
+import {COUNTERS, board, epochOf, operations, zxidText} from './boards/zab.js';
 import {situation} from './situations/zab.js';
 import {candidateHue, commandText} from './values.js';
 
 /** @typedef {import('../types.js').Message} Message */
 /** @typedef {Record<string, any>} State */
 
-const COUNTERS = 2 ** 32;
-
 /** @type {import('../types.js').MakeLens} */
 export default base => ({
   ...base,
   situation,
+  board,
+  operations,
   needsLeader: true,
   /** What it counted for its epoch, when it no longer leads. */
   hasForgotten: (s, {epoch}) => epoch !== undefined && s.role !== 'leading',
@@ -48,8 +49,8 @@ export default base => ({
 
   cell: (txn, i, s) => ({
     index: i + 1,
-    era: Math.floor(txn.zxid / COUNTERS),
-    name: split(txn.zxid),
+    era: epochOf(txn.zxid),
+    name: zxidText(txn.zxid),
     label: commandText(txn.command),
     committed: txn.zxid <= s.committed,
     durable: true,
@@ -80,7 +81,7 @@ export default base => ({
     const zxid =
       lastProcessed === null
         ? []
-        : [{label: 'zxid', value: split(lastProcessed), era: Math.floor(lastProcessed / COUNTERS)}];
+        : [{label: 'zxid', value: zxidText(lastProcessed), era: Math.floor(lastProcessed / COUNTERS)}];
     if (s.role === 'looking') {
       const rounds = round === null ? [] : [{label: i18n.t('note.zab.round'), value: String(round)}];
       const vote = s.vote ? [{label: i18n.t('note.zab.vote'), value: s.vote.leader}] : [];
@@ -108,8 +109,8 @@ export default base => ({
   messageParams: m => ({
     ...base.messageParams(m),
     op: m.fields.command ?? m.fields.txn?.command,
-    zxid: split(zxidOf(m)),
-    lastZxid: split(m.fields.lastZxid ?? 0),
+    zxid: zxidText(zxidOf(m)),
+    lastZxid: zxidText(m.fields.lastZxid ?? 0),
   }),
   /** A zxid of 0 is no transaction, or in a real server's logs an unknown one: it is not printed. */
   pill(m, i18n) {
@@ -178,12 +179,9 @@ const WEIGHTS = {
   'older-round': 1,
 };
 
-/** A zxid as people say it: epoch.counter. @param {number} zxid */
-const split = zxid => `${Math.floor(zxid / COUNTERS)}.${zxid % COUNTERS}`;
-
 /** The same with zxids as people say them. In a ZAB state or packet only they are so large. @param {any} value @returns {any} */
 function readable(value) {
-  if (typeof value === 'number') return value >= COUNTERS ? split(value) : value;
+  if (typeof value === 'number') return value >= COUNTERS ? zxidText(value) : value;
   if (Array.isArray(value)) return value.map(readable);
   if (value === null || typeof value !== 'object') return value;
   return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, readable(inner)]));

@@ -1,5 +1,7 @@
 /** How ZooKeeper is drawn: the ensemble is ZAB's; what comes on top are znodes, clients' sessions, and what clients are told. */
 
+import {board, zxidText} from './boards/zab.js';
+import {operations} from './boards/zookeeper.js';
 import {crashLeader, invitation, invitations, toOldLeader} from './invitations.js';
 import {clipped, errorName, requestText, shortPath} from './requests.js';
 import {growth} from './growth.js';
@@ -7,14 +9,14 @@ import {aheadOf, holderOf, situation, znodesOf} from './situations/zookeeper.js'
 import {watchedBy} from './watches.js';
 import zab from './zab.js';
 
-const COUNTERS = 2 ** 32;
-
 /** @type {import('../types.js').MakeLens} */
 export default plain => {
   const base = zab(plain);
   return {
     ...base,
     situation,
+    board: (moment, followed) => board(moment, followed, command => requestText(command?.body, moment.i18n)),
+    operations,
     answersLate: true,
     watches: watchedBy,
     /** Who has the lock, and whom each of the others watches until it is its turn. */
@@ -79,8 +81,8 @@ export default plain => {
       return {
         ...base.messageParams(m),
         ...f,
-        zxid: zxidText(f.zxid ?? f.txn?.zxid),
-        lastZxid: zxidText(f.lastZxid),
+        zxid: zxidText(f.zxid ?? f.txn?.zxid ?? f.snapshot?.zxid ?? 0),
+        lastZxid: zxidText(f.lastZxid ?? 0),
         op: operationText(carried(f)),
         session: f.session ? `0x${f.session.toString(16)}` : '0x0',
         timeout: `${Math.round((f.timeout ?? 0) / 1000)} ms`,
@@ -208,9 +210,6 @@ export function failureOf({error, result}) {
 }
 /** What a multi tells of those after the culprit. */
 const UNDONE = -2;
-
-/** @param {number|undefined} zxid */
-const zxidText = zxid => `${Math.floor((zxid ?? 0) / COUNTERS)}.${(zxid ?? 0) % COUNTERS}`;
 
 /** The operation, or the transaction's body, in a message. @param {import('../types.js').Fields} f */
 const carried = f => f.operation ?? f.command?.operation ?? f.command?.body ?? f.txn?.command?.body;

@@ -26,6 +26,9 @@ export function leaderOf(moment) {
   return leading.sort((a, b) => isNew(b) - isNew(a) || epoch(b) - epoch(a))[0] ?? '';
 }
 
+/** A server's vote in its present election. @param {Moment} moment @param {string} id @returns {State|undefined} */
+export const voteOf = (moment, id) => moment.state(id).votes?.[id];
+
 /** @param {Moment} moment */
 const needOf = moment => moment.lens.majority(votersOf(moment).length);
 
@@ -49,7 +52,7 @@ function tally(moment, lookers) {
   /** @type {Map<string, number>} */
   const votes = new Map();
   for (const id of lookers) {
-    const {leader} = moment.state(id).vote ?? {};
+    const {leader} = voteOf(moment, id) ?? {};
     if (leader) votes.set(leader, (votes.get(leader) ?? 0) + 1);
   }
   const [best, second] = [...votes].sort((a, b) => b[1] - a[1]);
@@ -83,21 +86,20 @@ function joining(moment, id, leader) {
   const {t} = moment.i18n;
   const s = moment.state(id);
   const looks = s.role === 'looking';
-  if (id === leader || !moment.talk(id, leader) || !(looks || s.leaderId === leader)) return [];
+  // One that has voted in the election is part of that. A late one has its vote from a server that had a leader.
+  const isLate = looks || (s.leaderId === leader && s.vote && s.vote.state !== 'looking');
+  if (id === leader || !isLate || !moment.talk(id, leader)) return [];
   const at = Math.max(0, PHASES.indexOf(s.phase));
-  // Those that came with the election are part of it.
-  if (moment.state(leader).leaderAcks?.includes(id) && s.currentEpoch === moment.state(leader).currentEpoch && at > 1 && !s.syncMode)
-    if (at < 3) return [];
   const steps = ['joins.finds', ...PHASES.slice(1)].map(key => t(`board.zab.${key}`));
   const key = `joins ${id} ${(s.connection ?? 0) + Number(looks)}`;
-  return [{key, title: t('board.zab.joins', {node: id}), steps, at: at < 3 ? at : steps.length, election: true, about: {id}}];
+  return [{key, title: t('board.zab.joins', {node: id}), steps, at: at < 3 ? at : steps.length, election: true}];
 }
 
 /** How far back in a log a client's latest write is looked for. */
 const RECENT_ENTRIES = 200;
 
 /** @param {State} s @param {Write['is']} is @returns {number|undefined} */
-export const zxidIn = (s, is) => s.log?.slice(-RECENT_ENTRIES).findLast((/** @type {any} */ txn) => txn.command && is(txn.command))?.zxid;
+const zxidIn = (s, is) => s.log?.slice(-RECENT_ENTRIES).findLast((/** @type {any} */ txn) => txn.command && is(txn.command))?.zxid;
 
 /** @param {Moment} moment @param {Write} write @param {string} leader @returns {Operation} */
 function write(moment, {client, serial, text, is, stage, error}, leader) {
@@ -118,7 +120,6 @@ function write(moment, {client, serial, text, is, stage, error}, leader) {
     error ? t('board.zab.write.refused', {error}) : t('board.zab.write.answered'),
   ];
   const isStuck = at < 3 && (leader ? moment.reach(leader, votersOf(moment)).length : moment.largest(votersOf(moment))) < need;
-  const title = t('board.zab.write', {client, op: text});
   const end = error ? {at: 4, failed: true} : {at, failed: isStuck};
-  return {key: `${client} ${serial}`, title, steps, ...end, client, serial, about: {zxid}};
+  return {key: `${client} ${serial}`, title: text, steps, ...end, client, serial, about: {zxid}};
 }

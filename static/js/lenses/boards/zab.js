@@ -1,0 +1,142 @@
+/** ZAB's board: the logs, what will be cut from them, and on the way to a leader each vote with its reason. */
+
+import {commandText} from '../values.js';
+import {commandWords, logsBoard} from './logs.js';
+import {leaderOf, operationsOf, voteOf} from './zab-phases.js';
+
+/** @import {Fields} from '../../types.js' */
+/** @import {Moment} from './moment.js' */
+/** @import {Board, BoardCell, Note, Operation, Row} from './types.js' */
+/** @typedef {{zxid: number, command: any}} Txn */
+
+export const COUNTERS = 2 ** 32;
+/** @param {number} zxid */
+export const epochOf = zxid => Math.floor(zxid / COUNTERS);
+/** A zxid as people say it: epoch.counter. @param {number} zxid */
+export const zxidText = zxid => `${epochOf(zxid)}.${zxid % COUNTERS}`;
+
+/** With the writes of the key-value store: what each client waits for, or was answered last. @param {Moment} moment */
+export function operations(moment) {
+  const {view, lens, i18n} = moment;
+  /** @type {import('./zab-phases.js').Write[]} */
+  const writes = Object.entries(view.nodes).flatMap(([client, node]) => {
+    const {pending, answers} = node.services[lens.client]?.state ?? {};
+    const op = pending ?? answers?.at(-1);
+    if (!op || op.op === 'get' || op.op === 'sync' || node.status !== 'up') return [];
+    const {serial} = op;
+    const isReplied = moment.flying.some(m => m.dst === client && m.fields.status === 'ok' && m.fields.serial === serial);
+    const stage = !pending ? 'answered' : isReplied ? 'replied' : 'asked';
+    const is = (/** @type {Fields} */ command) => command.client === client && command.serial === serial;
+    return [{client, serial, stage, is, text: commandWords(commandText(op), i18n)}];
+  });
+  return operationsOf(moment, writes);
+}
+
+/** @param {Moment} moment @param {Operation|null} followed
+ * @param {(command: any) => string} [words] for a transaction, in place of its label @returns {Board} */
+export function board(moment, followed, words) {
+  const {t} = moment.i18n;
+  const leader = leaderOf(moment);
+  const states = moment.members.map(id => moment.state(id));
+  const offsets = states.map(s => moment.lens.logOffset?.(s, states) ?? 0);
+  /** @type {(row: number, column: string|number) => Txn|undefined} */
+  const txnAt = (row, column) => states[row].log?.[Number(column) - 1 - offsets[row]];
+  const newestFirst = (/** @type {Txn} */ a, /** @type {Txn} */ b) => b.zxid - a.zxid;
+  const zxidAt = (/** @type {string|number} */ column) =>
+    states.flatMap((_, row) => txnAt(row, column) ?? []).sort(newestFirst)[0]?.zxid;
+  const leads = moment.members.indexOf(leader);
+  const at = states[leads]?.log?.findLastIndex((/** @type {Txn} */ txn) => txn.zxid === followed?.about?.zxid) ?? -1;
+  const logs = logsBoard(moment, {
+    lit: at < 0 ? 0 : at + 1 + offsets[leads],
+    title: column => (zxidAt(column) ? t('stage.era.epoch', {era: epochOf(zxidAt(column))}) : ''),
+  });
+  const rows = logs.rows.map((row, i) => {
+    const s = states[i];
+    const doomed = doomedOf(moment, row.id, leader);
+    const isCompared = s.role === 'looking' && moment.up.includes(row.id);
+    /** @param {string} key @returns {[string, BoardCell][]} */
+    const cellAt = key => {
+      const txn = txnAt(i, key);
+      if (!txn) return zxidAt(key) <= s.snapshot?.zxid ? [[key, {text: t('stage.board.snapshot'), look: 'hollow'}]] : [];
+      const text = words?.(txn.command) ?? row.cells[key].text;
+      const zxid = zxidText(txn.zxid);
+      const look = doomed.includes(txn) ? 'doomed' : row.cells[key].look;
+      const lit = isCompared && Boolean(followed?.election) && txn === s.log.at(-1);
+      return [[key, {...row.cells[key], text, sub: t('board.zab.zxid', {zxid}), brief: `${text} · ${zxid}`, look, lit}]];
+    };
+    const last = s.log?.at(-1)?.zxid ?? s.snapshot?.zxid;
+    return {
+      id: row.id,
+      cells: Object.fromEntries(logs.columns.flatMap(({key}) => cellAt(key))),
+      earlier: last ? t('board.zab.earlier', {zxid: zxidText(last)}) : '',
+      note: moment.up.includes(row.id) ? (noteOf(moment, row.id, leader) ?? holdings(moment, row)) : undefined,
+      ...(isCompared && s.deciding ? {timer: moment.timer(row.id, 'finalize')} : {}),
+    };
+  });
+  const isCut = rows.some(row => Object.values(row.cells).some(cell => cell.look === 'doomed'));
+  return {...logs, rows, ...(isCut ? {remark: {text: t('board.zab.doomed', {leader}), tone: 'bad'}} : {})};
+}
+
+/** What a server that serves has in its database. @param {Moment} moment @param {Row} row @returns {Note|undefined} */
+function holdings(moment, row) {
+  const {phase, tree} = moment.state(row.id);
+  if (phase !== 'broadcast') return undefined;
+  return tree ? {text: '', sub: moment.i18n.t('board.zookeeper.znodes', {count: tree.znodes})} : row.note;
+}
+
+/**
+ * A server's entries of earlier epochs that the leader's history lacks. Until a quorum has that history, they are lost only to
+ * those who follow it. Of what lies before the leader's log nothing is known.
+ * @param {Moment} moment @param {string} id @param {string} leader @returns {Txn[]}
+ */
+function doomedOf(moment, id, leader) {
+  const [s, its] = [moment.state(id), moment.state(leader)];
+  const isDecided = its.phase === 'broadcast' || (its.phase === 'synchronization' && s.leaderId === leader);
+  if (!isDecided || !s.log || !its.log || s.currentEpoch >= its.currentEpoch) return [];
+  const known = Math.min(its.snapshot?.zxid ?? 0, its.log[0]?.zxid ?? Infinity);
+  const history = new Set(its.log.map((/** @type {Txn} */ txn) => txn.zxid));
+  return s.log.filter((/** @type {Txn} */ txn) => txn.zxid > known && !history.has(txn.zxid));
+}
+
+/** How far a server is on its way to a leader. @param {Moment} moment @param {string} id @param {string} leader
+ * @returns {Note|undefined} */
+function noteOf(moment, id, leader) {
+  const {t} = moment.i18n;
+  const s = moment.state(id);
+  if (s.role === 'looking') return voteNote(moment, id);
+  if (s.phase === 'broadcast' || !s.leaderId) return undefined;
+  const epoch = s.acceptedEpoch;
+  if (s.role === 'leading')
+    return {text: t('board.zab.elected'), sub: s.newEpoch ? t('board.zab.begins', {epoch}) : '', tone: 'good'};
+  if (s.phase === 'discovery') return {text: t('board.zab.connects', {node: s.leaderId})};
+  if (hasSaved(s)) return {text: t('board.zab.saved'), tone: 'good'};
+  if (s.syncMode) return {text: t('board.zab.receives'), sub: t(`board.zab.mode.${s.syncMode}`)};
+  const count = doomedOf(moment, id, leader).length;
+  return count ? {text: t('board.zab.cuts', {count}), tone: 'bad'} : {text: t('board.zab.accepted', {epoch})};
+}
+
+/** A learner's third packet, after FOLLOWERINFO and ACKEPOCH, acknowledges NEWLEADER. @param {Fields} s */
+const hasSaved = s => s.links?.[s.leaderId]?.sent > 2;
+
+/** Whom it votes for, and what decided against itself: the epoch, then the last zxid, then the id.
+ * @param {Moment} moment @param {string} id @returns {Note|undefined} */
+function voteNote(moment, id) {
+  const {t} = moment.i18n;
+  const {currentEpoch, lastProcessed} = moment.state(id);
+  const vote = voteOf(moment, id);
+  if (!vote) return undefined;
+  const isOwn = vote.leader === id;
+  const text = t(isOwn ? 'board.zab.votes.itself' : 'board.zab.votes', {node: vote.leader});
+  const note = (/** @type {string} */ why, /** @type {Fields} */ params = {}) => ({
+    text,
+    sub: why && t(`board.zab.why.${why}`, params),
+    ...(isOwn ? {} : {tone: /** @type {const} */ ('good')}),
+  });
+  if (typeof lastProcessed !== 'number') return note(''); // a real server's logs do not say
+  const [theirs, mine] = [zxidText(vote.zxid), zxidText(lastProcessed)];
+  if (isOwn) return note(lastProcessed ? 'own' : 'own.empty', {zxid: mine});
+  if (vote.peerEpoch !== currentEpoch)
+    return note(vote.peerEpoch > currentEpoch ? 'epoch' : '', {theirs: vote.peerEpoch, mine: currentEpoch});
+  if (vote.zxid === lastProcessed) return note('id');
+  return note(vote.zxid < lastProcessed ? '' : lastProcessed ? 'zxid' : 'history', {theirs, mine});
+}
