@@ -1,6 +1,7 @@
 /** How ZAB is drawn: votes as they change, phases, zxids as epoch and counter, the colours of a broadcast. */
 
-import {COUNTERS, board, epochOf, operations, zxidText} from './boards/zab.js';
+import {COUNTERS} from './boards/zab-phases.js';
+import {board, epochOf, operations, zxidText} from './boards/zab.js';
 import {situation} from './situations/zab.js';
 import {candidateHue, commandText} from './values.js';
 
@@ -57,7 +58,7 @@ export default base => ({
   }),
   /** A zxid does not say which entry it is: count those that the others have committed before this log's first. */
   logOffset(s, states) {
-    const first = s.snapshot?.zxid ? (s.log?.[0]?.zxid ?? 0) : 0;
+    const first = s.snapshot?.zxid ? (s.log?.[0]?.zxid ?? s.snapshot.zxid + 1) : 0;
     const isBefore = (/** @type {any} */ other, /** @type {number} */ zxid) =>
       zxid < first && zxid <= Math.max(other.committed, other.snapshot?.zxid ?? 0);
     return (

@@ -9,13 +9,15 @@ import {votersOf} from '../situations/zab.js';
  * A client's write, as its service knows it.
  * @typedef {object} Write
  * @property {string} client
- * @property {number} serial
+ * @property {number} [serial] its number, in the key-value store
+ * @property {number} [xid] its number, in ZooKeeper
  * @property {string} text
  * @property {(command: any) => boolean} is whether a transaction's command is this write
  * @property {'connecting'|'asked'|'replied'|'answered'} stage
  * @property {string} [error] with which it has failed
  */
 
+export const COUNTERS = 2 ** 32;
 const PHASES = ['election', 'discovery', 'synchronization', 'broadcast'];
 
 /** The server that leads the latest epoch, or is about to; '' if none does. @param {Moment} moment */
@@ -39,11 +41,10 @@ export function operationsOf(moment, writes) {
   const lookers = votersOf(moment).filter(id => moment.up.includes(id) && moment.state(id).role === 'looking');
   const isReplaced = serves && moment.largest(lookers) >= needOf(moment);
   const joins = serves && !isReplaced ? moment.up.flatMap(id => joining(moment, id, leader)) : [];
-  return [
-    ...election(moment, isReplaced ? '' : leader, lookers),
-    ...joins,
-    ...writes.map(one => write(moment, one, leader)),
-  ];
+  const all = [...election(moment, isReplaced ? '' : leader, lookers), ...writes.map(one => write(moment, one, leader))];
+  // In the order of the history: what is over and in no log is the oldest, what is open and in none the newest.
+  const place = (/** @type {Operation} */ {about, at, steps}) => about?.zxid ?? (at < steps.length ? Number.MAX_VALUE : 0);
+  return [...joins, ...all.sort((a, b) => place(a) - place(b))];
 }
 
 /** The candidate with the most votes among servers that look for a leader, and how many it has.
@@ -77,7 +78,8 @@ function election(moment, leader, lookers) {
   const round = leader ? s.round : Math.max(...lookers.map(id => moment.state(id).round ?? 0));
   const title = t('board.zab.election.title');
   const failed = at < 3 && moment.largest(votersOf(moment)) < need;
-  return [{key: `election ${round ?? 0}`, title, steps, at: at < 3 ? at : steps.length, failed, election: true}];
+  const about = at < 3 ? {} : {zxid: s.currentEpoch * COUNTERS};
+  return [{key: `election ${round ?? 0}`, title, steps, at: at < 3 ? at : steps.length, failed, election: true, about}];
 }
 
 /** A server that comes to an established leader goes through the same phases alone.
@@ -102,7 +104,7 @@ const RECENT_ENTRIES = 200;
 const zxidIn = (s, is) => s.log?.slice(-RECENT_ENTRIES).findLast((/** @type {any} */ txn) => txn.command && is(txn.command))?.zxid;
 
 /** @param {Moment} moment @param {Write} write @param {string} leader @returns {Operation} */
-function write(moment, {client, serial, text, is, stage, error}, leader) {
+function write(moment, {client, serial, xid, text, is, stage, error}, leader) {
   const {t} = moment.i18n;
   const s = moment.state(leader);
   const need = needOf(moment);
@@ -119,7 +121,7 @@ function write(moment, {client, serial, text, is, stage, error}, leader) {
     t('board.zab.write.committed'),
     error ? t('board.zab.write.refused', {error}) : t('board.zab.write.answered'),
   ];
-  const isStuck = at < 3 && (leader ? moment.reach(leader, votersOf(moment)).length : moment.largest(votersOf(moment))) < need;
-  const end = error ? {at: 4, failed: true} : {at, failed: isStuck};
-  return {key: `${client} ${serial}`, title: text, steps, ...end, client, serial, about: {zxid}};
+  const isStuck = at < 3 && (s.phase !== 'broadcast' || moment.reach(leader, votersOf(moment)).length < need);
+  const failed = isStuck || Boolean(error);
+  return {key: `${client} ${serial ?? xid}`, title: text, steps, at, failed, client, serial, about: {zxid}};
 }

@@ -2,14 +2,13 @@
 
 import {commandText} from '../values.js';
 import {commandWords, logsBoard} from './logs.js';
-import {leaderOf, operationsOf, voteOf} from './zab-phases.js';
+import {COUNTERS, leaderOf, operationsOf, voteOf} from './zab-phases.js';
 
 /** @import {Fields} from '../../types.js' */
 /** @import {Moment} from './moment.js' */
 /** @import {Board, BoardCell, Note, Operation, Row} from './types.js' */
 /** @typedef {{zxid: number, command: any}} Txn */
 
-export const COUNTERS = 2 ** 32;
 /** @param {number} zxid */
 export const epochOf = zxid => Math.floor(zxid / COUNTERS);
 /** A zxid as people say it: epoch.counter. @param {number} zxid */

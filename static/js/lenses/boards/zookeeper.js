@@ -29,7 +29,7 @@ function open(moment, client, s) {
   const isReplied = moment.flying.some(m => m.type === 'Reply' && m.dst === client && m.fields.xid === asked.xid);
   const stage = s.unsent?.includes(asked) ? 'connecting' : isReplied ? 'replied' : 'asked';
   const text = requestText(asked.operation, moment.i18n);
-  return [{client, serial: asked.xid, text, is: isRequest(s, asked.xid), stage}];
+  return [{client, xid: asked.xid, text, is: isRequest(s, asked.xid), stage}];
 }
 
 /** The last write that a client has got an answer to. It forgets its requests, so the trace and the logs tell.
@@ -48,5 +48,5 @@ function answered(moment, client) {
   const [op, ...path] = data.request.split(' ');
   const text = requestText({op, path: path.join(' ')}, moment.i18n);
   const error = data.error !== 'OK' || command.body?.txn === 'error' ? (errorName(command.body?.code) ?? data.error) : '';
-  return [{client, serial: command.cxid, text, is: isRequest(command, command.cxid), stage: 'answered', error}];
+  return [{client, xid: command.cxid, text, is: isRequest(command, command.cxid), stage: 'answered', error}];
 }
