@@ -30,6 +30,7 @@ const widthOf = (words, type) => (words ? textWidth(words, type) + 1.2 * type : 
 /** @param {Operation|null} operation @param {boolean} isPale @param {Area} area @param {number} type @returns {Shape} */
 export function phaseShapes(operation, isPale, {left, right, top}, type) {
   if (!operation) return ['g', {class: 'phases'}];
+  if (operation.failed) operation = {...operation, at: Math.min(operation.at, operation.steps.length - 1)}; // it can be over
   const words = wordsOf(operation, right - left, type);
   const [title, ...widths] = words.map((one, i) => (one || i ? widthOf(one, type) : 0));
   const spare = right - left - title - widths.reduce((sum, width) => sum + width, 0);

@@ -70,10 +70,10 @@ function election(moment, leader, lookers) {
   const at = leader ? Math.max(1, PHASES.indexOf(s.phase)) : 0;
   // One that has already settled on its leader still counts for it.
   const settled = moment.up.filter(id => moment.state(id).role === 'following' && moment.state(id).phase === 'discovery');
-  const [node, have] = tally(moment, [...lookers, ...settled]) ?? [];
+  const [node, have = 0] = tally(moment, [...lookers, ...settled]) ?? [];
   const acks = {discovery: s.epochAcks, synchronization: s.leaderAcks}[String(s.phase)];
   if (leader) steps[0] = t('board.zab.election.won', {node: leader});
-  else if (node) steps[0] = t('board.zab.election.tally', {node, have, need});
+  else if (node) steps[0] = t(have < need ? 'board.zab.election.tally' : 'board.zab.election.majority', {node, have, need});
   if (acks) steps[at] = t(`board.zab.${s.phase}.count`, {have: Math.max(1, acks.length), need});
   const round = leader ? s.round : Math.max(...lookers.map(id => moment.state(id).round ?? 0));
   const title = t('board.zab.election.title');
@@ -115,7 +115,7 @@ function write(moment, {client, serial, xid, text, is, stage, error}, leader) {
   const progress = !zxid ? 0 : zxid <= s.committed ? 3 : isLogged ? 2 : 1;
   const at = stage === 'answered' ? 5 : stage === 'replied' ? 4 : progress;
   const steps = [
-    t(stage === 'connecting' ? 'board.zab.write.session' : 'board.zab.write.forwarded'),
+    t(stage === 'connecting' ? 'board.zab.write.session' : 'board.zab.write.sent'),
     t('board.zab.write.proposed'),
     t(at === 2 && s.phase === 'broadcast' ? 'board.zab.write.acks.count' : 'board.zab.write.acks', {have, need}),
     t('board.zab.write.committed'),

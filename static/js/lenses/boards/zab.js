@@ -73,7 +73,8 @@ export function board(moment, followed, words) {
     };
   });
   const isCut = rows.some(row => Object.values(row.cells).some(cell => cell.look === 'doomed'));
-  return {...logs, rows, ...(isCut ? {remark: {text: t('board.zab.doomed', {leader}), tone: 'bad'}} : {})};
+  const notes = rows.some(row => row.note?.text) ? t(leader ? 'board.zab.notes' : 'board.zab.notes.votes') : '';
+  return {...logs, rows, notes, ...(isCut ? {remark: {text: t('board.zab.doomed', {leader}), tone: 'bad'}} : {})};
 }
 
 /** What a server that serves has in its database. @param {Moment} moment @param {Row} row @returns {Note|undefined} */
