@@ -44,6 +44,13 @@ export default function claims(frame) {
     'each cell is in that log': board.rows.every(({id, cells}) =>
       board.columns.every(({key}) => isCellTrue(cells[key], state(id), Number(key))),
     ),
+    'another entry is committed in the place of a doomed one': board.rows.every(({id, cells}) =>
+      Object.keys(cells).every(
+        key =>
+          cells[key].look !== 'doomed' ||
+          members.some(one => state(one).commitIndex >= key && entryAt(state(one), key)?.term !== entryAt(state(id), key).term),
+      ),
+    ),
     'the line is behind what is committed':
       !board.line || Number(board.line.after) === Math.min(committed, Number(board.columns.at(-1).key)),
     'so many logs have an entry': counted.every(({key, foot}) =>

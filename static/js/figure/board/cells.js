@@ -58,7 +58,8 @@ export function noteShapes({notes: title = ''}, {notes: {x, room}, rows, top, ty
   /** @type {Shape[]} */
   const notes = rows.flatMap(({row: {id, note, timer}, y}) => {
     if (!note) return timer === undefined ? [] : [timerShape(id, timer, {x, y, room, type})];
-    const lines = lineShapes({...note, sub: isTall || !note.text ? note.sub : ''}, {...place, y});
+    const hasRoom = !note.text || (isTall && textWidth(note.sub ?? '', type) < 1.07 * room);
+    const lines = lineShapes({...note, sub: hasRoom ? note.sub : ''}, {...place, y});
     return [['g', {key: `${id} ${note.text}`, class: 'board-note', 'data-label-of': id}, ...lines]];
   });
   return [['g', {key: 'title'}, ...lineShapes({text: title, tone: 'muted'}, {...place, y: top})], ...notes];

@@ -58,7 +58,7 @@ export function gridOf(board, area, type) {
 const headEm = ({kind}, wide) => (wide >= WIDE_EM ? 7.4 : wide >= 30 || kind !== 'logs' ? 6.3 : 4.5);
 
 /** Where space is short, only notes with a title stay. @param {Board} board @param {number} wide */
-const notesEm = ({notes}, wide) => (notes === undefined ? 0 : wide >= WIDE_EM ? 11 : notes ? Math.min(11, 0.36 * wide) : 0);
+const notesEm = ({notes}, wide) => (notes === undefined ? 0 : wide >= WIDE_EM ? 11 : notes ? Math.min(11, 0.32 * wide) : 0);
 
 /** Above nine, identical rows are one. The last row stands for all that are still left over. @param {Row[]} rows
  * @returns {{row: Row, others: string[]}[]} */

@@ -29,6 +29,13 @@ const inRole = (moment, ...roles) =>
 /** @param {Moment} moment @param {string} id */
 const reachesMajority = (moment, id) => moment.reach(id, votersOf(moment)).length >= majority(votersOf(moment));
 
+/** Whether a leader reaches a majority that is in no later term. @param {Moment} moment @param {Server|undefined} leader */
+function canCommit(moment, leader) {
+  const voters = votersOf(moment);
+  const reached = leader ? moment.reach(leader.id, voters) : [];
+  return reached.filter(id => moment.state(id).currentTerm <= leader?.s.currentTerm).length >= majority(voters);
+}
+
 /** @param {Moment} moment @returns {Operation[]} */
 export function operations(moment) {
   const leaders = inRole(moment, 'leader');
@@ -95,7 +102,7 @@ function ownEntry(moment, leader) {
       title: t(s.log[at].command ? 'board.raft.members' : 'board.raft.no-op'),
       steps: [t('board.raft.appends', {node: leader.id}), copies, t('board.raft.commit')],
       at: isDone ? 3 : 1,
-      failed: !isDone && !reachesMajority(moment, leader.id),
+      failed: !isDone && !canCommit(moment, leader),
       about: {index, leader: leader.id},
     },
   ];
@@ -123,7 +130,7 @@ function request(moment, client, leaders) {
       ...{key: `request ${client} ${serial}`, client, serial, steps},
       title: op.op === 'put' ? i18n.t('board.raft.write', {what: title}) : title,
       at: !pending ? steps.length : isOpen ? 1 : leader || isAnswered ? steps.length - 1 : 0,
-      failed: Boolean(pending) && !isAnswered && !(leader ? [leader] : leaders).some(({id}) => reachesMajority(moment, id)),
+      failed: Boolean(pending) && !isAnswered && !canCommit(moment, leader ?? leaders[0]),
       about: {index, leader: leader?.id},
     },
   ];
@@ -133,7 +140,7 @@ function request(moment, client, leaders) {
 export function board(moment, followed) {
   const {t} = moment.i18n;
   const {index = 0, leader = '', node = ''} = followed?.about ?? {};
-  const logs = logsBoard(moment, {lit: leader ? index : 0});
+  const logs = withDoomed(moment, logsBoard(moment, {lit: leader ? index : 0}));
   const deposed = inRole(moment, 'leader').slice(1);
   const rows = logs.rows.map(row => (deposed.some(({id}) => id === row.id) ? {...row, title: t('board.raft.old')} : row));
   if (followed?.election && followed.at < followed.steps.length) {
@@ -147,6 +154,19 @@ export function board(moment, followed) {
   const columns = logs.columns.map(column => (column.lit ? {...column, foot} : column));
   const isOld = termAt(s, index) !== s.currentTerm;
   return {...logs, rows, columns, ...(isOld ? {remark: {text: t('board.raft.copies.old'), tone: 'bad'}} : {})};
+}
+
+/** An entry can never be committed once another is committed at its index. @param {Moment} moment @param {Board} logs */
+function withDoomed({i18n}, logs) {
+  for (const {key} of logs.columns) {
+    const cells = logs.rows.flatMap(row => row.cells[key] ?? []);
+    const committed = cells.find(({look}) => look === 'solid');
+    for (const cell of cells.filter(({look, sub}) => committed && look === 'dashed' && sub !== committed.sub)) {
+      cell.look = 'doomed';
+      logs.remark = {text: i18n.t('board.raft.doomed'), tone: 'muted'};
+    }
+  }
+  return logs;
 }
 
 /** Its vote or its timer. Once somebody stands, the last entries, which voters compare, are lit.
