@@ -1,19 +1,13 @@
-/**
- * How atomic commitment is drawn, 2PC and 3PC alike: what came of the latest transaction in the middle, accounts in small
- * print, padlocks for what is locked, and the log with what is forced in solid cells.
- */
+/** How atomic commitment is drawn, 2PC and 3PC alike. Their board and phases are in boards/commit.js. */
 
+import {board, operations} from './boards/commit.js';
 import {invitation, invitations} from './invitations.js';
-import {isReady, refusal, refusalLook, transferring} from './money.js';
+import {isReady, refusal, refusalLook, sayAccount, transferParams, transferring} from './money.js';
 import {situation} from './situations/commit.js';
 import {limits} from './situations/transactions.js';
 
 /** @typedef {import('../types.js').Lens} Lens */
 /** @typedef {Record<string, any>} State */
-
-/** A space as wide as a figure: what counts on keeps its width. */
-const FIGURE = '\u2007',
-  LONGEST = 6;
 
 /** What fits into a cell. An election is its ballot. @type {Record<string, string>} */
 const SHORT = {start: 'st', yes: 'yes', precommit: 'pre', preabort: 'pab', commit: 'com', abort: 'abo', end: 'end'};
@@ -42,6 +36,8 @@ export function commitLens(base, tags, asks) {
     ...base,
     situation,
     limits,
+    board,
+    operations,
     decides: true,
     needsLeader: true,
     role: s =>
@@ -54,17 +50,6 @@ export function commitLens(base, tags, asks) {
     centre: s => DECIDED[s.states?.[latestTransaction(s)]] ?? '',
     ring: (_s, timers) => ['vote', 'ack', 'collect', 'decision', 'lock'].find(name => timers[name]) ?? '',
     rings: timer => timer !== 'resend',
-
-    votes: s =>
-      isVoting(s)
-        ? s.transactions[latestTransaction(s)][s.states[latestTransaction(s)] === 'p' ? 'prepared' : 'yes']
-        : null,
-    ballot: (m, s) =>
-      isVoting(s) &&
-      m.fields.txn === latestTransaction(s) &&
-      (m.fields.yes || (m.type === 'Ack' && s.states[m.fields.txn] === 'p'))
-        ? m.src
-        : '',
 
     entries: s => s.log ?? [],
     countLog: s => ({entries: s.log?.length ?? 0, commit: s.forced}), // its text says that they are on disk
@@ -85,27 +70,7 @@ export function commitLens(base, tags, asks) {
     /** The checkpoint is listed once there is one. */
     fields: ({checkpoint, ...fields}) => (checkpoint ? {...fields, checkpoint} : fields),
 
-    /** The balance. From the vote to the decision it has a padlock, and what it would become: that can still be undone. */
-    holding(s) {
-      const [[label, amount] = []] = Object.entries(s.accounts ?? {});
-      if (label === undefined) return null;
-      const change = promisesOf(s).get(label);
-      return {
-        label,
-        value: String(change?.before ?? amount),
-        locked: change ? `→ ${change.after}` : Boolean(s.locks?.[label]),
-        title: `${label} ${balance(s, label, amount)}`,
-      };
-    },
     waitsFor: (s, here) => silentCoordinator(base, s, here),
-    lines(s, here) {
-      const lines = Object.entries(s.accounts ?? {})
-        .slice(1)
-        .map(([account, amount]) => ({label: account, value: balance(s, account, amount)}));
-      return latestTransaction(s)
-        ? [...lines, {label: latestTransaction(s), value: [stateName(s), ...lockTime(base, s, here)].join(', ')}]
-        : lines;
-    },
     signs(s, {i18n}) {
       /** @type {import('../types.js').NodeSign[]} */
       const signs = Object.entries(s.locks ?? {}).map(([account, txn]) => ({
@@ -133,6 +98,14 @@ export function commitLens(base, tags, asks) {
     invitations: invitations([transfer, refuse, crashAfterVotes], transfer),
 
     messageKey: m => (m.type === 'Vote' ? `Vote.${m.fields.yes ? 'yes' : 'no'}` : base.messageKey(m)),
+    pill(m, i18n) {
+      const {amount, command, state} = m.fields;
+      const key = `pill.${base.described.words ?? base.service}.${[this.messageKey(m), state].filter(Boolean).join('.')}`;
+      const params = transferParams(Number(amount ?? command?.value));
+      const isSaid = i18n.has(key) && !(command && Number.isNaN(params.amount));
+      return isSaid ? i18n.t(key, params) : base.pill.call(this, m, i18n);
+    },
+    say: sayAccount(base),
   };
 }
 
@@ -162,25 +135,6 @@ const refuse = invitation(
   {isReady},
 );
 
-/**
- * For how long it has held its locks: they were taken (or after a crash, taken again) when the timer `alarm` was set. Once
- * that has fired, the moment is not known any more, only that it was longer ago.
- * @param {Lens} base @param {State} s @param {import('../types.js').Here} here @returns {string[]}
- */
-function lockTime({service, described}, s, {view, id, time, i18n}) {
-  if (!Object.keys(s.locks ?? {}).length) return [];
-  const alarm = view.nodes[id]?.services[service]?.timers.alarm;
-  if (alarm) {
-    const whole = Math.max(0, Math.floor((time - alarm[0]) / 1000)) * 1000;
-    return [i18n.t(`note.${service}.held`, {span: i18n.span(whole).padStart(LONGEST, FIGURE)})];
-  }
-  return [
-    i18n.t(`note.${service}.overdue`, {
-      span: String(described.options?.lockAlarm ?? '').replace(/\d(?=[a-zµ])/g, '$& '),
-    }),
-  ];
-}
-
 /** The coordinator, if a node that has promised to commit cannot hear from it what has been decided. @param {Lens} base @param {State} s
  * @param {import('../types.js').Here} here */
 function silentCoordinator({service}, s, {view, id}) {
@@ -197,32 +151,4 @@ function silentCoordinator({service}, s, {view, id}) {
 /** The transaction that a node is about: in doubt, else the last that it has heard of. @param {State} s @returns {string} */
 function latestTransaction(s) {
   return s.inDoubt?.[0] ?? Object.keys(s.states ?? {}).at(-1) ?? '';
-}
-
-/** What a node has promised to change and can still undo, by the account: its log says it.
- * @param {State} s @returns {Map<string, {before: number, after: number}>} */
-const promisesOf = s =>
-  new Map(
-    (s.log ?? [])
-      .filter((/** @type {any} */ r) => r.kind === 'yes' && s.inDoubt?.includes(r.txn))
-      .flatMap((/** @type {any} */ r) =>
-        (r.updates ?? []).map((/** @type {any} */ update) => [update.account, update]),
-      ),
-  );
-
-/** @param {State} s @param {string} account @param {any} amount */
-function balance(s, account, amount) {
-  const change = promisesOf(s).get(account);
-  return change ? `${change.before} → ${change.after}` : String(amount);
-}
-
-/** Whether the coordinator is counting. @param {State} s */
-function isVoting(s) {
-  const txn = latestTransaction(s);
-  return s.role === 'coordinator' && txn in (s.transactions ?? {}) && ['w', 'p'].includes(s.states[txn]);
-}
-
-/** Its last log record, as the log has it: `yes`, `precommit`, `commit`. @param {State} s */
-function stateName(s) {
-  return [...(s.log ?? [])].reverse().find(r => r.txn === latestTransaction(s) && r.kind !== 'elected')?.kind ?? 'q';
 }

@@ -34,3 +34,14 @@ export const refusalLook = ({type, fields}, says = true) =>
   says && (type !== 'ClientReply' || fields.status !== 'ok' || fields.result === 'committed')
     ? {}
     : {ok: false, color: 'abort'};
+
+/** A negative amount goes from B to A. @param {number} amount */
+export const transferParams = amount =>
+  amount < 0 ? {amount: -amount, from: 'B', to: 'A'} : {amount, from: 'A', to: 'B'};
+
+/** The account `book` is called the ledger, also before its balance. @param {import('../types.js').Lens} base
+ * @returns {import('../types.js').Lens['say']} */
+export const sayAccount = base => (name, value, i18n) =>
+  i18n && name.startsWith('account') && typeof value === 'string'
+    ? value.replace(/^book\b/, i18n.t('board.money.book'))
+    : base.say(name, value, i18n);

@@ -9,6 +9,7 @@ export function commandText(c) {
   if (c.op === 'add') return `${c.key}+${c.value}`;
   if (c.op === 'get') return `${c.key}?`;
   if (c.op === 'delete') return `${c.key}×`;
+  if (c.op === 'transfer' && c.value < 0) return `transfer ${-c.value} B→A`;
   return [c.op, c.key, c.value].filter(Boolean).join(' ');
 }
 

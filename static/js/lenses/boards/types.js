@@ -46,7 +46,23 @@
  * @property {string} [notes] the title over the rows' notes. With it, even an empty one, room is kept for them
  * @property {{after: string, text: string}} [line] drawn behind the column with this key: what is committed
  * @property {Note} [remark] under the rows
+ * @property {Lanes} [lanes] between the rows' heads and the columns
  */
+
+/**
+ * A node's part in the requests of a round, or in their replies.
+ * @typedef {object} LaneMark
+ * @property {'from'|'to'|'yes'|'no'|'asks'} sign it sends; it is sent to; it says yes, no, or that it does not know
+ * @property {'flying'|'lost'} [fate] of a message that has not arrived
+ * @property {boolean} [isAlone] it has decided so without a message
+ */
+
+/** Requests and their replies, by node. @typedef {{key: string, title: string, out: Record<string, LaneMark>, back: Record<string, LaneMark>}} Round */
+
+/** What a node goes through between two places in time: the requests of round i are at 2i, its replies at 2i + 1.
+ * @typedef {{id: string, look: 'queued'|'locked'|'ready'|'blocked'|'down', from: number, to: number, text: string}} LaneSpan */
+
+/** `present` is the index of the round that is lit, or -1. @typedef {{rounds: Round[], present: number, spans: LaneSpan[]}} Lanes */
 
 /**
  * An election, a write or a transaction.

@@ -1,0 +1,130 @@
+/**
+ * The lanes of a transaction. Time runs to the right in rounds of equal width. A round is two upright lines, its requests
+ * and their replies, with a mark on each lane that takes part: no two messages cross. Locks and crashes are bars.
+ */
+
+import {textWidth} from '../../core/widths.js';
+
+/** @import {Board, LaneMark, LaneSpan, Lanes} from '../../lenses/boards/types.js' */
+/** @typedef {[string, Record<string, any>, ...any[]]} Shape */
+/** @typedef {{free: {left: number, right: number}, rows: {row: {id: string}, y: number, height: number}[], top: number, type: number}} Grid */
+/** @typedef {ReturnType<typeof measure>} Measures */
+
+/** What is drawn in a mark of radius 10. @type {Record<string, string>} */
+const SIGNS = {
+  yes: 'M-4.5 .5l3 3.5 6-7.5',
+  no: 'M-4-4l8 8m0-8l-8 8',
+  asks: 'M-3.2-2.6a3.2 3.2 0 1 1 4.6 2.9q-1.4.6-1.4 1.9m0 3.4v.1',
+};
+
+/** @param {Board} board @param {Grid} grid @returns {Shape[]} */
+export function laneShapes({lanes}, grid) {
+  if (!lanes || !grid.rows.length || grid.free.right <= grid.free.left) return [];
+  const at = measure(lanes, grid);
+  const {left, right} = grid.free;
+  return [
+    ...headings(lanes, grid, at),
+    ...grid.rows.map(({row, y}) => shape('path', `lane ${row.id}`, 'lane', {d: `M${left} ${y}H${right}`})),
+    ...lanes.spans.flatMap((span, i) => bar(span, i, lanes, grid, at)),
+    ...lanes.rounds.flatMap(({key, out, back}, i) => [
+      ...line(`${key} out`, out, at.x(2 * i), at),
+      ...line(`${key} back`, back, at.x(2 * i + 1), at),
+    ]),
+  ];
+}
+
+/** @param {string} tag @param {string} key @param {string} name its class @param {Record<string, any>} attributes @param {...any} children @returns {Shape} */
+const shape = (tag, key, name, attributes, ...children) => [tag, {key, class: name, ...attributes}, ...children];
+
+/** @param {Lanes} lanes @param {Grid} grid */
+function measure({rounds}, {free, rows, type}) {
+  const width = (free.right - free.left) / Math.max(1, rounds.length);
+  const radius = Math.min(0.62 * type, 0.4 * rows[0].height, 0.23 * width);
+  const inset = Math.min(1.1 * type, width / 4);
+  const gap = Math.min(1.9 * type, width / 2);
+  const line = (/** @type {number} */ n) =>
+    Math.min(free.right, free.left + Math.floor(n / 2) * width + inset + (n % 2) * gap);
+  return {
+    width,
+    radius,
+    /** Of a place in time. @param {number} place */
+    x: place => line(Math.floor(place)) + (place % 1) * (line(Math.floor(place) + 1) - line(Math.floor(place))),
+    y: new Map(rows.map(({row, y}) => [row.id, y])),
+  };
+}
+
+/** The rounds' titles, and a tint behind the present one. Where they do not all fit, the latest is named.
+ * @param {Lanes} lanes @param {Grid} grid @param {Measures} at @returns {Shape[]} */
+function headings({rounds, present}, {free, rows, top, type}, {width}) {
+  const doAllFit = rounds.every(({title}) => textWidth(title, type) <= width - 4);
+  const latest = rounds.findLastIndex(({out, back}) => Object.keys({...out, ...back}).length);
+  const last = rows[rows.length - 1];
+  const y = top - 0.8 * type;
+  const tint = {x: free.left + present * width, y, width, height: last.y + last.height / 2 - y, rx: type / 2};
+  return [
+    ...(present < 0 ? [] : [shape('rect', 'present round', 'lane-present', tint)]),
+    ...rounds.flatMap(({key, title}, i) => {
+      const half = textWidth(title, type) / 2;
+      if (!(doAllFit || i === Math.max(0, latest)) || 2 * half > free.right - free.left) return [];
+      const x = Math.max(free.left + half, Math.min(free.right - half, free.left + (i + 0.5) * width));
+      const name = `lane-title${i === present ? ' present' : ''}`;
+      return [shape('text', `round ${key}`, name, {x, y: top, 'font-size': type}, title)];
+    }),
+  ];
+}
+
+/** With its word, where that fits between two lines. @param {LaneSpan} span @param {number} index @param {Lanes} lanes @param {Grid} grid
+ * @param {Measures} at @returns {Shape[]} */
+function bar({id, look, from, to, text}, index, {rounds, spans}, {rows, type}, at) {
+  const y = at.y.get(id);
+  const [left, right] = [at.x(from), at.x(to)];
+  if (y === undefined || right <= left) return [];
+  const key = `span ${id} ${spans.slice(0, index).filter(span => span.id === id).length}`;
+  const height = Math.min(1.5 * type, 0.8 * rows[0].height);
+  const lines = rounds.flatMap(({out, back}, i) =>
+    [out, back].flatMap((marks, k) => (Object.keys(marks).length ? [at.x(2 * i + k)] : [])),
+  );
+  const crossing = lines.filter(x => x > left - at.radius && x < right + at.radius);
+  const starts = [left, ...crossing.map(x => x + at.radius)];
+  const ends = [...crossing.map(x => x - at.radius), right];
+  const gap = starts.findIndex((x, i) => ends[i] - x >= textWidth(text, type) + 2);
+  const box = {x: left, y: y - height / 2, width: right - left, height, rx: Math.min(height / 4, (right - left) / 2)};
+  const shapes = [shape('rect', key, `lane-span ${look}`, box)];
+  if (gap < 0 || height < 1.15 * type) return shapes;
+  const place = {x: starts[gap] + 2 + textWidth(text, type) / 2, y, 'font-size': type};
+  return [...shapes, shape('text', `${key} word`, `lane-word ${look}`, place, text)];
+}
+
+/** One line for all messages: solid as far as one has arrived. @param {string} key @param {Record<string, LaneMark>} marks @param {number} x
+ * @param {Measures} at @returns {Shape[]} */
+function line(key, marks, x, at) {
+  const all = Object.entries(marks).flatMap(([id, mark]) => (at.y.has(id) ? [{...mark, id, y: Number(at.y.get(id))}] : []));
+  const joined = all.filter(mark => !mark.isAlone);
+  const arrived = joined.filter(mark => !mark.fate);
+  const source = all.find(mark => mark.sign !== 'to')?.y ?? -Infinity;
+  const stretch = (/** @type {string} */ name, /** @type {typeof all} */ some) => {
+    const ys = some.map(({y}) => y);
+    const d = `M${x} ${Math.min(...ys)}V${Math.max(...ys)}`;
+    return some.length > 1 ? [shape('path', `${key} ${name}`, `lane-line ${name}`, {d})] : [];
+  };
+  return [
+    ...(arrived.length < joined.length ? stretch('open', joined) : []),
+    ...stretch('arrived', arrived),
+    ...all.map(mark => {
+      const transform = `translate(${x} ${mark.y}) scale(${at.radius / 10})`;
+      const name = `lane-mark ${mark.sign} ${mark.fate ?? ''}`.trim();
+      return shape('g', `${key} ${mark.id}`, 'lane-at', {}, ['g', {class: name, transform}, ...sign(mark, mark.y < source)]);
+    }),
+  ];
+}
+
+/** @param {LaneMark} mark @param {boolean} isUpwards @returns {Shape[]} */
+function sign({sign: name, fate}, isUpwards) {
+  if (name === 'from') return [['circle', {r: 5}]];
+  if (name !== 'to')
+    return [
+      ['circle', {r: 10}],
+      ['path', {d: SIGNS[name]}],
+    ];
+  return [['path', {d: fate === 'lost' ? 'M-6-6L6 6M6-6L-6 6' : isUpwards ? 'M-7 6H7L0-7Z' : 'M-7-6H7L0 7Z'}]];
+}

@@ -1,0 +1,216 @@
+/** The board of 2PC and 3PC, and their phases: the lanes of one transaction, and what each node has of it on its disk. */
+
+import {bodyOf} from '../../core/events.js';
+import {transferParams} from '../money.js';
+import {lanesOf} from './rounds.js';
+import {Transaction, outcomeIn, transactionNames} from './transaction.js';
+
+/** @import {Fields} from '../../types.js' */
+/** @import {Moment} from './moment.js' */
+/** @import {Board, BoardCell, Note, Operation, Row} from './types.js' */
+/** @typedef {(key: string, params?: Fields) => string} Words */
+
+/** @param {Moment} moment @returns {Words} */
+const wordsOf = moment => (key, params) => moment.i18n.t(`board.commit.${key}`, params);
+
+/** @param {Moment} moment @param {Operation|null} followed @returns {Board} */
+export function board(moment, followed) {
+  const t = wordsOf(moment);
+  const doubted = moment.members.flatMap(id => moment.state(id).inDoubt ?? [])[0];
+  const tx = new Transaction(moment, followed?.about?.txn ?? doubted ?? transactionNames(moment).at(-1) ?? '');
+  const lanes = lanesOf(tx, t);
+  const isLit = followed && followed.at < followed.steps.length && (!followed.failed || tx.doubting.length);
+  return {
+    kind: 'lanes',
+    columns: [{key: 'disk', title: t('disk')}],
+    rows: moment.members.map(id => rowOf(tx, id, t)),
+    remark: remarkOn(tx, t),
+    lanes: isLit ? lanes : {...lanes, present: -1},
+  };
+}
+
+/** @param {Transaction} tx @param {string} id @param {Words} t @returns {Row} */
+function rowOf(tx, id, t) {
+  const rank = tx.participants.indexOf(id);
+  if (rank < 0) return {id, cells: {disk: coordinatorDisk(tx, t)}};
+  const account = ['A', 'B'][rank] ?? 'book';
+  const title = rank > 1 ? tx.moment.i18n.t('board.money.book') : t('account', {name: account});
+  return {id, title, sub: lockWords(tx.moment, id, t), cells: {disk: participantDisk(tx, id, account, t)}};
+}
+
+/** Whether it holds locks, and for how long: they were taken when the timer `alarm` was set. @param {Moment} moment @param {string} id @param {Words} t */
+function lockWords(moment, id, t) {
+  const {locks = {}, blocked, refusing} = moment.state(id);
+  if (!Object.keys(locks).length) return refusing ? t('refusing') : undefined;
+  const [since] = moment.view.nodes[id].services[moment.lens.service].timers.alarm ?? [];
+  const seconds = since === undefined ? 0 : Math.floor((moment.time - since) / 1e6);
+  return blocked && seconds > 0 ? t('blocked-for', {seconds}) : t(blocked ? 'span.blocked' : 'span.locked');
+}
+
+/** The records that a crash would leave, once the write that may be under way is done. @param {Moment} moment @param {string} id @returns {Fields[]} */
+function diskOf(moment, id) {
+  const {log = [], forced} = moment.state(id);
+  return moment.view.nodes[id].status === 'crashed' ? log : log.slice(0, forced);
+}
+
+/** The last word of the disk on a transaction. @param {Transaction} tx @param {string} id @returns {string} */
+function savedOf({moment, txn}, id) {
+  const kinds = diskOf(moment, id).flatMap(r => (r.txn === txn && r.kind in LOOKS ? [r.kind] : []));
+  return kinds.at(-1) ?? '';
+}
+
+/** @type {Record<string, Pick<BoardCell, 'look'|'colour'>>} */
+const LOOKS = {
+  yes: {look: 'dashed', colour: 'era-3'},
+  precommit: {look: 'dashed', colour: 'era-9'},
+  preabort: {look: 'dashed', colour: 'era-3'},
+  commit: {look: 'solid', colour: 'era-1'},
+  abort: {look: 'solid', colour: 'era-0'},
+};
+
+/** @param {Transaction} tx @param {string} id */
+const isWriting = ({moment}, id) => moment.view.nodes[id].services[moment.lens.service]?.busyUntil > 0;
+
+/** @param {Transaction} tx @param {Words} t @returns {BoardCell} */
+function coordinatorDisk(tx, t) {
+  const saved = savedOf(tx, tx.coordinator);
+  if (isWriting(tx, tx.coordinator)) return {text: t('saved.writing'), look: 'hollow'};
+  if (saved === 'precommit') return {text: t('saved.all-yes'), sub: t('saved.undecided'), ...LOOKS[saved]};
+  return saved ? {text: t(`saved.${saved}`), ...LOOKS[saved]} : {text: t('saved.undecided'), look: 'hollow'};
+}
+
+/** Money moves with the commit: until then the balance is the old one, with what it would become.
+ * @param {Transaction} tx @param {string} id @param {string} account @param {Words} t @returns {BoardCell} */
+function participantDisk(tx, id, account, t) {
+  const {moment} = tx;
+  const disk = diskOf(moment, id);
+  const yes = disk.findLast(r => r.kind === 'yes');
+  const update = yes?.updates?.find((/** @type {Fields} */ one) => one.account === account);
+  const outcome = outcomeIn(disk.filter(r => r.txn === yes?.txn));
+  const opening = account === 'book' ? 0 : moment.lens.described.options?.balance;
+  const balance =
+    update?.[outcome === 'commit' ? 'after' : 'before'] ?? moment.state(id).checkpoint?.accounts[account] ?? opening;
+  const isPromised = update && !outcome && yes?.txn === tx.txn;
+  const text = isPromised ? `${balance} → ${update.after}?` : String(balance);
+  const saved = savedOf(tx, id);
+  if (isWriting(tx, id)) return {text, sub: t('saved.writing'), look: 'hollow'};
+  if (!saved) return {text, look: 'hollow'};
+  const sub = t(`saved.${isPromised && tx.outcome(id) ? 'unsaved' : saved}`);
+  return {text, sub, brief: isPromised ? text : `${text} ${saved === 'commit' ? '✓' : '✗'}`, ...LOOKS[saved]};
+}
+
+/** What no single row shows. @param {Transaction} tx @param {Words} t @returns {Note|undefined} */
+function remarkOn(tx, t) {
+  const {moment} = tx;
+  const outcomes = moment.members.map(id => tx.outcome(id));
+  if (outcomes.includes('commit') && outcomes.includes('abort')) return {text: t('mixed'), tone: 'bad'};
+  if (tx.blocked.length) return {text: t('blocked'), tone: 'bad'};
+  const [{queue, inDoubt} = {}] = moment.members.map(id => moment.state(id)).filter(s => s.queue?.length);
+  return inDoubt?.length ? {text: t('queue', {txn: queue[0].txn, holder: inDoubt[0]}), tone: 'muted'} : undefined;
+}
+
+// -- phases ---------------------------------------------------------------------------------------------------
+
+/** @param {Moment} moment @returns {Operation[]} */
+export function operations(moment) {
+  const t = wordsOf(moment);
+  return transactionNames(moment).map(txn => {
+    const tx = new Transaction(moment, txn);
+    const {amount} = tx;
+    const {client, serial} = tx.records(tx.coordinator).find(r => r.client) ?? requestOf(tx);
+    const title = amount === undefined ? t('title.plain', {txn}) : t('title', {txn, ...transferParams(amount)});
+    return {key: txn, title, client, serial, about: {txn}, ...phasesOf(tx, t)};
+  });
+}
+
+/** Who has asked for it, where the coordinator has lost that in a crash. @param {Transaction} tx @returns {Fields} */
+function requestOf(tx) {
+  const sent = tx.isWhole && tx.moment.events.find(e => e.seq === tx.events[0].cause && e.kind === 'send');
+  return (sent && bodyOf.send(sent).fields.command) || {};
+}
+
+/** The phases that it has reached, then those that are to come. @param {Transaction} tx @param {Words} t
+ * @returns {Pick<Operation, 'steps'|'at'|'failed'>} */
+function phasesOf(tx, t) {
+  const {moment, coordinator, participants, hasThreePhases} = tx;
+  const decided = tx.outcome(coordinator);
+  const knowing = participants.filter(id => tx.outcome(id));
+  const detour = detourOf(tx, t);
+  const isHeard = participants.some(id => tx.records(id).length || tx.isQueued(id));
+  const isPrepared = moment.members.some(id => tx.has(id, 'precommit'));
+  const isWithout = !tx.doubting.length && knowing.length > 0 && !moment.state(coordinator).transactions?.[tx.txn];
+  const outcome = decided || (isWithout ? tx.outcome(knowing[0]) : '');
+  const end = endOf(tx, outcome, t);
+  const votes = votesOf(tx, t);
+  const preCommit = t('step.preCommit', {have: counted(tx, 'prepared', 'ack-counted'), of: participants.length});
+  /** Each with whether it has been reached. @type {[string|false, unknown][]} */
+  const phases = hasThreePhases
+    ? [
+        [votes, true],
+        [(tx.has(coordinator, 'precommit') || !(outcome || detour || isPrepared)) && preCommit, isPrepared],
+      ]
+    : [
+        [t('step.prepare'), true],
+        [votes, isHeard],
+        [Boolean(decided || !detour) && t(`step.decision.${decided || 'none'}`), decided],
+      ];
+  const isWaiting = tx.doubting.some(id => moment.state(id).asked || moment.state(id).blocked);
+  phases.push([detour, true], [end.text, outcome && !isWaiting]);
+  const shown = phases.filter(([text]) => text);
+  const steps = shown.map(([text]) => String(text));
+  if (end.isOver && end.isGood) return {steps, at: steps.length};
+  return {steps, at: shown.findLastIndex(([, isReached]) => isReached), failed: end.isOver || tx.blocked.length > 0};
+}
+
+/** How many answers the coordinator has counted. @param {Transaction} tx @param {string} field of its table @param {string} rule */
+function counted(tx, field, rule) {
+  const names = tx.moment.state(tx.coordinator).transactions?.[tx.txn]?.[field] ?? [];
+  const isForgotten = !tx.isWhole && field === 'prepared' && tx.outcome(tx.coordinator) === 'commit';
+  const logged = isForgotten ? tx.participants.filter(id => tx.has(id, 'precommit')) : [];
+  return Math.max(names.length, logged.length, tx.last(rule)?.have ?? 0);
+}
+
+/** @param {Transaction} tx @param {Words} t */
+function votesOf(tx, t) {
+  const key = tx.hasThreePhases ? 'step.canCommit' : 'step.votes';
+  const refused = tx.last('vote-refused');
+  if (refused) return t(`${key}.no`, refused);
+  const of = tx.participants.length;
+  const hasGoneOn = tx.has(tx.coordinator, 'precommit') || (!tx.isWhole && tx.has(tx.coordinator, 'commit'));
+  const have = tx.last('vote-counted')?.have ?? (hasGoneOn ? of : counted(tx, 'yes', 'vote-counted'));
+  return tx.isWhole || have || tx.moment.state(tx.coordinator).states?.[tx.txn] === 'w'
+    ? t(key, {have, of})
+    : t(`${key}.uncounted`);
+}
+
+/** Termination and recovery; '' where all goes by the coordinator's plan. @param {Transaction} tx @param {Words} t */
+function detourOf(tx, t) {
+  const {moment} = tx;
+  const node = tx.doubting.find(id => moment.state(id).election);
+  if (tx.blocked.length) return t('step.blocked');
+  if (node) {
+    const have = Object.keys(moment.state(node).election.reports).length;
+    return t('step.successor', {node, have, of: tx.participants.length});
+  }
+  const found = tx.rules.findLast(({rule}) => /^(timeout-|heuristic-[ca]|terminated-|ask-|recovered-un)/.test(rule));
+  if (found) return t(`step.${found.rule.split('-')[0]}`, found);
+  return tx.doubting.some(id => moment.state(id).asked) && t('step.ask');
+}
+
+/** The last phase: acknowledgements where the coordinator waits for them, else how many know the outcome.
+ * @param {Transaction} tx @param {string} outcome @param {Words} t */
+function endOf(tx, outcome, t) {
+  const {moment, coordinator, participants} = tx;
+  const {acks = true, presume} = moment.lens.described.options ?? {};
+  const of = participants.length;
+  const knowing = participants.filter(id => outcome && tx.outcome(id) === outcome).length;
+  const isMixed = Boolean(outcome) && participants.some(id => ![outcome, ''].includes(tx.outcome(id)));
+  const isWaitedFor = moment.up.includes(coordinator) && moment.state(coordinator).transactions?.[tx.txn];
+  const countsAcks = acks && !(outcome === 'abort' && presume === 'abort') && isWaitedFor;
+  const isOver = Boolean(outcome) && !countsAcks && !tx.doubting.length && !participants.some(id => tx.isQueued(id));
+  const have = countsAcks ? counted(tx, 'acked', 'acknowledged') : knowing;
+  const name = outcome === 'abort' ? 'abort' : tx.hasThreePhases ? 'doCommit' : 'commit';
+  const running = tx.hasThreePhases ? name : countsAcks || (acks && !outcome) ? 'acks' : 'told';
+  const key = isOver ? (isMixed ? 'mixed' : `${name}.over`) : running;
+  return {text: t(`step.${key}`, {have, of}), isOver, isGood: outcome === 'commit' && !isMixed};
+}

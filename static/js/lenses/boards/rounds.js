@@ -1,0 +1,263 @@
+/**
+ * The lanes of a transaction: its messages in rounds, and what each node goes through meanwhile. What is sent again adds
+ * a round only if it gets through for the first time, so that a long wait takes no more room than a short one.
+ */
+
+import {bodyOf, endedBy} from '../../core/events.js';
+
+/** @import {Event as TraceEvent, Fields} from '../../types.js' */
+/** @import {Lanes, LaneMark, LaneSpan, Round} from './types.js' */
+/** @import {Transaction} from './transaction.js' */
+/** @typedef {{src: string, dst: string, type: string, fields: Fields}} Sent */
+
+/** After this many µs a bar has grown through half of what is left of its round. */
+const HALF_WAY_US = 25_000;
+/** How far into its round, which is 2 long, a bar can grow. */
+const ROUND_END = 1.9;
+
+/** @type {Record<string, string>} */
+const ROUNDS = {
+  Prepare: 'prepare',
+  CanCommit: 'canCommit',
+  PreCommit: 'preCommit',
+  PreAbort: 'preAbort',
+  Commit: 'commit',
+  DoCommit: 'doCommit',
+  Abort: 'abort',
+  DecisionRequest: 'ask',
+  StateRequest: 'ask',
+};
+const DECISIONS = ['commit', 'doCommit', 'abort'];
+
+/** What a node goes through from a rule on. @type {Record<string, LaneSpan['look']|''>} */
+const SPANS = {
+  'waits-for-lock': 'queued',
+  'vote-yes': 'locked',
+  'recovered-in-doubt': 'locked',
+  prepared: 'ready',
+  'prepared-to-abort': 'locked',
+};
+const RELEASES = /^(committed|aborted|lock-timeout|vote-no-|abort-before-work|abort-for-peer|terminated-)/;
+const ALONE = /^(timeout|heuristic)-(commit|abort)/;
+
+/** @param {Transaction} tx @param {(key: string) => string} t @returns {Lanes} */
+export function lanesOf(tx, t) {
+  const story = new Story(tx);
+  if (tx.txn && !tx.isWhole) story.recall();
+  for (const e of tx.events) story.hear(e);
+  story.catchUp();
+  const now = story.placeAt(tx.moment.time);
+  const present = story.rounds.length - 1;
+  const rounds = [...story.rounds, ...story.ahead().map(name => emptyRound(name, name))];
+  return {
+    rounds: rounds.map(round => ({...round, title: t(`round.${round.title}`)})),
+    present,
+    spans: Object.entries(story.spans).flatMap(([id, spans]) =>
+      spans.flatMap(({look, from}, i) => {
+        const to = spans[i + 1]?.from ?? Math.max(from, now);
+        return look ? [{id, look, from, to, text: t(`span.${look}`)}] : [];
+      }),
+    ),
+  };
+}
+
+/** @param {string} key @param {string} title @returns {Round} */
+const emptyRound = (key, title) => ({key, title, out: {}, back: {}});
+
+class Story {
+  /** @param {Transaction} tx */
+  constructor(tx) {
+    this.tx = tx;
+    this.plan = tx.hasThreePhases ? ['canCommit', 'preCommit', 'doCommit'] : ['prepare', 'commit'];
+    /** Until they are translated, their titles are the names of `ROUNDS`. @type {Round[]} */
+    this.rounds = [];
+    /** @type {Record<string, {look: LaneSpan['look']|'', from: number}[]>} */
+    this.spans = {};
+    /** By their ids. @type {Map<number, Sent & {round?: Round}>} */
+    this.sent = new Map();
+    /** The round in which a node was last asked something. @type {Record<string, Round>} */
+    this.asked = {};
+    this.time = -Infinity;
+    /** The place of the latest line, and when it began. */
+    this.latest = {place: 0, time: -Infinity};
+  }
+
+  /** The round with this key; a new one goes behind the others. @param {string} key @param {string} [title] */
+  round(key, title = key) {
+    const known = this.rounds.find(round => round.key === key);
+    if (known) return known;
+    this.latest = {place: 2 * this.rounds.length, time: this.time};
+    this.rounds.push(emptyRound(key, title));
+    return this.rounds[this.rounds.length - 1];
+  }
+
+  /** @param {Round} round */
+  placeOf(round) {
+    return 2 * this.rounds.indexOf(round);
+  }
+
+  /** Behind the latest line, the further the longer nothing else has been sent. @param {number} time */
+  placeAt(time) {
+    const {place, time: since} = this.latest;
+    const left = place - (place % 2) + ROUND_END - place;
+    return place + left * (1 - HALF_WAY_US / (HALF_WAY_US + (since === -Infinity ? Infinity : time - since)));
+  }
+
+  /** @param {string} id @param {LaneSpan['look']|''} look @param {number} place */
+  turn(id, look, place) {
+    const spans = (this.spans[id] ??= []);
+    const last = spans.at(-1);
+    if (look !== (last?.look ?? '')) spans.push({look, from: Math.max(place, last?.from ?? 0)});
+  }
+
+  /** What the logs say of the time before the events that are known. */
+  recall() {
+    const {tx} = this;
+    const voted = tx.participants.filter(id => tx.has(id, 'yes'));
+    const ready = voted.filter(id => tx.records(id).some(r => r.kind === 'precommit' && !r.ballot));
+    for (const [i, ids] of [voted, ready].entries()) {
+      if (i && !ids.length) break;
+      const {out, back} = this.round(this.plan[i]);
+      out[tx.coordinator] = {sign: 'from'};
+      for (const id of ids) {
+        [out[id], back[id]] = [{sign: 'to'}, {sign: 'yes'}];
+        this.turn(id, i ? 'ready' : 'locked', 2 * i);
+      }
+    }
+    for (const id of tx.moment.members) {
+      const {status, since} = tx.moment.view.nodes[id];
+      if (status === 'crashed' && since < (tx.events[0]?.time ?? Infinity)) this.turn(id, 'down', this.latest.place + 1.3);
+    }
+  }
+
+  /** @param {TraceEvent} e */
+  hear(e) {
+    const isFirst = this.tx.isWhole && this.time === -Infinity;
+    this.time = e.time;
+    if (isFirst) this.begin();
+    if (e.kind === 'send') this.send(e.seq, {...bodyOf.send(e), src: e.node});
+    const ended = this.sent.get(endedBy(e));
+    const round = ended && this.arrive(ended, e.kind === 'deliver');
+    const place = round ? this.placeOf(round) : this.placeAt(e.time);
+    const isOpen = this.spans[e.node]?.at(-1)?.look || !this.rounds.some(({title}) => DECISIONS.includes(title));
+    if (e.kind === 'crash' && (isOpen || !this.tx.outcome(e.node) || e.node === this.tx.coordinator))
+      this.turn(e.node, 'down', place);
+    if (e.kind === 'restart') this.turn(e.node, '', place);
+    for (const [rule, data] of e.why) if (data.txn === this.tx.txn) this.apply(e.node, rule, place);
+  }
+
+  /** Who is down already is so from the start. */
+  begin() {
+    const {moment, events} = this.tx;
+    this.round(this.plan[0]);
+    for (const id of moment.members) {
+      const next = events.find(e => e.node === id && (e.kind === 'crash' || e.kind === 'restart'));
+      if (next ? next.kind === 'restart' : moment.view.nodes[id].status === 'crashed') this.turn(id, 'down', 0);
+    }
+  }
+
+  /** @param {string} id @param {string} rule @param {number} place */
+  apply(id, rule, place) {
+    const [, how, outcome] = ALONE.exec(rule) ?? [];
+    if (how) {
+      const round = this.round(how);
+      round.back[id] = {sign: outcome === 'commit' ? 'yes' : 'no', isAlone: true};
+      this.turn(id, '', this.placeOf(round) + 1);
+    } else if (rule in SPANS) this.turn(id, SPANS[rule], place);
+    else if (RELEASES.test(rule)) this.turn(id, '', place);
+  }
+
+  /** @param {number} id @param {Sent} m */
+  send(id, m) {
+    if (m.fields.txn !== this.tx.txn) return;
+    const name = ROUNDS[m.type];
+    this.sent.set(id, {...m, round: name ? this.request(m, name) : this.reply(m)});
+  }
+
+  /** @param {Sent} m @param {string} name @returns {Round|undefined} nothing for what has been sent before */
+  request({src, dst, fields}, name) {
+    const round = this.round(name !== 'ask' && fields.ballot ? `${name} of a successor` : name, name);
+    if (name !== 'ask' && (round.out[dst] || round !== this.rounds.at(-1))) return undefined;
+    round.out[src] = {sign: name === 'ask' ? 'asks' : 'from'};
+    if (round.out[dst]?.sign !== 'asks') round.out[dst] = {sign: 'to', fate: 'flying'};
+    return round;
+  }
+
+  /** @param {Sent} m */
+  reply({src, dst, type, fields}) {
+    const isDoubt = type === 'Uncertain' || type === 'StateReply';
+    const round = type === 'Vote' ? this.rounds[0] : isDoubt ? this.round('ask') : this.asked[src];
+    if (!round || (round.back[src] && round.back[src].sign !== 'to' && !round.back[src].fate)) return undefined;
+    const place = this.placeOf(round) + 1;
+    if (place > this.latest.place) this.latest = {place, time: this.time};
+    round.back[src] = {sign: isDoubt ? 'asks' : fields.yes === false ? 'no' : 'yes', fate: 'flying'};
+    round.back[dst] ??= {sign: 'to', fate: 'flying'};
+    return round;
+  }
+
+  /** @param {Sent & {round?: Round}} m @param {boolean} hasArrived @returns {Round|undefined} the round of a request that has arrived */
+  arrive(m, hasArrived) {
+    const name = ROUNDS[m.type];
+    const round = m.round ?? (name && hasArrived ? this.again(m, name) : undefined);
+    if (!round) return undefined;
+    const marks = name ? round.out : round.back;
+    if (marks[m.dst]?.sign === 'to' && marks[m.dst].fate) settle(marks[m.dst], hasArrived);
+    if (!name) settle(marks[m.src], hasArrived);
+    if (!name || !hasArrived) return undefined;
+    if (name !== 'ask') this.asked[m.dst] = round;
+    return round;
+  }
+
+  /** @param {Sent} m @param {string} name */
+  again({src, dst}, name) {
+    const hasHeard = (/** @type {Round} */ round) => round.title === name && round.out[dst] && !round.out[dst].fate;
+    if (this.rounds.some(hasHeard)) return undefined;
+    const round = this.round(`${name} again`, name);
+    round.out[src] ??= {sign: 'from'};
+    round.out[dst] = {sign: 'to'};
+    return round;
+  }
+
+  /** Each lane ends in what is so now, whatever the events have told. */
+  catchUp() {
+    const {tx} = this;
+    const told = tx.isWhole ? [] : tx.participants.filter(id => tx.outcome(id) && this.spans[id]?.at(-1)?.look);
+    for (const id of told) {
+      const round = this.round(tx.outcome(id) === 'abort' ? 'abort' : this.plan[this.plan.length - 1]);
+      round.out[id] = {sign: 'to'};
+      this.turn(id, '', this.placeOf(round));
+    }
+    for (const id of tx.txn ? tx.moment.members : []) {
+      const [look, last] = [this.lookOf(id), this.spans[id]?.at(-1)];
+      if (look === 'blocked' && last && last.look !== 'down' && last.look) last.look = look;
+      else this.turn(id, look, Math.min(this.placeAt(tx.moment.time), this.latest.place + 0.3));
+    }
+  }
+
+  /** @param {string} id @returns {LaneSpan['look']|''} */
+  lookOf(id) {
+    const {moment, txn} = this.tx;
+    const s = moment.state(id);
+    if (moment.view.nodes[id].status === 'crashed') return 'down';
+    if (this.tx.isQueued(id)) return 'queued';
+    if (!Object.values(s.locks ?? {}).includes(txn)) return '';
+    return s.blocked ? 'blocked' : s.states[txn] === 'p' ? 'ready' : 'locked';
+  }
+
+  /** The rounds that are still to come if all goes well. */
+  ahead() {
+    const {tx, rounds, plan} = this;
+    const names = rounds.map(({title}) => title);
+    if (names.some(name => DECISIONS.includes(name) || name === 'timeout')) return [];
+    if (tx.txn && tx.participants.every(id => tx.outcome(id)) && !tx.moment.state(tx.coordinator).transactions?.[tx.txn])
+      return [];
+    if (names.includes('ask')) return [];
+    return plan.filter(name => !names.includes(name)).map(name => (name === 'commit' ? 'decision' : name));
+  }
+}
+
+/** @param {LaneMark} mark @param {boolean} hasArrived */
+function settle(mark, hasArrived) {
+  if (hasArrived) delete mark.fate;
+  else if (mark.fate) mark.fate = 'lost';
+}
