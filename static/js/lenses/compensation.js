@@ -1,7 +1,7 @@
 /** What the pictures of TCC and sagas share: accounts without locks, a coordinator, and participants that may fail. */
 
 import {invitation, invitations} from './invitations.js';
-import {isReady, refusal, refusalLook, transferring} from './money.js';
+import {isReady, refusal, refusalLook, sayAccount, transferring} from './money.js';
 import {limits} from './situations/transactions.js';
 
 /** @typedef {import('../types.js').Lens} Lens */
@@ -16,6 +16,7 @@ import {limits} from './situations/transactions.js';
  */
 export function compensationLens(base, free, answer, outcome) {
   const transfer = transferring(free);
+  const say = sayAccount(base);
   return {
     ...base,
     limits,
@@ -25,12 +26,13 @@ export function compensationLens(base, free, answer, outcome) {
     majority: () => 0,
     letter: s => (s.role === 'coordinator' ? 'C' : 'P'),
     ring: (_s, timers) => (timers.try ? 'try' : ''),
-    holding(s) {
-      const [[label, account] = []] = Object.entries(s.accounts ?? {});
-      return label === undefined
-        ? null
-        : {label, value: String(free(account)), locked: false, title: `${label} ${free(account)}`};
+    holding(s, here) {
+      const [[name, account] = []] = Object.entries(s.accounts ?? {});
+      if (name === undefined) return null;
+      const label = say('account', name, here?.i18n);
+      return {label, value: String(free(account)), locked: false, title: `${label} ${free(account)}`};
     },
+    say,
     signs(s, {i18n}) {
       const came = outcome(s);
       /** @type {NodeSign[]} */ const signs = came ? [{sign: came, title: ''}] : []; // its small print says it

@@ -11,6 +11,8 @@ const decides = (p, pic) => {
   const {id, s} = pic.all.find(one => one.s.role === 'coordinator');
   return !pic.runs(id) || is(p.txn, 'a')(s);
 };
+/** Sentences call the account `book` the ledger. */
+const stored = words => words.replace(/ledger|账簿/g, 'book');
 const locked = s => Object.keys(s.locks ?? {});
 const amounts = pic =>
   [...new Set(pic.running.flatMap(({s}) => Object.entries(s.accounts ?? {}).map(([name, it]) => `${name} ${it}`)))];
@@ -28,7 +30,7 @@ const doubt = (p, pic) => ({
     names(p.nodes),
     undecided(p.txn, pic).filter(id => !pic.near(id).includes(p.coordinator)),
   ),
-  'these are locked': names(p.accounts).every(name => pic.running.some(({s}) => locked(s).includes(name))),
+  'these are locked': names(stored(p.accounts)).every(name => pic.running.some(({s}) => locked(s).includes(name))),
 });
 const down = (p, pic) => ({'the coordinator is down': !pic.runs(p.coordinator)});
 const away = (p, pic) => ({
@@ -98,17 +100,17 @@ export const COMMIT = {
     'the other is out of reach': !pic.near(p.node).includes(p.coordinator),
   }),
   'commit.line': (p, pic) => ({
-    'it is locked': pic.state(p.node).locks[p.account] === p.holder,
+    'it is locked': pic.state(p.node).locks[stored(p.account)] === p.holder,
     'one waits': pic.state(p.node).queue.some(next => (next.txn ?? next) === p.txn),
   }),
   'commit.committed': (p, pic) => ({
     'all know': pic.running.every(({s}) => is(p.txn, 'c')(s)),
-    'they have that': same(p.accounts.split(/, |、/), amounts(pic)),
+    'they have that': same(stored(p.accounts).split(/, |、/), amounts(pic)),
   }),
   'commit.aborted': (p, pic) => ({
     'nobody has committed': nobodyHas(p.txn, pic, 'c'),
     'nobody is in doubt': !undecided(p.txn, pic).length,
-    'they have that': same(p.accounts.split(/, |、/), amounts(pic)),
+    'they have that': same(stored(p.accounts).split(/, |、/), amounts(pic)),
   }),
   'commit.committed.some': (p, pic) => ({
     'it is committed': pic.running.some(({s}) => is(p.txn, 'c')(s)),
