@@ -102,8 +102,7 @@ function participantDisk(tx, id, account, t) {
 /** What no single row shows. @param {Transaction} tx @param {Words} t @returns {Note|undefined} */
 function remarkOn(tx, t) {
   const {moment} = tx;
-  const outcomes = moment.members.map(id => tx.outcome(id));
-  if (outcomes.includes('commit') && outcomes.includes('abort')) return {text: t('mixed'), tone: 'bad'};
+  if (tx.isMixed) return {text: t('mixed'), tone: 'bad'};
   if (tx.blocked.length) return {text: t('blocked'), tone: 'bad'};
   const [{queue, inDoubt} = {}] = moment.members.map(id => moment.state(id)).filter(s => s.queue?.length);
   return inDoubt?.length ? {text: t('queue', {txn: queue[0].txn, holder: inDoubt[0]}), tone: 'muted'} : undefined;
@@ -140,7 +139,7 @@ function phasesOf(tx, t) {
   const isPrepared = moment.members.some(id => tx.has(id, 'precommit'));
   const isWithout = !tx.doubting.length && knowing.length > 0 && !moment.state(coordinator).transactions?.[tx.txn];
   const outcome = decided || (isWithout ? tx.outcome(knowing[0]) : '');
-  const end = endOf(tx, outcome, t);
+  const end = endOf(tx, outcome, Boolean(detour), t);
   const votes = votesOf(tx, t);
   const preCommit = t('step.preCommit', {have: counted(tx, 'prepared', 'ack-counted'), of: participants.length});
   /** Each with whether it has been reached. @type {[string|false, unknown][]} */
@@ -155,7 +154,7 @@ function phasesOf(tx, t) {
         [Boolean(decided || !detour) && t(`step.decision.${decided || 'none'}`), decided],
       ];
   const isWaiting = tx.doubting.some(id => moment.state(id).asked || moment.state(id).blocked);
-  phases.push([detour, true], [end.text, outcome && !isWaiting]);
+  phases.push([detour, true], [end.text, end.isOver || (outcome && !isWaiting)]);
   const shown = phases.filter(([text]) => text);
   const steps = shown.map(([text]) => String(text));
   if (end.isOver && end.isGood) return {steps, at: steps.length};
@@ -192,25 +191,27 @@ function detourOf(tx, t) {
     const have = Object.keys(moment.state(node).election.reports).length;
     return t('step.successor', {node, have, of: tx.participants.length});
   }
-  const found = tx.rules.findLast(({rule}) => /^(timeout-|heuristic-[ca]|terminated-|ask-|recovered-un)/.test(rule));
-  if (found) return t(`step.${found.rule.split('-')[0]}`, found);
-  return tx.doubting.some(id => moment.state(id).asked) && t('step.ask');
+  const found = tx.rules.findLast(({rule}) => /^(timeout-|heuristic-[ca]|terminated-|recovered-un)/.test(rule));
+  if (found) return t(`step.${/^(timeout|heur)/.test(found.rule) ? tx.whyAlone(found.node) : found.rule.split('-')[0]}`, found);
+  const hasAsked = tx.last('ask-coordinator', 'ask-peers', 'ask-all') || tx.doubting.some(id => moment.state(id).asked);
+  return hasAsked ? t('step.ask') : '';
 }
 
 /** The last phase: acknowledgements where the coordinator waits for them, else how many know the outcome.
- * @param {Transaction} tx @param {string} outcome @param {Words} t */
-function endOf(tx, outcome, t) {
+ * @param {Transaction} tx @param {string} outcome @param {boolean} isOffPlan @param {Words} t */
+function endOf(tx, outcome, isOffPlan, t) {
+  if (tx.isMixed) return {text: t('step.mixed'), isOver: true, isGood: false};
   const {moment, coordinator, participants} = tx;
   const {acks = true, presume} = moment.lens.described.options ?? {};
   const of = participants.length;
-  const knowing = participants.filter(id => outcome && tx.outcome(id) === outcome).length;
-  const isMixed = Boolean(outcome) && participants.some(id => ![outcome, ''].includes(tx.outcome(id)));
+  const knowing = participants.filter(id => tx.outcome(id) && (outcome || isOffPlan)).length;
   const isWaitedFor = moment.up.includes(coordinator) && moment.state(coordinator).transactions?.[tx.txn];
-  const countsAcks = acks && !(outcome === 'abort' && presume === 'abort') && isWaitedFor;
+  const countsAcks = acks && !(outcome === 'abort' && presume === 'abort') && isWaitedFor && outcome;
   const isOver = Boolean(outcome) && !countsAcks && !tx.doubting.length && !participants.some(id => tx.isQueued(id));
   const have = countsAcks ? counted(tx, 'acked', 'acknowledged') : knowing;
-  const name = outcome === 'abort' ? 'abort' : tx.hasThreePhases ? 'doCommit' : 'commit';
-  const running = tx.hasThreePhases ? name : countsAcks || (acks && !outcome) ? 'acks' : 'told';
-  const key = isOver ? (isMixed ? 'mixed' : `${name}.over`) : running;
-  return {text: t(`step.${key}`, {have, of}), isOver, isGood: outcome === 'commit' && !isMixed};
+  const name = outcome === 'abort' ? 'abort' : 'doCommit';
+  const isAsPlanned = countsAcks || !(outcome || isOffPlan);
+  const running = !isAsPlanned ? 'told' : tx.hasThreePhases ? name : acks ? 'acks' : 'told';
+  const key = isOver ? `${outcome}.over` : running;
+  return {text: t(`step.${key}`, {have, of}), isOver, isGood: outcome === 'commit'};
 }

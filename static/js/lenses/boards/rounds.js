@@ -38,7 +38,7 @@ const SPANS = {
   'prepared-to-abort': 'locked',
 };
 const RELEASES = /^(committed|aborted|lock-timeout|vote-no-|abort-before-work|abort-for-peer|terminated-)/;
-const ALONE = /^(timeout|heuristic)-(commit|abort)/;
+const ALONE = /^(?:timeout|heuristic)-(commit|abort)/;
 
 /** @param {Transaction} tx @param {(key: string) => string} t @returns {Lanes} */
 export function lanesOf(tx, t) {
@@ -158,9 +158,9 @@ class Story {
 
   /** @param {string} id @param {string} rule @param {number} place */
   apply(id, rule, place) {
-    const [, how, outcome] = ALONE.exec(rule) ?? [];
-    if (how) {
-      const round = this.round(how);
+    const [, outcome] = ALONE.exec(rule) ?? [];
+    if (outcome) {
+      const round = this.round(this.tx.whyAlone(id));
       round.back[id] = {sign: outcome === 'commit' ? 'yes' : 'no', isAlone: true};
       this.turn(id, '', this.placeOf(round) + 1);
     } else if (rule in SPANS) this.turn(id, SPANS[rule], place);

@@ -73,6 +73,16 @@ export class Transaction {
     return this.participants.filter(id => this.has(id, 'yes') && !this.outcome(id));
   }
 
+  /** Whether some have committed it and others have aborted it. */
+  get isMixed() {
+    return new Set(this.moment.members.map(id => this.outcome(id)).filter(Boolean)).size > 1;
+  }
+
+  /** Why a node has decided by itself: an operator has told it to, or its time was up. @param {string} id */
+  whyAlone(id) {
+    return this.records(id).some(r => r.byHand) ? 'heuristic' : 'timeout';
+  }
+
   get blocked() {
     return this.doubting.filter(id => this.moment.state(id).blocked);
   }
