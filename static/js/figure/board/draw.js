@@ -3,13 +3,14 @@
 import {columnShapes, earlierShapes, footShapes, noteShapes} from './cells.js';
 import {gridOf} from './grid.js';
 import {cutShapes, headShapes} from './heads.js';
+import {laneShapes} from './lanes.js';
 
 /** @import {Board} from '../../lenses/boards/types.js' */
 /** @import {Grid} from './grid.js' */
 /** @import {Shape} from './shapes.js' */
 
 /** What a kind of board draws besides rows and columns. @type {Record<string, (board: Board, grid: Grid) => (Shape|null)[]>} */
-const PAINTERS = {};
+const PAINTERS = {lanes: laneShapes};
 
 /** @param {Board} board whose rows have their heads (heads.js) @param {import('./parts.js').Area} area @param {number} type
  * @param {import('../../types.js').I18n} i18n @param {boolean} [hasDiscs] @returns {{grid: Grid, shapes: Shape[]}} */

@@ -6,8 +6,8 @@
 import {textWidth} from '../../core/widths.js';
 
 /** @import {Board, LaneMark, LaneSpan, Lanes} from '../../lenses/boards/types.js' */
-/** @typedef {[string, Record<string, any>, ...any[]]} Shape */
-/** @typedef {{free: {left: number, right: number}, rows: {row: {id: string}, y: number, height: number}[], top: number, type: number}} Grid */
+/** @import {Shape} from './shapes.js' */
+/** @import {Grid} from './grid.js' */
 /** @typedef {ReturnType<typeof measure>} Measures */
 
 /** What is drawn in a mark of radius 10. @type {Record<string, string>} */

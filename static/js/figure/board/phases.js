@@ -9,13 +9,15 @@ import {lineShapes} from './shapes.js';
 /** @import {Shape} from './shapes.js' */
 
 /** @param {Operation} operation @param {number} i */
-const lookOf = ({at, failed}, i) => (i < at ? 'done' : i > at ? 'later' : failed ? 'failed' : 'present');
+const lookOf = ({at, failed, steps}, i) =>
+  failed && i === Math.min(at, steps.length - 1) ? 'failed' : i < at ? 'done' : i > at ? 'later' : 'present';
 
 /** Where space is short, the phases farthest from the present one lose their words first, and then the title goes.
  * @param {Operation} operation @param {number} room @param {number} type @returns {string[]} the title and the phases */
-function wordsOf({title, steps, at}, room, type) {
+function wordsOf(operation, room, type) {
+  const {title, steps, at} = operation;
   const present = Math.min(at, steps.length - 1);
-  const words = [title, ...steps.map((step, i) => (i < at ? `✓ ${step}` : step))];
+  const words = [title, ...steps.map((step, i) => (lookOf(operation, i) === 'done' ? `✓ ${step}` : step))];
   const farthest = [...steps.keys()].filter(i => i !== present).sort((a, b) => Math.abs(b - present) - Math.abs(a - present) || a - b);
   for (const i of [...farthest, -1]) {
     if (words.reduce((sum, one) => sum + widthOf(one, type), 0) <= room) break;

@@ -1,7 +1,6 @@
 /** The board of 2PC and 3PC, and their phases: the lanes of one transaction, and what each node has of it on its disk. */
 
 import {bodyOf} from '../../core/events.js';
-import {transferParams} from '../money.js';
 import {lanesOf} from './rounds.js';
 import {Transaction, outcomeIn, transactionNames} from './transaction.js';
 
@@ -19,7 +18,7 @@ export function board(moment, followed) {
   const doubted = moment.members.flatMap(id => moment.state(id).inDoubt ?? [])[0];
   const tx = new Transaction(moment, followed?.about?.txn ?? doubted ?? transactionNames(moment).at(-1) ?? '');
   const lanes = lanesOf(tx, t);
-  const isLit = followed && followed.at < followed.steps.length && (!followed.failed || tx.doubting.length);
+  const isLit = followed && followed.at < followed.steps.length;
   return {
     kind: 'lanes',
     columns: [{key: 'disk', title: t('disk')}],
@@ -115,10 +114,8 @@ export function operations(moment) {
   const t = wordsOf(moment);
   return transactionNames(moment).map(txn => {
     const tx = new Transaction(moment, txn);
-    const {amount} = tx;
     const {client, serial} = tx.records(tx.coordinator).find(r => r.client) ?? requestOf(tx);
-    const title = amount === undefined ? t('title.plain', {txn}) : t('title', {txn, ...transferParams(amount)});
-    return {key: txn, title, client, serial, about: {txn}, ...phasesOf(tx, t)};
+    return {key: txn, title: t('title', {txn}), client, serial, about: {txn}, ...phasesOf(tx, t)};
   });
 }
 
@@ -157,8 +154,8 @@ function phasesOf(tx, t) {
   phases.push([detour, true], [end.text, end.isOver || (outcome && !isWaiting)]);
   const shown = phases.filter(([text]) => text);
   const steps = shown.map(([text]) => String(text));
-  if (end.isOver && end.isGood) return {steps, at: steps.length};
-  return {steps, at: shown.findLastIndex(([, isReached]) => isReached), failed: end.isOver || tx.blocked.length > 0};
+  if (end.isOver) return {steps, at: steps.length, failed: !end.isGood};
+  return {steps, at: shown.findLastIndex(([, isReached]) => isReached), failed: tx.blocked.length > 0};
 }
 
 /** How many answers the coordinator has counted. @param {Transaction} tx @param {string} field of its table @param {string} rule */

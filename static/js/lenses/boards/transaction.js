@@ -91,11 +91,4 @@ export class Transaction {
   isQueued(id) {
     return this.moment.state(id).states?.[this.txn] === 'q';
   }
-
-  /** What goes from A to B, where somebody still knows it. @returns {number|undefined} */
-  get amount() {
-    const [update] = this.participants.flatMap(id => this.records(id).flatMap(r => r.updates ?? []));
-    if (update) return (update.after - update.before) * (update.account === 'A' ? -1 : 1);
-    return this.last('begin')?.amount;
-  }
 }

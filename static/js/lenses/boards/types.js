@@ -71,7 +71,7 @@
  * @property {string} title
  * @property {string[]} steps its phases, with their counts
  * @property {number} at the index of the present phase; `steps.length` once it is over
- * @property {boolean} [failed] it has ended at the present phase, or cannot get past it
+ * @property {boolean} [failed] it has ended at the present phase, or cannot get past it; once it is over, it has ended badly
  * @property {boolean} [election]
  * @property {string} [client] who has asked for it
  * @property {number} [serial] the number of that client's request
