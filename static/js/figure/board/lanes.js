@@ -66,7 +66,7 @@ function headings({rounds, present}, {free, rows, top, type}, {width}) {
     ...rounds.flatMap(({key, title}, i) => {
       const half = textWidth(title, type) / 2;
       if (!(doAllFit || i === Math.max(0, latest)) || 2 * half > free.right - free.left) return [];
-      const x = Math.max(free.left + half, Math.min(free.right - half, free.left + (i + 0.5) * width));
+      const x = Math.min(free.right - half, free.left + i * width + half + Math.max(0, Math.min(0.5 * type, width / 2 - half)));
       const name = `lane-title${i === present ? ' present' : ''}`;
       return [shape('text', `round ${key}`, name, {x, y: top, 'font-size': type}, title)];
     }),
@@ -91,7 +91,7 @@ function bar({id, look, from, to, text}, index, {rounds, spans}, {rows, type}, a
   const box = {x: left, y: y - height / 2, width: right - left, height, rx: Math.min(height / 4, (right - left) / 2)};
   const shapes = [shape('rect', key, `lane-span ${look}`, box)];
   if (gap < 0 || height < 1.15 * type) return shapes;
-  const place = {x: starts[gap] + 2 + textWidth(text, type) / 2, y, 'font-size': type};
+  const place = {x: Math.min(starts[gap] + 0.3 * type + textWidth(text, type) / 2, (starts[gap] + ends[gap]) / 2), y, 'font-size': type};
   return [...shapes, shape('text', `${key} word`, `lane-word ${look}`, place, text)];
 }
 
@@ -109,7 +109,7 @@ function line(key, marks, x, at) {
   };
   return [
     ...(arrived.length < joined.length ? stretch('open', joined) : []),
-    ...stretch('arrived', arrived),
+    ...stretch('arrived', arrived.some(mark => mark.sign === 'to') ? arrived : []),
     ...all.map(mark => {
       const transform = `translate(${x} ${mark.y}) scale(${at.radius / 10})`;
       const name = `lane-mark ${mark.sign} ${mark.fate ?? ''}`.trim();

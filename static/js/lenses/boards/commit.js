@@ -31,10 +31,11 @@ export function board(moment, followed) {
 /** @param {Transaction} tx @param {string} id @param {Words} t @returns {Row} */
 function rowOf(tx, id, t) {
   const rank = tx.participants.indexOf(id);
-  if (rank < 0) return {id, cells: {disk: coordinatorDisk(tx, t)}};
+  const isDown = !tx.moment.up.includes(id); // then that takes the place of its title
+  if (rank < 0) return {id, sub: isDown ? tx.moment.i18n.t('role.coordinator') : undefined, cells: {disk: coordinatorDisk(tx, t)}};
   const account = ['A', 'B'][rank] ?? 'book';
   const title = rank > 1 ? tx.moment.i18n.t('board.money.book') : t('account', {name: account});
-  return {id, title, sub: lockWords(tx.moment, id, t), cells: {disk: participantDisk(tx, id, account, t)}};
+  return {id, title, sub: isDown ? title : lockWords(tx.moment, id, t), cells: {disk: participantDisk(tx, id, account, t)}};
 }
 
 /** Whether it holds locks, and for how long: they were taken when the timer `alarm` was set. @param {Moment} moment @param {string} id @param {Words} t */
@@ -137,8 +138,10 @@ function phasesOf(tx, t) {
   const isWithout = !tx.doubting.length && knowing.length > 0 && !moment.state(coordinator).transactions?.[tx.txn];
   const outcome = decided || (isWithout ? tx.outcome(knowing[0]) : '');
   const end = endOf(tx, outcome, Boolean(detour), t);
-  const votes = votesOf(tx, t);
-  const preCommit = t('step.preCommit', {have: counted(tx, 'prepared', 'ack-counted'), of: participants.length});
+  const isUncounted = Boolean(detour) && !decided;
+  const votes = votesOf(tx, isUncounted, t);
+  const have = counted(tx, 'precommit', isUncounted || (!tx.isWhole && Boolean(decided)));
+  const preCommit = t('step.preCommit', {have, of: participants.length});
   /** Each with whether it has been reached. @type {[string|false, unknown][]} */
   const phases = hasThreePhases
     ? [
@@ -158,25 +161,25 @@ function phasesOf(tx, t) {
   return {steps, at: shown.findLastIndex(([, isReached]) => isReached), failed: tx.blocked.length > 0};
 }
 
-/** How many answers the coordinator has counted. @param {Transaction} tx @param {string} field of its table @param {string} rule */
-function counted(tx, field, rule) {
+/** Where the coordinator's table has the answers that lead to a record, and the rule that counts one. */
+const COUNTS = {yes: ['yes', 'vote-counted'], precommit: ['prepared', 'ack-counted'], end: ['acked', 'acknowledged']};
+
+/** How many answers the coordinator has counted. Where it counts no more, how many participants have given one.
+ * @param {Transaction} tx @param {keyof COUNTS} kind @param {boolean} isUncounted */
+function counted(tx, kind, isUncounted) {
+  if (isUncounted) return tx.participants.filter(id => tx.records(id).some(r => r.kind === kind && !r.ballot)).length;
+  const [field, rule] = COUNTS[kind];
   const names = tx.moment.state(tx.coordinator).transactions?.[tx.txn]?.[field] ?? [];
-  const isForgotten = !tx.isWhole && field === 'prepared' && tx.outcome(tx.coordinator) === 'commit';
-  const logged = isForgotten ? tx.participants.filter(id => tx.has(id, 'precommit')) : [];
-  return Math.max(names.length, logged.length, tx.last(rule)?.have ?? 0);
+  return Math.max(names.length, tx.last(rule)?.have ?? 0);
 }
 
-/** @param {Transaction} tx @param {Words} t */
-function votesOf(tx, t) {
+/** @param {Transaction} tx @param {boolean} isUncounted @param {Words} t */
+function votesOf(tx, isUncounted, t) {
   const key = tx.hasThreePhases ? 'step.canCommit' : 'step.votes';
   const refused = tx.last('vote-refused');
-  if (refused) return t(`${key}.no`, refused);
-  const of = tx.participants.length;
-  const hasGoneOn = tx.has(tx.coordinator, 'precommit') || (!tx.isWhole && tx.has(tx.coordinator, 'commit'));
-  const have = tx.last('vote-counted')?.have ?? (hasGoneOn ? of : counted(tx, 'yes', 'vote-counted'));
-  return tx.isWhole || have || tx.moment.state(tx.coordinator).states?.[tx.txn] === 'w'
-    ? t(key, {have, of})
-    : t(`${key}.uncounted`);
+  const isForgotten = !tx.isWhole && tx.moment.state(tx.coordinator).states?.[tx.txn] !== 'w';
+  const have = counted(tx, 'yes', isUncounted || isForgotten);
+  return refused ? t(`${key}.no`, refused) : t(key, {have, of: tx.participants.length});
 }
 
 /** Termination and recovery; '' where all goes by the coordinator's plan. @param {Transaction} tx @param {Words} t */
@@ -205,7 +208,7 @@ function endOf(tx, outcome, isOffPlan, t) {
   const isWaitedFor = moment.up.includes(coordinator) && moment.state(coordinator).transactions?.[tx.txn];
   const countsAcks = acks && !(outcome === 'abort' && presume === 'abort') && isWaitedFor && outcome;
   const isOver = Boolean(outcome) && !countsAcks && !tx.doubting.length && !participants.some(id => tx.isQueued(id));
-  const have = countsAcks ? counted(tx, 'acked', 'acknowledged') : knowing;
+  const have = countsAcks ? counted(tx, 'end', false) : knowing;
   const name = outcome === 'abort' ? 'abort' : 'doCommit';
   const isAsPlanned = countsAcks || !(outcome || isOffPlan);
   const running = !isAsPlanned ? 'told' : tx.hasThreePhases ? name : acks ? 'acks' : 'told';

@@ -36,6 +36,8 @@ const SPANS = {
   'recovered-in-doubt': 'locked',
   prepared: 'ready',
   'prepared-to-abort': 'locked',
+  blocked: 'blocked',
+  'no-quorum': 'blocked',
 };
 const RELEASES = /^(committed|aborted|lock-timeout|vote-no-|abort-before-work|abort-for-peer|terminated-)/;
 const ALONE = /^(?:timeout|heuristic)-(commit|abort)/;
@@ -179,7 +181,7 @@ class Story {
     const round = this.round(name !== 'ask' && fields.ballot ? `${name} of a successor` : name, name);
     if (name !== 'ask' && (round.out[dst] || round !== this.rounds.at(-1))) return undefined;
     round.out[src] = {sign: name === 'ask' ? 'asks' : 'from'};
-    if (round.out[dst]?.sign !== 'asks') round.out[dst] = {sign: 'to', fate: 'flying'};
+    round.out[dst] ??= {sign: 'to', fate: 'flying'};
     return round;
   }
 
@@ -190,7 +192,8 @@ class Story {
     if (!round || (round.back[src] && round.back[src].sign !== 'to' && !round.back[src].fate)) return undefined;
     const place = this.placeOf(round) + 1;
     if (place > this.latest.place) this.latest = {place, time: this.time};
-    round.back[src] = {sign: isDoubt ? 'asks' : fields.yes === false ? 'no' : 'yes', fate: 'flying'};
+    const sign = isDoubt ? 'asks' : fields.yes === false ? 'no' : round.title === 'abort' ? 'from' : 'yes';
+    round.back[src] = {sign, fate: 'flying'};
     round.back[dst] ??= {sign: 'to', fate: 'flying'};
     return round;
   }
@@ -203,9 +206,16 @@ class Story {
     const marks = name ? round.out : round.back;
     if (marks[m.dst]?.sign === 'to' && marks[m.dst].fate) settle(marks[m.dst], hasArrived);
     if (!name) settle(marks[m.src], hasArrived);
+    if (marks[m.dst]?.fate === 'lost') this.wasDownAt(m.dst, this.placeOf(round) + (name ? 0 : 1));
     if (!name || !hasArrived) return undefined;
     if (name !== 'ask') this.asked[m.dst] = round;
     return round;
+  }
+
+  /** A crash stands before the line of a message that it has lost, though that left earlier. @param {string} id @param {number} place */
+  wasDownAt(id, place) {
+    const [last, before] = [this.spans[id]?.at(-1), this.spans[id]?.at(-2)];
+    if (last?.look === 'down') last.from = Math.max(before?.from ?? 0, Math.min(last.from, place - 0.5));
   }
 
   /** @param {Sent} m @param {string} name */
@@ -227,11 +237,8 @@ class Story {
       round.out[id] = {sign: 'to'};
       this.turn(id, '', this.placeOf(round));
     }
-    for (const id of tx.txn ? tx.moment.members : []) {
-      const [look, last] = [this.lookOf(id), this.spans[id]?.at(-1)];
-      if (look === 'blocked' && last && last.look !== 'down' && last.look) last.look = look;
-      else this.turn(id, look, Math.min(this.placeAt(tx.moment.time), this.latest.place + 0.3));
-    }
+    const place = Math.min(this.placeAt(tx.moment.time), this.latest.place + 0.3);
+    for (const id of tx.txn ? tx.moment.members : []) this.turn(id, this.lookOf(id), place);
   }
 
   /** @param {string} id @returns {LaneSpan['look']|''} */
