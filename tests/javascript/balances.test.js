@@ -1,21 +1,58 @@
-/** What a participant shows of its accounts: money moves with the commit, not with the vote. */
+/** What the board of 2PC shows of a participant's disk: money moves with the commit, not with the vote. */
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
+import {catalogue} from '../judge/theatre.js';
+import {I18n} from '../../static/js/core/i18n.js';
+import commit from '../../static/js/lenses/2pc.js';
 import {baseLens} from '../../static/js/lenses/base.js';
-import {commitLens} from '../../static/js/lenses/commit.js';
+import {Moment} from '../../static/js/lenses/boards/moment.js';
 
-const lens = commitLens(baseLens('2pc', {}, undefined), {}, []);
+const lens = commit(baseLens('2pc', {options: {balance: 5000}}));
+const i18n = new I18n('en', {load: async () => catalogue('en')});
+await i18n.ready();
+
 const yes = {kind: 'yes', txn: 't1', updates: [{account: 'A', before: 5000, after: 4000}]};
+const voted = {log: [yes], forced: 1, locks: {A: 't1'}, inDoubt: ['t1'], states: {t1: 'w'}};
+const node = (state, status = 'up') => ({status, since: 0, services: {'2pc': {state, timers: {alarm: [0, 1e7]}}}});
+
+/** As somebody sees it who has just come, and knows no events. */
+function boardOf(n2) {
+  const view = {seq: 9, nodes: {n1: node({log: []}, 'crashed'), n2}, messages: {}, network: {cut: []}};
+  const moment = new Moment(view, lens, 3_200_000, i18n, {range: () => []});
+  return lens.board(moment, lens.operations(moment)[0]);
+}
+
+function diskOf(n2) {
+  const {text, sub} = boardOf(n2).rows[1].cells.disk;
+  return [text, sub];
+}
 
 test('until the commit, a balance is the old one, with what it would become', () => {
-  const voted = {accounts: {A: 4000}, locks: {A: 't1'}, inDoubt: ['t1'], states: {t1: 'w'}, log: [yes]};
-  const {value, locked, title} = lens.holding(voted);
-  assert.deepEqual([value, locked, title], ['5000', '→ 4000', 'A 5000 → 4000']);
+  assert.deepEqual(diskOf(node(voted)), ['5000 → 4000?', 'voted yes']);
+  assert.deepEqual(diskOf(node({log: [yes]}, 'crashed')), ['5000 → 4000?', 'voted yes']);
 });
 
 test('after it, the balance is the new one', () => {
-  const log = [yes, {kind: 'commit', txn: 't1'}];
-  const {value, locked} = lens.holding({accounts: {A: 4000}, locks: {}, inDoubt: [], states: {t1: 'c'}, log});
-  assert.deepEqual([value, locked], ['4000', false]);
+  assert.deepEqual(diskOf(node({log: [yes, {kind: 'commit', txn: 't1'}], forced: 2})), ['4000', 'committed']);
+});
+
+test('an abort that is not forced is not on the disk', () => {
+  assert.deepEqual(diskOf(node({log: [yes, {kind: 'abort', txn: 't1'}], forced: 1})), ['5000 → 4000?', 'not updated']);
+});
+
+test('a long wait is told from the logs', () => {
+  const {lanes, rows, remark} = boardOf(node({...voted, blocked: true}));
+  assert.deepEqual(lanes.rounds[0].back, {n2: {sign: 'yes'}});
+  assert.deepEqual(
+    lanes.spans.map(({id, look}) => `${id} ${look}`),
+    ['n2 locked', 'n2 blocked', 'n1 down'],
+  );
+  assert.deepEqual([rows[1].sub, remark.tone], ['blocked 3 s', 'bad']);
+});
+
+test('no message speaks of a negative amount', () => {
+  const said = (type, fields) => lens.pill({type, fields}, i18n);
+  assert.equal(said('Prepare', {txn: 't1', amount: -100}), 'prepare: move 100?');
+  assert.equal(said('ClientRequest', {command: {op: 'transfer', value: '-100'}}), 'move 100 B → A');
 });

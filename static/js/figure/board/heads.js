@@ -39,7 +39,14 @@ export function headShapes(grid, i18n, hasDiscs) {
     return [
       'g',
       {key: id, class: `board-head ${status} ${standing}`, 'data-label-of': id},
-      ['g', {}, ...lineShapes({text: isBrief ? '' : title, sub: second}, {...head, y, type, anchor: 'start'})],
+      [
+        'g',
+        {},
+        ...lineShapes(
+          isBrief && row.brief && !others.length ? {text: row.brief} : {text: isBrief ? '' : title, sub: second},
+          {...head, y, type, anchor: 'start'},
+        ),
+      ],
       hasDiscs ? discShape(id, standing, y, grid) : null,
     ];
   });
@@ -69,6 +76,12 @@ export function cutShapes({rows, card, type}) {
     ]);
   return rows.map(({y, height}, i) => [
     'rect',
-    {class: `board-side side-${sides[i] % 3}`, x: card.left + 1, y: y - height / 2 + 2, width: 0.3 * type, height: height - 4},
+    {
+      class: `board-side side-${sides[i] % 3}`,
+      x: card.left + 1,
+      y: y - height / 2 + 2,
+      width: 0.3 * type,
+      height: height - 4,
+    },
   ]);
 }

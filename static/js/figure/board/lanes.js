@@ -10,6 +10,9 @@ import {textWidth} from '../../core/widths.js';
 /** @import {Grid} from './grid.js' */
 /** @typedef {ReturnType<typeof measure>} Measures */
 
+/** The least width of a round, once there are more than three. */
+const ROUND_EM = 4;
+
 /** What is drawn in a mark of radius 10. @type {Record<string, string>} */
 const SIGNS = {
   yes: 'M-4.5 .5l3 3.5 6-7.5',
@@ -18,10 +21,11 @@ const SIGNS = {
 };
 
 /** @param {Board} board @param {Grid} grid @returns {Shape[]} */
-export function laneShapes({lanes}, grid) {
-  if (!lanes || !grid.rows.length || grid.free.right <= grid.free.left) return [];
-  const at = measure(lanes, grid);
+export function laneShapes(board, grid) {
   const {left, right} = grid.free;
+  if (!board.lanes || !grid.rows.length || right <= left) return [];
+  const lanes = latest(board.lanes, Math.max(3, Math.floor((right - left) / (ROUND_EM * grid.type))));
+  const at = measure(lanes, grid);
   return [
     ...headings(lanes, grid, at),
     ...grid.rows.map(({row, y}) => shape('path', `lane ${row.id}`, 'lane', {d: `M${left} ${y}H${right}`})),
@@ -36,6 +40,17 @@ export function laneShapes({lanes}, grid) {
 /** @param {string} tag @param {string} key @param {string} name its class @param {Record<string, any>} attributes @param {...any} children @returns {Shape} */
 const shape = (tag, key, name, attributes, ...children) => [tag, {key, class: name, ...attributes}, ...children];
 
+/** The oldest rounds give way. @param {Lanes} lanes @param {number} most @returns {Lanes} */
+function latest({rounds, present, spans}, most) {
+  const gone = Math.max(0, rounds.length - most);
+  const moved = (/** @type {number} */ place) => (place < 2 * gone ? -1 : place - 2 * gone);
+  return {
+    rounds: rounds.slice(gone),
+    present: present - gone,
+    spans: spans.map(span => ({...span, from: moved(span.from), to: moved(span.to)})),
+  };
+}
+
 /** @param {Lanes} lanes @param {Grid} grid */
 function measure({rounds}, {free, rows, type}) {
   const width = (free.right - free.left) / Math.max(1, rounds.length);
@@ -43,7 +58,7 @@ function measure({rounds}, {free, rows, type}) {
   const inset = Math.min(1.1 * type, width / 4);
   const gap = Math.min(1.9 * type, width / 2);
   const line = (/** @type {number} */ n) =>
-    Math.min(free.right, free.left + Math.floor(n / 2) * width + inset + (n % 2) * gap);
+    n < 0 ? free.left : Math.min(free.right, free.left + Math.floor(n / 2) * width + inset + (n % 2) * gap);
   return {
     width,
     radius,
@@ -57,7 +72,7 @@ function measure({rounds}, {free, rows, type}) {
  * @param {Lanes} lanes @param {Grid} grid @param {Measures} at @returns {Shape[]} */
 function headings({rounds, present}, {free, rows, top, type}, {width}) {
   const doAllFit = rounds.every(({title}) => textWidth(title, type) <= width - 4);
-  const latest = rounds.findLastIndex(({out, back}) => Object.keys({...out, ...back}).length);
+  const newest = rounds.findLastIndex(({out, back}) => Object.keys({...out, ...back}).length);
   const last = rows[rows.length - 1];
   const y = top - 0.8 * type;
   const tint = {x: free.left + present * width, y, width, height: last.y + last.height / 2 - y, rx: type / 2};
@@ -65,8 +80,11 @@ function headings({rounds, present}, {free, rows, top, type}, {width}) {
     ...(present < 0 ? [] : [shape('rect', 'present round', 'lane-present', tint)]),
     ...rounds.flatMap(({key, title}, i) => {
       const half = textWidth(title, type) / 2;
-      if (!(doAllFit || i === Math.max(0, latest)) || 2 * half > free.right - free.left) return [];
-      const x = Math.min(free.right - half, free.left + i * width + half + Math.max(0, Math.min(0.5 * type, width / 2 - half)));
+      if (!(doAllFit || i === Math.max(0, newest)) || 2 * half > free.right - free.left) return [];
+      const x = Math.min(
+        free.right - half,
+        free.left + i * width + half + Math.max(0, Math.min(0.5 * type, width / 2 - half)),
+      );
       const name = `lane-title${i === present ? ' present' : ''}`;
       return [shape('text', `round ${key}`, name, {x, y: top, 'font-size': type}, title)];
     }),
@@ -91,14 +109,20 @@ function bar({id, look, from, to, text}, index, {rounds, spans}, {rows, type}, a
   const box = {x: left, y: y - height / 2, width: right - left, height, rx: Math.min(height / 4, (right - left) / 2)};
   const shapes = [shape('rect', key, `lane-span ${look}`, box)];
   if (gap < 0 || height < 1.15 * type) return shapes;
-  const place = {x: Math.min(starts[gap] + 0.3 * type + textWidth(text, type) / 2, (starts[gap] + ends[gap]) / 2), y, 'font-size': type};
+  const place = {
+    x: Math.min(starts[gap] + 0.3 * type + textWidth(text, type) / 2, (starts[gap] + ends[gap]) / 2),
+    y,
+    'font-size': type,
+  };
   return [...shapes, shape('text', `${key} word`, `lane-word ${look}`, place, text)];
 }
 
 /** One line for all messages: solid as far as one has arrived. @param {string} key @param {Record<string, LaneMark>} marks @param {number} x
  * @param {Measures} at @returns {Shape[]} */
 function line(key, marks, x, at) {
-  const all = Object.entries(marks).flatMap(([id, mark]) => (at.y.has(id) ? [{...mark, id, y: Number(at.y.get(id))}] : []));
+  const all = Object.entries(marks).flatMap(([id, mark]) =>
+    at.y.has(id) ? [{...mark, id, y: Number(at.y.get(id))}] : [],
+  );
   const joined = all.filter(mark => !mark.isAlone);
   const arrived = joined.filter(mark => !mark.fate);
   const source = all.find(mark => mark.sign !== 'to')?.y ?? -Infinity;
@@ -113,7 +137,11 @@ function line(key, marks, x, at) {
     ...all.map(mark => {
       const transform = `translate(${x} ${mark.y}) scale(${at.radius / 10})`;
       const name = `lane-mark ${mark.sign} ${mark.fate ?? ''}`.trim();
-      return shape('g', `${key} ${mark.id}`, 'lane-at', {}, ['g', {class: name, transform}, ...sign(mark, mark.y < source)]);
+      return shape('g', `${key} ${mark.id}`, 'lane-at', {}, [
+        'g',
+        {class: name, transform},
+        ...sign(mark, mark.y < source),
+      ]);
     }),
   ];
 }

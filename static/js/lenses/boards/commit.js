@@ -32,10 +32,17 @@ export function board(moment, followed) {
 function rowOf(tx, id, t) {
   const rank = tx.participants.indexOf(id);
   const isDown = !tx.moment.up.includes(id); // then that takes the place of its title
-  if (rank < 0) return {id, sub: isDown ? tx.moment.i18n.t('role.coordinator') : undefined, cells: {disk: coordinatorDisk(tx, t)}};
+  if (rank < 0)
+    return {id, sub: isDown ? tx.moment.i18n.t('role.coordinator') : undefined, cells: {disk: coordinatorDisk(tx, t)}};
   const account = ['A', 'B'][rank] ?? 'book';
   const title = rank > 1 ? tx.moment.i18n.t('board.money.book') : t('account', {name: account});
-  return {id, title, sub: isDown ? title : lockWords(tx.moment, id, t), cells: {disk: participantDisk(tx, id, account, t)}};
+  return {
+    id,
+    title,
+    brief: title,
+    sub: isDown ? title : lockWords(tx.moment, id, t),
+    cells: {disk: participantDisk(tx, id, account, t)},
+  };
 }
 
 /** Whether it holds locks, and for how long: they were taken when the timer `alarm` was set. @param {Moment} moment @param {string} id @param {Words} t */
@@ -192,7 +199,8 @@ function detourOf(tx, t) {
     return t('step.successor', {node, have, of: tx.participants.length});
   }
   const found = tx.rules.findLast(({rule}) => /^(timeout-|heuristic-[ca]|terminated-|recovered-un)/.test(rule));
-  if (found) return t(`step.${/^(timeout|heur)/.test(found.rule) ? tx.whyAlone(found.node) : found.rule.split('-')[0]}`, found);
+  if (found)
+    return t(`step.${/^(timeout|heur)/.test(found.rule) ? tx.whyAlone(found.node) : found.rule.split('-')[0]}`, found);
   const hasAsked = tx.last('ask-coordinator', 'ask-peers', 'ask-all') || tx.doubting.some(id => moment.state(id).asked);
   return hasAsked ? t('step.ask') : '';
 }

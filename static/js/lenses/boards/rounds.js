@@ -40,6 +40,7 @@ const SPANS = {
   'no-quorum': 'blocked',
 };
 const RELEASES = /^(committed|aborted|lock-timeout|vote-no-|abort-before-work|abort-for-peer|terminated-)/;
+const VOTES = /^(vote-yes|vote-no-|lock-timeout)/;
 const ALONE = /^(?:timeout|heuristic)-(commit|abort)/;
 
 /** @param {Transaction} tx @param {(key: string) => string} t @returns {Lanes} */
@@ -128,7 +129,8 @@ class Story {
     }
     for (const id of tx.moment.members) {
       const {status, since} = tx.moment.view.nodes[id];
-      if (status === 'crashed' && since < (tx.events[0]?.time ?? Infinity)) this.turn(id, 'down', this.latest.place + 1.3);
+      if (status === 'crashed' && since < (tx.events[0]?.time ?? Infinity))
+        this.turn(id, 'down', this.latest.place + 1.3);
     }
   }
 
@@ -161,12 +163,13 @@ class Story {
   /** @param {string} id @param {string} rule @param {number} place */
   apply(id, rule, place) {
     const [, outcome] = ALONE.exec(rule) ?? [];
+    const from = VOTES.test(rule) ? Math.min(place, 1) : place; // a late vote, too, is on the line of the votes
     if (outcome) {
       const round = this.round(this.tx.whyAlone(id));
       round.back[id] = {sign: outcome === 'commit' ? 'yes' : 'no', isAlone: true};
       this.turn(id, '', this.placeOf(round) + 1);
-    } else if (rule in SPANS) this.turn(id, SPANS[rule], place);
-    else if (RELEASES.test(rule)) this.turn(id, '', place);
+    } else if (rule in SPANS) this.turn(id, SPANS[rule], from);
+    else if (RELEASES.test(rule)) this.turn(id, '', from);
   }
 
   /** @param {number} id @param {Sent} m */
@@ -256,7 +259,11 @@ class Story {
     const {tx, rounds, plan} = this;
     const names = rounds.map(({title}) => title);
     if (names.some(name => DECISIONS.includes(name) || name === 'timeout')) return [];
-    if (tx.txn && tx.participants.every(id => tx.outcome(id)) && !tx.moment.state(tx.coordinator).transactions?.[tx.txn])
+    if (
+      tx.txn &&
+      tx.participants.every(id => tx.outcome(id)) &&
+      !tx.moment.state(tx.coordinator).transactions?.[tx.txn]
+    )
       return [];
     if (names.includes('ask')) return [];
     return plan.filter(name => !names.includes(name)).map(name => (name === 'commit' ? 'decision' : name));

@@ -33,6 +33,7 @@
  * @property {Record<string, BoardCell>} cells by the key of their column
  * @property {string} [title] in place of its role
  * @property {string} [sub] in place of its term
+ * @property {string} [brief] in place of `sub` where its head has one line
  * @property {string} [earlier] said in place of cells where all of them lie before the columns shown
  * @property {Note} [note] at the end of the row
  * @property {number} [timer] a bar at the end of the row, filled from 0 to 1
