@@ -1,8 +1,9 @@
 /** How single-decree Paxos is drawn: an acceptor by its promise and what it accepted, a proposer by its ballot, anybody by what it learned. */
 
+import {board, operations} from './boards/paxos.js';
 import {requestInvitation, crashOne, cut, invitation, invitations} from './invitations.js';
 import {limits, situation} from './situations/paxos.js';
-import {eraNumber, orderHue, shortText} from './values.js';
+import {COLOUR_WORDS, eraNumber, namedHue, shortText, valueHue} from './values.js';
 
 /** @typedef {Record<string, any>} State */
 
@@ -11,6 +12,8 @@ export default base => ({
   ...base,
   situation,
   limits,
+  board,
+  operations,
   decides: true,
 
   /** What it is busy with as a proposer; else the role that has most to say. */
@@ -31,40 +34,29 @@ export default base => ({
       : '';
   },
   centre: s => s.learned ?? '',
-  /** Whoever has learned or accepted a value has its colour, so that one sees what a new proposer must take over. */
+  /** Whoever has learned or accepted a value has its colour, so that one sees what a new proposer must take over. Yellow is darker under white words. */
   tint(s) {
     const value = s.learned ?? s.accepted?.value;
-    return value ? (TINTS[value] ?? hueOf(value)) : '';
+    return value ? valueHue(value).replace(/^ack$/, 'ack-line') : '';
   },
 
   ring: (s, timers) => (s.phase !== 'idle' && timers.retry ? 'retry' : ''),
   rings: timer => timer === 'retry',
 
-  votes: s => (s.phase === 'prepare' ? Object.keys(s.promises ?? {}) : s.phase === 'accept' ? voters(s) : null),
-  ballot: (m, s) => (WAITS_FOR[s.phase] === m.type && isSameBallot(m.fields.ballot, s.ballot) ? m.src : ''),
-
-  lines(s, {i18n}) {
-    const lines = [];
-    if (s.accepted)
-      lines.push({
-        label: i18n.t('note.paxos.accepted'),
-        value: `${shortText(s.accepted.ballot)} ${s.accepted.value}`,
-        era: s.accepted.ballot.round,
-      });
-    if (proposes(s) && s.promised?.round && !isSameBallot(s.promised, s.ballot))
-      lines.push({label: i18n.t('note.paxos.has-promised'), value: shortText(s.promised), era: s.promised.round});
-    if (proposes(s) && s.value !== null) lines.push({label: i18n.t('note.paxos.proposes'), value: s.value});
-    return lines;
-  },
+  /** What a student who plays this acceptor must know, where no board is shown. */
+  lines: ({accepted}, {i18n}) =>
+    accepted ? [{label: i18n.t('note.paxos.accepted'), value: `${shortText(accepted.ballot)} ${accepted.value}`}] : [],
 
   /** What brings a value has its colour, so that two proposals are told apart on their way. */
   message(m) {
-    const value = m.fields.value ?? m.fields.accepted?.value;
-    return {...base.message(m), ...LOOKS[m.type], ...(value ? {color: hueOf(value)} : {})};
+    const value = m.fields.value ?? m.fields.accepted?.value ?? m.fields.command?.value ?? m.fields.result;
+    return {...base.message(m), ...LOOKS[m.type], ...(value ? {color: valueHue(value)} : {})};
   },
   messageKey: m => (m.type === 'Promise' ? `Promise.${m.fields.accepted ? 'reports' : 'nothing'}` : base.messageKey(m)),
   messageParams: m => ({
     ...base.messageParams(m),
+    round: m.fields.ballot?.round,
+    earlier: m.fields.accepted?.ballot.round,
     highest: m.fields.accepted?.ballot,
     value: m.fields.value ?? m.fields.accepted?.value,
   }),
@@ -72,7 +64,9 @@ export default base => ({
   invitations: invitations([propose, crashOne, cut, duel], propose),
 
   weight: (rule, data) => WEIGHTS[rule] ?? base.weight(rule, data),
-  reference: name => (['highest', 'higher', 'promised'].includes(name) ? 'era' : base.reference(name)),
+  reference: name => REFERENCES[name] ?? base.reference(name),
+  wordPattern: new RegExp(`(${base.wordPattern.source.slice(1, -1)}|\\b(?:${COLOUR_WORDS.join('|')})\\b)`),
+  wordColour: word => base.wordColour(word) || namedHue(word),
   say: (name, value) => (value?.round === 0 ? '0' : base.say(name, value)),
 });
 
@@ -80,14 +74,8 @@ export default base => ({
 const STANDINGS = {prepare: 'looks', 'backing-off': 'looks', accept: 'leads'};
 /** @type {Record<string, string>} */
 const LETTERS = {prepare: 'P', accept: 'P', 'backing-off': 'P', proposer: 'P', acceptor: 'A', learner: 'L'};
-/** Of values that are colours. @type {Record<string, string>} */
-const HUES = {red: 'propose', blue: 'forward', green: 'commit', gold: 'ack'};
-/** A pale one is darker on a node, which white words stand on. @type {Record<string, string>} */
-const TINTS = {gold: 'ack-line'};
-/** @param {string} value */
-const hueOf = value => HUES[value] ?? orderHue(value);
 /** @type {Record<string, string>} */
-const WAITS_FOR = {prepare: 'Promise', accept: 'Accepted'};
+const REFERENCES = {highest: 'era', higher: 'era', promised: 'era', wanted: 'value', learned: 'value'};
 /** @type {Record<string, Record<string, any>>} */
 const LOOKS = {
   Promise: {reply: true, ok: true},
@@ -148,12 +136,3 @@ const proposes = s => s.phase === 'prepare' || s.phase === 'accept';
 
 /** The number it goes by: its own ballot while it proposes, else its promise. @param {State} s */
 const number = s => (proposes(s) ? s.ballot : s.promised) ?? {round: 0};
-
-/** @param {any} a @param {any} b */
-const isSameBallot = (a, b) => a?.round === b?.round && a?.node === b?.node && a?.decree === b?.decree;
-
-/** Who is known to have accepted in its ballot. @param {State} s @returns {string[]} */
-const voters = s =>
-  (s.acceptances ?? [])
-    .filter((/** @type {any} */ a) => isSameBallot(a.ballot, s.ballot))
-    .map((/** @type {any} */ a) => a.acceptor);

@@ -75,3 +75,26 @@ export const candidateHue = id => hue(Number(/\d+$/.exec(id)?.[0] ?? id.length) 
 
 /** What concerns the same order has the same one. @param {string} digest */
 export const orderHue = digest => hue([...digest].reduce((sum, c) => (31 * sum + c.charCodeAt(0)) % 65_521, 0));
+
+/** The tokens of colours, by their names. */
+const NAMED_HUES = new Map(
+  Object.entries({
+    propose: 'red 红 红色',
+    forward: 'blue 蓝 蓝色',
+    commit: 'green 绿 绿色',
+    ack: 'gold yellow 金色 黄 黄色',
+    append: 'orange 橙 橙色',
+    discover: 'purple violet 紫 紫色',
+    prevote: 'pink 粉色',
+    sync: 'brown 棕色',
+    message: 'grey gray 灰 灰色',
+  }).flatMap(([token, names]) => names.split(' ').map(name => [name, token])),
+);
+
+export const COLOUR_WORDS = [...NAMED_HUES.keys()];
+
+/** The colour that a value is named after, or ''. @param {any} value */
+export const namedHue = value => NAMED_HUES.get(String(value).toLowerCase()) ?? '';
+
+/** Each value has a colour, and one that is named after a colour has that. @param {string} value */
+export const valueHue = value => namedHue(value) || orderHue(String(value));

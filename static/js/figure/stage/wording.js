@@ -4,7 +4,7 @@
 
 import {bodyOf} from '../../core/events.js';
 import {serviceName} from '../../core/words.js';
-import {eraNumber, eraLook} from '../../lenses/values.js';
+import {eraNumber, eraLook, namedHue} from '../../lenses/values.js';
 import {plainSentence} from './sentences.js';
 import {h} from '../../core/dom.js';
 import {pieces} from '../../core/linebreaks.js';
@@ -69,7 +69,7 @@ export function sourceOf(ctx, event, reasons) {
 export function colouredWords(parts, lens) {
   /** @type {{text: string, look?: string}[]} */
   const words = parts.flatMap(({text, ref}) => {
-    if (ref) return [{text, look: `${ref.kind} ${eraClass(ref)}`}];
+    if (ref) return [{text, look: (ref.kind === 'value' && namedHue(text)) || `${ref.kind} ${eraClass(ref)}`}];
     return text
       .split(lens.wordPattern)
       .map((/** @type {string} */ piece) => ({text: piece, look: lens.wordColour(piece)}));

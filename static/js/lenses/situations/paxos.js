@@ -1,5 +1,6 @@
 /** What is going on in single-decree Paxos, the most urgent first. */
 
+import {compare, decreeOf} from '../boards/ballots.js';
 import {majority} from './leaders.js';
 import {CALM, TROUBLE, TURN, WORK, absent, atRest, stuckIn, tell} from './telling.js';
 
@@ -12,7 +13,7 @@ export function situation(scene) {
   const all = scene.members.map(id => ({id, s: inDecree(scene.state(id), decree)}));
   const servers = all.filter(({id}) => scene.up.includes(id));
   const acceptors = all.filter(({id}) => acceptorsOf(scene).includes(id));
-  const active = servers.filter(({s}) => s.phase && s.phase !== 'idle').sort((a, b) => order(b.s.ballot, a.s.ballot));
+  const active = servers.filter(({s}) => s.phase && s.phase !== 'idle').sort((a, b) => compare(b.s.ballot, a.s.ballot));
   const value = servers.find(({s}) => isSaid(s.learned))?.s.learned ?? chosenBy(acceptors);
   const proposals = active.map(proposer => proposing(proposer, acceptors));
   const left = limits(scene);
@@ -26,7 +27,7 @@ export function situation(scene) {
 }
 
 /** @param {Scene} scene @returns {string[]} */
-function acceptorsOf({members, lens}) {
+export function acceptorsOf({members, lens}) {
   const named = lens.described.options?.acceptors ?? [];
   return named.length ? named : members;
 }
@@ -45,8 +46,6 @@ export function limits(scene) {
 
 /** @param {any} value */
 const isSaid = value => value !== null && value !== undefined;
-/** @param {any} ballot */
-const decreeOf = ballot => ballot?.decree ?? 0;
 
 /** What a node knows of this decree: of one that is over, it may still have the value. @param {Record<string, any>} s
  * @param {number} decree @returns {Record<string, any>} */
@@ -56,9 +55,6 @@ function inDecree(s, decree) {
     ? {...s, accepted}
     : {...s, accepted, promised: null, learned: null, phase: 'idle'};
 }
-
-/** @param {any} a @param {any} b */
-const order = (a, b) => a.round - b.round || (a.node < b.node ? -1 : 1);
 
 /** What a majority has accepted in one ballot, whether anybody knows it or not. @param {Server[]} acceptors */
 function chosenBy(acceptors) {

@@ -1,0 +1,128 @@
+/** The ballots of the present decree of Paxos, and what each acceptor has done in each: from the states, and from the events before. */
+
+import {shortText} from '../values.js';
+
+/** @import {Moment} from './moment.js' */
+/** @typedef {{round: number, node: string, decree?: number}} Ballot */
+/**
+ * @typedef {object} Answer what one acceptor has done in one ballot
+ * @property {boolean} [promised]
+ * @property {string} [reports] the value that its promise carries
+ * @property {string} [accepted]
+ * @property {Ballot} [refusedFor] the higher ballot that it had promised
+ * @property {boolean} [forgotten] a crash has taken what it had already told
+ */
+/**
+ * @typedef {object} Poll
+ * @property {string} key
+ * @property {Ballot} ballot
+ * @property {Record<string, Answer>} answers by acceptor
+ * @property {Set<string>} promises those that have reached the proposer
+ * @property {Set<string>} acceptances likewise
+ * @property {string} [value] what is proposed
+ * @property {'adopt'|'free'|'nothing-to-propose'} [choice] how the proposer came by it
+ * @property {boolean} [learned] its proposer has seen it succeed
+ */
+
+/** @param {Ballot} [ballot] */
+export const decreeOf = ballot => ballot?.decree ?? 0;
+
+/** Negative if the first is the lower one. @param {Ballot} a @param {Ballot} b */
+export const compare = (a, b) =>
+  decreeOf(a) - decreeOf(b) || a.round - b.round || Number(a.node > b.node) - Number(a.node < b.node);
+
+/** @param {Moment} moment */
+export const presentDecree = moment => Math.max(0, ...moment.members.map(id => decreeOf(moment.state(id).promised)));
+
+/** The value of a proposal as a rule's data writes it: `2.n1 blue`. @param {string|null} said */
+const reported = said => said?.slice(said.indexOf(' ') + 1);
+
+/** @type {WeakMap<object, Ledger>} */
+const found = new WeakMap();
+
+/** Lowest first. @param {Moment} moment @returns {Poll[]} */
+export function pollsOf(moment) {
+  let ledger = found.get(moment.view);
+  if (ledger?.lens !== moment.lens) found.set(moment.view, (ledger = new Ledger(moment)));
+  return ledger.polls;
+}
+
+class Ledger {
+  /** @param {Moment} moment */
+  constructor(moment) {
+    this.lens = moment.lens;
+    this.decree = presentDecree(moment);
+    /** @type {Map<string, Poll>} */ this.known = new Map();
+    /** The answers that each node has given since it last sent a message. @type {Record<string, Set<Answer>>} */
+    this.untold = {};
+    for (const event of moment.events) if (event.service === moment.lens.service) this.readEvent(event);
+    for (const id of moment.members) this.readState(id, moment.state(id));
+    this.polls = [...this.known.values()].sort((a, b) => compare(a.ballot, b.ballot));
+  }
+
+  /** What is noted of another decree, or of no ballot, is not kept. @param {Ballot} ballot @returns {Poll} */
+  poll(ballot) {
+    const key = `${decreeOf(ballot)} ${shortText(ballot)}`;
+    const poll = this.known.get(key) ?? {key, ballot, answers: {}, promises: new Set(), acceptances: new Set()};
+    if (ballot?.round && decreeOf(ballot) === this.decree) this.known.set(key, poll);
+    return poll;
+  }
+
+  /** @param {string} id @param {Ballot} ballot @param {Answer} more */
+  answer(id, ballot, more) {
+    const poll = this.poll(ballot);
+    poll.value ??= more.accepted;
+    (this.untold[id] ??= new Set()).add(Object.assign((poll.answers[id] ??= {}), more));
+  }
+
+  /** @param {import('../../types.js').Event} event */
+  readEvent({kind, node, why, patch}) {
+    const changed = Object.fromEntries(patch);
+    if (kind === 'send') this.untold[node]?.clear();
+    if (kind === 'crash') this.forget(node, changed);
+    for (const [rule, {ballot, value, ...data}] of why) {
+      if (rule === 'prepare') this.poll(ballot);
+      if (rule === 'promise') this.answer(node, ballot, {promised: true, reports: reported(data.accepted)});
+      if (rule === 'accept') this.answer(node, ballot, {accepted: value, forgotten: false});
+      if (rule.endsWith('-refused')) this.answer(node, ballot, {refusedFor: data.promised});
+      if (rule === 'acceptance-counted' && ballot.node === node) this.poll(ballot).acceptances.add(data.acceptor);
+      if (rule === 'chosen' && ballot.node === node) this.poll(ballot).learned = true;
+      if (rule === 'adopt' || rule === 'free' || rule === 'nothing-to-propose')
+        Object.assign(this.poll(ballot), {choice: rule, value, promises: new Set(data.quorum)});
+    }
+  }
+
+  /** A crash undoes what was not on disk. What nobody was told of has never happened.
+   * @param {string} id @param {Record<string, any>} disk the fields that the crash has set back */
+  forget(id, disk) {
+    for (const {ballot, answers} of this.known.values()) {
+      const answer = answers[id];
+      const isAbove = (/** @type {Ballot} */ kept) => !kept || compare(ballot, kept) > 0;
+      const losesValue = answer?.accepted !== undefined && 'accepted' in disk && isAbove(disk.accepted?.ballot);
+      const losesPromise = answer?.promised && 'promised' in disk && isAbove(disk.promised);
+      if (!losesValue && !losesPromise) continue;
+      if (!this.untold[id].has(answer)) answer.forgotten = true;
+      else if (losesPromise) delete answers[id];
+      else delete answer.accepted;
+    }
+  }
+
+  /** All that somebody has who has seen no events. @param {string} id @param {Record<string, any>} s */
+  readState(id, {promised, accepted, ballot, promises, value, acceptances}) {
+    if (accepted) this.answer(id, accepted.ballot, {accepted: accepted.value});
+    if (promised && (!accepted || compare(promised, accepted.ballot) > 0))
+      this.poll(promised).answers[id] ??= {promised: true, reports: accepted?.value};
+    for (const heard of acceptances ?? []) {
+      this.answer(heard.acceptor, heard.ballot, {accepted: heard.value});
+      if (heard.ballot.node === id) this.poll(heard.ballot).acceptances.add(heard.acceptor);
+    }
+    const own = this.poll(ballot);
+    for (const [acceptor, report] of Object.entries(promises ?? {})) {
+      own.promises.add(acceptor);
+      own.answers[acceptor] = {...own.answers[acceptor], promised: true, reports: report?.value};
+    }
+    if (value === null || value === undefined) return;
+    own.value = value;
+    own.choice ??= Object.values(promises).some(Boolean) ? 'adopt' : 'free';
+  }
+}

@@ -1,0 +1,167 @@
+/** The board and the phases of Paxos: a column for each ballot of the present decree, and the steps of each ballot. */
+
+import {acceptorsOf} from '../situations/paxos.js';
+import {valueHue} from '../values.js';
+import {compare, decreeOf, pollsOf, presentDecree} from './ballots.js';
+
+/** @import {Answer, Poll} from './ballots.js' */
+/** @import {Moment} from './moment.js' */
+/** @import {Board, BoardCell, Note, Operation} from './types.js' */
+
+/** More ballots than any screen has room for. */
+const SHOWN_BALLOTS = 8;
+
+/** @param {Moment} moment @param {string} key @param {Record<string, any>} [params] */
+const say = (moment, key, params) => moment.i18n.t(`board.paxos.${key}`, params);
+
+/** @param {Moment} moment */
+const needed = moment => moment.lens.majority(acceptorsOf(moment).length);
+
+/** How many have accepted a value in a ballot. @param {Poll} poll @param {string|undefined} value */
+const votesFor = ({answers}, value) =>
+  Object.values(answers).filter(({accepted}) => accepted !== undefined && accepted === value).length;
+
+/** What a majority has accepted in a ballot, whether any node knows it or not. @param {Moment} moment @param {Poll} poll */
+const chosenIn = (moment, poll) =>
+  Object.values(poll.answers).find(({accepted}) => votesFor(poll, accepted) >= needed(moment))?.accepted;
+
+/** The proposer's state, as long as it works on this ballot. @param {Moment} moment @param {Poll} poll */
+function proposerOf(moment, {ballot}) {
+  const s = moment.state(ballot.node);
+  return (s.phase === 'prepare' || s.phase === 'accept') && !compare(s.ballot, ballot) ? s : null;
+}
+
+/** The nodes that have learned a value in the present decree. @param {Moment} moment @param {string|undefined} value */
+function knowing(moment, value) {
+  const decree = presentDecree(moment);
+  return moment.members.filter(id => moment.state(id).learned === value && decreeOf(moment.state(id).promised) === decree);
+}
+
+/** @param {Moment} moment @param {Operation|null} followed @returns {Board} */
+export function board(moment, followed) {
+  const all = pollsOf(moment);
+  const decisive = all.findLast(poll => chosenIn(moment, poll) !== undefined);
+  const polls = all.filter((poll, i) => i >= all.length - SHOWN_BALLOTS || poll === decisive);
+  const lit = polls.find(poll => poll.key === followed?.about?.poll);
+  return {
+    kind: 'ballots',
+    columns: polls.map(poll => ({
+      key: poll.key,
+      title: say(moment, 'column', {round: poll.ballot.round, node: poll.ballot.node}),
+      lit: poll === lit,
+      foot: foot(moment, poll),
+    })),
+    rows: moment.members.map(id => ({
+      id,
+      cells: Object.fromEntries(
+        polls.flatMap(poll => {
+          const cell = acceptorsOf(moment).includes(id) ? acceptorCell(moment, poll, id) : otherCell(moment, poll, id);
+          return cell ? [[poll.key, cell]] : [];
+        }),
+      ),
+    })),
+    remark: remark(moment, polls, lit),
+  };
+}
+
+/** @param {Moment} moment @param {Poll} poll @param {string} id @returns {BoardCell|null} */
+function acceptorCell(moment, poll, id) {
+  const answer = poll.answers[id];
+  if (answer) return answerCell(moment, answer);
+  if (!proposerOf(moment, poll)) return null;
+  const {promised} = moment.state(id);
+  return {text: say(moment, promised && compare(promised, poll.ballot) > 0 ? 'would-refuse' : 'silent'), look: 'none'};
+}
+
+/** @param {Moment} moment @param {Answer} answer @returns {BoardCell} */
+function answerCell(moment, {accepted, reports, refusedFor, forgotten}) {
+  const text = accepted === undefined ? say(moment, 'promised') : say(moment, 'accepted', {value: accepted});
+  if (forgotten) return {text, sub: say(moment, 'forgotten'), brief: say(moment, 'forgotten'), look: 'doomed'};
+  if (accepted !== undefined) {
+    const sub = reports === undefined ? undefined : say(moment, 'reported', {value: reports});
+    return {text, sub, look: 'solid', colour: valueHue(accepted)};
+  }
+  if (refusedFor)
+    return {text: say(moment, 'refused'), sub: say(moment, 'refused-for', {ballot: refusedFor}), look: 'doomed'};
+  if (reports === undefined) return {text, sub: say(moment, 'reports-nothing'), look: 'hollow', colour: 'message'};
+  const sub = say(moment, 'reports', {value: reports});
+  return {text, sub, brief: sub, look: 'hollow', colour: valueHue(reports)};
+}
+
+/** Of a node that only proposes or learns. @param {Moment} moment @param {Poll} poll @param {string} id @returns {BoardCell|null} */
+function otherCell(moment, poll, id) {
+  const chosen = chosenIn(moment, poll);
+  /** @type {(key: string, value: string) => BoardCell} */
+  const words = (key, value) => ({text: say(moment, key, {value}), look: 'none', colour: valueHue(value)});
+  if (chosen !== undefined && knowing(moment, chosen).includes(id)) return words('knows', chosen);
+  return id === poll.ballot.node && poll.value !== undefined ? words('proposes', poll.value) : null;
+}
+
+/** What is true of a ballot, and who knows it. @param {Moment} moment @param {Poll} poll @returns {Note} */
+function foot(moment, poll) {
+  const chosen = chosenIn(moment, poll);
+  if (chosen !== undefined) {
+    const nodes = knowing(moment, chosen);
+    const who = nodes.length === moment.members.length ? 'all' : (['nobody', 'named', 'named'][nodes.length] ?? 'some');
+    const sub = say(moment, `known.${who}`, {nodes, count: nodes.length});
+    return {text: say(moment, 'chosen', {value: chosen}), sub, tone: 'good'};
+  }
+  const {value} = poll;
+  const proposer = proposerOf(moment, poll);
+  if (value !== undefined) {
+    const sub = say(moment, 'votes', {have: votesFor(poll, value), need: needed(moment)});
+    return {text: say(moment, 'proposed', {value}), sub, tone: proposer ? undefined : 'muted'};
+  }
+  if (!proposer) return {text: say(moment, 'unused'), tone: 'muted'};
+  const {wanted} = proposer;
+  return {text: say(moment, 'open'), sub: say(moment, wanted === null ? 'asks' : 'wants', {node: poll.ballot.node, wanted})};
+}
+
+/** Why the proposer that we follow is not free; else which decree this is.
+ * @param {Moment} moment @param {Poll[]} polls @param {Poll} [lit] @returns {Note|undefined} */
+function remark(moment, polls, lit) {
+  if (lit?.choice === 'adopt' && lit.value !== undefined) {
+    const {node} = lit.ballot;
+    const source = [...lit.promises].find(id => lit.answers[id]?.reports === lit.value);
+    const {wanted = null} = moment.state(node);
+    const key = wanted === null || wanted === lit.value ? 'bound' : 'bound-instead';
+    if (source) return {text: say(moment, key, {node, source, value: lit.value, wanted})};
+  }
+  const decree = presentDecree(moment);
+  if (decree) return {text: say(moment, 'decree', {decree: decree + 1}), tone: 'muted'};
+  return polls.length ? undefined : {text: say(moment, 'empty'), tone: 'muted'};
+}
+
+/** Each proposer's latest ballot, counted as the proposer knows it. @param {Moment} moment @returns {Operation[]} */
+export function operations(moment) {
+  const latest = new Map(pollsOf(moment).map(poll => [poll.ballot.node, poll]));
+  return [...latest.values()].sort((a, b) => compare(a.ballot, b.ballot)).map(poll => operation(moment, poll));
+}
+
+/** @param {Moment} moment @param {Poll} poll @returns {Operation} */
+function operation(moment, poll) {
+  const {ballot, value, choice, promises, acceptances} = poll;
+  const {node, round} = ballot;
+  const need = needed(moment);
+  const isLearned = poll.learned || acceptances.size >= need;
+  const steps = [
+    say(moment, 'step.prepare', {round}),
+    say(moment, 'step.promises', {have: Math.min(promises.size, need), need}),
+    say(moment, `step.${choice ?? 'pick'}`, {node, value}),
+    say(moment, 'step.acceptances', {have: Math.min(acceptances.size, need), need}),
+    say(moment, isLearned ? 'step.learned' : 'step.learn', {node, value}),
+  ];
+  const isAsking = !Object.keys(poll.answers).some(id => id !== node);
+  const at = isLearned ? steps.length : value !== undefined ? 3 : choice ? 2 : isAsking ? 0 : 1;
+  const [client, serial] = Object.entries(moment.state(node).waiting ?? {})[0] ?? [];
+  return {
+    key: `${decreeOf(ballot)} ${node}`,
+    title: say(moment, 'title', {node}),
+    steps,
+    at,
+    failed: !isLearned && !proposerOf(moment, poll),
+    client,
+    serial,
+    about: {poll: poll.key},
+  };
+}
