@@ -1,5 +1,7 @@
 /** How Multi-Paxos is drawn: its slots as the log, chosen ones first, then what was accepted beyond them, and holes. */
 
+import {commandWords} from './boards/logs.js';
+import {board, operations} from './boards/multi-paxos.js';
 import {situation} from './situations/multi-paxos.js';
 import {commandText, eraNumber, shortText} from './values.js';
 
@@ -10,6 +12,8 @@ import {commandText, eraNumber, shortText} from './values.js';
 export default base => ({
   ...base,
   situation,
+  board,
+  operations,
   needsLeader: true,
 
   era: s => eraNumber(number(s)),
@@ -32,14 +36,10 @@ export default base => ({
   ring: (s, timers) => (s.role !== 'leader' && timers.election ? 'election' : ''),
   rings: timer => timer === 'election',
 
-  votes: s => (s.role === 'candidate' ? Object.keys(s.promises ?? {}) : null),
-  ballot: (m, s) =>
-    m.type === 'Promise' && s.role === 'candidate' && shortText(m.fields.ballot) === shortText(s.ballot) ? m.src : '',
-
   /** The promises of an election, when another node leads already. */
   hasForgotten: (s, {slot}) => slot === undefined && s.role !== 'leader',
 
-  entries: s => slots(s),
+  entries: slots,
   cell: entry => ({
     index: entry.slot,
     era: entry.round,
@@ -51,10 +51,6 @@ export default base => ({
     const known = slots(s).filter(slot => !slot.hole);
     return {entries: known.length, commit: (s.log ?? []).length};
   },
-  lines(s, {i18n}) {
-    const known = Object.keys(s.chosen ?? {});
-    return known.length ? [{label: i18n.t('note.multi-paxos.waits'), value: `${(s.log?.length ?? 0) + 1}`}] : [];
-  },
 
   message: m => ({...base.message(m), ...LOOKS[m.type]}),
   messageParams: m => ({
@@ -62,6 +58,17 @@ export default base => ({
     op: m.fields.command ?? m.fields.value ?? '∅',
     count: m.fields.values?.length ?? Object.keys(m.fields.accepted ?? {}).length,
   }),
+  /** Of several values it says how many they are. */
+  pill(m, i18n) {
+    const {type, fields} = m;
+    if (type.startsWith('Client')) return base.pill(m, i18n);
+    const carried = carriedBy(fields);
+    const [[slot, value] = [fields.slot ?? fields.chosen, fields.value]] = carried;
+    const amount = type === 'Promise' || type === 'Learn' ? `.${['nothing', 'one'][carried.length] ?? 'many'}` : '';
+    const key = `pill.multi-paxos.${type}${amount}`;
+    const what = commandWords(commandText(value), i18n);
+    return i18n.t(key, {...fields, round: fields.ballot?.round, slot, what, count: carried.length});
+  },
 
   weight: (rule, data) => WEIGHTS[rule] ?? base.weight(rule, data),
   reference: name => (['highest', 'higher', 'promised'].includes(name) ? 'era' : base.reference(name)),
@@ -101,6 +108,13 @@ const tries = s => s.role === 'leader' || s.role === 'candidate';
 
 /** The number it goes by: its own ballot while it leads or tries to, else its promise. @param {State} s */
 const number = s => (tries(s) ? s.ballot : s.promised) ?? {round: 0};
+
+/** The slots and values that a Promise or a Learn brings. @param {State} fields @returns {[string, any][]} */
+function carriedBy({first, accepted = {}, chosen, values = chosen}) {
+  const reports = Object.entries(accepted).map(([slot, {value}]) => [slot, value]);
+  const known = Array.isArray(values) ? values.map((value, i) => [first + i, value]) : [];
+  return Object.entries(Object.fromEntries([...reports, ...known]));
+}
 
 /** All slots up to the last that it knows anything of. @param {State} s @returns {Slot[]} */
 function slots(s) {

@@ -3,7 +3,7 @@
 import {board, operations} from './boards/paxos.js';
 import {requestInvitation, crashOne, cut, invitation, invitations} from './invitations.js';
 import {limits, situation} from './situations/paxos.js';
-import {COLOUR_WORDS, eraNumber, namedHue, shortText, valueHue} from './values.js';
+import {COLOUR_WORDS, eraNumber, namedHue, shortText, valueHue, valueInk} from './values.js';
 
 /** @typedef {Record<string, any>} State */
 
@@ -34,10 +34,10 @@ export default base => ({
       : '';
   },
   centre: s => s.learned ?? '',
-  /** Whoever has learned or accepted a value has its colour, so that one sees what a new proposer must take over. Yellow is darker under white words. */
+  /** Whoever has learned or accepted a value has its colour, so that one sees what a new proposer must take over. */
   tint(s) {
     const value = s.learned ?? s.accepted?.value;
-    return value ? valueHue(value).replace(/^ack$/, 'ack-line') : '';
+    return value ? valueInk(value) : '';
   },
 
   ring: (s, timers) => (s.phase !== 'idle' && timers.retry ? 'retry' : ''),

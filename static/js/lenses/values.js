@@ -98,3 +98,6 @@ export const namedHue = value => NAMED_HUES.get(String(value).toLowerCase()) ?? 
 
 /** Each value has a colour, and one that is named after a colour has that. @param {string} value */
 export const valueHue = value => namedHue(value) || orderHue(String(value));
+
+/** The same, dark enough for words in it or on it. @param {string} value */
+export const valueInk = value => valueHue(value).replace(/^ack$/, 'ack-line');

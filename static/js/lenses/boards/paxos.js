@@ -1,7 +1,7 @@
 /** The board and the phases of Paxos: a column for each ballot of the present decree, and the steps of each ballot. */
 
 import {acceptorsOf} from '../situations/paxos.js';
-import {valueHue} from '../values.js';
+import {valueInk} from '../values.js';
 import {compare, decreeOf, pollsOf, presentDecree} from './ballots.js';
 
 /** @import {Answer, Poll} from './ballots.js' */
@@ -79,20 +79,20 @@ function answerCell(moment, {accepted, reports, refusedFor, forgotten}) {
   if (forgotten) return {text, sub: say(moment, 'forgotten'), brief: say(moment, 'forgotten'), look: 'doomed'};
   if (accepted !== undefined) {
     const sub = reports === undefined ? undefined : say(moment, 'reported', {value: reports});
-    return {text, sub, look: 'solid', colour: valueHue(accepted)};
+    return {text, sub, look: 'solid', colour: valueInk(accepted)};
   }
   if (refusedFor)
     return {text: say(moment, 'refused'), sub: say(moment, 'refused-for', {ballot: refusedFor}), look: 'doomed'};
   if (reports === undefined) return {text, sub: say(moment, 'reports-nothing'), look: 'hollow', colour: 'message'};
   const sub = say(moment, 'reports', {value: reports});
-  return {text, sub, brief: sub, look: 'hollow', colour: valueHue(reports)};
+  return {text, sub, brief: sub, look: 'hollow', colour: valueInk(reports)};
 }
 
 /** Of a node that only proposes or learns. @param {Moment} moment @param {Poll} poll @param {string} id @returns {BoardCell|null} */
 function otherCell(moment, poll, id) {
   const chosen = chosenIn(moment, poll);
   /** @type {(key: string, value: string) => BoardCell} */
-  const words = (key, value) => ({text: say(moment, key, {value}), look: 'none', colour: valueHue(value)});
+  const words = (key, value) => ({text: say(moment, key, {value}), look: 'none', colour: valueInk(value)});
   if (chosen !== undefined && knowing(moment, chosen).includes(id)) return words('knows', chosen);
   return id === poll.ballot.node && poll.value !== undefined ? words('proposes', poll.value) : null;
 }
