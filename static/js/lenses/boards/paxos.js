@@ -134,8 +134,14 @@ function remark(moment, polls, lit) {
 
 /** Each proposer's latest ballot, counted as the proposer knows it. @param {Moment} moment @returns {Operation[]} */
 export function operations(moment) {
-  const latest = new Map(pollsOf(moment).map(poll => [poll.ballot.node, poll]));
-  return [...latest.values()].sort((a, b) => compare(a.ballot, b.ballot)).map(poll => operation(moment, poll));
+  const polls = pollsOf(moment);
+  const latest = polls.filter(poll => poll === polls.findLast(({ballot}) => ballot.node === poll.ballot.node));
+  const isKnown = polls.some(({value}) => value !== undefined && knowing(moment, value).length);
+  return latest.flatMap(poll => {
+    const one = operation(moment, poll);
+    const matters = moment.state(poll.ballot.node).phase === 'backing-off' || (poll === polls.at(-1) && !isKnown);
+    return one.failed && !matters ? [] : [one];
+  });
 }
 
 /** @param {Moment} moment @param {Poll} poll @returns {Operation} */
@@ -150,16 +156,17 @@ function operation(moment, poll) {
     say(moment, `step.${choice ?? 'pick'}`, {node, value}),
     say(moment, 'step.acceptances', {have: Math.min(acceptances.size, need), need}),
     say(moment, isLearned ? 'step.learned' : 'step.learn', {node, value}),
-  ];
+  ].slice(0, choice === 'nothing-to-propose' ? 3 : 5);
+  const isOver = isLearned || choice === 'nothing-to-propose';
   const isAsking = !Object.keys(poll.answers).some(id => id !== node);
-  const at = isLearned ? steps.length : value !== undefined ? 3 : choice ? 2 : isAsking ? 0 : 1;
+  const at = isOver ? steps.length : value !== undefined ? 3 : isAsking ? 0 : 1;
   const [client, serial] = Object.entries(moment.state(node).waiting ?? {})[0] ?? [];
   return {
     key: `${decreeOf(ballot)} ${node}`,
     title: say(moment, 'title', {node}),
     steps,
     at,
-    failed: !isLearned && !proposerOf(moment, poll),
+    failed: !isOver && !proposerOf(moment, poll),
     client,
     serial,
     about: {poll: poll.key},
