@@ -38,7 +38,7 @@ function cellShape(id, cell, width, y, {type, height: row, isTall}) {
     'g',
     {key: `${id} ${cell.text} ${cell.sub}`, class: look, 'data-label-of': id},
     ['rect', {x: 0.2 * type, y: y - height / 2, width: width - 0.4 * type, height, rx: 0.45 * type, fill: hue, stroke: hue}],
-    ...lineShapes(words, {x: width / 2, y, room: width - 0.8 * type, type}),
+    ...lineShapes({...words, ink: cell.ink}, {x: width / 2, y, room: width - 0.8 * type, type}),
   ];
 }
 
@@ -97,5 +97,5 @@ export function footShapes({line, remark}, {columns, card, foot, feet, type, mid
     ['line', {class: 'board-line', y1: middles[0] - height / 2, y2: bottom + (word ? 1.2 * type : 0)}],
     ...lineShapes({text: word, tone: 'good'}, {...place, x: -0.5 * type, room: x - left - 0.5 * type}),
   ];
-  return [after ? rule : null, ['g', {}, ...lineShapes({text: said, tone: remark?.tone}, last)]];
+  return [after ? rule : null, ['g', {}, ...lineShapes({text: said, tone: remark?.tone, ink: remark?.ink}, last)]];
 }

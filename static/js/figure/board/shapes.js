@@ -40,16 +40,19 @@ function remove(el, moves) {
 }
 
 /** One line, or two around `y`, each cut to its room. The second is grey.
- * @param {{text: string, sub?: string, tone?: string}} note
+ * @param {{text: string, sub?: string, tone?: string, ink?: string}} note
  * @param {{x: number, y: number, room: number, type: number, anchor?: string}} place @returns {Shape[]} */
-export function lineShapes({text: first, sub, tone = ''}, {x, y, room, type, anchor = 'middle'}) {
+export function lineShapes({text: first, sub, tone = '', ink}, {x, y, room, type, anchor = 'middle'}) {
   const lines = [
-    [first, `strong ${tone}`],
+    [first, `strong ${ink ? 'inked' : tone}`],
     [sub, 'faint'],
   ].filter(([words]) => words);
   return lines.map(([words = '', look = ''], i) => [
     'text',
-    {x, y: y + (i - (lines.length - 1) / 2) * 1.2 * type, 'font-size': type, 'text-anchor': anchor, class: look},
+    {
+      ...{x, y: y + (i - (lines.length - 1) / 2) * 1.2 * type, 'font-size': type, 'text-anchor': anchor, class: look},
+      color: ink && !i ? `var(--${ink})` : 'inherit',
+    },
     fitText(words, type, look === 'faint' ? REGULAR * room : room),
   ]);
 }

@@ -21,6 +21,7 @@ import {shortText} from '../values.js';
  * @property {Set<string>} acceptances likewise
  * @property {string} [value] what is proposed
  * @property {'adopt'|'free'|'nothing-to-propose'} [choice] how the proposer came by it
+ * @property {boolean} [isWhole] its beginning was seen. Otherwise, what acceptors have since replaced is missing
  * @property {boolean} [learned] its proposer has seen it succeed
  */
 
@@ -81,7 +82,7 @@ class Ledger {
     if (kind === 'send') this.untold[node]?.clear();
     if (kind === 'crash') this.forget(node, changed);
     for (const [rule, {ballot, value, ...data}] of why) {
-      if (rule === 'prepare') this.poll(ballot);
+      if (rule === 'prepare') this.poll(ballot).isWhole = true;
       if (rule === 'promise') this.answer(node, ballot, {promised: true, reports: reported(data.accepted)});
       if (rule === 'accept') this.answer(node, ballot, {accepted: value, forgotten: false});
       if (rule.endsWith('-refused')) this.answer(node, ballot, {refusedFor: data.promised});

@@ -28,11 +28,9 @@ export function operations(moment) {
   const leaders = inRole(moment, 'leader');
   const clients = Object.keys(moment.view.nodes).filter(id => moment.view.nodes[id].client);
   const requests = clients.flatMap(id => request(moment, id, leaders));
-  return [
-    ...leaders.slice(0, 1).map(leader => election(moment, leader)),
-    ...requests.sort((a, b) => a.about?.slot - b.about?.slot),
-    ...openElection(moment, leaders),
-  ];
+  const won = leaders.slice(0, 1).map(leader => election(moment, leader));
+  const mustWait = won.some(({at, steps, failed}) => at < steps.length && !failed); // for the old slots
+  return [...won, ...(mustWait ? [] : requests.sort((a, b) => a.about?.slot - b.about?.slot)), ...openElection(moment, leaders)];
 }
 
 /** Somebody asks for promises, or timers run because no leader reaches a majority.
@@ -141,7 +139,7 @@ function cellsOf(moment, row, {columns}) {
     const cell = row.cells[slot];
     if (!cell) return {text: say(moment, 'hole'), look: 'hollow'};
     if (cell.look === 'solid' || slot in s.chosen)
-      return {text: cell.text, sub: say(moment, 'chosen'), look: 'solid', colour: 'era-0'};
+      return {text: cell.text, sub: say(moment, 'chosen'), look: 'solid', colour: 'era-chosen'};
     const sub = say(moment, 'ballot', {round: s.accepted[slot].ballot.round});
     return {...cell, sub, brief: `${cell.text} · ${sub}`};
   };
@@ -155,7 +153,7 @@ function tally(moment, leader, slot) {
   if (!(slot in proposals)) return undefined;
   const ballots = moment.members.map(id => moment.state(id).accepted?.[slot]?.ballot);
   const have = ballots.filter(one => one && !compare(one, ballot)).length;
-  const params = {slot, leader, have, of: ballots.length};
+  const params = {slot, leader, round: ballot.round, have, of: ballots.length};
   return have < needed(moment)
     ? {text: say(moment, 'tally', params), tone: 'muted'}
     : {text: say(moment, 'tally.chosen', params), tone: 'good'};

@@ -70,7 +70,8 @@ function acceptorCell(moment, poll, id) {
   if (answer) return answerCell(moment, answer);
   if (!proposerOf(moment, poll)) return null;
   const {promised} = moment.state(id);
-  return {text: say(moment, promised && compare(promised, poll.ballot) > 0 ? 'would-refuse' : 'silent'), look: 'none'};
+  const key = promised && compare(promised, poll.ballot) > 0 ? 'would-refuse' : 'silent';
+  return {text: say(moment, key), look: 'none', ink: 'muted'};
 }
 
 /** @param {Moment} moment @param {Answer} answer @returns {BoardCell} */
@@ -82,42 +83,42 @@ function answerCell(moment, {accepted, reports, refusedFor, forgotten}) {
     return {text, sub, look: 'solid', colour: valueInk(accepted)};
   }
   if (refusedFor)
-    return {text: say(moment, 'refused'), sub: say(moment, 'refused-for', {ballot: refusedFor}), look: 'doomed'};
-  if (reports === undefined) return {text, sub: say(moment, 'reports-nothing'), look: 'hollow', colour: 'message'};
-  const sub = say(moment, 'reports', {value: reports});
-  return {text, sub, brief: sub, look: 'hollow', colour: valueInk(reports)};
+    return {text: say(moment, 'refused'), sub: say(moment, 'refused-for', {ballot: refusedFor}), look: 'dashed', ink: 'muted'};
+  if (reports === undefined) return {text, look: 'hollow'};
+  const [colour, params] = [valueInk(reports), {value: reports}];
+  return {text: say(moment, 'reports', params), brief: say(moment, 'reports.brief', params), look: 'hollow', colour, ink: colour};
 }
 
 /** Of a node that only proposes or learns. @param {Moment} moment @param {Poll} poll @param {string} id @returns {BoardCell|null} */
 function otherCell(moment, poll, id) {
   const chosen = chosenIn(moment, poll);
   /** @type {(key: string, value: string) => BoardCell} */
-  const words = (key, value) => ({text: say(moment, key, {value}), look: 'none', colour: valueInk(value)});
+  const words = (key, value) => ({text: say(moment, key, {value}), look: 'none', ink: valueInk(value)});
   if (chosen !== undefined && knowing(moment, chosen).includes(id)) return words('knows', chosen);
   return id === poll.ballot.node && poll.value !== undefined ? words('proposes', poll.value) : null;
 }
 
-/** What is true of a ballot, and who knows it. @param {Moment} moment @param {Poll} poll @returns {Note} */
+/** What is true of a ballot, and who knows it. @param {Moment} moment @param {Poll} poll @returns {Note|undefined} */
 function foot(moment, poll) {
   const chosen = chosenIn(moment, poll);
   if (chosen !== undefined) {
     const nodes = knowing(moment, chosen);
     const who = nodes.length === moment.members.length ? 'all' : (['nobody', 'named', 'named'][nodes.length] ?? 'some');
     const sub = say(moment, `known.${who}`, {nodes, count: nodes.length});
-    return {text: say(moment, 'chosen', {value: chosen}), sub, tone: 'good'};
+    return {text: say(moment, 'chosen', {value: chosen}), sub, ink: valueInk(chosen)};
   }
   const {value} = poll;
   const proposer = proposerOf(moment, poll);
   if (value !== undefined) {
-    const sub = say(moment, 'votes', {have: votesFor(poll, value), need: needed(moment)});
+    const sub = poll.isWhole ? say(moment, 'votes', {have: votesFor(poll, value), need: needed(moment)}) : undefined;
     return {text: say(moment, 'proposed', {value}), sub, tone: proposer ? undefined : 'muted'};
   }
-  if (!proposer) return {text: say(moment, 'unused'), tone: 'muted'};
+  if (!proposer) return poll.isWhole ? {text: say(moment, 'unused'), tone: 'muted'} : undefined;
   const {wanted} = proposer;
   return {text: say(moment, 'open'), sub: say(moment, wanted === null ? 'asks' : 'wants', {node: poll.ballot.node, wanted})};
 }
 
-/** Why the proposer that we follow is not free; else which decree this is.
+/** Why the proposer that we follow is not free; else a choice whose column may have slid out; else which decree this is.
  * @param {Moment} moment @param {Poll[]} polls @param {Poll} [lit] @returns {Note|undefined} */
 function remark(moment, polls, lit) {
   if (lit?.choice === 'adopt' && lit.value !== undefined) {
@@ -126,6 +127,11 @@ function remark(moment, polls, lit) {
     const {wanted = null} = moment.state(node);
     const key = wanted === null || wanted === lit.value ? 'bound' : 'bound-instead';
     if (source) return {text: say(moment, key, {node, source, value: lit.value, wanted})};
+  }
+  const decisive = polls.findLast(poll => chosenIn(moment, poll) !== undefined);
+  if (decisive && polls.indexOf(decisive) < polls.length - 2) {
+    const params = {value: chosenIn(moment, decisive), round: decisive.ballot.round};
+    return {text: say(moment, 'chosen-before', params), ink: valueInk(params.value ?? '')};
   }
   const decree = presentDecree(moment);
   if (decree) return {text: say(moment, 'decree', {decree: decree + 1}), tone: 'muted'};
@@ -151,11 +157,11 @@ function operation(moment, poll) {
   const need = needed(moment);
   const isLearned = poll.learned || acceptances.size >= need;
   const steps = [
-    say(moment, 'step.prepare', {round}),
-    say(moment, 'step.promises', {have: Math.min(promises.size, need), need}),
+    say(moment, 'step.prepare'),
+    say(moment, 'step.promises', {have: value === undefined ? promises.size : need, need}),
     say(moment, `step.${choice ?? 'pick'}`, {node, value}),
-    say(moment, 'step.acceptances', {have: Math.min(acceptances.size, need), need}),
-    say(moment, isLearned ? 'step.learned' : 'step.learn', {node, value}),
+    say(moment, 'step.acceptances', {have: isLearned ? need : acceptances.size, need}),
+    say(moment, 'step.learn', {node}),
   ].slice(0, choice === 'nothing-to-propose' ? 3 : 5);
   const isOver = isLearned || choice === 'nothing-to-propose';
   const isAsking = !Object.keys(poll.answers).some(id => id !== node);
@@ -163,7 +169,7 @@ function operation(moment, poll) {
   const [client, serial] = Object.entries(moment.state(node).waiting ?? {})[0] ?? [];
   return {
     key: `${decreeOf(ballot)} ${node}`,
-    title: say(moment, 'title', {node}),
+    title: say(moment, 'title', {node, round}),
     steps,
     at,
     failed: !isOver && !proposerOf(moment, poll),

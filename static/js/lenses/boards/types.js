@@ -5,7 +5,7 @@
 
 /** How words are printed: as good news, as bad news, or in grey. @typedef {'good'|'bad'|'muted'} Tone */
 
-/** One or two short lines. @typedef {{text: string, sub?: string, tone?: Tone}} Note */
+/** One or two short lines; `ink` is a colour for the first. @typedef {{text: string, sub?: string, tone?: Tone, ink?: string}} Note */
 
 /**
  * What one machine holds in one column.
@@ -16,6 +16,7 @@
  * @property {'solid'|'dashed'|'hollow'|'doomed'|'none'} look settled; not known to be settled; an outline; about to be
  *   removed; words alone
  * @property {string} [colour]
+ * @property {string} [ink] the colour of its first line
  * @property {boolean} [lit] it is what we follow
  */
 
