@@ -29,6 +29,7 @@ function frameOf(ctx, view, events) {
     ...{view, events, members, operation, operations: lens.operations(moment)},
     board: {...board, rows: board.rows.map(row => withHead(row, view, ctx))},
     up: members.filter(id => view.nodes[id].status === 'up'),
+    options: lens.described.options ?? {},
     state: id => view.nodes[id].services[view.nodes[id].client ? lens.client : lens.service]?.state ?? {},
   };
 }

@@ -30,7 +30,11 @@ export function operations(moment) {
   const requests = clients.flatMap(id => request(moment, id, leaders));
   const won = leaders.slice(0, 1).map(leader => election(moment, leader));
   const mustWait = won.some(({at, steps, failed}) => at < steps.length && !failed); // for the old slots
-  return [...won, ...(mustWait ? [] : requests.sort((a, b) => a.about?.slot - b.about?.slot)), ...openElection(moment, leaders)];
+  return [
+    ...won,
+    ...(mustWait ? [] : requests.sort((a, b) => a.about?.slot - b.about?.slot)),
+    ...openElection(moment, leaders),
+  ];
 }
 
 /** Somebody asks for promises, or timers run because no leader reaches a majority.
@@ -93,7 +97,9 @@ function request(moment, client, leaders) {
   const {serial} = op;
   const leader = leaders.find(({s}) => slotOf(s, client, serial));
   const slot = leader ? slotOf(leader.s, client, serial) : pending ? Infinity : 0;
-  const isAnswered = moment.flying.some(m => m.dst === client && m.fields.status === 'ok' && m.fields.serial === serial);
+  const isAnswered = moment.flying.some(
+    m => m.dst === client && m.fields.status === 'ok' && m.fields.serial === serial,
+  );
   const isOpen = !isAnswered && leader && slot in leader.s.proposals;
   const waits = !isAnswered && leader && slot in leader.s.chosen;
   const count = {have: leader?.s.acceptances[slot]?.length ?? 0, need: needed(moment)};
@@ -110,7 +116,8 @@ function request(moment, client, leaders) {
       title: op.op === 'put' ? say(moment, 'write', {what}) : what,
       steps,
       at: !pending ? steps.length : isOpen ? 1 : waits ? 2 : leader || isAnswered ? 3 : 0,
-      failed: Boolean(pending) && !isAnswered && !(leader ? [leader] : leaders).some(({id}) => reachesMajority(moment, id)),
+      failed:
+        Boolean(pending) && !isAnswered && !(leader ? [leader] : leaders).some(({id}) => reachesMajority(moment, id)),
       client,
       serial,
       about: {slot, leader: leader?.id},
@@ -123,8 +130,11 @@ export function board(moment, followed) {
   const {slot = 0, leader = '', candidate = ''} = followed?.about ?? {};
   const logs = logsBoard(moment, {lit: leader ? slot : 0, title: index => say(moment, 'slot', {slot: index})});
   const rows = logs.rows.map(row => ({...row, cells: cellsOf(moment, row, logs)}));
-  const slots = {...logs, rows, line: logs.line && {...logs.line, text: say(moment, 'chosen')}};
-  if (leader) return {...slots, remark: tally(moment, leader, slot)};
+  const isDashed = rows.some(({cells}) => Object.values(cells).some(({look}) => look === 'dashed'));
+  /** @type {Note|undefined} */
+  const remark = isDashed ? {text: say(moment, 'dashed'), tone: 'muted'} : undefined;
+  const slots = {...logs, rows, remark, line: logs.line && {...logs.line, text: say(moment, 'chosen')}};
+  if (leader) return {...slots, remark: tally(moment, leader, slot) ?? remark};
   if (!followed?.election) return slots;
   const notes = say(moment, candidate ? 'promises' : 'timer');
   return {...slots, notes, rows: rows.map(row => electionRow(moment, row, candidate))};
@@ -176,9 +186,13 @@ function electionRow(moment, row, candidate) {
   if (order < 0) return timed;
   const slots = reportedBy(moment, row.id, candidate);
   const cells = Object.entries(row.cells).map(([slot, cell]) => [slot, {...cell, lit: slots.includes(Number(slot))}]);
-  const key = ['nothing', 'slot'][slots.length] ?? 'slots';
+  const key = ['nothing', 'slot'][slots.length] ?? 'many';
   const sub = say(moment, `why.${key}`, {slot: slots[0], count: slots.length});
-  return {...timed, cells: Object.fromEntries(cells), note: {text: say(moment, 'note.promised', {candidate}), sub, tone: 'good'}};
+  return {
+    ...timed,
+    cells: Object.fromEntries(cells),
+    note: {text: say(moment, 'note.promised', {candidate}), sub, tone: 'good'},
+  };
 }
 
 /** What a node holds from the slot on that the candidate has asked about. @param {Moment} moment @param {string} id @param {string} candidate */
@@ -186,5 +200,10 @@ function reportedBy(moment, id, candidate) {
   const asked = moment.events.findLast(e => e.node === candidate && e.why.some(([rule]) => rule === 'prepare'));
   const first = asked?.why.find(([rule]) => rule === 'prepare')?.[1].first ?? moment.state(candidate).log.length + 1;
   const {log, accepted} = moment.state(id);
-  return [...new Set([...log.map((/** @type {any} */ _, /** @type {number} */ i) => i + 1), ...Object.keys(accepted).map(Number)])].filter(slot => slot >= first);
+  return [
+    ...new Set([
+      ...log.map((/** @type {any} */ _, /** @type {number} */ i) => i + 1),
+      ...Object.keys(accepted).map(Number),
+    ]),
+  ].filter(slot => slot >= first);
 }

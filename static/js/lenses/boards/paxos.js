@@ -34,7 +34,9 @@ function proposerOf(moment, {ballot}) {
 /** The nodes that have learned a value in the present decree. @param {Moment} moment @param {string|undefined} value */
 function knowing(moment, value) {
   const decree = presentDecree(moment);
-  return moment.members.filter(id => moment.state(id).learned === value && decreeOf(moment.state(id).promised) === decree);
+  return moment.members.filter(
+    id => moment.state(id).learned === value && decreeOf(moment.state(id).promised) === decree,
+  );
 }
 
 /** @param {Moment} moment @param {Operation|null} followed @returns {Board} */
@@ -83,10 +85,21 @@ function answerCell(moment, {accepted, reports, refusedFor, forgotten}) {
     return {text, sub, look: 'solid', colour: valueInk(accepted)};
   }
   if (refusedFor)
-    return {text: say(moment, 'refused'), sub: say(moment, 'refused-for', {ballot: refusedFor}), look: 'dashed', ink: 'muted'};
+    return {
+      text: say(moment, 'refused'),
+      sub: say(moment, 'refused-for', {ballot: refusedFor}),
+      look: 'dashed',
+      ink: 'muted',
+    };
   if (reports === undefined) return {text, look: 'hollow'};
   const [colour, params] = [valueInk(reports), {value: reports}];
-  return {text: say(moment, 'reports', params), brief: say(moment, 'reports.brief', params), look: 'hollow', colour, ink: colour};
+  return {
+    text: say(moment, 'reports', params),
+    brief: say(moment, 'reports.brief', params),
+    look: 'hollow',
+    colour,
+    ink: colour,
+  };
 }
 
 /** Of a node that only proposes or learns. @param {Moment} moment @param {Poll} poll @param {string} id @returns {BoardCell|null} */
@@ -103,7 +116,7 @@ function foot(moment, poll) {
   const chosen = chosenIn(moment, poll);
   if (chosen !== undefined) {
     const nodes = knowing(moment, chosen);
-    const who = nodes.length === moment.members.length ? 'all' : (['nobody', 'named', 'named'][nodes.length] ?? 'some');
+    const who = nodes.length === moment.members.length ? 'all' : (['nobody', 'named', 'named'][nodes.length] ?? 'many');
     const sub = say(moment, `known.${who}`, {nodes, count: nodes.length});
     return {text: say(moment, 'chosen', {value: chosen}), sub, ink: valueInk(chosen)};
   }
@@ -115,7 +128,10 @@ function foot(moment, poll) {
   }
   if (!proposer) return poll.isWhole ? {text: say(moment, 'unused'), tone: 'muted'} : undefined;
   const {wanted} = proposer;
-  return {text: say(moment, 'open'), sub: say(moment, wanted === null ? 'asks' : 'wants', {node: poll.ballot.node, wanted})};
+  return {
+    text: say(moment, 'open'),
+    sub: say(moment, wanted === null ? 'asks' : 'wants', {node: poll.ballot.node, wanted}),
+  };
 }
 
 /** Why the proposer that we follow is not free; else a choice whose column may have slid out; else which decree this is.

@@ -1,0 +1,87 @@
+/** What Paxos's board and phases claim. The board reads rules; this reads messages and changes of state. */
+
+const nameOf = ({round, node, decree = 0}) => `${decree} ${round} ${node}`;
+const INKS = {red: 'propose', blue: 'forward', green: 'commit', gold: 'ack-line'};
+
+/** Each node's acceptances in order, without one that a crash undid before anybody was told. */
+function acceptancesOf(events) {
+  const all = [];
+  for (const {kind, node, patch} of events) {
+    const change = patch.find(([field]) => field === 'accepted');
+    const last = all.findLast(one => one.node === node);
+    if (kind === 'send' && last) last.isTold = true;
+    if (kind === 'crash' && change && last && !last.isTold) all.splice(all.indexOf(last), 1);
+    else if (kind !== 'crash' && change?.[1]) all.push({node, name: nameOf(change[1].ballot), value: change[1].value});
+  }
+  return all;
+}
+
+/** What has happened in the ballot of a column or an operation. */
+function factsOf(title, {events, members, state, options}) {
+  const decree = Math.max(...members.map(id => state(id).promised?.decree ?? 0));
+  const [node, round] = [/n\d+/.exec(title)[0], /ballot (\d+)/.exec(title)[1]];
+  const name = nameOf({round, node, decree});
+  const sent = type =>
+    events.filter(({kind, body}) => kind === 'send' && body[1] === type && nameOf(body[2].ballot) === name);
+  const delivered = new Set(events.filter(({kind}) => kind === 'deliver').map(({body}) => body[0]));
+  const votes = acceptancesOf(events).filter(one => one.name === name);
+  const voters = value => new Set(votes.filter(one => one.value === value).map(one => one.node));
+  const need = Math.floor((options.acceptors ?? members).length / 2) + 1;
+  return {
+    ...{node, name, sent, votes, voters, need},
+    heard: type => new Set(sent(type).filter(e => e.body[0] === node && delivered.has(e.seq)).map(e => e.node)).size,
+    chosen: votes.find(({value}) => voters(value).size >= need)?.value,
+    knowing: value => members.filter(id => state(id).learned === value && (state(id).promised.decree ?? 0) === decree),
+  };
+}
+
+function isCellTrue(cell, id, {votes, sent}) {
+  const vote = votes.findLast(({node}) => node === id);
+  const promise = sent('Promise').findLast(({node}) => node === id);
+  if (vote) return cell?.text === `accepted ${vote.value}` && (cell.look === 'doomed' || cell.colour === (INKS[vote.value] ?? cell.colour));
+  if (cell?.text.startsWith('accepted')) return false;
+  if (cell?.look === 'doomed') return true;
+  if (sent('Nack').some(({node}) => node === id)) return cell?.text === 'refused';
+  if (!promise || cell?.text === 'refused') return true; // its own promise, or a refusal without a message
+  const {accepted} = promise.body[2];
+  return cell?.text === (accepted ? `promised, reports ${accepted.value}` : 'promised');
+}
+
+function isFootTrue({text, sub} = {}, {chosen, voters, need, knowing, sent}, members) {
+  if (chosen !== undefined) {
+    const nodes = knowing(chosen);
+    const who = {0: 'no node knows', 1: `${nodes[0]} knows it`, 2: `${nodes.join(', ')} know it`, [members.length]: 'all nodes know it'};
+    return text === `${chosen} is chosen` && sub === (who[nodes.length] ?? `${nodes.length} nodes know it`);
+  }
+  const [, value] = /^(.+) proposed$/.exec(text) ?? [];
+  if (value) return !sub || sub === `has ${voters(value).size}, needs ${need}`;
+  return !text?.endsWith('is chosen') && !sent('Accept').length;
+}
+
+function isPhaseTrue({steps, at, failed}, {node, name, need, heard, sent, chosen, votes}, {state}) {
+  const s = state(node);
+  const [, have, needs] = /(\d+) of (\d+)/.exec(steps[at] ?? '') ?? [];
+  if (at === steps.length) return at === 3 ? !sent('Accept').length : chosen !== undefined;
+  if (failed) return !['prepare', 'accept'].includes(s.phase) || nameOf(s.ballot) !== name;
+  if (s.phase !== (at < 2 ? 'prepare' : 'accept')) return false;
+  const own = at < 2 ? node in s.promises : votes.some(one => one.node === node);
+  const isBound = Object.values(s.promises).some(Boolean);
+  const picks = at < 2 ? 'Pick a value' : `${isBound ? 'Must take' : 'Picks'} ${s.value}`;
+  const counts = Number(needs) === need && Number(have) === heard(at < 2 ? 'Promise' : 'Accepted') + Number(own);
+  return steps[2] === picks && (at === 0 || counts);
+}
+
+export default function claims(frame) {
+  const {board, members, operations, state} = frame;
+  const columns = board.columns.map(column => ({...column, facts: factsOf(column.title, frame)}));
+  const proposing = members.filter(id => ['prepare', 'accept'].includes(state(id).phase));
+  return {
+    'each machine has its row': board.rows.map(row => row.id).join() === members.join(),
+    'each proposer has its phases': proposing.every(id => operations.some(({title}) => title.startsWith(`${id}’s`))),
+    'each acceptor has answered as its cell says': columns.every(({key, facts}) =>
+      board.rows.every(({id, cells}) => isCellTrue(cells[key], id, facts)),
+    ),
+    'each ballot has come to what its foot says': columns.every(({foot, facts}) => isFootTrue(foot, facts, members)),
+    'each proposer has come so far': operations.every(one => isPhaseTrue(one, factsOf(one.title, frame), frame)),
+  };
+}
