@@ -1,5 +1,6 @@
 /** The ballots of the present decree of Paxos, and what each acceptor has done in each: from the states, and from the events before. */
 
+import {compare, decreeOf} from '../situations/paxos.js';
 import {shortText} from '../values.js';
 
 /** @import {Moment} from './moment.js' */
@@ -24,13 +25,6 @@ import {shortText} from '../values.js';
  * @property {boolean} [isWhole] its beginning was seen. Otherwise, what acceptors have since replaced is missing
  * @property {boolean} [learned] its proposer has seen it succeed
  */
-
-/** @param {Ballot} [ballot] */
-export const decreeOf = ballot => ballot?.decree ?? 0;
-
-/** Negative if the first is the lower one. @param {Ballot} a @param {Ballot} b */
-export const compare = (a, b) =>
-  decreeOf(a) - decreeOf(b) || a.round - b.round || Number(a.node > b.node) - Number(a.node < b.node);
 
 /** @param {Moment} moment */
 export const presentDecree = moment => Math.max(0, ...moment.members.map(id => decreeOf(moment.state(id).promised)));

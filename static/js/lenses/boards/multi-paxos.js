@@ -1,7 +1,7 @@
 /** The board and the phases of Multi-Paxos: the slots, and in an election each timer and each promise with what it reports. */
 
+import {compare} from '../situations/paxos.js';
 import {commandText} from '../values.js';
-import {compare} from './ballots.js';
 import {commandWords, logsBoard} from './logs.js';
 
 /** @import {Fields} from '../../types.js' */

@@ -1,8 +1,8 @@
 /** The board and the phases of Paxos: a column for each ballot of the present decree, and the steps of each ballot. */
 
-import {acceptorsOf} from '../situations/paxos.js';
+import {acceptorsOf, compare, decreeOf} from '../situations/paxos.js';
 import {valueInk} from '../values.js';
-import {compare, decreeOf, pollsOf, presentDecree} from './ballots.js';
+import {pollsOf, presentDecree} from './ballots.js';
 
 /** @import {Answer, Poll} from './ballots.js' */
 /** @import {Moment} from './moment.js' */

@@ -1,6 +1,5 @@
 /** What is going on in single-decree Paxos, the most urgent first. */
 
-import {compare, decreeOf} from '../boards/ballots.js';
 import {majority} from './leaders.js';
 import {CALM, TROUBLE, TURN, WORK, absent, atRest, stuckIn, tell} from './telling.js';
 
@@ -46,6 +45,13 @@ export function limits(scene) {
 
 /** @param {any} value */
 const isSaid = value => value !== null && value !== undefined;
+
+/** @param {any} ballot */
+export const decreeOf = ballot => ballot?.decree ?? 0;
+
+/** Negative if the first is the lower one. @param {any} a @param {any} b */
+export const compare = (a, b) =>
+  decreeOf(a) - decreeOf(b) || a.round - b.round || Number(a.node > b.node) - Number(a.node < b.node);
 
 /** What a node knows of this decree: of one that is over, it may still have the value. @param {Record<string, any>} s
  * @param {number} decree @returns {Record<string, any>} */
