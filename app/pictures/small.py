@@ -17,8 +17,6 @@ if TYPE_CHECKING:
 
 STYLES = Path(__file__).with_suffix(".css")
 RING = Size(280, 190)
-TABLE = Size(1400, 1000)
-"""A stage that has room to compare logs in its middle."""
 DECIMALS = re.compile(r"-?\d+\.\d{2,}(e-\d+)?")
 UNUSED = ("xml:space", "style")
 
@@ -34,21 +32,6 @@ def ring_at(moment: Moment) -> Small:
     """Draw the nodes, the network and the messages."""
     root = _styled(drawing(moment, "en", RING, 0, 0, bare=True).svg)
     return Small(f"0 0 {RING.width} {RING.height}", list(_shapes(root, {})))
-
-
-def logs_at(moment: Moment) -> Small | None:
-    """Draw the table in which the stage compares logs. Return None if no logs contradict each other."""
-    from xml.etree.ElementTree import fromstring, tostring
-
-    table = fromstring(drawing(moment, "en", TABLE).svg).find("g[@class='log-rows']")
-    if table is None:
-        return None
-    del table.attrib["transform"]
-    cells = [{name: float(it.attrib[name]) for name in ("x", "y", "height")} for it in table.iter("rect")]
-    size = cells[0]["height"]
-    right, bottom = (max(cell[name] for cell in cells) + size for name in "xy")
-    root = _styled(f"<svg>{tostring(table, encoding='unicode')}</svg>")
-    return Small(f"{-1.6 * size:.0f} -2 {right + 1.6 * size:.0f} {bottom + 4:.0f}", list(_shapes(root, {})))
 
 
 def sheet_of(stills: Mapping[str, Small]) -> str:

@@ -5,14 +5,13 @@ from __future__ import annotations
 import json
 from bisect import bisect_right
 from collections.abc import Collection, Iterator
-from functools import partial
 from typing import Any, NamedTuple
 
 from app.learn.lessons.runner import Run
 from app.learn.lessons.shelf import Shelf
 from app.pages.moments import MOMENTS, STILLS, Flight
 from app.pictures.picture import Moment
-from app.pictures.small import Small, logs_at, read_sheet, ring_at, sheet_of
+from app.pictures.small import Small, read_sheet, ring_at, sheet_of
 from app.sim.describe import describe_services
 from app.sim.expectations import end_of
 from app.sim.previews import MOST_PLAYED
@@ -70,11 +69,8 @@ class Trace:
         return Telling(best, faults(best), there[:MOST])
 
     def still(self, service: str, start: int, end: int, last_seq: int) -> Small:
-        """Draw the most telling moment between two times. A run that is set up with logs is about them, so it
-        shows their table as long as they contradict each other."""
-        at = partial(self._moment, service, last_seq)
-        logs = logs_at(at(start)) if self.line.config.initial else None
-        return logs or ring_at(at(round(self.telling(start, end).time)))
+        """Draw the most telling moment between two times."""
+        return ring_at(self._moment(service, last_seq, round(self.telling(start, end).time)))
 
     def _moment(self, service: str, last_seq: int, time: int) -> Moment:
         seq = min(bisect_right(self.events, time, key=lambda event: event[1]), last_seq)
