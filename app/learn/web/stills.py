@@ -31,8 +31,8 @@ SHARP = 1.25
 FRAME = Size(720, 340)
 """Of the stage in a frame of the usual size."""
 STAGES: dict[Place, Stage] = {
-    "wide": Stage(Size(1440, 585), 14, 10),
-    "phone": Stage(Size(390, 526), 14, 10, type_px=PHONE_TYPE_PX),
+    "wide": Stage(Size(1366, 491), 14, 10),
+    "phone": Stage(Size(390, 375), 14, 10, type_px=PHONE_TYPE_PX),
 }
 """Of a lesson."""
 
@@ -89,7 +89,8 @@ def draw_lesson(lessons: Lessons, name: str, lang: Lang, place: Place) -> bytes:
     about = run_of_lesson(lessons.folder, name, lessons.brought).lesson.about
     it = _of_lesson(lessons, name, about.step[0].id)
     moment = it.moment._replace(plain=about.plain)
-    return EXACT.sub(r"\1", drawing(moment, lang, *STAGES[place]).svg).encode()
+    stage = STAGES[place]._replace(part="board" if about.step[0].panel == "logs" else "ring")
+    return EXACT.sub(r"\1", drawing(moment, lang, *stage).svg).encode()
 
 
 def draw_small_stills(lessons: Lessons, name: str) -> bytes:

@@ -1,5 +1,5 @@
 /**
- * What the stage shows in each step of the lessons, computed by its own modules: the signs that it draws, the letters on messages, and
+ * What the stage shows in each step of the lessons, computed by its own modules: the signs that it draws, the names on messages, and
  * its words. `node stage.js LESSONS.json`: a list of `{recording, steps}`, with the steps as lessons are given to pages.
  */
 
@@ -7,6 +7,7 @@ import {Clock, makeContext} from '../../judge/theatre.js';
 import {readFileSync} from 'node:fs';
 import {decodeEvent, reduce} from '../../../static/js/core/reduce.js';
 import {asTaught} from '../../../static/js/learn/lesson/taught.js';
+import {Moment} from '../../../static/js/lenses/boards/moment.js';
 import {layout} from '../../../static/js/figure/stage/layout.js';
 import {clientModel, nodeModel} from '../../../static/js/figure/stage/model.js';
 
@@ -32,17 +33,20 @@ class Seen {
 function lookAtNode(seen, model, lens, here) {
   if (model.down) return;
   const {state = {}} = here.view.nodes[here.id].services[lens.service] ?? {};
-  const basket = lens.apples?.(state, here);
   seen.sign(STANDINGS[model.standing], model.standing in STANDINGS);
   seen.sign('ring in a server', model.timer >= 0);
-  seen.sign('cells of a log', lens.lastCells(state, 1).cells.length);
   seen.sign('padlock', lens.holding?.(state, here)?.locked);
   seen.sign('colour of an era', lens.era(state));
-  for (const {kind} of basket?.apples ?? []) seen.sign(`${kind} apple`, true);
-  seen.sign('parcel', basket?.parcels.length);
-  seen.sign('W and R under an apple', basket?.marks);
   for (const {sign} of model.signs) seen.sign(`${sign} sign`, true);
   for (const words of [model.roleText, model.eraText, ...model.lines.map(line => line.label)]) seen.words.add(words);
+}
+
+/** What the replicas hold is drawn as apples, also in plain steps. @param {Seen} seen @param {any} ctx @param {any} view */
+function lookAtApples(seen, {lens, i18n, store}, view) {
+  for (const {cells} of lens.board(new Moment(view, lens, view.time, i18n, store), null).rows) {
+    for (const kind of cells.holds?.apples ?? []) seen.sign(`${kind === 'hollow' ? 'none' : kind} apple`, true);
+    seen.sign('W and R on the board', cells.r);
+  }
 }
 
 /** What stands over a client of a lock. @type {Record<string, string>} */
@@ -57,13 +61,11 @@ function lookAtClient(seen, model) {
 }
 
 /** What an event makes fly or flash. @param {Seen} seen @param {any} event @param {any} view @param {any} ctx */
-function lookAtEvent(seen, event, view, {lens}) {
+function lookAtEvent(seen, event, view, {lens, i18n}) {
   const m = event.kind === 'send' && view.messages[event.seq];
   if (m && [lens.service, lens.client].includes(m.service)) {
-    const {tag, reply, small, sign, ok} = lens.message(m);
     seen.flying.add(m.type);
-    if (/\D/.test(tag) && !reply && !small) seen.letters.add(m.type);
-    seen.sign('plus or minus', reply && !small && (sign ?? (ok ? '+' : '−')));
+    if (lens.pill(m, i18n).includes(m.type)) seen.letters.add(m.type);
   }
   seen.sign('tick of a disk', event.kind === 'save' && event.service === lens.service && lens.writes !== false);
   seen.sign('cut network', view.network.groups.length > 1 || view.network.cut.length);
@@ -82,6 +84,7 @@ async function look({recording, steps}) {
   return steps.map(step => {
     const seen = new Seen();
     const stages = step.show.map(name => ({...ctx, lens: asTaught(() => step)(ctx.lenses.of(name))}));
+    seen.sign('board', !step.plain);
     while (events.length && events[0].seq <= step.end.seq) {
       const event = events.shift();
       view = reduce(view, event);
@@ -94,6 +97,7 @@ async function look({recording, steps}) {
         else if (event.node in view.nodes) lookAtClient(seen, clientModel(stage, view, event.node, view.time));
       }
     }
+    for (const stage of stages) if (stage.lens.service === 'quorum') lookAtApples(seen, stage, view);
     return seen;
   });
 }

@@ -177,7 +177,7 @@ def test_the_stage_writes_no_word_that_no_lesson_has_said(stage: list[Seen]) -> 
 
 @pytest.mark.slow
 def test_a_message_is_named_when_it_flies(stage: list[Seen]) -> None:
-    """Its letter comes with its name, and no question names one that nobody has seen."""
+    """Its pill says its name only then, and no question names one that nobody has seen."""
     named: set[str] = set()
     flown: set[str] = set()
     for (lesson, step), seen in zip(steps(), stage, strict=True):

@@ -1,0 +1,47 @@
+/** What a stage hides in a lesson's first steps, and while a question is open. */
+
+import assert from 'node:assert/strict';
+import test from 'node:test';
+
+import {unconcluded} from '../../static/js/figure/unconcluded.js';
+import {asTaught} from '../../static/js/learn/lesson/taught.js';
+
+const WORDS = {RequestVote: 'vote for me, term 2', ClientRequest: 'write x=1'};
+const lens = {
+  service: 'raft',
+  client: 'client',
+  message: () => ({tag: 'V'}),
+  pill: m => WORDS[m.type] ?? m.type,
+  operations: () => [{steps: ['Votes: 1 of 3', 'A leader']}],
+  board: (_moment, followed) => ({
+    columns: [{key: '1', title: 'index 1', foot: {text: 'answer'}}],
+    rows: [{id: 'n1', cells: {1: {text: 'x=1', lit: Boolean(followed)}}, note: {text: 'answer'}}],
+    notes: 'answer',
+    line: {after: '1', text: 'answer'},
+    remark: {text: 'answer'},
+  }),
+};
+const said = (step, type, service = 'raft') => asTaught(() => step)(lens).pill({type, service});
+
+test('an open question leaves the cells, and nothing that is concluded from them', () => {
+  const board = unconcluded(lens).board(null, {});
+  assert.deepEqual(board.rows[0].cells, {1: {text: 'x=1', lit: false}});
+  assert.doesNotMatch(JSON.stringify(board), /answer/);
+  assert.equal(board.notes, '');
+  assert.deepEqual(unconcluded(lens).operations(), []);
+  assert.equal(unconcluded({...lens, board: null}).board, null);
+});
+
+test('a plain step has no board or phases, and only what clients say has words', () => {
+  const plain = asTaught(() => ({plain: true}))(lens);
+  assert.deepEqual([plain.board, plain.operations()], [null, []]);
+  assert.equal(said({plain: true}, 'RequestVote'), '');
+  assert.equal(said({plain: true}, 'ClientRequest', 'client'), 'write x=1');
+});
+
+test('a message without plain words shows its name once a step has named it', () => {
+  assert.equal(said({letters: []}, 'RequestVote'), 'vote for me, term 2');
+  assert.equal(said({letters: []}, 'Marker'), '');
+  assert.equal(said({letters: ['Marker']}, 'Marker'), 'Marker');
+  assert.equal(said({letters: null}, 'Marker'), 'Marker');
+});
