@@ -22,10 +22,10 @@ const amountOf = ({tag}) => (/\d/.test(tag) ? tag : '');
 const isStore = lens => lens.service === 'quorum';
 
 /** Only what each replica holds. @param {Board} board @returns {Board} */
-const applesOf = ({kind, columns: [{key}], rows}) => ({
+const applesOf = ({kind, rows}) => ({
   kind,
-  columns: [{key, title: ''}],
-  rows: rows.map(({id, cells}) => ({id, title: '', sub: '', cells: cells[key] ? {[key]: {...cells[key], sub: ''}} : {}})),
+  columns: [{key: 'holds', title: ''}],
+  rows: rows.map(({id, cells: {holds}}) => /** @type {Board['rows'][0]} */ ({id, title: '', sub: '', cells: holds ? {holds: {...holds, sub: ''}} : {}})),
 });
 
 /** In a store of copies, each server coordinates what clients ask of it: that is no rank. @param {Lens} lens @param {any} s */
