@@ -36,7 +36,7 @@ const ERRORS = {
 export const errorName = code => ERRORS[-code];
 
 /** The most characters of a path, or of a result, in the figure. */
-const MOST_CHARACTERS = 12;
+const MOST_CHARACTERS = 11;
 
 /** @param {string} text */
 export function clipped(text) {
@@ -44,12 +44,12 @@ export function clipped(text) {
   return characters.length > MOST_CHARACTERS ? `${characters.slice(0, MOST_CHARACTERS - 1).join('')}…` : text;
 }
 
-/** A long path loses its parents, then its middle; a sequence number its leading zeros. @param {string} path */
+/** A long path loses its parents, then the beginning of its name. A sequence number is written `#3`. @param {string} path */
 export function shortPath(path) {
-  const whole = path.replace(/0{3,9}(?=\d+$)/, zeros => (/\d{10}$/.test(path) ? '' : zeros));
+  const whole = path.replace(/-?(\d{10})$/, (_, digits) => `#${Number(digits)}`);
   if ([...whole].length <= MOST_CHARACTERS) return whole;
   const name = [...whole.replace(/^.+\//, '…/')];
-  return name.length <= MOST_CHARACTERS ? name.join('') : `${name.slice(0, 7).join('')}…${name.slice(-4).join('')}`;
+  return name.length <= MOST_CHARACTERS ? name.join('') : `…${name.slice(1 - MOST_CHARACTERS).join('')}`;
 }
 
 /** As the shell calls them. @type {Record<string, string>} */

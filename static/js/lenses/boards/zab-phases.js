@@ -13,7 +13,7 @@ import {votersOf} from '../situations/zab.js';
  * @property {number} [xid] its number, in ZooKeeper
  * @property {string} text
  * @property {(command: any) => boolean} is whether a transaction's command is this write
- * @property {'connecting'|'asked'|'replied'|'answered'} stage
+ * @property {'connecting'|'asked'|'waits'|'replied'|'answered'} stage `waits`: its request is no longer on the way
  * @property {string} [error] with which it has failed
  */
 
@@ -122,6 +122,6 @@ function write(moment, {client, serial, xid, text, is, stage, error}, leader) {
     error ? t('board.zab.write.refused', {error}) : t('board.zab.write.answered'),
   ];
   const isStuck = at < 3 && (s.phase !== 'broadcast' || moment.reach(leader, votersOf(moment)).length < need);
-  const failed = isStuck || Boolean(error);
+  const failed = isStuck || (!at && stage === 'waits') || Boolean(error);
   return {key: `${client} ${serial ?? xid}`, title: text, steps, at, failed, client, serial, about: {zxid}};
 }
