@@ -50,7 +50,8 @@ function isNoteTrue({id, note}, {state, events}) {
 }
 
 function isPhaseTrue({steps, at, client, about}, {state, members, up, events}) {
-  const voters = members.filter(id => state(id).role !== 'observing');
+  const isObserver = id => state(id).role === 'observing' || (up.includes(id) && !state(id).vote);
+  const voters = members.filter(id => !isObserver(id));
   const [, what, have, need] = /^(\w+): (\d+) of (\d+)/.exec(steps[at] ?? '') ?? [];
   const [, candidate] = /^Election: .* for (\w+)$/.exec(steps[at] ?? '') ?? [];
   const [, elected] = /^(\w+) elected$/.exec(steps[0]) ?? [];
