@@ -66,7 +66,8 @@ function isPhaseTrue({steps, at, client, about}, {state, members, up, events}) {
   }
   if (!client || !about.zxid) return true;
   const copies = voters.filter(id => holds(state(id), about.zxid)).length;
-  const isCommitted = reasons(events, 'apply').some(({zxid}) => Number(zxid) === about.zxid);
+  const isCommitted = reasons(events, 'apply').some(({zxid}) => Number(zxid) === about.zxid) ||
+    reasons(events, 'established').some(({node, epoch}) => epoch * 2 ** 32 > about.zxid && holds(state(node), about.zxid));
   return at >= 3 ? isCommitted : !(have > copies) && (at === 1) === (copies === 1);
 }
 
