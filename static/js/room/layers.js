@@ -9,6 +9,8 @@ const KEY = 'quorumscope.open';
 const ALONE = 'quorumscope.alone';
 /** The tab that stands beside a service's stage from the start. @type {Record<string, string>} */
 const BESIDE = {zookeeper: 'znodes', quorum: 'levels'};
+/** Those that wait behind their button, because the board has what matters most. */
+const WAITING = ['levels'];
 const ALL = ['panel', 'diagram', 'tools'];
 
 /** On smaller screens the panel lies over the stage, and a page that begins covered is no help. */
@@ -49,7 +51,7 @@ export class Layers {
   /** What somebody opens or closes is so the next time, too. @param {string} name @param {boolean} [open] */
   toggle(name, open = !this.has(name)) {
     if (open === this.has(name)) return;
-    if (name === 'panel' && this.companion && isWide()) write(ALONE, open ? '' : 'yes');
+    if (name === 'panel' && this.companion && !WAITING.includes(this.companion) && isWide()) write(ALONE, open ? '' : 'yes');
     const {companion} = this;
     this.set(name, open);
     if (!this.inClass && isWide() && !(name === 'panel' && companion))
@@ -67,6 +69,7 @@ export class Layers {
     if (!tab) return services.length === 1 && this.lent.has('panel') ? this.restore('panel') : undefined;
     this.tab = tab;
     this.ctx.selection.set({tab});
+    if (WAITING.includes(tab)) return this.lent.has('panel') ? this.restore('panel') : undefined;
     if (!this.has('panel') && !readState(ALONE)) this.lend('panel');
   }
 

@@ -18,6 +18,16 @@
  * @property {string} [colour]
  * @property {string} [ink] the colour of its first line
  * @property {boolean} [lit] it is what we follow
+ * @property {('fresh'|'stale'|'hollow')[]} [apples] on a board of replicas: one for each version
+ */
+
+/**
+ * Something to press. It is drawn only for who may drive the room.
+ * @typedef {object} Control
+ * @property {string} text
+ * @property {string} name what a screen reader says
+ * @property {import('../../types.js').Fields|null} move what the action `board.play` is given; null where nothing would change
+ * @property {boolean} [on]
  */
 
 /**
@@ -26,6 +36,7 @@
  * @property {string} title
  * @property {boolean} [lit] it is what we follow, and is shown before all others
  * @property {Note} [foot] what the column comes to
+ * @property {Control[]} [controls] on a board of replicas: before and after the title
  */
 
 /**
@@ -38,6 +49,7 @@
  * @property {string} [earlier] said in place of cells where all of them lie before the columns shown
  * @property {Note} [note] at the end of the row
  * @property {number} [timer] a bar at the end of the row, filled from 0 to 1
+ * @property {Record<string, Control>} [controls] on a board of replicas: by the key of their column
  */
 
 /**

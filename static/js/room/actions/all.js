@@ -31,12 +31,21 @@ const openOrder = {
   run: (/** @type {Ctx} */ ctx, /** @type {any} */ target) => ctx.dialogs.order(target),
 };
 
+/** What a control on the replicas board stands for. */
+const playOnBoard = {
+  id: 'board.play',
+  label: 'actions.order',
+  enabled: (/** @type {Ctx} */ ctx) => (ctx.showing.ofLesson ? 'actions.why.viewer' : openRequest.enabled(ctx)),
+  run: async (/** @type {Ctx} */ ctx, /** @type {any} */ move) => (await import('./replicas.js')).play(ctx, move),
+};
+
 export const roomActions = [
   ...timeActions,
   ...storyActions,
   ...nodeActions,
   openRequest,
   openOrder,
+  playOnBoard,
   ...messageActions,
   ...networkActions,
   ...pageActions,

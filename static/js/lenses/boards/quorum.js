@@ -1,0 +1,207 @@
+/** The quorum store's board: what each replica has of one key, and who took part in its last write and read. */
+
+import {clockOf, levelsOf, missedBy, preference, replaces, valuesOf} from '../versions.js';
+
+/** @import {Fields} from '../../types.js' */
+/** @import {Version} from '../versions.js' */
+/** @import {Moment} from './moment.js' */
+/** @import {Board, BoardCell, Control, Note, Operation, Row} from './types.js' */
+
+/**
+ * A read or a write, like its client's record of the outcome. While it is under way it has no `outcome`, and `quorum` has
+ * those that its coordinator has heard so far.
+ * @typedef {Fields & {client: string, quorum: string[]}} Request
+ */
+
+/** @param {Moment} moment @returns {Fields} */
+const optionsOf = moment => moment.lens.described.options ?? {};
+
+/** @param {Moment} moment @param {string} key @param {Fields} [params] */
+const say = (moment, key, params) => moment.i18n.t(`board.quorum.${key}`, params);
+
+/** Each client's name and state. @param {Moment} moment @returns {[string, Fields][]} */
+const clientsOf = ({view, lens}) =>
+  Object.entries(view.nodes).flatMap(([id, {services}]) => (services[lens.client] ? [[id, services[lens.client].state]] : []));
+
+/** All that clients remember or wait for, in the order in which they asked. @param {Moment} moment @returns {Request[]} */
+const requestsOf = moment =>
+  clientsOf(moment)
+    .flatMap(([client, {answers = [], pending}]) => [
+      ...answers.map((/** @type {Fields} */ a) => ({...a, client})),
+      ...(pending ? [underWay(moment, pending)] : []),
+    ])
+    .sort((a, b) => a.asked - b.asked);
+
+/** @param {Moment} moment @param {Fields} pending what a client waits for @returns {Request} */
+function underWay(moment, {command, level, server, at}) {
+  const {client, serial, op} = command;
+  const {working = {}, done} = moment.state(server);
+  const work = [...Object.values(working), done].find(w => w?.command.client === client && w.command.serial === serial);
+  const reply = moment.flying.find(m => m.type === 'QuorumReply' && m.dst === client && m.fields.serial === serial)?.fields;
+  const isBack = work?.phase === 'write-back';
+  const heard = op === 'get' && (isBack || !work?.answered) ? Object.keys(work?.answers ?? {}) : (work?.quorum ?? []);
+  const need = level || optionsOf(moment)[op === 'put' ? 'w' : 'r'];
+  const isAnswered = reply ? reply.status === 'ok' : work?.answered;
+  return {
+    ...command,
+    server,
+    asked: at,
+    level: need,
+    quorum: reply ? (reply.quorum ?? []) : op === 'put' ? heard.slice(0, need) : heard,
+    phase: isAnswered ? 'reply' : isBack ? 'write-back' : work || reply ? 'collect' : 'ask',
+    copies: isBack ? work.quorum.length : 0,
+  };
+}
+
+/** What each client waits for, and what it was told last. @param {Moment} moment @returns {Operation[]} */
+export function operations(moment) {
+  const all = requestsOf(moment);
+  const last = new Map(all.filter(one => one.outcome).map(one => [one.client, one]));
+  return all.filter(one => !one.outcome || last.get(one.client) === one).map(one => operationOf(moment, one));
+}
+
+/** @param {Moment} moment @param {Request} request @returns {Operation} */
+function operationOf(moment, request) {
+  const {client, serial, op, outcome, quorum, result} = request;
+  const {w, r, writeBack} = optionsOf(moment);
+  const writes = op === 'put';
+  const need = request.level || (writes ? w : r);
+  const isBack = request.phase === 'write-back';
+  const last = writes ? 'confirm' : outcome !== 'ok' ? 'reply' : result === null ? 'got.empty' : 'got';
+  const steps = [
+    say(moment, 'ask', request),
+    say(moment, writes ? 'stored' : 'answers', {have: Math.min(need, quorum.length), need}),
+    ...(writeBack && !writes ? [say(moment, isBack ? 'written-back' : 'write-back', {have: request.copies, need: w})] : []),
+    say(moment, last, {client, value: result}),
+  ];
+  /** @type {Record<string, number>} */
+  const places = {ask: 0, 'time-out': 0, collect: 1, failed: 1, 'write-back': 2, reply: steps.length - 1, ok: steps.length};
+  return {
+    key: `${client}/${serial}`,
+    title: say(moment, writes ? 'write' : 'read', request),
+    steps,
+    at: places[outcome ?? request.phase],
+    failed: Boolean(outcome) && outcome !== 'ok',
+    client,
+    serial,
+  };
+}
+
+/** @param {Moment} moment @param {Operation|null} [followed] @returns {Board} */
+export function board(moment, followed) {
+  const options = optionsOf(moment);
+  const all = requestsOf(moment);
+  const lit = all.find(one => one.client === followed?.client && one.serial === followed.serial);
+  const subject = lit ?? all.at(-1);
+  const key = subject?.key ?? 'x';
+  const read = subject?.op === 'get' ? subject : undefined;
+  const missed = read && missedBy(options, [{answers: all}], read);
+  const write = read ? (missed ?? writeBefore(all, read)) : subject;
+  const levels = levelsOf(moment.view, options);
+  return {
+    kind: 'replicas',
+    columns: [
+      {key: 'holds', title: say(moment, 'holds', options)},
+      {key: 'w', title: `W = ${levels.w}`, controls: steppers(moment, levels, 'w')},
+      {key: 'r', title: `R = ${levels.r}`, controls: steppers(moment, levels, 'r')},
+    ],
+    rows: moment.members.map(id => {
+      const row = rowOf(moment, id, key);
+      /** @param {string} word @returns {BoardCell} */
+      const mark = word => ({text: say(moment, word), sub: say(moment, `${word}.sub`), look: 'none', lit: Boolean(lit)});
+      if (write?.quorum.includes(id)) row.cells.w = mark('wrote');
+      if (read?.quorum.includes(id)) row.cells.r = mark('answered');
+      return row;
+    }),
+    remark:
+      (read && (missed || lit) && verdict(moment, read, write, Boolean(missed))) ||
+      (levels.w + levels.r <= options.n ? {text: say(moment, 'may-miss'), tone: 'muted'} : undefined),
+  };
+}
+
+/** The last write that had succeeded when a read was asked for. @param {Request[]} all @param {Request} read */
+const writeBefore = (all, {key, asked}) =>
+  all.findLast(one => one.op === 'put' && one.key === key && one.outcome === 'ok' && one.answered <= asked);
+
+/** Where a read has met the write, or that it has missed it.
+ * @param {Moment} moment @param {Request} read @param {Request|undefined} write @param {boolean} isStale @returns {Note|undefined} */
+function verdict(moment, read, write, isStale) {
+  const nodes = read.quorum.filter(id => write?.quorum.includes(id)).sort();
+  if (!isStale) return nodes.length ? {text: say(moment, 'overlap', {nodes}), tone: 'good'} : undefined;
+  const params = {...read, value: read.result, wanted: write?.value};
+  const text = say(moment, read.result === null ? 'stale-read.empty' : 'stale-read', params);
+  return {text, sub: nodes.length ? undefined : say(moment, 'apart'), tone: 'bad'};
+}
+
+/** @param {Moment} moment @param {{w: number, r: number}} levels @param {'w'|'r'} name @returns {Control[]} */
+const steppers = (moment, levels, name) =>
+  [-1, 1].map(by => {
+    const next = levels[name] + by;
+    return {
+      text: by < 0 ? '−' : '+',
+      name: say(moment, by < 0 ? 'less' : 'more', {name: name.toUpperCase()}),
+      move: next >= 1 && next <= optionsOf(moment).n ? {verb: 'step', name, by} : null,
+    };
+  });
+
+/** @param {Moment} moment @param {string} id @param {string} looked the key that the board is about @returns {Row} */
+function rowOf(moment, id, looked) {
+  const {n} = optionsOf(moment);
+  const {store = {}, hints = [], working = {}} = moment.state(id);
+  const own = Object.keys(store);
+  const key = n === 1 && own.length === 1 ? own[0] : looked; // no copies to compare: what each one has
+  const isReplica = preference(key, moment.members).slice(0, n).includes(id);
+  const homes = hints.filter((/** @type {Fields} */ h) => h.key === key).map((/** @type {Fields} */ h) => h.home);
+  const coordinates = Object.values(working).some(work => !work.answered);
+  const role = coordinates ? 'coordinator' : isReplica ? 'replica' : homes.length ? 'stand-in' : 'other';
+  const slow = isSlow(moment.view, id);
+  /** @param {string} verb @returns {Control} */
+  const control = verb => ({
+    text: say(moment, `do.${verb}`),
+    name: say(moment, `do.${verb}.name`, {node: id, key}),
+    move: verb === 'quick' || moment.up.includes(id) ? {verb, node: id, key} : null,
+    on: verb === 'quick',
+  });
+  return {
+    id,
+    title: moment.up.includes(id) ? say(moment, role) : undefined,
+    sub: slow ? say(moment, 'slow') : '',
+    cells: isReplica || homes.length ? {holds: holding(moment, key, store[key] ?? [], homes)} : {},
+    controls: isReplica ? {...(n > 1 && {w: control(slow ? 'quick' : 'slow')}), r: control('read')} : {},
+  };
+}
+
+/** A version is old once any node or client has one that replaces it.
+ * @param {Moment} moment @param {string} key @param {Version[]} versions @param {string[]} homes for which they are kept @returns {BoardCell} */
+function holding(moment, key, versions, homes) {
+  if (!versions.length) return {text: say(moment, 'none', {key}), look: 'none', apples: ['hollow']};
+  const known = [
+    ...moment.members.flatMap(id => moment.state(id).store?.[key] ?? []),
+    ...clientsOf(moment).flatMap(([, s]) => s.seen?.[key] ?? []),
+  ];
+  const apples = versions.map(v => (replaces(optionsOf(moment), known, v) ? 'stale' : 'fresh'));
+  const sub = homes.length
+    ? say(moment, 'hint', {homes})
+    : versions.length > 1
+      ? say(moment, 'siblings', {count: versions.length})
+      : say(moment, apples[0], {version: versionOf(moment, versions[0])});
+  return {text: `${key} = ${valuesOf(versions)}`, sub, look: 'none', apples};
+}
+
+/** What orders a version: its time, or the sum of its vector clock, which is greater than that of all that it replaces.
+ * @param {Moment} moment @param {Version} version */
+function versionOf(moment, version) {
+  if (!version.stamp.node) return say(moment, 'first');
+  if (optionsOf(moment).versions === 'last-write-wins') return say(moment, 'time', {time: moment.i18n.span(version.stamp.at)});
+  return say(moment, 'version', {number: clockOf(version).reduce((sum, [, counter]) => sum + counter, 0)});
+}
+
+/** The rule of the network that makes a replica slow. @param {string} id */
+export const slowRule = id => `every StoreRequest * -> ${id} on quorum`;
+
+/** The writes that are held on their way to a node. @param {import('../../types.js').View} view @param {string} id */
+export const heldFor = (view, id) => Object.values(view.messages).filter(m => m.held && m.type === 'StoreRequest' && m.dst === id);
+
+/** @param {import('../../types.js').View} view @param {string} id */
+export const isSlow = (view, id) =>
+  view.network.rules.includes(`hold ${slowRule(id)}`) || (!view.network.manual && heldFor(view, id).length > 0);

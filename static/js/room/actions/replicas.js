@@ -1,0 +1,81 @@
+/** The playground on the quorum store's board: W and R, a slow replica, and a read at a replica. */
+
+import {heldFor, isSlow, slowRule} from '../../lenses/boards/quorum.js';
+import {Scene} from '../../lenses/situations/scene.js';
+import {levelsOf, preference, unusedValue} from '../../lenses/versions.js';
+import {command, experiment, mayAct, onService} from './common.js';
+
+/** @import {Ctx, Fields, View} from '../../types.js' */
+
+const SERVICE = 'quorum';
+
+/** The view that a command given now would meet: the room can be ahead of the picture. @param {Ctx} ctx */
+const viewNow = ({playhead, store}) =>
+  /** @type {View} */ ((playhead.following && store.viewAt(store.head)) || playhead.shown.view);
+
+/** The clients that talk to the store, with their states. @param {Ctx} ctx @returns {[string, Fields][]} */
+function clientsNow(ctx) {
+  const side = ctx.lenses.of(SERVICE).client;
+  return Object.entries(viewNow(ctx).nodes)
+    .filter(([, node]) => node.status === 'up' && side in node.services)
+    .map(([name, node]) => [name, node.services[side].state]);
+}
+
+/** @param {Ctx} ctx @param {Fields} move as a control of the board has it */
+export async function play(ctx, move) {
+  const scene = new Scene(viewNow(ctx), ctx.lenses.of(SERVICE));
+  const {options = {}} = scene.lens.described;
+  if (move.verb === 'step') {
+    /** @type {any} */ const levels = levelsOf(scene.view, options);
+    levels[move.name] = Math.max(1, Math.min(options.n, levels[move.name] + move.by));
+    return setLevels(ctx, levels);
+  }
+  const commands = commandsFor(move, scene, clientsNow(ctx), onService(ctx, SERVICE));
+  if (move.verb === 'quick') for (const text of commands) await command(ctx, text);
+  else await experiment(ctx, commands);
+  if (!ctx.playhead.playing && !ctx.story?.waits) await ctx.playhead.play();
+}
+
+/**
+ * A replica is slow until it is released, however long the visitor takes to read from it. It is left with an old value: a
+ * new one is written elsewhere, and one that has none gets a first one.
+ * @param {Fields} move @param {Scene} scene @param {[string, Fields][]} clients @param {string} on the end of a request
+ * @returns {string[]}
+ */
+export function commandsFor({verb, node, key}, scene, clients, on) {
+  const {view, members, up} = scene;
+  const request = (/** @type {string} */ op, at = node) => `request ${clients[0][0]} ${op} at ${at}${on}`;
+  const hold = `hold ${slowRule(node)}`;
+  const isRuled = view.network.rules.includes(hold);
+  if (verb === 'read') return [request(`get ${key}`)];
+  if (verb === 'quick')
+    return [...(isRuled ? [`allow ${slowRule(node)}`] : []), ...heldFor(view, node).map(m => `deliver #${m.id}`)];
+  const servers = members.map(id => scene.state(id));
+  const unused = (/** @type {number} */ from) => unusedValue(servers, clients.map(([, s]) => s), key, from);
+  const first = unused(1);
+  const writer = preference(key, members).find(id => id !== node && up.includes(id) && !isSlow(view, id));
+  return [
+    ...(isRuled ? [] : [hold]),
+    ...(scene.state(node).store?.[key] ? [] : [request(`put ${key} ${first}`)]),
+    ...(writer ? [request(`put ${key} ${unused(first / 2)}`, writer)] : []),
+  ];
+}
+
+/** Ends the telling of newcomers. */
+let stopTelling = () => {};
+
+/** Tells all clients W and R, and those that come later, too. @param {Ctx} ctx @param {{w: number, r: number}} levels */
+export async function setLevels(ctx, {w, r}) {
+  const order = (/** @type {string} */ client) => `tell ${client} levels ${w} ${r}${onService(ctx, SERVICE)}`;
+  const told = new Set(clientsNow(ctx).map(([name]) => name));
+  stopTelling();
+  for (const client of told) await command(ctx, order(client));
+  stopTelling(); // of a press that has overtaken this one
+  stopTelling = ctx.store.subscribe(() => {
+    if (mayAct(ctx) !== true || !ctx.playhead.shown.live) return;
+    for (const [client] of clientsNow(ctx).filter(([name]) => !told.has(name))) {
+      told.add(client);
+      ctx.connection.command(order(client)).catch(() => {}); // it has left again
+    }
+  });
+}
