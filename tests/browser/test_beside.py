@@ -1,7 +1,9 @@
-"""What stands beside a stage from the start: ZooKeeper's tree, and N, W and R of the quorum store."""
+"""What stands beside a stage from the start, ZooKeeper's tree; and the quorum store's playground."""
+
+import re
 
 import pytest
-from playwright.sync_api import Page, expect
+from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import PHONE, OpenPage, Room
 from tests.serving import Served
@@ -54,21 +56,46 @@ def looks(page: Page) -> list[str]:
     return found
 
 
-@pytest.mark.slow
-def test_w_and_r_are_set_where_the_store_plays(open_page: OpenPage, served: Served) -> None:
-    room = Room(served, services=["quorum"], speed=1)
+def test_a_stale_read_takes_three_clicks_on_the_board(open_page: OpenPage, served: Served) -> None:
+    room = Room(served, services=["raft", "quorum"], speed=0.2)
     page = open_page(room.driver, motion="reduce")
+    page.get_by_role("button", name="NWR").click()
+    board = page.locator("#stage .stage-svg")
+    board.get_by_role("button", name="Lower R").press("Enter")
+    expect(board).to_contain_text("a read can miss a write")
+    board.get_by_role("button", name="Slow: hold writes on their way to n3").click()
+    board.get_by_role("button", name="Read x at n3").click()
+    stale = board.get_by_text(re.compile(r"Stale read: c1 got x = (\d+), not (?!\1\.)\d+\."))
+    expect(stale).to_be_visible(timeout=30_000)
+    expect(page.locator("#panel")).to_be_hidden()
+    assert all(min(b.bounding_box()["width"], b.bounding_box()["height"]) >= 24 for b in controls(page).all())
+    board.get_by_role("button", name="Release the writes to n3").click()
+    expect(board.get_by_role("button", name="Slow: hold writes on their way to n3")).to_be_visible()
+
+
+def controls(page: Page) -> Locator:
+    return page.locator("[data-action='board.play']")
+
+
+@pytest.mark.slow
+def test_another_n_keeps_the_tabs_and_a_viewer_has_no_controls(open_page: OpenPage, served: Served) -> None:
+    room = Room(served, services=["quorum", "raft"], speed=1)
+    viewer = open_page(room.viewer, motion="reduce")
+    expect(viewer.locator("#stage .stage-svg")).to_contain_text("W = 2")
+    expect(controls(viewer)).to_have_count(0)
+    page = open_page(room.driver, motion="reduce")
+    page.locator(".chip.beside").click()
     panel = page.locator("#panel-levels")
-    expect(panel).to_contain_text("W + R = 4 is more than N = 3")
     panel.get_by_role("button", name="Both quick").click()
     expect(panel).to_contain_text("a read may miss the latest write")
-    expect(page.locator(".facts").first).to_contain_text("W = 1, R = 1")
-    room.command("request c1 put x 5")
-    client = served.hub.rooms[room.id].tree.current.cluster.machines["c1"].processes[0]
+    room.command("request c1 put x 5 on quorum")
+    sides = served.hub.rooms[room.id].tree.current.cluster.machines["c1"].processes
+    client = next(side for side in sides if side.service == "client-quorum")
     eventually(lambda: client.state.answers and client.state.answers[-1].level == 1)
     panel.get_by_role("button", name="N = 4").click()
     page.wait_for_url(lambda url: room.id not in url)
-    expect(page.locator("#panel-levels [data-level=n] output")).to_have_text("4")
+    expect(page.locator("#stage .stage-svg")).to_contain_text("N = 4")
+    expect(page.get_by_role("button", name="Raft", exact=True)).to_be_visible()
 
 
 @pytest.mark.slow

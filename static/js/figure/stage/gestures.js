@@ -28,7 +28,7 @@ export function gestures(root, on) {
   /** @param {PointerEvent} e */
   function down(e) {
     pending = null;
-    if (/** @type {Element} */ (e.target).closest('button, a, dialog, .menu, input, select')) {
+    if (/** @type {Element} */ (e.target).closest('button, a, dialog, .menu, input, select, [data-action]')) {
       last = {time: 0, key: ''}; // what comes after a choice is no second tap
       return;
     }
