@@ -47,6 +47,7 @@ export default base => {
     rings: timer => timer === 'timeout',
     ring: (_s, timers) => (timers.timeout ? 'timeout' : ''),
 
+    centre: ({store = {}}) => valuesOf(store.x ?? Object.values(store).at(-1) ?? []),
     board,
     operations,
 

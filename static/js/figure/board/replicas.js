@@ -2,8 +2,10 @@
 
 import {fitText, textWidth} from '../../core/widths.js';
 import {appleShape} from '../stage/apples.js';
+import {lineShapes} from './shapes.js';
 
 /** @import {Board, BoardCell, Column, Control} from '../../lenses/boards/types.js' */
+/** @import {Grid} from './grid.js' */
 /** @import {Shape} from './shapes.js' */
 /** `y` is the middle. @typedef {{x: number, y: number, width: number, height: number}} Place */
 
@@ -11,66 +13,61 @@ import {appleShape} from '../stage/apples.js';
 const TARGET_PX = 24;
 const MOST_APPLES = 3;
 
-/** @param {Board} board @param {import('./grid.js').Grid} grid @returns {Shape[]} */
-export function replicaShapes(board, grid) {
-  const {type} = grid;
-  const [holds, ...quorums] = grid.columns;
-  const heads = grid.columns.flatMap(({column, x, width}) =>
-    headShapes(column, {x, width, y: grid.top, height: Math.max(TARGET_PX, 1.7 * type)}, type),
-  );
+/** It lays out its own columns, none of which can give way. @param {Board} board @param {Grid} grid @returns {Shape[]} */
+export function replicaShapes({columns, remark}, grid) {
+  const {type, card, top} = grid;
+  const left = grid.free.left - type / 2;
+  const whole = card.right - 4 - left;
+  const width = Math.min(9.6 * type, Math.max(0.29 * whole, 3 * type + 2 * TARGET_PX));
+  const quorums = columns.slice(1).map((column, i) => ({column, x: left + whole - (2 - i) * width, width}));
+  const holds = {column: columns[0], x: left, width: whole - quorums.length * width};
+  const heads = [holds, ...quorums].flatMap(({column, ...span}) => headShapes(column, {...span, y: top, height: 1.6 * type}, type));
   const rows = grid.rows.flatMap(({row: {cells, controls = {}, id}, y, height}) => {
-    const whole = {x: holds.x, y, width: quorums[1].x + quorums[1].width - holds.x, height: height - 4};
-    /** @type {Shape} */ const band = ['rect', {key: `overlap ${id}`, class: 'overlap', ...box(whole), rx: 8}];
-    return [
-      ...(cells.w && cells.r ? [band] : []),
-      ...(cells.holds ? [heldShape(id, cells.holds, {x: holds.x, width: holds.width, y, height}, type)] : []),
-      ...quorums.flatMap(({column: {key}, x, width}) =>
-        quorumShapes(`${key} ${id}`, cells[key], controls[key], {x, y, width, height}, type),
-      ),
-    ];
+    const band = box({x: left, y, width: whole, height: height - 4});
+    return /** @type {Shape[]} */ ([
+      ['rect', {key: `band ${id}`, class: cells.w && cells.r ? 'band lit' : 'band', ...band, rx: 8}],
+      ...(cells.holds ? [heldShape(id, cells.holds, {...holds, y, height}, type)] : []),
+      ...quorums.flatMap(({column: {key}, x}) => quorumShapes(`${key} ${id}`, cells[key], controls[key], {x, y, width, height}, type)),
+    ]);
   });
-  return [...heads, ...rows];
+  const said = {text: '', ...remark, sub: grid.feet > 1 ? remark?.sub : ''};
+  const y = (grid.bottom + card.bottom) / 2;
+  const foot = lineShapes(said, {x: (card.left + card.right) / 2, y, room: card.right - card.left - type / 2, type});
+  return [...heads, ...rows, ['g', {key: 'remark'}, ...foot]];
 }
 
 /** @param {Place} place */
 const box = ({x, y, width, height}) => ({x, y: y - height / 2, width, height});
 
+/** @param {number} type */
+const sized = (type, anchor = 'middle') => ({'font-size': type, 'text-anchor': anchor});
+
 /** A column's title, between its controls. @param {Column} column @param {Place} place @param {number} type @returns {Shape[]} */
 function headShapes({key, title, controls = []}, {x, y, width, height}, type) {
   const middle = x + width / 2;
-  if (key === 'holds') return [['text', {key, class: 'strong', x: x + type / 2, y}, fitText(title, type, width - type / 2)]];
+  if (key === 'holds') return [['text', {key, class: 'strong', ...sized(type, 'start'), x: x + type / 2, y}, fitText(title, type, width - type / 2)]];
   const side = Math.max(TARGET_PX, Math.min(height, (width - textWidth(title, type)) / 2 - 4));
   const away = Math.min(width / 2 - side - 1, textWidth(title, type) / 2 + type / 2);
   return [
-    ['text', {key, class: `strong middle level-${key}`, x: middle, y}, title],
+    ['text', {key, class: `strong level-${key}`, ...sized(type), x: middle, y}, title],
     ...controls.map((one, i) =>
-      controlShape(`${key} ${one.text}`, one, {x: i ? middle + away : middle - away - side, y, width: side, height: side}),
+      controlShape(`${key} ${one.text}`, one, {x: i ? middle + away : middle - away - side, y, width: side, height: side}, type),
     ),
   ];
 }
 
 /** @param {string} id @param {BoardCell} cell @param {Place} place @param {number} type @returns {Shape} */
-function heldShape(id, {text, sub, apples = []}, {x, y, width, height}, type) {
+function heldShape(id, {text, sub = '', apples = []}, {x, y, width, height}, type) {
   const shown = apples.slice(0, MOST_APPLES);
   const size = Math.min(height * 0.72, 2.6 * type, width / 4.5);
   const left = x + type / 2 + size * (0.4 + 0.6 * shown.length) + type / 3;
   const room = x + width - left;
+  const brief = textWidth(sub, type) > room ? sub.split(/[,，]/)[0] : sub;
   return [
     'g',
-    {key: `holds ${id} ${text}`, class: 'board-cell held'},
+    {key: `holds ${id} ${text}`, class: 'board-cell held', 'data-label-of': id},
     ...shown.map((kind, i) => appleShape(kind, x + type / 2 + size * (0.5 + 0.6 * i), y + size / 20, size / 22)),
-    ...lines(fitText(text, type, room), sub, {x: left, y, width: room, height}, type),
-  ];
-}
-
-/** Where the second line is too long, only its part before the comma is shown.
- * @param {string} text @param {string|undefined} sub @param {Place} place @param {number} type @returns {Shape[]} */
-function lines(text, sub, {x, y, width, height}, type) {
-  if (!sub || height < 2.4 * type) return [['text', {x, y, class: 'strong'}, text]];
-  const brief = textWidth(sub, type) > width ? sub.split(/[,，]/)[0] : sub;
-  return [
-    ['text', {x, y: y - 0.6 * type, class: 'strong'}, text],
-    ['text', {x, y: y + 0.6 * type, class: 'faint'}, fitText(brief, type, width)],
+    ...lineShapes({text, sub: height < 2.4 * type ? '' : brief}, {x: left, y, room, type, anchor: 'start'}),
   ];
 }
 
@@ -88,18 +85,18 @@ function quorumShapes(key, cell, control, {x, y, width, height}, type) {
       'g',
       {key: `mark ${key}`, class: `board-note took-part level-${key[0]}`},
       ['rect', {...box({x: left, y, width: side, height: side}), rx: side / 2}],
-      ['text', {class: 'middle strong letter', x: left + side / 2, y}, key[0].toUpperCase()],
-      ...(words ? lines(cell.text, cell.sub, {x: left + side + 6, y, width: words, height}, type) : []),
+      ['text', {class: 'strong letter', ...sized(type), x: left + side / 2, y}, key[0].toUpperCase()],
+      words ? ['text', {x: left + side + 6, y, ...sized(type, 'start')}, cell.text] : null,
     ]);
   if (control && wide) {
     const place = {x: Math.min(left + side + type / 2, x + width - wide - 2), y, width: wide, height: Math.max(TARGET_PX, side)};
-    shapes.push(controlShape(key, {...control, text: fitText(control.text, type, wide)}, place));
+    shapes.push(controlShape(key, {...control, text: fitText(control.text, type, wide)}, place, type));
   }
   return shapes;
 }
 
-/** @param {string} key @param {Control} control @param {Place} place @returns {Shape} */
-const controlShape = (key, {text, name, move, on}, place) => [
+/** @param {string} key @param {Control} control @param {Place} place @param {number} type @returns {Shape} */
+const controlShape = (key, {text, name, move, on}, place, type) => [
   'g',
   {
     key: `control ${key}`,
@@ -113,5 +110,5 @@ const controlShape = (key, {text, name, move, on}, place) => [
   },
   ['title', {}, name],
   ['rect', {...box(place), rx: 8}],
-  ['text', {class: 'middle', x: place.x + place.width / 2, y: place.y}, text],
+  ['text', {...sized(type), x: place.x + place.width / 2, y: place.y}, text],
 ];

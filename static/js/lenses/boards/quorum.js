@@ -98,6 +98,9 @@ export function board(moment, followed) {
   const missed = read && missedBy(options, [{answers: all}], read);
   const write = read ? (missed ?? writeBefore(all, read)) : subject;
   const levels = levelsOf(moment.view, options);
+  const said = read && verdict(moment, read, write, Boolean(missed));
+  /** @type {Note|undefined} */
+  const warning = levels.w + levels.r <= options.n ? {text: say(moment, 'may-miss'), tone: 'muted'} : undefined;
   return {
     kind: 'replicas',
     columns: [
@@ -108,14 +111,12 @@ export function board(moment, followed) {
     rows: moment.members.map(id => {
       const row = rowOf(moment, id, key);
       /** @param {string} word @returns {BoardCell} */
-      const mark = word => ({text: say(moment, word), sub: say(moment, `${word}.sub`), look: 'none', lit: Boolean(lit)});
+      const mark = word => ({text: say(moment, word), look: 'none'});
       if (write?.quorum.includes(id)) row.cells.w = mark('wrote');
       if (read?.quorum.includes(id)) row.cells.r = mark('answered');
       return row;
     }),
-    remark:
-      (read && (missed || lit) && verdict(moment, read, write, Boolean(missed))) ||
-      (levels.w + levels.r <= options.n ? {text: say(moment, 'may-miss'), tone: 'muted'} : undefined),
+    remark: (missed || lit ? said : undefined) ?? warning ?? said,
   };
 }
 
