@@ -12,11 +12,20 @@ import {captionOf, tableOf, tableRows} from './table.js';
 /** @import {Ctx, Shown} from '../../types.js' */
 /** @import {Parts} from './parts.js' */
 
+/** @param {import('../../lenses/boards/types.js').Board} board */
+const withoutControls = board => ({
+  ...board,
+  columns: board.columns.map(({controls, ...column}) => column),
+  rows: board.rows.map(({controls, ...row}) => row),
+});
+
 export class BoardFigure {
   /** @param {Element} picture the stage's SVG @param {HTMLElement} root @param {Ctx} ctx */
   constructor(picture, root, ctx) {
     this.ctx = ctx;
     this.root = svg('g', {class: 'board', 'aria-hidden': 'true'}, picture);
+    this.controls = svg('g', {class: 'board'}, picture);
+    for (const kind of ['click', 'keydown']) this.controls.addEventListener(kind, e => this.press(e));
     this.table = h('table');
     this.spoken = h('div', {class: 'hidden'}, [this.table]);
     root.append(this.spoken);
@@ -32,7 +41,8 @@ export class BoardFigure {
     if (!view || !lens.board) return null;
     const moment = new Moment(view, lens, time, i18n, store);
     const {operation, isPale} = this.following.choose(moment, playhead.wall(), playing || playhead.isRead);
-    const board = lens.board(moment, isPale ? null : operation);
+    const whole = lens.board(moment, isPale ? null : operation);
+    const board = whole.kind !== 'replicas' || this.ctx.actions?.enabled('board.play') === true ? whole : withoutControls(whole);
     return {operation, isPale, board: {...board, rows: board.rows.map(row => withHead(row, view, this.ctx))}};
   }
 
@@ -50,11 +60,23 @@ export class BoardFigure {
     }
     if (!found || !area) {
       this.grid = null;
+      drawShapes(this.controls, [], false);
       return drawShapes(this.root, [], false);
     }
-    const {grid, shapes} = boardShapes(found.board, area, type, i18n, Boolean(ring));
+    const {grid, shapes, controls} = boardShapes(found.board, area, type, i18n, Boolean(ring));
     this.grid = grid;
+    drawShapes(this.controls, controls, false);
     drawShapes(this.root, [...shapes, phaseShapes(found.operation, found.isPale, area, type)], moves);
+  }
+
+  /** A click on a control, or Enter or Space. @param {any} e */
+  press(e) {
+    const {action, target} = e.target.closest('[data-action]')?.dataset ?? {};
+    if (!action || (e.key && e.key !== 'Enter' && e.key !== ' ')) return;
+    e.preventDefault();
+    e.stopPropagation();
+    const move = JSON.parse(target);
+    if (move && !e.repeat) this.ctx.actions.run(action, move);
   }
 
   /** The node in whose row a point is, or ''. @param {number} x @param {number} y */

@@ -16,13 +16,16 @@ const GAP_EM = 0.45,
   TALL_EM = 2.75,
   WIDE_EM = 40;
 
+/** How many lines stand under the rows, where there is room. @type {Record<string, number>} */
+const MOST_FEET = {ballots: 3, replicas: 2};
+
 /** The rows' places and the card around them, which do not depend on what the rows say.
  * @param {Area} area @param {number} type @param {number} count @param {string} kind */
 export function frameOf(area, type, count, kind) {
   const card = {...area, top: area.top + (STRIP_EM + GAP_EM) * type};
   const first = card.top + TITLES_EM * type;
   const spare = (card.bottom - first) / type - 0.5;
-  const feet = kind === 'ballots' ? Math.max(1, Math.min(3, Math.floor((spare - 2 * count) / LINE_EM))) : 1;
+  const feet = Math.max(1, Math.min(MOST_FEET[kind] ?? 1, Math.floor((spare - 2 * count) / LINE_EM)));
   const height = Math.min(4.6, (spare - feet * LINE_EM) / count) * type;
   const bottom = first + count * height;
   card.bottom = bottom + (feet * LINE_EM + 0.5) * type;
@@ -46,7 +49,7 @@ export function gridOf(board, area, type) {
   const notes = {room: notesEm(board, wide) * type, x: 0};
   notes.x = area.right - 0.5 * type - notes.room;
   const [left, right] = [head.x + head.room + 0.3 * type, notes.x - (notes.room ? 0.7 * type : 0)];
-  const columns = columnsOf(board, {left, right}, type, isTall);
+  const columns = board.kind === 'replicas' ? [] : columnsOf(board, {left, right}, type, isTall);
   return {
     ...{...frame, area, head, notes, isTall, columns},
     free: {left, right: (columns[0]?.x ?? right) - 0.5 * type},
@@ -66,7 +69,7 @@ function folded(rows) {
   if (rows.length <= MOST_ROWS) return rows.map(row => ({row, others: []}));
   /** @type {Map<string, {row: Row, others: string[]}>} */ const kinds = new Map();
   for (const row of rows) {
-    const key = JSON.stringify({...row, id: '', timer: row.timer === undefined});
+    const key = JSON.stringify({...row, id: '', controls: '', timer: row.timer === undefined});
     if (kinds.has(key)) kinds.get(key)?.others.push(row.id);
     else kinds.set(key, {row, others: []});
   }

@@ -14,6 +14,15 @@ const BITTEN =
 const STEM = 'M0 -6 Q0.4 -9.5 2.4 -11';
 const LEAF = 'M1.2 -8.6 Q5.4 -13 7.6 -10 Q5 -7.4 1.2 -8.6 Z';
 
+/** @param {string} kind @param {number} x @param {number} y @param {number} scale @returns {import('../board/shapes.js').Shape} */
+export const appleShape = (kind, x, y, scale) => [
+  'g',
+  {class: `apple ${kind}`, transform: `translate(${x} ${y}) scale(${scale})`},
+  ['path', {class: 'flesh', d: kind === 'stale' ? BITTEN : WHOLE}],
+  ['path', {class: 'stem', d: STEM}],
+  kind === 'fresh' ? ['path', {class: 'leaf', d: LEAF}] : null,
+];
+
 export class Apples {
   /** @param {Element} parent */
   constructor(parent) {
