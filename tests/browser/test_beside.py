@@ -57,9 +57,8 @@ def looks(page: Page) -> list[str]:
 
 
 def test_a_stale_read_takes_three_clicks_on_the_board(open_page: OpenPage, served: Served) -> None:
-    room = Room(served, services=["raft", "quorum"], speed=0.2)
+    room = Room(served, services=["quorum"], speed=0.2)
     page = open_page(room.driver, motion="reduce")
-    page.get_by_role("button", name="NWR").click()
     board = page.locator("#stage .stage-svg")
     board.get_by_role("button", name="Lower R").press("Enter")
     expect(board).to_contain_text("a read can miss a write")

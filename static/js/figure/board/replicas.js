@@ -60,14 +60,14 @@ function headShapes({key, title, controls = []}, {x, y, width, height}, type) {
 function heldShape(id, {text, sub = '', apples = []}, {x, y, width, height}, type) {
   const shown = apples.slice(0, MOST_APPLES);
   const size = Math.min(height * 0.72, 2.6 * type, width / 4.5);
-  const left = x + type / 2 + size * (0.4 + 0.6 * shown.length) + type / 3;
+  const left = x + type / 2 + (shown.length && size * (0.4 + 0.6 * shown.length) + type / 3);
   const room = x + width - left;
   const brief = textWidth(sub, type) > room ? sub.split(/[,，]/)[0] : sub;
   return [
     'g',
     {key: `holds ${id} ${text}`, class: 'board-cell held', 'data-label-of': id},
     ...shown.map((kind, i) => appleShape(kind, x + type / 2 + size * (0.5 + 0.6 * i), y + size / 20, size / 22)),
-    ...lineShapes({text, sub: height < 2.4 * type ? '' : brief}, {x: left, y, room, type, anchor: 'start'}),
+    ...lineShapes({text, sub: text && height < 2.4 * type ? '' : brief}, {x: left, y, room, type, anchor: 'start'}),
   ];
 }
 

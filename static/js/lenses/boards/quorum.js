@@ -130,7 +130,7 @@ function verdict(moment, read, write, isStale) {
   const nodes = read.quorum.filter(id => write?.quorum.includes(id)).sort();
   if (!isStale) return nodes.length ? {text: say(moment, 'overlap', {nodes}), tone: 'good'} : undefined;
   const params = {...read, value: read.result, wanted: write?.value};
-  const text = say(moment, read.result === null ? 'stale-read.empty' : 'stale-read', params);
+  const text = say(moment, `stale-read${read.result === null ? '.empty' : read.result === write?.value ? '.same' : ''}`, params);
   return {text, sub: nodes.length ? undefined : say(moment, 'apart'), tone: 'bad'};
 }
 
@@ -154,7 +154,7 @@ function rowOf(moment, id, looked) {
   const isReplica = preference(key, moment.members).slice(0, n).includes(id);
   const homes = hints.filter((/** @type {Fields} */ h) => h.key === key).map((/** @type {Fields} */ h) => h.home);
   const coordinates = Object.values(working).some(work => !work.answered);
-  const role = coordinates ? 'coordinator' : isReplica ? 'replica' : homes.length ? 'stand-in' : 'other';
+  const role = coordinates ? 'coordinator' : isReplica ? 'replica' : homes.length ? 'stand-in' : '';
   const slow = isSlow(moment.view, id);
   /** @param {string} verb @returns {Control} */
   const control = verb => ({
@@ -165,9 +165,9 @@ function rowOf(moment, id, looked) {
   });
   return {
     id,
-    title: moment.up.includes(id) ? say(moment, role) : undefined,
-    sub: slow ? say(moment, 'slow') : '',
-    cells: isReplica || homes.length ? {holds: holding(moment, key, store[key] ?? [], homes)} : {},
+    title: role && say(moment, role),
+    sub: slow || moment.view.network.slow?.some(([, to]) => to === id) ? say(moment, 'slow') : '',
+    cells: {holds: isReplica || homes.length ? holding(moment, key, store[key] ?? [], homes) : {text: '', sub: say(moment, 'other', {key}), look: 'none'}},
     controls: isReplica ? {...(n > 1 && {w: control(slow ? 'quick' : 'slow')}), r: control('read')} : {},
   };
 }

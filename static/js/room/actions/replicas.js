@@ -2,7 +2,7 @@
 
 import {heldFor, isSlow, slowRule} from '../../lenses/boards/quorum.js';
 import {Scene} from '../../lenses/situations/scene.js';
-import {levelsOf, preference, unusedValue} from '../../lenses/versions.js';
+import {includes, levelsOf, preference, unusedValue} from '../../lenses/versions.js';
 import {command, experiment, mayAct, onService} from './common.js';
 
 /** @import {Ctx, Fields, View} from '../../types.js' */
@@ -21,8 +21,18 @@ function clientsNow(ctx) {
     .map(([name, node]) => [name, node.services[side].state]);
 }
 
+/** The moves so far: the commands of one are all given before those of the next. @type {Promise<unknown>} */
+let made = Promise.resolve();
+
 /** @param {Ctx} ctx @param {Fields} move as a control of the board has it */
-export async function play(ctx, move) {
+export function play(ctx, move) {
+  const make = () => makeMove(ctx, move);
+  made = made.then(make, make);
+  return made;
+}
+
+/** @param {Ctx} ctx @param {Fields} move */
+async function makeMove(ctx, move) {
   const scene = new Scene(viewNow(ctx), ctx.lenses.of(SERVICE));
   const {options = {}} = scene.lens.described;
   if (move.verb === 'step') {
@@ -42,7 +52,7 @@ export async function play(ctx, move) {
  * @param {Fields} move @param {Scene} scene @param {[string, Fields][]} clients @param {string} on the end of a request
  * @returns {string[]}
  */
-export function commandsFor({verb, node, key}, scene, clients, on) {
+function commandsFor({verb, node, key}, scene, clients, on) {
   const {view, members, up} = scene;
   const request = (/** @type {string} */ op, at = node) => `request ${clients[0][0]} ${op} at ${at}${on}`;
   const hold = `hold ${slowRule(node)}`;
@@ -51,13 +61,16 @@ export function commandsFor({verb, node, key}, scene, clients, on) {
   if (verb === 'quick')
     return [...(isRuled ? [`allow ${slowRule(node)}`] : []), ...heldFor(view, node).map(m => `deliver #${m.id}`)];
   const servers = members.map(id => scene.state(id));
-  const unused = (/** @type {number} */ from) => unusedValue(servers, clients.map(([, s]) => s), key, from);
-  const first = unused(1);
+  const states = clients.map(([, s]) => s);
+  const first = unusedValue(servers, states, key, 1);
   const writer = preference(key, members).find(id => id !== node && up.includes(id) && !isSlow(view, id));
+  const {options} = scene.lens.described;
+  const isUnseen = servers.some(s => s.store?.[key]?.some((/** @type {any} */ v) => !includes(options, states[0].seen?.[key] ?? [], v)));
   return [
     ...(isRuled ? [] : [hold]),
+    ...(isUnseen || states.slice(1).some(s => s.pending) ? [request(`get ${key}`, writer)] : []), // or the new value would be a sibling
     ...(scene.state(node).store?.[key] ? [] : [request(`put ${key} ${first}`)]),
-    ...(writer ? [request(`put ${key} ${unused(first / 2)}`, writer)] : []),
+    ...(writer ? [request(`put ${key} ${unusedValue(servers, states, key, first / 2)}`, writer)] : []),
   ];
 }
 
