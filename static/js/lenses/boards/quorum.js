@@ -111,9 +111,9 @@ export function board(moment, followed) {
     rows: moment.members.map(id => {
       const row = rowOf(moment, id, key);
       /** @param {string} word @returns {BoardCell} */
-      const mark = word => ({text: say(moment, word), look: 'none'});
+      const mark = word => ({text: say(moment, word, {value: read?.result}), look: 'none'});
       if (write?.quorum.includes(id)) row.cells.w = mark('wrote');
-      if (read?.quorum.includes(id)) row.cells.r = mark('answered');
+      if (read?.quorum.includes(id)) row.cells.r = mark(read.quorum.length === 1 && read.result ? 'gave' : 'answered');
       return row;
     }),
     remark: (missed || lit ? said : undefined) ?? warning ?? said,
@@ -153,7 +153,7 @@ function rowOf(moment, id, looked) {
   const key = n === 1 && own.length === 1 ? own[0] : looked; // no copies to compare: what each one has
   const isReplica = preference(key, moment.members).slice(0, n).includes(id);
   const homes = hints.filter((/** @type {Fields} */ h) => h.key === key).map((/** @type {Fields} */ h) => h.home);
-  const coordinates = Object.values(working).some(work => !work.answered);
+  const coordinates = Object.keys(working).length > 0;
   const role = coordinates ? 'coordinator' : isReplica ? 'replica' : homes.length ? 'stand-in' : '';
   const slow = isSlow(moment.view, id);
   /** @param {string} verb @returns {Control} */
@@ -181,11 +181,12 @@ function holding(moment, key, versions, homes) {
     ...clientsOf(moment).flatMap(([, s]) => s.seen?.[key] ?? []),
   ];
   const apples = versions.map(v => (replaces(optionsOf(moment), known, v) ? 'stale' : 'fresh'));
+  const version = versionOf(moment, versions[0]);
   const sub = homes.length
     ? say(moment, 'hint', {homes})
     : versions.length > 1
       ? say(moment, 'siblings', {count: versions.length})
-      : say(moment, apples[0], {version: versionOf(moment, versions[0])});
+      : apples[0] === 'stale' ? say(moment, 'stale', {version}) : version;
   return {text: `${key} = ${valuesOf(versions)}`, sub, look: 'none', apples};
 }
 
