@@ -127,7 +127,10 @@ function invitationsFor(n) {
       .slice(0, n)
       .filter(id => s.up.includes(id));
   const at = (/** @type {ClusterNow} */ s) => (running(s).length % n ? ` at ${running(s)[0]}` : '');
-  const write = requestInvitation('write', s => `put x ${unusedValue(s.members.map(s.state), Object.values(s.clients), 'x', s.number)}${at(s)}`);
+  const write = requestInvitation(
+    'write',
+    s => `put x ${unusedValue(s.members.map(s.state), Object.values(s.clients), 'x', s.number)}${at(s)}`,
+  );
   const read = requestInvitation('read', s => `get x${at(s)}`);
   const crash = (/** @type {ClusterNow} */ s) => (running(s).length ? [`crash ${running(s).at(-1)}`] : crashOne.run(s));
   return invitations(
@@ -180,7 +183,14 @@ const mapValues = (table, how) => Object.fromEntries(Object.entries(table).map((
 /** Values with their vector clocks: `5 [n1:2 n2:1]`. @param {any} versions */
 const spell = versions =>
   Array.isArray(versions) && versions.every(v => v?.stamp)
-    ? versions.map(v => `${v.value} [${clockOf(v).map(pair => pair.join(':')).join(' ')}]`).join(' | ') || '∅'
+    ? versions
+        .map(
+          v =>
+            `${v.value} [${clockOf(v)
+              .map(pair => pair.join(':'))
+              .join(' ')}]`,
+        )
+        .join(' | ') || '∅'
     : stamps(versions);
 
 /** Stamps, in a digest. @param {any} value */
@@ -195,4 +205,3 @@ function spellWork(w) {
   const op = w.command.op === 'put' ? `${w.command.key}=${w.command.value}` : `${w.command.key}?`;
   return `${op} ${w.phase}: ${have.join(' ') || '–'} (${have.length}/${w.need})`;
 }
-

@@ -51,7 +51,9 @@ export function missedBy(options, clients, read) {
     .flatMap(s => s.answers ?? [])
     .filter(w => w.op === 'put' && w.key === read.key && w.outcome === 'ok' && w.answered <= read.asked)
     .sort((a, b) => b.answered - a.answered)
-    .find(w => w.versions.some((/** @type {Version} */ v) => v.serial === w.serial && !includes(options, read.versions, v)));
+    .find(w =>
+      w.versions.some((/** @type {Version} */ v) => v.serial === w.serial && !includes(options, read.versions, v)),
+    );
 }
 
 /** A value that can be told from all others: no replica has it and no client is writing it. A steady load writes odd ones,
@@ -59,7 +61,9 @@ export function missedBy(options, clients, read) {
  * @param {any[]} servers their states @param {any[]} clients theirs @param {string} key @param {number} from at least 1 */
 export function unusedValue(servers, clients, key, from) {
   const stored = servers.flatMap(s => s.store?.[key] ?? []);
-  const asked = clients.flatMap(({pending, waiting = []}) => [pending ?? {}, ...waiting]).map(one => one.command ?? one);
+  const asked = clients
+    .flatMap(({pending, waiting = []}) => [pending ?? {}, ...waiting])
+    .map(one => one.command ?? one);
   const used = new Set([...stored, ...asked].map(({value}) => Number(value)));
   let value = 2 * from + 2;
   while (used.has(value)) value += 2;
@@ -78,4 +82,3 @@ function eachLevels(view, {w, r}) {
 
 /** Whether requests wait for as many replicas whoever sends them. @param {import('../types.js').View} view @param {any} options */
 export const isOneForAll = (view, options) => new Set(eachLevels(view, options).map(({w, r}) => `${w} ${r}`)).size < 2;
-

@@ -51,7 +51,8 @@ export class Layers {
   /** What somebody opens or closes is so the next time, too. @param {string} name @param {boolean} [open] */
   toggle(name, open = !this.has(name)) {
     if (open === this.has(name)) return;
-    if (name === 'panel' && this.companion && !WAITING.includes(this.companion) && isWide()) write(ALONE, open ? '' : 'yes');
+    if (name === 'panel' && this.companion && !WAITING.includes(this.companion) && isWide())
+      write(ALONE, open ? '' : 'yes');
     const {companion} = this;
     this.set(name, open);
     if (!this.inClass && isWide() && !(name === 'panel' && companion))

@@ -21,13 +21,17 @@ export function replicaShapes({columns, remark}, grid) {
   const width = Math.min(9.6 * type, Math.max(0.29 * whole, 3 * type + 2 * TARGET_PX));
   const quorums = columns.slice(1).map((column, i) => ({column, x: left + whole - (2 - i) * width, width}));
   const holds = {column: columns[0], x: left, width: whole - quorums.length * width};
-  const heads = [holds, ...quorums].flatMap(({column, ...span}) => headShapes(column, {...span, y: top, height: 1.6 * type}, type));
+  const heads = [holds, ...quorums].flatMap(({column, ...span}) =>
+    headShapes(column, {...span, y: top, height: 1.6 * type}, type),
+  );
   const rows = grid.rows.flatMap(({row: {cells, controls = {}, id}, y, height}) => {
     const band = box({x: left, y, width: whole, height: height - 4});
     return /** @type {Shape[]} */ ([
       ['rect', {key: `band ${id}`, class: cells.w && cells.r ? 'band lit' : 'band', ...band, rx: 8}],
       ...(cells.holds ? [heldShape(id, cells.holds, {...holds, y, height}, type)] : []),
-      ...quorums.flatMap(({column: {key}, x}) => quorumShapes(`${key} ${id}`, cells[key], controls[key], {x, y, width, height}, type)),
+      ...quorums.flatMap(({column: {key}, x}) =>
+        quorumShapes(`${key} ${id}`, cells[key], controls[key], {x, y, width, height}, type),
+      ),
     ]);
   });
   const said = {text: '', ...remark, sub: grid.feet > 1 ? remark?.sub : ''};
@@ -45,13 +49,25 @@ const sized = (type, anchor = 'middle') => ({'font-size': type, 'text-anchor': a
 /** A column's title, between its controls. @param {Column} column @param {Place} place @param {number} type @returns {Shape[]} */
 function headShapes({key, title, controls = []}, {x, y, width, height}, type) {
   const middle = x + width / 2;
-  if (key === 'holds') return [['text', {key, class: 'strong', ...sized(type, 'start'), x: x + type / 2, y}, fitText(title, type, width - type / 2)]];
+  if (key === 'holds')
+    return [
+      [
+        'text',
+        {key, class: 'strong', ...sized(type, 'start'), x: x + type / 2, y},
+        fitText(title, type, width - type / 2),
+      ],
+    ];
   const side = Math.max(TARGET_PX, Math.min(height, (width - textWidth(title, type)) / 2 - 4));
   const away = Math.min(width / 2 - side - 1, textWidth(title, type) / 2 + type / 2);
   return [
     ['text', {key, class: `strong level-${key}`, ...sized(type), x: middle, y}, title],
     ...controls.map((one, i) =>
-      controlShape(`${key} ${one.text}`, one, {x: i ? middle + away : middle - away - side, y, width: side, height: side}, type),
+      controlShape(
+        `${key} ${one.text}`,
+        one,
+        {x: i ? middle + away : middle - away - side, y, width: side, height: side},
+        type,
+      ),
     ),
   ];
 }
@@ -89,7 +105,12 @@ function quorumShapes(key, cell, control, {x, y, width, height}, type) {
       words ? ['text', {x: left + side + 6, y, ...sized(type, 'start')}, cell.text] : null,
     ]);
   if (control && wide) {
-    const place = {x: Math.min(left + side + type / 2, x + width - wide - 2), y, width: wide, height: Math.max(TARGET_PX, side)};
+    const place = {
+      x: Math.min(left + side + type / 2, x + width - wide - 2),
+      y,
+      width: wide,
+      height: Math.max(TARGET_PX, side),
+    };
     shapes.push(controlShape(key, {...control, text: fitText(control.text, type, wide)}, place, type));
   }
   return shapes;

@@ -21,7 +21,9 @@ const say = (moment, key, params) => moment.i18n.t(`board.quorum.${key}`, params
 
 /** Each client's name and state. @param {Moment} moment @returns {[string, Fields][]} */
 const clientsOf = ({view, lens}) =>
-  Object.entries(view.nodes).flatMap(([id, {services}]) => (services[lens.client] ? [[id, services[lens.client].state]] : []));
+  Object.entries(view.nodes).flatMap(([id, {services}]) =>
+    services[lens.client] ? [[id, services[lens.client].state]] : [],
+  );
 
 /** All that clients remember or wait for, in the order in which they asked. @param {Moment} moment @returns {Request[]} */
 const requestsOf = moment =>
@@ -37,7 +39,9 @@ function underWay(moment, {command, level, server, at}) {
   const {client, serial, op} = command;
   const {working = {}, done} = moment.state(server);
   const work = [...Object.values(working), done].find(w => w?.command.client === client && w.command.serial === serial);
-  const reply = moment.flying.find(m => m.type === 'QuorumReply' && m.dst === client && m.fields.serial === serial)?.fields;
+  const reply = moment.flying.find(
+    m => m.type === 'QuorumReply' && m.dst === client && m.fields.serial === serial,
+  )?.fields;
   const isBack = work?.phase === 'write-back';
   const heard = op === 'get' && (isBack || !work?.answered) ? Object.keys(work?.answers ?? {}) : (work?.quorum ?? []);
   const need = level || optionsOf(moment)[op === 'put' ? 'w' : 'r'];
@@ -71,11 +75,21 @@ function operationOf(moment, request) {
   const steps = [
     say(moment, 'ask', request),
     say(moment, writes ? 'stored' : 'answers', {have: Math.min(need, quorum.length), need}),
-    ...(writeBack && !writes ? [say(moment, isBack ? 'written-back' : 'write-back', {have: request.copies, need: w})] : []),
+    ...(writeBack && !writes
+      ? [say(moment, isBack ? 'written-back' : 'write-back', {have: request.copies, need: w})]
+      : []),
     say(moment, last, {client, value: result}),
   ];
   /** @type {Record<string, number>} */
-  const places = {ask: 0, 'time-out': 0, collect: 1, failed: 1, 'write-back': 2, reply: steps.length - 1, ok: steps.length};
+  const places = {
+    ask: 0,
+    'time-out': 0,
+    collect: 1,
+    failed: 1,
+    'write-back': 2,
+    reply: steps.length - 1,
+    ok: steps.length,
+  };
   return {
     key: `${client}/${serial}`,
     title: say(moment, writes ? 'write' : 'read', request),
@@ -130,7 +144,11 @@ function verdict(moment, read, write, isStale) {
   const nodes = read.quorum.filter(id => write?.quorum.includes(id)).sort();
   if (!isStale) return nodes.length ? {text: say(moment, 'overlap', {nodes}), tone: 'good'} : undefined;
   const params = {...read, value: read.result, wanted: write?.value};
-  const text = say(moment, `stale-read${read.result === null ? '.empty' : read.result === write?.value ? '.same' : ''}`, params);
+  const text = say(
+    moment,
+    `stale-read${read.result === null ? '.empty' : read.result === write?.value ? '.same' : ''}`,
+    params,
+  );
   return {text, sub: nodes.length ? undefined : say(moment, 'apart'), tone: 'bad'};
 }
 
@@ -167,7 +185,12 @@ function rowOf(moment, id, looked) {
     id,
     title: role && say(moment, role),
     sub: slow || moment.view.network.slow?.some(([, to]) => to === id) ? say(moment, 'slow') : '',
-    cells: {holds: isReplica || homes.length ? holding(moment, key, store[key] ?? [], homes) : {text: '', sub: say(moment, 'other', {key}), look: 'none'}},
+    cells: {
+      holds:
+        isReplica || homes.length
+          ? holding(moment, key, store[key] ?? [], homes)
+          : {text: '', sub: say(moment, 'other', {key}), look: 'none'},
+    },
     controls: isReplica ? {...(n > 1 && {w: control(slow ? 'quick' : 'slow')}), r: control('read')} : {},
   };
 }
@@ -186,7 +209,9 @@ function holding(moment, key, versions, homes) {
     ? say(moment, 'hint', {homes})
     : versions.length > 1
       ? say(moment, 'siblings', {count: versions.length})
-      : apples[0] === 'stale' ? say(moment, 'stale', {version}) : version;
+      : apples[0] === 'stale'
+        ? say(moment, 'stale', {version})
+        : version;
   return {text: `${key} = ${valuesOf(versions)}`, sub, look: 'none', apples};
 }
 
@@ -194,7 +219,8 @@ function holding(moment, key, versions, homes) {
  * @param {Moment} moment @param {Version} version */
 function versionOf(moment, version) {
   if (!version.stamp.node) return say(moment, 'first');
-  if (optionsOf(moment).versions === 'last-write-wins') return say(moment, 'time', {time: moment.i18n.span(version.stamp.at)});
+  if (optionsOf(moment).versions === 'last-write-wins')
+    return say(moment, 'time', {time: moment.i18n.span(version.stamp.at)});
   return say(moment, 'version', {number: clockOf(version).reduce((sum, [, counter]) => sum + counter, 0)});
 }
 
@@ -202,7 +228,8 @@ function versionOf(moment, version) {
 export const slowRule = id => `every StoreRequest * -> ${id} on quorum`;
 
 /** The writes that are held on their way to a node. @param {import('../../types.js').View} view @param {string} id */
-export const heldFor = (view, id) => Object.values(view.messages).filter(m => m.held && m.type === 'StoreRequest' && m.dst === id);
+export const heldFor = (view, id) =>
+  Object.values(view.messages).filter(m => m.held && m.type === 'StoreRequest' && m.dst === id);
 
 /** @param {import('../../types.js').View} view @param {string} id */
 export const isSlow = (view, id) =>

@@ -65,7 +65,9 @@ function commandsFor({verb, node, key}, scene, clients, on) {
   const first = unusedValue(servers, states, key, 1);
   const writer = preference(key, members).find(id => id !== node && up.includes(id) && !isSlow(view, id));
   const {options} = scene.lens.described;
-  const isUnseen = servers.some(s => s.store?.[key]?.some((/** @type {any} */ v) => !includes(options, states[0].seen?.[key] ?? [], v)));
+  const isUnseen = servers.some(s =>
+    s.store?.[key]?.some((/** @type {any} */ v) => !includes(options, states[0].seen?.[key] ?? [], v)),
+  );
   return [
     ...(isRuled ? [] : [hold]),
     ...(isUnseen || states.slice(1).some(s => s.pending) ? [request(`get ${key}`, writer)] : []), // or the new value would be a sibling

@@ -87,7 +87,13 @@ class LevelsPanel {
     const {makeRoom} = await import('../../core/rooms.js');
     const {services, nodes, clients, speed, options} = ctx.store.room.config;
     const own = {...options?.[SERVICE], n, w: Math.min(w, n), r: Math.min(r, n)};
-    const config = {services, nodes, clients: clients.length ? clients : 1, speed, options: {...options, [SERVICE]: own}};
+    const config = {
+      services,
+      nodes,
+      clients: clients.length ? clients : 1,
+      speed,
+      options: {...options, [SERVICE]: own},
+    };
     try {
       const address = new URL(await makeRoom({config}), location.href);
       address.searchParams.set('show', SERVICE);
