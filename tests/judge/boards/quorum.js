@@ -33,7 +33,7 @@ function isPhaseTrue({steps, at, failed, client, serial}, {state, events, member
   }
   const [, have, need] = /: (\d+) of (\d+)$/.exec(steps[1]).map(Number);
   const name = `${client}/${serial}`;
-  const answering = events.filter(e => e.kind === 'send' && /^(Stored|Fetched)$/.test(e.type) && e.fields.operation === name);
+  const answering = events.filter(e => e.kind === 'send' && /^(Stored|Fetched)$/.test(e.body[1]) && e.body[2].operation === name);
   const isPossible = have <= Math.min(members.length, new Set([pending.server, ...answering.map(e => e.node)]).size);
   return !failed && at < steps.length && isPossible && (at ? at === 1 || have === need : !have);
 }

@@ -26,7 +26,7 @@ function frameOf(ctx, view, events) {
   const board = lens.board(moment, isPale ? null : operation);
   const members = Object.keys(view.nodes).filter(id => !view.nodes[id].client);
   return {
-    ...{view, events, members, operation, operations: lens.operations(moment)},
+    ...{view, events, members, operation, options: lens.described.options ?? {}, operations: lens.operations(moment)},
     board: {...board, rows: board.rows.map(row => withHead(row, view, ctx))},
     up: members.filter(id => view.nodes[id].status === 'up'),
     options: lens.described.options ?? {},
@@ -37,7 +37,8 @@ function frameOf(ctx, view, events) {
 function faultsInLayout({board, operation}, i18n) {
   return Object.entries(STAGES).flatMap(([name, stage]) => {
     const area = divide(stage, board.rows.length, 'board').board;
-    const shapes = [...boardShapes(board, area, stage.type, i18n).shapes, phaseShapes(operation, false, area, stage.type)];
+    const drawn = boardShapes(board, area, stage.type, i18n);
+    const shapes = [...drawn.shapes, ...drawn.controls, phaseShapes(operation, false, area, stage.type)];
     return faultsOf(shapes, area, stage.type, name === 'laptop').map(fault => `${name}: ${fault}`);
   });
 }
