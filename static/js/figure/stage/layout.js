@@ -7,7 +7,7 @@ import {CROWN_RADII, discsOf, distanceTo, LINE_EM, optionsAround, Space, usualPa
  * @typedef {{x: number, y: number, angle: number, label?: Label}} Place without a label where there is no room for one
  * @typedef {{x: number, y: number, side: number, label?: Label}} ClientPlace
  * @typedef {{type: number, column?: boolean, gutter?: {left: number, right: number}, alone?: boolean,
- *   w: number, h: number, cx: number, cy: number, ring: number, r: number,
+ *   w: number, h: number, top: number, cx: number, cy: number, ring: number, r: number,
  *   unit: number, clientR: number, narrow: boolean, bare: boolean, nodes: Record<string, Place>,
  *   clients: Record<string, ClientPlace>, more: More|null}} Layout
  * @typedef {{x: number, y: number, ids: Set<string>}} More clients for whom there is no room: one place stands for all
@@ -47,13 +47,13 @@ function meritOf({nodes, clients, type}) {
 
 /** @param {Frame} frame @param {string[]} nodes @param {string[]} clients @param {number} share of the largest ring @returns {Layout} */
 function arrange(frame, nodes, clients, share) {
-  const {w, h, type, bare, alone} = frame;
+  const {w, h, top, type, bare, alone} = frame;
   const angles = ringAngles(nodes.length);
   const {ring, r, cy} = ringSize(frame, angles, share);
   const places = angles.map(angle => ({x: w / 2 + ring * Math.cos(angle), y: cy + ring * Math.sin(angle), angle}));
   /** @type {Layout} */
   const box = {
-    ...{w, h, type, bare, alone, ring, r, cx: w / 2, cy, narrow: w < 480},
+    ...{w, h, top, type, bare, alone, ring, r, cx: w / 2, cy, narrow: w < 480},
     unit: Math.max(bare ? 0.55 : 0.72, Math.min(1.7, discRadius(frame) / 36)),
     clientR: Math.max(1.15 * type * (bare ? 0.75 : 1), 0.72 * r),
     nodes: Object.fromEntries(nodes.map((id, i) => [id, places[i]])),

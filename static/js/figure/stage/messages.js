@@ -290,7 +290,7 @@ export class Messages {
     if (groups.length < 2 || !isSeparated(groups, m.src, m.dst)) return 1;
     const key = `${m.src}>${m.dst} ${r}`;
     let stop = stops.get(key);
-    if (stop === undefined) stops.set(key, (stop = stopAt(wallsOf(/** @type {Layout} */ (this.box), groups), l, r)));
+    if (stop === undefined) stops.set(key, (stop = this.wallAt(groups, m, l, r)));
     return stop;
   }
 
@@ -403,7 +403,16 @@ export class Messages {
   /** The share of its way at which a partition has stopped it, or 0. @param {Event} event @param {Message} m @param {Line} l @param {number} r */
   wallFor(event, m, l, r) {
     const groups = this.ctx.store.viewAt(event.seq)?.network.groups ?? [];
-    return isSeparated(groups, m.src, m.dst) ? stopAt(wallsOf(/** @type {Layout} */ (this.box), groups), l, r) : 0;
+    return isSeparated(groups, m.src, m.dst) ? this.wallAt(groups, m, l, r) : 0;
+  }
+
+  /** In a column the wall is before the first row of another side. @param {string[][]} groups @param {Message} m @param {Line} l @param {number} r */
+  wallAt(groups, {src}, l, r) {
+    const box = /** @type {Layout} */ (this.box);
+    if (!box.column) return stopAt(wallsOf(box, groups), l, r);
+    const rows = Object.keys(box.nodes).filter(id => isSeparated(groups, src, id));
+    const shares = rows.map(id => (box.nodes[id].y - l.uy * (box.r + r) - l.y1) / (l.y2 - l.y1));
+    return l.rims ? Math.max(0.01, Math.min(...shares.filter(part => part > 0), 0.9)) : 0.5;
   }
 
   /** The message under a point: the pill that is there, else the nearest dot within reach. @param {number} x @param {number} y @param {number} reach */

@@ -5,6 +5,7 @@
 
 import {share} from '../../core/reduce.js';
 import {fitText, textWidth} from '../../core/widths.js';
+import {discsOf, usualPart} from './labels.js';
 
 /** @import {Message} from '../../types.js' */
 /** @typedef {import('./layout.js').Layout} Layout */
@@ -22,7 +23,7 @@ const GAP_PX = 4,
   STEP_PX = 6;
 const LONGEST_EM = 17;
 /** Distances from the line, where 1 just touches it. Positive is towards the ring's middle. */
-const ASIDE = [0, 0.4, -0.4, 0.8, -0.8, 1.15, -1.15],
+const ASIDE = [0, 0.4, -0.4, 0.8, -0.8, 1, -1],
   FAR_ASIDE = [1.5, -1.5, 2, -2, 2.6, 3.4];
 /** The parts of a free stretch that are tried, longest first. */
 const PARTS = [
@@ -43,7 +44,7 @@ const PARTS = [
 export function planPills(said, box, before = new Map()) {
   /** @type {Map<number, Pill>} */ const pills = new Map();
   const spoken = new Set();
-  const discs = discsOf(box);
+  const discs = figuresOf(box);
   const held = said.filter(({m}) => m.held);
   const takenFor = (/** @type {Said} */ one) => [
     ...discs,
@@ -91,10 +92,19 @@ const byClaim = (a, b) =>
   a.m.sent - b.m.sent || b.m.arrives - a.m.arrives || Math.round(lengthOf(b.l) - lengthOf(a.l)) || a.m.id - b.m.id;
 
 /** @param {Layout} box @returns {Taken[]} */
-const discsOf = ({nodes, clients, r, clientR}) => [
-  ...Object.values(nodes).map(({x, y}) => ({x, y, w: 0, h: 0, r})),
-  ...Object.values(clients).map(({x, y}) => ({x, y, w: 0, h: 0, r: clientR})),
-];
+const figuresOf = ({nodes, clients, r, clientR}) =>
+  [
+    ...Object.values(nodes).flatMap(place => discsOf(place, r)),
+    ...Object.values(clients).map(({x, y}) => ({x, y, r: clientR})),
+  ].map(disc => ({...disc, w: 0, h: 0}));
+
+/** @param {Layout} box @returns {Taken[]} */
+const labelsOf = ({nodes, clients, type, column}) =>
+  [...(column ? [] : Object.values(nodes)), ...Object.values(clients)].flatMap(({label}) => {
+    if (!label) return [];
+    const {left, right, top, bottom} = usualPart(label, type);
+    return [{x: (left + right) / 2, y: (top + bottom) / 2, w: right - left, h: bottom - top, r: -GAP_PX / 2}];
+  });
 
 /** @param {Taken[]} taken @param {Point} centre @param {Size} size */
 const isFree = (taken, {x, y}, {w, h}) =>
@@ -118,14 +128,18 @@ function sizesOf(words, type) {
     .map(lines => ({lines, type, w: widest(lines) + type, h: (0.5 + 1.15 * lines.length) * type}));
 }
 
-/** Every track that is clear of what stands still, best first. @param {Said} one @param {Layout} box @param {Taken[]} taken
+/** Every track that is clear of what stands still, best first. Labels and its arrowhead are covered only as a last resort.
+ * @param {Said} one @param {Layout} box @param {Taken[]} taken
  * @returns {Generator<Pill>} */
 function* tracksOf(one, box, taken) {
   const sizes = sizesOf(one.words, box.type);
-  for (const distances of [ASIDE, FAR_ASIDE])
+  const all = [...taken, ...labelsOf(box), {...along(one.l, 1), w: 0, h: 0, r: box.type / 4}];
+  /** @type {[number[], Taken[]][]} */
+  const rounds = [[ASIDE, all], [FAR_ASIDE.slice(0, 2), all], [[...ASIDE, ...FAR_ASIDE], taken]];
+  for (const [distances, avoided] of rounds)
     for (const size of sizes)
       for (const aside of distances) {
-        const ends = freeStretch(one, size, aside, box, taken);
+        const ends = freeStretch(one, size, aside, box, avoided);
         if (!ends) continue;
         for (const [from, to] of PARTS)
           yield {...one, ...size, a: mix(...ends, from), b: mix(...ends, to), span: one.stop};
@@ -136,13 +150,13 @@ function* tracksOf(one, box, taken) {
  * @param {Said} one @param {Size} size @param {number} aside @param {Layout} box @param {Taken[]} taken @returns {[Point, Point]|null} */
 function freeStretch({l, m, stop}, size, aside, box, taken) {
   const {w, h} = size;
-  const {left, right} = box.gutter ?? {left: 0, right: box.w};
+  const [left, right] = box.gutter ? [box.gutter.left, box.gutter.right - box.type / 2] : [2, box.w - 2];
   const inwards = (box.cy - l.y1) * l.ux - (box.cx - l.x1) * l.uy < 0 ? -1 : 1;
   const off = (inwards * aside * (Math.abs(l.uy) * w + Math.abs(l.ux) * h)) / 2;
   const short = stop < 1 && !m.held ? (Math.abs(l.ux) * w + Math.abs(l.uy) * h) / 2 : 0; // it stops with its edge
   const length = Math.max(0, stop * lengthOf(l) - short);
   const isInside = (/** @type {Point} */ {x, y}) =>
-    x - w / 2 > left && x + w / 2 < right && y - h / 2 > 0 && y + h / 2 < box.h;
+    x - w / 2 > left && x + w / 2 < right && y - h / 2 > box.top && y + h / 2 < box.h;
   /** @type {Point[]} */ let best = [];
   /** @type {Point[]} */ let run = [];
   for (let far = 0; far <= Math.max(length, stop * lengthOf(l) * Number(!best.length)); far += STEP_PX) {
