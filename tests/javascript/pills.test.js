@@ -5,6 +5,7 @@ import test from 'node:test';
 
 import {share} from '../../static/js/core/reduce.js';
 import {layout, line, spot} from '../../static/js/figure/stage/layout.js';
+import {Messages} from '../../static/js/figure/stage/messages.js';
 import {placeAt, planPills} from '../../static/js/figure/stage/pills.js';
 
 const named = (letter, count) => Array.from({length: count}, (_, i) => `${letter}${i + 1}`);
@@ -35,7 +36,7 @@ function traffic(box) {
 function* frames(box) {
   const all = traffic(box);
   let pills = new Map();
-  for (let time = 0; time < 900; time += 0.5) {
+  for (let time = 0; time < 900; time += 1.5) {
     const said = all.filter(({m}) => m.sent <= time && time < m.arrives);
     const before = pills;
     pills = planPills(said, box, before);
@@ -67,7 +68,7 @@ for (const [name, box] of Object.entries({
           assert.ok(Math.abs(p.x - q.x) >= (p.w + q.w) / 2 || Math.abs(p.y - q.y) >= (p.h + q.h) / 2, `${time}`);
       });
     }
-    assert.ok(busy > 1500 && silent < 0.02 * busy, `${silent} of ${busy}`);
+    assert.ok(busy > 500 && silent < 0.02 * busy, `${silent} of ${busy}`);
   });
 
 test('of a broadcast, the one that arrives last has the words, and of equals the one with the longest line', () => {
@@ -110,4 +111,13 @@ test('beside a column, lines and pills stay in the gutter, and a narrow one has 
   assert.deepEqual(lines, ['vote for me,', 'term 12']);
   assert.ok([a, b].every(({x}) => x - w / 2 >= 6 && x + w / 2 <= 166) && a.y > b.y);
   assert.equal(planPills([one], column(140)).size, 0);
+});
+
+test('a pill is hit anywhere in its box, also over a dot, and not beside it', () => {
+  const figures = [
+    {id: 1, x: 170, y: 100, r: 7},
+    {id: 2, x: 100, y: 200, r: 7, pill: {w: 160, h: 26}, centre: {x: 100, y: 100}},
+  ];
+  const hit = (x, y) => Messages.prototype.hit.call({movedOn: () => figures}, x, y, 12);
+  assert.deepEqual([hit(22, 110), hit(170, 100), hit(181, 100), hit(100, 116), hit(100, 200)], [2, 2, 1, 0, 0]);
 });

@@ -99,8 +99,9 @@ export class Messages {
     this.spread = {messages: null, offsets: new Map()};
   }
 
-  /** @param {import('../../types.js').Shown} shown @param {{event: Event, age: number}[]} recent */
-  draw(shown, recent) {
+  /** @param {import('../../types.js').Shown} shown @param {{event: Event, age: number}[]} recent
+   * @param {import('./pills.js').Taken[]} [written] words in the ring that pills keep clear of */
+  draw(shown, recent, written) {
     const {
       ctx: {playhead},
       pen,
@@ -109,7 +110,7 @@ export class Messages {
     if (this.lens !== this.ctx.lens) this.forget();
     this.figures = this.moveFigures(shown);
     const gone = (this.gone = recent.flatMap(({event}) => (event.kind === 'drop' ? this.lostOne(event, shown) : [])));
-    this.placePills([...this.figures, ...gone]);
+    this.placePills([...this.figures, ...gone], written);
     const fly = playhead.glides && !playhead.reduced() && this.onlyFly(shown, gone);
     const flying = fly ? [...this.figures, ...this.leavingSoon(shown)] : this.figures;
     const trails = this.measureTrails(flying);
@@ -122,19 +123,27 @@ export class Messages {
     this.sheet.turn(boundsOf(all));
     pen.imageSmoothingEnabled = drawn.length < CROWD;
     if (!fly) this.drawTrails(trails);
-    for (const {glyph, pill, dead} of all) if (pill && !dead) this.stamps.paint(pen, route(glyph, pill));
+    for (const one of all) if (one.pill) this.stamps.paint(pen, route(one.glyph, one.pill), this.opacityOf(one));
     for (const figure of all) if (!figure.pill) this.drawDot(figure, shown);
     for (const figure of all) if (figure.pill) this.drawPill(figure);
     return undefined;
   }
 
-  /** Plans anew only when the messages that have words change. @param {Figure[]} figures */
-  placePills(figures) {
+  /** Plans anew only when the messages that have words change. @param {Figure[]} figures
+   * @param {import('./pills.js').Taken[]} [written] */
+  placePills(figures, written) {
     const wordy = figures.filter(figure => figure.words);
     const {said, pills} = this.plan;
     if (wordy.length !== said.length || wordy.some(({m, stop}, i) => m !== said[i].m || stop !== said[i].stop)) {
-      const now = wordy.map(({m, l, words, glyph, stop}) => ({m, l, words, stop, reply: glyph.reply}));
-      this.plan = {said: now, pills: planPills(now, /** @type {Layout} */ (this.box), pills)};
+      const now = wordy.map(({m, l, words, glyph, stop, left}) => ({
+        m,
+        l,
+        words,
+        stop,
+        reply: glyph.reply,
+        fades: left < 0.6,
+      }));
+      this.plan = {said: now, pills: planPills(now, /** @type {Layout} */ (this.box), pills, written)};
     }
     for (const figure of wordy) {
       figure.pill = this.plan.pills.get(figure.id);
@@ -237,7 +246,8 @@ export class Messages {
     if (!l) return null;
     const {lens, i18n} = this.ctx;
     const glyph = this.lookOf(m);
-    const r = /** @type {Layout} */ (this.box).type * (glyph.small ? 0.3 : 0.47);
+    const box = /** @type {Layout} */ (this.box);
+    const r = Math.min(0.47 * box.type, Math.max(4.5, 0.3 * box.r)) * (glyph.small ? 0.65 : 1);
     const key = `${glyph.color} ${glyph.small} ${m.src}>${m.dst}`;
     let trail = this.trails.get(key);
     if (!trail) {
@@ -362,7 +372,7 @@ export class Messages {
 
   /** What is lost fades, and so does what is not part of a journey that is followed. @param {Figure} figure */
   opacityOf(figure) {
-    return this.ctx.journey?.messages && !this.isChosen(figure) ? 0.3 : Math.min(1, 1.6 * figure.left);
+    return this.ctx.journey?.messages && !this.isChosen(figure) ? 0.3 : Math.min(1, 2.5 * figure.left);
   }
 
   /** @param {Figure} figure @param {import('../../types.js').Shown} shown */

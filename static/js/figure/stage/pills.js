@@ -12,11 +12,15 @@ import {discsOf, usualPart} from './labels.js';
 /** @typedef {import('./messages.js').Line} Line */
 /** @typedef {{x: number, y: number}} Point */
 /** @typedef {Point & {w: number, h: number, r: number}} Taken a box around its centre, with a margin of `r` */
-/** @typedef {{m: Message, l: Line, words: string, reply: boolean, stop: number}} Said stop: the share of its line at which it ends */
+/** @typedef {{m: Message, l: Line, words: string, reply: boolean, stop: number, fades?: boolean}} Said
+ *   stop: the share of its line at which it ends; fades: it is lost, and too soon gone to be given a pill */
 /** @typedef {{lines: string[], w: number, h: number, type: number}} Size */
 /** @typedef {Said & Size & {a: Point, b: Point, span: number}} Pill it goes from a to b while its message covers the share `span` */
 
-const MOST_PILLS = 6;
+/** A ring has room for one pill for each of these in its radius, within these limits. */
+const PILL_EM = 2.3,
+  FEWEST_PILLS = 3,
+  MOST_PILLS = 5;
 /** In a crowd, only this many messages look for a place. */
 const MOST_TRIES = 12;
 const GAP_PX = 4,
@@ -40,8 +44,9 @@ const PARTS = [
 
 /** Of messages that say the same from one sender, or as replies to one receiver, one gets a pill: of the oldest, the last to arrive.
  * @param {Said[]} said @param {Layout} box @param {Map<number, Pill>} [before] these keep their tracks where they can
+ * @param {Taken[]} [written] other words in the ring
  * @returns {Map<number, Pill>} by message */
-export function planPills(said, box, before = new Map()) {
+export function planPills(said, box, before = new Map(), written = []) {
   /** @type {Map<number, Pill>} */ const pills = new Map();
   const spoken = new Set();
   const discs = figuresOf(box);
@@ -61,16 +66,28 @@ export function planPills(said, box, before = new Map()) {
     const pill = one.m === old.m && one.stop === old.stop ? old : {...old, ...one};
     if (isClear(pill) && (!one.m.held || isFree(takenFor(one), placeAt(pill, one.stop), pill))) add(pill);
   }
-  let tries = MOST_TRIES;
-  for (const one of [...said].sort(byClaim)) {
-    if (spoken.has(groupOf(one))) continue;
-    if (pills.size >= MOST_PILLS || !tries--) break;
-    for (const pill of tracksOf(one, box, takenFor(one))) {
-      if (!isClear(pill)) continue;
-      add(pill);
-      break;
+  const most = Math.min(MOST_PILLS, Math.max(FEWEST_PILLS, Math.floor(box.ring / box.type / PILL_EM)));
+  const labels = [...labelsOf(box), ...written];
+  const waiting = said.filter(one => !one.fades).sort(byClaim);
+  const place = (/** @type {number[]} */ distances, /** @type {(one: Said) => Taken[]} */ spared, limit = most) => {
+    let tries = MOST_TRIES;
+    for (const one of waiting) {
+      if (pills.size >= limit || spoken.has(groupOf(one))) continue;
+      if (!tries--) return;
+      const near = limit > 1 && one.stop < 1 && !one.m.held && !box.column; // or it might be taken to have passed the wall
+      const pill = firstTrack(
+        one,
+        box,
+        near ? distances.slice(0, 3) : distances,
+        [...takenFor(one), ...spared(one)],
+        isClear,
+      );
+      if (pill) add(pill);
     }
-  }
+  };
+  place(ASIDE, ({l}) => [...labels, {...along(l, 1), w: 0, h: 0, r: box.type / 4}]); // its arrowhead, too
+  place(ASIDE, () => []);
+  place([...ASIDE, ...FAR_ASIDE], () => [], 1); // away from its line, it is clear whose it is only if it is the only one
   return pills;
 }
 
@@ -128,22 +145,22 @@ function sizesOf(words, type) {
     .map(lines => ({lines, type, w: widest(lines) + type, h: (0.5 + 1.15 * lines.length) * type}));
 }
 
-/** Every track that is clear of what stands still, best first. Labels and its arrowhead are covered only as a last resort.
- * @param {Said} one @param {Layout} box @param {Taken[]} taken
- * @returns {Generator<Pill>} */
-function* tracksOf(one, box, taken) {
-  const sizes = sizesOf(one.words, box.type);
-  const all = [...taken, ...labelsOf(box), {...along(one.l, 1), w: 0, h: 0, r: box.type / 4}];
-  /** @type {[number[], Taken[]][]} */
-  const rounds = [[ASIDE, all], [FAR_ASIDE.slice(0, 2), all], [[...ASIDE, ...FAR_ASIDE], taken]];
-  for (const [distances, avoided] of rounds)
-    for (const size of sizes)
-      for (const aside of distances) {
-        const ends = freeStretch(one, size, aside, box, avoided);
-        if (!ends) continue;
-        for (const [from, to] of PARTS)
-          yield {...one, ...size, a: mix(...ends, from), b: mix(...ends, to), span: one.stop};
+/** The best track that is clear of what stands still, and of other pills.
+ * @param {Said} one @param {Layout} box @param {number[]} distances @param {Taken[]} taken @param {(pill: Pill) => boolean} isClear */
+function firstTrack(one, box, distances, taken, isClear) {
+  for (const size of sizesOf(one.words, box.type))
+    for (const aside of distances) {
+      const ends = freeStretch(one, size, aside, box, taken);
+      if (!ends) continue;
+      const {m, l, words, reply, stop} = one;
+      const pill = {m, l, words, reply, stop, span: stop, a: ends[0], b: ends[1], ...size};
+      for (const [from, to] of PARTS) {
+        pill.a = mix(...ends, from);
+        pill.b = mix(...ends, to);
+        if (isClear(pill)) return pill;
       }
+    }
+  return null;
 }
 
 /** The longest stretch, parallel to the line, on which a pill of this size is free.
@@ -157,11 +174,16 @@ function freeStretch({l, m, stop}, size, aside, box, taken) {
   const length = Math.max(0, stop * lengthOf(l) - short);
   const isInside = (/** @type {Point} */ {x, y}) =>
     x - w / 2 > left && x + w / 2 < right && y - h / 2 > box.top && y + h / 2 < box.h;
+  const near = taken.filter(
+    it =>
+      Math.abs((it.y - l.y1) * l.ux - (it.x - l.x1) * l.uy - off) <
+      (Math.abs(l.uy) * (w + it.w) + Math.abs(l.ux) * (h + it.h)) / 2 + it.r + GAP_PX,
+  );
   /** @type {Point[]} */ let best = [];
   /** @type {Point[]} */ let run = [];
   for (let far = 0; far <= Math.max(length, stop * lengthOf(l) * Number(!best.length)); far += STEP_PX) {
     const point = {x: l.x1 + l.ux * far - l.uy * off, y: l.y1 + l.uy * far + l.ux * off};
-    if (isInside(point) && isFree(taken, point, size)) run.push(point);
+    if (isInside(point) && isFree(near, point, size)) run.push(point);
     else run = [];
     if (run.length > best.length) best = run;
   }

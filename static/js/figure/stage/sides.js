@@ -32,6 +32,7 @@ export class Sides {
   constructor(parent) {
     this.root = svg('g', {class: 'wall-sides', 'aria-hidden': 'true'}, parent);
     this.key = '';
+    /** Where its words are, for pills to keep clear of. @type {import('./pills.js').Taken[]} */ this.written = [];
   }
 
   /** @param {Layout} box @param {View} view @param {string[][]} groups @param {Ctx} ctx */
@@ -54,6 +55,7 @@ export class Sides {
     if (key === this.key) return;
     this.key = key;
     this.root.replaceChildren();
+    this.written = [];
     strengths.forEach((side, i) => {
       if (!side) return;
       const more = side.isEnough ? '' : i18n.t('stage.side.few');
@@ -64,7 +66,8 @@ export class Sides {
   }
 
   /** @param {Place} place @param {string[]} words @param {boolean} isEnough @param {number} type */
-  write({x, y, high}, words, isEnough, type) {
+  write({x, y, wide, high}, words, isEnough, type) {
+    this.written.push({x, y, w: 2 * wide, h: 2 * high, r: -2});
     const g = svg('g', {class: `side-words ${isEnough ? 'enough' : 'few'}`}, this.root);
     words.filter(Boolean).forEach((line, i) => {
       const place = {x, y: y - high + (i + 0.5) * LINE_EM * type, 'font-size': type};

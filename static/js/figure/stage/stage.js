@@ -125,7 +125,7 @@ export class Stage {
     }
     if (this.whole.at === now || this.turned === now)
       this.board.draw(shown, this.parts, this.box.type, !changed.all && !changed.size && !changed.scrubbed);
-    this.messages.draw(shown, this.recent);
+    this.messages.draw(shown, this.recent, this.sides.written);
   }
 
   /** While nothing happens, only timers run. @param {Shown} shown */

@@ -17,7 +17,7 @@ export function stillOf(stage, ctx, seq, label, at) {
     event: store.event(seq),
     live: false,
     playing: false,
-    speed: 0.001,
+    speed: 0.02, // the usual pace, at which what was lost is still seen
     direction: 1,
     branch: store.branch,
   };
@@ -41,11 +41,11 @@ export function stillOf(stage, ctx, seq, label, at) {
 export function drawMessages({figures, gone}, root) {
   const all = [...gone, ...figures];
   const layer = (/** @type {{left: number}} */ {left}) =>
-    left < 1 ? svg('g', {opacity: Math.min(1, 1.6 * left)}, root) : root;
-  for (const {l, x, y, glyph, pill, dead} of all) {
+    left < 1 ? svg('g', {opacity: Math.min(1, 2.5 * left)}, root) : root;
+  for (const {l, x, y, glyph, pill, dead, left} of all) {
     const faint = {stroke: lineColour(glyph), 'stroke-opacity': glyph.small ? 0.14 : 0.35, 'stroke-width': 1.4};
-    if (!dead || !glyph.small) svg('line', {x1: l.x1, y1: l.y1, x2: x, y2: y, ...faint}, root);
-    if (pill && !dead) drawShapes(route(glyph, pill), root);
+    if (!dead) svg('line', {x1: l.x1, y1: l.y1, x2: x, y2: y, ...faint}, root);
+    if (pill) drawShapes(route(glyph, pill), layer({left}));
   }
   for (const figure of all) {
     const {m, glyph, r, pill, dead, waiting} = figure;
