@@ -6,12 +6,13 @@ address: a process starts, and reads programs that the last test's page had read
 
 from __future__ import annotations
 
+import re
 from collections.abc import Callable
 from functools import partial
 from typing import Any
 
 from axe_playwright_python.sync_playwright import Axe
-from playwright.sync_api import Browser, CDPSession, Page, expect
+from playwright.sync_api import Browser, CDPSession, Locator, Page, expect
 
 from tests.serving import PATIENCE
 
@@ -237,3 +238,8 @@ def barriers(
 def room_of(page: Page) -> str:
     """The room that the page shows."""
     return page.url.split("?")[0].rsplit("/", 1)[1]
+
+
+def said_of(within: Page | Locator, node: str, words: str | re.Pattern[str]) -> Locator:
+    """Where the figure says these words of a node: in its label, or in its row of the board."""
+    return within.locator(f'[data-label-of="{node}"]').filter(has_text=words).first

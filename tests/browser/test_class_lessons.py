@@ -119,7 +119,7 @@ def test_a_class_sees_what_the_lesson_shows_who_reads_it_alone(open_page: OpenPa
     for page in (lead, ada, taught.projector(), still):
         expect(page.locator("[data-spot] g.node[data-lit]")).to_have_count(1)
         expect(page.locator("[data-spot] g.node:not([data-lit])")).to_have_count(4)
-        assert {*page.locator("g.node .value").all_text_contents()} == {""}
+        assert {*page.locator(".label .state").all_text_contents()} == {""}
     expect(ada.locator(".laws")).to_be_hidden()
     before = ada.evaluate(TIME)
     lead.get_by_role("button", name="Next step").click()

@@ -217,7 +217,7 @@ def test_a_student_is_a_node(held: Callable[..., Held]) -> None:
     lead.get_by_role("button", name="Let students be nodes").click()
     ada.get_by_role("button", name="n2", exact=True).click()
     expect(ada.get_by_role("heading", name="You are n2")).to_be_visible()
-    expect(wall.locator('[data-label-of="n2"]')).to_contain_text("n2 Ada")
+    expect(wall.locator('.label[data-label-of="n2"]')).to_contain_text("Ada")
     late = taught.phone("Bob")
     lead.locator(".pace-word", has_text="200×").wait_for()
     taught.does("set speed 1/100", "request c1 transfer 10")

@@ -9,7 +9,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import PHONE, OpenPage
 from tests.browser.lasting import room_at
-from tests.browser.pages import dress, open_layers
+from tests.browser.pages import dress, open_layers, said_of
 from tests.serving import Served
 
 pytestmark = pytest.mark.browser
@@ -94,10 +94,8 @@ OVERPRINTED = """() => {
     .map(el => ({el, box: el.getBoundingClientRect()}));
   const meet = (a, b) => a.left < b.right && b.left < a.right && a.top + 3 < b.bottom && b.top + 3 < a.bottom;
   const chips = boxes('.banner, .laws');
-  const covered = boxes('.lines .line').filter(({box}) => chips.some(chip => meet(box, chip.box)));
-  const wide = boxes('.node .pill').filter(({el, box}) =>
-    box.width > 0.9 * el.closest('.node').querySelector('.border').getBoundingClientRect().width);
-  return [...covered, ...wide].map(({el}) => el.outerHTML);
+  return boxes('.label text, .node .name').filter(({box}) => chips.some(chip => meet(box, chip.box)))
+    .map(({el}) => el.outerHTML);
 }"""
 
 
@@ -111,7 +109,7 @@ def test_a_phone_shows_all_seven_protocols_and_no_label_over_another(
     ]
     page = open_page(room_at(served, 500, services=SEVEN, script=script).driver, size=PHONE)
     protocol(page, "Paxos")
-    expect(page.locator('[data-label-of="n1"] .line')).to_contain_text("accepted")
+    expect(said_of(page, "n1", "blue")).to_be_visible()
     assert page.evaluate(OVERPRINTED) == []
     for width in (390, 360):
         dress(page, (width, 844))

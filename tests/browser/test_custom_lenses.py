@@ -9,6 +9,7 @@ from pathlib import Path
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
+from tests.browser.pages import said_of
 from tests.serving import serving
 
 RELEASED = Path(__file__).parent.parent / "released" / "lens"
@@ -43,7 +44,7 @@ def room_with(lens: str, browser: Browser, folder: Path) -> Iterator[Page]:
 
 def test_a_lens_written_for_an_earlier_release_draws_its_room(browser: Browser, tmp_path: Path) -> None:
     with room_with((RELEASED / "ringb.js").read_text(encoding="utf-8"), browser, tmp_path) as page:
-        expect(page.locator('.node[data-node="n1"] .value')).to_contain_text("ZQ")
+        expect(said_of(page, "n1", "ZQ")).to_be_visible()
         expect(page.locator("#invitations")).to_contain_text("Cut the network")
         expect(page.locator(".lens-fault")).to_have_count(0)
 
@@ -69,4 +70,4 @@ def test_a_corrected_lens_draws_after_a_reload(browser: Browser, tmp_path: Path)
         expect(page.locator(".lens-fault")).to_be_visible()
         (tmp_path / "ringb.js").write_bytes((RELEASED / "ringb.js").read_bytes())
         page.reload()
-        expect(page.locator('.node[data-node="n1"] .value')).to_contain_text("ZQ")
+        expect(said_of(page, "n1", "ZQ")).to_be_visible()

@@ -11,7 +11,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import PHONE, OpenPage, Room
 from tests.browser.lasting import quiet, room_at
-from tests.browser.pages import drawn, open_layers
+from tests.browser.pages import drawn, open_layers, said_of
 from tests.serving import Served
 from tests.sweeping import sampled
 from tests.zookeeper.live import eventually
@@ -82,9 +82,9 @@ def test_a_press_in_the_past_is_concluded_on_its_new_branch(open_page: OpenPage,
 def test_transactions_are_asked_for_and_refused(open_page: OpenPage, make_room: MakeRoom) -> None:
     page = open_page(make_room(services=["2pc"], speed=0.1).driver, motion="reduce")
     accept(page, "Transfer 1000")
-    expect(page.locator('[data-node="n1"] .value')).to_have_text("✓")
+    expect(page.locator(".client .note").first).to_contain_text("done: transfer")
     accept(page, "Let one vote no")
-    expect(page.locator('[data-node="n1"] .value')).to_have_text("✕")
+    expect(page.locator(".client .note").first).to_contain_text("failed: transfer")
 
 
 @pytest.mark.slow
@@ -95,7 +95,7 @@ def test_the_coordinator_crashes_when_all_have_voted(open_page: OpenPage, make_r
     page = open_page(room.driver, motion="reduce")
     accept(page, "Crash the coordinator after the votes")
     expect(page.locator('.node.crashed[data-node="n1"]')).to_be_visible()
-    expect(page.locator(".node:not(.crashed) .holding-lock:not(.none)")).to_have_count(4)
+    expect(page.locator(".node:not(.crashed) .note-sign.lock")).to_have_count(4)
 
 
 @pytest.mark.slow
@@ -105,7 +105,7 @@ def test_other_protocols_have_invitations_of_their_own(open_page: OpenPage, serv
     znodes = f"/api/rooms/{room.id}/branches/b1/znodes/export?path=/"
     page = open_page(room.driver, motion="reduce")
     accept(page, "Propose a value")
-    expect(page.locator('.node[data-node="n1"] .value')).to_have_text(re.compile("red|blue|green|gold"))
+    expect(said_of(page, "n1", re.compile("red|blue|green|gold"))).to_be_visible()
     page.get_by_role("button", name="NWR", exact=True).click()
     accept(page, "Write a value")
     expect(page.locator(".node .apple.fresh")).not_to_have_count(0)

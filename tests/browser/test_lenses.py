@@ -19,7 +19,7 @@ from protocols.client import ClientReply, ClientRequest
 from protocols.registry import PROTOCOLS, Protocol
 from tests.browser.conftest import PHONE, Js, OpenPage, Room
 from tests.browser.lasting import room_at
-from tests.browser.pages import choose, drawn, open_layers
+from tests.browser.pages import choose, drawn, open_layers, said_of
 from tests.browser.test_panels_room import branch_of
 from tests.serving import Served
 
@@ -99,7 +99,7 @@ def test_a_protocol_without_a_lens_is_drawn_and_told_what_to_do(
     """What its description offers is in the menus: orders with their arguments, and operations."""
     room = make_room(services=["hailer"], nodes=3, clients=1)
     page = open_page(room.driver)
-    expect(page.locator('.node[data-node="n1"] .era')).to_have_text("epoch 3")
+    expect(said_of(page, "n1", "epoch 3")).to_be_visible()
     page.locator('.node[data-node="n1"]').dispatch_event("contextmenu")
     page.keyboard.press("1")
     page.keyboard.press("Enter")
@@ -107,8 +107,8 @@ def test_a_protocol_without_a_lens_is_drawn_and_told_what_to_do(
     page.locator(".menu-form select").select_option("n3")
     page.locator(".menu-form input").fill("good morning")
     page.get_by_role("button", name="Send", exact=True).click()
-    expect(page.locator('.node.leads[data-node="n1"] .value')).to_have_text("good morning")
-    expect(page.locator('.node[data-node="n1"] .value')).to_be_visible()
+    expect(page.locator('.node.leads[data-node="n1"]')).to_be_visible()
+    expect(said_of(page, "n1", "good morning")).to_be_visible()
     expect(page.locator(".caption-words")).not_to_be_empty()
     page.keyboard.press("Enter")
     choose(page, "Tell it: rest", exact=True)
@@ -159,12 +159,12 @@ def test_tabs_choose_the_service_and_the_address_keeps_it(open_page: OpenPage, m
     tabs = page.locator("button.lens-tab:not(.pairing)")
     expect(tabs).to_have_text(["Raft", "hailer"])
     expect(page.locator(".stage-box")).to_have_count(1)
-    expect(page.locator('.node[data-node="n1"] .era')).to_have_text(re.compile("term|^$"))
+    expect(said_of(page, "n1", "epoch")).to_have_count(0)
     tabs.nth(1).click()
-    expect(page.locator('.node[data-node="n1"] .era')).to_have_text("epoch 3")
+    expect(said_of(page, "n1", "epoch 3")).to_be_visible()
     expect(page).to_have_url(re.compile(r"\?show=hailer$"))
     page.reload()
-    expect(page.locator('.node[data-node="n1"] .era')).to_have_text("epoch 3")
+    expect(said_of(page, "n1", "epoch 3")).to_be_visible()
     page.locator('.client[data-node="c1"]').click()
     expect(page.locator(".menu-form select").first.locator("option")).to_have_text(["shout"])
     page.locator(".menu-form input:visible").first.fill("hello")
@@ -207,7 +207,7 @@ def test_two_services_stand_side_by_side_and_share_faults_and_moment(
     room = make_room(services=["raft", "hailer"], nodes=3, clients=1)
     page = open_page(f"{room.viewer}?show=raft,hailer#driver={room.token}")
     left, right = page.locator('.stage-box[data-service="raft"]'), page.locator('[data-service="hailer"]')
-    expect(right.locator('.node[data-node="n2"] .era')).to_have_text("epoch 3")
+    expect(said_of(right, "n2", "epoch 3")).to_be_visible()
     # Both in one call: a stage may be laid out again between two.
     first, second = page.locator('.stage .node[data-node="n2"]').evaluate_all(
         "nodes => nodes.map(node => node.getAttribute('transform'))"
@@ -279,7 +279,7 @@ def test_a_link_to_a_moment_shows_the_same_stages(open_page: OpenPage, make_room
     link = page.locator(".p-export textarea").input_value()
     assert "/open?show=hailer&open=tools#j=" in link
     again = open_page(link.replace(room.served.address, ""))
-    expect(again.locator('.node[data-node="n1"] .era')).to_have_text("epoch 3")
+    expect(said_of(again, "n1", "epoch 3")).to_be_visible()
 
 
 @pytest.mark.slow

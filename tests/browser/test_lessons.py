@@ -138,8 +138,8 @@ def test_a_question_is_answered_on_the_stage_and_remembered(open_page: OpenPage)
 def test_the_first_lesson_shows_values_only(open_page: OpenPage) -> None:
     page = lesson(open_page, "/lessons/one-or-many#second")
     to_the_end(page)
-    expect(page.locator('[data-node="n2"] .value')).to_have_text("x=6")
-    for unexplained in (".cell", ".pill", ".timer"):
+    expect(page.locator('[data-label-of="n2"] .state')).to_have_text("x=6")
+    for unexplained in (".board-cell", ".timer"):
         expect(page.locator(f"{unexplained}:not(.none)")).to_have_count(0)
 
 

@@ -8,7 +8,7 @@ from collections.abc import Callable, Iterator
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
-from tests.browser.conftest import PHONE, PROJECTOR, WIDE, Js, OpenPage, Room
+from tests.browser.conftest import PHONE, PROJECTOR, WIDE, OpenPage, Room
 from tests.browser.lasting import kept_open, room_at
 from tests.browser.pages import Pages, barriers, choose, dress, open_layers, settled
 from tests.serving import Served
@@ -192,23 +192,6 @@ def test_an_unknown_room_says_so_and_is_dark_in_the_dark(browser: Browser, serve
 
 
 @pytest.mark.slow
-def test_on_a_narrow_stage_small_print_stands_in_rows(modules: Js) -> None:
-    """Beside each other they would run under the neighbour."""
-    rows = modules("""
-        const {Lines} = await m('figure/stage/notes.js');
-        const shown = narrow => {
-            const g = document.createElementNS('http://www.w3.org/2000/svg', 'g');
-            const lines = new Lines(g);
-            lines.place({unit: 1, cellHeight: 20, narrow}, {x: 0, strip: 0, anchor: 'middle', end: 200});
-            lines.draw([{label: 't1', value: 'yes, locks held 3 ms'}], false);
-            return [...g.querySelectorAll('text')].map(e => e.textContent.trim());
-        };
-        return [shown(false), shown(true)];
-    """)
-    assert rows == [["t1 yes, locks held 3 ms"], ["t1 yes", "locks held 3 ms"]]
-
-
-@pytest.mark.slow
 @pytest.mark.parametrize("size", [(844, 390), (768, 1024), (701, 360)])
 def test_on_a_tablet_and_a_phone_on_its_side_nothing_covers_anything(
     page: Page, size: tuple[int, int]
@@ -239,7 +222,7 @@ def test_on_the_smallest_phone_two_rules_leave_the_first_nodes_name_free(
     for node in ("n2", "n4"):
         room.command(f"hold every AppendEntries * -> {node} on raft")
     page = open_page(room.viewer, size=(320, 640))
-    rules, name = (page.locator(part).bounding_box() for part in (".banner", '[data-label-of="n1"]'))
+    rules, name = (page.locator(part).bounding_box() for part in (".banner", '[data-node="n1"] .name'))
     assert rules
     assert name
     assert rules["y"] + rules["height"] <= name["y"]
@@ -318,7 +301,7 @@ TWO_LINES = """() => {
 def test_a_page_at_200_percent_still_has_its_picture(open_page: OpenPage) -> None:
     page = open_page("/live", size=(640, 400))
     assert page.locator(".stage-svg").bounding_box()["height"] > 180  # type: ignore[index]
-    expect(page.locator(".node .value").first).to_be_visible()
+    expect(page.locator(".node .name").first).to_be_visible()
     assert page.evaluate(TWO_LINES), "two lines stand between the ring and the bar"
 
 

@@ -63,7 +63,7 @@ test('a crashed node keeps its name and wears a cross, also in a column', () => 
 test('a name that is too long for its disc stands in the label', () => {
   const figure = nodeOn('zookeeper-3', layout(1366, 480, ['zookeeper-3', 'b', 'c'], []));
   figure.draw(LEADER);
-  assert.deepEqual([figure.name.textContent, linesOf(figure)[0]], ['3', 'zookeeper-3 · leader']);
+  assert.deepEqual([figure.name.textContent, linesOf(figure)[0]], ['z3', 'zookeeper-3 · leader']);
 });
 
 test('a client shows what it watches or that it has the lock, within its label', () => {

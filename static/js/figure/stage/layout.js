@@ -55,7 +55,7 @@ function arrange(frame, nodes, clients, share) {
   const box = {
     ...{w, h, top, type, bare, alone, ring, r, cx: w / 2, cy, narrow: w < 480},
     unit: Math.max(bare ? 0.55 : 0.72, Math.min(1.7, discRadius(frame) / 36)),
-    clientR: Math.max(1.15 * type * (bare ? 0.75 : 1), 0.72 * r),
+    clientR: Math.max((bare ? 0.86 : 1.36) * type, 0.72 * r),
     nodes: Object.fromEntries(nodes.map((id, i) => [id, places[i]])),
     clients: {},
     more: null,

@@ -4,7 +4,7 @@
  */
 
 import {set, svg, text} from '../../core/dom.js';
-import {fitText} from '../../core/widths.js';
+import {fitText, textWidth} from '../../core/widths.js';
 import {Apples} from './apples.js';
 import {nameIn, Signs, Words} from './notes.js';
 
@@ -14,6 +14,8 @@ import {nameIn, Signs, Words} from './notes.js';
 const STEP = 3;
 /** The radius for which widths of lines and badges are given, in px. */
 const USUAL_RADIUS_PX = 32;
+/** The size of a value that has its label to itself. */
+const LARGE_EM = 1.6;
 
 /** A crown for who leads, a diamond for who looks for a leader, an eye for who only observes: a shape besides the border.
  * @type {Record<string, string>} */
@@ -101,7 +103,10 @@ export class NodeFigure {
     const {words} = this;
     const who = [this.isNamed ? '' : this.id, player].map(name => fitText(name, words.type, words.room));
     const state = this.box?.alone ? words.join([eraText, value]) : '';
-    words.draw([words.join([...who, ...roleText.split(' · ')]), state]);
+    const role = words.join([...who, ...roleText.split(' · ')]);
+    // Where a lesson shows nothing but values, they are what one looks at.
+    const isLarge = !eraText && words.label?.lines === 2 && !role && textWidth(state, LARGE_EM * words.type) <= words.room;
+    words.draw([role, state], isLarge ? LARGE_EM * words.type : words.type);
   }
 
   /** Clockwise from twelve o'clock. @param {number} part 0 to 1, or less than 0 for no timer @param {boolean} [turns] whether it is time

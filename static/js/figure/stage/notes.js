@@ -6,11 +6,12 @@ import {LINE_EM} from './labels.js';
 
 /** @typedef {import('./labels.js').Label} Label */
 
-/** A name as it fits into a disc: whole, or its number, or its beginning. @param {string} name @param {number} r
+/** A name as it fits into a disc: whole, or shortened to its number, or its beginning. @param {string} name @param {number} r
  * @param {number} type the smallest size @returns {{words: string, size: number}} */
 export function nameIn(name, r, type) {
   const room = 1.85 * r;
-  const short = [name, /\d+$/.exec(name)?.[0]].find(words => words && textWidth(words, type) <= room);
+  const number = /\d+$/.exec(name)?.[0];
+  const short = [name, number && name[0] + number, number].find(words => words && textWidth(words, type) <= room);
   const words = short ?? (fitText(name, type, room) || (r > 0.6 * type ? [...name][0] : ''));
   return {words, size: Math.max(type, Math.min(0.74 * r, (1.4 * r) / textWidth(words, 1)))};
 }
@@ -54,9 +55,9 @@ export class Words {
     );
   }
 
-  /** @param {string[]} lines each of which fits */
-  draw(lines) {
-    const {label, type} = this;
+  /** @param {string[]} lines each of which fits @param {number} [type] larger than usual, for a single line */
+  draw(lines, type = this.type) {
+    const {label} = this;
     let row = 0;
     this.lines.forEach((element, i) => {
       const words = label && row < label.lines ? (lines[i] ?? '') : '';
