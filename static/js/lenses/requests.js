@@ -53,7 +53,14 @@ export function shortPath(path) {
 }
 
 /** As the shell calls them. @type {Record<string, string>} */
-const VERBS = {setData: 'set', getData: 'get', getChildren: 'ls', getChildren2: 'ls', setACL: 'setAcl', getACL: 'getAcl'};
+const VERBS = {
+  setData: 'set',
+  getData: 'get',
+  getChildren: 'ls',
+  getChildren2: 'ls',
+  setACL: 'setAcl',
+  getACL: 'getAcl',
+};
 
 /** `create /app`, of an operation or of a transaction's body. @param {any} what @param {import('../types.js').I18n} i18n */
 export function requestText(what, i18n) {

@@ -36,18 +36,6 @@ export default base => ({
   ring: (_s, timers) => ['finalize', 'silence', 'notification'].find(name => timers[name]) ?? '',
   rings: timer => timer === 'finalize' || timer === 'silence' || timer === 'notification',
 
-  votes(s) {
-    if (s.role === 'looking') return Object.keys(s.votes ?? {}).filter(name => s.votes[name].leader === s.vote?.leader);
-    if (s.role !== 'leading' || s.phase === 'broadcast') return null;
-    return s.phase === 'discovery' ? (s.epochAcks ?? []) : (s.leaderAcks ?? []);
-  },
-  ballot(m, s) {
-    if (s.role === 'looking')
-      return m.type === 'Notification' && m.fields.round === s.round && m.fields.leader === s.vote?.leader ? m.src : '';
-    if (s.role !== 'leading' || s.phase === 'broadcast') return '';
-    return m.type === (s.phase === 'discovery' ? 'AckEpoch' : 'Ack') ? m.src : '';
-  },
-
   cell: (txn, i, s) => ({
     index: i + 1,
     era: epochOf(txn.zxid),
@@ -56,21 +44,16 @@ export default base => ({
     committed: txn.zxid <= s.committed,
     durable: true,
   }),
-  /** A zxid does not say which entry it is: count those that the others have committed before this log's first. */
+  /** A zxid does not say which entry it is: count what the others have of the history before this log's first. */
   logOffset(s, states) {
-    const first = s.snapshot?.zxid ? (s.log?.[0]?.zxid ?? s.snapshot.zxid + 1) : 0;
-    const isBefore = (/** @type {any} */ other, /** @type {number} */ zxid) =>
-      zxid < first && zxid <= Math.max(other.committed, other.snapshot?.zxid ?? 0);
-    return (
-      first &&
-      new Set(
-        states.flatMap(other =>
-          (other.log ?? [])
-            .map((/** @type {any} */ txn) => txn.zxid)
-            .filter((/** @type {number} */ zxid) => isBefore(other, zxid)),
-        ),
-      ).size
-    );
+    if (!s.snapshot?.zxid) return 0;
+    const first = s.log?.[0]?.zxid ?? s.snapshot.zxid + 1;
+    const before = states.flatMap(other => {
+      /** @type {number[]} */ const zxids = (other.log ?? []).map((/** @type {any} */ txn) => txn.zxid);
+      const agrees = zxids.includes(first) ? first : Math.max(other.committed ?? 0, other.snapshot?.zxid ?? 0);
+      return zxids.filter(zxid => zxid < first && zxid <= agrees);
+    });
+    return new Set(before).size;
   },
   marks(s, peer) {
     const at = (s.log ?? []).findLastIndex((/** @type {any} */ txn) => txn.zxid <= (s.acked?.[peer] ?? 0));

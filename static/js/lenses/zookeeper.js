@@ -4,8 +4,7 @@ import {board, zxidText} from './boards/zab.js';
 import {operations} from './boards/zookeeper.js';
 import {crashLeader, invitation, invitations, toOldLeader} from './invitations.js';
 import {clipped, errorName, requestText, shortPath} from './requests.js';
-import {growth} from './growth.js';
-import {aheadOf, holderOf, situation, znodesOf} from './situations/zookeeper.js';
+import {aheadOf, situation} from './situations/zookeeper.js';
 import {watchedBy} from './watches.js';
 import zab from './zab.js';
 
@@ -30,19 +29,6 @@ export default plain => {
 
     /** Whom it votes for while it looks; else how many znodes it has. */
     centre: (s, i18n) => (s.role === 'looking' ? base.centre(s, i18n) : s.tree ? String(s.tree.znodes) : ''),
-    /** The tree as it grows, and who has the lock by what it knows. */
-    holding(s, {view, i18n}) {
-      if (s.role === 'looking' || !s.tree) return null;
-      const holder = holderOf(s, view, base.client);
-      const tree = growth(znodesOf(s));
-      return {
-        label: '',
-        value: String(s.tree.znodes),
-        locked: holder,
-        title: holder && `${holder} ${i18n.t('stage.client.locks')}`,
-        ...(tree.length > 1 ? {tree} : {}),
-      };
-    },
     cell: (txn, i, s) => ({...base.cell(txn, i, s), label: txnText(txn.command)}),
     lines(s, here) {
       const served = Object.values(s.clients ?? {}).filter(link => link.session).length;

@@ -18,7 +18,9 @@ function wordsOf(operation, room, type) {
   const {title, steps, at} = operation;
   const present = Math.min(at, steps.length - 1);
   const words = [title, ...steps.map((step, i) => (lookOf(operation, i) === 'done' ? `✓ ${step}` : step))];
-  const farthest = [...steps.keys()].filter(i => i !== present).sort((a, b) => Math.abs(b - present) - Math.abs(a - present) || a - b);
+  const farthest = [...steps.keys()]
+    .filter(i => i !== present)
+    .sort((a, b) => Math.abs(b - present) - Math.abs(a - present) || a - b);
   for (const i of [...farthest, -1]) {
     if (words.reduce((sum, one) => sum + widthOf(one, type), 0) <= room) break;
     words[i + 1] = '';

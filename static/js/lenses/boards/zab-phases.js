@@ -24,7 +24,8 @@ const PHASES = ['election', 'discovery', 'synchronization', 'broadcast'];
 export function leaderOf(moment) {
   const epoch = (/** @type {string} */ id) => moment.state(id).newEpoch || moment.state(id).currentEpoch || 0;
   const leading = moment.up.filter(id => moment.state(id).role === 'leading');
-  const isNew = (/** @type {string} */ id) => Number(moment.state(id).phase === 'discovery' && !moment.state(id).newEpoch);
+  const isNew = (/** @type {string} */ id) =>
+    Number(moment.state(id).phase === 'discovery' && !moment.state(id).newEpoch);
   return leading.sort((a, b) => isNew(b) - isNew(a) || epoch(b) - epoch(a))[0] ?? '';
 }
 
@@ -41,9 +42,13 @@ export function operationsOf(moment, writes) {
   const lookers = votersOf(moment).filter(id => moment.up.includes(id) && moment.state(id).role === 'looking');
   const isReplaced = serves && moment.largest(lookers) >= needOf(moment);
   const joins = serves && !isReplaced ? moment.up.flatMap(id => joining(moment, id, leader)) : [];
-  const all = [...election(moment, isReplaced ? '' : leader, lookers), ...writes.map(one => write(moment, one, leader))];
+  const all = [
+    ...election(moment, isReplaced ? '' : leader, lookers),
+    ...writes.map(one => write(moment, one, leader)),
+  ];
   // In the order of the history: what is over and in no log is the oldest, what is open and in none the newest.
-  const place = (/** @type {Operation} */ {about, at, steps}) => about?.zxid ?? (at < steps.length ? Number.MAX_VALUE : 0);
+  const place = (/** @type {Operation} */ {about, at, steps}) =>
+    about?.zxid ?? (at < steps.length ? Number.MAX_VALUE : 0);
   return [...joins, ...all.sort((a, b) => place(a) - place(b))];
 }
 
@@ -69,11 +74,14 @@ function election(moment, leader, lookers) {
   const steps = PHASES.map(phase => t(`board.zab.${phase}`));
   const at = leader ? Math.max(1, PHASES.indexOf(s.phase)) : 0;
   // One that has already settled on its leader still counts for it.
-  const settled = moment.up.filter(id => moment.state(id).role === 'following' && moment.state(id).phase === 'discovery');
+  const settled = moment.up.filter(
+    id => moment.state(id).role === 'following' && moment.state(id).phase === 'discovery',
+  );
   const [node, have = 0] = tally(moment, [...lookers, ...settled]) ?? [];
   const acks = {discovery: s.epochAcks, synchronization: s.leaderAcks}[String(s.phase)];
   if (leader) steps[0] = t('board.zab.election.won', {node: leader});
-  else if (node) steps[0] = t(have < need ? 'board.zab.election.tally' : 'board.zab.election.majority', {node, have, need});
+  else if (node)
+    steps[0] = t(have < need ? 'board.zab.election.tally' : 'board.zab.election.majority', {node, have, need});
   if (acks) steps[at] = t(`board.zab.${s.phase}.count`, {have: Math.max(1, acks.length), need});
   const round = leader ? s.round : Math.max(...lookers.map(id => moment.state(id).round ?? 0));
   const title = t('board.zab.election.title');
@@ -101,7 +109,8 @@ function joining(moment, id, leader) {
 const RECENT_ENTRIES = 200;
 
 /** @param {State} s @param {Write['is']} is @returns {number|undefined} */
-const zxidIn = (s, is) => s.log?.slice(-RECENT_ENTRIES).findLast((/** @type {any} */ txn) => txn.command && is(txn.command))?.zxid;
+const zxidIn = (s, is) =>
+  s.log?.slice(-RECENT_ENTRIES).findLast((/** @type {any} */ txn) => txn.command && is(txn.command))?.zxid;
 
 /** @param {Moment} moment @param {Write} write @param {string} leader @returns {Operation} */
 function write(moment, {client, serial, xid, text, is, stage, error}, leader) {

@@ -23,7 +23,9 @@ export function operations(moment) {
     const op = pending ?? answers?.at(-1);
     if (!op || op.op === 'get' || op.op === 'sync' || node.status !== 'up') return [];
     const {serial} = op;
-    const isReplied = moment.flying.some(m => m.dst === client && m.fields.status === 'ok' && m.fields.serial === serial);
+    const isReplied = moment.flying.some(
+      m => m.dst === client && m.fields.status === 'ok' && m.fields.serial === serial,
+    );
     const is = (/** @type {Fields} */ command) => command.client === client && command.serial === serial;
     const isUnderWay = moment.flying.some(m => m.dst === client || (m.fields.command && is(m.fields.command)));
     const stage = !pending ? 'answered' : isReplied ? 'replied' : isUnderWay ? 'asked' : 'waits';
@@ -57,19 +59,26 @@ export function board(moment, followed, words) {
     /** @param {string} key @returns {[string, BoardCell][]} */
     const cellAt = key => {
       const txn = txnAt(i, key);
-      if (!txn) return zxidAt(key) <= s.snapshot?.zxid ? [[key, {text: t('stage.board.snapshot'), look: 'hollow'}]] : [];
+      if (!txn)
+        return zxidAt(key) <= s.snapshot?.zxid ? [[key, {text: t('stage.board.snapshot'), look: 'hollow'}]] : [];
       const text = words?.(txn.command) ?? row.cells[key].text;
       const zxid = zxidText(txn.zxid);
       const look = doomed.includes(txn) ? 'doomed' : row.cells[key].look;
       const lit = isCompared && Boolean(followed?.election) && txn === s.log.at(-1);
-      return [[key, {...row.cells[key], text, sub: t('board.zab.zxid', {zxid}), brief: `${text} · ${zxid}`, look, lit}]];
+      return [
+        [key, {...row.cells[key], text, sub: t('board.zab.zxid', {zxid}), brief: `${text} · ${zxid}`, look, lit}],
+      ];
     };
     const last = s.log?.at(-1)?.zxid ?? s.snapshot?.zxid ?? 0;
     const isEmpty = !last && typeof s.lastProcessed === 'number';
     return {
       id: row.id,
       cells: Object.fromEntries(logs.columns.flatMap(({key}) => cellAt(key))),
-      earlier: isEmpty ? row.earlier : last && logs.columns[0].title ? t('board.zab.earlier', {zxid: zxidText(last)}) : '',
+      earlier: isEmpty
+        ? row.earlier
+        : last && logs.columns[0].title
+          ? t('board.zab.earlier', {zxid: zxidText(last)})
+          : '',
       note: moment.up.includes(row.id) ? (noteOf(moment, row.id, leader) ?? holdings(moment, row)) : undefined,
       ...(isCompared && s.deciding ? {timer: moment.timer(row.id, 'finalize')} : {}),
     };

@@ -47,6 +47,7 @@ function answered(moment, client) {
   if (!command) return [];
   const [op, ...path] = data.request.split(' ');
   const text = requestText({op, path: path.join(' ')}, moment.i18n);
-  const error = data.error !== 'OK' || command.body?.txn === 'error' ? (errorName(command.body?.code) ?? data.error) : '';
+  const error =
+    data.error !== 'OK' || command.body?.txn === 'error' ? (errorName(command.body?.code) ?? data.error) : '';
   return [{client, xid: command.cxid, text, is: isRequest(command, command.cxid), stage: 'answered', error}];
 }

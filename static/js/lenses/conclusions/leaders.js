@@ -205,7 +205,8 @@ function written(experiment, client, mine) {
   const asked = mine('client-asks').find(isWrite)?.data.request;
   const answer = mine('answer-to').find(({data}) => data.request === asked);
   const {typing, lines = []} = experiment.clientIn(scene, client);
-  if (!asked) return typing || lines.length ? null : say('zookeeper.unchanged', {client});
+  const isLineOver = /^zk /.test(experiment.asks[0].body[0]) && !typing && !lines.length;
+  if (!asked) return isLineOver ? say('zookeeper.unchanged', {client}) : null;
   if (!answer) return mine('server-silent').length || mine('server-hung-up').length ? lost(experiment, client) : null;
   const {request, error, zxid} = answer.data;
   const log = scene.members.flatMap(id => scene.state(id).log ?? []);

@@ -103,7 +103,8 @@ export class Hand {
     const name = await this.client();
     const several = onService(this.ctx, SERVICE);
     const text = `tell ${name} ${order} ${quoteWord(argument)}${several}`;
-    if (isWatched && hasExperiments(this.ctx) && this.isIdle(name)) return {name, seq: await experiment(this.ctx, [text])};
+    if (isWatched && hasExperiments(this.ctx) && this.isIdle(name))
+      return {name, seq: await experiment(this.ctx, [text])};
     return {name, ...(await command(this.ctx, text))};
   }
 

@@ -1,0 +1,106 @@
+/** What ZAB's and ZooKeeper's lenses say where the judge's runs do not lead: real servers' logs, long paths, failed writes. */
+
+import assert from 'node:assert/strict';
+import {readFileSync} from 'node:fs';
+import test from 'node:test';
+
+import {I18n} from '../../static/js/core/i18n.js';
+import {baseLens} from '../../static/js/lenses/base.js';
+import {Moment} from '../../static/js/lenses/boards/moment.js';
+import {zookeeper as conclusions} from '../../static/js/lenses/conclusions/leaders.js';
+import {shortPath} from '../../static/js/lenses/requests.js';
+import zab from '../../static/js/lenses/zab.js';
+import zookeeper from '../../static/js/lenses/zookeeper.js';
+
+const read = name => JSON.parse(readFileSync(new URL(`../../static/i18n/en/${name}.json`, import.meta.url), 'utf8'));
+const i18n = new I18n('en', {load: async () => ({...read('stage'), ...read('zab'), ...read('zookeeper')})});
+await i18n.ready();
+
+const zxid = (epoch, counter) => epoch * 2 ** 32 + counter;
+const lens = zab(baseLens('zab', {groups: []}));
+
+function momentOf(...states) {
+  const nodes = Object.fromEntries(
+    states.map((state, i) => [`n${i + 1}`, {status: 'up', services: {zab: {state, timers: {}}}}]),
+  );
+  return new Moment({seq: 1, nodes, messages: {}, network: {cut: [], groups: []}}, lens, 0, i18n, {range: () => []});
+}
+
+function looking(id, currentEpoch, lastProcessed, vote) {
+  return {role: 'looking', phase: 'election', currentEpoch, lastProcessed, vote, votes: {[id]: vote}};
+}
+
+test('each vote has the reason that decided it', () => {
+  const vote = {leader: 'n4', peerEpoch: 2, zxid: zxid(2, 3)};
+  const last = [zxid(1, 9), zxid(2, 1), zxid(2, 3), zxid(2, 3)];
+  const moment = momentOf(...last.map((own, i) => looking(`n${i + 1}`, i ? 2 : 1, own, vote)));
+  assert.deepEqual(
+    lens.board(moment, null).rows.map(({note}) => note.sub),
+    ['epoch 2 > 1', 'zxid 2.3 > 2.1', 'tie: higher id', 'last zxid 2.3'],
+  );
+});
+
+test('of real servers, whose logs give no zxids, only the votes are told', () => {
+  const vote = {leader: 'n2', peerEpoch: 0, zxid: 0, round: null, state: 'looking'};
+  const moment = momentOf(looking('n1', 0, null, vote), {role: 'looking', vote, votes: {}, round: null}, {});
+  const [election] = lens.operations(moment);
+  const {rows} = lens.board(moment, election);
+  assert.equal(election.steps[0], 'Election: 1 of 2 for n2');
+  assert.deepEqual(
+    rows.map(({note, earlier}) => [note?.text, note?.sub, earlier]),
+    [
+      ['votes for n2', '', ''],
+      [undefined, undefined, ''],
+      [undefined, undefined, ''],
+    ],
+  );
+  assert.equal(lens.pill({type: 'Notification', fields: vote}, i18n), 'vote for n2');
+});
+
+test('what an established leader lacks is doomed, but not what lies before its log', () => {
+  const log = (...zxids) => zxids.map(one => ({zxid: one, command: {op: 'put', key: 'x', value: '1'}}));
+  const leader = {
+    role: 'leading',
+    phase: 'broadcast',
+    currentEpoch: 2,
+    snapshot: {zxid: zxid(1, 2)},
+    log: log(zxid(1, 2)),
+  };
+  const old = {role: 'looking', currentEpoch: 1, log: log(zxid(1, 1), zxid(1, 2), zxid(1, 3))};
+  const [ahead, {cells}] = lens.board(momentOf(leader, old, {}), null).rows;
+  assert.deepEqual([ahead.cells[1].text, ahead.cells[2].sub], ['snapshot', cells[2].sub]);
+  assert.deepEqual(
+    Object.values(cells).map(({look}) => look),
+    ['dashed', 'dashed', 'doomed'],
+  );
+});
+
+test('messages say what they carry, however long the path', () => {
+  const zk = zookeeper(baseLens('zookeeper', {groups: []}));
+  const pill = (type, fields) => zk.pill({type, fields}, i18n);
+  assert.equal(pill('Call', {operation: {op: 'create2', path: '/app'}}), 'create /app');
+  assert.equal(pill('Trunc', {zxid: zxid(1, 1)}), 'cut after 1.1');
+  assert.equal(pill('Reply', {error: -110}), 'failed: NodeExists');
+  const paths = ['/lock/n-0000000012', '/services/payments/a', `/${'😀'.repeat(30)}`];
+  assert.deepEqual(paths.map(shortPath), ['/lock/n#12', '…/a', `…${'😀'.repeat(10)}`]);
+});
+
+test('any write ends in a conclusion, and so does a line that asks for none', () => {
+  const conclude = (order, error, client = {}) => {
+    const data = {request: 'setData /a', error, zxid: '0x100000001'};
+    const asked = {'client-asks': [{node: 'z1', data}], 'answer-to': [{node: 'z1', data}]};
+    const experiment = {
+      asks: [{node: 'z1', body: [order]}],
+      commands: [],
+      all: rule => (error && asked[rule]) || [],
+      clientIn: () => client,
+      scene: momentOf({}, {}, {}),
+      before: momentOf({}, {}, {}),
+    };
+    return conclusions.order(experiment)?.key.split('.').at(-1);
+  };
+  assert.equal(conclude('zk set /a 1', 'OK'), 'changed');
+  assert.equal(conclude('zk set /a 1', 'NO_NODE'), 'refused');
+  assert.equal(conclude('zk set', ''), 'unchanged');
+  assert.equal(conclude('zk set /a 1', '', {lines: ['set /a 1']}), undefined);
+});
