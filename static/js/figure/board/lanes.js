@@ -41,10 +41,11 @@ export function laneShapes(board, grid) {
 const shape = (tag, key, name, attributes, ...children) => [tag, {key, class: name, ...attributes}, ...children];
 
 /** The oldest rounds give way. @param {Lanes} lanes @param {number} most @returns {Lanes} */
-function latest({rounds, present, spans}, most) {
+function latest({txn, rounds, present, spans}, most) {
   const gone = Math.max(0, rounds.length - most);
   const moved = (/** @type {number} */ place) => (place < 2 * gone ? -1 : place - 2 * gone);
   return {
+    txn,
     rounds: rounds.slice(gone),
     present: present - gone,
     spans: spans.map(span => ({...span, from: moved(span.from), to: moved(span.to)})),
@@ -86,7 +87,7 @@ function headings({rounds, present}, {free, rows, top, type}, {width}) {
         free.left + i * width + half + Math.max(0, Math.min(0.5 * type, width / 2 - half)),
       );
       const name = `lane-title${i === present ? ' present' : ''}`;
-      return [shape('text', `round ${key}`, name, {x, y: top, 'font-size': type}, title)];
+      return [shape('text', `round ${key}`, name, {x, y: top, 'font-size': type, 'text-anchor': 'middle'}, title)];
     }),
   ];
 }
@@ -112,7 +113,7 @@ function bar({id, look, from, to, text}, index, {rounds, spans}, {rows, type}, a
   const place = {
     x: Math.min(starts[gap] + 0.3 * type + textWidth(text, type) / 2, (starts[gap] + ends[gap]) / 2),
     y,
-    'font-size': type,
+    'font-size': type, 'text-anchor': 'middle',
   };
   return [...shapes, shape('text', `${key} word`, `lane-word ${look}`, place, text)];
 }

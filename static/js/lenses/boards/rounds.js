@@ -53,6 +53,7 @@ export function lanesOf(tx, t) {
   const present = story.rounds.length - 1;
   const rounds = [...story.rounds, ...story.ahead().map(name => emptyRound(name, name))];
   return {
+    txn: tx.txn,
     rounds: rounds.map(round => ({...round, title: t(`round.${round.title}`)})),
     present,
     spans: Object.entries(story.spans).flatMap(([id, spans]) =>

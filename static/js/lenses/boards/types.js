@@ -76,7 +76,8 @@
 /** What a node goes through between two places in time: the requests of round i are at 2i, its replies at 2i + 1.
  * @typedef {{id: string, look: 'queued'|'locked'|'ready'|'blocked'|'down', from: number, to: number, text: string}} LaneSpan */
 
-/** `present` is the index of the round that is lit, or -1. @typedef {{rounds: Round[], present: number, spans: LaneSpan[]}} Lanes */
+/** Of the transaction `txn`. `present` is the index of the round that is lit, or -1.
+ * @typedef {{txn: string, rounds: Round[], present: number, spans: LaneSpan[]}} Lanes */
 
 /**
  * An election, a write or a transaction.

@@ -1,0 +1,105 @@
+/** What the lanes and phases of 2PC and 3PC claim. The first node coordinates. */
+
+const REQUESTS = {
+  prepare: 'Prepare',
+  canCommit: 'CanCommit',
+  preCommit: 'PreCommit',
+  preAbort: 'PreAbort',
+  commit: 'Commit',
+  doCommit: 'DoCommit',
+  abort: 'Abort',
+};
+const SAVED = {
+  'voted yes': 'yes',
+  'not updated': 'yes',
+  'all said yes': 'precommit',
+  ready: 'precommit',
+  'will abort': 'preabort',
+  committed: 'commit',
+  aborted: 'abort',
+};
+
+/** All that was sent about a transaction, and how its way has ended. */
+function mailOf(events, txn) {
+  const ends = new Map(events.filter(({kind}) => kind === 'deliver' || kind === 'drop').map(e => [e.body[0], e.kind]));
+  return events
+    .filter(({kind, body}) => kind === 'send' && body[2].txn === txn)
+    .map(({seq, node, body: [dst, type, fields]}) => ({...fields, src: node, dst, type, end: ends.get(seq)}));
+}
+
+const fits = (mark, m) => m.end === {flying: undefined, lost: 'drop', arrived: 'deliver'}[mark.fate ?? 'arrived'];
+const logged = (s, txn, kind) => s.log.some(r => r.txn === txn && r.kind === kind);
+
+function isRoundTrue({title, out, back}, mail) {
+  const isSent = ([id, mark]) =>
+    mail.some(m => m.type === REQUESTS[title] && (mark.sign === 'to' ? m.dst === id && fits(mark, m) : m.src === id));
+  const isVoted = ([id, mark]) =>
+    mark.sign === 'to' || mail.some(m => m.type === 'Vote' && m.src === id && m.yes === (mark.sign === 'yes') && fits(mark, m));
+  const isVoting = title === 'prepare' || title === 'canCommit';
+  return !REQUESTS[title] || (Object.entries(out).every(isSent) && (!isVoting || Object.entries(back).every(isVoted)));
+}
+
+/** The bar that reaches furthest is what is so now, and a lock is held only after a yes. */
+function isLaneTrue(id, {board: {lanes}, state, view, events}) {
+  const s = state(id);
+  const bars = lanes.spans.filter(span => span.id === id);
+  const look = bars.at(-1)?.look;
+  if (view.nodes[id].status === 'crashed') return !lanes.txn || look === 'down';
+  if (s.states[lanes.txn] === 'q') return look === 'queued';
+  if (Object.values(s.locks).includes(lanes.txn))
+    return s.blocked ? look === 'blocked' : look === (s.states[lanes.txn] === 'p' ? 'ready' : 'locked');
+  const did = rule => events.some(e => e.node === id && (e.kind === rule || e.why.some(([one]) => one === rule)));
+  return bars.every(bar => did({down: 'crash', queued: 'waits-for-lock'}[bar.look] ?? 'vote-yes'));
+}
+
+function isDiskTrue({id, cells: {disk}}, {board: {lanes}, state, up}) {
+  const s = state(id);
+  if (`${disk.text} ${disk.sub}`.includes('writing')) return true;
+  const saved = s.log.slice(0, s.forced || (up.includes(id) ? 0 : undefined));
+  const last = saved.findLast(r => r.txn === lanes.txn && !['start', 'end', 'elected'].includes(r.kind));
+  if ((SAVED[disk.text] ?? SAVED[disk.sub]) !== last?.kind) return false;
+  const [balance] = Object.values(s.accounts);
+  const isSettled = !s.inDoubt.some(txn => txn !== lanes.txn) && s.forced === s.log.length;
+  if (balance === undefined || !isSettled) return true;
+  return s.inDoubt.length ? disk.text.endsWith(` → ${balance}?`) : disk.text === String(balance);
+}
+
+function isPhaseTrue({key: txn, steps, at, failed}, {state, members: [coordinator, ...others], events}) {
+  const mail = mailOf(events, txn);
+  const senders = (...types) => new Set(mail.filter(m => types.includes(m.type) && m.yes !== false).map(m => m.src)).size;
+  const who = kind => [coordinator, ...others].filter(id => logged(state(id), txn, kind));
+  const doubting = others.filter(id => state(id).inDoubt.includes(txn));
+  const counted = state(coordinator).transactions[txn];
+  const [, what, have, of] = /^(\w+): (\d+) of (\d+)/.exec(steps[at] ?? '') ?? [];
+  if (steps.includes('Decision: commit') && !logged(state(coordinator), txn, 'commit')) return false;
+  if (steps.includes('Blocked') !== doubting.some(id => state(id).blocked)) return false;
+  if (at === steps.length) {
+    const end = who('commit').length ? (who('abort').length ? 'Outcomes differ' : 'Committed') : 'Aborted';
+    return steps.at(-1) === end && failed === (end !== 'Committed') && (end === 'Outcomes differ' || !doubting.length);
+  }
+  if (!what) return true;
+  const [least, most] = {
+    Votes: [counted?.yes.length, senders('Vote')],
+    canCommit: [counted?.yes.length, senders('Vote')],
+    preCommit: [counted?.prepared.length, senders('Ack')],
+    Informed: [0, who('commit').length + who('abort').length],
+  }[what] ?? [counted?.acked.length, senders('Ack', 'Done')];
+  return Number(of) === others.length && Number(have) >= (least ?? 0) && Number(have) <= most;
+}
+
+export default function claims(frame) {
+  const {board, members, events, operations} = frame;
+  if (members.some(id => !frame.state(id).log)) return {};
+  const mail = mailOf(events, board.lanes.txn);
+  const marked = (title, id) => board.lanes.rounds.some(round => round.title === title && round.out[id]);
+  return {
+    'each machine has its row': board.rows.map(row => row.id).join() === members.join(),
+    'each mark is a message with that fate': board.lanes.rounds.every(round => isRoundTrue(round, mail)),
+    'each request that has arrived is marked': Object.entries(REQUESTS).every(([title, type]) =>
+      mail.every(m => m.type !== type || m.end !== 'deliver' || marked(title, m.dst)),
+    ),
+    'each lane ends in what is so': members.every(id => isLaneTrue(id, frame)),
+    'each disk holds that': board.rows.every(row => isDiskTrue(row, frame)),
+    'each transaction has come so far': operations.every(one => isPhaseTrue(one, frame)),
+  };
+}

@@ -1,0 +1,24 @@
+"""The lanes of 2PC and 3PC are true of their scenarios, which have termination, recovery and lost messages."""
+
+import json
+
+import pytest
+
+from app.sim.previews import full_run
+from app.sim.scenario import open_scenario, shipped_files
+from tests.judge.test_boards import watch
+from tests.sweeping import sampled
+
+SCENARIOS = sorted(name for name, path in shipped_files().items() if path.parent.name in ("2pc", "3pc"))
+
+
+@pytest.mark.parametrize(
+    "name", sampled(SCENARIOS, ["40-dies-after-telling-one", "41-partition-with-quorums"])
+)
+def test_lanes_say_what_is_true(name):
+    config = open_scenario(name).config
+    run = json.loads(full_run(config))
+    batch = {"events": run["events"], "now": run["events"][-1][1]}
+    seen = watch(run | {"show": config.services[0], "batches": [batch]}, "en")
+    assert seen["errors"] == []
+    assert seen["boards"] > 3
