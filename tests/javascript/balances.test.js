@@ -56,3 +56,9 @@ test('no message speaks of a negative amount', () => {
   assert.equal(said('Prepare', {txn: 't1', amount: -100}), 'prepare: move 100?');
   assert.equal(said('ClientRequest', {command: {op: 'transfer', value: '-100'}}), 'move 100 B → A');
 });
+
+test('where only values are shown, a balance moves with the commit, too', () => {
+  const {value, locked, title} = lens.holding({...voted, accounts: {A: 4000}});
+  assert.deepEqual([value, locked, title], ['5000', '→ 4000', 'A 5000 → 4000']);
+  assert.equal(lens.holding({accounts: {book: 0}}, {i18n}).title, 'ledger 0');
+});

@@ -1,4 +1,4 @@
-"""The lanes of 2PC and 3PC are true of their scenarios, which have termination, recovery and lost messages."""
+"""The lanes of 2PC and 3PC are true of their scenarios, with their termination and recovery."""
 
 import json
 

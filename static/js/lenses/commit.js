@@ -70,6 +70,21 @@ export function commitLens(base, tags, asks) {
     /** The checkpoint is listed once there is one. */
     fields: ({checkpoint, ...fields}) => (checkpoint ? {...fields, checkpoint} : fields),
 
+    /** The balance, for lessons that show values only (figure/valuesonly.js). It moves with the commit, not with the vote. */
+    holding(s, here) {
+      const [[account, amount] = []] = Object.entries(s.accounts ?? {});
+      if (account === undefined) return null;
+      const label = this.say('account', account, here?.i18n);
+      const yes = s.log?.find((/** @type {any} */ r) => r.kind === 'yes' && s.inDoubt?.includes(r.txn));
+      const [change] = yes?.updates ?? [];
+      const [value, becomes] = change ? [String(change.before), `→ ${change.after}`] : [String(amount), ''];
+      return {
+        label,
+        value,
+        locked: becomes || Boolean(s.locks?.[account]),
+        title: `${label} ${value} ${becomes}`.trim(),
+      };
+    },
     waitsFor: (s, here) => silentCoordinator(base, s, here),
     signs(s, {i18n}) {
       /** @type {import('../types.js').NodeSign[]} */

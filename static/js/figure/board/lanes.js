@@ -113,7 +113,8 @@ function bar({id, look, from, to, text}, index, {rounds, spans}, {rows, type}, a
   const place = {
     x: Math.min(starts[gap] + 0.3 * type + textWidth(text, type) / 2, (starts[gap] + ends[gap]) / 2),
     y,
-    'font-size': type, 'text-anchor': 'middle',
+    'font-size': type,
+    'text-anchor': 'middle',
   };
   return [...shapes, shape('text', `${key} word`, `lane-word ${look}`, place, text)];
 }

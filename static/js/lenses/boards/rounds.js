@@ -79,8 +79,6 @@ class Story {
     this.spans = {};
     /** By their ids. @type {Map<number, Sent & {round?: Round}>} */
     this.sent = new Map();
-    /** The round in which a node was last asked something. @type {Record<string, Round>} */
-    this.asked = {};
     this.time = -Infinity;
     /** The place of the latest line, and when it began. */
     this.latest = {place: 0, time: -Infinity};
@@ -189,10 +187,16 @@ class Story {
     return round;
   }
 
+  /** The round that an acknowledgement answers: with a ballot a preparation, else a decision. @param {string} id @param {Fields} fields */
+  acknowledged(id, fields) {
+    const titles = 'ballot' in fields ? ['preCommit', 'preAbort'] : DECISIONS;
+    return this.rounds.findLast(({title, out}) => titles.includes(title) && out[id] && !out[id].fate);
+  }
+
   /** @param {Sent} m */
   reply({src, dst, type, fields}) {
     const isDoubt = type === 'Uncertain' || type === 'StateReply';
-    const round = type === 'Vote' ? this.rounds[0] : isDoubt ? this.round('ask') : this.asked[src];
+    const round = type === 'Vote' ? this.rounds[0] : isDoubt ? this.round('ask') : this.acknowledged(src, fields);
     if (!round || (round.back[src] && round.back[src].sign !== 'to' && !round.back[src].fate)) return undefined;
     const place = this.placeOf(round) + 1;
     if (place > this.latest.place) this.latest = {place, time: this.time};
@@ -211,9 +215,7 @@ class Story {
     if (marks[m.dst]?.sign === 'to' && marks[m.dst].fate) settle(marks[m.dst], hasArrived);
     if (!name) settle(marks[m.src], hasArrived);
     if (marks[m.dst]?.fate === 'lost') this.wasDownAt(m.dst, this.placeOf(round) + (name ? 0 : 1));
-    if (!name || !hasArrived) return undefined;
-    if (name !== 'ask') this.asked[m.dst] = round;
-    return round;
+    return name && hasArrived ? round : undefined;
   }
 
   /** A crash stands before the line of a message that it has lost, though that left earlier. @param {string} id @param {number} place */
