@@ -37,7 +37,7 @@ const lensOfValues = lens => ({
   standing: s => (showsLeader(lens, s) ? 'leads' : 'follows'),
   board: lens.board && isStore(lens) ? moment => applesOf(/** @type {Board} */ (lens.board?.(moment, null))) : null,
   operations: () => [],
-  pill: (m, i18n) => (m.service === lens.client ? lens.pill(m, i18n) : amountOf(lens.message(m))),
+  pill: (m, i18n) => (m.service === lens.client || isStore(lens) ? lens.pill(m, i18n) : amountOf(lens.message(m))),
   writes: false,
   quorum: () => null,
   role: s => (showsLeader(lens, s) ? lens.role(s) : ''),

@@ -35,7 +35,6 @@ function lookAtNode(seen, model, lens, here) {
   const {state = {}} = here.view.nodes[here.id].services[lens.service] ?? {};
   seen.sign(STANDINGS[model.standing], model.standing in STANDINGS);
   seen.sign('ring in a server', model.timer >= 0);
-  seen.sign('padlock', lens.holding?.(state, here)?.locked);
   seen.sign('colour of an era', lens.era(state));
   for (const {sign} of model.signs) seen.sign(`${sign} sign`, true);
   for (const words of [model.roleText, model.eraText, ...model.lines.map(line => line.label)]) seen.words.add(words);
@@ -50,7 +49,7 @@ function lookAtApples(seen, {lens, i18n, store}, view) {
 }
 
 /** What stands over a client of a lock. @type {Record<string, string>} */
-const IN_LINE = {locks: 'padlock', watches: 'eye of a watch'};
+const IN_LINE = {locks: 'lock sign', watches: 'eye of a watch'};
 
 /** @param {Seen} seen @param {any} model */
 function lookAtClient(seen, model) {
