@@ -13,7 +13,7 @@ from app.learn.lessons.runner import Run
 from app.learn.submitted_work import run_of_lesson
 from app.pages.stills import EXACT, Place, Stage, mark_words
 from app.pictures.painted import png
-from app.pictures.picture import PHONE_TYPE_PX, Moment, Size, Theme, Word, drawing, picture
+from app.pictures.picture import PHONE_TYPE_PX, Moment, Part, Size, Theme, Word, drawing, picture
 from app.pictures.small import sheet_of
 from app.sim.describe import describe_services
 from app.sim.errors import Refused, find
@@ -64,6 +64,7 @@ class Still(NamedTuple):
     moment: Moment
     caption: dict[Lang, list[Word]] | None = None
     """Else the stage has its own words for it."""
+    part: Part = "ring"
 
 
 def draw_picture(
@@ -79,7 +80,7 @@ def draw_frame(lessons: Lessons, asked: StillAddress, lang: Lang) -> bytes:
     """Draw what a frame shows first, as static/js/figure/player/tape.js finds it, for a page that has
     a frame's styles. Raises Refused."""
     it = _beginning(lessons, asked)
-    drawn = drawing(it.moment, lang, FRAME, 10, 0)
+    drawn = drawing(it.moment, lang, FRAME, 10, 0, part=it.part)
     words = mark_words(it.caption[lang] if it.caption else drawn.words)
     return f'<div class="stage">{drawn.svg}</div><div class="e-words"><p>{words}</p></div>'.encode()
 
@@ -89,7 +90,7 @@ def draw_lesson(lessons: Lessons, name: str, lang: Lang, place: Place) -> bytes:
     about = run_of_lesson(lessons.folder, name, lessons.brought).lesson.about
     it = _of_lesson(lessons, name, about.step[0].id)
     moment = it.moment._replace(plain=about.plain)
-    stage = STAGES[place]._replace(part="board" if about.step[0].panel == "logs" else "ring")
+    stage = STAGES[place]._replace(part=it.part)
     return EXACT.sub(r"\1", drawing(moment, lang, *stage).svg).encode()
 
 
@@ -133,7 +134,8 @@ def _of_lesson(lessons: Lessons, name: str, step: str) -> Still:
     told = next((it for it in steps if it["id"] == step), steps[len(steps) // 2])
     asks = told["predict"] and told["predict"]["question"]
     words = asks if asks and asks["en"] else told["caption"]
-    return _still_at(run, told, told["start"], words)
+    still = _still_at(run, told, told["start"], words)
+    return still._replace(part="board" if told["panel"] == "logs" else "ring")
 
 
 def _of_challenge(lessons: Lessons, name: str, step: str) -> Still:

@@ -90,6 +90,8 @@ export class Frame {
     if (this.line === line) return;
     this.line = line;
     ctx.spotlight.aim(line.focus);
+    ctx.stages.root.classList.toggle('on-board', line.panel === 'logs');
+    ctx.playhead.changed({size: true});
     if (line.show.length && line.show.join() !== ctx.showing.names.join()) this.put(line.show);
   }
 

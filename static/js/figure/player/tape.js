@@ -9,7 +9,7 @@ import {decodeEvent, reduce} from '../../core/reduce.js';
 /** @import {Parts, Said, Step} from '../../types.js' */
 /** @typedef {import('../../core/wire.js').Recording} Recording */
 /** From here on time goes by at this `speed`, once the words are read.
- * @typedef {{seq: number, time: number, speed: number, words: Said|null, focus: [string, string[]][], show: string[], step?: string}} Line `step` is that of a lesson */
+ * @typedef {{seq: number, time: number, speed: number, words: Said|null, focus: [string, string[]][], show: string[], step?: string, panel?: string|null}} Line `step` and `panel` are those of a lesson */
 /** `how` holds what a link's query says: `loop`, `lang`, `theme`, and `to`, if the end was chosen; in `show` the services on stage; in `act` the page where one takes over. `first` was said before this stretch of a run.
  * @typedef {{quorumscope: number, title: {en: string, zh: string}, run: Recording, lines?: Line[], first?: Said|null, how: Record<string, string>}} Tape */
 
@@ -37,9 +37,9 @@ export async function unpackTape(packed) {
 
 /** A step asks, plays, and says what came of it. @param {Step[]} steps @returns {Line[]} */
 const linesOfLesson = steps =>
-  steps.flatMap(({id, start, end, speed, focus, show, caption, after, predict}) => {
+  steps.flatMap(({id, start, end, speed, focus, show, panel, caption, after, predict}) => {
     const line = (/** @type {Said|undefined} */ words, /** @type {{seq: number, time: number}} */ {seq, time}) =>
-      words?.en.length ? [{seq, time, speed, words, focus, show, step: id}] : [];
+      words?.en.length ? [{seq, time, speed, words, focus, show, step: id, panel}] : [];
     return [
       ...line(predict?.question, start),
       ...line(caption, start),

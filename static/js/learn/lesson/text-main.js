@@ -8,6 +8,7 @@ import {fetchWorld} from './source.js';
 import {endpointsOf, light} from '../../figure/stage/spotlight.js';
 import {stillOf} from '../../figure/stills/still.js';
 import {asTaught} from './taught.js';
+import {unconcluded} from '../../figure/unconcluded.js';
 import {queryAll, byId, startPage} from '../../pages/page.js';
 import {h} from '../../core/dom.js';
 import {mountStage} from '../../figure/stage/stage.js';
@@ -27,10 +28,12 @@ async function drawStills(i18n, page) {
   for (const figure of queryAll('figure[data-seq]')) {
     const {seq, show = '', at, taught = '', focus = '[]'} = figure.dataset;
     const lit = endpointsOf(JSON.parse(focus));
+    const step = JSON.parse(taught);
     const services = show.split(' ');
     figure.replaceChildren(
       ...services.flatMap(service => {
-        ctx.lens = asTaught(() => JSON.parse(taught))(ctx.lenses.of(service));
+        const lens = asTaught(() => step)(ctx.lenses.of(service));
+        ctx.lens = step.asks ? unconcluded(lens) : lens;
         root.classList.toggle('with-rows', Boolean(ctx.lens.board) && services.length === 1);
         const still = stillOf(stage, ctx, Number(seq), i18n.t('lesson.text.still', {at}));
         light(still, lit);
