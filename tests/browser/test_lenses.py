@@ -144,7 +144,6 @@ def test_every_mark_of_a_log_has_its_texts(lang: str) -> None:
     words = json.loads((STATIC / "i18n" / lang / "panels.json").read_text(encoding="utf-8"))
     for lens in (STATIC / "js" / "lenses").glob("*.js"):
         for key in re.findall(r"\['(\w+)', s\.", lens.read_text(encoding="utf-8")):
-            assert f"panels.logs.{key}" in words, (lens.name, key)
             assert f"panels.logs.legend.{key}" in words, (lens.name, key)
 
 

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Callable, Iterator
 from typing import Any
 
@@ -99,25 +100,23 @@ def test_the_inbox_delivers_and_drops_by_hand(served: Served, open_page: OpenPag
 @pytest.mark.slow
 def test_the_logs_tab_shows_every_log_with_the_leaders_marks(page: Page) -> None:
     show(page, "logs")
-    expect(page.locator(".p-logs tbody tr")).to_have_count(5)
-    expect(page.locator(".p-logs .p-cell", has_text="x=7").first).to_be_visible()
-    expect(page.locator(".p-logs td .p-match").first).to_be_attached()
-    expect(page.locator(".p-logs td .p-next")).to_have_count(4)
+    expect(page.locator(".p-logs .board-head")).to_have_count(5)
+    expect(page.locator(".p-logs .board-cell", has_text="x=7").first).to_be_visible()
+    expect(page.locator(".p-logs .board-note", has_text=re.compile(r"match \d+next \d+"))).to_have_count(4)
 
 
 @pytest.mark.slow
-def test_a_long_log_stays_within_its_table_with_the_newest_in_view(
+def test_a_long_log_shows_its_newest_entries_and_one_can_go_back(
     served: Served, make_room: MakeRoom, open_page: OpenPage
 ) -> None:
     log = [{"term": 1, "command": f"k={i}"} for i in range(1, 401)]
     room = make_room(initial={f"n{i}": {"raft": {"log": log}} for i in range(1, 6)})
     page = open_page(room.viewer)
     show(page, "logs")
-    newest = page.locator(".p-logs td .p-cell", has_text="k=400").first
+    newest = page.locator(".p-logs .board-cell", has_text="k=400").first
     expect(newest).to_be_in_viewport()
-    assert page.locator(".p-logs td").count() < 5 * 30
-    page.locator(".p-logs-scroll").evaluate("el => el.scrollLeft = 0")
-    expect(page.locator(".p-logs td .p-cell", has_text="k=1").first).to_be_in_viewport()
+    page.locator(".p-logs input").press("Home")
+    expect(page.locator(".p-logs .board-cell", has_text="k=1").first).to_be_in_viewport()
     expect(newest).to_have_count(0)
 
 

@@ -11,7 +11,8 @@ import {EventWindow} from '../../static/js/room/panels/eventwindow.js';
 import {keepsEvent, pastMessages} from '../../static/js/room/panels/filters.js';
 import {laneNames, moment, span} from '../../static/js/figure/format.js';
 import {momentIn, momentUrl, packedIn, packJournal, unpackJournal} from '../../static/js/core/link.js';
-import {columnsInView, logRows} from '../../static/js/room/panels/logtable.js';
+import {marksOf} from '../../static/js/room/panels/logs.js';
+import {Scene} from '../../static/js/lenses/situations/scene.js';
 import {tokenize} from '../../static/js/room/panels/python.js';
 import {jsonOf} from '../../static/js/figure/zookeeper-values.js';
 import {event} from './event.js';
@@ -190,14 +191,11 @@ test('changed fields are marked with what they were', () => {
   assert.equal(lastEventAt(seq => events[seq - 1], 'n1', 'raft', 3).seq, 1);
 });
 
-test("the table of logs has the leader's marks", () => {
-  const log = n =>
-    Array.from({length: n}, (_, i) => ({index: i + 1, era: 1, label: 'x', committed: true, durable: true}));
+test('the marks of a log are those of the latest leader that runs', () => {
   const lens = {
     service: 'raft',
     standing: s => (s.role === 'leader' ? 'leads' : 'follows'),
     era: s => s.term,
-    log: s => log(s.n),
     marks: (s, peer) => [{key: 'match', index: s.matchIndex[peer] ?? 0}],
   };
   const node = (role, term, n, more = {}, status = 'up') => ({
@@ -213,25 +211,8 @@ test("the table of logs has the leader's marks", () => {
       c1: {status: 'up', client: true, services: {}},
     },
   };
-  const rows = logRows(view, ['n1', 'n2', 'n3', 'c1'], lens).map(r => [
-    r.name,
-    r.status,
-    r.marks.map(m => m.index),
-    r.reach,
-  ]);
-  assert.deepEqual(rows, [
-    ['n1', 'crashed', [0], 3],
-    ['n2', 'up', [2], 2],
-    ['n3', 'up', [], 4],
-  ]);
-  assert.deepEqual(
-    [columnsInView(0, 290, 58, 1000), columnsInView(58 * 500, 290, 58, 1000), columnsInView(0, 290, 58, 2)],
-    [
-      [0, 8],
-      [497, 508],
-      [0, 1],
-    ],
-  );
+  const marks = ['n1', 'n2', 'n3'].map(id => marksOf(new Scene(view, lens), id).map(mark => mark.index));
+  assert.deepEqual(marks, [[0], [2], []]);
 });
 
 test('times are short and exact', () => {

@@ -46,7 +46,7 @@ export function gridOf(board, area, type) {
   const wide = (area.right - area.left) / type;
   const isTall = frame.height >= TALL_EM * type;
   const head = {x: frame.disc + frame.r + 0.5 * type, room: (board.kind === 'replicas' && wide < 36 ? 0 : headEm(board, wide)) * type};
-  const notes = {room: notesEm(board, wide) * type, x: 0};
+  const notes = {room: (board.notesEm ?? notesEm(board, wide)) * type, x: 0};
   notes.x = area.right - 0.5 * type - notes.room;
   const [left, right] = [head.x + head.room + 0.3 * type, notes.x - (notes.room ? 0.7 * type : 0)];
   const columns = board.kind === 'replicas' ? [] : columnsOf(board, {left, right}, type, isTall);

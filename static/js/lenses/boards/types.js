@@ -58,6 +58,7 @@
  * @property {Column[]} columns oldest first; the oldest give way where space is short
  * @property {Row[]} rows one for each machine, in the order of the ring
  * @property {string} [notes] the title over the rows' notes. With it, even an empty one, room is kept for them
+ * @property {number} [notesEm] their width, in place of the usual one
  * @property {{after: string, text: string}} [line] drawn behind the column with this key: what is committed
  * @property {Note} [remark] under the rows
  * @property {Lanes} [lanes] between the rows' heads and the columns

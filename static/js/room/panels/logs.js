@@ -1,143 +1,109 @@
-/**
- * The Logs tab: every server's log as one table. Column = index; a cell says the command in its era's colour,
- * dashed until it is committed. Under each row stands what the leader knows of that log.
- * Only the columns in view exist, so a log of any length scrolls.
- */
+/** The Logs tab: the stage's board of logs, at any place of a long log, and with what the leader knows of each row. */
 
-import {eraLook} from '../../lenses/values.js';
-import {html, render} from '../../../vendor/lit-html/lit-html.js';
-import {roleAndEra} from '../../core/words.js';
-import {endpoints} from '../../figure/format.js';
-import {columnsInView, logRows, tableSize} from './logtable.js';
+import {h, hide, replace, set, svg, text} from '../../core/dom.js';
+import {leaders} from '../../core/leaders.js';
+import {boardShapes} from '../../figure/board/draw.js';
+import {withHead} from '../../figure/board/heads.js';
+import {MOST_ROWS} from '../../figure/board/parts.js';
+import {drawShapes} from '../../figure/board/shapes.js';
+import {tableOf, tableRows} from '../../figure/board/table.js';
+import {inCommonColumns} from '../../figure/columns.js';
+import {logsBoard} from '../../lenses/boards/logs.js';
+import {Moment} from '../../lenses/boards/moment.js';
 import {whileVisible} from './visible.js';
 
-/** @typedef {import('../../types.js').Ctx} Ctx */
-/** @typedef {import('../../types.js').Shown} Shown */
-/** @typedef {import('./logtable.js').LogRow} LogRow */
+/** @import {Ctx, Shown} from '../../types.js' */
 
-/** A column's width: as much as a command needs, and less when that lets the whole log be seen. */
-const [WIDE, NARROW] = [58, 42];
+const TYPE_PX = 13;
+/** The height of a row, that of the rest of the board, and the width of the leader's marks. */
+const [ROW_EM, AROUND_EM, MARKS_EM] = [3.4, 6.5, 5.6];
+
+/** What the latest leader knows of a node's log. @param {Moment} moment @param {string} id */
+export function marksOf(moment, id) {
+  const {view, lens} = moment;
+  const [leader] = leaders(view, lens);
+  if (!leader || leader === id) return [];
+  return inCommonColumns(lens.marks(moment.state(leader), id), moment.state(leader), view, lens);
+}
+
+/** @param {Ctx} ctx @param {Moment} moment */
+function boardWithMarks(ctx, moment) {
+  const own = moment.lens.board?.(moment, null);
+  const {columns, line, rows} = own?.kind === 'logs' ? own : logsBoard(moment);
+  /** @type {Set<string>} */ const keys = new Set();
+  const marked = rows.map(({timer: _, ...row}) => {
+    const marks = marksOf(moment, row.id);
+    for (const {key} of marks) keys.add(key);
+    const [text = '', sub = ''] = marks.map(({key, index}) => `${key} ${index}`);
+    return withHead({...row, note: {text, sub}}, moment.view, ctx);
+  });
+  /** @type {import('../../lenses/boards/types.js').Board} */
+  const board = {kind: 'logs', columns, line, rows: marked, ...(keys.size ? {notes: '', notesEm: MARKS_EM} : {})};
+  return {board, keys: [...keys]};
+}
+
+class LogsTab {
+  /** @param {HTMLElement} root @param {Ctx} ctx */
+  constructor(root, ctx) {
+    this.root = root;
+    this.ctx = ctx;
+    /** The last position that is shown: the newest, unless somebody has gone back. */
+    this.upTo = Infinity;
+    this.none = h('p', {class: 'p-empty'});
+    this.picture = svg('svg', {class: 'board', 'aria-hidden': 'true'});
+    this.table = h('table');
+    this.range = /** @type {HTMLInputElement} */ (h('input', {type: 'range', min: 1, oninput: () => this.go()}));
+    this.label = h('span');
+    this.legend = h('div', {class: 'p-legend'});
+    const spoken = h('div', {class: 'hidden'}, [this.table]);
+    this.body = h('div', {}, [this.picture, spoken, h('label', {}, [this.label, this.range]), this.legend]);
+    root.append(this.none, this.body);
+  }
+
+  go() {
+    const {value, max} = this.range;
+    this.upTo = value === max ? Infinity : Number(value);
+    this.draw(this.ctx.playhead.shown);
+  }
+
+  /** @param {Shown} shown */
+  draw({view, time}) {
+    const {lens, i18n, store} = this.ctx;
+    if (!view) return;
+    const moment = new Moment(view, lens, time, i18n, store);
+    const hasLogs = moment.members.some(id => lens.entries(moment.state(id)));
+    text(this.none, i18n.t('panels.logs.none'));
+    hide(this.none, hasLogs);
+    hide(this.body, !hasLogs);
+    if (!hasLogs) return;
+    const end = Number(logsBoard(moment).columns.at(-1)?.key);
+    moment.upTo = this.upTo;
+    this.range.max = String(end);
+    this.range.value = String(Math.min(end, this.upTo));
+    text(this.label, i18n.t('panels.logs.up-to'));
+    const {board, keys} = boardWithMarks(this.ctx, moment);
+    this.drawBoard(board);
+    const legend = keys.map(key => `${key}: ${i18n.t(`panels.logs.legend.${key}`)}`);
+    replace(this.legend, String(legend), () => legend.map(words => h('p', {}, [words])));
+  }
+
+  /** @param {import('../../lenses/boards/types.js').Board} board */
+  drawBoard(board) {
+    const {i18n} = this.ctx;
+    const width = this.body.clientWidth;
+    const bottom = (AROUND_EM + ROW_EM * Math.min(MOST_ROWS, board.rows.length)) * TYPE_PX;
+    const {grid, shapes} = boardShapes(board, {left: 1, right: width - 1, top: 0, bottom}, TYPE_PX, i18n);
+    const height = grid.card.bottom - grid.card.top + 2;
+    set(this.picture, {viewBox: `0 ${grid.card.top - 1} ${width} ${height}`, height});
+    drawShapes(this.picture, shapes, false);
+    const [caption, cells] = [i18n.t('panels.logs.title'), tableOf(board, i18n.t)];
+    replace(this.table, `${caption}${cells}`, () => tableRows(caption, cells));
+  }
+}
 
 /** @param {HTMLElement} root @param {Ctx} ctx */
 export function mountLogs(root, ctx) {
   root.classList.add('p-panel', 'p-logs');
-  const table = new LogTable(ctx, root);
-  const draw = whileVisible(root, shown => table.draw(shown));
-  table.again = () => table.last && draw(table.last);
-  return {draw};
-}
-
-class LogTable {
-  /** @param {Ctx} ctx @param {HTMLElement} root */
-  constructor(ctx, root) {
-    this.ctx = ctx;
-    this.root = root;
-    this.again = () => {};
-    /** @type {Shown|undefined} */
-    this.last = undefined;
-    this.atEnd = true;
-    this.columns = 0;
-    this.column = WIDE;
-  }
-
-  /** @param {Shown} shown */
-  draw(shown) {
-    this.last = shown;
-    if (!shown.view) return;
-    const rows = logRows(shown.view, endpoints(shown.view), this.ctx.lens);
-    if (!rows.length)
-      return void render(html`<p class="p-empty">${this.ctx.i18n.t('panels.logs.none')}</p>`, this.root);
-    const {from, columns} = tableSize(rows);
-    this.place(rows, from, columns);
-    if (!this.atEnd || columns === this.columns) return;
-    this.columns = columns;
-    this.place(rows, from, columns); // now that the box has its width
-    this.toEnd();
-    this.place(rows, from, columns);
-  }
-
-  get scroller() {
-    return /** @type {HTMLElement|null} */ (this.root.querySelector('.p-logs-scroll'));
-  }
-
-  toEnd() {
-    if (this.scroller) this.scroller.scrollLeft = this.scroller.scrollWidth;
-  }
-
-  /** @param {LogRow[]} rows @param {number} first @param {number} columns */
-  place(rows, first, columns) {
-    const box = this.scroller;
-    const width = box?.clientWidth || 900;
-    this.column = columns * WIDE > width ? NARROW : WIDE;
-    const [from, to] = columnsInView(box?.scrollLeft ?? 0, width, this.column, columns);
-    render(this.template(rows, first + from, first + to), this.root);
-    const room = /** @type {HTMLElement} */ (this.root.querySelector('.p-logs-room'));
-    room.style.setProperty('--column', `${this.column}px`);
-    room.style.width = `${columns * this.column}px`;
-    const table = /** @type {HTMLElement} */ (room.firstElementChild);
-    table.style.width = `${(to - from + 1) * this.column}px`;
-    table.style.transform = `translateX(${from * this.column}px)`;
-  }
-
-  scrolled() {
-    const box = this.scroller;
-    if (!box) return;
-    this.atEnd = box.scrollLeft + box.clientWidth > box.scrollWidth - this.column / 2;
-    this.again();
-  }
-
-  /** @param {LogRow[]} rows @param {number} from @param {number} to both indices, ends included */
-  template(rows, from, to) {
-    const {t} = this.ctx.i18n;
-    const indices = Array.from({length: to - from + 1}, (_, i) => from + i);
-    return html`<div class="p-logs-table">
-      <div class="p-logs-names" aria-hidden="true"><div class="p-logs-index"></div>
-        ${rows.map(
-          row => html`<div class="p-logs-name ${row.status}"><b>${row.name}</b>
-          <span>${row.status === 'crashed' ? t('panels.role.crashed') : roleAndEra(this.ctx, this.ctx.lens, row.state)}</span></div>`,
-        )}</div>
-      <div class="p-logs-scroll" tabindex="0" role="group" aria-label=${t('panels.logs.title')} @scroll=${() => this.scrolled()}>
-        <div class="p-logs-room"><table>
-          <thead><tr><th class="p-hidden">${t('panels.logs.node')}</th>${indices.map(i => html`<th scope="col">${i}</th>`)}</tr></thead>
-          <tbody>${rows.map(row => this.row(row, indices))}</tbody></table></div>
-      </div></div>${this.legend(rows)}`;
-  }
-
-  /** @param {LogRow} row @param {number[]} indices */
-  row(row, indices) {
-    return html`<tr class=${row.status}><th scope="row" class="p-hidden">${row.name}</th>
-      ${indices.map(index => this.cell(row, index))}</tr>`;
-  }
-
-  /** @param {LogRow} row @param {number} index */
-  cell(row, index) {
-    const {t} = this.ctx.i18n;
-    const cell = row.cells[index - (row.cells[0]?.index ?? 1)];
-    const title =
-      cell &&
-      t(cell.committed ? 'panels.logs.committed' : 'panels.logs.uncommitted', {
-        index: cell.name ?? index,
-        label: cell.label,
-        era: cell.era,
-      });
-    const marks = row.marks
-      .filter(mark => mark.index === index)
-      .map(({key}) => html`<span class="p-${key}" title=${t(`panels.logs.${key}`, {index})}>${key}</span>`);
-    return html`<td>${
-      cell
-        ? html`<span class="p-cell era-${eraLook(cell.era)} ${cell.committed ? '' : 'loose'} ${cell.durable ? '' : 'faint'}"
-      title=${title}>${cell.label}</span>`
-        : html`<span class="p-cell none"></span>`
-    }<span class="p-marks">${marks}</span></td>`;
-  }
-
-  /** @param {LogRow[]} rows */
-  legend(rows) {
-    const {t} = this.ctx.i18n;
-    const marks = [...new Set(rows.flatMap(row => row.marks.map(mark => mark.key)))];
-    return html`<p class="p-legend">
-      <span><span class="p-cell era-1">x=1</span> ${t('panels.logs.legend.solid')}</span>
-      <span><span class="p-cell era-1 loose">x=1</span> ${t('panels.logs.legend.dashed')}</span>
-      ${marks.map(key => html`<span><span class="p-${key}">${key}</span> ${t(`panels.logs.legend.${key}`)}</span>`)}</p>`;
-  }
+  const tab = new LogsTab(root, ctx);
+  return {draw: whileVisible(root, shown => tab.draw(shown))};
 }
