@@ -53,7 +53,8 @@ const withLeader = kind => ({
 function oldLeaderAsked(experiment, kind) {
   const {commands, scene, asks, request} = experiment;
   const [, old] = commands.join('\n').match(/^(?:request \S+ put .* at|tell \S+ connect) (\S+)/) ?? [];
-  const isSent = request ? experiment.all('issue')[0]?.data.op.serial === request.serial : asks.length > 1;
+  const issued = experiment.all('issue').find(({data}) => data.op.serial === request?.serial);
+  const isSent = request ? issued && issued.data.server === old : asks.length > 1;
   if (!isSent || !scene.up.includes(old)) return null;
   const voters = kind.voters(scene),
     have = scene.reach(old, voters).length,
