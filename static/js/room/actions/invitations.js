@@ -62,7 +62,7 @@ const viewToActOn = ({playhead, store}) => (playhead.following && store.viewAt(s
 export function offered(ctx) {
   const {lens, showing, narrator} = ctx;
   const now = clusterNow(ctx, lens, ctx.playhead.shown.view);
-  const list = showing.pair ? invited(ctx) : inPlaces(invited(ctx), lens.invitations);
+  const list = inPlaces(invited(ctx), lens.invitations, showing.pair);
   const isAllowed = (/** @type {Invitation} */ one) => isPossible(one, now) && mayGive(ctx, one, now);
   const place = (/** @type {string} */ name) => list.findIndex(one => one.name === name);
   const wanted = showing.pair ? [] : (narrator?.experiments?.suggestions(lens.service) ?? []);

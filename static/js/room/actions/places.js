@@ -10,9 +10,12 @@ export function kindOf(name, {ask}) {
 }
 
 /** Each goes where its kind stands while all is well, and the others fill the places that are left, in their order.
- * @param {Invitation[]} list @param {Invitations} all @returns {Invitation[]} */
-export function inPlaces(list, all) {
-  const homes = list.map((_, i) => all.calm[i] && kindOf(all.calm[i].name, all));
+ * @param {Invitation[]} list @param {Invitations} all @param {boolean} isPair side by side, the request comes first
+ * @returns {Invitation[]} */
+export function inPlaces(list, all, isPair) {
+  const calm = all.calm.map(({name}) => kindOf(name, all));
+  const kinds = isPair ? ['race', ...calm.filter(kind => kind !== all.ask.name)] : calm;
+  const homes = list.map((_, i) => kinds[i]);
   const placed = homes.map((home, i) =>
     homes.indexOf(home) === i ? list.find(({name}) => kindOf(name, all) === home) : undefined,
   );
