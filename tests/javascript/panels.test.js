@@ -12,7 +12,6 @@ import {keepsEvent, pastMessages} from '../../static/js/room/panels/filters.js';
 import {laneNames, moment, span} from '../../static/js/figure/format.js';
 import {momentIn, momentUrl, packedIn, packJournal, unpackJournal} from '../../static/js/core/link.js';
 import {marksOf} from '../../static/js/room/panels/logs.js';
-import {Scene} from '../../static/js/lenses/situations/scene.js';
 import {tokenize} from '../../static/js/room/panels/python.js';
 import {jsonOf} from '../../static/js/figure/zookeeper-values.js';
 import {event} from './event.js';
@@ -211,7 +210,8 @@ test('the marks of a log are those of the latest leader that runs', () => {
       c1: {status: 'up', client: true, services: {}},
     },
   };
-  const marks = ['n1', 'n2', 'n3'].map(id => marksOf(new Scene(view, lens), id).map(mark => mark.index));
+  const shown = {view, lens, state: id => view.nodes[id].services.raft.state};
+  const marks = ['n1', 'n2', 'n3'].map(id => marksOf(shown, id).map(mark => mark.index));
   assert.deepEqual(marks, [[0], [2], []]);
 });
 
