@@ -25,8 +25,8 @@ from app.settings import Settings
 from app.sim.config import ClusterConfig, read_config
 from app.sim.describe import describe_services
 from app.sim.errors import Refused
-from app.sim.previews import first_room
-from app.sim.scenario import read_file
+from app.sim.previews import end_of, first_room
+from app.sim.scenario import open_scenario, read_file
 from app.sim.timeline import Timeline, origin_view, plain_view
 from app.sim.trace import encode
 from tests.rooms.people import TOKEN, join
@@ -96,6 +96,14 @@ def lesson_runs(name: str) -> Iterator[tuple[str, Any]]:
             seq, begun = span.end.seq, span.end.time
             view = plain_view(run.line.simulation_at(seq, begun))
             yield from _recorded(f"{name}#{span.step.id}", play_solution(run, span), seq, begun, view)
+
+
+def scenario_run(name: str, most_events: int = 500) -> Any:
+    """The beginning of a shipped scenario of one protocol."""
+    config = open_scenario(name).config
+    line = Timeline(config)
+    line.advance(end_of(config), most_events)
+    return next(_recorded(name, line, 0, 0, origin_view(config)))[1]
 
 
 def _recorded(name: str, line: Timeline, seq: int, now: float, view: Any) -> Iterator[tuple[str, Any]]:

@@ -6,13 +6,15 @@ from pathlib import Path
 
 import pytest
 
+from app.sim.scenario import shipped_files
 from app.sim.trace import encode
 from protocols.registry import PROTOCOLS
-from tests.judge.runs import NODE, room_run
+from tests.judge.runs import NODE, room_run, scenario_run
 from tests.sweeping import sampled
 
 HOME = Path(__file__).with_name("boards")
 JUDGED = sorted(name for name in PROTOCOLS if (HOME / f"{name}.js").is_file())
+OF_PAXOS = [name for name in shipped_files() if "paxos" in name]
 SECONDS = 60
 
 
@@ -36,6 +38,13 @@ def test_a_board_says_what_is_true(service):
 def test_the_judge_notices_a_board_that_comes_late(service):
     errors = watch(room_run(service, SECONDS, acts=True), "en", late=20)["errors"]
     assert any(error.startswith("not that") for error in errors)
+
+
+@pytest.mark.parametrize("name", sampled(OF_PAXOS, ["20-paxos-adopted-value", "20-multi-paxos-holes"]))
+def test_the_boards_of_paxos_are_true_in_duels_after_crashes_and_with_bugs(name):
+    seen = watch(scenario_run(name), "en")
+    assert seen["errors"] == []
+    assert seen["boards"] > 3
 
 
 @pytest.mark.slow

@@ -23,7 +23,8 @@ function factsOf(title, {events, members, state, options}) {
   const name = nameOf({round, node, decree});
   const sent = type =>
     events.filter(({kind, body}) => kind === 'send' && body[1] === type && nameOf(body[2].ballot) === name);
-  const delivered = new Set(events.filter(({kind}) => kind === 'deliver').map(({body}) => body[0]));
+  const restarted = events.findLastIndex(e => e.kind === 'restart' && e.node === node);
+  const delivered = new Set(events.slice(restarted + 1).filter(({kind}) => kind === 'deliver').map(({body}) => body[0]));
   const votes = acceptancesOf(events).filter(one => one.name === name);
   const voters = value => new Set(votes.filter(one => one.value === value).map(one => one.node));
   const need = Math.floor((options.acceptors ?? members).length / 2) + 1;
@@ -58,14 +59,14 @@ function isFootTrue({text, sub} = {}, {chosen, voters, need, knowing, sent}, mem
   return !text?.endsWith('is chosen') && !sent('Accept').length;
 }
 
-function isPhaseTrue({steps, at, failed}, {node, name, need, heard, sent, chosen, votes}, {state}) {
+function isPhaseTrue({steps, at, failed}, {node, name, need, heard, sent, chosen, votes}, {state, view}) {
   const s = state(node);
   const [, have, needs] = /(\d+) of (\d+)/.exec(steps[at] ?? '') ?? [];
-  if (at === steps.length) return at === 3 ? !sent('Accept').length : chosen !== undefined;
+  if (at === steps.length) return at === 3 ? !sent('Accept').length : chosen !== undefined || 'paxos-learned' in view.laws;
   if (failed) return !['prepare', 'accept'].includes(s.phase) || nameOf(s.ballot) !== name;
   if (s.phase !== (at < 2 ? 'prepare' : 'accept')) return false;
   const own = at < 2 ? node in s.promises : votes.some(one => one.node === node);
-  const isBound = Object.values(s.promises).some(Boolean);
+  const isBound = Object.values(s.promises).some(report => report?.value === s.value);
   const picks = at < 2 ? 'Pick a value' : `${isBound ? 'Must take' : 'Picks'} ${s.value}`;
   const counts = Number(needs) === need && Number(have) === heard(at < 2 ? 'Promise' : 'Accepted') + Number(own);
   return steps[2] === picks && (at === 0 || counts);

@@ -73,17 +73,19 @@ class Ledger {
   /** @param {import('../../types.js').Event} event */
   readEvent({kind, node, why, patch}) {
     const changed = Object.fromEntries(patch);
+    if (kind === 'start') this.readState(node, changed);
     if (kind === 'send') this.untold[node]?.clear();
     if (kind === 'crash') this.forget(node, changed);
     for (const [rule, {ballot, value, ...data}] of why) {
-      if (rule === 'prepare') this.poll(ballot).isWhole = true;
+      if (rule === 'prepare')
+        Object.assign(this.poll(ballot), {isWhole: true, choice: undefined, promises: new Set(), acceptances: new Set()});
       if (rule === 'promise') this.answer(node, ballot, {promised: true, reports: reported(data.accepted)});
       if (rule === 'accept') this.answer(node, ballot, {accepted: value, forgotten: false});
       if (rule.endsWith('-refused')) this.answer(node, ballot, {refusedFor: data.promised});
       if (rule === 'acceptance-counted' && ballot.node === node) this.poll(ballot).acceptances.add(data.acceptor);
       if (rule === 'chosen' && ballot.node === node) this.poll(ballot).learned = true;
       if (rule === 'adopt' || rule === 'free' || rule === 'nothing-to-propose')
-        Object.assign(this.poll(ballot), {choice: rule, value, promises: new Set(data.quorum)});
+        Object.assign(this.poll(ballot), {choice: data.highest?.round === 0 ? 'free' : rule, value, promises: new Set(data.quorum)});
     }
   }
 
@@ -102,7 +104,7 @@ class Ledger {
     }
   }
 
-  /** All that somebody has who has seen no events. @param {string} id @param {Record<string, any>} s */
+  /** What a node begins with, and all that is left of events that were not seen. @param {string} id @param {Record<string, any>} s */
   readState(id, {promised, accepted, ballot, promises, value, acceptances}) {
     if (accepted) this.answer(id, accepted.ballot, {accepted: accepted.value});
     if (promised && (!accepted || compare(promised, accepted.ballot) > 0))
@@ -118,6 +120,6 @@ class Ledger {
     }
     if (value === null || value === undefined) return;
     own.value = value;
-    own.choice ??= Object.values(promises).some(Boolean) ? 'adopt' : 'free';
+    own.choice ??= Object.values(promises).some(report => report?.value === value) ? 'adopt' : 'free';
   }
 }

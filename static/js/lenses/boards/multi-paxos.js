@@ -159,8 +159,8 @@ function cellsOf(moment, row, {columns}) {
 /** Who has accepted a leader's proposal: we see that before the leader hears of it.
  * @param {Moment} moment @param {string} leader @param {number} slot @returns {Note|undefined} */
 function tally(moment, leader, slot) {
-  const {proposals, ballot} = moment.state(leader);
-  if (!(slot in proposals)) return undefined;
+  const {proposals, ballot, log} = moment.state(leader);
+  if (!(slot in proposals) || slot <= log.length) return undefined;
   const ballots = moment.members.map(id => moment.state(id).accepted?.[slot]?.ballot);
   const have = ballots.filter(one => one && !compare(one, ballot)).length;
   const params = {slot, leader, round: ballot.round, have, of: ballots.length};
@@ -197,13 +197,10 @@ function electionRow(moment, row, candidate) {
 
 /** What a node holds from the slot on that the candidate has asked about. @param {Moment} moment @param {string} id @param {string} candidate */
 function reportedBy(moment, id, candidate) {
-  const asked = moment.events.findLast(e => e.node === candidate && e.why.some(([rule]) => rule === 'prepare'));
-  const first = asked?.why.find(([rule]) => rule === 'prepare')?.[1].first ?? moment.state(candidate).log.length + 1;
-  const {log, accepted} = moment.state(id);
-  return [
-    ...new Set([
-      ...log.map((/** @type {any} */ _, /** @type {number} */ i) => i + 1),
-      ...Object.keys(accepted).map(Number),
-    ]),
-  ].filter(slot => slot >= first);
+  const reasons = moment.events.findLast(e => e.node === id && e.why.some(([rule]) => rule === 'promise'))?.why;
+  const first = reasons?.find(([rule]) => rule === 'promise')?.[1].first ?? moment.state(candidate).log.length + 1;
+  const {log, accepted, promised} = moment.state(id);
+  const slots = Object.keys(accepted).flatMap(slot => (compare(accepted[slot].ballot, promised) < 0 ? [Number(slot)] : []));
+  for (let slot = first; slot <= log.length; slot++) slots.push(slot);
+  return [...new Set(slots)].filter(slot => slot >= first);
 }

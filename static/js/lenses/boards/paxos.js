@@ -172,16 +172,17 @@ function operation(moment, poll) {
   const {node, round} = ballot;
   const need = needed(moment);
   const isLearned = poll.learned || acceptances.size >= need;
+  const hasValue = value !== undefined && proposerOf(moment, poll)?.phase !== 'prepare';
   const steps = [
     say(moment, 'step.prepare'),
-    say(moment, 'step.promises', {have: value === undefined ? promises.size : need, need}),
+    say(moment, 'step.promises', {have: hasValue ? need : promises.size, need}),
     say(moment, `step.${choice ?? 'pick'}`, {node, value}),
-    say(moment, 'step.acceptances', {have: isLearned ? need : acceptances.size, need}),
+    say(moment, 'step.acceptances', {have: Math.min(acceptances.size, need), need}),
     say(moment, 'step.learn', {node}),
   ].slice(0, choice === 'nothing-to-propose' ? 3 : 5);
   const isOver = isLearned || choice === 'nothing-to-propose';
   const isAsking = !Object.keys(poll.answers).some(id => id !== node);
-  const at = isOver ? steps.length : value !== undefined ? 3 : isAsking ? 0 : 1;
+  const at = isOver ? steps.length : hasValue ? 3 : isAsking ? 0 : 1;
   const [client, serial] = Object.entries(moment.state(node).waiting ?? {})[0] ?? [];
   return {
     key: `${decreeOf(ballot)} ${node}`,
