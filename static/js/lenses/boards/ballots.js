@@ -78,14 +78,23 @@ class Ledger {
     if (kind === 'crash') this.forget(node, changed);
     for (const [rule, {ballot, value, ...data}] of why) {
       if (rule === 'prepare')
-        Object.assign(this.poll(ballot), {isWhole: true, choice: undefined, promises: new Set(), acceptances: new Set()});
+        Object.assign(this.poll(ballot), {
+          isWhole: true,
+          choice: undefined,
+          promises: new Set(),
+          acceptances: new Set(),
+        });
       if (rule === 'promise') this.answer(node, ballot, {promised: true, reports: reported(data.accepted)});
       if (rule === 'accept') this.answer(node, ballot, {accepted: value, forgotten: false});
       if (rule.endsWith('-refused')) this.answer(node, ballot, {refusedFor: data.promised});
       if (rule === 'acceptance-counted' && ballot.node === node) this.poll(ballot).acceptances.add(data.acceptor);
       if (rule === 'chosen' && ballot.node === node) this.poll(ballot).learned = true;
       if (rule === 'adopt' || rule === 'free' || rule === 'nothing-to-propose')
-        Object.assign(this.poll(ballot), {choice: data.highest?.round === 0 ? 'free' : rule, value, promises: new Set(data.quorum)});
+        Object.assign(this.poll(ballot), {
+          choice: data.highest?.round === 0 ? 'free' : rule,
+          value,
+          promises: new Set(data.quorum),
+        });
     }
   }
 

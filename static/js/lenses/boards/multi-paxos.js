@@ -200,7 +200,9 @@ function reportedBy(moment, id, candidate) {
   const reasons = moment.events.findLast(e => e.node === id && e.why.some(([rule]) => rule === 'promise'))?.why;
   const first = reasons?.find(([rule]) => rule === 'promise')?.[1].first ?? moment.state(candidate).log.length + 1;
   const {log, accepted, promised} = moment.state(id);
-  const slots = Object.keys(accepted).flatMap(slot => (compare(accepted[slot].ballot, promised) < 0 ? [Number(slot)] : []));
+  const slots = Object.keys(accepted).flatMap(slot =>
+    compare(accepted[slot].ballot, promised) < 0 ? [Number(slot)] : [],
+  );
   for (let slot = first; slot <= log.length; slot++) slots.push(slot);
   return [...new Set(slots)].filter(slot => slot >= first);
 }
