@@ -58,15 +58,15 @@ export class Scrutiny {
 
   /** Its term, its value or its account. */
   has(part, s, pic) {
-    return this.numberIs(part, s) || this.isLetter(part, s, pic) || holdsValue(part, s, pic) || this.accountHas(part, s, pic);
+    return this.numberIs(part, s) || this.isOutcome(part, s) || holdsValue(part, s, pic) || this.accountHas(part, s, pic);
   }
 
-  /** The role once more, what a transaction has come to, or what a general does. */
-  isLetter(value, s, pic) {
+  /** That it has stopped, what a transaction has come to, or what a general does. */
+  isOutcome(value, s) {
     if (s.role === 'stopped') return value === '✕';
     const order = this.texts[`note.byzantine-generals.${s.decision}`];
     if (value in OUTCOMES) return Object.values(s.states ?? {}).at(-1) === OUTCOMES[value];
-    return value === order || (value.length === 1 && [pic.lens.letter(s), ...Object.values(s.states ?? {})].includes(value));
+    return value === order;
   }
 
   /** What is not decided yet can still be undone, so it is not counted. */

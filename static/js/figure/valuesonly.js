@@ -25,7 +25,10 @@ const isStore = lens => lens.service === 'quorum';
 const applesOf = ({kind, rows}) => ({
   kind,
   columns: [{key: 'holds', title: ''}],
-  rows: rows.map(({id, cells: {holds}}) => /** @type {Board['rows'][0]} */ ({id, title: '', sub: '', cells: holds ? {holds: {...holds, sub: ''}} : {}})),
+  rows: rows.map(
+    ({id, cells: {holds}}) =>
+      /** @type {Board['rows'][0]} */ ({id, title: '', sub: '', cells: holds ? {holds: {...holds, sub: ''}} : {}}),
+  ),
 });
 
 /** In a store of copies, each server coordinates what clients ask of it: that is no rank. @param {Lens} lens @param {any} s */
@@ -41,7 +44,6 @@ const lensOfValues = lens => ({
   writes: false,
   quorum: () => null,
   role: s => (showsLeader(lens, s) ? lens.role(s) : ''),
-  letter: () => '',
   centre: (s, i18n) => (lens.holding ? '' : lens.centre(s, i18n)), // else it is the state of a transaction
   era: () => 0,
   eraText: () => '',
@@ -55,5 +57,4 @@ const lensOfValues = lens => ({
   lines: () => [],
   ring: () => '',
   situation: lens.situation && (scene => atRest(scene, tell('rest.try', {}, CALM))),
-  votes: () => null,
 });

@@ -46,7 +46,6 @@ export function commitLens(base, tags, asks) {
         : s.role,
     standing: s => (s.role === 'coordinator' ? 'leads' : s.election ? 'looks' : 'follows'),
     majority: () => 0,
-    letter: s => (s.role === 'coordinator' ? 'C' : 'P'),
     centre: s => DECIDED[s.states?.[latestTransaction(s)]] ?? '',
     ring: (_s, timers) => ['vote', 'ack', 'collect', 'decision', 'lock'].find(name => timers[name]) ?? '',
     rings: timer => timer !== 'resend',

@@ -24,7 +24,6 @@ export function compensationLens(base, free, answer, outcome) {
     needsLeader: true,
     standing: s => (s.role === 'coordinator' ? 'leads' : 'follows'),
     majority: () => 0,
-    letter: s => (s.role === 'coordinator' ? 'C' : 'P'),
     ring: (_s, timers) => (timers.try ? 'try' : ''),
     holding(s, here) {
       const [[name, account] = []] = Object.entries(s.accounts ?? {});

@@ -39,7 +39,6 @@ export default base => ({
     return i18n.t('note.hdfs.facts', {namenodes, journalnodes: count - namenodes, seed});
   },
   standing: s => (s.role === 'active' ? 'leads' : 'follows'),
-  letter: s => LETTERS[s.role] ?? '',
   era: s => Number((keeps(s) ? s.lastPromisedEpoch : s.epoch) ?? 0),
   eraShort(s) {
     return this.era(s) ? String(this.era(s)) : '';
@@ -116,8 +115,6 @@ const mkdir = {
   },
 };
 
-/** @type {Record<string, string>} */
-const LETTERS = {active: 'A', standby: 'S', journalnode: 'J', stopped: ''};
 /** Where a segment of the log begins and ends, by the number that names it. @type {Record<string, (txid: number) => string>} */
 const SEGMENTS = {'start-segment': txid => `[${txid}`, 'end-segment': txid => `${txid}]`};
 /** @type {Record<string, string>} */

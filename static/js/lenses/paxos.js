@@ -22,9 +22,6 @@ export default base => ({
     return ['acceptor', 'proposer', 'learner'].find(role => s.roles?.includes(role)) ?? '';
   },
   standing: s => STANDINGS[s.phase] ?? (s.roles?.length === 1 && s.roles[0] === 'learner' ? 'observes' : 'follows'),
-  letter(s) {
-    return LETTERS[this.role(s)] ?? '';
-  },
 
   era: s => eraNumber(number(s)),
   eraShort: s => (number(s).round ? shortText(number(s)) : ''),
@@ -72,8 +69,6 @@ export default base => ({
 
 /** @type {Record<string, import('../types.js').Standing>} */
 const STANDINGS = {prepare: 'looks', 'backing-off': 'looks', accept: 'leads'};
-/** @type {Record<string, string>} */
-const LETTERS = {prepare: 'P', accept: 'P', 'backing-off': 'P', proposer: 'P', acceptor: 'A', learner: 'L'};
 /** @type {Record<string, string>} */
 const REFERENCES = {highest: 'era', higher: 'era', promised: 'era', wanted: 'value', learned: 'value'};
 /** @type {Record<string, Record<string, any>>} */

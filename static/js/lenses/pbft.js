@@ -16,7 +16,6 @@ export default base => {
     needsLeader: true,
     compacted,
     standing: s => (s.role === 'primary' ? 'leads' : s.role === 'changing' ? 'looks' : 'follows'),
-    letter: s => (s.role === 'primary' ? 'P' : s.role === 'changing' ? '?' : 'B'),
     majority: n => need(n, faulty),
     facts: (count, seed, i18n) => i18n.t('note.pbft.facts', {count, need: need(count, faulty), f: faulty, seed}),
 
@@ -30,12 +29,6 @@ export default base => {
     },
     ring: (_s, timers) => (timers.patience ? 'patience' : ''),
     rings: timer => timer === 'patience',
-
-    votes: s =>
-      s.role === 'changing'
-        ? Object.keys(s.viewChanges ?? {}).filter(name => s.viewChanges[name].view === s.view)
-        : null,
-    ballot: (m, s) => (m.type === 'ViewChange' && s.role === 'changing' && m.fields.view === s.view ? m.src : ''),
 
     entries: s => Object.values(s.log ?? {}),
     cell: (p, _i, s) => ({

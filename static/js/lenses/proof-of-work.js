@@ -13,7 +13,6 @@ export default base => ({
   situation,
   limits,
   standing: () => 'follows',
-  letter: () => 'M',
   majority: () => 0,
   facts: (count, seed, i18n) =>
     i18n.t('note.proof-of-work.facts', {count, interval: base.described.options?.interval, seed}),

@@ -40,7 +40,6 @@ export default base => {
     isStale,
     standing: s => (Object.keys(s.working ?? {}).length ? 'leads' : 'follows'),
     role: s => (Object.keys(s.working ?? {}).length ? 'coordinator' : ''),
-    letter: s => (Object.keys(s.working ?? {}).length ? 'C' : ''),
     majority: () => 0,
     facts: (count, seed, i18n, view) =>
       i18n.t('note.quorum.facts', {count, n: options.n, ...levelsOf(view, options), seed}),

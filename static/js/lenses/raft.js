@@ -42,9 +42,6 @@ export default base => ({
   ring: (s, timers) => (s.role !== 'leader' && timers.election ? 'election' : ''),
   rings: timer => timer === 'election',
 
-  votes: s => (isCandidate(s) ? (s.votes ?? []) : null),
-  ballot: (m, s) => (isVoteReply(m) && m.fields.voteGranted && voteTerm(s) === m.fields.term ? m.src : ''),
-
   cell(entry, i, s) {
     const index = compacted(s) + i + 1;
     return {
@@ -162,9 +159,6 @@ const compacted = s => s.snapshot?.lastIncludedIndex ?? 0;
 /** @param {State} s @param {string} name */
 const omitField = (s, name) => Object.fromEntries(Object.entries(s).filter(([field]) => field !== name));
 
-/** @param {State} s */
-const isCandidate = s => s.role === 'candidate' || s.role === 'pre-candidate';
-
 /** @param {any} command */
 const entryKind = command =>
   !command ? 'noop' : command.voters ? 'members' : command.op === 'get' ? 'read' : 'command';
@@ -177,6 +171,3 @@ const isVoteRequest = m => m.type === 'RequestVote' || m.type === 'PreVote';
 
 /** @param {Message} m */
 const isVoteReply = m => m.type === 'RequestVoteReply' || m.type === 'PreVoteReply';
-
-/** The term that a standing node asks about: its own, or the next before it stands. @param {State} s */
-const voteTerm = s => (s.role === 'pre-candidate' ? s.currentTerm + 1 : s.currentTerm);

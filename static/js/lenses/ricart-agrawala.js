@@ -21,7 +21,6 @@ export default base => ({
   facts: (count, seed, i18n) => i18n.t('note.ricart-agrawala.facts', {count, messages: 2 * (count - 1), seed}),
   role: s => (s.inside ? 'inside' : s.number ? 'waiting' : ''),
   standing: s => (s.inside ? 'holds' : s.number ? 'looks' : 'follows'),
-  letter: () => '',
   era: s => Number(s.number ?? 0),
   eraShort: s => (s.number ? String(s.number) : ''),
   eraText: (s, i18n) => (s.number ? i18n.t('note.ricart-agrawala.number', {number: s.number}) : ''),
@@ -39,8 +38,6 @@ export default base => ({
       s?.inside && status !== 'crashed' ? [{id, era: this.era(s), hue: candidateHue(id)}] : [],
     );
   },
-  votes: s => (s.number && !s.inside ? s.replies : null),
-  ballot: (m, s) => (m.type === 'Reply' && m.fields.number === s.number ? m.src : ''),
   rings: timer => timer === 'leave',
   message: m => ({
     ...base.message(m),

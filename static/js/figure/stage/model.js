@@ -26,6 +26,7 @@ export function nodeModel(ctx, view, id, time, box, recent) {
   const holding =
     down || node.status === 'paused' || standing === 'looks' ? null : (lens.holding?.(state, here) ?? null);
   const basket = down ? null : (lens.apples?.(state, here) ?? null);
+  const value = down || standing === 'looks' ? '' : holdingText(holding) || lens.centre(state, i18n);
   const player = ctx.players?.[id] ?? ''; // in a class
   const words = [
     roleText(ctx, node, state),
@@ -43,7 +44,7 @@ export function nodeModel(ctx, view, id, time, box, recent) {
       holding?.locked && !signs.some(s => s.sign === 'lock') ? [...signs, {sign: 'lock', title: holding.title}] : signs,
     eraText: down ? '' : lens.eraText(state, i18n),
     lines,
-    value: down || standing === 'looks' ? '' : holdingText(holding) || lens.centre(state, i18n),
+    value,
     timer: ringOf(lens, node, time),
     busy: service.busyUntil > time,
     rising: youngest(mine, 'restart') ?? 1,
@@ -57,7 +58,7 @@ export function nodeModel(ctx, view, id, time, box, recent) {
     aria: spokenDescription(
       ctx,
       id,
-      [player, ...words, basket?.title ?? '', holding?.title ?? ''],
+      [player, ...words, basket?.title ?? holding?.title ?? value],
       state,
       lines,
       signs,

@@ -105,7 +105,8 @@ export class NodeFigure {
     const state = this.box?.alone ? words.join([eraText, value]) : '';
     const role = words.join([...who, ...roleText.split(' · ')]);
     // Where a lesson shows nothing but values, they are what one looks at.
-    const isLarge = !eraText && words.label?.lines === 2 && !role && textWidth(state, LARGE_EM * words.type) <= words.room;
+    const isLarge =
+      !eraText && words.label?.lines === 2 && !role && textWidth(state, LARGE_EM * words.type) <= words.room;
     words.draw([role, state], isLarge ? LARGE_EM * words.type : words.type);
   }
 

@@ -76,13 +76,19 @@ export class Board {
     const {state} = view.nodes[id].services[lens.service];
     const era = state.currentTerm === 0 ? i18n.t('levels.brief.term', {term: 0}) : lens.eraText(state, i18n); // a room hides term 0
     const shown = this.level.show.map(label => ({label, value: shortText(state[label])}));
+    const isShown = !model.value || shown.some(({value}) => value === model.value);
+    const held = state.accounts
+      ? Object.entries(state.accounts).map(([label, value]) => ({label, value}))
+      : isShown
+        ? []
+        : [{label: i18n.t('levels.value'), value: model.value}];
     const unsaved = view.unsaved[id]?.filter((/** @type {string} */ name) =>
       ['log', ...this.level.show].includes(name),
     );
     return html`${drawing}<div class="lv-state" role="group" aria-label=${model.aria}>
-      <b>${id}</b> <span class="lv-role">${[withoutZeroTime(model.roleText), era, model.value].filter(Boolean).join(' · ')}</span>
+      <b>${id}</b> <span class="lv-role">${[withoutZeroTime(model.roleText), era].filter(Boolean).join(' · ')}</span>
       <span class="lv-log">${lens.lastCells(state, MOST_CELLS).cells.map(cell)}</span>
-      ${[...model.lines, ...shown].map(({label, value}) => html`<span class="lv-field">${label} <b>${withoutZeroTime(value)}</b></span> `)}
+      ${[...held, ...model.lines, ...shown].map(({label, value}) => html`<span class="lv-field">${label} <b>${withoutZeroTime(value)}</b></span> `)}
       ${unsaved?.length ? html`<span class="lv-field unsaved">${i18n.t('levels.unsaved', {fields: unsaved})}</span>` : nothing}
     </div>`;
   }
