@@ -56,7 +56,9 @@ export const LEGEND = [
   ],
   [
     'request',
-    frame(svg`${route}${pill('var(--append)')}<text x="32" y="28" text-anchor="middle" class="p-drawing-tag">x=7</text>`),
+    frame(
+      svg`${route}${pill('var(--append)')}<text x="32" y="28" text-anchor="middle" class="p-drawing-tag">x=7</text>`,
+    ),
   ],
   [
     'reply',
@@ -80,8 +82,5 @@ export const LEGEND = [
     frame(svg`<circle cx="14" cy="24" r="9" fill="var(--node)"></circle><circle cx="50" cy="24" r="9" fill="var(--node)"></circle>
     <path d="M32 4 V44" stroke="var(--ink)" stroke-width="2.5" stroke-dasharray="5 4"></path>`),
   ],
-  [
-    'phases',
-    frame(svg`${phase(1, 'good')}${phase(21, 'accent')}${phase(41, 'crashed')}`),
-  ],
+  ['phases', frame(svg`${phase(1, 'good')}${phase(21, 'accent')}${phase(41, 'crashed')}`)],
 ];
