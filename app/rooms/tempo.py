@@ -43,7 +43,7 @@ PATIENT_SECONDS, DOUBLING_SECONDS = 6.0, 0.85
 """When an experiment begins to speed up, and how long its speed then takes to double."""
 ELECTION_SPEEDUP, ELECTION_US = 2.0, 400_000
 """The most that an experiment speeds up an election, and for how long before its end."""
-LONGEST_EXPERIMENT_SECONDS = 15.0
+LONGEST_EXPERIMENT_SECONDS = 25.0
 """The page that began an experiment ends it. If that page has left, the room does after this time."""
 
 

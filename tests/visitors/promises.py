@@ -9,7 +9,7 @@ from typing import Any
 from app.sim.trace import as_plain_values
 from tests.visitors.walk import Pressed
 
-LONGEST_SECONDS, LONGEST_ELECTION_SECONDS = 12, 15
+LONGEST_SECONDS, LONGEST_ELECTION_SECONDS = 12, 24
 """On the page's own clock, which a busy machine does not change."""
 LEADING = ("leader", "leading", "coordinator", "active", "primary", "commander")
 

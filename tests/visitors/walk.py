@@ -17,7 +17,7 @@ REPAIRS = ("restart", "restart-all", "heal", "resume", "honest")
 MOST_PRESSES = 40
 GLANCE_SECONDS = 0.4
 """After this time the buttons fit what has just been shown."""
-PATIENCE_SECONDS = 16
+PATIENCE_SECONDS = 26
 
 
 @dataclass
