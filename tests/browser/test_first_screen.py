@@ -108,7 +108,7 @@ def test_other_protocols_have_invitations_of_their_own(open_page: OpenPage, serv
     expect(said_of(page, "n1", re.compile("red|blue|green|gold"))).to_be_visible()
     page.get_by_role("button", name="NWR", exact=True).click()
     accept(page, "Write a value")
-    expect(page.locator(".node .apple.fresh")).not_to_have_count(0)
+    expect(page.locator(".board .apple.fresh")).not_to_have_count(0)
     accept(page, "Read it")
     expect(page.locator(".client .apple.fresh")).to_be_visible()
     page.get_by_role("button", name="ZooKeeper (ZAB)", exact=True).click()

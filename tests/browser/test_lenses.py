@@ -319,15 +319,15 @@ def test_a_stale_answer_is_a_green_apple_and_says_so(open_page: OpenPage, served
     page = open_page(f"{made['url']}#driver={made['token']}")
     page.wait_for_selector("[data-node=c2] .apple.stale")
     assert "stale" in (page.locator("[data-node=c2]").get_attribute("aria-label") or "")
-    page.wait_for_selector("[data-node=n3] .apple.fresh")
-    assert "red apple" in (page.locator(".node[data-node=n3]").get_attribute("aria-label") or "")
+    page.wait_for_selector("[data-label-of=n3] .apple.fresh")
+    expect(page.locator(".board").first).to_contain_text("Stale read: c2 got x = old, not new.")
 
 
 @pytest.mark.slow
 def test_a_replica_without_a_version_holds_a_hollow_apple(open_page: OpenPage, make_room: MakeRoom) -> None:
     room = make_room(services=["quorum"], nodes=4, clients=1, speed=0.001)
     page = open_page(room.driver)
-    expect(page.locator(".node .apple.hollow .flesh:visible")).to_have_count(3)  # N = 3 of the four
+    expect(page.locator(".board .apple.hollow .flesh:visible")).to_have_count(3)  # N = 3 of the four
 
 
 KIND = "|".join(sorted({key.partition(".")[0] for key in full_catalogue("en")}))

@@ -52,3 +52,10 @@ def test_the_boards_of_paxos_are_true_in_duels_after_crashes_and_with_bugs(name)
 def test_a_plain_board_can_be_read(service):
     errors = watch(room_run(service, SECONDS / 2, acts=True), "en")["errors"]
     assert [error for error in errors if "is cut off" not in error] == []
+
+
+@pytest.mark.parametrize(
+    "name", sampled([name for name in shipped_files() if "-nwr-" in name], ["11-nwr-stale-read"])
+)
+def test_the_replicas_board_is_true_of_stale_reads_siblings_and_hints(name):
+    assert watch(scenario_run(name), "en")["errors"] == []

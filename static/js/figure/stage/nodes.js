@@ -5,7 +5,8 @@
 
 import {set, svg, text} from '../../core/dom.js';
 import {fitText, textWidth} from '../../core/widths.js';
-import {Apples} from './apples.js';
+import {drawShapes} from '../board/shapes.js';
+import {appleShape} from './apples.js';
 import {nameIn, Signs, Words} from './notes.js';
 
 /** @typedef {import('./layout.js').Layout} Layout */
@@ -152,7 +153,7 @@ export class ClientFigure {
     this.note = svg('g', {class: 'note'}, this.root);
     this.words = new Words(this.note, ['', '']);
     this.signs = new Signs(this.root);
-    this.apples = new Apples(this.root);
+    this.apples = svg('g', {class: 'apples', 'aria-hidden': 'true'}, this.root);
   }
 
   remove() {
@@ -168,7 +169,7 @@ export class ClientFigure {
     set(this.body, {r});
     set(this.selected, {r: 1.3 * r});
     set(this.wait, {r: 1.15 * r, 'stroke-width': 0.11 * r});
-    set(this.apples.root, {transform: `translate(${-place.side * r * 1.55} 0)`});
+    set(this.apples, {transform: `translate(${-place.side * r * 1.55} 0)`});
     this.words.place(box.column ? undefined : place.label, box.type, place);
   }
 
@@ -186,8 +187,11 @@ export class ClientFigure {
     this.drawTimer(model.waiting);
     const kind = column ? '' : (model.told?.kind ?? '');
     set(this.note, {class: `note${BAD_NEWS.has(kind) ? ` ${kind}` : ''}`});
-    if (APPLES.has(kind)) this.apples.draw([{kind, label: ''}], [], '', r);
-    else this.apples.clear();
+    drawShapes(
+      this.apples,
+      APPLES.has(kind) ? [appleShape(kind === 'none' ? 'hollow' : kind, 0, 0, 0.056 * r)] : [],
+      false,
+    );
     const sign = kind === 'locks' ? 'lock' : kind === 'watches' || model.watching ? 'watches' : '';
     this.signs.draw([...statusSigns(model.status), ...(sign && !column ? [{sign, title: model.watching}] : [])], r);
     const lines = this.words.wrap(model.note || model.watching);

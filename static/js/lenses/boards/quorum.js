@@ -128,6 +128,10 @@ export function board(moment, followed) {
       const mark = word => ({text: say(moment, word, {value: read?.result}), look: 'none'});
       if (write?.quorum.includes(id)) row.cells.w = mark('wrote');
       if (read?.quorum.includes(id)) row.cells.r = mark(read.quorum.length === 1 && read.result ? 'gave' : 'answered');
+      const {holds} = row.cells;
+      const hasCaughtUp = holds.apples?.join() === 'fresh' && holds.text !== `${key} = ${read?.result}`;
+      if (missed && read.result && read.quorum.join() === id && hasCaughtUp && row.controls?.r)
+        holds.sub = say(moment, 'was', {value: read.result});
       return row;
     }),
     remark: (missed || lit ? said : undefined) ?? warning ?? said,

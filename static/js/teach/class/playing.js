@@ -5,6 +5,7 @@ import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {nameOf} from './model.js';
 import {predictions} from './predict.js';
 import {ballotOf, wayText} from './teams.js';
+import {Moment} from '../../lenses/boards/moment.js';
 
 /** @import {Desk} from './desk.js' */
 /** @import {Message, View} from '../../types.js' */
@@ -84,6 +85,8 @@ export class Playing {
           lens.eraText(state, ctx.i18n),
           ...lens.lines(state, here).map(l => `${l.label} ${l.value}`),
           lens.apples?.(state, here).title,
+          lens.board?.(new Moment(view, lens, view.time, ctx.i18n, ctx.store), null).rows.find(row => row.id === node)
+            ?.cells.holds?.text,
           entries ? ctx.i18n.t(cells.length ? log : `${log}.empty`) : '',
         ].filter(Boolean);
         return html`<p class="k-state-of">${facts.join(' · ')} <span class="k-log">${cells.map(c => (c.era ? `${c.index}@${c.era}` : c.label)).join('  ')}</span></p>`;
