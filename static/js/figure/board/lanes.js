@@ -10,8 +10,8 @@ import {textWidth} from '../../core/widths.js';
 /** @import {Grid} from './grid.js' */
 /** @typedef {ReturnType<typeof measure>} Measures */
 
-/** The least width of a round, once there are more than three. */
-const ROUND_EM = 4;
+/** The least width of a round, once there are more than three: its title fits. */
+const ROUND_EM = 5.6;
 
 /** What is drawn in a mark of radius 10. @type {Record<string, string>} */
 const SIGNS = {
@@ -72,7 +72,7 @@ function measure({rounds}, {free, rows, type}) {
 /** The rounds' titles, and a tint behind the present one. Where they do not all fit, the latest is named.
  * @param {Lanes} lanes @param {Grid} grid @param {Measures} at @returns {Shape[]} */
 function headings({rounds, present}, {free, rows, top, type}, {width}) {
-  const doAllFit = rounds.every(({title}) => textWidth(title, type) <= width - 4);
+  const doAllFit = rounds.every(({title}) => textWidth(title, type) <= width);
   const newest = rounds.findLastIndex(({out, back}) => Object.keys({...out, ...back}).length);
   const last = rows[rows.length - 1];
   const y = top - 0.8 * type;

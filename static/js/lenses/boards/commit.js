@@ -40,15 +40,17 @@ function rowOf(tx, id, t) {
     id,
     title,
     brief: title,
-    sub: isDown ? title : lockWords(tx.moment, id, t),
+    sub: isDown ? title : lockWords(tx, id, t),
     cells: {disk: participantDisk(tx, id, account, t)},
   };
 }
 
-/** Whether it holds locks, and for how long: they were taken when the timer `alarm` was set. @param {Moment} moment @param {string} id @param {Words} t */
-function lockWords(moment, id, t) {
+/** Whether it holds locks, and for how long: they were taken when the timer `alarm` was set. @param {Transaction} tx @param {string} id @param {Words} t */
+function lockWords({moment, txn}, id, t) {
   const {locks = {}, blocked, refusing} = moment.state(id);
   if (!Object.keys(locks).length) return refusing ? t('refusing') : undefined;
+  const [holder] = Object.values(locks);
+  if (holder !== txn) return t('locked-by', {holder});
   const [since] = moment.view.nodes[id].services[moment.lens.service].timers.alarm ?? [];
   const seconds = since === undefined ? 0 : Math.floor((moment.time - since) / 1e6);
   return blocked && seconds > 0 ? t('blocked-for', {seconds}) : t(blocked ? 'span.blocked' : 'span.locked');
