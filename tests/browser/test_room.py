@@ -411,21 +411,20 @@ def test_clients_that_join_are_drawn_while_there_is_room_and_may_leave(
     leader_of(page)
     for n in range(1, 11):
         room.command(f"join k{n}")
-    expect(page.locator("g.client")).to_have_count(8)
-    expect(page.locator(".more-clients")).to_have_text("+3")
-    expect(page.locator(".more-clients")).to_have_attribute("aria-label", "and 3 more clients")
-    room.command("load k10 100ms")  # not drawn: its messages fly from where "+3" stands
+    expect(page.locator(".more-clients")).to_have_text("+8")  # beside the board, the ring has four corners
+    expect(page.locator("g.client")).to_have_count(3)
+    expect(page.locator(".more-clients")).to_have_attribute("aria-label", "and 8 more clients")
+    room.command("load k10 100ms")  # not drawn: its messages fly from where "+8" stands
     room.command("leave k2")
-    expect(page.locator("g.client")).to_have_count(8)
     expect(page.locator('[data-node="k2"]')).to_have_count(0)
-    expect(page.locator(".more-clients")).to_have_text("+2")
+    expect(page.locator(".more-clients")).to_have_text("+7")
     page.locator('[data-node="k3"] .body').click()
     choose(page, "Remove this client")
     expect(page.locator('[data-node="k3"]')).to_have_count(0)
-    expect(page.locator('[data-node="k8"]')).to_have_count(1)
+    expect(page.locator('[data-node="k4"]')).to_have_count(1)
     page.locator('[data-node="c1"] .body').click()
     choose(page, "Add another client")
-    expect(page.locator(".more-clients")).to_have_text("+2")
+    expect(page.locator(".more-clients")).to_have_text("+7")
     page.locator('[data-node="c1"] .body').click()
     choose(page, "Inspect")
     expect(page.locator("select.p-select").first).to_contain_text("k11")

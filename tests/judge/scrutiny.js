@@ -71,7 +71,8 @@ export class Scrutiny {
 
   /** What is not decided yet can still be undone, so it is not counted. */
   accountHas(part, s, pic) {
-    const [account, amount] = part.split(' ');
+    const [name, amount] = part.split(' ');
+    const account = name === this.texts['board.money.book'] ? 'book' : name;
     if (pic.lens.service === 'hdfs') return amount === partOf(MIDDLE.hdfs, s);
     const kept = s.accounts?.[account];
     if (kept === undefined) return false;

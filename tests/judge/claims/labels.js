@@ -67,6 +67,7 @@ export const NUMBERS = {
 /** What a label says that a node holds, other than a value that it stores. @type {Record<string, (s: any) => any>} */
 export const MIDDLE = {
   paxos: s => s.learned,
+  quorum: s => (s.store.x ?? Object.values(s.store).at(-1)).map(version => version.value).join(' | '),
   'proof-of-work': s => s.chain.at(-1).height,
   snapshot: s => s.balance,
   'ricart-agrawala': s => s.number,
