@@ -25,7 +25,7 @@ export class BoardFigure {
     this.ctx = ctx;
     this.root = svg('g', {class: 'board', 'aria-hidden': 'true'}, picture);
     this.controls = svg('g', {class: 'board'}, picture);
-    for (const kind of ['click', 'keydown']) this.controls.addEventListener(kind, e => this.press(e));
+    for (const kind of ['click', 'keydown']) this.controls.addEventListener(kind, (/** @type {KeyboardEvent} */ e) => this.press(e));
     this.table = h('table');
     this.spoken = h('div', {class: 'hidden'}, [this.table]);
     root.append(this.spoken);

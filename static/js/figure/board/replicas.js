@@ -1,7 +1,7 @@
 /** The board of replicas: apples for what each one holds, marks for the write's and the read's replicas, and the controls. */
 
 import {fitText, textWidth} from '../../core/widths.js';
-import {appleShape} from '../stage/apples.js';
+import {appleShape} from './apples.js';
 import {lineShapes} from './shapes.js';
 
 /** @import {Board, BoardCell, Column, Control} from '../../lenses/boards/types.js' */

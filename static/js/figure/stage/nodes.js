@@ -6,7 +6,7 @@
 import {set, svg, text} from '../../core/dom.js';
 import {fitText, textWidth} from '../../core/widths.js';
 import {drawShapes} from '../board/shapes.js';
-import {appleShape} from './apples.js';
+import {appleShape} from '../board/apples.js';
 import {nameIn, Signs, Words} from './notes.js';
 
 /** @typedef {import('./layout.js').Layout} Layout */
