@@ -25,7 +25,8 @@ export class BoardFigure {
     this.ctx = ctx;
     this.root = svg('g', {class: 'board', 'aria-hidden': 'true'}, picture);
     this.controls = svg('g', {class: 'board'}, picture);
-    for (const kind of ['click', 'keydown']) this.controls.addEventListener(kind, (/** @type {KeyboardEvent} */ e) => this.press(e));
+    for (const kind of ['click', 'keydown'])
+      this.controls.addEventListener(kind, (/** @type {KeyboardEvent} */ e) => this.press(e));
     this.table = h('table');
     this.spoken = h('div', {class: 'hidden'}, [this.table]);
     root.append(this.spoken);
@@ -42,7 +43,8 @@ export class BoardFigure {
     const moment = new Moment(view, lens, time, i18n, store);
     const {operation, isPale} = this.following.choose(moment, playhead.wall(), playing || playhead.isRead);
     const whole = lens.board(moment, isPale ? null : operation);
-    const board = whole.kind !== 'replicas' || this.ctx.actions?.enabled('board.play') === true ? whole : withoutControls(whole);
+    const board =
+      whole.kind !== 'replicas' || this.ctx.actions?.enabled('board.play') === true ? whole : withoutControls(whole);
     return {operation, isPale, board: {...board, rows: board.rows.map(row => withHead(row, view, this.ctx))}};
   }
 
