@@ -86,8 +86,8 @@ export const write = requestInvitation('write', s => `put x ${s.number}`);
 export const toOldLeader = commands =>
   invitation('old-leader', 'ask', s => {
     if (!s.client) return 'actions.why.no-client';
-    if (!s.cutOff) return 'invitation.none-cut-off';
-    return s.leader && s.leader !== s.cutOff ? commands(s) : 'invitation.no-new-leader';
+    if (!s.cutOff) return 'actions.why.none-cut-off';
+    return s.leader && s.leader !== s.cutOff ? commands(s) : 'actions.why.no-new-leader';
   });
 
 /** A request that waits behind another goes wherever that one was answered, so the client must be free. @type {Invitation} */
