@@ -37,7 +37,10 @@ function cellShape(id, cell, width, y, {type, height: row, isTall}) {
   return [
     'g',
     {key: `${id} ${cell.text} ${cell.sub}`, class: look, 'data-label-of': id},
-    ['rect', {x: 0.2 * type, y: y - height / 2, width: width - 0.4 * type, height, rx: 0.45 * type, fill: hue, stroke: hue}],
+    [
+      'rect',
+      {x: 0.2 * type, y: y - height / 2, width: width - 0.4 * type, height, rx: 0.45 * type, fill: hue, stroke: hue},
+    ],
     ...lineShapes({...words, ink: cell.ink}, {x: width / 2, y, room: width - 0.8 * type, type}),
   ];
 }
@@ -85,7 +88,9 @@ export function footShapes({line, remark}, {columns, card, foot, feet, type, mid
   const x = after ? after.x + after.width : 0;
   const words = [remark?.text, remark?.sub].filter(Boolean).join(' ');
   const from = right - textWidth(words, type);
-  const isCovered = columns.some(({column, ...at}) => column.foot && feet <= (column.foot.sub ? 2 : 1) && at.x + at.width > from);
+  const isCovered = columns.some(
+    ({column, ...at}) => column.foot && feet <= (column.foot.sub ? 2 : 1) && at.x + at.width > from,
+  );
   const said = isCovered || (remark?.tone === 'muted' && from < Math.max(left, x)) ? '' : words;
   const word = line && (!said || from > x) && !columns.some(one => one.column.foot && one.x < x) ? line.text : '';
   const place = {y: foot, type, anchor: 'end'};

@@ -16,12 +16,13 @@ const OVER = 0,
 /** Whether a client's timer has issued it, under a steady load. @param {Operation} operation @param {Moment} moment */
 function isBackground({client, serial}, {events}) {
   const issued = events.findLast(
-    ({node, why}) => node === client && why.some(([rule, {op}]) => ASKS.has(rule) && (serial ?? op?.serial) === op?.serial),
+    ({node, why}) =>
+      node === client && why.some(([rule, {op}]) => ASKS.has(rule) && (serial ?? op?.serial) === op?.serial),
   );
   return issued?.kind === 'timeout';
 }
 
-/** @param {Operation} operation @param {Moment} moment */
+/** @param {Operation} operation @param {Moment} moment @returns {number} */
 function rankOf(operation, moment) {
   if (operation.at >= operation.steps.length) return OVER;
   if (operation.client && isBackground(operation, moment)) return BACKGROUND;

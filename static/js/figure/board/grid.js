@@ -45,7 +45,10 @@ export function gridOf(board, area, type) {
   const frame = frameOf(area, type, Math.min(board.rows.length, MOST_ROWS), board.kind);
   const wide = (area.right - area.left) / type;
   const isTall = frame.height >= TALL_EM * type;
-  const head = {x: frame.disc + frame.r + 0.5 * type, room: (board.kind === 'replicas' && wide < 36 ? 0 : headEm(board, wide)) * type};
+  const head = {
+    x: frame.disc + frame.r + 0.5 * type,
+    room: (board.kind === 'replicas' && wide < 36 ? 0 : headEm(board, wide)) * type,
+  };
   const notes = {room: (board.notesEm ?? notesEm(board, wide)) * type, x: 0};
   notes.x = area.right - 0.5 * type - notes.room;
   const [left, right] = [head.x + head.room + 0.3 * type, notes.x - (notes.room ? 0.7 * type : 0)];
@@ -61,7 +64,8 @@ export function gridOf(board, area, type) {
 const headEm = ({kind}, wide) => (wide >= WIDE_EM ? 7.4 : wide >= 30 || kind !== 'logs' ? 6.3 : 4.5);
 
 /** Where space is short, only notes with a title stay. @param {Board} board @param {number} wide */
-const notesEm = ({notes}, wide) => (notes === undefined ? 0 : wide >= WIDE_EM ? 11 : notes ? Math.min(11, 0.32 * wide) : 0);
+const notesEm = ({notes}, wide) =>
+  notes === undefined ? 0 : wide >= WIDE_EM ? 11 : notes ? Math.min(11, 0.32 * wide) : 0;
 
 /** Above nine, identical rows are one. The last row stands for all that are still left over. @param {Row[]} rows
  * @returns {{row: Row, others: string[]}[]} */
@@ -83,7 +87,11 @@ function folded(rows) {
  * @param {number} type @param {boolean} isTall @returns {{column: Column, x: number, width: number}[]} */
 function columnsOf(board, {left, right}, type, isTall) {
   const room = board.kind === 'lanes' ? Math.min(8.8 * type, 0.6 * (right - left)) : right - left;
-  const all = board.columns.map(column => ({column, x: 0, width: Math.min(room, widthOf(column, board, type, isTall))}));
+  const all = board.columns.map(column => ({
+    column,
+    x: 0,
+    width: Math.min(room, widthOf(column, board, type, isTall)),
+  }));
   const lit = all.findIndex(({column}) => column.lit);
   let shown = board.kind === 'state' ? fitting(all, room) : fitting([...all].reverse(), room).reverse();
   if (lit >= 0 && !shown.includes(all[lit])) shown = fitting(all.slice(lit), room);

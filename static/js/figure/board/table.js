@@ -14,7 +14,9 @@ const joined = (...parts) => parts.filter(Boolean).join(', ');
  * @param {import('../../types.js').I18n['t']} t @returns {string[][]} */
 export function tableOf({kind, columns, rows, notes}, t) {
   const said = (/** @type {BoardCell|undefined} */ cell) =>
-    cell ? joined(cell.text, cell.sub, kind === 'logs' && TELLING.has(cell.look) ? t(`stage.board.cell.${cell.look}`) : '') : '';
+    cell
+      ? joined(cell.text, cell.sub, kind === 'logs' && TELLING.has(cell.look) ? t(`stage.board.cell.${cell.look}`) : '')
+      : '';
   const last = (/** @type {string} */ words) => (notes === undefined ? [] : [words]);
   const titles = columns.map(({title, foot}) => joined(title, foot?.text, foot?.sub) || t('stage.board.state'));
   return [

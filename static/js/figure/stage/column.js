@@ -13,7 +13,11 @@ export function columnLayout(area, gutter, nodes, clients, type, kind) {
   const box = layout(area.right, area.bottom, nodes, [], {type});
   const clientR = 1.05 * type;
   const shown = clients.slice(0, Math.max(1, Math.floor((gutter.right - gutter.left) / (2.5 * clientR))));
-  const clientAt = (/** @type {number} */ i) => ({x: gutter.left + (1.15 + 2.5 * i) * clientR, y: area.top + clientR, side: -1});
+  const clientAt = (/** @type {number} */ i) => ({
+    x: gutter.left + (1.15 + 2.5 * i) * clientR,
+    y: area.top + clientR,
+    side: -1,
+  });
   return {
     ...box,
     ...{column: true, gutter, ring: 0, r, clientR, unit: r / 34, more: null},

@@ -303,7 +303,11 @@ export class Stage {
     if (t.kind === 'node') ctx.selection.set({node: t.id});
     if (t.kind === 'message') ctx.dialogs.message(t.id, this.outside({x, y}));
     else if (t.kind === 'link') ctx.dialogs.link(t.id, this.outside({x, y}));
-    else if (box.nodes[t.id]) ctx.dialogs.node(t.id, {...(this.board.rowAt(x, y) ? this.outside({x, y, away: 16}) : this.placeOf('node', t.id)), pointer});
+    else if (box.nodes[t.id])
+      ctx.dialogs.node(t.id, {
+        ...(this.board.rowAt(x, y) ? this.outside({x, y, away: 16}) : this.placeOf('node', t.id)),
+        pointer,
+      });
     else ctx.dialogs.client(t.id, this.placeOf('node', t.id));
   }
 

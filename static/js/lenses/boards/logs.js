@@ -21,11 +21,21 @@ function logOf(moment, id) {
   const {lens} = moment;
   const s = moment.state(id);
   const entries = lens.entries(s) ?? [];
-  const offset = lens.logOffset?.(s, moment.members.map(other => moment.state(other))) ?? 0;
+  const offset =
+    lens.logOffset?.(
+      s,
+      moment.members.map(other => moment.state(other)),
+    ) ?? 0;
   const cellOf = (/** @type {number} */ i) => (entries[i] === undefined ? null : lens.cell(entries[i], i, s));
   const compacted = lens.compacted?.(s) ?? 0;
   const first = (cellOf(0)?.index ?? compacted + 1) + offset;
-  return {id, s, compacted, last: first + entries.length - 1, at: (/** @type {number} */ index) => cellOf(index - first)};
+  return {
+    id,
+    s,
+    compacted,
+    last: first + entries.length - 1,
+    at: (/** @type {number} */ index) => cellOf(index - first),
+  };
 }
 
 /**
@@ -41,7 +51,8 @@ export function logsBoard(moment, {lit = 0, era, title} = {}) {
   const end = Math.max(1, lit, ...logs.map(log => log.last));
   const last = Math.min(end, moment.upTo, lit ? lit + MOST_COLUMNS - 1 : end);
   const indices = Array.from({length: Math.min(last, MOST_COLUMNS)}, (_, i) => last - i).reverse();
-  const second = era ?? (cell => cell.name ?? (cell.era ? i18n.t(`stage.era.${lens.described.era ?? 'term'}`, cell) : ''));
+  const second =
+    era ?? (cell => cell.name ?? (cell.era ? i18n.t(`stage.era.${lens.described.era ?? 'term'}`, cell) : ''));
   const committed = indices.findLast(index => logs.some(log => log.at(index)?.committed || index <= log.compacted));
   /** @type {Row[]} */
   const rows = logs.map(log => {

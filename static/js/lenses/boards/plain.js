@@ -38,9 +38,11 @@ function factsOf(moment, id) {
   const lock = typeof holding?.locked === 'string' ? holding.locked : holding?.locked && i18n.t('stage.board.locked');
   const sub = [holding?.label, lock].filter(Boolean).join(', ');
   /** @type {[string, BoardCell][]} */
-  const lines = lens.lines(s, here).map(({label, value: text, era}) => [
-    label || ' ',
-    era ? {text, look: 'solid', colour: `era-${eraLook(era)}`} : {text: text || '✓', look: 'none'},
-  ]);
+  const lines = lens
+    .lines(s, here)
+    .map(({label, value: text, era}) => [
+      label || ' ',
+      era ? {text, look: 'solid', colour: `era-${eraLook(era)}`} : {text: text || '✓', look: 'none'},
+    ]);
   return value ? [['', {text: value, sub, look: 'hollow', colour: lens.tint?.(s, here)}], ...lines] : lines;
 }

@@ -40,7 +40,10 @@ function canCommit(moment, leader) {
 export function operations(moment) {
   const leaders = inRole(moment, 'leader');
   const clients = Object.keys(moment.view.nodes).filter(id => moment.view.nodes[id].client);
-  const entries = [...leaders.flatMap(one => ownEntry(moment, one)), ...clients.flatMap(id => request(moment, id, leaders))];
+  const entries = [
+    ...leaders.flatMap(one => ownEntry(moment, one)),
+    ...clients.flatMap(id => request(moment, id, leaders)),
+  ];
   const all = [...leaders.slice(0, 1).map(leader => wonElection(moment, leader)), ...entries];
   return [...all.sort((a, b) => a.about?.index - b.about?.index), ...openElection(moment, leaders)];
 }
@@ -77,7 +80,16 @@ function openElection(moment, leaders) {
   }
   if (isLed || !moment.up.length) return [];
   const failed = !moment.up.some(id => reachesMajority(moment, id));
-  return [{key: 'timers', title: t('board.raft.election'), steps: electionSteps(moment, '', {}), at: 0, failed, election: true}];
+  return [
+    {
+      key: 'timers',
+      title: t('board.raft.election'),
+      steps: electionSteps(moment, '', {}),
+      at: 0,
+      failed,
+      election: true,
+    },
+  ];
 }
 
 /** How many copies of an entry a leader knows of, its own among them. @param {Moment} moment @param {Server} leader @param {number} index */
@@ -91,7 +103,9 @@ function confirmed(moment, {id, s}, index) {
 function ownEntry(moment, leader) {
   const {s} = leader;
   const {t} = moment.i18n;
-  const at = (s.log ?? []).findLastIndex((/** @type {Fields} */ entry) => entry.term === s.currentTerm && !entry.command?.client);
+  const at = (s.log ?? []).findLastIndex(
+    (/** @type {Fields} */ entry) => entry.term === s.currentTerm && !entry.command?.client,
+  );
   if (at < 0) return [];
   const index = start(s) + at + 1;
   const isDone = index <= s.commitIndex;
@@ -116,11 +130,15 @@ function request(moment, client, leaders) {
   if (!op?.op || view.nodes[client].status !== 'up') return [];
   const {serial} = op;
   const placeIn = (/** @type {Server} */ {s}) =>
-    (s.log ?? []).findLastIndex((/** @type {Fields} */ {command}) => command?.client === client && command.serial === serial);
+    (s.log ?? []).findLastIndex(
+      (/** @type {Fields} */ {command}) => command?.client === client && command.serial === serial,
+    );
   const leader = leaders.find(one => placeIn(one) >= 0);
   const index = leader ? start(leader.s) + placeIn(leader) + 1 : pending ? Infinity : 0;
   const isOpen = Boolean(pending && leader && index > leader.s.commitIndex);
-  const isAnswered = moment.flying.some(m => m.dst === client && m.fields.status === 'ok' && m.fields.serial === serial);
+  const isAnswered = moment.flying.some(
+    m => m.dst === client && m.fields.status === 'ok' && m.fields.serial === serial,
+  );
   const copies = leader && isOpen ? confirmed(moment, leader, index) : i18n.t('board.raft.stored');
   const middle = op.op === 'get' && !leader ? [] : [copies, i18n.t('board.raft.commit')];
   const steps = [i18n.t('board.raft.request'), ...middle, i18n.t('board.raft.answer', {client})];
@@ -142,7 +160,9 @@ export function board(moment, followed) {
   const {index = 0, leader = '', node = ''} = followed?.about ?? {};
   const logs = withDoomed(moment, logsBoard(moment, {lit: leader ? index : 0}));
   const deposed = inRole(moment, 'leader').slice(1);
-  const rows = logs.rows.map(row => (deposed.some(({id}) => id === row.id) ? {...row, title: t('board.raft.old')} : row));
+  const rows = logs.rows.map(row =>
+    deposed.some(({id}) => id === row.id) ? {...row, title: t('board.raft.old')} : row,
+  );
   if (followed?.election && followed.at < followed.steps.length) {
     const notes = t(node ? 'board.raft.voting' : 'board.raft.timer');
     return {...logs, notes, rows: rows.map(row => electionRow(moment, row, node))};
@@ -199,10 +219,13 @@ function voteOf(moment, id, candidate) {
     sub: t(`board.raft.why.${key}`, params),
     tone,
   });
-  if (s.role === 'candidate' || s.role === 'pre-candidate') return note('own', {count: s.votes?.length ?? 0}, undefined);
+  if (s.role === 'candidate' || s.role === 'pre-candidate')
+    return note('own', {count: s.votes?.length ?? 0}, undefined);
   if (s.votedFor && s.votedFor !== id && s.currentTerm === term)
     return note('yes', {candidate: s.votedFor}, s.votedFor === candidate ? 'good' : undefined);
-  const began = moment.events.findLastIndex(e => e.node === candidate && e.why.some(([rule]) => rule.startsWith('start-')));
+  const began = moment.events.findLastIndex(
+    e => e.node === candidate && e.why.some(([rule]) => rule.startsWith('start-')),
+  );
   const [rule = '', data = {}] =
     moment.events
       .slice(began + 1)
