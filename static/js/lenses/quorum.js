@@ -1,5 +1,6 @@
 /** How the quorum store is drawn. What each replica holds is on its board. */
 
+import {commandWords} from './boards/logs.js';
 import {board, operations} from './boards/quorum.js';
 import {crashOne, invitation, invitations, requestInvitation} from './invitations.js';
 import {limits, situation} from './situations/quorum.js';
@@ -55,7 +56,7 @@ export default base => {
       const last = s.pending ? null : s.answers?.at(-1);
       if (!last) return null;
       if (last.outcome !== 'ok')
-        return {kind: '', label: '', note: i18n.t(`note.quorum.${last.outcome}`, {op: base.say('op', last)})};
+        return {kind: '', label: '', note: i18n.t(`note.quorum.${last.outcome}`, {op: commandWords(base.say('op', last), i18n)})};
       if (last.op === 'put') return null;
       const stale = isStale(view, last);
       return {

@@ -20,7 +20,6 @@ export default base => ({
 
   standing: s =>
     s.role === 'leading' ? (s.phase === 'broadcast' ? 'leads' : 'looks') : (STANDINGS[s.role] ?? 'looks'),
-  letter: s => LETTERS[s.role] ?? '?',
 
   /** Whom it votes for while it looks; else what the newest transaction that it executed has written. */
   centre(s) {
@@ -110,8 +109,6 @@ export default base => ({
 
 /** @type {Record<string, import('../types.js').Standing>} */
 const STANDINGS = {following: 'follows', observing: 'observes', looking: 'looks'};
-/** @type {Record<string, string>} */
-const LETTERS = {leading: 'L', following: 'F', observing: 'O', looking: '?'};
 /** @type {Record<string, string>} */
 const TAGS = {
   ClientRequest: 'Q',

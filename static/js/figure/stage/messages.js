@@ -256,7 +256,7 @@ export class Messages {
     }
     return {
       ...{m, id: m.id, l, glyph, r, trail, image: this.stamps.imageOf(glyph, r)},
-      words: glyph.small ? '' : lens.pill(m, i18n),
+      words: glyph.small || this.box?.bare ? '' : lens.pill(m, i18n),
       ...{at: 0, stop: 1, waiting: false, stands: false, x: 0, y: 0, centre: {x: 0, y: 0}, left: 1, dead: false},
     };
   }

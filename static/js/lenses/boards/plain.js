@@ -9,11 +9,16 @@ import {logsBoard} from './logs.js';
 /** @import {Moment} from './moment.js' */
 /** @import {Board, BoardCell} from './types.js' */
 
-/** Its logs, if it keeps any; else a table of its state. @param {Moment} moment @returns {Board} */
+/** The fields of a state that has terms. Without one, an entry's era is only its colour. */
+const TERMS = ['currentTerm', 'term'];
+
+/** Its logs, if it keeps any and they are not drawn as a tree; else a table of its state. @param {Moment} moment @returns {Board} */
 export function plainBoard(moment) {
   const facts = moment.members.map(id => factsOf(moment, id));
-  if (moment.members.some(id => moment.lens.entries(moment.state(id))?.length)) {
-    const board = logsBoard(moment);
+  const {lens} = moment;
+  if (!lens.tree && moment.members.some(id => lens.entries(moment.state(id))?.length)) {
+    const hasTerms = lens.described.era || moment.members.some(id => TERMS.some(name => name in moment.state(id)));
+    const board = logsBoard(moment, hasTerms ? {} : {era: cell => cell.name ?? ''});
     const rows = board.rows.map((row, i) => {
       const [text = '', sub] = facts[i].map(([label, cell]) => `${label} ${cell.text}`.trim());
       return {...row, note: {text, sub, tone: /** @type {const} */ ('muted')}};
@@ -23,7 +28,7 @@ export function plainBoard(moment) {
   const labels = new Set(facts.flat().map(([label]) => label));
   return {
     kind: 'state',
-    columns: [...labels].sort().map(key => ({key, title: key})),
+    columns: [...labels].sort().map(key => ({key, title: key || moment.i18n.t('stage.board.value')})),
     rows: moment.members.map((id, i) => ({id, cells: Object.fromEntries(facts[i])})),
   };
 }
