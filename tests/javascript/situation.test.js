@@ -342,11 +342,3 @@ test('where no machine runs, nobody counts them', async () => {
   for (const node of Object.values(view.nodes)) if (!node.client) node.status = 'crashed';
   assert.equal(situationOf(view, lens).key, 'situation.rest.none');
 });
-
-test('of a server, one hears who has the lock, and not just a name', async () => {
-  const {views, lens} = await run('10-zk-lock');
-  const i18n = {t: key => (key === 'stage.client.locks' ? 'has the lock' : key)};
-  const titles = views.map(view => lens.holding(view.nodes.n1.services.zookeeper.state, {view, i18n})?.title);
-  assert.ok(titles.some(title => /^c\d has the lock$/.test(title)));
-  assert.ok(titles.every(title => !title || title.endsWith('has the lock')));
-});
