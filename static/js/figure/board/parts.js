@@ -7,15 +7,16 @@
 /** Above this number, identical rows are folded. */
 export const MOST_ROWS = 9;
 const BESIDE_EM = 51,
-  RING_EM = 15,
+  RING_EM = 14,
   GUTTER_EM = 10;
 
 /** The least height of a board: its phases, titles, rows of one line, and foot. @param {number} rows */
 const leastEm = rows => 6.2 + 1.55 * Math.min(rows, MOST_ROWS);
 
 /** @param {{w: number, h: number, top: number, type: number}} room @param {number} rows 0 without a board
- * @param {string} part 'board' or 'ring': what stays where both do not fit @returns {Parts} */
-export function divide({w, h, top, type}, rows, part) {
+ * @param {string} part 'board' or 'ring': what stays where both do not fit
+ * @param {boolean} [hasButtons] whether its rows must be high enough for a finger @returns {Parts} */
+export function divide({w, h, top, type}, rows, part, hasButtons = false) {
   const [wide, high] = [w / type, (h - top) / type];
   const margin = wide < 34 ? 0.5 * type : 1.25 * type;
   const board = (/** @type {number} */ left, from = top) => ({left, right: w - margin, top: from, bottom: h - 2});
@@ -24,7 +25,7 @@ export function divide({w, h, top, type}, rows, part) {
     const ring = Math.round(0.42 * w);
     return {ring: {w: ring, h}, board: board(ring), canSwap: false};
   }
-  if (high >= RING_EM + leastEm(rows) + 1) {
+  if (high >= RING_EM + leastEm(rows) + (hasButtons ? rows : 0)) {
     const ring = h - Math.min(high - RING_EM, 6.2 + 2.9 * Math.min(rows, MOST_ROWS)) * type;
     return {ring: {w, h: ring}, board: board(margin, ring), canSwap: false};
   }

@@ -212,12 +212,10 @@ export class Stage {
     const [top, bare, height] = [number('top'), number('bare') > 0, h - number('bottom')];
     const type = Math.round(Math.max(number('type') || 16, Math.min(w / 86, (height - top) / 27)));
     const rows = this.ctx.lens.board && !bare ? nodes.length : 0;
-    this.parts = divide({w, h: height, top, type}, rows, this.part || asked('part'));
+    const kind = (this.shown && this.board.read(this.shown)?.board.kind) ?? '';
+    this.parts = divide({w, h: height, top, type}, rows, this.part || asked('part'), kind === 'replicas');
     const {ring, board, gutter} = this.parts;
-    if (board && gutter) {
-      const kind = (this.shown && this.board.read(this.shown)?.board.kind) ?? '';
-      return columnLayout(board, gutter, nodes, clients, type, kind);
-    }
+    if (board && gutter) return columnLayout(board, gutter, nodes, clients, type, kind);
     const options = {scale: number('scale') || 1, top, bare, type, alone: !board};
     return layout(ring?.w ?? w, ring?.h ?? height, nodes, clients, options);
   }
