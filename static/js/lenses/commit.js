@@ -143,6 +143,7 @@ const refuse = invitation(
   'abort',
   s => {
     const asked = transfer.run(s);
+    if (!s.up.includes(s.options.coordinator || s.members[0])) return 'actions.why.no-leader';
     const one = s.up.find(id => id !== s.leader);
     return typeof asked === 'string' || !one ? asked : [...refusal(s, one), ...asked];
   },
