@@ -24,7 +24,7 @@ if TYPE_CHECKING:
 log = logging.getLogger("quorumscope")
 
 BEGUN = 400_000
-"""Virtual microseconds that the live room has behind it when it opens: ZooKeeper has a leader and can answer."""
+"""The virtual time at which the live room opens, in microseconds: ZooKeeper has a leader and can answer."""
 
 
 def make_live(hub: Hub) -> Room:

@@ -56,7 +56,11 @@ export default base => {
       const last = s.pending ? null : s.answers?.at(-1);
       if (!last) return null;
       if (last.outcome !== 'ok')
-        return {kind: '', label: '', note: i18n.t(`note.quorum.${last.outcome}`, {op: commandWords(base.say('op', last), i18n)})};
+        return {
+          kind: '',
+          label: '',
+          note: i18n.t(`note.quorum.${last.outcome}`, {op: commandWords(base.say('op', last), i18n)}),
+        };
       if (last.op === 'put') return null;
       const stale = isStale(view, last);
       return {

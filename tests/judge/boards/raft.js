@@ -53,7 +53,7 @@ export default function claims(frame) {
     ),
     'the line is behind what is committed':
       !board.line || Number(board.line.after) === Math.min(committed, Number(board.columns.at(-1).key)),
-    'so many logs have an entry': counted.every(({key, foot}) =>
+    'the copies are counted right': counted.every(({key, foot}) =>
       members.some(one => {
         const term = entryAt(state(one), Number(key))?.term;
         return members.filter(id => entryAt(state(id), Number(key))?.term === term).length === parseInt(foot.text, 10);
