@@ -76,7 +76,7 @@ def test_what_never_plays_has_a_picture(browser: Browser, served: Served, tmp_pa
     (tmp_path / "notebook.html").write_text(notebook, encoding="utf-8")
     plain = browser.new_context(java_script_enabled=False).new_page()
     plain.goto((tmp_path / "run.html").as_uri())
-    expect(plain.locator("svg text", has_text="n5")).to_be_visible()
+    expect(plain.locator("svg text", has_text="n5").first).to_be_visible()
     assert plain.locator(".cut").evaluate("it => getComputedStyle(it).display") == "none"
     plain.goto((tmp_path / "notebook.html").as_uri())
     assert plain.locator("img").evaluate("image => image.naturalWidth") > 800

@@ -217,7 +217,7 @@ def test_the_first_protocol_is_broken_and_the_story_waits_for_its_reader(workben
         expect(words).to_contain_text("one works (nodes: n1, n2)")
         expect(go).to_be_visible()
         for node in ("n1", "n2"):
-            expect(page.locator(f".node[data-node={node}]")).to_contain_text("token")
+            expect(page.locator(f"[data-label-of={node}]", has_text="token")).to_be_visible()
         page.get_by_role("button", name="Code", exact=True).click()
         expect(page.locator(".cm-ran", has_text="got the token")).to_be_visible()
         expect(page.locator(".bench-hunt")).to_contain_text("“one works” breaks")
@@ -238,7 +238,7 @@ def test_all_that_can_happen_to_a_protocol_is_a_map(workbench: Workbench) -> Non
         there.click()
         expect(there).to_have_attribute("aria-current", "true")
         expect(page.locator(".caption")).to_contain_text("This is the situation that you chose")
-        expect(page.locator(".node[data-node=n2]")).to_contain_text("token")
+        expect(page.locator("[data-label-of=n2]", has_text="token")).to_be_visible()
         page.get_by_role("button", name="ring.py").click()
         change(page, 's.value = ""', 's.value = ""\n        if s.value: s.value[0] = ""')
         expect(page.locator(".cm-note")).to_contain_text("s.value is changed in place")
@@ -301,7 +301,7 @@ def test_a_lab_tells_what_is_wrong_and_remembers_what_is_solved(workbench: Workb
         )  # as a phone has it
         change(page, "# Your turn.", f"{PROMISE.strip()}\n        else:\n            {LOOP}\n        #")
         expect(note).to_have_count(0)
-        expect(page.locator(".node[data-node=n3]")).to_contain_text("1")  # it runs, and promises
+        expect(page.locator(".node[data-node=n3]")).to_have_accessible_name(re.compile(r"\D1"))  # it promises
         check.click()
         expect(note).to_contain_text("This loop does not end")
         expect(said).to_be_empty()
