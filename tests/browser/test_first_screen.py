@@ -222,9 +222,10 @@ def test_a_race_with_one_that_has_just_been_fetched(open_page: OpenPage, make_ro
 COVERED = """() => {
     const menu = document.querySelector('.menu').getBoundingClientRect();
     const others = [...document.querySelectorAll('.node .border, .client .body, .caption-words')];
-    return others.map(el => el.getBoundingClientRect()).filter(box => box.width && box.left < menu.right
-        && menu.left < box.right && box.top < menu.bottom && menu.top < box.bottom).length;
+    return others.map(el => el.getBoundingClientRect()).filter(box => box.width && box.left + 12 < menu.right
+        && menu.left < box.right - 12 && box.top + 12 < menu.bottom && menu.top < box.bottom - 12).length;
 }"""
+"""Inside a ring that stands beside its board, a menu may touch the rims."""
 
 
 @pytest.mark.slow

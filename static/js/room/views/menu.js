@@ -164,6 +164,8 @@ export class Menu {
       [x - away - mw, y + away / 2 - mh],
       [x - mw / 2, y + away],
       [x - mw / 2, y - away - mh],
+      [x - away / 2, y - away - mh], // into the ring
+      [x + away / 2 - mw, y - away - mh],
       [w, y - mh / 2],
       [0, y - mh / 2],
       [w, 0],
