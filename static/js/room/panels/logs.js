@@ -53,6 +53,7 @@ class LogsTab {
     this.picture = svg('svg', {class: 'board', 'aria-hidden': 'true'});
     this.table = h('table');
     this.range = /** @type {HTMLInputElement} */ (h('input', {type: 'range', min: 1, oninput: () => this.go()}));
+    this.range.addEventListener('keydown', e => /^(Arrow|Home|End)/.test(e.key) && e.stopPropagation()); // not for time
     this.label = h('span');
     this.legend = h('div', {class: 'p-legend'});
     const spoken = h('div', {class: 'hidden'}, [this.table]);
