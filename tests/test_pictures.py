@@ -40,7 +40,10 @@ def test_every_protocol_is_drawn_with_all_its_nodes(service: str) -> None:
     it = moment(preview(service), service)
     lang = "zh" if len(service) % 2 else "en"
     svg = picture(it, lang)
-    assert set(it.run["view"]["nodes"]) <= set(re.findall(r"[\w-]+", words(svg)))
+    nodes = it.run["view"]["nodes"]
+    unnamed = set(nodes) - set(re.findall(r"[\w-]+", words(svg)))
+    assert all(nodes[name]["client"] for name in unnamed)
+    assert not unnamed or f"+{len(unnamed)}" in words(svg), "clients without room are counted"
     assert not KEY.search(words(svg))
     for needs_a_page in ("class=", "var(", "color-mix", "rgb(", "pathLength", "undefined", "NaN"):
         assert needs_a_page not in svg

@@ -102,13 +102,13 @@ function ringSize(frame, angles, share) {
 
 /** Corners first, then further along the edges, wherever no node stands. @param {Layout} box @param {string[]} ids @param {number} top */
 function placeClients(box, ids, top) {
-  const {w, h, cx, ring, r, clientR, type, bare} = box;
+  const {w, h, cx, ring, r, clientR, type, bare, alone} = box;
   const note = bare ? 0 : LINE_EM * type + MARGIN_PX;
   const edge = clientR + 2 * MARGIN_PX;
   const beside = ring + r + 12 * type; // clear of the nodes' labels
   const away = Math.min(w / 2 - edge - (w - h > 8 * type ? type : 0), beside);
   const [upper, lower, step] = [top + edge, h - edge - note, 2 * edge + 2 * note];
-  const rows = [upper, lower, ...(away === beside ? [upper + step, lower - step] : [])];
+  const rows = [upper, lower, ...(away === beside || !alone ? [upper + step, lower - step] : [])];
   const discs = Object.values(box.nodes).flatMap(place => discsOf(place, r));
   /** @type {ClientPlace[]} */ const places = [];
   for (const y of rows)
