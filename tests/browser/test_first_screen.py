@@ -45,7 +45,7 @@ def test_rafts_invitations_follow_what_goes_on(open_page: OpenPage, served: Serv
     accept(page, "What can they still do?")
     expect(page.locator(".client .note")).to_have_text(re.compile(r"x=\d"))
     down = page.locator(".node.crashed").evaluate_all("nodes => nodes.map(node => node.dataset.node)")
-    expect(page.locator(".invitation").first).to_have_text(re.compile(f"Restart ({'|'.join(down)})"))
+    expect(page.locator(".invitation").nth(1)).to_have_text(re.compile(f"Restart ({'|'.join(down)})"))
     accept(page, "Restart all")
     crashed(page, 0)
     accept(page, "Cut the network")

@@ -138,7 +138,7 @@ def test_language_and_theme_come_from_the_browser_and_what_is_chosen_is_remember
     expect(page.locator("html")).to_have_attribute("data-theme", "projector")
     page.reload()
     page.wait_for_selector(".ready .node")
-    expect(page.locator(".label .role").first).to_contain_text(english)
+    expect(page.locator("g.node").first).to_have_accessible_name(english)
     expect(page.locator("html")).to_have_attribute("data-theme", "projector")
 
 
@@ -211,7 +211,7 @@ def test_on_a_tablet_and_a_phone_on_its_side_nothing_covers_anything(
     stage = page.locator(".stage").bounding_box()
     assert ring
     assert stage
-    assert ring["height"] > 0.38 * stage["height"]
+    assert ring["height"] > (0.28 if page.locator(".stage .card").count() else 0.38) * stage["height"]
 
 
 @pytest.mark.slow

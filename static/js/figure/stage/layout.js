@@ -107,7 +107,8 @@ function placeClients(box, ids, top) {
   const edge = clientR + 2 * MARGIN_PX;
   const beside = ring + r + 12 * type; // clear of the nodes' labels
   const away = Math.min(w / 2 - edge - (w - h > 8 * type ? type : 0), beside);
-  const [upper, lower, step] = [top + edge, h - edge - note, 2 * edge + 2 * note];
+  const first = alone && !bare && w > 2 * h ? Math.max(top, 2.6 * type) : top; // under the chips of a low stage
+  const [upper, lower, step] = [first + edge, h - edge - note, 2 * edge + 2 * note];
   const rows = [upper, lower, ...(away === beside || !alone ? [upper + step, lower - step] : [])];
   const discs = Object.values(box.nodes).flatMap(place => discsOf(place, r));
   /** @type {ClientPlace[]} */ const places = [];
