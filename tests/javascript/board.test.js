@@ -5,6 +5,8 @@ import {gridOf} from '../../static/js/figure/board/grid.js';
 import {divide} from '../../static/js/figure/board/parts.js';
 import {phaseShapes} from '../../static/js/figure/board/phases.js';
 import {tableOf} from '../../static/js/figure/board/table.js';
+import {baseLens} from '../../static/js/lenses/base.js';
+import {Moment} from '../../static/js/lenses/boards/moment.js';
 
 const LAPTOP = {w: 1366, h: 456, top: 50, type: 16};
 const AREA = divide(LAPTOP, 5, 'board').board;
@@ -72,4 +74,19 @@ test('a result stays until it has been read', () => {
   const later = momentOf(open('mine', {client: 'c1', at: 2}), open('load', {client: 'c2'}));
   assert.equal(following.choose(later, 2000, true).operation.key, 'mine');
   assert.equal(following.choose(later, 3000, true).operation.key, 'load');
+});
+
+test('a lens that describes no board gets one from its value, its lines and its votes', () => {
+  const lens = {
+    ...baseLens('own', {}),
+    centre: () => '7',
+    lines: () => [{label: 'txn', value: 't1'}],
+    votes: () => ['n1'],
+  };
+  const view = {nodes: {n1: {status: 'up', services: {own: {state: {}}}}}, network: {cut: []}};
+  const {rows} = lens.board(new Moment(view, lens, 0, {t: key => key}), null);
+  assert.deepEqual(
+    Object.values(rows[0].cells).map(({text}) => text),
+    ['7', 't1', 'n1'],
+  );
 });

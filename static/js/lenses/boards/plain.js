@@ -1,6 +1,6 @@
 /**
  * The board of a lens that describes none. It is the one adapter for the questions by which lenses once drew into and
- * around a node: `centre`, `holding`, `apples` and `lines`.
+ * around a node: `centre`, `holding`, `apples`, `lines` and `votes`.
  */
 
 import {eraLook} from '../values.js';
@@ -49,5 +49,7 @@ function factsOf(moment, id) {
       label || ' ',
       era ? {text, look: 'solid', colour: `era-${eraLook(era)}`} : {text: text || '✓', look: 'none'},
     ]);
+  const votes = moment.up.includes(id) && lens.votes(s);
+  if (votes) lines.push([i18n.t('stage.board.votes'), {text: votes.join(' ') || '–', look: 'none'}]);
   return value ? [['', {text: value, sub, look: 'hollow', colour: lens.tint?.(s, here)}], ...lines] : lines;
 }
