@@ -54,7 +54,7 @@ def first(kind, after_us, message_type=""):
 def test_a_message_says_what_it_carries(message_type, english, chinese):
     time = first("send", 0, message_type) + 1000
     assert english in words_of(messages_at(time))
-    assert chinese in words_of(messages_at(time, "zh"))
+    assert chinese in words_of(messages_at(time, "zh")).replace("， ", "，")  # it may have two lines
 
 
 @pytest.mark.parametrize("message_type", ["AppendEntries", "AppendEntriesReply"])

@@ -89,7 +89,7 @@ def test_an_election_is_watched(open_page: OpenPage, served: Served) -> None:
     expect(page.locator(".caption-source")).to_contain_text("§")
     expect(page.locator("[aria-live]")).to_contain_text("becomes the leader")
     assert page.locator("g.node").count() == 5
-    expect(page.locator(f'[data-node="{leader}"]')).to_have_attribute("aria-label", re.compile("leader"))
+    expect(page.locator(".node.leads").first).to_have_attribute("aria-label", re.compile("leader"))
 
 
 @pytest.mark.slow
