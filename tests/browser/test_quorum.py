@@ -11,6 +11,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from app.sim.cluster import Cluster
+from app.sim.grammar import parse
 from tests.browser.conftest import PATIENCE_MS, PHONE, PROJECTOR, WIDE, OpenPage, Room
 from tests.browser.lasting import kept_open
 from tests.browser.pages import Pages, barriers, check_looks
@@ -165,6 +166,27 @@ def test_numbers_are_tried_out_on_a_running_store(open_page: OpenPage) -> None:
     assert barriers(page, ignoring=(), context="#q-live") == []  # the others are there without a store, too
     page.get_by_role("button", name="Stop").click()
     expect(page.get_by_role("button", name="Run it")).to_be_visible()
+
+
+@pytest.mark.slow
+def test_a_crash_is_noticed_by_a_page_that_has_fallen_behind(open_page: OpenPage, served: Served) -> None:
+    """Such a page gets the present state in place of the events that it has missed."""
+    page = calculator(open_page, "?n=3&w=3&r=1&room=")
+    before = set(served.hub.rooms)
+    page.get_by_role("button", name="Run it").click()
+    samples(page, 5)
+    (room,) = (served.hub.rooms[id] for id in served.hub.rooms.keys() - before)
+    branch = room.tree.current
+
+    def crash_unseen() -> None:
+        (viewer,) = branch.watchers.values()
+        viewer.is_behind = True
+        branch.timeline.execute(parse("crash n2"))
+        viewer.is_behind = False
+        viewer.push(branch.snapshot_message())
+
+    served.inside(crash_unseen)
+    expect(page.locator("#q-live-charts")).to_contain_text("Too few replicas are up")
 
 
 @pytest.mark.slow

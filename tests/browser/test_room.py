@@ -401,30 +401,41 @@ def mutant(served: Any) -> str:
     return next(str(name) for name in names if "mutant" in name)
 
 
+def expect_clients(page: Page, count: int) -> None:
+    """How many are drawn depends on the stage's size, and so on the fonts. A number stands for all others."""
+    page.wait_for_function(
+        """count => {
+          const drawn = document.querySelectorAll('g.client').length, more = document.querySelector('.more-clients');
+          return drawn >= 2 && more.textContent === `+${count - drawn}`
+            && more.getAttribute('aria-label') === `and ${count - drawn} more clients`;
+        }""",
+        arg=count,
+    )
+
+
 @pytest.mark.slow
 def test_clients_that_join_are_drawn_while_there_is_room_and_may_leave(
     open_page: OpenPage, served: Served
 ) -> None:
     room = room_at(served, 600, playing=True, speed=0.2, clients=1)
-    quiet(room)
+    room.command("crash n5")  # so the room never begins anything by itself, with a guest of its own
     page = open_page(room.driver)
     leader_of(page)
     for n in range(1, 11):
         room.command(f"join k{n}")
-    expect(page.locator(".more-clients")).to_have_text("+8")  # beside the board, the ring has four corners
-    expect(page.locator("g.client")).to_have_count(3)
-    expect(page.locator(".more-clients")).to_have_attribute("aria-label", "and 8 more clients")
-    room.command("load k10 100ms")  # not drawn: its messages fly from where "+8" stands
-    room.command("leave k2")
-    expect(page.locator('[data-node="k2"]')).to_have_count(0)
-    expect(page.locator(".more-clients")).to_have_text("+7")
-    page.locator('[data-node="k3"] .body').click()
+    expect_clients(page, 11)
+    room.command("load k10 100ms")  # not drawn: its messages fly from where the number stands
+    room.command("leave k1")
+    expect(page.locator('[data-node="k1"]')).to_have_count(0)
+    expect_clients(page, 10)
+    page.locator('[data-node="k2"] .body').click()
     choose(page, "Remove this client")
-    expect(page.locator('[data-node="k3"]')).to_have_count(0)
-    expect(page.locator('[data-node="k4"]')).to_have_count(1)
+    expect(page.locator('[data-node="k2"]')).to_have_count(0)
+    expect(page.locator('[data-node="k3"]')).to_have_count(1)
+    expect_clients(page, 9)
     page.locator('[data-node="c1"] .body').click()
     choose(page, "Add another client")
-    expect(page.locator(".more-clients")).to_have_text("+7")
+    expect_clients(page, 10)
     page.locator('[data-node="c1"] .body').click()
     choose(page, "Inspect")
     expect(page.locator("select.p-select").first).to_contain_text("k11")

@@ -71,6 +71,8 @@ export class Live {
     /** @type {ReturnType<typeof setTimeout>|undefined} */ this.drawing = undefined;
     /** @type {ReturnType<typeof setTimeout>|undefined} */ this.noticing = undefined;
     this.changed = false;
+    /** Those that were noticed last. */
+    this.conditions = '';
     /** The line was down. */
     this.lost = false;
     /** @type {{ctx: import('../../types.js').Ctx, done: Promise<void>}|undefined} */ this.busy = undefined;
@@ -229,6 +231,8 @@ export class Live {
       this.measured.staleness = new Staleness();
       this.heard = ctx.store.head;
       if (this.lost && this.guest) this.begin(ctx).catch(error => this.complain(error)); // the line was down: our clients have left
+      else if (this.members.length && this.conditionsIn(ctx.store.viewAt(ctx.store.head)) !== this.conditions)
+        this.noticeSoon(); // a page that has fallen behind never gets the events that it missed
     }
     if (what !== 'events') return;
     for (const event of ctx.store.range(this.heard + 1, ctx.store.head)) {
@@ -249,6 +253,11 @@ export class Live {
   /** Whether the command changes lines that the store uses: not those of clients that have just come. @param {string} text */
   isLines(text) {
     return text.startsWith('link ') && !this.clients.names.includes(text.split(' ')[1]);
+  }
+
+  /** Who runs, and how the network is. @param {View|null} view */
+  conditionsIn(view) {
+    return JSON.stringify([this.members.map(name => view?.nodes[name].status), view?.network]);
   }
 
   noticeSoon() {
@@ -281,6 +290,7 @@ export class Live {
     } = this;
     const view = ctx.store.viewAt(ctx.store.head);
     if (!view || !members.length) return;
+    this.conditions = this.conditionsIn(view);
     const down = crashed(view, members.slice(0, n));
     if (String(down) !== String(this.down)) {
       this.down = down;
