@@ -2,7 +2,7 @@
 
 import {board, operations} from './boards/commit.js';
 import {invitation, invitations} from './invitations.js';
-import {isReady, refusal, refusalLook, sayAccount, transferParams, transferring} from './money.js';
+import {isReady, refusal, refusalLook, sayAccount, transferPill, transferring} from './money.js';
 import {situation} from './situations/commit.js';
 import {limits} from './situations/transactions.js';
 
@@ -112,13 +112,7 @@ export function commitLens(base, tags, asks) {
     invitations: invitations([transfer, refuse, crashAfterVotes], transfer),
 
     messageKey: m => (m.type === 'Vote' ? `Vote.${m.fields.yes ? 'yes' : 'no'}` : base.messageKey(m)),
-    pill(m, i18n) {
-      const {amount, command, state} = m.fields;
-      const key = `pill.${base.described.words ?? base.service}.${[this.messageKey(m), state].filter(Boolean).join('.')}`;
-      const params = transferParams(Number(amount ?? command?.value));
-      const isSaid = i18n.has(key) && !(command && Number.isNaN(params.amount));
-      return isSaid ? i18n.t(key, params) : base.pill.call(this, m, i18n);
-    },
+    pill: transferPill(base),
     say: sayAccount(base),
   };
 }

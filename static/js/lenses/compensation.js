@@ -1,7 +1,7 @@
 /** What the pictures of TCC and sagas share: accounts without locks, a coordinator, and participants that may fail. */
 
 import {invitation, invitations} from './invitations.js';
-import {isReady, refusal, refusalLook, sayAccount, transferring} from './money.js';
+import {isReady, refusal, refusalLook, sayAccount, transferPill, transferring} from './money.js';
 import {limits} from './situations/transactions.js';
 
 /** @typedef {import('../types.js').Lens} Lens */
@@ -44,6 +44,7 @@ export function compensationLens(base, free, answer, outcome) {
       ...refusalLook(m, m.type !== answer || m.fields.ok),
     }),
     messageKey: m => (m.type === answer ? `${answer}.${m.fields.ok ? 'yes' : 'no'}` : base.messageKey(m)),
+    pill: transferPill(base),
     refuses: result => result !== 'committed',
     invitations: invitations([transfer, failLast(transfer), crashHalfWay(transfer)], transfer),
   };

@@ -39,6 +39,18 @@ export const refusalLook = ({type, fields}, says = true) =>
 export const transferParams = amount =>
   amount < 0 ? {amount: -amount, from: 'B', to: 'A'} : {amount, from: 'A', to: 'B'};
 
+/** A message's words, with an amount that is never negative. @param {import('../types.js').Lens} base
+ * @returns {import('../types.js').Lens['pill']} */
+export const transferPill = base =>
+  /** @this {import('../types.js').Lens} */
+  function (m, i18n) {
+    const {amount, command, state} = m.fields;
+    const key = `pill.${base.described.words ?? base.service}.${[this.messageKey(m), state].filter(Boolean).join('.')}`;
+    const params = transferParams(Number(amount ?? command?.value));
+    const isSaid = i18n.has(key) && !(command && Number.isNaN(params.amount));
+    return isSaid ? i18n.t(key, {...m.fields, ...params}) : base.pill.call(this, m, i18n);
+  };
+
 /** The account `book` is called the ledger, also before its balance. @param {import('../types.js').Lens} base
  * @returns {import('../types.js').Lens['say']} */
 export const sayAccount = base => (name, value, i18n) =>

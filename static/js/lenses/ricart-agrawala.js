@@ -1,5 +1,6 @@
-/** How mutual exclusion is drawn: who is inside has gone into the middle of the ring, and each request wears its number. */
+/** How mutual exclusion is drawn. Its board and phases are in boards/mutex.js. */
 
+import {board, operations} from './boards/mutex.js';
 import {invitation, invitations, pauseOne} from './invitations.js';
 import {limits, situation} from './situations/mutex.js';
 import {candidateHue} from './values.js';
@@ -17,6 +18,8 @@ export default base => ({
   ...base,
   situation,
   limits,
+  board,
+  operations,
   majority: () => 0,
   facts: (count, seed, i18n) => i18n.t('note.ricart-agrawala.facts', {count, messages: 2 * (count - 1), seed}),
   role: s => (s.inside ? 'inside' : s.number ? 'waiting' : ''),
@@ -24,20 +27,9 @@ export default base => ({
   era: s => Number(s.number ?? 0),
   eraShort: s => (s.number ? String(s.number) : ''),
   eraText: (s, i18n) => (s.number ? i18n.t('note.ricart-agrawala.number', {number: s.number}) : ''),
-  centre: s => (s.number && !s.inside ? String(s.number) : ''),
   /** Whoever asks has a colour of its own; the replies to it have the same one. */
   tint: (s, here) => (s.number && here ? candidateHue(here.id) : ''),
   signs: (s, {i18n}) => (s.inside ? [{sign: 'lock', title: i18n.t('note.ricart-agrawala.inside')}] : []),
-  inside({nodes}) {
-    const states = Object.entries(nodes).map(([id, {status, services}]) => ({
-      id,
-      status,
-      s: services[this.service]?.state,
-    }));
-    return states.flatMap(({id, status, s}) =>
-      s?.inside && status !== 'crashed' ? [{id, era: this.era(s), hue: candidateHue(id)}] : [],
-    );
-  },
   rings: timer => timer === 'leave',
   message: m => ({
     ...base.message(m),

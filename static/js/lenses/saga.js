@@ -1,5 +1,6 @@
 /** How a saga is drawn: balances that everybody sees, and what became of each participant's step. */
 
+import board from './boards/saga.js';
 import {compensationLens} from './compensation.js';
 import {saga as situation} from './situations/compensation.js';
 
@@ -19,14 +20,11 @@ export default base => {
   );
   return {
     ...shared,
+    ...board,
     situation,
     message(m) {
       const look = shared.message(m);
       return ANSWERS.includes(m.type) ? {...look, reply: true} : look;
-    },
-    lines(s, {i18n}) {
-      const [txn, step] = Object.entries(s.steps ?? {}).at(-1) ?? [];
-      return txn ? [{label: txn, value: i18n.t(`note.saga.${step.status}`)}] : [];
     },
     signs: (s, here) => [
       ...shared.signs(s, here),

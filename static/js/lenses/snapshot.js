@@ -1,5 +1,6 @@
-/** How the bank is drawn: each account in its node, and what the latest snapshot has recorded beside it. */
+/** How the bank is drawn. Its board and phases are in boards/snapshot.js. */
 
+import {board, operations} from './boards/snapshot.js';
 import {invitation, invitations, pauseOne} from './invitations.js';
 import {limits, situation} from './situations/snapshot.js';
 
@@ -7,14 +8,14 @@ import {limits, situation} from './situations/snapshot.js';
 
 /** @param {State} s */
 const latestRecord = s => Object.entries(s.records ?? {}).at(-1);
-/** @param {Record<string, number>} channels */
-const sum = channels => Object.values(channels).reduce((all, amount) => all + amount, 0);
 
 /** @type {import('../types.js').MakeLens} */
 export default base => ({
   ...base,
   situation,
   limits,
+  board,
+  operations,
   majority: () => 0,
   facts: (count, seed, i18n) =>
     i18n.t('note.snapshot.facts', {count, sum: count * Number(base.described.options?.balance ?? 1000), seed}),
@@ -23,15 +24,6 @@ export default base => ({
   eraShort: s => latestRecord(s)?.[0] ?? '',
   eraText: (s, i18n) => (latestRecord(s) ? i18n.t('note.snapshot.number', {snapshot: latestRecord(s)?.[0]}) : ''),
   centre: s => String(s.balance ?? ''),
-  lines(s, {i18n}) {
-    const [, record] = latestRecord(s) ?? [];
-    if (!record) return [];
-    const way = sum(record.channels);
-    return [
-      {label: i18n.t('note.snapshot.account'), value: String(record.balance)},
-      {label: i18n.t('note.snapshot.way'), value: record.open.length ? `${way} …` : String(way)},
-    ];
-  },
   message: m =>
     m.type === 'Money' ? {...base.message(m), tag: String(m.fields.amount)} : {...base.message(m), tag: '▲'},
   invitations: invitations([snapshot, pay, pauseOne], pay),

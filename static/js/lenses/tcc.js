@@ -1,5 +1,6 @@
-/** How TCC is drawn: what an account has available in the middle, and beside it what is reserved. */
+/** How TCC is drawn. Its board and phases are in boards/tcc.js. */
 
+import board from './boards/tcc.js';
 import {compensationLens} from './compensation.js';
 import {tcc as situation} from './situations/compensation.js';
 
@@ -16,20 +17,8 @@ export default base => {
   );
   return {
     ...shared,
+    ...board,
     situation,
-    /** A padlock with what is reserved of it. */
-    holding(s, here) {
-      const held = shared.holding?.(s, here);
-      const {reserved} = Object.values(s.accounts ?? {})[0] ?? {};
-      return held ? {...held, locked: reserved ? String(reserved) : false} : null;
-    },
     message: m => (m.type === 'Cancel' ? {...shared.message(m), tag: 'X'} : shared.message(m)),
-    lines(s, {i18n}) {
-      const reserved = Object.values(s.accounts ?? {})
-        .filter(a => a.reserved)
-        .map(a => ({label: i18n.t('note.tcc.reserved'), value: String(a.reserved)}));
-      const [txn, row] = Object.entries(s.fence ?? {}).at(-1) ?? [];
-      return [...reserved, ...(txn ? [{label: txn, value: i18n.t(`note.tcc.${row}`)}] : [])];
-    },
   };
 };

@@ -10,7 +10,7 @@ import {replicaShapes} from './replicas.js';
 /** @import {Grid} from './grid.js' */
 /** @import {Shape} from './shapes.js' */
 
-/** What a kind of board draws besides rows and columns. @type {Record<string, (board: Board, grid: Grid) => (Shape|null)[]>} */
+/** What a kind of board draws besides rows and columns. @type {Record<string, (board: Board, grid: Grid, i18n: import('../../types.js').I18n) => (Shape|null)[]>} */
 const PAINTERS = {lanes: laneShapes, replicas: replicaShapes};
 
 /** @param {Board} board whose rows have their heads (heads.js) @param {import('./parts.js').Area} area @param {number} type
@@ -18,7 +18,7 @@ const PAINTERS = {lanes: laneShapes, replicas: replicaShapes};
 export function boardShapes(board, area, type, i18n, hasDiscs = true) {
   const grid = gridOf(board, area, type);
   const {left, right, top, bottom} = grid.card;
-  const painted = PAINTERS[board.kind]?.(board, grid) ?? [];
+  const painted = PAINTERS[board.kind]?.(board, grid, i18n) ?? [];
   const controls = painted.filter(shape => shape?.[1]['data-action']);
   /** @type {Shape[]} */
   const shapes = [

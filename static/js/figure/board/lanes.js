@@ -1,11 +1,13 @@
 /**
  * The lanes of a transaction. Time runs to the right in rounds of equal width. A round is two upright lines, its requests
  * and their replies, with a mark on each lane that takes part: no two messages cross. Locks and crashes are bars.
+ * Where the order of arrivals matters, messages are arrows in place of rounds. A key says what the marks mean.
  */
 
 import {textWidth} from '../../core/widths.js';
 
-/** @import {Board, LaneMark, LaneSpan, Lanes} from '../../lenses/boards/types.js' */
+/** @import {Board, LaneArrow, LaneMark, LaneSpan, Lanes} from '../../lenses/boards/types.js' */
+/** @import {I18n} from '../../types.js' */
 /** @import {Shape} from './shapes.js' */
 /** @import {Grid} from './grid.js' */
 /** @typedef {ReturnType<typeof measure>} Measures */
@@ -18,13 +20,15 @@ const SIGNS = {
   yes: 'M-4.5 .5l3 3.5 6-7.5',
   no: 'M-4-4l8 8m0-8l-8 8',
   asks: 'M-3.2-2.6a3.2 3.2 0 1 1 4.6 2.9q-1.4.6-1.4 1.9m0 3.4v.1',
+  defers: 'M-2.5-4v8m5-8v8',
 };
 
-/** @param {Board} board @param {Grid} grid @returns {Shape[]} */
-export function laneShapes(board, grid) {
+/** @param {Board} board @param {Grid} grid @param {I18n} i18n @returns {Shape[]} */
+export function laneShapes(board, grid, i18n) {
   const {left, right} = grid.free;
   if (!board.lanes || !grid.rows.length || right <= left) return [];
-  const lanes = latest(board.lanes, Math.max(3, Math.floor((right - left) / (ROUND_EM * grid.type))));
+  const least = (board.lanes.roundEm ?? ROUND_EM) * grid.type;
+  const lanes = latest(board.lanes, Math.max(3, Math.floor((right - left) / least)));
   const at = measure(lanes, grid);
   return [
     ...headings(lanes, grid, at),
@@ -34,6 +38,9 @@ export function laneShapes(board, grid) {
       ...line(`${key} out`, out, at.x(2 * i), at),
       ...line(`${key} back`, back, at.x(2 * i + 1), at),
     ]),
+    ...markWords(lanes, grid, at),
+    ...arrows(lanes.arrows ?? [], grid, at),
+    ...keyShapes(lanes, board, grid, i18n),
   ];
 }
 
@@ -41,11 +48,11 @@ export function laneShapes(board, grid) {
 const shape = (tag, key, name, attributes, ...children) => [tag, {key, class: name, ...attributes}, ...children];
 
 /** The oldest rounds give way. @param {Lanes} lanes @param {number} most @returns {Lanes} */
-function latest({txn, rounds, present, spans}, most) {
+function latest({rounds, present, spans, ...rest}, most) {
   const gone = Math.max(0, rounds.length - most);
   const moved = (/** @type {number} */ place) => (place < 2 * gone ? -1 : place - 2 * gone);
   return {
-    txn,
+    ...rest,
     rounds: rounds.slice(gone),
     present: present - gone,
     spans: spans.map(span => ({...span, from: moved(span.from), to: moved(span.to)})),
@@ -53,13 +60,15 @@ function latest({txn, rounds, present, spans}, most) {
 }
 
 /** @param {Lanes} lanes @param {Grid} grid */
-function measure({rounds}, {free, rows, type}) {
+function measure({rounds, length}, {free, rows, type}) {
   const width = (free.right - free.left) / Math.max(1, rounds.length);
   const radius = Math.min(0.62 * type, 0.4 * rows[0].height, 0.23 * width);
   const inset = Math.min(1.1 * type, width / 4);
   const gap = Math.min(1.9 * type, width / 2);
   const line = (/** @type {number} */ n) =>
-    n < 0 ? free.left : Math.min(free.right, free.left + Math.floor(n / 2) * width + inset + (n % 2) * gap);
+    n < 0
+      ? free.left
+      : Math.min(free.right, free.left + (length ? (n / length) * width : Math.floor(n / 2) * width + inset + (n % 2) * gap));
   return {
     width,
     radius,
@@ -109,7 +118,7 @@ function bar({id, look, from, to, text}, index, {rounds, spans}, {rows, type}, a
   const gap = starts.findIndex((x, i) => ends[i] - x >= textWidth(text, type) + 2);
   const box = {x: left, y: y - height / 2, width: right - left, height, rx: Math.min(height / 4, (right - left) / 2)};
   const shapes = [shape('rect', key, `lane-span ${look}`, box)];
-  if (gap < 0 || height < 1.15 * type) return shapes;
+  if (!text || gap < 0 || height < 1.15 * type) return shapes;
   const place = {
     x: Math.min(starts[gap] + 0.3 * type + textWidth(text, type) / 2, (starts[gap] + ends[gap]) / 2),
     y,
@@ -146,6 +155,96 @@ function line(key, marks, x, at) {
       ]);
     }),
   ];
+}
+
+/** The marks' own words, each where it fits before the next mark or bar of its lane.
+ * @param {Lanes} lanes @param {Grid} grid @param {Measures} at @returns {Shape[]} */
+function markWords({rounds, spans}, {free, type}, at) {
+  const lines = rounds.flatMap(({out, back}) => [out, back]);
+  return lines.flatMap((marks, place) =>
+    Object.entries(marks).flatMap(([id, {word}]) => {
+      const next = lines.findIndex((other, i) => i > place && Object.keys(other).length);
+      const [x, y] = [at.x(place) + at.radius + 0.2 * type, at.y.get(id)];
+      const end = x + textWidth(word ?? '', type);
+      const isBarred = spans.some(span => span.id === id && span.to > place && at.x(span.from) < end);
+      if (!word || y === undefined || isBarred || end > (next < 0 ? free.right : at.x(next) - at.radius)) return [];
+      return [shape('text', `word ${place} ${id}`, 'lane-said', {x, y, 'font-size': type}, word)];
+    }),
+  );
+}
+
+/** An arrow's text stands beside its start, unless another text is there.
+ * @param {LaneArrow[]} all @param {Grid} grid @param {Measures} at @returns {Shape[]} */
+function arrows(all, {free, type}, at) {
+  /** @type {{left: number, right: number, y: number}[]} */ const taken = [];
+  return all.flatMap(({src, dst, from, to, text, fate}, i) => {
+    const [x1, y1, x2, y2] = [at.x(from), at.y.get(src), at.x(to), at.y.get(dst)];
+    if (y1 === undefined || y2 === undefined) return [];
+    const drawn = arrow(`arrow ${i}`, `${text ? 'worded' : 'plain'} ${fate ?? ''}`, [x1, y1, x2, y2], type);
+    const width = textWidth(text, type);
+    const left = Math.min(free.right - width, Math.max(free.left, x1 - width / 2));
+    const y = y1 - Math.sign(y2 - y1) * 0.65 * type;
+    const isTaken = taken.some(one => one.left < left + width && left < one.right && Math.abs(one.y - y) < type);
+    if (!text || isTaken) return [drawn];
+    taken.push({left, right: left + width, y});
+    return [drawn, shape('text', `arrow ${i} word`, 'lane-said worded', {x: left, y, 'font-size': type}, text)];
+  });
+}
+
+/** @param {string} key @param {string} look @param {number[]} ends @param {number} type @returns {Shape} */
+function arrow(key, look, [x1, y1, x2, y2], type) {
+  const transform = `translate(${x2} ${y2}) rotate(${(Math.atan2(y2 - y1, x2 - x1) * 180) / Math.PI}) scale(${type / 16})`;
+  const head = look.endsWith('lost') ? 'M-5-5L5 5M5-5L-5 5' : 'M0 0L-9-4V4Z';
+  return shape('g', key, `lane-arrow ${look}`, {}, ['line', {x1, y1, x2, y2}], ['path', {d: head, transform}]);
+}
+
+/** The marks that a key can explain, the most needed first. @type {[string, LaneMark][]} */
+const EXPLAINED = [
+  ['defers', {sign: 'defers'}],
+  ['lost', {sign: 'to', fate: 'lost'}],
+  ['asks', {sign: 'asks'}],
+  ['no', {sign: 'no'}],
+  ['yes', {sign: 'yes'}],
+  ['flying', {sign: 'to', fate: 'flying'}],
+  ['to', {sign: 'to'}],
+  ['from', {sign: 'from'}],
+];
+/** These are explained as soon as there is any mark, so that the key does not change with each message. */
+const USUAL = ['flying', 'to', 'from'];
+
+/** Each entry of the key: its words, and its sample around the origin.
+ * @param {Lanes} lanes @param {number} type @param {I18n} i18n @returns {[string, Shape][]} */
+function entriesOf({rounds, key}, type, i18n) {
+  const half = type / 2;
+  if (key)
+    return [
+      [key.worded, arrow('sample', 'worded', [-half, 0, half, 0], type)],
+      [key.plain, arrow('sample', 'plain', [-half, 0, half, 0], type)],
+      [key.recording, shape('rect', 'sample', 'lane-span recording', {x: -half, y: -half, width: type, height: type})],
+    ];
+  const marks = rounds.flatMap(({out, back}) => [...Object.values(out), ...Object.values(back)]);
+  return EXPLAINED.filter(([name]) => marks.some(one => USUAL.includes(name) || [one.sign, one.fate].some(is => is === name))).map(
+    ([name, mark]) => [
+      i18n.t(`stage.board.key.${name}`),
+      ['g', {class: `lane-mark ${mark.sign} ${mark.fate ?? ''}`, transform: `scale(${type / 22})`}, ...sign(mark, false)],
+    ],
+  );
+}
+
+/** As much of the key as fits: over lanes without rounds, else under the rows, beside the remark.
+ * @param {Lanes} lanes @param {Board} board @param {Grid} grid @param {I18n} i18n @returns {Shape[]} */
+function keyShapes(lanes, {remark}, {card, free, foot, top, type}, i18n) {
+  const right = lanes.key ? free.right + type : card.right - textWidth(remark?.text ?? '', type) - 0.6 * type;
+  const widthOf = (/** @type {string} */ words) => 0.93 * textWidth(words, type) + 1.9 * type;
+  let x = card.left + 0.7 * type;
+  let used = x;
+  const fitting = entriesOf(lanes, type, i18n).filter(([words]) => (used += widthOf(words)) <= right);
+  return fitting.reverse().map(([words, sample]) => {
+    const transform = `translate(${x + type / 2} ${lanes.key ? top : foot})`;
+    x += widthOf(words);
+    const said = ['text', {class: 'faint', x: 0.75 * type, 'font-size': type}, words];
+    return shape('g', `key ${words}`, 'lane-key', {transform}, sample, said);
+  });
 }
 
 /** @param {LaneMark} mark @param {boolean} isUpwards @returns {Shape[]} */

@@ -35,7 +35,7 @@ function rowOf(tx, id, t) {
   if (rank < 0)
     return {id, sub: isDown ? tx.moment.i18n.t('role.coordinator') : undefined, cells: {disk: coordinatorDisk(tx, t)}};
   const account = ['A', 'B'][rank] ?? 'book';
-  const title = rank > 1 ? tx.moment.i18n.t('board.money.book') : t('account', {name: account});
+  const title = tx.moment.i18n.t(`board.money.${rank > 1 ? 'book' : 'account'}`, {name: account});
   return {
     id,
     title,
@@ -125,7 +125,7 @@ export function operations(moment) {
   return transactionNames(moment).map(txn => {
     const tx = new Transaction(moment, txn);
     const {client, serial} = tx.records(tx.coordinator).find(r => r.client) ?? requestOf(tx);
-    return {key: txn, title: t('title', {txn}), client, serial, about: {txn}, ...phasesOf(tx, t)};
+    return {key: txn, title: moment.i18n.t('board.money.title', {txn}), client, serial, about: {txn}, ...phasesOf(tx, t)};
   });
 }
 

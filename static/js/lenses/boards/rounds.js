@@ -45,7 +45,7 @@ const ALONE = /^(?:timeout|heuristic)-(commit|abort)/;
 
 /** @param {Transaction} tx @param {(key: string) => string} t @returns {Lanes} */
 export function lanesOf(tx, t) {
-  const story = new Story(tx);
+  const story = new Story(tx, t);
   if (tx.txn && !tx.isWhole) story.recall();
   for (const e of tx.events) story.hear(e);
   story.catchUp();
@@ -69,9 +69,10 @@ export function lanesOf(tx, t) {
 const emptyRound = (key, title) => ({key, title, out: {}, back: {}});
 
 class Story {
-  /** @param {Transaction} tx */
-  constructor(tx) {
+  /** @param {Transaction} tx @param {(key: string) => string} t */
+  constructor(tx, t) {
     this.tx = tx;
+    this.t = t;
     this.plan = tx.hasThreePhases ? ['canCommit', 'preCommit', 'doCommit'] : ['prepare', 'commit'];
     /** Until they are translated, their titles are the names of `ROUNDS`. @type {Round[]} */
     this.rounds = [];
@@ -122,7 +123,7 @@ class Story {
       const {out, back} = this.round(this.plan[i]);
       out[tx.coordinator] = {sign: 'from'};
       for (const id of ids) {
-        [out[id], back[id]] = [{sign: 'to'}, {sign: 'yes'}];
+        [out[id], back[id]] = [{sign: 'to'}, {sign: i ? 'from' : 'yes'}];
         this.turn(id, i ? 'ready' : 'locked', 2 * i);
       }
     }
@@ -165,7 +166,7 @@ class Story {
     const from = VOTES.test(rule) ? Math.min(place, 1) : place; // a late vote, too, is on the line of the votes
     if (outcome) {
       const round = this.round(this.tx.whyAlone(id));
-      round.back[id] = {sign: outcome === 'commit' ? 'yes' : 'no', isAlone: true};
+      round.back[id] = {sign: outcome === 'commit' ? 'yes' : 'no', isAlone: true, word: this.t(`mark.${outcome}`)};
       this.turn(id, '', this.placeOf(round) + 1);
     } else if (rule in SPANS) this.turn(id, SPANS[rule], from);
     else if (RELEASES.test(rule)) this.turn(id, '', from);
@@ -200,8 +201,9 @@ class Story {
     if (!round || (round.back[src] && round.back[src].sign !== 'to' && !round.back[src].fate)) return undefined;
     const place = this.placeOf(round) + 1;
     if (place > this.latest.place) this.latest = {place, time: this.time};
-    const sign = isDoubt ? 'asks' : fields.yes === false ? 'no' : round.title === 'abort' ? 'from' : 'yes';
-    round.back[src] = {sign, fate: 'flying'};
+    const sign = isDoubt ? 'asks' : type !== 'Vote' ? 'from' : fields.yes ? 'yes' : 'no';
+    const word = sign === 'no' ? 'no' : DECISIONS.includes(round.title) ? 'done' : '';
+    round.back[src] = {sign, fate: 'flying', word: word && this.t(`mark.${word}`)};
     round.back[dst] ??= {sign: 'to', fate: 'flying'};
     return round;
   }

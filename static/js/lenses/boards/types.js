@@ -67,18 +67,32 @@
 /**
  * A node's part in the requests of a round, or in their replies.
  * @typedef {object} LaneMark
- * @property {'from'|'to'|'yes'|'no'|'asks'} sign it sends; it is sent to; it says yes, no, or that it does not know
+ * @property {'from'|'to'|'yes'|'no'|'asks'|'defers'} sign it sends; it is sent to; it says yes, no, or that it does not know;
+ *   it holds its reply back
  * @property {'flying'|'lost'} [fate] of a message that has not arrived
  * @property {boolean} [isAlone] it has decided so without a message
+ * @property {string} [word] said behind it, where there is room
  */
 
 /** Requests and their replies, by node. @typedef {{key: string, title: string, out: Record<string, LaneMark>, back: Record<string, LaneMark>}} Round */
 
 /** What a node goes through between two places in time: the requests of round i are at 2i, its replies at 2i + 1.
- * @typedef {{id: string, look: 'queued'|'locked'|'ready'|'blocked'|'down', from: number, to: number, text: string}} LaneSpan */
+ * @typedef {{id: string, look: 'queued'|'locked'|'ready'|'blocked'|'down'|'done'|'recording', from: number, to: number, text: string}} LaneSpan */
 
-/** Of the transaction `txn`. `present` is the index of the round that is lit, or -1.
- * @typedef {{txn: string, rounds: Round[], present: number, spans: LaneSpan[]}} Lanes */
+/** A message from the place in time where it left to where it came.
+ * @typedef {{src: string, dst: string, from: number, to: number, text: string, fate?: LaneMark['fate']}} LaneArrow */
+
+/**
+ * @typedef {object} Lanes
+ * @property {string} txn the transaction that they show
+ * @property {Round[]} rounds
+ * @property {number} present the index of the round that is lit, or -1
+ * @property {LaneSpan[]} spans
+ * @property {number} [roundEm] the least width of a round, before the oldest give way
+ * @property {number} [length] without rounds: the last place in time
+ * @property {LaneArrow[]} [arrows] in place of rounds
+ * @property {{recording: string, plain: string, worded: string}} [key] what such a bar means, and arrows without and with a text
+ */
 
 /**
  * An election, a write or a transaction.

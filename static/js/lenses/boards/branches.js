@@ -1,0 +1,117 @@
+/** What the boards of TCC and sagas share: a coordinator that calls participants, each with one account. */
+
+import {natural} from '../../core/i18n.js';
+import {coordinatorOf} from '../situations/transactions.js';
+import {mailOf} from './mail.js';
+
+/** @import {Fields, Lens} from '../../types.js' */
+/** @import {Moment} from './moment.js' */
+/** @import {BoardCell, LaneSpan, Note, Operation, Round} from './types.js' */
+
+/** How many transfers that are over can still be followed. */
+const KEPT = 3;
+
+/** One transfer. `open` is the coordinator's entry, until it is over. */
+export class Transfer {
+  /** @param {Moment} moment @param {string} txn its name; '' before the first */
+  constructor(moment, txn) {
+    this.moment = moment;
+    this.txn = txn;
+    this.coordinator = coordinatorOf(moment);
+    this.participants = moment.members.filter(id => id !== this.coordinator);
+    /** @type {Fields|undefined} */ this.open = tableOf(moment)[txn];
+    /** @param {string} key @param {Fields} [params] */
+    this.t = (key, params) => moment.i18n.t(`board.${moment.lens.service}.${key}`, params);
+  }
+
+  /** The name of a participant's account, and what it holds. @param {string} id @returns {[string, any]|[]} */
+  account(id) {
+    return Object.entries(this.moment.state(id).accounts ?? {})[0] ?? [];
+  }
+
+  /** By how much it changes a participant's account, if that is still known. @param {string} id @param {Fields[]} mail */
+  change(id, mail) {
+    const amount = this.open?.amount ?? mail.find(m => 'amount' in m.fields)?.fields.amount ?? 0;
+    return this.account(id)[0] === 'A' ? -amount : amount;
+  }
+}
+
+/** @param {Moment} moment @returns {Record<string, Fields>} */
+function tableOf(moment) {
+  const {transactions, sagas} = moment.state(coordinatorOf(moment));
+  return transactions ?? sagas ?? {};
+}
+
+/** The transfers under way, and the latest others that nobody has forgotten, oldest first. @param {Moment} moment */
+function namesOf(moment) {
+  const states = moment.members.map(id => moment.state(id));
+  const forgotten = Math.max(0, ...states.map(s => s.forgotten ?? 0));
+  const written = states.flatMap(s => Object.keys(s.fence ?? s.steps ?? {}).slice(-KEPT));
+  const latest = [...new Set(written)].filter(txn => Number(txn.slice(1)) > forgotten).sort(natural);
+  return [...new Set([...latest.slice(-KEPT), ...Object.keys(tableOf(moment))])].sort(natural);
+}
+
+/**
+ * @typedef {object} Telling what a protocol says of a transfer
+ * @property {(tx: Transfer, mail: import('./mail.js').Letter[]) => Round[]} rounds
+ * @property {(tx: Transfer, id: string, rounds: Round[], change: number) => Omit<LaneSpan, 'id'>[]} spans of a
+ *   participant; one that lasts has no finite end
+ * @property {(tx: Transfer, id: string) => BoardCell} cell
+ * @property {(tx: Transfer) => Note|undefined} remark
+ * @property {(tx: Transfer) => Pick<Operation, 'steps'|'at'|'failed'>} phases
+ */
+
+/** @param {Telling} telling @returns {Pick<Lens, 'board'|'operations'>} */
+export const branchBoard = telling => ({
+  operations: moment =>
+    namesOf(moment).map(txn => {
+      const tx = new Transfer(moment, txn);
+      const title = moment.i18n.t('board.money.title', {txn});
+      return {key: txn, title, client: tx.open?.client, serial: tx.open?.serial, ...telling.phases(tx)};
+    }),
+
+  board(moment, followed) {
+    const tx = new Transfer(moment, followed?.key ?? Object.keys(tableOf(moment))[0] ?? namesOf(moment).at(-1) ?? '');
+    const mail = mailOf(moment).filter(m => m.fields.txn === tx.txn);
+    const rounds = telling.rounds(tx, mail);
+    const latest = rounds.findLastIndex(({out}) => Object.keys(out).length);
+    const spans = moment.members.flatMap(id => {
+      const own = id === tx.coordinator ? [] : telling.spans(tx, id, rounds, tx.change(id, mail));
+      return untilNow(moment, id, own, rounds, 2 * Math.max(0, latest) + 1.9);
+    });
+    return {
+      kind: 'lanes',
+      columns: [{key: 'account', title: tx.t('column')}],
+      rows: moment.members.map(id => ({
+        id,
+        ...headOf(tx, id),
+        cells: Object.fromEntries(id === tx.coordinator ? [] : [['account', telling.cell(tx, id)]]),
+      })),
+      remark: telling.remark(tx),
+      lanes: {txn: tx.txn, rounds, spans, present: followed && tx.open ? latest : -1, roundEm: 1.8},
+    };
+  },
+});
+
+/** What lasts ends at the present, or where a node that is down has last taken part. @param {Moment} moment @param {string} id
+ * @param {Omit<LaneSpan, 'id'>[]} spans @param {Round[]} rounds @param {number} now @returns {LaneSpan[]} */
+function untilNow({view, i18n}, id, spans, rounds, now) {
+  if (view.nodes[id].status !== 'crashed') return spans.map(span => ({...span, id, to: Math.min(span.to, now)}));
+  const hasActed = (/** @type {Round['out']} */ {[id]: mark}) => mark && !(mark.sign === 'to' && mark.fate);
+  const last = rounds.flatMap(({out, back}) => [out, back]).findLastIndex(hasActed);
+  const from = last < 0 ? 0 : last + 0.3;
+  return [
+    ...spans.map(span => ({...span, id, to: Math.min(span.to, from)})),
+    {id, look: 'down', from, to: now, text: i18n.t('stage.status.crashed')},
+  ];
+}
+
+/** While a node is down, that takes the place of its title. @param {Transfer} tx @param {string} id */
+function headOf(tx, id) {
+  const {i18n, up} = tx.moment;
+  const [name] = tx.account(id);
+  const key = id === tx.coordinator ? 'role.coordinator' : `board.money.${name === 'book' ? name : 'account'}`;
+  const title = i18n.t(key, {name: name ?? ''});
+  const refusing = tx.moment.state(id).refusing ? tx.t('refusing') : undefined;
+  return {title, brief: title, sub: up.includes(id) ? refusing : title};
+}

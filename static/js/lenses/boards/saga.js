@@ -1,0 +1,92 @@
+/** The board of a saga: its steps and their compensations, and the balances that everybody can see in between. */
+
+import {branchBoard} from './branches.js';
+import {marksOf} from './mail.js';
+
+/** @import {Transfer} from './branches.js' */
+/** @import {Letter} from './mail.js' */
+/** @import {BoardCell, LaneMark, Round} from './types.js' */
+
+/** @type {Record<string, Pick<BoardCell, 'look'|'colour'>>} */
+const LOOKS = {
+  open: {look: 'dashed', colour: 'era-3'},
+  done: {look: 'solid', colour: 'era-1'},
+  kept: {look: 'doomed'},
+  compensated: {look: 'solid', colour: 'era-0'},
+  refused: {look: 'hollow'},
+};
+/** The states of a step that has been carried out. */
+const TAKEN = ['done', 'kept', 'compensated'];
+
+/** @param {Transfer} tx @param {string} id @returns {string} */
+const statusOf = ({moment, txn}, id) => moment.state(id).steps?.[txn]?.status ?? '';
+/** @param {Transfer} tx @param {...string} statuses */
+const count = (tx, ...statuses) => tx.participants.filter(id => statuses.includes(statusOf(tx, id))).length;
+/** @param {Transfer} tx */
+const isRunning = ({open}) => Boolean(open) && open?.phase !== 'releasing';
+/** @param {Transfer} tx */
+const hasFailed = tx => (isRunning(tx) ? tx.open?.phase === 'backward' : count(tx, 'done') < tx.participants.length);
+
+/** A refusal for want of money says what the participant saw. @param {Transfer} tx @param {Letter} m @param {Letter[]} mail @returns {LaneMark} */
+function answerOf(tx, {src, fields}, mail) {
+  if (fields.ok) return {sign: 'yes'};
+  const [name = ''] = tx.account(src);
+  const amount = tx.moment.state(src).steps?.[tx.txn]?.before[name];
+  const isShort = name !== 'book' && amount + tx.change(src, mail) < 0;
+  return {sign: 'no', word: tx.t(isShort ? 'short' : 'status.refused', {amount})};
+}
+
+export default branchBoard({
+  rounds(tx, mail) {
+    const of = (/** @type {string} */ type, /** @type {number|undefined} */ number) =>
+      mail.filter(m => m.type === type && m.fields.number === number);
+    /** @type {(key: string, asks: string, tells: string, number?: number) => Round} */
+    const round = (key, asks, tells, number) => ({
+      key: `${key} ${number}`,
+      title: tx.t(`round.${key}`, {number}),
+      out: marksOf(of(asks, number)),
+      back: marksOf(of(tells, number), m => (key === 'step' ? answerOf(tx, m, mail) : {sign: 'from'})),
+    });
+    const reached = hasFailed(tx) && tx.txn ? count(tx, ...TAKEN) + 1 : Infinity;
+    const undone = new Set(mail.filter(m => m.type === 'Compensate').map(m => m.fields.number));
+    return [
+      ...tx.participants.slice(0, reached).map((_, i) => round('step', 'Step', 'Stepped', i + 1)),
+      ...[...undone].map(number => round('undo', 'Compensate', 'Compensated', number)),
+      ...(mail.some(m => m.type === 'Release') ? [round('release', 'Release', 'Released')] : []),
+    ];
+  },
+
+  spans(tx, id, rounds, change) {
+    const [status, rank] = [statusOf(tx, id), tx.participants.indexOf(id)];
+    if (!TAKEN.includes(status)) return [];
+    const undone = rounds.findIndex(({key}) => key === `undo ${rank + 1}`);
+    const to = status === 'compensated' ? 2 * Math.max(undone, rank) : Infinity;
+    const text = change ? `${change < 0 ? '−' : '+'}${Math.abs(change)}` : '';
+    return [{look: isRunning(tx) || hasFailed(tx) ? 'locked' : 'done', from: 2 * rank, to, text}];
+  },
+
+  cell(tx, id) {
+    const [text, status] = [String(tx.account(id)[1] ?? ''), statusOf(tx, id)];
+    const {pending} = tx.moment.state(id);
+    if (pending) return {text, sub: tx.t('pending', {txn: pending}), ...LOOKS.open};
+    if (!status) return {text, look: 'hollow'};
+    return {text, sub: tx.t(`status.${status}`), ...LOOKS[status === 'done' && isRunning(tx) ? 'open' : status]};
+  },
+
+  remark(tx) {
+    const {A, B} = Object.assign({}, ...tx.participants.map(id => tx.moment.state(id).accounts));
+    const all = 2 * Number(tx.moment.lens.described.options?.balance);
+    return Math.abs(A + B - all) > 0 ? {text: tx.t('between', {sum: A + B, all})} : undefined;
+  },
+
+  phases(tx) {
+    const [have, of, failed] = [count(tx, ...TAKEN), tx.participants.length, hasFailed(tx)];
+    const left = count(tx, 'done', 'kept');
+    const steps = [
+      tx.t(failed ? 'step.failed' : 'step.forward', {have, of, number: have + 1}),
+      ...(failed && have ? [tx.t('step.backward', {have: have - left, of: have})] : []),
+      tx.t(`end.${!failed ? 'complete' : left && !isRunning(tx) ? 'half' : have ? 'undone' : 'nothing'}`),
+    ];
+    return isRunning(tx) ? {steps, at: steps.length - 2} : {steps, at: steps.length, failed};
+  },
+});
