@@ -1,4 +1,4 @@
-"""The lanes of 2PC and 3PC are true of their scenarios, with their termination and recovery."""
+"""Lanes are true of their scenarios, with termination, recovery, compensation and overtaking."""
 
 import json
 
@@ -9,12 +9,15 @@ from app.sim.scenario import open_scenario, shipped_files
 from tests.judge.test_boards import watch
 from tests.sweeping import sampled
 
-SCENARIOS = sorted(name for name, path in shipped_files().items() if path.parent.name in ("2pc", "3pc"))
+SERVICES = ("2pc", "3pc", "tcc", "saga", "snapshot", "ricart-agrawala")
+SCENARIOS = sorted(name for name, path in shipped_files().items() if path.parent.name in SERVICES)
+SAMPLE = [
+    *("40-dies-after-telling-one", "41-partition-with-quorums", "30-tcc-late-try"),
+    *("30-saga-dirty-read", "21-snapshot-no-order", "10-mutex-two"),
+]
 
 
-@pytest.mark.parametrize(
-    "name", sampled(SCENARIOS, ["40-dies-after-telling-one", "41-partition-with-quorums"])
-)
+@pytest.mark.parametrize("name", sampled(SCENARIOS, SAMPLE))
 def test_lanes_say_what_is_true(name):
     config = open_scenario(name).config
     run = json.loads(full_run(config))

@@ -7,6 +7,9 @@ import {tcc as situation} from './situations/compensation.js';
 /** What came of a reservation. @type {Record<string, import('../types.js').NodeSign['sign']>} */
 const OUTCOMES = {committed: 'done', 'rolled-back': 'back', suspended: 'undone'};
 
+/** @type {Record<string, {tag?: string, reply?: boolean}>} */
+const LOOKS = {Cancel: {tag: 'X'}, Finished: {reply: true}};
+
 /** @type {import('../types.js').MakeLens} */
 export default base => {
   const shared = compensationLens(
@@ -19,6 +22,6 @@ export default base => {
     ...shared,
     ...board,
     situation,
-    message: m => (m.type === 'Cancel' ? {...shared.message(m), tag: 'X'} : shared.message(m)),
+    message: m => ({...shared.message(m), ...LOOKS[m.type]}),
   };
 };

@@ -1,5 +1,7 @@
 /** What the lanes and phases of 2PC and 3PC claim. The first node coordinates. */
 
+import {fits, mailOf as allMail} from './mail.js';
+
 const REQUESTS = {
   prepare: 'Prepare',
   canCommit: 'CanCommit',
@@ -19,15 +21,7 @@ const SAVED = {
   aborted: 'abort',
 };
 
-/** All that was sent about a transaction, and how its way has ended. */
-function mailOf(events, txn) {
-  const ends = new Map(events.filter(({kind}) => kind === 'deliver' || kind === 'drop').map(e => [e.body[0], e.kind]));
-  return events
-    .filter(({kind, body}) => kind === 'send' && body[2].txn === txn)
-    .map(({seq, node, body: [dst, type, fields]}) => ({...fields, src: node, dst, type, end: ends.get(seq)}));
-}
-
-const fits = (mark, m) => m.end === {flying: undefined, lost: 'drop', arrived: 'deliver'}[mark.fate ?? 'arrived'];
+const mailOf = (events, txn) => allMail(events).filter(m => m.txn === txn);
 const logged = (s, txn, kind) => s.log.some(r => r.txn === txn && r.kind === kind);
 
 function isRoundTrue({title, out, back}, mail) {
@@ -97,6 +91,9 @@ export default function claims(frame) {
     'each mark is a message with that fate': board.lanes.rounds.every(round => isRoundTrue(round, mail)),
     'each request that has arrived is marked': Object.entries(REQUESTS).every(([title, type]) =>
       mail.every(m => m.type !== type || m.end !== 'deliver' || marked(title, m.dst)),
+    ),
+    'a tick is a yes, or a commit without a message': board.lanes.rounds.slice(1).every(({back}) =>
+      Object.values(back).every(mark => mark.sign !== 'yes' || mark.isAlone),
     ),
     'each lane ends in what is so': members.every(id => isLaneTrue(id, frame)),
     'each disk holds that': board.rows.every(row => isDiskTrue(row, frame)),

@@ -59,7 +59,7 @@ export default branchBoard({
     const [text, row] = [String(available), rowOf(tx, id)];
     const held = tx.t('reserved', {amount: reserved});
     if (reserved) return {text, sub: held, brief: `${text} (+${reserved})`, ...LOOKS.tried};
-    return row ? {text, sub: tx.t(`row.${row}`), ...LOOKS[row]} : {text, look: 'hollow'};
+    return row ? {text, sub: tx.t(row === 'tried' ? 'agreed' : `row.${row}`), ...LOOKS[row]} : {text, look: 'hollow'};
   },
 
   remark(tx) {

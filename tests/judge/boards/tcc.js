@@ -1,0 +1,54 @@
+/** What the lanes and phases of TCC claim. The first node coordinates. */
+
+import {isLineTrue, mailOf, numbersIn, who} from './mail.js';
+
+const ENDS = {confirmed: 'confirm', cancelled: 'cancel', 'empty rollback': 'empty-rollback', 'said yes': 'reserve'};
+
+function isPhaseTrue({key: txn, steps, at, failed}, {members: [coordinator, ...others], state}) {
+  const did = call => others.filter(id => state(id).statement[txn]?.includes(call)).length;
+  const empty = others.filter(id => state(id).fence[txn] === 'suspended').length;
+  const phase = state(coordinator).transactions[txn]?.phase;
+  const [done, of] = [steps[1].startsWith('Confirm') ? did('confirm') : did('cancel') + empty, others.length];
+  if (numbersIn(steps[0]) !== `${did('try')},${of}` || (/\d/.test(steps[1]) && numbersIn(steps[1]) !== `${done},${of}`)) return false;
+  if (phase) return steps[at].startsWith({trying: 'Try:', confirming: 'Confirm:', cancelling: 'Cancel:'}[phase]);
+  const end = did('confirm') === of ? 'Confirmed' : did('cancel') + empty === of ? 'Cancelled' : 'Unfinished';
+  return at === steps.length && steps.at(-1) === end && failed === (end !== 'Confirmed');
+}
+
+function isRowTrue({id, cells: {account: cell}}, {board: {lanes}, state, events}) {
+  const [{available, reserved} = {}] = Object.values(state(id).accounts);
+  if (available === undefined) return !cell?.text;
+  const bar = lanes.spans.find(span => span.id === id && span.look === 'locked');
+  if (Boolean(bar) !== Boolean(state(id).statement[lanes.txn]?.includes('try'))) return false;
+  if (bar && state(id).fence[lanes.txn] !== 'tried' && bar.to > 2) return false;
+  if (cell.text !== String(available)) return false;
+  return reserved ? cell.sub === `${reserved} reserved` : !cell.sub || who(events, lanes.txn, ENDS[cell.sub]).has(id);
+}
+
+export default function claims(frame) {
+  const {board, members, events, operations, state, view} = frame;
+  if (members.some(id => !state(id).fence)) return {};
+  const {txn, rounds, spans} = board.lanes;
+  const mail = mailOf(events).filter(m => m.txn === txn);
+  const of = (...types) => mail.filter(m => types.includes(m.type));
+  const [first, second, late] = rounds;
+  const isLate = m => late?.out[m.dst] && m.end === 'deliver';
+  const free = members.flatMap(id => Object.values(state(id).accounts)).find(one => one.reserved > 0)?.available;
+  return {
+    'each mark is a message with that fate':
+      isLineTrue(first.out, of('Try').map(m => (isLate(m) ? {...m, end: undefined} : m))) &&
+      isLineTrue(first.back, of('Tried')) &&
+      isLineTrue(second.out, of('Confirm', 'Cancel')) &&
+      isLineTrue(second.back, of('Finished')),
+    'a late Try has met a row, or reserved for ever': Object.entries(late?.out ?? {}).every(
+      ([id, {sign, word}]) => sign === 'from' || who(events, txn, word ? 'try-refused' : 'reserve').has(id),
+    ),
+    'the second call is named': of('Confirm', 'Cancel').every(m => m.type === second.title),
+    'each account has that': board.rows.every(row => isRowTrue(row, frame)),
+    'who is down has a bar': members.every(
+      id => spans.some(span => span.id === id && span.look === 'down') === (view.nodes[id].status === 'crashed'),
+    ),
+    'that much is free': numbersIn(board.remark?.text) === String(free ?? ''),
+    'each transfer has come so far': operations.every(one => isPhaseTrue(one, frame)),
+  };
+}
