@@ -272,7 +272,7 @@
  * @property {(state: Fields) => string[]} [watches] the paths that a client watches
  * @property {(state: Fields, here: Here) => Holding|null} [holding] what is drawn in its middle in place of the value
  * @property {(view: View) => import('./lenses/blocks.js').BlockTree} [tree] what is drawn in the middle of the ring: a tree of blocks
- * @property {(view: View) => Insider[]} [inside] who is in the critical section, which is drawn in the middle of the ring
+ * @property {(view: View) => Insider[]} [inside] who is in the critical section, on a plain board
  * @property {(state: Fields, data: any) => boolean} [hasForgotten] whether a node is about something else by now than when it counted a quorum
  * @property {(state: Fields, here: Here) => string} [waitsFor] the silent node without which this one can do nothing, or ''
  * @property {(state: Fields, here?: Here) => string} [tint] the colour of what it has decided or accepted, or of whom it votes for, as a token's name, or ''

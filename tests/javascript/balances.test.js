@@ -62,3 +62,13 @@ test('where only values are shown, a balance moves with the commit, too', () => 
   assert.deepEqual([value, locked, title], ['5000', '→ 4000', 'A 5000 → 4000']);
   assert.equal(lens.holding({accounts: {book: 0}}, {i18n}).title, 'ledger 0');
 });
+
+test('a lens without a board shows who is in the critical section', () => {
+  const own = {...baseLens('2pc', {}), inside: () => [{id: 'n2', era: 1, hue: 'vote'}]};
+  const view = {seq: 9, nodes: {n1: node({}), n2: node({})}, messages: {}, network: {cut: []}};
+  const {rows} = own.board(new Moment(view, own, 0, i18n, {range: () => []}), null);
+  assert.deepEqual(
+    rows.map(({cells}) => cells['critical section'].text),
+    ['–', '✓'],
+  );
+});

@@ -9,7 +9,6 @@ import paxos from '../../static/js/lenses/paxos.js';
 import zookeeper from '../../static/js/lenses/zookeeper.js';
 import {layout} from '../../static/js/figure/stage/layout.js';
 import {ClientFigure, NodeFigure} from '../../static/js/figure/stage/nodes.js';
-import {Section} from '../../static/js/figure/stage/section.js';
 
 const NAMES = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const PHONE = layout(390, 250, NAMES, ['c1'], {type: 13, alone: false});
@@ -116,24 +115,4 @@ test('in Paxos two proposals for the same decree have two colours, and a value k
   const [red, blue, seven] = ['red', 'blue', '7'].map(value => colour('Accept', {value}));
   assert.equal(new Set([red, blue, seven, colour('Prepare', {})]).size, 4);
   assert.equal(colour('Promise', {accepted: {value: 'blue'}}), blue);
-});
-
-test('who is in the critical section stands in the middle of the ring, and nobody else', () => {
-  const section = new Section(piece());
-  const place = id => section.figures.get(id).g;
-  const enter = (...ids) =>
-    section.draw(
-      WALL,
-      ids.map(id => ({id, era: 1})),
-    );
-  enter('n2');
-  assert.equal(section.root.getAttribute('class'), 'section taken');
-  assert.match(place('n2').style.transform, new RegExp(`^translate\\(${WALL.cx}px`));
-  for (const id of ['n1', 'n3']) assert.match(place(id).getAttribute('class'), /outside/);
-  enter('n1', 'n2');
-  assert.equal(section.root.getAttribute('class'), 'section crowded');
-  enter();
-  assert.equal(section.root.getAttribute('class'), 'section free');
-  section.draw(WALL, null);
-  assert.equal(section.root.getAttribute('class'), 'section none');
 });

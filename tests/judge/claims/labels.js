@@ -70,7 +70,6 @@ export const MIDDLE = {
   quorum: s => (s.store.x ?? Object.values(s.store).at(-1)).map(version => version.value).join(' | '),
   'proof-of-work': s => s.chain.at(-1).height,
   snapshot: s => s.balance,
-  'ricart-agrawala': s => s.number,
   zab: s => `→${s.vote?.leader}`,
   zookeeper: s => (s.role === 'looking' ? `→${s.vote?.leader}` : s.tree.znodes),
   hdfs: s => s.edits.at(-1)?.txid ?? 0,

@@ -86,7 +86,8 @@ function folded(rows) {
 /** The newest columns that fit, but the lit one in any case. @param {Board} board @param {{left: number, right: number}} span
  * @param {number} type @param {boolean} isTall @returns {{column: Column, x: number, width: number}[]} */
 function columnsOf(board, {left, right}, type, isTall) {
-  const room = board.kind === 'lanes' ? Math.min((5 + 3.8 * board.columns.length) * type, 0.6 * (right - left)) : right - left;
+  const room =
+    board.kind === 'lanes' ? Math.min((5 + 3.8 * board.columns.length) * type, 0.6 * (right - left)) : right - left;
   const all = board.columns.map(column => ({
     column,
     x: 0,

@@ -68,7 +68,10 @@ function measure({rounds, length}, {free, rows, type}) {
   const line = (/** @type {number} */ n) =>
     n < 0
       ? free.left
-      : Math.min(free.right, free.left + (length ? (n / length) * width : Math.floor(n / 2) * width + inset + (n % 2) * gap));
+      : Math.min(
+          free.right,
+          free.left + (length ? (n / length) * width : Math.floor(n / 2) * width + inset + (n % 2) * gap),
+        );
   return {
     width,
     radius,
@@ -223,12 +226,12 @@ function entriesOf({rounds, key}, type, i18n) {
       [key.recording, shape('rect', 'sample', 'lane-span recording', {x: -half, y: -half, width: type, height: type})],
     ];
   const marks = rounds.flatMap(({out, back}) => [...Object.values(out), ...Object.values(back)]);
-  return EXPLAINED.filter(([name]) => marks.some(one => USUAL.includes(name) || [one.sign, one.fate].some(is => is === name))).map(
-    ([name, mark]) => [
-      i18n.t(`stage.board.key.${name}`),
-      ['g', {class: `lane-mark ${mark.sign} ${mark.fate ?? ''}`, transform: `scale(${type / 22})`}, ...sign(mark, false)],
-    ],
-  );
+  return EXPLAINED.filter(([name]) =>
+    marks.some(one => USUAL.includes(name) || [one.sign, one.fate].some(is => is === name)),
+  ).map(([name, mark]) => [
+    i18n.t(`stage.board.key.${name}`),
+    ['g', {class: `lane-mark ${mark.sign} ${mark.fate ?? ''}`, transform: `scale(${type / 22})`}, ...sign(mark, false)],
+  ]);
 }
 
 /** As much of the key as fits: over lanes without rounds, else under the rows, beside the remark.

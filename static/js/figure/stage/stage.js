@@ -15,7 +15,6 @@ import {Messages} from './messages.js';
 import {clientModel, nodeModel, patienceOf, ringOf} from './model.js';
 import {ClientFigure, NodeFigure} from './nodes.js';
 import {QuorumArc} from './quorum.js';
-import {Section} from './section.js';
 import {Sides} from './sides.js';
 import {Tree} from './tree.js';
 import {Waits} from './waits.js';
@@ -46,7 +45,6 @@ export class Stage {
     this.board = new BoardFigure(this.svg, root, ctx);
     const arcs = svg('g', {}, this.svg);
     this.tree = new Tree(this.svg);
-    this.section = new Section(this.svg);
     this.links = new Links(this.svg);
     this.sides = new Sides(this.svg);
     this.waitsFor = new Waits(this.svg);
@@ -153,7 +151,6 @@ export class Stage {
     }
     this.waitsFor.draw(box, waiting);
     this.tree.draw(box, ctx.lens.tree?.(shown.view) ?? null);
-    this.section.draw(box, ctx.lens.inside?.(shown.view) ?? null);
     const network = networkAfter(shown.view.network, ctx.playhead.telling);
     this.links.draw(box, network, this.hovered);
     this.sides.draw(box, shown.view, network.groups, ctx);

@@ -125,7 +125,14 @@ export function operations(moment) {
   return transactionNames(moment).map(txn => {
     const tx = new Transaction(moment, txn);
     const {client, serial} = tx.records(tx.coordinator).find(r => r.client) ?? requestOf(tx);
-    return {key: txn, title: moment.i18n.t('board.money.title', {txn}), client, serial, about: {txn}, ...phasesOf(tx, t)};
+    return {
+      key: txn,
+      title: moment.i18n.t('board.money.title', {txn}),
+      client,
+      serial,
+      about: {txn},
+      ...phasesOf(tx, t),
+    };
   });
 }
 

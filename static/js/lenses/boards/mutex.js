@@ -38,7 +38,11 @@ export function operations(moment) {
   return requestsOf(moment).map(request => {
     const {id, number} = request;
     const {replies, inside} = moment.state(id);
-    const steps = [t('step.agree', {have: isOpen(request) ? replies.length : of, of}), t('step.inside'), t('step.left')];
+    const steps = [
+      t('step.agree', {have: isOpen(request) ? replies.length : of, of}),
+      t('step.inside'),
+      t('step.left'),
+    ];
     return {key: `${id} ${number}`, title: t('title', {id}), steps, at: !isOpen(request) ? 3 : inside ? 1 : 0};
   });
 }

@@ -1,6 +1,6 @@
 /**
  * The board of a lens that describes none. It is the one adapter for the questions by which lenses once drew into and
- * around a node: `centre`, `holding`, `apples`, `lines` and `votes`.
+ * around a node: `centre`, `holding`, `apples`, `lines`, `votes` and `inside`.
  */
 
 import {eraLook} from '../values.js';
@@ -51,5 +51,12 @@ function factsOf(moment, id) {
     ]);
   const votes = moment.up.includes(id) && lens.votes(s);
   if (votes) lines.push([i18n.t('stage.board.votes'), {text: votes.join(' ') || '–', look: 'none'}]);
+  const insiders = lens.inside?.(moment.view);
+  const insider = insiders?.find(one => one.id === id);
+  if (insiders)
+    lines.push([
+      i18n.t('stage.board.inside'),
+      insider ? {text: '✓', look: 'solid', colour: insider.hue} : {text: '–', look: 'none'},
+    ]);
   return value ? [['', {text: value, sub, look: 'hollow', colour: lens.tint?.(s, here)}], ...lines] : lines;
 }

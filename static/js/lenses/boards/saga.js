@@ -85,7 +85,9 @@ export default branchBoard({
     const steps = [
       tx.t(failed ? 'step.failed' : 'step.forward', {have, of, number: have + 1}),
       ...(failed && have ? [tx.t('step.backward', {have: have - left, of: have})] : []),
-      tx.t(`end.${!failed ? (isRunning(tx) ? 'open' : 'complete') : left && !isRunning(tx) ? 'half' : have ? 'undone' : 'nothing'}`),
+      tx.t(
+        `end.${!failed ? (isRunning(tx) ? 'open' : 'complete') : left && !isRunning(tx) ? 'half' : have ? 'undone' : 'nothing'}`,
+      ),
     ];
     return isRunning(tx) ? {steps, at: steps.length - 2} : {steps, at: steps.length, failed};
   },

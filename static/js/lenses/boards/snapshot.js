@@ -76,7 +76,9 @@ function rowOf(moment, id, number) {
     ...head,
     cells: {
       account: {text: String(record.balance), look: 'solid', colour},
-      way: record.open.length ? {text, sub: t('so-far'), look: 'dashed', colour} : {text, sub: from, look: 'solid', colour},
+      way: record.open.length
+        ? {text, sub: t('so-far'), look: 'dashed', colour}
+        : {text, sub: from, look: 'solid', colour},
     },
   };
 }

@@ -76,6 +76,8 @@ export default branchBoard({
       phase === 'trying' ? tx.t('call.trying') : tx.t(`step.${phase}`, {have, of}),
       tx.t(`end.${isMixed ? 'mixed' : phase}`),
     ];
-    return tx.open ? {steps, at: phase === 'trying' ? 0 : 1} : {steps, at: 3, failed: isMixed || phase !== 'confirming'};
+    return tx.open
+      ? {steps, at: phase === 'trying' ? 0 : 1}
+      : {steps, at: 3, failed: isMixed || phase !== 'confirming'};
   },
 });
