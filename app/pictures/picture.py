@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from functools import cache
 from pathlib import Path
@@ -56,6 +56,8 @@ class Moment(NamedTuple):
     """In virtual microseconds, where messages have gone on since that event."""
     plain: bool = False
     """Whether only values are shown, as in the first lessons."""
+    hide: Sequence[str] = ()
+    """The parts of the figure that a lesson has not brought in yet."""
 
 
 class Drawing(NamedTuple):
@@ -118,6 +120,7 @@ def _drawing(moment: Moment, lang: Lang, size: Size, sizes: dict[str, str]) -> D
         "time": moment.time,
         "service": moment.service,
         "plain": moment.plain,
+        "hide": moment.hide,
         "lang": lang,
         "texts": picture_texts(lang, [moment.service]),
         "width": size.width,

@@ -190,7 +190,8 @@
  *   solution: {when: string|null, after: string|null, do: string[]}[], paused: boolean}} Challenge */
 /** @typedef {{id: string, start: {seq: number, time: number}, end: {seq: number, time: number}, speed: number, freeze: boolean, plain: boolean, letters: string[]|null,
  *   do: string[], focus: [string, string[]][], show: string[], panel: string|null, caption: Said, after: Said,
- *   notes: {en: string, zh: string}, predict: Predict|null, challenge: Challenge|null}} Step */
+ *   notes: {en: string, zh: string}, predict: Predict|null, challenge: Challenge|null, hide: string[], beats: Beat[]}} Step */
+/** From `start` on, these words are said. @typedef {Pick<Step, 'start'|'focus'|'hide'|'caption'>} Beat */
 
 /** @typedef {{text: string, section: string, rule: string, data: Fields}} Reason */
 
@@ -361,6 +362,7 @@
  * @property {import('./room/layers.js').Layers} layers
  * @property {ReturnType<typeof import('./room/views/menu-dialogs.js').makeDialogs>} dialogs
  * @property {Journey} journey
+ * @property {string[]} [hiddenParts] of the figure, which a lesson has not brought in yet
  * @property {boolean} [hasOwnWords] whether the page itself says what the picture shows, so that the stage has no caption
  * @property {boolean} [prompt] whether the caption changes with the picture, which waits until it has been read
  * @property {import('./core/story.js').Story} [story] how this viewer is told it; only in a room

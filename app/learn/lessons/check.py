@@ -77,6 +77,9 @@ def _step_texts(lesson: Lesson, lang: Lang, id: str) -> Iterator[Refused]:
         if bool(getattr(step, name)) != bool(getattr(texts, name)):
             code = "lesson-no-words" if getattr(step, name) else "lesson-no-such"
             yield refusal_at(file, name, Refused(code, name=name), id)
+    if len(texts.beats) != len(step.beat):
+        what = Refused("lesson-beats", count=len(texts.beats), wanted=len(step.beat))
+        yield refusal_at(file, "beats", what, id)
     if step.predict and texts.predict:
         endpoints = [*lesson.config.nodes, *lesson.config.clients]
         for choice in step.predict.choices:
@@ -150,6 +153,7 @@ def check_run(run: Run) -> Iterator[Refused]:
         yield from _prediction(file, span)
         yield from _still(run, span)
         yield from _pace(run, span)
+        yield from _beats(file, span)
         yield from _challenge(file, run, span)
     if set(run.broken_laws) != set(run.lesson.about.breaks):
         broken = ", ".join(run.broken_laws) or "–"
@@ -162,6 +166,11 @@ def _prediction(file: Path, span: Span) -> Iterator[Refused]:
     if span.truths and len(true) != 1:
         what = Refused("lesson-truth", true=", ".join(true) or "–", choices=", ".join(span.truths))
         yield refusal_at(file, "predict.choices", what, span.step.id)
+
+
+def _beats(file: Path, span: Span) -> Iterator[Refused]:
+    if len(span.beats) < len(span.step.beat):
+        yield refusal_at(file, f"beat.{len(span.beats) + 1}.when", Refused("lesson-beat-never"), span.step.id)
 
 
 def _still(run: Run, span: Span) -> Iterator[Refused]:

@@ -120,7 +120,7 @@ def _step(lesson: Lesson, span: Span) -> dict[str, Any]:
         "plain": lesson.about.plain,
         "letters": known_messages(lesson, step),
         "do": step.do,
-        "focus": [[*resolve_reference(ref, lesson.config)] for ref in step.focus],
+        "focus": _objects(lesson, step.focus),
         "show": step.show or lesson.config.services[:1],
         "panel": step.panel,
         "caption": _text_in_pieces(lesson, texts, "caption"),
@@ -128,7 +128,38 @@ def _step(lesson: Lesson, span: Span) -> dict[str, Any]:
         "notes": {lang: spoken_text(texts[lang].notes) for lang in LANGS},
         "predict": _predict(lesson, span, texts),
         "challenge": _challenge(lesson, step.challenge, texts),
+        "hide": hidden_in(lesson, step),
+        "beats": _beats(lesson, span, texts),
     }
+
+
+def hidden_in(lesson: Lesson, step: Step) -> list[str]:
+    """Return the parts of the figure that are hidden when the step begins."""
+    steps = lesson.about.step
+    said = [it.hide for earlier in steps[: steps.index(step)] for it in (earlier, *earlier.beat)]
+    return next((hide for hide in reversed([*said, step.hide]) if hide is not None), [])
+
+
+def _beats(lesson: Lesson, span: Span, texts: dict[Lang, StepTexts]) -> list[dict[str, Any]]:
+    """Return the step's beats. Each keeps the focus and the hidden parts that it does not change."""
+    found = []
+    focus, hide = span.step.focus, hidden_in(lesson, span.step)
+    for number, (beat, start) in enumerate(zip(span.step.beat, span.beats, strict=False), start=1):
+        focus = focus if beat.focus is None else beat.focus
+        hide = hide if beat.hide is None else beat.hide
+        found.append(
+            {
+                "start": {"seq": start.seq, "time": start.time},
+                "focus": _objects(lesson, focus),
+                "hide": hide,
+                "caption": _text_in_pieces(lesson, texts, f"beats.{number}"),
+            }
+        )
+    return found
+
+
+def _objects(lesson: Lesson, refs: list[str]) -> list[list[Any]]:
+    return [[*resolve_reference(ref, lesson.config)] for ref in refs]
 
 
 def _text_in_pieces(lesson: Lesson, texts: dict[Lang, StepTexts], key: str) -> dict[str, Any]:

@@ -47,6 +47,7 @@ PANELS = (
     "node", "logs", "messages", "code", "laws", "events", "history", "cost", "znodes", "shell", "journey",
     "lamport", "vector", "map",
 )  # fmt: skip
+HIDEABLE = ("board", "phases", "clients", "timers", "roles")
 CLUSTER = (
     "protocol", "protocols", "nodes", "clients", "seed", "speed", "options", "mutant", "client", "network",
     "disk", "initial",
@@ -94,6 +95,19 @@ def _one_or_more(step: Any) -> Any:
     return step | {"do": [step["do"]]} if isinstance(step, dict) and isinstance(step.get("do"), str) else step
 
 
+class Beat(Strict):
+    """A moment inside a step from which other words are said, and something else may stand out."""
+
+    when: str
+    focus: list[str] | None = Field(default=None, max_length=12)
+    hide: list[str] | None = None
+
+    @field_validator("focus", "hide", mode="before")
+    @classmethod
+    def _list(cls, value: Any) -> Any:
+        return [value] if isinstance(value, str) else value
+
+
 class Step(Strict):
     """One step: what is done, what is waited for, and where to look meanwhile."""
 
@@ -108,8 +122,11 @@ class Step(Strict):
     predict: Predict | None = None
     challenge: Challenge | None = None
     rule: list[GeneralRule] = Field(default_factory=list, max_length=10)
+    hide: list[str] | None = None
+    """The parts of the figure that are not shown. Without it, those that were hidden before."""
+    beat: list[Beat] = Field(default_factory=list, max_length=6)
 
-    @field_validator("do", "focus", "show", mode="before")
+    @field_validator("do", "focus", "show", "hide", mode="before")
     @classmethod
     def _list(cls, value: Any) -> Any:
         return [value] if isinstance(value, str) else value
@@ -255,15 +272,28 @@ def _check_step(file: Path, step: Step, config: ClusterConfig, check: Check, fou
     with found.collect_at(file, "panel", step.id):
         if step.panel is not None:
             find(step.panel, PANELS, "lesson-panel")
-    with found.collect_at(file, "focus", step.id):
-        for ref in step.focus:
-            resolve_reference(ref, config)
+    _check_direction(file, step, config, check, found)
     if step.predict:
         for choice, condition in step.predict.choices.items():
             with found.collect_at(file, f"predict.choices.{choice}", step.id):
                 check(condition)
     if step.challenge:
         _check_challenge(file, step, config, check, found)
+
+
+def _check_direction(file: Path, step: Step, config: ClusterConfig, check: Check, found: Mistakes) -> None:
+    beats = {f"beat.{number}.": beat for number, beat in enumerate(step.beat, start=1)}
+    directed: dict[str, Step | Beat] = {"": step, **beats}
+    for prefix, it in directed.items():
+        with found.collect_at(file, f"{prefix}focus", step.id):
+            for ref in it.focus or ():
+                resolve_reference(ref, config)
+        with found.collect_at(file, f"{prefix}hide", step.id):
+            for part in it.hide or ():
+                find(part, HIDEABLE, "lesson-hide")
+    for prefix, beat in beats.items():
+        with found.collect_at(file, f"{prefix}when", step.id):
+            check(beat.when)
 
 
 def _check_challenge(file: Path, step: Step, config: ClusterConfig, check: Check, found: Mistakes) -> None:

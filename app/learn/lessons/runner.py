@@ -7,6 +7,7 @@ computed once; nobody who watches waits for it.
 from __future__ import annotations
 
 import time
+from collections.abc import Iterator
 from dataclasses import dataclass, field
 from functools import cached_property
 from math import inf
@@ -50,6 +51,8 @@ class Span:
     end: Moment
     truths: dict[str, bool] = field(default_factory=dict)
     """Of its prediction's choices, which came true."""
+    beats: list[Moment] = field(default_factory=list)
+    """Where its beats begin. Those whose condition did not come true in time are missing."""
 
     @property
     def answer(self) -> str:
@@ -108,19 +111,23 @@ class _Runner:
         with add_place_to_refusals(self.file, "do", step.id):
             for text in step.do:
                 self.counts.add(self.line.execute(text))
+        beats: list[Moment] = []
         with add_place_to_refusals(self.file, "until", step.id):
-            if step.until is not None:
-                self._wait(step.until)
+            for moment in self._wait(step.until) if step.until is not None else ():
+                coming = step.beat[len(beats) :]
+                if coming and holds(coming[0].when, self.line.sim.cluster, self.counts):
+                    beats.append(moment)
         truths = {}
         if step.predict:
             for choice, condition in step.predict.choices.items():
                 truths[choice] = holds(condition, self.line.sim.cluster, self.counts)
-        return Span(step, start, self._current_moment(), truths)
+        return Span(step, start, self._current_moment(), truths, beats)
 
     def _current_moment(self) -> Moment:
         return Moment(self.line.head, self.line.time)
 
-    def _wait(self, condition: str) -> None:
+    def _wait(self, condition: str) -> Iterator[Moment]:
+        """Run until the condition holds, and yield each moment on the way."""
         sim, begun = self.line.sim, self.line.time
         if holds(condition, sim.cluster, self.counts):
             raise Refused("lesson-at-once")
@@ -131,6 +138,7 @@ class _Runner:
                 seen = str(what_is_there(Expectation(that=condition), sim.cluster, self.counts))
                 raise Refused("lesson-never", time=waited, events=self.line.head, seen=seen)
             self.counts.add(made)
+            yield self._current_moment()
 
 
 @dataclass(frozen=True)

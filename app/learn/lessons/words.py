@@ -13,16 +13,19 @@ from app.sim.errors import Refused, find
 from protocols.registry import protocol_of, with_clients
 
 Part = str | tuple[str, str, list[str]]
-"""Plain words, or words, their kind (`node` `client` `link` `message` `era` `strong`) and what they name."""
+"""Plain words, or words, their kind (`node` `client` `link` `message` `era` `board` `strong`) and what they
+name."""
 
 BOUND = re.compile(r"\[([^\]\n]+)\]\(([^()\[\]\n]+)\)|\*\*([^*\n]+)\*\*")
+ON_BOARD = re.compile(r"column \S.*|phase [1-9]|commit line|remark|note (\S+)|(\S+) at \S.*")
+"""What a board shows. The groups are the node whose row it is in."""
 LEFT = re.compile(r"\]\(|\*\*|\[[^\]\n]*$")
 """What is left of markup that was begun and not finished."""
 LATIN = 0.53
 """How wide a Latin letter is beside a Chinese character, on average."""
 WIDEST = {
     "title": 26, "summary": 120, "caption": 84, "after": 84, "question": 84, "choices": 46, "reveal": 150,
-    "why": 110, "task": 110, "hints": 110, "done": 110, "dare": 40, "notes": 700,
+    "why": 110, "task": 110, "hints": 110, "done": 110, "dare": 40, "notes": 700, "beats": 84,
 }  # fmt: skip
 """In Chinese characters. A caption of so many is four lines on a projector of 1024 by 768."""
 
@@ -52,11 +55,13 @@ class StepTexts(Strict):
     notes: str = ""
     predict: PredictTexts | None = None
     challenge: ChallengeTexts | None = None
+    beats: list[str] = Field(default_factory=list)
 
     def by_key(self) -> dict[str, str]:
         """Return every text by its key. The last part of a key, or the one before it, determines how wide the
         text may be."""
         found = {"caption": self.caption, "after": self.after, "notes": self.notes}
+        found |= {f"beats.{i}": text for i, text in enumerate(self.beats, start=1)}
         if self.predict:
             found |= {"predict.question": self.predict.question, "predict.reveal": self.predict.reveal}
             found |= {f"predict.choices.{k}": v for k, v in self.predict.choices.items()}
@@ -95,6 +100,10 @@ def _kind(name: str, config: ClusterConfig) -> str:
         return "link"
     if re.fullmatch(r"era \d{1,6}", name):
         return "era"
+    if on_board := ON_BOARD.fullmatch(name):
+        if row := on_board[1] or on_board[2]:
+            find(row, config.nodes, "unknown-node")
+        return "board"
     messages = [m.__name__ for s in with_clients(config.services) for m in protocol_of(s).actor.messages]
     find(name, [*config.nodes, *config.clients, *messages], "lesson-bound")
     return "message"

@@ -89,7 +89,7 @@ def draw_lesson(lessons: Lessons, name: str, lang: Lang, place: Place) -> bytes:
     """Draw what a lesson's page shows until its scripts have loaded. Raises Refused."""
     about = run_of_lesson(lessons.folder, name, lessons.brought).lesson.about
     it = _of_lesson(lessons, name, about.step[0].id)
-    moment = it.moment._replace(plain=about.plain)
+    moment = it.moment._replace(plain=about.plain, hide=about.step[0].hide or ())
     stage = STAGES[place]._replace(part=it.part)
     return EXACT.sub(r"\1", drawing(moment, lang, *stage).svg).encode()
 

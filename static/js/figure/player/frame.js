@@ -89,9 +89,7 @@ export class Frame {
     } = this;
     if (this.line === line) return;
     this.line = line;
-    ctx.spotlight.aim(line.focus);
-    ctx.stages.root.classList.toggle('on-board', line.panel === 'logs');
-    ctx.playhead.changed({size: true});
+    ctx.spotlight.aim({focus: line.focus, prefersBoard: line.panel === 'logs'});
     if (line.show.length && line.show.join() !== ctx.showing.names.join()) this.put(line.show);
   }
 

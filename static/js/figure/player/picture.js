@@ -29,7 +29,7 @@ export function drawingOf({ctx, picture}) {
   for (const {stage} of ctx.stages.parts) {
     const box = stage.root.getBoundingClientRect();
     const g = svg('g', {transform: `translate(${box.left - left} ${box.top - top})`}, root);
-    if (ctx.spotlight.shown) g.dataset.spot = '';
+    if (stage.root.closest('[data-spot]')) g.dataset.spot = '';
     g.append(copyInMotion(/** @type {Element} */ (stage.root.querySelector('.stage-svg'))));
     drawMessages(stage.messages, g);
   }

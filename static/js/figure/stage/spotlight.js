@@ -1,22 +1,64 @@
-/** What a step is about stands out on the stage: the rest is dimmed. Words that are pointed at go before. */
+/** What a step is about stands out on the stage: the rest is dimmed or hidden. Words that are pointed at go before. */
 
 /** @typedef {[kind: string, names: string[]][]} Objects */
+/**
+ * @typedef {object} Direction
+ * @property {Objects} focus
+ * @property {Objects} [named] by the words that are said: never dimmed, and outlined if they are on the board
+ * @property {string[]} [hide] parts of the figure
+ * @property {boolean} [prefersBoard] where there is room for only one part
+ */
+
+/** @param {Objects} objects @param {string} wanted */
+const namesOf = (objects, wanted) => objects.flatMap(([kind, names]) => (kind === wanted ? names : []));
+
+/** @param {string} link */
+const ends = link => link.split('->').map(end => end.trim());
 
 /** The nodes and clients that these objects are or connect. @param {Objects} objects */
-export const endpointsOf = objects =>
-  new Set(
-    objects.flatMap(([kind, names]) =>
-      kind === 'node' || kind === 'client' ? names : kind === 'link' ? names.flatMap(ends) : [],
-    ),
-  );
+const endpointsOf = objects => [
+  ...namesOf(objects, 'node'),
+  ...namesOf(objects, 'client'),
+  ...namesOf(objects, 'link').flatMap(ends),
+];
 
-/** Those stand out in a picture; none: all look as always. @param {Element} root @param {Set<string>} lit */
-export function light(root, lit) {
-  root.toggleAttribute('data-spot', lit.size > 0);
-  for (const el of root.querySelectorAll('[data-node], [data-label-of]')) {
-    const {node, labelOf} = /** @type {any} */ (el).dataset;
-    el.toggleAttribute('data-lit', lit.has(node ?? labelOf));
-  }
+/** @param {Objects} objects @param {import('../../types.js').View|null} view */
+function messagesOf(objects, view) {
+  const [types, links] = [namesOf(objects, 'message'), namesOf(objects, 'link').map(link => `${ends(link)}`)];
+  return Object.values(view?.messages ?? {}).filter(m => types.includes(m.type) || links.includes(`${m.src},${m.dst}`));
+}
+
+/** Of the shapes that an author's name for a part of the board means. @param {string} name */
+export function selectorOf(name) {
+  const [, first, rest = ''] = name.match(/^(\S+) ?(.*)$/) ?? [];
+  const column = (/** @type {string} */ it) => `.column:is([data-key=${quoted(it)}], [data-title=${quoted(it)}])`;
+  if (first === 'column') return `${column(rest)} > .band`;
+  if (first === 'phase') return `.phases > .phase:nth-child(${Number(rest) + 1})`;
+  if (first === 'note') return `:is(.board-note, .board-timer)[data-label-of=${quoted(rest)}]`;
+  if (name === 'commit line') return '.board-line';
+  if (name === 'remark') return '.board-remark';
+  return `${column(rest.slice('at '.length))} .board-cell[data-label-of=${quoted(first)}]:not([data-gone])`;
+}
+
+/** @param {string} text */
+const quoted = text => `"${CSS.escape(text)}"`;
+
+/** Dims and outlines in a picture. Without a node or client in focus, nothing is dimmed.
+ * @param {Element} root @param {Direction} direction @param {import('../../types.js').View|null} view */
+export function light(root, {focus, named = []}, view) {
+  const all = [...focus, ...named];
+  const onBoard = namesOf(all, 'board');
+  const lit = new Set([
+    ...endpointsOf(all),
+    ...messagesOf(all, view).flatMap(m => [m.src, m.dst]),
+    ...onBoard.flatMap(name => name.split(' ')),
+  ]);
+  root.toggleAttribute('data-spot', endpointsOf(focus).length > 0);
+  for (const el of root.querySelectorAll('[data-node], [data-label-of]'))
+    el.toggleAttribute('data-lit', lit.has(el.getAttribute('data-node') ?? el.getAttribute('data-label-of') ?? ''));
+  const outlined = new Set(onBoard.length ? root.querySelectorAll(onBoard.map(selectorOf).join()) : []);
+  for (const el of [...root.querySelectorAll('[data-outlined]'), ...outlined])
+    el.toggleAttribute('data-outlined', outlined.has(el));
 }
 
 export class Spotlight {
@@ -25,18 +67,22 @@ export class Spotlight {
     this.ctx = ctx;
     this.root = root;
     this.everyFrame = true;
-    /** @type {Objects} */ this.focus = [];
+    /** @type {Direction} */ this.direction = {focus: []};
     /** @type {Objects|null} */ this.pointed = null;
-    this.shown = '';
-    /** Those that were lit or dimmed: a board's cells come and go. @type {Element[]} */ this.figures = [];
+    /** Whether the last picture had anything dimmed or outlined. */
+    this.isUsed = false;
     this.linked = false;
   }
 
-  /** @param {Objects} objects */
-  aim(objects) {
-    this.focus = objects;
+  /** @param {Direction} direction */
+  aim(direction) {
+    if (JSON.stringify(direction) === JSON.stringify(this.direction)) return;
+    this.direction = direction;
     this.pointed = null;
-    this.ctx.playhead.changed({hover: true});
+    const {focus, named = [], prefersBoard = false} = direction;
+    this.root.classList.toggle('on-board', prefersBoard || namesOf([...focus, ...named], 'board').length > 0);
+    this.ctx.hiddenParts = direction.hide;
+    this.ctx.playhead.changed({hover: true, size: true});
   }
 
   /** @param {Objects|null} objects */
@@ -46,34 +92,20 @@ export class Spotlight {
   }
 
   /** @param {import('../../types.js').Shown} shown */
-  draw(shown) {
-    const objects = this.pointed ?? this.focus;
-    const types = new Set(objects.flatMap(([kind, names]) => (kind === 'message' ? names : [])));
-    const links = objects.flatMap(([kind, names]) => (kind === 'link' ? names : []));
-    this.light(endpointsOf(objects));
-    const flying = Object.values(shown.view?.messages ?? {});
-    const found = flying
-      .filter(m => types.has(m.type) || links.some(link => ends(link)[0] === m.src && ends(link)[1] === m.dst))
-      .map(m => m.id);
-    this.ctx.journey.pointed = this.pointed && (types.size || links.length) ? new Set(found) : null;
-    const [src, dst] = this.pointed && links.length ? ends(links[0]) : ['', ''];
-    if (this.pointed || this.linked)
+  draw({view}) {
+    const {pointed} = this;
+    const direction = pointed ? {focus: pointed} : this.direction;
+    const isUsed = direction.focus.length > 0 || namesOf(direction.named ?? [], 'board').length > 0;
+    if (isUsed || this.isUsed) light(this.root, direction, view);
+    this.isUsed = isUsed;
+    const links = namesOf(pointed ?? [], 'link');
+    const found = messagesOf(direction.focus, view).map(m => m.id);
+    const asksForMessages = links.length > 0 || namesOf(pointed ?? [], 'message').length > 0;
+    const isAboutMessages = namesOf(direction.focus, 'message').length > 0 && found.length > 0;
+    this.ctx.journey.pointed = asksForMessages || isAboutMessages ? new Set(found) : null;
+    const [src, dst] = links.length ? ends(links[0]) : ['', ''];
+    if (pointed || this.linked)
       for (const {stage} of this.ctx.stages?.parts ?? []) stage.hovered = src && dst ? {src, dst} : null;
     this.linked = Boolean(src);
   }
-
-  /** Which endpoints stand out; none: all look as always. @param {Set<string>} lit */
-  light(lit) {
-    const key = [...lit].join();
-    const figures = this.root.querySelectorAll('[data-node], [data-label-of]');
-    if (key === this.shown && (!key || [...figures].every((el, i) => el === this.figures[i]))) return;
-    this.shown = key;
-    this.figures = [...figures];
-    light(this.root, lit);
-  }
-}
-
-/** @param {string} link */
-function ends(link) {
-  return link.split('->').map(end => end.trim());
 }

@@ -62,6 +62,8 @@ export class Stage {
     /** @type {import('../board/parts.js').Parts} */ this.parts = {ring: null, board: null, canSwap: false};
     /** Which part somebody has chosen to see, where there is room for only one. */
     this.part = '';
+    /** How far the whole stage is moved to the right and down, in px. */
+    this.shift = [0, 0];
     this.swap = h('button', {class: 'stage-swap', type: 'button', onclick: () => this.showOther()}, [icon('pair')]);
     root.append(this.swap);
     this.names = '';
@@ -186,6 +188,7 @@ export class Stage {
     const other = this.ctx.i18n.t(`stage.board.show.${this.parts.ring ? 'board' : 'ring'}`);
     set(this.swap, {'aria-label': other, title: other});
     this.svg.classList.toggle('board-alone', !this.parts.ring);
+    this.hideParts(w);
     const cast = [...Object.keys(this.box.nodes), ...Object.keys(this.box.clients)];
     if (names !== this.names) this.names = names;
     if (cast.join() !== [...this.figures.keys()].join()) this.cast(view, cast);
@@ -210,11 +213,23 @@ export class Stage {
     const type = Math.round(Math.max(number('type') || 16, Math.min(w / 86, (height - top) / 27)));
     const rows = this.ctx.lens.board && !bare ? nodes.length : 0;
     const kind = (this.shown && this.board.read(this.shown)?.board.kind) ?? '';
-    this.parts = divide({w, h: height, top, type}, rows, this.part || asked('part'), kind === 'replicas');
+    const part = this.ctx.hiddenParts?.includes('board') ? 'ring' : this.part || asked('part');
+    this.parts = divide({w, h: height, top, type}, rows, part, kind === 'replicas');
     const {ring, board, gutter} = this.parts;
     if (board && gutter) return columnLayout(board, gutter, nodes, clients, type, kind);
     const options = {scale: number('scale') || 1, top, bare, type, alone: !board};
     return layout(ring?.w ?? w, ring?.h ?? height, nodes, clients, options);
+  }
+
+  /** While a lesson hides the board, the ring keeps its size and stands in the middle. @param {number} w */
+  hideParts(w) {
+    const {hiddenParts = []} = this.ctx;
+    const {ring, board} = this.parts;
+    const isAlone = ring && board && hiddenParts.includes('board');
+    this.shift = isAlone ? [(w - ring.w) / 2, (board.bottom - ring.h) / 2].map(Math.round) : [0, 0];
+    this.root.style.translate = isAlone ? this.shift.map(px => `${px}px`).join(' ') : '';
+    set(this.svg, {'data-hidden': hiddenParts.join(' ')});
+    if (hiddenParts.includes('board')) hide(this.swap, true);
   }
 
   /** Where only one part has room, the other takes its place. */

@@ -61,20 +61,15 @@ export class Card {
     const {player, t} = this;
     const {step, phase} = player;
     const asked = phase === 'ask';
-    const after = phase === 'done' && step.after[this.lang].length > 0;
     const answered = phase === 'done' && step.predict ? this.answered() : nothing;
     render(
       html`
       <div class="l-words" aria-live="polite" aria-atomic="true">
-        ${
-          asked && step.predict
-            ? html`<p class="l-kind">${t('lesson.predict')}</p><p class="l-caption">${this.words(step.predict.question)}</p>`
-            : html`<p class="l-caption">${this.words(after ? step.after : step.caption)}</p>`
-        }
+        <div>${asked ? html`<p class="l-kind">${t('lesson.predict')}</p>` : nothing}<p class="l-caption">${this.words(player.words)}</p></div>
         ${answered}
       </div>
       ${phase === 'playing' ? nothing : this.needed.draw(player.at)}
-      ${asked ? (this.isGuess ? this.guess() : this.question()) : nothing}
+      ${asked ? html`<div class="l-asked">${this.isGuess ? this.guess() : this.question()}</div>` : nothing}
       ${phase === 'done' && step.challenge ? this.challenge() : nothing}
       ${phase === 'done' && player.isLast ? this.furtherLinks() : nothing}
       ${this.problem ? html`<p class="l-problem" role="alert">${this.problem}</p>` : nothing}

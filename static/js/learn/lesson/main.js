@@ -72,8 +72,6 @@ class LessonPage {
       this.card?.draw();
       if (at !== player.step) {
         at = player.step;
-        byId('stage').classList.toggle('on-board', at.panel === 'logs');
-        world.playhead.changed({size: true});
         journey.follow(at.panel === 'journey' ? latestCall(world.store, at.end.seq) : 0);
         world.selection.set({node: (at.panel === 'node' && at.focus.find(([kind]) => kind === 'node')?.[1][0]) || ''});
       }

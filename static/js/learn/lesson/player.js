@@ -5,6 +5,7 @@
 
 import {plainText, readingTime} from '../../core/reading.js';
 import {progress} from '../progress/lessons.js';
+import {beatAt, directionOf, endOf} from './beats.js';
 import {isShown, isTask} from './task.js';
 
 /** @typedef {import('../../types.js').Step} Step */
@@ -34,6 +35,7 @@ export class Player {
     this.readAt = 0;
     /** All has been played, and its words are still being read. */
     this.lingers = false;
+    /** @type {import('../../types.js').Beat} */ this.beat = lesson.steps[0];
   }
 
   /** @returns {Step} */
@@ -51,6 +53,12 @@ export class Player {
     const {name} = this.lesson;
     return Boolean(this.step.predict) && !(isTask(name) ? isShown(name) : this.answer);
   }
+  /** What is said now. */
+  get words() {
+    const {step, phase, beat} = this;
+    if (phase === 'ask' && step.predict) return step.predict.question;
+    return phase === 'done' && step.after[this.lang].length ? step.after : beat.caption;
+  }
   /** No time goes by in it. @param {Step} step */
   still(step) {
     return step.start.time === step.end.time;
@@ -66,6 +74,7 @@ export class Player {
     const {step} = this;
     const asks = where !== 'end' && this.isAsked;
     this.phase = where === 'end' || (this.still(step) && !asks) ? 'done' : asks ? 'ask' : 'ready';
+    this.beat = this.phase === 'done' ? beatAt(step, step.end.seq) : step;
     this.note();
     this.present();
     if (this.phase === 'ready' && where === 'play') return this.play();
@@ -77,7 +86,7 @@ export class Player {
   async resume(at, seq) {
     const {start, end} = this.lesson.steps[at];
     await this.go(at, seq >= end.seq ? 'end' : 'start');
-    if (this.phase === 'ready' && seq > start.seq) await this.ctx.playhead.seek({seq});
+    if (this.phase === 'ready' && seq > start.seq) await this.standAt(seq, false);
   }
 
   /** The step from its beginning, or from where somebody has gone in it. */
@@ -90,11 +99,23 @@ export class Player {
     }
     this.phase = 'playing';
     this.paused = false;
-    this.readAt =
-      performance.now() + (step.after[this.lang].length ? readingTime(plainText(step.caption[this.lang])) : 0);
+    this.beat = beatAt(step, from);
+    const isReplaced = this.nextBeat || step.after[this.lang].length;
+    this.readAt = performance.now() + (isReplaced ? readingTime(plainText(this.beat.caption[this.lang])) : 0);
     this.aim();
     this.told();
-    await this.ctx.playhead.playTo(from, step.end, this.speed);
+    await this.ctx.playhead.playTo(from, endOf(step, this.beat), this.speed);
+  }
+
+  /** @returns {import('../../types.js').Beat|undefined} */
+  get nextBeat() {
+    return this.step.beats[this.step.beats.indexOf(this.beat) + 1];
+  }
+
+  /** The beat has been played and read. */
+  goOn() {
+    this.stopWaiting();
+    return this.nextBeat ? this.play(this.nextBeat.start.seq) : this.arrive();
   }
 
   /** @returns {'en'|'zh'} */
@@ -120,11 +141,11 @@ export class Player {
     return this.play(seq > this.step.start.seq && seq < this.step.end.seq ? seq : undefined);
   }
 
-  /** On: to the end of what is being played, else to the next step. */
+  /** On: to the next beat or the end of what is being played, else to the next step. */
   next() {
     if (this.phase === 'ask') return undefined;
     if (this.phase === 'ready') return this.playOn();
-    if (this.phase === 'playing') return this.go(this.at, 'end');
+    if (this.phase === 'playing') return this.nextBeat ? this.goOn() : this.go(this.at, 'end');
     if (!this.isLast) return this.go(this.at + 1, 'play');
     progress.note(this.lesson.name, {done: true});
     return this.told();
@@ -148,7 +169,7 @@ export class Player {
     this.paused = !this.paused;
     if (this.lingers) {
       if (this.paused) clearTimeout(this.waiting);
-      else this.arrive();
+      else this.goOn();
       return this.told();
     }
     playhead.running = !this.paused;
@@ -170,8 +191,15 @@ export class Player {
     const seq = Math.max(step.start.seq, Math.min(step.end.seq, ctx.playhead.meant.seq + n));
     this.stopWaiting();
     this.phase = seq < step.end.seq || this.still(step) ? 'ready' : 'done';
+    return this.standAt(seq, true);
+  }
+
+  /** @param {number} seq @param {boolean} glide */
+  standAt(seq, glide) {
+    this.beat = beatAt(this.step, seq);
+    this.aim();
     this.told();
-    return ctx.playhead.seek({seq, glide: true});
+    return this.ctx.playhead.seek({seq, glide});
   }
 
   /** @param {string} choice */
@@ -212,10 +240,8 @@ export class Player {
     this.told();
   }
 
-  /** Who is to solve a challenge looks at everything. */
   aim() {
-    const {step} = this;
-    this.ctx.spotlight.aim(this.phase === 'done' && step.challenge ? [] : step.focus);
+    this.ctx.spotlight.aim(directionOf(this.step, this.beat, this.words[this.lang], this.phase === 'done'));
   }
 
   /** The playhead has come to the end: what is said next waits until the words there have been read. */
@@ -223,9 +249,9 @@ export class Player {
     if (this.phase !== 'playing' || this.paused || this.lingers || this.ctx.playhead.bound || this.ctx.playhead.running)
       return;
     const left = this.readAt - performance.now();
-    if (left <= 0) return void this.arrive();
+    if (left <= 0) return void this.goOn();
     this.lingers = true;
-    this.waiting = window.setTimeout(() => this.arrive(), left);
+    this.waiting = window.setTimeout(() => this.goOn(), left);
   }
 
   arrive() {

@@ -4,9 +4,10 @@ import {entitle} from '../../core/base.js';
 import {Lenses} from '../../figure/lenses.js';
 import {Page} from '../../core/page.js';
 import {serviceName} from '../../core/words.js';
-import {fetchWorld} from './source.js';
-import {endpointsOf, light} from '../../figure/stage/spotlight.js';
+import {fetchLesson, fetchWorld} from './source.js';
+import {light} from '../../figure/stage/spotlight.js';
 import {stillOf} from '../../figure/stills/still.js';
+import {beatAt, directionOf} from './beats.js';
 import {asTaught} from './taught.js';
 import {unconcluded} from '../../figure/unconcluded.js';
 import {queryAll, byId, startPage} from '../../pages/page.js';
@@ -20,23 +21,27 @@ const name = document.body.dataset.lesson ?? '';
 /** @param {import('../../types.js').Ctx['i18n']} i18n @param {Ctx['page']} page */
 async function drawStills(i18n, page) {
   const ctx = await fetchWorld(name, i18n, await new Lenses().load(), page);
+  const {steps} = await fetchLesson(name);
   const root = document.body.appendChild(document.createElement('div'));
   root.className = 'lt-draw stage';
   root.setAttribute('aria-hidden', 'true');
   root.setAttribute('inert', '');
   const stage = mountStage(root, ctx);
   for (const figure of queryAll('figure[data-seq]')) {
-    const {seq, show = '', at, taught = '', focus = '[]'} = figure.dataset;
-    const lit = endpointsOf(JSON.parse(focus));
-    const step = JSON.parse(taught);
-    const services = show.split(' ');
+    const [seq, at, asks] = [Number(figure.dataset.seq), Number(figure.dataset.at), 'asks' in figure.dataset];
+    const step = steps[at - 1];
+    const services = step.show;
+    const beat = beatAt(step, seq);
+    const words = asks ? [] : step.after.en.length ? step.after.en : beat.caption.en;
+    const direction = directionOf(step, beat, words, !asks);
+    ctx.hiddenParts = direction.hide;
     figure.replaceChildren(
       ...services.flatMap(service => {
         const lens = asTaught(() => step)(ctx.lenses.of(service));
-        ctx.lens = step.asks ? unconcluded(lens) : lens;
+        ctx.lens = asks ? unconcluded(lens) : lens;
         root.classList.toggle('with-rows', Boolean(ctx.lens.board) && services.length === 1);
-        const still = stillOf(stage, ctx, Number(seq), i18n.t('lesson.text.still', {at}));
-        light(still, lit);
+        const still = stillOf(stage, ctx, seq, i18n.t('lesson.text.still', {at}));
+        light(still, direction, ctx.store.viewAt(seq));
         return services.length > 1 ? [h('p', {class: 'lt-service'}, [serviceName(ctx, service)]), still] : [still];
       }),
     );

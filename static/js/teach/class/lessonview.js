@@ -42,7 +42,6 @@ export class LessonView {
 
   /** What the step is about stands out on every stage. @param {any[]} focus */
   point(focus) {
-    const {spotlight} = this;
-    if (JSON.stringify(focus) !== JSON.stringify(spotlight.focus)) spotlight.aim(focus);
+    this.spotlight.aim({focus});
   }
 }
