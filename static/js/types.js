@@ -362,7 +362,7 @@
  * @property {import('./room/layers.js').Layers} layers
  * @property {ReturnType<typeof import('./room/views/menu-dialogs.js').makeDialogs>} dialogs
  * @property {Journey} journey
- * @property {string[]} [hiddenParts] of the figure, which a lesson has not brought in yet
+ * @property {import('./figure/stage/spotlight.js').Direction} [direction] what a lesson wants the stage to show
  * @property {boolean} [hasOwnWords] whether the page itself says what the picture shows, so that the stage has no caption
  * @property {boolean} [prompt] whether the caption changes with the picture, which waits until it has been read
  * @property {import('./core/story.js').Story} [story] how this viewer is told it; only in a room

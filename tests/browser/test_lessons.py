@@ -100,6 +100,25 @@ def test_there_and_back_and_in_the_middle_also_where_a_browser_translates(open_p
     shows(page, "n3", "follower")
 
 
+def test_beats_bring_in_the_board_and_point_at_it(open_page: OpenPage) -> None:
+    page = lesson(open_page, f"{RAFT}#votes")
+    ring, card_of_board = page.locator(".stage .ring"), page.locator(".board .card")
+    expect(card_of_board).to_be_hidden()
+    radius = ring.get_attribute("r")
+    page.clock.install()
+    page.clock.pause_at(page.evaluate("Date.now() / 1000 + 60"))
+    page.keyboard.press("b")
+    page.keyboard.press("ArrowRight")
+    page.clock.run_for(100)
+    expect(page.locator(".l-caption")).to_contain_text("None of them has voted")
+    expect(card_of_board).to_be_visible()
+    expect(page.locator(".phases")).to_be_hidden()
+    page.keyboard.press("ArrowRight")
+    page.clock.run_for(100)
+    expect(page.locator("[data-outlined]")).to_have_text(re.compile("2 of 3"))
+    assert ring.get_attribute("r") == radius
+
+
 def words_light_up_what_they_name(page: Page) -> None:
     lit = page.locator("[data-node][data-lit]")
     expect(lit).to_have_count(0)

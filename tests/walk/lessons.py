@@ -43,6 +43,10 @@ WATCHED = """() => {
 }"""
 
 
+CONCLUSIONS = "#stage :is(.phase, .board-line, .board-note, .board-remark text)"
+SIZE = "['clientWidth', 'clientHeight'].map(it => document.querySelector('.l-world')[it]).join('×')"
+
+
 def seconds_to_read(text: str) -> float:
     return sum(1 / (CHARACTERS if c > "\u2e80" else LETTERS) for c in text)
 
@@ -62,6 +66,7 @@ class LessonWalk:
         self.run = run_lesson(read_lesson(HOME / self.name))
         self.page.goto(f"{self.served.address}/lessons/{self.name}")
         self._begin()
+        self.size = self.page.evaluate(SIZE)
         for span in self.run.spans:
             self._step(span)
             if span.step.challenge:
@@ -93,7 +98,7 @@ class LessonWalk:
             choices.first.click()
         elif self._phase == "ready":
             self.page.locator("#next").click()
-        for _ in range(30):
+        for _ in range(30 + 15 * len(span.step.beat)):
             if self._phase == "done":
                 break
             self.page.clock.run_for(1000)
@@ -101,6 +106,8 @@ class LessonWalk:
             self.notes.note(where, "a step does not end")
             self.page.keyboard.press("ArrowRight")
         self._reading(where)
+        if (size := self.page.evaluate(SIZE)) != self.size:
+            self.notes.note(where, f"the figure's room changes from {self.size} to {size}")
         self._judge(where)
         last = span is self.run.spans[-1]
         way = ".l-challenge .l-button" if span.step.challenge else "" if last else "#next"
@@ -112,7 +119,10 @@ class LessonWalk:
             self.notes.note(where, f"untrue: {error}")
 
     def _gives_away(self, where: str, choices: list[str]) -> None:
-        """What else is on the screen says no number that is an answer."""
+        """The board draws no conclusion, and what else is on the screen says no number that is an answer."""
+        if self.page.locator(CONCLUSIONS).count():
+            said = self.page.locator(CONCLUSIONS).all_text_contents()
+            self.notes.note(where, f"the board concludes beside a question: {said}")
         facts = self.page.evaluate("[...document.querySelectorAll('.facts')].map(e => e.innerText).join(' ')")
         for choice in choices:
             answer = choice.split(maxsplit=1)[-1]

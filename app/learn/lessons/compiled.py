@@ -8,7 +8,7 @@ from fractions import Fraction
 from typing import Any
 
 from app.learn.lessons.check import minutes
-from app.learn.lessons.lesson import Challenge, Lesson
+from app.learn.lessons.lesson import Challenge, Lesson, Step
 from app.learn.lessons.runner import Run, Span, play_solution
 from app.learn.lessons.terms import assumed_terms, known_messages
 from app.learn.lessons.words import StepTexts, parts, resolve_reference, spoken_text

@@ -11,25 +11,29 @@ export function unconcluded(lens) {
   let less = made.get(lens);
   if (!less) {
     const board = lens.board?.bind(lens);
-    less = {...lens, operations: () => [], board: board ? moment => cellsOf(board(moment, null), board(moment, electionOf(lens, moment))) : null};
+    less = {
+      ...lens,
+      operations: () => [],
+      board: board ? moment => cellsOf(board(moment, null), board(moment, electionOf(lens, moment))) : null,
+    };
     made.set(lens, less);
   }
   return less;
 }
 
 /** @param {Lens} lens @param {import('../lenses/boards/moment.js').Moment} moment */
-const electionOf = (lens, moment) => lens.operations(moment).find(({election}) => election) ?? null;
+const electionOf = (lens, moment) => lens.operations(moment).find(({election, at}) => election && !at) ?? null;
 
-/** The room for notes stays, so that nothing jumps when they come back. Timers are facts, and stay until there are votes.
- * @param {Board} board @param {Board} timed the same board while an election is followed @returns {Board} */
+/** The room for notes stays, so that nothing jumps when they come back. Timers are facts, and stay.
+ * @param {Board} board @param {Board} timed the same board while timers race @returns {Board} */
 function cellsOf(board, timed) {
-  const hasTimers = timed.rows.some(row => row.timer !== undefined) && !timed.rows.some(row => row.note);
+  const hasTimers = timed.rows.some(row => row.timer !== undefined);
   return {
-  ...board,
-  columns: board.columns.map(column => ({...column, foot: undefined})),
-  rows: board.rows.map((row, i) => ({...row, note: undefined, timer: hasTimers ? timed.rows[i].timer : undefined})),
-  notes: hasTimers ? timed.notes : board.notes && '',
-  line: undefined,
-  remark: undefined,
-};
+    ...board,
+    columns: board.columns.map(column => ({...column, foot: undefined})),
+    rows: board.rows.map((row, i) => ({...row, note: undefined, timer: hasTimers ? timed.rows[i].timer : undefined})),
+    notes: hasTimers ? timed.notes : board.notes && '',
+    line: undefined,
+    remark: undefined,
+  };
 }

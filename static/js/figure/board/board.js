@@ -38,10 +38,12 @@ export class BoardFigure {
 
   /** The board of a moment, and what is followed. @param {Shown} shown */
   read({view, time, playing}) {
-    const {lens, i18n, store, playhead} = this.ctx;
+    const {lens, i18n, store, playhead, direction} = this.ctx;
     if (!view || !lens.board) return null;
     const moment = new Moment(view, lens, time, i18n, store);
-    const {operation, isPale} = this.following.choose(moment, playhead.wall(), playing || playhead.isRead);
+    const first = direction?.since === undefined ? null : store.viewAt(direction.since);
+    const start = first && new Moment(first, lens, first.time, i18n, store);
+    const {operation, isPale} = this.following.choose(moment, playhead.wall(), playing || playhead.isRead, start);
     const whole = lens.board(moment, isPale ? null : operation);
     const board =
       whole.kind !== 'replicas' || this.ctx.actions?.enabled('board.play') === true ? whole : withoutControls(whole);

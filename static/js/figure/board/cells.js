@@ -16,7 +16,13 @@ export function columnShapes(grid) {
     const said = column.foot && {...column.foot, sub: feet > 1 ? column.foot.sub : ''};
     return [
       'g',
-      {key: column.key, class: 'column', 'data-key': column.key, 'data-title': column.title, transform: `translate(${x} 0)`},
+      {
+        key: column.key,
+        class: 'column',
+        'data-key': column.key,
+        'data-title': column.title,
+        transform: `translate(${x} 0)`,
+      },
       ['rect', {...band, class: column.lit ? 'band lit' : 'band'}],
       ['g', {}, ...lineShapes({text: column.title, tone: 'muted'}, {...place, y: top})],
       ['g', {}, ...(said ? lineShapes(said, {...place, y: foot + (said.sub ? 0.6 * type : 0)}) : [])],
@@ -102,5 +108,8 @@ export function footShapes({line, remark}, {columns, card, foot, feet, type, mid
     ['line', {class: 'board-line', y1: middles[0] - height / 2, y2: bottom + (word ? 1.2 * type : 0)}],
     ...lineShapes({text: word, tone: 'good'}, {...place, x: -0.5 * type, room: x - left - 0.5 * type}),
   ];
-  return [after ? rule : null, ['g', {class: 'board-remark'}, ...lineShapes({text: said, tone: remark?.tone, ink: remark?.ink}, last)]];
+  return [
+    after ? rule : null,
+    ['g', {class: 'board-remark'}, ...lineShapes({text: said, tone: remark?.tone, ink: remark?.ink}, last)],
+  ];
 }

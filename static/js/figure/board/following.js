@@ -1,4 +1,5 @@
-/** Which operation the figure follows: what somebody has asked for, else an election, else the oldest open one. */
+/** Which operation the figure follows: what somebody has asked for, else an election, else what a lesson's step has
+ * finished, else the oldest open one. */
 
 /** @import {Moment} from '../../lenses/boards/moment.js' */
 /** @import {Operation} from '../../lenses/boards/types.js' */
@@ -10,8 +11,9 @@ const OVER = 0,
   BACKGROUND = 1,
   STUCK = 2,
   OPEN = 3,
-  ELECTION = 4,
-  ASKED = 5;
+  FINISHED = 4,
+  ELECTION = 5,
+  ASKED = 6;
 
 /** Whether a client's timer has issued it, under a steady load. @param {Operation} operation @param {Moment} moment */
 function isBackground({client, serial}, {events}) {
@@ -22,10 +24,14 @@ function isBackground({client, serial}, {events}) {
   return issued?.kind === 'timeout';
 }
 
-/** @param {Operation} operation @param {Moment} moment @returns {number} */
-function rankOf(operation, moment) {
-  if (operation.at >= operation.steps.length) return OVER;
-  if (operation.client && isBackground(operation, moment)) return BACKGROUND;
+/** @param {Operation} operation */
+const isOver = ({at, steps}) => at >= steps.length;
+
+/** @param {Operation} operation @param {Moment} moment @param {Operation[]|null} before @returns {number} */
+function rankOf(operation, moment, before) {
+  if (isOver(operation) && (!before || before.some(one => one.key === operation.key && isOver(one)))) return OVER;
+  if (operation.client && isBackground(operation, moment)) return isOver(operation) ? OVER : BACKGROUND;
+  if (isOver(operation)) return FINISHED;
   if (operation.failed) return STUCK;
   return operation.election ? ELECTION : operation.client ? ASKED : OPEN;
 }
@@ -38,14 +44,16 @@ export class Following {
   }
 
   /** @param {Moment} moment @param {number} now in wall ms @param {boolean} playing
+   * @param {Moment|null} [start] of a lesson's step
    * @returns {{operation: Operation|null, isPale: boolean}} a pale one lights nothing */
-  choose(moment, now, playing) {
+  choose(moment, now, playing, start = null) {
     const all = moment.lens.operations(moment);
-    const ranks = all.map(one => rankOf(one, moment));
+    const before = start?.lens.operations(start) ?? null;
+    const ranks = all.map(one => rankOf(one, moment, before));
     const best = Math.max(OVER, ...ranks);
     const kept = all.findIndex(({key}) => key === this.key);
     const isRead = playing && ranks[kept] === OVER && now < this.opened + RESULT_MS && best < ELECTION;
-    const first = best === OVER ? all.length - 1 : ranks.indexOf(best);
+    const first = best === OVER || best === FINISHED ? ranks.lastIndexOf(best) : ranks.indexOf(best);
     const chosen = isRead || (ranks[kept] === best && playing) ? kept : first;
     if (chosen !== kept) this.opened = -Infinity;
     if (ranks[chosen] > BACKGROUND) this.opened = now;

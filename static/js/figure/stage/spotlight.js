@@ -6,6 +6,7 @@
  * @property {Objects} focus
  * @property {Objects} [named] by the words that are said: never dimmed, and outlined if they are on the board
  * @property {string[]} [hide] parts of the figure
+ * @property {number} [since] the event at which the step began: what has finished since then is still followed
  * @property {boolean} [prefersBoard] where there is room for only one part
  */
 
@@ -81,7 +82,7 @@ export class Spotlight {
     this.pointed = null;
     const {focus, named = [], prefersBoard = false} = direction;
     this.root.classList.toggle('on-board', prefersBoard || namesOf([...focus, ...named], 'board').length > 0);
-    this.ctx.hiddenParts = direction.hide;
+    this.ctx.direction = direction;
     this.ctx.playhead.changed({hover: true, size: true});
   }
 

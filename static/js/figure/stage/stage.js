@@ -213,7 +213,7 @@ export class Stage {
     const type = Math.round(Math.max(number('type') || 16, Math.min(w / 86, (height - top) / 27)));
     const rows = this.ctx.lens.board && !bare ? nodes.length : 0;
     const kind = (this.shown && this.board.read(this.shown)?.board.kind) ?? '';
-    const part = this.ctx.hiddenParts?.includes('board') ? 'ring' : this.part || asked('part');
+    const part = this.ctx.direction?.hide?.includes('board') ? 'ring' : this.part || asked('part');
     this.parts = divide({w, h: height, top, type}, rows, part, kind === 'replicas');
     const {ring, board, gutter} = this.parts;
     if (board && gutter) return columnLayout(board, gutter, nodes, clients, type, kind);
@@ -223,7 +223,7 @@ export class Stage {
 
   /** While a lesson hides the board, the ring keeps its size and stands in the middle. @param {number} w */
   hideParts(w) {
-    const {hiddenParts = []} = this.ctx;
+    const hiddenParts = this.ctx.direction?.hide ?? [];
     const {ring, board} = this.parts;
     const isAlone = ring && board && hiddenParts.includes('board');
     this.shift = isAlone ? [(w - ring.w) / 2, (board.bottom - ring.h) / 2].map(Math.round) : [0, 0];

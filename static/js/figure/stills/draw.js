@@ -23,7 +23,7 @@ export function draw({run, seq, time, lang, texts, service, plain, width, height
   for (const [name, make] of Object.entries(makers)) lenses.makers.set(name, make);
   const ctx = playable('', run, lenses, i18n, {raf: () => 0, wall: () => 0});
   ctx.showing.names = [service];
-  ctx.hiddenParts = rest.hide;
+  ctx.direction = {focus: [], hide: rest.hide};
   teachWords(ctx);
   ctx.lens = plain ? valuesOnly(lenses.of(service)) : lenses.of(service);
   const root = Object.assign(h('div', {class: 'stage'}), {clientWidth: width, clientHeight: height});

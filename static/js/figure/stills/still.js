@@ -27,7 +27,10 @@ export function stillOf(stage, ctx, seq, label, at) {
   for (const el of still.querySelectorAll('[tabindex]')) {
     for (const name of ['tabindex', 'role', 'aria-pressed', 'aria-label', 'aria-hidden']) el.removeAttribute(name);
   }
-  still.setAttribute('viewBox', [...stage.shift.map(px => -px), stage.root.clientWidth, stage.root.clientHeight].join(' '));
+  still.setAttribute(
+    'viewBox',
+    [...stage.shift.map(px => -px), stage.root.clientWidth, stage.root.clientHeight].join(' '),
+  );
   still.removeAttribute('width');
   still.removeAttribute('height');
   still.setAttribute('class', 'lt-still stage');

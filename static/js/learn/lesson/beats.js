@@ -15,5 +15,6 @@ export const directionOf = (step, {focus, hide}, words, isOver) => ({
   focus: isOver && step.challenge ? [] : focus,
   named: words.flatMap(part => (typeof part === 'string' ? [] : [[part[1], part[2]]])),
   hide,
+  since: step.start.seq,
   prefersBoard: step.panel === 'logs',
 });

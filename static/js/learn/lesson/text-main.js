@@ -34,7 +34,7 @@ async function drawStills(i18n, page) {
     const beat = beatAt(step, seq);
     const words = asks ? [] : step.after.en.length ? step.after.en : beat.caption.en;
     const direction = directionOf(step, beat, words, !asks);
-    ctx.hiddenParts = direction.hide;
+    ctx.direction = direction;
     figure.replaceChildren(
       ...services.flatMap(service => {
         const lens = asTaught(() => step)(ctx.lenses.of(service));

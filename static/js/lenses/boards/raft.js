@@ -60,7 +60,14 @@ function wonElection(moment, {id, s}) {
   const steps = [t('board.raft.timed-out', {node: id}), t('board.raft.majority'), t('board.raft.leads', {node: id})];
   const index = start(s) + (s.log ?? []).findIndex((/** @type {Fields} */ entry) => entry.term === s.currentTerm);
   const title = t('board.raft.election.term', {term: s.currentTerm});
-  return {key: `election ${s.currentTerm} ${id}`, title, steps, at: steps.length, election: true, about: {index}};
+  return {
+    key: `election ${s.currentTerm} ${id}`,
+    title,
+    steps,
+    at: steps.length,
+    election: true,
+    about: {index, node: id},
+  };
 }
 
 /** Somebody stands, or timers run because no leader reaches a majority. @param {Moment} moment @param {Server[]} leaders @returns {Operation[]} */
@@ -163,7 +170,7 @@ export function board(moment, followed) {
   const rows = logs.rows.map(row =>
     deposed.some(({id}) => id === row.id) ? {...row, title: t('board.raft.old')} : row,
   );
-  if (followed?.election && followed.at < followed.steps.length) {
+  if (followed?.election) {
     const notes = t(node ? 'board.raft.voting' : 'board.raft.timer');
     return {...logs, notes, rows: rows.map(row => electionRow(moment, row, node))};
   }
@@ -219,7 +226,7 @@ function voteOf(moment, id, candidate) {
     sub: t(`board.raft.why.${key}`, params),
     tone,
   });
-  if (s.role === 'candidate' || s.role === 'pre-candidate')
+  if (s.role === 'candidate' || s.role === 'pre-candidate' || (id === candidate && s.votes?.length))
     return note('own', {count: s.votes?.length ?? 0}, undefined);
   if (s.votedFor && s.votedFor !== id && s.currentTerm === term)
     return note('yes', {candidate: s.votedFor}, s.votedFor === candidate ? 'good' : undefined);

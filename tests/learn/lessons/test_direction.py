@@ -1,0 +1,52 @@
+"""Beats and hidden parts direct a lesson's picture, and leave its run alone."""
+
+import re
+import shutil
+
+import pytest
+
+from app.learn.lessons.check import check
+from app.learn.lessons.compiled import lesson_as_json, recording
+from app.learn.lessons.lesson import HOME
+
+
+@pytest.fixture
+def folder(tmp_path):
+    return shutil.copytree(HOME / "raft-election", tmp_path / "raft-election")
+
+
+def rewrite(file, pattern, text):
+    changed, count = re.subn(pattern, text, file.read_text(encoding="utf-8"), flags=re.MULTILINE)
+    assert count
+    file.write_text(changed, encoding="utf-8")
+
+
+def steps_of(folder):
+    run, problems = check(folder)
+    assert problems == []
+    return {step["id"]: step for step in lesson_as_json(run)["steps"]}
+
+
+def test_beats_begin_one_after_another_inside_their_step(folder):
+    votes = steps_of(folder)["votes"]
+    first, second = (beat["start"]["seq"] for beat in votes["beats"])
+    assert votes["start"]["seq"] < first < second < votes["end"]["seq"]
+
+
+def test_parts_stay_hidden_until_a_step_or_beat_says_otherwise(folder):
+    steps = steps_of(folder)
+    assert steps["followers"]["hide"] == steps["votes"]["hide"] == ["board"]
+    assert [beat["hide"] for beat in steps["votes"]["beats"]] == [["phases"], []]
+    assert steps["heartbeats"]["hide"] == []
+
+
+def test_the_run_is_the_same_without_direction(folder):
+    directed = recording(check(folder)[0])
+    rewrite(folder / "lesson.toml", r"^(\[\[step\.beat\]\]\nwhen|hide|focus) = .*\n", "")
+    assert recording(check(folder)[0]) == directed
+
+
+def test_a_beat_that_never_begins_is_a_mistake(folder):
+    rewrite(folder / "lesson.toml", r'^when = "len\(n3.votes\) == 2"', 'when = "len(n3.votes) == 5"')
+    [problem] = check(folder)[1]
+    assert "step “votes”, beat.2.when" in problem.message("en")
