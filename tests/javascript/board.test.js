@@ -76,17 +76,21 @@ test('a result stays until it has been read', () => {
   assert.equal(following.choose(later, 3000, true).operation.key, 'load');
 });
 
-test('a lens that describes no board gets one from its value, its lines and its votes', () => {
+test('a lens that describes no board gets one from its value, its lines, its votes and its letter', () => {
   const lens = {
     ...baseLens('own', {}),
     centre: () => '7',
     lines: () => [{label: 'txn', value: 't1'}],
     votes: () => ['n1'],
+    ballot: m => m.src,
+    letter: () => 'Q',
   };
   const view = {nodes: {n1: {status: 'up', services: {own: {state: {}}}}}, network: {cut: []}};
-  const {rows} = lens.board(new Moment(view, lens, 0, {t: key => key}), null);
+  view.messages = [['n2', 'n1'], ['n1', 'n1'], ['n3', 'n2']].map(([src, dst]) => ({service: 'own', src, dst}));
+  const {rows} = lens.board(new Moment(view, lens, 0, {t: (key, params) => params?.nodes ?? key}), null);
+  assert.equal(rows[0].cells['stage.board.votes'].sub, 'n2');
   assert.deepEqual(
     Object.values(rows[0].cells).map(({text}) => text),
-    ['7', 't1', 'n1'],
+    ['7', 't1', 'n1', 'Q'],
   );
 });

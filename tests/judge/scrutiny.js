@@ -73,7 +73,6 @@ export class Scrutiny {
   accountHas(part, s, pic) {
     const [name, amount] = part.split(' ');
     const account = name === this.texts['board.money.book'] ? 'book' : name;
-    if (pic.lens.service === 'hdfs') return amount === partOf(MIDDLE.hdfs, s);
     const kept = s.accounts?.[account];
     if (kept === undefined) return false;
     if (typeof kept === 'object') return kept.available === Number(amount);

@@ -1,24 +1,21 @@
-/** How the generals are drawn: in the middle what a general does, in its colour, and in small print who told him what. */
+/** How the generals are drawn: each wears the colour of what he has decided. */
 
+import {ORDERS, board, operations} from './boards/byzantine-generals.js';
 import {requestInvitation, invitation, invitations} from './invitations.js';
 import {limits, situation} from './situations/generals.js';
 
-/** @typedef {Record<string, any>} State */
-
 /** The colours of the two orders, among those of eras. @type {Record<string, number>} */
 const COLOURS = {attack: 2, retreat: 5};
-/** Those of their messages, and of who has decided so. @type {Record<string, string>} */
-const ORDERS = {attack: 'append', retreat: 'forward'};
 /** @param {string} name @param {import('../types.js').I18n} i18n */
 const order = (name, i18n) => i18n.t(`note.byzantine-generals.${name}`);
-/** As many reports as have room, one by one. */
-const MOST = 3;
 
 /** @type {import('../types.js').MakeLens} */
 export default base => ({
   ...base,
   situation,
   limits,
+  board,
+  operations,
   decides: true,
   standing: s => (s.role === 'commander' ? 'leads' : 'follows'),
   majority: () => 0,
@@ -39,23 +36,6 @@ export default base => ({
   eraText: (s, i18n) => (s.decision ? i18n.t('note.byzantine-generals.battle', {battle: s.battle}) : ''),
   centre: (s, i18n) => (s.decision ? order(s.decision, i18n) : ''),
   say: (name, value, i18n) => (i18n && value in COLOURS ? order(value, i18n) : base.say(name, value)),
-
-  lines(s, {i18n}) {
-    const heard = Object.entries(s.heard ?? {});
-    if (heard.length <= MOST)
-      return heard.map(([path, said]) => ({
-        label: path.split(' ').at(-1) ?? '',
-        value: order(said, i18n),
-        era: COLOURS[said],
-      }));
-    const reports = Object.values(s.reports ?? {});
-    if (!reports.length) return [{label: i18n.t('note.byzantine-generals.heard'), value: String(heard.length)}];
-    return Object.entries(COLOURS).map(([one, era]) => ({
-      label: order(one, i18n),
-      value: String(reports.filter(said => said === one).length),
-      era,
-    }));
-  },
 
   message(m) {
     if (m.type !== 'Order') return base.message(m);

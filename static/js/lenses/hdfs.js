@@ -1,15 +1,11 @@
 /** How HDFS is drawn: the active NameNode leads, JournalNodes have a log, and everybody wears the epoch that counts for it. */
 
+import {board, editWords, keeps, operations} from './boards/hdfs.js';
 import {requestInvitation, invitation, invitations} from './invitations.js';
 import {situation} from './situations/hdfs.js';
 import {clientOf, znodesOf} from './situations/zookeeper.js';
 
 /** @typedef {Record<string, any>} State */
-
-/** @param {State} s */
-const keeps = s => s.role === 'journalnode';
-/** The number of its last edit. @param {State} s */
-const lastTxid = s => s.edits?.at(-1)?.txid ?? 0;
 
 /** The NameNode whose failover controller runs at a client, or ''. @param {import('../types.js').View} view @param {string} id @returns {string} */
 function controllerOf(view, id) {
@@ -32,6 +28,8 @@ function lockHolder(view) {
 export default base => ({
   ...base,
   situation,
+  board,
+  operations,
   needsLeader: true,
   majority: () => 0,
   facts(count, seed, i18n) {
@@ -46,7 +44,6 @@ export default base => ({
   eraText(s, i18n) {
     return this.era(s) ? i18n.t('stage.era.epoch', {era: this.era(s)}) : '';
   },
-  centre: s => (s.role === 'stopped' ? '✕' : String(lastTxid(s))),
   rings: timer => timer === 'journal',
 
   entries: s => s.edits ?? null,
@@ -63,15 +60,11 @@ export default base => ({
       durable: keeps(s),
     };
   },
-  /** What kind of node it is, its last edit, and a padlock with the controller that has ZooKeeper's lock for it. */
-  holding(s, {view, id}) {
-    if (s.role === 'stopped') return null;
-    const kind = keeps(s) ? 'JournalNode' : 'NameNode';
+  /** A padlock on the NameNode whose controller has ZooKeeper's lock. */
+  signs(s, {view, id, i18n}) {
     const holder = keeps(s) ? '' : lockHolder(view);
-    const locked = holder && controllerOf(view, holder) === id ? holder : '';
-    return {label: kind, value: String(lastTxid(s)), locked, title: [kind, locked].filter(Boolean).join(', ')};
+    return holder && controllerOf(view, holder) === id ? [{sign: 'lock', title: i18n.t('board.hdfs.lock', {holder})}] : [];
   },
-  lines: (s, {i18n}) => (s.role === 'active' ? [{label: i18n.t('note.hdfs.synced'), value: String(s.synced)}] : []),
 
   message(m) {
     const look = base.message(m);
@@ -82,6 +75,15 @@ export default base => ({
       ok: look.ok && !m.fields.error,
       small: quiet,
     };
+  },
+  pill(m, i18n) {
+    const {type, fields} = m;
+    if (fields.result === 'true') return i18n.t('pill.client.ClientReply.ok.bare');
+    const edit = fields.edits?.at(-1);
+    const kind = type === 'JournalReply' ? replyKind(fields) : fields.method;
+    const key = `pill.hdfs.${kind ? `${type}.${kind}` : type}`;
+    const edits = edit && {what: editWords(edit, i18n), txid: edit.txid};
+    return i18n.has(key) ? i18n.t(key, {...fields, ...fields.segment, ...edits}) : base.pill(m, i18n);
   },
   messageKey: m => (m.type === 'JournalReply' && m.fields.error ? 'JournalReply.error' : base.messageKey(m)),
 
@@ -97,6 +99,10 @@ export default base => ({
   startOrder: s => (s.role === 'stopped' ? 'start-namenode' : ''),
   invitations: invitations([crashActive, pauseActive, mkdir], mkdir),
 });
+
+/** What a JournalNode's reply says beyond yes. Before it has an epoch, a NameNode only asks for the promised one. @param {State} reply */
+const replyKind = ({error, segment, edits, epoch, lastPromisedEpoch}) =>
+  error || (segment ? 'segment' : edits ? 'edits' : epoch ? '' : lastPromisedEpoch ? 'promised' : 'none');
 
 const crashActive = invitation('crash-active', 'close', s =>
   s.leader ? [`crash ${s.leader}`] : 'actions.why.no-leader',

@@ -1,5 +1,6 @@
 /** How PBFT is drawn: three phases by number, the primary of the view, and what the latest request left in the store. */
 
+import {ORDERS, board, operations, orderWords} from './boards/pbft.js';
 import {requestInvitation, invitation, invitations, write} from './invitations.js';
 import {limits, need, situation} from './situations/pbft.js';
 import {commandText, orderHue} from './values.js';
@@ -13,6 +14,8 @@ export default base => {
     ...base,
     situation,
     limits,
+    board,
+    operations,
     needsLeader: true,
     compacted,
     standing: s => (s.role === 'primary' ? 'leads' : s.role === 'changing' ? 'looks' : 'follows'),
@@ -47,6 +50,11 @@ export default base => {
       ...{...base.message(m), ...LOOKS[m.type]},
       ...(ORDERS.has(m.type) && m.fields.digest ? {color: orderHue(m.fields.digest)} : {}),
     }),
+    pill(m, i18n) {
+      if (m.type === 'PrePrepare') return i18n.t('pill.pbft.PrePrepare', {n: m.fields.n, what: orderWords(m.fields, i18n)});
+      if (m.type === 'Reply') return base.pill({...m, type: 'ClientReply', fields: {...m.fields, status: 'ok'}}, i18n);
+      return base.pill.call(this, m.type === 'Request' ? {...m, type: 'ClientRequest'} : m, i18n);
+    },
     messageParams: m => ({
       ...base.messageParams(m),
       op: (m.fields.request ?? m.fields).command ?? '∅',
@@ -70,9 +78,6 @@ export default base => {
     ),
   };
 };
-
-/** Messages about an order: two orders for the same number are told apart on their way. */
-const ORDERS = new Set(['PrePrepare', 'Prepare', 'Commit']);
 
 /** The last number that the stable checkpoint stands for. @param {State} s */
 const compacted = s => s.stable?.n ?? 0;

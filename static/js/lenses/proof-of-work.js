@@ -1,6 +1,7 @@
-/** How miners are drawn: the number of the latest block in the middle, in a colour of that block's own, and the chain beside it. */
+/** How miners are drawn: each block has its own colour, in the tree and on the board. */
 
 import {colour, isUndone, treeOf} from './blocks.js';
+import {board, operations} from './boards/proof-of-work.js';
 import {requestInvitation, crashOne, invitation, invitations} from './invitations.js';
 import {limits, situation} from './situations/proof-of-work.js';
 
@@ -12,6 +13,8 @@ export default base => ({
   ...base,
   situation,
   limits,
+  board,
+  operations,
   standing: () => 'follows',
   majority: () => 0,
   facts: (count, seed, i18n) =>
@@ -43,10 +46,6 @@ export default base => ({
     if (last?.result !== 'paid' || !isUndone(view, base.service, last)) return null;
     return {kind: 'undone', label: '', note: i18n.t('stage.client.got', {op: base.say('op', last)})};
   },
-  lines: (s, {i18n}) => [
-    ...(s.hidden ? [{label: i18n.t('note.proof-of-work.hidden'), value: String(s.hidden)}] : []),
-    ...(s.undone ? [{label: i18n.t('note.proof-of-work.undone'), value: String(s.undone)}] : []),
-  ],
 
   message: m => ({
     ...base.message(m),
@@ -55,6 +54,8 @@ export default base => ({
   messageParams: m => ({
     ...base.messageParams(m),
     ...m.fields.payment,
+    height: m.fields.blocks?.at(-1)?.height,
+    miner: m.fields.blocks?.at(-1)?.miner,
     blocks: (m.fields.blocks ?? []).map((/** @type {any} */ b) => b.id),
   }),
   refuses: result => result !== 'paid',

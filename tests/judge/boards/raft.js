@@ -23,9 +23,9 @@ function isNoteTrue({id, note}, {state, events}) {
 }
 
 function isPhaseTrue({steps, at, election, client, serial, about}, {state, members, up}) {
-  const [, what, have, need] = /^(\S+): (\d+) of (\d+) needed$/.exec(steps[at] ?? '') ?? [];
+  const [, what, have, need] = /^(\S+)(?::| knows of) (\d+) (?:of|cop\w+, needs) (\d+)/.exec(steps[at] ?? '') ?? [];
   if (what && Number(need) !== Math.floor(members.length / 2) + 1) return false;
-  if (what === 'Confirmed') {
+  if (what && what === about.leader) {
     const {term} = entryAt(state(about.leader), about.index);
     const holders = members.filter(id => entryAt(state(id), about.index)?.term === term || start(state(id)) >= about.index);
     return Number(have) <= holders.length && state(about.leader).commitIndex < about.index;

@@ -72,5 +72,4 @@ export const MIDDLE = {
   snapshot: s => s.balance,
   zab: s => `→${s.vote?.leader}`,
   zookeeper: s => (s.role === 'looking' ? `→${s.vote?.leader}` : s.tree.znodes),
-  hdfs: s => s.edits.at(-1)?.txid ?? 0,
 };

@@ -14,6 +14,7 @@ export function columnShapes(grid) {
     const place = {x: width / 2, room: width - 0.3 * type, type};
     const band = {y: card.top + 4, width, height: card.bottom - card.top - 8, rx: 0.5 * type};
     const said = column.foot && {...column.foot, sub: feet > 1 ? column.foot.sub : ''};
+    const title = column.short && textWidth(column.title, type) > place.room ? column.short : column.title;
     return [
       'g',
       {
@@ -24,7 +25,7 @@ export function columnShapes(grid) {
         transform: `translate(${x} 0)`,
       },
       ['rect', {...band, class: column.lit ? 'band lit' : 'band'}],
-      ['g', {}, ...lineShapes({text: column.title, tone: 'muted'}, {...place, y: top})],
+      ['g', {}, ...lineShapes({text: title, tone: 'muted'}, {...place, y: top})],
       ['g', {}, ...(said ? lineShapes(said, {...place, y: foot + (said.sub ? 0.6 * type : 0)}) : [])],
       ['g', {}, ...grid.rows.map(({row, y}) => cellShape(row.id, row.cells[column.key], width, y, grid))],
     ];
@@ -36,7 +37,10 @@ export function columnShapes(grid) {
 function cellShape(id, cell, width, y, {type, height: row, isTall}) {
   if (!cell) return null;
   const height = Math.min(row - 0.25 * type, 3.1 * type);
-  const words = isTall ? {text: cell.text, sub: cell.sub} : {text: cell.brief ?? cell.text};
+  const room = width - (cell.short ? 0.55 : 0.8) * type;
+  const fitting = (words = '') => (cell.short && textWidth(words, type) > room ? '' : words);
+  const text = fitting(isTall ? cell.text : (cell.brief ?? cell.text)) || (cell.short ?? '');
+  const words = {text, sub: isTall ? fitting(cell.sub) : ''};
   const colour = cell.colour || 'era-0';
   const hue = `var(--${colour})`; // as attributes: the pages' policy allows no inline styles
   const look = `board-cell moves ${cell.look}${cell.lit ? ' lit' : ''}${colour.startsWith('era-') ? ' pale' : ''}`;
@@ -47,7 +51,7 @@ function cellShape(id, cell, width, y, {type, height: row, isTall}) {
       'rect',
       {x: 0.2 * type, y: y - height / 2, width: width - 0.4 * type, height, rx: 0.45 * type, fill: hue, stroke: hue},
     ],
-    ...lineShapes({...words, ink: cell.ink}, {x: width / 2, y, room: width - 0.8 * type, type}),
+    ...lineShapes({...words, ink: cell.ink}, {x: width / 2, y, room, type}),
   ];
 }
 

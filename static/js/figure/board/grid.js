@@ -88,10 +88,11 @@ function folded(rows) {
 function columnsOf(board, {left, right}, type, isTall) {
   const room =
     board.kind === 'lanes' ? Math.min((5 + 3.8 * board.columns.length) * type, 0.6 * (right - left)) : right - left;
+  const share = Math.max(1.8 * type, Math.min(8 * type, room / board.columns.length));
   const all = board.columns.map(column => ({
     column,
     x: 0,
-    width: Math.min(room, widthOf(column, board, type, isTall)),
+    width: board.isSqueezed ? share : Math.min(room, widthOf(column, board, type, isTall)),
   }));
   const lit = all.findIndex(({column}) => column.lit);
   let shown = board.kind === 'state' ? fitting(all, room) : fitting([...all].reverse(), room).reverse();

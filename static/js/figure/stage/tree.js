@@ -97,7 +97,7 @@ export class Tree {
       const {x, y} = /** @type {Spot} */ (places.get(block.id));
       const kind = `${block.hidden ? ' hidden-branch' : ''}${block.lost ? ' lost' : ''}`;
       set(figure.g, {class: `tree-block era-${eraLook(block.era)}${kind}`});
-      figure.g.style.transform = `translate(${x}px, ${y}px)`;
+      set(figure.g, {transform: `translate(${x} ${y})`});
       set(figure.rect, {x: -size / 2, y: -size / 2, width: size, height: size, rx: size * 0.16});
       const name = nameIn(block.miner || '0', size / 2, type);
       text(figure.label, name.words);
@@ -129,7 +129,7 @@ export class Tree {
       const beside = Math.min(IN_ROW, Object.values(tips).filter(other => other === tip).length);
       const x = place.x + ((n % IN_ROW) - (beside - 1) / 2) * 0.56 * size;
       const y = place.y - (0.82 + Math.floor(n / IN_ROW) * 0.56) * size;
-      figure.g.style.transform = `translate(${x}px, ${y}px)`;
+      set(figure.g, {transform: `translate(${x} ${y})`});
       set(figure.disc, {r: size * 0.27});
       text(figure.label, size * 0.54 > type ? nameIn(id, size * 0.27, type).words : '');
       set(figure.label, {'font-size': type});

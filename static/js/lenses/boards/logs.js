@@ -16,6 +16,12 @@ export function commandWords(label, {t}) {
   return key ? t(sign === '?' ? 'stage.board.read' : 'stage.board.delete', {key}) : label;
 }
 
+/** The positions that get a column: the latest, and the lit one. @param {Moment} moment @param {number} highest @param {number} lit */
+export function indicesOf({upTo}, highest, lit) {
+  const last = Math.min(Math.max(1, lit, highest), upTo, lit ? lit + MOST_COLUMNS - 1 : Infinity);
+  return Array.from({length: Math.min(last, MOST_COLUMNS)}, (_, i) => last - i).reverse();
+}
+
 /** A node's log, by the columns that all logs share. @param {Moment} moment @param {string} id */
 function logOf(moment, id) {
   const {lens} = moment;
@@ -48,9 +54,7 @@ function logOf(moment, id) {
 export function logsBoard(moment, {lit = 0, era, title} = {}) {
   const {lens, i18n} = moment;
   const logs = moment.members.map(id => logOf(moment, id));
-  const end = Math.max(1, lit, ...logs.map(log => log.last));
-  const last = Math.min(end, moment.upTo, lit ? lit + MOST_COLUMNS - 1 : end);
-  const indices = Array.from({length: Math.min(last, MOST_COLUMNS)}, (_, i) => last - i).reverse();
+  const indices = indicesOf(moment, Math.max(...logs.map(log => log.last)), lit);
   const second =
     era ?? (cell => cell.name ?? (cell.era ? i18n.t(`stage.era.${lens.described.era ?? 'term'}`, cell) : ''));
   const committed = indices.findLast(index => logs.some(log => log.at(index)?.committed || index <= log.compacted));

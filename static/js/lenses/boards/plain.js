@@ -1,6 +1,6 @@
 /**
  * The board of a lens that describes none. It is the one adapter for the questions by which lenses once drew into and
- * around a node: `centre`, `holding`, `apples`, `lines`, `votes` and `inside`.
+ * around a node: `centre`, `holding`, `apples`, `lines`, `votes`, `ballot`, `letter` and `inside`.
  */
 
 import {eraLook} from '../values.js';
@@ -50,7 +50,15 @@ function factsOf(moment, id) {
       era ? {text, look: 'solid', colour: `era-${eraLook(era)}`} : {text: text || '✓', look: 'none'},
     ]);
   const votes = moment.up.includes(id) && lens.votes(s);
-  if (votes) lines.push([i18n.t('stage.board.votes'), {text: votes.join(' ') || '–', look: 'none'}]);
+  if (votes) {
+    const ballots = moment.flying.map(m => (m.dst === id ? lens.ballot(m, s) : ''));
+    const nodes = [...new Set(ballots)].filter(one => one && !votes.includes(one)).join(' ');
+    const sub = nodes && i18n.t('stage.board.coming', {nodes});
+    lines.push([i18n.t('stage.board.votes'), {text: votes.join(' ') || '–', sub, look: 'none'}]);
+  }
+  const letter = lens.letter(s);
+  if (letter && letter !== lens.role(s).slice(0, 1).toUpperCase())
+    lines.push([i18n.t('stage.board.badge'), {text: letter, look: 'none'}]);
   const insiders = lens.inside?.(moment.view);
   const insider = insiders?.find(one => one.id === id);
   if (insiders)

@@ -103,7 +103,7 @@ function openElection(moment, leaders) {
 function confirmed(moment, {id, s}, index) {
   const voters = s.configuration?.voters?.length ? s.configuration.voters : moment.members;
   const have = voters.filter((/** @type {string} */ peer) => peer === id || s.matchIndex?.[peer] >= index).length;
-  return moment.i18n.t('board.raft.confirmed', {have, need: majority(voters)});
+  return moment.i18n.t('board.raft.confirmed', {node: id, have, need: majority(voters)});
 }
 
 /** A no-op or a configuration that a leader has appended in its term. @param {Moment} moment @param {Server} leader @returns {Operation[]} */

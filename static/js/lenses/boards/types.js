@@ -13,6 +13,7 @@
  * @property {string} text
  * @property {string} [sub] a second line, left out where rows are low
  * @property {string} [brief] the one line for low rows, if `text` alone would say too little
+ * @property {string} [short] in place of both lines in a squeezed column that is too narrow for `text`
  * @property {'solid'|'dashed'|'hollow'|'doomed'|'none'} look settled; not known to be settled; an outline; about to be
  *   removed; words alone
  * @property {string} [colour]
@@ -34,6 +35,7 @@
  * @typedef {object} Column
  * @property {string} key the same for as long as it is the same column
  * @property {string} title
+ * @property {string} [short] in place of the title in a squeezed column that is too narrow for it
  * @property {boolean} [lit] it is what we follow, and is shown before all others
  * @property {Note} [foot] what the column comes to
  * @property {Control[]} [controls] on a board of replicas: before and after the title
@@ -59,6 +61,7 @@
  * @property {Row[]} rows one for each machine, in the order of the ring
  * @property {string} [notes] the title over the rows' notes. With it, even an empty one, room is kept for them
  * @property {number} [notesEm] their width, in place of the usual one
+ * @property {boolean} [isSqueezed] its columns share the room equally, and get narrow before any gives way
  * @property {{after: string, text: string}} [line] drawn behind the column with this key: what is committed
  * @property {Note} [remark] under the rows
  * @property {Lanes} [lanes] between the rows' heads and the columns

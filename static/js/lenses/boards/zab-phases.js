@@ -120,13 +120,14 @@ function write(moment, {client, serial, xid, text, is, stage, error}, leader) {
   const zxid = zxidIn(s, is);
   const others = votersOf(moment).filter(id => id !== leader);
   const have = 1 + others.filter(id => zxid && s.acked?.[id] >= zxid).length;
+  const count = {node: leader, have, need};
   const isLogged = others.some(id => zxidIn(moment.state(id), is) === zxid);
   const progress = !zxid ? 0 : zxid <= s.committed ? 3 : isLogged ? 2 : 1;
   const at = stage === 'answered' ? 5 : stage === 'replied' ? 4 : progress;
   const steps = [
     t(stage === 'connecting' ? 'board.zab.write.session' : 'board.zab.write.sent'),
     t('board.zab.write.proposed'),
-    t(at === 2 && s.phase === 'broadcast' ? 'board.zab.write.acks.count' : 'board.zab.write.acks', {have, need}),
+    t(at === 2 && s.phase === 'broadcast' ? 'board.zab.write.acks.count' : 'board.zab.write.acks', count),
     t('board.zab.write.committed'),
     error ? t('board.zab.write.refused', {error}) : t('board.zab.write.answered'),
   ];
