@@ -86,7 +86,11 @@ test('a lens that describes no board gets one from its value, its lines, its vot
     letter: () => 'Q',
   };
   const view = {nodes: {n1: {status: 'up', services: {own: {state: {}}}}}, network: {cut: []}};
-  view.messages = [['n2', 'n1'], ['n1', 'n1'], ['n3', 'n2']].map(([src, dst]) => ({service: 'own', src, dst}));
+  view.messages = [
+    ['n2', 'n1'],
+    ['n1', 'n1'],
+    ['n3', 'n2'],
+  ].map(([src, dst]) => ({service: 'own', src, dst}));
   const {rows} = lens.board(new Moment(view, lens, 0, {t: (key, params) => params?.nodes ?? key}), null);
   assert.equal(rows[0].cells['stage.board.votes'].sub, 'n2');
   assert.deepEqual(

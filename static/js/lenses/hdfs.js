@@ -63,7 +63,9 @@ export default base => ({
   /** A padlock on the NameNode whose controller has ZooKeeper's lock. */
   signs(s, {view, id, i18n}) {
     const holder = keeps(s) ? '' : lockHolder(view);
-    return holder && controllerOf(view, holder) === id ? [{sign: 'lock', title: i18n.t('board.hdfs.lock', {holder})}] : [];
+    return holder && controllerOf(view, holder) === id
+      ? [{sign: 'lock', title: i18n.t('board.hdfs.lock', {holder})}]
+      : [];
   },
 
   message(m) {

@@ -51,7 +51,8 @@ export default base => {
       ...(ORDERS.has(m.type) && m.fields.digest ? {color: orderHue(m.fields.digest)} : {}),
     }),
     pill(m, i18n) {
-      if (m.type === 'PrePrepare') return i18n.t('pill.pbft.PrePrepare', {n: m.fields.n, what: orderWords(m.fields, i18n)});
+      if (m.type === 'PrePrepare')
+        return i18n.t('pill.pbft.PrePrepare', {n: m.fields.n, what: orderWords(m.fields, i18n)});
       if (m.type === 'Reply') return base.pill({...m, type: 'ClientReply', fields: {...m.fields, status: 'ok'}}, i18n);
       return base.pill.call(this, m.type === 'Request' ? {...m, type: 'ClientRequest'} : m, i18n);
     },

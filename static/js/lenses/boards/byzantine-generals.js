@@ -63,11 +63,13 @@ export function board(moment) {
   });
   const [order] = decisions;
   /** @type {Note} */
-  const remark = decisions.size > 1 ? {text: t('split'), tone: 'bad'} : {text: t(`all.${order ?? 'attack'}`), tone: 'good'};
+  const remark =
+    decisions.size > 1 ? {text: t('split'), tone: 'bad'} : {text: t(`all.${order ?? 'attack'}`), tone: 'good'};
   return {
     ...{kind: 'state', rows, notes: t('decides'), notesEm: 5.6, isSqueezed: true},
     columns: senders.map(node => ({key: node, title: t('from', {node}), short: node})),
-    remark: isOver && decided.length && (decisions.size > 1 || decided.length === lieutenants.length) ? remark : undefined,
+    remark:
+      isOver && decided.length && (decisions.size > 1 || decided.length === lieutenants.length) ? remark : undefined,
   };
 }
 

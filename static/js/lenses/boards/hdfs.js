@@ -48,7 +48,10 @@ export function operations(moment) {
     .namenodes.filter(id => moment.up.includes(id) && (moment.state(id).role === 'active' || moment.state(id).call))
     .sort((a, b) => moment.state(a).epoch - moment.state(b).epoch);
   const active = writers.filter(id => moment.state(id).role === 'active');
-  const all = [...writers.map(id => takeover(moment, id)), ...requestsOf(moment).flatMap(one => write(moment, one, active))];
+  const all = [
+    ...writers.map(id => takeover(moment, id)),
+    ...requestsOf(moment).flatMap(one => write(moment, one, active)),
+  ];
   if (writers.length) return all.sort((a, b) => a.about?.txid - b.about?.txid);
   const steps = stepsOf(moment, ['nobody', ...TAKEOVER.slice(0, -1).map(([name]) => name)], 0, {});
   return [...all, {key: 'nobody', title: moment.i18n.t('board.hdfs.failover'), steps, at: 0, election: true}];
@@ -77,7 +80,9 @@ function write(moment, {key, client, serial, op, s: own}, active) {
   const txid = s.retryCache?.[client].txid ?? 0;
   const names = op.op === 'ls' ? ['request', 'answer'] : ['request', 'durable', 'answer'];
   const isOpen = txid > s.synced;
-  const isAnswered = moment.flying.some(m => m.dst === client && m.fields.status === 'ok' && m.fields.serial === serial);
+  const isAnswered = moment.flying.some(
+    m => m.dst === client && m.fields.status === 'ok' && m.fields.serial === serial,
+  );
   const at = !own.pending ? names.length : isOpen ? 1 : node || isAnswered ? names.length - 1 : 0;
   const steps = stepsOf(moment, names, -1, {client});
   if (isOpen && s.call === 'Journal' && txid <= s.segment.last)
@@ -98,7 +103,9 @@ export function board(moment, followed) {
     (id, s) => rowOf(moment, id, s),
   );
   const durable = Math.max(
-    ...states.map(s => Math.max(s.synced ?? 0, s.segments?.findLast((/** @type {Fields} */ one) => one.finalized)?.last ?? 0)),
+    ...states.map(s =>
+      Math.max(s.synced ?? 0, s.segments?.findLast((/** @type {Fields} */ one) => one.finalized)?.last ?? 0),
+    ),
     moment.events.findLast(e => e.why[0]?.[0] === 'durable')?.why[0][1].txid ?? 0,
   );
   const last = logs.columns.findLast(({key}) => Number(key) <= durable);
@@ -120,7 +127,13 @@ function cellOf(s, txid, i18n) {
   const isSettled = keeps(s) ? segment?.finalized : txid <= s.synced;
   const accepted = s.accepted?.find((/** @type {Fields} */ {first}) => first === segment?.first)?.epoch ?? 0;
   const written = segment === s.segments?.at(-1) ? s.lastWriterEpoch : 0;
-  const era = !keeps(s) ? (txid >= s.segment?.first && s.role === 'active' ? s.epoch : 0) : isSettled ? 0 : Math.max(accepted, written);
+  const era = !keeps(s)
+    ? txid >= s.segment?.first && s.role === 'active'
+      ? s.epoch
+      : 0
+    : isSettled
+      ? 0
+      : Math.max(accepted, written);
   const word = keeps(s) ? (isSettled ? 'finalized' : 'unfinished') : isSettled ? 'synced' : 'unsynced';
   const sub = keeps(s) && era ? i18n.t('stage.era.epoch', {era}) : i18n.t(`board.hdfs.${word}`);
   return {text: editWords(edit, i18n), sub, look: isSettled ? 'solid' : 'dashed', colour: `era-${eraLook(era)}`};
@@ -140,5 +153,11 @@ function rowOf(moment, id, s) {
     ? {text: t('board.hdfs.fenced'), sub: t('board.hdfs.fenced.why', {epoch}), tone: 'bad'}
     : lock && {text: '', sub: lock.title};
   const sub = s.epoch ? undefined : 'NameNode';
-  return {title, sub, note, brief: moment.up.includes(id) ? title : '', ...(s.edits?.length ? {} : {earlier: t('board.hdfs.empty')})};
+  return {
+    title,
+    sub,
+    note,
+    brief: moment.up.includes(id) ? title : '',
+    ...(s.edits?.length ? {} : {earlier: t('board.hdfs.empty')}),
+  };
 }

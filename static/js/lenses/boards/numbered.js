@@ -23,7 +23,12 @@ export function numberedBoard(moment, lit, lastOf, cellOf, rowOf) {
     return {id, cells, earlier, ...rowOf(id, s)};
   });
   const title = (/** @type {number} */ n) => t(`board.${moment.lens.service}.column`, {n});
-  return {kind: 'logs', notes: '', rows, columns: numbers.map(n => ({key: String(n), title: title(n), lit: n === lit}))};
+  return {
+    kind: 'logs',
+    notes: '',
+    rows,
+    columns: numbers.map(n => ({key: String(n), title: title(n), lit: n === lit})),
+  };
 }
 
 /** What each client waits for, or was answered last. @param {Moment} moment

@@ -44,7 +44,8 @@ function payment(moment, {key, client, serial, op, s: own}) {
   const height = s.chain?.findLast((/** @type {Fields} */ block) => block.payments?.some(isIt))?.height ?? 0;
   const count = {have: height && heightOf(s) + 1 - height, need: needOf(moment)};
   const at = !own.pending ? 4 : count.have >= count.need ? 3 : height ? 2 : s.asked?.some(isIt) ? 1 : 0;
-  const isLost = !own.pending && op.result === 'paid' && isUndone(moment.view, moment.lens.service, op);
+  const isLost =
+    !own.pending && op.result === 'paid' && isUndone(moment.view, moment.lens.service, {key: op.key, value: op.value});
   const failed = isLost || (!own.pending && op.result !== 'paid');
   const names = ['request', 'waits', 'confirmations', isLost ? 'undone' : failed ? 'refused' : 'answer'];
   const steps = stepsOf(moment, names, at, {client, ...(at === 2 ? count : {})});
