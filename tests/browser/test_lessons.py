@@ -105,16 +105,20 @@ def test_beats_bring_in_the_board_and_point_at_it(open_page: OpenPage) -> None:
     ring, card_of_board = page.locator(".stage .ring"), page.locator(".board .card")
     expect(card_of_board).to_be_hidden()
     radius = ring.get_attribute("r")
-    page.clock.install()
-    page.clock.pause_at(page.evaluate("Date.now() / 1000 + 60"))
     page.keyboard.press("b")
-    page.keyboard.press("ArrowRight")
-    page.clock.run_for(100)
-    expect(page.locator(".l-caption")).to_contain_text("None of them has voted")
+    page.keyboard.press("ArrowLeft")  # to where the step begins
+
+    def step_to(words: str) -> None:
+        for _ in range(60):
+            if words in page.locator(".l-caption").inner_text():
+                break
+            page.keyboard.press(".")
+        expect(page.locator(".l-caption")).to_contain_text(words)
+
+    step_to("None of them has voted")
     expect(card_of_board).to_be_visible()
     expect(page.locator(".phases")).to_be_hidden()
-    page.keyboard.press("ArrowRight")
-    page.clock.run_for(100)
+    step_to("counts them")
     expect(page.locator("[data-outlined]")).to_have_text(re.compile("2 of 3"))
     assert ring.get_attribute("r") == radius
 
