@@ -45,6 +45,8 @@ class Branch:
         by language. It may be set going again."""
         self.speed: float = parent.speed if parent else _limit_speed(timeline.base_speed)
         self.tempo = Tempo()
+        self.repair = 0
+        """The event of the latest command with which the room has repaired itself."""
         self.watchers: dict[str, Viewer] = {}
         self.last_used = time.monotonic()
         self._owed = 0.0  # virtual microseconds, less than one
@@ -162,7 +164,7 @@ class Branch:
         failed = {"failed": self.failed} if self.failed and not self.playing else {}
         experiment = {"experiment": self.tempo.experiment.events} if self.tempo.experiment else {}
         state = {"playing": self.playing, "speed": speed, "max": leaps, "now": self.timeline.time}
-        return state | failed | experiment
+        return state | failed | experiment | ({"repair": self.repair} if self.repair else {})
 
     def snapshot_message(self) -> str:
         """Return the present state as a message. Many may ask for the same moment (everybody, when the room

@@ -77,7 +77,10 @@ class Repairs:
             return
         for text in self._commands(branch.cluster):
             with suppress(Refused):  # then the next one
+                seq = branch.timeline.head + 1
                 self._execute(parse(text))
+                branch.repair = seq
+                branch.show_transport()
                 break
 
     def _commands(self, cluster: Cluster) -> Iterator[str]:

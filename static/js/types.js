@@ -140,7 +140,7 @@
  * @property {boolean} private
  */
 
-/** @typedef {{playing: boolean, speed: number, max?: boolean, now: number, experiment?: [number, number], failed?: string}} Transport */
+/** @typedef {{playing: boolean, speed: number, max?: boolean, now: number, experiment?: [number, number], failed?: string, repair?: number}} Transport */
 /** @typedef {{id: string, role: 'driver'|'viewer'}} You */
 /** @typedef {{viewers: number, driving: boolean}} People */
 /** @typedef {{seq: number, time: number, mark: string, node: string, service: string}} Mark */

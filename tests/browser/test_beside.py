@@ -23,6 +23,7 @@ def test_the_tree_stands_beside_the_ring_and_marks_a_new_znode(open_page: OpenPa
     expect(page.locator("#panel-znodes [data-path='/zookeeper']")).to_be_visible()
     page.get_by_role("button", name="Create a znode").click()
     expect(page.locator("#panel-znodes .fresh", has_text="hello-")).to_be_visible()
+    expect(page.locator('#panel-znodes [role=treeitem][aria-selected="true"]')).to_contain_text("hello-")
     page.locator(".panel-close").click()
     page.get_by_role("button", name="Raft", exact=True).click()
     page.get_by_role("button", name="ZooKeeper (ZAB)").click()

@@ -360,7 +360,7 @@ def test_a_message_on_the_canvas_is_delivered_by_a_click(open_page: OpenPage, ma
         page.mouse.move(x, y)
         return page.locator(".stage").get_attribute("title") or ""
 
-    eventually(lambda: "RequestVote n1 → n2" in pointed_at())
+    eventually(lambda: "“vote for me, term 1” n1 → n2" in pointed_at())
     page.keyboard.press(" ")
     expect(page.locator(TOGGLE)).to_have_attribute("aria-label", "Play")
     page.mouse.click(x, y)
@@ -405,7 +405,8 @@ def expect_clients(page: Page, count: int) -> None:
     """How many are drawn depends on the stage's size, and so on the fonts. A number stands for all others."""
     page.wait_for_function(
         """count => {
-          const drawn = document.querySelectorAll('g.client').length, more = document.querySelector('.more-clients');
+          const drawn = document.querySelectorAll('g.client').length;
+          const more = document.querySelector('.more-clients');
           return drawn >= 2 && more.textContent === `+${count - drawn}`
             && more.getAttribute('aria-label') === `and ${count - drawn} more clients`;
         }""",

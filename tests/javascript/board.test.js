@@ -76,6 +76,14 @@ test('a result stays until it has been read', () => {
   assert.equal(following.choose(later, 3000, true).operation.key, 'load');
 });
 
+test('what was asked for and answered between two pictures is followed all the same', () => {
+  const following = new Following();
+  const [before, quick] = ['before', 'quick'].map(key => open(key, {client: 'c1', at: 2}));
+  assert.equal(following.choose(momentOf(before), 0, true).isPale, true);
+  const {operation, isPale} = following.choose(momentOf(before, quick), 100, true);
+  assert.deepEqual([operation.key, isPale], ['quick', false]);
+});
+
 test('a lens that describes no board gets one from its value, its lines, its votes and its letter', () => {
   const lens = {
     ...baseLens('own', {}),

@@ -1,10 +1,11 @@
-/** Clients of ZooKeeper: who of them asks for a lock. */
+/** Clients of ZooKeeper: who of them asks for a lock. And where the buttons stand. */
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
 
 import {baseLens} from '../../static/js/lenses/base.js';
 import zookeeper from '../../static/js/lenses/zookeeper.js';
+import {inPlaces} from '../../static/js/room/actions/places.js';
 
 test('whoever has the lock or is in line does not wait for itself', () => {
   const lens = zookeeper(baseLens('zookeeper', /** @type {any} */ ({groups: []})));
@@ -17,4 +18,18 @@ test('whoever has the lock or is in line does not wait for itself', () => {
   assert.deepEqual(asked({c1: holds, c2: connects, c3: free}), ['tell c3 run lock /lock 120']);
   assert.equal(asked({c1: holds, c2: connects}), 'actions.why.clients-busy');
   assert.equal(asked({}), 'actions.why.no-client');
+});
+
+test('Restart stands second on each tab of the live room', async () => {
+  for (const service of ['raft', 'zab', 'zookeeper', 'paxos', 'multi-paxos', '2pc', '3pc', 'quorum']) {
+    const make = await import(`../../static/js/lenses/${service}.js`);
+    const described = {
+      groups: [['volatile', ['role']]],
+      operations: ['put'],
+      messages: ['ClientRequest'],
+      options: {n: 3},
+    };
+    const {invitations} = make.default(baseLens(service, described));
+    assert.equal(inPlaces(invitations.crashed, invitations, false)[1].name, 'restart', service);
+  }
 });

@@ -72,6 +72,42 @@ test('the welcome stays until it has been read, and comes once', async () => {
   assert.ok(ctx.story.known.has('welcome.raft'));
 });
 
+test('who turns to another tab is told that its faults are those of all tabs, for as long as that is true', async () => {
+  const crashed = view => ({...view, nodes: {...view.nodes, n4: {...view.nodes.n4, status: 'crashed'}}});
+  for (const [view, words] of [
+    [crashed(run.view), /^All tabs .* n4 is down here too/],
+    [ISOLATED, /^All tabs .* cut here too/],
+    [crashed(ISOLATED), /^All tabs .* n4 is down and the network is cut/],
+  ]) {
+    const {ctx, clock, at} = await narrating([]);
+    const turn = () => {
+      ctx.narrator.voices = new Map([['paxos', {}]]);
+    };
+    assert.doesNotMatch(at(head, {view, playing: true}), /All tabs/, 'the first tab');
+    turn();
+    assert.match(at(head, {view, playing: true}), words);
+    clock.now = 2000;
+    assert.match(at(head, {view, playing: true}), words);
+    assert.doesNotMatch(at(head, {playing: true}), /All tabs/, 'all is well again');
+    turn();
+    at(head, {view, playing: true});
+    clock.now = 60_000;
+    assert.doesNotMatch(at(head, {view, playing: true}), /All tabs/, 'it has been read');
+  }
+});
+
+test('a repair by the room is told once, when the picture has come to it', async () => {
+  const {ctx, clock, at} = await narrating([]);
+  const repair = {seq: head.seq + 1, kind: 'command', body: ['restart n4'], service: '', why: [], patch: []};
+  ctx.store.event = seq => (seq === repair.seq ? repair : undefined);
+  at(head, {playing: true});
+  ctx.store.transport.repair = repair.seq;
+  assert.doesNotMatch(at(head, {playing: true}), /repairs itself/);
+  assert.match(at(repair, {playing: true}), /repairs itself: it has restarted n4/);
+  clock.now = 60_000;
+  assert.doesNotMatch(at(repair, {playing: true}), /repairs itself/);
+});
+
 test("a scenario's sentence is read before the next one comes, unless somebody else sets the pace", async () => {
   const [first, second, third] = ['The leader crashes now.', 'Another one is elected.', 'It goes on.'];
   const events = [first, second, third].map((en, i) => ({seq: i + 1, kind: 'say', service: '', why: [], body: [{en}]}));

@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 
+import {quorum as conclusions} from '../../static/js/lenses/conclusions/quorum.js';
 import {preference} from '../../static/js/lenses/quorum.js';
 import {FITS, quantileIn, readDistribution} from '../../static/js/room/quorum/distributions.js';
 import {available, probabilityOfMissing, overlap} from '../../static/js/room/quorum/formulas.js';
@@ -78,4 +79,19 @@ test("the ring is the store's", () => {
 test('an outage that no clock would show is not said to last no time', () => {
   const inWords = [1, 0.01, 1e-9].map(minutes => Object.values(outage(minutes)).join(' '));
   assert.deepEqual(inWords, ['minutes 1.0', 'seconds 0.600', 'hardly ']);
+});
+
+test('a stale read is called stale, even if its value is from a write that failed', () => {
+  const versions = [{client: 'c1', serial: 1, value: '4'}];
+  const answers = [
+    {serial: 1, op: 'put', outcome: 'failed', quorum: ['n1'], level: 2},
+    {serial: 3, op: 'get', outcome: 'ok', quorum: ['n1'], level: 1, versions},
+  ];
+  const keyOf = isStale => {
+    const lens = {client: 'side', isStale: () => isStale};
+    const scene = {lens, view: {nodes: {c1: {services: {side: {state: {answers}}}}}}};
+    return conclusions.request({request: {client: 'c1', serial: 3}, scene, lens, clientIn: () => ({answers})}).key;
+  };
+  assert.equal(keyOf(true), 'conclusion.quorum.stale');
+  assert.equal(keyOf(false), 'conclusion.quorum.read-failed-write');
 });

@@ -104,3 +104,26 @@ test('any write ends in a conclusion, and so does a line that asks for none', ()
   assert.equal(conclude('zk set', ''), 'unchanged');
   assert.equal(conclude('zk set /a 1', '', {lines: ['set /a 1']}), undefined);
 });
+
+test('a read is asked of one server, which answers from its own copy', () => {
+  const zk = zookeeper(baseLens('zookeeper', {groups: []}));
+  const asked = {xid: 4, operation: {op: 'getData', path: '/a'}};
+  const event = (seq, kind, node, body, why = []) => ({seq, kind, node, body, why, service: 'zookeeper'});
+  const call = event(1, 'send', 'c1', ['n2', 'Call', asked]);
+  const answer = error => [
+    call,
+    event(2, 'send', 'n2', ['c1', 'Reply', {xid: 4, error}]),
+    event(3, 'deliver', 'c1', [2, 'n2', 'Reply'], [['answer-to', {request: 'getData /a'}]]),
+  ];
+  const strips = (requests, events, messages = {}) => {
+    const nodes = {c1: {client: true, status: 'up', services: {[zk.client]: {state: {server: 'n2', requests}}}}};
+    const moment = new Moment({seq: 9, nodes, messages, network: {cut: []}}, zk, 0, i18n, {range: () => events});
+    return zk.operations(moment).map(({key, title, steps, at}) => [key, title, steps[at] ?? steps.at(-1), at]);
+  };
+  const reply = {service: 'zookeeper', type: 'Reply', dst: 'c1', fields: {xid: 4}};
+  assert.deepEqual(strips([asked], [call]), [['c1 4', 'get /a', 'c1 asks n2', 0]]);
+  assert.deepEqual(strips([asked], [call], {2: reply}), [['c1 4', 'get /a', 'Read from its own copy', 1]]);
+  assert.deepEqual(strips([], answer(0)), [['c1 4', 'get /a', 'Answered', 3]]);
+  assert.deepEqual(strips([], answer(-101)), [['c1 4', 'get /a', 'Failed: NoNode', 3]]);
+  assert.deepEqual(strips([], [...answer(0), event(4, 'deliver', 'n1', [], [['established', {}]])]), []);
+});

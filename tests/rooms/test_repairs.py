@@ -1,5 +1,7 @@
 """The room that is there for everybody is healthy again soon after whoever broke something in it has gone."""
 
+import json
+
 import pytest
 
 from app.rooms import wire
@@ -67,6 +69,10 @@ async def test_others_see_how_it_is_repaired() -> None:
     wait(room, GONE + 30)
     assert is_healthy(room)
     assert any('"restart n1"' in text for text in watcher.raw)
+    said = [json.loads(text) for text in watcher.raw]
+    repairs = {message["transport"].get("repair") for message in said if message["type"] == "transport"}
+    events = [room.tree.current.timeline.events(seq, seq)[0] for seq in repairs if seq]
+    assert {event.body[0] for event in events} >= {"heal", "restart n1", "resume n2"}
 
 
 async def test_whoever_is_still_there_is_not_disturbed() -> None:

@@ -58,7 +58,7 @@ export default base => ({
     value: m.fields.value ?? m.fields.accepted?.value,
   }),
 
-  invitations: invitations([propose, crashOne, cut, duel], propose),
+  invitations: invitations([propose, cut, crashOne, duel], propose),
 
   weight: (rule, data) => WEIGHTS[rule] ?? base.weight(rule, data),
   reference: name => REFERENCES[name] ?? base.reference(name),

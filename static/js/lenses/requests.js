@@ -62,10 +62,13 @@ const VERBS = {
   getACL: 'getAcl',
 };
 
+/** The flag of a znode whose name is yet to get its number. */
+const SEQUENTIAL = 2;
+
 /** `create /app`, of an operation or of a transaction's body. @param {any} what @param {import('../types.js').I18n} i18n */
 export function requestText(what, i18n) {
   const name = String(what?.op ?? what?.txn ?? '');
-  const path = what?.path ? shortPath(what.path) : '';
+  const path = what?.path ? shortPath(what.flags & SEQUENTIAL ? what.path.replace(/(?<!\/)-$/, '') : what.path) : '';
   const key = `board.zookeeper.${name}${path && '.path'}`;
   if (i18n.has(key)) return i18n.t(key, {path});
   return `${VERBS[name] ?? name.replace(/^(create|delete).+/, '$1')} ${path}`.trim();

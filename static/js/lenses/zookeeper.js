@@ -86,7 +86,7 @@ export default plain => {
       return i18n.t(full, {...this.messageParams(m), ...short});
     },
 
-    invitations: {...invitations([crashLeader, create, lock], create), oldLeader},
+    invitations: {...invitations([crashLeader, lock, create], create), oldLeader},
 
     weight: rule => WEIGHTS[rule] ?? base.weight(rule),
   };

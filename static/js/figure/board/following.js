@@ -41,6 +41,7 @@ export class Following {
     this.key = '';
     /** When it was last seen open and in the foreground, in wall ms. */
     this.opened = -Infinity;
+    /** The keys of the previous picture's operations. @type {string[]|null} */ this.known = null;
   }
 
   /** @param {Moment} moment @param {number} now in wall ms @param {boolean} playing
@@ -51,6 +52,11 @@ export class Following {
     const before = start?.lens.operations(start) ?? null;
     const ranks = all.map(one => rankOf(one, moment, before));
     const best = Math.max(OVER, ...ranks);
+    const isMissed = (/** @type {Operation} */ one, /** @type {number} */ i) =>
+      ranks[i] === OVER && one.client && this.known?.includes(one.key) === false && !isBackground(one, moment);
+    const missed = playing && all.findLast(isMissed); // asked for and answered between two pictures
+    if (missed) Object.assign(this, {key: missed.key, opened: now});
+    this.known = all.map(({key}) => key);
     const kept = all.findIndex(({key}) => key === this.key);
     const isRead = playing && ranks[kept] === OVER && now < this.opened + RESULT_MS && best < ELECTION;
     const first = best === OVER || best === FINISHED ? ranks.lastIndexOf(best) : ranks.indexOf(best);

@@ -23,12 +23,13 @@ export class Narrator {
    * @returns {boolean} whether any words have changed */
   tick(shown, changed) {
     const services = this.ctx.showing?.names ?? [this.ctx.lens.service];
+    const hasTurned = this.voices.size > 0;
     for (const service of this.voices.keys()) if (!services.includes(service)) this.voices.delete(service);
     if (!shown.view) return false;
     this.experiments?.tick(shown);
     let isNew = this.script?.tick(shown) ?? false;
     for (const service of services) {
-      const voice = this.voices.get(service) ?? new Voice(contextOf(this.ctx, service), this);
+      const voice = this.voices.get(service) ?? new Voice(contextOf(this.ctx, service), this, hasTurned);
       const before = voice.floor.speech;
       this.voices.set(service, voice);
       voice.tick(shown, changed);

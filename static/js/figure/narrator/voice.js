@@ -1,7 +1,8 @@
 /**
  * Chooses the words under one stage. It takes the first of these that has any:
  *
- * 1. The welcome, for somebody who meets a protocol for the first time.
+ * 1. An aside about a fault or a repair that came from elsewhere (asides.js), and the welcome, for somebody who meets a
+ *    protocol for the first time.
  * 2. An event (events.js): what a scenario says itself, and broken laws. For somebody who steps, or wants it so, any event.
  * 3. After somebody has acted, the question of the experiment, and then its conclusion (experiments.js).
  * 4. The situation, as the protocol's lens sees it (situations.js).
@@ -10,6 +11,7 @@
 
 import {serviceName} from '../../core/words.js';
 import {KIND_WEIGHT, WORTH_TELLING, weightOf} from '../stage/weight.js';
+import {Asides} from './asides.js';
 import {EventTeller, GLANCE_MS} from './events.js';
 import {Floor} from './floor.js';
 import {SituationTeller} from './situations.js';
@@ -21,11 +23,13 @@ const LONGEST_WELCOME_MS = 6000,
   KEEP_UP_US = 10_000;
 
 export class Voice {
-  /** @param {import('../../types.js').Ctx} ctx @param {import('./narrator.js').Narrator} narrator */
-  constructor(ctx, narrator) {
+  /** @param {import('../../types.js').Ctx} ctx @param {import('./narrator.js').Narrator} narrator
+   * @param {boolean} hasTurned whether another protocol was on stage before */
+  constructor(ctx, narrator, hasTurned) {
     this.ctx = ctx;
     this.narrator = narrator;
     this.floor = new Floor();
+    this.asides = new Asides(ctx, this.floor, hasTurned);
     this.events = new EventTeller(ctx, this.floor);
     this.situations = new SituationTeller(ctx, this.floor);
     /** The branch of the previous picture. */
@@ -43,6 +47,8 @@ export class Voice {
       {isScripted} = this.narrator;
     this.notice(shown, changed);
     const experiment = this.narrator.experiments?.wordsFor(lens.service, shown);
+    const isFree = !experiment && !changed.hand && !isScripted && !story?.led;
+    if (this.asides.tell(shown, isFree)) return this.keepSilenceUntil(this.asides.until);
     if (!experiment && this.welcome(shown)) return this.keepSilenceUntil(this.welcomeUntil);
     const wantsEvents = this.stepped || Boolean(story?.events);
     const ofExperiment = wantsEvents ? null : experiment;

@@ -153,7 +153,7 @@ class Overlay {
     const words = [];
     if (network.manual) words.push(t(idle ? 'stage.manual.none' : 'stage.manual'));
     if (network.groups.length) words.push(splitInWords(network.groups, nodes, t));
-    for (const rule of network.rules) words.push(ruleInWords(rule, t));
+    for (const rule of network.rules) words.push(ruleInWords(rule, this.ctx));
     hide(this.banner, !words.length);
     replace(this.banner, words.join('\n'), () => words.map(word => h('span', {}, [word])));
   }
@@ -209,12 +209,22 @@ class Overlay {
 }
 
 /** What happens to messages by a rule: `hold every AppendEntries n1 -> *`. @param {string} rule
- * @param {I18n['t']} t */
-export function ruleInWords(rule, t) {
-  const [, verb, type, from, to] = /^(hold|drop) every (\S+) (\S+) -> (\S+)( on \S+)?$/.exec(rule) ?? [];
+ * @param {Pick<Ctx, 'i18n'|'lens'>} ctx */
+export function ruleInWords(rule, {i18n, lens}) {
+  const [, verb, type, src, dst, service] = /^(hold|drop) every (\S+) (\S+) -> (\S+)(?: on (\S+))?$/.exec(rule) ?? [];
   if (!verb) return rule;
-  const [src, dst] = [from, to].map(node => (node === '*' ? t('stage.rule.all') : node));
-  return t(`stage.rule.${verb}`, {what: `${type === '*' ? t('stage.rule.messages') : type} ${src} → ${dst}`});
+  const what = type === '*' ? i18n.t('stage.rule.messages') : typeInWords(type, service ?? lens.service, i18n);
+  const route = [src !== '*' && 'from', dst !== '*' && 'to'].filter(Boolean).join('-');
+  return i18n.t(`stage.rule.${verb}`, {what: route ? i18n.t(`stage.rule.${route}`, {what, src, dst}) : what});
+}
+
+/** The words on the pills of a type, without their values. Where those differ, `any` stands for all.
+ * @param {string} type @param {string} service @param {I18n} i18n */
+function typeInWords(type, service, i18n) {
+  const stem = `pill.${i18n.wordsOf(service)}.${type}`;
+  const key = [`${stem}.any`, stem].find(one => i18n.has(one));
+  const words = key ? i18n.pattern(key).replace(/\{.*?\}([ ,，=→]*\{.*?\})*/g, '…') : '…';
+  return words === '…' ? type : `“${words}”`;
 }
 
 /** @param {HTMLElement} root @param {Ctx} ctx */

@@ -37,9 +37,11 @@ const offBy = (ctx, ahead) => `${ahead < 0 ? '−' : '+'}${ctx.i18n.span(Math.ab
 function whichMessage(ctx, id) {
   const event = ctx.store.event(id);
   if (!event) return `#${id}`;
-  const {dst, type} = bodyOf.send(event);
-  return `${type} ${event.node} → ${dst}`;
+  return messageInWords(ctx, {...bodyOf.send(event), id, src: event.node, service: event.service});
 }
+
+/** As its pill says it: `“heartbeat” n1 → n2`. @param {Ctx} ctx @param {any} m */
+export const messageInWords = ({lenses, i18n}, m) => `“${lenses.of(m.service).pill(m, i18n)}” ${m.src} → ${m.dst}`;
 
 /** @param {Ctx} ctx @param {Event} event @returns {string} one sentence of the event's kind */
 export function plainSentence(ctx, event) {

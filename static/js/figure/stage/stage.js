@@ -3,6 +3,7 @@
  * pointing. It draws the shown moment and nothing else; every change goes through an action.
  */
 
+import {messageInWords} from './sentences.js';
 import {h, hide, icon, set, svg, text} from '../../core/dom.js';
 import {BoardFigure} from '../board/board.js';
 import {divide} from '../board/parts.js';
@@ -351,7 +352,7 @@ export class Stage {
   /** @param {number} id */
   describe(id) {
     const m = this.shown?.view?.messages[id];
-    return m ? `${m.type} ${m.src} → ${m.dst}\n${this.ctx.lens.describeMessage(m, this.ctx.i18n)}` : '';
+    return m ? `${messageInWords(this.ctx, m)}\n${this.ctx.lens.describeMessage(m, this.ctx.i18n)}` : '';
   }
 
   /** Dragging across the ring splits it. @param {{x: number, y: number}} a @param {{x: number, y: number}} b @param {boolean} done */

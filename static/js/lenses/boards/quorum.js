@@ -1,6 +1,6 @@
 /** The quorum store's board: what each replica has of one key, and who took part in its last write and read. */
 
-import {clockOf, levelsOf, missedBy, preference, replaces, valuesOf} from '../versions.js';
+import {levelsOf, missedBy, preference, replaces, valuesOf} from '../versions.js';
 
 /** @import {Fields} from '../../types.js' */
 /** @import {Version} from '../versions.js' */
@@ -208,24 +208,19 @@ function holding(moment, key, versions, homes) {
     ...clientsOf(moment).flatMap(([, s]) => s.seen?.[key] ?? []),
   ];
   const apples = versions.map(v => (replaces(optionsOf(moment), known, v) ? 'stale' : 'fresh'));
-  const version = versionOf(moment, versions[0]);
   const sub = homes.length
     ? say(moment, 'hint', {homes})
     : versions.length > 1
       ? say(moment, 'siblings', {count: versions.length})
-      : apples[0] === 'stale'
-        ? say(moment, 'stale', {version})
-        : version;
+      : ageOf(moment, versions[0], apples[0]);
   return {text: `${key} = ${valuesOf(versions)}`, sub, look: 'none', apples};
 }
 
-/** What orders a version: its time, or the sum of its vector clock, which is greater than that of all that it replaces.
- * @param {Moment} moment @param {Version} version */
-function versionOf(moment, version) {
-  if (!version.stamp.node) return say(moment, 'first');
-  if (optionsOf(moment).versions === 'last-write-wins')
-    return say(moment, 'time', {time: moment.i18n.span(version.stamp.at)});
-  return say(moment, 'version', {number: clockOf(version).reduce((sum, [, counter]) => sum + counter, 0)});
+/** Whether a version is outdated, with its time where that decides. @param {Moment} moment @param {Version} version
+ * @param {'fresh'|'stale'} kind */
+function ageOf(moment, {stamp}, kind) {
+  const isTimed = stamp.node && optionsOf(moment).versions === 'last-write-wins';
+  return say(moment, isTimed ? `${kind}.time` : kind, {time: moment.i18n.span(stamp.at)});
 }
 
 /** The rule of the network that makes a replica slow. @param {string} id */

@@ -37,7 +37,7 @@ function read({scene, lens}, outcome, params) {
   if (outcome.outcome !== 'ok') return say('quorum.read-failed', params);
   if (!outcome.versions.length) return say('quorum.empty', params, 'write');
   if (outcome.versions.length > 1) return say('quorum.siblings', params);
+  if (lens.isStale?.(scene.view, outcome)) return say('quorum.stale', params);
   const failed = failedWriteIn(scene, outcome);
-  if (failed) return say('quorum.read-failed-write', {...params, ...failed});
-  return say(lens.isStale?.(scene.view, outcome) ? 'quorum.stale' : 'quorum.read', params);
+  return failed ? say('quorum.read-failed-write', {...params, ...failed}) : say('quorum.read', params);
 }

@@ -118,11 +118,11 @@ export function failedWriteIn({view, lens}, read) {
   return null;
 }
 
-/** @param {Scene} scene */
+/** Of a stale read, it matters more that it is stale. @param {Scene} scene */
 function readOfFailedWrite(scene) {
   for (const [client, node] of Object.entries(scene.view.nodes)) {
     const last = node.services[scene.lens.client]?.state.answers?.at(-1);
-    const failed = last?.op === 'get' && failedWriteIn(scene, last);
+    const failed = last?.op === 'get' && !scene.lens.isStale?.(scene.view, last) && failedWriteIn(scene, last);
     if (failed) return tell('quorum.failed-write', {...failed, client, key: last.key}, TURN, client, last.serial);
   }
   return null;

@@ -1,6 +1,5 @@
 /** The Node tab: one node's state as the paper groups it, with what just changed, its timers, inbox and reason. */
 
-import {eraLook} from '../../lenses/values.js';
 import {BASE} from '../../core/base.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {repeat} from '../../../vendor/lit-html/directives/repeat.js';
@@ -158,18 +157,8 @@ const valueCell = (text, old) =>
 /** @param {Block} block @param {string} label @param {string} text */
 function stateRow(block, label, text) {
   const old = block.changed.get(label);
-  const cells = label === 'log' ? logCells(block) : nothing;
   return html`<tr class=${old === undefined ? '' : 'changed'}>
-    <th scope="row" title=${meaning(block, label)}>${withTerms(label, block.ctx.i18n)}</th><td>${valueCell(text, old)}${cells}</td></tr>`;
-}
-
-/** The end of the log, small. @param {Block} block */
-function logCells({ctx, service, state}) {
-  const {cells} = ctx.lenses.of(service).lastCells(state, 4);
-  return html`<span class="p-minilog" aria-hidden="true">${cells.map(
-    cell => html`<span
-    class="p-cell era-${eraLook(cell.era)} ${cell.committed ? '' : 'loose'}">${cell.label}</span>`,
-  )}</span>`;
+    <th scope="row" title=${meaning(block, label)}>${withTerms(label, block.ctx.i18n)}</th><td>${valueCell(text, old)}</td></tr>`;
 }
 
 /** What is kept for each peer: a row a peer, a column a field. @param {Block} block @param {import('../../figure/format.js').Matrix} matrix */

@@ -230,7 +230,8 @@ export class Live {
     if (what === 'snapshot') {
       this.measured.staleness = new Staleness();
       this.heard = ctx.store.head;
-      if (this.lost && this.guest) this.begin(ctx).catch(error => this.complain(error)); // the line was down: our clients have left
+      if (this.lost && this.guest)
+        this.begin(ctx).catch(error => this.complain(error)); // the line was down: our clients have left
       else if (this.members.length && this.conditionsIn(ctx.store.viewAt(ctx.store.head)) !== this.conditions)
         this.noticeSoon(); // a page that has fallen behind never gets the events that it missed
     }

@@ -1,5 +1,6 @@
 /** What the menus offer for a node, a message, a client and a link. */
 
+import {messageInWords} from '../../figure/stage/sentences.js';
 import {clients, members, quoteWord} from '../actions/common.js';
 import {runningTimers} from '../actions/node.js';
 import {roleWord} from '../../core/words.js';
@@ -202,11 +203,12 @@ export function messageMenu(ctx, id) {
     });
   if (!m) return {title: t('stage.message.gone'), entries, more};
   const lens = ctx.lenses.of(m.service);
-  const rows = Object.entries(m.fields).map(([name, value]) =>
-    h('div', {}, [h('dt', {}, [name]), h('dd', {}, [lens.say(name, value)])]),
-  );
+  const rows = [
+    [t('panels.filter.type'), m.type],
+    ...Object.entries(m.fields).map(([name, value]) => [name, lens.say(name, value)]),
+  ].map(([name, value]) => h('div', {}, [h('dt', {}, [name]), h('dd', {}, [value])]));
   return {
-    title: `${m.type}  ${m.src} → ${m.dst}`,
+    title: messageInWords(ctx, m),
     note: lens.describeMessage(m, ctx.i18n),
     entries,
     more,

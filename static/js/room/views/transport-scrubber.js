@@ -10,8 +10,8 @@ import {h, set, svg, text} from '../../core/dom.js';
 const STEPS = 10000;
 const REDRAW = 500;
 
-/** Drawn in this order, so that the rare lies over the frequent. */
-const MARKS = ['commit', 'command', 'restart', 'crash', 'election', 'violation'];
+/** Drawn in this order, so that the rare lies over the frequent. Commits are only a faint texture. */
+const MARKS = ['commit', 'restart', 'crash', 'election', 'violation'];
 
 export class Scrubber {
   /** @param {HTMLElement} root @param {Ctx} ctx */
@@ -181,12 +181,11 @@ export class Scrubber {
   }
 }
 
-/** A shape of its own for each kind: a crown, a cross, a ring, a tick. @param {string} mark @param {number} x */
+/** A shape of its own for each kind: a tick, a crown, a cross, a plus, a triangle. @param {string} mark @param {number} x */
 function drawing(mark, x) {
-  if (mark === 'commit') return `M${x} 14v4`;
+  if (mark === 'commit') return `M${x} 14v2.5`;
   if (mark === 'election') return `M${x - 4} 7V1l2 2.4L${x} 0l2 3.4L${x + 4} 1v6z`;
   if (mark === 'crash') return `M${x - 3} 1l6 6M${x + 3} 1l-6 6`;
   if (mark === 'restart') return `M${x} 1v6M${x - 3} 4h6`;
-  if (mark === 'violation') return `M${x} 0l4.5 8h-9z`;
-  return `M${x - 2.5} 16.5a2.5 2.5 0 1 0 5 0a2.5 2.5 0 1 0-5 0`;
+  return `M${x} 0l4.5 8h-9z`;
 }

@@ -12,7 +12,7 @@ import {handOf} from '../actions/hand.js';
 import {crashedServer, serverChoice} from './serverchoice.js';
 import {Source, fetchZnodes, momentQuery, znodesUrl} from './source.js';
 import {TreeView} from './treeview.js';
-import {serversOf, stateOf} from '../../figure/zookeeper-values.js';
+import {SERVICE, serversOf, stateOf} from '../../figure/zookeeper-values.js';
 import {Watching} from './watching.js';
 
 /** @typedef {import('../../types.js').Shown} Shown */
@@ -55,6 +55,8 @@ export class Explorer {
     this.left = null;
     /** The event by which the last answered request left. */
     this.lastCall = 0;
+    /** The znode that was last selected for the visitor. */
+    this.revealed = '';
   }
 
   get base() {
@@ -82,6 +84,7 @@ export class Explorer {
     render(this.panel(), this.root);
     this.tree.place();
     this.goToLinkedZnode();
+    this.goToCreatedZnode();
     return undefined;
   }
 
@@ -91,6 +94,18 @@ export class Explorer {
     if (!znode) return;
     this.ctx.selection.set({znode: ''});
     this.look(znode);
+  }
+
+  /** What this visitor has just created with the room's button is selected, unless they have chosen another znode. */
+  goToCreatedZnode() {
+    const {narrator, ownExperiment} = this.ctx;
+    const {events, conclusions} = narrator?.experiments ?? {};
+    const created = conclusions?.get(SERVICE)?.sentences.find(({key}) => key === 'conclusion.zookeeper.created');
+    const {client, path} = created?.params ?? {};
+    const isNew = String(events) === ownExperiment && client !== this.hand.name && path !== this.revealed;
+    if (!isNew || !this.source.fresh.has(path) || !['/', this.revealed].includes(this.source.chosen)) return;
+    this.revealed = path;
+    this.look(path);
   }
 
   /** @param {string} server '' for the ensemble */
