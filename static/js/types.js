@@ -199,7 +199,8 @@
  * @typedef {{index: number, era: number, label: string, committed: boolean, durable: boolean, name?: string,
  *   longLabel?: string}} Cell */
 /** `color` is a family of messages (or the name of any other colour token); `sign` replaces a reply's + or −.
- * @typedef {{tag: string, color: string, reply: boolean, ok: boolean, small: boolean, sign?: string}} MessageLook */
+ * @typedef {{tag: string, color: string, reply: boolean, ok: boolean, small: boolean, sign?: string, idle?: boolean}} MessageLook
+ *   idle: it carries nothing that a client has asked for */
 /** A word in small print under a node: `promised 3.n1`; with an era it wears that era's colour.
  * @typedef {{label: string, value: string, era?: number}} NodeLine */
 /** Something to be seen on a node's rim; `since` (virtual µs) makes it say for how long.
@@ -232,7 +233,6 @@
  * @property {(nodes: number) => number} majority how many of so many nodes make a majority; 0 where none decides
  * @property {(states: Fields[]) => number} [voters] of how many a majority decides, where that is not all nodes
  * @property {(id: string, states: Fields[]) => boolean} [isVoter] whether a node counts towards that majority
- * @property {boolean} [writes] whether writes to disks are seen; they are where nothing is said
  * @property {(nodes: number, seed: number, i18n: I18n, view: View) => string} [facts] what stands in the stage's corner, where a majority is not what counts
  * @property {(state: Fields) => number} era what its colour cycles with; 0 for none
  * @property {(state: Fields, i18n: I18n) => string} eraText
@@ -274,7 +274,6 @@
  * @property {(state: Fields, here: Here) => Holding|null} [holding] what is drawn in its middle in place of the value
  * @property {(view: View) => import('./lenses/blocks.js').BlockTree} [tree] what is drawn in the middle of the ring: a tree of blocks
  * @property {(view: View) => Insider[]} [inside] who is in the critical section, on a plain board
- * @property {(state: Fields, data: any) => boolean} [hasForgotten] whether a node is about something else by now than when it counted a quorum
  * @property {(state: Fields, here: Here) => string} [waitsFor] the silent node without which this one can do nothing, or ''
  * @property {(state: Fields, here?: Here) => string} [tint] the colour of what it has decided or accepted, or of whom it votes for, as a token's name, or ''
  * @property {(state: Fields) => string} [backs] for whom it has voted in its era, or ''

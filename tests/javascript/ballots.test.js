@@ -16,6 +16,7 @@ const texts = name => JSON.parse(readFileSync(new URL(`../../static/i18n/en/${na
 i18n.catalogues.en = {...texts('stage'), ...texts('paxos'), ...texts('multi-paxos')};
 
 const lens = paxos(baseLens('paxos', {families: {Accept: 'propose'}}));
+i18n.say = (name, value) => lens.say(name, value, i18n);
 const first = {round: 1, node: 'n1'};
 const second = {round: 2, node: 'n3'};
 const red = {ballot: first, value: 'red'};
@@ -44,7 +45,7 @@ test('without any event, the states alone show the choice and the promise that c
 
 test('a promise says what it carries', () => {
   const promise = (one, fields) => one.pill({type: 'Promise', fields: {ballot: second, ...fields}}, i18n);
-  assert.equal(promise(lens, {accepted: red}), 'promise; accepted red in 1');
+  assert.equal(promise(lens, {accepted: red}), 'promise; accepted red in 1.n1');
   const multi = multiPaxos(baseLens('multi-paxos', {}));
   const put = {op: 'put', key: 'x', value: '1'};
   const said = (accepted, chosen) => promise(multi, {first: 3, accepted, chosen});

@@ -6,7 +6,8 @@ import test from 'node:test';
 import {share} from '../../static/js/core/reduce.js';
 import {layout, line, spot} from '../../static/js/figure/stage/layout.js';
 import {Messages} from '../../static/js/figure/stage/messages.js';
-import {placeAt, planPills} from '../../static/js/figure/stage/pills.js';
+import {planPills} from '../../static/js/figure/stage/pills.js';
+import {along, placeAt} from '../../static/js/figure/stage/tracks.js';
 
 const named = (letter, count) => Array.from({length: count}, (_, i) => `${letter}${i + 1}`);
 const ring = (n, w = 620, h = 440, type = 16) => layout(w, h, named('n', n), named('c', 2), {type});
@@ -14,8 +15,16 @@ const WORDS = ['vote for me, term 12', 'store x=2', 'promise; accepted red in 1'
 
 function say(box, id, src, dst, words, {sent = 0, takes = 20, reply = false, stop = 1, held = false} = {}) {
   const m = {id, src, dst, sent, from: sent, at: 0, arrives: sent + takes, held};
-  return {m, l: line(box, src, dst), words, reply, stop: held ? 0.5 : stop};
+  const l = line(box, src, dst);
+  return {m, l, words, reply, at: held ? 0.5 : 0, dot: along(l, held ? 0.5 : 0.2), stop: held ? 0.5 : stop};
 }
+
+const REST = {rests: true};
+const textsOf = pills => [...pills.values()].map(pill => pill.lines.join(' ')).sort();
+const toAll = box =>
+  Object.keys(box.nodes)
+    .slice(1)
+    .map((dst, i) => say(box, i + 2, 'n1', dst, 'store x=2'));
 
 /** Broadcasts and single messages that overlap in time; some are stopped on their way. */
 function traffic(box) {
@@ -37,7 +46,8 @@ function* frames(box) {
   const all = traffic(box);
   let pills = new Map();
   for (let time = 0; time < 900; time += 1.5) {
-    const said = all.filter(({m}) => m.sent <= time && time < m.arrives);
+    const flying = all.filter(({m}) => m.sent <= time && time < m.arrives);
+    const said = flying.map(one => ({...one, at: share(one.m, time)}));
     const before = pills;
     pills = planPills(said, box, before);
     const shown = [...pills.values()].map(pill => ({...pill, ...placeAt(pill, share(pill.m, time))}));
@@ -86,8 +96,37 @@ test('equal replies to one node share a pill, and one that differs has its own',
   const replies = ['yes, term 2', 'yes, term 2', 'promise; accepted red in 1', 'no, term 2'].map((words, i) =>
     say(box, i + 2, `n${i + 2}`, 'n1', words, {reply: true}),
   );
-  const words = [...planPills(replies, box).values()].map(pill => pill.words);
-  assert.deepEqual(words.sort(), ['no, term 2', 'promise; accepted red in 1', 'yes, term 2']);
+  assert.deepEqual(textsOf(planPills(replies, box)), ['2× yes, term 2', 'no, term 2', 'promise; accepted red in 1']);
+});
+
+test('at rest each message of a broadcast has its own pill, unless they are too many', () => {
+  for (const [count, texts] of [
+    [5, Array(4).fill('store x=2')],
+    [9, ['8× store x=2']],
+    [25, ['24× store x=2']],
+  ]) {
+    const box = ring(count);
+    assert.deepEqual(textsOf(planPills(toAll(box), box, planPills(toAll(box), box), REST)), texts);
+  }
+});
+
+test('pills go on from where they have rested, towards their receivers', () => {
+  const box = ring(5);
+  const said = toAll(box);
+  const resting = planPills(said, box, new Map(), REST);
+  const going = planPills(said, box, resting);
+  for (const {m, l} of said) {
+    assert.deepEqual(placeAt(going.get(m.id), 0), placeAt(resting.get(m.id), 0));
+    const [first, last] = [0, 1].map(at => placeAt(going.get(m.id), at));
+    assert.ok((last.x - first.x) * l.ux + (last.y - first.y) * l.uy >= 0);
+  }
+  assert.ok([...going.values()].some(({a, b}) => Math.hypot(a.x - b.x, a.y - b.y) > 40));
+});
+
+test('where the words have no room, their first clause is said', () => {
+  const nodes = {n1: {x: 150, y: 120}, n2: {x: 150, y: 300}};
+  const box = {...ring(2), column: true, r: 20, nodes, clients: {}, gutter: {left: 4, right: 120}};
+  assert.deepEqual(textsOf(planPills([say(box, 1, 'n1', 'n2', 'promise; accepted olive-tax in 1.n1')], box)), ['promise']);
 });
 
 test('no pill hides another message that is held, which is there to be clicked', () => {

@@ -81,8 +81,8 @@ test('messages say what they carry, however long the path', () => {
   assert.equal(pill('Call', {operation: {op: 'create2', path: '/app'}}), 'create /app');
   assert.equal(pill('Trunc', {zxid: zxid(1, 1)}), 'cut after 1.1');
   assert.equal(pill('Reply', {error: -110}), 'failed: NodeExists');
-  const paths = ['/lock/n-0000000012', '/services/payments/a', `/${'😀'.repeat(30)}`];
-  assert.deepEqual(paths.map(shortPath), ['/lock/n#12', '…/a', `…${'😀'.repeat(10)}`]);
+  const paths = ['/lock/n-0000000012', '/lock/c2-1-lock-0000000003', '/services/payments/a', `/${'😀'.repeat(30)}`];
+  assert.deepEqual(paths.map(shortPath), ['/lock/n#12', 'lock#3', '…/a', `…${'😀'.repeat(10)}`]);
 });
 
 test('any write ends in a conclusion, and so does a line that asks for none', () => {

@@ -41,7 +41,6 @@ const lensOfValues = lens => ({
   board: lens.board && isStore(lens) ? moment => applesOf(/** @type {Board} */ (lens.board?.(moment, null))) : null,
   operations: () => [],
   pill: (m, i18n) => (m.service === lens.client || isStore(lens) ? lens.pill(m, i18n) : amountOf(lens.message(m))),
-  writes: false,
   quorum: () => null,
   role: s => (showsLeader(lens, s) ? lens.role(s) : ''),
   centre: (s, i18n) => (lens.holding ? '' : lens.centre(s, i18n)), // else it is the state of a transaction

@@ -19,7 +19,6 @@ export default base => ({
   decides: true,
   standing: s => (s.role === 'commander' ? 'leads' : 'follows'),
   majority: () => 0,
-  hasForgotten: (s, {battle}) => s.battle > battle,
   facts(count, seed, i18n) {
     const m = Number(base.described.options?.traitors ?? 1);
     return i18n.t('note.byzantine-generals.facts', {

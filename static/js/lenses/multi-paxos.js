@@ -36,9 +36,6 @@ export default base => ({
   ring: (s, timers) => (s.role !== 'leader' && timers.election ? 'election' : ''),
   rings: timer => timer === 'election',
 
-  /** The promises of an election, when another node leads already. */
-  hasForgotten: (s, {slot}) => slot === undefined && s.role !== 'leader',
-
   entries: slots,
   cell: entry => ({
     index: entry.slot,
@@ -67,7 +64,7 @@ export default base => ({
     const amount = type === 'Promise' || type === 'Learn' ? `.${['nothing', 'one'][carried.length] ?? 'many'}` : '';
     const key = `pill.multi-paxos.${type}${amount}`;
     const what = commandWords(commandText(value), i18n);
-    return i18n.t(key, {...fields, round: fields.ballot?.round, slot, what, count: carried.length});
+    return i18n.t(key, {...fields, slot, what, count: carried.length});
   },
 
   weight: (rule, data) => WEIGHTS[rule] ?? base.weight(rule, data),

@@ -52,8 +52,6 @@ export default base => ({
   messageKey: m => (m.type === 'Promise' ? `Promise.${m.fields.accepted ? 'reports' : 'nothing'}` : base.messageKey(m)),
   messageParams: m => ({
     ...base.messageParams(m),
-    round: m.fields.ballot?.round,
-    earlier: m.fields.accepted?.ballot.round,
     highest: m.fields.accepted?.ballot,
     value: m.fields.value ?? m.fields.accepted?.value,
   }),

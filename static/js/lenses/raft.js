@@ -67,6 +67,7 @@ export default base => ({
     ...(isVoteReply(m) && m.dst ? {color: candidateHue(m.dst)} : {}),
     ...(isVoteRequest(m) && m.src ? {color: candidateHue(m.src)} : {}),
     small: isHeartbeat(m),
+    idle: m.fields.entries?.every((/** @type {any} */ entry) => !entry.command),
   }),
   backs: s => s.votedFor ?? '',
   messageKey(m) {

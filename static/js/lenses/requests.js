@@ -44,11 +44,13 @@ export function clipped(text) {
   return characters.length > MOST_CHARACTERS ? `${characters.slice(0, MOST_CHARACTERS - 1).join('')}…` : text;
 }
 
-/** A long path loses its parents, then the beginning of its name. A sequence number is written `#3`. @param {string} path */
+/** A long path loses its parents, then the beginning of its name. A sequence number is written `#3`, and
+ * needs only the word before it. @param {string} path */
 export function shortPath(path) {
   const whole = path.replace(/-?(\d{10})$/, (_, digits) => `#${Number(digits)}`);
   if ([...whole].length <= MOST_CHARACTERS) return whole;
-  const name = [...whole.replace(/^.+\//, '…/')];
+  const numbered = whole === path ? null : /\p{L}*#\d+$/u.exec(whole)?.[0];
+  const name = [...(numbered ?? whole.replace(/^.+\//, '…/'))];
   return name.length <= MOST_CHARACTERS ? name.join('') : `…${name.slice(1 - MOST_CHARACTERS).join('')}`;
 }
 

@@ -15,8 +15,6 @@ export default base => ({
   board,
   operations,
   needsLeader: true,
-  /** What it counted for its epoch, when it no longer leads. */
-  hasForgotten: (s, {epoch}) => epoch !== undefined && s.role !== 'leading',
 
   standing: s =>
     s.role === 'leading' ? (s.phase === 'broadcast' ? 'leads' : 'looks') : (STANDINGS[s.role] ?? 'looks'),

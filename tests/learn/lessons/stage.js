@@ -66,9 +66,7 @@ function lookAtEvent(seen, event, view, {lens, i18n}) {
     seen.flying.add(m.type);
     if (lens.pill(m, i18n).includes(m.type)) seen.letters.add(m.type);
   }
-  seen.sign('tick of a disk', event.kind === 'save' && event.service === lens.service && lens.writes !== false);
   seen.sign('cut network', view.network.groups.length > 1 || view.network.cut.length);
-  seen.sign('arc', lens.quorum(event));
 }
 
 /** @param {any} lesson @returns {Promise<Seen[]>} */

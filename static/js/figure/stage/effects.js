@@ -1,5 +1,5 @@
 /**
- * What lingers for a moment after it happened: a dropped message fades, a write ticks, a quorum joins hands.
+ * What lingers for a moment after it happened: a dropped message fades, a timer flashes, a node rises.
  * An effect's age is a function of the shown time, so it plays backwards too; only where that hardly goes on, the wall's counts.
  */
 
@@ -13,8 +13,7 @@ const LASTS = 1100;
 const MOST = 400;
 
 /** Kinds that leave something to see. */
-const SEEN = new Set(['drop', 'save', 'saved', 'timeout', 'restart', 'crash']);
-const WRITES = new Set(['save', 'saved']);
+const SEEN = new Set(['drop', 'timeout', 'restart']);
 
 /**
  * Recent events with their age: 0 just now, 1 over.
@@ -27,9 +26,8 @@ export function effects(shown, store, lens, fading) {
   const out = [];
   for (const event of store.range(first, shown.seq)) {
     if (event.service && event.service !== lens.service && event.service !== lens.client) continue;
-    if (!SEEN.has(event.kind) && !lens.quorum(event)) continue;
-    if (lens.writes === false && WRITES.has(event.kind)) continue;
-    if (event.kind === 'timeout' && !lens.rings(bodyOf.timeout(event).timer) && !lens.quorum(event)) continue;
+    if (!SEEN.has(event.kind)) continue;
+    if (event.kind === 'timeout' && !lens.rings(bodyOf.timeout(event).timer)) continue;
     if (event.kind === 'drop' && neverLeft(event, store)) continue;
     const length = event.kind === 'drop' ? lasting + flight(event, store) : lasting;
     const past = event.kind === 'drop' ? 0 : (fading?.ageOf(event, shown) ?? 0);
@@ -93,6 +91,14 @@ export function requestOf(m, store) {
   const arrival = store.event(store.event(m.id)?.cause ?? 0);
   const sent = arrival?.kind === 'deliver' && store.event(bodyOf.deliver(arrival).id);
   return sent && sent.node === m.dst ? {...m, ...bodyOf.send(sent), id: sent.seq, src: sent.node} : null;
+}
+
+/** Whether a heartbeat's timer has sent it to a node that is down: that goes on for as long as the node is.
+ * @param {Message} m @param {import('../../types.js').Ctx['store']} store */
+export function isResent(m, store) {
+  const cause = store.event(store.event(m.id)?.cause ?? 0);
+  const isBeat = cause?.kind === 'timeout' && bodyOf.timeout(cause).timer === 'heartbeat';
+  return isBeat && store.viewAt(m.id)?.nodes[m.dst]?.status === 'crashed';
 }
 
 /** Where on its line a dropped message is to be drawn, and how much of it is left.

@@ -5,7 +5,7 @@
 
 import {h, svg} from '../../core/dom.js';
 import {drawShapes, pillShapes, route} from './glyphs.js';
-import {lengthOf, placeAt} from './pills.js';
+import {lengthOf, placeAt} from './tracks.js';
 
 /** @typedef {import('./messages.js').Figure} Figure */
 /** @typedef {import('./messages.js').Trail} Trail */
@@ -106,14 +106,14 @@ export class Flights {
   }
 
   /** @param {Figure|Trail|Pill} one @param {Figure} figure whose pace it has @param {() => Glider} make @param {number} time @param {number} flow @param {number} now */
-  steer(one, {m, l, x, y, at, waiting, stands}, make, time, flow, now) {
+  steer(one, {m, l, x, y, at, head, waiting, stands}, make, time, flow, now) {
     let glider = this.gliders.get(one);
     if (!glider) this.gliders.set(one, (glider = make()));
     const pace =
       waiting || stands || m.arrives <= m.from ? 0 : ((flow * (1 - m.at)) / (m.arrives - m.from)) * lengthOf(l);
     const wait = m.from > time ? (m.from - time) / flow : 0;
     const far = 'lines' in one ? at * lengthOf(l) : (x - l.x1) * l.ux + (y - l.y1) * l.uy;
-    glider.glideTo(far, pace, now, wait);
+    glider.glideTo(far, 'lines' in one ? pace : pace * (1 - head), now, wait);
   }
 
   /** @param {Figure} figure @param {number} ratio */

@@ -42,7 +42,8 @@ const around = (x, y, w, h, rx) => ({x: x - w / 2, y: y - h / 2, width: w, heigh
 
 /** A request is filled, a reply hollow. A veil of ink over the fill gives the words their contrast in every theme.
  * @param {MessageLook} look @param {Pill} pill @returns {Shape[]} */
-export function pillShapes(look, {lines, w, h, type}, x = 0, y = 0, lost = false) {
+export function pillShapes(look, pill, x = 0, y = 0, lost = false) {
+  const {lines, w, h, type} = pill;
   const box = around(x, y, w, h, 0.85 * type);
   const hollow = look.reply || lost;
   const on = `var(--${look.color}-edge, ${PAPER})`;
@@ -54,7 +55,7 @@ export function pillShapes(look, {lines, w, h, type}, x = 0, y = 0, lost = false
         ['rect', {...box, fill: `var(--${look.color})`, stroke: on, 'stroke-width': 1.4}],
         ['rect', {...box, fill: INK, opacity: 0.16}],
       ];
-  return body.concat(
+  return [...(lost || pill.tie ? [] : [nose(look, pill, x, y)]), ...body].concat(
     lines.flatMap((words, i) => {
       const middle = y + 1.15 * type * (i - (lines.length - 1) / 2);
       /** @type {Shape} */ const text = ['text', {x, y: middle + 0.34 * type, ...font}, words];
@@ -71,16 +72,35 @@ const arrowhead = (x, y, {ux, uy}, s) => [
   ...[x - s * (ux - 0.6 * uy), y - s * (uy + 0.6 * ux)],
 ];
 
-/** The whole way of a message that has words, from its sender to an arrowhead; fainter if it will not get there.
+/** From the end of a pill's track to its receiver. @param {Pill} pill */
+function wayOn({l, b, tie}) {
+  const far = Math.hypot(l.x2 - b.x, l.y2 - b.y);
+  return tie || !far ? l : {ux: (l.x2 - b.x) / far, uy: (l.y2 - b.y) / far};
+}
+
+/** A tip on a pill's edge says which way it goes. @param {MessageLook} look @param {Pill} pill @param {number} x @param {number} y @returns {Shape} */
+function nose(look, {l, w, h, type}, x, y) {
+  const round = Math.min(0.85 * type, h / 2);
+  const isInside = (/** @type {number} */ far) =>
+    Math.hypot(Math.max(0, Math.abs(l.ux) * far - w / 2 + round), Math.max(0, Math.abs(l.uy) * far - h / 2 + round)) < round;
+  let edge = h / 2;
+  while (isInside(edge)) edge++;
+  const tip = edge + 0.7 * type;
+  return ['polyline', {points: arrowhead(x + l.ux * tip, y + l.uy * tip, l, 0.62 * type).join(' '), fill: lineColour(look)}];
+}
+
+/** The whole way of a message that has words, from its sender along its track to an arrowhead; fainter if it will not get there.
  * @param {MessageLook} look @param {Pill} pill @returns {Shape[]} */
-export function route(look, {l, m, stop, type}) {
-  const opacity = stop < 1 && !m.held ? 0.35 : 1;
+export function route(look, pill) {
+  const {l, m, a, b, stop, type, tie} = pill;
+  const opacity = stop < 1 && !m.held ? 0.45 : 1;
   const colour = lineColour(look);
   const [start, end] = l.rims ?? [l.x1, l.x2];
-  const way = end === l.x2 ? l : {ux: 1, uy: 0};
+  const between = l.rims || tie ? [l.x1, l.y1, l.x2, l.y2] : [a.x, a.y, b.x, b.y];
   return [
-    path([start, l.y1, l.x1, l.y1, l.x2, l.y2, end, l.y2], colour, 1.6, opacity / 2),
-    path(arrowhead(end, l.y2, way, type / 2), colour, 2, opacity),
+    path([start, l.y1, ...between, end, l.y2], colour, 1.8, 0.6 * opacity),
+    path(arrowhead(end, l.y2, l.rims ? {ux: 1, uy: 0} : wayOn(pill), type / 2), colour, 2, opacity),
+    ...(tie ? [path([a.x, a.y, tie.x, tie.y], colour, 1.2), ...dot(look, 0.42 * type, tie.x, tie.y)] : []),
   ];
 }
 

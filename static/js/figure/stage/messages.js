@@ -8,14 +8,15 @@
 
 import {LONGEST} from '../../core/playhead.js';
 import {share} from '../../core/reduce.js';
-import {Fading, fading, effectDuration, lostAt, messageBeforeDrop, requestOf} from './effects.js';
+import {Fading, fading, effectDuration, isResent, lostAt, messageBeforeDrop, requestOf} from './effects.js';
 import {Flights} from './flights.js';
 import {cross, heading, lineColour, outline, route, spoken} from './glyphs.js';
 import {line} from './layout.js';
 import {flyingMessages} from './model.js';
-import {along, placeAt, planPills} from './pills.js';
+import {planPills} from './pills.js';
 import {Sheet} from './sheet.js';
 import {Stamps} from './stamps.js';
+import {along, lengthOf, placeAt} from './tracks.js';
 import {isSeparated, stopAt, wallsOf} from './wall.js';
 
 /** @import {Ctx, Event, Message, MessageLook} from '../../types.js' */
@@ -24,9 +25,9 @@ import {isSeparated, stopAt, wallsOf} from './wall.js';
 /** @typedef {{line: string, pale: boolean, l: Line, end: Figure|null, count: number}} Trail
  *   what goes the same way in one colour has one trail, as long as the farthest of them has come */
 /** @typedef {{m: Message, id: number, l: Line, glyph: MessageLook, image: ImageBitmap, trail: Trail, r: number,
- *   at: number, waiting: boolean, stands: boolean, x: number, y: number, words: string, stop: number, pill?: Pill,
+ *   at: number, waiting: boolean, stands: boolean, x: number, y: number, words: string, stop: number, head: number, pill?: Pill,
  *   centre: {x: number, y: number}, left: number, dead: boolean}} Figure stands: at a partition's wall; stop: the share of its line
- *   at which it ends; centre: its pill's; dead: it was lost here, and fades until nothing is `left` */
+ *   at which it ends; head: the share at which its dot sets out, apart from others; centre: its pill's; dead: it was lost here, and fades until nothing is `left` */
 /** @typedef {import('./pills.js').Pill} Pill */
 
 /** So many are drawn on whole pixels: at half the cost, and no eye follows a single one. */
@@ -35,8 +36,15 @@ const CROWD = 100;
 /** More than so many cost the browser as much as a canvas. */
 const FEW = 24;
 
-/** What flies behind each other is as far apart as it gets after a part of the way, one of so many. */
+/** What flies behind each other closes up on the last part of the way, one of this number. */
 const OPENS = 6;
+
+/** A dot sets out this far from its sender, in its own radii, and at most at this share of its way. */
+const HEAD_RADII = 4,
+  MOST_HEAD = 0.3;
+
+/** Where a dot is drawn. @param {Figure} figure @param {number} at @param {number} stop */
+const dotAt = ({l, head}, at, stop) => along(l, at + head * Math.max(0, stop - at));
 
 /** The arrow and the rings that a figure may have reach so far beyond it. */
 const AROUND = 9;
@@ -55,7 +63,8 @@ function boundsOf(figures) {
     hold(x, y, r + AROUND);
     hold(l.x1, l.y1, 1);
     if (!pill) continue;
-    for (const side of [-1, 1]) hold(centre.x + (side * pill.w) / 2, centre.y + (side * pill.h) / 2, AROUND);
+    for (const side of [-1, 1]) hold(centre.x + (side * pill.w) / 2, centre.y + (side * pill.h) / 2, pill.type);
+    for (const end of [pill.a, pill.b, pill.tie ?? centre]) hold(end.x, end.y, AROUND);
     hold(l.rims?.[1] ?? l.x2, l.y2, pill.type);
   }
   return [Math.floor(left), Math.floor(top), Math.ceil(right), Math.ceil(bottom)];
@@ -80,7 +89,7 @@ export class Messages {
     this.fades = new Fading(ctx.playhead);
     /** The sides of a partition, and how far messages come. @type {{groups: string[][], stops: Map<string, number>}} */
     this.walls = {groups: [], stops: new Map()};
-    /** The pills, and what they were planned for. @type {{said: import('./pills.js').Said[], pills: Map<number, Pill>}} */
+    /** The pills, and what they were planned for. @type {{said: import('./pills.js').Said[], pills: Map<number, Pill>, rest?: string}} */
     this.plan = {said: [], pills: new Map()};
     /** @type {{messages: any, offsets: Map<number, number>}} */
     this.spread = {messages: null, offsets: new Map()};
@@ -100,7 +109,7 @@ export class Messages {
   }
 
   /** @param {import('../../types.js').Shown} shown @param {{event: Event, age: number}[]} recent
-   * @param {import('./pills.js').Taken[]} [written] words in the ring that pills keep clear of */
+   * @param {() => import('./tracks.js').Taken[]} written the words on the stage, which pills keep clear of */
   draw(shown, recent, written) {
     const {
       ctx: {playhead},
@@ -110,7 +119,7 @@ export class Messages {
     if (this.lens !== this.ctx.lens) this.forget();
     this.figures = this.moveFigures(shown);
     const gone = (this.gone = recent.flatMap(({event}) => (event.kind === 'drop' ? this.lostOne(event, shown) : [])));
-    this.placePills([...this.figures, ...gone], written);
+    this.placePills([...this.figures, ...gone], shown, written);
     const fly = playhead.glides && !playhead.reduced() && this.onlyFly(shown, gone);
     const flying = fly ? [...this.figures, ...this.leavingSoon(shown)] : this.figures;
     const trails = this.measureTrails(flying);
@@ -129,21 +138,21 @@ export class Messages {
     return undefined;
   }
 
-  /** Plans anew only when the messages that have words change. @param {Figure[]} figures
-   * @param {import('./pills.js').Taken[]} [written] */
-  placePills(figures, written) {
-    const wordy = figures.filter(figure => figure.words);
+  /** Plans anew only when the messages that have words change, or a picture that stands still does.
+   * @param {Figure[]} figures @param {import('../../types.js').Shown} shown @param {() => import('./tracks.js').Taken[]} written */
+  placePills(figures, {playing, time}, written) {
+    const box = /** @type {Layout} */ (this.box);
     const {said, pills} = this.plan;
-    if (wordy.length !== said.length || wordy.some(({m, stop}, i) => m !== said[i].m || stop !== said[i].stop)) {
-      const now = wordy.map(({m, l, words, glyph, stop, left}) => ({
-        m,
-        l,
-        words,
-        stop,
-        reply: glyph.reply,
-        fades: left < 0.6,
+    const wordy = figures.filter(({words, glyph, id}) => words && (!glyph.small || !playing || pills.has(id)));
+    const rest = playing || !wordy.length ? '' : JSON.stringify([time, written()]);
+    const isSame = wordy.length === said.length && wordy.every(({m, stop}, i) => m === said[i].m && stop === said[i].stop);
+    if (!isSame || (rest && rest !== this.plan.rest)) {
+      const now = wordy.map(({m, l, words, glyph: {reply, color}, at, stop, x, y, left, dead}) => ({
+        ...{m, l, words, reply, color, at, stop, dead},
+        ...{dot: {x, y}, fades: left < 0.6},
       }));
-      this.plan = {said: now, pills: planPills(now, /** @type {Layout} */ (this.box), pills, written)};
+      const around = now.length ? {written: written(), walls: box.column ? [] : wallsOf(box, this.walls.groups), rests: !playing} : {};
+      this.plan = {said: now, pills: planPills(now, box, pills, around), rest};
     }
     for (const figure of wordy) {
       figure.pill = this.plan.pills.get(figure.id);
@@ -199,6 +208,7 @@ export class Messages {
     for (const m of shown.view ? flyingMessages(this.ctx, shown.view) : []) {
       const figure = this.figureOf(m);
       if (!figure) continue;
+      figure.pill = undefined;
       this.move(figure, shown.time, 0);
       figures.push(figure);
       if (m.held || figure.waiting) still.push(figure);
@@ -227,7 +237,7 @@ export class Messages {
       same.forEach((figure, i) => {
         const {at, r} = figure;
         const behind = i - (same.length - 1) * (1 - at); // neither in who sends nor in who receives
-        const apart = Math.min(1, OPENS * at, OPENS * (1 - at)); // they leave and arrive at one place
+        const apart = Math.min(1, OPENS * (1 - at)); // they arrive at one place
         this.move(figure, time, -2.1 * behind * apart * r);
       });
     }
@@ -245,7 +255,9 @@ export class Messages {
     const l = this.lineOf(m.src, m.dst);
     if (!l) return null;
     const {lens, i18n} = this.ctx;
-    const glyph = this.lookOf(m);
+    const look = this.lookOf(m);
+    const isQuiet = !look.small && isResent(m, this.ctx.store);
+    const glyph = isQuiet ? {...look, small: true} : look;
     const box = /** @type {Layout} */ (this.box);
     const r = Math.min(0.47 * box.type, Math.max(4.5, 0.3 * box.r)) * (glyph.small ? 0.65 : 1);
     const key = `${glyph.color} ${glyph.small} ${m.src}>${m.dst}`;
@@ -256,7 +268,8 @@ export class Messages {
     }
     return {
       ...{m, id: m.id, l, glyph, r, trail, image: this.stamps.imageOf(glyph, r)},
-      words: glyph.small || this.box?.bare ? '' : lens.pill(m, i18n),
+      words: look.small || box.bare || (isQuiet && look.idle) ? '' : lens.pill(m, i18n),
+      head: m.at ? 0 : Math.min(MOST_HEAD, box.column ? 1 : (HEAD_RADII * r) / lengthOf(l)),
       ...{at: 0, stop: 1, waiting: false, stands: false, x: 0, y: 0, centre: {x: 0, y: 0}, left: 1, dead: false},
     };
   }
@@ -289,8 +302,9 @@ export class Messages {
     figure.stop = m.held ? Math.min(stop, Math.max(0.5, m.at)) : stop;
     figure.at = at;
     figure.waiting = waiting;
-    figure.x = l.x1 + (l.x2 - l.x1) * at + l.ux * ahead;
-    figure.y = l.y1 + (l.y2 - l.y1) * at + l.uy * ahead;
+    const {x, y} = dotAt(figure, at, figure.stop);
+    figure.x = x + l.ux * ahead;
+    figure.y = y + l.uy * ahead;
     if (figure.pill) figure.centre = placeAt(figure.pill, at);
   }
 
@@ -340,7 +354,8 @@ export class Messages {
       trail.count = 0;
     }
     for (const figure of figures) {
-      const {trail} = figure;
+      const {trail, pill} = figure;
+      if (pill) continue; // it has its route
       trail.count++;
       if (!trail.end || figure.at > trail.end.at) trail.end = figure;
     }
@@ -407,7 +422,7 @@ export class Messages {
     const {at, dead, ...found} = fading(event, m, shown.time, effectDuration(shown.speed), wall);
     const left = dead ? Math.min(found.left, 1 - this.fades.ageOf(event, shown)) : found.left;
     const stop = Math.min(lostAt(event, m, wall), m.held ? Math.max(0.5, m.at) : 1);
-    return left > 0 ? [{...figure, ...along(figure.l, at), at, stop, left, dead}] : [];
+    return left > 0 ? [{...figure, ...dotAt(figure, at, stop), pill: undefined, at, stop, left, dead}] : [];
   }
 
   /** The share of its way at which a partition has stopped it, or 0. @param {Event} event @param {Message} m @param {Line} l @param {number} r */

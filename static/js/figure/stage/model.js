@@ -49,7 +49,6 @@ export function nodeModel(ctx, view, id, time, box, recent) {
     busy: service.busyUntil > time,
     rising: youngest(mine, 'restart') ?? 1,
     flash: youngest(mine, 'timeout', e => lens.rings(bodyOf.timeout(e).timer)) ?? 0,
-    saved: 1 - Math.min(youngest(mine, 'save') ?? 1, youngest(mine, 'saved') ?? 1),
     chosen: ctx.selection.get().node === id,
     roleText: words
       .slice(player ? 1 : 0, box.alone ? undefined : 1)

@@ -18,11 +18,10 @@ const USUAL_RADIUS_PX = 32;
 /** The size of a value that has its label to itself. */
 const LARGE_EM = 1.6;
 
-/** A crown for who leads, a diamond for who looks for a leader, an eye for who only observes: a shape besides the border.
+/** A crown for who leads, an eye for who only observes: a shape besides the border.
  * @type {Record<string, string>} */
 const BADGES = {
   leads: 'M-12 0 L-14 -14 L-6 -8.5 L0 -17.5 L6 -8.5 L14 -14 L12 0 Z',
-  looks: 'M0 -17.5 L10 -7.5 L0 2.5 L-10 -7.5 Z',
   observes: 'M-13 -5 Q0 -19 13 -5 Q0 9 -13 -5 Z M-2 -5 a2 2 0 1 0 4 0 a2 2 0 1 0 -4 0 Z',
 };
 /** @type {Record<string, number>} */
@@ -45,9 +44,6 @@ export class NodeFigure {
     this.border = svg('circle', {class: 'border'}, this.root);
     this.name = svg('text', {class: 'name'}, this.root);
     this.badge = svg('path', {class: 'badge'}, this.root);
-    this.tick = svg('g', {class: 'tick'}, this.root);
-    svg('circle', {r: 9}, this.tick);
-    svg('path', {d: 'M-4 0 L-1 3 L4.5 -3.2'}, this.tick);
     this.signs = new Signs(this.root);
     this.label = svg('g', {class: 'label', 'data-label-of': id, 'aria-hidden': 'true'}, parent);
     this.words = new Words(this.label, ['role', 'state']);
@@ -74,7 +70,6 @@ export class NodeFigure {
     for (const circle of [this.track, this.timer]) set(circle, {r: r - 4.5 * scale, 'stroke-width': 3.5 * scale});
     text(this.name, words);
     set(this.name, {'font-size': size});
-    set(this.tick, {transform: `translate(${r * 0.74} ${r * 0.74}) scale(${scale})`});
     set(this.badge, {transform: `translate(0 ${-r}) scale(${scale})`});
     this.words.place(column ? undefined : label, type);
   }
@@ -132,7 +127,6 @@ export class NodeFigure {
     set(this.base, {r: size});
     set(this.body, {r: size * Math.sqrt((1 + model.rising) / 2)});
     set(this.flash, {r: r * (1.1 + flash * model.flash), opacity: model.flash > 0 ? (1 - model.flash).toFixed(3) : 0});
-    set(this.tick, {opacity: model.saved > 0 && !this.box?.column ? Math.min(1, 2 * model.saved).toFixed(2) : 0});
   }
 }
 
@@ -194,7 +188,9 @@ export class ClientFigure {
     );
     const sign = kind === 'locks' ? 'lock' : kind === 'watches' || model.watching ? 'watches' : '';
     this.signs.draw([...statusSigns(model.status), ...(sign && !column ? [{sign, title: model.watching}] : [])], r);
-    const lines = this.words.wrap(model.note || model.watching);
+    const said = model.note || model.watching;
+    const isNamed = words === model.name || (said && this.words.label?.lines !== 2); // or its label names it
+    const lines = isNamed ? this.words.wrap(said) : [model.name, said].map(line => fitText(line, type, this.words.room));
     const more = model.note && !model.told ? fitText(model.watching, type, this.words.room) : '';
     this.words.draw([...lines, more]);
   }

@@ -23,12 +23,15 @@ export class Words {
     this.lines = classes.map(name => svg('text', {class: name}, parent));
     /** @type {Label|undefined} */ this.label = undefined;
     this.type = this.room = 0;
+    this.origin = {x: 0, y: 0};
+    /** Where its lines are on the stage. @type {import('./tracks.js').Taken[]} */ this.written = [];
   }
 
   /** @param {Label|undefined} label @param {number} type @param {{x: number, y: number}} [origin] of the parent */
   place(label, type, {x, y} = {x: 0, y: 0}) {
     this.label = label && {...label, x: label.x - x, left: label.left - x, right: label.right - x, top: label.top - y};
     this.type = type;
+    this.origin = {x, y};
     this.room = label ? label.right - label.left : 0;
   }
 
@@ -59,6 +62,7 @@ export class Words {
   draw(lines, type = this.type) {
     const {label} = this;
     let row = 0;
+    this.written = [];
     this.lines.forEach((element, i) => {
       const words = label && row < label.lines ? (lines[i] ?? '') : '';
       text(element, words);
@@ -70,7 +74,10 @@ export class Words {
           : label.x + half > label.right
             ? [label.right, 'end']
             : [label.x, 'middle'];
-      set(element, {x, y: label.top + (row++ + 0.5) * LINE_EM * type, 'text-anchor': anchor, 'font-size': type});
+      const y = label.top + (row++ + 0.5) * LINE_EM * type;
+      set(element, {x, y, 'text-anchor': anchor, 'font-size': type});
+      const middle = Math.max(label.left + half, Math.min(label.x, label.right - half));
+      this.written.push({x: this.origin.x + middle, y: this.origin.y + y, w: 2 * half, h: type, r: -1});
     });
   }
 }

@@ -1,212 +1,222 @@
 /**
- * Which messages carry their words, and where: pure geometry. A pill goes along a straight track on or beside its message's
- * line. The whole flight is planned at once, clear of discs, edges and other pills, so a pill keeps its words to the end.
+ * Which messages carry their words, and where. A pill gets a place on or beside its message's line, clear of discs, words and
+ * other pills, and from there a track for the rest of its flight. Messages that say the same share a pill with their number,
+ * such as "4×"; where they stand still and there is room, each has its own.
  */
 
-import {share} from '../../core/reduce.js';
-import {fitText, textWidth} from '../../core/widths.js';
-import {discsOf, usualPart} from './labels.js';
+import {discsOf} from './labels.js';
+import {along, hasRoom, lengthOf, meet, placeAt, placesAround, placesFor, sizesOf, standing, withTrack} from './tracks.js';
 
-/** @import {Message} from '../../types.js' */
+/** @import {Point, Room, Size, Taken} from './tracks.js' */
 /** @typedef {import('./layout.js').Layout} Layout */
-/** @typedef {import('./messages.js').Line} Line */
-/** @typedef {{x: number, y: number}} Point */
-/** @typedef {Point & {w: number, h: number, r: number}} Taken a box around its centre, with a margin of `r` */
-/** @typedef {{m: Message, l: Line, words: string, reply: boolean, stop: number, fades?: boolean}} Said
- *   stop: the share of its line at which it ends; fades: it is lost, and too soon gone to be given a pill */
-/** @typedef {{lines: string[], w: number, h: number, type: number}} Size */
-/** @typedef {Said & Size & {a: Point, b: Point, span: number}} Pill it goes from a to b while its message covers the share `span` */
+/** @typedef {{m: import('../../types.js').Message, l: import('./messages.js').Line, words: string, reply: boolean, color?: string, at: number,
+ *   stop: number, dot: Point, dead?: boolean, fades?: boolean}} Said
+ *   at, stop: the shares of its line where it is and where it ends; fades: it is too soon gone to be given a pill */
+/** @typedef {Said & Size & {a: Point, b: Point, start: number, end: number, copies: number[], tie?: Point}} Pill it goes from a to b while its
+ *   message goes from the share `start` to `end`; copies: the other messages for which it speaks; tie: where it
+ *   has no room near its line, it stands apart, tied to this point of it */
+/** @typedef {{written?: Taken[], walls?: Room['walls'], rests?: boolean}} Around written: the other words on the stage */
 
-/** A ring has room for one pill for each of these in its radius, within these limits. */
-const PILL_EM = 2.3,
-  FEWEST_PILLS = 3,
-  MOST_PILLS = 5;
-/** In a crowd, only this many messages look for a place. */
-const MOST_TRIES = 12;
-const GAP_PX = 4,
-  STEP_PX = 6;
-const LONGEST_EM = 17;
-/** Distances from the line, where 1 just touches it. Positive is towards the ring's middle. */
-const ASIDE = [0, 0.4, -0.4, 0.8, -0.8, 1, -1],
-  FAR_ASIDE = [1.5, -1.5, 2, -2, 2.6, 3.4];
-/** The parts of a free stretch that are tried, longest first. */
-const PARTS = [
-  [0, 1],
-  [0, 0.7],
-  [0.3, 1],
-  [0, 0.4],
-  [0.6, 1],
-  [0.5, 0.5],
-  [0.25, 0.25],
-  [0, 0],
-  [1, 1],
+/** The most pills that can be read while they move. */
+const MOST_MOVING = 6;
+/** In motion, a pill stands apart from its line only while there are fewer than these. */
+const MOST_APART = 2;
+/** More messages than these are a crowd, which gets as few pills as in motion, by colour. */
+const CROWD = 12;
+/** More messages than these that say the same always share a pill. */
+const MOST_ALIKE = 4;
+/** Distances from the line, as `placesFor` takes them. */
+const ASIDE = [
+  [0, 0.4, -0.4],
+  [0.8, -0.8, 1.15, -1.15],
 ];
+/** The shares of their lines at which standing pills are tried, until all have room. */
+const SPOTS = [0.5, 0.7, 0.3, 1, 0];
 
-/** Of messages that say the same from one sender, or as replies to one receiver, one gets a pill: of the oldest, the last to arrive.
- * @param {Said[]} said @param {Layout} box @param {Map<number, Pill>} [before] these keep their tracks where they can
- * @param {Taken[]} [written] other words in the ring
- * @returns {Map<number, Pill>} by message */
-export function planPills(said, box, before = new Map(), written = []) {
-  /** @type {Map<number, Pill>} */ const pills = new Map();
-  const spoken = new Set();
-  const discs = figuresOf(box);
-  const held = said.filter(({m}) => m.held);
-  const takenFor = (/** @type {Said} */ one) => [
-    ...discs,
-    ...held.filter(it => it !== one).map(({l, stop}) => ({...along(l, stop), w: 0, h: 0, r: box.type / 2})),
-  ];
-  const isClear = (/** @type {Pill} */ pill) => ![...pills.values()].some(other => meet(pill, other));
-  const add = (/** @type {Pill} */ pill) => {
-    pills.set(pill.m.id, pill);
-    spoken.add(groupOf(pill));
-  };
-  for (const old of before.values()) {
-    const one = said.find(({m}) => m.id === old.m.id);
-    if (!one || one.words !== old.words) continue;
-    const pill = one.m === old.m && one.stop === old.stop ? old : {...old, ...one};
-    if (isClear(pill) && (!one.m.held || isFree(takenFor(one), placeAt(pill, one.stop), pill))) add(pill);
+/** @param {Said[]} said @param {Layout} box @param {Map<number, Pill>} [before] these stay where they are if they can
+ * @param {Around} [around] @returns {Map<number, Pill>} by message */
+export function planPills(said, box, before = new Map(), {written = [], walls = [], rests = false} = {}) {
+  const room = {box, walls, taken: [...figuresOf(box), ...written]};
+  const sorted = [...said].sort(byClaim);
+  let plan = new Plan(sorted, room, rests);
+  plan.keep(before);
+  plan.fill();
+  for (const spot of rests && !plan.isCrowd ? SPOTS : []) {
+    if (!plan.flaws()) break;
+    const other = new Plan(sorted, room, rests, spot);
+    other.fill();
+    if (other.flaws() < plan.flaws()) plan = other;
   }
-  const most = Math.min(MOST_PILLS, Math.max(FEWEST_PILLS, Math.floor(box.ring / box.type / PILL_EM)));
-  const labels = [...labelsOf(box), ...written];
-  const waiting = said.filter(one => !one.fades).sort(byClaim);
-  const place = (/** @type {number[]} */ distances, /** @type {(one: Said) => Taken[]} */ spared, limit = most) => {
-    let tries = MOST_TRIES;
-    for (const one of waiting) {
-      if (pills.size >= limit || spoken.has(groupOf(one))) continue;
-      if (!tries--) return;
-      const near = limit > 1 && one.stop < 1 && !one.m.held && !box.column; // or it might be taken to have passed the wall
-      const pill = firstTrack(
-        one,
-        box,
-        near ? distances.slice(0, 3) : distances,
-        [...takenFor(one), ...spared(one)],
-        isClear,
-      );
-      if (pill) add(pill);
-    }
-  };
-  place(ASIDE, ({l}) => [...labels, {...along(l, 1), w: 0, h: 0, r: box.type / 4}]); // its arrowhead, too
-  place(ASIDE, () => []);
-  place([...ASIDE, ...FAR_ASIDE], () => [], 1); // away from its line, it is clear whose it is only if it is the only one
-  return pills;
+  return plan.withTracks(before);
 }
 
-/** A pill's centre when its message has covered this share of its line. @param {Pill} pill @param {number} at @returns {Point} */
-export const placeAt = ({a, b, span, stop}, at) => mix(a, b, span ? Math.min(1, Math.min(at, stop) / span) : 0);
+class Plan {
+  /** @param {Said[]} said @param {Room} room @param {boolean} rests @param {number} [spot] */
+  constructor(said, room, rests, spot) {
+    this.said = said;
+    this.room = room;
+    this.rests = rests;
+    this.spot = spot;
+    this.isCrowd = said.filter(({dead}) => !dead).length > CROWD;
+    this.most = !this.isCrowd && (rests || said.some(({m}) => m.held)) ? CROWD : MOST_MOVING;
+    /** @type {Map<number, Pill>} */ this.pills = new Map();
+  }
 
-/** @param {Point} a @param {Point} b @param {number} part */
-const mix = (a, b, part) => ({x: a.x + (b.x - a.x) * part, y: a.y + (b.y - a.y) * part});
-/** @param {Line} l @param {number} part */
-export const along = (l, part) => mix({x: l.x1, y: l.y1}, {x: l.x2, y: l.y2}, part);
-/** @param {Line} l */
-export const lengthOf = ({x1, y1, x2, y2}) => Math.hypot(x2 - x1, y2 - y1);
+  /** In motion they keep their tracks; at rest their places, unless their number or what is around them has changed.
+   * @param {Map<number, Pill>} before */
+  keep(before) {
+    for (const old of before.values()) {
+      const one = this.said.find(({m}) => m.id === old.m.id);
+      if (!one || one.words !== old.words) continue;
+      const fliesOn = !this.rests && one.m === old.m && one.stop === old.stop;
+      const pill = fliesOn ? old : standing(one, old, placeAt(old, one.at));
+      const room = fliesOn && !one.m.held ? null : this.roomFor([one], it => it.m.held && !before.has(it.m.id));
+      const isAlike = (/** @type {number} */ id) => this.said.some(it => it.m.id === id && this.kindOf(it) === this.kindOf(one));
+      if (!fliesOn && !old.copies.every(isAlike)) continue;
+      if ((!room || hasRoom(room, one, placeAt(pill, one.at), pill)) && this.isClear(pill))
+        this.pills.set(one.m.id, pill);
+    }
+  }
 
-/** What gets through and what is stopped are told apart. @param {Said} one */
-const groupOf = ({m, words, reply, stop}) => `${reply ? `>${m.dst}` : m.src} ${stop < 1} ${words}`;
+  /** The same words from one sender, or as replies to one receiver; in a crowd, in one colour. What gets through and what is
+   * stopped are told apart. @param {Said} one */
+  kindOf({m, words, reply, color, stop, dead}) {
+    const whose = this.isCrowd ? color : reply ? m.dst : m.src;
+    return `${whose} ${reply} ${stop < 1} ${m.held} ${Boolean(dead)} ${words}`;
+  }
 
-/** @param {Said} a @param {Said} b */
+  /** Those for which no pill speaks. */
+  silent() {
+    const spoken = new Set([...this.pills.values()].flatMap(({m, copies}) => [m.id, ...copies]));
+    return this.said.filter(({m, fades}) => !spoken.has(m.id) && !fades);
+  }
+
+  /** What flies without words weighs more than what has them far from its line. */
+  flaws() {
+    const apart = [...this.pills.values()].filter(({tie, dead}) => tie && !dead);
+    return 3 * this.silent().filter(({dead}) => !dead).length + apart.length;
+  }
+
+  /** Words for every kind of message first, and then for every message. */
+  fill() {
+    /** @type {Map<string, Said[]>} */ const kinds = new Map();
+    for (const one of this.silent()) kinds.set(this.kindOf(one), [...(kinds.get(this.kindOf(one)) ?? []), one]);
+    const alike = [...kinds.values()].sort((a, b) => (this.isCrowd ? b.length - a.length : 0)).slice(0, this.most - this.pills.size);
+    const shared = new Set(alike.filter(same => same.length > 1).flat());
+    for (const same of alike) this.speakFor(same, shared);
+    const splits = [...this.pills.values()].filter(pill => this.maySplit(pill));
+    if (splits.length > 1 && this.split(splits)) return;
+    for (const pill of splits) this.split([pill]);
+  }
+
+  /** One pill for all of them: near a line, or else apart, or else with its first clause only.
+   * @param {Said[]} same @param {Set<Said>} shared those that may stay dots */
+  speakFor(same, shared) {
+    const [{words}] = same;
+    const isInTheWay = (/** @type {Said} */ it) => it.m.held || (this.rests && !this.isCrowd && shared.has(it));
+    const tries = same.slice(0, this.rests ? MOST_ALIKE : 1).map(one => ({
+      one,
+      copies: same.filter(it => it !== one).map(({m}) => m.id),
+      room: this.roomFor([one], isInTheWay),
+    }));
+    const mayStandApart = this.rests || same[0].m.held || this.pills.size < MOST_APART;
+    for (const text of new Set([words, words.split(/[,;] |[，；]/)[0]])) {
+      if (tries.some(({one, copies, room}) => this.seat(one, text, copies, room))) return;
+      if (mayStandApart && this.seatApart(tries[0].one, text, tries[0].copies, tries[0].room)) return;
+    }
+  }
+
+  /** In a column copies go down one lane, and what is lost needs only one mention. @param {Pill} pill */
+  maySplit({m, copies, dead}) {
+    return (this.rests || m.held) && !dead && !this.isCrowd && !this.room.box.column && copies.length > 0 && copies.length < MOST_ALIKE;
+  }
+
+  /** Gives each of their messages a pill near its line, or changes nothing. @param {Pill[]} shared */
+  split(shared) {
+    const whole = this.pills;
+    const ids = shared.flatMap(({m, copies}) => [m.id, ...copies]);
+    const all = this.said.filter(({m}) => ids.includes(m.id)).sort((a, b) => lengthOf(a.l) - lengthOf(b.l));
+    const room = this.roomFor(all, ({dead}) => !dead);
+    for (const spot of [this.spot, ...SPOTS.slice(1, 3)]) {
+      this.pills = new Map([...whole].filter(([id]) => !ids.includes(id)));
+      if (all.every(one => this.seat(one, one.words, [], room, spot))) return true;
+    }
+    this.pills = whole;
+    return false;
+  }
+
+  /** The room that dots leave. @param {Said[]} own are not in the way @param {(other: Said) => boolean} counts @returns {Room} */
+  roomFor(own, counts) {
+    const dots = this.said.filter(it => counts(it) && !own.includes(it) && !this.pills.has(it.m.id));
+    const r = this.room.box.type / 2;
+    return {...this.room, taken: [...this.room.taken, ...dots.map(({dot}) => ({...dot, w: 0, h: 0, r}))]};
+  }
+
+  /** @param {Pill} pill */
+  isClear(pill) {
+    for (const other of this.pills.values()) if (meet(pill, other)) return false;
+    return true;
+  }
+
+  /** Near its line rather than in one line of text. @param {Said} one @param {string} words @param {number[]} copies @param {Room} room
+   * @param {number} [spot] */
+  seat(one, words, copies, room, spot = this.spot) {
+    const part = one.m.held ? (spot ?? 0.5) : this.rests ? (spot ?? 0.4 + 0.3 * one.at) : one.at;
+    const sizes = sizesOf(counted(words, copies), room.box.type);
+    for (const distances of ASIDE)
+      for (const size of sizes)
+        for (const aside of distances)
+          for (const point of placesFor(room, one, size, part, aside))
+            if (this.add(standing(one, {...size, copies}, point))) return true;
+    return false;
+  }
+
+  /** @param {Said} one @param {string} words @param {number[]} copies @param {Room} room */
+  seatApart(one, words, copies, room) {
+    const tie = one.m.held || one.dead ? one.dot : along(one.l, one.stop / 2);
+    const around = {...room, taken: [...room.taken, {...tie, w: 0, h: 0, r: room.box.type / 2}]};
+    const [nearest] = sizesOf(counted(words, copies), room.box.type)
+      .flatMap(size => {
+        for (const point of placesAround(around, one, size, tie)) {
+          const pill = standing(one, {...size, copies, tie}, point);
+          if (this.isClear(pill)) return [{pill, far: Math.hypot(point.x - tie.x, point.y - tie.y)}];
+        }
+        return [];
+      })
+      .sort((a, b) => a.far - b.far);
+    return Boolean(nearest) && this.add(nearest.pill);
+  }
+
+  /** If it meets no other, and they are not too many. @param {Pill} pill */
+  add(pill) {
+    return this.pills.size < this.most && this.isClear(pill) && Boolean(this.pills.set(pill.m.id, pill));
+  }
+
+  /** @param {Map<number, Pill>} before those that have their tracks */
+  withTracks(before) {
+    for (const [id, pill] of this.pills) {
+      if (pill === before.get(id) || pill.m.held || pill.dead || pill.tie) continue;
+      const others = [...this.pills.values()].filter(other => other !== pill);
+      this.pills.set(id, withTrack(this.room, pill, others));
+    }
+    return this.pills;
+  }
+}
+
+/** @param {string} words @param {number[]} copies */
+const counted = (words, copies) => (copies.length ? `${copies.length + 1}× ${words}` : words);
+
+/** What still flies comes first, and of the oldest the last to arrive. @param {Said} a @param {Said} b */
 const byClaim = (a, b) =>
-  a.m.sent - b.m.sent || b.m.arrives - a.m.arrives || Math.round(lengthOf(b.l) - lengthOf(a.l)) || a.m.id - b.m.id;
+  Number(a.dead ?? 0) - Number(b.dead ?? 0) ||
+  a.m.sent - b.m.sent ||
+  b.m.arrives - a.m.arrives ||
+  Math.round(lengthOf(b.l) - lengthOf(a.l)) ||
+  a.m.id - b.m.id;
 
-/** @param {Layout} box @returns {Taken[]} */
-const figuresOf = ({nodes, clients, r, clientR}) =>
+/** A margin around nodes leaves room for their signs and for arrowheads. @param {Layout} box @returns {Taken[]} */
+const figuresOf = ({nodes, clients, r, clientR, type, column}) =>
   [
-    ...Object.values(nodes).flatMap(place => discsOf(place, r)),
-    ...Object.values(clients).map(({x, y}) => ({x, y, r: clientR})),
+    ...Object.values(nodes).flatMap(place => discsOf(place, r + (column ? 0 : type / 4))),
+    ...Object.values(clients).map(({x, y}) => ({x, y, r: clientR + type / 4})),
   ].map(disc => ({...disc, w: 0, h: 0}));
-
-/** @param {Layout} box @returns {Taken[]} */
-const labelsOf = ({nodes, clients, type, column}) =>
-  [...(column ? [] : Object.values(nodes)), ...Object.values(clients)].flatMap(({label}) => {
-    if (!label) return [];
-    const {left, right, top, bottom} = usualPart(label, type);
-    return [{x: (left + right) / 2, y: (top + bottom) / 2, w: right - left, h: bottom - top, r: -GAP_PX / 2}];
-  });
-
-/** @param {Taken[]} taken @param {Point} centre @param {Size} size */
-const isFree = (taken, {x, y}, {w, h}) =>
-  taken.every(it => {
-    const dx = Math.max(0, Math.abs(x - it.x) - (w + it.w) / 2),
-      dy = Math.max(0, Math.abs(y - it.y) - (h + it.h) / 2);
-    return dx * dx + dy * dy >= (it.r + GAP_PX) ** 2;
-  });
-
-/** The words in one line, and in two if they can be broken. @param {string} words @param {number} type @returns {Size[]} */
-function sizesOf(words, type) {
-  const widest = (/** @type {string[]} */ lines) => Math.max(...lines.map(line => textWidth(line, type)));
-  const breaks = (/** @type {RegExp} */ after) =>
-    [...words.matchAll(after)].map(({index}) => [words.slice(0, index + 1).trim(), words.slice(index + 1).trim()]);
-  const [two] = [/[,;:](?= )|[，；：](?=.)/g, / /g].flatMap(after =>
-    breaks(after).sort((a, b) => widest(a) - widest(b)),
-  );
-  return (two ? [[words], two] : [[words]])
-    .filter(lines => lines.length > 1 || !two || widest(lines) <= LONGEST_EM * type)
-    .map(lines => lines.map(line => fitText(line, type, LONGEST_EM * type)))
-    .map(lines => ({lines, type, w: widest(lines) + type, h: (0.5 + 1.15 * lines.length) * type}));
-}
-
-/** The best track that is clear of what stands still, and of other pills.
- * @param {Said} one @param {Layout} box @param {number[]} distances @param {Taken[]} taken @param {(pill: Pill) => boolean} isClear */
-function firstTrack(one, box, distances, taken, isClear) {
-  for (const size of sizesOf(one.words, box.type))
-    for (const aside of distances) {
-      const ends = freeStretch(one, size, aside, box, taken);
-      if (!ends) continue;
-      const {m, l, words, reply, stop} = one;
-      const pill = {m, l, words, reply, stop, span: stop, a: ends[0], b: ends[1], ...size};
-      for (const [from, to] of PARTS) {
-        pill.a = mix(...ends, from);
-        pill.b = mix(...ends, to);
-        if (isClear(pill)) return pill;
-      }
-    }
-  return null;
-}
-
-/** The longest stretch, parallel to the line, on which a pill of this size is free.
- * @param {Said} one @param {Size} size @param {number} aside @param {Layout} box @param {Taken[]} taken @returns {[Point, Point]|null} */
-function freeStretch({l, m, stop}, size, aside, box, taken) {
-  const {w, h} = size;
-  const [left, right] = box.gutter ? [box.gutter.left, box.gutter.right - box.type / 2] : [2, box.w - 2];
-  const inwards = (box.cy - l.y1) * l.ux - (box.cx - l.x1) * l.uy < 0 ? -1 : 1;
-  const off = (inwards * aside * (Math.abs(l.uy) * w + Math.abs(l.ux) * h)) / 2;
-  const short = stop < 1 && !m.held ? (Math.abs(l.ux) * w + Math.abs(l.uy) * h) / 2 : 0; // it stops with its edge
-  const length = Math.max(0, stop * lengthOf(l) - short);
-  const isInside = (/** @type {Point} */ {x, y}) =>
-    x - w / 2 > left && x + w / 2 < right && y - h / 2 > box.top && y + h / 2 < box.h;
-  const near = taken.filter(
-    it =>
-      Math.abs((it.y - l.y1) * l.ux - (it.x - l.x1) * l.uy - off) <
-      (Math.abs(l.uy) * (w + it.w) + Math.abs(l.ux) * (h + it.h)) / 2 + it.r + GAP_PX,
-  );
-  /** @type {Point[]} */ let best = [];
-  /** @type {Point[]} */ let run = [];
-  for (let far = 0; far <= Math.max(length, stop * lengthOf(l) * Number(!best.length)); far += STEP_PX) {
-    const point = {x: l.x1 + l.ux * far - l.uy * off, y: l.y1 + l.uy * far + l.ux * off};
-    if (isInside(point) && isFree(near, point, size)) run.push(point);
-    else run = [];
-    if (run.length > best.length) best = run;
-  }
-  return best.length ? [best[0], best[best.length - 1]] : null;
-}
-
-/** Whether two pills ever touch. One that has arrived may have to wait, so each is taken to stay where it ends.
- * @param {Pill} p @param {Pill} q */
-function meet(p, q) {
-  const begin = Math.max(p.m.from, q.m.from);
-  const turns = [p, q].flatMap(({m, stop, span}) =>
-    [stop, span].map(end => (m.at < end ? m.from + ((m.arrives - m.from) * (end - m.at)) / (1 - m.at) : m.from)),
-  );
-  const apart = [begin, ...turns.filter(time => time > begin).sort((a, b) => a - b)].map(time => {
-    const [a, b] = [p, q].map(pill => placeAt(pill, share(pill.m, time)));
-    return {x: (a.x - b.x) / ((p.w + q.w) / 2 + GAP_PX), y: (a.y - b.y) / ((p.h + q.h) / 2 + GAP_PX)};
-  });
-  return apart.some((from, i) => crossesUnitSquare(from, apart[i + 1] ?? from));
-}
-
-/** Whether a segment enters the square from -1 to 1. @param {Point} a @param {Point} b */
-function crossesUnitSquare(a, b) {
-  const [dx, dy] = [b.x - a.x, b.y - a.y];
-  const overlaps = (/** @type {number} */ u, /** @type {number} */ v) => Math.min(u, v) < 1 && Math.max(u, v) > -1;
-  return overlaps(a.x, b.x) && overlaps(a.y, b.y) && Math.abs(a.x * dy - a.y * dx) <= Math.abs(dx) + Math.abs(dy);
-}

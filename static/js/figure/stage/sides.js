@@ -32,7 +32,7 @@ export class Sides {
   constructor(parent) {
     this.root = svg('g', {class: 'wall-sides', 'aria-hidden': 'true'}, parent);
     this.key = '';
-    /** Where its words are, for pills to keep clear of. @type {import('./pills.js').Taken[]} */ this.written = [];
+    /** Where its words are, for pills to keep clear of. @type {import('./tracks.js').Taken[]} */ this.written = [];
   }
 
   /** @param {Layout} box @param {View} view @param {string[][]} groups @param {Ctx} ctx */

@@ -15,7 +15,6 @@ import {linkAt, Links, networkAfter} from './links.js';
 import {Messages} from './messages.js';
 import {clientModel, nodeModel, patienceOf, ringOf} from './model.js';
 import {ClientFigure, NodeFigure} from './nodes.js';
-import {QuorumArc} from './quorum.js';
 import {Sides} from './sides.js';
 import {Tree} from './tree.js';
 import {Waits} from './waits.js';
@@ -44,7 +43,6 @@ export class Stage {
     this.svg = svg('svg', {class: 'stage-svg', role: 'group'}, root);
     this.ring = svg('circle', {class: 'ring', 'aria-hidden': 'true'}, this.svg);
     this.board = new BoardFigure(this.svg, root, ctx);
-    const arcs = svg('g', {}, this.svg);
     this.tree = new Tree(this.svg);
     this.links = new Links(this.svg);
     this.sides = new Sides(this.svg);
@@ -56,7 +54,6 @@ export class Stage {
     canvas.className = 'stage-canvas';
     canvas.setAttribute('aria-hidden', 'true');
     root.append(canvas);
-    this.arc = new QuorumArc(arcs);
     this.messages = new Messages(canvas, ctx);
     /** @type {Map<string, NodeFigure|ClientFigure>} */ this.figures = new Map();
     /** @type {any} */ this.box = null;
@@ -126,7 +123,11 @@ export class Stage {
     }
     if (this.whole.at === now || this.turned === now)
       this.board.draw(shown, this.parts, this.box.type, !changed.all && !changed.size && !changed.scrubbed);
-    this.messages.draw(shown, this.recent, this.sides.written);
+    this.messages.draw(shown, this.recent, () => [
+      this.sides,
+      ...(this.parts.ring ? [this.waitsFor] : []),
+      ...[...this.figures.values()].map(figure => figure.words),
+    ].flatMap(part => part.written));
   }
 
   /** While nothing happens, only timers run. @param {Shown} shown */
@@ -157,7 +158,6 @@ export class Stage {
     const network = networkAfter(shown.view.network, ctx.playhead.telling);
     this.links.draw(box, network, this.hovered);
     this.sides.draw(box, shown.view, network.groups, ctx);
-    this.arc.draw(box, recent, ctx, shown.playing);
     this.root.classList.toggle('manual', shown.view.network.manual);
   }
 

@@ -10,6 +10,7 @@ export class Waits {
   constructor(parent) {
     this.root = svg('g', {class: 'waits-for', 'aria-hidden': 'true'}, parent);
     this.key = '';
+    /** Where its questions are. @type {import('./tracks.js').Taken[]} */ this.written = [];
   }
 
   /** @param {Layout} box @param {[string, string][]} pairs who waits, and for whom */
@@ -18,11 +19,13 @@ export class Waits {
     if (key === this.key) return;
     this.key = key;
     this.root.replaceChildren();
+    this.written = [];
     for (const [id, other] of pairs) {
       const l = line(box, id, other);
       if (!l) continue;
       svg('line', {x1: l.x1, y1: l.y1, x2: l.x2, y2: l.y2, 'stroke-width': 2.4 * box.unit}, this.root);
       const [x, y] = [(l.x1 + l.x2) / 2, (l.y1 + l.y2) / 2];
+      this.written.push({x, y, w: 0, h: 0, r: 0.7 * box.type});
       svg('circle', {cx: x, cy: y, r: 0.8 * box.type}, this.root);
       text(svg('text', {x, y, 'font-size': box.type}, this.root), '?');
     }

@@ -46,7 +46,8 @@ export function drawMessages({figures, gone}, root) {
   const all = [...gone, ...figures];
   const layer = (/** @type {{left: number}} */ {left}) =>
     left < 1 ? svg('g', {opacity: Math.min(1, 2.5 * left)}, root) : root;
-  for (const {l, x, y, glyph, pill, dead, left} of all) {
+  for (const {l, glyph, pill, dead, left, ...figure} of all) {
+    const {x, y} = pill ? (pill.tie ?? (l.rims ? {x: l.x1, y: l.y1} : pill.a)) : figure; // the smallest stills show no routes
     const faint = {stroke: lineColour(glyph), 'stroke-opacity': glyph.small ? 0.14 : 0.35, 'stroke-width': 1.4};
     if (!dead) svg('line', {x1: l.x1, y1: l.y1, x2: x, y2: y, ...faint}, root);
     if (pill) drawShapes(route(glyph, pill), layer({left}));

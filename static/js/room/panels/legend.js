@@ -37,7 +37,7 @@ export const LEGEND = [
       svg`${disc}${rim('', 3.5)}${letter('n1')}${badge('M-12 8 L-13.5 -7 L-6 -1.5 L0 -11 L6 -1.5 L13.5 -7 L12 8 Z')}`,
     ),
   ],
-  ['candidate', frame(svg`${disc}${rim('5 4', 2.5)}${badge('M0 -12.5 L12.5 0 L0 12.5 L-12.5 0 Z')}`)],
+  ['candidate', frame(svg`${disc}${rim('5 4', 2.5)}${letter('n1')}`)],
   [
     'crashed',
     frame(svg`<circle cx="32" cy="24" r="16" fill="var(--crashed)"></circle>

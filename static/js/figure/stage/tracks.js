@@ -1,0 +1,160 @@
+/** Where one pill has room, and the straight track on which it goes on from there: pure geometry. */
+
+import {share} from '../../core/reduce.js';
+import {fitText, textWidth} from '../../core/widths.js';
+
+/** @import {Pill, Said} from './pills.js' */
+/** @typedef {import('./messages.js').Line} Line */
+/** @typedef {{x: number, y: number}} Point */
+/** @typedef {Point & {w: number, h: number, r: number}} Taken a box around its centre, with a margin of `r` */
+/** @typedef {{lines: string[], w: number, h: number, type: number}} Size */
+/** @typedef {{box: import('./layout.js').Layout, taken: Taken[], walls: import('./wall.js').Segment[]}} Room what stands still */
+
+const GAP_PX = 5,
+  STEP_PX = 8;
+/** The longest line of text, and the farthest that a pill's centre is from its message. */
+const LONGEST_EM = 17,
+  FARTHEST_EM = 14;
+/** The number of directions in which a place away from the line is sought. */
+const DIRECTIONS = 20;
+/** The parts of the free way behind and ahead that a track tries to take, longest first. */
+const PARTS = [
+  [1, 1],
+  [0, 1],
+  [0, 0.7],
+  [0, 0.4],
+];
+
+/** A pill's centre when its message has covered this share of its line. @param {Pill} pill @param {number} at @returns {Point} */
+export const placeAt = ({a, b, start, end, stop}, at) =>
+  end > start ? mix(a, b, Math.max(0, Math.min(1, (Math.min(at, stop) - start) / (end - start)))) : a;
+
+/** @param {Point} a @param {Point} b @param {number} part */
+const mix = (a, b, part) => ({x: a.x + (b.x - a.x) * part, y: a.y + (b.y - a.y) * part});
+/** @param {Line} l @param {number} part */
+export const along = (l, part) => mix({x: l.x1, y: l.y1}, {x: l.x2, y: l.y2}, part);
+/** @param {Line} l */
+export const lengthOf = ({x1, y1, x2, y2}) => Math.hypot(x2 - x1, y2 - y1);
+/** @param {Point} point @param {Line} l @param {number} far px in the line's direction */
+const ahead = ({x, y}, {ux, uy}, far) => ({x: x + ux * far, y: y + uy * far});
+
+/** A pill that does not move. @param {Said} one @param {Size & {copies: number[], tie?: Point}} size @param {Point} point @returns {Pill} */
+export const standing = (one, size, point) => ({...size, ...one, a: point, b: point, start: 0, end: 0});
+
+/** The words in one line, and in two if they can be broken. @param {string} words @param {number} type @returns {Size[]} */
+export function sizesOf(words, type) {
+  const widest = (/** @type {string[]} */ lines) => Math.max(...lines.map(line => textWidth(line, type)));
+  const breaks = (/** @type {RegExp} */ after) =>
+    [...words.matchAll(after)].map(({index}) => [words.slice(0, index + 1).trim(), words.slice(index + 1).trim()]);
+  const [two] = [/[,;:](?= )|[，；：](?=.)/g, /(?<![×=]) (?!=)/g].flatMap(after =>
+    breaks(after).sort((a, b) => widest(a) - widest(b)),
+  );
+  return (two ? [[words], two] : [[words]])
+    .filter(lines => lines.length > 1 || !two || widest(lines) <= LONGEST_EM * type)
+    .map(lines => lines.map(line => fitText(line, type, LONGEST_EM * type)))
+    .map(lines => ({lines, type, w: widest(lines) + type, h: (0.5 + 1.15 * lines.length) * type}));
+}
+
+/** Whether a pill is on the stage, on its sender's side of every wall, and clear of what stands still.
+ * @param {Room} room @param {Said} one @param {Point} centre @param {Size} size */
+export function hasRoom({box, taken, walls}, {l, m, stop}, centre, {w, h}) {
+  const {x, y} = centre;
+  const [left, right] = box.gutter ? [box.gutter.left, box.gutter.right - box.type / 2] : [2, box.w - 2];
+  if (x - w / 2 < left || x + w / 2 > right || y - h / 2 < box.top || y + h / 2 > box.h) return false;
+  if (stop < 1 && !m.held && walls.some(([a, b]) => crosses(a, b, along(l, 0), centre))) return false;
+  return taken.every(it => {
+    const dx = Math.max(0, Math.abs(x - it.x) - (w + it.w) / 2),
+      dy = Math.max(0, Math.abs(y - it.y) - (h + it.h) / 2);
+    return dx * dx + dy * dy >= (it.r + GAP_PX) ** 2;
+  });
+}
+
+/** Whether the segments ab and cd cross. @param {Point} a @param {Point} b @param {Point} c @param {Point} d */
+const crosses = (a, b, c, d) => turn(a, b, c) * turn(a, b, d) < 0 && turn(c, d, a) * turn(c, d, b) < 0;
+/** @param {Point} a @param {Point} b @param {Point} c */
+const turn = (a, b, c) => (b.x - a.x) * (c.y - a.y) - (b.y - a.y) * (c.x - a.x);
+
+/** How far along its line a pill's centre may come, in px. One that is stopped stops with its edge. @param {Said} one @param {Size} size */
+function reachOf({l, m, stop}, {w, h}) {
+  if (stop === 1 || m.held) return lengthOf(l);
+  return Math.max((stop * lengthOf(l)) / 2, stop * lengthOf(l) - (Math.abs(l.ux) * w + Math.abs(l.uy) * h) / 2);
+}
+
+/** The places on a parallel to the line at which a pill has room, the nearest to a share of the line first.
+ * @param {Room} room @param {Said} one @param {Size} size @param {number} part
+ * @param {number} aside the parallel's distance, where 1 just touches the line; positive is towards the ring's middle */
+export function* placesFor(room, one, size, part, aside) {
+  const {l} = one;
+  const inwards = (room.box.cy - l.y1) * l.ux - (room.box.cx - l.x1) * l.uy < 0 ? -1 : 1;
+  const off = (inwards * aside * (Math.abs(l.uy) * size.w + Math.abs(l.ux) * size.h)) / 2;
+  const first = {x: l.x1 - l.uy * off, y: l.y1 + l.ux * off};
+  const reach = reachOf(one, size);
+  const best = Math.min(reach, part * lengthOf(l));
+  for (let away = 0; away <= reach; away += STEP_PX)
+    for (const far of away ? [best + away, best - away] : [best]) {
+      const point = ahead(first, l, far);
+      if (far >= 0 && far <= reach && hasRoom(room, one, point, size)) yield point;
+    }
+}
+
+/** The places around a point at which a pill has room, the nearest first.
+ * @param {Room} room @param {Said} one @param {Size} size @param {Point} point */
+export function* placesAround(room, one, size, {x, y}) {
+  for (let far = size.type; far <= FARTHEST_EM * size.type; far += size.type)
+    for (let i = 0; i < DIRECTIONS; i++) {
+      const angle = (2 * Math.PI * i) / DIRECTIONS;
+      const point = {x: x + (far + size.w / 2) * Math.cos(angle), y: y + (far + size.h / 2) * Math.sin(angle)};
+      if (hasRoom(room, one, point, size)) yield point;
+    }
+}
+
+/** A standing pill with the longest track through its place on which it meets no other. @param {Room} room @param {Pill} pill
+ * @param {Pill[]} others @returns {Pill} */
+export function withTrack(room, pill, others) {
+  const {a: here, l, stop} = pill;
+  const at = Math.min(pill.at, stop);
+  const far = (here.x - l.x1) * l.ux + (here.y - l.y1) * l.uy;
+  const free = (/** @type {number} */ way, /** @type {number} */ most) => {
+    let px = 0;
+    while (px + STEP_PX <= most && hasRoom(room, pill, ahead(here, l, way * (px + STEP_PX)), pill)) px += STEP_PX;
+    return px;
+  };
+  const [behind, before] = [at ? free(-1, far) : 0, at < stop ? free(1, reachOf(pill, pill) - far) : 0];
+  for (const [back, on] of PARTS) {
+    const pace = Math.min(lengthOf(l), at > 0.9 * stop ? (back * behind) / at : (on * before) / (stop - at));
+    if (!pace) continue;
+    const [start, end] = [Math.max(0, at - (back * behind) / pace), Math.min(stop, at + (on * before) / pace)];
+    const [a, b] = [start, end].map(part => ahead(here, l, (part - at) * pace));
+    const moving = {...pill, a, b, start, end};
+    if (!others.some(other => meet(moving, other))) return moving;
+  }
+  return pill;
+}
+
+/** Whether two pills ever touch. One that has arrived may have to wait, so each is taken to stay where it ends.
+ * @param {Pill} p @param {Pill} q */
+export function meet(p, q) {
+  const [wide, high] = [(p.w + q.w) / 2 + GAP_PX, (p.h + q.h) / 2 + GAP_PX];
+  const gap = (/** @type {'x'|'y'} */ axis) =>
+    Math.abs(p.a[axis] + p.b[axis] - q.a[axis] - q.b[axis]) -
+    Math.abs(p.a[axis] - p.b[axis]) -
+    Math.abs(q.a[axis] - q.b[axis]);
+  if (gap('x') >= 2 * wide || gap('y') >= 2 * high) return false;
+  if (p.a === p.b && q.a === q.b) return true;
+  const begin = Math.max(p.m.from, q.m.from);
+  const turns = [p, q].flatMap(({m, start, end}) =>
+    [start, end].map(part => (m.at < part ? m.from + ((m.arrives - m.from) * (part - m.at)) / (1 - m.at) : m.from)),
+  );
+  const apart = [begin, ...turns.filter(time => time > begin).sort((a, b) => a - b)].map(time => {
+    const [a, b] = [p, q].map(pill => placeAt(pill, share(pill.m, time)));
+    return {x: (a.x - b.x) / wide, y: (a.y - b.y) / high};
+  });
+  return apart.some((from, i) => crossesUnitSquare(from, apart[i + 1] ?? from));
+}
+
+/** Whether a segment enters the square from -1 to 1. @param {Point} a @param {Point} b */
+function crossesUnitSquare(a, b) {
+  const [dx, dy] = [b.x - a.x, b.y - a.y];
+  const overlaps = (/** @type {number} */ u, /** @type {number} */ v) => Math.min(u, v) < 1 && Math.max(u, v) > -1;
+  return overlaps(a.x, b.x) && overlaps(a.y, b.y) && Math.abs(a.x * dy - a.y * dx) <= Math.abs(dx) + Math.abs(dy);
+}
