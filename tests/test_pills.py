@@ -149,6 +149,12 @@ def covers_a_disc(pill, root):
     )
 
 
+def says_something(send):
+    _, kind, fields, *_ = send[6]
+    quiet = ("Ping", "Heartbeat", "AppendEntriesReply", "KeepAlive", "Alive")
+    return kind not in quiet and fields.get("entries") != []
+
+
 REQUESTS = {
     **dict.fromkeys(["raft", "zab", "multi-paxos", "quorum"], "request c1 put x 1"),
     **dict.fromkeys(["2pc", "3pc"], "request c1 transfer 1000 at n1"),
@@ -160,8 +166,10 @@ REQUESTS = {
 @pytest.mark.parametrize("service", sampled(list(REQUESTS), ["raft", "3pc", "paxos"]))
 def test_pills_cover_nothing_when_they_have_just_left_and_in_a_partition(service):
     recording = scenario_of(service, (700, REQUESTS[service]), (50, "partition n1 n2 | n3 n4 n5"), (700, []))
-    sent = sorted({e[1] for e in recording["events"] if e[2] == "send" and e[1] >= 700_000})
-    times = [time + later for time in sent[:: len(sent) // 6 + 1] for later in (0, 9000)]
+    sent = sorted(
+        {e[1] for e in recording["events"] if e[2] == "send" and e[1] >= 700_000 and says_something(e)}
+    )
+    times = [time + 9000 * (i % 2) for i, time in enumerate(sent[:: len(sent) // 8 + 1])]
     seen = 0
     for root in stills(recording, service, times):
         pills = pills_of(root)
@@ -169,7 +177,7 @@ def test_pills_cover_nothing_when_they_have_just_left_and_in_a_partition(service
         assert not any(overlap(a, b) for a, b in combinations(pills, 2))
         assert not any(overlap(pill, label) for pill in pills for label in labels_of(root))
         assert not any(covers_a_disc(pill, root) for pill in pills)
-    assert seen > 10
+    assert seen > 5
 
 
 def test_what_is_sent_again_and_again_to_a_crashed_node_is_quiet():

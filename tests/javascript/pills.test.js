@@ -126,7 +126,9 @@ test('pills go on from where they have rested, towards their receivers', () => {
 test('where the words have no room, their first clause is said', () => {
   const nodes = {n1: {x: 150, y: 120}, n2: {x: 150, y: 300}};
   const box = {...ring(2), column: true, r: 20, nodes, clients: {}, gutter: {left: 4, right: 120}};
-  assert.deepEqual(textsOf(planPills([say(box, 1, 'n1', 'n2', 'promise; accepted olive-tax in 1.n1')], box)), ['promise']);
+  assert.deepEqual(textsOf(planPills([say(box, 1, 'n1', 'n2', 'promise; accepted olive-tax in 1.n1')], box)), [
+    'promise',
+  ]);
 });
 
 test('no pill hides another message that is held, which is there to be clicked', () => {

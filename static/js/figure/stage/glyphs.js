@@ -82,11 +82,15 @@ function wayOn({l, b, tie}) {
 function nose(look, {l, w, h, type}, x, y) {
   const round = Math.min(0.85 * type, h / 2);
   const isInside = (/** @type {number} */ far) =>
-    Math.hypot(Math.max(0, Math.abs(l.ux) * far - w / 2 + round), Math.max(0, Math.abs(l.uy) * far - h / 2 + round)) < round;
+    Math.hypot(Math.max(0, Math.abs(l.ux) * far - w / 2 + round), Math.max(0, Math.abs(l.uy) * far - h / 2 + round)) <
+    round;
   let edge = h / 2;
   while (isInside(edge)) edge++;
   const tip = edge + 0.7 * type;
-  return ['polyline', {points: arrowhead(x + l.ux * tip, y + l.uy * tip, l, 0.62 * type).join(' '), fill: lineColour(look)}];
+  return [
+    'polyline',
+    {points: arrowhead(x + l.ux * tip, y + l.uy * tip, l, 0.62 * type).join(' '), fill: lineColour(look)},
+  ];
 }
 
 /** The whole way of a message that has words, from its sender along its track to an arrowhead; fainter if it will not get there.

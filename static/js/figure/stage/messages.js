@@ -145,13 +145,16 @@ export class Messages {
     const {said, pills} = this.plan;
     const wordy = figures.filter(({words, glyph, id}) => words && (!glyph.small || !playing || pills.has(id)));
     const rest = playing || !wordy.length ? '' : JSON.stringify([time, written()]);
-    const isSame = wordy.length === said.length && wordy.every(({m, stop}, i) => m === said[i].m && stop === said[i].stop);
+    const isSame =
+      wordy.length === said.length && wordy.every(({m, stop}, i) => m === said[i].m && stop === said[i].stop);
     if (!isSame || (rest && rest !== this.plan.rest)) {
       const now = wordy.map(({m, l, words, glyph: {reply, color}, at, stop, x, y, left, dead}) => ({
         ...{m, l, words, reply, color, at, stop, dead},
         ...{dot: {x, y}, fades: left < 0.6},
       }));
-      const around = now.length ? {written: written(), walls: box.column ? [] : wallsOf(box, this.walls.groups), rests: !playing} : {};
+      const around = now.length
+        ? {written: written(), walls: box.column ? [] : wallsOf(box, this.walls.groups), rests: !playing}
+        : {};
       this.plan = {said: now, pills: planPills(now, box, pills, around), rest};
     }
     for (const figure of wordy) {
@@ -446,7 +449,8 @@ export class Messages {
     let nearest = Infinity;
     for (const p of this.movedOn()) {
       if (p.pill && Math.abs(p.centre.x - x) <= p.pill.w / 2 && Math.abs(p.centre.y - y) <= p.pill.h / 2) return p.id;
-      const away = p.pill ? Infinity : Math.hypot(p.x - x, p.y - y);
+      const dot = p.pill ? p.pill.tie : p;
+      const away = dot ? Math.hypot(dot.x - x, dot.y - y) : Infinity;
       if (away > Math.max(p.r + 4, reach) || away >= nearest) continue;
       nearest = away;
       best = p.id;

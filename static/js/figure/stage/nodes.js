@@ -190,7 +190,9 @@ export class ClientFigure {
     this.signs.draw([...statusSigns(model.status), ...(sign && !column ? [{sign, title: model.watching}] : [])], r);
     const said = model.note || model.watching;
     const isNamed = words === model.name || (said && this.words.label?.lines !== 2); // or its label names it
-    const lines = isNamed ? this.words.wrap(said) : [model.name, said].map(line => fitText(line, type, this.words.room));
+    const lines = isNamed
+      ? this.words.wrap(said)
+      : [model.name, said].map(line => fitText(line, type, this.words.room));
     const more = model.note && !model.told ? fitText(model.watching, type, this.words.room) : '';
     this.words.draw([...lines, more]);
   }

@@ -5,7 +5,18 @@
  */
 
 import {discsOf} from './labels.js';
-import {along, hasRoom, lengthOf, meet, placeAt, placesAround, placesFor, sizesOf, standing, withTrack} from './tracks.js';
+import {
+  along,
+  hasRoom,
+  lengthOf,
+  meet,
+  placeAt,
+  placesAround,
+  placesFor,
+  sizesOf,
+  standing,
+  withTrack,
+} from './tracks.js';
 
 /** @import {Point, Room, Size, Taken} from './tracks.js' */
 /** @typedef {import('./layout.js').Layout} Layout */
@@ -71,7 +82,8 @@ class Plan {
       const fliesOn = !this.rests && one.m === old.m && one.stop === old.stop;
       const pill = fliesOn ? old : standing(one, old, placeAt(old, one.at));
       const room = fliesOn && !one.m.held ? null : this.roomFor([one], it => it.m.held && !before.has(it.m.id));
-      const isAlike = (/** @type {number} */ id) => this.said.some(it => it.m.id === id && this.kindOf(it) === this.kindOf(one));
+      const isAlike = (/** @type {number} */ id) =>
+        this.said.some(it => it.m.id === id && this.kindOf(it) === this.kindOf(one));
       if (!fliesOn && !old.copies.every(isAlike)) continue;
       if ((!room || hasRoom(room, one, placeAt(pill, one.at), pill)) && this.isClear(pill))
         this.pills.set(one.m.id, pill);
@@ -101,7 +113,9 @@ class Plan {
   fill() {
     /** @type {Map<string, Said[]>} */ const kinds = new Map();
     for (const one of this.silent()) kinds.set(this.kindOf(one), [...(kinds.get(this.kindOf(one)) ?? []), one]);
-    const alike = [...kinds.values()].sort((a, b) => (this.isCrowd ? b.length - a.length : 0)).slice(0, this.most - this.pills.size);
+    const alike = [...kinds.values()]
+      .sort((a, b) => (this.isCrowd ? b.length - a.length : 0))
+      .slice(0, this.most - this.pills.size);
     const shared = new Set(alike.filter(same => same.length > 1).flat());
     for (const same of alike) this.speakFor(same, shared);
     const splits = [...this.pills.values()].filter(pill => this.maySplit(pill));
@@ -128,10 +142,17 @@ class Plan {
 
   /** In a column copies go down one lane, and what is lost needs only one mention. @param {Pill} pill */
   maySplit({m, copies, dead}) {
-    return (this.rests || m.held) && !dead && !this.isCrowd && !this.room.box.column && copies.length > 0 && copies.length < MOST_ALIKE;
+    return (
+      (this.rests || m.held) &&
+      !dead &&
+      !this.isCrowd &&
+      !this.room.box.column &&
+      copies.length > 0 &&
+      copies.length < MOST_ALIKE
+    );
   }
 
-  /** Gives each of their messages a pill near its line, or changes nothing. @param {Pill[]} shared */
+  /** Gives each of their messages a pill on its line, or changes nothing. @param {Pill[]} shared */
   split(shared) {
     const whole = this.pills;
     const ids = shared.flatMap(({m, copies}) => [m.id, ...copies]);
@@ -139,7 +160,7 @@ class Plan {
     const room = this.roomFor(all, ({dead}) => !dead);
     for (const spot of [this.spot, ...SPOTS.slice(1, 3)]) {
       this.pills = new Map([...whole].filter(([id]) => !ids.includes(id)));
-      if (all.every(one => this.seat(one, one.words, [], room, spot))) return true;
+      if (all.every(one => this.seat(one, one.words, [], room, spot, ASIDE.slice(0, 1)))) return true;
     }
     this.pills = whole;
     return false;
@@ -159,11 +180,11 @@ class Plan {
   }
 
   /** Near its line rather than in one line of text. @param {Said} one @param {string} words @param {number[]} copies @param {Room} room
-   * @param {number} [spot] */
-  seat(one, words, copies, room, spot = this.spot) {
+   * @param {number} [spot] @param {number[][]} [asides] */
+  seat(one, words, copies, room, spot = this.spot, asides = ASIDE) {
     const part = one.m.held ? (spot ?? 0.5) : this.rests ? (spot ?? 0.4 + 0.3 * one.at) : one.at;
     const sizes = sizesOf(counted(words, copies), room.box.type);
-    for (const distances of ASIDE)
+    for (const distances of asides)
       for (const size of sizes)
         for (const aside of distances)
           for (const point of placesFor(room, one, size, part, aside))

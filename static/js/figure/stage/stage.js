@@ -123,11 +123,13 @@ export class Stage {
     }
     if (this.whole.at === now || this.turned === now)
       this.board.draw(shown, this.parts, this.box.type, !changed.all && !changed.size && !changed.scrubbed);
-    this.messages.draw(shown, this.recent, () => [
-      this.sides,
-      ...(this.parts.ring ? [this.waitsFor] : []),
-      ...[...this.figures.values()].map(figure => figure.words),
-    ].flatMap(part => part.written));
+    this.messages.draw(shown, this.recent, () =>
+      [
+        this.sides,
+        ...(this.parts.ring ? [this.waitsFor] : []),
+        ...[...this.figures.values()].map(figure => figure.words),
+      ].flatMap(part => part.written),
+    );
   }
 
   /** While nothing happens, only timers run. @param {Shown} shown */
