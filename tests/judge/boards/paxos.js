@@ -19,7 +19,7 @@ function acceptancesOf(events) {
 /** What has happened in the ballot of a column or an operation. */
 function factsOf(title, {events, members, state, options}) {
   const decree = Math.max(...members.map(id => state(id).promised?.decree ?? 0));
-  const [node, round] = [/n\d+/.exec(title)[0], /ballot (\d+)/.exec(title)[1]];
+  const [node, round] = [/n\d+/.exec(title)[0], /ballot (\d+)/i.exec(title)[1]];
   const name = nameOf({round, node, decree});
   const sent = type =>
     events.filter(({kind, body}) => kind === 'send' && body[1] === type && nameOf(body[2].ballot) === name);
@@ -78,7 +78,7 @@ export default function claims(frame) {
   const proposing = members.filter(id => ['prepare', 'accept'].includes(state(id).phase));
   return {
     'each machine has its row': board.rows.map(row => row.id).join() === members.join(),
-    'each proposer has its phases': proposing.every(id => operations.some(({title}) => title.startsWith(`${id}’s`))),
+    'each proposer has its phases': proposing.every(id => operations.some(({title}) => title.endsWith(`.${id}`))),
     'each acceptor has answered as its cell says': columns.every(({key, facts}) =>
       board.rows.every(({id, cells}) => isCellTrue(cells[key], id, facts)),
     ),
