@@ -15,6 +15,7 @@ export default function claims({board, members, operations, events, state, view,
     const heard = state(id).battle === battle && state(id).heard?.[from === commander ? from : `${commander} ${from}`];
     if (id === from) return !cell || cell.text === given;
     if (cell?.text === 'both') return sent.size === 2;
+    if (cell?.text.endsWith('*')) return cell.text === `${state(id).reports[from]}*` && cell.sub === `said ${heard}`;
     if (heard) return cell?.text === heard && sent.has(heard);
     return !cell || cell.text === 'nothing' || sent.has(cell.text) || (cell.look === 'doomed' && sent.size > 0);
   };
@@ -27,7 +28,7 @@ export default function claims({board, members, operations, events, state, view,
   return {
     'each machine has its row': board.rows.map(row => row.id).join() === members.join(),
     'each has heard what its row says': board.rows.every(({id, cells}) => members.every(from => isCellTrue(id, from, cells[from]))),
-    'each decides as its row says': board.rows.every(({id, note}) => note?.text === (decided.includes(id) || note ? orderOf(id) : undefined)),
+    'each decides as its row says': board.rows.every(({id, note}) => (note?.text || undefined) === (decided.includes(id) || note?.text ? orderOf(id) : undefined)),
     'they agree, or not, as the remark says': all
       ? decided.every(id => orderOf(id) === all)
       : !board.remark || new Set(decided.map(orderOf)).size > 1,

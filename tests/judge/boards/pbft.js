@@ -42,10 +42,10 @@ function isPhaseTrue(operation, frame) {
     Entered: () => have <= count(id => [...did('enters', id), ...did('new-view', id)].some(({view}) => view === about.view)),
     'Pre-prepared': () => have <= count(id => [...did('accept', id), ...did('assign', id)].some(one => one.n === about.n && isIt(one.op)) || did('new-view', id).length),
     Prepared: () => have <= count(id => did('prepared', id).some(({n}) => n === about.n)),
-    Executed: () => have === count(id => did('execute', id).some(({op}) => isIt(op))),
+    'Commit, execute': () => have === count(id => did('execute', id).some(({op}) => isIt(op))),
     'Equal replies': () => have <= sends(events, 'Reply').filter(m => m.dst === client && m.serial === serial).length,
   };
-  const needed = what === 'Executed' || what === 'Equal replies' ? Number(options.faulty ?? 1) + 1 : quorumOf(frame);
+  const needed = what === 'Commit, execute' || what === 'Equal replies' ? Number(options.faulty ?? 1) + 1 : quorumOf(frame);
   if (what) return need === needed && have < need && truths[what]();
   return !client || (at === steps.length) === (state(client).pending?.serial !== serial);
 }

@@ -47,7 +47,7 @@ export function gridOf(board, area, type) {
   const isTall = frame.height >= TALL_EM * type;
   const head = {
     x: frame.disc + frame.r + 0.5 * type,
-    room: (board.kind === 'replicas' && wide < 36 ? 0 : headEm(board, wide)) * type,
+    room: ((board.kind === 'replicas' || board.isSqueezed) && wide < 36 ? 0 : headEm(board, wide)) * type,
   };
   const notes = {room: (board.notesEm ?? notesEm(board, wide)) * type, x: 0};
   notes.x = area.right - 0.5 * type - notes.room;

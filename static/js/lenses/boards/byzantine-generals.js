@@ -58,28 +58,30 @@ export function board(moment) {
     const isTraitor = Boolean(moment.view.nodes[id].byzantine);
     return {
       ...{id, sub: '', cells: Object.fromEntries(cells.filter(([, cell]) => cell))},
-      ...(isTraitor ? {title: t('traitor')} : {note: decisionOf(moment, s)}),
+      ...(isTraitor ? {note: {text: '', sub: t('traitor')}, title: t('traitor')} : {note: decisionOf(moment, s)}),
     };
   });
   const [order] = decisions;
   /** @type {Note} */
   const remark =
     decisions.size > 1 ? {text: t('split'), tone: 'bad'} : {text: t(`all.${order ?? 'attack'}`), tone: 'good'};
+  if (rows.some(({cells}) => Object.values(cells).some(({text}) => text.endsWith('*')))) remark.sub = t('star');
   return {
-    ...{kind: 'state', rows, notes: t('decides'), notesEm: 5.6, isSqueezed: true},
+    ...{kind: 'state', rows, notes: t('decides'), notesEm: 4.6, isSqueezed: true},
     columns: senders.map(node => ({key: node, title: t('from', {node}), short: node})),
     remark:
       isOver && decided.length && (decisions.size > 1 || decided.length === lieutenants.length) ? remark : undefined,
   };
 }
 
-/** What a general has heard from another. The commander's own cell has his order.
+/** What a general has heard from another. The commander's own cell has his order. With more than one traitor, the
+ * others' reports can outvote what a general has said himself: then theirs stands here, with a star.
  * @param {Moment} moment @param {Fields} s @param {{id: string, from: string, commander: string}} who
  * @param {string} [rejected] why he has rejected a message of that sender @returns {BoardCell|undefined} */
 function cellOf({i18n: {t}, lens}, s, {id, from, commander}, rejected) {
-  const words = (/** @type {string} */ key) => ({
-    text: t(`board.byzantine-generals.${key}`),
-    short: t(`board.byzantine-generals.${key}.short`),
+  const words = (/** @type {string} */ key, mark = '') => ({
+    text: t(`board.byzantine-generals.${key}`) + mark,
+    short: t(`board.byzantine-generals.${key}.short`) + mark,
   });
   if (id === commander)
     return from === id && s.decision ? {...words(s.decision), look: 'hollow', colour: ORDERS[s.decision]} : undefined;
@@ -89,9 +91,13 @@ function cellOf({i18n: {t}, lens}, s, {id, from, commander}, rejected) {
     return path.at(-1) === from && path.length <= mostMouths ? [order] : [];
   });
   const counted = from === id ? undefined : s.reports?.[from === commander ? id : from];
-  const sub = counted && counted !== said[0] ? t('board.byzantine-generals.counts', {order: counted}) : undefined;
+  const sub = counted && t('board.byzantine-generals.counts', {order: counted});
   if (new Set(said).size > 1) return {...words('both'), look: 'doomed'};
-  if (said.length) return {...words(said[0]), sub, look: 'solid', colour: ORDERS[said[0]]};
+  if (said.length && counted && counted !== said[0]) {
+    const sub = t('board.byzantine-generals.said', {order: said[0]});
+    return {...words(counted, '*'), sub, look: 'hollow', colour: ORDERS[counted]};
+  }
+  if (said.length) return {...words(said[0]), look: 'solid', colour: ORDERS[said[0]]};
   if (rejected) return {...words(rejected === 'too-late' ? 'late' : 'forged'), sub, look: 'doomed'};
   return counted ? {...words('nothing'), sub, look: 'dashed'} : undefined;
 }

@@ -118,25 +118,29 @@ export function board(moment, followed) {
   };
 }
 
-/** A JournalNode's open segment has the epoch by which a recovery ranks it.
- * @param {Fields} s @param {number} txid @param {I18n} i18n @returns {BoardCell|undefined} */
+/** @param {Fields} s @param {number} txid @param {I18n} i18n @returns {BoardCell|undefined} */
 function cellOf(s, txid, i18n) {
   const edit = s.edits?.findLast((/** @type {Fields} */ one) => one.txid <= txid);
   if (edit?.txid !== txid) return undefined;
-  const segment = s.segments?.findLast((/** @type {Fields} */ {first}) => first <= txid);
-  const isSettled = keeps(s) ? segment?.finalized : txid <= s.synced;
-  const accepted = s.accepted?.find((/** @type {Fields} */ {first}) => first === segment?.first)?.epoch ?? 0;
-  const written = segment === s.segments?.at(-1) ? s.lastWriterEpoch : 0;
-  const era = !keeps(s)
-    ? txid >= s.segment?.first && s.role === 'active'
-      ? s.epoch
-      : 0
-    : isSettled
-      ? 0
-      : Math.max(accepted, written);
-  const word = keeps(s) ? (isSettled ? 'finalized' : 'unfinished') : isSettled ? 'synced' : 'unsynced';
-  const sub = keeps(s) && era ? i18n.t('stage.era.epoch', {era}) : i18n.t(`board.hdfs.${word}`);
+  const {isSettled, era, word} = keeps(s) ? onDisk(s, txid) : inMemory(s, txid);
+  const sub = word ? i18n.t(`board.hdfs.${word}`) : i18n.t('stage.era.epoch', {era});
   return {text: editWords(edit, i18n), sub, look: isSettled ? 'solid' : 'dashed', colour: `era-${eraLook(era)}`};
+}
+
+/** An open segment has the epoch by which a recovery ranks it. @param {Fields} s @param {number} txid */
+function onDisk({segments = [], accepted = [], lastWriterEpoch}, txid) {
+  const segment = segments.findLast((/** @type {Fields} */ {first}) => first <= txid);
+  if (segment?.finalized) return {isSettled: true, era: 0, word: 'finalized'};
+  const recovered = accepted.find((/** @type {Fields} */ {first}) => first === segment?.first)?.epoch ?? 0;
+  const era = Math.max(recovered, segment === segments.at(-1) ? lastWriterEpoch : 0);
+  return {isSettled: false, era, word: era ? '' : 'unfinished'};
+}
+
+/** Only the segment that a NameNode writes has its epoch's colour. @param {Fields} s @param {number} txid */
+function inMemory({synced, segment, role, epoch}, txid) {
+  const isSettled = txid <= synced;
+  const isOwn = !isSettled || (role === 'active' && txid >= segment?.first);
+  return {isSettled, era: isOwn ? epoch : 0, word: isSettled ? 'synced' : 'unsynced'};
 }
 
 /** @param {Moment} moment @param {string} id @param {Fields} s @returns {Partial<Row>} */
