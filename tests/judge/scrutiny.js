@@ -61,9 +61,8 @@ export class Scrutiny {
     return this.numberIs(part, s) || this.isOutcome(part, s) || holdsValue(part, s, pic) || this.accountHas(part, s, pic);
   }
 
-  /** That it has stopped, what a transaction has come to, or what a general does. */
+  /** What a transaction has come to, or what a general does. */
   isOutcome(value, s) {
-    if (s.role === 'stopped') return value === '✕';
     const order = this.texts[`note.byzantine-generals.${s.decision}`];
     if (value in OUTCOMES) return Object.values(s.states ?? {}).at(-1) === OUTCOMES[value];
     return value === order;

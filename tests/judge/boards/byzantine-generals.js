@@ -1,8 +1,8 @@
 /** What the generals' board and phases claim, held against the orders that were sent and obeyed. */
 
-import {countIn, sends, uses} from './trace.js';
+import {areWorded, countIn, sends, uses} from './trace.js';
 
-export default function claims({board, members, operations, events, state, view, up}) {
+export default function claims({board, pills, members, operations, events, state, view, up}) {
   const {battle, by: commander, seq = 0, order: given} = uses(events, 'command').at(-1) ?? {};
   const since = events.slice(seq - 1);
   const orders = sends(events, 'Order').filter(m => m.battle === battle);
@@ -26,6 +26,7 @@ export default function claims({board, members, operations, events, state, view,
   };
   const [, all] = /^all loyal generals (\w+)$/.exec(board.remark?.text ?? '') ?? [];
   return {
+    'each message has its words': areWorded(pills),
     'each machine has its row': board.rows.map(row => row.id).join() === members.join(),
     'each has heard what its row says': board.rows.every(({id, cells}) => members.every(from => isCellTrue(id, from, cells[from]))),
     'each decides as its row says': board.rows.every(({id, note}) => (note?.text || undefined) === (decided.includes(id) || note?.text ? orderOf(id) : undefined)),

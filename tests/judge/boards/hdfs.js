@@ -1,6 +1,6 @@
 /** What the board and phases of HDFS claim. */
 
-import {countIn, sends, uses} from './trace.js';
+import {areWorded, countIn, sends, uses} from './trace.js';
 
 const WORDS = {'start-segment': 'new segment', 'end-segment': 'end segment'};
 
@@ -33,6 +33,7 @@ export default function claims(frame) {
   const ends = journals.flatMap(id => state(id).segments ?? []).flatMap(one => (one.finalized ? one.last : []));
   const durable = Math.max(0, ...ends, ...uses(events, 'durable').map(({txid}) => txid));
   return {
+    'each message has its words': areWorded(frame.pills),
     'each machine has its row': board.rows.map(row => row.id).join() === members.join(),
     'each cell is in that log': board.rows.every(({id, cells}) =>
       board.columns.every(({key}) => isCellTrue(cells[key], state(id), Number(key), journals.includes(id))),

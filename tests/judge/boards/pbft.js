@@ -1,6 +1,6 @@
 /** What PBFT's board and phases claim, held against what the replicas have done and sent. */
 
-import {countIn, sends, uses} from './trace.js';
+import {areWorded, countIn, sends, uses} from './trace.js';
 
 const isSaid = (text, op) => (op ? op.op !== 'put' || text === `${op.key}=${op.value}` : text === 'no-op');
 const quorumOf = ({members, options}) => Math.ceil((members.length + Number(options.faulty ?? 1) + 1) / 2);
@@ -55,6 +55,7 @@ export default function claims(frame) {
   const executed = Math.max(0, ...members.filter(id => !view.nodes[id].byzantine).map(id => state(id).executed ?? 0));
   const started = board.rows.filter(({id}) => state(id).stable);
   return {
+    'each message has its words': areWorded(frame.pills),
     'each machine has its row': board.rows.map(row => row.id).join() === members.join(),
     'each number has come so far': started.every(({id, cells}) => board.columns.every(({key}) => isCellTrue(cells[key], id, Number(key), frame))),
     'the line is behind what an honest replica has executed': Number(board.line?.after ?? 0) === executed,

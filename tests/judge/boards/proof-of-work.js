@@ -1,8 +1,8 @@
 /** What the miners' board and phases claim. */
 
-import {countIn, sends} from './trace.js';
+import {areWorded, countIn, sends} from './trace.js';
 
-export default function claims({board, members, operations, events, state, up, options}) {
+export default function claims({board, pills, members, operations, events, state, up, options}) {
   const needed = Number(options.confirmations ?? 2);
   const published = new Set(sends(events, 'Found').flatMap(m => m.blocks.map(({id}) => id)));
   const isCellTrue = (cell, {chain = []}, height) => {
@@ -27,6 +27,7 @@ export default function claims({board, members, operations, events, state, up, o
     return need === needed && have === chain.slice(buried).length;
   };
   return {
+    'each message has its words': areWorded(pills),
     'each machine has its row': board.rows.map(row => row.id).join() === members.join(),
     'each cell is in that chain': board.rows.every(({id, cells}) => board.columns.every(({key}) => isCellTrue(cells[key], state(id), Number(key)))),
     'each operation has come so far': operations.every(isPhaseTrue),

@@ -13,3 +13,6 @@ export function countIn({steps, at}) {
   const [, what, have, need] = /^(.+?)(?::| knows of) (\d+)(?: (?:of|cop\w+, needs) (\d+))?/.exec(steps[at] ?? '') ?? [];
   return {what, have: Number(have), need: Number(need)};
 }
+
+/** Whether no message shows only its type, or a gap where a value belongs. */
+export const areWorded = pills => pills().every(words => !/^[A-Z]\w+$|undefined|[{∅–]|pill\./.test(words));

@@ -28,6 +28,7 @@ function frameOf(ctx, view, events) {
   return {
     ...{view, events, members, operation, options: lens.described.options ?? {}, operations: lens.operations(moment)},
     board: {...board, rows: board.rows.map(row => withHead(row, view, ctx))},
+    pills: () => moment.flying.filter(m => !lens.message(m).small).map(m => lens.pill(m, i18n)),
     up: members.filter(id => view.nodes[id].status === 'up'),
     options: lens.described.options ?? {},
     state: id => view.nodes[id].services[view.nodes[id].client ? lens.client : lens.service]?.state ?? {},
