@@ -37,12 +37,12 @@ export default function claims(frame) {
   const mail = mailOf(events);
   const markers = mail.filter(m => m.snapshot === Number(txn));
   const is = (arrow, m) => m.src === arrow.src && m.dst === arrow.dst && String(m.amount ?? '') === arrow.text && fits(arrow, m);
-  const drawn = markers.map(m => [m, arrows.find(arrow => is(arrow, m))]);
+  const drawn = markers.map((m, i) => [m, arrows.filter(({text}) => !text)[i]]);
   const isRight = found === members.length * options.balance;
   return {
     'each arrow is a message with that fate': arrows.every(arrow => arrow.from <= arrow.to && mail.some(m => is(arrow, m))),
     'markers are drawn, in the order of their arrival': drawn.every(
-      ([m, arrow]) => arrow && drawn.every(([other, its]) => !(m.endTime < other.endTime) || arrow.to < its?.to),
+      ([m, arrow]) => arrow && is(arrow, m) && drawn.every(([other, its]) => !(m.endTime < other.endTime) || arrow.to < its?.to),
     ),
     'who has recorded has a bar': members.every(id => spans.some(span => span.id === id) === 'balance' in nodes[id]),
     'each node has recorded that': board.rows.every(({id, cells: {account, way}}) => {

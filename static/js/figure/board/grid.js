@@ -87,7 +87,7 @@ function folded(rows) {
  * @param {number} type @param {boolean} isTall @returns {{column: Column, x: number, width: number}[]} */
 function columnsOf(board, {left, right}, type, isTall) {
   const room =
-    board.kind === 'lanes' ? Math.min((5 + 3.8 * board.columns.length) * type, 0.6 * (right - left)) : right - left;
+    board.kind === 'lanes' ? Math.min((board.lanes?.columnsEm ?? 8.8) * type, 0.6 * (right - left)) : right - left;
   const share = Math.max(1.8 * type, Math.min(8 * type, room / board.columns.length));
   const all = board.columns.map(column => ({
     column,

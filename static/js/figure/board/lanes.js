@@ -81,7 +81,7 @@ function measure({rounds, length}, {free, rows, type}) {
   };
 }
 
-/** The rounds' titles, and a tint behind the present one. Where they do not all fit, the latest is named.
+/** The rounds' titles, and a tint behind the present one. Where they do not all fit, that or the latest is named.
  * @param {Lanes} lanes @param {Grid} grid @param {Measures} at @returns {Shape[]} */
 function headings({rounds, present}, {free, rows, top, type}, {width}) {
   const doAllFit = rounds.every(({title}) => textWidth(title, type) <= width);
@@ -93,7 +93,8 @@ function headings({rounds, present}, {free, rows, top, type}, {width}) {
     ...(present < 0 ? [] : [shape('rect', 'present round', 'lane-present', tint)]),
     ...rounds.flatMap(({key, title}, i) => {
       const half = textWidth(title, type) / 2;
-      if (!(doAllFit || i === Math.max(0, newest)) || 2 * half > free.right - free.left) return [];
+      if (!(doAllFit || i === Math.max(0, present < 0 ? newest : present)) || 2 * half > free.right - free.left)
+        return [];
       const x = Math.min(
         free.right - half,
         free.left + i * width + half + Math.max(0, Math.min(0.5 * type, width / 2 - half)),
@@ -226,12 +227,13 @@ function entriesOf({rounds, key}, type, i18n) {
       [key.recording, shape('rect', 'sample', 'lane-span recording', {x: -half, y: -half, width: type, height: type})],
     ];
   const marks = rounds.flatMap(({out, back}) => [...Object.values(out), ...Object.values(back)]);
-  return EXPLAINED.filter(([name]) =>
-    marks.some(one => USUAL.includes(name) || [one.sign, one.fate].some(is => is === name)),
-  ).map(([name, mark]) => [
-    i18n.t(`stage.board.key.${name}`),
-    ['g', {class: `lane-mark ${mark.sign} ${mark.fate ?? ''}`, transform: `scale(${type / 22})`}, ...sign(mark, false)],
-  ]);
+  return EXPLAINED.flatMap(([name, usual]) => {
+    const such = marks.filter(one => USUAL.includes(name) || [one.sign, one.fate].some(is => is === name));
+    if (!such.length) return [];
+    const mark = name === 'lost' && !such.some(one => one.sign === 'to') ? such[0] : usual;
+    const look = {class: `lane-mark ${mark.sign} ${mark.fate ?? ''}`, transform: `scale(${type / 22})`};
+    return [[i18n.t(`stage.board.key.${name}`), ['g', look, ...sign(mark, false)]]];
+  });
 }
 
 /** As much of the key as fits: over lanes without rounds, else under the rows, beside the remark.

@@ -59,7 +59,7 @@ export function board(moment, followed) {
     columns: [{key: 'defers', title: wordsOf(moment)('column')}],
     rows: moment.members.map(id => ({id, cells: {defers: cellOf(moment, id)}})),
     remark: remarkOn(moment, requests.filter(isOpen)),
-    lanes: {txn: '', rounds, present, spans: spansOf(moment, requests), roundEm: 1.8},
+    lanes: {txn: '', rounds, present, spans: spansOf(moment, requests), roundEm: 1.8, columnsEm: 6.2},
   };
 }
 

@@ -112,6 +112,7 @@ function lanesOf(moment, number) {
     txn: String(number),
     rounds: [],
     present: -1,
+    columnsEm: 12.6,
     length: Math.max(LEAST_MOMENTS, times.length + 2),
     spans: moment.members.flatMap(id => {
       const record = moment.state(id).records?.[number];

@@ -63,7 +63,8 @@ export default branchBoard({
   },
 
   remark(tx) {
-    const [name, account] = tx.participants.map(id => tx.account(id)).find(([, one]) => one?.reserved > 0) ?? [];
+    const all = tx.participants.flatMap(id => Object.entries(tx.moment.state(id).accounts ?? {}));
+    const [name, account] = all.find(([, one]) => one.reserved > 0) ?? [];
     return account && {text: tx.t('free', {name, amount: account.available}), tone: 'muted'};
   },
 

@@ -92,6 +92,7 @@
  * @property {number} present the index of the round that is lit, or -1
  * @property {LaneSpan[]} spans
  * @property {number} [roundEm] the least width of a round, before the oldest give way
+ * @property {number} [columnsEm] the room for the board's columns, in place of the usual one
  * @property {number} [length] without rounds: the last place in time
  * @property {LaneArrow[]} [arrows] in place of rounds
  * @property {{recording: string, plain: string, worded: string}} [key] what such a bar means, and arrows without and with a text
