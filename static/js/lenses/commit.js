@@ -112,6 +112,7 @@ export function commitLens(base, tags, asks) {
     invitations: invitations([transfer, refuse, crashAfterVotes], transfer),
 
     messageKey: m => (m.type === 'Vote' ? `Vote.${m.fields.yes ? 'yes' : 'no'}` : base.messageKey(m)),
+    messageParams: m => ({...base.messageParams(m), amount: Math.abs(m.fields.amount)}),
     pill: transferPill(base),
     say: sayAccount(base),
   };
