@@ -33,7 +33,7 @@ class Stage(NamedTuple):
 ROOMS: dict[Place, Stage] = {
     "wide": Stage(Size(1366, 557), 50, 126, part="board"),
     "phone": Stage(Size(390, 517), 34, 112, type_px=PHONE_TYPE_PX, part="board"),
-    "card": Stage(Size(740, 415), 30, 14),
+    "card": Stage(Size(830, 415), 48, 4),
 }
 EXACT = re.compile(r"(\.\d\d)\d{3,}")
 """Numbers that are more exact than a screen."""

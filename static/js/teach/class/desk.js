@@ -186,6 +186,7 @@ export class Desk {
       const {body} = document;
       const {everybody, question} = this.model;
       if (everybody) body.classList.toggle('no-cluster', !everybody.cluster && !this.showsOwnCluster);
+      body.classList.toggle('informed', Boolean(everybody) || this.isOut());
       body.classList.toggle('guessing', Boolean(question?.planned) && question?.phase !== 'revealed');
       body.classList.toggle('prepared', Boolean(question?.planned) && !this.showsOwnCluster);
       body.classList.toggle('ended', Boolean(everybody?.ended));

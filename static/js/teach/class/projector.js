@@ -15,6 +15,8 @@ export {beginClass} from './desk.js';
 
 /** How large a question is written: as large as there is room for it and for how to join. */
 const SIZES = [1, 0.9, 0.8, 0.7, 0.6, 0.5];
+/** What needs a column beside the figure. Without it, the figure has the whole width. */
+const IN_COLUMN = ':scope > :not(.k-join, .k-detour, .k-line), .k-grow[aria-expanded="true"]';
 
 export class ProjectorView {
   /** @param {Desk} desk */
@@ -28,6 +30,8 @@ export class ProjectorView {
   /** Nobody scrolls a wall. */
   fit() {
     const {root} = this.desk;
+    const hasColumn = root.querySelector(IN_COLUMN) || document.body.matches('.asking, .no-cluster, .ended');
+    document.body.classList.toggle('join-below', !hasColumn);
     const asked = /** @type {HTMLElement|null} */ (root.querySelector('.k-asked'));
     if (!asked) return;
     for (const size of SIZES) {
