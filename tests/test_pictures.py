@@ -15,6 +15,7 @@ from PIL import Image
 
 import quorumscope
 from app.__main__ import main
+from app.learn.web.stills import Lessons, StillAddress, draw_picture
 from app.pictures.painted import _look_for_fonts
 from app.pictures.picture import Moment, Size, Word, _balance_lines, picture
 from app.pictures.styles import resolve_variables
@@ -174,3 +175,45 @@ def test_on_the_command_line_the_name_says_the_kind(
     assert capfd.readouterr().out.startswith("<svg")
     assert main(["picture", "60-figure-8", "1s", "--output", str(tmp_path / "a.jpg")]) == 2
     assert not (tmp_path / "a.jpg").exists()
+
+
+def words_in(svg: str | bytes) -> dict[str, float]:
+    """With their sizes."""
+    found: dict[str, float] = {}
+
+    def read(element: Any, size: float) -> None:
+        size = float(element.get("font-size", str(size)).removesuffix("px"))
+        if element.tag.endswith("text") and (words := "".join(element.itertext())):
+            found[words] = size
+        for child in element:
+            read(child, size)
+
+    read(fromstring(svg), 0)
+    return found
+
+
+def preview_of(**asked: str) -> dict[str, float]:
+    return words_in(draw_picture(Lessons(), StillAddress(**asked), "en", "light", "svg"))
+
+
+def test_a_preview_has_the_whole_figure_in_large_type() -> None:
+    words = preview_of(lesson="raft-replication", moment="away")
+    assert "index 1" in words
+    assert any("committed" in it for it in words if len(it) < 15)
+    assert min(words.values()) >= 18
+
+
+def test_beside_a_question_a_preview_shows_the_cells_and_no_conclusion() -> None:
+    asked = preview_of(lesson="raft-replication", moment="answer")
+    assert {"index 1", "x=5"} <= set(asked)
+    assert not [it for it in asked if re.search(r"← committed|cop(y|ies)$|^Write x=5", it)]
+
+
+def test_a_preview_of_a_first_lesson_has_no_terms_or_logs() -> None:
+    assert not [it for it in preview_of(lesson="one-or-many") if re.match(r"(term|index) \d", it)]
+
+
+@pytest.mark.parametrize(("time", "has_board"), [("1ms", False), ("1s", True)])
+def test_a_small_picture_shows_the_board_once_the_machines_hold_something(time: str, has_board: bool) -> None:
+    drawn = quorumscope.run("10-leader-crash").svg(time, size=(480, 300))
+    assert ("index 1" in words_in(drawn)) == has_board

@@ -19,11 +19,14 @@ if TYPE_CHECKING:  # a server in a visitor's browser has no XML
     from xml.etree.ElementTree import Element
 
 Theme = Literal["light", "dark"]
-Part = Literal["ring", "board"]
+Part = Literal["ring", "board", "either"]
+"""With "either", it is the board once the machines hold something."""
 TYPE_PX, PHONE_TYPE_PX = 16, 13
 """The smallest text of a stage, as static/css/stage.css has it."""
 BOTH_PARTS_EM = 52
 """The width at which a board has room beside its ring."""
+HIGH_EM = 22
+"""The height at which the cells of five rows have two lines."""
 DOCUMENT = "js/figure/stills/document.js"
 DRAW = "js/figure/stills/draw.js"
 NOWHERE = ("js/core/base.js", "js/core/server.js")
@@ -58,6 +61,8 @@ class Moment(NamedTuple):
     """Whether only values are shown, as in the first lessons."""
     hide: Sequence[str] = ()
     """The parts of the figure that a lesson has not brought in yet."""
+    asks: bool = False
+    """Whether a question stands beside it, so that the board's conclusions and the phases are left out."""
 
 
 class Drawing(NamedTuple):
@@ -92,14 +97,15 @@ def picture(
     size: Size = USUAL,
     words: bool = True,
     said: Iterable[Word] | None = None,
+    part: Part = "either",
 ) -> str:
     """Return the picture of a moment as an SVG that needs no styles, scripts or fonts. With `words`, the
     caption stands below the ring, or what is `said` there instead."""
     from xml.etree.ElementTree import Element, tostring
 
     bottom = round(4.8 * _letters(size)) if words else 16
-    type_px = max(PHONE_TYPE_PX, min(TYPE_PX, size.width // BOTH_PARTS_EM))
-    drawn = drawing(moment, lang, size, bottom=bottom, type_px=type_px)
+    fitting = min(size.width // BOTH_PARTS_EM, (size.height - bottom) // HIGH_EM)
+    drawn = drawing(moment, lang, size, bottom=bottom, type_px=max(PHONE_TYPE_PX, fitting), part=part)
     root, variables = with_plain_attributes(drawn.svg, theme)
     root.attrib |= {
         "xmlns": "http://www.w3.org/2000/svg",
@@ -121,6 +127,7 @@ def _drawing(moment: Moment, lang: Lang, size: Size, sizes: dict[str, str]) -> D
         "service": moment.service,
         "plain": moment.plain,
         "hide": moment.hide,
+        "asks": moment.asks,
         "lang": lang,
         "texts": picture_texts(lang, [moment.service]),
         "width": size.width,

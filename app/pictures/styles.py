@@ -25,7 +25,8 @@ DRAWN = {
 FOR_PAGES = ("aria-", "class", "data-", "role")
 """What the names of attributes begin with that only a page needs."""
 
-USUAL = "'DejaVu Sans', 'Noto Sans CJK SC', 'WenQuanYi Micro Hei', sans-serif"
+USUAL = "'WenQuanYi Micro Hei', 'Noto Sans CJK SC', 'DejaVu Sans', sans-serif"
+"""DejaVu comes last: its words are wider than the pills and cells that are laid out for them."""
 FONTS = {
     "en": f"system-ui, 'Segoe UI', 'Noto Sans', 'Helvetica Neue', Arial, 'Liberation Sans', {USUAL}",
     "zh": f"system-ui, 'PingFang SC', 'Microsoft YaHei', 'Noto Sans SC', 'Noto Sans CJK SC', {USUAL}",

@@ -28,8 +28,8 @@ from protocols.registry import PROTOCOLS
 SIZE = Size(960, 600)
 SHARP = 1.25
 """Points of a PNG for each pixel: 1200 × 750, which sites that unfold addresses like."""
-FRAME = Size(720, 340)
-"""Of the stage in a frame of the usual size."""
+FRAME = Stage(Size(720, 340), 4, 0, type_px=14)
+"""In a frame of the usual size."""
 STAGES: dict[Place, Stage] = {
     "wide": Stage(Size(1366, 491), 14, 10),
     "phone": Stage(Size(390, 375), 14, 10, type_px=PHONE_TYPE_PX),
@@ -64,7 +64,7 @@ class Still(NamedTuple):
     moment: Moment
     caption: dict[Lang, list[Word]] | None = None
     """Else the stage has its own words for it."""
-    part: Part = "ring"
+    part: Part = "either"
 
 
 def draw_picture(
@@ -72,7 +72,7 @@ def draw_picture(
 ) -> bytes:
     """Draw the moment that was asked for, or else one halfway through. Raises Refused if there is none."""
     it = _still(lessons, asked)
-    svg = picture(it.moment, lang, theme, SIZE, said=it.caption[lang] if it.caption else None)
+    svg = picture(it.moment, lang, theme, SIZE, said=it.caption[lang] if it.caption else None, part=it.part)
     return png(svg, SHARP) if kind == "png" else svg.encode()
 
 
@@ -80,7 +80,7 @@ def draw_frame(lessons: Lessons, asked: StillAddress, lang: Lang) -> bytes:
     """Draw what a frame shows first, as static/js/figure/player/tape.js finds it, for a page that has
     a frame's styles. Raises Refused."""
     it = _beginning(lessons, asked)
-    drawn = drawing(it.moment, lang, FRAME, 10, 0, part=it.part)
+    drawn = drawing(it.moment, lang, *FRAME._replace(part=it.part))
     words = mark_words(it.caption[lang] if it.caption else drawn.words)
     return f'<div class="stage">{drawn.svg}</div><div class="e-words"><p>{words}</p></div>'.encode()
 
@@ -132,10 +132,9 @@ def _of_lesson(lessons: Lessons, name: str, step: str) -> Still:
     if step:
         run.lesson.step(step)
     told = next((it for it in steps if it["id"] == step), steps[len(steps) // 2])
-    asks = told["predict"] and told["predict"]["question"]
-    words = asks if asks and asks["en"] else told["caption"]
-    still = _still_at(run, told, told["start"], words)
-    return still._replace(part="board" if told["panel"] == "logs" else "ring")
+    asks = bool(told["predict"] and told["predict"]["question"]["en"])
+    still = _still_at(run, told, told["start"], told["predict"]["question"] if asks else told["caption"])
+    return still._replace(moment=still.moment._replace(asks=asks))
 
 
 def _of_challenge(lessons: Lessons, name: str, step: str) -> Still:
@@ -158,7 +157,8 @@ def _still_at(run: Run, told: dict[str, Any], at: dict[str, int], words: dict[st
         "speed": told["speed"],
     }
     said = {lang: [_word(part) for part in words[lang]] for lang in LANGS}
-    return Still(Moment(json.loads(encode(view)), sim.seq, told["show"][0], sim.now), said)
+    moment = Moment(json.loads(encode(view)), sim.seq, told["show"][0], sim.now, told["plain"])
+    return Still(moment, said, "board" if told["panel"] == "logs" else "ring")
 
 
 def _word(part: Any) -> Word:

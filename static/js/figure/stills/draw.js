@@ -7,12 +7,14 @@ import {Lenses} from '../lenses.js';
 import {teachWords} from '../../core/words.js';
 import {playable} from '../recording.js';
 import {valuesOnly} from '../valuesonly.js';
+import {unconcluded} from '../unconcluded.js';
+import {holdsAnything} from '../board/held.js';
 import {stillOf} from './still.js';
 import {Narrator} from '../narrator/narrator.js';
 import {colouredWords} from '../stage/wording.js';
 import {mountStage} from '../stage/stage.js';
 
-/** @typedef {{run: import('../../core/wire.js').Recording, seq: number, time: number|null, lang: 'en'|'zh', texts: Record<string, string>, service: string, plain: boolean, hide: string[], width: number, height: number, sizes: Record<string, string>}} Asked */
+/** @typedef {{run: import('../../core/wire.js').Recording, seq: number, time: number|null, lang: 'en'|'zh', texts: Record<string, string>, service: string, plain: boolean, hide: string[], asks: boolean, width: number, height: number, sizes: Record<string, string>}} Asked */
 
 /** @param {Asked} asked @param {Record<string, import('../../types.js').MakeLens>} makers @returns {string} JSON: the drawing, and the words */
 export function draw({run, seq, time, lang, texts, service, plain, width, height, ...rest}, makers) {
@@ -26,6 +28,8 @@ export function draw({run, seq, time, lang, texts, service, plain, width, height
   ctx.direction = {focus: [], hide: rest.hide};
   teachWords(ctx);
   ctx.lens = plain ? valuesOnly(lenses.of(service)) : lenses.of(service);
+  if (rest.asks) ctx.lens = unconcluded(ctx.lens);
+  if (sizes['--stage-part'] === 'either' && holdsAnything(ctx, seq)) sizes['--stage-part'] = 'board';
   const root = Object.assign(h('div', {class: 'stage'}), {clientWidth: width, clientHeight: height});
   const still = stillOf(mountStage(root, ctx), ctx, seq, '', time ?? undefined);
   const narrator = new Narrator(ctx);
