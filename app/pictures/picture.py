@@ -107,7 +107,12 @@ def picture(
     fitting = min(size.width // BOTH_PARTS_EM, (size.height - bottom) // HIGH_EM)
     drawn = drawing(moment, lang, size, bottom=bottom, type_px=max(PHONE_TYPE_PX, fitting), part=part)
     root, variables = with_plain_attributes(drawn.svg, theme)
+    left, top, *_ = map(float, root.attrib["viewBox"].split())
+    if left or top:  # a ring without its board has been moved to the middle
+        figure = Element("g", {"transform": f"translate({-left:g} {-top:g})"})
+        figure[:], root[:] = root[:], [figure]
     root.attrib |= {
+        "viewBox": f"0 0 {size.width} {size.height}",
         "xmlns": "http://www.w3.org/2000/svg",
         "width": str(size.width),
         "height": str(size.height),

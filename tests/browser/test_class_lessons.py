@@ -148,3 +148,61 @@ def test_two_stages_stand_beside_the_leads_column(open_page: OpenPage, served: S
     assert column
     assert stage["height"] > 500
     assert stage["x"] + stage["width"] <= column["x"] + 1
+
+
+def test_no_screen_of_a_class_shows_a_conclusion_while_its_question_is_open(
+    open_page: OpenPage, served: Served
+) -> None:
+    """The entry is committed when the question is asked, and the question is about the logs."""
+    taught = on_lesson(open_page, served, "raft-replication", "answer")
+    lead, wall = taught.lead, taught.projector()
+    wall.set_viewport_size({"width": 1920, "height": 1080})
+    lead.keyboard.press("PageDown")
+    phone = taught.phone("Ada")
+    for page in (lead, wall, phone):
+        expect(page.locator(".k-question")).to_be_visible()
+        expect(page.locator(".board-cell").first).to_be_visible()
+        expect(page.locator(".board-line, .phase")).to_have_count(0)
+    sizes = wall.locator(".stage-svg text:visible").evaluate_all(
+        "all => all.filter(it => it.textContent).map(it => parseFloat(getComputedStyle(it).fontSize))"
+    )
+    assert min(sizes) >= 24
+    node, cell = (wall.locator(it).first.bounding_box() for it in ('[data-node="n2"] .body', ".board-head"))
+    assert node
+    assert cell
+    assert node["x"] < cell["x"], "the ring stands beside the board"
+    lead.get_by_role("button", name="Reveal", exact=True).click()
+    for page in (lead, wall):
+        expect(page.locator(".board-line")).to_have_count(1)
+        expect(page.locator(".phase").first).to_be_visible()
+
+
+SAID = """() => {
+  window.said = [];
+  new MutationObserver(() => {
+    const words = document.querySelector('.k-caption')?.textContent;
+    if (words && words !== said.at(-1)) said.push(words);
+  }).observe(document.body, {subtree: true, childList: true, characterData: true});
+}"""
+
+
+@pytest.mark.slow
+def test_a_class_is_told_a_step_beat_by_beat_with_the_parts_that_it_shows(
+    open_page: OpenPage, served: Served
+) -> None:
+    step = next(it for it in served.http.get("/api/lessons/raft-election").json()["steps"] if it["id"] == "votes")
+    texts = [step["caption"], *(beat["caption"] for beat in step["beats"]), step["after"]]
+    told = ["".join(it if isinstance(it, str) else it[0] for it in text["en"]) for text in texts if text["en"]]
+    assert step["beats"]
+    taught = on_lesson(open_page, served, "raft-election", "votes")
+    pages = (taught.lead, taught.projector(), taught.phone("Ada"))
+    taught.lead.keyboard.press("PageDown")
+    for page in pages:
+        expect(page.locator(".k-question")).to_be_visible()
+        expect(page.locator(".stage-svg")).to_have_attribute("data-hidden", " ".join(step["hide"]))
+        page.evaluate(SAID)
+    taught.lead.get_by_role("button", name="Reveal and play the run").click()
+    for page in pages:
+        page.wait_for_function("last => said.at(-1) === last", arg=told[-1])
+        assert page.evaluate("said") == told
+        expect(page.locator(".stage-svg")).to_have_attribute("data-hidden", " ".join(step["beats"][-1]["hide"]))

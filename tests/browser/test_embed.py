@@ -246,3 +246,24 @@ def test_who_takes_over_is_at_the_moment_that_was_watched(open_page: OpenPage, w
         "data-node", crashed.get_attribute("data-node") or ""
     )
     expect(room.get_by_role("button", name="Play", exact=True)).to_be_visible()
+
+
+def test_a_frame_concludes_nothing_beside_its_question(open_page: OpenPage) -> None:
+    page = open_page("/embed/?lesson=raft-replication&from=answer&to=answer&paused=1", (720, 450))
+    expect(page.locator(".board-cell").first).to_be_visible()
+    expect(page.locator(".board-alone, .board-line, .phase")).to_have_count(0)
+    page.keyboard.press("ArrowRight")  # the same moment, with the step's caption
+    expect(page.locator(".board-line")).to_have_count(1)
+
+
+def test_a_small_frame_shows_the_board_of_a_run_about_logs_and_one_press_swaps_it(open_page: OpenPage) -> None:
+    page = open_page("/embed/?scenario=60-figure-8&paused=1", (480, 300))
+    expect(page.locator(".board-alone .board-cell").first).to_be_visible()
+    page.locator(".e-bar .stage-swap").click()
+    expect(page.locator(".board-cell")).to_have_count(0)
+
+
+def test_a_frame_of_a_first_lesson_has_no_board(open_page: OpenPage) -> None:
+    page = open_page("/embed/?lesson=one-or-many&paused=1", (960, 600))
+    expect(page.locator(".e-words p")).to_be_visible()
+    expect(page.locator(".board-head")).to_have_count(0)

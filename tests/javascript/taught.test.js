@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import test from 'node:test';
 
 import {unconcluded} from '../../static/js/figure/unconcluded.js';
-import {asTaught} from '../../static/js/learn/lesson/taught.js';
+import {asTaught} from '../../static/js/figure/taught.js';
 
 const WORDS = {RequestVote: 'vote for me, term 2', ClientRequest: 'write x=1'};
 const lens = {

@@ -16,9 +16,8 @@ from tests.walk.people import People
 from tests.walk.screen import FRAME_MS, Notebook, Size
 
 PLANS = tuple(ready_plans())
-LONGEST_STEP = 15
-"""Seconds; static/js/class/course.js plays none for longer."""
-"""Until every page shows what the class has come to."""
+LONGEST_STEP = 45
+"""Seconds, with the time to read its beats."""
 
 
 @dataclass
@@ -147,7 +146,7 @@ class ClassWalk:
         for _ in range(LONGEST_STEP):
             lead.clock.run_for(1000)
             place = self.session.state.place
-            if not (place and place.playing and not place.live):
+            if not (place and place.playing and not place.live) and not lead.locator(".step-plays").count():
                 break
         for page in self.pages.values():
             page.clock.run_for(2 * FRAME_MS)

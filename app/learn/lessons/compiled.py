@@ -120,16 +120,24 @@ def _step(lesson: Lesson, span: Span) -> dict[str, Any]:
         "plain": lesson.about.plain,
         "letters": known_messages(lesson, step),
         "do": step.do,
-        "focus": _objects(lesson, step.focus),
+        **direction_of(lesson, span),
         "show": step.show or lesson.config.services[:1],
-        "panel": step.panel,
         "caption": _text_in_pieces(lesson, texts, "caption"),
         "after": _text_in_pieces(lesson, texts, "after"),
         "notes": {lang: spoken_text(texts[lang].notes) for lang in LANGS},
         "predict": _predict(lesson, span, texts),
         "challenge": _challenge(lesson, step.challenge, texts),
+    }
+
+
+def direction_of(lesson: Lesson, span: Span) -> dict[str, Any]:
+    """Return what the figure shows during a step, as static/js/figure/beats.js reads it."""
+    step = span.step
+    return {
+        "focus": _objects(lesson, step.focus),
+        "panel": step.panel,
         "hide": hidden_in(lesson, step),
-        "beats": _beats(lesson, span, texts),
+        "beats": _beats(lesson, span, {lang: lesson.texts[lang].step[step.id] for lang in LANGS}),
     }
 
 

@@ -89,9 +89,8 @@ def draw_lesson(lessons: Lessons, name: str, lang: Lang, place: Place) -> bytes:
     """Draw what a lesson's page shows until its scripts have loaded. Raises Refused."""
     about = run_of_lesson(lessons.folder, name, lessons.brought).lesson.about
     it = _of_lesson(lessons, name, about.step[0].id)
-    moment = it.moment._replace(plain=about.plain, hide=about.step[0].hide or ())
     stage = STAGES[place]._replace(part=it.part)
-    return EXACT.sub(r"\1", drawing(moment, lang, *stage).svg).encode()
+    return EXACT.sub(r"\1", drawing(it.moment, lang, *stage).svg).encode()
 
 
 def draw_small_stills(lessons: Lessons, name: str) -> bytes:
@@ -157,7 +156,7 @@ def _still_at(run: Run, told: dict[str, Any], at: dict[str, int], words: dict[st
         "speed": told["speed"],
     }
     said = {lang: [_word(part) for part in words[lang]] for lang in LANGS}
-    moment = Moment(json.loads(encode(view)), sim.seq, told["show"][0], sim.now, told["plain"])
+    moment = Moment(json.loads(encode(view)), sim.seq, told["show"][0], sim.now, told["plain"], told["hide"])
     return Still(moment, said, "board" if told["panel"] == "logs" else "ring")
 
 

@@ -14,11 +14,12 @@ from fractions import Fraction
 from itertools import zip_longest
 from typing import Any
 
+from app.learn.lessons.compiled import direction_of
 from app.learn.lessons.lesson import Lesson
 from app.learn.lessons.runner import Moment, Run, Span
 from app.learn.lessons.shelf import Shelf
 from app.learn.lessons.terms import known_messages
-from app.learn.lessons.words import StepTexts, parts, resolve_reference, spoken_text
+from app.learn.lessons.words import StepTexts, parts, spoken_text
 from app.rooms.branch import Branch
 from app.rooms.hub import Hub
 from app.rooms.room import Room
@@ -141,11 +142,12 @@ def steps(run: Run, leads: bool, come: Advance, part: LessonPart | None = None) 
 
 
 def step_of(run: Run, span: Span, leads: bool, come: Advance) -> dict[str, Any]:
-    """Return a step, as the class's pages are told it. Students get the caption of a step with a question
-    only after the answers, because the caption may give the right answer away."""
+    """Return a step, as the class's pages are told it. Students get the caption and the beats of a step with
+    a question only after the answers, because these may give the right answer away."""
     step, config = span.step, run.lesson.config
     texts = {lang: run.lesson.texts[lang].step[step.id] for lang in LANGS}
     over = leads or come.has_passed(span)
+    is_told = over or step.predict is None
 
     def said(key: str) -> dict[Lang, Any]:
         return {lang: parts(texts[lang].by_key().get(key, ""), config) for lang in LANGS}
@@ -158,10 +160,10 @@ def step_of(run: Run, span: Span, leads: bool, come: Advance) -> dict[str, Any]:
         "end": {"seq": span.end.seq, "time": span.end.time},
         "speed": float(Fraction(step.speed)) if step.speed else config.speed,
         "show": step.show or config.services[:1],
-        "focus": [[*resolve_reference(ref, config)] for ref in step.focus],
+        **direction_of(run.lesson, span) | ({} if is_told else {"beats": []}),
         "plain": run.lesson.about.plain,
         "letters": known_messages(run.lesson, step),
-        "caption": said("caption") if over or step.predict is None else {},
+        "caption": said("caption") if is_told else {},
         "after": said("after") if over else {},
         "notes": {lang: spoken_text(texts[lang].notes) for lang in LANGS} if leads else {},
         "predict": _predict(span, texts, leads, over),

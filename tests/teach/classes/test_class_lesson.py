@@ -18,12 +18,13 @@ def test_no_step_of_any_lesson_says_anything_about_its_question_before_it_is_ans
                 continue
             asked += 1
             for ends in (Moment(9, 0), begins):
-                span = Span(step, begins, ends)
+                span = Span(step, begins, ends, beats=[ends] * len(step.beat))
                 told = step_of(run, span, False, Advance(begins.seq, "b1"))
-                secret = [told[key] for key in ("caption", "after", "challenge")]
+                secret = [told[key] for key in ("caption", "after", "challenge", "beats")]
                 secret += [told["predict"]["reveal"], told["predict"].get("truth"), *told["notes"].values()]
                 assert not any(secret), (lesson.name, step.id)
                 answered = step_of(run, span, False, Advance(begins.seq, "b1", {step.id}))
                 assert answered["caption"]["zh"]
+                assert len(answered["beats"]) == len(step.beat)
                 assert answered["predict"]["reveal"]["zh"]
     assert asked > 100

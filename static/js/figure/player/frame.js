@@ -9,6 +9,9 @@ import {playable} from '../recording.js';
 import {renderParts} from '../stage/words.js';
 import {Spotlight} from '../stage/spotlight.js';
 import {momentIn} from '../../core/link.js';
+import {holdsAnything} from '../board/held.js';
+import {asTaught} from '../taught.js';
+import {unconcluded} from '../unconcluded.js';
 import {controls} from './controls.js';
 import {Show} from './show.js';
 import {Unplayable, endOf, fromStart, linesOfRun} from './tape.js';
@@ -50,6 +53,10 @@ export class Frame {
     this.silent = !told.length && !first;
     Object.assign(ctx, {prompt: this.silent, hasOwnWords: !this.silent});
     teachWords(ctx);
+    if (lines?.some(({step}) => step)) {
+      const taught = asTaught(() => this.line?.taught);
+      lenses.onStage = lens => (this.line?.asks ? unconcluded(taught(lens)) : taught(lens));
+    }
     this.put(how.show?.split(',').filter(name => lenses.names.includes(name)) ?? []);
     ctx.journey = /** @type {import('../../types.js').Journey} */ ({
       pointed: null,
@@ -66,6 +73,7 @@ export class Frame {
     );
     root.classList.toggle('silent', this.silent);
     for (const view of [ctx.stages, ctx.spotlight, this.show]) playhead.addView(view);
+    playhead.addView({draw: (_shown, changed) => changed.all && this.draw()}); // the bar has the stages' buttons
     this.show.stand(0);
     new ResizeObserver(([{contentRect}]) => stages.style.setProperty('--drawn', `${contentRect.width}px`)).observe(
       stages,
@@ -88,9 +96,11 @@ export class Frame {
       show: {line},
     } = this;
     if (this.line === line) return;
+    if (this.line?.asks !== line.asks) ctx.playhead.changed({all: true});
     this.line = line;
-    ctx.spotlight.aim({focus: line.focus, prefersBoard: line.panel === 'logs'});
     if (line.show.length && line.show.join() !== ctx.showing.names.join()) this.put(line.show);
+    const prefersBoard = line.step ? line.panel === 'logs' : holdsAnything(ctx, this.show.nextLine.seq);
+    ctx.spotlight.aim(line.direction ?? {focus: line.focus, prefersBoard});
   }
 
   /** Which services are on stage. @param {string[]} names none for the first */
@@ -124,7 +134,7 @@ export class Frame {
       link.href = await momentIn(this.placeToTakeOver, this.ctx.playhead.meant);
     };
     render(
-      html`${controls(show, this.i18n, 'e-play', show)}
+      html`${controls(show, this.i18n, 'e-play', show)}${this.ctx.stages.parts.map(({stage}) => stage.swap)}
       ${this.act ? html`<a class="e-act" href=${this.placeToTakeOver} target="_blank" rel="noopener" @pointerdown=${aim} @keydown=${aim}>${t('embed.act')}<span aria-hidden="true"> ↗</span></a>` : nothing}`,
       this.bar,
     );

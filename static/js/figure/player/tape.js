@@ -5,11 +5,13 @@
 
 import {unpackJournal} from '../../core/link.js';
 import {decodeEvent, reduce} from '../../core/reduce.js';
+import {directionOf} from '../beats.js';
 
 /** @import {Parts, Said, Step} from '../../types.js' */
 /** @typedef {import('../../core/wire.js').Recording} Recording */
 /** From here on time goes by at this `speed`, once the words are read.
- * @typedef {{seq: number, time: number, speed: number, words: Said|null, focus: [string, string[]][], show: string[], step?: string, panel?: string|null}} Line `step` and `panel` are those of a lesson */
+ * @typedef {{seq: number, time: number, speed: number, words: Said|null, focus: [string, string[]][], show: string[], step?: string, panel?: string|null,
+ *   direction?: import('../stage/spotlight.js').Direction, taught?: import('../taught.js').Taught, asks?: boolean}} Line the optional fields are those of a lesson */
 /** `how` holds what a link's query says: `loop`, `lang`, `theme`, and `to`, if the end was chosen; in `show` the services on stage; in `act` the page where one takes over. `first` was said before this stretch of a run.
  * @typedef {{quorumscope: number, title: {en: string, zh: string}, run: Recording, lines?: Line[], first?: Said|null, how: Record<string, string>}} Tape */
 
@@ -37,16 +39,23 @@ export async function unpackTape(packed) {
 
 /** A step asks, plays, and says what came of it. @param {Step[]} steps @returns {Line[]} */
 const linesOfLesson = steps =>
-  steps.flatMap(({id, start, end, speed, focus, show, panel, caption, after, predict}) => {
-    const line = (/** @type {Said|undefined} */ words, /** @type {{seq: number, time: number}} */ {seq, time}) =>
-      words?.en.length ? [{seq, time, speed, words, focus, show, step: id, panel}] : [];
+  steps.flatMap(step => {
+    const {predict, beats} = step;
+    const last = {...(beats.at(-1) ?? step), start: step.end};
     return [
-      ...line(predict?.question, start),
-      ...line(caption, start),
-      ...line(after, end),
-      ...line(predict?.reveal, end),
+      ...lineOf(step, step, predict?.question).map(line => ({...line, asks: true})),
+      ...[step, ...beats].flatMap(beat => lineOf(step, beat, beat.caption)),
+      ...[step.after, predict?.reveal].flatMap(words => lineOf(step, last, words)),
     ];
   });
+
+/** None without words. @param {Step} step @param {import('../../types.js').Beat} beat @param {Said|undefined} words @returns {Line[]} */
+function lineOf(step, beat, words) {
+  if (!words?.en.length) return [];
+  const {id, speed, show, plain, letters} = step;
+  const direction = directionOf(step, beat, words.en, false);
+  return [{...beat.start, speed, words, focus: beat.focus, show, step: id, direction, taught: {plain, letters}}];
+}
 
 /** @param {Recording} run @returns {Line[]} */
 export function linesOfRun({events, view, speed}) {
@@ -128,13 +137,13 @@ export function lessonTape(name, title, run, steps) {
  * @param {{en: string, zh: string}} title @param {Recording} run after the step @param {Step|undefined} step @returns {Tape} */
 export function challengeTape(name, title, run, step) {
   if (!step?.challenge) throw new Unplayable('moment');
-  const {id, end, speed, show, challenge} = step;
+  const {id, end, beats, challenge} = step;
   const address = `/lessons/${encodeURIComponent(name)}?challenge=${id}#${id}`;
   return {
     quorumscope: VERSION,
     title,
     run: {...run, view: {...run.view, time: end.time}},
-    lines: [{...end, speed, words: challenge.dare, focus: [], show, step: id}],
+    lines: lineOf(step, {...(beats.at(-1) ?? step), start: end, focus: []}, challenge.dare),
     how: {act: address},
   };
 }

@@ -11,7 +11,7 @@ import {addressAfter} from './path.js';
 import {progress} from '../progress/lessons.js';
 import {addressOf, fetchLesson, openRoom} from './source.js';
 import {allowed, callImpossible, findOut, isTask, isTyped} from './task.js';
-import {asTaught} from './taught.js';
+import {asTaught} from '../../figure/taught.js';
 
 /** How often the server is asked whether the goal is reached. */
 const ASK = 1000;

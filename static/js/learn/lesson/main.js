@@ -13,7 +13,7 @@ import {followPath} from './path.js';
 import {Player} from './player.js';
 import {fetchLesson, fetchWorld} from './source.js';
 import {Spotlight} from '../../figure/stage/spotlight.js';
-import {asTaught} from './taught.js';
+import {asTaught} from '../../figure/taught.js';
 import {unconcluded} from '../../figure/unconcluded.js';
 import {byId, mountSwitches, relabel, wordsOf} from '../../pages/page.js';
 import {mountShares} from '../../pages/share/buttons.js';

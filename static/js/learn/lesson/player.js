@@ -5,7 +5,7 @@
 
 import {plainText, readingTime} from '../../core/reading.js';
 import {progress} from '../progress/lessons.js';
-import {beatAt, directionOf, endOf} from './beats.js';
+import {beatAt, directionOf, endOf} from '../../figure/beats.js';
 import {isShown, isTask} from './task.js';
 
 /** @typedef {import('../../types.js').Step} Step */

@@ -2,6 +2,8 @@
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {fetchJson} from '../../core/api.js';
+import {plainText, readingTime} from '../../core/reading.js';
+import {beatAt, directionOf} from '../../figure/beats.js';
 import {inLines} from '../../figure/stage/words.js';
 
 /** @import {Place, Question, Step} from './wire.js' */
@@ -26,6 +28,9 @@ export class Course {
     /** The one that holds the lesson's run. */
     this.branch = '';
     /** Where the step ends that is being played. @type {Step['end']|null} */ this.until = null;
+    /** Where other words begin in it, and from when on they may, in wall ms. @type {{step: Step, at: Step['end'], wall: number}|null} */
+    this.cut = null;
+    /** The cut at which it stands. @type {Course['cut']} */ this.awaited = null;
     this.everyFrame = true;
     /** The span is over: said to whoever tells the class. */
     this.stops = () => {};
@@ -97,7 +102,7 @@ export class Course {
   /** Its beginning or another moment of it, standing still. @param {Step} step @param {{seq: number, time: number}} [at] */
   async stand(step, at = step.start) {
     this.current = step.id;
-    this.until = null;
+    this.until = this.cut = null;
     this.show(step);
     await this.ctx.playhead.seek({seq: at.seq});
     this.ctx.playhead.stop(at);
@@ -112,14 +117,29 @@ export class Course {
     await this.stand(step, wasPlayed ? step.end : step.start);
   }
 
-  /** From its beginning to its end. @param {Step} step */
-  async play(step) {
+  /** To its end. Before each beat it waits until the words before have been read. @param {Step} step */
+  async play(step, from = step.start) {
     const {playhead} = this.ctx;
     this.current = step.id;
     this.show(step);
     this.until = step.end;
-    await playhead.playTo(step.start.seq, step.end, step.speed);
-    playhead.time = Math.max(playhead.time, step.start.time);
+    const at = cutsOf(step).find(({seq}) => seq > from.seq);
+    const reading = readingTime(plainText(this.words(beatAt(step, from.seq).caption)));
+    this.cut = at ? {step, at, wall: playhead.wall() + reading} : null;
+    await playhead.playTo(from.seq, at ? {seq: at.seq - 1, time: at.time} : step.end, step.speed);
+    playhead.time = Math.max(playhead.time, from.time);
+  }
+
+  /** Unless the lead has gone elsewhere by then. @param {NonNullable<Course['cut']>} cut */
+  playOnAfter(cut) {
+    const {playhead} = this.ctx;
+    this.awaited = cut;
+    const playOn = () => {
+      if (this.cut !== cut) return;
+      this.cut = null;
+      if (this.current === cut.step.id && standsBefore(cut.at, playhead.shown)) this.play(cut.step, cut.at);
+    };
+    playhead.later(playOn, Math.max(0, cut.wall - playhead.wall()));
   }
 
   /** @param {Step} step */
@@ -133,8 +153,13 @@ export class Course {
 
   /** The span is over. @param {import('../../types.js').Shown} shown */
   draw(shown) {
-    if (!this.until || shown.playing || shown.time < this.until.time) return;
-    this.until = null;
+    const {cut, until} = this;
+    if (cut && standsBefore(cut.at, shown)) {
+      if (this.awaited !== cut) this.playOnAfter(cut);
+      return;
+    }
+    if (!until || shown.playing || shown.time < until.time) return;
+    this.until = this.cut = null;
     this.stops();
   }
 
@@ -147,21 +172,20 @@ export class Course {
     return Boolean(stands && step.predict && question?.phase !== 'open');
   }
 
-  /** What is said of a step: while it is played, and when it has been; only the question while that would answer it. Null
-   * where the stage shows another branch or moment. @param {string} id @param {import('../../types.js').Shown} shown @param {Question|null} question */
-  saying(id, shown, question) {
+  /** What is said and shown of a step: while it is played, and when it has been; only the question while that would answer it.
+   * Null where the stage shows another branch or moment.
+   * @param {string} id @param {import('../../types.js').Shown} shown @param {Question|null} question
+   * @param {number} seq of the event that decides the beat */
+  telling(id, shown, question, seq) {
     const step = this.steps.find(s => s.id === id);
     if (!step || !this.shows(step, shown)) return null;
-    if (isAboutToAsk(step, shown, question))
-      return question || !step.predict ? [] : [this.words(step.predict.question)].filter(Boolean);
-    const after = this.words(step.after);
-    return shown.seq >= step.end.seq && after?.length ? after : this.words(step.caption);
-  }
-
-  /** What that step is about; who is to solve its challenge looks at everything. @param {string} id @param {import('../../types.js').Shown} shown */
-  focus(id, shown) {
-    const step = this.steps.find(s => s.id === id);
-    return !step || !this.shows(step, shown) || (step.challenge && shown.seq >= step.end.seq) ? [] : step.focus;
+    const asks = isAboutToAsk(step, shown, question);
+    const beat = beatAt(step, seq);
+    const isOver = shown.seq >= step.end.seq;
+    const asked = question || !step.predict ? [] : [this.words(step.predict.question)].filter(Boolean);
+    const told = isOver && this.words(step.after)?.length ? step.after : beat.caption;
+    const words = asks ? asked : (this.words(told) ?? []);
+    return {words, asks, direction: directionOf(step, beat, words, isOver)};
   }
 
   /** @param {Step} step @param {import('../../types.js').Shown} shown */
@@ -169,6 +193,12 @@ export class Course {
     return branch === this.branch && time >= start.time && time <= end.time && seq <= end.seq;
   }
 }
+
+/** Where the words of a step in beats change. @param {Step} step */
+const cutsOf = ({beats, after, end}) => [...beats.map(({start}) => start), ...(beats.length && after.en?.length ? [end] : [])];
+
+/** @param {Step['end']} cut @param {import('../../types.js').Shown} shown */
+const standsBefore = (cut, {playing, seq, time}) => !playing && seq === cut.seq - 1 && time >= cut.time;
 
 /** People answer, or soon will: a step with a question stands at its beginning until that is revealed.
  * @param {Step} step @param {import('../../types.js').Shown} shown @param {Question|null} question */

@@ -126,6 +126,7 @@ export class Desk {
     const {id: asked = '', phase, round} = model.everybody.question ?? {};
     const vote = phase === 'open' ? `${asked} ${round}` : '';
     if (vote && vote !== this.vote && model.guides && ctx.playhead.playing) ctx.actions.run('time.toggle');
+    if (vote && this.course) this.course.cut = null; // nor does the next beat begin
     this.vote = vote;
   }
 
@@ -209,7 +210,7 @@ export class Desk {
   chooseLens() {
     const {ctx, model, lessonView, course} = this;
     const taught = course?.steps.length ? lessonView?.taught : undefined;
-    const asks = Boolean(model.question) && model.question?.phase !== 'revealed';
+    const asks = model.question ? model.question.phase !== 'revealed' : Boolean(lessonView?.asks);
     const hidden = `${Boolean(taught)} ${course?.step?.plain} ${asks}`;
     if (hidden === this.hidden) return;
     this.hidden = hidden;

@@ -263,7 +263,7 @@ export class LeadView {
   /** What the lead says and does in a step. @param {Step} step */
   script(step) {
     const {course} = this.desk;
-    return html`<p>${wordElements(course?.words(step.caption) ?? null)}</p>${this.notes(step)}
+    return html`${[step, ...step.beats].map(({caption}) => html`<p>${wordElements(course?.words(caption) ?? null)}</p>`)}${this.notes(step)}
       ${step.challenge ? this.challenge(step) : nothing}
       <div class="k-row">${this.askAgainButton(this.askedIn(step))}${step.start.time === step.end.time ? nothing : this.button('class.step.play', () => this.play(step))}</div>`;
   }

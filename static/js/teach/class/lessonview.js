@@ -2,7 +2,7 @@
 
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {Spotlight} from '../../figure/stage/spotlight.js';
-import {asTaught} from '../../learn/lesson/taught.js';
+import {asTaught} from '../../figure/taught.js';
 import {Course, wordElements} from './course.js';
 
 /** @import {Desk} from './desk.js' */
@@ -14,6 +14,8 @@ export class LessonView {
     this.course = new Course(desk.ctx, desk.id);
     this.spotlight = new Spotlight(desk.ctx, /** @type {HTMLElement} */ (document.getElementById('stage')));
     this.taught = asTaught(() => this.course.step ?? this.course.steps.at(-1)); // students have heard of the latest
+    /** Whether the step stands at its question. */
+    this.asks = false;
     this.captions = document.createElement('div');
     /** @type {HTMLElement} */ (document.querySelector('.stage-area')).append(this.captions);
   }
@@ -29,9 +31,14 @@ export class LessonView {
       (model.role === 'lead' ? course.current : model.place?.step) ||
       (first && ctx.store.head <= first.start.seq ? course.opening : ''); // what has not been played is not true yet
     const taught = id && agenda.teaches && !follower?.exploring && !model.everybody?.detour;
-    const words = taught ? course.saying(id, ctx.playhead.shown, model.question) : null;
-    this.point(taught ? course.focus(id, ctx.playhead.shown) : []);
+    const telling = taught ? course.telling(id, ctx.playhead.shown, model.question, this.seq) : null;
+    const words = telling?.words;
+    const isAtStart = !id && first && agenda.teaches && !follower?.exploring && ctx.store.head <= first.start.seq;
+    this.direct(telling?.direction ?? {focus: [], hide: isAtStart ? first.hide : []});
+    this.asks = Boolean(telling?.asks);
+    this.desk.chooseLens();
     document.body.classList.toggle('taught', Boolean(words));
+    document.body.classList.toggle('step-plays', Boolean(course.until ?? course.cut));
     render(
       words?.length
         ? html`<div class="caption k-caption"><p class="caption-words">${wordElements(words)}</p></div>`
@@ -40,8 +47,15 @@ export class LessonView {
     );
   }
 
-  /** What the step is about stands out on every stage. @param {any[]} focus */
-  point(focus) {
-    this.spotlight.aim({focus});
+  /** A page that follows may run a little past the end of a beat, so it keeps the beat that it was last told of. */
+  get seq() {
+    const {ctx, model} = this.desk;
+    return !model.guides && model.place?.playing ? model.place.seq : ctx.playhead.shown.seq;
+  }
+
+  /** Who is to tap a message needs the ring. @param {import('../../figure/stage/spotlight.js').Direction} direction */
+  direct(direction) {
+    const tapsMessage = this.desk.model.question?.kind === 'message';
+    this.spotlight.aim(tapsMessage ? {focus: [], hide: direction.hide} : direction);
   }
 }

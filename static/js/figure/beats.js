@@ -1,6 +1,6 @@
 /** A step is told in beats. Its own caption is the first, and the shown event decides which one it is. */
 
-/** @import {Beat, Said, Step} from '../../types.js' */
+/** @import {Beat, Said, Step} from '../types.js' */
 
 /** @param {Step} step @param {number} seq @returns {Beat} */
 export const beatAt = (step, seq) => step.beats.findLast(({start}) => start.seq <= seq) ?? step;
@@ -10,7 +10,7 @@ export const endOf = (step, beat) => step.beats[step.beats.indexOf(beat) + 1]?.s
 
 /** What the stage shows while these words are said. @param {Step} step @param {Beat} beat @param {Said['en']} words
  * @param {boolean} isOver whether the step has ended: who is to solve a challenge looks at everything
- * @returns {import('../../figure/stage/spotlight.js').Direction} */
+ * @returns {import('./stage/spotlight.js').Direction} */
 export const directionOf = (step, {focus, hide}, words, isOver) => ({
   focus: isOver && step.challenge ? [] : focus,
   named: words.flatMap(part => (typeof part === 'string' ? [] : [[part[1], part[2]]])),

@@ -1,8 +1,8 @@
 /** In a lesson, the stage shows no more of a protocol than the course has explained. */
 
-import {valuesOnly} from '../../figure/valuesonly.js';
+import {valuesOnly} from './valuesonly.js';
 
-/** @import {I18n, Lens, Message} from '../../types.js' */
+/** @import {I18n, Lens, Message} from '../types.js' */
 /** What has been explained in a step: `letters` are the messages that have been named, or null for all. @typedef {{plain: boolean, letters: string[]|null}} Taught */
 
 /** What a lesson's stage makes of a lens. A message's plain words are always shown, its name only once it has been named.
