@@ -190,19 +190,30 @@ SAID = """() => {
 def test_a_class_is_told_a_step_beat_by_beat_with_the_parts_that_it_shows(
     open_page: OpenPage, served: Served
 ) -> None:
-    step = next(it for it in served.http.get("/api/lessons/raft-election").json()["steps"] if it["id"] == "votes")
+    step = next(
+        it for it in served.http.get("/api/lessons/raft-election").json()["steps"] if it["id"] == "votes"
+    )
     texts = [step["caption"], *(beat["caption"] for beat in step["beats"]), step["after"]]
-    told = ["".join(it if isinstance(it, str) else it[0] for it in text["en"]) for text in texts if text["en"]]
+    told = [
+        "".join(it if isinstance(it, str) else it[0] for it in text["en"]) for text in texts if text["en"]
+    ]
     assert step["beats"]
     taught = on_lesson(open_page, served, "raft-election", "votes")
-    pages = (taught.lead, taught.projector(), taught.phone("Ada"))
-    taught.lead.keyboard.press("PageDown")
+    lead = taught.lead
+    pages = (lead, taught.projector(), taught.phone("Ada"))
+    lead.keyboard.press("PageDown")
     for page in pages:
         expect(page.locator(".k-question")).to_be_visible()
         expect(page.locator(".stage-svg")).to_have_attribute("data-hidden", " ".join(step["hide"]))
-        page.evaluate(SAID)
-    taught.lead.get_by_role("button", name="Reveal and play the run").click()
+    lead.evaluate(SAID)
+    pages[-1].locator(".k-way").first.click()
+    expect(lead.locator(".k-count")).to_contain_text("1 of 1")
+    lead.get_by_role("button", name="Reveal and play the run").click()
+    lead.wait_for_function("last => said.at(-1) === last", arg=told[-1])
+    assert lead.evaluate("said") == told
+    lead.evaluate(f"seq => {PLAYHEAD}.seek({{seq}})", step["beats"][0]["start"]["seq"])
     for page in pages:
-        page.wait_for_function("last => said.at(-1) === last", arg=told[-1])
-        assert page.evaluate("said") == told
-        expect(page.locator(".stage-svg")).to_have_attribute("data-hidden", " ".join(step["beats"][-1]["hide"]))
+        expect(page.locator(".k-caption")).to_have_text(told[1])
+        expect(page.locator(".stage-svg")).to_have_attribute(
+            "data-hidden", " ".join(step["beats"][0]["hide"])
+        )

@@ -256,7 +256,9 @@ def test_a_frame_concludes_nothing_beside_its_question(open_page: OpenPage) -> N
     expect(page.locator(".board-line")).to_have_count(1)
 
 
-def test_a_small_frame_shows_the_board_of_a_run_about_logs_and_one_press_swaps_it(open_page: OpenPage) -> None:
+def test_a_small_frame_shows_the_board_of_a_run_about_logs_and_one_press_swaps_it(
+    open_page: OpenPage,
+) -> None:
     page = open_page("/embed/?scenario=60-figure-8&paused=1", (480, 300))
     expect(page.locator(".board-alone .board-cell").first).to_be_visible()
     page.locator(".e-bar .stage-swap").click()

@@ -181,7 +181,7 @@ export class Course {
     if (!step || !this.shows(step, shown)) return null;
     const asks = isAboutToAsk(step, shown, question);
     const beat = beatAt(step, seq);
-    const isOver = shown.seq >= step.end.seq;
+    const isOver = seq >= step.end.seq;
     const asked = question || !step.predict ? [] : [this.words(step.predict.question)].filter(Boolean);
     const told = isOver && this.words(step.after)?.length ? step.after : beat.caption;
     const words = asks ? asked : (this.words(told) ?? []);
