@@ -216,4 +216,4 @@ def test_a_preview_of_a_first_lesson_has_no_terms_or_logs() -> None:
 @pytest.mark.parametrize(("time", "has_board"), [("1ms", False), ("1s", True)])
 def test_a_small_picture_shows_the_board_once_the_machines_hold_something(time: str, has_board: bool) -> None:
     drawn = quorumscope.run("10-leader-crash").svg(time, size=(480, 300))
-    assert ("index 1" in words_in(drawn)) == has_board
+    assert any(it.startswith("index ") for it in words_in(drawn)) == has_board

@@ -195,7 +195,10 @@ export class Course {
 }
 
 /** Where the words of a step in beats change. @param {Step} step */
-const cutsOf = ({beats, after, end}) => [...beats.map(({start}) => start), ...(beats.length && after.en?.length ? [end] : [])];
+const cutsOf = ({beats, after, end}) => [
+  ...beats.map(({start}) => start),
+  ...(beats.length && after.en?.length ? [end] : []),
+];
 
 /** @param {Step['end']} cut @param {import('../../types.js').Shown} shown */
 const standsBefore = (cut, {playing, seq, time}) => !playing && seq === cut.seq - 1 && time >= cut.time;
