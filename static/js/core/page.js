@@ -1,6 +1,6 @@
 /** What belongs to this browser alone: language, theme, the driver's token. */
 
-import {storage} from './keeping.js';
+import {guarded, inTab, storage} from './keeping.js';
 
 /** What has to speak another language, or wear another theme, when the page does.
  * @typedef {{i18n: import('../types.js').I18n, playhead: {changed: (what: import('../types.js').Changed) => void}}} Speaking */
@@ -8,6 +8,7 @@ import {storage} from './keeping.js';
 const LANG = 'quorumscope.lang';
 const THEME = 'quorumscope.theme';
 const THEMES = ['light', 'dark', 'projector'];
+const settings = guarded(storage);
 
 export class Page {
   /** @param {string} room */
@@ -31,21 +32,21 @@ export class Page {
     const key = `quorumscope.driver.${this.room}`;
     const given = new URLSearchParams(location.hash.slice(1)).get('driver');
     if (given) {
-      store(key, given);
+      settings.write(key, given);
       history.replaceState(null, '', location.pathname + location.search);
     }
-    return given ?? readSetting(key);
+    return given ?? settings.read(key);
   }
 
   /** The link is from before the server's restart, or another room's. */
   forgetToken() {
     this.token = '';
-    store(`quorumscope.driver.${this.room}`, '');
+    settings.write(`quorumscope.driver.${this.room}`, '');
   }
 
   /** @returns {'en'|'zh'} */
   lang() {
-    const wanted = readSetting(LANG) || this.root.lang;
+    const wanted = settings.read(LANG) || this.root.lang;
     return wanted.startsWith('zh') ? 'zh' : 'en';
   }
 
@@ -59,7 +60,7 @@ export class Page {
     await this.ctx.i18n.ready(lang).catch(() => {
       throw Object.assign(new Error(), {code: 'offline'});
     });
-    store(LANG, lang);
+    settings.write(LANG, lang);
     this.applyLang(lang);
     await this.ctx.i18n.setLang(lang);
   }
@@ -70,7 +71,7 @@ export class Page {
 
   nextTheme() {
     this.theme = THEMES[(THEMES.indexOf(this.theme) + 1) % THEMES.length];
-    store(THEME, this.theme);
+    settings.write(THEME, this.theme);
     this.applyTheme();
     this.ctx.playhead.changed({theme: true, all: true});
   }
@@ -79,9 +80,9 @@ export class Page {
     this.root.dataset.theme = this.theme;
   }
 
-  /** A private branch survives a reload: its name is all that is needed. @param {import('./store.js').Store} store_ */
-  remember(store_) {
-    session('branch', this.room, store_.isPrivate ? store_.branch : '');
+  /** A private branch survives a reload: its name is all that is needed. @param {import('./store.js').Store} store */
+  remember(store) {
+    session('branch', this.room, store.isPrivate ? store.branch : '');
   }
 
   privateBranch() {
@@ -99,31 +100,8 @@ export class Page {
   }
 }
 
-/** @param {string} key */
-function readSetting(key) {
-  try {
-    return storage().getItem(key) ?? '';
-  } catch {
-    return '';
-  }
-}
-
-/** @param {string} key @param {string} value */
-function store(key, value) {
-  try {
-    storage().setItem(key, value);
-  } catch {
-    /* a browser that keeps nothing still works */
-  }
-}
-
 /** What this tab knows of a room, also when it is loaded again. @param {string} what @param {string} room @param {string} [value] */
 export function session(what, room, value) {
   const key = `quorumscope.${what}.${room}`;
-  try {
-    if (value !== undefined) sessionStorage.setItem(key, value);
-    return sessionStorage.getItem(key) ?? '';
-  } catch {
-    return '';
-  }
+  return value === undefined || inTab.write(key, value) ? inTab.read(key) : '';
 }

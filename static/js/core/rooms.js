@@ -2,6 +2,7 @@
 
 import {fetchJson} from './api.js';
 import {mayBeHere, onThisDevice, placeFor} from './server.js';
+import {inBrowser} from './keeping.js';
 
 /** `url` is the way to it for its driver. @typedef {{id: string, url: string, token: string}} Made */
 
@@ -30,12 +31,8 @@ const textOf = what => (typeof what === 'string' ? what : JSON.stringify(what));
 
 /** @param {Made} made @returns {Made} */
 function keepToken({id, url, token}) {
-  try {
-    localStorage.setItem(`quorumscope.driver.${id}`, token);
-    return {id, url, token};
-  } catch {
-    return {id, url: `${url}#driver=${encodeURIComponent(token)}`, token}; // a browser that keeps nothing: the link carries it
-  }
+  const isKept = inBrowser.write(`quorumscope.driver.${id}`, token);
+  return {id, url: isKept ? url : `${url}#driver=${encodeURIComponent(token)}`, token}; // else the link carries it
 }
 
 /** The same; gives the address alone. It is on this device when the server is full. @param {Record<string, any>|string} what @returns {Promise<string>} */

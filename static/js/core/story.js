@@ -1,14 +1,14 @@
 /** How this viewer is told the story: at its own pace or not, event by event or not, and what is known already. Kept in this browser. */
 
-import {storage} from './keeping.js';
+import {guarded, storage} from './keeping.js';
 
 const KEY = 'quorumscope.story';
 
 export class Story {
   /** @param {import('./keeping.js').Keeps} [kept] */
   constructor(kept = storage()) {
-    this.kept = kept;
-    const {paced = true, events = false, known = []} = this.read();
+    this.kept = guarded(() => kept);
+    const {paced = true, events = false, known = []} = this.kept.readJson(KEY) ?? {};
     this.paced = paced;
     this.events = events;
     /** A class or a lesson sets the pace. */
@@ -19,21 +19,8 @@ export class Story {
     this.known = new Set(known);
   }
 
-  /** @returns {{paced?: boolean, events?: boolean, known?: string[]}} */
-  read() {
-    try {
-      return JSON.parse(this.kept.getItem(KEY) ?? '{}');
-    } catch {
-      return {};
-    }
-  }
-
   keep() {
-    try {
-      this.kept.setItem(KEY, JSON.stringify({paced: this.paced, events: this.events, known: [...this.known]}));
-    } catch {
-      /* a browser that keeps nothing tells everything anew */
-    }
+    this.kept.write(KEY, {paced: this.paced, events: this.events, known: [...this.known]});
   }
 
   /** From now on this situation is no new thought. @param {string} key */

@@ -4,6 +4,8 @@
  * on a phone, where the panel covers the stage, only with `sheet`).
  */
 
+import {inBrowser} from '../core/keeping.js';
+
 const KEY = 'quorumscope.open';
 /** Where it is kept that somebody wants the stage alone. */
 const ALONE = 'quorumscope.alone';
@@ -52,11 +54,11 @@ export class Layers {
   toggle(name, open = !this.has(name)) {
     if (open === this.has(name)) return;
     if (name === 'panel' && this.companion && !WAITING.includes(this.companion) && isWide())
-      write(ALONE, open ? '' : 'yes');
+      inBrowser.write(ALONE, open ? '' : 'yes');
     const {companion} = this;
     this.set(name, open);
     if (!this.inClass && isWide() && !(name === 'panel' && companion))
-      writeKept([...this.open].filter(one => !this.lent.has(one)));
+      inBrowser.write(KEY, [...this.open].filter(one => !this.lent.has(one)).join(' '));
   }
 
   /** Opens what stands beside these services from the start, unless somebody has closed it. @param {string[]} services */
@@ -71,7 +73,7 @@ export class Layers {
     this.tab = tab;
     this.ctx.selection.set({tab});
     if (WAITING.includes(tab)) return this.lent.has('panel') ? this.restore('panel') : undefined;
-    if (!this.has('panel') && !readState(ALONE)) this.lend('panel');
+    if (!this.has('panel') && !inBrowser.read(ALONE)) this.lend('panel');
   }
 
   /** For this occasion only. @param {string} name @param {boolean} open */
@@ -114,27 +116,7 @@ export class Layers {
 
 /** @returns {string[]} */
 const readKept = () =>
-  readState(KEY)
+  inBrowser
+    .read(KEY)
     .split(' ')
     .filter(name => ALL.includes(name));
-
-/** @param {string[]} names */
-const writeKept = names => write(KEY, names.join(' '));
-
-/** @param {string} key */
-function readState(key) {
-  try {
-    return localStorage.getItem(key) ?? '';
-  } catch {
-    return '';
-  }
-}
-
-/** @param {string} key @param {string} value */
-function write(key, value) {
-  try {
-    localStorage.setItem(key, value);
-  } catch {
-    /* a browser that keeps nothing opens what is asked for */
-  }
-}

@@ -4,6 +4,7 @@
  */
 
 import {BASE, PROGRAM} from '../base.js';
+import {inBrowser} from '../keeping.js';
 import {BegunLine} from './begun.js';
 import './serviceworker.js';
 import {application, isKept, prepare} from './program.js';
@@ -45,13 +46,13 @@ export async function ask(url, init = {}) {
 export function connect(url) {
   const room = decodeURIComponent(new URL(url).pathname.split('/').pop() ?? '');
   const isPicture = !document.querySelector('.room-page') && !new URLSearchParams(location.search).has('room');
-  if (room === LIVE && (isPicture || !readSetting(WENT_ON)))
+  if (room === LIVE && (isPicture || !inBrowser.read(WENT_ON)))
     return (begun = new BegunLine(file(`begun/${LIVE}.json`), PAGE));
   const asked = new URLSearchParams(location.hash.slice(1)),
     make = asked.get('make'),
     name = asked.get('begin');
   const id = room || asked.get('room');
-  if (id) return application.open(id, readSetting(TOKEN + id));
+  if (id) return application.open(id, inBrowser.read(TOKEN + id));
   if (make)
     return (begun = new BegunLine(
       Promise.resolve({make: JSON.parse(make), asked: asked.get('asked') ?? undefined}),
@@ -96,22 +97,9 @@ async function makeRoom(make, asked = '/api/rooms') {
 
 /** The page is that room's from now on, also when it is loaded again. Where nothing is kept, its address goes on making a new one. @param {import('./begun.js').Made} made */
 function remember({id, token}) {
-  try {
-    localStorage.setItem(id === LIVE ? WENT_ON : TOKEN + id, token || 'yes');
-  } catch {
-    /* then nothing else is kept either */
-  }
+  inBrowser.write(id === LIVE ? WENT_ON : TOKEN + id, token || 'yes');
   if (id === LIVE || !isKept()) return;
   history.replaceState(null, '', `${location.pathname}${location.search}#room=${encodeURIComponent(id)}`);
-}
-
-/** @param {string} key */
-function readSetting(key) {
-  try {
-    return localStorage.getItem(key) ?? '';
-  } catch {
-    return '';
-  }
 }
 
 /** Where a room is that is yet to be made: its page makes it. @param {any} what as it is posted to `asked` @param {string} [asked] */

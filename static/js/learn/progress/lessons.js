@@ -1,5 +1,6 @@
 /** How far somebody has come in each lesson. It stays in this browser, unless they take it along as a file. */
 
+import {inBrowser, orElse} from '../../core/keeping.js';
 import {practiceStore} from './practice.js';
 import {allResults, forgetResults, mergeResults} from './levels.js';
 import {REVISION, migrate} from './migrations.js';
@@ -13,22 +14,10 @@ const VERSION = 1;
  * @typedef {{at: string, far: number, done: boolean, answers: Record<string, string>, solved: string[], again: Record<string, Again>, earlierAnswer?: string}} Mine */
 
 /** @returns {Record<string, Mine>} */
-function readAll() {
-  try {
-    return cleaned(JSON.parse(localStorage.getItem(KEY) ?? '')) ?? {};
-  } catch {
-    return {};
-  }
-}
+const readAll = () => orElse(() => cleaned(inBrowser.readJson(KEY)), null) ?? {};
 
 /** @param {Record<string, Mine>} lessons */
-function keep(lessons) {
-  try {
-    localStorage.setItem(KEY, JSON.stringify({version: VERSION, lessons, revision: REVISION}));
-  } catch {
-    /* a browser that keeps nothing still plays */
-  }
-}
+const keep = lessons => inBrowser.write(KEY, {version: VERSION, lessons, revision: REVISION});
 
 /** What is worth keeping of a file that may come from anywhere; null when it is none of ours.
  * @param {any} data @returns {Record<string, Mine>|null} */
@@ -105,12 +94,7 @@ export const progress = {
   /** How many lessons it speaks of; -1 when it is no such file. What is known here already stays, where the file does
    * not know more. @param {string} text */
   load(text) {
-    let data = null;
-    try {
-      data = JSON.parse(text);
-    } catch {
-      /* not even JSON */
-    }
+    const data = orElse(() => JSON.parse(text), null);
     const found = cleaned(data);
     if (!found) return -1;
     practiceStore.merge(data.practice);

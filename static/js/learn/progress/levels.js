@@ -1,5 +1,7 @@
 /** What the learner has done in each level. The progress file of the lessons carries it, too. */
 
+import {inBrowser} from '../../core/keeping.js';
+
 const KEY = 'quorumscope.levels';
 const MAX_LEVELS = 500;
 
@@ -18,22 +20,7 @@ function cleaned(data) {
   return Object.assign(Object.create(null), Object.fromEntries(entries));
 }
 
-export function allResults() {
-  try {
-    return cleaned(JSON.parse(localStorage.getItem(KEY) ?? ''));
-  } catch {
-    return cleaned({});
-  }
-}
-
-/** @param {Record<string, Result>} results */
-function store(results) {
-  try {
-    localStorage.setItem(KEY, JSON.stringify(results));
-  } catch {
-    /* a browser that stores nothing still plays */
-  }
-}
+export const allResults = () => cleaned(inBrowser.readJson(KEY));
 
 /** Adds results to those that are here. The first verdict and the best score stay. @param {unknown} data */
 export function mergeResults(data) {
@@ -42,10 +29,10 @@ export function mergeResults(data) {
     const {right, moves, shown} = results[name] ?? added;
     results[name] = {right, moves: Math.min(moves || added.moves, added.moves || moves), shown: shown || added.shown};
   }
-  store(results);
+  inBrowser.write(KEY, results);
 }
 
-export const forgetResults = () => store({});
+export const forgetResults = () => inBrowser.write(KEY, {});
 
 /** @param {string} name @param {boolean} right */
 export const noteVerdict = (name, right) => mergeResults({[name]: {right}});

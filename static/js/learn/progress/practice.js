@@ -1,5 +1,6 @@
 /** What this browser remembers of practice: each skill, and the results of exams. It is part of the progress file. */
 
+import {inBrowser, orElse} from '../../core/keeping.js';
 import {INTERVAL_DAYS, MAX_POINTS, MAX_SEEN, UNTOUCHED} from './mastery.js';
 
 /** @typedef {import('./mastery.js').Skill} Skill */
@@ -55,22 +56,11 @@ const cleaned = data => ({
 });
 
 /** @returns {Practice} */
-function read() {
-  try {
-    return unsaved ?? cleaned(JSON.parse(localStorage.getItem(KEY) ?? '{}'));
-  } catch {
-    return cleaned({});
-  }
-}
+const read = () => unsaved ?? orElse(() => cleaned(inBrowser.readJson(KEY)), cleaned({}));
 
 /** @param {Practice} practice */
 function write(practice) {
-  try {
-    localStorage.setItem(KEY, JSON.stringify({version: VERSION, ...practice}));
-    unsaved = null;
-  } catch {
-    unsaved = practice;
-  }
+  unsaved = inBrowser.write(KEY, {version: VERSION, ...practice}) ? null : practice;
 }
 
 /** The record that was practised last wins. What either has seen stays seen. @param {Skill} a @param {Skill} b */

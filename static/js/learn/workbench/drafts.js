@@ -1,6 +1,7 @@
 /** What somebody has written stays in this browser, also after a crash; each tab has a draft of its own. */
 
 import {keepForGood} from '../../core/lasting.js';
+import {inBrowser, inTab, orElse} from '../../core/keeping.js';
 
 const KEY = 'quorumscope.draft.';
 const MINE = 'quorumscope.draft';
@@ -18,17 +19,11 @@ addEventListener('storage', () => {
 
 /** The latest first. @returns {Draft[]} */
 export function drafts() {
-  try {
-    const texts = () =>
-      Object.keys(localStorage)
-        .filter(key => key.startsWith(KEY))
-        .map(key => localStorage.getItem(key) ?? '');
-    return (known ??= texts()
-      .map(text => JSON.parse(text))
-      .sort((a, b) => b.at - a.at));
-  } catch {
-    return [];
-  }
+  const read = () =>
+    Object.keys(localStorage)
+      .filter(key => key.startsWith(KEY))
+      .map(key => JSON.parse(localStorage.getItem(key) ?? ''));
+  return orElse(() => (known ??= read().sort((a, b) => b.at - a.at)), []);
 }
 
 /** Whether that was written here, as far as the browser knows. @param {string} source */
@@ -38,48 +33,24 @@ export const isMine = source => drafts().some(draft => draft.source === source);
  * @returns {{name: string, source: string, scenario?: string}|undefined} */
 export function latestDraft() {
   const all = drafts();
-  return all.find(({id}) => id === readDrafts()) ?? readChosen() ?? all[0];
-}
-
-function readChosen() {
-  try {
-    return JSON.parse(sessionStorage.getItem(CHOSEN) ?? 'null');
-  } catch {
-    return null;
-  }
-}
-
-function readDrafts() {
-  try {
-    return sessionStorage.getItem(MINE) ?? '';
-  } catch {
-    return '';
-  }
+  return all.find(({id}) => id === inTab.read(MINE)) ?? inTab.readJson(CHOSEN) ?? all[0];
 }
 
 /** What is written from now on is another draft. @param {string} [id] or that one again
  * @param {object|null} [chosen] what it begins with: that is no draft until somebody changes it */
 export function begin(id = '', chosen = null) {
-  try {
-    sessionStorage.setItem(MINE, id);
-    sessionStorage.setItem(CHOSEN, JSON.stringify(chosen));
-  } catch {
-    /* then there is one draft for all tabs */
-  }
+  inTab.write(MINE, id);
+  inTab.write(CHOSEN, chosen);
 }
 
 /** @param {Written} written @returns {boolean} whether the browser keeps it */
 export function keepDraft({name, source, scenario}) {
-  let id = readDrafts();
+  let id = inTab.read(MINE);
   if (!id) begin((id = crypto.getRandomValues(new Uint32Array(1))[0].toString(36)));
   const draft = {name, source, scenario, id, at: Date.now()};
-  try {
-    localStorage.setItem(KEY + id, JSON.stringify(draft));
-    known = [draft, ...drafts().filter(other => other.id !== id)];
-    for (const old of known.splice(MOST)) localStorage.removeItem(KEY + old.id);
-    keepForGood();
-    return true;
-  } catch {
-    return false;
-  }
+  if (!inBrowser.write(KEY + id, draft)) return false;
+  known = [draft, ...drafts().filter(other => other.id !== id)];
+  for (const old of known.splice(MOST)) localStorage.removeItem(KEY + old.id);
+  keepForGood();
+  return true;
 }

@@ -1,6 +1,7 @@
 /** Labs: what the server tells of them, and how far somebody has come. That stays in this browser, a draft for each step. */
 
 import {fetchJson} from '../../core/api.js';
+import {inBrowser} from '../../core/keeping.js';
 
 /** In both languages. @typedef {Record<string, string>} Words */
 /** @typedef {{name: string, title: Words, summary: Words, steps: string[]}} Brief */
@@ -32,23 +33,11 @@ export async function labOf(hash) {
 export const addressOf = (lab, step) => `#lab=${lab}/${step}`;
 
 /** @param {string} lab @param {string} step @returns {Mine} */
-export function readProgress(lab, step) {
-  try {
-    return JSON.parse(localStorage.getItem(`${KEY}${lab}/${step}`) ?? '{}') ?? {};
-  } catch {
-    return {};
-  }
-}
+export const readProgress = (lab, step) => inBrowser.readJson(`${KEY}${lab}/${step}`) ?? {};
 
 /** @param {string} lab @param {string} step @param {Mine} change @returns {boolean} whether the browser keeps it */
-export function keepProgress(lab, step, change) {
-  try {
-    localStorage.setItem(`${KEY}${lab}/${step}`, JSON.stringify({...readProgress(lab, step), ...change}));
-    return true;
-  } catch {
-    return false;
-  }
-}
+export const keepProgress = (lab, step, change) =>
+  inBrowser.write(`${KEY}${lab}/${step}`, {...readProgress(lab, step), ...change});
 
 /** How many steps are solved. @param {{name: string, steps: string[]}} lab */
 export const countSolved = ({name, steps}) => steps.filter(step => readProgress(name, step).solved).length;

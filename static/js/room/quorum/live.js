@@ -10,6 +10,7 @@ import {fetchJson} from '../../core/api.js';
 import {roomWithin} from '../../core/rooms.js';
 import {mountLive, watch} from '../../figure/player/live.js';
 import {byId} from '../../pages/page.js';
+import {inBrowser} from '../../core/keeping.js';
 import {Clients} from './clients.js';
 import {LiveView} from './liveview.js';
 import {
@@ -432,11 +433,7 @@ export class Live {
 
 /** A room that is there, and this browser's right to drive it. @param {string} id */
 function roomThere(id) {
-  let token = '';
-  try {
-    token = localStorage.getItem(`quorumscope.driver.${id}`) ?? '';
-  } catch {} // a browser that keeps nothing
-  return {id, url: roomAt(id, '?show=quorum'), token};
+  return {id, url: roomAt(id, '?show=quorum'), token: inBrowser.read(`quorumscope.driver.${id}`)};
 }
 
 /** @param {View|null} view @param {string[]} replicas @returns {number[]} counted from 1 */

@@ -3,6 +3,7 @@
 import {BASE} from '../../core/base.js';
 import {keepForGood} from '../../core/lasting.js';
 import {fetchJson} from '../../core/api.js';
+import {inBrowser} from '../../core/keeping.js';
 
 const MINE = 'quorumscope.plans';
 const MOST = 50;
@@ -11,23 +12,15 @@ const MOST = 50;
 
 /** @returns {Known[]} the one opened last first */
 export function knownPlans() {
-  try {
-    const known = JSON.parse(localStorage.getItem(MINE) ?? '[]');
-    return Array.isArray(known) ? known.filter(it => typeof it?.key === 'string' && it.title instanceof Object) : [];
-  } catch {
-    return [];
-  }
+  const known = inBrowser.readJson(MINE);
+  return Array.isArray(known) ? known.filter(it => typeof it?.key === 'string' && it.title instanceof Object) : [];
 }
 
 /** @param {string} key @param {Record<string, string>|null} title none: it is forgotten */
 export function remember(key, title) {
   const others = knownPlans().filter(it => it.key !== key);
-  try {
-    localStorage.setItem(MINE, JSON.stringify((title ? [{key, title}, ...others] : others).slice(0, MOST)));
-    if (title) keepForGood();
-  } catch {
-    /* a browser that keeps nothing has the link */
-  }
+  const isKept = inBrowser.write(MINE, (title ? [{key, title}, ...others] : others).slice(0, MOST));
+  if (isKept && title) keepForGood();
 }
 
 /** @param {string} key */
