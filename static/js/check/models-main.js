@@ -5,10 +5,7 @@ import {bodyOf} from '../core/events.js';
 import {html} from '../../vendor/lit-html/lit-html.js';
 import {Player} from '../figure/player/player.js';
 import {showScenes, speakScenes} from '../figure/player/scenes.js';
-import {queryAll, startPage} from '../pages/page.js';
-
-/** @type {ModelPlayer[]} */
-const players = [];
+import {mountPage, queryAll} from '../pages/page.js';
 
 /** Plays a model's schedule as it is, or with a cure. */
 class ModelPlayer extends Player {
@@ -42,10 +39,8 @@ function judged(law, i18n) {
   };
 }
 
-startPage(({i18n, playhead}) => {
-  if (!players.length) {
-    for (const root of queryAll('[data-play]')) players.push(new ModelPlayer(root, i18n));
-    showScenes(players, playhead);
-  }
-  speakScenes(players);
+mountPage(({i18n, playhead}) => {
+  const players = queryAll('[data-play]').map(root => new ModelPlayer(root, i18n));
+  showScenes(players, playhead);
+  return () => speakScenes(players);
 });

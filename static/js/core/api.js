@@ -19,6 +19,9 @@ export async function fetchJson(url, init, more = {}) {
   return answered(await ask(BASE + url, {...init, headers}));
 }
 
+/** @param {string} url @param {unknown} body is sent as JSON @param {Record<string, string>} [more] headers */
+export const postJson = (url, body, more) => fetchJson(url, {method: 'POST', body: JSON.stringify(body)}, more);
+
 /** @param {Response} response @returns {Promise<any>} */
 export async function answered(response) {
   const body = await response.json().catch(() => ({}));

@@ -1,6 +1,6 @@
 /** `/search?q=…`: the search as a page, whose address can be shared. */
 
-import {byId, startPage} from '../pages/page.js';
+import {byId, mountPage} from '../pages/page.js';
 import {Finder} from '../pages/search/finder.js';
 
 const MAX_RESULTS = 30;
@@ -18,12 +18,9 @@ function keepInAddress(query) {
   timer = setTimeout(() => history.replaceState(null, '', url), ADDRESS_DELAY_MS);
 }
 
-/** @type {Finder|undefined} */
-let finder;
-
-startPage(({i18n}) => {
-  if (finder) return finder.draw();
-  finder = new Finder(byId('finder'), i18n, {limit: MAX_RESULTS, changed: keepInAddress});
+mountPage(({i18n}) => {
+  const finder = new Finder(byId('finder'), i18n, {limit: MAX_RESULTS, changed: keepInAddress});
+  i18n.subscribe(() => finder.draw());
   finder.search(new URLSearchParams(location.search).get('q') ?? '');
   if (!finder.query) finder.field.focus();
 });

@@ -71,3 +71,13 @@ export async function startPage(said = () => {}) {
   mountSwitches(ctx);
   said(ctx);
 }
+
+/** The same for a page that is set up once.
+ * @param {(ctx: PageCtx) => unknown} begin may give a function that draws it: at once, and whenever the words have changed */
+export function mountPage(begin) {
+  /** @type {{draw: unknown}|undefined} */ let begun;
+  return startPage(ctx => {
+    begun ??= {draw: begin(ctx)};
+    if (typeof begun.draw === 'function') begun.draw();
+  });
+}

@@ -4,28 +4,19 @@ import {watch} from '../../core/sight.js';
 import {Hand} from './hand.js';
 import {makeLedgerView} from './ledgerview.js';
 import {Player} from '../../figure/player/player.js';
-import {byId, startPage} from '../../pages/page.js';
+import {byId, mountPage} from '../../pages/page.js';
 
-/** @type {Player|undefined} */
-let player;
-/** @type {Hand|undefined} */
-let hand;
-
-/** @param {import('../../pages/page.js').PageCtx} ctx */
-function begin({i18n, playhead}) {
+mountPage(({i18n, playhead}) => {
   const root = byId('played');
   const shown = new Player(root, i18n, JSON.parse(root.dataset.play ?? ''), makeLedgerView);
   const own = new Hand(byId('hand'), i18n);
   shown.load().catch(() => {}); // the words stand without it
   watch(/** @type {Element} */ (root.querySelector('.f-frame')), {threshold: 0.3}, seen => shown.see(seen));
   playhead.changed = what => [shown, own].forEach(drawn => drawn.ctx?.playhead.changed(what));
-  [player, hand] = [shown, own];
-}
-
-startPage(ctx => {
-  if (!player) begin(ctx);
-  for (const drawn of [player, hand]) {
-    drawn?.speak();
-    drawn?.ctx?.playhead.changed({all: true, lang: true});
-  }
+  return () => {
+    for (const drawn of [shown, own]) {
+      drawn.speak();
+      drawn.ctx?.playhead.changed({all: true, lang: true});
+    }
+  };
 });

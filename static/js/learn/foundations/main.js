@@ -9,15 +9,10 @@ import {Player} from '../../figure/player/player.js';
 import {Scale} from './scale.js';
 import {Scaling} from './scaling.js';
 import {showScenes, speakScenes} from '../../figure/player/scenes.js';
-import {queryAll, startPage} from '../../pages/page.js';
+import {mountPage, queryAll} from '../../pages/page.js';
 
 /** @type {Record<string, typeof import('./parts.js').Sketch>} */
 const SKETCHES = {scale: Scale, pigeons: Pigeons, apples: Apples, disks: Disks, nines: Nines, scaling: Scaling};
-
-/** @type {Player[]} */
-const players = [];
-/** @type {import('./parts.js').Sketch[]} */
-const sketches = [];
 
 /** @param {HTMLElement} root @param {import('../../types.js').Ctx['i18n']} i18n */
 function playerOf(root, i18n) {
@@ -28,15 +23,12 @@ function playerOf(root, i18n) {
     : new Player(root, i18n, choices, facts === 'measures' ? measuredLoad : answersByClient);
 }
 
-/** @param {import('../../pages/page.js').PageCtx} ctx */
-function begin({i18n, playhead}) {
-  for (const root of queryAll('[data-sketch]')) sketches.push(new SKETCHES[root.dataset.sketch ?? ''](root, i18n));
-  for (const root of queryAll('[data-play]')) players.push(playerOf(root, i18n));
+mountPage(({i18n, playhead}) => {
+  const sketches = queryAll('[data-sketch]').map(root => new SKETCHES[root.dataset.sketch ?? ''](root, i18n));
+  const players = queryAll('[data-play]').map(root => playerOf(root, i18n));
   showScenes(players, playhead);
-}
-
-startPage(ctx => {
-  if (!sketches.length) begin(ctx);
-  for (const sketch of sketches) sketch.draw();
-  speakScenes(players);
+  return () => {
+    for (const sketch of sketches) sketch.draw();
+    speakScenes(players);
+  };
 });

@@ -1,7 +1,7 @@
 /** What should I set? Each time-out that a product's manual allows, with what it would change. */
 
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
-import {fetchJson, sentenceOf} from '../../core/api.js';
+import {postJson, sentenceOf} from '../../core/api.js';
 import {time} from '../../room/quorum/numbers.js';
 
 /** @typedef {import('./cluster.js').Cluster} Cluster */
@@ -45,8 +45,7 @@ export class Advice {
     this.draw();
     try {
       for (let number = 0; this.busy; number++) {
-        const body = JSON.stringify({config: this.cluster, product: this.product, number});
-        const choice = await fetchJson('/api/outage/advice', {method: 'POST', body});
+        const choice = await postJson('/api/outage/advice', {config: this.cluster, product: this.product, number});
         if (mine !== this.asked) return;
         if (choice) this.choices = [...this.choices, choice];
         else this.busy = false;

@@ -2,7 +2,7 @@
 
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {live} from '../../../vendor/lit-html/directives/live.js';
-import {fetchJson, sentenceOf} from '../../core/api.js';
+import {postJson, sentenceOf} from '../../core/api.js';
 import {byId} from '../../pages/page.js';
 import {time} from '../../room/quorum/numbers.js';
 import {Advice} from './advice.js';
@@ -104,8 +104,8 @@ export class Calculator {
     /** @param {number} part @returns {Promise<any>} */
     const asked = part =>
       part < count
-        ? this.post('', {config: cluster, part, pause: pause ? `${pause}ms` : ''})
-        : this.post('/sites', {config: cluster});
+        ? postJson('/api/outage', {config: cluster, part, pause: pause ? `${pause}ms` : ''})
+        : postJson('/api/outage/sites', {config: cluster});
     /** @type {Found[]} */
     const parts = [];
     byId('outage').dataset.state = 'working';
@@ -132,11 +132,6 @@ export class Calculator {
     this.drawResults();
     const typical = nearestRun(this.answered, this.answered.median);
     if (typical) this.play(typical);
-  }
-
-  /** @param {string} what @param {any} body */
-  post(what, body) {
-    return fetchJson(`/api/outage${what}`, {method: 'POST', body: JSON.stringify(body)});
   }
 
   /** @param {Outage} run */

@@ -4,7 +4,7 @@ import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {live} from '../../../vendor/lit-html/directives/live.js';
 import {pickedFile, readTextFile} from '../../core/textfile.js';
 import {Unreadable} from '../../core/unreadable.js';
-import {fetchJson, sentenceOf} from '../../core/api.js';
+import {postJson, sentenceOf} from '../../core/api.js';
 
 /** @typedef {import('./cluster.js').Cluster} Cluster */
 /** @typedef {import('./waits.js').Wait} Wait */
@@ -79,10 +79,7 @@ export class Mine {
     [this.busy, this.problem] = [true, ''];
     this.draw();
     try {
-      this.read = await fetchJson('/api/cluster', {
-        method: 'POST',
-        body: JSON.stringify({text: this.text, trips: this.trips}),
-      });
+      this.read = await postJson('/api/cluster', {text: this.text, trips: this.trips});
       if (this.read?.config) this.use(this.read, this.read.config);
     } catch (error) {
       this.problem = sentenceOf(error, this.i18n);

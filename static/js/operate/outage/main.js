@@ -1,15 +1,10 @@
 /** How long is the outage? The calculator. */
 
 import {Calculator} from './calculator.js';
-import {startPage} from '../../pages/page.js';
+import {mountPage} from '../../pages/page.js';
 
-/** @type {Calculator|undefined} */
-let calculator;
-
-startPage(page => {
-  if (!calculator) {
-    calculator = new Calculator(page.i18n);
-    page.playhead.changed = what => calculator?.player.ctx?.playhead.changed(what);
-  }
-  calculator.draw();
+mountPage(({i18n, playhead}) => {
+  const calculator = new Calculator(i18n);
+  playhead.changed = what => calculator.player.ctx?.playhead.changed(what);
+  return () => calculator.draw();
 });

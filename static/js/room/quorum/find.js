@@ -1,7 +1,7 @@
 /** "Find me …": the server searches all orders of delivery, shortest first; what it finds opens as a room that plays it. */
 
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
-import {fetchJson, sentenceOf} from '../../core/api.js';
+import {postJson, sentenceOf} from '../../core/api.js';
 import {byId} from '../../pages/page.js';
 import {overlap} from './formulas.js';
 import {CLASSICS} from './settings.js';
@@ -35,10 +35,7 @@ export class Finder {
     this.problem = '';
     this.draw();
     try {
-      const answer = await fetchJson('/api/quorum/find', {
-        method: 'POST',
-        body: JSON.stringify({...question, nodes: question.n, readRepair: false}),
-      });
+      const answer = await postJson('/api/quorum/find', {...question, nodes: question.n, readRepair: false});
       if (question === this.question) this.answer = answer;
     } catch (error) {
       this.problem = sentenceOf(error, this);

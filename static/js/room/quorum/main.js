@@ -1,29 +1,20 @@
 /** Quorum NWR: the calculator. */
 
-import {byId, startPage} from '../../pages/page.js';
+import {byId, mountPage} from '../../pages/page.js';
 import {Calculator} from './calculator.js';
 import {Finder} from './find.js';
 
-/** @type {Calculator|undefined} */
-let calculator;
-
 /** @type {import('./live.js').Live|undefined} */
 let live;
-/** @type {Finder|undefined} */
-let finder;
 
-startPage(page => {
-  if (!calculator) {
-    calculator = new Calculator(page.i18n);
-    calculator.start();
-    chooseWhere(calculator);
-    byId('q-start').addEventListener('click', () => void tryOut(page), {once: true});
-    byId('q-start').removeAttribute('disabled');
-  }
-  calculator.draw();
-  finder = finder ?? new Finder(calculator);
-  finder.draw();
-  live?.draw();
+mountPage(page => {
+  const calculator = new Calculator(page.i18n);
+  const finder = new Finder(calculator);
+  calculator.start();
+  chooseWhere(calculator);
+  byId('q-start').addEventListener('click', () => void tryOut(calculator, page), {once: true});
+  byId('q-start').removeAttribute('disabled');
+  return () => [calculator, finder, live].forEach(part => part?.draw());
 });
 
 /** In the live room, unless the address names another or somebody wants one of its own. @param {Calculator} calculator */
@@ -36,11 +27,8 @@ function chooseWhere(calculator) {
   where.disabled = false;
   const tell = () => {
     calculator.room = where.value;
-    for (const [id, there] of /** @type {const} */ ([
-      ['q-where-own', false],
-      ['q-where-there', true],
-    ]))
-      byId(id).hidden = Boolean(calculator.room) !== there;
+    byId('q-where-own').hidden = Boolean(calculator.room);
+    byId('q-where-there').hidden = !calculator.room;
   };
   where.addEventListener('change', () => {
     calculator.isRoomChosen = true;
@@ -51,9 +39,9 @@ function chooseWhere(calculator) {
   tell();
 }
 
-/** The running store is fetched when somebody wants it. @param {import('../../pages/page.js').PageCtx} page */
-async function tryOut(page) {
-  if (!calculator) return;
+/** The running store is fetched when somebody wants it. @param {Calculator} calculator
+ * @param {import('../../pages/page.js').PageCtx} page */
+async function tryOut(calculator, page) {
   const {Live} = await import('./live.js');
   live = new Live(calculator, page);
   byId('q-start').remove();

@@ -1,7 +1,7 @@
 /** Setting homework without a class before it. */
 
-import {fetchJson} from '../../core/api.js';
-import {attempt, byId, enable, startPage} from '../../pages/page.js';
+import {postJson} from '../../core/api.js';
+import {attempt, byId, enable, mountPage} from '../../pages/page.js';
 import {mountTaught} from '../plans/taught.js';
 import {mountFields, readNewHomework} from './fields.js';
 
@@ -9,7 +9,7 @@ const form = /** @type {HTMLFormElement} */ (byId('assign'));
 const button = /** @type {HTMLButtonElement} */ (byId('create'));
 
 async function create() {
-  const {url, token} = await fetchJson('/api/homework', {method: 'POST', body: JSON.stringify(readNewHomework(form))});
+  const {url, token} = await postJson('/api/homework', readNewHomework(form));
   location.href = `${url}/lead#lead=${encodeURIComponent(token)}`;
 }
 
@@ -26,8 +26,4 @@ async function start(i18n) {
   mountTaught(byId('taught'), i18n);
 }
 
-let started = false;
-startPage(({i18n}) => {
-  if (!started) attempt(() => start(i18n), i18n);
-  started = true;
-});
+mountPage(({i18n}) => attempt(() => start(i18n), i18n));

@@ -1,8 +1,8 @@
 /** What the student's and the lead's page of homework share. It also serves as the `desk` of parts in js/teach/class. */
 
 import {render} from '../../../vendor/lit-html/lit-html.js';
-import {fetchJson} from '../../core/api.js';
-import {attempt, byId, startPage} from '../../pages/page.js';
+import {fetchJson, postJson} from '../../core/api.js';
+import {attempt, byId, mountPage} from '../../pages/page.js';
 
 export class HomeworkPage {
   /** @param {{i18n: import('../../core/i18n.js').I18n}} ctx */
@@ -22,7 +22,7 @@ export class HomeworkPage {
 
   /** @param {string} path below the class's address @param {object} [body] @returns {Promise<any>} */
   post(path, body = {}) {
-    return fetchJson(`/api/classes/${this.id}/${path}`, {method: 'POST', body: JSON.stringify(body)});
+    return postJson(`/api/classes/${this.id}/${path}`, body);
   }
 
   /** Shows why the work failed, if it does. @param {Promise<any>} work @returns {Promise<boolean>} whether it succeeded */
@@ -61,12 +61,11 @@ export class HomeworkPage {
 
 /** @param {new (ctx: import('../../pages/page.js').PageCtx) => HomeworkPage & {start: () => Promise<void>}} Page */
 export function startHomeworkPage(Page) {
-  /** @type {InstanceType<typeof Page>|undefined} */ let page;
   // A link that is pasted into this tab changes only the fragment.
   addEventListener('hashchange', () => /^#(seat|lead)=/.test(location.hash) && location.reload());
-  startPage(ctx => {
-    if (page) return page.draw();
-    page = new Page(ctx);
+  mountPage(ctx => {
+    const page = new Page(ctx);
+    ctx.i18n.subscribe(() => page.draw());
     page.reportErrors(page.start());
   });
 }

@@ -2,7 +2,7 @@
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {SeatLink} from '../class/seatlink.js';
-import {fetchJson} from '../../core/api.js';
+import {postJson} from '../../core/api.js';
 import {complain} from '../../pages/page.js';
 import {onSubmit, fieldText} from './page.js';
 
@@ -24,8 +24,7 @@ export class Seat {
     if (this.isJoining) return;
     this.isJoining = true;
     this.taken = '';
-    const body = JSON.stringify({id: page.id, name, lang: page.i18n.lang(), unique});
-    const joining = fetchJson('/api/join', {method: 'POST', body}).then(
+    const joining = postJson('/api/join', {id: page.id, name, lang: page.i18n.lang(), unique}).then(
       () => page.load(),
       error => {
         if (error.code !== 'class-name-taken') throw error;

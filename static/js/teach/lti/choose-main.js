@@ -1,9 +1,9 @@
 /** In a learning platform's frame: what is chosen here goes back to it, as a form of the browser's. */
 
 import {mountFields, readSkills} from '../assign/fields.js';
-import {fetchJson} from '../../core/api.js';
+import {postJson} from '../../core/api.js';
 import {mountOffer} from './offer.js';
-import {attempt, byId, startPage} from '../../pages/page.js';
+import {attempt, byId, mountPage} from '../../pages/page.js';
 
 const form = /** @type {HTMLFormElement} */ (byId('choose'));
 /** @type {any} */ let i18n;
@@ -14,18 +14,15 @@ const attemptHere = work => attempt(work, i18n);
 /** @param {DOMStringMap} chosen nothing: the platform is told so */
 async function answer({lesson, name, key, homework}) {
   const skills = homework ? readSkills(form) : undefined;
-  const body = JSON.stringify({ticket: form.dataset.ticket, lesson, plan: name, key, skills});
-  const {to, jwt} = await fetchJson('/api/lti/choose', {method: 'POST', body});
+  const {to, jwt} = await postJson('/api/lti/choose', {ticket: form.dataset.ticket, lesson, plan: name, key, skills});
   const back = Object.assign(document.createElement('form'), {method: 'post', action: to, hidden: true});
   back.append(Object.assign(document.createElement('input'), {name: 'JWT', value: jwt}));
   document.body.append(back);
   back.submit();
 }
 
-startPage(ctx => {
-  const begins = !i18n;
+mountPage(ctx => {
   ({i18n} = ctx);
-  if (!begins) return;
   mountOffer(i18n, attemptHere);
   attemptHere(() => mountFields(byId('fields'), i18n, {onlySkills: true}));
   form.addEventListener('submit', e => {

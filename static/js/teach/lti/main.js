@@ -1,24 +1,21 @@
 /** Arrived from a learning platform: on to the class. Where there is none yet, the teacher says what it is about. */
 
 import {mountFields, readNewHomework} from '../assign/fields.js';
-import {fetchJson} from '../../core/api.js';
+import {postJson} from '../../core/api.js';
 import {load} from '../../learn/lesson/own.js';
 import {mountOffer, offerOwn} from './offer.js';
-import {queryAll, attempt, byId, startPage} from '../../pages/page.js';
+import {attempt, byId, mountPage, queryAll} from '../../pages/page.js';
 import {load as loadPlan} from '../plans/storage.js';
 
 const form = /** @type {HTMLFormElement} */ (byId('choose'));
 /** @type {any} */ let i18n;
 let ticket = '';
 
-/** @param {string} url @param {any} body */
-const post = (url, body) => fetchJson(url, {method: 'POST', body: JSON.stringify(body)});
-
 /** @param {() => Promise<any>} work */
 const attemptHere = work => attempt(work, i18n);
 
 async function enter() {
-  const arrived = await post('/api/lti/enter', JSON.parse(form.dataset.said ?? '{}')).catch(error => {
+  const arrived = await postJson('/api/lti/enter', JSON.parse(form.dataset.said ?? '{}')).catch(error => {
     byId('waiting').hidden = true; // there is nothing to wait for
     throw error;
   });
@@ -36,7 +33,7 @@ async function offerHomework(chosen) {
   fields.addEventListener('submit', e => {
     e.preventDefault();
     const body = {ticket, homework: readNewHomework(fields), names: new FormData(fields).has('names')};
-    attemptHere(async () => location.replace((await post('/api/lti/open', body)).url));
+    attemptHere(async () => location.replace((await postJson('/api/lti/open', body)).url));
   });
 }
 
@@ -79,14 +76,12 @@ async function openClass(e) {
   const how = new FormData(form);
   const plan = {...(await planOf(/** @type {HTMLElement} */ (e.submitter).dataset)), home: Number(how.get('home'))};
   location.replace(
-    (await post('/api/lti/open', {ticket, plan, names: how.has('names'), alone: Boolean(how.get('alone'))})).url,
+    (await postJson('/api/lti/open', {ticket, plan, names: how.has('names'), alone: Boolean(how.get('alone'))})).url,
   );
 }
 
-startPage(ctx => {
-  const begins = !i18n;
+mountPage(ctx => {
   ({i18n} = ctx);
-  if (!begins) return;
   form.addEventListener('submit', e => {
     e.preventDefault();
     attemptHere(() => openClass(e));

@@ -8,7 +8,7 @@ import {BASE, addressForOthers} from '../../core/base.js';
 import {COPY_KEYS, copy} from '../../core/clipboard.js';
 import {knownLessons, load as loadLesson} from '../../learn/lesson/own.js';
 import {sentenceOf} from '../../core/api.js';
-import {byId, startPage} from '../../pages/page.js';
+import {byId, mountPage} from '../../pages/page.js';
 import {Unreadable} from '../../core/unreadable.js';
 import {Dragging} from './dragging.js';
 import {checkImageFiles, inDeckOrder, uploadImage, withImages} from './images.js';
@@ -302,9 +302,7 @@ class Editor {
   }
 }
 
-/** @type {Editor|null} */ let editor = null;
-
-startPage(({i18n}) => {
-  if (editor) editor.draw();
-  else editor = new Editor(i18n, location.hash.slice(1));
+mountPage(({i18n}) => {
+  const editor = new Editor(i18n, location.hash.slice(1));
+  i18n.subscribe(() => editor.draw());
 });

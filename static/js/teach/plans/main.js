@@ -3,7 +3,7 @@
 import {html, render} from '../../../vendor/lit-html/lit-html.js';
 import {pickedFile, readTextFile} from '../../core/textfile.js';
 import {Unreadable} from '../../core/unreadable.js';
-import {queryAll, attempt, byId, startPage} from '../../pages/page.js';
+import {attempt, byId, mountPage, queryAll} from '../../pages/page.js';
 import {storePlanFile} from './images.js';
 import {addressOf, storePlan, knownPlans, openClassWithPlan} from './storage.js';
 import {mountTaught} from './taught.js';
@@ -34,6 +34,10 @@ const fresh = () => ({
   parts: [{kind: 'lesson', minutes: 12, lesson: 'raft-election'}],
 });
 
+/** @param {import('./storage.js').Known} plan */
+const knownPlan = ({key, title}) =>
+  html`<li><a href=${addressOf(key)}>${title[i18n.lang()] || Object.values(title)[0]}</a></li>`;
+
 function listen() {
   byId('new').addEventListener('click', () => copyPlan(fresh()));
   byId('file').addEventListener('change', e => openFile(pickedFile(e)));
@@ -46,17 +50,10 @@ function listen() {
   for (const el of queryAll('main [disabled]')) el.removeAttribute('disabled'); // from now on they answer
 }
 
-startPage(ctx => {
-  if (!i18n) {
-    listen();
-    mountShares(ctx.i18n);
-    mountTaught(byId('taught'), ctx.i18n);
-  }
+mountPage(ctx => {
   ({i18n} = ctx);
-  render(
-    knownPlans().map(
-      ({key, title}) => html`<li><a href=${addressOf(key)}>${title[i18n.lang()] || Object.values(title)[0]}</a></li>`,
-    ),
-    byId('own'),
-  );
+  listen();
+  mountShares(i18n);
+  mountTaught(byId('taught'), i18n);
+  return () => render(knownPlans().map(knownPlan), byId('own'));
 });

@@ -2,7 +2,7 @@
 
 import {BASE} from '../../core/base.js';
 import {keepForGood} from '../../core/lasting.js';
-import {fetchJson} from '../../core/api.js';
+import {fetchJson, postJson} from '../../core/api.js';
 import {inBrowser} from '../../core/keeping.js';
 
 const MINE = 'quorumscope.plans';
@@ -30,8 +30,7 @@ const bearer = key => ({Authorization: `Bearer ${key}`});
 export const addressOf = key => `${BASE}/plan#${key}`;
 
 /** Under a new link. @param {any} plan @returns {Promise<string>} its key */
-export const storePlan = async plan =>
-  (await fetchJson('/api/plans', {method: 'POST', body: JSON.stringify({plan})})).key;
+export const storePlan = async plan => (await postJson('/api/plans', {plan})).key;
 
 /** Rejected with the line and the cause if the text is no JSON object. @param {string} text of a plan's file */
 export const checkSyntax = text => fetchJson('/api/plans/syntax', {method: 'POST', body: text});
@@ -40,15 +39,13 @@ export const checkSyntax = text => fetchJson('/api/plans/syntax', {method: 'POST
 export const load = key => fetchJson('/api/plan', {}, bearer(key));
 
 /** @param {string} key @param {any} plan @returns {Promise<{lacks: string, part: number}>} why no class can follow it yet, and in which part */
-export const change = (key, plan) =>
-  fetchJson('/api/plan', {method: 'POST', body: JSON.stringify({plan})}, bearer(key));
+export const change = (key, plan) => postJson('/api/plan', {plan}, bearer(key));
 
 /** @param {string} key */
 export const forget = key => fetchJson('/api/plan', {method: 'DELETE'}, bearer(key));
 
 /** @param {string} key @param {string} data in base64 @returns {Promise<string>} the image's id */
-export const addImage = async (key, data) =>
-  (await fetchJson('/api/plan/images', {method: 'POST', body: JSON.stringify({data})}, bearer(key))).id;
+export const addImage = async (key, data) => (await postJson('/api/plan/images', {data}, bearer(key))).id;
 
 /** @param {string} key @returns {Promise<Record<string, any[]>>} each text of its slides, parsed */
 export const loadPreviews = key => fetchJson('/api/plan/slides', {}, bearer(key));
@@ -60,7 +57,7 @@ export const loadClasses = key => fetchJson('/api/classes', {}, key ? bearer(key
 export async function openClassWithPlan(plan, key = '') {
   if (performance.now() < openingUntil) return;
   openingUntil = performance.now() + DOUBLE_CLICK_MS;
-  const {url, token} = await fetchJson('/api/classes', {method: 'POST', body: JSON.stringify({plan, plan_key: key})});
+  const {url, token} = await postJson('/api/classes', {plan, plan_key: key});
   location.href = `${url}/lead#lead=${encodeURIComponent(token)}`;
 }
 
