@@ -39,6 +39,17 @@ export function h(tag, attributes = {}, children = []) {
   return el;
 }
 
+/** @param {string} className @param {(e: MouseEvent) => void} onclick @param {(Node|string)[]} [children] @param {Record<string, any>} [attributes] */
+export const button = (className, onclick, children = [], attributes = {}) =>
+  h('button', {type: 'button', class: className, onclick, ...attributes}, children);
+
+/** A listener for both `click` and `keydown` of what only has the role of a button. @param {(e: Event) => void} act */
+export const onPress = act => (/** @type {KeyboardEvent} */ e) => {
+  if (e.type === 'keydown' && e.key !== 'Enter' && e.key !== ' ') return;
+  e.preventDefault();
+  act(e);
+};
+
 /** @param {Element} el @param {string} value */
 export function text(el, value) {
   const known = /** @type {any} */ (el);

@@ -5,6 +5,7 @@
  */
 
 import {decodeEvent, reduce} from './reduce.js';
+import {countWhile} from './sorted.js';
 
 /** @import {WireEvent} from './wire.js' */
 /** @import {Event as TraceEvent, View} from '../types.js' */
@@ -59,18 +60,6 @@ export class Chunk {
       if (this.base.seq + k * CHECKPOINT <= best.seq) break;
     }
     return best;
-  }
-
-  /** How many events have time <= t (binary search). @param {number} time */
-  countUntil(time) {
-    let low = 0;
-    let high = this.events.length;
-    while (low < high) {
-      const mid = (low + high) >> 1;
-      if (this.events[mid].time <= time) low = mid + 1;
-      else high = mid;
-    }
-    return low;
   }
 }
 
@@ -195,12 +184,11 @@ export class History {
         high = chunk.base;
         break;
       }
-      const count = chunk.countUntil(time);
+      const count = countWhile(chunk.events, event => event.time <= time);
       low = {seq: chunk.base.seq + count, time: count ? chunk.events[count - 1].time : chunk.base.time};
       if (count < chunk.events.length || chunk === this.tail) return {seq: low.seq, exact: true};
     }
-    if (!high) return {seq: low.seq, exact: true};
-    if (high.seq <= low.seq) return {seq: low.seq, exact: true};
+    if (!high || high.seq <= low.seq) return {seq: low.seq, exact: true};
     return guess(low, high, time);
   }
 }

@@ -11,19 +11,9 @@ import {bodyOf} from './events.js';
 /** @typedef {import('../types.js').NodeView} NodeView */
 /** @typedef {import('../types.js').ServiceView} ServiceView */
 
-/** The wire's array, with names. @param {any[]} a @returns {TraceEvent} */
-export function decodeEvent(a) {
-  return {
-    seq: a[0],
-    time: a[1],
-    kind: a[2],
-    node: a[3],
-    service: a[4],
-    cause: a[5],
-    body: a[6],
-    patch: a[7],
-    why: a[8],
-  };
+/** The wire's array, with names. @param {any[]} wire @returns {TraceEvent} */
+export function decodeEvent([seq, time, kind, node, service, cause, body, patch, why]) {
+  return {seq, time, kind, node, service, cause, body, patch, why};
 }
 
 /**
@@ -63,7 +53,7 @@ const KINDS = {
     onService(v, e, {timers: {}, busyUntil: 0});
   },
   pause: (v, e) => onNode(v, e.node, {status: 'paused', since: e.time}),
-  resume: (v, e) => onNode(v, e.node, {status: 'up', since: e.time}),
+  resume: rise,
   clock: (v, e) => onNode(v, e.node, {clock: bodyOf.clock(e).rate, turned: e.time, ahead: bodyOf.clock(e).ahead}),
   byzantine: (v, e) => onNode(v, e.node, {byzantine: bodyOf.byzantine(e).lie}),
   trap: (v, e) => onNode(v, e.node, {trap: bodyOf.trap(e).when}),
@@ -127,23 +117,9 @@ function addMessage(v, e) {
   v.messages = {...v.messages, [e.seq]: m};
 }
 
-/** @param {TraceEvent} e @returns {Message} */
-function messageOf(e) {
-  const {dst, type, fields, arrives, held, copyOf} = bodyOf.send(e);
-  return {
-    id: e.seq,
-    src: e.node,
-    dst,
-    service: e.service,
-    type,
-    fields,
-    sent: e.time,
-    arrives,
-    held,
-    from: e.time,
-    at: 0,
-    copyOf,
-  };
+/** The message that leaves with this event. @param {TraceEvent} e @returns {Message} */
+export function messageOf(e) {
+  return {id: e.seq, src: e.node, service: e.service, ...bodyOf.send(e), sent: e.time, from: e.time, at: 0};
 }
 
 /** @param {View} v @param {number} id */

@@ -3,6 +3,7 @@
 import {html} from '../../vendor/lit-html/lit-html.js';
 import {fetchJson} from './api.js';
 import {HAS_SEARCH} from './base.js';
+import {onPress} from './dom.js';
 
 /** @typedef {import('./i18n.js').I18n} I18n */
 
@@ -47,12 +48,10 @@ export function splitAtTerms(text, seen = new Set()) {
 /** No <button>: that would be a box of its own, and a comma after it might begin the next line.
  * @param {any} words @param {string} id @param {I18n} i18n */
 export function termButton(words, id, i18n) {
-  const open = (/** @type {KeyboardEvent} */ e) => {
-    if (e.type === 'keydown' && e.key !== 'Enter' && e.key !== ' ') return;
-    e.preventDefault();
+  const open = onPress(e => {
     const place = /** @type {Element} */ (e.currentTarget).getBoundingClientRect();
     import('./definition.js').then(({showDefinition}) => showDefinition(id, place, i18n)).catch(() => {}); // offline
-  };
+  });
   return html`<span class="defined" role="button" tabindex="0" aria-haspopup="dialog" @click=${open} @keydown=${open}>${words}</span>`;
 }
 

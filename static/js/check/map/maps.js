@@ -2,6 +2,7 @@
 
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {speakScenes} from '../../figure/player/scenes.js';
+import {whenNear} from '../../core/sight.js';
 import {Walk} from './walk.js';
 
 export class Maps {
@@ -14,14 +15,7 @@ export class Maps {
     /** @type {Walk|null} */ this.walk = null;
     this.problem = '';
     this.draw();
-    new IntersectionObserver(
-      ([{isIntersecting}], me) => {
-        if (!isIntersecting) return;
-        me.disconnect();
-        this.choose(this.chosen);
-      },
-      {rootMargin: '400px'},
-    ).observe(root);
+    whenNear(root, 400, () => this.choose(this.chosen));
   }
 
   /** @param {string} service */

@@ -5,6 +5,7 @@ import {live} from '../../../vendor/lit-html/directives/live.js';
 import {postJson, sentenceOf} from '../../core/api.js';
 import {byId} from '../../pages/page.js';
 import {time} from '../../room/quorum/numbers.js';
+import {watch} from '../../core/sight.js';
 import {Advice} from './advice.js';
 import {chart, frameOf, pointAt} from './chart.js';
 import {detection, fieldsOf, survivesOneLoss, withValue} from './cluster.js';
@@ -51,9 +52,7 @@ export class Calculator {
     this.mine = new Mine(byId('o-mine'), i18n, (read, cluster) => this.useMine(read, cluster));
     this.advice = new Advice(byId('o-set'), i18n, cluster => this.change(cluster));
     this.player = new OutagePlayer(byId('o-player'), i18n);
-    new IntersectionObserver(entries => this.player.see(entries[entries.length - 1].isIntersecting), {
-      threshold: 0.5,
-    }).observe(byId('o-player'));
+    watch(byId('o-player'), {threshold: 0.5}, isSeen => this.player.see(isSeen));
     new ResizeObserver(() => this.drawChart()).observe(byId('o-chart'));
     const area = byId('o-chart');
     area.addEventListener('click', e => this.pick(e));

@@ -13,9 +13,9 @@ export function progress(shown) {
 }
 
 export class Asked {
-  /** @param {(url: string) => Promise<any>} fetchJson @param {() => void} told */
-  constructor(fetchJson, told) {
-    this.fetchJson = fetchJson;
+  /** @param {import('../../types.js').Ctx['store']} store @param {() => void} told */
+  constructor(store, told) {
+    this.store = store;
     /** @type {any} */ this.answer = null;
     this.failed = false;
     this.subject = '';
@@ -24,20 +24,20 @@ export class Asked {
   }
 
   /**
-   * @param {string} url
+   * @param {string} path below the address of the branch that is shown
    * @param {string} subject where it changes, the old answer is forgotten
    * @param {string} moment where it changes, a new answer is wanted
    */
-  want(url, subject, moment) {
+  want(path, subject, moment) {
     const isNew = subject !== this.subject;
     if (isNew) Object.assign(this, {subject, answer: null, failed: false});
-    this.url = url;
+    this.url = `${this.store.branchUrl(this.store.branch)}/${path}`;
     this.latest.want(`${subject} ${moment}`, isNew);
   }
 
   async ask() {
     const {subject} = this;
-    const answer = await this.fetchJson(this.url).catch(() => null);
+    const answer = await this.store.fetchJson(this.url).catch(() => null);
     if (subject !== this.subject) return;
     this.failed = answer === null;
     if (answer !== null) this.answer = answer;

@@ -5,6 +5,7 @@ import {lastEventAt} from './changes.js';
 import {codeLine} from './codelines.js';
 import {mutantsInForce} from './mutants.js';
 import {reasons} from '../../figure/stage/sentences.js';
+import {h} from '../../core/dom.js';
 import {sourceOf, codeThatRan} from './source.js';
 import {whileVisible} from './visible.js';
 
@@ -16,32 +17,23 @@ import {whileVisible} from './visible.js';
 /** @param {HTMLElement} root @param {Ctx} ctx */
 export function mountCode(root, ctx) {
   root.classList.add('p-panel', 'p-code-panel');
-  const head = root.appendChild(document.createElement('div'));
-  const body = root.appendChild(document.createElement('div'));
-  body.className = 'p-code p-code-whole';
-  body.tabIndex = 0;
-  const page = new CodePage(ctx, head, body);
+  const page = new CodePage(root, ctx, () => draw());
   const draw = whileVisible(root, shown => page.draw(shown));
-  page.again = () => page.last && draw(page.last);
   return {draw};
 }
 
 class CodePage {
-  /** @param {Ctx} ctx @param {HTMLElement} head @param {HTMLElement} body */
-  constructor(ctx, head, body) {
+  /** @param {HTMLElement} root @param {Ctx} ctx @param {() => void} again */
+  constructor(root, ctx, again) {
     this.ctx = ctx;
-    this.head = head;
-    this.body = body;
-    this.again = () => {};
-    /** @type {Shown|undefined} */
-    this.last = undefined;
-    this.drawn = '';
+    this.again = again;
+    this.head = root.appendChild(h('div'));
+    this.body = root.appendChild(h('div', {class: 'p-code p-code-whole', tabindex: 0}));
     this.place = '';
   }
 
   /** @param {Shown} shown */
   draw(shown) {
-    this.last = shown;
     const event = this.eventFor(shown);
     const service = event?.service && event.service in this.ctx.store.services ? event.service : this.ctx.lens.service;
     const source = sourceOf(this.ctx.i18n.wordsOf(service), this.again);
@@ -65,11 +57,10 @@ class CodePage {
     return undefined;
   }
 
-  /** @param {Source|string} source @param {Event|undefined} event */
+  /** @param {Source|'loading'|'failed'} source @param {Event|undefined} event */
   heading(source, event) {
     const {t} = this.ctx.i18n;
-    if (source === 'failed') return html`<p class="p-empty">${t('panels.code.failed')}</p>`;
-    if (typeof source === 'string') return html`<p class="p-empty">${t('panels.code.loading')}</p>`;
+    if (typeof source === 'string') return html`<p class="p-empty">${t(`panels.code.${source}`)}</p>`;
     const ran = this.ran(source, event);
     return html`<header class="p-head"><h2 class="p-file">${source.file}</h2>
         <span class="p-facts">${ran ? html`<code>${ran.focus.name}</code>` : nothing} ${event?.node ?? ''}</span></header>

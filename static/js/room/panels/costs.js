@@ -4,8 +4,9 @@ import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {withTerms} from '../../core/terms.js';
 import {Asked, progress} from './asked.js';
 import {whileVisible} from './visible.js';
+import {eventLink} from './eventlink.js';
 
-/** @import {Ctx, Shown} from '../../types.js' */
+/** @import {Ctx} from '../../types.js' */
 /** @typedef {{messages: number, bytes: number, decide: number, know: number, first: number, rest: number}} Measured */
 /** @typedef {{n: number, formula: string, value: number, here: string, expected: number, delays: [number, number], writes: string,
  *   quorum: string, cap: string, note: string}} Theory */
@@ -18,21 +19,13 @@ const OFTEN = 200_000;
 /** @param {HTMLElement} root @param {Ctx} ctx */
 export function mountCosts(root, ctx) {
   root.classList.add('p-panel', 'p-costs');
-  const store = ctx.store;
-  /** @type {Shown|null} */
-  let last = null;
-  const asked = new Asked(
-    url => store.fetchJson(url),
-    () => last && show(last),
-  );
-  /** @param {Shown} shown */
-  const show = shown => {
-    last = shown;
+  const asked = new Asked(ctx.store, () => draw());
+  const draw = whileVisible(root, shown => {
     const moment = `${progress(shown)} ${Math.floor(shown.time / OFTEN)} ${shown.playing || shown.seq}`;
-    asked.want(`${store.branchUrl(store.branch)}/costs?seq=${shown.seq}`, store.branch, moment);
+    asked.want(`costs?seq=${shown.seq}`, ctx.store.branch, moment);
     render(panel(ctx, asked), root);
-  };
-  return {draw: whileVisible(root, show)};
+  });
+  return {draw};
 }
 
 /** @param {Ctx} ctx @param {Asked} asked */
@@ -80,22 +73,15 @@ function table(ctx, row, kind) {
 /** @param {Ctx} ctx @param {Kind} kind */
 function decisionsLine(ctx, kind) {
   const {t} = ctx.i18n;
-  const go = () => {
-    ctx.selection.set({event: kind.latest});
-    ctx.playhead.seek({seq: kind.latest});
-  };
   return html`<p class="p-aside">${t('costs.counted', {count: kind.decisions - kind.leftOut, left: kind.leftOut})}
-    ${t('costs.latest')} <button class="p-link" @click=${go}>${t('panels.event', {seq: kind.latest})}</button></p>`;
+    ${t('costs.latest')} ${eventLink(ctx, kind.latest)}</p>`;
 }
 
 /** @param {Ctx} ctx @param {string} name @param {Theory} theory */
 function promises(ctx, name, theory) {
   const {t} = ctx.i18n;
   const rows = [
-    ['safety', t(`compare.${name}.safety`)],
-    ['liveness', t(`compare.${name}.liveness`)],
-    ['crash', t(`compare.${name}.crash`)],
-    ['partition', t(`compare.${name}.partition`)],
+    ...['safety', 'liveness', 'crash', 'partition'].map(row => [row, t(`compare.${name}.${row}`)]),
     ['cap', t(`compare.cap.${theory.cap}`)],
   ];
   return html`<details class="p-promises"><summary>${t('costs.promises')}</summary><dl>

@@ -4,7 +4,8 @@
  * of a long trace can be laid out without the rest; a message's end is found in whichever block holds it.
  */
 
-import {bodyOf, endedBy} from '../../core/events.js';
+import {endedBy} from '../../core/events.js';
+import {messageOf} from '../../core/reduce.js';
 
 /** @typedef {import('../../types.js').Event} Event */
 /** @typedef {import('../../types.js').View} View */
@@ -89,14 +90,8 @@ export class Diagram {
       const ended = endedBy(event);
       if (ended) this.ends.set(ended, {time: event.time, kind: event.kind, seq: event.seq});
       const mark = this.markOf(event);
-      if (mark)
-        block.points.push({
-          seq: event.seq,
-          service: this.lenses.of(event.service).service,
-          time: event.time,
-          node: event.node,
-          mark,
-        });
+      const {seq, time, node} = event;
+      if (mark) block.points.push({seq, service: this.lenses.of(event.service).service, time, node, mark});
       lanes.take(event);
     }
     return block;
@@ -104,27 +99,10 @@ export class Diagram {
 
   /** @param {Event} event @returns {Line} */
   line(event) {
-    const {dst, type, fields, arrives} = bodyOf.send(event);
-    const message = {
-      id: event.seq,
-      src: event.node,
-      dst,
-      service: event.service,
-      type,
-      fields,
-      sent: event.time,
-      arrives,
-    };
+    const message = messageOf(event);
+    const {id, src, dst, sent, arrives} = message;
     const lens = this.lenses.of(event.service);
-    return {
-      id: event.seq,
-      service: lens.service,
-      src: event.node,
-      dst,
-      from: event.time,
-      due: arrives,
-      look: lens.message(/** @type {any} */ (message)),
-    };
+    return {id, service: lens.service, src, dst, from: sent, due: arrives, look: lens.message(message)};
   }
 
   /** @param {Event} event */

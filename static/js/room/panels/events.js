@@ -8,6 +8,7 @@ import {repeat} from '../../../vendor/lit-html/directives/repeat.js';
 import {EventWindow} from './eventwindow.js';
 import {endpoints, moment} from '../../figure/format.js';
 import {messageText, reasons} from '../../figure/stage/sentences.js';
+import {h} from '../../core/dom.js';
 import {whileVisible} from './visible.js';
 import {menu} from './messages.js';
 
@@ -20,21 +21,23 @@ const ROW = 46;
 /** @param {HTMLElement} root @param {Ctx} ctx */
 export function mountEvents(root, ctx) {
   root.classList.add('p-panel', 'p-events');
-  const head = root.appendChild(document.createElement('div'));
-  const list = new EventList(ctx, head, root.appendChild(document.createElement('div')));
+  const list = new EventList(root, ctx, () => draw());
   const draw = whileVisible(root, shown => list.draw(shown));
-  list.again = () => list.last && draw(list.last);
   return {draw};
 }
 
 class EventList {
-  /** @param {Ctx} ctx @param {HTMLElement} head @param {HTMLElement} box */
-  constructor(ctx, head, box) {
+  /** @param {HTMLElement} root @param {Ctx} ctx @param {() => void} again */
+  constructor(root, ctx, again) {
     this.ctx = ctx;
-    this.head = head;
-    this.box = box;
+    this.again = again;
+    this.head = h('div');
+    this.list = h('ol', {role: 'list'});
+    /** As tall as all rows; those in view are moved to their place in it. */
+    this.room = h('div', {class: 'p-events-room'}, [this.list]);
+    this.box = h('div', {class: 'p-events-scroll', tabindex: 0, onscroll: () => this.scrolled()}, [this.room]);
+    root.append(this.head, this.box);
     this.rows = new EventWindow(ctx.store);
-    this.again = () => {};
     /** @type {Shown|undefined} */
     this.last = undefined;
     this.seq = -1;
@@ -43,18 +46,6 @@ class EventList {
     this.put = -1;
     /** The shown event has still to be fetched. */ this.awaited = false;
     this.branch = ctx.store.branch;
-    this.build();
-  }
-
-  /** The scroll box: a list as tall as all its rows, with the rows in view moved to their place in it. */
-  build() {
-    this.box.className = 'p-events-scroll';
-    this.box.tabIndex = 0;
-    this.room = this.box.appendChild(document.createElement('div'));
-    this.room.className = 'p-events-room';
-    this.list = this.room.appendChild(document.createElement('ol'));
-    this.list.setAttribute('role', 'list');
-    this.box.addEventListener('scroll', () => this.scrolled());
   }
 
   /** @param {Shown} shown */
@@ -79,12 +70,11 @@ class EventList {
 
   /** @param {Shown} shown */
   place(shown) {
-    const {rows, box} = this;
-    /** @type {HTMLElement} */ (this.room).style.height = `${Math.max(1, rows.length) * ROW}px`;
+    const {rows, box, list} = this;
+    this.room.style.height = `${Math.max(1, rows.length) * ROW}px`;
     const from = Math.max(0, Math.floor(box.scrollTop / ROW) - 4);
     const to = Math.min(rows.length, Math.ceil((box.scrollTop + box.clientHeight) / ROW) + 4);
     const seqs = Array.from({length: Math.max(0, to - from)}, (_, i) => rows.seqAt(from + i));
-    const list = /** @type {HTMLElement} */ (this.list);
     list.style.transform = `translateY(${from * ROW}px)`;
     const current = rows.seqAt(rows.rowOf(shown.seq));
     render(
@@ -120,7 +110,7 @@ class EventList {
   /** Rows came in front: what is in view stays in view. @param {number} rows */
   shift(rows) {
     if (!rows) return;
-    /** @type {HTMLElement} */ (this.room).style.height = `${this.rows.length * ROW}px`;
+    this.room.style.height = `${this.rows.length * ROW}px`;
     this.scrollTo(this.box.scrollTop + rows * ROW);
   }
 

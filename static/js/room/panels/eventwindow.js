@@ -4,6 +4,7 @@
  * the stretch grows at either end when the reader comes near it, and starts afresh after a far jump.
  */
 
+import {countWhile} from '../../core/sorted.js';
 import {keepsEvent} from './filters.js';
 
 /** @typedef {import('../../types.js').Event} Event */
@@ -54,14 +55,7 @@ export class EventWindow {
   /** The last row whose event is not after `seq`; -1 when there is none. @param {number} seq */
   rowOf(seq) {
     if (this.isWhole) return Math.min(seq, this.trace.head) - this.firstShown;
-    let low = 0;
-    let high = this.found.length;
-    while (low < high) {
-      const mid = (low + high) >> 1;
-      if (this.found[mid] <= seq) low = mid + 1;
-      else high = mid;
-    }
-    return low - 1;
+    return countWhile(this.found, found => found <= seq) - 1;
   }
 
   /** Makes sure that the surroundings of `seq` have been looked through; gives how many rows came in front. @param {number} seq */
@@ -82,12 +76,10 @@ export class EventWindow {
     return this.found.length - had;
   }
 
-  /** Looks further ahead; gives how many rows came. */
+  /** Looks further ahead. */
   later() {
-    const had = this.found.length;
     const stop = Math.min(this.trace.head, this.high + REACH);
     while (this.high < stop && this.forward());
-    return this.found.length - had;
   }
 
   forward() {

@@ -5,7 +5,9 @@ import {withTerms} from '../../core/terms.js';
 import {Asked, progress} from './asked.js';
 import {operationsBefore, isOpen, layOut} from './bars.js';
 import {moment} from '../../figure/format.js';
+import {onPress} from '../../core/dom.js';
 import {whileVisible} from './visible.js';
+import {eventLink, goToEvent} from './eventlink.js';
 
 /** @import {Ctx, Shown} from '../../types.js' */
 /** @typedef {import('./bars.js').Operation} Operation */
@@ -29,11 +31,7 @@ class HistoryPanel {
     this.ctx = ctx;
     this.service = '';
     /** @type {Shown|null} */ this.shown = null;
-    const store = ctx.store;
-    this.asked = new Asked(
-      url => store.fetchJson(url),
-      () => this.shown && this.draw(this.shown),
-    );
+    this.asked = new Asked(ctx.store, () => this.shown && this.draw(this.shown));
   }
 
   /** @param {Shown} shown */
@@ -59,13 +57,9 @@ class HistoryPanel {
 
   /** @param {Shown} shown */
   ask(shown) {
-    const store = this.ctx.store;
-    const query = new URLSearchParams({service: this.service});
-    this.asked.want(
-      `${store.branchUrl(store.branch)}/linearizability?${query}`,
-      `${store.branch} ${this.service}`,
-      progress(shown),
-    );
+    const {service} = this;
+    const path = `linearizability?${new URLSearchParams({service})}`;
+    this.asked.want(path, `${this.ctx.store.branch} ${service}`, progress(shown));
   }
 
   /** @param {Shown} shown @param {string[]} judged */
@@ -135,14 +129,9 @@ class HistoryPanel {
   bar(bar, look, left, width) {
     const y = bar.lane * LANE + 4;
     const label = this.spokenText(bar.operation, bar.open);
-    const go = () => this.goToEvent(bar.open ? bar.operation.called : Number(bar.operation.returned));
-    const key = (/** @type {KeyboardEvent} */ e) => {
-      if (e.key !== 'Enter' && e.key !== ' ') return;
-      e.preventDefault();
-      go();
-    };
+    const go = onPress(() => goToEvent(this.ctx, bar.open ? bar.operation.called : Number(bar.operation.returned)));
     return svg`<g class="p-op ${look} ${bar.open ? 'open' : ''}" role="button" tabindex="0" aria-label="${bar.operation.process}: ${label}"
-      @click=${go} @keydown=${key}><title>${label}</title>
+      @click=${go} @keydown=${go}><title>${label}</title>
       <rect x="${left}" y="${y}" width="${width}" height="${LANE - 8}" rx="4"></rect>
       ${width > label.length * 6 + 8 ? svg`<text x="${left + 5}" y="${y + 15}">${label}</text>` : nothing}</g>`;
   }
@@ -153,10 +142,7 @@ class HistoryPanel {
     const culprit = history[refusal.operation];
     const params = {
       key: refusal.key,
-      process: culprit.process,
-      operation: operationText(culprit),
-      result: this.value(culprit.result),
-      when: `${moment(culprit.begun ?? 0)} – ${moment(culprit.ended ?? 0)}`,
+      ...this.paramsOf(culprit),
       possible: refusal.possible
         .slice(0, 8)
         .map(value => this.value(value))
@@ -177,10 +163,7 @@ class HistoryPanel {
     const [found, missed] = [history[read], history[wanted]];
     return html`<section class="p-refusal"><p>${t('history.session', {
       guarantee: t(`law.quorum-${guarantee}`),
-      process: found.process,
-      operation: operationText(found),
-      result: this.value(found.result),
-      when: `${moment(found.begun ?? 0)} – ${moment(found.ended ?? 0)}`,
+      ...this.paramsOf(found),
       writer: missed.process,
       wanted: operationText(missed),
     })}</p>
@@ -189,16 +172,14 @@ class HistoryPanel {
 
   /** @param {Operation} o */
   operationRow(o) {
-    const {t} = this.ctx.i18n;
-    return html`<li>${o.process}: ${this.spokenText(o, false)} · <button class="p-link"
-      @click=${() => this.goToEvent(o.called)}>${t('panels.event', {seq: o.called})}</button> – <button class="p-link"
-      @click=${() => this.goToEvent(Number(o.returned))}>${t('panels.event', {seq: Number(o.returned)})}</button></li>`;
+    const [called, returned] = [o.called, Number(o.returned)].map(seq => eventLink(this.ctx, seq));
+    return html`<li>${o.process}: ${this.spokenText(o, false)} · ${called} – ${returned}</li>`;
   }
 
-  /** @param {number} seq */
-  goToEvent(seq) {
-    this.ctx.selection.set({event: seq});
-    this.ctx.playhead.seek({seq});
+  /** What a sentence says of it. @param {Operation} o */
+  paramsOf(o) {
+    const when = `${moment(o.begun ?? 0)} – ${moment(o.ended ?? 0)}`;
+    return {process: o.process, operation: operationText(o), result: this.value(o.result), when};
   }
 
   /** @param {Operation} o @param {boolean} open */

@@ -11,6 +11,7 @@ import {mutantsInForce} from './mutants.js';
 import {tokenize} from './python.js';
 import {definitionsOf} from './source.js';
 import {whileVisible} from './visible.js';
+import {eventLink} from './eventlink.js';
 
 /** @import {Ctx, Shown} from '../../types.js' */
 /** The laws whose definitions are open. @typedef {{laws: Set<string>, redraw: () => void}} Opened */
@@ -18,12 +19,8 @@ import {whileVisible} from './visible.js';
 /** @param {HTMLElement} root @param {Ctx} ctx */
 export function mountLaws(root, ctx) {
   root.classList.add('p-panel', 'p-laws');
-  /** @type {Shown} */ let last;
-  /** @type {Opened} */ const opened = {laws: new Set(), redraw: () => draw(last)};
-  const draw = whileVisible(root, shown => {
-    last = shown;
-    if (shown.view) render(panel(ctx, shown, opened), root);
-  });
+  /** @type {Opened} */ const opened = {laws: new Set(), redraw: () => draw()};
+  const draw = whileVisible(root, shown => shown.view && render(panel(ctx, shown, opened), root));
   return {draw};
 }
 
@@ -89,8 +86,7 @@ function definition(ctx, service, id, opened) {
 function definitionCode(ctx, service, id, loaded) {
   const {t} = ctx.i18n;
   const source = definitionsOf(ctx.i18n.wordsOf(service), loaded);
-  if (source === 'loading') return html`<p>${t('panels.code.loading')}</p>`;
-  if (source === 'failed') return html`<p>${t('panels.code.failed')}</p>`;
+  if (typeof source === 'string') return html`<p>${t(`panels.code.${source}`)}</p>`;
   const code = source[id];
   if (!code) return html`<p>${t('panels.laws.definition.none')}</p>`;
   return html`<div class="p-code" role="group" aria-label=${t(`law.${id}`)}>${tokenize(code.trimEnd()).map(wrappedLine)}</div>`;
@@ -110,11 +106,7 @@ function violation(ctx, id, seq) {
   const event = ctx.store.event(seq);
   const again = ctx.playhead.again[id]; // the trace tells only of the first time
   const data = event?.kind === 'violation' ? bodyOf.violation(event).data : again?.seq === seq ? again.data : null;
-  const go = () => {
-    ctx.selection.set({event: seq});
-    ctx.playhead.seek({seq});
-  };
-  return html`<p class="p-verdict"><button class="p-link" @click=${go}>${t('panels.laws.brokenat', {seq})}</button>
+  return html`<p class="p-verdict">${eventLink(ctx, seq, 'panels.laws.brokenat')}
       ${event ? ` · ${moment(event.time)}` : nothing}</p>
     ${data ? html`<p class="p-broken">${t(`law.${id}.broken`, data)}</p>${facts(ctx, data)}` : nothing}`;
 }

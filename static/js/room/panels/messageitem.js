@@ -12,19 +12,18 @@ const OFFERED = ['deliver', 'hold', 'drop', 'delay', 'duplicate'];
 /** How long a delay is, as the label of its button says it. */
 const LABEL = {delay: '30 ms'};
 
-/** The disc that flies on the stage, small. @param {Ctx} ctx @param {Pick<Message, 'service'|'type'|'fields'>} message */
-export const disc = (ctx, message) => discOf(ctx.lenses.of(message.service).message(/** @type {Message} */ (message)));
+/** @typedef {Pick<Message, 'id'|'src'|'dst'|'service'|'type'|'fields'>} Sent */
 
-/** @param {import('../../types.js').MessageLook} look */
+/** The disc that flies on the stage, small. @param {import('../../types.js').MessageLook} look */
 export const discOf = look =>
   html`<span class="p-disc ${look.reply ? 'reply' : ''} m-${look.color}" aria-hidden="true">${
     look.reply ? (look.sign ?? (look.ok ? '+' : '−')) : look.tag
   }</span>`;
 
-/** @param {Ctx} ctx @param {Record<string, any>} fields */
-export function fieldList(ctx, fields) {
+/** @param {Ctx} ctx @param {Sent} message */
+export function fieldList(ctx, {service, fields}) {
   const entries = (/** @type {number} */ count) => ctx.i18n.t('panels.entries', {count});
-  const shown = Object.entries(fields ?? {});
+  const shown = Object.entries(ctx.lenses.of(service).fields(fields) ?? {});
   if (!shown.length) return nothing;
   return html`<dl class="p-fields">${shown.map(
     ([key, value]) => html`<div><dt>${key}</dt><dd title=${titleOf(value)}>${valueText(value, entries)}</dd></div>`,
@@ -45,21 +44,22 @@ function stateText(ctx, shown, message) {
 /** @param {Ctx} ctx @param {Shown} shown @param {Message} message */
 export function messageItem(ctx, shown, message) {
   const chosen = ctx.selection.get().message === message.id;
-  const choose = () => ctx.selection.set({message: chosen ? 0 : message.id});
   return html`<li class="p-message ${chosen ? 'chosen' : ''} ${message.held ? 'held' : ''}">
-    <button class="p-message-head" aria-expanded=${chosen} @click=${choose}>
-      ${disc(ctx, message)}<b>${message.type}</b>
-      <span class="p-route">${message.src} → ${message.dst}</span>
-      <span class="p-spacer"></span><span class="p-when">${stateText(ctx, shown, message)}</span>
-    </button>
-    <div class="p-message-body"><span class="p-aside">${describe(ctx, message)}</span>${mayAct(ctx) ? buttons(ctx, message, chosen) : nothing}</div>
-    ${chosen ? fieldList(ctx, ctx.lenses.of(message.service).fields(message.fields)) : nothing}
+    ${messageHead(ctx, message, chosen, stateText(ctx, shown, message))}
+    <div class="p-message-body"><span class="p-aside">${describe(ctx, message)}</span>${ctx.playhead.mayDrive ? buttons(ctx, message, chosen) : nothing}</div>
+    ${chosen ? fieldList(ctx, message) : nothing}
   </li>`;
 }
 
-/** Anybody who may act on what is shown; intervening in the past makes a branch. @param {Ctx} ctx */
-const mayAct = ctx =>
-  ctx.store.you?.role === 'driver' || ctx.store.branches.some(b => b.id === ctx.store.branch && b.private);
+/** The line that opens and closes it. @param {Ctx} ctx @param {Sent} message @param {boolean} chosen @param {string} when */
+export function messageHead(ctx, message, chosen, when) {
+  const look = ctx.lenses.of(message.service).message(/** @type {Message} */ (message));
+  return html`<button class="p-message-head" aria-expanded=${chosen} @click=${() => ctx.selection.set({message: chosen ? 0 : message.id})}>
+    ${discOf(look)}<b>${message.type}</b>
+    <span class="p-route">${message.src} → ${message.dst}</span>
+    <span class="p-spacer"></span><span class="p-when">${when}</span>
+  </button>`;
+}
 
 /** @param {Ctx} ctx @param {Message} message @param {boolean} all */
 function buttons(ctx, message, all) {

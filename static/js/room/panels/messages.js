@@ -5,7 +5,7 @@ import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {repeat} from '../../../vendor/lit-html/directives/repeat.js';
 import {keepsMessage, pastMessages} from './filters.js';
 import {endpoints, moment} from '../../figure/format.js';
-import {disc, fieldList, messageItem} from './messageitem.js';
+import {fieldList, messageHead, messageItem} from './messageitem.js';
 import {whileVisible} from './visible.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
@@ -22,13 +22,9 @@ export function mountMessages(root, ctx) {
   root.classList.add('p-panel', 'p-messages-panel');
   /** @type {MessageFilter} */
   const filter = {type: '', node: ''};
-  /** @type {Shown|undefined} */
-  let last;
   const draw = whileVisible(root, shown => {
-    last = shown;
     filter.services = ctx.playhead.services;
-    if (shown.view)
-      render([filters(ctx, shown, filter, () => last && draw(last)), messageLists(ctx, shown, filter)], root);
+    if (shown.view) render([filters(ctx, shown, filter, () => draw()), messageLists(ctx, shown, filter)], root);
   });
   return {draw, everyFrame: true};
 }
@@ -65,26 +61,16 @@ function messageLists(ctx, shown, filter) {
   const events = ctx.store.range(Math.max(1, shown.seq - RECENT_EVENTS), shown.seq);
   const past = pastMessages(events, seq => ctx.store.event(seq), filter, RECENT_SHOWN);
   return html`<h3>${t('panels.messages.flight', {count: flying.length})}</h3>
-    ${
-      flying.length
-        ? html`<ul class="p-messages" role="list">${repeat(
-            flying.slice(0, FLIGHT_SHOWN),
-            m => m.id,
-            m => messageItem(ctx, shown, m),
-          )}</ul>`
-        : html`<p class="p-empty">${t('panels.messages.noflight')}</p>`
-    }
+    ${list(flying.slice(0, FLIGHT_SHOWN), m => messageItem(ctx, shown, m), t('panels.messages.noflight'))}
     ${flying.length > FLIGHT_SHOWN ? html`<p class="p-empty">${t('panels.more', {count: flying.length - FLIGHT_SHOWN})}</p>` : nothing}
     <h3>${t('panels.messages.recent')}</h3>
-    ${
-      past.length
-        ? html`<ul class="p-messages" role="list">${repeat(
-            past,
-            m => m.seq,
-            m => pastItem(ctx, m),
-          )}</ul>`
-        : html`<p class="p-empty">${t('panels.messages.norecent')}</p>`
-    }`;
+    ${list(past, m => pastItem(ctx, m), t('panels.messages.norecent'))}`;
+}
+
+/** @template {{id: number}} M @param {M[]} messages @param {(message: M) => unknown} item @param {string} none */
+function list(messages, item, none) {
+  if (!messages.length) return html`<p class="p-empty">${none}</p>`;
+  return html`<ul class="p-messages" role="list">${repeat(messages, m => m.id, item)}</ul>`;
 }
 
 /** @param {Ctx} ctx @param {PastMessage} message */
@@ -95,16 +81,12 @@ function pastItem(ctx, message) {
     message.end === 'deliver'
       ? t('panels.message.delivered', {time: moment(message.at)})
       : t('panels.message.dropped', {reason: t(`panels.reason.${message.reason}`)});
-  const choose = () => ctx.selection.set({message: chosen ? 0 : message.id});
   const go = () => ctx.playhead.seek({seq: message.seq});
   return html`<li class="p-message past ${message.end} ${chosen ? 'chosen' : ''}">
-    <button class="p-message-head" aria-expanded=${chosen} @click=${choose}>
-      ${disc(ctx, message)}<b>${message.type}</b><span class="p-route">${message.src} → ${message.dst}</span>
-      <span class="p-spacer"></span><span class="p-when">${ended}</span>
-    </button>
+    ${messageHead(ctx, message, chosen, ended)}
     ${
       chosen
-        ? html`${fieldList(ctx, ctx.lenses.of(message.service).fields(message.fields))}<div class="p-actions">
+        ? html`${fieldList(ctx, message)}<div class="p-actions">
       <button class="button small" @click=${go}>${t('panels.gothere')}</button></div>`
         : nothing
     }

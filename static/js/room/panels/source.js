@@ -1,8 +1,7 @@
 /** The protocols' real source, fetched once for each service, and which lines of it an event ran. */
 
 import {bodyOf} from '../../core/events.js';
-import {BASE} from '../../core/base.js';
-import {ask} from '../../core/server.js';
+import {fetchJson} from '../../core/api.js';
 import {tokenize} from './python.js';
 
 /** @typedef {import('../../types.js').Event} Event */
@@ -40,8 +39,7 @@ function fetched(kind, service, loaded, read) {
   const known = cache.get(key);
   if (known) return known;
   cache.set(key, 'loading');
-  ask(`${BASE}/api/${kind}/${encodeURIComponent(service)}`)
-    .then(response => (response.ok ? response.json() : Promise.reject(new Error(String(response.status)))))
+  fetchJson(`/api/${kind}/${encodeURIComponent(service)}`)
     .then(answer => cache.set(key, read(answer)))
     .catch(() => cache.set(key, 'failed'))
     .finally(loaded);

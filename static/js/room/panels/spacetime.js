@@ -10,6 +10,8 @@ import {Diagram} from './diagram.js';
 import {laneNames, moment} from '../../figure/format.js';
 import {Gestures} from './gestures.js';
 import {sentence} from '../../figure/stage/sentences.js';
+import {h} from '../../core/dom.js';
+import {watch} from '../../core/sight.js';
 import {Painter} from './spacetimepaint.js';
 import {TimeScale} from './timescale.js';
 
@@ -33,14 +35,11 @@ class Spacetime {
     this.ctx = ctx;
     this.root = root;
     root.classList.add('p-spacetime');
-    this.canvas = root.appendChild(document.createElement('canvas'));
-    this.tip = root.appendChild(document.createElement('div'));
-    this.tip.className = 'p-tip';
-    this.tip.hidden = true;
-    this.tools = root.appendChild(document.createElement('div'));
-    this.tools.className = 'p-zoom';
-    this.order = root.appendChild(document.createElement('div'));
-    this.order.className = 'p-order';
+    this.canvas = h('canvas', {role: 'img', tabindex: 0});
+    this.tip = h('div', {class: 'p-tip', hidden: true});
+    this.tools = h('div', {class: 'p-zoom'});
+    this.order = h('div', {class: 'p-order'});
+    root.append(this.canvas, this.tip, this.tools, this.order);
     this.scale = new TimeScale(clock ? 160_000 : 800_000);
     this.inLesson = Boolean(clock);
     this.diagram = new Diagram(ctx.store, ctx.lenses, ctx.lens);
@@ -55,18 +54,12 @@ class Spacetime {
     /** @type {Shown|undefined} */
     this.last = undefined;
     this.language = '';
-    this.listen();
-  }
-
-  listen() {
-    this.canvas.setAttribute('role', 'img');
-    this.canvas.tabIndex = 0;
     new Gestures(this.canvas, this);
     new ResizeObserver(() => this.again()).observe(this.canvas);
-    new IntersectionObserver(entries => {
-      this.visible = entries[entries.length - 1].isIntersecting;
+    watch(root, {}, isSeen => {
+      this.visible = isSeen;
       this.again();
-    }).observe(this.root);
+    });
   }
 
   again() {

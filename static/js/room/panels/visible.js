@@ -4,6 +4,8 @@
  * stepping and scrubbing are always drawn at once).
  */
 
+import {watch} from '../../core/sight.js';
+
 /** @typedef {import('../../types.js').Shown} Shown */
 
 const CALM = 100;
@@ -11,7 +13,7 @@ const CALM = 100;
 /**
  * @param {Element} root
  * @param {(shown: Shown) => void} draw
- * @returns {(shown: Shown) => void}
+ * @returns {(shown?: Shown) => void} without a moment, it draws the last one again
  */
 export function whileVisible(root, draw) {
   let visible = false;
@@ -33,11 +35,11 @@ export function whileVisible(root, draw) {
     if (wait <= 0) now();
     else later ??= setTimeout(() => visible && now(), wait);
   };
-  new IntersectionObserver(entries => {
-    visible = entries[entries.length - 1].isIntersecting;
+  watch(root, {}, isSeen => {
+    visible = isSeen;
     wanted();
-  }).observe(root);
-  return shown => {
+  });
+  return (shown = last) => {
     last = shown;
     wanted();
   };

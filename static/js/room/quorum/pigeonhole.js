@@ -4,6 +4,7 @@
  */
 
 import {html, nothing, svg} from '../../../vendor/lit-html/lit-html.js';
+import {onPress} from '../../core/dom.js';
 
 /** @import {I18n} from '../../types.js' */
 /** @typedef {import('./settings.js').Settings} Settings */
@@ -64,11 +65,7 @@ function replica(i, x, radius, settings, t, toggle) {
   const fresh = Boolean(wrote?.includes(i));
   const state = down ? 'down' : fresh ? 'new' : 'old';
   const label = t(`quorum.replica.${state}`, {node: `n${i}`}) + (asked?.includes(i) ? t('quorum.replica.asked') : '');
-  const act = (/** @type {KeyboardEvent|MouseEvent} */ e) => {
-    if (e instanceof KeyboardEvent && e.key !== 'Enter' && e.key !== ' ') return;
-    e.preventDefault();
-    toggle(i);
-  };
+  const act = onPress(() => toggle(i));
   return svg`<g class="q-node ${state}" role="button" tabindex="0" aria-pressed=${String(down)} aria-label=${label}
       data-node=${i} transform="translate(${x} ${ROW})" @click=${act} @keydown=${act}>
     <title>${t(down ? 'quorum.replica.restart' : 'quorum.replica.crash', {node: `n${i}`})}</title>

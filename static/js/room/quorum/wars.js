@@ -9,6 +9,7 @@
  * What is drawn depends neither on w nor on r, and a replica more changes nothing for the others: draws are kept.
  */
 
+import {countWhile} from '../../core/sorted.js';
 import {quantileIn} from './distributions.js';
 
 /** @typedef {import('./distributions.js').Distribution} Distribution */
@@ -161,16 +162,7 @@ export function percentile(sorted, percent) {
 }
 
 /** Which share of the trials is fresh `t` after the write. @param {Float32Array} sorted @param {number} t */
-export function share(sorted, t) {
-  let low = 0;
-  let high = sorted.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (sorted[middle] <= t) low = middle + 1;
-    else high = middle;
-  }
-  return low / sorted.length;
-}
+export const share = (sorted, t) => countWhile(sorted, time => time <= t) / sorted.length;
 
 /** The share of fresh reads, from at once until so many are; `[t, share]`. @param {Float32Array} sorted @param {number} percent */
 function curve(sorted, percent) {
