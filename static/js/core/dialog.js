@@ -1,5 +1,12 @@
 /** Opens modal dialogs. A browser would focus the first control, which is the close button, so Enter would close the dialog. */
 
+/** A dialog of the page that closes at a click on its backdrop. @param {string} className */
+export function addDialog(className) {
+  const dialog = Object.assign(document.createElement('dialog'), {className});
+  dialog.addEventListener('click', e => e.target === dialog && dialog.close());
+  return document.body.appendChild(dialog);
+}
+
 /** @param {HTMLDialogElement} dialog */
 export function openDialog(dialog) {
   if (!dialog.open) dialog.showModal();

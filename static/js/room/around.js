@@ -6,7 +6,7 @@ import {lasts} from '../core/keeping.js';
 import {mountSearch} from '../pages/search/open.js';
 import {Notice} from '../figure/stage/notice.js';
 import {mountOverlay} from '../figure/stage/overlay.js';
-import {mountTopbar} from './views/topbar.js';
+import {TopBar} from './views/topbar.js';
 import {Tabs} from './views/topbar-tabs.js';
 import {FETCHED, loadPanel, withStyles} from './panels/fetched.js';
 import {whileVisible} from './panels/visible.js';
@@ -38,7 +38,7 @@ export function mountAround(stage, ctx) {
   ctx.dialogs = dialogs(stage, ctx);
   // Who measures goes before who writes.
   const views = [
-    mountTopbar(byId('topbar'), ctx),
+    new TopBar(byId('topbar'), ctx),
     transport(byId('transport'), ctx),
     diagram(inner(byId('spacetime')), ctx),
     tabs,
@@ -109,7 +109,7 @@ function panelWhenSeen(root, ctx, load) {
 /** What opens over the stage, so that Escape and the actions can find it: the module of each is fetched when it first
  * opens, and that of the menus as soon as somebody comes near. @param {Stages} stage @param {Ctx} ctx @returns {Record<string, any>} */
 function dialogs(stage, ctx) {
-  const help = whenAsked(ctx, () => withStyles(import('./views/help.js')).then(m => m.mountHelp(document.body, ctx)));
+  const help = whenAsked(ctx, () => withStyles(import('./views/help.js')).then(m => m.mountHelp(ctx)));
   const sheet = whenAsked(ctx, () => withStyles(import('../pages/share/room.js')).then(m => m.mountShare(ctx)));
   const root = byId('stage');
   /** @type {any} */ let menus = null;
@@ -162,7 +162,7 @@ function transport(root, ctx) {
   }).observe(root);
   return new Later(
     ctx,
-    () => import('./views/transport.js').then(m => m.mountTransport(root, ctx)),
+    () => import('./views/transport.js').then(m => new m.Transport(root, ctx)),
     () => seen,
   );
 }

@@ -1,7 +1,8 @@
 /** The tree of branches: the old futures that were kept. Small, and every one can be gone back to. */
 
 import {focusDialog, openDialog} from '../../core/dialog.js';
-import {h} from '../../core/dom.js';
+import {button, h} from '../../core/dom.js';
+import {Sheet} from '../views/sheet.js';
 
 /** @import {Branch, Ctx} from '../../types.js' */
 
@@ -22,80 +23,47 @@ export function tree(branches) {
   return out;
 }
 
-export class BranchesDialog {
-  /** @param {HTMLElement} root @param {Ctx} ctx */
-  constructor(root, ctx) {
-    this.ctx = ctx;
-    this.dialog = h('dialog', {class: 'card sheet branches'});
-    this.dialog.addEventListener('click', (/** @type {Event} */ e) => {
-      if (e.target === this.dialog) this.dialog.close();
-    });
-    root.append(this.dialog);
+export class BranchesDialog extends Sheet {
+  /** @param {Ctx} ctx */
+  constructor(ctx) {
+    super('branches', ctx);
     ctx.store.subscribe(what => {
       if (what !== 'branches' || !this.dialog.open) return;
-      this.fill();
+      this.draw();
       focusDialog(this.dialog);
     });
   }
 
   open() {
-    this.fill();
+    this.draw();
     openDialog(this.dialog);
   }
 
-  fill() {
+  draw() {
     const {ctx} = this;
-    const {t} = ctx.i18n;
     const may = ctx.actions.enabled('branch.switch');
     const rows = tree(ctx.store.branches).map(({branch, depth}) => this.row(branch, depth, may));
-    this.dialog.replaceChildren(
-      h('header', {}, [
-        h('h2', {}, [t('stage.branches.title')]),
-        h(
-          'button',
-          {type: 'button', class: 'quiet plain', 'aria-label': t('stage.close'), onclick: () => this.dialog.close()},
-          ['✕'],
-        ),
-      ]),
-      h('p', {class: 'lead'}, [t(may === true ? 'stage.branches.lead' : 'stage.branches.viewer')]),
-      h('ol', {class: 'tree'}, rows),
-    );
+    this.fill(may === true ? 'lead' : 'viewer', h('ol', {class: 'tree'}, rows));
   }
 
   /** @param {Branch} branch @param {number} depth @param {true|string} may */
   row(branch, depth, may) {
     const {ctx} = this;
-    const {t, time} = {t: ctx.i18n.t, time: (/** @type {number} */ us) => ctx.i18n.time(us)};
+    const {t} = ctx.i18n;
     const here = branch.id === ctx.store.branch;
     const words =
       branch.parent === null
         ? t('stage.branches.first')
-        : t('stage.branches.from', {parent: branch.parent, time: time(branch.forkTime)});
+        : t('stage.branches.from', {parent: branch.parent, time: ctx.i18n.time(branch.forkTime)});
     const go = () => {
       this.dialog.close();
       if (!here) ctx.actions.run('branch.switch', branch.id);
     };
-    const row = h('li', {}, [
-      h(
-        'button',
-        {
-          type: 'button',
-          class: `button${here ? ' here' : ''}`,
-          'aria-current': here,
-          'data-focus': here,
-          'aria-disabled': !here && may !== true,
-          onclick: go,
-        },
-        [
-          h('b', {}, [String(branch.id)]),
-          h('span', {}, [words]),
-          h('small', {}, [
-            here ? t('stage.branches.here') : t('stage.branches.until', {time: time(branch.time)}),
-            branch.private ? ` · ${t('stage.branches.private')}` : '',
-          ]),
-        ],
-      ),
-    ]);
+    const reach = here ? t('stage.branches.here') : t('stage.branches.until', {time: ctx.i18n.time(branch.time)});
+    const note = h('small', {}, [reach, branch.private ? ` · ${t('stage.branches.private')}` : '']);
+    const inside = [h('b', {}, [String(branch.id)]), h('span', {}, [words]), note];
+    const state = {'aria-current': here, 'data-focus': here, 'aria-disabled': !here && may !== true};
+    const row = h('li', {}, [button(`button${here ? ' here' : ''}`, go, inside, state)]);
     row.style.setProperty('--depth', String(depth));
     return row;
   }

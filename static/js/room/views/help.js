@@ -2,26 +2,20 @@
 
 import {bodyOf} from '../../core/events.js';
 import {BASE} from '../../core/base.js';
-import {openDialog} from '../../core/dialog.js';
+import {addDialog, openDialog} from '../../core/dialog.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {serviceName} from '../../core/words.js';
 import {LEGEND} from '../panels/legend.js';
 import {discOf} from '../panels/messageitem.js';
+import {messageOf} from '../../core/reduce.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
-/** @typedef {import('../../types.js').Action} Action */
 
-/** @param {HTMLElement} root @param {Ctx} ctx */
-export function mountHelp(root, ctx) {
-  const dialog = document.createElement('dialog');
-  dialog.className = 'p-help';
-  root.append(dialog);
-  dialog.addEventListener('click', e => e.target === dialog && dialog.close());
-  const show = () =>
-    render(
-      sheet(ctx, () => dialog.close()),
-      dialog,
-    );
+/** @param {Ctx} ctx */
+export function mountHelp(ctx) {
+  const dialog = addDialog('p-help');
+  const close = () => dialog.close();
+  const show = () => render(sheet(ctx, close), dialog);
   const draw = () => {
     if (dialog.open) show();
   };
@@ -31,7 +25,7 @@ export function mountHelp(root, ctx) {
     openDialog(dialog);
     dialog.scrollTop = 0;
   };
-  return {draw, open, close: () => dialog.close(), toggle: () => (dialog.open ? dialog.close() : open())};
+  return {draw, toggle: () => (dialog.open ? close() : open())};
 }
 
 /** @param {Ctx} ctx @param {() => void} close */
@@ -52,8 +46,8 @@ function sheet(ctx, close) {
       <dl class="p-keys">${ctx.actions
         .list()
         .filter(a => a.shortcut)
-        .map(a => keyRow(ctx, a))}
-        ${EXTRA.map(([keys, label]) => html`<div><dt>${keyCaps(keys)}</dt><dd>${t(label)}</dd></div>`)}</dl></section>
+        .map(a => keyRow(a.shortcut ?? '', t(a.label)))}
+        ${EXTRA.map(([keys, label]) => keyRow(keys, t(label)))}</dl></section>
     <section aria-label=${t('help.pointer')}><h3>${t('help.pointer')}</h3>
       <ul class="p-pointer">${['click', 'double', 'message', 'drag', 'past'].map(key => html`<li>${t(`help.pointer.${key}`)}</li>`)}</ul></section>`;
 }
@@ -80,7 +74,7 @@ function kinds(ctx) {
     store
       .range(Math.max(1, playhead.shown.seq - RECENT), playhead.shown.seq)
       .filter(e => e.kind === 'send')
-      .map(e => [bodyOf.send(e).type, {...bodyOf.send(e), id: e.seq, src: e.node, service: e.service}]),
+      .map(e => [bodyOf.send(e).type, messageOf(e)]),
   );
   const {families = {}} = lens.described;
   const look = (/** @type {string} */ type) => lens.message(/** @type {any} */ (seen.get(type) ?? {type, fields: {}}));
@@ -100,12 +94,8 @@ const EXTRA = [
   ['0', 'help.key.follow'],
 ];
 
-/** @param {Ctx} ctx @param {Action} action */
-function keyRow(ctx, action) {
-  return html`<div><dt>${keyCaps(action.shortcut ?? '')}</dt><dd>${ctx.i18n.t(action.label)}</dd></div>`;
-}
-
-/** @param {string} keys */
-function keyCaps(keys) {
-  return keys ? keys.split(' ').map(key => (key === '–' ? ' – ' : html`<kbd>${key}</kbd>`)) : nothing;
+/** @param {string} keys @param {string} words */
+function keyRow(keys, words) {
+  const caps = keys.split(' ').map(key => (key === '–' ? ' – ' : html`<kbd>${key}</kbd>`));
+  return html`<div><dt>${caps}</dt><dd>${words}</dd></div>`;
 }

@@ -1,7 +1,7 @@
 /** The invitations: the buttons under the picture that fit what is on it and what is going on. */
 
 import {invitationId, offered, toAction} from '../actions/invitations.js';
-import {h, icon, set, text} from '../../core/dom.js';
+import {h, icon, set} from '../../core/dom.js';
 import {kindOf} from '../actions/places.js';
 import {Race} from './race.js';
 
@@ -79,10 +79,8 @@ class Invitations {
     if (isSameTab && (isHeld || (id === button.id && label === button.label))) return;
     Object.assign(button, {id, kind, label, lenses});
     actions.add(toAction(lens, invitation, () => this.race.begin()));
-    const words = h('span');
-    text(words, label);
     set(button.el, {'data-action': id});
-    button.el.replaceChildren(icon(invitation.icon), words);
+    button.el.replaceChildren(icon(invitation.icon), h('span', {}, [label]));
   }
 }
 

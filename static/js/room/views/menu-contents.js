@@ -9,7 +9,7 @@ import {h} from '../../core/dom.js';
 /** @typedef {import('../../types.js').Ctx} Ctx */
 /** @typedef {import('./menu.js').Entry} Entry */
 
-/** @param {string} target @param {...string} ids @returns {Entry[]} */
+/** @param {string|number} target @param {...string} ids @returns {Entry[]} */
 const entriesFor = (target, ...ids) => ids.map(id => ({id, target}));
 
 /** Crash or restart, and pause or resume: what a machine of this status can be made to do. @param {string} id @param {string} [status] */
@@ -120,35 +120,35 @@ const NOT_BY_HAND = new Set(['open', 'frame', 'hang-up', 'ask', 'zk', 'zk-pasted
 /** @param {Ctx} ctx @param {string} id @returns {Entry[]} */
 function orderEntries(ctx, id) {
   const orders = Object.entries(ordersOf(ctx, id)).filter(([order]) => !NOT_BY_HAND.has(order));
-  return orders.map(([order, args]) => {
-    const has = ctx.i18n.has(`order.${order}`);
-    const params = {order: has ? ctx.i18n.t(`order.${order}`) : order};
-    return {
-      id: args.length ? 'dialog.order' : 'node.order',
-      target: {id, order},
-      label: args.length ? 'actions.order.more' : 'actions.order',
-      params,
-    };
-  });
+  return orders.map(([order, args]) => ({
+    id: args.length ? 'dialog.order' : 'node.order',
+    target: {id, order},
+    label: args.length ? 'actions.order.more' : 'actions.order',
+    params: {order: orderName(ctx, order)},
+  }));
 }
 
 /** A form for an order's arguments: endpoints are chosen, everything else is written. @param {Ctx} ctx
  *  @param {{id: string, order: string}} target @param {() => void} close */
 export function orderMenu(ctx, {id, order}, close) {
-  const {t} = ctx.i18n;
   const args = /** @type {string[]} */ (ordersOf(ctx, id)[order] ?? []);
   const inputs = args.map(arg => argument(arg, order, id, ctx));
-  const send = (/** @type {Event} */ e) => {
+  const send = () => ctx.actions.run('node.order', {id, order, args: inputs.flatMap(input => input.values())});
+  return {title: `${id} · ${orderName(ctx, order)}`, body: [formOf(ctx, inputs, send, close)], entries: []};
+}
+
+/** @param {Ctx} ctx @param {string} order */
+const orderName = ({i18n}, order) => (i18n.has(`order.${order}`) ? i18n.t(`order.${order}`) : order);
+
+/** @param {Ctx} ctx @param {{root: Node}[]} fields @param {() => void} send @param {() => void} close */
+function formOf(ctx, fields, send, close) {
+  const onsubmit = (/** @type {Event} */ e) => {
     e.preventDefault();
-    ctx.actions.run('node.order', {id, order, args: inputs.flatMap(input => input.values())});
+    send();
     close();
   };
-  const form = h('form', {class: 'menu-form', onsubmit: send}, [
-    ...inputs.map(input => input.root),
-    h('button', {class: 'button primary', type: 'submit'}, [t('stage.form.send')]),
-  ]);
-  const name = ctx.i18n.has(`order.${order}`) ? t(`order.${order}`) : order;
-  return {title: `${id} · ${name}`, body: [form], entries: []};
+  const submit = h('button', {class: 'button primary', type: 'submit'}, [ctx.i18n.t('stage.form.send')]);
+  return h('form', {class: 'menu-form', onsubmit}, [...fields.map(({root}) => root), submit]);
 }
 
 /** The nodes that an order can be about: who joins is no member yet, who leaves is one. @param {string} order @param {string} me @param {Ctx} ctx */
@@ -191,8 +191,8 @@ function argument(arg, order, me, ctx) {
 export function messageMenu(ctx, id) {
   const m = ctx.playhead.shown.view?.messages[id];
   const {t} = ctx.i18n;
-  const entries = entriesFor(/** @type {any} */ (id), 'message.deliver', 'message.drop', 'message.hold');
-  const more = entriesFor(/** @type {any} */ (id), 'message.duplicate');
+  const entries = entriesFor(id, 'message.deliver', 'message.drop', 'message.hold');
+  const more = entriesFor(id, 'message.duplicate');
   for (const ms of ['10', '50', '200'])
     more.push({
       id: 'message.delay',
@@ -251,11 +251,6 @@ export function linkMenu({src, dst}) {
   return {title: `${src} ↔ ${dst}`, entries, more};
 }
 
-/** "5ms..10ms" as people write it. @param {string} span */
-function rangeText(span) {
-  return span.replace('..', ' – ').replaceAll('ms', ' ms').replace(' ms –', ' –');
-}
-
 /** A form to ask something of the cluster, and to keep asking. What can be asked is the protocol's to say.
  * @param {Ctx} ctx @param {{client?: string, at?: string}} target @param {() => void} close */
 export function clientMenu(ctx, {client, at}, close) {
@@ -268,49 +263,29 @@ export function clientMenu(ctx, {client, at}, close) {
   const key = field('stage.form.key', knownKey(ctx), ctx);
   const value = field('stage.form.value', String(1 + Math.floor(ctx.playhead.shown.seq % 9)), ctx);
   const server = select('stage.form.server', ['', ...members(ctx)], at ?? '', ctx);
-  const asked = () =>
-    [
-      {name: 'key', ...key},
-      {name: 'value', ...value},
-    ].filter(f => operations[op.input.value]?.includes(f.name));
+  const asks = (/** @type {string} */ name) => operations[op.input.value]?.includes(name);
   const fit = () => {
-    for (const f of [key, value]) f.root.hidden = !asked().some(a => a.input === f.input);
+    key.root.hidden = !asks('key');
+    value.root.hidden = !asks('value');
   };
   op.input.addEventListener('change', fit);
   fit();
-  const send = (/** @type {Event} */ e) => {
-    e.preventDefault();
-    const text = [
-      op.input.value,
-      ...asked()
-        .map(f => f.input.value.trim())
-        .filter(Boolean)
-        .map(quoteWord),
-    ].join(' ');
+  const send = () => {
+    const words = [key, value].filter(f => !f.root.hidden).map(f => f.input.value.trim());
+    const text = [op.input.value, ...words.filter(Boolean).map(quoteWord)].join(' ');
     ctx.actions.run('client.request', {client: who.input.value, text, at: server.input.value});
-    close();
   };
-  const form = h('form', {class: 'menu-form', onsubmit: send}, [
-    ...(names.length > 1 ? [who.root] : []),
-    op.root,
-    key.root,
-    value.root,
-    server.root,
-    h('button', {class: 'button primary', type: 'submit'}, [t('stage.form.send')]),
-  ]);
+  const form = formOf(ctx, [...(names.length > 1 ? [who] : []), op, key, value, server], send, close);
   const id = who.input.value;
-  const load = first
-    ? ['100ms', '400ms'].map(every => ({
-        id: 'client.load',
-        target: {client: id, every},
-        params: {every: rangeText(every)},
-      }))
-    : [];
+  const load = [100, 400].map(ms => ({
+    id: 'client.load',
+    target: {client: id, every: `${ms}ms`},
+    params: {every: `${ms} ms`},
+  }));
   const node = ctx.playhead.shown.view?.nodes[id];
   const statuses = statusEntries(id, node?.status);
   const more = [
-    ...load,
-    ...(first ? [...entriesFor(id, 'client.loadOff'), ...statuses] : []),
+    ...(first ? [...load, ...entriesFor(id, 'client.loadOff'), ...statuses] : []),
     ...orderEntries(ctx, id),
     ...clockEntries(id),
     ...(node?.joined ? entriesFor(id, 'client.leave') : []),

@@ -12,41 +12,31 @@ import {PartitionDialog} from './partition.js';
 /** @param {HTMLElement} stageRoot @param {Ctx} ctx @param {Stages} stage @returns {Record<string, any>} */
 export function makeDialogs(stageRoot, ctx, stage) {
   const menu = new Menu(stageRoot, ctx);
-  const partition = new PartitionDialog(document.body, ctx);
-  const branches = new BranchesDialog(document.body, ctx);
+  const partition = new PartitionDialog('partition', ctx);
+  const branches = new BranchesDialog(ctx);
   /** @param {string} kind @param {any} id @param {Spot} [spot] */
   const at = (kind, id, spot) => spot ?? stage.placeOf(kind, id);
   /** @param {Spot} spot @param {import('./menu.js').Content} content */
   const open = (spot, content) => menu.open(spot, onlyAllowed(ctx, content));
+  const close = () => menu.close();
   return {
     draw: () => menu.draw(),
     node: /** @param {string} id @param {Spot} [spot] */ (id, spot) =>
       open(
         at('node', id, spot),
-        ctx.playhead.shown.view?.nodes[id]?.client
-          ? clientMenu(ctx, {client: id}, () => menu.close())
-          : nodeMenu(ctx, id),
+        ctx.playhead.shown.view?.nodes[id]?.client ? clientMenu(ctx, {client: id}, close) : nodeMenu(ctx, id),
       ),
     message: /** @param {number} id @param {Spot} [spot] */ (id, spot) =>
       open(at('message', id, spot), messageMenu(ctx, id)),
     link: (/** @type {any} */ link, /** @type {Spot} */ spot) => open(spot, linkMenu(link)),
     client: /** @param {string} id @param {Spot} [spot] */ (id, spot) =>
-      open(
-        at('node', id, spot),
-        clientMenu(ctx, {client: id}, () => menu.close()),
-      ),
+      open(at('node', id, spot), clientMenu(ctx, {client: id}, close)),
     request: (/** @type {{client?: string, at?: string}} */ target) =>
-      open(
-        at('node', target.at ?? target.client),
-        clientMenu(ctx, target, () => menu.close()),
-      ),
+      open(at('node', target.at ?? target.client), clientMenu(ctx, target, close)),
     order: (/** @type {{id: string, order: string}} */ target) =>
-      menu.open(
-        at('node', target.id),
-        orderMenu(ctx, target, () => menu.close()),
-      ),
+      menu.open(at('node', target.id), orderMenu(ctx, target, close)),
     partition: () => partition.open(),
     branches: () => branches.open(),
-    close: () => menu.close(),
+    close,
   };
 }

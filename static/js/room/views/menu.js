@@ -26,21 +26,11 @@ export class Menu {
   constructor(root, ctx) {
     this.root = root;
     this.ctx = ctx;
-    this.everyFrame = false;
     /** @type {HTMLElement|null} */ this.el = null;
     /** @type {{entry: Entry, el: any, why: any}[]} */ this.items = [];
     document.addEventListener('pointerdown', e => {
-      if (
-        this.el &&
-        !this.el.contains(/** @type {Node} */ (e.target)) &&
-        !root.contains(/** @type {Node} */ (e.target))
-      )
-        this.close();
+      if (!root.contains(/** @type {Node} */ (e.target))) this.close();
     });
-  }
-
-  get isOpen() {
-    return Boolean(this.el);
   }
 
   /** @param {Spot} spot @param {Content} content */
@@ -61,7 +51,7 @@ export class Menu {
     el.addEventListener('keydown', e => this.key(e));
     this.before = document.activeElement;
     this.root.append(el);
-    this.refresh();
+    this.draw();
     this.place(spot, this.cornersAtPointer(spot));
     const first = /** @type {any} */ (el.querySelector('input, select, [role=menuitem]:not([aria-disabled=true])'));
     first?.focus({preventScroll: true});
@@ -73,7 +63,7 @@ export class Menu {
       const items = more.map(entry => this.item(entry));
       this.items.push(...items);
       button.replaceWith(...this.lines(items));
-      this.refresh();
+      this.draw();
       this.place(spot);
       items[0].el.focus({preventScroll: true});
     };
@@ -121,7 +111,7 @@ export class Menu {
   }
 
   /** What may be done changes while the menu is open. A reason that holds for several is read once. */
-  refresh() {
+  draw() {
     const said = new Set();
     for (const {entry, el, why} of this.items) {
       const may = this.ctx.actions.enabled(entry.id, entry.target);
@@ -130,10 +120,6 @@ export class Menu {
       why.textContent = said.has(may) ? '' : el.title;
       if (!entry.row) said.add(may);
     }
-  }
-
-  draw() {
-    if (this.el) this.refresh();
   }
 
   /** The top left corners that put *Crash* under the pointer, with the menu to its right or to its left.

@@ -2,10 +2,9 @@
 
 import {clients, members} from '../actions/common.js';
 import {openDialog} from '../../core/dialog.js';
-import {h} from '../../core/dom.js';
+import {button, h} from '../../core/dom.js';
 import {leaders} from '../../core/leaders.js';
-
-/** @typedef {import('../../types.js').Ctx} Ctx */
+import {Sheet} from './sheet.js';
 
 const LETTERS = ['A', 'B', 'C'];
 /** On no side: who hears everybody. */
@@ -27,41 +26,18 @@ export function presets(ids, leader) {
   return out.filter((_, i) => keys.indexOf(keys[i]) === i);
 }
 
-export class PartitionDialog {
-  /** @param {HTMLElement} root @param {Ctx} ctx */
-  constructor(root, ctx) {
-    this.ctx = ctx;
-    /** @type {string[]} */ this.ids = [];
-    /** @type {string[]} */ this.clients = [];
-    /** @type {Map<string, number>} */ this.groups = new Map();
-    this.dialog = h('dialog', {class: 'card sheet partition'});
-    this.dialog.addEventListener('click', (/** @type {Event} */ e) => {
-      if (e.target === this.dialog) this.dialog.close();
-    });
-    root.append(this.dialog);
-  }
+export class PartitionDialog extends Sheet {
+  /** @type {string[]} */ ids = [];
+  /** @type {string[]} */ clients = [];
+  /** @type {Map<string, number>} */ groups = new Map();
 
   open() {
     const {ctx} = this;
-    const {t} = ctx.i18n;
     this.ids = members(ctx);
     this.clients = clients(ctx);
     this.groups = new Map(this.ids.map((id, i) => [id, i < Math.floor((this.ids.length - 1) / 2) ? 0 : 1]));
     for (const id of this.clients) this.groups.set(id, NONE);
-    this.dialog.replaceChildren(
-      h('header', {}, [
-        h('h2', {}, [t('stage.partition.title')]),
-        h(
-          'button',
-          {type: 'button', class: 'quiet plain', 'aria-label': t('stage.close'), onclick: () => this.dialog.close()},
-          ['✕'],
-        ),
-      ]),
-      h('p', {class: 'lead'}, [t('stage.partition.lead')]),
-      this.readyMade(),
-      this.byHand(),
-      this.links(),
-    );
+    this.fill('lead', this.readyMade(), this.byHand(), this.links());
     openDialog(this.dialog);
   }
 
@@ -88,29 +64,16 @@ export class PartitionDialog {
     const everybody = [...this.ids, ...this.clients];
     const split = () =>
       this.apply(LETTERS.map((_, k) => everybody.filter(id => this.groups.get(id) === k)).filter(g => g.length));
+    const rows = [this.ids, this.clients].filter(ids => ids.length).map(ids => ids.map(id => this.sides(id)));
     return h('section', {}, [
       h('h3', {}, [t('stage.partition.hand')]),
-      h(
-        'div',
-        {class: 'sides-row'},
-        this.ids.map(id => this.sides(id)),
-      ),
-      this.clients.length
-        ? h(
-            'div',
-            {class: 'sides-row'},
-            this.clients.map(id => this.sides(id)),
-          )
-        : '',
-      h('button', {type: 'button', class: 'button primary', onclick: split}, [t('stage.partition.split')]),
+      ...rows.map(row => h('div', {class: 'sides-row'}, row)),
+      button('button primary', split, [t('stage.partition.split')]),
     ]);
   }
 
   /** On which side somebody is; a client may be on none. @param {string} id */
   sides(id) {
-    const free = this.clients.includes(id)
-      ? [/** @type {const} */ ([this.ctx.i18n.t('stage.partition.all'), NONE])]
-      : [];
     const side = (/** @type {string} */ word, /** @type {number} */ k) =>
       h('label', {}, [
         h('input', {
@@ -122,11 +85,8 @@ export class PartitionDialog {
         }),
         h('span', {}, [word]),
       ]);
-    return h('fieldset', {class: 'sides'}, [
-      h('legend', {}, [id]),
-      ...free.map(([word, k]) => side(word, k)),
-      ...LETTERS.map(side),
-    ]);
+    const free = this.clients.includes(id) ? [side(this.ctx.i18n.t('stage.partition.all'), NONE)] : [];
+    return h('fieldset', {class: 'sides'}, [h('legend', {}, [id]), ...free, ...LETTERS.map(side)]);
   }
 
   links() {
@@ -150,9 +110,9 @@ export class PartitionDialog {
         from,
         '→',
         to,
-        h('button', {type: 'button', class: 'button small', onclick: act('link.cut')}, [t('stage.partition.oneway')]),
-        h('button', {type: 'button', class: 'button small', onclick: act('link.cutBoth')}, [t('actions.link.cutBoth')]),
-        h('button', {type: 'button', class: 'button small', onclick: act('link.mend')}, [t('actions.link.mend')]),
+        button('button small', act('link.cut'), [t('stage.partition.oneway')]),
+        button('button small', act('link.cutBoth'), [t('actions.link.cutBoth')]),
+        button('button small', act('link.mend'), [t('actions.link.mend')]),
       ]),
     ]);
   }

@@ -1,6 +1,6 @@
 /** The panel's tabs: three that suit the protocol, the one that is open, and the rest under *More*. On small screens the panel is a sheet. */
 
-import {h, hide, set, text} from '../../core/dom.js';
+import {button, h, hide, set, text} from '../../core/dom.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
 
@@ -17,11 +17,7 @@ export class Tabs {
     this.ctx = ctx;
     this.list = h('div', {role: 'tablist', class: 'tabs'});
     this.more = h('details', {class: 'tabs-more'}, [h('summary'), h('div', {class: 'card'})]);
-    this.close = h(
-      'button',
-      {type: 'button', class: 'quiet plain panel-close', onclick: () => ctx.layers.toggle('panel', false)},
-      ['✕'],
-    );
+    this.close = button('quiet plain panel-close', () => ctx.layers.toggle('panel', false), ['✕']);
     root.append(h('div', {class: 'panel-head'}, [this.list, this.more, this.close]));
     /** @type {Record<string, {tab: any, entry: any, panel: any}>} */
     this.parts = Object.fromEntries(TABS.map(id => [id, this.make(id)]));

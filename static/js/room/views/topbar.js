@@ -2,29 +2,21 @@
 
 import {HAS_SEARCH, entitle} from '../../core/base.js';
 import {serviceName, shortServiceName} from '../../core/words.js';
-import {h, hide, icon, replace, set, text} from '../../core/dom.js';
+import {button, h, hide, icon, replace, set, text} from '../../core/dom.js';
 import {isHere} from '../../core/server.js';
 
 /** @import {Changed, Ctx, I18n} from '../../types.js' */
 
-class TopBar {
+export class TopBar {
   /** @param {HTMLElement} root @param {Ctx} ctx */
   constructor(root, ctx) {
-    this.root = root;
     this.ctx = ctx;
     this.lenses = h('div', {class: 'lens-tabs', role: 'group'});
     this.tabs = '';
-    this.pair = h(
-      'button',
-      {
-        type: 'button',
-        class: 'quiet lens-tab pairing',
-        hidden: true,
-        'data-action': 'page.pair',
-        onclick: () => ctx.actions.run('page.pair'),
-      },
-      [icon('pair'), h('span')],
-    );
+    const run = (/** @type {string} */ id) => () => ctx.actions.run(id);
+    /** A button that is hidden until its action makes sense. @param {string} className @param {string} id @param {Node[]} [inside] */
+    const offer = (className, id, inside) => button(className, run(id), inside, {hidden: true, 'data-action': id});
+    this.pair = offer('quiet lens-tab pairing', 'page.pair', [icon('pair'), h('span')]);
     this.title = h('span', {class: 'room-title'});
     this.about = h('details', {class: 'about', hidden: true}, [h('summary', {}, [icon('about')]), h('div')]);
     document.addEventListener('pointerdown', e => {
@@ -33,45 +25,17 @@ class TopBar {
     this.state = h('span', {class: 'chip state', role: 'status', hidden: true});
     this.role = h('span', {class: 'chip role'});
     this.room = h('span', {class: 'chip room'});
-    this.teach = h('button', {
-      type: 'button',
-      class: 'quiet plain teach',
-      hidden: true,
-      'data-action': 'page.class',
-      onclick: () => ctx.actions.run('page.class'),
-    });
-    this.back = h(
-      'button',
-      {
-        type: 'button',
-        class: 'chip back',
-        hidden: true,
-        'data-action': 'branch.fork',
-        onclick: () => ctx.actions.run('branch.fork'),
-      },
-      [icon('back2'), h('span')],
-    );
+    this.teach = offer('quiet plain teach', 'page.class');
+    this.back = offer('chip back', 'branch.fork', [icon('back2'), h('span')]);
     this.people = h('span', {class: 'chip people', hidden: true});
-    this.share = h('button', {type: 'button', class: 'quiet plain', onclick: () => ctx.dialogs.exports()}, [
-      icon('share'),
-    ]);
+    this.share = button('quiet plain', () => ctx.dialogs.exports(), [icon('share')]);
     this.search = h('button', {type: 'button', class: 'quiet plain', id: 'search', hidden: !HAS_SEARCH}, [
       icon('search'),
     ]);
-    this.language = h('button', {
-      type: 'button',
-      class: 'quiet plain',
-      onclick: () => ctx.actions.run('page.language'),
-    });
-    this.theme = h('button', {type: 'button', class: 'quiet plain', onclick: () => ctx.actions.run('page.theme')});
-    this.help = h('button', {type: 'button', class: 'quiet plain', onclick: () => ctx.actions.run('page.help')}, [
-      icon('help'),
-    ]);
-    this.panel = h(
-      'button',
-      {type: 'button', class: 'quiet plain panel-toggle', onclick: () => ctx.actions.run('page.panel')},
-      [icon('panel')],
-    );
+    this.language = button('quiet plain', run('page.language'));
+    this.theme = button('quiet plain', run('page.theme'));
+    this.help = button('quiet plain', run('page.help'), [icon('help')]);
+    this.panel = button('quiet plain panel-toggle', run('page.panel'), [icon('panel')]);
     root.append(
       h('div', {class: 'top-left'}, [this.lenses, this.pair, this.about, this.title]),
       h('div', {class: 'top-right'}, [
@@ -104,12 +68,9 @@ class TopBar {
     if (!document.body.dataset.seat) entitle(`${title} · Quorumscope`);
     this.drawAbout(store.room.config, title);
     const drives = this.ctx.playhead.mayDrive;
-    text(this.role, t(store.isPrivate ? 'stage.role.private' : drives ? 'stage.role.driver' : 'stage.role.viewer'));
-    set(this.role, {
-      title: t(
-        store.isPrivate ? 'stage.role.private.text' : drives ? 'stage.role.driver.text' : 'stage.role.viewer.text',
-      ),
-    });
+    const role = store.isPrivate ? 'private' : drives ? 'driver' : 'viewer';
+    text(this.role, t(`stage.role.${role}`));
+    set(this.role, {title: t(`stage.role.${role}.text`)});
     this.role.classList.toggle('drives', drives);
     hide(this.back, !store.isPrivate);
     text(this.back.lastChild, t('actions.fork.on'));
@@ -140,16 +101,11 @@ class TopBar {
     const words = titleOf(summary ?? '', lang.call(this.ctx.i18n));
     hide(this.about, !words || Boolean(document.body.dataset.seat));
     this.label(this.about.firstChild, t('stage.about'));
+    const link = () => h('a', {href: source, target: '_blank', rel: 'noopener noreferrer'}, [t('stage.about.source')]);
     replace(this.about.lastChild, `${title} ${words} ${lang.call(this.ctx.i18n)}`, () => [
       h('h2', {}, [title]),
       h('p', {}, [words]),
-      ...(source
-        ? [
-            h('p', {}, [
-              h('a', {href: source, target: '_blank', rel: 'noopener noreferrer'}, [t('stage.about.source')]),
-            ]),
-          ]
-        : []),
+      ...(source ? [h('p', {}, [link()])] : []),
     ]);
   }
 
@@ -212,9 +168,4 @@ class TopBar {
 /** A room's title may be given in both languages. @param {any} title @param {string} lang */
 function titleOf(title, lang) {
   return typeof title === 'string' ? title : (title?.[lang] ?? title?.en ?? '');
-}
-
-/** @param {HTMLElement} root @param {Ctx} ctx */
-export function mountTopbar(root, ctx) {
-  return new TopBar(root, ctx);
 }

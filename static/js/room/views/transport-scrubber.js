@@ -3,7 +3,7 @@
 import {momentsOf} from '../../core/moments.js';
 import {isOf} from '../../core/steps.js';
 import {NamedWait, length, serviceOf} from '../../core/service.js';
-import {h, set, svg, text} from '../../core/dom.js';
+import {button, h, replace, set, svg, text} from '../../core/dom.js';
 
 /** @import {Changed, Ctx, Shown} from '../../types.js' */
 
@@ -19,14 +19,8 @@ export class Scrubber {
     this.ctx = ctx;
     this.marks = svg('svg', {class: 'marks', 'aria-hidden': 'true', preserveAspectRatio: 'none'});
     this.range = h('input', {type: 'range', class: 'scrub', min: 0, max: STEPS, step: 1, oninput: () => this.seek()});
-    this.live = h('button', {
-      class: 'chip live',
-      type: 'button',
-      'data-action': 'time.live',
-      onclick: () => ctx.actions.run('time.live'),
-    });
+    this.live = button('chip live', () => ctx.actions.run('time.live'), [], {'data-action': 'time.live'});
     this.moments = h('div', {class: 'moments'});
-    this.told = this.marked = '';
     this.box = h('div', {class: 'scrub-box'}, [this.range, this.moments]);
     this.strip = svg('svg', {class: 'service', role: 'img'});
     this.served = '';
@@ -82,6 +76,12 @@ export class Scrubber {
     this.range.style.setProperty('--part', `${(Number(value) / STEPS) * 100}%`);
   }
 
+  /** In px; what is no longer kept lies at the beginning. @param {number} time */
+  place(time) {
+    const [from, to] = this.span;
+    return Math.round(((Math.max(time, from) - from) / (to - from)) * (this.width - 16) + 8);
+  }
+
   /** Laws are marked where they are explained. */
   get knowsLaws() {
     const {store, lenses, lens} = this.ctx;
@@ -90,15 +90,14 @@ export class Scrubber {
 
   /** Of the services on stage; marks that fall on the same pixel are one. @param {boolean} trimmed */
   drawMarks(trimmed) {
-    const {width} = this;
-    const [from, to] = this.span;
-    set(this.marks, {viewBox: `0 0 ${width} 22`});
+    const [from] = this.span;
+    set(this.marks, {viewBox: `0 0 ${this.width} 22`});
     /** @type {Map<string, string[]>} */
     const paths = new Map();
     const taken = new Set();
     for (const {time, mark, service} of this.knowsLaws) {
       if (!isOf({service}, this.ctx.playhead.services)) continue;
-      const x = Math.round(((time - from) / (to - from)) * (width - 16) + 8);
+      const x = this.place(time);
       const key = `${mark} ${x}`;
       if (time < from || taken.has(key) || !MARKS.includes(mark)) continue;
       taken.add(key);
@@ -109,8 +108,7 @@ export class Scrubber {
       paths.has(m) ? [{class: `mark ${m}`, d: paths.get(m)?.join('')}] : [],
     );
     const marked = drawn.map(path => path.class + path.d).join();
-    if (marked !== this.marked) this.marks.replaceChildren(...drawn.map(path => svg('path', path)));
-    this.marked = marked;
+    replace(this.marks, marked, () => drawn.map(path => svg('path', path)));
     this.drawMoments();
     this.drawService();
     set(this.box, {title: trimmed ? this.ctx.i18n.t('stage.trimmed') : ''});
@@ -120,8 +118,6 @@ export class Scrubber {
   drawService() {
     const {store, playhead, lens, i18n} = this.ctx;
     const [from, to] = this.span;
-    const place = (/** @type {number} */ time) =>
-      Math.round(((Math.max(time, from) - from) / (to - from)) * (this.width - 16) + 8);
     const {led, waits, longest, each} = serviceOf(
       store.marks().filter(mark => isOf(mark, [lens.service, lens.client])),
       from,
@@ -130,12 +126,12 @@ export class Scrubber {
     const line = (/** @type {[number, number][]} */ parts) =>
       parts
         .filter(([, end]) => end > from)
-        .map(([a, b]) => `M${place(a)} 4H${Math.max(place(b), place(a) + 2)}`)
+        .map(([a, b]) => `M${this.place(a)} 4H${Math.max(this.place(b), this.place(a) + 2)}`)
         .join('');
     const named = this.namedWait.at(each, playhead.shown.time, playhead.wall());
     const told = named ? i18n.t('service.wait', {time: i18n.span(length(named))}) : '';
     const label = i18n.t('service.strip', {longest: longest ? i18n.span(length(longest)) : '–'}); // its words may come later than the run
-    const served = [line(led), line(waits), told, named && place(named[0]), label].join();
+    const served = [line(led), line(waits), told, named && this.place(named[0]), label].join();
     if (served === this.served) return;
     this.served = served;
     set(this.strip, {viewBox: `0 0 ${this.width} 14`, 'aria-label': label});
@@ -144,38 +140,31 @@ export class Scrubber {
       svg('path', {class: 'waits', d: line(waits)}),
     );
     if (!named) return;
-    const middle = Math.min(Math.max((place(named[0]) + place(named[1])) / 2, 60), this.width - 60);
+    const middle = Math.min(Math.max((this.place(named[0]) + this.place(named[1])) / 2, 60), this.width - 60);
     svg('text', {x: middle, y: 17, 'text-anchor': 'middle'}, this.strip).textContent = told;
   }
 
   /** The turns of the story by name, the latest first where there is no room for all. */
   drawMoments() {
     const {playhead, lenses, i18n} = this.ctx;
-    const [from, to] = this.span;
-    const place = (/** @type {number} */ time) => Math.round(((time - from) / (to - from)) * (this.width - 16) + 8);
+    const [from] = this.span;
     /** @type {{seq: number, x: number, room: number, mark: string, words: string}[]} */
     const named = [];
     let edge = this.width;
     for (const {seq, time, mark, node} of momentsOf(this.knowsLaws, playhead.services, lenses).reverse()) {
       const words = i18n.t(`story.mark.${mark}`, {node});
       const room = 14 + [...words].reduce((sum, c) => sum + (c > '\u2e80' ? 13 : 7), 0);
-      const x = Math.min(place(time) - 6, this.width - room);
+      const x = Math.min(this.place(time) - 6, this.width - room);
       if (time < from || x < 0 || x + room > edge) continue;
       named.push({seq, x, room, mark, words});
       edge = x;
     }
     const told = named.map(m => `${m.seq} ${m.x} ${m.words}`).join();
-    if (told === this.told) return;
-    this.told = told;
-    this.moments.replaceChildren(
-      ...named.reverse().map(({seq, x, room, mark, words}) => {
-        const button = h(
-          'button',
-          {type: 'button', class: `moment ${mark}`, tabindex: -1, onclick: () => playhead.seek({seq})},
-          [words],
-        );
-        button.style.left = `min(${x}px, 100% - ${room}px)`; // also on a bar that has just become shorter
-        return button;
+    replace(this.moments, told, () =>
+      named.reverse().map(({seq, x, room, mark, words}) => {
+        const el = button(`moment ${mark}`, () => playhead.seek({seq}), [words], {tabindex: -1});
+        el.style.left = `min(${x}px, 100% - ${room}px)`; // also on a bar that has just become shorter
+        return el;
       }),
     );
   }

@@ -1,7 +1,7 @@
 /** The transport bar: play, steps, pace, and what concerns the whole cluster. Every button is an action. */
 
 import {hasPace, SPEEDS} from '../actions/time.js';
-import {h, hide, icon, set, text} from '../../core/dom.js';
+import {button, h, hide, icon, replace, set, text} from '../../core/dom.js';
 import {Scrubber} from './transport-scrubber.js';
 
 /** @import {Changed, Ctx, I18n, Shown} from '../../types.js' */
@@ -28,7 +28,7 @@ const TOOLS = /** @type {[string, string][]} */ ([
 
 const TOP = 315;
 
-class Transport {
+export class Transport {
   /** @param {HTMLElement} root @param {Ctx} ctx */
   constructor(root, ctx) {
     this.ctx = ctx;
@@ -41,20 +41,10 @@ class Transport {
     this.clock = h('p', {class: 'clock'}, [this.time, this.reached]);
     this.pace = this.makePace();
     const tools = TOOLS.map(([id, name]) => this.button(id, name, 'quiet tool', true));
-    this.branches = h(
-      'button',
-      {
-        class: 'quiet tool branches',
-        type: 'button',
-        'aria-haspopup': 'dialog',
-        onclick: () => ctx.actions.run('page.branches'),
-      },
-      [icon('branch'), h('span', {class: 'tool-label'})],
-    );
-    this.link = h('button', {class: 'quiet tool', type: 'button', onclick: () => ctx.dialogs.copyLink()}, [
-      icon('link'),
-      h('span', {class: 'tool-label'}),
-    ]);
+    const worded = (/** @type {string} */ name) => [icon(name), h('span', {class: 'tool-label'})];
+    this.branches = button('quiet tool branches', () => ctx.actions.run('page.branches'), worded('branch'));
+    set(this.branches, {'aria-haspopup': 'dialog'});
+    this.link = button('quiet tool', () => ctx.dialogs.copyLink(), worded('link'));
     this.row = h('div', {class: 'transport-row', role: 'toolbar'}, [
       h('div', {class: 'steps'}, steps),
       this.clock,
@@ -66,16 +56,13 @@ class Transport {
     this.more = this.button('page.tools', 'more', 'quiet tool more', true);
     root.append(this.row, line, this.more, this.tools);
     this.scrubber = new Scrubber(line, ctx);
-    this.words = '';
   }
 
   /** @param {string} id @param {string} name @param {string} style @param {boolean} [worded] */
   button(id, name, style, worded = false) {
     const label = worded ? h('span', {class: 'tool-label'}) : null;
-    const el = h('button', {class: style, type: 'button', 'data-action': id, onclick: () => this.ctx.actions.run(id)}, [
-      icon(name),
-      ...(label ? [label] : []),
-    ]);
+    const el = button(style, () => this.ctx.actions.run(id), [icon(name)], {'data-action': id});
+    if (label) el.append(label);
     this.buttons.push({id, el, label});
     return el;
   }
@@ -158,15 +145,7 @@ class Transport {
     if (id.startsWith('page.')) set(el, {'aria-expanded': layer});
     if (id === 'network.manual' || id === 'story.pace') set(el, {'aria-pressed': Boolean(on)});
     if (label) text(label, t(key));
-    if (id === 'time.toggle') this.drawToggle(el, shown.playing);
-  }
-
-  /** @param {any} el @param {boolean} playing */
-  drawToggle(el, playing) {
-    const name = playing ? 'pause' : 'play';
-    if (el.dataset.icon === name) return;
-    el.dataset.icon = name;
-    el.replaceChildren(icon(name));
+    if (id === 'time.toggle') replace(el, String(shown.playing), () => [icon(shown.playing ? 'pause' : 'play')]);
   }
 }
 
@@ -180,9 +159,4 @@ function nearestRoundPace(speed) {
 function paceText(speed, t) {
   const times = Number((1 / speed).toPrecision(2));
   return times > 1 ? t('stage.pace.is', {times}) : t('stage.pace.real');
-}
-
-/** @param {HTMLElement} root @param {Ctx} ctx */
-export function mountTransport(root, ctx) {
-  return new Transport(root, ctx);
 }
