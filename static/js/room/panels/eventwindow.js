@@ -76,10 +76,12 @@ export class EventWindow {
     return this.found.length - had;
   }
 
-  /** Looks further ahead. */
+  /** Looks further ahead; gives how many rows came. */
   later() {
+    const had = this.found.length;
     const stop = Math.min(this.trace.head, this.high + REACH);
     while (this.high < stop && this.forward());
+    return this.found.length - had;
   }
 
   forward() {

@@ -145,7 +145,10 @@ export class Transport {
     if (id.startsWith('page.')) set(el, {'aria-expanded': layer});
     if (id === 'network.manual' || id === 'story.pace') set(el, {'aria-pressed': Boolean(on)});
     if (label) text(label, t(key));
-    if (id === 'time.toggle') replace(el, String(shown.playing), () => [icon(shown.playing ? 'pause' : 'play')]);
+    if (id !== 'time.toggle') return;
+    const name = shown.playing ? 'pause' : 'play';
+    set(el, {'data-icon': name});
+    replace(el, name, () => [icon(name)]);
   }
 }
 
