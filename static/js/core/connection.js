@@ -4,6 +4,7 @@
  */
 
 import {connect, isFar} from './server.js';
+import {Emitter} from './emitter.js';
 
 /** @import {Answer, Asks, At, Ok, Refusal, Says, Tagged} from './wire.js' */
 /** @typedef {WebSocket|import('./pipe.js').Pipe} Line */
@@ -33,11 +34,13 @@ export class Refused extends Error {
 /** Who is told what the server says: a room's store, or a class's model.
  * @typedef {{branch: string, head?: number, room?: {life?: string}, transport: {playing: boolean}, forget?(): void, receive(message: {type: string}): void}} Listener */
 
-export class Connection {
+/** @extends {Emitter<string>} */
+export class Connection extends Emitter {
   /** @param {{url: string, store: Listener, token: () => string, lang: () => string, wanted?: () => string,
    *  forget?: () => void, services?: string[]}} options `wanted` names the private branch that a reloaded page was in,
    *  `forget` drops a token that is no longer good, `services` are those that the page shows: none for all */
   constructor({url, store, token, lang, wanted = () => '', forget = () => {}, services = []}) {
+    super();
     this.services = services;
     this.wanted = wanted;
     this.forget = forget;
@@ -58,7 +61,6 @@ export class Connection {
     this.attempts = 0;
     this.heard = 0;
     this.timer = 0;
-    /** @type {Set<(state: string) => void>} */ this.listeners = new Set();
     /** Why this page does not give a command now, if something forbids it. @type {(text: string) => Refused|null} */
     this.forbids = () => null;
     /** Called when the room has executed a command of this page. */
@@ -73,16 +75,10 @@ export class Connection {
     });
   }
 
-  /** @param {(state: string) => void} fn */
-  subscribe(fn) {
-    this.listeners.add(fn);
-    return () => this.listeners.delete(fn);
-  }
-
   /** @param {'connecting'|'open'|'reconnecting'|'failed'} state */
   become(state) {
     this.state = state;
-    for (const fn of this.listeners) fn(state);
+    this.notify(state);
   }
 
   open() {

@@ -5,6 +5,7 @@
 
 import {BASE, FILES} from './base.js';
 import {ask} from './server.js';
+import {Emitter} from './emitter.js';
 
 /** @typedef {import('../types.js').Event} TraceEvent */
 /** @typedef {{text: string, ref?: {kind: string, value: any}}} Part */
@@ -40,10 +41,11 @@ const SETTLED = 5000;
 /** @type {Extent[]} */
 const EXTENTS = ['picture', 'around', 'all'];
 
-export class I18n {
+export class I18n extends Emitter {
   /** @param {'en'|'zh'} lang @param {{load?: (lang: string, later?: string, extent?: Extent, more?: boolean) => Promise<Record<string, string>>,
    *   classify?: (name: string, value: any, key?: string) => string}} [options] */
   constructor(lang, {load = loadCatalogue, classify = () => ''} = {}) {
+    super();
     this.language = lang;
     this.load = load;
     /** What a parameter is (node, client, era …), so that its word can wear that thing's colour. */
@@ -63,8 +65,6 @@ export class I18n {
     this.extras = new Set();
     /** @type {Extent} */ this.extent = globalThis.document?.body?.dataset.begin ? 'picture' : 'all';
     /** @type {Promise<void>|null} */ this.completing = null;
-    /** @type {Set<() => void>} */
-    this.listeners = new Set();
     this.t = this.t.bind(this);
   }
 
@@ -77,7 +77,7 @@ export class I18n {
     if (lang !== this.language) return this.extend(extent);
     if (EXTENTS.indexOf(extent) > EXTENTS.indexOf(this.extent)) this.extent = extent;
     this.catalogues = {[lang]: {...this.catalogues[lang], ...texts}};
-    for (const fn of this.listeners) fn();
+    this.notify();
   }
 
   /** Everything: for what speaks of other protocols than the one that is shown. @returns {Promise<void>} */
@@ -117,13 +117,7 @@ export class I18n {
   async setLang(lang) {
     await this.ready(lang);
     this.language = lang;
-    for (const fn of this.listeners) fn();
-  }
-
-  /** @param {() => void} fn */
-  subscribe(fn) {
-    this.listeners.add(fn);
-    return () => this.listeners.delete(fn);
+    this.notify();
   }
 
   /** `"like.a": "b"`: what is not said of a is said as of b. @param {string} key @returns {string | undefined} */

@@ -8,13 +8,16 @@ import {ask} from './server.js';
 import {decodeEvent} from './reduce.js';
 import {History} from './history.js';
 import {Tempo} from './tempo.js';
+import {Emitter} from './emitter.js';
 
 /** @import {Recording, Says, WireEvent, WireMark} from './wire.js' */
 /** @import {Branch, Event as TraceEvent, Mark, View} from '../types.js' */
 
-export class Store {
+/** @extends {Emitter<string>} */
+export class Store extends Emitter {
   /** @param {{fetchJson?: (url: string) => Promise<any>}} [options] */
   constructor({fetchJson = getJson} = {}) {
+    super();
     this.fetchJson = fetchJson;
     /** Not before the first `welcome`. @type {import('../types.js').Room} */ this.room = /** @type {any} */ (null);
     /** @type {import('../types.js').You} */ this.you = {id: '', role: 'viewer'};
@@ -37,18 +40,6 @@ export class Store {
     /** @type {Map<string, Promise<void>>} */ this.pending = new Map();
     /** One chunk after the other: the last that was asked for. @type {Promise<void>} */ this.loading =
       Promise.resolve();
-    /** @type {Set<(what: string) => void>} */ this.listeners = new Set();
-  }
-
-  /** @param {(what: string) => void} fn */
-  subscribe(fn) {
-    this.listeners.add(fn);
-    return () => this.listeners.delete(fn);
-  }
-
-  /** @param {string} what */
-  notify(what) {
-    for (const fn of this.listeners) fn(what);
   }
 
   /** @returns {Record<string, import('../types.js').Service>} */

@@ -101,7 +101,7 @@ export default base => ({
       fields.address ? '' : 'address',
       fields.role === 'leader' ? 'leaderAlive' : '',
     ];
-    return unsaid.filter(name => name in fields).reduce(omitField, fields);
+    return Object.fromEntries(Object.entries(fields).filter(([name]) => !unsaid.includes(name)));
   },
 
   weight: (rule, data) =>
@@ -156,9 +156,6 @@ const WEIGHTS = {
 
 /** The last index that the snapshot stands for: the log begins behind it. @param {State} s */
 const compacted = s => s.snapshot?.lastIncludedIndex ?? 0;
-
-/** @param {State} s @param {string} name */
-const omitField = (s, name) => Object.fromEntries(Object.entries(s).filter(([field]) => field !== name));
 
 /** @param {any} command */
 const entryKind = command =>

@@ -107,27 +107,8 @@ export default base => ({
 
 /** @type {Record<string, import('../types.js').Standing>} */
 const STANDINGS = {following: 'follows', observing: 'observes', looking: 'looks'};
-/** @type {Record<string, string>} */
-const TAGS = {
-  ClientRequest: 'Q',
-  Request: 'R',
-  Proposal: 'P',
-  Ack: 'A',
-  Commit: 'C',
-  Inform: 'I',
-  Sync: 'Y',
-  Ping: '',
-  Notification: 'V',
-  FollowerInfo: 'F',
-  ObserverInfo: 'O',
-  LeaderInfo: 'L',
-  AckEpoch: 'E',
-  Diff: 'D',
-  Trunc: 'T',
-  Snap: 'S',
-  NewLeader: 'N',
-  UpToDate: 'U',
-};
+/** Where it is not the first letter. @type {Record<string, string>} */
+const TAGS = {ClientRequest: 'Q', Sync: 'Y', Ping: '', Notification: 'V', AckEpoch: 'E'};
 /** @type {Record<string, number>} */
 const WEIGHTS = {
   truncate: 4,

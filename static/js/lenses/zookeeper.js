@@ -43,14 +43,7 @@ export default plain => {
       const reply = m.type === 'Reply' || m.type === 'Connected';
       const ok = m.type === 'Connected' ? m.fields.session !== 0 : !failureOf(m.fields).error;
       const quiet = m.type === 'KeepAlive' || m.type === 'Alive';
-      const color =
-        m.type === 'WatchedEvent'
-          ? 'discover'
-          : m.type === 'Disconnect'
-            ? 'abort'
-            : m.type === 'Revalidate'
-              ? look.color
-              : 'client';
+      const color = m.type === 'Revalidate' ? look.color : (COLOURS[m.type] ?? 'client');
       const tag = m.type === 'Call' ? (CALLS[m.fields.operation?.op] ?? 'Q') : TAGS[m.type];
       return {...look, tag, color, reply, ok, small: quiet};
     },
@@ -134,6 +127,8 @@ const TAGS = {
   Disconnect: 'X',
   Revalidate: 'K',
 };
+/** @type {Record<string, string>} */
+const COLOURS = {WatchedEvent: 'discover', Disconnect: 'abort'};
 /** What a client asks for. @type {Record<string, string>} */
 const CALLS = {
   create: '+',

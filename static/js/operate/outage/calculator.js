@@ -4,7 +4,7 @@ import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {live} from '../../../vendor/lit-html/directives/live.js';
 import {postJson, sentenceOf} from '../../core/api.js';
 import {byId} from '../../pages/page.js';
-import {time} from '../../room/quorum/numbers.js';
+import {roundTime, time} from '../../room/quorum/numbers.js';
 import {watch} from '../../core/sight.js';
 import {Advice} from './advice.js';
 import {chart, frameOf, pointAt} from './chart.js';
@@ -220,13 +220,7 @@ export class Calculator {
   /** @param {Field} field */
   slider({name, value, steps, time: isTime}) {
     const {t} = this.i18n;
-    const said = isTime
-      ? value
-        ? time(value)
-            .replace(/\.0+ /, ' ')
-            .replace(/(\.\d*?)0+ /, '$1 ')
-        : t('outage.none')
-      : String(value);
+    const said = isTime ? (value ? roundTime(value) : t('outage.none')) : String(value);
     const move = (/** @type {any} */ e) => {
       const next = steps[e.target.valueAsNumber];
       if (/** @type {string} */ (name) !== 'pause') return this.change(withValue(this.cluster, name, next));

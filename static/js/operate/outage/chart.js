@@ -1,7 +1,7 @@
 /** The share of elections that are over by a time: each of them is a point, and can be played. */
 
 import {html, nothing, svg} from '../../../vendor/lit-html/lit-html.js';
-import {time} from '../../room/quorum/numbers.js';
+import {roundTime, time} from '../../room/quorum/numbers.js';
 
 /** @typedef {import('./figures.js').Curve} Curve */
 /** @typedef {import('./figures.js').Outage} Outage */
@@ -38,7 +38,7 @@ export function chart({width, led, answered, published, chosen, words}) {
       share => svg`<path class="q-grid" d="M${LEFT} ${frame.y(share)}H${frame.right}"></path>
       <text class="q-tick" x=${LEFT - 8} y=${frame.y(share) + 4} text-anchor="end">${share * 100} %</text>`,
     )}
-    ${marks.map(ms => svg`<text class="q-tick" x=${frame.x(ms)} y=${HEIGHT - 12} text-anchor=${ms === frame.end ? 'end' : ms === BEGIN ? 'start' : 'middle'}>${shortDuration(ms)}</text>`)}
+    ${marks.map(ms => svg`<text class="q-tick" x=${frame.x(ms)} y=${HEIGHT - 12} text-anchor=${ms === frame.end ? 'end' : ms === BEGIN ? 'start' : 'middle'}>${roundTime(ms)}</text>`)}
     ${drawPublished(
       frame,
       published.filter(({curve}) => curve[18] < frame.end && frame.x(curve[18]) - frame.x(curve[2]) > 7),
@@ -50,12 +50,6 @@ export function chart({width, led, answered, published, chosen, words}) {
     ${chosen ? [ring(frame, led, chosen), ring(frame, answered, chosen)] : nothing}
   </svg>`;
 }
-
-/** @param {number} ms */
-const shortDuration = ms =>
-  time(ms)
-    .replace(/\.0+ /, ' ')
-    .replace(/(\.\d*?)0+ /, '$1 ');
 
 /** A thousand points are one path: each a line without length, whose ends are round. @param {Frame} frame @param {Curve} curve @param {string} kind */
 function drawPoints(frame, {points, never}, kind) {

@@ -234,14 +234,9 @@ export class Calculator {
     place.dataset.trials = String(summary?.trials ?? 0);
     place.classList.toggle('none', !summary);
     const width = Math.max(260, byId('q-fresh').clientWidth);
-    render(
-      summary ? this.fresh(summary, width) : html`<p class="q-note">${t('quorum.no-answer')}</p>`,
-      byId('q-fresh'),
-    );
-    render(
-      summary ? this.latency(summary, width) : html`<p class="q-note">${t('quorum.no-answer')}</p>`,
-      byId('q-latency'),
-    );
+    const none = html`<p class="q-note">${t('quorum.no-answer')}</p>`;
+    render(summary ? this.fresh(summary, width) : none, byId('q-fresh'));
+    render(summary ? this.latency(summary, width) : none, byId('q-latency'));
     byId('q-trials').textContent = summary ? t('quorum.trials', {count: summary.trials.toLocaleString('en')}) : '';
   }
 
@@ -270,18 +265,12 @@ export class Calculator {
   /** @param {Summary} summary @param {number} width */
   latency(summary, width) {
     const {t} = this;
-    const lines = [
-      {
-        class: 'reads',
-        name: t('quorum.latency.read'),
-        points: ALONG.map((p, i) => /** @type {[number, number]} */ ([summary.readsAlong[i], p])),
-      },
-      {
-        class: 'writes',
-        name: t('quorum.latency.write'),
-        points: ALONG.map((p, i) => /** @type {[number, number]} */ ([summary.writesAlong[i], p])),
-      },
-    ];
+    const line = (/** @type {string} */ name, /** @type {number[]} */ along) => ({
+      class: `${name}s`,
+      name: t(`quorum.latency.${name}`),
+      points: ALONG.map((p, i) => /** @type {[number, number]} */ ([along[i], p])),
+    });
+    const lines = [line('read', summary.readsAlong), line('write', summary.writesAlong)];
     const row = (
       /** @type {string} */ name,
       /** @type {number[]} */ times,

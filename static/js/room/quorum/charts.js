@@ -2,7 +2,7 @@
 
 import {html, nothing, svg} from '../../../vendor/lit-html/lit-html.js';
 import {nextRoundNumber} from './wars.js';
-import {percent, time} from './numbers.js';
+import {percent, roundTime} from './numbers.js';
 
 /** @typedef {[number, number]} Point */
 /** @typedef {{class: string, name: string, points: Point[], measured?: {percent: number, value: number, low: number, high: number}[]}} Line */
@@ -25,7 +25,7 @@ export function freshChart({width, curve, at, label, axis, measured = []}) {
   const shares = [0, 1, 2, 3, 4].map(i => floor + ((1 - floor) * i) / 4);
   return html`<svg class="q-chart" viewBox="0 0 ${width} ${HEIGHT}" height=${HEIGHT} role="img" aria-label=${label}>
     ${shares.map(v => across(frame, v, `${Number((v * 100).toFixed(1))} %`))}
-    ${steps(end, width).map(v => upright(frame, v, tick(v)))}
+    ${steps(end, width).map(v => upright(frame, v, roundTime(v)))}
     <text class="q-axis" x=${frame.right} y=${HEIGHT - 4} text-anchor="end">${axis}</text>
     <path class="q-area" d="${path(frame, curve)} V${frame.bottom} H${frame.left} Z"></path>
     <path class="q-line fresh" d=${path(frame, curve)}></path>
@@ -49,18 +49,12 @@ export function latencyChart({width, lines, label}) {
   const marks = ticks(10 ** low, 10 ** high);
   return html`<svg class="q-chart" viewBox="0 0 ${width} ${HEIGHT}" height=${HEIGHT} role="img" aria-label=${label}>
     ${[0, 50, 90, 99, 99.9].map(p => across(frame, p, `${p} %`))}
-    ${marks.map(v => upright(frame, v, tick(v)))}
+    ${marks.map(v => upright(frame, v, roundTime(v)))}
     ${lines.map(line => svg`<path class="q-line ${line.class}" d=${path(frame, line.points)}></path>`)}
     ${lines.map(line => (line.measured ?? []).map(m => spread(frame, m, line.class)))}
     ${lines.map(line => lineLabel(frame, line))}
   </svg>`;
 }
-
-/** A round time. @param {number} v */
-const tick = v =>
-  time(v)
-    .replace(/(\.\d*?)0+ /, '$1 ')
-    .replace('. ', ' ');
 
 /** Powers of ten in this range, or some of their multiples where it is short. @param {number} low @param {number} high */
 function ticks(low, high) {

@@ -40,6 +40,8 @@ const ENOUGH = 5_000;
 const LONG_ENOUGH = 15 * 60_000;
 /** What changes which answers come, and when. */
 const CONDITIONS = new Set(['crash', 'restart', 'pause', 'resume', 'network']);
+/** The settings that say how long messages take. @type {(keyof Settings)[]} */
+const FIT = ['fit', 'ownW', 'ownArs'];
 
 export class Live {
   /** @param {Calculator} calculator @param {import('../../pages/page.js').PageCtx} page the page's context */
@@ -344,12 +346,7 @@ export class Live {
       settings.down.filter(i => !this.down.includes(i)),
       this.down.filter(i => !settings.down.includes(i)),
     ];
-    const refit =
-      this.fitted &&
-      ['fit', 'ownW', 'ownArs'].some(
-        name => settings[/** @type {'fit'} */ (name)] !== made[/** @type {'fit'} */ (name)],
-      );
-    if (refit) return this.setFitted(true);
+    if (this.fitted && this.differsIn(FIT)) return this.setFitted(true);
     if (!leveled && !crashed.length && !risen.length) return;
     this.made = {...made, w: settings.w, r: settings.r};
     this.down = settings.down;
@@ -383,7 +380,7 @@ export class Live {
   /** @param {number} node */
   async toggleSlow(node) {
     this.problem = '';
-    toggle(this.slow, node);
+    if (!this.slow.delete(node)) this.slow.add(node);
     this.will();
     await this.tell(withFarNode(this.network, this.members[node - 1], this.slow.has(node) ? SLOW : 0));
     this.draw();
@@ -418,10 +415,12 @@ export class Live {
   }
 
   isOld() {
-    const {settings} = this.calculator;
-    return (this.guest ? ['n'] : ['n', 'fit', 'ownW', 'ownArs']).some(
-      name => settings[/** @type {'n'} */ (name)] !== this.made[/** @type {'n'} */ (name)],
-    );
+    return this.differsIn(this.guest ? ['n'] : ['n', ...FIT]);
+  }
+
+  /** Whether the calculator has other settings than the room. @param {(keyof Settings)[]} names */
+  differsIn(names) {
+    return names.some(name => this.calculator.settings[name] !== this.made[name]);
   }
 
   draw() {
@@ -439,8 +438,3 @@ function roomThere(id) {
 /** @param {View|null} view @param {string[]} replicas @returns {number[]} counted from 1 */
 const crashed = (view, replicas) =>
   replicas.flatMap((name, i) => (view?.nodes[name].status === 'crashed' ? [i + 1] : []));
-
-/** @param {Set<number>} set @param {number} one */
-function toggle(set, one) {
-  if (!set.delete(one)) set.add(one);
-}

@@ -17,6 +17,9 @@ export function time(ms) {
   return `${ms >= 100 ? Math.round(ms) : ms >= 10 ? ms.toFixed(1) : ms ? ms.toFixed(2) : '0'} ms`;
 }
 
+/** The same without zeros at its end. @param {number} ms */
+export const roundTime = ms => time(ms).replace(/\.0+ |(\.\d*?)0+ /, '$1 ');
+
 /** As the published table writes milliseconds. @param {number} ms */
 export const bareMilliseconds = ms => (ms >= 1000 ? ms.toFixed(0) : ms >= 100 ? ms.toFixed(1) : ms.toFixed(2));
 

@@ -28,46 +28,27 @@ export const NAMES = ['n', 'w', 'r', 'p', 'k', 't', 'fit', 'ownW', 'ownArs', 'do
 
 /** The value that a text stands for. Throws Unreadable. @param {Name} name @param {string} text @param {Settings} now @returns {any} */
 export function parseValue(name, text, now) {
-  if (name === 'n')
-    return readWholeNumber(text, 1, MOST_NODES, value => new Unreadable('nwr-nodes', {value, most: MOST_NODES}));
-  if (name === 'w' || name === 'r') {
-    return readWholeNumber(
-      text,
-      1,
-      now.n,
-      value => new Unreadable('nwr-level', {level: name.toUpperCase(), value, n: now.n}),
-    );
-  }
-  if (name === 'k')
-    return readWholeNumber(text, 1, MOST_WRITES, value => new Unreadable('nwr-writes', {value, most: MOST_WRITES}));
-  if (name === 'p')
-    return number(
-      text,
-      v => v >= 0 && v <= 1,
-      value => new Unreadable('nwr-probability', {value}),
-    );
-  if (name === 't')
-    return number(
-      text,
-      v => v >= 0,
-      value => new Unreadable('nwr-time', {value}),
-    );
+  if (name === 'n') return wholeNumber(text, MOST_NODES, 'nwr-nodes', {most: MOST_NODES});
+  if (name === 'w' || name === 'r') return wholeNumber(text, now.n, 'nwr-level', {level: name.toUpperCase(), n: now.n});
+  if (name === 'k') return wholeNumber(text, MOST_WRITES, 'nwr-writes', {most: MOST_WRITES});
+  if (name === 'p') return number(text, 1, 'nwr-probability');
+  if (name === 't') return number(text, Infinity, 'nwr-time');
   if (name === 'fit') return oneOf(text, [...Object.keys(FITS), 'own']);
   if (name === 'down') return nodes(text, now.n);
   return readDistribution(text).text;
 }
 
-/** @param {string} text @param {number} least @param {number} most @param {(value: string) => Unreadable} wrong */
-function readWholeNumber(text, least, most, wrong) {
+/** From 1 on. @param {string} text @param {number} most @param {string} code of the refusal @param {object} params of its sentence */
+function wholeNumber(text, most, code, params) {
   const value = /^-?\d{1,9}$/.test(text.trim()) ? Number(text) : NaN;
-  if (!(value >= least && value <= most)) throw wrong(text);
+  if (!(value >= 1 && value <= most)) throw new Unreadable(code, {value: text, ...params});
   return value;
 }
 
-/** @param {string} text @param {(value: number) => boolean} fits @param {(value: string) => Unreadable} wrong */
-function number(text, fits, wrong) {
+/** From 0 on. @param {string} text @param {number} most @param {string} code of the refusal */
+function number(text, most, code) {
   const value = text.trim() ? Number(text) : NaN;
-  if (!fits(value)) throw wrong(text);
+  if (!(value >= 0 && value <= most)) throw new Unreadable(code, {value: text});
   return value;
 }
 
@@ -82,7 +63,7 @@ function nodes(text, n) {
   const found = text
     .split(',')
     .filter(Boolean)
-    .map(one => readWholeNumber(one, 1, n, value => new Unreadable('nwr-down', {value, n})));
+    .map(one => wholeNumber(one, n, 'nwr-down', {n}));
   return [...new Set(found)].sort();
 }
 

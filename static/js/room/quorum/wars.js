@@ -14,7 +14,7 @@ import {quantileIn} from './distributions.js';
 
 /** @typedef {import('./distributions.js').Distribution} Distribution */
 /** @typedef {{w: Distribution, a: Distribution, r: Distribution, s: Distribution, far: number}} Model */
-/** @typedef {{n: number, w: number, r: number, extra?: number[]}} Quorum  `extra`: what each way to a slow replica takes longer */
+/** @typedef {{n: number, w: number, r: number}} Quorum */
 /** @typedef {{writes: Float32Array, reads: Float32Array, fresh: Float32Array}} Outcomes  milliseconds, a trial each */
 
 export const BLOCK = 10_000;
@@ -49,7 +49,7 @@ export class Wars {
 
   /** Try one block of trials out, and write down what came of it from `at` on.
    * @param {Quorum} quorum @param {number} block @param {Outcomes} out @param {number} at */
-  run({n, w, r, extra}, block, out, at) {
+  run({n, w, r}, block, out, at) {
     const columns = (/** @type {'w'|'a'|'r'|'s'} */ leg) =>
       Array.from({length: n}, (_, i) => this.column(leg, i, block));
     const [W, A, R, S] = [columns('w'), columns('a'), columns('r'), columns('s')];
@@ -60,9 +60,8 @@ export class Wars {
     const reached = this.scratch.subarray(2 * n, 3 * n);
     for (let i = 0; i < BLOCK; i++) {
       for (let j = 0; j < n; j++) {
-        const slow = extra ? extra[j] : 0;
-        const away = slow + (writers && writers[i] !== j ? far : 0);
-        const apart = slow + (readers && readers[i] !== j ? far : 0);
+        const away = writers && writers[i] !== j ? far : 0;
+        const apart = readers && readers[i] !== j ? far : 0;
         const stored = W[j][i] + away;
         insert(acked, j, stored + A[j][i] + away);
         const place = insert(answered, j, R[j][i] + S[j][i] + 2 * apart);
