@@ -75,14 +75,8 @@ const THEME = EditorView.theme({
   },
   '.cm-panels': {backgroundColor: 'var(--paper)', color: 'var(--ink)'},
   '.cm-panels.cm-panels-bottom': {borderTop: '1px solid var(--hairline)'},
-  '.cm-button': {
-    backgroundImage: 'none',
-    backgroundColor: 'var(--surface)',
-    border: '1px solid var(--line)',
-    borderRadius: '7px',
-    color: 'var(--ink)',
-  },
-  '.cm-textfield': {
+  '.cm-button': {backgroundImage: 'none'},
+  '.cm-button, .cm-textfield': {
     backgroundColor: 'var(--surface)',
     border: '1px solid var(--line)',
     borderRadius: '7px',

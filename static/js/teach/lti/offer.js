@@ -3,6 +3,7 @@
 import {queryAll, byId} from '../../pages/page.js';
 import {knownLessons, load as loadLesson} from '../../learn/lesson/own.js';
 import {load as loadPlan, knownPlans} from '../plans/storage.js';
+import {h} from '../../core/dom.js';
 
 /** In both languages, or in one. @typedef {Record<string, string>} Title */
 
@@ -12,14 +13,10 @@ const PLAN = /\/plan#([\w-]+)/;
 /** @param {Title} title @param {Record<string, string>} what is chosen with it @param {string} lang */
 export function offerOwn(title, what, lang) {
   const {en = title.zh, zh = title.en} = title;
-  const words = Object.assign(document.createElement('span'), {textContent: lang === 'zh' ? zh : en});
-  Object.assign(words.dataset, {en, zh});
-  const button = Object.assign(document.createElement('button'), {className: 'button'});
+  const words = h('span', {'data-en': en, 'data-zh': zh}, [lang === 'zh' ? zh : en]);
+  const button = h('button', {class: 'button'}, [words, ' →']);
   Object.assign(button.dataset, what);
-  button.append(words, ' →');
-  const item = document.createElement('li');
-  item.append(button);
-  byId('own').prepend(item);
+  byId('own').prepend(h('li', {}, [button]));
   return button;
 }
 

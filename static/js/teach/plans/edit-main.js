@@ -109,6 +109,14 @@ class Editor {
     this.draw();
   }
 
+  /** A listener for a field that changes the plan. @param {(value: string) => unknown} take */
+  edits(take) {
+    return (/** @type {any} */ e) => {
+      take(e.target.value);
+      this.onChange();
+    };
+  }
+
   async save() {
     clearTimeout(this.timer);
     this.timer = 0;
@@ -185,12 +193,7 @@ class Editor {
     return html`<section class="card pl-mine">
         <div class="pl-title">${LANGS.map(
           lang =>
-            html`<label class="h-field">${t(`plan.title.${lang}`)}<input type="text" maxlength="100" .value=${live(title[lang] ?? '')} @input=${(
-              /** @type {any} */ e,
-            ) => {
-              title[lang] = e.target.value;
-              this.onChange();
-            }}></label>`,
+            html`<label class="h-field">${t(`plan.title.${lang}`)}<input type="text" maxlength="100" .value=${live(title[lang] ?? '')} @input=${this.edits(value => (title[lang] = value))}></label>`,
         )}</div>
         ${this.strip()}
         <div class="pl-tools"><button type="button" class="button primary" @click=${async () => (await this.save()) && this.runAndReport(() => openClassWithPlan(this.plan, this.key))}>${t('plans.teach')}</button>
@@ -210,12 +213,7 @@ class Editor {
       )}</ol>
       ${this.deck()}
       <div class="pl-add" role="group" aria-label=${t('plan.add')}><b>${t('plan.add')}</b>${KINDS.map(kind => html`<button type="button" class="button" ?disabled=${parts.length >= MAX_PARTS} @click=${() => this.add(kind)}>${t(`plan.kind.${kind}`)}</button>`)}</div>
-      <label class="h-field pl-home">${t('plan.home')}<input type="number" min="0" max="90" .value=${live(String(this.plan.home ?? 7))} @input=${(
-        /** @type {any} */ e,
-      ) => {
-        this.plan.home = Number(e.target.value);
-        this.onChange();
-      }}></label>`;
+      <label class="h-field pl-home">${t('plan.home')}<input type="number" min="0" max="90" .value=${live(String(this.plan.home ?? 7))} @input=${this.edits(value => (this.plan.home = Number(value)))}></label>`;
   }
 
   /** Where the images of a deck are picked, and what has come of them. */
@@ -264,12 +262,7 @@ class Editor {
     return html`<li class="card pl-part pl-${part.kind} ${this.dragging.slot === n ? 'drop-before' : ''}"><div class="pl-when">
         <div class="pl-place"><span class="pl-handle" draggable="true" title=${t('plan.drag')} @dragstart=${(/** @type {DragEvent} */ e) => this.dragging.start(e, n)}><svg viewBox="0 0 12 18" aria-hidden="true"><path d="M3 3h.01M9 3h.01M3 9h.01M9 9h.01M3 15h.01M9 15h.01"/></svg></span>
           <input type="number" min="1" max=${length} .value=${live(String(n + 1))} aria-label=${t('plan.position', {number: n + 1})} title=${t('plan.position', {number: n + 1})} @change=${moveTo}></div><span>${t('plan.begins', {minutes: begins})}</span>
-        <label><input type="number" min="1" max="240" .value=${live(String(part.minutes))} @input=${(
-          /** @type {any} */ e,
-        ) => {
-          part.minutes = Number(e.target.value);
-          this.onChange();
-        }} aria-label=${t('plan.minutes')}> ${t('plan.min')}</label></div>
+        <label><input type="number" min="1" max="240" .value=${live(String(part.minutes))} @input=${this.edits(value => (part.minutes = Number(value)))} aria-label=${t('plan.minutes')}> ${t('plan.min')}</label></div>
       <div class="pl-what"><h2>${t(`plan.kind.${part.kind}`)}</h2>${this.form.template(part)}${this.lacking === part ? html`<p class="pl-said">${t('plan.lacks', {what: this.lacks})}</p>` : nothing}${this.problemAt === part ? this.problemHere(part) : nothing}</div>
       <div class="pl-moves">${tool('↑', 'plan.up', n - 1, n === 0)}${tool('↓', 'plan.down', n + 1, n === length - 1)}${tool('✕', 'plan.remove', -1, length === 1)}</div></li>`;
   }
@@ -283,11 +276,11 @@ class Editor {
 
   remove() {
     const {t} = this.i18n;
-    if (!this.sure)
-      return html`<button type="button" class="quiet" @click=${() => {
-        this.sure = true;
-        this.draw();
-      }}>${t('plan.delete')}</button>`;
+    const ask = (/** @type {boolean} */ sure) => () => {
+      this.sure = sure;
+      this.draw();
+    };
+    if (!this.sure) return html`<button type="button" class="quiet" @click=${ask(true)}>${t('plan.delete')}</button>`;
     const away = () =>
       this.runAndReport(async () => {
         await forget(this.key);
@@ -295,10 +288,7 @@ class Editor {
         location.href = `${BASE}/plans`;
       });
     return html`<span role="alert">${t('plan.delete.sure')} <button type="button" class="button" @click=${away}>${t('class.yes')}</button>
-      <button type="button" class="quiet" @click=${() => {
-        this.sure = false;
-        this.draw();
-      }}>${t('class.cancel')}</button></span>`;
+      <button type="button" class="quiet" @click=${ask(false)}>${t('class.cancel')}</button></span>`;
   }
 }
 

@@ -45,6 +45,7 @@ function setField(part, key, value) {
  * @property {string} key of the plan
  * @property {Map<string, any[]>} previews each saved text of a slide, parsed
  * @property {() => void} onChange
+ * @property {(take: (value: string) => unknown) => (e: Event) => void} edits
  * @property {() => void} draw
  * @property {(work: () => Promise<any>, place?: any) => Promise<boolean>} runAndReport */
 
@@ -69,30 +70,25 @@ export class PartForm {
     return html`${this.words((part.text ??= {}), `plan.${part.kind}.text`)}${part.kind === 'explore' ? this.moment(part) : nothing}`;
   }
 
-  /** @param {string} key @param {{name: string, title: Record<string, string>}[]} offered @param {string} chosen @param {(value: string) => void} take */
+  /** @param {string} key @param {string[][]} offered names and their labels
+   * @param {string} chosen @param {(value: string) => void} take */
   choice(key, offered, chosen, take) {
-    const lang = this.i18n.lang();
-    const set = (/** @type {any} */ e) => {
-      take(e.target.value);
-      this.changed();
-    };
-    return html`<label class="h-field">${this.i18n.t(key)}<select @change=${set}>${offered.map(({name, title}) => html`<option value=${name} .selected=${live(name === chosen)}>${title[lang] ?? title.en}</option>`)}</select></label>`;
+    return html`<label class="h-field">${this.i18n.t(key)}<select @change=${this.editor.edits(take)}>${offered.map(([name, label]) => html`<option value=${name} .selected=${live(name === chosen)}>${label}</option>`)}</select></label>`;
   }
 
   /** @param {any} part */
   lesson(part) {
     const {steps: ids, begin} = this.lessons.find(({name}) => name === part.lesson) ?? {steps: []};
-    const steps = ids.map((/** @type {string} */ id, /** @type {number} */ i) => ({
-      name: id,
-      title: {en: `${i + 1} · ${begin?.en[i] ?? id}`, zh: `${i + 1} · ${begin?.zh[i] ?? id}`},
-    }));
-    const all = (/** @type {string} */ key) => ({name: '', title: {en: this.i18n.t(key), zh: this.i18n.t(key)}});
-    return html`${this.choice('plan.kind.lesson', this.lessons, part.lesson, value => {
+    const {t} = this.i18n;
+    const lang = this.i18n.lang();
+    const lessons = this.lessons.map(({name, title}) => [name, title[lang] ?? title.en]);
+    const steps = /** @type {string[]} */ (ids).map((id, i) => [id, `${i + 1} · ${begin?.[lang][i] ?? id}`]);
+    return html`${this.choice('plan.kind.lesson', lessons, part.lesson, value => {
       part.lesson = value;
       setField(part, 'from', '');
       setField(part, 'to', '');
-    })}<div class="pl-two">${this.choice('plan.from', [all('plan.from.first'), ...steps], part.from ?? '', value => setField(part, 'from', value))}
-      ${this.choice('plan.to', [all('plan.to.last'), ...steps], part.to ?? '', value => setField(part, 'to', value))}</div>`;
+    })}<div class="pl-two">${this.choice('plan.from', [['', t('plan.from.first')], ...steps], part.from ?? '', value => setField(part, 'from', value))}
+      ${this.choice('plan.to', [['', t('plan.to.last')], ...steps], part.to ?? '', value => setField(part, 'to', value))}</div>`;
   }
 
   /** A button that picks a file. What is wrong with the file is said at that part. @param {any} part @param {string} key
@@ -135,10 +131,7 @@ export class PartForm {
   run(part) {
     const {t} = this.i18n;
     if (part.toml === undefined && !part.scenario) return html`${this.moment(part)}${this.ownScenario(part)}`;
-    const setTime = (/** @type {any} */ e) => {
-      setField(part, 'at', e.target.value.trim());
-      this.changed();
-    };
+    const setTime = this.editor.edits(value => setField(part, 'at', value.trim()));
     return html`${this.scenario(part)}<label class="h-field">${t('plan.at')}<input type="text" maxlength="64" placeholder="0ms" .value=${live(part.at ?? '')} @input=${setTime}></label>`;
   }
 
@@ -152,17 +145,14 @@ export class PartForm {
     const {t} = this.i18n;
     return html`<div class="pl-two">${LANGS.map(
       lang => html`<label class="h-field">${t(key)} · ${t(`plan.lang.${lang}`)}<textarea rows=${rows} maxlength=${most} lang=${lang} .value=${live(texts[lang] ?? '')}
-      @input=${(/** @type {any} */ e) => {
-        setField(texts, lang, e.target.value);
-        this.changed();
-      }}></textarea></label>`,
+      @input=${this.editor.edits(value => setField(texts, lang, value))}></textarea></label>`,
     )}</div>`;
   }
 
   /** @param {any} part */
   question(part) {
     const {t} = this.i18n;
-    const kinds = ASKS.map(name => ({name, title: {en: t(`class.kind.${name}`), zh: t(`class.kind.${name}`)}}));
+    const kinds = ASKS.map(name => [name, t(`class.kind.${name}`)]);
     return html`${this.words(part.text, 'class.ask.text')}
       <div class="pl-two">${this.choice('plan.answers', kinds, part.ask, value => {
         part.ask = value;
@@ -202,29 +192,22 @@ export class PartForm {
   truth(part) {
     const {t} = this.i18n;
     const lang = this.i18n.lang();
-    const none = {name: '', title: {en: t('plan.truth.none'), zh: t('plan.truth.none')}};
+    const none = ['', t('plan.truth.none')];
     if (part.ask === 'choices') {
-      const said = part.choices.map((/** @type {any} */ c, /** @type {number} */ i) => ({
-        name: String(i),
-        title: {en: c[lang] || c.en || c.zh || String(i + 1), zh: c[lang] || c.zh || c.en || String(i + 1)},
-      }));
+      const said = /** @type {any[]} */ (part.choices).map((c, i) => [`${i}`, c[lang] || c.en || c.zh || `${i + 1}`]);
       return this.choice('plan.truth', [none, ...said], part.truth ?? '', value => setField(part, 'truth', value));
     }
     return html`<label class="h-field">${t('plan.truth')}<input type="text" maxlength="64" placeholder=${t('plan.truth.none')} .value=${live(part.truth ?? '')}
-      @input=${(/** @type {any} */ e) => {
-        setField(part, 'truth', e.target.value.trim());
-        this.changed();
-      }}></label>`;
+      @input=${this.editor.edits(value => setField(part, 'truth', value.trim()))}></label>`;
   }
 
   /** A link to a moment of any room; its picture stands on the stage. @param {any} part */
   moment(part) {
     const {t} = this.i18n;
-    const set = (/** @type {any} */ e) => {
-      const text = e.target.value.trim();
+    const set = this.editor.edits(value => {
+      const text = value.trim();
       setField(part, 'moment', packedIn(text.slice(text.indexOf('#'))) ?? text);
-      this.changed();
-    };
+    });
     const link = part.moment ? `${location.origin}${BASE}/open#j=${part.moment}` : '';
     return html`<label class="h-field">${t('plan.moment')}<input type="text" placeholder=${t(part.kind === 'question' && part.ask !== 'node' ? 'plan.moment.no-picture' : 'plan.moment.none')} .value=${live(link)} @change=${set}></label>
       ${link ? html`<a class="quiet" href=${link} target="_blank" rel="noopener">${t('plan.moment.look')}</a>` : nothing}`;
