@@ -84,7 +84,7 @@ def examination(request: Request, shelf: AShelf) -> Response:
 def homework(request: Request, shelf: AShelf) -> Response:
     """Show the homework: how to set up a real ZooKeeper ensemble, and what is built on it."""
     lessons = [lesson_summary(shelf.lesson(name)) for name in PRACTICE if name in shelf.folders()]
-    modules = modules_of("learn/homework-main.js")
+    modules = modules_of("site/plain-main.js")
     return render(request, "homework.html", later=("pages", "homework"), modules=modules, lessons=lessons)
 
 

@@ -76,7 +76,6 @@ export default base => ({
 const LOOKS = {
   Promise: {reply: true, ok: true},
   Accepted: {reply: true, ok: true},
-  Nack: {reply: true, ok: false},
   Heartbeat: {small: true},
   Fetch: {tag: '?'},
 };

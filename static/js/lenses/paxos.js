@@ -73,7 +73,6 @@ const REFERENCES = {highest: 'era', higher: 'era', promised: 'era', wanted: 'val
 const LOOKS = {
   Promise: {reply: true, ok: true},
   Accepted: {reply: true, ok: true},
-  Nack: {reply: true, ok: false},
   Inquire: {tag: '?'},
 };
 /** @type {Record<string, number>} */

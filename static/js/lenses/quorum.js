@@ -154,8 +154,6 @@ const TAGS = {
   HandoffAck: '✓',
   Digest: 'D',
   Difference: 'Δ',
-  QuorumRequest: '',
-  QuorumReply: '',
 };
 /** @type {Record<string, number>} */
 const WEIGHTS = {

@@ -3,6 +3,7 @@
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {speakScenes} from '../../figure/player/scenes.js';
 import {whenNear} from '../../core/sight.js';
+import {h} from '../../core/dom.js';
 import {Walk} from './walk.js';
 
 export class Maps {
@@ -26,9 +27,7 @@ export class Maps {
     this.problem = '';
     this.draw();
     const place = /** @type {HTMLElement} */ (this.root.querySelector('.m-walk'));
-    place.replaceChildren(
-      ...['m-map', 'm-stage'].map(name => Object.assign(document.createElement('div'), {className: name})),
-    );
+    place.replaceChildren(h('div', {class: 'm-map'}), h('div', {class: 'm-stage'}));
     try {
       await this.i18n.more('map');
       if (this.chosen !== service) return;

@@ -43,6 +43,11 @@ export class Application {
     });
   }
 
+  /** The same with the options of `fetch`. @param {string} path @param {RequestInit} init */
+  ask(path, {method = 'GET', body, headers}) {
+    return this.request(method, path, body, Object.fromEntries(new Headers(headers)));
+  }
+
   /** Opens a room's socket. @param {string} room @param {string} token of whoever drives, which the page need not know */
   open(room, token) {
     const line = new Line(this, ++this.last, token);

@@ -20,12 +20,7 @@ class Device {
   /** What `fetch` does. @param {string} url @param {RequestInit} [init] */
   ask(url, init = {}) {
     const {pathname, search} = new URL(url, location.href);
-    return application.request(
-      init.method ?? 'GET',
-      pathname.slice(BASE.length) + search,
-      init.body,
-      Object.fromEntries(new Headers(init.headers)),
-    );
+    return application.ask(pathname.slice(BASE.length) + search, init);
   }
 
   /** What `new WebSocket` does. @param {string} url */

@@ -65,12 +65,7 @@ export async function ask(url, init = {}) {
   if (!shown.made && path.endsWith('/marks')) return Response.json([]);
   if (!shown.application || !(shown.made ?? (await shown.coming)))
     return Response.json({message: shown.recorded}, {status: 503});
-  return shown.application.request(
-    init.method ?? 'GET',
-    path + search,
-    init.body,
-    Object.fromEntries(new Headers(init.headers)),
-  );
+  return shown.application.ask(path + search, init);
 }
 
 /** What `new WebSocket` does. */

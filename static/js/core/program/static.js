@@ -32,14 +32,13 @@ export async function ask(url, init = {}) {
   if (!path.startsWith('/api/') || !(PROGRAM || OWN.test(path))) return fetch(url, init);
   if (method === 'GET' && WRITTEN.test(path)) return fetch(`${BASE}${path}${search.replace('?', '@')}.json`, init);
   const room = ROOM.exec(path)?.[1];
-  const headers = Object.fromEntries(new Headers(init.headers));
   const isPlayed = room === begun?.room;
   if (path.endsWith('/marks') && (isPlayed || room?.startsWith('lesson.'))) return Response.json([]); // the page marks what it sees itself
   if (begun?.room && path.endsWith('/verdict'))
     return Response.json({reached: false, seq: 0, time: 0, given: 0, problem: ''}); // nobody has done anything
-  if (!room || !isPlayed) return application.request(method, path + search, init.body, headers);
+  if (!room || !isPlayed) return application.ask(path + search, init);
   const {id} = await /** @type {BegunLine} */ (begun).take();
-  return application.request(method, path.replace(room, id) + search, init.body, headers);
+  return application.ask(path.replace(room, id) + search, init);
 }
 
 /** What `new WebSocket` does. @param {string} url */

@@ -15,7 +15,7 @@ export function showScenes(players, playhead) {
   playhead.changed = what => players.forEach(player => player.ctx?.playhead.changed(what));
 }
 
-/** In the page's language. @param {Player[]} players */
+/** In the page's language. @param {Pick<Player, 'speak'|'ctx'>[]} players */
 export function speakScenes(players) {
   for (const player of players) {
     player.speak();

@@ -38,7 +38,7 @@ export class Hand {
     this.asking = true;
     this.asked = 0;
     this.next = SETTLING;
-    /** @type {import('../../types.js').Ctx|null} */ this.ctx = null;
+    /** @type {import('../../types.js').Ctx|undefined} */ this.ctx = undefined;
     /** @type {any} */ this.stages = null;
     this.url = '';
     this.counted = (/** @type {any} */ _shown) => /** @type {any} */ ('');

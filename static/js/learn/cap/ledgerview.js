@@ -101,12 +101,9 @@ class Told {
     const held = copies(this.view, AVAILABLE, KEY);
     const now = copyDifferences(held);
     const {cut, broken, healed} = this.network;
-    const recent = this.ledger.operations.filter(o => o.service === AVAILABLE && o.asked >= Math.max(0, cut));
-    const counts = count(
-      recent,
-      this.time,
-      this.ledger.operations.filter(o => o.service === AVAILABLE),
-    );
+    const own = this.ledger.operations.filter(o => o.service === AVAILABLE);
+    const recent = own.filter(o => o.asked >= Math.max(0, cut));
+    const counts = count(recent, this.time, own);
     const ended = counts.asked - counts.waits;
     const notes = this.ledger.notes.filter(n => n.time <= this.time && n.time >= Math.max(0, healed));
     const happened = (/** @type {string} */ what) => notes.filter(n => n.what === what).length;

@@ -5,6 +5,7 @@ import {Hand} from './hand.js';
 import {makeLedgerView} from './ledgerview.js';
 import {Player} from '../../figure/player/player.js';
 import {byId, mountPage} from '../../pages/page.js';
+import {speakScenes} from '../../figure/player/scenes.js';
 
 mountPage(({i18n, playhead}) => {
   const root = byId('played');
@@ -13,10 +14,5 @@ mountPage(({i18n, playhead}) => {
   shown.load().catch(() => {}); // the words stand without it
   watch(/** @type {Element} */ (root.querySelector('.f-frame')), {threshold: 0.3}, seen => shown.see(seen));
   playhead.changed = what => [shown, own].forEach(drawn => drawn.ctx?.playhead.changed(what));
-  return () => {
-    for (const drawn of [shown, own]) {
-      drawn.speak();
-      drawn.ctx?.playhead.changed({all: true, lang: true});
-    }
-  };
+  return () => speakScenes([shown, own]);
 });

@@ -34,6 +34,7 @@ import {
   syntaxHighlighting,
   tags,
 } from '../../../vendor/codemirror/codemirror.js';
+import {h} from '../../core/dom.js';
 import {complete} from './completing.js';
 
 /** @typedef {{line: number, words: string, said: string}} Note `words` are ours, `said` Python's */
@@ -143,11 +144,8 @@ class Remark extends WidgetType {
   }
 
   toDOM() {
-    const root = document.createElement('div');
-    root.className = 'cm-note';
-    root.append(this.note.words);
-    if (this.note.said) root.appendChild(document.createElement('code')).textContent = this.note.said;
-    return root;
+    const {words, said} = this.note;
+    return h('div', {class: 'cm-note'}, said ? [words, h('code', {}, [said])] : [words]);
   }
 }
 

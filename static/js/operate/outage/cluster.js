@@ -12,6 +12,7 @@ const TIMES = [1, 1.5, 2, 3, 5, 7.5]
   .flatMap(of => [0.1, 1, 10, 100, 1000, 10_000].map(size => Number((of * size).toPrecision(3))))
   .sort((a, b) => a - b);
 const SERVERS = [3, 4, 5, 7, 9];
+const SYNC_LIMITS = [1, 2, 3, 4, 5, 7, 10, 15, 20];
 /** Round trips differ by a fifth, up and down. */
 const JITTER = 0.2;
 
@@ -33,9 +34,15 @@ const delayText = (low, high = low) => (low === high ? `${round(low)}ms` : `${ro
 /** To the microsecond. @param {number} ms */
 const round = ms => Number(ms.toFixed(3));
 
+/** @param {number} value @param {number[]} usual steps of a slider */
+const including = (value, usual) => [...new Set([...usual, value])].sort((a, b) => a - b);
+
 /** The steps of a slider between two ends, with the value where it stands. @param {number} least @param {number} most @param {number} value */
 const steps = (least, most, value) =>
-  [...new Set([...TIMES.filter(t => t >= least && t <= most), round(value)])].sort((a, b) => a - b);
+  including(
+    round(value),
+    TIMES.filter(t => t >= least && t <= most),
+  );
 
 /** What can be moved: where round trips come from a table, or some servers have no vote, these stay. @param {Cluster} cluster @returns {Field[]} */
 export function fieldsOf(cluster) {
@@ -49,15 +56,11 @@ export function fieldsOf(cluster) {
     steps: steps(least, most, value),
     time: true,
   });
+  /** @param {Name} name @param {number} value @param {number[]} usual @returns {Field} */
+  const count = (name, value, usual) => ({name, value, steps: including(value, usual), time: false});
   /** @type {Field[]} */
   const fields = [];
-  if (!drawn && !options.observers && !options.learners)
-    fields.push({
-      name: 'servers',
-      value: cluster.nodes.length,
-      steps: [...new Set([...SERVERS, cluster.nodes.length])].sort((a, b) => a - b),
-      time: false,
-    });
+  if (!drawn && !options.observers && !options.learners) fields.push(count('servers', cluster.nodes.length, SERVERS));
   if (!drawn) {
     const [low, high] = millis(cluster.network.delay);
     fields.push(time('trip', low + high, 0.1, 1000));
@@ -70,16 +73,10 @@ export function fieldsOf(cluster) {
       time('heartbeat', millis(options.heartbeat)[1], 1, 10_000),
     );
   } else {
-    fields.push(time('tick', millis(options.tick)[1], 50, 10_000), {
-      name: 'limit',
-      value: options.syncLimit,
-      steps: [...new Set([1, 2, 3, 4, 5, 7, 10, 15, 20, options.syncLimit])].sort((a, b) => a - b),
-      time: false,
-    });
+    fields.push(time('tick', millis(options.tick)[1], 50, 10_000), count('limit', options.syncLimit, SYNC_LIMITS));
   }
-  return [...fields, time('disk', cluster.disk ? millis(cluster.disk.latency)[1] : 0, 0.5, 5000)].map(field =>
-    field.name === 'disk' ? {...field, steps: [...new Set([0, ...field.steps])].sort((a, b) => a - b)} : field,
-  );
+  const disk = time('disk', cluster.disk ? millis(cluster.disk.latency)[1] : 0, 0.5, 5000);
+  return [...fields, {...disk, steps: including(0, disk.steps)}];
 }
 
 /** @param {Cluster} cluster @param {Name} name @param {number} value @returns {Cluster} */

@@ -25,6 +25,9 @@ const TOKEN = new RegExp(
   'g',
 );
 
+/** The groups of TOKEN that are colours themselves. @type {Colour[]} */
+const NAMED = ['com', 'str', 'dec', 'num'];
+
 /** @param {string} word @param {string} before the word in front of it @returns {Colour} */
 function wordKind(word, before) {
   if (before === 'def' || before === 'class') return 'def';
@@ -43,19 +46,11 @@ export function tokenize(source) {
   let before = '';
   for (const match of source.matchAll(TOKEN)) {
     const groups = match.groups ?? {};
-    const kind = groups.word ? wordKind(groups.word, before) : kindOf(groups);
+    const kind = groups.word ? wordKind(groups.word, before) : (NAMED.find(name => groups[name]) ?? '');
     if (match[0].trim()) before = groups.word ?? '';
     append(lines, match[0], kind);
   }
   return lines;
-}
-
-/** @param {Record<string, string|undefined>} groups @returns {Colour} */
-function kindOf(groups) {
-  if (groups.com) return 'com';
-  if (groups.str) return 'str';
-  if (groups.dec) return 'dec';
-  return groups.num ? 'num' : '';
 }
 
 /** @param {Piece[][]} lines @param {string} text @param {Colour} kind */

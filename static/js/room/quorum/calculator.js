@@ -4,6 +4,7 @@ import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {queryAll, byId} from '../../pages/page.js';
 import {freshChart, latencyChart, valueAt} from './charts.js';
 import {Unreadable} from '../../core/unreadable.js';
+import {Emitter} from '../../core/emitter.js';
 import {available, mayFail, minutesAYear, probabilityOfMissing, overlap} from './formulas.js';
 import {outage, percent, time} from './numbers.js';
 import {pigeonhole, sets} from './pigeonhole.js';
@@ -19,9 +20,10 @@ export const TRIALS = 100_000;
 /** Where the slider of p can stand. */
 const RISKS = [0, 0.0001, 0.001, 0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.15, 0.2, 0.3, 0.4, 0.5];
 
-export class Calculator {
+export class Calculator extends Emitter {
   /** @param {import('../../core/i18n.js').I18n} i18n */
   constructor(i18n) {
+    super();
     this.i18n = i18n;
     const {settings, wrong} = fromLink(new URLSearchParams(location.search));
     this.settings = settings;
@@ -37,8 +39,6 @@ export class Calculator {
     this.summary = null;
     /** @type {Measured[]} */
     this.measured = [];
-    /** @type {Set<() => void>} */
-    this.listeners = new Set();
     this.t = (/** @type {string} */ key, params = {}) => i18n.t(key, params);
   }
 
@@ -86,7 +86,7 @@ export class Calculator {
     this.draw(by);
     if (Object.keys(what).some(name => name !== 't')) this.count();
     this.keep();
-    for (const heard of this.listeners) heard();
+    this.notify();
   }
 
   /** The address says what is set: browsers allow this only so often. */

@@ -83,7 +83,7 @@ export class Live {
     /** Whether the store's messages take as long as in the calculator, in a room that has other delays. */
     this.fitted = false;
     /** The replicas that answer. @type {string[]|null} */ this.there = null;
-    calculator.listeners.add(() => this.settingsMoved());
+    calculator.subscribe(() => this.settingsMoved());
   }
 
   async start() {

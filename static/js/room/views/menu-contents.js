@@ -36,12 +36,7 @@ export function nodeMenu(ctx, id) {
     ...orderEntries(ctx, id),
     ...(clients(ctx).length ? [] : entriesFor(id, 'client.join')),
     ...clockEntries(id),
-    ...[...(ctx.lens.described.lies ?? []), 'off'].map(lie => ({
-      id: `node.lie.${lie}`,
-      target: id,
-      label: `stage.lie.${lie}`,
-      row: 'stage.lie.row',
-    })),
+    ...rowOf(id, 'lie', [...(ctx.lens.described.lies ?? []), 'off']),
   ];
   return {title: [id, role].filter(Boolean).join(' · '), entries, more};
 }
@@ -85,16 +80,20 @@ export function onlyAllowed({connection: {allowed = []}, actions}, content) {
   };
 }
 
-/** How fast its clock runs, and where it is set. @param {string} id @returns {Entry[]} */
-const clockEntries = id =>
-  [...['slow', 'true', 'fast'].map(rate => [rate, 'row']), ...['back', 'forward'].map(way => [way, 'set'])].map(
-    ([name, row]) => ({
-      id: `node.clock.${name}`,
-      target: id,
-      label: `stage.clock.${name}`,
-      row: `stage.clock.${row}`,
-    }),
-  );
+/** How fast its clock runs, and where it is set. @param {string} id */
+const clockEntries = id => [
+  ...rowOf(id, 'clock', ['slow', 'true', 'fast']),
+  ...rowOf(id, 'clock', ['back', 'forward'], 'set'),
+];
+
+/** The actions `node.KIND.NAME` in one row. @param {string} target @param {string} kind @param {string[]} names @returns {Entry[]} */
+const rowOf = (target, kind, names, row = 'row') =>
+  names.map(name => ({
+    id: `node.${kind}.${name}`,
+    target,
+    label: `stage.${kind}.${name}`,
+    row: `stage.${kind}.${row}`,
+  }));
 
 /** A line for each timer that runs, and for those that its ring would show. @param {Ctx} ctx @param {string} id @returns {Entry[]} */
 function timerEntries(ctx, id) {

@@ -1,6 +1,6 @@
 /** The menus of what is on the stage, and the forms that open over it: fetched when somebody comes near. */
 
-import {BranchesDialog} from '../panels/branches.js';
+import {BranchesDialog} from './branches.js';
 import {Menu} from './menu.js';
 import {clientMenu, linkMenu, messageMenu, nodeMenu, onlyAllowed, orderMenu} from './menu-contents.js';
 import {PartitionDialog} from './partition.js';

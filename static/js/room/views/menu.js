@@ -3,7 +3,7 @@
  * *More* has the rest. An action that would change nothing is greyed and says why. Arrow keys move, Escape closes.
  */
 
-import {h} from '../../core/dom.js';
+import {button, h} from '../../core/dom.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
 
@@ -62,15 +62,14 @@ export class Menu {
     const show = () => {
       const items = more.map(entry => this.item(entry));
       this.items.push(...items);
-      button.replaceWith(...this.lines(items));
+      el.replaceWith(...this.lines(items));
       this.draw();
       this.place(spot);
       items[0].el.focus({preventScroll: true});
     };
-    const button = h('button', {type: 'button', role: 'menuitem', tabindex: -1, class: 'menu-more', onclick: show}, [
-      h('span', {}, [this.ctx.i18n.t('stage.menu.more')]),
-    ]);
-    return button;
+    const words = h('span', {}, [this.ctx.i18n.t('stage.menu.more')]);
+    const el = button('menu-more', show, [words], {role: 'menuitem', tabindex: -1});
+    return el;
   }
 
   /** One line an entry; those of a row together, under the row's name. @param {Menu['items']} items */

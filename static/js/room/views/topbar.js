@@ -117,20 +117,20 @@ export class TopBar {
     if (key === this.tabs) return;
     this.tabs = key;
     const several = lenses.names.length > 1;
-    const tab = (/** @type {string} */ name) =>
-      h(
-        'button',
+    const tab = (/** @type {string} */ name) => {
+      const isShown = showing.names.includes(name);
+      return button(
+        `quiet lens-tab${isShown ? ' on' : ''}`,
+        () => showing.choose(name),
+        [shortServiceName(ctx, name)],
         {
-          type: 'button',
-          class: `quiet lens-tab${showing.names.includes(name) ? ' on' : ''}`,
-          'aria-pressed': String(showing.names.includes(name)),
+          'aria-pressed': String(isShown),
           'aria-current': name === lens.service ? 'true' : null,
           title: serviceName(ctx, name),
           onpointerenter: () => showing.fetch([name]),
-          onclick: () => showing.choose(name),
         },
-        [shortServiceName(ctx, name)],
       );
+    };
     hide(this.pair, !several);
     this.pair.setAttribute('aria-pressed', String(showing.pair));
     text(this.pair.lastChild, i18n.t(showing.pair ? 'actions.pair.off' : 'actions.pair'));

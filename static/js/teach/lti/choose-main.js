@@ -6,10 +6,6 @@ import {mountOffer} from './offer.js';
 import {attempt, byId, mountPage} from '../../pages/page.js';
 
 const form = /** @type {HTMLFormElement} */ (byId('choose'));
-/** @type {any} */ let i18n;
-
-/** @param {() => Promise<any>} work */
-const attemptHere = work => attempt(work, i18n);
 
 /** @param {DOMStringMap} chosen nothing: the platform is told so */
 async function answer({lesson, name, key, homework}) {
@@ -21,12 +17,11 @@ async function answer({lesson, name, key, homework}) {
   back.submit();
 }
 
-mountPage(ctx => {
-  ({i18n} = ctx);
-  mountOffer(i18n, attemptHere);
-  attemptHere(() => mountFields(byId('fields'), i18n, {onlySkills: true}));
+mountPage(({i18n}) => {
+  mountOffer(i18n);
+  attempt(() => mountFields(byId('fields'), i18n, {onlySkills: true}), i18n);
   form.addEventListener('submit', e => {
     e.preventDefault();
-    attemptHere(() => answer(/** @type {HTMLElement} */ (e.submitter).dataset));
+    attempt(() => answer(/** @type {HTMLElement} */ (e.submitter).dataset), i18n);
   });
 });

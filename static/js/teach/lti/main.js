@@ -11,9 +11,6 @@ const form = /** @type {HTMLFormElement} */ (byId('choose'));
 /** @type {any} */ let i18n;
 let ticket = '';
 
-/** @param {() => Promise<any>} work */
-const attemptHere = work => attempt(work, i18n);
-
 async function enter() {
   const arrived = await postJson('/api/lti/enter', JSON.parse(form.dataset.said ?? '{}')).catch(error => {
     byId('waiting').hidden = true; // there is nothing to wait for
@@ -33,7 +30,7 @@ async function offerHomework(chosen) {
   fields.addEventListener('submit', e => {
     e.preventDefault();
     const body = {ticket, homework: readNewHomework(fields), names: new FormData(fields).has('names')};
-    attemptHere(async () => location.replace((await postJson('/api/lti/open', body)).url));
+    attempt(async () => location.replace((await postJson('/api/lti/open', body)).url), i18n);
   });
 }
 
@@ -42,7 +39,7 @@ function offer({custom, own, last}) {
   byId('waiting').hidden = true;
   form.hidden = false;
   Object.assign(byId('last'), {href: last, hidden: !last});
-  mountOffer(i18n, attemptHere);
+  mountOffer(i18n);
   const named = own
     ? offerOwn(own.title, {plan: JSON.stringify(own)}, i18n.lang())
     : queryAll('[data-lesson], [data-name]').find(
@@ -84,7 +81,7 @@ mountPage(ctx => {
   ({i18n} = ctx);
   form.addEventListener('submit', e => {
     e.preventDefault();
-    attemptHere(() => openClass(e));
+    attempt(() => openClass(e), i18n);
   });
-  attemptHere(enter);
+  attempt(enter, i18n);
 });

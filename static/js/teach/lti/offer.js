@@ -1,6 +1,6 @@
 /** What a class can be about (templates/_lti.html): found by its title, or by the link of one's own plan or lesson. */
 
-import {queryAll, byId} from '../../pages/page.js';
+import {attempt, byId, queryAll} from '../../pages/page.js';
 import {knownLessons, load as loadLesson} from '../../learn/lesson/own.js';
 import {load as loadPlan, knownPlans} from '../plans/storage.js';
 import {h} from '../../core/dom.js';
@@ -55,11 +55,12 @@ function show(text) {
   byId('nothing').hidden = lists.some(list => !list.hidden);
 }
 
-/** @param {import('../../types.js').Ctx['i18n']} i18n @param {(work: () => Promise<any>) => Promise<any>} trying says what is refused */
-export function mountOffer(i18n, trying) {
+/** @param {import('../../types.js').Ctx['i18n']} i18n */
+export function mountOffer(i18n) {
   const find = /** @type {HTMLInputElement} */ (byId('find'));
+  const showFound = async () => show(await offerLinkedLesson(find.value, i18n.lang()));
   offerKnown(i18n.lang());
   show('');
-  find.addEventListener('input', () => trying(async () => show(await offerLinkedLesson(find.value, i18n.lang()))));
+  find.addEventListener('input', () => attempt(showFound, i18n));
   find.addEventListener('keydown', e => e.key === 'Enter' && e.preventDefault()); // which would choose the first
 }

@@ -11,22 +11,19 @@ import {mountShares} from '../../pages/share/buttons.js';
 
 /** @type {any} */ let i18n;
 
-/** @param {() => Promise<any>} work */
-const attemptHere = work => attempt(work, i18n);
-
 /** A copy under a link of its own, to be changed. @param {any} plan */
 const copyPlan = plan =>
-  attemptHere(async () => {
+  attempt(async () => {
     location.href = addressOf(await storePlan(plan));
-  });
+  }, i18n);
 
 /** @param {File|undefined} file */
 const openFile = file =>
   file &&
-  attemptHere(async () => {
+  attempt(async () => {
     if (/^image\/|^application\/pdf$/.test(file.type)) throw new Unreadable('plan-is-slide', {path: file.name});
     location.href = addressOf(await storePlanFile(await readTextFile(file)));
-  });
+  }, i18n);
 
 const fresh = () => ({
   version: 1,
@@ -44,7 +41,7 @@ function listen() {
   for (const button of queryAll('[data-do]')) {
     const plan = JSON.parse(/** @type {HTMLElement} */ (button.closest('[data-plan]')).dataset.plan ?? '');
     button.addEventListener('click', () =>
-      button.dataset.do === 'teach' ? attemptHere(() => openClassWithPlan(plan)) : copyPlan(plan),
+      button.dataset.do === 'teach' ? attempt(() => openClassWithPlan(plan), i18n) : copyPlan(plan),
     );
   }
   for (const el of queryAll('main [disabled]')) el.removeAttribute('disabled'); // from now on they answer

@@ -2,7 +2,7 @@
 
 import {focusDialog, openDialog} from '../../core/dialog.js';
 import {button, h} from '../../core/dom.js';
-import {Sheet} from '../views/sheet.js';
+import {Sheet} from './sheet.js';
 
 /** @import {Branch, Ctx} from '../../types.js' */
 
