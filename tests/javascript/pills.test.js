@@ -123,6 +123,16 @@ test('pills go on from where they have rested, towards their receivers', () => {
   assert.ok([...going.values()].some(({a, b}) => Math.hypot(a.x - b.x, a.y - b.y) > 40));
 });
 
+test('no pill stands beyond a wall that its message does not pass', () => {
+  const box = ring(5);
+  const one = say(box, 1, 'n2', 'n3', 'store x=2');
+  const x = Math.min(one.l.x1, one.l.x2) - 10;
+  const wall = [0, box.h].map(y => ({x, y}));
+  const written = [{x: x + 70, y: (one.l.y1 + one.l.y2) / 2, w: 140, h: 130, r: 0}];
+  const sideOf = walls => Math.sign(planPills([one], box, new Map(), {...REST, written, walls}).get(1).a.x - x);
+  assert.deepEqual([sideOf([]), sideOf([wall])], [-1, 1]);
+});
+
 test('where the words have no room, their first clause is said', () => {
   const nodes = {n1: {x: 150, y: 120}, n2: {x: 150, y: 300}};
   const box = {...ring(2), column: true, r: 20, nodes, clients: {}, gutter: {left: 4, right: 120}};

@@ -150,7 +150,7 @@ export class Messages {
     if (!isSame || (rest && rest !== this.plan.rest)) {
       const now = wordy.map(({m, l, words, glyph: {reply, color}, at, stop, x, y, left, dead}) => ({
         ...{m, l, words, reply, color, at, stop, dead},
-        ...{dot: {x, y}, fades: left < 0.6},
+        ...{dot: m.held && at < stop ? along(l, stop) : {x, y}, fades: left < 0.6},
       }));
       const around = now.length
         ? {written: written(), walls: box.column ? [] : wallsOf(box, this.walls.groups), rests: !playing}

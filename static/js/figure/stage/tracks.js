@@ -55,13 +55,14 @@ export function sizesOf(words, type) {
     .map(lines => ({lines, type, w: widest(lines) + type, h: (0.5 + 1.15 * lines.length) * type}));
 }
 
-/** Whether a pill is on the stage, on its sender's side of every wall, and clear of what stands still.
+/** Whether a pill is on the stage, beyond no wall that its message does not pass, and clear of what stands still.
  * @param {Room} room @param {Said} one @param {Point} centre @param {Size} size */
 export function hasRoom({box, taken, walls}, {l, m, stop}, centre, {w, h}) {
   const {x, y} = centre;
   const [left, right] = box.gutter ? [box.gutter.left, box.gutter.right - box.type / 2] : [2, box.w - 2];
   if (x - w / 2 < left || x + w / 2 > right || y - h / 2 < box.top || y + h / 2 > box.h) return false;
-  if (stop < 1 && !m.held && walls.some(([a, b]) => crosses(a, b, along(l, 0), centre))) return false;
+  const isBeyond = (/** @type {Point} */ point) => walls.some(([a, b]) => crosses(a, b, along(l, 0), point));
+  if (isBeyond(centre) && ((stop < 1 && !m.held) || !isBeyond(along(l, 1)))) return false;
   return taken.every(it => {
     const dx = Math.max(0, Math.abs(x - it.x) - (w + it.w) / 2),
       dy = Math.max(0, Math.abs(y - it.y) - (h + it.h) / 2);
