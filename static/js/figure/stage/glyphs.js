@@ -108,10 +108,17 @@ export function route(look, pill) {
   ];
 }
 
-/** Which way a dot goes, for a picture that stands still. @param {Figure} figure @returns {Shape[]} */
-export const heading = ({x, y, r, l, glyph}) => [
-  path(arrowhead(x + l.ux * (r + 6), y + l.uy * (r + 6), l, 4.5), lineColour(glyph), 1.6, glyph.small ? 0.4 : 1),
-];
+/** Which way a dot goes, for a picture that stands still; one of few says to whom. @param {Figure} figure @returns {Shape[]} */
+export function heading({x, y, r, l, glyph, aims}) {
+  const colour = lineColour(glyph);
+  const [tipX, tipY] = [x + l.ux * (r + 6), y + l.uy * (r + 6)];
+  if (!aims) return [path(arrowhead(tipX, tipY, l, 4.5), colour, 1.6, glyph.small ? 0.4 : 1)];
+  const end = l.rims?.[1] ?? l.x2;
+  return [
+    path([x + l.ux * r, y + l.uy * r, l.x2, l.y2, end, l.y2], colour, 1.8, 0.6),
+    path(arrowhead(end, l.y2, l.rims ? {ux: 1, uy: 0} : l, r), colour, 2),
+  ];
+}
 
 /** Around one that is held (dotted: plainly something to click) or chosen. @param {Figure} figure @param {boolean} chosen @returns {Shape[]} */
 export function outline({x, y, r, pill, centre}, chosen) {

@@ -13,7 +13,7 @@ import {Flights} from './flights.js';
 import {cross, heading, lineColour, outline, route, spoken} from './glyphs.js';
 import {line} from './layout.js';
 import {flyingMessages} from './model.js';
-import {planPills} from './pills.js';
+import {MOST_READ, planPills} from './pills.js';
 import {Sheet} from './sheet.js';
 import {Stamps} from './stamps.js';
 import {along, lengthOf, placeAt} from './tracks.js';
@@ -25,9 +25,10 @@ import {isSeparated, stopAt, wallsOf} from './wall.js';
 /** @typedef {{line: string, pale: boolean, l: Line, end: Figure|null, count: number}} Trail
  *   what goes the same way in one colour has one trail, as long as the farthest of them has come */
 /** @typedef {{m: Message, id: number, l: Line, glyph: MessageLook, image: ImageBitmap, trail: Trail, r: number,
- *   at: number, waiting: boolean, stands: boolean, x: number, y: number, words: string, stop: number, head: number, pill?: Pill,
+ *   at: number, waiting: boolean, stands: boolean, x: number, y: number, words: string, stop: number, head: number, aims?: boolean, pill?: Pill,
  *   centre: {x: number, y: number}, left: number, dead: boolean}} Figure stands: at a partition's wall; stop: the share of its line
- *   at which it ends; head: the share at which its dot sets out, apart from others; centre: its pill's; dead: it was lost here, and fades until nothing is `left` */
+ *   at which it ends; head: the share at which its dot sets out, apart from others; aims: its dot's
+ *   way is drawn to the end; centre: its pill's; dead: it was lost here, and fades until nothing is `left` */
 /** @typedef {import('./pills.js').Pill} Pill */
 
 /** So many are drawn on whole pixels: at half the cost, and no eye follows a single one. */
@@ -59,9 +60,10 @@ function boundsOf(figures) {
     right = Math.max(right, x + r);
     bottom = Math.max(bottom, y + r);
   };
-  for (const {x, y, r, l, pill, centre} of figures) {
+  for (const {x, y, r, l, pill, aims, centre} of figures) {
     hold(x, y, r + AROUND);
     hold(l.x1, l.y1, 1);
+    if (aims) hold(l.rims?.[1] ?? l.x2, l.y2, r + AROUND);
     if (!pill) continue;
     for (const side of [-1, 1]) hold(centre.x + (side * pill.w) / 2, centre.y + (side * pill.h) / 2, pill.type);
     for (const end of [pill.a, pill.b, pill.tie ?? centre]) hold(end.x, end.y, AROUND);
@@ -158,6 +160,7 @@ export class Messages {
       this.plan = {said: now, pills: planPills(now, box, pills, around), rest};
     }
     for (const figure of wordy) {
+      figure.aims = !playing && wordy.length <= MOST_READ && (figure.stop === 1 || figure.m.held) && figure.at < 0.85;
       figure.pill = this.plan.pills.get(figure.id);
       if (figure.pill) figure.centre = placeAt(figure.pill, figure.at);
     }

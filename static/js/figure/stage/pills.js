@@ -33,7 +33,7 @@ const MOST_MOVING = 6;
 /** In motion, a pill stands apart from its line only while there are fewer than these. */
 const MOST_APART = 2;
 /** More messages than these are a crowd, which gets as few pills as in motion, by colour. */
-const CROWD = 12;
+export const MOST_READ = 12;
 /** More messages than these that say the same always share a pill. */
 const MOST_ALIKE = 4;
 /** Distances from the line, as `placesFor` takes them. */
@@ -68,8 +68,8 @@ class Plan {
     this.room = room;
     this.rests = rests;
     this.spot = spot;
-    this.isCrowd = said.filter(({dead}) => !dead).length > CROWD;
-    this.most = !this.isCrowd && (rests || said.some(({m}) => m.held)) ? CROWD : MOST_MOVING;
+    this.isCrowd = said.filter(({dead}) => !dead).length > MOST_READ;
+    this.most = !this.isCrowd && (rests || said.some(({m}) => m.held)) ? MOST_READ : MOST_MOVING;
     /** @type {Map<number, Pill>} */ this.pills = new Map();
   }
 
