@@ -36,6 +36,8 @@ const MOST_APART = 2;
 export const MOST_READ = 12;
 /** More messages than these that say the same always share a pill. */
 const MOST_ALIKE = 4;
+/** Copies get their own pills only up to this number of pills in all. */
+const MOST_CALM = 7;
 /** Distances from the line, as `placesFor` takes them. */
 const ASIDE = [
   [0, 0.4, -0.4],
@@ -156,6 +158,7 @@ class Plan {
   split(shared) {
     const whole = this.pills;
     const ids = shared.flatMap(({m, copies}) => [m.id, ...copies]);
+    if (whole.size - shared.length + ids.length > MOST_CALM) return false;
     const all = this.said.filter(({m}) => ids.includes(m.id)).sort((a, b) => lengthOf(a.l) - lengthOf(b.l));
     const room = this.roomFor(all, ({dead}) => !dead);
     for (const spot of [this.spot, ...SPOTS.slice(1, 3)]) {
