@@ -1,6 +1,7 @@
 /** A step is told in beats. Its own caption is the first, and the shown event decides which one it is. */
 
-/** @import {Beat, Said, Step} from '../types.js' */
+/** @import {Beat, Said} from '../types.js' */
+/** A class's steps have another kind of question. @typedef {Omit<import('../types.js').Step, 'predict'>} Step */
 
 /** @param {Step} step @param {number} seq @returns {Beat} */
 export const beatAt = (step, seq) => step.beats.findLast(({start}) => start.seq <= seq) ?? step;

@@ -16,7 +16,7 @@ export {beginClass} from './desk.js';
 /** How large a question is written: as large as there is room for it and for how to join. */
 const SIZES = [1, 0.9, 0.8, 0.7, 0.6, 0.5];
 /** What needs a column beside the figure. Without it, the figure has the whole width. */
-const IN_COLUMN = ':scope > :not(.k-join, .k-detour, .k-line), .k-grow[aria-expanded="true"]';
+const IN_COLUMN = ':scope > :not(.k-join, .k-detour, .k-line), .k-no-way, .k-grow[aria-expanded="true"]';
 
 export class ProjectorView {
   /** @param {Desk} desk */
