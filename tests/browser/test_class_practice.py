@@ -7,6 +7,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.held import on_lesson, on_plan, on_room
+from tests.browser.levels import press_move
 
 
 def answer(held, phone, rule=""):
@@ -72,7 +73,7 @@ def test_a_level_of_a_plan_is_judged_and_proved_on_a_phone(open_page, served):
     phone.get_by_role("button", name="Prove it").click()
     for made, move in enumerate(served.http.get("/api/levels/write-later").json()["solution"]):
         expect(phone.locator(".lv-count")).to_contain_text(f"{made} of")
-        phone.locator(f'.lv-table [data-move="{move}"]').first.click()
+        press_move(phone, move)
     expect(lead.locator(".k-proved").first).to_contain_text("1 student has proved it")
 
 

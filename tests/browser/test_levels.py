@@ -1,27 +1,127 @@
 """The levels of /practice/rules, played with a finger and with the keyboard."""
 
 import json
+import re
 
 import pytest
 from playwright.sync_api import expect
 
 from app.learn.levels.shelf import level_named
+from tests.browser.levels import press_move
 
 pytestmark = pytest.mark.browser
-PHONE = (390, 844)
+PHONE, WIDE = (390, 844), (1366, 768)
+OTHER_PROTOCOLS = (
+    "three-and-two",
+    "one-acknowledgement",
+    "presume-commit",
+    "whoever-answers",
+    "answer-first",
+)
+PLACES = """() => Object.fromEntries(
+  [...document.querySelectorAll('.lv-controls button, .lv-figure, .base, .client .body, [data-message]')]
+    .map(el => {
+      const {x, y, width, height} = el.getBoundingClientRect();
+      const node = el.closest('[data-node]')?.dataset.node;
+      const name = el.dataset.message ?? node ?? (el.id || el.classList[0]);
+      return [name, [x, y, width, height].map(Math.round)];
+    }))"""
+UNREADABLE = """() => [...document.querySelectorAll('.lv-figure [data-move]')].filter(el => {
+  if (!el.closest('.menu') && document.querySelector('.menu')) return false;
+  el.scrollIntoView({block: 'nearest'});
+  const {left, right, top, bottom, width, height} = el.getBoundingClientRect();
+  const corners = [left + 6, right - 6].flatMap(x => [top + 6, bottom - 6].map(y => [x, y]));
+  return Math.min(width, height) < 24 || el.scrollWidth > el.clientWidth
+    || corners.some(([x, y]) => !el.contains(document.elementFromPoint(x, y)));
+}).map(el => el.dataset.move)"""
 
 
 def play(page, moves):
     for move in moves:
-        page.locator(f'[data-move="{move}"]').click()
+        press_move(page, move)
         expect(page.locator(".lv-table")).to_have_attribute("aria-busy", "false")
+
+
+def begin(open_page, name, size=PHONE, **options):
+    page = open_page(f"/practice/rules/{name}", size, ready=False, **{"motion": "reduce"} | options)
+    page.locator(f"[data-verdict={level_named(name).about.verdict}]").click()
+    return page
+
+
+@pytest.mark.parametrize(
+    ("name", "size"),
+    [
+        ("old-entries", PHONE),
+        pytest.param("old-entries", WIDE, marks=pytest.mark.slow),
+        *(pytest.param(name, PHONE, marks=pytest.mark.slow) for name in OTHER_PROTOCOLS),
+    ],
+)
+def test_nothing_moves_under_the_finger(open_page, name, size):
+    page = begin(open_page, name, size, motion="no-preference")
+    seen = [page.evaluate(PLACES)]
+    for move in level_named(name).challenge.solution:
+        if move == "run":
+            break
+        play(page, [move])
+        before, now = seen[-1], page.evaluate(PLACES)
+        assert {key: before[key] for key in now if key in before} == {
+            key: now[key] for key in before if key in now
+        }, move
+        assert {"undo", "hint", "n1", "lv-figure"} <= {*now}
+        seen.append(now)
+    page.locator("#undo").click()
+    assert page.evaluate(PLACES) == seen[-2]
+
+
+def test_every_one_of_many_messages_on_a_link_can_be_read_and_pressed_on_a_phone(open_page):
+    page = begin(open_page, "old-entries")
+    play(page, ["timeout n1 election"] * 6)
+    assert page.evaluate(UNREADABLE) == []
+    page.locator(".lv-more").press("Enter")
+    assert page.evaluate(UNREADABLE) == []
+    for term in range(4, 10):
+        expect(page.get_by_role("button", name=f"vote for me, term {term}")).to_have_count(4)
+    page.get_by_role("button", name="Deliver to n3 from n1: vote for me, term 9").press("Enter")
+    expect(page.locator(".lv-said")).to_contain_text("n3 votes for n1 in term 9")
+    expect(page.locator("[data-node=n3]")).to_be_focused()
+
+
+def test_an_open_verdict_hides_the_conclusions_and_is_asked_once(open_page):
+    page = open_page("/practice/rules/three-and-two", ready=False, motion="reduce")
+    expect(page.locator(".board-cell").first).to_be_visible()
+    expect(page.locator(".lv-code").first).to_be_hidden()
+    expect(page.locator(".phase")).to_have_count(0)
+    expect(page.locator(".lv-figure")).not_to_contain_text("no value yet")
+    page.locator(".lv-deliver").first.click(force=True)
+    expect(page.locator(".lv-said")).to_have_text("Give your verdict first.")
+    page.locator("[data-verdict=stalls]").click()
+    expect(page.locator(".phase.present")).to_have_count(1)
+    expect(page.locator(".lv-figure")).to_contain_text("no value yet")
+    page.reload()
+    expect(page.locator(".lv-judged")).to_have_text("It is unsafe. Prove it.")
+    expect(page.locator("[data-verdict]")).to_have_count(0)
+
+
+@pytest.mark.slow
+def test_a_lost_attempt_and_a_message_that_must_wait_say_why(open_page):
+    page = begin(open_page, "tired-of-waiting")
+    play(page, ["deliver Commit n1 -> n2", "deliver Commit n1 -> n3"])
+    expect(page.locator(".lv-outcome")).to_contain_text("the change has had no effect")
+
+    page = begin(open_page, "vote-in-memory")
+    play(page, ["deliver RequestVote n1 -> n2"])
+    expect(page.locator(".board-note[data-label-of=n2]")).to_contain_text("vote not on disk")
+    page.locator(".board-head[data-label-of=n3]").click(force=True)
+    page.get_by_role("dialog", name="n3").get_by_role("button", name="Crash").click()
+    expect(page.locator(".lv-count")).to_contain_text("2 of")
+    page.locator('[data-move="deliver RequestVote n1 -> n3"]').click(force=True)
+    expect(page.locator(".lv-said")).to_have_text("n3 is down, so it receives nothing.")
 
 
 def test_a_level_is_judged_solved_compared_and_remembered(open_page):
     page = open_page("/museum", PHONE, ready=False, motion="reduce")
     page.locator("#bug-counts-old-terms").get_by_role("link", name="Break it yourself").click()
     expect(page.locator(".lv-code .added")).to_contain_text("return True")
-    expect(page.locator(".lv-board")).to_have_count(0)
     page.locator("[data-verdict=harmless]").click()
     expect(page.locator(".lv-judged")).to_have_text("No. It is unsafe. Prove it.")
     play(page, ["timeout n4 election"])
@@ -69,7 +169,7 @@ def test_hints_lead_to_a_stall_by_keyboard_and_do_not_count_as_a_score(open_page
         page.keyboard.press("Enter")
         expect(page.locator(".lv-table")).to_have_attribute("aria-busy", "false")
     expect(page.locator(".lv-said")).to_contain_text("The run repeats")
-    expect(page.locator("[data-row=c1]")).to_be_visible()
+    expect(page.locator("[data-node=c1]")).to_be_visible()
     expect(page.locator("#result")).to_contain_text("Solved with the solution")
     expect(page.locator("#result")).to_contain_text("A complete search of")
 
@@ -80,15 +180,11 @@ def test_a_phone_shows_what_a_proof_depends_on_and_leaves_room_for_a_detour(open
     page.locator("[data-verdict=unsafe]").click()
     expect(page.locator(".lv-instant")).to_be_visible()
     play(page, ["deliver AppendEntries n1 -> n2 (2)", "deliver AppendEntries n1 -> n2"])
-    expect(page.locator("[data-row=n2] .lv-cell")).to_have_count(1)
+    expect(page.locator("[data-node=n2]")).to_have_attribute("aria-label", re.compile("1 log entry"))
     expect(page.locator(".lv-said")).to_have_text("n2 accepts the entries from n1, with 0 new ones.")
     play(page, ["timeout n3 election", "deliver RequestVote n3 -> n2"])
     play(page, ["timeout n2 election", "deliver RequestVote n2 -> n3"])
     expect(page.locator("#result h2")).to_have_text("Solved in 6 moves. Par is 4.")
-
-    page = open_page("/practice/rules/second-vote", PHONE, ready=False, motion="reduce")
-    page.locator("[data-verdict=unsafe]").click()
-    expect(page.locator("[data-row=n3] .lv-role")).to_have_text("follower · term 0")
 
 
 @pytest.mark.slow

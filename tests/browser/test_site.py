@@ -32,6 +32,7 @@ from app.site import folder as site
 from app.site.snapshot import QUICK, node
 from protocols.registry import PROTOCOLS
 from tests.browser.conftest import PATIENCE_MS, WIDE, complains
+from tests.browser.levels import press_move
 from tests.browser.pages import choose
 from tests.serving import PlainServer
 
@@ -405,6 +406,6 @@ def test_where_no_program_can_run_the_recording_goes_on(visit: Open) -> None:
 def test_a_level_is_played_and_compared_without_a_server(visit: Open) -> None:
     page = visit("/practice/rules/tired-of-waiting/")
     page.locator("[data-verdict=unsafe]").click()
-    page.locator('[data-move="timeout n2 decision"]').click()
+    press_move(page, "timeout n2 decision")
     page.locator("#compare").click(timeout=START_MS)
     expect(page.locator(".lv-saving .saves")).to_contain_text("self.ask(")

@@ -31,6 +31,9 @@ WAIT_STEP_US = 50_000
 MAX_INSTANT_MESSAGES = 200
 """The number that arrive after one move. Servers that answer each other for ever leave the rest in flight."""
 
+Past = tuple["Past", list[Event]] | None
+"""The earlier events and the latest ones. Copies of a board share the earlier ones."""
+
 _command = lru_cache(maxsize=4096)(parse)
 
 
@@ -41,11 +44,13 @@ class Board:
         self.sim = Simulation(config)
         self.instant = instant
         self.counts = Counts()
+        self.past: Past = None
         self.execute("network manual")
 
     def copy(self) -> Board:
         twin = object.__new__(Board)
         twin.sim, twin.instant, twin.counts = self.sim.copy(), self.instant, self.counts.copy()
+        twin.past = self.past
         return twin
 
     def holds(self, condition: str) -> bool:
@@ -54,6 +59,15 @@ class Board:
     def broken_law(self) -> str:
         """Return the name of a law that is broken, or ""."""
         return next((law for law, at in self.sim.cluster.broken.items() if at), "")
+
+    def events_after(self, seq: int) -> list[Event]:
+        """Return the events that have led here since event `seq`, those of the setup included."""
+        events: list[Event] = []
+        past = self.past
+        while past and (not events or events[-1].seq > seq):
+            past, latest = past
+            events += reversed(latest)
+        return [event for event in reversed(events) if event.seq > seq]
 
     def is_idle(self) -> bool:
         """Return whether no message is in flight and no timer is set."""
@@ -149,6 +163,7 @@ class Board:
     def _take(self) -> list[Event]:
         events = self.sim.take()
         self.counts.add(events)
+        self.past = (self.past, events)
         return events
 
 

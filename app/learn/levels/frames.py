@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from itertools import zip_longest
 from typing import Any
 
@@ -16,6 +17,8 @@ TOLD = ("deliver", "timeout", "order", "request", "crash", "restart", "violation
 """The kinds of events that a frame describes."""
 MAX_RUN_FRAMES = 160
 """Of a longer run, the last frame follows these."""
+MAX_FRAME_EVENTS = 4000
+"""The number of events that a frame's `trace` has at most. A board looks no further back."""
 
 
 def summary_of(level: Level) -> dict[str, Any]:
@@ -56,14 +59,18 @@ def _in_each_language(level: Level, key: str) -> dict[str, Any]:
 
 def position_of(game: Game) -> dict[str, Any]:
     """Return the frames of the last move, the outcome so far, and the moves that can follow. If a run
-    repeats, its frames end with the loop, and `loop` is the index of the loop's first frame."""
+    repeats, its frames end with the loop, and `loop` is the index of the loop's first frame. In a lost game,
+    `parts` is the number of the first move that the correct protocol takes differently, if there is one."""
     outcome, first = game.outcome(), len(game.moves)
     loop = _loop_of(game) if outcome == "won" else None
+    offers = game.offers() if outcome == "open" else []
+    parts = None if offers or outcome == "won" else _parting(game.steps, game.on_correct_protocol().steps)
     return {
-        "frames": [frame_of(step) for step in _shown_steps(game, loop)[first:]],
+        "frames": _frames_of(_shown_steps(game, loop), first),
         "outcome": outcome,
-        "offers": game.offers() if outcome == "open" else [],
+        "offers": offers,
         "loop": loop and loop[0] - first,
+        "parts": parts and min(parts, first),
     }
 
 
@@ -72,11 +79,10 @@ def comparison_of(game: Game) -> dict[str, Any]:
     act differently, if any, and the code of the correct protocol that matters."""
     correct = game.on_correct_protocol()
     ours, theirs = _shown_steps(game, _loop_of(game)), _shown_steps(correct, None)
-    differing = (at for at, (a, b) in enumerate(zip_longest(ours, theirs)) if _conduct(a) != _conduct(b))
     return {
-        "changed": [frame_of(step) for step in ours],
-        "correct": [frame_of(step) for step in theirs],
-        "at": next(differing, None),
+        "changed": _frames_of(ours),
+        "correct": _frames_of(theirs),
+        "at": _parting(ours, theirs),
         "code": saving_lines(game.level),
     }
 
@@ -93,6 +99,12 @@ def _shown_steps(game: Game, loop: tuple[int, int] | None) -> list[Step]:
     return [*game.steps[:-1][: len(game.moves) + MAX_RUN_FRAMES], game.steps[-1]]
 
 
+def _parting(ours: Sequence[Step], theirs: Sequence[Step]) -> int | None:
+    """Return the index of the first step in which the servers act differently."""
+    pairs = enumerate(zip_longest(ours, theirs))
+    return next((at for at, (a, b) in pairs if _conduct(a) != _conduct(b)), None)
+
+
 def _conduct(step: Step | None) -> object:
     """Return what can be seen of a step from outside: the rules that were applied, and the messages."""
     if step is None:
@@ -101,8 +113,14 @@ def _conduct(step: Step | None) -> object:
     return step.skipped, [rule for event in step.events for rule, _ in event.why], sent
 
 
-def frame_of(step: Step) -> dict[str, Any]:
-    """Return the picture of a step. `nodes` and each message are as in a room's view."""
+def _frames_of(steps: list[Step], first: int = 0) -> list[dict[str, Any]]:
+    seqs = [0, *(step.board.sim.seq for step in steps)]
+    return [frame_of(steps[at], seqs[at]) for at in range(first, len(steps))]
+
+
+def frame_of(step: Step, since: int) -> dict[str, Any]:
+    """Return the picture of a step. `nodes` and each message are as in a room's view, and `trace` has a
+    room's events after event `since`."""
     cluster = step.board.sim.cluster
     new = {event.seq for event in step.events}
     return {
@@ -120,6 +138,8 @@ def frame_of(step: Step) -> dict[str, Any]:
             for e in step.events
             if e.kind in TOLD
         ],
+        "seq": cluster.seq,
+        "trace": step.board.events_after(max(since, cluster.seq - MAX_FRAME_EVENTS)),
     }
 
 

@@ -56,6 +56,22 @@ def test_an_attempt_ends_when_its_moves_are_used_up():
     assert (game.outcome(), position_of(game)["offers"]) == ("out-of-moves", [])
 
 
+def test_a_lost_game_says_in_which_move_the_change_first_mattered():
+    def parts(name, *moves):
+        return position_of(replay(level_named(name), moves))["parts"]
+
+    assert parts("tired-of-waiting", "deliver Commit n1 -> n2", "deliver Commit n1 -> n3") is None
+    level = level_named("old-entries")
+    assert parts(level.name, *level.challenge.solution[:6], *["timeout n4 election"] * 12) == 6
+
+
+def test_the_frames_of_a_game_have_each_event_once_from_the_setup_on():
+    level = level_named("highest-id")
+    moves = level.challenge.solution
+    shown = [it for n in range(len(moves) + 1) for it in position_of(replay(level, moves[:n]))["frames"]]
+    assert [event.seq for frame in shown for event in frame["trace"]] == [*range(1, shown[-1]["seq"] + 1)]
+
+
 def test_a_stall_counts_only_if_the_correct_protocol_makes_progress():
     assert outcome("equal-timeouts", "timeout n1 heartbeat", "crash n1", "run") == "won"
     assert outcome("equal-timeouts", "crash n1", "run") == "progress"  # the timers are out of step

@@ -16,6 +16,17 @@ export class Attempt {
     return this.positions[this.moves.length];
   }
 
+  /** All frames up to one of the present position. @param {number} at @returns {import('./types.js').Step[]} */
+  steps(at) {
+    const all = this.positions.flatMap(({frames, offers}) => frames.map(frame => ({frame, offers})));
+    return all.slice(0, all.length - this.position.frames.length + at + 1);
+  }
+
+  /** Whether it cannot go on, and has not won. */
+  get isLost() {
+    return this.position.outcome !== 'won' && !this.position.offers.length;
+  }
+
   /** @param {string} what @param {string[]} moves */
   ask(what, moves) {
     return fetchJson(`/api/levels/${this.level.name}/${what}`, {method: 'POST', body: JSON.stringify({moves})});

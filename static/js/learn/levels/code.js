@@ -13,6 +13,13 @@ export const codeView = hunks =>
     </figure>`,
   );
 
+/** The diff, folded, under a legend that says which lines are the protocol's.
+ * @param {import('./types.js').Hunk[]} diff @param {{t: (key: string) => string}} i18n */
+export const foldedChange = (diff, {t}) =>
+  html`<details class="lv-change"><summary>${t('levels.code')}</summary>
+    <p class="lv-legend"><span class="removed">- ${t('levels.compare.correct')}</span>
+      <span class="added">+ ${t('levels.compare.changed')}</span></p>${codeView(diff)}</details>`;
+
 /** A long line wraps under its own indentation. @param {[string, string]} line */
 function lineView([mark, text]) {
   const code = text.trimStart();

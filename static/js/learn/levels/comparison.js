@@ -1,8 +1,8 @@
 /** The learner's moves against the changed and the correct protocol, side by side. It stops where they part. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
-import {Board} from './board.js';
 import {codeView} from './code.js';
+import {Figure} from './figure.js';
 import {Film, range} from './film.js';
 import {caption, moveText, violations} from './words.js';
 
@@ -15,7 +15,7 @@ export class ComparisonView {
     this.runs = runs;
     this.last = Math.max(runs.changed.length, runs.correct.length) - 1;
     this.stop = runs.at ?? this.last;
-    this.boards = {changed: new Board(ctx, level), correct: new Board(ctx, level)};
+    this.figures = {changed: new Figure(ctx, level), correct: new Figure(ctx, level)};
     this.film = new Film(changed);
   }
 
@@ -40,8 +40,8 @@ export class ComparisonView {
         <button type="button" class="button" @click=${step(1)} aria-label=${t('levels.compare.forward')}>›</button>
         <span>${film.at} / ${last} · ${move ? moveText(this.ctx, move) : t('levels.compare.start')}</span>
       </div>
-      ${film.at >= this.stop ? this.saving() : nothing}
       <div class="lv-sides">${this.side('changed')}${this.side('correct')}</div>
+      ${film.at >= this.stop ? this.saving() : nothing}
     </section>`;
   }
 
@@ -62,8 +62,8 @@ export class ComparisonView {
     const broken = frames.flatMap(earlier => violations(ctx, earlier));
     return html`<div class="lv-side ${which}">
       <h3>${ctx.i18n.t(`levels.compare.${which}`)}</h3>
+      ${this.figures[which].show(frames.map(one => ({frame: one, offers: []})))}
       <p>${caption(ctx, frame, which === 'correct')} ${broken.map(({law}) => html`<b class="lv-broken">✕ ${law}</b> `)}</p>
-      ${this.boards[which].show(frame)}
     </div>`;
   }
 }

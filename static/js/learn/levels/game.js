@@ -2,10 +2,10 @@
 
 import {sentenceOf} from '../../core/api.js';
 import {Attempt} from './attempt.js';
-import {Board} from './board.js';
 import {ComparisonView} from './comparison.js';
+import {Figure} from './figure.js';
 import {Film, range} from './film.js';
-import {noteSolved, noteVerdict} from '../progress/levels.js';
+import {allResults, noteSolved, noteVerdict} from '../progress/levels.js';
 
 const LOOP_REPEATS = 2;
 
@@ -17,8 +17,11 @@ export class Game {
     this.level = level;
     this.draw = draw;
     this.attempt = new Attempt(level);
-    this.board = new Board(ctx, level, move => this.play(move));
+    this.figure = new Figure(ctx, level, this);
     this.film = new Film(draw);
+    /** Whoever has given a verdict, at any time, is not asked again. */
+    this.isAsked = !allResults()[level.name];
+    /** The verdict that was given on this page. */
     this.verdict = '';
     /** How many hints are shown. One more than there are shows the solution, move by move. */
     this.hints = 0;
@@ -48,9 +51,15 @@ export class Game {
 
   /** @param {string} verdict */
   decide(verdict) {
-    this.verdict = verdict;
+    Object.assign(this, {verdict, isAsked: false, problem: ''});
     noteVerdict(this.level.name, verdict === this.level.verdict);
     this.draw('#task');
+  }
+
+  /** Says why a press has done nothing. @param {string} key @param {import('../../types.js').Fields} params */
+  explain(key, params) {
+    this.problem = this.ctx.i18n.t(key, params);
+    this.draw();
   }
 
   /** @param {string} move */
@@ -84,6 +93,7 @@ export class Game {
     if (this.busy) return;
     this.hints += 1;
     if (this.showsSolution) this.rewind(this.attempt.onSolution);
+    this.figure.revealSuggested();
     this.draw(this.showsSolution ? '.suggested' : undefined);
   }
 

@@ -15,42 +15,23 @@ const lenses = new Lenses().load();
 /** @type {Game} */
 let game;
 
-/** Draws the page. If the pressed button has gone, its row takes the focus. @param {string} [focus] */
+/** Draws the page. It scrolls only to what a press has asked for. @param {string} [focus] */
 function draw(focus) {
-  const pressed = document.activeElement;
-  const row = /** @type {HTMLElement|null} */ (pressed?.closest('[data-row]'));
-  const move = pressed?.getAttribute('data-move');
   render(pageView(game), root);
-  if (move && (!pressed?.isConnected || pressed.getAttribute('data-move') !== move))
-    (row ?? byId('undo')).focus({preventScroll: true});
-  if (focus) bringIntoView(focus, focus === '.suggested' ? 'center' : 'start');
-  announceResult();
-}
-
-/** @param {string} selector @param {ScrollLogicalPosition} block */
-function bringIntoView(selector, block) {
-  const element = /** @type {HTMLElement|null} */ (root.querySelector(selector));
+  /** @type {HTMLElement|null} */ const element = focus ? root.querySelector(focus) : null;
   element?.focus({preventScroll: true});
-  element?.scrollIntoView({block});
-}
-
-/** Goes to the result once, when the last frame of the winning move has been shown. */
-function announceResult() {
-  const result = document.getElementById('result');
-  if (!result || game.film.playing || 'seen' in result.dataset) return;
-  result.dataset.seen = '';
-  bringIntoView('#result', 'nearest');
+  element?.scrollIntoView({block: focus === '.suggested' ? 'nearest' : 'start'});
 }
 
 /** @param {KeyboardEvent} event */
 function pressKey(event) {
   const isElsewhere = /** @type {Element} */ (event.target).closest('input, textarea, dialog');
-  if (!game.verdict || event.altKey || isElsewhere) return;
+  if (game.isAsked || event.altKey || isElsewhere) return;
   const key = `${event.ctrlKey || event.metaKey ? '^' : ''}${event.key}`;
   if (key === 'u' || key === '^z') game.undo();
   else if (key === 'h' && game.attempt.position.outcome !== 'won') game.hint();
-  else if (/^[1-9]$/.test(key))
-    /** @type {HTMLElement|undefined} */ (game.board.root.children[Number(key) - 1])?.focus();
+  else if (/^[1-9]$/.test(key)) game.figure.focus(Object.keys(game.frame.nodes)[Number(key) - 1]);
+  else if (key === 'm') game.figure.find('.lv-deliver')?.focus();
 }
 
 startPage(async ({i18n}) => {

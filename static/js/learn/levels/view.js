@@ -1,27 +1,20 @@
-/** A level's page: first the question, then the board, then why the verdict is right. */
+/** A level's page: the question, then the task, both above the figure; at the end, why the verdict is right. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
-import {codeView} from './code.js';
-import {caption, searchedText, violations} from './words.js';
+import {foldedChange} from './code.js';
+import {caption, interference, lossText, searchedText, violations} from './words.js';
 
 /** @typedef {import('./game.js').Game} Game */
 
-const IS_WIDE = matchMedia('(min-width: 900px)').matches;
 const VERDICTS = ['unsafe', 'stalls', 'harmless'];
 
-/** @param {Game} game */
+/** What changes its size stands under the figure, so that nothing moves under the finger. @param {Game} game */
 export function pageView(game) {
-  if (!game.verdict) return html`<div class="lv-columns"><div>${change(game)}</div>${question(game)}</div>`;
-  const isWon = game.attempt.position.outcome === 'won';
-  return html`<div class="lv-columns playing">${task(game)}${table(game)}${isWon ? result(game) : nothing}</div>
+  const {ctx, level, attempt, isAsked} = game;
+  return html`${foldedChange(level.diff, ctx.i18n)}
+    <div class="lv-play">${isAsked ? question(game) : task(game)}${table(game)}
+      ${attempt.position.outcome === 'won' ? result(game) : isAsked ? nothing : help(game)}</div>
     ${game.comparison?.view() ?? nothing}`;
-}
-
-/** The diff, under a legend that says which lines are the protocol's. @param {Game} game */
-function change({ctx, level}) {
-  const {t} = ctx.i18n;
-  return html`<p class="lv-legend"><span class="removed">- ${t('levels.compare.correct')}</span>
-      <span class="added">+ ${t('levels.compare.changed')}</span></p>${codeView(level.diff)}`;
 }
 
 /** @param {Game} game */
@@ -34,32 +27,36 @@ function question(game) {
 }
 
 /** @param {Game} game */
-function task(game) {
-  const {level, ctx, verdict} = game;
-  const {t} = ctx.i18n;
-  const isRight = verdict === level.verdict;
+function task({level, ctx, verdict}) {
+  const {t, gap} = ctx.i18n;
+  const judged = verdict && (verdict === level.verdict ? 'right' : 'wrong');
   return html`<section class="lv-task" id="task" tabindex="-1">
-    <p class="lv-judged ${isRight ? 'right' : 'wrong'}">
-      ${t(isRight ? 'levels.right' : 'levels.wrong')}${ctx.i18n.gap}${t(`levels.is.${level.verdict}`)}</p>
+    <p class="lv-judged ${judged}">${judged && t(`levels.${judged}`) + gap}${t(`levels.is.${level.verdict}`)}</p>
     <p class="lv-goal">${level.task[ctx.i18n.lang()]}</p>
-    ${level.verdict === 'stalls' ? html`<p class="lv-progress">${t(`levels.progress.${level.progress ?? 'own'}`)}</p>` : nothing}
-    ${level.instant.length ? html`<p class="lv-instant">${t('levels.how.instant', {types: level.instant})}</p>` : nothing}
-    ${game.attempt.position.outcome === 'won' && IS_WIDE ? nothing : help(game)}
   </section>`;
 }
 
 /** @param {Game} game */
-function help(game) {
-  const {t} = game.ctx.i18n;
-  return html`<details ?open=${IS_WIDE}><summary>${t('levels.how')}</summary>
-      <p>${t('levels.how.text')}</p>
-      <p class="lv-keys">${t('levels.how.keys')}</p>
-      ${change(game)}
-    </details>`;
+function help({ctx, level}) {
+  const {t} = ctx.i18n;
+  return html`${level.verdict === 'stalls' ? html`<p class="lv-progress">${t(`levels.progress.${level.progress ?? 'own'}`)}</p>` : nothing}
+    ${level.instant.length ? html`<p class="lv-instant">${t('levels.how.instant', {types: level.instant})}</p>` : nothing}
+    <details class="lv-help"><summary>${t('levels.how')}</summary>
+      <p>${t('levels.how.text')}</p><p class="lv-keys">${t('levels.how.keys')}</p></details>`;
 }
 
-/** The board, and under it the bar that stays in view. @param {Game} game */
+/** The controls, the figure, and the caption, which stays in view. @param {Game} game */
 function table(game) {
+  const {attempt, ctx, film, isAsked, suggested} = game;
+  const state = attempt.isLost ? 'lost' : attempt.position.outcome;
+  return html`<section class="lv-table ${isAsked ? 'asked' : state}" aria-busy=${game.busy} aria-label=${ctx.i18n.t('levels.board')}>
+    ${controls(game)}${game.figure.show(attempt.steps(film.at), {isAsked, suggested})}
+    <div class="lv-said" role="status">${status(game)}</div>
+  </section>`;
+}
+
+/** Every button keeps its place and size, also while it can do nothing. @param {Game} game */
+function controls(game) {
   const {attempt, ctx, level} = game;
   const {t} = ctx.i18n;
   const {offers, outcome} = attempt.position;
@@ -67,36 +64,44 @@ function table(game) {
   const button = (/** @type {string} */ name, /** @type {() => void} */ act, can = true, label = name) =>
     html`<button type="button" class="button" id=${name} aria-disabled=${!can} @click=${() => can && act()}>
       ${t(`levels.${label}`)}</button>`;
-  const hintLabel = game.hints < game.hintTexts.length ? 'hint' : 'show-move';
-  return html`<section class="lv-table card ${outcome}" aria-busy=${game.busy} aria-label=${t('levels.board')}>
-    ${game.board.show(game.frame, offers, game.suggested)}
-    <div class="lv-bar">
-      <div class="lv-said" role="status">${status(game)}</div>
-      <div class="lv-controls">
-        <span class="lv-count"><b>${t('levels.moves', {count, most: level.most})}</b> ${t('levels.par', level)}</span>
-        ${button('undo', () => game.undo(), count > 0)} ${button('restart', () => game.rewind(0), count > 0)}
-        ${outcome === 'won' ? nothing : button('hint', () => game.hint(), true, hintLabel)}
-        ${offers.includes('run') ? game.board.button('run', t('levels.move.run'), 'button primary') : nothing}
-      </div>
-    </div>
-  </section>`;
+  const canRun = offers.includes('run');
+  const run = html`<button type="button" class="button primary ${game.suggested === 'run' ? 'suggested' : ''}" data-move="run"
+    aria-disabled=${!canRun} @click=${() => canRun && game.play('run')}>${t('levels.move.run')}</button>`;
+  return html`<div class="lv-controls">
+    <span class="lv-count"><b>${t('levels.moves', {count, most: level.most})}</b> ${t('levels.par', level)}</span>
+    ${button('undo', () => game.undo(), count > 0)} ${button('restart', () => game.rewind(0), count > 0)}
+    ${button('hint', () => game.hint(), outcome !== 'won', game.hints < game.hintTexts.length ? 'hint' : 'show-move')}
+    ${level.start.offers.includes('run') ? run : nothing}
+  </div>`;
 }
 
 /** @param {Game} game */
 function status(game) {
-  const {ctx, attempt, frame, film, level} = game;
+  const {ctx, attempt, frame, film} = game;
   const {t} = ctx.i18n;
-  const {outcome, loop} = attempt.position;
+  const {outcome, loop, frames} = attempt.position;
   if (game.problem) return html`<p class="lv-broken">${game.problem}</p>`;
-  const broken = attempt.positions.flatMap(({frames}) => frames).flatMap(earlier => violations(ctx, earlier));
+  if (game.isAsked) return nothing;
   const repeats = loop !== null && film.at >= loop;
-  const hint = outcome === 'open' && game.hintTexts[game.hints - 1];
-  return html`<p>${caption(ctx, frame) || t(frame.messages.length ? 'levels.first-move' : 'levels.first-move.quiet')}</p>
-    ${repeats ? html`<p class="lv-broken">↻ ${t(loop === attempt.position.frames.length - 1 ? 'levels.idle' : 'levels.repeats')}</p>` : nothing}
-    ${film.playing ? nothing : broken.slice(-1).map(({law, text}) => html`<p class="lv-broken">✕ <b>${law}</b> ${text}</p>`)}
-    ${broken.length && outcome === 'open' && !film.playing ? html`<p>${t('levels.not-yet')}</p>` : nothing}
+  const done = interference(game, frame.move, attempt.positions.at(-2)?.frames[0]) || caption(ctx, frame);
+  const said = html`<p>${done || t(frame.messages.length ? 'levels.first-move' : 'levels.first-move.quiet')}</p>
+    ${repeats ? html`<p class="lv-broken">↻ ${t(loop === frames.length - 1 ? 'levels.idle' : 'levels.repeats')}</p>` : nothing}`;
+  if (film.playing) return said;
+  const broken = attempt.positions.flatMap(position => position.frames).flatMap(earlier => violations(ctx, earlier));
+  const hint = outcome !== 'won' && game.hintTexts[game.hints - 1];
+  return html`${said}${broken.slice(-1).map(({law, text}) => html`<p class="lv-broken">✕ <b>${law}</b> ${text}</p>`)}
+    ${broken.length && attempt.position.offers.length ? html`<p>${t('levels.not-yet')}</p>` : nothing}
+    ${attempt.isLost ? html`<p class="lv-outcome">${lossText(ctx, attempt)}</p>` : nothing}
     ${hint ? html`<p class="lv-hint">${t('levels.hint.numbered', {number: game.hints, of: game.hintTexts.length, hint})}</p>` : nothing}
-    ${outcome === 'open' || (outcome === 'won' && film.playing) ? nothing : html`<p class="lv-outcome">${t(`levels.outcome.${outcome}`, level)}</p>`}`;
+    ${outcome === 'won' ? html`<p class="lv-outcome">${t('levels.outcome.won')} <a href="#result" @click=${showResult}>${t('levels.to-result')}</a></p>` : nothing}`;
+}
+
+/** Leaves the address alone, whose fragment a class's page needs. @param {Event} event */
+function showResult(event) {
+  event.preventDefault();
+  const card = document.getElementById('result');
+  card?.focus({preventScroll: true});
+  card?.scrollIntoView({block: 'nearest'});
 }
 
 /** @param {Game} game */

@@ -2,13 +2,12 @@
 
 import {bodyOf} from '../../core/events.js';
 import {plainSentence} from '../../figure/stage/sentences.js';
-import {commandText, shortText} from '../../lenses/values.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
 
 const MAX_SENTENCES = 3;
 
-/** The server or client whose row has the button of this move; '' for `run`. @param {string} move */
+/** The server or client whose menu has this move; '' for `run`. @param {string} move */
 export const ownerOf = move => (move.includes(' -> ') ? '' : (move.split(' ')[1] ?? ''));
 
 /** The label of a move of a server or client. @param {Ctx} ctx @param {string} move */
@@ -29,22 +28,18 @@ export function moveText(ctx, move) {
   return ctx.i18n.t(`levels.move.${verb}`, {message: rest.join(' ').replace('->', '→')});
 }
 
-/** The few fields by which a player tells two messages of one type apart. @param {Ctx} ctx @param {import('../../types.js').Message} message */
-export function messageBrief({i18n}, {fields}) {
-  const yes = fields.voteGranted ?? fields.success ?? fields.yes;
-  const entries = fields.entries?.map((/** @type {any} */ entry) => commandText(entry.command));
-  return [
-    yes === undefined ? '' : i18n.t(yes ? 'levels.brief.yes' : 'levels.brief.no'),
-    fields.term ? i18n.t('levels.brief.term', fields) : '',
-    fields.ballot ? shortText(fields.ballot) : '',
-    fields.prevLogIndex ? i18n.t('levels.brief.after', fields) : '',
-    entries && (entries.join(' ') || i18n.t('levels.brief.empty')),
-    fields.leaderCommit ? i18n.t('levels.brief.commit', fields) : '',
-    fields.value ?? fields.accepted?.value ?? (fields.txn?.command && commandText(fields.txn.command)),
-    fields.versions?.map((/** @type {any} */ version) => `${fields.key}=${version.value}`).join(' '),
-  ]
-    .filter(Boolean)
-    .join(' · ');
+/** A waiting message's words, and its way. An old message can wait beside a new one, so it also says what tells them apart.
+ * It has its type if the level's task or hints call it that.
+ * @param {{ctx: Ctx, level: import('./types.js').Level}} game @param {import('../../types.js').Message} message @returns {[string, string]} */
+export function messageLines({ctx: {lens, i18n}, level}, message) {
+  const {fields, src, dst, type} = message;
+  const isNamed = [level.task[i18n.lang()], ...level.hints[i18n.lang()]].join(' ').split(/\W/).includes(type);
+  const words = lens.pill(message, i18n);
+  const [term, after, commit] = ['term', 'prevLogIndex', 'leaderCommit'].map(field =>
+    fields[field] ? i18n.t(`levels.brief.${field}`, fields) : '',
+  );
+  const join = (/** @type {string[]} */ ...parts) => parts.filter(Boolean).join(i18n.lang() === 'zh' ? '，' : ', ');
+  return [join(words, after), join(`${src} → ${dst}`, isNamed ? type : '', words.includes(term) ? '' : term, commit)];
 }
 
 /** What happened in a frame: its weightiest sentences, in their order. @param {Ctx} ctx @param {import('./types.js').Frame} frame
@@ -56,6 +51,16 @@ export function caption(ctx, frame, isCorrect = false) {
   const kept = [...said].sort((a, b) => b.weight - a.weight).slice(0, MAX_SENTENCES);
   const texts = said.filter(sentence => kept.includes(sentence)).map(({text}) => text);
   return [...new Set(texts)].join(ctx.i18n.gap) || (frame.move && moveText(ctx, frame.move));
+}
+
+/** A move that drops or duplicates a message, in that message's words; else ''.
+ * @param {import('./game.js').Game} game @param {string} move @param {import('./types.js').Frame} [before] */
+export function interference(game, move, before) {
+  const [, verb, name] = move.match(/^(drop|duplicate) (.*)/) ?? [];
+  const message = before?.messages.find(m => m.name === name);
+  if (!message) return '';
+  const [words, route] = messageLines(game, message);
+  return game.ctx.i18n.t(verb === 'drop' ? 'levels.dropped' : 'levels.duplicated', {words, route});
 }
 
 /** A rule's usual sentence gives the correct protocol's reason, which can be false under a changed rule. Such rules have
@@ -71,6 +76,25 @@ function sentencesOf(ctx, event, isCorrect) {
       weight: ctx.lens.weight(rule, data),
     };
   });
+}
+
+/** Why an attempt is lost: how it has ended, and whether the changed rule has played a part.
+ * @param {Ctx} ctx @param {import('./attempt.js').Attempt} attempt */
+export function lossText(ctx, {level, position, moves}) {
+  const {t, gap} = ctx.i18n;
+  const {outcome, parts, frames} = position;
+  const {nodes, time} = frames[frames.length - 1];
+  const down = Object.keys(nodes).filter(id => nodes[id].status === 'crashed');
+  const hasRun = moves.at(-1) === 'run';
+  const where = parts === null ? 'nowhere' : hasRun && parts === moves.length ? 'run' : 'move';
+  return [
+    t(`levels.outcome.${outcome}`, {...level, time: ctx.i18n.span(time - level.start.frames[0].time)}),
+    !hasRun && outcome !== 'correct-too' && t(`levels.lacks.${level.verdict}`),
+    hasRun && down.length && t('levels.down', {nodes: down}),
+    outcome !== 'correct-too' && t(`levels.parts.${where}`, {number: parts}),
+  ]
+    .filter(Boolean)
+    .join(gap);
 }
 
 /** The laws that break in a frame, each with what happened. @param {Ctx} ctx @param {import('./types.js').Frame} frame */

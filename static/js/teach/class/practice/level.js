@@ -10,6 +10,7 @@ import {levelContext} from '../../../learn/levels/context.js';
 import {ComparisonView} from '../../../learn/levels/comparison.js';
 import {Game} from '../../../learn/levels/game.js';
 import {pageView} from '../../../learn/levels/view.js';
+import {noteVerdict} from '../../../learn/progress/levels.js';
 
 /** @import {Desk} from '../desk.js' */
 
@@ -57,9 +58,10 @@ export async function proofGame(desk, verdict) {
     else if (!game.showsSolution && body !== sent) report(body);
     desk.draw();
   });
-  game.verdict = verdict ?? level.verdict;
+  if (verdict) noteVerdict(level.name, verdict === level.verdict);
+  game.isAsked = false;
   return {
     template: () =>
-      html`<div class="lv-page k-proof">${pageView(game)}</div>${said ? html`<p class="k-own" role="status">${said}</p>` : nothing}`,
+      html`<div class="lv-page k-proof"><p class="lv-rule">${level.rule[ctx.i18n.lang()]}</p>${pageView(game)}</div>${said ? html`<p class="k-own" role="status">${said}</p>` : nothing}`,
   };
 }

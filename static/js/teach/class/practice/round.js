@@ -21,7 +21,7 @@ const ZOOMS = [1.8, 1.6, 1.45, 1.3, 1.15, 1, 0.85, 0.7];
 export class Practice {
   /** @param {Desk} desk */
   static async load(desk) {
-    const texts = ['practice-question', 'class-practice'].map(name => desk.ctx.i18n.more(name));
+    const texts = ['practice-question', 'class-practice', 'levels'].map(name => desk.ctx.i18n.more(name));
     await Promise.all([...texts, ...['slides', 'question', 'levels', 'class-practice'].map(name => loadStyles(name))]);
     return new Practice(desk);
   }

@@ -1,7 +1,7 @@
 /** A practice question on a page of a class, drawn and marked as at /practice. */
 
 import {html} from '../../../../vendor/lit-html/lit-html.js';
-import {codeView} from '../../../learn/levels/code.js';
+import {foldedChange} from '../../../learn/levels/code.js';
 import {grade} from '../../../learn/practice/grade.js';
 import {QuestionView} from '../../../learn/practice/question.js';
 
@@ -38,6 +38,7 @@ export class SheetView {
   }
 
   template() {
-    return html`<div class="k-sheet ${this.sheet.diff ? 'k-level' : ''}">${this.view.root}${codeView(this.sheet.diff ?? [])}</div>`;
+    const {diff} = this.sheet;
+    return html`<div class="k-sheet ${diff ? 'k-level' : ''}">${this.view.root}${diff ? foldedChange(diff, this.view) : ''}</div>`;
   }
 }

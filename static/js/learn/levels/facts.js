@@ -1,0 +1,54 @@
+/** What a level's board says besides its lens's: the fields that the level shows, and what a crash would lose. */
+
+import {shortText} from '../../lenses/values.js';
+
+/** @import {I18n, Lens} from '../../types.js' */
+/** @import {Moment} from '../../lenses/boards/moment.js' */
+/** @import {Note} from '../../lenses/boards/types.js' */
+
+/** These boards say themselves what is on disk. */
+const WITH_DISKS = new Set(['lanes', 'replicas']);
+
+/** Some of a board's words give a reason or a guarantee that a changed rule can make false. They have a second text under
+ * `levels.`, which only says what is the case. @param {I18n} i18n @returns {I18n} */
+export function withoutGuarantees(i18n) {
+  /** @type {I18n['t']} */
+  const t = (key, params) =>
+    i18n.t(key.startsWith('board.') && i18n.has(`levels.${key}`) ? `levels.${key}` : key, params);
+  return Object.assign(Object.create(i18n), {t});
+}
+
+/** @param {Lens} lens @param {string[]} fields @returns {Lens} */
+export function withFacts(lens, fields) {
+  const board = lens.board?.bind(lens);
+  if (!board) return lens;
+  return {
+    ...lens,
+    board(moment, followed) {
+      const whole = board(moment, followed);
+      const facts = whole.rows.map(({id}) => factsOf(moment, id, fields));
+      if (!fields.length && (WITH_DISKS.has(whole.kind) || !facts.some(Boolean))) return whole;
+      const rows = whole.rows.map((row, i) => {
+        const note = facts[i];
+        return note && (note.tone || !row.note?.text) ? {...row, note} : row;
+      });
+      // A narrow board keeps only notes that have a title.
+      return {...whole, rows, notes: whole.notes || ' ', notesEm: whole.notesEm || undefined};
+    },
+  };
+}
+
+/** @param {Moment} moment @param {string} id @param {string[]} fields @returns {Note|undefined} */
+function factsOf(moment, id, fields) {
+  const {i18n, view} = moment;
+  const state = moment.state(id);
+  const say = (/** @type {string} */ kind, /** @type {string} */ field) => {
+    const key = `levels.${kind}.${field}`;
+    return i18n.t(i18n.has(key) ? key : `levels.${kind}`, {field, value: shortText(state[field])});
+  };
+  /** @type {string[]} */ const unsaved = /** @type {any} */ (view).unsaved[id] ?? [];
+  const lost = ['log', ...fields].filter(field => unsaved.includes(field)).map(field => say('unsaved', field));
+  const isSet = (/** @type {string} */ field) => (state[field] ?? null) !== null && state[field].round !== 0; // no ballot yet
+  const [text, ...more] = [...lost, ...fields.filter(isSet).map(field => say('field', field))];
+  return text ? {text, sub: more.join(' · '), tone: lost.length ? 'bad' : undefined} : undefined;
+}
