@@ -54,7 +54,7 @@ def test_from_the_front_page_to_a_link_and_to_results(open_page: OpenPage, serve
     answer(phone, served, id, right=False)
     expect(phone.locator(".pq-diagnosis").first).to_contain_text("lengths of the logs")
     phone.get_by_role("button", name="See this rule fail").first.click()
-    phone.frame_locator("dialog iframe").locator(".node").first.wait_for()
+    phone.locator(".pq-run .board-cell").first.wait_for()
     phone.get_by_role("button", name="Close").click()
     phone.get_by_role("button", name="Continue on another device").click()
     personal = phone.get_by_label("Personal link", exact=True).input_value()

@@ -43,9 +43,15 @@ def test_a_wrong_rule_is_named_played_and_remembered(open_page, served):
     expect(page.locator(".pq-verdict")).to_contain_text("You compared the lengths of the logs.")
     expect(page.locator(".pq-verdict")).to_be_focused()
     assert page.evaluate("document.documentElement.scrollWidth") <= PHONE[0]
+    asked = page.locator(".pq-board .board-cell").all_text_contents()
+    page.emulate_media(reduced_motion="reduce")  # so that the run waits on its first frame
     page.get_by_role("button", name="See this rule fail").click()
-    expect(page.frame_locator("dialog iframe").locator(".ready .node").first).to_be_visible()
-    page.get_by_role("button", name="Close").click()
+    expect(page.locator(".pq-run .board-cell")).to_have_text(asked)
+    expect(page.locator(".pq-run .pq-board")).to_be_in_viewport(ratio=0.9)
+    page.locator(".pq-run input").press("End")
+    expect(page.locator(".pq-run .board-note").first).to_be_visible()
+    page.get_by_role("button", name="Back to the question").click()
+    expect(page.get_by_role("button", name="See this rule fail")).to_be_focused()
     page.get_by_role("link", name="Go to the lesson").click()
     page.wait_for_selector("body.ready .l-caption")
     page.go_back()
@@ -211,5 +217,5 @@ def test_the_editor_shows_the_present_question_only_after_its_answer(open_page, 
 def test_the_tick_of_a_long_log_covers_no_entry(open_page):
     page = opened(open_page, "/practice/raft-electable#own=" + "1+" * 12)
     row = page.locator("#own-answer button.pq-row")
-    outer, cell = row.bounding_box(), row.locator(".pq-cell").last.bounding_box()
+    outer, cell = row.bounding_box(), page.locator("#own-answer .board-cell").last.bounding_box()
     assert cell["x"] + cell["width"] + 24 <= outer["x"] + outer["width"]

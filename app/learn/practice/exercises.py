@@ -13,6 +13,7 @@ from typing import Any, Protocol
 import msgspec
 
 from app.learn.practice.dice import Dice
+from app.learn.practice.frames import Run, config_of
 from app.learn.practice.kind import DIFFICULTIES, Kind, Solution, WrongRule
 from app.learn.practice.question import Data, Question, Response
 from app.learn.practice.registry import kind_named
@@ -86,6 +87,10 @@ class Exercise:
     def run(self, name: str = PROOF) -> ClusterConfig:
         """Return the run that proves the key, or that of a wrong rule which fails on this question. Raises
         Refused if there is none."""
+        return config_of(self.staged(name))
+
+    def staged(self, name: str = PROOF) -> Run:
+        """Return the same, with its look on the question's board if it has one."""
         if name == PROOF and self.solution.run:
             return self.solution.run()
         for example_name, example in zip(self.key.examples, self.solution.examples, strict=True):

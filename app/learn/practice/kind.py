@@ -7,9 +7,9 @@ from dataclasses import dataclass
 from typing import Any, Generic, TypeVar
 
 from app.learn.practice.dice import Dice
+from app.learn.practice.frames import Run
 from app.learn.practice.question import Question, Response
 from app.learn.practice.text import Text
-from app.sim.config import ClusterConfig
 
 G = TypeVar("G")
 """What is given in a question: a msgspec struct, whose JSON is the `given` of the file format."""
@@ -25,7 +25,7 @@ class Example:
     """One of several results that can happen, and the function that builds a run with this result."""
 
     label: Text
-    run: Callable[[], ClusterConfig]
+    run: Callable[[], Run]
 
 
 @dataclass(frozen=True)
@@ -38,7 +38,7 @@ class Solution:
     """The worked solution. For "cannot", it names the rule that forbids it."""
     marks: Sequence[str] = ()
     """The parts of the picture that the steps are about."""
-    run: Callable[[], ClusterConfig] | None = None
+    run: Callable[[], Run] | None = None
     """Builds the run of the real protocol that proves it. It is called only when somebody plays it."""
     examples: Sequence[Example] = ()
     """Where several results are possible that no single run can show, one run for each."""
@@ -52,7 +52,7 @@ class WrongRule(Generic[G]):
     name: str
     respond: Callable[[G], Response | None]
     """What somebody who believes it answers. None where it says nothing."""
-    run: Callable[[G], ClusterConfig]
+    run: Callable[[G], Run]
     """The run that the rule breaks, or that refutes it. Called only where its response is wrong."""
     lesson: str
     """The step that teaches the right rule: `LESSON#STEP`."""

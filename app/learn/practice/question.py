@@ -9,6 +9,7 @@ from __future__ import annotations
 
 from msgspec import Struct
 
+from app.learn.practice.board import Board
 from app.learn.practice.text import Text
 
 Response = dict[str, list[str]]
@@ -129,3 +130,5 @@ class Question(Data, frozen=True):
     prompt: Text
     pictures: list[Picture]
     fields: list[Field]
+    board: Board | None = None
+    """Pages and paper draw it in place of `Rows` and `Cards`, which are for the terminal and the API."""

@@ -35,6 +35,10 @@ class Script:
         caption = {"say": {"en": say.en, "zh": say.zh}} if say else {}
         self._steps.append({**moment, "do": list(commands), **caption})
 
+    @property
+    def length(self) -> int:
+        return len(self._steps)
+
     def expect(self, condition: str) -> None:
         """State what holds at the end."""
         self._expectations.append({"that": condition})

@@ -5,9 +5,11 @@ from __future__ import annotations
 from collections.abc import Iterator, Sequence
 from typing import Any
 
-from msgspec.json import encode
+from msgspec import Raw
+from msgspec.json import decode, encode
 
 from app.learn.practice.exercises import Exercise, cycle_of, generate, solve_text
+from app.learn.practice.frames import Staged, config_of, frames_of
 from app.learn.practice.registry import KINDS
 from app.learn.practice.text import say
 from app.sim.previews import full_run
@@ -59,7 +61,18 @@ def sheet(kind: str, source: int | str) -> bytes:
 
 
 def recording(kind: str, source: int | str, run: str) -> bytes:
-    return full_run(_exercise(kind, source).run(run))
+    return recording_of(_exercise(kind, source), run)
+
+
+def recording_of(exercise: Exercise, name: str) -> bytes:
+    """Return a run's recording. If it plays on the question's board, it also has `frames`, and `isOther` says
+    whether its events are of another cluster than these."""
+    run, board = exercise.staged(name), exercise.question.board
+    recorded = full_run(config_of(run))
+    if not (board and isinstance(run, Staged)):
+        return recorded
+    more = {"frames": frames_of(run, board), "isOther": run.other is not None}
+    return encode(decode(recorded, type=dict[str, Raw]) | more)
 
 
 def _exercise(kind: str, source: int | str) -> Exercise:

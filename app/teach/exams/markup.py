@@ -69,6 +69,7 @@ def _environment(lang: Lang) -> Environment:
         lstrip_blocks=True,
     )
     environment.filters["say"] = partial(Text.in_language, lang=lang)
+    environment.filters["words"] = lambda it: it if isinstance(it, str) else it.in_language(lang)
     environment.globals |= {
         "t": lambda key, **params: sentence(key, params, lang),
         "answer": partial(_answer, lang=lang),

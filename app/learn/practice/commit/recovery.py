@@ -6,6 +6,7 @@ from collections.abc import Callable
 from functools import partial
 
 from app.learn.practice.commit import runs
+from app.learn.practice.commit.boards import board_of, order_of
 from app.learn.practice.commit.reading import format_given, parse, read
 from app.learn.practice.commit.rules import (
     Action,
@@ -21,11 +22,11 @@ from app.learn.practice.commit.rules import (
 )
 from app.learn.practice.commit.runs import explain, names
 from app.learn.practice.dice import Dice
+from app.learn.practice.frames import Run, beside
 from app.learn.practice.kind import Kind, Solution, WrongRule
 from app.learn.practice.question import Card, Cards, Field, Option, Question, Response
 from app.learn.practice.runs import shipped
 from app.learn.practice.text import plain, say
-from app.sim.config import ClusterConfig
 
 Rule = Callable[[Failure, list[int]], Action]
 PROTOCOLS: dict[int, tuple[Protocol, ...]] = {1: ("2pc",), 2: ("2pc", "3pc"), 3: ("2pc", "3pc", "3pc-quorum")}
@@ -64,12 +65,11 @@ def card(failure: Failure, at: int) -> Card:
 
 
 def pose(failure: Failure) -> Question:
-    down = [at for at, node in enumerate(failure.nodes) if node.status == "down"]
-    cards = [card(failure, at) for side in (down, *failure.groups) for at in side]
+    cards = [card(failure, at) for at in order_of(failure)]
     picture = Cards(cards, say("commit-recovery.caption"))
     options = [Option(action, say(f"commit-recovery.{action}")) for action in ("commit", "abort", "wait")]
     fields = [Field(f"n{group[0] + 1}", plain(names(group)), options) for group in failure.groups]
-    return Question(say(f"commit-recovery.prompt.{failure.protocol}"), [picture], fields)
+    return Question(say(f"commit-recovery.prompt.{failure.protocol}"), [picture], fields, board_of(failure))
 
 
 def respond(rule: Rule, failure: Failure) -> Response:
@@ -86,19 +86,20 @@ def solve(failure: Failure) -> Solution:
     return Solution(answer, respond(right_action, failure), steps, marks, partial(runs.proof, failure))
 
 
-def refutation(rule: Rule, failure: Failure) -> ClusterConfig:
+def refutation(rule: Rule, failure: Failure) -> Run:
     """Let the first group that the rule gets wrong follow it. 3PC takes no orders, so a mutant follows the
     rule there, or else the real protocol shows what it does instead."""
     group = next(group for group in failure.groups if rule(failure, group) != right_action(failure, group))
     guess, reason = rule(failure, group), decide(failure, group).rule
     if failure.protocol == "2pc":
-        return runs.wrong_guess(len(failure.nodes), group, guess)
+        twin = runs.wrong_guess(failure, group, guess)
+        return twin if reason == "in-doubt" else beside(twin.config, runs.proof(failure))
     if reason == "no-majority":
-        return shipped("3pc-minority-quorum")(failure)
+        return beside(shipped("3pc-minority-quorum")(failure), runs.proof(failure))
     if (reason, guess) == ("restarted", "abort"):
-        return shipped("3pc-recovers-to-time-out")(failure)
+        return beside(shipped("3pc-recovers-to-time-out")(failure), runs.proof(failure))
     if reason in ("any-p", "majority-p") and guess == "abort":
-        return shipped("3pc-new-coordinator-aborts")(failure)
+        return beside(shipped("3pc-new-coordinator-aborts")(failure), runs.proof(failure))
     return runs.proof(failure)
 
 

@@ -2,12 +2,15 @@
 
 from __future__ import annotations
 
+from functools import partial
 from typing import Any
 
+from app.learn.practice.board import Note, word
+from app.learn.practice.commit.boards import order_of, paint
 from app.learn.practice.commit.rules import Action, Decision, Failure, Node, State, decide
+from app.learn.practice.frames import Staged
 from app.learn.practice.runs import Script
 from app.learn.practice.text import Text, say
-from app.sim.config import ClusterConfig
 
 OPTIONS: dict[str, dict[str, Any]] = {
     "2pc": {"cooperative": True},
@@ -83,8 +86,9 @@ def has_done(node: str, action: Action) -> str:
     return f"{node}.states.t1 == 'c'" if action == "commit" else f"{node}.states.t1 in ('w', 'p')"
 
 
-def proof(failure: Failure) -> ClusterConfig:
+def proof(failure: Failure) -> Staged:
     script = up_to_failure(failure, say("commit-recovery.run.begin"))
+    setup_steps = script.length - 1
     decisions = [(group, decide(failure, group)) for group in failure.groups]
     for group, decision in sorted(decisions, key=lambda pair: pair[1].action == "wait"):
         done = " and ".join(has_done(node, decision.action) for node in names(group))
@@ -93,17 +97,22 @@ def proof(failure: Failure) -> ClusterConfig:
         script.when(done, say=explain(group, decision))
         script.after("60ms")
         script.expect(done)
-    return script.config()
+    painter = partial(paint, failure, order_of(failure), None)
+    return Staged(script.config(), painter, setup_steps=setup_steps, opening=say("commit-recovery.run.asks"))
 
 
-def wrong_guess(size: int, group: list[int], guess: Action) -> ClusterConfig:
+def wrong_guess(failure: Failure, group: list[int], guess: Action) -> Staged:
     """Let a group of 2PC participants in doubt guess, after the coordinator has decided the opposite."""
+    size = len(failure.nodes)
     participants = [Node("w", group=1 if at in group else 2) for at in range(1, size)]
     twin = Failure("2pc", (Node("a" if guess == "commit" else "c", "down"), *participants))
-    script = up_to_failure(twin, say("commit-recovery.run.twin", group=names(group)))
+    opening = say("commit-recovery.run.twin", group=names(group))
+    script = up_to_failure(twin, opening)
+    setup_steps = script.length - 1
     orders = [f"tell {node} {guess} t1" for node in names(group)]
     script.after("40ms", *orders, say=say(f"commit-recovery.run.guess.{guess}", group=names(group)))
     script.after("60ms", *(["heal"] if len(group) < size - 1 else []), "restart n1")
     script.after("30ms", say=say(f"commit-recovery.run.broken.{guess}", group=names(group)))
     script.expect_broken("2pc-atomicity")
-    return script.config()
+    painter = partial(paint, twin, order_of(failure), Note(word("twin", group=names(group))))
+    return Staged(script.config(), painter, setup_steps=setup_steps, opening=opening)

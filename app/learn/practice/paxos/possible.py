@@ -3,16 +3,20 @@
 from __future__ import annotations
 
 from collections import Counter
-from collections.abc import Sequence
+from collections.abc import Callable, Sequence
 from functools import partial
+from itertools import combinations
 from typing import Any
 
 from msgspec import Struct
 
+from app.learn.practice.board import Board
 from app.learn.practice.dice import Dice
+from app.learn.practice.frames import Run, Staged, beside
 from app.learn.practice.kind import Kind, Solution, TooLarge, WrongRule
 from app.learn.practice.paxos import acceptors
 from app.learn.practice.paxos.acceptors import Accepted, Promised, Proposal, Stage, names_of
+from app.learn.practice.paxos.boards import Painter, ballots_board, rows_of, values_in
 from app.learn.practice.paxos.histories import Round, Stuck, find_history
 from app.learn.practice.question import Cards, Field, Option, Question, Response
 from app.learn.practice.reading import convert, typed_lines
@@ -92,9 +96,12 @@ def pose(given: Given) -> Question:
         *(Option(f"chosen:{value}", say("paxos-possible.option.chosen", value=value)) for value in values),
     ]
     picture = Cards(acceptors.cards_of(given.accepted, given.promised), say("paxos-possible.caption"))
-    return Question(
-        say("paxos-possible.prompt"), [picture], [Field("state", say("paxos-possible.field"), options)]
-    )
+    field = Field("state", say("paxos-possible.field"), options)
+    return Question(say("paxos-possible.prompt"), [picture], [field], _board(given))
+
+
+def _board(given: Given) -> Board:
+    return ballots_board(rows_of(given.accepted, values_in(given.accepted), given.promised))
 
 
 def solve(given: Given) -> Solution:
@@ -141,13 +148,68 @@ def _impossible(given: Given, stuck: Stuck) -> Solution:
     return Solution(False, IMPOSSIBLE, steps, earlier + given.holders(stuck.ballot))
 
 
-def _proof(given: Given, history: Sequence[Round]) -> ClusterConfig:
+def _proof(given: Given, history: Sequence[Round]) -> Staged:
     stage = Stage((None,) * len(given.accepted), [it.ballot for it in history])
     for it in history:
         stage.play(it.ballot, it.value, it.value, it.quorum, it.accepting)
     stage.script.after("5ms", say=say("paxos-possible.run.reached"))
     stage.expect(given.accepted)
-    return stage.script.config()
+    return _staged(given, stage, is_goal=True)
+
+
+def _staged(given: Given, stage: Stage, is_goal: bool) -> Staged:
+    return Staged(
+        stage.script.config(), Painter(_board(given), values_in(given.accepted), stage.acceptors, is_goal)
+    )
+
+
+def _history(given: Given) -> Staged | None:
+    run = solve(given).run
+    return staged if run and isinstance(staged := run(), Staged) else None
+
+
+def _highest(accepted: Accepted, quorum: Sequence[int]) -> str | None:
+    return max((it for place in quorum if (it := accepted[place])), default=(0, None))[1]
+
+
+def _another_is_chosen(given: Given) -> Staged | None:
+    """Let one more ballot choose another value than the one that a majority holds in different ballots."""
+    claimed = Counter(value for _, value in given.proposals).most_common(1)[0][0]
+    places = range(len(given.accepted))
+    for quorum in combinations(places, given.need):
+        if (value := _highest(given.accepted, quorum)) and value != claimed:
+            ballot = max(max(given.proposals)[0], *(it or 0 for it in (0, *given.promised))) + 1
+            stage = Stage(given.accepted, [ballot])
+            stage.script.after("0ms", say=say("paxos-possible.run.spread", value=claimed))
+            stage.play(ballot, value, value, quorum, places)
+            stage.script.after("5ms", say=say("paxos-possible.run.other", value=value, claimed=claimed))
+            stage.expect(((ballot, value),) * len(places))
+            return _staged(given, stage, is_goal=False)
+    return _history(given)
+
+
+def _must_adopt(given: Given) -> Staged | None:
+    """Go back to before the ballot that cannot have its value, and let it ask those who know least."""
+    stuck = find_history(given.accepted, given.promised)
+    if not isinstance(stuck, Stuck):
+        return None
+    before = tuple(it if it and it[0] < stuck.ballot else None for it in given.accepted)
+    quorum = sorted(range(len(before)), key=lambda place: before[place] or (0, ""))[: given.need]
+    if (value := _highest(before, quorum)) is None or value == stuck.value:
+        return None
+    holders = [place for place, it in enumerate(given.accepted) if it and it[0] == stuck.ballot]
+    stage = Stage(before, [stuck.ballot])
+    stage.play(stuck.ballot, stuck.value, value, quorum, holders)
+    words = say("paxos-possible.run.adopted", ballot=stuck.ballot, value=value, wish=stuck.value)
+    stage.script.after("5ms", say=words)
+    stage.script.expect(f"p{stuck.ballot}.value == '{value}'")
+    return _staged(given, stage, is_goal=True)
+
+
+def _both(
+    other: Callable[[Given], ClusterConfig], own: Callable[[Given], Staged | None]
+) -> Callable[[Given], Run]:
+    return lambda given: beside(other(given), own(given))
 
 
 def _accepts_after_choice(given: Given) -> ClusterConfig:
@@ -191,9 +253,21 @@ KIND = Kind(
     pose=pose,
     solve=solve,
     rules=(
-        WrongRule("any-ballots", any_ballots, shipped("paxos-sums-over-ballots"), "paxos-safe#not-chosen"),
-        WrongRule("nothing-else", nothing_else_accepted, _accepts_after_choice, "paxos-safe#latecomer"),
-        WrongRule("any-value", any_value, shipped("21-paxos-ignores-value"), "paxos-safe#rule"),
+        WrongRule(
+            "any-ballots",
+            any_ballots,
+            _both(shipped("paxos-sums-over-ballots"), _another_is_chosen),
+            "paxos-safe#not-chosen",
+        ),
+        WrongRule(
+            "nothing-else",
+            nothing_else_accepted,
+            _both(_accepts_after_choice, _history),
+            "paxos-safe#latecomer",
+        ),
+        WrongRule(
+            "any-value", any_value, _both(shipped("21-paxos-ignores-value"), _must_adopt), "paxos-safe#rule"
+        ),
     ),
     read=read,
     parse=parse,

@@ -9,14 +9,16 @@ from typing import Any
 
 from msgspec import Struct
 
+from app.learn.practice.board import Board, BoardRow, Note, word
 from app.learn.practice.dice import Dice
+from app.learn.practice.frames import Staged
 from app.learn.practice.kind import Kind, Solution, WrongRule
 from app.learn.practice.paxos import acceptors
 from app.learn.practice.paxos.acceptors import Accepted, Proposal, Stage, name_of
+from app.learn.practice.paxos.boards import Painter, ballots_board, rows_of, value_cell, values_in
 from app.learn.practice.question import Card, Cards, Field, Option, Question, Response
 from app.learn.practice.reading import convert, typed_lines
 from app.learn.practice.text import plain, say
-from app.sim.config import ClusterConfig
 from app.sim.errors import Refused
 
 OWN = "own"
@@ -79,7 +81,14 @@ def pose(given: Given) -> Question:
     options.append(Option("?", say("paxos-value.unknown")))
     pictures = [Cards(acceptors.cards_of(given.promises), say("paxos-value.caption")), Cards([proposer])]
     prompt = say("paxos-value.prompt", ballot=given.ballot)
-    return Question(prompt, [*pictures], [Field("value", say("paxos-value.field"), options)])
+    return Question(prompt, [*pictures], [Field("value", say("paxos-value.field"), options)], _board(given))
+
+
+def _board(given: Given) -> Board:
+    values = values_in(given.promises, given.own)
+    cells = {str(given.ballot): value_cell(given.own, values, "hollow")}
+    proposer = BoardRow(OWN, cells, Note("", word("own")), say("paxos-value.proposer"))
+    return ballots_board([*rows_of(given.promises, values), proposer])
 
 
 def solve(given: Given) -> Solution:
@@ -91,7 +100,7 @@ def solve(given: Given) -> Solution:
     return Solution(value, {"value": [value]}, steps, marks, partial(_run, given, value, ""))
 
 
-def _run(given: Given, value: str, mutant: str) -> ClusterConfig:
+def _run(given: Given, value: str, mutant: str) -> Staged:
     """Play the ballot in a cluster whose other acceptors have accepted the highest reported proposal. So that
     one is chosen, although the proposer cannot see it."""
     count, top = len(given.promises), max(given.reported, default=None)
@@ -109,7 +118,12 @@ def _run(given: Given, value: str, mutant: str) -> ClusterConfig:
         stage.script.expect_broken("paxos-agreement")
     else:
         stage.script.after("5ms", say=say("paxos-value.run.agreed", value=value))
-    return stage.script.config()
+    unheard = stage.acceptors[count:]
+    rows = {f"p{given.ballot}": OWN} | dict.fromkeys(
+        unheard, "–".join(dict.fromkeys(unheard[:1] + unheard[-1:]))
+    )
+    painter = Painter(_board(given), values_in(given.promises, given.own), stage.acceptors, rows=rows)
+    return Staged(stage.script.config(), painter, rows)
 
 
 def read(data: Any) -> Given:

@@ -8,14 +8,15 @@ from functools import partial
 from typing import Any, Literal
 
 from app.learn.practice.dice import Dice
+from app.learn.practice.frames import Staged
 from app.learn.practice.kind import Example, Kind, Solution, WrongRule
 from app.learn.practice.question import Cell, Field, Option, Question, Response, Row, Rows
 from app.learn.practice.quorum import rules
+from app.learn.practice.quorum.boards import board_of, paint
 from app.learn.practice.quorum.rules import Operation, Results, Store, Witness, results, witnesses
 from app.learn.practice.reading import convert, typed_lines
 from app.learn.practice.runs import Script
 from app.learn.practice.text import Text, plain, say
-from app.sim.config import ClusterConfig
 from app.sim.errors import Refused
 
 MAX_REPLICAS = 9
@@ -73,7 +74,8 @@ def pose(store: Store) -> Question:
         rows.append(Row(title(store, at), cells))
     fields = [field(store, at) for at in range(len(store.operations))]
     prompt = say("quorum.prompt", n=store.n, w=store.w, r=store.r)
-    return Question(prompt, [Rows(rows, say("quorum.caption"))], fields)
+    board = board_of(store, [row.label for row in rows])
+    return Question(prompt, [Rows(rows, say("quorum.caption"))], fields, board)
 
 
 def respond(rule: Rule, store: Store) -> Response:
@@ -166,7 +168,7 @@ def reached_by(store: Store, position: int, value: int | None) -> list[list[int]
     return reached
 
 
-def run(store: Store, position: int, value: int | None) -> ClusterConfig:
+def run(store: Store, position: int, value: int | None) -> Staged:
     """Run the operations up to this position. If that is a read which succeeds, it returns `value`."""
     options = {"n": store.n, "w": store.w, "r": store.r, "timeout": "60ms"}
     options |= {"versions": "last-write-wins", "readRepair": False}
@@ -195,10 +197,10 @@ def run(store: Store, position: int, value: int | None) -> ClusterConfig:
             script.expect(f"c1.answers[-1].result == '{value}'")
         script.when(f"c1.answered == {at + 1}", *(["heal"] if lost else []), say=caption)
         script.expect(f"c1.answers[{at}].outcome == '{'ok' if store.succeeds(operation) else 'failed'}'")
-    return script.config()
+    return Staged(script.config(), partial(paint, store))
 
 
-def refutation(rule: Rule, store: Store) -> ClusterConfig:
+def refutation(rule: Rule, store: Store) -> Staged:
     """Let a read return a value that the rule excludes."""
     for at, (right, wrong) in enumerate(zip(results(store), rule(store), strict=True)):
         if isinstance(right, list) and isinstance(wrong, list) and right != wrong:

@@ -7,17 +7,20 @@ from functools import partial
 from typing import Any, NamedTuple
 
 from msgspec import Struct
+from msgspec.structs import replace
 
+from app.learn.practice.board import Board, BoardCell, BoardRow, Note, with_losses, word
 from app.learn.practice.dice import Dice
+from app.learn.practice.frames import Moment, Run, Staged, beside
 from app.learn.practice.kind import Kind, Solution, WrongRule
 from app.learn.practice.question import Cell, Field, Option, Question, Response, Row, Rows
 from app.learn.practice.raft import logs as raft
+from app.learn.practice.raft.boards import cells_of, log_at, logs_board
 from app.learn.practice.raft.logs import Log, log_text
 from app.learn.practice.raft.staging import Stage
 from app.learn.practice.reading import MAX_QUOTED_CHARS, convert, items, typed_lines
 from app.learn.practice.runs import shipped
 from app.learn.practice.text import Text, plain, say
-from app.sim.config import ClusterConfig
 from app.sim.errors import Refused
 from protocols.actor import Effects
 from protocols.raft.actor import Raft
@@ -108,10 +111,9 @@ def draw(dice: Dice, difficulty: int) -> Given:
 def pose(given: Given) -> Question:
     index = given.prev_log_index
     sent = [Cell(str(term), f"message.{at}", term) for at, term in enumerate(given.entries, start=index + 1)]
-    note = say("raft-append.message" + ("" if sent else ".heartbeat"), index=index, term=given.prev_log_term)
     rows = [
         Row(say("raft-append.follower"), raft.cells_of("log", given.log)),
-        Row(plain("entries"), sent, note=note, offset=index),
+        Row(plain("entries"), sent, note=_fields(given), offset=index),
     ]
     replies = [Option(name, say(f"raft-append.{name}")) for name in ("success", "failure")]
     logs = [
@@ -119,7 +121,22 @@ def pose(given: Given) -> Question:
         for log in _log_options(given)
     ]
     fields = [Field("reply", say("raft-append.reply"), replies), Field("log", say("raft-append.log"), logs)]
-    return Question(say("raft-append.prompt"), [Rows(rows, say("raft.caption"), numbered=True)], fields)
+    picture = Rows(rows, say("raft.caption"), numbered=True)
+    return Question(say("raft-append.prompt"), [picture], fields, _board(given))
+
+
+def _board(given: Given) -> Board:
+    index = given.prev_log_index
+    rows = [
+        BoardRow("follower", cells_of("log", given.log), name=say("raft-append.follower")),
+        BoardRow("entries", cells_of("message", given.entries, index + 1)),
+    ]
+    return logs_board(rows, Note(_fields(given)))
+
+
+def _fields(given: Given) -> Text:
+    key = "raft-append.message" + ("" if given.entries else ".heartbeat")
+    return say(key, index=given.prev_log_index, term=given.prev_log_term)
 
 
 def _cells(log: Log) -> list[Cell]:
@@ -201,7 +218,7 @@ def _leader_log(given: Given) -> Log | None:
     return None if flawed or (given.matches and given.known) else before + given.entries
 
 
-def _deliver(given: Given) -> ClusterConfig:
+def _deliver(given: Given) -> Staged:
     """Let a new leader go back entry by entry until it sends the message, and show what the follower does."""
     own, index, is_late = _leader_log(given) or (), given.prev_log_index, _is_late(given)
     logs = {"n1": own, "n2": given.log[:index] if is_late else given.log, "n3": ()}
@@ -216,13 +233,43 @@ def _deliver(given: Given) -> ClusterConfig:
         stage.logs["n2"] = given.log
         script.after("5ms", "timeout n1 heartbeat", say=say("raft-append.run.overtaken"))
         script.when(stage.has_log("n2"))
+    setup_steps = script.length
     script.after("15ms", f"drop every {link}", f"deliver {link}", say=_check(given))
     stage.logs["n2"] = follower(given).log
     stage.conclude(_store(given) if given.matches else say("raft-append.run.refused"))
-    return script.config()
+    opening = say("raft-append.run.late" if is_late else "raft-append.run.arrives")
+    rows = {"n1": "entries", "n2": "follower"}
+    return Staged(script.config(), partial(_paint, given), rows, setup_steps, opening)
 
 
-def _conflict_is_deleted(given: Given) -> ClusterConfig:
+def _paint(given: Given, moment: Moment) -> Board:
+    """Once the message has arrived, its prevLogTerm stands under the entry that it is compared with."""
+    asked, index = _board(given), given.prev_log_index
+    own, message = asked.rows
+    cells = with_losses(cells_of("log", log_at(moment, "n2")), own.cells)
+    held = {it.body[0] for it in moment.events if it.kind == "hold"}
+    arrival = next((it.seq for it in moment.events if it.kind == "deliver" and it.body[0] in held), 0)
+    sent = [it for it in moment.events if it.kind == "send" and it.node == "n2" and 0 < arrival < it.seq]
+    if not sent:
+        return logs_board([replace(own, cells=cells), message], asked.remark)
+    succeeds = sent[0].body[2]["success"]
+    reply = Note(
+        say(f"raft-append.{'success' if succeeds else 'failure'}"), tone="good" if succeeds else "bad"
+    )
+    check = {str(index): BoardCell(str(given.prev_log_term), "hollow", lit=True)} if index else {}
+    compared = Note("", word("matches" if succeeds else "differs", index=index)) if index else None
+    rows = [
+        replace(own, cells=cells, note=reply),
+        replace(message, cells=check | message.cells, note=compared),
+    ]
+    return logs_board(rows, asked.remark, index)
+
+
+def _beside(scenario: str, given: Given) -> Run:
+    return beside(shipped(scenario)(given), None if _leader_log(given) is None else _deliver(given))
+
+
+def _conflict_is_deleted(given: Given) -> Run:
     return _deliver(given) if _leader_log(given) is not None else shipped("50-figure-7")(given)
 
 
@@ -263,7 +310,7 @@ def format_given(given: Given) -> str:
 
 
 def _rule(
-    name: str, outcome: Callable[[Given], Outcome], run: Callable[[Given], ClusterConfig], lesson: str
+    name: str, outcome: Callable[[Given], Outcome], run: Callable[[Given], Run], lesson: str
 ) -> WrongRule[Given]:
     return WrongRule(name, lambda given: outcome(given).response, run, lesson)
 
@@ -275,11 +322,16 @@ KIND = Kind(
     pose=pose,
     solve=solve,
     rules=(
-        _rule("always-truncate", always_truncates, shipped("truncates-always"), "raft-replication#overtaken"),
+        _rule(
+            "always-truncate",
+            always_truncates,
+            partial(_beside, "truncates-always"),
+            "raft-replication#overtaken",
+        ),
         _rule(
             "heartbeat-unchecked",
             heartbeat_unchecked,
-            shipped("no-consistency-check"),
+            partial(_beside, "no-consistency-check"),
             "raft-figure-8#empty",
         ),
         _rule("never-truncate", never_truncates, _conflict_is_deleted, "raft-replication#repair"),

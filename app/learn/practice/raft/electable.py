@@ -9,16 +9,17 @@ from typing import Any
 from msgspec import Struct
 
 from app.learn.practice.dice import Dice
+from app.learn.practice.frames import Run, Staged, beside
 from app.learn.practice.kind import Kind, Solution, WrongRule
 from app.learn.practice.question import Field, Option, Question, Response
 from app.learn.practice.raft import logs as raft
+from app.learn.practice.raft.boards import board_of
 from app.learn.practice.raft.logs import Log, Logs, majority, recency
 from app.learn.practice.raft.reading import parse_logs
 from app.learn.practice.raft.staging import Reign, Stage
 from app.learn.practice.reading import MAX_QUOTED_CHARS, convert
 from app.learn.practice.runs import shipped
 from app.learn.practice.text import Text, plain, say
-from app.sim.config import ClusterConfig
 from app.sim.errors import Refused
 
 Election = Callable[[Logs, int], list[str]]
@@ -82,7 +83,8 @@ def pose(given: Given) -> Question:
     if down := given.cases.get("later"):
         options = [Option(name, plain(name)) for name in given.without(down)]
         fields.append(Field("later", say("raft-electable.later", down=down), options, multiple=True))
-    return Question(say("raft-electable.prompt"), [raft.picture_of(given.logs, given.down)], fields)
+    picture, board = raft.picture_of(given.logs, given.down), board_of(given.logs, given.down)
+    return Question(say("raft-electable.prompt"), [picture], fields, board)
 
 
 def solve(given: Given) -> Solution:
@@ -108,7 +110,7 @@ def _count_votes(up: Logs, name: str, size: int) -> Text:
 # --- runs ---------------------------------------------------------------------------------------------------
 
 
-def _everyone_wins(given: Given) -> ClusterConfig:
+def _everyone_wins(given: Given) -> Staged:
     """Each server that can win does, one term after the other, beginning with the least up-to-date."""
     up, stage = given.without(given.down), Stage(given.logs)
     if given.down:
@@ -117,13 +119,15 @@ def _everyone_wins(given: Given) -> ClusterConfig:
     for name in names:
         stage.elect(name, stage.next_term, raft.voters_for(up, name))
     stage.conclude(say("raft-electable.run.all", servers=stage.named(names)))
-    return stage.script.config()
+    return stage.staged(given.logs)
 
 
-def _refutation(election: Election, given: Given) -> ClusterConfig:
+def _refutation(election: Election, given: Given) -> Run:
+    return shipped("no-log-check")(given) if raft.find_flaw(given.logs) else _election(election, given)
+
+
+def _election(election: Election, given: Given) -> Staged:
     """Hold an election whose outcome the rule gets wrong."""
-    if raft.find_flaw(given.logs):
-        return shipped("no-log-check")(given)
     right, wrong = respond(winners, given), respond(election, given)
     case = next(name for name in right if right[name] != wrong[name])
     candidate = min({*right[case]} ^ {*wrong[case]})
@@ -136,21 +140,21 @@ def _refutation(election: Election, given: Given) -> ClusterConfig:
     )
     wins = candidate in right[case]
     count = len(raft.voters_for(up, candidate))
-    stage.conclude(
-        say(f"raft-electable.run.{'wins' if wins else 'loses'}", server=node, count=count, size=size)
-    )
+    best = max(map(recency, up.values())) == recency(up[candidate])
+    outcome = ("wins" if not best else "wins.best") if wins else ("loses" if given.cases[case] else "refused")
+    stage.conclude(say(f"raft-electable.run.{outcome}", server=node, count=count, size=size))
     stage.script.expect(f"{node}.role == '{'leader' if wins else 'candidate'}'")
-    return stage.script.config()
+    return stage.staged(given.logs)
 
 
-def _loses_entry(election: Election, mutant: str, given: Given) -> ClusterConfig:
+def _loses_entry(election: Election, mutant: str, given: Given) -> Run:
     """Servers that follow the wrong rule elect a leader that overwrites an entry which Raft would keep. If
-    these logs have no such entry, a shipped scenario shows it."""
+    these logs have no such entry, a shipped scenario shows it, and the board has a real election."""
     logs = given.logs
     kept = raft.safe_prefix(logs)
     culprits = [name for name in election(logs, len(logs)) if not raft.starts_with(logs[name], kept)]
     if not culprits or given.down or raft.find_flaw(logs):
-        return shipped(mutant)(given)
+        return beside(shipped(mutant)(given), None if raft.find_flaw(logs) else _election(election, given))
     leader, stage = culprits[0], Stage(logs, mutant=mutant)
     index = len(raft.common_prefix([logs[leader], kept])) + 1
     voters = [name for name in logs if election is anybody or len(logs[name]) <= len(logs[leader])]
@@ -158,7 +162,7 @@ def _loses_entry(election: Election, mutant: str, given: Given) -> ClusterConfig
     copies = {name: len(logs[leader]) + 1 for name in logs if name != leader}
     stage.play(Reign(stage.next_term, leader, voters, 1, copies))
     stage.conclude(say("raft-electable.run.lost", index=index, term=kept[index - 1]))
-    return stage.script.config()
+    return stage.staged(logs, kept[:index])
 
 
 # --- questions from outside ---------------------------------------------------------------------------------

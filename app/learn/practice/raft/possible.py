@@ -11,9 +11,11 @@ from typing import Any
 from msgspec import Struct
 
 from app.learn.practice.dice import Dice
+from app.learn.practice.frames import Run, Staged, beside
 from app.learn.practice.kind import Kind, Solution, TooLarge, WrongRule
 from app.learn.practice.question import Field, Option, Question, Response
 from app.learn.practice.raft import logs as raft
+from app.learn.practice.raft.boards import board_of
 from app.learn.practice.raft.histories import find_history
 from app.learn.practice.raft.logs import Logs, starts_with
 from app.learn.practice.raft.reading import parse_logs
@@ -21,7 +23,6 @@ from app.learn.practice.raft.staging import Reign, Stage
 from app.learn.practice.reading import convert
 from app.learn.practice.runs import shipped
 from app.learn.practice.text import Text, say
-from app.sim.config import ClusterConfig
 
 OPTIONS = ("yes", "decreasing", "matching", "leaders")
 
@@ -63,7 +64,8 @@ def draw(dice: Dice, difficulty: int) -> Given:
 def pose(given: Given) -> Question:
     options = [Option(name, say(f"raft-possible.option.{name}")) for name in OPTIONS]
     field = Field("possible", say("raft-possible.field"), options)
-    return Question(say("raft-possible.prompt", term=given.term), [raft.picture_of(given.logs)], [field])
+    prompt = say("raft-possible.prompt", term=given.term)
+    return Question(prompt, [raft.picture_of(given.logs)], [field], board_of(given.logs))
 
 
 def solve(given: Given) -> Solution:
@@ -91,22 +93,28 @@ def _describe(reign: Reign) -> Text:
     return say(f"raft-possible.{key}", **params, count=reign.appends, copies=copies)
 
 
-def _impossible(given: Given) -> Solution:
-    """Blame the leader whose election contradicts the most of the final logs."""
-    logs, need = given.logs, raft.majority(len(given.logs))
+def _blamed(logs: Logs) -> tuple[int, raft.Log, list[str]]:
+    """Return the term whose election contradicts the most of the final logs, the log with which its leader
+    was elected, and the servers whose entries from before that term are more up-to-date."""
     bases = {term: log[: log.index(term)] for log in logs.values() for term in sorted(set(log))}
     newer = {
         term: [name for name, log in logs.items() if raft.recency(_before(log, term)) > raft.recency(base)]
         for term, base in bases.items()
     }
     term = max(bases, key=lambda it: (len(newer[it]), it))
-    steps = [say("raft-possible.election", term=term, log=_words(bases[term]), need=need, size=len(logs))]
-    if newer[term]:
-        steps.append(say("raft-possible.newer", servers=newer[term], term=term))
+    return term, bases[term], newer[term]
+
+
+def _impossible(given: Given) -> Solution:
+    logs, need = given.logs, raft.majority(len(given.logs))
+    term, base, newer = _blamed(logs)
+    steps = [say("raft-possible.election", term=term, log=_words(base), need=need, size=len(logs))]
+    if newer:
+        steps.append(say("raft-possible.newer", servers=newer, term=term))
     steps.append(say("raft-possible.searched", term=given.term))
     if _is_possible(logs, given.term + 1):
         steps.append(say("raft-possible.one-more", term=given.term + 1))
-    marks = [raft.cell_id(name, len(_before(logs[name], term))) for name in newer[term]]
+    marks = [raft.cell_id(name, len(_before(logs[name], term))) for name in newer]
     return Solution(False, _response("leaders"), steps, marks + _cells_of_terms(logs, [term]))
 
 
@@ -128,16 +136,38 @@ def _is_possible(logs: Logs, term: int) -> bool:
     return False
 
 
-def _proof(given: Given, history: Sequence[Reign]) -> ClusterConfig:
+def _proof(given: Given, history: Sequence[Reign]) -> Staged:
     stage = Stage(dict.fromkeys(given.logs, ()), reigns=history)
     for reign in history:
         stage.play(reign)
     assert stage.logs == given.logs
     stage.conclude(say("raft-possible.run.reached"))
-    return stage.script.config()
+    return stage.staged(given.logs, is_goal=True)
 
 
-def _logs_differ(given: Given) -> ClusterConfig:
+def _lost_election(given: Given) -> Staged | None:
+    """Go back to before the blamed term, and let a server that has its entries stand in vain."""
+    logs = given.logs
+    if not raft.last_term(logs):
+        return None
+    term, _, _ = _blamed(logs)
+    before = {name: _before(log, term) for name, log in logs.items()}
+    candidate = next(name for name, log in logs.items() if term in log)
+    if raft.find_flaw(before) or candidate in raft.electable(before):
+        return None
+    stage = Stage(before, term - 1)
+    params = {"server": stage.nodes[candidate], "term": term}
+    stage.campaign(candidate, term, logs, say("raft-possible.run.stands", **params))
+    stage.conclude(say("raft-possible.run.refused", **params))
+    stage.script.expect(f"{stage.nodes[candidate]}.role == 'candidate'")
+    return stage.staged(logs, is_goal=True)
+
+
+def _needs_election(given: Given) -> Run:
+    return beside(shipped("no-log-check")(given), _lost_election(given))
+
+
+def _logs_differ(given: Given) -> Staged:
     return _proof(given, find_history(given.logs, given.term) or ())
 
 
@@ -167,7 +197,7 @@ KIND = Kind(
     solve=solve,
     rules=(
         WrongRule("cannot-differ", cannot_differ, _logs_differ, "raft-replication#conflict"),
-        WrongRule("matching-suffices", matching_suffices, shipped("no-log-check"), "raft-figure-8#b"),
+        WrongRule("matching-suffices", matching_suffices, _needs_election, "raft-figure-8#b"),
     ),
     read=read,
     parse=parse,

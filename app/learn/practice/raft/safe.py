@@ -10,15 +10,16 @@ from typing import Any
 from msgspec import Struct
 
 from app.learn.practice.dice import Dice
+from app.learn.practice.frames import Staged
 from app.learn.practice.kind import Kind, Solution, WrongRule
 from app.learn.practice.question import Field, Option, Question, Response
 from app.learn.practice.raft import logs as raft
+from app.learn.practice.raft.boards import board_of
 from app.learn.practice.raft.logs import Log, Logs, recency, starts_with
 from app.learn.practice.raft.reading import parse_logs
 from app.learn.practice.raft.staging import Reign, Stage
 from app.learn.practice.reading import convert
 from app.learn.practice.text import Text, say
-from app.sim.config import ClusterConfig
 from app.sim.errors import Refused
 
 NONE = "none"
@@ -93,7 +94,9 @@ def pose(given: Given) -> Question:
         for entry in sorted(_copies(given.logs), key=lambda entry: (len(entry), entry[-1]))
     ]
     field = Field("last", say("raft-safe.field"), [*options, Option(NONE, say("raft-safe.option.none"))])
-    return Question(say("raft-safe.prompt", term=given.term), [raft.picture_of(given.logs)], [field])
+    return Question(
+        say("raft-safe.prompt", term=given.term), [raft.picture_of(given.logs)], [field], board_of(given.logs)
+    )
 
 
 def solve(given: Given) -> Solution:
@@ -163,7 +166,7 @@ class _Plan:
         self.overwrite(first, too_new())
 
 
-def _lose(given: Given, entry: Log = ()) -> ClusterConfig:
+def _lose(given: Given, entry: Log = ()) -> Staged:
     """Elect a server that lacks this entry, or the first unsafe one, and let it overwrite it everywhere."""
     entry, plan = entry or _first_unsafe(given.logs), _Plan(given)
     culprit = _culprit(given.logs, entry)
@@ -179,7 +182,7 @@ def _lose(given: Given, entry: Log = ()) -> ClusterConfig:
         stage.play(reign)
     assert not any(starts_with(log, entry) for log in stage.logs.values())
     stage.conclude(_caption("lost", given.logs, entry))
-    return stage.script.config()
+    return stage.staged(given.logs, entry)
 
 
 def _caption(name: str, logs: Logs, entry: Log) -> Text:
@@ -187,7 +190,7 @@ def _caption(name: str, logs: Logs, entry: Log) -> Text:
     return say(f"raft-safe.run.{name}", **params)
 
 
-def _survives(given: Given) -> ClusterConfig:
+def _survives(given: Given) -> Staged:
     """Let the best server that lacks a safe entry lose an election."""
     logs, safe = given.logs, raft.safe_prefix(given.logs)
     candidate = max(
@@ -198,11 +201,11 @@ def _survives(given: Given) -> ClusterConfig:
     stage.campaign(candidate, stage.next_term, logs, say("raft-safe.run.lacks", server=node, index=len(safe)))
     stage.conclude(say("raft-safe.run.refused", server=node, index=len(safe)))
     stage.script.expect(f"{node}.role == 'candidate'")
-    return stage.script.config()
+    return stage.staged(logs, safe)
 
 
 def _top_log_rule(name: str, measure: Callable[[Log], Any], lesson: str) -> WrongRule[Given]:
-    def refute(given: Given) -> ClusterConfig:
+    def refute(given: Given) -> Staged:
         claimed, safe = _of_top_logs(measure, given.logs), raft.safe_prefix(given.logs)
         return _lose(given, claimed[: len(safe) + 1]) if starts_with(claimed, safe) else _survives(given)
 

@@ -8,12 +8,14 @@ from itertools import pairwise
 from typing import Any
 
 from app.learn.practice.dice import Dice
+from app.learn.practice.frames import Run, Staged, beside
 from app.learn.practice.kind import Kind, Solution, WrongRule
 from app.learn.practice.question import Card, Cards, Field, Option, Question, Response
 from app.learn.practice.reading import TypedLine, convert, nodes_in, typed_lines
 from app.learn.practice.runs import Script, shipped
 from app.learn.practice.text import Text, plain, say
 from app.learn.practice.zab import election
+from app.learn.practice.zab.boards import ensemble_board, paint_election
 from app.learn.practice.zab.disks import (
     MAX_NUMBER,
     MAX_SERVERS,
@@ -28,7 +30,6 @@ from app.learn.practice.zab.disks import (
     zxid_text,
 )
 from app.learn.practice.zab.election import Ensemble, Server, Stage, Step, leaders, stages, vote_rank
-from app.sim.config import ClusterConfig
 from app.sim.errors import Refused
 
 MAX_STEPS = 12
@@ -78,7 +79,8 @@ def pose(ensemble: Ensemble) -> Question:
         for number, (step, stage) in enumerate(zip(ensemble.steps, stages(ensemble), strict=True), start=1)
     ]
     prompt = "prompt-writes" if any(step.crash for step in ensemble.steps) else "prompt"
-    return Question(say(f"zab-leader.{prompt}"), [Cards(cards, say("zab-leader.caption"))], fields)
+    picture = Cards(cards, say("zab-leader.caption"))
+    return Question(say(f"zab-leader.{prompt}"), [picture], fields, ensemble_board(ensemble))
 
 
 def respond(rule: Callable[[Ensemble], list[int]], ensemble: Ensemble) -> Response:
@@ -127,7 +129,7 @@ def disk_of(server: Server, ensemble: Ensemble) -> dict[str, Any]:
     return disk | {"log": log}
 
 
-def proof(ensemble: Ensemble) -> ClusterConfig:
+def proof(ensemble: Ensemble) -> Staged:
     sids = range(1, len(ensemble.servers) + 1)
     initial = {f"n{sid}": disk_of(ensemble.servers[sid - 1], ensemble) for sid in sids}
     script = Script("zab", nodes=len(sids), initial=initial, options=OPTIONS, client={"timeout": "60s"})
@@ -146,7 +148,20 @@ def proof(ensemble: Ensemble) -> ClusterConfig:
             script.after("20ms", f"request c1 put x {at + 1} at n{stage.leader}")
             script.when(f"all(n.data.x == '{at + 1}' for n in nodes)")
     script.expect(settled)
-    return script.config()
+    return Staged(script.config(), paint_election)
+
+
+def wrong_rule(
+    name: str, rule: Callable[[Ensemble], list[int]], scenario: str, lesson: str
+) -> WrongRule[Ensemble]:
+    def refute(ensemble: Ensemble) -> Run:
+        """Play up to the first step that the rule gets wrong."""
+        pairs = enumerate(zip(rule(ensemble), leaders(ensemble), strict=True), start=1)
+        count = next(number for number, (wrong, right) in pairs if wrong != right)
+        own = proof(Ensemble(ensemble.servers, ensemble.steps[:count]))
+        return beside(shipped(scenario)(ensemble), own) if scenario else own
+
+    return WrongRule(name, partial(respond, rule), refute, lesson)
 
 
 # --- questions from outside ---------------------------------------------------------------------------------
@@ -228,19 +243,9 @@ KIND = Kind(
     pose=pose,
     solve=solve,
     rules=(
-        WrongRule(
-            "highest-id",
-            partial(respond, election.highest_id),
-            shipped("zab-highest-id-leads"),
-            "zab-election#again",
-        ),
-        WrongRule(
-            "counter-only",
-            partial(respond, election.counter_only),
-            shipped("zab-compares-counters"),
-            "zab-election#history",
-        ),
-        WrongRule("latecomer", partial(respond, election.latecomer_takes_over), proof, "zab-election#late"),
+        wrong_rule("highest-id", election.highest_id, "zab-highest-id-leads", "zab-election#again"),
+        wrong_rule("counter-only", election.counter_only, "zab-compares-counters", "zab-election#history"),
+        wrong_rule("latecomer", election.latecomer_takes_over, "", "zab-election#late"),
     ),
     read=read,
     parse=parse,

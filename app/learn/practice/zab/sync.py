@@ -8,11 +8,13 @@ from itertools import pairwise
 from typing import Any
 
 from app.learn.practice.dice import Dice
+from app.learn.practice.frames import Run, Staged, beside
 from app.learn.practice.kind import Kind, Solution, WrongRule
 from app.learn.practice.question import Cell, Field, Option, Question, Response, Row, Rows
 from app.learn.practice.reading import convert, nodes_in, typed_lines
 from app.learn.practice.runs import Script, shipped
 from app.learn.practice.text import Text, plain, say
+from app.learn.practice.zab.boards import cell_id, paint_recovery, recovery_board
 from app.learn.practice.zab.disks import (
     MAX_NUMBER,
     MAX_SERVERS,
@@ -36,7 +38,6 @@ from app.learn.practice.zab.synchronisation import (
     plan,
     synced,
 )
-from app.sim.config import ClusterConfig
 from app.sim.errors import Refused
 
 MAX_LOG_LENGTH = 12
@@ -60,10 +61,6 @@ def draw(dice: Dice, difficulty: int) -> Recovery:
             and all(plan(recovery.history, window, log).rule != "other-epoch" for log in logs)
         ):
             return recovery
-
-
-def cell_id(sid: int, zxid: Zxid) -> str:
-    return f"n{sid}-{zxid_text(zxid)}"
 
 
 def row(recovery: Recovery, sid: int) -> Row:
@@ -92,9 +89,8 @@ def pose(recovery: Recovery) -> Question:
         [row(recovery, sid) for sid in (recovery.leader, *recovery.followers)],
         say(f"zab-sync.{caption}", zxid=zxid_text(recovery.committed)),
     )
-    return Question(
-        say("zab-sync.prompt", leader=f"n{recovery.leader}", window=recovery.window), [picture], fields
-    )
+    prompt = say("zab-sync.prompt", leader=f"n{recovery.leader}", window=recovery.window)
+    return Question(prompt, [picture], fields, recovery_board(recovery))
 
 
 def respond(rule: Callable[[Recovery], Synced], recovery: Recovery) -> Response:
@@ -133,7 +129,7 @@ def solve(recovery: Recovery) -> Solution:
     return Solution(answer, respond(synced, recovery), steps, marks, partial(proof, recovery))
 
 
-def proof(recovery: Recovery) -> ClusterConfig:
+def proof(recovery: Recovery) -> Staged:
     """Elect the leader, let the late servers come back one by one, and say what each follower gets."""
     epochs = [log[-1][0] if log else 0 for log in recovery.logs]
     initial = {
@@ -153,7 +149,12 @@ def proof(recovery: Recovery) -> ClusterConfig:
         script.after("70ms")
     script.when(serving([recovery.leader, *recovery.followers]), say=survivors(recovery))
     script.expect(f"all(n.data.z == '{zxid_text(recovery.history[-1])}' for n in nodes)")
-    return script.config()
+    opening = say("zab-sync.run.elected", leader=leader)
+    return Staged(script.config(), partial(paint_recovery, recovery), opening=opening)
+
+
+def refutation(scenario: str, recovery: Recovery) -> Run:
+    return beside(shipped(scenario)(recovery), proof(recovery))
 
 
 # --- questions from outside ---------------------------------------------------------------------------------
@@ -237,13 +238,13 @@ KIND = Kind(
         WrongRule(
             "drops-uncommitted",
             partial(respond, drops_uncommitted),
-            shipped("zab-drops-uncommitted"),
+            partial(refutation, "zab-drops-uncommitted"),
             "zab-recovery#half",
         ),
         WrongRule(
             "keeps-everything",
             partial(respond, keeps_everything),
-            shipped("zab-diff-for-trunc"),
+            partial(refutation, "zab-diff-for-trunc"),
             "zab-recovery#trunc",
         ),
     ),

@@ -10,13 +10,14 @@ import zlib
 from typing import Any, NamedTuple
 
 import msgspec
+from msgspec.structs import replace
 
 from app.learn.practice.dice import Dice
 from app.learn.practice.exercises import PROOF, Exercise, Key, Verdict, generate, grade, seed_for, solve
 from app.learn.practice.question import Question, Response
 from app.learn.practice.registry import kind_named
+from app.learn.practice.sheets import recording_of
 from app.learn.practice.text import Text
-from app.sim.previews import full_run
 from app.teach.classes.events import Variant
 from app.texts import LANGS, Lang
 
@@ -25,6 +26,7 @@ MAX_REDRAWS = 4
 """Draws for a question that the class has not had. Some skills have fewer questions than there are seats."""
 CANDIDATES = 12
 """Questions from which the one for everybody is chosen."""
+BOARD_PICTURES = (b'"type":"rows"', b'"type":"cards"')
 
 
 class Aim(NamedTuple):
@@ -59,8 +61,14 @@ def pack(sheet: Sheet) -> bytes:
     return zlib.compress(msgspec.json.encode(sheet))
 
 
-def encoded(variant: Variant) -> EncodedSheet:
-    return msgspec.json.decode(zlib.decompress(variant.sheet), type=EncodedSheet)
+def encoded(variant: Variant, skill: str) -> EncodedSheet:
+    """Return the stored sheet. A question that was stored without its board gets that of its `given`."""
+    data = zlib.decompress(variant.sheet)
+    if b'"board":' not in data and any(it in data for it in BOARD_PICTURES):
+        sheet, kind = _decoded(variant), kind_named(skill)
+        question = replace(sheet.question, board=kind.pose(kind.read(sheet.given)).board)
+        data = msgspec.json.encode(replace(sheet, question=question))
+    return msgspec.json.decode(data, type=EncodedSheet)
 
 
 def _decoded(variant: Variant) -> Sheet:
@@ -122,7 +130,7 @@ def _variant(exercise: Exercise) -> Variant:
 
 def recording(skill: str, variant: Variant, run: str) -> bytes:
     """Return the run of a wrong rule, or the proof, on that question. Raises Refused if there is none."""
-    return full_run(solve(skill, _decoded(variant).given).run(run))
+    return recording_of(solve(skill, _decoded(variant).given), run)
 
 
 def has_run(variant: Variant, run: str) -> bool:

@@ -70,7 +70,7 @@ def sheet_for(question: Question, seat: str, with_key: bool) -> dict[str, Any] |
     variant = practice.variant_of(seat) if practice else None
     if practice is None or variant is None:
         return None
-    sheet = encoded(variant)
+    sheet = encoded(variant, practice.pose.skill)
     return {
         "id": question.id,
         "question": sheet.question,

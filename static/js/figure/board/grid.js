@@ -41,6 +41,7 @@ export function frameOf(area, type, count, kind) {
 
 /** @param {Board} board @param {Area} area @param {number} type */
 export function gridOf(board, area, type) {
+  if (board.whole) return wholeGrid(board, board.whole, area, type);
   const rows = folded(board.rows);
   const frame = frameOf(area, type, Math.min(board.rows.length, MOST_ROWS), board.kind);
   const wide = (area.right - area.left) / type;
@@ -57,6 +58,20 @@ export function gridOf(board, area, type) {
     ...{...frame, area, head, notes, isTall, columns},
     free: {left, right: (columns[0]?.x ?? right) - 0.5 * type},
     rows: rows.map((one, i) => ({...one, y: frame.middles[i], height: frame.height})),
+  };
+}
+
+/** @param {Board} board @param {NonNullable<Board['whole']>} whole @param {Area} area @param {number} type */
+function wholeGrid({rows, columns, notesEm = 0}, {nameEm, columnEm}, area, type) {
+  const frame = frameOf(area, type, rows.length, '');
+  const [left, width] = [area.left + (nameEm + 1.1) * type, columnEm * type];
+  return {
+    ...{...frame, area, isTall: true, disc: area.left + (0.6 + nameEm / 2) * type},
+    head: {x: left, room: 0},
+    notes: {x: area.right - (notesEm + 0.5) * type, room: (notesEm + 0.1) * type},
+    columns: columns.map((column, i) => ({column, x: left + i * width, width})),
+    free: {left, right: left},
+    rows: rows.map((row, i) => ({row, others: /** @type {string[]} */ ([]), y: frame.middles[i], height: frame.height})),
   };
 }
 

@@ -47,14 +47,14 @@ export function headShapes(grid, i18n, hasDiscs) {
           {...head, y, type, anchor: 'start'},
         ),
       ],
-      hasDiscs ? discShape(id, standing, y, grid) : null,
+      hasDiscs ? discShape(row.name ?? id, standing, y, grid) : null,
     ];
   });
 }
 
 /** @param {string} id @param {string} standing @param {number} y @param {Grid} grid @returns {Shape} */
-function discShape(id, standing, y, {disc, r, type, isTall}) {
-  const wide = Math.max(r, 0.32 * type * Math.min(3, id.length) + 0.15 * type);
+function discShape(id, standing, y, {disc, r, type, isTall, card}) {
+  const wide = Math.max(r, disc - card.left - 0.6 * type, 0.32 * type * Math.min(3, id.length) + 0.15 * type);
   return [
     'g',
     {transform: `translate(${disc} ${y})`},

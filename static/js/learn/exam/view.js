@@ -4,7 +4,6 @@ import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {sentenceOf} from '../../core/api.js';
 import {BASE} from '../../core/base.js';
 import {h} from '../../core/dom.js';
-import {playRun} from '../practice/player.js';
 import {QuestionView} from '../practice/question.js';
 import {loadRun, startPython} from '../practice/source.js';
 import {practiceStore} from '../progress/practice.js';
@@ -121,7 +120,7 @@ export class ExamView {
   /** @param {string} run */
   play(run) {
     const sheet = this.sitting?.sheets[this.sitting.at];
-    if (sheet) playRun(sheet.key, run, loadRun(sheet, run), this.i18n);
+    if (sheet) this.question.play(sheet.key, run, loadRun(sheet, run));
   }
 
   practiceLink() {

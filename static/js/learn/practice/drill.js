@@ -5,7 +5,6 @@ import {sentenceOf} from '../../core/api.js';
 import {byId} from '../../pages/words.js';
 import {grade} from './grade.js';
 import {isDue, nextAim, record, today} from '../progress/mastery.js';
-import {playRun} from './player.js';
 import {QuestionView} from './question.js';
 import {planSession} from './session.js';
 import {recommended} from './skills.js';
@@ -149,7 +148,7 @@ export class Drill {
 
   /** @param {string} run */
   play(run) {
-    if (this.sheet) playRun(this.sheet.key, run, loadRun(this.sheet, run), this.i18n);
+    if (this.sheet) this.view.play(this.sheet.key, run, loadRun(this.sheet, run));
   }
 
   /** Says of each suspected mistake that it is cleared, or what is still needed. */

@@ -2,7 +2,6 @@
 
 import {sentenceOf} from '../../core/api.js';
 import {byId} from '../../pages/words.js';
-import {playRun} from './player.js';
 import {QuestionView} from './question.js';
 import {freshSheet, loadRun, solveTyped} from './source.js';
 
@@ -27,7 +26,7 @@ export class OwnQuestion {
     this.isEdited = false;
     this.view = new QuestionView(byId('own-answer'), {
       i18n,
-      onPlay: run => this.sheet && playRun(this.sheet.key, run, loadRun(this.sheet, run), i18n),
+      onPlay: run => this.play(run),
     });
     this.input.addEventListener('input', () => this.edited());
     this.select.addEventListener('change', () => this.changeKind());
@@ -40,6 +39,11 @@ export class OwnQuestion {
 
   get kind() {
     return this.kinds[this.select.selectedIndex];
+  }
+
+  /** @param {string} run */
+  play(run) {
+    if (this.sheet) this.view.play(this.sheet.key, run, loadRun(this.sheet, run));
   }
 
   /** The address that opens this question, from the server's root on. */

@@ -1,12 +1,12 @@
-/** Plays a run on the stage, in a dialog above the question. */
+/** Plays a run that is not on the question's board: on the stage, in a dialog above the question. */
 
 import {sentenceOf} from '../../core/api.js';
 import {BASE, PROGRAM} from '../../core/base.js';
 import {openDialog} from '../../core/dialog.js';
 import {h} from '../../core/dom.js';
 
-/** What the dialog is called. @param {import('./types.js').Key} key @param {string} run @param {import('../../core/i18n.js').I18n} i18n */
-function titleOf(key, run, i18n) {
+/** What a run is called. @param {import('./types.js').Key} key @param {string} run @param {import('../../core/i18n.js').I18n} i18n */
+export function titleOf(key, run, i18n) {
   const rule = key.mistakes.find(it => it.rule === run)?.name[i18n.lang()];
   return rule
     ? i18n.t('practice.run.rule', {rule})
@@ -14,7 +14,7 @@ function titleOf(key, run, i18n) {
 }
 
 /** @param {string} title @param {any} recording @param {string} lang */
-async function frameFor(title, recording, lang) {
+export async function frameFor(title, recording, lang) {
   const [{scenarioTape}, {packJournal}] = await Promise.all([
     import('../../figure/player/tape.js'),
     import('../../core/link.js'),
@@ -24,11 +24,12 @@ async function frameFor(title, recording, lang) {
   return h('iframe', {title, src: `${BASE}/embed/?${query}#run=${await packJournal(JSON.stringify(tape))}`});
 }
 
-/** @param {import('./types.js').Key} key @param {string} run its name @param {Promise<any>} recording
- * @param {import('../../core/i18n.js').I18n} i18n */
-export async function playRun(key, run, recording, i18n) {
-  const title = titleOf(key, run, i18n);
-  const status = h('p', {role: 'status'}, [i18n.t(PROGRAM ? 'practice.run.starting' : 'practice.run.loading')]);
+/** What is said until a run has come. */
+export const LOADING = PROGRAM ? 'practice.run.starting' : 'practice.run.loading';
+
+/** @param {string} title @param {any} recording or its promise @param {import('../../core/i18n.js').I18n} i18n */
+export async function playInDialog(title, recording, i18n) {
+  const status = h('p', {role: 'status'}, [i18n.t(LOADING)]);
   const close = h('button', {type: 'button', class: 'button', onclick: () => dialog.close()}, [
     i18n.t('practice.run.close'),
   ]);

@@ -1,11 +1,15 @@
 /**
  * Shows a question, takes the answer, and shows a verdict. It does not know where grading happens.
- * A page that uses it loads css/question.css and the texts `practice-question`.
+ * A page that uses it loads css/stage.css, css/question.css and the texts `practice-question`.
  */
 
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
+import {sentenceOf} from '../../core/api.js';
 import {BASE} from '../../core/base.js';
+import {BoardView} from './board.js';
 import {drawPicture, spoken, strip} from './pictures.js';
+import {Playback} from './playback.js';
+import {LOADING, playInDialog, titleOf} from './player.js';
 
 /** @typedef {import('./types.js').Field} Field */
 /** @typedef {import('./types.js').Option} Option */
@@ -31,6 +35,10 @@ export class QuestionView {
     this.incomplete = false;
     /** Whether the verdict's diagnosis was given before. */
     this.repeated = false;
+    this.board = new BoardView(settings.i18n);
+    /** The run that is played on the board, or waited for.
+     * @type {{title: () => string, name: string, problem?: unknown, playback?: Playback, other?: any}|null} */
+    this.run = null;
     this.t = settings.i18n.t;
     /** Call it when the view is no longer needed. */
     this.dispose = settings.i18n.subscribe(() => this.draw());
@@ -38,6 +46,8 @@ export class QuestionView {
 
   /** @param {import('./types.js').Question} question @param {Response} [response] what was selected earlier */
   show(question, response = {}) {
+    this.run?.playback?.stop();
+    this.run = null;
     this.question = question;
     this.response = Object.fromEntries(question.fields.map(({name}) => [name, response[name] ?? []]));
     this.verdict = null;
@@ -72,11 +82,49 @@ export class QuestionView {
     this.reveal({right: false, response: {}, key: {...key, mistakes: []}});
   }
 
+  /** Plays a run on the question's board, or else in a dialog.
+   * @param {import('./types.js').Key} key @param {string} name of the run @param {Promise<any>} coming its recording */
+  async play(key, name, coming) {
+    const {i18n} = this.settings;
+    const title = () => titleOf(key, name, i18n);
+    if (!this.question?.board) return playInDialog(title(), coming, i18n);
+    this.run?.playback?.stop();
+    /** @type {NonNullable<QuestionView['run']>} */ const run = (this.run = {title, name});
+    this.draw();
+    this.root.querySelector('.pq-pictures')?.scrollIntoView({block: 'nearest'});
+    const [recording] = await Promise.all([coming, i18n.more('player')]).catch(problem => {
+      run.problem = problem;
+      return [];
+    });
+    if (run !== this.run) return;
+    if (recording && !recording.frames) {
+      this.endRun();
+      return playInDialog(title(), recording, i18n);
+    }
+    run.playback = recording && new Playback(recording.frames, i18n, () => this.draw());
+    run.other = recording?.isOther && recording;
+    this.draw();
+    this.root.querySelector('.pq-pictures')?.scrollIntoView({block: 'nearest'});
+    this.find('.pq-transport button')?.focus({preventScroll: true});
+  }
+
+  /** Shows the question's own board again. */
+  endRun() {
+    const name = this.run?.name;
+    this.run?.playback?.stop();
+    this.run = null;
+    this.draw();
+    (this.find(`[data-run="${CSS.escape(name ?? '')}"]`) ?? this.find('.pq-prompt'))?.focus();
+  }
+
+  /** @param {string} selector @returns {HTMLElement|null} */
+  find(selector) {
+    return this.root.querySelector(selector);
+  }
+
   /** Moves the focus to the verdict if there is one, or else to the prompt, so that screen readers say it. */
   focus() {
-    const target = /** @type {HTMLElement|null} */ (
-      this.root.querySelector(this.verdict ? '.pq-verdict' : '.pq-prompt')
-    );
+    const target = this.find(this.verdict ? '.pq-verdict' : '.pq-prompt');
     target?.focus({preventScroll: true});
     target?.scrollIntoView({block: 'nearest'});
     // On a phone, a long verdict would push the first mistake out of view.
@@ -135,6 +183,7 @@ export class QuestionView {
     return {
       t: this.t,
       say: text => this.say(text),
+      selects: id => options.some(({option}) => option.targets?.includes(id)),
       part: (id = '', classes, content, style = '') => {
         const all = `${classes} ${this.verdict?.key.marks.includes(id) ? 'marked' : ''} ${covered.includes(id) ? 'covered' : ''}`;
         const found = options.find(({option}) => option.targets?.includes(id));
@@ -216,15 +265,30 @@ export class QuestionView {
       <span role="alert">${this.incomplete ? this.t(needsChoice ? 'practice.incomplete' : 'practice.confirm-none') : ''}</span></div>`;
   }
 
+  /** @param {import('./types.js').Question} question */
+  drawPictures({board, pictures, fields}) {
+    const {run, t} = this;
+    const {i18n} = this.settings;
+    if (run?.playback) {
+      const other = () => playInDialog(run.title(), run.other, i18n);
+      return html`${run.playback.template(html`<h3>${run.title()}</h3>`)}
+        <div class="pq-options"><button type="button" class="button" @click=${() => this.endRun()}>${t('practice.run.back')}</button>
+          ${run.other ? html`<button type="button" class="button" @click=${other}>▶\uFE0E ${t('practice.run.other')}</button>` : nothing}</div>`;
+    }
+    const pen = this.pen(fields);
+    return html`${board ? html`<div class="pq-picture">${this.board.template(board, {pen})}</div>` : nothing}
+      ${run ? html`<p role="status">${run.problem ? sentenceOf(run.problem, i18n) : t(LOADING)}</p>` : nothing}
+      ${pictures.map(picture => drawPicture(picture, pen))}
+      ${this.verdict?.key.marks.length ? html`<p class="pq-note pq-legend">${t('practice.marks')}</p>` : nothing}`;
+  }
+
   draw() {
     if (!this.question) return;
-    const {prompt, pictures, fields} = this.question;
-    const pen = this.pen(fields);
+    const {prompt, fields} = this.question;
     render(
       html`<div class="pq">
         <h2 class="pq-prompt" tabindex="-1">${this.say(prompt)}</h2>
-        <div class="pq-pictures">${pictures.map(picture => drawPicture(picture, pen))}
-          ${this.verdict?.key.marks.length ? html`<p class="pq-note pq-legend">${this.t('practice.marks')}</p>` : nothing}</div>
+        <div class="pq-pictures">${this.drawPictures(this.question)}</div>
         <div class="pq-form">${fields.map(field => this.drawField(field))}
           ${this.verdict ? this.drawVerdict(this.verdict) : this.locked ? nothing : this.drawSubmit(fields)}</div>
       </div>`,

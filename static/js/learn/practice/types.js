@@ -4,18 +4,19 @@
 /** The ids of the selected options, by field. @typedef {Record<string, string[]>} Response */
 
 /** @typedef {{text: string, id?: string, color?: number}} Cell */
-/** @typedef {{label: Text, cells: Cell[], id?: string, note?: Text, down?: boolean, offset?: number}} Row */
-/** @typedef {{title: Text, value?: Text, lines?: Text[], id?: string, color?: number, down?: boolean, group?: number}} Card */
 /** @typedef {{text: Text, start: number, end: number|null, id?: string, color?: number}} Bar */
-/** @typedef {{type: 'rows', rows: Row[], numbered?: boolean, caption?: Text}} Rows */
-/** @typedef {{type: 'cards', cards: Card[], caption?: Text}} Cards */
 /** @typedef {{type: 'bars', lanes: {label: Text, bars: Bar[]}[], caption?: Text}} Bars */
 /** @typedef {{type: 'listings', listings: {title: Text, lines: {text: Text, id?: string}[]}[], caption?: Text}} Listings */
-/** @typedef {Rows|Cards|Bars|Listings} Picture */
+/** @typedef {Bars|Listings|{type: 'rows'|'cards', caption?: Text}} Picture */
+
+/** @import {Board, BoardCell, Row} from '../../lenses/boards/types.js' */
+/** A board of app/learn/practice/board.py, once its texts are in one language.
+ * @typedef {Omit<Board, 'rows'> & {corner?: string, rows: (Omit<Row, 'cells'> & {cells: Record<string, BoardCell & {id?: string}>})[]}} AskedBoard */
+/** @typedef {{board: any, words?: Text, sent?: string[][]}} Frame */
 
 /** @typedef {{id: string, label: Text, targets?: string[], covers?: string[], cells?: Cell[]}} Option */
 /** @typedef {{name: string, label: Text, options: Option[], multiple?: boolean}} Field */
-/** @typedef {{prompt: Text, pictures: Picture[], fields: Field[]}} Question */
+/** @typedef {{prompt: Text, pictures: Picture[], fields: Field[], board?: any}} Question */
 
 /** @typedef {{rule: string, response: Response, name: Text, diagnosis: Text, lesson: string}} Mistake */
 /** @typedef {{response: Response, steps: Text[], marks: string[], hasProofRun: boolean, mistakes: Mistake[], examples?: Record<string, Text>}} Key */

@@ -45,6 +45,7 @@
  * @typedef {object} Row
  * @property {string} id the node
  * @property {Record<string, BoardCell>} cells by the key of their column
+ * @property {string} [name] in place of its id
  * @property {string} [title] in place of its role
  * @property {string} [sub] in place of its term
  * @property {string} [brief] in place of `sub` where its head has one line
@@ -65,6 +66,7 @@
  * @property {{after: string, text: string}} [line] drawn behind the column with this key: what is committed
  * @property {Note} [remark] under the rows
  * @property {Lanes} [lanes] between the rows' heads and the columns
+ * @property {{nameEm: number, columnEm: number}} [whole] of a question: nothing is folded or gives way, and heads are only names
  */
 
 /**

@@ -4,7 +4,6 @@ import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {sentenceOf} from '../../core/api.js';
 import {BASE} from '../../core/base.js';
 import {deadlineText} from '../../core/dates.js';
-import {playRun} from '../../learn/practice/player.js';
 import {QuestionView} from '../../learn/practice/question.js';
 import {HomeworkPage, startHomeworkPage} from './page.js';
 import {Seat} from './seat.js';
@@ -109,7 +108,7 @@ export class StudentPage extends HomeworkPage {
     const {verdict} = this.view;
     if (!posed || !verdict) return;
     const query = new URLSearchParams({number: String(posed.number), name});
-    playRun(verdict.key, name, this.get(`homework/skills/${posed.skill}/run?${query}`), this.i18n);
+    this.view.play(verdict.key, name, this.get(`homework/skills/${posed.skill}/run?${query}`));
   }
 
   nextButton() {

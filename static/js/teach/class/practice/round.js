@@ -34,7 +34,7 @@ export class Practice {
     const onAnswer = this.isStudent ? (/** @type {any} */ response) => desk.answer(response) : undefined;
     this.sheetView = new SheetView({i18n: this.i18n, onAnswer, submit: 'class.practice.send'});
     /** The round and the run that `player` is for. */ this.playing = '';
-    /** @type {{template: () => any}|null} */ this.player = null;
+    /** @type {{template: () => any, stop?: () => void}|null} */ this.player = null;
     /** The level that this student is proving, and its round. @type {{id: string, template: () => any}|null} */ this.proof =
       null;
     /** @type {Map<string, SheetView>} by round, for a student after the class */ this.reviews = new Map();
@@ -126,6 +126,7 @@ export class Practice {
   /** @param {string} playing */
   startPlayer(playing) {
     const {desk, shown: round, i18n} = this;
+    this.player?.stop?.();
     Object.assign(this, {playing, player: null});
     if (!playing) return;
     const run = round.practice.playing;
@@ -135,7 +136,7 @@ export class Practice {
       const recording = await fetchJson(`/api/classes/${desk.id}/practice/run?${new URLSearchParams({name: run})}`);
       const player = round.practice.level
         ? await (await import('./level.js')).solutionPlayer(desk, recording)
-        : await (await import('./run.js')).runPlayer(title, recording, i18n.lang());
+        : await (await import('./run.js')).runPlayer(title, recording, desk);
       if (playing === this.playing) this.player = player;
     });
   }

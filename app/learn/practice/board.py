@@ -1,0 +1,96 @@
+"""A question's board: the data of static/js/lenses/boards/types.js, with its words in both languages.
+
+Pages draw it with the figure's renderer, paper as a table, and a run is a sequence of them (`frames.py`).
+"""
+
+from __future__ import annotations
+
+from collections.abc import Iterable
+from typing import Literal
+
+from msgspec import Struct
+
+from app.learn.practice.text import Text, say
+
+Words = Text | str
+"""A name or a number needs no translation."""
+Look = Literal["solid", "dashed", "hollow", "doomed", "none"]
+Tone = Literal["", "good", "bad", "muted"]
+COLOURS = 11
+"""How many colours the terms cycle through."""
+
+
+class Note(Struct, frozen=True, omit_defaults=True):
+    text: Words
+    sub: Words = ""
+    tone: Tone = ""
+
+
+class BoardCell(Struct, frozen=True, omit_defaults=True):
+    text: Words
+    look: Look
+    colour: str = ""
+    id: str = ""
+    """By which options and marks name it."""
+    sub: Words = ""
+    """A second line. In a log, it is the entry that this one has replaced."""
+    lit: bool = False
+
+
+class Column(Struct, frozen=True, omit_defaults=True):
+    key: str
+    title: Words
+    lit: bool = False
+    foot: Note | None = None
+
+
+class BoardRow(Struct, frozen=True, omit_defaults=True):
+    id: str
+    cells: dict[str, BoardCell]
+    """By the key of their column."""
+    note: Note | None = None
+    name: Words = ""
+    """Shown in place of the id."""
+    status: Literal["up", "crashed"] = "up"
+    standing: Literal["", "leads", "looks"] = ""
+    side: int = 0
+    """Its side of a partition, from 1."""
+
+
+class Board(Struct, frozen=True, omit_defaults=True):
+    kind: Literal["logs", "ballots", "state"]
+    columns: list[Column]
+    rows: list[BoardRow]
+    corner: Words = ""
+    """What the titles of the columns count."""
+    remark: Note | None = None
+
+
+def colour_of(era: int) -> str:
+    """Return the colour of a term, an epoch or another number. 0 is grey."""
+    return f"era-{1 + (era - 1) % COLOURS if era else 0}"
+
+
+def word(key: str, /, **params: object) -> Text:
+    return say(f"board.{key}", **params)
+
+
+def down_row(name: str, cells: dict[str, BoardCell]) -> BoardRow:
+    return BoardRow(name, cells, Note(say("down"), tone="muted"), status="crashed")
+
+
+def numbered(rows: Iterable[BoardRow], lit: int = 0) -> list[Column]:
+    """Return the columns of logs, whose cells have their positions as keys."""
+    last = max((int(key) for row in rows for key in row.cells), default=1)
+    return [Column(str(index), str(index), index == lit) for index in range(1, last + 1)]
+
+
+def with_losses(cells: dict[str, BoardCell], before: dict[str, BoardCell]) -> dict[str, BoardCell]:
+    """Return a log in which the entries that it has lost can still be seen."""
+    shown = dict(cells)
+    for key, old in before.items():
+        if (new := cells.get(key)) is None:
+            shown[key] = BoardCell(old.text, "doomed")
+        elif new.text != old.text:
+            shown[key] = BoardCell(new.text, new.look, new.colour, sub=old.text, lit=new.lit)
+    return shown

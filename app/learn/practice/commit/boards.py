@@ -1,0 +1,80 @@
+"""The nodes of a transaction on a board: each one's state at the failure, and in a run what comes of it."""
+
+from __future__ import annotations
+
+from collections.abc import Sequence
+
+from msgspec.structs import replace
+
+from app.learn.practice.board import Board, BoardCell, BoardRow, Column, Note, down_row, word
+from app.learn.practice.commit.rules import Failure
+from app.learn.practice.frames import Moment
+from app.learn.practice.text import say
+
+COLOURS = {"q": "era-0", "w": "era-3", "p": "era-9", "c": "era-1", "a": "era-6"}
+
+
+def _cell(at: int, state: str | None) -> BoardCell:
+    if state is None:
+        return BoardCell("?", "hollow")
+    key = "collecting" if (at, state) == (0, "w") else state
+    meaning = word(f"state.{key}") if key in ("q", "p") else say(f"commit-recovery.state.{key}")
+    return BoardCell(state, "solid" if state in "ca" else "dashed", COLOURS[state], sub=meaning)
+
+
+def _row(failure: Failure, at: int) -> BoardRow:
+    node = failure.nodes[at]
+    cells, role = {"failure": _cell(at, node.state)}, say("commit-recovery.coordinator") if at == 0 else ""
+    if node.status == "down":
+        return replace(down_row(f"n{at + 1}", cells), note=Note(say("down"), role, "muted"))
+    restarted = say("commit-recovery.restarted") if node.status == "restarted" else ""
+    side = next(number for number, group in enumerate(failure.groups, start=1) if at in group)
+    return BoardRow(f"n{at + 1}", cells, Note(restarted, role) if restarted or role else None, side=side)
+
+
+def order_of(failure: Failure) -> list[int]:
+    """Return the nodes that are down, and then group after group."""
+    down = [at for at, node in enumerate(failure.nodes) if node.status == "down"]
+    return [at for side in (down, *failure.groups) for at in side]
+
+
+def _board(rows: list[BoardRow], remark: Note | None = None) -> Board:
+    return Board(
+        "state", [Column("failure", word("at-failure")), Column("then", word("then"))], rows, remark=remark
+    )
+
+
+def board_of(failure: Failure) -> Board:
+    return _board([_row(failure, at) for at in order_of(failure)])
+
+
+def paint(failure: Failure, order: Sequence[int], remark: Note | None, moment: Moment) -> Board:
+    rows = [_afterwards(failure, at, moment) for at in order]
+    outcomes = {cell.text for row in rows for cell in row.cells.values()}
+    return _board(rows, Note(word("mixed"), tone="bad") if {"c", "a"} <= outcomes else remark)
+
+
+def _afterwards(failure: Failure, at: int, moment: Moment) -> BoardRow:
+    """Add what has become of a node. One without a record of the transaction has aborted it in the end."""
+    row, node = _row(failure, at), failure.nodes[at]
+    if node.status == "down":
+        if not moment.is_up(row.id):
+            return row
+        row = replace(
+            row, status="up", note=Note(say("commit-recovery.restarted"), row.note.sub if row.note else "")
+        )
+    if not moment.view["network"]["groups"]:
+        row = replace(row, side=0)
+    if not moment.is_up(row.id):
+        return row
+    state = moment.state(row.id)
+    now = state["states"].get("t1", "a" if moment.is_last else node.state)
+    if now in ("w", "p") and (state["blocked"] or moment.is_last):
+        then = BoardCell(word("waits"), "hollow", sub=word("locked"))
+    elif now in COLOURS and (now != node.state or moment.is_last):
+        then = _cell(at, now)
+    else:
+        return row
+    if any(record.get("byHand") for record in state["log"]):
+        row = replace(row, note=Note(word("guesses"), tone="bad"))
+    return replace(row, cells=row.cells | {"then": then})

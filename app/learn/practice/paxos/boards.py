@@ -1,0 +1,119 @@
+"""Acceptors on a board, with a column for each ballot: those of a question, and those of a run."""
+
+from __future__ import annotations
+
+from collections import Counter
+from collections.abc import Iterable, Mapping, Sequence
+from dataclasses import dataclass, field
+from itertools import zip_longest
+
+from msgspec.structs import replace
+
+from app.learn.practice.board import Board, BoardCell, BoardRow, Column, Look, Note, colour_of, word
+from app.learn.practice.frames import Moment
+from app.learn.practice.paxos.acceptors import Accepted, Promised, Proposal, name_of
+from app.learn.practice.text import say
+
+
+def value_cell(value: str, values: Sequence[str], look: Look = "solid") -> BoardCell:
+    """Each of the question's `values` has a colour."""
+    return BoardCell(value, look, colour_of(values.index(value) + 1 if value in values else 0))
+
+
+def values_in(accepted: Accepted, *more: str) -> list[str]:
+    return sorted({*(it[1] for it in accepted if it), *more})
+
+
+def rows_of(accepted: Accepted, values: Sequence[str], promised: Promised = ()) -> list[BoardRow]:
+    rows = []
+    for place, (it, promise) in enumerate(zip_longest(accepted, promised)):
+        note = None if it else Note("", say("paxos.nothing"))
+        if promise is not None:
+            note = Note("", say("paxos.promised", ballot=promise or "–"))
+        rows.append(BoardRow(name_of(place), {str(it[0]): value_cell(it[1], values)} if it else {}, note))
+    return rows
+
+
+def ballots_board(rows: list[BoardRow], lit: Iterable[int] = (), remark: Note | None = None) -> Board:
+    ballots, chosen = sorted({int(key) for row in rows for key in row.cells}), set(lit)
+    columns = [Column(str(ballot), str(ballot), ballot in chosen) for ballot in ballots]
+    return Board("ballots", columns, rows, word("ballot"), remark)
+
+
+@dataclass(frozen=True)
+class Painter:
+    question: Board
+    values: Sequence[str]
+    acceptors: Sequence[str]
+    is_goal: bool = False
+    """Whether the run begins before the question's state, which is in outlines until it is reached."""
+    rows: Mapping[str, str] = field(default_factory=dict)
+    """The row of the proposer, and the one row of all acceptors that the question does not show."""
+
+    def __call__(self, moment: Moment) -> Board:
+        history = {node: _accepted_by(moment, node) for node in self.acceptors}
+        counts = Counter(it for proposals in history.values() for it in proposals)
+        chosen = sorted(it for it, count in counts.items() if 2 * count > len(self.acceptors))
+        asked = {row.id: row for row in self.question.rows}
+        rows = dict(asked)
+        for node, proposals in history.items():
+            name = self.rows.get(node, node)
+            outlines = asked[name].cells if self.is_goal else {}
+            rows[name] = self._acceptor(moment, node, proposals, chosen, outlines)
+        for node in self.rows.keys() - history.keys():
+            rows[self.rows[node]] = self._proposer(moment, asked[self.rows[node]])
+        return ballots_board([*rows.values()], [it[0] for it in chosen], self._remark(chosen))
+
+    def _acceptor(
+        self,
+        moment: Moment,
+        node: str,
+        proposals: list[Proposal],
+        chosen: list[Proposal],
+        outlines: dict[str, BoardCell],
+    ) -> BoardRow:
+        """Return its row. What it has since replaced is dashed, unless that is chosen."""
+        cells, note = {}, None
+        latest = [data["ballot"] for _, _, data in moment.rules("prepare")][-1:]
+        for who, _, data in moment.rules("promise"):
+            if who == node and data["ballot"] in latest:
+                ballot = data["ballot"]["round"]
+                cells[str(ballot)] = BoardCell("", "hollow")
+                earlier = [value for number, value in proposals if number < ballot]
+                note = Note(word("promises"), word("reports", value=earlier[-1]) if earlier else "")
+        cells |= {key: replace(cell, look="hollow") for key, cell in outlines.items()}
+        for it in proposals:
+            look: Look = "solid" if it == proposals[-1] or it in chosen else "dashed"
+            cell, outline = value_cell(it[1], self.values, look), outlines.get(str(it[0]))
+            is_missed = outline and outline.text != cell.text
+            cells[str(it[0])] = replace(cell, sub=outline.text, lit=True) if outline and is_missed else cell
+            if latest and it[0] == latest[0]["round"]:
+                note = Note(word("accepts"), note.sub if note else "")
+        if node in self.rows:
+            note = Note("", word("unheard"))
+        return BoardRow(self.rows.get(node, node), cells, note)
+
+    def _proposer(self, moment: Moment, asked: BoardRow) -> BoardRow:
+        proposed = [
+            it.body[2]["value"] for it in moment.events if it.kind == "send" and it.body[1] == "Accept"
+        ]
+        if not proposed:
+            return asked
+        ((key, wish),) = asked.cells.items()
+        note = Note(word("proposes"), word("wanted", value=wish.text))
+        return replace(asked, cells={key: value_cell(proposed[0], self.values)}, note=note)
+
+    def _remark(self, chosen: list[Proposal]) -> Note:
+        if not chosen:
+            return Note(word("open"), tone="muted")
+        values = list(dict.fromkeys(value for _, value in chosen))
+        if len(values) > 1:
+            return Note(word("chosen-twice", one=values[0], other=values[1]), tone="bad")
+        return Note(word("chosen", value=values[0], ballot=chosen[0][0]), tone="good")
+
+
+def _accepted_by(moment: Moment, node: str) -> list[Proposal]:
+    """Return what it began with and what it has accepted since, oldest first."""
+    start = next(dict(it.patch) for it in moment.events if (it.kind, it.node) == ("start", node))
+    later = [data for who, _, data in moment.rules("accept") if who == node]
+    return [(it["ballot"]["round"], it["value"]) for it in [start["accepted"], *later] if it]

@@ -1,0 +1,154 @@
+"""The boards of both kinds of question about ZAB, and of their runs."""
+
+from __future__ import annotations
+
+from typing import Any
+
+from app.learn.practice.board import (
+    Board,
+    BoardCell,
+    BoardRow,
+    Column,
+    Note,
+    colour_of,
+    down_row,
+    numbered,
+    with_losses,
+    word,
+)
+from app.learn.practice.frames import Moment
+from app.learn.practice.text import say
+from app.learn.practice.zab.disks import Log, Zxid, zxid_text
+from app.learn.practice.zab.election import Ensemble
+from app.learn.practice.zab.synchronisation import Recovery
+
+MODES = ("Diff", "Trunc", "Snap")
+
+
+def _zxid(number: int) -> Zxid:
+    return divmod(number, 2**32)
+
+
+def _last_zxid(state: dict[str, Any]) -> Zxid:
+    return _zxid((state["log"] or [state["snapshot"]])[-1]["zxid"])
+
+
+# --- elections ----------------------------------------------------------------------------------------------
+
+
+def _vote_cells(epoch: int, zxid: Zxid) -> dict[str, BoardCell]:
+    return {
+        "epoch": BoardCell(str(epoch), "solid", colour_of(epoch)),
+        "zxid": BoardCell(zxid_text(zxid), "solid", colour_of(zxid[0])),
+    }
+
+
+def _election_board(rows: list[BoardRow], remark: Note | None = None) -> Board:
+    return Board(
+        "state", [Column("epoch", word("epoch")), Column("zxid", word("last-zxid"))], rows, remark=remark
+    )
+
+
+def ensemble_board(ensemble: Ensemble) -> Board:
+    servers = enumerate(ensemble.servers, start=1)
+    return _election_board(
+        [BoardRow(f"n{sid}", _vote_cells(it.epoch, it.zxid), status="crashed") for sid, it in servers]
+    )
+
+
+def paint_election(moment: Moment) -> Board:
+    rows = [_voter(moment, row.id) for row in moment.before.rows]
+    running = sum(row.status == "up" for row in rows)
+    need = len(rows) // 2 + 1
+    return _election_board(
+        rows, Note(word("running", count=running, need=need), tone="bad" if running < need else "muted")
+    )
+
+
+def _voter(moment: Moment, node: str) -> BoardRow:
+    """Its cells stay what it last voted with, because that is why the leader has won. Under them stands
+    what it has since taken over."""
+    state = moment.state(node)
+    vote = [data for who, _, data in moment.rules("look-for-leader") if who == node][-1]
+    then = _vote_cells(vote["epoch"], _zxid(int(vote["zxid"], 16)))
+    now = _vote_cells(state["currentEpoch"], _last_zxid(state))
+    leads = moment.is_up(node) and state["role"] == "leading"
+    cells = {
+        key: BoardCell(
+            it.text,
+            "solid",
+            it.colour,
+            sub=word("now", value=now[key].text) if now[key] != it else "",
+            lit=leads,
+        )
+        for key, it in then.items()
+    }
+    if not moment.is_up(node):
+        return down_row(node, cells)
+    if leads:
+        return BoardRow(node, cells, Note(word("leader"), tone="good"), standing="leads")
+    if state["role"] == "looking":
+        return BoardRow(
+            node, cells, Note(word("votes-for", server=state["vote"]["leader"])), standing="looks"
+        )
+    return BoardRow(node, cells, Note(word("follows", server=state["leaderId"])))
+
+
+# --- synchronisation ----------------------------------------------------------------------------------------
+
+
+def cell_id(sid: int, zxid: Zxid) -> str:
+    return f"n{sid}-{zxid_text(zxid)}"
+
+
+def _log_cells(sid: int, log: Log, committed: Log) -> dict[str, BoardCell]:
+    return {
+        str(at): BoardCell(
+            zxid_text(it), "solid" if it in committed else "dashed", colour_of(it[0]), cell_id(sid, it)
+        )
+        for at, it in enumerate(log, start=1)
+    }
+
+
+def _logs_board(rows: list[BoardRow], remark: Note | None) -> Board:
+    return Board("logs", [Column(it.key, "") for it in numbered(rows)], rows, remark=remark)
+
+
+def _leader_row(recovery: Recovery, cells: dict[str, BoardCell]) -> BoardRow:
+    return BoardRow(f"n{recovery.leader}", cells, Note(say("zab-sync.leader")), standing="leads")
+
+
+def recovery_board(recovery: Recovery) -> Board:
+    rows = [_leader_row(recovery, _log_cells(recovery.leader, recovery.history, recovery.certain))]
+    for sid in recovery.followers:
+        cells = _log_cells(sid, recovery.logs[sid - 1], recovery.certain)
+        rows.append(BoardRow(f"n{sid}", cells, Note("", word("late")) if sid in recovery.late else None))
+    return _logs_board(rows, Note(word("late.means"), tone="muted") if recovery.late else None)
+
+
+def paint_recovery(recovery: Recovery, moment: Moment) -> Board:
+    rows = [_synchronised(recovery, moment, sid) for sid in (recovery.leader, *recovery.followers)]
+    if not moment.is_last or not recovery.doubtful:
+        return _logs_board(rows, Note(word("dashed"), tone="muted"))
+    held = {cell.text for row in rows for cell in row.cells.values() if cell.look == "solid"}
+    doubtful = [zxid_text(it) for it in recovery.doubtful]
+    kept, lost = [it for it in doubtful if it in held], [it for it in doubtful if it not in held]
+    return _logs_board(rows, Note(word("survivors", kept=kept, lost=lost)))
+
+
+def _synchronised(recovery: Recovery, moment: Moment, sid: int) -> BoardRow:
+    """Return a server's row, with a snapshot as the transactions that are in it."""
+    node = f"n{sid}"
+    state = moment.state(node)
+    snapshot = tuple(it for it in recovery.history if it <= _zxid(state["snapshot"]["zxid"]))
+    log = snapshot + tuple(it for txn in state["log"] if (it := _zxid(txn["zxid"])) not in snapshot)
+    committed = log if state["phase"] == "broadcast" else recovery.certain
+    cells = with_losses(_log_cells(sid, log, committed), _log_cells(sid, recovery.logs[sid - 1], ()))
+    if sid == recovery.leader:
+        return _leader_row(recovery, cells)
+    if not moment.is_up(node):
+        return down_row(node, cells)
+    got = [
+        it.body[2] for it in moment.events if (it.kind, it.node) == ("deliver", node) and it.body[2] in MODES
+    ]
+    return BoardRow(node, cells, Note(got[0].upper()) if got else None)

@@ -1,0 +1,128 @@
+"""A question's board turns into its proof: the run plays on its rows, under its names."""
+
+import json
+import re
+import zlib
+
+import msgspec
+import pytest
+
+from app.learn.practice.exercises import PROOF, cycle_of, generate, seed_for, solve_text, target_of
+from app.learn.practice.frames import Staged, frames_of
+from app.learn.practice.question import Cards, Rows
+from app.learn.practice.registry import KINDS
+from app.learn.practice.sheets import recording
+from app.sim.expectations import run_scenario
+from app.teach.classes.events import Variant
+from app.teach.classes.practice.sheets import encoded
+
+WITH_BOARD = [name for name in KINDS if name not in ("history", "zookeeper-program")]
+REACHED = ("raft-possible", "paxos-possible")
+"""Their proofs begin before the question's state, and end in it."""
+
+
+def held(board, looks=("solid", "dashed", "hollow", "none")):
+    return [
+        (row.id, {key: cell.text for key, cell in row.cells.items() if cell.look in looks})
+        for row in board.rows
+    ]
+
+
+def played(exercise, run=PROOF):
+    return frames_of(exercise.staged(run), exercise.question.board)
+
+
+def last_of(kind, text, run):
+    return played(solve_text(kind, text), run)[-1].board
+
+
+@pytest.mark.parametrize("name", WITH_BOARD)
+def test_a_proof_starts_on_the_questions_cells_and_names(name):
+    exercises = [it for seed in range(12) if (it := generate(name, seed)).key.has_proof_run][:3]
+    assert exercises
+    for exercise in exercises:
+        asked = exercise.question.board
+        first, simulated, *_ = frames = played(exercise)
+        assert first.board == asked
+        assert held(simulated.board)[: len(asked.rows)] == held(asked)
+        assert simulated.words
+        assert frames[-1].board != asked
+        for frame in frames:
+            assert [row.id for row in frame.board.rows][: len(asked.rows)] == [row.id for row in asked.rows]
+        if name in REACHED:
+            assert not any(cells for _, cells in held(simulated.board, ["solid"]))
+            for (_, wanted), (_, reached) in zip(held(asked), held(frames[-1].board, ["solid"]), strict=True):
+                assert wanted.items() <= reached.items()
+
+
+@pytest.mark.parametrize("name", WITH_BOARD)
+def test_each_wrong_rule_fails_on_the_questions_board(name):
+    kind = KINDS[name]
+    for seed in range(1, cycle_of(kind) - 3, 3):
+        exercise, rule = generate(name, seed), target_of(kind, seed).name
+        staged = exercise.staged(rule)
+        assert isinstance(staged, Staged), (seed, rule)
+        assert not run_scenario(staged.config).failed
+        assert not re.findall(
+            r"practice\.[\w.-]+|\{\w+[}:]", msgspec.json.encode(played(exercise, rule)).decode()
+        )
+
+
+@pytest.mark.parametrize("name", WITH_BOARD)
+def test_a_board_has_every_part_that_is_tapped_or_marked_and_concludes_nothing(name):
+    for seed in range(6):
+        exercise = generate(name, seed)
+        board, fields = exercise.question.board, exercise.question.fields
+        parts = {it.id for row in board.rows for it in (row, *row.cells.values())}
+        named = {
+            it for field in fields for option in field.options for it in (*option.targets, *option.covers)
+        }
+        assert {*named, *exercise.key.marks} <= parts
+        assert all(isinstance(it, Rows | Cards) for it in exercise.question.pictures)
+        assert not any(column.lit or column.foot for column in board.columns)
+        assert not any(cell.lit or cell.look == "doomed" for row in board.rows for cell in row.cells.values())
+
+
+def test_a_lost_entry_can_be_seen_under_the_students_own_names():
+    frames = played(solve_text("raft-safe", "S1: 1 2\nS2: 1 2\nn1: 1 3"), "on-majority")
+    last = frames[-1].board
+    assert [(row.id, row.cells["2"].text, row.cells["2"].sub) for row in last.rows] == [
+        ("S1", "3", "2"), ("S2", "3", "2"), ("n1", "3", ""),
+    ]  # fmt: skip
+    assert last.remark.text.en == "Entry 2 of term 2: 2 copies, now 0"
+    assert "n1 wins term 4 with the votes of S1, S2, n1." in [it.words.en for it in frames if it.words]
+
+
+def test_the_last_frame_contradicts_the_rule_without_its_caption():
+    refused = last_of("raft-electable", "a: 1 1\nb: 1 2\nc: 1\ndown: c", "anybody")
+    assert [row.note.text.en for row in refused.rows] == ["candidate", "refuses", "down"]
+    cut = last_of("raft-append", "log: 1 1 1\nprevLogIndex: 1\nprevLogTerm: 1\nentries: 2", "never-truncate")
+    assert [(it.text, it.look) for it in cut.rows[0].cells.values()] == [
+        ("1", "solid"),
+        ("2", "solid"),
+        ("1", "doomed"),
+    ]
+    assert last_of("paxos-value", "own: w\n2 x\n5 y", "lowest").remark.text.en == "Both y and x are chosen"
+    spread = last_of("paxos-possible", "1 x\n2 y\n3 x", "any-ballots")
+    assert spread.remark.text.en == "y is chosen in ballot 4"
+    guessed = last_of("commit-recovery", "2pc\nn1: down\nn2: w\nn3: w", "abort-in-doubt")
+    assert [row.cells["then"].text for row in guessed.rows] == ["c", "a", "a"]
+    stale = last_of("quorum", "N=3 W=2 R=1\nwrite\nread", "sum-equals-n")
+    assert [it.foot.text for it in stale.columns] == ["✓", "→ 0"]
+
+
+def test_a_recording_keeps_its_fields_and_ends_with_the_frames():
+    seed = seed_for(KINDS["zab-sync"], 0, 1, "keeps-everything")
+    run = json.loads(recording("zab-sync", seed, "keeps-everything"))
+    assert [*run] == ["services", "view", "events", "now", "speed", "frames", "isOther"]
+    assert run["frames"][-1]["board"]["remark"]["text"]["en"].startswith("Kept: ")
+    assert "frames" not in json.loads(recording("zookeeper-program", 0, "example-1"))
+
+
+@pytest.mark.parametrize("name", WITH_BOARD)
+def test_a_question_that_a_class_stored_without_a_board_gets_it(name):
+    exercise = generate(name, 4)
+    question = msgspec.structs.replace(exercise.question, board=None)
+    stored = {"question": question, "key": exercise.key, "given": exercise.record()["given"], "diff": None}
+    variant = Variant(zlib.compress(msgspec.json.encode(stored)), 4, exercise.fingerprint)
+    assert bytes(encoded(variant, name).question) == msgspec.json.encode(exercise.question)
