@@ -55,7 +55,7 @@ def test_from_the_front_page_to_a_link_and_to_results(open_page: OpenPage, serve
     expect(phone.locator(".pq-diagnosis").first).to_contain_text("lengths of the logs")
     phone.get_by_role("button", name="See this rule fail").first.click()
     phone.locator(".pq-run .board-cell").first.wait_for()
-    phone.get_by_role("button", name="Close").click()
+    phone.get_by_role("button", name="Back to the question").click()
     phone.get_by_role("button", name="Continue on another device").click()
     personal = phone.get_by_label("Personal link", exact=True).input_value()
 

@@ -6,7 +6,8 @@ kind and a seed name a question, and choosing a harder question means choosing a
 
 from __future__ import annotations
 
-from dataclasses import dataclass
+import dataclasses
+from dataclasses import dataclass, replace
 from hashlib import blake2b
 from typing import Any, Protocol
 
@@ -15,6 +16,7 @@ import msgspec
 from app.learn.practice.dice import Dice
 from app.learn.practice.frames import Run, config_of
 from app.learn.practice.kind import DIFFICULTIES, Kind, Solution, WrongRule
+from app.learn.practice.names import Names, renamed
 from app.learn.practice.question import Data, Question, Response
 from app.learn.practice.registry import kind_named
 from app.learn.practice.text import Text, say
@@ -70,6 +72,8 @@ class Exercise:
     question: Question
     solution: Solution
     key: Key
+    names: Names = dataclasses.field(default_factory=dict)
+    """What its author calls the nodes."""
 
     @property
     def fingerprint(self) -> str:
@@ -173,7 +177,9 @@ def solve(name: str, given: Any) -> Exercise:
 def solve_text(name: str, text: str) -> Exercise:
     """Return the exercise for a question that somebody has typed. Raises Refused."""
     kind = kind_named(name)
-    return _exercise(kind, kind.parse(text), None)
+    exercise, names = _exercise(kind, kind.parse(text), None), kind.names(text) if kind.names else {}
+    question, key = renamed(exercise.question, names), renamed(exercise.key, names)
+    return replace(exercise, question=question, key=key, names=names)
 
 
 def _exercise(kind: Kind[Any], given: Any, seed: int | None) -> Exercise:

@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Callable, Iterator, Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any
@@ -10,14 +9,13 @@ from typing import Any
 from msgspec import Struct
 
 from app.learn.practice.board import Board
+from app.learn.practice.names import renamed
 from app.learn.practice.text import Text
 from app.sim.config import ClusterConfig
 from app.sim.expectations import end_of
 from app.sim.simulation import Simulation
 from app.sim.timeline import plain_view
 from app.sim.trace import Event, as_plain_values
-
-NODE = re.compile(r"(?<![A-Za-z0-9])n[1-9](?![0-9])")
 
 
 @dataclass(frozen=True)
@@ -88,7 +86,9 @@ def frames_of(staged: Staged, question: Board) -> list[Frame]:
         before = frames[-1].board
         board = staged.paint(Moment(view, events, before, is_last))
         captions = [
-            _renamed(it.body[0], staged.rows if staged.renames else {}) for it in new if it.kind == "say"
+            renamed(Text(**it.body[0]), staged.rows if staged.renames else {})
+            for it in new
+            if it.kind == "say"
         ]
         if len(frames) == 1:
             frames.append(Frame(board, staged.opening or (captions[-1] if captions else None)))
@@ -103,18 +103,13 @@ def _moments(staged: Staged) -> Iterator[tuple[dict[str, Any], list[Event], bool
     has happened that is due at one time."""
     simulation, end, taken = Simulation(staged.config), end_of(staged.config), 0
     while True:
-        goes_on = simulation.step(end)
         is_settled = simulation.now not in (simulation.cluster.next_time(), simulation.step_due())
         if simulation.next_step >= staged.setup_steps and (is_settled or simulation.next_step > taken):
             taken = simulation.next_step
             events = [Event(*it) for it in as_plain_values(simulation.take())]
             yield plain_view(simulation), events, taken == len(staged.config.script)
-        if not goes_on:
+        if not simulation.step(end):
             return
-
-
-def _renamed(words: Mapping[str, str], rows: Mapping[str, str]) -> Text:
-    return Text(*(NODE.sub(lambda it: rows.get(it[0], it[0]), words[lang]) for lang in ("en", "zh")))
 
 
 def _causes(events: list[Event], rows: Mapping[str, str], old: Board, new: Board) -> list[tuple[str, str]]:

@@ -8,6 +8,7 @@ from typing import Any, Generic, TypeVar
 
 from app.learn.practice.dice import Dice
 from app.learn.practice.frames import Run
+from app.learn.practice.names import Names
 from app.learn.practice.question import Question, Response
 from app.learn.practice.text import Text
 
@@ -81,3 +82,5 @@ class Kind(Generic[G]):
     """The lessons that end with "Practise this" for this kind. The first is the best introduction."""
     searches: bool = False
     """Whether `solve` is a search, which can take long on a typed question and so needs a process."""
+    names: Callable[[str], Names] | None = None
+    """Reads what a typed question calls its nodes, where its `given` does not keep that."""

@@ -10,6 +10,7 @@ from msgspec.json import decode, encode
 
 from app.learn.practice.exercises import Exercise, cycle_of, generate, solve_text
 from app.learn.practice.frames import Staged, config_of, frames_of
+from app.learn.practice.names import renamed
 from app.learn.practice.registry import KINDS
 from app.learn.practice.text import say
 from app.sim.previews import full_run
@@ -67,11 +68,11 @@ def recording(kind: str, source: int | str, run: str) -> bytes:
 def recording_of(exercise: Exercise, name: str) -> bytes:
     """Return a run's recording. If it plays on the question's board, it also has `frames`, and `isOther` says
     whether its events are of another cluster than these."""
-    run, board = exercise.staged(name), exercise.question.board
+    run, board = exercise.staged(name), exercise.kind.pose(exercise.given).board
     recorded = full_run(config_of(run))
     if not (board and isinstance(run, Staged)):
         return recorded
-    more = {"frames": frames_of(run, board), "isOther": run.other is not None}
+    more = {"frames": renamed(frames_of(run, board), exercise.names), "isOther": run.other is not None}
     return encode(decode(recorded, type=dict[str, Raw]) | more)
 
 

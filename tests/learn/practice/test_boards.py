@@ -93,6 +93,29 @@ def test_a_lost_entry_can_be_seen_under_the_students_own_names():
     assert "n1 wins term 4 with the votes of S1, S2, n1." in [it.words.en for it in frames if it.words]
 
 
+@pytest.mark.parametrize(
+    ("kind", "text", "names"),
+    [
+        ("paxos-value", "own: 40\nP4: -\nP2: 3 17", ["P4", "P2"]),
+        ("paxos-value", "own: 40\nn3: -\nn1: 3 17", ["n3", "n1"]),
+        ("paxos-possible", "甲: 1 x\n乙: 1 x\n丙: -", ["甲", "乙", "丙"]),
+        ("zab-leader", "S2: 1.3\nS1: 2.1\nS3: 1.1", ["S1", "S2", "S3"]),
+        ("zab-sync", "Server 1: 1.1\nServer 2: 1.1 1.2\nServer 3: 1.1", ["Server 2", "Server 1", "Server 3"]),
+        ("commit-recovery", "node 1: down\nnode 2: w\nnode 3: c", ["node 1", "node 2", "node 3"]),
+    ],
+)
+def test_typed_names_are_on_the_board_in_the_solution_and_in_the_run(kind, text, names):
+    exercise, frames = solve_text(kind, text), json.loads(recording(kind, text, PROOF))["frames"]
+    assert [row.name for row in exercise.question.board.rows][: len(names)] == names
+    for frame in frames:
+        shown = [str(row["name"]) for row in frame["board"]["rows"]]
+        assert shown[: len(names)] == names
+        assert len(set(shown)) == len(shown)
+    for said in (str(exercise.key.steps), str([it.get("words") for it in frames])):
+        assert any(name in said for name in names)
+        assert "n2" not in said
+
+
 def test_the_last_frame_contradicts_the_rule_without_its_caption():
     refused = last_of("raft-electable", "a: 1 1\nb: 1 2\nc: 1\ndown: c", "anybody")
     assert [row.note.text.en for row in refused.rows] == ["candidate", "refuses", "down"]

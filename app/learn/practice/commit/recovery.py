@@ -24,6 +24,7 @@ from app.learn.practice.commit.runs import explain, names
 from app.learn.practice.dice import Dice
 from app.learn.practice.frames import Run, beside
 from app.learn.practice.kind import Kind, Solution, WrongRule
+from app.learn.practice.names import numbered_names
 from app.learn.practice.question import Card, Cards, Field, Option, Question, Response
 from app.learn.practice.runs import shipped
 from app.learn.practice.text import plain, say
@@ -122,4 +123,5 @@ KIND = Kind(
     parse=parse,
     format=format_given,
     lessons=("2pc-blocks", "2pc-patience", "2pc-lost-commit", "in-doubt", "three-phases", "3pc-partition"),
+    names=numbered_names,
 )

@@ -7,8 +7,9 @@ from collections.abc import Collection, Iterable, Iterator, Sequence
 from itertools import zip_longest
 from typing import Any
 
+from app.learn.practice.names import NODE, Names
 from app.learn.practice.question import Card
-from app.learn.practice.reading import MAX_QUOTED_CHARS, NEXT_NODE, TypedLine, item
+from app.learn.practice.reading import MAX_QUOTED_CHARS, NEXT_NODE, TypedLine, item, typed_lines
 from app.learn.practice.runs import Script
 from app.learn.practice.text import plain, say
 from app.sim.errors import Refused
@@ -18,7 +19,7 @@ Proposal = tuple[int, str]
 Accepted = tuple[Proposal | None, ...]
 Promised = tuple[int | None, ...]
 """The highest ballot that each acceptor has promised, where that is known."""
-MAX_ACCEPTORS, MAX_BALLOT = 9, 9999
+MAX_ACCEPTORS, MAX_BALLOT, MAX_NAME_CHARS = 9, 9999, 12
 VALUE = re.compile(r"\w[\w.-]{0,11}")
 NOTHING = ("-", "–", "none", "null", "nil", "nothing", "无", "⊥")
 PROMISE = re.compile(
@@ -95,6 +96,19 @@ def acceptor_line(number: int, content: str) -> Iterator[TypedLine]:
         if PROMISE.match(part) or ACCEPTED.match(part) or (is_value and line.rest.isdecimal()):
             line = TypedLine(number, "", part)
         yield line
+
+
+def typed_names(text: str) -> Names:
+    """Return the acceptors' labels, if each has one and no value looks like an id. Acceptors that only a
+    run has are numbered on from the highest number in them."""
+    lines = list(typed_lines(text, read=acceptor_line))
+    labels = [line.label for line in lines if line.label.lower() != "own"]
+    is_plain = all(0 < len(it) <= MAX_NAME_CHARS and not it.isdecimal() for it in labels)
+    if not is_plain or labels == names_of(range(len(labels))) or any(NODE.search(it.rest) for it in lines):
+        return {}
+    last = max([len(labels), *(int(it[1:]) for it in labels if NODE.fullmatch(it))])
+    others = names_of(range(last, last + len(labels)))
+    return {name_of(place): label for place, label in enumerate(labels + others)}
 
 
 def parse_promise(line: TypedLine) -> int | None:

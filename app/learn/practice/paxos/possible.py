@@ -274,4 +274,5 @@ KIND = Kind(
     format=lambda given: acceptors.format_accepted(given.accepted, given.promised),
     lessons=("paxos-safe",),
     searches=True,
+    names=acceptors.typed_names,
 )

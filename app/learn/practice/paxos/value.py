@@ -169,4 +169,5 @@ KIND = Kind(
     parse=parse,
     format=lambda given: f"{OWN}: {given.own}\n{acceptors.format_accepted(given.promises)}",
     lessons=("paxos-safe", "paxos-parliament", "paxos-duel"),
+    names=acceptors.typed_names,
 )

@@ -10,6 +10,7 @@ from typing import Any
 from app.learn.practice.dice import Dice
 from app.learn.practice.frames import Run, Staged, beside
 from app.learn.practice.kind import Kind, Solution, WrongRule
+from app.learn.practice.names import numbered_names
 from app.learn.practice.question import Card, Cards, Field, Option, Question, Response
 from app.learn.practice.reading import TypedLine, convert, nodes_in, typed_lines
 from app.learn.practice.runs import Script, shipped
@@ -251,4 +252,5 @@ KIND = Kind(
     parse=parse,
     format=format_given,
     lessons=("zab-election",),
+    names=numbered_names,
 )

@@ -10,6 +10,7 @@ from typing import Any
 from app.learn.practice.dice import Dice
 from app.learn.practice.frames import Run, Staged, beside
 from app.learn.practice.kind import Kind, Solution, WrongRule
+from app.learn.practice.names import numbered_names
 from app.learn.practice.question import Cell, Field, Option, Question, Response, Row, Rows
 from app.learn.practice.reading import convert, nodes_in, typed_lines
 from app.learn.practice.runs import Script, shipped
@@ -252,4 +253,5 @@ KIND = Kind(
     parse=parse,
     format=format_given,
     lessons=("zab-recovery", "zab-broadcast"),
+    names=numbered_names,
 )

@@ -71,7 +71,12 @@ function wholeGrid({rows, columns, notesEm = 0}, {nameEm, columnEm}, area, type)
     notes: {x: area.right - (notesEm + 0.5) * type, room: (notesEm + 0.1) * type},
     columns: columns.map((column, i) => ({column, x: left + i * width, width})),
     free: {left, right: left},
-    rows: rows.map((row, i) => ({row, others: /** @type {string[]} */ ([]), y: frame.middles[i], height: frame.height})),
+    rows: rows.map((row, i) => ({
+      row,
+      others: /** @type {string[]} */ ([]),
+      y: frame.middles[i],
+      height: frame.height,
+    })),
   };
 }
 

@@ -88,7 +88,12 @@ export class BoardView {
     const boards = run.map(it => inLanguage(it, i18n.lang()));
     const {widthEm, notesEm, ...whole} = layoutOf(boards, hasSigns);
     const width = widthEm * TYPE;
-    const area = {left: GUTTER_EM * TYPE, right: width - 1, top: 0, bottom: (FRAME_EM + ROW_EM * board.rows.length) * TYPE};
+    const area = {
+      left: GUTTER_EM * TYPE,
+      right: width - 1,
+      top: 0,
+      bottom: (FRAME_EM + ROW_EM * board.rows.length) * TYPE,
+    };
     const {grid, shapes} = boardShapes({...board, notesEm, whole}, area, TYPE, i18n);
     const [top, height] = [grid.card.top - 1, grid.card.bottom - grid.card.top + 2];
     const corner = {x: grid.disc, y: grid.top, room: 4 * TYPE, type: TYPE};
@@ -137,7 +142,11 @@ function parts(board, {columns, middles, card, height}, pen, place) {
       words(id, [name, ...held.map(it => it.said), note?.text, note?.sub]),
       place(card.left + 3, middles[i], card.right - card.left - 6, height - 1),
     );
-    const style = (/** @type {{x: number, width: number}} */ {x, width}) => place(x + 1, middles[i], width - 2, height - 2);
-    return [row, held.map(it => (it.id ? pen.part(it.id, 'pq-spot', words(it.id, [name, it.said]), style(it)) : nothing))];
+    const style = (/** @type {{x: number, width: number}} */ {x, width}) =>
+      place(x + 1, middles[i], width - 2, height - 2);
+    return [
+      row,
+      held.map(it => (it.id ? pen.part(it.id, 'pq-spot', words(it.id, [name, it.said]), style(it)) : nothing)),
+    ];
   });
 }

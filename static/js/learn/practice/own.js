@@ -112,8 +112,9 @@ export class OwnQuestion {
     this.report(this.i18n.t('practice.own.solving'), false);
     byId('own-answer').inert = true;
     try {
-      const sheet = await solveTyped(this.kind.name, this.input.value);
-      if (request === this.requests) this.show(sheet);
+      const text = this.input.value;
+      const sheet = await solveTyped(this.kind.name, text);
+      if (request === this.requests) this.show({...sheet, text}); // its runs need the names that were typed
       return true;
     } catch (error) {
       if (request === this.requests) this.report(sentenceOf(error, this.i18n), true);

@@ -15,6 +15,8 @@ import {LOADING, playInDialog, titleOf} from './player.js';
 /** @typedef {import('./types.js').Option} Option */
 /** @typedef {import('./types.js').Response} Response */
 /** @typedef {import('./types.js').Verdict} Verdict */
+/** One that is played on the board, or waited for. `other` is a recording of the same rule in another cluster.
+ * @typedef {{title: () => string, name: string, problem?: unknown, playback?: Playback, other?: any}} Run */
 /** Without `onAnswer` the question is only shown. Without `onPlay` no run is offered; it gets `proof` or a wrong rule's name.
  * `onSelect` gets the selection whenever it changes. `submit` is the key of the button's text, and `actions` draws the page's own buttons under a verdict.
  * @typedef {{i18n: import('../../core/i18n.js').I18n, onAnswer?: (response: Response) => void, onPlay?: (run: string) => void,
@@ -36,9 +38,7 @@ export class QuestionView {
     /** Whether the verdict's diagnosis was given before. */
     this.repeated = false;
     this.board = new BoardView(settings.i18n);
-    /** The run that is played on the board, or waited for.
-     * @type {{title: () => string, name: string, problem?: unknown, playback?: Playback, other?: any}|null} */
-    this.run = null;
+    /** @type {Run|null} */ this.run = null;
     this.t = settings.i18n.t;
     /** Call it when the view is no longer needed. */
     this.dispose = settings.i18n.subscribe(() => this.draw());
@@ -89,7 +89,7 @@ export class QuestionView {
     const title = () => titleOf(key, name, i18n);
     if (!this.question?.board) return playInDialog(title(), coming, i18n);
     this.run?.playback?.stop();
-    /** @type {NonNullable<QuestionView['run']>} */ const run = (this.run = {title, name});
+    /** @type {Run} */ const run = (this.run = {title, name});
     this.draw();
     this.root.querySelector('.pq-pictures')?.scrollIntoView({block: 'nearest'});
     const [recording] = await Promise.all([coming, i18n.more('player')]).catch(problem => {
