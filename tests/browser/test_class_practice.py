@@ -44,7 +44,7 @@ def test_a_round_its_run_and_a_second_round(open_page, make_room):
     lead.locator(".k-student-sheet").get_by_role("button", name="Close").click()
 
     lead.locator('.k-rules [data-run="longer-log"]').click()
-    wall.locator(".k-run .board-note").first.wait_for()  # the run has begun
+    expect(wall.locator(".k-run .pq-words")).not_to_be_empty()  # the run has begun
     lead.get_by_role("button", name="Back to the results").last.click()
     expect(wall.locator(".k-run")).to_have_count(0)
 

@@ -51,6 +51,8 @@ def board_of(failure: Failure) -> Board:
 def paint(failure: Failure, order: Sequence[int], remark: Note | None, moment: Moment) -> Board:
     rows = [_afterwards(failure, at, moment) for at in order]
     outcomes = {cell.text for row in rows for cell in row.cells.values()}
+    if not remark and word("waits") in outcomes:
+        remark = Note(word("unknowing"))
     return _board(rows, Note(word("mixed"), tone="bad") if {"c", "a"} <= outcomes else remark)
 
 

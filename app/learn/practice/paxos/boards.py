@@ -100,7 +100,7 @@ class Painter:
         if not proposed:
             return asked
         ((key, wish),) = asked.cells.items()
-        note = Note(word("proposes"), word("wanted", value=wish.text))
+        note = Note(word("proposes"), word("own" if wish.text == proposed[0] else "wanted", value=wish.text))
         return replace(asked, cells={key: value_cell(proposed[0], self.values)}, note=note)
 
     def _remark(self, chosen: list[Proposal]) -> Note:

@@ -10,7 +10,7 @@ import {BoardView} from './board.js';
 const FRAME_MS = 1100;
 
 export class Playback {
-  /** It begins by itself, unless motion is not wanted. It needs the texts `player`.
+  /** It begins at once. It needs the texts `player`.
    * @param {import('./types.js').Frame[]} frames @param {import('../../types.js').I18n} i18n @param {() => void} changed */
   constructor(frames, i18n, changed) {
     this.frames = frames;
@@ -18,7 +18,7 @@ export class Playback {
     this.changed = changed;
     this.board = new BoardView(i18n);
     this.at = 0;
-    this.isGoing = !matchMedia('(prefers-reduced-motion: reduce)').matches;
+    this.isGoing = true;
     /** @type {any} */ this.timer = 0;
     this.wait();
   }
