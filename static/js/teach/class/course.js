@@ -169,7 +169,8 @@ export class Course {
     const {step} = this;
     const {playing, time} = this.ctx.playhead.shown;
     const stands = step && !playing && step.start.time < step.end.time && time <= step.start.time;
-    return Boolean(stands && step.predict && question?.phase !== 'open');
+    const isRead = this.cut && standsBefore(this.cut.at, this.ctx.playhead.shown);
+    return Boolean(stands && !isRead && step.predict && question?.phase !== 'open');
   }
 
   /** What is said and shown of a step: while it is played, and when it has been; only the question while that would answer it.

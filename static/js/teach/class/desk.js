@@ -98,6 +98,7 @@ export class Desk {
     const {place} = this.model;
     if (what === 'place' && place) {
       if (role === 'lead') this.course?.resume(place);
+      this.lessonView?.draw(); // the place decides the beat
       if (place.step === this.at) return; // it comes many times a second while somebody drags
       this.at = place.step;
     }
