@@ -34,14 +34,10 @@ export class Figure {
     this.root = h('div', {class: 'lv-figure'}, [this.stage.root, this.waiting.root, this.over]);
     const servers = Object.values(level.start.frames[0].nodes).filter(node => !node.client);
     this.root.style.setProperty('--rows', String(servers.length));
-    this.root.addEventListener('keydown', event => this.key(event));
-    this.root.addEventListener('focusout', ({relatedTarget: next}) => {
-      if (
-        next &&
-        !this.over.contains(/** @type {Node} */ (next)) &&
-        !this.stage.root.contains(/** @type {Node} */ (next))
-      )
-        this.close();
+    this.root.addEventListener('keydown', (/** @type {KeyboardEvent} */ event) => this.key(event));
+    this.root.addEventListener('focusout', (/** @type {FocusEvent} */ event) => {
+      const next = /** @type {Node|null} */ (event.relatedTarget);
+      if (next && !this.over.contains(next) && !this.stage.root.contains(next)) this.close();
     });
   }
 
