@@ -134,6 +134,11 @@ def test_the_last_frame_contradicts_the_rule_without_its_caption():
     assert [it.foot.text for it in stale.columns] == ["✓", "→ 0"]
 
 
+def test_an_entry_on_half_of_the_servers_can_be_safe():
+    last = last_of("raft-safe", "a: 1\nb: 2", "on-majority")
+    assert [row.note.text.en for row in last.rows] == ["candidate", "refuses"]
+
+
 def test_a_recording_keeps_its_fields_and_ends_with_the_frames():
     seed = seed_for(KINDS["zab-sync"], 0, 1, "keeps-everything")
     run = json.loads(recording("zab-sync", seed, "keeps-everything"))

@@ -204,6 +204,13 @@ def _survives(given: Given) -> Staged:
     return stage.staged(logs, safe)
 
 
+def _copies_mislead(given: Given) -> Staged:
+    """Lose an entry that is on a majority, or keep one that is on only half of an even number of servers."""
+    return (_lose if starts_with(_on_majority(given.logs), raft.safe_prefix(given.logs)) else _survives)(
+        given
+    )
+
+
 def _top_log_rule(name: str, measure: Callable[[Log], Any], lesson: str) -> WrongRule[Given]:
     def refute(given: Given) -> Staged:
         claimed, safe = _of_top_logs(measure, given.logs), raft.safe_prefix(given.logs)
@@ -241,7 +248,10 @@ KIND = Kind(
     solve=solve,
     rules=(
         WrongRule(
-            "on-majority", lambda it: _response(_on_majority(it.logs)), _lose, "raft-figure-8#overwritten"
+            "on-majority",
+            lambda it: _response(_on_majority(it.logs)),
+            _copies_mislead,
+            "raft-figure-8#overwritten",
         ),
         WrongRule(
             "on-all",
