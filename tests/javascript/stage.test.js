@@ -317,6 +317,7 @@ test('a client says in words what it waits for and what it got', () => {
   assert.match(note({answers: [{...get, result: null}]}), /^read.nothing x/);
   assert.equal(note({pending: {op: 'put', key: 'x', value: '2'}}), 'asks x=2');
   assert.equal(note({pending: {op: 'transfer', value: '-1000'}}), 'asks transfer 1000');
+  assert.equal(note({answers: [{op: 'propose', key: 'red', result: 'blue'}]}), 'told blue');
 });
 
 test('the cells of an HDFS log say which segment begins and ends', () => {

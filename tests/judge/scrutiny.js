@@ -26,7 +26,7 @@ export class Scrutiny {
     this.texts = texts;
     this.readRole = makeReader(texts, /^(role|stage\.status|stage\.lie)\.|^stage\.(trap|clock(\.ahead)?)$/);
     this.readNumber = makeReader(texts, /^(stage\.era|note\..*\.(ballot|promised|view|battle|number))/);
-    this.readNote = makeReader(texts, /^stage\.client\.(asks|got|refused|reads|read|read\.nothing)$/);
+    this.readNote = makeReader(texts, /^stage\.client\.(asks|got|told|refused|reads|read|read\.nothing)$/);
     this.readLaws = makeReader(texts, /^stage\.laws\.(one|hold|stuck|impaired|broken)$/);
     this.readFacts = makeReader(texts, /^(stage\.facts|note\..*\.facts)/);
   }
@@ -89,6 +89,7 @@ export class Scrutiny {
       'stage.client.read': ({key, result}) => !s.pending && answer?.key === key.trim() && shortText(answer.result) === result.trim(),
       'stage.client.read.nothing': ({key}) => !s.pending && answer?.key === key && answer.result === null,
       'stage.client.got': () => !s.pending && Boolean(answer) && !pic.lens.refuses(answer.result),
+      'stage.client.told': ({result}) => !s.pending && shortText(answer?.result) === result.trim(),
       'stage.client.refused': () => !s.pending && Boolean(answer) && pic.lens.refuses(answer.result),
     };
     return {[`“${note}”`]: !reading || told[reading.key](reading.params)};

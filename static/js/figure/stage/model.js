@@ -224,6 +224,7 @@ function clientNote(lens, i18n, state) {
   const op = requestText(lens, i18n, request);
   if (state.pending) return isRead ? i18n.t('stage.client.reads', {key}) : i18n.t('stage.client.asks', {op});
   if (lens.refuses(result)) return i18n.t('stage.client.refused', {op});
+  if (request.op === 'propose') return i18n.t('stage.client.told', {result: shortText(result)});
   if (!isRead) return i18n.t('stage.client.got', {op});
   return i18n.t((result ?? null) === null ? 'stage.client.read.nothing' : 'stage.client.read', {
     key,
