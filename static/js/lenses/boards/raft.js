@@ -101,9 +101,14 @@ function openElection(moment, leaders) {
 
 /** How many copies of an entry a leader knows of, its own among them. @param {Moment} moment @param {Server} leader @param {number} index */
 function confirmed(moment, {id, s}, index) {
-  const voters = s.configuration?.voters?.length ? s.configuration.voters : moment.members;
-  const have = voters.filter((/** @type {string} */ peer) => peer === id || s.matchIndex?.[peer] >= index).length;
-  return moment.i18n.t('board.raft.confirmed', {node: id, have, need: majority(voters)});
+  const {voters = [], oldVoters = []} = s.configuration ?? {};
+  const count = (/** @type {string[]} */ list) => ({
+    have: list.filter(peer => peer === id || s.matchIndex?.[peer] >= index).length,
+    need: majority(list),
+  });
+  const present = count(voters.length ? voters : moment.members);
+  const isOldAwaited = oldVoters.length && present.have >= present.need; // joint consensus needs both majorities
+  return moment.i18n.t('board.raft.confirmed', {node: id, ...(isOldAwaited ? count(oldVoters) : present)});
 }
 
 /** A no-op or a configuration that a leader has appended in its term. @param {Moment} moment @param {Server} leader @returns {Operation[]} */
