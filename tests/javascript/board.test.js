@@ -5,6 +5,7 @@ import {gridOf} from '../../static/js/figure/board/grid.js';
 import {divide} from '../../static/js/figure/board/parts.js';
 import {phaseShapes} from '../../static/js/figure/board/phases.js';
 import {tableOf} from '../../static/js/figure/board/table.js';
+import {isNamed} from '../../static/js/figure/stage/spotlight.js';
 import {baseLens} from '../../static/js/lenses/base.js';
 import {Moment} from '../../static/js/lenses/boards/moment.js';
 
@@ -31,6 +32,14 @@ test('old columns give way, but never the one that is followed', () => {
   assert.equal(shown(0).at(-1), '12');
   assert.ok(!shown(0).includes('2'));
   assert.equal(shown(2)[0], '2');
+});
+
+test('a column that words name stays in view, even before the one that is followed', () => {
+  const direction = {focus: [], named: [['board', ['n1 at 2', 'column 3.n1', 'phase 4']]]};
+  const board = logs(5, 12, 12);
+  const columns = board.columns.map(column => ({...column, named: isNamed(direction, column)}));
+  assert.equal(gridOf({...board, columns}, AREA, 16).columns.at(-1).column.key, '2');
+  assert.ok(isNamed(direction, {key: '0 3.n1', title: 'ballot 3.n1'}));
 });
 
 test('above nine nodes, identical rows are folded', () => {
@@ -66,6 +75,14 @@ test('what somebody asks for goes before an election, and that before a backgrou
     chosen.map(({operation, isPale}) => `${operation.key} ${isPale}`),
     ['mine false', 'vote false', 'load true'],
   );
+});
+
+test('in a lesson, a request left over from an earlier step yields to what this step begins or finishes', () => {
+  const old = open('old', {client: 'c1'});
+  const followed = (...now) => new Following().choose(momentOf(old, ...now), 0, false, momentOf(old)).operation.key;
+  assert.equal(followed(open('new', {client: 'c3'})), 'new');
+  assert.equal(followed(open('won', {election: true, at: 2})), 'won');
+  assert.equal(followed(open('no-op')), 'old');
 });
 
 test('a result stays until it has been read', () => {

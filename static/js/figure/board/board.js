@@ -2,6 +2,7 @@
 
 import {h, hide, replace, svg} from '../../core/dom.js';
 import {Moment} from '../../lenses/boards/moment.js';
+import {isNamed} from '../stage/spotlight.js';
 import {boardShapes} from './draw.js';
 import {Following} from './following.js';
 import {withHead} from './heads.js';
@@ -47,7 +48,9 @@ export class BoardFigure {
     const whole = lens.board(moment, isPale ? null : operation);
     const board =
       whole.kind !== 'replicas' || this.ctx.actions?.enabled('board.play') === true ? whole : withoutControls(whole);
-    return {operation, isPale, board: {...board, rows: board.rows.map(row => withHead(row, view, this.ctx))}};
+    const columns = board.columns.map(column => (isNamed(direction, column) ? {...column, named: true} : column));
+    const rows = board.rows.map(row => withHead(row, view, this.ctx));
+    return {operation, isPale, board: {...board, columns, rows}};
   }
 
   /** @param {Shown} shown @param {Parts} parts @param {number} type @param {boolean} moves whether changes are seen to happen */

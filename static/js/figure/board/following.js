@@ -1,5 +1,5 @@
 /** Which operation the figure follows: what somebody has asked for, else an election, else what a lesson's step has
- * finished, else the oldest open one. */
+ * finished, else a request left over from an earlier step, else the oldest open one. */
 
 /** @import {Moment} from '../../lenses/boards/moment.js' */
 /** @import {Operation} from '../../lenses/boards/types.js' */
@@ -11,9 +11,10 @@ const OVER = 0,
   BACKGROUND = 1,
   STUCK = 2,
   OPEN = 3,
-  FINISHED = 4,
-  ELECTION = 5,
-  ASKED = 6;
+  LEFT_OVER = 4,
+  FINISHED = 5,
+  ELECTION = 6,
+  ASKED = 7;
 
 /** Whether a client's timer has issued it, under a steady load. @param {Operation} operation @param {Moment} moment */
 function isBackground({client, serial}, {events}) {
@@ -33,7 +34,9 @@ function rankOf(operation, moment, before) {
   if (operation.client && isBackground(operation, moment)) return isOver(operation) ? OVER : BACKGROUND;
   if (isOver(operation)) return FINISHED;
   if (operation.failed) return STUCK;
-  return operation.election ? ELECTION : operation.client ? ASKED : OPEN;
+  if (operation.election) return ELECTION;
+  if (!operation.client) return OPEN;
+  return before?.some(one => one.key === operation.key && !isOver(one)) ? LEFT_OVER : ASKED;
 }
 
 export class Following {

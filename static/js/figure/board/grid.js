@@ -103,7 +103,8 @@ function folded(rows) {
   return [...all, {row: {id, title: '…', cells: {}}, others}];
 }
 
-/** The newest columns that fit, but the lit one in any case. @param {Board} board @param {{left: number, right: number}} span
+/** The newest columns that fit, but in any case the last that words name, else the lit one.
+ * @param {Board} board @param {{left: number, right: number}} span
  * @param {number} type @param {boolean} isTall @returns {{column: Column, x: number, width: number}[]} */
 function columnsOf(board, {left, right}, type, isTall) {
   const room =
@@ -117,6 +118,8 @@ function columnsOf(board, {left, right}, type, isTall) {
   const lit = all.findIndex(({column}) => column.lit);
   let shown = board.kind === 'state' ? fitting(all, room) : fitting([...all].reverse(), room).reverse();
   if (lit >= 0 && !shown.includes(all[lit])) shown = fitting(all.slice(lit), room);
+  const named = all.findLastIndex(({column}) => column.named);
+  if (named >= 0 && !shown.includes(all[named])) shown = fitting(all.slice(0, named + 1).reverse(), room).reverse();
   const spare = room - shown.reduce((sum, {width}) => sum + width, 0);
   let x = board.kind === 'lanes' ? right - room : left;
   for (const one of shown) {

@@ -32,7 +32,8 @@ function messagesOf(objects, view) {
 /** Of the shapes that an author's name for a part of the board means. @param {string} name */
 export function selectorOf(name) {
   const [, first, rest = ''] = name.match(/^(\S+) ?(.*)$/) ?? [];
-  const column = (/** @type {string} */ it) => `.column:is([data-key=${quoted(it)}], [data-title=${quoted(it)}])`;
+  const column = (/** @type {string} */ it) =>
+    `.column:is([data-key=${quoted(it)}], [data-key$=${quoted(` ${it}`)}], [data-title=${quoted(it)}])`;
   if (first === 'column') return `${column(rest)} > .band`;
   if (first === 'phase') return `.phases > .phase:nth-child(${Number(rest) + 1})`;
   if (first === 'note') return `:is(.board-note, .board-timer)[data-label-of=${quoted(rest)}]`;
@@ -40,6 +41,13 @@ export function selectorOf(name) {
   if (name === 'remark') return '.board-remark';
   return `${column(rest.slice('at '.length))} .board-cell[data-label-of=${quoted(first)}]:not([data-gone])`;
 }
+
+/** Whether the words name this column or one of its cells. @param {Direction|undefined} direction
+ * @param {{key: string, title: string}} column */
+export const isNamed = (direction, {key, title}) =>
+  namesOf(direction?.named ?? [], 'board')
+    .map(name => /^(?:column|\S+ at) (.+)$/.exec(name)?.[1])
+    .some(it => it && (it === key || it === title || key.endsWith(` ${it}`)));
 
 /** @param {string} text */
 const quoted = text => `"${CSS.escape(text)}"`;
