@@ -85,6 +85,15 @@ test('in a lesson, a request left over from an earlier step yields to what this 
   assert.equal(followed(open('no-op')), 'old');
 });
 
+test('of two requests, a lesson follows that of the client in its focus', () => {
+  const moment = momentOf(open('first', {client: 'c1'}), open('second', {client: 'c3'}));
+  const chosen = [[], ['c3'], ['c4']].map(clients => new Following().choose(moment, 0, false, null, clients));
+  assert.deepEqual(
+    chosen.map(({operation}) => operation.key),
+    ['first', 'second', 'first'],
+  );
+});
+
 test('a result stays until it has been read', () => {
   const following = new Following();
   following.choose(momentOf(open('mine', {client: 'c1'})), 0, true);

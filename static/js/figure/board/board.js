@@ -44,7 +44,9 @@ export class BoardFigure {
     const moment = new Moment(view, lens, time, i18n, store);
     const first = direction?.since === undefined ? null : store.viewAt(direction.since);
     const start = first && new Moment(first, lens, first.time, i18n, store);
-    const {operation, isPale} = this.following.choose(moment, playhead.wall(), playing || playhead.isRead, start);
+    const clients = direction?.focus.flatMap(([kind, names]) => (kind === 'client' ? names : []));
+    const isRunning = playing || playhead.isRead;
+    const {operation, isPale} = this.following.choose(moment, playhead.wall(), isRunning, start, clients);
     const whole = lens.board(moment, isPale ? null : operation);
     const board =
       whole.kind !== 'replicas' || this.ctx.actions?.enabled('board.play') === true ? whole : withoutControls(whole);

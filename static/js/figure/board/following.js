@@ -39,6 +39,14 @@ function rankOf(operation, moment, before) {
   return before?.some(one => one.key === operation.key && !isOver(one)) ? LEFT_OVER : ASKED;
 }
 
+/** Where requests overlap, those of the clients in focus go first.
+ * @param {number[]} ranks @param {Operation[]} all @param {string[]} clients */
+function preferring(ranks, all, clients) {
+  const isOthers = (/** @type {number} */ i) => !clients.includes(all[i].client ?? '');
+  if (!ranks.some((rank, i) => rank > OPEN && !isOthers(i))) return ranks;
+  return ranks.map((rank, i) => (all[i].client && isOthers(i) ? Math.min(rank, OPEN) : rank));
+}
+
 export class Following {
   constructor() {
     this.key = '';
@@ -48,12 +56,13 @@ export class Following {
   }
 
   /** @param {Moment} moment @param {number} now in wall ms @param {boolean} playing
-   * @param {Moment|null} [start] of a lesson's step
+   * @param {Moment|null} [start] of a lesson's step @param {string[]} [clients] in its focus
    * @returns {{operation: Operation|null, isPale: boolean}} a pale one lights nothing */
-  choose(moment, now, playing, start = null) {
+  choose(moment, now, playing, start = null, clients = []) {
     const all = moment.lens.operations(moment);
     const before = start?.lens.operations(start) ?? null;
-    const ranks = all.map(one => rankOf(one, moment, before));
+    const usual = all.map(one => rankOf(one, moment, before));
+    const ranks = preferring(usual, all, clients);
     const best = Math.max(OVER, ...ranks);
     const isMissed = (/** @type {Operation} */ one, /** @type {number} */ i) =>
       ranks[i] === OVER && one.client && this.known?.includes(one.key) === false && !isBackground(one, moment);

@@ -15,8 +15,9 @@ const wordsOf = moment => (key, params) => moment.i18n.t(`board.commit.${key}`, 
 /** @param {Moment} moment @param {Operation|null} followed @returns {Board} */
 export function board(moment, followed) {
   const t = wordsOf(moment);
-  const doubted = moment.members.flatMap(id => moment.state(id).inDoubt ?? [])[0];
-  const tx = new Transaction(moment, followed?.about?.txn ?? doubted ?? transactionNames(moment).at(-1) ?? '');
+  const names = transactionNames(moment);
+  const doubted = names.find(txn => moment.members.some(id => moment.state(id).inDoubt?.includes(txn)));
+  const tx = new Transaction(moment, followed?.about?.txn ?? doubted ?? names.at(-1) ?? '');
   const lanes = lanesOf(tx, t);
   const isLit = followed && followed.at < followed.steps.length;
   return {
