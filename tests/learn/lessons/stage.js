@@ -81,7 +81,7 @@ async function look({recording, steps}) {
   return steps.map(step => {
     const seen = new Seen();
     const stages = step.show.map(name => ({...ctx, lens: asTaught(() => step)(ctx.lenses.of(name))}));
-    seen.sign('board', !step.plain);
+    seen.sign('board', !step.plain && [step, ...step.beats].some(({hide}) => !hide.includes('board')));
     while (events.length && events[0].seq <= step.end.seq) {
       const event = events.shift();
       view = reduce(view, event);
