@@ -6,6 +6,7 @@ import {divide} from '../../static/js/figure/board/parts.js';
 import {phaseShapes} from '../../static/js/figure/board/phases.js';
 import {tableOf} from '../../static/js/figure/board/table.js';
 import {isNamed} from '../../static/js/figure/stage/spotlight.js';
+import {sidesOf} from '../../static/js/figure/stage/wall.js';
 import {baseLens} from '../../static/js/lenses/base.js';
 import {Moment} from '../../static/js/lenses/boards/moment.js';
 
@@ -40,6 +41,13 @@ test('a column that words name stays in view, even before the one that is follow
   const columns = board.columns.map(column => ({...column, named: isNamed(direction, column)}));
   assert.equal(gridOf({...board, columns}, AREA, 16).columns.at(-1).column.key, '2');
   assert.ok(isNamed(direction, {key: '0 3.n1', title: 'ballot 3.n1'}));
+});
+
+test('a partition has sides unless a server is on both', () => {
+  const view = {nodes: {n1: {}, n2: {}, n3: {}, c1: {client: true}}};
+  const count = (...groups) => sidesOf(view, groups).length;
+  assert.equal(count(['n1', 'c1'], ['n2', 'n3', 'c1']), 2);
+  assert.equal(count(['n1', 'n2'], ['n2', 'n3']), 0);
 });
 
 test('above nine nodes, identical rows are folded', () => {

@@ -1,6 +1,7 @@
 /** The head of each row: the node's disc, its role and term, and on which side of a partition it is. */
 
 import {roleWord} from '../../core/words.js';
+import {sidesOf} from '../stage/wall.js';
 import {lineShapes} from './shapes.js';
 
 /** @import {Ctx, View} from '../../types.js' */
@@ -21,7 +22,7 @@ export function withHead(row, view, ctx) {
     ...row,
     status,
     standing: status === 'crashed' ? 'follows' : lens.standing(state),
-    side: view.network.groups.findIndex(group => group.includes(row.id)) + 1,
+    side: sidesOf(view, view.network.groups).findIndex(group => group.includes(row.id)) + 1,
     title: down || (row.title ?? roleWord(ctx, lens, state)),
     sub: row.sub ?? lens.eraText(state, i18n),
   };

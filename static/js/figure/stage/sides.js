@@ -4,7 +4,7 @@ import {svg, text} from '../../core/dom.js';
 import {textWidth} from '../../core/widths.js';
 import {Scene} from '../../lenses/situations/scene.js';
 import {discsOf, distanceTo, LINE_EM} from './labels.js';
-import {wallsOf} from './wall.js';
+import {sidesOf, wallsOf} from './wall.js';
 
 /** @typedef {import('./layout.js').Layout} Layout */
 /** @typedef {import('../../types.js').Ctx} Ctx */
@@ -38,7 +38,7 @@ export class Sides {
   /** @param {Layout} box @param {View} view @param {string[][]} groups @param {Ctx} ctx */
   draw(box, view, groups, {lens, i18n}) {
     const walls = box.bare ? [] : wallsOf(box, groups);
-    const sides = walls.length === 1 ? groups : [];
+    const sides = walls.length === 1 ? sidesOf(view, groups) : [];
     const strengths = sides.map(group => strengthOf(view, lens, group));
     const key = JSON.stringify([
       box.w,
