@@ -61,3 +61,16 @@ test('in a caption, a value that is named after a colour wears it', () => {
   assert.deepEqual(looks(values), ['word forward', 'word discover', 'word propose', 'word value']);
   assert.deepEqual(looks([{text: 'Accept is answered with green'}]), ['word propose', 'word commit']);
 });
+
+test('a proposer must take a value only if that is the highest report', () => {
+  const third = {round: 3, node: 'n1'};
+  const promises = {n1: red, n2: red, n3: {ballot: second, value: 'blue'}};
+  const choice = value => {
+    const own = {promised: third, ballot: third, phase: 'accept', wanted: 'green', promises, value};
+    const states = {n1: own, n2: {promised: third}, n3: {promised: third}};
+    const nodes = Object.entries(states).map(([id, state]) => [id, {status: 'up', services: {paxos: {state}}}]);
+    const view = {seq: 90, nodes: Object.fromEntries(nodes), messages: {}, network: {cut: []}};
+    return lens.operations(new Moment(view, lens, 0, i18n, {range: () => []}))[0].steps[2];
+  };
+  assert.deepEqual(['blue', 'red'].map(choice), ['Must take blue', 'Picks red']);
+});

@@ -9,6 +9,7 @@ import {shortText} from '../values.js';
  * @typedef {object} Answer what one acceptor has done in one ballot
  * @property {boolean} [promised]
  * @property {string} [reports] the value that its promise carries
+ * @property {number} [reportsRound] in which that value was accepted
  * @property {string} [accepted]
  * @property {Ballot} [refusedFor] the higher ballot that it had promised
  * @property {boolean} [forgotten] a crash has taken what it had already told
@@ -29,8 +30,19 @@ import {shortText} from '../values.js';
 /** @param {Moment} moment */
 export const presentDecree = moment => Math.max(0, ...moment.members.map(id => decreeOf(moment.state(id).promised)));
 
-/** The value of a proposal as a rule's data writes it: `2.n1 blue`. @param {string|null} said */
-const reported = said => said?.slice(said.indexOf(' ') + 1);
+/** A proposal as a rule's data writes it: `2.n1 blue`. @param {string|null} said */
+const reported = said => ({reports: said?.slice(said.indexOf(' ') + 1), reportsRound: Number(said?.match(/(\d+)\.\D/)?.[1])});
+
+/** @param {{ballot: Ballot, value: string}|null|undefined} proposal */
+const reportOf = proposal => ({reports: proposal?.value, reportsRound: proposal?.ballot.round});
+
+/** A proposer with a seeded bug can take another value than the highest that was reported. @param {Poll} poll */
+function passesOverHighest({promises, answers, value}) {
+  const reports = [...promises].flatMap(id => (answers[id]?.reports === undefined ? [] : [answers[id]]));
+  const highest = Math.max(...reports.map(({reportsRound}) => reportsRound ?? 0));
+  const taken = reports.filter(one => one.reports === value);
+  return taken.length > 0 && taken.every(({reportsRound = 0}) => reportsRound < highest);
+}
 
 /** @type {WeakMap<object, Ledger>} */
 const found = new WeakMap();
@@ -53,6 +65,7 @@ class Ledger {
     for (const event of moment.events) if (event.service === moment.lens.service) this.readEvent(event);
     for (const id of moment.members) this.readState(id, moment.state(id));
     this.polls = [...this.known.values()].sort((a, b) => compare(a.ballot, b.ballot));
+    for (const poll of this.polls) if (poll.choice === 'adopt' && passesOverHighest(poll)) poll.choice = 'free';
   }
 
   /** What is noted of another decree, or of no ballot, is not kept. @param {Ballot} ballot @returns {Poll} */
@@ -84,7 +97,7 @@ class Ledger {
           promises: new Set(),
           acceptances: new Set(),
         });
-      if (rule === 'promise') this.answer(node, ballot, {promised: true, reports: reported(data.accepted)});
+      if (rule === 'promise') this.answer(node, ballot, {promised: true, ...reported(data.accepted)});
       if (rule === 'accept') this.answer(node, ballot, {accepted: value, forgotten: false});
       if (rule.endsWith('-refused')) this.answer(node, ballot, {refusedFor: data.promised});
       if (rule === 'acceptance-counted' && ballot.node === node) this.poll(ballot).acceptances.add(data.acceptor);
@@ -117,7 +130,7 @@ class Ledger {
   readState(id, {promised, accepted, ballot, promises, value, acceptances}) {
     if (accepted) this.answer(id, accepted.ballot, {accepted: accepted.value});
     if (promised && (!accepted || compare(promised, accepted.ballot) > 0))
-      this.poll(promised).answers[id] ??= {promised: true, reports: accepted?.value};
+      this.poll(promised).answers[id] ??= {promised: true, ...reportOf(accepted)};
     for (const heard of acceptances ?? []) {
       this.answer(heard.acceptor, heard.ballot, {accepted: heard.value});
       if (heard.ballot.node === id) this.poll(heard.ballot).acceptances.add(heard.acceptor);
@@ -125,7 +138,7 @@ class Ledger {
     const own = this.poll(ballot);
     for (const [acceptor, report] of Object.entries(promises ?? {})) {
       own.promises.add(acceptor);
-      own.answers[acceptor] = {...own.answers[acceptor], promised: true, reports: report?.value};
+      own.answers[acceptor] = {...own.answers[acceptor], promised: true, ...reportOf(report)};
     }
     if (value === null || value === undefined) return;
     own.value = value;

@@ -26,8 +26,17 @@ const inRole = (moment, ...roles) =>
     .filter(({s}) => roles.includes(s.role))
     .sort((a, b) => termOf(b.s) - termOf(a.s) || (b.s.votes?.length ?? 0) - (a.s.votes?.length ?? 0));
 
+/** Each server counts by the configuration in its own log. @param {Moment} moment @param {string} id @returns {string[]} */
+function votersFor(moment, id) {
+  const {voters = []} = moment.state(id).configuration ?? {};
+  return voters.length ? voters : votersOf(moment);
+}
+
 /** @param {Moment} moment @param {string} id */
-const reachesMajority = (moment, id) => moment.reach(id, votersOf(moment)).length >= majority(votersOf(moment));
+function reachesMajority(moment, id) {
+  const voters = votersFor(moment, id);
+  return moment.reach(id, voters).length >= majority(voters);
+}
 
 /** Whether a leader reaches a majority that is in no later term. @param {Moment} moment @param {Server|undefined} leader */
 function canCommit(moment, leader) {
@@ -79,7 +88,7 @@ function openElection(moment, leaders) {
   if (candidate) {
     const {id, s} = candidate;
     const term = termOf(s);
-    const count = {have: s.votes?.length ?? 0, need: majority(votersOf(moment)), isPreVote: s.role !== 'candidate'};
+    const count = {have: s.votes?.length ?? 0, need: majority(votersFor(moment, id)), isPreVote: s.role !== 'candidate'};
     const steps = electionSteps(moment, id, count);
     const failed = !reachesMajority(moment, id) || leaders.some(one => one.s.currentTerm >= term);
     const title = t('board.raft.election.term', {term});

@@ -46,9 +46,11 @@ export function votersOf(scene) {
   return known.find(voters => voters?.length) ?? scene.members;
 }
 
-/** @param {Server[]} candidates the one with most votes first @param {string[]} voters */
-function election(candidates, voters) {
+/** @param {Server[]} candidates the one with most votes first
+ * @param {string[]} usual the voters, where a candidate has no configuration of its own */
+function election(candidates, usual) {
   const [{id: node, s}] = candidates;
+  const voters = s.configuration?.voters?.length ? s.configuration.voters : usual;
   const params = {node, term: s.currentTerm, have: s.votes.length, need: majority(voters), of: voters.length};
   if (candidates.length > 1) return tell('raft.rivals', {...params, nodes: candidates.map(c => c.id)}, TROUBLE);
   if (s.role === 'pre-candidate') return tell('raft.pre-vote', {...params, term: s.currentTerm + 1}, TURN, node);
