@@ -167,6 +167,7 @@ def test_no_screen_of_a_class_shows_a_conclusion_while_its_question_is_open(
         expect(page.locator(".k-question")).to_be_visible()
         expect(page.locator(".board-cell").first).to_be_visible()
         expect(page.locator(".board-line, .phase")).to_have_count(0)
+        expect(page.locator(".stage-box > .caption")).to_be_hidden()
     sizes = wall.locator(".stage-svg text:visible").evaluate_all(
         "all => all.filter(it => it.textContent).map(it => parseFloat(getComputedStyle(it).fontSize))"
     )

@@ -89,7 +89,8 @@ export class QuestionView {
     const title = () => titleOf(key, name, i18n);
     if (!this.question?.board) return playInDialog(title(), coming, i18n);
     this.run?.playback?.stop();
-    /** @type {Run} */ const run = (this.run = {title, name});
+    /** @type {Run} */ const run = {title, name};
+    this.run = run;
     this.draw();
     this.root.querySelector('.pq-pictures')?.scrollIntoView({block: 'nearest'});
     const [recording] = await Promise.all([coming, i18n.more('player')]).catch(problem => {

@@ -215,6 +215,7 @@ export class Desk {
     const hidden = `${Boolean(taught)} ${course?.step?.plain} ${asks}`;
     if (hidden === this.hidden) return;
     this.hidden = hidden;
+    document.body.classList.toggle('unconcluded', asks);
     ctx.lenses.onStage = lens => {
       const less = taught?.(lens) ?? lens;
       return asks ? unconcluded(less) : less;
