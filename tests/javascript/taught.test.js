@@ -32,6 +32,12 @@ test('an open question leaves the cells, and nothing that is concluded from them
   assert.equal(unconcluded({...lens, board: null}).board, null);
 });
 
+test('an open question does not show which entry will be cut', () => {
+  const board = () => ({kind: 'logs', columns: [], rows: [{cells: {1: {look: 'solid'}, 2: {look: 'doomed'}}}]});
+  const {rows} = unconcluded({...lens, board}).board(null);
+  assert.deepEqual(rows[0].cells, {1: {look: 'solid'}, 2: {look: 'dashed'}});
+});
+
 test('a plain step has no board or phases, and only what clients say has words', () => {
   const plain = asTaught(() => ({plain: true}))(lens);
   assert.deepEqual([plain.board, plain.operations()], [null, []]);

@@ -1,7 +1,7 @@
 /** A stage beside an open question: it shows what the machines hold, and leaves the conclusions to whoever answers. */
 
 /** @import {Lens} from '../types.js' */
-/** @import {Board} from '../lenses/boards/types.js' */
+/** @import {Board, Row} from '../lenses/boards/types.js' */
 
 /** @type {WeakMap<Lens, Lens>} */
 const made = new WeakMap();
@@ -13,6 +13,7 @@ export function unconcluded(lens) {
     const board = lens.board?.bind(lens);
     less = {
       ...lens,
+      isUnconcluded: true,
       operations: () => [],
       board: board ? moment => cellsOf(board(moment, null), board(moment, electionOf(lens, moment))) : null,
     };
@@ -31,9 +32,20 @@ function cellsOf(board, timed) {
   return {
     ...board,
     columns: board.columns.map(column => ({...column, foot: undefined})),
-    rows: board.rows.map((row, i) => ({...row, note: undefined, timer: hasTimers ? timed.rows[i].timer : undefined})),
+    rows: board.rows.map((row, i) => ({
+      ...row,
+      cells: board.kind === 'logs' ? withoutFates(row.cells) : row.cells,
+      note: undefined,
+      timer: hasTimers ? timed.rows[i].timer : undefined,
+    })),
     notes: hasTimers ? timed.notes : board.notes && '',
     line: undefined,
     remark: undefined,
   };
 }
+
+/** An entry that will be cut looks like any other that is not committed. @param {Row['cells']} cells @returns {Row['cells']} */
+const withoutFates = cells =>
+  Object.fromEntries(
+    Object.entries(cells).map(([key, cell]) => [key, cell.look === 'doomed' ? {...cell, look: 'dashed'} : cell]),
+  );

@@ -38,7 +38,7 @@ export class Sides {
   /** @param {Layout} box @param {View} view @param {string[][]} groups @param {Ctx} ctx */
   draw(box, view, groups, {lens, i18n}) {
     const walls = box.bare ? [] : wallsOf(box, groups);
-    const sides = walls.length === 1 ? sidesOf(view, groups) : [];
+    const sides = walls.length === 1 && !lens.isUnconcluded ? sidesOf(view, groups) : [];
     const strengths = sides.map(group => strengthOf(view, lens, group));
     const key = JSON.stringify([
       box.w,
