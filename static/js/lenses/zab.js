@@ -96,7 +96,8 @@ export default base => ({
   /** A zxid of 0 is no transaction, or in a real server's logs an unknown one: it is not printed. */
   pill(m, i18n) {
     const key = `pill.zab.${this.messageKey(m)}.empty`;
-    return !zxidOf(m) && i18n.has(key) ? i18n.t(key, m.fields) : base.pill.call(this, m, i18n);
+    const isEmpty = !zxidOf(m) && !m.fields.lastZxid;
+    return isEmpty && i18n.has(key) ? i18n.t(key, m.fields) : base.pill.call(this, m, i18n);
   },
 
   say: (name, value) => base.say(name, readable(value)),
