@@ -80,6 +80,8 @@ test('messages say what they carry, however long the path', () => {
   const pill = (type, fields) => zk.pill({type, fields}, i18n);
   assert.equal(pill('Call', {operation: {op: 'create2', path: '/app'}}), 'create /app');
   assert.equal(pill('Trunc', {zxid: zxid(1, 1)}), 'cut after 1.1');
+  assert.equal(pill('AckEpoch', {lastZxid: zxid(1, 2)}), 'accepted; I have 1.2');
+  assert.equal(pill('AckEpoch', {lastZxid: 0}), 'accepted; I have nothing');
   assert.equal(pill('Reply', {error: -110}), 'failed: NodeExists');
   const paths = ['/lock/n-0000000012', '/lock/c2-1-lock-0000000003', '/services/payments/a', `/${'😀'.repeat(30)}`];
   assert.deepEqual(paths.map(shortPath), ['/lock/n#12', 'lock#3', '…/a', `…${'😀'.repeat(10)}`]);
