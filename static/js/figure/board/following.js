@@ -43,8 +43,8 @@ function rankOf(operation, moment, before) {
  * @param {number[]} ranks @param {Operation[]} all @param {string[]} clients */
 function preferring(ranks, all, clients) {
   const isOthers = (/** @type {number} */ i) => !clients.includes(all[i].client ?? '');
-  if (!ranks.some((rank, i) => rank > OPEN && !isOthers(i))) return ranks;
-  return ranks.map((rank, i) => (all[i].client && isOthers(i) ? Math.min(rank, OPEN) : rank));
+  if (!ranks.some((rank, i) => rank > BACKGROUND && !isOthers(i))) return ranks;
+  return ranks.map((rank, i) => (all[i].client && isOthers(i) ? Math.min(rank, BACKGROUND) : rank));
 }
 
 export class Following {
