@@ -42,7 +42,8 @@ function meritOf({nodes, clients, type}) {
   const mean = (/** @type {{label?: Label}[]} */ places) =>
     places.reduce((sum, p) => sum + worth(p), 0) / (places.length || 1);
   const above = Object.values(clients);
-  return 9 * above.length + 1.2 * mean(Object.values(nodes)) + 0.3 * mean(above);
+  const under = above.map(place => (place.label && place.label.top > place.y ? place : {}));
+  return 9 * above.length + 1.2 * mean(Object.values(nodes)) + 0.3 * mean(under);
 }
 
 /** @param {Frame} frame @param {string[]} nodes @param {string[]} clients @param {number} share of the largest ring @returns {Layout} */
@@ -137,10 +138,12 @@ function placeLabels({w, h, r, clientR, type, alone, nodes, clients, more}, top)
   const places = Object.values(nodes);
   if (places.length <= MOST_LABELS)
     for (const place of places) place.label = space.take(optionsAround(place, r, type, alone ? 2 : 1));
-  for (const place of Object.values(clients))
-    place.label = space.take(
-      [2, 1].map(lines => ({x: place.x, top: place.y + clientR + 1.5 * MARGIN_PX, lines, way: 0})),
-    );
+  for (const place of Object.values(clients)) {
+    const {x, y, side} = place;
+    const under = [2, 1].map(lines => ({x, top: y + clientR + 1.5 * MARGIN_PX, lines, way: 0}));
+    const inward = {x: x - side * (clientR + 2 * MARGIN_PX), top: y - (LINE_EM * type) / 2, lines: 1, way: -side};
+    place.label = space.take(under) ?? space.take([inward]);
+  }
   space.widen();
 }
 
