@@ -11,7 +11,7 @@ import tcc from '../../static/js/lenses/tcc.js';
 import {gestures, splitByLine} from '../../static/js/figure/stage/gestures.js';
 import {discsOf, distanceTo, usualPart} from '../../static/js/figure/stage/labels.js';
 import {layout, line, ringDashes} from '../../static/js/figure/stage/layout.js';
-import {cutLinks, shapes, slowLinks} from '../../static/js/figure/stage/links.js';
+import {cutLinks, lonelyClients, shapes, slowLinks} from '../../static/js/figure/stage/links.js';
 import {stopAt, wallsOf} from '../../static/js/figure/stage/wall.js';
 import {Messages} from '../../static/js/figure/stage/messages.js';
 import {clientModel} from '../../static/js/figure/stage/model.js';
@@ -90,6 +90,12 @@ test('the ring fills its part, has room for a role at each of five nodes, and st
 test('a client whose label has no room under it has it at its side', () => {
   const {c2} = layout(374, 460, ['n1', 'n2', 'n3'], ['c1', 'c2']).clients;
   assert.ok(c2.label && c2.label.right < c2.x && c2.label.top < c2.y);
+});
+
+test('a client that reaches no server is fenced in', () => {
+  const box = layout(374, 460, ['n1', 'n2'], ['c1', 'c2']);
+  assert.deepEqual(lonelyClients(box, [['n1', 'n2', 'c1'], ['c2']]), [box.clients.c2]);
+  assert.deepEqual(lonelyClients(box, [['n1'], ['n2', 'c1', 'c2']]), []);
 });
 
 test('the ring is open where a node stands, and no label is on its line', () => {

@@ -26,6 +26,8 @@ export class Links {
     for (const [a, b] of cutLinks(network)) this.drawCut(box, a, b, network.cut);
     for (const [a, b] of wallsOf(box, network.groups))
       svg('line', {class: 'bar', x1: a.x, y1: a.y, x2: b.x, y2: b.y, 'stroke-width': 4 * box.unit}, this.root);
+    for (const {x, y} of lonelyClients(box, network.groups))
+      svg('circle', {class: 'bar', cx: x, cy: y, r: box.clientR + 5, fill: 'none', 'stroke-width': 3}, this.root);
     for (const d of shapes(box, network.groups))
       svg('path', {class: 'side', d, 'stroke-width': 2 * box.r + 22 * box.unit}, this.root);
   }
@@ -121,6 +123,12 @@ export function slowLinks({slow = [], cut}) {
 export function cutLinks({cut, groups}) {
   return cut.filter(([a, b]) => !isSeparated(groups, a, b));
 }
+
+/** The places of clients that reach no server: no wall across the ring shows that. @param {Layout} box @param {string[][]} groups */
+export const lonelyClients = ({nodes, clients}, groups) =>
+  Object.keys(clients)
+    .filter(id => Object.keys(nodes).every(node => isSeparated(groups, id, node)))
+    .map(id => clients[id]);
 
 /** Where lines would cross, because some who are together are no neighbours: what all sides but the largest cover.
  * @param {Layout} box @param {string[][]} groups */
