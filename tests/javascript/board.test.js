@@ -5,10 +5,11 @@ import {gridOf} from '../../static/js/figure/board/grid.js';
 import {divide} from '../../static/js/figure/board/parts.js';
 import {phaseShapes} from '../../static/js/figure/board/phases.js';
 import {tableOf} from '../../static/js/figure/board/table.js';
-import {isNamed} from '../../static/js/figure/stage/spotlight.js';
+import {isNamed, presentIn} from '../../static/js/figure/stage/spotlight.js';
 import {sidesOf} from '../../static/js/figure/stage/wall.js';
 import {baseLens} from '../../static/js/lenses/base.js';
 import {Moment} from '../../static/js/lenses/boards/moment.js';
+import {board as replicas} from '../../static/js/lenses/boards/quorum.js';
 
 const LAPTOP = {w: 1366, h: 456, top: 50, type: 16};
 const AREA = divide(LAPTOP, 5, 'board').board;
@@ -100,6 +101,31 @@ test('of two requests, a lesson follows that of the client in its focus', () => 
     chosen.map(({operation}) => operation.key),
     ['first', 'second', 'first'],
   );
+});
+
+test('a step that hides the others keeps those in focus and those that its words name', () => {
+  const step = {focus: [['node', ['n1']]], named: [['link', ['c1 -> n2']]], hide: ['others']};
+  assert.deepEqual(presentIn(step), ['n1', 'c1', 'n2']);
+  assert.equal(presentIn({...step, hide: ['board']}), null);
+  assert.equal(presentIn({...step, focus: []}), null);
+});
+
+test('the replicas have the W of the last writer and the R of the last reader, and only the far one is slow', () => {
+  const client = (w, r, op) => {
+    const answers = [{op, key: 'x', asked: 0, outcome: 'failed', quorum: []}];
+    return {client: true, services: {client: {state: {route: '', w, r, answers}}}};
+  };
+  const slow = ['n1 n3', 'n3 n1', 'n2 n3', 'n3 n2'].map(link => link.split(' '));
+  const {columns, rows} = replicas({
+    view: {nodes: {c1: client(3, 1, 'put'), c2: client(1, 2, 'get')}, messages: {}, network: {rules: [], slow}},
+    lens: {client: 'client', described: {options: {n: 3, w: 2, r: 3}}},
+    members: names(3),
+    up: names(3),
+    state: () => ({}),
+    i18n: {t: key => key},
+  });
+  assert.deepEqual([columns[1].title, columns[2].title], ['W = 3', 'R = 2']);
+  assert.deepEqual(rows.map(({sub}) => Boolean(sub)), [false, false, true]);
 });
 
 test('a result stays until it has been read', () => {

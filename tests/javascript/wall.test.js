@@ -5,6 +5,7 @@ import test from 'node:test';
 import raft from '../../static/js/lenses/raft.js';
 import {distanceTo, usualPart} from '../../static/js/figure/stage/labels.js';
 import {layout} from '../../static/js/figure/stage/layout.js';
+import {strays} from '../../static/js/figure/stage/links.js';
 import {splitInWords} from '../../static/js/figure/stage/overlay.js';
 import {fitBeside, strengthOf} from '../../static/js/figure/stage/sides.js';
 import {wallsOf} from '../../static/js/figure/stage/wall.js';
@@ -131,4 +132,19 @@ test('a server that has been removed from the configuration does not count besid
   });
   assert.deepEqual(strengthOf(view, lens, ['n2', 'n3']), {have: 0, of: 1, isEnough: false});
   assert.deepEqual(strengthOf(view, lens, ['n1']), {have: 1, of: 1, isEnough: true});
+});
+
+test('a client that stands behind the wall is joined to the nearest node of its side', () => {
+  const box = layout(680, 460, ['n1', 'n2', 'n3', 'n4', 'n5'], ['c1', 'c2'], {type: 16});
+  const split = (/** @type {string} */ sides) =>
+    strays(
+      box,
+      sides.split(' | ').map(side => side.split(' ')),
+    );
+  assert.deepEqual(split('n1 n2 c1 | n3 n4 n5 c2'), [
+    [box.clients.c1, box.nodes.n1],
+    [box.clients.c2, box.nodes.n3],
+  ]);
+  assert.deepEqual(split('n1 n2 c2 | n3 n4 n5 c1'), []);
+  assert.deepEqual(split('n1 n2 | n3 n4 n5'), []);
 });

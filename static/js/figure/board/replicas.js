@@ -28,16 +28,28 @@ export function replicaShapes({columns, remark}, grid) {
     const band = box({x: left, y, width: whole, height: height - 4});
     return /** @type {Shape[]} */ ([
       ['rect', {key: `band ${id}`, class: cells.w && cells.r ? 'band lit' : 'band', ...band, rx: 8}],
-      ...(cells.holds ? [heldShape(id, cells.holds, {...holds, y, height}, type)] : []),
       ...quorums.flatMap(({column: {key}, x}) =>
         quorumShapes(`${key} ${id}`, cells[key], controls[key], {x, y, width, height}, type),
       ),
     ]);
   });
+  const held = grid.rows.flatMap(({row: {cells, id}, y, height}) =>
+    cells.holds ? [heldShape(id, cells.holds, {...holds, y, height}, type)] : [],
+  );
+  const bands = [holds, ...quorums].map(({column: {key}, x, width}) => {
+    const band = {class: 'band', x, y: top - type, width, height: grid.bottom - top + type, rx: 8};
+    const cells = key === 'holds' ? held : [];
+    return /** @type {Shape} */ ([
+      'g',
+      {key: `column ${key}`, class: 'column', 'data-key': key},
+      ['rect', band],
+      ...cells,
+    ]);
+  });
   const said = {text: '', ...remark, sub: grid.feet > 1 ? remark?.sub : ''};
   const y = (grid.bottom + card.bottom) / 2;
   const foot = lineShapes(said, {x: (card.left + card.right) / 2, y, room: card.right - card.left - type / 2, type});
-  return [...heads, ...rows, ['g', {key: 'remark'}, ...foot]];
+  return [...heads, ...rows, ...bands, ['g', {key: 'remark', class: 'board-remark'}, ...foot]];
 }
 
 /** @param {Place} place */
@@ -79,9 +91,12 @@ function heldShape(id, {text, sub = '', apples = []}, {x, y, width, height}, typ
   const left = x + type / 2 + (shown.length && size * (0.4 + 0.6 * shown.length) + type / 3);
   const room = x + width - left;
   const brief = textWidth(sub, type) > room ? sub.split(/[,，]/)[0] : sub;
+  const words = Math.max(textWidth(text, type), textWidth(brief, type));
+  const outline = box({x, y, width: Math.min(width, left - x + words + type), height: height - 6});
   return [
     'g',
-    {key: `holds ${id} ${text}`, class: 'board-cell held', 'data-label-of': id},
+    {key: `holds ${id} ${text}`, class: 'board-cell held none', 'data-label-of': id},
+    ['rect', {...outline, rx: 8}],
     ...shown.map((kind, i) => appleShape(kind, x + type / 2 + size * (0.5 + 0.6 * i), y + size / 20, size / 22)),
     ...lineShapes({text, sub: text && height < 2.4 * type ? '' : brief}, {x: left, y, room, type, anchor: 'start'}),
   ];

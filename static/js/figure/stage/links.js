@@ -22,6 +22,8 @@ export class Links {
     this.drawn = key;
     this.root.replaceChildren();
     if (hovered) this.drawHovered(box, hovered);
+    for (const [a, b] of strays(box, network.groups))
+      svg('line', {class: 'belongs', x1: a.x, y1: a.y, x2: b.x, y2: b.y, 'stroke-width': box.clientR}, this.root);
     this.drawSlow(box, network);
     for (const [a, b] of cutLinks(network)) this.drawCut(box, a, b, network.cut);
     for (const [a, b] of wallsOf(box, network.groups))
@@ -129,6 +131,21 @@ export const lonelyClients = ({nodes, clients}, groups) =>
   Object.keys(clients)
     .filter(id => Object.keys(nodes).every(node => isSeparated(groups, id, node)))
     .map(id => clients[id]);
+
+/** Clients keep their places. Each that stands behind the wall is joined to the nearest node of its own side.
+ * @param {Layout} box @param {string[][]} groups @returns {import('./wall.js').Segment[]} */
+export function strays(box, groups) {
+  const walls = wallsOf(box, groups);
+  if (walls.length !== 1) return [];
+  const [a, b] = walls[0];
+  const sideOf = (/** @type {typeof a} */ {x, y}) => Math.sign((x - a.x) * (b.y - a.y) - (y - a.y) * (b.x - a.x));
+  return Object.entries(box.clients).flatMap(([id, client]) => {
+    const own = groups.filter(group => group.includes(id)).flatMap(group => group.flatMap(it => box.nodes[it] ?? []));
+    if (!own.length || own.some(node => sideOf(node) === sideOf(client))) return [];
+    const away = (/** @type {typeof a} */ {x, y}) => Math.hypot(x - client.x, y - client.y);
+    return [[client, own.reduce((near, node) => (away(node) < away(near) ? node : near))]];
+  });
+}
 
 /** Where lines would cross, because some who are together are no neighbours: what all sides but the largest cover.
  * @param {Layout} box @param {string[][]} groups */

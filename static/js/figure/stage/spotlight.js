@@ -29,6 +29,10 @@ function messagesOf(objects, view) {
   return Object.values(view?.messages ?? {}).filter(m => types.includes(m.type) || links.includes(`${m.src},${m.dst}`));
 }
 
+/** Who is on the stage while a step hides the others, or null for everybody. @param {Direction} direction */
+export const presentIn = ({focus, named = [], hide}) =>
+  hide?.includes('others') && endpointsOf(focus).length ? endpointsOf([...focus, ...named]) : null;
+
 /** Of the shapes that an author's name for a part of the board means. @param {string} name */
 export function selectorOf(name) {
   const [, first, rest = ''] = name.match(/^(\S+) ?(.*)$/) ?? [];

@@ -16,6 +16,7 @@ import {Messages} from './messages.js';
 import {clientModel, nodeModel, patienceOf, ringOf} from './model.js';
 import {ClientFigure, NodeFigure} from './nodes.js';
 import {Sides} from './sides.js';
+import {presentIn} from './spotlight.js';
 import {Tree} from './tree.js';
 import {Waits} from './waits.js';
 
@@ -191,10 +192,10 @@ export class Stage {
     const other = this.ctx.i18n.t(`stage.board.show.${this.parts.ring ? 'board' : 'ring'}`);
     set(this.swap, {'aria-label': other, title: other});
     this.svg.classList.toggle('board-alone', !this.parts.ring);
-    this.hideParts(w);
     const cast = [...Object.keys(this.box.nodes), ...Object.keys(this.box.clients)];
     if (names !== this.names) this.names = names;
     if (cast.join() !== [...this.figures.keys()].join()) this.cast(view, cast);
+    this.hideParts(w, this.box);
     this.placeMore(this.box);
     set(this.svg, {viewBox: `0 0 ${w} ${h}`, width: w, height: h, 'aria-label': this.ctx.i18n.t('stage.aria')});
     set(this.ring, {
@@ -224,13 +225,21 @@ export class Stage {
     return layout(ring?.w ?? w, ring?.h ?? height, nodes, clients, options);
   }
 
-  /** While a lesson hides the board, the ring keeps its size and stands in the middle. @param {number} w */
-  hideParts(w) {
+  /** While a lesson hides the board, the ring keeps its size and stands in the middle. So do the few who are left of it.
+   * @param {number} w @param {import('./layout.js').Layout} box */
+  hideParts(w, box) {
     const hiddenParts = this.ctx.direction?.hide ?? [];
     const {ring, board} = this.parts;
     const isAlone = ring && board && hiddenParts.includes('board');
-    this.shift = isAlone ? [(w - ring.w) / 2, (board.bottom - ring.h) / 2].map(Math.round) : [0, 0];
-    this.root.style.translate = isAlone ? this.shift.map(px => `${px}px`).join(' ') : '';
+    const present = this.ctx.direction ? presentIn(this.ctx.direction) : null;
+    for (const [id, figure] of this.figures)
+      for (const el of figure instanceof NodeFigure ? [figure.root, figure.label] : [figure.root])
+        set(el, {'data-absent': Boolean(present && !present.includes(id))});
+    set(this.ring, {'data-absent': Boolean(present)});
+    const heights = (present ?? []).flatMap(id => (box.nodes[id] ?? box.clients[id])?.y ?? []);
+    const down = heights.length && (isAlone || !board) ? box.cy - (Math.min(...heights) + Math.max(...heights)) / 2 : 0;
+    this.shift = (isAlone ? [(w - ring.w) / 2, (board.bottom - ring.h) / 2 + down] : [0, down]).map(Math.round);
+    this.root.style.translate = this.shift.some(Boolean) ? this.shift.map(px => `${px}px`).join(' ') : '';
     set(this.svg, {'data-hidden': hiddenParts.join(' ')});
     if (hiddenParts.includes('board')) hide(this.swap, true);
   }

@@ -112,15 +112,16 @@ export function board(moment, followed) {
   const missed = read && missedBy(options, [{answers: all}], read);
   const write = read ? (missed ?? writeBefore(all, read)) : subject;
   const levels = levelsOf(moment.view, options);
+  const [w, r] = [levelOf(moment, all, 'w') ?? levels.w, levelOf(moment, all, 'r') ?? levels.r];
   const said = read && verdict(moment, read, write, Boolean(missed));
   /** @type {Note|undefined} */
-  const warning = levels.w + levels.r <= options.n ? {text: say(moment, 'may-miss'), tone: 'muted'} : undefined;
+  const warning = w + r <= options.n ? {text: say(moment, 'may-miss'), tone: 'muted'} : undefined;
   return {
     kind: 'replicas',
     columns: [
       {key: 'holds', title: say(moment, 'holds', options)},
-      {key: 'w', title: `W = ${levels.w}`, controls: steppers(moment, levels, 'w')},
-      {key: 'r', title: `R = ${levels.r}`, controls: steppers(moment, levels, 'r')},
+      {key: 'w', title: `W = ${w}`, controls: steppers(moment, levels, 'w')},
+      {key: 'r', title: `R = ${r}`, controls: steppers(moment, levels, 'r')},
     ],
     rows: moment.members.map(id => {
       const row = rowOf(moment, id, key);
@@ -136,6 +137,14 @@ export function board(moment, followed) {
     }),
     remark: (missed || lit ? said : undefined) ?? warning ?? said,
   };
+}
+
+/** Clients can differ: W is that of the last one to write, and R that of the last one to read.
+ * @param {Moment} moment @param {Request[]} all @param {'w'|'r'} name @returns {number|undefined} */
+function levelOf(moment, all, name) {
+  const client = all.findLast(({op}) => op === (name === 'w' ? 'put' : 'get'))?.client;
+  const state = clientsOf(moment).find(([id]) => id === client)?.[1];
+  return state && (state[name] || optionsOf(moment)[name]);
 }
 
 /** The last write that had succeeded when a read was asked for. @param {Request[]} all @param {Request} read */
@@ -188,7 +197,7 @@ function rowOf(moment, id, looked) {
   return {
     id,
     title: role && say(moment, role),
-    sub: slow || moment.view.network.slow?.some(([, to]) => to === id) ? say(moment, 'slow') : '',
+    sub: slow || isFarthest(moment, id) ? say(moment, 'slow') : '',
     cells: {
       holds:
         isReplica || homes.length
@@ -197,6 +206,13 @@ function rowOf(moment, id, looked) {
     },
     controls: isReplica ? {...(n > 1 && {w: control(slow ? 'quick' : 'slow')}), r: control('read')} : {},
   };
+}
+
+/** Whether slow links lead to this node, and to no other node more of them. @param {Moment} moment @param {string} id */
+function isFarthest({view, members}, id) {
+  const into = (/** @type {string} */ node) =>
+    (view.network.slow ?? []).filter(([from, to]) => to === node && members.includes(from)).length;
+  return into(id) > 0 && members.every(other => into(other) <= into(id));
 }
 
 /** A version is old once any node or client has one that replaces it.
