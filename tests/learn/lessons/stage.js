@@ -94,7 +94,8 @@ async function look({recording, steps}) {
         else if (event.node in view.nodes) lookAtClient(seen, clientModel(stage, view, event.node, view.time));
       }
     }
-    for (const stage of stages) if (stage.lens.service === 'quorum') lookAtApples(seen, stage, view);
+    const hasBoard = [step, ...step.beats].some(({hide}) => !hide.includes('board'));
+    for (const stage of stages) if (hasBoard && stage.lens.service === 'quorum') lookAtApples(seen, stage, view);
     return seen;
   });
 }
