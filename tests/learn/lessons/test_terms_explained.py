@@ -24,7 +24,7 @@ from app.texts import LANGS, Lang, catalogue
 from protocols.registry import protocol_of, with_clients
 from tests.once import once
 
-ORDER = ("question", "choices", "caption", "reveal", "why", "after", "task", "hints", "done")
+ORDER = ("question", "choices", "caption", "beats", "reveal", "why", "after", "task", "hints", "done")
 """The order in which a learner reads the texts of a step: the question comes before the step is played."""
 ASKED = ("question", "choices")
 GENERAL = {"stale read", "vote"}
