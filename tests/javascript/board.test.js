@@ -125,7 +125,10 @@ test('the replicas have the W of the last writer and the R of the last reader, a
     i18n: {t: key => key},
   });
   assert.deepEqual([columns[1].title, columns[2].title], ['W = 3', 'R = 2']);
-  assert.deepEqual(rows.map(({sub}) => Boolean(sub)), [false, false, true]);
+  assert.deepEqual(
+    rows.map(({sub}) => Boolean(sub)),
+    [false, false, true],
+  );
 });
 
 test('a result stays until it has been read', () => {

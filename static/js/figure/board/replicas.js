@@ -37,7 +37,14 @@ export function replicaShapes({columns, remark}, grid) {
     cells.holds ? [heldShape(id, cells.holds, {...holds, y, height}, type)] : [],
   );
   const bands = [holds, ...quorums].map(({column: {key}, x, width}) => {
-    const band = {class: 'band', x, y: top - type, width, height: grid.bottom - top + type, rx: 8};
+    const band = {
+      class: 'band',
+      x: x + 3,
+      y: top - 0.8 * type,
+      width: width - 6,
+      height: grid.bottom - top + type,
+      rx: 8,
+    };
     const cells = key === 'holds' ? held : [];
     return /** @type {Shape} */ ([
       'g',

@@ -22,8 +22,10 @@ export class Links {
     this.drawn = key;
     this.root.replaceChildren();
     if (hovered) this.drawHovered(box, hovered);
-    for (const [a, b] of strays(box, network.groups))
-      svg('line', {class: 'belongs', x1: a.x, y1: a.y, x2: b.x, y2: b.y, 'stroke-width': box.clientR}, this.root);
+    for (const [a, b] of strays(box, network.groups)) {
+      const d = `M${a.x} ${a.y} Q${a.x} ${b.y} ${b.x} ${b.y}`; // round the outside of the ring
+      svg('path', {class: 'belongs', d, 'stroke-width': box.clientR / 2}, this.root);
+    }
     this.drawSlow(box, network);
     for (const [a, b] of cutLinks(network)) this.drawCut(box, a, b, network.cut);
     for (const [a, b] of wallsOf(box, network.groups))

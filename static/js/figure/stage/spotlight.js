@@ -115,7 +115,10 @@ export class Spotlight {
     const found = messagesOf(direction.focus, view).map(m => m.id);
     const asksForMessages = links.length > 0 || namesOf(pointed ?? [], 'message').length > 0;
     const isAboutMessages = namesOf(direction.focus, 'message').length > 0 && found.length > 0;
+    const before = String([...(this.ctx.journey.pointed ?? ['all'])]);
     this.ctx.journey.pointed = asksForMessages || isAboutMessages ? new Set(found) : null;
+    // The stage has been drawn already, and at rest nothing else asks for another picture.
+    if (before !== String([...(this.ctx.journey.pointed ?? ['all'])])) this.ctx.playhead.changed({hover: true});
     const [src, dst] = links.length ? ends(links[0]) : ['', ''];
     if (pointed || this.linked)
       for (const {stage} of this.ctx.stages?.parts ?? []) stage.hovered = src && dst ? {src, dst} : null;
