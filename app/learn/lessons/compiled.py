@@ -144,7 +144,7 @@ def direction_of(lesson: Lesson, span: Span) -> dict[str, Any]:
 def hidden_in(lesson: Lesson, step: Step) -> list[str]:
     """Return the parts of the figure that are hidden when the step begins."""
     steps = lesson.about.step
-    said = [it.hide for earlier in steps[: steps.index(step)] for it in (earlier, *earlier.beat)]
+    said = [hide for it in steps[: steps.index(step)] for hide in (it.hide, *(beat.hide for beat in it.beat))]
     return next((hide for hide in reversed([*said, step.hide]) if hide is not None), [])
 
 

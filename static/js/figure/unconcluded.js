@@ -6,7 +6,7 @@
 /** @type {WeakMap<Lens, Lens>} */
 const made = new WeakMap();
 
-/** The same lens without phases, and without what its board makes of the cells. @param {Lens} lens @returns {Lens} */
+/** The same lens without phases and clients' watches, and without what its board makes of the cells. @param {Lens} lens @returns {Lens} */
 export function unconcluded(lens) {
   let less = made.get(lens);
   if (!less) {
@@ -15,6 +15,7 @@ export function unconcluded(lens) {
       ...lens,
       isUnconcluded: true,
       operations: () => [],
+      watches: () => [],
       board: board ? moment => cellsOf(board(moment, null), board(moment, electionOf(lens, moment))) : null,
     };
     made.set(lens, less);

@@ -31,7 +31,10 @@ import {shortText} from '../values.js';
 export const presentDecree = moment => Math.max(0, ...moment.members.map(id => decreeOf(moment.state(id).promised)));
 
 /** A proposal as a rule's data writes it: `2.n1 blue`. @param {string|null} said */
-const reported = said => ({reports: said?.slice(said.indexOf(' ') + 1), reportsRound: Number(said?.match(/(\d+)\.\D/)?.[1])});
+const reported = said => ({
+  reports: said?.slice(said.indexOf(' ') + 1),
+  reportsRound: Number(said?.match(/(\d+)\.\D/)?.[1]),
+});
 
 /** @param {{ballot: Ballot, value: string}|null|undefined} proposal */
 const reportOf = proposal => ({reports: proposal?.value, reportsRound: proposal?.ballot.round});

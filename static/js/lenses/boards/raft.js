@@ -88,7 +88,11 @@ function openElection(moment, leaders) {
   if (candidate) {
     const {id, s} = candidate;
     const term = termOf(s);
-    const count = {have: s.votes?.length ?? 0, need: majority(votersFor(moment, id)), isPreVote: s.role !== 'candidate'};
+    const count = {
+      have: s.votes?.length ?? 0,
+      need: majority(votersFor(moment, id)),
+      isPreVote: s.role !== 'candidate',
+    };
     const steps = electionSteps(moment, id, count);
     const failed = !reachesMajority(moment, id) || leaders.some(one => one.s.currentTerm >= term);
     const title = t('board.raft.election.term', {term});
