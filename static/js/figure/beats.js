@@ -18,4 +18,5 @@ export const directionOf = (step, {focus, hide}, words, isOver) => ({
   hide,
   since: step.start.seq,
   prefersBoard: step.panel === 'logs',
+  hasPanel: Boolean(step.panel) && step.panel !== 'logs',
 });

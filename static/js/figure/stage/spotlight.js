@@ -7,6 +7,7 @@
  * @property {Objects} [named] by the words that are said: never dimmed, and outlined if they are on the board
  * @property {string[]} [hide] parts of the figure
  * @property {number} [since] the event at which the step began: what has finished since then is still followed
+ * @property {boolean} [hasPanel] it takes the place of a hidden board, so none is kept for that
  * @property {boolean} [prefersBoard] where there is room for only one part
  */
 

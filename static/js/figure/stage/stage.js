@@ -215,13 +215,16 @@ export class Stage {
     const number = (/** @type {string} */ name) => parseFloat(asked(name)) || 0;
     const [top, bare, height] = [number('top'), number('bare') > 0, h - number('bottom')];
     const type = Math.round(Math.max(number('type') || 16, Math.min(w / 86, (height - top) / 27)));
-    const rows = this.ctx.lens.board && !bare ? nodes.length : 0;
+    const {direction} = this.ctx;
+    const hidesBoard = direction?.hide?.includes('board');
+    const isReplaced = hidesBoard && direction?.hasPanel;
+    const rows = this.ctx.lens.board && !bare && !isReplaced ? nodes.length : 0;
     const kind = (this.shown && this.board.read(this.shown)?.board.kind) ?? '';
-    const part = this.ctx.direction?.hide?.includes('board') ? 'ring' : this.part || asked('part');
+    const part = hidesBoard ? 'ring' : this.part || asked('part');
     this.parts = divide({w, h: height, top, type}, rows, part, kind === 'replicas');
     const {ring, board, gutter} = this.parts;
     if (board && gutter) return columnLayout(board, gutter, nodes, clients, type, kind);
-    const options = {scale: number('scale') || 1, top, bare, type, alone: !board};
+    const options = {scale: number('scale') || 1, top, bare, type, alone: !board && !isReplaced};
     return layout(ring?.w ?? w, ring?.h ?? height, nodes, clients, options);
   }
 
