@@ -51,7 +51,8 @@ class BoardRow(Struct, frozen=True, omit_defaults=True):
     note: Note | None = None
     name: Words = ""
     """Shown in place of the id."""
-    status: Literal["up", "crashed"] = "up"
+    status: Literal["", "crashed"] = ""
+    """Empty while it is up. msgspec omits a default by identity, which a word loses between processes."""
     standing: Literal["", "leads", "looks"] = ""
     side: int = 0
     """Its side of a partition, from 1."""

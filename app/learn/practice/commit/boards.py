@@ -63,7 +63,7 @@ def _afterwards(failure: Failure, at: int, moment: Moment) -> BoardRow:
         if not moment.is_up(row.id):
             return row
         row = replace(
-            row, status="up", note=Note(say("commit-recovery.restarted"), row.note.sub if row.note else "")
+            row, status="", note=Note(say("commit-recovery.restarted"), row.note.sub if row.note else "")
         )
     if not moment.view["network"]["groups"]:
         row = replace(row, side=0)

@@ -47,7 +47,7 @@ def paint(store: Store, moment: Moment) -> Board:
         elif takes_part or answer:
             look = "solid" if takes_part else "dashed"
             cell = replace(cell, text=str(value), look=look, colour=colour_of(value), lit=row.id in heard)
-        status = "up" if moment.is_up(row.id) else "crashed"
+        status = "" if moment.is_up(row.id) else "crashed"
         rows.append(replace(row, cells=row.cells | {str(number): cell}, status=status))
     columns = [
         replace(it, lit=at == number, foot=_outcome(answers[at - 1]) if at <= len(answers) else None)

@@ -58,7 +58,7 @@ def ensemble_board(ensemble: Ensemble) -> Board:
 
 def paint_election(moment: Moment) -> Board:
     rows = [_voter(moment, row.id) for row in moment.before.rows]
-    running = sum(row.status == "up" for row in rows)
+    running = sum(not row.status for row in rows)
     need = len(rows) // 2 + 1
     return _election_board(
         rows, Note(word("running", count=running, need=need), tone="bad" if running < need else "muted")
