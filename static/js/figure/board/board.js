@@ -2,7 +2,7 @@
 
 import {h, hide, replace, svg} from '../../core/dom.js';
 import {Moment} from '../../lenses/boards/moment.js';
-import {isNamed} from '../stage/spotlight.js';
+import {isNamed} from './names.js';
 import {boardShapes} from './draw.js';
 import {Following} from './following.js';
 import {withHead} from './heads.js';

@@ -1,7 +1,6 @@
 /** The head of each row: the node's disc, its role and term, and on which side of a partition it is. */
 
 import {roleWord} from '../../core/words.js';
-import {sidesOf} from '../stage/wall.js';
 import {lineShapes} from './shapes.js';
 
 /** @import {Ctx, View} from '../../types.js' */
@@ -85,4 +84,11 @@ export function cutShapes({rows, card, type}) {
       height: height - 4,
     },
   ]);
+}
+
+/** The groups of a partition. A partial one, in which a server is in two groups, has no sides.
+ * @param {import('../../types.js').View} view @param {string[][]} groups */
+export function sidesOf({nodes}, groups) {
+  const servers = groups.flat().filter(id => !nodes[id]?.client);
+  return new Set(servers).size < servers.length ? [] : groups;
 }

@@ -4,7 +4,8 @@ import {svg, text} from '../../core/dom.js';
 import {textWidth} from '../../core/widths.js';
 import {Scene} from '../../lenses/situations/scene.js';
 import {discsOf, distanceTo, LINE_EM} from './labels.js';
-import {sidesOf, wallsOf} from './wall.js';
+import {sidesOf} from '../board/heads.js';
+import {wallsOf} from './wall.js';
 
 /** @typedef {import('./layout.js').Layout} Layout */
 /** @typedef {import('../../types.js').Ctx} Ctx */

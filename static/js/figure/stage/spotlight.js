@@ -1,5 +1,7 @@
 /** What a step is about stands out on the stage: the rest is dimmed or hidden. Words that are pointed at go before. */
 
+import {selectorOf} from '../board/names.js';
+
 /** @typedef {[kind: string, names: string[]][]} Objects */
 /**
  * @typedef {object} Direction
@@ -33,29 +35,6 @@ function messagesOf(objects, view) {
 /** Who is on the stage while a step hides the others, or null for everybody. @param {Direction} direction */
 export const presentIn = ({focus, named = [], hide}) =>
   hide?.includes('others') && endpointsOf(focus).length ? endpointsOf([...focus, ...named]) : null;
-
-/** Of the shapes that an author's name for a part of the board means. @param {string} name */
-export function selectorOf(name) {
-  const [, first, rest = ''] = name.match(/^(\S+) ?(.*)$/) ?? [];
-  const column = (/** @type {string} */ it) =>
-    `.column:is([data-key=${quoted(it)}], [data-key$=${quoted(` ${it}`)}], [data-title=${quoted(it)}])`;
-  if (first === 'column') return `${column(rest)} > .band`;
-  if (first === 'phase') return `.phases > .phase:nth-child(${Number(rest) + 1})`;
-  if (first === 'note') return `:is(.board-note, .board-timer)[data-label-of=${quoted(rest)}]`;
-  if (name === 'commit line') return '.board-line';
-  if (name === 'remark') return '.board-remark';
-  return `${column(rest.slice('at '.length))} .board-cell[data-label-of=${quoted(first)}]:not([data-gone])`;
-}
-
-/** Whether the words name this column or one of its cells. @param {Direction|undefined} direction
- * @param {{key: string, title: string}} column */
-export const isNamed = (direction, {key, title}) =>
-  namesOf(direction?.named ?? [], 'board')
-    .map(name => /^(?:column|\S+ at) (.+)$/.exec(name)?.[1])
-    .some(it => it && (it === key || it === title || key.endsWith(` ${it}`)));
-
-/** @param {string} text */
-const quoted = text => `"${CSS.escape(text)}"`;
 
 /** Dims and outlines in a picture. Without a node or client in focus, nothing is dimmed.
  * @param {Element} root @param {Direction} direction @param {import('../../types.js').View|null} view */

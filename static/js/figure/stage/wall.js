@@ -12,13 +12,6 @@ export function isSeparated(groups, a, b) {
   return mine.length > 0 && groups.some(g => g.includes(b)) && !mine.some(g => g.includes(b));
 }
 
-/** The groups of a partition. A partial one, in which a server is in two groups, has no sides.
- * @param {import('../../types.js').View} view @param {string[][]} groups */
-export function sidesOf({nodes}, groups) {
-  const servers = groups.flat().filter(id => !nodes[id]?.client);
-  return new Set(servers).size < servers.length ? [] : groups;
-}
-
 /** How often neighbours on the ring are apart. @param {string[]} ids @param {string[][]} groups */
 export const breaks = (ids, groups) => ids.filter((id, i) => isSeparated(groups, id, ids[(i + 1) % ids.length])).length;
 

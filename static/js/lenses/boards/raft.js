@@ -214,13 +214,13 @@ function withDoomed({i18n}, logs) {
   return logs;
 }
 
-/** Its vote or its timer. Once somebody stands, the last entries, which voters compare, are lit.
+/** Its timer, or once somebody stands its vote. Then the last entries, which voters compare, are lit.
  * @param {Moment} moment @param {Row} row @param {string} candidate @returns {Row} */
 function electionRow(moment, row, candidate) {
   if (!moment.up.includes(row.id)) return {...row, note: undefined};
   const last = lastIndex(moment.state(row.id));
   const cells = candidate && row.cells[last] ? {...row.cells, [last]: {...row.cells[last], lit: true}} : row.cells;
-  const timer = moment.state(row.id).role === 'leader' ? undefined : moment.timer(row.id, 'election');
+  const timer = candidate || moment.state(row.id).role === 'leader' ? undefined : moment.timer(row.id, 'election');
   return {...row, cells, timer, note: candidate ? voteOf(moment, row.id, candidate) : undefined};
 }
 
