@@ -8,22 +8,20 @@ runs are seeded, so the pictures change only when the product does.
 from __future__ import annotations
 
 import sys
-from collections.abc import Callable
 from pathlib import Path
 
-from playwright.sync_api import Browser, Page, sync_playwright
+from playwright.sync_api import Browser, sync_playwright
 
 ROOT = Path(__file__).parent.parent
 IMAGES = ROOT / "docs" / "images"
 sys.path.insert(0, str(ROOT))
 
 from app.sim.trace import Event  # noqa: E402
-from tests.browser.pages import show  # noqa: E402
 from tests.find_chromium import find  # noqa: E402
 from tests.serving import Served, serving  # noqa: E402
 
 FLAGS = ("--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--hide-scrollbars")
-WIDTH, HEIGHT = 1440, 900
+WIDTH, HEIGHT = 1366, 768
 
 
 def scenario(served: Served, name: str, rule: str, times: int, further_us: int = 3_000) -> str:
@@ -47,14 +45,7 @@ def fired_by(event: Event) -> list[str]:
     return [rule for rule, _ in event.why] or [event.kind]
 
 
-def take(
-    browser: Browser,
-    served: Served,
-    address: str,
-    name: str,
-    act: Callable[[Page], None],
-    lang: str = "en",
-) -> None:
+def take(browser: Browser, served: Served, address: str, name: str, lang: str = "en") -> None:
     context = browser.new_context(
         viewport={"width": WIDTH, "height": HEIGHT},
         locale="zh-CN" if lang == "zh" else "en-GB",
@@ -62,27 +53,18 @@ def take(
     )
     page = context.new_page()
     page.goto(served.address + address)
-    act(page)
+    page.wait_for_selector(".ready .node")
+    page.wait_for_load_state("networkidle")
+    page.wait_for_timeout(1500)
     page.screenshot(path=IMAGES / name)
     context.close()
     print(f"docs/images/{name}")
 
 
-def tab(name: str) -> Callable[[Page], None]:
-    def act(page: Page) -> None:
-        page.wait_for_selector(".ready .node")
-        page.wait_for_timeout(800)
-        show(page, name)
-        page.wait_for_load_state("networkidle")
-        page.wait_for_timeout(900)
-
-    return act
-
-
 def pictures(browser: Browser, served: Served) -> None:
     commit = scenario(served, "10-leader-crash", "commit", 4, 800)
-    take(browser, served, commit, "room.png", tab("node"))
-    take(browser, served, commit, "room-zh.png", tab("node"), lang="zh")
+    take(browser, served, commit, "room.png")
+    take(browser, served, commit, "room-zh.png", lang="zh")
 
 
 def main() -> int:
