@@ -87,7 +87,7 @@ def sources() -> Iterator[tuple[Path, str]]:
 
 
 TAKES_A_PATH = re.compile(
-    r"(?<!this\.)(?<!store\.)fetchJson\($|(\.json|\bpost)\($|agendaSource\(.*$"
+    r"(?<!this\.)(?<!store\.)(fetch|post)Json\($|(\.json|\bpost)\($|agendaSource\(.*$"
     r"|\.(has|includes|replace)\((ROOM, )?$|href\$=$|\baddress(Of)?\b.*$"
 )
 """Functions that put the prefix before it themselves."""
