@@ -249,6 +249,16 @@ def test_on_a_small_phone_a_long_challenge_begins_without_scrolling(open_page: O
 
 
 @pytest.mark.slow
+def test_on_a_phone_nothing_covers_the_way_to_practice(open_page: OpenPage, served: Served) -> None:
+    first = served.http.get("/api/lessons").json()[0]["name"]
+    page = lesson(open_page, f"/lessons/{first}", size=PHONE)
+    page.locator(".l-dot").last.click()
+    to_the_end(page)
+    above, button, below = (page.locator(it).bounding_box() for it in (".l-challenge", "#practise", ".l-bar"))
+    assert above["y"] + above["height"] <= button["y"] <= below["y"] - button["height"]
+
+
+@pytest.mark.slow
 def test_a_challenge_that_was_met_is_sent_to_a_friend(open_page: OpenPage, served: Served) -> None:
     """With a picture that moves, through the system's sheet. The link leads to the challenge."""
     solved = {"at": "", "far": 0, "done": False, "answers": {}, "solved": ["moment"], "again": {}}
@@ -515,6 +525,9 @@ def test_znodes_are_what_the_log_says_and_the_shells_what_was_typed(open_page: O
     page.locator(".l-follow button").click()
     expect(page.locator(".z-journey h3")).to_have_text("c1: create /app/a")
     expect(page.locator(".z-stop.current")).to_contain_text("c1 has its answer")
+    expect(page.locator(".z-journey")).to_contain_text(re.compile(r"Transaction 1\.\d+ \(0x1\w+\)"))
+    expect(page.locator(".z-stops")).to_contain_text(re.compile(r"the zxid 1\.\d+, logs"))
+    expect(page.locator(".z-stops")).not_to_contain_text("0x1000")
     page.locator(".z-stop button").nth(1).click()
     expect(page.locator(".z-stop.current")).to_contain_text("n1")
     page.get_by_role("button", name="Stop following").click()

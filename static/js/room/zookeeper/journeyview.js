@@ -165,7 +165,7 @@ class JourneyView {
     const seen = new Set();
     return why
       .filter(reason => !seen.has(reason.text) && seen.add(reason.text))
-      .map(reason => reason.text)
+      .map(({text, data}) => withZxid(text, data))
       .join(' ');
   }
 
@@ -218,6 +218,10 @@ class JourneyView {
     playhead.changed({all: true});
   }
 }
+
+/** With the zxid as the board writes it: the journey's heading has both forms. @param {string} text @param {Record<string, any>} data */
+const withZxid = (text, {zxid: hex}) =>
+  hex ? text.replace(new RegExp(`(zxid )?${hex}\\b`), `zxid ${zxidText(Number(hex))}`) : text;
 
 /** With the end of a long path, which tells more than its beginning. @param {string} request */
 function ending(request) {
