@@ -140,6 +140,10 @@ CLAIMS: dict[str, Callable[[Any, Facts], Any]] = {
     r"old-leader\.gave-up": lambda p, f: is_stranded(p, f) and f.state(p["old"])["role"] not in LEADING,
     "still-leads": lambda p, f: leads(p, f) and set(p["nodes"]) == set(f.members) - set(f.reach(p["leader"])),
     "rejoined": lambda p, f: leads(p, f) and all(f.state(n)["leaderId"] == p["leader"] for n in p["nodes"]),
+    r"rejoined\.dropped": lambda p, f: (
+        CLAIMS["rejoined"](p, f)
+        and all(f.applied("append-truncated", "truncate", node=n) for n in p["dropped"])
+    ),
     "committed": lambda p, f: f.answer(p)["server"] == p["server"] and p["need"] == f.majority,
     r"zookeeper\.created": lambda p, f: any(p["path"] in it["op"] for it in f.applied("apply", result="OK")),
     r"zookeeper\.lost(\.created)?": lambda p, f: f.applied(

@@ -288,6 +288,63 @@ def test_in_a_partition_the_old_leader_can_be_asked_and_commits_nothing(
         assert (said["key"], said["params"]["old"]) == (f"conclusion.old-leader.{result}", old)
 
 
+@pytest.mark.parametrize("service", ["2pc", "3pc"])
+def test_a_press_that_waits_in_vain_gives_up_and_hides_no_repair(browser: Browser, service: str) -> None:
+    visitor = settled_visitor(browser, service)
+    label = "Let one vote no"
+    visitor.look("Crash the coordinator after the votes")
+    visitor.look_for(0.5)
+    visitor.aim_at(label)
+    visitor.look(label)
+    assert visitor.look_until(lambda: "must end" in visitor.page.caption, patience=3)
+    assert visitor.look_until(lambda: bool(visitor.page.notices), patience=10)
+    assert visitor.look_until(lambda: "must end" not in visitor.page.caption, patience=1)
+    assert "Restart n1" in possible(visitor)
+
+
+def test_a_write_that_took_two_attempts_blocks_nobody_in_a_race(browser: Browser) -> None:
+    room = make_room(ClusterConfig(services=["raft", "2pc"], seed=7))
+    room.tree.current.timeline.advance(SETTLED)
+    visitor = Visitor(room, browser, "raft")
+    visitor.look_for(0.5)
+    press(visitor, "Write a value")
+    press(visitor, "Cut the network")
+    visitor.look_for(0.5)
+    press(visitor, "Write to the old leader")
+    assert browser.draw(ask="blocked") == "the client waits"
+    assert visitor.look_until(lambda: browser.draw(ask="blocked") == "none", patience=120)
+    line = room.tree.current.timeline
+    assert sum(rule == "answered" for e in line.events(1, visitor.page.shown) for rule, _ in e.why) == 2
+
+
+def test_a_heal_says_what_became_of_the_old_leaders_entry(browser: Browser) -> None:
+    visitor = settled_visitor(browser, "raft")
+    press(visitor, "Cut the network")
+    assert "Write to the old leader" in possible(visitor)
+    press(visitor, "Write to the old leader")
+    pressed = press(visitor, "Heal the network")
+    check(pressed)
+    assert "never committed" in pressed.caption
+
+
+@pytest.mark.parametrize(
+    ("options", "reads", "said"),
+    [({}, True, "by read repair, was 1"), ({"antiEntropy": "50ms"}, False, "by anti-entropy")],
+)
+def test_the_board_says_what_overtook_a_held_write(
+    browser: Browser, options: dict, reads: bool, said: str
+) -> None:
+    room = make_room(ClusterConfig(services=["quorum"], options={"quorum": {"w": 1, "r": 1, **options}}))
+    visitor = Visitor(room, browser, "quorum")
+    hold = "hold every StoreRequest * -> n3 on quorum"
+    commands = ["request c1 put x 1 at n1", hold, "request c1 put x 2 at n1", "request c1 get x at n3"]
+    for text in commands if reads else commands[:-1]:
+        room.command(text, None)
+        visitor.look_for(8)
+    assert visitor.look_until(lambda: browser.draw(ask="copies")["n3"] == said, patience=30)
+    assert browser.draw(ask="copies")["n2"] == "current"
+
+
 def test_buttons_keep_their_places(browser: Browser) -> None:
     visitor = settled_visitor(browser, "raft")
     for label, names in [

@@ -15,6 +15,7 @@ import {Selection} from '../../static/js/core/selection.js';
 import {Showing} from '../../static/js/core/showing.js';
 import {followExperiments} from '../../static/js/figure/narrator/experiments.js';
 import {Caption} from '../../static/js/figure/caption.js';
+import {Moment} from '../../static/js/lenses/boards/moment.js';
 import {mountInvitations} from '../../static/js/room/views/invitations.js';
 
 /** What the page has sent since the last frame. @type {string[]} */
@@ -67,13 +68,14 @@ class Visitor {
     this.socket.onopen();
   }
 
-  /** @param {{heard: string[], press?: string, control?: [string, any], turn?: string, ms: number}} frame `control`: an action
-   * with its target; `turn`: the protocol to look at */
-  async draw({heard, press, control, turn, ms}) {
+  /** @param {{heard: string[], aim?: string, press?: string, control?: [string, any], turn?: string, ms: number}} frame `control`: an action
+   * with its target; `turn`: the protocol to look at; `aim`: the button on which the mouse comes to rest */
+  async draw({heard, aim, press, control, turn, ms}) {
     for (const data of heard) this.socket.onmessage({data});
     await soon();
     if (turn) this.ctx.showing.choose(turn);
     if (control) this.ctx.actions.run(...control);
+    if (aim) this.invitations.aim(this.invitations.buttons.find(({el}) => el.textContent === aim));
     if (press) this.invitations.buttons.find(({el}) => el.textContent === press).el.click();
     await soon();
     this.clock.tick(ms);
@@ -110,12 +112,21 @@ function opening() {
   return {opened, layers: Object.assign(layers, {set, toggle: set, lend: set, accompany() {}}), dialogs: sheets, page: sheets};
 }
 
+/** What the board says under each replica's copy. */
+function copies({lens, playhead: {shown}, i18n, store}) {
+  const {rows} = lens.board(new Moment(shown.view, lens, shown.time, i18n, store), null);
+  return Object.fromEntries(rows.map(({id, cells}) => [id, cells.holds.sub]));
+}
+
+/** What the table of a race says of who is blocked. */
+const blocked = ({lens, playhead}) => visitor.invitations.race.figures(lens.service, playhead.shown).at(-1);
+
 /** Whatever waits for an answer that has come has gone on. */
 const soon = () => new Promise(resolve => setImmediate(resolve));
 
 /** @type {Visitor} */ let visitor;
 /** What is asked of the page besides a picture. */
-const ANSWERS = {controls, look};
+const ANSWERS = {controls, look, copies, blocked};
 for await (const line of createInterface({input: process.stdin})) {
   const frame = JSON.parse(line);
   if (frame.enter) visitor = await Visitor.enter(frame.enter, frame.show);

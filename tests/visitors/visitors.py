@@ -104,6 +104,10 @@ class Visitor(Person):
         self.seconds += FRAME
         self._draw(heard=heard, press=press, control=control, ms=FRAME * 1000)
 
+    def aim_at(self, label: str) -> None:
+        """Leave the mouse on that button."""
+        self._draw(heard=[], aim=label, ms=0)
+
     def turn_to(self, service: str) -> None:
         """Go to another tab."""
         self.service = service

@@ -62,3 +62,6 @@ export function fieldsOf(store, id) {
   const sent = store.event(id);
   return sent && bodyOf.send(sent).fields;
 }
+
+/** The rules with which a client ends a request. */
+export const ENDS = ['answered', 'failed', 'timed-out'];

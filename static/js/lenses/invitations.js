@@ -9,6 +9,9 @@
 /** @param {string} name @param {string} icon @param {Invitation['run']} run @param {Partial<Invitation>} [more] @returns {Invitation} */
 export const invitation = (name, icon, run, more = {}) => ({name, icon, run, ...more});
 
+/** The names of those that end a fault. */
+export const REPAIRS = ['heal', 'restart', 'resume', 'honest'];
+
 /** Asks the service for something. @param {string} name @param {(s: ClusterNow) => string} operation as people type it */
 export const requestInvitation = (name, operation) =>
   invitation(name, 'ask', s => {

@@ -3,6 +3,7 @@
  * trace, so every page that watches the room comes to the same conclusion.
  */
 
+import {ENDS} from '../../core/events.js';
 import {conclusionsOf} from '../../lenses/conclusions/all.js';
 import {say} from '../../lenses/conclusions/saying.js';
 import {Scene, situationOf} from '../../lenses/situations/scene.js';
@@ -18,8 +19,6 @@ const REQUEST_SETTLES_US = 75_000;
 
 const ASKS = new Set(['request', 'order', 'timeout']);
 export const FAULTS = new Set(['crash', 'restart', 'pause', 'resume', 'network', 'byzantine']);
-/** The rules with which a client ends a request. */
-const ENDS = ['answered', 'failed', 'timed-out'];
 
 export class Experiment {
   /** @param {Lens} lens @param {View} before @param {TraceEvent[]} events those that the commands made, and any between them

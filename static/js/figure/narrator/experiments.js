@@ -5,6 +5,7 @@
 
 import {cutOffLeader} from '../../core/cutoff.js';
 import {readingTime} from '../../core/reading.js';
+import {REPAIRS} from '../../lenses/invitations.js';
 import {situationOf} from '../../lenses/situations/scene.js';
 import {say} from '../../lenses/conclusions/saying.js';
 import {Experiment, FAULTS} from './experiment.js';
@@ -26,7 +27,6 @@ const UNHURRIED_QUESTION_MS = 6000;
 /** An experiment is overdue after this virtual time, or twice that where answers take long. A room that hurries but has very
  * many events may not get that far: there it is overdue after the wall time, which is longer if an election is shown. */
 const DEADLINE = {virtualUs: 2_000_000, wallMs: 11_400, electionWallMs: 24_000};
-const REPAIRS = ['heal', 'restart', 'resume', 'honest'];
 
 export class Experiments {
   /** @param {Ctx} ctx */

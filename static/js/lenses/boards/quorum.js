@@ -131,12 +131,29 @@ export function board(moment, followed) {
       if (read?.quorum.includes(id)) row.cells.r = mark(read.quorum.length === 1 && read.result ? 'gave' : 'answered');
       const {holds} = row.cells;
       const hasCaughtUp = holds.apples?.join() === 'fresh' && holds.text !== `${key} = ${read?.result}`;
-      if (missed && read.result && read.quorum.join() === id && hasCaughtUp && row.controls?.r)
-        holds.sub = say(moment, 'was', {value: read.result});
+      const gaveOld = missed && read.result && read.quorum.join() === id && hasCaughtUp;
+      const isOvertaken = holds.apples?.join() === 'fresh' && heldFor(moment.view, id).length > 0;
+      const by = row.controls?.r && (gaveOld || isOvertaken) ? broughtBy(moment, id, key) : '';
+      if (gaveOld && row.controls?.r) holds.sub = say(moment, by ? `was.${by}` : 'was', {value: read.result});
+      else if (by) holds.sub = say(moment, `by.${by}`);
       return row;
     }),
     remark: (missed || lit ? said : undefined) ?? warning ?? said,
   };
+}
+
+/** What last changed a replica's copy, or '' if that was a write, or is not known.
+ * @param {Moment} moment @param {string} id @param {string} key */
+function broughtBy(moment, id, key) {
+  const own = moment.events.filter(e => e.node === id);
+  const saving = new Set(own.filter(e => e.kind === 'save').map(e => e.cause));
+  const {why = []} =
+    own.findLast(e => saving.has(e.seq) && e.why.some(([, data]) => data.key === key || data.keys?.includes?.(key))) ??
+    {};
+  if (why.some(([rule]) => rule === 'exchanged')) return 'exchange';
+  return why.some(([rule, data]) => rule === 'repaired' || (rule === 'read-repair' && data.replica === id))
+    ? 'repair'
+    : '';
 }
 
 /** Clients can differ: W is that of the last one to write, and R that of the last one to read.

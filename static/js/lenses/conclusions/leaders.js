@@ -95,7 +95,8 @@ function leadership(experiment, kind) {
       say(`elected.${kind.name}`, params),
       ...(whatElse(experiment, old, voters) ?? kind.whyIt(experiment, leader)),
     ];
-  if (back.length) return say('rejoined', {...params, nodes: back});
+  const dropped = back.filter(id => experiment.all('append-truncated', 'truncate').some(({node}) => node === id));
+  if (back.length) return say(dropped.length ? 'rejoined.dropped' : 'rejoined', {...params, nodes: back, dropped});
   return params.nodes.length ? say('still-leads', params) : whatWorks(experiment);
 }
 

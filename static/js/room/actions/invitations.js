@@ -215,8 +215,11 @@ async function untilReady(ctx, lens, invitation) {
   await keepPlaying(ctx);
   const isReplaced = () => store.branch !== branch || ctx.ownExperiment !== mine;
   await until(store, () => isReplaced() || isDue() || store.now > began + LONGEST_WAIT_US);
-  if (!isReplaced() && !isDue()) actions.notice(i18n.t('invitation.busy'));
-  return !isReplaced() && isDue();
+  if (isReplaced()) return false;
+  const isFollowed = isDue() && isPossible(invitation, clusterNow(ctx, lens, viewToActOn(ctx)));
+  if (!isFollowed) ctx.connection.send({type: 'experiment', events: [head, head], over: true}).catch(() => {}); // no command ends the wait
+  if (!isDue()) actions.notice(i18n.t('invitation.busy'));
+  return isDue();
 }
 
 /** @param {Ctx['store']} store @param {() => boolean} holds @returns {Promise<void>} once it does, after something has come from the room */

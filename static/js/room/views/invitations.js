@@ -2,6 +2,7 @@
 
 import {invitationId, offered, toAction} from '../actions/invitations.js';
 import {h, icon, set} from '../../core/dom.js';
+import {REPAIRS} from '../../lenses/invitations.js';
 import {kindOf} from '../actions/places.js';
 import {Race} from './race.js';
 
@@ -68,6 +69,11 @@ class Invitations {
     return this.ctx.actions.run(id);
   }
 
+  /** One that has been pressed, or cannot be, does not hide a repair. @param {Button} button @param {Invitation} next */
+  givesWay({id}, next) {
+    return REPAIRS.includes(next.name) && (id === this.pressed || this.ctx.actions.enabled(id) !== true);
+  }
+
   /** @param {Button} button @param {Invitation} invitation @param {string} label */
   fill(button, invitation, label) {
     const {actions, lens, showing} = this.ctx;
@@ -75,7 +81,7 @@ class Invitations {
       kind = kindOf(invitation.name, lens.invitations);
     const lenses = [lens, ...showing.names.map((/** @type {string} */ name) => this.ctx.lenses.of(name))];
     const isSameTab = lenses.length === button.lenses.length && lenses.every((one, i) => one === button.lenses[i]);
-    const isHeld = button === this.aimed && kind !== button.kind;
+    const isHeld = button === this.aimed && kind !== button.kind && !this.givesWay(button, invitation);
     if (isSameTab && (isHeld || (id === button.id && label === button.label))) return;
     Object.assign(button, {id, kind, label, lenses});
     actions.add(toAction(lens, invitation, () => this.race.begin()));

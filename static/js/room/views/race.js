@@ -53,7 +53,7 @@ export class Race {
     const asked = Boolean(tally.command);
     return [
       ...(asked ? [tally.messages, tally.delays, tally.writes].map(String) : ['–', '–', '–']),
-      this.blockedNote(service, shown, asked && !tally.answered),
+      this.blockedNote(service, shown, tally.waits),
     ];
   }
 

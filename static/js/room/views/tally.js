@@ -1,6 +1,6 @@
 /** What one request has cost so far, counted as docs/costs.md does: all that it caused, except through timers. */
 
-import {bodyOf} from '../../core/events.js';
+import {ENDS, bodyOf} from '../../core/events.js';
 
 /** @typedef {import('../../types.js').Event} TraceEvent */
 /** Families of messages that bring a request to whoever takes it up. */
@@ -21,6 +21,8 @@ export class Tally {
     /** One-way delays until the client's answer leaves, or so far. */
     this.delays = 0;
     this.answered = false;
+    /** The client that was asked, and how many requests it has yet to end: this one, and those ahead of it. */
+    this.asked = {client: '', open: Infinity};
     /** For each event that belongs to it: how many hops it lies behind the request's arrival. @type {Map<number, number>} */
     this.depth = new Map();
   }
@@ -33,6 +35,7 @@ export class Tally {
       writes: 0,
       delays: 0,
       answered: false,
+      asked: {client: '', open: Infinity},
       depth: new Map(command ? [[command, 0]] : []),
     });
   }
@@ -58,9 +61,23 @@ export class Tally {
     );
   }
 
+  /** Whether the client waits. The answer to a second attempt comes through a timer, so it is not among what is counted. */
+  get waits() {
+    return Boolean(this.command) && !this.answered && this.asked.open > 0;
+  }
+
+  /** @param {TraceEvent} event one of a client */
+  followClient({kind, cause, node, why}) {
+    for (const [rule, data] of why)
+      if (kind === 'request' && cause === this.command && (rule === 'issue' || rule === 'queued'))
+        this.asked = {client: node, open: 1 + (data.ahead ?? 0)};
+      else if (node === this.asked.client && ENDS.includes(rule)) this.asked.open--;
+  }
+
   /** @param {TraceEvent} event */
   countEvent(event) {
     if (this.beginsRequest(event)) return this.clear(event.seq);
+    if (this.command && event.service === this.lens.client) this.followClient(event);
     const before = this.depth.get(event.cause);
     const {service, client, described} = this.lens;
     if (before === undefined || event.kind === 'timeout' || (event.service !== service && event.service !== client))
