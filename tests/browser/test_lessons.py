@@ -124,7 +124,7 @@ def test_beats_bring_in_the_board_and_point_at_it(open_page: OpenPage) -> None:
 
 
 def words_light_up_what_they_name(page: Page) -> None:
-    lit = page.locator("[data-node][data-lit]")
+    lit = page.locator("[data-spot] [data-node][data-lit]")
     expect(lit).to_have_count(0)
     page.locator(".l-caption .word.node", has_text="n3").first.hover()
     expect(lit).to_have_count(1)
@@ -323,9 +323,9 @@ def test_the_exam_is_judged_by_what_one_does(open_page: OpenPage, served: Served
 @pytest.mark.slow
 def test_a_visitor_in_the_middle_of_the_course_is_told_the_words_not_met_yet(open_page: OpenPage) -> None:
     page = lesson(open_page, "/lessons/raft-replication")
-    expect(page.get_by_role("button", name="leader")).to_be_visible()
+    expect(page.locator(".l-term", has_text="vote")).to_be_visible()
     page.goto(f"{page.url.partition('#')[0]}#majority")
-    page.get_by_role("button", name="majority").click()
+    page.locator(".l-term", has_text="majority").click()
     expect(page.locator(".l-needed")).to_contain_text("More than half")
     done = {"at": "x", "far": 0, "done": True, "answers": {}, "solved": [], "again": {}}
     before = {
@@ -416,10 +416,10 @@ def test_as_text_with_stills(open_page: OpenPage) -> None:
     assert page.locator(".lt-step > .lt-still, .lt-step > figure > .lt-still").count() == 11
     question = page.locator(".lt-step", has=page.locator("details")).first
     expect(question.locator("details .lt-still")).to_be_hidden()  # it gives the answer away
-    expect(page.locator(".lt-step").nth(1)).to_contain_text("第一阶段")
+    expect(page.locator(".lt-step").nth(1)).to_contain_text("c1 要转 1000 元")
     assert page.locator(".lt-step").nth(1).locator("svg circle").count() > 12
     page.locator("#language").click()
-    expect(page.locator(".lt-step").nth(1)).to_contain_text("In the first phase")
+    expect(page.locator(".lt-step").nth(1)).to_contain_text("c1 asks to move 1000")
     page.evaluate("document.querySelectorAll('.lt-step:nth-of-type(n + 4)').forEach(step => step.remove())")
     assert barriers(page) == []  # the other steps are made of the same parts, and axe looks at each figure
 

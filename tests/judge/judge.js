@@ -1,5 +1,6 @@
 /** Whether a sentence is true of the picture above it: what it claims is computed anew from the state of that moment. */
 
+import {ASIDES} from './claims/asides.js';
 import {COMMIT, COMPENSATION} from './claims/commit.js';
 import {LEADERS} from './claims/leaders.js';
 import {MULTI_PAXOS, RAFT} from './claims/raft.js';
@@ -25,10 +26,11 @@ const CLAIMS = {
   ...POW,
   ...MUTEX,
   ...SNAPSHOT,
+  ...ASIDES,
 };
 
-/** Sentences that no change of the picture makes false: what a protocol is for, what one can do, and that a law has been broken. */
-const TIMELESS = /^(protocol|panels\.did\.violation|situation\.rest\.try)/;
+/** Sentences that no change of the picture makes false: what a protocol is for, what one can do, that a law has been broken, and that the room has repaired something. */
+const TIMELESS = /^(protocol|panels\.did\.violation|situation\.rest\.try|aside\.repair)/;
 
 /** What a text claims; all welcomes claim the same. @param {string} key */
 const claimsOf = key => CLAIMS[key.replace(/^situation\.|(?<=^welcome)\..*/, '')];
