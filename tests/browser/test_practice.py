@@ -44,14 +44,14 @@ def test_a_wrong_rule_is_named_played_and_remembered(open_page, served):
     expect(page.locator(".pq-verdict")).to_be_focused()
     assert page.evaluate("document.documentElement.scrollWidth") <= PHONE[0]
     asked = page.locator(".pq-board .board-cell").all_text_contents()
-    page.get_by_role("button", name="See this rule fail").click()
+    page.get_by_role("button", name="See this rule fail").first.click()  # several rules may fit the answer
     expect(page.locator(".pq-run .pq-board")).to_be_in_viewport(ratio=0.9)
     page.locator(".pq-run input").press("End")
     expect(page.locator(".pq-run .pq-board svg")).to_contain_text(re.compile("leader|candidate"))
     page.locator(".pq-run input").press("Home")
     expect(page.locator(".pq-run .board-cell")).to_have_text(asked)
     page.get_by_role("button", name="Back to the question").click()
-    expect(page.get_by_role("button", name="See this rule fail")).to_be_focused()
+    expect(page.get_by_role("button", name="See this rule fail").first).to_be_focused()
     page.get_by_role("link", name="Go to the lesson").click()
     page.wait_for_selector("body.ready .l-caption")
     page.go_back()

@@ -1,6 +1,6 @@
 /** From a sentence back to what it claims: which text of the catalogues it is, and what stands in its gaps. */
 
-const SPOKEN = /^(situation|welcome)\.|^protocol\..*\.text$|^panels\.did\.violation$/;
+const SPOKEN = /^(situation|welcome|aside)\.|^protocol\..*\.text$|^panels\.did\.violation$/;
 /** A text's own words; of `{have:has|have}`, either. */
 const escaped = text =>
   text
