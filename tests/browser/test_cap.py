@@ -52,7 +52,7 @@ def test_a_cluster_in_ones_own_hand(served: Served, open_page: OpenPage) -> None
     for node in ("n1", "n2"):
         hand.get_by_role("button", name=f"{node} is on c1’s side").click()
     hand.get_by_role("button", name="Cut the network").click()
-    expect(hand.get_by_role("alert")).to_have_text("Each side needs at least one machine.")
+    expect(hand.locator(".h-problem")).to_have_text("Each side needs at least one machine.")
     hand.get_by_role("button", name="n5 is on c2’s side").click()
     hand.get_by_role("button", name="Cut the network").click()
     hand.get_by_role("button", name="Cut it like this").wait_for()

@@ -355,11 +355,11 @@ def test_what_cannot_be_met_any_more_offers_the_way_back(open_page: OpenPage, se
         page.keyboard.press(name[1])
         page.keyboard.press("c")
         expect(page.locator(f'.crashed[data-node="{name}"]')).to_be_visible()
-    expect(page.locator(".la [role=alert]")).to_contain_text("out of reach")
+    expect(page.locator(".la .la-problem")).to_contain_text("out of reach")
     expect(page.locator(".la-play")).to_have_count(0)  # it would not help
     page.locator(".la-return").click()
     expect(page.locator(f'[data-node="{followers[1]}"]:not(.crashed)')).to_be_visible()
-    expect(page.locator(".la [role=alert]")).to_have_count(0)
+    expect(page.locator(".la .la-problem")).to_have_count(0)
     expect(page.locator(f'.crashed[data-node="{followers[0]}"]')).to_be_visible()
     given = len(room.tree.current.timeline.journal)
     page.locator(f'[data-node="{followers[1]}"]').click()

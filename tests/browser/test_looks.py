@@ -332,7 +332,7 @@ def test_what_a_browser_lacks_is_said_where_a_class_is_joined(open_page: OpenPag
     expect(whole.locator(".older-browser")).to_have_count(0)
     blocked = "Object.defineProperty(Navigator.prototype, 'cookieEnabled', {get: () => false})"
     page = open_page("/join?id=some", ready=False, script=blocked)
-    expect(page.get_by_role("alert").filter(has_text=needs)).to_be_visible()
+    expect(page.locator("#cookies").filter(has_text=needs)).to_be_visible()
     page.locator("#enter").click()
     expect(page.locator("#problem")).to_be_empty()
     older = open_page("/join", ready=False, script="CSS.supports = () => false")

@@ -15,7 +15,7 @@ def test_a_teacher_prints_an_exam_and_downloads_the_same_one(open_page):
     expect(page.locator("#language")).to_be_enabled()
     page.get_by_role("button", name="All or none").click()
     page.get_by_role("button", name="Open for printing").click()
-    expect(page.get_by_role("alert")).to_have_text("Choose at least one skill.")
+    expect(page.locator("#problem")).to_have_text("Choose at least one skill.")
 
     page.get_by_role("button", name="All or none").click()
     page.get_by_label("Variants", exact=True).fill("2")

@@ -1,5 +1,6 @@
 /** What belongs to this browser alone: language, theme, the driver's token. */
 
+import {startAnnouncer} from './announcer.js';
 import {guarded, inTab, storage} from './keeping.js';
 
 /** What has to speak another language, or wear another theme, when the page does.
@@ -20,6 +21,7 @@ export class Page {
     /** @type {Speaking} */ this.ctx = /** @type {any} */ (null);
     this.applyTheme();
     this.applyLang(this.lang());
+    startAnnouncer();
   }
 
   /** @param {Speaking} ctx */

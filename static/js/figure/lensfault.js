@@ -10,7 +10,7 @@ const MAX_REASON_CHARACTERS = 300;
 export async function showLensFault(service, error) {
   const i18n = new I18n(document.documentElement.lang.startsWith('zh') ? 'zh' : 'en');
   await i18n.more('lens');
-  const card = h('div', {class: 'card lens-fault', role: 'alert'}, [
+  const card = h('div', {class: 'card lens-fault', 'data-announce': true}, [
     h('p', {}, [i18n.t('lens.failed', {service})]),
     h('button', {class: 'button small', type: 'button', onclick: () => card.remove()}, [i18n.t('lens.close')]),
     h('code', {}, [String(error).slice(0, MAX_REASON_CHARACTERS)]),

@@ -3,6 +3,7 @@
  * `?lesson=NAME&from=STEP&to=STEP`, `?lesson=NAME&challenge=STEP`, `?lesson=NAME&solution=STEP`, `?scenario=NAME&from=SECONDS&to=SECONDS`, `?protocol=NAME`, or a run of any room in `#run=`.
  */
 
+import {startAnnouncer} from '../core/announcer.js';
 import {BASE} from '../core/base.js';
 import {I18n} from '../core/i18n.js';
 import {Lenses} from '../figure/lenses.js';
@@ -127,4 +128,5 @@ async function start() {
   );
 }
 
+startAnnouncer();
 start();

@@ -1,10 +1,12 @@
 /** `/open#j=…`: makes a room at the moment that the link holds, and goes there; `/open?scenario=NAME`: one of that scenario, or of a
  * `protocol`; with `&at=SECONDS` at that moment of what a frame plays of it, and with `&say=N` where the scenario says its Nth sentence. */
 
+import {startAnnouncer} from '../core/announcer.js';
 import {fetchJson} from '../core/api.js';
 import {makeRoom} from '../core/rooms.js';
 import {packedIn, unpackJournal} from '../core/link.js';
 
+startAnnouncer();
 const said = /** @type {HTMLElement} */ (document.getElementById('opening'));
 
 /** In seconds, or 0 if the scenario has no such sentence. @param {string} scenario @param {number} number from 1 */

@@ -50,7 +50,7 @@ export class Maps {
             )}</div>`
           : nothing
       }
-      <div class="m-walk" data-map=${this.chosen}></div>${this.problem ? html`<p role="status">${t(this.problem)}</p>` : nothing}`,
+      <div class="m-walk" data-map=${this.chosen}></div>${this.problem ? html`<p data-announce>${t(this.problem)}</p>` : nothing}`,
       this.root,
     );
     speakScenes(this.walk ? [this.walk] : []);

@@ -33,7 +33,7 @@ export class Frame {
     this.act = how.act ?? '';
     this.how = how;
     /** The line that the stage is about. @type {import('./tape.js').Line|null} */ this.line = null;
-    this.words = h('div', {class: 'e-words', 'aria-live': 'polite'});
+    this.words = h('div', {class: 'e-words', 'data-announce': 'story'});
     this.bar = h('div', {class: 'e-bar', role: 'toolbar'});
     const stages = h('div', {class: 'stages', inert: true});
     /** What a drawing shows. */
@@ -237,7 +237,7 @@ export async function openFrame(i18n, found, clock) {
     const {code, message} = /** @type {any} */ (error);
     const known = error instanceof Unplayable || !code;
     root.replaceChildren(
-      h('p', {class: 'e-problem', role: 'alert'}, [known ? i18n.t(`embed.${code || 'failed'}`) : message]),
+      h('p', {class: 'e-problem', 'data-announce': true}, [known ? i18n.t(`embed.${code || 'failed'}`) : message]),
     );
     if (!code && !(error instanceof TypeError && !navigator.onLine)) throw error;
     return null;

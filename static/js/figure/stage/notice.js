@@ -6,7 +6,7 @@ export class Notice {
   /** @param {HTMLElement} root */
   constructor(root) {
     this.root = root;
-    this.el = h('p', {class: 'notice', role: 'alert'});
+    this.el = h('p', {class: 'notice', 'data-announce': true});
     root.append(this.el);
     this.timer = 0;
   }

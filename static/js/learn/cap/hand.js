@@ -170,7 +170,7 @@ export class Hand {
     const there = made && shown?.view && this.ctx?.store.room;
     render(
       html`${this.choices(made)}
-      <p class="h-problem" role="alert">${this.problem}</p>
+      <p class="h-problem" data-announce>${this.problem}</p>
       ${
         made
           ? html`<div class="card f-frame k-live"><div class="f-stages"></div></div>${there ? this.controls(shown) : nothing}

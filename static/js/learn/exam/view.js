@@ -180,7 +180,7 @@ export class ExamView {
 
   draw() {
     const {sitting} = this;
-    const status = html`<p class="pr-status" role="status">${this.status}</p>`;
+    const status = html`<p class="pr-status" data-announce>${this.status}</p>`;
     render(
       sitting
         ? html`<header class="pr-bar">${this.drawHead(sitting)}</header>${status}${sitting.isOver ? this.drawTopics(sitting) : nothing}${this.drawNumbers(sitting)}

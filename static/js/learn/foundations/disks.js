@@ -64,7 +64,7 @@ export class Disks extends Sketch {
   /** What a reader gets. @param {(string|null)[]} letters */
   readersView(letters) {
     const lost = letters.includes(null);
-    return html`<p class="f-left ${lost ? 'none' : ''}" role="status">${this.t(lost ? 'disks.lost' : 'disks.kept')}<span class="gap"> </span><b class="f-mono">${letters.map(letter => letter ?? '▢').join('')}</b></p>`;
+    return html`<p class="f-left ${lost ? 'none' : ''}" data-announce>${this.t(lost ? 'disks.lost' : 'disks.kept')}<span class="gap"> </span><b class="f-mono">${letters.map(letter => letter ?? '▢').join('')}</b></p>`;
   }
 
   /** @param {string} id @param {string} shown @param {string} kind */

@@ -35,7 +35,7 @@ export class Pigeons extends Sketch {
       ${this.slider('holes.holes', holes, {min: 1, max: 12}, value => this.set({holes: value, put: spreadEvenly(pigeons, value)}))}
       <p class="f-row"><button type="button" class="button" @click=${() => this.set({put: scattered(pigeons, holes)})}>${this.t('holes.scatter')}</button>
         <button type="button" class="button" @click=${() => this.set({put: spreadEvenly(pigeons, holes)})}>${this.t('holes.even')}</button></p>
-      <p class="f-so ${pigeons > holes ? 'yes' : 'no'}" role="status">${this.t(pigeons > holes ? 'holes.must' : 'holes.may', {pigeons, holes, most, here: Math.max(...put)})}</p>`;
+      <p class="f-so ${pigeons > holes ? 'yes' : 'no'}" data-announce>${this.t(pigeons > holes ? 'holes.must' : 'holes.may', {pigeons, holes, most, here: Math.max(...put)})}</p>`;
   }
 }
 
@@ -70,7 +70,7 @@ export class Apples extends Sketch {
       ${this.slider('apples.w', w, {min: 1, max: n}, value => this.settle(n, value, r))}
       ${this.slider('apples.r', r, {min: 1, max: n}, value => this.settle(n, w, value))}
       <p class="f-row"><button type="button" class="button" @click=${() => this.settle(n, w, r)}>${this.t('apples.unlucky')}</button></p>
-      <p class="f-so ${sure > 0 ? 'yes' : 'no'}" role="status">${
+      <p class="f-so ${sure > 0 ? 'yes' : 'no'}" data-announce>${
         sure > 0
           ? this.t('apples.must', {n, w, r, sum: w + r, sure})
           : this.t('apples.may', {

@@ -73,7 +73,7 @@ export class Outcomes extends Player {
           .filter(copy => copy.values.includes('7'))
           .map(copy => copy.node)
       : [];
-    return html`<p class="f-so ${this.guess === right ? 'yes' : 'no'}" role="status"><b>${t(`foundations.outcomes.${this.guess === right ? 'right' : 'wrong'}`)}</b>
+    return html`<p class="f-so ${this.guess === right ? 'yes' : 'no'}" data-announce><b>${t(`foundations.outcomes.${this.guess === right ? 'right' : 'wrong'}`)}</b>
       ${t(`foundations.outcomes.knows.${outcome}`)} ${t(holds.length ? 'foundations.outcomes.held' : 'foundations.outcomes.nowhere', {nodes: holds.join(this.i18n.comma)})}</p>`;
   }
 }

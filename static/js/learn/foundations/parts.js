@@ -36,7 +36,7 @@ export class Sketch {
   slider(key, value, {min, max, step = 1, shown = value}, take) {
     const words = typeof shown === 'string' || typeof shown === 'number' ? String(shown) : '';
     return html`<label class="f-slider"><span>${this.t(key)}</span><input type="range" min=${min} max=${max} step=${step} .value=${live(String(value))}
-      aria-valuetext=${words} @input=${(/** @type {any} */ e) => take(e.target.valueAsNumber)}><output>${shown}</output></label>`;
+      aria-valuetext=${words} @input=${(/** @type {any} */ e) => take(e.target.valueAsNumber)}><output aria-live="off">${shown}</output></label>`;
   }
 
   /** A probability, with its power of ten raised. @param {number} p */

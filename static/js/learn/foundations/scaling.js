@@ -32,7 +32,7 @@ export class Scaling extends Sketch {
       ${this.slider('scaling.n', n, {min: 1, max: this.most}, value => this.set({n: value}))}
       ${this.slider('scaling.serial', this.serial, {min: 0, max: 3000, step: 50, shown: `${(this.serial / 100).toFixed(1)} %`}, value => this.set({serial: value}))}
       ${this.slider('scaling.talk', this.talk, {min: 0, max: 5000, step: 50, shown: `${(this.talk / 10_000).toFixed(3)} %`}, value => this.set({talk: value}))}
-      <p class="f-so" role="status">${this.t('scaling.so', {n, gain: gain.toFixed(1), percent: Math.round((100 * gain) / n), amdahl: amdahl(n, contention).toFixed(1)})}<span class="gap"> </span>${this.serial ? this.t('scaling.limit', {limit: Number((1 / contention).toPrecision(3))}) : ''}<span class="gap"> </span>${Number.isFinite(best) ? html`<b>${this.t('scaling.peak', {best: Math.max(1, Math.round(best)), gain: gunther(Math.max(1, Math.round(best)), contention, coherency).toFixed(1)})}</b>` : ''}</p>`;
+      <p class="f-so" data-announce>${this.t('scaling.so', {n, gain: gain.toFixed(1), percent: Math.round((100 * gain) / n), amdahl: amdahl(n, contention).toFixed(1)})}<span class="gap"> </span>${this.serial ? this.t('scaling.limit', {limit: Number((1 / contention).toPrecision(3))}) : ''}<span class="gap"> </span>${Number.isFinite(best) ? html`<b>${this.t('scaling.peak', {best: Math.max(1, Math.round(best)), gain: gunther(Math.max(1, Math.round(best)), contention, coherency).toFixed(1)})}</b>` : ''}</p>`;
   }
 
   chart() {

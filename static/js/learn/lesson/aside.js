@@ -250,7 +250,7 @@ class Aside {
     } = this;
     const why = problem || this.problem || (back ? t('lesson.challenge.lost') : '');
     return why
-      ? html`<div class="la-row la-more" role="alert"><span class="la-problem">${why}</span>
+      ? html`<div class="la-row la-more" data-announce><span class="la-problem">${why}</span>
       ${back ? html`<button type="button" class="button small primary la-return" @click=${() => this.returnToSolvable()}>${t('lesson.challenge.back')}</button>` : nothing}</div>`
       : nothing;
   }
@@ -327,7 +327,7 @@ class Aside {
       : found
         ? t(`lesson.exam.${found.is}`, {moments: found.moments.toLocaleString(this.ctx.i18n.lang())})
         : '';
-    return html`${isMet ? (group ? nothing : why) : say}${said ? html`<span class="la-found" role="status">${said}</span>` : nothing}`;
+    return html`${isMet ? (group ? nothing : why) : say}${said ? html`<span class="la-found" data-announce>${said}</span>` : nothing}`;
   }
 
   /** @param {import('../../types.js').Challenge} challenge @param {any} back */
@@ -336,7 +336,7 @@ class Aside {
     const state = isMet
       ? html`<b class="la-met">${t('lesson.challenge.done')}</b> ${this.words(challenge.done)}`
       : html`<b>${t('lesson.challenge.task')}</b>${this.ctx.i18n.gap}${this.words(challenge.task)}`;
-    return html`<div class="la-row">${back}<p class="la-task" role="status">${state}</p>
+    return html`<div class="la-row">${back}<p class="la-task" data-announce>${state}</p>
         <button type="button" class="quiet la-fold" aria-expanded=${!this.folded} @click=${() => {
           this.folded = !this.folded;
           this.draw();

@@ -113,7 +113,7 @@ export class Bring {
               : html`<a href=${`${BASE}/lessons/example.zip`} download>${t('lessons.bring.example')}</a>`
           }
         </div>
-        <p class="le-said" role="status">${this.busy ? t('lessons.bring.checking') : this.said}</p>
+        <p class="le-said" data-announce>${this.busy ? t('lessons.bring.checking') : this.said}</p>
         ${this.problems.length ? html`<ol class="le-wrong">${this.problems.map(problem => html`<li>${problem[this.i18n.lang()]}</li>`)}</ol>` : nothing}
       </div>
       <ul class="le-own" role="list">${knownLessons().map(lesson => this.lessonRow(lesson))}</ul>`,
@@ -144,7 +144,7 @@ export class Bring {
       html`<button type="button" class="quiet" ?disabled=${this.busy} @click=${run}>${t(key)}</button>`;
     const tools =
       this.leaving?.name === lesson.name
-        ? html`<span role="alert">${t('lessons.own.sure')} ${this.uses.classes ? t('lessons.own.classes', this.uses) : nothing} ${this.uses.plans ? t('lessons.own.plans', this.uses) : nothing}</span>${button('lessons.own.delete', () => this.remove(lesson))}${button('lessons.own.cancel', () => Object.assign(this, {leaving: null}).draw())}`
+        ? html`<span data-announce>${t('lessons.own.sure')} ${this.uses.classes ? t('lessons.own.classes', this.uses) : nothing} ${this.uses.plans ? t('lessons.own.plans', this.uses) : nothing}</span>${button('lessons.own.delete', () => this.remove(lesson))}${button('lessons.own.cancel', () => Object.assign(this, {leaving: null}).draw())}`
         : lesson.key
           ? html`${button('lessons.own.anew', () => Object.assign(this, {anew: lesson}).draw())}${button('lessons.own.link', () => this.copyLink(lesson))}${button('lessons.own.delete', () => this.leave(lesson))}`
           : button('lessons.own.dismiss', () => this.remove(lesson));

@@ -64,7 +64,7 @@ export class Card {
     const answered = phase === 'done' && step.predict ? this.answered() : nothing;
     render(
       html`
-      <div class="l-words" aria-live="polite" aria-atomic="true">
+      <div class="l-words" data-announce="story">
         <div>${asked ? html`<p class="l-kind">${t('lesson.predict')}</p>` : nothing}<p class="l-caption">${this.words(player.words)}</p></div>
         ${answered}
       </div>
@@ -72,8 +72,8 @@ export class Card {
       ${asked ? html`<div class="l-asked">${this.isGuess ? this.guess() : this.question()}</div>` : nothing}
       ${phase === 'done' && step.challenge ? this.challenge() : nothing}
       ${phase === 'done' && player.isLast ? this.furtherLinks() : nothing}
-      ${this.problem ? html`<p class="l-problem" role="alert">${this.problem}</p>` : nothing}
-      ${this.notice ? html`<p class="l-notice" role="status">${this.notice}</p>` : nothing}
+      ${this.problem ? html`<p class="l-problem" data-announce>${this.problem}</p>` : nothing}
+      ${this.notice ? html`<p class="l-notice" data-announce>${this.notice}</p>` : nothing}
       ${this.bar()}`,
       this.root,
     );

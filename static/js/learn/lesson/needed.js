@@ -42,6 +42,6 @@ export class Needed {
     return html`<div class="l-needed"><p>${t('terms.needed')}${this.i18n.gap}${terms.map(
       term =>
         html`<button type="button" class="l-term" aria-expanded=${term === open} @click=${() => this.toggle(term)}>${t(`term.${term}`)}</button> `,
-    )}</p><p role="status">${open ? html`<b>${t(`term.${open}`)}</b> ${t(`term.${open}.text`)}` : nothing}</p></div>`;
+    )}</p><p data-announce>${open ? html`<b>${t(`term.${open}`)}</b> ${t(`term.${open}.text`)}` : nothing}</p></div>`;
   }
 }

@@ -48,9 +48,9 @@ export class ComparisonView {
   saving() {
     const {t} = this.ctx.i18n;
     if (this.runs.at === null)
-      return html`<div class="lv-saving" role="status"><p>${t('levels.compare.same')}</p></div>`;
+      return html`<div class="lv-saving" data-announce><p>${t('levels.compare.same')}</p></div>`;
     const key = this.level.verdict === 'harmless' ? 'levels.compare.differs' : 'levels.compare.saves';
-    return html`<div class="lv-saving" role="status"><p>${t(key, {step: this.runs.at})}</p>
+    return html`<div class="lv-saving" data-announce><p>${t(key, {step: this.runs.at})}</p>
       ${codeView(this.runs.code)}</div>`;
   }
 

@@ -51,7 +51,7 @@ function table(game) {
   const state = attempt.isLost ? 'lost' : attempt.position.outcome;
   return html`<section class="lv-table ${isAsked ? 'asked' : state}" aria-busy=${game.busy} aria-label=${ctx.i18n.t('levels.board')}>
     ${controls(game)}${game.figure.show(attempt.steps(film.at), {isAsked, suggested})}
-    <div class="lv-said" role="status">${status(game)}</div>
+    <div class="lv-said" data-announce>${status(game)}</div>
   </section>`;
 }
 

@@ -64,7 +64,7 @@ export class Playback {
     const seek = (/** @type {{target: HTMLInputElement}} */ e) => this.go(e.target.valueAsNumber, false);
     return html`<div class="pq-run">
       <div class="pq-picture">${this.board.template(board, {run: frames.map(it => it.board), sent, moves: at > 0})}</div>
-      ${heading}<p class="pq-words" aria-live="polite">${this.words}</p>
+      ${heading}<p class="pq-words" data-announce="story">${this.words}</p>
       <div class="pq-transport">${playButton(isGoing ? 'pause' : isOver ? 'again' : 'play', i18n, 'button', () => this.go(isOver ? 0 : at, !isGoing))}
         <input type="range" min="0" max=${frames.length - 1} .value=${live(String(at))} aria-label=${i18n.t('player.scrub')} @input=${seek}></div></div>`;
   }

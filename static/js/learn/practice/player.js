@@ -29,7 +29,7 @@ export const LOADING = PROGRAM ? 'practice.run.starting' : 'practice.run.loading
 
 /** @param {string} title @param {any} recording or its promise @param {import('../../core/i18n.js').I18n} i18n */
 export async function playInDialog(title, recording, i18n) {
-  const status = h('p', {role: 'status'}, [i18n.t(LOADING)]);
+  const status = h('p', {'data-announce': true}, [i18n.t(LOADING)]);
   const close = h('button', {type: 'button', class: 'button', onclick: () => dialog.close()}, [
     i18n.t('practice.run.close'),
   ]);

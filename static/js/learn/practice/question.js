@@ -218,7 +218,7 @@ export class QuestionView {
     return html`<div class="pq-field" role="group" aria-label=${this.say(field.label)}>
       <p>${this.say(field.label)}</p>
       ${buttons.length ? html`<div class="pq-options ${isLong ? 'long' : ''}">${buttons.map(drawButton)}</div>` : nothing}
-      ${buttons.length < field.options.length ? html`<p class="pq-status" role="status">${status || t('practice.none-selected')}</p>` : nothing}
+      ${buttons.length < field.options.length ? html`<p class="pq-status" data-announce>${status || t('practice.none-selected')}</p>` : nothing}
     </div>`;
   }
 
@@ -263,7 +263,7 @@ export class QuestionView {
     const needsChoice = fields.some(field => !field.multiple && !this.response[field.name].length);
     return html`<div class="pq-submit">
       <button type="button" class="button primary large" @click=${() => this.submit()}>${this.t(this.settings.submit ?? 'practice.check')}</button>
-      <span role="alert">${this.incomplete ? this.t(needsChoice ? 'practice.incomplete' : 'practice.confirm-none') : ''}</span></div>`;
+      <span data-announce>${this.incomplete ? this.t(needsChoice ? 'practice.incomplete' : 'practice.confirm-none') : ''}</span></div>`;
   }
 
   /** @param {import('./types.js').Question} question */
@@ -278,7 +278,7 @@ export class QuestionView {
     }
     const pen = this.pen(fields);
     return html`${board ? html`<div class="pq-picture">${this.board.template(board, {pen})}</div>` : nothing}
-      ${run ? html`<p role="status">${run.problem ? sentenceOf(run.problem, i18n) : t(LOADING)}</p>` : nothing}
+      ${run ? html`<p data-announce>${run.problem ? sentenceOf(run.problem, i18n) : t(LOADING)}</p>` : nothing}
       ${pictures.map(picture => drawPicture(picture, pen))}
       ${this.verdict?.key.marks.length ? html`<p class="pq-note pq-legend">${t('practice.marks')}</p>` : nothing}`;
   }

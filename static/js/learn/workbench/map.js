@@ -70,6 +70,6 @@ export class Mapped {
     this.root.hidden = !this.isShown;
     if (this.chart) this.chart.draw();
     else if (this.isShown)
-      render(html`<p role="status">${this.bench.ctx.i18n.t('map.wait', {moments: this.moments})}</p>`, this.root);
+      render(html`<p data-announce>${this.bench.ctx.i18n.t('map.wait', {moments: this.moments})}</p>`, this.root);
   }
 }

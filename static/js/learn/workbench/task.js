@@ -119,7 +119,7 @@ export class Task {
       <div><button type="button" class="button ${this.isSolved ? '' : 'primary'}" data-bench="check" ?disabled=${bench.state !== 'running' && !this.isChecking} @click=${() => this.check()}>${icon(this.isChecking ? 'pause' : 'laws')} ${t(this.isChecking ? 'workbench.judge.stop' : 'workbench.lab.check')}</button>
         ${this.isSolved ? this.onwards() : nothing}
         ${this.ownRecord.source ? html`<button type="button" class="button" @click=${() => this.again()}>${t('workbench.lab.again')}</button>` : nothing}</div>
-      <p class="task-said ${this.isSolved ? 'good' : this.verdict?.broken ? 'wrong' : ''}" role="status">${this.verdictText(step.texts[i18n.lang()])}</p>
+      <p class="task-said ${this.isSolved ? 'good' : this.verdict?.broken ? 'wrong' : ''}" data-announce>${this.verdictText(step.texts[i18n.lang()])}</p>
     </div>`;
   }
 

@@ -181,13 +181,13 @@ export class BenchView {
         ? t('workbench.ended.endless')
         : t(`workbench.state.${state}`, {why: bench.why});
     return html`<div class="bench-foot">
-      <p class="bench-state ${state}" role="status"><span>${said}</span>
+      <p class="bench-state ${state}" data-announce><span>${said}</span>
         ${mistake?.line ? html`<button type="button" @click=${() => bench.editor.goTo(mistake.line)}>${t('workbench.goto')}</button>` : nothing}
         ${state === 'ended' ? html`<button type="button" @click=${() => bench.run()}>${t('workbench.again')}</button>` : nothing}
         <span class="bench-keys">${t('workbench.keys')}</span></p>
-      ${bench.hunt ? html`<p class="bench-hunt ${bench.hunt.found && 'found'}" role="status">${this.hunted(bench.hunt)}</p>` : nothing}
-      ${bench.isKept === false ? html`<p role="status">${t('workbench.unkept')}</p>` : nothing}
-      ${this.told ? html`<p role="status">${this.told}</p>` : nothing}
+      ${bench.hunt ? html`<p class="bench-hunt ${bench.hunt.found && 'found'}" data-announce>${this.hunted(bench.hunt)}</p>` : nothing}
+      ${bench.isKept === false ? html`<p data-announce>${t('workbench.unkept')}</p>` : nothing}
+      ${this.told ? html`<p data-announce>${this.told}</p>` : nothing}
       ${bench.printed.length ? html`<ol class="bench-printed" aria-label=${t('workbench.printed')}>${bench.printed.map(line => this.printedLine(line)).reverse()}</ol>` : nothing}</div>`;
   }
 

@@ -181,7 +181,7 @@ export class LogsPage {
     const {live, told, lost} = this;
     const key = lost ? 'lost' : live?.over ? (told ? 'over' : 'nothing') : told ? 'now' : 'waiting';
     const problem = live?.problem?.[/** @type {'en'|'zh'} */ (this.i18n.lang())];
-    return html`<p class="l-live ${key}" role="status">${t(`logs.live.${key}`)} ${problem ?? ''}
+    return html`<p class="l-live ${key}" data-announce>${t(`logs.live.${key}`)} ${problem ?? ''}
       ${told && !told.isOver ? html`<button type="button" class="button" @click=${() => this.showLast()}>${t('logs.live.show')}</button>` : nothing}</p>`;
   }
 
@@ -257,7 +257,7 @@ export class LogsPage {
       {name, done, all} = /** @type {NonNullable<typeof this.going>} */ (this.going);
     const reading = t('logs.reading', {name, done: (done / MB).toFixed(0), all: Math.ceil(all / MB)});
     const said = all > MB ? reading : t(name ? 'logs.analysing' : 'logs.starting');
-    return html`<div class="l-drop"><p class="l-going" role="status">${said}
+    return html`<div class="l-drop"><p class="l-going" data-announce>${said}
       ${all > 4 * MB ? html`<progress max=${all} value=${done}></progress>` : html`<progress></progress>`}</p></div>`;
   }
 

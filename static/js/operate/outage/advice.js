@@ -85,12 +85,12 @@ export class Advice {
 
   answer() {
     const {t} = this.i18n;
-    if (this.problem) return html`<p class="h-problem" role="alert">${this.problem}</p>`;
-    if (this.busy) return html`<p role="status">${t('outage.set.working')}</p>`;
+    if (this.problem) return html`<p class="h-problem" data-announce>${this.problem}</p>`;
+    if (this.busy) return html`<p data-announce>${t('outage.set.working')}</p>`;
     const {best, choices} = this;
     const said = best === choices[0] ? 'fits' : best ? 'best' : 'none';
     const told = {settings: best ? settingsText(best) : '', pause: time(this.pause).replace(/\.0+ /, ' ')};
-    return html`<p role="status">${t(`outage.set.${said}`, told)} ${choices[0].proper ? nothing : t('outage.set.rule')}</p>`;
+    return html`<p data-announce>${t(`outage.set.${said}`, told)} ${choices[0].proper ? nothing : t('outage.set.rule')}</p>`;
   }
 
   table() {

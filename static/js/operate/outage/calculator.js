@@ -227,7 +227,7 @@ export class Calculator {
       this.pause = next;
       return this.change(this.cluster);
     };
-    return html`<div class="q-field"><label for="o-${name}">${t(`outage.field.${name}`)} <output>${said}</output></label>
+    return html`<div class="q-field"><label for="o-${name}">${t(`outage.field.${name}`)} <output aria-live="off">${said}</output></label>
       <span class="q-range"><input type="range" id="o-${name}" min="0" max=${steps.length - 1} step="1" autocomplete="off"
         .value=${live(String(steps.indexOf(value)))} aria-valuetext=${said} @input=${move}></span></div>`;
   }
@@ -241,8 +241,8 @@ export class Calculator {
     byId('o-curve').hidden = stops || never;
     this.advice.about(this.cluster, this.like, this.pause);
     render(
-      html`${this.problem ? html`<p class="h-problem" role="alert">${this.problem}</p>` : nothing}
-      <p class="o-answer" aria-live="polite">${stops ? t('outage.stops') : never ? t('outage.never') : known ? this.answer() : this.problem ? nothing : t('outage.working')}</p>
+      html`${this.problem ? html`<p class="h-problem" data-announce>${this.problem}</p>` : nothing}
+      <p class="o-answer" data-announce="story">${stops ? t('outage.stops') : never ? t('outage.never') : known ? this.answer() : this.problem ? nothing : t('outage.working')}</p>
       ${known ? html`<p class="o-more">${this.howOften()}</p>${this.otherWaits()}` : nothing}`,
       byId('o-headline'),
     );

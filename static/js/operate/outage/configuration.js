@@ -43,8 +43,8 @@ export class Mine {
       <div>${field('text', 9, CONFIGURATION)}</div><div>${field('trips', 9, TABLE)}</div>
       <p class="h-submit"><button class="button primary" ?disabled=${this.busy}>${t('outage.mine.use')}</button>
         ${this.read ? html`<button type="button" class="button" data-open=${JSON.stringify({toml: this.read.scenario})}>${t('outage.mine.room')} <span aria-hidden="true">→</span></button>` : nothing}</p>
-      <p class="h-problem" role="alert">${this.problem}</p>
-      ${this.read && !this.read.config ? html`<p role="status">${t('outage.mine.lock')}</p>` : nothing}
+      <p class="h-problem" data-announce>${this.problem}</p>
+      ${this.read && !this.read.config ? html`<p data-announce>${t('outage.mine.lock')}</p>` : nothing}
       ${this.read?.remarks.length ? html`<ul class="o-remarks">${this.read.remarks.map(remark => html`<li>${remark}</li>`)}</ul>` : nothing}</form>`,
       this.root,
     );

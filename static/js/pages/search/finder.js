@@ -103,7 +103,7 @@ export class Finder {
           .value=${live(this.query)} @input=${() => this.search(this.field.value)}>
         ${close ? html`<button type="button" class="quiet" aria-label=${t('search.close')} @click=${close}>✕</button>` : nothing}
       </form>
-      <p class="se-status" role="status">${this.status(answer)}</p>
+      <p class="se-status" data-announce>${this.status(answer)}</p>
       ${this.query.trim() ? nothing : this.examples()}
       ${isWeak ? this.nearest(answer.nearest) : nothing}
       <ol class="se-results" role="list">${results.map(result => resultItem(result, this.i18n))}</ol>

@@ -89,7 +89,7 @@ export class Dare {
         <button type="button" data-focus class="button small ${sends ? '' : 'primary'}" @click=${() => this.copy()}>${t('lesson.dare.copy')}</button>
         ${shown ? html`<a class="button small" download=${this.file} href=${shown}>${t('lesson.dare.save')}</a>` : nothing}
       </p>
-      <p role="status">${said ? t(`lesson.dare.${said}`, {keys: COPY_KEYS}) : ''} ${LOCAL ? t('lesson.dare.local') : ''}</p>`,
+      <p data-announce>${said ? t(`lesson.dare.${said}`, {keys: COPY_KEYS}) : ''} ${LOCAL ? t('lesson.dare.local') : ''}</p>`,
       this.dialog,
     );
   }

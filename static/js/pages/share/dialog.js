@@ -266,7 +266,7 @@ export class ShareDialog {
     if (said?.what !== what) return nothing;
     const failed = !['copied', 'select'].includes(said.key);
     const key = failed ? `share.${said.key}` : `share.${what}.${said.key}${what === 'link' && source?.of ? '.of' : ''}`;
-    return html`<p class="p-said ${failed ? 'failed' : said.key}" role="status">${t(key, {of: source?.of, keys: COPY_KEYS, problem: said.problem})}${LOCAL && !failed ? t('share.local', {home: HOME}) : ''}</p>`;
+    return html`<p class="p-said ${failed ? 'failed' : said.key}" data-announce>${t(key, {of: source?.of, keys: COPY_KEYS, problem: said.problem})}${LOCAL && !failed ? t('share.local', {home: HOME}) : ''}</p>`;
   }
 
   /** What is played. @param {Source} source */

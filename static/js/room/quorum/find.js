@@ -54,7 +54,7 @@ export class Finder {
         <label class="h-check"><input type="checkbox" .checked=${this.writeBack} @change=${(/** @type {any} */ e) => {
           this.writeBack = e.target.checked;
         }}> <span>${t('quorum.find.write-back')}</span></label></div>
-      <div class="q-found" role="status">${this.stateNote(busy)}</div>`,
+      <div class="q-found" data-announce>${this.stateNote(busy)}</div>`,
       byId('q-find'),
     );
   }

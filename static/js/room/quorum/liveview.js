@@ -38,8 +38,8 @@ export class LiveView {
     return html`<div class="q-live-buttons">
         <button type="button" class="button primary" @click=${() => (ctx ? this.live.stop() : this.live.start().catch(e => this.live.complain(e)))}>${t(ctx ? 'quorum.live.stop' : 'quorum.live.start')}</button>
         ${ctx ? html`<a class="button" href=${this.live.url ?? ''} target="_blank" rel="noopener">${t('quorum.live.open')}</a>` : nothing}</div>
-      ${this.live.problem ? html`<p class="q-wrong" role="alert">${this.live.problem}</p>` : nothing}
-      ${ctx && this.live.viewedRoom ? html`<p class="q-outcome" role="status">${t('quorum.live.viewer', {room: this.live.viewedRoom})}</p>` : nothing}
+      ${this.live.problem ? html`<p class="q-wrong" data-announce>${this.live.problem}</p>` : nothing}
+      ${ctx && this.live.viewedRoom ? html`<p class="q-outcome" data-announce>${t('quorum.live.viewer', {room: this.live.viewedRoom})}</p>` : nothing}
       ${ctx && this.live.isOld() ? html`<p class="q-outcome">${t(this.live.guest ? 'quorum.live.other-n' : 'quorum.live.old', {n: this.live.made.n})} <button type="button" class="button" @click=${() => this.live.start().catch(e => this.live.complain(e))}>${t('quorum.live.again')}</button></p>` : nothing}
       ${isFar(this.live.made) && ctx && !this.live.guest ? html`<p class="q-note">${t('quorum.live.far')}</p>` : nothing}
       ${ctx && this.live.members.length ? html`${this.differs()}${this.handles()}` : nothing}`;
@@ -85,7 +85,7 @@ export class LiveView {
         what => html`<button type="button" class="button" data-hand=${what.join('-')}
         @click=${() => this.live.clients.byHand(/** @type {any} */ (what))}>${t(`quorum.live.hand.${what.join('-')}`)}</button>`,
       )}</div>
-      <ol class="q-latest" aria-live="polite">${this.live.clients.latest.map(sample => html`<li>${this.spelt(sample)}</li>`)}</ol>`;
+      <ol class="q-latest" data-announce="story">${this.live.clients.latest.map(sample => html`<li>${this.spelt(sample)}</li>`)}</ol>`;
   }
 
   /** @param {string} what @param {number} node @param {boolean} on @param {() => void} act */

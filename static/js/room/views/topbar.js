@@ -22,7 +22,7 @@ export class TopBar {
     document.addEventListener('pointerdown', e => {
       if (!this.about.contains(/** @type {Node} */ (e.target))) this.about.removeAttribute('open');
     });
-    this.state = h('span', {class: 'chip state', role: 'status', hidden: true});
+    this.state = h('span', {class: 'chip state', 'data-announce': true, hidden: true});
     this.role = h('span', {class: 'chip role'});
     this.room = h('span', {class: 'chip room'});
     this.teach = offer('quiet plain teach', 'page.class');

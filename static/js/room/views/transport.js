@@ -69,7 +69,7 @@ export class Transport {
 
   /** The pace on a log scale, 1/1000 to 1/1; beyond the end, for those who drive, as fast as it goes. */
   makePace() {
-    this.paceWord = h('output', {class: 'pace-word'});
+    this.paceWord = h('span', {class: 'pace-word'});
     this.slider = h('input', {
       type: 'range',
       min: 0,

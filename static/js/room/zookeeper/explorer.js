@@ -129,7 +129,7 @@ export class Explorer {
 
   panel() {
     return html`${serverChoice(this)}
-      ${this.source.failed ? html`<p class="p-empty bad" role="alert">${this.source.failed}</p>` : nothing}
+      ${this.source.failed ? html`<p class="p-empty bad" data-announce>${this.source.failed}</p>` : nothing}
       ${this.isServerCrashed ? crashedServer(this) : this.treePart()}
       <div class="z-notices">${this.statusLine()}${this.watching.notice()}</div>
       ${this.forms.dialog()}`;
@@ -145,7 +145,7 @@ export class Explorer {
       : lastCall
         ? html`<button type="button" class="p-link" @click=${() => ctx.journey.follow(lastCall)}>${t('zk.follow')}</button>`
         : nothing;
-    return html`<p class="z-status z-request" role="status">${status} ${next}</p>`;
+    return html`<p class="z-status z-request" data-announce>${status} ${next}</p>`;
   }
 
   tools() {

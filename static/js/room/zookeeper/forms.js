@@ -92,7 +92,7 @@ export class Forms {
       <header><h2>${title}</h2><button type="button" class="quiet plain" aria-label=${t('stage.close')} @click=${() => this.close()}>✕</button></header>
       <p class="lead">${t(`zk.act.${form.id}.text`)}</p>
       ${this.body(form)}
-      ${form.problem ? html`<p class="z-problem" role="alert">${form.problem}</p>` : nothing}
+      ${form.problem ? html`<p class="z-problem" data-announce>${form.problem}</p>` : nothing}
       <p class="z-buttons"><button type="submit" class="button primary" data-focus>${t(form.changed ? 'zk.form.anyway' : `zk.do.${form.id}`)}</button>
         <button type="button" class="button" @click=${() => this.close()}>${t('zk.form.cancel')}</button></p></form>`
             : nothing
@@ -113,7 +113,7 @@ export class Forms {
     const changed = this.changedSince(form);
     switch (form.id) {
       case 'edit':
-        return html`${changed ? html`<p class="z-problem" role="alert">${changed}</p>` : nothing}${this.dataFields(form)}`;
+        return html`${changed ? html`<p class="z-problem" data-announce>${changed}</p>` : nothing}${this.dataFields(form)}`;
       case 'create':
         return html`${this.field('name', t('zk.form.name'), 'text')}${this.kinds(form)}${this.dataFields(form)}`;
       case 'copy':

@@ -61,7 +61,7 @@ class Ports {
     return html`<p class="p-aside">${t('zk.ports.about')}</p>
       ${given.open ? this.openPortsNote(given) : html`<p>${t(given.offered ? 'zk.ports.closed' : 'zk.ports.off')}</p>`}
       ${given.offered ? this.doors(given) : nothing}
-      ${this.problem ? html`<p class="z-problem" role="alert">${this.problem}</p>` : nothing}`;
+      ${this.problem ? html`<p class="z-problem" data-announce>${this.problem}</p>` : nothing}`;
   }
 
   /** @param {Given} given */

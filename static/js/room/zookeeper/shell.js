@@ -100,7 +100,7 @@ class Shell {
           : nothing
       }
       ${this.input(client, may)}
-      ${this.problem ? html`<p class="z-problem" role="alert">${this.problem}</p>` : nothing}
+      ${this.problem ? html`<p class="z-problem" data-announce>${this.problem}</p>` : nothing}
       ${this.tools(client)}
       ${this.help()}`;
   }

@@ -60,7 +60,7 @@ class RoomForm {
   /** @param {string} key */
   submit(key) {
     return html`<div class="h-submit"><button class="button primary" ?disabled=${this.busy}>${this.i18n.t(this.busy ? 'home.working' : key)}</button></div>
-      <p class="h-problem" role="alert">${this.problem}</p>`;
+      <p class="h-problem" data-announce>${this.problem}</p>`;
   }
 }
 
@@ -98,7 +98,7 @@ export class ClusterForm extends RoomForm {
     };
     return html`<form class="h-form" @submit=${(/** @type {Event} */ e) => this.send(e)}>
       <label class="h-field">${t('home.make.nodes')}<span class="h-range"><input type="range" min="1" max="9" step="1" .value=${live(String(values.nodes))}
-        @input=${set('nodes')}><output>${values.nodes}</output></span></label>
+        @input=${set('nodes')}><output aria-live="off">${values.nodes}</output></span></label>
       <label class="h-field">${t('home.make.seed')}<input type="text" inputmode="numeric" maxlength="24" .value=${live(values.seed)} @input=${set('seed')}></label>
       ${this.protocol(0)}${this.protocol(1)}
       ${this.chosen.map(chosen => this.settings(chosen))}

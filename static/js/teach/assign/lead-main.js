@@ -84,7 +84,7 @@ export class LeadPage extends HomeworkPage {
   /** A button that asks before it acts. @param {string} label @param {string} question @param {() => any} action */
   ifSure(label, question, action) {
     if (this.confirming !== question) return this.button(label, () => this.set({confirming: question}));
-    return html`<span class="a-row" role="alert"><b>${question}</b>${this.button(label, action)}${this.button('class.cancel', () => this.set({confirming: ''}))}</span>`;
+    return html`<span class="a-row" data-announce><b>${question}</b>${this.button(label, action)}${this.button('class.cancel', () => this.set({confirming: ''}))}</span>`;
   }
 
   template() {
@@ -140,8 +140,8 @@ export class LeadPage extends HomeworkPage {
     const {missing, refused} = this;
     const {t, comma} = this.i18n;
     const names = refused.map(it => it.name).join(comma);
-    return html`${refused.length ? html`<p class="h-problem" role="status">${t('class.scores.refused', {names, status: refused[0].status})}</p>` : nothing}
-      ${missing ? html`<p role="status">${t('class.course.missing', {missing: missing.missing, students: missing.students})} ${missing.names.join(comma)}</p>` : nothing}
+    return html`${refused.length ? html`<p class="h-problem" data-announce>${t('class.scores.refused', {names, status: refused[0].status})}</p>` : nothing}
+      ${missing ? html`<p data-announce>${t('class.course.missing', {missing: missing.missing, students: missing.students})} ${missing.names.join(comma)}</p>` : nothing}
       ${this.about.course ? html`<p>${this.button('class.course.ask', () => this.reportErrors(this.askWhoIsMissing()))}</p>` : nothing}`;
   }
 

@@ -56,7 +56,7 @@ export class Seat {
       <div class="a-row">${this.nameField('')}<button class="button primary">${t('assignment.start')}</button></div>
       ${
         this.taken
-          ? html`<div role="alert"><p><b>${this.taken}</b> ${t('assignment.returning')}</p>
+          ? html`<div data-announce><p><b>${this.taken}</b> ${t('assignment.returning')}</p>
             <button class="button" id="namesake">${t('join.namesake')}</button></div>`
           : html`<p class="a-note">${t('assignment.returning')}</p>`
       }</form>`;

@@ -144,13 +144,13 @@ export class StudentPage extends HomeworkPage {
     if (!skill) {
       const count = skills.filter(({name}) => this.progressIn(name).complete).length;
       const left = this.homework?.challenges.filter(it => !it.solved.length).length ?? 0;
-      return html`<section class="card a-card a-now" role="status">
+      return html`<section class="card a-card a-now" data-announce>
         <h2>${count === skills.length && !left ? t('assignment.finished') : t('assignment.score', {count, of: skills.length})}</h2>
         ${left ? html`<p>${t('assignment.challenges.left', {count: left})}</p>` : nothing}
         <p>${t('assignment.more')} <a href="${BASE}/practice">${t('assignment.more.link')}</a></p></section>`;
     }
     return html`<section class="card a-card a-now"><header><b>${this.say(skill.title)}</b>${this.meter(skill.name)}</header>
-      ${this.view.root}<p class="h-problem" role="alert">${this.notice || nothing}</p></section>`;
+      ${this.view.root}<p class="h-problem" data-announce>${this.notice || nothing}</p></section>`;
   }
 
   /** The challenges of the class's lessons. @param {any[]} challenges */

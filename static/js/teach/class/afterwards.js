@@ -63,7 +63,7 @@ export function homework(view) {
     : t('class.homework.closed');
   return html`<section class="card k-card k-top"><h2>${t(alone ? 'class.alone' : 'class.over')}</h2>
     <p class="k-row"><a class="button primary" href=${`${BASE}/class/${desk.id}/lead/homework`}>${t(skills ? 'class.assigned.results' : 'class.assigned.set')}</a></p>
-    ${view.challenges.length ? html`<p role="status">${state}</p>` : nothing}
+    ${view.challenges.length ? html`<p data-announce>${state}</p>` : nothing}
     ${isOpen ? html`<p class="k-address"><span>${t('class.at')} <b>${join}</b></span> <b class="k-code" translate="no">${code}</b></p>${joinLink(view)}` : nothing}
     ${
       view.challenges.length

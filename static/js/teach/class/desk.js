@@ -234,11 +234,11 @@ export class Desk {
   state() {
     const {t} = this.ctx.i18n;
     if (this.line.state === 'open' && !this.line.kept)
-      return html`<p class="k-line" role="status">${t('class.unkept')}</p>`;
+      return html`<p class="k-line" data-announce>${t('class.unkept')}</p>`;
     if (this.line.state === 'open' && this.line.usesHttp)
-      return html`<p class="k-line" role="status">${t('class.fallback')}</p>`;
+      return html`<p class="k-line" data-announce>${t('class.fallback')}</p>`;
     return this.line.state === 'reconnecting'
-      ? html`<p class="k-line" role="status">${t('class.offline')}</p>`
+      ? html`<p class="k-line" data-announce>${t('class.offline')}</p>`
       : nothing;
   }
 

@@ -44,7 +44,7 @@ export class Home {
     const {t} = i18n;
     const {everybody, you} = this.desk.model;
     const {alone} = everybody;
-    const over = html`<section class="card k-card">${alone ? nothing : html`<div role="status"><h2>${t('class.over')}</h2></div>`}
+    const over = html`<section class="card k-card">${alone ? nothing : html`<div data-announce><h2>${t('class.over')}</h2></div>`}
       <p class="k-note">${t('class.seat.yours', {name: you?.name})}</p>${this.link.template()}</section>`;
     if (!this.mine) return over;
     const {answers, lessons} = this.mine;

@@ -273,7 +273,7 @@ export class LeadView {
     const {course, ctx, model} = this.desk;
     const {t} = ctx.i18n;
     const {solved, here} = model.everybody;
-    return html`<p><b>${t('class.challenge.task')}</b>${ctx.i18n.gap}${course?.task(step)}</p><p class="k-note" role="status">${t('class.challenge.count', {count: solved[step.id] ?? 0, of: here})}</p>`;
+    return html`<p><b>${t('class.challenge.task')}</b>${ctx.i18n.gap}${course?.task(step)}</p><p class="k-note" data-announce>${t('class.challenge.count', {count: solved[step.id] ?? 0, of: here})}</p>`;
   }
 
   /** A step that is predicted first stands still at its beginning, and people are asked at once: there would be nothing to
@@ -495,6 +495,6 @@ export class LeadView {
       if (yes) run();
       this.desk.draw();
     };
-    return html`<span class="k-sure" role="alert">${t(`${key}.sure`)} ${this.button('class.yes', () => over(true), 'danger')}${this.button('class.cancel', () => over(false))}</span>`;
+    return html`<span class="k-sure" data-announce>${t(`${key}.sure`)} ${this.button('class.yes', () => over(true), 'danger')}${this.button('class.cancel', () => over(false))}</span>`;
   }
 }

@@ -47,7 +47,7 @@ export class Playing {
         .sort((a, b) => a[1] - b[1])[0] ?? [];
     if (!law) return nothing;
     const event = ctx.store.event(seq);
-    return html`<div class="k-alarm" role="alert"><p>${t('class.play.broken', {law: t(`law.${law}`)})}</p><p>${event ? t(`law.${law}.broken`, bodyOf.violation(event).data) : t(`law.${law}.text`)}</p></div>`;
+    return html`<div class="k-alarm" data-announce><p>${t('class.play.broken', {law: t(`law.${law}`)})}</p><p>${event ? t(`law.${law}.broken`, bodyOf.violation(event).data) : t(`law.${law}.text`)}</p></div>`;
   }
 
   /** Whether the last answer was the protocol's, and what the protocol's rules say. @param {string} node */
@@ -65,7 +65,7 @@ export class Playing {
     const {node, right, service, rules, done} = verdict;
     const key = right ? 'right' : done === 'ignore' ? 'lost' : done ? 'bug' : 'forced';
     const why = i18n.why({node, service, why: rules});
-    return html`<div class="k-judged ${right ? 'right' : key === 'lost' ? '' : 'wrong'}" role="status"><p><b>${i18n.t(`class.play.${key}`, {bug: done ? i18n.t(`mutant.${done}`) : ''})}</b></p>
+    return html`<div class="k-judged ${right ? 'right' : key === 'lost' ? '' : 'wrong'}" data-announce><p><b>${i18n.t(`class.play.${key}`, {bug: done ? i18n.t(`mutant.${done}`) : ''})}</b></p>
       ${why.map(reason => html`<p>${reason.text} <small>${reason.section}</small></p>`)}</div>`;
   }
 
@@ -134,7 +134,7 @@ export class Playing {
     const {ways} = model.everybody;
     const waiting = this.waiting(view, to => to === node);
     if (!waiting.length)
-      return html`<p class="k-note" role="status">${t(this.isLeader(view, node) ? 'class.play.leads' : 'class.play.empty', {node})}</p>`;
+      return html`<p class="k-note" data-announce>${t(this.isLeader(view, node) ? 'class.play.leads' : 'class.play.empty', {node})}</p>`;
     /** @type {Map<string, any[]>} a connection keeps the order: its first stands for all */
     const items = new Map();
     for (const m of waiting) {
@@ -167,7 +167,7 @@ export class Playing {
     const {teams} = model.everybody;
     const ballot = teams && ballotOf(model, node, message);
     return ballot
-      ? html`<p class="k-note" role="status">${ctx.i18n.t('class.team.voted', {count: ballot.voted, of: teams[node] ?? 0})}</p>`
+      ? html`<p class="k-note" data-announce>${ctx.i18n.t('class.team.voted', {count: ballot.voted, of: teams[node] ?? 0})}</p>`
       : nothing;
   }
 

@@ -27,7 +27,7 @@ export function predictions(desk, page) {
   const next = waiting.find((/** @type {Message} */ m) => !yours(m)) ?? waiting.at(-1);
   const known = ballots.findLast(b => b.way && said[b.message]);
   return html`<section class="card k-card k-play" aria-labelledby="k-predict"><h2 id="k-predict">${next ? t('class.predict', {node: next.dst}) : t('class.predict.title')}</h2>
-    ${next ? ask(next) : nothing}${known ? outcome(known) : nothing}${next ? nothing : html`<p class="k-note" role="status">${t('class.predict.none')}</p>`}
+    ${next ? ask(next) : nothing}${known ? outcome(known) : nothing}${next ? nothing : html`<p class="k-note" data-announce>${t('class.predict.none')}</p>`}
     ${predicted ? html`<p class="k-note">${t('class.predict.score', {count: foresaw, of: predicted})}</p>` : nothing}</section>`;
 
   /** @param {Message} m */
@@ -35,13 +35,13 @@ export function predictions(desk, page) {
     const own = yours(m);
     return html`<p><b>${t('class.play.from', {type: m.type, node: m.src})}</b> <span class="k-fields">${ctx.lenses.of(m.service).describeMessage(m, i18n)}</span></p>${page.stateToAnswer(view, m.dst)}
       <div class="k-row">${predictableWays(model.everybody.ways[m.service][m.type], i18n).map(way => html`<button type="button" class="button" aria-pressed=${String(way === own)} @click=${() => desk.act(way, m.id)}>${wayText(way, i18n)}</button>`)}</div>
-      ${own ? html`<p class="k-own" role="status">${t('class.predict.yours', {node: m.dst})}</p>` : nothing}`;
+      ${own ? html`<p class="k-own" data-announce>${t('class.predict.yours', {node: m.dst})}</p>` : nothing}`;
   }
 
   /** @param {Ballot} ballot */
   function outcome({node, message, way, right, verdict}) {
     const foreseen = said[message] === right;
-    return html`<p class="k-verdict ${foreseen ? 'right' : ''}" role="status">${t(foreseen ? 'class.predict.right' : 'class.predict.wrong', {node, value: wayText(way, i18n), yours: wayText(said[message], i18n)})}</p>
+    return html`<p class="k-verdict ${foreseen ? 'right' : ''}" data-announce>${t(foreseen ? 'class.predict.right' : 'class.predict.wrong', {node, value: wayText(way, i18n), yours: wayText(said[message], i18n)})}</p>
       ${page.judged(verdict && {...verdict, node})}`;
   }
 }

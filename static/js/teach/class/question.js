@@ -18,7 +18,7 @@ export function questionText(q, i18n) {
 /** @param {Question} q @param {import('../../types.js').Ctx['i18n']} i18n */
 export function answerCount(q, i18n) {
   const share = q.of ? q.count / q.of : 0;
-  return html`<p class="k-count" role="status"><meter class="k-meter" min="0" max="1" .value=${share} aria-hidden="true"></meter>
+  return html`<p class="k-count" data-announce><meter class="k-meter" min="0" max="1" .value=${share} aria-hidden="true"></meter>
     <span>${i18n.t('class.question.count', {count: q.count, of: q.of})}</span></p>`;
 }
 

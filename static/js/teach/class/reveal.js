@@ -16,7 +16,7 @@ const awaitsFirstAnswer = (view, q) => q.phase === 'open' && !q.count && view.de
 /** In the question's card, for a page without a cluster shows no notices. @param {LeadView} view @param {Question} q */
 export const revealWarning = (view, q) =>
   view.warnedOf === voteOf(q) && awaitsFirstAnswer(view, q)
-    ? html`<p class="k-note k-notes" role="alert">${view.desk.ctx.i18n.t('class.ask.nobody')}</p>`
+    ? html`<p class="k-note k-notes" data-announce>${view.desk.ctx.i18n.t('class.ask.nobody')}</p>`
     : nothing;
 
 /** What stepping does to a question that is not revealed yet. While students are here and none has answered, the first

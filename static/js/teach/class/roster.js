@@ -51,7 +51,7 @@ export class Roster {
     const {t} = this.desk.ctx.i18n;
     if (!this.refused.length) return nothing;
     const names = this.refused.map(one => one.name).join(t('class.course.and'));
-    return html`<p class="k-notes" role="status">${t('class.scores.refused', {names, status: this.refused[0].status})}</p>`;
+    return html`<p class="k-notes" data-announce>${t('class.scores.refused', {names, status: this.refused[0].status})}</p>`;
   }
 
   /** What people are at decides how they are told apart. @returns {string[]} */
@@ -144,7 +144,7 @@ export class Roster {
     };
     const said =
       missing &&
-      html`<p class="k-note" role="status">${t('class.course.missing', {missing: missing.missing, students: missing.students})}${missing.names?.length ? html` ${missing.names.join(t('class.course.and'))}` : nothing}</p>`;
+      html`<p class="k-note" data-announce>${t('class.course.missing', {missing: missing.missing, students: missing.students})}${missing.names?.length ? html` ${missing.names.join(t('class.course.and'))}` : nothing}</p>`;
     return html`${said}<div class="k-row">${this.view.button(missing ? 'class.course.again' : 'class.course.ask', () => ask(Boolean(missing?.names)))}
       ${missing?.missing && !missing.names ? this.view.button('class.course.names', () => ask(true)) : nothing}</div>`;
   }
@@ -215,7 +215,7 @@ export class Roster {
     const {model, ctx} = this.desk;
     const person = model.lead.roster.find((/** @type {Person} */ p) => p.id === this.watched);
     if (!person) return nothing;
-    return html`<div class="k-line k-watching" role="status"><p>${ctx.i18n.t(this.wall ? 'class.watch.wall.on' : 'class.watch.now', {name: person.name})}</p>
+    return html`<div class="k-line k-watching" data-announce><p>${ctx.i18n.t(this.wall ? 'class.watch.wall.on' : 'class.watch.now', {name: person.name})}</p>
       <div class="k-row">${this.wall ? this.view.button('class.watch.wall.off', () => this.watch(person.id)) : this.view.button('class.watch.wall', () => this.watch(person.id, true))}
         ${this.view.button('class.watch.back', () => this.watch(''), 'primary')}</div></div>`;
   }

@@ -66,23 +66,23 @@ export class StudentView {
     const {missed, waiting} = /** @type {{missed: string, waiting: string}} */ (this.desk); // only practice takes a response
     const {answer: own, firstAnswer: first} = model;
     return html`<section class="card k-card k-asked">${questionText(q, ctx.i18n)}
-      ${missed ? html`<p class="k-own" role="status">${t('class.offline.late', {value: inWords(q, missed)})}</p>` : nothing}
+      ${missed ? html`<p class="k-own" data-announce>${t('class.offline.late', {value: inWords(q, missed)})}</p>` : nothing}
       ${
         q.phase === 'revealed'
           ? html`${this.verdict(q, own || missed)}${explanation(q)}${results({...q, reveal: ''}, ctx.i18n, own)}`
           : html`${q.phase === 'open' ? this.answerChoices(q, waiting || own) : nothing}
           ${
             q.phase === 'open' && q.round > 1 && !own
-              ? html`<p class="k-again" role="status">${first ? t('class.question.again', {value: inWords(q, first)}) : t('class.question.again.none')}</p>`
+              ? html`<p class="k-again" data-announce>${first ? t('class.question.again', {value: inWords(q, first)}) : t('class.question.again.none')}</p>`
               : waiting && q.phase === 'open'
                 ? nothing // what is kept stands in its place, where a phone shows it
                 : html`<p class="k-note">${t(q.phase === 'open' ? 'class.question.open' : 'class.question.closed')}</p>`
           }
           ${
             waiting
-              ? html`<p class="k-own" role="status">${t('class.offline.answer', {value: inWords(q, waiting)})}</p>`
+              ? html`<p class="k-own" data-announce>${t('class.offline.answer', {value: inWords(q, waiting)})}</p>`
               : own
-                ? html`<p class="k-own" role="status">${t('class.question.yours', {value: inWords(q, own)})}</p>`
+                ? html`<p class="k-own" data-announce>${t('class.question.yours', {value: inWords(q, own)})}</p>`
                 : nothing
           }
           ${answerCount(q, ctx.i18n)}`
@@ -93,10 +93,10 @@ export class StudentView {
   /** @param {Question} q @param {string} own */
   verdict(q, own) {
     const {t} = this.desk.ctx.i18n;
-    if (!own) return html`<p class="k-verdict" role="status">${t('class.question.none')}</p>`;
+    if (!own) return html`<p class="k-verdict" data-announce>${t('class.question.none')}</p>`;
     if (q.truth === null) return nothing;
     const right = own === q.truth;
-    return html`<p class="k-verdict ${right ? 'right' : 'wrong'}" role="status">${t(right ? 'class.question.right' : 'class.question.wrong')}</p>`;
+    return html`<p class="k-verdict ${right ? 'right' : 'wrong'}" data-announce>${t(right ? 'class.question.right' : 'class.question.wrong')}</p>`;
   }
 
   /** @param {Question} q @param {string} own */
@@ -143,7 +143,7 @@ export class StudentView {
     const trying = !trial.isSolved && follower?.exploring;
     // What has come of it stands first: a phone shows little more while somebody tries.
     return html`<section class="card k-card k-challenge" aria-labelledby="k-challenge"><h2 id="k-challenge">${t('class.challenge')}</h2>
-      ${trial.isSolved ? html`<p class="k-verdict right" role="status">${t('class.challenge.solved')}</p>` : nothing}
+      ${trial.isSolved ? html`<p class="k-verdict right" data-announce>${t('class.challenge.solved')}</p>` : nothing}
       ${trying ? this.trouble() : nothing}
       <p>${course?.task(step)}</p>
       ${trying ? html`<p class="k-note">${t('class.challenge.trying')}</p>` : nothing}</section>`;
@@ -155,7 +155,7 @@ export class StudentView {
     const {t} = ctx.i18n;
     const why = trial.problem || (trial.way ? t('class.challenge.lost') : '');
     if (!why) return nothing;
-    return html`<p class="k-note" role="status">${why}</p>${trial.way ? html`<button type="button" class="button" @click=${() => trial.returnToSolvable()}>${t('class.challenge.back')}</button>` : nothing}`;
+    return html`<p class="k-note" data-announce>${why}</p>${trial.way ? html`<button type="button" class="button" @click=${() => trial.returnToSolvable()}>${t('class.challenge.back')}</button>` : nothing}`;
   }
 
   // -- hands -------------------------------------------------------------------------------------------------
@@ -237,8 +237,8 @@ export class StudentView {
             : t('class.follow.yes');
     return html`<div class="k-bar-bottom">
       ${this.naming ? html`${this.rename()}${this.part('seat')}` : nothing}${this.writing ? this.write() : nothing}
-      <p class="k-me"><button type="button" class="k-name" title=${t('class.rename')} @click=${() => this.toggle('naming')}>${you?.name}</button> <span class="k-state ${out ? 'out' : ''}" role="status">${state}</span></p>
-      ${follower?.refused ? html`<p class="k-line" role="alert">${follower.refused}</p>` : nothing}
+      <p class="k-me"><button type="button" class="k-name" title=${t('class.rename')} @click=${() => this.toggle('naming')}>${you?.name}</button> <span class="k-state ${out ? 'out' : ''}" data-announce>${state}</span></p>
+      ${follower?.refused ? html`<p class="k-line" data-announce>${follower.refused}</p>` : nothing}
       <div class="k-row">
         ${
           model.drives

@@ -19,7 +19,7 @@ export function voices(desk, beside = ({votes}) => html`<b class="k-number">${vo
     ${
       shared.length
         ? html`<ol class="k-written" role="list">${shared.slice(0, most).map(q => html`<li><span>${q.text}</span> ${beside(q)}</li>`)}</ol>`
-        : html`<p class="k-note" role="status">${t('class.voices.none')}</p>`
+        : html`<p class="k-note" data-announce>${t('class.voices.none')}</p>`
     }</section>`;
 }
 

@@ -1,7 +1,9 @@
 /** In the frame of a learning platform's administrator: the two servers learn of each other, and the frame may close. */
 
+import {startAnnouncer} from '../../core/announcer.js';
 import {fetchJson} from '../../core/api.js';
 
+startAnnouncer();
 const said = /** @type {HTMLElement} */ (document.getElementById('said'));
 
 try {

@@ -75,7 +75,7 @@ class Editor {
 
   /** @param {any} place */
   problemHere(place) {
-    return html`<p class="h-problem" role="alert">${place === this.problemAt ? this.problem : ''}</p>`;
+    return html`<p class="h-problem" data-announce>${place === this.problemAt ? this.problem : ''}</p>`;
   }
 
   async loadPreviews() {
@@ -202,7 +202,7 @@ class Editor {
           ${this.remove()}</div>
         <div class="pl-link"><label class="h-field">${t('plan.link')}<input type="text" readonly .value=${this.link} @focus=${(/** @type {any} */ e) => e.target.select()}></label>
           <button type="button" class="button" @click=${() => this.copyLink()}>${t('class.link.copy')}</button></div>
-        <p class="pl-said" role="status">${this.saved ? t(this.saved, {keys: COPY_KEYS}) : this.problem && !this.problemAt ? t('plan.unsaved') : nothing}
+        <p class="pl-said" data-announce>${this.saved ? t(this.saved, {keys: COPY_KEYS}) : this.problem && !this.problemAt ? t('plan.unsaved') : nothing}
           ${this.saved && this.lacks ? t('plan.lacks', {what: this.lacks}) : nothing}</p>${problem}
       </section>
       ${taughtClasses(this.classes, this.i18n)}
@@ -225,7 +225,7 @@ class Editor {
     };
     const isBusy = this.upload || (this.problem && this.problemAt === 'deck');
     return html`<div class="pl-deck ${isBusy ? 'busy' : ''}"><label class="button pl-file">${t('plan.deck')}<input type="file" accept="image/*" multiple ?disabled=${Boolean(this.upload)} @change=${pick}></label>
-      <p class="pl-said" role="status">${this.upload ? t('plan.deck.progress', this.upload) : t('plan.deck.text')}</p>${this.problemHere('deck')}</div>`;
+      <p class="pl-said" data-announce>${this.upload ? t('plan.deck.progress', this.upload) : t('plan.deck.text')}</p>${this.problemHere('deck')}</div>`;
   }
 
   /** How the time is shared out. */
@@ -287,7 +287,7 @@ class Editor {
         remember(this.key, null);
         location.href = `${BASE}/plans`;
       });
-    return html`<span role="alert">${t('plan.delete.sure')} <button type="button" class="button" @click=${away}>${t('class.yes')}</button>
+    return html`<span data-announce>${t('plan.delete.sure')} <button type="button" class="button" @click=${away}>${t('class.yes')}</button>
       <button type="button" class="quiet" @click=${ask(false)}>${t('class.cancel')}</button></span>`;
   }
 }

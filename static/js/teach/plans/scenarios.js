@@ -74,7 +74,7 @@ export class ScenarioChooser {
     return html`<div class="pl-two"><label class="h-field">${t('plan.scenario.search')}<input type="search" .value=${this.search} @input=${(/** @type {any} */ e) => this.show({search: e.target.value})}></label>
         <label class="h-field">${t('plan.scenario.protocol')}<select @change=${(/** @type {any} */ e) => this.show({protocol: e.target.value})}><option value="">${t('plan.scenario.all')}</option>
           ${protocols.map(name => html`<option value=${name} .selected=${name === this.protocol}>${t(`protocol.${name}`)}</option>`)}</select></label></div>
-      <p class="pl-said" role="status">${t('plan.scenario.found', {count: found.length})}</p>
+      <p class="pl-said" data-announce>${t('plan.scenario.found', {count: found.length})}</p>
       <ul class="pl-shelf" role="list">${found.slice(0, this.most).map(
         ({
           name,

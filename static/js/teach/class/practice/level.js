@@ -62,6 +62,6 @@ export async function proofGame(desk, verdict) {
   game.isAsked = false;
   return {
     template: () =>
-      html`<div class="lv-page k-proof"><p class="lv-rule">${level.rule[ctx.i18n.lang()]}</p>${pageView(game)}</div>${said ? html`<p class="k-own" role="status">${said}</p>` : nothing}`,
+      html`<div class="lv-page k-proof"><p class="lv-rule">${level.rule[ctx.i18n.lang()]}</p>${pageView(game)}</div>${said ? html`<p class="k-own" data-announce>${said}</p>` : nothing}`,
   };
 }

@@ -53,7 +53,7 @@ export function byRule(q, i18n, actions = () => nothing) {
     <ul class="k-results k-rules" role="list">${rows(q).map(row)}</ul>
     ${q.of > q.count ? html`<p class="k-unanswered">${t('class.practice.unanswered', {count: q.of - q.count, of: q.of})}</p>` : nothing}
     ${changed.length ? html`<ul class="k-changes" role="list">${changed}</ul>` : nothing}
-    ${proved ? html`<p class="k-proved" role="status">${t('class.practice.proved', {count: proved, moves: fewest})}</p>` : nothing}`;
+    ${proved ? html`<p class="k-proved" data-announce>${t('class.practice.proved', {count: proved, moves: fewest})}</p>` : nothing}`;
 }
 
 /** For the lead: who has changed from wrong to right since the round before, and who is wrong now.

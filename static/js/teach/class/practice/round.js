@@ -168,7 +168,7 @@ export class Practice {
     ];
     return html`<section class="card k-card k-asked k-practice"><p class="k-eyebrow">${eyebrow.filter(Boolean).join(' · ')}</p>
       ${isBrief ? nothing : html`<h2 class="k-question">${round.text}</h2>`}${content}
-      ${this.problem ? html`<p class="k-note k-notes" role="alert">${this.problem}</p>` : nothing}</section>`;
+      ${this.problem ? html`<p class="k-note k-notes" data-announce>${this.problem}</p>` : nothing}</section>`;
   }
 
   wallCard() {
@@ -186,11 +186,11 @@ export class Practice {
     const isOpen = round.phase === 'open';
     if (!sheet)
       return this.card(
-        html`<p class="k-note" role="status">${t(isOpen ? 'class.practice.coming' : 'class.practice.missed')}</p>`,
+        html`<p class="k-note" data-announce>${t(isOpen ? 'class.practice.coming' : 'class.practice.missed')}</p>`,
       );
     if (this.proof && this.proof.id === round.id) return this.card(this.proof.template(), true);
     const status = (/** @type {string} */ key, /** @type {any} */ given) =>
-      html`<p class="k-own" role="status">${t(key, {value: this.sheetView.inWords(given ?? {}, t('practice.nothing'))})}</p>`;
+      html`<p class="k-own" data-announce>${t(key, {value: this.sheetView.inWords(given ?? {}, t('practice.nothing'))})}</p>`;
     /** @type {any} */ let below = nothing;
     if (desk.waiting) below = status('class.offline.answer', desk.waiting);
     else if (desk.missed) below = status('class.offline.late', desk.missed);

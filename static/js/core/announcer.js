@@ -1,0 +1,108 @@
+/**
+ * The page's only live region. It speaks what it is given, and the text of elements marked `data-announce` when they
+ * appear or change. The attribute's value is a level; without one it is a result. `off` leaves a part out.
+ */
+
+import {guarded, storage} from './keeping.js';
+
+/** What one's own action came to; a turn of the story; any other event. @typedef {'result'|'story'|'event'} Level */
+
+/** @type {Level[]} */
+export const LEVELS = ['result', 'story', 'event'];
+const DETAIL_KEY = 'quorumscope.announce';
+/** What arrives within this time is spoken as one announcement. */
+const BATCH_MS = 200;
+/** An announcement stays in the region this long, and the same words are not repeated meanwhile. */
+const KEPT_MS = 3000;
+const settings = guarded(storage);
+
+/** The most detailed level that the reader wants to hear. @returns {Level} */
+export const chosenLevel = () => LEVELS.find(level => level === settings.read(DETAIL_KEY)) ?? 'story';
+
+/** @param {Level} level */
+export const chooseLevel = level => settings.write(DETAIL_KEY, level);
+
+/** An element's text as one string: a screen reader drops the links and buttons in a live region's sentence.
+ * @param {Node} node @returns {string} */
+export function spokenText(node) {
+  const words = (/** @type {Node} */ part) => {
+    if (!(part instanceof Element)) return part.nodeType === Node.TEXT_NODE ? (part.nodeValue ?? '') : '';
+    const {display, visibility} = getComputedStyle(part);
+    if (display === 'none' || visibility === 'hidden') return '';
+    if (part.matches('[aria-hidden="true"], [data-announce="off"]')) return '';
+    /** @type {string} */ const inside = [...part.childNodes].map(words).join('');
+    return display === 'inline' || part.matches('button:not(.button)') ? inside : ` ${inside} `;
+  };
+  return words(node).replace(/\s+/g, ' ').trim();
+}
+
+class Announcer {
+  constructor() {
+    this.region = Object.assign(document.createElement('div'), {id: 'announcer', className: 'hidden'});
+    this.region.setAttribute('aria-live', 'polite');
+    /** @type {string[]} */ this.waiting = [];
+    /** The text that each marked element had when it was last looked at. @type {WeakMap<Element, string>} */
+    this.seen = new WeakMap();
+    this.lang = document.documentElement.lang;
+    this.timer = 0;
+    document.body.append(this.region);
+    this.changedElements();
+    const changes = {subtree: true, childList: true, characterData: true, attributeFilter: ['hidden', 'open']};
+    new MutationObserver(() => this.schedule()).observe(document.body, changes);
+  }
+
+  /** @param {string} text @param {Level} level */
+  add(text, level) {
+    if (!text || LEVELS.indexOf(level) > LEVELS.indexOf(chosenLevel())) return;
+    this.waiting.push(text);
+    this.schedule();
+  }
+
+  schedule() {
+    this.timer ||= setTimeout(() => this.flush(), BATCH_MS);
+  }
+
+  flush() {
+    const changed = this.changedElements();
+    const translated = this.lang !== document.documentElement.lang;
+    this.lang = document.documentElement.lang;
+    if (!translated)
+      for (const el of changed) this.add(spokenText(el), /** @type {Level} */ (el.dataset.announce || 'result'));
+    this.timer = 0;
+    // A modal dialog makes the rest of the page inert. A region that has just moved is not heard yet.
+    const home = [...document.querySelectorAll('dialog[open]')].findLast(el => el.matches(':modal')) ?? document.body;
+    if (this.region.parentElement === home) return this.speak();
+    this.region.replaceChildren();
+    home.append(this.region);
+    this.schedule();
+  }
+
+  speak() {
+    const recent = [...this.region.children].map(line => line.textContent);
+    const text = [...new Set(this.waiting.splice(0))].join(' ');
+    if (!text || recent.at(-1) === text) return;
+    const line = this.region.appendChild(Object.assign(document.createElement('p'), {textContent: text}));
+    setTimeout(() => line.remove(), KEPT_MS);
+  }
+
+  /** @returns {HTMLElement[]} the marked elements whose text is new */
+  changedElements() {
+    const marked = /** @type {HTMLElement[]} */ ([
+      ...document.querySelectorAll('[data-announce]:not([data-announce="off"])'),
+    ]);
+    return marked.filter(el => {
+      const text = el.closest('[hidden], dialog:not([open])') ? '' : (el.textContent ?? '');
+      const before = this.seen.get(el) ?? '';
+      this.seen.set(el, text);
+      return text !== '' && text !== before;
+    });
+  }
+}
+
+/** @type {Announcer|undefined} */ let announcer;
+
+/** What the page shows already is not announced. */
+export const startAnnouncer = () => (announcer ??= new Announcer());
+
+/** @param {string} text @param {Level} [level] */
+export const announce = (text, level = 'result') => startAnnouncer().add(text, level);
