@@ -104,5 +104,8 @@ class Announcer {
 /** What the page shows already is not announced. */
 export const startAnnouncer = () => (announcer ??= new Announcer());
 
+/** What a page has drawn while it loaded is no news either. */
+export const skipShown = () => void startAnnouncer().changedElements();
+
 /** @param {string} text @param {Level} [level] */
 export const announce = (text, level = 'result') => startAnnouncer().add(text, level);

@@ -1,6 +1,7 @@
 /** What belongs to this browser alone: language, theme, the driver's token. */
 
 import {startAnnouncer} from './announcer.js';
+import {keepFocus} from './focus.js';
 import {guarded, inTab, storage} from './keeping.js';
 
 /** What has to speak another language, or wear another theme, when the page does.
@@ -22,6 +23,7 @@ export class Page {
     this.applyTheme();
     this.applyLang(this.lang());
     startAnnouncer();
+    keepFocus();
   }
 
   /** @param {Speaking} ctx */

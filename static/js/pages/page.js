@@ -1,5 +1,6 @@
 /** What the pages that the server has filled share: their words and switches, and rooms one click away. */
 
+import {skipShown} from '../core/announcer.js';
 import {Page} from '../core/page.js';
 import {Unreadable} from '../core/unreadable.js';
 import {sentenceOf} from '../core/api.js';
@@ -70,6 +71,7 @@ export async function startPage(said = () => {}) {
   i18n.subscribe(() => said(ctx));
   mountSwitches(ctx);
   said(ctx);
+  skipShown();
 }
 
 /** The same for a page that is set up once.

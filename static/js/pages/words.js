@@ -35,6 +35,7 @@ export function wordsOf(page) {
 export function relabel(i18n, title) {
   if (title) entitle(i18n.t(title));
   for (const el of queryAll('[data-t]')) el.textContent = i18n.t(el.dataset.t ?? '');
+  document.getElementById('language')?.setAttribute('lang', i18n.lang() === 'zh' ? 'en' : 'zh-CN');
   for (const el of queryAll('[data-en]')) el.textContent = el.dataset[i18n.lang()] ?? '';
   for (const el of queryAll('[data-label]')) {
     const words = i18n.t(el.dataset.label ?? '');
@@ -52,6 +53,7 @@ export function keepLabels(i18n, title) {
 /** The search, and the buttons for language and theme. @param {{page: import('../core/page.js').Page}} ctx */
 export function mountSwitches({page}) {
   mountMenu();
+  dismissHoveredByEscape();
   mountSearch(page.ctx.i18n);
   byId('language').addEventListener('click', () => page.nextLang());
   byId('theme').addEventListener('click', () => page.nextTheme());
@@ -66,10 +68,23 @@ function mountMenu() {
     const at = /** @type {Element} */ (e.target);
     if (!menu.contains(at) || at.closest('a')) menu.open = false;
   });
+  menu.addEventListener('focusout', ({relatedTarget}) => {
+    if (relatedTarget instanceof Node && !menu.contains(relatedTarget)) menu.open = false;
+  });
   document.addEventListener('keydown', e => {
     if (e.key !== 'Escape' || !menu.open) return;
     menu.open = false;
     menu.querySelector('summary')?.focus();
+  });
+}
+
+/** The list that opens under the pointer covers the page, which matters to somebody who magnifies it. */
+function dismissHoveredByEscape() {
+  document.addEventListener('keydown', e => {
+    const entrance = e.key === 'Escape' && document.querySelector('.h-row > li:hover');
+    if (!entrance) return;
+    entrance.classList.add('dismissed');
+    entrance.addEventListener('pointerleave', () => entrance.classList.remove('dismissed'), {once: true});
   });
 }
 

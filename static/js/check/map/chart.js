@@ -125,7 +125,7 @@ export class Chart {
       <p class="m-size">${t(whole ? 'map.whole' : 'map.part', numbers)}</p>
       <svg class="m-chart ${across < TIGHT ? 'tight' : ''}" width=${this.width} height=${height} role="group" aria-label=${t('map.title')} @keydown=${(/** @type {KeyboardEvent} */ e) => this.key(e)} @pointerleave=${() => this.point(-1)}>
         ${this.waysOnMap()}${situations.map((_, at) => this.dot(at, isNarrow))}</svg>
-      <p class="m-says" data-announce="story">${shown >= 0 ? this.sentence(shown) : t('map.invitation')}</p>
+      <p class="m-says">${shown >= 0 ? this.sentence(shown) : t('map.invitation')}</p>
       <ul class="m-legend" role="list">${LEGEND.filter(
         kind => !this.isPlain && this.kinds.includes(/** @type {any} */ (kind)),
       ).map(

@@ -5,7 +5,7 @@ import {FILES} from '../base.js';
 /** @type {Promise<Record<string, string>>|null} */ let texts = null;
 const line = document.createElement('p');
 line.className = 'site-said';
-line.setAttribute('role', 'status');
+line.dataset.announce = '';
 
 /** That is no longer so. @param {string} key */
 export function takeBackMessage(key) {

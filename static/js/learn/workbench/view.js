@@ -184,8 +184,8 @@ export class BenchView {
       <p class="bench-state ${state}" data-announce><span>${said}</span>
         ${mistake?.line ? html`<button type="button" @click=${() => bench.editor.goTo(mistake.line)}>${t('workbench.goto')}</button>` : nothing}
         ${state === 'ended' ? html`<button type="button" @click=${() => bench.run()}>${t('workbench.again')}</button>` : nothing}
-        <span class="bench-keys">${t('workbench.keys')}</span></p>
-      ${bench.hunt ? html`<p class="bench-hunt ${bench.hunt.found && 'found'}" data-announce>${this.hunted(bench.hunt)}</p>` : nothing}
+        <span class="bench-keys" data-announce="off">${t('workbench.keys')}</span></p>
+      ${bench.hunt ? html`<p class="bench-hunt ${bench.hunt.found && 'found'}" data-announce=${bench.hunt.done ? 'result' : 'off'}>${this.hunted(bench.hunt)}</p>` : nothing}
       ${bench.isKept === false ? html`<p data-announce>${t('workbench.unkept')}</p>` : nothing}
       ${this.told ? html`<p data-announce>${this.told}</p>` : nothing}
       ${bench.printed.length ? html`<ol class="bench-printed" aria-label=${t('workbench.printed')}>${bench.printed.map(line => this.printedLine(line)).reverse()}</ol>` : nothing}</div>`;

@@ -257,7 +257,7 @@ export class LogsPage {
       {name, done, all} = /** @type {NonNullable<typeof this.going>} */ (this.going);
     const reading = t('logs.reading', {name, done: (done / MB).toFixed(0), all: Math.ceil(all / MB)});
     const said = all > MB ? reading : t(name ? 'logs.analysing' : 'logs.starting');
-    return html`<div class="l-drop"><p class="l-going" data-announce>${said}
+    return html`<div class="l-drop"><p class="l-going" data-announce=${all > MB ? 'off' : 'result'}>${said}
       ${all > 4 * MB ? html`<progress max=${all} value=${done}></progress>` : html`<progress></progress>`}</p></div>`;
   }
 

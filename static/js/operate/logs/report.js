@@ -23,11 +23,11 @@ export function diagnosis(report, i18n) {
   for (const said of report.sentences.slice(0, countDiagnosis(report)))
     if (said.key.startsWith('logs.cause.')) causes.push([said]);
     else causes.at(-1)?.push(said);
-  if (!causes.length) return answer ? html`<p class="l-answer">${answer}</p>` : nothing;
+  if (!causes.length) return answer ? html`<p class="l-answer" data-announce>${answer}</p>` : nothing;
   return html`<section class="l-causes" aria-label=${i18n.t('logs.cause')}>${causes.map(
     ([cause, ...more]) => html`<div class="l-cause">
-      <p class="l-answer">${cause[lang]}</p>
-      <p class="l-check">${join(more.slice(-1))}</p>
+      <p class="l-answer" data-announce>${cause[lang]}</p>
+      <p class="l-check" data-announce>${join(more.slice(-1))}</p>
       ${proof(report, cause.lines.slice(0, 1))}
       <p class="l-seen">${join(more.slice(0, -1))}</p></div>`,
   )}</section>`;

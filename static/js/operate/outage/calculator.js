@@ -242,7 +242,7 @@ export class Calculator {
     this.advice.about(this.cluster, this.like, this.pause);
     render(
       html`${this.problem ? html`<p class="h-problem" data-announce>${this.problem}</p>` : nothing}
-      <p class="o-answer" data-announce="story">${stops ? t('outage.stops') : never ? t('outage.never') : known ? this.answer() : this.problem ? nothing : t('outage.working')}</p>
+      <p class="o-answer" data-announce>${stops ? t('outage.stops') : never ? t('outage.never') : known ? this.answer() : this.problem ? nothing : t('outage.working')}</p>
       ${known ? html`<p class="o-more">${this.howOften()}</p>${this.otherWaits()}` : nothing}`,
       byId('o-headline'),
     );

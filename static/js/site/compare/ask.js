@@ -68,7 +68,7 @@ export class Ask {
     const found = this.protocolFound();
     const [first, ...more] = this.questionsSoFar().map(
       ({ask, answers}, depth) => html`
-      <fieldset class="c-question"><legend>${t(`compare.ask.${ask}`)}</legend>${Object.keys(answers).map(
+      <fieldset class="c-question"><legend data-announce>${t(`compare.ask.${ask}`)}</legend>${Object.keys(answers).map(
         answer => html`
         <button type="button" class="chip f-choice" aria-pressed=${this.answers[depth] === answer} @click=${() => this.choose(depth, answer)}>${t(`compare.ask.${ask}.${answer}`)}</button>`,
       )}
@@ -78,7 +78,7 @@ export class Ask {
       html`${first}<div class="c-next">${more}
       ${
         found &&
-        html`<h2 class="c-found"><a href="#${found}">${t(`protocol.${found}`)}</a></h2>
+        html`<h2 class="c-found" data-announce><a href="#${found}">${t(`protocol.${found}`)}</a></h2>
         <p>${t(`compare.${found}.problem`)} ${t('compare.ask.worst')}</p>`
       }</div>`,
       byId('questions'),

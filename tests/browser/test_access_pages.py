@@ -1,0 +1,69 @@
+"""The announcer, the focus, and the pages that have no room, without eyes or a mouse and at 400 %."""
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
+
+pytestmark = pytest.mark.browser
+
+PAGES = (
+    *("/", "/protocols", "/lessons", "/lessons/2pc-blocks/text", "/foundations", "/models", "/cap"),
+    *("/compare", "/museum", "/tools", "/glossary", "/manual", "/manual/accessibility", "/logs"),
+)
+ADD = "markup => document.querySelector('main').insertAdjacentHTML('beforeend', markup)"
+
+
+def opened(open_page, path, *size):
+    page = open_page(path, *size, ready=False, script=LISTENING, motion="reduce")
+    expect(page.locator("#language")).to_be_enabled()
+    return page
+
+
+def test_the_announcer_speaks_whole_sentences_at_the_chosen_level(open_page):
+    page = opened(open_page, "/tools")
+    page.evaluate(ADD, '<p data-announce="event">A heartbeat.</p><p data-announce hidden>Later.</p>')
+    page.evaluate(
+        ADD, '<p data-announce="story">n5 is a <button>candidate</button><i aria-hidden="true">!</i>.</p>'
+    )
+    wait_to_hear(page, "n5")
+    page.evaluate("localStorage['quorumscope.announce'] = 'result'")
+    page.evaluate(ADD, '<p data-announce="story">n5 leads.</p>')
+    page.evaluate("document.querySelector('main p[hidden]').hidden = false")
+    wait_to_hear(page, "Later.")
+    page.evaluate(ADD, '<dialog id="asking"><p data-announce>Refused.</p></dialog>')
+    page.evaluate("document.getElementById('asking').showModal()")
+    wait_to_hear(page, "Refused.")
+    expect(page.locator("dialog #announcer")).to_have_count(1)  # the rest of the page is inert
+    assert spoken(page) == ["n5 is a candidate.", "Later.", "Refused."]
+
+
+def test_a_lost_focus_stays_where_its_control_was(open_page):
+    page = opened(open_page, "/tools")
+    page.keyboard.press("Tab")
+    page.keyboard.press("Enter")
+    page.evaluate(
+        "document.querySelector('main').insertAdjacentHTML('afterbegin', '<p id=row><button>Go</button>Row</p>')"
+    )
+    page.keyboard.press("Tab")
+    expect(page.locator("#row button")).to_be_focused()  # the first link has skipped the navigation
+    page.evaluate("document.activeElement.remove()")
+    expect(page.locator("#row")).to_be_focused()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("path", PAGES)
+def test_a_page_opens_silently_and_shows_its_focus_at_400_percent(open_page, path):
+    page = opened(open_page, path, MAGNIFIED)
+    assert not scrolls_sideways(page)
+    assert unseen_stops(page, most=40) == []
+    assert spoken(page) == []
+
+
+@pytest.mark.slow
+def test_escape_closes_the_list_under_the_pointer(open_page):
+    page = opened(open_page, "/tools")
+    page.locator(".h-row > li > a").first.hover()
+    expect(page.locator(".h-row .h-list").first).to_be_visible()
+    page.keyboard.press("Escape")
+    expect(page.locator(".h-row .h-list").first).to_be_hidden()
