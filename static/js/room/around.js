@@ -3,6 +3,7 @@
 import {roomActions} from './actions/all.js';
 import {Actions} from '../core/actions.js';
 import {lasts} from '../core/keeping.js';
+import {ANYWHERE, AT_FIGURE, isShortcut} from '../core/keys.js';
 import {mountSearch} from '../pages/search/open.js';
 import {Notice} from '../figure/stage/notice.js';
 import {mountOverlay} from '../figure/stage/overlay.js';
@@ -66,17 +67,21 @@ function makeActions(ctx) {
   };
 }
 
-/** Whatever is typed into is left alone. @param {Ctx} ctx @param {KeyboardEvent} e */
+const AT_FIGURE_OR_PANEL = `${AT_FIGURE}, #panel`;
+
+/** Where the focus must be for an action's key. In the panel, keys move through time and open things, but change no
+ * cluster, and those that scroll belong to the panel. @param {import('../types.js').Action} action @param {string} key */
+function placeOfKey({id, group}, key) {
+  if (id === 'page.help') return ANYWHERE;
+  return (group === 'time' || group === 'page') && key.length === 1 ? AT_FIGURE_OR_PANEL : AT_FIGURE;
+}
+
+/** @param {Ctx} ctx @param {KeyboardEvent} e */
 function onKey(ctx, e) {
-  const target = /** @type {HTMLElement} */ (e.target);
-  if (e.ctrlKey || e.metaKey || e.altKey || e.defaultPrevented) return;
-  if (target.matches('input:not([type=range]), select, textarea') || document.querySelector('dialog[open]')) return;
-  if (target.matches('button, a, summary') && (e.key === ' ' || e.key === 'Enter')) return;
-  if (e.key === 'Enter' && target.closest('[data-node]')) return;
   const shell = /** @type {HTMLElement|null} */ (document.getElementById('z-line'));
-  if (shell?.offsetParent && /^[a-z]$/i.test(e.key)) return shell.focus(); // and is typed there
+  if (shell?.offsetParent && /^[a-z]$/i.test(e.key) && isShortcut(e, AT_FIGURE_OR_PANEL)) return shell.focus(); // and is typed there
   const action = ctx.actions.forKey(e);
-  if (!action) return;
+  if (!action || !isShortcut(e, placeOfKey(action, e.key))) return;
   e.preventDefault();
   ctx.actions.run(action.id, action.id === 'page.select' ? e.key : undefined);
 }

@@ -5,6 +5,7 @@ import {KIND_WEIGHT, paceByStory, weightOf} from '../stage/weight.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {teachWords} from '../../core/words.js';
 import {h} from '../../core/dom.js';
+import {isShortcut} from '../../core/keys.js';
 import {playable} from '../recording.js';
 import {renderParts} from '../stage/words.js';
 import {Spotlight} from '../stage/spotlight.js';
@@ -210,7 +211,7 @@ export class Frame {
     const {show} = this;
     /** @type {Record<string, () => void>} */
     const keys = {' ': () => show.press(), ArrowRight: () => this.step(1), ArrowLeft: () => this.step(-1)};
-    const run = /** @type {Element} */ (e.target).matches('input, a, button') ? undefined : keys[e.key];
+    const run = isShortcut(e) && !(e.target instanceof HTMLInputElement) && keys[e.key];
     if (!run) return;
     e.preventDefault();
     run();

@@ -2,6 +2,7 @@
 
 import {entitle} from '../../core/base.js';
 import {I18n} from '../../core/i18n.js';
+import {isShortcut, leaveFocusOnClick} from '../../core/keys.js';
 import {Lenses} from '../../figure/lenses.js';
 import {Page} from '../../core/page.js';
 import {loadWords} from '../../core/terms.js';
@@ -170,12 +171,7 @@ class LessonPage {
 /** @param {LessonPage} page @param {KeyboardEvent} e */
 function onKey(page, e) {
   const {player, card} = page;
-  const target = /** @type {HTMLElement} */ (e.target);
-  if (!player || e.ctrlKey || e.metaKey || e.altKey || e.defaultPrevented || target.matches('input, select, textarea'))
-    return;
-  if (target.closest('#panel')) return;
-  if (target.matches('button, a, summary') && (e.key === ' ' || e.key === 'Enter')) return;
-  if (e.key === 'Enter' && target.closest('[data-node]')) return;
+  if (!player || !isShortcut(e) || /** @type {Element} */ (e.target).closest('#panel')) return;
   /** @type {Record<string, () => any>} */
   const keys = {
     ArrowRight: () => player.next(),
@@ -234,6 +230,7 @@ async function start() {
   i18n.completeLater();
   showTermsSoon(page);
   addEventListener('keydown', e => onKey(page, e));
+  leaveFocusOnClick(/** @type {Element} */ (document.querySelector('.l-top')));
   addEventListener('hashchange', () => page.toHash());
   addEventListener('pagehide', () => page.leave());
   if (own) setTimeout(() => page.look(), LOOK);

@@ -2,6 +2,7 @@
 
 import {render} from '../../../vendor/lit-html/lit-html.js';
 import {entitle} from '../../core/base.js';
+import {isShortcut, isTyped} from '../../core/keys.js';
 import {Lenses} from '../../figure/lenses.js';
 import {levelContext} from './context.js';
 import {byId, startPage} from '../../pages/page.js';
@@ -25,10 +26,10 @@ function draw(focus) {
 
 /** @param {KeyboardEvent} event */
 function pressKey(event) {
-  const isElsewhere = /** @type {Element} */ (event.target).closest('input, textarea, dialog');
-  if (game.isAsked || event.altKey || isElsewhere) return;
-  const key = `${event.ctrlKey || event.metaKey ? '^' : ''}${event.key}`;
-  if (key === 'u' || key === '^z') game.undo();
+  const {key} = event;
+  const isUndo = (event.ctrlKey || event.metaKey) && key === 'z' && !isTyped(event);
+  if (game.isAsked || !(isUndo || isShortcut(event))) return;
+  if (key === 'u' || isUndo) game.undo();
   else if (key === 'h' && game.attempt.position.outcome !== 'won') game.hint();
   else if (/^[1-9]$/.test(key)) game.figure.focus(Object.keys(game.frame.nodes)[Number(key) - 1]);
   else if (key === 'm') game.figure.find('.lv-deliver')?.focus();

@@ -1,13 +1,13 @@
 /** What every page has of the search: its button and its keys. The rest is fetched when somebody uses them. */
 
 import {BASE, HAS_SEARCH} from '../../core/base.js';
+import {ANYWHERE, isShortcut} from '../../core/keys.js';
 
 /** @param {KeyboardEvent} e */
-function isShortcut(e) {
+function opensSearch(e) {
   if (e.altKey || e.defaultPrevented || document.querySelector('dialog[open]')) return false;
   if (e.ctrlKey || e.metaKey) return e.key === 'k';
-  const typing = 'input:not([type=range], [type=checkbox], [type=radio]), select, textarea, [contenteditable]';
-  return e.key === '/' && !(/** @type {Element} */ (e.target).closest(typing));
+  return e.key === '/' && isShortcut(e, ANYWHERE);
 }
 
 /** Keeps what is typed while the search is on its way, which would otherwise run the page's own shortcuts. */
@@ -45,5 +45,5 @@ async function openSearch(i18n, e) {
 export function mountSearch(i18n) {
   if (!HAS_SEARCH) return;
   document.getElementById('search')?.addEventListener('click', e => e.ctrlKey || e.metaKey || openSearch(i18n, e));
-  addEventListener('keydown', e => isShortcut(e) && openSearch(i18n, e));
+  addEventListener('keydown', e => opensSearch(e) && openSearch(i18n, e));
 }

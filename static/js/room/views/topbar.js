@@ -3,6 +3,7 @@
 import {HAS_SEARCH, entitle} from '../../core/base.js';
 import {serviceName, shortServiceName} from '../../core/words.js';
 import {button, h, hide, icon, replace, set, text} from '../../core/dom.js';
+import {leaveFocusOnClick} from '../../core/keys.js';
 import {isHere} from '../../core/server.js';
 
 /** @import {Changed, Ctx, I18n} from '../../types.js' */
@@ -37,7 +38,7 @@ export class TopBar {
     this.help = button('quiet plain', run('page.help'), [icon('help')]);
     this.panel = button('quiet plain panel-toggle', run('page.panel'), [icon('panel')]);
     root.append(
-      h('div', {class: 'top-left'}, [this.lenses, this.pair, this.about, this.title]),
+      h('div', {class: 'top-left', 'data-keys': true}, [this.lenses, this.pair, this.about, this.title]),
       h('div', {class: 'top-right'}, [
         this.state,
         this.back,
@@ -53,6 +54,7 @@ export class TopBar {
         this.panel,
       ]),
     );
+    leaveFocusOnClick(root);
     ctx.connection.subscribe(() => this.draw());
   }
 

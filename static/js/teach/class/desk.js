@@ -3,6 +3,7 @@
 import {BASE, entitle} from '../../core/base.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {fetchJson} from '../../core/api.js';
+import {isShortcut} from '../../core/keys.js';
 import {unconcluded} from '../../figure/unconcluded.js';
 import {Agenda} from './agenda.js';
 import {Trial} from './challenge.js';
@@ -361,15 +362,7 @@ function letExplore(ctx, desk) {
   addEventListener(
     'keydown',
     e => {
-      const target = /** @type {HTMLElement} */ (e.target);
-      if (
-        e.key.toLowerCase() !== 'b' ||
-        e.ctrlKey ||
-        e.metaKey ||
-        e.altKey ||
-        target.matches('input, textarea, select')
-      )
-        return;
+      if (e.key.toLowerCase() !== 'b' || !isShortcut(e)) return;
       if (role !== 'student' || desk.model.drives) return;
       e.preventDefault(); // in a room this key goes to the moment before
       if (desk.follower?.exploring) desk.follower.returnToLead();
@@ -387,9 +380,7 @@ const SLIDE_MOVES = {...MOVES, ArrowRight: 1, ArrowLeft: -1, ' ': 1};
 function moveByKey({model, view}) {
   if (role !== 'lead') return;
   const onKey = (/** @type {KeyboardEvent} */ e) => {
-    const target = /** @type {HTMLElement} */ (e.target);
-    const isTaken = target.matches('input, textarea, select') || (e.key === ' ' && target.matches('button, summary'));
-    if (e.ctrlKey || e.metaKey || e.altKey || isTaken || document.querySelector('dialog[open]')) return;
+    if (!isShortcut(e)) return;
     const move = (model.everybody?.cluster === false ? SLIDE_MOVES : MOVES)[e.key];
     if (!move) return;
     e.preventDefault();

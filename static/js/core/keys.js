@@ -1,0 +1,49 @@
+/** Whether a key press is one of the page's shortcuts. Every handler that listens to the whole page asks here. */
+
+import {guarded, storage} from './keeping.js';
+
+const KEY = 'quorumscope.keys';
+const settings = guarded(storage);
+
+/** Where shortcuts work unless a handler names another place: the figure, and what steers or explains it. */
+export const AT_FIGURE = 'main, [data-keys]';
+/** For a key that concerns the whole page and changes nothing, such as that of the search. */
+export const ANYWHERE = 'body';
+
+const TYPED_INTO = 'input:not([type=range], [type=checkbox], [type=radio]), select, textarea, [contenteditable]';
+const PRESSED = 'button, a, summary, input, [role=button]:not([data-node])';
+/** These scroll whatever has the focus, so they are shortcuts only at the figure, like characters. */
+const SCROLLING = ['ArrowUp', 'ArrowDown', 'Home', 'End'];
+
+/** Whether letters, digits, signs and the space bar are shortcuts (WCAG 2.1.4). */
+export const hasSingleKeys = () => settings.read(KEY) !== 'off';
+
+/** @param {boolean} on */
+export const switchSingleKeys = on => settings.write(KEY, on ? 'on' : 'off');
+
+/** @param {KeyboardEvent} e */
+export const isTyped = e => Boolean(/** @type {Element} */ (e.target).closest(TYPED_INTO));
+
+/** @param {KeyboardEvent} e @param {string} [place] a selector: where the focus must be, if anything has it */
+export function isShortcut(e, place = AT_FIGURE) {
+  const target = /** @type {Element} */ (e.target);
+  if (e.ctrlKey || e.metaKey || e.altKey || e.defaultPrevented) return false;
+  if (isTyped(e) || document.querySelector('dialog[open]') || isUsedBy(target, e.key)) return false;
+  const isInPlace = target === document.body || Boolean(target.closest(place));
+  if (e.key.length === 1) return isInPlace && hasSingleKeys();
+  return isInPlace || !SCROLLING.includes(e.key);
+}
+
+/** Whether the focused control, or a page that scrolls, has its own use for a key. @param {Element} target @param {string} key */
+function isUsedBy(target, key) {
+  if (key === 'Enter') return target.matches(`${PRESSED}, [data-node]`);
+  if (key === ' ') return target.matches(PRESSED) && !target.matches('[type=range]');
+  if (key.startsWith('Arrow') && target.matches('[type=radio]')) return true;
+  return (key === 'ArrowUp' || key === 'ArrowDown') && document.documentElement.scrollHeight > innerHeight + 1;
+}
+
+/** A mouse click on a button in this bar leaves the focus where it is, so that shortcuts still work afterwards.
+ * @param {Element} bar */
+export function leaveFocusOnClick(bar) {
+  bar.addEventListener('mousedown', e => /** @type {Element} */ (e.target).closest('button') && e.preventDefault());
+}
