@@ -87,7 +87,6 @@ def test_an_election_is_watched(open_page: OpenPage, served: Served) -> None:
     expect(page.locator(".caption-words")).to_contain_text(leader)
     page.keyboard.press("e")
     expect(page.locator(".caption-source")).to_contain_text("§")
-    expect(page.locator("#announcer")).to_contain_text("becomes the leader")
     assert page.locator("g.node").count() == 5
     expect(page.locator(".node.leads").first).to_have_attribute("aria-label", re.compile("leader"))
 

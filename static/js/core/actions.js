@@ -17,6 +17,8 @@ export class Actions {
     this.notice = () => {};
     /** Told that something has been done. @type {() => void} */
     this.ended = () => {};
+    /** Told which action has run, to announce its result. @type {(id: string) => void} */
+    this.report = () => {};
     /** The groups of what has been done from this page. @type {Set<string|undefined>} */
     this.done = new Set();
   }
@@ -49,6 +51,7 @@ export class Actions {
     try {
       const result = await action.run(this.ctx, target);
       this.done.add(action.group);
+      this.report(id);
       this.ended();
       return result;
     } catch (error) {

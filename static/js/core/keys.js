@@ -34,6 +34,17 @@ export function isShortcut(e, place = AT_FIGURE) {
   return isInPlace || !SCROLLING.includes(e.key);
 }
 
+/** Whether this letter is pressed with Alt. On a Mac that types another sign, which a field must get.
+ * @param {KeyboardEvent} e @param {string} letter */
+export const isWithAlt = (e, letter) =>
+  e.altKey &&
+  !e.ctrlKey &&
+  !e.metaKey &&
+  (e.key === letter || (e.code === `Key${letter.toUpperCase()}` && !isTyped(e)));
+
+/** While ZooKeeper's shell is seen, letters are typed there. */
+export const isShellOpen = () => Boolean(document.getElementById('z-line')?.offsetParent);
+
 /** Whether the focused control, or a page that scrolls, has its own use for a key. @param {Element} target @param {string} key */
 function isUsedBy(target, key) {
   if (key === 'Enter') return target.matches(`${PRESSED}, [data-node]`);

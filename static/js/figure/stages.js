@@ -3,10 +3,13 @@
  * at the same moment. Each has its caption. Touching one puts it in focus: menus and panels speak of it.
  */
 
+import {announce, spokenText} from '../core/announcer.js';
+import {isShellOpen, isShortcut, isWithAlt} from '../core/keys.js';
 import {serviceName} from '../core/words.js';
+import {Commentary} from './narrator/commentary.js';
 import {Narrator, contextOf} from './narrator/narrator.js';
 import {Caption} from './caption.js';
-import {h, text} from '../core/dom.js';
+import {button, h, text} from '../core/dom.js';
 import {mountStage} from './stage/stage.js';
 
 /** @import {Changed, Ctx, Shown} from '../types.js' */
@@ -38,6 +41,12 @@ class Part {
     this.caption?.draw(shown, changed);
   }
 
+  /** Its caption as it is seen: a lesson and a class put their own in the narrator's place. */
+  get words() {
+    const words = this.box.querySelector('.caption-words');
+    return words?.getClientRects().length ? spokenText(words) : '';
+  }
+
   remove() {
     this.stage.remove();
     this.box.remove();
@@ -51,6 +60,33 @@ export class Stages {
     this.ctx = ctx;
     this.everyFrame = true;
     /** @type {Part[]} */ this.parts = [];
+    this.commentary = ctx.commentary = new Commentary(ctx, (words, level) => this.isHidden || announce(words, level));
+    this.reader = button('button until-focused', () => this.readPresent());
+    root.append(this.reader);
+    addEventListener('keydown', e => this.key(e), {capture: true});
+  }
+
+  /** A screen reader keeps plain letters for itself, so the key also works with Alt. @param {KeyboardEvent} e */
+  key(e) {
+    const isAsked = isWithAlt(e, 'w') || (e.key.toLowerCase() === 'w' && isShortcut(e) && !isShellOpen());
+    if (!isAsked || !this.reader.isConnected || this.isHidden) return;
+    e.preventDefault();
+    this.readPresent();
+  }
+
+  /** A class's slide hides the stage. */
+  get isHidden() {
+    return !this.root.getClientRects().length || getComputedStyle(this.root).visibility === 'hidden';
+  }
+
+  async readPresent() {
+    const {i18n, playhead} = this.ctx;
+    const loaded = await Promise.all([import('./narrator/present.js'), i18n.more('access')]).catch(() => null);
+    if (!loaded) return announce(i18n.t('stage.connection.failed'));
+    const {shown} = playhead;
+    for (const {ctx, stage, words, box} of this.parts)
+      if (box.clientWidth)
+        announce(loaded[0].presentInWords(ctx, shown, stage.board.read(shown)?.operation ?? null, words));
   }
 
   /** @param {Shown} shown @param {Changed} changed */
@@ -60,6 +96,8 @@ export class Stages {
     if (cast) this.cast(names);
     const what = cast ? {...changed, all: true, size: true} : changed;
     for (const part of this.parts) part.draw(shown, what);
+    text(this.reader, this.ctx.i18n.t('story.present'));
+    this.commentary.draw(shown);
   }
 
   /** Who stays keeps its stage. @param {string[]} names */

@@ -1,9 +1,10 @@
 /** What stands around the stage: bars, panels, diagram, menus, sheets and keys. Fetched when the first picture is there. */
 
 import {roomActions} from './actions/all.js';
+import {announceResult} from './actions/results.js';
 import {Actions} from '../core/actions.js';
 import {lasts} from '../core/keeping.js';
-import {ANYWHERE, AT_FIGURE, isShortcut} from '../core/keys.js';
+import {ANYWHERE, AT_FIGURE, isShellOpen, isShortcut} from '../core/keys.js';
 import {mountSearch} from '../pages/search/open.js';
 import {Notice} from '../figure/stage/notice.js';
 import {mountOverlay} from '../figure/stage/overlay.js';
@@ -60,6 +61,7 @@ function makeActions(ctx) {
   const actions = (ctx.actions = new Actions(ctx, roomActions));
   const notice = new Notice(byId('stage'));
   actions.notice = words => notice.say(words);
+  actions.report = id => announceResult(ctx, id);
   ctx.playhead.transport = (action, value) => {
     const {services} = ctx.playhead;
     const wanted = action === 'speed' ? {speed: value} : {action, ...(services.length ? {services} : {})};
@@ -69,17 +71,17 @@ function makeActions(ctx) {
 
 const AT_FIGURE_OR_PANEL = `${AT_FIGURE}, #panel`;
 
-/** Where the focus must be for an action's key. In the panel, keys move through time and open things, but change no
- * cluster, and those that scroll belong to the panel. @param {import('../types.js').Action} action @param {string} key */
+/** Where the focus must be for an action's key. On a control in the panel, keys move through time and open
+ * things, but change no cluster. Those that scroll belong to the panel. @param {import('../types.js').Action} action @param {string} key */
 function placeOfKey({id, group}, key) {
   if (id === 'page.help') return ANYWHERE;
-  return (group === 'time' || group === 'page') && key.length === 1 ? AT_FIGURE_OR_PANEL : AT_FIGURE;
+  if (key.length > 1) return AT_FIGURE;
+  return group === 'time' || group === 'page' ? AT_FIGURE_OR_PANEL : `${AT_FIGURE}, .panel-body:focus`;
 }
 
 /** @param {Ctx} ctx @param {KeyboardEvent} e */
 function onKey(ctx, e) {
-  const shell = /** @type {HTMLElement|null} */ (document.getElementById('z-line'));
-  if (shell?.offsetParent && /^[a-z]$/i.test(e.key) && isShortcut(e, AT_FIGURE_OR_PANEL)) return shell.focus(); // and is typed there
+  if (isShellOpen() && /^[a-z]$/i.test(e.key) && isShortcut(e, AT_FIGURE_OR_PANEL)) return byId('z-line').focus(); // and is typed there
   const action = ctx.actions.forKey(e);
   if (!action || !isShortcut(e, placeOfKey(action, e.key))) return;
   e.preventDefault();
@@ -132,6 +134,10 @@ function dialogs(stage, ctx) {
   const opened = ['node', 'message', 'link', 'client', 'request', 'order', 'partition', 'branches'];
   return {
     ...Object.fromEntries(opened.map(name => [name, open(name)])),
+    access: () =>
+      import('../pages/access.js')
+        .then(m => m.openAccessSettings(ctx.i18n))
+        .catch(() => ctx.actions.notice(ctx.i18n.t('actions.why.offline'))),
     help: () => help(made => made.toggle()),
     exports: (/** @type {any[]} */ ...how) => sheet(made => made.open(...how)),
     copyLink: (/** @type {any[]} */ ...how) => sheet(made => made.link(...how)),

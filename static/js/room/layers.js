@@ -15,6 +15,11 @@ const BESIDE = {zookeeper: 'znodes', quorum: 'levels'};
 const WAITING = ['levels'];
 const ALL = ['panel', 'diagram', 'tools'];
 
+/** What takes the focus when somebody opens a layer. @type {Record<string, string>} */
+const ENTRANCES = {panel: '.panel-body:not([hidden])', diagram: '#spacetime', tools: '.tools'};
+/** @type {Record<string, string>} */
+const ROOTS = {...ENTRANCES, panel: '#panel'};
+
 /** On smaller screens the panel lies over the stage, and a page that begins covered is no help. */
 const wideWindow = matchMedia('(min-width: 1200px)');
 const isWide = () => wideWindow.matches;
@@ -39,6 +44,7 @@ export class Layers {
     );
     if (this.tab && (isWide() || wish?.includes('sheet'))) this.open.add('panel');
     /** What is open for an occasion, or would be if there were room. @type {Set<string>} */ this.lent = new Set();
+    /** What had the focus when each layer was opened. @type {Map<string, Element|null>} */ this.openers = new Map();
     wideWindow.addEventListener('change', () => {
       for (const name of [...this.lent]) this.lend(name);
     });
@@ -50,9 +56,30 @@ export class Layers {
     return this.open.has(name);
   }
 
-  /** What somebody opens or closes is so the next time, too. @param {string} name @param {boolean} [open] */
+  /** Whether the panel lies over the stage. */
+  get isCovering() {
+    return !isWide() && this.has('panel');
+  }
+
+  /** What somebody opens takes the focus, and gives it back when it is closed. @param {string} name @param {boolean} [open] */
   toggle(name, open = !this.has(name)) {
-    if (open === this.has(name)) return;
+    const focused = document.activeElement;
+    const isInside = Boolean(focused?.closest(ROOTS[name]));
+    if (open !== this.has(name)) this.choose(name, open);
+    if (open && !isInside) this.openers.set(name, focused);
+    if (open) /** @type {HTMLElement|null} */ (document.querySelector(ENTRANCES[name]))?.focus();
+    else if (isInside) this.giveFocusBack(name);
+  }
+
+  /** @param {string} name */
+  giveFocusBack(name) {
+    const opener = this.openers.get(name);
+    const isThere = opener !== document.body && opener?.getClientRects().length;
+    /** @type {HTMLElement|null} */ (isThere ? opener : document.getElementById('stage'))?.focus();
+  }
+
+  /** What somebody opens or closes is so the next time, too. @param {string} name @param {boolean} open */
+  choose(name, open) {
     if (name === 'panel' && this.companion && !WAITING.includes(this.companion) && isWide())
       inBrowser.write(ALONE, open ? '' : 'yes');
     const {companion} = this;

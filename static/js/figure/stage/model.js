@@ -54,6 +54,7 @@ export function nodeModel(ctx, view, id, time, box, recent) {
       .slice(player ? 1 : 0, box.alone ? undefined : 1)
       .filter(Boolean)
       .join(' · '), // a player's name takes the role's place
+    isRunning: Boolean(ctx.playhead?.playing),
     aria: spokenDescription(
       ctx,
       id,
@@ -209,6 +210,7 @@ export function clientModel(ctx, view, id, time) {
     watching,
     told,
     chosen: ctx.selection.get().node === id,
+    isRunning: Boolean(ctx.playhead?.playing),
     aria: [i18n.t('stage.client.aria', {client: id, note: note || i18n.t('stage.client.idle')}), watching]
       .filter(Boolean)
       .join(', '),

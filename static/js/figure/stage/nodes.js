@@ -30,6 +30,17 @@ const BORDERS_PX = {leads: 5, holds: 5, looks: 3};
 /** A cross or two bars. @param {string} status */
 const statusSigns = status => (status === 'crashed' || status === 'paused' ? [{sign: status, title: ''}] : []);
 
+/** What each figure was when it was last named. @type {WeakMap<object, string>} */
+const namedAs = new WeakMap();
+
+/** A screen reader speaks each change of the focused figure's name. So while time runs, only a new state changes it.
+ * @param {{root: Element}} figure @param {{aria: string, isRunning: boolean}} model @param {string} state */
+function nameOf(figure, {aria, isRunning}, state) {
+  if (isRunning && document.activeElement === figure.root && namedAs.get(figure) === state) return {};
+  namedAs.set(figure, state);
+  return {'aria-label': aria};
+}
+
 export class NodeFigure {
   /** @param {string} id @param {Element} parent */
   constructor(id, parent) {
@@ -82,7 +93,7 @@ export class NodeFigure {
     const {r, column} = /** @type {Layout} */ (this.box);
     set(this.root, {
       class: `node ${model.status} ${model.standing}${model.busy ? ' busy' : ''}${model.chosen ? ' chosen' : ''}${model.waitsFor ? ' waits' : ''}${model.told ? ` told-${model.told}` : ''}`,
-      'aria-label': model.aria,
+      ...nameOf(this, model, `${model.status} ${model.standing}`),
       'aria-pressed': model.chosen,
     });
     this.body.style.fill = model.backs ? `var(--${model.backs})` : '';
@@ -175,7 +186,7 @@ export class ClientFigure {
     set(this.name, {'font-size': size});
     set(this.root, {
       class: `client ${model.status}${model.chosen ? ' chosen' : ''}${model.asked ? ` told-${model.asked}` : ''}`,
-      'aria-label': model.aria,
+      ...nameOf(this, model, model.status),
       'aria-pressed': model.chosen,
     });
     this.drawTimer(model.waiting);

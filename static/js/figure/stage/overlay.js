@@ -6,7 +6,6 @@
 import {lawsOnStage} from '../../core/laws.js';
 import {isOf} from '../../core/steps.js';
 import {h, hide, icon, replace, text} from '../../core/dom.js';
-import {Announcer} from './announcer.js';
 import {hindranceOf} from './hindrance.js';
 
 /** @import {Ctx, I18n, Shown} from '../../types.js' */
@@ -50,7 +49,6 @@ class Overlay {
       hidden: true,
       onclick: () => this.openCompanion(),
     });
-    this.announcer = new Announcer(ctx);
     root.append(
       h('div', {class: 'stage-top'}, [
         h('div', {class: 'stage-top-left'}, [this.laws, this.banner]),
@@ -58,7 +56,6 @@ class Overlay {
           h('div', {class: 'facts-row'}, [this.beside, this.facts, this.hint, this.past]),
         ]),
       ]),
-      this.announcer.live,
     );
   }
 
@@ -71,7 +68,6 @@ class Overlay {
     this.drawPast(shown);
     this.drawHint(shown);
     this.drawCompanion();
-    this.announcer.draw(shown);
   }
 
   /** Each stage says whether its own service takes writes. The second of two gets a chip for that.

@@ -67,6 +67,7 @@ async function send(ctx, text, skips) {
   try {
     const done = await ctx.connection.command(text, at, skips ? {answer: true} : {});
     playhead.cutTo(done.seq, done.answered);
+    ctx.commentary?.tellCommand(done.seq);
     const client = text.split(' ')[1];
     if (done.answered === 0) ctx.actions.notice(ctx.i18n.t('actions.no-answer', {client}));
     else if (

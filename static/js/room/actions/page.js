@@ -19,7 +19,10 @@ const select = {
   /** @param {Ctx} ctx @param {string} key */
   run(ctx, key) {
     const id = members(ctx)[Number(key) - 1];
-    if (id) ctx.selection.set({node: id, message: 0});
+    if (!id) return;
+    ctx.selection.set({node: id, message: 0});
+    const figure = document.querySelector(`.stage-box.focus .node[data-node="${CSS.escape(id)}"]`);
+    if (!ctx.layers.isCovering) /** @type {SVGElement|null} */ (figure)?.focus(); // a screen reader then describes it
   },
 };
 
@@ -37,7 +40,7 @@ const nextMessage = {
       .map(Number)
       .sort((a, b) => a - b);
     const after = ids.find(id => id > ctx.selection.get().message) ?? ids[0] ?? 0;
-    /** @type {any} */ (document.activeElement)?.blur(); // so that Enter opens the message, not what had the focus
+    document.getElementById('stage')?.focus({preventScroll: true}); // so that Enter opens the message, not what had the focus
     ctx.selection.set({message: after});
   },
 };
@@ -68,7 +71,12 @@ const leave = {
   keys: ['Escape'],
   group: 'page',
   enabled: always,
-  run: (/** @type {Ctx} */ ctx) => (ctx.dialogs.close() ? undefined : ctx.selection.set({node: '', message: 0})),
+  /** @param {Ctx} ctx */
+  run({dialogs, layers, selection}) {
+    if (dialogs.close()) return;
+    if (layers.isCovering) layers.toggle('panel', false);
+    else selection.set({node: '', message: 0});
+  },
 };
 
 /** @param {string} id @param {string} shortcut @param {string[]} keys @param {(ctx: Ctx) => any} run */

@@ -85,7 +85,7 @@ export class LiveView {
         what => html`<button type="button" class="button" data-hand=${what.join('-')}
         @click=${() => this.live.clients.byHand(/** @type {any} */ (what))}>${t(`quorum.live.hand.${what.join('-')}`)}</button>`,
       )}</div>
-      <ol class="q-latest" data-announce="story">${this.live.clients.latest.map(sample => html`<li>${this.spelt(sample)}</li>`)}</ol>`;
+      <ol class="q-latest">${this.live.clients.latest.map((sample, i) => html`<li data-announce=${i ? nothing : 'result'}>${this.spelt(sample)}</li>`)}</ol>`;
   }
 
   /** @param {string} what @param {number} node @param {boolean} on @param {() => void} act */

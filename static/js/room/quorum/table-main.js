@@ -62,6 +62,7 @@ async function run() {
 /** @param {number} done @param {number} total */
 function say(done, total) {
   progress = [done, total];
+  byId('progress').toggleAttribute('data-announce', done === total);
   byId('progress').textContent = ctx.i18n.t(done < total ? 'quorum-table.running' : 'quorum-table.done', {
     done,
     total,

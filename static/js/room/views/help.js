@@ -22,6 +22,7 @@ export function mountHelp(ctx) {
   const open = async () => {
     await Promise.all(['help', 'pages'].map(texts => ctx.i18n.more(texts).catch(() => {}))); // offline, the keys are better than nothing
     show();
+    dialog.setAttribute('aria-label', ctx.i18n.t('help.title'));
     openDialog(dialog);
     dialog.scrollTop = 0;
   };
@@ -35,6 +36,7 @@ function sheet(ctx, close) {
       <button class="button small" @click=${close} aria-label=${t('panels.close')}>✕</button></header>
     <p class="p-help-lead">${t('help.lead')}</p>
     ${document.getElementById('invitations') ? html`<p>${t('help.deeper')}</p>` : nothing}
+    <p><button type="button" class="button small" aria-haspopup="dialog" @click=${() => ctx.dialogs.access()}>${t('actions.access')}</button></p>
     ${otherPages(ctx)}${toNumbers(ctx)}
     <section aria-label=${t('help.picture')}><h3>${t('help.picture')}</h3>
       <dl class="p-grammar">${LEGEND.map(
@@ -88,6 +90,7 @@ const RECENT = 2000;
 
 /** Keys that belong to one place on the page. @type {[string, string][]} */
 const EXTRA = [
+  ['W Alt+W', 'actions.situation'],
   ['/', 'actions.search'],
   ['+ −', 'help.key.zoom'],
   ['[ ]', 'help.key.pan'],

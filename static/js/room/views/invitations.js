@@ -1,7 +1,7 @@
 /** The invitations: the buttons under the picture that fit what is on it and what is going on. */
 
 import {invitationId, offered, toAction} from '../actions/invitations.js';
-import {h, icon, set} from '../../core/dom.js';
+import {h, icon, set, text} from '../../core/dom.js';
 import {REPAIRS} from '../../lenses/invitations.js';
 import {kindOf} from '../actions/places.js';
 import {Race} from './race.js';
@@ -18,10 +18,11 @@ class Invitations {
     /** The action of the button that was pressed last. */ this.pressed = '';
     /** @type {Button[]} */ this.buttons = [];
     /** The one under the mouse, which does not become one of another kind. @type {Button|null} */ this.aimed = null;
-    this.list = h('div', {class: 'invitation-list', role: 'group'});
+    this.list = h('div', {class: 'invitation-list'});
     const table = h('table', {class: 'race'});
     this.race = new Race(table, ctx);
-    root.append(this.list, table);
+    this.heading = h('h2', {class: 'hidden'});
+    root.append(this.heading, this.list, table);
   }
 
   /** @param {import('../../types.js').Shown} shown */
@@ -32,7 +33,7 @@ class Invitations {
     for (const [i, one] of list.entries())
       this.fill(buttons[i] ?? this.addButton(), one, i18n.t(`invitation.${one.name}`, params(one)));
     while (buttons.length > list.length && buttons.at(-1) !== this.aimed) buttons.pop()?.el.remove();
-    set(this.list, {'aria-label': i18n.t('invitation')});
+    text(this.heading, i18n.t('invitation'));
     this.race.draw(shown);
     for (const {id, el} of buttons) {
       const may = actions.enabled(id);

@@ -28,7 +28,8 @@ export function makeDialogs(stageRoot, ctx, stage) {
       ),
     message: /** @param {number} id @param {Spot} [spot] */ (id, spot) =>
       open(at('message', id, spot), messageMenu(ctx, id)),
-    link: (/** @type {any} */ link, /** @type {Spot} */ spot) => open(spot, linkMenu(link)),
+    link: /** @param {{src: string, dst: string}} link @param {Spot} [spot] */ (link, spot) =>
+      open(at('node', link.src, spot), linkMenu(link)),
     client: /** @param {string} id @param {Spot} [spot] */ (id, spot) =>
       open(at('node', id, spot), clientMenu(ctx, {client: id}, close)),
     request: (/** @type {{client?: string, at?: string}} */ target) =>

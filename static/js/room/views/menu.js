@@ -38,10 +38,14 @@ export class Menu {
     this.close();
     const watching = entries.some(({id, target}) => this.ctx.actions.enabled(id, target) === 'actions.why.viewer');
     this.items = [...(watching ? [FORK] : []), ...entries].map(entry => this.item(entry));
-    const list = h('div', {role: 'menu', 'aria-label': title, class: 'menu-list'}, this.lines(this.items));
+    const list = h(
+      'div',
+      {role: 'menu', 'aria-label': this.ctx.i18n.t('stage.menu.actions'), class: 'menu-list'},
+      this.lines(this.items),
+    );
     if (more.length) list.append(this.moreButton(more, spot));
     const el = (this.el = /** @type {HTMLElement} */ (
-      h('div', {class: 'menu'}, [
+      h('div', {class: 'menu', role: 'group', 'aria-label': [title, note].filter(Boolean).join('. ')}, [
         h('p', {class: 'menu-title'}, [title]),
         ...(note ? [h('p', {class: 'menu-note'}, [note])] : []),
         ...body,
@@ -49,12 +53,15 @@ export class Menu {
       ])
     ));
     el.addEventListener('keydown', e => this.key(e));
+    el.addEventListener('focusout', ({relatedTarget}) => {
+      if (relatedTarget instanceof Node && !el.contains(relatedTarget)) this.close(); // it could cover what has the focus
+    });
     this.before = document.activeElement;
     this.root.append(el);
     this.draw();
     this.place(spot, this.cornersAtPointer(spot));
-    const first = /** @type {any} */ (el.querySelector('input, select, [role=menuitem]:not([aria-disabled=true])'));
-    first?.focus({preventScroll: true});
+    const first = el.querySelector('input, select, [role=menuitem]:not([aria-disabled=true])');
+    focusItem(first ?? el.querySelector('[role=menuitem]'));
   }
 
   /** The rest of the menu takes its place. @param {Entry[]} more @param {Spot} spot */
@@ -65,7 +72,7 @@ export class Menu {
       el.replaceWith(...this.lines(items));
       this.draw();
       this.place(spot);
-      items[0].el.focus({preventScroll: true});
+      focusItem(items[0].el);
     };
     const words = h('span', {}, [this.ctx.i18n.t('stage.menu.more')]);
     const el = button('menu-more', show, [words], {role: 'menuitem', tabindex: -1});
@@ -98,7 +105,7 @@ export class Menu {
     const el = h(
       'button',
       {type: 'button', role: 'menuitem', tabindex: -1, 'data-action': entry.id, onclick: () => this.choose(entry)},
-      [h('span', {}, [label]), ...(action.shortcut ? [h('kbd', {}, [action.shortcut])] : []), why],
+      [h('span', {}, [label]), ...(action.shortcut ? [h('kbd', {'aria-hidden': 'true'}, [action.shortcut])] : []), why],
     );
     return {entry, el, why};
   }
@@ -191,6 +198,7 @@ export class Menu {
       e.stopPropagation();
       this.close();
     }
+    if (e.key === 'Tab' && !this.el?.querySelector('form')) this.close(); // Tab goes on from what opened it
     if (e.key !== 'ArrowDown' && e.key !== 'ArrowUp') return;
     if (/** @type {Element} */ (e.target).matches('select, input')) return;
     e.preventDefault();
@@ -204,14 +212,21 @@ export class Menu {
 
   close() {
     if (!this.el) return false;
-    const inside = this.el.contains(document.activeElement);
-    this.el.remove();
+    const {el, before} = this;
+    const inside = el.contains(document.activeElement);
     this.el = null;
     this.items = [];
-    if (inside && this.before instanceof Element && this.before.isConnected)
-      /** @type {any} */ (this.before).focus({preventScroll: true});
+    el.remove();
+    const back = before?.isConnected && before !== document.body ? before : this.root;
+    if (inside) /** @type {HTMLElement} */ (back).focus({preventScroll: true});
     return true;
   }
+}
+
+/** In a short window the page or the menu may have to scroll to it. @param {Element|null} item */
+function focusItem(item) {
+  /** @type {HTMLElement|null} */ (item)?.focus({preventScroll: true});
+  item?.scrollIntoView({block: 'nearest'});
 }
 
 /** @typedef {{left: number, right: number, top: number, bottom: number}} Box */

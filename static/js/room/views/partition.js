@@ -104,15 +104,20 @@ export class PartitionDialog extends Sheet {
       this.dialog.close();
       ctx.actions.run(id, {src: from.value, dst: to.value});
     };
+    const more = () => {
+      this.dialog.close();
+      ctx.dialogs.link({src: from.value, dst: to.value});
+    };
     return h('section', {}, [
       h('h3', {}, [t('stage.partition.link')]),
       h('div', {class: 'link-row'}, [
         from,
-        '→',
+        h('span', {'aria-hidden': 'true'}, ['→']),
         to,
         button('button small', act('link.cut'), [t('stage.partition.oneway')]),
         button('button small', act('link.cutBoth'), [t('actions.link.cutBoth')]),
         button('button small', act('link.mend'), [t('actions.link.mend')]),
+        button('button small', more, [t('stage.partition.more')]),
       ]),
     ]);
   }

@@ -16,6 +16,7 @@ export class Sheet {
     const {t} = this.ctx.i18n;
     const close = button('quiet plain', () => this.dialog.close(), ['✕'], {'aria-label': t('stage.close')});
     const header = h('header', {}, [h('h2', {}, [t(`stage.${this.name}.title`)]), close]);
+    this.dialog.setAttribute('aria-label', t(`stage.${this.name}.title`));
     this.dialog.replaceChildren(header, h('p', {class: 'lead'}, [t(`stage.${this.name}.${lead}`)]), ...body);
   }
 }

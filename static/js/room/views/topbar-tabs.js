@@ -18,7 +18,8 @@ export class Tabs {
     this.list = h('div', {role: 'tablist', class: 'tabs'});
     this.more = h('details', {class: 'tabs-more'}, [h('summary'), h('div', {class: 'card'})]);
     this.close = button('quiet plain panel-close', () => ctx.layers.toggle('panel', false), ['✕']);
-    root.append(h('div', {class: 'panel-head'}, [this.list, this.more, this.close]));
+    this.heading = h('h2', {class: 'hidden'});
+    root.append(this.heading, h('div', {class: 'panel-head'}, [this.list, this.more, this.close]));
     /** @type {Record<string, {tab: any, entry: any, panel: any}>} */
     this.parts = Object.fromEntries(TABS.map(id => [id, this.make(id)]));
     this.list.addEventListener('keydown', (/** @type {KeyboardEvent} */ e) => this.tabKey(e));
@@ -120,6 +121,7 @@ export class Tabs {
       for (const el of [tab, entry]) text(el, i18n.t(`stage.tab.${id}`));
     }
     text(this.more.firstChild, i18n.t('stage.tabs.more'));
+    text(this.heading, i18n.t('stage.tabs'));
     set(this.list, {'aria-label': i18n.t('stage.tabs')});
     set(this.close, {'aria-label': i18n.t('stage.close')});
   }

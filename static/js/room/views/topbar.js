@@ -23,7 +23,7 @@ export class TopBar {
     document.addEventListener('pointerdown', e => {
       if (!this.about.contains(/** @type {Node} */ (e.target))) this.about.removeAttribute('open');
     });
-    this.state = h('span', {class: 'chip state', 'data-announce': true, hidden: true});
+    this.state = h('span', {class: 'chip state', 'data-announce': 'story', hidden: true});
     this.role = h('span', {class: 'chip role'});
     this.room = h('span', {class: 'chip room'});
     this.teach = offer('quiet plain teach', 'page.class');
@@ -37,6 +37,9 @@ export class TopBar {
     this.theme = button('quiet plain', run('page.theme'));
     this.help = button('quiet plain', run('page.help'), [icon('help')]);
     this.panel = button('quiet plain panel-toggle', run('page.panel'), [icon('panel')]);
+    this.skip = h('a', {class: 'button until-focused', href: '#stage', onclick: skipToStage});
+    this.access = button('button until-focused', () => ctx.dialogs.access(), [], {'aria-haspopup': 'dialog'});
+    root.prepend(this.skip, this.access);
     root.append(
       h('div', {class: 'top-left', 'data-keys': true}, [this.lenses, this.pair, this.about, this.title]),
       h('div', {class: 'top-right'}, [
@@ -85,6 +88,8 @@ export class TopBar {
     text(this.people, t('stage.people', {count: store.people.viewers}));
     hide(this.teach, this.ctx.actions.enabled('page.class') !== true);
     text(this.teach, t('actions.class'));
+    text(this.skip, t('actions.skip'));
+    text(this.access, t('actions.access'));
     this.label(this.search, t('actions.search'));
     this.label(this.share, t('actions.export'));
     text(this.language, i18n.lang() === 'zh' ? 'EN' : '中文');
@@ -95,6 +100,7 @@ export class TopBar {
     this.label(this.theme, t('actions.theme'));
     this.label(this.help, t('actions.help'));
     this.label(this.panel, t('actions.panel'));
+    set(this.panel, {'aria-expanded': this.ctx.layers.has('panel')});
   }
 
   /** What a scenario shows, and where it was reported. @param {any} config @param {string} title */
@@ -138,11 +144,13 @@ export class TopBar {
     text(this.pair.lastChild, i18n.t(showing.pair ? 'actions.pair.off' : 'actions.pair'));
     this.label(this.pair, i18n.t(showing.pair ? 'actions.pair.off' : 'actions.pair'));
     this.lenses.setAttribute('aria-label', i18n.t('stage.lenses'));
+    const focused = [...this.lenses.children].indexOf(document.activeElement);
     this.lenses.replaceChildren(
       ...(several
         ? lenses.names.map(tab)
         : [h('span', {class: 'quiet lens-tab on'}, [serviceName(ctx, lens.service)])]),
     );
+    this.lenses.children[focused]?.focus();
     this.lenses.querySelector('.on')?.scrollIntoView({block: 'nearest', inline: 'nearest'});
   }
 
@@ -165,6 +173,12 @@ export class TopBar {
   label(el, words) {
     set(el, {'aria-label': words, title: words});
   }
+}
+
+/** The address keeps its fragment. @param {Event} e */
+function skipToStage(e) {
+  e.preventDefault();
+  document.getElementById('stage')?.focus();
 }
 
 /** A room's title may be given in both languages. @param {any} title @param {string} lang */

@@ -19,6 +19,9 @@ export class Scrubber {
     this.ctx = ctx;
     this.marks = svg('svg', {class: 'marks', 'aria-hidden': 'true', preserveAspectRatio: 'none'});
     this.range = h('input', {type: 'range', class: 'scrub', min: 0, max: STEPS, step: 1, oninput: () => this.seek()});
+    this.isTabbedTo = false;
+    this.range.addEventListener('focus', () => (this.isTabbedTo = this.range.matches(':focus-visible')));
+    this.range.addEventListener('pointerdown', () => (this.isTabbedTo = false));
     this.live = button('chip live', () => ctx.actions.run('time.live'), [], {'data-action': 'time.live'});
     this.moments = h('div', {class: 'moments'});
     this.box = h('div', {class: 'scrub-box'}, [this.range, this.moments]);
@@ -57,15 +60,21 @@ export class Scrubber {
     const places = Math.max(1, Math.min(STEPS, Math.round(this.width))); // less than a pixel is nothing to see
     const value = String(Math.round((Math.round(Math.min(1, Math.max(0, part)) * places) / places) * STEPS));
     const now = performance.now();
-    this.move(value);
+    if (!this.isHeard(shown)) this.move(value);
     const quiet = Object.keys(changed).every(k => k === 'time' || k === 'events' || k === 'seq');
     if (quiet && now - this.drawn < REDRAW) return;
     this.drawn = now;
-    set(this.range, {'aria-label': i18n.t('stage.scrub'), 'aria-valuetext': i18n.time(shown.time)});
+    if (!this.isHeard(shown))
+      set(this.range, {'aria-label': i18n.t('stage.scrub'), 'aria-valuetext': i18n.time(shown.time)});
     text(this.live, i18n.t(shown.live ? 'stage.live.on' : 'stage.live'));
     this.live.classList.toggle('on', shown.live && shown.playing);
     set(this.live, {'aria-pressed': shown.live});
     this.drawMarks(from > 0);
+  }
+
+  /** A screen reader speaks each change of the focused slider, so it stands still while time runs. @param {Shown} shown */
+  isHeard({playing}) {
+    return playing && this.isTabbedTo && document.activeElement === this.range;
   }
 
   /** @param {string} value */

@@ -1,5 +1,6 @@
 /** The transport bar: play, steps, pace, and what concerns the whole cluster. Every button is an action. */
 
+import {paceText} from '../actions/results.js';
 import {hasPace, SPEEDS} from '../actions/time.js';
 import {button, h, hide, icon, replace, set, text} from '../../core/dom.js';
 import {Scrubber} from './transport-scrubber.js';
@@ -45,16 +46,18 @@ export class Transport {
     this.branches = button('quiet tool branches', () => ctx.actions.run('page.branches'), worded('branch'));
     set(this.branches, {'aria-haspopup': 'dialog'});
     this.link = button('quiet tool', () => ctx.dialogs.copyLink(), worded('link'));
-    this.row = h('div', {class: 'transport-row', role: 'toolbar'}, [
+    this.row = h('div', {class: 'transport-row'}, [
       h('div', {class: 'steps'}, steps),
       this.clock,
       this.pace,
       this.button('story.pace', 'story', 'round told'),
     ]);
     const line = h('div', {class: 'scrub-row'});
-    this.tools = h('div', {class: 'tools', role: 'toolbar'}, [...tools, this.branches, this.link]);
+    this.tools = h('div', {class: 'tools', role: 'group', tabindex: -1}, [...tools, this.branches, this.link]);
     this.more = this.button('page.tools', 'more', 'quiet tool more', true);
-    root.append(this.row, line, this.more, this.tools);
+    this.heading = h('h2', {class: 'hidden', id: 'time-heading'});
+    root.parentElement?.setAttribute('aria-labelledby', 'time-heading');
+    root.append(this.heading, this.row, line, this.more, this.tools);
     this.scrubber = new Scrubber(line, ctx);
   }
 
@@ -69,7 +72,7 @@ export class Transport {
 
   /** The pace on a log scale, 1/1000 to 1/1; beyond the end, for those who drive, as fast as it goes. */
   makePace() {
-    this.paceWord = h('span', {class: 'pace-word'});
+    this.paceWord = h('span', {class: 'pace-word', 'aria-hidden': 'true'});
     this.slider = h('input', {
       type: 'range',
       min: 0,
@@ -114,7 +117,7 @@ export class Transport {
     const word = t('stage.branch', {at, of: ctx.store.branches.length});
     text(this.branches.lastChild, word);
     set(this.branches, {'aria-label': word});
-    set(this.row, {'aria-label': t('stage.transport')});
+    text(this.heading, t('stage.transport'));
     set(this.tools, {'aria-label': t('actions.tools')});
     const leaps = shown.live && Boolean(ctx.store.transport.max);
     const pace = leaps ? t('stage.pace.max') : paceText(shown.speed, t);
@@ -156,10 +159,4 @@ export class Transport {
 function nearestRoundPace(speed) {
   const near = SPEEDS.find(s => Math.abs(Math.log10(s / speed)) < 0.035);
   return near ?? Math.max(0.001, Math.min(1, Number(speed.toPrecision(3))));
-}
-
-/** @param {number} speed @param {I18n['t']} t */
-function paceText(speed, t) {
-  const times = Number((1 / speed).toPrecision(2));
-  return times > 1 ? t('stage.pace.is', {times}) : t('stage.pace.real');
 }

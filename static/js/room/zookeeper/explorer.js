@@ -145,7 +145,7 @@ export class Explorer {
       : lastCall
         ? html`<button type="button" class="p-link" @click=${() => ctx.journey.follow(lastCall)}>${t('zk.follow')}</button>`
         : nothing;
-    return html`<p class="z-status z-request" data-announce>${status} ${next}</p>`;
+    return html`<p class="z-status z-request" data-announce>${status} <span data-announce="off">${next}</span></p>`;
   }
 
   tools() {
@@ -206,8 +206,9 @@ export class Explorer {
       this.found = null;
       await this.source.reveal(path);
       this.tree.show(path);
+      this.tree.el?.focus();
     };
-    return html`<p class="p-aside">${this.found.failed ?? t(this.found.more ? 'zk.search.more' : 'zk.search.found', {count: this.found.found.length, text: this.searched})}</p>
+    return html`<p class="p-aside" data-announce>${this.found.failed ?? t(this.found.more ? 'zk.search.more' : 'zk.search.found', {count: this.found.found.length, text: this.searched})}</p>
       <ul class="z-found" role="list">${this.found.found.map(
         (/** @type {any} */ row) => html`<li><button type="button" class="p-link"
         @click=${go(row.path)}>${row.path}</button></li>`,

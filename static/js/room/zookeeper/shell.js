@@ -1,5 +1,6 @@
 /** The Shell tab: a terminal on a client machine. What it prints is the client's own output, as the trace has it. */
 
+import {announce} from '../../core/announcer.js';
 import {bodyOf, sends} from '../../core/events.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {COPY_KEYS, copy} from '../../core/clipboard.js';
@@ -37,6 +38,7 @@ const HELPED = {
 
 /** Events within which a line has its answers, and from which back it is looked for. */
 const NEAR = 3000;
+const MOST_ANNOUNCED_LINES = 15;
 
 /** @param {HTMLElement} root @param {import('../../types.js').Ctx} ctx */
 export function mount(root, ctx) {
@@ -56,6 +58,8 @@ class Shell {
     /** @type {string[]} */ this.offers = [];
     this.problem = '';
     this.printed = '';
+    /** The number of the last line that was announced; null until somebody has typed here. @type {number|null} */
+    this.announced = null;
     /** It has just been opened: who opens a shell wants to type. */
     this.opened = true;
     let tab = 'shell';
@@ -77,6 +81,7 @@ class Shell {
     const client = all.find(c => c.name === this.hand.name) ?? null;
     render(this.panel(all, client), this.root);
     if (this.opened) this.takeFocus();
+    if (client && shown.live) this.announceOutput(client.state.output);
     const printed = client?.state.output.at(-1)?.number ?? 0;
     if (`${client?.name} ${printed}` !== this.printed) {
       this.printed = `${client?.name} ${printed}`;
@@ -85,12 +90,23 @@ class Shell {
     }
   }
 
+  /** @param {{number: number, text: string}[]} output */
+  announceOutput(output) {
+    const {announced} = this;
+    if (announced === null) return;
+    const lines = output.filter(line => line.number > announced && line.text && !isTyped(line)).map(line => line.text);
+    this.announced = output.at(-1)?.number ?? 0;
+    const more = lines.length - MOST_ANNOUNCED_LINES;
+    announce(lines.slice(0, MOST_ANNOUNCED_LINES).join('\n'));
+    if (more > 0) announce(this.ctx.i18n.t('zk.shell.more', {count: more}));
+  }
+
   /** @param {import('../../figure/zookeeper-values.js').ZkClient[]} all @param {import('../../figure/zookeeper-values.js').ZkClient|null} client */
   panel(all, client) {
     const {t} = this.ctx.i18n;
     const may = this.hand.mayAct();
     return html`${this.head(all, client)}${this.shown?.live ? nothing : html`<p class="z-past">${t('zk.past')}</p>`}
-      <div class="z-screen" role="log" tabindex="0" aria-label=${t('zk.shell.output')} @click=${() => this.focus()}>${this.lines(client)}</div>
+      <div class="z-screen" role="group" tabindex="0" aria-label=${t('zk.shell.output')} @click=${() => this.focus()}>${this.lines(client)}</div>
       ${
         this.offers.length > 1
           ? html`<ul class="z-offers" role="list" aria-label=${t('zk.shell.offers')}>${this.offers.slice(0, 40).map(
@@ -111,6 +127,7 @@ class Shell {
     const mine = all.filter(c => !c.outside);
     const choose = (/** @type {any} */ e) => {
       this.hand.name = e.target.value;
+      this.announced = null;
       this.again();
     };
     const state = client ? t(`zk.phase.${client.phase}`, {server: client.server}) : t('zk.shell.new');
@@ -200,8 +217,11 @@ class Shell {
     Object.assign(this, {back: 0, draft: '', offers: [], problem: ''});
     this.typed.push(line);
     field.value = '';
+    const client = clientsOf(this.ctx, this.shown?.view ?? null).find(c => c.name === this.hand.name);
+    this.announced = client?.state.output.at(-1)?.number ?? 0;
     try {
       await this.hand.line(line);
+      if (!this.ctx.playhead.playing) announce(this.ctx.i18n.t('zk.shell.waits.paused'));
     } catch (error) {
       field.value = line;
       this.problem = this.ctx.actions.explain(error);
@@ -250,6 +270,7 @@ class Shell {
     const shared = words.length ? words.reduce(common) : '';
     const last = line.slice(line.lastIndexOf(' ') + 1);
     this.offers = words.length > 1 ? words : [];
+    announce(words.slice(0, MOST_ANNOUNCED_LINES).join(', '));
     if (words.length === 1) this.complete(words[0]);
     else if (shared.length > last.length) this.complete(shared, false);
     this.again();

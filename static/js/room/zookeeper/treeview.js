@@ -23,7 +23,7 @@ export class TreeView {
   box() {
     const {t} = this.explorer.ctx.i18n;
     return html`<div class="z-tree" role="tree" tabindex="0" aria-label=${t('zk.tree')} aria-activedescendant=${`z-row-${this.chosenZnode()}`}
-      @keydown=${(/** @type {KeyboardEvent} */ e) => this.key(e)} @scroll=${() => this.place()}><div class="z-above"></div><div class="z-room"><div class="z-rows" role="presentation"></div></div></div>`;
+      @keydown=${(/** @type {KeyboardEvent} */ e) => this.key(e)} @scroll=${() => this.place()}><div class="z-above" aria-hidden="true"></div><div class="z-room"><div class="z-rows" role="presentation"></div></div></div>`;
   }
 
   get source() {
@@ -107,7 +107,8 @@ export class TreeView {
       ${this.kind(brief)}<span class="z-name">${name}</span>
       <span class="z-signs">${this.explorer.watching.badge(row.path)}${brief.side && brief.side !== 'same' ? html`<span class="z-side">${t(`zk.side.${brief.side}`)}</span>` : nothing}${
         folds
-          ? html`<span class="z-count" title=${t('zk.children', {count: brief.numChildren})}>${brief.numChildren}</span>`
+          ? html`<span class="z-count" role="img" aria-label=${t('zk.children', {count: brief.numChildren})}
+              title=${t('zk.children', {count: brief.numChildren})}>${brief.numChildren}</span>`
           : nothing
       }</span></div>`;
   }
@@ -126,7 +127,7 @@ export class TreeView {
       : '';
     return html`<span class="z-kind ${kind} ${brief.ephemeralOwner ? colourOf(brief.ephemeralOwner) : ''}" role="img" aria-label=${title} title=${title}></span>
       ${brief.kinds.includes('sequential') ? html`<span class="z-seq" title=${t('zk.kind.sequential')} aria-hidden="true">#</span>` : nothing}
-      ${left ? html`<span class="z-ttl" title=${t('zk.ttl.left', {left})}>${left}</span>` : nothing}`;
+      ${left ? html`<span class="z-ttl" aria-hidden="true" title=${t('zk.ttl.left', {left})}>${left}</span>` : nothing}`;
   }
 
   /** @param {KeyboardEvent} e */

@@ -78,6 +78,6 @@ export class Watching {
     };
     return html`<p class="z-status z-fired" data-announce><span>${t(`zk.watching.event.${latest.event}`, {client: hand.name, path: latest.path})}
       ${this.firings.length > 1 ? t('zk.watching.count', {count: this.firings.length}) : nothing}</span>
-      <button type="button" class="quiet plain" aria-label=${t('stage.close')} @click=${dismiss}>✕</button></p>`;
+      <button type="button" class="quiet plain" data-announce="off" aria-label=${t('stage.close')} @click=${dismiss}>✕</button></p>`;
   }
 }

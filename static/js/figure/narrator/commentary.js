@@ -1,0 +1,176 @@
+/**
+ * Chooses what the announcer is told of a run: what one's own command came to (result), the turns of the story (story), and
+ * other events, as many as speech can follow (event). What an undisturbed cluster does is no turn, so an idle room is silent.
+ */
+
+import {bodyOf} from '../../core/events.js';
+import {isBefore} from '../../core/laws.js';
+import {readingTime} from '../../core/reading.js';
+import {isOf} from '../../core/steps.js';
+import {serviceName} from '../../core/words.js';
+import {reasonsToTell, weightiestEvent} from '../stage/weight.js';
+import {partsOf} from '../stage/wording.js';
+import {textOf} from './floor.js';
+
+/** @import {Level} from '../../core/announcer.js' */
+/** @import {Ctx, Event as TraceEvent, Shown, View} from '../../types.js' */
+
+const FAULTS = new Set(['crash', 'restart', 'pause', 'resume', 'erase', 'network']);
+/** Commands whose results another part reports: the shell, the explorer or a notice. */
+const REPORTED_ELSEWHERE = /^(tell \S+ (zk|zk-pasted|ask)\b|join|link)/;
+/** A picture that is more events than this ahead of the previous one has jumped, and they are no news. */
+const MOST_EVENTS = 500;
+/** Of the turns that wait to be spoken, only this many of the latest are. */
+const MOST_TURNS = 3;
+/** Speech takes this share of the time that a reader needs who also watches the picture. */
+const SPEECH_SHARE = 0.7;
+
+/** @param {View} view */
+const hasFaults = ({nodes, network}) =>
+  network.cut.length > 0 || Object.values(nodes).some(node => node.status !== 'up');
+
+export class Commentary {
+  /** @param {Ctx} ctx @param {(words: string, level: Level) => unknown} say */
+  constructor(ctx, say) {
+    this.ctx = ctx;
+    this.say = say;
+    /** The branch and the event of the previous picture, and whether that was live. */
+    this.branch = '';
+    this.seen = 0;
+    this.wasLive = false;
+    /** Branches whose past is no news. @type {Set<string>} */ this.known = new Set();
+    /** Whether anything has been done to the cluster. Until then, an election is routine. */
+    this.isDisturbed = false;
+    /** The events of one's own commands that the picture has not reached yet. @type {Set<TraceEvent>} */
+    this.own = new Set();
+    /** @type {string[]} */ this.turns = [];
+    /** The weightiest other event since the previous sentence. @type {TraceEvent|null} */ this.next = null;
+    /** In wall ms: when the previous turn, and the previous sentence of any kind, will have been spoken. */
+    this.turnUntil = this.busyUntil = 0;
+    /** By service, the experiment whose conclusion was announced. @type {Map<string, string>} */
+    this.concluded = new Map();
+  }
+
+  /** In a lesson, also in a class's, and in an embedded run, a card tells the story. */
+  get cardSpeaks() {
+    return !this.ctx.story || this.ctx.direction?.since !== undefined;
+  }
+
+  /** @param {Shown} shown */
+  draw(shown) {
+    if (!shown.view || this.ctx.playhead.telling) return; // the server's answer will say which events are one's own
+    this.isDisturbed ||= hasFaults(shown.view);
+    const isExperimenting = this.tellConclusions(shown);
+    const others = this.news(shown).filter(event => !this.own.delete(event) && this.isOnStage(event));
+    const turns = this.cardSpeaks ? [] : others.filter(event => this.isTurn(event, isExperimenting));
+    this.turns = [...this.turns, ...turns.map(event => this.sentence(event))].slice(-MOST_TURNS);
+    const rest = [...(this.next ? [this.next] : []), ...others.filter(event => !turns.includes(event))];
+    this.next = shown.playing || !this.ctx.story ? weightiestEvent(rest, this.ctx.lenses, 1).event : null;
+    this.speak(shown.playing);
+  }
+
+  /** The events since the previous picture, unless somebody has gone to another moment. @param {Shown} shown */
+  news({seq, live, playing}) {
+    const {store, story} = this.ctx;
+    const goesOn = live === this.wasLive && (live || playing || !story);
+    const from = this.branch !== store.branch ? this.enter(seq) : goesOn ? this.seen : seq;
+    this.seen = seq;
+    this.wasLive = live;
+    if (seq < from || !goesOn) Object.assign(this, {turns: [], next: null});
+    return seq > from && seq - from <= MOST_EVENTS ? store.range(from + 1, seq) : [];
+  }
+
+  /** A new branch begins with what somebody has just done. @param {number} seq @returns {number} its last old event */
+  enter(seq) {
+    const {branch, branches} = this.ctx.store;
+    if (!this.branch) for (const {id} of branches) this.known.add(id);
+    const born = this.known.has(branch) ? undefined : branches.find(({id}) => id === branch);
+    this.known.add(branch);
+    Object.assign(this, {branch, turns: [], next: null});
+    return born?.forkSeq ?? seq;
+  }
+
+  /** @param {TraceEvent} event */
+  isOnStage(event) {
+    const {playhead, lenses} = this.ctx;
+    if (event.kind === 'say' && (this.cardSpeaks || this.ctx.narrator?.script)) return false;
+    const hidesLaw = () => lenses.onStage(lenses.of(event.service)).hidesLaws || isBefore(playhead, event.seq);
+    return isOf(event, playhead.services) && !(event.kind === 'violation' && hidesLaw());
+  }
+
+  /** @param {TraceEvent} event @param {boolean} isExperimenting whether a conclusion will name the new leader */
+  isTurn(event, isExperimenting) {
+    if (FAULTS.has(event.kind) || event.kind === 'violation' || event.kind === 'say') return true;
+    const {landmarks = {}} = this.ctx.store.services[event.service] ?? {};
+    const isNews = (this.isDisturbed || this.ctx.story?.led) && !isExperimenting;
+    return Boolean(isNews) && event.why.some(([rule]) => landmarks[rule] === 'election');
+  }
+
+  /** @param {boolean} playing a picture that stands still is not drawn again, so nothing can wait */
+  speak(playing) {
+    const now = this.ctx.playhead.wall();
+    if (this.turns.length && (now >= this.turnUntil || !playing)) {
+      this.tell(this.turns.splice(0).join(' '), 'story');
+      this.turnUntil = this.busyUntil;
+    } else if (this.next && now >= this.busyUntil) this.tell(this.sentence(this.next), 'event');
+  }
+
+  /** @param {string} words @param {Level} level */
+  tell(words, level) {
+    this.say(words, level);
+    this.next = null;
+    this.busyUntil = this.ctx.playhead.wall() + SPEECH_SHARE * readingTime(words);
+  }
+
+  /** @param {Shown} shown @returns {boolean} whether an experiment waits for its conclusion, or has just got it */
+  tellConclusions(shown) {
+    const {narrator, showing, store, i18n, ownExperiment} = this.ctx;
+    const experiments = narrator?.experiments;
+    if (!experiments) return false;
+    const id = `${store.branch} ${experiments.events}`;
+    let isOpen = false;
+    for (const service of showing.names) {
+      const words = this.concluded.get(service) !== id && experiments.wordsFor(service, shown);
+      isOpen ||= Boolean(words);
+      if (!words || words.kind !== 'conclusion') continue;
+      this.concluded.set(service, id);
+      const text = words.sentences.map(({key, params}) => i18n.t(key, params)).join(i18n.gap);
+      const isOwn = ownExperiment === String(experiments.events);
+      if (isOwn || !this.cardSpeaks) this.tell(this.named(service, text), isOwn ? 'result' : 'story');
+    }
+    return isOpen;
+  }
+
+  /** Says what one's own command did. @param {number} last its last event */
+  tellCommand(last) {
+    const recent = this.ctx.store.range(Math.max(1, last - MOST_EVENTS), last);
+    const [command, ...effects] = recent.slice(recent.findLastIndex(event => event.kind === 'command'));
+    if (command?.kind !== 'command' || REPORTED_ELSEWHERE.test(bodyOf.command(command).text)) return;
+    const event = effects.find(({kind}) => FAULTS.has(kind)) ?? effects.find(({why}) => why.length) ?? effects[0];
+    this.isDisturbed = true;
+    if (event) this.own.add(event);
+    this.tell(this.sentence(event ?? command), 'result');
+  }
+
+  /** Says where a step or a jump has led. The room's step ends with the messages that its event sends. */
+  tellPosition() {
+    const {store, playhead, i18n} = this.ctx;
+    const {live, event} = playhead.meant;
+    const isCause = (/** @type {TraceEvent} */ e) => (e.why.length > 0 || e.kind !== 'send') && this.isOnStage(e);
+    const told = live ? store.range(Math.max(1, store.head - MOST_EVENTS), store.head).findLast(isCause) : event;
+    if (told && live && told.seq > this.seen) this.own.add(told);
+    this.tell(told ? this.sentence(told) : i18n.t('story.said.beginning'), 'result');
+  }
+
+  /** @param {TraceEvent} event */
+  sentence(event) {
+    const {ctx} = this;
+    return this.named(event.service, textOf(partsOf(ctx, event, reasonsToTell(event, ctx.lenses).reasons)));
+  }
+
+  /** Side by side, a sentence begins with its protocol. @param {string} service @param {string} text */
+  named(service, text) {
+    const {showing} = this.ctx;
+    return showing.pair && showing.names.includes(service) ? `${serviceName(this.ctx, service)}: ${text}` : text;
+  }
+}

@@ -1,0 +1,78 @@
+/** The present situation on one stage, in words: what a glance at the picture tells. What a lesson hides is left out. */
+
+import {lawsOnStage} from '../../core/laws.js';
+import {leaders} from '../../core/leaders.js';
+import {serviceName, roleAndEra} from '../../core/words.js';
+import {presentIn} from '../stage/spotlight.js';
+
+/** @import {Ctx, Shown, View} from '../../types.js' */
+/** @import {Operation} from '../../lenses/boards/types.js' */
+
+/** @param {Ctx} ctx of that stage @param {Shown} shown @param {Operation|null} operation the one that its board follows
+ * @param {string} caption @returns {string} */
+export function presentInWords(ctx, {view, playing, live}, operation, caption) {
+  if (!view) return '';
+  const {i18n, lens, story, direction} = ctx;
+  const shows = (/** @type {string} */ part) => !direction?.hide?.includes(part);
+  return [
+    i18n.t('access.now.protocol', {protocol: serviceName(ctx, lens.service)}),
+    ...(shows('roles') ? leading(ctx, view) : []),
+    ...statuses(ctx, view),
+    ...cuts(ctx, view),
+    ...brokenLaws(ctx, view),
+    operation && shows('phases') && shows('board') ? phase(ctx, operation) : '',
+    caption,
+    story && !playing ? i18n.t('story.said.paused') : '',
+    story && !live ? i18n.t('access.now.past') : '',
+  ]
+    .filter(Boolean)
+    .join(' ');
+}
+
+/** @param {Ctx} ctx @param {View} view */
+function leading(ctx, view) {
+  const {i18n, lens, store} = ctx;
+  const found = leaders(view, lens).map(node =>
+    i18n.t('access.now.leader', {node, role: roleAndEra(ctx, lens, view.nodes[node].services[lens.service].state)}),
+  );
+  const elects = Object.values(store.services[lens.service]?.landmarks ?? {}).includes('election');
+  return found.length || !elects ? found : [i18n.t('access.now.no-leader')];
+}
+
+/** @param {Ctx} ctx @param {View} view */
+function statuses({i18n, direction}, view) {
+  const drawn = (direction && presentIn(direction)) ?? Object.keys(view.nodes);
+  const faulty = ['crashed', 'paused'].flatMap(status => {
+    const nodes = drawn.filter(id => view.nodes[id]?.status === status);
+    return nodes.length ? [i18n.t(`access.now.${status}`, {nodes})] : [];
+  });
+  return faulty.length ? faulty : [i18n.t('access.now.up', {nodes: drawn.filter(id => !view.nodes[id]?.client)})];
+}
+
+/** A partition by its sides, and then the cuts that it does not explain. @param {Ctx} ctx @param {View} view */
+function cuts({i18n}, {network: {groups, cut, manual}}) {
+  const sideOf = (/** @type {string} */ id) => groups.findIndex(group => group.includes(id));
+  const links = cut.filter(([a, b]) => sideOf(a) < 0 || sideOf(b) < 0 || sideOf(a) === sideOf(b));
+  const isBoth = (/** @type {string} */ a, /** @type {string} */ b) => links.some(([x, y]) => x === b && y === a);
+  return [
+    ...(groups.length ? [i18n.t('access.now.partition', {count: groups.length})] : []),
+    ...groups.map((nodes, i) => i18n.t('access.now.side', {number: i + 1, nodes})),
+    ...links
+      .filter(([a, b]) => !isBoth(a, b) || a < b)
+      .map(([src, dst]) => i18n.t(isBoth(src, dst) ? 'access.now.cut.both' : 'access.now.cut', {src, dst})),
+    manual ? i18n.t('panels.did.network.manual') : '',
+  ];
+}
+
+/** @param {Ctx} ctx @param {View} view */
+function brokenLaws(ctx, view) {
+  const {t} = ctx.i18n;
+  const broken = ctx.lens.hidesLaws ? [] : Object.entries(lawsOnStage(ctx, view)).filter(([, seq]) => seq);
+  return broken.map(([law]) => t('panels.did.violation', {law: t(`law.${law}`)}));
+}
+
+/** @param {Ctx} ctx @param {Operation} operation */
+function phase({i18n: {t}}, {title, steps, at, failed}) {
+  const step = steps[failed ? Math.min(at, steps.length - 1) : at] ?? t('stage.board.over');
+  return t(failed ? 'access.now.phase.failed' : 'access.now.phase', {title, step});
+}

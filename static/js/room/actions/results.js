@@ -1,0 +1,42 @@
+/** What is announced after an action that gives no command. What a command did is told by the commentary. */
+
+import {announce} from '../../core/announcer.js';
+import {describe, messageInWords} from '../../figure/stage/sentences.js';
+import {message} from './common.js';
+
+/** @typedef {import('../../types.js').Ctx} Ctx */
+
+const MOVES = ['time.back', 'time.forward', 'time.ruleBack', 'time.ruleForward', 'time.home', 'story.moment'];
+
+/** @param {number} speed @param {Ctx['i18n']['t']} t */
+export function paceText(speed, t) {
+  const times = Number((1 / speed).toPrecision(2));
+  return times > 1 ? t('stage.pace.is', {times}) : t('stage.pace.real');
+}
+
+/** @param {Ctx} ctx */
+const pace = ({playhead, i18n}) => paceText(playhead.speed, i18n.t);
+
+/** @param {Ctx} ctx */
+function chosenMessage(ctx) {
+  const chosen = message(ctx, ctx.selection.get().message);
+  return chosen ? `${messageInWords(ctx, chosen)}. ${describe(ctx, chosen)}` : '';
+}
+
+/** @type {Record<string, (ctx: Ctx) => string>} */
+const RESULTS = {
+  'time.toggle': ({playhead, i18n}) => i18n.t(playhead.playing ? 'story.said.playing' : 'story.said.paused'),
+  'time.reverse': ({i18n}) => i18n.t('actions.time.reverse'),
+  'time.live': ({i18n}) => i18n.t('stage.live.on'),
+  'time.slower': pace,
+  'time.faster': pace,
+  'story.events': ({story, i18n}) => i18n.t(story?.events ? 'story.level.events' : 'story.level.situation'),
+  'story.pace': ({playhead, i18n}) => (playhead.pace.on ? i18n.t('story.pace') : paceText(playhead.speed, i18n.t)),
+  'page.message': chosenMessage,
+};
+
+/** A focused button whose own name or state has changed says that itself. @param {Ctx} ctx @param {string} id */
+export function announceResult(ctx, id) {
+  if (MOVES.includes(id)) ctx.commentary?.tellPosition();
+  else if (id in RESULTS && document.activeElement?.getAttribute('data-action') !== id) announce(RESULTS[id](ctx));
+}
