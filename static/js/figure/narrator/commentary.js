@@ -130,9 +130,9 @@ export class Commentary {
     const id = `${store.branch} ${experiments.events}`;
     let isOpen = false;
     for (const service of showing.names) {
-      const words = this.concluded.get(service) !== id && experiments.wordsFor(service, shown);
+      const words = this.concluded.get(service) === id ? null : experiments.wordsFor(service, shown);
       isOpen ||= Boolean(words);
-      if (!words || words.kind !== 'conclusion') continue;
+      if (words?.kind !== 'conclusion') continue;
       this.concluded.set(service, id);
       const text = words.sentences.map(({key, params}) => i18n.t(key, params)).join(i18n.gap);
       const isOwn = ownExperiment === String(experiments.events);
