@@ -23,6 +23,20 @@ export function momentsOf(marks, services, lenses) {
   return found;
 }
 
+/** @type {WeakMap<Mark, boolean>} */
+const repeats = new WeakMap();
+
+/** Whether a mark only repeats a partition: every change of the network is marked for as long as one lasts.
+ * @param {Mark} mark @param {Pick<Ctx['store'], 'history'>} store */
+export function repeatsPartition(mark, {history}) {
+  if (mark.mark !== 'partition' || repeats.has(mark)) return repeats.get(mark) ?? false;
+  const [before, after] = [mark.seq - 1, mark.seq].map(at => history.view(at));
+  const sides = (/** @type {import('../types.js').View} */ {network, nodes}) =>
+    JSON.stringify(network.groups.map(group => group.filter(id => !nodes[id]?.client)));
+  if (before && after) repeats.set(mark, sides(before) === sides(after));
+  return repeats.get(mark) ?? false;
+}
+
 /** The last of them before an event, as far as the trace is kept.
  * @param {Mark[]} marks @param {number} seq @param {string[]} services @param {Ctx['lenses']} lenses @param {number} oldest */
 export const momentBefore = (marks, seq, services, lenses, oldest) =>

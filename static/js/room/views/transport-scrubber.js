@@ -1,6 +1,6 @@
 /** The scrubber: all of the branch's kept time on one line, with marks for what happened, and the way back to now. */
 
-import {momentsOf} from '../../core/moments.js';
+import {momentsOf, repeatsPartition} from '../../core/moments.js';
 import {isOf} from '../../core/steps.js';
 import {NamedWait, length, serviceOf} from '../../core/service.js';
 import {button, h, replace, set, svg, text} from '../../core/dom.js';
@@ -160,7 +160,8 @@ export class Scrubber {
     /** @type {{seq: number, x: number, room: number, mark: string, words: string}[]} */
     const named = [];
     let edge = this.width;
-    for (const {seq, time, mark, node} of momentsOf(this.knowsLaws, playhead.services, lenses).reverse()) {
+    const marks = this.knowsLaws.filter(mark => !repeatsPartition(mark, this.ctx.store));
+    for (const {seq, time, mark, node} of momentsOf(marks, playhead.services, lenses).reverse()) {
       const words = i18n.t(`story.mark.${mark}`, {node});
       const room = 14 + [...words].reduce((sum, c) => sum + (c > '\u2e80' ? 13 : 7), 0);
       const x = Math.min(this.place(time) - 6, this.width - room);
