@@ -41,10 +41,11 @@ class Part {
     this.caption?.draw(shown, changed);
   }
 
-  /** Its caption as it is seen: a lesson and a class put their own in the narrator's place. */
+  /** Its caption as it is seen: a lesson and a class put their own in the narrator's place, marked `data-caption`. */
   get words() {
-    const words = this.box.querySelector('.caption-words');
-    return words?.getClientRects().length ? spokenText(words) : '';
+    const captions = [document.querySelector('[data-caption]'), this.box.querySelector('.caption-words')];
+    const shown = captions.find(words => words?.getClientRects().length);
+    return shown ? spokenText(shown) : '';
   }
 
   remove() {

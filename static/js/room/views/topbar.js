@@ -39,9 +39,11 @@ export class TopBar {
     this.panel = button('quiet plain panel-toggle', run('page.panel'), [icon('panel')]);
     this.skip = h('a', {class: 'button until-focused', href: '#stage', onclick: skipToStage});
     this.access = button('button until-focused', () => ctx.dialogs.access(), [], {'aria-haspopup': 'dialog'});
+    const left = h('div', {class: 'top-left', 'data-keys': true}, [this.lenses, this.pair, this.about, this.title]);
+    left.addEventListener('focusout', () => left.scrollTo(0, 0)); // the focus brings its hidden second row into view
     root.prepend(this.skip, this.access);
     root.append(
-      h('div', {class: 'top-left', 'data-keys': true}, [this.lenses, this.pair, this.about, this.title]),
+      left,
       h('div', {class: 'top-right'}, [
         this.state,
         this.back,
