@@ -53,12 +53,12 @@ def test_an_idle_room_is_silent_and_a_crash_is_told_to_its_conclusion(
 ) -> None:
     room = room_at(served, 600, playing=True, speed=0.2)
     page, viewer = (open_page(address, script=LISTENING) for address in (room.driver, room.viewer))
-    page.wait_for_function("parseFloat(document.querySelector('.clock b')?.textContent) > 2")
+    page.wait_for_function("() => parseFloat(document.querySelector('.clock b')?.textContent) > 2")
     assert spoken(page) == []
     page.get_by_role("button", name="Crash the leader").press("Enter")
     for listener in (page, viewer):
         wait_to_hear(listener, "n1 crashes")
-        listener.wait_for_function(r"/n[2-5][^.]* lead/.test(spoken.join(' '))")
+        listener.wait_for_function(r"() => /n[2-5][^.]* lead/.test(spoken.join(' '))")
         assert " ".join(spoken(listener)).count("n1 crashes") == 1
 
 
@@ -66,7 +66,7 @@ def test_an_idle_room_is_silent_and_a_crash_is_told_to_its_conclusion(
 def test_steps_messages_and_links_need_no_pointer(open_page: OpenPage, served: Served) -> None:
     page = open_page(room_at(served, 600).driver, script=LISTENING)
     press(page, "Home")
-    page.wait_for_function("spoken.length")
+    page.wait_for_function("() => spoken.length")
     press(page, "End", "o")
     page.get_by_role("button", name="Partition", exact=True).press("Enter")
     page.get_by_role("button", name="Cut this direction").press("Enter")
