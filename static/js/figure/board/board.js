@@ -1,6 +1,8 @@
-/** The board of a stage and its strip of phases: asks the lens about the shown moment, and draws the answer. */
+/** The board of a stage and its strip of phases: asks the lens about the shown moment, draws the answer, and
+ * keeps its text form in step. */
 
-import {h, hide, replace, svg} from '../../core/dom.js';
+import {svg} from '../../core/dom.js';
+import {MOST_COLUMNS} from '../../lenses/boards/logs.js';
 import {Moment} from '../../lenses/boards/moment.js';
 import {isNamed} from './names.js';
 import {boardShapes} from './draw.js';
@@ -8,10 +10,13 @@ import {Following} from './following.js';
 import {withHead} from './heads.js';
 import {phaseShapes} from './phases.js';
 import {drawShapes} from './shapes.js';
-import {captionOf, tableOf, tableRows} from './table.js';
+import {BoardText} from './text.js';
 
 /** @import {Ctx, Shown} from '../../types.js' */
 /** @import {Parts} from './parts.js' */
+
+/** While time runs, the text form is written at most once in this many wall ms. */
+const TEXT_INTERVAL_MS = 500;
 
 /** @param {import('../../lenses/boards/types.js').Board} board */
 const withoutControls = board => ({
@@ -21,16 +26,24 @@ const withoutControls = board => ({
 });
 
 export class BoardFigure {
-  /** @param {Element} picture the stage's SVG @param {HTMLElement} root @param {Ctx} ctx */
-  constructor(picture, root, ctx) {
+  /** @param {Element} picture the stage's SVG @param {HTMLElement} root @param {Ctx} ctx
+   * @param {{open: (id: string) => void, readingOf: typeof import('../stage/reading.js').readingOf}} stage opens a node's
+   *   menu, and puts all that it shows into words */
+  constructor(picture, root, ctx, {open, readingOf}) {
+    this.readingOf = readingOf;
     this.ctx = ctx;
     this.root = svg('g', {class: 'board', 'aria-hidden': 'true'}, picture);
     this.controls = svg('g', {class: 'board'}, picture);
     for (const kind of ['click', 'keydown'])
       this.controls.addEventListener(kind, (/** @type {KeyboardEvent} */ e) => this.press(e));
-    this.table = h('table');
-    this.spoken = h('div', {class: 'hidden'}, [this.table]);
-    root.append(this.spoken);
+    this.text = new BoardText(root, {moved: () => this.follow(), pressed: row => this.isNode(row) && open(row)});
+    this.text.root.addEventListener('focusout', () => setTimeout(() => this.drawAgain()));
+    /** The key of the column that somebody reads in the table, which stays on the board; or ''. */
+    this.held = '';
+    /** @type {{shown: Shown, parts: Parts, type: number, found: ReturnType<BoardFigure['read']>}|null} */ this.last =
+      null;
+    /** @type {ReturnType<typeof setTimeout>|undefined} */ this.writing = undefined;
+    this.isWriting = false;
     this.following = new Following();
     /** @type {import('./grid.js').Grid|null} */ this.grid = null;
     /** What was drawn last, and where. */
@@ -42,6 +55,9 @@ export class BoardFigure {
     const {lens, i18n, store, playhead, direction} = this.ctx;
     if (!view || !lens.board) return null;
     const moment = new Moment(view, lens, time, i18n, store);
+    if (this.held && !this.hasReader) this.held = '';
+    // A long log moves along with its reader, who always has one more column to the left.
+    if (Number(this.held)) moment.upTo = Math.max(MOST_COLUMNS, Number(this.held) + MOST_COLUMNS - 2);
     const first = direction?.since === undefined ? null : store.viewAt(direction.since);
     const start = first && new Moment(first, lens, first.time, i18n, store);
     const clients = direction?.focus.flatMap(([kind, names]) => (kind === 'client' ? names : []));
@@ -50,23 +66,28 @@ export class BoardFigure {
     const whole = lens.board(moment, isPale ? null : operation);
     const board =
       whole.kind !== 'replicas' || this.ctx.actions?.enabled('board.play') === true ? whole : withoutControls(whole);
-    const columns = board.columns.map(column => (isNamed(direction, column) ? {...column, named: true} : column));
+    const isHeld = board.columns.some(({key}) => key === this.held);
+    const columns = board.columns.map(column =>
+      (isHeld ? column.key === this.held : isNamed(direction, column)) ? {...column, named: true} : column,
+    );
     const rows = board.rows.map(row => withHead(row, view, this.ctx));
     return {operation, isPale, board: {...board, columns, rows}};
   }
 
   /** @param {Shown} shown @param {Parts} parts @param {number} type @param {boolean} moves whether changes are seen to happen */
-  draw(shown, {board: area, ring}, type, moves) {
+  draw(shown, parts, type, moves) {
+    this.last = {shown, parts, type, found: this.read(shown)};
+    this.drawPicture(this.last, moves);
+    if (!shown.playing) this.write();
+    else this.writing ??= setTimeout(() => this.write(), TEXT_INTERVAL_MS);
+  }
+
+  /** @param {NonNullable<BoardFigure['last']>} last @param {boolean} moves */
+  drawPicture({found, parts: {board: area, ring}, type}, moves) {
     const {i18n} = this.ctx;
-    const found = this.read(shown);
     const drawn = JSON.stringify([found, area, type, i18n.lang(), i18n.extent]);
     if (drawn === this.drawn) return;
     this.drawn = drawn;
-    hide(this.spoken, !found);
-    if (found) {
-      const [caption, cells] = [captionOf(found.board, found.operation, i18n.t), tableOf(found.board, i18n.t)];
-      replace(this.table, `${caption}${cells}`, () => tableRows(caption, cells));
-    }
     if (!found || !area) {
       this.grid = null;
       drawShapes(this.controls, [], false);
@@ -76,6 +97,48 @@ export class BoardFigure {
     this.grid = grid;
     drawShapes(this.controls, controls, false);
     drawShapes(this.root, [...shapes, phaseShapes(found.operation, found.isPale, area, type)], moves);
+  }
+
+  /** Brings the text form up to the last picture. */
+  write() {
+    const {ctx, text, grid, last} = this;
+    clearTimeout(this.writing);
+    this.writing = undefined;
+    if (!last?.shown.view || this.isWriting) return;
+    const {shown, found} = last;
+    const reading = this.readingOf(ctx, {...shown, view: last.shown.view}, found, this.held);
+    this.isWriting = true; // it may move the focus, which asks for this again
+    text.update(reading, ctx.i18n.t('stage.table.help'));
+    this.isWriting = false;
+    text.showFocus(found && grid && !ctx.direction?.hide?.includes('board') ? {board: found.board, grid} : null);
+  }
+
+  /** @param {string} row */
+  isNode(row) {
+    return Boolean(this.last?.shown.view?.nodes[row]);
+  }
+
+  /** The focus has come to a cell. As in the ring, that selects its node. */
+  follow() {
+    const {table} = this.text;
+    const {row, column} = table.cursor;
+    this.held = column;
+    if (this.isWriting) return;
+    if (this.isNode(row)) this.ctx.selection.set({node: row});
+    this.drawAgain();
+    table.cellAt(table.cursor)?.scrollIntoView({block: 'nearest', inline: 'nearest'});
+  }
+
+  /** Whether somebody is in the table, or in a menu that will give the focus back to it. */
+  get hasReader() {
+    return this.text.table.hasFocus || Boolean(document.activeElement?.closest('.menu'));
+  }
+
+  drawAgain() {
+    if (!this.last) return;
+    this.last.found = this.read(this.last.shown);
+    this.drawPicture(this.last, false);
+    this.write();
   }
 
   /** A click on a control, or Enter or Space. @param {any} e */

@@ -13,22 +13,28 @@ import {lineShapes} from './shapes.js';
 const TARGET_PX = 24;
 const MOST_APPLES = 3;
 
-/** It lays out its own columns, none of which can give way. @param {Board} board @param {Grid} grid @returns {Shape[]} */
-export function replicaShapes({columns, remark}, grid) {
-  const {type, card, top} = grid;
-  const left = grid.free.left - type / 2;
+/** It lays out its own columns, none of which can give way. @param {Board} board @param {Grid} grid */
+export function quorumColumns({columns}, {type, card, free}) {
+  const left = free.left - type / 2;
   const whole = card.right - 4 - left;
   const width = Math.min(9.6 * type, Math.max(0.29 * whole, 3 * type + 2 * TARGET_PX));
   const quorums = columns.slice(1).map((column, i) => ({column, x: left + whole - (2 - i) * width, width}));
-  const holds = {column: columns[0], x: left, width: whole - quorums.length * width};
+  return [{column: columns[0], x: left, width: whole - quorums.length * width}, ...quorums];
+}
+
+/** @param {Board} board @param {Grid} grid @returns {Shape[]} */
+export function replicaShapes(board, grid) {
+  const {remark} = board;
+  const {type, card, top} = grid;
+  const [holds, ...quorums] = quorumColumns(board, grid);
   const heads = [holds, ...quorums].flatMap(({column, ...span}) =>
     headShapes(column, {...span, y: top, height: 1.6 * type}, type),
   );
   const rows = grid.rows.flatMap(({row: {cells, controls = {}, id}, y, height}) => {
-    const band = box({x: left, y, width: whole, height: height - 4});
+    const band = box({x: holds.x, y, width: card.right - 4 - holds.x, height: height - 4});
     return /** @type {Shape[]} */ ([
       ['rect', {key: `band ${id}`, class: cells.w && cells.r ? 'band lit' : 'band', ...band, rx: 8}],
-      ...quorums.flatMap(({column: {key}, x}) =>
+      ...quorums.flatMap(({column: {key}, x, width}) =>
         quorumShapes(`${key} ${id}`, cells[key], controls[key], {x, y, width, height}, type),
       ),
     ]);

@@ -15,6 +15,7 @@ import {linkAt, Links, networkAfter} from './links.js';
 import {Messages} from './messages.js';
 import {clientModel, nodeModel, patienceOf, ringOf} from './model.js';
 import {ClientFigure, NodeFigure} from './nodes.js';
+import {readingOf} from './reading.js';
 import {Sides} from './sides.js';
 import {presentIn} from './spotlight.js';
 import {Tree} from './tree.js';
@@ -43,7 +44,7 @@ export class Stage {
     this.everyFrame = true;
     this.svg = svg('svg', {class: 'stage-svg', role: 'group'}, root);
     this.ring = svg('circle', {class: 'ring', 'aria-hidden': 'true'}, this.svg);
-    this.board = new BoardFigure(this.svg, root, ctx);
+    this.board = new BoardFigure(this.svg, root, ctx, {open: id => this.openMenu({kind: 'node', id}, 0, 0), readingOf});
     this.tree = new Tree(this.svg);
     this.links = new Links(this.svg);
     this.sides = new Sides(this.svg);

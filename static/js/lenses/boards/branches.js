@@ -96,12 +96,13 @@ export const branchBoard = telling => ({
 /** What lasts ends at the present, or where a node that is down has last taken part. @param {Moment} moment @param {string} id
  * @param {Omit<LaneSpan, 'id'>[]} spans @param {Round[]} rounds @param {number} now @returns {LaneSpan[]} */
 function untilNow({view, i18n}, id, spans, rounds, now) {
-  if (view.nodes[id].status !== 'crashed') return spans.map(span => ({...span, id, to: Math.min(span.to, now)}));
+  if (view.nodes[id].status !== 'crashed')
+    return spans.map(span => ({...span, id, to: Math.min(span.to, now), isOver: span.to <= now}));
   const hasActed = (/** @type {Round['out']} */ {[id]: mark}) => mark && !(mark.sign === 'to' && mark.fate);
   const last = rounds.flatMap(({out, back}) => [out, back]).findLastIndex(hasActed);
   const from = last < 0 ? 0 : last + 0.3;
   return [
-    ...spans.map(span => ({...span, id, to: Math.min(span.to, from)})),
+    ...spans.map(span => ({...span, id, to: Math.min(span.to, from), isOver: span.to < from})),
     {id, look: 'down', from, to: now, text: i18n.t('stage.status.crashed')},
   ];
 }

@@ -124,7 +124,8 @@ function cellOf(s, txid, i18n) {
   if (edit?.txid !== txid) return undefined;
   const {isSettled, era, word} = keeps(s) ? onDisk(s, txid) : inMemory(s, txid);
   const sub = word ? i18n.t(`board.hdfs.${word}`) : i18n.t('stage.era.epoch', {era});
-  return {text: editWords(edit, i18n), sub, look: isSettled ? 'solid' : 'dashed', colour: `era-${eraLook(era)}`};
+  const said = word ? '' : i18n.t('board.hdfs.unfinished');
+  return {text: editWords(edit, i18n), sub, said, look: isSettled ? 'solid' : 'dashed', colour: `era-${eraLook(era)}`};
 }
 
 /** An open segment has the epoch by which a recovery ranks it. @param {Fields} s @param {number} txid */

@@ -7,7 +7,7 @@ import {eraLook} from '../values.js';
 /** @import {Board, BoardCell, Row} from './types.js' */
 
 /** No stage has room for more columns. */
-const MOST_COLUMNS = 12;
+export const MOST_COLUMNS = 12;
 
 /** A command's short text in words. @param {string} label @param {I18n} i18n */
 export function commandWords(label, {t}) {
@@ -78,7 +78,7 @@ export function logsBoard(moment, {lit = 0, era, title} = {}) {
       title: title?.(index) ?? i18n.t('stage.board.index', {index}),
       lit: index === lit,
     })),
-    ...(isDashed ? {remark: {text: i18n.t('stage.board.dashed'), tone: 'muted'}} : {}),
+    ...(isDashed ? {remark: {text: i18n.t('stage.board.dashed'), tone: 'muted', isKey: true}} : {}),
     ...(committed ? {line: {after: String(committed), text: i18n.t('stage.board.committed')}} : {}),
   };
 }

@@ -132,7 +132,7 @@ export function board(moment, followed) {
   const rows = logs.rows.map(row => ({...row, cells: cellsOf(moment, row, logs)}));
   const isDashed = rows.some(({cells}) => Object.values(cells).some(({look}) => look === 'dashed'));
   /** @type {Note|undefined} */
-  const remark = isDashed ? {text: say(moment, 'dashed'), tone: 'muted'} : undefined;
+  const remark = isDashed ? {text: say(moment, 'dashed'), tone: 'muted', isKey: true} : undefined;
   const slots = {...logs, rows, remark, line: logs.line && {...logs.line, text: say(moment, 'chosen')}};
   if (leader) return {...slots, remark: tally(moment, leader, slot) ?? remark};
   if (!followed?.election) return slots;
@@ -149,9 +149,9 @@ function cellsOf(moment, row, {columns}) {
     const cell = row.cells[slot];
     if (!cell) return {text: say(moment, 'hole'), look: 'hollow'};
     if (cell.look === 'solid' || slot in s.chosen)
-      return {text: cell.text, sub: say(moment, 'chosen'), look: 'solid', colour: 'era-chosen'};
+      return {text: cell.text, sub: say(moment, 'chosen'), said: '', look: 'solid', colour: 'era-chosen'};
     const sub = say(moment, 'ballot', {round: s.accepted[slot].ballot.round});
-    return {...cell, sub, brief: `${cell.text} · ${sub}`};
+    return {...cell, sub, said: say(moment, 'unchosen'), brief: `${cell.text} · ${sub}`};
   };
   return Object.fromEntries(columns.filter(({key}) => Number(key) <= last).map(({key}) => [key, cellAt(key)]));
 }

@@ -91,7 +91,7 @@ function spansOf(moment, requests) {
     /** @type {LaneSpan} */ const waits = {id, look: 'queued', from, to: 2 * i + 1, text: t('waits')};
     if (isOpen(request) && !moment.state(id).inside) return [waits];
     const to = 2 * (isOpen(request) ? lastInside : i) + 1.95;
-    return [waits, {id, look: 'done', from: waits.to, to, text: t('inside')}];
+    return [waits, {id, look: 'done', from: waits.to, to, text: t('inside'), isOver: !isOpen(request)}];
   });
 }
 

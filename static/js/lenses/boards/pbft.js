@@ -123,7 +123,7 @@ function cellOf(moment, s, n) {
   const stage = stageOf(moment, s, n);
   const text = orderWords(order, moment.i18n);
   const sub = t(`board.pbft.${stage === 2 && order.view < s.view ? 'earlier' : STAGES[stage]}`, order);
-  return {text, sub, brief: `${text} · ${sub}`, look: LOOKS[stage], colour: `era-${eraLook(order.view + 1)}`};
+  return {text, sub, said: '', brief: `${text} · ${sub}`, look: LOOKS[stage], colour: `era-${eraLook(order.view + 1)}`};
 }
 
 /** @param {Moment} moment @param {string} id @param {Fields} s @param {number} lit @returns {Partial<Row>} */

@@ -73,7 +73,7 @@ export function board(moment, followed) {
   );
   const isDashed = logs.rows.some(({cells}) => Object.values(cells).some(({look}) => look === 'dashed'));
   const text = t('board.proof-of-work.dashed', {need: needOf(moment)});
-  return {...logs, remark: isDashed ? {text, tone: 'muted'} : undefined};
+  return {...logs, remark: isDashed ? {text, tone: 'muted', isKey: true} : undefined};
 }
 
 /** @param {Moment} moment @param {Fields} s @param {number} height @returns {BoardCell|undefined} */
@@ -86,5 +86,8 @@ function cellOf(moment, s, height) {
   const text = t(`board.proof-of-work.${isHidden ? 'secret' : 'by'}`, {node: block.miner});
   const sub = paid ? `${t('board.proof-of-work.payment', paid)}${more.length ? ` +${more.length}` : ''}` : '';
   const look = isHidden ? 'hollow' : heightOf(s) + 1 - height < needOf(moment) ? 'dashed' : 'solid';
-  return {text, sub, brief: sub || text, look, colour: `era-${eraLook(colour(block))}`};
+  const said = isHidden
+    ? ''
+    : t(`board.proof-of-work.${look === 'solid' ? 'confirmed' : 'unconfirmed'}`, {need: needOf(moment)});
+  return {text, sub, said, brief: sub || text, look, colour: `era-${eraLook(colour(block))}`};
 }

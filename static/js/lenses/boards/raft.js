@@ -208,7 +208,7 @@ function withDoomed({i18n}, logs) {
     const committed = cells.find(({look}) => look === 'solid');
     for (const cell of cells.filter(({look, sub}) => committed && look === 'dashed' && sub !== committed.sub)) {
       cell.look = 'doomed';
-      logs.remark = {text: i18n.t('board.raft.doomed'), tone: 'muted'};
+      logs.remark = {text: i18n.t('board.raft.doomed'), tone: 'muted', isKey: true};
     }
   }
   return logs;

@@ -59,7 +59,7 @@ export function lanesOf(tx, t) {
     spans: Object.entries(story.spans).flatMap(([id, spans]) =>
       spans.flatMap(({look, from}, i) => {
         const to = spans[i + 1]?.from ?? Math.max(from, now);
-        return look ? [{id, look, from, to, text: t(`span.${look}`)}] : [];
+        return look ? [{id, look, from, to, text: t(`span.${look}`), isOver: i + 1 < spans.length}] : [];
       }),
     ),
   };

@@ -118,7 +118,7 @@ function lanesOf(moment, number) {
       const record = moment.state(id).records?.[number];
       if (!record) return [];
       const [from, to] = [when(id, 'begin', 'record'), record.open.length ? Infinity : when(id, 'recorded')];
-      return [{id, look: 'recording', from: place(from), to: place(to) + 0.2, text: ''}];
+      return [{id, look: 'recording', from: place(from), to: place(to) + 0.2, text: '', isOver: !record.open.length}];
     }),
     arrows: shown.map(({src, dst, type, fields, sent, ended, fate}) => ({
       ...{src, dst, fate, from: place(sent), to: place(ended)},

@@ -5,7 +5,8 @@
 
 /** How words are printed: as good news, as bad news, or in grey. @typedef {'good'|'bad'|'muted'} Tone */
 
-/** One or two short lines; `ink` is a colour for the first. @typedef {{text: string, sub?: string, tone?: Tone, ink?: string}} Note */
+/** One or two short lines; `ink` is a colour for the first. A remark that `isKey` only explains a look, so the table omits it.
+ * @typedef {{text: string, sub?: string, tone?: Tone, ink?: string, isKey?: boolean}} Note */
 
 /**
  * What one machine holds in one column.
@@ -16,6 +17,7 @@
  * @property {string} [short] in place of both lines in a squeezed column that is too narrow for `text`
  * @property {'solid'|'dashed'|'hollow'|'doomed'|'none'} look settled; not known to be settled; an outline; about to be
  *   removed; words alone
+ * @property {string} [said] what its look means, for the table; '' if its words say that. In logs the default speaks of commits
  * @property {string} [colour]
  * @property {string} [ink] the colour of its first line
  * @property {boolean} [lit] it is what we follow
@@ -83,7 +85,7 @@
 /** Requests and their replies, by node. @typedef {{key: string, title: string, out: Record<string, LaneMark>, back: Record<string, LaneMark>}} Round */
 
 /** What a node goes through between two places in time: the requests of round i are at 2i, its replies at 2i + 1.
- * @typedef {{id: string, look: 'queued'|'locked'|'ready'|'blocked'|'down'|'done'|'recording', from: number, to: number, text: string}} LaneSpan */
+ * @typedef {{id: string, look: 'queued'|'locked'|'ready'|'blocked'|'down'|'done'|'recording', from: number, to: number, text: string, isOver?: boolean}} LaneSpan */
 
 /** A message from the place in time where it left to where it came.
  * @typedef {{src: string, dst: string, from: number, to: number, text: string, fate?: LaneMark['fate']}} LaneArrow */

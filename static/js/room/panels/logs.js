@@ -4,9 +4,10 @@ import {h, hide, replace, set, svg, text} from '../../core/dom.js';
 import {leaders} from '../../core/leaders.js';
 import {boardShapes} from '../../figure/board/draw.js';
 import {withHead} from '../../figure/board/heads.js';
+import {LiveTable} from '../../figure/board/livetable.js';
 import {MOST_ROWS} from '../../figure/board/parts.js';
 import {drawShapes} from '../../figure/board/shapes.js';
-import {tableOf, tableRows} from '../../figure/board/table.js';
+import {describeBoard} from '../../figure/board/table.js';
 import {inCommonColumns} from '../../figure/columns.js';
 import {logsBoard} from '../../lenses/boards/logs.js';
 import {Moment} from '../../lenses/boards/moment.js';
@@ -51,12 +52,12 @@ class LogsTab {
     this.upTo = Infinity;
     this.none = h('p', {class: 'p-empty'});
     this.picture = svg('svg', {class: 'board', 'aria-hidden': 'true'});
-    this.table = h('table');
+    this.table = new LiveTable();
     this.range = /** @type {HTMLInputElement} */ (h('input', {type: 'range', min: 1, oninput: () => this.go()}));
     this.range.addEventListener('keydown', e => /^(Arrow|Home|End)/.test(e.key) && e.stopPropagation()); // not for time
     this.label = h('span');
     this.legend = h('div', {class: 'p-legend'});
-    const spoken = h('div', {class: 'hidden'}, [this.table]);
+    const spoken = h('div', {class: 'hidden'}, [this.table.root]);
     this.body = h('div', {}, [this.picture, spoken, h('label', {}, [this.label, this.range]), this.legend]);
     root.append(this.none, this.body);
   }
@@ -97,8 +98,7 @@ class LogsTab {
     const height = grid.card.bottom - grid.card.top + 2;
     set(this.picture, {viewBox: `0 ${grid.card.top - 1} ${width} ${height}`, height});
     drawShapes(this.picture, shapes, false);
-    const [caption, cells] = [i18n.t('panels.logs.title'), tableOf(board, i18n.t)];
-    replace(this.table, `${caption}${cells}`, () => tableRows(caption, cells));
+    this.table.update(i18n.t('panels.logs.title'), describeBoard(board, i18n.t));
   }
 }
 

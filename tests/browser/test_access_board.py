@@ -1,0 +1,85 @@
+"""The board as a table: exploring it by keys, acting in it, and keeping one's place while the run goes on."""
+
+from __future__ import annotations
+
+import re
+
+import pytest
+from playwright.sync_api import Locator, Page, expect
+
+from tests.browser.conftest import OpenPage, Room
+from tests.browser.lasting import quiet, room_at
+from tests.browser.spoken import FOCUS_FAULT
+from tests.serving import Served
+
+pytestmark = pytest.mark.browser
+
+
+def with_writes(served: Served, count: int) -> Room:
+    room = room_at(served, 600)
+    quiet(room)
+    write(room, count)
+    return room
+
+
+def write(room: Room, count: int) -> None:
+    branch = room.served.hub.rooms[room.id].tree.current
+    for value in range(count):
+        room.command(f"request c1 put x {value}")
+        room.served.inside(lambda: branch.show_events(branch.timeline.advance(branch.timeline.time + 200_000)))
+
+
+def enter(page: Page, *keys: str) -> Locator:
+    """Goes to the table's one tab stop, and presses keys there."""
+    page.locator(".board-text [tabindex='0']").focus()
+    for key in keys:
+        page.keyboard.press(key)
+    return page.locator(".board-text :focus")
+
+
+def test_a_cell_is_read_outlined_and_acted_on(open_page: OpenPage, served: Served) -> None:
+    page = open_page(with_writes(served, 1).driver)
+    cell = enter(page, "ArrowDown", "ArrowRight", "ArrowRight", "ArrowRight")
+    expect(cell).to_have_text("x=0, term 1, known to be committed")
+    drawn = page.locator(".column[data-key='2'] .board-cell[data-label-of=n2] rect").bounding_box()
+    outline = page.locator(".board-text").bounding_box()
+    assert drawn
+    assert outline
+    for start, size in (("x", "width"), ("y", "height")):
+        assert abs(drawn[start] + drawn[size] / 2 - outline[start] - outline[size] / 2) < 2  # type: ignore[literal-required]
+    assert not page.evaluate(FOCUS_FAULT)["fault"]
+    page.keyboard.press("Enter")
+    page.get_by_role("menuitem", name=re.compile("^Crash")).first.press("Enter")
+    expect(page.get_by_role("rowheader", name="n2, crashed")).to_be_attached()
+    expect(cell).to_contain_text("x=0, term 1")
+
+
+@pytest.mark.slow
+def test_the_reader_keeps_the_place_in_a_growing_log(open_page: OpenPage, served: Served) -> None:
+    room = with_writes(served, 1)
+    page = open_page(room.driver)
+    cell = enter(page, "ArrowRight", "ArrowRight", "ArrowRight")
+    expect(cell).to_contain_text("x=0")
+    page.evaluate("globalThis.read = document.activeElement")
+    write(room, 16)
+    expect(page.locator(".node[data-node=n1]")).to_have_accessible_name(re.compile("18 log entries"))
+    assert page.evaluate("read === document.activeElement")
+    expect(page.locator(".column[data-key='2']")).to_be_visible()
+    for _ in range(16):
+        page.keyboard.press("ArrowRight")
+    expect(cell).to_contain_text("x=15")
+    for _ in range(17):
+        page.keyboard.press("ArrowLeft")
+    expect(cell).to_contain_text("no-op")
+
+
+@pytest.mark.slow
+def test_without_room_for_the_board_the_table_itself_is_shown(open_page: OpenPage, served: Served) -> None:
+    page = open_page(with_writes(served, 1).driver, size=(280, 600))
+    expect(page.locator(".board .card")).to_have_count(0)
+    cell = enter(page, "Control+End", "ArrowUp", "ArrowLeft", "ArrowLeft")
+    expect(cell).to_contain_text("x=0")
+    expect(page.locator(".board-text.as-card")).to_be_visible()
+    assert not page.evaluate(FOCUS_FAULT)["fault"]
+    page.keyboard.press("Tab")
+    expect(page.locator(".board-text.as-card")).to_have_count(0)
