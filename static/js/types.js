@@ -233,6 +233,7 @@
  * @property {(nodes: number) => number} majority how many of so many nodes make a majority; 0 where none decides
  * @property {(states: Fields[]) => number} [voters] of how many a majority decides, where that is not all nodes
  * @property {(id: string, states: Fields[]) => boolean} [isVoter] whether a node counts towards that majority
+ * @property {(id: string, states: Fields[]) => boolean} [isOutsider] whether the cluster's configuration lacks a node
  * @property {(nodes: number, seed: number, i18n: I18n, view: View) => string} [facts] what stands in the stage's corner, where a majority is not what counts
  * @property {(state: Fields) => number} era what its colour cycles with; 0 for none
  * @property {(state: Fields, i18n: I18n) => string} eraText

@@ -9,7 +9,8 @@ from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import OpenPage, Room
 from tests.browser.lasting import quiet, room_at
-from tests.browser.spoken import FOCUS_FAULT
+from tests.browser.pages import open_layers, show
+from tests.browser.spoken import FOCUS_FAULT, LISTENING, wait_to_hear
 from tests.serving import Served
 
 pytestmark = pytest.mark.browser
@@ -83,3 +84,27 @@ def test_without_room_for_the_board_the_table_itself_is_shown(open_page: OpenPag
     assert not page.evaluate(FOCUS_FAULT)["fault"]
     page.keyboard.press("Tab")
     expect(page.locator(".board-text.as-card")).to_have_count(0)
+
+
+@pytest.mark.slow
+def test_the_history_and_the_diagram_are_lists(open_page: OpenPage, served: Served) -> None:
+    page = open_page(with_writes(served, 2).driver, script=LISTENING)
+    show(page, "history")
+    expect(page.locator(".p-history ol > li").first).to_contain_text(re.compile(r"c1: put x 0 returned .*, from"))
+    open_layers(page, "diagram")
+    events = page.locator(".p-spacetime li")
+    expect(events.filter(has_text="n1 receives from c1: write x=1")).to_have_count(1)
+    page.get_by_role("button", name="Logical clocks").press("Enter")
+    page.get_by_role("button", name="Select the previous event").press("Enter")
+    wait_to_hear(page, "selected")
+    expect(events.filter(has_text="happened before the selected event").first).to_contain_text("clock: ")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("scheme", ["light", "dark"])
+def test_forced_colours_reach_the_drawing(open_page: OpenPage, served: Served, scheme: str) -> None:
+    page = open_page(with_writes(served, 1).driver, color_scheme=scheme, forced_colors="active")
+    ink = page.evaluate("getComputedStyle(document.body).color")
+    for words in (".node .name", ".label .role", ".board-cell text", ".phase text"):
+        expect(page.locator(words).first).to_have_css("fill", ink)
+    expect(page.locator(".board-cell rect").first).not_to_have_css("fill", ink)

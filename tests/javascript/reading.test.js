@@ -2,10 +2,13 @@ import assert from 'node:assert/strict';
 import {readFileSync} from 'node:fs';
 import {test} from 'node:test';
 import {I18n} from '../../static/js/core/i18n.js';
+import {briefOf} from '../../static/js/figure/board/cells.js';
 import {laneLines, messageLines, phaseLines} from '../../static/js/figure/board/lists.js';
 import {tableOf} from '../../static/js/figure/board/table.js';
 import {readingOf, timerWords} from '../../static/js/figure/stage/reading.js';
 import {baseLens} from '../../static/js/lenses/base.js';
+import {overlapping} from '../../static/js/room/panels/bars.js';
+import {listedEvents} from '../../static/js/room/panels/spacetimelist.js';
 
 const i18n = new I18n('en');
 i18n.catalogues.en = JSON.parse(readFileSync(new URL('../../static/i18n/en/stage.json', import.meta.url), 'utf8'));
@@ -118,4 +121,23 @@ test('what a lesson hides is not said', () => {
   }
   assert.match(said('board'), /follower.*link cut to n2.*50 %/);
   assert.doesNotMatch(said('board', 'roles'), /follower/);
+});
+
+test('a narrow cell cuts its command, and keeps the term', () => {
+  const cell = {text: 'members n1 n2 n3 n4', brief: 'members n1 n2 n3 n4 · term 12'};
+  assert.match(briefOf(cell, 130, 13), /^mem.*… · term 12$/);
+  assert.equal(briefOf(cell, 60, 13), 'term 12');
+});
+
+test('operations overlap unless one has returned before the other is called', () => {
+  const bars = [[1, 4], [2, null], [5, 6]].map(([called, returned]) => ({operation: {called, returned}, open: !returned}));
+  assert.deepEqual(bars.map(bar => overlapping(bar, bars).map(one => bars.indexOf(one))), [[1], [0, 2], [1]]);
+});
+
+test('the diagram lists heartbeats only with clocks, and nothing that a lesson has not reached', () => {
+  const drawn = [1, 2].map(id => ({line: {id, look: {small: id === 2}}}));
+  const ends = new Map([[1, {seq: 9}], [2, {seq: 3}]]);
+  const painter = {drawn, points: [{seq: 5, mark: 'crash'}], diagram: {ends}, seen: Infinity};
+  assert.deepEqual(listedEvents(painter, false), [1, 5, 9]);
+  assert.deepEqual(listedEvents({...painter, seen: 8}, true), [1, 2, 3, 5]);
 });

@@ -38,6 +38,10 @@ export default base => ({
 
   voters: states => votersIn(states).length,
   isVoter: (id, states) => votersIn(states).includes(id) || !votersIn(states).length,
+  isOutsider(id, states) {
+    const members = [...votersIn(states), ...states.flatMap(s => s.configuration?.oldVoters ?? [])];
+    return members.length > 0 && !members.includes(id);
+  },
 
   ring: (s, timers) => (s.role !== 'leader' && timers.election ? 'election' : ''),
   rings: timer => timer === 'election',

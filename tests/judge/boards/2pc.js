@@ -67,6 +67,9 @@ function isPhaseTrue({key: txn, steps, at, failed}, {state, members: [coordinato
   const [, what, have, of] = /^(\w+): (\d+) of (\d+)/.exec(steps[at] ?? '') ?? [];
   if (steps.includes('Decision: commit') && !logged(state(coordinator), txn, 'commit')) return false;
   if (steps.includes('Blocked') !== doubting.some(id => state(id).blocked)) return false;
+  const [, voted, heard] = steps.map(step => /^(\d+) voted yes, (\d+) counted/.exec(step)).find(Boolean) ?? [];
+  const delivered = new Set(mail.filter(m => m.type === 'Vote' && m.yes && m.end === 'deliver').map(m => m.src)).size;
+  if (voted && (Number(heard) > delivered || Number(voted) > who('yes').length)) return false;
   if (at === steps.length) {
     const end = who('commit').length ? (who('abort').length ? 'Outcomes differ' : 'Committed') : 'Aborted';
     return steps.at(-1) === end && failed === (end !== 'Committed') && (end === 'Outcomes differ' || !doubting.length);

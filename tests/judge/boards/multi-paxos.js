@@ -12,7 +12,7 @@ function isCellTrue(cell, {log = [], chosen = {}, accepted = {}}, slot) {
   }
   const command = slot <= log.length ? log[slot - 1] : isChosen ? chosen[slot] : accepted[slot].value;
   const says = command ? command.op !== 'put' || cell?.text === `${command.key}=${command.value}` : cell?.text === 'no-op';
-  const look = isChosen ? 'solid chosen' : `dashed ballot ${accepted[slot].ballot.round}`;
+  const look = isChosen ? 'solid chosen' : `dashed ballot ${accepted[slot].ballot.round}.${accepted[slot].ballot.node}`;
   return says && `${cell?.look} ${cell?.sub}` === look;
 }
 

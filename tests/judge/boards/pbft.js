@@ -10,14 +10,16 @@ function isCellTrue(cell, id, n, {state, events}) {
   const did = rule => uses(events, rule).filter(one => one.by === id && one.n === n);
   if (n <= s.stable.n) return cell?.text === 'checkpoint';
   const [executed] = [...did('execute'), ...did('execute-null')];
-  if (executed && n <= s.executed) return cell?.sub === 'committed' && cell.look === 'solid' && isSaid(cell.text, executed.op);
+  const [stage, view] = cell?.sub?.split(', view ') ?? [];
+  if (view && Number(view) >= s.view) return false;
+  if (executed && n <= s.executed) return stage === 'committed' && cell.look === 'solid' && isSaid(cell.text, executed.op);
   const order = s.log[n] ?? s.prepared[n]?.prePrepare;
   if (!order || !cell) return !order && !cell;
   const committers = sends(events, 'Commit').filter(m => m.n === n && m.digest === order.digest && m.dst === id);
   const isPrepared = did('prepared').some(({view}) => view === order.view);
   const stages = {'pre-prepared': !isPrepared, committed: isPrepared && committers.length > 1};
   const prepared = order.view < s.view ? `prepared in view ${order.view}` : 'prepared';
-  return isSaid(cell.text, order.request?.command) && (stages[cell.sub] ?? (isPrepared && cell.sub === prepared));
+  return isSaid(cell.text, order.request?.command) && (stages[stage] ?? (isPrepared && cell.sub === prepared));
 }
 
 function isNoteTrue({id, note}, {view, events, state}) {

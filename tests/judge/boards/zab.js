@@ -79,6 +79,9 @@ export const claimsWith = says => frame => {
   return {
     'each machine has its row': board.rows.map(row => row.id).join() === members.join(),
     'each cell is in that log': board.rows.every(row => isRowTrue(row, frame, says)),
+    'a column names the epoch of each of its entries': board.rows.flatMap(entries).every(([key, cell]) =>
+      board.columns.find(column => column.key === key).title.match(/\d+/g).includes(/\d+/.exec(cell.sub)[0]),
+    ),
     'a transaction has one column': board.rows.flatMap(entries).every(([key, cell]) => columns.get(cell.sub) === key),
     'the line is behind what is committed': isLineTrue(frame),
     'what will be cut was never applied': !doomed.length || !reasons(events, 'apply').some(({zxid}) => doomed.includes(Number(zxid))),

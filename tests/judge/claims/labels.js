@@ -23,6 +23,8 @@ const LIES = ['silent', 'two-faced', 'alters', 'forges'];
 export const ROLES = {
   ...Object.fromEntries(OF_ROLES),
   'stage.status.crashed': (pic, id) => pic.view.nodes[id].status === 'crashed',
+  'stage.status.outside': (pic, id) =>
+    plays('follower')(pic, id) && pic.members.some(other => !pic.state(other).configuration?.voters?.includes(id) || pic.state(other).log.some(({command}) => command?.voters && !command.voters.includes(id))),
   'stage.trap': (pic, id) => Boolean(pic.view.nodes[id].trap),
   'stage.status.paused': (pic, id) => pic.view.nodes[id].status === 'paused',
   ...Object.fromEntries(LIES.map(lie => [`stage.lie.${lie}`, (pic, id) => pic.view.nodes[id].byzantine === lie])),

@@ -1,6 +1,6 @@
 /** The shapes of a board's columns, of the notes at the end of its rows, and of what stands under them. */
 
-import {textWidth} from '../../core/widths.js';
+import {fitText, textWidth} from '../../core/widths.js';
 import {lineShapes} from './shapes.js';
 
 /** @import {Board, BoardCell} from '../../lenses/boards/types.js' */
@@ -9,11 +9,12 @@ import {lineShapes} from './shapes.js';
 
 /** Each column is a group, so that it slides as a whole. @param {Grid} grid @returns {Shape[]} */
 export function columnShapes(grid) {
-  const {type, card, top, foot, feet} = grid;
+  const {type, card, top, foot, feet, bottom} = grid;
   return grid.columns.map(({column, x, width}) => {
     const place = {x: width / 2, room: width - 0.3 * type, type};
-    const band = {y: card.top + 4, width, height: card.bottom - card.top - 8, rx: 0.5 * type};
     const said = column.foot && {...column.foot, sub: feet > 1 ? column.foot.sub : ''};
+    const end = said ? foot + (said.sub ? 1.95 : 0.72) * type : bottom + 1; // above the words that are not its own
+    const band = {y: card.top + 4, width, height: end - card.top - 4, rx: 0.5 * type};
     const title = column.short && textWidth(column.title, type) > place.room ? column.short : column.title;
     return [
       'g',
@@ -32,6 +33,15 @@ export function columnShapes(grid) {
   });
 }
 
+/** A cell's one line. Where that is too long, the command is cut and not the term behind it, which its colour stands for.
+ * @param {BoardCell} cell @param {number} room @param {number} type */
+export function briefOf({text, brief = text}, room, type) {
+  const term = brief.startsWith(`${text} · `) ? brief.slice(text.length) : '';
+  const left = room - textWidth(term, type);
+  if (!term || textWidth(brief, type) <= room) return brief;
+  return left > 2 * type ? fitText(text, type, left - 1) + term : term.slice(' · '.length);
+}
+
 /** @param {string} id @param {BoardCell|undefined} cell @param {number} width @param {number} y @param {Grid} grid
  * @returns {Shape|null} */
 function cellShape(id, cell, width, y, {type, height: row, isTall}) {
@@ -39,7 +49,7 @@ function cellShape(id, cell, width, y, {type, height: row, isTall}) {
   const height = Math.min(row - 0.25 * type, 3.1 * type);
   const room = width - (cell.short ? 0.55 : 0.8) * type;
   const fitting = (words = '') => (cell.short && textWidth(words, type) > room ? '' : words);
-  const text = fitting(isTall ? cell.text : (cell.brief ?? cell.text)) || (cell.short ?? '');
+  const text = fitting(isTall ? cell.text : briefOf(cell, room, type)) || (cell.short ?? '');
   const words = {text, sub: isTall ? fitting(cell.sub) : ''};
   const colour = cell.colour || 'era-0';
   const hue = `var(--${colour})`; // as attributes: the pages' policy allows no inline styles

@@ -11,6 +11,16 @@ import {lineShapes} from './shapes.js';
 
 const CROWN = 'M-8 0 L-9 -10 L-4 -6 L0 -12 L4 -6 L9 -10 L8 0 Z';
 
+/** A running node's role in words. One that the cluster's configuration lacks is no follower of it.
+ * @param {Ctx} ctx @param {View} view @param {string} id */
+export function roleAt(ctx, {nodes}, id) {
+  const {lens, i18n} = ctx;
+  const state = nodes[id].services[lens.service]?.state ?? {};
+  const states = () => Object.values(nodes).flatMap(({services}) => services[lens.service]?.state ?? []);
+  const isOutside = lens.role(state) === 'follower' && lens.isOutsider?.(id, states());
+  return isOutside ? i18n.t('stage.status.outside') : roleWord(ctx, lens, state);
+}
+
 /** The row, with all that its head says. @param {Row} row @param {View} view @param {Ctx} ctx @returns {HeadedRow} */
 export function withHead(row, view, ctx) {
   const {lens, i18n} = ctx;
@@ -22,7 +32,7 @@ export function withHead(row, view, ctx) {
     status,
     standing: status === 'crashed' ? 'follows' : lens.standing(state),
     side: sidesOf(view, view.network.groups).findIndex(group => group.includes(row.id)) + 1,
-    title: down || (row.title ?? roleWord(ctx, lens, state)),
+    title: down || (row.title ?? roleAt(ctx, view, row.id)),
     sub: row.sub ?? lens.eraText(state, i18n),
   };
 }

@@ -41,7 +41,7 @@ export class BoardText {
   constructor(parent, on) {
     this.table = new LiveTable(on);
     this.lists = Object.entries(LISTS).map(([name, tag]) => ({name, list: new LiveList(tag)}));
-    this.root = h('div', {class: 'board-text'}, [this.table.root, ...this.lists.map(({list}) => list.root)]);
+    this.root = h('div', {class: 'board-text hidden'}, [this.table.root, ...this.lists.map(({list}) => list.root)]);
     this.root.addEventListener('pointerdown', (/** @type {Event} */ e) => e.stopPropagation()); // not for the ring under it
     parent.append(this.root);
     /** @type {Reading|null} */ this.reading = null;
@@ -63,6 +63,7 @@ export class BoardText {
   showFocus(drawn) {
     const {root, table} = this;
     const cell = table.hasFocus && table.cellAt(table.cursor);
+    root.classList.toggle('hidden', !cell);
     root.classList.toggle('as-outline', Boolean(cell && drawn));
     root.classList.toggle('as-card', Boolean(cell && !drawn));
     const style = cell && drawn ? this.outlineStyle(drawn, table.cursor, cell) : '';

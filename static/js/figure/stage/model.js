@@ -1,7 +1,7 @@
 /** From a view to what the figures show: the one place where the stage asks the lens about state. */
 
 import {bodyOf} from '../../core/events.js';
-import {roleWord} from '../../core/words.js';
+import {roleAt} from '../board/heads.js';
 import {candidateHue, shortText} from '../../lenses/values.js';
 
 /** @import {Ctx, Lens, NodeView, View} from '../../types.js' */
@@ -29,7 +29,7 @@ export function nodeModel(ctx, view, id, time, box, recent) {
   const value = down || standing === 'looks' ? '' : holdingText(holding) || lens.centre(state, i18n);
   const player = ctx.players?.[id] ?? ''; // in a class
   const words = [
-    roleText(ctx, node, state),
+    roleText(ctx, view, id),
     ...signs.filter(s => s.since !== undefined).map(s => `${s.title} ${i18n.span(Math.max(0, time - (s.since ?? 0)))}`),
   ];
   return {
@@ -94,12 +94,12 @@ const holdingText = holding => (holding && !holding.tree ? `${holding.label} ${h
 /** Everything about a node that the picture shows, in words. @param {Ctx} ctx @param {string} id @param {string[]} words
  *  @param {any} state @param {import('../../types.js').NodeLine[]} lines @param {import('../../types.js').NodeSign[]} signs @param {boolean} down */
 function spokenDescription(ctx, id, words, state, lines, signs, down) {
+  const isBoardHidden = ctx.direction?.hide?.includes('board');
   return [
     id,
     ...words.filter((word, i) => !words.slice(0, i).some(earlier => earlier.includes(word))),
     ctx.lens.eraText(state, ctx.i18n),
-    logText(ctx, state, down),
-    ...lines.map(l => `${l.label} ${l.value}`.trim()),
+    ...(isBoardHidden ? [] : [logText(ctx, state, down), ...lines.map(l => `${l.label} ${l.value}`.trim())]),
     ...signs.filter(s => s.since === undefined).map(s => s.title),
   ]
     .filter(Boolean)
@@ -143,12 +143,13 @@ function countEntries(state) {
   return {entries: entries.length, commit};
 }
 
-/** @param {Ctx} ctx @param {NodeView} node @param {any} state */
-function roleText(ctx, node, state) {
-  const {i18n, lens} = ctx;
+/** @param {Ctx} ctx @param {View} view @param {string} id */
+function roleText(ctx, view, id) {
+  const {i18n} = ctx;
+  const node = view.nodes[id];
   const down = node.status === 'crashed';
   const role =
-    node.status === 'up' ? roleWord(ctx, lens, state) : i18n.t(`stage.status.${(down && node.how) || node.status}`);
+    node.status === 'up' ? roleAt(ctx, view, id) : i18n.t(`stage.status.${(down && node.how) || node.status}`);
   const more = [
     clockText(node, i18n),
     node.byzantine ? i18n.t(`stage.lie.${node.byzantine}`) : '',

@@ -196,7 +196,10 @@ function votesOf(tx, isUncounted, t) {
   const refused = tx.last('vote-refused');
   const isForgotten = !tx.isWhole && tx.moment.state(tx.coordinator).states?.[tx.txn] !== 'w';
   const have = counted(tx, 'yes', isUncounted || isForgotten);
-  return refused ? t(`${key}.no`, refused) : t(key, {have, of: tx.participants.length});
+  if (refused) return t(`${key}.no`, refused);
+  const heard = counted(tx, 'yes', false);
+  const isUnheard = isUncounted && tx.isWhole && heard < have && !tx.has(tx.coordinator, 'precommit');
+  return t(isUnheard ? 'step.unheard' : key, {have, heard, of: tx.participants.length});
 }
 
 /** Termination and recovery; '' where all goes by the coordinator's plan. @param {Transaction} tx @param {Words} t */

@@ -125,7 +125,8 @@ function cellOf(s, txid, i18n) {
   const {isSettled, era, word} = keeps(s) ? onDisk(s, txid) : inMemory(s, txid);
   const sub = word ? i18n.t(`board.hdfs.${word}`) : i18n.t('stage.era.epoch', {era});
   const said = word ? '' : i18n.t('board.hdfs.unfinished');
-  return {text: editWords(edit, i18n), sub, said, look: isSettled ? 'solid' : 'dashed', colour: `era-${eraLook(era)}`};
+  const text = editWords(edit, i18n);
+  return {text, sub, said, brief: word ? text : `${text} · ${sub}`, look: isSettled ? 'solid' : 'dashed', colour: `era-${eraLook(era)}`};
 }
 
 /** An open segment has the epoch by which a recovery ranks it. @param {Fields} s @param {number} txid */

@@ -72,7 +72,7 @@ function election(moment, {id, s}) {
   const willing = moment.reach(id).filter(other => compare(moment.state(other).promised, ballot) <= 0);
   return {
     key: `election ${ballot.round} ${id}`,
-    title: say(moment, 'election.ballot', {round: ballot.round}),
+    title: say(moment, 'election.ballot', {ballot}),
     steps,
     at,
     failed: at < steps.length && new Set([...willing, ...(leads ? [] : Object.keys(s.promises))]).size < needed(moment),
@@ -150,7 +150,7 @@ function cellsOf(moment, row, {columns}) {
     if (!cell) return {text: say(moment, 'hole'), look: 'hollow'};
     if (cell.look === 'solid' || slot in s.chosen)
       return {text: cell.text, sub: say(moment, 'chosen'), said: '', look: 'solid', colour: 'era-chosen'};
-    const sub = say(moment, 'ballot', {round: s.accepted[slot].ballot.round});
+    const sub = say(moment, 'ballot', {ballot: s.accepted[slot].ballot});
     return {...cell, sub, said: say(moment, 'unchosen'), brief: `${cell.text} · ${sub}`};
   };
   return Object.fromEntries(columns.filter(({key}) => Number(key) <= last).map(({key}) => [key, cellAt(key)]));
@@ -163,7 +163,7 @@ function tally(moment, leader, slot) {
   if (!(slot in proposals) || slot <= log.length) return undefined;
   const ballots = moment.members.map(id => moment.state(id).accepted?.[slot]?.ballot);
   const have = ballots.filter(one => one && !compare(one, ballot)).length;
-  const params = {slot, leader, round: ballot.round, have, of: ballots.length};
+  const params = {slot, leader, ballot, have, of: ballots.length};
   return have < needed(moment)
     ? {text: say(moment, 'tally', params), tone: 'muted'}
     : {text: say(moment, 'tally.chosen', params), tone: 'good'};

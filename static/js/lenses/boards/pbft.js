@@ -122,7 +122,9 @@ function cellOf(moment, s, n) {
   if (!order) return n <= s.stable?.n ? {text: t('board.pbft.checkpoint'), look: 'hollow'} : undefined;
   const stage = stageOf(moment, s, n);
   const text = orderWords(order, moment.i18n);
-  const sub = t(`board.pbft.${stage === 2 && order.view < s.view ? 'earlier' : STAGES[stage]}`, order);
+  const isEarlier = order.view < s.view; // else the row's head prints the view that gives it its colour
+  const word = t(`board.pbft.${stage === 2 && isEarlier ? 'earlier' : STAGES[stage]}`, order);
+  const sub = isEarlier && stage !== 2 ? t('board.pbft.of-view', {word, view: order.view}) : word;
   return {text, sub, said: '', brief: `${text} · ${sub}`, look: LOOKS[stage], colour: `era-${eraLook(order.view + 1)}`};
 }
 

@@ -107,7 +107,7 @@ export function board(moment, followed) {
   const all = requestsOf(moment);
   const lit = all.find(one => one.client === followed?.client && one.serial === followed.serial);
   const subject = lit ?? all.at(-1);
-  const key = subject?.key ?? 'x';
+  const key = subject?.key ?? moment.members.flatMap(id => Object.keys(moment.state(id).store ?? {}))[0] ?? 'x';
   const read = subject?.op === 'get' ? subject : undefined;
   const missed = read && missedBy(options, [{answers: all}], read);
   const write = read ? (missed ?? writeBefore(all, read)) : subject;

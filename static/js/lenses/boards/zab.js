@@ -50,7 +50,7 @@ export function board(moment, followed, words) {
   const at = states[leads]?.log?.findLastIndex((/** @type {Txn} */ txn) => txn.zxid === followed?.about?.zxid) ?? -1;
   const logs = logsBoard(moment, {
     lit: at < 0 ? 0 : at + 1 + offsets[leads],
-    title: column => (zxidAt(column) ? t('stage.era.epoch', {era: epochOf(zxidAt(column))}) : ''),
+    title: column => epochsTitle(moment, states.flatMap((_, row) => txnAt(row, column) ?? [])),
   });
   const rows = logs.rows.map((row, i) => {
     const s = states[i];
@@ -86,6 +86,13 @@ export function board(moment, followed, words) {
   const isCut = rows.some(row => Object.values(row.cells).some(cell => cell.look === 'doomed'));
   const notes = rows.some(row => row.note?.text) ? t(leader ? 'board.zab.notes' : 'board.zab.notes.votes') : '';
   return {...logs, rows, notes, ...(isCut ? {remark: {text: t('board.zab.doomed', {leader}), tone: 'bad'}} : {})};
+}
+
+/** Logs that have diverged hold different epochs at one position. @param {Moment} moment @param {Txn[]} txns of a column */
+function epochsTitle({i18n}, txns) {
+  const epochs = [...new Set(txns.map(({zxid}) => epochOf(zxid)))].sort((a, b) => a - b);
+  if (epochs.length > 1) return i18n.t('board.zab.epochs', {epochs: epochs.join(', ')});
+  return epochs.length ? i18n.t('stage.era.epoch', {era: epochs[0]}) : '';
 }
 
 /** What a server that serves has in its database. @param {Moment} moment @param {Row} row @returns {Note|undefined} */

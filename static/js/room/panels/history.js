@@ -3,7 +3,7 @@
 import {html, nothing, render, svg} from '../../../vendor/lit-html/lit-html.js';
 import {withTerms} from '../../core/terms.js';
 import {Asked, progress} from './asked.js';
-import {operationsBefore, isOpen, layOut} from './bars.js';
+import {operationsBefore, isOpen, layOut, overlapping} from './bars.js';
 import {moment} from '../../figure/format.js';
 import {onPress} from '../../core/dom.js';
 import {whileVisible} from './visible.js';
@@ -111,6 +111,8 @@ class HistoryPanel {
     const refused = new Set(refusals.map(r => r.operation));
     const core = new Set(refusals.flatMap(r => r.core));
     const {lanes, bars, from, to} = layOut(history, shown, [...refused, ...core]);
+    const lookOf = (/** @type {{number: number}} */ {number}) =>
+      refused.has(number) ? 'refused' : core.has(number) ? 'core' : '';
     const width = Math.max(240, this.root.clientWidth);
     const x = (/** @type {number} */ time) => GUTTER + ((time - from) / (to - from)) * (width - GUTTER - 2);
     return html`<svg class="p-bars" width="${width}" height="${lanes.length * LANE}" role="group" aria-label="${this.ctx.i18n.t('history.title')}">
@@ -120,9 +122,24 @@ class HistoryPanel {
       )}
       ${bars.map(bar => {
         const [left, right] = [x(bar.from), x(bar.to)];
-        const look = refused.has(bar.number) ? 'refused' : core.has(bar.number) ? 'core' : '';
-        return this.bar(bar, look, left, Math.max(3, right - left));
-      })}</svg>`;
+        return this.bar(bar, lookOf(bar), left, Math.max(3, right - left));
+      })}</svg>
+      <ol class="hidden" aria-label=${this.ctx.i18n.t('history.list')}>${bars.map(
+        bar => html`<li>${this.line(bar, bars, lookOf(bar))}</li>`,
+      )}</ol>`;
+  }
+
+  /** What a bar's place, length and colour say. @param {import('./bars.js').Bar} bar
+   * @param {import('./bars.js').Bar[]} bars @param {string} look */
+  line(bar, bars, look) {
+    const {t} = this.ctx.i18n;
+    const others = overlapping(bar, bars).map(one => bars.indexOf(one) + 1);
+    const params = {...this.paramsOf(bar.operation), from: moment(bar.from), to: moment(bar.to)};
+    return [
+      t(bar.open ? 'history.list.open' : 'history.list.done', params),
+      others.length ? t('history.list.overlaps', {others: others.join(', ')}) : '',
+      look && t(`history.list.${look}`),
+    ].join(' ');
   }
 
   /** @param {import('./bars.js').Bar} bar @param {string} look @param {number} left @param {number} width */

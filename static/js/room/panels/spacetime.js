@@ -1,6 +1,6 @@
 /**
  * The space-time diagram: a lifeline for each node, a slanted line for each message, on the playhead's time.
- * It is a canvas, and draws only the stretch in view. What it shows can be read in the event list.
+ * It is a canvas, and draws only the stretch in view. Screen readers get its events as a list.
  */
 
 import {html, render} from '../../../vendor/lit-html/lit-html.js';
@@ -10,6 +10,9 @@ import {Diagram} from './diagram.js';
 import {laneNames, moment} from '../../figure/format.js';
 import {Gestures} from './gestures.js';
 import {sentence} from '../../figure/stage/sentences.js';
+import {announce} from '../../core/announcer.js';
+import {LiveList} from '../../figure/board/livelist.js';
+import {eventLine, listedEvents, MOST_EVENTS} from './spacetimelist.js';
 import {h} from '../../core/dom.js';
 import {watch} from '../../core/sight.js';
 import {Painter} from './spacetimepaint.js';
@@ -19,6 +22,8 @@ import {TimeScale} from './timescale.js';
 /** @typedef {import('../../types.js').Shown} Shown */
 
 const GUTTER = 46;
+/** While time runs, the list is written at most once in this many wall ms. */
+const LIST_INTERVAL_MS = 1000;
 /** What the clocks' button goes through. @type {(''|import('./clockpaint.js').Mode)[]} */
 const CLOCKS = ['', 'lamport', 'vector'];
 
@@ -39,12 +44,16 @@ class Spacetime {
     this.tip = h('div', {class: 'p-tip', hidden: true});
     this.tools = h('div', {class: 'p-zoom'});
     this.order = h('div', {class: 'p-order'});
-    root.append(this.canvas, this.tip, this.tools, this.order);
+    this.list = new LiveList('ol');
+    this.list.root.className = 'hidden';
+    /** @type {ReturnType<typeof setTimeout>|undefined} */ this.listing = undefined;
+    root.append(this.canvas, this.tip, this.tools, this.order, this.list.root);
     this.scale = new TimeScale(clock ? 160_000 : 800_000);
     this.inLesson = Boolean(clock);
     this.diagram = new Diagram(ctx.store, ctx.lenses, ctx.lens);
     this.painter = new Painter(this.canvas, this.scale, this.diagram);
     this.painter.shows = service => ctx.showing.names.includes(service);
+    this.painter.eraWords = era => (this.clock ? '' : ctx.i18n.t(`stage.era.${ctx.lens.described.era ?? 'term'}`, {era}));
     this.clocks = new Clocks(ctx.store);
     /** @type {''|import('./clockpaint.js').Mode} */
     this.clock = clock;
@@ -86,6 +95,33 @@ class Spacetime {
     if (this.inLesson) this.painter.seen = shown.seq;
     this.painter.draw(shown, names, this.ctx.store.now);
     if (this.clock) drawClocks(this.painter, this.clocks, this.clock, names, event);
+    if (!shown.playing) this.writeList();
+    else this.listing ??= setTimeout(() => this.writeList(), LIST_INTERVAL_MS);
+  }
+
+  /** @param {number} seq */
+  lineOf(seq) {
+    const {ctx, clocks, clock: mode, painter} = this;
+    return eventLine(ctx, seq, {clocks, mode, names: [...painter.lanes.keys()], chosen: ctx.selection.get().event});
+  }
+
+  writeList() {
+    clearTimeout(this.listing);
+    this.listing = undefined;
+    const lines = listedEvents(this.painter, Boolean(this.clock)).map(seq => this.lineOf(seq));
+    this.list.update(this.ctx.i18n.t('panels.spacetime.list', {most: MOST_EVENTS}), lines);
+  }
+
+  /** Selects the next or the previous event in view, without aiming at it. @param {1|-1} way */
+  choose(way) {
+    const {selection} = this.ctx;
+    const all = listedEvents(this.painter, true).filter(seq => this.clocks.stamps.has(seq));
+    const at = all.indexOf(selection.get().event);
+    const event = all.at(at < 0 ? Math.min(0, way) : (at + way) % all.length);
+    if (!event) return;
+    selection.set({event});
+    this.again();
+    announce(this.lineOf(event));
   }
 
   /** Off, Lamport's, vector clocks, and off again. */
@@ -110,6 +146,8 @@ class Spacetime {
         button('panels.spacetime.wider', '−', () => this.zoom(1 / 0.6)),
         button('panels.spacetime.back', '◎', () => this.refollow()),
         button('panels.clocks', '#', () => this.nextClock()),
+        this.clock ? button('panels.clocks.previous', '‹', () => this.choose(-1)) : '',
+        this.clock ? button('panels.clocks.next', '›', () => this.choose(1)) : '',
       ],
       this.tools,
     );

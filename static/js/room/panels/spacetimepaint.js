@@ -34,6 +34,8 @@ export class Painter {
     this.seen = Infinity;
     /** Which services are to be seen. @type {(service: string) => boolean} */
     this.shows = () => true;
+    /** What is written on a leader's stretch, whose colour is that of its term. @type {(era: number) => string} */
+    this.eraWords = () => '';
   }
 
   /** @param {Shown} shown @param {string[]} names @param {number} now how far the branch has come */
@@ -167,6 +169,11 @@ export class Painter {
     } else return;
     stroke(c, x1, y, x2, y);
     c.setLineDash([]);
+    const words = s.status === 'up' && s.standing === 'leads' && s.era ? this.eraWords(s.era) : '';
+    if (!words || c.measureText(words).width + 10 > x2 - x1) return;
+    c.textAlign = 'left';
+    c.fillStyle = token('ink');
+    c.fillText(words, x1 + 8, y - 9);
   }
 
   messages() {
