@@ -27,7 +27,9 @@ def write(room: Room, count: int) -> None:
     branch = room.served.hub.rooms[room.id].tree.current
     for value in range(count):
         room.command(f"request c1 put x {value}")
-        room.served.inside(lambda: branch.show_events(branch.timeline.advance(branch.timeline.time + 200_000)))
+        room.served.inside(
+            lambda: branch.show_events(branch.timeline.advance(branch.timeline.time + 200_000))
+        )
 
 
 def enter(page: Page, *keys: str) -> Locator:
@@ -90,7 +92,9 @@ def test_without_room_for_the_board_the_table_itself_is_shown(open_page: OpenPag
 def test_the_history_and_the_diagram_are_lists(open_page: OpenPage, served: Served) -> None:
     page = open_page(with_writes(served, 2).driver, script=LISTENING)
     show(page, "history")
-    expect(page.locator(".p-history ol > li").first).to_contain_text(re.compile(r"c1: put x 0 returned .*, from"))
+    expect(page.locator(".p-history ol > li").first).to_contain_text(
+        re.compile(r"c1: put x 0 returned .*, from")
+    )
     open_layers(page, "diagram")
     events = page.locator(".p-spacetime li")
     expect(events.filter(has_text="n1 receives from c1: write x=1")).to_have_count(1)

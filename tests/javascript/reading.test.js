@@ -130,13 +130,23 @@ test('a narrow cell cuts its command, and keeps the term', () => {
 });
 
 test('operations overlap unless one has returned before the other is called', () => {
-  const bars = [[1, 4], [2, null], [5, 6]].map(([called, returned]) => ({operation: {called, returned}, open: !returned}));
-  assert.deepEqual(bars.map(bar => overlapping(bar, bars).map(one => bars.indexOf(one))), [[1], [0, 2], [1]]);
+  const bars = [
+    [1, 4],
+    [2, null],
+    [5, 6],
+  ].map(([called, returned]) => ({operation: {called, returned}, open: !returned}));
+  assert.deepEqual(
+    bars.map(bar => overlapping(bar, bars).map(one => bars.indexOf(one))),
+    [[1], [0, 2], [1]],
+  );
 });
 
 test('the diagram lists heartbeats only with clocks, and nothing that a lesson has not reached', () => {
   const drawn = [1, 2].map(id => ({line: {id, look: {small: id === 2}}}));
-  const ends = new Map([[1, {seq: 9}], [2, {seq: 3}]]);
+  const ends = new Map([
+    [1, {seq: 9}],
+    [2, {seq: 3}],
+  ]);
   const painter = {drawn, points: [{seq: 5, mark: 'crash'}], diagram: {ends}, seen: Infinity};
   assert.deepEqual(listedEvents(painter, false), [1, 5, 9]);
   assert.deepEqual(listedEvents({...painter, seen: 8}, true), [1, 2, 3, 5]);

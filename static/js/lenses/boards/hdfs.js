@@ -126,7 +126,14 @@ function cellOf(s, txid, i18n) {
   const sub = word ? i18n.t(`board.hdfs.${word}`) : i18n.t('stage.era.epoch', {era});
   const said = word ? '' : i18n.t('board.hdfs.unfinished');
   const text = editWords(edit, i18n);
-  return {text, sub, said, brief: word ? text : `${text} · ${sub}`, look: isSettled ? 'solid' : 'dashed', colour: `era-${eraLook(era)}`};
+  return {
+    text,
+    sub,
+    said,
+    brief: word ? text : `${text} · ${sub}`,
+    look: isSettled ? 'solid' : 'dashed',
+    colour: `era-${eraLook(era)}`,
+  };
 }
 
 /** An open segment has the epoch by which a recovery ranks it. @param {Fields} s @param {number} txid */

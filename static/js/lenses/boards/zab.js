@@ -50,7 +50,11 @@ export function board(moment, followed, words) {
   const at = states[leads]?.log?.findLastIndex((/** @type {Txn} */ txn) => txn.zxid === followed?.about?.zxid) ?? -1;
   const logs = logsBoard(moment, {
     lit: at < 0 ? 0 : at + 1 + offsets[leads],
-    title: column => epochsTitle(moment, states.flatMap((_, row) => txnAt(row, column) ?? [])),
+    title: column =>
+      epochsTitle(
+        moment,
+        states.flatMap((_, row) => txnAt(row, column) ?? []),
+      ),
   });
   const rows = logs.rows.map((row, i) => {
     const s = states[i];

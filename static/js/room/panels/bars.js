@@ -48,6 +48,7 @@ export function layOut(history, shown, also = []) {
 /** The others that were under way at the same time. Events decide, because several can have one time.
  * @param {Bar} bar @param {Bar[]} bars */
 export function overlapping(bar, bars) {
-  const precedes = (/** @type {Bar} */ a, /** @type {Bar} */ b) => !a.open && Number(a.operation.returned) < b.operation.called;
+  const precedes = (/** @type {Bar} */ a, /** @type {Bar} */ b) =>
+    !a.open && Number(a.operation.returned) < b.operation.called;
   return bars.filter(other => other !== bar && !precedes(other, bar) && !precedes(bar, other));
 }

@@ -53,7 +53,8 @@ class Spacetime {
     this.diagram = new Diagram(ctx.store, ctx.lenses, ctx.lens);
     this.painter = new Painter(this.canvas, this.scale, this.diagram);
     this.painter.shows = service => ctx.showing.names.includes(service);
-    this.painter.eraWords = era => (this.clock ? '' : ctx.i18n.t(`stage.era.${ctx.lens.described.era ?? 'term'}`, {era}));
+    this.painter.eraWords = era =>
+      this.clock ? '' : ctx.i18n.t(`stage.era.${ctx.lens.described.era ?? 'term'}`, {era});
     this.clocks = new Clocks(ctx.store);
     /** @type {''|import('./clockpaint.js').Mode} */
     this.clock = clock;

@@ -30,7 +30,11 @@ function whatHappens(ctx, event) {
   const sent = event.kind === 'deliver' ? store.event(bodyOf.deliver(event).id) : event.kind === 'send' && event;
   if (!sent) return sentence(ctx, event);
   const lens = lenses.of(sent.service);
-  const m = /** @type {import('../../types.js').Message} */ ({...bodyOf.send(sent), src: sent.node, service: sent.service});
+  const m = /** @type {import('../../types.js').Message} */ ({
+    ...bodyOf.send(sent),
+    src: sent.node,
+    service: sent.service,
+  });
   const words = lens.pill(m, i18n) || i18n.t('stage.table.message');
   const said = i18n.t(`stage.table.lane.${sent === event ? 'sends' : 'receives'}`, {src: m.src, dst: m.dst, words});
   const isLandmark = event.why.some(([rule]) => store.services[event.service]?.landmarks[rule]);
