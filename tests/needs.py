@@ -83,6 +83,10 @@ NEEDS = {
     "WebKit": Need(
         lambda: has("WebKitWebDriver")() and has("Xvfb")() and mini_browser(), ("webkit2gtk-driver", "xvfb")
     ),
+    "Orca": Need(
+        lambda: all(has(program)() for program in ("orca", "xdotool", "Xvfb", "dbus-daemon", "pgrep")),
+        ("orca", "xdotool", "xvfb", "at-spi2-core", "dbus-x11", "gsettings-desktop-schemas", "procps"),
+    ),
     "Chinese fonts": Need(_has_chinese_fonts, ("fontconfig", "fonts-noto-cjk")),
     "rsvg-convert": Need(has("rsvg-convert"), ("librsvg2-bin",)),
     "nginx": Need(has("nginx"), ("nginx",), is_service=True),

@@ -28,6 +28,8 @@ START = 200.0
 QUIET = {
     "app.normandy.enabled": False,
     "app.update.disabledForTesting": True,
+    "browser.aboutwelcome.enabled": False,
+    "browser.preonboarding.enabled": False,
     "browser.safebrowsing.malware.enabled": False,
     "browser.safebrowsing.phishing.enabled": False,
     "datareporting.policy.dataSubmissionEnabled": False,
@@ -38,6 +40,7 @@ QUIET = {
     "network.connectivity-service.enabled": False,
     "network.dns.disablePrefetch": True,
     "services.settings.server": "data:,",
+    "termsofuse.bypassNotification": True,
     "toolkit.telemetry.server": "",
 }
 """Firefox asks nobody but the test's own server, and draws as seldom as a weak phone."""
@@ -132,16 +135,18 @@ Engine = Firefox | WebKit
 def started(engine: str) -> Iterator[Engine]:
     with ExitStack() as over:
         folder = Path(over.enter_context(tempfile.TemporaryDirectory(ignore_cleanup_errors=True)))
-        yield over.enter_context(_firefox(folder) if engine == "Firefox" else _webkit(folder))
+        yield over.enter_context(firefox(folder) if engine == "Firefox" else _webkit(folder))
 
 
 @contextmanager
-def _firefox(folder: Path) -> Iterator[Firefox]:
+def firefox(folder: Path, screen: dict[str, str] | None = None) -> Iterator[Firefox]:
+    """It has a window only if it is given the environment of a screen."""
     lines = [f"user_pref({json.dumps(name)}, {json.dumps(value)});" for name, value in QUIET.items()]
     (folder / "user.js").write_text("\n".join(lines), encoding="utf-8")
     program = shutil.which("firefox-esr") or "firefox"
-    command = [program, "--headless", "--remote-debugging-port=0", "--profile", str(folder), "about:blank"]
-    with _process(command, {"HOME": str(folder)}) as child:
+    headless = [] if screen else ["--headless"]
+    command = [program, *headless, "--remote-debugging-port=0", "--profile", str(folder), "about:blank"]
+    with _process(command, {"HOME": str(folder)} | (screen or {})) as child:
         address = _said(child, r"BiDi listening on (\S+)")
         with connect(f"{address}/session", max_size=None, open_timeout=START) as socket:
             yield Firefox(socket)
