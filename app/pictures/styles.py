@@ -19,7 +19,7 @@ SHEETS = (STATIC / "css" / "tokens.css", STATIC / "css" / "stage.css")
 DRAWN = {
     *("dominant-baseline", "fill", "fill-opacity", "font-size", "font-weight", "opacity", "paint-order"),
     *("stroke", "stroke-dasharray", "stroke-linecap", "stroke-linejoin", "stroke-opacity", "stroke-width"),
-    *("text-anchor", "text-decoration", "transform"),
+    *("text-anchor", "text-decoration", "transform", "color"),
 }
 """Properties that an attribute of the same name can say."""
 FOR_PAGES = ("aria-", "class", "data-", "role")

@@ -50,7 +50,7 @@ def test_a_short_plan_from_its_editor_to_the_last_part(open_page: OpenPage, serv
     key = served.http.post("/api/plans", json={"plan": PLAN}).json()["key"]
     lead = open_page(f"/plan#{key}")
     first = lead.locator(".pl-two option:checked").first
-    expect(first).to_contain_text("2 · c1 asks n1 to move 1000")
+    expect(first).to_contain_text("2 · c1 asks to move 1000")
     lead.get_by_label("What to ask about · English").fill("What is <b>unclear</b>?")
     expect(lead.get_by_text("Saved.", exact=True)).to_be_visible()
     check_looks(lead, (PHONE, "dark"), (WIDE, ""))

@@ -66,7 +66,9 @@ function isPhaseTrue({steps, at, failed}, {node, name, need, heard, sent, chosen
   if (failed) return !['prepare', 'accept'].includes(s.phase) || nameOf(s.ballot) !== name;
   if (s.phase !== (at < 2 ? 'prepare' : 'accept')) return false;
   const own = at < 2 ? node in s.promises : votes.some(one => one.node === node);
-  const isBound = Object.values(s.promises).some(report => report?.value === s.value);
+  const reports = Object.values(s.promises).filter(Boolean);
+  const highest = Math.max(...reports.map(({ballot}) => ballot.round));
+  const isBound = reports.some(({ballot, value}) => value === s.value && ballot.round === highest);
   const picks = at < 2 ? 'Pick a value' : `${isBound ? 'Must take' : 'Picks'} ${s.value}`;
   const counts = Number(needs) === need && Number(have) === heard(at < 2 ? 'Promise' : 'Accepted') + Number(own);
   return steps[2] === picks && (at === 0 || counts);
