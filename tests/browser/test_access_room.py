@@ -87,6 +87,7 @@ def test_at_400_percent_every_stop_is_seen_and_the_panel_takes_the_focus(
     press(page, "Enter", "o")
     opener.press("Enter")
     expect(page.locator("#panel-node")).to_be_focused()
+    expect(page.locator("#panel-node")).not_to_be_empty()
     assert unseen_stops(page) == []
     assert not scrolls_sideways(page)
     page.locator("#panel-node").press("Escape")

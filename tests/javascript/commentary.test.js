@@ -55,14 +55,14 @@ test('an election is a turn of the story only after a fault', () => {
   assert.equal(heard(4, {down: true}), 'story: n2 wins');
 });
 
-test('one’s own crash is a result, and is said once', () => {
-  const {heard, playhead, commentary} = room({b1: [command(2, 'crash n1'), fault(3, 'n1')]});
+test('one’s own crash is a result, and is said once for all services of the machine', () => {
+  const {heard, playhead, commentary} = room({b1: [command(2, 'crash n1'), fault(3, 'n1'), fault(4, 'n1')]});
   heard(1);
   playhead.telling = 'crash n1';
-  assert.equal(heard(3), '');
-  commentary.tellCommand(3);
+  assert.equal(heard(4), '');
+  commentary.tellCommand(4);
   playhead.telling = '';
-  assert.equal(heard(3), 'result: n1 crash');
+  assert.equal(heard(4), 'result: n1 crash');
 });
 
 test('while an event is spoken, only the weightiest of the next ones waits', () => {

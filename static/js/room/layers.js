@@ -67,8 +67,15 @@ export class Layers {
     const isInside = Boolean(focused?.closest(ROOTS[name]));
     if (open !== this.has(name)) this.choose(name, open);
     if (open && !isInside) this.openers.set(name, focused);
-    if (open) /** @type {HTMLElement|null} */ (document.querySelector(ENTRANCES[name]))?.focus();
+    if (open) this.enter(name);
     else if (isInside) this.giveFocusBack(name);
+  }
+
+  /** @param {string} name */
+  enter(name) {
+    /** @type {HTMLElement|null} */ (document.querySelector(ENTRANCES[name]))?.focus({preventScroll: true});
+    if (document.documentElement.scrollHeight > innerHeight)
+      document.querySelector(ROOTS[name])?.scrollIntoView({block: 'nearest'});
   }
 
   /** @param {string} name */

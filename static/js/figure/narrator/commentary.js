@@ -63,7 +63,7 @@ export class Commentary {
     const isExperimenting = this.tellConclusions(shown);
     const others = this.news(shown).filter(event => !this.own.delete(event) && this.isOnStage(event));
     const turns = this.cardSpeaks ? [] : others.filter(event => this.isTurn(event, isExperimenting));
-    this.turns = [...this.turns, ...turns.map(event => this.sentence(event))].slice(-MOST_TURNS);
+    this.turns = [...new Set([...this.turns, ...turns.map(event => this.sentence(event))])].slice(-MOST_TURNS);
     const rest = [...(this.next ? [this.next] : []), ...others.filter(event => !turns.includes(event))];
     this.next = shown.playing || !this.ctx.story ? weightiestEvent(rest, this.ctx.lenses, 1).event : null;
     this.speak(shown.playing);
@@ -144,11 +144,13 @@ export class Commentary {
   /** Says what one's own command did. @param {number} last its last event */
   tellCommand(last) {
     const recent = this.ctx.store.range(Math.max(1, last - MOST_EVENTS), last);
-    const [command, ...effects] = recent.slice(recent.findLastIndex(event => event.kind === 'command'));
+    const [command, ...all] = recent.slice(recent.findLastIndex(event => event.kind === 'command'));
     if (command?.kind !== 'command' || REPORTED_ELSEWHERE.test(bodyOf.command(command).text)) return;
-    const event = effects.find(({kind}) => FAULTS.has(kind)) ?? effects.find(({why}) => why.length) ?? effects[0];
+    const effects = all.filter(event => this.isOnStage(event));
+    const faults = effects.filter(({kind}) => FAULTS.has(kind)); // a machine's fault is an event of each of its services
+    const event = faults[0] ?? effects.find(({why}) => why.length) ?? effects[0];
     this.isDisturbed = true;
-    if (event) this.own.add(event);
+    for (const told of event ? [event, ...faults] : []) this.own.add(told);
     this.tell(this.sentence(event ?? command), 'result');
   }
 
@@ -165,7 +167,8 @@ export class Commentary {
   /** @param {TraceEvent} event */
   sentence(event) {
     const {ctx} = this;
-    return this.named(event.service, textOf(partsOf(ctx, event, reasonsToTell(event, ctx.lenses).reasons)));
+    const text = textOf(partsOf(ctx, event, reasonsToTell(event, ctx.lenses).reasons));
+    return FAULTS.has(event.kind) ? text : this.named(event.service, text);
   }
 
   /** Side by side, a sentence begins with its protocol. @param {string} service @param {string} text */

@@ -103,7 +103,7 @@ export class TreeView {
     return html`<div class="z-row ${chosen ? 'chosen' : ''} side-${brief.side ?? 'same'} ${this.source.isFresh(row.path) ? 'fresh' : ''}" role="treeitem" id=${`z-row-${index}`} aria-level=${row.level}
         aria-expanded=${folds ? row.open : nothing} aria-selected=${chosen} aria-setsize=${row.of} aria-posinset=${row.at}
         data-path=${row.path} @click=${() => this.source.choose(row.path)} @dblclick=${fold}>
-      <span class="z-fold ${folds ? 'folds' : ''} ${row.open ? 'open' : ''}" .style=${`--level:${row.level - 1}`} @click=${folds ? fold : nothing}></span>
+      <span aria-hidden="true" class="z-fold ${folds ? 'folds' : ''} ${row.open ? 'open' : ''}" .style=${`--level:${row.level - 1}`} @click=${folds ? fold : nothing}></span>
       ${this.kind(brief)}<span class="z-name">${name}</span>
       <span class="z-signs">${this.explorer.watching.badge(row.path)}${brief.side && brief.side !== 'same' ? html`<span class="z-side">${t(`zk.side.${brief.side}`)}</span>` : nothing}${
         folds
