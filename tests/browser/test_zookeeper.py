@@ -174,7 +174,7 @@ def test_the_shell_completes_runs_and_shows_what_a_line_did(znodes: Page) -> Non
     line = page.get_by_label("A line of the shell")
     line.fill("create /b/c hi")
     line.press("Enter")
-    expect(page.get_by_role("log")).to_contain_text("Created /b/c")
+    expect(page.get_by_role("group", name="Output of the shell")).to_contain_text("Created /b/c")
     line.press_sequentially("dele")
     line.press("Tab")
     expect(line).to_have_value("delete")
@@ -186,7 +186,7 @@ def test_the_shell_completes_runs_and_shows_what_a_line_did(znodes: Page) -> Non
     expect(line).to_have_value("create /b/c hi")
     line.fill("set /b later")
     line.press("Enter")
-    expect(page.get_by_role("log")).to_contain_text("set /b later")
+    expect(page.get_by_role("group", name="Output of the shell")).to_contain_text("set /b later")
     expect(page.locator(".z-waits")).to_have_count(0)
     page.reload()
     show(page, "shell")
@@ -224,7 +224,7 @@ def test_a_clients_menu_leads_to_its_shell_where_time_can_go_on(znodes: Page) ->
     line.fill("create /called")
     line.press("Enter")
     page.locator(".z-waits").get_by_role("button", name="Play").click()
-    expect(page.get_by_role("log")).to_contain_text("Created /called")
+    expect(page.get_by_role("group", name="Output of the shell")).to_contain_text("Created /called")
 
 
 @pytest.mark.slow

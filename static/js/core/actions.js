@@ -17,7 +17,7 @@ export class Actions {
     this.notice = () => {};
     /** Told that something has been done. @type {() => void} */
     this.ended = () => {};
-    /** Told which action has run, to announce its result. @type {(id: string) => void} */
+    /** Told which action has run, to report its result. @type {(id: string) => void} */
     this.report = () => {};
     /** The groups of what has been done from this page. @type {Set<string|undefined>} */
     this.done = new Set();

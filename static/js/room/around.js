@@ -1,7 +1,7 @@
 /** What stands around the stage: bars, panels, diagram, menus, sheets and keys. Fetched when the first picture is there. */
 
 import {roomActions} from './actions/all.js';
-import {announceResult} from './actions/results.js';
+import {reportResult} from './actions/results.js';
 import {Actions} from '../core/actions.js';
 import {lasts} from '../core/keeping.js';
 import {ANYWHERE, AT_FIGURE, isShellOpen, isShortcut} from '../core/keys.js';
@@ -61,7 +61,7 @@ function makeActions(ctx) {
   const actions = (ctx.actions = new Actions(ctx, roomActions));
   const notice = new Notice(byId('stage'));
   actions.notice = words => notice.say(words);
-  actions.report = id => announceResult(ctx, id);
+  actions.report = id => reportResult(ctx, id);
   ctx.playhead.transport = (action, value) => {
     const {services} = ctx.playhead;
     const wanted = action === 'speed' ? {speed: value} : {action, ...(services.length ? {services} : {})};

@@ -19,10 +19,7 @@ const select = {
   /** @param {Ctx} ctx @param {string} key */
   run(ctx, key) {
     const id = members(ctx)[Number(key) - 1];
-    if (!id) return;
-    ctx.selection.set({node: id, message: 0});
-    const figure = document.querySelector(`.stage-box.focus .node[data-node="${CSS.escape(id)}"]`);
-    if (!ctx.layers.isCovering) /** @type {SVGElement|null} */ (figure)?.focus(); // a screen reader then describes it
+    if (id) ctx.selection.set({node: id, message: 0});
   },
 };
 
@@ -40,7 +37,6 @@ const nextMessage = {
       .map(Number)
       .sort((a, b) => a - b);
     const after = ids.find(id => id > ctx.selection.get().message) ?? ids[0] ?? 0;
-    document.getElementById('stage')?.focus({preventScroll: true}); // so that Enter opens the message, not what had the focus
     ctx.selection.set({message: after});
   },
 };

@@ -1,4 +1,5 @@
-/** What is announced after an action that gives no command. What a command did is told by the commentary. */
+/** What is announced or focused after an action that gives no command.
+ * What a command did is told by the commentary. */
 
 import {announce} from '../../core/announcer.js';
 import {describe, messageInWords} from '../../figure/stage/sentences.js';
@@ -35,8 +36,16 @@ const RESULTS = {
   'page.message': chosenMessage,
 };
 
+/** The selected node takes the focus, so a screen reader describes it. @param {Ctx} ctx */
+function focusNode({selection, layers}) {
+  const figure = document.querySelector(`.stage-box.focus .node[data-node="${CSS.escape(selection.get().node)}"]`);
+  if (!layers.isCovering) /** @type {SVGElement|null} */ (figure)?.focus();
+}
+
 /** A focused button whose own name or state has changed says that itself. @param {Ctx} ctx @param {string} id */
-export function announceResult(ctx, id) {
-  if (MOVES.includes(id)) ctx.commentary?.tellPosition();
+export function reportResult(ctx, id) {
+  if (id === 'page.message') document.getElementById('stage')?.focus({preventScroll: true}); // so that Enter opens it
+  if (id === 'page.select') focusNode(ctx);
+  else if (MOVES.includes(id)) ctx.commentary?.tellPosition();
   else if (id in RESULTS && document.activeElement?.getAttribute('data-action') !== id) announce(RESULTS[id](ctx));
 }
