@@ -86,6 +86,7 @@ def test_nothing_runs_off_the_page(page: Page) -> None:
 def test_targets_on_a_phone_are_large_enough(phone: Page) -> None:
     small = phone.evaluate("""() => [...document.querySelectorAll('button, a, input')]
         .filter(e => e.checkVisibility({visibilityProperty: true}) && !e.closest('.stages, .panel'))
+        .filter(e => !e.matches('.until-focused'))
         .map(e => [e.className || e.id, Math.round(e.getBoundingClientRect().width),
           Math.round(e.getBoundingClientRect().height)])
         .filter(([, w, h]) => w < 43 || h < 43)""")

@@ -45,7 +45,7 @@ export class Menu {
     );
     if (more.length) list.append(this.moreButton(more, spot));
     const el = (this.el = /** @type {HTMLElement} */ (
-      h('div', {class: 'menu', role: 'group', 'aria-label': [title, note].filter(Boolean).join('. ')}, [
+      h('div', {class: 'menu', role: 'group', tabindex: -1, 'aria-label': [title, note].filter(Boolean).join('. ')}, [
         h('p', {class: 'menu-title'}, [title]),
         ...(note ? [h('p', {class: 'menu-note'}, [note])] : []),
         ...body,
@@ -53,9 +53,6 @@ export class Menu {
       ])
     ));
     el.addEventListener('keydown', e => this.key(e));
-    el.addEventListener('focusout', ({relatedTarget}) => {
-      if (relatedTarget instanceof Node && !el.contains(relatedTarget)) this.close(); // it could cover what has the focus
-    });
     this.before = document.activeElement;
     this.root.append(el);
     this.draw();
@@ -198,7 +195,7 @@ export class Menu {
       e.stopPropagation();
       this.close();
     }
-    if (e.key === 'Tab' && !this.el?.querySelector('form')) this.close(); // Tab goes on from what opened it
+    if (e.key === 'Tab') this.leaveByTab();
     if (e.key !== 'ArrowDown' && e.key !== 'ArrowUp') return;
     if (/** @type {Element} */ (e.target).matches('select, input')) return;
     e.preventDefault();
@@ -208,6 +205,13 @@ export class Menu {
     );
     const at = items.indexOf(/** @type {HTMLElement} */ (document.activeElement));
     items[(at + (e.key === 'ArrowDown' ? 1 : -1) + items.length) % items.length]?.focus();
+  }
+
+  /** A menu that stayed open could cover what has the focus. Tab goes on from what opened it, or through its form. */
+  leaveByTab() {
+    const {el} = this;
+    if (!el?.querySelector('form')) this.close();
+    else setTimeout(() => el !== this.el || el.contains(document.activeElement) || this.close());
   }
 
   close() {
