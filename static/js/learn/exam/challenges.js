@@ -1,5 +1,6 @@
 /** The challenges: which tasks were done on the stage, and earlier results beside this one. All of it stays in this browser. */
 
+import {announce} from '../../core/announcer.js';
 import {progress} from '../progress/lessons.js';
 import {isShown} from '../lesson/task.js';
 import {queryAll, byId} from '../../pages/words.js';
@@ -113,6 +114,8 @@ function anew() {
       earlierAnswer: '',
     });
   draw();
+  byId('next').focus(); // the pressed button is hidden now
+  announce(byId('score').textContent ?? '');
 }
 
 /** Call it whenever the page's language has changed. @param {import('../../core/i18n.js').I18n} words */

@@ -4,29 +4,46 @@ import {grade} from '../practice/grade.js';
 import {record, today} from '../progress/mastery.js';
 import {freshSheet} from '../practice/source.js';
 import {practiceStore} from '../progress/practice.js';
+import {EXTENSION_MINUTES, NO_LIMIT, USUAL_MINUTES} from './time.js';
 
 /** @typedef {import('../practice/types.js').Response} Response */
-/** @typedef {{sheets: import('../practice/source.js').Sheet[], responses: (Response|null)[], at: number, deadline: number, isOver: boolean}} Sitting */
+/** Without a time limit, `deadline` is null.
+ * @typedef {{sheets: import('../practice/source.js').Sheet[], responses: (Response|null)[], at: number, deadline: number|null,
+ *   isOver: boolean, began: number}} Sitting */
 
 const KEY = 'quorumscope.exam.sitting';
-export const MINUTES = 20;
+const MINUTE_MS = 60_000;
 /** Every sitting has the same skills at this difficulty, so that scores can be compared. */
 const DIFFICULTY = 2;
 
-/** @param {import('../practice/source.js').Kind[]} kinds @returns {Promise<Sitting>} */
-export async function begin(kinds) {
+/** @param {import('../practice/source.js').Kind[]} kinds @param {number} minutes @returns {Promise<Sitting>} */
+export async function begin(kinds, minutes) {
   const sheets = await Promise.all(
     kinds.map(kind =>
       freshSheet(kind, {difficulty: DIFFICULTY, target: Math.floor(Math.random() * kind.rules.length)}),
     ),
   );
-  return {sheets, responses: sheets.map(() => null), at: 0, deadline: Date.now() + MINUTES * 60_000, isOver: false};
+  const began = Date.now();
+  const deadline = minutes === NO_LIMIT ? null : began + minutes * MINUTE_MS;
+  return {sheets, responses: sheets.map(() => null), at: 0, deadline, isOver: false, began};
+}
+
+/** @param {Sitting} sitting */
+export const msLeft = ({deadline}) => (deadline ?? Infinity) - Date.now();
+
+/** With all extensions. @param {Sitting} sitting */
+export const allowedMinutes = ({began, deadline}) => (deadline === null ? NO_LIMIT : (deadline - began) / MINUTE_MS);
+
+/** @param {Sitting} sitting */
+export function extend(sitting) {
+  if (sitting.deadline !== null) sitting.deadline += EXTENSION_MINUTES * MINUTE_MS;
+  save(sitting);
 }
 
 /** A selection is the answer as soon as it is made. Taking all of it back leaves the question open.
  * @param {Sitting} sitting @param {Response} response */
 export function select(sitting, response) {
-  if (Date.now() >= sitting.deadline) return;
+  if (msLeft(sitting) <= 0) return;
   sitting.responses[sitting.at] = Object.values(response).some(options => options.length) ? response : null;
   save(sitting);
 }
@@ -52,8 +69,13 @@ export function finish(sitting) {
     if (verdict && !isOpen(sitting, at))
       practiceStore.saveSkill(sheet.kind, record(practiceStore.skill(sheet.kind), sheet, verdict, today()));
   }
-  const when = new Date(sitting.deadline - MINUTES * 60_000).toISOString();
-  practiceStore.addExam({when, right: all.filter(it => it?.right).length, of: all.length});
+  const when = new Date(sitting.began).toISOString();
+  practiceStore.addExam({
+    when,
+    right: all.filter(it => it?.right).length,
+    of: all.length,
+    minutes: allowedMinutes(sitting),
+  });
   sitting.isOver = true;
 }
 
@@ -69,7 +91,9 @@ export function save(sitting) {
 /** @returns {Sitting|null} */
 export function restore() {
   try {
-    return JSON.parse(sessionStorage.getItem(KEY) ?? 'null');
+    const stored = JSON.parse(sessionStorage.getItem(KEY) ?? 'null');
+    // A sitting of an earlier version has no `began`, and the usual time.
+    return stored && {began: stored.deadline - USUAL_MINUTES * MINUTE_MS, ...stored};
   } catch {
     return null;
   }

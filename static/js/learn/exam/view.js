@@ -1,13 +1,35 @@
 /** The timed exam: before it, during it, and its review. No verdict is shown until it is over. */
 
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
+import {announce} from '../../core/announcer.js';
 import {sentenceOf} from '../../core/api.js';
 import {BASE} from '../../core/base.js';
 import {h} from '../../core/dom.js';
 import {QuestionView} from '../practice/question.js';
 import {loadRun, startPython} from '../practice/source.js';
 import {practiceStore} from '../progress/practice.js';
-import {MINUTES, begin, finish, isOpen, openQuestions, restore, save, select, verdicts} from './sitting.js';
+import {
+  allowedMinutes,
+  begin,
+  extend,
+  finish,
+  isOpen,
+  msLeft,
+  openQuestions,
+  restore,
+  save,
+  select,
+  verdicts,
+} from './sitting.js';
+import {
+  EXTENSION_MINUTES,
+  TimeWarning,
+  USUAL_MINUTES,
+  WARNING_MS,
+  allowedText,
+  chosenMinutes,
+  timeChoice,
+} from './time.js';
 
 /** @typedef {import('./sitting.js').Sitting} Sitting */
 
@@ -22,6 +44,7 @@ export class ExamView {
     this.isStarting = false;
     /** Handing in with open questions takes a second press. */
     this.isWarned = false;
+    this.warning = new TimeWarning(i18n, () => this.extend());
     this.question = new QuestionView(h('div'), {
       i18n,
       submit: 'exam.answer',
@@ -40,7 +63,7 @@ export class ExamView {
     this.status = this.i18n.t('exam.preparing');
     this.draw();
     try {
-      this.sitting = await begin(this.kinds);
+      this.sitting = await begin(this.kinds, chosenMinutes());
       this.go(0);
       startPython(this.kinds[0]);
     } catch (error) {
@@ -51,13 +74,32 @@ export class ExamView {
   }
 
   tick() {
-    if (!this.sitting || this.sitting.isOver) return;
-    if (Date.now() >= this.sitting.deadline) this.end(this.sitting);
-    else this.draw();
+    const {sitting} = this;
+    if (!sitting?.deadline || sitting.isOver) return;
+    if (msLeft(sitting) <= 0) return this.end(sitting);
+    if (msLeft(sitting) <= WARNING_MS) this.warning.open(sitting.deadline);
+    this.draw();
+  }
+
+  extend() {
+    const sitting = /** @type {Sitting} */ (this.sitting);
+    extend(sitting);
+    this.warning.close();
+    this.draw();
+    if (!this.root.contains(document.activeElement)) this.question.focus();
+    announce(this.i18n.t('exam.extended', {minutes: Math.round(msLeft(sitting) / 60_000)}));
   }
 
   /** @param {number} at */
   go(at) {
+    this.turnTo(at);
+    announce(this.i18n.t('exam.number', {number: at + 1, of: this.sitting?.sheets.length}));
+    this.root.scrollIntoView({block: 'start'});
+    this.question.focus();
+  }
+
+  /** @param {number} at */
+  turnTo(at) {
     if (!this.sitting) return;
     this.sitting.at = at;
     this.status = '';
@@ -65,8 +107,6 @@ export class ExamView {
     save(this.sitting);
     this.showQuestion(this.sitting);
     this.draw();
-    this.question.focus();
-    this.root.scrollIntoView({block: 'start'});
   }
 
   /** @param {Sitting} sitting */
@@ -90,8 +130,8 @@ export class ExamView {
   /** Goes on to the next open question. After the last one, the exam is handed in. @param {import('../practice/types.js').Response} response */
   answer(response) {
     const sitting = /** @type {Sitting} */ (this.sitting);
-    const {responses, at, deadline} = sitting;
-    if (Date.now() < deadline) responses[at] = response;
+    const {responses, at} = sitting;
+    if (msLeft(sitting) > 0) responses[at] = response;
     const open = openQuestions(sitting);
     if (open.length) this.go(open.find(it => it > at) ?? open[0]);
     else this.end(sitting);
@@ -109,12 +149,18 @@ export class ExamView {
   /** @param {Sitting} sitting */
   end(sitting) {
     finish(sitting);
-    this.go(
-      Math.max(
-        0,
-        verdicts(sitting).findIndex(it => !it?.right),
-      ),
-    );
+    this.warning.close();
+    const firstMistake = verdicts(sitting).findIndex(it => !it?.right);
+    this.turnTo(Math.max(0, firstMistake));
+    this.root.scrollIntoView({block: 'start'});
+    document.getElementById('result')?.focus();
+    if (msLeft(sitting) <= 0) announce(this.i18n.t('exam.time-up'));
+    announce(this.allowed(sitting));
+  }
+
+  /** @param {Sitting} sitting */
+  allowed(sitting) {
+    return this.i18n.t('exam.allowed', {time: allowedText(allowedMinutes(sitting), this.i18n)});
   }
 
   /** @param {string} run */
@@ -134,8 +180,11 @@ export class ExamView {
     const date = (/** @type {string} */ when) => new Date(when).toLocaleDateString(this.i18n.lang());
     const results = practiceStore
       .all()
-      .exams.map(it => html`<li class="chip">${t('exam.earlier', {...it, when: date(it.when)})}</li>`);
-    return html`<div class="pr-tools"><button type="button" class="button primary" id="start" @click=${() => this.start()}>${t(label)}</button></div>
+      .exams.map(
+        it =>
+          html`<li class="chip">${t('exam.earlier', {...it, when: date(it.when)})} · ${allowedText(it.minutes ?? USUAL_MINUTES, this.i18n)}</li>`,
+      );
+    return html`${timeChoice(this.i18n)}<div class="pr-tools"><button type="button" class="button primary" id="start" @click=${() => this.start()}>${t(label)}</button></div>
       ${results.length ? html`<ol class="pr-numbers" id="results" role="list" aria-label=${t('exam.results')}>${results}</ol>` : nothing}`;
   }
 
@@ -171,10 +220,12 @@ export class ExamView {
     const {t} = this.i18n;
     const of = sitting.sheets.length;
     if (sitting.isOver)
-      return html`<h2 id="result">${t('exam.total', {right: verdicts(sitting).filter(it => it?.right).length, of})}</h2>`;
-    const seconds = Math.max(0, Math.ceil((sitting.deadline - Date.now()) / 1000));
+      return html`<h2 id="result" tabindex="-1">${t('exam.total', {right: verdicts(sitting).filter(it => it?.right).length, of})}</h2>
+        <span id="allowed">${this.allowed(sitting)}</span>`;
+    const seconds = Math.max(0, Math.ceil(msLeft(sitting) / 1000));
     const time = `${Math.floor(seconds / 60)}:${String(seconds % 60).padStart(2, '0')}`;
-    return html`<b role="timer">${t('exam.left', {time})}</b>
+    return html`<b role="timer">${sitting.deadline ? t('exam.left', {time}) : t('exam.time.none')}</b>
+      ${msLeft(sitting) <= WARNING_MS ? html`<button type="button" class="button small" id="extend" @click=${() => this.extend()}>${t('exam.extend', {minutes: EXTENSION_MINUTES})}</button>` : nothing}
       <button type="button" class="button small" id="hand-in" @click=${() => this.handIn(sitting)}>${t('exam.hand-in')}</button>`;
   }
 
@@ -186,7 +237,7 @@ export class ExamView {
         ? html`<header class="pr-bar">${this.drawHead(sitting)}</header>${status}${sitting.isOver ? this.drawTopics(sitting) : nothing}${this.drawNumbers(sitting)}
           ${sitting.isOver && !sitting.responses[sitting.at] ? html`<p class="pr-error">${this.i18n.t('exam.number.unanswered', {number: sitting.at + 1})}</p>` : nothing}${this.question.root}
           ${sitting.isOver ? this.drawStart('exam.again') : nothing}`
-        : html`<p>${this.i18n.t('exam.terms', {total: this.kinds.length, minutes: MINUTES})}</p>${this.drawStart('exam.start')}${status}`,
+        : html`<p>${this.i18n.t('exam.terms', {total: this.kinds.length})}</p>${this.drawStart('exam.start')}${status}`,
       this.root,
     );
   }

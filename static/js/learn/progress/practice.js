@@ -4,7 +4,8 @@ import {inBrowser, orElse} from '../../core/keeping.js';
 import {INTERVAL_DAYS, MAX_POINTS, MAX_SEEN, UNTOUCHED} from './mastery.js';
 
 /** @typedef {import('./mastery.js').Skill} Skill */
-/** @typedef {{when: string, right: number, of: number}} ExamResult */
+/** `minutes` were allowed: 0 is no limit, and a result without them had the usual time.
+ * @typedef {{when: string, right: number, of: number, minutes?: number}} ExamResult */
 /** @typedef {{skills: Record<string, Skill>, exams: ExamResult[]}} Practice */
 
 const KEY = 'quorumscope.practice';
@@ -52,7 +53,12 @@ const cleaned = data => ({
   exams: list(data?.exams)
     .filter(it => typeof it?.when === 'string' && !Number.isNaN(Date.parse(it.when)))
     .slice(-MAX_EXAMS)
-    .map(it => ({when: it.when.slice(0, 30), right: count(it.right), of: count(it.of)})),
+    .map(it => ({
+      when: it.when.slice(0, 30),
+      right: count(it.right),
+      of: count(it.of),
+      ...(Number.isInteger(it.minutes) && {minutes: count(it.minutes)}),
+    })),
 });
 
 /** @returns {Practice} */
