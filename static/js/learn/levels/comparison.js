@@ -1,6 +1,7 @@
 /** The learner's moves against the changed and the correct protocol, side by side. It stops where they part. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
+import {announce} from '../../core/announcer.js';
 import {codeView} from './code.js';
 import {Figure} from './figure.js';
 import {Film, range} from './film.js';
@@ -26,18 +27,29 @@ export class ComparisonView {
     film.play(range(from, from < stop ? stop : last));
   }
 
+  /** @param {-1|1} by */
+  step(by) {
+    const {ctx, film, last, runs} = this;
+    film.seek(Math.max(0, Math.min(last, film.at + by)));
+    const [changed, correct] = /** @type {const} */ (['changed', 'correct']).map(which => {
+      const frame = runs[which][Math.min(film.at, runs[which].length - 1)];
+      return [caption(ctx, frame, which === 'correct'), ...violations(ctx, frame).map(it => it.law)].join(ctx.i18n.gap);
+    });
+    const key = changed === correct ? 'levels.said.both' : 'levels.said.sides';
+    announce(ctx.i18n.t(key, {number: film.at, of: last, changed, correct}));
+  }
+
   view() {
     const {film, runs, last} = this;
     const {t} = this.ctx.i18n;
     const {move} = runs.changed[Math.min(film.at, runs.changed.length - 1)];
-    const step = (/** @type {number} */ by) => () => film.seek(Math.max(0, Math.min(last, film.at + by)));
     return html`<section class="lv-compare" id="comparison" tabindex="-1" aria-labelledby="comparison-title">
       <h2 id="comparison-title">${t('levels.compare.title')}</h2>
       <div class="lv-transport">
-        <button type="button" class="button" @click=${step(-1)} aria-label=${t('levels.compare.back')}>‹</button>
+        <button type="button" class="button" @click=${() => this.step(-1)} aria-label=${t('levels.compare.back')}>‹</button>
         <button type="button" class="button" @click=${() => (film.playing ? film.seek(film.at) : this.play())}>
           ${t(film.playing ? 'levels.compare.pause' : 'levels.compare.play')}</button>
-        <button type="button" class="button" @click=${step(1)} aria-label=${t('levels.compare.forward')}>›</button>
+        <button type="button" class="button" @click=${() => this.step(1)} aria-label=${t('levels.compare.forward')}>›</button>
         <span>${film.at} / ${last} · ${move ? moveText(this.ctx, move) : t('levels.compare.start')}</span>
       </div>
       <div class="lv-sides">${this.side('changed')}${this.side('correct')}</div>
@@ -50,7 +62,7 @@ export class ComparisonView {
     if (this.runs.at === null)
       return html`<div class="lv-saving" data-announce><p>${t('levels.compare.same')}</p></div>`;
     const key = this.level.verdict === 'harmless' ? 'levels.compare.differs' : 'levels.compare.saves';
-    return html`<div class="lv-saving" data-announce><p>${t(key, {step: this.runs.at})}</p>
+    return html`<div class="lv-saving"><p data-announce>${t(key, {step: this.runs.at})}</p>
       ${codeView(this.runs.code)}</div>`;
   }
 

@@ -11,6 +11,12 @@ import {moveLabel, ownerOf} from './words.js';
 
 const MARGIN_PX = 4;
 
+/** The page follows the keyboard, but never moves under a finger. @param {HTMLElement|SVGElement|null} el */
+function focusInView(el) {
+  el?.focus({preventScroll: true});
+  if (el?.matches(':focus-visible')) el.scrollIntoView({block: 'nearest'});
+}
+
 export class Figure {
   /** @param {import('../../types.js').Ctx} ctx @param {Level} level
    * @param {{play: (move: string) => void, explain: (key: string, params: Flying) => void}} [player] */
@@ -57,6 +63,7 @@ export class Figure {
   draw(changed, isNext = false) {
     const {stage, steps, root} = this;
     if (!steps.length) return;
+    const hadFocus = root.contains(document.activeElement);
     stage.show(steps, this.isAsked, changed);
     if (!stage.box) return; // not on the page yet
     const isBroken = steps.some(({frame}) => frame.events.some(({kind}) => kind === 'violation'));
@@ -71,6 +78,7 @@ export class Figure {
     }
     render([this.moreView(), this.menu ? this.menuView(this.menu) : nothing], this.over);
     if (this.menu) this.placeMenu(this.menu);
+    else if (hadFocus && !root.contains(document.activeElement)) this.focus('');
   }
 
   /** The moves of a node, or with '', of all clients for whom the ring has no room. @param {string} node */
@@ -131,7 +139,7 @@ export class Figure {
     if (!this.player && menu.node) return;
     this.menu = menu;
     this.draw({});
-    (this.find('.menu button') ?? this.find('.menu'))?.focus({preventScroll: true});
+    focusInView(this.find('.menu button') ?? this.find('.menu'));
   }
 
   /** @param {string} node */
@@ -151,7 +159,7 @@ export class Figure {
 
   /** @param {string} node */
   focus(node) {
-    (this.stage.figures.get(node)?.root ?? this.find('.lv-more'))?.focus({preventScroll: true});
+    focusInView(this.stage.figures.get(node)?.root ?? this.find('.lv-more') ?? this.find('.node'));
   }
 
   /** Opens the menu that has the suggested move, unless that is in the ring. */

@@ -1,11 +1,13 @@
 /** The state of a level's page, and what the learner can do to it. `view.js` draws it. */
 
+import {announce} from '../../core/announcer.js';
 import {sentenceOf} from '../../core/api.js';
 import {Attempt} from './attempt.js';
 import {ComparisonView} from './comparison.js';
 import {Figure} from './figure.js';
 import {Film, range} from './film.js';
 import {allResults, noteSolved, noteVerdict} from '../progress/levels.js';
+import {countText, hintText, moveResult, waitingText} from './telling.js';
 
 const LOOP_REPEATS = 2;
 
@@ -54,11 +56,14 @@ export class Game {
     Object.assign(this, {verdict, isAsked: false, problem: ''});
     noteVerdict(this.level.name, verdict === this.level.verdict);
     this.draw('#task');
+    announce(this.level.task[this.ctx.i18n.lang()]);
+    announce(waitingText(this));
   }
 
   /** Says why a press has done nothing. @param {string} key @param {import('../../types.js').Fields} params */
   explain(key, params) {
     this.problem = this.ctx.i18n.t(key, params);
+    announce(this.problem);
     this.draw();
   }
 
@@ -71,13 +76,17 @@ export class Game {
       const last = frames.length - 1;
       const again = Array.from({length: LOOP_REPEATS}, () => (loop === null ? [] : range(loop + 1, last)));
       this.film.play([...range(0, last), ...again.flat()]);
+      announce(moveResult(this));
     });
   }
 
   /** Keeps so many moves. @param {number} count */
   rewind(count) {
     if (this.busy || count < 0) return;
+    const isUndone = count < this.attempt.moves.length;
     this.attempt.rewind(count);
+    if (isUndone)
+      announce([this.ctx.i18n.t('levels.said.undone'), countText(this), waitingText(this)].join(this.ctx.i18n.gap));
     this.comparison?.film.seek(0);
     this.comparison = null;
     this.problem = '';
@@ -95,6 +104,7 @@ export class Game {
     if (this.showsSolution) this.rewind(this.attempt.onSolution);
     this.figure.revealSuggested();
     this.draw(this.showsSolution ? '.suggested' : undefined);
+    announce(hintText(this));
   }
 
   compare() {
@@ -114,6 +124,7 @@ export class Game {
       await work();
     } catch (error) {
       this.problem = sentenceOf(error, this.ctx.i18n);
+      announce(this.problem);
     }
     this.busy = false;
     this.draw();

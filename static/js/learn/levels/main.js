@@ -18,13 +18,15 @@ let game;
 
 /** Draws the page. It scrolls only to what a press has asked for. @param {string} [focus] */
 function draw(focus) {
+  const hadFocus = root.contains(document.activeElement);
   render(pageView(game), root);
+  if (hadFocus && !focus && !root.contains(document.activeElement)) byId('undo').focus();
   /** @type {HTMLElement|null} */ const element = focus ? root.querySelector(focus) : null;
   element?.focus({preventScroll: true});
   element?.scrollIntoView({block: focus === '.suggested' ? 'nearest' : 'start'});
 }
 
-/** @param {KeyboardEvent} event */
+/** The keys act only while the focus is in the level. @param {KeyboardEvent} event */
 function pressKey(event) {
   const {key} = event;
   const isUndo = (event.ctrlKey || event.metaKey) && key === 'z' && !isTyped(event);
@@ -39,7 +41,7 @@ startPage(async ({i18n}) => {
   const loaded = await lenses;
   if (!game) {
     game = new Game(levelContext(i18n, loaded, level), level, draw);
-    document.addEventListener('keydown', pressKey);
+    root.addEventListener('keydown', pressKey);
     game.attempt.ask('play', []).catch(() => {}); // a static site starts its program while the learner reads
   }
   entitle(`${i18n.t('levels.changed')}${level.title[i18n.lang()]} · Quorumscope`);

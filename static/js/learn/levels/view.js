@@ -2,6 +2,8 @@
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {foldedChange} from './code.js';
+import {movesView} from './moves.js';
+import {hintText, scoreText} from './telling.js';
 import {caption, interference, lossText, searchedText, violations} from './words.js';
 
 /** @typedef {import('./game.js').Game} Game */
@@ -12,7 +14,7 @@ const VERDICTS = ['unsafe', 'stalls', 'harmless'];
 export function pageView(game) {
   const {ctx, level, attempt, isAsked} = game;
   return html`${foldedChange(level.diff, ctx.i18n)}
-    <div class="lv-play">${isAsked ? question(game) : task(game)}${table(game)}
+    <div class="lv-play">${isAsked ? question(game) : task(game)}${table(game)}${movesView(game)}
       ${attempt.position.outcome === 'won' ? result(game) : isAsked ? nothing : help(game)}</div>
     ${game.comparison?.view() ?? nothing}`;
 }
@@ -30,8 +32,8 @@ function question(game) {
 function task({level, ctx, verdict}) {
   const {t, gap} = ctx.i18n;
   const judged = verdict && (verdict === level.verdict ? 'right' : 'wrong');
-  return html`<section class="lv-task" id="task" tabindex="-1">
-    <p class="lv-judged ${judged}">${judged && t(`levels.${judged}`) + gap}${t(`levels.is.${level.verdict}`)}</p>
+  return html`<section class="lv-task">
+    <h2 class="lv-judged ${judged}" id="task" tabindex="-1">${judged && t(`levels.${judged}`) + gap}${t(`levels.is.${level.verdict}`)}</h2>
     <p class="lv-goal">${level.task[ctx.i18n.lang()]}</p>
   </section>`;
 }
@@ -48,10 +50,10 @@ function help({ctx, level}) {
 /** The controls, the figure, and the caption, which stays in view. @param {Game} game */
 function table(game) {
   const {attempt, ctx, film, isAsked, suggested} = game;
-  const state = attempt.isLost ? 'lost' : attempt.position.outcome;
+  const state = film.playing ? '' : attempt.isLost ? 'lost' : attempt.position.outcome;
   return html`<section class="lv-table ${isAsked ? 'asked' : state}" aria-busy=${game.busy} aria-label=${ctx.i18n.t('levels.board')}>
     ${controls(game)}${game.figure.show(attempt.steps(film.at), {isAsked, suggested})}
-    <div class="lv-said" data-announce>${status(game)}</div>
+    <div class="lv-said">${status(game)}</div>
   </section>`;
 }
 
@@ -88,12 +90,14 @@ function status(game) {
     ${repeats ? html`<p class="lv-broken">↻ ${t(loop === frames.length - 1 ? 'levels.idle' : 'levels.repeats')}</p>` : nothing}`;
   if (film.playing) return said;
   const broken = attempt.positions.flatMap(position => position.frames).flatMap(earlier => violations(ctx, earlier));
-  const hint = outcome !== 'won' && game.hintTexts[game.hints - 1];
-  return html`${said}${broken.slice(-1).map(({law, text}) => html`<p class="lv-broken">✕ <b>${law}</b> ${text}</p>`)}
+  const hint = outcome !== 'won' && hintText(game);
+  const drawLaw = (/** @type {typeof broken[number]} */ {law, text}) =>
+    outcome === 'won' ? html`<p><b>${law}</b> ${text}</p>` : html`<p class="lv-broken">✕ <b>${law}</b> ${text}</p>`;
+  return html`${said}${broken.slice(-1).map(drawLaw)}
     ${broken.length && attempt.position.offers.length ? html`<p>${t('levels.not-yet')}</p>` : nothing}
     ${attempt.isLost ? html`<p class="lv-outcome">${lossText(ctx, attempt)}</p>` : nothing}
-    ${hint ? html`<p class="lv-hint">${t('levels.hint.numbered', {number: game.hints, of: game.hintTexts.length, hint})}</p>` : nothing}
-    ${outcome === 'won' ? html`<p class="lv-outcome">${t('levels.outcome.won')} <a href="#result" @click=${showResult}>${t('levels.to-result')}</a></p>` : nothing}`;
+    ${hint ? html`<p class="lv-hint">${hint}</p>` : nothing}
+    ${outcome === 'won' ? html`<p class="lv-outcome"><b><span aria-hidden="true">✓</span> ${t('levels.outcome.won')}</b> <a href="#result" @click=${showResult}>${t('levels.to-result')}</a></p>` : nothing}`;
 }
 
 /** Leaves the address alone, whose fragment a class's page needs. @param {Event} event */
@@ -106,13 +110,11 @@ function showResult(event) {
 
 /** @param {Game} game */
 function result(game) {
-  const {level, ctx, attempt} = game;
+  const {level, ctx} = game;
   const {t} = ctx.i18n;
-  const count = attempt.moves.length;
-  const score = game.showsSolution ? 'shown' : ['under', 'at', 'over'][Math.sign(count - level.par) + 1];
   const following = /** @type {HTMLAnchorElement|null} */ (document.getElementById('following'));
-  return html`<section class="lv-result-card" id="result" tabindex="-1">
-    <h2>${t(`levels.score.${score}`, {count, par: level.par})}</h2>
+  return html`<section class="lv-result-card" id="result" tabindex="-1" aria-labelledby="score-title">
+    <h2 id="score-title">${scoreText(game)}</h2>
     <p>${level.why[ctx.i18n.lang()]}</p>
     ${level.verdict === 'stalls' ? html`<p class="lv-bounds">${t('levels.watched', level)}</p>` : nothing}
     ${level.searched ? html`<p class="lv-bounds">${searchedText(ctx, level.searched)}</p>` : nothing}

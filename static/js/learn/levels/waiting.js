@@ -7,7 +7,7 @@ import {textWidth} from '../../core/widths.js';
 import {lineColour} from '../../figure/stage/glyphs.js';
 import {spot} from '../../figure/stage/layout.js';
 import {centreOf, Places} from './places.js';
-import {messageLines, moveText} from './words.js';
+import {messageLines, messageName, ordinalOf} from './words.js';
 
 /** @import {Area} from '../../figure/board/parts.js' */
 /** @import {Layout} from '../../figure/stage/layout.js' */
@@ -41,13 +41,13 @@ export function pillView(figure, message) {
   const move = `deliver ${message.name}`;
   const colours = `--fill: var(--${look.color}); --edge: ${lineColour(look)}; --on: var(--${look.color}-edge, var(--paper))`;
   const sign = (/** @type {string[]} */ [other, text]) => {
-    const name = `${moveText(ctx, other)}: ${words}`;
+    const name = ctx.i18n.t(`levels.move.${other.split(' ')[0]}`, {message: messageName(figure, message)});
     return html`<button type="button" class="lv-sign ${figure.markOf(other)}" data-move=${other} title=${name}
       aria-label=${name} @click=${() => figure.press(other, message.dst)}>${text}</button>`;
   };
   return html`<div class="lv-pill ${look.reply ? 'reply' : ''}" .style=${colours}>
     <button type="button" class="lv-deliver ${figure.markOf(move)}" data-move=${move} aria-disabled=${!offers.includes(move)}
-      aria-label=${ctx.i18n.t('levels.deliver', {words, route, src: message.src, dst: message.dst})}
+      aria-label=${ctx.i18n.t('levels.deliver', {words, route, src: message.src, dst: message.dst}) + ordinalOf(message)}
       title=${`${message.type}\n${ctx.lens.describeMessage(message, ctx.i18n)}`} @click=${() => figure.deliver(message)}>
       <b>${words}</b><span>${route}</span></button>${signsOf(message, offers).map(sign)}</div>`;
 }
@@ -102,11 +102,17 @@ export class Waiting {
     set(this.root, {'aria-label': this.figure.ctx.i18n.t('levels.waiting', {count: frame.messages.length})});
   }
 
+  /** Keys reach the messages in the order in which they were sent, also after Undo has brought one back. @param {number} id */
+  addPlace(id) {
+    const next = Math.min(...[...this.pills.keys()].filter(other => other > id));
+    return this.root.insertBefore(h('div', {class: 'lv-place'}), this.pills.get(next)?.el ?? null);
+  }
+
   /** @param {Flying} message @param {Area} place @param {Layout} box @param {boolean} moves */
   drawPill(message, place, box, moves) {
     const [from, to] = [spot(box, message.src), spot(box, message.dst)];
     const known = this.pills.get(message.id);
-    const el = known?.el ?? this.root.appendChild(h('div', {class: 'lv-place'}));
+    const el = known?.el ?? this.addPlace(message.id);
     this.pills.set(message.id, {el, message, place});
     el.dataset.message = String(message.id);
     el.style.cssText = styleOf(place);

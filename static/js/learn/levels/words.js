@@ -42,6 +42,17 @@ export function messageLines({ctx: {lens, i18n}, level}, message) {
   return [join(words, after), join(`${src} → ${dst}`, isNamed ? type : '', words.includes(term) ? '' : term, commit)];
 }
 
+/** Tells equal messages on one link apart: ` (2)` for the second. @param {import('./types.js').Flying} message */
+export const ordinalOf = ({name}) => name.match(/ \(\d+\)$/)?.[0] ?? '';
+
+/** A waiting message within a sentence or a button's name.
+ * @param {Parameters<typeof messageLines>[0]} game @param {import('./types.js').Flying} message */
+export function messageName(game, message) {
+  const [words, route] = messageLines(game, message);
+  const spoken = route.replace(`${message.src} → ${message.dst}`, game.ctx.i18n.t('levels.route', message));
+  return game.ctx.i18n.t('levels.message', {words, route: spoken}) + ordinalOf(message);
+}
+
 /** What happened in a frame: its weightiest sentences, in their order. @param {Ctx} ctx @param {import('./types.js').Frame} frame
  * @param {boolean} [isCorrect] whether the correct protocol ran */
 export function caption(ctx, frame, isCorrect = false) {
