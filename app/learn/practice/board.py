@@ -5,12 +5,13 @@ Pages draw it with the figure's renderer, paper as a table, and a run is a seque
 
 from __future__ import annotations
 
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
 from typing import Literal
 
 from msgspec import Struct
 
 from app.learn.practice.text import Text, say
+from app.sim.errors import texts
 
 Words = Text | str
 """A name or a number needs no translation."""
@@ -35,6 +36,8 @@ class BoardCell(Struct, frozen=True, omit_defaults=True):
     sub: Words = ""
     """A second line. In a log, it is the entry that this one has replaced."""
     lit: bool = False
+    said: Words = ""
+    """What a screen reader says in place of the text, where that and the look would mislead."""
 
 
 class Column(Struct, frozen=True, omit_defaults=True):
@@ -65,6 +68,8 @@ class Board(Struct, frozen=True, omit_defaults=True):
     corner: Words = ""
     """What the titles of the columns count."""
     remark: Note | None = None
+    holds: str = ""
+    """What its cells are, so that a page can put them in words: `term`, `zxid` or `value`."""
 
 
 def colour_of(era: int) -> str:
@@ -74,6 +79,15 @@ def colour_of(era: int) -> str:
 
 def word(key: str, /, **params: object) -> Text:
     return say(f"board.{key}", **params)
+
+
+def has_word(key: str) -> bool:
+    return f"practice.board.{key}" in texts("en")
+
+
+def spots(board: Board, chosen: Callable[[str, BoardCell], object]) -> list[str]:
+    """Return the cells that are chosen by their column's key and their content, each as `ROW/COLUMN`."""
+    return [f"{row.id}/{key}" for row in board.rows for key, cell in row.cells.items() if chosen(key, cell)]
 
 
 def down_row(name: str, cells: dict[str, BoardCell]) -> BoardRow:

@@ -8,14 +8,39 @@ from typing import Any
 
 from msgspec import Struct
 
-from app.learn.practice.board import Board
+from app.learn.practice.board import Board, has_word, word
 from app.learn.practice.names import renamed
+from app.learn.practice.question import Picture
 from app.learn.practice.text import Text
 from app.sim.config import ClusterConfig
 from app.sim.expectations import end_of
 from app.sim.simulation import Simulation
 from app.sim.timeline import plain_view
 from app.sim.trace import Event, as_plain_values
+
+
+class Finding(Struct, frozen=True, omit_defaults=True):
+    """What a run has shown against a wrong rule. It must convince without the caption."""
+
+    text: Text
+    """Two to five words."""
+    marks: list[str]
+    """The parts of the picture that show it: ids, or cells as `ROW/COLUMN`."""
+    claim: Text | None = None
+    """What the rule predicts, where the run contradicts it without breaking anything."""
+
+
+class Frame(Struct, frozen=True, omit_defaults=True):
+    board: Board | None = None
+    words: Text | None = None
+    """A new caption."""
+    sent: list[tuple[str, str]] = []
+    """The messages that have led to it, from row to row."""
+    says: list[Text] = []
+    """What each of these messages says."""
+    finding: Finding | None = None
+    pictures: list[Picture] = []
+    """Of a question that has no board."""
 
 
 @dataclass(frozen=True)
@@ -57,9 +82,26 @@ class Staged:
     """Whether captions, too, call the nodes by their rows."""
     other: ClusterConfig | None = None
     """A run on another cluster that refutes the same rule."""
+    ending: Callable[[Board], Frame] | None = None
+    """Makes one more frame, which has the finding, from the last board."""
 
 
-Run = ClusterConfig | Staged
+@dataclass(frozen=True)
+class Pictured:
+    """A run of a question without a board, and how it looks on that question's pictures."""
+
+    config: ClusterConfig
+    frames: list[Frame]
+
+
+Run = ClusterConfig | Staged | Pictured
+
+
+def showing(
+    staged: Staged, text: Text, marks: Callable[[Board], list[str]], claim: Text | None = None
+) -> Staged:
+    """Return the run with this finding on its last board."""
+    return replace(staged, ending=lambda board: Frame(board, finding=Finding(text, marks(board), claim)))
 
 
 def beside(other: ClusterConfig, staged: Staged | None) -> Run:
@@ -68,22 +110,16 @@ def beside(other: ClusterConfig, staged: Staged | None) -> Run:
 
 
 def config_of(run: Run) -> ClusterConfig:
-    return (run.other or run.config) if isinstance(run, Staged) else run
-
-
-class Frame(Struct, frozen=True, omit_defaults=True):
-    board: Board
-    words: Text | None = None
-    """A new caption."""
-    sent: list[tuple[str, str]] = []
-    """The messages that have led to it, from row to row."""
+    if isinstance(run, Staged):
+        return run.other or run.config
+    return run.config if isinstance(run, Pictured) else run
 
 
 def frames_of(staged: Staged, question: Board) -> list[Frame]:
-    frames, events = [Frame(question)], list[Event]()
+    frames, events, board = [Frame(question)], list[Event](), question
     for view, new, is_last in _moments(staged):
         events += new
-        before = frames[-1].board
+        before = board
         board = staged.paint(Moment(view, events, before, is_last))
         captions = [
             renamed(Text(**it.body[0]), staged.rows if staged.renames else {})
@@ -93,9 +129,11 @@ def frames_of(staged: Staged, question: Board) -> list[Frame]:
         if len(frames) == 1:
             frames.append(Frame(board, staged.opening or (captions[-1] if captions else None)))
         elif captions or board != before:
-            frames.append(Frame(board, next(iter(captions), None), _causes(new, staged.rows, before, board)))
+            causes = _causes(new, staged.rows, before, board)
+            says = [_words_of(events, it) for it in causes.values()]
+            frames.append(Frame(board, next(iter(captions), None), [*causes], says))
             frames += [Frame(board, words) for words in captions[1:]]
-    return frames
+    return [*frames, staged.ending(board)] if staged.ending else frames
 
 
 def _moments(staged: Staged) -> Iterator[tuple[dict[str, Any], list[Event], bool]]:
@@ -112,12 +150,27 @@ def _moments(staged: Staged) -> Iterator[tuple[dict[str, Any], list[Event], bool
             return
 
 
-def _causes(events: list[Event], rows: Mapping[str, str], old: Board, new: Board) -> list[tuple[str, str]]:
-    """Return for each row that has changed the last message that it got from another row."""
-    changed = {row.id for row in new.rows if row not in old.rows}
-    delivered = [
-        [rows.get(node, node) for node in (it.body[1], it.node)] for it in events if it.kind == "deliver"
-    ]
-    known = {row.id for row in new.rows}
-    senders = {to: by for by, to in delivered if to in changed and by in known and by != to}
-    return [(by, to) for to, by in senders.items()]
+def _causes(
+    events: list[Event], rows: Mapping[str, str], old: Board, new: Board
+) -> dict[tuple[str, str], Event]:
+    """Return for each row that has changed the last message that it got from another row. Those without
+    words, such as pings, change nothing."""
+    changed, known = {row.id for row in new.rows if row not in old.rows}, {row.id for row in new.rows}
+    last = {}
+    for it in (it for it in events if it.kind == "deliver" and has_word(f"sent.{it.body[2]}")):
+        by, to = (rows.get(node, node) for node in (it.body[1], it.node))
+        if to in changed and by in known and by != to:
+            last[to] = (by, it)
+    return {(by, to): it for to, (by, it) in last.items()}
+
+
+def _words_of(events: list[Event], delivery: Event) -> Text:
+    """Return what a message says. AppendEntries is also the heartbeat, and a vote can be refused."""
+    number, _, name = delivery.body[:3]
+    sent = (it.body[2] for it in events if it.kind == "send" and it.seq == number)
+    fields: dict[str, Any] = next(sent, {})
+    if fields.get("entries") == []:
+        name = "Heartbeat"
+    elif fields.get("voteGranted") is False:
+        name = "Refusal"
+    return word(f"sent.{name}")

@@ -72,6 +72,12 @@ class Bar(Data, frozen=True):
     """None for an operation that never returned."""
     id: str = ""
     color: int = 0
+    said: Text | None = None
+    """The text without notation, for screen readers."""
+    order: int = 0
+    """In a run: its place in the order in which operations take effect, from 1."""
+    effect: float | None = None
+    """In a run: the time at which it takes effect."""
 
 
 class Lane(Data, frozen=True):
@@ -89,6 +95,8 @@ class Bars(Data, frozen=True, tag="bars"):
 class Line(Data, frozen=True):
     text: Text
     id: str = ""
+    order: int = 0
+    """In a run: its place in the order in which calls take effect, from 1."""
 
 
 class Listing(Data, frozen=True):

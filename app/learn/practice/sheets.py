@@ -9,7 +9,7 @@ from msgspec import Raw
 from msgspec.json import decode, encode
 
 from app.learn.practice.exercises import Exercise, cycle_of, generate, solve_text
-from app.learn.practice.frames import Staged, config_of, frames_of
+from app.learn.practice.frames import Pictured, Staged, config_of, frames_of
 from app.learn.practice.names import renamed
 from app.learn.practice.registry import KINDS
 from app.learn.practice.text import say
@@ -66,13 +66,17 @@ def recording(kind: str, source: int | str, run: str) -> bytes:
 
 
 def recording_of(exercise: Exercise, name: str) -> bytes:
-    """Return a run's recording. If it plays on the question's board, it also has `frames`, and `isOther` says
-    whether its events are of another cluster than these."""
+    """Return a run's recording. If it plays on the question's picture, it also has `frames`, and `isOther`
+    says whether its events are of another cluster than these."""
     run, board = exercise.staged(name), exercise.kind.pose(exercise.given).board
     recorded = full_run(config_of(run))
-    if not (board and isinstance(run, Staged)):
+    if isinstance(run, Pictured):
+        frames, is_other = run.frames, False
+    elif board and isinstance(run, Staged):
+        frames, is_other = frames_of(run, board), run.other is not None
+    else:
         return recorded
-    more = {"frames": renamed(frames_of(run, board), exercise.names), "isOther": run.other is not None}
+    more = {"frames": renamed(frames, exercise.names), "isOther": is_other}
     return encode(decode(recorded, type=dict[str, Raw]) | more)
 
 

@@ -3,6 +3,7 @@
 import json
 import re
 import zlib
+from itertools import pairwise
 
 import msgspec
 import pytest
@@ -129,7 +130,7 @@ def test_the_last_frame_contradicts_the_rule_without_its_caption():
     spread = last_of("paxos-possible", "1 x\n2 y\n3 x", "any-ballots")
     assert spread.remark.text.en == "y is chosen in ballot 4"
     guessed = last_of("commit-recovery", "2pc\nn1: down\nn2: w\nn3: w", "abort-in-doubt")
-    assert [row.cells["then"].text for row in guessed.rows] == ["c", "a", "a"]
+    assert [row.cells["then"].text.en for row in guessed.rows] == ["committed", "aborted", "aborted"]
     stale = last_of("quorum", "N=3 W=2 R=1\nwrite\nread", "sum-equals-n")
     assert [it.foot.text for it in stale.columns] == ["✓", "→ 0"]
 
@@ -144,7 +145,46 @@ def test_a_recording_keeps_its_fields_and_ends_with_the_frames():
     run = json.loads(recording("zab-sync", seed, "keeps-everything"))
     assert [*run] == ["services", "view", "events", "now", "speed", "frames", "isOther"]
     assert run["frames"][-1]["board"]["remark"]["text"]["en"].startswith("Kept: ")
-    assert "frames" not in json.loads(recording("zookeeper-program", 0, "example-1"))
+    assert "pictures" in json.loads(recording("zookeeper-program", 0, "example-1"))["frames"][0]
+
+
+@pytest.mark.parametrize("name", KINDS)
+def test_a_wrong_rules_last_frame_marks_and_names_what_it_breaks(name):
+    kind = KINDS[name]
+    for seed in range(1, cycle_of(kind) - 3, 3):
+        frames = json.loads(recording(name, seed, target_of(kind, seed).name))["frames"]
+        assert not any("finding" in it for it in frames[:-1])
+        assert all(len(it.get("sent", ())) == len(it.get("says", ())) for it in frames)
+        finding, rows = frames[-1]["finding"], frames[-1].get("board", {"rows": []})["rows"]
+        parts = {row["id"] for row in rows} | {f"{row['id']}/{key}" for row in rows for key in row["cells"]}
+        parts |= {*re.findall(r"(?:op|call)-\d+", json.dumps(frames[-1].get("pictures")))}
+        assert 2 <= len(finding["text"]["en"].split()) <= 5
+        assert finding["marks"]
+        assert {*finding["marks"]} <= parts
+
+
+@pytest.mark.parametrize(
+    ("protocol", "state", "rule", "outcomes"),
+    [
+        ("3pc", "w restarted", "abort-in-doubt", ["aborted", "committed", "committed"]),
+        ("3pc", "p restarted", "commit-in-doubt", ["committed", "aborted", "aborted"]),
+        ("3pc quorum", "w", "abort-in-doubt", ["aborted", "committed", "committed"]),
+    ],
+)
+def test_a_guess_in_3pc_meets_the_opposite_decision(protocol, state, rule, outcomes):
+    text = f"{protocol}\nn1: down\nn2: {state}\nn3: w\nn4: w\npartition: n2 | n3 n4"
+    last = last_of("commit-recovery", text, rule)
+    assert [row.cells["then"].text.en for row in last.rows[1:]] == outcomes
+
+
+def test_operations_take_effect_in_order_and_within_their_bars():
+    for seed in range(6):
+        exercise = generate("history", seed)
+        for mistake in exercise.key.mistakes:
+            (picture,) = exercise.staged(mistake.rule).frames[-1].pictures
+            bars = sorted((bar for lane in picture.lanes for bar in lane.bars), key=lambda it: it.order)
+            assert all(it.start < it.effect < it.end for it in bars)
+            assert all(a.effect < b.effect for a, b in pairwise(bars))
 
 
 @pytest.mark.parametrize("name", WITH_BOARD)

@@ -6,20 +6,21 @@ from collections.abc import Sequence
 
 from msgspec.structs import replace
 
-from app.learn.practice.board import Board, BoardCell, BoardRow, Column, Note, down_row, word
-from app.learn.practice.commit.rules import Failure
-from app.learn.practice.frames import Moment
+from app.learn.practice.board import Board, BoardCell, BoardRow, Column, Note, down_row, spots, word
+from app.learn.practice.commit.rules import Action, Failure
+from app.learn.practice.frames import Finding, Frame, Moment
 from app.learn.practice.text import say
 
 COLOURS = {"q": "era-0", "w": "era-3", "p": "era-9", "c": "era-1", "a": "era-6"}
+DECIDED = (say("commit-recovery.state.c"), say("commit-recovery.state.a"))
 
 
 def _cell(at: int, state: str | None) -> BoardCell:
     if state is None:
-        return BoardCell("?", "hollow")
+        return BoardCell("?", "hollow", said=word("unknown"))
     key = "collecting" if (at, state) == (0, "w") else state
     meaning = word(f"state.{key}") if key in ("q", "p") else say(f"commit-recovery.state.{key}")
-    return BoardCell(state, "solid" if state in "ca" else "dashed", COLOURS[state], sub=meaning)
+    return BoardCell(meaning, "solid" if state in "ca" else "dashed", COLOURS[state])
 
 
 def _row(failure: Failure, at: int) -> BoardRow:
@@ -53,7 +54,24 @@ def paint(failure: Failure, order: Sequence[int], remark: Note | None, moment: M
     outcomes = {cell.text for row in rows for cell in row.cells.values()}
     if not remark and word("waits") in outcomes:
         remark = Note(word("unknowing"))
-    return _board(rows, Note(word("mixed"), tone="bad") if {"c", "a"} <= outcomes else remark)
+    return _board(rows, Note(word("mixed"), tone="bad") if {*DECIDED} <= outcomes else remark)
+
+
+def split_decision(board: Board) -> Frame:
+    """Mark the nodes that have decided in different ways."""
+    marks = spots(board, lambda key, cell: key == "then" and cell.text in DECIDED)
+    return Frame(replace(board, remark=None), finding=Finding(word("found.split"), marks))
+
+
+def guessed(group: list[str], guess: Action, board: Board) -> Frame:
+    """Let a group act on a wrong rule, where the real protocol has let it wait."""
+    cell, note = _cell(1, guess[0]), Note(word("by-rule"), tone="bad")
+    rows = [
+        replace(row, cells=row.cells | {"then": cell}, note=note) if row.id in group else row
+        for row in board.rows
+    ]
+    words = say(f"commit-recovery.run.by-rule.{guess}", group=group)
+    return replace(split_decision(_board(rows)), words=words)
 
 
 def _afterwards(failure: Failure, at: int, moment: Moment) -> BoardRow:

@@ -22,7 +22,7 @@ from app.learn.practice.commit.rules import (
 )
 from app.learn.practice.commit.runs import explain, names
 from app.learn.practice.dice import Dice
-from app.learn.practice.frames import Run, beside
+from app.learn.practice.frames import Run, Staged, beside, showing
 from app.learn.practice.kind import Kind, Solution, WrongRule
 from app.learn.practice.names import numbered_names
 from app.learn.practice.question import Card, Cards, Field, Option, Question, Response
@@ -87,21 +87,32 @@ def solve(failure: Failure) -> Solution:
     return Solution(answer, respond(right_action, failure), steps, marks, partial(runs.proof, failure))
 
 
+def contradiction(failure: Failure, group: list[int], guess: Action) -> Staged:
+    """Let a group's guess meet the opposite decision. If it has no need to guess, show what it does."""
+    right = right_action(failure, group)
+    if right == "wait" and (twin := runs.twin_of(failure, group, guess)):
+        return runs.wrong_decision(failure, twin, group, guess)
+    found, claim = say(f"commit-recovery.found.{right}"), say(f"commit-recovery.claim.{guess}")
+    return showing(runs.proof(failure), found, lambda _: [f"{it}/then" for it in names(group)], claim)
+
+
 def refutation(rule: Rule, failure: Failure) -> Run:
-    """Let the first group that the rule gets wrong follow it. 3PC takes no orders, so a mutant follows the
-    rule there, or else the real protocol shows what it does instead."""
+    """Let the first group that the rule gets wrong follow it. Where a mutant of 3PC follows the rule, its run
+    is offered too."""
     group = next(group for group in failure.groups if rule(failure, group) != right_action(failure, group))
     guess, reason = rule(failure, group), decide(failure, group).rule
+    if reason == "in-doubt":
+        return runs.wrong_guess(failure, group, guess)
+    own = contradiction(failure, group, guess)
     if failure.protocol == "2pc":
-        twin = runs.wrong_guess(failure, group, guess)
-        return twin if reason == "in-doubt" else beside(twin.config, runs.proof(failure))
+        return beside(runs.wrong_guess(failure, group, guess).config, own)
     if reason == "no-majority":
-        return beside(shipped("3pc-minority-quorum")(failure), runs.proof(failure))
+        return beside(shipped("3pc-minority-quorum")(failure), own)
     if (reason, guess) == ("restarted", "abort"):
-        return beside(shipped("3pc-recovers-to-time-out")(failure), runs.proof(failure))
+        return beside(shipped("3pc-recovers-to-time-out")(failure), own)
     if reason in ("any-p", "majority-p") and guess == "abort":
-        return beside(shipped("3pc-new-coordinator-aborts")(failure), runs.proof(failure))
-    return runs.proof(failure)
+        return beside(shipped("3pc-new-coordinator-aborts")(failure), own)
+    return own
 
 
 def wrong_rule(name: str, rule: Rule, lesson: str) -> WrongRule[Failure]:

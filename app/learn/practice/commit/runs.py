@@ -2,11 +2,12 @@
 
 from __future__ import annotations
 
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
 from app.learn.practice.board import Note, word
-from app.learn.practice.commit.boards import order_of, paint
+from app.learn.practice.commit.boards import guessed, order_of, paint, split_decision
 from app.learn.practice.commit.rules import Action, Decision, Failure, Node, State, decide
 from app.learn.practice.frames import Staged
 from app.learn.practice.runs import Script
@@ -115,4 +116,26 @@ def wrong_guess(failure: Failure, group: list[int], guess: Action) -> Staged:
     script.after("30ms", say=say(f"commit-recovery.run.broken.{guess}", group=names(group)))
     script.expect_broken("2pc-atomicity")
     painter = partial(paint, twin, order_of(failure), Note(word("twin", group=names(group))))
-    return Staged(script.config(), painter, setup_steps=setup_steps, opening=opening)
+    return Staged(script.config(), painter, setup_steps=setup_steps, opening=opening, ending=split_decision)
+
+
+def twin_of(failure: Failure, group: list[int], guess: Action) -> Failure | None:
+    """Return a failure of 3PC that looks the same to a waiting group, and in which another group decides
+    against its guess: this one if it will do. The others have then all stayed up, and reach each other."""
+    state: State = "w" if guess == "commit" else "p"
+    other = Node(state, group=max(node.group for node in failure.nodes) + 1)
+    nodes = [node if at in group else other for at, node in enumerate(failure.nodes)]
+    twin = Failure(failure.protocol, (Node(None, "down"), *nodes[1:]))
+    for it in [failure] if 0 in group else [failure, twin]:
+        if {decide(it, each).action for each in it.groups} - {"wait", guess}:
+            return it
+    return None
+
+
+def wrong_decision(failure: Failure, twin: Failure, group: list[int], guess: Action) -> Staged:
+    """3PC takes no orders, so the real protocol runs, and the last frame applies the wrong rule."""
+    staged = replace(proof(twin), ending=partial(guessed, names(group), guess))
+    if twin == failure:
+        return staged
+    painter = partial(paint, twin, order_of(failure), Note(word("twin", group=names(group))))
+    return replace(staged, paint=painter, opening=say("commit-recovery.run.twin", group=names(group)))

@@ -5,8 +5,10 @@ from __future__ import annotations
 from functools import lru_cache, partial
 
 from app.learn.practice.dice import Dice
+from app.learn.practice.frames import Finding, Pictured
 from app.learn.practice.history import runs
 from app.learn.practice.history.explaining import contradiction, named, order_text, why_not
+from app.learn.practice.history.frames import MARKERS, bar_id, frames_of
 from app.learn.practice.history.models import (
     MODELS,
     Before,
@@ -26,11 +28,9 @@ from app.learn.practice.history.reading import format_given, notation, parse, re
 from app.learn.practice.kind import Example, Kind, Solution, TooLarge, WrongRule
 from app.learn.practice.question import Bar, Bars, Field, Lane, Option, Question, Response
 from app.learn.practice.text import Text, plain, say
-from app.sim.config import ClusterConfig
 
-MARKERS = "ABCDEF"
 Found = dict[Model, list[Witness]]
-Finding = tuple[Text, list[int], list[Example]]
+Step = tuple[Text, list[int], list[Example]]
 """A step of the solution, the operations that it marks, and the runs that show it."""
 
 
@@ -106,8 +106,10 @@ def picture(history: History) -> Bars:
     for at, it in sorted(enumerate(history.operations), key=lambda pair: (pair[1].client, pair[1].start)):
         text = notation(it, f"→{marker(history, at)}" if it.value is None else None)
         color = 1 if it.op == "write" else 2 if it.value is None else 3
+        value = marker(history, at) if it.value is None else it.value
+        said = say(f"history.said.{'open' if it.value is None else it.op}", key=it.key, value=value)
         lanes.setdefault(it.client, []).append(
-            Bar(plain(text), place[it.start], place[it.end], f"op-{at + 1}", color)
+            Bar(plain(text), place[it.start], place[it.end], bar_id(at), color, said)
         )
     first = [
         f"{key} = {history.initial.get(key, 0)}" for key in sorted({it.key for it in history.operations})
@@ -159,16 +161,21 @@ def response_of(history: History, found: Found) -> Response:
     return response
 
 
+def played(history: History, witness: Witness, keep_times: bool, finding: Finding | None = None) -> Pictured:
+    frames = frames_of(history, picture(history), witness, keep_times, finding)
+    return Pictured(runs.run(history, witness, keep_times), frames)
+
+
 def example(history: History, model: Model, witness: Witness, label: Text) -> list[Example]:
     """Return the run for a witness. There is none for causal memory, which no protocol here provides."""
     return (
         []
         if model == "causal"
-        else [Example(label, partial(runs.run, history, witness, model == "linearizable"))]
+        else [Example(label, partial(played, history, witness, model == "linearizable"))]
     )
 
 
-def judge_history(history: History, model: Model, listed: list[Witness]) -> Finding:
+def judge_history(history: History, model: Model, listed: list[Witness]) -> Step:
     name = say(f"history.model.{model}")
     if listed:
         step = say("history.why.allows", model=name, order=order_text(history, listed[0]))
@@ -177,7 +184,7 @@ def judge_history(history: History, model: Model, listed: list[Witness]) -> Find
     return say("history.why.forbids", model=name, reads=[named(history, at) for at in reads]), reads, []
 
 
-def judge_value(history: History, model: Model, listed: list[Witness], at: int, value: Value) -> Finding:
+def judge_value(history: History, model: Model, listed: list[Witness], at: int, value: Value) -> Step:
     result = plain(f"{marker(history, at)} = {value}")
     if len(history.models) > 1:
         result = say("history.under", result=result, model=say(f"history.model.{model}"))
@@ -188,9 +195,9 @@ def judge_value(history: History, model: Model, listed: list[Witness], at: int, 
     return say("history.why.cannot", result=result, reason=reason), marks, []
 
 
-def findings(history: History, found: Found) -> list[Finding]:
+def findings(history: History, found: Found) -> list[Step]:
     """Go from the strongest model to the weakest, which allows all that a stronger one does."""
-    told: list[Finding] = []
+    told: list[Step] = []
     settled: set[tuple[int, Value]] = set()
     for model in (model for model in MODELS if model in found):
         told.append((say(f"history.why.{model}"), [], []))
@@ -207,7 +214,7 @@ def solve(history: History) -> Solution:
     if not (found := search(history)):
         return Solution(None, {}, [say("history.undecided")])
     told = findings(history, found)
-    marks = sorted({f"op-{at + 1}" for _, operations, _ in told for at in operations})
+    marks = sorted({bar_id(at) for _, operations, _ in told for at in operations})
     examples = [it for _, _, listed in told for it in listed]
     steps = [step for step, _, _ in told]
     return Solution(answer_of(history, found), response_of(history, found), steps, marks, None, examples)
@@ -223,12 +230,18 @@ def respond(before: Before, history: History) -> Response | None:
     return response_of(history, search(history) | {"linearizable": believed})
 
 
-def refutation(before: Before, history: History) -> ClusterConfig:
+def refutation(before: Before, history: History) -> Pictured:
     """Let a single copy give a result that the rule excludes."""
     believed = {(at, it.values[at]) for it in ordered(history, before) for at in history.open_reads}
     right = witnesses(history, "linearizable")
     witness = max(right, key=lambda it: any((at, it.values[at]) not in believed for at in history.open_reads))
-    return runs.run(history, witness, keep_times=True)
+    at = next((at for at in history.open_reads if (at, witness.values[at]) not in believed), None)
+    if at is None:
+        reads = [bar_id(at) for at, it in enumerate(history.operations) if it.op == "read"]
+        return played(history, witness, True, Finding(say("history.found.order"), reads))
+    result = {"read": marker(history, at), "value": witness.values[at]}
+    finding = Finding(say("history.found.read", **result), [bar_id(at)], say("history.claim.read", **result))
+    return played(history, witness, True, finding)
 
 
 def wrong_rule(name: str, before: Before, lesson: str) -> WrongRule[History]:

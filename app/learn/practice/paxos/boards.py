@@ -9,7 +9,7 @@ from itertools import zip_longest
 
 from msgspec.structs import replace
 
-from app.learn.practice.board import Board, BoardCell, BoardRow, Column, Look, Note, colour_of, word
+from app.learn.practice.board import Board, BoardCell, BoardRow, Column, Look, Note, colour_of, spots, word
 from app.learn.practice.frames import Moment
 from app.learn.practice.paxos.acceptors import Accepted, Promised, Proposal, name_of
 from app.learn.practice.text import say
@@ -37,7 +37,12 @@ def rows_of(accepted: Accepted, values: Sequence[str], promised: Promised = ()) 
 def ballots_board(rows: list[BoardRow], lit: Iterable[int] = (), remark: Note | None = None) -> Board:
     ballots, chosen = sorted({int(key) for row in rows for key in row.cells}), set(lit)
     columns = [Column(str(ballot), str(ballot), ballot in chosen) for ballot in ballots]
-    return Board("ballots", columns, rows, word("ballot"), remark)
+    return Board("ballots", columns, rows, word("ballot"), remark, "value")
+
+
+def chosen_spots(board: Board) -> list[str]:
+    chosen = {it.key for it in board.columns if it.lit}
+    return spots(board, lambda key, cell: key in chosen and cell.look == "solid" and not cell.said)
 
 
 @dataclass(frozen=True)
@@ -78,7 +83,7 @@ class Painter:
         for who, _, data in moment.rules("promise"):
             if who == node and data["ballot"] in latest:
                 ballot = data["ballot"]["round"]
-                cells[str(ballot)] = BoardCell("", "hollow")
+                cells[str(ballot)] = BoardCell("", "hollow", said=word("promised"))
                 earlier = [value for number, value in proposals if number < ballot]
                 note = Note(word("promises"), word("reports", value=earlier[-1]) if earlier else "")
         cells |= {key: replace(cell, look="hollow") for key, cell in outlines.items()}
@@ -101,7 +106,9 @@ class Painter:
             return asked
         ((key, wish),) = asked.cells.items()
         note = Note(word("proposes"), word("own" if wish.text == proposed[0] else "wanted", value=wish.text))
-        return replace(asked, cells={key: value_cell(proposed[0], self.values)}, note=note)
+        return replace(
+            asked, cells={key: replace(value_cell(proposed[0], self.values), said=proposed[0])}, note=note
+        )
 
     def _remark(self, chosen: list[Proposal]) -> Note:
         if not chosen:

@@ -10,13 +10,13 @@ from typing import Any
 
 from msgspec import Struct
 
-from app.learn.practice.board import Board
+from app.learn.practice.board import Board, spots, word
 from app.learn.practice.dice import Dice
-from app.learn.practice.frames import Run, Staged, beside
+from app.learn.practice.frames import Run, Staged, beside, showing
 from app.learn.practice.kind import Kind, Solution, TooLarge, WrongRule
 from app.learn.practice.paxos import acceptors
 from app.learn.practice.paxos.acceptors import Accepted, Promised, Proposal, Stage, names_of
-from app.learn.practice.paxos.boards import Painter, ballots_board, rows_of, values_in
+from app.learn.practice.paxos.boards import Painter, ballots_board, chosen_spots, rows_of, values_in
 from app.learn.practice.paxos.histories import Round, Stuck, find_history
 from app.learn.practice.question import Cards, Field, Option, Question, Response
 from app.learn.practice.reading import convert, typed_lines
@@ -175,7 +175,7 @@ def _highest(accepted: Accepted, quorum: Sequence[int]) -> str | None:
 def _another_is_chosen(given: Given) -> Staged | None:
     """Let one more ballot choose another value than the one that a majority holds in different ballots."""
     claimed = Counter(value for _, value in given.proposals).most_common(1)[0][0]
-    places = range(len(given.accepted))
+    places, claim = range(len(given.accepted)), word("claim.chosen", value=claimed)
     for quorum in combinations(places, given.need):
         if (value := _highest(given.accepted, quorum)) and value != claimed:
             ballot = max(max(given.proposals)[0], *(it or 0 for it in (0, *given.promised))) + 1
@@ -184,8 +184,29 @@ def _another_is_chosen(given: Given) -> Staged | None:
             stage.play(ballot, value, value, quorum, places)
             stage.script.after("5ms", say=say("paxos-possible.run.other", value=value, claimed=claimed))
             stage.expect(((ballot, value),) * len(places))
-            return _staged(given, stage, is_goal=False)
-    return _history(given)
+            found = word("found.chosen-instead", value=value)
+            return showing(_staged(given, stage, is_goal=False), found, chosen_spots, claim)
+    staged = _history(given)
+    found = word("found.not-chosen" if staged and not _is_chosen(given) else "found.one-ballot")
+    return staged and showing(staged, found, partial(_holding, claimed), claim)
+
+
+def _is_chosen(given: Given) -> bool:
+    history = find_history(given.accepted, given.promised)
+    return not isinstance(history, Stuck) and any(len(it.accepting) >= given.need for it in history)
+
+
+def _holding(value: str, board: Board) -> list[str]:
+    return spots(board, lambda _, cell: cell.text == value and cell.look == "solid")
+
+
+def _another_is_accepted(given: Given) -> Staged | None:
+    def others(board: Board) -> list[str]:
+        chosen = (given.chosen or (0, ""))[1]
+        return spots(board, lambda _, cell: cell.text != chosen and cell.look == "solid")
+
+    staged = _history(given)
+    return staged and showing(staged, word("found.reached"), others, word("claim.impossible"))
 
 
 def _must_adopt(given: Given) -> Staged | None:
@@ -203,7 +224,13 @@ def _must_adopt(given: Given) -> Staged | None:
     words = say("paxos-possible.run.adopted", ballot=stuck.ballot, value=value, wish=stuck.value)
     stage.script.after("5ms", say=words)
     stage.script.expect(f"p{stuck.ballot}.value == '{value}'")
-    return _staged(given, stage, is_goal=True)
+
+    def adopted(board: Board) -> list[str]:
+        return spots(board, lambda key, cell: key == str(stuck.ballot) and cell.text)
+
+    found = word("found.must-carry", ballot=stuck.ballot, value=value)
+    claim = word("claim.carries", ballot=stuck.ballot, value=stuck.value)
+    return showing(_staged(given, stage, is_goal=True), found, adopted, claim)
 
 
 def _both(
@@ -262,7 +289,7 @@ KIND = Kind(
         WrongRule(
             "nothing-else",
             nothing_else_accepted,
-            _both(_accepts_after_choice, _history),
+            _both(_accepts_after_choice, _another_is_accepted),
             "paxos-safe#latecomer",
         ),
         WrongRule(

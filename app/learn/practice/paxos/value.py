@@ -8,14 +8,22 @@ from functools import partial
 from typing import Any
 
 from msgspec import Struct
+from msgspec.structs import replace
 
 from app.learn.practice.board import Board, BoardRow, Note, word
 from app.learn.practice.dice import Dice
-from app.learn.practice.frames import Staged
+from app.learn.practice.frames import Staged, showing
 from app.learn.practice.kind import Kind, Solution, WrongRule
 from app.learn.practice.paxos import acceptors
 from app.learn.practice.paxos.acceptors import Accepted, Proposal, Stage, name_of
-from app.learn.practice.paxos.boards import Painter, ballots_board, rows_of, value_cell, values_in
+from app.learn.practice.paxos.boards import (
+    Painter,
+    ballots_board,
+    chosen_spots,
+    rows_of,
+    value_cell,
+    values_in,
+)
 from app.learn.practice.question import Card, Cards, Field, Option, Question, Response
 from app.learn.practice.reading import convert, typed_lines
 from app.learn.practice.text import plain, say
@@ -86,7 +94,7 @@ def pose(given: Given) -> Question:
 
 def _board(given: Given) -> Board:
     values = values_in(given.promises, given.own)
-    cells = {str(given.ballot): value_cell(given.own, values, "hollow")}
+    cells = {str(given.ballot): replace(value_cell(given.own, values, "hollow"), said=given.own)}
     proposer = BoardRow(OWN, cells, Note("", word("own")), say("paxos-value.proposer"))
     return ballots_board([*rows_of(given.promises, values), proposer])
 
@@ -123,7 +131,8 @@ def _run(given: Given, value: str, mutant: str) -> Staged:
         unheard, "–".join(dict.fromkeys(unheard[:1] + unheard[-1:]))
     )
     painter = Painter(_board(given), values_in(given.promises, given.own), stage.acceptors, rows=rows)
-    return Staged(stage.script.config(), painter, rows)
+    staged = Staged(stage.script.config(), painter, rows)
+    return showing(staged, word("found.two-values"), chosen_spots) if mutant else staged
 
 
 def read(data: Any) -> Given:

@@ -18,7 +18,7 @@ def board_of(store: Store, titles: Sequence[Text]) -> Board:
         BoardRow(
             f"n{replica}",
             {
-                str(at): BoardCell("✕", "none")
+                str(at): BoardCell("✕", "none", said=say("down"))
                 if replica in it.down
                 else BoardCell(word("up"), "hollow", id=f"{at}-n{replica}")
                 for at, it in enumerate(store.operations, start=1)
@@ -46,7 +46,10 @@ def paint(store: Store, moment: Moment) -> Board:
             cell = replace(cell, sub=word("has", value=value)) if answer else cell
         elif takes_part or answer:
             look = "solid" if takes_part else "dashed"
-            cell = replace(cell, text=str(value), look=look, colour=colour_of(value), lit=row.id in heard)
+            said = word("answers" if row.id in heard else "has", value=value)
+            cell = replace(
+                cell, text=str(value), look=look, colour=colour_of(value), lit=row.id in heard, said=said
+            )
         status = "" if moment.is_up(row.id) else "crashed"
         rows.append(replace(row, cells=row.cells | {str(number): cell}, status=status))
     columns = [

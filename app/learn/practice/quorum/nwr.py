@@ -7,8 +7,9 @@ from collections.abc import Callable, Iterable
 from functools import partial
 from typing import Any, Literal
 
+from app.learn.practice.board import Board, spots, word
 from app.learn.practice.dice import Dice
-from app.learn.practice.frames import Staged
+from app.learn.practice.frames import Staged, showing
 from app.learn.practice.kind import Example, Kind, Solution, WrongRule
 from app.learn.practice.question import Cell, Field, Option, Question, Response, Row, Rows
 from app.learn.practice.quorum import rules
@@ -200,11 +201,26 @@ def run(store: Store, position: int, value: int | None) -> Staged:
     return Staged(script.config(), partial(paint, store))
 
 
+def answering(at: int, board: Board) -> list[str]:
+    return spots(board, lambda key, cell: key == str(at + 1) and cell.lit)
+
+
+def found_in(store: Store, at: int, value: int) -> Text:
+    """Say what is remarkable in a read of this value."""
+    writes, newest = store.writes_before(at), store.last_success(at)
+    if value < newest:
+        return word("found.stale", value=value, newest=newest)
+    if value and not store.succeeds(writes[value - 1]):
+        return word("found.failed-write")
+    return word("found.older", value=value)
+
+
 def refutation(rule: Rule, store: Store) -> Staged:
     """Let a read return a value that the rule excludes."""
     for at, (right, wrong) in enumerate(zip(results(store), rule(store), strict=True)):
         if isinstance(right, list) and isinstance(wrong, list) and right != wrong:
-            return run(store, at, min(set(right) - set(wrong), default=right[0]))
+            value = min(set(right) - set(wrong), default=right[0])
+            return showing(run(store, at, value), found_in(store, at, value), partial(answering, at))
     raise Refused("practice-no-run", name=rule.__name__)
 
 

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import dataclasses
 from collections.abc import Callable, Mapping
 from functools import partial
 from typing import Any, NamedTuple
@@ -11,7 +12,7 @@ from msgspec.structs import replace
 
 from app.learn.practice.board import Board, BoardCell, BoardRow, Note, with_losses, word
 from app.learn.practice.dice import Dice
-from app.learn.practice.frames import Moment, Run, Staged, beside
+from app.learn.practice.frames import Finding, Frame, Moment, Run, Staged, beside
 from app.learn.practice.kind import Kind, Solution, WrongRule
 from app.learn.practice.question import Cell, Field, Option, Question, Response, Row, Rows
 from app.learn.practice.raft import logs as raft
@@ -30,6 +31,7 @@ from protocols.raft.state import RaftOptions
 
 FIELDS = ("log", "prevLogIndex", "prevLogTerm", "entries")
 LOG_OPTIONS = 4
+BY_RULE = "by-rule"
 
 
 class Given(Struct, frozen=True, rename="camel", forbid_unknown_fields=True):
@@ -256,7 +258,8 @@ def _paint(given: Given, moment: Moment) -> Board:
     reply = Note(
         say(f"raft-append.{'success' if succeeds else 'failure'}"), tone="good" if succeeds else "bad"
     )
-    check = {str(index): BoardCell(str(given.prev_log_term), "hollow", lit=True)} if index else {}
+    said = word("previous-term", term=given.prev_log_term)
+    check = {str(index): BoardCell(str(given.prev_log_term), "hollow", lit=True, said=said)} if index else {}
     compared = Note("", word("matches" if succeeds else "differs", index=index)) if index else None
     rows = [
         replace(own, cells=cells, note=reply),
@@ -265,12 +268,24 @@ def _paint(given: Given, moment: Moment) -> Board:
     return logs_board(rows, asked.remark, index)
 
 
-def _beside(scenario: str, given: Given) -> Run:
-    return beside(shipped(scenario)(given), None if _leader_log(given) is None else _deliver(given))
+def _by_rule(given: Given, name: str, wrong: Outcome, board: Board) -> Frame:
+    """Add the follower as the wrong rule leaves it, and mark where it differs from the real one."""
+    right, index = follower(given).log, given.prev_log_index
+    cells = with_losses(cells_of(BY_RULE, wrong.log), cells_of(BY_RULE, given.log))
+    differing = range(len(raft.common_prefix([right, wrong.log])) + 1, max(len(right), len(wrong.log)) + 1)
+    marks = [f"{BY_RULE}/{at}" for at in differing or [index] if str(at) in cells] or [BY_RULE]
+    row = BoardRow(BY_RULE, cells, Note(say("raft-append.success"), tone="bad"), word("by-rule"))
+    finding = Finding(say(f"raft-append.found.{name}{'.late' if _is_late(given) else ''}"), marks)
+    board = logs_board([*board.rows, row], board.remark)
+    return Frame(board, say(f"raft-append.run.{name}"), finding=finding)
 
 
-def _conflict_is_deleted(given: Given) -> Run:
-    return _deliver(given) if _leader_log(given) is not None else shipped("50-figure-7")(given)
+def _refutation(name: str, outcome: Callable[[Given], Outcome], scenario: str, given: Given) -> Run:
+    """Play the message on the board. Where no leader sends it, there is only a shipped scenario."""
+    if _leader_log(given) is None:
+        return shipped(scenario or "50-figure-7")(given)
+    staged = dataclasses.replace(_deliver(given), ending=partial(_by_rule, given, name, outcome(given)))
+    return beside(shipped(scenario)(given), staged) if scenario else staged
 
 
 # --- questions from outside ---------------------------------------------------------------------------------
@@ -309,9 +324,8 @@ def format_given(given: Given) -> str:
     return "\n".join(f"{name}: {value}" for name, value in zip(FIELDS, values, strict=True))
 
 
-def _rule(
-    name: str, outcome: Callable[[Given], Outcome], run: Callable[[Given], Run], lesson: str
-) -> WrongRule[Given]:
+def _rule(name: str, outcome: Callable[[Given], Outcome], scenario: str, lesson: str) -> WrongRule[Given]:
+    run = partial(_refutation, name, outcome, scenario)
     return WrongRule(name, lambda given: outcome(given).response, run, lesson)
 
 
@@ -322,19 +336,9 @@ KIND = Kind(
     pose=pose,
     solve=solve,
     rules=(
-        _rule(
-            "always-truncate",
-            always_truncates,
-            partial(_beside, "truncates-always"),
-            "raft-replication#overtaken",
-        ),
-        _rule(
-            "heartbeat-unchecked",
-            heartbeat_unchecked,
-            partial(_beside, "no-consistency-check"),
-            "raft-figure-8#empty",
-        ),
-        _rule("never-truncate", never_truncates, _conflict_is_deleted, "raft-replication#repair"),
+        _rule("always-truncate", always_truncates, "truncates-always", "raft-replication#overtaken"),
+        _rule("heartbeat-unchecked", heartbeat_unchecked, "no-consistency-check", "raft-figure-8#empty"),
+        _rule("never-truncate", never_truncates, "", "raft-replication#repair"),
     ),
     read=read,
     parse=parse,

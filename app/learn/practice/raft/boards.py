@@ -15,10 +15,11 @@ from app.learn.practice.board import (
     colour_of,
     down_row,
     numbered,
+    spots,
     with_losses,
     word,
 )
-from app.learn.practice.frames import Moment
+from app.learn.practice.frames import Moment, Staged, showing
 from app.learn.practice.raft.logs import Log, Logs, cell_id, majority, starts_with
 from app.learn.practice.text import say
 
@@ -32,13 +33,23 @@ def cells_of(name: str, log: Log, first: int = 1) -> dict[str, BoardCell]:
 
 def logs_board(rows: list[BoardRow], remark: Note | None = None, lit: int = 0) -> Board:
     rows = [row if row.cells or row.note else replace(row, note=Note("", say("empty"))) for row in rows]
-    return Board("logs", numbered(rows, lit), rows, word("index"), remark)
+    return Board("logs", numbered(rows, lit), rows, word("index"), remark, "term")
 
 
 def board_of(logs: Logs, down: Collection[str] = ()) -> Board:
     return logs_board(
         [(down_row if name in down else BoardRow)(name, cells_of(name, logs[name])) for name in logs]
     )
+
+
+def losing(staged: Staged, entry: Log) -> Staged:
+    """Return a run that ends by marking where this entry was. It is given as the log up to it."""
+    index, term = str(len(entry)), str(entry[-1])
+
+    def was_there(key: str, cell: BoardCell) -> bool:
+        return key == index and term == (cell.text if cell.look == "doomed" else cell.sub)
+
+    return showing(staged, word("found.lost", index=index), lambda board: spots(board, was_there))
 
 
 def log_at(moment: Moment, node: str) -> Log:

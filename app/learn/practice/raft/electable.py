@@ -8,12 +8,13 @@ from typing import Any
 
 from msgspec import Struct
 
+from app.learn.practice.board import word
 from app.learn.practice.dice import Dice
-from app.learn.practice.frames import Run, Staged, beside
+from app.learn.practice.frames import Run, Staged, beside, showing
 from app.learn.practice.kind import Kind, Solution, WrongRule
 from app.learn.practice.question import Field, Option, Question, Response
 from app.learn.practice.raft import logs as raft
-from app.learn.practice.raft.boards import board_of
+from app.learn.practice.raft.boards import board_of, losing
 from app.learn.practice.raft.logs import Log, Logs, majority, recency
 from app.learn.practice.raft.reading import parse_logs
 from app.learn.practice.raft.staging import Reign, Stage
@@ -144,7 +145,9 @@ def _election(election: Election, given: Given) -> Staged:
     outcome = ("wins" if not best else "wins.best") if wins else ("loses" if given.cases[case] else "refused")
     stage.conclude(say(f"raft-electable.run.{outcome}", server=node, count=count, size=size))
     stage.script.expect(f"{node}.role == '{'leader' if wins else 'candidate'}'")
-    return stage.staged(given.logs)
+    found = word("found.wins" if wins else "found.loses", server=candidate)
+    claim = word("claim.loses" if wins else "claim.wins", server=candidate)
+    return showing(stage.staged(given.logs), found, lambda _: [candidate], claim)
 
 
 def _loses_entry(election: Election, mutant: str, given: Given) -> Run:
@@ -162,7 +165,7 @@ def _loses_entry(election: Election, mutant: str, given: Given) -> Run:
     copies = {name: len(logs[leader]) + 1 for name in logs if name != leader}
     stage.play(Reign(stage.next_term, leader, voters, 1, copies))
     stage.conclude(say("raft-electable.run.lost", index=index, term=kept[index - 1]))
-    return stage.staged(logs, kept[:index])
+    return losing(stage.staged(logs, kept[:index]), kept[:index])
 
 
 # --- questions from outside ---------------------------------------------------------------------------------

@@ -10,8 +10,9 @@ from typing import Any
 
 from msgspec import Struct
 
+from app.learn.practice.board import Board, spots, word
 from app.learn.practice.dice import Dice
-from app.learn.practice.frames import Run, Staged, beside
+from app.learn.practice.frames import Run, Staged, beside, showing
 from app.learn.practice.kind import Kind, Solution, TooLarge, WrongRule
 from app.learn.practice.question import Field, Option, Question, Response
 from app.learn.practice.raft import logs as raft
@@ -160,7 +161,12 @@ def _lost_election(given: Given) -> Staged | None:
     stage.campaign(candidate, term, logs, say("raft-possible.run.stands", **params))
     stage.conclude(say("raft-possible.run.refused", **params))
     stage.script.expect(f"{stage.nodes[candidate]}.role == 'candidate'")
-    return stage.staged(logs, is_goal=True)
+
+    def unwritten(board: Board) -> list[str]:
+        return spots(board, lambda _, cell: cell.text == str(term))
+
+    found = word("found.no-leader", term=term)
+    return showing(stage.staged(logs, is_goal=True), found, unwritten, word("claim.possible"))
 
 
 def _needs_election(given: Given) -> Run:
@@ -168,7 +174,14 @@ def _needs_election(given: Given) -> Run:
 
 
 def _logs_differ(given: Given) -> Staged:
-    return _proof(given, find_history(given.logs, given.term) or ())
+    def conflicts(board: Board) -> list[str]:
+        columns = [
+            {row.cells[it.key].text for row in board.rows if it.key in row.cells} for it in board.columns
+        ]
+        return spots(board, lambda key, _: len(columns[int(key) - 1]) > 1)
+
+    staged = _proof(given, find_history(given.logs, given.term) or ())
+    return showing(staged, word("found.written"), conflicts, word("claim.impossible"))
 
 
 def read(data: Any) -> Given:

@@ -9,12 +9,13 @@ from typing import Any
 
 from msgspec import Struct
 
+from app.learn.practice.board import word
 from app.learn.practice.dice import Dice
-from app.learn.practice.frames import Staged
+from app.learn.practice.frames import Staged, showing
 from app.learn.practice.kind import Kind, Solution, WrongRule
 from app.learn.practice.question import Field, Option, Question, Response
 from app.learn.practice.raft import logs as raft
-from app.learn.practice.raft.boards import board_of
+from app.learn.practice.raft.boards import board_of, losing
 from app.learn.practice.raft.logs import Log, Logs, recency, starts_with
 from app.learn.practice.raft.reading import parse_logs
 from app.learn.practice.raft.staging import Reign, Stage
@@ -182,7 +183,7 @@ def _lose(given: Given, entry: Log = ()) -> Staged:
         stage.play(reign)
     assert not any(starts_with(log, entry) for log in stage.logs.values())
     stage.conclude(_caption("lost", given.logs, entry))
-    return stage.staged(given.logs, entry)
+    return losing(stage.staged(given.logs, entry), entry)
 
 
 def _caption(name: str, logs: Logs, entry: Log) -> Text:
@@ -201,7 +202,8 @@ def _survives(given: Given) -> Staged:
     stage.campaign(candidate, stage.next_term, logs, say("raft-safe.run.lacks", server=node, index=len(safe)))
     stage.conclude(say("raft-safe.run.refused", server=node, index=len(safe)))
     stage.script.expect(f"{node}.role == 'candidate'")
-    return stage.staged(logs, safe)
+    found, claim = word("found.needed", index=len(safe)), word("claim.lost", index=len(safe))
+    return showing(stage.staged(logs, safe), found, lambda _: [candidate], claim)
 
 
 def _copies_mislead(given: Given) -> Staged:

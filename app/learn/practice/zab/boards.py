@@ -16,7 +16,7 @@ from app.learn.practice.board import (
     with_losses,
     word,
 )
-from app.learn.practice.frames import Moment
+from app.learn.practice.frames import Finding, Frame, Moment
 from app.learn.practice.text import say
 from app.learn.practice.zab.disks import Log, Zxid, zxid_text
 from app.learn.practice.zab.election import Ensemble
@@ -65,6 +65,20 @@ def paint_election(moment: Moment) -> Board:
     )
 
 
+def passed_over(wrong: str, right: str, board: Board) -> Frame:
+    """Mark what the leader that a wrong rule elects would have lacked."""
+    votes = {row.id: row.cells for row in board.rows}
+    zxids = [[*map(int, str(votes[it]["zxid"].text).split("."))] for it in (wrong, right)]
+    if zxids[0] < zxids[1]:
+        column, text = "zxid", word("found.would-lose", server=wrong, zxid=votes[right]["zxid"].text)
+    elif votes[wrong]["epoch"].text != votes[right]["epoch"].text:
+        column, text = "epoch", word("found.older-epoch", server=wrong)
+    else:
+        column, text = "zxid", word("found.wins", server=right)
+    marks = [f"{it}/{column}" for it in (wrong, right)]
+    return Frame(board, finding=Finding(text, marks, word("claim.leads", server=wrong)))
+
+
 def _voter(moment: Moment, node: str) -> BoardRow:
     """Its cells stay what it last voted with, because that is why the leader has won. Under them stands
     what it has since taken over."""
@@ -111,7 +125,7 @@ def _log_cells(sid: int, log: Log, committed: Log) -> dict[str, BoardCell]:
 
 
 def _logs_board(rows: list[BoardRow], remark: Note | None) -> Board:
-    return Board("logs", [Column(it.key, "") for it in numbered(rows)], rows, remark=remark)
+    return Board("logs", [Column(it.key, "") for it in numbered(rows)], rows, remark=remark, holds="zxid")
 
 
 def _leader_row(recovery: Recovery, cells: dict[str, BoardCell]) -> BoardRow:

@@ -2,13 +2,15 @@
 
 from __future__ import annotations
 
+import dataclasses
 from collections.abc import Callable
 from functools import partial
 from itertools import pairwise
 from typing import Any
 
+from app.learn.practice.board import word
 from app.learn.practice.dice import Dice
-from app.learn.practice.frames import Run, Staged, beside
+from app.learn.practice.frames import Run, Staged, beside, showing
 from app.learn.practice.kind import Kind, Solution, WrongRule
 from app.learn.practice.names import numbered_names
 from app.learn.practice.question import Card, Cards, Field, Option, Question, Response
@@ -16,7 +18,7 @@ from app.learn.practice.reading import TypedLine, convert, nodes_in, typed_lines
 from app.learn.practice.runs import Script, shipped
 from app.learn.practice.text import Text, plain, say
 from app.learn.practice.zab import election
-from app.learn.practice.zab.boards import ensemble_board, paint_election
+from app.learn.practice.zab.boards import ensemble_board, paint_election, passed_over
 from app.learn.practice.zab.disks import (
     MAX_NUMBER,
     MAX_SERVERS,
@@ -158,8 +160,13 @@ def wrong_rule(
     def refute(ensemble: Ensemble) -> Run:
         """Play up to the first step that the rule gets wrong."""
         pairs = enumerate(zip(rule(ensemble), leaders(ensemble), strict=True), start=1)
-        count = next(number for number, (wrong, right) in pairs if wrong != right)
+        count, (wrong, right) = next((number, pair) for number, pair in pairs if pair[0] != pair[1])
         own = proof(Ensemble(ensemble.servers, ensemble.steps[:count]))
+        if scenario:
+            own = dataclasses.replace(own, ending=partial(passed_over, f"n{wrong}", f"n{right}"))
+        else:
+            found, claim = word("found.stays", server=f"n{right}"), word("claim.leads", server=f"n{wrong}")
+            own = showing(own, found, lambda _: [f"n{right}"], claim)
         return beside(shipped(scenario)(ensemble), own) if scenario else own
 
     return WrongRule(name, partial(respond, rule), refute, lesson)

@@ -7,8 +7,9 @@ from functools import partial
 from itertools import pairwise
 from typing import Any
 
+from app.learn.practice.board import Board, spots, word
 from app.learn.practice.dice import Dice
-from app.learn.practice.frames import Run, Staged, beside
+from app.learn.practice.frames import Run, Staged, beside, showing
 from app.learn.practice.kind import Kind, Solution, WrongRule
 from app.learn.practice.names import numbered_names
 from app.learn.practice.question import Cell, Field, Option, Question, Response, Row, Rows
@@ -154,8 +155,17 @@ def proof(recovery: Recovery) -> Staged:
     return Staged(script.config(), partial(paint_recovery, recovery), opening=opening)
 
 
-def refutation(scenario: str, recovery: Recovery) -> Run:
-    return beside(shipped(scenario)(recovery), proof(recovery))
+def refutation(rule: Callable[[Recovery], Synced], scenario: str, recovery: Recovery) -> Run:
+    """Mark the first transaction whose fate the rule gets wrong."""
+    kept = synced(recovery).survive
+    first = min({*kept} ^ {*rule(recovery).survive})
+    zxid, fate = zxid_text(first), "kept" if first in kept else "dropped"
+
+    def copies(board: Board) -> list[str]:
+        return spots(board, lambda _, cell: zxid in (cell.text, cell.sub))
+
+    found, claim = word(f"found.{fate}", zxid=zxid), word(f"claim.not-{fate}", zxid=zxid)
+    return beside(shipped(scenario)(recovery), showing(proof(recovery), found, copies, claim))
 
 
 # --- questions from outside ---------------------------------------------------------------------------------
@@ -239,13 +249,13 @@ KIND = Kind(
         WrongRule(
             "drops-uncommitted",
             partial(respond, drops_uncommitted),
-            partial(refutation, "zab-drops-uncommitted"),
+            partial(refutation, drops_uncommitted, "zab-drops-uncommitted"),
             "zab-recovery#half",
         ),
         WrongRule(
             "keeps-everything",
             partial(respond, keeps_everything),
-            partial(refutation, "zab-diff-for-trunc"),
+            partial(refutation, keeps_everything, "zab-diff-for-trunc"),
             "zab-recovery#trunc",
         ),
     ),

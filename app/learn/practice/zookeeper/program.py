@@ -7,14 +7,15 @@ from functools import partial
 from itertools import groupby, islice, product
 
 from app.learn.practice.dice import Dice
+from app.learn.practice.frames import Frame, Pictured
 from app.learn.practice.kind import Example, Kind, Solution, TooLarge, WrongRule
-from app.learn.practice.question import Field, Line, Listing, Listings, Option, Picture, Question, Response
+from app.learn.practice.question import Field, Line, Listing, Listings, Option, Question, Response
 from app.learn.practice.text import Text, plain, say
 from app.learn.practice.zookeeper import runs
 from app.learn.practice.zookeeper.drawing import draw_program
+from app.learn.practice.zookeeper.frames import finding_of, frames_of, line_id, result_of
 from app.learn.practice.zookeeper.model import READS, Outcome, Program, Variant, outcomes
 from app.learn.practice.zookeeper.reading import call_text, format_given, parse, read
-from app.sim.config import ClusterConfig
 
 MIN_OPTIONS, MAX_OPTIONS = 4, 6
 """Of a generated question. One that somebody brings lists all possible outcomes, up to MAX_OUTCOMES."""
@@ -79,16 +80,10 @@ def markers(program: Program, options: list[Outcome]) -> dict[int, str]:
 
 
 def label(program: Program, outcome: Outcome, marked: dict[int, str]) -> Text:
-    parts = []
-    for at, marker in marked.items():
-        result, is_answer = outcome.results[at], program.calls[at].verb == "exists"
-        parts.append(
-            say(
-                "zookeeper-program.result",
-                marker=marker,
-                result=say(f"zookeeper-program.{result}") if is_answer else result or '""',
-            )
-        )
+    parts = [
+        say("zookeeper-program.result", marker=marker, result=result_of(program, outcome, at))
+        for at, marker in marked.items()
+    ]
     for client in program.watchers:
         events = list(outcome.events[client - 1])
         if len({call.path for call in program.calls if call.watch}) == 1:
@@ -101,10 +96,10 @@ def label(program: Program, outcome: Outcome, marked: dict[int, str]) -> Text:
     return Text(" · ".join(part.en for part in parts), " · ".join(part.zh for part in parts))
 
 
-def pictures(program: Program, marked: dict[int, str]) -> list[Picture]:
+def pictures(program: Program, marked: dict[int, str]) -> list[Listings]:
     """Draw one block of columns for each phase."""
     phases = [list(calls) for _, calls in groupby(enumerate(program.calls), key=lambda pair: pair[1].phase)]
-    drawn: list[Picture] = []
+    drawn = []
     for calls in phases:
         listings = [
             Listing(
@@ -112,7 +107,7 @@ def pictures(program: Program, marked: dict[int, str]) -> list[Picture]:
                 [
                     Line(
                         plain(call_text(it) + (f" →\u00a0{marked[at]}" if at in marked else "")),
-                        f"call-{at + 1}",
+                        line_id(at),
                     )
                     for at, it in calls
                     if it.client == client
@@ -134,7 +129,7 @@ def pose(program: Program) -> Question:
     fields = [Field("possible", say("zookeeper-program.field"), options, multiple=True)] if options else []
     znodes = [f"{path} = {data}" if data else path for path, data in program.znodes]
     prompt = say(f"zookeeper-program.{'prompt' if znodes else 'prompt-empty'}", znodes=znodes)
-    return Question(prompt, pictures(program, marked), fields)
+    return Question(prompt, [*pictures(program, marked)], fields)
 
 
 def respond(variant: Variant, program: Program) -> Response | None:
@@ -166,11 +161,12 @@ def forbidden_by(program: Program, outcome: Outcome) -> tuple[str, list[int]]:
     return variant, about
 
 
-def run_of(program: Program, outcome: Outcome) -> ClusterConfig:
-    text = label(program, outcome, markers(program, offered(program)))
-    return runs.run(
-        program, outcome, outcomes(program)[outcome], say("zookeeper-program.run.end", outcome=text)
-    )
+def run_of(program: Program, outcome: Outcome, refuted: Variant | None = None) -> Pictured:
+    marked, schedule = markers(program, offered(program)), outcomes(program)[outcome]
+    conclusion = say("zookeeper-program.run.end", outcome=label(program, outcome, marked))
+    last = Frame(words=conclusion, finding=finding_of(refuted, program, schedule) if refuted else None)
+    frames = frames_of(program, pictures(program, marked), outcome, schedule, last)
+    return Pictured(runs.run(program, outcome, schedule, conclusion), frames)
 
 
 def solve(program: Program) -> Solution:
@@ -191,18 +187,19 @@ def solve(program: Program) -> Solution:
             examples.append(Example(text, partial(run_of, program, outcome)))
         else:
             reason, calls = forbidden_by(program, outcome)
-            marks |= {f"call-{at + 1}" for at in calls}
+            marks |= {line_id(at) for at in calls}
         steps.append(say(f"zookeeper-program.why.{reason}", outcome=text))
     steps.append(say("zookeeper-program.why.complete"))
     answer = [{"results": list(it.results), "events": list(map(list, it.events))} for it in sorted(possible)]
     return Solution(answer, respond("real", program) or {}, steps, sorted(marks), None, examples)
 
 
-def refutation(variant: Variant, program: Program) -> ClusterConfig:
+def refutation(variant: Variant, program: Program) -> Pictured:
     """Play an outcome that the rule excludes, or else one that has the same results with fewer events."""
     possible, believed = sorted(outcomes(program)), variant_outcomes(program, variant)
     invented = {outcome.results for outcome in believed.difference(possible)}
-    return run_of(program, max(possible, key=lambda it: (it not in believed, it.results in invented)))
+    outcome = max(possible, key=lambda it: (it not in believed, it.results in invented))
+    return run_of(program, outcome, variant)
 
 
 def wrong_rule(variant: Variant, lesson: str) -> WrongRule[Program]:

@@ -6,6 +6,7 @@ import re
 
 from app.learn.practice.runs import Script
 from app.learn.practice.text import Text, say
+from app.learn.practice.zookeeper.frames import stale_reads
 from app.learn.practice.zookeeper.model import READS, WRITES, Call, Outcome, Program, Schedule
 from app.learn.practice.zookeeper.reading import call_text
 from app.sim.config import ClusterConfig
@@ -55,13 +56,7 @@ def prepare(program: Program) -> tuple[Script, str, dict[int, int]]:
 
 
 def lagging_clients(program: Program, schedule: Schedule) -> list[int]:
-    found, written = set(), 0
-    for at, applied in schedule:
-        call = program.calls[at]
-        if call.verb in READS and applied < written:
-            found.add(call.client)
-        written += call.verb in WRITES
-    return sorted(found)
+    return sorted({program.calls[at].client for at in stale_reads(program, schedule)})
 
 
 def has_result(call: Call, result: str) -> str:

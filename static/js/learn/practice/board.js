@@ -1,12 +1,12 @@
 /** A question's board, drawn by the figure's renderer. Over it lie the rows and cells that are tapped to answer. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
-import {h, set, svg} from '../../core/dom.js';
+import {set, svg} from '../../core/dom.js';
 import {textWidth} from '../../core/widths.js';
 import {boardShapes} from '../../figure/board/draw.js';
 import {drawShapes, lineShapes} from '../../figure/board/shapes.js';
-import {tableOf, tableRows} from '../../figure/board/table.js';
 import {spoken} from './pictures.js';
+import {cellWords, columnWords, inLanguage, joined, noteWords, rowWords} from './wording.js';
 
 /** @import {Grid} from '../../figure/board/grid.js' */
 /** @import {Shape} from '../../figure/board/shapes.js' */
@@ -25,10 +25,6 @@ const WIDTH_EM = 26,
 /** In em: the room that is kept for a run's notes, and for the sign of a selected row. */
 const NOTES_EM = 6,
   SIGN_EM = 2.6;
-
-/** @param {any} data with texts in both languages @param {string} lang @returns {AskedBoard} */
-const inLanguage = (data, lang) =>
-  JSON.parse(JSON.stringify(data), (_, it) => (typeof it?.en === 'string' && 'zh' in it ? it[lang] : it));
 
 /** In em. @param {(string|undefined)[]} texts */
 const widest = texts => Math.max(0, ...texts.map(words => textWidth(words ?? '', 1)));
@@ -70,18 +66,33 @@ function arrowShapes(sent, {rows, card}) {
   ]);
 }
 
+/** Outlines around what a wrong rule has broken. @param {string[]} flagged rows, and cells as `ROW/COLUMN` @param {Grid} grid @returns {Shape[]} */
+function flagShapes(flagged, {rows, columns, card}) {
+  const spans = (/** @type {string} */ id) => [
+    {key: id, x: card.left + 2, width: card.right - card.left - 4},
+    ...columns.map(({column, x, width}) => ({key: `${id}/${column.key}`, x, width})),
+  ];
+  return rows.flatMap(({row, y, height}) =>
+    spans(row.id)
+      .filter(({key}) => flagged.includes(key))
+      .map(({key, x, width}) => {
+        const box = {x: x + 2, y: y - height / 2 + 1.5, width: width - 4, height: height - 3, rx: 0.45 * TYPE};
+        return /** @type {Shape} */ (['rect', {key, class: 'pq-flag', ...box}]);
+      }),
+  );
+}
+
 export class BoardView {
   /** @param {I18n} i18n */
   constructor(i18n) {
     this.i18n = i18n;
     this.picture = svg('svg', {class: 'board', 'aria-hidden': 'true'});
-    this.table = h('table');
   }
 
   /** @param {any} data a board as the server sends it
-   * @param {{pen?: Pen, run?: any[], sent?: string[][], moves?: boolean}} how with a `pen` its parts can be selected and
-   *   marked; `run` has all boards that are shown in its place */
-  template(data, {pen, run = [data], sent = [], moves = false}) {
+   * @param {{pen?: Pen, run?: any[], sent?: string[][], moves?: boolean, flagged?: string[]}} how with a `pen` its parts
+   *   can be selected and marked; `run` has all boards that are shown in its place */
+  template(data, {pen, flagged = [], run = [data], sent = [], moves = false}) {
     const {i18n} = this;
     const board = inLanguage(data, i18n.lang());
     const hasSigns = board.rows.some(row => pen?.selects(row.id));
@@ -95,7 +106,8 @@ export class BoardView {
       bottom: (FRAME_EM + ROW_EM * board.rows.length) * TYPE,
     };
     const {grid, shapes} = boardShapes({...board, notesEm, whole}, area, TYPE, i18n);
-    const [top, height] = [grid.card.top - 1, grid.card.bottom - grid.card.top + 2];
+    const laterRows = Math.max(...boards.map(it => it.rows.length)) - board.rows.length;
+    const [top, height] = [grid.card.top - 1, grid.card.bottom - grid.card.top + 2 + laterRows * grid.height];
     const corner = {x: grid.disc, y: grid.top, room: 4 * TYPE, type: TYPE};
     set(this.picture, {viewBox: `0 ${top} ${width} ${height}`, 'data-kind': board.kind});
     drawShapes(
@@ -104,49 +116,55 @@ export class BoardView {
         ...shapes,
         ['g', {}, ...lineShapes({text: '', sub: board.corner}, corner)],
         ['g', {}, ...arrowShapes(sent, grid)],
+        ['g', {}, ...flagShapes(flagged, grid)],
       ],
       moves,
     );
-    this.describe(board);
     /** @type {Place} */
     const place = (x, y, w, tall) =>
       `left: ${(100 * x) / width}%; top: ${(100 * (y - tall / 2 - top)) / height}%; width: ${(100 * w) / width}%; height: ${(100 * tall) / height}%`;
     return html`<div class="pq-board" .style=${`min-width: ${widthEm * LEAST_TYPE_PX}px; --ems: ${widthEm}`}>
-      ${this.picture}<div class="hidden">${this.table}</div>${pen ? parts(board, grid, pen, place) : nothing}</div>`;
+      ${this.picture}${table(board, ids => ids.some((id = '') => pen?.isMarked(id) || flagged.includes(id)), i18n)}
+      ${pen ? html`<div role=${pen.asks ? 'group' : nothing} aria-label=${pen.asks || nothing}>${parts(board, grid, pen, place, i18n)}</div>` : nothing}</div>`;
   }
+}
 
-  /** @param {AskedBoard} board */
-  describe(board) {
-    const {t} = this.i18n;
-    const rows = board.rows.map(row => ({...row, id: row.name ?? row.id}));
-    const columns = board.columns.map(it => ({...it, title: `${board.corner ?? ''} ${it.title || it.key}`.trim()}));
-    const cells = tableOf({...board, kind: 'state', rows, columns, notes: ''}, t);
-    this.table.replaceChildren(...tableRows(board.remark?.text ?? t(`stage.board.${board.kind}`), cells));
-  }
+/** The board as a table. @param {AskedBoard} board @param {(ids: (string|undefined)[]) => boolean} isMarked @param {I18n} i18n */
+function table(board, isMarked, i18n) {
+  const {t} = i18n;
+  const {columns, rows, remark, kind} = board;
+  const said = (/** @type {string} */ words, /** @type {(string|undefined)[]} */ ...ids) =>
+    joined(i18n, [words, isMarked(ids) && t('practice.said.marked')]);
+  const notes = rows.map(row => noteWords(board, row, i18n));
+  const hasNotes = notes.some(Boolean);
+  const drawRow = (/** @type {AskedBoard['rows'][number]} */ {id, name = id, cells}, /** @type {number} */ i) =>
+    html`<tr><th scope="row">${said(name, id)}</th>
+      ${columns.map(({key}) => html`<td>${said(cellWords(board, cells[key], i18n) || t('practice.empty'), cells[key]?.id, `${id}/${key}`)}</td>`)}
+      ${hasNotes ? html`<td>${notes[i]}</td>` : nothing}</tr>`;
+  return html`<div class="hidden"><table><caption>${joined(i18n, [t(`stage.board.${kind}`), remark?.text])}</caption>
+    <thead><tr><th scope="col">${t('stage.board.node')}</th>
+      ${columns.map(it => html`<th scope="col">${joined(i18n, [columnWords(board, it, i18n), it.foot?.text])}</th>`)}
+      ${hasNotes ? html`<th scope="col">${t('stage.board.note')}</th>` : nothing}</tr></thead>
+    <tbody>${rows.map(drawRow)}</tbody></table></div>`;
 }
 
 /** The style of a box, whose `y` is its middle. @typedef {(x: number, y: number, width: number, height: number) => string} Place */
 
-/** @param {AskedBoard} board @param {Grid} grid @param {Pen} pen @param {Place} place */
-function parts(board, {columns, middles, card, height}, pen, place) {
-  const words = (/** @type {string} */ id, /** @type {(string|undefined)[]} */ said) =>
-    pen.selects(id) ? spoken(said.filter(Boolean).join(', ')) : nothing;
-  return board.rows.map(({id, name = id, cells, note}, i) => {
-    const held = columns.flatMap(({column: {key, title}, ...at}) => {
-      const cell = cells[key];
-      return cell ? [{...at, id: cell.id, said: `${board.corner ?? ''} ${title || key}: ${cell.text}`.trim()}] : [];
-    });
-    const row = pen.part(
-      id,
-      'pq-row',
-      words(id, [name, ...held.map(it => it.said), note?.text, note?.sub]),
-      place(card.left + 3, middles[i], card.right - card.left - 6, height - 1),
-    );
-    const style = (/** @type {{x: number, width: number}} */ {x, width}) =>
-      place(x + 1, middles[i], width - 2, height - 2);
-    return [
-      row,
-      held.map(it => (it.id ? pen.part(it.id, 'pq-spot', words(it.id, [name, it.said]), style(it)) : nothing)),
-    ];
+/** @param {AskedBoard} board @param {Grid} grid @param {Pen} pen @param {Place} place @param {I18n} i18n */
+function parts(board, {columns, middles, card, height}, pen, place, i18n) {
+  const words = (/** @type {string} */ id, /** @type {string[]} */ said) =>
+    pen.selects(id) ? spoken(joined(i18n, [pen.labelOf(id), ...said])) : nothing;
+  return board.rows.map((row, i) => {
+    const {id, name = id, cells} = row;
+    const held = rowWords(board, row, i18n);
+    const whole = place(card.left + 3, middles[i], card.right - card.left - 6, height - 1);
+    const spots = columns
+      .filter(({column}) => cells[column.key])
+      .map(({column: {key}, x, width}, at) => {
+        const spot = cells[key].id;
+        const style = place(x + 1, middles[i], width - 2, height - 2);
+        return spot ? pen.part(spot, 'pq-spot', words(spot, [name, held[at]]), style) : nothing;
+      });
+    return [pen.part(id, 'pq-row', words(id, [name, ...held, noteWords(board, row, i18n)]), whole), spots];
   });
 }

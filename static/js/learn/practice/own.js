@@ -1,5 +1,6 @@
 /** "Ask your own question": a text that is solved whenever its author pauses. */
 
+import {announce} from '../../core/announcer.js';
 import {sentenceOf} from '../../core/api.js';
 import {byId} from '../../pages/words.js';
 import {QuestionView} from './question.js';
@@ -102,7 +103,8 @@ export class OwnQuestion {
     this.isEdited = true;
     byId('own-answer').inert = true;
     clearTimeout(this.timer);
-    this.timer = setTimeout(() => this.solve(), TYPING_PAUSE_MS);
+    const tell = () => byId('own-answer').inert || announce(this.view.verdictText);
+    this.timer = setTimeout(() => this.solve().then(tell), TYPING_PAUSE_MS);
   }
 
   /** While there is no answer to the present text, the last one is dimmed. @returns {Promise<boolean>} whether there is one */
@@ -125,6 +127,7 @@ export class OwnQuestion {
   /** @param {string} sentence @param {boolean} isError */
   report(sentence, isError) {
     byId('own-status').textContent = sentence;
+    if (isError) announce(sentence);
     byId('own-status').classList.toggle('pr-error', isError);
     this.input.setAttribute('aria-invalid', String(isError));
   }

@@ -4,7 +4,9 @@ import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 
 /** @typedef {import('./types.js').Text} Text */
 /** What a picture is drawn with. `part` draws one part: as a button if it selects an option, and with its marks.
+ * `asks` is the label of the field that is answered in the picture, and `labelOf` that of the option that a part selects.
  * @typedef {{t: (key: string, params?: any) => string, say: (text?: Text) => string, selects: (id: string) => boolean,
+ *   asks: string, labelOf: (id: string) => string, isMarked: (id?: string) => boolean,
  *   part: (id: string|undefined, classes: string, content: any, style?: string) => any}} Pen */
 
 /** How many colours the terms cycle through, as on the stage. */
@@ -16,34 +18,73 @@ const fill = color => `--fill: var(--era-${color ? 1 + ((color - 1) % COLORS) : 
 /** @param {string} words */
 export const spoken = words => html`<span class="hidden">${words}</span>`;
 
+/** For a run, in which nothing is selected. @param {import('../../types.js').I18n} i18n
+ * @param {string[]} [flagged] the parts that show what a wrong rule breaks @returns {Pen} */
+export const plainPen = (i18n, flagged = []) => ({
+  t: i18n.t,
+  say: text => text?.[i18n.lang()] ?? '',
+  selects: () => false,
+  asks: '',
+  labelOf: () => '',
+  isMarked: (id = '') => flagged.includes(id),
+  part: (id = '', classes, content, style = '') =>
+    html`<span class="${classes} ${flagged.includes(id) ? 'flagged' : ''}" .style=${style}>${content}</span>`,
+});
+
 /** Cells that are only looked at. @param {import('./types.js').Cell[]} cells */
 export const strip = cells =>
   html`<span class="pq-cells" aria-hidden="true">${cells.map(cell => html`<span class="pq-cell" .style=${fill(cell.color)}>${cell.text}</span>`)}</span>`;
 
+/** A history as a list, by the times of the calls. Each item says what the bars show at a glance: which others it overlaps.
+ * @param {import('./types.js').Bars} picture @param {Pen} pen */
+function listBars({lanes}, {t, say, isMarked}) {
+  const all = lanes
+    .flatMap(({label, bars}) => bars.map(bar => ({...bar, client: say(label), name: say(bar.said ?? bar.text)})))
+    .sort((a, b) => a.start - b.start);
+  const item = (/** @type {typeof all[number]} */ bar) => {
+    const {id, client, name, start, end, order} = bar;
+    const others = all.flatMap((it, i) =>
+      it !== bar && it.start < (end ?? Infinity) && start < (it.end ?? Infinity) ? [i + 1] : [],
+    );
+    return html`<li>${t(end === null ? 'practice.bar.open' : 'practice.bar', {client, name, start, end})}
+      ${t(others.length ? 'practice.bar.overlaps' : 'practice.bar.alone', {others})}
+      ${order ? t('practice.said.order', {number: order}) : nothing} ${isMarked(id) ? t('practice.said.marked') : nothing}</li>`;
+  };
+  return html`<ol class="hidden" aria-label=${t('practice.bars')}>${all.map(item)}</ol>`;
+}
+
 /** @param {import('./types.js').Bars} picture @param {Pen} pen */
-function drawBars({lanes}, {t, say, part}) {
+function drawBars(picture, pen) {
+  const {lanes} = picture;
+  const {t, say, part} = pen;
   const bars = lanes.flatMap(lane => lane.bars);
   const first = Math.min(...bars.map(bar => bar.start));
   const last = Math.max(...bars.map(bar => bar.end ?? bar.start + 2));
   const percent = (/** @type {number} */ span) => `${(100 * span) / Math.max(1, last - first)}%`;
-  const drawBar = (/** @type {import('./types.js').Bar} */ {id, text, start, end, color}) =>
+  const drawBar = (/** @type {import('./types.js').Bar} */ {id, text, start, end, color, order, effect = start}) => [
     part(
       id,
       `pq-bar ${end === null ? 'open' : ''}`,
-      html`${say(text)}${spoken(`, ${t(end === null ? 'practice.bar.open' : 'practice.bar', {start, end})}. `)}`,
+      say(text),
       `${fill(color)} left: ${percent(start - first)}; width: ${percent((end ?? last) - start)}`,
-    );
-  return html`<div class="pq-bars" .style=${`--bars: ${Math.max(...lanes.map(lane => lane.bars.length))}`}>
+    ),
+    order ? html`<span class="pq-order" .style=${`left: ${percent(effect - first)}`}>${order}</span>` : nothing,
+  ];
+  return html`<div class="pq-bars" aria-hidden="true" .style=${`--bars: ${Math.max(...lanes.map(lane => lane.bars.length))}`}>
     ${lanes.map(lane => html`<b class="pq-label">${say(lane.label)}</b><div class="pq-lane">${lane.bars.map(drawBar)}</div>`)}
-    <span class="pq-axis" aria-hidden="true">${t('practice.time')} →</span></div>`;
+    <span class="pq-axis">${t('practice.time')} →</span></div>${listBars(picture, pen)}`;
 }
 
 /** @param {import('./types.js').Listings} picture @param {Pen} pen */
-const drawListings = ({listings}, {say, part}) =>
-  html`<div class="pq-listings">${listings.map(
-    ({title, lines}) =>
-      html`<div><b>${say(title)}</b><ol>${lines.map(line => html`<li>${part(line.id, 'pq-line', say(line.text))}</li>`)}</ol></div>`,
+function drawListings({listings}, {t, say, part, isMarked}) {
+  const drawLine = (/** @type {import('./types.js').Line} */ {id, text, order}) =>
+    html`<li>${part(id, 'pq-line', say(text))}
+      ${order ? html`<span class="pq-order" aria-hidden="true">${order}</span>${spoken(t('practice.said.order', {number: order}))}` : nothing}
+      ${isMarked(id) ? spoken(t('practice.said.marked')) : nothing}</li>`;
+  return html`<div class="pq-listings">${listings.map(
+    ({title, lines}) => html`<div><b>${say(title)}</b><ol>${lines.map(drawLine)}</ol></div>`,
   )}</div>`;
+}
 
 /** @type {Record<string, (picture: any, pen: Pen) => any>} */
 const DRAW = {bars: drawBars, listings: drawListings};

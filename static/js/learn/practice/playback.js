@@ -1,10 +1,13 @@
-/** Plays a run on the board of its question, frame by frame. Each caption stays until it has been read. */
+/** Plays a run on the picture of its question, frame by frame. Each caption stays until it has been read. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {live} from '../../../vendor/lit-html/directives/live.js';
+import {announce} from '../../core/announcer.js';
 import {readingTime} from '../../core/reading.js';
 import {playButton} from '../../figure/player/controls.js';
 import {BoardView} from './board.js';
+import {drawPicture, plainPen} from './pictures.js';
+import {findingWords, messagesOf, stepWords} from './wording.js';
 
 /** How long a frame stays at least, in ms. */
 const FRAME_MS = 1100;
@@ -19,7 +22,8 @@ export class Playback {
     this.board = new BoardView(i18n);
     this.at = 0;
     this.isGoing = true;
-    /** @type {any} */ this.timer = 0;
+    /** @type {ReturnType<typeof setTimeout>|undefined} */ this.timer = undefined;
+    /** Every step in words, by language. @type {Record<string, string[]>} */ this.told = {};
     this.wait();
   }
 
@@ -36,12 +40,29 @@ export class Playback {
     return this.frames[this.saidAt]?.words?.[this.i18n.lang()] ?? '';
   }
 
+  get steps() {
+    const {frames, i18n} = this;
+    return (this.told[i18n.lang()] ??= frames.map((_, at) => stepWords(frames, at, i18n)));
+  }
+
+  get stepText() {
+    const {at, steps} = this;
+    return at ? this.i18n.t('practice.run.step', {number: at, of: steps.length - 1, words: steps[at]}) : steps[0];
+  }
+
   wait() {
     clearTimeout(this.timer);
     if (!this.isGoing) return;
     const isReplaced = this.frames[this.at + 1].words;
     const unread = isReplaced ? readingTime(this.words) - (this.at - this.saidAt) * FRAME_MS : 0;
-    this.timer = setTimeout(() => this.go(this.at + 1, true), Math.max(FRAME_MS, unread));
+    this.timer = setTimeout(() => this.advance(), Math.max(FRAME_MS, unread));
+  }
+
+  /** While it plays, there is time to speak only the captions. */
+  advance() {
+    this.go(this.at + 1, true);
+    if (this.saidAt === this.at) announce(this.words, 'story');
+    announce(findingWords(this.frames[this.at], this.i18n));
   }
 
   /** @param {number} at @param {boolean} goesOn */
@@ -52,20 +73,52 @@ export class Playback {
     this.changed();
   }
 
+  /** @param {-1|1} by */
+  step(by) {
+    this.go(Math.max(0, Math.min(this.frames.length - 1, this.at + by)), false);
+    announce(this.stepText);
+  }
+
   stop() {
     this.isGoing = false;
     this.wait();
   }
 
-  /** @param {any} [heading] stands between the board and the caption */
-  template(heading = nothing) {
-    const {frames, at, i18n, isGoing, isOver} = this;
-    const {board, sent} = frames[at];
+  drawPicture() {
+    const {frames, at, i18n} = this;
+    const {board, pictures = [], sent, finding} = frames[at];
+    const pen = plainPen(i18n, finding?.marks);
+    if (!board) return html`<div class="pq-told">${pictures.map(picture => drawPicture(picture, pen))}</div>`;
+    const how = {run: frames.map(it => it.board), sent, moves: at > 0, flagged: finding?.marks};
+    return html`<div class="pq-picture">${this.board.template(board, how)}</div>`;
+  }
+
+  /** The words of the arrows, or at the end what the run has shown. */
+  drawStrip() {
+    const {i18n} = this;
+    const frame = this.frames[this.at];
+    const {claim, text} = frame.finding ?? {};
+    if (text)
+      return html`${claim ? html`<span>${i18n.t('practice.run.claim')} <s>${claim[i18n.lang()]}</s></span>` : nothing}
+        <b class="pq-finding">${text[i18n.lang()]}</b>`;
+    return messagesOf(frame, i18n).map(it => html`<span class="pq-message">${i18n.t('practice.run.sent', it)}</span>`);
+  }
+
+  drawTransport() {
+    const {at, i18n, isGoing, isOver} = this;
     const seek = (/** @type {{target: HTMLInputElement}} */ e) => this.go(e.target.valueAsNumber, false);
-    return html`<div class="pq-run">
-      <div class="pq-picture">${this.board.template(board, {run: frames.map(it => it.board), sent, moves: at > 0})}</div>
-      ${heading}<p class="pq-words" data-announce="story">${this.words}</p>
-      <div class="pq-transport">${playButton(isGoing ? 'pause' : isOver ? 'again' : 'play', i18n, 'button', () => this.go(isOver ? 0 : at, !isGoing))}
-        <input type="range" min="0" max=${frames.length - 1} .value=${live(String(at))} aria-label=${i18n.t('player.scrub')} @input=${seek}></div></div>`;
+    const stepper = (/** @type {-1|1} */ by, /** @type {string} */ key, /** @type {string} */ sign) =>
+      html`<button type="button" class="button" aria-label=${i18n.t(key)} title=${i18n.t(key)} @click=${() => this.step(by)}>${sign}</button>`;
+    return html`<div class="pq-transport">${playButton(isGoing ? 'pause' : isOver ? 'again' : 'play', i18n, 'button', () => this.go(isOver ? 0 : at, !isGoing))}
+      ${stepper(-1, 'practice.run.previous', '‹')}${stepper(1, 'practice.run.next', '›')}
+      <input type="range" min="0" max=${this.frames.length - 1} .value=${live(String(at))} aria-label=${i18n.t('player.scrub')}
+        aria-valuetext=${this.stepText} @focus=${() => this.go(this.at, false)} @input=${seek}></div>`;
+  }
+
+  /** @param {unknown} [heading] stands between the board and the caption */
+  template(heading = nothing) {
+    return html`<div class="pq-run">${this.drawPicture()}<p class="pq-strip">${this.drawStrip()}</p>
+      ${heading}<p class="pq-words">${this.words}</p>${this.drawTransport()}
+      <ol class="hidden" aria-label=${this.i18n.t('practice.run.steps')}>${this.steps.slice(1).map(words => html`<li>${words}</li>`)}</ol></div>`;
   }
 }

@@ -4,8 +4,10 @@
  */
 
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
+import {announce} from '../../core/announcer.js';
 import {sentenceOf} from '../../core/api.js';
 import {BASE} from '../../core/base.js';
+import {set} from '../../core/dom.js';
 import {BoardView} from './board.js';
 import {drawPicture, spoken, strip} from './pictures.js';
 import {Playback} from './playback.js';
@@ -15,12 +17,21 @@ import {LOADING, playInDialog, titleOf} from './player.js';
 /** @typedef {import('./types.js').Option} Option */
 /** @typedef {import('./types.js').Response} Response */
 /** @typedef {import('./types.js').Verdict} Verdict */
-/** One that is played on the board, or waited for. `other` is a recording of the same rule in another cluster.
+/** One that is played on the board, or waited for. `other` is a recording for the stage: of the same rule in another
+ * cluster, or of this run if its question has no board.
  * @typedef {{title: () => string, name: string, problem?: unknown, playback?: Playback, other?: any}} Run */
 /** Without `onAnswer` the question is only shown. Without `onPlay` no run is offered; it gets `proof` or a wrong rule's name.
  * `onSelect` gets the selection whenever it changes. `submit` is the key of the button's text, and `actions` draws the page's own buttons under a verdict.
  * @typedef {{i18n: import('../../core/i18n.js').I18n, onAnswer?: (response: Response) => void, onPlay?: (run: string) => void,
  *   onSelect?: (response: Response) => void, submit?: string, actions?: () => any}} Settings */
+
+/** A picture that scrolls sideways can be scrolled with keys. @param {Element} el @param {string} label */
+function reachIfScrolled(el, label) {
+  if (el.scrollWidth > el.clientWidth) set(el, {tabindex: 0, role: 'group', 'aria-label': label});
+}
+
+const SHORT_WINDOW_PX = 520;
+const PLAY = html`<span aria-hidden="true">▶\uFE0E</span>`;
 
 export class QuestionView {
   /** @param {HTMLElement} root @param {Settings} settings */
@@ -82,12 +93,11 @@ export class QuestionView {
     this.reveal({right: false, response: {}, key: {...key, mistakes: []}});
   }
 
-  /** Plays a run on the question's board, or else in a dialog.
+  /** Plays a run on the question's picture, or else in a dialog.
    * @param {import('./types.js').Key} key @param {string} name of the run @param {Promise<any>} coming its recording */
   async play(key, name, coming) {
     const {i18n} = this.settings;
     const title = () => titleOf(key, name, i18n);
-    if (!this.question?.board) return playInDialog(title(), coming, i18n);
     this.run?.playback?.stop();
     /** @type {Run} */ const run = {title, name};
     this.run = run;
@@ -103,7 +113,7 @@ export class QuestionView {
       return playInDialog(title(), recording, i18n);
     }
     run.playback = recording && new Playback(recording.frames, i18n, () => this.draw());
-    run.other = recording?.isOther && recording;
+    run.other = (recording?.isOther || !this.question?.board) && recording;
     this.draw();
     this.root.querySelector('.pq-pictures')?.scrollIntoView({block: 'nearest'});
     this.find('.pq-transport button')?.focus({preventScroll: true});
@@ -123,12 +133,38 @@ export class QuestionView {
     return this.root.querySelector(selector);
   }
 
-  /** Moves the focus to the verdict if there is one, or else to the prompt, so that screen readers say it. */
+  /** The verdict in words: the outcome, each wrong rule that gives the answer, the key, and the page's notes. */
+  get verdictText() {
+    const {verdict, question, t} = this;
+    if (!verdict || !question) return '';
+    const {right, key} = verdict;
+    const mistakes = key.mistakes.flatMap(it => [
+      t('practice.said.rule', {rule: this.say(it.name)}),
+      this.say(it.diagnosis),
+    ]);
+    const answers = question.fields
+      .filter(({name}) => key.response[name] && (!right || this.keyOnly))
+      .map(field =>
+        t('practice.said.answer', {
+          field: this.say(field.label),
+          options: this.labels(field, key.response) || t('practice.nothing'),
+        }),
+      );
+    const shown = (/** @type {string} */ selector) =>
+      [...this.root.querySelectorAll(selector)].map(el => el.textContent?.trim());
+    return [...shown('.pq-outcome'), ...mistakes, ...answers, ...shown('.pq-repeated, .pr-note')].join(
+      this.settings.i18n.gap,
+    );
+  }
+
+  /** Moves the focus to the verdict and announces it, or without a verdict moves the focus to the prompt. */
   focus() {
+    announce(this.verdictText);
     const target = this.find(this.verdict ? '.pq-verdict' : '.pq-prompt');
     target?.focus({preventScroll: true});
     target?.scrollIntoView({block: 'nearest'});
-    // On a phone, a long verdict would push the first mistake out of view.
+    // On a phone, a long verdict would push the first mistake out of view. Keys and magnifiers follow the focus.
+    if (target?.matches(':focus-visible') || innerHeight <= SHORT_WINDOW_PX) return;
     this.root.querySelector('.pq-option:is(.wrong, .missed)')?.scrollIntoView({block: 'nearest'});
   }
 
@@ -185,6 +221,9 @@ export class QuestionView {
       t: this.t,
       say: text => this.say(text),
       selects: id => options.some(({option}) => option.targets?.includes(id)),
+      asks: this.say(options.find(({option}) => option.targets?.length)?.field.label),
+      labelOf: id => this.say(options.find(({option}) => option.targets?.includes(id))?.option.label),
+      isMarked: (id = '') => Boolean(this.verdict?.key.marks.includes(id)),
       part: (id = '', classes, content, style = '') => {
         const all = `${classes} ${this.verdict?.key.marks.includes(id) ? 'marked' : ''} ${covered.includes(id) ? 'covered' : ''}`;
         const found = options.find(({option}) => option.targets?.includes(id));
@@ -216,17 +255,17 @@ export class QuestionView {
         t('practice.expected', {options: this.labels(field, verdict.key.response) || t('practice.nothing')})
       : selected && t('practice.selected', {options: selected});
     return html`<div class="pq-field" role="group" aria-label=${this.say(field.label)}>
-      <p>${this.say(field.label)}</p>
+      <p>${this.say(field.label)} ${spoken(t(field.multiple ? 'practice.said.any' : 'practice.said.one'))}</p>
       ${buttons.length ? html`<div class="pq-options ${isLong ? 'long' : ''}">${buttons.map(drawButton)}</div>` : nothing}
-      ${buttons.length < field.options.length ? html`<p class="pq-status" data-announce>${status || t('practice.none-selected')}</p>` : nothing}
+      ${buttons.length < field.options.length ? html`<p class="pq-status">${status || t('practice.none-selected')}</p>` : nothing}
     </div>`;
   }
 
-  /** @param {string} run @param {string} label */
-  playButton(run, label) {
+  /** @param {string} run @param {string} label @param {unknown} [suffix] tells it from other buttons with this label */
+  playButton(run, label, suffix = nothing) {
     const {onPlay} = this.settings;
     return onPlay
-      ? html`<button type="button" class="button" data-run=${run} @click=${() => onPlay(run)}>▶\uFE0E ${this.t(label)}</button>`
+      ? html`<button type="button" class="button" data-run=${run} @click=${() => onPlay(run)}>${PLAY} ${this.t(label)}${suffix}</button>`
       : nothing;
   }
 
@@ -237,21 +276,23 @@ export class QuestionView {
     if (!onPlay || !runs.length) return nothing;
     const label = this.t('practice.play.examples');
     return html`<div class="pq-field" role="group" aria-label=${label}><p>${label}</p>
-      <div class="pq-options">${runs.map(([run, text]) => html`<button type="button" class="button" data-run=${run} @click=${() => onPlay(run)}>▶\uFE0E ${this.say(text)}</button>`)}</div></div>`;
+      <div class="pq-options">${runs.map(([run, text]) => html`<button type="button" class="button" data-run=${run} @click=${() => onPlay(run)}>${PLAY} ${this.say(text)}</button>`)}</div></div>`;
   }
 
   /** @param {Verdict} verdict */
   drawVerdict({right, key}) {
     const {t} = this;
     const outcome = Object.keys(key.response).length ? (right ? 'right' : 'wrong') : 'undecided';
-    const drawMistake = (/** @type {import('./types.js').Mistake} */ {rule, diagnosis, lesson}) =>
-      html`<p class="pq-diagnosis">${this.say(diagnosis)}</p>
-        <div class="pq-options">${this.playButton(rule, 'practice.play.rule')}
-          <a class="button" href="${BASE}/lessons/${lesson}">${t('practice.lesson')}</a></div>`;
-    return html`<div class="pq-verdict ${this.keyOnly ? '' : outcome}" tabindex="-1">
+    const drawMistake = (/** @type {import('./types.js').Mistake} */ {rule, name, diagnosis, lesson}) => {
+      const which = spoken(t('practice.said.which', {rule: this.say(name)}));
+      return html`<p class="pq-diagnosis">${this.say(diagnosis)}</p>
+        <div class="pq-options">${this.playButton(rule, 'practice.play.rule', which)}
+          <a class="button" href="${BASE}/lessons/${lesson}">${t('practice.lesson')}${which}</a></div>`;
+    };
+    return html`<div class="pq-verdict ${this.keyOnly ? '' : outcome}" tabindex="-1" role="group" aria-label=${t('practice.said.verdict')}>
       ${this.keyOnly && outcome !== 'undecided' ? nothing : html`<p class="pq-outcome"><b>${t(`practice.${this.unanswered ? 'unanswered' : outcome}`)}</b> ${key.mistakes.length > 1 ? t('practice.several') : ''}</p>`}
       ${key.mistakes.map(drawMistake)}
-      ${this.repeated ? html`<p><b>${t('practice.repeated')}</b></p>` : nothing}
+      ${this.repeated ? html`<p class="pq-repeated"><b>${t('practice.repeated')}</b></p>` : nothing}
       <details ?open=${this.keyOnly || this.repeated || !(right || key.mistakes.length)}><summary>${t('practice.solution')}</summary>
         <ul>${key.steps.map(step => html`<li>${this.say(step)}</li>`)}</ul>${this.drawExamples(key)}</details>
       <div class="pq-options">${this.settings.actions?.() ?? nothing}${key.hasProofRun ? this.playButton('proof', 'practice.play.proof') : nothing}</div>
@@ -274,11 +315,11 @@ export class QuestionView {
       const other = () => playInDialog(run.title(), run.other, i18n);
       return html`${run.playback.template(html`<h3>${run.title()}</h3>`)}
         <div class="pq-options"><button type="button" class="button" @click=${() => this.endRun()}>${t('practice.run.back')}</button>
-          ${run.other ? html`<button type="button" class="button" @click=${other}>▶\uFE0E ${t('practice.run.other')}</button>` : nothing}</div>`;
+          ${run.other ? html`<button type="button" class="button" @click=${other}>${PLAY} ${t(board ? 'practice.run.other' : 'practice.run.stage')}</button>` : nothing}</div>`;
     }
     const pen = this.pen(fields);
     return html`${board ? html`<div class="pq-picture">${this.board.template(board, {pen})}</div>` : nothing}
-      ${run ? html`<p data-announce>${run.problem ? sentenceOf(run.problem, i18n) : t(LOADING)}</p>` : nothing}
+      ${run ? html`<p data-announce=${run.problem ? 'result' : 'off'}>${run.problem ? sentenceOf(run.problem, i18n) : t(LOADING)}</p>` : nothing}
       ${pictures.map(picture => drawPicture(picture, pen))}
       ${this.verdict?.key.marks.length ? html`<p class="pq-note pq-legend">${t('practice.marks')}</p>` : nothing}`;
   }
@@ -286,6 +327,7 @@ export class QuestionView {
   draw() {
     if (!this.question) return;
     const {prompt, fields} = this.question;
+    const hadFocus = this.root.contains(document.activeElement);
     render(
       html`<div class="pq">
         <h2 class="pq-prompt" tabindex="-1">${this.say(prompt)}</h2>
@@ -295,5 +337,13 @@ export class QuestionView {
       </div>`,
       this.root,
     );
+    if (hadFocus && !this.root.contains(document.activeElement)) this.keepFocus();
+    for (const el of this.root.querySelectorAll('.pq-picture')) reachIfScrolled(el, this.t('practice.said.picture'));
+  }
+
+  /** The control that had the focus has gone, as the button does when an answer is sent. */
+  keepFocus() {
+    const target = this.find('.pq-verdict') ?? this.find('.pq-option.selected') ?? this.find('.pq-prompt');
+    target?.focus({preventScroll: true});
   }
 }

@@ -4,15 +4,18 @@
 /** The ids of the selected options, by field. @typedef {Record<string, string[]>} Response */
 
 /** @typedef {{text: string, id?: string, color?: number}} Cell */
-/** @typedef {{text: Text, start: number, end: number|null, id?: string, color?: number}} Bar */
+/** @typedef {{text: Text, start: number, end: number|null, id?: string, color?: number, said?: Text, order?: number, effect?: number}} Bar */
+/** @typedef {{text: Text, id?: string, order?: number}} Line */
 /** @typedef {{type: 'bars', lanes: {label: Text, bars: Bar[]}[], caption?: Text}} Bars */
-/** @typedef {{type: 'listings', listings: {title: Text, lines: {text: Text, id?: string}[]}[], caption?: Text}} Listings */
+/** @typedef {{type: 'listings', listings: {title: Text, lines: Line[]}[], caption?: Text}} Listings */
 /** @typedef {Bars|Listings|{type: 'rows'|'cards', caption?: Text}} Picture */
 
 /** @import {Board, BoardCell, Row} from '../../lenses/boards/types.js' */
+/** @typedef {BoardCell & {id?: string, said?: string}} AskedCell */
 /** A board of app/learn/practice/board.py, once its texts are in one language.
- * @typedef {Omit<Board, 'rows'> & {corner?: string, rows: (Omit<Row, 'cells'> & {cells: Record<string, BoardCell & {id?: string}>})[]}} AskedBoard */
-/** @typedef {{board: any, words?: Text, sent?: string[][]}} Frame */
+ * @typedef {Omit<Board, 'rows'> & {corner?: string, holds?: string, rows: (Omit<Row, 'cells'> & {cells: Record<string, AskedCell>, status?: string, side?: number})[]}} AskedBoard */
+/** @typedef {{text: Text, claim?: Text, marks?: string[]}} Finding */
+/** @typedef {{board?: any, words?: Text, sent?: string[][], says?: Text[], finding?: Finding, pictures?: Picture[]}} Frame */
 
 /** @typedef {{id: string, label: Text, targets?: string[], covers?: string[], cells?: Cell[]}} Option */
 /** @typedef {{name: string, label: Text, options: Option[], multiple?: boolean}} Field */

@@ -1,0 +1,151 @@
+"""Practice, the mock exam and the levels for somebody who listens, uses only keys, or magnifies."""
+
+import re
+
+import pytest
+from playwright.sync_api import expect
+
+from app.learn.levels.shelf import level_named
+from app.learn.practice.registry import KINDS
+from tests.browser.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
+from tests.browser.test_practice import answer, key_of
+
+pytestmark = pytest.mark.browser
+SITTING = "JSON.parse(sessionStorage['quorumscope.exam.sitting'])"
+
+
+def listening(open_page, path, size=(1366, 768), **options):
+    page = open_page(path, size, ready=False, script=LISTENING, motion="reduce", **options)
+    page.wait_for_selector(".pq-submit, #start, [data-verdict]")
+    return page
+
+
+def leave_seconds(page, seconds):
+    page.evaluate(f"(now => {{ Date.now = () => now; }})({SITTING}.deadline - {seconds * 1000})")
+
+
+def test_a_question_is_a_table_and_its_verdict_and_run_are_spoken(open_page, served):
+    page = listening(open_page, "/practice/raft-electable?seed=0")
+    expect(page.get_by_role("table").get_by_role("cell").first).to_have_text(re.compile(r"term \d"))
+    expect(page.get_by_role("button", name=re.compile(r"^n1, index 1: term \d"))).to_be_attached()
+    mistake = key_of(page, served)["mistakes"][0]
+    answer(page, mistake["response"])
+    wait_to_hear(page, mistake["diagnosis"]["en"])
+    (verdict,) = spoken(page)
+    assert verdict.startswith("Not right.")
+    assert mistake["name"]["en"] in verdict
+    assert "due today" not in verdict
+    page.get_by_role("button", name=f"See this rule fail : {mistake['name']['en']}").press("Enter")
+    page.locator(".pq-run input").press("End")
+    page.get_by_role("button", name="Previous step").press("Enter")
+    page.get_by_role("button", name="Next step").press("Enter")
+    wait_to_hear(page, page.locator(".pq-finding").inner_text())
+    expect(page.get_by_role("list", name="The run, step by step")).to_contain_text("“vote for me”")
+    page.locator("#next").press("Enter")
+    expect(page.locator(".pq-prompt")).to_be_focused()
+
+
+@pytest.mark.slow
+def test_a_history_is_a_list_and_its_run_plays_on_its_bars(open_page, served):
+    page = listening(open_page, "/practice/history?seed=1")
+    operations = page.get_by_role("list", name="The operations").get_by_role("listitem")
+    expect(operations.first).to_have_text(re.compile(r"c\d writes x = \d, from time \d+ to \d+\.\s+Overlaps"))
+    answer(page, key_of(page, served)["mistakes"][0]["response"])
+    page.get_by_role("button", name="See this rule fail").first.click()
+    page.locator(".pq-run input").press("End")
+    expect(page.locator(".pq-order")).to_have_count(operations.count())
+    expect(page.locator(".pq-bar.flagged")).to_have_count(1)
+    page.get_by_role("button", name="See it in the cluster").click()
+    expect(page.frame_locator(".pq-player iframe").locator(".node").first).to_be_attached()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("kind", KINDS)
+def test_every_kind_fits_400_percent_and_has_distinct_names(open_page, served, kind):
+    page = listening(open_page, f"/practice/{kind}?seed=1", MAGNIFIED)
+    answer(page, key_of(page, served)["mistakes"][0]["response"])
+    expect(page.locator(".pq-verdict")).to_be_in_viewport()
+    names = page.locator(".pq-verdict :is(a, button)").all_text_contents()
+    assert len(set(names)) == len(names)
+    assert unseen_stops(page) == []
+    assert not scrolls_sideways(page)
+
+
+@pytest.mark.slow
+def test_the_exam_warns_and_can_be_extended_again_and_again(open_page):
+    page = listening(open_page, "/exam?time=1.5", MAGNIFIED)
+    expect(page.get_by_role("radio", name="30 minutes")).to_be_checked()
+    page.locator("#start").press("Enter")
+    wait_to_hear(page, "Question 1 of 12")
+    assert unseen_stops(page) == []
+    for _ in range(10):
+        leave_seconds(page, 100)
+        warning = page.get_by_role("dialog", name="Less than 2 minutes left")
+        expect(warning).to_be_focused()
+        wait_to_hear(page, "Then the exam is handed in.")
+        warning.get_by_role("button", name="Add 5 minutes").press("Enter")
+        expect(page.get_by_role("timer")).to_have_text("6:40 left")
+    leave_seconds(page, 100)
+    warning.press("Escape")
+    expect(page.locator("#extend")).to_be_visible()
+    leave_seconds(page, 0)
+    wait_to_hear(page, "Time is up. Time allowed: 80 minutes")
+    expect(page.locator("#result")).to_be_focused()
+    expect(page.locator("#results")).to_contain_text("0 of 12 · 80 minutes")
+    assert not scrolls_sideways(page)
+
+
+@pytest.mark.slow
+def test_an_exam_without_a_limit_does_not_end_and_an_older_sitting_has_twenty_minutes(open_page):
+    page = listening(open_page, "/exam")
+    page.get_by_role("radio", name="No limit").check()
+    assert page.url.endswith("?time=none")
+    page.locator("#start").click()
+    expect(page.get_by_role("timer")).to_have_text("No limit")
+    page.reload()
+    expect(page.get_by_role("timer")).to_have_text("No limit")
+    older = f"{{...{SITTING}, began: undefined, deadline: Date.now()}}"
+    page.evaluate(f"sessionStorage['quorumscope.exam.sitting'] = JSON.stringify({older})")
+    page.reload()
+    expect(page.locator("#allowed")).to_have_text("Time allowed: 20 minutes")
+
+
+@pytest.mark.slow
+def test_a_level_is_won_from_the_list_of_moves_at_400_percent(open_page):
+    page, level = (
+        listening(open_page, "/practice/rules/vote-in-memory", MAGNIFIED),
+        level_named("vote-in-memory"),
+    )
+    page.locator("[data-verdict=unsafe]").press("Enter")
+    wait_to_hear(page, "2 messages wait, including “vote for me, term 1” (n1 to n2")
+    head = page.get_by_text("All moves as a list")
+    head.press("Enter")
+    assert unseen_stops(page) == []
+    assert not scrolls_sideways(page)
+    for move in level.challenge.solution:
+        page.locator(f'[data-offer="{move}"]').press("Enter")
+        expect(page.locator(".lv-table")).to_have_attribute("aria-busy", "false")
+        expect(head).to_be_focused()
+    wait_to_hear(page, "n2 votes for n1 in term 1.")
+    wait_to_hear(page, "Solved in 5 moves")
+    assert "Broken: " in spoken(page)[-1]
+    expect(page.locator(".won .lv-outcome b")).to_have_text("✓ Solved.")
+
+
+@pytest.mark.slow
+def test_a_loss_is_spoken_and_undo_restores_the_order_of_the_messages(open_page):
+    page = listening(open_page, "/practice/rules/tired-of-waiting")
+    page.locator("[data-verdict=unsafe]").press("Enter")
+    order = "[...document.querySelectorAll('.lv-deliver[data-move]')].map(el => el.dataset.move)"
+    moves = page.evaluate(order)
+    for move in moves:
+        page.locator(f'[data-move="{move}"]').press("Enter")
+        expect(page.locator(".lv-table")).to_have_attribute("aria-busy", "false")
+    wait_to_hear(page, "the change has had no effect")
+    assert "Not solved." in spoken(page)[-1]
+    page.locator("#language").press("u")
+    expect(page.locator(".lv-count")).to_contain_text("2 of")
+    for _ in moves:
+        page.locator("#undo").press("Enter")
+    wait_to_hear(page, "Undone. 0 of")
+    assert page.evaluate(order) == moves
