@@ -26,7 +26,7 @@ function draw(focus) {
   element?.scrollIntoView({block: focus === '.suggested' ? 'nearest' : 'start'});
 }
 
-/** The keys act only while the focus is in the level. @param {KeyboardEvent} event */
+/** @param {KeyboardEvent} event */
 function pressKey(event) {
   const {key} = event;
   const isUndo = (event.ctrlKey || event.metaKey) && key === 'z' && !isTyped(event);
@@ -41,7 +41,7 @@ startPage(async ({i18n}) => {
   const loaded = await lenses;
   if (!game) {
     game = new Game(levelContext(i18n, loaded, level), level, draw);
-    root.addEventListener('keydown', pressKey);
+    document.addEventListener('keydown', pressKey);
     game.attempt.ask('play', []).catch(() => {}); // a static site starts its program while the learner reads
   }
   entitle(`${i18n.t('levels.changed')}${level.title[i18n.lang()]} · Quorumscope`);
