@@ -7,7 +7,7 @@ import re
 import signal
 import subprocess
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 
@@ -20,6 +20,7 @@ orca.debug.debugLevel = orca.debug.LEVEL_INFO
 orca.settings.sayAllOnLoad = orca.settings.enableKeyEcho = False
 orca.settings.timeoutTime = 0  # on a busy machine it would take itself to hang
 """
+RETRY_SECONDS = 6
 SPEECH = re.compile(r"SPEECH OUTPUT: '(.*?)' ?(?:voice=|\{|None|$)", re.M)
 
 
@@ -27,27 +28,38 @@ class Orca:
     def __init__(self, browser: Firefox, log: Path, env: dict[str, str]) -> None:
         self.browser, self._log, self._env = browser, log, env
 
-    def press(self, *keys: str) -> None:
-        """Keys as `xdotool` names them. They come from the screen, so Orca sees them first."""
-        subprocess.run(["xdotool", "key", "--delay", "100", *keys], env=self._env, check=True)
+    def focus(self, selector: str, heard: str) -> None:
+        """No window manager gives the window the focus. A click then takes it from the address bar."""
 
-    def open(self, url: str) -> None:
-        """A click at the page's edge takes the focus out of the address bar."""
-        self.browser.open(url)
-        self.wait_to_hear("Finished loading .*Quorumscope")
-        subprocess.run(["xdotool", "mousemove", "20", "400", "click", "1"], env=self._env, check=True)
+        def attempt() -> None:
+            self._do("search", "--sync", "--onlyvisible", "--name", "Quorumscope", "windowfocus")
+            self._do("mousemove", "20", "400", "click", "1", "sleep", "1")
+            self.browser.run(f"document.querySelector({selector!r}).focus()")
 
-    def wait_to_hear(self, pattern: str) -> None:
-        _wait_to_hear(self._log, pattern)
+        _wait_to_hear(self._log, heard, attempt)
+
+    def press(self, key: str, until: str = "") -> None:
+        """A key as `xdotool` names it. On a busy machine Orca falls behind and drops announcements, so the
+        key is pressed again until this is heard."""
+        if until:
+            _wait_to_hear(self._log, until, lambda: self._do("key", key))
+        else:
+            self._do("key", key)
+
+    def _do(self, *commands: str) -> None:
+        subprocess.run(["xdotool", *commands], env=self._env, check=True, timeout=START)
 
 
-def _wait_to_hear(log: Path, pattern: str) -> None:
-    end = time.monotonic() + START
+def _wait_to_hear(log: Path, pattern: str, ask: Callable[[], None] = lambda: None) -> None:
+    end, again = time.monotonic() + START, 0.0
     while True:
         said = SPEECH.findall(log.read_text("utf-8", "replace")) if log.exists() else []
         if any(re.search(pattern, line) for line in said):
             return
         assert time.monotonic() < end, f"Orca never said {pattern!r}, but {said}"
+        if time.monotonic() > again:
+            ask()
+            again = time.monotonic() + RETRY_SECONDS
         time.sleep(0.5)
 
 
@@ -65,11 +77,7 @@ def listening(folder: Path) -> Iterator[Orca]:
         env["DBUS_SESSION_BUS_ADDRESS"] = _first_line(over.enter_context(_group(bus, env)))
         over.enter_context(_group(["orca", "--disable", "braille"], env))
         _wait_to_hear(log, "Screen reader on")
-        browser = over.enter_context(firefox(folder, screen=env))
-        # There is no window manager to give it the focus.
-        focus = ["xdotool", "search", "--sync", "--onlyvisible", "--name", "Firefox", "windowfocus"]
-        subprocess.run(focus, env=env, check=True, timeout=START)
-        yield Orca(browser, log, env)
+        yield Orca(over.enter_context(firefox(folder, screen=env)), log, env)
 
 
 @contextmanager

@@ -42,9 +42,7 @@ def test_a_lost_focus_stays_where_its_control_was(open_page):
     page = opened(open_page, "/tools")
     page.keyboard.press("Tab")
     page.keyboard.press("Enter")
-    page.evaluate(
-        "document.querySelector('main').insertAdjacentHTML('afterbegin', '<p id=row><button>Go</button>Row</p>')"
-    )
+    page.evaluate(ADD.replace("beforeend", "afterbegin"), "<p id=row><button>Go</button>Row</p>")
     page.keyboard.press("Tab")
     expect(page.locator("#row button")).to_be_focused()  # the first link has skipped the navigation
     page.evaluate("document.activeElement.remove()")

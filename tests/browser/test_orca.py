@@ -9,11 +9,17 @@ from tests.browser.test_engines import wait_for
 pytestmark = [pytest.mark.browser, pytest.mark.slow, pytest.mark.needs("Firefox", "Orca")]
 
 
-def test_orca_tells_a_crash_and_the_election_that_follows(served, tmp_path):
+def test_orca_reads_who_leads_after_a_crash_and_what_a_log_holds(served, tmp_path):
     with listening(tmp_path) as orca:
-        orca.open(served.address + room_at(served, 400).driver)  # it has a leader, and stands still
-        wait_for(orca.browser, "document.querySelector('.ready .node.leads') && document.querySelector('.invitation')")
-        orca.browser.run("document.querySelector('.invitation').focus()")
-        orca.wait_to_hear("Crash the leader")
+        page = orca.browser
+        page.open(served.address + room_at(served, 400).driver)  # it has a leader, and stands still
+        wait_for(
+            page, "document.querySelector('.ready .node.leads') && document.querySelector('.invitation')"
+        )
+        orca.focus(".invitation", heard="Crash the leader")
         orca.press("Return")
-        orca.wait_to_hear(r"n\d won term 2")
+        wait_for(page, "document.querySelector('.caption-words').textContent.includes('won term 2')")
+        page.run("""document.querySelector('[data-action="time.toggle"]').click()""")
+        orca.press("alt+w", until=r"n\d: leader, term 2.*n1 is down")
+        orca.focus(".board-text [tabindex='0']", heard="n1, crashed")
+        orca.press("Right", until="no-op, term 1, .*committed")

@@ -10,8 +10,8 @@ import {guarded, storage} from './keeping.js';
 /** @type {Level[]} */
 export const LEVELS = ['result', 'story', 'event'];
 const DETAIL_KEY = 'quorumscope.announce';
-/** What arrives within this time is spoken as one announcement. */
-const BATCH_MS = 200;
+/** What arrives within this time is spoken as one announcement. By then a screen reader has taken in what was drawn with it. */
+const BATCH_MS = 400;
 /** An announcement stays in the region this long, and the same words are not repeated meanwhile. */
 const KEPT_MS = 3000;
 const settings = guarded(storage);
@@ -45,6 +45,7 @@ class Announcer {
     this.seen = new WeakMap();
     this.lang = document.documentElement.lang;
     this.timer = 0;
+    this.quietUntil = 0;
     document.body.append(this.region);
     this.changedElements();
     const changes = {subtree: true, childList: true, characterData: true, attributeFilter: ['hidden', 'open']};
@@ -83,6 +84,7 @@ class Announcer {
     if (!text || recent.at(-1) === text) return;
     const line = this.region.appendChild(Object.assign(document.createElement('p'), {textContent: text}));
     setTimeout(() => line.remove(), KEPT_MS);
+    this.quietUntil = performance.now() + BATCH_MS;
   }
 
   /** @returns {HTMLElement[]} the marked elements whose text is new */
@@ -103,6 +105,10 @@ class Announcer {
 
 /** What the page shows already is not announced. */
 export const startAnnouncer = () => (announcer ??= new Announcer());
+
+/** Orca drops an announcement that comes with over 50 other changes, so what can wait does. */
+export const isAnnouncing = () =>
+  Boolean(announcer?.waiting.length) || performance.now() < (announcer?.quietUntil ?? 0);
 
 /** What a page has drawn while it loaded is no news either. */
 export const skipShown = () => void startAnnouncer().changedElements();

@@ -55,7 +55,10 @@ export function text(el, value) {
   const known = /** @type {any} */ (el);
   if (known.said === value) return;
   known.said = value;
-  el.textContent = value;
+  // A new text node would send a screen reader four events instead of two.
+  const {firstChild} = el;
+  if (value && firstChild?.nodeType === 3 && !firstChild.nextSibling) firstChild.nodeValue = value;
+  else el.textContent = value;
 }
 
 /** Rebuilds an element's inside only when what it says has changed. @param {Element} el @param {string} key

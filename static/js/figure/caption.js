@@ -1,6 +1,7 @@
 /** The caption under a stage: it draws what the narrator says, and the buttons that change how the story is told. */
 
 import {h, hide, replace, text} from '../core/dom.js';
+import {textOf} from './narrator/floor.js';
 import {colouredWords} from './stage/wording.js';
 
 /** @typedef {import('../types.js').Ctx} Ctx */
@@ -17,12 +18,18 @@ export class Caption {
     this.everyFrame = true;
     const button = (/** @type {string} */ name, /** @type {string} */ action) =>
       h('button', {class: name, type: 'button', hidden: true, onclick: () => ctx.actions?.run(action)});
-    this.words = h('p', {class: 'caption-words'});
+    this.words = h('p', {class: 'caption-words', 'aria-hidden': 'true'});
+    /** For screen readers, to which each coloured word would be a change of its own. */
+    this.plain = h('p', {class: 'hidden'});
     this.source = h('p', {class: 'caption-source'});
     this.level = button('caption-level', 'story.events');
     this.go = button('caption-go', 'story.go');
     this.races = h('p', {class: 'caption-races', hidden: true});
-    root.append(this.words, h('div', {class: 'caption-foot'}, [this.source, this.level, this.go, this.races]));
+    root.append(
+      this.words,
+      this.plain,
+      h('div', {class: 'caption-foot'}, [this.source, this.level, this.go, this.races]),
+    );
     /** What is drawn. @type {Speech|null} */ this.speech = null;
   }
 
@@ -41,6 +48,7 @@ export class Caption {
     const lens = service === undefined ? this.ctx.lens : this.ctx.lenses.of(service);
     this.write(parts, lens);
     if (brief && this.words.classList.contains('long')) this.write(brief, lens);
+    text(this.plain, textOf(parts));
     text(this.source, source);
     this.source.classList.toggle('concludes', kind === 'conclusion');
   }

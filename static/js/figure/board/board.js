@@ -1,6 +1,7 @@
 /** The board of a stage and its strip of phases: asks the lens about the shown moment, draws the answer, and
  * keeps its text form in step. */
 
+import {isAnnouncing} from '../../core/announcer.js';
 import {svg} from '../../core/dom.js';
 import {MOST_COLUMNS} from '../../lenses/boards/logs.js';
 import {Moment} from '../../lenses/boards/moment.js';
@@ -16,7 +17,7 @@ import {BoardText} from './text.js';
 /** @import {Parts} from './parts.js' */
 
 /** While time runs, the text form is written at most once in this many wall ms. */
-const TEXT_INTERVAL_MS = 500;
+const TEXT_INTERVAL_MS = 2000;
 
 /** @param {import('../../lenses/boards/types.js').Board} board */
 const withoutControls = board => ({
@@ -79,7 +80,7 @@ export class BoardFigure {
     this.last = {shown, parts, type, found: this.read(shown)};
     this.drawPicture(this.last, moves);
     if (!shown.playing) this.write();
-    else this.writing ??= setTimeout(() => this.write(), TEXT_INTERVAL_MS);
+    else this.writing ??= setTimeout(() => this.writeWhenQuiet(), TEXT_INTERVAL_MS);
   }
 
   /** @param {NonNullable<BoardFigure['last']>} last @param {boolean} moves */
@@ -97,6 +98,11 @@ export class BoardFigure {
     this.grid = grid;
     drawShapes(this.controls, controls, false);
     drawShapes(this.root, [...shapes, phaseShapes(found.operation, found.isPale, area, type)], moves);
+  }
+
+  writeWhenQuiet() {
+    if (isAnnouncing()) this.writing = setTimeout(() => this.write(), TEXT_INTERVAL_MS / 2);
+    else this.write();
   }
 
   /** Brings the text form up to the last picture. */

@@ -11,15 +11,12 @@ import {describeBoard, joined, STATE, TIMER} from '../board/table.js';
 /** @import {Board, Operation, Row} from '../../lenses/boards/types.js' */
 /** @import {Reading} from '../board/text.js' */
 
-/** While time runs, a timer is said in steps of this many percent, so that its words seldom change. */
-const TIMER_STEP = 25;
-
-/** @param {number} part from 0 to 1, or less where none runs @param {boolean} isPlaying @param {Ctx['i18n']['t']} t */
+/** While time runs, timers and messages change faster than anybody can read them.
+ * @param {number} part from 0 to 1, or less where none runs @param {boolean} isPlaying @param {Ctx['i18n']['t']} t */
 export function timerWords(part, isPlaying, t) {
   if (part < 0) return t('stage.table.timer.none');
-  const percent = Math.min(100, Math.floor(100 * part));
-  if (!isPlaying) return t('stage.table.timer.at', {percent});
-  return t('stage.table.timer.under', {percent: Math.min(100, percent - (percent % TIMER_STEP) + TIMER_STEP)});
+  if (isPlaying) return t('stage.table.timer.runs');
+  return t('stage.table.timer.at', {percent: Math.min(100, Math.floor(100 * part))});
 }
 
 /** Without a board, the rows say only what the ring shows. @param {Ctx} ctx @param {View} view @returns {Board} */
@@ -74,7 +71,7 @@ export function readingOf(ctx, {view, time, playing}, found, held = '') {
   const state = held === STATE || board.rows.some(stateOf) ? stateOf : undefined;
   const timer = hasTimers ? (/** @type {Row} */ row) => timerWords(partOf(row), playing, t) : undefined;
   const operation = shows('phases') && drawn?.operation;
-  const flying = shows('messages') ? flyingMessages(ctx, view) : [];
+  const flying = shows('messages') && !playing ? flyingMessages(ctx, view) : [];
   return {
     caption: t(drawn ? `stage.board.${board.kind}` : 'stage.table.nodes'),
     table: drawn || state || timer ? describeBoard(board, t, {state, timer}) : null,

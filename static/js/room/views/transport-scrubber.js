@@ -23,7 +23,7 @@ export class Scrubber {
     this.range.addEventListener('focus', () => (this.isTabbedTo = this.range.matches(':focus-visible')));
     this.range.addEventListener('pointerdown', () => (this.isTabbedTo = false));
     this.live = button('chip live', () => ctx.actions.run('time.live'), [], {'data-action': 'time.live'});
-    this.moments = h('div', {class: 'moments'});
+    this.moments = h('div', {class: 'moments', 'aria-hidden': 'true'}); // keys lead to the same moments
     this.box = h('div', {class: 'scrub-box'}, [this.range, this.moments]);
     this.strip = svg('svg', {class: 'service', role: 'img'});
     this.served = '';
@@ -64,8 +64,8 @@ export class Scrubber {
     const quiet = Object.keys(changed).every(k => k === 'time' || k === 'events' || k === 'seq');
     if (quiet && now - this.drawn < REDRAW) return;
     this.drawn = now;
-    if (!this.isHeard(shown))
-      set(this.range, {'aria-label': i18n.t('stage.scrub'), 'aria-valuetext': i18n.time(shown.time)});
+    const position = shown.live && shown.playing ? i18n.t('stage.live') : i18n.time(shown.time);
+    if (!this.isHeard(shown)) set(this.range, {'aria-label': i18n.t('stage.scrub'), 'aria-valuetext': position});
     text(this.live, i18n.t(shown.live ? 'stage.live.on' : 'stage.live'));
     this.live.classList.toggle('on', shown.live && shown.playing);
     set(this.live, {'aria-pressed': shown.live});

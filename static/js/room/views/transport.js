@@ -39,7 +39,7 @@ export class Transport {
     const steps = STEPS.map(([id, name]) => this.button(id, name, id === 'time.toggle' ? 'round main' : 'round'));
     this.time = h('b');
     this.reached = h('span');
-    this.clock = h('p', {class: 'clock'}, [this.time, this.reached]);
+    this.clock = h('p', {class: 'clock', 'aria-hidden': 'true'}, [this.time, this.reached]);
     this.pace = this.makePace();
     const tools = TOOLS.map(([id, name]) => this.button(id, name, 'quiet tool', true));
     const worded = (/** @type {string} */ name) => [icon(name), h('span', {class: 'tool-label'})];
@@ -122,9 +122,9 @@ export class Transport {
     const leaps = shown.live && Boolean(ctx.store.transport.max);
     const pace = leaps ? t('stage.pace.max') : paceText(shown.speed, t);
     set(this.slider, {'aria-label': t('stage.pace'), 'aria-valuetext': pace});
-    if (document.activeElement !== this.slider || !this.slider.matches(':active')) {
-      this.slider.value = String(leaps ? TOP : Math.round((Math.log10(shown.speed) + 3) * 100));
-    }
+    const value = String(leaps ? TOP : Math.round((Math.log10(shown.speed) + 3) * 100));
+    const isDragged = document.activeElement === this.slider && this.slider.matches(':active');
+    if (!isDragged && this.slider.value !== value) this.slider.value = value;
   }
 
   /** @param {string} id @param {any} el @param {any} label @param {Shown} shown @param {I18n['t']} t */
