@@ -27,7 +27,9 @@ def test_the_announcer_speaks_whole_sentences_at_the_chosen_level(open_page):
         ADD, '<p data-announce="story">n5 is a <button>candidate</button><i aria-hidden="true">!</i>.</p>'
     )
     wait_to_hear(page, "n5")
-    page.evaluate("localStorage['quorumscope.announce'] = 'result'")
+    page.get_by_role("button", name="Screen reader and keys").press("Enter")
+    page.get_by_role("radio").first.check()  # results only
+    page.keyboard.press("Escape")
     page.evaluate(ADD, '<p data-announce="story">n5 leads.</p>')
     page.evaluate("document.querySelector('main p[hidden]').hidden = false")
     wait_to_hear(page, "Later.")

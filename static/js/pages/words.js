@@ -55,6 +55,8 @@ export function mountSwitches({page}) {
   mountMenu();
   dismissHoveredByEscape();
   mountSearch(page.ctx.i18n);
+  const openSettings = async () => (await import('./access.js')).openAccessSettings(page.ctx.i18n);
+  document.getElementById('access')?.addEventListener('click', openSettings);
   byId('language').addEventListener('click', () => page.nextLang());
   byId('theme').addEventListener('click', () => page.nextTheme());
   for (const name of ['language', 'theme']) enable(byId(name));
