@@ -190,7 +190,8 @@
  *   solution: {when: string|null, after: string|null, do: string[]}[], paused: boolean}} Challenge */
 /** @typedef {{id: string, start: {seq: number, time: number}, end: {seq: number, time: number}, speed: number, freeze: boolean, plain: boolean, letters: string[]|null,
  *   do: string[], focus: [string, string[]][], show: string[], panel: string|null, caption: Said, after: Said,
- *   notes: {en: string, zh: string}, predict: Predict|null, challenge: Challenge|null, hide: string[], beats: Beat[]}} Step */
+ *   notes: {en: string, zh: string}, predict: Predict|null, challenge: Challenge|null, hide: string[], beats: Beat[],
+ *   concealed?: string[]}} Step */
 /** From `start` on, these words are said. @typedef {Pick<Step, 'start'|'focus'|'hide'|'caption'>} Beat */
 
 /** @typedef {{text: string, section: string, rule: string, data: Fields}} Reason */
@@ -272,7 +273,8 @@
  * @property {(scene: import('./lenses/situations/scene.js').Scene) => Situations} [situation] what is going on, and why
  * @property {(scene: import('./lenses/situations/scene.js').Scene) => Told|null} [limits] what no longer works while nodes are down or cut off
  * @property {(view: View, answer: Fields) => boolean} [isStale] whether a read has missed a write that was over before it
- * @property {(state: Fields) => string[]} [watches] the paths that a client watches
+ * @property {(state: Fields, i18n?: I18n) => string[]} [watches] the paths that a client watches; with `i18n`, in words
+ * @property {(state: Fields, about: Fields) => Fields} [stateAbout] the state as the ring tells it, given the board's `about`
  * @property {(state: Fields, here: Here) => Holding|null} [holding] what is drawn in its middle in place of the value
  * @property {(view: View) => import('./lenses/blocks.js').BlockTree} [tree] what is drawn in the middle of the ring: a tree of blocks
  * @property {(view: View) => Insider[]} [inside] who is in the critical section, on a plain board

@@ -45,8 +45,8 @@ export class Judge {
 
   /** What is false on a whole stage. @param {{sentence: string, labels: Record<string, any>, laws: string,
    * facts: string, judged: string[]}} stage @param {any} view @param {any} lens @returns {string[]} */
-  errorsOn({sentence, labels, laws, facts, judged}, view, lens) {
-    const picture = new Picture(view, lens);
+  errorsOn({sentence, labels, laws, facts, judged, followed}, view, lens) {
+    const picture = Object.assign(new Picture(view, lens), {followed});
     return [
       ...(sentence ? this.errors(sentence, view, lens) : []),
       ...Object.entries(labels).flatMap(([id, label]) => this.scrutiny.errorsAt(label, id, picture)),

@@ -23,6 +23,7 @@ export function judgeStages({prototype}, texts, notes) {
       const isTold = caption.words.checkVisibility() && caption.speech?.kind === 'situation';
       const seen = {
         sentence: isTold ? claimOf(caption.speech) : '',
+        followed: stage.about?.txn,
         ...wordsAround(stage.figures, overlay, ctx),
       };
       for (const error of judge.errorsOn(seen, view, ctx.lens)) notes.untrue.add(`${error} (event ${view.seq})`);

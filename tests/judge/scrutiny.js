@@ -58,13 +58,13 @@ export class Scrutiny {
 
   /** Its term, its value or its account. */
   has(part, s, pic) {
-    return this.numberIs(part, s) || this.isOutcome(part, s) || holdsValue(part, s, pic) || this.accountHas(part, s, pic);
+    return this.numberIs(part, s) || this.isOutcome(part, s, pic) || holdsValue(part, s, pic) || this.accountHas(part, s, pic);
   }
 
   /** What a transaction has come to, or what a general does. */
-  isOutcome(value, s) {
+  isOutcome(value, s, {followed}) {
     const order = this.texts[`note.byzantine-generals.${s.decision}`];
-    if (value in OUTCOMES) return Object.values(s.states ?? {}).at(-1) === OUTCOMES[value];
+    if (value in OUTCOMES) return (followed ? s.states[followed] : Object.values(s.states ?? {}).at(-1)) === OUTCOMES[value];
     return value === order;
   }
 
@@ -116,6 +116,7 @@ export class Scrutiny {
 /** `x=5`, or what this protocol has in the middle. */
 function holdsValue(value, s, pic) {
   const [key, kept] = value.split('=');
+  if (pic.lens.service === 'quorum') return s.store?.[key]?.map(version => version.value).join(' | ') === kept;
   if (kept !== undefined) return shortText((s.data ?? s.store)?.[key] ?? null) === kept;
   return pic.lens.service in MIDDLE && partOf(MIDDLE[pic.lens.service], s) === value;
 }

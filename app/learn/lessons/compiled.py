@@ -138,6 +138,7 @@ def direction_of(lesson: Lesson, span: Span) -> dict[str, Any]:
         "panel": step.panel,
         "hide": hidden_in(lesson, step),
         "beats": _beats(lesson, span, {lang: lesson.texts[lang].step[step.id] for lang in LANGS}),
+        "concealed": step.predict.hide if step.predict else [],
     }
 
 

@@ -47,7 +47,7 @@ PANELS = (
     "node", "logs", "messages", "code", "laws", "events", "history", "cost", "znodes", "shell", "journey",
     "lamport", "vector", "map",
 )  # fmt: skip
-HIDEABLE = ("board", "phases", "clients", "timers", "roles", "others", "messages")
+HIDEABLE = ("board", "phases", "clients", "timers", "roles", "others", "messages", "fates")
 CLUSTER = (
     "protocol", "protocols", "nodes", "clients", "seed", "speed", "options", "mutant", "client", "network",
     "disk", "initial",
@@ -60,6 +60,8 @@ class Predict(Strict):
     choices: dict[str, str] = Field(min_length=2, max_length=9)
     chance: bool = False
     """The answer could have been another one: no choice is called wrong."""
+    hide: list[str] = Field(default_factory=list)
+    """More parts of the figure that are hidden while the question is open."""
 
 
 class Challenge(Strict):
@@ -291,6 +293,9 @@ def _check_direction(file: Path, step: Step, config: ClusterConfig, check: Check
         with found.collect_at(file, f"{prefix}hide", step.id):
             for part in it.hide or ():
                 find(part, HIDEABLE, "lesson-hide")
+    with found.collect_at(file, "predict.hide", step.id):
+        for part in step.predict.hide if step.predict else ():
+            find(part, HIDEABLE, "lesson-hide")
     for prefix, beat in beats.items():
         with found.collect_at(file, f"{prefix}when", step.id):
             check(beat.when)

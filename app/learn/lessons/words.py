@@ -13,12 +13,14 @@ from app.sim.errors import Refused, find
 from protocols.registry import protocol_of, with_clients
 
 Part = str | tuple[str, str, list[str]]
-"""Plain words, or words, their kind (`node` `client` `link` `message` `era` `board` `strong`) and what they
-name."""
+"""Plain words, or words, their kind (`node` `client` `link` `message` `era` `board` `measure` `strong`) and
+what they name."""
 
 BOUND = re.compile(r"\[([^\]\n]+)\]\(([^()\[\]\n]+)\)|\*\*([^*\n]+)\*\*")
 ON_BOARD = re.compile(r"column \S.*|phase [1-9]|commit line|remark|note (\S+)|(\S+) at \S.*")
 """What a board shows. The groups are the node whose row it is in."""
+MEASURES = ("times", "delays", "votes", "losses", "connections")
+"""What the figure adds while it is in focus: static/js/figure/stage/measures.js."""
 LEFT = re.compile(r"\]\(|\*\*|\[[^\]\n]*$")
 """What is left of markup that was begun and not finished."""
 LATIN = 0.53
@@ -94,6 +96,8 @@ def _kind(name: str, config: ClusterConfig) -> str:
         return "node"
     if name in config.clients or re.fullmatch(r"k\d+", name):
         return "client"
+    if name in MEASURES:
+        return "measure"
     if "->" in name:
         for end in name.split("->"):
             find(end.strip(), (*config.nodes, *config.clients), "unknown-node")

@@ -11,11 +11,12 @@ export const endOf = (step, beat) => step.beats[step.beats.indexOf(beat) + 1]?.s
 
 /** What the stage shows while these words are said. @param {Step} step @param {Beat} beat @param {Said['en']} words
  * @param {boolean} isOver whether the step has ended: who is to solve a challenge looks at everything
+ * @param {boolean} [isAsked] whether its question is open
  * @returns {import('./stage/spotlight.js').Direction} */
-export const directionOf = (step, {focus, hide}, words, isOver) => ({
-  focus: isOver && step.challenge ? [] : focus,
+export const directionOf = (step, {focus, hide}, words, isOver, isAsked = false) => ({
+  focus: isOver && step.challenge ? focus.filter(([kind]) => kind === 'measure') : focus,
   named: words.flatMap(part => (typeof part === 'string' ? [] : [[part[1], part[2]]])),
-  hide,
+  hide: isAsked ? [...hide, ...(step.concealed ?? [])] : hide,
   since: step.start.seq,
   prefersBoard: step.panel === 'logs',
   hasPanel: Boolean(step.panel) && step.panel !== 'logs',

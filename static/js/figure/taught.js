@@ -1,9 +1,11 @@
 /** In a lesson, the stage shows no more of a protocol than the course has explained. */
 
+import {withoutForecast} from './unconcluded.js';
 import {valuesOnly} from './valuesonly.js';
 
 /** @import {I18n, Lens, Message} from '../types.js' */
-/** What has been explained in a step: `letters` are the messages that have been named, or null for all. @typedef {{plain: boolean, letters: string[]|null}} Taught */
+/** @import {Board} from '../lenses/boards/types.js' */
+/** What has been explained in a step: `letters` are the messages that have been named, or null for all. @typedef {{plain: boolean, letters: string[]|null, hide?: string[]}} Taught */
 
 /** What a lesson's stage makes of a lens. A message's plain words are always shown, its name only once it has been named.
  * @param {() => Taught|undefined} now @returns {(lens: Lens) => Lens} */
@@ -11,8 +13,11 @@ export function asTaught(now) {
   /** @type {WeakMap<Lens, Lens>} */
   const made = new WeakMap();
   const isNamed = (/** @type {Message} */ m) => now()?.letters?.includes(m.type) ?? true;
-  const without = (/** @type {Lens} */ lens) => ({
+  const shown = (/** @type {Board} */ board) => (now()?.hide?.includes('fates') ? withoutForecast(board) : board);
+  /** @param {Lens} lens @returns {Lens} */
+  const without = lens => ({
     ...lens,
+    board: lens.board && ((moment, followed) => shown(/** @type {Board} */ (lens.board?.(moment, followed)))),
     pill(/** @type {Message} */ m, /** @type {I18n} */ i18n) {
       const words = lens.pill(m, i18n);
       return words.includes(m.type) && !isNamed(m) ? '' : words;

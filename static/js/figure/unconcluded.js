@@ -45,8 +45,18 @@ function cellsOf(board, timed) {
   };
 }
 
+/** The board without its forecast of what will be cut, and the remark that explains it. @param {Board} board @returns {Board} */
+export function withoutForecast(board) {
+  const isForecast = board.kind === 'logs' && board.rows.some(({cells}) => Object.values(cells).some(isDoomed));
+  const rows = board.rows.map(row => ({...row, cells: withoutFates(row.cells)}));
+  return isForecast ? {...board, rows, remark: undefined} : board;
+}
+
+/** @param {Row['cells'][string]} cell */
+const isDoomed = ({look}) => look === 'doomed';
+
 /** An entry that will be cut looks like any other that is not committed. @param {Row['cells']} cells @returns {Row['cells']} */
 const withoutFates = cells =>
   Object.fromEntries(
-    Object.entries(cells).map(([key, cell]) => [key, cell.look === 'doomed' ? {...cell, look: 'dashed'} : cell]),
+    Object.entries(cells).map(([key, cell]) => [key, isDoomed(cell) ? {...cell, look: 'dashed'} : cell]),
   );

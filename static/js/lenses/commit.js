@@ -40,6 +40,7 @@ export function commitLens(base, tags, asks) {
     operations,
     decides: true,
     needsLeader: true,
+    stateAbout: (s, {txn}) => (txn ? {...s, followed: txn} : s),
     role: s =>
       s.role === 'participant' && STATES.has(s.states?.[latestTransaction(s)])
         ? s.states[latestTransaction(s)]
@@ -158,7 +159,7 @@ function silentCoordinator({service}, s, {view, id}) {
   return isCut || view.nodes[first].status !== 'up' ? first : '';
 }
 
-/** The transaction that a node is about: in doubt, else the last that it has heard of. @param {State} s @returns {string} */
+/** The transaction that a node is about: the one that the figure follows, else the one in doubt, else the last that it has heard of. @param {State} s @returns {string} */
 function latestTransaction(s) {
-  return s.inDoubt?.[0] ?? Object.keys(s.states ?? {}).at(-1) ?? '';
+  return s.followed ?? s.inDoubt?.[0] ?? Object.keys(s.states ?? {}).at(-1) ?? '';
 }

@@ -47,7 +47,10 @@ export default base => {
     rings: timer => timer === 'timeout',
     ring: (_s, timers) => (timers.timeout ? 'timeout' : ''),
 
-    centre: ({store = {}}) => valuesOf(store.x ?? Object.values(store).at(-1) ?? []),
+    centre({store = {}}) {
+      const key = store.x ? 'x' : Object.keys(store).at(-1);
+      return key && store[key].length ? `${key}=${valuesOf(store[key])}` : '';
+    },
     board,
     operations,
 

@@ -73,6 +73,8 @@ export default base => ({
     small: isHeartbeat(m),
     idle: m.fields.entries?.every((/** @type {any} */ entry) => !entry.command),
   }),
+  /** Votes wear their candidate's colour, which a word cannot. */
+  wordColour: word => (/^(Request|Pre)Vote(Reply)?$/.test(word) ? 'message' : base.wordColour(word)),
   backs: s => s.votedFor ?? '',
   messageKey(m) {
     if (isHeartbeat(m)) return `${m.type}.heartbeat`;

@@ -17,7 +17,7 @@ export default plain => {
     board: (moment, followed) => board(moment, followed, command => requestText(command?.body, moment.i18n)),
     operations,
     answersLate: true,
-    watches: watchedBy,
+    watches: (s, i18n) => (i18n ? watchWords(s, i18n) : watchedBy(s)),
     /** Who has the lock, and whom each of the others watches until it is its turn. */
     told(s, {view, id, i18n}) {
       const ahead = aheadOf(id, watchedBy(s), view, base);
@@ -84,6 +84,13 @@ export default plain => {
     weight: rule => WEIGHTS[rule] ?? base.weight(rule),
   };
 };
+
+/** Each watched path; with its kind, unless its data is watched. @param {import('../types.js').Fields} s @param {import('../types.js').I18n} i18n */
+const watchWords = (s, i18n) =>
+  watchedBy(s).map(path => {
+    const kind = ['data', 'child', 'exist'].find(one => s.watched[one]?.includes(path));
+    return kind && kind !== 'data' ? i18n.t(`stage.client.watches.${kind}`, {path}) : path;
+  });
 
 /** Asked for by the client itself, which connects if it has to. Its shell stays closed once its session has ended. */
 const HELLO = `ask '${JSON.stringify({

@@ -5,10 +5,10 @@ import {shortText} from '../../../static/js/lenses/values.js';
 const last = table => Object.entries(table ?? {}).at(-1) ?? [];
 const plays = role => (pic, id) => pic.runs(id) && pic.state(id).role === role;
 const isIn = phase => (pic, id) => pic.runs(id) && pic.state(id).phase === phase;
-/** A participant's latest transaction is in this state. @param {string} state */
+/** The transaction that the figure follows, or else a participant's latest, is in this state. @param {string} state */
 const stands = state => (pic, id) => {
   const {inDoubt, states} = pic.state(id);
-  return states[inDoubt?.[0] ?? Object.keys(states).at(-1)] === state;
+  return states[pic.followed || (inDoubt?.[0] ?? Object.keys(states).at(-1))] === state;
 };
 const is = role => (pic, id) => pic.runs(id) && pic.state(id).roles?.includes(role) && pic.state(id).phase === 'idle';
 const alone = (pic, id, does) => does(pic.state(id)) && pic.running.filter(({s}) => does(s)).length === 1;
@@ -25,6 +25,7 @@ export const ROLES = {
   'stage.status.crashed': (pic, id) => pic.view.nodes[id].status === 'crashed',
   'stage.status.outside': (pic, id) =>
     plays('follower')(pic, id) && pic.members.some(other => !pic.state(other).configuration?.voters?.includes(id) || pic.state(other).log.some(({command}) => command?.voters && !command.voters.includes(id))),
+  'stage.status.blocked': (pic, id) => Boolean(pic.state(id).blocked),
   'stage.trap': (pic, id) => Boolean(pic.view.nodes[id].trap),
   'stage.status.paused': (pic, id) => pic.view.nodes[id].status === 'paused',
   ...Object.fromEntries(LIES.map(lie => [`stage.lie.${lie}`, (pic, id) => pic.view.nodes[id].byzantine === lie])),
@@ -69,7 +70,6 @@ export const NUMBERS = {
 /** What a label says that a node holds, other than a value that it stores. @type {Record<string, (s: any) => any>} */
 export const MIDDLE = {
   paxos: s => s.learned,
-  quorum: s => (s.store.x ?? Object.values(s.store).at(-1)).map(version => version.value).join(' | '),
   'proof-of-work': s => s.chain.at(-1).height,
   snapshot: s => s.balance,
   zab: s => `→${s.vote?.leader}`,

@@ -50,3 +50,16 @@ def test_a_beat_that_never_begins_is_a_mistake(folder):
     rewrite(folder / "lesson.toml", r'^when = "len\(n3.votes\) == 2"', 'when = "len(n3.votes) == 5"')
     [problem] = check(folder)[1]
     assert "step “votes”, beat.2.when" in problem.message("en")
+
+
+def test_a_step_can_have_measures_in_focus_and_hide_parts_while_it_asks(folder):
+    rewrite(folder / "lesson.toml", r'^id = "votes"\n', 'id = "votes"\nfocus = ["votes", "n3"]\n')
+    rewrite(folder / "lesson.toml", r"^\[step\.predict\]\n", '[step.predict]\nhide = ["messages"]\n')
+    steps = steps_of(folder)
+    assert steps["votes"]["focus"] == [["measure", ["votes"]], ["node", ["n3"]]]
+    assert (steps["votes"]["concealed"], steps["heartbeats"]["concealed"]) == (["messages"], [])
+
+
+def test_a_question_can_hide_only_parts_of_the_figure(folder):
+    rewrite(folder / "lesson.toml", r"^\[step\.predict\]\n", '[step.predict]\nhide = ["answer"]\n')
+    assert "predict.hide" in check(folder)[1][0].message("en")

@@ -25,14 +25,21 @@ const USUAL_CLIENTS = ['a', 'b'];
 /**
  * @param {number} w @param {number} h room for the ring, without the caption
  * @param {string[]} nodes @param {string[]} clients
- * @param {{scale?: number, top?: number, bare?: boolean, type?: number, alone?: boolean}} [options] type: the smallest size of
- *   text, in px; bare: no labels, so no room for them; alone: no board is beside the ring, so labels have a second line
+ * @param {{scale?: number, top?: number, bare?: boolean, type?: number, alone?: boolean, tall?: boolean}} [options] type: the smallest size of
+ *   text, in px; bare: no labels, so no room for them; alone: no board is beside the ring, so labels have a second line;
+ *   tall: they have it also in a ring that keeps its size for a board
  * @returns {Layout}
  */
-export function layout(w, h, nodes, clients, {scale = 1, top = 0, bare = false, type = 16, alone = true} = {}) {
+export function layout(
+  w,
+  h,
+  nodes,
+  clients,
+  {scale = 1, top = 0, bare = false, type = 16, alone = true, tall = alone} = {},
+) {
   const frame = {w, h, scale, top, bare, type, alone};
   const merits = SHARES.map(share => meritOf(arrange(frame, nodes, USUAL_CLIENTS, share)) + share);
-  return arrange(frame, nodes, clients, SHARES[merits.indexOf(Math.max(...merits))]);
+  return arrange(frame, nodes, clients, SHARES[merits.indexOf(Math.max(...merits))], tall);
 }
 
 /** What a smaller ring gains: room for the clients above all, then for words. @param {Layout} box */
@@ -46,8 +53,9 @@ function meritOf({nodes, clients, type}) {
   return 9 * above.length + 1.2 * mean(Object.values(nodes)) + 0.3 * mean(under);
 }
 
-/** @param {Frame} frame @param {string[]} nodes @param {string[]} clients @param {number} share of the largest ring @returns {Layout} */
-function arrange(frame, nodes, clients, share) {
+/** @param {Frame} frame @param {string[]} nodes @param {string[]} clients @param {number} share of the largest ring
+ * @param {boolean} [tall] whether nodes' labels have two lines @returns {Layout} */
+function arrange(frame, nodes, clients, share, tall = frame.alone) {
   const {w, h, top, type, bare, alone} = frame;
   const angles = ringAngles(nodes.length);
   const {ring, r, cy} = ringSize(frame, angles, share);
@@ -62,6 +70,7 @@ function arrange(frame, nodes, clients, share) {
     more: null,
   };
   placeClients(box, clients, frame.top);
+  box.alone = tall;
   if (!bare) placeLabels(box, frame.top);
   return box;
 }
@@ -140,9 +149,13 @@ function placeLabels({w, h, r, clientR, type, alone, nodes, clients, more}, top)
     for (const place of places) place.label = space.take(optionsAround(place, r, type, alone ? 2 : 1));
   for (const place of Object.values(clients)) {
     const {x, y, side} = place;
-    const under = [2, 1].map(lines => ({x, top: y + clientR + 1.5 * MARGIN_PX, lines, way: 0}));
+    const away = clientR + 1.5 * MARGIN_PX;
+    const [under, over] = [
+      [2, 1].map(lines => ({x, top: y + away, lines, way: 0, worth: lines > 1 ? 1 : 0.85})),
+      [2, 1].map(lines => ({x, top: y - away - lines * LINE_EM * type, lines, way: 0, worth: lines > 1 ? 0.9 : 0.8})),
+    ];
     const inward = {x: x - side * (clientR + 2 * MARGIN_PX), top: y - (LINE_EM * type) / 2, lines: 1, way: -side};
-    place.label = space.take(under) ?? space.take([inward]);
+    place.label = space.take(y > h / 2 ? [...under, ...over] : under) ?? space.take([inward]);
   }
   space.widen();
 }

@@ -13,6 +13,7 @@ export class Links {
   constructor(parent) {
     this.root = svg('g', {class: 'links', 'aria-hidden': 'true'}, parent);
     /** @type {any} */ this.drawn = null;
+    /** Where its delays are. @type {import('./tracks.js').Taken[]} */ this.written = [];
   }
 
   /** @param {Layout} box @param {Network} network @param {{src: string, dst: string}|null} hovered */
@@ -51,16 +52,16 @@ export class Links {
     });
     this.root.classList.toggle('all-slow', slow.length > FEW);
     for (const {l} of slow) svg('line', {class: 'slow', x1: l.x1, y1: l.y1, x2: l.x2, y2: l.y2}, this.root);
-    /** @type {{x: number, y: number, wide: number}[]} */ const written = [];
+    const written = (this.written = /** @type {import('./tracks.js').Taken[]} */ ([]));
     for (const {src, dst, both, micros, l} of slow.slice(0, MOST_DELAYS)) {
       const at = both ? 0.36 : 0.64; // beside the middle, where lines cross; one-way near its end
       const arrow = both ? '' : l.ux > 0 ? ' →' : ' ←';
       const words = `${micros < 10_000 ? Math.round(micros / 100) / 10 : Math.round(micros / 1000)} ms${arrow}`;
       const place = {x: l.x1 + (l.x2 - l.x1) * at, y: l.y1 + (l.y2 - l.y1) * at, 'font-size': box.type};
       const wide = textWidth(words, box.type);
-      if (written.some(it => Math.abs(it.x - place.x) < (it.wide + wide) / 2 && Math.abs(it.y - place.y) < box.type))
+      if (written.some(it => Math.abs(it.x - place.x) < (it.w + wide) / 2 && Math.abs(it.y - place.y) < box.type))
         continue;
-      written.push({...place, wide});
+      written.push({x: place.x, y: place.y, w: wide, h: box.type, r: -1});
       svg('text', {class: 'delay', ...place, 'data-link': `${src} ${dst}`}, this.root).textContent = words;
     }
   }
@@ -133,6 +134,18 @@ export const lonelyClients = ({nodes, clients}, groups) =>
   Object.keys(clients)
     .filter(id => Object.keys(nodes).every(node => isSeparated(groups, id, node)))
     .map(id => clients[id]);
+
+/** A lesson's run is known beforehand, so its first two clients change places from the start if that puts more clients on their own
+ * side of its partitions. @param {Layout} box @param {import('../../types.js').Ctx['store']} store @returns {Layout} */
+export function seatClients(box, store) {
+  const [a, b] = Object.keys(box.clients);
+  if (!b) return box;
+  const changes = store.range(1, store.head).filter(({kind}) => kind === 'network');
+  const partitions = changes.map(({seq}) => store.viewAt(seq)?.network.groups ?? []);
+  const astray = (/** @type {Layout} */ one) => partitions.flatMap(groups => strays(one, groups)).length;
+  const swapped = {...box, clients: {...box.clients, [a]: box.clients[b], [b]: box.clients[a]}};
+  return astray(swapped) < astray(box) ? swapped : box;
+}
 
 /** Clients keep their places. Each that stands behind the wall is joined to the nearest node of its own side.
  * @param {Layout} box @param {string[][]} groups @returns {import('./wall.js').Segment[]} */

@@ -12,11 +12,12 @@ import {Fading, fading, effectDuration, isResent, lostAt, messageBeforeDrop, req
 import {Flights} from './flights.js';
 import {cross, heading, lineColour, outline, route, spoken} from './glyphs.js';
 import {line} from './layout.js';
+import {inFocus, lastingLosses} from './measures.js';
 import {flyingMessages} from './model.js';
 import {MOST_READ, planPills} from './pills.js';
-import {Sheet} from './sheet.js';
+import {boundsOf, Sheet} from './sheet.js';
 import {Stamps} from './stamps.js';
-import {along, lengthOf, placeAt} from './tracks.js';
+import {along, clearOf, lengthOf, placeAt} from './tracks.js';
 import {isSeparated, stopAt, wallsOf} from './wall.js';
 
 /** @import {Ctx, Event, Message, MessageLook} from '../../types.js' */
@@ -46,31 +47,6 @@ const HEAD_RADII = 4,
 
 /** Where a dot is drawn. @param {Figure} figure @param {number} at @param {number} stop */
 const dotAt = ({l, head}, at, stop) => along(l, at + head * Math.max(0, stop - at));
-
-/** The arrow and the rings that a figure may have reach so far beyond it. */
-const AROUND = 9;
-
-/** Everything that is drawn: figures with their trails and pills. @param {Figure[]} figures
- * @returns {import('./sheet.js').Bounds} */
-function boundsOf(figures) {
-  let [left, top, right, bottom] = [Infinity, Infinity, -Infinity, -Infinity];
-  const hold = (/** @type {number} */ x, /** @type {number} */ y, /** @type {number} */ r) => {
-    left = Math.min(left, x - r);
-    top = Math.min(top, y - r);
-    right = Math.max(right, x + r);
-    bottom = Math.max(bottom, y + r);
-  };
-  for (const {x, y, r, l, pill, aims, centre} of figures) {
-    hold(x, y, r + AROUND);
-    hold(l.x1, l.y1, 1);
-    if (aims) hold(l.rims?.[1] ?? l.x2, l.y2, r + AROUND);
-    if (!pill) continue;
-    for (const side of [-1, 1]) hold(centre.x + (side * pill.w) / 2, centre.y + (side * pill.h) / 2, pill.type);
-    for (const end of [pill.a, pill.b, pill.tie ?? centre]) hold(end.x, end.y, AROUND);
-    hold(l.rims?.[1] ?? l.x2, l.y2, pill.type);
-  }
-  return [Math.floor(left), Math.floor(top), Math.ceil(right), Math.ceil(bottom)];
-}
 
 export class Messages {
   /** @param {HTMLCanvasElement} canvas @param {Ctx} ctx */
@@ -120,7 +96,10 @@ export class Messages {
     } = this;
     if (this.lens !== this.ctx.lens) this.forget();
     this.figures = this.moveFigures(shown);
-    const gone = (this.gone = recent.flatMap(({event}) => (event.kind === 'drop' ? this.lostOne(event, shown) : [])));
+    const gone = (this.gone = this.lostOnes(recent, shown));
+    const words = shown.playing || this.box?.column ? [] : written();
+    for (const figure of this.figures)
+      if (words.length && !figure.m.held) Object.assign(figure, clearOf(words, figure));
     this.placePills([...this.figures, ...gone], shown, written);
     const fly = playhead.glides && !playhead.reduced() && this.onlyFly(shown, gone);
     const flying = fly ? [...this.figures, ...this.leavingSoon(shown)] : this.figures;
@@ -135,7 +114,9 @@ export class Messages {
     pen.imageSmoothingEnabled = drawn.length < CROWD;
     if (!fly) this.drawTrails(trails);
     for (const one of all) if (one.pill) this.stamps.paint(pen, route(one.glyph, one.pill), this.opacityOf(one));
-    for (const figure of all) if (!figure.pill) this.drawDot(figure, shown);
+    for (const figure of all) if (!figure.pill && !figure.dead) this.drawHeading(figure, shown);
+    for (const {x, y, w, h} of words) pen.clearRect(x - w / 2 - 1, y - h / 2 - 1, w && w + 2, h + 2); // lines pass behind words
+    for (const figure of all) if (!figure.pill) this.drawDot(figure);
     for (const figure of all) if (figure.pill) this.drawPill(figure);
     return undefined;
   }
@@ -145,14 +126,18 @@ export class Messages {
   placePills(figures, {playing, time}, written) {
     const box = /** @type {Layout} */ (this.box);
     const {said, pills} = this.plan;
-    const wordy = figures.filter(({words, glyph, id}) => words && (!glyph.small || !playing || pills.has(id)));
+    const followed = this.ctx.direction && this.ctx.journey?.messages; // the others are pale dots
+    const wordy = figures.filter(
+      ({words, glyph, id, dead}) =>
+        words && (!glyph.small || !playing || pills.has(id)) && (!followed || dead || followed.has(id)),
+    );
     const rest = playing || !wordy.length ? '' : JSON.stringify([time, written()]);
     const isSame =
       wordy.length === said.length && wordy.every(({m, stop}, i) => m === said[i].m && stop === said[i].stop);
     if (!isSame || (rest && rest !== this.plan.rest)) {
       const now = wordy.map(({m, l, words, glyph: {reply, color}, at, stop, x, y, left, dead}) => ({
         ...{m, l, words, reply, color, at, stop, dead},
-        ...{dot: m.held && at < stop ? along(l, stop) : {x, y}, fades: left < 0.6},
+        ...{dot: m.held && at < stop ? along(l, stop) : {x, y}, fades: left < (playing ? 0.6 : 0.3)},
       }));
       const around = now.length
         ? {written: written(), walls: box.column ? [] : wallsOf(box, this.walls.groups), rests: !playing}
@@ -263,6 +248,7 @@ export class Messages {
     const {lens, i18n} = this.ctx;
     const look = this.lookOf(m);
     const isQuiet = !look.small && isResent(m, this.ctx.store);
+    const isMute = look.small || (isQuiet && look.idle);
     const glyph = isQuiet ? {...look, small: true} : look;
     const box = /** @type {Layout} */ (this.box);
     const r = Math.min(0.47 * box.type, Math.max(4.5, 0.3 * box.r)) * (glyph.small ? 0.65 : 1);
@@ -274,7 +260,7 @@ export class Messages {
     }
     return {
       ...{m, id: m.id, l, glyph, r, trail, image: this.stamps.imageOf(glyph, r)},
-      words: look.small || box.bare || (isQuiet && look.idle) ? '' : lens.pill(m, i18n),
+      words: box.bare || (isMute && !inFocus(this.ctx, 'message').includes(m.type)) ? '' : lens.pill(m, i18n),
       head: m.at ? 0 : Math.min(MOST_HEAD, box.column ? 1 : (HEAD_RADII * r) / lengthOf(l)),
       ...{at: 0, stop: 1, waiting: false, stands: false, x: 0, y: 0, centre: {x: 0, y: 0}, left: 1, dead: false},
     };
@@ -397,9 +383,14 @@ export class Messages {
   }
 
   /** @param {Figure} figure @param {import('../../types.js').Shown} shown */
-  drawDot(figure, {playing}) {
+  drawHeading(figure, {playing}) {
+    if (!playing && !figure.waiting) this.stamps.paint(this.pen, heading(figure), this.opacityOf(figure));
+  }
+
+  /** @param {Figure} figure */
+  drawDot(figure) {
     const {pen, stamps} = this;
-    const {m, x, y, image, dead, waiting} = figure;
+    const {m, x, y, image, dead} = figure;
     const opacity = this.opacityOf(figure);
     if (dead) return stamps.paint(pen, cross(figure), opacity);
     const size = image.width / stamps.ratio;
@@ -407,8 +398,7 @@ export class Messages {
     pen.drawImage(image, x - size / 2, y - size / 2, size, size);
     pen.globalAlpha = 1;
     const chosen = this.isChosen(figure);
-    if (m.held || chosen) stamps.paint(pen, outline(figure, chosen));
-    if (!playing && !waiting) stamps.paint(pen, heading(figure), opacity);
+    if (m.held || chosen) stamps.paint(pen, outline(figure, chosen), opacity);
     return undefined;
   }
 
@@ -419,14 +409,23 @@ export class Messages {
     if (!figure.dead && (figure.m.held || chosen)) this.stamps.paint(this.pen, outline(figure, chosen));
   }
 
-  /** A dropped one fades where it died. @param {Event} event @param {import('../../types.js').Shown} shown @returns {Figure[]} none once it has faded */
-  lostOne(event, shown) {
+  /** @param {{event: Event}[]} recent @param {import('../../types.js').Shown} shown */
+  lostOnes(recent, shown) {
+    const lasting = lastingLosses(this.ctx, shown.seq);
+    const drops = new Set([...lasting, ...recent.map(({event}) => event).filter(({kind}) => kind === 'drop')]);
+    return [...drops].flatMap(event => this.lostOne(event, shown, lasting.includes(event)));
+  }
+
+  /** A dropped one fades where it died, unless it lasts; a heartbeat never does.
+   * @param {Event} event @param {import('../../types.js').Shown} shown @returns {Figure[]} none once it has faded */
+  lostOne(event, shown, lasts = false) {
     const m = messageBeforeDrop(event, this.ctx.store);
     const figure = m && this.figureOf(m);
     if (!figure) return [];
     const wall = this.wallFor(event, m, figure.l, figure.r);
     const {at, dead, ...found} = fading(event, m, shown.time, effectDuration(shown.speed), wall);
-    const left = dead ? Math.min(found.left, 1 - this.fades.ageOf(event, shown)) : found.left;
+    const fades = dead && !(lasts && !figure.glyph.small);
+    const left = fades ? Math.min(found.left, 1 - this.fades.ageOf(event, shown)) : 1;
     const stop = Math.min(lostAt(event, m, wall), m.held ? Math.max(0.5, m.at) : 1);
     return left > 0 ? [{...figure, ...dotAt(figure, at, stop), pill: undefined, at, stop, left, dead}] : [];
   }

@@ -2,20 +2,22 @@
 
 import {bodyOf} from '../../core/events.js';
 import {roleAt} from '../board/heads.js';
+import {lastOutput} from '../../lenses/output.js';
 import {candidateHue, shortText} from '../../lenses/values.js';
+import {measureOfClient} from './measures.js';
 
 /** @import {Ctx, Lens, NodeView, View} from '../../types.js' */
 /** @typedef {import('./layout.js').Layout} Layout */
 
 /**
  * @param {Ctx} ctx @param {View} view @param {string} id @param {number} time @param {Layout} box
- * @param {{event: any, age: number}[]} recent
+ * @param {{event: any, age: number}[]} recent @param {import('../../types.js').Fields} [about] what the board follows
  */
-export function nodeModel(ctx, view, id, time, box, recent) {
+export function nodeModel(ctx, view, id, time, box, recent, about) {
   const {lens, i18n} = ctx;
   const node = view.nodes[id];
   const service = node.services[lens.service] ?? {state: {}, timers: {}, busyUntil: 0};
-  const {state} = service;
+  const state = (about && lens.stateAbout?.(service.state, about)) || service.state;
   const here = {view, id, time, i18n};
   const down = node.status === 'crashed';
   const standing = down ? 'follows' : lens.standing(state);
@@ -29,7 +31,7 @@ export function nodeModel(ctx, view, id, time, box, recent) {
   const value = down || standing === 'looks' ? '' : holdingText(holding) || lens.centre(state, i18n);
   const player = ctx.players?.[id] ?? ''; // in a class
   const words = [
-    roleText(ctx, view, id),
+    roleText(ctx, view, id, state, signs),
     ...signs.filter(s => s.since !== undefined).map(s => `${s.title} ${i18n.span(Math.max(0, time - (s.since ?? 0)))}`),
   ];
   return {
@@ -143,14 +145,16 @@ function countEntries(state) {
   return {entries: entries.length, commit};
 }
 
-/** @param {Ctx} ctx @param {View} view @param {string} id */
-function roleText(ctx, view, id) {
+/** @param {Ctx} ctx @param {View} view @param {string} id @param {import('../../types.js').Fields} state
+ * @param {import('../../types.js').NodeSign[]} signs */
+function roleText(ctx, view, id, state, signs) {
   const {i18n} = ctx;
   const node = view.nodes[id];
   const down = node.status === 'crashed';
   const role =
-    node.status === 'up' ? roleAt(ctx, view, id) : i18n.t(`stage.status.${(down && node.how) || node.status}`);
+    node.status === 'up' ? roleAt(ctx, view, id, state) : i18n.t(`stage.status.${(down && node.how) || node.status}`);
   const more = [
+    signs.some(({sign}) => sign === 'blocked') ? i18n.t('stage.status.blocked') : '',
     clockText(node, i18n),
     node.byzantine ? i18n.t(`stage.lie.${node.byzantine}`) : '',
     node.trap ? i18n.t('stage.trap') : '',
@@ -198,9 +202,13 @@ export function clientModel(ctx, view, id, time) {
   const {state = {}} = node.services[lens.client] ?? {};
   const told = node.status === 'up' ? (lens.told?.(state, {view, id, time, i18n}) ?? null) : null;
   const note =
-    told?.note ?? (node.status === 'up' ? clientNote(lens, i18n, state) : i18n.t(`stage.status.${node.status}`));
-  const watches = node.status === 'up' ? (lens.watches?.(state) ?? []) : [];
+    told?.note ??
+    (node.status === 'up'
+      ? clientNote(lens, i18n, state) || outputNote(ctx, state, id)
+      : i18n.t(`stage.status.${node.status}`));
+  const watches = node.status === 'up' ? (lens.watches?.(state, i18n) ?? []) : [];
   const watching = watches.length ? i18n.t('stage.client.watches', {paths: watches.join(', ')}) : '';
+  const measure = measureOfClient(ctx, view, id, time);
   const name = `role.client.${id}`; // who has one in the lessons
   return {
     name: i18n.has?.(name) ? i18n.t(name) : id,
@@ -209,10 +217,11 @@ export function clientModel(ctx, view, id, time) {
     waiting: patienceOf(lens, node, time),
     note,
     watching,
+    measure,
     told,
     chosen: ctx.selection.get().node === id,
     isRunning: Boolean(ctx.playhead?.playing),
-    aria: [i18n.t('stage.client.aria', {client: id, note: note || i18n.t('stage.client.idle')}), watching]
+    aria: [i18n.t('stage.client.aria', {client: id, note: note || i18n.t('stage.client.idle')}), watching, measure]
       .filter(Boolean)
       .join(', '),
   };
@@ -233,6 +242,13 @@ function clientNote(lens, i18n, state) {
     key,
     result: shortText(result),
   });
+}
+
+/** In a lesson, what a client of ZooKeeper has printed last: a room has its terminals for that.
+ * @param {Ctx} ctx @param {import('../../types.js').Fields} state @param {string} id */
+function outputNote({direction, i18n}, {output, phase}, id) {
+  if (!direction || !output?.length) return '';
+  return phase === 'closed' ? i18n.t('stage.client.no-session') : lastOutput(output, id);
 }
 
 /** A request without the signs that abbreviate it in a log. @param {Lens} lens @param {import('../../types.js').Ctx['i18n']} i18n

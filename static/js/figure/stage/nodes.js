@@ -199,13 +199,17 @@ export class ClientFigure {
     );
     const sign = kind === 'locks' ? 'lock' : kind === 'watches' || model.watching ? 'watches' : '';
     this.signs.draw([...statusSigns(model.status), ...(sign && !column ? [{sign, title: model.watching}] : [])], r);
-    const said = model.note || model.watching;
-    const isNamed = words === model.name || (said && this.words.label?.lines !== 2); // or its label names it
-    const lines = isNamed
-      ? this.words.wrap(said)
-      : [model.name, said].map(line => fitText(line, type, this.words.room));
-    const more = model.note && !model.told ? fitText(model.watching, type, this.words.room) : '';
-    this.words.draw([...lines, more]);
+    this.drawLabel(model, words === model.name);
+  }
+
+  /** What it asks or was told, over a measure or its watches. In a single line, a measure goes first.
+   * @param {ReturnType<typeof import('./model.js').clientModel>} model @param {boolean} isNamed by its disc */
+  drawLabel({name, note, watching, told, measure}, isNamed) {
+    const {words} = this;
+    const isTall = words.label?.lines === 2;
+    const said = (isTall ? [note, measure || (told ? '' : watching)] : [measure || note || watching]).filter(Boolean);
+    const lines = isNamed || (said.length && !isTall) ? said : [name, ...said];
+    words.draw(lines.length === 1 ? words.wrap(lines[0]) : lines.map(line => words.shorten(line)));
   }
 
   /** @param {number} part of its patience, 0 to 1, or less than 0 if it waits for nothing */

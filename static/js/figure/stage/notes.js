@@ -53,9 +53,14 @@ export class Words {
     const breaks = [...words.matchAll(/[ ：，]/g)].map(found => found.index + 1);
     const mayBreak = this.label?.lines === 2 && !this.fits(words);
     const at = mayBreak ? breaks.findLast(end => this.fits(words.slice(0, end).trim())) : 0;
-    return (at ? [words.slice(0, at).trim(), words.slice(at)] : [words]).map(line =>
-      fitText(line, this.type, this.room),
-    );
+    return (at ? [words.slice(0, at).trim(), words.slice(at)] : [words]).map(line => this.shorten(line));
+  }
+
+  /** One line: as many of its clauses as fit, and only then a word cut off. @param {string} words */
+  shorten(words) {
+    const ends = [...words.matchAll(/ ?[:,!] |[：，！]|$/g)].map(({index}) => index);
+    const end = ends.findLast(one => one > 0 && this.fits(words.slice(0, one)));
+    return end ? words.slice(0, end) : fitText(words, this.type, this.room);
   }
 
   /** @param {string[]} lines each of which fits @param {number} [type] larger than usual, for a single line */

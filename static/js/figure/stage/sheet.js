@@ -10,6 +10,31 @@ const STEP = 96;
 /** It shrinks when so much of it would do. */
 const ROOMY = 0.3;
 
+/** The arrow and the rings that a figure may have reach so far beyond it. */
+const AROUND = 9;
+
+/** Everything that is drawn: figures with their trails and pills. @param {import('./messages.js').Figure[]} figures
+ * @returns {Bounds} */
+export function boundsOf(figures) {
+  let [left, top, right, bottom] = [Infinity, Infinity, -Infinity, -Infinity];
+  const hold = (/** @type {number} */ x, /** @type {number} */ y, /** @type {number} */ r) => {
+    left = Math.min(left, x - r);
+    top = Math.min(top, y - r);
+    right = Math.max(right, x + r);
+    bottom = Math.max(bottom, y + r);
+  };
+  for (const {x, y, r, l, pill, aims, centre} of figures) {
+    hold(x, y, r + AROUND);
+    hold(l.x1, l.y1, 1);
+    if (aims) hold(l.rims?.[1] ?? l.x2, l.y2, r + AROUND);
+    if (!pill) continue;
+    for (const side of [-1, 1]) hold(centre.x + (side * pill.w) / 2, centre.y + (side * pill.h) / 2, pill.type);
+    for (const end of [pill.a, pill.b, pill.tie ?? centre]) hold(end.x, end.y, AROUND);
+    hold(l.rims?.[1] ?? l.x2, l.y2, pill.type);
+  }
+  return [Math.floor(left), Math.floor(top), Math.ceil(right), Math.ceil(bottom)];
+}
+
 export class Sheet {
   /** @param {HTMLCanvasElement} canvas */
   constructor(canvas) {

@@ -5,6 +5,7 @@ import {textWidth} from '../../core/widths.js';
 import {Scene} from '../../lenses/situations/scene.js';
 import {discsOf, distanceTo, LINE_EM} from './labels.js';
 import {sidesOf} from '../board/heads.js';
+import {measures} from './measures.js';
 import {wallsOf} from './wall.js';
 
 /** @typedef {import('./layout.js').Layout} Layout */
@@ -37,10 +38,13 @@ export class Sides {
   }
 
   /** @param {Layout} box @param {View} view @param {string[][]} groups @param {Ctx} ctx */
-  draw(box, view, groups, {lens, i18n}) {
+  draw(box, view, groups, ctx) {
+    const {lens, i18n} = ctx;
     const walls = box.bare ? [] : wallsOf(box, groups);
     const sides = walls.length === 1 && !lens.isUnconcluded ? sidesOf(view, groups) : [];
     const strengths = sides.map(group => strengthOf(view, lens, group));
+    const isCounted = measures(ctx, 'votes') && !walls.length && !box.column && !lens.isUnconcluded;
+    const whole = isCounted ? strengthOf(view, lens, Object.keys(box.nodes)) : null;
     const key = JSON.stringify([
       box.w,
       box.h,
@@ -51,12 +55,14 @@ export class Sides {
       box.type,
       groups,
       strengths,
+      whole,
       i18n.lang(),
     ]);
     if (key === this.key) return;
     this.key = key;
     this.root.replaceChildren();
     this.written = [];
+    if (whole) this.writeVoters(box, whole, i18n);
     strengths.forEach((side, i) => {
       if (!side) return;
       const more = side.isEnough ? '' : i18n.t('stage.side.few');
@@ -64,6 +70,13 @@ export class Sides {
       const fit = fitBeside(box, walls[0], groups[i], [sum, more], `${side.have}/${side.of}`);
       if (fit) this.write(fit.place, fit.words, side.isEnough, box.type);
     });
+  }
+
+  /** In the middle of an undivided ring. @param {Layout} box @param {NonNullable<ReturnType<typeof strengthOf>>} strength @param {Ctx['i18n']} i18n */
+  writeVoters({cx, cy, type}, {have, of, isEnough}, i18n) {
+    const words = [i18n.t('stage.side.voters', {have, of}), ...(isEnough ? [] : [i18n.t('stage.side.few')])];
+    const wide = Math.max(...words.map(line => textWidth(line, type))) / 2;
+    this.write({x: cx, y: cy, wide, high: (words.length * LINE_EM * type) / 2}, words, isEnough, type);
   }
 
   /** @param {Place} place @param {string[]} words @param {boolean} isEnough @param {number} type */

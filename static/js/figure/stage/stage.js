@@ -11,7 +11,8 @@ import {columnLayout} from './column.js';
 import {effects, Fading} from './effects.js';
 import {gestures, splitByLine} from './gestures.js';
 import {layout, ringDashes} from './layout.js';
-import {linkAt, Links, networkAfter} from './links.js';
+import {linkAt, Links, networkAfter, seatClients} from './links.js';
+import {inFocus, measures} from './measures.js';
 import {Messages} from './messages.js';
 import {clientModel, nodeModel, patienceOf, ringOf} from './model.js';
 import {ClientFigure, NodeFigure} from './nodes.js';
@@ -67,6 +68,8 @@ export class Stage {
     this.swap = h('button', {class: 'stage-swap', type: 'button', onclick: () => this.showOther()}, [icon('pair')]);
     root.append(this.swap);
     this.names = '';
+    /** What a lesson's board shows, and so the ring. @type {import('../../types.js').Fields|undefined} */
+    this.about = undefined;
     this.drawn = 0;
     /** The view that the figures were drawn for, and when. @type {{view: Shown['view'], at: number}} */ this.whole = {
       view: null,
@@ -125,13 +128,21 @@ export class Stage {
     }
     if (this.whole.at === now || this.turned === now)
       this.board.draw(shown, this.parts, this.box.type, !changed.all && !changed.size && !changed.scrubbed);
-    this.messages.draw(shown, this.recent, () =>
-      [
-        this.sides,
-        ...(this.parts.ring ? [this.waitsFor] : []),
-        ...[...this.figures.values()].map(figure => figure.words),
-      ].flatMap(part => part.written),
+    this.messages.draw(shown, this.recent, () => this.written());
+  }
+
+  /** Where words can be seen, which messages keep clear of. */
+  written() {
+    const hidden = this.ctx.direction?.hide ?? [];
+    const labelled = [...this.figures.values()].filter(
+      figure => !hidden.includes(figure instanceof NodeFigure ? 'roles' : 'clients'),
     );
+    const parts = [
+      this.sides,
+      ...(this.parts.ring ? [this.waitsFor, this.tree] : []),
+      ...labelled.map(({words}) => words),
+    ];
+    return [...parts, ...(measures(this.ctx, 'delays') ? [this.links] : [])].flatMap(part => part.written);
   }
 
   /** While nothing happens, only timers run. @param {Shown} shown */
@@ -149,10 +160,11 @@ export class Stage {
     if (!shown.view) return;
     const recent = (this.recent = effects(shown, ctx.store, ctx.lens, this.fading));
     this.fadeOn(shown);
+    this.about = ctx.direction && ctx.lens.stateAbout ? this.board.read(shown)?.board.about : undefined;
     /** @type {[string, string][]} */ const waiting = [];
     for (const [id, figure] of this.figures) {
       if (figure instanceof NodeFigure) {
-        const model = nodeModel(ctx, shown.view, id, shown.time, box, recent);
+        const model = nodeModel(ctx, shown.view, id, shown.time, box, recent, this.about);
         if (model.waitsFor) waiting.push([id, model.waitsFor]);
         figure.draw(model, turns);
       } else figure.draw(clientModel(ctx, shown.view, id, shown.time));
@@ -224,9 +236,12 @@ export class Stage {
     const part = hidesBoard ? 'ring' : this.part || asked('part');
     this.parts = divide({w, h: height, top, type}, rows, part, kind === 'replicas');
     const {ring, board, gutter} = this.parts;
-    if (board && gutter) return columnLayout(board, gutter, nodes, clients, type, kind);
-    const options = {scale: number('scale') || 1, top, bare, type, alone: !board && !isReplaced};
-    return layout(ring?.w ?? w, ring?.h ?? height, nodes, clients, options);
+    const focused = inFocus(this.ctx, 'client').filter(id => clients.includes(id)); // a gutter has room for few
+    if (board && gutter) return columnLayout(board, gutter, nodes, [...new Set([...focused, ...clients])], type, kind);
+    const alone = !board && !isReplaced;
+    const options = {scale: number('scale') || 1, top, bare, type, alone, tall: alone || (hidesBoard && !isReplaced)};
+    const box = layout(ring?.w ?? w, ring?.h ?? height, nodes, clients, options);
+    return direction?.since === undefined ? box : seatClients(box, this.ctx.store);
   }
 
   /** While a lesson hides the board, the ring keeps its size and stands in the middle. So do the few who are left of it.
@@ -244,7 +259,7 @@ export class Stage {
     const down = heights.length && (isAlone || !board) ? box.cy - (Math.min(...heights) + Math.max(...heights)) / 2 : 0;
     this.shift = (isAlone ? [(w - ring.w) / 2, (board.bottom - ring.h) / 2 + down] : [0, down]).map(Math.round);
     this.root.style.translate = this.shift.some(Boolean) ? this.shift.map(px => `${px}px`).join(' ') : '';
-    set(this.svg, {'data-hidden': hiddenParts.join(' ')});
+    set(this.svg, {'data-hidden': hiddenParts.join(' '), 'data-delays': measures(this.ctx, 'delays')});
     if (hiddenParts.includes('board')) hide(this.swap, true);
   }
 

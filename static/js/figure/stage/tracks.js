@@ -15,6 +15,8 @@ const GAP_PX = 5,
 /** The longest line of text, and the farthest that a pill's centre is from its message. */
 const LONGEST_EM = 17,
   FARTHEST_EM = 14;
+/** How far along its line a standing dot makes way for words, least first. */
+const NUDGES_PX = [0, 8, -8, 16, -16, 24, -24, 32, -32];
 /** The number of directions in which a place away from the line is sought. */
 const DIRECTIONS = 20;
 /** The parts of the free way behind and ahead that a track tries to take, longest first. */
@@ -68,6 +70,16 @@ export function hasRoom({box, taken, walls}, {l, m, stop}, centre, {w, h}) {
       dy = Math.max(0, Math.abs(y - it.y) - (h + it.h) / 2);
     return dx * dx + dy * dy >= (it.r + GAP_PX) ** 2;
   });
+}
+
+/** The nearest place on its line at which a dot covers no words; where it is, if there is none near.
+ * @param {Taken[]} words @param {Point & {r: number, l: Line}} dot @returns {Point} */
+export function clearOf(words, {x, y, r, l}) {
+  const far = (x - l.x1) * l.ux + (y - l.y1) * l.uy;
+  const isClear = (/** @type {Point} */ at) =>
+    words.every(it => Math.abs(at.x - it.x) > it.w / 2 + r || Math.abs(at.y - it.y) > it.h / 2 + r);
+  const places = NUDGES_PX.filter(px => !px || (far + px > r && far + px < lengthOf(l) - r));
+  return places.map(px => ahead({x, y}, l, px)).find(isClear) ?? {x, y};
 }
 
 /** Whether the segments ab and cd cross. @param {Point} a @param {Point} b @param {Point} c @param {Point} d */

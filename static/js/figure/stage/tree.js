@@ -27,6 +27,8 @@ export class Tree {
     /** @type {Map<string, {g: any, rect: any, label: any, pays: any}>} */ this.blocks = new Map();
     /** @type {Map<string, {g: any, disc: any, label: any}>} */ this.miners = new Map();
     this.key = '';
+    /** Where its blocks are, for pills to keep clear of. @type {import('./tracks.js').Taken[]} */
+    this.written = [];
   }
 
   /** @param {Layout} box @param {import('../../lenses/blocks.js').BlockTree|null} tree */
@@ -46,6 +48,7 @@ export class Tree {
       y: box.cy + ((rows.get(b.id) ?? 0) * ROW - (last * ROW) / 2 + 0.35) * size,
     });
     const places = new Map(shown.map(b => [b.id, spot(b)]));
+    this.written = [...places.values()].map(({x, y}) => ({x, y, w: 0, h: 0, r: 0.7 * size}));
     this.drawLines(shown, places, size);
     this.drawBlocks(shown, places, size, box.type);
     this.drawMiners(tree.tips, places, size, box.type);
@@ -54,6 +57,7 @@ export class Tree {
   clear() {
     if (!this.key) return;
     this.key = '';
+    this.written = [];
     for (const {g} of [...this.blocks.values(), ...this.miners.values()]) g.remove();
     this.blocks.clear();
     this.miners.clear();

@@ -9,7 +9,7 @@ import {eraNumber, eraLook} from '../../lenses/values.js';
 
 /** @param {import('../../types.js').Ctx} ctx @param {string} kind @param {string[]} names */
 export function styleOf(ctx, kind, names) {
-  if (kind === 'message') return ctx.lens.described?.families?.[names[0]] ?? 'message';
+  if (kind === 'message') return ctx.lens.wordColour?.(names[0]) || 'message';
   if (kind === 'era') return `era era-${eraLook(eraNumber(Number(names[0].split(' ')[1])))}`;
   return kind;
 }
@@ -19,9 +19,9 @@ export function renderParts(parts, ctx, spotlight) {
   return inLines(withTermParts(parts), (words, part) => {
     if (typeof part === 'string') return words;
     const [, kind, names] = part;
-    const defined = () => (names.length ? termButton(words, names[0], ctx.i18n) : words);
+    const defined = () => (names.length && kind !== 'measure' ? termButton(words, names[0], ctx.i18n) : words);
     if (kind === 'term') return defined();
-    if (kind === 'strong') return html`<strong>${defined()}</strong>`;
+    if (kind === 'strong' || kind === 'measure') return html`<strong>${defined()}</strong>`;
     const style = `word ${styleOf(ctx, kind, names)}`;
     if (kind === 'era') return html`<b class=${style}>${words}</b>`;
     const on = () => spotlight.point([[kind, names]]);

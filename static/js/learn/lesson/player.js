@@ -241,7 +241,9 @@ export class Player {
   }
 
   aim() {
-    this.ctx.spotlight.aim(directionOf(this.step, this.beat, this.words[this.lang], this.phase === 'done'));
+    this.ctx.spotlight.aim(
+      directionOf(this.step, this.beat, this.words[this.lang], this.phase === 'done', this.phase === 'ask'),
+    );
   }
 
   /** The playhead has come to the end: what is said next waits until the words there have been read. */

@@ -33,7 +33,7 @@ async function drawStills(i18n, page) {
     const services = step.show;
     const beat = beatAt(step, seq);
     const words = asks ? [] : step.after.en.length ? step.after.en : beat.caption.en;
-    const direction = directionOf(step, beat, words, !asks);
+    const direction = directionOf(step, beat, words, !asks, asks);
     ctx.direction = direction;
     figure.replaceChildren(
       ...services.flatMap(service => {

@@ -22,6 +22,7 @@ export function board(moment, followed) {
   const isLit = followed && followed.at < followed.steps.length;
   return {
     kind: 'lanes',
+    about: {txn: tx.txn},
     columns: [{key: 'disk', title: t('disk')}],
     rows: moment.members.map(id => rowOf(tx, id, t)),
     remark: remarkOn(tx, t),

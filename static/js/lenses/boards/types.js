@@ -68,6 +68,7 @@
  * @property {boolean} [isSqueezed] its columns share the room equally, and get narrow before any gives way
  * @property {{after: string, text: string}} [line] drawn behind the column with this key: what is committed
  * @property {Note} [remark] under the rows
+ * @property {Record<string, any>} [about] which of several operations it shows
  * @property {Lanes} [lanes] between the rows' heads and the columns
  * @property {{nameEm: number, columnEm: number}} [whole] of a question: nothing is folded or gives way, and heads are only names
  */

@@ -1,0 +1,38 @@
+/** What the figure adds while a lesson's step has it in focus: times, delays, votes, losses and connections. See docs/lessons.md. */
+
+/** @import {Ctx, Event as TraceEvent, View} from '../../types.js' */
+/** @typedef {'times'|'delays'|'votes'|'losses'|'connections'} Measure */
+
+/** @param {Ctx} ctx @param {string} kind @returns {string[]} */
+export const inFocus = ({direction}, kind) =>
+  direction?.focus.flatMap(([its, names]) => (its === kind ? names : [])) ?? [];
+
+/** @param {Ctx} ctx @param {Measure} measure */
+export const measures = (ctx, measure) => inFocus(ctx, 'measure').includes(measure);
+
+/** A client's second line. @param {Ctx} ctx @param {View} view @param {string} id @param {number} time */
+export function measureOfClient(ctx, view, id, time) {
+  const {phase, server} = view.nodes[id].services[ctx.lens.client]?.state ?? {};
+  if (view.nodes[id].status !== 'up') return '';
+  if (measures(ctx, 'connections') && phase === 'connected') return ctx.i18n.t('stage.client.connected', {server});
+  return measures(ctx, 'times') ? latencyText(ctx, view, id, time) : '';
+}
+
+/** How long its latest request took, or has taken so far. @param {Ctx} ctx @param {View} view @param {string} id @param {number} time */
+function latencyText({store, lens, i18n}, view, id, time) {
+  const own = store.range(1, view.seq).filter(({node, service}) => node === id && service === lens.client);
+  const issued = own.findLastIndex(({why}) => why.some(([rule]) => rule === 'issue'));
+  if (issued < 0) return '';
+  const end = own.slice(issued).find(({seq}) => !store.viewAt(seq)?.nodes[id].services[lens.client]?.state.pending);
+  const ms = Math.round(((end?.time ?? time) - own[issued].time) / 1000);
+  return i18n.t(end ? 'stage.client.took' : 'stage.client.so-far', {time: i18n.span(1000 * ms)});
+}
+
+/** The drops since the step began, where they stay to be seen. @param {Ctx} ctx @param {number} seq @returns {TraceEvent[]} */
+export function lastingLosses(ctx, seq) {
+  const {direction, store, lens} = ctx;
+  if (direction?.since === undefined || !measures(ctx, 'losses')) return [];
+  return store
+    .range(direction.since + 1, seq)
+    .filter(({kind, service}) => kind === 'drop' && (!service || service === lens.service || service === lens.client));
+}
