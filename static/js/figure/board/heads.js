@@ -1,7 +1,8 @@
 /** The head of each row: the node's disc, its role and term, and on which side of a partition it is. */
 
 import {roleWord} from '../../core/words.js';
-import {lineShapes} from './shapes.js';
+import {textWidth} from '../../core/widths.js';
+import {lineShapes, REGULAR} from './shapes.js';
 
 /** @import {Ctx, View} from '../../types.js' */
 /** @import {Row} from '../../lenses/boards/types.js' */
@@ -43,7 +44,9 @@ export function headShapes(grid, i18n, hasDiscs) {
   const {head, type, isTall} = grid;
   return grid.rows.map(({row, others, y}) => {
     const {id, title = '', sub = '', status = 'up', standing = ''} = /** @type {HeadedRow} */ (row);
-    const second = others.length ? i18n.t('stage.board.others', {count: others.length}) : sub;
+    const second = others.length
+      ? i18n.t('stage.board.others', {count: others.length})
+      : numberIn(sub, head.room, type);
     const isBrief = second && (head.room < 5 * type || !isTall);
     return [
       'g',
@@ -59,6 +62,12 @@ export function headShapes(grid, i18n, hasDiscs) {
       hasDiscs ? discShape(row.name ?? id, standing, y, grid) : null,
     ];
   });
+}
+
+/** Where “promised 1.n5” would be cut off, the number stays. @param {string} words @param {number} room @param {number} type */
+function numberIn(words, room, type) {
+  const number = / (\d\S*)$/.exec(words)?.[1];
+  return number && textWidth(words, type) > REGULAR * room ? number : words;
 }
 
 /** @param {string} id @param {string} standing @param {number} y @param {Grid} grid @returns {Shape} */

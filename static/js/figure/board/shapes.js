@@ -58,4 +58,4 @@ export function lineShapes({text: first, sub, tone = '', ink}, {x, y, room, type
 }
 
 /** How much more fits into the same room in regular type than in semi-bold. */
-const REGULAR = 1.07;
+export const REGULAR = 1.07;

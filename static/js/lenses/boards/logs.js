@@ -22,6 +22,16 @@ export function indicesOf({upTo}, highest, lit) {
   return Array.from({length: Math.min(last, MOST_COLUMNS)}, (_, i) => last - i).reverse();
 }
 
+/** The most characters of a snapshot's values that its cell has room for. */
+const MOST_HELD = 9;
+
+/** A small snapshot's values. @param {{data?: Record<string, unknown>}} [snapshot] */
+function heldIn(snapshot) {
+  const pairs = Object.entries(snapshot?.data ?? {}).map(([key, value]) => `${key}=${value}`);
+  const text = pairs.sort().join(' ');
+  return text.length > MOST_HELD ? '' : text;
+}
+
 /** A node's log, by the columns that all logs share. @param {Moment} moment @param {string} id */
 function logOf(moment, id) {
   const {lens} = moment;
@@ -39,6 +49,7 @@ function logOf(moment, id) {
     id,
     s,
     compacted,
+    held: lens.isUnconcluded ? '' : heldIn(s.snapshot),
     last: first + entries.length - 1,
     at: (/** @type {number} */ index) => cellOf(index - first),
   };
@@ -87,7 +98,9 @@ export function logsBoard(moment, {lit = 0, era, title} = {}) {
  * @returns {[number, BoardCell][]} */
 function cellsAt(log, index, second, i18n) {
   const cell = log.at(index);
-  if (!cell) return index <= log.compacted ? [[index, {text: i18n.t('stage.board.snapshot'), look: 'hollow'}]] : [];
+  const held = index === log.compacted && log.held ? {sub: log.held} : {};
+  if (!cell)
+    return index <= log.compacted ? [[index, {text: i18n.t('stage.board.snapshot'), ...held, look: 'hollow'}]] : [];
   if (!cell.label) return [];
   const text = commandWords(cell.longLabel ?? cell.label, i18n);
   const sub = second(cell);
