@@ -207,7 +207,8 @@ export class ClientFigure {
   drawLabel({name, note, watching, told, measure}, isNamed) {
     const {words} = this;
     const isTall = words.label?.lines === 2;
-    const said = (isTall ? [note, measure || (told ? '' : watching)] : [measure || note || watching]).filter(Boolean);
+    const fitting = words.fits(measure ?? '') ? measure : measure.replace(/^\D+ (?=\d)/, ''); // a time alone says enough
+    const said = (isTall ? [note, fitting || (told ? '' : watching)] : [fitting || note || watching]).filter(Boolean);
     const lines = isNamed || (said.length && !isTall) ? said : [name, ...said];
     words.draw(lines.length === 1 ? words.wrap(lines[0]) : lines.map(line => words.shorten(line)));
   }
