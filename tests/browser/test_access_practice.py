@@ -8,6 +8,7 @@ from playwright.sync_api import expect
 from app.learn.levels.shelf import level_named
 from app.learn.practice.registry import KINDS
 from tests.browser.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
+from tests.browser.test_looks import nothing_serious_in_any_theme
 from tests.browser.test_practice import answer, key_of
 
 pytestmark = pytest.mark.browser
@@ -149,3 +150,25 @@ def test_a_loss_is_spoken_and_undo_restores_the_order_of_the_messages(open_page)
         page.locator("#undo").press("Enter")
     wait_to_hear(page, "Undone. 0 of")
     assert page.evaluate(order) == moves
+
+
+@pytest.mark.slow
+def test_axe_finds_nothing_serious_in_a_verdict_a_run_a_warning_and_a_level(open_page, served):
+    for kind in ("raft-safe", "history"):
+        page = listening(open_page, f"/practice/{kind}?seed=1")
+        answer(page, key_of(page, served)["mistakes"][0]["response"])
+        nothing_serious_in_any_theme(page, "#drill")
+        page.get_by_role("button", name="See this rule fail").first.click()
+        page.locator(".pq-run input").press("End")
+        nothing_serious_in_any_theme(page, ".pq-run")
+    page = listening(open_page, "/exam")
+    nothing_serious_in_any_theme(page, "#exam")
+    page.locator("#start").click()
+    page.wait_for_selector(".pq-submit")
+    leave_seconds(page, 100)
+    page.wait_for_selector(".pr-warning[open]")
+    nothing_serious_in_any_theme(page, ".pr-warning")
+    page = listening(open_page, "/practice/rules/tired-of-waiting")
+    page.locator("[data-verdict=unsafe]").click()
+    page.get_by_text("All moves as a list").click()
+    nothing_serious_in_any_theme(page, "#level")
