@@ -80,7 +80,8 @@ export class BoardFigure {
     this.last = {shown, parts, type, found: this.read(shown)};
     this.drawPicture(this.last, moves);
     if (!shown.playing) this.write();
-    else this.writing ??= setTimeout(() => this.writeWhenQuiet(), TEXT_INTERVAL_MS);
+    else if (!this.text.root.closest('[inert]'))
+      this.writing ??= setTimeout(() => this.writeWhenQuiet(), TEXT_INTERVAL_MS);
   }
 
   /** @param {NonNullable<BoardFigure['last']>} last @param {boolean} moves */
