@@ -112,3 +112,12 @@ def test_forced_colours_reach_the_drawing(open_page: OpenPage, served: Served, s
     for words in (".node .name", ".label .role", ".board-cell text", ".phase text"):
         expect(page.locator(words).first).to_have_css("fill", ink)
     expect(page.locator(".board-cell rect").first).not_to_have_css("fill", ink)
+
+
+@pytest.mark.slow
+def test_a_levels_menu_gives_the_focus_back_to_the_table(open_page: OpenPage) -> None:
+    page = open_page("/practice/rules/three-and-two", ready=False, motion="reduce")
+    enter(page, "ArrowDown", "Enter")
+    expect(page.locator(".lv-figure .menu-title")).to_have_text("n2")
+    page.keyboard.press("Escape")
+    expect(page.locator(".board-text :focus")).to_contain_text("n2")

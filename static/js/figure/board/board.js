@@ -141,6 +141,13 @@ export class BoardFigure {
     return this.text.table.hasFocus || Boolean(document.activeElement?.closest('.menu'));
   }
 
+  /** After a menu. @returns {boolean} whether that was opened in the table, whose cell now has the focus again */
+  takeFocusBack() {
+    const {table} = this.text;
+    if (this.held) table.cellAt(table.cursor)?.focus({preventScroll: true});
+    return table.hasFocus;
+  }
+
   drawAgain() {
     if (!this.last) return;
     this.last.found = this.read(this.last.shown);

@@ -171,7 +171,7 @@ export class Figure {
 
   /** The pressed button is about to go, so the node that the move concerns takes the focus. @param {string} move @param {string} node */
   press(move, node) {
-    this.focus(node);
+    if (!this.stage.board.takeFocusBack()) this.focus(node);
     this.close();
     this.player?.play(move);
   }
@@ -191,7 +191,7 @@ export class Figure {
   key(event) {
     const {node} = /** @type {HTMLElement} */ (event.target).dataset;
     if (event.key === 'Escape' && this.menu) {
-      this.focus(this.menu.node);
+      if (!this.stage.board.takeFocusBack()) this.focus(this.menu.node);
       this.close();
     } else if (event.key === ' ' && node) {
       event.preventDefault();
