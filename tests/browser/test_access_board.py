@@ -121,3 +121,9 @@ def test_a_levels_menu_gives_the_focus_back_to_the_table(open_page: OpenPage) ->
     expect(page.locator(".lv-figure .menu-title")).to_have_text("n2")
     page.keyboard.press("Escape")
     expect(page.locator(".board-text :focus")).to_contain_text("n2")
+
+
+@pytest.mark.slow
+def test_the_stills_of_a_lesson_have_their_tables(open_page: OpenPage) -> None:
+    page = open_page("/lessons/2pc-blocks/text", ready=False)
+    expect(page.locator("body.ready figure td", has_text="voted yes").first).to_be_attached()

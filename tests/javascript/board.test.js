@@ -4,7 +4,6 @@ import {Following} from '../../static/js/figure/board/following.js';
 import {gridOf} from '../../static/js/figure/board/grid.js';
 import {divide} from '../../static/js/figure/board/parts.js';
 import {phaseShapes} from '../../static/js/figure/board/phases.js';
-import {tableOf} from '../../static/js/figure/board/table.js';
 import {isNamed} from '../../static/js/figure/board/names.js';
 import {presentIn} from '../../static/js/figure/stage/spotlight.js';
 import {sidesOf} from '../../static/js/figure/board/heads.js';
@@ -56,12 +55,6 @@ test('above nine nodes, identical rows are folded', () => {
   assert.equal(gridOf(logs(9, 1), AREA, 16).rows.length, 9);
   const folded = gridOf(logs(25, 1), AREA, 16).rows.map(({row, others}) => `${row.id} ${others.length}`);
   assert.deepEqual(folded, ['n1 23', 'n2 0']);
-});
-
-test('the table says what a dashed cell means', () => {
-  const [, first, second] = tableOf(logs(2, 1), key => key);
-  assert.deepEqual(first, ['n1', 'x=1, term 1, stage.board.cell.solid']);
-  assert.deepEqual(second, ['n2', 'x=1, term 1, stage.board.cell.dashed']);
 });
 
 test('a narrow strip keeps the words of the present phase', () => {

@@ -4,7 +4,7 @@ import {test} from 'node:test';
 import {I18n} from '../../static/js/core/i18n.js';
 import {briefOf} from '../../static/js/figure/board/cells.js';
 import {laneLines, messageLines, phaseLines} from '../../static/js/figure/board/lists.js';
-import {tableOf} from '../../static/js/figure/board/table.js';
+import {describeBoard} from '../../static/js/figure/board/table.js';
 import {readingOf, timerWords} from '../../static/js/figure/stage/reading.js';
 import {baseLens} from '../../static/js/lenses/base.js';
 import {overlapping} from '../../static/js/room/panels/bars.js';
@@ -13,6 +13,7 @@ import {listedEvents} from '../../static/js/room/panels/spacetimelist.js';
 const i18n = new I18n('en');
 i18n.catalogues.en = JSON.parse(readFileSync(new URL('../../static/i18n/en/stage.json', import.meta.url), 'utf8'));
 const {t} = i18n;
+const tableOf = board => describeBoard(board, t).cells;
 const entry = (look, more) => ({text: 'x=1', sub: 'term 1', look, ...more});
 const LOGS = {
   kind: 'logs',
@@ -29,7 +30,7 @@ const LOGS = {
 };
 
 test('a log says its dashes, its gaps and the commit line', () => {
-  assert.deepEqual(tableOf(LOGS, t).slice(1), [
+  assert.deepEqual(tableOf(LOGS).slice(1), [
     ['n1', 'x=1, term 1, known to be committed', 'x=1, term 1, not known to be committed, highlighted'],
     ['n2', 'x=1, term 1, to be removed', 'x=1, term 1, not chosen'],
     ['n3', 'ends at 2', 'no entry'],
@@ -45,7 +46,7 @@ test('replicas say their apples, and where the quorums meet', () => {
     {id: 'n1', cells: {holds: holds('fresh'), w, r}},
     {id: 'n2', cells: {holds: holds('stale'), r}},
   ];
-  assert.deepEqual(tableOf({kind: 'replicas', columns, rows}, t).slice(1), [
+  assert.deepEqual(tableOf({kind: 'replicas', columns, rows}).slice(1), [
     ['n1', 'x = 1, red apple, the new value', 'stored it', 'answered, in both the write and the read'],
     ['n2', 'x = 1, green apple, an old value', 'not in the write', 'answered'],
   ]);
@@ -54,7 +55,7 @@ test('replicas say their apples, and where the quorums meet', () => {
 test('a ballot’s dashes are not about commits, and its result has a row', () => {
   const columns = [{key: 'b', title: 'ballot 1.n1', foot: {text: 'red is chosen', sub: 'no node knows'}}];
   const rows = [{id: 'n1', cells: {b: {text: 'refused', look: 'dashed'}}}];
-  assert.deepEqual(tableOf({kind: 'ballots', columns, rows}, t).slice(1), [
+  assert.deepEqual(tableOf({kind: 'ballots', columns, rows}).slice(1), [
     ['n1', 'refused'],
     ['Summary', 'red is chosen, no node knows'],
   ]);

@@ -86,9 +86,6 @@ export function describeBoard(board, t, {state, timer} = {}) {
   };
 }
 
-/** What each cell of the table says; the first row is its head. @param {Board} board @param {Translate} t */
-export const tableOf = (board, t) => describeBoard(board, t).cells;
-
 /** For a table that does not change while it is read. @param {string} caption @param {string[][]} cells
  * @returns {Node[]} its inside */
 export function tableRows(caption, [head, ...rows]) {

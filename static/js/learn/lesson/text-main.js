@@ -35,16 +35,19 @@ async function drawStills(i18n, page) {
     const words = asks ? [] : step.after.en.length ? step.after.en : beat.caption.en;
     const direction = directionOf(step, beat, words, !asks, asks);
     ctx.direction = direction;
+    /** @type {HTMLElement[]} */ const tables = [];
     figure.replaceChildren(
       ...services.flatMap(service => {
         const lens = asTaught(() => step)(ctx.lenses.of(service));
         ctx.lens = asks ? unconcluded(lens) : lens;
         root.classList.toggle('with-rows', Boolean(ctx.lens.board) && services.length === 1);
         const still = stillOf(stage, ctx, seq, i18n.t('lesson.text.still', {at}));
+        tables.push(stage.board.text.copy());
         light(still, direction, ctx.store.viewAt(seq));
         return services.length > 1 ? [h('p', {class: 'lt-service'}, [serviceName(ctx, service)]), still] : [still];
       }),
     );
+    figure.append(...tables);
   }
   stage.remove();
   root.remove();
