@@ -61,7 +61,12 @@ export class Stages {
     this.ctx = ctx;
     this.everyFrame = true;
     /** @type {Part[]} */ this.parts = [];
-    this.commentary = ctx.commentary = new Commentary(ctx, (words, level) => this.isHidden || announce(words, level));
+    /** An embedded run is, until the reader operates it. */
+    this.isMuted = false;
+    this.commentary = ctx.commentary = new Commentary(
+      ctx,
+      (words, level) => this.isMuted || this.isHidden || announce(words, level),
+    );
     this.reader = button('button until-focused', () => this.readPresent());
     root.append(this.reader);
     addEventListener('keydown', e => this.key(e), {capture: true});

@@ -3,7 +3,6 @@
  * `?lesson=NAME&from=STEP&to=STEP`, `?lesson=NAME&challenge=STEP`, `?lesson=NAME&solution=STEP`, `?scenario=NAME&from=SECONDS&to=SECONDS`, `?protocol=NAME`, or a run of any room in `#run=`.
  */
 
-import {startAnnouncer} from '../core/announcer.js';
 import {BASE} from '../core/base.js';
 import {I18n} from '../core/i18n.js';
 import {Lenses} from '../figure/lenses.js';
@@ -117,16 +116,13 @@ async function start() {
   document.body.classList.toggle('clear', how.background === 'none'); // until now a picture may be seen through it
   if (!making || !clock) return frame?.wake();
   const tell = (/** @type {any} */ said) => parent.postMessage(said, location.origin);
-  return (
-    frame &&
-    making
-      .film(frame, clock, how.film, part => tell({part}))
-      .then(
-        blob => tell({blob}),
-        problem => tell({problem: String(problem)}),
-      )
-  );
+  if (!frame) return tell({problem: document.querySelector('.e-problem')?.textContent});
+  return making
+    .film(frame, clock, how.film, part => tell({part}))
+    .then(
+      blob => tell({blob}),
+      problem => tell({problem: String(problem)}),
+    );
 }
 
-startAnnouncer();
 start();

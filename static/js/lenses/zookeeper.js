@@ -5,7 +5,7 @@ import {operations} from './boards/zookeeper.js';
 import {crashLeader, invitation, invitations, toOldLeader} from './invitations.js';
 import {clipped, errorName, requestText, shortPath} from './requests.js';
 import {aheadOf, situation} from './situations/zookeeper.js';
-import {watchedBy} from './watches.js';
+import {watchedBy, watchesInUse} from './watches.js';
 import zab from './zab.js';
 
 /** @type {import('../types.js').MakeLens} */
@@ -17,7 +17,7 @@ export default plain => {
     board: (moment, followed) => board(moment, followed, command => requestText(command?.body, moment.i18n)),
     operations,
     answersLate: true,
-    watches: (s, i18n) => (i18n ? watchWords(s, i18n) : watchedBy(s)),
+    watches: (s, i18n) => (i18n ? watchWords(s, i18n) : watchesInUse(s)),
     /** Who has the lock, and whom each of the others watches until it is its turn. */
     told(s, {view, id, i18n}) {
       const ahead = aheadOf(id, watchedBy(s), view, base);
@@ -87,7 +87,7 @@ export default plain => {
 
 /** Each watched path; with its kind, unless its data is watched. @param {import('../types.js').Fields} s @param {import('../types.js').I18n} i18n */
 const watchWords = (s, i18n) =>
-  watchedBy(s).map(path => {
+  watchesInUse(s).map(path => {
     const kind = ['data', 'child', 'exist'].find(one => s.watched[one]?.includes(path));
     return kind && kind !== 'data' ? i18n.t(`stage.client.watches.${kind}`, {path}) : path;
   });

@@ -6,6 +6,8 @@
 
 /** Above this number, identical rows are folded. */
 export const MOST_ROWS = 9;
+/** Of the width, with a board beside it. lesson.css puts a panel on the rest. */
+const RING_SHARE = 0.42;
 const BESIDE_EM = 51,
   RING_EM = 14,
   GUTTER_EM = 10;
@@ -22,7 +24,7 @@ export function divide({w, h, top, type}, rows, part, hasButtons = false) {
   const board = (/** @type {number} */ left, from = top) => ({left, right: w - margin, top: from, bottom: h - 2});
   if (!rows || high < leastEm(rows) || wide < 22) return {ring: {w, h}, board: null, canSwap: false};
   if (wide >= BESIDE_EM) {
-    const ring = Math.round(0.42 * w);
+    const ring = Math.round(RING_SHARE * w);
     return {ring: {w: ring, h}, board: board(ring), canSwap: false};
   }
   if (high >= RING_EM + leastEm(rows) + (hasButtons ? rows : 0)) {
@@ -33,3 +35,11 @@ export function divide({w, h, top, type}, rows, part, hasButtons = false) {
   const gutter = {left: 4, right: (wide < 36 ? 2.6 : GUTTER_EM) * type};
   return {ring: null, board: board(gutter.right), gutter, canSwap: true};
 }
+
+/** A lesson's panel covers the board's place from `top` down. The ring stays as it is beside a board.
+ * @param {Parts} parts @param {number} w @param {number} h @param {number} top @returns {Parts} */
+export const besidePanel = ({board}, w, h, top) => ({
+  ring: {w: Math.round(RING_SHARE * w), h},
+  board: board && top ? {...board, bottom: top - 6} : null,
+  canSwap: false,
+});

@@ -7,6 +7,17 @@ import {ICONS} from '../../core/dom.js';
 /** @typedef {import('../../types.js').I18n} I18n */
 
 const STEPS = 1000;
+/** An arrow key moves this share of a run that has no sentences to step through. */
+const KEY_SHARE = 0.05;
+/** @type {Record<string, number>} */
+const ARROWS = {ArrowRight: 1, ArrowUp: 1, ArrowLeft: -1, ArrowDown: -1};
+
+/** Where an arrow key leads, in ms: to the sentence before or after. @param {import('./show.js').Show} show @param {number} n */
+const placeAfter = (show, n) =>
+  Math.max(
+    0,
+    show.lines.length > 1 ? show.timeUntil(Math.max(0, show.at + n)) : show.reached + n * KEY_SHARE * show.duration,
+  );
 
 /** @param {'play'|'pause'|'again'} key @param {I18n} i18n @param {string} look its classes @param {(() => void)|null} press */
 export const playButton = (key, {t}, look, press) =>
@@ -19,7 +30,13 @@ export function controls(show, i18n, look, hand) {
   const duration = show?.duration ?? 0;
   const at = Math.round((STEPS * (show?.reached ?? 0)) / Math.max(1, duration));
   const seek = (/** @type {{target: HTMLInputElement}} */ e) => hand.seek((e.target.valueAsNumber / STEPS) * duration);
+  const step = (/** @type {KeyboardEvent} */ e) => {
+    if (!show || !ARROWS[e.key] || e.altKey) return;
+    e.preventDefault();
+    hand.seek(placeAfter(show, ARROWS[e.key]));
+  };
+  // A screen reader reads every value of a focused slider, so the focus stops the run.
   return html`${playButton(show?.going ? 'pause' : show?.over ? 'again' : 'play', i18n, look, show && (() => hand.press()))}
     <input type="range" class="f-scrub" min="0" max=${STEPS} .value=${live(String(at))} aria-label=${i18n.t('player.scrub')}
-      aria-valuetext=${i18n.time(show?.ctx.playhead.time ?? 0)} @input=${seek} ?disabled=${!show}>`;
+      aria-valuetext=${i18n.time(show?.ctx.playhead.time ?? 0)} @input=${seek} @keydown=${step} @focus=${() => show?.hold()} ?disabled=${!show}>`;
 }

@@ -1,11 +1,12 @@
 /** A frame, or a page by itself, that plays a tape: the stage, the words, and a bar with what there is to do. */
 
+import {startAnnouncer} from '../../core/announcer.js';
+import {isShortcut} from '../../core/keys.js';
 import {mountStages} from '../stages.js';
 import {KIND_WEIGHT, paceByStory, weightOf} from '../stage/weight.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {teachWords} from '../../core/words.js';
 import {h} from '../../core/dom.js';
-import {isShortcut} from '../../core/keys.js';
 import {playable} from '../recording.js';
 import {renderParts} from '../stage/words.js';
 import {Spotlight} from '../stage/spotlight.js';
@@ -14,6 +15,7 @@ import {holdsAnything} from '../board/held.js';
 import {asTaught} from '../taught.js';
 import {unconcluded} from '../unconcluded.js';
 import {controls} from './controls.js';
+import {Described} from './described.js';
 import {Show} from './show.js';
 import {Unplayable, endOf, fromStart, linesOfRun} from './tape.js';
 
@@ -34,13 +36,15 @@ export class Frame {
     this.act = how.act ?? '';
     this.how = how;
     /** The line that the stage is about. @type {import('./tape.js').Line|null} */ this.line = null;
-    this.words = h('div', {class: 'e-words', 'data-announce': 'story'});
-    this.bar = h('div', {class: 'e-bar', role: 'toolbar'});
+    this.words = h('div', {class: 'e-words', 'data-announce': 'off', 'data-caption': true});
+    this.bar = h('div', {class: 'e-bar'});
     const stages = h('div', {class: 'stages', inert: true});
+    this.described = new Described(stages, i18n);
     /** What a drawing shows. */
     this.picture = h('div', {class: 'e-picture'}, [
-      ...(how.title ? [h('h1', {class: 'e-title'}, [title[/** @type {'en'|'zh'} */ (i18n.lang())]])] : []),
+      h('h1', {class: how.title ? 'e-title' : 'hidden'}, [title[/** @type {'en'|'zh'} */ (i18n.lang())]]),
       stages,
+      this.described.root,
       this.words,
     ]);
     root.replaceChildren(this.picture, this.bar);
@@ -73,7 +77,7 @@ export class Frame {
       this.draw(),
     );
     root.classList.toggle('silent', this.silent);
-    for (const view of [ctx.stages, ctx.spotlight, this.show]) playhead.addView(view);
+    for (const view of [ctx.stages, ctx.spotlight, this.described, this.show]) playhead.addView(view);
     playhead.addView({draw: (_shown, changed) => changed.all && this.draw()}); // the bar has the stages' buttons
     this.show.stand(0);
     new ResizeObserver(([{contentRect}]) => stages.style.setProperty('--drawn', `${contentRect.width}px`)).observe(
@@ -125,6 +129,8 @@ export class Frame {
     if (!show) return;
     this.aim();
     const {words} = show.line;
+    this.ctx.stages.isMuted = !show.isAnnounced;
+    (this.silent ? this.described.caption : this.words).dataset.announce = show.isAnnounced ? 'result' : 'off';
     render(
       words
         ? html`<p>${renderParts(words[/** @type {'en'|'zh'} */ (this.i18n.lang())], this.ctx, this.ctx.spotlight)}</p>`
@@ -153,9 +159,10 @@ export class Frame {
   /** Plays as soon as somebody sees it, where motion is wanted; and stands still while nobody does. It may begin `paused`. */
   wake() {
     let touched = Boolean(this.how.paused);
-    document.addEventListener('pointerdown', () => {
-      touched = true;
-    });
+    for (const sign of ['pointerdown', 'focusin', 'keydown'])
+      document.addEventListener(sign, () => {
+        touched = true;
+      });
     const {show, ctx} = this;
     new IntersectionObserver(
       ([{isIntersecting}]) => {
@@ -175,7 +182,7 @@ export class Frame {
       /** @type {HTMLElement|null} */ (document.activeElement)?.blur();
       parent.focus();
     };
-    if (!this.how.keep) addEventListener('click', () => setTimeout(giveBack));
+    if (!this.how.keep) addEventListener('click', e => e.detail && setTimeout(giveBack)); // a key's click has no detail
     addEventListener('keydown', e => e.key === 'Escape' && giveBack());
     /** @type {Record<string, () => void>} */
     const words = {
@@ -202,6 +209,7 @@ export class Frame {
       last = show.end.seq;
     const events = n > 0 ? store.range(seq + 1, last) : store.range(store.oldest, seq - 1).reverse();
     const turn = events.find(event => weightOf(event, lenses) >= TURN);
+    show.isAnnounced = true;
     show.hold();
     return playhead.seek({seq: turn?.seq ?? (n > 0 ? last : store.oldest - 1)});
   }
@@ -223,6 +231,7 @@ export class Frame {
 export async function openFrame(i18n, found, clock) {
   const root = h('main', {class: 'e-frame'});
   document.body.append(root);
+  startAnnouncer();
   /** It has stood in until now. */
   const still = document.querySelector('.still');
   try {

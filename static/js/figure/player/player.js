@@ -9,6 +9,7 @@ import {plainText} from '../../core/reading.js';
 import {Lenses} from '../lenses.js';
 import {playable} from '../recording.js';
 import {controls} from './controls.js';
+import {Described} from './described.js';
 import {Show} from './show.js';
 import {PageStages} from './stages.js';
 import {linesOfRun, silentLine} from './tape.js';
@@ -36,6 +37,7 @@ export class Player {
     /** @type {Recording|null} */ this.run = null;
     /** @type {Show|null} */ this.show = null;
     /** @type {PageStages|null} */ this.stage = null;
+    /** @type {Described|null} */ this.described = null;
     this.speak();
     this.figure = /** @type {HTMLElement} */ (root.querySelector('.f-stages'));
   }
@@ -74,7 +76,9 @@ export class Player {
     Object.assign(this, {run, show, counted: this.counting(ctx)});
     this.root.dataset.run = this.chosen;
     this.stage = new PageStages(this.figure, ctx, true);
-    for (const view of [this.stage, show, {everyFrame: true, draw: () => show.running || changed()}])
+    this.described = new Described(this.figure, this.i18n);
+    show.isAnnounced = this.touched && this.isWanted;
+    for (const view of [this.stage, this.described, show, {everyFrame: true, draw: () => show.running || changed()}])
       playhead.addView(view);
     show.stand(0);
     if (this.isWanted) show.start();
@@ -130,8 +134,8 @@ export class Player {
         ({name, title}) => html`
         <button type="button" class="chip f-choice" aria-pressed=${name === this.chosen} @click=${() => this.pick(name)}>${title[lang]}</button>`,
       )}</div>
-      <div class="card f-frame"><div class="f-stages"></div>
-        <p class="f-words">${plainText(show?.line.words?.[lang] ?? [' '])}</p></div>
+      <div class="card f-frame"><div class="f-stages"></div>${this.described?.root}
+        <p class="f-words" data-announce=${show?.isAnnounced ? 'result' : 'off'}>${plainText(show?.line.words?.[lang] ?? [' '])}</p></div>
       <div class="f-transport">${controls(show, i18n, 'round main f-play', this)}
         <button type="button" class="quiet f-room" data-open=${JSON.stringify(this.room)}>${i18n.t('player.room')} <span aria-hidden="true">→</span>
           <span class="hidden">${chosen?.title[lang]}</span></button></div>

@@ -34,6 +34,8 @@ export class Show {
     this.going = false;
     this.running = false;
     this.over = false;
+    /** A run that plays by itself is silent. Its words are announced once the reader operates it, until it loops. */
+    this.isAnnounced = false;
     /** What was asked for later holds as long as nothing else has been asked for. */
     this.turn = 0;
   }
@@ -135,8 +137,13 @@ export class Show {
     this.finish();
     this.going = this.going && this.loop;
     const turn = ++this.turn;
-    if (this.going) this.ctx.playhead.later(() => turn === this.turn && this.stand(0), this.rest);
+    if (this.going) this.ctx.playhead.later(() => turn === this.turn && this.repeat(), this.rest);
     return this.told();
+  }
+
+  repeat() {
+    this.isAnnounced = false;
+    this.stand(0);
   }
 
   /** Shows the end, with all that happens at the same time as the last line. */
@@ -170,11 +177,13 @@ export class Show {
   }
 
   press() {
+    this.isAnnounced = true;
     return this.going ? this.hold() : this.start();
   }
 
   /** @param {number} reached wall ms from the beginning */
   seek(reached) {
+    this.isAnnounced = true;
     this.hold();
     if (reached >= this.duration) {
       this.finish();
@@ -215,6 +224,7 @@ export class Show {
 
   /** To the line before or after. @param {number} n */
   step(n) {
+    this.isAnnounced = true;
     this.turn++;
     this.stand(Math.max(0, Math.min(this.lines.length - 1, this.at + n)));
   }

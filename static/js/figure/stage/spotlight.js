@@ -1,6 +1,7 @@
 /** What a step is about stands out on the stage: the rest is dimmed or hidden. Words that are pointed at go before. */
 
 import {selectorOf} from '../board/names.js';
+import {messageInWords} from './sentences.js';
 
 /** @typedef {[kind: string, names: string[]][]} Objects */
 /**
@@ -82,6 +83,19 @@ export class Spotlight {
   point(objects) {
     this.pointed = objects;
     this.ctx.playhead.changed({hover: true});
+  }
+
+  /** What the picture shows of these objects now, for those who don't see it. @param {Objects} objects */
+  describe(objects) {
+    const nameOf = (/** @type {string} */ id) =>
+      this.root.querySelector(`[data-node="${CSS.escape(id)}"]`)?.getAttribute('aria-label');
+    const onBoard = namesOf(objects, 'board').flatMap(name => [...this.root.querySelectorAll(selectorOf(name))]);
+    const all = [
+      ...endpointsOf(objects).map(nameOf),
+      ...messagesOf(objects, this.ctx.playhead.shown.view).map(m => messageInWords(this.ctx, m)),
+      ...onBoard.map(el => [...el.querySelectorAll('text')].map(it => it.textContent).join(' ')),
+    ];
+    return all.filter(Boolean).join('; ');
   }
 
   /** @param {import('../../types.js').Shown} shown */

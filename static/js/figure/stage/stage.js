@@ -6,7 +6,7 @@
 import {messageInWords} from './sentences.js';
 import {h, hide, icon, set, svg, text} from '../../core/dom.js';
 import {BoardFigure} from '../board/board.js';
-import {divide} from '../board/parts.js';
+import {besidePanel, divide} from '../board/parts.js';
 import {columnLayout} from './column.js';
 import {effects, Fading} from './effects.js';
 import {gestures, splitByLine} from './gestures.js';
@@ -235,6 +235,7 @@ export class Stage {
     const kind = (this.shown && this.board.read(this.shown)?.board.kind) ?? '';
     const part = hidesBoard ? 'ring' : this.part || asked('part');
     this.parts = divide({w, h: height, top, type}, rows, part, kind === 'replicas');
+    if (asked('panel')) this.parts = besidePanel(this.parts, w, height, number('panel') * h);
     const {ring, board, gutter} = this.parts;
     const focused = inFocus(this.ctx, 'client').filter(id => clients.includes(id)); // a gutter has room for few
     if (board && gutter) return columnLayout(board, gutter, nodes, [...new Set([...focused, ...clients])], type, kind);

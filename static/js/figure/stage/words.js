@@ -1,6 +1,8 @@
 /** A lesson's words as the page shows them: what is bound to an object wears its colour and lights it up. */
 
 import {html} from '../../../vendor/lit-html/lit-html.js';
+import {announce} from '../../core/announcer.js';
+import {onPress} from '../../core/dom.js';
 import {pieces} from '../../core/linebreaks.js';
 import {splitAtTerms, termButton} from '../../core/terms.js';
 import {eraNumber, eraLook} from '../../lenses/values.js';
@@ -26,8 +28,13 @@ export function renderParts(parts, ctx, spotlight) {
     if (kind === 'era') return html`<b class=${style}>${words}</b>`;
     const on = () => spotlight.point([[kind, names]]);
     const off = () => spotlight.point(null);
+    const describe = onPress(() => {
+      on();
+      announce(spotlight.describe([[kind, names]]) || ctx.i18n.t('stage.word.absent'));
+    });
+    const key = (/** @type {KeyboardEvent} */ e) => (e.key === 'Escape' ? off() : describe(e));
     // No <button>: that would be a box of its own, and a comma after it might begin the next line.
-    return html`<span role="button" tabindex="0" class=${style} @pointerenter=${on} @pointerleave=${off} @focus=${on} @blur=${off}>${words}</span>`;
+    return html`<span role="button" tabindex="0" class=${style} @pointerenter=${on} @pointerleave=${off} @focus=${on} @blur=${off} @click=${describe} @keydown=${key}>${words}</span>`;
   });
 }
 

@@ -1,5 +1,6 @@
 /** In a room that was opened from a lesson: the challenge with its hints and its verdict, and the way back. */
 
+import {announce} from '../../core/announcer.js';
 import {BASE} from '../../core/base.js';
 import {tryStyles} from '../../core/styles.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
@@ -7,6 +8,7 @@ import {Refused} from '../../core/connection.js';
 import {isHere} from '../../core/server.js';
 import {fetchJson, journalOf} from '../../core/api.js';
 import {plainText} from '../../core/reading.js';
+import {keepingFocus} from './focus.js';
 import {addressAfter} from './path.js';
 import {progress} from '../progress/lessons.js';
 import {addressOf, fetchLesson, openRoom} from './source.js';
@@ -34,7 +36,7 @@ class Aside {
     /** The branch whose clock a command has started. Each attempt has a branch of its own. */
     this.startedBranch = '';
     this.root = document.createElement('section');
-    this.root.className = 'la';
+    Object.assign(this.root, {className: 'la', tabIndex: -1});
     const stage = /** @type {HTMLElement} */ (document.getElementById('stage'));
     stage.before(this.root);
     stage.parentElement?.classList.add('with-lesson');
@@ -131,7 +133,7 @@ class Aside {
     try {
       await this.look();
       this.found = await callImpossible(this.lesson.name, Boolean(this.verdict.reached));
-      if (this.found.is === 'guess') this.hints ||= 1;
+      if (this.found.is === 'guess') this.showHints(this.hints || 1);
       if (this.isMet) await this.count();
     } catch (error) {
       const refused = /** @type {any} */ (error);
@@ -233,11 +235,13 @@ class Aside {
       ? `${BASE}/class/${encodeURIComponent(this.group)}`
       : `${BASE}/lessons/${this.lesson.name}#${this.step.id}`;
     const back = html`<a class="button small la-back" href=${from}>← ${t(this.group ? 'lesson.return.class' : 'lesson.return')}</a>`;
-    render(
-      this.challenge
-        ? this.task(this.challenge, back)
-        : html`<div class="la-row">${back}<p>${t('lesson.free')}</p></div>`,
+    const content = this.challenge
+      ? this.task(this.challenge, back)
+      : html`<div class="la-row">${back}<p>${t('lesson.free')}</p></div>`;
+    keepingFocus(
       this.root,
+      () => render(content, this.root),
+      () => this.root.querySelector('.la-next') ?? this.root.querySelector('.la-solve') ?? this.root,
     );
     this.ctx.playhead.changed({size: true});
   }
@@ -303,10 +307,16 @@ class Aside {
     return html`<button type="button" class="button small primary la-play" @click=${play}>${this.t('lesson.challenge.paused')}</button>`;
   }
 
+  /** @param {number} count */
+  showHints(count) {
+    for (const hint of this.challenge?.hints.slice(this.hints, count) ?? []) announce(this.words(hint));
+    this.hints = count;
+  }
+
   /** One hint after the other, then the solution; but not in the exam. @param {import('../../types.js').Challenge} challenge */
   help({hints}) {
     const next = () => {
-      this.hints++;
+      this.showHints(this.hints + 1);
       this.draw();
     };
     if (this.hints < hints.length)
@@ -336,7 +346,7 @@ class Aside {
     const state = isMet
       ? html`<b class="la-met">${t('lesson.challenge.done')}</b> ${this.words(challenge.done)}`
       : html`<b>${t('lesson.challenge.task')}</b>${this.ctx.i18n.gap}${this.words(challenge.task)}`;
-    return html`<div class="la-row">${back}<p class="la-task" data-announce>${state}</p>
+    return html`<h2 class="hidden">${t('lesson.challenge')}</h2><div class="la-row">${back}<p class="la-task" data-announce>${state}</p>
         <button type="button" class="quiet la-fold" aria-expanded=${!this.folded} @click=${() => {
           this.folded = !this.folded;
           this.draw();

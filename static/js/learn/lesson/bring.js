@@ -4,6 +4,7 @@ import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {BASE, addressForOthers} from '../../core/base.js';
 import {copy} from '../../core/clipboard.js';
 import {sentenceOf} from '../../core/api.js';
+import {keepingFocus} from './focus.js';
 import {chosenFiles, dropped, MOST, packed} from './upload.js';
 import {bring, dismiss, forget, knownLessons, load, pageOf, remember, usesOf} from './own.js';
 
@@ -102,8 +103,7 @@ export class Bring {
       const {dataTransfer} = e;
       if (dataTransfer && !this.busy) this.take(() => dropped(dataTransfer));
     };
-    render(
-      html`<div class=${`le-bring${this.over ? ' over' : ''}`} aria-busy=${this.busy} @dragover=${drag(true)} @dragleave=${drag(false)} @drop=${drop}>
+    const content = html`<div class=${`le-bring${this.over ? ' over' : ''}`} aria-busy=${this.busy} @dragover=${drag(true)} @dragleave=${drag(false)} @drop=${drop}>
         <p>${this.anew ? t('lessons.bring.anew', {title: this.titleOf(this.anew)}) : t('lessons.bring.text')}</p>
         <div class="le-tools">
           ${'webkitdirectory' in HTMLInputElement.prototype ? this.picker('lessons.bring.folder', true) : nothing}${this.picker('lessons.bring.zip', false)}
@@ -114,10 +114,13 @@ export class Bring {
           }
         </div>
         <p class="le-said" data-announce>${this.busy ? t('lessons.bring.checking') : this.said}</p>
-        ${this.problems.length ? html`<ol class="le-wrong">${this.problems.map(problem => html`<li>${problem[this.i18n.lang()]}</li>`)}</ol>` : nothing}
+        ${this.problems.length ? html`<ol class="le-wrong" data-announce>${this.problems.map(problem => html`<li>${problem[this.i18n.lang()]}</li>`)}</ol>` : nothing}
       </div>
-      <ul class="le-own" role="list">${knownLessons().map(lesson => this.lessonRow(lesson))}</ul>`,
+      <ul class="le-own" role="list">${knownLessons().map(lesson => this.lessonRow(lesson))}</ul>`;
+    keepingFocus(
       this.root,
+      () => render(content, this.root),
+      () => this.root.querySelector('[data-announce] ~ .quiet:last-child') ?? this.root.querySelector('input'),
     );
   }
 
@@ -127,9 +130,9 @@ export class Bring {
       const input = /** @type {HTMLInputElement} */ (e.target);
       const found = chosenFiles(input.files ?? []);
       input.value = ''; // the same one, corrected, may be chosen again
-      if (found.length) this.take(() => found);
+      if (found.length && !this.busy) this.take(() => found);
     };
-    return html`<label class="button le-file"><span>${this.i18n.t(key)}</span><input type="file" ?webkitdirectory=${folder} accept=${folder ? nothing : '.zip,.toml'} ?multiple=${!folder} ?disabled=${this.busy} @change=${take}></label>`;
+    return html`<label class="button le-file"><span>${this.i18n.t(key)}</span><input type="file" ?webkitdirectory=${folder} accept=${folder ? nothing : '.zip,.toml'} ?multiple=${!folder} aria-disabled=${this.busy} @change=${take}></label>`;
   }
 
   /** @param {Known} lesson */
@@ -141,13 +144,13 @@ export class Bring {
   lessonRow(lesson) {
     const {t} = this.i18n;
     const button = (/** @type {string} */ key, /** @type {() => any} */ run) =>
-      html`<button type="button" class="quiet" ?disabled=${this.busy} @click=${run}>${t(key)}</button>`;
+      html`<button type="button" class="quiet" aria-disabled=${this.busy} aria-describedby=${`own-${lesson.name}`} @click=${() => this.busy || run()}>${t(key)}</button>`;
     const tools =
       this.leaving?.name === lesson.name
         ? html`<span data-announce>${t('lessons.own.sure')} ${this.uses.classes ? t('lessons.own.classes', this.uses) : nothing} ${this.uses.plans ? t('lessons.own.plans', this.uses) : nothing}</span>${button('lessons.own.delete', () => this.remove(lesson))}${button('lessons.own.cancel', () => Object.assign(this, {leaving: null}).draw())}`
         : lesson.key
           ? html`${button('lessons.own.anew', () => Object.assign(this, {anew: lesson}).draw())}${button('lessons.own.link', () => this.copyLink(lesson))}${button('lessons.own.delete', () => this.leave(lesson))}`
           : button('lessons.own.dismiss', () => this.remove(lesson));
-    return html`<li><a href=${pageOf(lesson.name)}>${this.titleOf(lesson)}</a>${tools}</li>`;
+    return html`<li><a id=${`own-${lesson.name}`} href=${pageOf(lesson.name)}>${this.titleOf(lesson)}</a>${tools}</li>`;
   }
 }

@@ -1,15 +1,18 @@
 /** The words under the stage: what a step says, asks and wants done, and the way through the lesson. */
 
+import {spokenText} from '../../core/announcer.js';
 import {BASE} from '../../core/base.js';
 import {plainText} from '../../core/reading.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {ICONS} from '../../core/dom.js';
 import {renderParts} from '../../figure/stage/words.js';
+import {keepingFocus} from './focus.js';
 import {Needed} from './needed.js';
 import {addressAfter} from './path.js';
 import {progress} from '../progress/lessons.js';
 import {openRoom} from './source.js';
 import {TASK, allowed, isShown} from './task.js';
+import {Voice} from './voice.js';
 
 /** @import {Choice, Said} from '../../types.js' */
 /** @typedef {import('./player.js').Player} Player */
@@ -27,6 +30,7 @@ export class Card {
     this.notice = '';
     this.busy = false;
     this.needed = new Needed(ctx.i18n, lesson.terms, () => this.draw());
+    this.voice = new Voice(ctx.i18n);
     /** @type {ResizeObserver|undefined} */ this.barWatched = undefined;
   }
 
@@ -57,15 +61,74 @@ export class Card {
     this.draw();
   }
 
+  /** To the choices of an open question; else to the next words. */
+  next() {
+    if (this.player.phase === 'ask') this.wayOn?.focus();
+    else this.player.next();
+  }
+
+  /** The step is played, and its words are spoken, from the beginning. */
+  replay() {
+    this.voice.forget();
+    this.player.replay();
+    this.draw();
+  }
+
+  /** Where the focus goes when its control has gone. @returns {HTMLElement|null} */
+  get wayOn() {
+    return this.root.querySelector('.l-choices, #next');
+  }
+
   draw() {
+    keepingFocus(
+      this.root,
+      () => {
+        render(this.template(), this.root);
+        this.fit();
+      },
+      () => this.wayOn,
+    );
+    this.root.dataset.phase = this.player.phase;
+    this.barWatched ??= this.watchBar();
+    this.voice.update(this.sentences());
+  }
+
+  /** The card keeps its height, so what does not fit is set more tightly. */
+  fit() {
+    const {root} = this;
+    root.classList.remove('tight');
+    root.classList.toggle('tight', root.scrollHeight > root.clientHeight + 1);
+  }
+
+  get position() {
+    return this.t('lesson.step', {at: this.player.at + 1, of: this.player.lesson.steps.length});
+  }
+
+  /** What is on the card, for listeners. */
+  sentences() {
+    const {player, t} = this;
+    const isOpen = player.phase === 'ask' && !this.isGuess;
+    const choices = isOpen ? (player.step.predict?.choices ?? []) : [];
+    return [
+      t('lesson.spoken.step', {step: this.position}),
+      isOpen ? t('lesson.predict') : '',
+      plainText(player.words[this.lang]),
+      choices.map((it, i) => t('lesson.spoken.choice', {letter: LETTERS[i], choice: this.label(it)})).join(' '),
+      this.root.querySelector('.l-challenge') ? t('lesson.challenge.task') : '',
+      ...[...this.root.querySelectorAll('.l-answer, .l-task, .l-solved')].map(spokenText),
+    ];
+  }
+
+  template() {
     const {player, t} = this;
     const {step, phase} = player;
     const asked = phase === 'ask';
     const answered = phase === 'done' && step.predict ? this.answered() : nothing;
-    render(
-      html`
-      <div class="l-words" data-announce="story">
-        <div>${asked ? html`<p class="l-kind">${t('lesson.predict')}</p>` : nothing}<p class="l-caption">${this.words(player.words)}</p></div>
+    return html`
+      <div class="l-words">
+        <div><h2 class="l-step" id="step">${this.position}</h2>
+          <div class="l-earlier">${player.earlierWords.map(words => html`<p>${plainText(words[this.lang])}</p>`)}</div>
+          ${asked ? html`<p class="l-kind">${t('lesson.predict')}</p>` : nothing}<p class="l-caption" data-caption>${this.words(player.words)}</p></div>
         ${answered}
       </div>
       ${phase === 'playing' ? nothing : this.needed.draw(player.at)}
@@ -74,11 +137,7 @@ export class Card {
       ${phase === 'done' && player.isLast ? this.furtherLinks() : nothing}
       ${this.problem ? html`<p class="l-problem" data-announce>${this.problem}</p>` : nothing}
       ${this.notice ? html`<p class="l-notice" data-announce>${this.notice}</p>` : nothing}
-      ${this.bar()}`,
-      this.root,
-    );
-    this.root.dataset.phase = phase;
-    this.barWatched ??= this.watchBar();
+      ${this.bar()}`;
   }
 
   /** How much of the card its bar covers: the button of a challenge stays above it. */
@@ -99,7 +158,7 @@ export class Card {
   question() {
     const {player, t} = this;
     const choices = player.step.predict?.choices ?? [];
-    return html`<div class="l-choices" role="group" aria-label=${t('lesson.predict')}>
+    return html`<div class="l-choices" role="group" tabindex="-1" aria-label=${t('lesson.predict')}>
         ${choices.map((choice, i) => html`<button type="button" class="l-choice" data-choice=${choice.id} @click=${() => player.choose(choice.id)}><kbd aria-hidden="true">${LETTERS[i]}</kbd> ${this.label(choice)}</button>`)}
       </div>
       <p class="l-aside">${choices.every(c => c.endpoint) ? html`<span>${t('lesson.predict.node')}</span>` : nothing}
@@ -120,7 +179,7 @@ export class Card {
     const word = player.answer === answer ? 'right' : 'wrong';
     return html`<div class="l-answer ${word}">
       <p><span class="l-said">${t('lesson.predict.said', {choice: said})}</span>${gap}<b>${t(`lesson.exam.${word}`)}</b>${gap}${t(`lesson.exam.counts.${answer}`)}</p></div>
-      <div class="l-choices"><button type="button" class="button l-button primary" aria-busy=${this.busy} @click=${() => this.leave(true, TASK)}>${t('lesson.exam.show')}</button></div>`;
+      <div class="l-choices" tabindex="-1"><button type="button" class="button l-button primary" aria-busy=${this.busy} @click=${() => this.leave(true, TASK)}>${t('lesson.exam.show')}</button></div>`;
   }
 
   /** How the guess came out, and why. */
@@ -135,7 +194,7 @@ export class Card {
     const verdict = t(`lesson.predict.${word}`, {choice: answer});
     return html`<div class="l-answer ${word}">
       <p>${chosen ? html`<span class="l-said">${t('lesson.predict.said', {choice: this.label(chosen)})}</span>${gap}` : nothing}<b>${verdict}</b>${gap}${chosen && !right ? html`${this.words(chosen.why)}${gap}` : nothing}${this.words(predict.reveal)}
-        ${this.isExam ? nothing : html`<button type="button" class="quiet l-quiet" @click=${() => player.askAgain()}>${t('lesson.predict.change')}</button>`}</p></div>`;
+        ${this.isExam ? nothing : html`<button type="button" class="quiet l-quiet" data-announce="off" @click=${() => player.askAgain()}>${t('lesson.predict.change')}</button>`}</p></div>`;
   }
 
   // -- challenges --------------------------------------------------------------------------------------------
@@ -150,7 +209,7 @@ export class Card {
       challenge.most ? t(`lesson.challenge.most${challenge.most === 1 ? '.one' : ''}`, {most: challenge.most}) : '',
     ];
     return html`<section class="l-challenge ${solved ? 'solved' : ''}" aria-label=${t('lesson.challenge')}>
-      <p class="l-kind">${t('lesson.challenge')}</p>
+      <h3 class="l-kind">${t('lesson.challenge')}</h3>
       <p class="l-task">${this.words(challenge.task)} <span class="l-bounds">${bounds.filter(Boolean).join(this.ctx.i18n.gap)}</span></p>
       ${solved ? html`<p class="l-solved"><b>${t('lesson.challenge.solved')}</b>${this.ctx.i18n.gap}${this.words(challenge.done)}</p>` : nothing}
       <p><button type="button" class="button l-button ${solved ? '' : 'primary'}" aria-busy=${this.busy} @click=${() => this.leave(true)}>${t(solved ? 'lesson.challenge.anew' : 'lesson.challenge.start')}</button>
@@ -206,10 +265,12 @@ export class Card {
     const {phase, at, lesson} = player;
     const guesses = this.isExam && player.step.challenge && !isShown(lesson.name);
     const on = guesses ? 'lesson.exam.answer' : 'lesson.next';
-    const main = phase === 'ready' ? 'lesson.play' : phase === 'playing' ? 'lesson.skip' : on;
+    const moving = phase === 'playing' && !(player.waitsForLearner && player.lingers);
+    const main = phase === 'ready' ? 'lesson.play' : moving ? 'lesson.skip' : on;
     const over = (phase === 'done' && player.isLast) || this.isGuess;
-    const moving = phase === 'playing';
-    return html`<div class="l-bar" role="toolbar" aria-label=${t('lesson.steps')}>
+    // The way on comes first, so that it is one Tab away from the words and the choices.
+    return html`<nav class="l-bar" aria-label=${t('lesson.steps')}>
+      ${over ? this.nextLink() : html`<button type="button" class="button l-button ${guesses && phase === 'done' ? '' : 'primary'} l-next" id="next" aria-disabled=${phase === 'ask'} @click=${() => this.next()}>${t(main)} <span aria-hidden="true">→</span></button>`}
       <div class="l-ways">
         ${round('lesson.back', 'M11.8 4.8 6.6 10l5.2 5.2', () => player.back(), t, at === 0 && player.still(player.step))}
         ${
@@ -220,15 +281,26 @@ export class Card {
                 () => player.toggle(),
                 t,
               )
-            : round('lesson.replay', REPLAY, () => player.replay(), t, player.still(player.step) || phase === 'ask')
+            : round('lesson.replay', REPLAY, () => this.replay(), t, player.still(player.step) || phase === 'ask')
         }
         <button type="button" class="round l-round l-pace" aria-label="${t('stage.pace')} ${player.pace}×" title=${t('stage.pace')} @click=${() => player.changePace()}>${player.pace === 0.5 ? '½' : player.pace}×</button>
       </div>
       <ol class="l-dots" role="list">${lesson.steps.map((step, i) => this.dot(step, i))}</ol>
-      <span class="l-count">${at + 1} / ${lesson.steps.length}</span>
+      <span class="l-count" aria-hidden="true">${at + 1} / ${lesson.steps.length}</span>
       ${this.isExam ? nothing : html`<button type="button" class="button l-button l-leave" title=${t('lesson.leave.text')} aria-busy=${this.busy} @click=${() => this.leave(false)}>${t('lesson.leave')}</button>`}
-      ${over ? this.nextLink() : html`<button type="button" class="button l-button ${guesses && phase === 'done' ? '' : 'primary'} l-next" id="next" aria-disabled=${phase === 'ask'} @click=${() => player.next()}>${t(main)} <span aria-hidden="true">→</span></button>`}
-    </div>`;
+      ${this.settings()}
+    </nav>`;
+  }
+
+  /** For those who listen or magnify. They are shown in short windows, and while they have the focus. */
+  settings() {
+    const {player, t} = this;
+    const wait = (/** @type {{target: HTMLInputElement}} */ e) => player.waitForLearner(e.target.checked);
+    const open = async () => (await import('../../pages/access.js')).openAccessSettings(this.ctx.i18n);
+    return html`<div class="l-settings">
+      <label><input type="checkbox" .checked=${player.waitsForLearner} @change=${wait}> ${t('lesson.waits')}</label>
+      <button type="button" class="quiet" @click=${() => this.tellKeys()}>${t('lesson.keys')}</button>
+      <button type="button" class="quiet" aria-haspopup="dialog" @click=${open}>${t('lesson.access')}</button></div>`;
   }
 
   /** After the last step: to the next lesson, or task of the exam. It stands out once the challenge has been met. */

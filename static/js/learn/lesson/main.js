@@ -32,6 +32,8 @@ const LOOK = 1000;
 const TERMS_DELAY_MS = 4000;
 /** What a step may ask for as a panel, and gets on the stage: a request's way, and the board. */
 const NO_PANELS = ['journey', 'logs'];
+/** In a window so short that the page scrolls, these keys scroll it. */
+const SCROLLING_KEYS = ['PageUp', 'PageDown', 'Home', 'End'];
 
 class LessonPage {
   /** @param {Page} page @param {I18n} i18n @param {Lenses} lenses */
@@ -76,6 +78,7 @@ class LessonPage {
         journey.follow(at.panel === 'journey' ? latestCall(world.store, at.end.seq) : 0);
         world.selection.set({node: (at.panel === 'node' && at.focus.find(([kind]) => kind === 'node')?.[1][0]) || ''});
       }
+      byId('world').classList.toggle('with-board', Boolean(world.lens.board) && !player.beat.hide?.includes('board'));
       turn();
     }));
     Object.assign(journey, {turned: turn, hold: () => player.hold()});
@@ -135,6 +138,12 @@ class LessonPage {
     this.ctx?.playhead.changed(what);
   }
 
+  /** Takes away what a pointed word has lit, and the list of keys. */
+  dismiss() {
+    this.ctx?.spotlight.point(null);
+    if (this.card?.notice) this.card.tellKeys();
+  }
+
   speak() {
     relabel(this.i18n, '');
     entitle(`${byId('title').textContent} · Quorumscope`);
@@ -171,7 +180,10 @@ class LessonPage {
 /** @param {LessonPage} page @param {KeyboardEvent} e */
 function onKey(page, e) {
   const {player, card} = page;
-  if (!player || !isShortcut(e) || /** @type {Element} */ (e.target).closest('#panel')) return;
+  const target = /** @type {HTMLElement} */ (e.target);
+  if (e.key === 'Escape') return page.dismiss();
+  if (!player || !isShortcut(e) || target.closest('#panel')) return;
+  if (SCROLLING_KEYS.includes(e.key) && document.documentElement.scrollHeight > innerHeight + 1) return;
   /** @type {Record<string, () => any>} */
   const keys = {
     ArrowRight: () => player.next(),
@@ -182,7 +194,7 @@ function onKey(page, e) {
     ' ': () => (player.phase === 'playing' || player.phase === 'ready' ? player.toggle() : player.next()),
     Home: () => player.go(0, 'start'),
     End: () => player.go(player.lesson.steps.length - 1, 'start'),
-    r: () => player.replay(),
+    r: () => card?.replay(),
     p: () => card?.leave(false),
     '.': () => player.nudge(1),
     ',': () => player.nudge(-1),
@@ -231,6 +243,7 @@ async function start() {
   showTermsSoon(page);
   addEventListener('keydown', e => onKey(page, e));
   leaveFocusOnClick(/** @type {Element} */ (document.querySelector('.l-top')));
+  addEventListener('resize', () => page.card?.fit());
   addEventListener('hashchange', () => page.toHash());
   addEventListener('pagehide', () => page.leave());
   if (own) setTimeout(() => page.look(), LOOK);

@@ -39,7 +39,8 @@ export class Needed {
     const terms = this.terms.filter(({at}) => at === step).map(({term}) => term);
     const open = terms.includes(this.open) ? this.open : '';
     if (!this.isReady || !terms.length) return nothing;
-    return html`<div class="l-needed"><p>${t('terms.needed')}${this.i18n.gap}${terms.map(
+    const close = (/** @type {KeyboardEvent} */ e) => e.key === 'Escape' && open && this.toggle(open);
+    return html`<div class="l-needed" @keydown=${close}><p>${t('terms.needed')}${this.i18n.gap}${terms.map(
       term =>
         html`<button type="button" class="l-term" aria-expanded=${term === open} @click=${() => this.toggle(term)}>${t(`term.${term}`)}</button> `,
     )}</p><p data-announce>${open ? html`<b>${t(`term.${open}`)}</b> ${t(`term.${open}.text`)}` : nothing}</p></div>`;

@@ -4,6 +4,7 @@
  */
 
 import {plainText, readingTime} from '../../core/reading.js';
+import {guarded, storage} from '../../core/keeping.js';
 import {progress} from '../progress/lessons.js';
 import {beatAt, directionOf, endOf} from '../../figure/beats.js';
 import {isShown, isTask} from './task.js';
@@ -17,6 +18,10 @@ export const PACES = [0.5, 1, 2, 4];
 /** In wall seconds: a step that would take longer is played faster. The pace of the story, slow where something happens,
  * makes up to twenty of them. */
 const LONGEST = 11;
+/** While a dialog is open the words behind it stay. This is how often the lesson looks whether it has closed. */
+const DIALOG_POLL_MS = 300;
+const WAITS_KEY = 'quorumscope.lesson-waits';
+const settings = guarded(storage);
 
 export class Player {
   /** @param {import('../../types.js').LessonCtx} ctx @param {Lesson} lesson @param {() => void} told called when anything has changed */
@@ -35,6 +40,8 @@ export class Player {
     this.readAt = 0;
     /** All has been played, and its words are still being read. */
     this.lingers = false;
+    /** Words never leave by themselves: the learner asks for the next ones. */
+    this.waitsForLearner = settings.read(WAITS_KEY) === 'on';
     /** @type {import('../../types.js').Beat} */ this.beat = lesson.steps[0];
   }
 
@@ -58,6 +65,16 @@ export class Player {
     const {step, phase, beat} = this;
     if (phase === 'ask' && step.predict) return step.predict.question;
     return phase === 'done' && step.after[this.lang].length ? step.after : beat.caption;
+  }
+  /** What this step has said before that. */
+  get earlierWords() {
+    const {step, words} = this;
+    const all = [step.predict?.question, step.caption, ...step.beats.map(it => it.caption), step.after];
+    return all.slice(0, all.indexOf(words)).flatMap(it => (it?.[this.lang].length ? [it] : []));
+  }
+  /** Whether the words that are played now will be replaced within the step. */
+  get hasMoreWords() {
+    return Boolean(this.nextBeat || this.step.after[this.lang].length);
   }
   /** No time goes by in it. @param {Step} step */
   still(step) {
@@ -100,8 +117,7 @@ export class Player {
     this.phase = 'playing';
     this.paused = false;
     this.beat = beatAt(step, from);
-    const isReplaced = this.nextBeat || step.after[this.lang].length;
-    this.readAt = performance.now() + (isReplaced ? readingTime(plainText(this.beat.caption[this.lang])) : 0);
+    this.readAt = performance.now() + (this.hasMoreWords ? readingTime(plainText(this.beat.caption[this.lang])) : 0);
     this.aim();
     this.told();
     await this.ctx.playhead.playTo(from, endOf(step, this.beat), this.speed);
@@ -222,6 +238,15 @@ export class Player {
     return this.go(this.at, 'start');
   }
 
+  /** @param {boolean} waits */
+  waitForLearner(waits) {
+    this.waitsForLearner = waits;
+    settings.write(WAITS_KEY, waits ? 'on' : 'off');
+    this.stopWaiting();
+    this.draw();
+    this.told();
+  }
+
   changePace() {
     this.pace = PACES[(PACES.indexOf(this.pace) + 1) % PACES.length];
     this.ctx.playhead.localSpeed = this.speed;
@@ -250,10 +275,17 @@ export class Player {
   draw() {
     if (this.phase !== 'playing' || this.paused || this.lingers || this.ctx.playhead.bound || this.ctx.playhead.running)
       return;
-    const left = this.readAt - performance.now();
-    if (left <= 0) return void this.goOn();
+    if (!this.hasMoreWords) return void this.goOn();
     this.lingers = true;
-    this.waiting = window.setTimeout(() => this.goOn(), left);
+    if (this.waitsForLearner) this.told();
+    else this.after(this.readAt - performance.now(), () => this.goOn());
+  }
+
+  /** @param {number} ms @param {() => void} act not while a dialog is open */
+  after(ms, act) {
+    const wait = ms > 0 ? ms : document.querySelector('dialog[open]') ? DIALOG_POLL_MS : 0;
+    if (wait) this.waiting = window.setTimeout(() => this.after(0, act), wait);
+    else act();
   }
 
   arrive() {
@@ -261,9 +293,8 @@ export class Player {
     this.phase = 'done';
     this.aim();
     this.told();
-    if (this.step.freeze || this.isLast) return;
-    const left = readingTime(plainText(this.step.after[this.lang]));
-    this.waiting = window.setTimeout(() => this.go(this.at + 1, 'play'), left);
+    if (this.step.freeze || this.isLast || this.waitsForLearner) return;
+    this.after(readingTime(plainText(this.step.after[this.lang])), () => this.go(this.at + 1, 'play'));
   }
 
   note() {

@@ -12,6 +12,7 @@ import {asTaught} from '../../figure/taught.js';
 import {unconcluded} from '../../figure/unconcluded.js';
 import {queryAll, byId, startPage} from '../../pages/page.js';
 import {h} from '../../core/dom.js';
+import {figuresInWords} from '../../figure/player/described.js';
 import {mountStage} from '../../figure/stage/stage.js';
 
 /** @import {Ctx} from '../../types.js' */
@@ -44,7 +45,8 @@ async function drawStills(i18n, page) {
         const still = stillOf(stage, ctx, seq, i18n.t('lesson.text.still', {at}));
         tables.push(stage.board.text.copy());
         light(still, direction, ctx.store.viewAt(seq));
-        return services.length > 1 ? [h('p', {class: 'lt-service'}, [serviceName(ctx, service)]), still] : [still];
+        const named = services.length > 1 ? [h('p', {class: 'lt-service'}, [serviceName(ctx, service)])] : [];
+        return [...named, still, h('p', {class: 'hidden'}, [figuresInWords(root, i18n)])];
       }),
     );
     figure.append(...tables);

@@ -37,10 +37,32 @@ export function mountZnodes(root, ctx) {
   };
 }
 
-/** @param {import('../../types.js').Ctx} ctx @param {import('../../types.js').View} view */
-function panel(ctx, view) {
+/** The servers that run, and the one whose tree is shown. @param {import('../../types.js').View} view */
+function serversUp(view) {
   const up = serversOf(view).filter(name => view.nodes[name].status === 'up');
   const told = leaderOf(view) || up.sort((a, b) => stateOf(view, b).lastProcessed - stateOf(view, a).lastProcessed)[0];
+  return {up, told};
+}
+
+/** The tree without its numbers, as it stands beside the shells.
+ * @param {import('../../types.js').Ctx} ctx @param {import('../../types.js').View} view */
+export function smallTree(ctx, view) {
+  const {t} = ctx.i18n;
+  const {told} = serversUp(view);
+  if (!told) return html`<p class="lt-tree">${t('lesson.zk.none')}</p>`;
+  const state = stateOf(view, told);
+  const item = (/** @type {[string, Znode]} */ [path, {owner, data, mzxid}]) =>
+    html`<li class=${indentClass(path)}><span class="z-kind ${owner ? `ephemeral ${colourOf(owner)}` : ''}" aria-hidden="true"></span>
+      <span class=${mzxid === state.lastProcessed ? 'lz-fresh' : ''}><span class="hidden">${path.slice(0, -shortOf(path).length)}</span>${shortOf(path)}</span>
+      <q class="lz-data">${text(data)}</q>${owner ? html` <span class="hidden">${t('lesson.zk.owner', {owner: ownerOf(ctx, view, owner) || hex(owner)})}</span>` : nothing}</li>`;
+  const znodes = [...treeOf(state)].sort(([a], [b]) => (a < b ? -1 : 1));
+  return html`<section class="lt-tree"><h3>${t('stage.tab.znodes')} <span class="z-lag">${t('lesson.zk.on', {node: told})}</span></h3>
+    ${znodes.length ? html`<ul role="list">${znodes.map(item)}</ul>` : html`<p class="z-lag">${t('lesson.zk.empty')}</p>`}</section>`;
+}
+
+/** @param {import('../../types.js').Ctx} ctx @param {import('../../types.js').View} view */
+function panel(ctx, view) {
+  const {up, told} = serversUp(view);
   const {t} = ctx.i18n;
   if (!told) return html`<p class="p-empty">${t('lesson.zk.none')}</p>`;
   const others = up

@@ -1,0 +1,31 @@
+/** A run's stages are only looked at, so screen readers skip them. This says in words what they show. */
+
+import {h, text} from '../../core/dom.js';
+
+/** @param {Element} stages @param {import('../../types.js').Ctx['i18n']} i18n */
+export function figuresInWords(stages, {t}) {
+  const figures = [...stages.querySelectorAll('[data-node][aria-label]:not([data-absent="true"])')];
+  return t('stage.picture', {things: figures.map(el => el.getAttribute('aria-label')).join('; ')});
+}
+
+export class Described {
+  /** @param {Element} stages @param {import('../../types.js').Ctx['i18n']} i18n */
+  constructor(stages, i18n) {
+    this.stages = stages;
+    this.i18n = i18n;
+    this.figures = h('p');
+    /** The narrator's, where a run has no words of its own. */
+    this.caption = h('p', {'data-announce': 'off'});
+    this.root = h('div', {class: 'hidden'}, [this.figures, this.caption]);
+    this.everyFrame = true;
+    this.seq = -1;
+  }
+
+  /** @param {import('../../types.js').Shown} shown */
+  draw({seq, playing}) {
+    text(this.caption, [...this.stages.querySelectorAll('.caption-words')].map(el => el.textContent).join(' '));
+    if (playing && seq === this.seq) return;
+    this.seq = seq;
+    text(this.figures, figuresInWords(this.stages, this.i18n));
+  }
+}

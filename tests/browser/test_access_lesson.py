@@ -1,0 +1,155 @@
+"""Lessons and embedded runs without eyes, without a mouse, and at 400 %."""
+
+from itertools import pairwise
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from tests.browser.conftest import PHONE, OpenPage
+from tests.browser.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
+from tests.browser.test_lessons import RAFT, card, lesson, to_the_end
+
+pytestmark = pytest.mark.browser
+
+RESULTS_ONLY = f"{LISTENING}; localStorage['quorumscope.announce'] = 'result';"
+
+
+def heard(page: Page) -> str:
+    return " ".join(spoken(page))
+
+
+def test_a_step_is_spoken_once_and_the_focus_is_never_dropped(open_page: OpenPage) -> None:
+    page = lesson(open_page, f"{RAFT}#votes", script=RESULTS_ONLY)
+    wait_to_hear(page, "Step 3 of 9. What do you think?")
+    assert "A: " in heard(page)
+    page.get_by_label("Wait after each sentence").press("Space")
+    page.locator("#next").press("Enter")
+    expect(page.locator(".l-choices")).to_be_focused()
+    page.keyboard.press("Tab")
+    page.keyboard.press("Enter")
+    sentences = []
+    while True:
+        expect(page.locator("#next")).to_be_focused()
+        sentences.append(" ".join(page.locator(".l-caption").inner_text().split()))
+        wait_to_hear(page, sentences[-1])
+        if card(page) == "done":
+            break
+        page.keyboard.press("Enter")
+    wait_to_hear(page, "You said: ")
+    assert len(sentences) > 2
+    assert [heard(page).count(it) for it in sentences] == [1] * len(sentences)
+    expect(page.locator(".l-earlier p").last).to_have_text(sentences[-2])
+    page.get_by_role("button", name="Answer again").press("Enter")
+    expect(page.locator(".l-choices")).to_be_focused()
+
+
+@pytest.mark.slow
+def test_beats_that_follow_by_themselves_are_spoken_or_wait(open_page: OpenPage) -> None:
+    page = lesson(open_page, f"{RAFT}#votes", script=RESULTS_ONLY)
+    page.keyboard.press("a")
+    wait_to_hear(page, "None of them has voted")
+    page.get_by_label("Wait after each sentence").press("Space")
+    expect(page.locator("#next")).to_contain_text("Continue")
+    assert card(page) == "playing"
+
+
+@pytest.mark.slow
+def test_words_and_terms_work_by_keyboard(open_page: OpenPage) -> None:
+    page = lesson(open_page, f"{RAFT}#votes", script=LISTENING)
+    word, lit = page.locator(".l-caption .word.node").first, page.locator("[data-spot] [data-node][data-lit]")
+    word.press("Enter")
+    expect(lit.first).to_be_visible()
+    page.wait_for_function("() => spoken.some(line => /^n3.*candidate/.test(line))", polling=100)
+    page.keyboard.press("Escape")
+    expect(lit).to_have_count(0)
+    page.keyboard.press("Home")
+    term = page.locator(".l-caption .defined").first
+    term.press("Enter")
+    expect(page.locator("dialog[open]")).to_be_visible()
+    page.keyboard.press("Escape")
+    expect(term).to_be_focused()
+
+
+@pytest.mark.slow
+def test_a_challenge_its_hints_and_its_outcome_are_spoken(open_page: OpenPage) -> None:
+    page = lesson(open_page, f"{RAFT}#majority", script=RESULTS_ONLY)
+    wait_to_hear(page, "Challenge: Crash servers")
+    page.locator(".l-challenge .l-button").press("Enter")
+    page.get_by_role("button", name="A hint").focus()
+    for count in (1, 2, 3):
+        page.keyboard.press("Enter")
+        wait_to_hear(page, page.locator(".la-hints li").nth(count - 1).inner_text())
+    expect(page.locator(".la-solve")).to_be_focused()
+    page.wait_for_selector("body.ready .node")
+    for name in ("n1", "n2"):
+        page.evaluate(f"quorumscopeModules.get('js/room/room.js').context.connection.command('crash {name}')")
+    wait_to_hear(page, "Solved!")
+    expect(page.locator(".la-next")).to_be_focused()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("path", [f"{RAFT}#votes", "/lessons/zk-barrier#crash"])
+def test_at_400_percent_everything_is_in_one_column(open_page: OpenPage, path: str) -> None:
+    page = lesson(open_page, path, size=MAGNIFIED)
+    boxes = [page.locator(it).bounding_box() for it in ("#stage", ".l-caption", ".l-choices", "#next")]
+    assert boxes[0]["height"] >= 200
+    assert all(a["y"] + a["height"] <= b["y"] for a, b in pairwise(boxes))
+    assert unseen_stops(page) == []
+    page.locator(".l-choice").first.press("Enter")
+    while card(page) != "done":
+        page.keyboard.press("Enter")
+    expect(page.locator("#next")).to_be_in_viewport()
+    assert not scrolls_sideways(page)
+
+
+@pytest.mark.slow
+def test_an_embedded_run_is_silent_until_it_is_operated(open_page: OpenPage) -> None:
+    every_event = f"{LISTENING}; localStorage['quorumscope.announce'] = 'event';"
+    page = open_page("/embed/?lesson=raft-election", script=every_event)
+    expect(page.locator(".e-words")).to_contain_text("Five servers")
+    expect(page.locator(".e-words")).not_to_contain_text("Five servers")
+    assert spoken(page) == []
+    expect(page.get_by_role("main")).to_contain_text("The picture shows: n1")
+    page.get_by_role("slider").press("ArrowRight")
+    expect(page.get_by_role("button", name="Play")).to_be_visible()
+    wait_to_hear(page, page.locator(".e-words").inner_text()[:20])
+
+
+@pytest.mark.slow
+def test_a_picture_of_a_run_that_cannot_be_played_says_why(open_page: OpenPage) -> None:
+    listening = "addEventListener('message', e => { globalThis.told = e.data; })"
+    page = open_page("/embed/?film=png", ready=False, script=listening)
+    page.wait_for_function("() => globalThis.told?.problem.includes('nothing to play')", polling=100)
+
+
+RING = "['cx', 'cy', 'r'].map(it => document.querySelector('.ring').getAttribute(it)).join()"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("size", [(1920, 1080), PHONE])
+def test_a_panel_takes_the_place_of_the_board(open_page: OpenPage, size: tuple[int, int]) -> None:
+    page = lesson(open_page, "/lessons/safety-liveness", size=size)
+    ring = page.evaluate(RING)
+    page.locator(".l-dot").nth(1).click()
+    expect(page.locator("#panel")).to_contain_text("Election Safety")
+    expect(page.locator(".board .card")).to_be_hidden()
+    page.wait_for_function(f"ring => {RING} === ring", arg=ring)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("step", ["how-many?challenge=three-votes#three-votes", "transfer#isolated"])
+def test_on_a_phone_a_long_step_fits_its_card(open_page: OpenPage, step: str) -> None:
+    page = lesson(open_page, f"/lessons/{step}", size=PHONE)
+    expect(page.locator(".l-card.tight")).to_be_visible()
+    assert page.locator("#card").evaluate("el => el.scrollHeight - el.clientHeight") <= 1
+
+
+@pytest.mark.slow
+def test_shells_have_the_tree_beside_them(open_page: OpenPage) -> None:
+    page = lesson(open_page, "/lessons/zk-barrier#leave")
+    expect(page.locator(".lt-tree")).to_contain_text("ready")
+    expect(page.locator("#stage")).to_contain_text("watches")
+    page.keyboard.press("ArrowRight")
+    to_the_end(page)
+    expect(page.locator(".lt-tree li")).to_have_text(["/work"])
+    expect(page.locator("#stage")).not_to_contain_text("watches")
