@@ -1,7 +1,6 @@
 """What can happen in a class: everything that a lead, a student or the server itself may say to it.
 
-A fact is who said it, when, and what. A class is the fold of its facts (app/teach/classes/reduce.py), so the
-list of facts is all that must be stored.
+A class is the fold (app/teach/classes/reduce.py) of its facts, so they are all that must be stored.
 """
 
 from __future__ import annotations
@@ -27,6 +26,7 @@ LEAD, PROJECTOR, SERVER = "lead", "projector", "server"
 """Who speaks, where it is no student; students have names like `p12`."""
 
 LONGEST_NAME = 24
+NO_LIMIT = 0
 
 
 class Base(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
@@ -105,7 +105,7 @@ class Ask(Base, frozen=True, tag="ask"):
 
 
 class Close(Base, frozen=True, tag="close"):
-    """The lead closes the question: it takes no more answers."""
+    """The lead closes the question: it takes answers only from students with more time."""
 
 
 class Again(Base, frozen=True, tag="again"):
@@ -237,6 +237,19 @@ class Homework(Base, frozen=True, tag="homework"):
 Count = Annotated[int, msgspec.Meta(ge=0, le=2**53)]
 
 
+class Extend(Base, frozen=True, tag="extend"):
+    """The lead sets a student's time: in class 100, 150, 200 or 300 `percent`, or 0 for no limit; for the
+    homework a later deadline `due`, or 0 for the common one."""
+
+    person: Name
+    percent: Literal[100, 150, 200, 300, 0] | None = None
+    due: Count | None = None
+
+
+class TimeUp(Base, frozen=True, tag="time-up"):
+    """The closed vote ends for students with more time, too."""
+
+
 class Improvise(Base, frozen=True, tag="improvise"):
     """The driver leaves the lesson or the plan at this moment of the run. All screens show the cluster."""
 
@@ -343,6 +356,12 @@ class Answer(Base, frozen=True, tag="answer"):
 
     question: Name
     value: Value
+
+
+class Late(Base, frozen=True, tag="late"):
+    """What is stored of an answer that a student with more time gave after the vote had closed."""
+
+    answer: Answer | Responded
 
 
 class Hand(Base, frozen=True, tag="hand"):
@@ -469,31 +488,11 @@ Said = (
     Ask | Close | Again | Reveal | Group | Cover | Dismiss | Lock | Back | HandOver | TakeBack
     | Rename | Hide | Remove | Lower | Settle | Share | Devices | Play | End | Place | Answer | Hand
     | Write | Vote | Try | Follow | Claim | Begin | Homework | Improvise | Resume | Record | Reopen | Merge
-    | Respond
+    | Respond | Extend
 )  # fmt: skip
 """What may come over a socket."""
 
 Event = (
     Said | Practice | Solve | Join | Came | Went | Planned | Reach | Begin | Cast | Decide | Relink | Assign
-    | Graded
+    | Graded | Late | TimeUp
 )  # fmt: skip
-
-FLEETING = (Came, Place, Record)
-"""What is true only while somebody is there; never stored."""
-
-
-class Fact(msgspec.Struct, frozen=True, array_like=True, omit_defaults=True):
-    by: str
-    at: int
-    """Milliseconds of wall time since 1970."""
-    event: Event
-    present: tuple[str, ...] = ()
-    """Students who were connected then: their attendance lasts until `at`. Older versions ignore it."""
-
-
-def pack(fact: Fact) -> bytes:
-    return msgspec.json.encode(fact)
-
-
-def unpack(data: bytes) -> Fact:
-    return msgspec.json.decode(data, type=Fact)

@@ -10,7 +10,8 @@ import msgspec
 from app.storage.database import Database
 from app.storage.digest import digest
 from app.storage.needed import IMAGE, LESSON, ROOM, need, release, release_images
-from app.teach.classes.events import End, Fact, Planned, Reach, pack, unpack
+from app.teach.classes.events import End, Planned, Reach
+from app.teach.classes.facts import Fact, pack, unpack
 from app.teach.classes.plan import LessonPart
 
 SELDOM = 10_000

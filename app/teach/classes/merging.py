@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 from typing import TypeVar
 
 from msgspec.structs import replace
@@ -50,6 +51,8 @@ def _with_work_of(kept: Person, other: Person) -> Person:
         predicted=kept.predicted + other.predicted,
         foresaw=kept.foresaw + other.foresaw,
         attempts=merge_attempts(kept, other),
+        time_percent=max((p.time_percent for p in both), key=lambda percent: percent or math.inf),
+        due=max(p.due for p in both),
     )
 
 

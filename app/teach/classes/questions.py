@@ -80,9 +80,12 @@ def _(event: Ask, state: ClassState, by: str, at: int) -> tuple[ClassState, Audi
 
 @apply.register
 def _(event: Close, state: ClassState, by: str, at: int) -> tuple[ClassState, Audience]:
-    if _open_question(state).phase != "open":
+    question = _open_question(state)
+    if question.phase != "open":
         raise Refused("class-closed")
-    return change_question(state, phase="closed"), Audience(public=True, at_once=True)
+    lasted = question.lasted + at - (question.reopened or question.asked)
+    state = change_question(state, phase="closed", closed=at, lasted=lasted)
+    return state, Audience(public=True, at_once=True)
 
 
 @apply.register
@@ -95,7 +98,7 @@ def _(event: Again, state: ClassState, by: str, at: int) -> tuple[ClassState, Au
     if len(question.votes) > 1:
         raise Refused("class-voted-twice")
     return change_question(
-        state, phase="open", votes=(*question.votes, {}), times=(*question.times, {})
+        state, phase="open", votes=(*question.votes, {}), times=(*question.times, {}), reopened=at, lasted=0
     ), Audience(public=True, at_once=True, people=tuple(state.people))
 
 
@@ -123,7 +126,7 @@ def _(event: Reopen, state: ClassState, by: str, at: int) -> tuple[ClassState, A
         raise Refused("class-other-question")
     if state.questions[index].practice and state.questions[index].phase == "revealed":
         raise Refused("class-practice-again")
-    state = change_question(state.with_question(index), phase="open")
+    state = change_question(state.with_question(index), phase="open", reopened=at)
     return state, Audience(public=True, at_once=True, people=tuple(state.people))
 
 

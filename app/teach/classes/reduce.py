@@ -16,6 +16,7 @@ import app.teach.classes.ballots  # the rules of ballots, detours, merging and q
 import app.teach.classes.detours
 import app.teach.classes.homework.rules
 import app.teach.classes.merging
+import app.teach.classes.more_time
 import app.teach.classes.practice.rules
 import app.teach.classes.questions  # noqa: F401
 from app.sim.errors import Refused
@@ -38,7 +39,7 @@ from app.teach.classes.events import (
     Devices,
     Dismiss,
     End,
-    Fact,
+    Extend,
     Follow,
     Graded,
     Group,
@@ -67,9 +68,11 @@ from app.teach.classes.events import (
     Share,
     Solve,
     TakeBack,
+    TimeUp,
     Try,
     Went,
 )
+from app.teach.classes.facts import Fact
 from app.teach.classes.plan import VoicesPart
 from app.teach.classes.rules import Audience, apply, find_person, with_changed_person
 from app.teach.classes.state import ClassState, Person, Progress
@@ -79,9 +82,10 @@ MINUTE = 60_000
 BY_THE_LEAD = (
     Begin, Ask, Close, Again, Reveal, Group, Cover, Dismiss, Lock, Back, HandOver, TakeBack, Hide, Remove,
     Lower, Settle, Share, Devices, Play, End, Homework, Resume, Reopen, Merge, Assign, Pose, Demonstrate,
+    Extend, TimeUp,
 )  # fmt: skip
 BY_THE_SERVER = (Join, Came, Went, Planned, Reach, Decide, Relink, Deal)
-AFTER_THE_END = (Came, Went, Homework, Relink, Merge, Assign)
+AFTER_THE_END = (Came, Went, Homework, Relink, Merge, Assign, Extend)
 DURING_HOMEWORK = (Join, Solve, Rename, Lock, Remove, Graded)
 BEGINNINGS = (Begin, Ask, Pose, Play, HandOver, Share)
 """With the first of them people no longer wait for each other."""
@@ -91,7 +95,7 @@ def reduce(state: ClassState, fact: Fact) -> tuple[ClassState, Audience]:
     """Return the class after `fact`. Raises Refused when the fact is not allowed."""
     event = fact.event
     _check_speaker(state, fact.by, event)
-    at_home = isinstance(event, DURING_HOMEWORK) and state.is_open(fact.at)
+    at_home = isinstance(event, DURING_HOMEWORK) and state.is_open(fact.at, fact.by)
     if state.ended and not (at_home or isinstance(event, AFTER_THE_END)):
         raise Refused("class-over")
     if isinstance(event, HandOver):

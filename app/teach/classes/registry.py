@@ -317,10 +317,12 @@ class Classes:
     def days(self, session: Session) -> float:
         """Return for how many days a class is kept after its end: as the setting says, once nothing that is
         done at home counts any more."""
-        return session.state.home_days + self._settings.class_days
+        state = session.state
+        latest = (state.last_deadline - state.over) / DAY if state.ended else 0
+        return max(state.home_days, latest) + self._settings.class_days
 
     def kept_until(self, session: Session) -> float:
-        return max(session.last_used, session.state.home_until) + self._settings.class_days * DAY
+        return max(session.last_used, session.state.last_deadline) + self._settings.class_days * DAY
 
     async def sweep(self, at: int) -> None:
         """End the classes where nobody is any more, and delete those that are older than the setting says."""

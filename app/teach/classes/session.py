@@ -24,10 +24,10 @@ from app.storage.database import NotKept, keep, keep_unless_disk_refuses
 from app.teach.classes import views
 from app.teach.classes.ballots import ballots_of_nodes, decision_after_vote
 from app.teach.classes.events import (
-    FLEETING,
     LEAD,
     PROJECTOR,
     SERVER,
+    Answer,
     AnswerOutcome,
     Came,
     Cast,
@@ -35,7 +35,6 @@ from app.teach.classes.events import (
     Decide,
     End,
     Event,
-    Fact,
     HandOver,
     Join,
     Merge,
@@ -48,10 +47,11 @@ from app.teach.classes.events import (
     TakeBack,
     Went,
 )
+from app.teach.classes.facts import FLEETING, Fact
 from app.teach.classes.keeping import ClassFacts, Keeper, StoredClass
+from app.teach.classes.more_time import as_stored
 from app.teach.classes.plan import SlidePart
 from app.teach.classes.play import Inboxes, answering_node, answers_of, as_predicted, choose, play, ways_of
-from app.teach.classes.practice.rules import graded
 from app.teach.classes.practice.views import sheet_for
 from app.teach.classes.reduce import fold, reduce, unique_name
 from app.teach.classes.rules import Audience, find_person
@@ -145,9 +145,10 @@ class Session:
         Raises Refused."""
         if isinstance(event, Join | Rename):
             event = replace(event, name=unique_name(self.state, event.name, event.person or by))
-        if isinstance(event, Respond):
-            event = graded(self.state, by, event)
-        fact = Fact(by, wall_milliseconds(), event, self._present() if isinstance(event, End | Merge) else ())
+        now = wall_milliseconds()
+        if isinstance(event, Answer | Respond):
+            event = as_stored(self.state, by, event, now)
+        fact = Fact(by, now, event, self._present() if isinstance(event, End | Merge) else ())
         before = self.state
         self.state, told = reduce(before, fact)
         self.last_used = fact.at

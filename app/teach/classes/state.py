@@ -62,6 +62,10 @@ class Person(msgspec.Struct, frozen=True):
     """The seat that has taken over the work and the devices of this one, which is removed."""
     attempts: dict[str, tuple[Attempt, ...]] = {}
     """The student's answers in the homework, by skill."""
+    time_percent: int = 100
+    """The student's time in class, in percent of the others'; 0 is no limit."""
+    due: int = 0
+    """The student's own deadline. It counts where it is later than that of the class."""
 
     @property
     def is_connected(self) -> bool:
@@ -115,6 +119,12 @@ class Question(msgspec.Struct, frozen=True):
     planned: bool = False
     """It is the question of its part of the plan, and not one that the lead asked on the spot."""
     practice: Round | None = None
+    reopened: int = 0
+    """When the lead last opened it again,"""
+    lasted: int = 0
+    """for how many milliseconds its last vote was open before it closed,"""
+    closed: int = 0
+    """and when that was; 0 once it is closed for students with more time, too."""
 
     @property
     def answers(self) -> dict[str, str]:
@@ -303,9 +313,17 @@ class ClassState(msgspec.Struct, frozen=True):
             return self.due
         return self.over + self.home_days * DAY if self.progress or self.home_days else 0
 
-    def is_open(self, at: int) -> bool:
-        """Return whether students can join at that time: during the class, or for its homework."""
-        return not self.ended or at <= self.home_until
+    def deadline_of(self, person: str) -> int:
+        return max(self.home_until, self.people[person].due if person in self.people else 0)
+
+    @property
+    def last_deadline(self) -> int:
+        return max([self.home_until, *(p.due for p in self.people.values() if not p.removed)])
+
+    def is_open(self, at: int, person: str = "") -> bool:
+        """Return whether students can join at that time, or that one can work: during the class, or for its
+        homework."""
+        return not self.ended or at <= self.deadline_of(person)
 
     @property
     def shows_cluster(self) -> bool:

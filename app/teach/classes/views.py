@@ -104,6 +104,8 @@ def _question(state: ClassState, q: Question, here: Iterable[Person]) -> dict[st
         "of": len(q.answers.keys() | {person.id for person in here}),
         "planned": q.planned,
         "practice": q.practice and view_of_round(q.practice),
+        "closed": q.closed,
+        "lasted": q.lasted,
     }
     if q.phase != "revealed":
         return shown
@@ -152,6 +154,8 @@ def view_for_person(state: ClassState, person: Person) -> dict[str, Any]:
         "first": q.votes[0].get(person.id) if q and len(q.votes) > 1 else None,
         "merged": bool(person.merged_into),
         "response": _response(q, person.id) if q else None,
+        "percent": person.time_percent,
+        "due": person.due,
     }
 
 
@@ -208,6 +212,8 @@ def view_for_lead(state: ClassState) -> dict[str, Any]:
                 "home": p.met_at_home,
                 "absent": p.absent,
                 "diagnoses": diagnoses_of(state, p.id),
+                "percent": p.time_percent,
+                "due": p.due,
             }
             for p in state.people.values()
             if not p.removed

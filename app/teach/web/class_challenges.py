@@ -86,7 +86,7 @@ async def mine(request: Request, session: AClass, student: AStudent) -> dict[str
     when one that is met at home counts."""
     state = session.state
     lessons = await asyncio.to_thread(class_plan.homework, state, request.app.state.lessons, student)
-    return {"answers": answers_of(state, student), "lessons": lessons, "until": state.home_until}
+    return {"answers": answers_of(state, student), "lessons": lessons, "until": state.deadline_of(student)}
 
 
 @router.post("/classes/{id}/home")

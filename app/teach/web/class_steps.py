@@ -8,8 +8,9 @@ from pydantic import Field
 
 from app.pages.language import language
 from app.sim.errors import Refused
-from app.teach.classes.events import LEAD, PROJECTOR, Begin, Close, Resume
+from app.teach.classes.events import LEAD, PROJECTOR, Begin, Close, Resume, TimeUp
 from app.teach.classes.plan import MOST_PARTS, QuestionPart
+from app.teach.classes.session import Session
 from app.teach.web import class_lesson, class_plan, class_stages
 from app.teach.web.class_access import AClass, Led, SomeClasses, acknowledge
 from app.web.dependencies import AHub, Strict, not_kept
@@ -90,12 +91,11 @@ async def class_challenges(request: Request, session: Led) -> list[dict[str, Any
 async def finish_question_run(session: Led) -> RunEnd | Response:
     """For the lead: the scenario of the plan's question runs to its end. That answers the question, so nobody
     answers any more."""
-    progress, asked, room = session.state.progress, session.state.question, session.room
+    progress, room = session.state.progress, session.room
     part = progress.part if progress and not session.state.ended else None
     if room is None or not isinstance(part, QuestionPart) or not part.has_scenario:
         raise Refused("class-no-run")
-    if asked and asked.phase == "open":
-        session.say(LEAD, Close())
+    _close_for_all(session)
     await session.keep_unless_disk_refuses()  # before anybody sees the answer
     class_stages.finish_run(room)
     branch = room.tree.current
@@ -123,9 +123,8 @@ async def go_to_step(
     span = next(span for span in run.spans if span.step.id == step)
     if session.state.detour:
         session.say(LEAD, Resume())
-    asked = session.state.question
-    if through.end and asked and asked.phase == "open":
-        session.say(LEAD, Close())
+    if through.end:
+        _close_for_all(session)
     await session.keep_unless_disk_refuses()  # before anybody sees the answer
     if not (session.state.progress or session.state).begun:
         session.say(LEAD, Begin())
@@ -138,3 +137,12 @@ async def go_to_step(
     )
     reached = BranchMoment(branch=branch.id, seq=moment.seq)
     return reached if await session.keep_unless_disk_refuses() else not_kept(reached)
+
+
+def _close_for_all(session: Session) -> None:
+    """Close the vote for students with more time, too: the run is about to show the answer."""
+    asked = session.state.question
+    if asked and asked.phase == "open":
+        session.say(LEAD, Close())
+    if asked and asked.phase != "revealed":
+        session.say(LEAD, TimeUp())

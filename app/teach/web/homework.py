@@ -14,7 +14,7 @@ from app.learn.web.shelf import AShelf
 from app.rooms.hub import Hub
 from app.sim.config import ClusterConfig
 from app.sim.errors import Refused
-from app.teach.classes.events import LEAD, Assign, End, Event, Lock, Merge, Remove, Rename
+from app.teach.classes.events import LEAD, Assign, End, Event, Extend, Lock, Merge, Remove, Rename
 from app.teach.classes.homework.report import describe_assignment, describe_skills, view_of_results
 from app.teach.classes.homework.rules import check_due
 from app.teach.classes.registry import Classes, lead_cookie
@@ -49,10 +49,13 @@ class ClassAssignment(Assignment):
 
 
 class RosterChange(Strict):
-    action: Literal["rename", "remove", "merge", "lock", "unlock"]
+    action: Literal["rename", "remove", "merge", "lock", "unlock", "extend"]
     person: Annotated[str, Field(max_length=20)] = ""
     into: Annotated[str, Field(max_length=20, description="The seat that stays after a merge.")] = ""
     name: Annotated[str, Field(max_length=100)] = ""
+    due: Annotated[
+        int, Field(ge=0, description="The student's own deadline, in milliseconds since 1970; 0 for none.")
+    ] = 0
 
     def as_event(self) -> Event:
         match self.action:
@@ -62,6 +65,8 @@ class RosterChange(Strict):
                 return Remove(self.person)
             case "merge":
                 return Merge(self.person, self.into)
+            case "extend":
+                return Extend(self.person, due=self.due)
             case _:
                 return Lock(self.action == "lock")
 
@@ -169,5 +174,6 @@ async def homework_results(session: Led, classes: SomeClasses, shelf: AShelf) ->
 
 @router.post("/classes/{id}/homework/roster", status_code=204)
 async def change_roster(change: RosterChange, session: Led) -> None:
-    """For the lead: renames, removes or merges a `person`, or locks the homework against new students."""
+    """For the lead: renames, removes or merges a `person`, extends the person's deadline, or locks the
+    homework against new students."""
     await session.change(LEAD, change.as_event())

@@ -185,7 +185,7 @@ async def own_plan(id: str, request: Request) -> dict[str, Any] | None:
 
 def _is_past(session: Session) -> bool:
     """Return whether the class is over, and nothing that is done at home counts any more."""
-    return session.state.ended and wall_milliseconds() > session.state.home_until
+    return session.state.ended and wall_milliseconds() > session.state.last_deadline
 
 
 async def _seat(

@@ -6,8 +6,9 @@ import csv
 from pathlib import Path
 from typing import Any
 
-from app.teach.classes.events import LEAD, Fact, Solve
+from app.teach.classes.events import LEAD, Solve
 from app.teach.classes.export import students_csv
+from app.teach.classes.facts import Fact
 from app.teach.classes.reduce import reduce
 from app.teach.classes.views import view_for_lead
 from tests.serving import Served, serving

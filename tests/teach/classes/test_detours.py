@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from app.teach.classes.events import LEAD, SERVER, Fact, Reach
+from app.teach.classes.events import LEAD, SERVER, Reach
+from app.teach.classes.facts import Fact
 from app.teach.classes.reduce import reduce
 from app.teach.classes.state import ClassState
 from app.teach.classes.views import view_for_all

@@ -13,7 +13,8 @@ import pytest
 from app.learn.lessons.shelf import Shelf
 from app.rooms.recovery import old_rooms
 from app.sim.errors import Refused
-from app.teach.classes.events import LEAD, SERVER, Begin, Fact, Reach, Solve
+from app.teach.classes.events import LEAD, SERVER, Begin, Reach, Solve
+from app.teach.classes.facts import Fact
 from app.teach.classes.plan import read_plan
 from app.teach.classes.reduce import reduce
 from app.teach.classes.registry import DAY

@@ -14,8 +14,8 @@ import pytest
 from app.learn.levels.shelf import level_named
 from app.learn.practice import exercises
 from app.learn.practice.registry import KINDS
-from app.teach.classes.events import unpack
 from app.teach.classes.export import as_json
+from app.teach.classes.facts import unpack
 from app.teach.classes.practice import sheets
 from app.teach.classes.practice.views import changes
 from app.teach.classes.reduce import fold

@@ -11,8 +11,9 @@ import msgspec
 import pytest
 
 from app.sim.errors import Refused
-from app.teach.classes.events import FLEETING, LEAD, SERVER, Event, Fact, Place, pack, unpack
+from app.teach.classes.events import LEAD, SERVER, Event, Place
 from app.teach.classes.export import answers_csv, as_json, students_table
+from app.teach.classes.facts import FLEETING, Fact, pack, unpack
 from app.teach.classes.plan import QuestionPart
 from app.teach.classes.questions import (
     MOST_QUESTIONS,

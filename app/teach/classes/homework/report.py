@@ -27,8 +27,8 @@ def describe_skills(names: Iterable[str]) -> list[dict[str, Any]]:
     ]
 
 
-def describe_assignment(state: ClassState) -> dict[str, Any]:
-    return {"skills": describe_skills(state.skills), "due": state.home_until, "goal": GOAL_POINTS}
+def describe_assignment(state: ClassState, person: str = "") -> dict[str, Any]:
+    return {"skills": describe_skills(state.skills), "due": state.deadline_of(person), "goal": GOAL_POINTS}
 
 
 def view_of_student(state: ClassState, person: Person) -> dict[str, Any]:
@@ -54,7 +54,10 @@ def view_of_results(state: ClassState, shelf: Shelf) -> dict[str, Any]:
     students = [person for person in state.students if not person.removed]
     found = [it for skill in state.skills for it in _misconceptions(skill, students, shelf)]
     return {
-        "students": [view_of_student(state, person) | {"absent": person.absent} for person in students],
+        "students": [
+            view_of_student(state, person) | {"absent": person.absent, "due": person.due}
+            for person in students
+        ],
         "misconceptions": sorted(found, key=lambda it: (-len(it["showed"]), -len(it["still"]))),
     }
 

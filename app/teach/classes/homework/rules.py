@@ -36,7 +36,7 @@ def check_may_practise(state: ClassState, person: Person, skill: str, now: int) 
     attempts = person.attempts.get(skill, ())
     if skill not in state.skills:
         raise Refused("assign-skill")
-    if not state.is_open(now):
+    if not state.is_open(now, person.id):
         raise Refused("assign-closed")
     if is_complete(attempts):
         raise Refused("assign-complete")
