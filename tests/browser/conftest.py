@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 import pytest
-from playwright.sync_api import Browser, ConsoleMessage, Error, Page, expect, sync_playwright
+from playwright.sync_api import Browser, ConsoleMessage, Error, Locator, Page, expect, sync_playwright
 
 from tests.browser.pages import PATIENCE_MS, Pages, draw_seldom
 from tests.find_chromium import find
@@ -31,6 +31,16 @@ FLAGS = (
 WIDE, PROJECTOR, PHONE = (1440, 900), (1024, 768), (390, 844)
 
 expect.set_options(timeout=PATIENCE_MS)
+
+_get_by_text = Page.get_by_text
+
+
+def _get_by_shown_text(page: Page, text: Any, **options: Any) -> Locator:
+    """The announcer repeats a page's words for some seconds, which would make a match ambiguous by chance."""
+    return _get_by_text(page, text, **options).and_(page.locator(":not(#announcer > *)"))
+
+
+Page.get_by_text = _get_by_shown_text  # type: ignore[method-assign]
 
 THRIFTY = (
     *FLAGS,
