@@ -8,6 +8,7 @@ const {Trial} = await import('../../static/js/teach/class/challenge.js');
 const {Guide} = await import('../../static/js/teach/class/follow.js');
 const {answersWithBars} = await import('../../static/js/teach/class/question.js');
 const {lend} = await import('../../static/js/core/server.js');
+const {descriptionOf} = await import('../../static/js/teach/description.js');
 const {Roster} = await import('../../static/js/teach/class/roster.js');
 
 test('hands stand first, in the order in which they were raised', () => {
@@ -57,4 +58,10 @@ test('a challenge is judged on this device only once its own cluster is shown', 
   store.room = {id: 'own'};
   await trial.ask('majority');
   assert.deepEqual(asked, ['own']);
+});
+
+test('a file name that an earlier version stored is no description of an image', () => {
+  for (const label of ['Slide3', 'Slide 12', '幻灯片3', 'IMG_2041', 'raft-log.v2', 'Screenshot 2026-03-01 at 10.15', ' '])
+    assert.equal(descriptionOf({label}), '', label);
+  for (const label of ['Three logs', 'n1 leads term 2', '领导者是n1']) assert.equal(descriptionOf({label}), label);
 });

@@ -73,7 +73,7 @@ def title_of_slide(slide: SlidePart) -> dict[str, str]:
     titles: dict[str, str] = {
         lang: " ".join(_plain_text(tree[0]).split())[:MAX_TITLE_CHARS] for lang, tree in trees.items() if tree
     }
-    return titles or ({"en": slide.label} if slide.label else {})
+    return titles or ({"en": slide.label[:MAX_TITLE_CHARS]} if slide.label else {})
 
 
 def view_of_slide(slide: SlidePart) -> dict[str, Any]:

@@ -1,5 +1,6 @@
 /** Joining a class: a code, a nickname, and a seat that this browser keeps. */
 
+import {announce} from '../core/announcer.js';
 import {fetchJson} from '../core/api.js';
 import {queryAll, byId, startPage} from '../pages/page.js';
 
@@ -41,14 +42,15 @@ async function join(i18n, unique) {
     unique,
   };
   const button = /** @type {HTMLButtonElement} */ (byId('enter'));
-  button.disabled = true;
+  if (button.ariaDisabled) return;
+  button.ariaDisabled = 'true';
   try {
     location.href = (await fetchJson('/api/join', {method: 'POST', body: JSON.stringify(body)})).url;
   } catch (error) {
     const refused = /** @type {any} */ (error);
     if (refused.code === 'class-name-taken') sayNameIsTaken(refused.message);
     else byId('problem').textContent = refused.code ? refused.message : i18n.t('join.unreachable');
-    button.disabled = false;
+    button.ariaDisabled = null;
   }
 }
 
@@ -106,6 +108,7 @@ startPage(ctx => {
   byId('another').addEventListener('click', () => {
     byId('taken').hidden = true;
     name.value = suggested = inventNickname(i18n);
+    announce(suggested);
   });
   form.addEventListener('submit', e => {
     e.preventDefault();

@@ -24,3 +24,19 @@ export function markdownElements(tree) {
   if (!built.has(tree)) built.set(tree, tree.map(build));
   return built.get(tree);
 }
+
+const INLINE = new Set(['em', 'strong', 's', 'code', 'a']);
+
+/** @param {Node} node @returns {string} with a line for each block */
+function linesOf(node) {
+  if (typeof node === 'string') return node;
+  const inside = node.children.map(linesOf).join('');
+  return node.tag === 'br' ? ' ' : INLINE.has(node.tag) ? inside : `\n${inside}\n`;
+}
+
+/** The text of each heading, paragraph, item and cell. @param {Node[]} tree */
+export const sentencesOf = tree =>
+  tree
+    .flatMap(node => linesOf(node).split('\n'))
+    .map(line => line.trim())
+    .filter(Boolean);

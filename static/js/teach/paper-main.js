@@ -33,14 +33,15 @@ function problem({t}) {
 /** @param {HTMLButtonElement} button @param {I18n} i18n */
 async function download(button, i18n) {
   const query = new URLSearchParams(/** @type {any} */ (new FormData(form, button)));
-  button.disabled = true;
+  if (button.ariaDisabled) return;
+  button.ariaDisabled = 'true';
   byId('status').textContent = i18n.t('paper.working');
   try {
     const answer = await ask(`${form.action}?${query}`);
     if (!answer.ok) await answered(answer);
     saveFile(await answer.blob(), answer.headers.get('content-disposition')?.split('"')[1] ?? 'exam');
   } finally {
-    button.disabled = false;
+    button.ariaDisabled = null;
     byId('status').textContent = '';
   }
 }

@@ -2,20 +2,17 @@
 
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {fetchJson} from '../../core/api.js';
+import {localTime} from '../deadline.js';
 
 /** @typedef {import('../../core/i18n.js').I18n} I18n */
 /** @typedef {{name: string, topic: string, title: Record<string, string>, summary: Record<string, string>, lessons: string[]}} Skill */
 
-const MINUTE_MS = 60_000;
 const DAY_MS = 86_400_000;
 const USUAL_DAYS = 7;
 const MAX_DAYS = 90;
 
 /** @returns {Promise<Skill[]>} */
 export const loadSkills = () => fetchJson('/api/homework/skills');
-
-/** A time as a `datetime-local` field holds it. @param {number} ms since 1970 */
-const localTime = ms => new Date(ms - new Date(ms).getTimezoneOffset() * MINUTE_MS).toISOString().slice(0, 16);
 
 /** 23:59 on that day, or on the day before if the server would refuse it as too late. @param {number} ms since 1970 */
 export function endOfDay(ms) {

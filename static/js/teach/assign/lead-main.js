@@ -2,6 +2,7 @@
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {downloadLinks} from '../class/downloads.js';
+import {announce} from '../../core/announcer.js';
 import {fetchJson} from '../../core/api.js';
 import {BASE, addressForOthers} from '../../core/base.js';
 import {dateText, deadlineText} from '../../core/dates.js';
@@ -58,6 +59,7 @@ export class LeadPage extends HomeworkPage {
     await this.post('homework', {...readAssignment(form), challenges: new FormData(form).has('challenges')});
     await this.load();
     this.isEditing = false;
+    announce(this.i18n.t('assignment.due', {day: deadlineText(this.results.due, this.i18n)}));
     scrollTo(0, 0);
   }
 
@@ -84,7 +86,7 @@ export class LeadPage extends HomeworkPage {
   /** A button that asks before it acts. @param {string} label @param {string} question @param {() => any} action */
   ifSure(label, question, action) {
     if (this.confirming !== question) return this.button(label, () => this.set({confirming: question}));
-    return html`<span class="a-row" data-announce><b>${question}</b>${this.button(label, action)}${this.button('class.cancel', () => this.set({confirming: ''}))}</span>`;
+    return html`<span class="a-row"><b tabindex="-1" data-focus>${question}</b>${this.button(label, action)}${this.button('class.cancel', () => this.set({confirming: ''}))}</span>`;
   }
 
   template() {
@@ -140,7 +142,7 @@ export class LeadPage extends HomeworkPage {
     const {missing, refused} = this;
     const {t, comma} = this.i18n;
     const names = refused.map(it => it.name).join(comma);
-    return html`${refused.length ? html`<p class="h-problem" data-announce>${t('class.scores.refused', {names, status: refused[0].status})}</p>` : nothing}
+    return html`${refused.length ? html`<p class="h-problem" data-announce="story">${t('class.scores.refused', {names, status: refused[0].status})}</p>` : nothing}
       ${missing ? html`<p data-announce>${t('class.course.missing', {missing: missing.missing, students: missing.students})} ${missing.names.join(comma)}</p>` : nothing}
       ${this.about.course ? html`<p>${this.button('class.course.ask', () => this.reportErrors(this.askWhoIsMissing()))}</p>` : nothing}`;
   }

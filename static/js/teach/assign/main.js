@@ -18,9 +18,10 @@ async function start(i18n) {
   await mountFields(byId('fields'), i18n);
   form.addEventListener('submit', async e => {
     e.preventDefault();
-    button.disabled = true;
+    if (button.ariaDisabled) return;
+    button.ariaDisabled = 'true';
     await attempt(create, i18n);
-    enable(button);
+    button.ariaDisabled = null;
   });
   enable(button);
   mountTaught(byId('taught'), i18n);

@@ -3,6 +3,7 @@
 import {render} from '../../../vendor/lit-html/lit-html.js';
 import {fetchJson, postJson} from '../../core/api.js';
 import {attempt, byId, mountPage} from '../../pages/page.js';
+import {keepingFocus} from '../focus.js';
 
 export class HomeworkPage {
   /** @param {{i18n: import('../../core/i18n.js').I18n}} ctx */
@@ -55,7 +56,7 @@ export class HomeworkPage {
   template() {}
 
   draw() {
-    render(this.template(), this.root);
+    keepingFocus(this.root, () => render(this.template(), this.root));
   }
 }
 

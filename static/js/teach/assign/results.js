@@ -3,11 +3,13 @@
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {SeatLink} from '../class/seatlink.js';
 import {BASE} from '../../core/base.js';
+import {deadlineText} from '../../core/dates.js';
+import {deadlineForm} from '../deadline.js';
 import {onSubmit, fieldText} from './page.js';
 
 /** @typedef {import('./lead-main.js').LeadPage} LeadPage */
 /** @typedef {{answered: number, right: number, points: number, suspected: string[], complete: boolean}} Progress */
-/** @typedef {{id: string, name: string, absent: boolean, progress: Record<string, Progress>}} Student */
+/** @typedef {{id: string, name: string, absent: boolean, due: number, progress: Record<string, Progress>}} Student */
 
 const FIRST_MISCONCEPTIONS = 5;
 const FIRST_STUDENTS = 50;
@@ -106,7 +108,8 @@ export class StudentTable {
     const solved = t('assignment.challenges.solved', {count: solvedBy(student, challenges), of: challenges.length});
     const isOpened = this.opened?.id === student.id;
     return html`<tr><th scope="row"><button type="button" class="quiet" aria-expanded=${String(isOpened)} @click=${() => this.toggle(student.id)}>${student.name} <span aria-hidden="true">⋯</span></button>
-        ${student.absent && page.about.hadClass ? html`<small>${t('class.roster.absent')}</small>` : nothing}</th>
+        ${student.absent && page.about.hadClass ? html`<small>${t('class.roster.absent')}</small>` : nothing}
+        ${student.due > page.results.due ? html`<small>${t('assignment.due', {day: deadlineText(student.due, page.i18n)})}</small>` : nothing}</th>
         <td>${scoreOf(student, page.results)} / ${fullScore(page.results)}</td>${skills.map((/** @type {any} */ {name}) => this.cell(student.progress[name]))}
         ${challenges.length ? html`<td>${solved}</td>` : nothing}</tr>
       ${isOpened ? html`<tr><td colspan=${skills.length + (challenges.length ? 3 : 2)}>${this.actions(student)}</td></tr>` : nothing}`;
@@ -124,7 +127,7 @@ export class StudentTable {
   }
 
   /** @param {Student} student */
-  actions({id, name}) {
+  actions({id, name, due}) {
     const {page} = this;
     const {t} = page.i18n;
     const change = (/** @type {object} */ what) => page.changeRoster({person: id, ...what});
@@ -136,7 +139,8 @@ export class StudentTable {
       <form class="a-row" @submit=${onSubmit(form => change({action: 'merge', into: fieldText(form, 'into')}))}>
         <select name="into" required aria-label=${t('class.merge.into')}><option value="">${t('class.merge.into')}</option>${others.map(it => html`<option value=${it.id}>${it.name}</option>`)}</select>
         <button class="button">${t('class.merge.do')}</button></form></details>`;
-    return html`<div class="a-actions">${page.results.open ? rename : nothing}${this.opened?.link.template('class.roster.link')}
+    return html`<div class="a-actions">${page.results.open ? rename : nothing}
+      ${deadlineForm({name, due}, page.results.due, later => change({action: 'extend', due: later}), page.i18n)}${this.opened?.link.template('class.roster.link')}
       ${others.length && !page.about.scores ? merge : nothing}</div>`;
   }
 }

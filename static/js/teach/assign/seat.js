@@ -33,6 +33,7 @@ export class Seat {
     );
     await page.reportErrors(joining);
     this.isJoining = false;
+    if (page.posed) page.view.focus();
   }
 
   /** @param {string} name */
@@ -75,6 +76,6 @@ export class Seat {
     return this.isRenaming
       ? html`<form class="a-row a-join" @submit=${save}>${this.nameField(name)}<button class="button">${t('class.save')}</button></form>`
       : html`<p class="a-you">${t('assignment.you', {name})}
-        ${isOpen ? html`<button type="button" class="quiet" @click=${edit}>${t('assignment.rename')}</button>` : nothing}</p>`;
+        ${isOpen ? html`<button type="button" class="quiet" data-focus @click=${edit}>${t('assignment.rename')}</button>` : nothing}</p>`;
   }
 }

@@ -1,6 +1,7 @@
 /** A student's homework: one question at a time, which the server grades, until each skill is complete. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
+import {announce} from '../../core/announcer.js';
 import {sentenceOf} from '../../core/api.js';
 import {BASE} from '../../core/base.js';
 import {deadlineText} from '../../core/dates.js';
@@ -92,6 +93,7 @@ export class StudentPage extends HomeworkPage {
       this.notice = kept ? '' : this.i18n.t('assignment.not-kept');
       this.view.reveal(verdict);
       this.view.focus();
+      announce(this.progressInWords(skill));
       const next = this.nextSkill();
       this.upcoming = next ? this.fetchQuestion(next).catch(() => null) : null;
     } catch (/** @type {any} */ error) {
@@ -144,8 +146,8 @@ export class StudentPage extends HomeworkPage {
     if (!skill) {
       const count = skills.filter(({name}) => this.progressIn(name).complete).length;
       const left = this.homework?.challenges.filter(it => !it.solved.length).length ?? 0;
-      return html`<section class="card a-card a-now" data-announce>
-        <h2>${count === skills.length && !left ? t('assignment.finished') : t('assignment.score', {count, of: skills.length})}</h2>
+      return html`<section class="card a-card a-now">
+        <h2 data-focus>${count === skills.length && !left ? t('assignment.finished') : t('assignment.score', {count, of: skills.length})}</h2>
         ${left ? html`<p>${t('assignment.challenges.left', {count: left})}</p>` : nothing}
         <p>${t('assignment.more')} <a href="${BASE}/practice">${t('assignment.more.link')}</a></p></section>`;
     }
@@ -160,7 +162,7 @@ export class StudentPage extends HomeworkPage {
       html`<li><b>${this.say(title)}</b><span class="a-note">${this.say(task)}</span><span class="a-row">${
         solved.length
           ? html`<span class="a-complete">✓ ${t('class.roster.solved')}</span>`
-          : html`<button type="button" class="button small" @click=${() => this.reportErrors(this.solve(lesson, step))}>${t('class.challenge')}</button>`
+          : html`<button type="button" class="button small" aria-label="${t('class.challenge')} · ${this.say(title)}" @click=${() => this.reportErrors(this.solve(lesson, step))}>${t('class.challenge')}</button>`
       }</span></li>`;
     return html`<section class="card a-card" id="challenges"><h2>${t('assignment.challenges.yours')}</h2>
       <ul class="a-list" role="list">${challenges.map(item)}</ul></section>`;
@@ -173,14 +175,22 @@ export class StudentPage extends HomeworkPage {
   }
 
   /** @param {string} skill */
-  meter(skill) {
+  progressInWords(skill) {
     const {t} = this.i18n;
     const {points, complete} = this.progressIn(skill);
     const goal = this.homework?.goal ?? 0;
+    if (complete) return t('assignment.complete');
+    return points < goal ? t('assignment.points', {points, goal}) : t('assignment.suspected');
+  }
+
+  /** @param {string} skill */
+  meter(skill) {
+    const {points, complete} = this.progressIn(skill);
+    const goal = this.homework?.goal ?? 0;
     const dots = Array.from({length: goal}, (_, i) => html`<i class=${i < points ? 'on' : ''}></i>`);
-    const words = points < goal ? t('assignment.points', {points, goal}) : t('assignment.suspected');
+    const words = this.progressInWords(skill);
     return complete
-      ? html`<span class="a-meter a-complete">✓ ${t('assignment.complete')}</span>`
+      ? html`<span class="a-meter a-complete">✓ ${words}</span>`
       : html`<span class="a-meter"><span aria-hidden="true">${dots}</span>${words}</span>`;
   }
 
@@ -190,8 +200,8 @@ export class StudentPage extends HomeworkPage {
     const progress = this.progressIn(name);
     const canBegin = isOpen && progress && !progress.complete && name !== this.posed?.skill;
     return html`<li><b>${this.say(title)}</b>${progress ? this.meter(name) : nothing}
-      <span class="a-row"><a class="quiet" href="${BASE}/lessons/${lessons[0]}" target="_blank">${t('assignment.lesson')}</a>
-      ${canBegin ? html`<button type="button" class="button small" @click=${() => this.goTo(name)}>${t('assignment.practise')}</button>` : nothing}</span></li>`;
+      <span class="a-row"><a class="quiet" href="${BASE}/lessons/${lessons[0]}" target="_blank" aria-label="${t('assignment.lesson')} · ${this.say(title)}">${t('assignment.lesson')}</a>
+      ${canBegin ? html`<button type="button" class="button small" aria-label="${t('assignment.practise')} · ${this.say(title)}" @click=${() => this.goTo(name)}>${t('assignment.practise')}</button>` : nothing}</span></li>`;
   }
 }
 

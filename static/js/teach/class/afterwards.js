@@ -40,7 +40,7 @@ export function rankedQuestions({desk}) {
     return html`<li><details><summary><span class="k-chip ${wrong ? 'wrong' : ''}">${count}</span> ${t('class.grid.question')}${number} · ${q.text}
       ${q.split && !q.practice ? html`<span class="k-chip">${t('class.ask.split')}</span>` : nothing}</summary>${q.practice ? byRule({...q, practice: q.practice}, i18n, value => studentsOf(desk, q, value)) : results(q, i18n)}</details></li>`;
   };
-  return html`<details class="card k-card k-kept" ?open=${model.everybody.ended}><summary>${t('class.ask.kept')} <span class="k-number">${ranked.length}</span></summary>
+  return html`<details class="card k-card k-kept" ?open=${model.everybody.ended}><summary><h2>${t('class.ask.kept')}</h2> <span class="k-number">${ranked.length}</span></summary>
     <ul role="list">${ranked.map(item)}</ul></details>`;
 }
 
@@ -79,7 +79,7 @@ export function downloads(view) {
   const {desk} = view;
   const {ctx, model} = desk;
   const {t} = ctx.i18n;
-  return html`<details class="card k-card k-after" ?open=${model.everybody.ended}><summary>${t('class.after')}</summary>
+  return html`<details class="card k-card k-after" ?open=${model.everybody.ended}><summary><h2>${t('class.after')}</h2></summary>
     <p class="k-row">${downloadLinks(desk.id, ctx.i18n)}${view.button('class.after.run', () => ctx.dialogs.exports())}</p>
     ${view.ifSure('class.after.delete', () => desk.forget())}
     <p class="k-note">${t('class.after.kept', {days: model.everybody.days + Number(desk.days)})}</p></details>`;

@@ -25,6 +25,9 @@ export const titleOf = ({kind, title}, i18n) =>
 /** Minutes and seconds. @param {number} ms */
 export const clock = ms => `${Math.floor(ms / MINUTE)}:${String(Math.floor(ms / 1000) % 60).padStart(2, '0')}`;
 
+/** @param {number} ms infinite for a student without a limit @param {import('../../types.js').Ctx['i18n']} i18n */
+export const timeText = (ms, i18n) => (Number.isFinite(ms) ? clock(ms) : i18n.t('class.time.0'));
+
 export class Agenda {
   /** @param {Desk} desk */
   constructor(desk) {
@@ -47,9 +50,25 @@ export class Agenda {
     return this.plan?.begun ? Math.max(0, this.desk.model.serverTime - this.plan.since) : 0;
   }
 
-  /** Milliseconds that are left of the part. */
+  /** Milliseconds that the part lasts with that much time. A break is the same for all. @param {number} percent */
+  totalWith(percent) {
+    const factor = this.plan?.kind === 'explore' ? percent / 100 || Infinity : 1;
+    return (this.plan?.minutes ?? 0) * MINUTE * factor;
+  }
+
+  /** @param {number} percent */
+  leftWith(percent) {
+    return Math.max(0, this.totalWith(percent) - this.spent);
+  }
+
+  /** Milliseconds that the part lasts for this page, */
+  get total() {
+    return this.totalWith(this.desk.model.percent);
+  }
+
+  /** and that are left of it. */
   get left() {
-    return Math.max(0, (this.plan?.minutes ?? 0) * MINUTE - this.spent);
+    return this.leftWith(this.desk.model.percent);
   }
 
   /** The break is over, though nobody has gone on. */
@@ -63,7 +82,7 @@ export class Agenda {
     if (plan?.kind !== 'explore') return nothing;
     const {i18n} = desk.ctx;
     if (plan.stopwatch) this.stopwatch ??= new Stopwatch(desk);
-    return html`<section class="card k-card k-break"><p class="k-eyebrow">${i18n.t('class.plan.explore')} · <span class="k-left">${clock(this.left)}</span></p>
-      <p class="k-question">${titleOf({kind: plan.kind, title: plan.text}, i18n)}</p>${plan.stopwatch ? this.stopwatch?.template() : nothing}</section>`;
+    return html`<section class="card k-card k-break"><p class="k-eyebrow">${i18n.t('class.plan.explore')} · <span class="k-left" role="timer">${timeText(this.left, i18n)}</span></p>
+      <h2 class="k-question">${titleOf({kind: plan.kind, title: plan.text}, i18n)}</h2>${plan.stopwatch ? this.stopwatch?.template() : nothing}</section>`;
   }
 }

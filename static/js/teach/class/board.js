@@ -4,6 +4,7 @@ import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {BASE} from '../../core/base.js';
 import {tryStyles} from '../../core/styles.js';
 import {clock, inLanguage} from './agenda.js';
+import {descriptionOf} from '../description.js';
 import {markdownElements} from '../markdown.js';
 
 /** @import {Desk} from './desk.js' */
@@ -16,6 +17,7 @@ export class Board {
   constructor(desk) {
     this.desk = desk;
     this.root = Object.assign(document.createElement('section'), {className: 'k-board', hidden: true, tabIndex: 0});
+    this.root.dataset.keys = '';
     /** What the text was last fitted for. */
     this.fitted = '';
     document.querySelector('.stage-area')?.before(this.root);
@@ -27,7 +29,10 @@ export class Board {
     const {model, ctx} = this.desk;
     const content = model.everybody && this.content();
     this.root.hidden = !content;
-    this.root.setAttribute('aria-label', model.question?.text ?? ctx.i18n.t('class.plan.slide'));
+    this.root.setAttribute(
+      'aria-label',
+      model.question?.text ?? ctx.i18n.t(`class.plan.${this.desk.agenda.plan?.kind === 'break' ? 'break' : 'slide'}`),
+    );
     document.body.classList.toggle('with-board', Boolean(content));
     render(content || nothing, this.root);
     const shown = `${model.slide?.part} ${ctx.i18n.lang()} ${Boolean(content)}`;
@@ -49,10 +54,11 @@ export class Board {
 
   /** @param {any} slide */
   slide({text, image, label}) {
-    const tree = inLanguage(text, this.desk.ctx.i18n);
+    const {i18n} = this.desk.ctx;
+    const tree = inLanguage(text, i18n);
     const address = `${BASE}/api/images/${image}`;
     return html`${tree ? html`<div class="k-slide-text"><div class="markdown">${markdownElements(tree)}</div></div>` : nothing}
-      ${image ? html`<img class="k-slide-image" src=${address} alt=${label}>` : nothing}`;
+      ${image ? html`<img class="k-slide-image" src=${address} alt=${descriptionOf({label}) || i18n.t('class.slide.undescribed')}>` : nothing}`;
   }
 
   /** @param {any} plan */

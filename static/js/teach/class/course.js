@@ -99,6 +99,12 @@ export class Course {
     return wordElements(step.challenge && this.words(step.challenge.task));
   }
 
+  /** The same as plain text. @param {Step} step */
+  plainTask(step) {
+    const parts = (step.challenge && this.words(step.challenge.task)) ?? [];
+    return parts.map(part => (typeof part === 'string' ? part : part[0])).join('');
+  }
+
   /** Its beginning or another moment of it, standing still. @param {Step} step @param {{seq: number, time: number}} [at] */
   async stand(step, at = step.start) {
     this.current = step.id;

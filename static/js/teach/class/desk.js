@@ -5,6 +5,7 @@ import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {fetchJson} from '../../core/api.js';
 import {isShortcut} from '../../core/keys.js';
 import {unconcluded} from '../../figure/unconcluded.js';
+import {focusOn, keepingFocus} from '../focus.js';
 import {Agenda} from './agenda.js';
 import {Trial} from './challenge.js';
 import {followCommands} from './detour.js';
@@ -39,10 +40,15 @@ function isWriting() {
   );
 }
 
+/** The page is loaded again when the class goes to another room, which loses the focus. */
+const wasReloaded = () =>
+  /** @type {PerformanceNavigationTiming|undefined} */ (performance.getEntriesByType('navigation')[0])?.type ===
+  'reload';
+
 /** @typedef {{link: string, problem: string}} Arrival the lead's private link, or why a personal link was refused */
 
 /** The lead's, a student's or the wall's part of the page.
- * @typedef {{template(): ReturnType<typeof html>|typeof nothing, fit?(): void, goOn?(): void, goBack?(): void}} PageView */
+ * @typedef {{template(): ReturnType<typeof html>|typeof nothing, fit?(): void, speak?(): void, goOn?(): void, goBack?(): void}} PageView */
 /** @typedef {{new (desk: Desk): PageView, Agenda?: typeof Agenda}} ViewClass */
 
 /** What the page's parts share. */
@@ -179,33 +185,38 @@ export class Desk {
     this.scheduled = true;
     queueMicrotask(() => {
       this.scheduled = false;
-      this.practice?.update();
-      render(this.template(), root);
-      this.trial.watch();
-      this.lessonView?.draw();
-      this.chooseLens();
-      this.script?.follow(this.model.everybody ?? {});
-      this.board?.draw();
-      const {body} = document;
-      const {everybody, question} = this.model;
-      if (everybody) body.classList.toggle('no-cluster', !everybody.cluster && !this.showsOwnCluster);
-      body.classList.toggle('informed', Boolean(everybody) || this.isOut());
-      body.classList.toggle('guessing', Boolean(question?.planned) && question?.phase !== 'revealed');
-      body.classList.toggle('prepared', Boolean(question?.planned) && !this.showsOwnCluster);
-      body.classList.toggle('ended', Boolean(everybody?.ended));
-      body.classList.toggle(
-        'asking',
-        Boolean(this.model.question) ||
-          (role === 'projector' &&
-            (Boolean(this.trial.step) ||
-              ['explore', 'voices'].includes(this.agenda.plan?.kind ?? '') ||
-              Boolean(this.model.everybody?.shared) ||
-              Boolean(this.model.everybody?.teams || this.model.everybody?.ballots.length))),
-      );
-      body.classList.toggle('plays', Boolean(this.model.everybody?.plays));
-      body.classList.toggle('exploring', Boolean(this.follower?.exploring) || this.model.drives);
-      if (role === 'projector') this.view.fit?.();
+      keepingFocus(root, () => this.drawNow());
+      if (this.model.everybody && !this.isOut()) this.view.speak?.();
     });
+  }
+
+  drawNow() {
+    this.practice?.update();
+    render(this.template(), root);
+    this.trial.watch();
+    this.lessonView?.draw();
+    this.chooseLens();
+    this.script?.follow(this.model.everybody ?? {});
+    this.board?.draw();
+    const {body} = document;
+    const {everybody, question} = this.model;
+    if (everybody) body.classList.toggle('no-cluster', !everybody.cluster && !this.showsOwnCluster);
+    body.classList.toggle('informed', Boolean(everybody) || this.isOut());
+    body.classList.toggle('guessing', Boolean(question?.planned) && question?.phase !== 'revealed');
+    body.classList.toggle('prepared', Boolean(question?.planned) && !this.showsOwnCluster);
+    body.classList.toggle('ended', Boolean(everybody?.ended));
+    body.classList.toggle(
+      'asking',
+      Boolean(this.model.question) ||
+        (role === 'projector' &&
+          (Boolean(this.trial.step) ||
+            ['explore', 'voices'].includes(this.agenda.plan?.kind ?? '') ||
+            Boolean(this.model.everybody?.shared) ||
+            Boolean(this.model.everybody?.teams || this.model.everybody?.ballots.length))),
+    );
+    body.classList.toggle('plays', Boolean(this.model.everybody?.plays));
+    body.classList.toggle('exploring', Boolean(this.follower?.exploring) || this.model.drives);
+    if (role === 'projector') this.view.fit?.();
   }
 
   /** No stage shows what the lesson has not explained yet, nor the conclusion that a question asks for. */
@@ -253,7 +264,7 @@ export class Desk {
         : error
           ? this.problem || this.ctx.actions.explain(error)
           : t('class.gone');
-    return html`<section class="card k-card"><p class="k-question">${said}</p>${role === 'student' && !this.model.deleted ? html`<a class="button primary" href=${`${BASE}/join${this.model.you?.removed ? '' : `?id=${id}`}`}>${t('join.again')}</a>` : nothing}</section>`;
+    return html`<section class="card k-card"><p class="k-question" data-announce>${said}</p>${role === 'student' && !this.model.deleted ? html`<a class="button primary" href=${`${BASE}/join${this.model.you?.removed ? '' : `?id=${id}`}`}>${t('join.again')}</a>` : nothing}</section>`;
   }
 
   /** @param {string} type @param {Record<string, any>} [fields] @returns {Promise<boolean>} whether it was taken */
@@ -436,8 +447,8 @@ export async function beginClass(ctx, arrival, View, LessonView) {
       desk.draw();
     });
     if (role === 'lead') /** @type {import('./leadagenda.js').LeadAgenda} */ (desk.agenda).load().catch(() => {});
-    setInterval(() => desk.draw(), 1000); // its time goes by
   }
+  setInterval(() => (planned || desk.model.everybody?.question?.phase === 'closed') && desk.draw(), 1000); // clocks
   setTimeout(() => desk.loadPractice(), PRELOAD_FROM + Math.random() * (PRELOAD_UNTIL - PRELOAD_FROM));
   const {course, model} = desk;
   const step = () => (role === 'lead' ? course?.current : model.place?.step) ?? '';
@@ -451,5 +462,6 @@ export async function beginClass(ctx, arrival, View, LessonView) {
   moveByKey(desk);
   // The inboxes of nodes that are played follow the room: of one's own, and of those whose answers one predicts.
   ctx.playhead.addView({draw: () => role === 'student' && desk.model.everybody?.plays && desk.draw()});
+  if (wasReloaded() && role !== 'projector' && document.activeElement === document.body) focusOn(root);
   desk.draw();
 }

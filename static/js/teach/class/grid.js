@@ -90,7 +90,7 @@ function row(p, columns, desk) {
 function heading({name, about, now, mark, total}, people, {t}) {
   const marks = people.map(mark).filter(Boolean);
   const counts = {count: marks.length, right: marks.filter(it => it === 'right').length};
-  return html`<th scope="col" class=${now ? 'now' : ''} title=${about}>${name}<small>${t(marks.length ? total : 'class.grid.total.none', counts)}</small></th>`;
+  return html`<th scope="col" class=${now ? 'now' : ''} title=${about}>${name}<span class="hidden">${about}</span><small>${t(marks.length ? total : 'class.grid.total.none', counts)}</small></th>`;
 }
 
 /** During the class, students who may want help come first. @param {ClassModel} model @param {Column[]} columns @returns {Person[]} */

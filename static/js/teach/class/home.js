@@ -30,7 +30,7 @@ export class Home {
 
   /** In a room of one's own, where that step ends. @param {string} lesson @param {string} step */
   solve(lesson, step) {
-    const counts = this.desk.model.everybody.until > this.desk.model.serverTime;
+    const counts = this.desk.model.deadline > this.desk.model.serverTime;
     return this.desk.reportErrors(
       openRoom(lesson, {step}, {challenge: true, group: counts ? this.id : ''}).then(url => {
         location.href = url;
@@ -44,7 +44,7 @@ export class Home {
     const {t} = i18n;
     const {everybody, you} = this.desk.model;
     const {alone} = everybody;
-    const over = html`<section class="card k-card">${alone ? nothing : html`<div data-announce><h2>${t('class.over')}</h2></div>`}
+    const over = html`<section class="card k-card">${alone ? nothing : html`<h2>${t('class.over')}</h2>`}
       <p class="k-note">${t('class.seat.yours', {name: you?.name})}</p>${this.link.template()}</section>`;
     if (!this.mine) return over;
     const {answers, lessons} = this.mine;
@@ -57,7 +57,8 @@ export class Home {
   homework(lessons) {
     const {i18n} = this.desk.ctx;
     const {t} = i18n;
-    const {alone, countsChallenges, skills, until} = this.desk.model.everybody;
+    const {alone, countsChallenges, skills} = this.desk.model.everybody;
+    const until = this.desk.model.deadline;
     const isOpen = until > this.desk.model.serverTime;
     const note = (/** @type {string} */ key) =>
       isOpen ? html`<p class="k-note">${t(key, {count: skills, day: deadlineText(until, i18n)})}</p>` : nothing;
@@ -76,7 +77,7 @@ export class Home {
       (/** @type {string} */ step) =>
         met.includes(step)
           ? html`<span class="k-verdict right">✓ ${t('class.roster.solved')}</span>`
-          : html`<button type="button" class="button" @click=${() => this.solve(name, step)}>${t('class.challenge')}</button>`,
+          : html`<button type="button" class="button" aria-label="${t('class.challenge')} · ${title[i18n.lang()]}" @click=${() => this.solve(name, step)}>${t('class.challenge')}</button>`,
     )}</li>`;
   }
 
@@ -95,7 +96,7 @@ export class Home {
         : nothing;
     const solution = html`${truth}${q.reveal ? html`<p class="k-note">${q.reveal}</p>` : nothing}`;
     const isHidden = q.answer === null && (q.truth !== null || q.reveal); // the student can still think about it
-    return html`<li><b>${q.text}</b>${isHidden ? choiceList(q) : nothing}<p class=${right ? 'k-right' : ''}>${right ? '✓ ' : ''}${said}</p>
+    return html`<li><b>${q.text}</b>${isHidden ? choiceList(q) : nothing}<p class=${right ? 'k-right' : ''}>${right ? html`<span role="img" aria-label=${t('class.question.right')}>✓</span> ` : ''}${said}</p>
       ${isHidden ? html`<details><summary>${t('class.mine.show')}</summary>${solution}</details>` : solution}</li>`;
   }
 }

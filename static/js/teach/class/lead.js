@@ -3,6 +3,7 @@
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {fetchJson} from '../../core/api.js';
 import {flyingMessages} from '../../figure/stage/model.js';
+import {focusOn} from '../focus.js';
 import {downloads, homework, rankedQuestions} from './afterwards.js';
 import {wordElements} from './course.js';
 import {endDetour} from './detour.js';
@@ -12,12 +13,13 @@ import {freeAnswers} from './freeanswers.js';
 import {badge, hands} from './hands.js';
 import {joining, strays} from './joining.js';
 import {LeadAgenda} from './leadagenda.js';
-import {mergeForm} from './merge.js';
+import {leadLines} from './leadspeech.js';
+import {slowdown, stillWorking, unlessWorking, workingNote} from './moretime.js';
 import {answerCount, explanation, questionText, results} from './question.js';
 import {PracticeChooser} from './practice/chooser.js';
-import {askAgain, hasAnswers, revealByStep, revealWarning, truthForm} from './reveal.js';
+import {askAgain, hasAnswers, revealByStep, revealLabel, revealWarning, truthForm} from './reveal.js';
 import {Roster} from './roster.js';
-import {SeatLink} from './seatlink.js';
+import {Speech} from './speech.js';
 import {nodesVotes} from './teams.js';
 
 /** @import {Person, Question, Says, Step} from './wire.js' */
@@ -43,6 +45,9 @@ export class LeadView {
     this.busy = false;
     /** The vote of which the lead has been told that nobody has answered. */
     this.warnedOf = '';
+    /** The `position` at which the lead was told that students with more time are working. */
+    this.heldAt = '';
+    this.speech = new Speech();
     this.copyLabel = 'class.invite.copy';
     this.chooser = new PracticeChooser(this);
     this.roster = new Roster(desk, this);
@@ -51,7 +56,8 @@ export class LeadView {
      * @type {boolean|null} */
     this.grid = null;
     this.link = new PrivateLink(desk, desk.link);
-    /** The personal link of the student whose row is open. @type {SeatLink|null} */ this.seatLink = null;
+    /** The personal link of the student whose row is open. @type {import('./seatlink.js').SeatLink|null} */ this.seatLink =
+      null;
     /** @type {any} */ this.dialog = null;
     /** Those of all lessons of the class. @type {any[]} */ this.challenges = [];
     /** The step, question and part at which the column was last scrolled to its top. */
@@ -72,14 +78,18 @@ export class LeadView {
     return html`${badge(this)}${e.ended ? this.afterClass() : this.duringClass(e)}${downloads(this)}${showsGrid ? grid(this) : nothing}`;
   }
 
+  speak() {
+    this.speech.say(leadLines(this.desk));
+  }
+
   /** The current step comes first, and how to join only while people do. @param {Says['class']} e */
   duringClass(e) {
     const {desk} = this;
     const isLinkFirst = e.waits || this.link.qr;
     const isPlanFirst = e.question?.planned; // it has the button that goes on, and the answers may be long
-    const plan = desk.agenda.template(this.button.bind(this), this.isDone);
+    const plan = desk.agenda.template(this.button.bind(this), this.isDone, move => unlessWorking(this, move));
     this.scrollToCurrentStep();
-    return html`${isLinkFirst ? this.link.template() : nothing}${this.nextByHand()}${e.waits ? joining(this) : nothing}
+    return html`${isLinkFirst ? this.link.template() : nothing}${this.nextByHand()}${e.question && e.question.phase !== 'revealed' ? nothing : workingNote(this)}${e.waits ? joining(this) : nothing}
       ${e.detour ? this.detour() : this.lesson()}${isPlanFirst ? plan : nothing}${this.question()}${nodesVotes(desk)}${isPlanFirst ? nothing : plan}
       ${strays(this)}${e.waits ? nothing : joining(this)}${this.ask()}${hands(this)}${isLinkFirst ? nothing : this.link.template()}
       ${this.roster.template()}${this.controls(e)}${rankedQuestions(this)}`;
@@ -100,9 +110,11 @@ export class LeadView {
   }
 
   /** @param {boolean} on */
-  showGrid(on) {
+  async showGrid(on) {
     this.grid = on;
     this.desk.draw();
+    await null; // until it has been drawn
+    focusOn(this.desk.root.querySelector(on ? '#k-grid' : '.k-show-grid'));
   }
 
   get returnLabel() {
@@ -117,7 +129,7 @@ export class LeadView {
 
   /** @param {string} key @param {() => any} run @param {string} [style] @param {boolean} [off] */
   button(key, run, style = '', off = false) {
-    return html`<button type="button" class="button ${style}" ?disabled=${off} @click=${run}>${this.desk.ctx.i18n.t(key)}</button>`;
+    return html`<button type="button" class="button ${style}" aria-disabled=${off ? 'true' : nothing} @click=${off ? nothing : run}>${this.desk.ctx.i18n.t(key)}</button>`;
   }
 
   /** A link and a frame for a page of the course. */
@@ -183,7 +195,9 @@ export class LeadView {
   }
 
   goOn() {
-    return this.once(() => this.coming?.[1]());
+    const go = () => this.coming?.[1]();
+    const isAsking = (this.desk.model.question?.phase ?? 'revealed') !== 'revealed'; // the reveal waits by itself
+    return this.once(() => (isAsking ? go() : unlessWorking(this, go)));
   }
 
   /** To the step before, or to the part before. */
@@ -273,7 +287,7 @@ export class LeadView {
     const {course, ctx, model} = this.desk;
     const {t} = ctx.i18n;
     const {solved, here} = model.everybody;
-    return html`<p><b>${t('class.challenge.task')}</b>${ctx.i18n.gap}${course?.task(step)}</p><p class="k-note" data-announce>${t('class.challenge.count', {count: solved[step.id] ?? 0, of: here})}</p>`;
+    return html`<p><b>${t('class.challenge.task')}</b>${ctx.i18n.gap}${course?.task(step)}</p><p class="k-note">${t('class.challenge.count', {count: solved[step.id] ?? 0, of: here})}</p>`;
   }
 
   /** A step that is predicted first stands still at its beginning, and people are asked at once: there would be nothing to
@@ -355,7 +369,7 @@ export class LeadView {
   revealButtons(q) {
     const {agenda, model} = this.desk;
     const hasScenario = q.planned && agenda.plan?.run;
-    return html`${this.button('class.ask.reveal', () => this.reveal(), 'primary')}
+    return html`${this.button(revealLabel(this, q), () => this.reveal(), 'primary')}
       ${model.everybody.cluster && !hasScenario ? this.button('class.ask.play', () => this.reveal(true)) : nothing}`;
   }
 
@@ -367,9 +381,11 @@ export class LeadView {
       : html`<details><summary>${i18n.t('class.ask.peek')}</summary>${results(q, i18n)}</details>`;
   }
 
-  /** Only now does anybody's browser get the events that decide it. @param {boolean} [play] */
+  /** Only now does anybody's browser get the events that decide it. While students with more time are answering, the
+   * first press only closes the vote for the others. @param {boolean} [play] */
   async reveal(play = false) {
     const {agenda, ctx, course, model} = this.desk;
+    if (model.question?.phase === 'open' && stillWorking(this.desk).length) return void (await this.desk.say('close'));
     if (model.question?.planned && agenda.plan?.run) return void (await this.desk.reportErrors(agenda.revealWithRun()));
     const step = course?.steps.find(s => s.id === model.question?.step);
     if (step && !(await this.reach(step, true))) return;
@@ -401,7 +417,7 @@ export class LeadView {
       if (await this.desk.say('ask', {kind: this.kind, text: String(data.get('text') ?? ''), choices, messages}))
         this.toggle('');
     };
-    return html`<section class="card k-card"><form class="k-form" @submit=${send}>
+    return html`<section class="card k-card"><form class="k-form" aria-label=${t('class.ask')} @submit=${send}>
       <div class="k-kinds" role="radiogroup" aria-label=${t('class.ask')}>${KINDS.map(
         kind =>
           html`<label><input type="radio" name="kind" value=${kind} .checked=${kind === this.kind} @change=${() => {
@@ -409,7 +425,7 @@ export class LeadView {
             this.desk.draw();
           }}><span>${t(`class.kind.${kind}`)}</span></label>`,
       )}</div>
-      <label class="k-field"><span>${t('class.ask.text')}</span><textarea name="text" rows="2" maxlength="300" required></textarea></label>
+      <label class="k-field"><span>${t('class.ask.text')}</span><textarea name="text" data-focus rows="2" maxlength="300" required></textarea></label>
       ${this.kind === 'choices' ? html`<label class="k-field"><span>${t('class.ask.choices')}</span><textarea name="choices" rows="4" required></textarea></label>` : nothing}
       <div class="k-row"><button class="button primary">${t('class.ask.send')}</button>${this.button('class.cancel', () => this.toggle(''))}</div></form></section>`;
   }
@@ -427,11 +443,15 @@ export class LeadView {
   }
 
   /** @param {string} what */
-  toggle(what) {
-    this.open = this.open === what ? '' : what;
+  async toggle(what) {
+    const closed = this.open;
+    this.open = closed === what ? '' : what;
     this.seatLink = null;
     this.desk.draw();
-    if (this.open === 'ask') this.desk.root.querySelector('textarea')?.focus();
+    await null; // until it has been drawn
+    const opener = ['ask', 'practice'].indexOf(closed);
+    if (!this.open && opener >= 0)
+      focusOn(this.desk.root.querySelector('.k-open')?.children[opener], {preventScroll: true});
   }
 
   // -- people ------------------------------------------------------------------------------------------------
@@ -441,28 +461,12 @@ export class LeadView {
     return this.desk.model.everybody.driver?.id === p.id;
   }
 
-  /** @param {Person} p */
-  about(p) {
-    const {t} = this.desk.ctx.i18n;
-    const {ended} = this.desk.model.everybody;
-    this.seatLink ??= new SeatLink(this.desk, `students/${p.id}/link`);
-    const rename = async (/** @type {Event} */ e) => {
-      e.preventDefault();
-      const name = String(new FormData(/** @type {HTMLFormElement} */ (e.target)).get('name') ?? '');
-      if (await this.desk.say('rename', {person: p.id, name})) this.toggle('');
-    };
-    return html`<div class="k-about"><form class="k-row" @submit=${rename}><input name="name" maxlength="24" required .value=${p.name} aria-label=${t('class.name')}><button class="button">${t('class.roster.rename')}</button></form>
-      <div class="k-row">${this.drives(p) ? this.button('class.roster.take', () => this.desk.say('take-back')) : p.here && !ended ? this.button('class.roster.give', () => this.desk.say('hand-over', {person: p.id})) : nothing}
-        ${ended ? nothing : this.button(p.hidden ? 'class.roster.show' : 'class.roster.hide', () => this.desk.say('hide', {person: p.id, on: !p.hidden}))}
-        ${this.button('class.roster.remove', () => this.desk.say('remove', {person: p.id}))}</div>${this.seatLink.template('class.roster.link')}${mergeForm(this, p)}</div>`;
-  }
-
   // -- the class ---------------------------------------------------------------------------------------------
 
   /** @param {Says['class']} e */
   controls(e) {
     const {t} = this.desk.ctx.i18n;
-    return html`<section class="card k-card k-row">
+    return html`<section class="card k-card k-row"><h2 class="hidden">${t('class.controls')}</h2>
       ${Object.keys(e.ways ?? {}).length ? html`${this.button(e.plays ? 'class.play.off' : 'class.play.on', () => this.letPlay(!e.plays))}${e.plays ? nothing : this.button('class.play.teams', () => this.letPlay(true, true))}` : nothing}
       ${this.button(e.locked ? 'class.unlock' : 'class.lock', () => this.desk.say('lock', {on: !e.locked}))}
       ${this.button(e.devices ? 'class.devices.off' : 'class.devices.on', () => this.desk.say('devices', {on: !e.devices}))}
@@ -478,7 +482,8 @@ export class LeadView {
     if (!(await this.desk.say('play', {on, teams})) || !on) return;
     if (!playhead.following) playhead.follow();
     if (!playhead.mayDrive) return;
-    if (playhead.speed > SLOW) await this.desk.reportErrors(playhead.setSpeed(SLOW));
+    const speed = SLOW / slowdown(this.desk);
+    if (playhead.speed > speed) await this.desk.reportErrors(playhead.setSpeed(speed));
     if (!playhead.playing) await this.desk.reportErrors(playhead.play());
   }
 
@@ -495,6 +500,6 @@ export class LeadView {
       if (yes) run();
       this.desk.draw();
     };
-    return html`<span class="k-sure" data-announce>${t(`${key}.sure`)} ${this.button('class.yes', () => over(true), 'danger')}${this.button('class.cancel', () => over(false))}</span>`;
+    return html`<span class="k-sure"><span tabindex="-1" data-focus>${t(`${key}.sure`)}</span> ${this.button('class.yes', () => over(true), 'danger')}${this.button('class.cancel', () => over(false))}</span>`;
   }
 }

@@ -59,8 +59,9 @@ export class LeadAgenda extends Agenda {
     );
   }
 
-  /** @param {(key: string, run: () => any, style?: string, off?: boolean) => any} button @param {boolean} due the part is done */
-  template(button, due) {
+  /** @param {(key: string, run: () => any, style?: string, off?: boolean) => any} button @param {boolean} due the part is done
+   * @param {(move: () => unknown) => unknown} whenReady */
+  template(button, due, whenReady) {
     const {plan, parts, desk} = this;
     if (!plan || !parts.length) return nothing;
     const {i18n} = desk.ctx;
@@ -74,7 +75,7 @@ export class LeadAgenda extends Agenda {
           : t('class.plan.on-time');
     return html`<section class="card k-card k-plan" aria-labelledby="k-plan"><div class="k-head"><h2 id="k-plan">${t('class.plan.part', {at: plan.at + 1, of: plan.of})}</h2>
         <span class="k-row">${plan.at && !this.teaches ? button('class.plan.back', () => this.goToPart(plan.at - 1), '', this.going) : nothing}
-          ${this.nextPart === null ? nothing : button('class.plan.next', () => this.goToPart(plan.at + 1), due ? 'primary' : '', this.going)}</span></div>
+          ${this.nextPart === null ? nothing : button('class.plan.next', () => whenReady(() => this.goToPart(plan.at + 1)), due ? 'primary' : '', this.going)}</span></div>
       ${(['question', 'practice'].includes(plan.kind) && desk.model.question) || (this.teaches && plan.begun) ? nothing : html`<p class="k-part">${titleOf(parts[plan.at], i18n)}</p>`}
       <p class="k-time ${plan.begun && late > 0 ? 'over' : ''}"><meter min="0" max="1" .value=${Math.min(1, this.spent / (plan.minutes * MINUTE))} aria-hidden="true"></meter>
         <span>${plan.begun ? html`${t('class.plan.time', {spent: clock(this.spent), minutes: plan.minutes})} · ${pace}` : t('class.plan.waits', {minutes: plan.minutes})}</span></p>
@@ -84,8 +85,8 @@ export class LeadAgenda extends Agenda {
         (
           part,
           n,
-        ) => html`<li><button type="button" class="k-go" aria-current=${n === plan.at ? 'step' : nothing} ?disabled=${this.going || n === plan.at}
-        @click=${() => this.goToPart(n)}>${titleOf(part, i18n)} <small>${t('class.plan.minutes', {minutes: part.minutes})}</small></button></li>`,
+        ) => html`<li><button type="button" class="k-go" aria-current=${n === plan.at ? 'step' : nothing} aria-disabled=${this.going || n === plan.at ? 'true' : nothing}
+        @click=${() => this.going || n === plan.at || this.goToPart(n)}>${titleOf(part, i18n)} <small>${t('class.plan.minutes', {minutes: part.minutes})}</small></button></li>`,
       )}</ol></details>
       ${plan.at ? nothing : html`<p class="k-note k-keys">${t('class.plan.key')}</p>`}</section>`;
   }

@@ -13,7 +13,7 @@ export function lobby({ctx, join, model}) {
   const more = here - model.arrived.length;
   return html`<section class="k-lobby" aria-labelledby="k-lobby">${waysIn({ctx, join, id}, 400)}
     <div class="k-way-in"><p class="k-address">${t('class.at')} <b>${breakAddress(join)}</b></p><h2 class="k-code" id="k-lobby" translate="no"><span class="hidden">${t('class.code')}</span>${code}</h2></div>
-    <div class="k-arrived"><p class="k-people" data-announce>${t('class.here', {count: here})}</p>
+    <div class="k-arrived"><p class="k-people">${t('class.here', {count: here})}</p>
       <ul role="list">${model.arrived.map(person => html`<li>${nameOf(person, ctx.i18n)}</li>`)}${more > 0 ? html`<li class="k-number">+${more}</li>` : nothing}</ul></div>
     <p class="k-waits">${plan ? html`<b>${t('class.plan.time', {spent: '0:00', minutes: plan.whole})}</b> · ` : nothing}${t('class.begin.soon')}</p></section>`;
 }

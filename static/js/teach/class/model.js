@@ -2,6 +2,9 @@
 
 /** @import {Message, Named, Question, Says} from './wire.js' */
 
+/** A student's time, in percent of the others'. */
+export const [USUAL_PERCENT, NO_LIMIT] = [100, 0];
+
 export class ClassModel {
   /** @param {string} role lead, student or projector */
   constructor(role) {
@@ -54,9 +57,33 @@ export class ClassModel {
     return Date.now() - this.skew;
   }
 
-  /** Each page asks in its own language, as far as the question was written in it. */
+  /** Milliseconds for which a closed vote stays open with that much time, as in app/teach/classes/more_time.py.
+   * @param {number} percent */
+  extraTimeOf(percent) {
+    const {phase, closed = 0, lasted = 0} = this.everybody?.question ?? {};
+    if (phase !== 'closed' || !closed || percent === USUAL_PERCENT) return 0;
+    return percent === NO_LIMIT ? Infinity : Math.max(0, closed + lasted * (percent / 100 - 1) - this.serverTime);
+  }
+
+  /** This page's time in class, in percent. */
+  get percent() {
+    return this.you?.percent ?? USUAL_PERCENT;
+  }
+
+  get extraTime() {
+    return this.extraTimeOf(this.percent);
+  }
+
+  /** Until when this student's homework counts. */
+  get deadline() {
+    return Math.max(this.everybody.until, this.you?.due ?? 0);
+  }
+
+  /** Each page asks in its own language, as far as the question was written in it, and for as long as it may answer.
+   * @returns {Question|null} */
   get question() {
-    const asked = this.everybody?.question ?? null;
+    const common = this.everybody?.question ?? null;
+    /** @type {Question|null} */ const asked = common && this.extraTime ? {...common, phase: 'open'} : common;
     return asked?.step ? this.translated(asked) : asked && inOwnLanguage(asked, this.lang());
   }
 

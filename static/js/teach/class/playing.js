@@ -10,6 +10,8 @@ import {Moment} from '../../lenses/boards/moment.js';
 /** @import {Desk} from './desk.js' */
 /** @import {Message, View} from '../../types.js' */
 
+const WARNING_SECONDS = 10;
+
 /** It has its place in a connection, and what was sent before it must be answered first. @param {Message} m */
 const isOrdered = m => m.fields.connection !== undefined;
 
@@ -134,7 +136,7 @@ export class Playing {
     const {ways} = model.everybody;
     const waiting = this.waiting(view, to => to === node);
     if (!waiting.length)
-      return html`<p class="k-note" data-announce>${t(this.isLeader(view, node) ? 'class.play.leads' : 'class.play.empty', {node})}</p>`;
+      return html`<p class="k-note">${t(this.isLeader(view, node) ? 'class.play.leads' : 'class.play.empty', {node})}</p>`;
     /** @type {Map<string, any[]>} a connection keeps the order: its first stands for all */
     const items = new Map();
     for (const m of waiting) {
@@ -143,7 +145,7 @@ export class Playing {
     }
     return html`<ol class="k-inbox" role="list" aria-label=${t('class.play.inbox')}>${[...items.values()].map(
       ([m, ...more]) => html`<li>
-      <p><b>${t('class.play.from', {type: m.type, node: m.src})}</b> <span class="k-fields">${ctx.lenses.of(m.service).describeMessage(m, ctx.i18n)}</span></p>
+      <p data-announce><b>${t('class.play.from', {type: m.type, node: m.src})}</b> <span class="k-fields">${ctx.lenses.of(m.service).describeMessage(m, ctx.i18n)}</span></p>
       ${this.timeLeft(view, m)}${this.answers(ways[m.service][m.type], m)}${this.voted(node, m.id)}${more.length ? html`<p class="k-note">${t('class.play.behind', {count: more.length})}</p>` : nothing}</li>`,
     )}</ol>`;
   }
@@ -157,7 +159,8 @@ export class Playing {
     });
     const seconds = Math.ceil((Math.min(...due) - playhead.shown.time) / 1e6 / playhead.speed);
     return playhead.playing && Number.isFinite(seconds)
-      ? html`<p class="k-note k-left">${i18n.t('class.play.left', {seconds: Math.max(0, seconds)})}</p>`
+      ? html`<p class="k-note k-left" role="timer">${i18n.t('class.play.left', {seconds: Math.max(0, seconds)})}</p>
+        ${seconds <= WARNING_SECONDS ? html`<p class="hidden" data-announce>${i18n.t('class.time.short')}</p>` : nothing}`
       : nothing;
   }
 
@@ -167,12 +170,12 @@ export class Playing {
     const {teams} = model.everybody;
     const ballot = teams && ballotOf(model, node, message);
     return ballot
-      ? html`<p class="k-note" data-announce>${ctx.i18n.t('class.team.voted', {count: ballot.voted, of: teams[node] ?? 0})}</p>`
+      ? html`<p class="k-note">${ctx.i18n.t('class.team.voted', {count: ballot.voted, of: teams[node] ?? 0})}</p>`
       : nothing;
   }
 
   /** What the protocol would do, and behind a door the known bugs, of which the laws shall judge. @param {string[]} names @param {Message} m */
-  answers(names, {id, dst}) {
+  answers(names, {id, dst, src, type}) {
     const {desk} = this;
     const {i18n} = desk.ctx;
     const voted = ballotOf(desk.model, dst, id) ? desk.model.you?.said[id] : '';
@@ -180,7 +183,7 @@ export class Playing {
       html`<button type="button" class="button ${voted ? '' : style}" aria-pressed=${voted ? String(way === voted) : nothing} @click=${() => desk.act(way, id)}>${wayText(way, i18n)}</button>`;
     const known = (/** @type {string} */ way) => i18n.has(`class.play.${way}`);
     const wrong = names.filter(way => !known(way));
-    return html`<div class="k-row">${names.filter(known).map(way => button(way, 'primary'))}${button('ignore')}</div>
+    return html`<div class="k-row" role="group" aria-label=${i18n.t('class.play.from', {type, node: src})}>${names.filter(known).map(way => button(way, 'primary'))}${button('ignore')}</div>
       ${wrong.length ? html`<details><summary>${i18n.t('class.play.wrong')}</summary><div class="k-row">${wrong.map(way => button(way, 'wrong'))}</div></details>` : nothing}`;
   }
 }

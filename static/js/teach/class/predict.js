@@ -27,13 +27,13 @@ export function predictions(desk, page) {
   const next = waiting.find((/** @type {Message} */ m) => !yours(m)) ?? waiting.at(-1);
   const known = ballots.findLast(b => b.way && said[b.message]);
   return html`<section class="card k-card k-play" aria-labelledby="k-predict"><h2 id="k-predict">${next ? t('class.predict', {node: next.dst}) : t('class.predict.title')}</h2>
-    ${next ? ask(next) : nothing}${known ? outcome(known) : nothing}${next ? nothing : html`<p class="k-note" data-announce>${t('class.predict.none')}</p>`}
+    ${next ? ask(next) : nothing}${known ? outcome(known) : nothing}${next ? nothing : html`<p class="k-note">${t('class.predict.none')}</p>`}
     ${predicted ? html`<p class="k-note">${t('class.predict.score', {count: foresaw, of: predicted})}</p>` : nothing}</section>`;
 
   /** @param {Message} m */
   function ask(m) {
     const own = yours(m);
-    return html`<p><b>${t('class.play.from', {type: m.type, node: m.src})}</b> <span class="k-fields">${ctx.lenses.of(m.service).describeMessage(m, i18n)}</span></p>${page.stateToAnswer(view, m.dst)}
+    return html`<p data-announce="story"><span class="hidden">${t('class.predict', {node: m.dst})} </span><b>${t('class.play.from', {type: m.type, node: m.src})}</b> <span class="k-fields">${ctx.lenses.of(m.service).describeMessage(m, i18n)}</span></p>${page.stateToAnswer(view, m.dst)}
       <div class="k-row">${predictableWays(model.everybody.ways[m.service][m.type], i18n).map(way => html`<button type="button" class="button" aria-pressed=${String(way === own)} @click=${() => desk.act(way, m.id)}>${wayText(way, i18n)}</button>`)}</div>
       ${own ? html`<p class="k-own" data-announce>${t('class.predict.yours', {node: m.dst})}</p>` : nothing}`;
   }

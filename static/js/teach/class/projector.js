@@ -58,12 +58,12 @@ export class ProjectorView {
     const {course, ctx} = this.desk;
     const {t} = ctx.i18n;
     return html`<section class="card k-card k-asked"><p class="k-note">${t('class.challenge')}</p><p class="k-question">${course?.task(step)}</p>
-      <p class="k-count" data-announce>${t('class.challenge.count', {count: e.solved[step.id] ?? 0, of: e.here})}</p></section>`;
+      <p class="k-count">${t('class.challenge.count', {count: e.solved[step.id] ?? 0, of: e.here})}</p></section>`;
   }
 
   detour() {
     const {agenda, ctx} = this.desk;
-    return html`<p class="card k-card k-detour" data-announce>${ctx.i18n.t(agenda.teaches ? 'class.detour.wall.lesson' : 'class.detour.wall.plan')}</p>`;
+    return html`<p class="card k-card k-detour" data-announce="story">${ctx.i18n.t(agenda.teaches ? 'class.detour.wall.lesson' : 'class.detour.wall.plan')}</p>`;
   }
 
   /** The code still works. @param {Says['class']} e */

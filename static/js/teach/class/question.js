@@ -1,6 +1,7 @@
 /** A question as every page shows it: what is asked, how many have answered, and in the end how. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
+import {timeText} from './agenda.js';
 import {inWords} from './model.js';
 
 /** @import {Question} from './wire.js' */
@@ -18,9 +19,15 @@ export function questionText(q, i18n) {
 /** @param {Question} q @param {import('../../types.js').Ctx['i18n']} i18n */
 export function answerCount(q, i18n) {
   const share = q.of ? q.count / q.of : 0;
-  return html`<p class="k-count" data-announce><meter class="k-meter" min="0" max="1" .value=${share} aria-hidden="true"></meter>
+  return html`<p class="k-count"><meter class="k-meter" min="0" max="1" .value=${share} aria-hidden="true"></meter>
     <span>${i18n.t('class.question.count', {count: q.count, of: q.of})}</span></p>`;
 }
+
+/** A student's own clock, once the vote has closed for the others. @param {import('./desk.js').Desk} desk */
+export const extraTime = ({ctx: {i18n}, model}) =>
+  model.extraTime
+    ? html`<p class="k-line k-extra">${i18n.t('class.time.yours')} <b class="k-left" role="timer">${timeText(model.extraTime, i18n)}</b></p>`
+    : nothing;
 
 /** Bars of a question that has no list of answers: a wall shows no more. */
 const MOST = 5;
@@ -48,15 +55,18 @@ const READ = 24;
 export function results(q, i18n, own = '') {
   const {t} = i18n;
   const values = answersWithBars(q, own);
+  const voteName = (/** @type {number} */ i) =>
+    q.tallies.length > 1 ? t(`class.question.${i ? 'second' : 'first'}`) : '';
   const bars = (/** @type {(tally: Record<string, number>) => number} */ count) =>
-    html`<span class="k-bars">${q.tallies.map((tally, /** @type {number} */ i) => bar(count(tally), total(tally), i === q.tallies.length - 1))}</span>`;
+    html`<span class="k-bars">${q.tallies.map((tally, /** @type {number} */ i) => bar(count(tally), total(tally), i === q.tallies.length - 1, i18n, voteName(i)))}</span>`;
   const others = (/** @type {Record<string, number>} */ tally) =>
     total(tally) - values.reduce((sum, value) => sum + (tally[value] ?? 0), 0);
-  return html`${q.tallies.length > 1 ? html`<p class="k-votes"><span class="k-was">${t('class.question.first')}</span> <span class="k-is">${t('class.question.second')}</span></p>` : nothing}
+  return html`${q.tallies.length > 1 ? html`<p class="k-votes" aria-hidden="true"><span class="k-was">${t('class.question.first')}</span> <span class="k-is">${t('class.question.second')}</span></p>` : nothing}
     <ul class="k-results ${q.kind}" role="list">${values.map(
       value => html`
       <li class=${[value === q.truth ? 'right' : '', value === own ? 'own' : ''].join(' ')}>
         <span class="k-value">${value === q.truth ? html`<span class="k-tick" aria-hidden="true">✓</span><span class="hidden">${t('class.question.right')}: </span>` : nothing}${inWords(q, value)}</span>
+        ${value === own ? html`<span class="hidden">${t('class.question.own')}</span>` : nothing}
         ${bars(tally => tally[value] ?? 0)}
       </li>`,
     )}${
@@ -81,7 +91,9 @@ export const explanation = q => (q.reveal && q.phase === 'revealed' ? html`<p cl
 /** @param {Record<string, number>} tally */
 export const total = tally => Object.values(tally).reduce((a, b) => a + b, 0);
 
-/** @param {number} count @param {number} of @param {boolean} latest */
-export function bar(count, of, latest) {
-  return html`<span class="k-bar ${latest ? 'k-is' : 'k-was'}"><meter min="0" max="1" .value=${of ? count / of : 0} aria-hidden="true"></meter><span>${count}</span></span>`;
+/** @param {number} count @param {number} of @param {boolean} latest
+ * @param {import('../../types.js').Ctx['i18n']} i18n @param {string} name of the vote, if there are two */
+export function bar(count, of, latest, i18n, name) {
+  return html`<span class="k-bar ${latest ? 'k-is' : 'k-was'}"><meter min="0" max="1" .value=${of ? count / of : 0} aria-hidden="true"></meter><span aria-hidden="true">${count}</span>
+    <span class="hidden">${name} ${i18n.t('class.question.share', {count, of})}</span></span>`;
 }

@@ -2,6 +2,7 @@
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {inWords} from './model.js';
+import {stillWorking, workingNote} from './moretime.js';
 
 /** @import {Question} from './wire.js' */
 /** @import {Desk} from './desk.js' */
@@ -17,13 +18,17 @@ const awaitsFirstAnswer = (view, q) => q.phase === 'open' && !q.count && view.de
 export const revealWarning = (view, q) =>
   view.warnedOf === voteOf(q) && awaitsFirstAnswer(view, q)
     ? html`<p class="k-note k-notes" data-announce>${view.desk.ctx.i18n.t('class.ask.nobody')}</p>`
-    : nothing;
+    : workingNote(view);
+
+/** @param {LeadView} view @param {Question} q @param {string} [usual] */
+export const revealLabel = (view, q, usual = 'class.ask.reveal') =>
+  q.phase === 'closed' && stillWorking(view.desk).length ? 'class.step.anyway' : usual;
 
 /** What stepping does to a question that is not revealed yet. While students are here and none has answered, the first
  * press only says so. @param {LeadView} view @param {Question} q @returns {[string, () => any]} its label, and how it is done */
 export function revealByStep(view, q) {
   const reveal = () => view.reveal(view.runDecides(q));
-  if (!awaitsFirstAnswer(view, q)) return ['class.step.reveal', reveal];
+  if (!awaitsFirstAnswer(view, q)) return [revealLabel(view, q, 'class.step.reveal'), reveal];
   if (view.warnedOf === voteOf(q)) return ['class.step.anyway', reveal];
   const warn = () => {
     view.warnedOf = voteOf(q);

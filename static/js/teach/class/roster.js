@@ -1,7 +1,9 @@
 /** Who is here, and who is stuck: the lead sees one group at a time, so that a list of six hundred stays short. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
+import {repeat} from '../../../vendor/lit-html/directives/repeat.js';
 import {fetchJson} from '../../core/api.js';
+import {aboutPerson} from './person.js';
 import {raised} from './question.js';
 
 /** @import {Desk} from './desk.js' */
@@ -51,7 +53,7 @@ export class Roster {
     const {t} = this.desk.ctx.i18n;
     if (!this.refused.length) return nothing;
     const names = this.refused.map(one => one.name).join(t('class.course.and'));
-    return html`<p class="k-notes" data-announce>${t('class.scores.refused', {names, status: this.refused[0].status})}</p>`;
+    return html`<p class="k-notes" data-announce="story">${t('class.scores.refused', {names, status: this.refused[0].status})}</p>`;
   }
 
   /** What people are at decides how they are told apart. @returns {string[]} */
@@ -105,8 +107,8 @@ export class Roster {
     const shown = this.sortPeople(found).slice(0, this.all ? undefined : FEW);
     const count = (/** @type {string} */ group) =>
       roster.filter((/** @type {Person} */ p) => p.here && this.groupOf(p) === group).length;
-    return html`<details class="card k-card k-roster" open><summary>${t('class.roster')} <span class="k-number">${roster.length}</span></summary>
-      ${roster.length ? html`<p class="k-row">${this.view.button('class.grid.open', () => this.view.showGrid(true))}</p>` : nothing}
+    return html`<details class="card k-card k-roster" open><summary><h2>${t('class.roster')}</h2> <span class="k-number">${roster.length}</span></summary>
+      ${roster.length ? html`<p class="k-row">${this.view.button('class.grid.open', () => this.view.showGrid(true), 'k-show-grid')}</p>` : nothing}
       ${this.watching()}
       ${
         groups.length && roster.length
@@ -117,7 +119,15 @@ export class Roster {
           : nothing
       }
       ${roster.length > MANY ? this.tools() : nothing}
-      ${shown.length ? html`<ul role="list">${shown.map(p => this.person(p))}</ul>` : html`<p class="k-note">${t(roster.length ? 'class.roster.none' : 'class.roster.empty')}</p>`}
+      ${
+        shown.length
+          ? html`<ul role="list">${repeat(
+              shown,
+              p => p.id,
+              p => this.person(p),
+            )}</ul>`
+          : html`<p class="k-note">${t(roster.length ? 'class.roster.none' : 'class.roster.empty')}</p>`
+      }
       ${this.refusedScores()}${this.course()}
       ${
         found.length > shown.length
@@ -191,7 +201,7 @@ export class Roster {
     return html`<li class=${p.here || model.everybody.ended ? '' : 'away'}><span class="k-who"><b>${p.name}</b> ${p.hand ? html`<span role="img" aria-label=${t('class.roster.hand')}>${raised}</span>` : nothing}<small>${facts.join(' · ')}</small></span>
       <span class="k-does">${p.here && !p.follows ? html`<button type="button" class="button small k-look" aria-pressed=${String(this.watched === p.id)} aria-label=${t('class.watch.of', {name: p.name})} @click=${() => this.watch(this.watched === p.id ? '' : p.id)}>${t('class.watch')}</button>` : nothing}
         <button type="button" class="quiet k-more" aria-expanded=${String(opened)} aria-label=${t('class.roster.of', {name: p.name})} @click=${() => this.view.toggle(p.id)}>⋯</button></span>
-      ${opened ? this.view.about(p) : nothing}</li>`;
+      ${opened ? aboutPerson(this.view, p) : nothing}</li>`;
   }
 
   // -- a student's own cluster ---------------------------------------------------------------------------------
@@ -215,7 +225,7 @@ export class Roster {
     const {model, ctx} = this.desk;
     const person = model.lead.roster.find((/** @type {Person} */ p) => p.id === this.watched);
     if (!person) return nothing;
-    return html`<div class="k-line k-watching" data-announce><p>${ctx.i18n.t(this.wall ? 'class.watch.wall.on' : 'class.watch.now', {name: person.name})}</p>
+    return html`<div class="k-line k-watching"><p data-announce>${ctx.i18n.t(this.wall ? 'class.watch.wall.on' : 'class.watch.now', {name: person.name})}</p>
       <div class="k-row">${this.wall ? this.view.button('class.watch.wall.off', () => this.watch(person.id)) : this.view.button('class.watch.wall', () => this.watch(person.id, true))}
         ${this.view.button('class.watch.back', () => this.watch(''), 'primary')}</div></div>`;
   }

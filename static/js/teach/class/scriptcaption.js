@@ -8,7 +8,7 @@ export class ScriptCaption {
   constructor(ctx) {
     this.playhead = ctx.playhead;
     this.everyFrame = true;
-    this.words = h('p', {class: 'caption-words'});
+    this.words = h('p', {class: 'caption-words', 'data-announce': 'story'});
     this.root = h('div', {class: 'caption k-caption', hidden: true}, [this.words]);
     document.querySelector('.stage-area')?.append(this.root);
     this.script = new Script(ctx);

@@ -1,8 +1,12 @@
 /** A student's page: the question, hands and questions, and the way out to explore and back. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
-import {inWords, nameOf} from './model.js';
-import {questionText, answerCount, explanation, raised, results} from './question.js';
+import {announce} from '../../core/announcer.js';
+import {focusOn} from '../focus.js';
+import {USUAL_PERCENT, inWords, nameOf} from './model.js';
+import {questionText, answerCount, explanation, extraTime, raised, results} from './question.js';
+import {Speech} from './speech.js';
+import {studentLines} from './studentspeech.js';
 import {voicesToVote} from './voices.js';
 
 /** @import {Question} from './wire.js' */
@@ -26,6 +30,9 @@ export class StudentView {
     this.desk = desk;
     this.writing = false;
     this.naming = false;
+    this.speech = new Speech();
+    /** The question to which the focus was last moved. */
+    this.focused = '';
     /** @type {Record<string, {template: () => any}|null>} null while it is on its way */ this.parts = {};
   }
 
@@ -55,6 +62,21 @@ export class StudentView {
     return html`${this.question()}${isLess ? nothing : task}${voicesToVote(this.desk)}${this.challenge()}${model.everybody.plays ? this.part('playing') : nothing}${isLess ? task : nothing}${this.ownQuestions()}${this.bar()}`;
   }
 
+  /** A new question takes the focus, so that Tab leads to its answers, unless the student is in the middle of something. */
+  speak() {
+    const {desk} = this;
+    const {model, practice, root} = desk;
+    if (!model.you) return;
+    const q = model.everybody.ended ? null : model.question;
+    const asked = q?.phase === 'open' ? q.id : '';
+    const text = q?.practice ? practice?.sheet && root.querySelector('.pq-prompt') : root.querySelector('.k-asked h2');
+    const isBusy = this.writing || this.naming || document.querySelector('dialog[open]');
+    const takesFocus = Boolean(asked && text) && asked !== this.focused && !isBusy;
+    if (takesFocus) focusOn(text);
+    if (text || !asked) this.focused = asked;
+    this.speech.say(studentLines(desk, takesFocus));
+  }
+
   // -- the question ------------------------------------------------------------------------------------------
 
   question() {
@@ -65,7 +87,7 @@ export class StudentView {
     const {t} = ctx.i18n;
     const {missed, waiting} = /** @type {{missed: string, waiting: string}} */ (this.desk); // only practice takes a response
     const {answer: own, firstAnswer: first} = model;
-    return html`<section class="card k-card k-asked">${questionText(q, ctx.i18n)}
+    return html`<section class="card k-card k-asked">${questionText(q, ctx.i18n)}${extraTime(this.desk)}
       ${missed ? html`<p class="k-own" data-announce>${t('class.offline.late', {value: inWords(q, missed)})}</p>` : nothing}
       ${
         q.phase === 'revealed'
@@ -93,10 +115,10 @@ export class StudentView {
   /** @param {Question} q @param {string} own */
   verdict(q, own) {
     const {t} = this.desk.ctx.i18n;
-    if (!own) return html`<p class="k-verdict" data-announce>${t('class.question.none')}</p>`;
+    if (!own) return html`<p class="k-verdict">${t('class.question.none')}</p>`;
     if (q.truth === null) return nothing;
     const right = own === q.truth;
-    return html`<p class="k-verdict ${right ? 'right' : 'wrong'}" data-announce>${t(right ? 'class.question.right' : 'class.question.wrong')}</p>`;
+    return html`<p class="k-verdict ${right ? 'right' : 'wrong'}">${t(right ? 'class.question.right' : 'class.question.wrong')}</p>`;
   }
 
   /** @param {Question} q @param {string} own */
@@ -113,7 +135,7 @@ export class StudentView {
     );
     const hint = q.kind === 'choices' ? '' : t(`class.question.${q.kind}`);
     return html`${hint ? html`<p class="k-note">${hint}</p>` : nothing}
-      <div class="k-ways ${q.kind}" role="group" aria-label=${q.text}>${values.map(
+      <div class="k-ways ${q.kind}" role="group" aria-label=${t('class.question.choices', {count: values.length})}>${values.map(
         value => html`
         <button type="button" class="button large k-way" aria-pressed=${String(value === own)} @click=${() => this.desk.answer(value)}>${inWords(q, value)}</button>`,
       )}</div>`;
@@ -178,8 +200,8 @@ export class StudentView {
       const text = String(new FormData(form).get('text') ?? '');
       if (!(await this.desk.say('write', {text}))) return;
       form.reset();
-      this.writing = false;
-      this.desk.draw();
+      announce(t('class.write.sent'));
+      this.toggle('writing');
     };
     return html`<form class="k-write" @submit=${send}><textarea name="text" rows="2" maxlength="300" required aria-label=${t('class.write')} placeholder=${t('class.write.placeholder')}></textarea>
       <div class="k-row"><button class="button primary">${t('class.write.send')}</button><button type="button" class="button" @click=${() => this.toggle('writing')}>${t('class.cancel')}</button></div></form>`;
@@ -203,10 +225,8 @@ export class StudentView {
     Object.assign(this, {writing: false, naming: false, [what]: on});
     this.desk.draw();
     await null; // until it has been drawn
-    if (on)
-      /** @type {HTMLElement|null} */ (
-        this.desk.root.querySelector(what === 'writing' ? '.k-write textarea' : '.k-rename input')
-      )?.focus();
+    const [field, button] = what === 'writing' ? ['.k-write textarea', '.k-ask'] : ['.k-rename input', '.k-name'];
+    focusOn(this.desk.root.querySelector(on ? field : button));
   }
 
   /** To a cluster of one's own, always in sight; the main thing to do where the class is to try something. */
@@ -237,18 +257,19 @@ export class StudentView {
             : t('class.follow.yes');
     return html`<div class="k-bar-bottom">
       ${this.naming ? html`${this.rename()}${this.part('seat')}` : nothing}${this.writing ? this.write() : nothing}
-      <p class="k-me"><button type="button" class="k-name" title=${t('class.rename')} @click=${() => this.toggle('naming')}>${you?.name}</button> <span class="k-state ${out ? 'out' : ''}" data-announce>${state}</span></p>
+      <p class="k-me"><button type="button" class="k-name" aria-expanded=${String(this.naming)} title=${t('class.rename')} @click=${() => this.toggle('naming')}>${you?.name}</button> <span class="k-state ${out ? 'out' : ''}" data-announce="story">${state}</span>
+        ${model.percent === USUAL_PERCENT ? nothing : html`<span class="k-state" data-announce>· ${t(`class.time.${model.percent}`)}</span>`}</p>
       ${follower?.refused ? html`<p class="k-line" data-announce>${follower.refused}</p>` : nothing}
       <div class="k-row">
         ${
           model.drives
             ? nothing
             : out
-              ? html`<button type="button" class="button primary" title=${t('class.return.key')} @click=${() => follower.returnToLead()}>${t('class.return')}</button>`
+              ? html`<button type="button" class="button primary" data-focus title=${t('class.return.key')} @click=${() => follower.returnToLead()}>${t('class.return')}</button>`
               : this.explore()
         }
         <button type="button" class="button" aria-pressed=${String(you?.hand)} @click=${() => this.desk.say('hand', {up: !you?.hand})}>${raised} ${t(you?.hand ? 'class.hand.down' : 'class.hand.up')}</button>
-        <button type="button" class="button" aria-expanded=${String(this.writing)} @click=${() => this.toggle('writing')}>${t('class.write')}</button>
+        <button type="button" class="button k-ask" aria-expanded=${String(this.writing)} @click=${() => this.toggle('writing')}>${t('class.write')}</button>
       </div></div>`;
   }
 }

@@ -19,7 +19,7 @@ export function voices(desk, beside = ({votes}) => html`<b class="k-number">${vo
     ${
       shared.length
         ? html`<ol class="k-written" role="list">${shared.slice(0, most).map(q => html`<li><span>${q.text}</span> ${beside(q)}</li>`)}</ol>`
-        : html`<p class="k-note" data-announce>${t('class.voices.none')}</p>`
+        : html`<p class="k-note">${t('class.voices.none')}</p>`
     }</section>`;
 }
 
@@ -34,8 +34,9 @@ export function voicesToVote(desk) {
     desk,
     ({
       id,
+      text,
       votes,
-    }) => html`<button type="button" class="button" aria-pressed=${String(wants.has(id))} aria-label=${ctx.i18n.t('class.voices.vote', {count: votes})}
+    }) => html`<button type="button" class="button" aria-pressed=${String(wants.has(id))} aria-label="${ctx.i18n.t('class.voices.vote', {count: votes})} · ${text}"
     @click=${() => desk.say('vote', {written: id, on: !wants.has(id)})}>▲ ${votes}</button>`,
   );
 }

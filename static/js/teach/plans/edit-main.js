@@ -10,6 +10,9 @@ import {knownLessons, load as loadLesson} from '../../learn/lesson/own.js';
 import {sentenceOf} from '../../core/api.js';
 import {byId, mountPage} from '../../pages/page.js';
 import {Unreadable} from '../../core/unreadable.js';
+import {announce} from '../../core/announcer.js';
+import {lacksDescription} from '../description.js';
+import {focusOn, keepingFocus} from '../focus.js';
 import {Dragging} from './dragging.js';
 import {checkImageFiles, inDeckOrder, uploadImage, withImages} from './images.js';
 import {
@@ -136,7 +139,28 @@ class Editor {
   add(kind) {
     this.plan.parts.push(fresh(kind));
     this.onChange();
-    this.root.querySelector('.pl-part:last-of-type')?.scrollIntoView({block: 'center'});
+    const card = this.cardOf(this.plan.parts.at(-1));
+    focusOn(card?.querySelector('h2'), {preventScroll: true});
+    card?.scrollIntoView({block: 'center'});
+  }
+
+  /** @param {object} part @returns {Element|undefined} */
+  cardOf(part) {
+    return this.root.querySelectorAll('.pl-part')[this.plan.parts.indexOf(part)];
+  }
+
+  /** @param {object} part a slide with an image */
+  askForDescription(part) {
+    focusOn(this.cardOf(part)?.querySelector('.pl-description textarea'));
+  }
+
+  /** How many images have no description, and the way to the first of them. */
+  undescribed() {
+    const {t} = this.i18n;
+    const slides = this.plan.parts.filter(lacksDescription);
+    if (!slides.length) return nothing;
+    return html`<p class="pl-undescribed">${t('plan.undescribed', {count: slides.length})}
+      <button type="button" class="button small" @click=${() => this.askForDescription(slides[0])}>${t('plan.describe')}</button></p>`;
   }
 
   /** Adds a slide for each image. If one fails, those before it stay. @param {File[]} files @param {number} at */
@@ -149,12 +173,15 @@ class Editor {
       if (this.plan.parts.length + files.length > MAX_PARTS) throw new Unreadable('plan-parts', {limit: MAX_PARTS});
       for (const file of inDeckOrder(files)) {
         this.draw();
-        const slide = {kind: 'slide', minutes: 1, ...(await uploadImage(this.key, file))};
+        const slide = {kind: 'slide', minutes: 1, image: await uploadImage(this.key, file)};
         this.plan.parts.splice(at + upload.done++, 0, slide);
       }
     }, 'deck');
     this.upload = null;
     await this.save();
+    if (!upload.done || this.problem) return;
+    announce(this.i18n.t('plan.deck.done', {count: upload.done}));
+    this.askForDescription(this.plan.parts[at]);
   }
 
   /** @param {number} from @param {number} to */
@@ -162,6 +189,8 @@ class Editor {
     const [part] = this.plan.parts.splice(from, 1);
     if (to >= 0) this.plan.parts.splice(to, 0, part);
     this.onChange();
+    announce(this.i18n.t(to < 0 ? 'plan.removed' : 'plan.moved', {number: from + 1, to: to + 1}));
+    if (to < 0) focusOn(this.cardOf(this.plan.parts[from] ?? this.plan.parts.at(-1))?.querySelector('h2'));
   }
 
   async download() {
@@ -182,7 +211,7 @@ class Editor {
   }
 
   draw() {
-    render(this.template(), this.root);
+    keepingFocus(this.root, () => render(this.template(), this.root));
   }
 
   template() {
@@ -202,8 +231,8 @@ class Editor {
           ${this.remove()}</div>
         <div class="pl-link"><label class="h-field">${t('plan.link')}<input type="text" readonly .value=${this.link} @focus=${(/** @type {any} */ e) => e.target.select()}></label>
           <button type="button" class="button" @click=${() => this.copyLink()}>${t('class.link.copy')}</button></div>
-        <p class="pl-said" data-announce>${this.saved ? t(this.saved, {keys: COPY_KEYS}) : this.problem && !this.problemAt ? t('plan.unsaved') : nothing}
-          ${this.saved && this.lacks ? t('plan.lacks', {what: this.lacks}) : nothing}</p>${problem}
+        <p class="pl-said" data-announce=${this.saved === 'plan.saved' ? 'event' : 'result'}>${this.saved ? t(this.saved, {keys: COPY_KEYS}) : this.problem && !this.problemAt ? t('plan.unsaved') : nothing}
+          ${this.saved && this.lacks ? t('plan.lacks', {what: this.lacks}) : nothing}</p>${problem}${this.undescribed()}
       </section>
       ${taughtClasses(this.classes, this.i18n)}
       <ol class="pl-parts ${this.dragging.slot === parts.length ? 'drop-after' : ''}" role="list">${repeat(
@@ -225,7 +254,7 @@ class Editor {
     };
     const isBusy = this.upload || (this.problem && this.problemAt === 'deck');
     return html`<div class="pl-deck ${isBusy ? 'busy' : ''}"><label class="button pl-file">${t('plan.deck')}<input type="file" accept="image/*" multiple ?disabled=${Boolean(this.upload)} @change=${pick}></label>
-      <p class="pl-said" data-announce>${this.upload ? t('plan.deck.progress', this.upload) : t('plan.deck.text')}</p>${this.problemHere('deck')}</div>`;
+      <p class="pl-said">${this.upload ? t('plan.deck.progress', this.upload) : t('plan.deck.text')}</p>${this.problemHere('deck')}</div>`;
   }
 
   /** How the time is shared out. */
@@ -258,12 +287,12 @@ class Editor {
       /** @type {number} */ to,
       /** @type {boolean} */ off,
     ) =>
-      html`<button type="button" class="quiet" aria-label=${t(key, {number: n + 1})} title=${t(key, {number: n + 1})} ?disabled=${off} @click=${() => this.move(n, to)}>${sign}</button>`;
+      html`<button type="button" class="quiet" aria-label=${t(key, {number: n + 1})} title=${t(key, {number: n + 1})} aria-disabled=${off ? 'true' : nothing} @click=${() => off || this.move(n, to)}>${sign}</button>`;
     return html`<li class="card pl-part pl-${part.kind} ${this.dragging.slot === n ? 'drop-before' : ''}"><div class="pl-when">
         <div class="pl-place"><span class="pl-handle" draggable="true" title=${t('plan.drag')} @dragstart=${(/** @type {DragEvent} */ e) => this.dragging.start(e, n)}><svg viewBox="0 0 12 18" aria-hidden="true"><path d="M3 3h.01M9 3h.01M3 9h.01M9 9h.01M3 15h.01M9 15h.01"/></svg></span>
           <input type="number" min="1" max=${length} .value=${live(String(n + 1))} aria-label=${t('plan.position', {number: n + 1})} title=${t('plan.position', {number: n + 1})} @change=${moveTo}></div><span>${t('plan.begins', {minutes: begins})}</span>
-        <label><input type="number" min="1" max="240" .value=${live(String(part.minutes))} @input=${this.edits(value => (part.minutes = Number(value)))} aria-label=${t('plan.minutes')}> ${t('plan.min')}</label></div>
-      <div class="pl-what"><h2>${t(`plan.kind.${part.kind}`)}</h2>${this.form.template(part)}${this.lacking === part ? html`<p class="pl-said">${t('plan.lacks', {what: this.lacks})}</p>` : nothing}${this.problemAt === part ? this.problemHere(part) : nothing}</div>
+        <label><input type="number" min="1" max="240" .value=${live(String(part.minutes))} @input=${this.edits(value => (part.minutes = Number(value)))} aria-label=${t('plan.minutes', {number: n + 1})}> ${t('plan.min')}</label></div>
+      <div class="pl-what"><h2 aria-label="${n + 1}. ${t(`plan.kind.${part.kind}`)}">${t(`plan.kind.${part.kind}`)}</h2>${this.form.template(part)}${this.lacking === part ? html`<p class="pl-said">${t('plan.lacks', {what: this.lacks})}</p>` : nothing}${this.problemAt === part ? this.problemHere(part) : nothing}</div>
       <div class="pl-moves">${tool('↑', 'plan.up', n - 1, n === 0)}${tool('↓', 'plan.down', n + 1, n === length - 1)}${tool('✕', 'plan.remove', -1, length === 1)}</div></li>`;
   }
 
@@ -280,14 +309,15 @@ class Editor {
       this.sure = sure;
       this.draw();
     };
-    if (!this.sure) return html`<button type="button" class="quiet" @click=${ask(true)}>${t('plan.delete')}</button>`;
+    if (!this.sure)
+      return html`<button type="button" class="quiet" data-focus @click=${ask(true)}>${t('plan.delete')}</button>`;
     const away = () =>
       this.runAndReport(async () => {
         await forget(this.key);
         remember(this.key, null);
         location.href = `${BASE}/plans`;
       });
-    return html`<span data-announce>${t('plan.delete.sure')} <button type="button" class="button" @click=${away}>${t('class.yes')}</button>
+    return html`<span><span tabindex="-1" data-focus>${t('plan.delete.sure')}</span> <button type="button" class="button" @click=${away}>${t('class.yes')}</button>
       <button type="button" class="quiet" @click=${ask(false)}>${t('class.cancel')}</button></span>`;
   }
 }

@@ -71,10 +71,9 @@ export function checkImageFiles(files) {
 /** Slide2 comes before Slide10. @param {File[]} files */
 export const inDeckOrder = files => [...files].sort((a, b) => a.name.localeCompare(b.name, 'en', {numeric: true}));
 
-/** @param {string} key of the plan @param {File} file @returns {Promise<{image: string, label: string}>} fields of a slide */
+/** @param {string} key of the plan @param {File} file @returns {Promise<string>} the image's id */
 export async function uploadImage(key, file) {
-  const image = await addImage(key, await base64Of(await scaleDown(file)));
-  return {image, label: file.name.replace(/\.\w+$/, '').slice(0, 300)};
+  return addImage(key, await base64Of(await scaleDown(file)));
 }
 
 /** The plan as its file has it: `images` holds each image in base64. @param {any} plan */

@@ -47,6 +47,7 @@ function setField(part, key, value) {
  * @property {() => void} onChange
  * @property {(take: (value: string) => unknown) => (e: Event) => void} edits
  * @property {() => void} draw
+ * @property {(part: object) => void} askForDescription
  * @property {(work: () => Promise<any>, place?: any) => Promise<boolean>} runAndReport */
 
 export class PartForm {

@@ -59,7 +59,7 @@ export class PracticeChooser {
 
   template() {
     const {view} = this;
-    return html`<section class="card k-card k-form k-chooser">${this.fields.template(this.round, 'k-field', () => this.prepare())}
+    return html`<section class="card k-card k-form k-chooser"><h2 class="hidden" data-focus>${view.desk.ctx.i18n.t('class.practice.open')}</h2>${this.fields.template(this.round, 'k-field', () => this.prepare())}
       <p class="k-note" data-announce ?hidden=${!this.problem}>${this.problem}</p>
       <div class="k-row">${view.button('class.practice.start', () => view.once(() => this.start()), 'primary')}${view.button('class.cancel', () => view.toggle(''))}</div></section>`;
   }

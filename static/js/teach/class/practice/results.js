@@ -44,16 +44,16 @@ export function byRule(q, i18n, actions = () => nothing) {
     rulesIn(value).length ? t('class.practice.wrong', {rule: label(q, value, i18n)}) : label(q, value, i18n);
   const row = (/** @type {string} */ value) => html`<li class=${value === 'right' ? 'right' : ''} data-rule=${value}>
     <span class="k-value"><span class="k-tick" aria-hidden="true">${value === 'right' ? '✓' : '✗'}</span>${heading(value)}</span>
-    <span class="k-bars">${before ? bar(before[value] ?? 0, total(before), false) : nothing}${bar(tally[value] ?? 0, total(tally), true)}</span>
+    <span class="k-bars">${before ? bar(before[value] ?? 0, total(before), false, i18n, t('class.practice.first')) : nothing}${bar(tally[value] ?? 0, total(tally), true, i18n, before ? t('class.practice.second') : '')}</span>
     ${value === 'other' ? unexplained(q, i18n) : nothing}${actions(value)}</li>`;
   const changed = CHANGES.filter(name => changes?.[name]).map(
     name => html`<li class=${name}>${t(`class.practice.${name}`, {count: changes?.[name]})}</li>`,
   );
-  return html`${before ? html`<p class="k-votes"><span class="k-was">${t('class.practice.first')}</span> <span class="k-is">${t('class.practice.second')}</span></p>` : nothing}
+  return html`${before ? html`<p class="k-votes" aria-hidden="true"><span class="k-was">${t('class.practice.first')}</span> <span class="k-is">${t('class.practice.second')}</span></p>` : nothing}
     <ul class="k-results k-rules" role="list">${rows(q).map(row)}</ul>
     ${q.of > q.count ? html`<p class="k-unanswered">${t('class.practice.unanswered', {count: q.of - q.count, of: q.of})}</p>` : nothing}
     ${changed.length ? html`<ul class="k-changes" role="list">${changed}</ul>` : nothing}
-    ${proved ? html`<p class="k-proved" data-announce>${t('class.practice.proved', {count: proved, moves: fewest})}</p>` : nothing}`;
+    ${proved ? html`<p class="k-proved">${t('class.practice.proved', {count: proved, moves: fewest})}</p>` : nothing}`;
 }
 
 /** For the lead: who has changed from wrong to right since the round before, and who is wrong now.

@@ -6,8 +6,8 @@ import {loadStyles} from '../../../core/styles.js';
 import {openDialog} from '../../../core/dialog.js';
 import {h} from '../../../core/dom.js';
 import {Board} from '../board.js';
-import {answerCount} from '../question.js';
-import {revealWarning} from '../reveal.js';
+import {answerCount, extraTime} from '../question.js';
+import {revealLabel, revealWarning} from '../reveal.js';
 import {byRule, label, rulesIn, whoChanged} from './results.js';
 import {SheetView} from './sheet.js';
 import {studentsOf} from './students.js';
@@ -185,9 +185,7 @@ export class Practice {
     const {t} = i18n;
     const isOpen = round.phase === 'open';
     if (!sheet)
-      return this.card(
-        html`<p class="k-note" data-announce>${t(isOpen ? 'class.practice.coming' : 'class.practice.missed')}</p>`,
-      );
+      return this.card(html`<p class="k-note">${t(isOpen ? 'class.practice.coming' : 'class.practice.missed')}</p>`);
     if (this.proof && this.proof.id === round.id) return this.card(this.proof.template(), true);
     const status = (/** @type {string} */ key, /** @type {any} */ given) =>
       html`<p class="k-own" data-announce>${t(key, {value: this.sheetView.inWords(given ?? {}, t('practice.nothing'))})}</p>`;
@@ -195,13 +193,13 @@ export class Practice {
     if (desk.waiting) below = status('class.offline.answer', desk.waiting);
     else if (desk.missed) below = status('class.offline.late', desk.missed);
     else if (isOpen) below = response ? status('class.practice.sent', response) : nothing;
-    else if (round.phase === 'closed') below = status('class.question.closed', null);
+    else if (round.phase === 'closed') below = html`<p class="k-own">${t('class.question.closed')}</p>`;
     const none = round.phase === 'revealed' && !response ? status('class.question.none', null) : nothing;
     const prove =
       round.phase === 'revealed' && round.practice.level
         ? html`<p><button type="button" class="button primary large" @click=${() => this.prove()}>${t('class.practice.prove')}</button></p>`
         : nothing;
-    return this.card(html`${none}${prove}${this.sheetView.template()}${below}`, true);
+    return this.card(html`${extraTime(desk)}${none}${prove}${this.sheetView.template()}${below}`, true);
   }
 
   prove() {
@@ -229,7 +227,7 @@ export class Practice {
       ? html`<p class="k-note">${i18n.t('class.practice.dealt', {count: known.practice.dealt, of: here})}</p>`
       : nothing;
     return this.card(html`${dealing}${answerCount(round, i18n)}${revealWarning(view, round)}
-      <div class="k-row">${view.button('class.ask.reveal', () => desk.say('reveal'), 'primary')}
+      <div class="k-row">${view.button(revealLabel(view, round), () => view.reveal(), 'primary')}
         ${round.phase === 'open' ? view.button('class.ask.close', () => desk.say('close')) : view.askAgainButton(round)}${dismiss}</div>
       ${known ? html`<details><summary>${i18n.t('class.ask.peek')}</summary>${byRule(known, i18n)}</details>` : nothing}`);
   }

@@ -1,0 +1,49 @@
+/** What a student hears of the class. What the student's own presses come to is marked in the cards. */
+
+import {choicesInWords, partLines, solutionInWords, timeInWords, warnings} from './speech.js';
+
+/** @import {Desk} from './desk.js' */
+/** @import {Line} from './speech.js' */
+/** @import {Question} from './wire.js' */
+
+/** @param {Desk} desk @param {Question} q @returns {Line} */
+function verdict(desk, q) {
+  const {t} = desk.ctx.i18n;
+  const own = desk.model.answer || desk.missed;
+  const outcome = !own ? 'none' : q.truth !== null && (own === q.truth ? 'right' : 'wrong');
+  const sentences = () => [outcome && t(`class.question.${outcome}`), ...solutionInWords(desk, q, outcome === 'right')];
+  return [`verdict ${q.id} ${q.truth}`, sentences];
+}
+
+/** The vote has closed for the others. @param {Desk} desk @param {Question} q @returns {Line[]} */
+function extraTime(desk, q) {
+  const {extraTime: left, serverTime} = desk.model;
+  const key = `extra ${q.closed}`;
+  const start = () => [desk.ctx.i18n.t('class.time.yours'), timeInWords(desk, left)];
+  return left ? [[key, start], ...warnings(desk, key, left, left + serverTime - q.closed)] : [];
+}
+
+/** @param {Desk} desk @param {Question} q @param {boolean} isFocused the focus has gone to its text, which reads it
+ * @returns {Line[]} */
+function questionLines(desk, q, isFocused) {
+  const {t} = desk.ctx.i18n;
+  if (q.phase === 'revealed') return q.practice ? [] : [verdict(desk, q)];
+  const text = q.practice ? [t('class.question.practice'), q.text] : isFocused ? [] : [t('class.question'), q.text];
+  /** @type {Line} */ const asked = [`question ${q.id}`, () => [...text, ...choicesInWords(desk, q)]];
+  if (q.phase === 'open') return [asked, ...extraTime(desk, q)];
+  return [asked, [`closed ${q.id}`, () => [t('class.question.closed')]]];
+}
+
+/** @param {Desk} desk @param {boolean} isQuestionFocused @returns {Line[]} */
+export function studentLines(desk, isQuestionFocused) {
+  const {course, ctx, model, trial} = desk;
+  const {t} = ctx.i18n;
+  const {everybody, question, you} = model;
+  if (everybody.ended) return everybody.alone ? [] : [['over', () => [t('class.over')]]];
+  const lines = partLines(desk);
+  const {step} = trial;
+  if (question) lines.push(...questionLines(desk, question, isQuestionFocused));
+  else if (step && course) lines.push([`challenge ${step.id}`, () => [t('class.challenge'), course.plainTask(step)]]);
+  if (everybody.plays && !you?.node) lines.push(['plays', () => [t('class.question.play')]]);
+  return lines;
+}

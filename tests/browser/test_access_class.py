@@ -1,0 +1,209 @@
+"""A class without eyes, without a mouse, and at 400 %."""
+
+import time
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from app.teach.classes import session
+from tests.browser.held import on_lesson, on_plan, on_room
+from tests.browser.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
+from tests.browser.test_class_practice import answer
+from tests.teach.classes.homework import Homework
+from tests.teach.classes.images import picture
+
+SLIDE = {"kind": "slide", "minutes": 1, "text": {"en": "# Raft\n\n- one **leader**\n- five nodes"}}
+QUESTION = {
+    "kind": "question", "minutes": 1, "ask": "choices", "text": {"en": "Who may vote?"}, "truth": "0",
+    "choices": [{"en": "All"}, {"en": "Some"}], "explanation": {"en": "Each node has a vote."},
+}  # fmt: skip
+BREAK = {"kind": "break", "minutes": 5}
+
+
+def listen(page: Page) -> Page:
+    page.evaluate(f"() => {{{LISTENING}}}")
+    return page
+
+
+def times_heard(page: Page, words: str) -> int:
+    return " ".join(spoken(page)).count(words)
+
+
+def press(page: Page, name: str) -> None:
+    page.get_by_role("button", name=name, exact=True).first.press("Enter")
+
+
+def expect_focus_in(page: Page, selector: str) -> None:
+    expect(page.locator(f"{selector}:focus-within")).to_have_count(1)
+
+
+def give_time(lead: Page, name: str, time: str) -> None:
+    lead.locator(".k-roster li", has_text=name).locator(".k-more").click()
+    lead.get_by_label(f"Time in class for {name}").select_option(label=time)
+
+
+def check_reflow(page: Page) -> None:
+    page.set_viewport_size({"width": MAGNIFIED[0], "height": MAGNIFIED[1]})
+    assert unseen_stops(page) == []
+    assert not scrolls_sideways(page)
+
+
+def test_a_student_hears_each_turn_of_a_class_once_and_keeps_the_focus(open_page, served):
+    held = on_plan(open_page, served, BREAK, SLIDE, QUESTION, BREAK)
+    lead, ada = listen(held.lead), held.phone("Ada", script=LISTENING)
+    press(lead, "Begin")
+    expect(lead.locator(".k-lobby, section.k-top")).to_have_count(0)
+    press(lead, "Next part")
+    wait_to_hear(ada, "Slide. Raft. one leader. five nodes.")
+    press(lead, "Next part")
+    expect(ada.get_by_role("heading", name="Who may vote?")).to_be_focused()
+    wait_to_hear(ada, "2 choices. All. Some.")
+    ada.keyboard.press("Tab")
+    ada.keyboard.press("Tab")
+    ada.keyboard.press("Enter")
+    wait_to_hear(ada, "Your answer: Some")
+    wait_to_hear(lead, "All students have answered")
+    press(lead, "Reveal")
+    wait_to_hear(ada, "Not this time. Right answer: All. Each node has a vote.")
+    wait_to_hear(lead, "Some: 1 of 1.")
+    assert "Your answer. 1 of 1" in " ".join(ada.locator(".k-results .own").aria_snapshot().split())
+    expect_focus_in(ada, ".k-asked")
+    expect_focus_in(lead, ".k-asked")
+    press(lead, "End the class")
+    expect_focus_in(lead, ".k-sure")
+    press(lead, "Yes")
+    wait_to_hear(ada, "This class is over.")
+    expect_focus_in(ada, "#class")
+    for once in ("one leader", "2 choices", "Your answer", "Not this time", "is over."):
+        assert times_heard(ada, once) == 1, spoken(ada)
+    assert times_heard(ada, "answered") == times_heard(lead, "1 has answered") == 0
+
+
+@pytest.mark.slow
+def test_a_countdown_is_spoken_at_its_start_and_near_its_end(open_page, served, monkeypatch):
+    held = on_plan(open_page, served, {"kind": "explore", "minutes": 5})
+    ada, bo = (held.phone(name, script=LISTENING) for name in ("Ada", "Bo"))
+    wait_to_hear(ada, "Try it yourself. 5 minutes left.")
+    give_time(held.lead, "Bo", "Twice the time")
+    wait_to_hear(bo, "10 minutes left.")
+    press(held.lead, "Begin")
+    expect(held.lead.locator("section.k-top")).to_have_count(0)
+    for seconds, words in ((241, "seconds left."), (300, "The time to try it yourself is over.")):
+        now = held.session.state.progress.since + seconds * 1000
+        monkeypatch.setattr(session, "wall_milliseconds", lambda now=now: now)
+        ada.locator(".k-bar-bottom [aria-pressed]").click()  # the next message has the server's time
+        wait_to_hear(ada, words)
+    assert times_heard(bo, "seconds left") == times_heard(bo, "is over") == 0
+
+
+@pytest.mark.slow
+def test_the_reveal_waits_for_a_student_with_more_time(open_page, served):
+    held = on_plan(open_page, served, QUESTION)
+    lead, ada, bo = held.lead, held.phone("Ada", script=LISTENING), held.phone("Bo")
+    press(lead, "Begin")
+    give_time(lead, "Ada", "No time limit")
+    expect(ada.locator(".k-me")).to_contain_text("No time limit")
+    press(bo, "Some")
+    press(lead, "Reveal")
+    expect(lead.locator(".k-working")).to_contain_text("1 student with more time can still answer")
+    expect(bo.get_by_text("No more answers").first).to_be_visible()
+    wait_to_hear(ada, "You have more time.")
+    press(ada, "All")
+    expect(lead.locator(".k-working")).to_have_count(0)
+    press(lead, "Reveal")
+    expect(ada.locator(".k-verdict")).to_have_text("Right")
+    assert times_heard(ada, "No more answers") == 0
+
+
+@pytest.mark.slow
+def test_a_practice_round_is_spoken_and_can_be_answered_at_400_percent(open_page, make_room):
+    held = on_room(open_page, make_room())
+    lead, ada = held.lead, held.phone("Ada", script=LISTENING)
+    press(lead, "Practise")
+    expect_focus_in(lead, ".k-chooser")
+    press(lead, "Ask now")
+    wait_to_hear(ada, "Practice round.")
+    expect(ada.locator(".pq-prompt")).to_be_focused()
+    check_reflow(ada)
+    answer(held, ada)
+    wait_to_hear(ada, "Sent:")
+    press(lead, "Reveal")
+    expect(ada.locator(".pq-verdict")).to_be_focused()
+    check_reflow(lead)
+
+
+@pytest.mark.slow
+def test_a_challenge_is_spoken(open_page, served):
+    held = on_lesson(open_page, served, "raft-election", "majority")
+    ada = held.phone("Ada", script=LISTENING)
+    held.lead.keyboard.press("x")
+    wait_to_hear(ada, "Challenge. ")
+    check_reflow(ada)
+
+
+@pytest.mark.slow
+def test_nothing_covers_the_focus_at_400_percent(open_page, served):
+    held = on_plan(open_page, served, SLIDE, QUESTION)
+    lead, ada = held.lead, held.phone("Ada")
+    check_reflow(lead)
+    press(lead, "Begin")
+    check_reflow(ada)
+    press(lead, "Next part")
+    press(ada, "Raise hand")
+    ada.locator(".k-ways").wait_for()
+    check_reflow(ada)
+    press(lead, "Show as a grid")
+    expect_focus_in(lead, ".k-grid")
+    check_reflow(lead)
+
+
+@pytest.mark.slow
+def test_a_teacher_is_asked_to_describe_each_image(open_page, served):
+    plan = {"version": 1, "title": {"en": "A deck"}, "parts": [BREAK]}
+    key = served.http.post("/api/plans", json={"plan": plan}).json()["key"]
+    page = open_page(f"/plan#{key}", ready=False, script=LISTENING)
+    files = [
+        {"name": f"the log {n}.png", "mimeType": "image/png", "buffer": picture(n)} for n in ("red", "blue")
+    ]
+    page.get_by_label("Add slides from images").set_input_files(files)
+    first = page.get_by_label("Description of the image").first
+    expect(first).to_be_focused()
+    expect(first).to_have_value("")
+    expect(page.locator(".pl-undescribed")).to_contain_text("2 images have no description")
+    page.keyboard.type("Three logs of different lengths")
+    expect(page.locator(".pl-undescribed")).to_contain_text("1 image has")
+    press(page, "Move part 2 up")
+    wait_to_hear(page, "Part 2 is now part 1.")
+    expect(page.get_by_role("button", name="Move part 1 up")).to_be_focused()
+    check_reflow(page)
+
+    with page.expect_download() as saved:
+        press(page, "Save as a file")
+    page.goto(f"{served.address}/plans")
+    expect(page.locator("#file")).to_be_enabled()
+    page.locator("#file").set_input_files(saved.value.path())
+    expect(first).to_have_value("Three logs of different lengths")
+    page.locator(".pl-mine .primary").click()
+    expect(page.locator(".k-slide-image")).to_have_attribute("alt", "Three logs of different lengths")
+    wait_to_hear(page, "Image: Three logs of different lengths.")
+
+
+@pytest.mark.slow
+def test_a_teacher_extends_the_homework_of_one_student(open_page, served):
+    homework = Homework(served)
+    ada = open_page(f"/class/{homework.id}/homework", ready=False)
+    ada.locator("[name=name]").fill("Ada")
+    ada.keyboard.press("Enter")
+    expect(ada.locator(".pq-prompt")).to_be_focused()
+    lead = open_page(
+        f"/class/{homework.id}/lead#lead={homework.made['token']}", ready=False, script=LISTENING
+    )
+    press(lead, "Ada")
+    later = time.strftime("%Y-%m-%dT12:34", time.gmtime(time.time() + 9 * 86_400))
+    lead.get_by_label("Later deadline for Ada").fill(later)
+    press(lead, "Extend")
+    wait_to_hear(lead, "Ada has until")
+    ada.reload()
+    expect(ada.locator(".a-about")).to_contain_text("12:34")
+    check_reflow(ada)
+    check_reflow(lead)
