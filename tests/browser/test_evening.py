@@ -69,9 +69,9 @@ def test_a_deck_is_dropped_ordered_saved_and_opened_again(
     expect(page.locator(".pl-deck")).to_contain_text("Drawing cannot be a slide")
     expect(page.locator(".pl-part")).to_have_count(1)
     drop(page, Slide10=large, Slide2=small)
-    labels = page.get_by_label("What the image shows")
+    labels = page.get_by_label("Description of the image")
     expect(labels).to_have_count(2)
-    assert [it.input_value() for it in labels.all()] == ["Slide2", "Slide10"]
+    assert [it.input_value() for it in labels.all()] == ["", ""]
     page.locator(".pl-handle").last.drag_to(
         page.locator(".pl-part").first, target_position={"x": 200, "y": 4}
     )
@@ -141,7 +141,7 @@ def test_each_screen_shows_what_belongs_to_the_part(open_page: OpenPage, served:
 
 def play_step(held: Held) -> None:
     held.lead.get_by_role("button", name="Next step").click()
-    held.lead.wait_for_function("() => !document.querySelector('.k-lesson .primary:disabled')")
+    held.lead.wait_for_function("() => !document.querySelector('.k-lesson .primary[aria-disabled]')")
 
 
 @pytest.mark.slow

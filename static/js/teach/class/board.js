@@ -57,7 +57,7 @@ export class Board {
     const {i18n} = this.desk.ctx;
     const tree = inLanguage(text, i18n);
     const address = `${BASE}/api/images/${image}`;
-    return html`${tree ? html`<div class="k-slide-text"><div class="markdown">${markdownElements(tree)}</div></div>` : nothing}
+    return html`${tree ? html`<div class="k-slide-text"><div class="markdown" lang=${Object.keys(text).find(lang => text[lang] === tree)}>${markdownElements(tree)}</div></div>` : nothing}
       ${image ? html`<img class="k-slide-image" src=${address} alt=${descriptionOf({label}) || i18n.t('class.slide.undescribed')}>` : nothing}`;
   }
 

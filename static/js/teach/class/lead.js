@@ -2,13 +2,13 @@
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {fetchJson} from '../../core/api.js';
-import {flyingMessages} from '../../figure/stage/model.js';
 import {focusOn} from '../focus.js';
 import {downloads, homework, rankedQuestions} from './afterwards.js';
 import {wordElements} from './course.js';
 import {endDetour} from './detour.js';
 import {PrivateLink} from './link.js';
 import {grid} from './grid.js';
+import {onTheirWay} from './flying.js';
 import {freeAnswers} from './freeanswers.js';
 import {badge, hands} from './hands.js';
 import {joining, strays} from './joining.js';
@@ -27,7 +27,6 @@ import {nodesVotes} from './teams.js';
 export {beginClass} from './desk.js';
 
 const SLOW = 1 / 200; // virtual per wall, while people are nodes
-const MOST_MESSAGES = 100; // that a question can name
 const KINDS = ['choices', 'node', 'message', 'number', 'text'];
 
 export class LeadView {
@@ -412,7 +411,7 @@ export class LeadView {
               .map(line => line.trim())
               .filter(Boolean)
           : [];
-      const messages = this.kind === 'message' ? await this.onTheirWay() : {};
+      const messages = this.kind === 'message' ? await onTheirWay(this.desk) : {};
       if (!messages) return ctx.actions.notice(t('class.question.message.none'));
       if (await this.desk.say('ask', {kind: this.kind, text: String(data.get('text') ?? ''), choices, messages}))
         this.toggle('');
@@ -428,18 +427,6 @@ export class LeadView {
       <label class="k-field"><span>${t('class.ask.text')}</span><textarea name="text" data-focus rows="2" maxlength="300" required></textarea></label>
       ${this.kind === 'choices' ? html`<label class="k-field"><span>${t('class.ask.choices')}</span><textarea name="choices" rows="4" required></textarea></label>` : nothing}
       <div class="k-row"><button class="button primary">${t('class.ask.send')}</button>${this.button('class.cancel', () => this.toggle(''))}</div></form></section>`;
-  }
-
-  /** What flies away cannot be chosen: the world stands still, and its messages are named as they are now. */
-  async onTheirWay() {
-    const {ctx} = this.desk;
-    const {following, playing, shown} = ctx.playhead;
-    if (playing) await ctx.actions.run('time.toggle');
-    const view = following ? this.desk.head() : shown.view;
-    const messages = (view ? flyingMessages(ctx, view) : [])
-      .slice(0, MOST_MESSAGES)
-      .map(m => [m.id, `${m.type} ${m.src} → ${m.dst}`]);
-    return messages.length ? Object.fromEntries(messages) : null;
   }
 
   /** @param {string} what */
