@@ -61,7 +61,15 @@ test('a challenge is judged on this device only once its own cluster is shown', 
 });
 
 test('a file name that an earlier version stored is no description of an image', () => {
-  for (const label of ['Slide3', 'Slide 12', '幻灯片3', 'IMG_2041', 'raft-log.v2', 'Screenshot 2026-03-01 at 10.15', ' '])
+  for (const label of [
+    'Slide3',
+    'Slide 12',
+    '幻灯片3',
+    'IMG_2041',
+    'raft-log.v2',
+    'Screenshot 2026-03-01 at 10.15',
+    ' ',
+  ])
     assert.equal(descriptionOf({label}), '', label);
   for (const label of ['Three logs', 'n1 leads term 2', '领导者是n1']) assert.equal(descriptionOf({label}), label);
 });
