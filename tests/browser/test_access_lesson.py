@@ -115,10 +115,19 @@ def test_an_embedded_run_is_silent_until_it_is_operated(open_page: OpenPage) -> 
     wait_to_hear(page, page.locator(".e-words").inner_text()[:20])
 
 
+FILMED = "addEventListener('message', e => { globalThis.told = e.data; })"
+
+
+@pytest.mark.slow
+def test_a_drawing_shows_new_cells_after_they_have_landed(open_page: OpenPage) -> None:
+    page = open_page("/embed/?scenario=30-coordinator-dies&film=svg", (720, 450), ready=False, script=FILMED)
+    page.wait_for_function("() => globalThis.told?.blob", polling=100)
+    assert '<g opacity="0.3">' not in page.evaluate("told.blob.text()")
+
+
 @pytest.mark.slow
 def test_a_picture_of_a_run_that_cannot_be_played_says_why(open_page: OpenPage) -> None:
-    listening = "addEventListener('message', e => { globalThis.told = e.data; })"
-    page = open_page("/embed/?film=png", ready=False, script=listening)
+    page = open_page("/embed/?film=png", ready=False, script=FILMED)
     page.wait_for_function("() => globalThis.told?.problem.includes('nothing to play')", polling=100)
 
 

@@ -32,6 +32,7 @@ export function withPlainStyles(text) {
   const parsed = new DOMParser().parseFromString(text.replace(/<style>.*?<\/style>/s, ''), 'image/svg+xml'); // this page has the same sheet
   const root = document.importNode(parsed.documentElement, true);
   document.body.append(root);
+  for (const motion of root.getAnimations({subtree: true})) motion.finish(); // new cells would land once more
   const {fontFamily} = getComputedStyle(root),
     all = [...root.querySelectorAll('*')];
   const said = all.map(el => attributes(el));
