@@ -41,7 +41,7 @@ export class LessonView {
     document.body.classList.toggle('step-plays', Boolean(course.until ?? course.cut));
     render(
       words?.length
-        ? html`<div class="caption k-caption"><p class="caption-words" data-announce="story">${wordElements(words)}</p></div>`
+        ? html`<div class="caption k-caption" data-caption><p class="caption-words" data-announce="story">${wordElements(words)}</p></div>`
         : nothing,
       this.captions,
     );

@@ -9,7 +9,7 @@ export class ScriptCaption {
     this.playhead = ctx.playhead;
     this.everyFrame = true;
     this.words = h('p', {class: 'caption-words', 'data-announce': 'story'});
-    this.root = h('div', {class: 'caption k-caption', hidden: true}, [this.words]);
+    this.root = h('div', {class: 'caption k-caption', 'data-caption': true, hidden: true}, [this.words]);
     document.querySelector('.stage-area')?.append(this.root);
     this.script = new Script(ctx);
     if (ctx.narrator) ctx.narrator.script = this.script;
