@@ -3,7 +3,7 @@
 /** A figure's own words. @param {any} figure */
 function wordsOf(figure) {
   const [first, second] = figure.words.lines.map(said);
-  return 'note' in figure ? {note: [first, second].filter(Boolean).join(' ')} : {role: first, state: second};
+  return 'note' in figure ? {lines: [first, second].filter(Boolean)} : {role: first, state: second};
 }
 
 const said = element => element.textContent.trim();

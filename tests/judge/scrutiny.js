@@ -10,6 +10,7 @@ const FROM = ' · ';
 const OUTCOMES = {'✓': 'c', '✕': 'a'};
 /** From the third time on that a client asks for the same, it asks in vain. */
 const IN_VAIN = 3;
+const TIME = /^[\d.]+ [mµ]?s$/;
 
 /** What a state has for some words; nothing where it lacks that part, and then they are false. @param {(s: any) => any} part @param {any} s */
 function partOf(part, s) {
@@ -27,6 +28,7 @@ export class Scrutiny {
     this.readRole = makeReader(texts, /^(role|stage\.status|stage\.lie)\.|^stage\.(trap|clock(\.ahead)?)$/);
     this.readNumber = makeReader(texts, /^(stage\.era|note\..*\.(ballot|promised|view|battle|number))/);
     this.readNote = makeReader(texts, /^stage\.client\.(asks|got|told|refused|reads|read|read\.nothing)$/);
+    this.readMeasure = makeReader(texts, /^stage\.client\.(took|so-far|connected)$/);
     this.readLaws = makeReader(texts, /^stage\.laws\.(one|hold|stuck|impaired|broken)$/);
     this.readFacts = makeReader(texts, /^(stage\.facts|note\..*\.facts)/);
   }
@@ -79,8 +81,25 @@ export class Scrutiny {
     return Number(amount) === (vote?.updates?.find(update => update.account === account)?.before ?? kept);
   }
 
-  client({note}, id, pic) {
+  /** A note can be broken over both lines, but a measure has the last line to itself. */
+  client({lines}, id, pic) {
     const s = pic.asks(id);
+    const last = lines.at(-1) ?? '';
+    const measure = this.measureIn(last, s);
+    const note = (measure === null ? lines : lines.slice(0, -1)).join(' ');
+    return {...this.note(note, s, pic), ...(measure === null ? {} : {[`“${last}”`]: measure})};
+  }
+
+  /** Whether the measure that a line gives is true, or null if it gives none. A time alone claims no end. */
+  measureIn(line, s) {
+    if (TIME.test(line)) return Boolean(s.pending || s.serial);
+    const reading = this.readMeasure(line).find(({params}) => params.server || TIME.test(params.time));
+    if (!reading) return null;
+    if (reading.params.server) return s.phase === 'connected' && s.server === reading.params.server;
+    return Boolean(s.pending) === (reading.key === 'stage.client.so-far');
+  }
+
+  note(note, s, pic) {
     const [reading] = this.readNote(note);
     const answer = s.answers?.at(-1);
     const told = {

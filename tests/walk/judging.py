@@ -15,13 +15,13 @@ ROOT = Path(__file__).parents[2]
 PLACE = re.compile(r".*/judged/(tests/judge|static/js)/([\w/-]+\.js)$")
 """Where a page finds the judge, and what it imports."""
 
-BEGIN = """async texts => {
+BEGIN = """async catalogues => {
   if (window.judged) return;
   window.judged = {untrue: new Set(), pictures: 0};
   const {src} = document.querySelector('script[type=module][src*="/js/"]');
   const {Playhead} = await import(src.split('/js/')[0] + '/js/core/playhead.js');
   const {judgeStages} = await import(`${location.origin}/judged/tests/judge/onpage.js`);
-  judgeStages(Playhead, texts, window.judged);
+  judgeStages(Playhead, catalogues, window.judged);
 }"""
 TAKE = """() => {
   const {untrue} = window.judged;
@@ -40,7 +40,7 @@ def texts(lang: str) -> dict[str, str]:
 def begin(page: Page) -> None:
     """From now on the judge looks at each picture of this page."""
     page.route(PLACE, _fulfil)
-    page.evaluate(BEGIN, texts(page.evaluate("document.documentElement.lang")[:2]))
+    page.evaluate(BEGIN, {lang: texts(lang) for lang in ("en", "zh")})
 
 
 def errors(page: Page) -> list[str]:
