@@ -1,4 +1,4 @@
-"""Only the announcer speaks: a second live region would talk over it, whatever level the reader has chosen."""
+"""Only the announcer speaks: a second live region would talk over it, and ignore the reader's setting."""
 
 import re
 from pathlib import Path

@@ -38,7 +38,7 @@ def next_question(page):
 
 
 def test_a_wrong_rule_is_named_played_and_remembered(open_page, served):
-    page = opened(open_page, "/practice")
+    page = opened(open_page, "/practice", script="Math.random = (n => () => (++n % 97) / 97)(0)")
     answer(page, key_of(page, served)["mistakes"][0]["response"])
     expect(page.locator(".pq-verdict")).to_contain_text("You compared the lengths of the logs.")
     expect(page.locator(".pq-verdict")).to_be_focused()
@@ -49,7 +49,9 @@ def test_a_wrong_rule_is_named_played_and_remembered(open_page, served):
     page.locator(".pq-run input").press("End")
     expect(page.locator(".pq-run .pq-board svg")).to_contain_text(re.compile("leader|candidate"))
     page.locator(".pq-run input").press("Home")
-    expect(page.locator(".pq-run .board-cell")).to_have_text(asked)
+    cells = page.locator(".pq-run .board-cell")
+    expect(cells).to_have_count(len(asked))
+    assert sorted(cells.all_text_contents()) == sorted(asked)  # a cell that returns is drawn last
     page.get_by_role("button", name="Back to the question").click()
     expect(page.get_by_role("button", name="See this rule fail").first).to_be_focused()
     page.get_by_role("link", name="Go to the lesson").click()

@@ -65,7 +65,7 @@ export class BoardText {
     const cell = table.hasFocus && table.cellAt(table.cursor);
     root.classList.toggle('hidden', !cell);
     root.classList.toggle('as-outline', Boolean(cell && drawn));
-    root.classList.toggle('as-card', Boolean(cell && !drawn));
+    for (const name of ['card', 'as-card']) root.classList.toggle(name, Boolean(cell && !drawn));
     const style = cell && drawn ? this.outlineStyle(drawn, table.cursor, cell) : '';
     if (style !== this.style) root.style.cssText = this.style = style;
   }

@@ -73,6 +73,6 @@ function brokenLaws(ctx, view) {
 
 /** @param {Ctx} ctx @param {Operation} operation */
 function phase({i18n: {t}}, {title, steps, at, failed}) {
-  const step = steps[failed ? Math.min(at, steps.length - 1) : at] ?? t('stage.board.over');
+  const step = steps[failed ? Math.min(at, steps.length - 1) : at] ?? t('access.now.phase.over');
   return t(failed ? 'access.now.phase.failed' : 'access.now.phase', {title, step});
 }
