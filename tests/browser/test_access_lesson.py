@@ -6,6 +6,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import PHONE, OpenPage
+from tests.browser.pages import settled
 from tests.browser.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
 from tests.browser.test_lessons import RAFT, card, lesson, to_the_end
 
@@ -138,6 +139,8 @@ RING = "['cx', 'cy', 'r'].map(it => document.querySelector('.ring').getAttribute
 @pytest.mark.parametrize("size", [(1920, 1080), PHONE])
 def test_a_panel_takes_the_place_of_the_board(open_page: OpenPage, size: tuple[int, int]) -> None:
     page = lesson(open_page, "/lessons/safety-liveness", size=size)
+    page.wait_for_selector(".ring[r]", state="attached")
+    settled(page)
     ring = page.evaluate(RING)
     page.locator(".l-dot").nth(1).click()
     expect(page.locator("#panel")).to_contain_text("Election Safety")
