@@ -58,9 +58,10 @@ def test_beats_that_follow_by_themselves_are_spoken_or_wait(open_page: OpenPage)
 def test_words_and_terms_work_by_keyboard(open_page: OpenPage) -> None:
     page = lesson(open_page, f"{RAFT}#votes", script=LISTENING)
     word, lit = page.locator(".l-caption .word.node").first, page.locator("[data-spot] [data-node][data-lit]")
+    page.wait_for_selector("[data-node=n3][aria-label*=candidate]")  # the word tells what is drawn
     word.press("Enter")
     expect(lit.first).to_be_visible()
-    page.wait_for_function("() => spoken.some(line => /^n3.*candidate/.test(line))", polling=100)
+    page.wait_for_function("() => spoken.some(line => /(^|[.?] )n3.*candidate/.test(line))", polling=100)
     page.keyboard.press("Escape")
     expect(lit).to_have_count(0)
     page.keyboard.press("Home")
