@@ -14,6 +14,8 @@ import {decisionsOf, kindOf, placesOf} from './layout.js';
 const EDGE = 26,
   ROW = 44,
   LOW_ROW = 37,
+  LOWEST_ROW = 28,
+  MARGINS = 58,
   NARROW = 620,
   TIGHT = 36;
 /** The keys that lead to the next dot in a direction. @type {Record<string, [number, number]>} */
@@ -44,6 +46,7 @@ export class Chart {
     /** What is pointed at. */ this.over = -1;
     /** Whose turn it is to be reached by Tab. */ this.turn = 0;
     this.width = 0;
+    /** Rows move closer to fit into this many pixels. */ this.mostHeight = Infinity;
     /** In pixels. @type {import('./layout.js').Place[]} */ this.spots = [];
     this.seen = new ResizeObserver(([{contentRect}]) => {
       if (Math.abs(contentRect.width - this.width) < 1) return;
@@ -112,11 +115,12 @@ export class Chart {
     if (!this.width) return;
     const {t} = this.i18n;
     const {situations, moments, whole} = this.told;
-    const isNarrow = this.width < NARROW,
-      row = isNarrow ? LOW_ROW : ROW;
+    const isNarrow = this.width < NARROW;
     const [most, rows] = [Math.max(...this.places.map(({x}) => x)), this.places.map(({y}) => y)];
     const across = (this.width - 2 * EDGE) / Math.max(1, most);
-    const height = (Math.max(...rows) - Math.min(...rows)) * row + 58;
+    const gaps = Math.max(...rows) - Math.min(...rows);
+    const row = Math.min(isNarrow ? LOW_ROW : ROW, Math.max(LOWEST_ROW, (this.mostHeight - MARGINS) / gaps));
+    const height = gaps * row + MARGINS;
     this.spots = this.places.map(({x, y}) => ({x: EDGE + x * across, y: 20 + (y - Math.min(...rows)) * row}));
     const numbers = {moments: moments.toLocaleString(this.i18n.lang()), situations: situations.length};
     const shown = this.over >= 0 ? this.over : this.at;
@@ -124,7 +128,7 @@ export class Chart {
       html`
       <p class="m-size">${t(whole ? 'map.whole' : 'map.part', numbers)}</p>
       <svg class="m-chart ${across < TIGHT ? 'tight' : ''}" width=${this.width} height=${height} role="group" aria-label=${t('map.title')} @keydown=${(/** @type {KeyboardEvent} */ e) => this.key(e)} @pointerleave=${() => this.point(-1)}>
-        ${this.waysOnMap()}${situations.map((_, at) => this.dot(at, isNarrow))}</svg>
+        ${this.waysOnMap()}${situations.map((_, at) => this.dot(at, row <= LOW_ROW))}</svg>
       <p class="m-says">${shown >= 0 ? this.sentence(shown) : t('map.invitation')}</p>
       <ul class="m-legend" role="list">${LEGEND.filter(
         kind => !this.isPlain && this.kinds.includes(/** @type {any} */ (kind)),
@@ -154,17 +158,17 @@ export class Chart {
     return `M${a.x} ${a.y}C${a.x + bend} ${a.y} ${b.x - (a.x === b.x ? -30 : bend)} ${b.y} ${b.x} ${b.y}`;
   }
 
-  /** @param {number} at @param {boolean} isNarrow */
-  dot(at, isNarrow) {
+  /** @param {number} at @param {boolean} isSmall */
+  dot(at, isSmall) {
     const {stands, moments} = this.told.situations[at];
     const kind = this.kinds[at];
     const {x, y} = this.spots[at];
-    const size = (isNarrow ? 6.5 : 7.5) + Math.min(isNarrow ? 3 : 5, Math.log10(moments) * 1.6);
-    const label = stands.map(([stand, isUp]) => (isUp ? '' : '×') + initialsOf(stand)).join(isNarrow ? '' : '\u2009');
+    const size = (isSmall ? 6.5 : 7.5) + Math.min(isSmall ? 3 : 5, Math.log10(moments) * 1.6);
+    const label = stands.map(([stand, isUp]) => (isUp ? '' : '×') + initialsOf(stand)).join(isSmall ? '' : '\u2009');
     return svg`<g class="m-dot ${kind} ${at === this.at ? 'here' : ''}" transform="translate(${x} ${y})" role="button" tabindex=${at === this.turn ? 0 : -1} data-at=${at}
         aria-label=${this.sentence(at)} aria-current=${at === this.at ? 'true' : 'false'} @click=${() => this.choose(at)} @pointerenter=${() => this.point(at)} @focus=${() => this.point(at)}>
       <circle class="m-hit" r="18"></circle>${at === this.at ? svg`<circle class="m-halo" r=${size + 5}></circle>` : nothing}
-      <circle r=${size}></circle><path d=${SIGNS[kind] ?? ''}></path><text y=${size + (isNarrow ? 10 : 12)}>${label}</text></g>`;
+      <circle r=${size}></circle><path d=${SIGNS[kind] ?? ''}></path><text y=${size + (isSmall ? 10 : 12)}>${label}</text></g>`;
   }
 
   /** @param {number} at */

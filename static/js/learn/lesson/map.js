@@ -4,6 +4,9 @@ import {fetchJson} from '../../core/api.js';
 import {Chart} from '../../check/map/chart.js';
 import {tryStyles} from '../../core/styles.js';
 
+/** The room over the map. */
+const LEGEND_PX = 48;
+
 /** @param {HTMLElement} root @param {import('../../types.js').LessonCtx} ctx @returns {import('../../types.js').Mounted} */
 export function mountMap(root, ctx) {
   const [service] = ctx.showing.names;
@@ -25,6 +28,7 @@ export function mountMap(root, ctx) {
     root.replaceChildren();
     chart = new Chart(root, ctx.i18n, told, play);
     chart.width = root.clientWidth;
+    chart.mostHeight = (root.closest('.l-panel')?.clientHeight ?? Infinity) - LEGEND_PX;
     chart.draw();
     scrollToBroken(root);
   };
