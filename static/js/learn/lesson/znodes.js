@@ -110,7 +110,7 @@ function row(ctx, view, path, z, last, others) {
       t(tree.has(path) ? 'lesson.zk.has' : 'lesson.zk.not', {node: name, data: text(tree.get(path)?.data)}),
     );
   return html`<tr class=${z ? '' : 'lz-gone'}><th scope="row" class=${indentClass(path)}><span class="z-kind ${owner ? `ephemeral ${colourOf(z?.owner ?? 0)}` : ''}" aria-hidden="true"></span>
-      ${shortOf(path)} <q class="lz-data">${text(z?.data)}</q>${owner ? html` <span class="z-small">${t('lesson.zk.owner', {owner})}</span>` : nothing}
+      ${z ? shortOf(path) : html`<s>${shortOf(path)}</s>`} <q class="lz-data">${text(z?.data)}</q>${owner ? html` <span class="z-small">${t('lesson.zk.owner', {owner})}</span>` : nothing}
       ${apart.length ? html`<span class="lz-apart">${apart.join(' ')}</span>` : nothing}</th>
     <td class=${z ? fresh(z.mzxid) : ''} data-under=${z ? hex(z.mzxid) : ''}>${z?.version}</td><td class=${z ? fresh(z.pzxid) : ''} data-under=${z ? hex(z.pzxid) : ''}>${z ? 2 * z.creates - z.children : ''}</td>
     <td class="lz-wide ${z ? fresh(z.mzxid) : ''}">${z && hex(z.mzxid)}</td><td class="lz-wide ${z ? fresh(z.pzxid) : ''}">${z && hex(z.pzxid)}</td></tr>`;
