@@ -66,3 +66,24 @@ def test_a_phone_keeps_what_a_step_names(open_page: OpenPage, step: str, named: 
     if page.locator("#card").get_attribute("data-phase") != "done":
         page.locator("#next").click()
     expect(page.locator(named)).to_be_in_viewport(ratio=0.9)
+
+
+def test_a_map_and_its_legend_fit_their_panel(open_page: OpenPage) -> None:
+    page = lesson(open_page, "/lessons/paxos-safe#every", size=LAPTOP)
+    for part in (".m-legend", ".m-chart"):
+        expect(page.locator(part)).to_be_in_viewport(ratio=0.99)
+
+
+def test_znodes_have_no_numbers_that_the_step_does_not_speak_of(open_page: OpenPage) -> None:
+    page = answered(open_page, "zk-barrier#done")
+    expect(page.locator(".lz s")).to_have_text("c3")
+    expect(page.locator(".lz td:visible")).to_have_count(0)
+
+
+def test_a_dropped_message_has_its_cross_before_it_stops(open_page: OpenPage) -> None:
+    page = open_page("/lessons/zab-recovery/text")
+    still = page.locator("#half .still-messages").last
+    page.locator("#half").scroll_into_view_if_needed()
+    expect(still).to_contain_text("logged 2.3")
+    crosses = still.locator('polyline[stroke="var(--alarm)"][opacity="1"]')
+    expect(crosses).to_have_count(4)  # two proposals and two acknowledgements

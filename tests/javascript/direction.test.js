@@ -11,6 +11,7 @@ import {lastingLosses, measureOfClient, timersKey} from '../../static/js/figure/
 import {clientModel, nodeModel} from '../../static/js/figure/stage/model.js';
 import {sampleOf, withTransaction} from '../../static/js/figure/stage/pills.js';
 import {clearOf} from '../../static/js/figure/stage/tracks.js';
+import {Waits} from '../../static/js/figure/stage/waits.js';
 import {styleOf} from '../../static/js/figure/stage/words.js';
 import {asTaught} from '../../static/js/figure/taught.js';
 import twoPhases from '../../static/js/lenses/2pc.js';
@@ -266,4 +267,40 @@ test('on a phone, the ring of a lesson with panels has one size, whatever stands
   assert.deepEqual([none.ring, five.ring], [three.ring, three.ring]);
   assert.deepEqual(three, divide(room, 3, ''));
   assert.deepEqual([five.canSwap, five.spare], [true, room.h - five.ring.h]);
+});
+
+test('a node flashes when it restarts, but not in a later step', () => {
+  const view = {nodes: {n2: up('2pc', {role: 'participant', states: {}})}};
+  const recent = [{event: {seq: 7, kind: 'restart', node: 'n2', service: '2pc'}, age: 0.4}];
+  const ctx = {lens: twoPhases(baseLens('2pc', {})), i18n, selection};
+  const flash = since => nodeModel({...ctx, direction: {focus: [], since}}, view, 'n2', 0, {}, recent).flash;
+  assert.deepEqual([6, 7].map(flash), [0.4, 0]);
+});
+
+test('a client that waits at the barrier no longer works', () => {
+  const ctx = {lens: zookeeper(baseLens('zookeeper', {client: 'zk'})), i18n, selection, direction: {focus: []}};
+  const output = [{number: 1, task: 1, text: 'c1 works'}];
+  const note = waits => clientModel(ctx, {nodes: {c1: up('zk', {output, tasks: {1: {waits: {waits}}}})}}, 'c1', 0).note;
+  assert.deepEqual(['sleep', 'event'].map(note), ['works', 'stage.client.worked']);
+});
+
+test('a challenge dims nobody, but keeps its message in focus', () => {
+  const focus = Object.entries({node: ['n1'], message: ['ClientRequest']});
+  const step = {start: {seq: 0}, focus, hide: [], challenge: {}};
+  assert.deepEqual(directionOf(step, step, [], true).focus, focus.slice(1));
+});
+
+test('the vectors of a sentence are named, and its other numbers are not', () => {
+  const step = {start: {seq: 0}, focus: [], hide: []};
+  const words = [['n2', 'node', ['n2']], ' pays 400 at 1\u00a02\u00a00.'];
+  assert.deepEqual(directionOf(step, step, words, false).vectors, ['1 2 0']);
+});
+
+test('neither a pill nor the question of a waiting node covers the cut in its link', () => {
+  const box = layout(560, 410, FIVE, []);
+  const [links, waits] = [Links, Waits].map(Part => new Part(document.createElementNS('', 'g')));
+  links.draw(box, {groups: [], cut: [['n1', 'n3']]}, null, {i18n: {...i18n, lang: () => 'en'}, absent: []});
+  waits.draw(box, [['n3', 'n1']]);
+  const [[cut], [question]] = [links.written, waits.written];
+  assert.ok(Math.hypot(cut.x - question.x, cut.y - question.y) > cut.r + question.r);
 });

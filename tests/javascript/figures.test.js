@@ -30,7 +30,6 @@ const LEADER = {
   roleText: 'leader',
   eraText: 'term 2',
   value: 'x=5',
-  rising: 1,
 };
 const CLIENT = {name: 'c1', status: 'up', waiting: -1, note: '', watching: '', told: null};
 const linesOf = figure => figure.words.lines.map(line => line.textContent).filter(Boolean);
@@ -115,4 +114,9 @@ test('in Paxos two proposals for the same decree have two colours, and a value k
   const [red, blue, seven] = ['red', 'blue', '7'].map(value => colour('Accept', {value}));
   assert.equal(new Set([red, blue, seven, colour('Prepare', {})]).size, 4);
   assert.equal(colour('Promise', {accepted: {value: 'blue'}}), blue);
+});
+
+test('a role that is too long for its label keeps its first clause', () => {
+  const roleText = `leader, ${'of a very long time '.repeat(4)}`;
+  assert.deepEqual(linesOf(drawn(PHONE, {...LEADER, roleText})), ['leader']);
 });

@@ -11,7 +11,8 @@ import tcc from '../../static/js/lenses/tcc.js';
 import {gestures, splitByLine} from '../../static/js/figure/stage/gestures.js';
 import {discsOf, distanceTo, usualPart} from '../../static/js/figure/stage/labels.js';
 import {layout, line, ringDashes} from '../../static/js/figure/stage/layout.js';
-import {cutLinks, lonelyClients, shapes, slowLinks} from '../../static/js/figure/stage/links.js';
+import {cutLinks, lonelyClients, slowLinks} from '../../static/js/figure/stage/links.js';
+import {enclosures} from '../../static/js/figure/stage/enclosure.js';
 import {stopAt, wallsOf} from '../../static/js/figure/stage/wall.js';
 import {Messages} from '../../static/js/figure/stage/messages.js';
 import {clientModel} from '../../static/js/figure/stage/model.js';
@@ -188,7 +189,7 @@ test('a line across the ring tells its sides', () => {
     1,
   );
   assert.equal(
-    shapes(box, [
+    enclosures(box, [
       ['n1', 'n2'],
       ['n3', 'n4', 'n5'],
     ]).length,
@@ -203,7 +204,7 @@ test('a line across the ring tells its sides', () => {
     'four lines would hide the picture',
   );
   assert.equal(
-    shapes(box, [
+    enclosures(box, [
       ['n1', 'n3'],
       ['n2', 'n4', 'n5'],
     ]).length,
@@ -413,4 +414,28 @@ test('two quick clicks on a node are no double click if the mouse was in its men
     root.dispatchEvent(Object.assign(event, {button: 0, pointerType: 'mouse'}));
   }
   assert.deepEqual(seen, ['tap', 'tap', 'double']);
+});
+
+test('an enclosed side has its clients inside, unless they are hidden, and nobody else', () => {
+  const box = layout(560, 410, named('n', 5), ['c1', 'c2']);
+  const groups = ['n1 n4 c1', 'n2 n3 n5 c2'].map(side => side.split(' '));
+  const inside = absent =>
+    Object.entries({...box.nodes, ...box.clients})
+      .filter(([, place]) => enclosures(box, groups, absent)[0].some(({a}) => a === place))
+      .map(([id]) => id);
+  assert.deepEqual(inside([]), groups[0]);
+  assert.deepEqual(inside(['c1']), ['n1', 'n4']);
+});
+
+test('the ring leaves no gap for a label that says nothing', () => {
+  const ids = named('n', 3);
+  const box = layout(573, 465, ids, [], {alone: false});
+  const widestGap = unlabelled =>
+    Math.max(
+      ...ringDashes(box, unlabelled)
+        ['stroke-dasharray'].split(' ')
+        .filter((_, i) => i % 2),
+    );
+  assert.ok(widestGap([]) > 2.5 * box.r);
+  assert.ok(widestGap(ids) < 2.2 * box.r);
 });

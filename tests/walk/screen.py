@@ -113,4 +113,4 @@ class Notebook:
         assert self.pictures
         lang = page.evaluate("document.documentElement.lang")
         name = re.sub(r"[^a-z0-9-]+", "-", f"{where} {lang[:2]} {self.looks:03}")
-        page.screenshot(path=self.pictures / f"{name}.jpg", type="jpeg", quality=70)
+        page.screenshot(path=self.pictures / f"{name}.jpg", type="jpeg", quality=70, animations="disabled")

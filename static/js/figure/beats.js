@@ -3,6 +3,9 @@
 /** @import {Beat, Said} from '../types.js' */
 /** A class's steps have another kind of question. @typedef {Omit<import('../types.js').Step, 'predict'>} Step */
 
+/** With one of these in focus, the other nodes and clients are dimmed. */
+const DIMMING = ['node', 'client', 'link'];
+
 /** @param {Step} step @param {number} seq @returns {Beat} */
 export const beatAt = (step, seq) => step.beats.findLast(({start}) => start.seq <= seq) ?? step;
 
@@ -10,12 +13,16 @@ export const beatAt = (step, seq) => step.beats.findLast(({start}) => start.seq 
 export const endOf = (step, beat) => step.beats[step.beats.indexOf(beat) + 1]?.start ?? step.end;
 
 /** What the stage shows while these words are said. @param {Step} step @param {Beat} beat @param {Said['en']} words
- * @param {boolean} isOver whether the step has ended: who is to solve a challenge looks at everything
+ * @param {boolean} isOver whether the step has ended: who is to solve a challenge looks at everybody
  * @param {boolean} [isAsked] whether its question is open
  * @returns {import('./stage/spotlight.js').Direction} */
 export const directionOf = (step, {focus, hide}, words, isOver, isAsked = false) => ({
-  focus: isOver && step.challenge ? focus.filter(([kind]) => kind === 'measure') : focus,
+  focus: isOver && step.challenge ? focus.filter(([kind]) => !DIMMING.includes(kind)) : focus,
   named: words.flatMap(part => (typeof part === 'string' ? [] : [[part[1], part[2]]])),
+  vectors: words
+    .join(' ')
+    .match(/\d+(\u00a0\d+)+/g)
+    ?.map(it => it.replaceAll('\u00a0', ' ')),
   hide: isAsked ? [...hide, ...(step.concealed ?? [])] : hide,
   since: step.start.seq,
   prefersBoard: step.panel === 'logs',

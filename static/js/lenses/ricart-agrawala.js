@@ -22,7 +22,7 @@ export default base => ({
   operations,
   majority: () => 0,
   facts: (count, seed, i18n) => i18n.t('note.ricart-agrawala.facts', {count, messages: 2 * (count - 1), seed}),
-  role: s => (s.inside ? 'inside' : s.number ? 'waiting' : ''),
+  role: s => (s.inside ? 'inside' : s.number ? 'waiting' : 'outside'),
   standing: s => (s.inside ? 'holds' : s.number ? 'looks' : 'follows'),
   era: s => Number(s.number ?? 0),
   eraShort: s => (s.number ? String(s.number) : ''),

@@ -1,5 +1,5 @@
 /**
- * What lingers for a moment after it happened: a dropped message fades, a timer flashes, a node rises.
+ * What lingers for a moment after it happened: a dropped message fades, a node flashes at a time-out or restart.
  * An effect's age is a function of the shown time, so it plays backwards too; only where that hardly goes on, the wall's counts.
  */
 

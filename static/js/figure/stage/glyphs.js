@@ -12,6 +12,9 @@ const PAPER = 'var(--paper)',
   MUTED = 'var(--muted)',
   ALARM = 'var(--alarm)';
 
+/** The opacity of a way whose end a message does not reach. */
+const FAINT = 0.45;
+
 /** A pale colour has a darker one for lines. @param {MessageLook} look */
 export const lineColour = ({color}) => `var(--${color}-line, var(--${color}))`;
 
@@ -98,7 +101,7 @@ function nose(look, {l, w, h, type}, x, y) {
  * @param {MessageLook} look @param {Pill} pill @returns {Shape[]} */
 export function route(look, pill) {
   const {l, m, a, b, stop, type, tie, pale} = pill;
-  const opacity = pale || (stop < 1 && !m.held) ? 0.45 : 1;
+  const opacity = pale || (stop < 1 && !m.held) ? FAINT : 1;
   const colour = lineColour(look);
   const [start, end] = l.rims ?? [l.x1, l.x2];
   const between = l.rims || tie ? [l.x1, l.y1, l.x2, l.y2] : [a.x, a.y, b.x, b.y];
@@ -109,15 +112,18 @@ export function route(look, pill) {
   ];
 }
 
-/** Which way a dot goes, for a picture that stands still; one of few says to whom. @param {Figure} figure @returns {Shape[]} */
-export function heading({x, y, r, l, glyph, aims}) {
+/** Which way a dot goes, for a picture that stands still; one of few says to whom, also if it is lost. @param {Figure} figure @returns {Shape[]} */
+export function heading({x, y, r, l, m, glyph, aims, stop, dead, doomed}) {
   const colour = lineColour(glyph);
   const [tipX, tipY] = [x + l.ux * (r + 6), y + l.uy * (r + 6)];
-  if (!aims) return [path(arrowhead(tipX, tipY, l, 4.5), colour, 1.6, glyph.small ? 0.4 : 1)];
-  const end = l.rims?.[1] ?? l.x2;
+  const isLost = dead || doomed;
+  if (!aims) return isLost ? [] : [path(arrowhead(tipX, tipY, l, 4.5), colour, 1.6, glyph.small ? 0.4 : 1)];
+  const [start, end] = l.rims ?? [l.x1, l.x2];
+  const from = isLost ? [start, l.y1, l.x1, l.y1] : [x + l.ux * r, y + l.uy * r];
+  const opacity = isLost || (stop < 1 && !m.held) ? FAINT : 1;
   return [
-    path([x + l.ux * r, y + l.uy * r, l.x2, l.y2, end, l.y2], colour, 1.8, 0.6),
-    path(arrowhead(end, l.y2, l.rims ? {ux: 1, uy: 0} : l, r), colour, 2),
+    path([...from, l.x2, l.y2, end, l.y2], colour, 1.8, 0.6 * opacity),
+    path(arrowhead(end, l.y2, l.rims ? {ux: 1, uy: 0} : l, r), colour, 2, opacity),
   ];
 }
 
@@ -144,6 +150,6 @@ export function cross({glyph, pill, centre, l, ...figure}) {
 
 /** A figure's pill where it is now. @param {Figure} figure @returns {Shape[]} */
 export function spoken(figure) {
-  const {glyph, pill, centre, dead} = figure;
-  return pill ? [...pillShapes(glyph, pill, centre.x, centre.y, dead), ...(dead ? cross(figure) : [])] : [];
+  const {glyph, pill, centre, dead, doomed} = figure;
+  return pill ? [...pillShapes(glyph, pill, centre.x, centre.y, dead), ...(dead || doomed ? cross(figure) : [])] : [];
 }

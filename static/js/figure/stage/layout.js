@@ -150,13 +150,14 @@ function placeClients(box, ids, top, crowded) {
 }
 
 /** @param {Layout} box @param {number} top */
-function placeLabels({w, h, r, clientR, type, alone, nodes, clients, more}, top) {
+function placeLabels({w, h, r, clientR, type, alone, narrow, nodes, clients, more}, top) {
   const discs = [
     ...Object.values(nodes).flatMap(place => discsOf(place, r)),
     ...Object.values(clients).map(({x, y}) => ({x, y, r: clientR + MARGIN_PX})),
     ...(more ? [{...more, r: type}] : []),
   ];
-  const space = new Space({left: MARGIN_PX, right: w - MARGIN_PX, top, bottom: h}, discs, type);
+  const edge = (narrow ? 1 : 2) * MARGIN_PX;
+  const space = new Space({left: edge, right: w - edge, top, bottom: h}, discs, type);
   const places = Object.values(nodes);
   if (places.length <= MOST_LABELS)
     for (const place of places) place.label = space.take(optionsAround(place, r, type, alone ? 2 : 1));
@@ -187,9 +188,12 @@ export function lineFrom({cx, cy, ring, r, type}, {angle, label}, way) {
 }
 
 /** The ring's line ends at the nodes' rims, as it would be seen through those that are dimmed, and at their labels.
- * @param {Layout} box @returns {Record<string, number|string>} dashes of a circle, which begins at three o'clock */
-export function ringDashes(box) {
-  const places = Object.values(box.nodes);
+ * @param {Layout} box @param {string[]} [unlabelled] nodes whose labels show nothing
+ * @returns {Record<string, number|string>} dashes of a circle, which begins at three o'clock */
+export function ringDashes(box, unlabelled = []) {
+  const places = Object.entries(box.nodes).map(([id, it]) =>
+    unlabelled.includes(id) ? {...it, label: undefined} : it,
+  );
   const apart = (2 * Math.PI) / places.length;
   const ends = places.map(place => [lineFrom(box, place, -1), lineFrom(box, place, 1)]);
   const dashes = ends.flatMap(([, from], i) => {

@@ -1,11 +1,12 @@
 /** What the network does to the ring: walls between the groups of a partition, links drawn broken, slow ones dotted. */
 
+import {drawEnclosure, enclosures, nearest} from './enclosure.js';
 import {distanceTo, usualPart} from './labels.js';
 import {line} from './layout.js';
 import {along} from './tracks.js';
 import {svg} from '../../core/dom.js';
 import {textWidth} from '../../core/widths.js';
-import {breaks, isSeparated, wallsOf} from './wall.js';
+import {isSeparated, wallsOf} from './wall.js';
 
 /** @typedef {import('./layout.js').Layout} Layout */
 /** @typedef {import('../../types.js').NetworkState} Network */
@@ -19,7 +20,7 @@ export class Links {
   constructor(parent) {
     this.root = svg('g', {class: 'links', 'aria-hidden': 'true'}, parent);
     /** @type {any} */ this.drawn = null;
-    /** Where its delays are. @type {Taken[]} */ this.written = [];
+    /** Where its words and cuts are. @type {Taken[]} */ this.written = [];
   }
 
   /** @param {Layout} box @param {Network} network @param {{src: string, dst: string}|null} hovered @param {Telling} telling */
@@ -28,6 +29,8 @@ export class Links {
     if (this.drawn && key.every((k, i) => k === this.drawn[i])) return;
     this.drawn = key;
     this.root.replaceChildren();
+    this.written = [];
+    for (const capsules of enclosures(box, network.groups, telling.absent)) this.drawSide(box, capsules, telling);
     if (hovered) this.drawHovered(box, hovered);
     for (const [a, b] of strays(box, network.groups)) {
       const d = `M${a.x} ${a.y} Q${a.x} ${b.y} ${b.x} ${b.y}`; // round the outside of the ring
@@ -39,8 +42,18 @@ export class Links {
       svg('line', {class: 'bar', x1: a.x, y1: a.y, x2: b.x, y2: b.y, 'stroke-width': 4 * box.unit}, this.root);
     for (const {x, y} of lonelyClients(box, network.groups))
       svg('circle', {class: 'bar', cx: x, cy: y, r: box.clientR + 5, fill: 'none', 'stroke-width': 3}, this.root);
-    for (const d of shapes(box, network.groups))
-      svg('path', {class: 'side', d, 'stroke-width': 2 * box.r + 22 * box.unit}, this.root);
+  }
+
+  /** Its first corridor says what it is, or it would look like a broken link.
+   * @param {Layout} box @param {import('./enclosure.js').Capsule[]} capsules @param {Telling} telling */
+  drawSide({type, bare}, capsules, {i18n}) {
+    drawEnclosure(capsules, this.root);
+    const [{a, b}] = capsules;
+    if (bare || a === b) return;
+    const words = i18n.t('stage.side.own');
+    const place = {x: (a.x + b.x) / 2, y: (a.y + b.y) / 2};
+    this.written.push({...place, w: textWidth(words, type), h: type, r: -1});
+    svg('text', {class: 'delay', ...place, 'font-size': type}, this.root).textContent = words;
   }
 
   /** @param {Layout} box @param {{src: string, dst: string}} link */
@@ -61,10 +74,10 @@ export class Links {
     const key = hasTimes ? 'stage.slow.by' : isMany && !box.gutter ? 'stage.slow.many' : 'stage.slow';
     this.root.classList.toggle('all-slow', isMany);
     for (const {l} of slow) svg('line', {class: 'slow', x1: l.x1, y1: l.y1, x2: l.x2, y2: l.y2}, this.root);
-    this.written = [];
+    const others = this.written.length;
     for (const {src, dst, both, micros, l} of slow.slice(0, MOST_DELAYS)) {
       const time = `${micros < 10_000 ? Math.round(micros / 100) / 10 : Math.round(micros / 1000)} ms`;
-      const said = isMany && this.written.length ? hasTimes && time : i18n.t(key, {time});
+      const said = isMany && this.written.length > others ? hasTimes && time : i18n.t(key, {time});
       if (!said) break;
       const words = both || box.gutter ? said : withArrow(said, l);
       const size = {w: textWidth(words, box.type), h: box.type, r: -1};
@@ -91,13 +104,14 @@ export class Links {
     const g = svg('g', {class: 'cut', transform: `translate(${-l.uy * shift} ${l.ux * shift})`}, this.root);
     const x = (l.x1 + l.x2) / 2;
     const y = (l.y1 + l.y2) / 2;
+    this.written.push({x, y, w: 0, h: 0, r: 10 * u});
     svg('line', {x1: l.x1, y1: l.y1, x2: l.x2, y2: l.y2}, g);
     svg(
       'path',
       {class: 'gap', d: `M${x - l.ux * 15 * u} ${y - l.uy * 15 * u} L${x + l.ux * 15 * u} ${y + l.uy * 15 * u}`},
       g,
     );
-    svg('path', {class: 'stop', d: both ? crossAt(x, y, 6 * u) : wallAt(x, y, l, 10 * u)}, g);
+    svg('path', {class: 'stop', d: both ? crossAt(x, y, 9 * u) : wallAt(x, y, l, 10 * u)}, g);
   }
 }
 
@@ -200,21 +214,8 @@ export function strays(box, groups) {
   return Object.entries(box.clients).flatMap(([id, client]) => {
     const own = groups.filter(group => group.includes(id)).flatMap(group => group.flatMap(it => box.nodes[it] ?? []));
     if (!own.length || own.some(node => sideOf(node) === sideOf(client))) return [];
-    const away = (/** @type {typeof a} */ {x, y}) => Math.hypot(x - client.x, y - client.y);
-    return [[client, own.reduce((near, node) => (away(node) < away(near) ? node : near))]];
+    return [[client, nearest(own, client)]];
   });
-}
-
-/** Where lines would cross, because some who are together are no neighbours: what all sides but the largest cover.
- * @param {Layout} box @param {string[][]} groups */
-export function shapes(box, groups) {
-  const ids = Object.keys(box.nodes);
-  if (breaks(ids, groups) <= Math.max(2, groups.length)) return [];
-  const here = groups.map(group => ids.filter(id => group.includes(id))).sort((a, b) => b.length - a.length);
-  return here
-    .slice(1)
-    .filter(side => side.length)
-    .map(side => `M${side.map(id => `${box.nodes[id].x} ${box.nodes[id].y}`).join(' L')} Z`);
 }
 
 /** The link whose line passes nearest to a point, if near enough. @param {Layout} box @param {number} x @param {number} y

@@ -28,9 +28,10 @@ import {isSeparated, stopAt, wallsOf} from './wall.js';
  *   what goes the same way in one colour has one trail, as long as the farthest of them has come */
 /** @typedef {{m: Message, id: number, l: Line, glyph: MessageLook, image: ImageBitmap, trail: Trail, r: number,
  *   at: number, waiting: boolean, stands: boolean, x: number, y: number, words: string, stop: number, head: number, aims?: boolean, pill?: Pill,
- *   centre: {x: number, y: number}, left: number, dead: boolean}} Figure stands: at a partition's wall; stop: the share of its line
+ *   centre: {x: number, y: number}, left: number, dead: boolean, doomed?: boolean}} Figure stands: at a partition's wall; stop: the share of its line
  *   at which it ends; head: the share at which its dot sets out, apart from others; aims: its dot's
- *   way is drawn to the end; centre: its pill's; dead: it was lost here, and fades until nothing is `left` */
+ *   way is drawn to the end; centre: its pill's; dead: it was lost here, and fades until nothing is `left`;
+ *   doomed: it is dropped but still flies, and the picture stands still */
 /** @typedef {import('./pills.js').Pill} Pill */
 
 /** So many are drawn on whole pixels: at half the cost, and no eye follows a single one. */
@@ -117,7 +118,7 @@ export class Messages {
     pen.imageSmoothingEnabled = drawn.length < CROWD;
     if (!fly) this.drawTrails(trails);
     for (const one of all) if (one.pill) this.stamps.paint(pen, route(one.glyph, one.pill), this.opacityOf(one));
-    for (const figure of all) if (!figure.pill && !figure.dead) this.drawHeading(figure, shown);
+    for (const figure of all) if (!figure.pill) this.drawHeading(figure, shown);
     for (const {x, y, w, h} of words) pen.clearRect(x - w / 2 - 1, y - h / 2 - 1, w && w + 2, h + 2); // lines pass behind words
     for (const figure of all) if (!figure.pill) this.drawDot(figure);
     for (const figure of all) if (figure.pill) this.drawPill(figure);
@@ -159,7 +160,7 @@ export class Messages {
       this.plan = {said: now, pills: planPills(now, box, pills, around), rest, txn: this.txn};
     }
     for (const figure of wordy) {
-      figure.aims = !playing && wordy.length <= MOST_READ && (figure.stop === 1 || figure.m.held) && figure.at < 0.85;
+      figure.aims = !playing && wordy.length <= MOST_READ && (figure.dead || figure.at < 0.85);
       figure.pill = this.plan.pills.get(figure.id);
       if (figure.pill) figure.centre = placeAt(figure.pill, figure.at);
     }
@@ -410,7 +411,7 @@ export class Messages {
     const {pen, stamps} = this;
     const {m, x, y, image, dead} = figure;
     const opacity = this.opacityOf(figure);
-    if (dead) return stamps.paint(pen, cross(figure), opacity);
+    if (dead || figure.doomed) return stamps.paint(pen, cross(figure), opacity);
     const size = image.width / stamps.ratio;
     pen.globalAlpha = opacity;
     pen.drawImage(image, x - size / 2, y - size / 2, size, size);
@@ -445,7 +446,8 @@ export class Messages {
     const fades = dead && !(lasts && !figure.glyph.small);
     const left = fades ? Math.min(found.left, 1 - this.fades.ageOf(event, shown)) : 1;
     const stop = Math.min(lostAt(event, m, wall), m.held ? Math.max(0.5, m.at) : 1);
-    return left > 0 ? [{...figure, ...dotAt(figure, at, stop), pill: undefined, at, stop, left, dead}] : [];
+    const doomed = !dead && !wall && !shown.playing;
+    return left > 0 ? [{...figure, ...dotAt(figure, at, stop), pill: undefined, at, stop, left, dead, doomed}] : [];
   }
 
   /** The share of its way at which a partition has stopped it, or 0. @param {Event} event @param {Message} m @param {Line} l @param {number} r */

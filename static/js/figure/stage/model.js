@@ -1,6 +1,5 @@
 /** From a view to what the figures show: the one place where the stage asks the lens about state. */
 
-import {bodyOf} from '../../core/events.js';
 import {roleAt} from '../board/heads.js';
 import {lastOutput} from '../../lenses/output.js';
 import {candidateHue, shortText} from '../../lenses/values.js';
@@ -21,7 +20,6 @@ export function nodeModel(ctx, view, id, time, box, recent, about) {
   const here = {view, id, time, i18n};
   const down = node.status === 'crashed';
   const standing = down ? 'follows' : lens.standing(state);
-  const mine = recent.filter(r => r.event.node === id && r.event.service === lens.service);
   /** @type {import('../../types.js').NodeSign[]} */
   const signs = down ? [] : [...byzantineSigns(node, i18n), ...lens.signs(state, here)];
   const lines = down ? [] : lens.lines(state, here);
@@ -49,8 +47,7 @@ export function nodeModel(ctx, view, id, time, box, recent, about) {
     value,
     timer: ringOf(lens, node, time),
     busy: service.busyUntil > time,
-    rising: youngest(mine, 'restart') ?? 1,
-    flash: youngest(mine, 'timeout', e => lens.rings(bodyOf.timeout(e).timer)) ?? 0,
+    flash: flashOf(ctx, id, recent),
     chosen: ctx.selection.get().node === id,
     roleText: words
       .slice(player ? 1 : 0, box.alone ? undefined : 1)
@@ -111,11 +108,11 @@ function spokenDescription(ctx, id, words, state, lines, signs, down) {
     .join(', ');
 }
 
-/** The age of the latest effect of a kind, 0 to 1. @param {{event: any, age: number}[]} recent @param {string} kind
- *  @param {(e: any) => boolean} [which] @returns {number|undefined} */
-function youngest(recent, kind, which = () => true) {
-  const found = recent.filter(r => r.event.kind === kind && which(r.event));
-  return found.length ? found[found.length - 1].age : undefined;
+/** The age of a node's latest time-out or restart, 0 to 1. A lesson shows none of an earlier step.
+ * @param {Ctx} ctx @param {string} id @param {{event: any, age: number}[]} recent */
+function flashOf({lens, direction}, id, recent) {
+  const own = recent.filter(({event: e}) => e.kind !== 'drop' && e.node === id && e.service === lens.service);
+  return own.findLast(({event}) => event.seq > (direction?.since ?? 0))?.age ?? 0;
 }
 
 /** How long its log is, and how much of it is committed. Of a crashed node, what is left on its disk: what else it knew is
@@ -256,7 +253,9 @@ function outputNote({direction, i18n}, {output, phase, typing, tasks = {}}, id) 
   if (phase === 'closed') return i18n.t('stage.client.no-session');
   const [oldest] = Object.keys(tasks);
   if (!typing && output.at(-1).task < Number(oldest)) return ''; // an earlier program has printed it
-  return lastOutput(output, id, op => i18n.t(typing ? 'stage.client.asks' : 'stage.client.got', {op}));
+  const said = lastOutput(output, id, op => i18n.t(typing ? 'stage.client.asks' : 'stage.client.got', {op}));
+  const hasWorked = said === 'works' && tasks[oldest]?.waits?.waits !== 'sleep'; // the barrier prints nothing then
+  return hasWorked ? i18n.t('stage.client.worked') : said;
 }
 
 /** Whether a program waits for a watch, and has printed nothing in this step of a lesson.

@@ -48,7 +48,6 @@ export class NodeFigure {
     this.root = svg('g', {class: 'node', role: 'button', tabindex: 0, 'data-node': id}, parent);
     this.selected = svg('circle', {class: 'selected'}, this.root);
     this.flash = svg('circle', {class: 'flash'}, this.root);
-    this.base = svg('circle', {class: 'base'}, this.root);
     this.body = svg('circle', {class: 'body'}, this.root);
     this.track = svg('circle', {class: 'timer-track'}, this.root);
     this.timer = svg('circle', {class: 'timer', pathLength: 100}, this.root);
@@ -109,7 +108,7 @@ export class NodeFigure {
     const {words} = this;
     const who = [this.isNamed ? '' : this.id, player].map(name => fitText(name, words.type, words.room));
     const state = this.box?.alone ? words.join([eraText, value]) : '';
-    const role = words.join([...who, ...roleText.split(' · ')]);
+    const role = words.join([...who, ...roleText.split(' · ')]) || words.shorten(roleText);
     // Where a lesson shows nothing but values, they are what one looks at.
     const isLarge =
       !eraText && words.label?.lines === 2 && !role && textWidth(state, LARGE_EM * words.type) <= words.room;
@@ -134,8 +133,7 @@ export class NodeFigure {
   drawMoments(model, r) {
     const size = model.standing === 'observes' ? 0.84 * r : r;
     const flash = this.box?.column ? 0.3 : 0.7; // in radii
-    set(this.base, {r: size});
-    set(this.body, {r: size * Math.sqrt((1 + model.rising) / 2)});
+    set(this.body, {r: size});
     set(this.flash, {r: r * (1.1 + flash * model.flash), opacity: model.flash > 0 ? (1 - model.flash).toFixed(3) : 0});
   }
 }

@@ -12,6 +12,7 @@ import {messageInWords} from './sentences.js';
  * @property {number} [since] the event at which the step began: what has finished since then is still followed
  * @property {boolean} [hasPanel] it takes the place of a hidden board, so none is kept for that
  * @property {boolean} [prefersBoard] where there is room for only one part
+ * @property {string[]} [vectors] the vector timestamps in the words
  * @property {string[]} [fields] of znodes, which the step speaks of
  */
 

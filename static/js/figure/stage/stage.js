@@ -70,6 +70,7 @@ export class Stage {
     this.swap = h('button', {class: 'stage-swap', type: 'button', onclick: () => this.showOther()}, [icon('pair')]);
     root.append(this.swap);
     this.names = '';
+    /** The nodes at whose empty labels the ring's line is closed. @type {string|null} */ this.unlabelled = null;
     /** What a lesson's board shows, and so the ring. @type {import('../../types.js').Fields|undefined} */
     this.about = undefined;
     this.drawn = 0;
@@ -173,6 +174,7 @@ export class Stage {
         figure.draw(model, turns);
       } else figure.draw(clientModel(ctx, shown.view, id, shown.time));
     }
+    this.drawRing();
     this.waitsFor.draw(box, waiting);
     this.tree.draw(box, ctx.lens.tree?.(shown.view) ?? null);
     const network = networkAfter(shown.view.network, ctx.playhead.telling);
@@ -181,6 +183,13 @@ export class Stage {
     const labels = [...this.figures.values()].flatMap(({words}) => words.written);
     this.sides.draw(box, shown.view, network.groups, ctx, labels);
     this.root.classList.toggle('manual', shown.view.network.manual);
+  }
+
+  drawRing() {
+    const isHidden = this.ctx.direction?.hide?.includes('roles');
+    const ids = Object.keys(this.box.nodes).filter(id => isHidden || !this.figures.get(id)?.words.written.length);
+    if (this.box.ring && `${ids}` !== this.unlabelled) set(this.ring, ringDashes(this.box, ids));
+    this.unlabelled = `${ids}`;
   }
 
   /** Those whom a lesson does not show now. */
@@ -229,12 +238,8 @@ export class Stage {
     this.hideParts(w, this.box);
     this.placeMore(this.box);
     set(this.svg, {viewBox: `0 0 ${w} ${h}`, width: w, height: h, 'aria-label': this.ctx.i18n.t('stage.aria')});
-    set(this.ring, {
-      cx: this.box.cx,
-      cy: this.box.cy,
-      r: this.box.ring,
-      ...(this.box.ring ? ringDashes(this.box) : {}),
-    });
+    set(this.ring, {cx: this.box.cx, cy: this.box.cy, r: this.box.ring});
+    this.unlabelled = null;
     for (const figure of this.figures.values()) figure.place(this.box);
     this.messages.place(this.box);
   }

@@ -2,6 +2,7 @@
 
 import {svg, text} from '../../core/dom.js';
 import {line} from './layout.js';
+import {along} from './tracks.js';
 
 /** @typedef {import('./layout.js').Layout} Layout */
 
@@ -24,7 +25,7 @@ export class Waits {
       const l = line(box, id, other);
       if (!l) continue;
       svg('line', {x1: l.x1, y1: l.y1, x2: l.x2, y2: l.y2, 'stroke-width': 2.4 * box.unit}, this.root);
-      const [x, y] = [(l.x1 + l.x2) / 2, (l.y1 + l.y2) / 2];
+      const {x, y} = along(l, 0.25); // the middle is where a link is cut
       this.written.push({x, y, w: 0, h: 0, r: 0.7 * box.type});
       svg('circle', {cx: x, cy: y, r: 0.8 * box.type}, this.root);
       text(svg('text', {x, y, 'font-size': box.type}, this.root), '?');

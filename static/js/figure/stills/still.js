@@ -53,12 +53,13 @@ export function drawMessages({figures, gone}, root) {
     if (pill) drawShapes(route(glyph, pill), layer({left}));
   }
   for (const figure of all) {
-    const {m, glyph, r, pill, dead, waiting} = figure;
+    const {m, glyph, r, pill, dead, doomed, waiting} = figure;
     const {x, y} = pill ? figure.centre : figure; // the smallest stills show the dot under a pill
-    if (!dead) drawShapes(dot(glyph, r, x, y), root);
+    const isLost = dead || doomed;
+    if (!isLost) drawShapes(dot(glyph, r, x, y), root);
     if (pill) continue;
-    if (dead) drawShapes(cross(figure), layer(figure));
-    else drawShapes([...(waiting ? [] : heading(figure)), ...(m.held ? outline(figure, false) : [])], root);
+    const mark = isLost ? cross(figure) : m.held ? outline(figure, false) : [];
+    drawShapes([...(waiting ? [] : heading(figure)), ...mark], layer(figure));
   }
   for (const figure of all.filter(({pill}) => pill))
     drawShapes([...spoken(figure), ...(figure.m.held && !figure.dead ? outline(figure, false) : [])], layer(figure));
