@@ -11,14 +11,15 @@ const GAP = 6; // pixels between two numbers of a lane; what finds no room is le
 /** A diagram of this width has room for the figure's type. */
 const WIDE_PX = 1000;
 
-/** @param {Painter} painter @param {Clocks} clocks @param {Mode} mode @param {string[]} names @param {number} chosen the event that the others are compared with */
-export function drawClocks(painter, clocks, mode, names, chosen) {
+/** @param {Painter} painter @param {Clocks} clocks @param {Mode} mode @param {string[]} names @param {number} chosen the event that the others are compared with
+ * @param {string[]} [named] the timestamps that a lesson speaks of */
+export function drawClocks(painter, clocks, mode, names, chosen, named = []) {
   const places = placesOf(painter);
   if (!places.length) return;
   const numbers = places.map(place => place.seq);
   clocks.cover(Math.min(...numbers, chosen || Infinity), Math.max(...numbers, chosen));
   for (const place of places) drawOrderMark(painter.c, place, clocks.order(place.seq, chosen));
-  write(painter.c, places, seq => text(clocks, seq, mode, names), painter.scale.width < WIDE_PX ? 13 : 16);
+  write(painter.c, places, seq => text(clocks, seq, mode, names), painter.scale.width < WIDE_PX ? 13 : 18, named);
 }
 
 /** Every event in view that has a place on a lifeline, from left to right. @param {Painter} painter @returns {Place[]} */
@@ -44,8 +45,9 @@ function text(clocks, seq, mode, names) {
   return mode === 'lamport' ? String(stamp.lamport) : names.map(name => stamp.vector[name] ?? 0).join(' ');
 }
 
-/** @param {CanvasRenderingContext2D} c @param {Place[]} places @param {(seq: number) => string} say @param {number} type in px */
-function write(c, places, say, type) {
+/** @param {CanvasRenderingContext2D} c @param {Place[]} places @param {(seq: number) => string} say @param {number} type in px
+ * @param {string[]} named */
+function write(c, places, say, type, named) {
   /** @type {Map<number, {x: number, end: number, number: string}>} each line's last number, and where it begins and ends */
   const taken = new Map();
   c.font = `600 ${type}px ${token('mono', 'monospace')}`;
@@ -53,19 +55,33 @@ function write(c, places, say, type) {
   c.textAlign = 'left';
   c.textBaseline = 'middle';
   c.fillStyle = token('ink');
+  const away = 0.75 * type;
   for (const {seq, x, y} of places) {
     const number = say(seq);
-    const above = taken.get(Math.round(y - 8));
+    const above = taken.get(Math.round(y - away));
     const again = above?.x === x;
-    const line = again ? y + 9 : y - 8; // what is sent at the moment of a receipt stands below the lifeline
+    const line = again ? y + away + 1 : y - away; // what is sent at the moment of a receipt stands below the lifeline
     const last = taken.get(Math.round(line));
     const [left, words] = last?.x === x ? [last.end, `→ ${number}`] : [x, number]; // a third event of one moment
     const isRepeated = again && [above.number, last?.number].includes(number);
     if (!number || isRepeated || left < (last?.end ?? -Infinity)) continue;
-    c.strokeText(words, left + 2, line);
+    if (named.includes(number)) highlight(c, left, line, c.measureText(words).width, type);
+    else c.strokeText(words, left + 2, line);
     c.fillText(words, left + 2, line);
     taken.set(Math.round(line), {x, end: left + c.measureText(words).width + GAP, number});
   }
+}
+
+/** As a board outlines what words name. @param {CanvasRenderingContext2D} c @param {number} x @param {number} y
+ * @param {number} width @param {number} type */
+function highlight(c, x, y, width, type) {
+  c.save();
+  Object.assign(c, {fillStyle: token('changed'), strokeStyle: token('ink'), lineWidth: 2});
+  c.beginPath();
+  c.roundRect(x - 2, y - 0.7 * type, width + 8, 1.3 * type, 5);
+  c.fill();
+  c.stroke();
+  c.restore();
 }
 
 /** Filled: before; a ring: after; a square: concurrent. @param {CanvasRenderingContext2D} c @param {Place} place @param {import('./clocks.js').Order|''} order */

@@ -48,7 +48,7 @@ class Spacetime {
     this.list.root.className = 'hidden';
     /** @type {ReturnType<typeof setTimeout>|undefined} */ this.listing = undefined;
     root.append(this.canvas, this.tip, this.tools, this.order, this.list.root);
-    this.scale = new TimeScale(clock ? 160_000 : 800_000);
+    this.scale = new TimeScale(clock ? 170_000 : 800_000);
     this.inLesson = Boolean(clock);
     this.diagram = new Diagram(ctx.store, ctx.lenses, ctx.lens);
     this.painter = new Painter(this.canvas, this.scale, this.diagram);
@@ -95,7 +95,7 @@ class Spacetime {
     const names = laneNames(shown.view, node);
     if (this.inLesson) this.painter.seen = shown.seq;
     this.painter.draw(shown, names, this.ctx.store.now);
-    if (this.clock) drawClocks(this.painter, this.clocks, this.clock, names, event);
+    if (this.clock) drawClocks(this.painter, this.clocks, this.clock, names, event, this.ctx.direction?.vectors);
     if (!shown.playing) this.writeList();
     else this.listing ??= setTimeout(() => this.writeList(), LIST_INTERVAL_MS);
   }

@@ -13,6 +13,8 @@ import {roundUp, tickText} from './timescale.js';
 
 const TOP = 20;
 const BOTTOM = 6;
+/** Among more messages than these, arrowheads are clutter. */
+const MOST_ARROWS = 40;
 /** Marks worth a shape of their own, and the token of its colour. @type {Record<string, string>} */
 const MARKS = {election: 'accent', commit: 'good', abort: 'abort', violation: 'bad', crash: 'muted', request: 'client'};
 
@@ -106,7 +108,7 @@ export class Painter {
       y2: y1 + (y2 - y1) * share,
       line,
       dropped: end?.kind === 'drop',
-      dim: line.from > shownTime,
+      dim: line.from > shownTime || (end?.seq ?? 0) > this.seen,
     });
   }
 
@@ -115,6 +117,7 @@ export class Painter {
     const step = roundUp((scale.span / scale.width) * 90);
     c.textBaseline = 'middle';
     c.textAlign = 'center';
+    c.lineWidth = 1;
     for (const t of scale.ticks()) {
       const x = Math.round(scale.x(t)) + 0.5;
       c.fillStyle = token('muted');
@@ -191,6 +194,7 @@ export class Painter {
       for (const d of group) {
         c.moveTo(d.x1, d.y1);
         c.lineTo(d.x2, d.y2);
+        if (this.drawn.length <= MOST_ARROWS && !d.dropped) arrowhead(c, d);
       }
       c.stroke();
       c.lineWidth = 1.8;
@@ -218,9 +222,9 @@ export class Painter {
     const {c} = this;
     c.clearRect(0, 0, this.scale.left, this.height);
     c.textAlign = 'right';
-    c.fillStyle = token('muted');
+    c.fillStyle = token('ink');
     const gap = (this.height - TOP - BOTTOM) / Math.max(1, names.length);
-    c.font = `${Math.min(12, Math.max(9, gap - 1))}px ${token('font', 'sans-serif')}`;
+    c.font = `${Math.min(names.every(name => name.length < 4) ? 16 : 12, Math.max(9, 0.7 * gap))}px ${token('font', 'sans-serif')}`;
     const every = Math.ceil(9 / gap);
     for (const name of names.filter((_, i) => i % every === 0))
       c.fillText(shortName(name), this.scale.left - 12, /** @type {number} */ (this.lanes.get(name)));
@@ -284,6 +288,15 @@ function stroke(c, x1, y1, x2, y2) {
   c.moveTo(x1, y1);
   c.lineTo(x2, y2);
   c.stroke();
+}
+
+/** Adds it to the path. @param {CanvasRenderingContext2D} c @param {Drawn} message */
+function arrowhead(c, {x1, y1, x2, y2}) {
+  const angle = Math.atan2(y1 - y2, x1 - x2);
+  for (const turn of [-0.45, 0.45]) {
+    c.moveTo(x2, y2);
+    c.lineTo(x2 + 9 * Math.cos(angle + turn), y2 + 9 * Math.sin(angle + turn));
+  }
 }
 
 /** @param {CanvasRenderingContext2D} c @param {number} x @param {number} y @param {number} r */
