@@ -57,6 +57,8 @@ def test_sequential_znodes_stand_in_the_order_of_their_numbers(open_page: OpenPa
     ("step", "named"),
     [
         ("zk-lock#herd", '#stage [data-node="c5"]'),
+        ("base#again", '#stage [data-node="c2"]'),
+        ("ordered-delivery#causal", '#stage text:has-text("[5 3 0]")'),
         ("zk-hdfs#znodes", ".lz tr:has(.ephemeral)"),
         ("zk-znodes#stat", '.z-screen div:has-text("cZxid")'),
     ],

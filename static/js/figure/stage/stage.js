@@ -73,6 +73,8 @@ export class Stage {
     /** The nodes at whose empty labels the ring's line is closed. @type {string|null} */ this.unlabelled = null;
     /** What a lesson's board shows, and so the ring. @type {import('../../types.js').Fields|undefined} */
     this.about = undefined;
+    /** Whose request a lesson's phases follow. */
+    this.asker = '';
     this.drawn = 0;
     /** The view that the figures were drawn for, and when. @type {{view: Shown['view'], at: number}} */ this.whole = {
       view: null,
@@ -133,6 +135,15 @@ export class Stage {
     if (this.whole.at === now || this.turned === now)
       this.board.draw(shown, this.parts, this.box.type, !changed.all && !changed.size && !changed.scrubbed);
     this.messages.draw(shown, this.recent, () => this.written());
+    this.seatAsker();
+  }
+
+  /** A gutter's client stands beside the title of the phases, so it is taken for the one who has asked. */
+  seatAsker() {
+    const asker = this.board.last?.found?.operation?.client;
+    if (!this.box.column || !this.ctx.direction || !asker || asker === this.asker) return;
+    this.asker = asker;
+    if (!(asker in this.box.clients)) this.ctx.playhead.changed({size: true});
   }
 
   /** Where words can be seen, which messages keep clear of. */
@@ -263,7 +274,8 @@ export class Stage {
     else if (asked('above')) this.parts = abovePanel({w, h: height, top, type}, rows, part, h);
     const {ring, board, gutter} = this.parts;
     const wanted = clientsIn(direction).filter(id => clients.includes(id)); // a gutter has room for few
-    if (board && gutter) return columnLayout(board, gutter, nodes, [...new Set([...wanted, ...clients])], type, kind);
+    const seated = [...new Set([...wanted, ...clients.filter(id => id === this.asker), ...clients])];
+    if (board && gutter) return columnLayout(board, gutter, nodes, seated, type, kind);
     const alone = !board && !direction?.hasPanel && !asked('above');
     const options = {scale: number('scale') || 1, top, bare, type, alone, tall: (!board || hidesBoard) && !isReplaced};
     const placed = (ids = clients, crowded = false) =>

@@ -108,7 +108,8 @@ function remarkOn(moment, posts) {
   const node = moment.members.find(id => heldBy(moment, id).length);
   if (node) {
     const [post] = heldBy(moment, node);
-    return {text: t(moment, 'waits', {node, text: post.text, other: awaitedBy(moment, node, post).text})};
+    const vector = post.order === 'causal' && moment.members.length <= 5 ? ` [${post.vector.join(' ')}]` : '';
+    return {text: t(moment, 'waits', {node, vector, text: post.text, other: awaitedBy(moment, node, post).text})};
   }
   const early = tooEarly(moment, posts);
   if (early) return {text: t(moment, 'early', wordsOf(early)), tone: 'bad'};
