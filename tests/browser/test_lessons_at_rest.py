@@ -59,6 +59,9 @@ def test_sequential_znodes_stand_in_the_order_of_their_numbers(open_page: OpenPa
         ("zk-lock#herd", '#stage [data-node="c5"]'),
         ("base#again", '#stage [data-node="c2"]'),
         ("ordered-delivery#causal", '#stage text:has-text("[5 3 0]")'),
+        ("zk-servers#wrong", '.lt-tree li:has-text("server #3")'),
+        ("proof-of-work#undo", '.tree-miner text:text-is("5")'),
+        ("zk-hdfs#both", '#stage .role:text-is("standby")'),
         ("zk-hdfs#znodes", ".lz tr:has(.ephemeral)"),
         ("zk-znodes#stat", '.z-screen div:has-text("cZxid")'),
     ],
@@ -89,3 +92,14 @@ def test_a_dropped_message_has_its_cross_before_it_stops(open_page: OpenPage) ->
     expect(still).to_contain_text("logged 2.3")
     crosses = still.locator('polyline[stroke="var(--alarm)"][opacity="1"]')
     expect(crosses).to_have_count(4)  # two proposals and two acknowledgements
+
+
+def test_a_client_in_a_corner_leaves_room_for_a_role(open_page: OpenPage) -> None:
+    page = lesson(open_page, "/lessons/zk-hdfs#both", size=LAPTOP)
+    expect(page.locator('#stage [data-label-of="n4"] .role')).to_have_text("JournalNode")
+
+
+def test_a_failed_write_is_not_counted_against_a_later_w(open_page: OpenPage) -> None:
+    board = lesson(open_page, "/lessons/pigeons#stale", size=LAPTOP).locator("#stage .board").first
+    expect(board).to_contain_text("W = 1")
+    expect(board).not_to_contain_text("stored it")

@@ -10,6 +10,7 @@ import {Links, seatClients, strays} from '../../static/js/figure/stage/links.js'
 import {lastingLosses, measureOfClient, timersKey} from '../../static/js/figure/stage/measures.js';
 import {clientModel, nodeModel} from '../../static/js/figure/stage/model.js';
 import {sampleOf, withTransaction} from '../../static/js/figure/stage/pills.js';
+import {followedIn} from '../../static/js/figure/stage/spotlight.js';
 import {clearOf} from '../../static/js/figure/stage/tracks.js';
 import {Waits} from '../../static/js/figure/stage/waits.js';
 import {styleOf} from '../../static/js/figure/stage/words.js';
@@ -303,4 +304,13 @@ test('neither a pill nor the question of a waiting node covers the cut in its li
   waits.draw(box, [['n3', 'n1']]);
   const [[cut], [question]] = [links.written, waits.written];
   assert.ok(Math.hypot(cut.x - question.x, cut.y - question.y) > cut.r + question.r);
+});
+
+test('a link in focus narrows the types of messages between nodes', () => {
+  const sent = ['Store n1 n3', 'Store n1 n2', 'Fetch n1 n3', 'Store c1 n1'].map(it => it.split(' '));
+  const messages = sent.map(([type, src, dst], id) => ({id, type, src, dst}));
+  const view = {messages, nodes: {n1: {}, n2: {}, n3: {}, c1: {client: true}}};
+  const followed = focus => followedIn(Object.entries(focus), view).map(({id}) => id);
+  assert.deepEqual(followed({message: ['Store'], link: ['n1 -> n3']}), [0, 3]);
+  assert.deepEqual(followed({link: ['n1 -> n3']}), [0, 2]);
 });

@@ -104,7 +104,13 @@ export function optionsAround({x, y, angle}, r, type, most) {
   return [most, 1].slice(0, most).flatMap(lines => {
     const high = lines * LINE_EM * type;
     const lean = Math.abs(sine) > 0.7 ? (high / 2) * Math.sign(sine) : 0; // away from the ring's line
-    const beside = [lean, 0].map(by => ({x: x + way * (1.15 * r + GAP_PX), top: y + by - high / 2, lines, way}));
+    const low = sine > 0.7 ? [r - high / 2] : []; // past a client in the corner
+    const beside = [lean, 0, ...low].map(by => ({
+      x: x + way * (1.15 * r + GAP_PX),
+      top: y + by - high / 2,
+      lines,
+      way,
+    }));
     const under = {x, top: y + r + GAP_PX, lines, way: 0, worth: sine < -0.7 ? 0.75 : 1};
     const over = {x, top: y - (1 + CROWN_RADII) * r - high - 1, lines, way: 0, worth: sine < -0.7 ? 1 : 0.75};
     return sine > 0.7 ? [under, ...beside] : [...beside, under, over];

@@ -7,6 +7,7 @@ import {set, svg, text} from '../../core/dom.js';
 import {fitText, textWidth} from '../../core/widths.js';
 import {drawShapes} from '../board/shapes.js';
 import {appleShape} from '../board/apples.js';
+import {WANTED_EM} from './labels.js';
 import {nameIn, Signs, Words} from './notes.js';
 
 /** @typedef {import('./layout.js').Layout} Layout */
@@ -108,10 +109,14 @@ export class NodeFigure {
     const {words} = this;
     const who = [this.isNamed ? '' : this.id, player].map(name => fitText(name, words.type, words.room));
     const state = this.box?.alone ? words.join([eraText, value]) : '';
-    const role = words.join([...who, ...roleText.split(' · ')]) || words.shorten(roleText);
+    const brief = roleText.replace(/ [A-Z]\w+$/, ''); // “standby” for “standby NameNode”
+    const role = words.join([...who, ...roleText.split(' · ')]) || words.shorten(brief);
     // Where a lesson shows nothing but values, they are what one looks at.
     const isLarge =
-      !eraText && words.label?.lines === 2 && !role && textWidth(state, LARGE_EM * words.type) <= words.room;
+      !eraText &&
+      words.label?.lines === 2 &&
+      !role &&
+      textWidth(state, LARGE_EM * words.type) <= Math.min(words.room, WANTED_EM * words.type);
     words.draw([role, state], isLarge ? LARGE_EM * words.type : words.type);
   }
 

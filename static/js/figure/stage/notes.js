@@ -96,7 +96,7 @@ const SIGNS = {
   abort: 'M-4 -7.5 H4 L7.5 -4 V4 L4 7.5 H-4 L-7.5 4 V-4 Z M-3.5 0 H3.5',
   done: 'M-6 0.5 L-1.5 5 L6.5 -4.5',
   back: 'M-6 -2 H2 A4 4 0 0 1 2 6 H-3 M-2.5 -6 L-6.5 -2 L-2.5 2',
-  undone: 'M-5 -5 L5 5 M5 -5 L-5 5',
+  undone: 'M-6 0 H6', // a cross would read as a crash
   lies: 'M-7.5 -3.5 C-3 -6 3 -6 7.5 -3.5 C8 3 3 5 0 1 C-3 5 -8 3 -7.5 -3.5 Z M-4.5 -1.5 H-2.5 M2.5 -1.5 H4.5',
   crashed: 'M-5 -5 L5 5 M5 -5 L-5 5',
   paused: 'M-3.2 -5 V5 M3.2 -5 V5',

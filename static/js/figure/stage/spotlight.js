@@ -35,6 +35,15 @@ function messagesOf(objects, view) {
   return Object.values(view?.messages ?? {}).filter(m => types.includes(m.type) || links.includes(`${m.src},${m.dst}`));
 }
 
+/** With both types and links in focus, a message between nodes must match both.
+ * @param {Objects} focus @param {import('../../types.js').View|null} view */
+export function followedIn(focus, view) {
+  const [types, links] = ['message', 'link'].map(wanted => focus.filter(([kind]) => kind === wanted));
+  if (!types.length || !links.length) return messagesOf(focus, view);
+  const onLinks = messagesOf(links, view);
+  return messagesOf(types, view).filter(m => onLinks.includes(m) || [m.src, m.dst].some(id => view?.nodes[id].client));
+}
+
 /** The clients in focus, then those that the words name. @param {Direction} [direction] */
 export const clientsIn = ({focus, named = []} = {focus: []}) => namesOf([...focus, ...named], 'client');
 
@@ -111,7 +120,7 @@ export class Spotlight {
     if (isUsed || this.isUsed) light(this.root, direction, view);
     this.isUsed = isUsed;
     const links = namesOf(pointed ?? [], 'link');
-    const found = messagesOf(direction.focus, view).map(m => m.id);
+    const found = followedIn(direction.focus, view).map(m => m.id);
     const asksForMessages = links.length > 0 || namesOf(pointed ?? [], 'message').length > 0;
     const isAboutMessages = namesOf(direction.focus, 'message').length > 0 && found.length > 0;
     const before = String([...(this.ctx.journey.pointed ?? ['all'])]);

@@ -148,9 +148,10 @@ export class Stage {
 
   /** Where words can be seen, which messages keep clear of. */
   written() {
-    const hidden = this.ctx.direction?.hide ?? [];
+    const hidesRoles = this.ctx.direction?.hide?.includes('roles');
+    const absent = this.absent();
     const labelled = [...this.figures.values()].filter(
-      figure => !hidden.includes(figure instanceof NodeFigure ? 'roles' : 'clients'),
+      figure => !absent.includes(figure.id) && !(hidesRoles && figure instanceof NodeFigure),
     );
     const parts = [
       this.sides,

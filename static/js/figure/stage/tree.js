@@ -68,8 +68,9 @@ export class Tree {
   drawLines(blocks, places, size) {
     const line = (/** @type {Block} */ b) => {
       const [to, from] = [places.get(b.id), places.get(b.parent)];
-      if (!to || !from) return '';
       const half = size / 2;
+      if (!to || !b.height) return '';
+      if (!from) return `M${to.x - half} ${to.y} h${-half}`; // to the blocks that have slid out
       return `M${from.x + half} ${from.y} C${from.x + 0.9 * size} ${from.y} ${to.x - 0.9 * size} ${to.y} ${to.x - half} ${to.y}`;
     };
     set(this.lines, {
@@ -123,6 +124,7 @@ export class Tree {
   drawMiners(tips, places, size, type) {
     /** @type {Map<string, number>} */
     const before = new Map();
+    const r = Math.max(0.27 * size, 0.55 * type);
     for (const [id, tip] of Object.entries(tips)) {
       const place = places.get(tip);
       const figure = this.miners.get(id) ?? this.makeMiner(id);
@@ -131,11 +133,11 @@ export class Tree {
       const n = before.get(tip) ?? 0;
       before.set(tip, n + 1);
       const beside = Math.min(IN_ROW, Object.values(tips).filter(other => other === tip).length);
-      const x = place.x + ((n % IN_ROW) - (beside - 1) / 2) * 0.56 * size;
-      const y = place.y - (0.82 + Math.floor(n / IN_ROW) * 0.56) * size;
+      const x = place.x + ((n % IN_ROW) - (beside - 1) / 2) * 2.08 * r;
+      const y = place.y - 0.55 * size - (1 + 2.08 * Math.floor(n / IN_ROW)) * r;
       set(figure.g, {transform: `translate(${x} ${y})`});
-      set(figure.disc, {r: size * 0.27});
-      text(figure.label, size * 0.54 > type ? nameIn(id, size * 0.27, type).words : '');
+      set(figure.disc, {r});
+      text(figure.label, nameIn(id, r, type).words);
       set(figure.label, {'font-size': type});
     }
   }

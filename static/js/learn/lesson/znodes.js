@@ -53,7 +53,7 @@ export function smallTree(ctx, view) {
   const state = stateOf(view, told);
   const item = (/** @type {[string, Znode]} */ [path, {owner, data, mzxid}]) =>
     html`<li class=${indentClass(path)}><span class="z-kind ${owner ? `ephemeral ${colourOf(owner)}` : ''}" aria-hidden="true"></span>
-      <span class=${mzxid === state.lastProcessed ? 'lz-fresh' : ''}><span class="hidden">${path.slice(0, -shortOf(path).length)}</span>${shortOf(path)}</span>
+      <span class=${mzxid === state.lastProcessed ? 'lz-fresh' : ''}><span class="hidden">${path.slice(0, -shortOf(path).length)}</span>${abbreviated(shortOf(path))}</span>
       <q class="lz-data">${text(data)}</q>${owner ? html` <span class="hidden">${t('lesson.zk.owner', {owner: ownerOf(ctx, view, owner) || hex(owner)})}</span>` : nothing}</li>`;
   const znodes = [...treeOf(state)].sort(([a], [b]) => byPlace(a, b));
   return html`<section class="lt-tree"><h3>${t('stage.tab.znodes')} <span class="z-lag">${t('lesson.zk.on', {node: told})}</span></h3>
@@ -97,6 +97,9 @@ const indentClass = path => `lz-${Math.min(depthOf(path), 5)}`;
 
 /** As one types it below the root, and its own name farther down. @param {string} path */
 const shortOf = path => (depthOf(path) > 1 ? nameOf(path) : path);
+
+/** A recipe's znode without its session and its leading zeros, as a client's label has it. @param {string} name */
+const abbreviated = name => name.replace(/^[\da-f]+-\d+-(\D+)-0*(\d+)$/, '$1 #$2');
 
 /** One line, with what other servers have there instead.
  * @param {import('../../types.js').Ctx} ctx @param {import('../../types.js').View} view @param {string} path @param {Znode|null} z @param {number} last @param {[string, Tree][]} others */

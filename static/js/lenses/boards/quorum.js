@@ -113,6 +113,7 @@ export function board(moment, followed) {
   const write = read ? (missed ?? writeBefore(all, read)) : subject;
   const levels = levelsOf(moment.view, options);
   const [w, r] = [levelOf(moment, all, 'w') ?? levels.w, levelOf(moment, all, 'r') ?? levels.r];
+  const hadLargerW = write?.outcome === 'failed' && write.quorum.length >= w; // its marks would look like a success
   const said = read && verdict(moment, read, write, Boolean(missed));
   /** @type {Note|undefined} */
   const warning = w + r <= options.n ? {text: say(moment, 'may-miss'), tone: 'muted'} : undefined;
@@ -127,7 +128,7 @@ export function board(moment, followed) {
       const row = rowOf(moment, id, key);
       /** @param {string} word @returns {BoardCell} */
       const mark = word => ({text: say(moment, word, {value: read?.result}), look: 'none'});
-      if (write?.quorum.includes(id)) row.cells.w = mark('wrote');
+      if (write?.quorum.includes(id) && !hadLargerW) row.cells.w = mark('wrote');
       if (read?.quorum.includes(id)) row.cells.r = mark(read.quorum.length === 1 && read.result ? 'gave' : 'answered');
       const {holds} = row.cells;
       const hasCaughtUp = holds.apples?.join() === 'fresh' && holds.text !== `${key} = ${read?.result}`;
