@@ -12,9 +12,11 @@ from contextlib import suppress
 from app.rooms.audience import Audience
 from app.rooms.record import Record
 from app.rooms.viewer import Viewer
+from app.sim.build import build_link
 from app.sim.cluster import Cluster
 from app.sim.commands import Command
 from app.sim.errors import Refused
+from app.sim.events import Sent
 from app.sim.grammar import parse
 from app.sim.process import CRASHED, PAUSED
 
@@ -31,6 +33,7 @@ class Repairs:
 
     def __init__(self, record: Record, audience: Audience, execute: Callable[[Command], None]) -> None:
         self._config, self._tree = record.config, record.tree
+        self._usual_link = build_link(record.config, "", "")
         self._audience = audience
         self._execute = execute
         self._acted: set[str] = set()
@@ -87,10 +90,14 @@ class Repairs:
         """Yield the commands that are still to be given, those for the network first, so that a machine that
         comes back can reach the others."""
         network = cluster.network
-        if network.groups or network.rules or any(link.cut for link in network.links_between("*", "*")):
+        links = network.links_between("*", "*")
+        if network.groups or network.rules or any(link.cut for link in links):
             yield "heal"
         if network.manual:
             yield "network auto"
+        usual = self._usual_link
+        if any(link.typical_delay != usual.typical_delay or link.loss != usual.loss for link in links):
+            yield f"link * -> * delay {self._config.network.delay} loss {usual.loss}"
         for machine in cluster.machines.values():
             if machine.joined:
                 continue
@@ -100,3 +107,13 @@ class Repairs:
                 yield f"byzantine {machine.name} off"
             if machine.rate != 1:
                 yield f"clock {machine.name} 1"
+        yield from _releases(cluster)
+
+
+def _releases(cluster: Cluster) -> Iterator[str]:
+    """Yield the commands for the messages that are still held, because `heal` only ends the rule that held
+    them. There can be hundreds, so one command is for all of a kind to one receiver."""
+    for message in [message for message, moved in cluster.moved.items() if moved.held]:
+        sent = Sent(*cluster.in_flight[message].body)
+        for verb in ("deliver", "drop"):  # a client that has joined is not restarted, and can take nothing
+            yield f"{verb} {sent.type} * -> {sent.dst}"

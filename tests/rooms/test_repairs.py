@@ -5,6 +5,7 @@ import json
 import pytest
 
 from app.rooms import wire
+from app.rooms.dramas import is_undisturbed
 from app.rooms.metrics import Metrics
 from app.rooms.record import Record
 from app.rooms.repairs import FORGOTTEN, GONE
@@ -41,9 +42,9 @@ def is_healthy(room: Room) -> bool:
     )
 
 
-def broken_by_somebody(room: Room) -> Room:
+def broken_by_somebody(room: Room, breaks: tuple[str, ...] = BREAKS) -> Room:
     person = join(room, drives=True)
-    for text in BREAKS:
+    for text in breaks:
         person.say(text)
     wait(room, 2)
     room.leave(person.viewer)
@@ -60,6 +61,30 @@ async def test_what_somebody_broke_is_repaired_when_they_have_gone() -> None:
     assert not room.active, "time stands still again, as nobody looks"
     given = [text for _, _, text in room.tree.current.timeline.journal]
     assert given[-5:] == ["heal", "network auto", "restart n1", "resume n2", "clock n4 1"]
+
+
+@pytest.mark.parametrize(
+    "breaks",
+    [
+        ("hold every RequestVote * -> n3", "timeout n1 election"),
+        ("timeout n1 election", "hold RequestVote n1 -> *", "crash n3"),
+        ("link n1 -- n3 delay 200ms",),
+        ("link c1 -- n3 loss 0.5",),
+    ],
+)
+async def test_no_message_stays_held_and_no_link_slow_or_lossy(breaks: tuple[str, ...]) -> None:
+    room = room_of(permanent=True)
+
+    def links() -> list[object]:
+        return [link.describe() for link in room.tree.current.cluster.network.links_between("*", "*")]
+
+    before = links()
+    broken_by_somebody(room, breaks)
+    assert not is_undisturbed(room.tree.current.cluster) or links() != before
+    wait(room, GONE + 30)
+    assert is_undisturbed(room.tree.current.cluster)
+    assert links() == before
+    assert not room.active
 
 
 async def test_others_see_how_it_is_repaired() -> None:
