@@ -153,6 +153,11 @@ CLAIMS: dict[str, Callable[[Any, Facts], Any]] = {
     r"elected\.(raft|multi-paxos|zab)": lambda p, f: leads(p, f),
     r"elected\.first": lambda p, f: f.applied("start-election", "prepare"),
     r"elected\.rivals": lambda p, f: all(f.applied("start-election", "prepare", node=n) for n in p["nodes"]),
+    r"elected\.split": lambda p, f: (
+        len(p["nodes"]) > 1
+        and all(f.applied("start-election", node=n, term=p["term"]) for n in p["nodes"])
+        and not f.applied("become-leader", term=p["term"])
+    ),
     r"elected\.newest": lambda p, f: f.applied("established"),
     r"elected\.cut-off": lambda p, f: len(f.reach(p["old"])) == p["have"] < f.majority,
     r"elected\.(majority-back|disturbed)": lambda p, f: f.pressed.name in ("restart", "restart-all", "heal"),

@@ -17,6 +17,7 @@ import {plainAnswer, say, whatWorks} from './saying.js';
  * @property {(leader: State) => any} era the term, ballot or epoch in which it leads
  * @property {(s: State, leader: State) => boolean} isInStep whether a follower has all that its leader has committed
  * @property {(experiment: Experiment, leader: string) => import('../../types.js').Sentence[]} whyIt why this node has won
+ * @property {(experiment: Experiment) => import('../../types.js').Sentence|null} [whyNobody] why an election has had no winner
  */
 
 /** @param {Kind} kind @returns {Partial<import('../../types.js').Conclusions>} */
@@ -31,6 +32,8 @@ const withLeader = kind => ({
     if (turned) return say('ask.old-leader', turned);
     const [elected] = experiment.all('lead');
     if (elected && !asks.length) return say('ask.elected', {leader: elected.node});
+    const undecided = !asks.length && kind.whyNobody?.(experiment);
+    if (undecided) return undecided;
     const isLeader = !asks.length && fault.kind === 'crash' && fault.node === leaderOf(before, kind);
     return isLeader ? say(`ask.leader.${kind.name}`, {leader: fault.node}) : null;
   },
@@ -129,11 +132,44 @@ function firstCandidate(candidacies, leader) {
   return candidacies.length ? [say('elected.first')] : [];
 }
 
+/** Whether a term has passed without a leader, or too few of its votes are left for any candidate.
+ * @param {Experiment} experiment @param {number} term @param {string[]} candidates */
+function hasNoWinner(experiment, term, candidates) {
+  const {scene} = experiment;
+  const voters = raftVoters(scene);
+  const mayWin = (/** @type {string} */ id) => {
+    const states = scene.reach(id, voters).map(voter => scene.state(voter));
+    const willing = states.filter(s => s.currentTerm !== term || (s.votedFor || id) === id);
+    return scene.state(id).currentTerm === term && willing.length >= majority(voters);
+  };
+  const isOver = experiment
+    .all('start-election')
+    .some(({node, data}) => data.term > term && scene.talk(node, candidates[0]));
+  return !experiment.all('become-leader').some(({data}) => data.term === term) && (isOver || !candidates.some(mayWin));
+}
+
+/** Tells of the latest term that nobody won although several stood who reach a majority (Raft, §5.2).
+ * @param {Experiment} experiment @param {string} key */
+function splitVote(experiment, key) {
+  const {scene} = experiment;
+  const voters = raftVoters(scene),
+    need = majority(voters);
+  const stood = experiment.all('start-election').filter(({node}) => scene.reach(node, voters).length >= need);
+  const split = stood
+    .map(({data: {term}}) => ({term, need, nodes: stood.filter(({data}) => data.term === term).map(({node}) => node)}))
+    .findLast(({term, nodes}) => nodes.length > 1 && hasNoWinner(experiment, term, nodes));
+  return split ? say(key, split) : null;
+}
+
 export const raft = withLeader({
   name: 'raft',
   voters: raftVoters,
   era: s => s.currentTerm,
-  whyIt: (experiment, leader) => firstCandidate(experiment.all('start-election'), leader),
+  whyNobody: experiment => splitVote(experiment, 'ask.split'),
+  whyIt(experiment, leader) {
+    const split = splitVote(experiment, 'elected.split');
+    return split ? [split] : firstCandidate(experiment.all('start-election'), leader);
+  },
   isInStep: (s, leader) => s.currentTerm === leader.currentTerm && s.commitIndex >= leader.commitIndex,
 });
 
