@@ -10,8 +10,10 @@ import {button, h, replace, set, svg, text} from '../../core/dom.js';
 const STEPS = 10000;
 const REDRAW = 500;
 
-/** Drawn in this order, so that the rare lies over the frequent. Commits are only a faint texture. */
-const MARKS = ['commit', 'restart', 'crash', 'election', 'violation'];
+/** The weightiest first. Commits are only a faint texture. */
+const MARKS = ['violation', 'election', 'crash', 'restart', 'commit'];
+/** The room that one takes. */
+const MARK_PX = 13;
 
 export class Scrubber {
   /** @param {HTMLElement} root @param {Ctx} ctx */
@@ -97,25 +99,24 @@ export class Scrubber {
     return lenses.onStage(lens).hidesLaws ? store.marks().filter(({mark}) => mark !== 'violation') : store.marks();
   }
 
-  /** Of the services on stage; marks that fall on the same pixel are one. @param {boolean} trimmed */
+  /** Of the services on stage. One that would touch a weightier or a later one is left out. @param {boolean} trimmed */
   drawMarks(trimmed) {
-    const [from] = this.span;
+    const [from, to] = this.span;
     set(this.marks, {viewBox: `0 0 ${this.width} 22`});
-    /** @type {Map<string, string[]>} */
-    const paths = new Map();
-    const taken = new Set();
-    for (const {time, mark, service} of this.knowsLaws) {
-      if (!isOf({service}, this.ctx.playhead.services)) continue;
-      const x = this.place(time);
-      const key = `${mark} ${x}`;
-      if (time < from || taken.has(key) || !MARKS.includes(mark)) continue;
-      taken.add(key);
-      paths.set(mark, [...(paths.get(mark) ?? []), drawing(mark, x)]);
+    const marks = this.knowsLaws.filter(one => one.time >= from && isOf(one, this.ctx.playhead.services)).reverse();
+    const gap = (MARK_PX * (to - from)) / this.width; // in time, because rounded places would make marks flicker
+    /** @type {number[]} */
+    const taken = [];
+    const drawn = trimmed ? [{class: 'mark trimmed', d: 'M2 5v12M5 5v12'}] : [];
+    for (const kind of MARKS) {
+      let d = '';
+      for (const {time, mark} of marks) {
+        if (mark !== kind || taken.some(other => Math.abs(other - time) < gap)) continue;
+        taken.push(time);
+        d += drawing(mark, this.place(time));
+      }
+      if (d) drawn.push({class: `mark ${kind}`, d});
     }
-    if (trimmed) paths.set('trimmed', ['M2 5v12M5 5v12']);
-    const drawn = [...MARKS, 'trimmed'].flatMap(m =>
-      paths.has(m) ? [{class: `mark ${m}`, d: paths.get(m)?.join('')}] : [],
-    );
     const marked = drawn.map(path => path.class + path.d).join();
     replace(this.marks, marked, () => drawn.map(path => svg('path', path)));
     this.drawMoments();
