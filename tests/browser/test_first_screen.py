@@ -42,7 +42,7 @@ def test_rafts_invitations_follow_what_goes_on(open_page: OpenPage, served: Serv
     crashed(page, 1)
     accept(page, "Crash one more")
     crashed(page, 2)
-    accept(page, "What can they still do?")
+    accept(page, "Write a value")
     expect(page.locator(".client .note")).to_have_text(re.compile(r"x=\d"))
     down = page.locator(".node.crashed").evaluate_all("nodes => nodes.map(node => node.dataset.node)")
     expect(page.locator(".invitation").nth(1)).to_have_text(re.compile(f"Restart ({'|'.join(down)})"))
@@ -63,7 +63,7 @@ def test_a_press_ends_in_a_conclusion_for_all_who_watch(open_page: OpenPage, ser
     accept(page, "Crash the leader")
     for one in (page, other):
         expect(one.locator(".caption-words")).to_contain_text(re.compile(r"n\d won term \d"))
-        expect(one.locator(".invitation.suggested")).to_have_text("What can they still do?")
+        expect(one.locator(".invitation.suggested")).to_have_text("Write a value")
 
 
 @pytest.mark.slow
@@ -299,3 +299,14 @@ def test_a_newcomer_is_told_what_is_to_be_seen(open_page: OpenPage, make_room: M
     page.wait_for_selector(".ready .node")
     expect(words).not_to_have_text("")
     expect(words).not_to_contain_text("Try to break it")
+
+
+@pytest.mark.slow
+def test_marks_on_a_phones_time_line_do_not_overlap(open_page: OpenPage, served: Served) -> None:
+    room = room_at(served, 600, playing=False)
+    for text in ("crash n1", "restart n1", "crash n2", "restart n2"):
+        room.command(text)
+    page = open_page(room.driver, size=PHONE)
+    expect(page.locator(".marks .crash")).to_have_count(1)
+    expect(page.locator(".marks .election")).to_have_count(1)
+    expect(page.locator(".marks .restart")).to_have_count(0)

@@ -259,8 +259,8 @@ def test_no_button_is_silent_in_a_room_that_stands_still(
     assert drives == (line.journal != [])
 
 
-def settled_visitor(browser: Browser, service: str) -> Visitor:
-    room = make_room(ClusterConfig(services=[service], seed=7))
+def settled_visitor(browser: Browser, service: str, seed: int = 7) -> Visitor:
+    room = make_room(ClusterConfig(services=[service], seed=seed))
     room.tree.current.timeline.advance(SETTLED)
     visitor = Visitor(room, browser, service)
     visitor.look_for(0.5)
@@ -343,7 +343,7 @@ def test_the_caption_counts_a_clients_attempts(browser: Browser) -> None:
     visitor = settled_visitor(browser, "raft")
     press(visitor, "Write a value")
     press(visitor, "Cut the network")
-    visitor.look("What can they still do?")
+    visitor.look("Write a value")
     assert visitor.look_until(lambda: "This is attempt" in visitor.page.caption, patience=15)
 
 
@@ -423,3 +423,36 @@ def test_whoever_comes_to_the_empty_live_room_sees_an_election(browser: Browser,
         won = [e for e in line.events(head + 1, line.head) for rule, _ in e.why if rule == "become-leader"]
         assert len(won) == expected
         visitor.leave()
+
+
+@pytest.mark.parametrize(("service", "label"), [("raft", "Write a value"), ("zookeeper", "Create a znode")])
+def test_the_request_keeps_its_words_after_a_crash(browser: Browser, service: str, label: str) -> None:
+    visitor = settled_visitor(browser, service)
+    press(visitor, "Crash the leader")
+    assert next(iter(possible(visitor))) == label
+
+
+@pytest.mark.parametrize("crashes", [["Crash the leader"], ["Crash the leader", "Crash one more"]])
+def test_a_spent_restart_does_not_stay_under_the_mouse(browser: Browser, crashes: list[str]) -> None:
+    visitor = settled_visitor(browser, "raft")
+    for label in crashes:
+        press(visitor, label)
+    restart = [label for label in possible(visitor) if label.startswith("Restart")][-1]
+    visitor.aim_at(restart)
+    press(visitor, restart)
+    assert list(visitor.page.buttons) == ["Write a value", "Cut the network", "Crash the leader"]
+
+
+@pytest.mark.parametrize(("seed", "rivals"), [(33, "n2, n4"), (21, "n2, n4, n5"), (1, "")])
+def test_a_split_vote_is_explained(browser: Browser, seed: int, rivals: str) -> None:
+    """With the last seed two stand as well, but one of them wins."""
+    visitor = settled_visitor(browser, "raft", seed)
+    visitor.look("Crash the leader")
+    assert visitor.look_until(lambda: "split" in visitor.page.caption or bool(visitor.page.conclusion))
+    assert visitor.page.caption.startswith(f"{rivals} split the votes of term 2" if rivals else "n2 won")
+    nodes = visitor.room.tree.current.timeline.fork(visitor.page.shown).view()["nodes"]
+    assert max(n["services"]["raft"]["state"]["currentTerm"] for n in nodes.values() if not n["client"]) == 2
+
+    pressed = press(settled_visitor(browser, "raft", seed), "Crash the leader")
+    check(pressed)
+    assert ("split the votes" in pressed.caption) == bool(rivals)

@@ -104,7 +104,7 @@ export const writeToOldLeader = {
 
 /**
  * @param {Invitation[]} calm while all is well
- * @param {Invitation} [ask] what shows best what the service does: *What can they still do?* asks for it, and *Send to both*
+ * @param {Invitation} [ask] what shows best what the service does: it stays while something is broken, and *Send to both* asks for it
  * @param {Invitation} [crashAnother] *Crash one more*
  * @returns {import('../types.js').Invitations}
  */

@@ -6,7 +6,7 @@ import {leaders, serversOf} from '../../core/leaders.js';
 import {cutOffLeader} from '../../core/cutoff.js';
 import {crashOne, cut, restartAll, restarts} from '../../lenses/invitations.js';
 import {ASKS, beginExperiment, branchOff, experiment, hasExperiments, mayAct, onService} from './common.js';
-import {inPlaces, kindOf} from './places.js';
+import {inPlaces, kindOf, labelOf} from './places.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
 /** @typedef {import('../../types.js').ClusterNow} ClusterNow */
@@ -181,7 +181,7 @@ export function toAction(lens, invitation, asks) {
     invitation.run(clusterNow(ctx, lens, view));
   return {
     id: invitationId(lens, invitation),
-    label: `invitation.${invitation.name}`,
+    label: labelOf(invitation.name, lens.invitations),
     group: 'invitation',
     enabled(ctx) {
       const may = mayAct(ctx);

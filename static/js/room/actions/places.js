@@ -9,6 +9,9 @@ export function kindOf(name, {ask}) {
   return name === 'still' ? ask.name : name;
 }
 
+/** The key of its words. The request keeps its own while something is broken. @param {string} name @param {Invitations} all */
+export const labelOf = (name, {ask}) => `invitation.${name === 'still' ? ask.name : name}`;
+
 /** Each goes where its kind stands while all is well, and the others fill the places that are left, in their order.
  * @param {Invitation[]} list @param {Invitations} all @param {boolean} isPair side by side, the request comes first
  * @returns {Invitation[]} */

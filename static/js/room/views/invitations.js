@@ -3,7 +3,7 @@
 import {invitationId, offered, toAction} from '../actions/invitations.js';
 import {h, hide, icon, set, text} from '../../core/dom.js';
 import {REPAIRS} from '../../lenses/invitations.js';
-import {kindOf} from '../actions/places.js';
+import {kindOf, labelOf} from '../actions/places.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
 /** @typedef {import('../../types.js').Invitation} Invitation */
@@ -33,8 +33,8 @@ class Invitations {
     const {lens, i18n, actions} = ctx;
     const {list, suggested, params} = offered(ctx);
     for (const [i, one] of list.entries())
-      this.fill(buttons[i] ?? this.addButton(), one, i18n.t(`invitation.${one.name}`, params(one)));
-    while (buttons.length > list.length && buttons.at(-1) !== this.aimed) buttons.pop()?.el.remove();
+      this.fill(buttons[i] ?? this.addButton(), one, i18n.t(labelOf(one.name, lens.invitations), params(one)));
+    while (buttons.length > list.length && !this.isHeld(buttons[buttons.length - 1])) buttons.pop()?.el.remove();
     text(this.heading, i18n.t('invitation'));
     hide(this.table, !ctx.showing.pair);
     if (ctx.showing.pair && this.race === undefined) this.fetchRace().catch(() => {}); // the stages do without it
@@ -86,9 +86,13 @@ class Invitations {
     return this.ctx.actions.run(id);
   }
 
-  /** One that has been pressed, or cannot be, does not hide a repair. @param {Button} button @param {Invitation} next */
-  givesWay({id}, next) {
-    return REPAIRS.includes(next.name) && (id === this.pressed || this.ctx.actions.enabled(id) !== true);
+  /** The one under the mouse stays until it has been pressed and has nothing left to do. For a repair, either is enough.
+   * @param {Button} button @param {string} [next] the name of what would take its place */
+  isHeld(button, next = '') {
+    if (button !== this.aimed) return false;
+    const isUnused = button.id !== this.pressed,
+      isPossible = this.ctx.actions.enabled(button.id) === true;
+    return REPAIRS.includes(next) ? isUnused && isPossible : isUnused || isPossible;
   }
 
   /** @param {Button} button @param {Invitation} invitation @param {string} label */
@@ -98,7 +102,7 @@ class Invitations {
       kind = kindOf(invitation.name, lens.invitations);
     const lenses = [lens, ...showing.names.map((/** @type {string} */ name) => this.ctx.lenses.of(name))];
     const isSameTab = lenses.length === button.lenses.length && lenses.every((one, i) => one === button.lenses[i]);
-    const isHeld = button === this.aimed && kind !== button.kind && !this.givesWay(button, invitation);
+    const isHeld = kind !== button.kind && this.isHeld(button, invitation.name);
     if (isSameTab && (isHeld || (id === button.id && label === button.label))) return;
     Object.assign(button, {id, kind, label, lenses});
     actions.add(toAction(lens, invitation, () => this.noteAsking()));
