@@ -28,8 +28,15 @@ function isNoteTrue({id, note}, {state, events}) {
   return note.text === `promises ${promise.ballot.node}` && note.sub === `reports ${reports}`;
 }
 
+function isRepeatTrue(text, log = []) {
+  const [a, b] = text.match(/\d+/g).map(slot => log[slot - 1]);
+  if (!a || !b || a === b || ['op', 'key', 'value'].some(field => a[field] !== b[field])) return false;
+  return text.includes('retry') === (a.client === b.client && a.serial === b.serial);
+}
+
 function isRemarkTrue({board, operation, members, state}) {
   if (!board.remark || board.remark.text.startsWith('dashed')) return true;
+  if (board.remark.text.startsWith('Slots')) return members.some(id => isRepeatTrue(board.remark.text, state(id).log));
   const {leader, slot} = operation.about;
   const have = members.filter(id => isSame(state(id).accepted[slot]?.ballot, state(leader).ballot)).length;
   const says = 2 * have > members.length ? `Slot ${slot} is chosen. ${leader} ` : `${have} of ${members.length} `;

@@ -133,12 +133,36 @@ export function board(moment, followed) {
   const rows = logs.rows.map(row => ({...row, cells: cellsOf(moment, row, logs)}));
   const isDashed = rows.some(({cells}) => Object.values(cells).some(({look}) => look === 'dashed'));
   /** @type {Note|undefined} */
-  const remark = isDashed ? {text: say(moment, 'dashed'), tone: 'muted', isKey: true} : undefined;
+  const key = isDashed ? {text: say(moment, 'dashed'), tone: 'muted', isKey: true} : undefined;
+  const remark = repeated(moment, logs) ?? key;
   const slots = {...logs, rows, remark, line: logs.line && {...logs.line, text: say(moment, 'chosen')}};
   if (leader) return {...slots, remark: tally(moment, leader, slot) ?? remark};
   if (!followed?.election) return slots;
   const notes = say(moment, candidate ? 'promises' : 'timer');
   return {...slots, notes, rows: rows.map(row => electionRow(moment, row, candidate))};
+}
+
+/** About as many slots as a stage shows. */
+const RECENT_SLOTS = 5;
+
+/** Why two of the latest chosen slots hold the same write. Only client and serial number, which no cell shows, tell a retry
+ * from a new request. @param {Moment} moment @param {Board} logs @returns {Note|undefined} */
+function repeated(moment, {columns}) {
+  const [log = []] = moment.members.map(id => moment.state(id).log ?? []).sort((a, b) => b.length - a.length);
+  const writes = columns
+    .slice(-RECENT_SLOTS)
+    .map(({key}) => ({...log[Number(key) - 1], slot: Number(key)}))
+    .filter(({op}) => op === 'put')
+    .reverse();
+  for (const second of writes) {
+    const first = writes.find(
+      ({slot, key, value}) => slot < second.slot && key === second.key && value === second.value,
+    );
+    if (!first) continue;
+    const isRetry = first.client === second.client && first.serial === second.serial;
+    return {text: say(moment, isRetry ? 'retry' : 'separate', {first: first.slot, second: second.slot})}; // grey would give way
+  }
+  return undefined;
 }
 
 /** A node keeps the ballot of a slot only until it knows the slot as chosen. @param {Moment} moment @param {Row} row @param {Board} logs */
