@@ -106,6 +106,8 @@ def test_the_tree_by_keyboard_and_an_edit_that_the_ensemble_makes(znodes: Page) 
     page.locator(".z-form button.primary").click()
     expect(page.locator(".z-status")).to_contain_text("Edit /a: done")
     expect(page.locator(".z-data")).to_have_text("two “both” ' and \"\nlines")
+    expect(page.locator(".z-stat")).to_be_hidden()
+    page.get_by_text("Stat and access control").click()
     page.locator(".z-stat div", has_text="dataVersion").focus()
     expect(page.locator(".z-about")).to_contain_text("How often its data was set")
 

@@ -154,3 +154,8 @@ test('what follows a snapshot stands after the older log of a server that does n
   const diverged = after(zxid(1, 1), zxid(5, 1), zxid(6, 1));
   assert.deepEqual(titles(newest, diverged), ['epoch 1', 'epochs 1, 5', 'epoch 6']);
 });
+
+test("a server's label says what it counts", () => {
+  const {centre} = zookeeper(baseLens('zookeeper', {groups: []}));
+  assert.equal(centre({role: 'following', tree: {znodes: 4}}, i18n), '4 znodes');
+});

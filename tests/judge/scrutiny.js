@@ -27,7 +27,7 @@ export class Scrutiny {
   constructor(texts) {
     this.texts = texts;
     this.readRole = makeReader(texts, /^(role|stage\.status|stage\.lie)\.|^stage\.(trap|clock(\.ahead)?)$/);
-    this.readNumber = makeReader(texts, /^(stage\.era|note\..*\.(ballot|promised|view|battle|number))/);
+    this.readNumber = makeReader(texts, /^(stage\.era|board\.zookeeper\.znodes|note\..*\.(ballot|promised|view|battle|number))/);
     this.readNote = makeReader(texts, /^stage\.client\.(asks|got|told|refused|reads|read|read\.nothing)$/);
     this.readMeasure = makeReader(texts, /^stage\.client\.(took|so-far|connected)$/);
     this.readLaws = makeReader(texts, /^stage\.laws\.(one|hold|stuck|impaired|broken)$/);

@@ -28,7 +28,12 @@ export default plain => {
     },
 
     /** Whom it votes for while it looks; else how many znodes it has. */
-    centre: (s, i18n) => (s.role === 'looking' ? base.centre(s, i18n) : s.tree ? String(s.tree.znodes) : ''),
+    centre(s, i18n) {
+      if (s.role === 'looking') return base.centre(s, i18n);
+      if (!s.tree) return '';
+      const count = s.tree.znodes;
+      return i18n?.t('board.zookeeper.znodes', {count}) ?? String(count); // a custom lens may ask without a catalogue
+    },
     cell: (txn, i, s) => ({...base.cell(txn, i, s), label: txnText(txn.command)}),
     lines(s, here) {
       const served = Object.values(s.clients ?? {}).filter(link => link.session).length;

@@ -65,6 +65,7 @@ export const NUMBERS = {
   'note.multi-paxos.promised': s => shortText(s.promised),
   'note.paxos.ballot': s => shortText(s.ballot),
   'note.paxos.promised': s => shortText(s.promised),
+  'board.zookeeper.znodes': s => s.tree.znodes,
   'note.pbft.view': s => s.view,
   'note.byzantine-generals.battle': s => s.battle,
   'note.ricart-agrawala.number': s => s.number,
@@ -77,5 +78,5 @@ export const MIDDLE = {
   'proof-of-work': s => s.chain.at(-1).height,
   snapshot: s => s.balance,
   zab: s => `→${s.vote?.leader}`,
-  zookeeper: s => (s.role === 'looking' ? `→${s.vote?.leader}` : s.tree.znodes),
+  zookeeper: s => `→${s.vote?.leader}`,
 };

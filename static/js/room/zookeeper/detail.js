@@ -55,8 +55,16 @@ export function detail(explorer) {
     ${answer.side === 'here' || answer.side === 'differs' ? html`<p class="z-lag behind">${t(`zk.side.${answer.side}.text`)}</p>` : nothing}
     ${data(explorer, node)}
     ${actions(explorer, node, path)}
-    ${stat(explorer, node)}
-    ${acl(explorer, node, path)}`;
+    ${metadata(explorer, node, path)}`;
+}
+
+/** Folded until somebody asks for it; then it stays open for other znodes. @param {Explorer} explorer @param {any} node @param {string} path */
+function metadata(explorer, node, path) {
+  const remember = (/** @type {Event} */ e) => {
+    explorer.showsMetadata = /** @type {HTMLDetailsElement} */ (e.target).open;
+  };
+  return html`<details .open=${explorer.showsMetadata} @toggle=${remember}>
+    <summary class="p-link">${explorer.ctx.i18n.t('zk.metadata')}</summary>${stat(explorer, node)}${acl(explorer, node, path)}</details>`;
 }
 
 /** Every part of a path leads there. @param {Explorer} explorer @param {string} path */
@@ -143,6 +151,7 @@ function readings(node) {
 function data(explorer, node) {
   const {t} = explorer.ctx.i18n;
   const {bytes, text, json} = readings(node);
+  if (!bytes?.length) return html`<p class="p-empty">${t(bytes ? 'zk.data.empty' : 'zk.data.null')}</p>`;
   const faces = FACES.filter(face => face === 'hex' || face === 'base64' || (face === 'text' ? text : json) !== null);
   const face = faces.includes(explorer.face) ? explorer.face : faces[0];
   const choose = (/** @type {string} */ f) => () => {
@@ -150,31 +159,19 @@ function data(explorer, node) {
     explorer.again();
   };
   const shown =
-    bytes === null
-      ? ''
-      : face === 'text'
-        ? text
-        : face === 'json'
-          ? json
-          : face === 'hex'
-            ? hexOf(bytes.subarray(0, LONGEST / 4))
-            : base64Of(bytes);
+    face === 'text'
+      ? text
+      : face === 'json'
+        ? json
+        : face === 'hex'
+          ? hexOf(bytes.subarray(0, LONGEST / 4))
+          : base64Of(bytes);
   return html`<div class="z-bar"><h4>${t('zk.data')}</h4><span class="p-aside">${t('zk.bytes', {count: node.dataLength})}</span><span class="p-spacer"></span>
-      ${
-        bytes?.length
-          ? html`<div class="p-segments" role="group" aria-label=${t('zk.data.as')}>${faces.map(
-              f => html`<button type="button" class="button small" aria-pressed=${f === face}
+      <div class="p-segments" role="group" aria-label=${t('zk.data.as')}>${faces.map(
+        f => html`<button type="button" class="button small" aria-pressed=${f === face}
         @click=${choose(f)}>${t(`zk.face.${f}`)}</button>`,
-            )}</div>`
-          : nothing
-      }</div>
-    ${
-      bytes === null
-        ? html`<p class="p-empty">${t('zk.data.null')}</p>`
-        : bytes.length === 0
-          ? html`<p class="p-empty">${t('zk.data.empty')}</p>`
-          : html`<pre class="z-data" tabindex="0" aria-label=${t('zk.data')}>${(shown ?? '').slice(0, LONGEST)}${(shown ?? '').length > LONGEST ? '…' : ''}</pre>`
-    }`;
+      )}</div></div>
+    <pre class="z-data" tabindex="0" aria-label=${t('zk.data')}>${(shown ?? '').slice(0, LONGEST)}${(shown ?? '').length > LONGEST ? '…' : ''}</pre>`;
 }
 
 /** @param {Explorer} explorer @param {any} node */

@@ -45,6 +45,8 @@ export class Explorer {
     this.server = '';
     /** @type {import('./ensemble.js').TreeOrigin} */ this.origin = {server: '', leader: ''};
     this.showsAllActions = false;
+    /** Lessons and classes speak of versions and owners. */
+    this.showsMetadata = ctx.layers?.isLed ?? true;
     this.live = true;
     this.face = 'text';
     this.about = '';
