@@ -7,6 +7,7 @@ import {createInterface} from 'node:readline';
 import {Clock, catalogue, makeContext} from './theatre.js';
 import {Witness} from './witness.js';
 import {roomActions} from '../../static/js/room/actions/all.js';
+import {nodeActions} from '../../static/js/room/actions/node.js';
 import {Actions} from '../../static/js/core/actions.js';
 import {Connection} from '../../static/js/core/connection.js';
 import {Selection} from '../../static/js/core/selection.js';
@@ -46,7 +47,7 @@ class Page {
     ctx.selection = new Selection();
     ctx.connection = new Connection({url: 'room', store, token: () => token, lang: () => i18n.lang()});
     ctx.showing = new Showing(ctx);
-    ctx.actions = new Actions(ctx, roomActions);
+    ctx.actions = new Actions(ctx, [...roomActions, ...nodeActions]);
     ctx.actions.notice = words => this.notices.push(words);
     playhead.transport = (action, value) =>
       ctx.connection.send({type: 'transport', ...(action === 'speed' ? {speed: value} : {action, services: playhead.services})});

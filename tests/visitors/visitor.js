@@ -9,6 +9,7 @@ import {piece} from '../judge/page.js';
 import {Clock, makeContext} from '../judge/theatre.js';
 import {controls, look} from './controls.js';
 import {roomActions} from '../../static/js/room/actions/all.js';
+import {nodeActions} from '../../static/js/room/actions/node.js';
 import {Actions} from '../../static/js/core/actions.js';
 import {Connection} from '../../static/js/core/connection.js';
 import {sends} from '../../static/js/core/events.js';
@@ -59,7 +60,7 @@ class Visitor {
     /** Sentences on the stage that say why something can't be done, and the like. @type {string[]} */ this.notices = [];
     ctx.connection = new Connection({url: 'room', store, token: () => token, lang: () => i18n.lang()});
     ctx.showing = new Showing(ctx);
-    ctx.actions = new Actions(ctx, roomActions);
+    ctx.actions = new Actions(ctx, [...roomActions, ...nodeActions]);
     ctx.selection = new Selection();
     Object.assign(ctx, opening());
     ctx.actions.notice = words => this.notices.push(words);

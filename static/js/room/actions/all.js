@@ -1,10 +1,10 @@
-/** Everything that a person can do in a room. */
+/** Everything that a person can do in a room, except what only the menus of machines and clients offer (node.js). */
 
 import {clients, mayAct} from './common.js';
 import {messageActions} from './message.js';
 import {networkActions} from './network.js';
-import {nodeActions} from './node.js';
 import {pageActions} from './page.js';
+import {crashOrRestart} from './power.js';
 import {storyActions} from './story.js';
 import {timeActions} from './time.js';
 
@@ -42,7 +42,7 @@ const playOnBoard = {
 export const roomActions = [
   ...timeActions,
   ...storyActions,
-  ...nodeActions,
+  crashOrRestart,
   openRequest,
   openOrder,
   playOnBoard,

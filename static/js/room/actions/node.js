@@ -1,19 +1,9 @@
 /** What can be done to a machine, and to a client. The target is its name. */
 
 import {firstRefusal, clients, command, commandUnseen, mayAct, newClient, node, onService} from './common.js';
+import {canCrash, chosenNode, crashOrRestart, hasStatus} from './power.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
-
-/** True if a machine has one of these statuses, or why not. @param {Ctx} ctx @param {string} id @param {...string} statuses
- * @returns {true|string} */
-function hasStatus(ctx, id, ...statuses) {
-  const status = node(ctx, id)?.status;
-  if (!status) return 'actions.why.choose-node';
-  return statuses.includes(status) ? true : `actions.why.${status}`;
-}
-
-/** @param {Ctx} ctx @param {string} id */
-const chosenNode = (ctx, id) => id || ctx.selection.get().node;
 
 /** The timers of a node that run: the one on its ring first. @param {Ctx} ctx @param {string} id @returns {string[]} */
 export function runningTimers(ctx, id) {
@@ -100,33 +90,6 @@ const lie = lie =>
     also: (/** @type {any} */ c, /** @type {string} */ id) =>
       (node(c, id)?.byzantine || 'off') === lie ? 'actions.why.same-lie' : true,
   });
-
-/** True if all services of a machine can crash, or why not: some clients' sides can't. @param {Ctx} ctx @param {string} id
- * @returns {true|string} */
-function canCrash(ctx, id) {
-  const it = node(ctx, id);
-  if (Object.keys(it?.services ?? {}).every(name => ctx.store.services[name]?.crashes)) return true;
-  return it?.client ? 'actions.why.client' : 'actions.why.never-crashes';
-}
-
-/** A key and a double click have one meaning for a machine that runs, and the opposite for one that has crashed. */
-const crashOrRestart = {
-  id: 'node.crashOrRestart',
-  label: 'actions.power',
-  shortcut: 'C',
-  keys: ['c', 'C'],
-  group: 'node',
-  enabled: (/** @type {Ctx} */ ctx, /** @type {string} */ t) =>
-    firstRefusal(
-      mayAct(ctx),
-      hasStatus(ctx, chosenNode(ctx, t), 'up', 'paused', 'crashed'),
-      canCrash(ctx, chosenNode(ctx, t)),
-    ),
-  run(/** @type {Ctx} */ ctx, /** @type {string} */ t) {
-    const id = chosenNode(ctx, t);
-    return command(ctx, `${node(ctx, id)?.status === 'crashed' ? 'restart' : 'crash'} ${id}`);
-  },
-};
 
 const request = {
   id: 'client.request',

@@ -1,5 +1,6 @@
 /** The menus of what is on the stage, and the forms that open over it: fetched when somebody comes near. */
 
+import {nodeActions} from '../actions/node.js';
 import {BranchesDialog} from './branches.js';
 import {Menu} from './menu.js';
 import {clientMenu, linkMenu, messageMenu, nodeMenu, onlyAllowed, orderMenu} from './menu-contents.js';
@@ -11,6 +12,7 @@ import {PartitionDialog} from './partition.js';
 
 /** @param {HTMLElement} stageRoot @param {Ctx} ctx @param {Stages} stage @returns {Record<string, any>} */
 export function makeDialogs(stageRoot, ctx, stage) {
+  for (const action of nodeActions) ctx.actions.add(action);
   const menu = new Menu(stageRoot, ctx);
   const partition = new PartitionDialog('partition', ctx);
   const branches = new BranchesDialog(ctx);
