@@ -279,3 +279,12 @@ def test_the_tick_of_a_long_log_covers_no_entry(open_page):
     row = page.locator("#own-answer button.pq-row")
     outer, cell = row.bounding_box(), page.locator("#own-answer .board-cell").last.bounding_box()
     assert cell["x"] + cell["width"] + 24 <= outer["x"] + outer["width"]
+
+
+def test_the_legend_explains_only_cells_that_are_on_the_board(open_page):
+    page = opened(open_page, "/practice/kafka-truncate?seed=1856&generator=2&play=first-answer")
+    page.locator(".pq-run input").press("Home")
+    samples = page.locator(".pq-run .pq-sample:visible")
+    expect(samples).to_have_count(0)
+    page.locator(".pq-run input").press("End")
+    expect(samples).to_have_text(["54"])

@@ -94,3 +94,11 @@ def test_a_text_that_cannot_be_read_shows_the_notation_of_its_kind(open_page):
     page.locator("#own-text").fill("Compare (2,1,2) (3,2,2) (10,10,0)")
     expect(page.locator("#own-status")).to_contain_text("The first happened before")
     assert page.get_by_label("compare these vectors").evaluate("it => it.scrollWidth <= it.clientWidth")
+
+
+def test_the_finding_stays_in_sight_under_lanes_that_are_taller_than_a_phone(open_page):
+    page = open_page("/practice/clocks?seed=1532&generator=2&play=receipt-free", PHONE, ready=False)
+    page.locator(".pq-run .pd").wait_for()
+    page.locator(".pq-run input").press("End")
+    page.locator(".pq-run").evaluate("it => it.scrollIntoView()")
+    expect(page.locator(".pq-finding")).to_be_in_viewport(ratio=1)

@@ -109,3 +109,23 @@ test('numbers are read as on the server', () => {
   const spellings = JSON.parse(readFileSync(new URL('../learn/practice/numbers.json', import.meta.url), 'utf8'));
   for (const [text, count, numbers] of spellings) assert.deepEqual(readNumbers(text, count), numbers, text);
 });
+
+const ROOM = {width: 348, head: 40, notes: new Map()};
+
+test('time runs the same way in all frames of a run', () => {
+  const small = diagram('send a', 'receive a');
+  assert.ok(!new Geometry(small, ROOM).isDown);
+  assert.ok(new Geometry(small, {...ROOM, run: [LARGE]}).isDown);
+});
+
+test('a cut at one instant is straight, also between close columns', () => {
+  const geometry = new Geometry(diagram('send a', 'receive a'), {...ROOM, run: [LARGE]});
+  assert.equal(new Set(geometry.crossings([1, 0])).size, 1);
+});
+
+test('the name of a span lies on its lane, between its events', () => {
+  const geometry = withVectors(348);
+  const {x, y} = geometry.onSpan({start: '1/3', end: '1/4'}, 20);
+  assert.equal(x, geometry.dots['1/3'][0]);
+  assert.ok(Math.abs(y - geometry.dots['1/3'][1] - 2 * RADIUS) < RADIUS / 2);
+});

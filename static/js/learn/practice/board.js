@@ -141,7 +141,7 @@ export class BoardView {
       `left: ${(100 * x) / width}%; top: ${(100 * (y - tall / 2 - top)) / height}%; width: ${(100 * w) / width}%; height: ${(100 * tall) / height}%`;
     return html`<div class="pq-board" .style=${`min-width: ${widthEm * LEAST_TYPE_PX}px; --ems: ${widthEm}`}>
       ${this.picture}<div class="hidden">${this.table}</div>
-      ${pen ? html`<div role=${pen.asks ? 'group' : nothing} aria-label=${pen.asks || nothing}>${parts(board, grid, pen, place, i18n)}</div>` : nothing}</div>${legend(boards)}`;
+      ${pen ? html`<div role=${pen.asks ? 'group' : nothing} aria-label=${pen.asks || nothing}>${parts(board, grid, pen, place, i18n)}</div>` : nothing}</div>${legend(boards, board)}`;
   }
 }
 
@@ -165,14 +165,22 @@ function worded(board, isMarked, i18n) {
   return {kind: board.kind, columns, rows, notes: rows.some(({note}) => note.text) ? '' : undefined};
 }
 
-/** One sample of each look that means something, in any board of the run, so that the legend stands still.
- * @param {AskedBoard[]} boards */
-function legend(boards) {
-  const cells = boards.flatMap(({rows}) => rows.flatMap(row => Object.values(row.cells))).filter(cell => cell.means);
+/** One sample of each look that means something on this board. Those of the run's other boards keep their room, so that the legend stands still.
+ * @param {AskedBoard[]} boards @param {AskedBoard} board */
+function legend(boards, board) {
+  const cellsOf = (/** @type {AskedBoard} */ {rows}) => rows.flatMap(row => Object.values(row.cells));
+  const cells = boards.flatMap(cellsOf).filter(cell => cell.means);
+  const present = new Map(
+    cellsOf(board)
+      .reverse()
+      .map(cell => [cell.means, cell]),
+  );
   const samples = cells.filter((cell, i) => cells.findIndex(it => it.means === cell.means) === i);
+  // A sample with a legible text must be a cell of this board.
+  const shown = samples.map(cell => (cell.lit || cell.text.length > 3 ? cell : (present.get(cell.means) ?? cell)));
   const item = (/** @type {AskedCell} */ {look, lit, text, sub, colour = 'era-0', means}) =>
-    html`<li><span class="pq-sample ${look} ${lit ? 'lit' : ''}" .style=${`--fill: var(--${colour})`}>${text.length > 3 ? '' : text}${sub ? html`<s>${sub}</s>` : nothing}</span>${means}</li>`;
-  return samples.length ? html`<ul class="pq-samples" aria-hidden="true">${samples.map(item)}</ul>` : nothing;
+    html`<li class=${present.has(means) ? nothing : 'absent'}><span class="pq-sample ${look} ${lit ? 'lit' : ''}" .style=${`--fill: var(--${colour})`}>${text.length > 3 ? '' : text}${sub ? html`<s>${sub}</s>` : nothing}</span>${means}</li>`;
+  return samples.length ? html`<ul class="pq-samples" aria-hidden="true">${shown.map(item)}</ul>` : nothing;
 }
 
 /** The style of a box, whose `y` is its middle. @typedef {(x: number, y: number, width: number, height: number) => string} Place */

@@ -4,7 +4,8 @@
 /** @typedef {[number, number]} Point */
 /** By its centre. @typedef {{x: number, y: number, width: number, height: number}} Box */
 /** `notes` has the width of what stands beside each event, and `head` that of the lanes' names. `tail` is kept free after the last event.
- * @typedef {{width: number, notes: Map<string, number>, head: number, tail?: number, isAcross?: boolean}} Room */
+ * Time runs the same way in all diagrams of a `run`.
+ * @typedef {{width: number, notes: Map<string, number>, head: number, tail?: number, isAcross?: boolean, run?: Diagram[]}} Room */
 
 export const RADIUS = 14;
 const NOTE_HEIGHT = 28,
@@ -70,14 +71,20 @@ export function headOf(points) {
 
 export class Geometry {
   /** @param {Diagram} diagram @param {Room} room */
-  constructor(diagram, {width, notes, head, tail = 0, isAcross}) {
+  constructor(diagram, {width, notes, head, tail = 0, isAcross, run = []}) {
     const {processes, arrows = []} = diagram;
     const noteOf = (/** @type {string} */ id) => notes.get(id) ?? 0;
     const widest = Math.max(0, ...notes.values());
     const margin = Math.max(GAP * 0.7, widest / 2 + 4);
-    const across = columnsOf(diagram, (one, next) => Math.max(GAP, (noteOf(one) + noteOf(next)) / 2 + 8));
+    const all = [diagram, ...run].map(it =>
+      columnsOf(it, (one, next) => Math.max(GAP, (noteOf(one) + noteOf(next)) / 2 + 8)),
+    );
+    const [across] = all;
+    /** In a run, a cut needs no room for handles. */
+    this.isRun = run.length > 0;
     const around = head + 2 * margin + tail;
-    this.isDown = !isAcross && around + across.length > width && processes.length * LEAST_LANE_DOWN <= width;
+    this.isDown =
+      !isAcross && all.some(it => around + it.length > width) && processes.length * LEAST_LANE_DOWN <= width;
     const {times, length} = this.isDown ? columnsOf(diagram, one => GAP + (noteOf(one) > SHORT_NOTE ? 20 : 0)) : across;
     const room = arrows.length > CROWD ? ROOMIER : 1;
     const longest = Math.min(width - around, room * LONGEST_STEP * (times.size - 1));
@@ -170,10 +177,11 @@ export class Geometry {
     };
   }
 
-  /** @param {Span} span @param {number} width of its words */
-  besideSpan(span, width) {
-    const {x, y} = this.around([span], 0);
-    return this.beside([x, y], width + 12);
+  /** A span's name lies within it, near its start. Beside it, it would seem to name an arrow. @param {Span} span @param {number} width of its words */
+  onSpan({start, end}, width) {
+    // An arrival that is held back has a note only in other frames.
+    this.taken = this.taken.filter(it => it !== this.notes[start]);
+    return this.place(curve(this.dots[start], this.dots[end], 0), width + 4, 20);
   }
 
   /** The times between which a cut has so many events of a lane before it. @param {number} lane @param {number} count */
@@ -189,6 +197,9 @@ export class Geometry {
   crossings(counts, like = counts) {
     const gaps = like.map((count, lane) => this.gap(lane, count));
     const straight = (Math.max(...gaps.map(it => it[0])) + Math.min(...gaps.map(it => it[1]))) / 2;
+    const isInstant = (/** @type {number[]} */ times, /** @type {number} */ lane) =>
+      times.every((time, i) => (i < counts[lane] ? straight - time : time - straight) > RADIUS);
+    if (this.isRun && this.times.every(isInstant)) return counts.map(() => straight);
     return counts.map((count, lane) => {
       const [from, to] = this.gap(lane, count);
       return Math.max(from, Math.min(to, straight));

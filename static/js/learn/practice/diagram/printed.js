@@ -60,7 +60,7 @@ export function svgOf({diagram, lang, blanks, answer}) {
     );
   });
   const names = [
-    ...spans.map(it => label(geometry.besideSpan(it, textWidth(say(it.label), TYPE)), say(it.label))),
+    ...spans.map(it => label(geometry.onSpan(it, textWidth(say(it.label), TYPE)), say(it.label))),
     ...arrows.map(({label: name}, i) => (name ? label(geometry.onArrow(i, textWidth(name, TYPE), TYPE), name) : '')),
   ];
   const drawn = [...lanes, ...held, ...lines, ...cuts, ...events, ...names]

@@ -114,7 +114,7 @@ export class DiagramView extends HTMLElement {
     const head = ends?.headPx ?? Math.max(40, ...all.flatMap(it => [widthOf(it.label) + 12, widthOf(it.note)]));
     const isAcross = getComputedStyle(this).getPropertyValue('--time') === 'across';
     this.#width = this.clientWidth;
-    return new Geometry(diagram, {width: this.#width, notes, head, tail: ends?.tailPx, isAcross});
+    return new Geometry(diagram, {width: this.#width, notes, head, tail: ends?.tailPx, isAcross, run: pen.diagrams});
   }
 
   /** @param {string} id @returns {''|'probed'|'past'|'future'|'concurrent'} */
@@ -218,8 +218,8 @@ export class DiagramView extends HTMLElement {
   /** @param {Span} span */
   drawSpanLabel(span) {
     const words = this.pen.say(span.label);
-    const {x, y} = this.geometry.besideSpan(span, textWidth(words, SMALL_TYPE));
-    return html`<span class="pd-label" aria-hidden="true" .style=${this.at([x, y])}><span class="pd-name">${words}</span></span>`;
+    const {x, y} = this.geometry.onSpan(span, textWidth(words, SMALL_TYPE));
+    return html`<span class="pd-label" aria-hidden="true" .style=${this.at([x, y])}><span class="pd-name held">${words}</span></span>`;
   }
 
   /** @param {Arrow} arrow @param {number} index */
