@@ -19,6 +19,9 @@ from app.sim.simulation import Simulation
 from app.sim.timeline import plain_view
 from app.sim.trace import Event, as_plain_values
 
+COUNTED = ("RequestVoteReply", "Promise", "StateReply", "Ack", "AckEpoch", "Fetch")
+"""The messages that act together, because their receiver counts them."""
+
 
 class Finding(Struct, frozen=True, omit_defaults=True):
     """What a run has shown against a wrong rule. It must convince without the caption."""
@@ -98,6 +101,8 @@ class Staged:
     """That of its frames. A mutant's run need not say that it follows the wrong rule."""
     prelude: Sequence[Frame] = ()
     """Computed frames that lead from the question to the state in which the run begins."""
+    edit: Callable[[list[Frame]], list[Frame]] = list
+    """Changes the frames before the ending, for another point of view or a step that is not simulated."""
 
 
 @dataclass(frozen=True)
@@ -170,7 +175,8 @@ def frames_of(staged: Staged, question: Board) -> list[Frame]:
             says = [_words_of(events, it) for it in causes.values()]
             frames.append(Frame(board, next(iter(captions), None), [*causes], says))
             frames += [Frame(board, words) for words in captions[1:]]
-    return frames + staged.ending(board) if staged.ending else frames
+    frames = staged.edit(frames)
+    return frames + staged.ending(frames[-1].board or board) if staged.ending else frames
 
 
 def headed(frames: list[Frame]) -> list[Frame]:
@@ -203,13 +209,13 @@ def _causes(
     events: list[Event], rows: Mapping[str, str], old: Board, new: Board
 ) -> dict[tuple[str, str], Event]:
     """Return for each row that has changed the last message that it got from another row. Those without
-    words, such as pings, change nothing. Votes act together, so all of them count."""
+    words, such as pings, change nothing. Of those that are counted, all are returned."""
     changed, known = {row.id for row in new.rows if row not in old.rows}, {row.id for row in new.rows}
     last = {}
     for it in (it for it in events if it.kind == "deliver" and has_word(f"sent.{it.body[2]}")):
         by, to = (rows.get(node, node) for node in (it.body[1], it.node))
         if to in changed and by in known and by != to:
-            last[to, by if it.body[2] == "RequestVoteReply" else ""] = (by, it)
+            last[to, by if it.body[2] in COUNTED else ""] = (by, it)
     return {(by, to): it for (to, _), (by, it) in last.items()}
 
 
@@ -222,6 +228,7 @@ def _words_of(events: list[Event], delivery: Event) -> Text:
         name = "Heartbeat"
     elif fields.get("voteGranted") is False:
         name = "Refusal"
-    elif fields.get("diverging"):
-        name = "Divergence"
+    elif end := fields.get("diverging"):
+        key = "sent.Divergence" if end["endOffset"] else "sent.Divergence.all"
+        return word(key, epoch=end["epoch"], offset=end["endOffset"])
     return word(f"sent.{name}")

@@ -156,7 +156,7 @@ def test_a_wrong_rules_last_frame_marks_and_names_what_it_breaks(name):
         frames = json.loads(recording(name, seed, target_of(kind, seed, kind.since).name))["frames"]
         assert frames[0]["setting"]["en"] == "From the question"
         assert frames[1]["setting"]
-        assert not any("finding" in it for it in frames[:-1])
+        assert all("setting" in after for it, after in pairwise(frames) if "finding" in it)
         assert all(len(it.get("sent", ())) == len(it.get("says", ())) for it in frames)
         finding, rows = frames[-1]["finding"], frames[-1].get("board", {"rows": []})["rows"]
         parts = {row["id"] for row in rows} | {f"{row['id']}/{key}" for row in rows for key in row["cells"]}

@@ -1,5 +1,7 @@
 """Without its captions, a wrong rule's run shows what was promised and that it is broken."""
 
+from itertools import pairwise
+
 import pytest
 
 from app.learn.practice.board import CLIENT
@@ -59,7 +61,7 @@ def test_an_election_by_the_wrong_rule_follows_the_correct_one_on_the_questions_
     assert [rows(before)[it.id].cells["zxid"] for it in asked.board.rows] == [
         it.cells["zxid"] for it in asked.board.rows
     ]
-    assert (before.board.remark.text.en, run[0].setting.en) == ("1.2 is on 2 of 3: committed", WRONG)
+    assert (before.board.remark.text.en, settings(run)[-1]) == ("1.2 is on 2 of 3: committed", WRONG)
     assert (rows(right)["n1"].standing, rows(right)["n1"].note.sub.en) == ("leads", "keeps 1.2")
     cell = rows(run[-1])["n1"].cells["zxid"]
     assert (cell.text, cell.sub.en) == ("1.1", "was 1.3")
@@ -156,7 +158,7 @@ def test_a_second_run_says_so_if_it_needs_other_groups_and_why_they_abort():
     text = "3pc quorum\nn1: down\nn2: p\nn3: w\nn4: w\npartition: n2 | n3 | n4"
     _, _, _, regrouped, *_, last = frames("commit-recovery", text, "commit-in-doubt")
     assert regrouped.board.remark.text.en == "Groups in this run: n2 | n3 n4"
-    assert rows(last)["n3"].cells["then"].sub.en == "none ready"
+    assert [rows(last)[it].cells["then"].sub.en for it in ("n3", "n4")] == ["told by n4", "0 of 2 ready"]
 
 
 def test_a_majority_of_those_that_are_up_gives_two_leaders():
@@ -229,7 +231,7 @@ def test_a_watch_is_used_up_by_the_first_of_two_changes():
     text = "/a = 0\nc1: get -w /a\nthen\nc2: set /a 1; set /a 2"
     last = frames("zookeeper-program", text, "watch-stays")[-1]
     assert (last.finding.claim.en, last.finding.text.en) == ("c1 gets 2 events", "c1 gets 1 event")
-    assert rows(last)["n1"].cells["watch"].text.en == "used up"
+    assert rows(last)["n1"].cells["watch"].look == "doomed"
 
 
 def test_a_kept_tail_gives_the_deciding_vote_against_a_committed_entry():
@@ -249,7 +251,7 @@ def test_a_kept_tail_gives_the_deciding_vote_against_a_committed_entry():
 def test_a_vote_without_the_epoch_brings_back_a_discarded_write(zxid, setting):
     text = f"n1: epoch 2 zxid 1.1\nn2: epoch 2 zxid 1.1\nn3: epoch 1 zxid {zxid}"
     _, before, right, *_, last = run = frames("zab-leader", text, "zxid-only")
-    assert settings(run) == [setting, "What ZooKeeper does", WRONG]
+    assert settings(run) == [setting, "What ZooKeeper does", "Back to before the election", WRONG]
     assert (rows(right)["n2"].standing, rows(right)["n2"].note.sub.en) == ("leads", "without 1.2")
     assert ["write" in row.cells for row in before.board.rows[:3]] == [False, False, True]
     assert [row.cells["write"].text for row in last.board.rows] == ["1.2", "1.2", "1.2", "–", "1.2"]
@@ -266,7 +268,7 @@ def test_an_election_without_harm_marks_the_numbers_that_decide_it():
 def test_a_needless_wait_never_ends_if_the_silent_nodes_have_crashed(state, rule):
     protocol = "3pc" if state == "w" else "2pc"
     text = f"{protocol}\nn1: down\nn2: {state}\nn3: w\nn4: w\npartition: n2 | n3 n4"
-    *_, right, last = frames("commit-recovery", text, rule)
+    right, last = next(it for it in pairwise(frames("commit-recovery", text, rule)) if it[1].finding)
     assert [rows(it)["n2"].cells["then"].text.en for it in (right, last)] == ["aborted", "waits"]
     assert [row.id for row in last.board.rows if not row.status] == ["n2"]
     assert protocol.upper() in last.setting.en
@@ -434,12 +436,6 @@ def test_a_server_lags_only_behind_another_clients_later_write():
     assert last["to-2"].note.sub.en == "by c1"
 
 
-def test_a_watching_server_applies_one_change_at_a_time():
-    run = played(generate("zookeeper-program", 418, version=2), "watch-stays")
-    shown = [[rows(it)["n1"].cells[key].text for key in ("/job", "events")] for it in run[1:]]
-    assert shown.index(["4", "1"]) < shown.index(["5", "1"])
-
-
 def test_a_marker_closes_the_channel_before_a_message_that_is_not_recorded_as_sent():
     _, right, _, last = played(generate("snapshot", 1399, version=2), "unclosed")
     assert [(it.start, it.end) for it in right.pictures[0].arrows if it.lit] == [("i", "d")]
@@ -455,5 +451,5 @@ def test_a_term_that_begins_at_two_indexes_keeps_log_matching_but_needs_two_lead
 
 def test_a_survivor_first_decides_in_the_questions_own_partition():
     run = played(generate("commit-recovery", 2192, version=2), "majority")
-    decided = next(row for it in run if "then" in (row := rows(it)["n3"]).cells)
+    _, decided, *_ = (row for it in run if "then" in (row := rows(it)["n3"]).cells)
     assert (decided.side, decided.cells["then"].text.en) == (2, "committed")

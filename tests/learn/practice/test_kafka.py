@@ -132,7 +132,9 @@ def test_an_acknowledged_record_ends_in_no_log(kind, text, rule, column, losers)
     assert not any(it.look in ("solid", "dashed") for it in cells.values())
 
 
-@pytest.mark.parametrize(("rule", "log"), [("first-answer", "0 1 1 4 4"), ("leaders-length", "0 1 1 3 4")])
+@pytest.mark.parametrize(
+    ("rule", "log"), [("first-answer", "0 1 1 4 4 5"), ("leaders-length", "0 1 1 3 4 5")]
+)
 def test_a_follower_that_keeps_too_much_catches_up_with_another_log(rule, log):
     last = frames("kafka-truncate", "leader: 0 2 2 4 4\nfollower: 0 1 1 3", rule)[-1]
     assert " ".join(it.text for it in rows(last)["n2"].cells.values()) == log
@@ -146,10 +148,10 @@ def test_the_leader_has_the_record_until_the_follower_without_it_is_elected():
 
 
 def test_a_record_is_dashed_until_the_high_watermark_passes_it():
-    last = frames("kafka-write", "A: leader\nB: fetches\nC: slow\nacks=1", "reads-to-end")[-1]
+    run = frames("kafka-write", "A: leader\nB: fetches\nC: slow\nacks=1", "proof")
+    last = next(it for it in run if ("n1", f"{CLIENT}2") in it.sent)
     shown = [(row.cells["x"].text, row.cells["x"].look) for row in last.board.rows]
     assert shown == [("x", "dashed"), ("x", "dashed"), ("–", "none"), ("✓", "solid"), ("–", "hollow")]
-    assert (last.finding.claim.en, last.finding.text.en) == ("x can be read", "x cannot be read")
 
 
 @for_each(

@@ -12,8 +12,11 @@ from app.learn.practice.commit.rules import (
     Failure,
     Node,
     Rule,
+    any_group_decides,
     decide,
     majority_decides,
+    ready_in,
+    restarts_count,
     right_action,
 )
 from app.learn.practice.frames import Finding, Frame, Moment
@@ -159,7 +162,7 @@ def _voting(twin: Failure, order: list[int], voter: str) -> Frame:
     )
 
 
-def _committing(twin: Failure, order: list[int]) -> Frame:
+def committing(twin: Failure, order: list[int]) -> Frame:
     """Show the time before the failure, at which the coordinator of 3PC commits without some answers."""
     earlier = Failure(twin.protocol, tuple(Node(it.state) for it in twin.nodes))
     remark = word(f"acknowledged.{twin.protocol}", count=len(twin.prepared), size=len(twin.nodes) - 1)
@@ -189,7 +192,7 @@ def look_alikes(asked: Failure, twin: Failure, group: list[str]) -> list[Frame]:
             setting=word("setting.view", group=group),
         ),
         *([_voting(twin, order, voter)] if (voter := lost_vote(twin)) else []),
-        *([_committing(twin, order)] if has_committed else []),
+        *([committing(twin, order)] if has_committed else []),
         Frame(
             shown(
                 [replace(it, side=row.side) for it, row in zip(other, rows, strict=True)]
@@ -218,10 +221,22 @@ def split_decision(rule: Rule, failure: Failure, board: Board) -> list[Frame]:
     return [Frame(replace(board, remark=remark), finding=Finding(word("found.split"), marks, harm=True))]
 
 
-def _by_rule(row: BoardRow, action: Action) -> BoardRow:
+def _tally(rule: Rule, failure: Failure, group: list[int]) -> Text | str:
+    """Return what a wrong rule counts, if anything."""
+    if rule not in (majority_decides, restarts_count, any_group_decides):
+        return ""
+    if rule(failure, group) == "wait":
+        return word("tally.few", count=sum(at > 0 for at in group), size=len(failure.nodes) - 1)
+    return word("tally.ready", count=len(ready_in(failure, group)), size=len(group))
+
+
+def _by_rule(rule: Rule, failure: Failure, group: list[int], row: BoardRow) -> BoardRow:
+    """Show what a node does by a wrong rule, and what that rule has counted."""
+    action = rule(failure, group)
+    then = BoardCell(word("waits"), "hollow") if action == "wait" else _cell(1, action[0])
     cells = {
-        "failure": replace(row.cells["failure"], sub=""),
-        "then": BoardCell(word("waits"), "hollow") if action == "wait" else _cell(1, action[0]),
+        "failure": replace(row.cells["failure"], sub=word("counted") if rule is restarts_count else ""),
+        "then": replace(then, sub=_tally(rule, failure, group)),
     }
     return replace(row, cells=cells, note=Note(word("by-rule"), row.note.text if row.note else "", "bad"))
 
@@ -229,9 +244,9 @@ def _by_rule(row: BoardRow, action: Action) -> BoardRow:
 def guessed(rule: Rule, failure: Failure, group: list[int], board: Board) -> list[Frame]:
     """Let all groups act on a wrong rule, in place of what the real protocol has let them do."""
     wrong = (it for it in failure.groups if rule(failure, it) != right_action(failure, it))
-    actions = {f"n{at + 1}": rule(failure, it) for it in wrong for at in it}
+    groups = {f"n{at + 1}": it for it in wrong for at in it}
     rows = [
-        _by_rule(row, actions[row.id]) if row.id in actions else _with_failure(row, sub="")
+        _by_rule(rule, failure, groups[row.id], row) if row.id in groups else _with_failure(row, sub="")
         for row in board.rows
     ]
     words = say(f"commit-recovery.run.by-rule.{rule(failure, group)}", group=[f"n{at + 1}" for at in group])
@@ -245,10 +260,13 @@ def _reason(failure: Failure, group: list[int]) -> Note | None:
     return Note(word(key, nodes=[f"n{at + 1}" for at in nodes])) if has_word(key) else None
 
 
-def blocked(failure: Failure, group: list[int], board: Board) -> list[Frame]:
+def blocked(rule: Rule, failure: Failure, group: list[int], board: Board) -> list[Frame]:
     """Say why the survivors could decide, and then let them wait for nodes that never come back."""
     members, gone = [f"n{at + 1}" for at in group], Note(say("down"), word("for-good"), "muted")
-    rows = [_by_rule(row, "wait") if row.id in members else replace(row, note=gone) for row in board.rows]
+    rows = [
+        _by_rule(rule, failure, group, row) if row.id in members else replace(row, note=gone)
+        for row in board.rows
+    ]
     key = "survivors" if decide(failure, group).rule in BY_SURVIVORS else "unvoted"
     marks = [f"{it}/then" for it in members]
     return [
@@ -272,13 +290,19 @@ def deciding(failure: Failure, group: list[int], guess: Action, board: Board) ->
     return [Frame(replace(board, remark=_reason(failure, group)), words, finding=finding)]
 
 
-def _lacks_precommit(failure: Failure, at: int) -> bool:
-    """Return whether a node's group aborts in 3PC because all of it has only voted yes."""
-    return any(
-        at in group and decide(failure, group).action == "abort" and failure.in_state(group, "w") == group
-        for group in failure.groups
-        if 0 not in group
-    )
+def _ready(states: Sequence[str]) -> Text:
+    return word("tally.ready", count=states.count("p"), size=len(states))
+
+
+def _cause(node: str, moment: Moment) -> Text | str:
+    """Return why a node has decided: the states that it counted as the new coordinator, or who told it."""
+    causes: list[Text | str] = [""]
+    for who, _, data in moment.rules("terminate-abort", "terminate-commit", "aborted", "committed"):
+        if who == node and (states := data.get("states")):
+            causes.append(_ready(states))
+        elif who == node and data.get("by"):
+            causes.append(word("told-by", node=data["by"]))
+    return causes[-1]
 
 
 def _afterwards(failure: Failure, at: int, moment: Moment) -> BoardRow:
@@ -294,17 +318,21 @@ def _afterwards(failure: Failure, at: int, moment: Moment) -> BoardRow:
         row = replace(row, side=0)
     if not moment.is_up(row.id):
         return row
-    rules = (decide(failure, group).rule for group in failure.groups if at in group)
-    if node.status == "restarted" and next(rules) in BY_SURVIVORS:
+    decision = next((decide(failure, group) for group in failure.groups if at in group), None)
+    by_survivors = decision and decision.rule in BY_SURVIVORS
+    if by_survivors and node.status == "restarted":
         row = _with_failure(row, sub=word("not-counted"))
+    is_stuck = not decision or decision.action == "wait"
     state = moment.state(row.id)
+    states = [it["state"] for it in state["election"]["reports"].values()] if state.get("election") else []
     now = state["states"].get("t1", "a" if moment.is_last else node.state)
-    if now in ("w", "p") and (state["blocked"] or moment.is_last):
+    if now in ("w", "p") and ((is_stuck and state["blocked"]) or moment.is_last):
         then = BoardCell(word("waits"), "hollow", sub=word("locked"))
+    elif not is_stuck and now not in ("c", "a") and len(states) > (0 if by_survivors else 1):
+        # Elsewhere several nodes stand at once, so only one that has answers is shown.
+        then = BoardCell(word("takes-over"), "hollow", sub=_ready(states))
     elif now in COLOURS and (now != node.state or moment.is_last):
-        then = _cell(at, now)
-        if now == "a" and _lacks_precommit(failure, at):
-            then = replace(then, sub=word("no-precommit"))
+        then = replace(_cell(at, now), sub=_cause(row.id, moment) if now != node.state else "")
     else:
         return row
     if any(record.get("byHand") for record in state["log"]):

@@ -117,7 +117,10 @@ def refutation(rule: Rule, failure: Failure) -> Run:
     group = max(wrong, key=lambda it: (runs.is_opposed(rule, failure, it), rule(failure, it) == "wait"))
     guess, reason = rule(failure, group), decide(failure, group).rule
     if guess == "wait":
-        return runs.left_alone(failure, group)
+        waiting = runs.left_alone(rule, failure, group)
+        # A group that waits tests only half of this rule, and not what a majority then does.
+        is_half = rule is majority_decides and len(failure.nodes) > 2
+        return runs.outvoted(rule, failure, waiting) if is_half else waiting
     if reason == "in-doubt" and not runs.is_opposed(rule, failure, group):
         return runs.wrong_guess(rule, failure, group)
     own = contradiction(rule, failure, group)

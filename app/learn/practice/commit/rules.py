@@ -129,11 +129,14 @@ def any_group_decides(failure: Failure, group: list[int]) -> Action:
     return "commit" if failure.in_state(group, "p") else "abort"
 
 
+def ready_in(failure: Failure, group: list[int]) -> list[int]:
+    return failure.in_state(group, "w" if failure.protocol == "2pc" else "p")
+
+
 def majority_decides(failure: Failure, group: list[int]) -> Action:
     """Let a group in doubt go on if it has most of the participants, and do what most of it is ready for."""
     if known := known_outcome(failure, group):
         return known.action
     if not failure.has_majority(group):
         return "wait"
-    ready = failure.in_state(group, "w" if failure.protocol == "2pc" else "p")
-    return "commit" if 2 * len(ready) > len(group) else "abort"
+    return "commit" if 2 * len(ready_in(failure, group)) > len(group) else "abort"

@@ -7,10 +7,13 @@ from dataclasses import replace
 from functools import partial
 from typing import Any
 
+from msgspec import structs
+
 from app.learn.practice.board import Board, Note, word
 from app.learn.practice.commit.boards import (
     BY_SURVIVORS,
     blocked,
+    committing,
     guessed,
     look_alikes,
     lost_vote,
@@ -190,18 +193,33 @@ def correct_run(
     return replace(staged, paint=painter, prelude=prelude, setting=setting_of(twin, "other"))
 
 
-def left_alone(failure: Failure, group: list[int]) -> Staged:
+def left_alone(rule: Rule, failure: Failure, group: list[int]) -> Staged:
     """Let all nodes for which a group would wait crash for good. Before that, survivors of 3PC decide in
     the question's own partition, unless that splits the decision and so shows another fault."""
     nodes = (it if at in group else Node(it.state, "down", it.group) for at, it in enumerate(failure.nodes))
     twin = Failure(failure.protocol, tuple(nodes))
-    staged = correct_run(failure, twin, group, partial(blocked, twin, group))
+    staged = correct_run(failure, twin, group, partial(blocked, rule, twin, group))
     ends = {it.state for it in failure.nodes} | {right_action(failure, it)[0] for it in failure.groups}
     if twin == failure or {"c", "a"} <= ends or decide(failure, group).rule not in BY_SURVIVORS:
         return staged
     painter = partial(paint, failure, order_of(failure), Note(word("no-quorum")))
     own = replace(proof(failure), paint=painter, setting=setting_of(failure, "correct"))
     return replace(staged, earlier=own)
+
+
+def outvoted(rule: Rule, failure: Failure, earlier: Staged) -> Staged:
+    """Go on to a state of 3PC in which all participants meet, and most lack the preCommit on which the
+    coordinator has committed."""
+    group, order = [*range(1, len(failure.nodes))], order_of(failure)
+    nodes = (Node("p" if 2 * at <= len(group) else "w") for at in group)
+    similar = Failure(failure.protocol, (Node("c", "down"), *nodes))
+    return replace(
+        correct_run(similar, similar, group, partial(guessed, rule, similar, group)),
+        paint=partial(paint, similar, order, None),
+        earlier=earlier,
+        setting=setting_of(similar, "other"),
+        prelude=[structs.replace(committing(similar, order), setting=word("setting.outvoted"))],
+    )
 
 
 def missed_decision(rule: Rule, failure: Failure, group: list[int]) -> Staged | None:

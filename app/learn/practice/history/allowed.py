@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from functools import lru_cache, partial
 from itertools import combinations
 
@@ -242,13 +243,35 @@ def respond(before: Before, history: History) -> Response | None:
     return response_of(history, search(history) | {"linearizable": believed})
 
 
+def _matters(history: History, order: Sequence[int], pair: tuple[int, int]) -> tuple[bool, bool]:
+    """Return whether a read would see another write with the pair's second operation before its first,
+    whichever of them moves, and whether it would if one of them does."""
+
+    def sources(order: Sequence[int]) -> dict[int, int | None]:
+        last: dict[str, int] = {}
+        found = {}
+        for at in order:
+            if (it := history.operations[at]).returns:
+                found[at] = last.get(it.key)
+            else:
+                last[it.key] = at
+        return found
+
+    first, second = pair
+    start, end = map(order.index, pair)
+    between = order[start + 1 : end]
+    moves = ([second, first, *between], [*between, second, first])
+    changes = [sources([*order[:start], *it, *order[end + 1 :]]) != sources(order) for it in moves]
+    return all(changes), any(changes)
+
+
 def swapped(history: History, before: Before, witness: Witness, read: int | None) -> tuple[int, int]:
     """Return two operations that take effect in an order which `before` excludes, and that explain the
     read: at best a write that would have overwritten the read's value, and the write of that value."""
     (order,), operations = witness.orders, history.operations
     pairs = [(a, b) for a, b in combinations(order, 2) if before(operations[b], operations[a])]
     if read is None:
-        return pairs[0]
+        return max(pairs, key=partial(_matters, history, order))
     earlier = [at for at in order[: order.index(read)] if operations[at].key == operations[read].key]
     writes = [at for at in earlier if operations[at].op == "write"]
     source = writes[-1] if writes else None
@@ -295,7 +318,7 @@ def _finding(
 ) -> Finding:
     if read is None:
         found = "order" if model == "linearizable" else model
-        return Finding(say(f"history.found.{found}"), [*map(bar_id, pair)])
+        return Finding(say(f"history.found.{found}"), [*map(bar_id, pair)], say("history.claim.order"))
     result = {"read": marker(history, read), "value": witness.values[read]}
     marks = [bar_id(at) for at in sorted({*pair, read})]
     return Finding(say("history.found.read", **result), marks, say("history.claim.read", **result))

@@ -17,8 +17,9 @@ from app.learn.practice.board import (
     down_row,
     numbered,
     with_losses,
+    word,
 )
-from app.learn.practice.frames import Moment
+from app.learn.practice.frames import Frame, Moment
 from app.learn.practice.kafka.cluster import ZOOKEEPER
 from app.learn.practice.kafka.epochs import FOLLOWER, LEADER, Logs, to_watermark
 from app.learn.practice.kafka.partition import Partition, State
@@ -28,6 +29,9 @@ from app.learn.practice.text import Text, say
 
 X = "x"
 """The record that is written, and the key of its column."""
+OLDER = "w"
+"""A record that was committed before, in the runs that need one."""
+CONTROLLER = ":controller"
 CLIENTS = {"c1": CLIENT, "c2": f"{CLIENT}2"}
 """The rows of the producer and the consumer."""
 
@@ -76,10 +80,14 @@ def partition_board(partition: Partition) -> Board:
     return _partition_board(rows, _settings(partition))
 
 
+def _holds(moment: Moment, node: str, value: str) -> bool:
+    return any(it["value"] == value for it in moment.state(node)["log"])
+
+
 def _record(moment: Moment, row: BoardRow) -> BoardCell | None:
     if not moment.state("c1")["serial"]:
         return None  # The row may be that of an earlier run.
-    if not moment.state(row.id)["log"]:
+    if not _holds(moment, row.id, X):
         return with_losses({}, {X: row.cells[X]})[X] if row.cells[X].text == X else None
     if _applied(moment, "commit"):
         return BoardCell(X, "solid", colour_of(1), said=_say("committed"))
@@ -89,13 +97,16 @@ def _record(moment: Moment, row: BoardRow) -> BoardCell | None:
 def _client_row(moment: Moment, client: str) -> BoardRow:
     state = moment.state(client)
     result = state["answers"][-1]["result"] if state["answered"] == state["serial"] else "waits"
-    key = {X: "reads", "": "reads-not"}.get(result, result)
+    key = {X: "reads", OLDER: "reads-older", "": "reads-not"}.get(result, result)
     said, is_served = _say(f"got.{key.lower().replace('_', '-')}"), key in ("ok", "reads")
-    sign = {"ok": "✓", "reads": X, "waits": "…", "sent": "?", "reads-not": "–"}.get(key, "!")
+    sign = {"ok": "✓", "reads": X, "waits": "…", "sent": "?", "reads-not": "–", "reads-older": "–"}.get(
+        key, "!"
+    )
     cell = BoardCell(sign, "solid", "vote", said=said) if is_served else BoardCell(sign, "hollow", said=said)
     name = _say("producer" if client == "c1" else "consumer")
+    cells = {X: cell} | ({OLDER: BoardCell(OLDER, "solid", "vote")} if result == OLDER else {})
     return BoardRow(
-        CLIENTS[client], {X: cell}, Note(said, tone="good" if is_served else ""), name, standing="client"
+        CLIENTS[client], cells, Note(said, tone="good" if is_served else ""), name, standing="client"
     )
 
 
@@ -108,10 +119,12 @@ def paint_write(partition: Partition, moment: Moment) -> Board:
     rows = []
     for row, asked in zip(moment.before.rows, partition.replicas, strict=False):
         state: State | None = None if asked == "leader" else asked
-        if asked == "slow" and moment.state(row.id)["log"]:
+        if asked == "slow" and _holds(moment, row.id, X):
             state = "fetches"
         state = "leader" if _leads(moment, row.id) else state if moment.is_up(row.id) else "down"
         shown = _replica_row(row.id, state, row.id in isr, _record(moment, row))
+        if partition.power and (asked, state) == ("leader", "down"):
+            shown = replace(shown, note=Note(say("down"), _say("power"), "muted"))
         is_heir = state == "leader" and row.id in partition.isr and not moment.is_up(partition.leader)
         rows.append(replace(shown, note=Note(_say("leader"), _say("first-live"))) if is_heir else shown)
     remark = _settings(partition)
@@ -120,6 +133,78 @@ def paint_write(partition: Partition, moment: Moment) -> Board:
         remark = Note(_say("offline", up=up, size=len(rows)), tone="bad")
     clients = [_client_row(moment, it) for it in CLIENTS if moment.state(it)["serial"]]
     return _partition_board(rows + clients, remark)
+
+
+def paint_older(partition: Partition, moment: Moment) -> Board:
+    """Add the older record, and under both records how much of the ISR has them."""
+    board = paint_write(partition, moment)
+    older = {OLDER: BoardCell(OLDER, "solid", colour_of(1), means=_say("means.committed"))}
+    rows = [
+        replace(it, cells=it.cells | older)
+        if it.standing != "client" and _holds(moment, it.id, OLDER)
+        else it
+        for it in board.rows
+    ]
+    isr = [it.id for it in rows if it.standing != "client" and it.cells["isr"].text == "✓"]
+
+    def column(value: str, title: Text) -> Column:
+        count = sum(_holds(moment, it, value) for it in isr)
+        foot = Note(_say("copies", count=count, size=len(isr)), tone="good" if count == len(isr) else "")
+        return Column(value, title, foot=foot)
+
+    columns = [Column("isr", "ISR", foot=Note("ISR:")), column(OLDER, _say("older")), column(X, _say("log"))]
+    return Board("state", columns, rows)
+
+
+def reading_early(frames: list[Frame]) -> list[Frame]:
+    """Repeat the consumer's read with the record as its result. A read changes nothing at the brokers, so
+    the rest of the run stays as it is."""
+    consumer, cells = CLIENTS["c2"], {X: BoardCell(X, "solid", "vote")}
+    note = Note(_say("got.earlier"), word("by-rule"), "bad")
+
+    def served(frame: Frame) -> Frame:
+        assert frame.board
+        rows = [replace(it, cells=cells, note=note) if it.id == consumer else it for it in frame.board.rows]
+        return replace(frame, board=replace(frame.board, rows=rows))
+
+    at = next(at for at, it in enumerate(frames) if any(to == consumer for _, to in it.sent))
+    again = Frame(
+        frames[at].board,
+        _say("run.early"),
+        frames[at].sent,
+        [_say("whole-log")],
+        setting=word("setting.wrong"),
+    )
+    return [*frames[: at + 1], *map(served, [again, *frames[at + 1 :]])]
+
+
+def _without_logs(board: Board | None) -> Board:
+    """Leave what the controller knows: the order of the replicas, the ISR, and who is up."""
+    assert board
+    hidden = BoardCell("?", "hollow", said=word("unknown"), means=_say("means.hidden"))
+    rows = [
+        replace(
+            row,
+            cells={it.key: hidden for it in board.columns} | {"isr": row.cells["isr"]},
+            note=row.note if row.status or row.standing else Note(word("up")),
+        )
+        for row in board.rows
+        if row.standing != "client"
+    ]
+    controller = BoardRow(CONTROLLER, {}, name=_say("controller"))
+    return replace(board, columns=[replace(it, foot=None) for it in board.columns], rows=[*rows, controller])
+
+
+def by_controller(heir: str, frames: list[Frame]) -> list[Frame]:
+    """Show the election with which the frames end as the controller sees it, and then uncover the logs."""
+    leads = [any(row.id == heir and row.standing for row in it.board.rows) for it in frames if it.board]
+    before, last = frames[: leads.index(True)], frames[-1]
+    return [
+        *before,
+        Frame(_without_logs(before[-1].board), _say("run.view"), setting=word("setting.controller")),
+        Frame(_without_logs(last.board), last.words, [(CONTROLLER, heir)], [_say("appoints")]),
+        Frame(last.board, setting=frames[1].setting),
+    ]
 
 
 # --- truncation ---------------------------------------------------------------------------------------------

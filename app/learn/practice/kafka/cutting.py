@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
+from dataclasses import replace
 from functools import partial
 from typing import Any
 
@@ -53,7 +54,7 @@ def _begin(logs: Logs, isr: list[str], watermark: int, mutant: str = "") -> Scri
         FOLLOWER: {"log": [*logs.follower], "checkpoint": watermark},
     }
     options = {"firstEpoch": logs.epoch, "firstIsr": isr, "uncleanLeaderElection": watermark > kept(logs)}
-    script = cluster_script(2, options, mutant, clients=0, initial=initial)
+    script = cluster_script(2, options, mutant, clients=1, initial=initial)
     script.after("0ms", "hold every Fetch * -> *")
     return script
 
@@ -103,7 +104,11 @@ def _diverging(logs: Logs, count: int, asks: bool) -> Staged:
     script.when(READY, *["deliver Fetch * -> *"] * asks)
     script.when(f"sent('Fetch') == {1 + asks}", say=_say("run.keeps", keeps=count))
     script.after("10ms", "deliver Fetch * -> *")
-    script.after("20ms", say=_say("run.differs", keeps=count, offset=offset))
+    script.after("20ms", "heal", "deliver Fetch * -> * if any")
+    script.after("10ms", f"request c1 produce x at {LEADER}", say=_say("run.appends"))
+    script.when(
+        f"len({FOLLOWER}.log) == {len(logs.leader) + 1}", say=_say("run.differs", keeps=count, offset=offset)
+    )
     script.expect(f"{FOLLOWER}.log[{offset}] != {LEADER}.log[{offset}]")
     staged = Staged(script.config(), partial(paint_logs, logs, None), opening=_say("run.restarts"))
     return breaking(
@@ -118,9 +123,9 @@ def refutation(rule: Callable[[Logs], int], logs: Logs) -> Staged:
     """To cut too much loses a record, and to cut too little leaves two logs."""
     count, right = rule(logs), kept(logs)
     if count < right:
-        return _losing(logs)
+        return replace(_losing(logs), earlier=proof(logs))
     if right < len(logs.leader):
-        return _diverging(logs, count, asks=rule is to_first_answer)
+        return replace(_diverging(logs, count, asks=rule is to_first_answer), earlier=proof(logs))
     # A follower that is only ahead of the leader was cut back even before there were epochs.
     found, claim = (_say("keeps", keeps=it) for it in (right, count))
     return showing(proof(logs), found, lambda board: spots(board, lambda key, _: int(key) > right), claim)

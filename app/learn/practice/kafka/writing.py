@@ -11,7 +11,15 @@ from msgspec.structs import asdict, replace
 
 from app.learn.practice.board import Board, Note, has_word, spots, word
 from app.learn.practice.frames import Finding, Frame, Staged, breaking, showing
-from app.learn.practice.kafka.boards import CLIENTS, X, paint_write
+from app.learn.practice.kafka.boards import (
+    CLIENTS,
+    OLDER,
+    X,
+    by_controller,
+    paint_older,
+    paint_write,
+    reading_early,
+)
 from app.learn.practice.kafka.cluster import SESSIONS_END, cluster_script
 from app.learn.practice.kafka.partition import NO_LEADER, Fate, Partition, State, fate_of
 from app.learn.practice.runs import Script
@@ -54,8 +62,8 @@ def reasons(partition: Partition) -> dict[str, Text]:
     return {part: _say(f"why.{key}", size=len(partition.isr), **about) for part, key in keys.items()}
 
 
-def _begin(partition: Partition, mutant: str) -> Script:
-    """Let the controller create the partition with the question's ISR."""
+def _begin(partition: Partition, mutant: str, older: bool) -> Script:
+    """Let the controller create the partition with the question's ISR. With `older`, it has a record."""
     options = {
         "minInsyncReplicas": partition.minimum,
         "uncleanLeaderElection": partition.unclean,
@@ -63,7 +71,11 @@ def _begin(partition: Partition, mutant: str) -> Script:
         "firstController": [*partition.survivors, partition.leader][0],
     }
     client = {"acks": partition.acks, "retries": False, "timeout": "200ms"}
-    script = cluster_script(len(partition.replicas), options, mutant, clients=2, client=client)
+    disk = {"log": [{"epoch": 0, "value": OLDER}], "checkpoint": 1}
+    initial = dict.fromkeys(partition.isr, disk) if older else {}
+    script = cluster_script(
+        len(partition.replicas), options, mutant, clients=2, client=client, initial=initial
+    )
     script.after("0ms", *(f"drop every Fetch {it} -> *" for it in partition.those("slow", "out", "down")))
     script.when(f"{partition.leader}.role == 'leader'", *(f"crash {it}" for it in partition.those("down")))
     script.when(f"len({partition.leader}.waitingFetches) == {len(partition.those('fetches'))}")
@@ -81,9 +93,11 @@ def _read_at_last(script: Script, partition: Partition, leader: str, words: Text
     script.expect(f"c2.answers[1].result == '{X}'")
 
 
-def _staged(partition: Partition, fate: Fate, words: dict[str, Text], mutant: str = "") -> Staged:
+def _staged(
+    partition: Partition, fate: Fate, words: dict[str, Text], mutant: str = "", older: bool = False
+) -> Staged:
     """Play the parts of this fate that have words, in their order."""
-    script, leader = _begin(partition, mutant), partition.leader
+    script, leader = _begin(partition, mutant, older), partition.leader
     setup = script.length
     script.after("10ms", f"request c1 produce {X} at {leader}")
     script.when("c1.answered == 1 and delivered('Produce') == 1", say=words["reply"])
@@ -92,7 +106,7 @@ def _staged(partition: Partition, fate: Fate, words: dict[str, Text], mutant: st
     if "visible" in words:
         script.after("0ms", f"request c2 consume at {leader}")
         script.when("c2.answered == 1", say=words["visible"])
-        script.expect(f"c2.answers[0].result == '{X * fate.visible}'")
+        script.expect(f"c2.answers[0].result == '{OLDER if older else X * fate.visible}'")
     if "leader" in words:
         fault = "powerloss" if partition.power else "crash"
         script.after("10ms", f"{fault} {leader}", say=_say(f"run.{fault}", leader=leader))
@@ -114,18 +128,20 @@ def _staged(partition: Partition, fate: Fate, words: dict[str, Text], mutant: st
     if "read" in words:
         _read_at_last(script, partition, heir, words["read"])
     opening = _say("run.begin", leader=leader, acks=partition.acks)
-    return Staged(script.config(), partial(paint_write, partition), CLIENTS, setup, opening)
+    return Staged(
+        script.config(), partial(paint_older if older else paint_write, partition), CLIENTS, setup, opening
+    )
 
 
 def proof(partition: Partition) -> Staged:
     return _staged(partition, fate_of(partition), reasons(partition))
 
 
-def _losing(staged: Staged) -> Staged:
+def _losing(staged: Staged, client: str = "c1", promise: str = "promise") -> Staged:
     def lost(board: Board) -> list[str]:
-        return [*spots(board, lambda _, cell: cell.look == "doomed"), f"{CLIENTS['c1']}/{X}"]
+        return [*spots(board, lambda _, cell: cell.look == "doomed"), f"{CLIENTS[client]}/{X}"]
 
-    return breaking(staged, _say("found.lost"), lost, _say("promise"))
+    return breaking(staged, _say("found.lost"), lost, _say(promise))
 
 
 def _harm(partition: Partition, believed: Fate) -> Staged | None:
@@ -150,7 +166,9 @@ def _harm(partition: Partition, believed: Fate) -> Staged | None:
     if fate.leader == NO_LEADER and fate.kept:
         unclean = replace(partition, unclean=True)
         voted = reasons(unclean) | {"leader": _say("run.voted", next=believed.leader)}
-        return _losing(dataclasses.replace(_staged(unclean, believed, voted), setting=word("setting.wrong")))
+        waiting = _staged(partition, fate, {it: words[it] for it in ("reply", "leader", "kept")})
+        staged = _staged(unclean, believed, voted)
+        return _losing(dataclasses.replace(staged, earlier=waiting, setting=word("setting.wrong")))
     return None
 
 
@@ -160,13 +178,16 @@ def _explained(finding: Finding | None, cause: Text | None, board: Board) -> lis
 
 
 def _clearer(partition: Partition, believed: Fate) -> Partition:
-    """Return a state in which only the rule can be blamed. The minimum is met, an early answer is followed
-    by a leader without the write, and a minority's leader is elected cleanly and has it."""
+    """Return a state in which only the rule can be blamed. The minimum is met, an early answer or read is
+    followed by a leader without the write, and a minority's leader is elected cleanly and has it."""
     fate = fate_of(partition)
     changes: dict[str, State]
-    if (believed.reply, fate.reply) == ("acknowledged", "none"):
-        slow = partition.those("slow")[0]
-        changes = {} if slow == fate.leader else {slow: "fetches", fate.leader: "slow"}
+    reads_early = believed.reply == fate.reply and believed.visible and not fate.visible and fate.kept
+    if reads_early and fate.leader == NO_LEADER:
+        return replace(partition, power=True)
+    if reads_early or (believed.reply, fate.reply) == ("acknowledged", "none"):
+        slow = [*partition.those("slow"), fate.leader][0]
+        changes = {slow: "fetches", fate.leader: "slow"}
     elif believed.leader == NO_LEADER != fate.leader:
         changes = dict.fromkeys([fate.leader, *partition.those("slow")], "fetches")
     else:
@@ -194,6 +215,33 @@ def _why_safe(partition: Partition) -> Text:
     return _say("safe.acks-1" if fate.reply == "acknowledged" else "safe.untold")
 
 
+def _election(partition: Partition, words: dict[str, Text], finding: Finding) -> Staged:
+    """Show that the controller needs no logs. If its choice lacks the write, an older record shows that it
+    has what is committed."""
+    fate = fate_of(partition)
+    older = not fate.kept
+    setting = word("setting.older", acks=partition.acks) if older else say("run.correct")
+    return dataclasses.replace(
+        _staged(partition, fate, words, older=older),
+        setting=setting,
+        edit=partial(by_controller, fate.leader),
+        ending=partial(_explained, finding, None),
+    )
+
+
+def _after_refusal(partition: Partition, words: dict[str, Text], finding: Finding) -> Staged:
+    """Let the same replicas first refuse a write with `acks=all`."""
+    strict = replace(partition, acks="all")
+    refused = _staged(strict, fate_of(strict), {"reply": reasons(strict)["reply"]})
+    marks = [f"{CLIENTS['c1']}/{X}", *(f"{it}/isr" for it in partition.isr)]
+    return dataclasses.replace(
+        _staged(partition, fate_of(partition), words),
+        earlier=dataclasses.replace(refused, setting=word("setting.acks-all")),
+        setting=word("setting.acks", acks=partition.acks),
+        ending=partial(_explained, replace(finding, marks=marks), None),
+    )
+
+
 def _refutation(rule: Callable[[Partition], Fate], partition: Partition) -> Staged:
     """Without harm, play the correct protocol up to the first thing that the rule gets wrong."""
     believed, fate = rule(partition), fate_of(partition)
@@ -204,6 +252,8 @@ def _refutation(rule: Callable[[Partition], Fate], partition: Partition) -> Stag
         words[part] = reason
         if claims[part] != facts[part]:
             break
+    if part == "visible" and believed.visible and not fate.kept:
+        return _losing(dataclasses.replace(proof(partition), edit=reading_early), "c2", "promise.read")
     if part == "kept" and fate.kept and (partition.acks, fate.reply) == ("all", "none"):
         staged = _staged(partition, fate, words | {"read": _say("run.read")})
         clients = [f"{it}/{X}" for it in CLIENTS.values()]
@@ -221,7 +271,12 @@ def _refutation(rule: Callable[[Partition], Fate], partition: Partition) -> Stag
         "kept": [f"{CLIENTS['c1']}/{X}", *(f"{it}/{X}" for it in partition.holders)],
     }
     cause = f"kafka.{_causes(partition)[part]}"
-    promise = _why_safe(partition) if cause == "kafka.elected" else None
-    finding = Finding(stated(facts[part]), marks[part], stated(claims[part]), promise=promise)
+    finding = Finding(stated(facts[part]), marks[part], stated(claims[part]))
+    if cause == "kafka.elected":
+        return _election(partition, words, replace(finding, promise=_why_safe(partition)))
+    if cause == "kafka.acknowledged" and fate.leader in partition.isr:
+        return _election(partition, words | {"leader": reasons(partition)["leader"]}, finding)
+    if believed.reply == "refused" != fate.reply:
+        return _after_refusal(partition, words, finding)
     ending = partial(_explained, finding, word(cause) if has_word(cause) else None)
     return dataclasses.replace(_staged(partition, fate, words), ending=ending)

@@ -310,6 +310,8 @@ def _miscounted(timing: Timing, given: Clocks) -> Pictured:
                 "one": spelled(wrong[cause]),
                 "other": spelled(wrong[effect]),
             }
+            correct = replace(scene, notes=_notes(right)).about(cause, *path, effect)
+            frames.insert(1, correct.frame(say("clocks.run.right", **facts)))
             promise, marks = say("clocks.before", **facts), [cause.name, effect.name]
             finding = Finding(say("clocks.found.not-less", **facts), marks, harm=True, promise=promise)
             ending = scene.about(cause, effect, *path).ending(finding, say("clocks.run.not-less", **facts))

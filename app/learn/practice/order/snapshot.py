@@ -313,8 +313,8 @@ def _config(given: Snapshot, mutant: str = "") -> ClusterConfig:
     return replay.script.config()
 
 
-def _run(given: Snapshot, *ending: Frame) -> Pictured:
-    frames = [_scene(given).frame(), *(scene.frame(words) for scene, words in _argument(given)), *ending]
+def _run(given: Snapshot, steps: list[Frame] | None = None) -> Pictured:
+    frames = [_scene(given).frame(), *(steps or (scene.frame(words) for scene, words in _argument(given)))]
     return Pictured(_config(given), frames, len({*given.balances.values()}) != 1)
 
 
@@ -381,13 +381,27 @@ def _miscounts(name: str, rule: Callable[[Snapshot], Recorded], mutant: str, giv
     lit = scene.about(*(end for it in amiss for end in (it.start, it.end) if end))
     frames = [
         _scene(given).frame(),
-        *([_closing(given, amiss[0])] if rule is _unclosed else []),
+        _closing(given, amiss[0])
+        if rule is _unclosed
+        else _at_cut(given, right).about(*lit.lit).frame(say("snapshot.run.cut")),
         scene.frame(say("snapshot.run.cut"), by_wrong_rule()),
         lit.ending(
             Finding(text, marks, harm=True, promise=promise), say(f"snapshot.run.{name}", messages=messages)
         ),
     ]
     return Pictured(_config(given, mutant) if mutant else None, frames, len({*given.balances.values()}) != 1)
+
+
+def _spreading(given: Snapshot) -> Iterator[Frame]:
+    """Let time pass from one recording to the next. What has yet to happen is faint."""
+    execution = given.execution
+    columns, states = execution.columns, _at_cut(given, recorded(given)).notes
+    for now, (scene, words) in zip(
+        sorted(given.recordings, key=columns.__getitem__), _argument(given), strict=False
+    ):
+        past = {it for it in execution.events if columns[it] <= columns[now]}
+        notes = {it: state for it, state in states.items() if it in past}
+        yield replace(scene, shown=past, notes=notes).frame(words)
 
 
 def _goes_on(given: Snapshot) -> Pictured:
@@ -401,8 +415,9 @@ def _goes_on(given: Snapshot) -> Pictured:
         [last.name],
         say("snapshot.claim.same-time"),
     )
-    scene = _at_cut(given, recorded(given)).about(*unaware)
-    return _run(given, scene.ending(finding, say("snapshot.run.same-time", events=names(unaware))))
+    scene = replace(_at_cut(given, recorded(given)), shown={*events, *given.recordings})
+    ending = scene.about(*unaware).ending(finding, say("snapshot.run.same-time", events=names(unaware)))
+    return _run(given, [*_spreading(given), ending])
 
 
 def _rule(

@@ -238,7 +238,8 @@ def run(store: Store, position: int, value: int | None) -> Staged:
             script.expect(f"c1.answers[-1].result == '{value}'")
         script.when(f"c1.answered == {at + 1}", *(["heal"] if lost else []), say=caption)
         script.expect(f"c1.answers[{at}].outcome == '{'ok' if store.succeeds(operation) else 'failed'}'")
-    return Staged(script.config(), partial(paint, store))
+    setting = word("setting.quorums", n=store.n, w=store.w, r=store.r) if store.is_uniform else None
+    return Staged(script.config(), partial(paint, store), setting=setting)
 
 
 def answering(at: int, board: Board) -> list[str]:

@@ -129,7 +129,7 @@ def discarded_board(ensemble: Ensemble, write: Zxid, epoch: int) -> Board:
     for row, server in zip(board.rows, ensemble.servers, strict=True):
         cells = row.cells | ({WRITE: _write_cell(write)} if includes(server.zxid, write) else {})
         rows.append((BoardRow if server.epoch == epoch else down_row)(row.id, cells))
-    remark = Note(word("discarded", epoch=epoch, zxid=zxid_text(write)), tone="good")
+    remark = Note(word("began-without", epoch=epoch, zxid=zxid_text(write)))
     return _with_writes(replace(board, remark=remark), [*rows, _reader(write, epoch)])
 
 
@@ -155,7 +155,12 @@ def rightly_elected(wrong: int, stage: Stage, write: Zxid, board: Board) -> Boar
     return replace(board, rows=rows, remark=Note(remark))
 
 
-def read_again(write: Zxid, epoch: int, server: str, board: Board) -> list[Frame]:
+def switched_off(board: Board) -> Board:
+    rows = [it if it.id == CLIENT else down_row(it.id, it.cells) for it in board.rows]
+    return replace(board, rows=rows)
+
+
+def read_again(write: Zxid, server: str, board: Board) -> list[Frame]:
     """Let the client that saw the data without the write read once more."""
     zxid = zxid_text(write)
     reader = replace(
@@ -163,7 +168,7 @@ def read_again(write: Zxid, epoch: int, server: str, board: Board) -> list[Frame
     )
     board = replace(board, rows=[*board.rows, reader], remark=Note(word("no-write-between"), tone="bad"))
     marks = [f"{it}/{WRITE}" for it in (CLIENT, reader.id)]
-    found, promise = word("found.revived", zxid=zxid), word("discarded", epoch=epoch, zxid=zxid)
+    found, promise = word("found.revived", zxid=zxid), word("promise.discarded", zxid=zxid)
     return [
         Frame(board, say("zab-leader.run.rereads"), [(server, reader.id)], [word("with", zxid=zxid)]),
         Frame(board, finding=Finding(found, marks, harm=True, promise=promise)),
@@ -188,6 +193,9 @@ def paint_write(write: Zxid, was_told: bool, moment: Moment) -> Board:
         return replace(row, cells=row.cells | with_losses(now, {WRITE: old} if old else {}))
 
     rows = [*map(with_write, board.rows)]
+    if any(row.standing == "leads" for row in rows):
+        count = sum(WRITE in row.cells and row.cells[WRITE].look == "solid" for row in rows)
+        board = replace(board, remark=Note(word("held", zxid=zxid_text(write), count=count, size=len(rows))))
     if was_told or moment.state("c1").get("answered"):
         rows.append(told_row(WRITE))
     return _with_writes(board, rows)

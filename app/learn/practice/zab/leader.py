@@ -8,7 +8,7 @@ from functools import partial
 from itertools import pairwise
 from typing import Any
 
-from app.learn.practice.board import Board, spots, word
+from app.learn.practice.board import spots, word
 from app.learn.practice.dice import Dice
 from app.learn.practice.frames import Frame, Run, Staged, beside, breaking, showing
 from app.learn.practice.kind import Kind, Solution, WrongRule
@@ -30,6 +30,7 @@ from app.learn.practice.zab.boards import (
     passed_over,
     read_again,
     rightly_elected,
+    switched_off,
     taken_over,
 )
 from app.learn.practice.zab.disks import (
@@ -200,10 +201,24 @@ def _missed_write(ensemble: Ensemble, wrong: int) -> Zxid | None:
     return write if fits and write[1] and servers[wrong - 1].zxid < write else None
 
 
-def _right_election(ensemble: Ensemble, wrong: int, write: Zxid, disks: Board) -> Frame:
-    (stage,) = stages(ensemble)
-    board = rightly_elected(wrong, stage, write, disks)
-    return Frame(board, explain(stage, len(ensemble.servers)), setting=word("setting.really"))
+def _after_right_run(ensemble: Ensemble, wrong: int, write: Zxid, before: Frame, staged: Staged) -> Staged:
+    """Play the correct protocol until the servers agree about the write, and go back to the same disks."""
+    (stage,), sids, disks = stages(ensemble), range(1, len(ensemble.servers) + 1), before.board
+    assert disks
+    why, leader = explain(stage, len(sids)), f"n{stage.leader}"
+    stays = includes(ensemble.servers[stage.leader - 1].zxid, write)
+    late = [it for it in sids if it not in stage.running and includes(ensemble.servers[it - 1].zxid, write)]
+    late, fate = ([], "handed-on") if stays else (late, "cut-off")
+    script = _script(ensemble, stage.running, why)
+    script.when(f"{leader}.currentEpoch == {_first_write(ensemble)[0]}")
+    script.when(serving(stage.running), *(f"restart {it}" for it in names(late)))
+    script.when(serving([*stage.running, *late]))
+    script.expect(f"leader == '{leader}'")
+    elected = Frame(rightly_elected(wrong, stage, write, disks), why, setting=word("setting.really"))
+    words = say(f"zab-leader.run.{fate}", server=leader, zxid=zxid_text(write))
+    right = Staged(script.config(), staged.paint, setup_steps=2, opening=words, prelude=[before, elected])
+    again = Frame(switched_off(disks), say("zab-leader.run.back"), setting=word("setting.back"))
+    return dataclasses.replace(staged, earlier=right, prelude=[again])
 
 
 def _lose_write(ensemble: Ensemble, rule: Rule, mutant: str, wrong: int, running: list[int]) -> Staged | None:
@@ -225,8 +240,8 @@ def _lose_write(ensemble: Ensemble, rule: Rule, mutant: str, wrong: int, running
     script.expect(f"leader == 'n{wrong}'")
     disks = committed_board(after, write)
     before = Frame(disks, written, setting=setting or word("setting.earlier"))
-    prelude = [before, _right_election(after, wrong, write, disks)]
-    staged = Staged(script.config(), partial(paint_write, write, True), prelude=prelude)
+    staged = Staged(script.config(), partial(paint_write, write, True))
+    staged = _after_right_run(after, wrong, write, before, staged)
     found, promise = (word(key, zxid=zxid_text(write)) for key in ("found.dropped", "promise.write"))
     return breaking(staged, found, lambda board: spots(board, lambda _, cell: cell.look == "doomed"), promise)
 
@@ -254,12 +269,9 @@ def _revive_write(
     script.expect(f"leader == 'n{wrong}'")
     disks = discarded_board(ensemble, write, epoch)
     before = Frame(disks, say("zab-leader.run.discarded", **facts), setting=setting)
-    return Staged(
-        script.config(),
-        partial(paint_discarded, write, epoch),
-        prelude=[before, _right_election(ensemble, wrong, write, disks)],
-        ending=partial(read_again, write, epoch, f"n{wrong}"),
-    )
+    ending = partial(read_again, write, f"n{wrong}")
+    staged = Staged(script.config(), partial(paint_discarded, write, epoch), ending=ending)
+    return _after_right_run(ensemble, wrong, write, before, staged)
 
 
 def _join_late(ensemble: Ensemble, late: int) -> Staged:

@@ -8,13 +8,13 @@ from itertools import pairwise
 
 from msgspec.structs import replace
 
-from app.learn.practice.board import Note, word
+from app.learn.practice.board import BoardCell, BoardRow, Note, word
 from app.learn.practice.frames import Finding, Frame
 from app.learn.practice.question import Line, Listings, Picture
 from app.learn.practice.text import Text, plain, say
 from app.learn.practice.zookeeper.model import READS, WRITES, Outcome, Program, Schedule, Variant
 from app.learn.practice.zookeeper.reading import call_text
-from app.learn.practice.zookeeper.servers import EVENTS, LEADER, Replay
+from app.learn.practice.zookeeper.servers import LEADER, WATCH, WATCH_COLOUR, Replay
 
 
 def line_id(at: int) -> str:
@@ -62,8 +62,39 @@ def _call_frames(replay: Replay, asked: list[Listings], outcome: Outcome) -> lis
         caption = say(f"zookeeper-program.run.{key}", result=result, **words)
         sent = replay.commits(number)
         says = [word("sent.Commit")] * len(sent)
+        if call.watch:
+            sent, says = [*sent, (f"c{call.client}", f"n{call.client}")], [*says, plain(call_text(call))]
         frames.append(Frame(replay.board(number), caption, sent, says, pictures=_with_lines(asked, done)))
     return frames
+
+
+def _rows(frame: Frame) -> dict[str, BoardRow]:
+    return {row.id: row for row in frame.board.rows} if frame.board else {}
+
+
+def _notifying(program: Program, before: Frame, after: Frame) -> list[Frame]:
+    """Split a step in which watches fire: the commit meets the watch, and then the event leaves."""
+    old, rows = _rows(before), _rows(after)
+    pairs = [(f"n{it}", f"c{it}") for it in program.watchers]
+    sent = [(server, it) for server, it in pairs if old[it].cells.get(WATCH) != rows[it].cells.get(WATCH)]
+    if not sent or not after.board:
+        return [after]
+    fires = BoardCell(say("zookeeper-program.board.watch.fires"), "solid", WATCH_COLOUR, lit=True)
+    for server, client in sent:
+        rows |= {
+            server: replace(rows[server], cells=rows[server].cells | {WATCH: fires}),
+            client: old[client],
+        }
+    firing = replace(after, board=replace(after.board, rows=[*rows.values()]))
+    told = replace(after, sent=sent, says=[say("zookeeper-program.board.notifies")] * len(sent))
+    words = say("zookeeper-program.run.fires", clients=[client for _, client in sent])
+    if old[LEADER] == rows[LEADER]:  # A read returns only after the event.
+        return [replace(firing, words=words, pictures=before.pictures), told]
+    return [firing, replace(told, words=words)]
+
+
+def with_events(program: Program, frames: list[Frame]) -> list[Frame]:
+    return [frames[0], *(it for pair in pairwise(frames) for it in _notifying(program, *pair))]
 
 
 def _contradiction(replay: Replay, outcome: Outcome, believed: Collection[Outcome]) -> int | None:
@@ -99,8 +130,7 @@ def _finding(variant: Variant, replay: Replay, outcome: Outcome, count: int) -> 
             say("zookeeper-program.found.watch-stays", client=f"c{client}", count=len(it[client - 1]))
             for it in (believed, outcome.events)
         )
-        writes = [line_id(at) for at, it in enumerate(program.calls) if it.verb in WRITES]
-        return Finding(text, [*writes, f"n{client}/{EVENTS}"], claim)
+        return Finding(text, [f"n{client}/{WATCH}", f"c{client}"], claim)
     left = {call.client: line_id(at) for at, call in enumerate(program.calls) if call.verb == "disconnect"}
     kept = [f"{LEADER}/{it.path}" for it in replay.states[count].log[-1].znodes if it.owner in left]
     text, claim = (say(f"zookeeper-program.{key}.ephemeral-ends") for key in ("found", "claim"))
@@ -130,10 +160,6 @@ def caught_up(
     program, order = replay.program, [at for at, _ in replay.schedule]
     at = [it for it in order if outcome.results[it] != believed.results[it]][-1]
     client = program.calls[at].client
-    claim, text = (
-        say(f"zookeeper-program.{key}.caught-up", client=f"c{client}", result=result_of(program, it, at))
-        for key, it in (("claim", believed), ("found", outcome))
-    )
     frames = _call_frames(replay, asked, outcome)[: order.index(at) + 2]
     shown, fences = frames[:1], ("sync",) if variant == "sync-ignored" else WRITES
     for count, (before, after) in enumerate(pairwise(frames), start=1):
@@ -145,8 +171,15 @@ def caught_up(
         )
     reason = Note(say(f"zookeeper-program.board.waits.{variant}", server=f"n{client}"))
     board = replace(replay.board(order.index(at) + 1), remark=reason)
+    own = [call.verb for it in order[: order.index(at)] if (call := program.calls[it]).client == client]
+    facts = {"client": f"c{client}", "verb": next((it for it in reversed(own) if it in fences), "")}
+    claimed = "claim.after" if facts["verb"] else "claim.caught-up"
+    claim, text = (
+        say(f"zookeeper-program.{key}", result=result_of(program, it, at), **facts)
+        for key, it in ((claimed, believed), ("found.caught-up", outcome))
+    )
     finding = Finding(text, [line_id(at), f"n{client}"], claim)
-    return [*shown, Frame(board, finding=finding, pictures=shown[-1].pictures)]
+    return [*with_events(program, shown), Frame(board, finding=finding, pictures=shown[-1].pictures)]
 
 
 def frames_of(replay: Replay, asked: list[Listings], outcome: Outcome, conclusion: Text) -> list[Frame]:
@@ -163,6 +196,6 @@ def refuting(
     if variant == "fresh-reads" and not count:
         stale = stale_reads(replay.program, replay.schedule)
         count = 1 + [at for at, _ in replay.schedule].index(stale[-1])
-    shown = frames[: count + 1] if count else frames
+    shown = with_events(replay.program, frames[: count + 1] if count else frames)
     finding = _finding(variant, replay, outcome, count or len(replay.schedule))
     return [*shown, Frame(shown[-1].board, finding=finding, pictures=shown[-1].pictures)]

@@ -23,6 +23,7 @@ from app.learn.practice.zookeeper.frames import (
     refuting,
     result_of,
     stale_reads,
+    with_events,
 )
 from app.learn.practice.zookeeper.model import READS, Outcome, Program, Schedule, Variant, outcomes
 from app.learn.practice.zookeeper.reading import call_text, format_given, read
@@ -179,11 +180,16 @@ def forbidden_by(program: Program, outcome: Outcome) -> tuple[str, list[int]]:
     return variant, about
 
 
-def run_of(program: Program, outcome: Outcome) -> Pictured:
+def _call_by_call(program: Program, outcome: Outcome) -> Pictured:
     marked, schedule = markers(program, offered(program)), outcomes(program)[outcome]
     conclusion = say("zookeeper-program.run.end", outcome=label(program, outcome, marked))
     frames = frames_of(Replay(program, schedule), pictures(program, marked), outcome, conclusion)
     return Pictured(runs.run(program, outcome, schedule, conclusion), frames)
+
+
+def run_of(program: Program, outcome: Outcome) -> Pictured:
+    run = _call_by_call(program, outcome)
+    return Pictured(run.config, with_events(program, run.frames))
 
 
 def _order(program: Program, schedule: Schedule, marked: dict[int, str]) -> Text:
@@ -249,11 +255,12 @@ def refutation(variant: Variant, asked: Program) -> Pictured:
             *it.events
         ]
         # A server that lags would apply both changes at once, as if they had shared one event.
-        lag = len(stale_reads(program, possible[it])) if fires_again else 0
+        # It would also miss an ephemeral znode, as if that had ended.
+        lag = len(stale_reads(program, possible[it])) if variant != "fresh-reads" else 0
         return fires_again, -lag, it not in believed, it.results in invented
 
     outcome = max(sorted(possible), key=tells)
-    run = run_of(program, outcome)
+    run = _call_by_call(program, outcome)
     frames = refuting(run.frames, variant, Replay(program, possible[outcome]), outcome, believed)
     if program != asked:
         frames[0] = replace(frames[0], words=say("zookeeper-program.run.simpler"))

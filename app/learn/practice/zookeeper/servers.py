@@ -20,12 +20,25 @@ from app.learn.practice.zookeeper.model import (
     Variant,
 )
 
-LEADER, WATCH, EVENTS = "leader", "watch", "events"
+LEADER, WATCH = "leader", "watch"
+WATCH_COLOUR = "era-6"
 BUILT_IN = ("/", "/zookeeper")
 
 
 def _say(key: str, /, **params: object) -> Text:
     return say(f"zookeeper-program.board.{key}", **params)
+
+
+def _for_calls(numbers: list[int]) -> Text:
+    return _say("for-calls", calls=numbers)
+
+
+def _watch(session: Session) -> BoardCell:
+    if session.watches:
+        return BoardCell(_say("watch.set"), "solid", WATCH_COLOUR)
+    if session.events:
+        return BoardCell(_say("watch.set"), "doomed", said=_say("watch.gone"), means=_say("watch.gone"))
+    return BoardCell(_say("watch.unset"), "none")
 
 
 class Replay:
@@ -59,26 +72,49 @@ class Replay:
         """Return the servers after `count` calls, or with None once all have caught up."""
         done = len(self.schedule) if count is None else count
         log = self.states[done].log
-        changes = sum(event != "NodeChildrenChanged" for entry in log for event, _ in entry.changes)
         rows = [BoardRow(LEADER, self._znodes(log[-1]), name=word("leader"), standing="leads")]
         sessions = {client: self._session(client, done, count is not None) for client in self._clients}
         rows += [self._server(client, done, it) for client, it in sessions.items()]
+        rows += [self._watcher(client, sessions[client]) for client in self.program.watchers]
         rows += [
             row for client, it in sessions.items() for row in self._on_their_way(client, log, it.applied)
         ]
         columns = [Column(path, path) for path in self._paths]
-        if not self.program.watchers:
-            return Board("state", columns, rows)
-        columns += [Column(key, _say(key)) for key in (WATCH, EVENTS)]
-        return Board("state", columns, rows, remark=Note(_say("changes", count=changes)))
+        if self.program.watchers:
+            columns.append(Column(WATCH, _say(WATCH)))
+        return Board("state", columns, rows)
+
+    def firing(self, client: int, applied: int) -> list[int]:
+        """Return the numbers of the calls that fire a client's watches, among the first `applied` writes."""
+        calls, log = self.program.calls, self.states[-1].log
+        writes = [number for number, (at, _) in enumerate(self.schedule, start=1) if calls[at].verb in WRITES]
+
+        def fires(entry: int) -> bool:
+            last = [it for state in self.states if (it := state.sessions[client - 1]).applied < entry][-1]
+            before, after = (self._search.catch_up(last, log, it) for it in (entry - 1, entry))
+            return before.events != after.events
+
+        return [number for entry, number in enumerate(writes[:applied], start=1) if fires(entry)]
+
+    def _watcher(self, client: int, session: Session) -> BoardRow:
+        """Return a client with the events that it has got, and the changes that found its watch used up."""
+        cells, told = {}, self.firing(client, session.applied)
+        watched = Replay(self.program, self.schedule, "watch-stays").firing(client, session.applied)
+        if told:
+            text = _say("events", count=len(session.events))
+            cells[WATCH] = BoardCell(text, "solid", WATCH_COLOUR, sub=_for_calls(told))
+        untold = [it for it in watched if it not in told]
+        note = Note(_say("untold"), _for_calls(untold), "bad") if untold else None
+        return BoardRow(f"c{client}", cells, note, standing="client")
 
     def commits(self, count: int) -> list[tuple[str, str]]:
-        """Return the commits that have reached a server with the last of `count` calls, from row to row."""
-        return [
-            (LEADER, f"n{client}")
-            for client in self._clients
-            if self._session(client, count, True).applied > self._session(client, count - 1, True).applied
-        ]
+        """Return the commits that have changed a server with the last of `count` calls, from row to row."""
+
+        def is_changed(client: int) -> bool:
+            old, new = (self._session(client, it, True).applied for it in (count - 1, count))
+            return any(it.changes for it in self.states[count].log[old + 1 : new + 1])
+
+        return [(LEADER, f"n{client}") for client in self._clients if is_changed(client)]
 
     def queued(self, count: int) -> list[Board]:
         """Return the servers while the last of `count` calls, a sync or a write, waits for the leader's
@@ -98,7 +134,8 @@ class Replay:
                 _say("to", server=server.id),
                 standing="message",
             )
-            rows = [server if row.id == server.id else row for row in board.rows]
+            own = {row.id: row for row in (server, self._watcher(client, it))}
+            rows = [own.get(row.id, row) for row in board.rows]
             boards.append(replace(board, rows=[*rows, *ahead, last], remark=Note(_say("in-order"))))
         return boards
 
@@ -140,10 +177,7 @@ class Replay:
         cells, name = self._znodes(log[session.applied]), f"c{client}"
         calls = [it for at, _ in self.schedule[:count] if (it := self.program.calls[at]).client == client]
         if any(it.watch for it in calls):
-            is_set = bool(session.watches)
-            state = "set" if is_set else "gone" if session.events else "unset"
-            cells[WATCH] = BoardCell(_say(f"watch.{state}"), "solid" if is_set else "none", colour_of(0))
-            cells[EVENTS] = BoardCell(str(len(session.events)), "none")
+            cells[WATCH] = _watch(session)
         note = Note("", _say("serves", client=name))
         if calls and calls[-1].verb in ("disconnect", "close"):
             note = Note(_say("left", client=name), _say(f"session.{calls[-1].verb}"))
