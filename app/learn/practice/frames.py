@@ -21,6 +21,10 @@ from app.sim.trace import Event, as_plain_values
 
 COUNTED = ("RequestVoteReply", "Promise", "StateReply", "Ack", "AckEpoch", "Fetch")
 """The messages that act together, because their receiver counts them."""
+ACKNOWLEDGED = ("PreCommit", "PreAbort")
+"""These are drawn even if they change no row, because their answers are."""
+UNMOVED = {"vote-heard", "vote-agrees", "older-round", "answer-looking", "notification-ignored"}
+"""The rules by which a server of ZAB hears a vote and keeps its own."""
 
 
 class Finding(Struct, frozen=True, omit_defaults=True):
@@ -75,6 +79,11 @@ class Moment:
     def rules(self, *names: str) -> Iterator[tuple[str, str, dict[str, Any]]]:
         """Yield the node, the name and the data of each application of these rules, oldest first."""
         return ((it.node, rule, data) for it in self.events for rule, data in it.why if rule in names)
+
+    def delivered(self, *names: str) -> Iterator[tuple[str, str, dict[str, Any]]]:
+        """Yield the sender, the receiver and the fields of each such message that has arrived."""
+        arrivals = (it for it in self.events if it.kind == "deliver" and it.body[2] in names)
+        return ((it.body[1], it.node, _fields_of(self.events, it)) for it in arrivals)
 
 
 @dataclass(frozen=True)
@@ -170,13 +179,23 @@ def frames_of(staged: Staged, question: Board) -> list[Frame]:
             frames.append(
                 Frame(board, staged.opening or (captions[-1] if captions else None), setting=setting)
             )
-        elif captions or board != before:
-            causes = _causes(new, staged.rows, before, board)
+        elif (causes := _causes(new, staged.rows, before, board)) or captions or board != before:
             says = [_words_of(events, it) for it in causes.values()]
             frames.append(Frame(board, next(iter(captions), None), [*causes], says))
             frames += [Frame(board, words) for words in captions[1:]]
     frames = staged.edit(frames)
     return frames + staged.ending(frames[-1].board or board) if staged.ending else frames
+
+
+def without_repeats(frames: list[Frame]) -> list[Frame]:
+    """Leave out the frames that bring only a caption. A board keeps the first one that it gets."""
+    kept = frames[:1]
+    for frame in frames[1:]:
+        if frame == Frame(kept[-1].board, frame.words):
+            kept[-1] = structs.replace(kept[-1], words=kept[-1].words or frame.words)
+        else:
+            kept.append(frame)
+    return kept
 
 
 def headed(frames: list[Frame]) -> list[Frame]:
@@ -201,7 +220,10 @@ def _moments(staged: Staged) -> Iterator[tuple[dict[str, Any], list[Event], bool
             taken = simulation.next_step
             events = [Event(*it) for it in as_plain_values(simulation.take())]
             yield plain_view(simulation), events, taken == len(staged.config.script)
-        if not simulation.step(end):
+        if not is_settled:
+            # What is still due may be a cancelled timer, and a longer step would run into the next moment.
+            simulation.step(simulation.now)
+        elif not simulation.step(end):
             return
 
 
@@ -214,16 +236,20 @@ def _causes(
     last = {}
     for it in (it for it in events if it.kind == "deliver" and has_word(f"sent.{it.body[2]}")):
         by, to = (rows.get(node, node) for node in (it.body[1], it.node))
-        if to in changed and by in known and by != to:
+        is_tallied = it.body[2] == "RequestVoteReply" and old.remark != new.remark
+        has_moved = to in changed and not (it.why and it.why[0][0] in UNMOVED)
+        if (has_moved or is_tallied or it.body[2] in ACKNOWLEDGED) and {by, to} <= known and by != to:
             last[to, by if it.body[2] in COUNTED else ""] = (by, it)
     return {(by, to): it for (to, _), (by, it) in last.items()}
 
 
+def _fields_of(events: list[Event], delivery: Event) -> dict[str, Any]:
+    return next((it.body[2] for it in events if it.kind == "send" and it.seq == delivery.body[0]), {})
+
+
 def _words_of(events: list[Event], delivery: Event) -> Text:
     """Return what a message says. Some types say different things, by their fields."""
-    number, _, name = delivery.body[:3]
-    sent = (it.body[2] for it in events if it.kind == "send" and it.seq == number)
-    fields: dict[str, Any] = next(sent, {})
+    name, fields = delivery.body[2], _fields_of(events, delivery)
     if fields.get("entries") == []:
         name = "Heartbeat"
     elif fields.get("voteGranted") is False:

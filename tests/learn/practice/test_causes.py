@@ -43,7 +43,8 @@ def test_every_reply_that_is_counted_has_an_arrow():
 
 
 def test_the_controller_sees_no_logs_and_all_of_the_isr_has_what_is_committed():
-    *_, view, choice, _, last = drawn("kafka-write", 1016, "longest-log")
+    run = drawn("kafka-write", 1016, "longest-log")
+    view, choice, last, *_ = run[len(before(run, "What the controller sees")) :]
     assert {it.text for it in column(view, "x") + column(choice, "w")} == {"?"}
     assert choice.sent == [(":controller", "n2")]
     assert [it.foot.text.en for it in last.board.columns[1:]] == ["3 of 3", "1 of 3"]

@@ -158,7 +158,7 @@ def test_a_second_run_says_so_if_it_needs_other_groups_and_why_they_abort():
     text = "3pc quorum\nn1: down\nn2: p\nn3: w\nn4: w\npartition: n2 | n3 | n4"
     _, _, _, regrouped, *_, last = frames("commit-recovery", text, "commit-in-doubt")
     assert regrouped.board.remark.text.en == "Groups in this run: n2 | n3 n4"
-    assert [rows(last)[it].cells["then"].sub.en for it in ("n3", "n4")] == ["told by n4", "0 of 2 ready"]
+    assert [rows(last)[it].cells["then"].sub.en for it in ("n3", "n4")] == ["told by n4", "no preCommit"]
 
 
 def test_a_majority_of_those_that_are_up_gives_two_leaders():

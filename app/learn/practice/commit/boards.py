@@ -19,7 +19,7 @@ from app.learn.practice.commit.rules import (
     restarts_count,
     right_action,
 )
-from app.learn.practice.frames import Finding, Frame, Moment
+from app.learn.practice.frames import ACKNOWLEDGED, Finding, Frame, Moment
 from app.learn.practice.text import Text, say
 
 COLOURS = {"q": "era-0", "w": "era-3", "p": "era-9", "c": "era-1", "a": "era-6"}
@@ -119,10 +119,12 @@ def _with_failure(row: BoardRow, **changes: object) -> BoardRow:
 
 
 def _with_cause(twin: Failure, board: Board) -> Board:
-    """Say why the coordinator has aborted, although all have voted yes."""
-    if not (voter := lost_vote(twin)):
+    """Say why the coordinator has aborted, if it has."""
+    if twin.nodes[0].state != "a":
         return board
-    causes = {"n1": word("timed-out"), voter: word("vote-lost")}
+    causes = {f"n{at + 1}": word("voted-no") for at, it in enumerate(twin.nodes) if at and it.state == "a"}
+    if voter := lost_vote(twin):
+        causes = {"n1": word("timed-out"), voter: word("vote-lost")}
     rows = [_with_failure(row, sub=causes[row.id]) if row.id in causes else row for row in board.rows]
     return replace(board, rows=rows)
 
@@ -241,12 +243,17 @@ def _by_rule(rule: Rule, failure: Failure, group: list[int], row: BoardRow) -> B
     return replace(row, cells=cells, note=Note(word("by-rule"), row.note.text if row.note else "", "bad"))
 
 
+def _uncounted(row: BoardRow) -> BoardRow:
+    """Remove what the correct rule has said about counting a node."""
+    return _with_failure(row, sub="") if row.cells["failure"].sub == word("not-counted") else row
+
+
 def guessed(rule: Rule, failure: Failure, group: list[int], board: Board) -> list[Frame]:
     """Let all groups act on a wrong rule, in place of what the real protocol has let them do."""
     wrong = (it for it in failure.groups if rule(failure, it) != right_action(failure, it))
     groups = {f"n{at + 1}": it for it in wrong for at in it}
     rows = [
-        _by_rule(rule, failure, groups[row.id], row) if row.id in groups else _with_failure(row, sub="")
+        _by_rule(rule, failure, groups[row.id], row) if row.id in groups else _uncounted(row)
         for row in board.rows
     ]
     words = say(f"commit-recovery.run.by-rule.{rule(failure, group)}", group=[f"n{at + 1}" for at in group])
@@ -295,11 +302,15 @@ def _ready(states: Sequence[str]) -> Text:
 
 
 def _cause(node: str, moment: Moment) -> Text | str:
-    """Return why a node has decided: the states that it counted as the new coordinator, or who told it."""
+    """Return why a node has decided: its last count as the new coordinator, or who told it."""
     causes: list[Text | str] = [""]
-    for who, _, data in moment.rules("terminate-abort", "terminate-commit", "aborted", "committed"):
-        if who == node and (states := data.get("states")):
-            causes.append(_ready(states))
+    ready = {node, *(by for by, to, _ in moment.delivered("Ack") if to == node)}
+    for who, rule, data in moment.rules("terminate-abort", "terminate-commit", "aborted", "committed"):
+        if who == node and rule == "terminate-commit":
+            causes.append(word("tally.ready", count=len(ready), size=len(data["states"])))
+        elif who == node and (states := data.get("states")):
+            # Those that have acknowledged preAbort are ready too, but not to commit.
+            causes.append(word("tally.none") if len(ready) > 1 and "p" not in states else _ready(states))
         elif who == node and data.get("by"):
             causes.append(word("told-by", node=data["by"]))
     return causes[-1]
@@ -330,7 +341,11 @@ def _afterwards(failure: Failure, at: int, moment: Moment) -> BoardRow:
         then = BoardCell(word("waits"), "hollow", sub=word("locked"))
     elif not is_stuck and now not in ("c", "a") and len(states) > (0 if by_survivors else 1):
         # Elsewhere several nodes stand at once, so only one that has answers is shown.
-        then = BoardCell(word("takes-over"), "hollow", sub=_ready(states))
+        ballot = state["election"]["ballot"]
+        has_asked = any(it.get("ballot") == ballot for _, _, it in moment.delivered(*ACKNOWLEDGED))
+        then = BoardCell(
+            word("takes-over"), "hollow", sub=word("awaits-acks") if has_asked else _ready(states)
+        )
     elif now in COLOURS and (now != node.state or moment.is_last):
         then = replace(_cell(at, now), sub=_cause(row.id, moment) if now != node.state else "")
     else:

@@ -25,7 +25,7 @@ from app.learn.practice.commit.boards import (
     split_decision,
 )
 from app.learn.practice.commit.rules import Action, Decision, Failure, Node, Rule, State, decide, right_action
-from app.learn.practice.frames import Frame, Staged
+from app.learn.practice.frames import Frame, Staged, without_repeats
 from app.learn.practice.runs import Script
 from app.learn.practice.text import Text, say
 
@@ -159,10 +159,28 @@ def is_opposed(rule: Rule, failure: Failure, group: list[int]) -> bool:
     )
 
 
+def _with_no_vote(failure: Failure, group: list[int]) -> list[Failure]:
+    """Return the failure, if there is one, in which the coordinator has aborted and a participant outside the
+    group has voted no. Each group that can decide has such a node, so that only those in doubt guess."""
+    others = [at for at in range(1, len(failure.nodes)) if at not in group]
+    if not others or failure.in_state(group, "p"):
+        return []
+
+    def refused_by(voters: list[int]) -> Failure:
+        nodes = [
+            structs.replace(it, state="a" if at in voters else "w") for at, it in enumerate(failure.nodes)
+        ]
+        return Failure(failure.protocol, (Node("a", "down"), *nodes[1:]))
+
+    willing = refused_by([])
+    deciding = [it[0] for it in willing.groups if it != group and right_action(willing, it) != "wait"]
+    return [refused_by(deciding or others[:1])]
+
+
 def twin_of(rule: Rule, failure: Failure, group: list[int]) -> Failure | None:
     """Return a failure that looks the same to a group, and in which its guess is opposed: this one if it will
-    do. In 3PC, the others can have stayed up in another state, if necessary all in one group, or the
-    coordinator can have committed on their acknowledgements."""
+    do. In 3PC, the others can have voted no, or stayed up in another state, if necessary all in one group, or
+    the coordinator can have committed on their acknowledgements."""
     state: State = "w" if rule(failure, group) == "commit" else "p"
     last = max(node.group for node in failure.nodes)
 
@@ -172,6 +190,8 @@ def twin_of(rule: Rule, failure: Failure, group: list[int]) -> Failure | None:
 
     apart = with_others(lambda it: Node(None, "down") if it.status == "down" else Node(state, group=it.group))
     twins = [apart, with_others(lambda _: Node(state, group=last + 1))]
+    if state == "w":
+        twins = _with_no_vote(failure, group) + twins
     committed = with_others(lambda it: Node("p", it.status, it.group), "c")
     if state == "p" and (failure.protocol == "3pc" or failure.has_majority(committed.prepared)):
         twins.append(committed)
@@ -183,7 +203,7 @@ def correct_run(
     failure: Failure, twin: Failure, group: list[int], ending: Callable[[Board], list[Frame]]
 ) -> Staged:
     """Run the real protocol in a failure that looks the same to a group. The ending has the wrong rule."""
-    staged = replace(proof(twin), ending=ending, setting=setting_of(twin, "correct"))
+    staged = replace(proof(twin), ending=ending, setting=setting_of(twin, "correct"), edit=without_repeats)
     if twin == failure:
         return staged
     painter, prelude = (

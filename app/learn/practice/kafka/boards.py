@@ -125,7 +125,7 @@ def paint_write(partition: Partition, moment: Moment) -> Board:
         shown = _replica_row(row.id, state, row.id in isr, _record(moment, row))
         if partition.power and (asked, state) == ("leader", "down"):
             shown = replace(shown, note=Note(say("down"), _say("power"), "muted"))
-        is_heir = state == "leader" and row.id in partition.isr and not moment.is_up(partition.leader)
+        is_heir = state == "leader" and row.id in partition.isr and partition.leader not in isr
         rows.append(replace(shown, note=Note(_say("leader"), _say("first-live"))) if is_heir else shown)
     remark = _settings(partition)
     if _applied(moment, "offline") and not any(it.standing == "leads" for it in rows):
@@ -196,14 +196,15 @@ def _without_logs(board: Board | None) -> Board:
 
 
 def by_controller(heir: str, frames: list[Frame]) -> list[Frame]:
-    """Show the election with which the frames end as the controller sees it, and then uncover the logs."""
+    """Show the election as the controller sees it, and then uncover the logs."""
     leads = [any(row.id == heir and row.standing for row in it.board.rows) for it in frames if it.board]
-    before, last = frames[: leads.index(True)], frames[-1]
+    before, (elected, *after) = frames[: leads.index(True)], frames[leads.index(True) :]
     return [
         *before,
         Frame(_without_logs(before[-1].board), _say("run.view"), setting=word("setting.controller")),
-        Frame(_without_logs(last.board), last.words, [(CONTROLLER, heir)], [_say("appoints")]),
-        Frame(last.board, setting=frames[1].setting),
+        Frame(_without_logs(elected.board), elected.words, [(CONTROLLER, heir)], [_say("appoints")]),
+        Frame(elected.board, setting=frames[1].setting),
+        *after,
     ]
 
 

@@ -124,7 +124,7 @@ def _staged(
             f"{leader}.leader == '{heir}' and all(n.log == {heir}.log for n in [{holders}])",
             say=words["kept"],
         )
-        script.expect(f"len({heir}.log) == {int(fate.kept)}")
+        script.expect(f"len({heir}.log) == {fate.kept + older}")
     if "read" in words:
         _read_at_last(script, partition, heir, words["read"])
     opening = _say("run.begin", leader=leader, acks=partition.acks)
@@ -217,9 +217,11 @@ def _why_safe(partition: Partition) -> Text:
 
 def _election(partition: Partition, words: dict[str, Text], finding: Finding) -> Staged:
     """Show that the controller needs no logs. If its choice lacks the write, an older record shows that it
-    has what is committed."""
+    has what is committed, and the run goes on until the others have cut the write."""
     fate = fate_of(partition)
     older = not fate.kept
+    if older and fate.reply != "refused":
+        words = words | {"kept": reasons(partition)["kept"]}
     setting = word("setting.older", acks=partition.acks) if older else say("run.correct")
     return dataclasses.replace(
         _staged(partition, fate, words, older=older),

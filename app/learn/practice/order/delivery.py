@@ -346,7 +346,7 @@ def _only_fifo(given: Delivery) -> Pictured:
 
 def _only_causal(given: Delivery) -> Pictured:
     causal = given.under("causal")
-    if frames := disagreeing(causal):
+    if frames := disagreeing(causal, given.at):
         return Pictured(_config(given, causal, "total"), frames)
     return _similar(given, _only_causal, ["send x", "receive y"], ["send y", "receive x"])
 

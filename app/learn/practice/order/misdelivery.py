@@ -52,15 +52,20 @@ def overtaking(fifo: Deliveries, causal: Deliveries, asked: str) -> list[Frame]:
     ]
 
 
-def disagreeing(causal: Deliveries) -> list[Frame]:
-    """Show two processes that deliver concurrent messages in different orders, if any do."""
+def disagreeing(causal: Deliveries, asked: str) -> list[Frame]:
+    """Show two processes that deliver concurrent messages in different orders, if any do. If possible, one is
+    the process that was asked about."""
 
     def events(one: int, other: int, *messages: str) -> list[Event]:
         return _arrivals(causal, one, *messages) + _arrivals(causal, other, *messages)
 
+    def merit(one: int, other: int, *messages: str) -> tuple[bool, int]:
+        is_asked = any(causal.execution.processes[it] == asked for it in (one, other))
+        return is_asked, len(excerpts(events(one, other, *messages), causal)[0].omitted)
+
     if not (found := [*causal.disagreements()]):
         return []
-    one, other, a, b = max(found, key=lambda it: len(excerpts(events(*it), causal)[0].omitted))
+    one, other, a, b = max(found, key=lambda it: merit(*it))
     text, promise = (
         say("delivery.found.first", process=causal.execution.processes[lane], early=early, late=late)
         for lane, early, late in ((one, a, b), (other, b, a))

@@ -68,6 +68,23 @@ def paint(store: Store, moment: Moment) -> Board:
     return replace(board, columns=columns, rows=rows)
 
 
+def paint_failed(store: Store, value: int, moment: Moment) -> Board:
+    """Say in the legend why the write of this value has failed. The outcomes leave no room for a remark."""
+    board, at = paint(store, moment), store.position_of(value)
+    if not board.columns[at].foot:
+        return board
+    key = str(at + 1)
+    holders = [row.id for row in board.rows if row.cells[key].text == str(value)]
+    means = word("means.not-undone", count=len(holders), w=store.w)
+    rows = [
+        replace(row, cells=row.cells | {key: replace(row.cells[key], means=means)})
+        if row.id in holders
+        else row
+        for row in board.rows
+    ]
+    return replace(board, rows=rows)
+
+
 def _outcome(answer: dict[str, Any]) -> Note:
     if answer["outcome"] != "ok":
         return Note(say("quorum.fails"), tone="bad")

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable, Iterable
+from dataclasses import replace
 from functools import partial
 from itertools import islice
 from typing import Any, Literal
@@ -15,7 +16,7 @@ from app.learn.practice.frames import Staged, showing
 from app.learn.practice.kind import Example, Kind, Solution, WrongRule
 from app.learn.practice.question import Cell, Field, Option, Question, Response, Row, Rows
 from app.learn.practice.quorum import rules
-from app.learn.practice.quorum.boards import board_of, paint
+from app.learn.practice.quorum.boards import board_of, paint, paint_failed
 from app.learn.practice.quorum.form import FORM
 from app.learn.practice.quorum.rules import (
     MAX_OPERATIONS,
@@ -256,12 +257,27 @@ def found_in(store: Store, at: int, value: int) -> Text:
     return word("found.older", value=value)
 
 
+def failed_write_returns(store: Store, at: int, value: int, claim: Text) -> Staged:
+    """Follow a failed write to the read that returns it, and mark the replicas that took part in both."""
+
+    def marks(board: Board) -> list[str]:
+        sources = [
+            row.id for row in board.rows if (it := row.cells[str(at + 1)]).lit and it.text == str(value)
+        ]
+        return [f"{row}/{position + 1}" for row in sources for position in (store.position_of(value), at)]
+
+    staged = replace(run(store, at, value), paint=partial(paint_failed, store, value))
+    return showing(staged, word("found.failed-write"), marks, claim)
+
+
 def refutation(rule: Rule, store: Store) -> Staged:
     """Let a read return a value that the rule excludes."""
     for at, (right, wrong) in enumerate(zip(results(store), rule(store), strict=True)):
         if isinstance(right, list) and isinstance(wrong, list) and right != wrong:
             value = min(set(right) - set(wrong), default=right[0])
             claim = word("claim.returns", values=wrong)
+            if rule is rules.failed_write_vanishes:
+                return failed_write_returns(store, at, value, claim)
             return showing(run(store, at, value), found_in(store, at, value), partial(answering, at), claim)
     raise Refused("practice-no-run", name=rule.__name__)
 

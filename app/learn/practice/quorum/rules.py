@@ -60,6 +60,10 @@ class Store(msgspec.Struct, frozen=True, omit_defaults=True, forbid_unknown_fiel
     def writes_before(self, position: int) -> list[Operation]:
         return [operation for operation in self.operations[:position] if operation.op == "write"]
 
+    def position_of(self, value: int) -> int:
+        """Return the position of the write of this value."""
+        return [at for at, it in enumerate(self.operations) if it.op == "write"][value - 1]
+
     def last_success(self, position: int) -> int:
         """Return the value of the last successful write before this position."""
         writes = enumerate(self.writes_before(position), start=1)

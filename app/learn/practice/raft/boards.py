@@ -67,6 +67,12 @@ def log_at(moment: Moment, node: str) -> Log:
     return tuple(entry["term"] for entry in moment.state(node)["log"])
 
 
+def _votes(moment: Moment, leader: str, term: int) -> int:
+    """Count its own vote and all that have arrived. The leader itself stops counting at a majority."""
+    replies = moment.delivered("RequestVoteReply")
+    return 1 + len({by for by, to, it in replies if (to, it["term"]) == (leader, term) and it["voteGranted"]})
+
+
 @dataclass(frozen=True)
 class Painter:
     logs: Logs
@@ -143,9 +149,10 @@ class Painter:
             have, need = len(moment.state(self.nodes[candidate])["votes"]), majority(len(self.logs))
             return Note(word("votes", have=have, need=need), tone="bad" if moment.is_last else "")
         if not self.watched:
-            won = [data["quorum"] for _, _, data in moment.rules("become-leader")]
-            counted = won and not self.is_goal
-            return Note(word("votes", have=len(won[-1]), need=majority(len(self.logs)))) if counted else None
+            won = [(who, data["term"]) for who, _, data in moment.rules("become-leader")]
+            if not won or self.is_goal:
+                return None
+            return Note(word("votes", have=_votes(moment, *won[-1]), need=majority(len(self.logs))))
         had = sum(starts_with(log, self.watched) for log in self.logs.values())
         has = sum(starts_with(log_at(moment, node), self.watched) for node in self.nodes.values())
         if not had:

@@ -209,17 +209,15 @@ def _survives(given: Given) -> Staged:
     return showing(stage.staged(logs, safe), found, lambda _: [candidate], claim)
 
 
-def _copies_mislead(given: Given) -> Staged:
-    """Lose an entry that is on a majority, or keep one that is on only half of an even number of servers."""
-    return (_lose if starts_with(on_majority(given.logs), raft.safe_prefix(given.logs)) else _survives)(given)
-
-
-def _top_log_rule(name: str, measure: Callable[[Log], Any], lesson: str) -> WrongRule[Given]:
+def _rule(name: str, believed: Callable[[Logs], Log], lesson: str) -> WrongRule[Given]:
     def refute(given: Given) -> Staged:
-        claimed, safe = _of_top_logs(measure, given.logs), raft.safe_prefix(given.logs)
-        return _lose(given, claimed[: len(safe) + 1]) if starts_with(claimed, safe) else _survives(given)
+        """Lose the very entry that the rule chooses. If that is safe, keep a later one."""
+        claimed = believed(given.logs)
+        return (
+            _survives(given) if starts_with(raft.safe_prefix(given.logs), claimed) else _lose(given, claimed)
+        )
 
-    return WrongRule(name, lambda given: response_for(_of_top_logs(measure, given.logs)), refute, lesson)
+    return WrongRule(name, lambda given: response_for(believed(given.logs)), refute, lesson)
 
 
 # --- questions from outside ---------------------------------------------------------------------------------
@@ -244,20 +242,10 @@ KIND = Kind(
     pose=pose,
     solve=solve,
     rules=(
-        WrongRule(
-            "on-majority",
-            lambda it: response_for(on_majority(it.logs)),
-            _copies_mislead,
-            "raft-figure-8#overwritten",
-        ),
-        WrongRule(
-            "on-all",
-            lambda it: response_for(held_by(it.logs, len(it.logs))),
-            _survives,
-            "raft-survive#unannounced",
-        ),
-        _top_log_rule("longest-log", len, "raft-survive#longer"),
-        _top_log_rule("best-log", recency, "raft-figure-8#b"),
+        _rule("on-majority", on_majority, "raft-figure-8#overwritten"),
+        _rule("on-all", lambda logs: held_by(logs, len(logs)), "raft-survive#unannounced"),
+        _rule("longest-log", partial(_of_top_logs, len), "raft-survive#longer"),
+        _rule("best-log", partial(_of_top_logs, recency), "raft-figure-8#b"),
     ),
     read=read,
     form=SAFE,

@@ -424,6 +424,27 @@ def committing(recovery: Recovery, zxid: Zxid, setting: Text) -> list[Frame]:
     ]
 
 
+def _within_reach(recovery: Recovery) -> list[BoardRow]:
+    """Hide the logs of the servers that are down while the new leader decides."""
+    hidden = {"1": BoardCell("?", "hollow", said=word("unknown"), means=word("means.unknown"))}
+    late = [f"n{sid}" for sid in recovery.late]
+    return [down_row(it.id, hidden) if it.id in late else it for it in recovery_board(recovery).rows]
+
+
+def between_views(asked: Recovery, twin: Recovery, frames: list[Frame]) -> list[Frame]:
+    """Show the leader's view before and after the frames that lead to another state, if it is the same."""
+    rows, leader = _within_reach(asked), f"n{asked.leader}"
+    if twin == asked or rows != _within_reach(twin):
+        return frames
+
+    def view(key: str, remark: Text) -> Frame:
+        words, setting = say(f"zab-sync.run.{key}", leader=leader), word(f"setting.{key}", group=leader)
+        return Frame(_logs_board(rows, Note(remark)), words, setting=setting)
+
+    without = word("decides-without", server=leader, nodes=[it.id for it in rows if it.status])
+    return [view("view", without), *frames, view("twin", word("twin", group=leader))]
+
+
 def paint_recovery(recovery: Recovery, history: Log, client: BoardRow | None, moment: Moment) -> Board:
     """`history` is what the leader hands on, and `client` the row of a client whose write is watched."""
     rows = [_synchronised(recovery, history, moment, sid) for sid in (recovery.leader, *recovery.followers)]

@@ -19,6 +19,7 @@ from app.learn.practice.reading import convert
 from app.learn.practice.runs import Script, shipped
 from app.learn.practice.text import Text, plain, say
 from app.learn.practice.zab.boards import (
+    between_views,
     cell_id,
     committing,
     diverging,
@@ -191,7 +192,8 @@ def _keep_unanswered(recovery: Recovery) -> Run:
 
 def _on_a_majority(recovery: Recovery) -> tuple[Recovery, Zxid]:
     """Return a doubtful write of the leader that a majority has, so that the old leader can have committed
-    it. If there is none, more servers get the first one. Those that would then win the election are late."""
+    it. If there is none, more servers get the first one. Those that would then win the election are late,
+    and so are the question's late ones, if that leaves a majority."""
     doubtful, size = synced(recovery).survive, len(recovery.logs)
     for zxid in reversed(doubtful):
         if 2 * sum(zxid in log for log in recovery.logs) > size:
@@ -207,7 +209,8 @@ def _on_a_majority(recovery: Recovery) -> tuple[Recovery, Zxid]:
         for sid, log in enumerate(logs, start=1)
         if (log[-1:], sid) > (recovery.history[-1:], recovery.leader)
     ]
-    return replace(recovery, logs=logs, late=tuple(rivals)), zxid
+    late = sorted({*rivals, *recovery.late})
+    return replace(recovery, logs=logs, late=tuple(late if 2 * len(late) < size else rivals)), zxid
 
 
 def _drop_acknowledged(asked: Recovery) -> Run:
@@ -229,7 +232,7 @@ def _drop_acknowledged(asked: Recovery) -> Run:
         painter,
         opening=say("zab-sync.run.unaware", zxid=text, leader=leader),
         setting=None if recovery is asked else word("setting.wrong-elsewhere"),
-        prelude=committing(recovery, zxid, earlier),
+        prelude=between_views(asked, recovery, committing(recovery, zxid, earlier)),
     )
     return breaking(
         staged, word("found.dropped", zxid=text), partial(_copies, zxid), word("promise.write", zxid=text)

@@ -67,17 +67,21 @@ function changes(before, board, i18n) {
   return [...rows, ...feet, board.remark?.text === before.remark?.text ? '' : (board.remark?.text ?? '')];
 }
 
-/** A frame's arrows. Those that say the same share a line. @param {Frame} frame @param {I18n} i18n
+/** A frame's arrows. Senders that say the same to the same rows share a line.
+ * @param {Frame} frame @param {I18n} i18n
  * @returns {{from: string[], to: string[], words: string}[]} */
 export function messagesOf({board, sent = [], says = []}, i18n) {
   if (!says.length) return [];
   const {rows} = inLanguage(board, i18n.lang());
   const nameOf = (/** @type {string} */ id) => rows.find(row => row.id === id)?.name ?? id;
   const all = sent.map(([from, to], i) => ({from: nameOf(from), to: nameOf(to), words: says[i][i18n.lang()]}));
-  return [...new Set(all.map(it => it.words))].map(words => {
-    const same = all.filter(it => it.words === words);
-    return {from: [...new Set(same.map(it => it.from))], to: [...new Set(same.map(it => it.to))], words};
-  });
+  const lines = new Map();
+  for (const {from, words} of all) {
+    const to = all.filter(it => it.from === from && it.words === words).map(it => it.to);
+    const key = JSON.stringify([words, [...to].sort()]);
+    lines.set(key, {from: [...new Set(lines.get(key)?.from).add(from)], to, words});
+  }
+  return [...lines.values()];
 }
 
 /** @param {Frame} frame @param {I18n} i18n */
