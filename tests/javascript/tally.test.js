@@ -5,14 +5,21 @@ import test from 'node:test';
 
 import {Tally} from '../../static/js/room/views/tally.js';
 
-test("ZooKeeper's client waits no more once it has an answer, even one that a late packet has released", () => {
-  const client = 'client-zookeeper';
-  const tally = new Tally({service: 'zookeeper', client, described: {}}, ['n1'], 0);
-  tally.clear(1);
-  tally.countEvent({seq: 2, cause: 1, kind: 'order', node: 'c1', service: client, why: [['client-asks', {}]]});
-  const waitsAfterAnswerTo = node => {
-    tally.countEvent({seq: 9, cause: 8, kind: 'deliver', node, service: client, why: [['answer-to', {}]]});
+test("ZooKeeper's client waits until this very request has ended, and one that has not left has no cost", () => {
+  const service = 'client-zookeeper';
+  const tally = new Tally({service: 'zookeeper', client: service, described: {}}, ['n1'], 0);
+  const waitsAfter = (node, rule, ...open) => {
+    const state = {xid: 2, requests: open.map(xid => ({xid}))};
+    const store = {
+      event: () => ({kind: 'command'}),
+      viewAt: () => ({nodes: {[node]: {services: {[service]: {state}}}}}),
+    };
+    tally.read({seq: 2, cause: 1, node, service, why: [[rule, {}]]}, store);
     return tally.waits;
   };
-  assert.deepEqual(['z1', 'c1'].map(waitsAfterAnswerTo), [true, false]);
+  assert.ok(waitsAfter('c1', 'client-asks', 1, 2));
+  assert.deepEqual(tally.figures, ['–', '–', '–']);
+  assert.ok(waitsAfter('z1', 'answer-to'));
+  assert.ok(waitsAfter('c1', 'answer-to', 2));
+  assert.ok(!waitsAfter('c1', 'answer-to'));
 });

@@ -189,6 +189,14 @@ CLAIMS: dict[str, Callable[[Any, Facts], Any]] = {
         p["txn"] in f.state(n)["inDoubt"] and f.state(n)["locks"] for n in p["nodes"]
     ),
     r"commit\.stays-aborted": lambda p, f: f.outcomes(p["txn"]) == {"a"} and p["coordinator"] in f.up,
+    "other-transfer": lambda p, f: any(
+        abs(int(it["op"]["value"])) == p["amount"]
+        for it in f.applied("answered", node=p["client"], result="committed")
+    ),
+    r"other-transfer\.many": lambda p, f: (
+        abs(sum(int(it["op"]["value"]) for it in f.applied("answered", result="committed")[: p["count"]]))
+        == p["amount"]
+    ),
     r"commit\.mixed": lambda p, f: {"a", "c"} <= f.outcomes(p["txn"]),
     r"tcc\.done": lambda p, f: len(f.applied("confirm", txn=p["txn"])) == p["of"],
     r"tcc\.cancelled": lambda p, f: f.applied("cancel-all", txn=p["txn"]),

@@ -49,6 +49,7 @@ class Visitor {
     performance.now = clock.wall;
     const ctx = await makeContext({...room, show}, 'en', clock);
     await followExperiments(ctx);
+    await ctx.i18n.more('race');
     return new Visitor(ctx, clock, room.token);
   }
 
@@ -132,19 +133,21 @@ const figure = ctx => BoardFigure.prototype.read.call({ctx, following: visitor.f
 const journey = ({store}) =>
   journeyOf(store, store.range(1, store.head).findLast(e => sends(e, 'Call') && e.body[2].operation.path === '/hello-').seq);
 
+/** The row of a race's table for the first request after an event. */
+const cost = (ctx, {after}) => new Race(null, ctx, () => after).figures(ctx.lens.service, ctx.playhead.shown);
+
 /** What the table of a race says of who is blocked. */
-const blocked = ctx =>
-  new Race(null, ctx, () => visitor.invitations.askedAfter).figures(ctx.lens.service, ctx.playhead.shown).at(-1);
+const blocked = ctx => cost(ctx, {after: visitor.invitations.askedAfter}).at(-1);
 
 /** Whatever waits for an answer that has come has gone on. */
 const soon = () => new Promise(resolve => setImmediate(resolve));
 
 /** @type {Visitor} */ let visitor;
 /** What is asked of the page besides a picture. */
-const ANSWERS = {controls, look, copies, blocked, figure, journey};
+const ANSWERS = {controls, look, copies, cost, blocked, figure, journey};
 for await (const line of createInterface({input: process.stdin})) {
   const frame = JSON.parse(line);
   if (frame.enter) visitor = await Visitor.enter(frame.enter, frame.show);
-  const answer = (await ANSWERS[frame.ask]?.(visitor.ctx)) ?? (await visitor.draw({heard: [], ms: 0, ...frame}));
+  const answer = (await ANSWERS[frame.ask]?.(visitor.ctx, frame)) ?? (await visitor.draw({heard: [], ms: 0, ...frame}));
   console.log(JSON.stringify(answer));
 }

@@ -45,6 +45,15 @@ const forgotten = (p, pic) => ({
   'of so many': participants(pic).length === Number(p.of),
 });
 
+const retried = (p, pic) => {
+  const start = pic.state(coordinator(pic)).log.find(record => record.txn === p.txn);
+  const client = pic.asks(p.client);
+  return {
+    'that client asked for it': start.client === p.client,
+    'more than once': [client, ...client.answers].some(it => it.serial === start.serial && it.attempts > 1),
+  };
+};
+
 export const COMMIT = {
   'commit.idle': (_p, pic) => ({'nothing has begun': pic.running.every(({s}) => !Object.keys(s.states ?? {}).length)}),
   'commit.voting': (p, pic) => ({
@@ -111,6 +120,15 @@ export const COMMIT = {
     'nobody has committed': nobodyHas(p.txn, pic, 'c'),
     'nobody is in doubt': !undecided(p.txn, pic).length,
     'they have that': same(stored(p.accounts).split(/, |、/), amounts(pic)),
+  }),
+  'commit.retry.committed': (p, pic) => ({...retried(p, pic), ...COMMIT['commit.committed'](p, pic)}),
+  'commit.retry.aborted': (p, pic) => ({...retried(p, pic), ...COMMIT['commit.aborted'](p, pic)}),
+  'commit.retry.locked': (p, pic) => ({
+    ...COMMIT['commit.retry.aborted'](p, pic),
+    'somebody refused it while in doubt about the other': participants(pic).some(({s}) => {
+      const before = s.log.slice(0, s.log.findIndex(record => record.txn === p.txn) + 1);
+      return before.at(-1)?.kind === 'abort' && before.findLast(record => record.txn === p.holder)?.kind === 'yes';
+    }),
   }),
   'commit.committed.some': (p, pic) => ({
     'it is committed': pic.running.some(({s}) => is(p.txn, 'c')(s)),

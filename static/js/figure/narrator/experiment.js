@@ -38,6 +38,8 @@ export class Experiment {
     this.setsTrap = direct.some(e => e.kind === 'trap');
     /** A request that these faults have hit on its way. @type {Experiment|undefined} */
     this.interrupted = this.asks.length ? undefined : earlier?.asks.length ? earlier : earlier?.interrupted;
+    /** What happened while the press waited for what was under way. @type {Applied[]} */
+    this.waitedFor = earlier && !earlier.hasCommands ? earlier.applied : [];
     /** The leader that a partition had cut off before, or ''. */
     this.cutOff = '';
     this.began = direct[0]?.time ?? 0;

@@ -132,6 +132,26 @@ const latestStates = servers =>
     .map(({s}) => /** @type {[string, string][]} */ (Object.entries(s.states ?? {})))
     .reduce((best, states) => (states.length > best.length ? states : best), []);
 
+/** A redirection alone takes so many attempts. */
+const REDIRECTED = 2;
+
+/** The client whose repeated request a restarted coordinator has made its first transaction, or ''.
+ * @param {Scene} scene @param {string} coordinator @param {string} txn @returns {string} */
+function retrying(scene, coordinator, txn) {
+  if (!txn.endsWith('.1')) return '';
+  const {client, serial} = scene.state(coordinator).log?.find((/** @type {any} */ r) => r.txn === txn) ?? {};
+  const s = scene.view.nodes[client]?.services[scene.lens.client]?.state;
+  const asked = [s, ...(s?.answers ?? [])].find(one => one?.serial === serial);
+  return asked?.attempts > REDIRECTED ? client : '';
+}
+
+/** The transaction that held a participant's locks when it refused another, or ''.
+ * @param {{kind: string, txn: string}[]} log @param {string} txn */
+function holderAtRefusal(log, txn) {
+  const at = log.findIndex(record => record.txn === txn);
+  return log[at]?.kind === 'abort' && log[at - 1]?.kind === 'yes' ? log[at - 1].txn : '';
+}
+
 /** What the last transaction has come to. @param {Scene} scene @param {Server[]} servers @param {string} coordinator */
 function settled(scene, servers, coordinator) {
   const [txn, state] = latestStates(servers).at(-1) ?? ['', ''];
@@ -150,6 +170,9 @@ function settled(scene, servers, coordinator) {
   const accounts = [
     ...new Set(servers.flatMap(({s}) => Object.entries(s.accounts ?? {}).map(([name, amount]) => `${name} ${amount}`))),
   ];
-  const told = atRest(scene, tell(state === 'c' ? 'commit.committed' : 'commit.aborted', {txn, accounts}, CALM, txn));
+  const client = retrying(scene, coordinator, txn);
+  const holder = client && state === 'a' && servers.map(({s}) => holderAtRefusal(s.log ?? [], txn)).find(Boolean);
+  const key = `commit.${client ? 'retry.' : ''}${state === 'c' ? 'committed' : holder ? 'locked' : 'aborted'}`;
+  const told = atRest(scene, tell(key, {txn, accounts, ...(client && {client, holder})}, CALM, txn));
   return told.params.txn ? tellOn(endOf(txn, state), told) : told;
 }

@@ -68,6 +68,7 @@ async function send(ctx, text, skips) {
     const done = await ctx.connection.command(text, at, skips ? {answer: true} : {});
     playhead.cutTo(done.seq, done.answered);
     ctx.commentary?.tellCommand(done.seq);
+    if (at && hasExperiments(ctx)) tellOfBranch(ctx, at.branch).catch(() => {}); // the command counts without it
     const client = text.split(' ')[1];
     if (done.answered === 0) ctx.actions.notice(ctx.i18n.t('actions.no-answer', {client}));
     else if (
@@ -79,6 +80,14 @@ async function send(ctx, text, skips) {
   } finally {
     playhead.tell('');
   }
+}
+
+/** Says how to get back to the future that a command in the past has left. @param {Ctx} ctx @param {string} old its branch */
+async function tellOfBranch({i18n, store, actions}, old) {
+  await i18n.more('branched');
+  const ids = store.branches.map(({id}) => id);
+  if (store.branch !== old && ids.includes(old) && actions.enabled('branch.switch') === true)
+    actions.notice(i18n.t('branched.kept', {old, at: ids.indexOf(store.branch) + 1, of: ids.length}));
 }
 
 /** Does what the picture does not show, and says so. @param {Ctx} ctx @param {string} text @param {string} said @param {any} params */

@@ -48,7 +48,7 @@ class Invitations {
 
   async fetchRace() {
     this.race = null;
-    const {Race} = await import('./race.js');
+    const [{Race}] = await Promise.all([import('./race.js'), this.ctx.i18n.more('race')]);
     this.race = new Race(this.table, this.ctx, () => this.askedAfter);
     this.ctx.playhead.changed({all: true});
   }

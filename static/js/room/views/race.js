@@ -43,11 +43,7 @@ export class Race {
   figures(service, shown) {
     const tally = this.tallyOf(service, shown);
     tally.count(this.ctx.store, shown.seq);
-    const asked = Boolean(tally.command);
-    return [
-      ...(asked ? [tally.messages, tally.delays, tally.writes].map(String) : ['–', '–', '–']),
-      this.blockedNote(service, shown, tally.waits),
-    ];
+    return [...tally.figures, this.blockedNote(service, shown, tally.waits)];
   }
 
   /** @param {string} service @param {Shown} shown */

@@ -1,10 +1,11 @@
-/** What one request has cost so far, counted as docs/costs.md does: all that it caused, except through timers. */
+/** Follows one request of a client, from the command to its end, and has its work counted. */
 
 import {ENDS, bodyOf} from '../../core/events.js';
+import {workOf} from './work.js';
 
 /** @typedef {import('../../types.js').Event} TraceEvent */
-/** Families of messages that bring a request to whoever takes it up. */
-const BEFORE_WORK = ['client', 'forward'];
+/** @typedef {import('../../core/store.js').Store} Store */
+
 /** So many events before the shown one are looked through for it. */
 const RECENT = 3000;
 
@@ -15,87 +16,71 @@ export class Tally {
     this.members = members;
     this.after = after;
     this.upto = 0;
-    this.command = 0;
-    this.messages = 0;
-    this.writes = 0;
-    /** One-way delays until the client's answer leaves, or so far. */
-    this.delays = 0;
-    this.answered = false;
-    /** The client that was asked, and how many requests it has yet to end: this one, and those ahead of it. */
-    this.asked = {client: '', open: Infinity};
-    /** For each event that belongs to it: how many hops it lies behind the request's arrival. @type {Map<number, number>} */
-    this.depth = new Map();
+    /** The client that was asked, or ''. */
+    this.client = '';
+    /** How many requests it has yet to end: this one, and those ahead of it. */
+    this.open = 0;
+    /** The request's number, if the client is ZooKeeper's, which has several under way at once. */
+    this.xid = 0;
+    this.work = workOf(lens, members);
   }
 
-  /** @param {number} command the event by which it was asked for; 0 while there is none */
-  clear(command) {
-    Object.assign(this, {
-      command,
-      messages: 0,
-      writes: 0,
-      delays: 0,
-      answered: false,
-      asked: {client: '', open: Infinity},
-      depth: new Map(command ? [[command, 0]] : []),
-    });
-  }
-
-  /** Up to this moment, which may lie before the one counted last. @param {import('../../core/store.js').Store} store @param {number} seq */
+  /** Up to this moment, which may lie before the one counted last. @param {Store} store @param {number} seq */
   count(store, seq) {
-    if (seq < this.upto || seq - this.upto > RECENT) {
-      this.upto = Math.max(0, seq - RECENT);
-      this.clear(0);
-    }
-    for (const event of store.range(this.upto + 1, seq)) this.countEvent(event);
+    if (seq < this.upto || seq - this.upto > RECENT)
+      Object.assign(this, new Tally(this.lens, this.members, this.after), {upto: Math.max(0, seq - RECENT)});
+    for (const event of store.range(this.upto + 1, seq)) this.read(event, store);
     this.upto = seq;
   }
 
-  /** Whether somebody has a client ask this service. @param {TraceEvent} event */
-  beginsRequest(event) {
-    if (this.command || event.seq <= this.after) return false;
-    const {text} = event.kind === 'command' ? bodyOf.command(event) : {text: ''};
-    return (
-      /^(request|tell) /.test(text) &&
-      text.endsWith(` on ${this.lens.service}`) &&
-      !this.members.includes(text.split(' ')[1])
-    );
-  }
-
-  /** Whether the client waits. The answer to a second attempt comes through a timer, so it is not among what is counted. */
   get waits() {
-    return Boolean(this.command) && !this.answered && this.asked.open > 0;
+    return this.open > 0;
   }
 
-  /** @param {TraceEvent} event one of a client */
-  followClient({kind, cause, node, why}) {
-    for (const [rule, data] of why)
-      if (kind === 'request' && cause === this.command && (rule === 'issue' || rule === 'queued'))
-        this.asked = {client: node, open: 1 + (data.ahead ?? 0)};
-      else if (cause === this.command && rule === 'client-asks') this.asked = {client: node, open: 1};
-      else if (node === this.asked.client && (ENDS.includes(rule) || rule === 'answer-to')) this.asked.open--;
+  /** Messages, delays and forced writes; dashes until the request has left its client. */
+  get figures() {
+    const {messages, delays, writes, hasBegun, isPartial} = this.work;
+    return [messages, delays, writes].map(count => (hasBegun ? `${isPartial ? '≥ ' : ''}${count}` : '–'));
   }
 
-  /** @param {TraceEvent} event */
-  countEvent(event) {
-    if (this.beginsRequest(event)) return this.clear(event.seq);
-    if (this.command && event.service === this.lens.client) this.followClient(event);
-    const before = this.depth.get(event.cause);
-    const {service, client, described} = this.lens;
-    if (before === undefined || event.kind === 'timeout' || (event.service !== service && event.service !== client))
-      return;
-    const families = described.families ?? {};
-    const arrives = event.kind === 'deliver';
-    const takenUp = arrives && BEFORE_WORK.includes(families[bodyOf.deliver(event).type]) && event.service === service;
-    const depth = takenUp ? 0 : before + Number(arrives);
-    this.depth.set(event.seq, depth);
-    if (event.service !== service) return;
-    if (!this.answered) this.delays = Math.max(this.delays, depth);
-    if (event.kind === 'save') this.writes++;
-    if (event.kind !== 'send') return;
-    const {dst, type} = bodyOf.send(event);
-    if (!this.members.includes(dst)) {
-      this.answered = true;
-      this.delays = depth;
-    } else if (!BEFORE_WORK.includes(families[type])) this.messages++;
+  /** @param {TraceEvent} event @param {Store} store */
+  read(event, store) {
+    if (event.seq <= this.after) return;
+    if (event.service === this.lens.service) this.work.read(event, store.event(event.cause));
+    if (event.service !== this.lens.client) return;
+    if (!this.client) this.findRequest(event, store);
+    else if (event.node !== this.client || !this.waits) return;
+    else if (this.xid) this.followCall(event, store);
+    else this.followQueue(event);
+  }
+
+  /** @param {TraceEvent} event one of a client @param {Store} store */
+  findRequest(event, store) {
+    const [rule, data] = event.why.find(([name]) => ['issue', 'queued', 'client-asks'].includes(name)) ?? [];
+    if (!data || store.event(event.cause)?.kind !== 'command') return;
+    this.client = event.node;
+    this.open = 1 + (data.ahead ?? 0);
+    if (rule === 'client-asks') this.xid = this.stateAfter(event, store).xid;
+  }
+
+  /** Once those ahead have ended, all that the client sends is an attempt at this request. @param {TraceEvent} event */
+  followQueue(event) {
+    this.open -= event.why.filter(([rule]) => ENDS.includes(rule)).length;
+    if (!this.waits) this.work.end(event);
+    if (event.kind !== 'send' || this.open !== 1) return;
+    this.work.attempt(event, {client: this.client, serial: bodyOf.send(event).fields.command?.serial});
+  }
+
+  /** @param {TraceEvent} event @param {Store} store */
+  followCall(event, store) {
+    const {session, requests = [], unsent = []} = this.stateAfter(event, store);
+    this.open = Number([...requests, ...unsent].some(({xid}) => xid === this.xid));
+    if (event.kind === 'send' && bodyOf.send(event).fields.xid === this.xid)
+      this.work.attempt(event, {session, cxid: this.xid});
+  }
+
+  /** @param {TraceEvent} event @param {Store} store @returns {Record<string, any>} */
+  stateAfter({seq, node, service}, store) {
+    return store.viewAt(seq)?.nodes[node]?.services[service]?.state ?? {};
   }
 }

@@ -1,0 +1,98 @@
+"""What a press leads to besides its own result is said, and is not counted as its cost."""
+
+from __future__ import annotations
+
+import json
+from collections.abc import Iterator
+
+import pytest
+
+from tests.judge.test_hands import live_room
+from tests.visitors.promises import check
+from tests.visitors.test_invitations import SETTLED, journal
+from tests.visitors.visitors import Browser, Visitor, browsing
+from tests.visitors.walk import press
+
+OPEN = {"perms": 31, "scheme": "world", "id": "anyone"}
+CREATE = json.dumps({"op": "create", "path": "/a", "data": "", "acl": [OPEN], "flags": 2})
+REQUESTS = {
+    "raft": ("request c1 put x 1 on raft", ["8", "2", "5"]),
+    "multi-paxos": ("request c1 put x 1 on multi-paxos", ["8", "2", "5"]),
+    "zookeeper": (f"tell c1 ask '{CREATE}' on zookeeper", ["12", "3", "5"]),
+    "2pc": ("request c1 transfer 1 on 2pc", ["16", "2", "9"]),
+}
+
+
+@pytest.fixture(scope="module")
+def browser() -> Iterator[Browser]:
+    with browsing() as running:
+        yield running
+
+
+def arrive(browser: Browser, service: str) -> Visitor:
+    room = live_room()
+    room.tree.current.timeline.advance(SETTLED)
+    return Visitor(room, browser, service)
+
+
+@pytest.mark.parametrize("service", REQUESTS)
+def test_a_write_costs_the_same_whatever_else_is_under_way(browser: Browser, service: str) -> None:
+    """It may open a session, wait behind another, overtake a ping, or be overtaken by a heartbeat."""
+    command, cost = REQUESTS[service]
+    visitor = arrive(browser, service)
+    line = visitor.room.tree.current.timeline
+    for _ in range(8):
+        heads = []
+        for _ in range(2):
+            heads.append(line.head)
+            visitor.room.command(command, None)
+            visitor.look_for(0.3)
+        end = line.time + 500_000
+        while visitor.page.time < end:
+            visitor.look()
+        assert [browser.draw(ask="cost", after=head) for head in heads] == [[*cost, "none"]] * 2
+
+
+def test_a_write_that_timers_had_to_repeat_has_only_a_least_cost(browser: Browser) -> None:
+    visitor = arrive(browser, "2pc")
+    head = visitor.room.tree.current.timeline.head
+    for command in ("crash n3", "request c1 transfer 1 on 2pc"):
+        visitor.room.command(command, None)
+    assert visitor.look_until(lambda: browser.draw(ask="cost", after=head)[0].startswith("≥"), patience=60)
+
+
+def test_a_conclusion_names_the_transfer_that_the_press_had_to_wait_for(browser: Browser) -> None:
+    visitor = arrive(browser, "3pc")
+    assert visitor.look_until(lambda: "request guest1 transfer 1000 on 3pc" in journal(visitor.room))
+    visitor.look_for(0.2)
+    pressed = press(visitor, "Transfer 1000")
+    check(pressed)
+    assert "another transfer, by guest1, moved 1000" in pressed.caption
+    visitor.look_for(5)
+    assert "another" not in press(visitor, "Transfer 1000").caption
+    for amount in (100, 200):
+        visitor.room.command(f"request guest1 transfer {amount} on 3pc", None)
+    visitor.look_for(0.5)
+    pressed = press(visitor, "Transfer 1000")
+    check(pressed)
+    assert "2 other transfers moved 300" in pressed.caption
+
+
+@pytest.mark.parametrize("service", ["2pc", "3pc"])
+def test_the_transaction_after_a_restart_is_called_a_retry(browser: Browser, service: str) -> None:
+    visitor = arrive(browser, service)
+    visitor.look_for(0.4)
+    press(visitor, "Crash the coordinator after the votes")
+    visitor.look_for(0.5)
+    press(visitor, "Restart n1")
+    assert visitor.look_until(lambda: "t1.1 is c1’s retry" in visitor.page.caption, patience=50)
+
+
+def test_acting_in_the_past_says_where_the_old_future_is(browser: Browser) -> None:
+    visitor = arrive(browser, "raft")
+    visitor.look_for(0.5)
+    assert press(visitor, "Write a value").notices == []
+    visitor.look(control=("time.ruleBack", None))
+    visitor.look_for(0.5)
+    visitor.look("Write a value")
+    assert visitor.look_until(lambda: "“Branch 2 of 2”" in "".join(visitor.page.notices), patience=2)
