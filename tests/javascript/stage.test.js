@@ -439,3 +439,17 @@ test('the ring leaves no gap for a label that says nothing', () => {
   assert.ok(widestGap([]) > 2.5 * box.r);
   assert.ok(widestGap(ids) < 2.2 * box.r);
 });
+
+test('where a node reaches both sides, each cut link is drawn instead of a wall', () => {
+  const ids = named('n', 4);
+  const box = layout(560, 410, ids, []);
+  const cut = [['n1', 'n4']];
+  for (const [sides, walls, cuts] of [
+    ['n1 n2 n3|n2 n4', 0, 1],
+    ['n1 n3|n4', 0, 1],
+    ['n1 n2 n3|n4', 1, 0],
+  ]) {
+    const groups = sides.split('|').map(side => side.split(' '));
+    assert.deepEqual([wallsOf(box, groups).length, cutLinks({cut, groups}, ids).length], [walls, cuts], sides);
+  }
+});

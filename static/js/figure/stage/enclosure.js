@@ -1,7 +1,7 @@
 /** Where the sides of a partition are no neighbours, walls would cross. Then a dashed line encloses each side but the largest. */
 
 import {svg} from '../../core/dom.js';
-import {breaks} from './wall.js';
+import {breaks, isPartial} from './wall.js';
 
 /** @import {Layout} from './layout.js' */
 /** @import {Point} from './wall.js' */
@@ -16,7 +16,8 @@ export const nearest = (places, to) => places.reduce((a, b) => (distance(b, to) 
 /** Of each enclosed side, its discs and the corridors between them.
  * @param {Layout} box @param {string[][]} groups @param {string[]} [absent] who is not shown @returns {Capsule[][]} */
 export function enclosures({nodes, clients, r, clientR, type, column}, groups, absent = []) {
-  if (column || breaks(Object.keys(nodes), groups) <= Math.max(2, groups.length)) return [];
+  const ids = Object.keys(nodes);
+  if (column || isPartial(ids, groups) || breaks(ids, groups) <= Math.max(2, groups.length)) return [];
   const placesIn = (/** @type {Record<string, Point>} */ all, /** @type {string[]} */ group) =>
     Object.keys(all).flatMap(id => (group.includes(id) && !absent.includes(id) ? [all[id]] : []));
   const margin = 0.4 * type;

@@ -6,7 +6,7 @@ import {line} from './layout.js';
 import {along} from './tracks.js';
 import {svg} from '../../core/dom.js';
 import {textWidth} from '../../core/widths.js';
-import {isSeparated, wallsOf} from './wall.js';
+import {isPartial, isSeparated, wallsOf} from './wall.js';
 
 /** @typedef {import('./layout.js').Layout} Layout */
 /** @typedef {import('../../types.js').NetworkState} Network */
@@ -37,7 +37,8 @@ export class Links {
       svg('path', {class: 'belongs', d, 'stroke-width': box.clientR / 2}, this.root);
     }
     this.drawSlow(box, network, telling);
-    for (const [a, b] of cutLinks(network)) this.drawCut(box, a, b, network.cut);
+    for (const [a, b] of cutLinks(network, box.column ? [] : Object.keys(box.nodes)))
+      this.drawCut(box, a, b, network.cut);
     for (const [a, b] of wallsOf(box, network.groups))
       svg('line', {class: 'bar', x1: a.x, y1: a.y, x2: b.x, y2: b.y, 'stroke-width': 4 * box.unit}, this.root);
     for (const {x, y} of lonelyClients(box, network.groups))
@@ -181,9 +182,10 @@ export function slowLinks({slow = [], cut}) {
     .filter(({src, dst, both}) => !both || src < dst);
 }
 
-/** Cuts that the partition does not explain. @param {Network} network @returns {[string, string][]} */
-export function cutLinks({cut, groups}) {
-  return cut.filter(([a, b]) => !isSeparated(groups, a, b));
+/** Cuts that no wall shows. @param {Network} network @param {string[]} [ids] the nodes on the ring @returns {[string, string][]} */
+export function cutLinks({cut, groups}, ids = []) {
+  const unwalled = isPartial(ids, groups) ? ids : [];
+  return cut.filter(link => !isSeparated(groups, ...link) || link.every(id => unwalled.includes(id)));
 }
 
 /** The places of clients that reach no server: no wall across the ring shows that. @param {Layout} box @param {string[][]} groups */

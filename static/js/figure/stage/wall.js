@@ -12,6 +12,10 @@ export function isSeparated(groups, a, b) {
   return mine.length > 0 && groups.some(g => g.includes(b)) && !mine.some(g => g.includes(b));
 }
 
+/** Whether a node reaches several sides, as one that is in none does. No line divides those.
+ * @param {string[]} ids @param {string[][]} groups */
+export const isPartial = (ids, groups) => ids.some(id => groups.filter(group => group.includes(id)).length !== 1);
+
 /** How often neighbours on the ring are apart. @param {string[]} ids @param {string[][]} groups */
 export const breaks = (ids, groups) => ids.filter((id, i) => isSeparated(groups, id, ids[(i + 1) % ids.length])).length;
 
@@ -31,7 +35,7 @@ const known = new WeakMap();
 /** @param {Layout} box @param {string[][]} groups @returns {Segment[]} */
 function findWalls(box, groups) {
   const ids = Object.keys(box.nodes);
-  if (groups.length < 2 || ids.length < 2 || breaks(ids, groups) > Math.max(2, groups.length)) return [];
+  if (isPartial(ids, groups) || breaks(ids, groups) > Math.max(2, groups.length)) return [];
   const gaps = ids.flatMap((id, i) => {
     const next = ids[(i + 1) % ids.length];
     return isSeparated(groups, id, next) ? [{from: box.nodes[id].angle, to: box.nodes[next].angle, after: i}] : [];
