@@ -103,3 +103,35 @@ def test_a_failed_write_is_not_counted_against_a_later_w(open_page: OpenPage) ->
     board = lesson(open_page, "/lessons/pigeons#stale", size=LAPTOP).locator("#stage .board").first
     expect(board).to_contain_text("W = 1")
     expect(board).not_to_contain_text("stored it")
+
+
+def test_only_the_leader_has_a_lease(open_page: OpenPage) -> None:
+    page = lesson(open_page, "/lessons/four-reads#clocks", size=LAPTOP)
+    expect(page.locator("#stage .board-note", has_text="has a lease")).to_have_count(1)
+
+
+@pytest.mark.parametrize(
+    ("step", "words", "count"),
+    [
+        ("raft-election#votes", "on its way", 2),
+        ("2pc-single-point#unasked", "no, later", 1),
+        ("two-crashes#returns", "Abort: 0 of 3 confirmed", 1),
+    ],
+)
+def test_a_board_says_what_has_not_been_counted(
+    open_page: OpenPage, step: str, words: str, count: int
+) -> None:
+    expect(answered(open_page, step).locator("#stage text", has_text=words)).to_have_count(count)
+
+
+def test_an_abort_is_not_answered_with_done(open_page: OpenPage) -> None:
+    page = open_page("/lessons/two-crashes/text")
+    page.locator("#returns").scroll_into_view_if_needed()
+    expect(page.locator('#returns .still-messages text:text-is("aborted")')).to_have_count(1)
+
+
+def test_a_read_meets_the_concurrent_write_that_it_returned(open_page: OpenPage) -> None:
+    page = lesson(open_page, "/lessons/three-choices#majority", size=LAPTOP)
+    page.locator("#next").click()
+    expect(page.locator("#stage .board text", has_text="stored it")).to_have_count(2)
+    expect(page.locator("#stage .board-remark")).to_contain_text("n2")

@@ -18,7 +18,7 @@ OTHER_PROTOCOLS = (
     "answer-first",
 )
 PLACES = """() => Object.fromEntries(
-  [...document.querySelectorAll('.lv-controls button, .lv-figure, .node .body, .client .body, [data-message]')]
+  [...document.querySelectorAll('.lv-controls button, .lv-figure, [data-node] .body, [data-message]')]
     .map(el => {
       const {x, y, width, height} = el.getBoundingClientRect();
       const node = el.closest('[data-node]')?.dataset.node;

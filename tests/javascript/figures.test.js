@@ -116,7 +116,7 @@ test('in Paxos two proposals for the same decree have two colours, and a value k
   assert.equal(colour('Promise', {accepted: {value: 'blue'}}), blue);
 });
 
-test('a role that is too long for its label keeps its first clause', () => {
-  const roleText = `leader, ${'of a very long time '.repeat(4)}`;
+test('a role that is too long for its label does without the name at its end', () => {
+  const roleText = `leader ${'NameNode'.repeat(6)}`;
   assert.deepEqual(linesOf(drawn(PHONE, {...LEADER, roleText})), ['leader']);
 });

@@ -26,7 +26,7 @@ export class Scrutiny {
   /** @param {Record<string, string>} texts */
   constructor(texts) {
     this.texts = texts;
-    this.readRole = makeReader(texts, /^(role|stage\.status|stage\.lie)\.|^stage\.(trap|clock(\.ahead)?)$/);
+    this.readRole = makeReader(texts, /^(role|board\.hdfs\.role|stage\.status|stage\.lie)\.|^stage\.(trap|clock(\.ahead)?)$/);
     this.readNumber = makeReader(texts, /^(stage\.era|board\.zookeeper\.znodes|note\..*\.(ballot|promised|view|battle|number))/);
     this.readNote = makeReader(texts, /^stage\.client\.(asks|got|told|refused|reads|read|read\.nothing)$/);
     this.readMeasure = makeReader(texts, /^stage\.client\.(took|so-far|connected)$/);

@@ -11,7 +11,7 @@ import {valuesOnly} from './valuesonly.js';
 const withoutLogs = board => ({
   ...board,
   columns: [],
-  rows: board.rows.map(({note, ...row}) => ({...row, cells: {}, note: note?.text ? {...note, sub: ''} : undefined})),
+  rows: board.rows.map(({note, ...row}) => ({...row, cells: {}, note: note?.text ? withoutReason(note) : undefined})),
   line: undefined,
   remark: undefined,
 });
@@ -43,3 +43,7 @@ export function asTaught(now) {
     return less;
   };
 }
+
+/** The reason for a vote speaks of logs. A muted vote only says that it has not arrived.
+ * @param {import('../lenses/boards/types.js').Note} note */
+const withoutReason = note => (note.tone === 'muted' ? note : {...note, sub: ''});

@@ -44,7 +44,9 @@ export const transferParams = amount =>
 export const transferPill = base =>
   /** @this {import('../types.js').Lens} */
   function (m, i18n) {
-    const {amount, command, state} = m.fields;
+    const {amount, command, state, result} = m.fields;
+    const outcome = `note.${base.service}.result.${result}`;
+    if (i18n.has(outcome)) return i18n.t(outcome);
     const key = `pill.${base.described.words ?? base.service}.${[this.messageKey(m), state].filter(Boolean).join('.')}`;
     const params = transferParams(Number(amount ?? command?.value));
     const isSaid = i18n.has(key) && !(command && Number.isNaN(params.amount));

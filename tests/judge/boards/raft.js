@@ -17,6 +17,7 @@ function isNoteTrue({id, note}, {state, events}) {
   const s = state(id);
   const [, verb, whom] = /^(votes for|refuses|has) (\w+)/.exec(note?.text ?? '') ?? [];
   if (verb === 'votes for') return s.votedFor === whom;
+  if (note?.text === 'has a lease') return s.leased;
   if (verb === 'has') return s.votes.length === Number(whom);
   const rule = note?.sub === 'its own log is newer' ? 'vote-denied-log' : 'vote-denied-term';
   return !verb || reasons(events, id, rule).some(({candidate}) => candidate === whom);

@@ -10,7 +10,7 @@ export const sends = (events, type) =>
 
 /** The words and the two numbers of the present phase. */
 export function countIn({steps, at}) {
-  const [, what, have, need] = /^(.+?)(?:: has|:| knows of) (\d+)(?:(?: of|(?: cop\w+)?, needs) (\d+))?/.exec(steps[at] ?? '') ?? [];
+  const [, what, have, need] = /^(.+?)(?:: has|:| has(?= \d+ conf)) (\d+)(?:(?: of|(?: confirmations?)?, needs) (\d+))?/.exec(steps[at] ?? '') ?? [];
   return {what, have: Number(have), need: Number(need)};
 }
 

@@ -45,6 +45,8 @@ export const ROLES = {
   'role.multi-paxos.recovering': plays('recovering'),
   'role.hdfs.active': plays('active'),
   'role.hdfs.standby': plays('standby'),
+  'board.hdfs.role.active': plays('active'),
+  'board.hdfs.role.standby': plays('standby'),
   'role.hdfs.stopped': plays('stopped'),
   'role.hdfs.journalnode': plays('journalnode'),
   'role.pbft.primary': (pic, id) => pic.runs(id) && pic.members[pic.state(id).view % pic.members.length] === id,
@@ -54,6 +56,7 @@ export const ROLES = {
   'role.broadcast.sequencer': (pic, id) => id === pic.members[0] && pic.state(id).order === 'total',
   'role.miner': (pic, id) => pic.runs(id),
   'role.ricart-agrawala.inside': (pic, id) => alone(pic, id, s => s.inside),
+  'role.ricart-agrawala.outside': (pic, id) => !pic.state(id).number && !pic.state(id).inside,
   'role.ricart-agrawala.waiting': (pic, id) => pic.state(id).number > 0 && !pic.state(id).inside,
 };
 

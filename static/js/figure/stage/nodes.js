@@ -110,7 +110,7 @@ export class NodeFigure {
     const who = [this.isNamed ? '' : this.id, player].map(name => fitText(name, words.type, words.room));
     const state = this.box?.alone ? words.join([eraText, value]) : '';
     const brief = roleText.replace(/ [A-Z]\w+$/, ''); // “standby” for “standby NameNode”
-    const role = words.join([...who, ...roleText.split(' · ')]) || words.shorten(brief);
+    const role = words.join([...who, ...roleText.split(' · ')]) || words.join([brief]);
     // Where a lesson shows nothing but values, they are what one looks at.
     const isLarge =
       !eraText &&

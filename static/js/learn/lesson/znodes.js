@@ -110,7 +110,10 @@ function row(ctx, view, path, z, last, others) {
   const apart = others
     .filter(([, tree]) => znodeText(tree.get(path)) !== znodeText(z ?? undefined))
     .map(([name, tree]) =>
-      t(tree.has(path) ? 'lesson.zk.has' : 'lesson.zk.not', {node: name, data: text(tree.get(path)?.data)}),
+      t(!tree.has(path) ? 'lesson.zk.not' : z ? 'lesson.zk.has' : 'lesson.zk.still', {
+        node: name,
+        data: text(tree.get(path)?.data),
+      }),
     );
   return html`<tr class=${z ? '' : 'lz-gone'}><th scope="row" class=${indentClass(path)}><span class="z-kind ${owner ? `ephemeral ${colourOf(z?.owner ?? 0)}` : ''}" aria-hidden="true"></span>
       ${z ? shortOf(path) : html`<s>${shortOf(path)}</s>`} <q class="lz-data">${text(z?.data)}</q>${owner ? html` <span class="z-small">${t('lesson.zk.owner', {owner})}</span>` : nothing}

@@ -108,8 +108,9 @@ function remarkOn(moment, posts) {
   const node = moment.members.find(id => heldBy(moment, id).length);
   if (node) {
     const [post] = heldBy(moment, node);
-    const vector = post.order === 'causal' && moment.members.length <= 5 ? ` [${post.vector.join(' ')}]` : '';
-    return {text: t(moment, 'waits', {node, vector, text: post.text, other: awaitedBy(moment, node, post).text})};
+    const key = post.order === 'causal' && moment.members.length <= 5 ? 'waits.causal' : 'waits';
+    const other = awaitedBy(moment, node, post).text;
+    return {text: t(moment, key, {node, other, text: post.text, counts: post.vector.join(' ')})};
   }
   const early = tooEarly(moment, posts);
   if (early) return {text: t(moment, 'early', wordsOf(early)), tone: 'bad'};

@@ -165,9 +165,12 @@ function levelOf(moment, all, name) {
   return state && (state[name] || optionsOf(moment)[name]);
 }
 
-/** The last write that had succeeded when a read was asked for. @param {Request[]} all @param {Request} read */
-const writeBefore = (all, {key, asked}) =>
-  all.findLast(one => one.op === 'put' && one.key === key && one.outcome === 'ok' && one.answered <= asked);
+/** The last successful write that was over when a read was asked for, or whose value it returned. @param {Request[]} all @param {Request} read */
+const writeBefore = (all, {key, asked, result}) =>
+  all.findLast(
+    one =>
+      one.op === 'put' && one.key === key && one.outcome === 'ok' && (one.answered <= asked || one.value === result),
+  );
 
 /** Where a read has met the write, or that it has missed it.
  * @param {Moment} moment @param {Request} read @param {Request|undefined} write @param {boolean} isStale @returns {Note|undefined} */

@@ -196,7 +196,7 @@ export function board(moment, followed) {
   const deposed = inRole(moment, 'leader').slice(1);
   const rows = logs.rows
     .map(row => (deposed.some(({id}) => id === row.id) ? {...row, title: t('board.raft.old')} : row))
-    .map(row => withDropped(moment, row));
+    .map(row => withDropped(moment, withLease(moment, row)));
   if (followed?.election) {
     const notes = t(node ? 'board.raft.voting' : 'board.raft.timer');
     return withComparedKey({...logs, notes, rows: rows.map(row => electionRow(moment, row, node))}, moment.i18n);
@@ -265,12 +265,21 @@ function voteOf(moment, id, candidate) {
   });
   if (s.role === 'candidate' || s.role === 'pre-candidate' || (id === candidate && s.votes?.length))
     return note('own', {count: s.votes?.length ?? 0}, undefined);
-  if (s.votedFor && s.votedFor !== id && s.currentTerm === term)
-    return note('yes', {candidate: s.votedFor}, s.votedFor === candidate ? 'good' : undefined);
+  if (s.votedFor && s.votedFor !== id && s.currentTerm === term) {
+    const vote = note('yes', {candidate: s.votedFor}, s.votedFor === candidate ? 'good' : undefined);
+    const flies = moment.flying.some(m => m.src === id && m.dst === s.votedFor && m.type === 'RequestVoteReply');
+    return flies ? {...vote, sub: t('board.raft.vote.flying'), tone: 'muted'} : vote;
+  }
   const [rule = '', data = {}] =
     moment.events
       .slice(stoodAt(moment, candidate) + 1)
       .flatMap(e => (e.node === id ? e.why : []))
       .findLast(([one, said]) => one in REASONS && said.candidate === candidate) ?? [];
   return rule ? note(REASONS[rule], data, rule.endsWith('granted') ? 'good' : 'bad') : undefined;
+}
+
+/** A leader's lease stands over its value. @param {Moment} moment @param {Row} row @returns {Row} */
+function withLease(moment, row) {
+  if (!moment.up.includes(row.id) || !moment.state(row.id).leased) return row;
+  return {...row, note: {text: moment.i18n.t('board.raft.lease'), sub: row.note?.text || row.note?.sub}};
 }

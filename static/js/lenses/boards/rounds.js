@@ -202,7 +202,8 @@ class Story {
     const place = this.placeOf(round) + 1;
     if (place > this.latest.place) this.latest = {place, time: this.time};
     const sign = isDoubt ? 'asks' : type !== 'Vote' ? 'from' : fields.yes ? 'yes' : 'no';
-    const word = sign === 'no' ? 'no' : DECISIONS.includes(round.title) ? 'done' : '';
+    const no = round.out[src]?.fate ? 'no.unasked' : 'no'; // it has given up before the question came
+    const word = sign === 'no' ? no : DECISIONS.includes(round.title) ? 'done' : '';
     round.back[src] = {sign, fate: 'flying', word: word && this.t(`mark.${word}`)};
     round.back[dst] ??= {sign: 'to', fate: 'flying'};
     return round;
