@@ -43,7 +43,7 @@ def test_waiting_groups_do_not_repeat_a_frame():
 
 def test_the_entry_that_the_student_chose_is_lost():
     last = drawn("raft-safe", 8749, "longest-log")[-1]
-    assert (last.finding.text.en, last.finding.marks) == ("Entry 5 is lost everywhere", ["n1/5"])
+    assert (last.finding.text.en, last.finding.marks) == ("Entry 5, term 2: lost", ["n1/5"])
 
 
 def test_a_new_leader_drops_a_write_while_it_sees_what_it_saw_in_the_question():
@@ -77,3 +77,14 @@ def test_the_process_that_was_asked_about_is_one_that_disagrees():
 def test_an_acknowledged_abort_does_not_say_that_none_is_ready():
     last = frames("commit-recovery", "3pc quorum\nn1: down\nn2: w\nn3: w\nn4: w", PROOF)[-1]
     assert "no preCommit" in [it.sub.en for it in column(last, "then")]
+
+
+def test_a_longer_log_says_why_it_votes_for_a_shorter_one():
+    assert rows(drawn("raft-safe", 8749, "longest-log")[3])["n1"].note.sub.en == "last term 2 < 3"
+
+
+def test_a_guess_in_doubt_is_opposed_by_a_participant():
+    text = "2pc\nn1: down\nn2: w\nn3: w\npartition: n2 | n3"
+    for rule in ("commit-in-doubt", "abort-in-doubt"):
+        last = rows(frames("commit-recovery", text, rule)[-1])
+        assert {last[it].cells["then"].text.en for it in ("n2", "n3")} == {"committed", "aborted"}

@@ -84,7 +84,7 @@ def test_a_second_run_changes_only_what_the_guessing_nodes_cannot_see():
     text = "2pc\nn1: down\nn2: a\nn3: w\npartition: n2 | n3"
     _, view, twin, *_, last = frames("commit-recovery", text, "abort-in-doubt")
     assert [row.cells["failure"].text == "?" for row in view.board.rows] == [True, True, False]
-    assert twin.setting.en == "Another run, which n3 cannot tell from the question"
+    assert twin.setting.en == "Another run, the same for n3"
     assert [row.id for row in last.board.rows if row.cells["failure"].lit] == ["n1", "n2"]
 
 
@@ -144,14 +144,12 @@ def test_a_guess_does_harm_in_the_questions_own_state_if_it_can():
     assert [rows(run[-1])[it].cells["then"].text.en for it in ("n2", "n3")] == ["committed", "aborted"]
 
 
-def test_a_coordinator_aborts_for_want_of_a_vote_and_the_partition_stays_until_it_ends():
-    text = "2pc\nn1: down\nn2: w restarted\nn3: w\nn4: w\npartition: n2 | n3 | n4"
+def test_a_coordinator_aborts_for_want_of_a_vote_if_all_participants_meet():
+    text = "2pc\nn1: down\nn2: w restarted\nn3: w\nn4: w"
     _, view, voting, *run = frames("commit-recovery", text, "commit-in-doubt")
     assert [row.cells["failure"].look for row in view.board.rows if row.cells["failure"].lit] == ["hollow"]
     assert voting.board.remark.text.en == "Votes received: 2, needed: 3"
     assert [rows(run[-1])[it].cells["failure"].sub.en for it in ("n1", "n4")] == ["timed out", "vote is lost"]
-    healed = next(it for it in run if [row.side for row in it.board.rows] != [0, 1, 2, 3])
-    assert healed.board.remark.text.en == "The partition ends, and n1 restarts"
 
 
 def test_a_second_run_says_so_if_it_needs_other_groups_and_why_they_abort():

@@ -87,8 +87,6 @@ def paint_twin(asked: Failure, twin: Failure, group: list[str], moment: Moment) 
     board = paint(twin, order_of(asked), Note(word("twin", group=group)), moment)
     if twin.protocol == "3pc" and len(twin.groups) == 1:
         board = replace(board, remark=Note(word("silent-is-down")))
-    if len(twin.groups) > 1 and not moment.view["network"]["groups"]:
-        board = replace(board, remark=Note(word("healed")))
     return _unseen(asked, twin, group, _with_cause(twin, board))
 
 

@@ -122,7 +122,11 @@ def refutation(rule: Rule, failure: Failure) -> Run:
         is_half = rule is majority_decides and len(failure.nodes) > 2
         return runs.outvoted(rule, failure, waiting) if is_half else waiting
     if reason == "in-doubt" and not runs.is_opposed(rule, failure, group):
-        return runs.wrong_guess(rule, failure, group)
+        guessing = runs.wrong_guess(rule, failure, group)
+        if twin := runs.decided_elsewhere(failure, group, guess):
+            split = runs.correct_run(failure, twin, group, partial(guessed, rule, twin, group))
+            return beside(guessing.config, split)
+        return guessing
     own = contradiction(rule, failure, group)
     if failure.protocol == "2pc":
         return beside(runs.wrong_guess(rule, failure, group).config, own)

@@ -147,6 +147,19 @@ def wrong_guess(rule: Rule, failure: Failure, group: list[int]) -> Staged:
     )
 
 
+def decided_elsewhere(failure: Failure, group: list[int], guess: Action) -> Failure | None:
+    """Return a failure of 2PC in which a participant outside the group, if there is one, has done the
+    opposite of the guess. A coordinator alone holds no data, so its dissent looks harmless."""
+    others = [at for it in failure.groups if it != group for at in it if at]
+    if not others or 0 in group:
+        return None
+    state: State = "a" if guess == "commit" else "c"
+    nodes = [
+        structs.replace(it, state=state if at == others[0] else "w") for at, it in enumerate(failure.nodes)
+    ]
+    return Failure("2pc", (Node(state, "down"), *nodes[1:]))
+
+
 def is_opposed(rule: Rule, failure: Failure, group: list[int]) -> bool:
     """Return whether a group's guess meets the opposite decision if all follow the rule. That counts only
     where the correct protocol keeps atomicity, as 3PC without quorums may not."""

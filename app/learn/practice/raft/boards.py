@@ -23,7 +23,7 @@ from app.learn.practice.board import (
 )
 from app.learn.practice.frames import Moment, Staged, breaking, showing
 from app.learn.practice.raft.logs import Log, Logs, cell_id, majority, starts_with
-from app.learn.practice.text import say
+from app.learn.practice.text import Text, say
 
 Told = Literal["", "before", "now"]
 
@@ -57,7 +57,7 @@ def losing(staged: Staged, entry: Log, was_told: bool = False) -> Staged:
     end, before = (breaking, "promise.entry") if was_told else (showing, "claim.safe")
     return end(
         staged,
-        word("found.lost", index=index),
+        word("found.lost", index=index, term=term),
         lambda board: spots(board, was_there),
         word(before, index=index),
     )
@@ -141,8 +141,17 @@ class Painter:
         if answer == "vote-denied-log":
             return Note(word("refuses"), word("newer-log"), "bad")
         if answer:
-            return Note(word("votes-yes"), led or "", "good")
+            return Note(word("votes-yes"), led or self._why_shorter_wins(moment, node), "good")
         return Note("", led) if led else None
+
+    def _why_shorter_wins(self, moment: Moment, voter: str) -> Text | str:
+        """Return the last terms that a voter compares, while its log is longer than its candidate's."""
+        own = log_at(moment, voter)
+        other = log_at(moment, moment.state(voter)["votedFor"] or voter)
+        other = tuple(term for term in other if term < moment.state(voter)["currentTerm"])
+        if len(own) > len(other) > 0 and own[-1] < other[-1]:
+            return word("older-term", own=own[-1], other=other[-1])
+        return ""
 
     def _remark(self, moment: Moment) -> Note | None:
         if candidate := self._candidate(moment):
