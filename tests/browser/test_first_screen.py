@@ -215,9 +215,9 @@ def test_side_by_side_keeps_the_protocol_that_was_shown(open_page: OpenPage, mak
     page = open_page(make_room(services=["raft", "2pc", "3pc"], speed=0.1).driver, motion="reduce")
     for name, shown in [
         ("2PC", "2pc"),
-        ("Side by side", "2pc,raft"),
-        ("3PC", "2pc,3pc"),
+        ("Side by side", "2pc,3pc"),
         ("Raft", "2pc,raft"),
+        ("3PC", "2pc,3pc"),
     ]:
         page.get_by_role("button", name=name, exact=True).click()
         expect(page).to_have_url(re.compile(f"show={shown}(#|$)"))
@@ -230,6 +230,18 @@ def test_a_race_with_one_that_has_just_been_fetched(open_page: OpenPage, make_ro
     page.keyboard.press("s")
     accept(page, "Send to both")
     expect(page.locator(".race tr").nth(2)).to_have_text("2PC1629none")
+
+
+@pytest.mark.slow
+def test_2pc_times_the_crash_beside_3pc_also_on_a_phone(open_page: OpenPage, make_room: MakeRoom) -> None:
+    address = make_room(services=["2pc", "3pc"], speed=0.1).driver.replace("#", "?show=3pc,2pc#")
+    page = open_page(address, size=(390, 844), motion="reduce")
+    sent = []
+    page.on("websocket", lambda socket: socket.on("framesent", lambda text: sent.append(text)))
+    page.reload()
+    page.locator('[data-action="invitation.3pc.crash-after-votes"]').click()
+    expect(page.locator('[data-service="2pc"] .caption')).to_contain_text("blocked")
+    assert any("crash n1 before save on 2pc" in text for text in sent)
 
 
 COVERED = """() => {

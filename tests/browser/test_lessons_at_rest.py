@@ -58,7 +58,7 @@ def test_sequential_znodes_stand_in_the_order_of_their_numbers(open_page: OpenPa
     [
         ("zk-lock#herd", '#stage [data-node="c5"]'),
         ("base#again", '#stage [data-node="c2"]'),
-        ("ordered-delivery#causal", '#stage text:has-text("[5 3 0]")'),
+        ("ordered-delivery#causal", '#stage .board-remark:has-text("[5 3 0]")'),
         ("zk-servers#wrong", '.lt-tree li:has-text("server #3")'),
         ("proof-of-work#undo", '.tree-miner text:text-is("5")'),
         ("zk-hdfs#both", '#stage .role:text-is("standby")'),

@@ -124,7 +124,7 @@ export class Scrutiny {
       'stage.laws.hold': ({count}) => !broken.length && judged.length === Number(count),
       'stage.laws.stuck': () => !broken.length && isStuck(pic),
       'stage.laws.impaired': () => !broken.length && isImpaired(pic),
-      'stage.laws.broken': ({law}) => broken.some(one => this.texts[`law.${one}`] === law),
+      'stage.laws.broken': ({law}) => broken.some(one => [law, law.replace(/ \(.*\)$/, '')].includes(this.texts[`law.${one}`])),
     };
     const lawful = !laws || this.read(this.readLaws(laws), holds, (is, params) => is(params));
     const counted = this.readFacts(facts).map(({params}) => params);

@@ -96,3 +96,25 @@ def test_acting_in_the_past_says_where_the_old_future_is(browser: Browser) -> No
     visitor.look_for(0.5)
     visitor.look("Write a value")
     assert visitor.look_until(lambda: "“Branch 2 of 2”" in "".join(visitor.page.notices), patience=2)
+
+
+@pytest.mark.parametrize(("service", "result"), [("2pc", "blocked"), ("3pc", "aborted")])
+def test_a_crash_that_hits_an_earlier_transfer_is_told_of_that_one(
+    browser: Browser, service: str, result: str
+) -> None:
+    visitor = arrive(browser, service)
+    visitor.look_for(0.4)
+    visitor.room.command(f"request c1 transfer 1 on {service}", None)  # the page has not heard of it
+    caption = press(visitor, "Crash the coordinator after the votes").caption
+    assert result in caption
+
+
+def test_a_split_decision_is_never_said_to_take_effect_everywhere(browser: Browser) -> None:
+    visitor = arrive(browser, "3pc")
+    visitor.look_for(0.4)
+    visitor.room.command("drop every PreCommit n1 -> n3", None)
+    visitor.room.command("drop every DoCommit * -> n3", None)
+    assert "but aborted on n3" in press(visitor, "Transfer 1000").caption
+    visitor.room.command("partition n1 n2 n4 n5 | n3", None)
+    visitor.look_for(5)
+    assert "but aborted on n3" in press(visitor, "Heal the network").caption

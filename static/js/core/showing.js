@@ -110,6 +110,7 @@ export class Showing {
   toggle() {
     const {lens, lenses, layers} = this.ctx;
     const others = lenses.names.filter((/** @type {string} */ name) => name !== lens.service);
+    others.sort((a, b) => Number(areKin(b, lens.service)) - Number(areKin(a, lens.service)));
     this.names = this.pair ? [lens.service] : [lens.service, ...others.slice(0, 1)];
     if (this.pair)
       layers.set('panel', false); // two stages want the room; the panel is a key away
@@ -125,3 +126,6 @@ export class Showing {
     this.ctx.playhead.changed({all: true, size: true});
   }
 }
+
+/** 2PC and 3PC solve one problem, so each is first compared with the other. @param {...string} names */
+const areKin = (...names) => names.every(name => name === '2pc' || name === '3pc');

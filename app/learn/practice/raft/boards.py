@@ -141,15 +141,15 @@ class Painter:
         if answer == "vote-denied-log":
             return Note(word("refuses"), word("newer-log"), "bad")
         if answer:
-            return Note(word("votes-yes"), led or self._why_shorter_wins(moment, node), "good")
+            return Note(word("votes-yes"), led or self._last_terms(moment, node), "good")
         return Note("", led) if led else None
 
-    def _why_shorter_wins(self, moment: Moment, voter: str) -> Text | str:
-        """Return the last terms that a voter compares, while its log is longer than its candidate's."""
+    def _last_terms(self, moment: Moment, voter: str) -> Text | str:
+        """Return the last terms that a voter compares, while its own is the older one."""
         own = log_at(moment, voter)
         other = log_at(moment, moment.state(voter)["votedFor"] or voter)
         other = tuple(term for term in other if term < moment.state(voter)["currentTerm"])
-        if len(own) > len(other) > 0 and own[-1] < other[-1]:
+        if own and other and own[-1] < other[-1]:
             return word("older-term", own=own[-1], other=other[-1])
         return ""
 

@@ -7,6 +7,7 @@ import {serversOf} from '../../core/leaders.js';
 import {lawsOnStage} from '../../core/laws.js';
 import {isOf} from '../../core/steps.js';
 import {h, hide, icon, replace, text} from '../../core/dom.js';
+import {shortServiceName} from '../../core/words.js';
 import {hindranceOf} from './hindrance.js';
 
 /** @import {Ctx, I18n, Shown} from '../../types.js' */
@@ -102,12 +103,19 @@ class Overlay {
     this.laws.classList.toggle('stuck', Boolean(stuck) && !broken.length);
     const count = Object.keys(laws).length;
     const word = broken.length
-      ? t('stage.laws.broken', {law: t(`law.${broken[0][0]}`), seq: broken[0][1]})
+      ? t('stage.laws.broken', {law: this.nameOf(broken[0][0]), seq: broken[0][1]})
       : t(stuck ? `stage.laws.${stuck}` : count === 1 ? 'stage.laws.one' : 'stage.laws.hold', {count});
     replace(this.laws, `${word}${broken.length}`, () => [
       icon(broken.length ? 'close' : stuck ? 'abort' : 'laws'),
       h('span', {}, [word]),
     ]);
+  }
+
+  /** Side by side, the chip stands on the first stage, so a law names its protocol. @param {string} law */
+  nameOf(law) {
+    const {showing, store, i18n} = this.ctx;
+    const service = showing.pair && showing.names.find(name => store.services[name]?.laws.includes(law));
+    return `${i18n.t(`law.${law}`)}${service ? ` (${shortServiceName(this.ctx, service)})` : ''}`;
   }
 
   showLaws() {

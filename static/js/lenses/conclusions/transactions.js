@@ -15,7 +15,23 @@ function transactionOf(experiment) {
   const begins = experiment
     .all('begin')
     .filter(({data, time}) => data.client === request?.client && issue && time >= issue.time);
-  return begins.at(-1)?.data.txn ?? '';
+  return begins.at(-1)?.data.txn ?? trapped(experiment) ?? '';
+}
+
+/** A transaction that got ahead of the request, and took the crash that was meant for it.
+ * @param {Experiment} experiment @returns {string|undefined} */
+function trapped(experiment) {
+  const {setsTrap, scene, before} = experiment;
+  const coordinator = coordinatorOf(scene);
+  if (!setsTrap || scene.up.includes(coordinator)) return undefined;
+  return experiment.all('begin').at(-1)?.data.txn ?? Object.keys(before.state(coordinator).transactions ?? {}).at(-1);
+}
+
+/** What is said of a transaction that some have committed and others aborted, or null.
+ * @param {Experiment} experiment @param {string} txn */
+function mixed({scene}, txn) {
+  const {committed, aborted} = outcomesOf(scene, txn);
+  return committed.length && aborted.length ? say('commit.mixed', {txn, committed, aborted}) : null;
 }
 
 /** The first of these rules that was applied to a transaction. @param {Experiment} experiment @param {string} txn @param {...string} rules */
@@ -63,6 +79,9 @@ export const commit = withOtherTransfer({
     if (!txn) return plainAnswer(experiment);
     if (!scene.up.includes(coordinatorOf(scene))) return inDoubt(experiment, txn);
     if (!answer || doubting(scene, txn).some(id => scene.talk(id, coordinatorOf(scene)))) return null;
+    // Those who are cut off may still decide otherwise.
+    const isOpen = answer.data.result === 'committed' && doubting(scene, txn).length > 0;
+    if (isOpen || mixed(experiment, txn)) return inDoubt(experiment, txn);
     const of = scene.members.length - 1;
     return answer.data.result === 'committed' ? say('commit.committed', {txn, of}) : whyAborted(experiment, txn);
   },
@@ -74,6 +93,8 @@ export const commit = withOtherTransfer({
     const {scene, before, lens, elapsed} = experiment;
     const forgotten = abortedMeanwhile(experiment);
     if (forgotten) return say('commit.stays-aborted', {txn: forgotten, coordinator: coordinatorOf(scene)});
+    const split = mixed(experiment, before.state(reconnected(experiment)[0]).log?.at(-1)?.txn);
+    if (split) return split;
     const isInFlight = Object.values(scene.view.messages).some(({service}) => service === lens.service);
     if (isInFlight && elapsed < HOP_US) return null; // it may leave somebody in doubt
     const txn =
@@ -120,7 +141,7 @@ function inDoubt(experiment, txn) {
     return isBlocked ? say('commit.blocked', {txn, nodes, coordinator}, scene.cut.size ? 'heal' : 'restart') : null;
   }
   const {committed, aborted} = outcomesOf(scene, txn);
-  if (committed.length && aborted.length) return say('commit.mixed', {txn, committed, aborted});
+  if (committed.length && aborted.length) return mixed(experiment, txn);
   if (!committed.length && !aborted.length) return elapsed > UNHEARD_US ? whatWorks(experiment) : null;
   const outcome = committed.length ? 'committed' : 'aborted';
   const isAlone = firstOf(

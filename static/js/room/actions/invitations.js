@@ -157,11 +157,11 @@ function inviteToBoth(ctx, mine, other, its) {
     ...mine,
     run(now) {
       const [here, too] = [mine.run(now), its.run(there())];
-      return typeof here === 'string'
-        ? here
-        : typeof too === 'string'
-          ? too
-          : [...here, ...too.filter(text => ASKS.test(text))];
+      if (typeof here === 'string') return here;
+      if (typeof too === 'string') return too;
+      // Only one can time the crash. A moment later, 2PC would have decided, and nobody would block.
+      const [first, second] = mine.name === 'crash-after-votes' && other.service === '2pc' ? [too, here] : [here, too];
+      return [...first, ...second.filter(text => ASKS.test(text))];
     },
     isReady: now => (mine.isReady?.(now) ?? true) && (its.isReady?.(there()) ?? true),
     then: then && {
