@@ -100,11 +100,18 @@ def test_acting_in_the_past_says_where_the_old_future_is(browser: Browser) -> No
 
 @pytest.mark.parametrize(("service", "result"), [("2pc", "blocked"), ("3pc", "aborted")])
 def test_a_crash_that_hits_an_earlier_transfer_is_told_of_that_one(
-    browser: Browser, service: str, result: str
+    browser: Browser, monkeypatch: pytest.MonkeyPatch, service: str, result: str
 ) -> None:
     visitor = arrive(browser, service)
     visitor.look_for(0.4)
-    visitor.room.command(f"request c1 transfer 1 on {service}", None)  # the page has not heard of it
+    room, ask = visitor.room, visitor.room.ask
+
+    def overtaken(viewer, request):
+        if "before save" in getattr(request, "text", ""):
+            room.command(f"request c1 transfer 1 on {service}", None)
+        return ask(viewer, request)
+
+    monkeypatch.setattr(room, "ask", overtaken)
     caption = press(visitor, "Crash the coordinator after the votes").caption
     assert result in caption
 
@@ -114,7 +121,7 @@ def test_a_split_decision_is_never_said_to_take_effect_everywhere(browser: Brows
     visitor.look_for(0.4)
     visitor.room.command("drop every PreCommit n1 -> n3", None)
     visitor.room.command("drop every DoCommit * -> n3", None)
-    assert "but aborted on n3" in press(visitor, "Transfer 1000").caption
+    assert "commit.mixed" in str(press(visitor, "Transfer 1000").conclusion)
     visitor.room.command("partition n1 n2 n4 n5 | n3", None)
     visitor.look_for(5)
-    assert "but aborted on n3" in press(visitor, "Heal the network").caption
+    assert "commit.mixed" in str(press(visitor, "Heal the network").conclusion)
