@@ -188,6 +188,7 @@ def test_the_scrubber_marks_what_happened_to_the_services_on_stage(modules: Js) 
         const i18n = {t: key => key, time: String}, lenses = {onStage: lens => lens};
         const ctx = {store, playhead, i18n, lenses, lens: {}, actions: {}};
         const scrubber = new Scrubber(document.createElement('div'), ctx);
+        scrubber.width = 600; // it is in no page, and marks need room
         return [[], ['raft']].map(services => {
           playhead.services = services;
           scrubber.draw(playhead.shown, {all: true});
