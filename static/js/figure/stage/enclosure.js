@@ -1,14 +1,12 @@
 /** Where the sides of a partition are no neighbours, walls would cross. Then a dashed line encloses each side but the largest. */
 
 import {svg} from '../../core/dom.js';
+import {distance} from './tracks.js';
 import {breaks, isPartial} from './wall.js';
 
 /** @import {Layout} from './layout.js' */
 /** @import {Point} from './wall.js' */
 /** All that is within r of the line from a to b. @typedef {{a: Point, b: Point, r: number}} Capsule */
-
-/** @param {Point} a @param {Point} b */
-const distance = (a, b) => Math.hypot(a.x - b.x, a.y - b.y);
 
 /** @param {Point[]} places @param {Point} to */
 export const nearest = (places, to) => places.reduce((a, b) => (distance(b, to) < distance(a, to) ? b : a));

@@ -135,7 +135,7 @@ export function costOfTie({nodes, r, type}, from, to) {
 }
 
 /** @param {Point} a @param {Point} b */
-const distance = (a, b) => Math.hypot(a.x - b.x, a.y - b.y);
+export const distance = (a, b) => Math.hypot(a.x - b.x, a.y - b.y);
 
 /** A standing pill with the longest track through its place on which it meets no other. @param {Room} room @param {Pill} pill
  * @param {Pill[]} others @returns {Pill} */

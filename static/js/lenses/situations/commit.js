@@ -132,7 +132,7 @@ const latestStates = servers =>
     .map(({s}) => /** @type {[string, string][]} */ (Object.entries(s.states ?? {})))
     .reduce((best, states) => (states.length > best.length ? states : best), []);
 
-/** A redirection alone takes so many attempts. */
+/** The number of attempts of a request that was only redirected. */
 const REDIRECTED = 2;
 
 /** The client whose repeated request a restarted coordinator has made its first transaction, or ''.
