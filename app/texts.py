@@ -33,7 +33,7 @@ PICTURE = {
 """What a page needs besides for its picture and the caption."""
 AROUND = {"actions", "invitation", "protocol", "race", "service", "stage"}
 """What stands around the picture at once. Menus and panels fetch the rest (static/js/core/i18n.js)."""
-SHARED = {"commit": {"2pc", "3pc"}}
+SHARED = {"commit": {"2pc", "3pc"}, "transfer": {"2pc", "3pc", "tcc", "saga"}}
 """What is told in the same words of several protocols, under a name of their own."""
 MENUS = {
     *("actions.clock", "actions.lie", "actions.link", "actions.message", "stage.branches", "stage.form"),

@@ -1,7 +1,4 @@
-/**
- * What comes before all modules, in a language that older browsers speak, too: the theme, so that nobody who reads in the dark is
- * first shown a white page, and a sentence where the modules cannot run. A plain script in every page's head.
- */
+/** In old syntax, for any browser: sets the theme before the first paint, and says if the modules cannot run. */
 (function () {
   var root = document.documentElement;
   var chosen = (/[?&]theme=(\w+)/.exec(location.search) || [])[1];

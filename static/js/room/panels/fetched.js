@@ -39,6 +39,7 @@ export async function loadPanel(id, load, ctx) {
     ctx.i18n.complete(),
     import('../../core/terms.js').then(({loadWords}) => loadWords()),
     TEXTS[id] && ctx.i18n.more(TEXTS[id]),
+    id === 'cost' && tryStyles('cost'),
     TEXTS[id] === 'zookeeper' && tryStyles('zookeeper'),
   ]);
   return mount;
