@@ -112,4 +112,4 @@ DELETED_NOT_COMPACTED = 11
 """A Raft server takes no snapshot up to an applied entry that a bug has deleted from its log."""
 
 LATEST = 11
-"""New runs are made with this one. It is not released yet, so corrections that change a run belong to it."""
+"""New runs are made with this one. It is released, so a correction that changes a run begins the next."""

@@ -70,6 +70,12 @@ test('a released file takes nothing away', () => {
   assert.deepEqual(progress.of('exam', 'timed').scores, [score]);
 });
 
+/** The part of a record that has the fields of an older one. */
+const within = (record, older) =>
+  older?.constructor === Object
+    ? Object.fromEntries(Object.keys(older).map(key => [key, within(record?.[key], older[key])]))
+    : record;
+
 test('every record of every release is moved into the store, and nothing else is touched', async () => {
   const folder = new URL('../released/browser/', import.meta.url);
   for (const name of readdirSync(folder)) {
@@ -78,7 +84,7 @@ test('every record of every release is moved into the store, and nothing else is
     const tab = await openTab();
     for (const [key, text] of Object.entries(sample)) {
       const [, kind, rest] = key.split('.');
-      const data = JSON.parse(text);
+      const data = /^[[{]/.test(text) ? JSON.parse(text) : text;
       if (key === 'quorumscope.lessons')
         for (const [lesson, {at, far, done, solved}] of Object.entries(data.lessons)) {
           assert.deepEqual(tab.of('lesson', lesson), {...tab.of('lesson', lesson), at, far, done});
@@ -90,7 +96,10 @@ test('every record of every release is moved into the store, and nothing else is
         for (const level in data) assert.deepEqual(tab.of('level', level), {...data[level], proof: []});
       else if (kind === 'practice')
         for (const it in data.skills) assert.deepEqual(tab.of('skill', it), data.skills[it]);
-      else assert.equal(localStorage[key], text);
+      else if (kind === 'progress') {
+        const [task, name] = rest.split(':');
+        assert.deepEqual(within(tab.of(task, name), data), data, key);
+      } else assert.equal(localStorage[key], text);
     }
     assert.equal(tab.of('lesson', 'silence').answers.cut, 'anna');
     tab.forget();

@@ -1,4 +1,4 @@
-"""Journals that people have stored go on giving the same run: those recorded with each released format."""
+"""Journals that people have stored go on giving the same run: those recorded with each released edition."""
 
 import gzip
 import hashlib
@@ -15,8 +15,9 @@ from app.sim.trace import lines
 from protocols.edition import LATEST
 from tests.sweeping import sampled
 
-RUNS = json.loads(gzip.decompress((Path(__file__).parent / "runs-1.json.gz").read_bytes()))
-PARTS = 8
+RECORDS = sorted(Path(__file__).parent.glob("runs-*.json.gz"))
+RUNS = [run for file in RECORDS for run in json.loads(gzip.decompress(file.read_bytes()))]
+PARTS = 16
 
 
 @pytest.mark.parametrize("part", sampled(range(PARTS), 2))
@@ -26,7 +27,7 @@ def test_a_recorded_journal_gives_the_run_that_it_gave(part: int) -> None:
         config = read_journal_config(run["config"])
         line = Timeline.replay(config, [tuple(entry) for entry in run["commands"]], run["seq"], run["time"])
         if line.hash() != run["hash"]:
-            changed.append(run["name"])
+            changed.append(f"{run['name']} (edition {config.edition})")
     assert not changed, "a correction that changes a run begins with a new edition: see protocols/edition.py"
 
 
