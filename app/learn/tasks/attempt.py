@@ -33,6 +33,8 @@ class Attempt(msgspec.Struct, frozen=True, omit_defaults=True):
     fingerprint: str = ""
     moves: int = 0
     """The length of a level's proof, or the commands given in a challenge."""
+    own_room: bool = False
+    """Of a class's challenge: it was solved in the lesson's own page, outside the class's room."""
 
     @property
     def kind(self) -> str:

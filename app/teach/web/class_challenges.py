@@ -62,11 +62,17 @@ async def verdict(
 
 
 async def _record_solved(
-    request: Request, session: Session, student: str, task: str, found: ChallengeResult
+    request: Request,
+    session: Session,
+    student: str,
+    task: str,
+    found: ChallengeResult,
+    own_room: bool = False,
 ) -> None:
     """Record a solved challenge, and the new score for the student's learning platform, if there is one."""
     all_of_them = await asyncio.to_thread(class_plan.challenge_ids, session.state, request.app.state.lessons)
-    session.say(student, Attempted(Attempt(task, wall_milliseconds(), True, True, moves=found.given)))
+    attempt = Attempt(task, wall_milliseconds(), True, True, moves=found.given, own_room=own_room)
+    session.say(student, Attempted(attempt))
     record_score(session, all_of_them, student)
 
 
@@ -111,6 +117,8 @@ async def home(
         shelf = request.app.state.lessons
         found = await judged(shelf, trial.lesson, trial.step, branch, language(request))
     if found.reached:
-        await _record_solved(request, session, student, challenge_id(trial.lesson, trial.step), found)
+        await _record_solved(
+            request, session, student, challenge_id(trial.lesson, trial.step), found, own_room=True
+        )
         await session.keep()
     return found

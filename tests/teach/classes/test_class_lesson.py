@@ -4,6 +4,8 @@ from app.learn.lessons.runner import Moment, Run, Span
 from app.learn.lessons.shelf import Shelf
 from app.sim.timeline import Timeline
 from app.teach.web.class_lesson import Advance, step_of
+from tests.teach.classes.held import Browser
+from tests.teach.lti.test_lti import solve
 
 
 def test_no_step_of_any_lesson_says_anything_about_its_question_before_it_is_answered() -> None:
@@ -28,3 +30,11 @@ def test_no_step_of_any_lesson_says_anything_about_its_question_before_it_is_ans
                 assert len(answered["beats"]) == len(step.beat)
                 assert answered["predict"]["reveal"]["zh"]
     assert asked > 100
+
+
+def test_a_challenge_from_the_lessons_own_page_is_exported_with_its_lesson(served) -> None:
+    lead, ada = Browser(served), Browser(served)
+    id = lead.post("classes", lesson="2pc-blocks")["id"]
+    ada.post("join", id=id, name="Ada")
+    solve(ada, id)
+    assert ",2pc-blocks/moment," in lead.http.get(f"/api/classes/{id}/students.csv").text
