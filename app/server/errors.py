@@ -31,6 +31,7 @@ STATUS = {
     "course-staff": 403,
     "course-teacher": 403,
     "course-student": 403,
+    "course-own-name": 403,
     "course-begun": 409,
     "too-many-courses": 503,
     "plan-no-part": 404,

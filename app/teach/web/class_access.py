@@ -7,6 +7,7 @@ from fastapi import Depends, Request, Response
 
 from app.sim.errors import Refused
 from app.teach.classes.events import LEAD
+from app.teach.classes.keeping import Role
 from app.teach.classes.registry import Classes, lead_cookie, seat_cookie
 from app.teach.classes.session import Session
 from app.visitors import prefix
@@ -29,8 +30,15 @@ async def the_class(id: str, classes: SomeClasses) -> Session:
 AClass = Annotated[Session, Depends(the_class)]
 
 
-async def require_lead(request: Request, session: AClass, classes: SomeClasses) -> Session:
-    if not await classes.role_of(session, request.cookies):
+async def lead_role(request: Request, session: AClass, classes: SomeClasses) -> Role:
+    return await classes.role_of(session, request.cookies)
+
+
+ARole = Annotated[Role, Depends(lead_role)]
+
+
+async def require_lead(role: ARole, session: AClass, classes: SomeClasses) -> Session:
+    if not role:
         raise Refused("class-lead")
     return classes.get(session.id)  # it may have been deleted meanwhile
 
@@ -38,10 +46,10 @@ async def require_lead(request: Request, session: AClass, classes: SomeClasses) 
 Led = Annotated[Session, Depends(require_lead)]
 
 
-async def require_owner(request: Request, session: Led, classes: SomeClasses) -> Session:
-    if await classes.role_of(session, request.cookies) != "teacher":
+async def require_owner(role: ARole, session: Led) -> Session:
+    if role != "teacher":
         raise Refused("course-teacher")
-    return classes.get(session.id)
+    return session
 
 
 Owned = Annotated[Session, Depends(require_owner)]
@@ -77,6 +85,10 @@ def set_cookie(request: Request, response: Response, name: str, value: str, days
 
 def delete_cookie(request: Request, response: Response, name: str) -> None:
     response.delete_cookie(name, path=prefix(request) or "/", httponly=True, samesite="strict")
+
+
+async def assists(request: Request, session: Session) -> bool:
+    return await the_classes(request).role_of(session, request.cookies) == "assistant"
 
 
 async def has_course(request: Request, session: Session) -> bool:

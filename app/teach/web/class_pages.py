@@ -11,7 +11,7 @@ from app.pages.scripts import lenses_of, modules_of
 from app.teach.classes.events import LEAD
 from app.teach.classes.session import Session
 from app.teach.courses.seats import course_of_class
-from app.teach.web.class_access import AClass, has_course, renew_cookies, sends_scores
+from app.teach.web.class_access import AClass, assists, has_course, renew_cookies, sends_scores
 from app.teach.web.course_joining import student_address
 from app.teach.web.homework_pages import practice_page, results_page
 from app.texts import texts_of
@@ -78,7 +78,7 @@ async def _page(request: Request, session: Session, role: str) -> Response:
         begin=texts_of(lenses[:1], "picture"), picture=picture,
         days=f"{hub.settings.class_days:g}", lesson=state.lesson,
         planned=state.progress is not None, program=await program_name(),
-        course_id=session.class_facts.course,
+        course_id=session.class_facts.course, assistant=role == LEAD and await assists(request, session),
         course=role == LEAD and await has_course(request, session),
         scores=role == LEAD and await sends_scores(request, session), cluster=state.shows_cluster,
     )  # fmt: skip

@@ -8,7 +8,7 @@ from app.sim.errors import Refused
 from app.teach.classes.registry import seat_cookie
 from app.teach.classes.session import Session
 from app.teach.courses.course import find_course
-from app.teach.web.class_access import AClass, AStudent, Led, SomeClasses, set_cookie
+from app.teach.web.class_access import AClass, AStudent, Owned, SomeClasses, set_cookie
 from app.teach.web.class_lead_link import PrivateLink, with_qr_code
 from app.teach.web.classes import Proof
 from app.teach.web.course_access import known_student, the_database
@@ -36,7 +36,7 @@ async def own_seat_link(request: Request, session: AClass, _: AStudent) -> Priva
 
 @router.post("/classes/{id}/students/{person}/link", status_code=201)
 async def new_seat_link(
-    request: Request, session: Led, classes: SomeClasses, person: Annotated[str, Path(max_length=20)]
+    request: Request, session: Owned, classes: SomeClasses, person: Annotated[str, Path(max_length=20)]
 ) -> PrivateLink:
     """For the lead: makes a personal link for a student who has lost the seat. It replaces the link that the
     lead made for this student before."""

@@ -11,8 +11,10 @@ from app.rooms.viewer import Send, Viewer
 from app.server.socket import Socket, Visit
 from app.sim.errors import Refused
 from app.teach.classes.events import LEAD, PROJECTOR, Said
+from app.teach.classes.keeping import Role
 from app.teach.classes.registry import Classes
 from app.teach.classes.session import Session
+from app.teach.courses.rights import check_role
 from app.texts import Lang
 
 
@@ -40,9 +42,10 @@ _decoder: msgspec.json.Decoder[Say | Act] = msgspec.json.Decoder(Say | Act)
 
 
 class ClassVisit(Visit):
-    def __init__(self, session: Session, viewer: Viewer) -> None:
+    def __init__(self, session: Session, viewer: Viewer, role: Role) -> None:
         super().__init__(viewer)
         self._session = session
+        self._role = role
 
     async def answer(self, text: str) -> str:
         """Execute what the message asks for, and return the acknowledgement. What is acknowledged survives a
@@ -51,6 +54,7 @@ class ClassVisit(Visit):
         if isinstance(request, Act):
             verdict, number = session.act(self.viewer.seat, request.message, request.way)
         else:
+            check_role(session, self._role, request.event)
             verdict, number = None, session.say(self.viewer.seat, request.event, self.viewer)
         kept = await session.is_stored() if number else not session.keeper.database.trouble
         more: dict[str, Any] = ({"verdict": verdict} if verdict else {}) | ({} if kept else {"kept": False})
@@ -74,21 +78,24 @@ class ClassSocket(Socket[Hello]):
 
     async def enter(self, socket: WebSocket, hello: Hello, lang: Lang, say: Send) -> Visit:
         id = socket.path_params["id"]
-        seat = await self._seat(self._classes.get(id), hello.role, socket)
+        role = (
+            await self._classes.role_of(self._classes.get(id), socket.cookies) if hello.role == LEAD else ""
+        )
         session = self._classes.get(id)  # it may have been deleted meanwhile
+        seat = self._seat(session, hello.role, role, socket)
         self._classes.check_connections()
         viewer = session.enter(seat, lang, say)
         if socket.client is not None and seat != PROJECTOR:
             session.addresses.add(socket.client.host)
-        return ClassVisit(session, viewer)
+        return ClassVisit(session, viewer, role)
 
-    async def _seat(self, session: Session, role: str, socket: WebSocket) -> str:
+    def _seat(self, session: Session, wanted: str, role: Role, socket: WebSocket) -> str:
         """Return the seat of whoever connects. To lead a class takes its private link, to take part a seat;
         its name is enough for a projector."""
-        if role == PROJECTOR:
+        if wanted == PROJECTOR:
             return PROJECTOR
-        if role == LEAD:
-            if not await self._classes.role_of(session, socket.cookies):
+        if wanted == LEAD:
+            if not role:
                 raise Refused("class-lead")
             return LEAD
         seat = self._classes.student_of(session, socket.cookies)

@@ -20,9 +20,10 @@ from app.teach.classes.homework.rules import check_due
 from app.teach.classes.registry import Classes, lead_cookie
 from app.teach.classes.session import Session, wall_milliseconds
 from app.teach.courses.course import find_course
+from app.teach.courses.rights import check_role
 from app.teach.courses.teachers import add_item
 from app.teach.web import class_plan
-from app.teach.web.class_access import Led, SomeClasses, private_json, renew_cookies, set_cookie
+from app.teach.web.class_access import ARole, Led, Owned, SomeClasses, private_json, renew_cookies, set_cookie
 from app.teach.web.class_scores import record_score
 from app.teach.web.classes import MadeClass
 from app.teach.web.course_access import known_teacher
@@ -138,7 +139,7 @@ async def new_homework(
 @router.post("/classes/{id}/homework", status_code=204)
 async def set_homework(
     asked: ClassAssignment,
-    session: Led,
+    session: Owned,
     classes: SomeClasses,
     shelf: AShelf,
     request: Request,
@@ -188,7 +189,8 @@ async def homework_results(session: Led, classes: SomeClasses, shelf: AShelf) ->
 
 
 @router.post("/classes/{id}/homework/roster", status_code=204)
-async def change_roster(change: RosterChange, session: Led) -> None:
+async def change_roster(change: RosterChange, role: ARole, session: Led) -> None:
     """For the lead: renames, removes or merges a `person`, extends the person's deadline, or locks the
-    homework against new students."""
+    homework against new students. An assistant neither removes nor merges."""
+    check_role(session, role, change.as_event())
     await session.change(LEAD, change.as_event())

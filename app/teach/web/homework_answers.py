@@ -17,6 +17,7 @@ from app.teach.classes.events import Attempted, Rename
 from app.teach.classes.homework.report import describe_assignment, view_of_student
 from app.teach.classes.homework.rules import assigned_skill, check_may_practise
 from app.teach.classes.session import Session, wall_milliseconds
+from app.teach.courses.rights import check_role
 from app.teach.web import class_plan
 from app.teach.web.class_access import AClass, AStudent, SomeClasses, private_json, the_classes
 from app.teach.web.class_scores import record_score
@@ -93,7 +94,8 @@ async def homework(session: AClass, classes: SomeClasses, shelf: AShelf, request
 
 @router.post("/name", status_code=204)
 async def rename_student(own: OwnName, session: AClass, student: AStudent) -> None:
-    """For a student: changes the name that the teacher sees."""
+    """For a student: changes the name that the teacher sees, unless the class is in a course."""
+    check_role(session, "", Rename(own.name))
     await session.change(student, Rename(own.name))
 
 

@@ -5,7 +5,7 @@ from fastapi import APIRouter, Request, Response
 from app.pages.render import render
 from app.pages.scripts import modules_of
 from app.teach.classes.session import Session
-from app.teach.web.class_access import AClass, has_course, renew_cookies, sends_scores
+from app.teach.web.class_access import AClass, assists, has_course, renew_cookies, sends_scores
 from app.visitors import public_address
 
 pages = APIRouter(include_in_schema=False)
@@ -20,13 +20,15 @@ async def assign_page(request: Request) -> Response:
 
 @pages.get("/class/{id}/homework")
 async def practice_page(request: Request, session: AClass) -> Response:
-    return _page(request, session, "student", ("student", "join", "practice-question"))
+    later = ("student", "join", "practice-question")
+    return _page(request, session, "student", later, inCourse=bool(session.class_facts.course))
 
 
 @pages.get("/class/{id}/lead/homework")
 async def results_page(request: Request, session: AClass) -> Response:
     course, scores = await has_course(request, session), await sends_scores(request, session)
-    return _page(request, session, "lead", ("student", "class"), course=course, scores=scores)
+    about = {"course": course, "scores": scores, "assistant": await assists(request, session)}
+    return _page(request, session, "lead", ("student", "class"), **about)
 
 
 def _page(request: Request, session: Session, role: str, later: tuple[str, ...], **about: bool) -> Response:

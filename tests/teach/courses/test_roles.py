@@ -66,6 +66,24 @@ def disguised(browser, own, other):
     return browser
 
 
+def browsers_of(term, student):
+    other = Term(term.served)
+    return {
+        "stranger": Browser(term.served),
+        "other assistant": disguised(other.assistant(), term, other),
+        "other student": disguised(other.student().browser, term, other),
+        "other teacher": other.teacher,
+        "student": student.browser,
+        "assistant": term.assistant(),
+        "teacher": term.teacher,
+    }
+
+
+def cookies_of(browsers):
+    return {role: {"Cookie": "; ".join(f"{it.name}={it.value}" for it in browser.http.cookies.jar)}
+            for role, browser in browsers.items()}  # fmt: skip
+
+
 def test_the_table_of_rights_has_every_route_of_a_course(served):
     paths = served.http.get("/api/openapi.json").json()["paths"]
     prefix = "/api/courses/{id}"
@@ -79,22 +97,12 @@ def test_the_table_of_rights_has_every_route_of_a_course(served):
 
 
 def test_every_role_on_every_route(served):
-    term, other = Term(served), Term(served)
+    term = Term(served)
     ada, assignment = term.student(), term.assign(SKILL, LAB)
     ada.answer(assignment)
     names = {"assignment": assignment, "student": term.student("Bob").id, "twin": term.student("Bob").id}
     names |= {"held": term.hold_class(ada), "token": token_of(ada.browser.post(f"{term.path}/me/link", 200))}
-    browsers = {
-        "stranger": Browser(served),
-        "other assistant": disguised(other.assistant(), term, other),
-        "other student": disguised(other.student().browser, term, other),
-        "other teacher": other.teacher,
-        "student": ada.browser,
-        "assistant": term.assistant(),
-        "teacher": term.teacher,
-    }
-    cookies = {role: {"Cookie": "; ".join(f"{it.name}={it.value}" for it in browser.http.cookies.jar)}
-               for role, browser in browsers.items()}  # fmt: skip
+    cookies = cookies_of(browsers_of(term, ada))
     for route, (allowed, body) in ROUTES.items():
         method, path = filled(route, names).split(" ")
         for role, headers in cookies.items():

@@ -97,11 +97,12 @@ export class LeadPage extends HomeworkPage {
       ? html`<a class="button" href="${BASE}/class/${this.id}/lead">${t('assignment.class')}</a>`
       : nothing;
     if (!ended) return html`<p>${t('errors.assign-early')}</p>${back}`;
+    if (this.about.assistant && !skills.length) return html`<p>${t('assignment.none')}</p>${back}`;
     if (this.isEditing || !skills.length) return this.form(back);
     const count = students.filter((/** @type {any} */ it) => it.score === this.results.fullScore).length;
     const sharing = html`<div class="a-cards">${open ? forStudents(this) : nothing}${forTeacher(this)}</div>`;
     return html`<div class="a-about"><p>${t(open ? 'assignment.due' : 'assignment.closed', {day: deadlineText(due, this.i18n)})}</p>
-        <div class="a-row">${this.button('assignment.change', () => this.set({isEditing: true}))}${back}</div></div>
+        <div class="a-row">${this.about.assistant ? nothing : this.button('assignment.change', () => this.set({isEditing: true}))}${back}</div></div>
       ${this.isSharingFirst ? sharing : nothing}
       ${students.some(hasBegun) ? misconceptions(this) : nothing}
       <section class="card a-card" id="students"><h2>${t('class.roster')}</h2>

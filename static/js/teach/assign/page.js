@@ -11,7 +11,7 @@ export class HomeworkPage {
     this.ctx = ctx;
     this.i18n = ctx.i18n;
     this.root = byId('homework');
-    /** @type {{id: string, join: string, hadClass: boolean, course?: boolean, scores?: boolean}} */
+    /** @type {{id: string, join: string, hadClass: boolean, course?: boolean, scores?: boolean, assistant?: boolean, inCourse?: boolean}} */
     this.about = JSON.parse(this.root.dataset.about ?? '');
     this.id = this.about.id;
     /** The class or the course, below /api. */

@@ -122,17 +122,18 @@ export class StudentTable {
   actions({id, name, due}) {
     const {page} = this;
     const {t} = page.i18n;
+    const {assistant, scores} = page.about;
     const change = (/** @type {object} */ what) => page.changeRoster({person: id, ...what});
     const others = this.byName.filter(it => it.id !== id);
     const rename = html`<form class="a-row" @submit=${onSubmit(form => change({action: 'rename', name: fieldText(form, 'name')}))}>
         <input name="name" required maxlength="24" aria-label=${t('class.roster.rename')} value=${name}><button class="button">${t('class.roster.rename')}</button>
-        ${page.ifSure('class.roster.remove', t('assignment.remove.sure', {name}), () => change({action: 'remove'}))}</form>`;
+        ${assistant ? nothing : page.ifSure('class.roster.remove', t('assignment.remove.sure', {name}), () => change({action: 'remove'}))}</form>`;
     const merge = html`<details><summary>${t('class.merge')}</summary><p class="a-note">${t('class.merge.text', {name})}</p>
       <form class="a-row" @submit=${onSubmit(form => change({action: 'merge', into: fieldText(form, 'into')}))}>
         <select name="into" required aria-label=${t('class.merge.into')}><option value="">${t('class.merge.into')}</option>${others.map(it => html`<option value=${it.id}>${it.name}</option>`)}</select>
         <button class="button">${t('class.merge.do')}</button></form></details>`;
     return html`<div class="a-actions">${page.results.open ? rename : nothing}
-      ${deadlineForm({name, due}, page.results.due, later => change({action: 'extend', due: later}), page.i18n)}${this.opened?.link.template('class.roster.link')}
-      ${others.length && !page.about.scores ? merge : nothing}</div>`;
+      ${deadlineForm({name, due}, page.results.due, later => change({action: 'extend', due: later}), page.i18n)}${assistant ? nothing : this.opened?.link.template('class.roster.link')}
+      ${others.length && !scores && !assistant ? merge : nothing}</div>`;
   }
 }

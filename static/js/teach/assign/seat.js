@@ -78,6 +78,6 @@ export class Seat {
     return this.isRenaming
       ? html`<form class="a-row a-join" @submit=${save}>${this.nameField(name)}<button class="button">${t('class.save')}</button></form>`
       : html`<p class="a-you">${t('assignment.you', {name})}
-        ${isOpen ? html`<button type="button" class="quiet" data-focus @click=${edit}>${t('assignment.rename')}</button>` : nothing}</p>`;
+        ${isOpen && !page.about.inCourse ? html`<button type="button" class="quiet" data-focus @click=${edit}>${t('assignment.rename')}</button>` : nothing}</p>`;
   }
 }

@@ -81,7 +81,7 @@ export function homework(view) {
     ${offersChallenges ? html`<p data-announce>${state}</p>` : nothing}
     ${isOpen ? html`<p class="k-address"><span>${t('class.at')} <b>${join}</b></span> <b class="k-code" translate="no">${code}</b></p>${joinLink(view)}` : nothing}
     ${
-      offersChallenges
+      offersChallenges && !document.body.dataset.assistant
         ? html`<form class="k-row k-days" @submit=${save}><label>${t('class.homework.days')} <input type="number" name="days" min="0" max="90" required .value=${String(days)}></label><button class="button">${t('class.save')}</button></form>
       <p class="k-note">${t('class.home.count', {count: sum(p => p.met), home: sum(p => p.home.length)})}</p>`
         : nothing
@@ -96,6 +96,6 @@ export function downloads(view) {
   const {t} = ctx.i18n;
   return html`<details class="card k-card k-after" ?open=${model.everybody.ended}><summary><h2>${t('class.after')}</h2></summary>
     <p class="k-row">${downloadLinks(desk.id, ctx.i18n)}${view.button('class.after.run', () => ctx.dialogs.exports())}</p>
-    ${view.ifSure('class.after.delete', () => desk.forget())}
+    ${document.body.dataset.assistant ? nothing : view.ifSure('class.after.delete', () => desk.forget())}
     <p class="k-note">${t(coursePage() ? 'class.after.course' : 'class.after.kept', {days: model.everybody.days + Number(desk.days)})}</p></details>`;
 }

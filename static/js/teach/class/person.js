@@ -12,6 +12,7 @@ export function aboutPerson(view, p) {
   const {i18n} = desk.ctx;
   const {t} = i18n;
   const {ended, until} = desk.model.everybody;
+  const {assistant} = document.body.dataset;
   view.seatLink ??= new SeatLink(desk, `students/${p.id}/link`);
   const say = (/** @type {string} */ event, fields = {}) => desk.say(event, {person: p.id, ...fields});
   const rename = async (/** @type {Event} */ e) => {
@@ -25,5 +26,6 @@ export function aboutPerson(view, p) {
     ${ended ? deadline : timeField(desk, p)}
     <div class="k-row">${view.drives(p) ? view.button('class.roster.take', () => desk.say('take-back')) : give}
       ${ended ? nothing : view.button(p.hidden ? 'class.roster.show' : 'class.roster.hide', () => say('hide', {on: !p.hidden}))}
-      ${view.button('class.roster.remove', () => say('remove'))}</div>${view.seatLink.template('class.roster.link')}${mergeForm(view, p)}</div>`;
+      ${assistant ? nothing : view.button('class.roster.remove', () => say('remove'))}</div>
+    ${assistant ? nothing : [view.seatLink.template('class.roster.link'), mergeForm(view, p)]}</div>`;
 }

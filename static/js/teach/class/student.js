@@ -218,6 +218,7 @@ export class StudentView {
   rename() {
     const {model, ctx} = this.desk;
     const {t} = ctx.i18n;
+    if (document.body.dataset.coursePage) return nothing; // the name is the course's
     const send = async (/** @type {Event} */ e) => {
       e.preventDefault();
       const name = String(new FormData(/** @type {HTMLFormElement} */ (e.target)).get('name') ?? '');
@@ -234,7 +235,7 @@ export class StudentView {
     this.desk.draw();
     await null; // until it has been drawn
     const [field, button] = what === 'writing' ? ['.k-write textarea', '.k-ask'] : ['.k-rename input', '.k-name'];
-    focusOn(this.desk.root.querySelector(on ? field : button));
+    focusOn((on && this.desk.root.querySelector(field)) || this.desk.root.querySelector(button));
   }
 
   /** To a cluster of one's own, always in sight; the main thing to do where the class is to try something. */
@@ -265,7 +266,7 @@ export class StudentView {
             : t('class.follow.yes');
     return html`<div class="k-bar-bottom">
       ${this.naming ? html`${this.rename()}${this.part('seat')}` : nothing}${this.writing ? this.write() : nothing}
-      <p class="k-me"><button type="button" class="k-name" aria-expanded=${String(this.naming)} title=${t('class.rename')} @click=${() => this.toggle('naming')}>${you?.name}</button> <span class="k-state ${out ? 'out' : ''}" data-announce="story">${state}</span>${e.ended ? nothing : toCourse(t)}
+      <p class="k-me"><button type="button" class="k-name" aria-expanded=${String(this.naming)} title=${document.body.dataset.coursePage ? nothing : t('class.rename')} @click=${() => this.toggle('naming')}>${you?.name}</button> <span class="k-state ${out ? 'out' : ''}" data-announce="story">${state}</span>${e.ended ? nothing : toCourse(t)}
         ${model.percent === USUAL_PERCENT ? nothing : html`<span class="k-state" data-announce>· ${t(`class.time.${model.percent}`)}</span>`}</p>
       ${follower?.refused ? html`<p class="k-line" data-announce>${follower.refused}</p>` : nothing}
       <div class="k-row">
