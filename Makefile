@@ -13,6 +13,7 @@ LOCKED := install --quiet --no-compile --require-hashes -r
 # The locked pip takes half the time of the one that comes with Python 3.11, and comes quickest by that one itself.
 FIRST_PIP = $(PYTHON) -m pip --python $(BIN)/python --disable-pip-version-check --no-input $(LOCKED) requirements-build.lock
 WORKERS ?= auto
+ORDER  := $(if $(SHUFFLE),--shuffle $(SHUFFLE))
 
 # Some machines forbid it. Then each of the hundred processes of a test run would compile all packages again.
 unexport PYTHONDONTWRITEBYTECODE
@@ -52,11 +53,11 @@ class: setup
 
 test: setup-dev
 	@$(BIN)/python -m tests.needs
-	@$(BIN)/python -m pytest -n $(WORKERS) --dist worksteal -m "not slow"
+	@$(BIN)/python -m pytest -n $(WORKERS) --dist worksteal -m "not slow" $(ORDER)
 
 test-long: setup-dev
 	@$(BIN)/python -m tests.needs
-	@$(BIN)/python -m pytest -n $(WORKERS) --dist worksteal -m slow
+	@$(BIN)/python -m pytest -n $(WORKERS) --dist worksteal -m slow $(ORDER)
 
 # No browser, no servers, no real clients: protocols with their recorded runs, texts, docs, and how the house is built.
 QUICK := $(addprefix tests/, protocols sim check/explore check/history quorum learn released/test_runs.py \

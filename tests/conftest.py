@@ -17,13 +17,13 @@ from pathlib import Path
 
 import pytest
 from hypothesis import settings
-from pytest_retry.retry_plugin import retry_manager
 
 from app.rooms.hub import GARBAGE
-from protocols.registry import PROTOCOLS, put
+from tests.isolation import protocols_restored
 from tests.lanes import in_lanes
 from tests.needs import look_everywhere, need, report
 from tests.postgresql import Postgresql, shared
+from tests.second_tries import SecondTries
 
 ROOT = Path(__file__).parents[1]
 os.environ["QUORUMSCOPE_DATABASE"] = ":memory:"
@@ -47,11 +47,15 @@ def anyio_backend() -> str:
 @pytest.fixture
 def registry() -> Iterator[None]:
     """Whatever a test does to protocols, it is undone after it."""
-    known = dict(PROTOCOLS)
-    yield
-    PROTOCOLS.clear()
-    for name, protocol in known.items():
-        put(name, protocol)
+    with protocols_restored():
+        yield
+
+
+@pytest.fixture(scope="module", autouse=True)
+def _registry_of_a_file() -> Iterator[None]:
+    """No file of tests sees the protocols and texts that another has added."""
+    with protocols_restored():
+        yield
 
 
 @pytest.fixture
@@ -83,22 +87,12 @@ def pytest_xdist_auto_num_workers(config: pytest.Config) -> int:
 
 @pytest.hookimpl(trylast=True)
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    """What a real browser does in real time, a busy machine can upset: such a test has a second try, and the
-    report names it. What runs in virtual time has none."""
     if beside := getattr(config, "workerinput", None):
-        items[:] = in_lanes(items, beside["workercount"])
-    for item in items:
-        if item.get_closest_marker("browser"):
-            item.add_marker(pytest.mark.flaky(retries=1))
+        items[:] = in_lanes(items, beside["workercount"], keep_order=config.getoption("shuffle") is not None)
 
 
-def pytest_sessionstart() -> None:
-    """Report second tries in ASCII. pytest-retry decodes each `recv` of a worker's report by itself, so a
-    character that is split between two would end the whole run."""
-    record = retry_manager.reporter.record_attempt
-    retry_manager.reporter.record_attempt = lambda lines: record(
-        [line.encode("ascii", "backslashreplace").decode() for line in lines]
-    )
+def pytest_configure(config: pytest.Config) -> None:
+    config.pluginmanager.register(SecondTries())
 
 
 def pytest_collection_finish() -> None:

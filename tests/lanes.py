@@ -15,14 +15,16 @@ EARLY = 3
 """A browser's test that is marked as early weighs as much as three others."""
 
 
-def in_lanes(items: list[pytest.Item], workers: int) -> list[pytest.Item]:
+def in_lanes(items: list[pytest.Item], workers: int, keep_order: bool = False) -> list[pytest.Item]:
     """Return the tests in the order in which the workers should be given them. One begins with the early
-    tests that need no browser, and one with quick ones: it computes while the others wait."""
+    tests that need no browser, and one with quick ones: it computes while the others wait. With
+    `keep_order`, the files of a browser are not sorted by size."""
     browser = [item for item in items if item.get_closest_marker("browser")]
     others = [item for item in items if not item.get_closest_marker("browser")]
     early = [item for item in others if item.get_closest_marker("early")]
     quick = [item for item in others if not item.get_closest_marker("early")]
-    beginnings = [*_share_files(browser, max(1, workers - 2)), early]
+    shares = _share_files(browser, max(1, workers - 2))
+    beginnings = [*(sorted(share, key=browser.index) if keep_order else share for share in shares), early]
     ordered: list[pytest.Item] = []
     for worker, beginning in enumerate(beginnings, 1):
         ordered += beginning

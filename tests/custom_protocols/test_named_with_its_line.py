@@ -18,7 +18,6 @@ from app.settings import Settings
 from app.sim.config import read_config
 from app.sim.endless import Endless
 from app.sim.errors import Refused
-from app.texts import _added
 from protocols.registry import PROTOCOLS
 from tests.custom_protocols.test_custom_protocols import RING
 from tests.rooms.people import TOKEN, join
@@ -171,9 +170,5 @@ def test_timers_that_hold_time_up_are_named(
 def test_a_protocol_that_was_registered_has_words() -> None:
     add_own("ring", RING.replace("        if m.turn <= s.latest:\n            return\n", ""))
     PROTOCOLS["other-ring"] = PROTOCOLS["ring"]
-    try:
-        *_, last = hunt("other-ring", runs=20)
-        assert "“one works”" in last.scenario
-    finally:
-        del PROTOCOLS["other-ring"]
-        _added.pop("other-ring", None)
+    *_, last = hunt("other-ring", runs=20)
+    assert "“one works”" in last.scenario

@@ -5,7 +5,6 @@ from __future__ import annotations
 import hashlib
 import os
 import shutil
-from collections.abc import Iterator
 from functools import partial
 from itertools import count
 from pathlib import Path
@@ -16,11 +15,10 @@ from app.__main__ import main
 from app.check.raft_lab.building import build
 from app.check.raft_lab.filming import JUDGED, Film, read_film, run_judged, watch
 from app.check.raft_lab.lab import find_go, find_lab
-from app.check.raft_lab.protocol import NAME, register
+from app.check.raft_lab.protocol import register
 from app.check.raft_lab.trying import Trial, _trials, run, try_all
 from app.sim.errors import Refused
-from app.texts import LANGS, _always, catalogue
-from protocols.registry import PROTOCOLS
+from app.texts import LANGS, catalogue
 from tests.sweeping import sampled
 
 pytestmark = pytest.mark.early
@@ -44,12 +42,9 @@ names it first."""
 
 
 @pytest.fixture(autouse=True)
-def registered() -> Iterator[None]:
+def registered(registry: None) -> None:
     """The protocol is there during these tests alone."""
     register()
-    yield
-    del PROTOCOLS[NAME]
-    _always.pop(NAME, None)
 
 
 def test_its_words_are_in_both_languages() -> None:
