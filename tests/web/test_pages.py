@@ -264,12 +264,16 @@ def test_a_room_has_its_title_before_any_script_runs(served: Served) -> None:
         assert f"<title>{title} · Quorumscope</title>" in page
 
 
-def test_the_live_room_is_light(served: Served) -> None:
-    """What a first visit fetches: the page, what it names, and the rest as soon as the picture is there."""
-    page = served.http.get("/live", headers=HTML)
-    named = re.findall(r'(?:href|src)="(/(?:static|i18n)/[^"]+)"', page.text)
-    (then,) = re.findall(r'data-then="([^"]*)"', page.text)
-    answers = [page, *(served.http.get(address) for address in dict.fromkeys([*named, *then.split()]))]
+def test_the_live_room_is_light(monkeypatch: pytest.MonkeyPatch) -> None:
+    """What a first visit fetches: the page, what it names, and the rest as soon as the picture is there. The
+    page has a picture of the room, so it needs a room that nobody has used, and time to draw it."""
+    monkeypatch.setattr("app.pages.first_picture.PATIENCE", None)
+    with serving() as fresh:
+        page = fresh.http.get("/live", headers=HTML)
+        named = re.findall(r'(?:href|src)="(/(?:static|i18n)/[^"]+)"', page.text)
+        (then,) = re.findall(r'data-then="([^"]*)"', page.text)
+        answers = [page, *(fresh.http.get(address) for address in dict.fromkeys([*named, *then.split()]))]
+    assert "data-node" in page.text
     assert all(answer.status_code == 200 for answer in answers)
     assert len(answers) <= 30
     assert 50_000 < sum(answer.num_bytes_downloaded for answer in answers) <= 175_000

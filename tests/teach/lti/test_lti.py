@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import time
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 from pathlib import Path
 from typing import Any
 
@@ -15,9 +15,9 @@ from app.settings import BadSettings, load_settings
 from app.teach.lti.platforms import read_platforms
 from app.teach.wing import WING
 from tests.postgresql import Postgresql
-from tests.serving import Served, wait_until
+from tests.serving import Served, serving, wait_until
 from tests.teach.classes.held import Browser
-from tests.teach.lti.platform import CLAIM, CLIENT, NRPS, Platform
+from tests.teach.lti.platform import CLAIM, CLIENT, NRPS, Platform, running
 from tests.test_shared import servers
 
 PLAN = {
@@ -151,9 +151,19 @@ def test_a_ticket_is_for_teachers_and_only_this_server_makes_one(served: Served,
     assert answer.json()["code"] == "lti-expired"
 
 
-def test_a_score_arrives_also_when_the_platform_was_away(
-    served: Served, platform: Platform, caplog: pytest.LogCaptureFixture
-) -> None:
+@pytest.fixture
+def unused(tmp_path: Path) -> Iterator[tuple[Served, Platform]]:
+    """A server without an access token, and a platform that has not been asked for anything."""
+    with (
+        running() as platform,
+        serving(lti=platform.settings(tmp_path / "platforms.toml"), live=False) as served,
+    ):
+        platform.tool = served.address
+        yield served, platform
+
+
+def test_a_score_arrives_also_when_the_platform_was_away(unused: tuple[Served, Platform]) -> None:
+    served, platform = unused
     scores = served.state.lti.scores
     scores.every, scores.again = 0.05, 100
     teacher, student = (Visitor(served, platform, person, "g") for person in "17")
@@ -192,13 +202,13 @@ def test_the_lead_sees_whose_score_the_platform_refuses(served: Served, platform
     assert student.http.get(f"/api/lti/refused/{id}").status_code == 403
 
 
-def test_any_server_answers_and_one_of_them_sends_the_score(
-    postgresql: Postgresql, platform: Platform, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
-) -> None:
-    file = platform.settings(tmp_path / "platforms.toml")
-    with servers(postgresql.new_database(), lti=file) as (here, there):
-        monkeypatch.setattr(platform, "tool", there.address)
-        platform.scores.clear()
+def test_any_server_answers_and_one_of_them_sends_the_score(postgresql: Postgresql, tmp_path: Path) -> None:
+    file = tmp_path / "platforms.toml"
+    with (
+        running() as platform,
+        servers(postgresql.new_database(), lti=platform.settings(file)) as (here, there),
+    ):
+        platform.tool = there.address
         for server in (here, there):
             server.state.lti.scores.every = 0.05
         id = Visitor(here, platform, "1", "h").open(alone=True)

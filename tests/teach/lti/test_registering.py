@@ -23,8 +23,9 @@ def test_a_platform_that_has_registered_launches_links(served: Served, platform:
     assert register(served, f"{platform.address}/openid") == {"platform": platform.address}
     told = platform.tools[-1]
     assert told["redirect_uris"] == [f"{served.address}/lti/launch", f"{served.address}/embed/lti/choose"]
-    served.state.lti.platforms.pop(f"{platform.address} given-1")  # as on another server
-    teacher = Visitor(served, platform, "1", "registered", client="given-1")
+    client = f"given-{len(platform.tools)}"
+    served.state.lti.platforms.pop(f"{platform.address} {client}")  # as on another server
+    teacher = Visitor(served, platform, "1", "registered", client=client)
     assert "ticket" in teacher.enter()
 
 
