@@ -111,5 +111,9 @@ still hold."""
 DELETED_NOT_COMPACTED = 11
 """A Raft server takes no snapshot up to an applied entry that a bug has deleted from its log."""
 
-LATEST = 11
-"""New runs are made with this one. It is released, so a correction that changes a run begins the next."""
+BUSY_TIMERS_RUN_OUT = 12
+"""Sending does not restart a timer that runs: a busy Kafka client asks who leads, and a lost step of a saga
+or call of TCC is repeated while other transactions go on."""
+
+LATEST = 12
+"""New runs are made with this one. It is not released yet, so corrections that change a run belong to it."""

@@ -1,8 +1,8 @@
 """A producer and a consumer in one client, with one request at a time.
 
-It sends to the broker that it takes for the leader. While it waits, it asks the other brokers who leads. It
-sends a request again after a change of leader and after silence, and reports every other error. (Kafka's
-producer tries those again too, for two minutes.)
+It sends to the broker that it takes for the leader. While it has no answer from a leader, it asks the other
+brokers who leads. It sends a request again after a change of leader and after silence, and reports every
+other error. (Kafka's producer tries those again too, for two minutes.)
 """
 
 from __future__ import annotations
@@ -78,7 +78,7 @@ class KafkaClient(PersistentRequester[KafkaClientState, KafkaClientOptions]):
         s.attempts += 1
         acks: Any = s.pending.key
         timeout = self.options.timeout.high
-        out.set_timer("refresh", self.options.refresh)
+        self.refresh_soon(s, out)
         out.set_timer("retry", Span(timeout + self.options.refresh.high))
         if s.pending.op == "consume":
             out.send(s.server, Consume(s.serial, s.position))
@@ -106,7 +106,7 @@ class KafkaClient(PersistentRequester[KafkaClientState, KafkaClientOptions]):
         else:
             if not m.error and s.pending.key == "all":
                 s.promised = (Seen(m.offset, s.pending.value),)
-            out.cancel_timer("refresh")
+            self.stop_refreshing(s, out)
             self.finish(s, src, m.error or "ok", out)
 
     def on_consume_response(self, s: KafkaClientState, src: str, m: ConsumeResponse, out: Effects) -> None:
@@ -118,7 +118,7 @@ class KafkaClient(PersistentRequester[KafkaClientState, KafkaClientOptions]):
             if m.records:
                 s.promised = tuple(Seen(at, record.value) for at, record in enumerate(m.records, m.offset))
             s.position = m.offset + len(m.records)  # out of range: it goes on at the high watermark
-            out.cancel_timer("refresh")
+            self.stop_refreshing(s, out)
             result = m.error if m.error == OUT_OF_RANGE else " ".join(record.value for record in m.records)
             self.finish(s, src, result, out)
 
@@ -141,14 +141,25 @@ class KafkaClient(PersistentRequester[KafkaClientState, KafkaClientOptions]):
             self.finish(s, src, NOT_LEADER, out)
             s.server = following if s.pending is None else s.server
 
+    def refresh_soon(self, s: KafkaClientState, out: Effects) -> None:
+        """Start the timer unless it runs. If each request restarted it, a busy client would never refresh."""
+        if not s.refreshing:
+            s.refreshing = True
+            out.set_timer("refresh", self.options.refresh)
+
+    def stop_refreshing(self, s: KafkaClientState, out: Effects) -> None:
+        s.refreshing = False
+        out.cancel_timer("refresh")
+
     def on_refresh_timeout(self, s: KafkaClientState, out: Effects) -> None:
+        s.refreshing = False
         others = [name for name in self.brokers if name != s.server]
         if others:
             s.refreshes += 1
             out.explain("refresh", server=others[s.refreshes % len(others)])
             out.send(others[s.refreshes % len(others)], Metadata())
         if s.pending is not None:
-            out.set_timer("refresh", self.options.refresh)
+            self.refresh_soon(s, out)
 
     def on_metadata_response(self, s: KafkaClientState, src: str, m: MetadataResponse, out: Effects) -> None:
         if m.leader_epoch < max(0, s.leader_epoch):

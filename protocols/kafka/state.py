@@ -180,6 +180,8 @@ class KafkaClientState(client.ClientState):
     """The offset of the next record that it consumes."""
     promised: Volatile[tuple[Seen, ...]] = ()
     """The records that it has last read, or that were last acknowledged with `acks=all`."""
+    refreshing: Volatile[bool] = False
+    """Whether the timer runs after which it asks who leads."""
 
 
 class KafkaClientOptions(msgspec.Struct, frozen=True, rename="camel", forbid_unknown_fields=True):

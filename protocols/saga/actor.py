@@ -122,7 +122,8 @@ class SagaNode(Branches[SagaState, SagaOptions]):
     def go_on(self, s: SagaState, txn: str, out: Effects) -> None:
         """Ask for the step, or the compensation, that is due."""
         saga = s.sagas[txn]
-        out.set_timer("retry", self.options.retry)
+        if self.is_timed(s, txn):
+            out.set_timer("retry", self.options.retry)
         if saga.phase == "releasing":
             for name in self.participants:
                 if name not in saga.released:
@@ -133,6 +134,11 @@ class SagaNode(Branches[SagaState, SagaOptions]):
             )
         else:
             out.send(self.participants[saga.at - 1], Compensate(txn, saga.at, saga.amount))
+
+    def is_timed(self, s: SagaState, txn: str) -> bool:
+        """Return whether the timer runs for this saga, the oldest. If every step restarted it, a lost one
+        would not be repeated while other sagas go on."""
+        return txn == next(iter(s.sagas))
 
     def last_finished_saga(self, s: SagaState) -> int | UnsetType:
         """Return the number up to which all sagas are over."""

@@ -9,7 +9,7 @@ from msgspec import UNSET, UnsetType
 
 from protocols.atomic_commit.bank import Accounts
 from protocols.compensation.actor import number
-from protocols.edition import MONEY_MUST_BE_THERE, OLD_STEPS_REFUSED, WHOLE_RUN_CHECKED
+from protocols.edition import BUSY_TIMERS_RUN_OUT, MONEY_MUST_BE_THERE, OLD_STEPS_REFUSED, WHOLE_RUN_CHECKED
 from protocols.saga.actor import KEPT, Done, SagaNode, SagaState
 from protocols.saga.laws import AllOrNothing, ReverseOrder, ended_sagas
 
@@ -30,6 +30,13 @@ class CompensatesWithoutCover(SagaNode):
     """Gives money back even if that overdraws an account."""
 
     def is_there(self, after: Accounts) -> bool:
+        return True
+
+
+class PostponesRetry(SagaNode):
+    """A step of any saga restarts the timer."""
+
+    def is_timed(self, s: SagaState, txn: str) -> bool:
         return True
 
 
@@ -59,6 +66,7 @@ class AllOrNothingUntilEnd(AllOrNothing):
 BEFORE = {
     ForgetsOldSteps: OLD_STEPS_REFUSED,
     CompensatesWithoutCover: MONEY_MUST_BE_THERE,
+    PostponesRetry: BUSY_TIMERS_RUN_OUT,
     ReverseOrderUntilEnd: WHOLE_RUN_CHECKED,
     AllOrNothingUntilEnd: WHOLE_RUN_CHECKED,
 }

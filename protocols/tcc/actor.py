@@ -173,7 +173,13 @@ class Tcc(Branches[TccState, TccOptions]):
         x = s.transactions[txn]
         for name in whom:
             out.send(name, (Confirm if x.phase == "confirming" else Cancel)(txn, x.amount))
-        out.set_timer("retry", self.options.retry)
+        if self.is_timed(s, txn):
+            out.set_timer("retry", self.options.retry)
+
+    def is_timed(self, s: TccState, txn: str) -> bool:
+        """Return whether the timer runs for this transaction, the oldest that is decided. If every call
+        restarted it, a lost one would not be repeated while other transactions go on."""
+        return txn == next(name for name, x in s.transactions.items() if x.phase != "trying")
 
     def on_finished(self, s: TccState, src: str, m: Finished, out: Effects) -> None:
         if m.txn not in s.transactions:

@@ -1,13 +1,20 @@
-"""The laws of TCC in earlier editions, before each correction (see `protocols/edition.py`)."""
+"""TCC in earlier editions, before each correction (see `protocols/edition.py`)."""
 
 from __future__ import annotations
 
 from collections.abc import Mapping
 from typing import Any
 
-from protocols.edition import WHOLE_RUN_CHECKED
-from protocols.tcc.actor import TccState
+from protocols.edition import BUSY_TIMERS_RUN_OUT, WHOLE_RUN_CHECKED
+from protocols.tcc.actor import Tcc, TccState
 from protocols.tcc.laws import AllOrNothing, Lines, Released
+
+
+class PostponesRetry(Tcc):
+    """A call for any transaction restarts the timer."""
+
+    def is_timed(self, s: TccState, txn: str) -> bool:
+        return True
 
 
 class ReleasedByChanges(Released):
@@ -37,4 +44,8 @@ class AllOrNothingInStatements(AllOrNothing):
         return
 
 
-BEFORE = {ReleasedByChanges: WHOLE_RUN_CHECKED, AllOrNothingInStatements: WHOLE_RUN_CHECKED}
+BEFORE = {
+    ReleasedByChanges: WHOLE_RUN_CHECKED,
+    AllOrNothingInStatements: WHOLE_RUN_CHECKED,
+    PostponesRetry: BUSY_TIMERS_RUN_OUT,
+}
