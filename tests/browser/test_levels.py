@@ -75,8 +75,12 @@ def test_nothing_moves_under_the_finger(open_page, name, size):
 @pytest.mark.slow
 def test_a_board_does_not_ask_for_more_copies_than_the_changed_rule(open_page):
     page = begin(open_page, "minimum-of-copies", WIDE)
-    expect(page.locator(".lv-figure")).to_contain_text("Confirmed in sync: 1 of 3")
-    play(page, level_named("minimum-of-copies").challenge.solution)
+    expect(page.locator(".lv-figure")).to_contain_text("ISR confirms: 1 of 3")
+    solution = level_named("minimum-of-copies").challenge.solution
+    play(page, solution[:2])  # x is acknowledged, and still above the high watermark
+    expect(page.locator(".lv-figure")).not_to_contain_text("ISR confirms: ")
+    expect(page.locator(".lv-figure")).not_to_contain_text("Watermark passes")
+    play(page, solution[2:])
     expect(page.locator(".lv-figure")).to_contain_text("acknowledged, but lost: x")
 
 

@@ -30,7 +30,9 @@ function write(moment, p, request) {
   const answer = answerTo(moment, request);
   const error = s.pending ? answer?.error : ['ok', 'sent'].includes(op.result) ? '' : op.result;
   const end = error === 'NOT_ENOUGH_REPLICAS' ? 'refused' : error ? 'unknown' : acks === '0' ? 'unanswered' : 'answer';
-  const middle = error || acks === '0' ? [] : acks === 'all' ? ['confirm', 'commit'] : ['alone'];
+  // A leader with a bug can answer before the high watermark has passed the record.
+  const isEarly = acks === 'all' && (answer || !s.pending) && !(offset >= 0 && offset < p.s.highWatermark);
+  const middle = error || isEarly || acks === '0' ? [] : acks === 'all' ? ['confirm', 'commit'] : ['alone'];
   const names = ['request', ...middle, end];
   const isOpen = Boolean(s.pending) && !answer && acks === 'all' && offset >= p.s.highWatermark && offset >= 0;
   const at = !s.pending ? names.length : isOpen ? 1 : answer || offset >= 0 ? names.length - 1 : 0;
