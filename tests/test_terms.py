@@ -12,6 +12,8 @@ import pytest
 
 from app.learn.glossary.entries import questions
 from app.learn.glossary.entries import terms as glossary_terms
+from app.learn.lessons.lesson import HOME, read_lesson
+from app.learn.lessons.words import spoken_text
 
 ROOT = Path(__file__).parent.parent
 STYLE = ROOT / "static" / "i18n" / "README.md"
@@ -98,7 +100,7 @@ def about_machines() -> list[tuple[str, str]]:
 
 def english_terms() -> list[tuple[str, list[str], list[str]]]:
     """A row's words are separated by commas, and found in any case."""
-    page = STYLE.read_text(encoding="utf-8").partition("## English")[2]
+    page = STYLE.read_text(encoding="utf-8").partition("## English")[2].partition("\n## ")[0]
     rows = ENGLISH_ROW.findall(page)[2:]
     return [(wanted, never.split(", "), but.split(", ") if but else []) for wanted, never, but in rows]
 
@@ -111,6 +113,20 @@ def test_machines_are_named(never: list[str], but: list[str]) -> None:
     allowed = re.compile("|".join(map(re.escape, but)) or "(?!)", re.IGNORECASE)
     wrong = re.compile(rf"\b({'|'.join(never)})\b", re.IGNORECASE)
     assert not [(place, text) for place, text in about_machines() if wrong.search(allowed.sub("", text))]
+
+
+def exam_words() -> list[tuple[str, str, str]]:
+    page = STYLE.read_text(encoding="utf-8").partition("## Words of the exam")[2].partition("\n## ")[0]
+    return [(lesson.strip("`"), en, zh) for lesson, en, zh in ENGLISH_ROW.findall(page)[1:]]
+
+
+@pytest.mark.parametrize(("lesson", "en", "zh"), [pytest.param(*row, id=row[0]) for row in exam_words()])
+def test_a_lesson_says_the_words_of_the_exam(lesson: str, en: str, zh: str) -> None:
+    texts = read_lesson(HOME / lesson).texts
+    for words, wanted in ((texts["en"], en.split(", ")), (texts["zh"], zh.split("、"))):
+        read = [text for step in words.step.values() for key, text in step.by_key().items() if key != "notes"]
+        said = spoken_text(" ".join(read)).lower()
+        assert not [term for term in wanted if term.lower() not in said]
 
 
 def test_no_space_stands_beside_chinese_quotes_and_brackets() -> None:

@@ -76,7 +76,6 @@ export default base => ({
     ...fields.partition,
     ...fields.diverging,
     ...fields,
-    last: fields.offset - 1,
     ...(fields.records ? {values: listed(fields.records.map((/** @type {Fields} */ record) => record.value))} : {}),
   }),
   describeMessage(m, i18n) {

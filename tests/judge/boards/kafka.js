@@ -87,7 +87,7 @@ export default function claims({view, board, members, operations, state, events,
     'each note is true': rows.every(row => isNoteTrue(row, state, leaders)),
     'the line is the leader’s high watermark': board.line?.after === readable.map(String).at(-1),
     'ZooKeeper stores that': partition
-      ? znode.endsWith(`in sync ${partition.isr.join(' ') || '–'}`) &&
+      ? znode.endsWith(`ISR = ${partition.isr.join(' ') || '–'}`) &&
         znode.includes(partition.leader ? `leader ${partition.leader}, epoch ${partition.epoch},` : 'no leader')
       : !znode,
     'just those are lost': isLossTrue(board, leaders ? [leaders.log] : rows.map(({id}) => state(id).log ?? []), events),

@@ -25,7 +25,7 @@ export default function claims({board, events, operations, members}) {
   const names = some => [...some].sort().join();
   const inside = open.filter(({at}) => at === 'inside');
   return {
-    'open requests stand in the order of their numbers': rounds.filter(({at}) => at !== 'left').map(({title}) => title).join() === open.map(({id, number}) => `${id}: no. ${number}`).join(),
+    'open requests stand in the order of their numbers': rounds.filter(({at}) => at !== 'left').map(({title}) => title).join() === open.map(({id, number}) => `${id}: timestamp ${number}`).join(),
     'each mark is a message with that fate': rounds.every(
       round => isLineTrue(round.out, of('Request', round)) && isLineTrue(signed(round.back, false), of('Reply', round)),
     ),
