@@ -93,8 +93,10 @@ def _members(kind: Any) -> list[Any]:
 
 
 def _member(value: Any, kind: Any) -> Any:
-    """Return the type of a union that the value's tag names, or else the first."""
+    """Return the type of a union that the value's tag names, or else the first. An object is never a text."""
     members = _members(kind)
+    if isinstance(value, dict):
+        members = [member for member in members if member is not str] or members
     configs = [getattr(member, "__struct_config__", None) for member in members]
     tagged = (
         member

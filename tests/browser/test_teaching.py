@@ -55,6 +55,7 @@ def refused_page(browser: Browser) -> Iterator[Callable[[], Page]]:
 def test_from_a_new_course_to_its_marks_on_another_laptop(open_page: OpenPage, served: Served) -> None:
     page = open_page("/teach", ready=False)
     press(page, "New course")
+    page.get_by_label("An empty course").check()
     page.get_by_label("Title").fill("Distributed <Systems>")
     press(page, "Create the course")
     press(page, "Save my link")

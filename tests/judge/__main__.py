@@ -7,7 +7,7 @@ import argparse
 from collections.abc import Iterator
 from typing import Any
 
-from app.teach.web.plans import ready_plans
+from app.teach.classes.plan import ready_plans
 from protocols.registry import PROTOCOLS
 from tests.judge.plans import plan_runs, watch_wall
 from tests.judge.runs import LIVE, lesson_runs, live_run, room_run, watch

@@ -4,8 +4,7 @@ from __future__ import annotations
 
 import pytest
 
-from app.teach.classes.plan import read_plan
-from app.teach.web.plans import ready_plans
+from app.teach.classes.plan import read_plan, ready_plans
 from tests.judge.plans import plan_runs, watch_wall
 from tests.sweeping import sampled
 

@@ -21,7 +21,9 @@ from tests.sweeping import sampled
 from tests.teach.classes.held import Browser
 
 HERE = Path(__file__).parent
-FORMATS = sorted(path.name.removesuffix(".db.gz") for path in HERE.glob("database-*.db.gz"))
+FORMATS = sorted(
+    (path.name.removesuffix(".db.gz") for path in HERE.glob("database-*.db.gz")), key=lambda it: (len(it), it)
+)
 OPENED_ON = datetime(2026, 12, 21, tzinfo=UTC)
 """A day on which nothing in the samples was old enough to be deleted."""
 
@@ -180,3 +182,17 @@ def test_a_course_its_links_and_its_marks_are_there(opened) -> None:
         for row, expected in zip(marks["students"], course["students"], strict=True):
             assert expected.items() <= row.items()
         assert {it["rule"]: it["alive"] for it in marks["rules"]} == course["alive"]
+
+
+def test_a_terms_weeks_and_its_marks_from_elsewhere_are_there(opened) -> None:
+    served, was = opened
+    if "term" in was:
+        term, teacher = was["term"], Browser(served)
+        path = f"/api/courses/{term['id']}"
+        teacher.post("teacher/enter", 204, token=term["teacher"])
+        weeks = teacher.http.get(f"{path}/weeks").json()
+        assert (weeks["term"], weeks["classes"], len(weeks["plans"])) == (term["term"], term["classes"], 2)
+        assignments = teacher.http.get(path).json()["assignments"]
+        assert [[it["week"], it["opens"], it["due"]] for it in assignments] == term["dates"]
+        assert teacher.http.get(f"{path}/marks").json()["outside"] == term["outside"]
+        assert teacher.http.get(f"{path}/file").json() == term["file"]

@@ -8,9 +8,8 @@ from dataclasses import dataclass, field
 
 from playwright.sync_api import Page
 
-from app.teach.classes.plan import ExplorePart
+from app.teach.classes.plan import ExplorePart, ready_plans
 from app.teach.classes.session import Session
-from app.teach.web.plans import ready_plans
 from tests.serving import PATIENCE
 from tests.walk.people import People
 from tests.walk.screen import FRAME_MS, Notebook, Size

@@ -5,6 +5,7 @@ As a file it is JSON; docs/classes.md describes it.
 
 from __future__ import annotations
 
+from functools import cache
 from pathlib import Path
 from typing import Annotated, Any, Literal
 
@@ -148,6 +149,10 @@ class Plan(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_default
         return {part.image for part in self.parts if isinstance(part, SlidePart) and part.image}
 
 
+_PREPARED = msgspec.json.Decoder(Plan)
+"""msgspec analyses a type at its first use, and the process can crash if two threads do that at once."""
+
+
 class PlanFile(msgspec.Struct):
     """What a file has beside the plan."""
 
@@ -181,6 +186,13 @@ def read_plan(value: Any) -> Plan:
     if not _languages_of(plan.title):
         raise Refused("plan-title")
     return plan
+
+
+@cache
+def ready_plans() -> dict[str, Plan]:
+    """Return the plans that come with the program by their names, in their order."""
+    files = sorted(READY.glob("*.json"), key=lambda path: int(path.stem.partition("-")[0]))
+    return {path.stem: read_plan(parse_json(path.read_text(encoding="utf-8"))) for path in files}
 
 
 def check_plan_file(text: str) -> None:

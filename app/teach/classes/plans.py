@@ -33,17 +33,21 @@ class Plans:
         on the disk."""
         await self.images.check_size(plan.images)
         key = secrets.token_urlsafe(18)
+        self.insert(digest(key), plan)
+        added(digest(key))
+        await keep(self._db, self.images.drop_orphans())
+        return key
+
+    def insert(self, id: str, plan: Plan) -> None:
+        """Write a new plan, and make room for it."""
         self._db.write("DELETE FROM plan WHERE used < ?", wall_milliseconds() - KEPT_DAYS * DAY)
         self._db.write(
             "DELETE FROM plan WHERE id IN (SELECT id FROM plan ORDER BY used DESC LIMIT 1000 OFFSET ?)",
             MOST_PLANS - 1,
         )
         text = msgspec.json.encode(plan).decode()
-        self._db.write("INSERT INTO plan VALUES (?, ?, ?)", digest(key), text, wall_milliseconds())
-        self.images.update(digest(key), set(), plan.images)
-        added(digest(key))
-        await keep(self._db, self.images.drop_orphans())
-        return key
+        self._db.write("INSERT INTO plan VALUES (?, ?, ?)", id, text, wall_milliseconds())
+        self.images.update(id, set(), plan.images)
 
     async def find_by_id(self, id: str) -> dict[str, Any]:
         """Return the plan with this id, as it was stored. Whoever has only the id may know of the plan, but

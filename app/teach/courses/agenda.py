@@ -11,14 +11,18 @@ from app.learn.tasks.attempt import Attempt, is_complete
 from app.storage.database import Database
 from app.teach.courses.assignments import Assignment, assignments_of, extensions_of
 from app.teach.courses.attempts import attempts_by
+from app.teach.courses.week_plans import plans_in
+from app.teach.courses.weeks import term_of
+from app.texts import LANGS
 
 
 async def agenda_of(
     db: Database, course: str, student: str, lessons: Path | None, now: int
 ) -> list[dict[str, Any]]:
-    """Return the assignments with the student's own dates and progress, the earliest date first."""
-    assignments, extensions = await assignments_of(db, course), await extensions_of(db, course)
-    attempts = await attempts_by(db, course, student)
+    """Return the assignments that have opened, with the student's own dates and progress, the earliest
+    date first."""
+    assignments = [it for it in await assignments_of(db, course) if it.opens <= now]
+    extensions, attempts = await extensions_of(db, course), await attempts_by(db, course, student)
 
     def describe(it: Assignment) -> dict[str, Any]:
         due = it.due_with(extensions.get((student, it.id), 0))
@@ -26,6 +30,21 @@ async def agenda_of(
         return {"due": due, "extended": due > it.due, "open": now <= due} | _describe(it, own, lessons)
 
     return await asyncio.to_thread(lambda: sorted(map(describe, assignments), key=lambda it: it["due"]))
+
+
+async def calendar_of(db: Database, course: str, now: int) -> dict[str, Any]:
+    """Return this `week` as `{id, number, title, holiday}` or None, and when the next assignment `opens`."""
+    term, assignments = await term_of(db, course), await assignments_of(db, course)
+    opens = min((it.opens for it in assignments if it.opens > now), default=0)
+    if term is None or (week := term.week_at(now)) is None:
+        return {"week": None, "opens": opens}
+    plan = (await plans_in(db, [week])).get(week.plan)
+    title = dict.fromkeys(LANGS, week.title) if week.title or not plan else plan.title
+    number = sum(not it.holiday for it in term.weeks[: term.weeks.index(week) + 1])
+    return {
+        "week": {"id": week.id, "number": number, "title": title, "holiday": week.holiday},
+        "opens": opens,
+    }
 
 
 def _describe(
@@ -36,6 +55,7 @@ def _describe(
         "id": it.id,
         "title": it.title,
         "changed": it.changed,
+        "week": it.week,
         "score": it.score([id for id, them in attempts.items() if is_complete(them)]),
         "of": len(it.items),
         "tasks": [task.info() | task.progress(attempts[task.id]) for task in tasks],

@@ -59,6 +59,9 @@ class Assignment(msgspec.Struct, frozen=True):
     items: tuple[Item, ...]
     changed: int = 0
     """When its tasks or its date last changed after students had begun."""
+    opens: int = 0
+    """Before this time, students don't see it and the table does not count it."""
+    week: str = ""
 
     def item(self, id: str) -> Item:
         for item in self.items:
@@ -79,7 +82,8 @@ class Assignment(msgspec.Struct, frozen=True):
         tasks = [
             it.task(lessons).info() | ({"question": it.question} if it.question else {}) for it in self.items
         ]
-        return {"id": self.id, "title": self.title, "due": self.due, "changed": self.changed, "tasks": tasks}
+        about = {"id": self.id, "title": self.title, "due": self.due, "changed": self.changed}
+        return about | {"tasks": tasks, "opens": self.opens, "week": self.week}
 
     def asks_more_than(self, before: Assignment) -> bool:
         """Return whether the change from `before` can alter a score, or leaves less time."""
@@ -111,13 +115,13 @@ def own_item(question: OwnQuestion, id: str, before: Sequence[Item]) -> Item:
 async def assignments_of(db: Database, course: str) -> list[Assignment]:
     """Return a course's assignments, the earliest date first."""
     rows = await db.read(
-        "SELECT id, title, due, tasks, changed FROM course_assignment WHERE course = ?"
+        "SELECT id, title, due, tasks, changed, opens, week FROM course_assignment WHERE course = ?"
         " ORDER BY due, title, id",
         course,
     )
     return [
-        Assignment(id, title, due, msgspec.json.decode(tasks, type=tuple[Item, ...]), changed)
-        for id, title, due, tasks, changed in rows
+        Assignment(id, title, due, msgspec.json.decode(tasks, type=tuple[Item, ...]), *rest)
+        for id, title, due, tasks, *rest in rows
     ]
 
 
@@ -130,10 +134,12 @@ async def find_assignment(db: Database, course: str, id: str) -> Assignment:
 
 def store_assignment(db: Database, course: str, it: Assignment) -> int:
     return db.write(
-        "INSERT INTO course_assignment SELECT id, ?, ?, ?, ?, ? FROM course WHERE id = ?"
+        "INSERT INTO course_assignment SELECT id, ?, ?, ?, ?, ?, ?, ? FROM course WHERE id = ?"
         " ON CONFLICT (course, id) DO UPDATE SET"
-        " title = excluded.title, due = excluded.due, tasks = excluded.tasks, changed = excluded.changed",
-        it.id, it.title, it.due, msgspec.json.encode(it.items).decode(), it.changed, course,
+        " title = excluded.title, due = excluded.due, tasks = excluded.tasks, changed = excluded.changed,"
+        " opens = excluded.opens, week = excluded.week",
+        it.id, it.title, it.due, msgspec.json.encode(it.items).decode(), it.changed,
+        it.opens, it.week, course,
     )  # fmt: skip
 
 

@@ -18,8 +18,8 @@ CODE_LENGTH = 7
 """One more than a class's code has, so that the two never collide."""
 ID_LENGTH = 10
 MAX_TITLE_CHARS = 80
-MAX_DAYS = 400
-"""From today to the end of a course."""
+MAX_DAYS = 700
+"""From today to the end of a course, which may be the copy for next year."""
 KEPT_DAYS = 90
 """After the end of a course."""
 WARNING_DAYS = 30

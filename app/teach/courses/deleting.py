@@ -20,14 +20,23 @@ from app.teach.courses.teachers import drop_unused_teachers
 
 CHECK_SECONDS = 10.0
 CHECKS_PER_SWEEP = 360
-OF_STUDENTS = ("course_attempt", "course_extension", "course_key", "course_seat", "lti_learner", "lti_mark")
+OF_STUDENTS = (
+    "course_attempt",
+    "course_extension",
+    "course_key",
+    "course_seat",
+    "lti_learner",
+    "lti_mark",
+    "course_mark",
+)
 """The tables with a column `student`."""
+OF_COURSES = ("course_student", "course_assignment", "course_term", "course_column", "lti_course", "lti_link")
 
 
 async def delete_course(db: Database, classes: Classes, course: str) -> None:
     note = "INSERT INTO class_erasure SELECT id, '' FROM class WHERE course = ? ON CONFLICT DO NOTHING"
     db.write(note, course)
-    for table in (*OF_STUDENTS, "course_student", "course_assignment", "lti_course", "lti_link"):
+    for table in (*OF_STUDENTS, *OF_COURSES):
         db.write(f"DELETE FROM {table} WHERE course = ?", course)
     db.write("DELETE FROM course WHERE id = ?", course)
     await keep(db, db.purge("course_student", "lti_learner", "lti_mark"))

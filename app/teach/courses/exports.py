@@ -16,10 +16,12 @@ from app.teach.courses.assignments import assignments_of, extensions_of
 from app.teach.courses.attempts import attempts_by
 from app.teach.courses.course import Course
 from app.teach.courses.marks import marks_of, records_of
+from app.teach.courses.outside_marks import columns_of
 from app.teach.courses.platforms import learners_of
 from app.teach.courses.reports import state_of
 from app.teach.courses.seats import classes_of, seats_of
 from app.teach.courses.students import Student
+from app.teach.courses.weeks import term_of
 
 
 async def export_course(db: Database, classes: Classes, course: Course, now: int) -> dict[str, Any]:
@@ -40,6 +42,7 @@ async def export_course(db: Database, classes: Classes, course: Course, now: int
         "attempts": attempts,
         "seats": records.seats,
         "classes": held,
+        "term": await term_of(db, course.id),
     }
 
 
@@ -64,7 +67,13 @@ async def export_student(
         if seat.class_id in about and (state := await state_of(db, classes, seat.class_id))
     ]
     about_student = {"student": student, "platforms": await learners_of(db, course.id, student.id)}
-    return {"course": course.title, **about_student, "assignments": assignments, "classes": seats}
+    outside = [
+        {"title": it.title, "of": it.of, "points": it.marks[student.id]}
+        for it in await columns_of(db, course.id)
+        if student.id in it.marks
+    ]
+    work = {"assignments": assignments, "classes": seats, "outside": outside}
+    return {"course": course.title, **about_student, **work}
 
 
 def _work_in(state: ClassState, seat: str) -> dict[str, Any]:

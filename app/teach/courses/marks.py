@@ -10,6 +10,7 @@ import msgspec
 
 from app.storage.database import Database
 from app.teach.courses.assignments import Assignment, assignments_of, extensions_of
+from app.teach.courses.outside_marks import OutsideColumn, columns_of
 from app.teach.courses.seats import CourseClass, Seat, classes_of, seats_in
 from app.teach.courses.students import Match, Student, matches_among, students_of
 
@@ -29,6 +30,7 @@ class Records(msgspec.Struct, frozen=True):
     classes: list[CourseClass]
     seats: list[Seat]
     standings: list[Standing]
+    outside: list[OutsideColumn] = []
 
 
 class Column(msgspec.Struct, frozen=True):
@@ -58,6 +60,7 @@ class Marks(msgspec.Struct, frozen=True):
     assignments: list[Column]
     classes: list[CourseClass]
     students: list[Row]
+    outside: list[OutsideColumn] = []
 
 
 async def records_of(db: Database, course: str, now: int) -> Records:
@@ -69,11 +72,16 @@ async def records_of(db: Database, course: str, now: int) -> Records:
     return Records(
         await students_of(db, course), await assignments_of(db, course), await extensions_of(db, course),
         await classes_of(db, course, now), await seats_in(db, course), standings,
+        await columns_of(db, course),
     )  # fmt: skip
 
 
 def marks_of(records: Records, now: int) -> Marks:
-    """Return the table. A class to which nobody came has no column."""
+    """Return the table. A class to which nobody came has no column, nor has an assignment that has not
+    opened."""
+    records = msgspec.structs.replace(
+        records, assignments=[it for it in records.assignments if it.opens <= now]
+    )
     scores = _scores(records)
     attended = {(seat.student, seat.class_id) for seat in records.seats if seat.attended}
     held = {id for _, id in attended}
@@ -99,7 +107,9 @@ def marks_of(records: Records, now: int) -> Marks:
                 last=max([active.get(student.id, 0), *came]),
             )
         )  # fmt: skip
-    return Marks(list(map(_column, records.assignments)), classes, _behind_once(rows, matches))
+    return Marks(
+        list(map(_column, records.assignments)), classes, _behind_once(rows, matches), records.outside
+    )
 
 
 def _behind_once(rows: Sequence[Row], matches: Sequence[Match]) -> list[Row]:

@@ -59,7 +59,7 @@ class Roster(msgspec.Struct, frozen=True):
 
 def read_roster(source: str | bytes, columns: Columns | None = None) -> Roster:
     """Read the students from a text or a file. Without `columns`, the header or the cells decide."""
-    header, rows = _split_off_header(_rows_of(source))
+    header, rows = _split_off_header(rows_of(source))
     if not rows:
         raise Refused("roster-empty")
     columns = columns or _columns_by_heading(header) or _columns_by_content(rows)
@@ -73,7 +73,7 @@ def read_roster(source: str | bytes, columns: Columns | None = None) -> Roster:
 # -- cells ---------------------------------------------------------------------------------------------------
 
 
-def _rows_of(source: str | bytes) -> list[Row]:
+def rows_of(source: str | bytes) -> list[Row]:
     if isinstance(source, bytes) and source.startswith(SPREADSHEETS):
         rows = _rows_of_spreadsheet(source)
     else:

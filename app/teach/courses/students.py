@@ -15,6 +15,7 @@ from app.storage.database import Database
 from app.storage.digest import digest
 from app.teach.classes.wording import one_line
 from app.teach.courses.course import Course, new_id, new_token
+from app.teach.courses.outside_marks import merge_marks
 
 MAX_STUDENTS = 2_000
 MAX_NAME_CHARS, MAX_NUMBER_CHARS = 60, 30
@@ -185,6 +186,7 @@ def merge(db: Database, course: str, other: Student, into: Student) -> Student:
         into.id, course, other.id,
     )  # fmt: skip
     db.write("DELETE FROM course_extension WHERE course = ? AND student = ?", course, other.id)
+    merge_marks(db, course, other.id, into.id)
     if other.joined:
         mark_joined(db, course, into.id, other.joined)
     official = other if other.listed and not into.listed else into

@@ -28,9 +28,11 @@ def marks_table(marks: Marks, lang: Lang, minutes_ahead: int = 0) -> Table:
         say("missed"),
         say("attended", of=len(marks.classes)),
         *(f"{day(it.opened)} {it.title.get(lang, '')}".strip() for it in marks.classes),
+        *(say("score", title=it.title, of=it.of) for it in marks.outside),
     ]  # fmt: skip
     rows: Table = [
         [it.name, it.number, *it.scores, it.score, it.missed, sum(it.attended), *map(int, it.attended)]
+        + [column.marks.get(it.id) for column in marks.outside]
         for it in marks.students
     ]
     return [header, *rows]

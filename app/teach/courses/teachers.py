@@ -14,6 +14,8 @@ from app.teach.courses.course import new_id
 
 KEPT_DAYS = 800
 """For which the link of a teacher without courses lasts unused, as a plan does."""
+OWN_PLAN = "~"
+"""Before a plan's id, it stands for the plan's key in a browser that has the teacher's link."""
 Item = Literal["class", "plan"]
 
 

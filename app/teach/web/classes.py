@@ -12,14 +12,16 @@ from app.sim.errors import Refused
 from app.teach.classes.events import LEAD, End
 from app.teach.classes.images import Images
 from app.teach.classes.keeping import ClassSummary
-from app.teach.classes.plan import read_plan
+from app.teach.classes.plan import Plan, read_plan
 from app.teach.classes.reduce import check_name_is_free
 from app.teach.classes.registry import lead_cookie, seat_cookie
 from app.teach.courses.seats import begin_in_course
-from app.teach.courses.teachers import add_item, class_ids_of
+from app.teach.courses.teachers import OWN_PLAN, add_item, class_ids_of
+from app.teach.courses.week_plans import plan_named
+from app.teach.courses.weeks import find_week, note_class
 from app.teach.web import class_lesson, class_plan
 from app.teach.web.class_access import AClass, Led, SomeClasses, set_cookie
-from app.teach.web.course_access import known_teacher, plan_id, staffed_course
+from app.teach.web.course_access import known_teacher, plan_id, staffed_course, the_database
 from app.teach.web.course_joining import (
     Newcomer,
     course_by_code,
@@ -48,6 +50,7 @@ class NewClass(Strict):
             max_length=20, description="In which it is held. The course's links lead it, so it has no token."
         ),
     ] = ""
+    week: Annotated[str, Field(max_length=20, description="Of that course: the class follows its plan.")] = ""
 
 
 class LedClass(Strict):
@@ -90,6 +93,17 @@ class Proof(Strict):
     token: Token
 
 
+async def _plan_of(request: Request, new: NewClass) -> tuple[Plan | None, str]:
+    """Return the plan that a new class follows, if any, and the id under which that is stored, or ""."""
+    if new.week:
+        db = the_database(request)
+        name = (await find_week(db, new.course, new.week)).plan
+        return await plan_named(db, name), name.partition(OWN_PLAN)[2]
+    if new.plan is None:
+        return None, ""
+    return read_plan(new.plan), new.plan_key and await plan_id(request, new.plan_key)
+
+
 @router.post("/classes", status_code=201, response_model=MadeClass, dependencies=[Depends(unique_keys)])
 async def open_class(
     new: NewClass,
@@ -104,12 +118,11 @@ async def open_class(
     hub.check_new_room(address(request))
     teacher = await known_teacher(request)
     course = await staffed_course(request, new.course) if new.course else None
-    if new.plan is not None:
-        plan = read_plan(new.plan)
+    plan, stored = await _plan_of(request, new)
+    if plan:
         shelf = request.app.state.lessons
         await asyncio.to_thread(class_plan.check_plan, plan, shelf)
         await class_plan.check_resources(plan, hub, Images(request.app.state.database))
-        stored = new.plan_key and await plan_id(request, new.plan_key)
         session, token = await class_plan.open_planned(
             classes, hub, shelf, plan, language(request), plan_id=stored
         )
@@ -125,6 +138,8 @@ async def open_class(
         session, token = classes.open(room)
     if course:
         begin_in_course(classes, session, course)
+        if new.week:
+            note_class(session.keeper.database, session.id, new.week)
         token = ""
     elif teacher:
         add_item(session.keeper.database, teacher.id, "class", session.id)

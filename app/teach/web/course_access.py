@@ -15,12 +15,10 @@ from app.teach.courses.assignments import Assignment, find_assignment
 from app.teach.courses.course import Course, find_course
 from app.teach.courses.seats import classes_of
 from app.teach.courses.students import Student, student_with
-from app.teach.courses.teachers import Teacher, has_plan, teacher_with
+from app.teach.courses.teachers import OWN_PLAN, Teacher, has_plan, teacher_with
 from app.teach.web.class_access import delete_cookie, set_cookie
 from app.visitors import COURSE_COOKIE
 
-OWN_PLAN = "~"
-"""Before a plan's id, it stands for the plan's key in a browser that has the teacher's link."""
 MAX_LISTED_COURSES = 50
 Id = Annotated[str, Path(max_length=20)]
 

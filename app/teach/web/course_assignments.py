@@ -12,7 +12,7 @@ from pydantic import Field
 from app.learn.tasks.question import read_question
 from app.learn.web.shelf import AShelf
 from app.sim.errors import Refused
-from app.storage.database import keep
+from app.storage.database import Database, keep
 from app.teach.courses.assignments import (
     MAX_ASSIGNMENTS,
     MAX_TASKS,
@@ -27,9 +27,10 @@ from app.teach.courses.assignments import (
     store_assignment,
 )
 from app.teach.courses.attempts import answers_to, count_begun, grade_again
-from app.teach.courses.course import new_id, read_title
+from app.teach.courses.course import Course, new_id, read_title
 from app.teach.courses.platforms import owe_scores
 from app.teach.courses.students import find_student
+from app.teach.courses.weeks import find_week, week_for
 from app.teach.web.course_access import ADatabase, AnAssignment, Now, Staffed, Taught
 from app.teach.web.courses import Time, Title
 from app.web.dependencies import Strict
@@ -47,6 +48,10 @@ class NewAssignment(Strict):
     title: Title
     due: Time
     tasks: Annotated[list[TaskId | OwnTask], Field(max_length=1_000)]
+    opens: Annotated[Time | None, Field(description="A new assignment without it opens at once.")] = None
+    week: Annotated[
+        str | None, Field(max_length=20, description="A new one without it is in the week in which it opens.")
+    ] = None
 
 
 class ChangedAssignment(NewAssignment):
@@ -74,6 +79,17 @@ def _read_items(
     return tuple({item.id: item for item in items}.values())
 
 
+async def _scheduled(db: Database, course: Course, it: Assignment, asked: NewAssignment) -> Assignment:
+    """Return the assignment with the opening date and the week that are asked for. Raises Refused."""
+    if asked.opens is not None:
+        it = replace(it, opens=asked.opens)
+    if it.opens >= it.due:
+        raise Refused("course-opens")
+    if asked.week and (await find_week(db, course.id, asked.week)).holiday:
+        raise Refused("unknown-week")
+    return it if asked.week is None else replace(it, week=asked.week)
+
+
 @router.post("", status_code=201)
 async def make_assignment(
     new: NewAssignment, db: ADatabase, course: Taught, shelf: AShelf, now: Now
@@ -84,7 +100,8 @@ async def make_assignment(
     items = await asyncio.to_thread(_read_items, new.tasks, (), shelf.folder)
     if len(await assignments_of(db, course.id)) >= MAX_ASSIGNMENTS:
         raise Refused("course-assignments", limit=MAX_ASSIGNMENTS)
-    assignment = Assignment(new_id(), title, new.due, items)
+    week = await week_for(db, course.id, min(new.opens or now, new.due))
+    assignment = await _scheduled(db, course, Assignment(new_id(), title, new.due, items, week=week), new)
     await keep(db, store_assignment(db, course.id, assignment))
     return {"id": assignment.id}
 
@@ -99,6 +116,9 @@ async def change_assignment(
         check_due(course, asked.due, now)
     items = await asyncio.to_thread(_read_items, asked.tasks, before.items, shelf.folder)
     after = replace(before, title=read_title(asked.title), due=asked.due, items=items)
+    after = await _scheduled(db, course, after, asked)
+    if after.opens > max(now, before.opens) and before.id in await count_begun(db, course.id):
+        raise Refused("course-opens-begun")
     if after.asks_more_than(before):
         begun = (await count_begun(db, course.id)).get(before.id, 0)
         if begun and not asked.confirm:

@@ -16,7 +16,7 @@ from app.teach.classes.plan import LessonPart, SlidePart
 from app.teach.classes.registry import seat_cookie
 from app.teach.classes.slides import view_of_slide
 from app.teach.classes.state import ClassState
-from app.teach.courses.agenda import agenda_of
+from app.teach.courses.agenda import agenda_of, calendar_of
 from app.teach.courses.course import Course, courses_with_ids
 from app.teach.courses.reports import state_of
 from app.teach.courses.seats import classes_of, live_class, seats_of
@@ -81,6 +81,7 @@ async def _page_of(
         {seat.class_id for seat in seats if seat.is_taken},
         {seat.class_id for seat in seats if seat.attended},
     )
+    about |= await calendar_of(db, course.id, now)
     return about | {
         "live": live_class(classes),
         "assignments": await agenda_of(db, course.id, it.id, request.app.state.lessons.folder, now),

@@ -14,6 +14,7 @@ from app.learn.tasks.skill import SkillTask
 from app.learn.tasks.task import Task
 from app.sim.errors import Refused
 from app.storage.database import Database, keep
+from app.teach.classes.session import wall_milliseconds
 from app.teach.courses.assignments import Assignment, extension_of
 from app.teach.courses.attempts import Place, add_attempt, attempts_at, check_room
 from app.teach.courses.course import Course
@@ -60,6 +61,8 @@ class Work:
 
 
 async def _work(request: Request, course: Course, student: Student, assignment: Assignment, id: str) -> Work:
+    if assignment.opens > wall_milliseconds():
+        raise Refused("course-not-open")
     task = await asyncio.to_thread(assignment.item(id).task, request.app.state.lessons.folder)
     return Work(request, course, Place(course.id, student.id, assignment.id, id), task)
 

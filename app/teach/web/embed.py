@@ -8,10 +8,9 @@ from starlette.responses import Response
 from app.learn.web.shelf import AShelf
 from app.pages.render import render
 from app.sim.errors import Refused
-from app.teach.classes.plan import LessonPart, Plan
+from app.teach.classes.plan import LessonPart, Plan, ready_plans
 from app.teach.web.class_access import AClass
 from app.teach.web.class_plan import agenda, picture
-from app.teach.web.plans import ready_plans
 from app.texts import LANGS
 
 pages = APIRouter(prefix="/embed", include_in_schema=False)

@@ -23,7 +23,7 @@ from app.pages.scripts import modules_of
 from app.sim.errors import Refused
 from app.storage.digest import digest
 from app.teach.classes.events import LEAD, End
-from app.teach.classes.plan import read_plan
+from app.teach.classes.plan import read_plan, ready_plans
 from app.teach.classes.registry import Classes, lead_cookie, seat_cookie
 from app.teach.classes.session import Session, wall_milliseconds
 from app.teach.lti.keeping import Keeper
@@ -33,7 +33,7 @@ from app.teach.web.class_plan import open_planned
 from app.teach.web.course_access import the_database
 from app.teach.web.homework import NewHomework, open_homework
 from app.teach.web.lti_courses import CourseChoice, bind_link, enter_course, link_of, offered_courses
-from app.teach.web.plans import ready_plans, the_plans
+from app.teach.web.plans import the_plans
 from app.texts import Lang
 from app.visitors import address, prefix
 from app.web.dependencies import AHub, Strict

@@ -17,13 +17,13 @@ from app.pages.render import render
 from app.pages.scripts import modules_of
 from app.sim.errors import Refused
 from app.storage.digest import digest
-from app.teach.classes.plan import LessonPart, Plan, read_plan
+from app.teach.classes.plan import LessonPart, Plan, read_plan, ready_plans
 from app.teach.lti.platforms import origin
 from app.teach.web import class_lesson
 from app.teach.web.homework import SkillNames, read_skills
 from app.teach.web.lti import CHOOSE, LAUNCH, ATool, offered_plans, own_url, read_parameters
 from app.teach.web.lti_courses import CourseChoice, bind_course
-from app.teach.web.plans import SomePlans, ready_plans
+from app.teach.web.plans import SomePlans
 from app.texts import Lang, full_catalogue
 from app.web.dependencies import AHub
 

@@ -21,12 +21,14 @@ from app.pages.language import language
 from app.pages.render import render
 from app.pages.scripts import modules_of
 from app.sim.errors import Refused
+from app.teach.courses.week_plans import taught_skills
 from app.teach.exams import items
 from app.teach.exams.files import Format, document, files_of, zipped
 from app.teach.exams.items import LISTED, Exam, Options, read_lines, read_points
 from app.teach.exams.markup import title_of_skill
 from app.teach.exams.own import own_questions
 from app.teach.exams.variants import slots_of, variants_of
+from app.teach.web.course_access import Now, staffed_course, the_database
 from app.texts import LANGS, pick
 from app.visitors import public_address
 from app.work.queue import compute
@@ -73,11 +75,19 @@ class ExamForm(BaseModel):
 
 
 @pages.get("")
-def form(request: Request) -> Response:
+async def form(request: Request, now: Now, course: Annotated[str, Query(max_length=20)] = "") -> Response:
+    """Begin with all skills, or for a course's staff with those that it has taught."""
+    own = await staffed_course(request, course) if course else None
+    taught = await taught_skills(the_database(request), course, now) if own else set()
+    return await asyncio.to_thread(_form, request, own.title if own else "", taught)
+
+
+def _form(request: Request, course: str, taught: set[str]) -> Response:
     skills = [(name, {lang: title_of_skill(name, lang) for lang in LANGS}) for name in KINDS]
     page = render(
         request, "paper.html", later=("pages", "paper"), modules=modules_of("teach/paper-main.js"),
         skills=skills, limits=items, versions=VERSIONS, seed=secrets.randbelow(items.MAX_RANDOM_SEED),
+        course=course, taught=taught,
         conventions={it: to_builtins(say(f"convention.{it}")) for it in CONVENTIONS},
     )  # fmt: skip
     # Under `no-referrer` a form is posted without its origin, and so would be refused.

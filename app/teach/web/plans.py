@@ -1,8 +1,6 @@
 """Plans of classes over HTTP: the ready ones, those under a private link, and their pages."""
 
 import asyncio
-import json
-from functools import cache
 from typing import Annotated, Any
 
 import msgspec
@@ -18,7 +16,7 @@ from app.pages.scripts import modules_of
 from app.sim.errors import Refused
 from app.sim.scenario import catalogue
 from app.teach.classes.images import MB
-from app.teach.classes.plan import READY, Plan, SlidePart, check_plan_file, read_plan
+from app.teach.classes.plan import Plan, SlidePart, check_plan_file, read_plan, ready_plans
 from app.teach.classes.plans import Plans
 from app.teach.classes.slides import Node, parse_markdown
 from app.teach.courses.teachers import add_item
@@ -58,13 +56,6 @@ class NewImage(Strict):
 
 class StoredImage(Strict):
     id: Annotated[str, Field(description="For the field `image` of a slide.")]
-
-
-@cache
-def ready_plans() -> dict[str, Plan]:
-    """Return the plans that come with the program by their names, in their order."""
-    files = sorted(READY.glob("*.json"))
-    return {path.stem: read_plan(json.loads(path.read_text(encoding="utf-8"))) for path in files}
 
 
 def the_plans(request: Request) -> Plans:

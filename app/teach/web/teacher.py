@@ -13,12 +13,11 @@ from app.teach.classes.registry import TEACHER_COOKIE, Classes, assistant_cookie
 from app.teach.courses import teachers
 from app.teach.courses.course import Course, courses_of_teacher, courses_with_ids, new_token
 from app.teach.courses.students import count_people
-from app.teach.courses.teachers import Teacher
+from app.teach.courses.teachers import OWN_PLAN, Teacher
 from app.teach.web.class_access import SomeClasses, delete_cookie, private_json, the_classes
 from app.teach.web.class_lead_link import PrivateLink, with_qr_code
 from app.teach.web.classes import Proof, Token, describe_class
 from app.teach.web.course_access import (
-    OWN_PLAN,
     ADatabase,
     ATeacher,
     Now,

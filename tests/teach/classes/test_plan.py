@@ -17,13 +17,12 @@ from app.rooms.recovery import old_rooms
 from app.sim.errors import Refused
 from app.teach.classes.events import LEAD, SERVER, Attempted, Begin, Reach
 from app.teach.classes.facts import Fact
-from app.teach.classes.plan import read_plan
+from app.teach.classes.plan import read_plan, ready_plans
 from app.teach.classes.reduce import reduce
 from app.teach.classes.registry import DAY
 from app.teach.classes.views import view_for_all, view_for_person
 from app.teach.web.class_plan import check_plan
 from app.teach.web.class_stages import LARGEST_MOMENTS
-from app.teach.web.plans import ready_plans
 from tests.serving import Served, serving
 from tests.teach.classes.held import Browser
 from tests.teach.classes.test_reduce import a_class, after, fact
@@ -43,7 +42,7 @@ def a_plan(*parts: dict[str, Any], **more: Any) -> dict[str, Any]:
 
 def test_the_ready_plans_take_45_minutes_and_can_be_taught_in_both_languages() -> None:
     shelf = Shelf()
-    assert len(ready_plans()) == 7
+    assert len(ready_plans()) == 13
     for name, plan in ready_plans().items():
         check_plan(plan, shelf)
         assert plan.minutes_before(len(plan.parts)) == 45, name

@@ -10,10 +10,9 @@ import pytest
 from app.rooms.branch import Branch
 from app.sim.evaluation import Counts, holds
 from app.sim.expectations import run_scenario
-from app.teach.classes.plan import QuestionPart
+from app.teach.classes.plan import QuestionPart, ready_plans
 from app.teach.classes.views import view_for_all
 from app.teach.web.class_stages import question_runs
-from app.teach.web.plans import ready_plans
 from tests.serving import Served, serving
 from tests.sweeping import for_each
 from tests.teach.classes.held import Browser

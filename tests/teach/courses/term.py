@@ -1,5 +1,8 @@
 """A course over real connections: its teacher, and students who each have a browser."""
 
+import json
+from datetime import UTC, datetime, timedelta
+
 from app.learn.tasks.skill import SkillTask
 from app.teach.classes.session import wall_milliseconds
 from app.teach.classes.state import DAY
@@ -17,6 +20,10 @@ def in_days(days):
     return wall_milliseconds() + round(days * DAY)
 
 
+def day_in(days):
+    return f"{datetime.now(UTC) + timedelta(days=days):%Y-%m-%d}"
+
+
 def token_of(link):
     return link["url"].rpartition("=")[2]
 
@@ -28,10 +35,32 @@ def get(browser, path, status=200):
 
 
 class Term:
-    def __init__(self, served, teacher=None, title="Distributed systems"):
+    def __init__(self, served, teacher=None, title="Distributed systems", made=None):
         self.served, self.teacher = served, teacher or Browser(served)
-        made = self.teacher.post("courses", title=title, ends=in_days(100))
+        made = made or self.teacher.post("courses", title=title, ends=in_days(100))
         self.id, self.code, self.path = made["id"], made["code"], f"courses/{made['id']}"
+
+    @classmethod
+    def from_file(cls, served, file, first_day=0):
+        """From a ready course's name or from a file, whose images are uploaded as a page does it."""
+        teacher, source = (
+            Browser(served),
+            {"ready": file} if isinstance(file, str) else {"file": json.dumps(file)},
+        )
+        made = teacher.post(
+            "course-files/open", title="Distributed systems", first_day=day_in(first_day), **source
+        )
+        for it in made["uploads"]:
+            image, key = {"data": file["images"][it["image"]]}, {"Authorization": f"Bearer {it['plan']}"}
+            assert teacher.http.post("/api/plan/images", json=image, headers=key).is_success
+        return cls(served, teacher, made=made)
+
+    def weeks(self):
+        return self.get("/weeks")["term"]["weeks"]
+
+    def set_weeks(self, weeks, status=204, **more):
+        term = self.get("/weeks")["term"] or {"first_day": day_in(0)}
+        return self.post("/weeks", status, **term | {"weeks": weeks} | more)
 
     def get(self, path="", status=200):
         return get(self.teacher, self.path + path, status)

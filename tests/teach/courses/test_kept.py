@@ -13,7 +13,7 @@ from app.teach.courses import deleting
 from tests.serving import serving
 from tests.teach.classes.held import Browser
 from tests.teach.classes.homework import any_response
-from tests.teach.courses.term import LAB, PLAN, QUESTION, SKILL, Pupil, Term, get, in_days
+from tests.teach.courses.term import LAB, PLAN, QUESTION, SKILL, Pupil, Term, day_in, get, in_days
 from tests.test_killed import ROOT, process
 from tests.test_shared import patiently, servers
 
@@ -33,6 +33,8 @@ def test_a_deleted_student_is_in_no_file_and_the_others_stay(tmp_path):
             with student.browser.talk(held, "student") as phone:
                 phone.does("write", text=words)
                 phone.does("rename", name=f"{words[-5:]} junior")
+        term.set_weeks([{"title": "One"}])
+        term.post("/columns", 201, title="Exam", of=10, marks={ada.id: 1, bob.id: 2})
         exported = term.get(f"/students/{ada.id}/export")
         assert exported["classes"][0]["written"] == ["Why is Bernoulli"]
         assert len(exported["assignments"][0]["attempts"]) == 1
@@ -124,6 +126,22 @@ def test_no_acknowledged_attempt_is_lost_when_the_server_is_killed(tmp_path):
 
 
 @pytest.mark.slow
+def test_a_term_and_its_changes_are_there_after_a_kill(tmp_path):
+    with process(tmp_path) as server:
+        term = Term.from_file(server, "consensus")
+        first, second = term.weeks()
+        term.set_weeks([second, {"holiday": True}, first])
+        term.post("/columns", 201, title="Exam", of=10, marks={term.student().id: 7})
+        before = term.get("/export"), term.get("/file")
+        copy = term.post("/copy", 201, title="Distributed systems", first_day=day_in(364))
+        server.child.kill()
+    with process(tmp_path) as server:
+        term.teacher.http.base_url = server.address
+        assert patiently(lambda: term.get("/export")) == before[0]
+        assert Term(server, term.teacher, made=copy).get("/file") == before[1]
+
+
+@pytest.mark.slow
 def test_a_course_moves_to_postgresql_and_any_server_answers_for_it(tmp_path, postgresql, monkeypatch):
     monkeypatch.setattr(deleting, "CHECK_SECONDS", 0.2)
     file, database = str(tmp_path / "q.db"), postgresql.new_database()
@@ -132,6 +150,8 @@ def test_a_course_moves_to_postgresql_and_any_server_answers_for_it(tmp_path, po
         assignment, ada = term.assign(SKILL, {"question": QUESTION}), term.student()
         ada.answer(assignment)
         term.hold_class(ada)
+        term.set_weeks([{"plan": "2-all-or-nothing"}])
+        column = term.post("/columns", 201, title="Exam", of=10, marks={ada.id: 7.5})["id"]
         before = term.get("/marks")
     subprocess.run([sys.executable, "-m", "app", "move", file, database], cwd=ROOT, check=True)
     with servers(database) as (here, there):
@@ -151,7 +171,12 @@ def test_a_course_moves_to_postgresql_and_any_server_answers_for_it(tmp_path, po
         question = term.get()["assignments"][0]["tasks"][1]["id"]
         twin.hand_in(assignment, question, value="1")
         term.post(f"/assignments/{assignment}/extensions", student=twin.id, due=in_days(20))
+        term.post(f"/columns/{column}", title="Exam", of=10, marks={twin.id: 1, bob.id: 2})
         term.post("/merges", pairs=[{"student": twin.id, "into": ada.id}])
+        assert term.get("/marks")["outside"][0]["marks"] == {ada.id: 7.5, bob.id: 2}
+        term.set_weeks([{"holiday": True}, *term.weeks()])
+        copy = Term(here, term.teacher, made=term.post("/copy", 201, title="Next", first_day=day_in(9)))
+        assert (len(copy.weeks()), copy.delete()) == (1, 204)
         tasks = [SKILL, {"id": question, "question": QUESTION | {"truth": "1"}}]
         term.post(f"/assignments/{assignment}", title="Week", due=in_days(8), tasks=tasks, confirm=True)
         assert (term.rows()["Ada"]["scores"], term.rows()["Ada"]["attended"]) == ([2], [True, True])

@@ -5,7 +5,7 @@ import re
 import pytest
 
 from tests.teach.classes.held import Browser
-from tests.teach.courses.term import LAB, PLAN, SKILL, Term, get, in_days, token_of
+from tests.teach.courses.term import LAB, PLAN, SKILL, Term, day_in, get, in_days, token_of
 
 TEACHER = {"teacher"}
 STAFF = TEACHER | {"assistant"}
@@ -41,6 +41,14 @@ ROUTES = {
     "POST /students/{student}/link": (TEACHER, None),
     "DELETE /students/{student}": (TEACHER, None),
     "DELETE /assignments/{assignment}?confirm=true": (TEACHER, None),
+    "GET /weeks": (STAFF, None),
+    "POST /weeks": (TEACHER, {"first_day": day_in(0), "weeks": [{"title": "One"}]}),
+    "GET /file": (TEACHER, None),
+    "POST /copy": (TEACHER, {"title": "Next", "first_day": day_in(100)}),
+    "POST /columns": (TEACHER, {"title": "Exam", "of": 10}),
+    "POST /columns/{column}": (TEACHER, {"title": "Exam", "of": 20}),
+    "POST /mark-sheet": (TEACHER, {"text": "Ada,3"}),
+    "DELETE /columns/{column}": (TEACHER, None),
     "POST /enter": (EVERYBODY, {"token": "{token}"}),
     "POST /join": (EVERYBODY, {"name": "Dee"}),
     "POST /me/leave": (EVERYBODY, None),
@@ -101,6 +109,7 @@ def test_every_role_on_every_route(served):
     ada, assignment = term.student(), term.assign(SKILL, LAB)
     ada.answer(assignment)
     names = {"assignment": assignment, "student": term.student("Bob").id, "twin": term.student("Bob").id}
+    names["column"] = term.post("/columns", 201, title="Exam", of=10)["id"]
     names |= {"held": term.hold_class(ada), "token": token_of(ada.browser.post(f"{term.path}/me/link", 200))}
     cookies = cookies_of(browsers_of(term, ada))
     for route, (allowed, body) in ROUTES.items():

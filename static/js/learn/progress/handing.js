@@ -9,11 +9,12 @@ import {outbox} from './assigned.js';
  *   closed: boolean, points: number}} Task */
 /** `due` is this student's own date, and `changed` is 0 or a time.
  * @typedef {{id: string, title: string, due: number, extended?: boolean, open: boolean, changed: number, score: number,
- *   of: number, tasks: Task[]}} Assignment */
+ *   of: number, tasks: Task[], week: string}} Assignment */
 /** @typedef {{id: string, title: Record<string, string>, opened: number, attended: boolean, url: string}} PastClass */
 /** What `GET /api/courses/ID/me` answers.
  * @typedef {{title: string, ends: number, kept: number, has_roster: boolean, locked: boolean, live: string,
- *   you: {id: string, name: string, number: string, listed: boolean}|null, assignments?: Assignment[], classes?: PastClass[]}} Course */
+ *   you: {id: string, name: string, number: string, listed: boolean}|null, assignments?: Assignment[], classes?: PastClass[],
+ *   week?: {id: string, number: number, title: Record<string, string>, holiday: boolean}|null, opens?: number}} Course */
 /** What came of an attempt that left the outbox.
  * @typedef {{task: string, shown?: boolean, refusal?: string, feedback?: {missing?: string[], problem?: Record<string, string>|null}}} Outcome */
 

@@ -12,21 +12,24 @@ import {onSubmit, onValue} from './page.js';
 import {TaskPicker, taskLabel} from './task-picker.js';
 
 /** @import {CoursePage} from './lead-main.js' */
-/** @import {Assignment, Task} from './wire.js' */
+/** @import {Assignment, Proposal, Task} from './wire.js' */
 /** @typedef {{task: Task, draft?: undefined}|{task?: Task, draft: import('./own-question.js').Draft}} Entry a shipped task, or a question of one's own */
 
 const USUAL_DAYS = 7;
 
 export class AssignmentEditor {
   /** @param {CoursePage} page @param {Task[]} shipped @param {Assignment|null} assignment null for a new one
-   * @param {{title: string, task: string}} [proposal] what a new one begins with */
+   * @param {Proposal} [proposal] what a new one begins with */
   constructor(page, shipped, assignment, proposal) {
     this.page = page;
     this.assignment = assignment;
     const {assignments, ends} = page.course;
     this.title =
       assignment?.title ?? proposal?.title ?? page.t('teach.assignment.untitled', {n: assignments.length + 1});
-    this.due = localTime(assignment?.due ?? Math.min(endOfDayIn(USUAL_DAYS), ends));
+    this.week = proposal?.week;
+    const opens = assignment?.opens ?? proposal?.opens ?? 0;
+    this.opens = opens ? localTime(opens) : '';
+    this.due = localTime(assignment?.due ?? proposal?.due ?? Math.min(endOfDayIn(USUAL_DAYS), ends));
     const tasks = assignment?.tasks ?? shipped.filter(({id}) => id === proposal?.task);
     /** @type {Entry[]} */
     this.entries = tasks.map(task => (task.question ? {task, draft: draftOf(task.question)} : {task}));
@@ -43,7 +46,8 @@ export class AssignmentEditor {
       draft ? {id: task?.id, question: questionOf(draft)} : task.id;
     // The field has no seconds, and to drop them would count as an earlier date.
     const due = assignment && localTime(assignment.due) === this.due ? assignment.due : timeOf(this.due);
-    return {title: this.title, due, tasks: this.entries.map(sent)};
+    const opens = this.opens ? timeOf(this.opens) : 0;
+    return {title: this.title, opens, due, week: this.week, tasks: this.entries.map(sent)};
   }
 
   get isChanged() {
@@ -124,6 +128,8 @@ export class AssignmentEditor {
       ${assignment?.begun ? html`<p class="tc-notice">${t('teach.editor.begun', {count: assignment.begun})}</p>` : nothing}
       <div class="tc-row tc-fields"><label class="tc-field tc-grow">${t('teach.editor.title')}
           <input name="title" required maxlength="80" autocomplete="off" .value=${this.title} @input=${onValue(title => (this.title = title))}></label>
+        <label class="tc-field">${t('teach.editor.opens')}
+          <input type="datetime-local" name="opens" .value=${this.opens} @input=${onValue(opens => (this.opens = opens))}></label>
         <label class="tc-field">${t('teach.editor.due', {zone: timeZone()})}
           <input type="datetime-local" name="due" required .value=${this.due} @input=${onValue(due => (this.due = due))}></label></div>
       <div class="tc-halves tc-picking"><section class="tc-stack"><h3>${t('teach.picker')}</h3>${this.picker.template()}</section>
@@ -133,7 +139,7 @@ export class AssignmentEditor {
           <p class="tc-note tc-honest"><b>${t('teach.editor.public')}</b>${i18n.gap}${t('teach.editor.public.text')}${isGradedByBrowser ? i18n.gap + t('teach.editor.browser') : ''}</p>
           ${page.problemAt('editor')}
           <div class="tc-row"><button class="button primary">${t(assignment ? 'teach.save' : 'teach.editor.set')}</button>
-            ${page.button('teach.cancel', () => this.close('#assignments h2'))}</div></section></div></form>`;
+            ${page.button('teach.cancel', () => this.close(`#${page.view} h2`))}</div></section></div></form>`;
   }
 
   /** @param {Entry} entry @param {number} i */

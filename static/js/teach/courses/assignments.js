@@ -14,9 +14,11 @@ import {taskLabel} from './task-picker.js';
 export function assignmentsView(page) {
   const {t, course} = page;
   if (page.editor) return page.editor.template();
-  const latestFirst = course.assignments.toSorted((a, b) => b.due - a.due);
+  const now = Date.now();
+  const open = course.assignments.filter(it => it.opens <= now).toSorted((a, b) => b.due - a.due);
+  const openFirst = [...open, ...course.assignments.filter(it => it.opens > now)];
   const items = repeat(
-    latestFirst,
+    openFirst,
     it => it.id,
     it => item(page, it),
   );
@@ -24,26 +26,28 @@ export function assignmentsView(page) {
     ${page.button('teach.join.link', () => showJoining(page), 'small')}</div>`;
   return html`<section class="card tc-card" id="assignments"><div class="tc-row tc-apart"><h2>${t('teach.view.assignments')}</h2>
       ${page.isTeacher ? page.button('teach.assignment.new', () => page.editAssignment(null)) : nothing}</div>
-    ${latestFirst.length ? html`<ul class="tc-list" role="list">${items}</ul>${whereToFind}` : html`<p class="tc-note">${t('teach.begin.assignment.text')}</p>`}</section>`;
+    ${openFirst.length ? html`<ul class="tc-list" role="list">${items}</ul>${whereToFind}` : html`<p class="tc-note">${t('teach.begin.assignment.text')}</p>`}</section>`;
 }
 
 /** @param {CoursePage} page @param {Assignment} assignment */
 function item(page, assignment) {
   const {t, i18n, marks} = page;
-  const {id, title, due, tasks, begun, changed} = assignment;
+  const {id, title, opens, due, tasks, begun, changed} = assignment;
   const column = marks.assignments.findIndex(it => it.id === id);
   const complete = marks.students.filter(it => it.scores[column] === tasks.length).length;
   const of = page.headcount;
   const facts = [
+    ...(column < 0 ? [t('teach.assignment.opens', {day: dateText(opens, i18n)})] : []),
     t(due < Date.now() ? 'teach.assignment.closed' : 'teach.assignment.due', {day: deadlineText(due, i18n)}),
     ...(changed ? [t('teach.assignment.changed', {day: dateText(changed, i18n)})] : []),
   ];
+  const progress = html`<progress max=${of || 1} value=${complete} aria-hidden="true"></progress>${t('teach.assignment.progress', {count: complete, of, begun})}`;
   const buttons = html`<div class="tc-row">${page.button('teach.change', () => page.editAssignment(assignment), 'small', title)}
     ${page.button('teach.delete', () => askToDelete(page, assignment), 'small', title)}</div>`;
   return html`<li class="tc-set"><div><h3 id="assignment-${id}">${title}</h3><p class="tc-note">${facts.join(' · ')}</p>
       <details><summary>${t('teach.tasks', {count: tasks.length})}</summary>
         <ol class="tc-tasks">${tasks.map(task => html`<li>${taskLabel(page, task)}</li>`)}</ol></details>${extensions(page, assignment)}</div>
-    <p class="tc-note"><progress max=${of || 1} value=${complete} aria-hidden="true"></progress>${t('teach.assignment.progress', {count: complete, of, begun})}</p>
+    <p class="tc-note">${column < 0 ? t('teach.assignment.unopened') : progress}</p>
     ${page.isTeacher ? buttons : nothing}</li>`;
 }
 

@@ -6,6 +6,7 @@ import {dateText} from '../../core/dates.js';
 import {loadLoosePlans} from '../plans/storage.js';
 import {classChoices, loadOffers} from './holding.js';
 import {onSubmit} from './page.js';
+import {startClass} from './weeks.js';
 
 /** @import {CoursePage} from './lead-main.js' */
 /** @import {HeldClass} from './wire.js' */
@@ -16,10 +17,14 @@ export function chooseClass(page) {
   return page.run(async () => {
     const [offers, loose] = await Promise.all([loadOffers(), loadLoosePlans()]);
     const plans = [...page.teacher.plans, ...loose];
+    const week = page.datedWeeks.find(it => it.isNow && page.weeks.plans[it.plan]);
+    const thisWeek = week
+      ? html`<div><h3 class="tc-label">${t('teach.week.now')}</h3><button type="button" class="tc-choice" @click=${() => startClass(page, week)}>${week.name}</button></div>`
+      : nothing;
     page.open({
       title: t('teach.hold'),
       body: () =>
-        html`<p class="tc-note">${t('teach.hold.text')} <a href="${BASE}/plans">${t('teach.hold.plan')}</a></p>${classChoices(page, offers, plans, page.id)}`,
+        html`<p class="tc-note">${t('teach.hold.text')} <a href="${BASE}/plans">${t('teach.hold.plan')}</a></p>${thisWeek}${classChoices(page, offers, plans, page.id)}`,
     });
   });
 }

@@ -5,8 +5,8 @@ import {endOfDayIn, localDay, timeOf} from './days.js';
 
 const TERM_DAYS = 18 * 7;
 
-/** @param {import('./page.js').TeacherPage} page @param {{title: string, ends: number}} [course] */
-export const courseFields = ({t}, {title, ends} = {title: '', ends: endOfDayIn(TERM_DAYS)}) =>
+/** @param {import('./page.js').TeacherPage} page @param {{title: string, ends?: number}} course */
+export const courseFields = ({t}, {title, ends = endOfDayIn(TERM_DAYS)}) =>
   html`<div class="tc-row tc-fields">
     <label class="tc-field tc-grow">${t('teach.course.name')}
       <input name="title" required maxlength="80" autocomplete="off" value=${title} placeholder=${t('teach.course.example')} data-focus></label>

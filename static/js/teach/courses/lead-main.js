@@ -1,4 +1,4 @@
-/** A course as its teacher and assistants see it: marks, assignments, classes, students and settings. */
+/** A course as its teacher and assistants see it: weeks, marks, assignments, classes, students and settings. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {Problem, fetchJson, postJson} from '../../core/api.js';
@@ -11,15 +11,18 @@ import {marksView} from './marks.js';
 import {MarksTable} from './marks-table.js';
 import {TeacherPage, startTeacherPage, takeToken} from './page.js';
 import {unsavedWarning} from './private-link.js';
+import {copyButton, fileButton} from './reuse.js';
 import {RosterImport} from './roster.js';
 import {exportLink, settingsView} from './settings.js';
 import {showJoining, studentsView} from './students.js';
+import {datedWeeks, weeksView} from './weeks.js';
 
-/** @import {Assignment, Course, Marks, Task, Teacher} from './wire.js' */
+/** @import {Assignment, Course, Marks, Proposal, Task, Teacher, Weeks} from './wire.js' */
 
 const REFRESH_MS = 30_000;
 const NO_ACCESS = ['course-staff', 'unknown-course'];
 const VIEWS = {
+  weeks: weeksView,
   marks: marksView,
   assignments: assignmentsView,
   classes: classesView,
@@ -32,7 +35,7 @@ export class CoursePage extends TeacherPage {
   id = this.root.dataset.course ?? '';
   /** Of its routes, without `BASE`. */
   address = `/api/courses/${this.id}`;
-  /** @type {{course: Course, marks: Marks, teacher: Teacher}|null} */ loaded = null;
+  /** @type {{course: Course, marks: Marks, teacher: Teacher, weeks: Weeks}|null} */ loaded = null;
   /** Counts the loads, so that a slow answer does not replace a newer one. */
   loads = 0;
   /** @type {Task[]|null} */ shippedTasks = null;
@@ -52,6 +55,14 @@ export class CoursePage extends TeacherPage {
     return /** @type {Teacher} */ (this.loaded?.teacher);
   }
 
+  get weeks() {
+    return /** @type {Weeks} */ (this.loaded?.weeks);
+  }
+
+  get datedWeeks() {
+    return datedWeeks(this);
+  }
+
   /** Rows that wait to be confirmed as one student count once. */
   get headcount() {
     return this.marks.students.length - this.marks.matches.length;
@@ -64,7 +75,7 @@ export class CoursePage extends TeacherPage {
   /** @returns {View} */
   get view() {
     const name = location.hash.slice(1);
-    return Object.hasOwn(VIEWS, name) ? /** @type {View} */ (name) : 'marks';
+    return Object.hasOwn(VIEWS, name) ? /** @type {View} */ (name) : this.weeks.term?.weeks.length ? 'weeks' : 'marks';
   }
 
   async start() {
@@ -84,10 +95,12 @@ export class CoursePage extends TeacherPage {
 
   async load() {
     const load = ++this.loads;
-    const [course, marks, teacher] = await Promise.all(
-      [this.address, `${this.address}/marks?quick=${!this.loaded}`, '/api/teacher'].map(url => fetchJson(url)),
+    const [course, marks, teacher, weeks] = await Promise.all(
+      [this.address, `${this.address}/marks?quick=${!this.loaded}`, '/api/teacher', `${this.address}/weeks`].map(url =>
+        fetchJson(url),
+      ),
     );
-    if (load === this.loads) this.loaded = {course, marks, teacher};
+    if (load === this.loads) this.loaded = {course, marks, teacher, weeks};
     if (!marks.rules) setTimeout(() => this.refresh()); // a large course's table comes before its wrong rules
   }
 
@@ -120,12 +133,12 @@ export class CoursePage extends TeacherPage {
     this.drawAndFocus(selector);
   }
 
-  /** @param {Assignment|null} assignment null for a new one @param {{title: string, task: string}} [proposal] */
+  /** @param {Assignment|null} assignment null for a new one @param {Proposal} [proposal] */
   editAssignment(assignment, proposal) {
     const edit = async () => {
       const isOpened = await this.run(() => this.loadEditor(assignment, proposal));
       if (isOpened && this.sheet) this.close();
-      if (isOpened) this.show('assignments', '#editor [name=title]');
+      if (isOpened) this.show(this.view === 'weeks' ? 'weeks' : 'assignments', '#editor [name=title]');
       return isOpened;
     };
     if (!this.editor?.isChanged) edit();
@@ -138,7 +151,7 @@ export class CoursePage extends TeacherPage {
       });
   }
 
-  /** @param {Assignment|null} assignment @param {{title: string, task: string}} [proposal] */
+  /** @param {Assignment|null} assignment @param {Proposal} [proposal] */
   async loadEditor(assignment, proposal) {
     this.shippedTasks ??= await fetchJson('/api/tasks');
     this.editor = new AssignmentEditor(this, this.shippedTasks ?? [], assignment, proposal);
@@ -180,7 +193,7 @@ export class CoursePage extends TeacherPage {
     const {t, course} = this;
     if (!course.expiring) return nothing;
     return html`<div class="tc-notice" id="expiring"><p><b>${t('teach.expiring', {day: dayText(course.kept, this.i18n)})}</b>${this.i18n.gap}${t('teach.expiring.text')}</p>
-      ${this.isTeacher ? exportLink(this) : nothing}</div>`;
+      ${this.isTeacher ? html`<div class="tc-row">${copyButton(this, 'primary')}${fileButton(this)}${exportLink(this)}</div>` : nothing}</div>`;
   }
 }
 

@@ -5,12 +5,13 @@ import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {announce} from '../../core/announcer.js';
 import {BASE} from '../../core/base.js';
 import {shortDayText} from './days.js';
+import {editColumn} from './outside-marks.js';
 import {onValue} from './page.js';
 import {attendance, matcher, sortStudents, standing} from './ranking.js';
 import {showStudent} from './student.js';
 
 /** @import {CoursePage} from './lead-main.js' */
-/** @import {Column, Student} from './wire.js' */
+/** @import {Column, OutsideColumn, Student} from './wire.js' */
 /** @typedef {{label: string, has: (student: Student) => boolean}} Filter */
 
 /** A browser needs seconds to lay out 500 rows of 30 marks, so a longer table begins with fewer rows, the wider it is.
@@ -63,10 +64,10 @@ export class MarksTable {
   }
 
   get rows() {
-    const {students, assignments} = this.page.marks;
+    const {students, assignments, outside} = this.page.marks;
     const matches = matcher(this.search);
     const found = students.filter(it => (this.filter?.has(it) ?? true) && matches(`${it.name} ${it.number}`));
-    return sortStudents(found, this.order, assignments, this.page.i18n.lang());
+    return sortStudents(found, this.order, assignments, this.page.i18n.lang(), outside);
   }
 
   template() {
@@ -105,7 +106,7 @@ export class MarksTable {
         <input type="search" .value=${this.search} aria-label=${t('teach.marks.search')} placeholder=${t('teach.marks.search')} @input=${onValue(search => this.set({search}))}>
         ${filter ? html`<button type="button" class="chip" aria-pressed="true" @click=${() => this.set({filter: null})}>${filter.label} <span aria-hidden="true">×</span></button>` : nothing}
         <span class="tc-note" data-announce=${this.search ? 'result' : 'off'}>${count}</span></div>
-      <div class="tc-row">${download('xlsx')}${download('csv')}</div></div>`;
+      <div class="tc-row">${page.isTeacher ? page.button('teach.outside.add', () => editColumn(page, null), 'small') : nothing}${download('xlsx')}${download('csv')}</div></div>`;
   }
 
   /** @param {boolean} hasNumbers */
@@ -119,14 +120,23 @@ export class MarksTable {
     return html`<tr>${this.heading('name', t('teach.student'))}${hasNumbers ? this.heading('number', t('teach.student.number'), '', 'tc-number') : nothing}
       ${marks.assignments.length ? totals : nothing}
       ${marks.classes.length ? this.heading('attendance', t('teach.marks.attendance'), outOf(marks.classes.length)) : nothing}
-      ${marks.assignments.map(assignment)}</tr>`;
+      ${marks.outside.map(it => this.outsideHeading(it))}${marks.assignments.map(assignment)}</tr>`;
   }
 
-  /** @param {string} column @param {string} title @param {string} [detail] @param {string} [classes] */
-  heading(column, title, detail = '', classes = '') {
+  /** @param {string} column @param {string} title @param {string} [detail] @param {string} [classes] @param {unknown} [more] */
+  heading(column, title, detail = '', classes = '', more = nothing) {
     const {column: sorted, isDescending} = this.order;
     return html`<th scope="col" class=${classes} aria-sort=${column === sorted ? (isDescending ? 'descending' : 'ascending') : nothing}>
-      <button type="button" title=${title} @click=${() => this.sortBy(column, title)}><span>${title}</span> <small>${detail}</small></button></th>`;
+      <button type="button" title=${title} @click=${() => this.sortBy(column, title)}><span>${title}</span> <small>${detail}</small></button>${more}</th>`;
+  }
+
+  /** @param {OutsideColumn} column */
+  outsideHeading(column) {
+    const {page} = this;
+    const {id, title, of} = column;
+    const label = page.t('teach.outside.enter');
+    const edit = html`<div><button type="button" class="tc-more" aria-haspopup="dialog" aria-label="${label}: ${title}" @click=${() => editColumn(page, column)}>${label}</button></div>`;
+    return this.heading(id, title, page.t('teach.marks.of', {of}), 'tc-assignment', page.isTeacher ? edit : nothing);
   }
 
   /** @param {Student} student @param {boolean} hasNumbers @param {Set<string>} unconfirmed @param {number} now */
@@ -140,6 +150,7 @@ export class MarksTable {
         ${tag ? html`<span class="tc-tag ${behind && tag !== 'unconfirmed' ? 'tc-bad' : ''}">${t(`teach.marks.${tag}`)}</span>` : nothing}</th>
       ${hasNumbers ? html`<td class="tc-number">${number}</td>` : nothing}${marks.assignments.length ? totals : nothing}
       ${marks.classes.length ? this.attendanceCell(student) : nothing}
+      ${marks.outside.map(it => html`<td>${it.marks[id] ?? '–'}</td>`)}
       ${marks.assignments.map((assignment, i) => this.cell(student, assignment, student.scores[i], now))}</tr>`;
   }
 

@@ -16,8 +16,8 @@ const MOST_OVERDUE_FIRST = {column: 'missed', isDescending: true};
 
 /** @param {CoursePage} page */
 export function marksView(page) {
-  const {students, assignments, classes} = page.marks;
-  const hasWork = students.length && (assignments.length || classes.length);
+  const {students, classes} = page.marks;
+  const hasWork = students.length && (page.course.assignments.length || classes.length);
   return html`${stillOpen(page)}${unconfirmed(page)}${hasWork ? html`<div class="tc-answers">${fallingBehind(page)}${wrongRules(page)}</div>` : firstSteps(page)}
     ${students.length ? page.table.template() : nothing}`;
 }

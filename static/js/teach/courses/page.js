@@ -11,7 +11,8 @@ import {focusOn, keepingFocus} from '../focus.js';
 
 /** @import {I18n} from '../../core/i18n.js' */
 /** @import {Link, Texts} from './wire.js' */
-/** @typedef {{title: string, body: () => unknown, isWide?: boolean}} Sheet what the dialog shows */
+/** @typedef {{title: string, body: () => unknown, isWide?: boolean, isGuarded?: () => boolean}} Sheet what the dialog
+ * shows. While it is guarded, Escape does not discard what was typed */
 
 export class TeacherPage {
   /** @param {I18n} i18n */
@@ -24,6 +25,7 @@ export class TeacherPage {
     );
     this.dialog.setAttribute('aria-labelledby', 'dialog-title');
     this.dialog.addEventListener('close', () => this.dialog.open || this.close());
+    this.dialog.addEventListener('cancel', e => this.sheet?.isGuarded?.() && e.preventDefault());
     /** @type {Sheet|null} */ this.sheet = null;
     this.problem = {place: '', text: ''};
     this.done = {place: '', text: ''};
@@ -125,15 +127,15 @@ export class TeacherPage {
   }
 
   /** Asks before what can't be undone. The dialog closes after `action`, unless that has opened another.
-   * @param {{title: string, text: string, label: string, action: () => Promise<boolean>}} question */
-  confirm({title, text, label, action}) {
+   * @param {{title: string, text: string, label: string, action: () => Promise<boolean>, more?: unknown}} question */
+  confirm({title, text, label, action, more = nothing}) {
     const act = async () => {
       if ((await action()) && this.sheet === sheet) this.close();
     };
     const sheet = {
       title,
       body: () => html`<p>${text}</p><div class="tc-row">${this.button(label, act, 'tc-danger')}
-        ${this.button('teach.cancel', () => this.close())}</div>`,
+        ${this.button('teach.cancel', () => this.close())}${more}</div>`,
     };
     this.open(sheet);
   }

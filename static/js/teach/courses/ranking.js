@@ -1,7 +1,7 @@
 /** Finding and sorting the rows of the table of marks. */
 
-/** @import {Student} from './wire.js' */
-/** @typedef {{column: string, isDescending: boolean}} Order `column` is one of `COLUMNS`, or an assignment's id */
+/** @import {OutsideColumn, Student} from './wire.js' */
+/** @typedef {{column: string, isDescending: boolean}} Order `column` is one of `COLUMNS`, or the id of an assignment or of marks from elsewhere */
 
 /** @param {Student} student */
 export const attendance = ({attended}) => attended.filter(Boolean).length;
@@ -25,11 +25,14 @@ export function matcher(query) {
 }
 
 /** Equal rows are in the order of their names, and work that is not begun counts as less than none solved.
- * @param {Student[]} students @param {Order} order @param {{id: string}[]} assignments @param {string} lang */
-export function sortStudents(students, {column, isDescending}, assignments, lang) {
+ * @param {Student[]} students @param {Order} order @param {{id: string}[]} assignments @param {string} lang
+ * @param {OutsideColumn[]} [outside] */
+export function sortStudents(students, {column, isDescending}, assignments, lang, outside = []) {
   const {compare} = new Intl.Collator(lang, {numeric: true});
   const index = assignments.findIndex(({id}) => id === column);
-  const keyOf = index < 0 ? (COLUMNS[column] ?? COLUMNS.name) : (/** @type {Student} */ it) => it.scores[index] ?? -1;
+  const marks = outside.find(({id}) => id === column)?.marks;
+  const points = (/** @type {Student} */ it) => (marks ? marks[it.id] : it.scores[index]) ?? -1;
+  const keyOf = index < 0 && !marks ? (COLUMNS[column] ?? COLUMNS.name) : points;
   const difference = (/** @type {string|number} */ a, /** @type {string|number} */ b) =>
     typeof a === 'string' ? compare(a, String(b)) : a - Number(b);
   return students.toSorted(

@@ -27,7 +27,7 @@ function columnsOf(uses) {
 }
 
 /** @param {File} file @returns {Promise<Source>} */
-async function sourceOf(file) {
+export async function sourceOf(file) {
   if (file.size > MAX_FILE_MEGABYTES * 1e6) throw new Unreadable('teach-roster-size', {limit: MAX_FILE_MEGABYTES});
   const bytes = new Uint8Array(await file.arrayBuffer());
   return {data: btoa(Array.from(bytes, byte => String.fromCharCode(byte)).join(''))};

@@ -6,6 +6,7 @@ import {BASE} from '../../core/base.js';
 import {courseFields, readCourseFields} from './course-fields.js';
 import {dayText} from './days.js';
 import {onSubmit} from './page.js';
+import {copyButton, fileButton} from './reuse.js';
 
 /** @import {CoursePage} from './lead-main.js' */
 
@@ -25,6 +26,8 @@ export function settingsView(page) {
   return html`<div class="tc-halves"><section class="card tc-card"><h2>${t('teach.course')}</h2>
       <form class="tc-stack" @submit=${save}>${courseFields(page, course)}<p><button class="button">${t('teach.save')}</button></p></form>${page.outcomeAt('course')}</section>
     ${assistants(page)}
+    <section class="card tc-card" id="reuse"><h2>${t('teach.reuse')}</h2><p class="tc-note">${t('teach.reuse.text')}${page.i18n.gap}${t('teach.reuse.file.text')}</p>
+      <div class="tc-row">${copyButton(page)}${fileButton(page)}</div></section>
     <section class="card tc-card" id="data"><h2>${t('teach.data')}</h2>${kept}<p class="tc-note">${t('teach.data.text')}</p>
       <div class="tc-row">${exportLink(page)}${page.button('teach.data.delete', () => askToDelete(page), 'tc-danger')}</div></section></div>`;
 }
@@ -59,6 +62,7 @@ function askToDelete(page) {
   page.confirm({
     title: t('teach.delete.title', {name: course.title}),
     text: t('teach.data.delete.text', {count: marks.students.length}),
+    more: fileButton(page),
     label: 'teach.data.delete',
     action: () => page.run(remove),
   });

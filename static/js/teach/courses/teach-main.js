@@ -6,9 +6,9 @@ import {BASE} from '../../core/base.js';
 import {dateText} from '../../core/dates.js';
 import {Unreadable} from '../../core/unreadable.js';
 import {addressOf, knownPlans, loadLoosePlans, remember} from '../plans/storage.js';
-import {courseFields, readCourseFields} from './course-fields.js';
 import {dayText} from './days.js';
 import {classChoices, loadOffers, openOwnPlan} from './holding.js';
+import {askForCourse} from './new-course.js';
 import {TeacherPage, onSubmit, startTeacherPage, takeToken} from './page.js';
 import {readPasted} from './pasted.js';
 import {showPrivateLink, unsavedWarning} from './private-link.js';
@@ -22,13 +22,15 @@ class TeachPage extends TeacherPage {
   /** @type {import('./holding.js').Offers|null} */ offers = null;
   /** Plans that this browser has opened, and that the private link does not. @type {ListedPlan[]} */ loosePlans = [];
 
+  /** @type {import('./wire.js').Outline[]} */ readyCourses = [];
+
   async start() {
     const token = takeToken('key');
     const offering = loadOffers();
     try {
       if (token) await postJson('/api/teacher/enter', {token});
     } finally {
-      [this.offers] = await Promise.all([offering, this.load()]);
+      [this.offers, this.readyCourses] = await Promise.all([offering, fetchJson('/api/course-files'), this.load()]);
     }
   }
 
@@ -61,21 +63,8 @@ class TeachPage extends TeacherPage {
         <small>${[...(role === 'assistant' ? [t('teach.assistant')] : []), ...facts].join(' · ')}</small></span></a></li>`;
     };
     return html`<section class="card tc-card" id="courses"><div class="tc-row tc-apart"><h2>${t('teach.courses')}</h2>
-        ${this.button('teach.course.new', () => this.askForCourse(), courses.length ? '' : 'primary')}</div>
+        ${this.button('teach.course.new', () => askForCourse(this, this.readyCourses), courses.length ? '' : 'primary')}</div>
       ${courses.length ? html`<ul class="tc-list" role="list">${courses.map(item)}</ul>` : html`<p class="tc-note">${t('teach.courses.text')}</p>`}</section>`;
-  }
-
-  askForCourse() {
-    const create = async (/** @type {Record<string, string>} */ fields) => {
-      const {id} = await postJson('/api/courses', readCourseFields(fields));
-      location.href = `${BASE}/course/${id}/lead`;
-      this.close();
-    };
-    this.open({
-      title: this.t('teach.course.new'),
-      body: () => html`<form class="tc-stack" @submit=${onSubmit(fields => this.run(() => create(fields)))}>${courseFields(this)}
-        <p class="tc-note">${this.t('teach.course.new.text')}</p><p><button class="button primary">${this.t('teach.course.create')}</button></p></form>`,
-    });
   }
 
   /** @param {Teacher} teacher */

@@ -11,7 +11,8 @@
 /** @typedef {'teacher'|'assistant'} Role */
 /** @typedef {{ask: 'choices'|'number'|'text', text: string, choices?: string[], truth?: string|null, explanation?: string}} Question */
 /** @typedef {{id: string, kind: string, title: Texts, topic: string, grader: 'server'|'browser', address: string, question?: Question}} Task */
-/** @typedef {{id: string, title: string, due: number, tasks: Task[], extensions: Record<string, number>, begun: number, changed: number}} Assignment */
+/** @typedef {{id: string, title: string, due: number, tasks: Task[], extensions: Record<string, number>, begun: number, changed: number, opens: number, week: string}} Assignment */
+/** @typedef {{title: string, task?: string, week?: string, opens?: number, due?: number}} Proposal what a new assignment begins with */
 /** @typedef {{id: string, title: Texts, opened: number, ended: boolean, url: string, present: number}} HeldClass */
 /**
  * @typedef {object} Course
@@ -49,7 +50,21 @@
 /** @typedef {{student: string, into: string, certain: boolean}} Match */
 /** @typedef {{showed: number, of: number}} Share */
 /** @typedef {{skill: string, rule: string, name: Texts, lesson: {address: string, title: Texts, step: number}|null, alive: string[], treated: string, before: Share, after: Share|null}} WrongRule */
-/** @typedef {{assignments: Column[], classes: {id: string, title: Texts, opened: number}[], students: Student[], matches: Match[], rules: WrongRule[]|null}} Marks */
+/** @typedef {{assignments: Column[], classes: {id: string, title: Texts, opened: number}[], students: Student[], matches: Match[], rules: WrongRule[]|null, outside: OutsideColumn[]}} Marks */
+/** @typedef {{id: string, title: string, of: number, marks: Record<string, number>}} OutsideColumn */
+/** @typedef {{columns: {heading: string, marks: Record<string, number>}[], unmatched: string[], unmatched_count: number}} MarkSheet */
+
+/** @typedef {{title: Texts, minutes: number, parts: Texts[]}} PlanOutline */
+/** @typedef {{id: string, title: string, plan: string, holiday: boolean}} Week */
+/**
+ * @typedef {object} Weeks
+ * @property {{first_day: string, weeks: Week[], revision: number}|null} term
+ * @property {Record<string, PlanOutline>} plans those of the weeks
+ * @property {Record<string, {title: Texts}>} ready
+ * @property {Record<string, number>} minutes by assignment
+ * @property {Record<string, string>} classes the week of each
+ */
+/** @typedef {{title: string, assignments: number, weeks: {title: string, plan: PlanOutline|null, tasks: Task[], minutes: number}[]}} Outline of a course file */
 
 /** @typedef {{name: number[], number: number|null}} RosterColumns */
 /** @typedef {{header: string[], rows: string[][], columns: RosterColumns, students: {name: string, number: string, is_new: boolean}[], skipped: number}} RosterPreview */

@@ -37,21 +37,31 @@ export function timeLeft(ms, lang) {
 }
 
 /** @param {CoursePage} page @param {Course} course */
-export function overview(page, {you, live, assignments = [], classes = []}) {
+export function overview(page, {you, live, assignments = [], classes = [], week, opens}) {
   const {t} = page.i18n;
   const soonestFirst = [...assignments].sort((a, b) => a.due - b.due);
-  const toDo = soonestFirst.filter(it => it.tasks.some(task => isToDo(it, task)));
+  const isThisWeek = (/** @type {Assignment} */ it) => Number(it.week === week?.id);
+  const toDo = soonestFirst
+    .filter(it => it.tasks.some(task => isToDo(it, task)))
+    .sort((a, b) => isThisWeek(b) - isThisWeek(a));
   const over = soonestFirst.filter(it => !toDo.includes(it)).reverse();
   const past = classes.filter(({id}) => id !== live).sort((a, b) => b.opened - a.opened);
   const name = you?.number ? `${you.name} (${you.number})` : you?.name;
   const missed = over.find(isMissed);
-  const nothingDue = html`<p class="a-note">${t(assignments.length ? 'mycourse.todo.none' : 'mycourse.todo.never')} <a href="${BASE}/practice">${t('assignment.more.link')}</a></p>`;
+  const nothingDue = html`<p class="a-note">${t(assignments.length || opens ? 'mycourse.todo.none' : 'mycourse.todo.never')} <a href="${BASE}/practice">${t('assignment.more.link')}</a></p>`;
   return html`<p class="s-you">${t('assignment.you', {name})}</p>
     ${live ? liveClass(page, live) : nothing}
-    <section class="s-part" aria-labelledby="todo"><h2 id="todo">${t('mycourse.todo')}</h2>
+    <section class="s-part" aria-labelledby="todo"><h2 id="todo">${week ? weekTitle(page, week) : t('mycourse.todo')}</h2>
       ${toDo.length ? toDo.map(it => openAssignment(page, it, it === toDo[0] && !live)) : nothingDue}
-      ${missed ? html`<p class="a-honest">${t('mycourse.todo.missed', missed)}</p>` : nothing}</section>
+      ${missed ? html`<p class="a-honest">${t('mycourse.todo.missed', missed)}</p>` : nothing}
+      ${opens ? html`<p class="a-note">${t('mycourse.opens', {day: dateText(opens, page.i18n)})}</p>` : nothing}</section>
     ${over.length ? results(page, over) : nothing}${past.length ? pastClasses(page, past) : nothing}`;
+}
+
+/** @param {CoursePage} page @param {NonNullable<Course['week']>} week */
+function weekTitle(page, {number, title, holiday}) {
+  const name = holiday ? page.i18n.t('mycourse.holiday') : page.i18n.t('mycourse.week', {number});
+  return [name, page.say(title) || Object.values(title).find(Boolean)].filter(Boolean).join(' · ');
 }
 
 /** @param {CoursePage} page @param {string} id */

@@ -1,0 +1,83 @@
+"""A term in the teacher's pages: from a ready course to next year's copy."""
+
+import json
+import re
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.conftest import PHONE, WIDE, OpenPage
+from tests.browser.pages import check_looks
+from tests.browser.test_teaching import cells, downloaded, go_to, press
+from tests.teach.courses.test_files import FILE
+
+pytestmark = pytest.mark.browser
+
+LOOKS = ((PHONE, "light"), (WIDE, "light"))
+
+
+def test_from_the_front_page_to_a_term_its_class_and_its_copy(open_page: OpenPage) -> None:
+    page = open_page("/", ready=False)
+    page.get_by_role("link", name="Teach", exact=True).first.click()
+    press(page, "New course")
+    expect(page.locator("#preview li")).to_have_count(12)
+    check_looks(page, *LOOKS)
+    press(page, "Create the course")
+    press(page, "Import a roster")
+    page.locator("#roster textarea").fill("2026001 Ada Lovelace\n2026002 Alan Turing")
+    press(page, "Preview")
+    press(page, "Import")  # the seventh action
+    expect(page.locator("#roster")).to_contain_text("2 students were added")
+
+    go_to(page, "Weeks")
+    titles = page.locator(".tc-week h3")
+    press(page, "Skip a holiday")
+    press(page.locator("dialog"), "Save")
+    expect(titles.nth(1)).to_have_text("Holiday")
+    press(page, "Change: Replication in Kafka")
+    page.get_by_label("Move to").select_option("0")
+    press(page.locator("dialog"), "Save")
+    expect(titles.first).to_have_text("Replication in Kafka")
+    expect(titles.first).to_be_focused()
+    expect(titles.nth(1)).to_have_text("Holiday")
+    press(page, "Change: Consistency models")
+    press(page, "Drop the week")
+    press(page, "Drop the week")
+    expect(titles).to_have_count(12)
+    check_looks(page, *LOOKS)
+
+    go_to(page, "Marks")
+    press(page, "Add marks from elsewhere")
+    sheet = {"name": "exam.csv", "mimeType": "text/csv", "buffer": b"ID,Mark\n2026002,70\n2026009,1"}
+    page.locator("#outside [type=file]").set_input_files(sheet)
+    expect(page.locator("#outside")).to_contain_text("1 row fits no single student: 2026009 1")
+    page.get_by_label("Ada Lovelace").fill("85,5")
+    page.keyboard.press("Enter")
+    expect(page.get_by_label("Alan Turing")).to_be_focused()
+    check_looks(page, *LOOKS)
+    press(page.locator("dialog"), "Save")
+    expect(cells(page, "Ada")).to_have_text(["2026001", "0", "0", "85.5", re.compile("–")])
+    expect(cells(page, "Alan").nth(3)).to_have_text("70")
+
+    go_to(page, "Weeks")
+    course = page.url
+    press(page, "Start the class")
+    page.wait_for_url(re.compile(r"/class/\w+/lead"))
+    page.goto(course)
+    expect(page.locator(".tc-week").first.get_by_role("link")).to_be_visible()
+    press(page, "Copy to a new term")
+    press(page, "Make the copy")
+    expect(page.get_by_text("The course has no students yet.")).to_be_visible()
+    expect(titles).to_have_count(11)
+
+
+def test_a_file_with_slides_is_opened_and_saved_again(open_page: OpenPage, tmp_path: Path) -> None:
+    page, file = open_page("/teach", ready=False), tmp_path / "course.json"
+    file.write_text(json.dumps(FILE), encoding="utf-8")
+    press(page, "New course")
+    page.locator("dialog [type=file]").set_input_files(file)
+    expect(page.get_by_label("Title")).to_have_attribute("placeholder", FILE["title"])
+    press(page, "Create the course")
+    go_to(page, "Settings")
+    assert json.loads(downloaded(page, page.get_by_role("button", name="Save as a course file"))) == FILE

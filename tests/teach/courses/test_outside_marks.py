@@ -1,0 +1,75 @@
+"""Marks from elsewhere: typed or read from a sheet, and kept apart from the points for practice."""
+
+import base64
+
+import pytest
+
+from app.sim.errors import Refused
+from app.teach.classes.workbook import workbook
+from app.teach.courses.mark_sheets import read_mark_sheet
+from app.teach.courses.students import Student
+from tests.teach.courses.term import LAB, Term
+
+STUDENTS = [
+    Student("ada", "Ada Lovelace", "002601", 1),
+    Student("twin", "ada lovelace", "2601"),
+    Student("alan", "Alan Turing", "2602", 1),
+    Student("zhang", "张三", "2603", 1),
+    Student("zhang2", "张三", "2604", 1),
+    Student("li", "李四", "70", 1),
+]
+
+
+@pytest.mark.parametrize(
+    ("text", "marks", "unmatched"),
+    [
+        ("Number,Mark\n2601,85\n2602,70.5\n9999,1", {"ada": 85, "alan": 70.5}, 1),
+        ("Ada Lovelace 85\nTuring Alan 0", {"ada": 85, "alan": 0}, 0),
+        ("2601 85\n2603 9", {"ada": 85, "zhang": 9}, 0),
+        ("Exam\nLast name;First name;Q1;Total\nLovelace;Ada;3;85,5\nTuring;Alan;4;absent", {"ada": 85.5}, 0),
+        ("姓名\t成绩\n张三\t80\n李四\t９０", {"li": 90}, 1),
+        ("学号,姓名,成绩\n2604,张三,80\n2699,李四,60", {"zhang2": 80}, 1),
+        ("Alan Turing,70\nAda Lovelace,60", {"alan": 70, "ada": 60}, 0),
+        ("2601,1\n2601,2\n2602,3", {"alan": 3}, 2),
+    ],
+)
+def test_a_mark_goes_to_the_one_student_whom_its_row_names(text, marks, unmatched):
+    sheet = read_mark_sheet(text, STUDENTS)
+    assert (sheet.columns[-1].marks, sheet.unmatched_count) == (marks, unmatched)
+
+
+@pytest.mark.parametrize("text", ["", "85\n60", "Ada Lovelace\nAlan Turing", "Nobody,5"])
+def test_a_sheet_without_marks_of_these_students_is_refused(text):
+    with pytest.raises(Refused, match="No marks were found"):
+        read_mark_sheet(text, STUDENTS)
+
+
+def test_a_column_is_in_the_table_and_its_downloads_but_in_no_total(served):
+    term = Term(served)
+    ada, bob, twin = term.student(number="2601"), term.student("Bob"), term.student("Bobby")
+    ada.hand_in(term.assign(LAB), LAB, passed=True)
+
+    def lines():
+        return term.teacher.http.get(f"/api/{term.path}/marks.csv").text.replace('"', "").splitlines()
+
+    def marks():
+        return term.get("/marks")["outside"][0]["marks"]
+
+    before = lines()
+    data = base64.b64encode(workbook({"Exam": [["ID", "Q1", "Sum"], [2601, 3, 85.25]]}, 0, 0)).decode()
+    columns = term.post("/mark-sheet", 200, data=data)["columns"]
+    assert columns == [{"heading": "Q1", "marks": {ada.id: 3}}, {"heading": "Sum", "marks": {ada.id: 85.25}}]
+    path = "/columns/" + term.post("/columns", 201, title="Exam", of=90, marks=columns[1]["marks"])["id"]
+    term.post(path, title="Exam", of=90, marks={twin.id: 40})
+    assert lines() == [a + b for a, b in zip(before, (",Exam (of 90)", ",85.25", ",", ",40"), strict=True)]
+    assert "85.25" not in str(ada.page())
+    assert term.get(f"/students/{ada.id}/export")["outside"] == [{"title": "Exam", "of": 90, "points": 85.25}]
+    for of, given in ((90, {bob.id: 91}), (90, {bob.id: -1}), (50, {})):
+        assert term.post(path, 422, title="Exam", of=of, marks=given)["code"] == "marks-range"
+    term.post(path, 404, title="Exam", of=90, marks={bob.id: 1, "gone": 1})
+    term.post("/merges", pairs=[{"student": twin.id, "into": bob.id}])
+    assert marks() == {ada.id: 85.25, bob.id: 40}
+    term.post(path, title="Exam", of=90, marks={bob.id: None})
+    assert term.delete(f"/students/{ada.id}") == 204
+    assert marks() == {}
+    assert (term.delete(path), term.get("/marks")["outside"]) == (204, [])
