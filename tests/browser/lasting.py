@@ -1,7 +1,7 @@
-"""A page that the tests of a file use one after another, each for a subject of its own.
+"""Pages for fixtures, and rooms at a given moment.
 
-To open one costs as much as most of what they do there. Each begins by going to where its subject is, and
-whatever it changes, it puts back or nobody else uses. One that is tried again has a new page.
+Tests share a page or a room only if none of them changes it. A second try gets new ones, so it would hide
+what an earlier test has left behind.
 """
 
 from __future__ import annotations

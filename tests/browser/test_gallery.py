@@ -46,7 +46,8 @@ def moves(page: Page, service: str) -> None:
 
 
 def come_to(page: Page, service: str) -> None:
-    page.locator(f"#g-{service}").scroll_into_view_if_needed()
+    """A picture moves only while enough of it is seen, and its heading can be in view without it."""
+    page.locator(f'[data-recording="{service}"]').evaluate("it => it.scrollIntoView({block: 'center'})")
     page.locator(f'[data-recording="{service}"][data-ready] .node').first.wait_for()
 
 

@@ -4,15 +4,15 @@ from __future__ import annotations
 
 import json
 import re
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from typing import Any
 
 import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import OpenPage, Room
-from tests.browser.lasting import kept_open, room_at
-from tests.browser.pages import Pages, barriers, drawn, open_layers, room_of, settled, show
+from tests.browser.lasting import room_at
+from tests.browser.pages import barriers, drawn, open_layers, room_of, settled, show
 from tests.serving import Served
 
 pytestmark = pytest.mark.browser
@@ -25,7 +25,7 @@ def branch_of(served: Served, room: str) -> Any:
     return served.hub.rooms[room].tree.current.timeline
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def room(served: Served) -> Room:
     """It stands still soon after its first election, with one write in flight."""
     room = room_at(served, 600)
@@ -34,16 +34,10 @@ def room(served: Served) -> Room:
     return room
 
 
-@pytest.fixture(scope="module")
-def driver(room: Room, served: Served, pages: Pages) -> Iterator[Page]:
-    with kept_open(pages, served.address + room.driver) as page:
-        yield page
-
-
 @pytest.fixture
-def page(driver: Page) -> Page:
+def page(room: Room, open_page: OpenPage) -> Page:
     """At the latest moment."""
-    driver.wait_for_selector(".ready .node")
+    driver = open_page(room.driver)
     driver.locator('[data-action="time.live"]').first.click()
     return driver
 

@@ -4,7 +4,7 @@ from __future__ import annotations
 
 import re
 import time
-from collections.abc import Callable, Iterator
+from collections.abc import Callable
 from typing import Any
 
 import pytest
@@ -13,8 +13,7 @@ from playwright.sync_api import Page, expect
 from app.sim.cluster import Cluster
 from app.sim.grammar import parse
 from tests.browser.conftest import PATIENCE_MS, PHONE, PROJECTOR, WIDE, OpenPage, Room
-from tests.browser.lasting import kept_open
-from tests.browser.pages import Pages, barriers, check_looks
+from tests.browser.pages import barriers, check_looks
 from tests.serving import Served
 
 pytestmark = pytest.mark.browser
@@ -29,12 +28,10 @@ def calculator(open_page: OpenPage, query: str = "", **options: Any) -> Page:
     return page
 
 
-@pytest.fixture(scope="module")
-def known(pages: Pages, served: Served) -> Iterator[Page]:
+@pytest.fixture
+def known(open_page: OpenPage) -> Page:
     """Three replicas, two of which write and read, and delays of one's own."""
-    with kept_open(pages, f"{served.address}/quorum?n=3&w=2&r=2&fit=own") as page:
-        page.wait_for_selector(COMPUTED)
-        yield page
+    return calculator(open_page, "?n=3&w=2&r=2&fit=own")
 
 
 def figure(page: Page, name: str) -> str:

@@ -5,16 +5,15 @@ from __future__ import annotations
 import base64
 import json
 import re
-from collections.abc import Iterator
 from pathlib import Path
 from typing import Any
 
 import pytest
 from playwright.sync_api import Page, Route, expect
 
-from tests.browser.conftest import PHONE, WIDE, OpenPage, Room
-from tests.browser.lasting import kept_open, room_at
-from tests.browser.pages import Pages, dress, show
+from tests.browser.conftest import PHONE, OpenPage, Room
+from tests.browser.lasting import room_at
+from tests.browser.pages import dress, show
 from tests.serving import Served
 from tests.zookeeper.live import eventually
 
@@ -34,7 +33,7 @@ CALM = {
 """Nobody says all the time that it is there."""
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def room(served: Served) -> Room:
     """Its ensemble works already, at full speed: a hop takes twenty milliseconds. It may open ports. The live
     room has none: its ensemble would compute through all tests."""
@@ -45,18 +44,11 @@ def room(served: Served) -> Room:
     return room_at(served, 2500, playing=True, speed=1, **config)
 
 
-@pytest.fixture(scope="module")
-def driver(room: Room, served: Served, pages: Pages) -> Iterator[Page]:
-    with kept_open(pages, served.address + room.driver, motion="reduce") as page:
-        yield page
-
-
 @pytest.fixture
-def znodes(driver: Page) -> Page:
+def znodes(room: Room, open_page: OpenPage) -> Page:
     """The driver's page, at the top of the tree."""
-    driver.set_viewport_size({"width": WIDE[0], "height": WIDE[1]})
+    driver = open_page(room.driver, motion="reduce")
     show(driver, "znodes")
-    driver.locator(".z-explorer select").select_option("")
     driver.get_by_role("tree").press("Home")
     return driver
 
