@@ -61,10 +61,25 @@ def take(browser: Browser, served: Served, address: str, name: str, lang: str = 
     print(f"docs/images/{name}")
 
 
+def take_practice(browser: Browser, served: Served) -> None:
+    """Answer a question by a wrong rule, and show the verdict."""
+    mistake = served.http.get("/api/practice/raft-safe/0?generator=2").json()["key"]["mistakes"][0]
+    page = browser.new_page(viewport={"width": WIDTH, "height": HEIGHT}, locale="en-GB", color_scheme="light")
+    page.goto(f"{served.address}/practice/raft-safe?seed=0&generator=2")
+    (option,) = mistake["response"]["last"]
+    page.locator(f'#question [data-option="{option}"]').first.click()
+    page.locator(".pq-submit button").click()
+    page.wait_for_selector(".pq-verdict")
+    page.locator("#drill").screenshot(path=IMAGES / "practice.png")
+    page.close()
+    print("docs/images/practice.png")
+
+
 def pictures(browser: Browser, served: Served) -> None:
     commit = scenario(served, "10-leader-crash", "commit", 4, 800)
     take(browser, served, commit, "room.png")
     take(browser, served, commit, "room-zh.png", lang="zh")
+    take_practice(browser, served)
 
 
 def main() -> int:

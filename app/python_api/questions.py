@@ -33,6 +33,8 @@ class Question:
         self.given: dict[str, Any] = record["given"]
         self.answer: Any = record["answer"]
         """As in the file format. None if it is undecided."""
+        self.left_out: list[str] = [*exercise.left_out]
+        """The words of a typed question that were not read, and so have no part in the answer."""
 
     @property
     def options(self) -> dict[str, list[str]]:
@@ -67,7 +69,8 @@ class Question:
         return question_text(self._exercise.question, self._lang)
 
     def __repr__(self) -> str:
-        return f"<Question {self.kind}: {self.given}>"
+        left_out = f", leaving out {self.left_out}" if self.left_out else ""
+        return f"<Question {self.kind}: {self.given}{left_out}>"
 
 
 def practice(

@@ -3,6 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
+from app.learn.practice.instructions import instructions
+
 PHONE = (390, 844)
 
 
@@ -53,7 +55,7 @@ def test_words_that_were_not_read_are_marked_and_hold_the_answer_back(open_page)
     page = editor(open_page, "raft-electable", "1")
     page.locator("#own-text").fill("S1: 1 2\nS2: 1 <b>\nS3: 1\nWho wins?")
     expect(page.locator("#own-unread mark")).to_have_text("<b>")
-    expect(page.locator("#own-unread q")).to_have_text("Who wins?")
+    expect(page.locator("#own-unread")).not_to_contain_text("Who wins?")
     expect(page.locator("#own-answer")).to_have_attribute("inert", "")
     page.get_by_role("button", name="Answer this for the board below").click()
     expect(page.locator("#own-status")).to_have_text("Answer: S1, S2, S3")
@@ -170,3 +172,36 @@ def test_the_previous_question_does_not_choose_for_the_next_text(open_page):
     page.get_by_role("button", name="What must be proposed?").click()
     expect(status).to_have_text("Answer: y")
     expect(asked).to_contain_text("Which value must its proposer send")
+
+
+@pytest.mark.slow
+def test_any_text_that_is_left_over_waits_for_a_confirmation(open_page):
+    page = editor(open_page, "raft-electable", "S1: 1 2%0AS2: 1%0AS3: 1%0AWho wins?")
+    expect(page.locator("#own-status")).to_have_text("Answer: S1, S2, S3")
+    page.locator("#own-text").fill("S1: 1 2\nS2: 1\nS3: 1\nShorter logs are preferred. Who wins?")
+    expect(page.locator("#own-status")).to_contain_text("Some words were not read")
+    expect(page.locator("#own-unread q")).to_have_text("Shorter logs are preferred")
+    expect(page.locator("#own-unread q")).to_be_visible()
+    expect(page.locator("#own-answer")).to_be_hidden()
+    page.get_by_role("button", name="Answer this for the board below").click()
+    expect(page.locator("#own-status")).to_have_text("Answer: S1, S2, S3")
+
+
+@pytest.mark.slow
+def test_prose_goes_to_an_assistant_and_its_reply_comes_back_to_be_checked(open_page):
+    prose = "P1 multicasts x. P2 multicasts y. Both deliver y, then x. Is this total order?"
+    page = editor(open_page, "raft-electable", "1")
+    page.evaluate("void (navigator.clipboard.writeText = async text => (window.copied = text))")
+    page.locator("#own-text").fill(prose)
+    page.locator("#own-outcome").get_by_role("button", name="Copy instructions for an assistant").click()
+    expect(page.locator("#own-outcome")).to_contain_text("paste its reply above")
+    assert page.evaluate("window.copied") == f"{instructions().en}\n{prose}"
+    block = (
+        "kind: delivery\nP1: send x, receive y, receive x\nP2: send y, receive x\nIs this total order?\nend"
+    )
+    page.locator("#own-text").fill(f"Sure, P3 is not needed:\n```\n{block}\n```\nAnything else?")
+    expect(page.locator("#own-status")).to_contain_text("An assistant can misread")
+    expect(page.locator("#own-kind")).to_have_value("delivery")
+    expect(page.locator("#own-board")).to_be_in_viewport(ratio=0.5)
+    page.get_by_role("button", name="Answer this for the board below").click()
+    expect(page.locator("#own-status")).to_have_text("Answer: Yes")

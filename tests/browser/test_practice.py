@@ -213,7 +213,7 @@ def test_the_next_day_begins_with_advice_and_a_short_session(open_page, served):
     page.evaluate(A_DAY_LATER)
     page.goto(f"{served.address}/practice")
     page.wait_for_selector(".pq-submit")
-    expect(page.locator("#advice")).to_contain_text("First correct your mistake: “An")
+    expect(page.locator("#advice")).to_contain_text("First check a likely mistake: “An")
     expect(page.locator("#advice")).to_be_in_viewport()
     page.get_by_role("button", name="Today's session: 4 questions").click()
     for number, topic in enumerate(["Raft", "Paxos", "Raft", "Paxos"]):
@@ -256,6 +256,12 @@ def test_a_plan_for_an_exam_has_its_topics_and_its_session_goes_on_after_a_break
     expect(page.locator("#today")).to_contain_text(re.compile("1 of 10 answered.*Exam in 3 days", re.S))
     expect(page.locator("#skill")).to_contain_text("Paxos")
     expect(page.locator("#skill")).not_to_have_text(first)
+    for skill, answered in (("raft-safe", 1), ("paxos-value", 2)):  # Only Paxos is in the plan.
+        page.locator(f'[data-skill="{skill}"] a').click()
+        page.wait_for_url(f"**/{skill}")
+        page.wait_for_selector(".pq-submit")
+        answer(page, key_of(page, served)["response"])
+        expect(page.locator("#today")).to_contain_text(f"{answered} of 10 answered")
 
 
 @pytest.mark.slow

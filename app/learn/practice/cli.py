@@ -11,13 +11,15 @@ from pathlib import Path
 from typing import Any
 
 from app.learn.practice import drafts
-from app.learn.practice.exercises import CONVENTION_SEEDS, Exercise, generate, seed_under, solve_draft
-from app.learn.practice.kind import DIFFICULTIES
+from app.learn.practice.exercises import CONVENTION_SEEDS, Exercise, generate, seed_under, solve_reading
+from app.learn.practice.instructions import instructions
+from app.learn.practice.kind import DIFFICULTIES, Kind
 from app.learn.practice.mastery import VARIANTS
 from app.learn.practice.records import is_json, solved_records
 from app.learn.practice.registry import CONVENTIONS, KINDS, conventions_named, kind_named
 from app.learn.practice.terminal import question_text, reading_text, solution_text
 from app.learn.practice.text import say
+from app.learn.practice.typed.transcripts import transcripts_in
 from app.learn.practice.versions import FIRST, LATEST, flags, version_for
 from app.sim.errors import Refused
 from app.sim.files import read_text
@@ -41,7 +43,13 @@ def add_practice(subparsers: Any) -> None:
         "--solve",
         type=Path,
         metavar="FILE",
-        help="answer the questions in FILE (- is stdin): JSON or JSON lines, or with KIND one typed question",
+        help="answer the questions in FILE (- is stdin): JSON or JSON lines, an assistant's reply, "
+        "or with KIND one typed question",
+    )
+    parser.add_argument(
+        "--instructions",
+        action="store_true",
+        help="print a prompt with which an AI assistant transcribes a question for --solve",
     )
     parser.add_argument("--key", action="store_true", help="also print the answer and the worked solution")
     parser.add_argument("--json", action="store_true", help="print one JSON object per line, with the answer")
@@ -69,6 +77,9 @@ def add_convention(parser: argparse.ArgumentParser) -> None:
 
 
 def run_practice(args: argparse.Namespace) -> int:
+    if args.instructions:
+        print(instructions().in_language(args.lang))
+        return 0
     if not args.kind and not args.solve:
         for name in KINDS:
             title = say(f"{name}.title").in_language(args.lang)
@@ -108,16 +119,23 @@ def _generated(args: argparse.Namespace) -> Iterator[tuple[dict[str, Any], Exerc
 
 def _solved(args: argparse.Namespace) -> Iterator[tuple[dict[str, Any], Exercise]]:
     text = read_text(args.solve)
-    if not args.kind or is_json(text):
+    if transcripts := transcripts_in(text):
+        for it in transcripts:
+            kind = kind_named(args.kind or it.kind)
+            yield _solved_reading(kind, drafts.read_transcript(kind, text, it), args)
+    elif args.kind and not is_json(text):
+        kind = kind_named(args.kind)
+        yield _solved_reading(kind, drafts.read_text(kind, text), args)
+    else:
         yield from solved_records(text, args.kind)
-        return
-    kind = kind_named(args.kind)
-    reading = drafts.read_text(kind, text)
+
+
+def _solved_reading(
+    kind: Kind[Any], reading: drafts.Reading, args: argparse.Namespace
+) -> tuple[dict[str, Any], Exercise]:
     # Also before a refusal, which it explains. With --json, stdout has only JSON.
     print(reading_text(kind.form.layout(), reading, args.lang), file=sys.stderr if args.json else sys.stdout)
-    if reading.doubt:
-        raise reading.doubt
-    exercise = solve_draft(args.kind, reading.draft)
+    exercise = solve_reading(kind.name, reading)
     typed = {
         it
         for rows in reading.draft.tables.values()
@@ -125,4 +143,4 @@ def _solved(args: argparse.Namespace) -> Iterator[tuple[dict[str, Any], Exercise
         for it in (row.name, *row.values.values())
     }
     names = {node: name for node, name in exercise.names.items() if name in typed}
-    yield exercise.record() | ({"names": names} if names else {}), exercise
+    return exercise.record() | ({"names": names} if names else {}), exercise

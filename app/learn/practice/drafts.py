@@ -4,14 +4,17 @@ from __future__ import annotations
 
 import re
 from copy import deepcopy
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Any
 
 from app.learn.practice.form import Draft, Entry, Layout, checked
 from app.learn.practice.kind import Kind
 from app.learn.practice.names import NODE, Names, renamed
 from app.learn.practice.reading import MAX_QUOTED_CHARS
+from app.learn.practice.text import Text, say
+from app.learn.practice.typed.prose import could_matter
 from app.learn.practice.typed.reader import Reader, Unread
+from app.learn.practice.typed.transcripts import Transcript, code_block_in, transcripts_in
 from app.sim.errors import Refused
 
 USUAL_NODES = 3
@@ -23,11 +26,49 @@ class Reading:
     unread: list[Unread]
     doubt: Refused | None
     """Why the draft may be another question than the text. It is then answered only on demand."""
+    is_transcript: bool = False
+    """Whether an assistant has written it, who can have misread the question."""
+
+    @property
+    def left_out(self) -> list[str]:
+        return [it.words for it in self.unread if not it.only_asks]
+
+    @property
+    def needs_check(self) -> bool:
+        """Whether a page asks for a look at the board before it shows the answer."""
+        return self.is_transcript or bool(self.left_out)
+
+    @property
+    def caveat(self) -> Text | None:
+        """The sentence with which an answer says what it leaves out."""
+        quotes = [say("form.quoted", words=_beginning(it)) for it in self.left_out]
+        return say("form.left-out", words=quotes) if quotes else None
 
 
 def read_text(kind: Kind[Any], text: str) -> Reading:
     """Fill a draft as far as the text can be read. Raises Refused only if the text is too long."""
-    reader = Reader(text)
+    if transcripts := transcripts_in(text):
+        reading = read_transcript(kind, text, transcripts[0])
+        several = Refused("practice-transcripts", count=len(transcripts))
+        return replace(reading, doubt=several) if transcripts[1:] else reading
+    reading = _read(kind, Reader(text))
+    if reading.doubt and (block := code_block_in(text)):
+        # Without `kind:`, this need not be an assistant's reply, and the remarks can be part of the question.
+        reader = Reader(text, block)
+        reader.held += [it for it in reader.remarks if could_matter(it.words, False, (), kind.form.topic)]
+        return replace(_read(kind, reader), is_transcript=True)
+    return reading
+
+
+def read_transcript(kind: Kind[Any], text: str, transcript: Transcript) -> Reading:
+    """Read one block of an assistant's reply. The other blocks are questions of their own."""
+    reader = Reader(text, transcript)
+    others = {number for it in transcripts_in(text) if it != transcript for number in it.lines}
+    reader.remarks = [it for it in reader.remarks if it.line not in others]
+    return replace(_read(kind, reader), is_transcript=True)
+
+
+def _read(kind: Kind[Any], reader: Reader) -> Reading:
     draft = kind.form.fill(reader)
     unread = reader.unread(kind.form.topic)
     doubts = reader.objections + [
@@ -46,9 +87,10 @@ def _beginning(words: str) -> str:
 def add_blank_rows(kind: Kind[Any], draft: Draft, text: str) -> bool:
     """If a text has described no node, they are probably in a picture. Add rows into which that can be
     copied, and return whether there was a need."""
-    table, reader = kind.form.layout().tables[0], Reader(text)
-    if not table.stem or table.count or draft.tables[table.key]:
+    table = kind.form.layout().tables[0]
+    if not table.stem or table.count or draft.tables[table.key] or transcripts_in(text):
         return False
+    reader = Reader(text)
     reader.take_size(table.most - 1)
     draft.tables[table.key] += [Entry(f"{table.stem}{at + 1}") for at in range(reader.size or USUAL_NODES)]
     return True

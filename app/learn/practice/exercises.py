@@ -8,7 +8,7 @@ means choosing another seed (`seed_for`, `seed_under`).
 from __future__ import annotations
 
 import dataclasses
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from dataclasses import dataclass, replace
 from hashlib import blake2b
 from typing import Any, Protocol
@@ -16,7 +16,7 @@ from typing import Any, Protocol
 import msgspec
 
 from app.learn.practice.dice import Dice
-from app.learn.practice.drafts import given_of, read_text
+from app.learn.practice.drafts import Reading, given_of, read_text
 from app.learn.practice.form import Draft
 from app.learn.practice.frames import Run, config_of
 from app.learn.practice.generators import generator_of
@@ -86,6 +86,8 @@ class Exercise:
     """What its author calls the nodes."""
     version: int = FIRST
     """Of the generator that has drawn it."""
+    left_out: Sequence[str] = ()
+    """The words of a typed question that were not read. The first of the key's steps then quotes them."""
 
     @property
     def fingerprint(self) -> str:
@@ -97,7 +99,7 @@ class Exercise:
         given = msgspec.json.decode(msgspec.json.encode(self.given))
         record = {"kind": self.kind.name, "given": given, "answer": self.solution.answer}
         if self.seed is None:
-            return record
+            return record | ({"leftOut": [*self.left_out]} if self.left_out else {})
         return record | {"seed": self.seed, "difficulty": difficulty_of(self.seed)} | named(self.version)
 
     def run(self, name: str = PROOF) -> ClusterConfig:
@@ -183,7 +185,7 @@ def _draw(kind: Kind[Any], seed: int, version: int) -> Any:
     generator = generator_of(kind)
     for convention in conventions_of(kind, seed):
         generator = _under(convention, generator)
-    return choose(generator, kind.targets(version), dice, aim)
+    return choose(generator, [it.for_generators() for it in kind.targets(version)], dice, aim)
 
 
 def _under(convention: Convention[Any], generator: Generator[Any]) -> Generator[Any]:
@@ -222,10 +224,18 @@ def solve(name: str, given: Any) -> Exercise:
 def solve_text(name: str, text: str) -> Exercise:
     """Return the exercise for a question that somebody has typed. Raises Refused, also if words that could
     change the answer were not understood."""
-    reading = read_text(kind_named(name), text)
+    return solve_reading(name, read_text(kind_named(name), text))
+
+
+def solve_reading(name: str, reading: Reading) -> Exercise:
+    """Return the exercise for what was read of a text. Raises Refused."""
     if reading.doubt:
         raise reading.doubt
-    return solve_draft(name, reading.draft)
+    exercise = solve_draft(name, reading.draft)
+    if not (caveat := reading.caveat):
+        return exercise
+    key = msgspec.structs.replace(exercise.key, steps=[caveat, *exercise.key.steps])
+    return replace(exercise, key=key, left_out=reading.left_out)
 
 
 def solve_draft(name: str, draft: Draft) -> Exercise:

@@ -55,7 +55,8 @@ class WrongRule(Generic[G]):
 
     name: str
     respond: Callable[[G], Response | None]
-    """What somebody who believes it answers. None where it says nothing."""
+    """What somebody who believes it answers, also where another rule gives the same: otherwise that rule
+    alone would be named. None where it says nothing."""
     run: Callable[[G], Run]
     """The run that the rule breaks, or that refutes it. Called only where its response is wrong."""
     lesson: str
@@ -64,6 +65,11 @@ class WrongRule(Generic[G]):
     """The first version of the generators that aims questions at it. It is diagnosed in every version."""
     difficulty: int = 1
     """The lowest on which it can fail. Easier questions that are aimed at it are drawn at this one."""
+    drawn_where: Callable[[G], bool] = lambda _given: True
+    """The questions on which the generators take it into account. A released version must not see more."""
+
+    def for_generators(self) -> WrongRule[G]:
+        return replace(self, respond=lambda given: self.respond(given) if self.drawn_where(given) else None)
 
     def added(self, version: int, difficulty: int = 1) -> WrongRule[G]:
         return replace(self, since=version, difficulty=difficulty)
@@ -126,6 +132,8 @@ class Kind(Generic[G]):
     """Describes its editor, and fills that from a text."""
     format: Callable[[G], str]
     """Writes a question as its form reads it."""
+    example: str
+    """A short question as one types it. The instructions for an assistant show it."""
     lessons: Sequence[str]
     """The lessons that end with "Practise this" for this kind. The first is the best introduction."""
     searches: bool = False

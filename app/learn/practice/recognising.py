@@ -9,6 +9,7 @@ from app.learn.practice.drafts import given_of, read_text
 from app.learn.practice.kind import Variant
 from app.learn.practice.registry import KINDS
 from app.learn.practice.typed.reader import TAKEN, Reader
+from app.learn.practice.typed.transcripts import transcripts_in
 from app.learn.practice.typed.words import compiled
 from app.sim.errors import Refused
 
@@ -61,7 +62,7 @@ SIGNS = {
         r"commit\w*|abort\w*|wait|block\w*|deci\w+|do(?:es)?|happens?|outcome|terminate|proceed|action|提交|中止|等待|阻塞|做",
         r"coordinator|voted|ready|协调者",
     ),
-    "zab-leader": Signs(ZAB, rf"{LEADS}|发生什么", r"zxids?|myid|starts?|restarts?|启动"),
+    "zab-leader": Signs(rf"{ZAB}|order: ?\d", rf"{LEADS}|发生什么", r"zxids?|myid|starts?|restarts?|启动"),
     "zab-sync": Signs(
         rf"{ZAB}|diff|trunc|snap",
         r"diff|trunc\w*|snap|sync\w*|followers?|survives?|lost|discarded|同步|丢",
@@ -155,6 +156,8 @@ class Recognised(NamedTuple):
 
 def recognise(text: str) -> Recognised:
     """Return what the text seems to be. Raises Refused only if the text is too long."""
+    if named := [it.kind for it in transcripts_in(text)[:1] if it.kind in KINDS]:
+        return Recognised(named, False, False, named[0])
     reader = Reader(text)
     questions = [it.words for it in reader.questions if not compiled(PLAIN_WHY).fullmatch(it.words)]
     stated = " ".join(line.text for line in reader.lines).replace(TAKEN, " ")

@@ -10,7 +10,7 @@ from msgspec import Raw
 from msgspec.json import decode, encode
 
 from app.learn.practice.drafts import Reading, add_blank_rows, read_text
-from app.learn.practice.exercises import Exercise, cycle_of, generate, solve_draft, solve_text
+from app.learn.practice.exercises import Exercise, cycle_of, generate, solve_draft, solve_reading, solve_text
 from app.learn.practice.form import Draft
 from app.learn.practice.frames import Pictured, Staged, config_of, frames_of, headed
 from app.learn.practice.kind import Kind, WrongRule
@@ -105,10 +105,10 @@ def _sheet(exercise: Exercise) -> dict[str, Any]:
 def edited(name: str, source: str | Draft) -> bytes:
     """Return what the editor shows: the draft, the words that were not read, and the `sheet` with the answer
     or else the `problem`. `isDoubt` says that the draft may not be what the text asks, and `prompt` is
-    then what the draft asks."""
+    then what the draft asks. With `needsCheck`, the answer waits until the board is confirmed."""
     kind = kind_named(name)
     reading = read_text(kind, source) if isinstance(source, str) else Reading(source, [], None)
-    shown = _editor(kind, reading.draft) | {"unread": reading.unread}
+    shown = _editor(kind, reading.draft) | {"unread": reading.unread, "isTranscript": reading.is_transcript}
     if isinstance(source, str) and source.strip() and add_blank_rows(kind, reading.draft, source):
         return encode(shown | _problem(Refused("practice-draft-picture")) | {"unread": []})
     if reading.doubt:
@@ -116,11 +116,11 @@ def edited(name: str, source: str | Draft) -> bytes:
             shown["prompt"] = solve_draft(name, reading.draft).question.prompt
         return encode(shown | _problem(reading.doubt) | {"isDoubt": True})
     try:
-        exercise = solve_draft(name, reading.draft)
+        exercise = solve_reading(name, reading)
     except Refused as refused:
         return encode(shown | _problem(refused))
     alone: dict[str, Any] = {"siblings": []} if kind.variant_of(exercise.given) else {}
-    return encode(shown | alone | {"sheet": _sheet(exercise)})
+    return encode(shown | alone | {"sheet": _sheet(exercise), "needsCheck": reading.needs_check})
 
 
 def recognised(text: str) -> bytes:

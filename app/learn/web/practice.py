@@ -10,6 +10,7 @@ from typing import Annotated, Any
 
 from fastapi import APIRouter, Path, Request, Response
 from msgspec import convert, to_builtins
+from msgspec.json import encode
 from pydantic import Field
 
 from app.learn.practice.versions import FIRST
@@ -113,7 +114,7 @@ async def practice_question(request: Request, kind: Name, seed: int, generator: 
     """Return the question of a kind and a seed with its key: `{kind, seed, fingerprint, text, question,
     key, layout, draft}`. `text` is the question as one types it, and `draft` as it stands in the editor,
     which `layout` describes. `generator` is the version of the generators, and is in
-    the answer unless it is 1. See docs/practice.md."""
+    the answer unless it is 1. See docs/reference/practice.md."""
     return json_bytes(await take_turn(request, lambda _: _sheet(kind, seed, generator)))
 
 
@@ -124,6 +125,14 @@ async def practice_run(
     """Return a run of that question, in the form of a scenario's recording. `run` is `proof`, or the name of
     a wrong rule or an example in its key."""
     return json_bytes(await take_turn(request, lambda _: _recording(kind, seed, run, generator)))
+
+
+@router.get("/instructions")
+def practice_instructions() -> Response:
+    """Return `{en, zh}`: a prompt with which an AI assistant transcribes a question for `/draft`."""
+    from app.learn.practice.instructions import instructions
+
+    return json_bytes(encode(instructions()))
 
 
 @router.post("/kinds")
@@ -154,7 +163,8 @@ async def own_practice_run(request: Request, kind: Name, run: Name, body: TypedQ
 @router.post("/{kind}/draft")
 async def practice_draft(request: Request, kind: Name, body: EditedQuestion) -> Response:
     """Fill the editor from a text, or solve what stands in it: `{layout, draft, unread}`, and a `sheet` with
-    the question and its key, or else a `problem`."""
+    the question and its key, or else a `problem`. With `needsCheck`, a person should compare the draft with
+    the text first."""
     from app.learn.practice.registry import kind_named
 
     if kind_named(kind).searches:

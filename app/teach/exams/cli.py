@@ -10,7 +10,7 @@ from typing import Any, get_args
 from app.arguments import positive_whole, whole_number
 from app.learn.practice.cli import add_convention, add_generator
 from app.learn.practice.registry import KINDS
-from app.learn.practice.versions import flags, version_for
+from app.learn.practice.versions import LATEST, flags, version_for
 from app.sim.errors import Refused
 from app.sim.files import read_text
 from app.teach.exams.files import Format, files_of
@@ -91,6 +91,11 @@ def run_exam(given: argparse.Namespace) -> int:
     files = files_of(exam, options, given.format)
     _write(given.output, files)
     print(f"Wrote {', '.join(files)} to {given.output} ({flags(options.seed, options.version)}).")
+    if given.generator is None and options.version < LATEST:
+        print(
+            f"--seed alone uses version {options.version} of the generators, whose variants can share keys. "
+            f"For a new exam, add --generator {LATEST}."
+        )
     return 0
 
 

@@ -100,7 +100,7 @@ def test_a_question_about_one_model_is_answered_with_yes_or_no(asked, prompt, an
 def test_a_question_states_no_fact():
     found = shown("commit-recovery", "coordinator: down\nP1: ready\nP2: ready\nShould P2 abort?")
     assert found["sheet"]["key"]["response"] == {"n2": ["wait"]}
-    assert found["unread"] == [{"line": 4, "words": "Should P2 abort?"}]
+    assert found["unread"] == [{"line": 4, "words": "Should P2 abort?", "onlyAsks": True}]
 
 
 def test_a_board_names_the_other_questions_about_it():

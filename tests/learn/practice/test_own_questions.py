@@ -267,7 +267,7 @@ def test_a_wrong_rule_answers_as_its_believer_would(kind, text, rule, labels):
 
 
 def test_the_examples_of_the_manual_can_be_asked():
-    manual = (STATIC.parent / "docs/practice.md").read_text(encoding="utf-8")
+    manual = (STATIC.parent / "docs/reference/practice.md").read_text(encoding="utf-8")
     examples = re.findall(r"### `([\w-]+)`\n\n```text\n(.*?)```", manual, re.DOTALL)
     assert len(examples) >= 6
     for kind, text in examples:

@@ -18,7 +18,7 @@ from app.learn.practice.exercises import generate, solve_text
         ("raft-possible", "1 1\n1\n-\nterm: 1", "Now n1 = [1 1], n2 = [1]."),
         ("paxos-possible", "1 x\n2 x\n2 x", "so the proposer is free to propose x"),
         ("paxos-possible", "1 x\n1 x\n2 x", "the highest ballot that they report has x"),
-        ("zab-leader", "n1: 1.2\nn2: 1.2\nn3: 1.1", "n1, n2 now share the best epoch and zxid"),
+        ("zab-leader", "n1: 1.2\nn2: 1.2\nn3: 1.1", "n1, n2 tie for the best epoch and zxid"),
         ("zookeeper-program", "/a = 0\nc1: set /a 1\nthen\nc2: get /a", "set /a 1 → A (its server lags)"),
     ],
 )

@@ -263,3 +263,13 @@ def test_a_key_is_not_written_beside_variants_that_it_lacks(tmp_path, capsys):
     assert main(["exam", *SMALL, "--output", str(tmp_path)]) == 2
     assert "variant-C.html" in capsys.readouterr().err
     assert [file.name for file in tmp_path.iterdir()] == ["variant-C.html"]
+
+
+def test_a_seed_alone_says_that_it_uses_the_first_generators(capsys, tmp_path):
+    for more, is_said in (
+        (["--seed", "42"], True),
+        (["--seed", "42", "--generator", "1"], False),
+        ([], False),
+    ):
+        assert main(["exam", "--output", str(tmp_path), "--variants", "1", "--skills", "quorum", *more]) == 0
+        assert ("add --generator 2" in capsys.readouterr().out) == is_said

@@ -160,5 +160,6 @@ KIND = Kind(
     read=read,
     form=FORM,
     format=format_given,
+    example="2pc\ncoordinator: a down\nP1: w\nP2: a",
     lessons=("2pc-blocks", "2pc-patience", "2pc-lost-commit", "in-doubt", "three-phases", "3pc-partition"),
 )

@@ -362,6 +362,7 @@ KIND = Kind(
     read=read,
     form=FORM,
     format=format_given,
+    example="c1: W(x)1 0-4\nc2: R(x)1 1-2, R(x)0 5-8\nmodels: linearizable sequential",
     lessons=("consistency-models", "four-reads", "own-writes"),
     searches=True,
 )

@@ -55,6 +55,12 @@ STATES = {
 IN_SYNC = rf"(?:still )?in (?:sync|{ISR})|仍?在 ?(?:{ISR}) ?[中里]?"
 UNCLEAN = r"unclean(?:[. ]leader)?(?:[. ]elections?)?(?:\.enable)?|unclean ?选举"
 POWER = r"loses power|power (?:loss|failure)|断电"
+DESCRIBED = (
+    r"topic: \S+ topicid: \S+ partitioncount: \d+|configs:|(?:lastknown)?elr:(?: n/a|(?= ?(?:[a-z]|$)))"
+)
+"""What `kafka-topics --describe` also prints. Eligible leader replicas could change the election, so only
+empty lists of them are taken."""
+STORAGE_CONFIGS = r"(?:segment|retention)\.(?:bytes|ms)=-?\d+|cleanup\.policy=(?:,?(?:delete|compact))+"
 WRITES = r"(?:(?:a|the) producer |生产者)?(?:writes|sends|写入|发送) ?(?:x|a (?:record|message)|一条消息)"
 
 
@@ -73,7 +79,7 @@ def _take_settings(reader: Reader) -> Values:
     settings: Values = {}
     reader.setting(settings, "acks", "acks", r"all|-1|[01](?!\d)")
     reader.setting(settings, "minimum", r"min[. _]?(?:in-?sync[. _]replicas|isr)|(?:the )?minimum")
-    reader.setting(settings, "size", r"replication[. ]factor|rf|副本[数因]子?")
+    reader.setting(settings, "size", r"replication[. ]?factor|rf|副本[数因]子?")
     reader.size = min(int(settings.pop("size", 0)), MAX_REPLICAS + 1)
     reader.take_all(rf"(?:{UNCLEAN}){IS}(?:false|off|disabled|已?关闭)|(?:no |without |关闭 ?)(?:{UNCLEAN})")
     if reader.take_all(rf"(?:开启 ?)?(?:{UNCLEAN})(?:{IS}(?:true|on|enabled|已?开启))?"):
@@ -104,14 +110,14 @@ def _take_replica(reader: Reader, part: Part, settings: Values) -> None:
 
 def _fill_write(reader: Reader) -> Draft:
     """Let a replica of which nothing else is said fetch the write, unless a list of the ISR leaves it out."""
-    reader.take_all(PARTITION)
+    reader.take_all(f"{PARTITION}|{DESCRIBED}|{STORAGE_CONFIGS}")
     settings = _take_settings(reader)
     isr = _take_names(reader, rf"(?<!in )(?<!of )(?<!the )(?<!在)(?<!在 )(?:{ISR})")
     assigned = _take_names(reader, r"(?:replicas|brokers|assignment|副本)(?!\W+\d(?![, ]+\d))")
     reader.take_size(MAX_REPLICAS)
     for name in _take_names(reader, LEADER):
         reader.named(name).values["state"] = "leader"
-    for part in reader.parts(reserved="isr|acks"):
+    for part in reader.parts(reserved="isr|acks|(?:lastknown)?elr"):
         if part.names:
             _take_replica(reader, part, settings)
     if assigned:

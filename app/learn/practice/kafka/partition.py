@@ -78,12 +78,17 @@ class Rules:
     refuses: Callable[[Partition], bool] = refuses
     commits: Callable[[Partition], bool] = commits
     elects: Callable[[Partition], str] = elected
+    copies: Callable[[Partition], int] | None = None
+    """For a misconception: the number of copies that it takes `acks=all` to mean."""
 
     def __call__(self, partition: Partition) -> Fate:
         leader = self.elects(partition)
         if self.refuses(partition):
             return Fate("none" if partition.acks == "0" else "refused", False, leader, False)
-        is_committed = self.commits(partition)
+        if self.copies and partition.acks == "all":
+            is_committed = len(partition.holders) >= self.copies(partition)
+        else:
+            is_committed = self.commits(partition)
         is_answered = partition.acks == "1" or (partition.acks == "all" and is_committed)
         is_kept = not partition.power if leader == NO_LEADER else leader in partition.holders
         return Fate("acknowledged" if is_answered else "none", is_committed, leader, is_kept)
@@ -92,11 +97,6 @@ class Rules:
 fate_of = Rules()
 
 # --- wrong rules --------------------------------------------------------------------------------------------
-
-
-def waiting_for(copies: Callable[[Partition], int]) -> Rules:
-    """Return the rules of somebody who takes `acks=all` to mean a number of copies."""
-    return Rules(commits=lambda it: len(it.holders) >= copies(it) if it.acks == "all" else commits(it))
 
 
 def longest_log(partition: Partition) -> str:

@@ -128,6 +128,7 @@ KIND = Kind(
     read=read,
     form=TRUNCATE,
     format=format_given,
+    example="leader: 1 1 1 3\nfollower: 1 1 2\nleader epoch: 3",
     lessons=("kafka-epochs",),
     since=2,
 )

@@ -106,9 +106,9 @@ KIND = Kind(
     pose=pose,
     solve=solve,
     rules=(
-        _rule("minimum", kafka.waiting_for(lambda it: min(it.minimum, len(it.replicas))), "kafka-acks#slow"),
-        _rule("majority", kafka.waiting_for(lambda it: len(it.replicas) // 2 + 1), "kafka-acks#quorum"),
-        _rule("every-replica", kafka.waiting_for(lambda it: len(it.replicas)), "kafka-acks#shrink"),
+        _rule("minimum", Rules(copies=lambda it: min(it.minimum, len(it.replicas))), "kafka-acks#slow"),
+        _rule("majority", Rules(copies=lambda it: len(it.replicas) // 2 + 1), "kafka-acks#quorum"),
+        _rule("every-replica", Rules(copies=lambda it: len(it.replicas)), "kafka-acks#shrink"),
         _rule("refuses-any", Rules(refuses=lambda it: it.is_short), "kafka-acks#refuse"),
         _rule("live-majority", Rules(elects=kafka.by_live_majority), "kafka-unclean#crash"),
         _rule("longest-log", Rules(elects=kafka.longest_log), "kafka-leader#crash"),
@@ -118,6 +118,7 @@ KIND = Kind(
     read=read,
     form=WRITE,
     format=format_given,
+    example="n1: leader\nn2: fetches\nn3: out\nacks=all\nmin.insync.replicas=2",
     lessons=("kafka-acks", "kafka-leader", "kafka-unclean"),
     since=2,
 )

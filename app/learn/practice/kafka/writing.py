@@ -21,7 +21,7 @@ from app.learn.practice.kafka.boards import (
     reading_early,
 )
 from app.learn.practice.kafka.cluster import SESSIONS_END, cluster_script
-from app.learn.practice.kafka.partition import NO_LEADER, Fate, Partition, State, fate_of
+from app.learn.practice.kafka.partition import NO_LEADER, Fate, Partition, Rules, State, fate_of
 from app.learn.practice.runs import Script
 from app.learn.practice.text import Text, say
 
@@ -144,15 +144,15 @@ def _losing(staged: Staged, client: str = "c1", promise: str = "promise") -> Sta
     return breaking(staged, _say("found.lost"), lost, _say(promise))
 
 
-def _harm(partition: Partition, believed: Fate) -> Staged | None:
+def _harm(rule: Callable[[Partition], Fate], partition: Partition) -> Staged | None:
     """Return a run in which brokers that follow the wrong rule lose an acknowledged write, if this state has
-    one. With a lower minimum as the number of copies, one mutant stands for both rules that count."""
-    fate, words = fate_of(partition), reasons(partition)
+    one. With the rule's number of copies as the minimum, one mutant stands for both rules that count."""
+    believed, fate, words = rule(partition), fate_of(partition), reasons(partition)
     if believed.reply != "acknowledged" or believed.kept or believed.leader == NO_LEADER:
         return None
-    if fate.reply == "none":
-        counting = replace(partition, minimum=len(partition.holders))
-        early = {"reply": _say("run.early", leader=partition.leader, count=len(partition.holders))}
+    if fate.reply == "none" and isinstance(rule, Rules) and rule.copies:
+        counting = replace(partition, minimum=rule.copies(partition))
+        early = {"reply": _say("run.early", leader=partition.leader, count=counting.minimum)}
         staged = _staged(
             counting, believed, early | {it: words[it] for it in ("leader", "kept")}, ANSWERS_EARLY
         )
@@ -247,7 +247,7 @@ def _after_refusal(partition: Partition, words: dict[str, Text], finding: Findin
 def _refutation(rule: Callable[[Partition], Fate], partition: Partition) -> Staged:
     """Without harm, play the correct protocol up to the first thing that the rule gets wrong."""
     believed, fate = rule(partition), fate_of(partition)
-    if harm := _harm(partition, believed):
+    if harm := _harm(rule, partition):
         return harm
     claims, facts, words = asdict(believed), asdict(fate), {}
     for part, reason in reasons(partition).items():

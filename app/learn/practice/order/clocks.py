@@ -45,6 +45,10 @@ class Clocks(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defau
     at: list[str] = []
     """The events that are asked about. Without any, times are asked of all."""
     shows: Clock = ""
+    step: int = 1
+    """What each event adds."""
+    ties: Literal["", "higher"] = ""
+    """Whether the later process comes first in the total order if Lamport times are equal."""
 
     @property
     def asks_all(self) -> bool:
@@ -73,7 +77,7 @@ class Clocks(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defau
         return len(self.events) if clock == "vector" else 1
 
     def times(self, clock: str, merge: Merge = maximum) -> Times:
-        return times_of(self.execution, self.size(clock), self.first(clock), self.receipts, merge)
+        return times_of(self.execution, self.size(clock), self.first(clock), self.receipts, merge, self.step)
 
     def is_before(self, one: Event, other: Event) -> bool:
         return one in self.execution.past[other]
@@ -106,6 +110,7 @@ def read(data: Any) -> Clocks:
     given = convert(data, Clocks)
     given.execution.check_processes([*given.start, *given.start_vectors])
     check_numbers([*given.start.values(), *(it for vector in given.start_vectors.values() for it in vector)])
+    check_numbers([given.step], least=1)
     if any(len(it) != len(given.events) for it in given.start_vectors.values()):
         raise Refused("practice-clocks-entries", count=len(given.events))
     for name in given.at:
@@ -145,7 +150,7 @@ def _scene(given: Clocks) -> Scene:
     has_vectors = "vector" in (*given.clocks, given.shows)
     caption = say(
         "clocks.caption",
-        receipts=say("clocks.receipts.count" if given.receipts else "clocks.receipts.merge"),
+        receipts=say("clocks.receipts.count" if given.receipts else "clocks.receipts.merge", step=given.step),
         start=say("clocks.start", values=firsts) if firsts else say("clocks.start.zero"),
         entries=say("clocks.entries", processes=[*given.events]) if has_vectors else "",
     )
@@ -209,6 +214,7 @@ def _why_time(given: Clocks, clock: str, times: Times, event: Event) -> Text:
         "event": event.name,
         "own": spelled(times[previous] if previous else first),
         "time": spelled(times[event]),
+        "step": given.step,
     }
     if not source:
         return say(f"clocks.why.{clock}.step", process=execution.process(event), **facts)
@@ -233,6 +239,12 @@ def _why_related(given: Clocks, event: Event) -> Iterator[Text]:
         yield say(f"clocks.why.{key}" + ".none" * (not events), event=event.name, events=names(events))
 
 
+def _total_order(given: Clocks) -> Text:
+    times, direction = given.times("lamport"), -1 if given.ties == "higher" else 1
+    events = sorted(given.counted, key=lambda it: (times[it], direction * it.lane))
+    return say(f"clocks.why.total.{given.ties or 'lower'}", events=[it.name for it in events])
+
+
 def _why_all(given: Clocks) -> Iterator[Text]:
     execution, lamport, vector = given.execution, given.times("lamport"), given.times("vector")
     for name, lane in zip(execution.processes, execution.lanes, strict=True):
@@ -240,7 +252,7 @@ def _why_all(given: Clocks) -> Iterator[Text]:
             say("clocks.both", event=it.name, time=lamport[it][0], vector=spelled(vector[it])) for it in lane
         ]
         yield say("clocks.why.lane", process=name, times=listed)
-    yield say("clocks.why.total", events=[it.name for it in sorted(given.counted, key=lamport.__getitem__)])
+    yield _total_order(given)
     pairs = [f"{a.name}∥{b.name}" for a, b in combinations(given.counted, 2) if execution.concurrent(a, b)]
     yield say("clocks.why.pairs" + ".none" * (not pairs), count=len(pairs), pairs=pairs)
 
@@ -250,6 +262,8 @@ def _steps(given: Clocks) -> Iterator[Text]:
         yield Text(refused.message("en"), refused.message("zh"))
     if given.asks_all:
         yield from _why_all(given)
+    elif given.ties:
+        yield _total_order(given)
     if given.clock:
         times, told = given.times(given.clock), {*given.execution.source, *(given.asked or given.counted)}
         yield from (_why_time(given, given.clock, times, it) for it in _needed(given) if it in told)
@@ -342,7 +356,7 @@ def _ranking(name: str, clock: str, lesson: str) -> WrongRule[Clocks]:
         )
 
     def believed(given: Clocks) -> Response | None:
-        if not given.relations() or clock not in ("", given.shows, *given.clocks):
+        if not given.relations():
             return None
         rank = ranks(given)
         return respond(given, is_before=lambda one, other: rank[one] < rank[other])
@@ -375,7 +389,10 @@ def _ranking(name: str, clock: str, lesson: str) -> WrongRule[Clocks]:
         frames.append(moved.frame(say("order.run.delays"), say("order.setting.delays")))
         return Pictured(None, [*frames, moved.ending(finding)])
 
-    return WrongRule(name, believed, run, lesson, since=2)
+    def is_in_sight(given: Clocks) -> bool:
+        return clock in ("", given.shows, *given.clocks)
+
+    return WrongRule(name, believed, run, lesson, since=2, drawn_where=is_in_sight)
 
 
 KIND = Kind(
@@ -400,6 +417,7 @@ KIND = Kind(
     read=read,
     form=reading.CLOCKS,
     format=lambda given: reading.clocks_text(msgspec.to_builtins(given)),
+    example="P1: a local, b send m1, c receive m2\nP2: d send m2, e receive m1\nstart: 0 4",
     lessons=("clocks", "vector-clocks"),
     since=2,
     conventions=(Convention("receipts-merge", _without_receipts),),

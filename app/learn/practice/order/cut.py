@@ -229,6 +229,7 @@ KIND = Kind(
     read=read,
     form=reading.CUT,
     format=lambda given: reading.cut_text(given.events, given.counts),
+    example="P1: local, send m1, local\nP2: receive m1, local\ncut: 1 2",
     lessons=("snapshot", "clocks"),
     since=2,
 ).with_variant(COUNTED)

@@ -404,6 +404,7 @@ KIND = Kind(
     read=read,
     form=reading.DELIVERY,
     format=lambda it: reading.delivery_text(it.events, it.orders, it.sequencer, it.counts_itself, it.at),
+    example="P1: send m1, send m2\nP2: receive m2, receive m1\norder: fifo",
     lessons=("ordered-delivery",),
     since=2,
     conventions=(

@@ -42,10 +42,17 @@ class Event(NamedTuple):
 
 
 class Execution:
-    """Raises Refused unless the events can happen."""
+    """Raises Refused unless the events can happen. With `loopback`, a process can receive its own message."""
 
-    def __init__(self, lanes: Mapping[str, Sequence[str]], verbs: Collection[str], sequencer: str) -> None:
+    def __init__(
+        self,
+        lanes: Mapping[str, Sequence[str]],
+        verbs: Collection[str],
+        sequencer: str,
+        loopback: bool = False,
+    ) -> None:
         _check_size(lanes)
+        self._loopback = loopback
         self.processes = [*lanes]
         self.lanes = _parsed(lanes, verbs)
         self.events = [it for lane in self.lanes for it in lane]
@@ -89,7 +96,7 @@ class Execution:
             source = next((it for it in numbered if it.message == event.message), event)
             if source.lane == event.lane:
                 raise Refused("practice-order-number", process=self.process(event), message=event.message)
-        if source.lane == event.lane:
+        if source.lane == event.lane and not self._loopback:
             raise Refused("practice-order-own", process=self.process(event), message=event.message)
         return source
 

@@ -12,14 +12,14 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from app.learn.practice.form import Draft, Entry, Slot, Table, Values, diagram_table, slot
 from app.learn.practice.order.events import EVENT, MAX_ON_A_LANE, MAX_PROCESSES, Lanes
 from app.learn.practice.reading import MAX_QUOTED_CHARS
-from app.learn.practice.typed.reader import Part, Piece, Reader
-from app.learn.practice.typed.words import AND, COUNT, HAN, IS, NODE, compiled, count_of
+from app.learn.practice.typed.reader import Part, Reader
+from app.learn.practice.typed.words import AND, COUNT, EDGE, HAN, IS, NODE, compiled, count_of
 from app.sim.errors import Refused
 
 NAME = r"[a-z][\w-]{0,15}(?<!-)"
 LABEL = r"(?:[a-z]{1,2}\d|[a-z]\d\d|[a-z]'?)(?![\w'])"
 MESSAGE = (
-    r"(?![a-z])[ (]*(?:(?:a |the )?message |消息 ?)?(?!(?:to|from|marker|a \w{4,})\b)"
+    rf"{EDGE}[ (]*(?:(?:a |the )?message |消息 ?)?(?!(?:to|from|marker|the|a \w{{4,}})\b)"
     r"(?P<message>\$?\w[\w']{0,12}(?:-\d{1,2})?)"
 )
 SEND = "sends?|sent|multicasts?|broadcasts?|发送|发出|广播|[多组]播"
@@ -34,10 +34,13 @@ ACTIONS = {
 }
 """By what an event does. Each group of a pattern fills the slot of that name."""
 SETTINGS = (
-    r"m\d*|messages?|cut|frontier|at|clock|relation|shows|sequencer|order|start|vectors|balances?"
-    r"|消息|割集?|切割"
+    r"(?-i:m)\d+|messages?|cut|frontier|at|clock|relation|shows|sequencer|order|start|vectors|balances?"
+    r"|step|ties|消息|割集?|切割"
 )
 """Before a colon, these name no process."""
+ARROW = r"-+>|(?:sends (?:a message )?)?to|到|发给"
+MESSAGE_LINE = rf"m\d* ?: ?(?:from |从)?{LABEL} ?(?:{ARROW})"
+"""`M: a -> c` is a message, and `M: a b` a process."""
 HEAD = (
     rf"(?:^|(?<=[;.] )|(?<=;))(?:(?:{NODE}|进程) ?)?(?P<name>{NAME}|\d|{HAN}{{1,4}}) ?:"
     rf"|(?:suppose )?(?:{NODE} ?)?(?P<owner>{NAME})(?: has (?:the )?events?| ?上?[的有]事件[为是有]?):?"
@@ -50,7 +53,10 @@ TASK = (
     r"(?:(?!\b(?:if|assum|given|with \d))[^.?:=\0])*\??"
 )
 """What is asked of the student, up to a condition."""
-TOPIC = r"events?\b.{0,30}(?:count|increment)|increment\w*|ticks?|initial\w*|starts?|初始|初值"
+TOPIC = (
+    r"events?\b.{0,30}(?:count|increment)|increment\w*|ticks?|initial\w*|starts?|ties?|tie-?break\w*"
+    r"|初始|初值|并列|平局|步长"
+)
 
 
 def table(*, more: Sequence[str] = (), slots: Sequence[Slot] = (), cut: bool = False) -> Table:
@@ -65,7 +71,7 @@ def take_lanes(reader: Reader, actions: Mapping[str, str], keeps: Iterable[str])
     reader.respell(r"(m\d):(\d)", r"\1-\2")
     reader.respell(r"process (\d)(?!\d)", r"P\1")
     for part in reader.wholes():
-        reader.questions += [Piece(part.line.number, it.start(), it[0]) for it in part.take_all(TASK)]
+        reader.take_questions(part, TASK)
         if size := part.take(rf"({COUNT})[ 个]?(?:process|node|进程|节点)(?:e?s)?"):
             reader.size = min(count_of(size[1]), MAX_PROCESSES + 1)
     _take_lists(reader, actions)
@@ -100,7 +106,7 @@ def _take_lists(reader: Reader, actions: Mapping[str, str]) -> None:
         for head, end in zip(heads, [*(it.start() for it in heads[1:]), whole.end], strict=False):
             name, body = head["name"] or head["owner"], _sentence(whole, head.end(), end)
             name = f"P{name}" if name.isdigit() else name
-            if compiled(SETTINGS).fullmatch(name):
+            if compiled(SETTINGS).fullmatch(name) or compiled(MESSAGE_LINE).match(whole.text, head.start()):
                 continue
             if not body.text.strip() and compiled(rf"{LABEL}").fullmatch(name):
                 above = name
@@ -174,7 +180,7 @@ def _take_arrows(reader: Reader) -> None:
     known = "|".join(rf"{re.escape(it)}(?![\w'])" for it in events)
     found = reader.take_all(
         rf"(?:(?P<message>m\d{{0,2}}) ?(?:[:=(]|is sent|goes)? ?)?(?:from |从)?(?P<start>{known}) ?"
-        rf"(?:-+>|(?:sends (?:a message )?)?to|到|发给) ?(?P<end>{known})\)?"
+        rf"(?:{ARROW}) ?(?P<end>{known})\)?"
     )
     arrows = [(it["message"], it["start"].lower(), it["end"].lower()) for it in found]
     if arrows:
@@ -206,7 +212,7 @@ def take(reader: Reader, pattern: str) -> re.Match[str] | None:
             return found
     for it in reader.questions:
         if asked := compiled(pattern).search(it.words):
-            reader.questions.remove(it)
+            reader.use(it, asked[0])
             if re.search(rf"{pattern}|[({{]\w{{1,3}},", it.words[asked.end() :], re.I):
                 reader.held.append(it)
             return asked

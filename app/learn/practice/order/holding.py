@@ -7,7 +7,7 @@ sequencer numbers the messages as it sends or receives them, and `number m1` is 
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Mapping
+from collections.abc import Iterator, Mapping, Sequence
 from itertools import pairwise
 from typing import Literal
 
@@ -114,11 +114,10 @@ class Deliveries:
             earlier = delivered[: delivered.index(it.message)]
             yield from ((it, other) for other in self.needs(it.message, earlier, "causal"))
 
-    def disagreements(self) -> Iterator[tuple[int, int, str, str]]:
-        """Yield two lanes and two messages, which only the first of them delivers in this order."""
-        for one, first in enumerate(self.delivered):
-            for other, second in enumerate(self.delivered[:one]):
-                shared = [it for it in first if it in second]
-                yield from (
-                    (one, other, a, b) for a, b in pairwise(shared) if second.index(a) > second.index(b)
-                )
+
+def disagreements(delivered: Sequence[Sequence[str]]) -> Iterator[tuple[int, int, str, str]]:
+    """Yield two lanes and two messages, which only the first of them delivers in this order."""
+    for one, first in enumerate(delivered):
+        for other, second in enumerate(delivered[:one]):
+            shared = [it for it in first if it in second]
+            yield from ((one, other, a, b) for a, b in pairwise(shared) if second.index(a) > second.index(b))

@@ -8,8 +8,8 @@ import msgspec
 
 from app.learn.practice.kind import Solution, Variant
 from app.learn.practice.order import reading
-from app.learn.practice.order.events import Execution, Lanes, execution_of
-from app.learn.practice.order.holding import ORDERS, Deliveries, Order, check_broadcasts
+from app.learn.practice.order.events import PLAIN, Event, Execution, Lanes
+from app.learn.practice.order.holding import ORDERS, Order, check_broadcasts, disagreements
 from app.learn.practice.order.pictures import Scene
 from app.learn.practice.question import Field, Option, Question
 from app.learn.practice.reading import convert
@@ -22,21 +22,33 @@ class Keeping(msgspec.Struct, frozen=True, forbid_unknown_fields=True):
     keeps: tuple[Order, ...]
     """The orders that are asked about."""
 
+    @property
+    def execution(self) -> Execution:
+        return Execution(self.events, PLAIN, "", loopback=True)
+
+
+def _deliveries(execution: Execution) -> list[list[Event]]:
+    """Return the events at which each process delivers. A sender does so at once, unless it receives its own
+    message later."""
+    deferred = {start for end, start in execution.source.items() if start.lane == end.lane}
+    return [[it for it in lane if it.message and it not in deferred] for lane in execution.lanes]
+
 
 def breach(execution: Execution, order: Order) -> Text | None:
     """Say how delivery on arrival breaks an order, if it does."""
-    found = Deliveries(execution, order)
+    deliveries = _deliveries(execution)
     if order == "total":
-        found.delivered = [[it.message for it in lane if it in found.arrivals] for lane in execution.lanes]
-        for one, other, early, late in found.disagreements():
+        for one, other, early, late in disagreements([[it.message for it in lane] for lane in deliveries]):
             first, second = execution.processes[one], execution.processes[other]
             return say("delivery.broken.total", one=first, other=second, early=early, late=late)
         return None
-    # Up to the first wait, holding back has changed nothing.
-    for it in sorted(found.held(), key=execution.order.index):
-        missing, sender = found.missing[it], execution.process(execution.source[it])
-        facts = {"message": it.message, "missing": missing, "sender": sender}
-        return say(f"delivery.broken.{order}", process=execution.process(it), **facts)
+    for event in (it for it in execution.order if it in deliveries[it.lane]):
+        send = execution.sends[event.message]
+        earlier = [it for it in sorted(execution.past[send]) if order == "causal" or it.lane == send.lane]
+        delivered = {it.message for it in deliveries[event.lane] if it.place < event.place}
+        if missing := [it.sends for it in earlier if it.sends and it.sends not in delivered]:
+            facts = {"message": event.message, "missing": missing, "sender": execution.process(send)}
+            return say(f"delivery.broken.{order}", process=execution.process(event), **facts)
     return None
 
 
@@ -44,7 +56,7 @@ def read(data: Any) -> Keeping:
     given = convert(data, Keeping)
     if not given.keeps:
         raise Refused("practice-delivery-orders")
-    check_broadcasts(execution := execution_of(given.events), execution.events)
+    check_broadcasts(execution := given.execution, execution.events)
     return Keeping(given.events, tuple(it for it in ORDERS if it in given.keeps))
 
 
@@ -54,7 +66,7 @@ def pose(given: Keeping) -> Question:
         Field(it, say("delivery.field.keeps", order=say(f"delivery.order.{it}")), options)
         for it in given.keeps
     ]
-    scene = Scene(execution_of(given.events), say("delivery.caption.own"))
+    scene = Scene(given.execution, say("delivery.caption.keeps"))
     return Question(
         say("delivery.prompt.keeps", orders=[say(f"delivery.order.{it}") for it in given.keeps]),
         [scene.diagram()],
@@ -63,7 +75,7 @@ def pose(given: Keeping) -> Question:
 
 
 def solve(given: Keeping) -> Solution:
-    found: dict[str, Text | None] = {it: breach(execution_of(given.events), it) for it in given.keeps}
+    found: dict[str, Text | None] = {it: breach(given.execution, it) for it in given.keeps}
     return Solution(
         {order: not it for order, it in found.items()},
         {order: ["no" if it else "yes"] for order, it in found.items()},

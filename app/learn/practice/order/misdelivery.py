@@ -8,7 +8,7 @@ from dataclasses import replace
 from app.learn.practice.frames import Finding, Frame
 from app.learn.practice.numbers import spelled
 from app.learn.practice.order.events import Event, names
-from app.learn.practice.order.holding import Deliveries
+from app.learn.practice.order.holding import Deliveries, disagreements
 from app.learn.practice.order.pictures import Scene
 from app.learn.practice.order.times import Time
 from app.learn.practice.order.waiting import excerpts, explained
@@ -63,7 +63,7 @@ def disagreeing(causal: Deliveries, asked: str) -> list[Frame]:
         is_asked = any(causal.execution.processes[it] == asked for it in (one, other))
         return is_asked, len(excerpts(events(one, other, *messages), causal)[0].omitted)
 
-    if not (found := [*causal.disagreements()]):
+    if not (found := [*disagreements(causal.delivered)]):
         return []
     one, other, a, b = max(found, key=lambda it: merit(*it))
     text, promise = (

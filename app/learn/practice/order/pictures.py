@@ -41,9 +41,8 @@ class Scene:
             )
             for name, lane in zip(execution.processes, execution.lanes, strict=True)
         ]
-        arrows = [
-            self._arrow(start, end) for end, start in execution.source.items() if end not in self.omitted
-        ]
+        undrawn = {*self.omitted, *self._loopbacks}
+        arrows = [self._arrow(start, end) for end, start in execution.source.items() if end not in undrawn]
         return Diagram(processes, arrows, [*self.spans], [*self.cut], caption=self.caption)
 
     def frame(self, words: Text | None = None, setting: Text | None = None) -> Frame:
@@ -55,6 +54,11 @@ class Scene:
     def about(self, *events: Event) -> Scene:
         return replace(self, lit=events)
 
+    @property
+    def _loopbacks(self) -> list[Event]:
+        """The receipts of a process's own messages. Their arrows would lie on the lane."""
+        return [end for end, start in self.execution.source.items() if start.lane == end.lane]
+
     def _is_faint(self, event: Event) -> bool:
         return self.shown is not None and event not in self.shown
 
@@ -63,6 +67,8 @@ class Scene:
         if event.sends and not self.execution.receipts(event.sends):
             label = self.labels.get(event.sends, event.sends)
             note, said = note or plain(f"{label}→{event.to}"), say("order.unreceived", message=label)
+        if event in self._loopbacks:
+            note, said = plain(event.message), say("order.own", message=event.message)
         column, is_square = (self.columns or self.execution.columns)[event], event.does not in PLAIN
         return Dot(
             event.name, column, event.name, note, is_square, said, event in self.lit, self._is_faint(event)

@@ -57,6 +57,7 @@ CLOCK_SIGNS = {
     "lamport": ("lamport|logical|scalar|integer|逻辑|标量", "start-times"),
     "vector": ("vectors?|向量", "start-vectors"),
 }
+CLOCK_CHOICES = ("clock", "relation", "shows", "ties")
 TIMES = r"time(?:stamp)?s?|clocks?|vectors?|时[间钟]|向量"
 RELATED = (
     r"concurren\w+|before|preced\w+|happen\w*|order\w*|causal\w*|relat\w+|compar\w+|并发|先于|序|关系|比较"
@@ -73,6 +74,8 @@ EVERY = r"all|each|every|others?|to|through|\w ?- ?\w|[各每到至]|所有"
 def _clocks_layout() -> Layout:
     settings = [
         slot("merges", "switch"),
+        slot("step", optional=True, said="clock-step", hint="1"),
+        choice("ties", "", "higher"),
         _line("start-times", "0 0 0"),
         _line("start-vectors", "(2,0) (1,4)"),
         choice("clock", "", "lamport", "vector"),
@@ -94,7 +97,7 @@ def _take_asked(reader: Reader) -> list[str]:
         words = re.sub(r"\ba (?=[a-zL][a-z]{2})(?!and|happen|concurrent|before)", "", it.words)
         named = [name for name in _labels(reader) if compiled(rf"{re.escape(name)}(?![\w'])").search(words)]
         if named and not re.search(r"\b\d", words, re.A):
-            reader.questions.remove(it)
+            reader.use(it)
             reader.skipped += [] if compiled(f"{TIMES}|{RELATED}").search(words) else [it]
         asked += named
     return [*dict.fromkeys(asked + others)]
@@ -112,7 +115,8 @@ def _take_compared(reader: Reader) -> list[str]:
     if len(vectors) < 2 or happens or not compiled(COMPARES).search(text):
         return []
     reader.take_all(rf"{OWNED}|^compare|^比较")
-    reader.questions = [it for it in reader.questions if not compiled(RELATED).search(it.words)]
+    for it in [it for it in reader.questions if compiled(RELATED).search(it.words)]:
+        reader.use(it, *re.findall(rf"(?:{NEXT_VECTOR})+", it.words)[:1])
     return vectors
 
 
@@ -137,6 +141,9 @@ def _fill_clocks(reader: Reader) -> Draft:
     reader.setting(settings, "clock", "^clock(?=:)", "lamport|vector")
     reader.setting(settings, "relation", "^relation(?=:)", "before|concurrent")
     reader.setting(settings, "shows", "^shows(?=:)", "lamport|vector")
+    reader.setting(settings, "step", "^step(?=:)")
+    reader.setting(settings, "ties", "^ties(?=:)", "lower|higher")
+    settings["ties"] = settings.get("ties", "").lower().replace("lower", "")
     about = form.take(reader, rf"^at: {LABELS}")
     if not settings.keys() & {"clock", "relation"}:
         settings["clock"] = _only_clock(reader, settings)
@@ -158,7 +165,7 @@ def _clocks(draft: Draft) -> tuple[Any, dict[str, str]]:
         "startVectors": form.per_process(draft, "start-vectors", len(lanes)),
         "at": re.findall(r"[\w']+", settings["about"]),
     }
-    return given | {it: settings[it] for it in ("clock", "relation", "shows")}, {}
+    return given | draft.numbers("step") | {it: settings[it] for it in CLOCK_CHOICES}, {}
 
 
 def clocks_text(given: Mapping[str, Any]) -> str:
@@ -168,7 +175,7 @@ def clocks_text(given: Mapping[str, Any]) -> str:
         lines.append(f"start: {' '.join(str(start.get(it, 0)) for it in lanes)}")
     if vectors := given.get("startVectors"):
         lines.append(f"start vectors: {' '.join(spelled(vectors.get(it, [0] * len(lanes))) for it in lanes)}")
-    lines += [f"{key}: {given[key]}" for key in ("clock", "relation", "shows") if key in given]
+    lines += [f"{key}: {given[key]}" for key in (*CLOCK_CHOICES, "step") if key in given]
     return "\n".join(lines + ([f"at: {', '.join(given['at'])}"] if "at" in given else []))
 
 
@@ -199,8 +206,8 @@ def _take_counted(reader: Reader) -> list[str] | None:
     """If the text asks for all consistent cuts, return the events that they must include."""
     for it in reader.questions:
         if compiled(ALL_CUTS).search(it.words):
-            reader.questions.remove(it)
             found, rest = compiled(INCLUDING).search(it.words), compiled(INCLUDING).sub("", it.words, 1)
+            reader.use(it, found[0] if found else "")
             if compiled(rf"{RESTRICTS}|contain|includ|包含|{LABEL}").search(rest):
                 reader.held.append(it)
             return compiled(LABEL).findall(found["labels"] or "") if found else []
@@ -220,6 +227,7 @@ def _fill_cut(reader: Reader) -> Draft:
     """Take the cut as a number for each process, or as the last event of each."""
     rows = form.take_lanes(reader, ACTIONS, ["then"])
     needed = _take_counted(reader)
+    reader.held += [it for it in reader.run_on if compiled(LABEL).match(it.words)]
     counts = _counts_through(reader, needed) if needed else form.take_numbers(reader, CUT_WORDS).split()
     if not counts and (found := form.take(reader, rf"(?:{CUT_WORDS}){IS}{LABELS}")):
         counts = _counts_through(reader, compiled(LABEL).findall(found["labels"]))
@@ -364,6 +372,10 @@ def _delivery(draft: Draft) -> tuple[Any, dict[str, str]]:
     given = {"events": form.lanes_of(draft), "orders": [it for it in ORDERS if settings[it]]}
     if settings["on-arrival"]:
         return {"events": given["events"], "keeps": given["orders"]}, {}
+    for row in draft.tables["processes"]:
+        sent = {it["message"] for it in row.items if it["does"] == "send"}
+        if own := [it["message"] for it in row.items if it["does"] == "receive" and it["message"] in sent]:
+            raise Refused("practice-delivery-own", process=row.name, message=own[0], at="settings/on-arrival")
     return given | {
         "sequencer": settings["sequencer"],
         "countsItself": not settings["before"],

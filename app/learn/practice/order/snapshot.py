@@ -445,6 +445,7 @@ KIND = Kind(
     read=read,
     form=reading.SNAPSHOT,
     format=lambda given: reading.snapshot_text(given.events, given.balances, given.amounts),
+    example="P1: record, receive m1, marker P2\nP2: send m1 $10, marker P1\nbalances: 100 50",
     lessons=("snapshot",),
     since=2,
 )

@@ -28,6 +28,7 @@ def times_of(
     start: Mapping[str, Sequence[int]] | None = None,
     receipts: bool = True,
     merge: Merge = maximum,
+    step: int = 1,
 ) -> Times:
     """Return the clock after each event. `size` is 1, or the number of processes."""
     clocks = [tuple((start or {}).get(name, [0] * size)) for name in execution.processes]
@@ -37,7 +38,7 @@ def times_of(
         if source := execution.source.get(it):
             time = merge(time, times[source], source.lane % size)
         own = it.lane % size
-        times[it] = clocks[it.lane] = (*time[:own], time[own] + counts(it, receipts), *time[own + 1 :])
+        times[it] = clocks[it.lane] = (*time[:own], time[own] + step * counts(it, receipts), *time[own + 1 :])
     return times
 
 

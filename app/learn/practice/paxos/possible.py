@@ -65,8 +65,7 @@ def right_response(given: Given) -> Response:
 
 
 def one_value(given: Given) -> Response | None:
-    """Beside a chosen value, `nothing_else_accepted` explains the same answer."""
-    return IMPOSSIBLE if not given.chosen and len({value for _, value in given.proposals}) > 1 else None
+    return IMPOSSIBLE if len({value for _, value in given.proposals}) > 1 else None
 
 
 def any_ballots(given: Given) -> Response | None:
@@ -200,11 +199,20 @@ KIND = Kind(
             "paxos-safe#latecomer",
         ),
         WrongRule("any-value", any_value, _run(runs.choose_twice), "paxos-safe#rule"),
-        WrongRule("one-value", one_value, _run(runs.accept_different), "paxos-safe#blue").added(2),
+        WrongRule(
+            "one-value",
+            one_value,
+            _run(runs.accept_different),
+            "paxos-safe#blue",
+            since=2,
+            drawn_where=lambda given: not given.chosen,
+        ),
     ),
     read=read,
     form=POSSIBLE,
     format=lambda given: acceptors.format_accepted(given.accepted, given.promised),
+    example="acceptors: A, B, C\nprepare(1) to A, B\naccept(1, x) to A\n"
+    "prepare(2) to B, C\naccept(2, y) to B, C",
     lessons=("paxos-safe",),
     searches=True,
 ).with_variant(STORY)

@@ -233,5 +233,6 @@ KIND = Kind(
     read=read,
     form=PROPOSE,
     format=format_given,
+    example="own: w\nacceptors: 5\nA: 3 x\nB: 4 y\nC: -",
     lessons=("paxos-safe", "paxos-parliament", "paxos-duel"),
 ).with_variant(STORY)

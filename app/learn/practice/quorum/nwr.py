@@ -332,5 +332,6 @@ KIND = Kind(
     read=read,
     form=FORM,
     format=format_given,
+    example="N=3 W=2 R=2\nwrite down n3\nread down n1",
     lessons=("pigeons", "did-it-happen"),
 ).with_variant(SIZES)

@@ -465,5 +465,6 @@ KIND = Kind(
     read=read,
     form=APPEND,
     format=format_given,
+    example="log: 1 1 2\nprevLogIndex: 2\nprevLogTerm: 1\nentries: 3 3",
     lessons=("raft-replication",),
 )

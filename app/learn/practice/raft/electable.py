@@ -219,5 +219,6 @@ KIND = Kind(
     form=ELECTABLE,
     as_asked=lambda given: Asked(**asdict(given)),
     format=format_given,
+    example="S1: 1 1 2\nS2: 1 3\nS3: -\ndown: S2",
     lessons=("raft-election", "raft-survive", "what-logs-say", "old-term", "raft-partial"),
 )

@@ -72,6 +72,8 @@ def _unnamed_logs(part: Part) -> list[list[str]]:
         return [re.findall(r"\d+", it[0]) for it in lists]
     if not (found := part.take(rf"^[\0 ]*(?:[\d;/|,-][\d ;/|,-]*|{NOTHING})(?=[.\0 ]*$)")):
         return []
+    if not found[0].strip("\0 ;/|,"):  # Punctuation alone is no empty log.
+        return []
     pieces = found[0].split(next((it for it in ";/|" if it in found[0]), ","))
     logs = [re.findall(r"\d+", it) for it in pieces if it.strip("\0 ")]
     return logs if any(len(it) > 1 for it in logs) else [re.findall(r"\d+", found[0])]

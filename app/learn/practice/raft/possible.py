@@ -332,6 +332,7 @@ KIND = Kind(
     read=read,
     form=POSSIBLE,
     format=lambda given: f"{raft.format_logs(given.logs)}\nterm: {given.term}",
+    example="S1: 1 1 3\nS2: 1 2\nS3: 1\nterm: 3",
     lessons=("raft-replication", "raft-figure-8"),
     searches=True,
 )

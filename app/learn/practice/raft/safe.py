@@ -250,5 +250,6 @@ KIND = Kind(
     read=read,
     form=SAFE,
     format=lambda given: f"{raft.format_logs(given.logs)}\nterm: {given.term}",
+    example="S1: 1 2 2\nS2: 1 2\nS3: 1\nterm: 2",
     lessons=("raft-figure-8", "raft-survive"),
 )

@@ -22,6 +22,8 @@ RESPECTIVELY = compiled(
     rf"(?P<zh>分别[为是]:?)? ?(?P<values>(?:{VALUE})(?:{AND}(?:{VALUE})){{1,8}})(?P<en>,? respectively)?"
 )
 SETTING = compiled(r" *(?:term|down|crashed|任期)")
+COMMENT = re.compile(r"(?<![a-z] )#.*|#(?!\d).*")
+LINE_END = re.compile(r"(?<![.;,])[.;,] *$")
 CELL = re.compile(r"[|\t]")
 RULE = re.compile(r"[\s:+=-]*[|+][\s|:+=-]*")
 CALL = r"(?:[A-Za-z][\w.]{0,12} ?\([^()|]{0,16}\)(?: ?(?:->|[:=/])? ?[\w?\"]{1,12})?|[WR][a-z][\d?]+)"
@@ -55,10 +57,11 @@ def plain(text: str) -> str:
 def lines_of(text: str) -> tuple[list[str], dict[int, int]]:
     """Return one line for each line of the text, without comments and rulers, and by the number of its line
     where each ruler begins."""
-    lines = [_timed(re.sub(r"(?<![a-z] )#.*|#(?!\d).*", "", line)) for line in plain(text).splitlines()]
+    lines = [_timed(LINE_END.sub("", COMMENT.sub("", line))) for line in plain(text).splitlines()]
+    written = [(number, line) for number, line in enumerate(lines, start=1) if line.strip()]
     rulers = {
         number: int(line.split()[0])
-        for number, (line, below) in enumerate(pairwise(lines), start=1)
+        for (number, line), (_, below) in pairwise(written)
         if _is_ruler(line, below)
     }
     lines = ["" if number in rulers else line for number, line in enumerate(lines, start=1)]
@@ -111,6 +114,7 @@ def _copied(lines: list[str]) -> list[str]:
 
 
 def _spelled(line: str) -> str:
+    line = re.sub(r"(?<=\w) +:", ":", line)
     for _ in range(2):  # As in "(a) (5 points) Who …".
         line = NUMBERING.sub("", " ".join(line.split())).strip()
     line = RESPECTIVELY.sub(_respectively, line) if "分别" in line or "respectively" in line else line

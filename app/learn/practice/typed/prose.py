@@ -23,8 +23,8 @@ QUESTION = compiled(
     r"|(?:^|(?<=[.?:;,] ))(?:who|which|what|how|is|are|can|could"
     r"|does|do|did|will|would|may|must|should|has|was)\b"
     rf"(?=[^.;]{{0,200}}\?){_END}\??"
-    r"|(?:^|(?<=[.?:;, ]))[^.?:;,=\[\]()]{0,40}(?:吗|哪|谁|什么"
-    r"|是否|能否|多少|几条|如何|怎|请说明|判断|分析|列出)[^.?;,:]{0,40}\??"
+    r"|(?:^|(?<=[.?:;, })\]]))(?:[^.?:;,=\[\](){}]{0,40}(?:吗|哪|谁|什么|是否|能否|多少|几条|如何|怎|请说明"
+    r"|判断|分析|列出)|请?(?:求|计算|给出|写出)(?=[^\d.?;,:]*(?:[.?]|$)))[^.?;,:]{0,40}\??"
 )
 """The clause that asks, up to a condition. "Can P1 commit?" does not say that P1 has committed."""
 FACT = (

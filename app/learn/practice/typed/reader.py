@@ -15,10 +15,12 @@ from typing import NamedTuple
 from app.learn.practice.form import Entry, Values
 from app.learn.practice.question import Data
 from app.learn.practice.reading import MAX_QUOTED_CHARS
+from app.learn.practice.typed.asking import only_asks, runs_on
 from app.learn.practice.typed.labels import Label, identity, labels_in
-from app.learn.practice.typed.lines import lines_of
+from app.learn.practice.typed.lines import COMMENT, lines_of, plain
 from app.learn.practice.typed.prose import QUESTION, could_matter, is_terse, says_something
 from app.learn.practice.typed.quoting import quoted
+from app.learn.practice.typed.transcripts import UNSUPPORTED, Transcript, is_frame
 from app.learn.practice.typed.words import AND, EDGE, IS, LEADER, NODE, NUMBER, SIZE, compiled, count_of
 from app.sim.errors import Refused
 
@@ -34,7 +36,8 @@ class Unread(Data, frozen=True):
     line: int
     words: str
     matters: bool = False
-    """Whether they could change the answer."""
+    """Whether they seem to state a fact. Other words can still do so, unless they only ask."""
+    only_asks: bool = False
 
 
 class Piece(NamedTuple):
@@ -107,20 +110,34 @@ class Part:
 
 
 class Reader:
-    def __init__(self, text: str) -> None:
+    def __init__(self, text: str, transcript: Transcript | None = None) -> None:
+        """With a transcript, only its lines are read, and the others are reported."""
+        self.typed = text.splitlines()
+        inside = transcript.lines if transcript else range(1, len(self.typed) + 1)
+        text = "\n".join(it if at in inside else "" for at, it in enumerate(self.typed, start=1))
         if len(text) > MAX_TEXT_CHARS:
             raise Refused("practice-too-long", most=MAX_TEXT_CHARS)
-        self.typed = text.splitlines()
         lines, rulers = lines_of(text)
         self.lines = [Line(number, it) for number, it in enumerate(lines, start=1) if it]
         late = {number: first for number, first in rulers.items() if first != 1}
-        self.questions = [
-            Piece(it.line.number, found.start(), found[0].strip())
-            for it in self.wholes()
-            for found in it.take_all(QUESTION.pattern)
-        ]
-        self.skipped: list[Piece] = []
         self.held = [Piece(number, 0, self.typed[number - 1].strip()) for number in late]
+        self.skipped: list[Piece] = []
+        self.remarks = [
+            Piece(number, 0, found[0].strip())
+            for number, line in enumerate(map(plain, self.typed), start=1)
+            if (found := COMMENT.search(line) if number in inside else re.search(".+", line))
+            and re.search(r"\w", found[0])
+            and not is_frame(line)
+        ]
+        """Comments, and what stands around a transcript."""
+        self.questions: list[Piece] = []
+        self.used: list[Piece] = []
+        """What is left of the questions from which a kind has taken something."""
+        self.run_on: set[Piece] = set()
+        """Questions whose first word could also be the last of a list before them."""
+        for part in self.wholes():
+            self.hold(part, UNSUPPORTED)
+            self.take_questions(part, QUESTION.pattern)
         self.rows: list[Entry] = []
         """The nodes, in the order in which the text names them."""
         self.actors: set[str] = set()
@@ -131,6 +148,17 @@ class Reader:
 
     def wholes(self) -> list[Part]:
         return [Part(line, 0, len(line.text)) for line in self.lines]
+
+    def take_questions(self, whole: Part, pattern: str) -> None:
+        for found in whole.take_all(pattern):
+            self.questions.append(question := Piece(whole.line.number, found.start(), found[0].strip()))
+            if runs_on(found.string[: found.start()], question.words):
+                self.run_on.add(question)
+
+    def use(self, question: Piece, taken: str = "") -> None:
+        """Mark a question as read. Its unknown words, apart from those taken, are still reported."""
+        self.questions.remove(question)
+        self.used += [question._replace(words=it) for it in question.words.split(taken or TAKEN, 1)]
 
     def take_all(self, pattern: str) -> list[re.Match[str]]:
         return [found for part in self.wholes() for found in part.take_all(pattern)]
@@ -260,7 +288,7 @@ class Reader:
 
     def unread(self, topic: str) -> list[Unread]:
         """Return what no kind has taken: first what seems to state a fact, then other words where all must
-        be understood, and then the rest of each line."""
+        be understood, then the rest of each line, and last the questions that are recognised."""
         names, count = [it.name for it in self.rows], len(self.rows)
         if self.size and self.size != count:
             self.objections.append(Refused("practice-size-differs", said=self.size, count=count))
@@ -275,7 +303,11 @@ class Reader:
             words = compiled(SIZE).sub(lambda it: "" if count_of(it[1] or it[3]) == count else "9", words)
             return could_matter(words, is_question, [*names, *sorted(self.actors)], topic)
 
-        judged = {it: matters(it.words, True) for it in self.questions} | dict.fromkeys(self.skipped, False)
+        labels = [it["label"] for row in self.rows for it in row.items if "label" in it]
+        known = [*names, *self.actors]
+        doubtful = [it for it in self.used if not only_asks(it.words, known + labels)]
+        judged = {it: matters(it.words, True) for it in self.questions}
+        judged |= dict.fromkeys([*self.skipped, *self.remarks, *doubtful], False)
         judged |= dict.fromkeys(self.held, True)
         unknown = []
         for line in self.lines:
@@ -286,11 +318,16 @@ class Reader:
                     unknown.append(it)
                 else:
                     judged[it] = is_fact
+        asked = [*self.questions, *(it for it in judged if it.words.endswith("?"))]
+        asking = {it for it in asked if only_asks(it.words, known)} - self.run_on
         facts = sorted(it for it in judged if judged[it])
         found = [Unread(*it, True) for it in self._as_typed(facts + unknown)]
-        rest = self._as_typed(sorted(it for it in judged if not judged[it]))
-        for number, pieces in groupby(rest, key=lambda it: it[0]):
-            found.append(Unread(number, " … ".join(words for _, words in pieces)))
+        for is_asking in (False, True):
+            rest = self._as_typed(
+                sorted(it for it in judged if not judged[it] and (it in asking) == is_asking)
+            )
+            for number, pieces in groupby(rest, key=lambda it: it[0]):
+                found.append(Unread(number, " … ".join(words for _, words in pieces), only_asks=is_asking))
         return found
 
     def _as_typed(self, pieces: list[Piece]) -> list[tuple[int, str]]:

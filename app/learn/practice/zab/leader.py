@@ -366,5 +366,6 @@ KIND = Kind(
     read=read,
     form=WHO_LEADS,
     format=format_given,
+    example="n1: epoch 2 zxid 1.4\nn2: epoch 2 zxid 2.1\nn3: empty\nstart n1 n3\nstart n2\ncrash n1",
     lessons=("zab-election",),
 )

@@ -312,5 +312,6 @@ KIND = Kind(
     read=read,
     form=SYNC,
     format=format_given,
+    example="n1: 1.1 1.2 1.3\nn2: 1.1 1.2\nn3: 1.1\nlate: n1",
     lessons=("zab-recovery", "zab-broadcast"),
 )

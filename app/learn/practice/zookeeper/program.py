@@ -316,6 +316,7 @@ KIND = Kind(
     read=read,
     form=FORM,
     format=format_given,
+    example="/a = 0\nc1: get -w /a\nthen\nc2: set /a 1; set /a 2\nc1: get /a",
     lessons=("zk-stale", "zk-watches", "zk-sessions"),
     searches=True,
 )

@@ -8,7 +8,15 @@ import {grade} from './grade.js';
 import {recordAnswer} from '../progress/answers.js';
 import {isDue, nextAim} from '../progress/mastery.js';
 import {QuestionView} from './question.js';
-import {beginSession, countInSession, hasExam, nextInSession, questionsLeft, todaysSession} from './session.js';
+import {
+  beginSession,
+  countInSession,
+  hasExam,
+  isPlanned,
+  nextInSession,
+  questionsLeft,
+  todaysSession,
+} from './session.js';
 import {recommended} from './skills.js';
 import {freshSheet, loadRun, loadSheet, startPython} from './source.js';
 import {progress} from '../progress/store.js';
@@ -29,7 +37,7 @@ export class Drill {
     /** It is fetched while the verdict is read. @type {Promise<Sheet>|null} */ this.upcoming = null;
     this.isLoading = false;
     if (!chosen && hasExam() && !todaysSession()) beginSession(kinds);
-    /** Whether answers count in today's session. @type {boolean} */
+    /** Whether today's session chooses the questions. @type {boolean} */
     this.isInSession = questionsLeft(todaysSession()) > 0 && (history.state?.practice?.isInSession ?? !chosen);
     this.kind = this.planned ?? this.kind;
     /** The key of a sentence about what the last answer did to the skill. */
@@ -133,15 +141,18 @@ export class Drill {
   answer(response) {
     const sheet = /** @type {Sheet} */ (this.sheet);
     const verdict = grade(sheet.key, response);
+    if (hasExam() && !todaysSession()) beginSession(this.kinds);
     const {before, after} = recordAnswer(sheet, verdict);
     const meetsGoal = !this.isInSession && isDue(before) && !isDue(after);
     this.note = after === before ? 'practice.note.seen' : meetsGoal ? 'practice.note.goal' : '';
-    if (this.isInSession && countInSession(sheet.kind, verdict.right)) {
+    const counts = this.isInSession || (after !== before && isPlanned(sheet.kind));
+    if (counts && countInSession(sheet.kind, verdict.right)) {
       this.note = 'practice.note.session';
       this.isInSession = false;
     }
     this.suspected = verdict.right && after !== before ? Object.keys(before.suspected) : [];
-    const repeated = verdict.key.mistakes.some(({rule}) => rule in before.suspected);
+    const {mistakes} = verdict.key;
+    const repeated = mistakes.length === 1 && mistakes[0].rule in before.suspected;
     this.view.reveal(verdict, repeated);
     this.view.focus();
     this.remember(response, repeated);

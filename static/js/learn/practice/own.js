@@ -5,6 +5,7 @@ import {announce} from '../../core/announcer.js';
 import {postJson, sentenceOf} from '../../core/api.js';
 import {BASE, HAS_SEARCH} from '../../core/base.js';
 import {byId} from '../../pages/words.js';
+import {Assistant} from './assistant.js';
 import {carriedOver} from './draft.js';
 import {Editor} from './editor.js';
 import {QuestionView} from './question.js';
@@ -65,6 +66,8 @@ export class OwnQuestion {
     /** @type {Problem} */ this.problem = '';
     /** Whether the board may be another question than the text. */
     this.isDoubt = false;
+    /** Whether an assistant has written the text. */
+    this.isTranscript = false;
     /** What such a board asks. @type {Text|undefined} */ this.prompt = undefined;
     /** @type {Recognised|null} */ this.recognised = null;
     /** Whether the kind was chosen for the present text, by hand or by a link. */
@@ -83,6 +86,12 @@ export class OwnQuestion {
     /** What was changed last. @type {''|'text'|'board'} */ this.edited = '';
     this.editor = new Editor(byId('own-board'), i18n, () => this.later('board', EDITING_PAUSE_MS), 'own-status');
     this.view = new QuestionView(byId('own-answer'), {i18n, onPlay: run => this.play(run)});
+    this.assistant = new Assistant(
+      i18n,
+      () => this.input.value,
+      () => this.draw(),
+    );
+    byId('own-syntax').parentElement?.addEventListener('toggle', () => this.assistant.prepare());
     this.watchText();
     this.select.addEventListener('change', () => this.changeKind());
     byId('own-clear').addEventListener('click', () => this.clear());
@@ -217,6 +226,7 @@ export class OwnQuestion {
   begin(fills) {
     clearTimeout(this.timer);
     this.isFilling = fills;
+    this.assistant.outcome = null;
     byId('own-answer').inert = true;
     byId('own-status').setAttribute('aria-busy', 'true');
     this.draw();
@@ -238,7 +248,7 @@ export class OwnQuestion {
       const edited = 'text' in source ? await this.read(source, change) : await this.post(source);
       if (!edited || change !== this.changes) return;
       if (fills) this.editor.show(edited.layout, edited.draft);
-      this.show('text' in source ? edited : {...edited, unread: this.unread});
+      this.show('text' in source ? edited : {...edited, unread: this.unread, isTranscript: this.isTranscript});
     } catch (error) {
       // After a broken link, or a text that is too long, there is still a board of this kind to fill.
       const empty = fills && (await this.post({}).catch(() => null));
@@ -246,17 +256,23 @@ export class OwnQuestion {
       if (empty) this.editor.show(empty.layout, empty.draft);
       this.show({problem: sentenceOf(error, this.i18n)});
     }
-    if (this.isPasted) bringIntoView(byId('own-outcome'));
+    // A board that is to be checked stands below the outcome.
+    if (this.isPasted && this.isDoubt) byId('own-outcome').scrollIntoView({block: 'start'});
+    else if (this.isPasted) bringIntoView(byId('own-outcome'));
     this.isPasted = false;
-    const left =
-      'text' in source && !this.isDoubt ? this.unread.map(it => this.i18n.t('practice.editor.unread.said', it)) : [];
+    const unsaid = 'text' in source && !this.isTranscript ? this.unread.filter(it => !it.matters) : [];
+    const left = unsaid.map(it => this.i18n.t('practice.editor.unread.said', it));
     const said = [this.asked, this.sheet ? this.view.verdictText : this.problemText, ...left];
     announce(said.filter(Boolean).join(this.i18n.gap));
   }
 
-  /** @param {Source|{}} source @returns {Promise<Edited>} */
-  post(source) {
-    return postJson(`/api/practice/${this.kind.name}/draft`, source);
+  /** An answer to a text that was not read whole waits until the board is confirmed.
+   * @param {Source|{}} source @returns {Promise<Shown & Omit<Edited, 'problem'>>} */
+  async post(source) {
+    /** @type {Edited} */ const edited = await postJson(`/api/practice/${this.kind.name}/draft`, source);
+    if (!edited.needsCheck) return edited;
+    const problem = () => this.i18n.t(`practice.editor.check${edited.isTranscript ? '.reply' : ''}`);
+    return {...edited, sheet: undefined, prompt: edited.sheet?.question.prompt, problem, isDoubt: true};
   }
 
   /** Lets a text choose its kind, and fills that kind's board. What the text does not ask is answered only on demand.
@@ -279,9 +295,6 @@ export class OwnQuestion {
     }
     this.select.value = kinds[0];
     const edited = await this.post(source);
-    // Prose about events is rarely read, so their notation is the way on.
-    if (!edited.sheet && edited.layout.tables[0].items?.linked)
-      byId('own-syntax').parentElement?.setAttribute('open', '');
     if ((!asksOther && kinds.length === 1) || !(edited.sheet || edited.isDoubt)) return edited;
     const problem = () => this.i18n.t(`practice.editor.${asksOther ? 'asks-other' : 'which'}`);
     return {
@@ -294,8 +307,20 @@ export class OwnQuestion {
   }
 
   /** @param {Shown} edited */
-  show({sheet, prompt, unread = [], problem = '', at = '', isDoubt = false, isOpen = false, siblings = []}) {
-    Object.assign(this, {sheet: sheet ?? null, prompt, unread, problem, isDoubt, isOpen, siblings, isFilling: false});
+  show({
+    sheet,
+    prompt,
+    unread = [],
+    problem = '',
+    at = '',
+    isDoubt = false,
+    isOpen = false,
+    siblings = [],
+    isTranscript = false,
+  }) {
+    Object.assign(this, {sheet: sheet ?? null, prompt, problem, isDoubt, isOpen, siblings, isTranscript});
+    this.unread = unread.filter(it => !it.onlyAsks);
+    this.isFilling = false;
     Object.assign(byId('own-answer'), {inert: !sheet, hidden: !sheet});
     if (sheet) {
       this.view.show(sheet.question);
@@ -353,7 +378,7 @@ export class OwnQuestion {
     verdict?.scrollIntoView({block: 'start'});
   }
 
-  /** The ways on: the board as it is, the solution, another kind, the search, and other questions about the board. */
+  /** The ways on: the board as it is, the solution, another kind, an assistant, the search, and other questions about the board. */
   offers() {
     const {t} = this.i18n;
     const {suggested, sheet} = this;
@@ -361,7 +386,9 @@ export class OwnQuestion {
       html`<button type="button" class="button small" @click=${act}>${words}</button>`;
     const q = this.edited === 'text' ? searchedFor(this.input.value) : '';
     const keep = () => history.replaceState(history.state, '', BASE + this.address); // for the way back
-    const searches = HAS_SEARCH && q && (!sheet || this.recognised?.explains);
+    const searches = HAS_SEARCH && q && !this.isTranscript && (!sheet || this.recognised?.explains);
+    const isUnread = q && !sheet && !this.isTranscript && !(this.isOpen && !this.unread.length);
+    if (isUnread) this.assistant.prepare();
     const others = [...(this.isOpen ? [this.kind.name] : []), ...this.siblings].map(name => this.named(name));
     const questions = others.map(it => button(this.view.say(it.title), () => this.switchTo(it)));
     return [
@@ -371,12 +398,11 @@ export class OwnQuestion {
       suggested && !this.siblings.includes(suggested.name)
         ? button(t('practice.editor.switch', {kind: this.view.say(suggested.called)}), () => this.switchTo(suggested))
         : nothing,
+      isUnread ? this.assistant.template('offers') : nothing,
       searches
         ? html`<a class="button small" href="${BASE}/search?${new URLSearchParams({q})}" @click=${keep}>${t('practice.editor.search')}</a>`
         : nothing,
-      (sheet || this.isDoubt) && !this.isOpen && others.length
-        ? html`<small>${t('practice.editor.siblings')}</small>${questions}`
-        : nothing,
+      sheet && others.length ? html`<small>${t('practice.editor.siblings')}</small>${questions}` : nothing,
     ];
   }
 
@@ -405,6 +431,7 @@ export class OwnQuestion {
     const {sheet, isFilling} = this;
     this.placeOutcome();
     byId('own-syntax').textContent = this.kind.syntax[this.i18n.lang()];
+    render(this.assistant.template('syntax'), byId('own-assistant'));
     byId('own-read').textContent = isFilling ? '' : this.asked;
     Object.assign(byId('own-new'), {hidden: !this.input.value, textContent: t('practice.editor.new')});
     const outcome = sheet ? this.shortAnswer(sheet) : this.problemText;
@@ -415,7 +442,7 @@ export class OwnQuestion {
       html`<li>${t('practice.editor.line', {line})} ${matters ? html`<mark>${words}</mark> ${t('practice.editor.matters')}` : html`<q>${words}</q>`}</li>`;
     render(
       this.unread.length && !isFilling
-        ? html`<details ?open=${this.unread.some(it => it.matters)}><summary>${t('practice.editor.unread')}</summary><ul>${this.unread.map(item)}</ul></details>`
+        ? html`<details ?open=${!this.isTranscript || this.unread.some(it => it.matters)}><summary>${t('practice.editor.unread')}</summary><ul>${this.unread.map(item)}</ul></details>`
         : nothing,
       byId('own-unread'),
     );

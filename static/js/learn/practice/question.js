@@ -151,7 +151,7 @@ export class QuestionView {
     if (!verdict || !question) return '';
     const {right, key} = verdict;
     const mistakes = key.mistakes.flatMap(it => [
-      t('practice.said.rule', {rule: this.say(it.name)}),
+      t(key.mistakes.length > 1 ? 'practice.perhaps' : 'practice.said.rule', {rule: this.say(it.name)}),
       this.say(it.diagnosis),
     ]);
     const answers = question.fields
@@ -354,12 +354,13 @@ export class QuestionView {
     const outcome = Object.keys(key.response).length ? (right ? 'right' : 'wrong') : 'undecided';
     const drawMistake = (/** @type {import('./types.js').Mistake} */ {rule, name, diagnosis, lesson}) => {
       const which = spoken(t('practice.said.which', {rule: this.say(name)}));
-      return html`<p class="pq-diagnosis">${this.say(diagnosis)}</p>
+      const perhaps = html`<b>${t('practice.perhaps', {rule: this.say(name)})}</b> `;
+      return html`<p class="pq-diagnosis">${key.mistakes.length > 1 ? perhaps : nothing}${this.say(diagnosis)}</p>
         <div class="pq-options">${this.playButton(rule, 'practice.play.rule', which)}
           <a class="button" href="${BASE}/lessons/${lesson}">${t('practice.lesson')}${which}</a></div>`;
     };
     return html`<div class="pq-verdict ${this.keyOnly ? '' : outcome}" tabindex="-1" role="group" aria-label=${t('practice.said.verdict')}>
-      ${this.keyOnly && outcome !== 'undecided' ? nothing : html`<p class="pq-outcome"><b>${t(`practice.${this.unanswered ? 'unanswered' : outcome}`)}</b> ${key.mistakes.length > 1 ? t('practice.several') : ''}</p>`}
+      ${this.keyOnly && outcome !== 'undecided' ? nothing : html`<p class="pq-outcome"><b>${t(`practice.${this.unanswered ? 'unanswered' : outcome}`)}</b> ${key.mistakes.length > 1 ? t('practice.several', {count: key.mistakes.length}) : ''}</p>`}
       ${key.mistakes.map(drawMistake)}
       ${this.repeated ? html`<p class="pq-repeated"><b>${t('practice.repeated')}</b></p>` : nothing}
       <details ?open=${this.keyOnly || this.repeated || !(right || key.mistakes.length)}><summary>${t('practice.solution')}</summary>

@@ -51,6 +51,10 @@ export function nextInSession(kinds) {
   return kinds.find(kind => kind.name === name);
 }
 
+/** Whether an answer in this skill counts for today, also if the learner has chosen the skill. @param {string} name */
+export const isPlanned = name =>
+  Boolean(todaysSession()?.skills.includes(name)) || (hasExam() && storedPlan().skills.includes(name));
+
 /** Counts an answer, and returns whether it was the session's last. @param {string} name @param {boolean} isRight */
 export function countInSession(name, isRight) {
   const session = todaysSession();

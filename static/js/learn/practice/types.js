@@ -39,8 +39,8 @@
  * @typedef {{tables: Table[], settings?: Slot[]}} Layout
  * @typedef {{name: string, values: Values, items: Values[]}} DraftRow
  * @typedef {{tables: Record<string, DraftRow[]>, settings: Values}} Draft
- * @typedef {{layout: Layout, draft: Draft, siblings: string[], unread: {line: number, words: string, matters?: boolean}[],
- *   sheet?: import('./source.js').Sheet, problem?: Text, at?: string, isDoubt?: boolean, prompt?: Text}} Edited */
+ * @typedef {{layout: Layout, draft: Draft, siblings: string[], unread: {line: number, words: string, matters?: boolean, onlyAsks?: boolean}[],
+ *   sheet?: import('./source.js').Sheet, problem?: Text, at?: string, isDoubt?: boolean, needsCheck?: boolean, isTranscript?: boolean, prompt?: Text}} Edited */
 /** What app/learn/practice/recognising.py makes of a text.
  * @typedef {{kinds: string[], asksOther: boolean, explains: boolean, nearest: string}} Recognised */
 

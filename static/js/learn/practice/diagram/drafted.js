@@ -21,16 +21,17 @@ function rewrite(event, receives, sends) {
 export const idOf = (r, i) => `${r}/${i}`;
 
 /** Each event stands one column after its causes. An arrow that would close a cycle does not count.
+ * A message to its own sender has no arrow, which would lie on the lane.
  * @param {DraftRow[]} rows @returns {Omit<Diagram, 'processes'> & {columns: Record<string, number>}} */
 export function diagramOf(rows) {
   const all = rows.flatMap(({items}, r) =>
-    items.map((event, i) => ({event, id: idOf(r, i), before: i ? [idOf(r, i - 1)] : []})),
+    items.map((event, i) => ({event, r, id: idOf(r, i), before: i ? [idOf(r, i - 1)] : []})),
   );
   const arrows = all
     .filter(({event}) => received(event))
-    .flatMap(({event: {message}, id}) => {
+    .flatMap(({event: {message}, r, id}) => {
       const send = all.find(({event}) => sent(event) === message);
-      return send ? [{start: send.id, end: id, label: message}] : [];
+      return send && send.r !== r ? [{start: send.id, end: id, label: message}] : [];
     });
   /** @type {Record<string, number>} */ const columns = {};
   const isPlaced = (/** @type {string} */ id) => id in columns;
