@@ -168,6 +168,7 @@ def test_the_previous_question_does_not_choose_for_the_next_text(open_page):
     expect(status).to_contain_text("Which question about this board")
     expect(page.locator("#own-answer")).to_be_hidden()
     page.get_by_role("button", name="Can the acceptors be in this state?").click()
+    page.get_by_role("button", name="Answer this for the board below").click()  # The heading was not read.
     expect(status).to_have_text("Answer: It cannot occur")
     page.get_by_role("button", name="What must be proposed?").click()
     expect(status).to_have_text("Answer: y")
