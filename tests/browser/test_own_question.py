@@ -171,6 +171,7 @@ def test_the_previous_question_does_not_choose_for_the_next_text(open_page):
     page.get_by_role("button", name="Answer this for the board below").click()  # The heading was not read.
     expect(status).to_have_text("Answer: It cannot occur")
     page.get_by_role("button", name="What must be proposed?").click()
+    page.get_by_role("button", name="Answer this for the board below").click()
     expect(status).to_have_text("Answer: y")
     expect(asked).to_contain_text("Which value must its proposer send")
 

@@ -295,6 +295,9 @@ export class OwnQuestion {
     }
     this.select.value = kinds[0];
     const edited = await this.post(source);
+    // Prose about events is rarely read, so their notation is a way on.
+    if (!edited.sheet && !edited.needsCheck && edited.layout.tables[0].items?.linked)
+      byId('own-syntax').parentElement?.setAttribute('open', '');
     if ((!asksOther && kinds.length === 1) || !(edited.sheet || edited.isDoubt)) return edited;
     const problem = () => this.i18n.t(`practice.editor.${asksOther ? 'asks-other' : 'which'}`);
     return {
