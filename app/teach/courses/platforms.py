@@ -124,7 +124,7 @@ async def _add_learner(
         learner.context, learner.id, learner.platform, student, salt, course,
     )  # fmt: skip
     if student == newcomer.id:
-        add = f"INSERT INTO course_student SELECT course, ?, ?, ?, ?, ? {WITH_SALT}"
+        add = f"INSERT INTO course_student SELECT course, ?, ?, ?, ?, ?, ?, ?, ? {WITH_SALT}"
         db.write(add, *msgspec.structs.astuple(newcomer), *seat, salt)
     mark_joined(db, course, student, newcomer.joined)
     _add_key(db, seat, salt, sign)

@@ -1,200 +1,250 @@
-"""A roster as registrars export it: pasted text, CSV or a spreadsheet, perhaps with titles above the header.
-
-`read_roster` runs in the work queue, because a small spreadsheet can unpack to any size.
-"""
+"""A roster as registrars export it. Every row is a student, or has a reason why it is none."""
 
 from __future__ import annotations
 
-import csv
-import io
 import re
 import unicodedata
-from collections import Counter
-from collections.abc import Sequence
-from itertools import islice
+from collections.abc import Iterator, Mapping, Sequence
+from typing import Literal, NamedTuple
 
 import msgspec
+from msgspec.structs import replace
 
-from app.sim.encoding import decode_text
 from app.sim.errors import Refused
-from app.teach.courses.students import MAX_STUDENTS, check_room_for, name_key, number_key
+from app.teach.classes.wording import one_line
+from app.teach.courses.roster_columns import (
+    EMAIL,
+    NAME_KINDS,
+    ROUNDED,
+    Columns,
+    block_starts,
+    cell_at,
+    columns_of,
+    is_chinese,
+    is_number,
+    kind_of,
+)
+from app.teach.courses.spreadsheets import Row, Sheet, plain, read_sheets
+from app.teach.courses.students import MAX_NAME_CHARS, MAX_NUMBER_CHARS, check_room_for, name_key, number_key
 
-SPREADSHEETS = (b"PK\x03\x04", b"\xd0\xcf\x11\xe0")
-"""The first bytes of .xlsx and .ods, and of .xls."""
-SEPARATORS = "\t;,|，；"
-MAX_ROWS, MAX_COLUMNS, MAX_TITLE_ROWS, PREVIEW_ROWS = 2 * MAX_STUDENTS, 100, 30, 5
-HEADINGS = {
-    "name": r"(student|full|display)?name|students?|(学生)?姓名|名字|学生",
-    "given": r"(first|given|fore)names?|vorname|名",
-    "family": r"(last|family|sur)name|nachname|姓氏?",
-    "number": r"(student|matric\w*|registration|sis(user)?)(id|no|nr|number|nummer)|idnumber|sid|学生?编?号",
-    "id": r"id|(user|net)id|number",
-}
-"""By preference within each kind: `id` is often a database's own, so it counts only without a `number`."""
-NUMBER = re.compile(r"[A-Za-z]{0,4}-?\d[\dA-Za-z-]{3,}")
+MAX_TITLE_ROWS, PREVIEW_ROWS, MAX_IDENTIFIER_CHARS = 30, 5, 254
+NOT_PEOPLE = re.compile(r"points possible|student, test|test student|totals?|[合总共]计.*", re.IGNORECASE)
 
-Row = list[str]
-
-
-class Columns(msgspec.Struct, frozen=True):
-    name: Sequence[int]
-    """The columns that make the name, in their order."""
-    number: int | None = None
+Reason = Literal[
+    "", "title", "heading", "no-name", "no-number", "no-person", "repeated", "other-sheet", "chosen"
+]
+Numbered = tuple[int, Row]
 
 
 class Entry(msgspec.Struct, frozen=True):
     name: str
-    number: str
+    number: str = ""
+    email: str = ""
+    login: str = ""
+    canvas_id: str = ""
+
+    @property
+    def has_identifier(self) -> bool:
+        return bool(self.number or self.email or self.login or self.canvas_id)
+
+
+class Line(msgspec.Struct, frozen=True):
+    """A row of the file, or its part in one of the lists that are printed side by side."""
+
+    sheet: str
+    row: int
+    """From 1, as a spreadsheet shows it."""
+    cells: Row
+    reason: Reason = ""
+    """Why it is no student."""
+    entry: Entry | None = None
+    """Also of a row with a reason, if the teacher can take it all the same."""
+    left: int = 0
+    """The sheet's column in which `cells` begin."""
 
 
 class Roster(msgspec.Struct, frozen=True):
     header: Row
-    rows: list[Row]
-    """The first few below the header, from which a teacher can choose other columns."""
     columns: Columns
-    entries: list[Entry]
-    skipped: int
-    """Rows without a name, repeated ones, titles and footers."""
+    """Both of the first list."""
+    lines: list[Line]
+
+    @property
+    def entries(self) -> list[Entry]:
+        return [it.entry for it in self.lines if it.entry and not it.reason]
 
 
-def read_roster(source: str | bytes, columns: Columns | None = None) -> Roster:
-    """Read the students from a text or a file. Without `columns`, the header or the cells decide."""
-    header, rows = _split_off_header(rows_of(source))
-    if not rows:
+class _Block(NamedTuple):
+    """One list of students. `above` are its titles and its header."""
+
+    sheet: str
+    header: Row
+    rows: list[Numbered]
+    above: list[Line]
+    left: int
+
+    @property
+    def cells(self) -> list[Row]:
+        return [row for _, row in self.rows]
+
+
+def read_roster(
+    source: str | bytes, columns: Columns | None = None, include: Mapping[int, bool] | None = None
+) -> Roster:
+    """Read the students from a text or a file. The teacher's `columns` apply to all lists with the first
+    one's header, and `include` overrules whether a line is a student. Raises Refused."""
+    roster = roster_in(read_sheets(source), columns)
+    for index, is_student in (include or {}).items():
+        if index < len(roster.lines) and (line := roster.lines[index]).entry:
+            roster.lines[index] = replace(line, reason="" if is_student else line.reason or "chosen")
+    if not any(line.entry for line in roster.lines):
         raise Refused("roster-empty")
-    columns = columns or _columns_by_heading(header) or _columns_by_content(rows)
-    entries = _entries(rows, columns)
-    if not entries:
+    check_room_for(len(roster.entries))
+    return roster
+
+
+def roster_in(sheets: Sequence[Sheet], chosen: Columns | None = None) -> Roster:
+    blocks = [block for sheet in sheets for block in _blocks_of(sheet)]
+    filled = [it for it in blocks if it.rows]
+    if not filled:
         raise Refused("roster-empty")
-    check_room_for(len(entries))
-    return Roster(header, rows[:PREVIEW_ROWS], columns, entries, len(rows) - len(entries))
-
-
-# -- cells ---------------------------------------------------------------------------------------------------
+    first = next((it for it in filled if it.header), max(filled, key=lambda it: len(it.rows)))
+    columns = columns_of(
+        first.header, [row for it in filled if it.header == first.header for row in it.cells]
+    )
+    if chosen:
+        columns = replace(chosen, login=columns.login, canvas_id=columns.canvas_id)
+    lines = []
+    for block in blocks:
+        own = columns if block.header in (first.header, []) else columns_of(block.header, block.cells)
+        found = _lines_of(block, own)
+        if not block.header and block.sheet != first.sheet and not _mostly_identified(found):
+            found = [replace(it, reason="other-sheet") for it in found]
+        lines += block.above + found
+    return Roster(first.header, columns, _without_repeats(lines))
 
 
 def rows_of(source: str | bytes) -> list[Row]:
-    if isinstance(source, bytes) and source.startswith(SPREADSHEETS):
-        rows = _rows_of_spreadsheet(source)
-    else:
-        rows = _rows_of_text(source if isinstance(source, str) else decode_text(source, "roster"))
-    filled = [cells for row in rows if any(cells := [_cell(it) for it in row[:MAX_COLUMNS]])]
-    if len(filled) > MAX_ROWS:
-        raise Refused("course-full", limit=MAX_STUDENTS)
-    return filled
+    """Return the rows of the first sheet with a header, or else of the first that is not empty."""
+    sheets = [rows for sheet in read_sheets(source) if (rows := [row for _, row in _filled_rows(sheet)])]
+    headed = (rows for rows in sheets if any(map(_is_header, rows[:MAX_TITLE_ROWS])))
+    return next(headed, sheets[0] if sheets else [])
 
 
-def _cell(value: object) -> str:
-    """Return a cell as text. Exports guard numbers as ="007" or '007, and spreadsheets store 7 as 7.0."""
-    text = str(int(value)) if isinstance(value, float) and value.is_integer() else str(value)
-    return re.sub(r"^=\"(.*)\"$|^'(?=\d)", r"\1", " ".join(text.lstrip("\ufeff").split()))
+# -- lists ---------------------------------------------------------------------------------------------------
 
 
-def _rows_of_spreadsheet(data: bytes) -> Sequence[Sequence[object]]:
-    """Return the first sheet with a header, or else the first that is not empty."""
-    from python_calamine import CalamineError, CalamineWorkbook  # few ask for it
-
-    try:
-        book = CalamineWorkbook.from_filelike(io.BytesIO(data))
-        sheets = [book.get_sheet_by_name(name).to_python() for name in book.sheet_names]
-    except CalamineError:
-        raise Refused("roster-file") from None
-    headed = (
-        rows for rows in sheets if any(_is_header(list(map(_cell, row))) for row in rows[:MAX_TITLE_ROWS])
-    )
-    return next(headed, None) or next(filter(None, sheets), [])
+def _filled_rows(sheet: Sheet) -> list[Numbered]:
+    rows = [(at, cells) for at, row in enumerate(sheet.rows, 1) if any(cells := list(map(plain, row)))]
+    if all(len(row) == 1 for _, row in rows):
+        return [(at, _split_line(row[0])) for at, row in rows]
+    return rows
 
 
-def _rows_of_text(text: str) -> list[Row]:
-    if re.match(r"\s*<", text):
-        raise Refused("roster-file")
-    lines = re.sub(r"^\ufeff?\"?sep=.\"?\s*\n", "", text).replace("\0", "").splitlines()
-    try:
-        tables = [list(csv.reader(lines, delimiter=it, skipinitialspace=True)) for it in SEPARATORS]
-    except csv.Error:
-        raise Refused("roster-file") from None
-    best = max(tables, key=_regularity)
-    if _regularity(best) * 2 > sum(map(bool, lines)):
-        return best
-    return [_split_at_number(line) for line in lines]
-
-
-def _regularity(rows: list[Row]) -> int:
-    """Return how many rows have the commonest number of columns, if that is more than one."""
-    return max(Counter(len(row) for row in rows if len(row) > 1).values(), default=0)
-
-
-def _split_at_number(line: str) -> Row:
-    """Split a line without separators, such as "3. Ada Lovelace 2026001", into a number and a name."""
+def _split_line(line: str) -> Row:
+    """Split a line without separators, such as "3. Ada Lovelace 2026001", into a number, a name, and perhaps
+    an e-mail address."""
     words = re.sub(r"^\s*\d{1,3}[.)、\s]", "", line).strip('" ').split()
-    if len(words) > 1 and _is_header(words) and all(map(_kind_of, words)):
+    if len(words) > 1 and _is_header(words) and all(map(kind_of, words)):
         return ["number", "name"]
-    numbers = [word for word in words if _is_number(word)]
-    return [*(numbers[:1] or [""]), " ".join(word for word in words if word not in numbers)]
-
-
-# -- columns -------------------------------------------------------------------------------------------------
-
-
-def _kind_of(heading: str) -> str:
-    plain = re.sub(r"\(.*?\)|[\W_]", "", unicodedata.normalize("NFKC", heading).casefold().replace("#", "no"))
-    return next((kind for kind, pattern in HEADINGS.items() if re.fullmatch(pattern, plain)), "")
+    numbers, emails = list(filter(is_number, words)), list(filter(EMAIL.fullmatch, words))
+    name = " ".join(word for word in words if word not in numbers + emails)
+    return [*(numbers[:1] or [""]), name, *(it.strip("<>(),;") for it in emails[:1])]
 
 
 def _is_header(row: Row) -> bool:
-    return bool({"name", "family"} & set(map(_kind_of, row)))
+    kinds = [kind_of(cell) for cell in row]
+    if not any(kind in NAME_KINDS for kind in kinds):
+        return False
+    return sum(map(bool, kinds)) > 1 or not any(is_number(cell) or EMAIL.fullmatch(cell) for cell in row)
 
 
-def _is_number(cell: str) -> bool:
-    return bool(NUMBER.fullmatch(unicodedata.normalize("NFKC", cell)))
+def _header_places(rows: Sequence[Row]) -> list[int]:
+    """Return the rows that are headers. A cell such as "Student" that fills its column is a role."""
+    found = [at for at, row in enumerate(rows) if _is_header(row)]
+    is_role = len(found) * 2 > len(rows) > 1
+    return [at for at in found if not is_role or sum(map(bool, map(kind_of, rows[at]))) > 1]
 
 
-def _split_off_header(rows: list[Row]) -> tuple[Row, list[Row]]:
-    """Return the header and the rows below it, without the copies of it that printed lists have."""
-    for index, row in enumerate(islice(rows, MAX_TITLE_ROWS)):
-        if _is_header(row):
-            return row, [it for it in rows[index + 1 :] if not _is_header(it)]
-    return [], rows
+def _blocks_of(sheet: Sheet) -> Iterator[_Block]:
+    """Yield the lists of a sheet: below each header, and side by side."""
+    rows = _filled_rows(sheet)
+    places = _header_places([row for _, row in rows])
+    before = rows[: places[0]] if places else rows
+    if places and sum(any(map(is_number, row)) and sum(map(bool, row)) > 1 for _, row in before) < 3:
+        yield _Block(sheet.name, [], [], [Line(sheet.name, *it, "title") for it in before], 0)
+    elif before:
+        yield from _side_by_side(sheet.name, (0, []), before)
+    for start, end in zip(places, [*places[1:], len(rows)], strict=False):
+        yield from _side_by_side(sheet.name, rows[start], rows[start + 1 : end])
 
 
-def _columns_by_heading(header: Row) -> Columns | None:
-    places = {_kind_of(heading): index for index, heading in reversed(list(enumerate(header)))}
-    parts = ("given", "family") if "family" in places else ("given", "name")
-    name = [places[part] for part in parts if part in places]
-    if "name" in places and "family" in places:
-        name = [places["name"]]
-    number = places.get("number", places.get("id"))
-    return Columns(name, number) if name else None
+def _side_by_side(sheet: str, heading: Numbered, rows: list[Numbered]) -> Iterator[_Block]:
+    number, header = heading
+    starts = block_starts(header, [row for _, row in rows])
+    for left, right in zip(starts, [*starts[1:], None], strict=True):
+        own = [(at, cells) for at, row in rows if any(cells := row[left:right])]
+        headings = header[left:right]
+        while headings and not headings[-1]:
+            headings.pop()
+        above = [Line(sheet, number, headings, "heading", left=left)] if header else []
+        yield _Block(sheet, headings, own, above, left)
 
 
-def _columns_by_content(rows: list[Row]) -> Columns:
-    """Take the column with most different numbers, and the one with most different words."""
-    width = range(max(map(len, rows)))
-    columns = [{row[index] for row in rows if index < len(row)} for index in width]
-    numbers = [sum(map(_is_number, cells)) for cells in columns]
-    words = [sum(bool(re.fullmatch(r"[^\d@]+", cell)) for cell in cells) for cells in columns]
-    number = max(width, key=numbers.__getitem__) if max(numbers) * 2 > len(rows) else None
-    if number is None and len(columns) == 2 and min(words) * 2 > len(rows):
-        return Columns([0, 1])
-    return Columns([max(width, key=words.__getitem__)], number)
+# -- students ------------------------------------------------------------------------------------------------
 
 
-def _entries(rows: list[Row], columns: Columns) -> list[Entry]:
-    """Return each student once. Where most have a number, first and last rows without one are not
-    students."""
-    found = [_entry(row, columns) for row in rows]
-    found = [entry for entry in found if any(character.isalpha() for character in entry.name)]
-    numbered = [index for index, entry in enumerate(found) if _is_number(entry.number)]
-    if len(numbered) * 2 > len(found):
-        found = found[numbered[0] : numbered[-1] + 1]
-    return list({(number_key(it.number), name_key(it.name)): it for it in found}.values())
+def _lines_of(block: _Block, columns: Columns) -> list[Line]:
+    """Return the lines. Where most have an identifier, those before and after them are no students."""
+    lines = [_line(block, at, row, columns) for at, row in block.rows]
+    identified = [at for at, line in enumerate(lines) if _is_identified(line)]
+    if not _mostly_identified(lines):
+        return lines
+    return [
+        line if line.reason or identified[0] <= at <= identified[-1] else replace(line, reason="no-number")
+        for at, line in enumerate(lines)
+    ]
+
+
+def _is_identified(line: Line) -> bool:
+    it = line.entry
+    return bool(it and (is_number(it.number) or it.number.isdecimal() or it.email or it.login))
+
+
+def _mostly_identified(lines: Sequence[Line]) -> bool:
+    return sum(map(_is_identified, lines)) * 2 > sum(bool(line.entry) for line in lines)
+
+
+def _line(block: _Block, at: int, row: Row, columns: Columns) -> Line:
+    entry = _entry(row, columns)
+    if ROUNDED.fullmatch(entry.number):
+        raise Refused("roster-rounded", row=at, value=entry.number)
+    if not entry.name or not (entry.has_identifier or any(map(str.isalpha, entry.name))):
+        return Line(block.sheet, at, row, "no-name", None, block.left)
+    return Line(
+        block.sheet, at, row, "no-person" if NOT_PEOPLE.fullmatch(entry.name) else "", entry, block.left
+    )
 
 
 def _entry(row: Row, columns: Columns) -> Entry:
-    def cell(index: int | None) -> str:
-        return row[index] if index is not None and index < len(row) else ""
+    parts = [part for index in columns.name if (part := cell_at(row, index))]
+    name = "".join(reversed(parts)).replace(" ", "") if is_chinese("".join(parts)) else " ".join(parts)
+    number, email, login, canvas_id = (
+        one_line(unicodedata.normalize("NFKC", cell_at(row, index)), MAX_IDENTIFIER_CHARS).strip("-—")
+        for index in (columns.number, columns.email, columns.login, columns.canvas_id)
+    )
+    return Entry(one_line(name, MAX_NAME_CHARS), number[:MAX_NUMBER_CHARS], email, login, canvas_id)
 
-    parts = [part for index in columns.name if (part := cell(index))]
-    is_chinese = all(ord(character) >= 0x2E80 for part in parts for character in part.replace(" ", ""))
-    name = "".join(reversed(parts)).replace(" ", "") if is_chinese else " ".join(parts)
-    return Entry(name, unicodedata.normalize("NFKC", cell(columns.number)))
+
+def _without_repeats(lines: Sequence[Line]) -> list[Line]:
+    """Mark namesakes as repeated only if their identifiers, or else their whole rows, are equal."""
+    seen, marked = set(), []
+    for line in lines:
+        it, is_repeated = line.entry, False
+        if it and not line.reason:
+            identifier = number_key(it.number) or it.canvas_id or it.email.casefold() or it.login
+            key = (name_key(it.name), identifier or tuple(filter(None, line.cells)))
+            is_repeated = key in seen
+            seen.add(key)
+        marked.append(replace(line, reason="repeated") if is_repeated else line)
+    return marked

@@ -23,7 +23,7 @@ MIN_MISSPELT_CHARS = 7
 """Shorter names that differ in one character, as most Chinese ones do, are different names."""
 MAX_ISSUED_LINKS = 10
 """Of one student. Beyond them the oldest ends."""
-COLUMNS = "id, name, number, listed, joined"
+COLUMNS = "id, name, number, listed, joined, email, login, canvas_id"
 
 
 class Student(msgspec.Struct, frozen=True):
@@ -34,6 +34,10 @@ class Student(msgspec.Struct, frozen=True):
     """Whether name and number come from the roster."""
     joined: int = 0
     """When the student first came; 0 for a roster's row that nobody has taken."""
+    email: str = ""
+    login: str = ""
+    canvas_id: str = ""
+    """These three come only from the roster. Files of marks name the student by them."""
 
 
 def new_student(name: str, number: str = "", listed: int = 0, joined: int = 0) -> Student:
@@ -118,12 +122,16 @@ def check_room_for(count: int) -> None:
 
 def add_student(db: Database, course: str, student: Student) -> int:
     values = msgspec.structs.astuple(student)
-    return db.write("INSERT INTO course_student VALUES (?, ?, ?, ?, ?, ?)", course, *values)
+    return db.write("INSERT INTO course_student VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)", course, *values)
 
 
 def change_student(db: Database, course: str, student: Student) -> int:
-    change = "UPDATE course_student SET name = ?, number = ?, listed = ? WHERE course = ? AND id = ?"
-    return db.write(change, student.name, student.number, student.listed, course, student.id)
+    return db.write(
+        "UPDATE course_student SET name = ?, number = ?, listed = ?, email = ?, login = ?, canvas_id = ?"
+        " WHERE course = ? AND id = ?",
+        student.name, student.number, student.listed, student.email, student.login, student.canvas_id,
+        course, student.id,
+    )  # fmt: skip
 
 
 def mark_joined(db: Database, course: str, student: str, now: int) -> int:
@@ -190,7 +198,10 @@ def merge(db: Database, course: str, other: Student, into: Student) -> Student:
     if other.joined:
         mark_joined(db, course, into.id, other.joined)
     official = other if other.listed and not into.listed else into
-    merged = replace(official, id=into.id, number=official.number or other.number)
+    identifiers = ("number", "email", "login", "canvas_id")
+    merged = replace(
+        official, id=into.id, **{it: getattr(official, it) or getattr(other, it) for it in identifiers}
+    )
     change_student(db, course, merged)
     db.write("DELETE FROM course_student WHERE course = ? AND id = ?", course, other.id)
     return merged
@@ -241,18 +252,3 @@ def _fits(student: Student, row: Student) -> bool:
     """Return whether the row is free, has the student's name, and has no other number."""
     numbers = {number_key(it.number) for it in (student, row) if it.number}
     return not row.joined and name_key(student.name) == name_key(row.name) and len(numbers) < 2
-
-
-def not_listed_yet(rows: Iterable[Student], known: Iterable[Student]) -> list[Student]:
-    """Return the rows of a roster that the course lacks. A row is known by its number, or else by its
-    name."""
-    listed = [it for it in known if it.listed]
-    numbers, names = {number_key(it.number) for it in listed}, {name_key(it.name) for it in listed}
-    unnumbered = {name_key(it.name) for it in listed if not it.number}
-
-    def is_known(row: Student) -> bool:
-        if not row.number:
-            return name_key(row.name) in names
-        return number_key(row.number) in numbers or name_key(row.name) in unnumbered
-
-    return [row for row in rows if not is_known(row)]

@@ -1,8 +1,8 @@
 """A course's students, for its teacher: the roster, personal links, merging and deleting."""
 
+import asyncio
 from typing import Annotated
 
-import msgspec
 from fastapi import APIRouter, Depends, Request, Response
 from pydantic import Base64Bytes, Field
 
@@ -15,8 +15,11 @@ from app.teach.courses.course import Course
 from app.teach.courses.deleting import delete_student
 from app.teach.courses.platforms import owe_scores
 from app.teach.courses.qr_codes import qr_codes
-from app.teach.courses.roster import MAX_COLUMNS, Columns, read_roster
+from app.teach.courses.roster import PREVIEW_ROWS, read_roster
+from app.teach.courses.roster_columns import Columns
+from app.teach.courses.roster_matching import changes_by
 from app.teach.courses.seats import course_of_class, set_attendance
+from app.teach.courses.spreadsheets import MAX_COLUMNS, MAX_ROWS
 from app.teach.courses.students import MAX_STUDENTS, Student
 from app.teach.web.class_access import SomeClasses, private_json
 from app.teach.web.class_lead_link import PrivateLink, with_qr_code
@@ -36,8 +39,9 @@ QR_BATCH = 200
 
 
 class RosterColumns(Strict):
-    name: Annotated[list[Column], Field(min_length=1, max_length=3, description="Given name first; from 0.")]
+    name: Annotated[list[Column], Field(min_length=1, max_length=4, description="Given name first; from 0.")]
     number: Column | None = None
+    email: Column | None = None
 
 
 class RosterUpload(Strict):
@@ -45,6 +49,12 @@ class RosterUpload(Strict):
     data: Annotated[Base64Bytes, Field(description="A CSV, XLSX, XLS or ODS file in base64.")] = b""
     save: Annotated[bool, Field(description="Without it, the roster is only read.")] = False
     columns: RosterColumns | None = None
+    include: Annotated[
+        dict[Annotated[int, Field(ge=0)], bool],
+        Field(
+            max_length=MAX_ROWS, description="By its index in `lines`, whether a row is a student after all."
+        ),
+    ] = Field(default_factory=dict)
 
 
 class StudentChange(Strict):
@@ -79,22 +89,31 @@ def personal_link(request: Request, course: Course, token: str) -> str:
 
 @router.post("/roster")
 async def import_roster(upload: RosterUpload, request: Request, db: ADatabase, course: Taught) -> Response:
-    """For the teacher: reads a roster, and with `save` adds the rows that are new. Nobody is removed. The
-    answer is `{header, rows, columns, students, skipped}`."""
-    columns = Columns(upload.columns.name, upload.columns.number) if upload.columns else None
-    roster = await compute(request, read_roster, upload.data or upload.text, columns)
+    """For the teacher: reads a roster. With `save`, it adds the rows that are new and corrects the others.
+    Nobody is removed. The answer is `{header, rows, columns, students, skipped, lines}`, where `lines` are
+    all rows of the file, each with its `entry` or the `reason` why it is no student."""
+    columns = Columns(**upload.columns.model_dump()) if upload.columns else None
+    roster = await compute(request, read_roster, upload.data or upload.text, columns, upload.include)
     known = await students.students_of(db, course.id)
-    rows = [students.new_student(it.name, it.number, listed=1) for it in roster.entries]
-    new = {it.id for it in students.not_listed_yet(rows, known)}
-    students.check_room_for(len(known) + len(new))
-    if upload.save and new:
-        for student in (it for it in rows if it.id in new):
-            students.add_student(db, course.id, student)
+    changes = await asyncio.to_thread(changes_by, roster.entries, known)
+    students.check_room_for(len(known) + sum(before is None for before, _ in changes))
+    if upload.save:
+        for before, after in changes:
+            if before != after:
+                (students.change_student if before else students.add_student)(db, course.id, after)
         await keep(db, db.last_write)
-    found = [{"name": it.name, "number": it.number, "is_new": it.id in new} for it in rows]
-    about = msgspec.structs.asdict(roster)
-    del about["entries"]
-    return private_json(about | {"students": found})
+    found = [
+        {"name": it.name, "number": it.number, "is_new": not before, "was": before if before != it else None}
+        for before, it in changes
+    ]
+    body = [it.cells for it in roster.lines if it.reason not in ("title", "heading")]
+    about = {
+        "header": roster.header,
+        "rows": body[:PREVIEW_ROWS],
+        "columns": roster.columns,
+        "students": found,
+    }
+    return private_json(about | {"skipped": len(body) - len(found), "lines": roster.lines})
 
 
 async def _new_links(request: Request, db: ADatabase, course: Taught, now: Now) -> list[dict[str, str]]:

@@ -6,7 +6,10 @@ import pytest
 from xlsxwriter import Workbook
 
 from app.sim.errors import Refused
-from app.teach.courses.roster import Columns, read_roster
+from app.teach.courses.roster import Entry, read_roster
+from app.teach.courses.roster_columns import Columns
+from app.teach.courses.roster_matching import changes_by
+from app.teach.courses.students import Student
 from tests.sweeping import for_each
 
 LATIN = [("Ada Lovelace", "0026001"), ("José Núñez", "0026002"), ("Cy Young", "0026003")]
@@ -21,18 +24,20 @@ def lines(form, people, head="", foot=""):
     return "\n".join(filter(None, [head, *rows, foot])) + "\n"
 
 
-def spreadsheet(*sheets):
+def spreadsheet(*sheets, numbers="General"):
     data = io.BytesIO()
     with Workbook(data, {"in_memory": True}) as book:
         for rows in sheets:
             sheet = book.add_worksheet()
             for number, row in enumerate(rows):
-                sheet.write_row(number, 1, row)
+                sheet.write_row(number, 1, row, book.add_format({"num_format": numbers}))
     return data.getvalue()
 
 
 REGISTRAR = [["2026 秋季 分布式系统 选课名单"], [], ["序号", "学 号", "姓  名", "院系"]]
 REGISTRAR += [[n, int(number), name, "计算机"] for n, (name, number) in enumerate(CHINESE, 1)]
+ROWS = [[number, name] for name, number in CHINESE]
+HEAD = ["学号", "姓名"]
 FORMS = {
     "a header": (lines("{number},{name}", LATIN, "Student ID,Name"), LATIN),
     "no header": (lines("{name},{number}", LATIN), LATIN),
@@ -72,6 +77,32 @@ FORMS = {
         CHINESE,
     ),
     "a spreadsheet": (spreadsheet([["Notes"]], [*REGISTRAR, ["教师签名："]]), CHINESE),
+    "side by side": (spreadsheet([[*HEAD, "", *HEAD], [*ROWS[0], "", *ROWS[2]], ROWS[1]]), CHINESE),
+    "side by side without a header": ("2026001,张三,2026003,欧阳修\n2026002,李四,,", CHINESE),
+    "two sheets": (spreadsheet([HEAD, ROWS[0]], [HEAD[::-1], *(row[::-1] for row in ROWS[1:])]), CHINESE),
+    "a second sheet without a header": (spreadsheet([HEAD, ROWS[0]], ROWS[1:]), CHINESE),
+    "a second list with other columns": (
+        "学号,姓名\n2026001,张三\n姓名,学号\n李四,2026002\n欧阳修,2026003",
+        CHINESE,
+    ),
+    "zeros in the format": (
+        spreadsheet([["ID", "Name"], *([int(number), name] for name, number in LATIN)], numbers="0000000"),
+        LATIN,
+    ),
+    "Spanish": (lines("{given},{family},{number}", LATIN, "Nombre,Apellido(s),Número de ID"), LATIN),
+    "unknown headings": (lines("{given},{family},{number}", LATIN, "Etunimi,Sukunimi,Tunnus"), LATIN),
+    "a column of roles": (lines("{name},{number},Student", LATIN, "Name,ID,Role"), LATIN),
+    "Windows-1252": (lines("{number},{name}", LATIN, "ID,Name").encode("cp1252"), LATIN),
+    "HTML": (
+        lines(
+            "<tr><td>{number}&nbsp;<td><b>{name}</b>",
+            CHINESE,
+            "<table><tr><td colspan=2>名单<tr><th>学号<th>姓名",
+        ).encode("gbk"),
+        CHINESE,
+    ),
+    "a quote that is not closed": (lines("{number},{name}", LATIN, "ID,Name").replace("Ada", '"Ada'), LATIN),
+    "a formula": ("ID,Name\n1001,Ada\n1002,=1+1", [("Ada", "1001"), ("=1+1", "1002")]),
 }
 
 
@@ -79,6 +110,47 @@ FORMS = {
 def test_every_form_gives_the_same_students(form):
     source, expected = FORMS[form]
     assert [(it.name, it.number) for it in read_roster(source).entries] == expected
+
+
+NAMESAKES = {
+    "e-mail": "First name,Last name,Email address\nWei,Zhang,a@example.edu\nWei,Zhang,b@example.edu",
+    "Canvas": "Student,ID,SIS User ID,SIS Login ID\n Points Possible,,,\n"
+    '"Zhang, Wei",883,,w\n"Zhang, Wei",884,,x',
+    "another cell": "Name,Group\nWei Zhang,A\nWei Zhang,B",
+    "pasted addresses": "Wei Zhang <a@example.edu>\nWei Zhang <b@example.edu>",
+}
+
+
+@for_each("form", NAMESAKES)
+def test_namesakes_stay_apart_also_in_a_second_import(form):
+    entries = read_roster(NAMESAKES[form]).entries
+    assert [sorted(it.name.replace(",", "").split()) for it in entries] == [["Wei", "Zhang"]] * 2
+    known = [after for _, after in changes_by(entries, [])]
+    assert changes_by(entries, known) == [(it, it) for it in known]
+
+
+def test_every_row_has_a_student_or_a_reason_which_the_teacher_can_overrule():
+    text = "Autumn,\nID,Name\n1001,Ada\n1001,Ada\n1002,\n1003,Bob\n1004,Cy\n,Dee"
+    reasons = ["title", "heading", "", "repeated", "no-name", "", "", "no-number"]
+    assert [(it.row, it.reason) for it in read_roster(text).lines] == list(enumerate(reasons, 1))
+    chosen = read_roster(text, include={0: True, 5: False, 7: True, 99: True})
+    assert [it.name for it in chosen.entries] == ["Ada", "Cy", "Dee"]
+
+
+def test_a_corrected_file_repairs_the_rows():
+    stored = [
+        ("Ada", "24001"),
+        ("Bob Ray", "2.02401E+11"),
+        ("Cy Young", "9999"),
+        ("Wei Zhang", ""),
+        ("Di", "0077"),
+    ]
+    known = [Student(str(n), name, number, listed=1) for n, (name, number) in enumerate(stored)]
+    right = [("Ada Okafor", "0024001"), ("Bob Ray", "2002"), ("Cy Young", "2003"), ("Wei Zhang", "2004")]
+    changes = changes_by([Entry(*it) for it in [*right, ("Di", "77"), ("Wei Zhang", "2005")]], known)
+    assert [before for before, _ in changes] == [*known, None]
+    assert [(it.name, it.number) for _, it in changes[:5]] == [*right, ("Di", "0077")]
+    assert changes_by([Entry("Cy Young", "2003")], known)[0][0] is None, "a namesake who enrols late"
 
 
 def test_a_comma_in_a_name_stays():
@@ -97,6 +169,13 @@ def test_the_teacher_can_choose_other_columns():
 BAD = {
     "roster-empty": ["", "Name,ID\n", "1\n2\n3", spreadsheet([])],
     "roster-file": [spreadsheet(REGISTRAR)[:900], b"\xd0\xcf\x11\xe0" + bytes(600), "<html><table>"],
+    "roster-rounded": [
+        "学号,姓名\n2.02401E+11,张三",
+        "2,02E+11;Ada\n2,02E+11;Bob",
+        spreadsheet([HEAD, [2e17, "张三"]]),
+    ],
+    "roster-encoding": ["ID,Name\n1001,Иван Петров".encode("cp1251")],
+    "sheet-large": ["Ada\n" * 5_001],
     "course-full": ["\n".join(f"Student {n:04}x,{n:06}" for n in range(2_001))],
 }
 

@@ -1,30 +1,38 @@
 /** Importing a roster: pasted or from a file, with a preview in which the teacher can choose other columns. */
 
 import {live} from '../../../vendor/lit-html/directives/live.js';
+import {repeat} from '../../../vendor/lit-html/directives/repeat.js';
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {pickedFile} from '../../core/textfile.js';
 import {Unreadable} from '../../core/unreadable.js';
 import {onSubmit, onValue} from './page.js';
 
 /** @import {CoursePage} from './lead-main.js' */
-/** @import {RosterColumns, RosterPreview} from './wire.js' */
+/** @import {RosterColumns, RosterLine, RosterPreview, RosterStudent} from './wire.js' */
 /** @typedef {{text: string}|{data: string}} Source */
-/** @typedef {Map<number, string>} Uses what each column is used for; no two have the same use */
+/** @typedef {Map<number, string>} Uses what each column is used for; only family names can be in several */
+/** @typedef {{source: Source, preview: RosterPreview, uses: Uses, include: Record<number, boolean>}} Reading */
 
 const MAX_FILE_MEGABYTES = 1.5;
-const USES = /** @type {const} */ (['unused', 'name', 'family', 'number']);
+const USES = /** @type {const} */ (['unused', 'name', 'family', 'number', 'email']);
 
 /** @param {RosterColumns} columns @returns {Uses} */
-function usesOf({name: [name, family], number}) {
-  const places = Object.entries({name, family, number}).filter(([, i]) => typeof i === 'number');
-  return new Map(places.map(([use, i]) => [Number(i), use]));
+function usesOf({name: [name, ...families], number, email}) {
+  const places = [...Object.entries({name, number, email}), ...families.map(i => ['family', i])];
+  return new Map(places.filter(([, i]) => typeof i === 'number').map(([use, i]) => [Number(i), String(use)]));
 }
 
 /** The server takes the given name first, and joins Chinese names the other way round. @param {Uses} uses @returns {RosterColumns} */
 function columnsOf(uses) {
   const having = (/** @type {string} */ use) => [...uses.keys()].filter(i => uses.get(i) === use);
-  return {name: [...having('name'), ...having('family')], number: having('number')[0] ?? null};
+  return {name: [...having('name'), ...having('family')], number: having('number')[0] ?? null, email: having('email')[0] ?? null};
 }
+
+/** @param {RosterStudent[]} students */
+const countChanges = students => ({
+  added: students.filter(it => it.is_new).length,
+  corrected: students.filter(it => it.was).length,
+});
 
 /** @param {File} file @returns {Promise<Source>} */
 export async function sourceOf(file) {
@@ -35,8 +43,8 @@ export async function sourceOf(file) {
 
 export class RosterImport {
   text = '';
-  /** @type {{source: Source, preview: RosterPreview, uses: Uses}|null} */ read = null;
-  /** What the last import came to. @type {{count: number}|null} */ added = null;
+  /** @type {Reading|null} */ read = null;
+  /** What the last import came to. @type {{added: number, corrected: number}|null} */ added = null;
 
   /** @param {CoursePage} page */
   constructor(page) {
@@ -48,35 +56,45 @@ export class RosterImport {
     const isRead = await this.page.run(async () => {
       const source = await get();
       const preview = await this.page.post('roster', {...source, save: false});
-      this.read = {source, preview, uses: usesOf(preview.columns)};
+      this.read = {source, preview, uses: usesOf(preview.columns), include: {}};
       this.added = null;
     }, 'roster');
     if (isRead) this.page.drawAndFocus('#roster h2');
   }
 
   /** @param {number} i @param {string} use */
-  async choose(i, use) {
+  choose(i, use) {
+    const others = [...(this.read?.uses ?? [])].filter(([, other]) => other !== use || use === 'family');
+    return this.change({uses: new Map(others).set(i, use)});
+  }
+
+  /** Reads the list again with the teacher's choices. @param {Partial<Reading>} choices */
+  async change(choices) {
     const {page, read} = this;
     if (!read) return;
     if (page.isBusy) return page.draw();
-    read.uses = new Map([...read.uses].filter(([, other]) => other !== use)).set(i, use);
+    Object.assign(read, choices);
     const columns = columnsOf(read.uses);
     read.preview = {...read.preview, columns, students: [], skipped: 0};
     // Between two choices there may be no column for the name, which is no mistake yet.
     if (!columns.name.length) return page.draw();
     await page.run(async () => {
-      read.preview = await page.post('roster', {...read.source, columns, save: false});
+      read.preview = await this.send(read, false);
     }, 'roster');
+  }
+
+  /** @param {Reading} read @param {boolean} save @returns {Promise<RosterPreview>} */
+  send({source, uses, include}, save) {
+    return this.page.post('roster', {...source, columns: columnsOf(uses), include, save});
   }
 
   save() {
     const {page, read} = this;
     if (!read) return;
     page.run(async () => {
-      const {students} = await page.post('roster', {...read.source, columns: read.preview.columns, save: true});
+      const {students} = await this.send(read, true);
       await page.load();
-      const count = students.filter((/** @type {{is_new: boolean}} */ it) => it.is_new).length;
-      Object.assign(this, {read: null, text: '', added: {count}});
+      Object.assign(this, {read: null, text: '', added: countChanges(students)});
     }, 'roster');
   }
 
@@ -85,7 +103,7 @@ export class RosterImport {
     const {t} = page;
     return html`<section class="card tc-card" id="roster"><h2>${t(read ? 'teach.roster.check' : 'teach.roster')}</h2>
       ${read ? this.previewTemplate(read.preview, read.uses) : this.form()}${page.problemAt('roster')}
-      ${added ? html`<p class="tc-done" data-announce>${t('teach.roster.done', added)}</p>` : nothing}</section>`;
+      ${added ? html`<p class="tc-done" data-announce>${t('teach.roster.done', {count: added.added})} ${added.corrected ? t('teach.roster.done.corrected', {count: added.corrected}) : nothing}</p>` : nothing}</section>`;
   }
 
   form() {
@@ -102,34 +120,54 @@ export class RosterImport {
   }
 
   /** @param {RosterPreview} preview @param {Uses} uses */
-  previewTemplate({header, rows, columns, students, skipped}, uses) {
+  previewTemplate({header, columns, students, skipped, lines}, uses) {
     const useOf = (/** @type {number} */ i) => uses.get(i) ?? 'unused';
     const {page} = this;
     const {t} = page;
-    const indexes = [...Array(Math.max(header.length, ...rows.map(row => row.length))).keys()];
+    const width = Math.max(...lines.map(line => line.cells.length));
+    const indexes = [...Array(width).keys()].filter(i => lines.some(line => line.cells[i]));
     const heading = (/** @type {number} */ i) => {
       const title = header[i] || t('teach.roster.column', {n: i + 1});
       const option = (/** @type {string} */ use) =>
         html`<option value=${use} .selected=${live(use === useOf(i))}>${t(`teach.roster.${use}`)}</option>`;
       return html`<th scope="col"><label class="tc-field">${title}<select @change=${onValue(use => this.choose(i, use))}>${USES.map(option)}</select></label></th>`;
     };
-    const row = (/** @type {string[]} */ cells) =>
-      html`<tr>${indexes.map(i => html`<td class=${useOf(i) === 'unused' ? 'tc-none' : ''}>${cells[i]}</td>`)}</tr>`;
+    const hasSheets = lines.some(line => line.sheet !== lines[0].sheet);
+    const taken = lines.filter(line => !line.reason);
+    const row = (/** @type {RosterLine} */ line) => {
+      const place = hasSheets ? `${line.sheet} ${line.row}` : line.row;
+      const index = lines.indexOf(line);
+      const box = html`<input type="checkbox" aria-label=${t('teach.roster.include', {row: place})} .checked=${live(!line.reason)}
+        @change=${() => this.change({include: {...this.read?.include, [index]: Boolean(line.reason)}})}>`;
+      return html`<tr><td class="tc-none">${place}</td>
+        <th scope="row"><label class="tc-option">${line.entry ? box : nothing}<span>${this.outcome(line, students[taken.indexOf(line)])}</span></label></th>
+        ${indexes.map(i => html`<td class=${line.reason || useOf(i) === 'unused' ? 'tc-none' : ''}>${line.cells[i]}</td>`)}</tr>`;
+    };
+    const isLeftOut = (/** @type {RosterLine} */ {reason}) => !['', 'title', 'heading'].includes(reason);
+    const ordered = [...lines.filter(isLeftOut), ...lines.filter(line => !isLeftOut(line))];
+    const {added, corrected} = countChanges(students);
     const found = [
-      t('teach.roster.found', {
-        count: students.length,
-        first: students[0]?.name,
-        new: students.filter(it => it.is_new).length,
-      }),
+      t('teach.roster.found', {count: students.length, new: added}),
+      corrected ? t('teach.roster.corrected', {count: corrected}) : '',
       skipped ? t('teach.roster.skipped', {count: skipped}) : '',
     ];
     const back = () => {
       this.read = null;
       page.drawAndFocus('#roster textarea');
     };
-    return html`<div class="tc-scroll" tabindex="0" role="region" aria-label=${t('teach.roster.first')}><table class="tc-table">
-        <thead><tr>${indexes.map(heading)}</tr></thead><tbody>${rows.map(row)}</tbody></table></div>
-      <p data-announce>${students.length ? found.join(page.i18n.gap) : columns.name.length ? '' : t('teach.roster.no-name')}</p>
+    return html`<p data-announce>${students.length ? found.filter(Boolean).join(page.i18n.gap) : columns.name.length ? '' : t('teach.roster.no-name')}</p>
+      <div class="tc-scroll tc-preview" tabindex="0" role="region" aria-label=${t('teach.roster.rows')}><table class="tc-table">
+        <thead><tr><th scope="col">${t('teach.roster.row')}</th><th scope="col">${t('teach.roster.student')}</th>${indexes.map(heading)}</tr></thead>
+        <tbody>${repeat(ordered, line => lines.indexOf(line), row)}</tbody></table></div>
       <div class="tc-row">${students.length ? page.button('teach.roster.import', () => this.save(), 'primary') : nothing}${page.button('teach.cancel', back)}</div>`;
+  }
+
+  /** What becomes of a row. @param {RosterLine} line @param {RosterStudent} [student] */
+  outcome({reason}, student) {
+    const {t} = this.page;
+    if (reason) return html`<i>${t(`teach.roster.reason.${reason}`)}</i>`;
+    if (!student || student.is_new) return student?.name;
+    const {name, was} = student;
+    return html`${name} <small>${was ? t('teach.roster.was', {was: `${was.name} ${was.number}`}) : t('teach.roster.known')}</small>`;
   }
 }

@@ -36,6 +36,7 @@
  * @property {string} id
  * @property {string} name
  * @property {string} number
+ * @property {string} [email] from the roster
  * @property {boolean} listed on the roster
  * @property {number} joined when; 0 if not yet
  * @property {(number|null)[]} scores by assignment; null where it is not begun
@@ -66,7 +67,9 @@
  */
 /** @typedef {{title: string, assignments: number, weeks: {title: string, plan: PlanOutline|null, tasks: Task[], minutes: number}[]}} Outline of a course file */
 
-/** @typedef {{name: number[], number: number|null}} RosterColumns */
-/** @typedef {{header: string[], rows: string[][], columns: RosterColumns, students: {name: string, number: string, is_new: boolean}[], skipped: number}} RosterPreview */
+/** @typedef {{name: number[], number: number|null, email: number|null}} RosterColumns */
+/** @typedef {{sheet: string, row: number, cells: string[], reason: string, entry: {name: string}|null}} RosterLine */
+/** @typedef {{name: string, number: string, is_new: boolean, was: {name: string, number: string}|null}} RosterStudent */
+/** @typedef {{header: string[], columns: RosterColumns, students: RosterStudent[], skipped: number, lines: RosterLine[]}} RosterPreview */
 
 export {};

@@ -1,0 +1,190 @@
+"""The cells of a teacher's table, as text: pasted, CSV, XLSX, XLS, ODS, or HTML that is named .xls.
+
+It runs in the work queue, because a small spreadsheet can unpack to any size.
+"""
+
+from __future__ import annotations
+
+import csv
+import io
+import re
+import zipfile
+from collections import Counter
+from collections.abc import Iterable
+from html.parser import HTMLParser
+from typing import Any
+
+import msgspec
+
+from app.sim.encoding import decode_text
+from app.sim.errors import Refused
+
+ZIP, XLS = b"PK\x03\x04", b"\xd0\xcf\x11\xe0"
+SEPARATORS = "\t;,|，；"
+MAX_ROWS, MAX_COLUMNS = 5_000, 200
+"""Rows that are not empty, in all sheets."""
+EXACT_DIGITS = 15
+"""A spreadsheet rounds longer numbers."""
+NOT_WESTERN = re.compile(r"[^\x00-\x7f]{4}|[^\x00-\x7fÀ-ÖØ-öø-ÿŒœŠšŽžŸ‘’“”„–—…«»°ºª´·€\xa0]")
+"""What text in another encoding looks like in Windows-1252."""
+
+Row = list[str]
+
+
+class Sheet(msgspec.Struct, frozen=True):
+    name: str
+    rows: list[Row]
+    """Empty ones too, so that each has the number that a spreadsheet shows."""
+    separator: str = ""
+    """Of a text with columns."""
+
+
+def read_sheets(source: str | bytes) -> list[Sheet]:
+    """Return the sheets with their cells as they are written. Raises Refused."""
+    if isinstance(source, bytes) and source.startswith((ZIP, XLS)):
+        sheets = _read_workbook(source)
+    else:
+        text = source if isinstance(source, str) else decode(source)[0]
+        text = text.lstrip("\ufeff").replace("\0", "")
+        sheets = _read_markup(text) if re.match(r"\s*<", text) else [_read_text(text)]
+    filled = [row for sheet in sheets for row in sheet.rows if any(row)]
+    if len(filled) > MAX_ROWS or any(any(row[MAX_COLUMNS:]) for row in filled):
+        raise Refused("sheet-large", rows=MAX_ROWS, columns=MAX_COLUMNS)
+    return sheets
+
+
+def plain(cell: str) -> str:
+    """Return a cell on one line, without the ="007" or '007 with which exports guard numbers."""
+    return re.sub(r"^=\"(.*)\"$|^'(?=\d)", r"\1", " ".join(cell.replace("\ufeff", "").split()))
+
+
+def decode(data: bytes) -> tuple[str, str]:
+    """Return a file's text, and an encoding in which its program reads it back. Raises Refused."""
+    try:
+        text = decode_text(data, "roster")
+    except Refused as refused:
+        text = data.decode("cp1252", "replace")
+        if refused.code != "file-encoding" or NOT_WESTERN.search(text):
+            raise Refused("roster-encoding") from None
+        return text, "cp1252"
+    same = (it for it in ("utf-8", "utf-8-sig", "gb18030") if text.encode(it) == data)
+    return text, next(same, "utf-16")
+
+
+# -- text ----------------------------------------------------------------------------------------------------
+
+
+def _read_text(text: str) -> Sheet:
+    text = re.sub(r"^\"?sep=.\"?[ \t]*(?=[\r\n])", "", text)
+    lines = io.StringIO(text, newline="").readlines()
+    # A quote that is never closed would take all following rows into its cell.
+    records = [[line] for line in lines] if text.count('"') % 2 else [lines]
+    try:
+        tables = {
+            separator: [
+                row for it in records for row in csv.reader(it, delimiter=separator, skipinitialspace=True)
+            ]
+            for separator in SEPARATORS
+        }
+    except csv.Error:
+        raise Refused("roster-file") from None
+    best = max(tables, key=lambda separator: _count_regular(tables[separator]))
+    if _count_regular(tables[best]) * 2 > sum(map(any, tables[best])):
+        return Sheet("", tables[best], best)
+    return Sheet("", [[line.strip()] for line in lines])
+
+
+def _count_regular(rows: list[Row]) -> int:
+    """Return how many rows have the commonest number of columns, if that is more than one."""
+    return max(Counter(len(row) for row in rows if len(row) > 1 and any(row)).values(), default=0)
+
+
+class _Tables(HTMLParser):
+    """Collects the tables of HTML, and of Excel's XML from 2003."""
+
+    def __init__(self) -> None:
+        super().__init__()
+        self.rows: list[Row] = []
+        self._cell: int | None = None
+
+    def handle_starttag(self, tag: str, attrs: list[tuple[str, str | None]]) -> None:
+        numbers = {
+            name: min(int(it), MAX_COLUMNS) for name, it in attrs if it and re.fullmatch("[0-9]{1,4}", it)
+        }
+        if tag in ("tr", "row"):
+            self.rows.append([])
+            self._cell = None
+        elif tag in ("td", "th", "cell") and self.rows:
+            row = self.rows[-1]
+            row += [""] * (numbers.get("ss:index", 0) - 1 - len(row))
+            self._cell = len(row)
+            row += [""] * max(1, numbers.get("colspan", 1))
+        elif tag in ("br", "p", "div"):
+            self.handle_data(" ")
+
+    def handle_endtag(self, tag: str) -> None:
+        if tag in ("td", "th", "cell", "table"):
+            self._cell = None
+
+    def handle_data(self, data: str) -> None:
+        if self._cell is not None:
+            self.rows[-1][self._cell] += data
+
+
+def _read_markup(text: str) -> list[Sheet]:
+    tables = _Tables()
+    tables.feed(text)
+    if not any(tables.rows):
+        raise Refused("roster-file")
+    return [Sheet("", tables.rows)]
+
+
+# -- workbooks -----------------------------------------------------------------------------------------------
+
+
+def is_xlsx(data: bytes) -> bool:
+    return data.startswith(ZIP) and "xl/workbook.xml" in zipfile.ZipFile(io.BytesIO(data)).namelist()
+
+
+def _read_workbook(data: bytes) -> list[Sheet]:
+    from python_calamine import CalamineError, CalamineWorkbook  # few ask for it
+
+    try:
+        book = CalamineWorkbook.from_filelike(io.BytesIO(data))
+        values = {it: book.get_sheet_by_name(it).to_python(skip_empty_area=False) for it in book.sheet_names}
+    except CalamineError:
+        raise Refused("roster-file") from None
+    sheets = [Sheet(name, [list(map(_as_text, row)) for row in rows]) for name, rows in values.items()]
+    if is_xlsx(data):
+        _pad_numbers(data, sheets)
+    return sheets
+
+
+def _as_text(value: object) -> str:
+    if isinstance(value, float | int) and abs(value) >= 10**EXACT_DIGITS:
+        return f"{value:.5E}"
+    return str(int(value)) if isinstance(value, float) and value.is_integer() else str(value)
+
+
+def open_xlsx(data: bytes, **options: bool) -> Any:
+    """Return the workbook with its formats, which calamine does not read. Raises Refused."""
+    from openpyxl import load_workbook  # few ask for it
+
+    try:
+        return load_workbook(io.BytesIO(data), **options)
+    except (KeyError, TypeError, ValueError, IndexError, SyntaxError, zipfile.BadZipFile):
+        raise Refused("roster-file") from None
+
+
+def _pad_numbers(data: bytes, sheets: Iterable[Sheet]) -> None:
+    """Give numbers the leading zeros that a format such as 0000000 shows."""
+    archive = zipfile.ZipFile(io.BytesIO(data))
+    if "xl/styles.xml" not in archive.namelist() or b'formatCode="00' not in archive.read("xl/styles.xml"):
+        return
+    book = open_xlsx(data, read_only=True, data_only=True)
+    for sheet in (it for it in sheets if it.rows):
+        cells = book[sheet.name].iter_rows(1, len(sheet.rows), 1, len(sheet.rows[0]))
+        for row, formatted in zip(sheet.rows, cells, strict=False):
+            for index, cell in enumerate(formatted):
+                if row[index].isdecimal() and (zeros := re.match(r"0+(?=$|[_;])", cell.number_format or "")):
+                    row[index] = row[index].zfill(len(zeros[0]))
