@@ -35,6 +35,8 @@ class Attempt(msgspec.Struct, frozen=True, omit_defaults=True):
     """The length of a level's proof, or the commands given in a challenge."""
     own_room: bool = False
     """Of a class's challenge: it was solved in the lesson's own page, outside the class's room."""
+    superseded: bool = False
+    """Of a teacher's question: a row that was merged with this one had answered first."""
 
     @property
     def kind(self) -> str:

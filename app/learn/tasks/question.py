@@ -28,6 +28,8 @@ class OwnQuestion(Submission, frozen=True, omit_defaults=True):
     truth: Value | None = None
     """Of choices, the index. Without it, every answer is right."""
     explanation: Text = ""
+    hide_key: bool | None = None
+    """Whether `truth` and `explanation` wait for the last deadline. Without it, they follow the answer."""
 
     def parse(self, value: str) -> str:
         """Return an answer in its usual form. Raises Refused if it does not fit the question."""
@@ -58,32 +60,52 @@ class Answer(Submission, frozen=True):
 @dataclass(frozen=True, init=False)
 class QuestionTask(Task):
     question: OwnQuestion
+    is_over: bool
+    """Whether everybody's deadline has passed."""
 
-    def __init__(self, id: str, question: OwnQuestion | Mapping[str, Any]) -> None:
+    def __init__(self, id: str, question: OwnQuestion | Mapping[str, Any], is_over: bool = False) -> None:
         """`id` is the task's, with or without `question:`. Raises Refused if the question is malformed."""
         checked = read_question(to_builtins(question))
         title = dict.fromkeys(LANGS, as_text(checked.text))
         super().__init__(f"question:{id.removeprefix('question:')}", title, "", "")
         object.__setattr__(self, "question", checked)
+        object.__setattr__(self, "is_over", is_over)
 
     def is_closed(self, earlier: Sequence[Attempt]) -> bool:
         return bool(earlier)
 
     def pose(self, earlier: Sequence[Attempt], secret: int, person: str) -> dict[str, Any]:
-        """Return `{ask, text, choices}`, and once it is answered, the `feedback` too."""
+        """Return `{ask, text, choices}`, and the `feedback` once it is answered or its key is shown."""
         question = self.question
         posed = {"ask": question.ask, "text": question.text, "choices": list(question.choices)}
-        return posed | {"feedback": self._feedback(earlier[-1])} if earlier else posed
+        if earlier:
+            return posed | {"feedback": self._feedback(_counted(earlier))}
+        if question.hide_key and self.is_over:
+            return posed | {"feedback": {"value": None, "right": False} | self._key()}
+        return posed
 
     def grade(
         self, earlier: Sequence[Attempt], secret: int, person: str, submission: dict[str, Any], at: int
     ) -> Graded:
-        """Grade an answer. The feedback is `{value, right, truth, explanation}`, of the one that counts."""
+        """Grade an answer. The feedback is `{value, right, truth, explanation}`, of the one that counts. A
+        key that waits for the deadline is empty, and `hidden`."""
         value = self.question.parse(read(submission, Answer).value)
         right = self.question.is_right(value)
-        attempt = earlier[-1] if earlier else Attempt(self.id, at, right, right, response={"value": [value]})
+        attempt = (
+            _counted(earlier) if earlier else Attempt(self.id, at, right, right, response={"value": [value]})
+        )
         return attempt, self._feedback(attempt)
 
     def _feedback(self, attempt: Attempt) -> dict[str, Any]:
-        key = {"truth": self.question.truth or None, "explanation": self.question.explanation}
-        return {"value": attempt.response["value"][0], "right": attempt.right} | key
+        return {"value": attempt.response["value"][0], "right": attempt.right} | self._key()
+
+    def _key(self) -> dict[str, Any]:
+        question = self.question
+        if question.hide_key and question.truth and not self.is_over:
+            return {"truth": None, "explanation": "", "hidden": True}
+        return {"truth": question.truth or None, "explanation": question.explanation}
+
+
+def _counted(attempts: Sequence[Attempt]) -> Attempt:
+    """Return the answer that decides the point. Only merged rows have several."""
+    return max(attempts, key=lambda it: (it.completes, not it.superseded))

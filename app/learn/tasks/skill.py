@@ -7,8 +7,8 @@ learner's first day there, and the task is complete when that day's goal is reac
 from __future__ import annotations
 
 from collections.abc import Sequence
-from dataclasses import dataclass
-from typing import Annotated, Any
+from dataclasses import dataclass, field
+from typing import Annotated, Any, NamedTuple
 
 from msgspec import Meta, to_builtins
 
@@ -42,11 +42,20 @@ class Answer(Submission, frozen=True):
     response: Selection
 
 
+class Seat(NamedTuple):
+    """Who a person was before a merge, and the attempts from which that seat's questions were drawn."""
+
+    person: str
+    attempts: tuple[Attempt, ...]
+
+
 @dataclass(frozen=True)
 class SkillTask(Task):
     generator: int = LATEST
     """The version of the generator for a first attempt. Later ones stay with that of the last."""
     conventions: tuple[str, ...] = ()
+    former: tuple[Seat, ...] = field(default=(), hash=False)
+    """The questions that were open in these seats can still be answered."""
 
     @classmethod
     def named(cls, name: str, generator: int = LATEST, conventions: tuple[str, ...] = ()) -> SkillTask:
@@ -69,19 +78,37 @@ class SkillTask(Task):
     ) -> Graded:
         """Only the first answer to a question counts. The feedback is the verdict on it."""
         answer = read(submission, Answer)
-        first = earlier[answer.number] if answer.number < len(earlier) else None
-        if first and first.fingerprint == answer.fingerprint:
-            asked = generate(self.name, first.seed, version=first.generator)
-            return first, to_builtins(grade(asked, first.response))
-        check_open(earlier)
-        exercise = self.next_exercise(earlier, secret, person)
-        if (answer.number, answer.fingerprint) != (len(earlier), exercise.fingerprint):
+        same = [it for it in earlier if it.fingerprint == answer.fingerprint]
+        if answer.number < len(earlier) and earlier[answer.number] in same:
+            return self._repeat(earlier[answer.number])
+        exercise = self._posed(earlier, secret, person, answer)
+        if not exercise and same and self.former:  # the merge has renumbered it
+            return self._repeat(same[-1])
+        for seat in self.former:
+            exercise = exercise or self._posed(seat.attempts[: answer.number], secret, seat.person, answer)
+        if not exercise:
+            check_open(earlier)
             raise Refused("assign-stale")
         verdict = grade(exercise, in_order(answer.response))
         return self._attempt(earlier, exercise, verdict, at), to_builtins(verdict)
 
-    def recording(self, earlier: Sequence[Attempt], number: int, run: str) -> bytes:
-        """Return a run of a question that has been answered. Raises Refused."""
+    def _posed(self, earlier: Sequence[Attempt], secret: int, person: str, answer: Answer) -> Exercise | None:
+        """Return the question after these attempts, if the answer is to that one."""
+        if answer.number != len(earlier) or self.is_closed(earlier):
+            return None
+        exercise = self.next_exercise(earlier, secret, person)
+        return exercise if exercise.fingerprint == answer.fingerprint else None
+
+    def _repeat(self, first: Attempt) -> Graded:
+        asked = generate(self.name, first.seed, version=first.generator)
+        return first, to_builtins(grade(asked, first.response))
+
+    def recording(self, earlier: Sequence[Attempt], number: int, run: str, fingerprint: str = "") -> bytes:
+        """Return a run of a question that has been answered. Its `fingerprint` finds it after a merge has
+        changed its number. Raises Refused."""
+        number = next(
+            (at for at, it in enumerate(earlier) if fingerprint and it.fingerprint == fingerprint), number
+        )
         if not 0 <= number < len(earlier):
             raise Refused("assign-stale")
         return recording(self.name, earlier[number].seed, run, earlier[number].generator)

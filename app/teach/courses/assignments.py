@@ -106,7 +106,13 @@ def shipped_item(id: str, lessons: Path | None) -> Item:
 
 
 def own_item(question: OwnQuestion, id: str, before: Sequence[Item]) -> Item:
-    """Return a teacher's question. It keeps its id, and so its answers, while they still fit its form."""
+    """Return a teacher's question. It keeps its id, and so its answers, while they still fit its form. A
+    new one hides its key, unless it says otherwise."""
+    known = next((it.question for it in before if it.id == id), None)
+    if known and question.hide_key in (None, bool(known.hide_key)):
+        question = msgspec.structs.replace(question, hide_key=known.hide_key)
+    elif question.hide_key is None:
+        question = msgspec.structs.replace(question, hide_key=True)
     forms = {it.id: (it.question.ask, len(it.question.choices)) for it in before if it.question}
     fits = forms.get(id) == (question.ask, len(question.choices))
     return Item(id if fits else f"question:{new_id()}", question)
@@ -158,6 +164,11 @@ async def extensions_of(db: Database, course: str) -> dict[tuple[str, str], int]
 async def extension_of(db: Database, course: str, student: str, assignment: str) -> int:
     query = "SELECT due FROM course_extension WHERE course = ? AND student = ? AND assignment = ?"
     return max((due for (due,) in await db.read(query, course, student, assignment)), default=0)
+
+
+async def last_deadline(db: Database, course: str, assignment: Assignment) -> int:
+    query = "SELECT due FROM course_extension WHERE course = ? AND assignment = ?"
+    return max([assignment.due, *(due for (due,) in await db.read(query, course, assignment.id))])
 
 
 def extend(db: Database, course: str, assignment: str, student: str, due: int) -> int:

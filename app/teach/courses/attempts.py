@@ -29,18 +29,40 @@ class Place(NamedTuple):
     task: str
 
 
+Answers = list[tuple[str, int, Attempt]]
+"""Attempts, each with its author and its number."""
+
+
+async def rows_at(db: Database, place: Place) -> Answers:
+    query = f"SELECT author, number, attempt FROM course_attempt WHERE {PLACE} ORDER BY at, number"
+    return [(author, number, _decoder.decode(text)) for author, number, text in await db.read(query, *place)]
+
+
 async def attempts_at(db: Database, place: Place) -> list[Attempt]:
-    rows = await db.read(f"SELECT attempt FROM course_attempt WHERE {PLACE} ORDER BY at, number", *place)
-    return [_decoder.decode(text) for (text,) in rows]
+    return _in_order(await rows_at(db, place))
 
 
 async def attempts_by(db: Database, course: str, student: str) -> dict[tuple[str, str], list[Attempt]]:
     """Return a student's attempts, by assignment and task."""
-    query = "SELECT assignment, task, attempt FROM course_attempt WHERE course = ? AND student = ?"
-    found: dict[tuple[str, str], list[Attempt]] = defaultdict(list)
-    for assignment, task, text in await db.read(f"{query} ORDER BY at, number", course, student):
-        found[assignment, task].append(_decoder.decode(text))
-    return found
+    rows = await db.read(
+        "SELECT assignment, task, author, number, attempt FROM course_attempt"
+        " WHERE course = ? AND student = ? ORDER BY at, number",
+        course, student,
+    )  # fmt: skip
+    found: dict[tuple[str, str], Answers] = defaultdict(list)
+    for assignment, task, author, number, text in rows:
+        found[assignment, task].append((author, number, _decoder.decode(text)))
+    return {place: _in_order(answers) for place, answers in found.items()}
+
+
+def _in_order(answers: Answers) -> list[Attempt]:
+    """Return the attempts, oldest first. The last one holds the progress, so until the first attempt after a
+    merge, that of the row which has come furthest is put last."""
+    attempts = [attempt for _, _, attempt in answers]
+    if answers and answers[-1][1] < len(answers) - 1:
+        latest = {author: index for index, (author, _, _) in enumerate(answers)}
+        attempts.append(attempts.pop(max(latest.values(), key=lambda index: (attempts[index].points, index))))
+    return attempts
 
 
 async def check_room(db: Database, place: Place) -> None:
@@ -70,11 +92,8 @@ async def count_begun(db: Database, course: str) -> dict[str, int]:
     )
 
 
-Answers = list[tuple[str, int, Attempt]]
-
-
 async def answers_to(db: Database, course: str, assignment: str, task: str) -> Answers:
-    """Return all attempts at a task, each with its author and its number."""
+    """Return all attempts at a task."""
     rows = await db.read(
         "SELECT author, number, attempt FROM course_attempt WHERE course = ? AND assignment = ? AND task = ?",
         course, assignment, task,
@@ -86,9 +105,14 @@ def grade_again(db: Database, assignment: str, question: OwnQuestion, answers: A
     """Grade the stored answers to a teacher's question by its corrected key."""
     for author, number, attempt in answers:
         right = question.is_right(attempt.response["value"][0])
-        text = msgspec.json.encode(replace(attempt, right=right, completes=right)).decode()
-        db.write(
-            "UPDATE course_attempt SET completes = ?, attempt = ?"
-            " WHERE author = ? AND assignment = ? AND task = ? AND number = ?",
-            int(right), text, author, assignment, attempt.task, number,
-        )  # fmt: skip
+        graded = replace(attempt, right=right, completes=right and not attempt.superseded)
+        store_again(db, assignment, author, number, graded)
+
+
+def store_again(db: Database, assignment: str, author: str, number: int, attempt: Attempt) -> None:
+    text = msgspec.json.encode(attempt).decode()
+    db.write(
+        "UPDATE course_attempt SET completes = ?, attempt = ?"
+        " WHERE author = ? AND assignment = ? AND task = ? AND number = ?",
+        int(attempt.completes), text, author, assignment, attempt.task, number,
+    )  # fmt: skip

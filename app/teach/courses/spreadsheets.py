@@ -9,6 +9,7 @@ import csv
 import io
 import re
 import zipfile
+from codecs import BOM_UTF16_BE, BOM_UTF16_LE
 from collections import Counter
 from collections.abc import Iterable
 from html.parser import HTMLParser
@@ -44,7 +45,7 @@ def read_sheets(source: str | bytes) -> list[Sheet]:
     if isinstance(source, bytes) and source.startswith((ZIP, XLS)):
         sheets = _read_workbook(source)
     else:
-        text = source if isinstance(source, str) else decode(source)[0]
+        text = source if isinstance(source, str) else decode(source)
         text = text.lstrip("\ufeff").replace("\0", "")
         sheets = _read_markup(text) if re.match(r"\s*<", text) else [_read_text(text)]
     filled = [row for sheet in sheets for row in sheet.rows if any(row)]
@@ -58,17 +59,17 @@ def plain(cell: str) -> str:
     return re.sub(r"^=\"(.*)\"$|^'(?=\d)", r"\1", " ".join(cell.replace("\ufeff", "").split()))
 
 
-def decode(data: bytes) -> tuple[str, str]:
-    """Return a file's text, and an encoding in which its program reads it back. Raises Refused."""
+def decode(data: bytes) -> str:
+    """Return a file's text. Raises Refused."""
+    if data.count(0) * 20 < len(data) and not data.startswith((BOM_UTF16_LE, BOM_UTF16_BE)):
+        data = data.replace(b"\0", b"")  # a few are padding, and no sign of UTF-16
     try:
-        text = decode_text(data, "roster")
+        return decode_text(data, "roster")
     except Refused as refused:
         text = data.decode("cp1252", "replace")
         if refused.code != "file-encoding" or NOT_WESTERN.search(text):
             raise Refused("roster-encoding") from None
-        return text, "cp1252"
-    same = (it for it in ("utf-8", "utf-8-sig", "gb18030") if text.encode(it) == data)
-    return text, next(same, "utf-16")
+        return text
 
 
 # -- text ----------------------------------------------------------------------------------------------------

@@ -40,7 +40,9 @@ TaskId = Annotated[str, Field(max_length=120)]
 
 
 class OwnTask(Strict):
-    question: Annotated[dict[str, Any], Field(description="`{ask, text, choices?, truth?, explanation?}`.")]
+    question: Annotated[
+        dict[str, Any], Field(description="`{ask, text, choices?, truth?, explanation?, hide_key?}`.")
+    ]
     id: Annotated[TaskId, Field(description="Of a question that the assignment has already.")] = ""
 
 

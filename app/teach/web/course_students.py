@@ -13,6 +13,7 @@ from app.teach.classes.csv_text import csv_text
 from app.teach.courses import students
 from app.teach.courses.course import Course
 from app.teach.courses.deleting import delete_student
+from app.teach.courses.merging import later_answers, note_merge, supersede
 from app.teach.courses.platforms import owe_scores
 from app.teach.courses.qr_codes import qr_codes
 from app.teach.courses.roster import PREVIEW_ROWS, read_roster
@@ -158,7 +159,12 @@ async def merge_students(merges: Merges, db: ADatabase, course: Taught) -> None:
         raise Refused("class-merge-same")
     if any(id not in known for pair in merges.pairs for id in (pair.student, pair.into)):
         raise Refused("unknown-student")
+    for assignment, answers in await later_answers(
+        db, course.id, {it.student: it.into for it in merges.pairs}
+    ):
+        supersede(db, assignment, answers)
     for pair in merges.pairs:
+        note_merge(db, course.id, pair.student, pair.into)
         known[pair.into] = students.merge(db, course.id, known[pair.student], known[pair.into])
         owe_scores(db, course.id, student=pair.into)
     await keep(db, db.purge("course_student"))

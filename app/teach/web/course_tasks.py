@@ -2,7 +2,7 @@
 
 import asyncio
 from collections.abc import Callable
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from typing import Annotated, Any, TypeVar
 from weakref import WeakValueDictionary
 
@@ -10,18 +10,28 @@ from fastapi import APIRouter, Query, Request, Response
 from pydantic import Field
 
 from app.learn.tasks.attempt import Attempt
+from app.learn.tasks.question import QuestionTask
 from app.learn.tasks.skill import SkillTask
 from app.learn.tasks.task import Task
 from app.sim.errors import Refused
 from app.storage.database import Database, keep
 from app.teach.classes.session import wall_milliseconds
-from app.teach.courses.assignments import Assignment, extension_of
+from app.teach.courses.assignments import Assignment, extension_of, last_deadline
 from app.teach.courses.attempts import Place, add_attempt, attempts_at, check_room
 from app.teach.courses.course import Course
+from app.teach.courses.merging import former_rows
 from app.teach.courses.platforms import owe_scores
 from app.teach.courses.students import Student
 from app.teach.web.class_access import private_json
-from app.teach.web.course_access import ACourse, ADatabase, AnAssignment, Enrolled, Now
+from app.teach.web.course_access import (
+    ACourse,
+    ADatabase,
+    AnAssignment,
+    Enrolled,
+    Now,
+    require_student,
+    the_database,
+)
 from app.teach.web.course_assignments import TaskId
 from app.web.dependencies import Strict, json_bytes, the_hub
 from app.work.queue import compute_in
@@ -64,6 +74,9 @@ async def _work(request: Request, course: Course, student: Student, assignment: 
     if assignment.opens > wall_milliseconds():
         raise Refused("course-not-open")
     task = await asyncio.to_thread(assignment.item(id).task, request.app.state.lessons.folder)
+    if isinstance(task, QuestionTask):
+        is_over = wall_milliseconds() > await last_deadline(the_database(request), course.id, assignment)
+        task = QuestionTask(task.id, task.question, is_over)
     return Work(request, course, Place(course.id, student.id, assignment.id, id), task)
 
 
@@ -95,7 +108,12 @@ async def hand_in(
     if now > it.due_with(await extension_of(db, course.id, student.id, it.id)):
         raise Refused("assign-closed")
     submission = await _with_journal(request, given.submission)
-    attempts, attempt, feedback = await _grade(db, work, submission, now)
+    while (graded := await _grade(db, work, submission, now)) is None:
+        merged = await require_student(request, course)
+        if merged.id == work.place.student:  # the assignment is gone
+            raise Refused("assign-stale")
+        work = replace(work, place=work.place._replace(student=merged.id))
+    attempts, attempt, feedback = graded
     return private_json({"task": work.describe(attempts), "right": attempt.right, "feedback": feedback})
 
 
@@ -112,15 +130,23 @@ async def _with_journal(request: Request, submission: dict[str, Any]) -> dict[st
 
 async def _grade(
     db: Database, work: Work, submission: dict[str, Any], now: int
-) -> tuple[list[Attempt], Attempt, dict[str, Any]]:
-    """Grade and store a submission. If another attempt was stored first, grade it again after that one."""
+) -> tuple[list[Attempt], Attempt, dict[str, Any]] | None:
+    """Grade and store a submission. If another attempt was stored first, grade it again after that one.
+    Return None if the student's row or the assignment has gone meanwhile."""
     place, earlier = work.place, await attempts_at(db, work.place)
     while True:
         at = max([now, *(it.at for it in earlier[-1:])])  # the clocks of two servers differ
-        grade = work.task.grade
-        attempt, feedback = await work.compute(
-            grade, earlier, work.course.secret, place.student, submission, at
-        )
+        task = work.task
+        if isinstance(task, SkillTask):
+            task = replace(task, former=await former_rows(db, place))
+        try:
+            attempt, feedback = await work.compute(
+                task.grade, earlier, work.course.secret, place.student, submission, at
+            )
+        except Refused:
+            if (await require_student(work.request, work.course)).id != place.student:
+                return None
+            raise
         if attempt in earlier:
             return earlier, attempt, feedback
         await check_room(db, place)
@@ -130,8 +156,8 @@ async def _grade(
         stored = await attempts_at(db, place)
         if attempt in stored:
             return stored, attempt, feedback
-        if len(stored) <= len(earlier):  # the student or the assignment is gone
-            raise Refused("assign-stale")
+        if len(stored) <= len(earlier):
+            return None
         earlier = stored
 
 
@@ -139,11 +165,12 @@ async def _grade(
 async def task_run(
     request: Request, db: ADatabase, course: ACourse, student: Enrolled, it: AnAssignment, task: AskedTask,
     number: Annotated[int, Query(ge=0)], name: Annotated[str, Query(max_length=60)] = "proof",
+    fingerprint: Annotated[str, Query(max_length=40)] = "",
 ) -> Response:  # fmt: skip
     """For a student: gives the recording of a run of a skill's question that the student has answered."""
     work = await _work(request, course, student, it, task)
     if not isinstance(work.task, SkillTask):
         raise Refused("practice-no-run", name=name)
     return json_bytes(
-        await work.compute(work.task.recording, await attempts_at(db, work.place), number, name)
+        await work.compute(work.task.recording, await attempts_at(db, work.place), number, name, fingerprint)
     )

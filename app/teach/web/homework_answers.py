@@ -3,6 +3,7 @@
 import asyncio
 from collections import defaultdict
 from collections.abc import Callable
+from dataclasses import replace
 from typing import Annotated, Any, TypeVar
 from weakref import WeakKeyDictionary
 
@@ -10,7 +11,7 @@ from fastapi import APIRouter, Path, Query, Request, Response
 from pydantic import Field
 
 from app.learn.tasks.attempt import Attempt
-from app.learn.tasks.skill import SkillTask
+from app.learn.tasks.skill import Seat, SkillTask
 from app.learn.web.shelf import AShelf
 from app.sim.errors import Refused
 from app.teach.classes.events import Attempted, Rename
@@ -70,6 +71,19 @@ def _attempts(session: Session, student: str, task: SkillTask) -> tuple[Attempt,
     return session.state.people[student].attempts.get(task.id, ())
 
 
+def _former_seats(session: Session, student: str, task: SkillTask) -> tuple[Seat, ...]:
+    """Return the seats that were merged into the student's, and the student's own without their work."""
+    merged = [
+        Seat(id, _attempts(session, id, task))
+        for id in sorted(session.state.seats_of(student))
+        if id != student
+    ]
+    own = tuple(
+        it for it in _attempts(session, student, task) if not any(it in seat.attempts for seat in merged)
+    )
+    return (*merged, Seat(student, own)) if merged else ()
+
+
 def _check(session: Session, student: str, task: SkillTask) -> None:
     assigned_skill(session.state, task.name)
     check_may_practise(session.state, session.state.people[student], task, wall_milliseconds())
@@ -127,11 +141,12 @@ async def _grade(
 ) -> dict[str, Any]:
     """Grade an answer and record it. A new score is stored in the same transaction."""
     earlier = _attempts(session, student, task)
-    if is_new := answer.number >= len(earlier):
+    if answer.number >= len(earlier):
         _check(session, student, task)
+    task = replace(task, former=_former_seats(session, student, task))
     asked = (earlier, _secret(session), student, answer.model_dump(), wall_milliseconds())
     attempt, verdict = await _compute(request, session, task.grade, *asked)
-    if not is_new:
+    if attempt in earlier:
         return verdict
     challenges = await asyncio.to_thread(class_plan.challenge_ids, session.state, request.app.state.lessons)
     # Meanwhile the class may have been deleted or handed to another server, or the seat merged.
@@ -155,9 +170,12 @@ async def homework_run(
     skill: ASkill,
     number: Annotated[int, Query(ge=0)],
     name: Annotated[str, Query(max_length=60)] = "proof",
+    fingerprint: Annotated[str, Query(max_length=40)] = "",
 ) -> Response:
     """For a student: gives the recording of a run of a question that the student has answered."""
     task = assigned_skill(session.state, skill)
     async with _turns_of(session).students[student]:
         earlier = _attempts(session, student, task)
-        return json_bytes(await _compute(request, session, task.recording, earlier, number, name))
+        return json_bytes(
+            await _compute(request, session, task.recording, earlier, number, name, fingerprint)
+        )

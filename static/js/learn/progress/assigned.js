@@ -21,10 +21,16 @@ export const COURSE_ADDRESS = `${BASE}/course/${course}#assignment=${assignment}
 export const outbox = new StoredRecords('quorumscope.outbox.');
 export const queued = new Emitter();
 
-/** @param {string} task its id @param {object|null} submission replaces a waiting one with the same fields */
+/** It replaces a waiting attempt with the same fields. @param {Omit<Waiting, 'at'>} attempt @returns {string} its id */
+export function putInOutbox(attempt) {
+  const id = [attempt.course, attempt.assignment, attempt.task, ...Object.keys(attempt.submission ?? {})].join(' ');
+  outbox.write(id, {...attempt, at: Date.now()});
+  return id;
+}
+
+/** @param {string} task its id @param {object|null} submission */
 export function handIn(task, submission) {
   if (!assigned) return;
-  const id = [course, assignment, task, ...Object.keys(submission ?? {})].join(' ');
-  outbox.write(id, {...assigned, task, submission, at: Date.now()});
+  putInOutbox({...assigned, task, submission});
   queued.notify();
 }

@@ -5,13 +5,10 @@ import {announce} from '../../core/announcer.js';
 import {deadlineText} from '../../core/dates.js';
 import {tryStyles} from '../../core/styles.js';
 import {COURSE_ADDRESS, handIn, queued} from './assigned.js';
-import {fetchCourse, isRefusal, sendWaiting, waitingFor} from './handing.js';
+import {fetchCourse, isRefusal, nextRetryMs, sendWaiting, waitingFor} from './handing.js';
 import {progress} from './store.js';
 
 /** @import {Course, Outcome, Task} from './handing.js' */
-
-const FIRST_RETRY_MS = 2000;
-const LONGEST_RETRY_MS = 60_000;
 
 /** What this browser has of a task that was done before it was assigned: a submission; `true` if it was done, but
  * the server cannot check that; or else `false`. @param {Task} task @returns {object|boolean} */
@@ -75,7 +72,7 @@ export class Bar {
     } catch (error) {
       if (isRefusal(error)) this.refusal = error.message;
       else {
-        this.retryMs = Math.min(this.retryMs * 2 || FIRST_RETRY_MS, LONGEST_RETRY_MS);
+        this.retryMs = nextRetryMs(this.retryMs);
         this.timer = window.setTimeout(() => shown?.send(), this.retryMs);
       }
     }

@@ -2,7 +2,7 @@
 
 import {Problem, answered} from '../../core/api.js';
 import {BASE} from '../../core/base.js';
-import {outbox} from './assigned.js';
+import {outbox, putInOutbox} from './assigned.js';
 
 /** `closed`: no further attempt can earn the point.
  * @typedef {{id: string, kind: string, title: Record<string, string>, address: string, begun: boolean, complete: boolean,
@@ -19,6 +19,8 @@ import {outbox} from './assigned.js';
  * @typedef {{task: string, shown?: boolean, refusal?: string, feedback?: {missing?: string[], problem?: Record<string, string>|null}}} Outcome */
 
 const TIMEOUT_MS = 30_000;
+const FIRST_RETRY_MS = 2000;
+const LONGEST_RETRY_MS = 60_000;
 const TOO_MANY_REQUESTS = 429;
 
 /** It does not go through core/server.js, which on the workbench asks the learner's own program.
@@ -51,6 +53,31 @@ export const waitingFor = course =>
 /** For when this browser becomes another student, or none. @param {string} course */
 export function dropWaiting(course) {
   for (const {id} of waitingFor(course)) outbox.remove(id);
+}
+
+/** The wait before the next try. @param {number} lastMs 0 after a success */
+export const nextRetryMs = lastMs => Math.min(lastMs * 2 || FIRST_RETRY_MS, LONGEST_RETRY_MS);
+
+/** Hands in an attempt whose answer a page waits for. It stays in the outbox until the server has answered.
+ * @param {{course: string, assignment: string, task: string, submission: object}} attempt
+ * @param {() => boolean} stillWaits is asked before and after each pause; if not, the outbox takes over */
+export async function handInAndWait(attempt, stillWaits) {
+  const {course, assignment, task, submission} = attempt;
+  const id = putInOutbox(attempt);
+  for (let waitMs = nextRetryMs(0); ; waitMs = nextRetryMs(waitMs))
+    try {
+      const answer = await askCourse(`${course}/assignments/${assignment}/attempts`, {task, submission});
+      outbox.remove(id);
+      return answer;
+    } catch (error) {
+      if (isRefusal(error)) outbox.remove(id);
+      if (isRefusal(error) || !stillWaits()) throw error;
+      await new Promise(resolve => {
+        setTimeout(resolve, waitMs);
+        addEventListener('online', resolve, {once: true});
+      });
+      if (!stillWaits()) throw error;
+    }
 }
 
 /** Empties the course's outbox, and updates the tasks in `mine`. It throws if the server cannot be reached, and what was

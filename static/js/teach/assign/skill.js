@@ -92,6 +92,7 @@ export class SkillQuestions {
       const next = source.next();
       this.upcoming = next ? this.fetchQuestion(next).catch(() => null) : null;
     } catch (/** @type {any} */ error) {
+      if (this.posed !== posed) return;
       if (isOutdated(error)) await page.reportErrors(source.reload());
       this.view.lock(false);
       this.notice = error.code ? sentenceOf(error, page.i18n) : page.i18n.t('assignment.unsent');
@@ -104,7 +105,7 @@ export class SkillQuestions {
     const {posed} = this;
     const {verdict} = this.view;
     if (!posed || !verdict) return;
-    const query = new URLSearchParams({number: String(posed.number), name});
+    const query = new URLSearchParams({number: String(posed.number), name, fingerprint: posed.fingerprint});
     this.view.play(verdict.key, name, this.source.run(posed.skill, query));
   }
 

@@ -4,7 +4,7 @@ import {live} from '../../../vendor/lit-html/directives/live.js';
 import {html} from '../../../vendor/lit-html/lit-html.js';
 
 /** @import {Question} from './wire.js' */
-/** @typedef {{ask: Question['ask'], text: string, choices: string[], right: number, answer: string, explanation: string}} Draft
+/** @typedef {{ask: Question['ask'], text: string, choices: string[], right: number, answer: string, explanation: string, hideKey: boolean}} Draft
  * `right` is the index of the right choice, or -1; `answer` is the right number or text. Both stay while `ask` changes. */
 
 const ASKS = ['choices', 'number', 'text'];
@@ -12,7 +12,7 @@ const MAX_CHOICES = 8;
 const MAX_CHARS = {text: 1000, choice: 120, answer: 300};
 
 /** @param {Question} [question] @returns {Draft} */
-export function draftOf({ask, text, choices = [], truth, explanation = ''} = {ask: 'choices', text: ''}) {
+export function draftOf({ask, text, choices = [], truth, explanation = '', hide_key} = {ask: 'choices', text: '', hide_key: true}) {
   const hasChoices = ask === 'choices';
   return {
     ask,
@@ -21,15 +21,17 @@ export function draftOf({ask, text, choices = [], truth, explanation = ''} = {as
     right: hasChoices && truth ? Number(truth) : -1,
     answer: hasChoices ? '' : (truth ?? ''),
     explanation,
+    hideKey: Boolean(hide_key),
   };
 }
 
 /** Empty choices are left out, and the right one keeps its mark. @param {Draft} draft @returns {Question} */
-export function questionOf({ask, text, choices, right, answer, explanation}) {
-  if (ask !== 'choices') return {ask, text, explanation, ...(answer.trim() ? {truth: answer.trim()} : {})};
+export function questionOf({ask, text, choices, right, answer, explanation, hideKey}) {
+  const about = {ask, text, explanation, hide_key: hideKey};
+  if (ask !== 'choices') return {...about, ...(answer.trim() ? {truth: answer.trim()} : {})};
   const filled = [...choices.keys()].filter(i => choices[i]?.trim());
   const truth = filled.indexOf(right);
-  return {ask, text, explanation, choices: filled.map(i => choices[i]), ...(truth < 0 ? {} : {truth: String(truth)})};
+  return {...about, choices: filled.map(i => choices[i]), ...(truth < 0 ? {} : {truth: String(truth)})};
 }
 
 /** @param {Draft} draft is changed in place @param {string} group names its radio buttons
@@ -57,5 +59,6 @@ export function questionFields(draft, group, t, changed) {
     <label class="tc-field">${t('teach.question.ask')}<select @change=${field('ask')}>
       ${ASKS.map(ask => html`<option value=${ask} .selected=${ask === draft.ask}>${t(`teach.question.ask.${ask}`)}</option>`)}</select></label>
     ${draft.ask === 'choices' ? choices() : answer()}
-    <label class="tc-field">${t('teach.question.explanation')}<input maxlength=${MAX_CHARS.text} .value=${live(draft.explanation)} @input=${field('explanation')}></label></div>`;
+    <label class="tc-field">${t('teach.question.explanation')}<input maxlength=${MAX_CHARS.text} .value=${live(draft.explanation)} @input=${field('explanation')}></label>
+    <label class="tc-option"><input type="checkbox" .checked=${live(draft.hideKey)} @change=${writing(() => (draft.hideKey = !draft.hideKey))}>${t('teach.question.hide-key')}</label></div>`;
 }

@@ -9,7 +9,7 @@
 /** @typedef {{known: boolean, saved: boolean, courses: ListedCourse[], classes: LedClass[], plans: ListedPlan[]}} Teacher */
 
 /** @typedef {'teacher'|'assistant'} Role */
-/** @typedef {{ask: 'choices'|'number'|'text', text: string, choices?: string[], truth?: string|null, explanation?: string}} Question */
+/** @typedef {{ask: 'choices'|'number'|'text', text: string, choices?: string[], truth?: string|null, explanation?: string, hide_key?: boolean}} Question */
 /** @typedef {{id: string, kind: string, title: Texts, topic: string, grader: 'server'|'browser', address: string, question?: Question}} Task */
 /** @typedef {{id: string, title: string, due: number, tasks: Task[], extensions: Record<string, number>, begun: number, changed: number, opens: number, week: string}} Assignment */
 /** @typedef {{title: string, task?: string, week?: string, opens?: number, due?: number}} Proposal what a new assignment begins with */

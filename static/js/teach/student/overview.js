@@ -106,7 +106,7 @@ function taskRow(page, assignment, task, isNext = false) {
   const {t} = page.i18n;
   const state = stateOf(page, assignment, task);
   const isOpen = isToDo(assignment, task);
-  const canReview = task.kind === 'question' && task.begun;
+  const canReview = task.kind === 'question' && (task.begun || !assignment.open);
   const afterwards = canReview ? 'review' : task.complete ? 'practise' : 'late';
   const action = t(`mycourse.go.${isOpen ? (task.begun ? 'continue' : 'start') : afterwards}`);
   const address = isOpen || canReview ? addressOf(page.id, assignment, task) : task.address && BASE + task.address;

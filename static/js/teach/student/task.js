@@ -1,7 +1,10 @@
 /** The tasks that are answered on the course's page: a skill's questions, and the teacher's own question. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
-import {SkillQuestions} from '../assign/skill.js';
+import {sentenceOf} from '../../core/api.js';
+import {handInAndWait} from '../../learn/progress/handing.js';
+import {complain} from '../../pages/page.js';
+import {SkillQuestions, isOutdated} from '../assign/skill.js';
 import {fieldText, onSubmit} from '../assign/page.js';
 import {focusOn} from '../focus.js';
 import {POINTS_PER_DAY} from '../../learn/progress/mastery.js';
@@ -9,12 +12,14 @@ import {addressOf, backLink, dates, isToDo} from './overview.js';
 
 /** @import {Assignment, Task} from '../../learn/progress/handing.js' */
 /** @import {CoursePage} from './main.js' */
-/** @typedef {{value: string, right: boolean, truth: string|null, explanation: string}} Feedback */
+/** @typedef {{value: string|null, right: boolean, truth: string|null, explanation: string, hidden?: boolean}} Feedback */
 /** @typedef {{ask: 'choices'|'number'|'text', text: string, choices: string[], feedback?: Feedback}} OwnQuestion */
 
 const MAX_ANSWER_CHARS = 300;
 
 class TaskView {
+  /** An answer waits for the server to come back. */ isWaiting = false;
+
   /** @param {CoursePage} page @param {Assignment} assignment @param {Task} task */
   constructor(page, assignment, task) {
     this.page = page;
@@ -30,11 +35,33 @@ class TaskView {
     return posed;
   }
 
-  /** Returns the feedback. @param {object} submission */
+  /** Returns the feedback, once the server can be reached. If the task has changed, the page shows it as it is now, and says why.
+   * @param {object} submission */
   async handIn(submission) {
-    const {task, feedback} = await this.page.post(`${this.path}/attempts`, {task: this.task.id, submission});
-    Object.assign(this.task, task);
-    return feedback;
+    const {page} = this;
+    const stillWaits = () => {
+      this.isWaiting = true;
+      page.draw();
+      return /** @type {unknown} */ (page.view) === this;
+    };
+    try {
+      const attempt = {course: page.id, assignment: this.assignment.id, task: this.task.id, submission};
+      const {task, feedback} = await handInAndWait(attempt, stillWaits);
+      Object.assign(this.task, task);
+      return feedback;
+    } catch (/** @type {any} */ error) {
+      if (!isOutdated(error)) throw error;
+      await this.reload();
+      complain(sentenceOf(error, page.i18n));
+      return null;
+    } finally {
+      this.isWaiting = false;
+    }
+  }
+
+  async reload() {
+    await this.page.load();
+    await this.page.show();
   }
 
   /** To the next task that is still to do, or else to the overview. */
@@ -52,7 +79,8 @@ class TaskView {
   frame(content) {
     const {page, assignment} = this;
     return html`${backLink(page, `assignment=${assignment.id}`)}
-      <div class="s-heading"><h2>${assignment.title}</h2>${dates(page, assignment)}</div>${content}`;
+      <div class="s-heading"><h2>${assignment.title}</h2>${dates(page, assignment)}</div>${content}
+      <p class="a-honest" id="waiting" data-announce>${this.isWaiting ? page.i18n.t('mycourse.waiting') : nothing}</p>`;
   }
 }
 
@@ -63,7 +91,7 @@ class SkillView extends TaskView {
     run: (id, query) => this.page.get(`${this.path}/run?${new URLSearchParams({id})}&${query}`),
     progress: () => ({...this.task, goal: POINTS_PER_DAY}),
     next: () => (isToDo(this.assignment, this.task) ? this.task.id : undefined),
-    reload: () => this.page.load().then(() => this.page.show()),
+    reload: () => this.reload(),
     actions: () => (isToDo(this.assignment, this.task) ? this.nextQuestion() : this.onwards()),
   });
 
@@ -72,6 +100,7 @@ class SkillView extends TaskView {
   }
 
   close() {
+    this.questions.posed = null;
     this.questions.view.dispose();
   }
 
@@ -104,7 +133,10 @@ class QuestionView extends TaskView {
     const {page} = this;
     if (this.isSending) return;
     this.isSending = true;
-    const sending = this.handIn({value}).then(feedback => Object.assign(question, {feedback}));
+    const sending = this.handIn({value}).then(
+      feedback => Object.assign(question, {feedback}),
+      error => (page.view === this ? Promise.reject(error) : null),
+    );
     if (await page.reportErrors(sending)) focusOn(page.root.querySelector('.s-verdict'));
     this.isSending = false;
   }
@@ -127,17 +159,18 @@ class QuestionView extends TaskView {
         ? html`<div class="s-choices" role="radiogroup" aria-labelledby="question">${question.choices.map(choice)}</div>`
         : html`<label class="a-field">${t(`class.question.${question.ask}`)}<input name="value" required autocomplete="off"
             type=${question.ask} step=${question.ask === 'number' ? 'any' : nothing} maxlength=${MAX_ANSWER_CHARS}></label>`;
-    return html`<form @submit=${onSubmit(form => this.answer(question, fieldText(form, 'value')))}>${field}
+    return html`<form @submit=${onSubmit(form => this.answer(question, fieldText(form, 'value')))}><fieldset class="s-answer" ?disabled=${this.isWaiting}>${field}</fieldset>
       <div class="a-row"><button class="button primary large">${t('class.question.send')}</button><span class="a-note">${t('mycourse.once')}</span></div></form>`;
   }
 
   /** @param {OwnQuestion} question @param {Feedback} feedback */
-  verdict({ask, choices}, {value, right, truth, explanation}) {
+  verdict({ask, choices}, {value, right, truth, explanation, hidden}) {
     const {t} = this.page.i18n;
     const inWords = (/** @type {string} */ it) => ({value: ask === 'choices' ? choices[Number(it)] : it});
-    const word = truth === null ? 'mycourse.received' : right ? 'class.question.right' : 'class.question.wrong';
-    return html`<div class="s-verdict"><p><b class=${right ? 'a-complete' : ''}>${t(word)}</b></p>
-        <p>${t('class.question.yours', inWords(value))}</p>
+    const word = truth === null && !hidden ? 'mycourse.received' : right ? 'class.question.right' : 'class.question.wrong';
+    const own = value === null ? html`<p>${t('class.question.none')}</p>` : html`<p><b class=${right ? 'a-complete' : ''}>${t(word)}</b></p>
+      <p>${t('class.question.yours', inWords(value))}</p>`;
+    return html`<div class="s-verdict">${own}${hidden ? html`<p class="a-note">${t('mycourse.key-later')}</p>` : nothing}
         ${truth !== null && !right ? html`<p>${t('class.question.truth', inWords(truth))}</p>` : nothing}
         ${explanation ? html`<p class="a-note">${explanation}</p>` : nothing}</div>
       <p>${this.onwards()}</p>`;
