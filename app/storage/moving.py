@@ -38,6 +38,7 @@ TABLES = {
     "course_term": "course",
     "course_column": "course, id",
     "course_mark": "course, student, column_id",
+    "course_merge": "course, merged",
     "course_extension": "course, student, assignment",
     "course_attempt": "author, assignment, task, number",
     "course_seat": "class, person",

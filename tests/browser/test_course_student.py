@@ -21,7 +21,7 @@ pytestmark = pytest.mark.browser
 LEVEL, LESSON = "answer-first", "2pc-blocks"
 QUESTION = {
     "ask": "choices", "text": "How many of <b>five</b> are a majority?", "choices": ["Two", "Three"],
-    "truth": "1", "explanation": "More than half.",
+    "truth": "1", "explanation": "More than half.", "hide_key": False,
 }  # fmt: skip
 SLIDE = {"kind": "slide", "minutes": 1, "text": {"en": "# Raft\n\n- one **leader**\n- five nodes"}}
 ADA = "Ada Lovelace"

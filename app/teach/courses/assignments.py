@@ -168,7 +168,7 @@ async def extension_of(db: Database, course: str, student: str, assignment: str)
 
 async def last_deadline(db: Database, course: str, assignment: Assignment) -> int:
     query = "SELECT due FROM course_extension WHERE course = ? AND assignment = ?"
-    return max([assignment.due, *(due for (due,) in await db.read(query, course, assignment.id))])
+    return max([assignment.due, *(int(due) for (due,) in await db.read(query, course, assignment.id))])
 
 
 def extend(db: Database, course: str, assignment: str, student: str, due: int) -> int:

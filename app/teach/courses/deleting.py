@@ -28,6 +28,7 @@ OF_STUDENTS = (
     "lti_learner",
     "lti_mark",
     "course_mark",
+    "course_merge",
 )
 """The tables with a column `student`."""
 OF_COURSES = ("course_student", "course_assignment", "course_term", "course_column", "lti_course", "lti_link")

@@ -11,7 +11,8 @@ from itertools import pairwise
 import msgspec
 
 from app.sim.errors import Refused
-from app.teach.courses.roster import Row, rows_of
+from app.teach.courses.roster import rows_of
+from app.teach.courses.spreadsheets import Row
 from app.teach.courses.students import Student, name_key, number_key
 
 MARK = re.compile(r"[0-9]{1,5}([.,][0-9]+)?")

@@ -102,7 +102,7 @@ FORMS = {
         CHINESE,
     ),
     "a quote that is not closed": (lines("{number},{name}", LATIN, "ID,Name").replace("Ada", '"Ada'), LATIN),
-    "a stray NUL": ("ID,Name\n1001,Ada\0\n1002,Bobby".encode(), [("Ada", "1001"), ("Bobby", "1002")]),
+    "a stray NUL": (b"ID,Name\n1001,Ada\0\n1002,Bobby", [("Ada", "1001"), ("Bobby", "1002")]),
     "a formula": ("ID,Name\n1001,Ada\n1002,=1+1", [("Ada", "1001"), ("=1+1", "1002")]),
 }
 

@@ -12,7 +12,9 @@ const MAX_CHOICES = 8;
 const MAX_CHARS = {text: 1000, choice: 120, answer: 300};
 
 /** @param {Question} [question] @returns {Draft} */
-export function draftOf({ask, text, choices = [], truth, explanation = '', hide_key} = {ask: 'choices', text: '', hide_key: true}) {
+export function draftOf(
+  {ask, text, choices = [], truth, explanation = '', hide_key} = {ask: 'choices', text: '', hide_key: true},
+) {
   const hasChoices = ask === 'choices';
   return {
     ask,

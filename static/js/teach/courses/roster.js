@@ -25,7 +25,11 @@ function usesOf({name: [name, ...families], number, email}) {
 /** The server takes the given name first, and joins Chinese names the other way round. @param {Uses} uses @returns {RosterColumns} */
 function columnsOf(uses) {
   const having = (/** @type {string} */ use) => [...uses.keys()].filter(i => uses.get(i) === use);
-  return {name: [...having('name'), ...having('family')], number: having('number')[0] ?? null, email: having('email')[0] ?? null};
+  return {
+    name: [...having('name'), ...having('family')],
+    number: having('number')[0] ?? null,
+    email: having('email')[0] ?? null,
+  };
 }
 
 /** @param {RosterStudent[]} students */

@@ -167,8 +167,12 @@ class QuestionView extends TaskView {
   verdict({ask, choices}, {value, right, truth, explanation, hidden}) {
     const {t} = this.page.i18n;
     const inWords = (/** @type {string} */ it) => ({value: ask === 'choices' ? choices[Number(it)] : it});
-    const word = truth === null && !hidden ? 'mycourse.received' : right ? 'class.question.right' : 'class.question.wrong';
-    const own = value === null ? html`<p>${t('class.question.none')}</p>` : html`<p><b class=${right ? 'a-complete' : ''}>${t(word)}</b></p>
+    const word =
+      truth === null && !hidden ? 'mycourse.received' : right ? 'class.question.right' : 'class.question.wrong';
+    const own =
+      value === null
+        ? html`<p>${t('class.question.none')}</p>`
+        : html`<p><b class=${right ? 'a-complete' : ''}>${t(word)}</b></p>
       <p>${t('class.question.yours', inWords(value))}</p>`;
     return html`<div class="s-verdict">${own}${hidden ? html`<p class="a-note">${t('mycourse.key-later')}</p>` : nothing}
         ${truth !== null && !right ? html`<p>${t('class.question.truth', inWords(truth))}</p>` : nothing}
