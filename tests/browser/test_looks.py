@@ -18,13 +18,13 @@ pytestmark = pytest.mark.browser
 MakeRoom = Callable[..., Room]
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def room(served: Served) -> Room:
     """It has a leader and stands still."""
     return room_at(served, 600)
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def driver(room: Room, served: Served, pages: Pages) -> Iterator[Page]:
     with kept_open(pages, served.address + room.driver) as page:
         yield page
@@ -37,7 +37,7 @@ def page(driver: Page) -> Page:
     return driver
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def phone(served: Served, pages: Pages) -> Iterator[Page]:
     """With a room that stands still at its beginning."""
     with kept_open(pages, served.address + room_at(served, 0).driver, PHONE, has_touch=True) as page:

@@ -22,19 +22,19 @@ LEADER = ".node.leads:not(.crashed)"
 TOGGLE = '[data-action="time.toggle"]'
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def room(served: Served) -> Room:
     """n1 leads, and time stands still."""
     return room_at(served, 600, speed=0.2)
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def driver(room: Room, served: Served, pages: Pages) -> Iterator[Page]:
     with kept_open(pages, served.address + room.driver) as page:
         yield page
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def viewer(room: Room, served: Served, pages: Pages) -> Iterator[Page]:
     with kept_open(pages, served.address + room.viewer) as page:
         yield page
@@ -42,7 +42,7 @@ def viewer(room: Room, served: Served, pages: Pages) -> Iterator[Page]:
 
 @pytest.fixture
 def page(driver: Page) -> Page:
-    """The driver's. Whoever breaks something mends it, and whoever plays stops the time again."""
+    """The driver's, while time stands still."""
     driver.wait_for_selector(".ready .node")
     expect(driver.locator(TOGGLE)).to_have_attribute("aria-label", "Play")
     return driver
@@ -441,7 +441,7 @@ def test_clients_that_join_are_drawn_while_there_is_room_and_may_leave(
     expect(page.locator("select.p-select").first).to_contain_text("k11")
 
 
-@pytest.fixture(scope="module")
+@pytest.fixture
 def events(served: Served, pages: Pages) -> Iterator[Page]:
     """The list of a room that runs two protocols and stands still."""
     room = room_at(served, 600, services=["raft", "zookeeper"], nodes=3)
