@@ -196,3 +196,5 @@ def test_a_terms_weeks_and_its_marks_from_elsewhere_are_there(opened) -> None:
         assert [[it["week"], it["opens"], it["due"]] for it in assignments] == term["dates"]
         assert teacher.http.get(f"{path}/marks").json()["outside"] == term["outside"]
         assert teacher.http.get(f"{path}/file").json() == term["file"]
+        merged = served.work(served.database.read("SELECT merged, student FROM course_merge"))
+        assert [list(row) for row in merged] == term["merged"]
