@@ -82,7 +82,10 @@ def source_files(protocol: Protocol) -> list[Path]:
 
 
 def file_of(made: Any) -> Path:
-    return Path(inspect.getfile(made))
+    try:
+        return Path(inspect.getfile(made))
+    except OSError:  # a class in a notebook, whose `__main__` has no file
+        return Path(f"<{made.__module__}>")
 
 
 def text_of(path: Path) -> str:

@@ -144,6 +144,7 @@ def test_a_handler_that_never_ends_is_ended(
 def test_a_notebook_shows_the_line_that_never_ends(monkeypatch: pytest.MonkeyPatch) -> None:
     """What calls `run` and `hunt` may be in the same cell, and may take long."""
     monkeypatch.setattr("app.sim.endless.LOOK", 0.02)
+    monkeypatch.delattr("__main__.__file__", raising=False)
     cell: dict[str, Any] = {"__name__": "__main__"}
     exec(compile(ENDLESS, "<cell 3>", "exec", dont_inherit=True), cell)
     laws = (cell["OneWorks"],)
