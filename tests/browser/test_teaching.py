@@ -77,7 +77,7 @@ def test_from_a_new_course_to_its_marks_on_another_laptop(open_page: OpenPage, s
     press(page, "Write a question")
     page.keyboard.type("How many of five are a majority?")
     page.get_by_label("Students answer with").select_option("number")
-    page.get_by_label("Right answer").fill("3")
+    page.get_by_role("textbox", name="Right answer").fill("3")
     press(page, "Set the assignment")
     expect(page.get_by_role("heading", name="Assignment 1")).to_be_focused()
 

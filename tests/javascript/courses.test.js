@@ -60,6 +60,7 @@ test('the right choice keeps its mark when empty choices are left out', () => {
     explanation: '',
     choices: ['a', 'b', 'c'],
     truth: '1',
+    hide_key: true,
   });
 });
 
@@ -70,5 +71,6 @@ test('a question that is opened and saved is the same', () => {
     {ask: 'number', text: 'How many?', explanation: '', truth: '0'},
     {ask: 'text', text: 'Why?', explanation: ''},
   ])
-    assert.deepEqual(questionOf(draftOf(question)), question);
+    for (const hide_key of [true, false])
+      assert.deepEqual(questionOf(draftOf({...question, hide_key})), {...question, hide_key});
 });

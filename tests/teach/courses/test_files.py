@@ -21,7 +21,7 @@ IMAGE = hashlib.sha256(picture()).hexdigest()
 SLIDES = PLAN | {"parts": [{"kind": "slide", "minutes": 3, "text": {"en": "# Mine"}, "image": IMAGE}]}
 WORK = {
     "title": "One",
-    "tasks": [LAB, QUESTION],
+    "tasks": [LAB, QUESTION | {"hide_key": True}],
     "opens": {"day": 0, "time": "09:00"},
     "due": {"day": 9, "time": "18:00"},
 }
@@ -111,7 +111,7 @@ def test_a_course_without_weeks_keeps_the_distances_of_its_assignments(served):
     copy = Term(served, term.teacher, made=term.post("/copy", 201, title="Next", first_day=day_in(104)))
     for old, new in zip(term.get()["assignments"], copy.get()["assignments"], strict=True):
         assert round((new["due"] - old["due"]) / 86_400_000) == 100
-        assert new["tasks"][1]["question"] == QUESTION
+        assert new["tasks"][1]["question"] == QUESTION | {"hide_key": True}
 
 
 def with_week(**week):
