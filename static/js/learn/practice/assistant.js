@@ -5,7 +5,7 @@ import {announce} from '../../core/announcer.js';
 import {fetchJson, sentenceOf} from '../../core/api.js';
 import {COPY_KEYS, copy} from '../../core/clipboard.js';
 
-const ADDRESS = '/api/practice/instructions';
+const address = '/api/practice/instructions';
 
 export class Assistant {
   /** @param {import('../../core/i18n.js').I18n} i18n @param {() => string} question @param {() => void} changed */
@@ -21,14 +21,14 @@ export class Assistant {
   }
 
   prepare() {
-    this.prompt ??= fetchJson(ADDRESS).catch(() => null);
+    this.prompt ??= fetchJson(address).catch(() => null);
   }
 
   /** @param {string} place */
   async press(place) {
     const {i18n} = this;
     try {
-      const prompt = (await this.prompt) ?? (await fetchJson(ADDRESS));
+      const prompt = (await this.prompt) ?? (await fetchJson(address));
       const text = `${prompt[i18n.lang()]}\n${this.question()}`;
       const isCopied = await copy(text, null);
       const sentence = () => i18n.t(`practice.editor.assistant.${isCopied ? 'copied' : 'by-hand'}`, {keys: COPY_KEYS});
