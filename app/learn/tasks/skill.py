@@ -14,7 +14,7 @@ from msgspec import Meta, to_builtins
 
 from app.learn.practice.dice import Dice
 from app.learn.practice.exercises import Exercise, Verdict, generate, grade, seed_under
-from app.learn.practice.mastery import POINTS_PER_DAY, Skill, next_seed, record
+from app.learn.practice.mastery import POINTS_PER_DAY, Skill, most_telling, narrowed, next_seed, record
 from app.learn.practice.question import Response
 from app.learn.practice.registry import kind_named
 from app.learn.practice.sheets import recording
@@ -89,7 +89,7 @@ class SkillTask(Task):
         if not exercise:
             check_open(earlier)
             raise Refused("assign-stale")
-        verdict = grade(exercise, in_order(answer.response))
+        verdict = narrowed(_skill_after(earlier), grade(exercise, in_order(answer.response)))
         return self._attempt(earlier, exercise, verdict, at), to_builtins(verdict)
 
     def _posed(self, earlier: Sequence[Attempt], secret: int, person: str, answer: Answer) -> Exercise | None:
@@ -101,7 +101,7 @@ class SkillTask(Task):
 
     def _repeat(self, first: Attempt) -> Graded:
         asked = generate(self.name, first.seed, version=first.generator)
-        return first, to_builtins(grade(asked, first.response))
+        return first, to_builtins(narrowed(Skill(suspected=first.suspected), grade(asked, first.response)))
 
     def recording(self, earlier: Sequence[Attempt], number: int, run: str, fingerprint: str = "") -> bytes:
         """Return a run of a question that has been answered. Its `fingerprint` finds it after a merge has
@@ -118,12 +118,13 @@ class SkillTask(Task):
         dice = Dice(secret, f"homework/{person}/{self.name}/{len(earlier)}")
         seen = {attempt.fingerprint for attempt in earlier}
         version = earlier[-1].generator if earlier else self.generator
-        for _ in range(MAX_REDRAWS):
-            seed = seed_under(kind, next_seed(kind, skill, dice, version), self.conventions, version)
-            exercise = generate(kind.name, seed, version=version)
-            if exercise.fingerprint not in seen:
-                break
-        return exercise
+        seeds = [
+            seed_under(kind, next_seed(kind, skill, dice, version), self.conventions, version)
+            for _ in range(MAX_REDRAWS)
+        ]
+        drawn = (generate(kind.name, seed, version=version) for seed in seeds)
+        fresh = most_telling(skill, (it for it in drawn if it.fingerprint not in seen))
+        return fresh or generate(kind.name, seeds[-1], version=version)
 
     def _attempt(self, earlier: Sequence[Attempt], exercise: Exercise, verdict: Verdict, at: int) -> Attempt:
         skill = record(_skill_after(earlier), exercise, verdict, FIRST_DAY)

@@ -5,7 +5,7 @@ from functools import cache
 
 from app.learn.practice.dice import Dice
 from app.learn.practice.exercises import cycle_of, generate, grade
-from app.learn.practice.mastery import Skill, next_seed, record
+from app.learn.practice.mastery import Skill, most_telling, narrowed, next_seed, record
 from app.learn.practice.numbers import read_numbers, typed
 from app.learn.practice.registry import KINDS
 from app.learn.practice.versions import LATEST
@@ -88,12 +88,13 @@ def believer(rule):
 
 def next_question(name, skill, dice, variants):
     """Only so many variants are used, so that questions are generated once for all learners."""
-    for _ in range(10):
+
+    def draw():
         seed = next_seed(KINDS[name], skill, dice, LATEST) % (variants * cycle_of(KINDS[name], LATEST))
-        exercise = cached(name, seed, version=LATEST)
-        if exercise.fingerprint not in skill.seen:
-            break
-    return exercise
+        return cached(name, seed, version=LATEST)
+
+    drawn = (draw() for _ in range(20))
+    return most_telling(skill, (it for it in drawn if it.fingerprint not in skill.seen)) or draw()
 
 
 def day_of_mastery(name, learner, seed, days, variants, per_day=10):
@@ -116,7 +117,7 @@ def is_identified(name, rule, seed, variants):
     dice, skill = Dice(seed, "learner"), Skill()
     for _ in range(5):
         exercise = next_question(name, skill, dice, variants)
-        verdict = grade(exercise, believer(rule)(exercise))
+        verdict = narrowed(skill, grade(exercise, believer(rule)(exercise)))
         if [mistake.rule for mistake in verdict.key.mistakes] == [rule]:
             return True
         skill = record(skill, exercise, verdict, 1)

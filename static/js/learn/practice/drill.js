@@ -6,7 +6,7 @@ import {BASE} from '../../core/base.js';
 import {byId} from '../../pages/words.js';
 import {grade} from './grade.js';
 import {recordAnswer} from '../progress/answers.js';
-import {isDue, nextAim} from '../progress/mastery.js';
+import {isDue, narrowed} from '../progress/mastery.js';
 import {QuestionView} from './question.js';
 import {
   beginSession,
@@ -18,7 +18,7 @@ import {
   todaysSession,
 } from './session.js';
 import {recommended} from './skills.js';
-import {freshSheet, loadRun, loadSheet, startPython} from './source.js';
+import {loadRun, loadSheet, nextSheet, startPython} from './source.js';
 import {progress} from '../progress/store.js';
 
 /** @typedef {import('./source.js').Kind} Kind */
@@ -71,14 +71,18 @@ export class Drill {
     const generator = left ? left.generator : query.get('generator');
     await this.show(seed === null || seed === undefined ? this.fetchFresh(kind) : loadSheet(kind, seed, generator));
     startPython(this.kind);
-    if (left?.response && this.sheet) this.view.reveal(grade(this.sheet.key, left.response), left.repeated);
+    if (left?.response && this.sheet) this.view.reveal(this.judge(this.sheet, left.response), left.repeated);
     else if (!left && query.has('play')) this.play(query.get('play') || 'proof');
   }
 
   /** @param {Kind} kind */
   fetchFresh(kind) {
-    const rules = kind.rules.map(({name}) => name);
-    return freshSheet(kind, nextAim(rules, progress.of('skill', kind.name)), this.sheet?.fingerprint);
+    return nextSheet(kind, this.sheet?.fingerprint);
+  }
+
+  /** @param {Sheet} sheet @param {import('./types.js').Response} response */
+  judge(sheet, response) {
+    return narrowed(progress.of('skill', sheet.kind), grade(sheet.key, response));
   }
 
   startSession() {
@@ -140,7 +144,7 @@ export class Drill {
   /** @param {import('./types.js').Response} response */
   answer(response) {
     const sheet = /** @type {Sheet} */ (this.sheet);
-    const verdict = grade(sheet.key, response);
+    const verdict = this.judge(sheet, response);
     if (hasExam() && !todaysSession()) beginSession(this.kinds);
     const {before, after} = recordAnswer(sheet, verdict);
     const meetsGoal = !this.isInSession && isDue(before) && !isDue(after);

@@ -2,7 +2,7 @@
 
 import {answered, fetchJson} from '../../core/api.js';
 import {BASE, PROGRAM} from '../../core/base.js';
-import {seedFor} from '../progress/mastery.js';
+import {MAX_COMPARED, confusion, nextAim, seedFor} from '../progress/mastery.js';
 import {progress} from '../progress/store.js';
 
 /** @typedef {import('./types.js').Text} Text */
@@ -55,6 +55,19 @@ export async function freshSheet(kind, aim, avoid) {
     const sheet = await loadSheet(kind, seedFor(kind.rules.length, {...aim, target}, limit), kind.generator);
     if (!seen.includes(sheet.fingerprint) || attempt === MAX_ATTEMPTS) return sheet;
   }
+}
+
+/** The learner's next question: the first that separates the diagnosed rules, or else the one that comes closest.
+ * @param {Kind} kind @param {string} [avoid] a fingerprint @returns {Promise<Sheet>} */
+export async function nextSheet(kind, avoid) {
+  const [skill, rules] = [progress.of('skill', kind.name), kind.rules.map(({name}) => name)];
+  const draw = () => freshSheet(kind, nextAim(rules, skill), avoid);
+  let best = await draw();
+  for (let count = 1; count < MAX_COMPARED && confusion(skill, best.key); count++) {
+    const sheet = await draw();
+    if (confusion(skill, sheet.key) < confusion(skill, best.key)) best = sheet;
+  }
+  return best;
 }
 
 /** @param {Sheet} sheet @param {string} run */

@@ -15,6 +15,7 @@ export const INTERVAL_DAYS = [1, 1, 3, 7, 16, 35];
 const DIFFICULTIES = 3;
 const ANSWERS_PER_DIFFICULTY = 3;
 export const MAX_SEEN = 300;
+export const MAX_COMPARED = 10;
 const VARIANTS = 100_000;
 const DAY_MS = 86_400_000;
 
@@ -46,6 +47,28 @@ export function onDay(skill, day) {
   return day > skill.day ? {...skill, day, points, goal: Math.min(points + POINTS_PER_DAY, MAX_POINTS)} : skill;
 }
 
+/** The suspected rules that no right answer has contradicted since. @param {Skill} skill */
+const diagnosedIn = ({suspected}) => Object.keys(suspected).filter(rule => suspected[rule] === ANSWERS_TO_CLEAR);
+
+/** Leaves out the rules that the learner has since avoided, if another that gives this answer is still diagnosed.
+ * @param {Skill} skill @param {import('../practice/types.js').Verdict} verdict @returns {import('../practice/types.js').Verdict} */
+export function narrowed(skill, verdict) {
+  const [diagnosed, {key}] = [diagnosedIn(skill), verdict];
+  if (!key.mistakes.some(({rule}) => diagnosed.includes(rule))) return verdict;
+  const mistakes = key.mistakes.filter(({rule}) => diagnosed.includes(rule) || !(rule in skill.suspected));
+  return {...verdict, key: {...key, mistakes}};
+}
+
+/** How many pairs of diagnosed rules give the same answer to a question, right or wrong.
+ * @param {Skill} skill @param {import('../practice/types.js').Key} key */
+export function confusion(skill, key) {
+  const answers = diagnosedIn(skill).map(rule => {
+    const {response} = key.mistakes.find(it => it.rule === rule) ?? key;
+    return JSON.stringify(Object.keys(key.response).map(field => [...(response[field] ?? [])].sort()));
+  });
+  return answers.flatMap((one, at) => answers.slice(0, at).filter(other => other === one)).length;
+}
+
 /** The skill after an answer. A question that was answered before changes nothing.
  * @param {Skill} before @param {{fingerprint: string, key: import('../practice/types.js').Key}} sheet
  * @param {import('../practice/types.js').Verdict} verdict @param {number} day @returns {Skill} */
@@ -54,7 +77,7 @@ export function record(before, {fingerprint, key}, verdict, day) {
   const seen = [...before.seen, fingerprint].slice(-MAX_SEEN);
   const skill = {...onDay(before, day), answered: before.answered + 1, seen};
   if (verdict.right) return afterRight(skill, new Set(key.mistakes.map(({rule}) => rule)));
-  const diagnosed = verdict.key.mistakes.map(({rule}) => [rule, ANSWERS_TO_CLEAR]);
+  const diagnosed = narrowed(before, verdict).key.mistakes.map(({rule}) => [rule, ANSWERS_TO_CLEAR]);
   return {
     ...skill,
     streak: 0,
@@ -86,7 +109,7 @@ export function nextAim(rules, skill, random = Math.random) {
   const difficulty = 1 + Math.min(level, DIFFICULTIES - 1);
   const oneOf = (/** @type {string[]} */ some) => rules.indexOf(some[Math.floor(random() * some.length)]);
   const suspected = rules.filter(rule => rule in skill.suspected);
-  const diagnosed = suspected.filter(rule => skill.suspected[rule] === ANSWERS_TO_CLEAR);
+  const diagnosed = suspected.filter(rule => diagnosedIn(skill).includes(rule));
   if (diagnosed.length) return {difficulty, target: oneOf(diagnosed)};
   if (skill.answered < rules.length) return {difficulty, target: skill.answered};
   const target = suspected.length && random() < 0.5 ? oneOf(suspected) : Math.floor(random() * (rules.length + 1));
