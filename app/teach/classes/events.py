@@ -54,6 +54,14 @@ class Relink(Base, frozen=True, tag="relink"):
     seat: Name
 
 
+class Unlink(Base, frozen=True, tag="unlink"):
+    """The teacher has ended a student's links and devices in the class's course. `salt` replaces the hashes
+    of the seat's tokens, and makes its next token another one."""
+
+    person: Name
+    salt: Name
+
+
 class Erase(Base, frozen=True, tag="erase"):
     """A student has been deleted from the class's course."""
 
@@ -508,5 +516,5 @@ Said = (
 
 Event = (
     Said | Practice | Former | Join | Came | Went | Planned | Reach | Begin | Cast | Decide | Relink | Assign
-    | Attempted | Late | TimeUp | Erase
+    | Attempted | Late | TimeUp | Erase | Unlink
 )  # fmt: skip

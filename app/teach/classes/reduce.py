@@ -71,6 +71,7 @@ from app.teach.classes.events import (
     TakeBack,
     TimeUp,
     Try,
+    Unlink,
     Went,
 )
 from app.teach.classes.facts import Fact
@@ -85,8 +86,8 @@ BY_THE_LEAD = (
     Lower, Settle, Share, Devices, Play, End, Homework, Resume, Reopen, Merge, Assign, Pose, Demonstrate,
     Extend, TimeUp,
 )  # fmt: skip
-BY_THE_SERVER = (Join, Came, Went, Planned, Reach, Decide, Relink, Deal, Erase)
-AFTER_THE_END = (Came, Went, Homework, Relink, Merge, Assign, Extend, Erase)
+BY_THE_SERVER = (Join, Came, Went, Planned, Reach, Decide, Relink, Unlink, Deal, Erase)
+AFTER_THE_END = (Came, Went, Homework, Relink, Unlink, Merge, Assign, Extend, Erase)
 DURING_HOMEWORK = (Join, Attempted, Rename, Lock, Remove)
 BEGINNINGS = (Begin, Ask, Pose, Play, HandOver, Share)
 """With the first of them people no longer wait for each other."""
@@ -189,6 +190,13 @@ def _(event: Join, state: ClassState, by: str, at: int) -> tuple[ClassState, Aud
 def _(event: Relink, state: ClassState, by: str, at: int) -> tuple[ClassState, Audience]:
     person = find_person(state, event.person)
     return with_changed_person(state, person, linked_seat=event.seat), Audience(lead=False)
+
+
+@apply.register
+def _(event: Unlink, state: ClassState, by: str, at: int) -> tuple[ClassState, Audience]:
+    for id in state.seats_of(event.person):
+        state = with_changed_person(state, state.people[id], seat=event.salt, linked_seat="")
+    return state, Audience(lead=False)
 
 
 @apply.register

@@ -461,11 +461,10 @@ class Session:
         fields = {name: getattr(place, name) for name in place.__struct_fields__}
         return wire.message("place", **fields)
 
-    async def hang_up_leads(self) -> None:
-        """Disconnect all pages that lead the class, so that they reconnect with the private link that holds
-        now."""
+    async def hang_up(self, seat: str = LEAD) -> None:
+        """Disconnect all pages of a seat, so that they reconnect with the link that holds now."""
         room = self.room.audience.viewers.values() if self.room else ()
-        for page in [*self._lead_pages(), *(viewer for viewer in room if viewer.seat == LEAD)]:
+        for page in [it for it in (*self.links.values(), *room) if it.seat == seat]:
             page.hang_up()
 
     def let_go(self) -> None:

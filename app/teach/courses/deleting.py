@@ -1,4 +1,4 @@
-"""Deleting a course or one of its students.
+"""Deleting a course or one of its students, and ending a student's seats on all devices.
 
 Only the server that holds a class can change it. So what must go from classes is noted in `class_erasure`, in
 the same transaction as the rest, and each server carries out its part: at once, or within `CHECK_SECONDS`.
@@ -15,11 +15,13 @@ from app.teach.classes.erasing import erase
 from app.teach.classes.registry import Classes
 from app.teach.classes.session import wall_milliseconds
 from app.teach.courses.course import expired_courses
-from app.teach.courses.seats import BY_HAND
+from app.teach.courses.seats import BY_HAND, unlink
 from app.teach.courses.teachers import drop_unused_teachers
 
 CHECK_SECONDS = 10.0
 CHECKS_PER_SWEEP = 360
+UNLINK = "unlink:"
+"""Before a person in `class_erasure`: only the proofs of the seat go."""
 OF_STUDENTS = (
     "course_attempt",
     "course_extension",
@@ -44,12 +46,17 @@ async def delete_course(db: Database, classes: Classes, course: str) -> None:
     await erase_from_classes(db, classes)
 
 
-async def delete_student(db: Database, classes: Classes, course: str, student: str) -> None:
+def note_seats(db: Database, course: str, student: str, prefix: str = "") -> None:
+    """Note all seats of a student for `erase_from_classes`."""
     db.write(
-        "INSERT INTO class_erasure SELECT class, person FROM course_seat WHERE course = ? AND student = ?"
-        " AND person NOT LIKE ? ON CONFLICT DO NOTHING",
-        course, student, f"{BY_HAND}%",
+        "INSERT INTO class_erasure SELECT class, ? || person FROM course_seat"
+        " WHERE course = ? AND student = ? AND person NOT LIKE ? ON CONFLICT DO NOTHING",
+        prefix, course, student, f"{BY_HAND}%",
     )  # fmt: skip
+
+
+async def delete_student(db: Database, classes: Classes, course: str, student: str) -> None:
+    note_seats(db, course, student)
     for table in OF_STUDENTS:
         db.write(f"DELETE FROM {table} WHERE course = ? AND student = ?", course, student)
     db.write("DELETE FROM course_student WHERE course = ? AND id = ?", course, student)
@@ -62,7 +69,9 @@ async def erase_from_classes(db: Database, classes: Classes) -> None:
     for id, person in await db.read("SELECT class, person FROM class_erasure"):
         with suppress(HeldElsewhere, NotKept):
             await classes.locate(id)
-            if session := classes.sessions.get(id):
+            if (session := classes.sessions.get(id)) and person.startswith(UNLINK):
+                await unlink(session, person.removeprefix(UNLINK))
+            elif session:
                 await (erase(session, person) if person else classes.forget(session))
             elif await db.read("SELECT 1 FROM class WHERE id = ?", id):
                 continue

@@ -4,13 +4,14 @@ from __future__ import annotations
 
 import hmac
 import json
+import secrets
 from collections.abc import Iterable
 
 import msgspec
 
 from app.storage.database import Database
 from app.storage.digest import digest
-from app.teach.classes.events import LEAD, SERVER, End, Homework, Relink
+from app.teach.classes.events import LEAD, SERVER, End, Homework, Relink, Unlink
 from app.teach.classes.registry import FORGOTTEN, Classes
 from app.teach.classes.session import Session, wall_milliseconds
 from app.teach.courses.course import Course
@@ -19,6 +20,8 @@ from app.texts import Lang
 
 LEAD_AWAY_MS = 10 * 60_000
 """Once no page has led a class for this long, coming into it is no attendance."""
+SALT = "salt:"
+"""Begins what a seat has in place of a token's hash, once its tokens have been ended."""
 BY_HAND = "~"
 """Before a student's id, it stands for the seat of somebody whom the teacher has marked as present."""
 
@@ -118,7 +121,10 @@ def take_seat(
 ) -> str:  # fmt: skip
     """Return the proof of a student's seat in a class of the course, which is the same on every device.
     `known` are the student's seats. Raises Refused if the class takes nobody new."""
-    token = hmac.digest(str(course.secret).encode(), f"{session.id}/{student.id}".encode(), "sha256").hex()
+    known = [it for it in known if it.class_id == session.id and it.is_taken]
+    salts = sorted({it for seat in known if (it := session.state.people[seat.person].seat).startswith(SALT)})
+    subject = "/".join([session.id, student.id, *salts])
+    token = hmac.digest(str(course.secret).encode(), subject.encode(), "sha256").hex()
     person = (
         _known_seat(session, digest(token), known)
         or classes.join(session, student.name, lang, address, token)[0]
@@ -133,12 +139,17 @@ def _known_seat(session: Session, key: str, known: Iterable[Seat]) -> str:
     for person in people.values():
         if key in (person.seat, person.linked_seat):
             return person.id
-    for seat in known:  # it was taken before the student was merged, or the class was added
-        if seat.class_id == session.id and seat.is_taken:
-            holder = people[seat.person].merged_into or seat.person
-            session.say(SERVER, Relink(holder, key))
-            return holder
+    for seat in known:  # it was taken before the student was merged or got a new link, or the class was added
+        holder = people[seat.person].merged_into or seat.person
+        session.say(SERVER, Relink(holder, key))
+        return holder
     return ""
+
+
+async def unlink(session: Session, person: str) -> None:
+    """End all proofs of a seat, and disconnect its pages. Raises NotKept."""
+    await session.change(SERVER, Unlink(person, SALT + secrets.token_hex(8)))
+    await session.hang_up(session.state.people[person].merged_into or person)
 
 
 def adopt_class(classes: Classes, session: Session, course: Course, students: int) -> None:

@@ -32,7 +32,7 @@ async def new_link(
     ends, wherever the class was led by it; the page that asks goes on."""
     token = await classes.renew_link(session)
     set_cookie(request, response, lead_cookie(session.id), token, classes.days(session))
-    after.add_task(session.hang_up_leads)  # whoever has the new cookie by then comes again
+    after.add_task(session.hang_up)  # whoever has the new cookie by then comes again
     return with_qr_code(f"{public_address(request)}/class/{session.id}/lead#lead={token}")
 
 

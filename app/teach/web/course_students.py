@@ -12,7 +12,7 @@ from app.storage.database import keep
 from app.teach.classes.csv_text import csv_text
 from app.teach.courses import students
 from app.teach.courses.course import Course
-from app.teach.courses.deleting import delete_student
+from app.teach.courses.deleting import UNLINK, delete_student, erase_from_classes, note_seats
 from app.teach.courses.merging import later_answers, note_merge, supersede
 from app.teach.courses.platforms import owe_scores
 from app.teach.courses.qr_codes import qr_codes
@@ -188,11 +188,13 @@ async def correct_attendance(said: Attendance, db: ADatabase, course: Staffed, i
 
 @router.post("/students/{student}/link", status_code=201)
 async def new_student_link(
-    request: Request, db: ADatabase, course: Taught, it: Named, now: Now
+    request: Request, db: ADatabase, course: Taught, it: Named, classes: SomeClasses, now: Now
 ) -> PrivateLink:
     """For the teacher: makes a student's personal link, and ends the student's other links and devices."""
     token = students.replace_tokens(db, course.id, it.id, now)
+    note_seats(db, course.id, it.id, UNLINK)
     await keep(db, db.last_write)
+    await erase_from_classes(db, classes)
     return with_qr_code(personal_link(request, course, token))
 
 

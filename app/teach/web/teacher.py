@@ -66,7 +66,7 @@ async def teacher_or_new(request: Request, response: Response, now: int) -> tupl
 async def hang_up_leads(classes: Classes, ids: Collection[str]) -> None:
     """Make the pages that lead these classes on this server prove again that they may."""
     for session in [it for it in classes.sessions.values() if it.id in ids]:
-        await session.hang_up_leads()
+        await session.hang_up()
 
 
 @router.get("")

@@ -2,9 +2,12 @@
 
 import base64
 
+import pytest
+
 from app.teach.courses.seats import LEAD_AWAY_MS
 from app.teach.courses.students import Match, Student, matches_among
-from tests.serving import wait_until
+from tests.serving import serving, wait_until
+from tests.storage.test_faults import an_empty
 from tests.teach.classes.held import Browser
 from tests.teach.courses.term import LAB, PLAN, Pupil, Term, get, in_days
 
@@ -79,6 +82,29 @@ def test_mailed_links_stay_valid_until_the_teacher_replaces_them(served):
     link = term.post(f"/students/{phone.id}/link", 201)
     assert phone.page()["you"] is laptop.page()["you"] is None
     assert Pupil(term, term.by_link(link)).id == first["id"]
+
+
+@pytest.mark.parametrize("database", ["sqlite", "postgresql"])
+def test_a_new_link_ends_the_old_devices_in_a_class_also_after_a_restart(database, request):
+    where = an_empty(database, request)
+    with serving(database=where, live=False) as served:
+        term = Term(served)
+        ada, bob, held = term.student(), term.student("Bob"), term.open_class()
+        devices = [bob.browser]
+        bob.attend()
+        for _ in range(3):
+            ada.attend()
+            devices.append(ada.browser)
+            with ada.browser.talk(held, "student"):
+                link = term.post(f"/students/{ada.id}/link", 201)
+                wait_until(lambda: not served.classes.get(held).links)
+            ada = Pupil(term, term.by_link(link))
+        ada.attend()
+        assert len(served.classes.get(held).state.people) == 2
+    with serving(database=where, live=False) as again:
+        path = f"/api/classes/{held}/seat/link"
+        answers = [again.http.post(path, headers=it.headers) for it in (*devices, ada.browser)]
+        assert [it.status_code for it in answers] == [200, 422, 422, 422, 200]
 
 
 def test_a_merge_keeps_the_work_the_devices_the_attendance_and_the_later_date(served):
