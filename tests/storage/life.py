@@ -1,7 +1,8 @@
-"""A short life of a room, a plan, a class, homework and a course, which notes what was acknowledged."""
+"""A short life of a room, a plan, a class, homework and courses, which notes what was acknowledged."""
 
 from __future__ import annotations
 
+import json
 from collections.abc import Callable
 from contextlib import suppress
 from typing import Any
@@ -13,7 +14,7 @@ from tests.serving import Served
 from tests.teach.classes.held import Browser
 from tests.teach.classes.homework import QUORUM, any_response, tomorrow
 from tests.teach.classes.images import as_body, picture
-from tests.teach.courses.term import LAB
+from tests.teach.courses.term import LAB, day_in
 
 COMMANDS = ["crash n1", "crash n2", "restart n1"]
 REFUSALS = ("not-kept", "no-database", "starting")
@@ -42,7 +43,7 @@ class Life:
         self.unacknowledged: list[str] = []
 
     def play(self) -> Life:
-        for part in (self.room, self.plan, self.lecture, self.homework, self.course):
+        for part in (self.room, self.plan, self.lecture, self.homework, self.course, self.term):
             try:
                 part()
             except (Stopped, ConnectionClosed):
@@ -174,6 +175,49 @@ class Life:
             f"{path}/assignments/{work}/attempts", json={"task": LAB, "submission": {"passed": True}}
         )
         self._note("course: attempt", answer, lambda again, _: marks(again, id)["students"][0]["score"])
+
+    def term(self) -> None:
+        teacher = Browser(self.served)
+        weeks = [{"plan": plan("Week"), "assignments": [{"title": "One", "tasks": [LAB]}]}, {"title": "Two"}]
+        file = {"version": 1, "title": "Term", "weeks": weeks, "columns": [{"title": "Project", "of": 5}]}
+
+        def get(again: Served, id: str, path: str = "") -> Any:
+            return again.http.get(f"/api/courses/{id}{path}", headers=teacher.headers).json()
+
+        def is_whole(again: Served, made: Any) -> bool:
+            saved = get(again, made["id"], "/file")
+            first = saved["weeks"][0]
+            return first["plan"]["parts"] and first["assignments"] and saved["columns"]
+
+        def post(name: str, path: str, check: Callable[[Served, Any], Any], **body: Any) -> Any:
+            return self._note(f"term: {name}", teacher.http.post(f"/api/{path}", json=body), check)
+
+        def students(again: Served) -> dict[str, Any]:
+            return {it["name"]: it for it in get(again, id, "/marks")["students"]}
+
+        def has_moved(again: Served, _: Any) -> bool:
+            holiday = get(again, id, "/weeks")["term"]["weeks"][0]["holiday"]
+            return holiday and get(again, id)["assignments"][0]["due"] > due
+
+        def has_mark(name: str) -> Callable[[Served, Any], Any]:
+            def check(again: Served, _: Any) -> bool:
+                rows = students(again)  # after the merge, Ada has it
+                return get(again, id, "/marks")["outside"][1]["marks"] == {
+                    rows.get(name, rows["Ada"])["id"]: 7
+                }
+
+            return check
+
+        start = {"title": "Term", "first_day": day_in(1)}
+        id = post("file", "course-files/open", is_whole, **start, file=json.dumps(file))["id"]
+        path, roster = f"courses/{id}", "Name,Email\nAda,ada@example.org\nBen,ben@example.org"
+        term, due = get(self.served, id, "/weeks")["term"], get(self.served, id)["assignments"][0]["due"]
+        post("weeks", f"{path}/weeks", has_moved, **term | {"weeks": [{"holiday": True}, *term["weeks"]]})
+        post("roster", f"{path}/roster", lambda it, _: students(it)["Ada"]["email"], text=roster, save=True)
+        ada, ben = (it["id"] for it in students(self.served).values())
+        post("marks", f"{path}/columns", has_mark("Ben"), title="Exam", of=10, marks={ben: 7})
+        post("merge", f"{path}/merges", has_mark("Ada"), pairs=[{"student": ben, "into": ada}])
+        post("copy", f"{path}/copy", is_whole, **start)
 
 
 def state_of(served: Served, id: str) -> Any:

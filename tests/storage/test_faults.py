@@ -21,7 +21,7 @@ from tests.serving import Served, serving, wait_until
 from tests.storage.life import Life
 from tests.sweeping import sampled
 
-STATEMENTS = 148
+STATEMENTS = 212
 """More than a life has, with BEGIN and COMMIT. The last test checks that."""
 KINDS = (
     "passing",
@@ -156,6 +156,8 @@ SAMPLE = [
     ("sqlite", "unknown once", 26),
     ("sqlite", "unknown from then on", 51),
     ("sqlite", "unknown for that statement", 6),
+    ("sqlite", "lasting", 150),
+    ("sqlite", "passing", 179),
     ("postgresql", "lasting", 15),
     ("postgresql", "unknown for that statement", 42),
     ("postgresql", "unheard", 11),

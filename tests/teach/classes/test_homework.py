@@ -207,6 +207,24 @@ def test_merged_seats_keep_all_answers_and_the_better_progress(served: Served) -
     assert laptop.get("")["you"]["id"] == phone.person
 
 
+@pytest.mark.parametrize("answered", [(0, 0), (2, 1)])
+def test_the_answers_in_progress_count_once_after_a_merge(served: Served, answered: tuple[int, int]) -> None:
+    homework = Homework(served)
+    laptop, phone = seats = homework.student("Ada"), homework.student("ada's phone")
+    for seat, count in zip(seats, answered, strict=True):
+        for _ in range(count):
+            seat.answer()
+    begun = [(it, it.question(), exercise_of(served, it.id, it.person, ELECT).key.response) for it in seats]
+    homework.teacher.post(
+        f"{phone.path}/roster", 204, action="merge", person=laptop.person, into=phone.person
+    )
+    for seat, posed, response in 2 * begun:
+        seat.send(posed, response)
+    (merged,) = homework.get().json()["students"]
+    different = len({posed["fingerprint"] for _, posed, _ in begun})
+    assert merged["progress"][ELECT]["answered"] == sum(answered) + different
+
+
 def test_homework_closes_at_its_deadline_and_is_deleted_later(
     served: Served, monkeypatch: pytest.MonkeyPatch
 ) -> None:
