@@ -15,7 +15,7 @@ from app.storage.database import Database
 from app.teach.classes.plan import LessonPart, SlidePart
 from app.teach.classes.registry import seat_cookie
 from app.teach.classes.slides import view_of_slide
-from app.teach.classes.state import ClassState
+from app.teach.classes.state import ClassState, Question
 from app.teach.courses.agenda import agenda_of, calendar_of
 from app.teach.courses.course import Course, courses_with_ids
 from app.teach.courses.reports import state_of
@@ -147,7 +147,7 @@ async def leave_course(
 async def review_class(
     request: Request, db: ADatabase, course: ACourse, held: Id, classes: SomeClasses, shelf: AShelf, now: Now
 ) -> Response:
-    """For everybody in the course: gives the `slides` and the `runs` of a class that has ended."""
+    """For everybody in the course: gives the `slides`, `runs` and `questions` of a class that has ended."""
     if (await known_student(request, course))[0] is None and not await role_in(request, course):
         raise Refused("course-student")
     past = {it.id: it for it in await classes_of(db, course.id, now) if it.ended}
@@ -155,7 +155,20 @@ async def review_class(
     if state is None:
         raise Refused("unknown-class", name=held)
     settings, base = request.app.state.settings, prefix(request)
-    return private_json(await asyncio.to_thread(_review, state, past[held].title, shelf, settings, base))
+    review = await asyncio.to_thread(_review, state, past[held].title, shelf, settings, base)
+    return private_json(review | {"questions": [_asked(state, it, base) for it in state.questions]})
+
+
+def _asked(state: ClassState, q: Question, base: str) -> dict[str, Any]:
+    """Return a question without anybody's answer, and its key if the class saw that. A round of practice
+    leads to its skill or level."""
+    asked = {name: getattr(q, name) for name in ("kind", "text", "choices", "messages", "words")}
+    if q.practice:
+        pose = q.practice.pose
+        return asked | {"url": f"{base}/practice/" + (f"rules/{pose.level}" if pose.level else pose.skill)}
+    return asked | (
+        {"truth": q.truth, "explanation": state.explanation_of(q)} if q.phase == "revealed" else {}
+    )
 
 
 def _review(

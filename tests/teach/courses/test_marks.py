@@ -189,6 +189,21 @@ def test_a_student_who_was_absent_gets_the_slides_and_runs_of_a_class_once_it_ha
         assert ada.browser.http.get(address).status_code == 200
 
 
+def test_a_student_who_was_absent_gets_the_questions_and_only_the_keys_that_the_class_saw(served):
+    term = Term(served)
+    ada, held = term.student(), term.open_class()
+    with term.teacher.talk(held, "lead") as desk:
+        desk.does("ask", kind="choices", text="Who?", choices=["a", "b"], truth="1")
+        desk.does("reveal")
+        desk.does("ask", kind="number", text="How many?", truth="3")
+    term.end_class(held)
+    questions = get(ada.browser, f"{term.path}/classes/{held}/review")["questions"]
+    assert [(it["text"], it["choices"], it.get("truth")) for it in questions] == [
+        ("Who?", ["a", "b"], "1"),
+        ("How many?", [], None),
+    ]
+
+
 def test_rows_that_wait_for_confirmation_count_as_one_student(served):
     term = Term(served)
     term.post("/roster", 200, text="Number,Name\n1,Ada\n2,Bob\n3,Cy", save=True)
