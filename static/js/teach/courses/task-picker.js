@@ -26,6 +26,8 @@ export const taskLabel = (page, task) =>
 export class TaskPicker {
   search = '';
   kind = '';
+  /** The site's search. @type {(query: string, lang: string) => string[]} */ find = () => [];
+  /** @type {Promise<void>|undefined} */ loading = undefined;
 
   /** @param {TeacherPage} page @param {Task[]} tasks @param {Selection} selection */
   constructor(page, tasks, selection) {
@@ -40,6 +42,17 @@ export class TaskPicker {
   set(changes) {
     Object.assign(this, changes);
     this.page.draw();
+  }
+
+  /** Until the site's search has loaded, or if it can't, only titles are searched. @param {string} search */
+  searchFor(search) {
+    this.set({search});
+    this.loading ??= import('./task-search.js')
+      .then(({loadTaskSearch}) => loadTaskSearch())
+      .then(
+        find => this.set({find}),
+        () => this.set({loading: undefined}),
+      );
   }
 
   get isNarrowed() {
@@ -57,9 +70,12 @@ export class TaskPicker {
     const {t} = this.page;
     if (!this.isNarrowed) return this.tasks.filter(task => !this.tasks.some(({id}) => id === lessonOf(task)));
     const matches = matcher(this.search);
+    const addresses = this.search.trim() ? this.find(this.search, this.page.i18n.lang()) : [];
     const words = (/** @type {Task} */ {id, kind, title, topic}) =>
       [id, ...Object.values(title), this.topicName(topic), t(`teach.kind.${kind}`)].join(' ');
-    return this.tasks.filter(task => (!this.kind || task.kind === this.kind) && matches(words(task)));
+    return this.tasks.filter(
+      task => (!this.kind || task.kind === this.kind) && (addresses.includes(task.address) || matches(words(task))),
+    );
   }
 
   template() {
@@ -75,7 +91,7 @@ export class TaskPicker {
         found.filter(task => task.topic === name),
       );
     return html`<input type="search" .value=${this.search} aria-label=${t('teach.picker.search')} placeholder=${t('teach.picker.search')}
-        @input=${onValue(search => this.set({search}))} @keydown=${stayInForm}>
+        @input=${onValue(search => this.searchFor(search))} @keydown=${stayInForm}>
       <div class="tc-row tc-chips" role="group" aria-label=${t('teach.picker.kinds')}>${['', ...KINDS].map(chip)}</div>
       ${this.kind ? html`<p class="tc-note">${t(`teach.kinds.${this.kind}.text`)}</p>` : nothing}
       <p class=${found.length ? 'hidden' : 'tc-note'} data-announce>${this.isNarrowed ? t('teach.picker.found', {count: found.length}) : ''}</p>
