@@ -60,6 +60,26 @@ def test_from_the_front_page_to_a_term_its_class_and_its_copy(open_page: OpenPag
     expect(cells(page, "Ada")).to_have_text(["2026001", "0", "0", "85.5", re.compile("–")])
     expect(cells(page, "Alan").nth(3)).to_have_text("70")
 
+    press(page, "Export to a platform")
+    save = page.get_by_role("button", name="Download the file")
+    assert "Ada Lovelace,,2026001,,,,85.5" in downloaded(page, save)
+    press(page, "Your own sheet")
+    sheet["buffer"] = b"Number,Name,Mark\n2026002,Alan Turing,\n2026009,Grace Hopper,"
+    page.locator("#send [type=file]").set_input_files(sheet)
+    expect(page.locator("#send li")).to_have_text([re.compile("Ada Lovelace"), re.compile("Grace Hopper")])
+    page.locator("#send [name=column]").select_option(label="Exam")
+    page.get_by_label("Into the column").select_option(label="Mark")
+    assert "2026002,Alan Turing,70\n" in downloaded(page, save)
+    check_looks(page, *LOOKS)
+    page.keyboard.press("Escape")
+
+    go_to(page, "Assignments")
+    press(page, "New assignment")
+    page.get_by_role("searchbox").fill("Raft election")
+    expect(page.get_by_role("checkbox", name="Who can be elected?")).to_be_visible()
+    expect(page.locator('[value="skill:quorum"]')).to_have_count(0)
+    press(page, "Cancel")
+
     go_to(page, "Weeks")
     course = page.url
     press(page, "Start the class")

@@ -9,7 +9,7 @@ from __future__ import annotations
 import csv
 import io
 import re
-from collections.abc import Iterable
+from collections.abc import Container, Iterable
 
 SIGN = "[-=+@－＝＋＠]"
 NUMBER = re.compile(r"[+-]?[0-9]+([.,][0-9]+)?")
@@ -23,12 +23,14 @@ FORMULA = re.compile(
 OTHER_SEPARATOR = re.compile(r"[;\t]")
 
 
-def csv_text(rows: Iterable[Iterable[str]]) -> str:
+def csv_text(rows: Iterable[Iterable[str]], verbatim: Container[str] = ()) -> str:
     """Return the rows as CSV, with the byte order mark without which Excel does not read Chinese."""
     out = io.StringIO()
     plain, quoted = csv.writer(out), csv.writer(out, quoting=csv.QUOTE_ALL)
     for row in rows:
-        cells = [cell if NUMBER.fullmatch(cell) else FORMULA.sub("'", cell) for cell in row]
+        cells = [
+            cell if cell in verbatim or NUMBER.fullmatch(cell) else FORMULA.sub("'", cell) for cell in row
+        ]
         # The quotes keep the columns in a program that splits at commas and at other separators too.
         (quoted if any(map(OTHER_SEPARATOR.search, cells)) else plain).writerow(cells)
     return "\ufeff" + out.getvalue()

@@ -31,7 +31,7 @@ def workbook(tables: dict[str, Table], minutes: int = 0, created_ms: int = 0) ->
                     if isinstance(cell, datetime):
                         local = cell.replace(tzinfo=None) + timedelta(minutes=minutes)
                         sheet.write_datetime(row, column, local, time)
-                    elif isinstance(cell, int):
+                    elif isinstance(cell, int | float):
                         sheet.write_number(row, column, cell)
                     elif cell:
                         sheet.write_string(row, column, str(cell), None if row else bold)

@@ -31,8 +31,10 @@ MAX_TITLE_ROWS, PREVIEW_ROWS, MAX_IDENTIFIER_CHARS = 30, 5, 254
 NOT_PEOPLE = re.compile(r"points possible|student, test|test student|totals?|[合总共]计.*", re.IGNORECASE)
 
 Reason = Literal[
-    "", "title", "heading", "no-name", "no-number", "no-person", "repeated", "other-sheet", "chosen"
-]
+    "", "title", "heading", "no-name", "no-number", "no-person", "repeated", "other-sheet", "chosen",
+    "unknown", "no-mark", "no-column",
+]  # fmt: skip
+"""The last three say why a student's row of a teacher's sheet gets no mark."""
 Numbered = tuple[int, Row]
 
 

@@ -1,16 +1,18 @@
 """The table of marks, and all that a teacher can take away of a course."""
 
 import asyncio
-from typing import Annotated, Any
+from typing import Annotated, Any, Literal
 
 import msgspec
 from fastapi import APIRouter, Query, Request, Response
+from pydantic import Base64Bytes, Field
 
 from app.learn.lessons.shelf import Shelf
 from app.learn.practice.registry import KINDS
 from app.learn.practice.text import say
 from app.learn.web.shelf import AShelf
 from app.pages.language import language
+from app.sim.errors import Refused
 from app.storage.database import Database
 from app.teach.classes.csv_text import csv_text
 from app.teach.classes.export import Table
@@ -18,6 +20,7 @@ from app.teach.classes.homework.report import describe_step
 from app.teach.classes.workbook import workbook
 from app.teach.courses.course import Course
 from app.teach.courses.exports import export_course, export_student
+from app.teach.courses.mark_files import TOTAL, canvas_file, columns_in, filled_sheet, moodle_file, total_of
 from app.teach.courses.marks import marks_of, records_of
 from app.teach.courses.misconceptions import Misconception, misconceptions_of, rule_signs
 from app.teach.courses.reports import reports_of
@@ -26,13 +29,24 @@ from app.teach.courses.tables import marks_table
 from app.teach.web.class_access import SomeClasses, private_json
 from app.teach.web.class_results import XLSX, download
 from app.teach.web.course_access import ADatabase, Now, Staffed, Taught
-from app.teach.web.course_students import Named
+from app.teach.web.course_students import Column, Named
 from app.texts import Lang, full_catalogue
+from app.web.dependencies import Strict
+from app.work.queue import compute
 
 router = APIRouter(prefix="/api/courses/{id}", tags=["courses"])
 LARGE_STANDINGS = 10_000
 """Pairs of a student and a begun task. Beyond them, counting the wrong rules delays the table noticeably."""
 Ahead = Annotated[int, Query(ge=-1440, le=1440, description="The reader's minutes ahead of UTC.")]
+
+
+class MarkFileRequest(Strict):
+    to: Literal["canvas", "moodle", "sheet"]
+    data: Annotated[Base64Bytes, Field(description="The sheet: CSV, XLSX, XLS or ODS in base64.")] = b""
+    column: Annotated[
+        str, Field(max_length=20, description="For a sheet: `total`, or an assignment's or a column's id.")
+    ] = TOTAL
+    into: Annotated[Column | None, Field(description="The sheet's column, from 0. Null adds one.")] = None
 
 
 @router.get("/marks")
@@ -82,6 +96,33 @@ async def marks_as_xlsx(
     sheets = {full_catalogue(lang)["marks.column.sheet"]: await _table(db, course, lang, ahead, now)}
     data = await asyncio.to_thread(workbook, sheets, ahead, now)
     return Response(data, 200, download(f"marks-{course.code}.xlsx"), XLSX)
+
+
+@router.post("/mark-file")
+async def marks_for_platform(
+    asked: MarkFileRequest, request: Request, db: ADatabase, course: Staffed, now: Now
+) -> Response:
+    """For the teacher and assistants: makes a file for Canvas or Moodle, or fills a column of a sheet. The
+    answer has the file (`data`, in base64), the students who are `left_out`, and a sheet's `unfilled`
+    rows."""
+    records, texts = await records_of(db, course.id, now), full_catalogue(language(request))
+    marks = await asyncio.to_thread(marks_of, records, now)
+    if not (columns := columns_in(marks)):
+        raise Refused("marks-empty")
+    if asked.to == "canvas":
+        return private_json(await asyncio.to_thread(canvas_file, records.students, columns))
+    columns = [
+        msgspec.structs.replace(it, title=texts["marks.column.score"].format(title=it.title, of=it.of))
+        for it in columns
+    ]
+    if asked.to == "moodle":
+        return private_json(await asyncio.to_thread(moodle_file, records.students, columns))
+    columns.append(total_of(marks, texts["marks.column.total"]))
+    if not (column := next((it for it in columns if it.id == asked.column), None)):
+        raise Refused("unknown-column")
+    return private_json(
+        await compute(request, filled_sheet, asked.data, records.students, column, asked.into)
+    )
 
 
 def _json_file(name: str, data: object) -> Response:

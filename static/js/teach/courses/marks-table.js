@@ -5,6 +5,7 @@ import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {announce} from '../../core/announcer.js';
 import {BASE} from '../../core/base.js';
 import {shortDayText} from './days.js';
+import {exportMarks} from './mark-file.js';
 import {editColumn} from './outside-marks.js';
 import {onValue} from './page.js';
 import {attendance, matcher, sortStudents, standing} from './ranking.js';
@@ -106,7 +107,7 @@ export class MarksTable {
         <input type="search" .value=${this.search} aria-label=${t('teach.marks.search')} placeholder=${t('teach.marks.search')} @input=${onValue(search => this.set({search}))}>
         ${filter ? html`<button type="button" class="chip" aria-pressed="true" @click=${() => this.set({filter: null})}>${filter.label} <span aria-hidden="true">×</span></button>` : nothing}
         <span class="tc-note" data-announce=${this.search ? 'result' : 'off'}>${count}</span></div>
-      <div class="tc-row">${page.isTeacher ? page.button('teach.outside.add', () => editColumn(page, null), 'small') : nothing}${download('xlsx')}${download('csv')}</div></div>`;
+      <div class="tc-row">${page.isTeacher ? page.button('teach.outside.add', () => editColumn(page, null), 'small') : nothing}${page.button('teach.send', () => exportMarks(page), 'small')}${download('xlsx')}${download('csv')}</div></div>`;
   }
 
   /** @param {boolean} hasNumbers */

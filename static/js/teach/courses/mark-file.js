@@ -1,0 +1,118 @@
+/** Marks for the university: a file for Canvas or Moodle, or a column of the teacher's own sheet. It says who is missing. */
+
+import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
+import {saveFile} from '../../core/savefile.js';
+import {pickedFile} from '../../core/textfile.js';
+import {onValue} from './page.js';
+import {sourceOf} from './roster.js';
+
+/** @import {CoursePage} from './lead-main.js' */
+/** @typedef {{data: string, extension: string, count: number, left_out: string[], header: string[],
+ *   unfilled: import('./wire.js').RosterLine[], replaced: number}} MarkFile */
+
+const TARGETS = ['canvas', 'moodle', 'sheet'];
+
+/** @param {CoursePage} page */
+export function exportMarks(page) {
+  const form = new MarkExport(page);
+  page.open({title: page.t('teach.send'), body: () => form.template()});
+  form.set({});
+}
+
+class MarkExport {
+  to = 'canvas';
+  /** @type {number|null} */ into = null;
+  /** @type {File|null} */ sheet = null;
+  /** @type {string[]} */ header = [];
+  /** @type {MarkFile|null} */ file = null;
+
+  /** @param {CoursePage} page */
+  constructor(page) {
+    this.page = page;
+    const {assignments, outside} = page.marks;
+    const total = assignments.length ? [{id: 'total', title: page.t('teach.marks.total')}] : [];
+    this.columns = [...total, ...outside, ...assignments];
+    this.column = this.columns[0]?.id ?? 'total';
+  }
+
+  get asked() {
+    return JSON.stringify([this.to, this.column, this.into, this.sheet?.name, this.sheet?.lastModified]);
+  }
+
+  /** @param {Partial<MarkExport>} changes */
+  set(changes) {
+    Object.assign(this, changes, {file: null});
+    this.page.draw();
+    this.page.run(() => this.make(), 'send');
+  }
+
+  /** Asks again if the teacher has chosen something else meanwhile. @returns {Promise<void>} */
+  async make() {
+    const {page, to, column, into, sheet, asked} = this;
+    if (to === 'sheet' && !sheet) return;
+    const own = to === 'sheet' && sheet ? {...(await sourceOf(sheet)), column, into} : {};
+    /** @type {MarkFile} */ const file = await page.post(`mark-file?lang=${page.i18n.lang()}`, {to, ...own});
+    if (asked !== this.asked) return this.make();
+    Object.assign(this, {file}, to === 'sheet' && {header: file.header});
+  }
+
+  /** @param {MarkFile} file */
+  save({data, extension}) {
+    const name = this.to === 'sheet' ? this.sheet?.name.replace(/\.\w+$/, '') : this.to;
+    const bytes = Uint8Array.from(atob(data), it => it.charCodeAt(0));
+    saveFile(new Blob([bytes]), `${name}-${this.page.course.code}.${extension}`);
+  }
+
+  template() {
+    const {page, file} = this;
+    const {t} = page;
+    const chip = (/** @type {string} */ to) =>
+      html`<button type="button" class="chip" aria-pressed=${String(to === this.to)} @click=${() => this.set({to})}>${t(`teach.send.${to}`)}</button>`;
+    return html`<div class="tc-stack" id="send"><div class="tc-row tc-chips" role="group" aria-label=${t('teach.send')}>${TARGETS.map(chip)}</div>
+      <p class="tc-note">${t(`teach.send.${this.to}.text`)}</p>${this.to === 'sheet' ? this.sheetFields() : nothing}
+      ${page.problemAt('send')}${file ? this.report(file) : nothing}</div>`;
+  }
+
+  sheetFields() {
+    const {t} = this.page;
+    const openFile = (/** @type {Event} */ e) => {
+      const sheet = pickedFile(e);
+      if (sheet) this.set({sheet, into: null, header: []});
+    };
+    const choices = () => html`<div class="tc-row tc-fields">
+      <label class="tc-field tc-grow">${t('teach.view.marks')}<select name="column" @change=${onValue(column => this.set({column}))}>
+        ${this.columns.map(({id, title}) => html`<option value=${id} .selected=${id === this.column}>${title}</option>`)}</select></label>
+      <label class="tc-field tc-grow">${t('teach.send.into')}<select name="into" @change=${onValue(i => this.set({into: i ? Number(i) : null}))}>
+        <option value="">${t('teach.send.new')}</option>
+        ${this.header.map((heading, i) => html`<option value=${i} .selected=${i === this.into}>${heading || t('teach.roster.column', {n: i + 1})}</option>`)}</select></label></div>`;
+    return html`<div class="tc-row"><label class="button h-file tc-file">${t('teach.send.file')}<input type="file" accept=".csv,.tsv,.txt,.xlsx,.xls,.ods" @change=${openFile}></label>
+      <span class="tc-note">${this.sheet?.name}</span></div>${this.header.length ? choices() : nothing}`;
+  }
+
+  /** @param {MarkFile} file */
+  report(file) {
+    const {page} = this;
+    const {t} = page;
+    const {count, replaced, unfilled, left_out} = file;
+    const isSheet = this.to === 'sheet';
+    const list = (/** @type {string} */ key, /** @type {string[][]} */ rows) =>
+      rows.length
+        ? html`<h3>${t(key, {count: rows.length})}</h3><ul class="tc-list tc-scroll tc-missing" role="list" tabindex="0" aria-label=${t(key, {count: rows.length})}>
+          ${rows.map(([what, why]) => html`<li class="tc-item"><span>${what}</span><span class="tc-note">${why}</span></li>`)}</ul>`
+        : nothing;
+    const unconfirmed = new Set(page.marks.matches.map(it => it.student));
+    const missing = page.marks.students
+      .filter(({id}) => left_out.includes(id))
+      .map(({id, name, number, listed}) => {
+        const why = unconfirmed.has(id) ? 'unconfirmed' : isSheet ? 'no-row' : listed ? 'no-id' : 'unlisted';
+        return [`${name} ${number}`, t(`teach.send.why.${why}`)];
+      });
+    const rows = unfilled.map(({sheet, row, cells, reason}) => [
+      `${sheet} ${row}: ${cells.filter(Boolean).slice(0, 3).join(' ')}`,
+      t(`teach.roster.reason.${reason}`),
+    ]);
+    return html`<p data-announce>${t(isSheet ? 'teach.send.filled' : 'teach.send.count', {count})} ${replaced ? t('teach.send.replaced', {count: replaced}) : nothing}</p>
+      ${list('teach.send.missing', missing)}${list('teach.send.unfilled', rows)}
+      <div class="tc-row">${page.button('teach.send.save', () => this.save(file), 'primary')}</div>`;
+  }
+}

@@ -1,0 +1,141 @@
+"""Files of marks for Canvas and Moodle, and a column of the teacher's own sheet."""
+
+import base64
+import csv
+import io
+
+import pytest
+from openpyxl import Workbook, load_workbook
+
+from app.sim.errors import Refused
+from app.teach.courses.mark_files import canvas_file, filled_sheet, moodle_file
+from app.teach.courses.outside_marks import OutsideColumn
+from app.teach.courses.students import Student
+from tests.teach.courses.term import LAB, Term
+
+STUDENTS = [
+    Student("ada", "Ada Lovelace", "002601", 1, email="ada@example.org"),
+    Student("twin", "ada lovelace", "2601"),
+    Student("alan", "Alan Turing", "2602", 1, email="alan@example.org"),
+    Student("zhang", "张三", "2603", 1, email="one@example.org"),
+    Student("zhang2", "张三", "", 1, email="two@example.org"),
+    Student("li", "李四", "", 1),
+]
+EXAM = OutsideColumn("exam", "Exam", 100, {"ada": 85.5, "twin": 1, "zhang": 0, "zhang2": 60, "li": 9})
+
+
+def rows_in(data):
+    return list(csv.reader(io.StringIO(data.decode("utf-8-sig"))))
+
+
+def test_canvas_gets_its_own_identifiers_back_with_all_marks(served):
+    term = Term(served)
+    roster = "Student,ID,SIS User ID,SIS Login ID,Section\n Points Possible,,,,\n"
+    term.post(
+        "/roster", 200, text=roster + '"Lovelace, Ada",881,,ada0,DS\n"Turing, Alan",882,,alan1,DS', save=True
+    )
+    assert term.post("/mark-file", 422, to="canvas")["code"] == "marks-empty"
+    ada, rows = term.student("Ada Lovelace"), term.rows()
+    ada.hand_in(term.assign(LAB), LAB, passed=True)
+    exam = term.post("/columns", 201, title="Exam", of=90, marks={rows["Turing, Alan"]["id"]: 70.5})["id"]
+    assert term.post("/mark-file", 200, to="canvas")["left_out"] == [ada.id]
+    term.post("/merges", pairs=[{"student": ada.id, "into": rows["Lovelace, Ada"]["id"]}])
+
+    def made(**asked):
+        return rows_in(base64.b64decode(term.post("/mark-file", 200, **asked)["data"]))
+
+    assert made(to="canvas") == [
+        ["Student", "ID", "SIS User ID", "SIS Login ID", "Section", "Week 1", "Exam"],
+        ["Points Possible", "", "", "", "", "1", "90"],
+        ["Lovelace, Ada", "881", "", "ada0", "", "1", ""],
+        ["Turing, Alan", "882", "", "alan1", "", "", "70.5"],
+    ]
+    assert made(to="moodle")[:2] == [
+        ["Username", "Full name", "Week 1 (of 1)", "Exam (of 90)"],
+        ["ada0", "Lovelace, Ada", "1", "-"],
+    ]
+    sheet = {"to": "sheet", "data": base64.b64encode(b"Name,Mark\nAlan Turing,\nAda Lovelace,").decode()}
+    assert [row[2] for row in made(**sheet)] == ["Total (of 1)", "0", "1"]
+    assert [row[1] for row in made(**sheet, column=exam, into=1)] == ["Mark", "70.5", ""]
+    term.post("/mark-file", 404, **sheet, column="gone")
+    term.post("/mark-file", 422, to="sheet")
+    book = load_workbook(io.BytesIO(term.teacher.http.get(f"/api/{term.path}/marks.xlsx").content))
+    assert list(book.active.values)[2][-1] == 70.5
+
+
+def test_no_title_is_one_that_canvas_would_misread():
+    titles = ["Lab (2)", "Lab (2)", "The Final Score", "ID", "a;b", "=1+1"]
+    file = canvas_file(STUDENTS, [OutsideColumn("", it, 1) for it in titles])
+    assert file.data.startswith(b'"Student"')
+    assert rows_in(file.data)[0][5:] == [
+        "Lab [2]",
+        "Lab [2] [2]",
+        "The Final-Score",
+        "ID [2]",
+        "a;b",
+        "'=1+1",
+    ]
+
+
+def test_every_row_for_moodle_has_the_one_identifier():
+    file = moodle_file(STUDENTS, [EXAM])
+    assert [(row[0].partition("@")[0], row[2]) for row in rows_in(file.data)] == [
+        ("Email address", "Exam"), ("ada", "85.5"), ("alan", "-"), ("one", "0"), ("two", "60"),
+    ]  # fmt: skip
+    assert file.left_out == ["twin", "li"]
+
+
+@pytest.mark.parametrize("make", [canvas_file, moodle_file])
+def test_typed_names_and_namesakes_without_identifiers_are_not_sent(make):
+    with pytest.raises(Refused, match="import that as the roster"):
+        make([Student("a", "Ada", "2601"), Student("b", "Li", "", 1), Student("c", "Li", "", 1)], [EXAM])
+
+
+@pytest.mark.parametrize(
+    ("before", "into", "after", "reasons"),
+    [
+        ("选课名单,,|学号,姓名,成绩|2603,张三,9|2699,王五,8|2602,Alan Turing,7", 2,
+         "选课名单,,|学号,姓名,成绩|2603,张三,0|2699,王五,8|2602,Alan Turing,7", ["unknown", "no-mark"]),
+        ("sep=;|Name;Note|Lovelace, Ada;a|张三;b", None,
+         "sep=;|Name;Note;Exam|Lovelace, Ada;a;85,5|张三;b;", ["unknown"]),
+        ("Name,Email|张三,two@example.org|张三,two@example.org", None,
+         "Name,Email,Exam|张三,two@example.org,60|张三,two@example.org,", ["repeated"]),
+        ("学号,姓名,分,学号,姓名,分|2601,Ada,,2603,张三,", 2,
+         "学号,姓名,分,学号,姓名,分|2601,Ada,85.5,2603,张三,0", []),
+        ("学号,姓名,分|2601,Ada,|学号,姓名,班|2603,张三,A", 2,
+         "学号,姓名,分|2601,Ada,85.5|学号,姓名,班|2603,张三,A", ["no-column"]),
+        ("2601,x|2603,x", None, "2601,x,85.5|2603,x,0", []),
+    ],
+)  # fmt: skip
+@pytest.mark.parametrize("encoding", ["utf-8", "utf-8-sig", "utf-16", "gbk"])
+def test_a_row_is_filled_or_has_a_reason_and_the_rest_stays(before, into, after, reasons, encoding):
+    before, after = (f"{it}|".replace("|", "\r\n").encode(encoding) for it in (before, after))
+    file = filled_sheet(before, STUDENTS, EXAM, into)
+    assert (file.data, [it.reason for it in file.unfilled]) == (after, reasons)
+    assert "twin" in file.left_out
+
+
+def test_a_workbook_keeps_its_formulas_and_formats():
+    book, data = Workbook(), io.BytesIO()
+    for row in ([], ["Number", "Name", "Mark", "Half"], [2601, "Ada Lovelace", 3, "=C3/2"], [2603, "张三"]):
+        book.active.append(row)
+    book.active["A3"].number_format = "000000"
+    book.active.merge_cells("C4:D4")
+    book.save(data)
+    file = filled_sheet(data.getvalue(), STUDENTS, EXAM, 2)
+    sheet = load_workbook(io.BytesIO(file.data)).active
+    assert [it.value for it in sheet[3]] == [2601, "Ada Lovelace", 85.5, "=C3/2"]
+    assert (sheet["A3"].number_format, file.count, file.replaced) == ("000000", 2, 1)
+    for into, words in ((1, "identifies the students"), (3, "merged cell")):
+        with pytest.raises(Refused, match=words):
+            filled_sheet(data.getvalue(), STUDENTS, EXAM, into)
+
+
+def test_html_comes_back_as_a_workbook_and_a_sheet_of_strangers_is_refused():
+    file = filled_sheet(b"<table><tr><td>Name<tr><td>Ada Lovelace</table>", STUDENTS, EXAM, None)
+    assert list(load_workbook(io.BytesIO(file.data)).active.values) == [
+        ("Name", "Exam"),
+        ("Ada Lovelace", 85.5),
+    ]
+    with pytest.raises(Refused, match="No row"):
+        filled_sheet(b"Name\nNobody", STUDENTS, EXAM, None)
