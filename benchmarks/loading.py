@@ -1,7 +1,7 @@
 """What a first visit loads, and how soon there is a picture on Lighthouse's slow phone.
 
-A page's weight is what it has loaded until it is still. On the way into a class it is what comes before the
-class's picture: a phone waits for that.
+A page's weight is what it loads until three seconds after its first picture; a class's includes the join
+page. Browsers take Brotli only from `https://` and from their own machine, so gzip is measured too.
 
 That phone is 150 ms away from the server, takes 1.6 Mbit/s, and has a processor four times slower than this
 machine's. Chromium emulates it.
@@ -31,7 +31,7 @@ PHONE: dict[str, Any] = {
 NETWORK = {"offline": False, "latency": 150, "downloadThroughput": 1.6e6 / 8, "uploadThroughput": 750e3 / 8}
 SLOWER = 4
 GOAL = 1.0
-CLASS = "phone, from the join page to the class's picture"
+AFTER_PICTURE_MS = 3_000
 LARGE = 1_000
 """Characters of a socket's text that is compressed, as app/server/compression.py does it."""
 
@@ -68,12 +68,14 @@ class Wire:
         self.sizes.setdefault(event["requestId"], len(zlib.compress(text) if len(text) > LARGE else text))
 
 
-def visit(browser: Browser, way: Visit, slow: bool) -> tuple[float, int, float]:
+def visit(browser: Browser, way: Visit, slow: bool, gzip: bool = False) -> tuple[float, int, float]:
     """Return the seconds to the picture, and the requests and kilobytes: `slow`, until then, else all."""
     context = browser.new_context(**PHONE)
     page = context.new_page()
     line = context.new_cdp_session(page)
     wire = Wire(line)
+    if gzip:
+        line.send("Network.setAcceptedEncodings", {"encodings": ["gzip"]})
     if slow:
         line.send("Network.emulateNetworkConditions", NETWORK)
         line.send("Emulation.setCPUThrottlingRate", {"rate": SLOWER})
@@ -82,8 +84,8 @@ def visit(browser: Browser, way: Visit, slow: bool) -> tuple[float, int, float]:
     page.wait_for_selector("html[data-seen]", state="attached", timeout=60_000)
     seen = page.evaluate("document.documentElement.dataset.seen / 1000")
     if not slow:
+        page.wait_for_timeout(AFTER_PICTURE_MS)
         page.wait_for_load_state("networkidle")
-        page.wait_for_timeout(1_500)
     context.close()
     return seen, len(wire.sizes), sum(wire.sizes.values()) / 1e3
 
@@ -103,10 +105,10 @@ def ways(port: int) -> dict[str, tuple[Visit, int, int]]:
         page.wait_for_url("**/class/*", wait_until="commit")
 
     return {
-        "front page": (to("/"), 20, 110),
-        "live room": (to("/live"), 30, 155),
-        "lesson": (to("/lessons/one-or-many"), 30, 155),
-        CLASS: (join, 30, 140),
+        "front page": (to("/"), 20, 150),
+        "live room": (to("/live"), 30, 150),
+        "lesson": (to("/lessons/one-or-many"), 30, 180),
+        "class": (join, 30, 180),
     }
 
 
@@ -122,15 +124,14 @@ def report() -> list[Ratio]:
                 browser, way, slow=False
             )  # the server makes scripts and pictures when they are first asked for
         seconds: dict[str, list[float]] = {name: [] for name in pages}
-        until_picture: dict[str, tuple[int, float]] = {}
         for _ in range(ROUNDS):
             for name, (way, _, _) in pages.items():
-                second, requests, weight = visit(browser, way, slow=True)
-                seconds[name].append(second)
-                until_picture[name] = requests, weight
+                seconds[name].append(visit(browser, way, slow=True)[0])
         for name, (way, most, heaviest) in pages.items():
-            requests, weight = until_picture[name] if name == CLASS else visit(browser, way, slow=False)[1:]
-            asked, taken = f"{requests} requests of at most {most}", sorted(seconds[name])
+            _, requests, weight = visit(browser, way, slow=False)
+            with_gzip = visit(browser, way, slow=False, gzip=True)[2]
+            asked = f"{requests} requests of at most {most}; {with_gzip:.0f} kB with gzip"
+            taken = sorted(seconds[name])
             times = ", ".join(f"{it:.1f}" for it in taken)
             found += [
                 Ratio(f"kB on the wire, {name}", weight, heaviest, False, asked),

@@ -1,6 +1,10 @@
 """Serves static/ with the joined scripts of pages (app/bundles), made when a page first asks for them."""
 
 import gzip
+import re
+from collections.abc import Callable
+from contextlib import suppress
+from functools import partial
 
 from starlette.requests import Request
 from starlette.responses import Response
@@ -15,8 +19,17 @@ from app.work.answers_kept import AnswersKept
 from app.work.threads import OneAtATime
 
 KEPT_BYTES = 60_000_000
+REFUSED = re.compile(r"q=0\.?0*")
 _join = OneAtATime()
-_made = AnswersKept[tuple[bytes, bytes]](KEPT_BYTES)
+_made = AnswersKept[bytes](KEPT_BYTES)
+
+ENCODINGS: dict[str, Callable[[bytes], bytes]] = {"gzip": partial(gzip.compress, compresslevel=9, mtime=0)}
+"""The compressions on offer, the best first."""
+with suppress(ImportError):  # the extra `brotli`
+    import brotli
+
+    # Quality 11 saves another 2 %, and more than doubles the time for which the first visitor waits.
+    ENCODINGS = {"br": partial(brotli.compress, quality=10), **ENCODINGS}
 
 
 class StaticFiles(PageFiles):
@@ -25,17 +38,22 @@ class StaticFiles(PageFiles):
         if not (EDITION.fullmatch(name) and rest.startswith(FOLDER)):
             return await super().get_response(path, scope)
         version = _version_of(rest)
-        asked = rest.removeprefix(FOLDER), version
+        encoding = _encoding_for(Request(scope).headers.get("accept-encoding", ""))
+        asked = rest.removeprefix(FOLDER), version, encoding
         script = _made.get(asked) or await _join(_bundle_at, *asked)  # a thread costs more than what it finds
         if script is None:
             return Response(status_code=404)
-        plain, packed = script
         # A page from before an update goes on with what there is today.
         kind = "text/css" if rest.endswith(".css") else "text/javascript"
         headers = (KEEP if name == version else REVALIDATE) | {"Vary": "Accept-Encoding"}
-        if "gzip" not in Request(scope).headers.get("accept-encoding", ""):
-            return Response(plain, 200, headers, kind)
-        return Response(packed, 200, headers | {"Content-Encoding": "gzip"}, kind)
+        return Response(script, 200, headers | ({"Content-Encoding": encoding} if encoding else {}), kind)
+
+
+def _encoding_for(accepted: str) -> str:
+    """Return the best of `ENCODINGS` that an Accept-Encoding header allows, or "" for none."""
+    offers = (offer.partition(";") for offer in accepted.lower().replace(" ", "").split(","))
+    allowed = {name for name, _, weight in offers if not REFUSED.fullmatch(weight)}
+    return next((name for name in ENCODINGS if name in allowed), "")
 
 
 def _version_of(path: str) -> str:
@@ -46,11 +64,10 @@ def _version_of(path: str) -> str:
     return static_version().name + (f" {custom} {custom.stat().st_mtime_ns}" if custom else "")
 
 
-def _bundle_at(path: str, edition: str) -> tuple[bytes, bytes] | None:
-    """Return the joined script or styles at that path, plain and compressed, or None if no page has them."""
-    known = _made.get((path, edition))
+def _bundle_at(path: str, edition: str, encoding: str) -> bytes | None:
+    """Return the joined script or styles at that path in that encoding, or None if no page has them."""
+    known = _made.get((path, edition, encoding))
     if known is None and (text := bundle_at(path, file_of)) is not None:
-        plain = text.encode()
-        known = plain, gzip.compress(plain, 9, mtime=0)
-        _made.keep((path, edition), known, sum(map(len, known)))
+        known = ENCODINGS[encoding](text.encode()) if encoding else text.encode()
+        _made.keep((path, edition, encoding), known, len(known))
     return known

@@ -8,6 +8,7 @@ from pathlib import Path
 
 import pytest
 
+from app.bundles.pages import bundle_at
 from app.keep_running import LastingTask
 from app.pages.file_versions import files_in, name_of, static_version
 from protocols.registry import PROTOCOLS
@@ -113,6 +114,26 @@ def test_the_files_of_an_edition_are_kept_for_good(served: Served) -> None:
     assert kept.text == served.http.get("/static/js/site/room-main.js").text
     assert served.http.get(f"/static/{static_version().name}/js/nothing.js").status_code == 404
     assert served.http.get(f"/static/{static_version().name}/../../pyproject.toml").status_code == 404
+
+
+@for_each(
+    ("accepted", "encoding"),
+    [
+        ("gzip, deflate, br, zstd", "br"),
+        ("gzip, deflate", "gzip"),
+        ("br;q=0, GZIP;q=0.5", "gzip"),
+        ("", None),
+    ],
+)
+def test_a_joined_script_comes_in_the_best_encoding_that_is_accepted(
+    served: Served, accepted: str, encoding: str | None
+) -> None:
+    path = "site/room-main/js/lenses/raft.js"
+    address = f"/static/{static_version().name}/bundles/{path}"
+    answer = served.http.get(address, headers={"Accept-Encoding": accepted})
+    assert answer.headers.get("content-encoding") == encoding
+    assert "Accept-Encoding" in answer.headers["vary"]
+    assert answer.text == bundle_at(path)
 
 
 def test_a_page_from_before_an_update_goes_on_with_what_there_is(served: Served) -> None:
