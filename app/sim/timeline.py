@@ -181,12 +181,17 @@ class Timeline:
         return plain_view(self.sim)
 
     def recent_events(self) -> list[Any]:
-        """Return the events that the view refers to, ready for JSON: those by which the messages in flight
-        were sent, and the latest event, unless its chunk has just been sealed."""
-        sent = self.sim.cluster.in_flight
-        return list(
-            as_plain_values([*sent.values(), *(it for it in self._open_events[-1:] if it.seq not in sent)])
-        )
+        """Return the events that a picture of the view needs, ready for JSON: the `send` of each message in
+        flight and, unless their chunk is sealed, its cause and the `send` that it answers; and the last
+        event."""
+        sent = self.sim.cluster.in_flight.values()
+        causes = self._open_among(it.cause for it in sent)
+        requests = self._open_among(it.body[0] for it in causes if it.kind == "deliver")
+        needed = {it.seq: it for it in (*requests, *causes, *sent, *self._open_events[-1:])}
+        return list(as_plain_values([needed[seq] for seq in sorted(needed)]))
+
+    def _open_among(self, seqs: Iterable[int]) -> list[Event]:
+        return [self._open_events[seq - self._open_first] for seq in seqs if seq >= self._open_first]
 
     # --- the past -----------------------------------------------------------------------------------------
 

@@ -94,6 +94,21 @@ def test_the_events_that_a_view_refers_to_are_at_hand() -> None:
     assert all(event == as_plain_values(told[seq]) for seq, event in recent.items())
 
 
+def test_what_a_message_in_flight_answers_is_at_hand() -> None:
+    """Else a page would fetch a chunk of history for its first picture."""
+    line, answers = Timeline(CONFIG), 0
+    while line.head < 400:  # within the first chunk
+        line.step()
+        recent = {event[0] for event in line.recent_events()}
+        told = {event.seq: event for event in line.events(1, line.head)}
+        for cause in (told[sent.cause] for sent in line.sim.cluster.in_flight.values()):
+            assert cause.seq in recent
+            if cause.kind == "deliver":
+                answers += 1
+                assert cause.body[0] in recent
+    assert answers
+
+
 def test_a_seek_changes_nothing() -> None:
     before = LIVED.head, LIVED.time, LIVED.hash(), LIVED.view()
     LIVED.simulation_at(LIVED.head // 2)
