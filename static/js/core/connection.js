@@ -5,6 +5,7 @@
 
 import {connect, isFar} from './server.js';
 import {Emitter} from './emitter.js';
+import {Refused} from './refused.js';
 
 /** @import {Answer, Asks, At, Ok, Refusal, Says, Tagged} from './wire.js' */
 /** @typedef {WebSocket|import('./pipe.js').Pipe} Line */
@@ -20,16 +21,6 @@ const OPEN_TIMEOUT_MS = 4000;
  * @type {typeof import('./pipe.js').Pipe|null} */
 let plain = null;
 const loadPipe = async () => (await import('./pipe.js').catch(() => null))?.Pipe ?? null;
-
-/** A request that the server refused: {code, params, message}. */
-export class Refused extends Error {
-  /** @param {Refusal} m */
-  constructor(m) {
-    super(m.message);
-    this.code = m.code;
-    this.params = m.params ?? {};
-  }
-}
 
 /** Who is told what the server says: a room's store, or a class's model.
  * @typedef {{branch: string, head?: number, room?: {life?: string}, transport: {playing: boolean}, forget?(): void, receive(message: {type: string}): void}} Listener */

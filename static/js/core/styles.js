@@ -22,3 +22,7 @@ export function loadStyles(name, place = 'append') {
 
 /** The same for something that is still of use without its styles. @type {typeof loadStyles} */
 export const tryStyles = (name, place) => loadStyles(name, place).catch(() => {});
+
+/** The styles of *Details*, of panels and of sheets. A page without a quiet view has brought its own. */
+export const loadRoomStyles = () =>
+  Promise.all('quiet' in document.body.dataset ? ['details', 'sheets', 'panels'].map(name => tryStyles(name)) : []);

@@ -5,7 +5,7 @@
  */
 
 import {inBrowser} from '../core/keeping.js';
-import {tryStyles} from '../core/styles.js';
+import {loadRoomStyles} from '../core/styles.js';
 
 const KEY = 'quorumscope.open';
 const DETAILS = 'quorumscope.details';
@@ -222,7 +222,3 @@ export class Layers {
     return `?${query}`.replaceAll('%2C', ',');
   }
 }
-
-/** The styles of *Details*, of panels and of sheets. A page without a quiet view has brought its own. */
-export const loadRoomStyles = () =>
-  Promise.all('quiet' in document.body.dataset ? ['details', 'sheets', 'panels'].map(name => tryStyles(name)) : []);

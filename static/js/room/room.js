@@ -12,7 +12,7 @@ import {roomShown} from '../core/server.js';
 import {teachWords} from '../core/words.js';
 import {makeContext} from '../figure/recording.js';
 import {mountStages} from '../figure/stages.js';
-import '../../vendor/lit-html/lit-html.js'; // for the panels: each that is opened would bring its own
+import './actions/common.js'; // several parts that follow the picture need it, and each would bring its own
 
 /** @typedef {import('../types.js').Ctx} Ctx */
 

@@ -3,7 +3,7 @@
 import {announce} from '../../core/announcer.js';
 import {BASE} from '../../core/base.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
-import {Refused} from '../../core/connection.js';
+import {Refused} from '../../core/refused.js';
 import {isHere} from '../../core/server.js';
 import {fetchJson, journalOf} from '../../core/api.js';
 import {plainText} from '../../core/reading.js';

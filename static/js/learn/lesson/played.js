@@ -3,7 +3,7 @@
 import {BASE} from '../../core/base.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {tellerOf} from '../../room/actions/common.js';
-import {loadRoomStyles} from '../../room/layers.js';
+import {loadRoomStyles} from '../../core/styles.js';
 import {loadPanel} from '../../room/panels/fetched.js';
 import {assigned} from '../progress/assigned.js';
 import {Aside} from './aside.js';

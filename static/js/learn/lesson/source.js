@@ -1,7 +1,7 @@
 /** Fetches a lesson and its run, and builds what the stage needs to play it without a server. */
 
 import {Actions} from '../../core/actions.js';
-import {Refused} from '../../core/connection.js';
+import {Refused} from '../../core/refused.js';
 import {Lenses} from '../../figure/lenses.js';
 import {onThisDevice, placeFor} from '../../core/server.js';
 import {Showing} from '../../core/showing.js';

@@ -1,7 +1,6 @@
 /** The panels whose modules are fetched when they are first seen: each gives the function that mounts it. */
 
-import {tryStyles} from '../../core/styles.js';
-import {loadRoomStyles} from '../layers.js';
+import {loadRoomStyles, tryStyles} from '../../core/styles.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
 

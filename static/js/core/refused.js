@@ -1,0 +1,9 @@
+/** A request that the server refused: {code, params, message}. */
+export class Refused extends Error {
+  /** @param {import('./wire.js').Refusal} m */
+  constructor(m) {
+    super(m.message);
+    this.code = m.code;
+    this.params = m.params ?? {};
+  }
+}
