@@ -15,6 +15,8 @@ class FirstRound(NamedTuple):
     contents: str
     """The address of the page that lists all rounds."""
     card: Card
+    scripts: list[str]
+    """Those of the room in which it goes on, as paths in static/."""
 
 
 class WayIn(NamedTuple):

@@ -18,6 +18,14 @@ pytestmark = pytest.mark.browser
 LATER_ROUNDS = (
     "leader anna bob", "> > @n1", "@n1", "> > cut", "secret bob", "leader till", "raise n3", "two",
 )  # fmt: skip
+FAIL_FIRST_PAGE = """() => {
+  const real = fetch;
+  fetch = (url, init) => {
+    if (!url.includes('/rooms/')) return real(url, init);
+    fetch = real;
+    return Promise.reject(new TypeError());
+  };
+}"""
 
 
 def test_the_first_click_crashes_a_server_of_ones_own(open_page: OpenPage, served: Served) -> None:
@@ -37,6 +45,34 @@ def test_the_first_click_crashes_a_server_of_ones_own(open_page: OpenPage, serve
     expect(page.get_by_text("You froze the money.")).to_be_hidden()
     page.get_by_role("link", name="Your run").click()
     expect(page.locator(".node.crashed")).to_have_count(2)
+
+
+def test_the_first_click_loads_no_document_and_history_leads_to_both_pages(open_page: OpenPage) -> None:
+    page = open_page("/", ready=False)
+    documents: list[str] = []
+    page.on("request", lambda it: documents.append(it.url) if it.is_navigation_request() else None)
+    page.get_by_role("button", name="Crash the leader, n1").click()
+    assert play(page) == "open"
+    expect(page.locator(".home")).to_have_count(0)
+    assert (documents, barriers(page)) == ([], [])
+    expect(page.locator("#announcer")).to_have_count(1)
+    page.reload()
+    assert play(page) == "open"
+    expect(page.locator(".node.crashed")).to_have_count(1)
+    page.go_back()
+    expect(page.get_by_role("button", name="Crash the leader, n1")).to_be_enabled()
+    page.go_forward()
+    expect(page.locator(".node.crashed")).to_have_count(1)
+
+
+def test_a_first_click_that_fails_can_be_repeated(open_page: OpenPage) -> None:
+    page = open_page("/", ready=False)
+    page.evaluate(FAIL_FIRST_PAGE)
+    page.locator('[data-server="n2"]').click()
+    expect(page.locator("#problem")).not_to_be_empty()
+    expect(page.locator(".down")).to_have_count(0)
+    page.locator('[data-server="n3"]').click()
+    expect(page.locator('.node.crashed[data-node="n3"]')).to_be_visible()
 
 
 @pytest.mark.slow

@@ -16,8 +16,12 @@ from app.pages.way_in import FirstRound, WayIn
 from app.sim.errors import Refused
 from app.texts import LANGS
 from app.visitors import public_address
+from app.web.room_pages import AROUND, lens_files
 
 pages = APIRouter(include_in_schema=False)
+
+PLAYING = ("learn/lesson/room.js", "learn/lesson/played.js", "figure/story/start.js", "figure/story/plan.js")
+"""What a room fetches to play a round."""
 
 
 def way_in(request: Request) -> WayIn:
@@ -34,7 +38,9 @@ def _first_round(request: Request, shelf: Shelf) -> FirstRound | None:
     task: dict[str, str] = {it: spoken_text(texts[it].by_key()["challenge.task"]) for it in LANGS}
     preview = card(request, "lesson", FIRST_ROUND, dare_text(lesson, texts[lang], lang), task[lang], step)
     home = preview._replace(address=f"{public_address(request)}/?lang={lang}")
-    return FirstRound(FIRST_ROUND, task, f"/lessons/{LAST_CARD}", home)
+    scripts = modules_of("site/room-main.js", *lens_files(lesson.config.services), *AROUND, *PLAYING)
+    paths = scripts.addresses(request.app.state.settings.sources)
+    return FirstRound(FIRST_ROUND, task, f"/lessons/{LAST_CARD}", home, paths)
 
 
 @pages.get(f"/lessons/{LAST_CARD}")

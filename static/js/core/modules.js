@@ -8,8 +8,9 @@ export class Modules {
   constructor(root, parts) {
     this.root = root;
     this.parts = parts;
-    /** @type {Record<string, () => any>} by their paths in static/ */ this.functions = {};
-    /** @type {Record<string, any>} what they export */ this.made = {};
+    const earlier = /** @type {any} */ (globalThis).quorumscopeModules; // the front page's, when it turns into a room
+    /** @type {Record<string, () => any>} by their paths in static/ */ this.functions = earlier?.functions ?? {};
+    /** @type {Record<string, any>} what they export */ this.made = earlier?.made ?? {};
   }
 
   /** @param {string} name */

@@ -1,7 +1,9 @@
 /** A room's own page. If the room was opened from a lesson, the lesson's challenge stands above it. */
 
 import {started} from '../room/room.js';
+import {followHistory} from './history.js';
 
+followHistory();
 const query = new URLSearchParams(location.search);
 if (query.has('lesson'))
   started.then(

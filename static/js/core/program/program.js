@@ -48,8 +48,11 @@ function sayStarting() {
   if (start.runs && start.awaited && !needsNoCluster) say(STARTING);
 }
 
+/** Where the page was loaded: the front page changes its address when it turns into a room. */
+const LOADED_AT = globalThis.document?.baseURI;
+
 /** Whole, for the worker. @param {string} [relative] */
-const address = (relative = '') => relative && new URL(relative, document.baseURI).href;
+const address = (relative = '') => relative && new URL(relative, LOADED_AT).href;
 
 /** What has failed may have been the snapshot: after that, Python begins anew. */
 let hasFailed = false;

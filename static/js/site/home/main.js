@@ -1,13 +1,16 @@
 /** The front page: the first round of *Break it*, and the ways into the site. */
 
-import {BASE} from '../../core/base.js';
+import {BASE, PROGRAM} from '../../core/base.js';
 import {orElse} from '../../core/keeping.js';
-import {attempt, mountPage, queryAll} from '../../pages/page.js';
+import {attempt, enable, mountPage, queryAll} from '../../pages/page.js';
+import {followHistory} from '../history.js';
+import {enter} from './enter.js';
 
 /** @import {I18n} from '../../types.js' */
 
 /** What links led to here, and now stands on the page of the protocols. */
 const MOVED = ['#make', '#own'];
+const ROOM_DELAY_MS = 4000;
 
 /** The code for returning students is loaded only for them. Their course is known from a cookie, which the server
  * does not get on a link from another site, or from the storage, which Safari empties after a week. @param {I18n} i18n */
@@ -18,10 +21,24 @@ async function welcomeBack(i18n) {
     (await import('./returning.js')).mountReturning(i18n, hasCourse);
 }
 
+const loadRounds = () => import('../../learn/lesson/rounds.js');
+
+/** The room's scripts come at the first sign of a player, or after a while. @param {HTMLElement} shop */
+function fetchRoomSoon(shop) {
+  const paths = (shop.dataset.scripts ?? '').trim().split(' ');
+  const addresses = paths.map(path => new URL(path, location.href).href);
+  const fetchRoom = () => {
+    loadRounds().catch(() => {}); // a click tries again
+    for (const href of addresses.splice(0))
+      document.head.append(Object.assign(document.createElement('link'), {rel: 'modulepreload', href}));
+  };
+  for (const sign of ['pointerover', 'focusin']) shop.addEventListener(sign, fetchRoom, {once: true});
+  if (!(/** @type {any} */ (navigator).connection?.saveData)) setTimeout(fetchRoom, ROOM_DELAY_MS);
+}
+
 /** A server goes down at once in the drawing. Only then is a room made, in which the round goes on.
  * @param {HTMLElement} shop @param {I18n} i18n */
 function mountRound(shop, i18n) {
-  const load = () => import('../../learn/lesson/rounds.js');
   const servers = queryAll('[data-server]');
   const reset = () => {
     for (const server of servers) server.classList.remove('down');
@@ -30,7 +47,11 @@ function mountRound(shop, i18n) {
   const crash = async server => {
     server.classList.add('down');
     try {
-      location.assign(await (await load()).openRound(shop.dataset.round ?? '', server.dataset.server));
+      const {openRound} = await loadRounds();
+      const address = await openRound(shop.dataset.round ?? '', server.dataset.server);
+      const needsOwnPage = !PROGRAM && address.includes('/rooms/?'); // the server is full, and only that page may run the program
+      if (needsOwnPage) location.assign(address);
+      else await enter(address, queryAll('.home')[0], '.has-moves .node.crashed');
     } catch (error) {
       reset();
       throw error;
@@ -38,10 +59,10 @@ function mountRound(shop, i18n) {
   };
   for (const server of servers) {
     server.addEventListener('click', () => shop.querySelector('.down') || attempt(() => crash(server), i18n));
-    server.removeAttribute('disabled');
+    enable(server);
   }
-  for (const sign of ['pointerover', 'focusin'])
-    shop.addEventListener(sign, () => load().catch(() => {}), {once: true}); // a click tries again
+  fetchRoomSoon(shop);
+  followHistory();
   addEventListener('pageshow', ({persisted}) => persisted && reset());
 }
 
