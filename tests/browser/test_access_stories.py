@@ -71,3 +71,12 @@ def test_a_solved_challenge_was_told_and_leads_on(open_page: OpenPage, served: S
     wait_to_hear(page, "tries again")
     assert play(page) == "won"
     expect(page.locator(".la-next")).to_be_focused()
+
+
+def test_a_request_is_spoken_once(open_page: OpenPage, served: Served) -> None:
+    room = room_at(served, 600, playing=True, speed=0.1)
+    quiet(room)
+    page = open_page(room.driver, script=f"{LISTENING}; localStorage['quorumscope.announce'] = 'result';")
+    page.get_by_role("button", name="Write a value").press("Enter")
+    wait_to_hear(page, " sends x=")
+    assert " asks " not in " ".join(spoken(page))

@@ -49,6 +49,8 @@ export class Commentary {
     this.turnUntil = this.busyUntil = 0;
     /** By service, the beat that was announced last. @type {Map<string, string>} */
     this.beats = new Map();
+    /** Whether the next beat of one's own story stands for the request that began it. */
+    this.awaitsOpening = false;
   }
 
   /** In a lesson, also in a class's, and in an embedded run, a card tells the story. */
@@ -132,14 +134,16 @@ export class Commentary {
       this.beats.set(service, topic);
       const isOwn = Boolean(narrator?.player?.teller?.plan?.stories[service]?.conclusion.length);
       const isNews = this.isDisturbed || !story?.background;
-      const level = isOwn && steps.length === count ? 'result' : isNews ? 'story' : 'event';
+      const level = isOwn && (steps.length === count || this.awaitsOpening) ? 'result' : isNews ? 'story' : 'event';
+      if (isOwn) this.awaitsOpening = false;
       if (isOwn || !this.cardSpeaks) this.tell(this.named(service, textOf(speech.parts)), level);
     }
     return holds;
   }
 
-  /** Says what one's own command did. @param {number} last its last event */
-  tellCommand(last) {
+  /** Says what one's own command did. @param {number} last its last event
+   * @param {boolean} [hasStory] whether a story follows, whose first beat says what was requested */
+  tellCommand(last, hasStory = false) {
     const recent = this.ctx.store.range(Math.max(1, last - MOST_EVENTS), last);
     const [command, ...all] = recent.slice(recent.findLastIndex(event => event.kind === 'command'));
     if (command?.kind !== 'command' || REPORTED_ELSEWHERE.test(bodyOf.command(command).text)) return;
@@ -148,7 +152,8 @@ export class Commentary {
     const event = faults[0] ?? effects.find(({why}) => why.length) ?? effects[0];
     this.isDisturbed = true;
     for (const told of event ? [event, ...faults] : []) this.own.add(told);
-    this.tell(this.sentence(event ?? command), 'result');
+    this.awaitsOpening = hasStory && event?.kind === 'request';
+    if (!this.awaitsOpening) this.tell(this.sentence(event ?? command), 'result');
   }
 
   /** Says where a step or a jump has led. The room's step ends with the messages that its event sends. */

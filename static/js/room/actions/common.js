@@ -81,7 +81,8 @@ async function send(ctx, text, more) {
   try {
     const done = await ctx.connection.command(text, at, more);
     playhead.cutTo(done.seq);
-    ctx.commentary?.tellCommand(done.seq);
+    const hasStory = more.hold && !ctx.story?.events && (playhead.playing || ctx.story?.hasMoves);
+    ctx.commentary?.tellCommand(done.seq, Boolean(hasStory));
     if (at && hasExperiments(ctx)) tellOfBranch(ctx, at.branch).catch(() => {}); // the command counts without it
     const client = text.split(' ')[1];
     if (done.answered === 0) ctx.actions.notice(ctx.i18n.t('actions.no-answer', {client}));
