@@ -7,6 +7,7 @@
 import {LAG, LiveClock} from './clock.js';
 import {wantsNoMotion} from './motion.js';
 import {Steps} from './steps.js';
+import {ViewSlot} from './view-slot.js';
 
 /** @typedef {import("../types.js").Shown & {loading?: boolean}} Shown */
 /** @typedef {import('../types.js').Mounted} Drawn */
@@ -14,8 +15,6 @@ import {Steps} from './steps.js';
 /** In place of the browser's. @typedef {{raf?: (fn: (t: number) => void) => number, wall?: () => number, reduced?: () => boolean,
  *   later?: (fn: () => void, ms: number) => number}} Clock */
 
-/** In wall ms, between two drawings of what stands around the stage, while time goes on: it is read, and nothing flies there. */
-const PANEL_PAUSE = 200;
 const GLIDE_MS = 380;
 /** In wall ms, between two pictures for those who want no motion. */
 const STEPS = 200;
@@ -81,7 +80,7 @@ export class Playhead {
     /** Laws that the lesson shown here speaks of. @type {string[]} */ this.taught = [];
     /** Laws that were broken before that, and anew since (laws.js). @type {Record<string, any>} */
     this.again = {};
-    /** @type {{view: Drawn, pending: Changed, drawn: number}[]} */
+    /** @type {ViewSlot[]} */
     this.views = [];
     /** Ticked before the views draw. @type {{tick: (shown: Shown, changed: Changed) => boolean}|null} */
     this.narrator = null;
@@ -310,7 +309,7 @@ export class Playhead {
 
   /** It is drawn at once: nobody sees it empty. @param {Drawn} view */
   addView(view) {
-    this.views.push({view, pending: {all: true}, drawn: 0});
+    this.views.push(new ViewSlot(view));
     this.wake(true);
   }
 
@@ -459,20 +458,7 @@ export class Playhead {
     if (s.playing !== before.playing || s.live !== before.live) what.transport = true;
     if (this.narrator?.tick(s, this.untold)) what.speech = true;
     this.untold = {};
-    for (const slot of this.views) this.drawSlot(slot, what, wall);
-  }
-
-  /** @param {{view: Drawn, pending: Changed, drawn: number}} slot @param {Changed} what @param {number} wall */
-  drawSlot(slot, what, wall) {
-    Object.assign(slot.pending, what);
-    const {pending} = slot;
-    if (!slot.view.everyFrame && !slot.view.ticks) delete pending.time;
-    if (!Object.keys(pending).length) return;
-    const soon = slot.view.everyFrame || !this.shown.playing || pending.all || pending.selection || pending.lang;
-    if (!soon && wall - slot.drawn < PANEL_PAUSE) return;
-    slot.pending = {};
-    slot.drawn = wall;
-    slot.view.draw(this.shown, pending);
+    for (const slot of this.views) slot.draw(this.shown, what, wall);
   }
 
   /** The moment that somebody means who acts now: hands are quicker than pictures, and a glide counts as done.
