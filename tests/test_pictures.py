@@ -11,7 +11,7 @@ from xml.etree.ElementTree import fromstring
 
 import pytest
 import resvg_py
-from PIL import Image
+from PIL import Image, ImageSequence
 
 import quorumscope
 from app.__main__ import main
@@ -142,9 +142,25 @@ def test_where_no_font_is_installed_that_is_said_once(
 
 
 def test_a_gif_moves(run: quorumscope.Run) -> None:
-    film = Image.open(BytesIO(run.gif("500ms", "540ms", length="1s", size=(300, 200))))
+    film = Image.open(BytesIO(run.gif("500ms", "540ms", length="2s", size=(300, 200))))
     assert (film.size, film.info["loop"]) == ((300, 200), 0)
     assert film.n_frames > 5
+
+
+@pytest.mark.parametrize(
+    "words", [{}, {"say": {"en": "The leader is gone, and all of the others wait.", "zh": "好"}}]
+)
+def test_a_gif_rests_on_each_sentence_until_it_has_been_read(words: dict[str, Any]) -> None:
+    crash = quorumscope.run(
+        {"protocol": "raft", "until": "1s", "step": [{"at": "600ms", "do": ["crash leader"], **words}]}
+    )
+
+    def pauses(length: str) -> list[int]:
+        film = Image.open(BytesIO(crash.gif("590ms", "620ms", length=length, size=(300, 200))))
+        return [frame.info["duration"] for frame in ImageSequence.Iterator(film)]
+
+    assert sum(pause for pause in pauses("reading") if pause > 1000) > 4000
+    assert sum(pauses("2s")) == pytest.approx(2000 + 3000, abs=120)
 
 
 @pytest.mark.parametrize(

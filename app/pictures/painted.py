@@ -47,17 +47,16 @@ def _look_for_fonts(lang: str) -> None:
         )
 
 
-def gif(drawings: Iterable[str], pause: int, last: int) -> bytes:
-    """Return a GIF that plays the drawings for ever; each stands for `pause` ms, the last one for `last`.
-    Raises ImportError without Pillow."""
+def gif(drawings: Iterable[str], pauses_ms: list[int]) -> bytes:
+    """Return a GIF that plays the drawings for ever, each for its pause. Raises ImportError without
+    Pillow."""
     from PIL import Image
 
     painted = [Image.open(BytesIO(png(svg))).convert("RGB") for svg in drawings]
     palette = _side_by_side(painted[:: max(1, len(painted) // SAMPLES)]).quantize(COLOURS)
     frames = [frame.quantize(palette=palette, dither=Image.Dither.NONE) for frame in painted]
-    pauses = [pause] * (len(frames) - 1) + [last]
     file = BytesIO()
-    frames[0].save(file, "GIF", save_all=True, append_images=frames[1:], duration=pauses, loop=0)
+    frames[0].save(file, "GIF", save_all=True, append_images=frames[1:], duration=pauses_ms, loop=0)
     return file.getvalue()
 
 

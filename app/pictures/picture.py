@@ -12,7 +12,7 @@ from typing import TYPE_CHECKING, Any, Literal, NamedTuple
 from app.bundles.module import closure, functions, loader
 from app.pictures.styles import FONTS, Values, resolve_variables, with_plain_attributes
 from app.resources import STATIC
-from app.texts import Lang, picture_texts
+from app.texts import Lang, catalogue, picture_texts
 from protocols.registry import PROTOCOLS
 
 if TYPE_CHECKING:  # a server in a visitor's browser has no XML
@@ -28,7 +28,7 @@ BOTH_PARTS_EM = 52
 HIGH_EM = 22
 """The height at which the cells of five rows have two lines."""
 DOCUMENT = "js/figure/stills/document.js"
-DRAW = "js/figure/stills/draw.js"
+STORY_TEXTS = ("conclusions", "stories")
 NOWHERE = ("js/core/base.js", "js/core/server.js")
 """Modules in whose place there is js/figure/player/nowhere.js: no server is asked."""
 _thread = ThreadPoolExecutor(1, "pictures")
@@ -67,6 +67,8 @@ class Moment(NamedTuple):
     """Whether it is drawn as in a room's quiet view."""
     scenario: str | None = None
     """The scenario of that room, whose quiet view keeps the whole board."""
+    beat: Mapping[str, Any] | None = None
+    """The beat of a story that is told at this moment."""
 
 
 class Drawing(NamedTuple):
@@ -128,6 +130,28 @@ def picture(
     return tostring(root, encoding="unicode")
 
 
+def reel(
+    run: Mapping[str, Any],
+    service: str,
+    lang: Lang,
+    start: int,
+    is_scripted: bool,
+    frame_ms: int,
+) -> list[Moment]:
+    """Return the frames of a GIF from the time `start` on, paced as a page tells the run."""
+    asked = {
+        "run": run,
+        "service": service,
+        "lang": lang,
+        "texts": catalogue(lang, *STORY_TEXTS),
+        "start": start,
+        "isScripted": is_scripted,
+        "frameMs": frame_ms,
+    }
+    frames = _thread.submit(_call, "reel", asked).result()
+    return [Moment(run, service=service, quiet=not is_scripted, **frame) for frame in frames]
+
+
 def _drawing(moment: Moment, lang: Lang, size: Size, sizes: dict[str, str]) -> Drawing:
     asked = {
         "run": moment.run,
@@ -140,30 +164,34 @@ def _drawing(moment: Moment, lang: Lang, size: Size, sizes: dict[str, str]) -> D
         "quiet": moment.quiet,
         "scenario": moment.scenario,
         "lang": lang,
-        "texts": picture_texts(lang, [moment.service]),
+        "beat": moment.beat,
+        "texts": catalogue(lang, *STORY_TEXTS) if moment.beat else picture_texts(lang, [moment.service]),
         "width": size.width,
         "height": size.height,
         "sizes": sizes,
     }
-    drawn = json.loads(_drawer()(json.dumps(asked)))
+    drawn = _call("draw", asked)
     return Drawing(drawn["drawing"], [Word(**word) for word in drawn["words"]])
 
 
+def _call(name: Literal["draw", "reel"], asked: Mapping[str, Any]) -> Any:
+    return json.loads(_function(name)(json.dumps(asked)))
+
+
 @cache
-def _drawer() -> Any:
-    """Return the function `draw` of static/js/figure/stills/draw.js, with the lenses of our protocols."""
+def _function(name: str) -> Any:
+    """Return the function NAME of static/js/figure/stills/NAME.js, with the lenses of our protocols."""
     from quickjs import Context
 
-    lenses = {
-        name: f"js/lenses/{name}.js" for name in PROTOCOLS if (STATIC / f"js/lenses/{name}.js").is_file()
-    }
-    modules = closure([DOCUMENT, *lenses.values(), DRAW], _picture_module).values()
-    makers = ",".join(f"'{name}':modules.get('{path}').default" for name, path in lenses.items())
-    begin = f"modules.get('{DOCUMENT}');const{{draw}}=modules.get('{DRAW}'),makers={{{makers}}};"
+    entry = f"js/figure/stills/{name}.js"
+    lenses = {it: f"js/lenses/{it}.js" for it in PROTOCOLS if (STATIC / f"js/lenses/{it}.js").is_file()}
+    modules = closure([DOCUMENT, *lenses.values(), entry], _picture_module).values()
+    makers = ",".join(f"'{it}':modules.get('{path}').default" for it, path in lenses.items())
+    begin = f"modules.get('{DOCUMENT}');const{{{name}}}=modules.get('{entry}'),makers={{{makers}}};"
     known = functions(modules, plain=True)
     context = Context()
-    context.eval(f"{{{loader()}{known}{begin}globalThis.drawn=text=>draw(JSON.parse(text),makers);}}")
-    return context.get("drawn")
+    context.eval(f"{{{loader()}{known}{begin}globalThis.called=text=>{name}(JSON.parse(text),makers);}}")
+    return context.get("called")
 
 
 def _picture_module(name: str) -> Path:

@@ -32,7 +32,9 @@ def add_picture(subparsers: Any) -> None:
         help="write it to this file: .svg, .png or .gif (without it, SVG is printed)",
     )
     parser.add_argument("--seed", type=int, help="use this seed instead of the file's")
-    parser.add_argument("--length", default="12s", help="how long a GIF takes (default: 12s)")
+    parser.add_argument(
+        "--length", default="12s", help="how long a GIF takes, or `reading` for reading pace (default: 12s)"
+    )
     parser.add_argument("--lang", choices=LANGS, default="en", help="language of the words")
     parser.add_argument("--theme", choices=("light", "dark"), default="light")
     parser.add_argument("--size", type=_size, default=(800, 500), metavar="WIDTHxHEIGHT")

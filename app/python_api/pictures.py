@@ -6,11 +6,12 @@ import json
 from bisect import bisect_right
 from collections.abc import Sequence
 from importlib.util import find_spec
+from itertools import groupby
 from typing import NamedTuple, get_args
 
 from app.installing import command_to_add
 from app.pictures.painted import gif, png
-from app.pictures.picture import Moment, Size, Theme, Word, picture
+from app.pictures.picture import Moment, Size, Theme, Word, picture, reel
 from app.pictures.player import stretch
 from app.sim.config import ClusterConfig
 from app.sim.errors import Refused, find
@@ -20,10 +21,9 @@ from app.texts import LANGS, Lang
 
 LOOK_BACK = 240
 """Events before a moment, among which the caption finds what to tell."""
-BEAT = 125
-"""Milliseconds between two frames of a GIF."""
-STANDS = 3000
-"""Milliseconds for which its last one stands."""
+FRAME_MS = 120
+"""A GIF counts time in hundredths of a second."""
+LAST_FRAME_MS = 3000
 SMALLEST, LARGEST = 100, 4000
 SHORTEST, LONGEST = 1_000_000, 60_000_000
 SHARP = 2
@@ -61,31 +61,48 @@ class Camera:
         self.run = json.loads(encode(stretch(config, events, earlier, end)))
 
     def svg(self, time: int, seq: int | None = None) -> str:
-        """Draw the run at this time, or just after event `seq`, as SVG."""
-        moment = Moment(self.run, seq or self._count(time), self.service, time)
-        lang, theme, size, caption, _ = self.look
-        return picture(moment, lang, theme, Size(*size), caption, self._caption_at(time))
+        """Draw the run at this time, or just after event `seq`, as SVG. The caption of a step has the same
+        time as what the step does, but comes after it."""
+        return self._draw(Moment(self.run, seq or self._count(time), self.service, time), self._count(time))
 
     def png(self, time: int, seq: int | None = None) -> bytes:
         return png(self.svg(time, seq), SHARP)
 
-    def gif(self, length: int) -> bytes:
-        """Return the run as a GIF that takes `length` microseconds of a reader's time."""
-        if not SHORTEST <= length <= LONGEST:
+    def gif(self, length: int | None) -> bytes:
+        """Return the run as a GIF that takes `length` microseconds, or as long as it takes to read."""
+        if length is not None and not SHORTEST <= length <= LONGEST:
             raise Refused("film-length", length=duration_text(length))
         if find_spec("PIL") is None:
             raise Refused("needs-pillow", command=command_to_add("pillow"))
-        count = length // (1000 * BEAT)
-        times = (self.start + (self.end - self.start) * i // count for i in range(count + 1))
-        return gif(map(self.svg, times), BEAT, STANDS)
+        is_scripted = self._caption_after(self._count(self.end)) is not None
+        moments = reel(self.run, self.service, self.look.lang, self.start, is_scripted, FRAME_MS)
+        if length:
+            moments = _fit(moments, length // (1000 * FRAME_MS))
+        frames = [(moment, FRAME_MS * len(list(same))) for moment, same in groupby(moments)]
+        pauses = [pause for _, pause in frames]
+        pauses[-1] += LAST_FRAME_MS - FRAME_MS
+        return gif((self._draw(moment, moment.seq) for moment, _ in frames), pauses)
 
-    def _caption_at(self, time: int) -> list[Word] | None:
-        """Return the scenario's latest caption by that time, as a frame shows it, or None: then the stage
-        finds a caption of its own. The caption of a step has the same time as what the step does, but comes
-        after it."""
-        spoken = next((it for it in reversed(self.events[: self._count(time)]) if it.kind == "say"), None)
+    def _draw(self, moment: Moment, count: int) -> str:
+        lang, theme, size, caption, _ = self.look
+        return picture(moment, lang, theme, Size(*size), caption, self._caption_after(count))
+
+    def _caption_after(self, count: int) -> list[Word] | None:
+        """Return the scenario's latest caption among the first `count` events, or None: then the stage finds
+        a caption of its own."""
+        spoken = next((it for it in reversed(self.events[:count]) if it.kind == "say"), None)
         return [Word(spoken.body[0][self.look.lang], "")] if spoken else None
 
     def _count(self, time: int) -> int:
         """Return the number of events until then."""
         return bisect_right(self.events, time, key=lambda event: event.time)
+
+
+def _fit(frames: list[Moment], count: int) -> list[Moment]:
+    """Return `count` frames, and the last one. Rests are shortened first, until they are half of the film."""
+    moves = [i for i, frame in enumerate(frames) if i == 0 or frame != frames[i - 1]]
+    rests = sorted({*range(len(frames))} - {*moves})
+    moving = max(min(len(moves), count // 2), count * len(moves) // len(frames))
+    shares = ((moves, moving), (rests, count - moving))
+    chosen = sorted(kind[i * len(kind) // share] for kind, share in shares for i in range(share))
+    return [*(frames[i] for i in chosen), frames[-1]]

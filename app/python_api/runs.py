@@ -188,10 +188,11 @@ class Run:
         return self._camera(time, time, look).png(time, seq)
 
     def gif(self, start: str = "0s", end: str | None = None, *, length: str = "12s", **look: Any) -> bytes:
-        """Return the run from one time to another as an animated GIF that plays for `length`. It needs
-        Pillow."""
+        """Return the run from one time to another as an animated GIF that tells it beat by beat. It plays for
+        `length`, or with "reading", until every sentence has been read. It needs Pillow."""
         stretch = self._stretch(start, end)
-        return self._camera(stretch.low, stretch.high, look).gif(micros(length))
+        camera = self._camera(stretch.low, stretch.high, look)
+        return camera.gif(None if length == "reading" else micros(length))
 
     def _camera(self, start: int, end: int, look: dict[str, Any]) -> Camera:
         from app.python_api.pictures import Camera, Look  # which takes time to load

@@ -14,17 +14,28 @@ import {Narrator} from '../narrator/narrator.js';
 import {colouredWords} from '../stage/wording.js';
 import {mountStage} from '../stage/stage.js';
 
-/** @typedef {{run: import('../../core/wire.js').Recording, seq: number, time: number|null, lang: 'en'|'zh', texts: Record<string, string>, service: string, plain: boolean, hide: string[], asks: boolean, quiet: boolean, scenario: string|null, width: number, height: number, sizes: Record<string, string>}} Asked */
+/** @typedef {{run: import('../../core/wire.js').Recording, lang: 'en'|'zh', texts: Record<string, string>, service: string}} Recorded */
+/** @typedef {Recorded & {seq: number, time: number|null, plain: boolean, hide: string[], asks: boolean, quiet: boolean, scenario: string|null, beat: import('../story/types.js').Beat|null, width: number, height: number, sizes: Record<string, string>}} Asked */
+/** @typedef {Record<string, import('../../types.js').MakeLens>} Makers */
 
-/** @param {Asked} asked @param {Record<string, import('../../types.js').MakeLens>} makers @returns {string} JSON: the drawing, and the words */
-export function draw({run, seq, time, lang, texts, service, plain, width, height, ...rest}, makers) {
-  Object.assign(sizes, rest.sizes);
+/** @param {Recorded} recorded @param {Makers} makers */
+export function recordedContext({run, lang, texts, service}, makers) {
   const i18n = new I18n(lang, {load: async () => texts});
   i18n.catalogues[lang] = texts;
   const lenses = new Lenses();
   for (const [name, make] of Object.entries(makers)) lenses.makers.set(name, make);
   const ctx = playable('', run, lenses, i18n, {raf: () => 0, wall: () => 0});
   ctx.showing.names = [service];
+  teachWords(ctx);
+  return ctx;
+}
+
+/** @param {Asked} asked @param {Makers} makers @returns {string} JSON: the drawing, and the words */
+export function draw(asked, makers) {
+  const {seq, time, service, plain, beat, width, height, ...rest} = asked;
+  Object.assign(sizes, rest.sizes);
+  const ctx = recordedContext(asked, makers);
+  const {lenses} = ctx;
   if (rest.quiet) {
     Object.assign(ctx, {layers: {isQuiet: true}});
     Object.assign(ctx.store, {room: {...ctx.store.room, config: {scenario: rest.scenario}}});
@@ -33,13 +44,13 @@ export function draw({run, seq, time, lang, texts, service, plain, width, height
       direction: {focus: [], hide: rest.hide, asks: rest.asks},
       isQuiet: !Number(sizes['--stage-bare']),
     });
-  teachWords(ctx);
   ctx.lens = plain ? valuesOnly(lenses.of(service)) : lenses.of(service);
   if (rest.asks) ctx.lens = unconcluded(ctx.lens);
   if (sizes['--stage-part'] === 'either' && holdsAnything(ctx, seq)) sizes['--stage-part'] = 'board';
   const root = Object.assign(h('div', {class: 'stage'}), {clientWidth: width, clientHeight: height});
-  const still = stillOf(mountStage(root, ctx), ctx, seq, '', time ?? undefined);
   const narrator = new Narrator(ctx);
+  if (beat) ctx.narrator = Object.assign(narrator, {beatOf: () => beat});
+  const still = stillOf(mountStage(root, ctx), ctx, seq, '', time ?? undefined);
   narrator.tick(ctx.playhead.shown, {all: true});
   const speech = narrator.speechOf(ctx.lens.service);
   const words = h('p', {}, colouredWords(speech.parts, lenses.of(speech.service ?? service)));
