@@ -52,10 +52,10 @@ ASKS = {
 """What a client is asked to do."""
 
 
-def live_room() -> Room:
+def live_room(**changes: object) -> Room:
     settings = Settings()
     config = read_file(SCENARIOS / "live.toml").config
-    line = Timeline(config.model_copy(update={"scenario": None}))
+    line = Timeline(config.model_copy(update={"scenario": None, **changes}))
     return Room(
         Record.begin("live", {}, line, TOKEN, settings.max_branches), settings, Metrics(), TOKEN, True
     )

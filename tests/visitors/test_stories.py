@@ -269,6 +269,30 @@ def test_side_by_side_both_protocols_come_to_their_results(browser: Browser) -> 
     assert three.startswith("conclusion.commit.alone.")
 
 
+@pytest.mark.parametrize("service", ["2pc", "3pc", "2pc,3pc"])
+@pytest.mark.parametrize("beat", ["commit.ask", "commit.prepare", "commit.yes"])
+def test_the_crash_after_the_votes_hits_the_transfer_that_is_shown(browser, service, beat) -> None:
+    visitor = arrive(browser, service)
+    visitor.look(next(iter(visitor.page.buttons)))
+    watch_until(visitor, beat)
+    asked = len(visitor.given)
+    visitor.look("Crash the coordinator after the votes")
+    visitor.look_for(30)
+    assert visitor.given[asked:] == ["crash n1"]
+    assert browser.draw(ask="beats")[0].startswith(
+        "conclusion.commit." + ("blocked" if "2" in service else "alone")
+    )
+    assert visitor.untrue == {}
+
+
+def test_with_a_seeded_bug_an_answer_is_not_taken_for_a_majority(browser: Browser) -> None:
+    visitor = Visitor(live_room(mutants={"raft": "uses-stale-replies"}), browser, "raft")
+    visitor.look_for(25)
+    result = press(visitor, "Write a value")
+    assert result.conclusion[0]["key"] == "conclusion.answered"
+    assert "majority" not in " ".join(result.said)
+
+
 def test_only_the_visitor_acts_unless_background_clients_are_chosen(browser: Browser) -> None:
     visitor = arrive(browser, "zookeeper")
     journal = line_of(visitor).journal

@@ -121,17 +121,25 @@ export function commitLens(base, tags, asks) {
 
 const transfer = transferring();
 
-/** What the coordinator writes to disk next is what the votes come to: it crashes before that, so nobody knows it. */
+/** Whether all have voted yes, and the coordinator has not decided yet. @param {import('../types.js').ClusterNow} s */
+function areVotesOnTheirWay(s) {
+  const [txn] = Object.keys(s.state(s.leader).transactions ?? {});
+  return Boolean(txn) && s.members.every(id => s.state(id).states?.[txn] === 'w');
+}
+
+/** What the coordinator writes to disk next is what the votes come to: it crashes before that, so nobody knows it. A transfer
+ * that is under way is the one that it hits, unless that is decided. */
 const crashAfterVotes = invitation(
   'crash-after-votes',
   'close',
   s => {
+    if (areVotesOnTheirWay(s)) return [`crash ${s.leader}`];
     const asked = transfer.run(s);
     if (typeof asked === 'string') return asked;
     if (!s.leader) return 'actions.why.no-leader';
     return s.trapped.includes(s.leader) ? asked : [`crash ${s.leader} before save${s.on}`, ...asked];
   },
-  {isReady},
+  {isReady: s => isReady(s) || areVotesOnTheirWay(s)},
 );
 
 const refuse = invitation(

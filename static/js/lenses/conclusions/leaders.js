@@ -2,7 +2,7 @@
 
 import {WRITES, errorName} from '../requests.js';
 import {leaders} from '../../core/leaders.js';
-import {followingOf, lackOfMajority, majority} from '../situations/leaders.js';
+import {impliesMajority, followingOf, lackOfMajority, majority} from '../situations/leaders.js';
 import {votersOf as raftVoters} from '../situations/raft.js';
 import {votersOf as zabVoters} from '../situations/zab.js';
 import {plainAnswer, say, whatWorks} from './saying.js';
@@ -114,8 +114,8 @@ function whatElse({scene, lens, faults}, old, voters) {
 
 /** @param {Experiment} experiment @param {Kind} kind */
 function committed(experiment, kind) {
-  const {request, answer, scene} = experiment;
-  if (!request || !answer || request.op.op !== 'put') return plainAnswer(experiment);
+  const {request, answer, scene, lens} = experiment;
+  if (!request || !answer || !impliesMajority(request.op, lens)) return plainAnswer(experiment);
   const voters = kind.voters(scene);
   return say('committed', {...request, server: answer.data.server, of: voters.length, need: majority(voters)});
 }

@@ -1,6 +1,6 @@
 /** The stories of Raft and Multi-Paxos: an election, a write, and a server that comes back. ZAB shares the last two. */
 
-import {majority} from '../situations/leaders.js';
+import {impliesMajority, majority} from '../situations/leaders.js';
 import {votersOf} from '../situations/raft.js';
 import {
   answerTo,
@@ -176,17 +176,17 @@ export function write(run, kind, voters) {
     .findLast(({data, time}) => isSameRequest(data.op, op) && time <= (answer?.time ?? run.end));
   const isTakenThere = taken && (!answer || kind !== RAFT || taken.node === server);
   const asked = asking(run, op, 'ask', {op}, isTakenThere ? taken.time : answer?.time);
-  if (op.op !== 'put') return [...asked, ...cue(answer, 'result', 'conclusion.answered', {...answer?.data, client})];
+  const answered = cue(answer, 'result', 'conclusion.answered', {...answer?.data, client});
+  if (op.op !== 'put') return [...asked, ...answered];
   const {cues, commit, slots} = replication(run, kind, taken, op, voters);
   const reply = run.sent.findLast(
     m => m.src === server && m.dst === client && m.fields.serial === serial && m.time <= (answer?.time ?? 0),
   );
   const params = {server, client, op, need: majority(voters), of: voters.length};
-  const result = cue(reply ?? answer, 'commit', 'conclusion.committed', params, {
-    message: reply?.id,
-    to: answer?.time,
-    slots: commit && slots,
-  });
+  const replying = {message: reply?.id, to: answer?.time, slots: commit && slots};
+  const result = impliesMajority(op, run.lens)
+    ? cue(reply ?? answer, 'commit', 'conclusion.committed', params, replying)
+    : answered;
   return [...asked, ...[...cues, ...result].map(one => ({...one, client, board: true}))];
 }
 
