@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
+from itertools import product
 from random import Random
 
 import pytest
@@ -11,7 +12,7 @@ from tests.judge.runs import LIVE
 from tests.judge.test_hands import live_room
 from tests.sweeping import sampled
 from tests.visitors.test_invitations import enter, settled_visitor
-from tests.visitors.visitors import Browser, Visitor, browsing
+from tests.visitors.visitors import Browser, Control, Visitor, browsing
 from tests.visitors.walk import possible, press, walk
 
 NODES = ["n1", "n2", "n3", "n4", "n5"]
@@ -71,6 +72,47 @@ def test_each_sentence_is_true_of_every_frame_under_random_faults(
     assert visitor.untrue == {}
     assert len(visitor.said) > 14
     assert not [said for said in visitor.said if "{" in said or "undefined" in said]
+
+
+FAULTS = [
+    *(("node.crash", node) for node in ("n1", "n3", "n5")),
+    ("network.partition", [["n1", "n2"], ["n3", "n4", "n5"]]),
+    ("network.partition", [["n1", "n2", "n5"], ["n3", "n4"]]),
+]
+
+
+def interrupt(browser: Browser, service: str, beat: int, fault: Control) -> Visitor:
+    """Press the first button, cause a fault during that beat of its story, and watch until the result."""
+    visitor = arrive(browser, service, speed="double")
+    visitor.look(next(iter(visitor.page.buttons)))
+    visitor.look_until(lambda: (visitor.page.step or [0])[0] >= beat, 12)
+    visitor.look_for(1)
+    visitor.look(control=fault)
+    visitor.look_for(0.5)
+    assert visitor.look_until(lambda: bool(visitor.page.conclusion), 30), visitor.said
+    visitor.look_for(2)
+    return visitor
+
+
+@pytest.mark.parametrize(("service", "beat"), sampled([*product(LIVE, range(1, 6))], [("2pc", 3)]))
+def test_each_sentence_is_true_after_a_fault_at_each_beat_of_a_request(browser, service, beat) -> None:
+    for fault in FAULTS:
+        assert interrupt(browser, service, beat, fault).untrue == {}, fault
+
+
+@pytest.mark.parametrize(
+    ("service", "beat", "fault", "ending"),
+    [
+        ("2pc", 3, FAULTS[1], ["n1 decides: commit", "committed, but n3 is down"]),
+        ("2pc", 3, FAULTS[4], ["asks for the decision", "Blocked"]),
+        ("raft", 3, FAULTS[4], ["n3, n4 are cut off", "It is committed"]),
+        ("paxos", 1, FAULTS[0], ["n1 is down", "its ballot goes no further"]),
+        ("paxos", 3, FAULTS[0], ["n1 is down", "it is chosen, although n1 never hears"]),
+    ],
+)
+def test_an_interrupted_request_ends_with_what_became_of_it(browser, service, beat, fault, ending) -> None:
+    said = interrupt(browser, service, beat, fault).said
+    assert all(part in sentence for part, sentence in zip(ending, said[-2:], strict=True)), said
 
 
 def stale_read(visitor: Visitor) -> None:

@@ -11,6 +11,7 @@ const leads = (pic, id) => pic.runs(id) && pic.lens.standing(pic.state(id)) === 
 const holds = (s, op) => JSON.stringify([s.log, s.accepted, s.proposals]).includes(`"client":"${op.client}","serial":${op.serial}`);
 const noOneLeads = pic => !pic.up.some(id => leads(pic, id) && pic.near(id).length >= majority(pic.members.length));
 const stateOf = (pic, id, txn) => pic.state(id).states?.[txn];
+const hasCommitted = (pic, id, txn) => pic.state(id).log.some(record => record.kind === 'commit' && record.txn === txn);
 const participants = pic => pic.members.slice(1);
 const newest = (pic, id, key) => Math.max(0, ...(pic.state(id).store?.[key] ?? []).map(v => v.stamp.at));
 
@@ -57,6 +58,7 @@ export const BEATS = {
   'ask.leader': ({leader}, pic) => ({'it is down': !pic.runs(leader), 'no other leads': noOneLeads(pic)}),
   'ask.cut-off': (p, pic) => ({...isCutOff(p, pic), 'no other leads': noOneLeads(pic)}),
   'ask.cut': (_, pic) => ({'a link is cut': pic.cut.size > 0}),
+  'ask.cut.side': ({nodes}, pic) => ({'they hear no other': nodes.every(id => !pic.runs(id) || pic.near(id).every(other => nodes.includes(other)))}),
   'ask.heal': (_, pic) => ({'no link is cut': pic.cut.size === 0}),
   'ask.restart': ({nodes}, pic) => ({'they run': nodes.every(id => pic.runs(id))}),
   'ask.in-doubt': ({coordinator}, pic) => ({'it runs': pic.runs(coordinator)}),
@@ -106,6 +108,8 @@ export const BEATS = {
   'paxos.outbid.often': ({count}, _, past) => ({'they were refused': count > 1 && past.sent(m => m.type === 'Nack')}),
   'paxos.free': ({node, value}, _, past) => ({'it proposes that': past.sent(m => m.src === node && m.type === 'Accept' && m.fields.value === value)}),
   'paxos.adopt': ({node, value}, _, past) => ({'a promise has it': past.sent(m => m.type === 'Promise' && m.dst === node && m.fields.accepted?.value === value) || past.began.state(node).accepted?.value === value}),
+  'paxos.orphan': ({node}, pic) => ({'it is down': !pic.runs(node)}),
+  'paxos.orphan.chosen': ({node, value, have}, pic) => ({'it is down': !pic.runs(node), 'that many have accepted it': pic.members.filter(id => pic.state(id).accepted?.value === value).length === have}),
   'paxos.chosen': ({value, need = 1}, pic) => ({'a majority has accepted it': pic.count(s => s.accepted?.value === value) >= need}),
 
   'quorum.copies': ({node}, _, past) => ({'it has sent copies': past.sent(m => m.src === node && m.type === 'StoreRequest')}),
@@ -136,7 +140,11 @@ export const BEATS = {
   'commit.asks': ({node}, _, past) => ({'it has asked': past.sent(m => m.src === node && m.type === 'DecisionRequest')}),
   'commit.timeout-commits': timedOut('c'),
   'commit.timeout-aborts': timedOut('a'),
-  'commit.committed': ({txn}, pic) => ({'all have': participants(pic).every(id => stateOf(pic, id, txn) === 'c')}),
+  'commit.committed': ({txn}, pic) => ({'all have': participants(pic).every(id => hasCommitted(pic, id, txn))}),
+  'commit.committed.some': ({txn, nodes}, pic) => ({
+    'a running node has': pic.up.some(id => hasCommitted(pic, id, txn)),
+    'they are down, and have not': nodes.every(id => !pic.runs(id) && !hasCommitted(pic, id, txn)),
+  }),
   'commit.alone.committed': ended('c'),
   'commit.alone.aborted': ended('a'),
   'commit.learned.committed': ended('c'),

@@ -19,6 +19,8 @@ const REQUEST_SETTLES_US = 75_000;
 
 const ASKS = new Set(['request', 'order', 'timeout']);
 const FAULTS = new Set(['crash', 'restart', 'pause', 'resume', 'network', 'byzantine']);
+/** These say only what the service can do now. They would distract from a request's result, or seem to contradict it. */
+const ROUTINE = /^(situation\.|conclusion\.(still-leads|absent|whole)$)/;
 
 export class Experiment {
   /** @param {Lens} lens @param {View} before @param {TraceEvent[]} events those that the commands made, and any between them
@@ -111,7 +113,7 @@ export class Experiment {
     if (request) return say('ask.request', request);
     if (asks.length) return say('ask.order', {nodes: [...new Set(asks.map(e => e.node))]});
     const [{kind}] = faults;
-    if (kind === 'network') return say(this.scene.cut.size ? 'ask.cut' : 'ask.heal');
+    if (kind === 'network') return this.scene.cut.size ? cutIn(this.scene) : say('ask.heal');
     return say(`ask.${kind}`, {nodes: [...new Set(faults.map(e => e.node))]});
   }
 
@@ -140,6 +142,17 @@ export class Experiment {
     const ofRequest = this.interrupted.concludeAsk();
     if (!ofRequest) return isOverdue ? own : null;
     const sentences = [ofRequest].flat();
-    return sentences.some(({key}) => key === first.key) ? sentences : [first, sentences[0]];
+    if (first.params.txn && first.params.txn === sentences[0].params.txn) return own;
+    return ROUTINE.test(first.key) || sentences.some(({key}) => key === first.key) ? sentences : [first, sentences[0]];
   }
+}
+
+/** Names the smaller side, if the servers fall into two. @param {Scene} scene */
+function cutIn(scene) {
+  const {members} = scene;
+  const sides = members.map(id => members.filter(other => scene.talk(id, other))).sort((a, b) => a.length - b.length);
+  const [nodes] = sides;
+  const isClean =
+    new Set(sides.map(String)).size === 2 && nodes.length + sides[sides.length - 1].length === members.length;
+  return isClean ? say('ask.cut.side', {nodes}) : say('ask.cut');
 }

@@ -3,6 +3,7 @@
 import {bodyOf} from '../../core/events.js';
 import {leaders} from '../../core/leaders.js';
 import {machinesOf} from '../situations/hdfs.js';
+import {majority} from '../situations/leaders.js';
 import {situationOf, situationsOf} from '../situations/scene.js';
 import {plainAnswer, say, stuck} from './saying.js';
 
@@ -24,6 +25,23 @@ function rivalsIn([first, second]) {
   return {first: first.node, wanted: wanted(first), second: second.node, other: wanted(second)};
 }
 
+/** What is left of a proposal whose only proposer has crashed, once its messages have arrived. @param {Experiment} experiment */
+function orphaned(experiment) {
+  const {asks, scene} = experiment;
+  const [{node}] = asks;
+  const isInFlight = Object.values(scene.view.messages).some(m => m.src === node && m.service === scene.lens.service);
+  if (asks.length > 1 || scene.up.includes(node) || isInFlight) return null;
+  const own = experiment.all('accept').filter(({data}) => data.proposer === node);
+  const last = own.filter(({data}) => `${data.ballot}` === `${own.at(-1)?.data.ballot}`);
+  const params = {
+    node,
+    value: last[0]?.data.value,
+    have: new Set(last.map(it => it.node)).size,
+    of: scene.members.length,
+  };
+  return say(params.have >= majority(scene.members) ? 'paxos.orphan.chosen' : 'paxos.orphan', params, 'overrule');
+}
+
 /** @type {Conclusions} */
 export const paxos = {
   question(experiment) {
@@ -39,7 +57,7 @@ export const paxos = {
     const chosen = experiment
       .all('chosen')
       .find(({node, data}) => asks.some(ask => ask.node === node) || hasLearned(data.value))?.data;
-    if (!chosen) return null;
+    if (!chosen) return orphaned(experiment);
     if (asks.length < 2) return say('paxos.decree', chosen, 'overrule');
     return say(`paxos.${duelOf(experiment)}`, {...chosen, ...rivalsIn(asks)}, 'overrule');
   },

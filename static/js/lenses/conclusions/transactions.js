@@ -34,6 +34,16 @@ function mixed({scene}, txn) {
   return committed.length && aborted.length ? say('commit.mixed', {txn, committed, aborted}) : null;
 }
 
+/** What is said of a committed transaction while a crashed participant lacks the decision, or null.
+ * @param {Experiment} experiment @param {string} txn */
+function committedInPart({scene}, txn) {
+  const isCommit = (/** @type {{kind: string, txn: string}} */ record) =>
+    record.kind === 'commit' && record.txn === txn;
+  const down = scene.members.filter(id => !scene.up.includes(id) && id !== coordinatorOf(scene));
+  const nodes = down.filter(id => !scene.state(id).log?.some(isCommit));
+  return nodes.length ? say('commit.committed.some', {txn, nodes}, 'restart') : null;
+}
+
 /** The first of these rules that was applied to a transaction. @param {Experiment} experiment @param {string} txn @param {...string} rules */
 const firstOf = (experiment, txn, ...rules) => experiment.all(...rules).find(({data}) => data.txn === txn);
 
@@ -65,8 +75,8 @@ export const commit = {
     // Those who are cut off may still decide otherwise.
     const isOpen = answer.data.result === 'committed' && doubting(scene, txn).length > 0;
     if (isOpen || mixed(experiment, txn)) return inDoubt(experiment, txn);
-    const of = scene.members.length - 1;
-    return answer.data.result === 'committed' ? say('commit.committed', {txn, of}) : whyAborted(experiment, txn);
+    if (answer.data.result !== 'committed') return whyAborted(experiment, txn);
+    return committedInPart(experiment, txn) ?? say('commit.committed', {txn, of: scene.members.length - 1});
   },
   obstacle(experiment) {
     const {scene} = experiment;
@@ -135,7 +145,8 @@ function inDoubt(experiment, txn) {
     'terminated-commit',
     'terminated-abort',
   );
-  return say(`commit.${isAlone ? 'alone' : 'learned'}.${outcome}`, {txn, coordinator});
+  const inPart = committed.length ? committedInPart(experiment, txn) : null;
+  return inPart ?? say(`commit.${isAlone ? 'alone' : 'learned'}.${outcome}`, {txn, coordinator});
 }
 
 /** In virtual µs: a transaction of which no running participant knows by then has not reached them. */
