@@ -80,6 +80,19 @@ def test_a_student_hears_each_turn_of_a_class_once_and_keeps_the_focus(open_page
 
 
 @pytest.mark.slow
+def test_after_a_question_the_focus_goes_to_what_is_on_and_not_before_the_nickname(open_page, served):
+    held = on_plan(open_page, served, QUESTION, {"kind": "explore", "minutes": 5})
+    lead, ada = held.lead, held.phone("Ada")
+    press(lead, "Begin")
+    press(ada, "Some")
+    press(lead, "Reveal")
+    expect(ada.locator(".k-verdict")).to_be_visible()
+    press(lead, "Next part")
+    expect(ada.locator(".k-asked")).to_have_count(0)
+    expect(ada.locator("#class :is(h2, .k-state):focus")).to_have_count(1)
+
+
+@pytest.mark.slow
 def test_a_countdown_is_spoken_at_its_start_and_near_its_end(open_page, served, monkeypatch):
     held = on_plan(open_page, served, {"kind": "explore", "minutes": 5})
     ada, bo = (held.phone(name, script=LISTENING) for name in ("Ada", "Bo"))

@@ -309,6 +309,49 @@ def test_no_word_of_the_playground_is_cut_off_beside_the_panel(open_page: OpenPa
 
 
 @pytest.mark.slow
+def test_at_400_percent_the_focus_follows_a_story_out_of_sight_of_its_button(
+    open_page: OpenPage, served: Served
+) -> None:
+    page = open_quiet(open_page, room_at(served, 600, playing=True, speed=0.1), size=(342, 192))
+    page.get_by_role("button", name="Crash the leader").press("Enter")
+    expect(page.locator(".caption")).to_be_focused()
+    expect(page.locator(".caption")).to_be_in_viewport()
+    page.keyboard.press("Tab")
+    expect(page.locator(".trail-button:focus")).to_be_in_viewport()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("hiding", ["display: none", "visibility: hidden"])
+def test_a_control_that_a_style_hides_leaves_the_focus_nearby(
+    open_page: OpenPage, served: Served, hiding: str
+) -> None:
+    page = open_quiet(open_page, room_at(served, 600))
+    page.keyboard.press("Tab")
+    page.locator(".invitation").first.focus()
+    page.evaluate("rule => document.styleSheets[0].insertRule(rule)", f".gone {{ {hiding} !important }}")
+    page.evaluate("document.activeElement.classList.add('gone')")
+    expect(page.locator(".invitation-list")).to_be_focused()
+
+
+@pytest.mark.slow
+def test_a_story_has_no_hint_beside_it(open_page: OpenPage, served: Served) -> None:
+    page = open_quiet(open_page, room_at(served, 600, playing=True, speed=0.1))
+    expect(page.get_by_text("Click a node to crash it")).to_be_visible()
+    page.get_by_role("button", name="Write a value").click()
+    expect(page.locator(".trail")).to_be_visible()
+    assert not page.get_by_text("Click a node to crash it").is_visible()
+    expect(page.get_by_role("button", name="Write a value")).to_be_focused()
+
+
+@pytest.mark.slow
+def test_a_teacher_on_a_phone_has_a_figure_that_can_be_tapped(open_page: OpenPage, served: Served) -> None:
+    page = open_quiet(open_page, room_at(served, 600), size=PHONE)
+    from_menu(page, "Open a class")
+    expect(page.locator(".lead-page.informed .invitation").first).to_be_in_viewport(ratio=1)
+    page.wait_for_function("() => document.querySelector('.node .body').getBoundingClientRect().width >= 32")
+
+
+@pytest.mark.slow
 def test_a_story_comes_to_its_result_with_reduced_motion(open_page: OpenPage, served: Served) -> None:
     page = open_quiet(open_page, room_at(served, 400), motion="reduce")
     page.get_by_role("button", name="Crash the leader").click()

@@ -4,7 +4,7 @@
 const GRACE_MS = 150;
 
 /** @param {Element} el */
-const isShown = el => el.isConnected && el.getClientRects().length > 0;
+const isShown = el => el.getClientRects().length > 0 && getComputedStyle(el).visibility !== 'hidden';
 
 /** @param {Element} el @returns {Element[]} the element and its ancestors, below the body */
 const ancestry = el => (el.parentElement && el !== document.body ? [el, ...ancestry(el.parentElement)] : []);
@@ -16,6 +16,13 @@ export function focusPart(el) {
     el.addEventListener('blur', () => el.removeAttribute('tabindex'), {once: true});
   }
   /** @type {HTMLElement} */ (el).focus({preventScroll: true});
+}
+
+/** After the page has scrolled by itself: a keyboard's focus that has left the window goes to what is seen instead.
+ * @param {Element|null} seen */
+export function bringFocusAlong(seen) {
+  const box = document.querySelector(':focus-visible')?.getBoundingClientRect();
+  if (seen && box && (box.bottom <= 0 || box.top >= innerHeight)) focusPart(seen);
 }
 
 let isKeeping = false;
@@ -32,13 +39,16 @@ export function keepFocus() {
     const nearest = path.find(isShown);
     if (nearest) focusPart(nearest);
   };
-  const observer = new MutationObserver(() => {
+  const lookSoon = () => {
     if (!timer) timer = setTimeout(rescue, GRACE_MS);
-  });
+  };
+  const observer = new MutationObserver(lookSoon);
+  addEventListener('resize', lookSoon); // magnifying hides controls, too
   /** @param {Element|null} el */
   const follow = el => {
     path = el ? ancestry(el) : [];
-    if (el) observer.observe(document.body, {subtree: true, childList: true, attributeFilter: ['hidden', 'open']});
+    if (el)
+      observer.observe(document.body, {subtree: true, childList: true, attributeFilter: ['hidden', 'open', 'class']});
     else observer.disconnect();
   };
   addEventListener(

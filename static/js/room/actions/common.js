@@ -1,5 +1,7 @@
 /** What all actions share: may this person act, and how a command leaves for the shown moment. */
 
+import {bringFocusAlong} from '../../core/focus.js';
+
 /** @typedef {import('../../types.js').Ctx} Ctx */
 
 /** True, or why this person cannot change the cluster now. @param {Ctx} ctx @returns {true|string} */
@@ -36,10 +38,13 @@ export async function experiment(ctx, texts) {
   try {
     for (const text of texts.slice(1)) done = await give(text);
   } finally {
-    teller?.then(it => it?.tellOf([first, done.seq], done.branch));
+    teller?.then(it => it?.tellOf([first, done.seq], done.branch).then(focusStory));
   }
   return done;
 }
+
+/** A short window, as at 400 %, scrolls to a story and away from the button that began it. */
+const focusStory = () => bringFocusAlong(document.querySelector('.stage-box.focus > .caption'));
 
 /** @type {WeakMap<Ctx['store'], Promise<import('../../figure/story/teller.js').Teller>>} */
 const tellers = new WeakMap();

@@ -27,6 +27,9 @@ const LATER = {
   },
 };
 
+/** What takes the focus from a card that has gone, such as a question: the next card's title, or what the class is doing. */
+const WHAT_IS_ON = '.k-card h2:not(.hidden), .k-state';
+
 /** A class that is open must not keep a student from the course. @param {(key: string) => string} t */
 function toCourse(t) {
   const {coursePage} = document.body.dataset;
@@ -83,6 +86,7 @@ export class StudentView {
     const isBusy = this.writing || this.naming || document.querySelector('dialog[open]');
     const takesFocus = Boolean(asked && text) && asked !== this.focused && !isBusy;
     if (takesFocus) focusOn(text);
+    else if (document.activeElement === root) focusOn(root.querySelector(WHAT_IS_ON), {preventScroll: true});
     if (text || !asked) this.focused = asked;
     this.speech.say(studentLines(desk, takesFocus));
   }
