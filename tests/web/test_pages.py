@@ -285,11 +285,13 @@ def test_a_room_has_its_title_before_any_script_runs(served: Served) -> None:
         assert f"<title>{title} · Quorumscope</title>" in page
 
 
-def test_the_live_room_is_light(monkeypatch: pytest.MonkeyPatch) -> None:
+@pytest.mark.parametrize(("accepted", "most_bytes"), [("gzip, br", 157_000), ("gzip", 174_000)])
+def test_the_live_room_is_light(monkeypatch: pytest.MonkeyPatch, accepted: str, most_bytes: int) -> None:
     """What a first visit fetches: the page, what it names, and the rest as soon as the picture is there. The
     page has a picture of the room, so it needs a room that nobody has used, and time to draw it."""
     monkeypatch.setattr("app.pages.first_picture.PATIENCE", None)
     with serving() as fresh:
+        fresh.http.headers["Accept-Encoding"] = accepted
         page = fresh.http.get("/live", headers=HTML)
         named = re.findall(r'(?:href|src)="(/(?:static|i18n)/[^"]+)"', page.text)
         (then,) = re.findall(r'data-then="([^"]*)"', page.text)
@@ -297,7 +299,7 @@ def test_the_live_room_is_light(monkeypatch: pytest.MonkeyPatch) -> None:
     assert "data-node" in page.text
     assert all(answer.status_code == 200 for answer in answers)
     assert len(answers) <= 30
-    assert 50_000 < sum(answer.num_bytes_downloaded for answer in answers) <= 175_000
+    assert 50_000 < sum(answer.num_bytes_downloaded for answer in answers) <= most_bytes
 
 
 def test_a_room_is_told_what_its_own_protocols_say(served: Served) -> None:
