@@ -408,3 +408,19 @@ def test_a_lesson_says_what_l_has_done_and_has_the_switch_for_single_keys(open_p
     page.keyboard.press("l")
     drawn(page)
     expect(page.locator("html")).to_have_attribute("lang", "en")
+
+
+@pytest.mark.slow
+def test_no_tick_of_an_earlier_transfer_stands_beside_an_abort(open_page: OpenPage, served: Served) -> None:
+    script = [
+        {"at": "10ms", "do": ["request c1 transfer 1000"]},
+        {"at": "500ms", "do": ["partition n1 n5 | n2 n3 n4"]},
+    ]
+    room = room_at(served, 600, playing=True, services=["3pc"], nodes=5, clients=1, script=script)
+    page = open_quiet(open_page, room)
+    for label, result in (("Transfer 1000", "is aborted"), ("Heal the network", "connected again")):
+        page.get_by_role("button", name=label, exact=True).click()
+        skip_to_result(page)
+        expect(page.locator(".caption-words")).to_contain_text(result)
+    expect(page.locator('[data-node="n5"] .note-sign.undone')).to_be_visible()
+    expect(page.locator(".note-sign.done")).to_have_count(0)

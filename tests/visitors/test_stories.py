@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import re
 from collections.abc import Iterator
 from itertools import product
 from random import Random
@@ -113,6 +114,40 @@ def test_each_sentence_is_true_after_a_fault_at_each_beat_of_a_request(browser, 
 def test_an_interrupted_request_ends_with_what_became_of_it(browser, service, beat, fault, ending) -> None:
     said = interrupt(browser, service, beat, fault).said
     assert all(part in sentence for part, sentence in zip(ending, said[-2:], strict=True)), said
+
+
+def test_a_transfer_that_waited_is_told_after_the_blocked_one(browser: Browser) -> None:
+    visitor = settled_visitor(browser, "2pc", 1)
+    for label in ("Crash the coordinator after the votes", "Transfer 1000"):
+        press(visitor, label)
+    first = press(visitor, "Restart n1").said
+    assert "abort this transfer" in first[-1]
+    assert not [said for said in first if "votes yes" in said or "can you commit" in said]
+    told = len(visitor.said)
+    visitor.look_for(40)
+    assert "another transfer" in visitor.said[told]
+    assert visitor.untrue == {}
+
+
+def test_a_leader_that_gets_its_majority_back_is_not_said_to_be_elected(browser: Browser) -> None:
+    visitor = settled_visitor(browser, "raft", 1)
+    [leader] = re.findall(r"n\d", press(visitor, "Write a value").said[-1])
+    for node in [name for name in NODES if name != leader][:3]:
+        visitor.look(control=("node.crash", node))
+        visitor.look_for(0.5)
+    visitor.look_for(8)
+    said = press(visitor, "Restart all").said
+    assert "new leader" not in " ".join(said)
+    assert f"the leader {leader}" in said[-1]
+
+
+def test_side_by_side_each_protocol_loses_its_leader(browser: Browser) -> None:
+    visitor = arrive(browser, "raft,zookeeper")
+    visitor.look_for(25)
+    visitor.look("Crash the leader")
+    assert visitor.look_until(lambda: visitor.page.step and visitor.page.step[0] == visitor.page.step[1], 60)
+    visitor.look_for(3)
+    assert browser.draw(ask="beats") == ["conclusion.elected.raft", "conclusion.elected.zab"]
 
 
 def stale_read(visitor: Visitor) -> None:

@@ -265,7 +265,15 @@ class Later {
 export const makeJourney = ctx => ({
   call: 0,
   play: false,
-  /** @type {Set<number>|null} */ messages: null,
+  /** @type {Set<number>|null} */ followed: null,
+  /** They stand out only while the journey is in sight. */
+  get messages() {
+    const isInSight = ctx.layers.has('panel') && ctx.selection.get().tab === 'journey';
+    return isInSight && ctx.showing.names.includes('zookeeper') ? this.followed : null;
+  },
+  set messages(messages) {
+    this.followed = messages;
+  },
   /** @param {number} call @param {boolean} [play] */
   follow(call, play = false) {
     Object.assign(this, {call, play, messages: null});

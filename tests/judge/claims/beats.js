@@ -124,6 +124,7 @@ export const BEATS = {
   'quorum.read': answered,
   'quorum.stale': answered,
 
+  'commit.next': ({coordinator}, pic, _, {txn}) => ({'it has begun that': Boolean(stateOf(pic, coordinator, txn))}),
   'commit.prepare': (_, __, past, {txn}) => ({'it has asked': past.sent(m => /^(Prepare|CanCommit)$/.test(m.type) && m.fields.txn === txn)}),
   'commit.yes': (_, __, past, {txn}) => ({'one has voted yes': past.sent(m => m.type === 'Vote' && m.fields.yes && m.fields.txn === txn)}),
   'commit.no': ({node}, _, past, {txn}) => ({'it has voted no': past.sent(m => m.src === node && m.type === 'Vote' && !m.fields.yes && m.fields.txn === txn)}),

@@ -34,7 +34,7 @@ export function direct(lens, stretch, experiment) {
   const whole = new Run(lens, stretch);
   if (!experiment?.isRelevant) return {beats: finish(unprovoked(whole), whole), conclusion: [], next: [], end: 0};
   const {question, time: end, conclusion, isOverdue} = follow(experiment, whole);
-  const run = new Run(lens, {...stretch, end}, true);
+  const run = new Run(lens, {...stretch, end}, conclusion);
   const own = ownStory(run);
   const middle = withSurprises(own ?? plainStory(run).filter(({from}) => from < end), run, experiment.began);
   const isOpened = own && experiment.asks.length > 0 && middle[0]?.from === experiment.began;

@@ -5,19 +5,20 @@ import {reduce} from '../../core/reduce.js';
 import {countWhile} from '../../core/sorted.js';
 import {Scene} from '../../lenses/situations/scene.js';
 
-/** @import {Event as TraceEvent, Fields, Lens, View} from '../../types.js' */
+/** @import {Event as TraceEvent, Fields, Lens, Sentence, View} from '../../types.js' */
 /** The events after `before`, from `began` up to `end`. @typedef {{before: View, events: TraceEvent[], began: number, end: number}} Stretch */
 /** A rule that a node has applied. @typedef {{rule: string, node: string, data: Fields, time: number}} Applied */
 /** @typedef {{id: number, src: string, time: number} & ReturnType<typeof bodyOf.send>} Sent */
 
 export class Run {
-  /** @param {Lens} lens @param {Stretch} stretch @param {boolean} [isConcluded] whether it ends with the result of an action */
-  constructor(lens, {before, events, began, end}, isConcluded = false) {
+  /** @param {Lens} lens @param {Stretch} stretch @param {Sentence[]} [conclusion] the result of an action, if it ends with that */
+  constructor(lens, {before, events, began, end}, conclusion) {
     this.lens = lens;
     this.before = new Scene(before, lens);
     this.began = began;
     this.end = end;
-    this.isConcluded = isConcluded;
+    this.conclusion = conclusion ?? [];
+    this.isConcluded = Boolean(conclusion);
     const services = [lens.service, lens.client, lens.hears, ''];
     this.events = events.filter(e => e.time <= end && (services.includes(e.service) || e.kind === 'command'));
     let view = before;

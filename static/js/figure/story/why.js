@@ -33,7 +33,7 @@ export async function explain({store, lens, lenses, playhead}, thing) {
   const before = store.viewAt(events[0].seq - 1);
   if (!before) return null;
   const stretch = {before, events, began: events[0].time, end: events[events.length - 1].time};
-  const run = new Run(lens, stretch, isElection);
+  const run = new Run(lens, stretch, isElection ? [] : undefined);
   const told = isElection ? election(run) : request(run);
   const cues = told.length ? told : [eventCue(made, 'story')];
   const beats = finish([...cues, ...answer(thing, cues[cues.length - 1])], run);

@@ -93,7 +93,8 @@ function leadership(experiment, kind) {
     scene.state(id).leaderId === leader && kind.isInStep(scene.state(id), s);
   if (!back.every(follows)) return null;
   const params = {...followingOf(scene, leader, voters), old, era: kind.era(s)};
-  if (leader !== old || JSON.stringify(params.era) !== JSON.stringify(kind.era(before.state(old))))
+  const hasLed = before.up.includes(leader) && scene.lens.standing(before.state(leader)) === 'leads';
+  if (!hasLed || JSON.stringify(params.era) !== JSON.stringify(kind.era(before.state(leader))))
     return [say(`elected.${kind.name}`, params), ...whatElse(experiment, old, voters)];
   if (back.length) return say('rejoined', {...params, nodes: back});
   return params.nodes.length ? say('still-leads', params) : whatWorks(experiment);

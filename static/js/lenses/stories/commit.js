@@ -53,13 +53,16 @@ class Transaction {
 export function commit(run) {
   const {before} = run;
   const [inDoubt] = before.up.flatMap(id => before.state(id).inDoubt ?? []);
-  const op = inDoubt && !run.all('issue').length ? undefined : requestIn(run);
-  const begun = op && run.pick(run.all('begin').filter(({data}) => data.client === op.client));
-  const txn = begun?.data.txn ?? inDoubt ?? run.all('vote-yes', ...ENDS)[0]?.data.txn;
+  const concluded = run.conclusion[0]?.params.txn;
+  const request = inDoubt && !run.all('issue').length ? undefined : requestIn(run);
+  const begun = request && run.pick(run.all('begin').filter(({data}) => data.client === request.client));
+  const txn = concluded ?? begun?.data.txn ?? inDoubt ?? run.all('vote-yes', ...ENDS)[0]?.data.txn;
+  const op = concluded && concluded !== begun?.data.txn ? undefined : request;
   const asked = op ? asking(run, op, 'commit.ask', {amount: Math.abs(Number(op.value))}, begun?.time) : [];
   if (!txn) return asked;
   const it = new Transaction(run, txn);
   const cues = [...voting(it), ...deciding(it), ...withoutCoordinator(it), ...(run.isConcluded ? [] : outcome(it))];
+  if (!run.isConcluded && cues.length) cues.unshift(...underWay(it));
   return [...asked, ...cues.map(one => ({...one, txn, board: true}))];
 }
 
@@ -121,6 +124,13 @@ function withoutCoordinator(it) {
     ...alone('timeout-commits'),
     ...alone('timeout-aborts'),
   ];
+}
+
+/** A transaction that began while the story of another was told. @param {Transaction} it @returns {Cue[]} */
+function underWay({run, txn, coordinator}) {
+  const {states = {}} = run.before.state(coordinator);
+  const isOpen = run.before.up.includes(coordinator) && states[txn] === 'w' && Object.keys(states).length > 1;
+  return cue(isOpen ? {time: run.began} : undefined, 'story', 'commit.next', {coordinator});
 }
 
 /** How a transaction ends that nobody has just asked for. @param {Transaction} it @returns {Cue[]} */

@@ -100,11 +100,12 @@ async function send(ctx, text, more) {
 }
 
 /** Says how to get back to the future that a command in the past has left. @param {Ctx} ctx @param {string} old its branch */
-async function tellOfBranch({i18n, store, actions}, old) {
+async function tellOfBranch({i18n, store, actions, layers}, old) {
   await i18n.more('branched');
   const ids = store.branches.map(({id}) => id);
+  const key = layers?.isFolded ? 'branched.kept.quiet' : 'branched.kept';
   if (store.branch !== old && ids.includes(old) && actions.enabled('branch.switch') === true)
-    actions.notice(i18n.t('branched.kept', {old, at: ids.indexOf(store.branch) + 1, of: ids.length}));
+    actions.notice(i18n.t(key, {old, at: ids.indexOf(store.branch) + 1, of: ids.length}));
 }
 
 /** Does what the picture does not show, and says so. @param {Ctx} ctx @param {string} text @param {string} said @param {any} params */

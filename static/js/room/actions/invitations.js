@@ -160,6 +160,7 @@ function inviteToBoth(ctx, mine, other, its) {
       const [here, too] = [mine.run(now), its.run(there(now))];
       if (typeof here === 'string') return here;
       if (typeof too === 'string') return too;
+      if (mine.name === 'crash-leader') return [...new Set([...here, ...too])];
       // Only one can time the crash. A moment later, 2PC would have decided, and nobody would block.
       const [first, second] = mine.name === 'crash-after-votes' && other.service === '2pc' ? [too, here] : [here, too];
       return [...first, ...second.filter(text => ASKS.test(text))];
