@@ -62,6 +62,7 @@ globalThis.document = {
   createElementNS: (_space, tag) => new Piece(tag),
   createComment: () => new Piece(),
   createTreeWalker: () => ({}),
+  querySelector: () => null,
   body: new Piece('body'),
   head: {append: link => link.onload()},
   documentElement: new Piece('html'),
