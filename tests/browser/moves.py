@@ -2,11 +2,16 @@
 
 from __future__ import annotations
 
+import shlex
+import time
+
 from playwright.sync_api import Page
 
 from tests.serving import Served
 
-BUTTONS = {">": ".lm-on", "again": ".la-return"}
+BUTTONS = {">": ".lm-on", "again": ".la-return", "impossible": ".la-claim"}
+DOUBLE_PRESS_S = 0.45
+"""A second press within this time would be taken for half of a double tap."""
 AT_REST = """() => {
   const state = document.querySelector('.lm')?.dataset.state;
   if (state !== 'telling') return state && state !== 'busy';
@@ -27,16 +32,28 @@ def address_of(served: Served, challenge: str) -> str:
 
 
 def play(page: Page, presses: str = "") -> str:
-    """`@NAME` clicks a machine, `>` goes on, `again` goes back, and any other word is a move's button.
+    """`@NAME` clicks a machine, `>` goes on, `again` goes back, `impossible` is the exam's claim,
+    `'c1: LINE'` is typed into that client's shell, and any other word is a move's button.
     Returns the state in which it comes to rest: open, telling, won or lost."""
     page.wait_for_function(AT_REST, polling=100)
-    for press in presses.split():
+    for press in shlex.split(presses):
         if press.startswith("@"):
             page.locator(f'.stage-box [data-node="{press[1:]}"]:visible .body').first.click(force=True)
+        elif ": " in press:
+            type_line(page, *press.split(": ", 1))
         else:
             page.locator(BUTTONS.get(press, f'[data-move="{press}"]')).click()
+            time.sleep(DOUBLE_PRESS_S)
         page.wait_for_function(AT_REST, polling=100)
     return page.locator(".lm").get_attribute("data-state") or ""
+
+
+def type_line(page: Page, client: str, line: str) -> None:
+    if page.locator("[data-shell]").count():
+        page.locator(f'[data-shell="{client}"]').click()
+    page.locator("#z-line").fill(line)
+    page.locator("#z-line").press("Enter")
+    page.locator(".lm-shell .z-screen", has_text=line).wait_for()
 
 
 def to_whole_room(page: Page) -> None:

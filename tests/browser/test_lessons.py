@@ -3,7 +3,6 @@
 import json
 import re
 from collections.abc import Callable, Iterator
-from functools import partial
 from pathlib import Path
 
 import pytest
@@ -319,22 +318,18 @@ def test_a_guess_in_the_exam_does_not_count(open_page: OpenPage) -> None:
 
 
 @pytest.mark.slow
-def test_the_exam_is_judged_by_what_one_does(open_page: OpenPage, served: Served) -> None:
+def test_the_exam_is_judged_by_what_one_does(open_page: OpenPage) -> None:
     """What is impossible has to be tried first, until a node refuses. Then its explanation is played, and
     nothing is asked. No solution is shown before."""
     page = lesson(open_page, f"{EXAM}?challenge=task#task")
     page.locator(".l-challenge .l-button").click()
-    page.wait_for_selector("body.ready .la .la-given")
-    claim = page.get_by_role("button", name="It is impossible")
-    claim.click()
-    expect(page.locator(".la-found")).to_contain_text("A right guess")
-    expect(page.locator(".la-hints li")).to_have_count(1)
+    assert play(page, "impossible") == "open"
+    expect(page.locator(".lm-said")).to_contain_text("A right guess")
+    expect(page.locator(".la-hints")).to_be_visible()
     expect(page.get_by_role("button", name="Show the solution")).to_have_count(0)
-    room = served.hub.rooms[room_of(page)]
-    for text in ("drop Commit n1 -> n3", "crash n3", "restart n3"):
-        served.inside(partial(room.tree.current.timeline.execute, text))
-    claim.click()
-    expect(page.locator(".la.met")).to_contain_text("Every order of events was tried")
+    assert play(page, "drop @n3 @n3") == "open"  # the refusal alone does not count
+    assert play(page, "impossible") == "won"
+    expect(page.locator(".lm-said")).to_contain_text("Every order of events was tried")
     page.get_by_role("link", name="See why").click()
     page.wait_for_selector('#card[data-phase="ready"]')
     page.goto(page.url.split("/lessons")[0] + "/exam")

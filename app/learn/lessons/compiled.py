@@ -16,6 +16,7 @@ from app.sim.describe import describe_services
 from app.sim.errors import Refused
 from app.sim.timeline import Timeline, origin_view, plain_view
 from app.sim.trace import encode
+from app.sim.units import micros
 from app.texts import LANGS, Lang, catalogue
 
 WATCHED, SEEN = 6_000_000, 1_500_000
@@ -222,6 +223,8 @@ def _challenge(
         "remarks": {
             name: _text_in_pieces(lesson, texts, f"challenge.remarks.{name}") for name in challenge.remarks
         },
+        "shell": challenge.shell,
+        "stride": micros(challenge.stride or "0ms"),
     }
 
 

@@ -96,11 +96,15 @@ class Challenge(Strict):
     """The story waits at every beat, because the moment matters."""
     remarks: dict[str, str] = Field(default_factory=dict, max_length=8)
     """After a move, the learner reads the words of the first of these conditions that is true."""
+    shell: list[str] = Field(default_factory=list, max_length=4)
+    """The clients of ZooKeeper in whose shells the learner can type."""
+    stride: SpanText | None = None
+    """The time that passes at one press, without a story: for moments that lie between a story's beats."""
 
     @property
     def has_moves(self) -> bool:
-        """Whether it offers only its own clicks and buttons, and not the whole room."""
-        return bool(self.click or self.moves)
+        """Whether it offers only its own clicks, buttons and shells, and not the whole room."""
+        return bool(self.click or self.moves or self.shell)
 
     @field_validator("moves", mode="before")
     @classmethod
@@ -359,6 +363,7 @@ def _check_moves(
 ) -> None:
     presses = {f"moves.{name}": move for name, move in challenge.moves.items()}
     presses |= {f"click.{name}": Move(do=[f"crash {name}"]) for name in challenge.click}
+    presses |= {f"shell.{name}": Move(do=[f"tell {name} zk ls"]) for name in challenge.shell}
     for key, move in presses.items():
         with found.collect_at(file, f"challenge.{key}", step):
             for text in move.do:

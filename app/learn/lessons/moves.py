@@ -25,19 +25,21 @@ def _is_true(condition: str, watch: Watch) -> bool:
 
 
 def unoffered_command(run: Run, span: Span) -> str:
-    """Play the solution press by press. Return its first command that no click or button gives at that
-    moment, or "" if there is none, or if the challenge has the whole room."""
+    """Play the solution press by press. Return its first command that no click, button or shell gives at
+    that moment, or "" if there is none, or if the challenge has the whole room."""
     watch = Watch(run, span.step)
     challenge = watch.challenge
     if not challenge.has_moves:
         return ""
     verbs = [verb for verb in ("crash", "restart") if verb in (challenge.allow or [verb])]
     clicks = [[f"{verb} {name}"] for verb in verbs for name in challenge.click]
+    prompts = tuple(f"tell {name} zk " for name in challenge.shell)
     for part in challenge.solution:
         _run_to(watch, part)
         left = part.do
         while left:
             presses = [challenge.moves[name].do for name in offered_moves(watch)] + clicks
+            presses += [left[:1]] if left[0].startswith(prompts) else []
             press = max((it for it in presses if left[: len(it)] == it), key=len, default=[])
             if not press:
                 return left[0]

@@ -35,6 +35,8 @@ export class Aside {
     this.verdict = {reached: false, seq: 0, time: 0, given: 0, problem: '', back: null};
     /** What came of calling a task of the exam impossible. @type {import('./task.js').Found|null} */ this.found = null;
     this.busy = false;
+    /** Whether every order of events is being tried. */
+    this.isSearching = false;
     /** The branch whose clock a command has started. Each attempt has a branch of its own. */
     this.startedBranch = '';
     this.assignment = assigned && challenge ? assignmentBar(ctx.i18n, `challenge:${lesson.name}/${step}`) : nothing;
@@ -107,6 +109,7 @@ export class Aside {
     try {
       if (connection.state === 'open' && store.room) {
         await this.look();
+        this.problem = '';
         if (this.isMet) await this.count();
       }
     } catch (error) {
@@ -122,7 +125,6 @@ export class Aside {
     const {store} = this.ctx;
     const query = new URLSearchParams({room: store.room?.id ?? '', branch: store.branch});
     this.verdict = await fetchJson(`${addressOf(this.lesson.name)}/steps/${this.step.id}/verdict?${query}`);
-    this.problem = '';
     this.judge(this.verdict.again ?? {});
   }
 
@@ -149,7 +151,7 @@ export class Aside {
   /** Every order of events is tried. What the learner has done has to show the reason, too. */
   async callImpossible() {
     if (this.busy) return;
-    this.busy = true;
+    this.busy = this.isSearching = true;
     this.problem = '';
     this.draw();
     try {
@@ -161,7 +163,7 @@ export class Aside {
       const refused = /** @type {any} */ (error);
       this.problem = refused.code ? refused.message : this.t('lesson.failed');
     }
-    this.busy = false;
+    this.busy = this.isSearching = false;
     this.draw();
   }
 
@@ -290,6 +292,9 @@ export class Aside {
   nextLink() {
     const {t, lesson, isExam, group} = this;
     if (group || assigned) return nothing;
+    const next = isExam ? undefined : lesson.steps[lesson.steps.indexOf(this.step) + 1];
+    if (next)
+      return html`<a class="button small primary la-next" href="${BASE}/lessons/${lesson.name}#${next.id}">${t('lesson.next')} <span aria-hidden="true">→</span></a>`;
     const contents = isExam ? 'exam' : 'lessons';
     const after = addressAfter(lesson.name, lesson.after);
     const what = !after
@@ -348,16 +353,22 @@ export class Aside {
 
   /** In the exam: the claim that it is impossible, and what came of it; afterwards, why. */
   claim() {
-    const {t, busy, found, isMet, group, lesson} = this;
+    const {t, busy, finding, isMet} = this;
     if (!this.isExam) return nothing;
-    const why = html`<a class="button small la-back" href="${BASE}/lessons/${lesson.name}${ASSIGNED_QUERY}#answer">${t('lesson.exam.why')}</a>`;
     const say = html`<button type="button" class="button small la-claim" aria-busy=${busy} @click=${() => this.callImpossible()}>${t('lesson.exam.impossible')}</button>`;
-    const said = busy
-      ? t('lesson.exam.trying')
-      : found
-        ? t(`lesson.exam.${found.is}`, {moments: found.moments.toLocaleString(this.ctx.i18n.lang())})
-        : '';
-    return html`${isMet ? (group ? nothing : why) : say}${said ? html`<span class="la-found" data-announce>${said}</span>` : nothing}`;
+    return html`${isMet ? this.whyLink() : say}${finding ? html`<span class="la-found" data-announce>${finding}</span>` : nothing}`;
+  }
+
+  /** What has come of that claim, or ''. */
+  get finding() {
+    const {t, found} = this;
+    if (this.isSearching) return t('lesson.exam.trying');
+    return found ? t(`lesson.exam.${found.is}`, {moments: found.moments.toLocaleString(this.ctx.i18n.lang())}) : '';
+  }
+
+  whyLink() {
+    const href = `${BASE}/lessons/${this.lesson.name}${ASSIGNED_QUERY}#answer`;
+    return this.group ? nothing : html`<a class="button small la-back" href=${href}>${this.t('lesson.exam.why')}</a>`;
   }
 
   /** @param {import('../../types.js').Challenge} challenge @param {any} back */

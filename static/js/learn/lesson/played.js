@@ -9,6 +9,7 @@ import {assigned} from '../progress/assigned.js';
 import {Aside} from './aside.js';
 import {keepingFocus} from './focus.js';
 import {keepRun, nextRound} from './rounds.js';
+import {findOut} from './task.js';
 import {Turns} from './turns.js';
 
 /** @import {Challenge} from '../../types.js' */
@@ -19,6 +20,12 @@ const KEPT_ACTIONS = /^(story\.(go|back|result|speed)|page\.(language|theme))$/;
 const FAILURES_BEFORE_HINT = 2;
 /** In virtual µs: the time that a move is given to take effect, even if its story ends at once. */
 const SETTLE_US = 200_000;
+/** How often that time is given to a shell that has no answer yet. */
+const MOST_SETTLES = 10;
+/** In wall ms: a second press within this time is the same press. */
+const DOUBLE_PRESS_MS = 400;
+/** How far apart two taps at the same place can be. */
+const FINGER_PX = 30;
 
 export class Played extends Aside {
   bar = document.createElement('section');
@@ -28,6 +35,8 @@ export class Played extends Aside {
   settlesAt = 0;
   /** Whether the goal has been met, and its story told. */
   isWon = false;
+  /** The shell in which it is typed, if it has one. @type {ReturnType<import('./typing.js').mountShell>|null} */
+  shell = null;
   /** Whether the verdict is about an attempt that has come to rest. */
   isJudged = false;
   /** Whether there is no verdict to read. */
@@ -42,6 +51,10 @@ export class Played extends Aside {
   }
   get isMet() {
     return this.isWon;
+  }
+  /** In the exam, a refusal counts only together with the claim that it is impossible. */
+  get isDone() {
+    return this.isExam ? super.isMet : this.verdict.reached;
   }
   get isLost() {
     return this.isJudged && Boolean(this.verdict.back);
@@ -58,13 +71,17 @@ export class Played extends Aside {
     const {ctx} = this;
     document.body.classList.add('has-moves');
     this.bar.className = 'lm';
+    ignoreSecondPress(this.bar);
     document.getElementById('invitations')?.append(this.bar);
     ctx.playhead.judgedFrom = this.step.end.seq;
-    const hasBoard = !this.lesson.round && !this.lesson.plain && !this.hasTree; // the lesson has just shown it
+    const hasBoard = !this.lesson.round && !this.lesson.plain && !this.hasTree && !this.rules.shell.length; // the lesson has just shown it
     Object.assign(ctx.story ?? {}, {hasMoves: true, hasBoard, isStepped: this.rules.stepped});
     this.narrowRoom();
     this.draw();
-    if (this.hasTree) this.showTree();
+    if (this.rules.shell.length) await this.showShell();
+    else if (this.hasTree) this.showTree();
+    else if (this.step.panel === 'vector') this.showClocks();
+    if (this.isExam) findOut(this.lesson.name).catch(() => {}); // it is asked again when it matters
     const turns = new Turns(ctx, await tellerOf(ctx), () => this.judgeTurn());
     turns.onRest = () => this.draw();
     ctx.playhead.addView(turns);
@@ -89,11 +106,26 @@ export class Played extends Aside {
   /** The tree as the lesson has it, which is only looked at, in place of the explorer. */
   async showTree() {
     const {ctx} = this;
-    const root = document.createElement('div');
-    Object.assign(root, {className: 'lm-tree card', tabIndex: 0});
-    document.getElementById('stage')?.before(root);
+    const root = Object.assign(besideStage('lm-tree'), {tabIndex: 0});
     const {smallTree} = await loadPanel('znodes', () => import('./znodes.js'), ctx);
     ctx.playhead.addView({draw: ({view}) => view && render(smallTree(ctx, view), root)});
+    ctx.playhead.changed({all: true, size: true});
+  }
+
+  /** The space-time diagram with its vector clocks. */
+  async showClocks() {
+    const {ctx} = this;
+    const root = besideStage('lm-side lm-clocks').appendChild(document.createElement('div'));
+    const {mountSpacetime} = await loadPanel('vector', () => import('../../room/panels/spacetime.js'), ctx);
+    ctx.playhead.addView(mountSpacetime(root, ctx, 'vector'));
+    ctx.playhead.changed({all: true, size: true});
+  }
+
+  async showShell() {
+    const {ctx} = this;
+    const {mountShell} = await loadPanel('shell', () => import('./typing.js'), ctx);
+    this.shell = mountShell(besideStage('lm-side lm-shell'), ctx, this.rules.shell, text => this.move([text], true));
+    ctx.playhead.addView(this.shell);
     ctx.playhead.changed({all: true, size: true});
   }
 
@@ -141,19 +173,20 @@ export class Played extends Aside {
     return this.ctx.actions.notice(this.t(nodes.length ? 'lesson.moves.click' : 'lesson.moves.buttons', {nodes}));
   }
 
-  /** @param {string[]} commands */
-  async move(commands) {
+  /** @param {string[]} commands @param {boolean} [isTyped] a shell's answer comes at once, without a story */
+  async move(commands, isTyped = false) {
     const {story} = this.ctx;
     if (this.busy) return;
     const {most, stepped, paused} = this.rules;
     this.verdict = {...this.verdict, given: this.verdict.given + commands.length};
     this.settlesAt = stepped || paused || this.lesson.round ? 0 : this.ctx.store.now + SETTLE_US;
     if (story) story.isStepped = stepped && this.verdict.given < (most ?? Infinity);
-    await this.attempt(() => this.turns?.give(commands, paused)?.then(() => this.look()));
+    await this.attempt(() => this.turns?.give(commands, paused || isTyped)?.then(() => this.look()));
   }
 
   goOn() {
-    return this.attempt(() => this.turns?.goOn());
+    const {stride} = this.rules;
+    return this.attempt(() => (stride ? this.turns?.pass(stride) : this.turns?.goOn()));
   }
 
   /** @param {{seq: number, time: number}} at */
@@ -167,7 +200,7 @@ export class Played extends Aside {
   /** Does one thing at a time, and says if it is refused. @param {() => Promise<unknown>|undefined|void} act */
   async attempt(act) {
     if (this.busy) return;
-    Object.assign(this, {busy: true, isJudged: false, problem: ''});
+    Object.assign(this, {busy: true, isJudged: false, problem: '', found: null});
     delete this.bar.dataset.rests;
     this.draw();
     await this.guarded(act);
@@ -188,17 +221,36 @@ export class Played extends Aside {
   judgeTurn() {
     const turn = this.turns?.turn;
     return this.guarded(async () => {
+      if (this.problem) this.settlesAt = 0; // the move was refused
       await this.turns?.leapTo(this.settlesAt);
+      if (!this.rules.paused) await this.awaitAnswers();
       await this.look();
       if (turn !== this.turns?.turn) return;
       if (this.verdict.coming) await this.turns?.leapTo(this.verdict.coming).then(() => this.look());
       if (turn !== this.turns?.turn) return;
       this.isJudged = true;
-      this.isWon = this.verdict.reached;
+      this.isWon = this.isDone;
       if (this.isLost && ++this.failures >= FAILURES_BEFORE_HINT) this.showHints(this.rules.hints.length);
       if (this.isWon && this.lesson.round) keepRun(this.lesson.name);
       if (this.isWon) await this.count();
     });
+  }
+
+  /** Lets time pass until the shells have their answers. */
+  async awaitAnswers() {
+    const {turns, ctx, shell} = this;
+    const turn = turns?.turn;
+    for (let i = 0; i < MOST_SETTLES && shell?.isWaiting() && turn === turns?.turn; i++)
+      await turns?.leapTo(ctx.store.now + SETTLE_US);
+  }
+
+  /** The exam's claim that it is impossible. */
+  async concede() {
+    await this.callImpossible();
+    this.isJudged = true;
+    this.isWon = this.isDone;
+    if (this.isWon) await this.guarded(() => this.count());
+    this.draw();
   }
 
   // -- drawing -------------------------------------------------------------------------------------------------
@@ -280,11 +332,13 @@ export class Played extends Aside {
   said() {
     const {t, verdict, rules} = this;
     if (this.problem) return this.problem;
+    if (this.finding && !this.isWon) return this.finding;
     if (!this.isJudged) return this.state === 'open' && !verdict.given ? this.howToClick() : nothing;
     if (this.isWon)
-      return html`<b class="la-met">${t(verdict.refused ? 'lesson.moves.held' : 'lesson.challenge.done')}</b>${this.ctx.i18n.gap}${this.words(rules.done)}`;
+      return html`<b class="la-met">${t(verdict.refused && !this.isExam ? 'lesson.moves.held' : 'lesson.challenge.done')}</b>${this.ctx.i18n.gap}${this.words(rules.done)}${this.finding ? [this.ctx.i18n.gap, this.finding] : nothing}`;
     if (verdict.remark) return this.words(rules.remarks[verdict.remark]);
-    return verdict.back ? verdict.problem || t('lesson.challenge.lost') : nothing;
+    const isSpent = verdict.given >= (rules.most ?? Infinity);
+    return verdict.back ? verdict.problem || t(isSpent ? 'lesson.moves.spent' : 'lesson.challenge.lost') : nothing;
   }
 
   /** A round says it in its task. */
@@ -311,17 +365,20 @@ export class Played extends Aside {
     if (!turns) return nothing;
     if (turns.isTelling && !this.ctx.story?.isStepped) return nothing;
     const offered = this.mayMove ? rules.moves.filter(({id}) => verdict.moves?.includes(id) ?? true) : [];
-    const hasNothingElse = !offered.length && !rules.click.some(id => this.clickOn(id));
-    const waits = stepped || (verdict.given > 0 && (paused || hasNothingElse || !this.lesson.round));
+    const isOnlyTyped = rules.shell.length > 0 && !rules.click.length && !paused;
+    const hasNothingElse = !offered.length && !rules.click.some(id => this.clickOn(id)) && !rules.shell.length;
+    const hasBegun = verdict.given > 0 && !isOnlyTyped && (paused || !this.lesson.round);
+    const waits = stepped || rules.stride > 0 || hasNothingElse || hasBegun;
     return html`${waits ? large(stepped ? 'primary lm-on' : 'lm-on', t(stepped ? 'lesson.moves.step' : 'lesson.moves.wait'), () => this.goOn()) : nothing}
-      ${offered.map(it => html`<button type="button" class="button large" data-move=${it.id} @click=${(/** @type {MouseEvent} */ e) => e.detail > 1 || this.move(it.do)}>${this.words(it.words)}</button>`)}`;
+      ${offered.map(it => html`<button type="button" class="button large" data-move=${it.id} @click=${() => this.move(it.do)}>${this.words(it.words)}</button>`)}
+      ${this.isExam ? large('la-claim', t('lesson.exam.impossible'), () => this.concede()) : nothing}`;
   }
 
   waysOn() {
     const {t, round, lesson} = this;
     if (!round) {
       const dare = html`<button type="button" class="button la-dare" @click=${() => this.dare()}>${t('lesson.dare')}</button>`;
-      return [this.group || assigned ? this.backLink() : this.nextLink(), dare];
+      return [this.group || assigned ? this.backLink() : this.nextLink(), this.isExam ? this.whyLink() : dare];
     }
     const isLast = lesson.steps.at(-1) === this.step;
     const label = !isLast ? 'lesson.round.on' : round.number < round.count ? 'lesson.round.next' : 'lesson.round.end';
@@ -334,6 +391,27 @@ export class Played extends Aside {
       location.href = await nextRound(this.lesson, this.step.id);
     }).then(() => this.draw());
   }
+}
+
+/** A new card before the stage. @param {string} className */
+function besideStage(className) {
+  const root = Object.assign(document.createElement('div'), {className: `${className} card`});
+  document.getElementById('stage')?.before(root);
+  return root;
+}
+
+/** Buttons change under a finger, so the second half of a double tap would press the next one. Not every browser counts
+ * taps in `detail`, and one that does also counts presses that are meant. Keys are never ignored. @param {HTMLElement} bar */
+function ignoreSecondPress(bar) {
+  let last = {at: -Infinity, x: 0, y: 0};
+  const check = (/** @type {MouseEvent} */ e) => {
+    if (!e.detail) return;
+    const isSame = e.timeStamp - last.at < DOUBLE_PRESS_MS && Math.hypot(e.x - last.x, e.y - last.y) < FINGER_PX;
+    if (!isSame) return void (last = {at: e.timeStamp, x: e.x, y: e.y});
+    e.stopPropagation();
+    e.preventDefault();
+  };
+  bar.addEventListener('click', check, true);
 }
 
 /** @param {string} className @param {string} label @param {() => unknown} run */

@@ -67,7 +67,7 @@ export class Away {
  * @param {{group?: string, click?: string}} [more] */
 export function openChallenge({name, own, services, steps}, id, more = {}) {
   const {challenge, show = []} = steps.find(step => step.id === id) ?? {};
-  const kind = challenge?.click.length || challenge?.moves.length ? 'moves' : true;
+  const kind = challenge?.click.length || challenge?.moves.length || challenge?.shell.length ? 'moves' : true;
   return openRoom(name, {step: id}, {challenge: kind, own, show: services.length > 1 ? show : [], ...more});
 }
 

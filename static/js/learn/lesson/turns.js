@@ -50,6 +50,16 @@ export class Turns {
     });
   }
 
+  /** Lets this much virtual time pass, up to the next event. @param {number} span in µs */
+  pass(span) {
+    const {teller, ctx} = this;
+    if (this.pending || teller.isBusy) return undefined;
+    return this.tell(() => {
+      teller.end();
+      return this.leapTo(ctx.store.now + span);
+    });
+  }
+
   /** Lets a stretch without anything to tell pass quickly. @param {number} time */
   async leapTo(time) {
     const {ctx, teller, turn} = this;
