@@ -150,6 +150,15 @@ def test_side_by_side_each_protocol_loses_its_leader(browser: Browser) -> None:
     assert browser.draw(ask="beats") == ["conclusion.elected.raft", "conclusion.elected.zab"]
 
 
+def test_a_lock_is_taken_and_given_up_in_different_words(browser: Browser) -> None:
+    visitor = arrive(browser, "zookeeper", speed="double")
+    visitor.look("Take a lock")
+    watch_until(visitor, "zookeeper.asks.lock")
+    watch_until(visitor, "zookeeper.asks.unlock")
+    visitor.look_for(3)
+    assert visitor.untrue == {}
+
+
 def stale_read(visitor: Visitor) -> None:
     for name in "wr":
         visitor.look(control=("board.play", {"verb": "step", "name": name, "by": -1}))

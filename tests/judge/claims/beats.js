@@ -30,6 +30,7 @@ const getsVotes = ({node}, pic) => ({
 });
 const proposes = ({leader}, pic, past) => ({'it has proposed': past.sent(m => m.src === leader && m.type === 'Proposal'), 'it leads': leads(pic, leader)});
 const calls = ({client, server}, _, past) => ({'it has called': past.sent(m => m.src === client && m.dst === server && m.type === 'Call')});
+const callsTo = op => ({client}, _, past, {message}) => ({[`it asks to ${op}`]: past.sent(m => m.id === message && m.src === client && m.fields.operation.op === op)});
 const decides = (state, type) => ({coordinator}, pic, past, {txn}) => ({
   'it has sent that': past.sent(m => m.src === coordinator && type.test(m.type) && m.fields.txn === txn),
   'it has not decided otherwise': (stateOf(pic, coordinator, txn) ?? state) === state,
@@ -97,7 +98,8 @@ export const BEATS = {
 
   'zookeeper.connects': ({client, server}, _, past) => ({'it has connected': past.sent(m => m.src === client && m.dst === server && m.type === 'Connect')}),
   'zookeeper.asks': calls,
-  'zookeeper.asks.lock': calls,
+  'zookeeper.asks.lock': callsTo('create'),
+  'zookeeper.asks.unlock': callsTo('delete'),
   'zookeeper.forwarded': proposes,
   'zookeeper.proposes': proposes,
   'zookeeper.commits': ({leader, need}, pic, past) => ({'a majority has what it has committed': pic.count(s => s.log.at(-1)?.zxid >= past.began.state(leader).committed) >= need}),

@@ -85,10 +85,19 @@ function change(run) {
     ...cue(
       call,
       'request',
-      asked?.data.request.includes('-lock-') ? 'zookeeper.asks.lock' : 'zookeeper.asks',
+      `zookeeper.asks${stepOfLock(run, asked)}`,
       {client, server: call?.dst, request: asked?.data.request},
       flying(call ? [call] : []),
     ),
     ...[...cues.filter(({isMinor}) => !(isMinor && connect && commit)), ...commits].map(one => ({...one, board: true})),
   ].map(one => ({...one, client}));
+}
+
+/** The end of the sentence's key, where the recipe of a lock makes this request.
+ * @param {Run} run @param {import('../../figure/story/run.js').Applied|undefined} asked */
+function stepOfLock(run, asked) {
+  const [, verb] = asked?.data.request.match(/^(create|delete) .*\/lock\/\S*-lock-/) ?? [];
+  const {tasks = {}} = (asked && run.sceneAt(asked.time).view.nodes[asked.node].services[run.lens.client].state) ?? {};
+  if (!verb || !Object.values(tasks).some(({name}) => name === 'lock')) return '';
+  return verb === 'create' ? '.lock' : '.unlock';
 }
