@@ -1,9 +1,12 @@
 """Practice and the timed exam, as a learner uses them."""
 
+import json
 import re
 
 import pytest
 from playwright.sync_api import expect
+
+from app.learn.practice.registry import KINDS
 
 PHONE = (390, 844)
 A_DAY_LATER = """() => {
@@ -96,13 +99,37 @@ def test_a_repeated_mistake_unfolds_the_solution_and_its_clearing_is_told(open_p
         page, next(it for it in key_of(page, served)["mistakes"] if it["rule"] == first["rule"])["response"]
     )
     expect(page.locator(".pq-verdict li").first).to_be_visible()
-    for note in ["get 1 more question about it right", "Mistake cleared"]:
+    for note in ["answer 1 more question right that this rule would get wrong", "Mistake cleared"]:
         next_question(page)
         answer(page, key_of(page, served)["response"])
         expect(page.locator(".pr-note").first).to_contain_text(note)
     next_question(page)
     answer(page, key_of(page, served)["response"])
     expect(page.locator(".pq-verdict")).not_to_contain_text("Mistake cleared")
+
+
+@pytest.mark.slow
+def test_a_right_answer_that_does_not_test_a_mistake_says_so(open_page, served):
+    keys = (
+        (seed, served.http.get(f"/api/practice/raft-electable/{seed}").json()["key"]) for seed in range(99)
+    )
+    rule = KINDS["raft-electable"].rules[0].name
+    seed, key = next(it for it in keys if rule not in [mistake["rule"] for mistake in it[1]["mistakes"]])
+    skill = json.dumps({"answered": 9, "suspected": {rule: 1}})
+    script = f"localStorage['quorumscope.progress.skill:raft-electable'] = '{skill}'"
+    page = opened(open_page, f"/practice/raft-electable?seed={seed}", script=script)
+    answer(page, key["response"])
+    expect(page.locator(".pr-note").first).to_contain_text("get wrong. This question was not one of them.")
+
+
+@pytest.mark.slow
+def test_a_plan_with_no_question_to_spare_promises_no_mastery(open_page):
+    page = opened(open_page, "/practice")
+    page.get_by_role("button", name="Plan for an exam").click()
+    for topic in ("Raft", "Paxos", "2PC, 3PC", "ZAB", "ZooKeeper", "Quorum", "Kafka"):
+        page.get_by_label(topic, exact=True).uncheck()
+    outlook = page.locator("#planner .pr-status")
+    expect(outlook).to_contain_text(re.compile("60 questions in all.*at least 60 right answers"))
 
 
 @pytest.mark.slow

@@ -175,12 +175,15 @@ export class Drill {
 
   /** Says of each suspected mistake that it is cleared, or what is still needed. */
   mistakeNotes() {
+    const {t, gap} = this.i18n;
     const left = progress.of('skill', this.kind.name).suspected;
     return this.kind.rules
       .filter(({name}) => this.suspected.includes(name))
       .map(({name, title}) => {
         const params = {rule: title[this.i18n.lang()], count: left[name]};
-        return this.i18n.t(left[name] ? 'practice.note.uncleared' : 'practice.note.cleared', params);
+        if (!left[name]) return t('practice.note.cleared', params);
+        const wasTested = this.sheet?.key.mistakes.some(({rule}) => rule === name);
+        return t('practice.note.uncleared', params) + (wasTested ? '' : gap + t('practice.note.untested'));
       });
   }
 

@@ -129,15 +129,14 @@ export class Planner {
     </ol><p class="pr-status">${this.outlook(days.length * this.plan.questions)}</p>`;
   }
 
-  /** What so many questions can do. @param {number} count */
+  /** It promises no mastery, which also depends on the daily limit of points. @param {number} count */
   outlook(count) {
     const skills = this.plan.skills.map(skillOf);
     const needed = skills.reduce((sum, {points}) => sum + Math.max(0, MASTERY_POINTS - points), 0);
     const isTight = count < QUESTIONS_PER_FRESH_SKILL * skills.filter(({answered}) => !answered).length;
-    return this.i18n.t(`planner.outlook.${isTight ? 'tight' : count < needed ? 'mistakes' : 'mastery'}`, {
-      count,
-      needed,
-    });
+    const {t, gap} = this.i18n;
+    if (isTight) return t('planner.outlook.tight', {count});
+    return t('planner.outlook.mistakes', {count}) + (needed ? gap + t('planner.outlook.needed', {needed}) : '');
   }
 
   draw() {
