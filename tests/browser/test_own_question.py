@@ -4,9 +4,20 @@ import pytest
 from playwright.sync_api import expect
 
 from app.learn.practice.instructions import instructions
+from app.learn.practice.registry import KINDS
 
 PHONE = (390, 844)
-CAVEAT = "This answers the board, not your text."
+UNREAD = "Not all of the text was read"
+BLOCKED = (
+    "5. 两阶段提交中，协调者在发出决定前宕机，参与者 A、B、C 均已投赞成票且未收到决定。"
+    "它们能否自行提交或中止？"
+)
+LARGEST = """() => {
+  const all = [...document.querySelectorAll('.pr-own :not(svg *)')].filter(it => it.checkVisibility());
+  const size = it => parseFloat(getComputedStyle(it).fontSize);
+  const most = Math.max(...all.map(size));
+  return all.filter(it => size(it) === most).every(it => it.matches('#own-status b'));
+}"""
 TWO_PHASES = (
     "In two-phase commit, the coordinator sends PREPARE to participants A, B and C. All three vote yes. "
     "The coordinator sends COMMIT to A and then crashes. A also crashes. What can B and C do?"
@@ -19,7 +30,12 @@ THREE_PROCESSES = (
 
 
 def confirmation(page):
-    return page.get_by_role("button", name="The board above is my question")
+    return page.get_by_role("button", name="Show the answer")
+
+
+def confirm(page):
+    page.get_by_label("I have compared the board with my question").check()
+    confirmation(page).click()
 
 
 def editor(open_page, kind, text):
@@ -65,16 +81,64 @@ def test_a_board_stays_for_a_kind_with_the_same_rows_and_travels_in_a_link(open_
 
 
 @pytest.mark.slow
-def test_words_that_were_not_read_are_marked_and_hold_the_answer_back(open_page):
+def test_an_edit_does_not_stand_for_a_confirmation(open_page):
     page = editor(open_page, "raft-electable", "1")
     page.locator("#own-text").fill("S1: 1 2\nS2: 1 <b>\nS3: 1\nWho wins?")
-    expect(page.locator("#own-unread mark")).to_have_text("<b>")
-    expect(page.locator("#own-unread")).not_to_contain_text("Who wins?")
+    expect(page.locator("#own-confirm q")).to_have_text("<b>")
     expect(page.locator("#own-answer")).to_have_attribute("inert", "")
-    expect(confirmation(page)).to_have_count(0)
-    page.get_by_role("textbox", name="entry 1, S2").fill("2")
+    entry = page.get_by_role("textbox", name="entry 1, S2")
+    entry.fill("x")
+    expect(page.locator("#own-confirm")).to_contain_text("“x” does not fit")
+    entry.fill("2")
+    expect(page.locator("#own-confirm")).not_to_contain_text("does not fit")
+    expect(page.locator("#own-answer")).to_be_hidden()
+    confirm(page)
     expect(page.locator("#own-status b")).to_have_text("Answer: S1, S2")
-    expect(page.locator(".pr-caveat:visible")).to_have_text(f"{CAVEAT} Not read from the text: “<b>”.")
+    expect(page.locator("#own-outcome q")).to_have_text("<b>")
+    entry.fill("1")
+    expect(page.locator("#own-status b")).to_have_text("Answer: S1, S2, S3")
+    page.locator("#own-text").fill("S1: 1 2\nS2: 1 <i>\nS3: 1\nWho wins?")
+    expect(confirmation(page)).to_be_disabled()
+
+
+@pytest.mark.slow
+def test_a_board_that_was_guessed_rightly_is_answered_without_an_edit(open_page):
+    page = editor(open_page, "raft-electable", "1")
+    page.locator("#own-text").fill(BLOCKED)
+    expect(page.locator("#own-confirm q")).to_contain_text("在发出决定前 … 且 … 未收到决定")
+    confirm(page)
+    expect(page.locator("#own-status b")).to_contain_text("ait")
+    expect(page.locator("#own-status")).to_be_in_viewport(ratio=1)
+
+
+@pytest.mark.slow
+def test_every_kind_shows_its_answer_first_and_largest(open_page):
+    page = editor(open_page, "raft-electable", "1")
+    page.set_viewport_size({"width": 1366, "height": 768})
+    for name, kind in KINDS.items():
+        page.locator("#own-text").fill(f"kind: {name}\n{kind.example}\nend")
+        expect(page.locator("#own-kind")).to_have_value(name)
+        confirm(page)
+        expect(page.locator("#own-outcome > :first-child b").first).to_be_in_viewport(ratio=1)
+        assert page.evaluate(LARGEST), name
+        expect(page.locator("#own-answer .pq-form .pq-option:visible")).to_have_count(0)
+
+
+@pytest.mark.slow
+def test_the_blocks_of_a_reply_are_answered_one_after_the_other(open_page):
+    page = editor(open_page, "raft-electable", "1")
+    blocks = ("raft-electable\nS1: 1 2\nS2: 1 2\nS3: 1", "paxos-value\nA: 3 x\nB: none")
+    page.locator("#own-text").fill("\n".join(f"```\nkind: {it}\nend\n```" for it in blocks))
+    expect(page.locator("#own-confirm")).to_contain_text("Question 1 of 2")
+    confirm(page)
+    expect(page.locator("#own-status")).to_have_text("Answer: S1, S2")
+    page.locator("#own").get_by_role("button", name="Next question").click()
+    expect(page.locator("#own-confirm")).to_contain_text("Question 2 of 2")
+    expect(confirmation(page)).to_be_disabled()
+    confirm(page)
+    expect(page.locator("#own-status")).to_have_text("Answer: x")
+    page.get_by_role("button", name="Previous question").click()
+    expect(page.locator("#own-kind")).to_have_value("raft-electable")
 
 
 @pytest.mark.slow
@@ -161,7 +225,7 @@ def test_a_pasted_text_chooses_its_kind_and_is_never_a_dead_end(open_page):
     expect(kind).to_have_value("raft-electable")
     text.fill("A: W(y)7\nB:       R(y)0\nIs this strictly consistent?")
     expect(page.locator("#own-confirm b")).to_have_text("Is this history linearizable?")
-    confirmation(page).click()
+    confirm(page)
     expect(status.locator("b")).to_have_text("Answer: No")
     text.fill("Why is Kafka fast?")
     expect(kind).to_have_value("kafka-write")
@@ -194,22 +258,20 @@ def test_any_text_that_is_left_over_waits_for_a_confirmation(open_page):
     page = editor(open_page, "raft-electable", "S1: 1 2%0AS2: 1%0AS3: 1%0AWho wins?")
     expect(page.locator("#own-status")).to_have_text("Answer: S1, S2, S3")
     page.locator("#own-text").fill("S1: 1 2\nS2: 1\nS3: 1\nShorter logs are preferred. Who wins?")
-    expect(page.locator("#own-status")).to_contain_text("Some words were not read")
-    expect(page.locator("#own-unread q")).to_have_text("Shorter logs are preferred")
-    expect(page.locator("#own-unread q")).to_be_visible()
+    expect(page.locator("#own-status")).to_contain_text(UNREAD)
+    expect(page.locator("#own-confirm q")).to_have_text("Shorter logs are preferred")
+    expect(page.locator("#own-confirm q")).to_be_visible()
     expect(page.locator("#own-answer")).to_be_hidden()
     board = page.locator("#own-board")
     assert confirmation(page).bounding_box()["y"] > board.bounding_box()["y"] + board.bounding_box()["height"]
-    confirmation(page).click()
+    confirm(page)
     expect(page.locator("#own-status b")).to_have_text("Answer: S1, S2, S3")
     expect(page.locator("#own-status")).to_be_in_viewport()
     expect(page.locator("#own-outcome")).to_be_focused()
-    for width in (PHONE[0], 1366):
-        page.set_viewport_size({"width": width, "height": 768})
-        expect(page.locator(".pr-caveat:visible")).to_contain_text("“Shorter logs are preferred”")
+    expect(page.locator("#own-outcome q")).to_have_text("Shorter logs are preferred")
     page.locator("#own-text").fill("raft logs\nS1: 1 2\nS2: 1 2\nS3: 1\nWho wins?")
     expect(page.locator("#own-status")).to_have_text("Answer: S1, S2")
-    expect(page.locator(".pr-caveat:visible")).to_have_count(0)
+    expect(page.locator(".pr-unread")).to_have_count(0)
 
 
 @pytest.mark.slow
@@ -228,13 +290,13 @@ def test_prose_goes_to_an_assistant_and_its_reply_comes_back_to_be_checked(open_
     expect(page.locator("#own-status")).to_contain_text("An assistant can misread")
     expect(page.locator("#own-kind")).to_have_value("delivery")
     expect(page.locator("#own-board")).to_be_in_viewport(ratio=0.5)
-    confirmation(page).click()
+    confirm(page)
     expect(page.locator("#own-status b")).to_have_text("Answer: Yes")
-    expect(page.locator(".pr-caveat:visible")).to_have_text(CAVEAT)
+    expect(page.locator("#own")).not_to_contain_text("not your text")
 
 
 @pytest.mark.slow
-def test_a_board_that_lacks_facts_of_the_text_cannot_be_confirmed(open_page):
+def test_no_single_tap_answers_a_board_that_lacks_facts_of_the_text(open_page):
     page = editor(open_page, "raft-electable", "1")
     pictured = "The Raft logs are shown below. Who can be elected?"
     for kind, prose in (
@@ -244,16 +306,26 @@ def test_a_board_that_lacks_facts_of_the_text_cannot_be_confirmed(open_page):
     ):
         page.locator("#own-text").fill(prose)
         expect(page.locator("#own-kind")).to_have_value(kind)
-        expect(page.locator("#own-status")).to_contain_text("could not be read whole")
+        expect(page.locator("#own-status")).to_contain_text(UNREAD)
         expect(page.locator("#own-status")).not_to_contain_text("picture")
         expect(page.locator("#own-doubt .button").first).to_have_text("Copy instructions for an assistant")
-        expect(page.locator("#own-confirm")).to_contain_text("Correct it")
-        expect(confirmation(page)).to_have_count(0)
+        expect(page.get_by_role("button", name="Copy instructions")).to_have_count(1)
+        expect(page.locator("#own-syntax")).to_be_hidden()
+        expect(page.locator("#own-confirm li").first).to_be_visible()
+        expect(confirmation(page)).to_be_disabled()
         expect(page.locator("#own-answer")).to_be_hidden()
-    expect(page.get_by_role("link", name="Search for its beginning and end")).to_be_visible()
-    page.locator('[data-at="processes/0/0"]').click()  # Selecting an event changes nothing.
-    assert page.locator("#own-status").get_attribute("aria-busy") is None
-    expect(page.locator("#own-confirm")).to_contain_text("Correct it")
+    expect(page.get_by_role("link", name="Search for this question")).to_be_visible()
+    expect(page.locator("#own-confirm")).to_contain_text("which is received at c")
+    expect(page.locator("#own")).not_to_contain_text("could change the answer")
+
+
+@pytest.mark.slow
+def test_the_controls_of_a_selected_event_come_into_sight(open_page):
+    page = editor(open_page, "clocks", "P: a b%0AQ: c%0AR: d%0Ab -> c")
+    event = page.locator('[data-at="processes/0/0"]')
+    event.evaluate("it => it.scrollIntoView({block: 'end', behavior: 'instant'})")
+    event.click()
+    expect(page.get_by_role("button", name="Draw a message")).to_be_in_viewport(ratio=1)
 
 
 @pytest.mark.slow
@@ -265,8 +337,10 @@ def test_an_answer_names_its_subject_and_no_list_looks_like_a_vector(open_page):
     )
     expect(page.locator("#own-status span").first).to_have_text("Lamport timestamps of a, b? 1, 2")
     page.locator("#own-text").fill("kind: paxos-possible\nA: (1, x)\nB: (1, x)\nC: none\nend")
-    confirmation(page).click()
-    expect(page.locator("#own-status")).to_contain_text("this state")
+    confirm(page)
+    expect(page.locator("#own-read")).to_contain_text("this state")
+    page.locator("#own-text").fill("P: a b\nQ: c e\nb -> e\nAre b and c concurrent?")
+    expect(page.locator("#own-status span").first).to_have_text("b and c? Concurrent")
 
 
 @pytest.mark.slow
@@ -283,8 +357,7 @@ def test_going_back_to_practice_survives_a_reload(open_page):
 def test_a_reply_that_leaves_a_fact_out_is_confirmed_where_its_board_is_seen(open_page):
     left_out = "unsupported: B has accepted (2, Y) but did not reply"
     page = editor(open_page, "raft-electable", "1")
-    page.locator("#own-text").fill(THREE_PROCESSES)
-    expect(page.locator("#own-syntax")).to_be_visible()
+    page.get_by_text("Input format").click()
     for block, omitted, answer in (
         (f"paxos-value\nown: Z\nballot: 3\nacceptors: 3\nA: 1 X\nC: -\n{left_out}", left_out, "Answer: X"),
         ("raft-electable\nS1: 1 2\nS2: 1\nS3: 1\ndown: S7", "“S7” is named", "Answer: S1, S2, S3"),
@@ -295,9 +368,9 @@ def test_a_reply_that_leaves_a_fact_out_is_confirmed_where_its_board_is_seen(ope
         expect(page.locator("#own-board")).to_be_in_viewport(ratio=0.9)
         expect(page.locator("#own-syntax")).to_be_hidden()
         expect(page.get_by_role("button", name="Copy instructions")).to_have_count(0)
-        confirmation(page).click()
+        confirm(page)
         expect(page.locator("#own-status b")).to_have_text(answer)
-        expect(page.locator(".pr-caveat:visible")).to_contain_text(omitted)
+        expect(page.locator("#own-outcome .pr-unread")).to_contain_text(omitted)
 
 
 @pytest.mark.slow
@@ -306,7 +379,7 @@ def test_the_text_survives_a_reload_until_it_is_cleared(open_page):
     text = page.locator("#own-text")
     text.fill(TWO_PHASES)
     page.reload()
-    expect(page.locator("#own-status")).to_contain_text("could not be read whole")
+    expect(page.locator("#own-status")).to_contain_text(UNREAD)
     expect(text).to_have_value(TWO_PHASES)
     page.get_by_role("button", name="New question").click()
     page.reload()

@@ -85,12 +85,13 @@ def test_the_exam_asks_its_topics_and_without_any_twelve_questions(open_page):
     assert page.evaluate(f"{SITTING}.sheets.map(it => it.kind)") == ["paxos-value", "paxos-possible"]
 
 
-def test_a_text_that_cannot_be_read_shows_the_notation_of_its_kind(open_page):
+def test_a_text_that_cannot_be_read_offers_the_notation_of_its_kind(open_page):
     page = open_page("/practice/own", PHONE, ready=False)
     page.wait_for_selector("#own-board input")
     page.locator("#own-text").fill("P gets a message with the vector [4, 2, 1]. What is its clock then?")
     expect(page.locator("#own-kind")).to_have_value("clocks")
-    expect(page.locator("#own-syntax")).to_be_visible()
+    page.get_by_text("Input format").click()
+    expect(page.locator("#own-syntax")).to_contain_text("One process per line")
     page.locator("#own-text").fill("Compare (2,1,2) (3,2,2) (10,10,0)")
     expect(page.locator("#own-status")).to_contain_text("The first happened before")
     assert page.get_by_label("compare these vectors").evaluate("it => it.scrollWidth <= it.clientWidth")

@@ -20,19 +20,6 @@ from app.learn.practice.typed.transcripts import Transcript, code_block_in, tran
 from app.sim.errors import Refused
 
 USUAL_NODES = 3
-ASSUMPTIONS = (
-    "practice-ruler",
-    "practice-history-columns",
-    "practice-history-strict",
-    "practice-history-other-model",
-    "practice-zab-pairs",
-    "practice-commit-silent",
-    "practice-quorum-when",
-    "practice-story-acceptors",
-    "practice-story-whom",
-    "practice-order-no-message",
-)
-"""Objections that name a choice which may well be right. After any other, the draft is not the text."""
 
 
 @dataclass(frozen=True)
@@ -45,17 +32,6 @@ class Reading:
     """Whether an assistant has written it, who can have misread the question."""
     objections: tuple[Refused, ...] = ()
     """What speaks against the draft, besides the unread words."""
-    is_reply: bool = False
-    """Whether it names its kind, as the instructions for an assistant ask. No better text is to be had."""
-
-    @property
-    def needs_edit(self) -> bool:
-        """Whether the draft is known to differ from the text, so that a page answers it only once changed."""
-        if self.is_reply:
-            return False
-        return any(it.matters for it in self.unread) or any(
-            it.code not in ASSUMPTIONS for it in self.objections
-        )
 
     @property
     def left_out(self) -> list[str]:
@@ -64,7 +40,7 @@ class Reading:
     @property
     def needs_check(self) -> bool:
         """Whether a page asks for a look at the board before it shows the answer."""
-        return self.is_transcript or bool(self.left_out)
+        return self.is_transcript or bool(self.left_out or self.doubt)
 
     @property
     def caveat(self) -> Text | None:
@@ -94,7 +70,7 @@ def read_transcript(kind: Kind[Any], text: str, transcript: Transcript) -> Readi
     reader = Reader(text, transcript)
     others = {number for it in transcripts_in(text) if it != transcript for number in it.lines}
     reader.remarks = [it for it in reader.remarks if it.line not in others]
-    return replace(_read(kind, reader), is_transcript=True, is_reply=True)
+    return replace(_read(kind, reader), is_transcript=True)
 
 
 def _read(kind: Kind[Any], reader: Reader) -> Reading:

@@ -9,7 +9,7 @@ from typing import Any, Generic, TypeVar
 from app.learn.practice.dice import Dice
 from app.learn.practice.form import Draft, Layout
 from app.learn.practice.frames import Run
-from app.learn.practice.question import Question, Response
+from app.learn.practice.question import Question, Response, Stated
 from app.learn.practice.text import Text
 from app.learn.practice.typed.reader import Reader
 from app.learn.practice.versions import FIRST, check_version
@@ -46,6 +46,7 @@ class Solution:
     """Builds the run of the real protocol that proves it. It is called only when somebody plays it."""
     examples: Sequence[Example] = ()
     """Where several results are possible that no single run can show, one run for each."""
+    findings: Sequence[Stated] = ()
 
 
 @dataclass(frozen=True)

@@ -228,3 +228,12 @@ class Question(Data, frozen=True):
     fields: list[Field]
     board: Board | None = None
     """Pages and paper draw it in place of `Rows` and `Cards`, which are for the terminal and the API."""
+
+
+class Stated(Data, frozen=True):
+    """A part of the answer to one's own question that has no field, and so is never graded."""
+
+    label: Text
+    answer: Text
+    is_asked: bool = False
+    """Whether it stands before the answers to the fields."""

@@ -18,6 +18,7 @@ from app.learn.practice.names import renamed
 from app.learn.practice.recognising import recognise
 from app.learn.practice.registry import KINDS, kind_named
 from app.learn.practice.text import Text, say
+from app.learn.practice.typed.transcripts import parts_of
 from app.learn.practice.versions import FIRST, LATEST, named
 from app.sim.errors import Refused
 from app.sim.previews import full_run
@@ -105,25 +106,28 @@ def _sheet(exercise: Exercise) -> dict[str, Any]:
 def edited(name: str, source: str | Draft) -> bytes:
     """Return what the editor shows: the draft, the words that were not read, and the `sheet` with the answer
     or else the `problem`. `isDoubt` says that the draft may not be what the text asks, and `prompt` is
-    then what the draft asks. With `needsCheck`, the answer waits until the board is confirmed, and with
-    `needsEdit` until it is changed. `objections` then has the reasons other than unread words."""
+    then what the draft asks. With `needsCheck`, the answer waits until the board is confirmed.
+    `objections` has the reasons other than unread words, and `findings` what no field of the sheet asks."""
     kind = kind_named(name)
     reading = read_text(kind, source) if isinstance(source, str) else Reading(source, [], None)
     shown = _editor(kind, reading.draft) | {"unread": reading.unread, "isTranscript": reading.is_transcript}
+    shown["needsCheck"] = reading.needs_check
     if isinstance(source, str) and source.strip() and add_blank_rows(kind, reading.draft, source):
-        return encode(shown | _problem(Refused("practice-draft-picture")) | {"unread": [], "needsEdit": True})
+        pictured = Refused("practice-draft-picture")
+        reading = Reading(reading.draft, [], pictured, objections=(pictured,))
+        shown |= {"unread": [], "needsCheck": True}
     if reading.doubt:
         with suppress(Refused):
             shown["prompt"] = solve_draft(name, reading.draft).question.prompt
         objections = [_problem(it)["problem"] for it in reading.objections]
-        doubt = {"isDoubt": True, "needsEdit": reading.needs_edit, "objections": objections}
-        return encode(shown | _problem(reading.doubt) | doubt)
+        return encode(shown | _problem(reading.doubt) | {"isDoubt": True, "objections": objections})
     try:
         exercise = solve_reading(name, reading)
     except Refused as refused:
         return encode(shown | _problem(refused))
     alone: dict[str, Any] = {"siblings": []} if kind.variant_of(exercise.given) else {}
-    return encode(shown | alone | {"sheet": _sheet(exercise), "needsCheck": reading.needs_check})
+    findings = renamed([*exercise.solution.findings], exercise.names)
+    return encode(shown | alone | {"sheet": _sheet(exercise), "findings": findings})
 
 
 def recognised(text: str) -> bytes:
@@ -134,6 +138,7 @@ def recognised(text: str) -> bytes:
             "asksOther": found.asks_other,
             "explains": found.explains,
             "nearest": found.nearest,
+            "parts": parts_of(text),
         }
     )
 

@@ -137,9 +137,10 @@ def practice_instructions() -> Response:
 
 @router.post("/kinds")
 async def practice_kinds(request: Request, body: TypedQuestion) -> Response:
-    """Say which kind a typed question is: `{kinds, asksOther, explains, nearest}`. `kinds` has the
+    """Say which kind a typed question is: `{kinds, asksOther, explains, nearest, parts}`. `kinds` has the
     likeliest, or none. `asksOther` says that they do not answer what the text asks, and `explains` that it
-    asks why or how. `nearest` is a kind of the protocol that it names, or empty."""
+    asks why or how. `nearest` is a kind of the protocol that it names, or empty. `parts` has one text for
+    each block, if an assistant's reply has several."""
     return json_bytes(await take_turn(request, lambda _: _recognised(body.text)))
 
 
@@ -164,7 +165,7 @@ async def own_practice_run(request: Request, kind: Name, run: Name, body: TypedQ
 async def practice_draft(request: Request, kind: Name, body: EditedQuestion) -> Response:
     """Fill the editor from a text, or solve what stands in it: `{layout, draft, unread}`, and a `sheet` with
     the question and its key, or else a `problem`. With `needsCheck`, a person should compare the draft with
-    the text first. With `needsEdit`, the draft is known to lack something that the text says."""
+    the text first."""
     from app.learn.practice.registry import kind_named
 
     if kind_named(kind).searches:

@@ -11,7 +11,7 @@ from app.learn.practice.exercises import solve_text
 from app.learn.practice.instructions import instructions
 from app.learn.practice.recognising import recognise
 from app.learn.practice.registry import KINDS
-from app.learn.practice.sheets import recording
+from app.learn.practice.sheets import recognised, recording
 from app.sim.errors import Refused
 from tests.learn.practice.test_drafts import shown
 from tests.sweeping import for_each
@@ -81,7 +81,7 @@ def test_what_an_assistant_could_not_express_holds_the_answer_back():
 @for_each("line", ["unsupported: voters are lazy", "S2 cannot be reached", "down: S7", f"end\n{BLOCK}"])
 def test_a_reply_can_be_confirmed_and_says_what_it_leaves_out(line):
     found = shown("raft-electable", f"kind: raft-electable\n{LOGS}\n{line}\nend")
-    assert (found["isDoubt"], found["needsEdit"]) == (True, False)
+    assert (found["isDoubt"], found["needsCheck"]) == (True, True)
     assert found["objections"] or any(it.get("matters") for it in found["unread"])
 
 
@@ -106,11 +106,44 @@ def test_the_proposers_ballot_is_in_the_instructions_and_is_otherwise_called_ass
     assert "assumed to be 5." in unsaid.question.prompt.en
 
 
-def test_the_command_answers_each_block_and_the_page_says_that_it_shows_the_first(capsys, tmp_path):
+def test_the_command_answers_each_block_and_a_draft_says_that_it_has_the_first(capsys, tmp_path):
     reply = f"{BLOCK}\n{BLOCK.replace('down: S1', 'down: S2')}"
     records = solved(capsys, tmp_path, reply)
     assert [(it["answer"], "leftOut" in it) for it in records] == [(["S2", "S3"], False), (["S1"], False)]
     assert "has 2 questions" in shown("raft-electable", reply)["problem"]["en"]
+
+
+@for_each("frame", ["{}\nend", "```\n{}\nend\n```", "```text\n{}\n```", "Next case:\n{}\nend", "{}"])
+def test_a_reply_is_cut_into_its_questions(frame):
+    names = ["raft-electable", "clocks", "raft-electable"]
+    reply = "\n".join(frame.format(f"kind: {it}\n{KINDS[it].example}") for it in names)
+    for name, part in zip(names, json.loads(recognised(reply))["parts"], strict=True):
+        assert recognise(part).kinds == [name]
+        found = shown(name, part)
+        assert found["draft"] == shown(name, KINDS[name].example)["draft"]
+        assert [it["words"] for it in found["unread"]] == re.findall("Next case:", frame)
+    assert json.loads(recognised(BLOCK))["parts"] == []
+
+
+@for_each(
+    ("asked", "label", "answer"),
+    [
+        ("Are b and e concurrent?", "b and e?", "Concurrent"),
+        ("at: c, a", "c and a?", "a happened before c"),
+        ("at: a, c", "a and c?", "a happened before c"),
+        ("", "Concurrent pairs?", "a∥e, b∥e, c∥e"),
+    ],
+)
+def test_the_answer_says_how_events_are_related(asked, label, answer):
+    (found,) = shown("clocks", f"P: a b\nQ: c\nR: e\nb -> c\n{asked}")["findings"]
+    assert (found["label"]["en"], found["answer"]["en"]) == (label, answer)
+
+
+@for_each("rule", ["further-left", "smaller-time", "vector-sums"])
+def test_a_run_that_swaps_two_events_ends_by_calling_them_concurrent(rule):
+    text = "P: a\nQ: b c d\nR: e\nd -> e\nrelation: concurrent\nat: a"
+    ending = json.loads(recording("clocks", text, rule))["frames"][-1]["finding"]["text"]
+    assert ("concurrent" in ending["en"], "并发" in ending["zh"]) == (True, True)
 
 
 @for_each(

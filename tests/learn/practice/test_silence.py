@@ -167,19 +167,21 @@ def test_what_would_be_answered_wrongly_is_refused(kind, text):
 
 
 @for_each(
-    ("kind", "text", "needs_edit"),
+    ("kind", "text"),
     [
-        ("commit-recovery", "The coordinator sends PREPARE to A, B and C. All three vote yes.", True),
-        ("raft-electable", LOGS + "The cluster has five servers.", True),
-        ("raft-electable", LOGS + "down: S7", True),
-        ("raft-electable", LOGS + "S1 cannot be reached", True),
-        ("raft-electable", "Who can win with the logs shown?", True),
-        ("raft-electable", LOGS + "Shorter logs are preferred.", False),
-        ("history", "A: W(y)7\nB:       R(y)0\nIs this linearizable?", False),
+        ("commit-recovery", "The coordinator sends PREPARE to A, B and C. All three vote yes."),
+        ("raft-electable", LOGS + "The cluster has five servers."),
+        ("raft-electable", LOGS + "down: S7"),
+        ("raft-electable", LOGS + "S1 cannot be reached"),
+        ("raft-electable", "Who can win with the logs shown?"),
+        ("raft-electable", LOGS + "Shorter logs are preferred."),
+        ("history", "A: W(y)7\nB:       R(y)0\nIs this linearizable?"),
     ],
 )
-def test_a_board_that_is_known_to_differ_from_the_text_must_be_edited(kind, text, needs_edit):
-    assert shown(kind, text).get("needsEdit", False) is needs_edit
+def test_a_board_that_may_differ_from_the_text_waits_and_says_why(kind, text):
+    found = shown(kind, text)
+    assert found["needsCheck"]
+    assert found["unread"] or found["objections"]
 
 
 @for_each("title", ["raft logs", "Raft logs:", "Raft", "# Raft leader election", "Raft 日志：", "\nServers"])

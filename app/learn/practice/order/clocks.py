@@ -20,7 +20,7 @@ from app.learn.practice.order.drawing import draw_lanes
 from app.learn.practice.order.events import Event, Execution, Lanes, check_numbers, execution_of, names
 from app.learn.practice.order.pictures import Scene, by_wrong_rule, event_options, sentences
 from app.learn.practice.order.times import Merge, Time, Times, counts, is_less, maximum, times_of
-from app.learn.practice.question import Field, Option, Question, Response
+from app.learn.practice.question import Field, Option, Question, Response, Stated
 from app.learn.practice.reading import MAX_QUOTED_CHARS, convert
 from app.learn.practice.text import Text, plain, say
 from app.sim.errors import Refused
@@ -256,6 +256,26 @@ def _total_order(given: Clocks) -> Text:
     return say(f"clocks.why.total.{given.ties or 'lower'}", events=_in_total_order(given, given.ties))
 
 
+def _concurrent_pairs(given: Clocks) -> list[str]:
+    execution = given.execution
+    return [f"{a.name}∥{b.name}" for a, b in combinations(given.counted, 2) if execution.concurrent(a, b)]
+
+
+def _findings(given: Clocks) -> Iterator[Stated]:
+    """Say how the events that are asked about are related, or else which are concurrent."""
+    if not given.asks_all:
+        return
+    for pair in combinations(given.asked, 2):
+        cause, effect = reversed(pair) if given.is_before(pair[1], pair[0]) else pair
+        is_before = given.is_before(cause, effect)
+        before = say("clocks.before", cause=cause.name, effect=effect.name)
+        label = say("clocks.field.compared", one=pair[0].name, other=pair[1].name)
+        yield Stated(label, before if is_before else say("clocks.compared.concurrent"), is_asked=True)
+    if not given.at:
+        pairs = _concurrent_pairs(given)
+        yield Stated(say("clocks.field.pairs"), plain(pairs) if pairs else say("clocks.why.pairs.none"))
+
+
 def _why_all(given: Clocks) -> Iterator[Text]:
     execution, lamport, vector = given.execution, given.times("lamport"), given.times("vector")
     for name, lane in zip(execution.processes, execution.lanes, strict=True):
@@ -264,7 +284,7 @@ def _why_all(given: Clocks) -> Iterator[Text]:
         ]
         yield say("clocks.why.lane", process=name, times=listed)
     yield _total_order(given)
-    pairs = [f"{a.name}∥{b.name}" for a, b in combinations(given.counted, 2) if execution.concurrent(a, b)]
+    pairs = _concurrent_pairs(given)
     yield say("clocks.why.pairs" + ".none" * (not pairs), count=len(pairs), pairs=pairs)
 
 
@@ -310,7 +330,8 @@ def solve(given: Clocks) -> Solution:
     }
     if given.ties:
         answer["total"] = _in_total_order(given, given.ties)
-    return Solution(answer, respond(given), [*_steps(given)], given.at, partial(_proof, given))
+    proof, findings = partial(_proof, given), [*_findings(given)]
+    return Solution(answer, respond(given), [*_steps(given)], given.at, proof, findings=findings)
 
 
 # --- wrong rules --------------------------------------------------------------------------------------------

@@ -127,7 +127,7 @@ class Reader:
             for number, line in enumerate(map(plain, self.typed), start=1)
             if (found := COMMENT.search(line) if number in inside else re.search(".+", line))
             and re.search(r"\w", found[0])
-            and not is_frame(line)
+            and not is_frame(self.typed[number - 1])
         ]
         """Comments, and what stands around a transcript."""
         self.questions: list[Piece] = []

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import re
+from itertools import pairwise
 from typing import NamedTuple
 
 from app.learn.practice.typed.lines import plain
@@ -37,6 +38,14 @@ def transcripts_in(text: str) -> list[Transcript]:
             end = next((it for it in frames if it >= first), len(lines) + 1)
             found.append(Transcript(named[1].lower(), range(first, end)))
     return found
+
+
+def parts_of(text: str) -> list[str]:
+    """Cut a reply of several blocks after each, so that a remark stays with the block that it introduces."""
+    lines = text.splitlines()
+    ends = [it.lines.stop for it in transcripts_in(text)[:-1]]
+    cuts = [0, *(it - bool(KIND_LINE.fullmatch(plain(lines[it - 1]))) for it in ends), len(lines)]
+    return ["\n".join(lines[start:end]) for start, end in pairwise(cuts)] if ends else []
 
 
 def code_block_in(text: str) -> Transcript | None:

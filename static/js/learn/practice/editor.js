@@ -99,6 +99,12 @@ export class Editor {
     (all.find(it => it.dataset.at === path) ?? all.find(it => isWithin(it.dataset.at)))?.focus();
   }
 
+  /** Draws what was selected, and scrolls its controls into sight. */
+  inspect() {
+    this.draw();
+    this.root.querySelector('.pe-inspector')?.scrollIntoView({block: 'nearest'});
+  }
+
   /** @param {Table} table */
   appendRow({key, stem, slots = []}) {
     const rows = this.rowsOf(key);

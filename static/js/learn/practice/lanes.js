@@ -113,7 +113,7 @@ export class Lanes {
       };
       const choose = () => {
         this.selected = bar;
-        editor.draw();
+        editor.inspect();
       };
       const name = editor.named(`${caption} ${items.timed ? editor.t('practice.editor.span', bar) : i + 1}`, row.name);
       return html`<button type="button" class="pe-bar" data-at=${`${path}/${i}`} aria-label=${name} aria-expanded=${String(bar === this.selected)}

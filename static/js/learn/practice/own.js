@@ -4,12 +4,12 @@ import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {announce} from '../../core/announcer.js';
 import {postJson, sentenceOf} from '../../core/api.js';
 import {BASE, HAS_SEARCH} from '../../core/base.js';
-import {byId, queryAll} from '../../pages/words.js';
+import {byId} from '../../pages/words.js';
 import {Assistant} from './assistant.js';
 import {carriedOver} from './draft.js';
 import {Editor} from './editor.js';
+import {Guess} from './guess.js';
 import {keepText, keptText, sourceIn} from './kept.js';
-import {leftOut, searchedFor, unreadList} from './leftovers.js';
 import {QuestionView} from './question.js';
 import {bringIntoView, showConfirmation} from './sight.js';
 import {freshSheet} from './source.js';
@@ -24,10 +24,20 @@ const TYPING_PAUSE_MS = 500,
   EDITING_PAUSE_MS = 250;
 /** A text that changes by so many characters at once was pasted. A phone's keyboard does not report a paste. */
 const PASTED_CHARS = 12;
+/** The search reads no more characters than this. */
+const SEARCHED_CHARS = 200;
 const EXAMPLE_AIM = {difficulty: 1, target: 0};
 
 /** @param {string} words @param {() => void} act */
 const button = (words, act) => html`<button type="button" class="button small" @click=${act}>${words}</button>`;
+
+/** Of a long text the search gets the beginning, which names the subject, and the end, which asks. @param {string} text */
+function searchedFor(text) {
+  const words = text.replace(/\s+/g, ' ').trim();
+  if (words.length <= SEARCHED_CHARS) return words;
+  const half = SEARCHED_CHARS / 2 - 2;
+  return `${words.slice(0, half).replace(/ \w*$/, '')} … ${words.slice(-half).replace(/^\w* /, '')}`;
+}
 
 export class OwnQuestion {
   /** @param {Kind[]} kinds @param {import('../../core/i18n.js').I18n} i18n
@@ -40,18 +50,13 @@ export class OwnQuestion {
     this.input = /** @type {HTMLTextAreaElement} */ (byId('own-text'));
     this.input.value ||= keptText();
     /** @type {Sheet|null} */ this.sheet = null;
-    /** @type {Edited['unread']} */ this.unread = [];
-    /** What else speaks against the board of an assistant's reply. @type {Text[]} */ this.objections = [];
+    /** @type {Edited['findings']} */ this.findings = [];
     /** @type {Problem} */ this.problem = '';
-    /** Whether the board may be another question than the text. */
-    this.isDoubt = false;
-    /** A board that lacks facts of the text, as JSON. It is answered only once it has been changed. */
-    this.guess = '';
-    /** Whether the board has been confirmed since the text was read. */
-    this.isConfirmed = false;
-    /** Whether an assistant has written the text. */
-    this.isTranscript = false;
-    /** What such a board asks. @type {Text|undefined} */ this.prompt = undefined;
+    /** @type {Guess|null} */ this.guess = null;
+    /** What the board asks, also while its answer waits. @type {Text|undefined} */ this.prompt = undefined;
+    /** The questions of a reply that has several. @type {string[]} */ this.parts = [];
+    /** Which of them is on the board. */
+    this.part = 0;
     /** @type {Recognised|null} */ this.recognised = null;
     /** Whether the kind was chosen for the present text, by hand or by a link. */
     this.isChosen = false;
@@ -88,11 +93,15 @@ export class OwnQuestion {
   }
 
   clear() {
-    this.input.value = this.guess = '';
-    this.unread = [];
+    this.input.value = '';
+    this.forgetText();
     this.isChosen = false;
     keepText(this.input.value);
     this.editor.clear();
+  }
+
+  forgetText() {
+    Object.assign(this, {guess: null, recognised: null, parts: [], part: 0});
   }
 
   watchText() {
@@ -105,6 +114,7 @@ export class OwnQuestion {
     input.addEventListener('input', event => {
       this.isPasted = input.value.length - kept >= PASTED_CHARS && !(/** @type {InputEvent} */ (event).isComposing);
       if (!input.value || this.isPasted) this.isChosen = false;
+      if (this.isPasted) this.part = 0;
       keepText(this.input.value);
       this.later('text', this.isPasted ? 0 : TYPING_PAUSE_MS);
     });
@@ -127,7 +137,8 @@ export class OwnQuestion {
   /** The address that opens this question, from the server's root on. */
   get address() {
     const {source} = this;
-    const params = 'text' in source ? [['own', source.text]] : [['board', JSON.stringify(source.draft)]];
+    const params =
+      'text' in source ? [['own', this.parts[this.part] ?? source.text]] : [['board', JSON.stringify(source.draft)]];
     return `/practice/${this.kind.name}#${new URLSearchParams(params)}`;
   }
 
@@ -153,7 +164,7 @@ export class OwnQuestion {
     this.select.value = kind.name;
     this.input.value = 'text' in source ? source.text : '';
     this.edited = 'text' in source ? 'text' : 'board';
-    this.unread = [];
+    this.forgetText();
     this.solve(source, true);
   }
 
@@ -164,7 +175,7 @@ export class OwnQuestion {
     this.select.value = sheet.kind;
     this.input.value = this.edited = '';
     keepText(this.input.value);
-    this.recognised = null;
+    this.forgetText();
     this.input.placeholder = sheet.text.split('\n').slice(0, 3).join('\n');
     this.editor.show(sheet.layout, sheet.draft);
     this.show({sheet, siblings: sheet.siblings});
@@ -212,7 +223,6 @@ export class OwnQuestion {
   begin(fills) {
     clearTimeout(this.timer);
     this.isFilling = fills;
-    if (fills) this.isConfirmed = false;
     this.assistant.outcome = null;
     byId('own-answer').inert = true;
     byId('own-status').setAttribute('aria-busy', 'true');
@@ -222,70 +232,59 @@ export class OwnQuestion {
 
   /** @param {'text'|'board'} edited @param {number} pause */
   later(edited, pause) {
-    if (edited === 'board' && this.guess === JSON.stringify(this.editor.draft)) return;
     this.edited = edited;
     if (edited === 'board') this.preferred = '';
+    else if (this.guess) this.guess.isConfirmed = false;
     this.begin(edited === 'text');
     this.timer = setTimeout(() => this.solve(this.source, edited === 'text'), pause);
   }
 
   /** @param {Source} source @param {boolean} fills whether the board is replaced, which it is not under its author's hands */
   async solve(source, fills) {
+    if ('text' in source && this.guess) this.guess.isConfirmed = false;
     const change = this.begin(fills);
     try {
       const edited = 'text' in source ? await this.read(source, change) : await this.post(source);
       if (!edited || change !== this.changes) return;
       if (fills) this.editor.show(edited.layout, edited.draft);
-      const {unread, objections, isTranscript} = this;
-      this.show('text' in source ? edited : {...edited, unread, objections, isTranscript});
+      if ('text' in source)
+        this.guess = edited.needsCheck ? new Guess(edited, this.parts[this.part] ?? source.text, this.i18n) : null;
+      this.show(edited);
     } catch (error) {
       // After a broken link, or a text that is too long, there is still a board of this kind to fill.
       const empty = fills && (await this.post({}).catch(() => null));
       if (change !== this.changes) return;
       if (empty) this.editor.show(empty.layout, empty.draft);
+      if (empty) this.guess = null;
       this.show({problem: sentenceOf(error, this.i18n)});
     }
-    if (this.isPasted && this.isTranscript && this.awaitsCheck && !this.guess) showConfirmation();
+    if (this.isPasted && this.awaitsCheck && this.guess?.isTranscript) showConfirmation();
     // A board that is to be checked stands below the outcome.
-    else if (this.isPasted && this.isDoubt) byId('own-outcome').scrollIntoView({block: 'start'});
+    else if (this.isPasted && this.guess) byId('own-outcome').scrollIntoView({block: 'start'});
     else if (this.isPasted) bringIntoView(byId('own-outcome'));
     this.isPasted = false;
-    const unsaid = this.isTranscript
-      ? this.omissions
-      : this.unread.map(it => this.i18n.t('practice.editor.unread.said', it));
-    const left = 'text' in source ? unsaid : [];
-    const said = [this.asked, this.sheet ? this.view.verdictText : this.problemText, this.caveat, ...left];
+    const left = ('text' in source && this.guess?.said) || [];
+    const said = [this.partText, this.asked, this.sheet ? this.view.verdictText : this.statusText, ...left];
     announce(said.filter(Boolean).join(this.i18n.gap));
   }
 
-  /** An answer to a text that was not read whole waits until the board is confirmed, or if facts are missing, corrected.
-   * @param {Source|{}} source @returns {Promise<Shown & Omit<Edited, 'problem'>>} */
-  async post(source) {
-    /** @type {Edited} */ const edited = await postJson(`/api/practice/${this.kind.name}/draft`, source);
-    if (edited.needsEdit) {
-      const objections = () => (edited.objections ?? []).slice(0, 1).map(it => this.view.say(it));
-      const problem = () => [this.i18n.t('practice.editor.incomplete'), ...objections()].join(this.i18n.gap);
-      return {...edited, problem, isDoubt: true};
-    }
-    if (!edited.needsCheck && !(edited.isTranscript && edited.isDoubt)) return edited;
-    const problem = () => this.i18n.t(`practice.editor.check${edited.isTranscript ? '.reply' : ''}`);
-    return {
-      ...edited,
-      sheet: undefined,
-      prompt: edited.sheet?.question.prompt ?? edited.prompt,
-      problem,
-      isDoubt: true,
-    };
+  /** @param {Source|{}} source @returns {Promise<Edited>} */
+  post(source) {
+    return postJson(`/api/practice/${this.kind.name}/draft`, source);
   }
 
   /** Lets a text choose its kind, and fills that kind's board. What the text does not ask is answered only on demand.
-   * @param {{text: string}} source @param {number} change @returns {Promise<Shown & Pick<Edited, 'layout'|'draft'>|null>} null if it is no longer wanted */
-  async read(source, change) {
-    this.recognised = null;
-    if (!source.text.trim()) return this.post(source);
-    /** @type {Recognised} */ const recognised = await postJson('/api/practice/kinds', source);
+   * @param {{text: string}} whole @param {number} change @returns {Promise<Shown & Omit<Edited, 'problem'>|null>} null if it is no longer wanted */
+  async read(whole, change) {
+    Object.assign(this, {recognised: null, parts: []});
+    if (!whole.text.trim()) return this.post(whole);
+    /** @type {Recognised} */ let recognised = await postJson('/api/practice/kinds', whole);
+    const {parts} = recognised;
+    const part = parts[this.part] ? this.part : 0;
+    const source = {text: parts[part] ?? whole.text};
+    if (part) recognised = await postJson('/api/practice/kinds', source);
     if (change !== this.changes) return null;
-    this.recognised = recognised;
+    Object.assign(this, {recognised, parts, part});
     if (this.isChosen) return this.post(source);
     const {asksOther} = recognised;
     const isPreferred = recognised.kinds.length ? recognised.kinds.includes(this.preferred) : this.preferred;
@@ -294,14 +293,11 @@ export class OwnQuestion {
     if (!kinds.length) {
       this.select.value = recognised.nearest || this.kind.name;
       const {layout, draft} = await this.post({});
-      return {layout, draft, problem: () => this.i18n.t('practice.editor.no-kind')};
+      return {layout, draft, siblings: [], unread: [], problem: () => this.i18n.t('practice.editor.no-kind')};
     }
     this.select.value = kinds[0];
     const edited = await this.post(source);
-    // Prose about events is rarely read, so their notation is a way on.
-    if (!edited.sheet && !edited.needsCheck && !edited.isTranscript && edited.layout.tables[0].items?.linked)
-      byId('own-syntax').parentElement?.setAttribute('open', '');
-    if ((!asksOther && kinds.length === 1) || edited.needsEdit || !(edited.sheet || edited.isDoubt)) return edited;
+    if ((!asksOther && kinds.length === 1) || !edited.sheet) return edited;
     const problem = () => this.i18n.t(`practice.editor.${asksOther ? 'asks-other' : 'which'}`);
     return {
       ...edited,
@@ -313,28 +309,15 @@ export class OwnQuestion {
   }
 
   /** @param {Shown} edited */
-  show({
-    sheet,
-    prompt,
-    unread = [],
-    objections = [],
-    problem = '',
-    at = '',
-    isDoubt = false,
-    isOpen = false,
-    siblings = [],
-    isTranscript = false,
-    needsEdit = false,
-  }) {
-    Object.assign(this, {sheet: sheet ?? null, prompt, problem, isDoubt, isOpen, siblings, isTranscript});
-    this.unread = unread.filter(it => !it.onlyAsks);
-    this.objections = isTranscript ? objections : [];
-    this.guess = needsEdit ? JSON.stringify(this.editor.draft) : '';
-    this.isFilling = false;
-    Object.assign(byId('own-answer'), {inert: !sheet, hidden: !sheet});
-    if (sheet) {
-      this.view.show(sheet.question);
-      this.view.revealKey(sheet.key);
+  show({sheet, prompt, findings, problem = '', at = '', isDoubt = false, isOpen = false, siblings = []}) {
+    // The reasons for a doubt are listed with the confirmation.
+    Object.assign(this, {findings, problem: isDoubt ? '' : problem, isOpen, siblings, isFilling: false});
+    this.prompt = sheet?.question.prompt ?? prompt;
+    this.sheet = (!this.awaitsCheck && sheet) || null;
+    Object.assign(byId('own-answer'), {inert: !this.sheet, hidden: !this.sheet});
+    if (this.sheet) {
+      this.view.show(this.sheet.question);
+      this.view.revealKey(this.sheet.key);
     }
     byId('own-status').removeAttribute('aria-busy');
     this.editor.mark(at);
@@ -354,21 +337,21 @@ export class OwnQuestion {
 
   /** Whether the outcome is that of the board, rather than of the text. */
   get isOfBoard() {
-    return this.edited !== 'text' || this.isConfirmed;
+    return this.guess ? this.guess.isConfirmed : this.edited !== 'text';
   }
 
   get awaitsCheck() {
-    return this.isDoubt && !this.isOpen && !this.isOfBoard;
+    return Boolean(this.guess) && !this.isOpen && !this.isOfBoard;
   }
 
-  /** Sentences about what the board lacks of the text. */
-  get omissions() {
-    return [...leftOut(this.unread, this.isTranscript, this.i18n), ...this.objections.map(it => this.view.say(it))];
+  get statusText() {
+    const check = `practice.editor.check${this.guess?.isTranscript ? '.reply' : ''}`;
+    return this.awaitsCheck ? this.i18n.t(check) : this.problemText;
   }
 
-  get caveat() {
-    const differs = this.sheet && this.isOfBoard && this.input.value.trim();
-    return differs ? [this.i18n.t('practice.editor.caveat'), ...this.omissions].join(this.i18n.gap) : '';
+  get partText() {
+    const {part, parts} = this;
+    return parts.length ? this.i18n.t('practice.editor.part', {number: part + 1, of: parts.length}) : '';
   }
 
   get problemText() {
@@ -377,34 +360,52 @@ export class OwnQuestion {
     return typeof problem === 'string' ? problem : this.view.say(problem);
   }
 
-  /** For a narrow window, where the whole answer is out of sight. @param {Sheet} sheet */
-  shortAnswer({question, key}) {
-    const {view, i18n} = this;
-    const fields = question.fields.filter(({name}) => key.response[name]);
-    // Beside a text that asks in other words, an answer such as "It can occur" needs its own subject.
-    const isLabelled = fields.length > 1 || (this.isConfirmed && !fields[0]?.multiple);
-    const lines = fields.map(field => {
-      const options = view.labels(field, key.response) || i18n.t('practice.nothing');
-      return html`<span>${isLabelled ? view.say(field.label) : nothing} <b>${fields.length > 1 ? options : i18n.t('practice.expected', {options})}</b></span>`;
-    });
-    return fields.length ? lines : i18n.t('practice.undecided');
+  /** @param {Sheet} sheet */
+  answer({question, key}) {
+    const {view, i18n, findings = []} = this;
+    const stated = (/** @type {boolean} */ isAsked) =>
+      findings.filter(it => Boolean(it.isAsked) === isAsked).map(it => [view.say(it.label), view.say(it.answer)]);
+    const fields = question.fields
+      .filter(({name}) => key.response[name])
+      .map(it => [view.say(it.label), view.labels(it, key.response) || i18n.t('practice.nothing')]);
+    const lines = [...stated(true), ...fields, ...stated(false)];
+    if (lines.length === 1) return html`<b>${i18n.t('practice.expected', {options: lines[0][1]})}</b>`;
+    return lines.length
+      ? lines.map(([label, it]) => html`<span>${label} <b>${it}</b></span>`)
+      : i18n.t('practice.undecided');
   }
 
-  async acceptBoard() {
-    this.isConfirmed = true;
+  /** @param {Guess} guess */
+  async accept(guess) {
+    guess.isConfirmed = true;
     const solved = this.solve({draft: this.editor.draft}, false);
-    byId('own-outcome').focus({preventScroll: true}); // only now, since it has moved under the board
+    byId('own-outcome').focus({preventScroll: true}); // only now, since it has moved to the solution
     await solved;
     bringIntoView(byId('own-outcome'));
   }
 
   /** It stands under the board, so that nobody confirms a board without having passed it. */
   confirmation() {
-    const {t} = this.i18n;
-    if (!this.awaitsCheck) return nothing;
-    if (this.guess) return html`<p>${t('practice.editor.correct')}</p>`;
-    const omitted = this.isTranscript ? this.omissions.map(it => html`<p>${it}</p>`) : nothing;
-    return html`<p><b>${this.view.say(this.prompt ?? this.kind.title)}</b></p>${omitted}${button(t('practice.editor.accept'), () => this.acceptBoard())}`;
+    const {guess, problemText} = this;
+    if (!guess || !this.awaitsCheck) return nothing;
+    const [draw, accept] = [() => this.draw(), () => this.accept(guess)];
+    return html`${this.steps()}<p><b>${this.view.say(this.prompt ?? this.kind.title)}</b></p>
+      ${problemText ? html`<p class="pr-error">${problemText}</p>` : nothing}${guess.confirmation(draw, accept)}`;
+  }
+
+  /** Goes through the questions of a reply. */
+  steps() {
+    const {part, parts} = this;
+    const to = (/** @type {number} */ next, /** @type {string} */ key) => {
+      const go = () => {
+        Object.assign(this, {part: next, edited: 'text', isChosen: false, isPasted: true});
+        this.solve(this.source, true);
+      };
+      return parts[next] ? button(this.i18n.t(`practice.editor.part.${key}`), go) : nothing;
+    };
+    return parts.length
+      ? html`<p class="pr-parts">${this.partText} ${to(part - 1, 'previous')}${to(part + 1, 'next')}</p>`
+      : nothing;
   }
 
   /** @param {Kind} kind */
@@ -424,11 +425,12 @@ export class OwnQuestion {
   offers() {
     const {t} = this.i18n;
     const {suggested, sheet} = this;
-    const {q, isCut} = searchedFor(this.edited === 'text' ? this.input.value : '');
+    const q = searchedFor(this.guess?.isTranscript || (this.isOfBoard && !this.guess) ? '' : this.input.value);
     const keep = () => history.replaceState(history.state, '', BASE + this.address); // for the way back
-    const searches = HAS_SEARCH && q && !this.isTranscript && (!sheet || this.recognised?.explains);
-    const isUnread = q && !sheet && (!this.isTranscript || this.guess) && !(this.isOpen && !this.unread.length);
+    const searches = HAS_SEARCH && q && (!sheet || this.recognised?.explains);
+    const isUnread = q && !sheet && !(this.isOpen && !this.guess);
     if (isUnread) this.assistant.prepare();
+    byId('own-assistant').hidden = Boolean(isUnread);
     const others = [...(this.isOpen ? [this.kind.name] : []), ...this.siblings].map(name => this.named(name));
     const questions = others.map(it => button(this.view.say(it.title), () => this.switchTo(it)));
     return [
@@ -439,20 +441,23 @@ export class OwnQuestion {
         ? button(t('practice.editor.switch', {kind: this.view.say(suggested.called)}), () => this.switchTo(suggested))
         : nothing,
       searches
-        ? html`<a class="button small" href="${BASE}/search?${new URLSearchParams({q})}" @click=${keep}>${t(isCut ? 'practice.editor.search.ends' : 'practice.editor.search')}</a>`
+        ? html`<a class="button small" href="${BASE}/search?${new URLSearchParams({q})}" @click=${keep}>${t('practice.editor.search')}</a>`
         : nothing,
       sheet && others.length ? html`<small>${t('practice.editor.siblings')}</small>${questions}` : nothing,
+      this.awaitsCheck ? nothing : [this.steps(), this.guess?.omissions()],
     ];
   }
 
-  /** The outcome stands under what was changed last. The board stays where it is in the window. */
+  /** The outcome stands under the text, or else heads the solution of the board. The board stays where it is in the window. */
   placeOutcome() {
-    const [outcome, board, choice] = ['own-outcome', 'own-board', 'own-choice'].map(id => byId(id));
+    const [outcome, board, choice, answer] = ['own-outcome', 'own-board', 'own-choice', 'own-answer'].map(id =>
+      byId(id),
+    );
     if (!this.isOfBoard) {
       if (outcome.nextElementSibling !== choice) choice.before(outcome);
-    } else if (board.nextElementSibling !== outcome) {
+    } else if (outcome.nextElementSibling !== answer) {
       const {top} = board.getBoundingClientRect();
-      board.after(outcome);
+      answer.before(outcome);
       scrollBy({top: board.getBoundingClientRect().top - top, behavior: 'instant'});
     }
   }
@@ -473,13 +478,11 @@ export class OwnQuestion {
     render(this.assistant.template('syntax'), byId('own-assistant'));
     byId('own-read').textContent = isFilling ? '' : this.asked;
     Object.assign(byId('own-new'), {hidden: !this.input.value, textContent: t('practice.editor.new')});
-    const outcome = sheet ? this.shortAnswer(sheet) : this.problemText;
+    const outcome = sheet ? this.answer(sheet) : this.statusText;
     render(isFilling ? t('practice.editor.solving') : outcome, byId('own-status'));
-    byId('own-status').classList.toggle('pr-error', !sheet && !isFilling && this.edited !== 'text');
+    byId('own-status').classList.toggle('pr-error', !sheet && !isFilling && this.isOfBoard);
     byId('own-board').ariaBusy = isFilling ? 'true' : null;
-    render(isFilling ? nothing : unreadList(this.unread, this.isTranscript, this.i18n), byId('own-unread'));
     render(isFilling ? nothing : this.offers(), byId('own-doubt'));
     render(isFilling ? nothing : this.confirmation(), byId('own-confirm'));
-    for (const it of queryAll('.pr-caveat')) it.textContent = isFilling ? '' : this.caveat;
   }
 }

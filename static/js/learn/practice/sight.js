@@ -6,7 +6,8 @@ import {byId} from '../../pages/words.js';
 export function bringIntoView(element) {
   const {top, bottom} = element.getBoundingClientRect();
   const {offsetTop = 0, height = innerHeight} = visualViewport ?? {};
-  if (top < offsetTop || bottom > offsetTop + height) element.scrollIntoView({block: 'center'});
+  if (top < offsetTop || bottom > offsetTop + height)
+    element.scrollIntoView({block: bottom - top > height ? 'start' : 'center'});
 }
 
 /** Shows the confirmation with all that fits above it. The focus leaves the text, which closes a phone's keyboard. */

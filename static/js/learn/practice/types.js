@@ -41,8 +41,8 @@
  * @typedef {{tables: Record<string, DraftRow[]>, settings: Values}} Draft
  * @typedef {{layout: Layout, draft: Draft, siblings: string[], unread: {line: number, words: string, matters?: boolean, onlyAsks?: boolean}[],
  *   sheet?: import('./source.js').Sheet, problem?: Text, at?: string, isDoubt?: boolean, needsCheck?: boolean, isTranscript?: boolean, prompt?: Text,
- *   needsEdit?: boolean, objections?: Text[]}} Edited */
+ *   objections?: Text[], findings?: {label: Text, answer: Text, isAsked?: boolean}[]}} Edited */
 /** What app/learn/practice/recognising.py makes of a text.
- * @typedef {{kinds: string[], asksOther: boolean, explains: boolean, nearest: string}} Recognised */
+ * @typedef {{kinds: string[], asksOther: boolean, explains: boolean, nearest: string, parts: string[]}} Recognised */
 
 export {};

@@ -47,7 +47,7 @@ export class DiagramEditor {
     const {editor, selected} = this;
     const from = this.isLinking && selected !== event && selected;
     Object.assign(this, {selected: event, isLinking: false});
-    if (!from) return editor.draw();
+    if (!from) return editor.inspect();
     link(editor.rowsOf(key), from, event, Boolean(items?.slots.some(it => it.key === THEN)));
     editor.changed();
     announce(editor.t('practice.editor.linked', {message: event.message}));
