@@ -75,7 +75,7 @@ def visit(browser: Browser, way: Visit, slow: bool, gzip: bool = False) -> tuple
     line = context.new_cdp_session(page)
     wire = Wire(line)
     if gzip:
-        line.send("Network.setAcceptedEncodings", {"encodings": ["gzip"]})
+        context.set_extra_http_headers({"Accept-Encoding": "gzip"})
     if slow:
         line.send("Network.emulateNetworkConditions", NETWORK)
         line.send("Emulation.setCPUThrottlingRate", {"rate": SLOWER})
