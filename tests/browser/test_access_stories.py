@@ -42,7 +42,7 @@ def test_at_400_percent_a_challenge_shows_its_story_and_then_its_verdict(
     page.locator(".lm-on").press("Enter")
     expect_story_in_window(page, "n1")
     play(page)
-    page.locator('.node[data-node="n2"]').press("Enter")
+    page.get_by_role("button", name="Crash n2").press("Enter")
     assert play(page) == "lost"
     expect(page.locator(".la-return")).to_be_focused()
     for part in (".lm-said", ".la-return"):

@@ -16,7 +16,7 @@ from tests.serving import Served
 pytestmark = pytest.mark.browser
 
 LATER_ROUNDS = (
-    "leader anna bob", "> > @n1", "@n1", "> > cut", "secret bob", "leader till", "raise n3", "two",
+    "leader anna bob", "> > n1", "@n1", "> > cut", "secret bob", "race", "leader till", "raise n3", "two",
 )  # fmt: skip
 FAIL_FIRST_PAGE = """() => {
   const real = fetch;
@@ -101,13 +101,13 @@ def test_all_rounds_lead_to_the_card_and_the_card_to_the_short_path(
 @pytest.mark.slow
 def test_a_failed_attempt_says_why_and_the_second_brings_a_hint(open_page: OpenPage, served: Served) -> None:
     page = open_page(address_of(served, "break-2pc/freeze"))
-    assert play(page, "@n1") == "lost"
+    assert play(page, "n1") == "lost"
     expect(page.locator(".lm-said")).to_contain_text("Too early")
     expect(page.locator(".la-hints")).to_have_count(0)
-    assert play(page, "again @n2") == "lost"
+    assert play(page, "again n2") == "lost"
     expect(page.locator(".lm-said")).to_contain_text("Crash the one that decides")
     expect(page.locator(".la-hints")).to_contain_text("Next step")
-    assert play(page, "again > > @n1") == "won"
+    assert play(page, "again > > n1") == "won"
 
 
 @pytest.mark.slow
@@ -132,6 +132,30 @@ def test_the_tree_shows_whose_znodes_wait_for_the_lock(open_page: OpenPage, serv
     expect(owners).to_contain_text(["till1", "till2"])
     assert play(page, "leader till") == "won"
     expect(owners).to_have_text([re.compile("till2")])
+
+
+@pytest.mark.slow
+def test_no_crash_is_offered_once_the_transfer_is_decided(open_page: OpenPage, served: Served) -> None:
+    page = open_page(address_of(served, "break-2pc/freeze"))
+    play(page, "> > >")
+    expect(page.locator("[data-move]")).to_have_count(0)
+
+
+@pytest.mark.slow
+def test_money_is_seen_to_vanish(open_page: OpenPage, served: Served) -> None:
+    page = open_page(address_of(served, "break-3pc/split"))
+    play(page, "> >")
+    expect(page.locator(".stage-box").get_by_text("2000 in all").first).to_be_visible()
+    assert play(page, "cut") == "won"
+    expect(page.locator(".stage-box").get_by_text("1600 in all").first).to_be_visible()
+
+
+@pytest.mark.slow
+def test_a_read_that_waits_for_all_replicas_fails(open_page: OpenPage, served: Served) -> None:
+    page = open_page(address_of(served, "break-quorum/prevent"))
+    assert play(page, "three") == "open"
+    expect(page.locator(".lm-said")).to_contain_text("one slow link")
+    assert play(page, "two") == "won"
 
 
 @pytest.mark.slow

@@ -16,21 +16,35 @@ const withoutLogs = board => ({
   remark: undefined,
 });
 
+/** Of a transaction's board, the accounts are left, and their sum. @param {Board} board @param {I18n} i18n @returns {Board} */
+function balancesOf({rows, about}, {t}) {
+  const accounts = rows.filter(({cells}) => /^-?\d/.test(cells.disk?.text ?? ''));
+  const total = accounts.reduce((sum, {cells}) => sum + Number.parseInt(cells.disk.text, 10), 0);
+  return {
+    kind: 'state',
+    about,
+    columns: [{key: 'disk', title: t('board.money.balance'), foot: {text: t('board.money.total', {total})}}],
+    rows: accounts.map(({id, cells: {disk}}) => ({id, title: '', sub: '', cells: {disk: {...disk, sub: ''}}})),
+  };
+}
+
 /** What a lesson's stage makes of a lens. A message's plain words are always shown, its name only once it has been named.
  * @param {() => Taught|undefined} now @returns {(lens: Lens) => Lens} */
 export function asTaught(now) {
   /** @type {WeakMap<Lens, Lens>} */
   const made = new WeakMap();
   const isNamed = (/** @type {Message} */ m) => now()?.letters?.includes(m.type) ?? true;
-  const shown = (/** @type {Board} */ board) => {
+  const shown = (/** @type {Board} */ board, /** @type {I18n} */ i18n) => {
     const hide = now()?.hide ?? [];
     if (hide.includes('logs') && board.kind === 'logs') return withoutLogs(board);
+    if (hide.includes('logs') && board.kind === 'lanes') return balancesOf(board, i18n);
     return hide.includes('fates') ? withoutForecast(board) : board;
   };
   /** @param {Lens} lens @returns {Lens} */
   const without = lens => ({
     ...lens,
-    board: lens.board && ((moment, followed) => shown(/** @type {Board} */ (lens.board?.(moment, followed)))),
+    board:
+      lens.board && ((moment, followed) => shown(/** @type {Board} */ (lens.board?.(moment, followed)), moment.i18n)),
     pill(/** @type {Message} */ m, /** @type {I18n} */ i18n) {
       const words = lens.pill(m, i18n);
       return words.includes(m.type) && !isNamed(m) ? '' : words;

@@ -97,6 +97,9 @@ export const BEATS = {
   'no-answer': ({client}, pic) => ({'it waits': Boolean(pic.asks(client).pending)}),
 
   'zookeeper.connects': ({client, server}, _, past) => ({'it has connected': past.sent(m => m.src === client && m.dst === server && m.type === 'Connect')}),
+  'zookeeper.expires': ({leader, client}, pic) => ({'the client is down': !pic.runs(client), 'it has logged the end': pic.state(leader).log.some(txn => txn.command?.body.txn === 'closeSession')}),
+  'zookeeper.deletes': ({count}, pic) => ({'a server has applied that': pic.count(s => s.log.some(({zxid, command}) => command?.body.txn === 'closeSession' && command.body.paths.length === count && zxid <= s.lastProcessed)) > 0}),
+  'zookeeper.notifies': ({client, server}, _, past) => ({'it has': past.sent(m => m.src === server && m.dst === client && m.type === 'WatchedEvent')}),
   'zookeeper.asks': calls,
   'zookeeper.asks.lock': callsTo('create'),
   'zookeeper.asks.unlock': callsTo('delete'),
@@ -104,9 +107,11 @@ export const BEATS = {
   'zookeeper.proposes': proposes,
   'zookeeper.commits': ({leader, need}, pic, past) => ({'a majority has what it has committed': pic.count(s => s.log.at(-1)?.zxid >= past.began.state(leader).committed) >= need}),
 
+  'paxos.reports': ({node, value}, _, past) => ({'its promise has it': past.sent(m => m.src === node && m.type === 'Promise' && m.fields.accepted?.value === value)}),
+  'paxos.retries': ({node, ballot}, _, past) => ({'it has asked': past.sent(m => m.src === node && m.type === 'Prepare' && equal(m.fields.ballot, ballot))}),
   'paxos.prepares': ({node, ballot}, _, past) => ({'it has asked': past.sent(m => m.src === node && m.type === 'Prepare' && equal(m.fields.ballot, ballot))}),
   'paxos.duel': ({first, second}, _, past) => ({'both have asked': [first, second].every(id => past.sent(m => m.src === id && m.type === 'Prepare'))}),
-  'paxos.outbid': ({node}, _, past) => ({'it was refused': past.sent(m => m.dst === node && m.type === 'Nack')}),
+  'paxos.outbid': ({node}, _, past) => ({'it was refused, or has promised to another itself': past.sent(m => (m.dst === node && m.type === 'Nack') || (m.src === node && m.dst !== node && m.type === 'Promise'))}),
   'paxos.outbid.often': ({count}, _, past) => ({'they were refused': count > 1 && past.sent(m => m.type === 'Nack')}),
   'paxos.free': ({node, value}, _, past) => ({'it proposes that': past.sent(m => m.src === node && m.type === 'Accept' && m.fields.value === value)}),
   'paxos.adopt': ({node, value}, _, past) => ({'a promise has it': past.sent(m => m.type === 'Promise' && m.dst === node && m.fields.accepted?.value === value) || past.began.state(node).accepted?.value === value}),

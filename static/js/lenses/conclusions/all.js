@@ -1,10 +1,12 @@
 /** What comes of an experiment, for each protocol. One that has nothing here gets what can be said of any. */
 
 import {commit, saga, tcc} from './transactions.js';
-import {multiPaxos, raft, zab, zookeeper} from './leaders.js';
+import {multiPaxos, raft, zab} from './leaders.js';
 import {generals, hdfs, mutex, paxos, pbft, proofOfWork, snapshot} from './others.js';
 import {quorum} from './quorum.js';
 import {plainAnswer, say, stuck, whatWorks} from './saying.js';
+import {zookeeper} from './sessions.js';
+import {stalled} from './stall.js';
 
 /** @typedef {import('../../types.js').Conclusions} Conclusions */
 
@@ -26,7 +28,7 @@ const OWN = {
   'byzantine-generals': generals,
   hdfs,
   'multi-paxos': multiPaxos,
-  paxos,
+  paxos: {...paxos, obstacle: stalled},
   pbft,
   'proof-of-work': proofOfWork,
   quorum,

@@ -22,7 +22,7 @@ const BROADCAST = {
 export const zab = run => [...election(run), ...write(run, BROADCAST, votersOf(run.before)), ...comeback(run)];
 
 /** @param {Run} run @returns {Cue[]} */
-export const zookeeper = run => [...election(run), ...change(run), ...comeback(run)];
+export const zookeeper = run => [...election(run), ...change(run), ...expiry(run), ...comeback(run)];
 
 /** Fast leader election, then the new epoch. @param {Run} run @returns {Cue[]} */
 function election(run) {
@@ -59,6 +59,25 @@ function election(run) {
       {...flying(run.wave(syncs, 'NewLeader'), helpersIn(slots)), slots, isMinor: true},
     ),
     ...cue(won, 'leader', 'conclusion.elected.zab', {leader, need: quorum.length, of, era: epoch}, {slots}),
+  ];
+}
+
+/** The session of a client that has just crashed ends, and a client that watched one of its znodes hears of that.
+ * @param {Run} run @returns {Cue[]} */
+function expiry(run) {
+  const client = run.events.find(({kind, service}) => kind === 'crash' && service === run.lens.client)?.node ?? '';
+  const session = run.before.view.nodes[client]?.services[run.lens.client].state.session;
+  const end = run.all('session-expires').find(({data}) => Number(data.session) === session);
+  if (!end) return [];
+  const proposals = run.wave(end, m => m.type === 'Proposal' && m.fields.txn.command.session === session);
+  const {zxid, command} = proposals[0]?.fields.txn ?? {};
+  /** @type {string[]} */ const paths = command?.body.paths ?? [];
+  const deleted = run.all('apply').find(({data}) => paths.length && Number(data.zxid) === zxid);
+  const news = run.sent.find(m => m.type === 'WatchedEvent' && paths.includes(m.fields.path));
+  return [
+    ...cue(end, 'timeout', 'zookeeper.expires', {leader: end.node, client}, flying(proposals)),
+    ...cue(deleted, 'commit', 'zookeeper.deletes', {client, count: paths.length}),
+    ...cue(news, 'commit', 'zookeeper.notifies', {client: news?.dst, server: news?.src}, flying(news ? [news] : [])),
   ];
 }
 

@@ -1,0 +1,13 @@
+/** Proposers of Paxos that keep outbidding each other. */
+
+import {say, stuck} from './saying.js';
+
+/** The number of abandoned ballots after which a duel is told as a stall. */
+const STALL_BALLOTS = 6;
+
+/** @param {import('../../figure/story/experiment.js').Experiment} experiment */
+export function stalled(experiment) {
+  const count = experiment.all('abandon').length;
+  const isOpen = !experiment.all('chosen').length;
+  return stuck(experiment) ?? (count >= STALL_BALLOTS && isOpen ? say('paxos.stalled', {count}) : null);
+}
