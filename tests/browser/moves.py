@@ -43,7 +43,7 @@ def play(page: Page, presses: str = "") -> str:
             type_line(page, *press.split(": ", 1))
         else:
             page.locator(BUTTONS.get(press, f'[data-move="{press}"]')).click()
-            time.sleep(DOUBLE_PRESS_S)
+        time.sleep(DOUBLE_PRESS_S)
         page.wait_for_function(AT_REST, polling=100)
     return page.locator(".lm").get_attribute("data-state") or ""
 

@@ -167,4 +167,4 @@ def test_a_double_tap_is_one_press(open_page: OpenPage, served: Served) -> None:
     assert play(page, "@n2") == "lost"
     page.evaluate(DOUBLE_TAP)
     time.sleep(DOUBLE_PRESS_S)
-    assert play(page, "> @n1") == "lost"  # after two steps, it would be the right moment
+    assert play(page, "@n1") == "lost"  # after one step, it would be the right moment
