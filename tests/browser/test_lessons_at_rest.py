@@ -186,3 +186,40 @@ def test_a_step_that_ends_by_itself_shows_its_last_event(open_page: OpenPage) ->
     page.locator(".l-choice").first.click()
     page.wait_for_selector('#card[data-phase="done"]')
     expect(page.locator('[data-node="n3"]')).to_have_attribute("aria-label", re.compile("candidate"))
+
+
+SEEN_WORDS = """() => {
+  for (const change of document.getAnimations()) if (change instanceof CSSTransition) change.finish();
+  const walk = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), words = [];
+  while (walk.nextNode()) {
+    const {data, parentElement: el} = walk.currentNode;
+    const isSeen = el.checkVisibility({visibilityProperty: true, opacityProperty: true}) && !el.closest('.hidden');
+    if (isSeen && el.getBoundingClientRect().bottom > 0) words.push(...data.split(/\\s+/).filter(it => /\\w/.test(it)));
+  }
+  return words;
+}"""
+
+
+@pytest.mark.parametrize(
+    "step",
+    [
+        "paxos-safe#too-low",
+        "paxos-safe#three-blue",
+        "pbft#prepare",
+        "proof-of-work#paid",
+        "raft-survive#removed",
+        "zab-recovery#half",
+    ],
+)
+def test_a_step_without_a_question_ends_with_at_most_90_words(open_page: OpenPage, step: str) -> None:
+    page = lesson(open_page, f"/lessons/{step}", size=LAPTOP)
+    to_the_end(page)
+    at_rest(page, f"({SEEN_WORDS})()")
+    words = page.evaluate(SEEN_WORDS)
+    assert 40 < len(words) <= 90, " ".join(words)
+
+
+def test_a_client_spells_its_znode_as_messages_and_the_board_do(open_page: OpenPage) -> None:
+    page = answered(open_page, "zk-lock#share")
+    expect(page.locator("#stage svg").first).to_contain_text(re.compile(r"lock#\d"))
+    expect(page.locator("#stage svg").first).not_to_contain_text(re.compile(r"[ /]#\d"))

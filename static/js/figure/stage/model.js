@@ -2,6 +2,7 @@
 
 import {roleAt} from '../board/heads.js';
 import {lastOutput} from '../../lenses/output.js';
+import {shortPath} from '../../lenses/requests.js';
 import {candidateHue, shortText} from '../../lenses/values.js';
 import {inFocus, measureOfClient} from './measures.js';
 
@@ -251,6 +252,9 @@ function clientNote(lens, i18n, state) {
   });
 }
 
+/** The name of a sequential znode, which a label spells as messages and the board do. */
+const SEQUENTIAL = /[\w/.-]*\d{10}\b/g;
+
 /** In a lesson, what a client of ZooKeeper has printed last: a room has its terminals for that.
  * @param {Ctx} ctx @param {import('../../types.js').Fields} state @param {string} id */
 function outputNote({shot, i18n}, {output, phase, typing, tasks = {}}, id) {
@@ -258,7 +262,8 @@ function outputNote({shot, i18n}, {output, phase, typing, tasks = {}}, id) {
   if (phase === 'closed') return i18n.t('stage.client.no-session');
   const [oldest] = Object.keys(tasks);
   if (!typing && output.at(-1).task < Number(oldest)) return ''; // an earlier program has printed it
-  const said = lastOutput(output, id, op => i18n.t(typing ? 'stage.client.asks' : 'stage.client.got', {op}));
+  const lines = output.map((/** @type {{text: string}} */ {text}) => ({text: text.replace(SEQUENTIAL, shortPath)}));
+  const said = lastOutput(lines, id, op => i18n.t(typing ? 'stage.client.asks' : 'stage.client.got', {op}));
   const hasWorked = said === 'works' && tasks[oldest]?.waits?.waits !== 'sleep'; // the barrier prints nothing then
   return hasWorked ? i18n.t('stage.client.worked') : said;
 }

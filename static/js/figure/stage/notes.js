@@ -58,8 +58,9 @@ export class Words {
   }
 
   /** One line: as many of its clauses as fit, and only then a word cut off. Half a number would be another number.
-   * @param {string} words */
-  shorten(words) {
+   * A sequential znode loses its name before its number. @param {string} whole */
+  shorten(whole) {
+    const words = this.fits(whole) ? whole : whole.replace(/[\w/.-]+(?=#\d)/g, '');
     const ends = [...words.matchAll(/ ?[:,!] |[：，！]|$/g)].map(({index}) => index);
     const end = ends.findLast(one => one > 0 && this.fits(words.slice(0, one)));
     return end ? words.slice(0, end) : fitText(words, this.type, this.room).replace(/ ?\d+…$/, '…');

@@ -153,7 +153,7 @@ function remark(moment, polls, lit) {
     const source = [...lit.promises].find(id => lit.answers[id]?.reports === lit.value);
     const {wanted = null} = moment.state(node);
     const key = wanted === null || wanted === lit.value ? 'bound' : 'bound-instead';
-    if (source) return {text: say(moment, key, {node, source, value: lit.value, wanted})};
+    if (source) return {text: say(moment, key, {node, source, value: lit.value, wanted}), topic: 'choice'};
   }
   const decisive = polls.findLast(poll => chosenIn(moment, poll) !== undefined);
   if (decisive && polls.indexOf(decisive) < polls.length - 2) {

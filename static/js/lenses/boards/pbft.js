@@ -109,6 +109,7 @@ export function board(moment, followed) {
   );
   return {
     ...logs,
+    keepsCells: true,
     notes: honest.length < logs.rows.length ? t('board.pbft.notes') : '',
     line: last && {after: last.key, text: t('stage.board.committed')},
     remark: fork && {text: t('board.pbft.fork', {n: fork.key}), tone: 'bad'},

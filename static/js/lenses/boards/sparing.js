@@ -4,8 +4,9 @@ import {hasBriefBoard} from './brief.js';
 
 /** @import {Board, Note, Row} from './types.js' */
 
-/** On other boards, what each cell says of its own node is the point. @param {import('../../types.js').Lens} lens */
-export const hasSparingBoard = lens => hasBriefBoard(lens) || ['kafka', 'hdfs', 'proof-of-work'].includes(lens.service);
+/** On other boards, what each row says of its own node is the point. @param {import('../../types.js').Lens} lens */
+export const hasSparingBoard = lens =>
+  hasBriefBoard(lens) || ['kafka', 'hdfs', 'proof-of-work', 'pbft'].includes(lens.service);
 
 /** @param {Board} board whose rows have their heads @param {string[]} ids the nodes that are named
  * @param {string[]} parts the parts of the board that are named @param {string[]} topics of the step @returns {Board} */
@@ -29,26 +30,34 @@ export function sparingBoard(board, ids, parts, topics = []) {
     return {...board, rows, lanes: {...board.lanes, spans: once, hasShortKey: !topics.includes('arrival')}};
   }
   if (board.kind === 'replicas') return {...board, rows: rows.map(row => replicasRow(row, rows, parts))};
-  if (board.kind === 'ballots') return {...board, rows: rows.map(row => ballotsRow(row, board, ids, parts, topics))};
+  if (board.kind === 'ballots')
+    return {
+      ...aroundNamedBallots(board, parts, topics),
+      rows: rows.map(row => ballotsRow(row, board, ids, parts, topics)),
+    };
   if (board.kind !== 'logs' || !board.columns.length) return {...board, rows};
   const hasEras = !board.eraTopic || topics.includes(board.eraTopic);
   const headOf = (/** @type {Row} */ row) =>
     board.keepsRoles ? withoutUsualEra(row, rows, hasEras) : withoutUsualHead(row, rows, ids, topics);
+  if (board.keepsCells) return {...board, remark, rows: rows.map(headOf)};
   const spared = rows.map(row => ({...headOf(row), cells: cellsOf(row, board, hasEras, isPointedAt(row, parts))}));
   return {
     ...board,
     remark,
-    rows: topics.includes('era') ? spared : spared.map(row => withoutRepeatedTerms(row, board)),
+    rows: topics.includes('era') ? spared : spared.map(row => withoutRepeatedTerms(row, board, topics)),
   };
 }
 
 /** In a step that does not speak of terms, a row says a term where it begins, and at entries that conflict.
- * @param {Row} row @param {Board} board with all its words */
-function withoutRepeatedTerms(row, {rows, columns}) {
+ * While the words name some columns, the others have no terms.
+ * @param {Row} row @param {Board} board with all its words @param {string[]} topics */
+function withoutRepeatedTerms(row, {rows, columns}, topics) {
+  const aside = columns.some(({named}) => named) && !topics.includes('order') ? columns.filter(it => !it.named) : [];
   const whole = rows.find(({id}) => id === row.id)?.cells ?? {};
   const cells = Object.entries(row.cells).map(([key, cell]) => {
     const before = whole[columns[columns.findIndex(it => it.key === key) - 1]?.key];
-    const isSaid = /\d$/.test(cell.sub ?? '') && before?.sub === cell.sub && !differs(rows, key);
+    const isIdle = before?.sub === cell.sub || (cell.look !== 'hollow' && aside.some(it => it.key === key));
+    const isSaid = isIdle && /\d$/.test(cell.sub ?? '') && !differs(rows, key);
     return [key, isSaid ? {...cell, sub: '', brief: cell.text} : cell];
   });
   return {...row, cells: Object.fromEntries(cells)};
@@ -73,8 +82,21 @@ const isPointedAt = ({id}, parts) => parts.some(part => part.startsWith(`${id} a
 /** A leader's “ballot 1.n1” and a follower's “promised 1.n1” agree. @param {string} [words] */
 const eraIn = (words = '') => /\d\S*/.exec(words)?.[0] ?? words;
 
+/** While the words name some ballots, the others have no counts, and the remark waits for a step about a proposer's choice.
+ * @param {Board} board @param {string[]} parts @param {string[]} topics @returns {Board} */
+function aroundNamedBallots(board, parts, topics) {
+  const {columns, remark} = board;
+  if (!columns.some(({named}) => named)) return board;
+  const hasRemark = !remark?.topic || topics.includes(remark.topic) || parts.includes('remark');
+  return {
+    ...board,
+    columns: columns.map(it => (it.named || !it.foot ? it : {...it, foot: {...it.foot, sub: ''}})),
+    remark: hasRemark ? remark : undefined,
+  };
+}
+
 /** A mere acceptor has no title, and only the ballot that is followed gives reasons, each of them once.
- * What an acceptor has promised is in its cells.
+ * What an acceptor has promised is in its cells, and a proposer's ballot is over its column.
  * @param {Row & {standing?: string, status?: string}} row @param {Board} board @param {string[]} ids @param {string[]} parts
  * @param {string[]} topics */
 function ballotsRow(row, {columns, rows}, ids, parts, topics) {
@@ -87,8 +109,8 @@ function ballotsRow(row, {columns, rows}, ids, parts, topics) {
   });
   const isAcceptor = row.standing === 'follows';
   const isUsual = isAcceptor && row.status === 'up' && !ids.includes(row.id) && !isPointedAt(row, parts);
-  const sub = isAcceptor && !topics.includes('promise') ? '' : row.sub;
-  return {...row, title: isUsual ? '' : row.title, sub, cells: Object.fromEntries(cells)};
+  const isSaid = isAcceptor ? !topics.includes('promise') : columns.some(({title}) => title === row.sub);
+  return {...row, title: isUsual ? '' : row.title, sub: isSaid ? '' : row.sub, cells: Object.fromEntries(cells)};
 }
 
 /** The newest version has its second line in the first copy only. @param {Row} row @param {Row[]} rows @param {string[]} parts */
@@ -107,15 +129,18 @@ function withoutUsualEra(row, rows, hasEras) {
 }
 
 /** Followers in the leader's term have no words, unless their roles differ, as those of an observer and a voter do.
- * Without one leader, or in another term, they have their term.
+ * Without one leader, or in another term, they have their term. A crashed node has its term in a step about terms.
  * @param {Row & {standing?: string, status?: string}} row
  * @param {(Row & {standing?: string, status?: string})[]} rows @param {string[]} ids @param {string[]} topics */
 function withoutUsualHead(row, rows, ids, topics) {
   const leaders = rows.filter(({standing}) => standing === 'leads');
   const followers = rows.filter(({standing, status}) => standing === 'follows' && status === 'up');
   const isUsual = followers.includes(row) && followers.every(({title}) => title === row.title);
-  if (!isUsual || ids.includes(row.id)) return row;
-  if (leaders.length === 1 && eraIn(leaders[0].sub) === eraIn(row.sub)) return {...row, title: '', sub: '', brief: ''};
+  if (row.status === 'crashed' && !topics.includes('era') && !ids.includes(row.id)) return {...row, sub: '', brief: ''};
+  if (!isUsual) return row;
+  const agrees = leaders.length === 1 && eraIn(leaders[0].sub) === eraIn(row.sub);
+  if (ids.includes(row.id)) return agrees && !topics.includes('era') ? {...row, sub: '', brief: ''} : row;
+  if (agrees) return {...row, title: '', sub: '', brief: ''};
   return topics.includes('followers') ? row : {...row, title: ''};
 }
 
@@ -131,7 +156,9 @@ function cellsOf({id, cells}, {rows, columns}, hasEras, isPointed) {
     if (first?.id === id && !hasEras && !isInConflict) return [key, {...cell, sub: '', brief: cell.text}];
     if (first?.id !== id && !isInConflict && !(isPointed && column?.named) && cell.text.startsWith('{'))
       return [key, {...cell, text: '', sub: '', brief: '', short: ''}];
-    if (first?.id === id || (column?.named && (isInConflict || (isPointed && hasEras)))) return [key, cell];
+    const isAmbiguous = rows.some(it => it.cells[key]?.text === cell.text && it.cells[key].sub !== cell.sub);
+    if (first?.id === id || (column?.named && (isAmbiguous || (isPointed && (isInConflict || hasEras)))))
+      return [key, cell];
     const isPast =
       cell.look === 'solid' && !isInConflict && !column?.named && !column?.lit && column !== columns.at(-1);
     const text = isPast ? '' : cell.text;

@@ -74,6 +74,8 @@
  * @property {{after: string, text: string}} [line] drawn behind the column with this key: what is committed
  * @property {boolean} [isBrief] see brief.js: heads are only discs, and equal titles of neighbouring columns are printed once
  * @property {boolean} [keepsRoles] its followers' roles say more than that they follow, so a lesson prints them all
+ * @property {boolean} [keepsCells] each cell says how far its own node has come, so a lesson prints them all
+ * @property {boolean} [hasSlots] its titles only number the columns, so a brief board has them over cells with words
  * @property {string} [eraTopic] without which a lesson prints no era in heads and cells, as long as they agree
  * @property {string} [title] over the heads of a brief board
  * @property {Note} [remark] under the rows
