@@ -124,3 +124,30 @@ test('brief logs word the latest command and entries that conflict, under their 
     ],
   );
 });
+
+test('a write leaves the leader to its crown, unless there are two', () => {
+  const model = {roleText: 'leader', eraText: 'term 2', standing: 'leads', status: 'up', signs: []};
+  const said = (beat, ...roles) => {
+    const nodes = Object.fromEntries(roles.map((role, i) => [FIVE[i], {services: {raft: {state: {role}}}}]));
+    const lens = {service: 'raft', standing: ({role}) => role, era: () => 2};
+    return quietNode(model, 'n2', shotOf({...room({beat}), lens}, {view: {nodes, network: {}}})).roleText;
+  };
+  const write = {...BEAT, board: true, client: 'c1'};
+  assert.deepEqual(
+    [said(write, 'follows', 'leads'), said(write, 'leads', 'leads'), said(BEAT, 'follows', 'leads')],
+    ['', 'leader · term 2', 'leader · term 2'],
+  );
+});
+
+test('a story about something else words only a command that some log lacks, and only its slot', () => {
+  const cell = text => ({text, look: 'solid'});
+  const columns = ['1', '2'].map(key => ({key, title: `slot ${key}`}));
+  const said = (isAside, other) => {
+    const rows = [{1: cell('x=1'), 2: cell('x=2')}, other].map((cells, i) => ({id: FIVE[i], cells}));
+    const brief = briefBoard({kind: 'logs', rows, columns, hasSlots: true}, i18n, isAside);
+    return [...brief.columns.map(({title}) => title), brief.rows[0].cells[2].text];
+  };
+  const [same, shorter] = [{1: cell('x=1'), 2: cell('x=2')}, {1: cell('x=1')}];
+  assert.deepEqual(said(true, same), ['', '', '']);
+  for (const words of [said(false, same), said(true, shorter)]) assert.deepEqual(words, ['', 'slot 2', 'x=2']);
+});

@@ -95,6 +95,11 @@ def situation() -> Any:
     return {name: json.loads(scenario_run(name)) for name in names.split()}
 
 
+def counting() -> Any:
+    """A leader counts a reply of an earlier term."""
+    return json.loads(scenario_run("uses-stale-replies"))
+
+
 def foundations() -> Any:
     """Runs under load: their events, when each answered operation began and ended, and what still waits."""
     return [tallied(name) for name in ("51-course-three-clients", "52-course-eight-clients")]

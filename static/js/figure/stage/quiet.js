@@ -76,11 +76,13 @@ function withPadlock(signs) {
   return [...(lock ? [{...lock, sign: 'padlock'}] : []), ...signs.filter(({sign}) => sign !== 'lock')];
 }
 
-/** What the quiet view draws of a node. Following is not worth a word.
+/** What the quiet view draws of a node. Following is not worth a word, and nor is a crown in the story of a write.
  * @param {ReturnType<typeof import('./model.js').nodeModel>} model @param {string} id @param {Shot} shot */
-export function quietNode(model, id, {labelled, timers, board}) {
+export function quietNode(model, id, {labelled, timers, board, leavesLead, hasCrowns}) {
   const isLabelled = !labelled || (labelled.includes(id) && (model.standing !== 'follows' || model.status !== 'up'));
-  const words = isLabelled ? [model.roleText, labelled && model.eraText] : [];
+  const isCrowned = hasCrowns && model.standing === 'leads' && model.status === 'up';
+  const words =
+    isLabelled && !(leavesLead && isCrowned) ? [model.roleText, labelled && !leavesLead && model.eraText] : [];
   const timer = timers === 'none' ? -1 : model.timer;
   const signs = board === 'none' ? model.signs.filter(({sign}) => !OUTCOMES.includes(sign)) : model.signs;
   return {...model, timer, roleText: words.filter(Boolean).join(' · '), signs: withPadlock(signs)};

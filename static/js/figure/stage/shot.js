@@ -3,6 +3,7 @@
  * being told and the view's setting. Whatever draws the stage or describes it reads only the shot.
  */
 
+import {leaders} from '../../core/leaders.js';
 import {hasBriefBoard, hasStandingBoard, isLeaderless} from '../../lenses/boards/brief.js';
 import {hasSparingBoard} from '../../lenses/boards/sparing.js';
 import {endpointsOf, litBy, namesOf, presentIn} from './spotlight.js';
@@ -27,6 +28,8 @@ import {endpointsOf, litBy, namesOf, presentIn} from './spotlight.js';
  * @property {string[]} [topics] the side facts that a sparing board prints
  * @property {boolean} [leavesOutput] whether what clients print is left to their terminals
  * @property {boolean} [leavesEras] whether the ring goes without terms: beside another, in a step that does not speak of them
+ * @property {boolean} [isBoardAside] whether the beat is about something else than the board
+ * @property {boolean} [leavesLead] whether the beat is about a request, and not about who leads in which term
  * @property {boolean} hasPhases whether the strip of phases is drawn
  * @property {'none'|'brief'|'sparing'|'whole'} board
  * @property {'inside'|'none'|'thin'|'bold'} timers inside the discs, or how they are drawn around them
@@ -37,6 +40,8 @@ import {endpointsOf, litBy, namesOf, presentIn} from './spotlight.js';
  * @property {string} txn the transaction that the board follows, or ''
  * @property {{label: string, node: string, need: number, names: string[]}|null} slots with those who have answered by now
  */
+
+const COPIES = 'beat.slots.copies';
 
 /** @param {Ctx} ctx of one stage @param {Partial<Shown>} [shown] @param {Shot} [before] the shot of the previous frame
  * @returns {Shot} */
@@ -105,12 +110,27 @@ function quietParts({lens, store, story}, {view, time = 0, playing}, beat, befor
     return {isQuiet: true, board, timers: 'thin', labelled: isBrief ? [] : null, wordsOthers};
   }
   const {subject, slots} = beat;
-  const names = slots?.names.flatMap(([name, at]) => (at <= time ? [name] : [])) ?? [];
+  const isWrite = Boolean(beat.client) || slots?.label === COPIES;
+  const answered = slots?.names.flatMap(([name, at]) => (at <= time ? [name] : [])) ?? [];
+  const names = view && slots?.label === COPIES ? holders(answered, slots.node, beat.client, view, lens) : answered;
   return {
     ...{isQuiet: true, board, wordsOthers: isManual},
+    isBoardAside: !beat.board,
+    leavesLead: isBrief && beat.board && (isLeaderless(lens) || (isWrite && leaders(view, lens).length < 2)),
     timers: beat.timers ? 'bold' : 'none',
     lit: subject.length ? subject : null,
     labelled: [...subject.slice(0, 1), ...(slots && slots.node !== subject[0] ? [slots.node] : [])],
     slots: slots ? {...slots, names} : null,
   };
+}
+
+/** Those that have the leader's latest entry from a client. A leader with a seeded bug can count a copy that does not exist.
+ * @param {string[]} ids @param {string} leader @param {string|undefined} client
+ * @param {import('../../types.js').View} view @param {Ctx['lens']} lens */
+function holders(ids, leader, client, {nodes}, lens) {
+  const stateOf = (/** @type {string} */ id) => nodes[id]?.services[lens.service]?.state ?? {};
+  const latestIn = (/** @type {string} */ id) =>
+    lens.entries(stateOf(id))?.findLast((/** @type {any} */ it) => it.command?.client === client)?.command.serial;
+  const serial = client && latestIn(leader);
+  return ids.filter(id => !serial || latestIn(id) >= serial || lens.compacted?.(stateOf(id)));
 }

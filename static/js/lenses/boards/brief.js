@@ -21,8 +21,9 @@ export const shownStanding = (standing, shot) =>
 /** The board of replicas has the controls for W and R, so it waits for no story. @param {Lens} lens */
 export const hasStandingBoard = ({service}) => service === 'quorum';
 
-/** @param {Board} board @param {I18n} i18n @returns {Board} */
-export function briefBoard(board, i18n) {
+/** @param {Board} board @param {I18n} i18n @param {boolean} [isAside] whether the story is about something else
+ * @returns {Board} */
+export function briefBoard(board, i18n, isAside = false) {
   const rows = board.rows.map(({note, timer, brief, earlier, ...row}) => ({
     ...row,
     title: '',
@@ -30,7 +31,7 @@ export function briefBoard(board, i18n) {
     earlier: earlier === i18n.t('stage.board.empty') ? '' : earlier,
   }));
   const bare = {...board, rows, isBrief: true, notes: undefined, remark: undefined};
-  return KINDS[board.kind]?.(bare, i18n) ?? board;
+  return KINDS[board.kind]?.(bare, i18n, isAside) ?? board;
 }
 
 /** @param {Board} board @param {(cell: BoardCell, key: string, id: string) => BoardCell|null} change */
@@ -49,12 +50,15 @@ const saying = (cell, text, sub = '') => ({...cell, text, sub, brief: [text, sub
 const faded = cell => ({...saying(cell, ''), isFaded: true, lit: false});
 
 /** The entry that is followed has words, or else the latest command; and so have entries that conflict. A column's title is
- * its term. @param {Board} board @param {I18n} i18n @returns {Board} */
-function logs(board, {t}) {
+ * its term. A story about something else leaves out a command that all logs have.
+ * @param {Board} board @param {I18n} i18n @param {boolean} isAside @returns {Board} */
+function logs(board, {t}, isAside) {
   const cellsOf = (/** @type {string} */ key) => board.rows.flatMap(({cells}) => cells[key] ?? []);
   const isCommand = (/** @type {BoardCell} */ {text, look}) => look !== 'hollow' && text !== t('stage.board.no-op');
   const commands = board.columns.filter(({key}) => cellsOf(key).some(isCommand));
-  const followed = board.columns.find(({named}) => named) ?? commands.find(({lit}) => lit) ?? commands.at(-1);
+  const latest = commands.find(({lit}) => lit) ?? commands.at(-1);
+  const isIdle = isAside && latest && cellsOf(latest.key).length === board.rows.length;
+  const followed = board.columns.find(({named}) => named) ?? (isIdle ? undefined : latest);
   const usual = (/** @type {string} */ key) =>
     cellsOf(key).find(({look}) => look === 'solid') ?? cellsOf(key).find(({look}) => look === 'dashed');
   const conflicts = (/** @type {string} */ key) =>
@@ -64,7 +68,10 @@ function logs(board, {t}) {
     return key === followed?.key || conflicts(key) ? {...saying(cell, cell.text, term), lit: false} : faded(cell);
   });
   /** Those titled by their position have a `short` title. @param {Column} column */
-  const titleOf = ({key, title, short}) => (short ? (/.*\d.*/.exec(usual(key)?.sub ?? '')?.[0] ?? '') : title);
+  const titleOf = ({key, title, short}) => {
+    if (short) return /.*\d.*/.exec(usual(key)?.sub ?? '')?.[0] ?? '';
+    return !board.hasSlots || key === followed?.key || conflicts(key) ? title : '';
+  };
   return {
     ...brief,
     title: t('stage.board.logs'),
@@ -110,5 +117,5 @@ const replicas = board => ({
   remark: board.advice && {text: board.advice.text, tone: 'muted'},
 });
 
-/** @type {Record<string, (board: Board, i18n: I18n) => Board>} */
+/** @type {Record<string, (board: Board, i18n: I18n, isAside: boolean) => Board>} */
 const KINDS = {logs, ballots, lanes, replicas};

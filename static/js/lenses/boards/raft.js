@@ -135,6 +135,20 @@ function confirmed(moment, {id, s}, index) {
   return moment.i18n.t('board.raft.confirmed', {node: id, ...(isOldAwaited ? count(oldVoters) : present)});
 }
 
+/** The count by which an entry was committed. A leader with a seeded bug may have counted a server that lacks it.
+ * @param {Moment} moment @param {number} index @param {number|undefined} term of the entry */
+function stored(moment, index, term) {
+  const {t} = moment.i18n;
+  const holds = (/** @type {string} */ id) =>
+    index <= start(moment.state(id)) || termAt(moment.state(id), index) === term;
+  const count = moment.members.filter(holds).length;
+  if (!term || count >= majority(votersOf(moment))) return t('board.raft.stored');
+  const covers = (/** @type {[string, Fields]} */ [rule, data]) =>
+    rule === 'commit' && data.term === term && data.index >= index;
+  const counted = moment.events.flatMap(({why}) => why).find(covers)?.[1].quorum.length ?? 0;
+  return counted > count ? t('board.raft.stored.few', {counted, count}) : t('board.raft.stored');
+}
+
 /** A no-op or a configuration that a leader has appended in its term. @param {Moment} moment @param {Server} leader @returns {Operation[]} */
 function ownEntry(moment, leader) {
   const {s} = leader;
@@ -145,7 +159,7 @@ function ownEntry(moment, leader) {
   if (at < 0) return [];
   const index = start(s) + at + 1;
   const isDone = index <= s.commitIndex;
-  const copies = isDone ? t('board.raft.stored') : confirmed(moment, leader, index);
+  const copies = isDone ? stored(moment, index, s.currentTerm) : confirmed(moment, leader, index);
   return [
     {
       key: `entry ${s.currentTerm} ${index}`,
@@ -175,7 +189,10 @@ function request(moment, client, leaders) {
   const isAnswered = moment.flying.some(
     m => m.dst === client && m.fields.status === 'ok' && m.fields.serial === serial,
   );
-  const copies = leader && isOpen ? confirmed(moment, leader, index) : i18n.t('board.raft.stored');
+  const holder = leader ?? moment.members.map(id => ({id, s: moment.state(id)})).find(one => placeIn(one) >= 0);
+  const place = holder ? start(holder.s) + placeIn(holder) + 1 : 0;
+  const copies =
+    leader && isOpen ? confirmed(moment, leader, index) : stored(moment, place, holder && termAt(holder.s, place));
   const middle = op.op === 'get' && !leader ? [] : [copies, i18n.t('board.raft.commit')];
   const steps = [i18n.t('board.raft.request'), ...middle, i18n.t('board.raft.answer', {client})];
   const title = commandWords(commandText(op), i18n);
