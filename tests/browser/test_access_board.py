@@ -91,6 +91,22 @@ def test_without_room_for_the_board_the_table_itself_is_shown(open_page: OpenPag
 
 
 @pytest.mark.slow
+def test_at_400_percent_the_logs_fill_the_window(open_page: OpenPage, served: Served) -> None:
+    page = open_page(with_writes(served, 6).driver, size=(342, 192))
+    enter(page, "ArrowDown", "ArrowRight", "ArrowRight", "ArrowRight")
+    close_up = page.locator(".board-close-up")
+    expect(close_up.locator("> p")).to_contain_text("index 2 · x=0, term 1, known to be committed")
+    for command in ("x=0", "x=1", "x=2"):
+        copies = close_up.locator(".board-cell", has_text=command)
+        expect(copies).to_have_count(5)
+        for copy in copies.all():
+            expect(copy).to_be_in_viewport(ratio=0.99)
+    assert not page.evaluate(FOCUS_FAULT)["fault"]
+    page.keyboard.press("Tab")
+    expect(close_up.locator("svg")).to_have_count(0)
+
+
+@pytest.mark.slow
 def test_the_history_and_the_diagram_are_lists(open_page: OpenPage, served: Served) -> None:
     page = open_page(with_writes(served, 2).driver, script=LISTENING)
     show(page, "history")

@@ -8,6 +8,7 @@ import {MOST_COLUMNS} from '../../lenses/boards/logs.js';
 import {Moment} from '../../lenses/boards/moment.js';
 import {sparingBoard} from '../../lenses/boards/sparing.js';
 import {isNamed} from './names.js';
+import {CloseUp} from './closeup.js';
 import {boardShapes} from './draw.js';
 import {Following} from './following.js';
 import {withHead} from './heads.js';
@@ -42,7 +43,8 @@ export class BoardFigure {
     for (const kind of ['click', 'keydown'])
       this.controls.addEventListener(kind, (/** @type {KeyboardEvent} */ e) => this.press(e));
     this.text = new BoardText({moved: () => this.follow(), pressed: row => this.isNode(row) && open(row)});
-    root.append(this.text.root);
+    this.closeUp = new CloseUp(this.text.root);
+    root.append(this.closeUp.root);
     this.text.root.addEventListener('focusout', () => setTimeout(() => this.drawAgain()));
     /** The key of the column that somebody reads in the table, which stays on the board; or ''. */
     this.held = '';
@@ -100,7 +102,7 @@ export class BoardFigure {
       found && shot?.board === 'sparing'
         ? sparingBoard(found.board, shot.repeated ?? [], shot.outlined, shot.topics)
         : found?.board;
-    const board = whole && area && (isBrief ? briefBoard(whole, i18n) : whole);
+    const board = whole && area && (isBrief ? briefBoard(whole, i18n, shot.isBoardAside) : whole);
     const phases =
       found && area && shot?.hasPhases !== false ? phaseShapes(found.operation, found.isPale, area, type) : null;
     const drawn = JSON.stringify([board, phases, area, type, i18n.lang(), i18n.extent]);
@@ -124,7 +126,7 @@ export class BoardFigure {
 
   /** Brings the text form up to the last picture. */
   write() {
-    const {ctx, text, grid, last} = this;
+    const {ctx, text, last} = this;
     clearTimeout(this.writing);
     this.writing = undefined;
     if (!last?.shown.view || this.isWriting) return;
@@ -133,11 +135,17 @@ export class BoardFigure {
     this.isWriting = true; // it may move the focus, which asks for this again
     text.update(reading, ctx.i18n.t('stage.table.help'));
     this.isWriting = false;
-    text.showFocus(
-      found && grid && !ctx.shot?.hidden.includes('board')
-        ? {board: {...found.board, isBrief: ctx.shot?.board === 'brief'}, grid}
-        : null,
-    );
+    text.showFocus(this.drawnForReader(ctx.shot?.hidden.includes('board') ? undefined : found?.board, last.type));
+  }
+
+  /** The drawing on which the focused cell is outlined: the stage's board, or else a close-up.
+   * @param {import('../../lenses/boards/types.js').Board|undefined} board @param {number} type */
+  drawnForReader(board, type) {
+    const {ctx, grid, closeUp} = this;
+    const {table} = this.text;
+    if (board && !grid && table.hasFocus) return closeUp.draw(board, table, type, ctx.i18n);
+    closeUp.close();
+    return board && grid ? {board: {...board, isBrief: ctx.shot?.board === 'brief'}, grid} : null;
   }
 
   /** For a stage that is only looked at: its text form without a tab stop, to be put where screen readers find it. */

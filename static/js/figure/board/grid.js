@@ -131,6 +131,7 @@ function columnsOf(board, {left, right}, type, isTall) {
   const named = all.findLastIndex(({column}) => column.named);
   if (all.some(one => one.column.named && !shown.includes(one)))
     shown = fitting(all.slice(0, named + 1).reverse(), room).reverse();
+  if (board.isBrief && shown[0] === all[0]) shown = fitting(all, room);
   const spare = room - shown.reduce((sum, {width}) => sum + width, 0);
   let x = board.kind === 'lanes' ? right - room : left;
   for (const one of shown) {
