@@ -9,7 +9,7 @@ from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.conftest import OpenPage, Room
 from tests.browser.lasting import quiet, room_at
-from tests.browser.pages import open_layers, show
+from tests.browser.pages import QUIET, open_layers, show
 from tests.browser.spoken import FOCUS_FAULT, LISTENING, wait_to_hear
 from tests.serving import Served
 
@@ -92,7 +92,7 @@ def test_without_room_for_the_board_the_table_itself_is_shown(open_page: OpenPag
 
 @pytest.mark.slow
 def test_at_400_percent_the_logs_fill_the_window(open_page: OpenPage, served: Served) -> None:
-    page = open_page(with_writes(served, 6).driver, size=(342, 192))
+    page = open_page(with_writes(served, 6).driver, size=(342, 192), script=QUIET)
     enter(page, "ArrowDown", "ArrowRight", "ArrowRight", "ArrowRight")
     close_up = page.locator(".board-close-up")
     expect(close_up.locator("> p")).to_contain_text("index 2 · x=0, term 1, known to be committed")

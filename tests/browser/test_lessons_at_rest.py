@@ -190,11 +190,15 @@ def test_a_step_that_ends_by_itself_shows_its_last_event(open_page: OpenPage) ->
 
 SEEN_WORDS = """() => {
   for (const change of document.getAnimations()) if (change instanceof CSSTransition) change.finish();
+  const isFolded = el =>
+    el && ((el.offsetWidth <= 1 && getComputedStyle(el).overflow === 'hidden') || isFolded(el.parentElement));
   const walk = document.createTreeWalker(document.body, NodeFilter.SHOW_TEXT), words = [];
   while (walk.nextNode()) {
     const {data, parentElement: el} = walk.currentNode;
-    const isSeen = el.checkVisibility({visibilityProperty: true, opacityProperty: true}) && !el.closest('.hidden');
-    if (isSeen && el.getBoundingClientRect().bottom > 0) words.push(...data.split(/\\s+/).filter(it => /\\w/.test(it)));
+    const {bottom, top, right} = el.getBoundingClientRect();
+    const isSeen = el.checkVisibility({visibilityProperty: true, opacityProperty: true}) && !isFolded(el);
+    if (isSeen && bottom > 0 && right > 0 && top < innerHeight)
+      words.push(...data.split(/\\s+/).filter(it => /\\w/.test(it)));
   }
   return words;
 }"""
@@ -213,13 +217,17 @@ SEEN_WORDS = """() => {
 )
 def test_a_step_without_a_question_ends_with_at_most_90_words(open_page: OpenPage, step: str) -> None:
     page = lesson(open_page, f"/lessons/{step}", size=LAPTOP)
-    to_the_end(page)
+    if page.locator("#card").get_attribute("data-phase") != "done":
+        to_the_end(page)
     at_rest(page, f"({SEEN_WORDS})()")
     words = page.evaluate(SEEN_WORDS)
     assert 40 < len(words) <= 90, " ".join(words)
 
 
 def test_a_client_spells_its_znode_as_messages_and_the_board_do(open_page: OpenPage) -> None:
-    page = answered(open_page, "zk-lock#share")
-    expect(page.locator("#stage svg").first).to_contain_text(re.compile(r"lock#\d"))
-    expect(page.locator("#stage svg").first).not_to_contain_text(re.compile(r"[ /]#\d"))
+    page = lesson(open_page, "/lessons/zk-servers#dead", size=LAPTOP)
+    expect(page.locator('#stage [data-node="c3"] .note')).to_contain_text(
+        re.compile(r"#\d")
+    )  # in a narrow corner
+    page = lesson(open_page, "/lessons/zk-lock#past", size=LAPTOP)
+    expect(page.locator('#stage [data-node="c1"] .note')).to_contain_text("lock#0")
