@@ -89,7 +89,7 @@ async def write(folder: Path, effort: int = QUICK) -> None:
         async for _ in site.write_pages(app, folder, lang, program, PAGES):
             pass
     site.write_installable(folder)
-    async for _ in site.write_begun(app, folder, ["live", SCENARIO]):
+    async for _ in site.write_begun(app, folder, ["live", "first-round", SCENARIO]):
         pass
     played = {f"/api/scenarios/{scene}/recording" for scene in (SCENARIO, "10-course-one-server")}
     lesson = {"/api/lessons/raft-election", "/api/lessons/raft-election/recording"}
@@ -232,6 +232,16 @@ UNTIL = """async ([condition, patience]) => {
   while (!await holds() && performance.now() < end) await new Promise(go => setTimeout(go, 50));
   return Boolean(await holds());
 }"""
+HELD_PROGRAM = """{
+  const post = Worker.prototype.postMessage, held = [];
+  Worker.prototype.postMessage = function (...message) { held.push(() => post.apply(this, message)); };
+  globalThis.letProgramBegin = () => {
+    Worker.prototype.postMessage = post;
+    for (const send of held) send();
+  };
+  if (location.hash) letProgramBegin();
+}"""
+"""On the front page, the program does not begin before the test lets it."""
 FORGET = """async file => {
   for (const name of await caches.keys()) {
     const cache = await caches.open(name);
@@ -415,7 +425,17 @@ def test_a_level_is_played_and_compared_without_a_server(visit: Open) -> None:
 
 @pytest.mark.slow
 def test_the_front_pages_round_is_played_without_a_server(visit: Open) -> None:
-    page = visit("/")
+    page = visit("/", HELD_PROGRAM)
+    documents: list[str] = []
+    page.on("request", lambda it: documents.append(it.url) if it.is_navigation_request() else None)
     page.get_by_role("button", name="Crash the leader, n1").click()
-    expect(page.locator('.node.crashed[data-node="n1"]')).to_be_visible(timeout=START_MS)
-    assert play(page, "@n2") == "won"
+    expect(page.locator(".caption-words")).to_contain_text("asks for votes")
+    expect(page.locator(".site-said")).to_have_count(0)
+    expect(page.locator(".caption-words")).to_contain_text("n2 is the new leader")
+    page.evaluate("letProgramBegin()")
+    page.set_default_timeout(START_MS)
+    assert play(page) == "open"
+    expect(page.locator(".lm-said")).to_contain_text("The shop is still open")
+    assert (play(page, "@n2"), documents) == ("won", [])
+    page.reload()
+    expect(page.locator(".node.crashed")).to_have_count(2, timeout=START_MS)

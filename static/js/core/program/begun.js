@@ -4,7 +4,8 @@
  */
 
 /** `make` is posted to `asked`, or to `/api/rooms`. Where the program is `wanted`, it comes without being asked, and the run stands
- * still until then. @typedef {{make: any, asked?: string, room?: any, speed?: number, run?: string, wanted?: boolean}} Begun */
+ * still until then. With `moves`, it stands still until one is made. @typedef {{make: any, asked?: string, room?: any, speed?: number,
+ * run?: string, wanted?: boolean, moves?: Record<string, import('./first-move.js').Move>}} Begun */
 /** @typedef {{view: any, events: any[][], now: number, silentUntil?: number}} Run */
 /** @typedef {{id: string, token: string}} Made */
 /** What it needs of the page: files, and the program.
@@ -14,7 +15,7 @@
 const TICK = 50;
 /** The wall time in which the silence at the beginning of a run passes, as on a server (app/rooms/tempo.py). */
 const SILENCE_MS = 900;
-const BRANCH = 'b1';
+export const BRANCH = 'b1';
 
 export class BegunLine {
   /** @param {Promise<Begun>} found without a `run` the program begins it @param {Page} page */
@@ -71,7 +72,7 @@ export class BegunLine {
       if (!begun.run) return void this.take().catch(() => {});
       /** @type {Run} */ const run = (this.run = await this.page.file(begun.run));
       this.speed = begun.speed;
-      this.playing = !begun.wanted;
+      this.playing = !begun.wanted && !begun.moves;
       [this.next, this.now] = [run.view.seq, run.view.time];
       this.say({
         type: 'welcome',
@@ -81,7 +82,7 @@ export class BegunLine {
         branches: [this.branch()],
         branch: BRANCH,
         view: run.view,
-        oldest: 1,
+        oldest: this.begun.moves ? this.next + 1 : 1, // what came before is the program's
         now: this.now,
         transport: this.transport(),
         people: {viewers: 1, driving: true},
@@ -126,17 +127,22 @@ export class BegunLine {
       gone = Math.min(250, wall - this.last);
     this.last = wall;
     if (!this.playing || !run || !speed) return;
-    const {silentUntil = 0} = run;
     const usual = Math.min(run.now, Math.round(this.now + gone * 1000 * speed));
-    const raced = Math.min(silentUntil, Math.round(this.now + (silentUntil * gone) / SILENCE_MS));
-    this.now = speed === this.begun?.speed ? Math.max(usual, raced) : usual;
+    this.now = Math.min(run.now, this.timeAfter(gone, usual));
     const from = this.next;
     while (this.next < run.events.length && run.events[this.next][1] <= this.now) this.next++;
     const events = run.events.slice(from, this.next);
-    this.say({type: 'events', branch: BRANCH, now: this.now, events, skipped: this.now - usual});
+    this.say({type: 'events', branch: BRANCH, now: this.now, events, skipped: Math.max(0, this.now - usual)});
     if (this.now !== run.now) return;
     this.turn({action: 'pause'});
     this.isOver = true;
+  }
+
+  /** Where the clock gets to. @param {number} goneMs of wall time @param {number} usual at its own speed */
+  timeAfter(goneMs, usual) {
+    const {silentUntil = 0} = this.run ?? {};
+    const raced = Math.min(silentUntil, Math.round(this.now + (silentUntil * goneMs) / SILENCE_MS));
+    return this.speed === this.begun?.speed ? Math.max(usual, raced) : usual;
   }
 
   /** What needs no program: to stop, to go on as far as the run is known, and the pace. @param {any} message @returns {boolean} */

@@ -13,18 +13,17 @@ let kept = true;
 export const isKept = () => kept;
 
 /** Whether it is on its way, and whether somebody waits for it: only then is it said. */
-const start = {runs: false, awaited: false, end: (/** @type {any} */ _) => {}};
+const start = {runs: false, awaited: false, done: Promise.resolve(), end: (/** @type {any} */ _) => {}};
 
 /** @param {boolean} runs */
 function starts(runs) {
   start.runs = runs;
   start.end(0);
-  if (runs)
-    wait(
-      new Promise(end => {
-        start.end = end;
-      }),
-    );
+  if (!runs) return;
+  start.done = new Promise(end => {
+    start.end = end;
+  });
+  wait(start.done);
 }
 
 export const application = new Application(message => {
@@ -36,6 +35,13 @@ export const application = new Application(message => {
 /** It will be asked for something soon. */
 export function prepare() {
   if (globalThis.WebAssembly) program();
+}
+
+/** Starts it without a word, and then has it load what answers at this address. @param {string} path */
+export async function warmUp(path) {
+  prepare();
+  await start.done;
+  if (worker) await application.ask(path, {}).catch(() => {}); // whoever needs it asks again
 }
 
 /** A server's page says where it runs. */

@@ -6,8 +6,9 @@
 import {BASE, PROGRAM} from '../base.js';
 import {inBrowser} from '../keeping.js';
 import {BegunLine} from './begun.js';
+import {FirstMoveLine} from './first-move.js';
 import './serviceworker.js';
-import {application, isKept, prepare} from './program.js';
+import {application, isKept, prepare, warmUp} from './program.js';
 import {takeAlong} from './downloads.js';
 
 /** What `quorumscope site` has written below `api/`; verdicts and rooms are the program's. */
@@ -16,6 +17,8 @@ const WRITTEN = /^\/api\/(lessons|models|protocols|scenarios|source)(?!.*\/(verd
 const OWN = /^\/api\/rooms(\/|$)|\/verdict$/;
 const ROOM = /^\/api\/rooms\/([^/]+)/;
 const LIVE = 'live';
+/** The name under which the front page's round is recorded. */
+const FIRST_ROUND = 'first-round';
 /** In this browser the live room has gone on: it comes back as it was. */
 const WENT_ON = 'quorumscope.went-on';
 /** Where core/page.js finds it too. */
@@ -34,11 +37,20 @@ export async function ask(url, init = {}) {
   const room = ROOM.exec(path)?.[1];
   const isPlayed = room === begun?.room;
   if (path.endsWith('/marks') && (isPlayed || room?.startsWith('lesson.'))) return Response.json([]); // the page marks what it sees itself
-  if (begun?.room && path.endsWith('/verdict'))
-    return Response.json({reached: false, seq: 0, time: 0, given: 0, problem: ''}); // nobody has done anything
+  if (begun?.room && path.endsWith('/verdict')) return verdictOn(begun, path, new URLSearchParams(search));
   if (!room || !isPlayed) return application.ask(path + search, init);
   const {id} = await /** @type {BegunLine} */ (begun).take();
   return application.ask(path.replace(room, id) + search, init);
+}
+
+/** Nothing is met before somebody has acted, or while a recorded move is being told.
+ * @param {BegunLine} line @param {string} path @param {URLSearchParams} query */
+async function verdictOn(line, path, query) {
+  const given = line instanceof FirstMoveLine ? line.given : 0;
+  if (!given || (line.playing && !line.taking))
+    return Response.json({reached: false, seq: 0, time: 0, given, problem: ''});
+  query.set('room', (await line.take()).id);
+  return application.ask(`${path}?${query}`, {});
 }
 
 /** What `new WebSocket` does. @param {string} url */
@@ -57,6 +69,10 @@ export function connect(url) {
       Promise.resolve({make: JSON.parse(make), asked: asked.get('asked') ?? undefined}),
       PAGE,
     ));
+  if (name === FIRST_ROUND) {
+    warmUp(`/api/lessons/${new URLSearchParams(location.search).get('lesson')}`);
+    return (begun = new FirstMoveLine(file(`begun/${name}.json`), PAGE));
+  }
   if (name) return (begun = new BegunLine(file(PROGRAM ? `begun/${name}.json` : name), PAGE));
   location.replace(`${BASE}/`); // there is no such room
   return (begun = new BegunLine(new Promise(() => {}), PAGE));

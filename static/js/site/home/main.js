@@ -10,6 +10,8 @@ import {enter} from './enter.js';
 
 /** What links led to here, and now stands on the page of the protocols. */
 const MOVED = ['#make', '#own'];
+/** On a site of static files, the first click is played from a recording. */
+const RECORDED = '#begin=first-round';
 const ROOM_DELAY_MS = 4000;
 
 /** The code for returning students is loaded only for them. Their course is known from a cookie, which the server
@@ -51,7 +53,12 @@ function mountRound(shop, i18n) {
       const address = await openRound(shop.dataset.round ?? '', server.dataset.server);
       const needsOwnPage = !PROGRAM && address.includes('/rooms/?'); // the server is full, and only that page may run the program
       if (needsOwnPage) location.assign(address);
-      else await enter(address, queryAll('.home')[0], '.has-moves .node.crashed');
+      else
+        await enter(
+          PROGRAM ? address.replace(/#.*/, RECORDED) : address,
+          queryAll('.home')[0],
+          '.has-moves .node.crashed',
+        );
     } catch (error) {
       reset();
       throw error;
