@@ -1,5 +1,7 @@
 /** The front page turns into a room without being left: the room's markup, styles and script join this document. */
 
+import {ask} from '../../core/server.js';
+
 /** In ms: how long the front page covers a room that shows nothing yet, and how long it takes to fade. */
 const LONGEST_COVER_MS = 8000,
   FADE_MS = 250;
@@ -54,7 +56,7 @@ function untilShown(selector) {
  * @param {string} sign a selector for what the room shows once it has caught up with the front page */
 export async function enter(address, front, sign) {
   const {href} = new URL(address, location.href);
-  const response = await fetch(href, {headers: {accept: 'text/html'}});
+  const response = await ask(href, {headers: {accept: 'text/html'}});
   if (!response.ok) return location.assign(href); // that page says what is wrong
   const room = new DOMParser().parseFromString(await response.text(), 'text/html');
   await loadLinks(room, href);
