@@ -28,6 +28,7 @@ BOTH_PARTS_EM = 52
 HIGH_EM = 22
 """The height at which the cells of five rows have two lines."""
 DOCUMENT = "js/figure/stills/document.js"
+FUNCTIONS = {"draw": "js/figure/stills/draw.js", "reel": "js/figure/player/reel.js"}
 STORY_TEXTS = ("conclusions", "stories")
 NOWHERE = ("js/core/base.js", "js/core/server.js")
 """Modules in whose place there is js/figure/player/nowhere.js: no server is asked."""

@@ -1,13 +1,13 @@
 /** The frames of a GIF that is made without a browser: the moments and beats of the show that a page would play. */
 
-import {beatsOfRun} from '../player/directed.js';
-import {directedLines, scriptedLines} from '../player/lines.js';
-import {Show} from '../player/show.js';
-import {linesOfRun, silentLine} from '../player/tape.js';
-import {recordedContext} from './draw.js';
+import {beatsOfRun} from './directed.js';
+import {directedLines, scriptedLines} from './lines.js';
+import {Show} from './show.js';
+import {linesOfRun, silentLine} from './tape.js';
+import {recordedContext} from '../stills/draw.js';
 
 /** @import {Ctx, MakeLens} from '../../types.js' */
-/** @import {Recorded} from './draw.js' */
+/** @import {Recorded} from '../stills/draw.js' */
 /** `start` is in virtual µs. @typedef {Recorded & {start: number, isScripted: boolean, frameMs: number}} Asked */
 
 /** @param {Asked} asked @param {Record<string, MakeLens>} makers @returns {string} JSON: each frame's moment and beat */
