@@ -181,10 +181,10 @@ def _call(name: Literal["draw", "reel"], asked: Mapping[str, Any]) -> Any:
 
 @cache
 def _function(name: str) -> Any:
-    """Return the function NAME of static/js/figure/stills/NAME.js, with the lenses of our protocols."""
+    """Return one of `FUNCTIONS` from its module, with the lenses of our protocols."""
     from quickjs import Context
 
-    entry = f"js/figure/stills/{name}.js"
+    entry = FUNCTIONS[name]
     lenses = {it: f"js/lenses/{it}.js" for it in PROTOCOLS if (STATIC / f"js/lenses/{it}.js").is_file()}
     modules = closure([DOCUMENT, *lenses.values(), entry], _picture_module).values()
     makers = ",".join(f"'{it}':modules.get('{path}').default" for it, path in lenses.items())
