@@ -91,8 +91,9 @@ def test_without_room_for_the_board_the_table_itself_is_shown(open_page: OpenPag
 
 
 @pytest.mark.slow
-def test_at_400_percent_the_logs_fill_the_window(open_page: OpenPage, served: Served) -> None:
-    page = open_page(with_writes(served, 6).driver, size=(342, 192), script=QUIET)
+@pytest.mark.parametrize("view", [{"script": QUIET}, {}], ids=["quiet", "details"])
+def test_at_400_percent_the_logs_fill_the_window(open_page: OpenPage, served: Served, view: dict) -> None:
+    page = open_page(with_writes(served, 6).driver, size=(342, 192), **view)
     enter(page, "ArrowDown", "ArrowRight", "ArrowRight", "ArrowRight")
     close_up = page.locator(".board-close-up")
     expect(close_up.locator("> p")).to_contain_text("index 2 · x=0, term 1, known to be committed")

@@ -138,13 +138,13 @@ export class BoardFigure {
     text.showFocus(this.drawnForReader(ctx.shot?.hidden.includes('board') ? undefined : found?.board, last.type));
   }
 
-  /** The drawing on which the focused cell is outlined: the stage's board, or else a close-up.
+  /** The drawing on which the focused cell is outlined: a close-up, or else the stage's board.
    * @param {import('../../lenses/boards/types.js').Board|undefined} board @param {number} type */
   drawnForReader(board, type) {
     const {ctx, grid, closeUp} = this;
     const {table} = this.text;
-    if (board && !grid && table.hasFocus) return closeUp.draw(board, table, type, ctx.i18n);
-    closeUp.close();
+    const near = board && table.hasFocus ? closeUp.draw(board, table, type, ctx.i18n) : closeUp.close();
+    if (near) return near;
     return board && grid ? {board: {...board, isBrief: ctx.shot?.board === 'brief'}, grid} : null;
   }
 

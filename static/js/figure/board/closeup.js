@@ -17,13 +17,14 @@ const LOW_EM = 24,
   FRAME_EM = 3.65,
   ROW_EM = 1.4;
 
-/** Each entry says its command, and also its term where the logs disagree. @param {Board} board @returns {Board} */
+/** Each entry says its command, and also its term where the logs disagree. Pale colours keep its words legible.
+ * @param {Board} board @returns {Board} */
 function commandsOnly(board) {
   const agree = (/** @type {string} */ key) => new Set(board.rows.flatMap(({cells}) => cells[key]?.sub ?? [])).size < 2;
   const rows = board.rows.map(({note, timer, ...row}) => {
     const cells = Object.entries(row.cells).map(([key, cell]) => [
       key,
-      agree(key) ? {...cell, sub: '', brief: cell.text} : cell,
+      {...cell, isFaded: cell.look === 'solid', ...(agree(key) && {sub: '', brief: cell.text})},
     ]);
     return {...row, title: '', sub: '', brief: '', cells: Object.fromEntries(cells)};
   });
