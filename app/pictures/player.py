@@ -25,7 +25,7 @@ VERSION = 1
 """Of what is packed: static/js/figure/player/tape.js reads it."""
 MOST = 20_000
 """Events of a run that a page holds in memory."""
-STYLES = ("tokens", "base", "stage", "embed", "framed")
+STYLES = ("tokens", "base", "board", "stage", "embed", "framed")
 SAID = (*DRAWN, "embed", "errors", "player", "beat", "conclusion")
 """Kinds of texts that the file needs."""
 NOWHERE = ("js/core/base.js", "js/core/server.js")

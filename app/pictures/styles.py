@@ -15,7 +15,7 @@ if TYPE_CHECKING:  # loaded with the first picture, and never in a visitor's bro
 
     from cssselect2 import ElementWrapper, Matcher
 
-SHEETS = (STATIC / "css" / "tokens.css", STATIC / "css" / "stage.css")
+SHEETS = tuple(STATIC / "css" / f"{name}.css" for name in ("tokens", "board", "stage"))
 DRAWN = {
     *("dominant-baseline", "fill", "fill-opacity", "font-size", "font-weight", "opacity", "paint-order"),
     *("stroke", "stroke-dasharray", "stroke-linecap", "stroke-linejoin", "stroke-opacity", "stroke-width"),

@@ -55,7 +55,7 @@ function copyInMotion(picture) {
 let known = '';
 function styles() {
   return (known ||= [...document.styleSheets]
-    .filter(({href}) => /(tokens|stage|embed)[^/]*\.css/.test(href ?? ''))
+    .filter(({href}) => /(tokens|board|stage|embed)[^/]*\.css/.test(href ?? ''))
     .flatMap(sheet => [...sheet.cssRules])
     .filter(rule => rule instanceof CSSStyleRule)
     .map(rule => rule.cssText)
