@@ -65,6 +65,12 @@ def test_the_first_click_loads_no_document_and_history_leads_to_both_pages(open_
     expect(page.locator(".node.crashed")).to_have_count(1)
 
 
+def test_a_server_goes_down_before_the_page_has_its_texts(open_page: OpenPage) -> None:
+    page = open_page("/", ready=False, script="fetch = () => new Promise(() => {})")
+    page.get_by_role("button", name="Crash the leader, n1").click()
+    expect(page.locator(".down")).to_have_count(1)
+
+
 def test_a_first_click_that_fails_can_be_repeated(open_page: OpenPage) -> None:
     page = open_page("/", ready=False)
     page.evaluate(FAIL_FIRST_PAGE)

@@ -38,9 +38,17 @@ function fetchRoomSoon(shop) {
   if (!(/** @type {any} */ (navigator).connection?.saveData)) setTimeout(fetchRoom, ROOM_DELAY_MS);
 }
 
-/** A server goes down at once in the drawing. Only then is a room made, in which the round goes on.
- * @param {HTMLElement} shop @param {I18n} i18n */
-function mountRound(shop, i18n) {
+/** Makes the room in which the round goes on. @param {string} round @param {string} [server] that has been clicked */
+async function play(round, server) {
+  const address = await (await loadRounds()).openRound(round, server);
+  const needsOwnPage = !PROGRAM && address.includes('/rooms/?'); // the server is full, and only that page may run the program
+  if (needsOwnPage) return location.assign(address);
+  return enter(PROGRAM ? address.replace(/#.*/, RECORDED) : address, queryAll('.home')[0], '.has-moves .node.crashed');
+}
+
+/** A server goes down at once in the drawing, even before the page has its texts. Only then is a room made.
+ * @param {HTMLElement} shop @param {Promise<I18n>} texts */
+function mountRound(shop, texts) {
   const servers = queryAll('[data-server]');
   const reset = () => {
     for (const server of servers) server.classList.remove('down');
@@ -48,24 +56,14 @@ function mountRound(shop, i18n) {
   /** @param {HTMLElement} server */
   const crash = async server => {
     server.classList.add('down');
-    try {
-      const {openRound} = await loadRounds();
-      const address = await openRound(shop.dataset.round ?? '', server.dataset.server);
-      const needsOwnPage = !PROGRAM && address.includes('/rooms/?'); // the server is full, and only that page may run the program
-      if (needsOwnPage) location.assign(address);
-      else
-        await enter(
-          PROGRAM ? address.replace(/#.*/, RECORDED) : address,
-          queryAll('.home')[0],
-          '.has-moves .node.crashed',
-        );
-    } catch (error) {
+    const fail = (/** @type {unknown} */ error) => {
       reset();
       throw error;
-    }
+    };
+    await attempt(() => play(shop.dataset.round ?? '', server.dataset.server).catch(fail), await texts.catch(fail));
   };
   for (const server of servers) {
-    server.addEventListener('click', () => shop.querySelector('.down') || attempt(() => crash(server), i18n));
+    server.addEventListener('click', () => shop.querySelector('.down') || crash(server));
     enable(server);
   }
   fetchRoomSoon(shop);
@@ -73,10 +71,13 @@ function mountRound(shop, i18n) {
   addEventListener('pageshow', ({persisted}) => persisted && reset());
 }
 
+function start() {
+  /** @type {Promise<I18n>} */
+  const texts = new Promise((resolve, reject) => mountPage(({i18n}) => resolve(i18n)).catch(reject));
+  for (const shop of queryAll('[data-round]')) mountRound(shop, texts);
+  texts.then(welcomeBack);
+}
+
 if (MOVED.includes(location.hash) || location.hash.startsWith('#g-'))
   location.replace(`${BASE}/protocols${location.hash}`);
-else
-  mountPage(({i18n}) => {
-    for (const shop of queryAll('[data-round]')) mountRound(shop, i18n);
-    welcomeBack(i18n);
-  });
+else start();
