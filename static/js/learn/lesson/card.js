@@ -35,6 +35,8 @@ export class Card {
     /** Whether the focus went to the choices, whose name says that this is a question. */
     this.wasLedToChoices = false;
     this.needed = new Needed(ctx.i18n, lesson.terms, () => this.draw());
+    /** The furthest step that the learner had come to before this visit. */
+    this.knownUpTo = progress.of('lesson', lesson.name).far;
     this.voice = new Voice(ctx.i18n);
     /** @type {ResizeObserver|undefined} */ this.barWatched = undefined;
     document.getElementById('skip')?.addEventListener('click', e => {
@@ -167,6 +169,7 @@ export class Card {
       ${asked ? html`<div class="l-asked">${this.isGuess ? this.guess() : this.question()}</div>` : nothing}
       ${phase === 'done' && step.challenge ? this.challenge() : nothing}
       ${phase === 'done' && player.isLast ? this.furtherLinks() : nothing}
+      ${this.context()}
       ${this.problem ? html`<p class="l-problem" data-announce>${this.problem}</p>` : nothing}
       ${this.notice ? html`<p class="l-notice" data-announce>${this.notice}</p>` : nothing}
       ${this.bar()}`;
@@ -187,10 +190,12 @@ export class Card {
     return plainText(choice.words[this.lang]);
   }
 
+  /** A screen reader takes the first line of a focused group for read, so that line is no answer. */
   question() {
     const {player, t} = this;
     const choices = player.step.predict?.choices ?? [];
     return html`<div class="l-choices" role="group" tabindex="-1" aria-label=${t('lesson.predict')}>
+        <p class="hidden">${t('lesson.predict.count', {count: choices.length})}</p>
         ${choices.map((choice, i) => html`<button type="button" class="l-choice" data-choice=${choice.id} @click=${() => player.choose(choice.id)}><kbd aria-hidden="true">${LETTERS[i]}</kbd> ${this.label(choice)}</button>`)}
       </div>
       <p class="l-aside">${choices.every(c => c.endpoint) ? html`<span>${t('lesson.predict.node')}</span>` : nothing}
@@ -247,6 +252,15 @@ export class Card {
       <p><button type="button" class="button l-button ${solved ? '' : 'primary'}" aria-busy=${this.busy} @click=${() => this.leave(true)}>${t(solved ? 'lesson.challenge.anew' : 'lesson.challenge.start')}</button>
         ${solved && !this.isExam ? html`<button type="button" class="button l-button" @click=${() => this.dare()}>${t('lesson.dare')}</button>` : nothing}</p>
     </section>`;
+  }
+
+  /** Homework can set a challenge alone, and then leads past the steps that prepare it. */
+  context() {
+    const {player, t} = this;
+    if (player.at <= this.knownUpTo + 1) this.knownUpTo = Math.max(this.knownUpTo, player.at);
+    if (!assigned || !player.step.challenge || player.at <= this.knownUpTo) return nothing;
+    return html`<p class="l-notice l-context">${t('lesson.context', {at: player.at + 1})}
+      <button type="button" class="quiet l-quiet" @click=${() => player.go(0, 'start')}>${t('lesson.context.begin')}</button></p>`;
   }
 
   async dare() {
