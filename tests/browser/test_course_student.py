@@ -230,6 +230,18 @@ def test_a_level_won_with_the_solution_does_not_count(course: Term, device: Devi
 
 
 @pytest.mark.slow
+def test_a_challenge_that_is_set_alone_offers_its_lesson(course: Term, device: Device) -> None:
+    course.assign("challenge:did-it-happen/puzzle")
+    page = join(device(f"/course/{course.id}"))
+    start(page, "Challenge")
+    expect(page.locator(".l-context")).to_contain_text("step 10 of its lesson")
+    expect(page.locator(".l-context")).to_be_in_viewport()
+    page.get_by_role("button", name="Begin with the first").click()
+    expect(page.locator(".l-count")).to_contain_text("1 / ")
+    expect(page.locator(".l-context")).to_have_count(0)
+
+
+@pytest.mark.slow
 def test_a_lesson_with_skipped_predictions_and_a_challenge_in_its_room(course: Term, device: Device) -> None:
     course.assign(f"lesson:{LESSON}", "challenge:raft-election/majority")
     page = join(device(f"/course/{course.id}"))

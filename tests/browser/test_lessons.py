@@ -321,7 +321,7 @@ def test_a_guess_in_the_exam_does_not_count(open_page: OpenPage) -> None:
 def test_the_exam_is_judged_by_what_one_does(open_page: OpenPage) -> None:
     """What is impossible has to be tried first, until a node refuses. Then its explanation is played, and
     nothing is asked. No solution is shown before."""
-    page = lesson(open_page, f"{EXAM}?challenge=task#task")
+    page = lesson(open_page, f"{EXAM}?challenge=task#task", motion="reduce")
     page.locator(".l-challenge .l-button").click()
     assert play(page, "impossible") == "open"
     expect(page.locator(".lm-said")).to_contain_text("A right guess")

@@ -195,7 +195,7 @@ export class Card {
     const {player, t} = this;
     const choices = player.step.predict?.choices ?? [];
     return html`<div class="l-choices" role="group" tabindex="-1" aria-label=${t('lesson.predict')}>
-        <p class="hidden">${t('lesson.predict.count', {count: choices.length})}</p>
+        <p class="hidden">${t('lesson.predict.choices')}</p>
         ${choices.map((choice, i) => html`<button type="button" class="l-choice" data-choice=${choice.id} @click=${() => player.choose(choice.id)}><kbd aria-hidden="true">${LETTERS[i]}</kbd> ${this.label(choice)}</button>`)}
       </div>
       <p class="l-aside">${choices.every(c => c.endpoint) ? html`<span>${t('lesson.predict.node')}</span>` : nothing}
