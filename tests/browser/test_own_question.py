@@ -5,13 +5,11 @@ from playwright.sync_api import expect
 
 from app.learn.practice.instructions import instructions
 from app.learn.practice.registry import KINDS
+from tests.learn.practice.test_guesses import MISREAD
 
 PHONE = (390, 844)
-UNREAD = "Not all of the text was read"
-BLOCKED = (
-    "5. 两阶段提交中，协调者在发出决定前宕机，参与者 A、B、C 均已投赞成票且未收到决定。"
-    "它们能否自行提交或中止？"
-)
+UNREAD = "Some words were not read"
+DIFFERS = "cannot be read in full"
 LARGEST = """() => {
   const all = [...document.querySelectorAll('.pr-own :not(svg *)')].filter(it => it.checkVisibility());
   const size = it => parseFloat(getComputedStyle(it).fontSize);
@@ -83,32 +81,37 @@ def test_a_board_stays_for_a_kind_with_the_same_rows_and_travels_in_a_link(open_
 @pytest.mark.slow
 def test_an_edit_does_not_stand_for_a_confirmation(open_page):
     page = editor(open_page, "raft-electable", "1")
-    page.locator("#own-text").fill("S1: 1 2\nS2: 1 <b>\nS3: 1\nWho wins?")
-    expect(page.locator("#own-confirm q")).to_have_text("<b>")
+    page.locator("#own-text").fill("S1: 1 2\nS2: 1\nS3: 1\nThink of <b> tags.\nWho wins?")
+    expect(page.locator("#own-confirm q")).to_have_text("Think of <b> tags.")
     expect(page.locator("#own-answer")).to_have_attribute("inert", "")
     entry = page.get_by_role("textbox", name="entry 1, S2")
     entry.fill("x")
     expect(page.locator("#own-confirm")).to_contain_text("“x” does not fit")
+    page.get_by_label("I have compared the board with my question").check()
+    expect(confirmation(page)).to_be_disabled()
     entry.fill("2")
     expect(page.locator("#own-confirm")).not_to_contain_text("does not fit")
     expect(page.locator("#own-answer")).to_be_hidden()
     confirm(page)
     expect(page.locator("#own-status b")).to_have_text("Answer: S1, S2")
-    expect(page.locator("#own-outcome q")).to_have_text("<b>")
+    expect(page.locator("#own-outcome q")).to_have_text("Think of <b> tags.")
     entry.fill("1")
     expect(page.locator("#own-status b")).to_have_text("Answer: S1, S2, S3")
-    page.locator("#own-text").fill("S1: 1 2\nS2: 1 <i>\nS3: 1\nWho wins?")
+    page.locator("#own-text").fill("S1: 1 2\nS2: 1\nS3: 1\nThink of <i> tags.\nWho wins?")
     expect(confirmation(page)).to_be_disabled()
 
 
 @pytest.mark.slow
-def test_a_board_that_was_guessed_rightly_is_answered_without_an_edit(open_page):
+def test_a_confirmed_board_needs_no_second_tick_and_its_text_stays_in_sight(open_page):
     page = editor(open_page, "raft-electable", "1")
-    page.locator("#own-text").fill(BLOCKED)
-    expect(page.locator("#own-confirm q")).to_contain_text("在发出决定前 … 且 … 未收到决定")
+    page.locator("#own-text").fill("S1: 1 2\nS2: 1 2\nS3: 1\nThink it over carefully. Who wins?")
+    expect(page.locator("#own-status")).to_contain_text(UNREAD)
+    page.wait_for_timeout(600)  # Scrolling is smooth.
+    expect(page.locator("#own-text")).to_be_in_viewport(ratio=1)
+    expect(page.locator("#own-board")).to_be_in_viewport(ratio=0.9)
     confirm(page)
-    expect(page.locator("#own-status b")).to_contain_text("ait")
-    expect(page.locator("#own-status")).to_be_in_viewport(ratio=1)
+    page.get_by_role("button", name="Which entries are safe?").click()
+    expect(page.locator("#own-status")).to_contain_text("Answer: up to index")
 
 
 @pytest.mark.slow
@@ -259,7 +262,7 @@ def test_any_text_that_is_left_over_waits_for_a_confirmation(open_page):
     expect(page.locator("#own-status")).to_have_text("Answer: S1, S2, S3")
     page.locator("#own-text").fill("S1: 1 2\nS2: 1\nS3: 1\nShorter logs are preferred. Who wins?")
     expect(page.locator("#own-status")).to_contain_text(UNREAD)
-    expect(page.locator("#own-confirm q")).to_have_text("Shorter logs are preferred")
+    expect(page.locator("#own-confirm q")).to_have_text("Shorter logs are preferred.")
     expect(page.locator("#own-confirm q")).to_be_visible()
     expect(page.locator("#own-answer")).to_be_hidden()
     board = page.locator("#own-board")
@@ -268,7 +271,7 @@ def test_any_text_that_is_left_over_waits_for_a_confirmation(open_page):
     expect(page.locator("#own-status b")).to_have_text("Answer: S1, S2, S3")
     expect(page.locator("#own-status")).to_be_in_viewport()
     expect(page.locator("#own-outcome")).to_be_focused()
-    expect(page.locator("#own-outcome q")).to_have_text("Shorter logs are preferred")
+    expect(page.locator("#own-outcome q")).to_have_text("Shorter logs are preferred.")
     page.locator("#own-text").fill("raft logs\nS1: 1 2\nS2: 1 2\nS3: 1\nWho wins?")
     expect(page.locator("#own-status")).to_have_text("Answer: S1, S2")
     expect(page.locator(".pr-unread")).to_have_count(0)
@@ -296,27 +299,38 @@ def test_prose_goes_to_an_assistant_and_its_reply_comes_back_to_be_checked(open_
 
 
 @pytest.mark.slow
-def test_no_single_tap_answers_a_board_that_lacks_facts_of_the_text(open_page):
+def test_a_board_that_differs_from_the_text_is_withheld_and_an_empty_one_is_offered(open_page):
     page = editor(open_page, "raft-electable", "1")
-    pictured = "The Raft logs are shown below. Who can be elected?"
-    for kind, prose in (
-        ("commit-recovery", TWO_PHASES),
-        ("raft-electable", pictured),
-        ("clocks", THREE_PROCESSES),
-    ):
-        page.locator("#own-text").fill(prose)
-        expect(page.locator("#own-kind")).to_have_value(kind)
-        expect(page.locator("#own-status")).to_contain_text(UNREAD)
-        expect(page.locator("#own-status")).not_to_contain_text("picture")
+    text, status, board = (page.locator(f"#own-{it}") for it in ("text", "status", "board"))
+    for prose in (*MISREAD[:6], THREE_PROCESSES, "The Raft logs are shown below. Who can be elected?"):
+        text.fill(prose)
+        expect(status).to_contain_text(DIFFERS)
         expect(page.locator("#own-doubt .button").first).to_have_text("Copy instructions for an assistant")
         expect(page.get_by_role("button", name="Copy instructions")).to_have_count(1)
-        expect(page.locator("#own-syntax")).to_be_hidden()
-        expect(page.locator("#own-confirm li").first).to_be_visible()
-        expect(confirmation(page)).to_be_disabled()
+        expect(page.get_by_role("link", name="Search for this question")).to_be_visible()
+        expect(board).to_be_hidden()
+        expect(page.locator("#own-confirm *, #own q")).to_have_count(0)
+        page.get_by_role("button", name="Enter it on the board").click()
+        expect(board).to_be_visible()
+        expect(board.locator(".filled, .pe-name")).to_have_count(0)
+        expect(text).to_be_in_viewport(ratio=1)
         expect(page.locator("#own-answer")).to_be_hidden()
-    expect(page.get_by_role("link", name="Search for this question")).to_be_visible()
-    expect(page.locator("#own-confirm")).to_contain_text("which is received at c")
-    expect(page.locator("#own")).not_to_contain_text("could change the answer")
+    page.get_by_role("button", name="Add server").click()
+    page.keyboard.type("1 2")
+    expect(status).to_have_text("Answer: S1")
+    page.get_by_role("button", name="Empty the board").click()
+    expect(text).to_have_value(prose)
+    text.fill("S1: 1 2\nS2: 1 or 2\nS3: 1\nWho wins?")
+    expect(page.locator("#own-outcome q")).to_have_text("S2: 1 or 2")
+    expect(board).to_be_hidden()
+
+
+@pytest.mark.slow
+def test_a_long_answer_is_folded(open_page):
+    page = editor(open_page, "clocks", "P: a b c%0AQ: d e%0AR: f g%0Ab -> d%0Aat: c, g")
+    expect(page.locator("#own-status span:visible")).to_have_count(4)
+    page.get_by_text("Other results").click()
+    expect(page.locator("#own-status span").last).to_have_text("Concurrent with g a, b, c, d, e")
 
 
 @pytest.mark.slow
@@ -379,7 +393,7 @@ def test_the_text_survives_a_reload_until_it_is_cleared(open_page):
     text = page.locator("#own-text")
     text.fill(TWO_PHASES)
     page.reload()
-    expect(page.locator("#own-status")).to_contain_text(UNREAD)
+    expect(page.locator("#own-status")).to_contain_text(DIFFERS)
     expect(text).to_have_value(TWO_PHASES)
     page.get_by_role("button", name="New question").click()
     page.reload()

@@ -103,3 +103,12 @@ def test_the_finding_stays_in_sight_under_lanes_that_are_taller_than_a_phone(ope
     page.locator(".pq-run input").press("End")
     page.locator(".pq-run").evaluate("it => it.scrollIntoView()")
     expect(page.locator(".pq-finding")).to_be_in_viewport(ratio=1)
+    assert page.evaluate(
+        """() => {
+      const layer = it => parseInt(getComputedStyle(it).zIndex) || 0;
+      const parts = [...document.querySelectorAll('.pq-scene *')];
+      return layer(document.querySelector('.pq-strip')) > Math.max(...parts.map(layer));
+    }"""
+    )
+    title, scene = (page.locator(f".pq-run {it}").bounding_box() for it in ("h3", ".pq-scene"))
+    assert title["y"] < scene["y"], "the wrong rule's name must not head the caption of a correct step"

@@ -9,17 +9,29 @@ from typing import Any
 
 import msgspec
 
-from app.learn.practice.form import Draft, Entry, Layout, checked
+from app.learn.practice.form import Draft, Layout, checked
 from app.learn.practice.kind import Kind
 from app.learn.practice.names import NODE, Names, renamed
 from app.learn.practice.reading import MAX_QUOTED_CHARS
 from app.learn.practice.text import Text, say
 from app.learn.practice.typed.prose import could_matter
+from app.learn.practice.typed.quoting import sentences_with
 from app.learn.practice.typed.reader import Reader, Unread
 from app.learn.practice.typed.transcripts import Transcript, code_block_in, transcripts_in
 from app.sim.errors import Refused
 
-USUAL_NODES = 3
+ASSUMPTIONS = (
+    "practice-history-columns",
+    "practice-history-strict",
+    "practice-history-other-model",
+    "practice-zab-pairs",
+    "practice-commit-silent",
+    "practice-quorum-when",
+    "practice-story-acceptors",
+    "practice-story-whom",
+    "practice-order-no-message",
+)
+"""Objections that name a choice which may well be right. After any other, the draft is not the text."""
 
 
 @dataclass(frozen=True)
@@ -107,16 +119,39 @@ def _beginning(words: str) -> str:
     return words if len(words) <= most else re.sub(r" [!-~]*$", "", words[:most]) + "…"
 
 
-def add_blank_rows(kind: Kind[Any], draft: Draft, text: str) -> bool:
-    """If a text has described no node, they are probably in a picture. Add rows into which that can be
-    copied, and return whether there was a need."""
-    table = kind.form.layout().tables[0]
-    if not table.stem or table.count or draft.tables[table.key] or transcripts_in(text):
+def differs(kind: Kind[Any], reading: Reading, text: str) -> bool:
+    """Return whether the draft is known to differ from the text, so that no page shows it. An assistant's
+    reply is shown all the same, since no better text is to be had."""
+    if not text.strip() or transcripts_in(text):
         return False
-    reader = Reader(text)
-    reader.take_size(table.most - 1)
-    draft.tables[table.key] += [Entry(f"{table.stem}{at + 1}") for at in range(reader.size or USUAL_NODES)]
-    return True
+    table = kind.form.layout().tables[0]
+    has_no_node = bool(table.stem and not table.count and not reading.draft.tables[table.key])
+    # Words that were left out can contradict an assumption, or say more about an event.
+    is_objected = any(reading.left_out or it.code not in ASSUMPTIONS for it in reading.objections)
+    rows = reading.draft.tables[table.key]
+    events = {it.get("label") for row in rows for it in row.items} - {"a"}
+    names_event = not events.isdisjoint(re.findall(r"\w+", " ".join(reading.left_out), re.A))
+    return has_no_node or is_objected or names_event or any(it.matters for it in reading.unread)
+
+
+def unread_sentences(reading: Reading, text: str) -> list[str]:
+    """Return each sentence that was not read whole."""
+    return [
+        sentence
+        for number, line in enumerate(text.splitlines(), start=1)
+        for sentence in sentences_with(
+            [it.words for it in reading.unread if it.line == number and not it.only_asks], line
+        )
+    ]
+
+
+def lines_to_rewrite(kind: Kind[Any], reading: Reading, text: str) -> list[str]:
+    """Return the lines that were not read whole, if the others have rows that were."""
+    numbers = {it.line for it in reading.unread if not it.only_asks}
+    lines = dict(enumerate(text.splitlines(), start=1))
+    rest = read_text(kind, "\n".join(it for number, it in lines.items() if number not in numbers))
+    has_rows = rest.draft.tables != read_text(kind, "").draft.tables
+    return [lines[it].strip() for it in sorted(numbers)] if has_rows else []
 
 
 def _shorten(draft: Draft, layout: Layout) -> bool:

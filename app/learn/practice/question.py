@@ -215,6 +215,8 @@ class Field(Data, frozen=True):
     """Whether they are a cut, as `Diagram.cut`, which is dragged. It starts at the diagram's, if any."""
     is_list: bool = False
     """Whether they are one number for each of several events, which must not be shown as a vector."""
+    subject: Text | None = None
+    """What stands beside the answer where nothing is selected, if the label is an instruction."""
 
     def words(self, response: Response) -> list[Text]:
         """Return what a response says here: the labels of its options, or what was typed."""

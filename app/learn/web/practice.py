@@ -165,7 +165,8 @@ async def own_practice_run(request: Request, kind: Name, run: Name, body: TypedQ
 async def practice_draft(request: Request, kind: Name, body: EditedQuestion) -> Response:
     """Fill the editor from a text, or solve what stands in it: `{layout, draft, unread}`, and a `sheet` with
     the question and its key, or else a `problem`. With `needsCheck`, a person should compare the draft with
-    the text first."""
+    the text first. With `needsEdit`, the draft is known to differ from the text, and is not to be shown.
+    `quotes` has the sentences or lines that were not read whole."""
     from app.learn.practice.registry import kind_named
 
     if kind_named(kind).searches:

@@ -124,12 +124,6 @@ def test_a_conflict_that_takes_a_search_shows_where_an_order_gets_stuck():
     assert "E(q)x → E(q)y, but then D(q)y by A would return x" in steps[1].en
 
 
-def test_a_text_about_a_picture_opens_a_board_of_its_size():
-    found = shown("raft-electable", "The figure has the logs of five servers. Who can be elected?")
-    assert "copy that into the board" in found["problem"]["en"]
-    assert len(found["draft"]["tables"]["servers"]) == 5
-
-
 def test_a_role_does_not_repeat_the_name():
     notes = [
         solve_text("commit-recovery", f"{name}: down\nP1: ready").question.board.rows[0].note.sub

@@ -174,7 +174,8 @@ def _fields(given: Clocks) -> Iterator[Field]:
     for relation, event in given.relations():
         options = event_options((it for it in given.counted if it != event), not given.asks_all)
         label = say(f"clocks.field.{relation}", event=event.name)
-        yield Field(_name(given, relation, event), label, options, multiple=True, offers_none=True)
+        name, subject = _name(given, relation, event), say(f"clocks.subject.{relation}", event=event.name)
+        yield Field(name, label, options, multiple=True, offers_none=True, subject=subject)
 
 
 def pose(given: Clocks) -> Question:

@@ -161,6 +161,7 @@ def _fields(given: Delivery) -> Iterator[Field]:
             order,
             say("delivery.field.held", order=say(f"delivery.order.{order}")),
             options,
+            subject=say("delivery.subject.held", order=say(f"delivery.order.{order}")),
             multiple=True,
             offers_none=True,
         )

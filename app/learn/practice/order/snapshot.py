@@ -181,6 +181,11 @@ def _scene(given: Snapshot) -> Scene:
     return Scene(given.execution, caption, labels=labels, states=given.balances)
 
 
+def _selection(name: str, options: list[Option]) -> Field:
+    label, subject = say(f"snapshot.field.{name}"), say(f"snapshot.subject.{name}")
+    return Field(name, label, options, multiple=True, offers_none=True, subject=subject)
+
+
 def pose(given: Snapshot) -> Question:
     execution = given.execution
     states = [
@@ -198,8 +203,8 @@ def pose(given: Snapshot) -> Question:
         for it in given.messages
     ]
     fields = [
-        *(states or [Field("states", say("snapshot.field.states"), events, multiple=True, offers_none=True)]),
-        Field("channels", say("snapshot.field.channels"), messages, multiple=True, offers_none=True),
+        *(states or [_selection("states", events)]),
+        _selection("channels", messages),
     ]
     begins = [
         say("snapshot.begins", process=execution.process(it), event=it.name)

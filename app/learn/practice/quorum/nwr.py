@@ -81,7 +81,8 @@ def field(store: Store, at: int) -> Field:
     if store.operations[at].op == "write":
         return Field(f"op-{at + 1}", name, [Option("succeeds", say("quorum.succeeds")), fails])
     values = [Option(str(value), plain(value)) for value in range(len(store.writes_before(at)) + 1)]
-    return Field(f"op-{at + 1}", say("quorum.returns", read=name), [*values, fails], multiple=True)
+    label, subject = say("quorum.returns", read=name), say("quorum.subject", read=name)
+    return Field(f"op-{at + 1}", label, [*values, fails], multiple=True, subject=subject)
 
 
 def pose(store: Store) -> Question:

@@ -8,7 +8,7 @@ from msgspec import Struct
 
 from app.learn.practice.board import Board, BoardCell, BoardRow, Column, colour_of
 from app.learn.practice.kind import Solution, Variant
-from app.learn.practice.question import Cell, Field, Option, Question, Row, Rows
+from app.learn.practice.question import Cell, Field, Option, Question, Row, Rows, Stated
 from app.learn.practice.quorum.rules import MAX_OPERATIONS, MAX_REPLICAS
 from app.learn.practice.reading import convert
 from app.learn.practice.text import Text, plain, say
@@ -93,11 +93,14 @@ def solve(sizes: Sizes) -> Solution:
     steps = [
         _said("why.rule", n=n),
         _said("why.meet" if r + w > n else "why.miss", w=w, r=r, total=r + w, shared=r + w - n),
+        *([_said("why.least", r=n + 1 - w, w=n + 1 - r)] if r + w <= n else []),
         say(f"quorum.why.writes-{'meet' if 2 * w > n else 'miss'}", w=w, n=n),
         *([_said("why.majority", w=n // 2 + 1)] if 2 * w <= n else []),
         _said("why.survives", writes=n - w, reads=n - r, both=n - max(w, r)),
     ]
-    return Solution(answer, {name: [str(it)] for name, it in answer.items()}, steps)
+    least = [Stated(_said(f"least.{name}", w=w, r=r), plain(n + 1 - it)) for name, it in (("r", w), ("w", r))]
+    response = {name: [str(it)] for name, it in answer.items()}
+    return Solution(answer, response, steps, findings=least if r + w <= n else ())
 
 
 def read(data: Any) -> Sizes:

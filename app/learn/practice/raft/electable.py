@@ -95,7 +95,8 @@ def draw(dice: Dice, difficulty: int) -> Given:
 
 def pose(given: Given) -> Question:
     options = [Option(name, plain(name), [name]) for name in given.logs]
-    fields = [Field("now", say("raft-electable.now"), options, multiple=True, offers_none=bool(given.down))]
+    label, subject = say("raft-electable.now"), say("raft-electable.subject")
+    fields = [Field("now", label, options, multiple=True, offers_none=bool(given.down), subject=subject)]
     if down := given.cases.get("later"):
         options = [Option(name, plain(name)) for name in given.without(down)]
         fields.append(Field("later", say("raft-electable.later", down=down), options, multiple=True))

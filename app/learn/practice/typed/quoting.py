@@ -11,6 +11,18 @@ from app.learn.practice.typed.words import HAN
 
 TOKEN = re.compile(rf"(?:(?!{HAN})[^\W_])+|\S")
 CLAUSE_ENDS = {*",;.:?|"}
+GAP = " … "
+"""Stands between the pieces of a line that were not read."""
+BETWEEN_SENTENCES = re.compile(r"(?<=[。？！])(?![”）])|(?<=[^\d][.?!]) +(?=[A-Z(])")
+
+
+def sentences_with(unread: Sequence[str], line: str) -> list[str]:
+    """Return the sentences that have any of these words, or the whole line if some span two of them."""
+    sentences = BETWEEN_SENTENCES.split(line.strip())
+    pieces = [piece for it in unread for piece in it.split(GAP)]
+    if not all(any(piece in it for it in sentences) for piece in pieces):
+        return [line.strip()]
+    return [it.strip() for it in sentences if any(piece in it for piece in pieces)]
 
 
 def quoted(words: str, number: int, typed: Sequence[str]) -> tuple[int, str]:

@@ -19,7 +19,7 @@ from app.learn.practice.typed.asking import only_asks, runs_on
 from app.learn.practice.typed.labels import Label, identity, labels_in
 from app.learn.practice.typed.lines import COMMENT, lines_of, plain
 from app.learn.practice.typed.prose import QUESTION, could_matter, is_terse, says_something
-from app.learn.practice.typed.quoting import quoted
+from app.learn.practice.typed.quoting import GAP, quoted
 from app.learn.practice.typed.transcripts import UNSUPPORTED, Transcript, is_frame
 from app.learn.practice.typed.words import AND, EDGE, IS, LEADER, NODE, NUMBER, SIZE, compiled, count_of
 from app.sim.errors import Refused
@@ -327,7 +327,7 @@ class Reader:
                 sorted(it for it in judged if not judged[it] and (it in asking) == is_asking)
             )
             for number, pieces in groupby(rest, key=lambda it: it[0]):
-                found.append(Unread(number, " … ".join(words for _, words in pieces), only_asks=is_asking))
+                found.append(Unread(number, GAP.join(words for _, words in pieces), only_asks=is_asking))
         return found
 
     def _as_typed(self, pieces: list[Piece]) -> list[tuple[int, str]]:

@@ -70,7 +70,7 @@ def _zxid(word: str, at: str, epoch: int = 0) -> Zxid:
 def _leader_layout() -> Layout:
     disk = [
         slot("epoch", optional=True, coloured=True),
-        slot("zxid", "dotted", optional=True, coloured=True, hint="1.4"),
+        slot("zxid", "dotted", optional=True, coloured=True, hint="0.0"),
     ]
     step = [choice("event", "start", "crash"), slot("servers", "rows", among="servers")]
     return Layout(

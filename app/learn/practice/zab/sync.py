@@ -91,8 +91,9 @@ def pose(recovery: Recovery) -> Question:
         )
         for zxid in recovery.doubtful
     ]
+    label, subject = say("zab-sync.survive"), say("zab-sync.subject")
     fields = (
-        [Field("survive", say("zab-sync.survive"), writes, multiple=True, offers_none=True)] if writes else []
+        [Field("survive", label, writes, multiple=True, offers_none=True, subject=subject)] if writes else []
     )
     modes = [Option(mode, plain(mode)) for mode in ("DIFF", "TRUNC", "SNAP")]
     fields += [Field(name, say("zab-sync.gets", server=name), modes) for name in names(recovery.followers)]

@@ -11,7 +11,8 @@ import {Editor} from './editor.js';
 import {Guess} from './guess.js';
 import {keepText, keptText, sourceIn} from './kept.js';
 import {QuestionView} from './question.js';
-import {bringIntoView, showConfirmation} from './sight.js';
+import {resultsOf} from './results.js';
+import {bringIntoView, showConfirmation, showText} from './sight.js';
 import {freshSheet} from './source.js';
 
 /** @import {Kind, Sheet} from './source.js' */
@@ -82,7 +83,7 @@ export class OwnQuestion {
     byId('own-syntax').parentElement?.addEventListener('toggle', () => this.assistant.prepare());
     this.watchText();
     this.select.addEventListener('change', () => this.changeKind());
-    byId('own-clear').addEventListener('click', () => this.clear());
+    byId('own-clear').addEventListener('click', () => (this.guess?.isWithheld ? this.editor.clear() : this.clear()));
     byId('own-new').addEventListener('click', () => {
       this.clear();
       this.input.focus();
@@ -207,16 +208,21 @@ export class OwnQuestion {
     }
   }
 
-  /** A text is read again for the other kind, and a board stays if that has the same rows. Otherwise an example comes. */
+  /** A board that was confirmed or edited stays if the other kind has the same rows. Otherwise the text is read again,
+   * and without one an example comes. */
   async changeKind() {
-    const {kind, edited, editor} = this;
-    this.isChosen = edited === 'text' && Boolean(this.input.value.trim());
-    if (this.isChosen) return this.solve(this.source, true);
-    this.preferred = kind.name;
+    const {kind, edited, editor, guess} = this;
+    const hasText = Boolean(this.input.value.trim());
+    const keepsBoard = edited === 'board' || (guess?.isConfirmed && !guess.isWithheld);
+    this.isChosen = hasText;
+    if (hasText && !keepsBoard) return this.solve(this.source, true);
+    if (!hasText) this.preferred = kind.name;
     const example = await this.example(kind, this.begin(true));
-    const draft = example && edited === 'board' && carriedOver(editor.draft, editor.layout, example.layout);
-    if (draft) await this.solve({draft}, true);
-    else if (example) this.openSheet(example);
+    if (!example) return;
+    const draft = keepsBoard && carriedOver(editor.draft, editor.layout, example.layout);
+    if (!draft && !hasText) return this.openSheet(example);
+    this.edited = draft ? 'board' : 'text';
+    await this.solve(draft ? {draft} : this.source, true);
   }
 
   /** While there is no answer to the present state, the last one is dimmed. @param {boolean} fills */
@@ -245,10 +251,10 @@ export class OwnQuestion {
     const change = this.begin(fills);
     try {
       const edited = 'text' in source ? await this.read(source, change) : await this.post(source);
-      if (!edited || change !== this.changes) return;
-      if (fills) this.editor.show(edited.layout, edited.draft);
-      if ('text' in source)
-        this.guess = edited.needsCheck ? new Guess(edited, this.parts[this.part] ?? source.text, this.i18n) : null;
+      const board = edited?.needsEdit ? await this.post({}) : edited;
+      if (!edited || !board || change !== this.changes) return;
+      if (fills) this.editor.show(board.layout, board.draft);
+      if ('text' in source) this.guess = edited.needsCheck ? new Guess(edited, this.i18n) : null;
       this.show(edited);
     } catch (error) {
       // After a broken link, or a text that is too long, there is still a board of this kind to fill.
@@ -259,8 +265,7 @@ export class OwnQuestion {
       this.show({problem: sentenceOf(error, this.i18n)});
     }
     if (this.isPasted && this.awaitsCheck && this.guess?.isTranscript) showConfirmation();
-    // A board that is to be checked stands below the outcome.
-    else if (this.isPasted && this.guess) byId('own-outcome').scrollIntoView({block: 'start'});
+    else if (this.isPasted && this.guess) showText();
     else if (this.isPasted) bringIntoView(byId('own-outcome'));
     this.isPasted = false;
     const left = ('text' in source && this.guess?.said) || [];
@@ -292,12 +297,11 @@ export class OwnQuestion {
     if (this.isPasted) [this.isChosen, this.preferred] = [Boolean(isPreferred), ''];
     if (!kinds.length) {
       this.select.value = recognised.nearest || this.kind.name;
-      const {layout, draft} = await this.post({});
-      return {layout, draft, siblings: [], unread: [], problem: () => this.i18n.t('practice.editor.no-kind')};
+      return {...(await this.post({})), needsCheck: true, needsEdit: true};
     }
     this.select.value = kinds[0];
     const edited = await this.post(source);
-    if ((!asksOther && kinds.length === 1) || !edited.sheet) return edited;
+    if ((!asksOther && kinds.length === 1) || !edited.sheet || edited.needsEdit) return edited;
     const problem = () => this.i18n.t(`practice.editor.${asksOther ? 'asks-other' : 'which'}`);
     return {
       ...edited,
@@ -313,7 +317,7 @@ export class OwnQuestion {
     // The reasons for a doubt are listed with the confirmation.
     Object.assign(this, {findings, problem: isDoubt ? '' : problem, isOpen, siblings, isFilling: false});
     this.prompt = sheet?.question.prompt ?? prompt;
-    this.sheet = (!this.awaitsCheck && sheet) || null;
+    this.sheet = (!this.awaitsCheck && !this.hidesBoard && sheet) || null;
     Object.assign(byId('own-answer'), {inert: !this.sheet, hidden: !this.sheet});
     if (this.sheet) {
       this.view.show(this.sheet.question);
@@ -341,10 +345,16 @@ export class OwnQuestion {
   }
 
   get awaitsCheck() {
-    return Boolean(this.guess) && !this.isOpen && !this.isOfBoard;
+    return Boolean(this.guess) && !this.isOpen && !this.isOfBoard && !this.hidesBoard;
+  }
+
+  get hidesBoard() {
+    return Boolean(this.guess?.isWithheld) && !this.isOfBoard;
   }
 
   get statusText() {
+    if (this.hidesBoard)
+      return this.i18n.t(`practice.editor.${this.recognised?.kinds.length || this.isChosen ? 'differs' : 'no-kind'}`);
     const check = `practice.editor.check${this.guess?.isTranscript ? '.reply' : ''}`;
     return this.awaitsCheck ? this.i18n.t(check) : this.problemText;
   }
@@ -360,19 +370,12 @@ export class OwnQuestion {
     return typeof problem === 'string' ? problem : this.view.say(problem);
   }
 
-  /** @param {Sheet} sheet */
-  answer({question, key}) {
-    const {view, i18n, findings = []} = this;
-    const stated = (/** @type {boolean} */ isAsked) =>
-      findings.filter(it => Boolean(it.isAsked) === isAsked).map(it => [view.say(it.label), view.say(it.answer)]);
-    const fields = question.fields
-      .filter(({name}) => key.response[name])
-      .map(it => [view.say(it.label), view.labels(it, key.response) || i18n.t('practice.nothing')]);
-    const lines = [...stated(true), ...fields, ...stated(false)];
-    if (lines.length === 1) return html`<b>${i18n.t('practice.expected', {options: lines[0][1]})}</b>`;
-    return lines.length
-      ? lines.map(([label, it]) => html`<span>${label} <b>${it}</b></span>`)
-      : i18n.t('practice.undecided');
+  /** Opens the empty board in place of a withheld one. It is answered from its first change on. @param {Guess} guess */
+  enter(guess) {
+    guess.isConfirmed = true;
+    this.show({problem: () => this.i18n.t('practice.editor.entering')});
+    byId('own-board-title').focus({preventScroll: true});
+    showText();
   }
 
   /** @param {Guess} guess */
@@ -390,7 +393,7 @@ export class OwnQuestion {
     if (!guess || !this.awaitsCheck) return nothing;
     const [draw, accept] = [() => this.draw(), () => this.accept(guess)];
     return html`${this.steps()}<p><b>${this.view.say(this.prompt ?? this.kind.title)}</b></p>
-      ${problemText ? html`<p class="pr-error">${problemText}</p>` : nothing}${guess.confirmation(draw, accept)}`;
+      ${problemText ? html`<p class="pr-error">${problemText}</p>` : nothing}${guess.confirmation(draw, accept, !problemText)}`;
   }
 
   /** Goes through the questions of a reply. */
@@ -424,7 +427,7 @@ export class OwnQuestion {
   /** The ways on: an assistant, the solution, another kind, the search, and other questions about the board. */
   offers() {
     const {t} = this.i18n;
-    const {suggested, sheet} = this;
+    const {suggested, sheet, guess} = this;
     const q = searchedFor(this.guess?.isTranscript || (this.isOfBoard && !this.guess) ? '' : this.input.value);
     const keep = () => history.replaceState(history.state, '', BASE + this.address); // for the way back
     const searches = HAS_SEARCH && q && (!sheet || this.recognised?.explains);
@@ -435,6 +438,7 @@ export class OwnQuestion {
     const questions = others.map(it => button(this.view.say(it.title), () => this.switchTo(it)));
     return [
       isUnread ? this.assistant.template('offers') : nothing,
+      guess && this.hidesBoard ? button(t('practice.editor.enter'), () => this.enter(guess)) : nothing,
       this.isOpen ? questions : nothing,
       sheet ? button(t('practice.editor.why'), () => this.showSolution()) : nothing,
       suggested && !this.siblings.includes(suggested.name)
@@ -478,9 +482,10 @@ export class OwnQuestion {
     render(this.assistant.template('syntax'), byId('own-assistant'));
     byId('own-read').textContent = isFilling ? '' : this.asked;
     Object.assign(byId('own-new'), {hidden: !this.input.value, textContent: t('practice.editor.new')});
-    const outcome = sheet ? this.answer(sheet) : this.statusText;
+    const outcome = sheet ? resultsOf(sheet, this.findings, this.view) : this.statusText;
     render(isFilling ? t('practice.editor.solving') : outcome, byId('own-status'));
-    byId('own-status').classList.toggle('pr-error', !sheet && !isFilling && this.isOfBoard);
+    byId('own-status').classList.toggle('pr-error', !sheet && !isFilling && this.isOfBoard && this.edited !== 'text');
+    for (const id of ['own-board-head', 'own-board']) byId(id).hidden = this.hidesBoard;
     byId('own-board').ariaBusy = isFilling ? 'true' : null;
     render(isFilling ? nothing : this.offers(), byId('own-doubt'));
     render(isFilling ? nothing : this.confirmation(), byId('own-confirm'));

@@ -125,10 +125,10 @@ export class Playback {
         aria-valuetext=${this.stepText} @focus=${() => this.go(this.at, false)} @input=${seek}></div>`;
   }
 
-  /** @param {unknown} [heading] stands between the board and the caption */
+  /** @param {unknown} [heading] names the whole run, so it stands apart from the caption of a step */
   template(heading = nothing) {
-    return html`<div class="pq-run ${this.frames[this.at].finding?.harm ? 'harm' : ''}">${this.drawSetting()}<div class="pq-scene">${this.drawPicture()}</div><p class="pq-strip">${this.drawStrip()}</p>
-      ${heading}<p class="pq-words">${this.words}</p>${this.drawTransport()}
+    return html`<div class="pq-run ${this.frames[this.at].finding?.harm ? 'harm' : ''}">${heading}${this.drawSetting()}<div class="pq-scene">${this.drawPicture()}</div><p class="pq-strip">${this.drawStrip()}</p>
+      <p class="pq-words">${this.words}</p>${this.drawTransport()}
       <ol class="hidden" aria-label=${this.i18n.t('practice.run.steps')}>${this.steps.slice(1).map(words => html`<li>${words}</li>`)}</ol></div>`;
   }
 }

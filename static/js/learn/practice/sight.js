@@ -10,6 +10,12 @@ export function bringIntoView(element) {
     element.scrollIntoView({block: bottom - top > height ? 'start' : 'center'});
 }
 
+/** Shows the text with all that fits below it, so that the board can be compared with it or copied from it. */
+export function showText() {
+  byId('own-syntax').parentElement?.removeAttribute('open');
+  byId('own-text').scrollIntoView({block: 'start'});
+}
+
 /** Shows the confirmation with all that fits above it. The focus leaves the text, which closes a phone's keyboard. */
 export function showConfirmation() {
   byId('own-syntax').parentElement?.removeAttribute('open');

@@ -23,7 +23,7 @@
 /** @typedef {{board?: any, words?: Text, sent?: string[][], says?: Text[], finding?: Finding, pictures?: Picture[], setting?: Text}} Frame */
 
 /** @typedef {{id: string, label: Text, targets?: string[], covers?: string[], cells?: Cell[]}} Option */
-/** @typedef {{name: string, label: Text, options: Option[], multiple?: boolean, offersNone?: boolean, numbers?: number, at?: string, isCut?: boolean, isList?: boolean}} Field */
+/** @typedef {{name: string, label: Text, options: Option[], multiple?: boolean, offersNone?: boolean, numbers?: number, at?: string, isCut?: boolean, isList?: boolean, subject?: Text}} Field */
 /** @typedef {{prompt: Text, pictures: Picture[], fields: Field[], board?: any}} Question */
 
 /** @typedef {{rule: string, response: Response, name: Text, diagnosis: Text, lesson: string}} Mistake */
@@ -41,7 +41,7 @@
  * @typedef {{tables: Record<string, DraftRow[]>, settings: Values}} Draft
  * @typedef {{layout: Layout, draft: Draft, siblings: string[], unread: {line: number, words: string, matters?: boolean, onlyAsks?: boolean}[],
  *   sheet?: import('./source.js').Sheet, problem?: Text, at?: string, isDoubt?: boolean, needsCheck?: boolean, isTranscript?: boolean, prompt?: Text,
- *   objections?: Text[], findings?: {label: Text, answer: Text, isAsked?: boolean}[]}} Edited */
+ *   objections?: Text[], needsEdit?: boolean, quotes?: string[], findings?: {label: Text, answer: Text, isAsked?: boolean}[]}} Edited */
 /** What app/learn/practice/recognising.py makes of a text.
  * @typedef {{kinds: string[], asksOther: boolean, explains: boolean, nearest: string, parts: string[]}} Recognised */
 
