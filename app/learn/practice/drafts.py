@@ -127,7 +127,8 @@ def differs(kind: Kind[Any], reading: Reading, text: str) -> bool:
     table = kind.form.layout().tables[0]
     has_no_node = bool(table.stem and not table.count and not reading.draft.tables[table.key])
     # Words that were left out can contradict an assumption, or say more about an event.
-    is_objected = any(reading.left_out or it.code not in ASSUMPTIONS for it in reading.objections)
+    says_more = any(not it.endswith(("?", "？")) for it in reading.left_out)
+    is_objected = any(says_more or it.code not in ASSUMPTIONS for it in reading.objections)
     rows = reading.draft.tables[table.key]
     events = {it.get("label") for row in rows for it in row.items} - {"a"}
     names_event = not events.isdisjoint(re.findall(r"\w+", " ".join(reading.left_out), re.A))

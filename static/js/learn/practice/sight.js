@@ -13,7 +13,7 @@ export function bringIntoView(element) {
 /** Shows the text with all that fits below it, so that the board can be compared with it or copied from it. */
 export function showText() {
   byId('own-syntax').parentElement?.removeAttribute('open');
-  byId('own-text').scrollIntoView({block: 'start'});
+  byId('own-text').parentElement?.scrollIntoView({block: 'start'});
 }
 
 /** Shows the confirmation with all that fits above it. The focus leaves the text, which closes a phone's keyboard. */
