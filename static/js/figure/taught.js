@@ -34,17 +34,16 @@ export function asTaught(now) {
   /** @type {WeakMap<Lens, Lens>} */
   const made = new WeakMap();
   const isNamed = (/** @type {Message} */ m) => now()?.letters?.includes(m.type) ?? true;
-  const shown = (/** @type {Board} */ board, /** @type {I18n} */ i18n) => {
+  const shown = (/** @type {Board} */ board, /** @type {{i18n: I18n}} */ moment) => {
     const hide = now()?.hide ?? [];
     if (hide.includes('logs') && board.kind === 'logs') return withoutLogs(board);
-    if (hide.includes('logs') && board.kind === 'lanes') return balancesOf(board, i18n);
+    if (hide.includes('logs') && board.kind === 'lanes') return balancesOf(board, moment.i18n);
     return hide.includes('fates') ? withoutForecast(board) : board;
   };
   /** @param {Lens} lens @returns {Lens} */
   const without = lens => ({
     ...lens,
-    board:
-      lens.board && ((moment, followed) => shown(/** @type {Board} */ (lens.board?.(moment, followed)), moment.i18n)),
+    board: lens.board && ((moment, followed) => shown(/** @type {Board} */ (lens.board?.(moment, followed)), moment)),
     pill(/** @type {Message} */ m, /** @type {I18n} */ i18n) {
       const words = lens.pill(m, i18n);
       return words.includes(m.type) && !isNamed(m) ? '' : words;
