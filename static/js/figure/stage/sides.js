@@ -148,17 +148,18 @@ const meets = (a, b) => a.left <= b.right && a.right >= b.left && a.top <= b.bot
 
 /** Whether words are on the stage, and clear of nodes, clients and what their labels say or usually will.
  * @param {Layout} box @param {Taken[]} written @returns {(place: Place) => boolean} */
-function hasRoomIn({w, h, cy, ring, r, clientR, nodes, clients, type}, written) {
+function hasRoomIn({w, h, strip, cy, ring, r, clientR, nodes, clients, type}, written) {
   const discs = [
     ...Object.values(nodes).flatMap(place => discsOf(place, r)),
     ...Object.values(clients).map(place => ({...place, r: clientR})),
   ];
   const labels = [...Object.values(nodes), ...Object.values(clients)].flatMap(({label}) => label ?? []);
   const taken = [...labels.map(label => usualPart(label, type)), ...written.map(areaOf)];
+  const bottom = strip ? strip - type : h; // slots can come there at any beat
   return ({x, y, wide, high}) => {
     const area = {left: x - wide, right: x + wide, top: y - high, bottom: y + high};
     return (
-      Math.min(area.left, w - area.right, area.top - (cy - ring - r), h - area.bottom) > 0 &&
+      Math.min(area.left, w - area.right, area.top - (cy - ring - r), bottom - area.bottom) > 0 &&
       discs.every(disc => distanceTo(disc, area) > disc.r + 4) &&
       !taken.some(it => meets(it, area))
     );

@@ -222,7 +222,7 @@ export class Stage {
     const isTimed = !(shot.isDirected || shot.labelled) || measures(ctx, 'delays');
     this.links.draw(box, network, this.hovered, {i18n: ctx.i18n, isTimed, absent: this.absent()});
     const labels = [...this.figures.values()].flatMap(({words}) => words.written);
-    this.sides.draw(box, shown.view, network.groups, ctx, labels);
+    this.sides.draw(box, shown.view, network.groups, ctx, [...labels, ...slots.written]);
     this.root.classList.toggle('manual', shown.view.network.manual);
   }
 
