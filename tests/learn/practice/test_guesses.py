@@ -4,6 +4,7 @@ import msgspec
 
 from app.learn.practice.exercises import generate, solve_draft
 from app.learn.practice.form import Draft
+from app.learn.practice.quorum.sizes import Sizes, format_sizes
 from app.learn.practice.recognising import recognise
 from app.learn.practice.registry import KINDS
 from app.learn.practice.versions import LATEST
@@ -138,3 +139,9 @@ def test_an_empty_zxid_shows_the_value_that_it_stands_for():
     hint = next(it.hint for it in slots if it.key == "zxid")
     empty, filled = (shown("zab-leader", it)["sheet"] for it in ("servers: 1\norder: 1", f"n1: {hint}"))
     assert empty["question"]["board"] == filled["question"]["board"]
+
+
+def test_the_printed_form_of_quorum_sizes_is_answered_at_once() -> None:
+    page = shown("quorum", format_sizes(Sizes(5, 2, 3)))
+    assert page["sheet"]
+    assert not page["needsCheck"]

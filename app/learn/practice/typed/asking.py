@@ -37,7 +37,7 @@ CHINESE = """
     保留
 """
 KNOWN = (
-    rf"why(?: or why)? not|'s|state machine|(?:{'|'.join(ENGLISH.split())}|{NODE})s?"
+    rf"why(?: or why)? not|'s|state machine|replicas can be down|(?:{'|'.join(ENGLISH.split())}|{NODE})s?"
     rf"|{'|'.join(CHINESE.split())}"
 )
 STATES = "is|are|was|has|have|是(?!否|不是|多少|什么)|有|为(?!什么)"

@@ -37,6 +37,7 @@ FACT = (
 HARMLESS = (
     r"(?:figure|fig\.?|section|chapter|图) ?\d[\d.]*|[23]pc"
     r"|(?:two|three)[ -]phase|[两二三]阶段|phase [123][ab]?|第[一二三]阶段|why not|or not|if any"
+    r"|how many replicas can be down"
     r"|yes or no|if so|if not|not shown|empty boxes|true or false|at least one|one of the following"
     r"|assum\w+ (?:that )?(?:there are )?no (?:other |further |more )?(?:failures|crashes|messages are lost)"
 )
