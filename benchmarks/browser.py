@@ -5,11 +5,13 @@ CPU is that of all of the browser's processes, so painting counts on whichever s
 
 from __future__ import annotations
 
+import json
 import os
 import statistics
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from contextlib import contextmanager
+from itertools import pairwise
 from pathlib import Path
 
 from playwright.sync_api import Browser, Page, sync_playwright
@@ -68,15 +70,54 @@ SHOWN = "disabled-by-default-devtools.timeline.frame"
 """The browser's own record of frames, which costs it next to nothing."""
 
 
-def cost(page: Page) -> tuple[float, float]:
-    """CPU seconds a second, and how many frames a second have come to the screen."""
+REST = 0.075
+"""In seconds: a longer gap between two frames is a rest, and a shorter one is motion."""
+
+
+def traced(page: Page, watch: Callable[[], None]) -> tuple[float, float, list[float]]:
+    """CPU seconds a second, the seconds that it took, and the second of each frame on the screen."""
     browser = page.context.browser
     assert browser is not None
     browser.start_tracing(page=page, categories=["-*", SHOWN])
     cpu, start = browser_cpu(), time.monotonic()
-    page.wait_for_timeout(SECONDS * 1000)
+    watch()
     used, seconds = browser_cpu() - cpu, time.monotonic() - start
-    return used / seconds, browser.stop_tracing().count(b'"name":"DrawFrame"') / seconds
+    events = json.loads(browser.stop_tracing())["traceEvents"]
+    return used / seconds, seconds, sorted(e["ts"] / 1e6 for e in events if e["name"] == "DrawFrame")
+
+
+def cost(page: Page) -> tuple[float, float]:
+    """CPU seconds a second, and how many frames a second have come to the screen."""
+    used, seconds, frames = traced(page, lambda: page.wait_for_timeout(SECONDS * 1000))
+    return used, len(frames) / seconds
+
+
+def cost_of_stories(page: Page) -> tuple[float, float]:
+    """CPU seconds a second, and by which factor there would be more frames if all motion had 60 a second."""
+
+    def watch() -> None:
+        for name in ("Crash the leader", "Write a value"):
+            page.get_by_role("button", name=name).click()
+            for last_mark in (":not(.told)", ".told"):
+                found = f"() => !!document.querySelector('.trail-marks i:last-child{last_mark}')"
+                page.wait_for_function(found, polling=500, timeout=90_000)
+            page.wait_for_timeout(SECONDS * 1000)  # the last beat is played and read
+
+    used, _, frames = traced(page, watch)
+    gaps = [after - before for before, after in pairwise(frames)]
+    return used, sum(60 * gap if gap < REST else 1 for gap in gaps) / len(gaps)
+
+
+def cost_of_stories_in_a_new_room(browser: Browser) -> tuple[float, float]:
+    """On a server of its own, because the stories leave a node down."""
+    with process("app", "serve", QUORUMSCOPE_PORT="0", QUORUMSCOPE_LOG_LEVEL="error") as server:
+        page = browser.new_page(viewport=SIZE)  # type: ignore[arg-type]
+        page.goto(f"http://127.0.0.1:{port_of(server)}/live")
+        page.wait_for_selector(".ready .node")
+        page.wait_for_timeout(3_000)
+        found = cost_of_stories(page)
+        page.close()
+    return found
 
 
 def frame_rate(page: Page) -> float:
@@ -102,9 +143,10 @@ def cost_of_standing(page: Page) -> tuple[float, float]:
 
 def live_room(browser: Browser, address: str, rounds: int = 3) -> list[Ratio]:
     """An open live room beside a page that does in each frame what RaftScope's does. On a busy machine that
-    page shows fewer frames and so seems cheap. What counts is therefore what 60 frames a second cost."""
+    page shows fewer frames and so seems cheap. What counts is therefore what 60 frames a second cost: in a
+    story only while something moves, because a picture at rest needs no frames."""
     found: dict[str, list[tuple[float, float]]] = {}
-    rates = []
+    rates, stories = [], []
     for _ in range(rounds):
         page = browser.new_page(viewport=SIZE)  # type: ignore[arg-type]
         page.route("**/empty", lambda route: route.fulfill(content_type="text/html", body="<!doctype html>"))
@@ -124,11 +166,13 @@ def live_room(browser: Browser, address: str, rounds: int = 3) -> list[Ratio]:
                 rates.append(frame_rate(page))
                 found.setdefault("still", []).append(cost_of_standing(page))
             page.close()
+        stories.append(cost_of_stories_in_a_new_room(browser))
     moving = ("raftscope", "quiet", "details")
     cpu = {
         name: statistics.median(used * 60 / shown if name in moving else used for used, shown in values)
         for name, values in found.items()
     }
+    cpu["stories"] = statistics.median(used * factor for used, factor in stories)
     return [
         Ratio(
             f"CPU of a live room, {what} / RaftScope's frames",
@@ -140,6 +184,7 @@ def live_room(browser: Browser, address: str, rounds: int = 3) -> list[Ratio]:
         for name, what, goal in (
             ("quiet", "playing", 0.35),
             ("details", "playing with Details", 0.55),
+            ("stories", "telling Raft's crash and a write", 0.35),
             ("reduce", "playing with reduced motion", None),
             ("still", "standing still", None),
         )
