@@ -104,3 +104,16 @@ test('what leaves before the next picture is known already, unless somebody hold
   assert.deepEqual(leaving(20), [2]);
   assert.deepEqual(leaving(-20), []);
 });
+
+test('it goes no further than where a story rests, also if it was on its way already', () => {
+  const {one, sent} = glider();
+  one.glideTo(0, 0.2, 0);
+  one.glideTo(20, 0.2, 100, 0, 150);
+  assert.equal(Math.max(...sent.at(-1).map(({transform}) => Number(transform))), 150);
+  assert.deepEqual(
+    [500, 750, 2000].map(when => Math.round(one.placeAt(when))),
+    [100, 150, 150],
+  );
+  one.glideTo(150, 0.1, 2000, 0, 300);
+  assert.equal(Math.round(one.placeAt(2500)), 200, 'it goes on with the next leg');
+});

@@ -332,3 +332,44 @@ test('who stands at the latest moment does not go back when the room plays on', 
   };
   assert.deepEqual([10000, 0].map(from), [10000, 8500]);
 });
+
+test('in a story the browser moves what flies, and the page draws where a leg ends', async () => {
+  const {playhead, run, count} = room();
+  await playhead.seek({time: 5000});
+  const legs = [
+    [6600, 0.002],
+    [8200, 0.004],
+  ];
+  Object.assign(playhead, {canGlide: true, course: {start: 5000, legs}});
+  playhead.play(1);
+  const before = count.frames;
+  const paceAfter = ms => {
+    run(ms);
+    return [playhead.glides, playhead.flow, playhead.flowsUntil];
+  };
+  assert.deepEqual(paceAfter(48), [true, 2, 6600]);
+  assert.deepEqual(paceAfter(800), [true, 4, 8200]);
+  run(400);
+  assert.deepEqual([playhead.glides, playhead.shown.time, playhead.foreseen], [false, 8200, 8200]);
+  assert.ok(count.frames - before < 20, `${count.frames - before} frames`);
+});
+
+test('a story at rest gets few pictures, and more while something fades', async () => {
+  const {playhead, run, count} = room();
+  await playhead.seek({time: 5000});
+  Object.assign(playhead, {canGlide: true, course: {start: 5000, legs: []}});
+  playhead.play(1);
+  const frames = () => {
+    const before = count.frames;
+    run(2000);
+    return count.frames - before;
+  };
+  assert.ok(frames() <= 12);
+  playhead.narrator = {
+    tick: () => {
+      playhead.moves = true;
+      return false;
+    },
+  };
+  assert.ok(frames() >= 18);
+});

@@ -5,6 +5,7 @@
  */
 
 import {LAG, LiveClock} from './clock.js';
+import {advance, endOfLeg} from './course.js';
 import {wantsNoMotion} from './motion.js';
 import {Steps} from './steps.js';
 import {ViewSlot} from './view-slot.js';
@@ -40,7 +41,7 @@ export class Playhead {
     this.later = options.later ?? ((fn, ms) => setTimeout(fn, ms));
     /** The browser can move what is on its way; on a clock of one's own it cannot. */
     this.canGlide = !options.raf;
-    /** Set by what is drawn and wants to be drawn anew with the next frame. */
+    /** Set by what is drawn and wants to be drawn anew: with the next frame, or soon while a story rests. */
     this.moves = false;
     /** µs of shown time in a wall ms. */
     this.flow = 0;
@@ -48,8 +49,7 @@ export class Playhead {
     this.clock = new LiveClock();
     /** Whether the viewer wants stories at their own pace, and not one constant speed. */
     this.wantsPace = false;
-    /** The step of a story along which time goes, in place of the room's speed.
-     * @type {Pick<import('../figure/story/types.js').Step, 'start'|'legs'>|null} */
+    /** The step of a story along which time goes, in place of the room's speed. @type {import('./course.js').Course|null} */
     this.course = null;
     /** Without a story: the virtual time at which the picture rests until its sentence has been read. */
     this.restAt = Infinity;
@@ -203,9 +203,14 @@ export class Playhead {
     return !this.following || this.speed === (this.store.room?.config?.speed ?? this.speed);
   }
 
-  /** A story stops and changes its speed too suddenly for motion that the browser has been given in advance. */
+  /** The shown time up to which `flow` holds: a story changes its speed, or rests, at the end of each leg. */
+  get flowsUntil() {
+    return this.course ? endOfLeg(this.course, this.time) : Infinity;
+  }
+
+  /** Whether the browser moves what flies. Where a story rests, the page draws it in its exact place. */
   get glides() {
-    return this.canGlide && !this.course;
+    return this.canGlide && (!this.course || (this.flow > 0 && this.time < this.flowsUntil));
   }
 
   /** Show at once whom a command is for, until the server has answered. @param {string} command '' for none */
@@ -341,17 +346,18 @@ export class Playhead {
    * never delays it. */
   get untilNextPicture() {
     if (this.reduced()) return STEPS;
-    if (this.course && this.canGlide) return this.course.legs.some(([to]) => this.time < to) ? 0 : SHORTEST;
+    if (this.canGlide && this.time >= this.flowsUntil) return this.moves ? SHORTEST : LONGEST;
     if (this.moves || !this.glides) return 0;
     const {seq} = this.shown;
     const next = this.store.event(this.flow < 0 ? seq : seq + 1);
     const soon = next && this.flow ? (next.time - this.time) / this.flow : LONGEST;
-    return soon < LONGEST ? Math.max(SHORTEST, soon) : Math.min(LONGEST, soon / 2);
+    const turn = soon < LONGEST ? Math.max(SHORTEST, soon) : Math.min(LONGEST, soon / 2);
+    return this.course ? Math.min(turn, (this.flowsUntil - this.time) / this.flow) : turn;
   }
 
   /** The time to which what moves by itself has come since the last picture. */
   get foreseen() {
-    return this.shown.time + this.flow * (this.wall() - this.presented);
+    return Math.min(this.flowsUntil, this.shown.time + this.flow * (this.wall() - this.presented));
   }
 
   frame(wall = this.wall()) {
@@ -359,8 +365,11 @@ export class Playhead {
     const dt = this.idle ? 0 : Math.min(250, Math.max(0, wall - this.lastWall)); // time spent standing still does not count
     this.lastWall = wall;
     const before = this.time;
-    this.move(wall, dt);
-    if (dt) this.flow += ((this.time - before) / dt - this.flow) * Math.min(1, dt / STEADY);
+    if (this.course && this.playing && this.direction > 0 && !this.glide) this.moveOnCourse(this.course, dt);
+    else {
+      this.move(wall, dt);
+      if (dt) this.flow += ((this.time - before) / dt - this.flow) * Math.min(1, dt / STEADY);
+    }
     this.moves = false;
     this.present(wall);
     this.idle = !this.active();
@@ -376,7 +385,6 @@ export class Playhead {
   /** @param {number} wall @param {number} dt */
   move(wall, dt) {
     if (this.glide) return this.moveGlide(this.glide, wall);
-    if (this.course && this.playing && this.direction > 0) return this.moveOnCourse(this.course, dt);
     if (this.following) {
       if (!this.clock.playing && this.time >= this.store.now) this.arriving = false;
       if (this.reduced() && !this.clock.playing) this.time = this.store.now;
@@ -394,17 +402,14 @@ export class Playhead {
     }
   }
 
-  /** @param {NonNullable<Playhead['course']>} course @param {number} dt */
-  moveOnCourse({start, legs}, dt) {
+  /** @param {import('./course.js').Course} course @param {number} dt */
+  moveOnCourse(course, dt) {
     const {now, transport} = this.store;
     const isWithRoom = this.following && Boolean(transport.story?.holds);
-    let time = Math.max(this.time, start);
-    for (const [to, speed] of legs) {
-      if (time >= to || dt <= 0) continue;
-      const rate = 1000 * speed * (isWithRoom && now - time > 1000 * speed * LATE_MS ? CATCH_UP : 1);
-      [time, dt] = [Math.min(to, time + dt * rate), dt - (to - time) / rate];
-    }
-    this.time = Math.max(this.time, Math.min(time, now));
+    const next = advance(course, this.time, dt, (at, rate) => (isWithRoom && now - at > rate * LATE_MS ? CATCH_UP : 1));
+    const time = Math.max(this.time, Math.min(next.time, now));
+    this.flow = time > this.time ? next.rate : 0;
+    this.time = time;
   }
 
   /** Just behind the live room, or further while a sentence is read. @param {number} wall @param {number} dt */

@@ -10,6 +10,7 @@ import {lengthOf, placeAt} from './tracks.js';
 /** @typedef {import('./messages.js').Figure} Figure */
 /** @typedef {import('./messages.js').Trail} Trail */
 /** @typedef {import('./pills.js').Pill} Pill */
+/** The shown time, how many µs of it pass in a wall ms, and up to which time. @typedef {{time: number, flow: number, until: number}} Pace */
 
 /** In px: so far from its place nobody misses it, and from farther away than a leap it does not glide there. */
 const SLACK = 4,
@@ -41,13 +42,15 @@ export class Glider {
   }
 
   /** @param {number} far px along the line, where it is to be now @param {number} speed px in a wall ms @param {number} now
-   * @param {number} [wait] so many wall ms later it leaves */
-  glideTo(far, speed, now, wait = 0) {
+   * @param {number} [wait] wall ms until it leaves @param {number} [limit] px along the line, beyond which it does not go */
+  glideTo(far, speed, now, wait = 0, limit = Infinity) {
+    const end = Math.min(this.length, limit);
     const after = (/** @type {number} */ ms) =>
-      Math.min(Math.max(far, this.length), Math.max(0, far + speed * Math.max(0, ms - wait)));
-    if (Math.abs(this.placeAt(now + AHEAD) - after(AHEAD)) < SLACK) return;
+      Math.min(Math.max(far, end), Math.max(0, far + speed * Math.max(0, ms - wait)));
+    const overshoots = this.placeAt(Infinity) > limit + SLACK;
+    if (!overshoots && Math.abs(this.placeAt(now + AHEAD) - after(AHEAD)) < SLACK) return;
     const seen = this.placeAt(now);
-    const whole = Math.max(CATCH, speed ? wait + ((speed > 0 ? this.length : 0) - far) / speed : 0);
+    const whole = Math.max(CATCH, speed ? wait + ((speed > 0 ? end : 0) - far) / speed : 0);
     this.path = [[now, Math.abs(seen - far) < LEAP ? seen : far]];
     if (wait) this.path.push([now + Math.min(wait, CATCH), far]);
     this.path.push([now + CATCH, after(CATCH)]);
@@ -88,14 +91,14 @@ export class Flights {
   }
 
   /** @param {Figure[]} figures those that are on their way, and those that leave before the next picture @param {Trail[]} trails
-   * @param {number} time the shown one @param {number} flow µs of it in a wall ms @param {number} ratio */
-  show(figures, trails, time, flow, ratio) {
+   * @param {Pace} pace @param {number} ratio */
+  show(figures, trails, pace, ratio) {
     const now = Number(document.timeline.currentTime);
     const steer = (
       /** @type {Figure|Trail|Pill} */ one,
       /** @type {Figure} */ figure,
       /** @type {() => Glider} */ make,
-    ) => this.steer(one, figure, make, time, flow, now);
+    ) => this.steer(one, figure, make, pace, now);
     const shown = new Set([...trails, ...figures.map(figure => figure.pill ?? figure)]);
     for (const [one, glider] of this.gliders) if (!shown.has(one)) this.drop(one, glider);
     for (const trail of trails) steer(trail, /** @type {Figure} */ (trail.end), () => this.makeTrail(trail));
@@ -105,15 +108,17 @@ export class Flights {
     }
   }
 
-  /** @param {Figure|Trail|Pill} one @param {Figure} figure whose pace it has @param {() => Glider} make @param {number} time @param {number} flow @param {number} now */
-  steer(one, {m, l, x, y, at, head, waiting, stands}, make, time, flow, now) {
+  /** @param {Figure|Trail|Pill} one @param {Figure} figure whose pace it has @param {() => Glider} make @param {Pace} pace @param {number} now */
+  steer(one, {m, l, x, y, at, head, waiting, stands}, make, {time, flow, until}, now) {
     let glider = this.gliders.get(one);
     if (!glider) this.gliders.set(one, (glider = make()));
     const pace =
       waiting || stands || m.arrives <= m.from ? 0 : ((flow * (1 - m.at)) / (m.arrives - m.from)) * lengthOf(l);
     const wait = m.from > time ? (m.from - time) / flow : 0;
     const far = 'lines' in one ? at * lengthOf(l) : (x - l.x1) * l.ux + (y - l.y1) * l.uy;
-    glider.glideTo(far, 'lines' in one ? pace : pace * (1 - head), now, wait);
+    const speed = 'lines' in one ? pace : pace * (1 - head);
+    const limit = speed > 0 ? far + speed * ((until - time) / flow - wait) : Infinity;
+    glider.glideTo(far, speed, now, wait, limit);
   }
 
   /** @param {Figure} figure @param {number} ratio */

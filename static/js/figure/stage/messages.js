@@ -108,7 +108,13 @@ export class Messages {
     const fly = playhead.glides && !playhead.reduced() && this.onlyFly(shown, gone);
     const flying = fly ? [...this.figures, ...this.leavingSoon(shown)] : this.figures;
     const trails = this.measureTrails(flying);
-    if (fly) flights.show(flying, trails, shown.time, playhead.flow, this.ratio ?? 1);
+    if (fly)
+      flights.show(
+        flying,
+        trails,
+        {time: shown.time, flow: playhead.flow, until: playhead.flowsUntil},
+        this.ratio ?? 1,
+      );
     else flights.clear();
     const drawn = fly ? [] : this.figures;
     if (!drawn.length && !gone.length) return this.sheet.clear();
@@ -186,7 +192,8 @@ export class Messages {
   /** Those that leave before the next picture: the browser has them leave in time. @param {import('../../types.js').Shown} shown */
   leavingSoon({seq, time}) {
     const {store, playhead} = this.ctx;
-    const last = playhead.flow > 0 ? store.seqAt(time + playhead.flow * LONGEST, false) : seq;
+    const {flow, flowsUntil} = playhead;
+    const last = flow > 0 ? store.seqAt(Math.min(flowsUntil, time + flow * LONGEST), false) : seq;
     const soon = last > seq ? store.viewAt(last) : null;
     const figures = soon
       ? flyingMessages(this.ctx, soon)

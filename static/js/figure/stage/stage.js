@@ -87,10 +87,8 @@ export class Stage {
     /** Whose request a lesson's phases follow. */
     this.asker = '';
     this.drawn = 0;
-    /** The view that the figures were drawn for, and when. @type {{view: Shown['view'], at: number}} */ this.whole = {
-      view: null,
-      at: 0,
-    };
+    /** The view that the figures were drawn for, and when. @type {{view: Shown['view'], time: number, at: number}} */
+    this.whole = {view: null, time: 0, at: 0};
     /** When timers' rings went on. */
     this.turned = 0;
     this.waits = false;
@@ -120,7 +118,7 @@ export class Stage {
 
   /** @param {Shown} shown @param {Changed} changed */
   draw(shown, changed) {
-    if (!shown.view) return;
+    if (!shown.view || this.staysAsItIs(shown, changed)) return;
     this.shown = shown;
     const names = `${Object.keys(shown.view.nodes)} ${Boolean(this.ctx.lens.board)} ${serversOf(shown.view, this.ctx.lens)}`;
     const {box, shot: before} = this;
@@ -140,7 +138,7 @@ export class Stage {
       if (flows(shown, changed) && view === shown.view && !this.recent.length && now - at < WORDS) {
         if (turns) this.turnRings(shown);
       } else {
-        this.whole = {view: shown.view, at: now};
+        this.whole = {view: shown.view, time: shown.time, at: now};
         this.drawFigures(shown, turns);
       }
     }
@@ -150,6 +148,19 @@ export class Stage {
     }
     this.messages.draw(shown, this.recent, () => this.written());
     this.seatAsker();
+    if (this.isFading && !changed.time && this.ctx.playhead.course) this.ctx.playhead.moves = true;
+  }
+
+  /** A story rests, and its picture has been drawn. @param {Shown} shown @param {Changed} changed */
+  staysAsItIs(shown, changed) {
+    const {view, time} = this.whole;
+    const isDrawn = view === shown.view && time === shown.time && !changed.time;
+    return this.ctx.playhead.course && isDrawn && flows(shown, changed) && !this.isFading;
+  }
+
+  /** Whether a flash or a lost message is on screen: they fade while time stands still. */
+  get isFading() {
+    return this.recent.some(({event}) => event.kind !== 'drop') || this.messages.gone.some(({dead}) => dead);
   }
 
   /** Whether a crash jolts, a crown lands and the ring glides. */
