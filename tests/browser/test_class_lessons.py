@@ -93,6 +93,9 @@ def test_a_lessons_challenge_is_tried_alone_and_counted(open_page: OpenPage, ser
     for width, height in ((844, 390), (360, 640), PHONE):
         ada.set_viewport_size({"width": width, "height": height})
         assert ada.evaluate(SEEN), f"what is asked for, at {width}"
+    ada.locator('[data-node="n2"]').click(button="right")
+    expect(ada.get_by_text("In this challenge, you can click").first).to_be_visible()
+    expect(ada.get_by_role("menuitem")).to_have_count(0)
     crash(ada, "n2", "n3")
     ada.get_by_role("button", name="Back to the last moment that works").click()
     expect(ada.locator('[data-node="n3"]')).not_to_have_class(CRASHED)
@@ -222,3 +225,16 @@ def test_a_class_is_told_a_step_beat_by_beat_with_the_parts_that_it_shows(
         expect(page.locator(".stage-svg")).to_have_attribute(
             "data-hidden", " ".join(step["beats"][0]["hide"])
         )
+
+
+@pytest.mark.slow
+def test_a_challenge_that_is_typed_leads_to_its_shell(open_page: OpenPage, served: Served) -> None:
+    taught = on_lesson(open_page, served, "zk-drill", "present")
+    ada = taught.phone("Ada")
+    taught.lead.keyboard.press("PageDown")
+    ada.get_by_role("button", name="Start the challenge").click()
+    ada.wait_for_selector('.role:has-text("private")', state="attached")
+    ada.get_by_role("button", name="c1 · Type commands").click()
+    ada.locator("#z-line").fill("create -e /here")
+    ada.locator("#z-line").press("Enter")
+    expect(taught.lead.get_by_text("Solved: 1 of 1")).to_be_visible()

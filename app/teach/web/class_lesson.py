@@ -180,10 +180,22 @@ def _challenge(run: Run, span: Span, texts: dict[Lang, StepTexts]) -> dict[str, 
         return None
     words = {lang: it.challenge.moves for lang, it in texts.items() if it.challenge}
     moves = [
-        {"id": name, "do": move.do, "words": {lang: [spoken_text(it[name])] for lang, it in words.items()}}
+        {
+            "id": name,
+            "do": move.do,
+            "words": {lang: [spoken_text(it[name])] for lang, it in words.items()},
+            "isConditional": move.if_ is not None,
+        }
         for name, move in challenge.moves.items()
     ]
-    return {"task": task, "paused": challenge.paused or "deliver" in challenge.allow, "moves": moves}
+    paused = challenge.paused or "deliver" in challenge.allow
+    return {
+        "task": task,
+        "paused": paused,
+        "moves": moves,
+        "click": challenge.click,
+        "shell": challenge.shell,
+    }
 
 
 def _predict(span: Span, texts: dict[Lang, StepTexts], leads: bool, over: bool) -> dict[str, Any] | None:

@@ -21,6 +21,8 @@ export class Trial {
     this.again = {};
     /** Where the goal is out of reach: the last moment from which it was not. @type {{seq: number, time: number}|null} */
     this.way = null;
+    /** The moves that the latest verdict offers, if it says so. @type {string[]|null} */
+    this.offered = null;
   }
 
   /** The step, when it has a challenge and the class has come to where that begins; not in another part of its plan.
@@ -70,18 +72,30 @@ export class Trial {
     const {store} = ctx;
     if (!follower?.isAlone || (follower.device && !isHere(store.room.id))) return; // the class's room is still shown
     try {
-      const {problem, back, again, journal} = follower.device
+      const {problem, back, again, moves, journal} = follower.device
         ? await follower.device.tried(store, lesson, step)
-        : {problem: '', back: null, again: this.again, journal: ''};
+        : {problem: '', back: null, again: this.again, moves: null, journal: ''};
       Object.assign(this, {problem, way: back, again});
+      if (follower.device) this.offered = moves;
       if (follower.device && !journal) return;
       const body = journal ? `{"journal":${journal}}` : JSON.stringify({branch: store.branch});
       const told = await fetchJson(`/api/classes/${this.id}/steps/${step}/verdict`, {method: 'POST', body});
-      Object.assign(this, {problem: told.problem, way: told.back, again: told.again ?? {}});
+      Object.assign(this, {
+        problem: told.problem,
+        way: told.back,
+        again: told.again ?? {},
+        offered: told.moves ?? moves,
+      });
     } catch (error) {
       const refused = /** @type {any} */ (error);
-      this.problem = refused.code ? refused.message : '';
+      Object.assign(this, {problem: refused.code ? refused.message : '', offered: null});
     }
+  }
+
+  /** Asked at the press, because a condition may hold for less time than lies between two verdicts. @param {string} move */
+  async offers(move) {
+    if (this.step) await this.ask(this.step.id);
+    return this.offered?.includes(move) ?? true;
   }
 
   /** To the last moment from which the goal can be reached. */

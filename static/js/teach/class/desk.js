@@ -7,6 +7,7 @@ import {isShortcut} from '../../core/keys.js';
 import {unconcluded} from '../../figure/unconcluded.js';
 import {focusOn, keepingFocus} from '../focus.js';
 import {Agenda} from './agenda.js';
+import {offerOnlyMoves} from '../../learn/lesson/narrowed.js';
 import {Trial} from './challenge.js';
 import {followCommands} from './detour.js';
 import {Follower, Guide} from './follow.js';
@@ -411,6 +412,7 @@ function moveByKey({model, view}) {
 
 /** @param {import('../../types.js').Ctx} ctx @param {Desk} desk */
 function answerByTap(ctx, desk) {
+  offerOnlyMoves(ctx, () => (desk.follower?.exploring && desk.trial.start ? desk.trial.step?.challenge : null));
   const {node, message} = ctx.dialogs;
   ctx.asksForNode = () => desk.model.question?.kind === 'node' && desk.model.question.phase === 'open';
   ctx.dialogs.node = (/** @type {string} */ name, /** @type {any} */ spot) =>

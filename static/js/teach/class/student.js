@@ -3,6 +3,7 @@
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {announce} from '../../core/announcer.js';
 import {plainText} from '../../core/reading.js';
+import {openShell} from '../../learn/lesson/narrowed.js';
 import {command} from '../../room/actions/common.js';
 import {focusOn} from '../focus.js';
 import {checkRequiredOnSubmit} from '../required.js';
@@ -185,18 +186,24 @@ export class StudentView {
       ${trying ? html`${this.moves(step)}<p class="k-note">${t('class.challenge.trying')}</p>` : nothing}</section>`;
   }
 
-  /** The challenge's own buttons. The class's room has its menus, too. @param {import('./wire.js').Step} step */
+  /** The challenge's own buttons. @param {import('./wire.js').Step} step */
   moves({challenge}) {
-    const {ctx} = this.desk;
-    const give = async (/** @type {string[]} */ commands) => {
-      for (const text of commands) await command(ctx, text);
+    const {ctx, trial} = this.desk;
+    const give = async (/** @type {{id: string, do: string[], isConditional?: boolean}} */ move) => {
+      const isOffered = !move.isConditional || (await trial.offers(move.id));
+      if (isOffered) for (const text of move.do) await command(ctx, text);
+      else ctx.actions.notice(ctx.i18n.t('class.challenge.not-now'));
     };
     const refused = (/** @type {any} */ error) => ctx.actions.notice(ctx.actions.explain(error));
     const buttons = (challenge?.moves ?? []).map(
       move =>
-        html`<button type="button" class="button small" data-move=${move.id} @click=${() => give(move.do).catch(refused)}>${plainText(move.words[/** @type {'en'|'zh'} */ (ctx.i18n.lang())])}</button> `,
+        html`<button type="button" class="button small" data-move=${move.id} @click=${() => give(move).catch(refused)}>${plainText(move.words[/** @type {'en'|'zh'} */ (ctx.i18n.lang())])}</button> `,
     );
-    return buttons.length ? html`<p class="k-moves">${buttons}</p>` : nothing;
+    const shells = (challenge?.shell ?? []).map(
+      name =>
+        html`<button type="button" class="button small" data-shell=${name} @click=${() => openShell(ctx, name).catch(refused)}>${name} · ${ctx.i18n.t('actions.shell')}</button> `,
+    );
+    return buttons.length + shells.length ? html`<p class="k-moves">${buttons}${shells}</p>` : nothing;
   }
 
   /** Why what was tried comes to nothing, and the way back to where it still can. */

@@ -1,0 +1,42 @@
+/** A class's room offers only a challenge's own moves while a student tries it. */
+
+import {Refused} from '../../core/refused.js';
+
+/** @typedef {Pick<import('../../types.js').Challenge, 'click'|'moves'|'shell'>} Moves */
+
+/** Whether a click, a button or a shell gives this command. @param {Moves} challenge @param {string} text */
+const isMove = ({click, moves, shell}, text) =>
+  moves.some(move => move.do.includes(text)) ||
+  click.some(name => [`crash ${name}`, `restart ${name}`].includes(text)) ||
+  shell.some(name => text.startsWith(`tell ${name} zk `));
+
+/** Closes the menus and refuses other commands, as long as a challenge with moves is being tried.
+ * @param {import('../../types.js').Ctx} ctx @param {() => Moves|null|undefined} tried */
+export function offerOnlyMoves(ctx, tried) {
+  const narrowing = () => {
+    const it = tried();
+    return it && it.click.length + it.moves.length + it.shell.length > 0 ? it : null;
+  };
+  const why = (/** @type {Moves} */ {click}) =>
+    ctx.i18n.t(click.length ? 'class.challenge.click' : 'class.challenge.buttons', {nodes: click});
+  ctx.connection.forbids = text => {
+    const it = narrowing();
+    return it && !isMove(it, text) ? new Refused({code: 'challenge-allow', message: why(it)}) : null;
+  };
+  const dialogs = /** @type {Record<string, (...how: any[]) => unknown>} */ (ctx.dialogs);
+  for (const kind of ['node', 'client', 'message', 'link']) {
+    const open = dialogs[kind];
+    dialogs[kind] = (...how) => {
+      const it = narrowing();
+      return it ? ctx.actions.notice(why(it)) : open(...how);
+    };
+  }
+}
+
+/** Without the client's menu, a button leads to its shell. @param {import('../../types.js').Ctx} ctx @param {string} client */
+export async function openShell(ctx, client) {
+  const {handOf} = await import('../../room/actions/hand.js');
+  handOf(ctx).name = client;
+  ctx.selection.set({tab: 'shell'});
+  await ctx.layers.toggle('panel', true);
+}
