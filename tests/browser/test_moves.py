@@ -34,7 +34,7 @@ PRESSES = {
     "exam-two-of-three/task": "@n1 n2-n3",
     "exam-two-values/task": "@n1 n2-n3 n3 impossible",
     "exam-vote-on-disk/task": "@n3 @n3 deliver",
-    "four-reads/clocks": "others > cut > > > write",
+    "four-reads/clocks": "others > cut > > > write > > read",
     "generals/two": "n1 n2 order",
     "how-many/three-votes": "spread @east1 @east2 write",
     "in-doubt/read-the-log": "n2-commit n3-commit",
@@ -168,3 +168,18 @@ def test_a_double_tap_is_one_press(open_page: OpenPage, served: Served) -> None:
     page.evaluate(DOUBLE_TAP)
     time.sleep(DOUBLE_PRESS_S)
     assert play(page, "@n1") == "lost"  # after one step, it would be the right moment
+
+
+@pytest.mark.browser
+@pytest.mark.slow
+def test_a_restart_is_not_told_as_a_crash(open_page: OpenPage, served: Served) -> None:
+    page = open_page(address_of(served, "raft-survive/rescue"), motion="reduce")
+    play(page, "@n1 @n1")
+    assert "n1 restarts" in page.locator(".caption-words").inner_text()
+
+
+@pytest.mark.browser
+@pytest.mark.slow
+def test_an_old_read_counts_only_if_it_is_made_in_the_challenge(open_page: OpenPage, served: Served) -> None:
+    page = open_page(address_of(served, "four-reads/clocks"), motion="reduce")
+    assert play(page, "others > cut > > > write > >") == "open"
