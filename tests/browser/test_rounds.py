@@ -3,9 +3,10 @@
 from __future__ import annotations
 
 import re
+from urllib.parse import urljoin
 
 import pytest
-from playwright.sync_api import expect
+from playwright.sync_api import Route, expect
 
 from tests.browser.conftest import PHONE, WIDE, OpenPage
 from tests.browser.held import on_lesson
@@ -173,3 +174,37 @@ def test_a_class_has_the_buttons_of_a_round(open_page: OpenPage, served: Served)
     ada.wait_for_selector('.role:has-text("private")', state="attached")
     ada.get_by_role("button", name="R = 2").click()
     expect(taught.lead.get_by_text("Solved: 1 of 1")).to_be_visible()
+
+
+@pytest.mark.slow
+def test_in_a_class_a_button_waits_for_its_condition(open_page: OpenPage, served: Served) -> None:
+    taught = on_lesson(open_page, served, "break-paxos", "twice")
+    ada = taught.phone("Ada")
+    taught.lead.keyboard.press("PageDown")
+    ada.get_by_role("button", name="Start the challenge").click()
+    ada.wait_for_selector('.role:has-text("private")', state="attached")
+    ada.get_by_role("button", name="Bob buys at n3").click()
+    expect(ada.get_by_text("isn’t possible at this moment").first).to_be_visible()
+    ada.get_by_role("button", name="Anna buys").click()
+    expect(ada.locator(".link.cut, .cut").first).to_be_attached()
+
+
+@pytest.mark.slow
+def test_a_round_shows_none_of_the_rooms_buttons_while_it_loads(open_page: OpenPage, served: Served) -> None:
+    page = open_page("/", ready=False)
+    held: list[Route] = []
+    page.route("**/api/lessons/break-2pc*", lambda route: held.append(route))
+    page.goto(urljoin(page.url, address_of(served, "break-2pc/freeze")))
+    page.wait_for_selector("body.ready .invitation", state="attached")
+    expect(page.locator(".invitation:visible, .top-left:visible")).to_have_count(0)
+    while not held:
+        page.wait_for_timeout(50)
+    held[0].fulfill(json={})  # without its lesson, it is a room
+    expect(page.locator(".invitation").first).to_be_visible()
+
+
+@pytest.mark.slow
+def test_the_chosen_ballot_keeps_its_words(open_page: OpenPage, served: Served) -> None:
+    page = open_page(address_of(served, "break-paxos/twice"))
+    assert play(page, "secret bob") == "won"
+    expect(page.locator(".board").get_by_text("accepted Anna")).to_have_count(4)

@@ -5,7 +5,13 @@ import {followHistory} from './history.js';
 
 followHistory();
 const query = new URLSearchParams(location.search);
-if (query.has('lesson'))
-  started.then(
-    ctx => import('../learn/lesson/room.js').then(({mountAside}) => mountAside(ctx, query)).catch(() => {}), // the room works without it
+if (query.has('lesson')) {
+  const {classList} = document.body;
+  classList.toggle('awaits-moves', query.get('challenge') === 'moves');
+  started.then(ctx =>
+    import('../learn/lesson/room.js')
+      .then(({mountAside}) => mountAside(ctx, query))
+      .catch(() => {}) // the room works without it
+      .finally(() => classList.remove('awaits-moves')),
   );
+}

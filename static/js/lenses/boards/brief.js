@@ -79,7 +79,8 @@ function logs(board, {t}, isAside) {
   };
 }
 
-/** The ballot that is followed has words, or else the latest. @param {Board} board @returns {Board} */
+/** The ballot that is followed has words, or else the latest; and so has the one that was chosen.
+ * @param {Board} board @returns {Board} */
 function ballots(board) {
   const followed = board.columns.find(({named}) => named) ?? board.columns.find(({lit}) => lit) ?? board.columns.at(-1);
   const chosen = board.columns.find(({foot}) => foot?.ink);
@@ -88,7 +89,7 @@ function ballots(board) {
     .map(column => ({...column, foot: column === chosen && column.foot ? {...column.foot, sub: ''} : undefined}));
   return withCells({...board, columns}, (cell, key) => {
     if (cell.look === 'none') return null;
-    return key === followed?.key ? saying(cell, cell.brief ?? cell.text) : faded(cell);
+    return key === followed?.key || key === chosen?.key ? saying(cell, cell.brief ?? cell.text) : faded(cell);
   });
 }
 
