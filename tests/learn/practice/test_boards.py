@@ -13,6 +13,7 @@ from app.learn.practice.frames import Pictured, Staged, frames_of
 from app.learn.practice.question import Cards, Rows
 from app.learn.practice.registry import KINDS
 from app.learn.practice.sheets import recording
+from app.learn.practice.versions import LATEST
 from app.sim.expectations import run_scenario
 from app.teach.classes.events import Variant
 from app.teach.classes.practice.sheets import encoded
@@ -206,3 +207,15 @@ def test_a_question_that_a_class_stored_without_a_board_gets_it(name):
     stored = {"question": question, "key": exercise.key, "given": exercise.record()["given"], "diff": None}
     variant = Variant(zlib.compress(msgspec.json.encode(stored)), 4, exercise.fingerprint)
     assert bytes(encoded(variant, name).question) == msgspec.json.encode(exercise.question)
+
+
+@pytest.mark.parametrize("seed", range(24))
+def test_nodes_that_a_caption_calls_waiting_wait_on_its_board(seed):
+    exercise = generate("commit-recovery", seed, version=LATEST)
+    for run in (PROOF, *(it.rule for it in exercise.key.mistakes)):
+        for frame in played(exercise, run):
+            said = re.match("(.+?) ?继续持有锁", frame.words.zh if frame.words else "")
+            cells = {row.id: row.cells.get("then") for row in frame.board.rows}
+            for node in re.findall(r"n\d", said[1]) if said else ():
+                assert cells[node], (run, node)
+                assert cells[node].text.zh == "等待", (run, node)

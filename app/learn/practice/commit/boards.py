@@ -9,6 +9,7 @@ from msgspec.structs import replace
 from app.learn.practice.board import Board, BoardCell, BoardRow, Column, Note, down_row, has_word, word
 from app.learn.practice.commit.rules import (
     Action,
+    Decision,
     Failure,
     Node,
     Rule,
@@ -26,6 +27,14 @@ COLOURS = {"q": "era-0", "w": "era-3", "p": "era-9", "c": "era-1", "a": "era-6"}
 DECIDED = (say("commit-recovery.state.c"), say("commit-recovery.state.a"))
 BY_SURVIVORS = ("any-p", "all-w")
 """The rules of 3PC without quorums, which count only the nodes that stayed up."""
+
+
+def names(nodes: list[int]) -> list[str]:
+    return [f"n{at + 1}" for at in nodes]
+
+
+def explain(group: list[int], decision: Decision) -> Text:
+    return say(f"commit-recovery.why.{decision.rule}", group=names(group), nodes=names(decision.nodes))
 
 
 def _cell(at: int, state: str | None) -> BoardCell:
@@ -314,6 +323,13 @@ def _cause(node: str, moment: Moment) -> Text | str:
     return causes[-1]
 
 
+def _is_explained(failure: Failure, at: int, moment: Moment) -> bool:
+    """Return whether a caption has said what a node's group does. That can be before the node's own timer
+    tells it that it is blocked."""
+    said = {it.body[0]["en"] for it in moment.events if it.kind == "say"}
+    return any(explain(it, decide(failure, it)).en in said for it in failure.groups if at in it)
+
+
 def _afterwards(failure: Failure, at: int, moment: Moment) -> BoardRow:
     """Add what has become of a node. One without a record of the transaction has aborted it in the end."""
     row, node = _row(failure, at), failure.nodes[at]
@@ -335,7 +351,8 @@ def _afterwards(failure: Failure, at: int, moment: Moment) -> BoardRow:
     state = moment.state(row.id)
     states = [it["state"] for it in state["election"]["reports"].values()] if state.get("election") else []
     now = state["states"].get("t1", "a" if moment.is_last else node.state)
-    if now in ("w", "p") and ((is_stuck and state["blocked"]) or moment.is_last):
+    waits = is_stuck and (state["blocked"] or _is_explained(failure, at, moment))
+    if now in ("w", "p") and (waits or moment.is_last):
         then = BoardCell(word("waits"), "hollow", sub=word("locked"))
     elif not is_stuck and now not in ("c", "a") and len(states) > (0 if by_survivors else 1):
         # Elsewhere several nodes stand at once, so only one that has answers is shown.

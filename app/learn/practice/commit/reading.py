@@ -6,8 +6,9 @@ from typing import Any
 
 from msgspec.structs import replace
 
+from app.learn.practice.commit.boards import names
 from app.learn.practice.commit.rules import Failure
-from app.learn.practice.commit.runs import filled_states, names
+from app.learn.practice.commit.runs import filled_states
 from app.learn.practice.reading import convert
 from app.sim.errors import Refused
 

@@ -5,7 +5,7 @@ from __future__ import annotations
 from functools import partial
 
 from app.learn.practice.commit import runs
-from app.learn.practice.commit.boards import board_of, deciding, guessed, order_of
+from app.learn.practice.commit.boards import board_of, deciding, explain, guessed, names, order_of
 from app.learn.practice.commit.form import FORM
 from app.learn.practice.commit.reading import format_given, read
 from app.learn.practice.commit.rules import (
@@ -23,7 +23,6 @@ from app.learn.practice.commit.rules import (
     restarts_count,
     right_action,
 )
-from app.learn.practice.commit.runs import explain, names
 from app.learn.practice.dice import Dice
 from app.learn.practice.frames import Run, Staged, beside
 from app.learn.practice.kind import Kind, Solution, WrongRule

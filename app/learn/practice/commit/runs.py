@@ -14,9 +14,11 @@ from app.learn.practice.commit.boards import (
     BY_SURVIVORS,
     blocked,
     committing,
+    explain,
     guessed,
     look_alikes,
     lost_vote,
+    names,
     order_of,
     paint,
     paint_missed,
@@ -24,7 +26,7 @@ from app.learn.practice.commit.boards import (
     setting_of,
     split_decision,
 )
-from app.learn.practice.commit.rules import Action, Decision, Failure, Node, Rule, State, decide, right_action
+from app.learn.practice.commit.rules import Action, Failure, Node, Rule, State, decide, right_action
 from app.learn.practice.frames import Frame, Staged, without_repeats
 from app.learn.practice.runs import Script
 from app.learn.practice.text import Text, say
@@ -38,14 +40,6 @@ TIMEOUTS = {"decisionTimeout": "140ms..150ms"}
 """Short time-outs make short runs. These still outlast the steps up to the failure."""
 BLOCKED_AFTER_US = 260_000
 """By this time every node has asked in vain."""
-
-
-def names(nodes: list[int]) -> list[str]:
-    return [f"n{at + 1}" for at in nodes]
-
-
-def explain(group: list[int], decision: Decision) -> Text:
-    return say(f"commit-recovery.why.{decision.rule}", group=names(group), nodes=names(decision.nodes))
 
 
 def filled_states(failure: Failure) -> list[State]:
