@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from app.learn.practice.instructions import instructions
 from app.learn.practice.registry import KINDS
-from tests.learn.practice.test_guesses import MISREAD
+from tests.learn.practice.test_guesses import MISREAD, SHEET
 
 PHONE = (390, 844)
 UNREAD = "Some words were not read"
@@ -328,9 +328,23 @@ def test_a_board_that_differs_from_the_text_is_withheld_and_an_empty_one_is_offe
 
 
 @pytest.mark.slow
-def test_a_long_answer_is_folded(open_page):
+def test_lines_around_clean_rows_are_deleted_by_a_press_and_the_board_is_confirmed(open_page):
+    page = editor(open_page, "raft-safe", "1")
+    text = page.locator("#own-text")
+    text.fill(SHEET)
+    page.get_by_role("button", name="Delete these lines").click()
+    expect(text).to_have_value("\n".join(SHEET.splitlines()[1:-1]))
+    expect(page.locator("#own-confirm q")).to_have_text(SHEET.splitlines()[::6])
+    expect(page.locator("#own-answer")).to_be_hidden()
+    confirm(page)
+    expect(page.locator("#own-status")).to_have_text("Answer: S1, S2, S3")
+
+
+@pytest.mark.slow
+def test_a_long_answer_is_folded_after_its_timestamps(open_page):
     page = editor(open_page, "clocks", "P: a b c%0AQ: d e%0AR: f g%0Ab -> d%0Aat: c, g")
-    expect(page.locator("#own-status span:visible")).to_have_count(4)
+    expect(page.locator("#own-status span:visible")).to_have_count(11)
+    expect(page.locator("#own-status span:visible").last).to_contain_text("Vector timestamp of g")
     page.get_by_text("Other results").click()
     expect(page.locator("#own-status span").last).to_have_text("Concurrent with g a, b, c, d, e")
 

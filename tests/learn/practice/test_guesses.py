@@ -13,6 +13,11 @@ from tests.learn.practice.test_drafts import shown
 from tests.sweeping import for_each
 
 LOGS = "S1: 1 2\nS2: 1\nS3: 1\n"
+SHEET = (
+    "3. (6 marks) A Raft cluster has five servers. The logs (term of each entry) are:\n"
+    "S1: 1 1 2 2\nS2: 1 1 2\nS3: 1 1 3\nS4: 1 1\nS5: 1 1 1 1 1\n"
+    "Which servers could be elected leader in the next term? Justify."
+)
 MISREAD = [
     "Two-phase commit with a coordinator and three participants A, B and C. All three vote YES. The "
     "coordinator sends COMMIT to A only and then crashes. A also crashes. B and C time out. What now?",
@@ -69,6 +74,8 @@ MISREAD = [
 def is_answered(kind, text):
     """Return whether presses alone lead to an answer."""
     found = shown(kind, text)
+    if found.get("withoutQuotes"):
+        found = shown(kind, found["withoutQuotes"])
     if found.get("needsEdit"):
         return False
     try:
@@ -118,6 +125,30 @@ def test_lines_are_quoted_whole_and_only_beside_rows_that_were_read(kind, text, 
 def test_harmless_words_an_assumption_and_a_reply_need_only_a_tick(kind, text, quotes):
     found = shown(kind, text)
     assert (found["needsCheck"], found.get("needsEdit"), found["quotes"]) == (True, None, quotes)
+
+
+def test_lines_that_only_introduce_and_ask_can_be_deleted():
+    assert shown("raft-electable", SHEET)["withoutQuotes"].splitlines() == SHEET.splitlines()[1:-1]
+
+
+@for_each(
+    ("old", "new"),
+    [
+        ("five", "seven"),
+        ("The logs", "S3 is down. The logs"),
+        ("The logs", "The first server crashes. The logs"),
+        ("Justify.", "S1 is cut off."),
+        ("S2: 1 1 2", "S2: 1 1 or 2."),
+        ("S5: 1 1 1 1 1", "S5: 1 1 1 1 1\nCarol: ???"),
+    ],
+)
+def test_lines_that_state_a_fact_are_not_offered_for_deletion(old, new):
+    assert shown("raft-electable", SHEET.replace(old, new))["withoutQuotes"] == ""
+
+
+def test_the_question_before_a_reply_is_no_leftover():
+    found = shown("raft-electable", f"{MISREAD[0]}\n```\nkind: raft-electable\n{LOGS}end\n```\nS2 may lag.")
+    assert (found["needsCheck"], found["quotes"]) == (True, ["S2 may lag."])
 
 
 def test_quorums_that_miss_each_other_say_how_large_each_must_be():
