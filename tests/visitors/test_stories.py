@@ -159,6 +159,25 @@ def test_a_lock_is_taken_and_given_up_in_different_words(browser: Browser) -> No
     assert visitor.untrue == {}
 
 
+@pytest.mark.parametrize(
+    ("service", "votes", "fault", "result"),
+    [
+        ("2pc", "commit.yes", FAULTS[1], "committed, but n3 is down"),
+        ("3pc", "commit.commit.acked", FAULTS[4], "n3, n4 have committed without n1"),
+    ],
+)
+def test_a_fault_in_a_transfer_that_one_has_not_asked_for_ends_with_its_outcome(
+    browser, service, votes, fault, result
+) -> None:
+    visitor = arrive(browser, service)
+    visitor.look_for(10)  # nothing is told during the greeting
+    visitor.say(f"request c1 transfer 1000 on {service}")
+    watch_until(visitor, votes)
+    visitor.look_for(1)
+    visitor.look(control=fault)
+    assert visitor.look_until(lambda: result in visitor.page.caption, 30), visitor.said
+
+
 def stale_read(visitor: Visitor) -> None:
     for name in "wr":
         visitor.look(control=("board.play", {"verb": "step", "name": name, "by": -1}))

@@ -142,7 +142,7 @@ export class Experiment {
     const ofRequest = this.interrupted.concludeAsk();
     if (!ofRequest) return isOverdue ? own : null;
     const sentences = [ofRequest].flat();
-    if (first.params.txn && first.params.txn === sentences[0].params.txn) return own;
+    if (first.params.txn && first.params.txn === sentences[0].params.txn) return first.next ? own : sentences;
     return ROUTINE.test(first.key) || sentences.some(({key}) => key === first.key) ? sentences : [first, sentences[0]];
   }
 }

@@ -1,6 +1,7 @@
 /** What comes of an experiment with transactions: 2PC, 3PC, TCC and sagas. */
 
 import {coordinatorOf, doubting, outcomesOf} from '../situations/transactions.js';
+import {nodesOf} from '../stories/cues.js';
 import {plainAnswer, say, stuck, whatWorks} from './saying.js';
 
 /** @typedef {import('../../figure/story/experiment.js').Experiment} Experiment */
@@ -92,10 +93,7 @@ export const commit = {
     if (isInFlight && elapsed < HOP_US) return null; // it may leave somebody in doubt
     const txn =
       awaited(experiment) ?? [scene, before].flatMap(at => at.up.flatMap(id => at.state(id).inDoubt ?? []))[0];
-    const isRepair = scene.up.length > before.up.length || scene.cut.size < before.cut.size;
-    const isOrphaned = txn && doubting(scene, txn).some(id => !scene.reach(id).includes(coordinatorOf(scene)));
-    const wasSettledAlone = txn && firstOf(experiment, txn, 'timeout-commits', 'timeout-aborts', 'stand');
-    return txn && (isRepair || isOrphaned || wasSettledAlone) ? inDoubt(experiment, txn) : whatWorks(experiment);
+    return txn ? inDoubt(experiment, txn) : whatWorks(experiment);
   },
 };
 
@@ -123,7 +121,9 @@ function abortedMeanwhile(experiment) {
 /** In virtual µs: what was in flight at a fault has arrived. */
 const HOP_US = 30_000;
 
-/** What becomes of a transaction whose participants have lost their coordinator. @param {Experiment} experiment @param {string} txn */
+const SETTLES_ALONE = ['timeout-commits', 'timeout-aborts', 'terminated-commit', 'terminated-abort'];
+
+/** What becomes of a transaction that a fault or a repair has found undecided. @param {Experiment} experiment @param {string} txn */
 function inDoubt(experiment, txn) {
   const {scene, elapsed} = experiment;
   const coordinator = coordinatorOf(scene),
@@ -137,16 +137,11 @@ function inDoubt(experiment, txn) {
   if (committed.length && aborted.length) return mixed(experiment, txn);
   if (!committed.length && !aborted.length) return elapsed > UNHEARD_US ? whatWorks(experiment) : null;
   const outcome = committed.length ? 'committed' : 'aborted';
-  const isAlone = firstOf(
-    experiment,
-    txn,
-    'timeout-commits',
-    'timeout-aborts',
-    'terminated-commit',
-    'terminated-abort',
-  );
+  const alone = experiment.all(...SETTLES_ALONE).filter(({data}) => data.txn === txn);
   const inPart = committed.length ? committedInPart(experiment, txn) : null;
-  return inPart ?? say(`commit.${isAlone ? 'alone' : 'learned'}.${outcome}`, {txn, coordinator});
+  if (inPart || !alone.length) return inPart ?? say(`commit.learned.${outcome}`, {txn, coordinator});
+  const unheard = [...committed, ...aborted].filter(id => !isHeard(id));
+  return say(`commit.alone.${outcome}`, {txn, coordinator, nodes: unheard.length ? unheard : nodesOf(alone)});
 }
 
 /** In virtual µs: a transaction of which no running participant knows by then has not reached them. */
