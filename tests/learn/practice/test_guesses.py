@@ -176,3 +176,8 @@ def test_the_printed_form_of_quorum_sizes_is_answered_at_once() -> None:
     page = shown("quorum", format_sizes(Sizes(5, 2, 3)))
     assert page["sheet"]
     assert not page["needsCheck"]
+
+
+def test_a_verb_before_a_colon_is_no_server() -> None:
+    page = shown("raft-electable", f"The logs (term of each entry) are:\n{LOGS}")
+    assert [row["name"] for row in page["draft"]["tables"]["servers"]] == ["S1", "S2", "S3"]

@@ -20,7 +20,7 @@ VERB = (
 HEADING = compiled(
     r"logs?|states?|question|answer|note|hint|given|history|follows|example|setup|steps?|then|raft|paxos|zab|"
     r"analy[sz]e|suppose|assume|consider|scenario|task|problem|exercise|timeline|time|events|messages|"
-    r"initially|promises|replies|responses|votes|acceptors|participants|servers|nodes|"
+    r"initially|promises|replies|responses|votes|acceptors|participants|servers|nodes|are|is|"
     r".*(?:如下|日志|状态|问|题|已知|假设|初始|历史|回复|然后|为|是).*"
 )
 """A word before a colon that is no name."""
