@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from app.learn.practice.instructions import instructions
 from app.learn.practice.registry import KINDS
-from tests.learn.practice.test_guesses import MISREAD, SHEET
+from tests.learn.practice.test_guesses import MISREAD
 
 PHONE = (390, 844)
 UNREAD = "Some words were not read"
@@ -325,19 +325,6 @@ def test_a_board_that_differs_from_the_text_is_withheld_and_an_empty_one_is_offe
     text.fill("S1: 1 2\nS2: 1 or 2\nS3: 1\nWho wins?")
     expect(page.locator("#own-outcome q")).to_have_text("S2: 1 or 2")
     expect(board).to_be_hidden()
-
-
-@pytest.mark.slow
-def test_lines_around_clean_rows_are_deleted_by_a_press_and_the_board_is_confirmed(open_page):
-    page = editor(open_page, "raft-safe", "1")
-    text = page.locator("#own-text")
-    text.fill(SHEET)
-    page.get_by_role("button", name="Delete these lines").click()
-    expect(text).to_have_value("\n".join(SHEET.splitlines()[1:-1]))
-    expect(page.locator("#own-confirm q")).to_have_text(SHEET.splitlines()[::6])
-    expect(page.locator("#own-answer")).to_be_hidden()
-    confirm(page)
-    expect(page.locator("#own-status")).to_have_text("Answer: S1, S2, S3")
 
 
 @pytest.mark.slow

@@ -17,7 +17,7 @@ from app.learn.practice.text import Text, say
 from app.learn.practice.typed.prose import could_matter
 from app.learn.practice.typed.quoting import sentences_with
 from app.learn.practice.typed.reader import Reader, Unread
-from app.learn.practice.typed.transcripts import UNSUPPORTED, Transcript, code_block_in, transcripts_in
+from app.learn.practice.typed.transcripts import Transcript, code_block_in, transcripts_in
 from app.sim.errors import Refused
 
 ASSUMPTIONS = (
@@ -135,18 +135,15 @@ def differs(kind: Kind[Any], reading: Reading, text: str) -> bool:
     return has_no_node or is_objected or names_event or any(it.matters for it in reading.unread)
 
 
-def unread_sentences(reading: Reading, text: str) -> tuple[list[str], list[str]]:
-    """Return each sentence that was not read whole: those before a reply's first block, where the question
-    itself often stands, and the others."""
-    first = next((it.lines.start for it in transcripts_in(text)), 0)
-    found = [
-        (number < first and not re.match(UNSUPPORTED, line, re.I), sentence)
+def unread_sentences(reading: Reading, text: str) -> list[str]:
+    """Return each sentence that was not read whole."""
+    return [
+        sentence
         for number, line in enumerate(text.splitlines(), start=1)
         for sentence in sentences_with(
             [it.words for it in reading.unread if it.line == number and not it.only_asks], line
         )
     ]
-    return [it for is_before, it in found if is_before], [it for is_before, it in found if not is_before]
 
 
 def lines_to_rewrite(kind: Kind[Any], reading: Reading, text: str) -> list[str]:
@@ -156,23 +153,6 @@ def lines_to_rewrite(kind: Kind[Any], reading: Reading, text: str) -> list[str]:
     rest = read_text(kind, "\n".join(it for number, it in lines.items() if number not in numbers))
     has_rows = rest.draft.tables != read_text(kind, "").draft.tables
     return [lines[it].strip() for it in sorted(numbers)] if has_rows else []
-
-
-def without_lines(kind: Kind[Any], reading: Reading, text: str, quotes: list[str]) -> str:
-    """Return the text without the quoted lines, if the rest is read whole and they seem to state no fact
-    about its rows. Otherwise return nothing."""
-    if not quotes or not all(it.endswith(tuple(".?!:。？！：")) for it in quotes):
-        return ""
-    kept = "\n".join(it for it in text.splitlines() if it.strip() not in quotes)
-    rest = read_text(kind, kept)
-    if rest.needs_check or rest.draft.settings != reading.draft.settings:
-        return ""
-    reader = Reader("\n".join(quotes))
-    reader.rows = rest.draft.tables[kind.form.layout().tables[0].key]
-    if any(it.is_headed and it.text.strip() for it in reader.parts()):
-        return ""
-    beside = Reading(rest.draft, reader.unread(kind.form.topic), None, objections=tuple(reader.objections))
-    return "" if differs(kind, beside, text) else kept
 
 
 def _shorten(draft: Draft, layout: Layout) -> bool:

@@ -9,14 +9,7 @@ from typing import Any
 from msgspec import Raw
 from msgspec.json import decode, encode
 
-from app.learn.practice.drafts import (
-    Reading,
-    differs,
-    lines_to_rewrite,
-    read_text,
-    unread_sentences,
-    without_lines,
-)
+from app.learn.practice.drafts import Reading, differs, lines_to_rewrite, read_text, unread_sentences
 from app.learn.practice.exercises import Exercise, cycle_of, generate, solve_draft, solve_reading, solve_text
 from app.learn.practice.form import Draft
 from app.learn.practice.frames import Pictured, Staged, config_of, frames_of, headed
@@ -115,19 +108,15 @@ def edited(name: str, source: str | Draft) -> bytes:
     or else the `problem`. `isDoubt` says that the draft may not be what the text asks, and `prompt` is
     then what the draft asks. With `needsCheck`, the answer waits until the board is confirmed.
     `objections` has the reasons other than unread words, and `findings` what no field of the sheet asks.
-    With `needsEdit` the draft is known to differ from the text. `quotes` are whole sentences or lines.
-    `withoutQuotes` is the rest of the text, if it can stand alone. `preamble` precedes a reply's block."""
+    With `needsEdit` the draft is known to differ from the text. `quotes` are whole sentences or lines."""
     kind = kind_named(name)
     reading = read_text(kind, source) if isinstance(source, str) else Reading(source, [], None)
     shown = _editor(kind, reading.draft) | {"unread": reading.unread, "isTranscript": reading.is_transcript}
     shown["needsCheck"] = reading.needs_check
     if isinstance(source, str) and differs(kind, reading, source):
-        quotes = lines_to_rewrite(kind, reading, source)
-        shown |= {"needsCheck": True, "needsEdit": True, "quotes": quotes}
-        shown["withoutQuotes"] = without_lines(kind, reading, source, quotes)
+        shown |= {"needsCheck": True, "needsEdit": True, "quotes": lines_to_rewrite(kind, reading, source)}
     elif isinstance(source, str):
-        preamble, shown["quotes"] = unread_sentences(reading, source)
-        shown["preamble"] = preamble
+        shown["quotes"] = unread_sentences(reading, source)
     if reading.doubt:
         with suppress(Refused):
             shown["prompt"] = solve_draft(name, reading.draft).question.prompt

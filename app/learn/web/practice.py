@@ -166,8 +166,7 @@ async def practice_draft(request: Request, kind: Name, body: EditedQuestion) -> 
     """Fill the editor from a text, or solve what stands in it: `{layout, draft, unread}`, and a `sheet` with
     the question and its key, or else a `problem`. With `needsCheck`, a person should compare the draft with
     the text first. With `needsEdit`, the draft is known to differ from the text, and is not to be shown.
-    `quotes` has the sentences or lines that were not read whole. `withoutQuotes` is the rest of the text, if
-    it can stand alone, and `preamble` is what precedes the block of an assistant's reply."""
+    `quotes` has the sentences or lines that were not read whole."""
     from app.learn.practice.registry import kind_named
 
     if kind_named(kind).searches:

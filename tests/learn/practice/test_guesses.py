@@ -74,8 +74,6 @@ MISREAD = [
 def is_answered(kind, text):
     """Return whether presses alone lead to an answer."""
     found = shown(kind, text)
-    if found.get("withoutQuotes"):
-        found = shown(kind, found["withoutQuotes"])
     if found.get("needsEdit"):
         return False
     try:
@@ -127,28 +125,24 @@ def test_harmless_words_an_assumption_and_a_reply_need_only_a_tick(kind, text, q
     assert (found["needsCheck"], found.get("needsEdit"), found["quotes"]) == (True, None, quotes)
 
 
-def test_lines_that_only_introduce_and_ask_can_be_deleted():
-    assert shown("raft-electable", SHEET)["withoutQuotes"].splitlines() == SHEET.splitlines()[1:-1]
+def test_rows_between_an_introduction_and_a_question_need_only_a_tick():
+    found = shown("raft-electable", SHEET)
+    assert (found["needsCheck"], found.get("needsEdit")) == (True, None)
+    assert [row["name"] for row in found["draft"]["tables"]["servers"]] == ["S1", "S2", "S3", "S4", "S5"]
 
 
 @for_each(
     ("old", "new"),
     [
         ("five", "seven"),
-        ("The logs", "S3 is down. The logs"),
         ("The logs", "The first server crashes. The logs"),
         ("Justify.", "S1 is cut off."),
         ("S2: 1 1 2", "S2: 1 1 or 2."),
         ("S5: 1 1 1 1 1", "S5: 1 1 1 1 1\nCarol: ???"),
     ],
 )
-def test_lines_that_state_a_fact_are_not_offered_for_deletion(old, new):
-    assert shown("raft-electable", SHEET.replace(old, new))["withoutQuotes"] == ""
-
-
-def test_the_question_before_a_reply_is_no_leftover():
-    found = shown("raft-electable", f"{MISREAD[0]}\n```\nkind: raft-electable\n{LOGS}end\n```\nS2 may lag.")
-    assert (found["needsCheck"], found["quotes"]) == (True, ["S2 may lag."])
+def test_a_fact_that_is_not_read_withholds_the_board(old, new):
+    assert shown("raft-electable", SHEET.replace(old, new))["needsEdit"]
 
 
 def test_quorums_that_miss_each_other_say_how_large_each_must_be():
@@ -176,8 +170,3 @@ def test_the_printed_form_of_quorum_sizes_is_answered_at_once() -> None:
     page = shown("quorum", format_sizes(Sizes(5, 2, 3)))
     assert page["sheet"]
     assert not page["needsCheck"]
-
-
-def test_a_verb_before_a_colon_is_no_server() -> None:
-    page = shown("raft-electable", f"The logs (term of each entry) are:\n{LOGS}")
-    assert [row["name"] for row in page["draft"]["tables"]["servers"]] == ["S1", "S2", "S3"]

@@ -6,27 +6,11 @@ import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 /** @import {I18n} from '../../core/i18n.js' */
 /** @import {Edited} from './types.js' */
 
-/** The search reads no more characters than this. */
-const SEARCHED_CHARS = 200;
-
-/** Of a long text the search gets the beginning, which names the subject, and the end, which asks. @param {string} text */
-export function searchedFor(text) {
-  const words = text.replace(/\s+/g, ' ').trim();
-  if (words.length <= SEARCHED_CHARS) return words;
-  const half = SEARCHED_CHARS / 2 - 2;
-  return `${words.slice(0, half).replace(/ \w*$/, '')} … ${words.slice(-half).replace(/^\w* /, '')}`;
-}
-
 export class Guess {
   /** @param {Omit<Edited, 'problem'>} reading @param {I18n} i18n */
-  constructor(
-    {unread, quotes = [], withoutQuotes = '', objections = [], isTranscript = false, needsEdit = false},
-    i18n,
-  ) {
+  constructor({unread, quotes = [], objections = [], isTranscript = false, needsEdit = false}, i18n) {
     this.i18n = i18n;
     this.quotes = quotes;
-    /** The text without the quoted lines, if it may be read so. */
-    this.withoutQuotes = withoutQuotes;
     // An objection to half-read prose is about a board that nobody sees.
     this.objections = needsEdit && !quotes.length && unread.some(it => !it.onlyAsks) ? [] : objections;
     this.isWithheld = needsEdit;

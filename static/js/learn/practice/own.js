@@ -8,7 +8,7 @@ import {byId} from '../../pages/words.js';
 import {Assistant} from './assistant.js';
 import {carriedOver} from './draft.js';
 import {Editor} from './editor.js';
-import {Guess, searchedFor} from './guess.js';
+import {Guess} from './guess.js';
 import {keepText, keptText, sourceIn} from './kept.js';
 import {QuestionView} from './question.js';
 import {resultsOf} from './results.js';
@@ -25,10 +25,20 @@ const TYPING_PAUSE_MS = 500,
   EDITING_PAUSE_MS = 250;
 /** A text that changes by so many characters at once was pasted. A phone's keyboard does not report a paste. */
 const PASTED_CHARS = 12;
+/** The search reads no more characters than this. */
+const SEARCHED_CHARS = 200;
 const EXAMPLE_AIM = {difficulty: 1, target: 0};
 
 /** @param {string} words @param {() => void} act */
 const button = (words, act) => html`<button type="button" class="button small" @click=${act}>${words}</button>`;
+
+/** Of a long text the search gets the beginning, which names the subject, and the end, which asks. @param {string} text */
+function searchedFor(text) {
+  const words = text.replace(/\s+/g, ' ').trim();
+  if (words.length <= SEARCHED_CHARS) return words;
+  const half = SEARCHED_CHARS / 2 - 2;
+  return `${words.slice(0, half).replace(/ \w*$/, '')} … ${words.slice(-half).replace(/^\w* /, '')}`;
+}
 
 export class OwnQuestion {
   /** @param {Kind[]} kinds @param {import('../../core/i18n.js').I18n} i18n
@@ -235,9 +245,8 @@ export class OwnQuestion {
     this.timer = setTimeout(() => this.solve(this.source, edited === 'text'), pause);
   }
 
-  /** @param {Source} source @param {boolean} fills whether the board is replaced, which it is not under its author's hands
-   * @param {string[]} deleted lines that the text has just lost, and with which its board is to be compared */
-  async solve(source, fills, deleted = []) {
+  /** @param {Source} source @param {boolean} fills whether the board is replaced, which it is not under its author's hands */
+  async solve(source, fills) {
     if ('text' in source && this.guess) this.guess.isConfirmed = false;
     const change = this.begin(fills);
     try {
@@ -245,10 +254,7 @@ export class OwnQuestion {
       const board = edited?.needsEdit ? await this.post({}) : edited;
       if (!edited || !board || change !== this.changes) return;
       if (fills) this.editor.show(board.layout, board.draft);
-      // What precedes the first block of a reply is the question. Before a later one, it is the assistant's remark.
-      const quotes = [...deleted, ...((this.part && edited.preamble) || []), ...(edited.quotes ?? [])];
-      const needsCheck = edited.needsCheck || deleted.length;
-      if ('text' in source) this.guess = needsCheck ? new Guess({...edited, quotes}, this.i18n) : null;
+      if ('text' in source) this.guess = edited.needsCheck ? new Guess(edited, this.i18n) : null;
       this.show(edited);
     } catch (error) {
       // After a broken link, or a text that is too long, there is still a board of this kind to fill.
@@ -258,7 +264,7 @@ export class OwnQuestion {
       if (empty) this.guess = null;
       this.show({problem: sentenceOf(error, this.i18n)});
     }
-    if (this.awaitsCheck && (deleted.length || (this.isPasted && this.guess?.isTranscript))) showConfirmation();
+    if (this.isPasted && this.awaitsCheck && this.guess?.isTranscript) showConfirmation();
     else if (this.isPasted && this.guess) showText();
     else if (this.isPasted) bringIntoView(byId('own-outcome'));
     this.isPasted = false;
@@ -372,14 +378,6 @@ export class OwnQuestion {
     showText();
   }
 
-  /** The kind stays, since the deleted lines may have been all that named it. @param {Guess} guess */
-  deleteQuotes({quotes, withoutQuotes}) {
-    this.input.value = withoutQuotes;
-    keepText(withoutQuotes);
-    Object.assign(this, {edited: 'text', isChosen: true});
-    this.solve(this.source, true, quotes);
-  }
-
   /** @param {Guess} guess */
   async accept(guess) {
     guess.isConfirmed = true;
@@ -436,7 +434,6 @@ export class OwnQuestion {
     const isUnread = q && !sheet && !(this.isOpen && !this.guess);
     if (isUnread) this.assistant.prepare();
     byId('own-assistant').hidden = Boolean(isUnread);
-    const isClear = this.isChosen || (this.recognised?.kinds.length === 1 && !this.recognised.asksOther);
     const others = [...(this.isOpen ? [this.kind.name] : []), ...this.siblings].map(name => this.named(name));
     const questions = others.map(it => button(this.view.say(it.title), () => this.switchTo(it)));
     return [
@@ -452,9 +449,6 @@ export class OwnQuestion {
         : nothing,
       sheet && others.length ? html`<small>${t('practice.editor.siblings')}</small>${questions}` : nothing,
       this.awaitsCheck ? nothing : [this.steps(), this.guess?.omissions()],
-      guess?.withoutQuotes && this.hidesBoard && isClear
-        ? button(t('practice.editor.delete-quotes'), () => this.deleteQuotes(guess))
-        : nothing,
     ];
   }
 

@@ -41,8 +41,7 @@
  * @typedef {{tables: Record<string, DraftRow[]>, settings: Values}} Draft
  * @typedef {{layout: Layout, draft: Draft, siblings: string[], unread: {line: number, words: string, matters?: boolean, onlyAsks?: boolean}[],
  *   sheet?: import('./source.js').Sheet, problem?: Text, at?: string, isDoubt?: boolean, needsCheck?: boolean, isTranscript?: boolean, prompt?: Text,
- *   objections?: Text[], needsEdit?: boolean, quotes?: string[], withoutQuotes?: string, preamble?: string[],
- *   findings?: {label: Text, answer: Text, isAsked?: boolean}[]}} Edited */
+ *   objections?: Text[], needsEdit?: boolean, quotes?: string[], findings?: {label: Text, answer: Text, isAsked?: boolean}[]}} Edited */
 /** What app/learn/practice/recognising.py makes of a text.
  * @typedef {{kinds: string[], asksOther: boolean, explains: boolean, nearest: string, parts: string[]}} Recognised */
 
