@@ -343,6 +343,7 @@
  * What comes of an experiment in one protocol (lenses/conclusions). Each is asked with every picture, and gives null while it is open.
  * @typedef {(experiment: import('./figure/story/experiment.js').Experiment) => Sentence|Sentence[]|null} Conclude
  * @typedef {object} Conclusions
+ * @property {(experiment: import('./figure/story/experiment.js').Experiment) => string} [transactionOf] the one that its request has begun, or ''
  * @property {(experiment: import('./figure/story/experiment.js').Experiment) => Sentence|null} [question] what to watch for
  * @property {Conclude} fault after a crash, a partition or a repair
  * @property {Conclude} request after a client's request

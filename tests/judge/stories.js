@@ -41,6 +41,7 @@ export class StoryJudge {
     if (isNew && this.standing?.beat.key !== this.stuck) this.standing = {beat: told, began: pic};
     const {beat, began} = this.standing;
     if (beat.about || beat.event) return []; // their words are made from the frame, or from an event that has happened
+    if (beat.params.txn && beat.txn !== beat.params.txn) return [`${beat.key}: the board shows another transaction`];
     const claims = BEATS[beat.key.replace(/^\w+\./, '')];
     if (!claims) return beat.key.startsWith('beat.') ? [`nothing is known of ${beat.key}`] : [];
     const sent = isOne => store.range(Math.max(1, seq - MEMORY_EVENTS), seq).some(e => e.kind === 'send' && [lens.service, lens.client].includes(e.service) && isOne(messageOf(e)));

@@ -116,10 +116,12 @@ def test_an_interrupted_request_ends_with_what_became_of_it(browser, service, be
     assert all(part in sentence for part, sentence in zip(ending, said[-2:], strict=True)), said
 
 
-def test_a_transfer_that_waited_is_told_after_the_blocked_one(browser: Browser) -> None:
-    visitor = settled_visitor(browser, "2pc", 1)
-    for label in ("Crash the coordinator after the votes", "Transfer 1000"):
-        press(visitor, label)
+@pytest.mark.parametrize(("seed", "seconds"), [(1, 2), (2, 20)])
+def test_a_transfer_that_waited_is_told_after_the_blocked_one(browser, seed, seconds) -> None:
+    visitor = settled_visitor(browser, "2pc", seed)
+    press(visitor, "Crash the coordinator after the votes")
+    visitor.look("Transfer 1000")
+    visitor.look_for(seconds)
     first = press(visitor, "Restart n1").said
     assert "abort this transfer" in first[-1]
     assert not [said for said in first if "votes yes" in said or "can you commit" in said]
@@ -176,6 +178,15 @@ def test_a_fault_in_a_transfer_that_one_has_not_asked_for_ends_with_its_outcome(
     visitor.look_for(1)
     visitor.look(control=fault)
     assert visitor.look_until(lambda: result in visitor.page.caption, 30), visitor.said
+
+
+@pytest.mark.parametrize("beat", ["paxos.prepares", "paxos.free"])
+def test_a_value_is_chosen_before_somebody_tries_to_change_it(browser: Browser, beat: str) -> None:
+    visitor = arrive(browser, "paxos")
+    visitor.look("Propose a value")
+    watch_until(visitor, beat)
+    visitor.look("Try to change it")
+    watch_until(visitor, "conclusion.paxos.other")
 
 
 def stale_read(visitor: Visitor) -> None:

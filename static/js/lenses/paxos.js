@@ -130,7 +130,12 @@ const propose = invitation('propose', 'ask', s => {
   const isNew = proposer && hasChosen(s) && !s.options.distinguishedProposer;
   return isNew ? [`tell ${proposer} propose ${unusedColours(s)[0]}${s.on}`] : request.run(s);
 });
-const overrule = invitation('overrule', 'ask', s => (hasChosen(s) ? request.run(s) : 'actions.why.nothing-chosen'));
+const overrule = invitation(
+  'overrule',
+  'ask',
+  s => (hasChosen(s) || !isIdle(s) ? request.run(s) : 'actions.why.nothing-chosen'),
+  {isReady: isIdle},
+);
 const duel = invitation(
   'duel',
   'ask',

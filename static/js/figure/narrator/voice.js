@@ -99,14 +99,14 @@ export class Voice {
   /** Says what is to be seen here. While time goes on, nothing else is said until that has been read, and
    * in the quiet view until something happens.
    * @param {Shown} shown @returns {boolean} whether the welcome has the floor */
-  welcome({view, playing}) {
+  welcome({view, playing, live}) {
     const {i18n, story, lens, playhead, layers} = this.ctx;
     const key = `welcome.${lens.service}`,
       now = playhead.wall();
     const mayBegin = !this.welcomeUntil && story && !story.led && !story.known.has(key) && !this.narrator.isScripted;
     const isCalm =
       view && layers?.isQuiet && !story?.led && !this.narrator.isScripted && !situationOf(view, lens)?.weight;
-    if (!playing || !view || !i18n.has(key) || !(mayBegin || isCalm || now < this.welcomeUntil)) return false;
+    if (!playing || !live || !view || !i18n.has(key) || !(mayBegin || isCalm || now < this.welcomeUntil)) return false;
     const servers = serversOf(view, lens).map(id => view.nodes[id]);
     if (servers.length < 2 || servers.some(node => node.status !== 'up') || view.network.cut.length) return false;
     this.floor.say({kind: 'welcome', parts: i18n.parts(key, {count: servers.length}), source: this.name});

@@ -42,7 +42,7 @@ export function direct(lens, stretch, experiment) {
   const {client, txn} = middle.at(-1) ?? {};
   const closing = conclusion
     .filter(({key}) => !own?.some(cue => cue.key === key))
-    .map(({key, params}) => ({from: end, key, params, phase: 'result', client, txn}));
+    .map(({key, params}) => ({from: end, key, params, phase: 'result', client, txn: params.txn ?? txn}));
   const next = conclusion.flatMap(one => one.next || []);
   return {
     beats: finish([...opening, ...middle, ...closing], whole),

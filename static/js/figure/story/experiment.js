@@ -139,10 +139,12 @@ export class Experiment {
     const own = this.conclusions.fault(this);
     if (!own || !this.interrupted) return own;
     const [first] = [own].flat();
+    const {txn} = first.params;
+    if (txn && txn !== this.conclusions.transactionOf?.(this.interrupted)) return own; // the request has a story of its own
     const ofRequest = this.interrupted.concludeAsk();
     if (!ofRequest) return isOverdue ? own : null;
     const sentences = [ofRequest].flat();
-    if (first.params.txn && first.params.txn === sentences[0].params.txn) return first.next ? own : sentences;
+    if (txn && txn === sentences[0].params.txn) return first.next ? own : sentences;
     return ROUTINE.test(first.key) || sentences.some(({key}) => key === first.key) ? sentences : [first, sentences[0]];
   }
 }

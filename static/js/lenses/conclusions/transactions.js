@@ -63,6 +63,7 @@ function question({request, asks, faults: [fault], setsTrap, scene}) {
 
 /** @type {Conclusions} */
 export const commit = {
+  transactionOf,
   question(experiment) {
     const txn = awaited(experiment);
     return txn ? say('ask.in-doubt', {txn, coordinator: coordinatorOf(experiment.scene)}) : question(experiment);
@@ -169,6 +170,7 @@ function whyAborted(experiment, txn) {
 /** @param {string} name @param {string} table where the coordinator has the transactions that are not over
  * @param {(experiment: Experiment, txn: string) => import('../../types.js').Sentence} failed @returns {Conclusions} */
 const compensating = (name, table, failed) => ({
+  transactionOf,
   question,
   request(experiment) {
     const txn = transactionOf(experiment),

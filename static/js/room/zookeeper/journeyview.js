@@ -199,6 +199,7 @@ class JourneyView {
     const {playhead, store} = this.ctx;
     const from = Math.max(store.oldest, (this.journey?.call ?? 1) - 1);
     this.ctx.journey.hold?.();
+    playhead.course = null; // a story's last step would take the picture straight to its end
     const end = this.journey?.done ? this.journey.stops.at(-1) : undefined;
     if (end) return playhead.playTo(from, {seq: end.seq, time: end.time}, SLOWLY);
     await playhead.seek({seq: from});
