@@ -439,3 +439,19 @@ def test_the_words_of_a_side_keep_clear_of_the_slots(open_page: OpenPage, served
     settled(page)
     side, slots = (page.locator(it).bounding_box() for it in (".side-words.few", ".slots .full > text"))
     assert side["y"] + side["height"] <= slots["y"]
+
+
+@pytest.mark.slow
+def test_a_journey_plays_from_its_beginning_after_its_story_was_skipped(
+    open_page: OpenPage, served: Served
+) -> None:
+    page = open_quiet(
+        open_page, room_at(served, 2500, playing=True, services=["zookeeper"], nodes=3, options=CALM)
+    )
+    page.get_by_role("button", name="New znode").click()
+    page.locator("dialog[open] input").first.fill("pal")
+    page.keyboard.press("Enter")
+    skip_to_result(page)
+    page.get_by_role("button", name="Follow the last change").click()
+    page.get_by_role("button", name="Watch it slowly").click()
+    expect(page.locator(".z-stop").nth(1)).to_have_attribute("aria-current", "step")
