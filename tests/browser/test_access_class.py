@@ -18,6 +18,14 @@ QUESTION = {
     "choices": [{"en": "All"}, {"en": "Some"}], "explanation": {"en": "Each node has a vote."},
 }  # fmt: skip
 BREAK = {"kind": "break", "minutes": 5}
+LAPTOP_MAGNIFIED = {"width": 342, "height": 192}
+READING = """() => {
+  globalThis.read = new Set();
+  setInterval(() => {
+    for (const el of document.querySelectorAll('.stage-area .caption-words'))
+      if (el.checkVisibility({visibilityProperty: true}) && el.textContent) read.add(el.textContent);
+  }, 100);
+}"""
 
 
 def listen(page: Page) -> Page:
@@ -155,7 +163,7 @@ def test_a_challenge_is_spoken(open_page, served):
 
 
 @pytest.mark.slow
-def test_a_reveal_says_its_verdict_then_its_conclusion_and_the_wall_reflows(open_page, served):
+def test_a_reveal_says_its_verdict_then_its_run_and_the_wall_reflows(open_page, served):
     held = on_lesson(open_page, served, "raft-election", "votes")
     lead, ada, wall = held.lead, held.phone("Ada", script=LISTENING), held.projector()
     wall.set_viewport_size({"width": MAGNIFIED[0], "height": MAGNIFIED[1]})
@@ -167,9 +175,68 @@ def test_a_reveal_says_its_verdict_then_its_conclusion_and_the_wall_reflows(open
     lead.get_by_role("button", name="Reveal and play the run").first.click()
     wait_to_hear(ada, "Not this time.")
     wait_to_hear(ada, "Three votes of five make n3 the leader")
-    *_, verdict, conclusion = spoken(ada)
-    assert verdict.endswith("So a term has at most one leader.")
-    assert conclusion == "Three votes of five make n3 the leader of term 1."
+    heard = " ".join(spoken(ada))
+    assert heard.index("Not this time.") < heard.index("So a term has at most one leader.")
+    assert heard.endswith("Three votes of five make n3 the leader of term 1.")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("step", "buttons", "end"),
+    [
+        ("crash", ["Reveal and play the run"], "n5 wins"),
+        ("votes", ["Reveal", "Play the step"], "make n3 the leader"),
+    ],
+)
+def test_a_run_is_seen_at_400_percent_and_each_of_its_sentences_is_heard_once(
+    open_page, served, step, buttons, end
+):
+    held = on_lesson(open_page, served, "raft-election", step)
+    lead, ada = held.lead, held.phone("Ada", script=LISTENING)
+    ada.set_viewport_size(LAPTOP_MAGNIFIED)
+    lead.keyboard.press("x")
+    ada.locator(".k-way").first.press("Enter")
+    wait_to_hear(ada, "Your answer")
+    ada.evaluate(READING)
+    for name in buttons:
+        press(lead, name)
+        expect(ada.locator(".k-results")).to_be_visible()
+    sentence = ada.locator(".k-caption .caption-words")
+    expect(sentence).to_be_in_viewport(ratio=0.95)
+    wait_to_hear(ada, end)
+    expect(sentence).to_be_in_viewport(ratio=0.95)
+    read = ada.evaluate("[...read]")
+    assert len(read) > 1
+    assert [times_heard(ada, words) for words in read] == [1] * len(read), (read, spoken(ada))
+
+
+def test_page_down_scrolls_and_keeps_a_student_in_the_class(open_page, served):
+    held = on_lesson(open_page, served, "raft-election", "votes")
+    lead, ada = held.lead, held.phone("Ada")
+    lead.keyboard.press("x")
+    expect(ada.locator(".k-asked h2")).to_be_focused()
+    ada.keyboard.press("PageDown")
+    ada.set_viewport_size(LAPTOP_MAGNIFIED)
+    ada.evaluate("scrollTo(0, 0)")
+    ada.keyboard.press("PageDown")
+    ada.wait_for_function("() => scrollY > 100")
+    expect(ada.locator(".k-state.out")).to_have_count(0)
+
+
+@pytest.mark.slow
+def test_back_in_the_class_the_focus_is_in_the_window(open_page, served):
+    held = on_lesson(open_page, served, "raft-election", "votes")
+    lead, ada = held.lead, held.phone("Ada")
+    ada.set_viewport_size(LAPTOP_MAGNIFIED)
+    lead.keyboard.press("x")
+    press(ada, "3")
+    press(lead, "Reveal")
+    expect(ada.locator(".k-verdict")).to_be_visible()
+    press(ada, "Try it yourself")
+    press(ada, "Back to the class")
+    expect(ada.locator(".k-state.out")).to_have_count(0)
+    ada.wait_for_timeout(500)  # the class's stage comes back
+    expect(ada.locator(".k-asked h2:focus")).to_be_in_viewport()
 
 
 @pytest.mark.slow

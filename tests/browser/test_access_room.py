@@ -106,3 +106,11 @@ def test_the_shell_announces_its_output(open_page: OpenPage, served: Served) -> 
     page.locator("#z-line").fill("create /heard hello")
     press(page, "Enter")
     wait_to_hear(page, "Created /heard")
+
+
+def test_page_down_and_up_scroll_a_short_window(open_page: OpenPage, served: Served) -> None:
+    page = open_page(room_at(served, 600).driver, size=MAGNIFIED)
+    press(page, "PageDown")
+    page.wait_for_function("() => scrollY > 100")
+    press(page, "PageUp")
+    page.wait_for_function("() => scrollY < 50")

@@ -14,6 +14,8 @@ const TYPED_INTO = 'input:not([type=range], [type=checkbox], [type=radio]), sele
 const PRESSED = 'button, a, summary, input, [role=button]:not([data-node])';
 /** These scroll whatever has the focus, so they are shortcuts only at the figure, like characters. */
 const SCROLLING = ['ArrowUp', 'ArrowDown'];
+/** These are shortcuts only in a page that fits its window. */
+export const PAGING = ['PageUp', 'PageDown'];
 
 /** Whether letters, digits, signs and the space bar are shortcuts (WCAG 2.1.4). */
 export const hasSingleKeys = () => settings.read(KEY) !== 'off';
@@ -50,7 +52,7 @@ function isUsedBy(target, key) {
   if (key === 'Enter') return target.matches(`${PRESSED}, [data-node]`);
   if (key === ' ') return target.matches(PRESSED) && !target.matches('[type=range]');
   if (key.startsWith('Arrow') && target.matches('[type=radio]')) return true;
-  return SCROLLING.includes(key) && document.documentElement.scrollHeight > innerHeight + 1;
+  return [...SCROLLING, ...PAGING].includes(key) && document.documentElement.scrollHeight > innerHeight + 1;
 }
 
 /** A mouse click on a button in this bar leaves the focus where it is, so that shortcuts still work afterwards.

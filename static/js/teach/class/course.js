@@ -192,8 +192,7 @@ export class Course {
     const asked = question || !step.predict ? [] : [this.words(step.predict.question)].filter(Boolean);
     const told = isOver && this.words(step.after)?.length ? step.after : beat.caption;
     const words = asks ? asked : (this.words(told) ?? []);
-    const concludes = told === step.after;
-    return {words, asks, concludes, direction: directionOf(step, beat, words, isOver, asks)};
+    return {words, asks, direction: directionOf(step, beat, words, isOver, asks)};
   }
 
   /** @param {Step} step @param {import('../../types.js').Shown} shown */

@@ -3,7 +3,7 @@
 import {BASE, entitle} from '../../core/base.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {fetchJson} from '../../core/api.js';
-import {isShortcut} from '../../core/keys.js';
+import {PAGING, isShortcut} from '../../core/keys.js';
 import {unconcluded} from '../../figure/unconcluded.js';
 import {focusOn, keepingFocus} from '../focus.js';
 import {Agenda} from './agenda.js';
@@ -381,8 +381,9 @@ function letExplore(ctx, desk) {
   addEventListener(
     'keydown',
     e => {
-      if (e.key.toLowerCase() !== 'b' || !isShortcut(e)) return;
       if (role !== 'student' || desk.model.drives) return;
+      if (PAGING.includes(e.key) && !desk.follower?.exploring) e.stopPropagation(); // who reads on stays in the class
+      if (e.key.toLowerCase() !== 'b' || !isShortcut(e)) return;
       e.preventDefault(); // in a room this key goes to the moment before
       if (desk.follower?.exploring) desk.follower.returnToLead();
     },

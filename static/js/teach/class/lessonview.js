@@ -39,11 +39,9 @@ export class LessonView {
     this.desk.chooseLens();
     document.body.classList.toggle('taught', Boolean(words));
     document.body.classList.toggle('step-plays', Boolean(course.until ?? course.cut));
-    const isRevealed = model.question?.phase === 'revealed' && model.question.step === id;
-    const level = isRevealed && !telling?.concludes ? 'event' : 'story'; // the verdict is read while the run plays
     render(
       words?.length
-        ? html`<div class="caption k-caption" data-caption><p class="caption-words" data-announce=${level}>${wordElements(words)}</p></div>`
+        ? html`<div class="caption k-caption" data-caption><p class="caption-words" data-announce="story">${wordElements(words)}</p></div>`
         : nothing,
       this.captions,
     );

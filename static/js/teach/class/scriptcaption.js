@@ -18,9 +18,8 @@ export class ScriptCaption {
     ctx.playhead.addView(this);
   }
 
-  /** @param {{detour?: unknown, plan?: {run?: unknown}|null, question?: {phase: string}|null}} everybody what the whole class sees */
-  follow({detour, plan, question}) {
-    this.words.dataset.announce = plan?.run && question?.phase === 'revealed' ? 'event' : 'story'; // the verdict has told it
+  /** @param {{detour?: unknown, plan?: {run?: unknown}|null}} everybody what the whole class sees */
+  follow({detour, plan}) {
     Object.assign(this.script, {isSuspended: Boolean(detour), keepsLast: Boolean(plan?.run)});
     if (this.script.tick(this.playhead.shown)) this.draw();
   }

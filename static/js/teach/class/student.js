@@ -9,6 +9,7 @@ import {focusOn} from '../focus.js';
 import {checkRequiredOnSubmit} from '../required.js';
 import {USUAL_PERCENT, inWords, nameOf} from './model.js';
 import {questionText, answerCount, explanation, extraTime, raised, results} from './question.js';
+import {RunInView} from './runinview.js';
 import {Speech} from './speech.js';
 import {studentLines} from './studentspeech.js';
 import {voicesToVote} from './voices.js';
@@ -42,6 +43,7 @@ export class StudentView {
   constructor(desk) {
     this.desk = desk;
     checkRequiredOnSubmit();
+    desk.ctx.playhead.addView(new RunInView(desk));
     this.writing = false;
     this.naming = false;
     this.speech = new Speech();
@@ -87,7 +89,8 @@ export class StudentView {
     const isBusy = this.writing || this.naming || document.querySelector('dialog[open]');
     const takesFocus = Boolean(asked && text) && asked !== this.focused && !isBusy;
     if (takesFocus) focusOn(text);
-    else if (document.activeElement === root) focusOn(root.querySelector(WHAT_IS_ON), {preventScroll: true});
+    else if (document.activeElement === root)
+      focusOn(root.querySelector(WHAT_IS_ON), {preventScroll: !root.matches(':focus-visible')});
     if (text || !asked) this.focused = asked;
     this.speech.say(studentLines(desk, takesFocus));
   }
