@@ -212,7 +212,8 @@ export function board(moment, followed) {
   const {t} = moment.i18n;
   const {index = 0, leader = '', node = ''} = followed?.about ?? {};
   const logs = withDoomed(moment, logsBoard(moment, {lit: leader ? index : 0, settled: lastCommitted(moment)}));
-  const deposed = inRole(moment, 'leader').slice(1);
+  const leaders = inRole(moment, 'leader');
+  const deposed = leaders.filter(({s}) => s.currentTerm < leaders[0].s.currentTerm);
   const rows = logs.rows
     .map(row => (deposed.some(({id}) => id === row.id) ? {...row, title: t('board.raft.old')} : row))
     .map(row => withDropped(moment, withLease(moment, row)));
