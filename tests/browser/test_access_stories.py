@@ -49,6 +49,35 @@ def test_at_400_percent_a_challenge_shows_its_story_and_then_its_verdict(
         expect(page.locator(part)).to_be_in_viewport(ratio=0.95)
 
 
+def test_at_400_percent_moves_on_servers_and_a_win_keep_the_picture(
+    open_page: OpenPage, served: Served
+) -> None:
+    page = open_page(address_of(served, "exam-vote-on-disk/task"), size=LAPTOP)
+    play(page)
+    for status in ("crashed", "up"):
+        page.locator('.node[data-node="n3"]').press("Enter")
+        expect(page.locator(f'.node.{status}[data-node="n3"]')).to_be_focused()
+        assert play(page) == "open"
+        expect_story_in_window(page, "n3")
+    page.locator('[data-move="deliver"]').press("Enter")
+    assert play(page) == "won"
+    for part in (page.locator(".lm-said"), *page.locator(".node .body").all()):
+        expect(part).to_be_in_viewport(ratio=0.95)
+    page.keyboard.press("Tab")
+    expect(page.locator(".la-next")).to_be_focused()
+
+
+def test_of_two_leaders_of_one_term_neither_is_old(open_page: OpenPage, served: Served) -> None:
+    page = open_page(address_of(served, "exam-vote-on-disk/task"))
+    play(page)
+    for status in ("crashed", "up"):
+        page.locator('.node[data-node="n3"]').press("Enter")
+        expect(page.locator(f'.node.{status}[data-node="n3"]')).to_be_focused()
+        play(page)
+    assert play(page, "deliver") == "won"
+    expect(page.get_by_role("rowheader", name=re.compile("^n[12], leader"))).to_have_count(2)
+
+
 def test_the_first_crash_keeps_the_focus_and_servers_say_what_enter_does(open_page: OpenPage) -> None:
     page = open_page("/", ready=False, script=LISTENING)
     leader = page.get_by_role("button", name="Crash the leader, n1")

@@ -2,6 +2,8 @@
 
 import {BASE} from '../../core/base.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
+import {focusPart} from '../../core/focus.js';
+import {bringStoryIntoView} from '../../figure/story/in-view.js';
 import {tellerOf} from '../../room/actions/common.js';
 import {loadRoomStyles} from '../../core/styles.js';
 import {loadPanel} from '../../room/panels/fetched.js';
@@ -26,6 +28,8 @@ const MOST_SETTLES = 10;
 const DOUBLE_PRESS_MS = 400;
 /** How far apart two taps at the same place can be. */
 const FINGER_PX = 30;
+/** A window that cannot hold the picture, the verdict and the buttons together, as at 400 %. */
+const MAGNIFIED = '(max-height: 520px) and (max-width: 699px)';
 
 export class Played extends Aside {
   bar = document.createElement('section');
@@ -279,9 +283,16 @@ export class Played extends Aside {
     ctx.playhead.changed({size: true});
   }
 
-  /** Where the page scrolls, the verdict and the buttons under it take the story's place in the window. */
+  /** Where the page scrolls, the verdict and the buttons under it take the story's place in the window. The picture stays
+   * while the focus is in it and there is nothing to read, and it stays above the words of a win. */
   showVerdict() {
     if (document.documentElement.scrollHeight <= innerHeight + 1) return;
+    if (this.isSilent && document.activeElement?.closest('#stage')) return bringStoryIntoView();
+    const said = this.bar.querySelector('.lm-said');
+    if (said && this.isWon && matchMedia(MAGNIFIED).matches) {
+      focusPart(said);
+      return said.scrollIntoView({block: 'end'});
+    }
     for (const part of ['.button', '.lm-said:not(:empty)'])
       this.bar.querySelector(part)?.scrollIntoView({block: 'nearest'});
   }
