@@ -133,6 +133,29 @@ def test_a_laptop_at_400_percent_begins_with_a_sentence(open_page: OpenPage, pat
 
 
 @pytest.mark.slow
+def test_at_400_percent_every_theme_leaves_room_for_the_picture(open_page: OpenPage) -> None:
+    page = lesson(open_page, size=(341, 192), script="localStorage['quorumscope.theme'] = 'projector';")
+    expect(page.locator(".l-caption")).to_be_in_viewport(ratio=0.95)
+    expect(page.locator("#stage")).to_be_in_viewport(ratio=0.5)
+    expect(page.locator("#theme")).to_have_accessible_name("Light, dark, projector")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("size", [(341, 192), (1366, 768)])
+def test_a_new_challenge_takes_the_focus_from_the_way_on(open_page: OpenPage, size: tuple[int, int]) -> None:
+    page = lesson(open_page, "/lessons/exam-vote-on-disk", size=size)
+    page.locator("#next").focus()
+    while card(page) != "done":
+        page.keyboard.press("Enter")
+    start = page.get_by_role("button", name="Start the challenge")
+    expect(start).to_be_focused()
+    for part in (start, page.locator(".l-task")):
+        expect(part).to_be_in_viewport(ratio=0.95)
+    page.keyboard.press("Tab")
+    expect(page.locator("#next")).to_be_focused()
+
+
+@pytest.mark.slow
 def test_an_embedded_run_is_silent_until_it_is_operated(open_page: OpenPage) -> None:
     every_event = f"{LISTENING}; localStorage['quorumscope.announce'] = 'event';"
     page = open_page("/embed/?lesson=raft-election", script=every_event)

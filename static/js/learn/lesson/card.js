@@ -34,6 +34,8 @@ export class Card {
     this.followed = '';
     /** Whether the focus went to the choices, whose name says that this is a question. */
     this.wasLedToChoices = false;
+    /** The step whose unsolved challenge is shown, or ''. */
+    this.offered = '';
     this.needed = new Needed(ctx.i18n, lesson.terms, () => this.draw());
     /** The furthest step that the learner had come to before this visit. */
     this.knownUpTo = progress.of('lesson', lesson.name).far;
@@ -103,21 +105,24 @@ export class Card {
     this.root.dataset.phase = this.player.phase;
     const isOnWay = document.activeElement?.id === 'next';
     if (isNewQuestion) this.wasLedToChoices = isOnWay;
-    if (isOnWay) this.followWords(isNewQuestion);
+    const offered = this.root.querySelector('.l-challenge .primary') ? this.player.step.id : '';
+    if (isOnWay) this.followWords(isNewQuestion || Boolean(offered && offered !== this.offered));
+    this.offered = offered;
     this.barWatched ??= this.watchBar();
     this.voice.update(this.sentences());
   }
 
-  /** From the way on, the focus goes to a new question's choices. Else a page that scrolls, as at 400 %, ends with the new
-   * words, so that their picture is above them. @param {boolean} isNewQuestion */
-  followWords(isNewQuestion) {
+  /** From the way on, the focus goes to a new question's choices or a new challenge's start. Else a page that scrolls, as at
+   * 400 %, ends with the new words, so that their picture is above them. @param {boolean} isNewTask */
+  followWords(isNewTask) {
     const words = this.root.querySelector('.l-words')?.textContent ?? '';
     const isNew = words !== this.followed;
     this.followed = words;
-    if (isNewQuestion) this.wayOn?.focus({preventScroll: true});
-    if (!(isNew || isNewQuestion) || document.documentElement.scrollHeight <= innerHeight + 1) return;
+    if (isNewTask) this.wayOn?.focus({preventScroll: true});
+    if (!(isNew || isNewTask) || document.documentElement.scrollHeight <= innerHeight + 1) return;
     document.activeElement?.scrollIntoView({block: 'end'});
-    if (isNewQuestion) this.root.querySelector('.l-caption')?.scrollIntoView({block: 'nearest'});
+    if (isNewTask)
+      (this.root.querySelector('.l-task') ?? this.root.querySelector('.l-caption'))?.scrollIntoView({block: 'nearest'});
   }
 
   /** After a shortcut, a page that scrolls must follow the words too, and it follows the focus. */
