@@ -233,3 +233,12 @@ def test_axe_finds_nothing_serious_in_a_verdict_a_run_a_warning_and_a_level(open
     page.locator("[data-verdict=unsafe]").click()
     page.get_by_text("All moves as a list").click()
     nothing_serious_in_any_theme(page, "#level")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("size", [(342, 192), MAGNIFIED])
+def test_at_400_percent_a_board_is_not_cut_off(open_page, size):
+    page = listening(open_page, "/practice/raft-append?seed=1", size)
+    board = page.locator(".pq-board")
+    expect(board).to_contain_text("prevLogTerm = ")
+    assert board.evaluate("el => el.offsetWidth <= el.closest('.pq-pictures').clientWidth")

@@ -16,9 +16,8 @@ import {cellWords, columnWords, inLanguage, joined, noteWords, rowWords} from '.
 /** @import {Board} from '../../lenses/boards/types.js' */
 /** @import {AskedBoard, AskedCell} from './types.js' */
 
-/** The unit of the drawing. The page scales it, but not below `LEAST_TYPE_PX`. */
-const TYPE = 16,
-  LEAST_TYPE_PX = 13;
+/** The unit of the drawing. The page scales it, within the limits of `.pq-board`. */
+const TYPE = 16;
 /** In em: a board that fits a phone, and what it has left of the card, around its rows, and in one row. */
 const WIDTH_EM = 26,
   GUTTER_EM = 0.9,
@@ -139,7 +138,7 @@ export class BoardView {
     /** @type {Place} */
     const place = (x, y, w, tall) =>
       `left: ${(100 * x) / width}%; top: ${(100 * (y - tall / 2 - top)) / height}%; width: ${(100 * w) / width}%; height: ${(100 * tall) / height}%`;
-    return html`<div class="pq-board" .style=${`min-width: ${widthEm * LEAST_TYPE_PX}px; --ems: ${widthEm}`}>
+    return html`<div class="pq-board" .style=${`--ems: ${widthEm}`}>
       ${this.picture}<div class="hidden">${this.table}</div>
       ${pen ? html`<div role=${pen.asks ? 'group' : nothing} aria-label=${pen.asks || nothing}>${parts(board, grid, pen, place, i18n)}</div>` : nothing}</div>${legend(boards, board)}`;
   }
