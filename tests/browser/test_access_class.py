@@ -224,12 +224,19 @@ def test_page_down_scrolls_and_keeps_a_student_in_the_class(open_page, served):
 
 
 @pytest.mark.slow
-def test_back_in_the_class_the_focus_is_in_the_window(open_page, served):
-    held = on_lesson(open_page, served, "raft-election", "votes")
+@pytest.mark.parametrize("has_cluster", [False, True])
+def test_back_in_the_class_the_focus_is_in_the_window(open_page, served, has_cluster):
+    if has_cluster:
+        held = on_lesson(open_page, served, "raft-election", "votes")
+    else:
+        held = on_plan(open_page, served, QUESTION)
     lead, ada = held.lead, held.phone("Ada")
     ada.set_viewport_size(LAPTOP_MAGNIFIED)
-    lead.keyboard.press("x")
-    press(ada, "3")
+    if has_cluster:
+        lead.keyboard.press("x")
+    else:
+        press(lead, "Begin")
+    ada.locator(".k-way").first.press("Enter")
     press(lead, "Reveal")
     expect(ada.locator(".k-verdict")).to_be_visible()
     press(ada, "Try it yourself")

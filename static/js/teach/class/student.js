@@ -49,6 +49,7 @@ export class StudentView {
     this.speech = new Speech();
     /** The question to which the focus was last moved. */
     this.focused = '';
+    this.showedOwnCluster = false;
     /** @type {Record<string, {template: () => any}|null>} null while it is on its way */ this.parts = {};
   }
 
@@ -91,6 +92,10 @@ export class StudentView {
     if (takesFocus) focusOn(text);
     else if (document.activeElement === root)
       focusOn(root.querySelector(WHAT_IS_ON), {preventScroll: !root.matches(':focus-visible')});
+    // The class's stage, which has another height or none, comes back after the focus has moved.
+    if (this.showedOwnCluster && !desk.showsOwnCluster)
+      root.querySelector(':focus-visible')?.scrollIntoView({block: 'nearest'});
+    this.showedOwnCluster = desk.showsOwnCluster;
     if (text || !asked) this.focused = asked;
     this.speech.say(studentLines(desk, takesFocus));
   }
