@@ -142,10 +142,12 @@ def test_the_tree_shows_whose_znodes_wait_for_the_lock(open_page: OpenPage, serv
 
 
 @pytest.mark.slow
-def test_no_crash_is_offered_once_the_transfer_is_decided(open_page: OpenPage, served: Served) -> None:
+def test_a_late_crash_is_explained_and_each_try_begins_anew(open_page: OpenPage, served: Served) -> None:
     page = open_page(address_of(served, "break-2pc/freeze"))
-    play(page, "> > >")
-    expect(page.locator("[data-move]")).to_have_count(0)
+    assert play(page, "> > > n1") == "lost"
+    expect(page.locator(".lm-said")).to_contain_text("Too late")
+    assert play(page, "again > > n2") == "lost"
+    assert play(page, "again > > n1") == "won"
 
 
 @pytest.mark.slow

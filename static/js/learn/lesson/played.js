@@ -194,7 +194,7 @@ export class Played extends Aside {
   }
 
   /** @param {{seq: number, time: number}} at */
-  again(at = this.verdict.back ?? this.step.end) {
+  again(at = (this.lesson.round && this.rules.stepped ? null : this.verdict.back) ?? this.step.end) {
     const {story} = this.ctx;
     if (story) story.isStepped = this.rules.stepped;
     this.settlesAt = 0;
