@@ -66,6 +66,13 @@ class Facts:
         return self.applied("begin")[-1]["txn"]
 
     @property
+    def voters_of_last_transaction(self) -> int:
+        """How many participants have a yes on their disks for it. It may have begun before the press."""
+        logs = [self.state(name)["log"] for name in self.members[1:]]
+        txn = self.txn if self.applied("begin") else logs[0][-1]["txn"]
+        return sum(any((it["kind"], it["txn"]) == ("yes", txn) for it in log) for log in logs)
+
+    @property
     def is_asked(self) -> bool:
         return bool(self.nodes_that("request") | self.nodes_that("order") | self.nodes_that("timeout"))
 
@@ -86,9 +93,7 @@ PROMISES: dict[str, Callable[[Facts], Any]] = {
     "lie-more|traitor|two-faced|silent-primary|lying-backup": lambda f: (
         f.nodes_that("byzantine") and f.is_asked
     ),
-    "crash-after-votes": lambda f: (
-        f.nodes_that("crash") == {"n1"} and len(f.applied("vote-yes", txn=f.txn)) == 4
-    ),
+    "crash-after-votes": lambda f: f.nodes_that("crash") == {"n1"} and f.voters_of_last_transaction == 4,
     "crash-half-way": lambda f: f.nodes_that("crash") == {"n1"} and f.applied("reserve", "step"),
     "refuse": lambda f: f.applied("vote-no-refused") and f.applied("answered", result="aborted"),
     "fail-last": lambda f: f.applied("one-failed", "failed", participant=f.members[-1]),
