@@ -189,6 +189,10 @@ def test_a_value_is_chosen_before_somebody_tries_to_change_it(browser: Browser, 
     watch_until(visitor, "conclusion.paxos.other")
 
 
+def test_a_duel_after_a_choice_says_first_that_its_instance_is_new(browser: Browser) -> None:
+    assert "new Paxos instance" in press(arrive(browser, "paxos"), "Let two propose").said[0]
+
+
 def stale_read(visitor: Visitor) -> None:
     for name in "wr":
         visitor.look(control=("board.play", {"verb": "step", "name": name, "by": -1}))

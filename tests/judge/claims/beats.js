@@ -115,6 +115,7 @@ export const BEATS = {
   'paxos.outbid.often': ({count}, _, past) => ({'they were refused': count > 1 && past.sent(m => m.type === 'Nack')}),
   'paxos.free': ({node, value}, _, past) => ({'it proposes that': past.sent(m => m.src === node && m.type === 'Accept' && m.fields.value === value)}),
   'paxos.adopt': ({node, value}, _, past) => ({'a promise has it': past.sent(m => m.type === 'Promise' && m.dst === node && m.fields.accepted?.value === value) || past.began.state(node).accepted?.value === value}),
+  'paxos.duel.next': (...all) => BEATS['paxos.duel'](...all),
   'paxos.orphan': ({node}, pic) => ({'it is down': !pic.runs(node)}),
   'paxos.orphan.chosen': ({node, value, have}, pic) => ({'it is down': !pic.runs(node), 'that many have accepted it': pic.members.filter(id => pic.state(id).accepted?.value === value).length === have}),
   'paxos.chosen': ({value, need = 1}, pic) => ({'a majority has accepted it': pic.count(s => s.accepted?.value === value) >= need}),

@@ -43,7 +43,13 @@ function duel(run, prepares, own) {
   const last = outbid.at(-1);
   const both = {first: first.node, second: rival.node};
   return [
-    ...cue(rival, 'prepare', 'paxos.duel', both, flying(run.wave(rival, 'Prepare'), [first.node])),
+    ...cue(
+      rival,
+      'prepare',
+      run.all('next-decree').length ? 'paxos.duel.next' : 'paxos.duel',
+      both,
+      flying(run.wave(rival, 'Prepare'), [first.node]),
+    ),
     ...cue(last, 'split', outbid.length > 1 ? 'paxos.outbid.often' : 'paxos.outbid', {
       node: last?.node,
       count: outbid.length,
