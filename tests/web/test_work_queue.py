@@ -207,7 +207,7 @@ def test_no_picture_is_drawn_in_the_server(served: Served, monkeypatch: pytest.M
         raise AssertionError("drawn in the server")
 
     for name in (
-        "app.pictures.picture._drawer",
+        "app.pictures.picture._function",
         "app.web.branches.spacetime_svg",
         "app.check.web.maps.map_of",
     ):
