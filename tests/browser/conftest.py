@@ -7,7 +7,7 @@ from collections.abc import Callable, Iterator
 from typing import Any
 
 import pytest
-from playwright.sync_api import Browser, ConsoleMessage, Error, Locator, Page, expect, sync_playwright
+from playwright.sync_api import Browser, ConsoleMessage, Error, Frame, Locator, Page, expect, sync_playwright
 
 from tests.browser.pages import PATIENCE_MS, Pages, draw_seldom
 from tests.find_chromium import find
@@ -95,7 +95,13 @@ class Console:
         self.complaints: list[str] = []
 
     def hear(self, page: Page) -> None:
-        page.once("framenavigated", lambda _: self.listen(page))
+        def arrive(frame: Frame) -> None:
+            if frame.url.endswith("/left"):  # the previous test's page, whose events can come this late
+                self.hear(page)
+            else:
+                self.listen(page)
+
+        page.once("framenavigated", arrive)
 
     def listen(self, page: Page) -> None:
         page.on("pageerror", self.failed)

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
+from dataclasses import replace
 from typing import Any
 
 from app.sim.trace import as_plain_values
@@ -271,6 +272,8 @@ def check(pressed: Pressed) -> None:
     assert entry_for(pressed.name, PROMISES)(facts), f"not what the label promises: {pressed}"
     asks = any(text.startswith(("request", "tell", "timeout")) for text in pressed.commands)
     own = pressed.conclusion if asks or not pressed.interrupts else pressed.conclusion[:1]
+    if not asks:
+        facts = Facts(replace(pressed, events=pressed.earlier + pressed.events))
     for sentence in own:
         kind, _, key = sentence["key"].partition(".")
         if kind == "conclusion":

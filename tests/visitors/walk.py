@@ -38,6 +38,8 @@ class Pressed:
     conclusion: list[dict[str, Any]] = field(default_factory=list)
     interrupts: bool = False
     """Whether the story before it was still open: the conclusion can then speak of its request, too."""
+    earlier: list[Event] = field(default_factory=list)
+    """The events of that story until the press."""
     caption: str = ""
     seconds: float = 0
     said: list[str] = field(default_factory=list)
@@ -88,6 +90,8 @@ def press(visitor: Visitor, label: str) -> Pressed:
     line = branch.timeline
     pressed = Pressed(visitor.service, visitor.page.names[label], label, line.view())
     pressed.interrupts = not visitor.page.conclusion and bool(visitor.page.action or branch.is_held)
+    if pressed.interrupts and visitor.page.action:
+        pressed.earlier = line.events(visitor.page.action[0], line.head)
     given, head, said = len(visitor.given), line.head, len(visitor.said)
     frames: list[Seen] = []
     visitor.look(label)
