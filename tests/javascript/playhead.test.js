@@ -345,12 +345,12 @@ test('in a story the browser moves what flies, and the page draws where a leg en
   const before = count.frames;
   const paceAfter = ms => {
     run(ms);
-    return [playhead.glides, playhead.flow, playhead.flowsUntil];
+    return [playhead.flow, playhead.flowsUntil];
   };
-  assert.deepEqual(paceAfter(48), [true, 2, 6600]);
-  assert.deepEqual(paceAfter(800), [true, 4, 8200]);
+  assert.deepEqual(paceAfter(48), [2, 6600]);
+  assert.deepEqual(paceAfter(800), [4, 8200]);
   run(400);
-  assert.deepEqual([playhead.glides, playhead.shown.time, playhead.foreseen], [false, 8200, 8200]);
+  assert.deepEqual([playhead.shown.time, playhead.foreseen], [8200, 8200]);
   assert.ok(count.frames - before < 20, `${count.frames - before} frames`);
 });
 

@@ -208,11 +208,6 @@ export class Playhead {
     return this.course ? endOfLeg(this.course, this.time) : Infinity;
   }
 
-  /** Whether the browser moves what flies. Where a story rests, the page draws it in its exact place. */
-  get glides() {
-    return this.canGlide && (!this.course || (this.flow > 0 && this.time < this.flowsUntil));
-  }
-
   /** Show at once whom a command is for, until the server has answered. @param {string} command '' for none */
   tell(command) {
     this.telling = command;
@@ -347,7 +342,7 @@ export class Playhead {
   get untilNextPicture() {
     if (this.reduced()) return STEPS;
     if (this.canGlide && this.time >= this.flowsUntil) return this.moves ? SHORTEST : LONGEST;
-    if (this.moves || !this.glides) return 0;
+    if (this.moves || !this.canGlide || (this.course && !this.flow)) return 0;
     const {seq} = this.shown;
     const next = this.store.event(this.flow < 0 ? seq : seq + 1);
     const soon = next && this.flow ? (next.time - this.time) / this.flow : LONGEST;

@@ -105,7 +105,7 @@ export class Messages {
     for (const figure of this.figures)
       if (words.length && !figure.m.held) Object.assign(figure, clearOf(words, figure));
     this.placePills([...this.figures, ...gone], shown, written);
-    const fly = playhead.glides && !playhead.reduced() && this.onlyFly(shown, gone);
+    const fly = playhead.canGlide && !playhead.reduced() && this.onlyFly(shown, gone);
     const flying = fly ? [...this.figures, ...this.leavingSoon(shown)] : this.figures;
     const trails = this.measureTrails(flying);
     if (fly)

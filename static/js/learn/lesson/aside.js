@@ -247,7 +247,7 @@ export class Aside {
     const from = this.group
       ? `${BASE}/class/${encodeURIComponent(this.group)}`
       : `${BASE}/lessons/${this.lesson.name}${ASSIGNED_QUERY}#${this.step.id}`;
-    return html`<a class="button small la-back" href=${from}>← ${this.t(this.group ? 'lesson.return.class' : 'lesson.return')}</a>`;
+    return html`<a class="button small la-back" href=${from}>← <span>${this.t(this.group ? 'lesson.return.class' : 'lesson.return')}</span></a>`;
   }
 
   draw() {
