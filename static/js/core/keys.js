@@ -17,6 +17,8 @@ const SCROLLING = ['ArrowUp', 'ArrowDown'];
 /** These are shortcuts only in a page that fits its window. */
 export const PAGING = ['PageUp', 'PageDown'];
 
+export const pageScrolls = () => document.documentElement.scrollHeight > innerHeight + 1;
+
 /** Whether letters, digits, signs and the space bar are shortcuts (WCAG 2.1.4). */
 export const hasSingleKeys = () => settings.read(KEY) !== 'off';
 
@@ -52,7 +54,7 @@ function isUsedBy(target, key) {
   if (key === 'Enter') return target.matches(`${PRESSED}, [data-node]`);
   if (key === ' ') return target.matches(PRESSED) && !target.matches('[type=range]');
   if (key.startsWith('Arrow') && target.matches('[type=radio]')) return true;
-  return [...SCROLLING, ...PAGING].includes(key) && document.documentElement.scrollHeight > innerHeight + 1;
+  return [...SCROLLING, ...PAGING].includes(key) && pageScrolls();
 }
 
 /** A mouse click on a button in this bar leaves the focus where it is, so that shortcuts still work afterwards.

@@ -3,7 +3,7 @@
 import {announce} from '../../core/announcer.js';
 import {entitle} from '../../core/base.js';
 import {I18n} from '../../core/i18n.js';
-import {isShortcut, leaveFocusOnClick} from '../../core/keys.js';
+import {isShortcut, leaveFocusOnClick, pageScrolls} from '../../core/keys.js';
 import {Lenses} from '../../figure/lenses.js';
 import {Page} from '../../core/page.js';
 import {loadWords} from '../../core/terms.js';
@@ -214,7 +214,7 @@ function onKey(page, e) {
   const target = /** @type {HTMLElement} */ (e.target);
   if (e.key === 'Escape') return page.dismiss();
   if (!player || !isShortcut(e) || target.closest('#panel')) return;
-  if (SCROLLING_KEYS.includes(e.key) && document.documentElement.scrollHeight > innerHeight + 1) return;
+  if (SCROLLING_KEYS.includes(e.key) && pageScrolls()) return;
   /** @type {Record<string, () => any>} */
   const keys = {
     ArrowRight: () => player.next(),

@@ -1,5 +1,7 @@
 /** In a window so short that the page scrolls, as at 400 %, a student's cards are far from where the class's run plays. */
 
+import {pageScrolls} from '../../core/keys.js';
+
 /** @import {Desk} from './desk.js' */
 
 const shownSentence = () =>
@@ -32,8 +34,7 @@ export class RunInView {
   /** The window ends with the sentence, so that its picture is above it. Who types or works in the panel stays.
    * @param {boolean} isNextBeat then so does who has scrolled away */
   show(isNextBeat) {
-    const scrolls = document.documentElement.scrollHeight > innerHeight + 1;
-    if (!scrolls || document.activeElement?.closest('input, textarea, .panel')) return;
+    if (!pageScrolls() || document.activeElement?.closest('input, textarea, .panel')) return;
     const sentence = shownSentence();
     const {top = 0, bottom = 0} = sentence?.getBoundingClientRect() ?? {};
     if (!isNextBeat || (top > 0 && top < innerHeight && bottom > innerHeight)) sentence?.scrollIntoView({block: 'end'});
