@@ -104,7 +104,7 @@ def test_each_sentence_is_true_after_a_fault_at_each_beat_of_a_request(browser, 
 @pytest.mark.parametrize(
     ("service", "beat", "fault", "ending"),
     [
-        ("2pc", 3, FAULTS[1], ["n1 decides: commit", "committed, but n3 is down"]),
+        ("2pc", 3, FAULTS[1], ["n1 decides: commit", "committed, but n3 is not running"]),
         ("2pc", 3, FAULTS[4], ["asks for the decision", "Blocked"]),
         ("raft", 3, FAULTS[4], ["n3, n4 are cut off", "It is committed"]),
         ("paxos", 1, FAULTS[0], ["n1 is down", "its ballot goes no further"]),
@@ -164,7 +164,7 @@ def test_a_lock_is_taken_and_given_up_in_different_words(browser: Browser) -> No
 @pytest.mark.parametrize(
     ("service", "votes", "fault", "result"),
     [
-        ("2pc", "commit.yes", FAULTS[1], "committed, but n3 is down"),
+        ("2pc", "commit.yes", FAULTS[1], "committed, but n3 is not running"),
         ("3pc", "commit.commit.acked", FAULTS[4], "n3, n4 have committed without n1"),
     ],
 )
