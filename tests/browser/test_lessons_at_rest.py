@@ -129,7 +129,7 @@ def test_a_board_says_what_has_not_been_counted(
 @pytest.mark.parametrize(
     ("step", "part", "kept", "dropped"),
     [
-        ("kafka-acks#quorum", "#stage .board", "holds up the commit", "flushed"),
+        ("kafka-acks#quorum", "#stage .board", "delays the commit", "flushed"),
         ("consistency-models#two-writes", "#panel", "Causally consistent", "Causes are seen"),
         ("zk-config#skip", "#panel", "c2 runs with white", "c2 runs with gray"),
     ],

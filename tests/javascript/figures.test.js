@@ -3,11 +3,12 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 import {piece} from '../judge/page.js';
-import {textWidth} from '../../static/js/core/widths.js';
+import {fitClauses, fitTwoLines, textWidth} from '../../static/js/core/widths.js';
 import {baseLens} from '../../static/js/lenses/base.js';
 import paxos from '../../static/js/lenses/paxos.js';
 import zookeeper from '../../static/js/lenses/zookeeper.js';
 import {layout} from '../../static/js/figure/stage/layout.js';
+import {quietLayout} from '../../static/js/figure/stage/quiet.js';
 import {ClientFigure, NodeFigure} from '../../static/js/figure/stage/nodes.js';
 
 const NAMES = ['n1', 'n2', 'n3', 'n4', 'n5'];
@@ -71,9 +72,24 @@ test('a client shows what it watches or that it has the lock, within its label',
   ]);
   const figure = drawn(PHONE, {...CLIENT, watching: `watches /${'a-very-long-name/'.repeat(9)}`});
   assert.deepEqual(signsOf(figure), ['watches']);
-  assert.match(linesOf(figure).at(-1), /…$/);
-  assert.ok(linesOf(figure).every(line => textWidth(line, PHONE.type) <= figure.words.room));
+  assert.deepEqual(linesOf(figure), []);
   assert.deepEqual(signsOf(drawn(WALL, {...CLIENT, told: {kind: 'locks'}})), ['lock']);
+});
+
+test('words that lack room lose whole clauses, or break where a reader would pause', () => {
+  const room = words => textWidth(words, 13);
+  assert.equal(fitClauses('← readable (high watermark)', 13, room('← readable (high')), '← readable');
+  assert.equal(fitClauses('已存储：纪元 1，偏移量 2', 13, room('已存储：纪元 1，偏')), '已存储：纪元 1');
+  assert.equal(fitClauses('runs with gray', 13, room('runs with gr')), '');
+  assert.deepEqual(fitTwoLines('done: x=five', 13, room('done: x=f')), ['done:', 'x=five']);
+  assert.deepEqual(fitTwoLines('accepted epoch 1', 13, room('accepted epoch')), ['accepted', 'epoch 1']);
+  assert.deepEqual(fitTwoLines('waits: transfer 1000', 13, room('transfer')), ['waits']);
+});
+
+test('in a small quiet ring, a client has a short name whole, and the initial of a long one', () => {
+  const box = quietLayout({w: 390, h: 290}, NAMES, ['c1'], 0, 13);
+  assert.equal(drawn(box, {...CLIENT, name: 'Anna'}).name.textContent, 'Anna');
+  assert.equal(drawn(box, {...CLIENT, name: 'Wilhelmina'}).name.textContent, 'W');
 });
 
 test("a timer's ring grows in steps that can be seen, up to its end", () => {

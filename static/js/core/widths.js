@@ -40,3 +40,32 @@ export function fitText(words, size, room) {
   while (letters.length && textWidth(`${letters.join('')}…`, size) > room) letters.pop();
   return letters.length ? `${letters.join('').trimEnd()}…` : '';
 }
+
+/** A text, and then with one clause less each time. @param {string} words */
+const clausesOf = words =>
+  [...words.matchAll(/ ?[:,;!·] | \(|[：，；！（]|$/g)].map(({index}) => words.slice(0, index)).reverse();
+
+/** As many of a text's clauses as fit, or nothing. @param {string} whole @param {number} size of the type, in px
+ * @param {number} room in px */
+export const fitClauses = (whole, size, room) =>
+  clausesOf(whole).find(words => textWidth(words, size) <= room + 0.01) ?? '';
+
+/** Where a line may end, best first: after a clause, between words, and within “x = 5”. */
+const BREAKS = [/[,;:!](?= )|[，；：！](?=.)/g, /(?<![×=]) (?!=)/g, /=(?=.)/g];
+
+/** The ways to break a text into two lines, best first. @param {string} words */
+export function breaksOf(words) {
+  const widest = (/** @type {string[]} */ lines) => Math.max(...lines.map(line => textWidth(line, 1)));
+  return BREAKS.flatMap(after =>
+    [...words.matchAll(after)]
+      .map(({index}) => [words.slice(0, index + 1).trim(), words.slice(index + 1).trim()])
+      .sort((a, b) => widest(a) - widest(b)),
+  );
+}
+
+/** As many of a text's clauses as fit into two lines, or nothing. @param {string} whole
+ * @param {number} size of the type, in px @param {number} room in px @returns {string[]} */
+export function fitTwoLines(whole, size, room) {
+  const forms = clausesOf(whole).flatMap(words => [[words], ...breaksOf(words)]);
+  return forms.find(lines => lines.every(line => textWidth(line, size) <= room + 0.01)) ?? [''];
+}

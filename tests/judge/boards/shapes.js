@@ -15,8 +15,7 @@ function texts(shapes, dx = 0, dy = 0) {
   });
 }
 
-/** @param {boolean} isRoomy whether all words must be whole */
-export function faultsOf(shapes, area, type, isRoomy) {
+export function faultsOf(shapes, area, type) {
   const all = texts(shapes);
   return all.flatMap((one, i) => {
     const over = all.find((other, k) => k < i && one.left < other.right && other.left < one.right && Math.abs(one.y - other.y) < type);
@@ -24,7 +23,7 @@ export function faultsOf(shapes, area, type, isRoomy) {
     const faults = {
       'is too small': !(one.size >= type),
       'is outside the board': !isInside,
-      'is cut off': isRoomy && /\S…$/.test(one.words),
+      'is cut off': /\S…$/.test(one.words),
       'is not in words': /undefined|NaN|\[object|\{\w+\}|^(stage|board)\./.test(one.words),
       [`covers “${over?.words}”`]: over,
     };

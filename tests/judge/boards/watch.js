@@ -43,7 +43,7 @@ function faultsInLayout({board, operation}, i18n) {
     const area = divide(stage, board.rows.length, 'board').board;
     const drawn = boardShapes(board, area, stage.type, i18n);
     const shapes = [...drawn.shapes, ...drawn.controls, phaseShapes(operation, false, area, stage.type)];
-    return faultsOf(shapes, area, stage.type, name === 'laptop').map(fault => `${name}: ${fault}`);
+    return faultsOf(shapes, area, stage.type).map(fault => `${name}: ${fault}`);
   });
 }
 

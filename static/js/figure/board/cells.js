@@ -1,6 +1,6 @@
 /** The shapes of a board's columns, of the notes at the end of its rows, and of what stands under them. */
 
-import {fitText, textWidth} from '../../core/widths.js';
+import {fitClauses, fitText, textWidth} from '../../core/widths.js';
 import {lineShapes} from './shapes.js';
 
 /** @import {Board, BoardCell} from '../../lenses/boards/types.js' */
@@ -54,7 +54,8 @@ function cellShape(id, cell, width, y, {type, height: row, isTall}, isBrief) {
   const room = width - (cell.short ? 0.55 : 0.8) * type;
   const fitting = (words = '') => (cell.short && textWidth(words, type) > room ? '' : words);
   const text = fitting(isTall ? cell.text : briefOf(cell, room, type)) || (cell.short ?? '');
-  const words = {text, sub: isTall ? fitting(cell.sub) : ''};
+  const sub = isTall ? fitting(cell.sub) : '';
+  const words = {text: fitText(text, type, room), sub}; // a value without its last clause would be another value
   const colour = cell.colour || 'era-0';
   const hue = `var(--${colour})`; // as attributes: the pages' policy allows no inline styles
   const look = `board-cell moves ${cell.look}${cell.lit ? ' lit' : ''}${colour.startsWith('era-') ? ' pale' : ''}${cell.isFaded ? ' faded' : ''}`;
@@ -99,7 +100,7 @@ export function noteShapes({notes: title = ''}, {notes: {x, room}, rows, top, ty
   const notes = rows.flatMap(({row: {id, note, timer}, y}) => {
     if (!note) return timer === undefined ? [] : [timerShape(id, timer, {x, y, room, type})];
     const hasRoom = !note.text || (isTall && textWidth(note.sub ?? '', type) < 1.07 * room);
-    const lines = lineShapes({...note, sub: hasRoom ? note.sub : ''}, {...place, y});
+    const lines = lineShapes({...note, sub: hasRoom ? note.sub : ''}, {...place, y, isTall});
     return [['g', {key: `${id} ${note.text}`, class: 'board-note', 'data-label-of': id}, ...lines]];
   });
   return [['g', {key: 'title'}, ...lineShapes({text: title, tone: 'muted'}, {...place, y: top})], ...notes];
@@ -129,7 +130,7 @@ function ruleShape({rows, columns, middles, height}, x, end) {
   return ['path', {class: 'board-line', fill: 'none', d: `M${offsets[0]} ${top}${steps}H0V${end}`}];
 }
 
-/** The line behind what is committed, with its word where that has room, and the remark, which gives way to the
+/** The line behind what is committed, with its word on the side that has room, and the remark, which gives way to the
  * columns' feet, and to that word if it is grey. @param {Board} board @param {Grid} grid
  * @returns {(Shape|null)[]} */
 export function footShapes({line, remark}, grid) {
@@ -145,15 +146,19 @@ export function footShapes({line, remark}, grid) {
     ({column, ...at}) => column.foot && feet <= (column.foot.sub ? 2 : 1) && at.x + at.width > from,
   );
   const said = isCovered || (remark?.tone === 'muted' && from < Math.max(left, x)) ? '' : words;
-  const word = line && (!said || from > x) && !columns.some(one => one.column.foot && one.x < x) ? line.text : '';
+  const isFree = line && (!said || from > x) && !columns.some(one => one.column.foot && one.x < x);
+  const before = isFree ? fitClauses(line.text, type, x - left - 0.5 * type) : '';
+  const room = (said ? from : right) - x - type;
+  const word = before || (isFree && taken <= x ? fitClauses(line.text, type, room) : '');
   const place = {y: foot, type, anchor: 'end'};
+  const side = before ? {x: -0.5 * type} : {x: 0.5 * type, anchor: 'start'};
   const last = {...place, x: right, y: foot + (feet - 1) * 1.25 * type, room: right - left};
   /** @type {Shape} */
   const rule = [
     'g',
     {class: 'column', transform: `translate(${x} 0)`},
     ruleShape(grid, x, bottom + (word ? 1.2 * type : 0)),
-    ...lineShapes({text: word, tone: 'good'}, {...place, x: -0.5 * type, room: x - left - 0.5 * type}),
+    ...lineShapes({text: word, tone: 'good'}, {...place, ...side, room: right - left}),
   ];
   return [
     after ? rule : null,

@@ -90,8 +90,11 @@ function wholeGrid({rows, columns, notesEm = 0}, {nameEm, columnEm}, area, type)
   };
 }
 
-/** @param {Board} board @param {number} wide */
-const headEm = ({kind}, wide) => (wide >= WIDE_EM ? 7.4 : wide >= 30 || kind !== 'logs' ? 6.3 : 4.5);
+/** A narrow log's heads hold a term, or the word that its rows give in its place. @param {Board} board @param {number} wide */
+function headEm({kind, rows}, wide) {
+  if (wide >= WIDE_EM) return 7.4;
+  return wide >= 30 || kind !== 'logs' ? 6.3 : rows.some(row => row.brief) ? 5.8 : 4.5;
+}
 
 /** Where space is short, only notes with a title stay. @param {Board} board @param {number} wide */
 const notesEm = ({notes}, wide) =>

@@ -49,28 +49,31 @@ export function headShapes(grid, i18n, hasDiscs) {
     const second = others.length
       ? i18n.t('stage.board.others', {count: others.length})
       : numberIn(sub, head.room, type);
-    const isNarrow = head.room < 5 * type;
+    const isNarrow = head.room < 6 * type;
     const isBrief = second ? isNarrow || !isTall : isNarrow && textWidth(title, type) > head.room;
+    const brief = textWidth(row.brief ?? '', type) <= head.room && row.brief;
     return [
       'g',
       {key: id, class: `board-head ${status} ${standing}`, 'data-label-of': id},
       [
         'g',
         {},
-        ...lineShapes(
-          isBrief && row.brief && !others.length ? {text: row.brief} : {text: isBrief ? '' : title, sub: second},
-          {...head, y, type, anchor: 'start'},
-        ),
+        ...lineShapes(isBrief && brief && !others.length ? {text: brief} : {text: isBrief ? '' : title, sub: second}, {
+          ...head,
+          y,
+          type,
+          anchor: 'start',
+          isTall,
+        }),
       ],
       hasDiscs ? discShape(row.name ?? id, standing, y, grid) : null,
     ];
   });
 }
 
-/** Where “promised 1.n5” would be cut off, the number stays. @param {string} words @param {number} room @param {number} type */
+/** Where “promised 1.n5” would be cut off, the number stays; other words go. @param {string} words @param {number} room @param {number} type */
 function numberIn(words, room, type) {
-  const number = / (\d\S*)$/.exec(words)?.[1];
-  return number && textWidth(words, type) > REGULAR * room ? number : words;
+  return textWidth(words, type) > REGULAR * room ? (/ (\d\S*)$/.exec(words)?.[1] ?? '') : words;
 }
 
 /** @param {string} id @param {string} standing @param {number} y @param {Grid} grid @returns {Shape} */

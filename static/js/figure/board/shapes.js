@@ -1,7 +1,7 @@
 /** A drawing as plain data, and the SVG that is kept in step with it. */
 
 import {set, svg, text} from '../../core/dom.js';
-import {fitText} from '../../core/widths.js';
+import {fitClauses, fitText, fitTwoLines} from '../../core/widths.js';
 
 /** A shape keeps its element for as long as it has the same `key`, or without one the same place. Its children are
  * shapes, or one text.
@@ -45,21 +45,27 @@ function remove(el, moves) {
   setTimeout(() => el.remove(), LEAVES_MS);
 }
 
-/** One line, or two around `y`, each cut to its room. The second is grey.
+/** One line, or two around `y`, of which `sub` is grey. A line that is too long takes the other's place if that is free,
+ * or loses its last clauses. Only a single clause, such as a long value, is cut.
  * @param {{text: string, sub?: string, tone?: string, ink?: string}} note
- * @param {{x: number, y: number, room: number, type: number, anchor?: string}} place @returns {Shape[]} */
-export function lineShapes({text: first, sub, tone = '', ink}, {x, y, room, type, anchor = 'middle'}) {
+ * @param {{x: number, y: number, room: number, type: number, anchor?: string, isTall?: boolean}} place isTall: it has
+ *   room for two lines @returns {Shape[]} */
+export function lineShapes({text: first, sub = '', tone = '', ink}, {x, y, room, type, anchor = 'middle', isTall}) {
+  const fitted = (/** @type {string} */ words, /** @type {number} */ wide) => {
+    const whole = isTall && !(first && sub) ? fitTwoLines(words, type, wide) : [fitClauses(words, type, wide)];
+    return whole[0] ? whole : [fitText(words, type, wide)];
+  };
   const lines = [
-    [first, `strong ${ink ? 'inked' : tone}`],
-    [sub, 'faint'],
-  ].filter(([words]) => words);
-  return lines.map(([words = '', look = ''], i) => [
+    ...(first ? fitted(first, room).map(words => [words, `strong ${ink ? 'inked' : tone}`]) : []),
+    ...(sub ? fitted(sub, REGULAR * room).map(words => [words, 'faint']) : []),
+  ];
+  return lines.map(([words, look], i) => [
     'text',
     {
       ...{x, y: y + (i - (lines.length - 1) / 2) * 1.2 * type, 'font-size': type, 'text-anchor': anchor, class: look},
-      color: ink && !i ? `var(--${ink})` : 'inherit',
+      color: ink && look !== 'faint' ? `var(--${ink})` : 'inherit',
     },
-    fitText(words, type, look === 'faint' ? REGULAR * room : room),
+    words,
   ]);
 }
 

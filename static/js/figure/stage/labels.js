@@ -57,20 +57,22 @@ export class Space {
     return best;
   }
 
-  /** When each has its share, labels take what is left beside them. */
+  /** When each has its share, labels take what is left beside them, in two turns so that the first does not take all. */
   widen() {
-    for (const label of this.labels) {
-      const way = label.x === label.left ? 1 : label.x === label.right ? -1 : 0;
-      Object.assign(label, this.free({...label, way}, label));
-    }
+    for (const ems of [1.25 * WANTED_EM, WIDEST_EM])
+      for (const label of this.labels) {
+        const way = label.x === label.left ? 1 : label.x === label.right ? -1 : 0;
+        Object.assign(label, this.free({...label, way}, label, ems));
+      }
   }
 
-  /** @param {Option} option @param {Label} [own] is not in the way @returns {Label|null} */
-  free({x, top, lines, way}, own) {
+  /** @param {Option} option @param {Label} [own] is not in the way @param {number} [ems] its greatest width
+   * @returns {Label|null} */
+  free({x, top, lines, way}, own, ems = WIDEST_EM) {
     const {bounds, type} = this;
     const bottom = top + lines * LINE_EM * type;
     if (top < bounds.top || bottom > bounds.bottom || x < bounds.left || x > bounds.right) return null;
-    const reach = WIDEST_EM * type * (way ? 1 : 0.6);
+    const reach = ems * type * (way ? 1 : 0.6);
     let [left, right] = [
       way > 0 ? x : Math.max(bounds.left, x - reach),
       way < 0 ? x : Math.min(bounds.right, x + reach),

@@ -17,8 +17,8 @@ import {CROWN_RADII, discsOf, distanceTo, LINE_EM, optionsAround, Space, usualPa
 
 const MARGIN_PX = 4;
 /** A quiet disc wears its timer outside, up to this many radii. With it, it takes this many times the usual room. */
-const QUIET_RIM = 1.16,
-  QUIET_GROWTH = 1.3;
+export const QUIET_RIM = 1.16;
+const QUIET_GROWTH = 1.3;
 /** More nodes than these have no labels. */
 const MOST_LABELS = 9;
 /** The ring is tried at these shares of its largest size. */

@@ -3,7 +3,7 @@
 import {drawEnclosure, enclosures, nearest} from './enclosure.js';
 import {distanceTo, usualPart} from './labels.js';
 import {line} from './layout.js';
-import {along} from './tracks.js';
+import {along, lengthOf} from './tracks.js';
 import {svg} from '../../core/dom.js';
 import {textWidth} from '../../core/widths.js';
 import {isPartial, isSeparated, wallsOf} from './wall.js';
@@ -80,17 +80,25 @@ export class Links {
       const time = `${micros < 10_000 ? Math.round(micros / 100) / 10 : Math.round(micros / 1000)} ms`;
       const said = isMany && this.written.length > others ? hasTimes && time : i18n.t(key, {time});
       if (!said) break;
-      const words = both || box.gutter ? said : withArrow(said, l);
-      const size = {w: textWidth(words, box.type), h: box.type, r: -1};
-      const beside = isMany && !box.gutter ? [] : placesBeside(box, l, size);
-      const at = both ? 0.36 : 0.64; // beside the middle, where lines cross; one-way near its end
-      const places = box.gutter ? beside : [...beside, along(l, at)];
-      const place = places.find(point => !this.written.some(it => overlap(it, {...point, ...size})));
-      if (!place) continue;
-      this.written.push({...place, ...size});
+      const forms = [said, ...(hasTimes ? [time] : [])].map(one => (both || box.gutter ? one : withArrow(one, l)));
+      const [found] = forms.flatMap(words => this.placeOf(box, words, l, both, isMany) ?? []);
+      if (!found) continue;
+      const {words, place} = found;
       const looks = {class: 'delay', ...place, 'font-size': box.type, 'data-link': `${src} ${dst}`};
       svg('text', looks, this.root).textContent = words;
     }
+  }
+
+  /** Takes the first free place for a slow link's words. @param {Layout} box @param {string} words @param {Line} l
+   * @param {boolean} both whether it is slow both ways @param {boolean} isMany whether many links are slow */
+  placeOf(box, words, l, both, isMany) {
+    const size = {w: textWidth(words, box.type), h: box.type, r: -1};
+    const beside = isMany && !box.gutter ? [] : placesBeside(box, l, size);
+    const shares = box.gutter ? [] : [both ? 0.36 : 0.64, 0.5]; // beside the middle, where lines cross; one-way near its end
+    const onLine = shares.map(at => along(l, at)).filter(point => isClearOfDiscs(box, areaAround(point, size)));
+    const place = [...beside, ...onLine].find(point => !this.written.some(it => overlap(it, {...point, ...size})));
+    if (place) this.written.push({...place, ...size});
+    return place && {words, place};
   }
 
   /** A broken line with a bar where it is cut; an arrow shows the direction that carries nothing.
@@ -147,6 +155,14 @@ function withArrow(words, {ux, uy}) {
 /** @param {Taken} a @param {Taken} b */
 const overlap = (a, b) => Math.abs(a.x - b.x) < (a.w + b.w) / 2 && Math.abs(a.y - b.y) < (a.h + b.h) / 2;
 
+/** @param {{x: number, y: number}} centre @param {{w: number, h: number}} size */
+const areaAround = ({x, y}, {w, h}) => ({left: x - w / 2, right: x + w / 2, top: y - h / 2, bottom: y + h / 2});
+
+/** @param {Layout} box @param {import('./labels.js').Area} area */
+const isClearOfDiscs = ({nodes, clients, r, clientR}, area) =>
+  Object.values(nodes).every(it => distanceTo(it, area) > r) &&
+  Object.values(clients).every(it => distanceTo(it, area) > 1.3 * clientR);
+
 /** Where words can stand beside a line, which is left to its messages: clear of discs and labels, outside the ring first.
  * A gutter has room only under the line's end.
  * @param {Layout} box @param {Line} l @param {{w: number, h: number}} size */
@@ -154,18 +170,20 @@ function placesBeside(box, l, {w, h}) {
   if (box.gutter) return [{x: Math.max(w, box.gutter.left + box.gutter.right) / 2, y: Math.max(l.y1, l.y2) + h}];
   const away = (Math.abs(l.uy) * w + Math.abs(l.ux) * h) / 2 + box.type;
   const figures = [...Object.values(box.nodes), ...Object.values(box.clients)];
-  const isFree = (/** @type {{x: number, y: number}} */ {x, y}) => {
-    const area = {left: x - w / 2, right: x + w / 2, top: y - h / 2, bottom: y + h / 2};
+  const isFree = (/** @type {{x: number, y: number}} */ point) => {
+    const area = areaAround(point, {w, h});
     const meets = (/** @type {typeof area} */ it) =>
       it.left < area.right && it.right > area.left && it.top < area.bottom && it.bottom > area.top;
     if (area.left < 0 || area.right > box.w || area.top < box.top || area.bottom > box.h) return false;
-    return figures.every(it => distanceTo(it, area) > box.r && !(it.label && meets(usualPart(it.label, box.type))));
+    return isClearOfDiscs(box, area) && !figures.some(it => it.label && meets(usualPart(it.label, box.type)));
   };
-  return [0.5, 0.35, 0.65].flatMap(share => {
+  const at = (/** @type {number} */ share, /** @type {number} */ far) => {
     const {x, y} = along(l, share);
     const out = Math.sign((y - box.cy) * l.ux - (x - box.cx) * l.uy) || 1;
-    return [out, -out].map(way => ({x: x - way * away * l.uy, y: y + way * away * l.ux})).filter(isFree);
-  });
+    return [out, -out].map(way => ({x: x - way * far * l.uy, y: y + way * far * l.ux}));
+  };
+  const pastDiscs = lengthOf(l) < w ? at(0.5, away + box.r) : [];
+  return [...[0.5, 0.35, 0.65].flatMap(share => at(share, away)), ...pastDiscs].filter(isFree);
 }
 
 /** So many slow links stand out; of more, as between sites, the lines are fainter. So many delays can be read at all. */

@@ -232,7 +232,9 @@ export class ClientFigure {
     const single = fitting || (model.onlyWatches && watching) || note || watching;
     const said = (isTall ? [note, fitting || (told ? '' : watching)] : [single]).filter(Boolean);
     const lines = isNamed || (said.length && !isTall) ? said : [name, ...said];
-    words.draw(lines.length === 1 ? words.wrap(lines[0]) : lines.map(line => words.shorten(line)));
+    const apart = lines.flatMap(line => words.wrap(line, 1)).filter(Boolean);
+    const wrapped = lines.map(line => words.wrap(line)).find(([first]) => first) ?? [];
+    words.draw(apart.length > 1 || (isTall && fitting) ? apart : wrapped);
   }
 
   /** @param {number} part of its patience, 0 to 1, or less than 0 if it waits for nothing */

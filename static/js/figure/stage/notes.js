@@ -1,19 +1,19 @@
 /** What stands at a disc: the words beside it, and signs on its rim (a lock, a cross). */
 
 import {set, svg, text} from '../../core/dom.js';
-import {fitText, textWidth} from '../../core/widths.js';
+import {fitClauses, fitTwoLines, textWidth} from '../../core/widths.js';
 import {LINE_EM} from './labels.js';
 import {pop} from './motion.js';
 
 /** @typedef {import('./labels.js').Label} Label */
 
-/** A name as it fits into a disc: whole, or shortened to its number, or its beginning. @param {string} name @param {number} r
+/** A name as it fits into a disc: whole, or shortened to its number, or to its initial. @param {string} name @param {number} r
  * @param {number} type the smallest size @returns {{words: string, size: number}} */
 export function nameIn(name, r, type) {
   const room = 1.85 * r;
   const number = /\d+$/.exec(name)?.[0];
   const short = [name, number && name[0] + number, number].find(words => words && textWidth(words, type) <= room);
-  const words = short ?? (fitText(name, type, room) || (r > 0.6 * type ? [...name][0] : ''));
+  const words = short ?? (r > 0.6 * type ? [...name][0] : '');
   return {words, size: Math.max(type, Math.min(0.74 * r, (1.4 * r) / textWidth(words, 1)))};
 }
 
@@ -49,21 +49,13 @@ export class Words {
     }, '');
   }
 
-  /** A text in as many lines as there are, shortened if it must be. @param {string} words */
-  wrap(words) {
-    const breaks = [...words.matchAll(/[ ：，]/g)].map(found => found.index + 1);
-    const mayBreak = this.label?.lines === 2 && !this.fits(words);
-    const at = mayBreak ? breaks.findLast(end => this.fits(words.slice(0, end).trim())) : 0;
-    return (at ? [words.slice(0, at).trim(), words.slice(at)] : [words]).map(line => this.shorten(line));
-  }
-
-  /** One line: as many of its clauses as fit, and only then a word cut off. Half a number would be another number.
-   * A sequential znode loses its name before its number. @param {string} whole */
-  shorten(whole) {
-    const words = this.fits(whole) ? whole : whole.replace(/[\w/.-]+(?=#\d)/g, '');
-    const ends = [...words.matchAll(/ ?[:,!] |[：，！]|$/g)].map(({index}) => index);
-    const end = ends.findLast(one => one > 0 && this.fits(words.slice(0, one)));
-    return end ? words.slice(0, end) : fitText(words, this.type, this.room).replace(/ ?\d+…$/, '…');
+  /** As much of a text as fits into its lines. No word is cut, but a sequential znode may lose its name before its number.
+   * @param {string} whole @param {number} [lines] how many it may take */
+  wrap(whole, lines = this.label?.lines) {
+    const [named, numbered] = [whole, whole.replace(/[\w/.-]+(?=#\d)/g, '')].map(words =>
+      lines === 2 ? fitTwoLines(words, this.type, this.room) : [fitClauses(words, this.type, this.room)],
+    );
+    return /#\d/.test(named.join('')) ? named : numbered;
   }
 
   /** @param {string[]} lines each of which fits @param {number} [type] larger than usual, for a single line */

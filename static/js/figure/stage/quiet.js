@@ -1,7 +1,7 @@
 /** The quiet ring: where its large discs stand, and what is left of their words. */
 
 import {LINE_EM} from './labels.js';
-import {placeLabels, ringAngles} from './layout.js';
+import {placeLabels, QUIET_RIM, ringAngles} from './layout.js';
 
 /** @import {Layout} from './layout.js' */
 /** @import {Shot} from './shot.js' */
@@ -38,12 +38,12 @@ export function quietLayout({w, h}, nodes, clients, top, type) {
   const box = {
     ...{w, h, top, type, ring, r, cx, cy, bare: false, narrow: w < 480, isQuiet: true, clients: {}, more: null},
     unit: Math.max(0.72, Math.min(1.7, r / 36)),
-    clientR: Math.max(1.2 * type, 0.8 * r),
+    clientR: Math.max(1.36 * type, 0.8 * r),
     nodes: Object.fromEntries(nodes.map((id, i) => [id, at(angles[i])])),
     strip: strip && Math.min(h, cy + under * ring + LINE_EM * type + strip) - strip / 2,
   };
   placeClients(box, clients);
-  placeLabels({...box, h: box.strip ? box.strip - 1.1 * type : h}, top);
+  placeLabels({...box, r: QUIET_RIM * r, h: box.strip ? box.strip - 1.1 * type : h}, top);
   if (hasCallouts) for (const place of Object.values(box.nodes)) place.label = calloutOf(box, place);
   return box;
 }

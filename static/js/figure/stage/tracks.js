@@ -1,7 +1,7 @@
 /** Where one pill has room, and the straight track on which it goes on from there: pure geometry. */
 
 import {share} from '../../core/reduce.js';
-import {fitText, textWidth} from '../../core/widths.js';
+import {breaksOf, fitText, textWidth} from '../../core/widths.js';
 
 /** @import {Pill, Said} from './pills.js' */
 /** @typedef {import('./messages.js').Line} Line */
@@ -48,11 +48,7 @@ export const standing = (one, size, point) => ({...size, ...one, a: point, b: po
 /** The words in one line, and in two if they can be broken. @param {string} words @param {number} type @returns {Size[]} */
 export function sizesOf(words, type) {
   const widest = (/** @type {string[]} */ lines) => Math.max(...lines.map(line => textWidth(line, type)));
-  const breaks = (/** @type {RegExp} */ after) =>
-    [...words.matchAll(after)].map(({index}) => [words.slice(0, index + 1).trim(), words.slice(index + 1).trim()]);
-  const [two] = [/[,;:](?= )|[，；：](?=.)/g, /(?<![×=]) (?!=)/g].flatMap(after =>
-    breaks(after).sort((a, b) => widest(a) - widest(b)),
-  );
+  const two = breaksOf(words).find(([first]) => !first.endsWith('='));
   return (two ? [[words], two] : [[words]])
     .filter(lines => lines.length > 1 || !two || widest(lines) <= LONGEST_EM * type)
     .map(lines => lines.map(line => fitText(line, type, LONGEST_EM * type)))

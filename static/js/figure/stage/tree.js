@@ -43,9 +43,10 @@ export class Tree {
     const [first, last] = [Math.max(0, top - MOST + 1), Math.max(...rows.values())];
     const size = sizeOf(box, Math.max(FEWEST, top - first + 1), Math.max(2, last + 1));
     const wide = Math.max(FEWEST - 1, top - first) * APART;
+    const shift = last > 1 ? -0.6 : 0.35; // a third branch's payee would lie on a node in the corner
     const spot = (/** @type {Block} */ b) => ({
       x: box.cx + ((b.height - first) * APART - wide / 2) * size,
-      y: box.cy + ((rows.get(b.id) ?? 0) * ROW - (last * ROW) / 2 + 0.35) * size,
+      y: box.cy + ((rows.get(b.id) ?? 0) * ROW - (last * ROW) / 2 + shift) * size,
     });
     const places = new Map(shown.map(b => [b.id, spot(b)]));
     this.written = [...places.values()].map(({x, y}) => ({x, y, w: 0, h: 0, r: 0.7 * size}));
@@ -107,7 +108,7 @@ export class Tree {
       const name = nameIn(block.miner || '0', size / 2, type);
       text(figure.label, name.words);
       set(figure.label, {'font-size': name.size});
-      text(figure.pays, block.pays.length ? fitText(`→${block.pays[0]}`, type, 2 * size) : '');
+      text(figure.pays, block.pays.length ? fitText(`→${block.pays[0]}`, type, Math.max(2 * size, 3.5 * type)) : '');
       set(figure.pays, {y: size / 2 + 0.7 * type, 'font-size': type});
     }
   }
