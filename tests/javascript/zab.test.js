@@ -8,7 +8,7 @@ import {I18n} from '../../static/js/core/i18n.js';
 import {baseLens} from '../../static/js/lenses/base.js';
 import {Moment} from '../../static/js/lenses/boards/moment.js';
 import {zookeeper as conclusions} from '../../static/js/lenses/conclusions/leaders.js';
-import {shortPath} from '../../static/js/lenses/requests.js';
+import {requestText, shortPath} from '../../static/js/lenses/requests.js';
 import zab from '../../static/js/lenses/zab.js';
 import zookeeper from '../../static/js/lenses/zookeeper.js';
 
@@ -85,6 +85,12 @@ test('messages say what they carry, however long the path', () => {
   assert.equal(pill('Reply', {error: -110}), 'failed: NodeExists');
   const paths = ['/lock/n-0000000012', '/lock/c2-1-lock-0000000003', '/services/payments/a', `/${'😀'.repeat(30)}`];
   assert.deepEqual(paths.map(shortPath), ['/lock/n#12', 'lock#3', '…/a', `…${'😀'.repeat(10)}`]);
+  const sequential = path => requestText({op: 'create', flags: 2, path}, {has: () => false});
+  assert.deepEqual(['/hello-', '/lock/100000186001-1-lock-', '/q/'].map(sequential), [
+    'create /hello',
+    'create lock',
+    'create /q/',
+  ]);
 });
 
 test('any write ends in a conclusion, and so does a line that asks for none', () => {

@@ -67,10 +67,13 @@ const VERBS = {
 /** The flag of a znode whose name is yet to get its number. */
 const SEQUENTIAL = 2;
 
+/** Spelled as it will be with its number. @param {string} path */
+const shortPrefix = path => shortPath(`${path}0000000000`).replace(/#0$/, '') || shortPath(path);
+
 /** `create /app`, of an operation or of a transaction's body. @param {any} what @param {import('../types.js').I18n} i18n */
 export function requestText(what, i18n) {
   const name = String(what?.op ?? what?.txn ?? '');
-  const path = what?.path ? shortPath(what.flags & SEQUENTIAL ? what.path.replace(/(?<!\/)-$/, '') : what.path) : '';
+  const path = what?.path ? (what.flags & SEQUENTIAL ? shortPrefix : shortPath)(what.path) : '';
   const key = `board.zookeeper.${name}${path && '.path'}`;
   if (i18n.has(key)) return i18n.t(key, {path});
   return `${VERBS[name] ?? name.replace(/^(create|delete).+/, '$1')} ${path}`.trim();

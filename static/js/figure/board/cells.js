@@ -130,7 +130,7 @@ function ruleShape({rows, columns, middles, height}, x, end) {
   return ['path', {class: 'board-line', fill: 'none', d: `M${offsets[0]} ${top}${steps}H0V${end}`}];
 }
 
-/** The line behind what is committed, with its word on the side that has room, and the remark, which gives way to the
+/** The line behind what is committed, with its word where that has room, and the remark, which gives way to the
  * columns' feet, and to that word if it is grey. @param {Board} board @param {Grid} grid
  * @returns {(Shape|null)[]} */
 export function footShapes({line, remark}, grid) {
@@ -147,18 +147,16 @@ export function footShapes({line, remark}, grid) {
   );
   const said = isCovered || (remark?.tone === 'muted' && from < Math.max(left, x)) ? '' : words;
   const isFree = line && (!said || from > x) && !columns.some(one => one.column.foot && one.x < x);
-  const before = isFree ? fitClauses(line.text, type, x - left - 0.5 * type) : '';
-  const room = (said ? from : right) - x - type;
-  const word = before || (isFree && taken <= x ? fitClauses(line.text, type, room) : '');
+  const forms = isFree ? [line.text, line.text.replace('← ', '')] : [];
+  const word = forms.map(one => fitClauses(one, type, x - left - 0.5 * type)).find(Boolean) ?? '';
   const place = {y: foot, type, anchor: 'end'};
-  const side = before ? {x: -0.5 * type} : {x: 0.5 * type, anchor: 'start'};
   const last = {...place, x: right, y: foot + (feet - 1) * 1.25 * type, room: right - left};
   /** @type {Shape} */
   const rule = [
     'g',
     {class: 'column', transform: `translate(${x} 0)`},
     ruleShape(grid, x, bottom + (word ? 1.2 * type : 0)),
-    ...lineShapes({text: word, tone: 'good'}, {...place, ...side, room: right - left}),
+    ...lineShapes({text: word, tone: 'good'}, {...place, x: -0.5 * type, room: x - left}),
   ];
   return [
     after ? rule : null,
