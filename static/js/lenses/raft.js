@@ -41,9 +41,11 @@ export default base => ({
 
   voters: states => votersIn(states).length,
   isVoter: (id, states) => votersIn(states).includes(id) || !votersIn(states).length,
+  /** After a forced new cluster there can be two, so each leader's configuration counts too. */
   isOutsider(id, states) {
-    const {voters = [], oldVoters = []} = configurationIn(states);
-    return voters.length > 0 && ![...voters, ...oldVoters].includes(id);
+    const all = [states, ...states.filter(s => s.role === 'leader').map(s => [s])].map(configurationIn);
+    const members = all.flatMap(({voters = [], oldVoters = []}) => [...voters, ...oldVoters]);
+    return members.length > 0 && !members.includes(id);
   },
 
   ring: (s, timers) => (s.role !== 'leader' && timers.election ? 'election' : ''),

@@ -222,16 +222,18 @@ export function board(moment, followed) {
     return withComparedKey({...logs, notes, rows: rows.map(row => electionRow(moment, row, node))}, moment.i18n);
   }
   const s = moment.state(leader);
-  if (!leader || index <= s.commitIndex) return {...logs, rows};
+  if (!leader || index <= Math.max(s.commitIndex, Number(logs.line?.after ?? 0))) return {...logs, rows};
+  // No count: where the warning has no room, it would read as enough to commit.
+  if (termAt(s, index) !== s.currentTerm)
+    return {...logs, rows, remark: {text: t('board.raft.copies.old'), tone: 'bad'}};
   const count = moment.members.filter(id => termAt(moment.state(id), index) === termAt(s, index)).length;
   const foot = {text: t('board.raft.copies', {count})};
-  const columns = logs.columns.map(column => (column.lit ? {...column, foot} : column));
-  const isOld = termAt(s, index) !== s.currentTerm;
-  return {...logs, rows, columns, ...(isOld ? {remark: {text: t('board.raft.copies.old'), tone: 'bad'}} : {})};
+  return {...logs, rows, columns: logs.columns.map(column => (column.lit ? {...column, foot} : column))};
 }
 
-/** What its log has lost since a lesson's step began. @param {Moment} moment @param {Row} row @returns {Row} */
+/** What a running server has dropped since a lesson's step began. @param {Moment} moment @param {Row} row @returns {Row} */
 function withDropped(moment, row) {
+  if (moment.view.nodes[row.id].status === 'crashed') return row;
   const [before, s] = [moment.start?.state(row.id) ?? {}, moment.state(row.id)];
   const isGone = (/** @type {number} */ index) =>
     index > Math.max(start(s), before.commitIndex) && termAt(s, index) !== termAt(before, index);
