@@ -11,7 +11,7 @@ import {limits} from './situations/transactions.js';
 /**
  * @param {Lens} base @param {(account: any) => number} free what of an account can be used
  * @param {string} answer the message that brings a yes or a no
- * @param {(state: State) => NodeSign['sign']|undefined} outcome what came of its part in the latest transaction
+ * @param {(state: State) => NodeSign['sign']|undefined} outcome what came of its part in a transaction: see `partIn`
  * @returns {Lens}
  */
 export function compensationLens(base, free, answer, outcome) {
@@ -22,6 +22,7 @@ export function compensationLens(base, free, answer, outcome) {
     limits,
     decides: true,
     needsLeader: true,
+    stateAbout: (s, {txn}) => (txn ? {...s, followed: txn} : s),
     standing: s => (s.role === 'coordinator' ? 'leads' : 'follows'),
     majority: () => 0,
     ring: (_s, timers) => (timers.try ? 'try' : ''),
@@ -49,6 +50,9 @@ export function compensationLens(base, free, answer, outcome) {
     invitations: invitations([transfer, failLast(transfer), crashHalfWay(transfer)], transfer),
   };
 }
+
+/** A node's record of the transfer that the figure follows, else its last one. @param {State} s @param {State} [records] by transfer */
+export const partIn = ({followed}, records = {}) => (followed ? records[followed] : Object.values(records).at(-1));
 
 /** @typedef {import('../types.js').Invitation} Invitation */
 

@@ -53,9 +53,11 @@ export default base => {
     rings: timer => timer === 'timeout',
     ring: (_s, timers) => (timers.timeout ? 'timeout' : ''),
 
-    centre({store = {}}) {
-      const key = store.x ? 'x' : Object.keys(store).at(-1);
-      return key && store[key].length ? `${key}=${valuesOf(store[key])}` : '';
+    /** Without copies to compare, a node that lacks the board's key shows one of its own. */
+    stateAbout: (s, {key}) => (options.n > 1 || s.store?.[key] ? {...s, followed: key} : s),
+    centre({store = {}, followed}) {
+      const key = followed ?? latestKey(store);
+      return store[key]?.length ? `${key}=${valuesOf(store[key])}` : '';
     },
     board,
     operations,
@@ -131,6 +133,12 @@ export default base => {
     weight: (rule, data) => WEIGHTS[rule] ?? base.weight(rule, data),
   };
 };
+
+/** The key that was written last. @param {Record<string, Version[]>} store */
+function latestKey(store) {
+  const written = (/** @type {string} */ key) => Math.max(...store[key].map(({stamp}) => stamp.at));
+  return Object.keys(store).reduce((a, b) => (a && written(a) > written(b) ? a : b), '');
+}
 
 /** All are about the key x: requests go to a replica of it that runs, and crashes hit its replicas. @param {number} n */
 function invitationsFor(n) {

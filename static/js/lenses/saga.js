@@ -1,7 +1,7 @@
 /** How a saga is drawn: balances that everybody sees, and what became of each participant's step. */
 
 import board from './boards/saga.js';
-import {compensationLens} from './compensation.js';
+import {compensationLens, partIn} from './compensation.js';
 import {saga as situation} from './situations/compensation.js';
 
 /** That a step was taken back, or its account is free again. */
@@ -16,7 +16,7 @@ export default base => {
     base,
     account => account,
     'Stepped',
-    s => OUTCOMES[Object.values(s.steps ?? {}).at(-1)?.status],
+    s => OUTCOMES[partIn(s, s.steps)?.status],
   );
   return {
     ...shared,

@@ -1,7 +1,7 @@
 /** How TCC is drawn. Its board and phases are in boards/tcc.js. */
 
 import board from './boards/tcc.js';
-import {compensationLens} from './compensation.js';
+import {compensationLens, partIn} from './compensation.js';
 import {tcc as situation} from './situations/compensation.js';
 
 /** What came of a reservation. @type {Record<string, import('../types.js').NodeSign['sign']>} */
@@ -16,7 +16,7 @@ export default base => {
     base,
     account => account.available,
     'Tried',
-    s => OUTCOMES[Object.values(s.fence ?? {}).at(-1)],
+    s => OUTCOMES[partIn(s, s.fence)],
   );
   return {
     ...shared,

@@ -58,7 +58,7 @@ function isFootTrue({text, sub} = {}, {chosen, voters, need, knowing, sent}, mem
     return text === `${chosen} is chosen` && (who[nodes.length] ? sub === who[nodes.length] : some.includes(sub));
   }
   const [, value] = /^(.+) proposed$/.exec(text) ?? [];
-  if (value) return !sub || sub === `has ${voters(value).size}, needs ${need}`;
+  if (value) return !sub || sub === `${voters(value).size} accepted, needs ${need}`;
   return !text?.endsWith('is chosen') && !sent('Accept').length;
 }
 

@@ -81,6 +81,7 @@ export const branchBoard = telling => ({
     });
     return {
       kind: 'lanes',
+      about: {txn: tx.txn},
       columns: [{key: 'account', title: tx.t('column')}],
       rows: moment.members.map(id => ({
         id,

@@ -115,7 +115,8 @@ function participantDisk(tx, id, account, t) {
   if (isWriting(tx, id)) return {text, sub: t('saved.writing'), look: 'hollow'};
   if (!saved) return {text, look: 'hollow'};
   const sub = t(`saved.${isPromised && tx.outcome(id) ? 'unsaved' : saved}`);
-  return {text, sub, brief: isPromised ? text : `${text} ${saved === 'commit' ? '✓' : '✗'}`, ...LOOKS[saved]};
+  const mark = {commit: '✓', abort: '✗'}[saved] ?? t(`saved.${saved}`);
+  return {text, sub, brief: saved === 'yes' ? text : `${balance} ${mark}`, ...LOOKS[saved]};
 }
 
 /** What no single row shows. @param {Transaction} tx @param {Words} t @returns {Note|undefined} */

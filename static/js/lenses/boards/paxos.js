@@ -74,8 +74,18 @@ function acceptorCell(moment, poll, id) {
   if (answer) return answerCell(moment, answer);
   if (!proposerOf(moment, poll)) return null;
   const {promised} = moment.state(id);
-  const key = promised && compare(promised, poll.ballot) > 0 ? 'would-refuse' : 'silent';
-  return {text: say(moment, key), look: 'none', ink: 'muted'};
+  if (promised && compare(promised, poll.ballot) > 0)
+    return {text: say(moment, 'would-refuse'), look: 'none', ink: 'muted'};
+  const kept = moment.lens.isUnconcluded ? keptBy(moment, poll, id) : undefined;
+  return {text: say(moment, 'silent'), sub: kept, brief: kept, look: 'none', ink: 'muted'};
+}
+
+/** What a crashed acceptor would report, for a question: its disc is grey, and the earlier column may have given way.
+ * @param {Moment} moment @param {Poll} poll @param {string} id */
+function keptBy(moment, {ballot}, id) {
+  const {accepted} = moment.state(id);
+  if (moment.up.includes(id) || !accepted || decreeOf(accepted.ballot) !== decreeOf(ballot)) return undefined;
+  return say(moment, 'keeps', {value: accepted.value, round: accepted.ballot.round});
 }
 
 /** @param {Moment} moment @param {Answer} answer @returns {BoardCell} */

@@ -54,6 +54,7 @@ function underWay(moment, {command, level, server, at}) {
     quorum: reply ? (reply.quorum ?? []) : op === 'put' ? heard.slice(0, need) : heard,
     phase: isAnswered ? 'reply' : isBack ? 'write-back' : work || reply ? 'collect' : 'ask',
     copies: isBack ? work.quorum.length : 0,
+    isRefused: reply?.status === 'failed',
   };
 }
 
@@ -114,12 +115,14 @@ export function board(moment, followed) {
   const levels = levelsOf(moment.view, options);
   const [w, r] = [levelOf(moment, all, 'w') ?? levels.w, levelOf(moment, all, 'r') ?? levels.r];
   const hadLargerW = write?.outcome === 'failed' && write.quorum.length >= w; // its marks would look like a success
-  const said = read && verdict(moment, read, write, Boolean(missed));
+  const hasFailed = read?.outcome ? read.outcome !== 'ok' : read?.isRefused;
+  const said = !read || hasFailed ? undefined : verdict(moment, read, write, Boolean(missed));
   /** @type {Note|undefined} */
   const warning = w + r <= options.n ? {text: say(moment, 'may-miss'), tone: 'muted'} : undefined;
   /** @type {Board} */
   const whole = {
     kind: 'replicas',
+    about: {key},
     columns: [
       {key: 'holds', title: say(moment, 'holds', options), short: `N = ${options.n}`},
       {key: 'w', title: `W = ${w}`, controls: steppers(moment, levels, 'w')},

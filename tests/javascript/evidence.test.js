@@ -1,0 +1,122 @@
+/** Boards and nodes speak of the request that is followed, and keep what decides its outcome in sight. */
+
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import {catalogue} from '../judge/theatre.js';
+import {I18n} from '../../static/js/core/i18n.js';
+import {unconcluded} from '../../static/js/figure/unconcluded.js';
+import twoPhases from '../../static/js/lenses/2pc.js';
+import threePhases from '../../static/js/lenses/3pc.js';
+import {baseLens} from '../../static/js/lenses/base.js';
+import {Moment} from '../../static/js/lenses/boards/moment.js';
+import paxos from '../../static/js/lenses/paxos.js';
+import quorum from '../../static/js/lenses/quorum.js';
+import saga from '../../static/js/lenses/saga.js';
+import tcc from '../../static/js/lenses/tcc.js';
+
+const i18n = new I18n('en', {load: async () => catalogue('en')});
+await i18n.ready();
+
+/** The board of the latest operation, and each node's state as the ring tells it. */
+function shown(lens, states, {crashed = '', messages = {}} = {}) {
+  const nodes = Object.entries(states).map(([id, state]) => {
+    const client = id.startsWith('c');
+    const services = {[client ? lens.client : lens.service]: {state, timers: {}}};
+    return [id, {client, status: id === crashed ? 'crashed' : 'up', since: 0, services}];
+  });
+  const view = {seq: 9, nodes: Object.fromEntries(nodes), messages, network: {cut: [], rules: []}};
+  const moment = new Moment(view, lens, 0, i18n, {range: () => []});
+  const board = lens.board(moment, lens.operations(moment).at(-1) ?? null);
+  return {board, told: id => (board.about && lens.stateAbout?.(states[id], board.about)) || states[id]};
+}
+
+const storeOf = n => quorum({...baseLens('quorum', {options: {n, w: 2, r: 3}}), client: 'client-quorum'});
+const version = (value, at = 1) => [{value, stamp: {node: 'n1', counter: at, at}, past: []}];
+const put = (key, value) => ({
+  op: 'put',
+  key,
+  value,
+  serial: 1,
+  outcome: 'ok',
+  quorum: ['n1', 'n2'],
+  asked: 1,
+  answered: 2,
+  versions: [],
+});
+
+test('a read that has failed has not met the write', () => {
+  const store = {x: version('1')};
+  const get = {op: 'get', key: 'x', client: 'c2', serial: 1};
+  const remark = (c2, messages) =>
+    shown(storeOf(3), {n1: {store}, n2: {store}, n3: {}, c1: {answers: [put('x', '1')]}, c2}, {messages}).board.remark;
+  const over = outcome => remark({answers: [{...get, outcome, quorum: ['n1', 'n2'], asked: 3, versions: store.x}]});
+  const onItsWay = status => {
+    const reply = {
+      type: 'QuorumReply',
+      service: 'quorum',
+      dst: 'c2',
+      fields: {serial: 1, status, quorum: ['n1', 'n2']},
+    };
+    return remark({pending: {command: get, server: 'n2', at: 3}}, {1: reply});
+  };
+  for (const told of [over, onItsWay]) {
+    assert.equal(told('ok').text, 'The write and the read meet at n1, n2.');
+    assert.equal(told('failed'), undefined);
+  }
+});
+
+test('replicas show the key of the board, and shards their own', () => {
+  const x = version('new');
+  const states = {n1: {store: {x, y: version('a')}}, n2: {store: {x}}, n3: {}, c1: {answers: [put('y', 'a')]}};
+  const values = lens => ['n1', 'n2'].map(id => lens.centre(shown(lens, states).told(id)));
+  assert.deepEqual(values(storeOf(3)), ['y=a', '']);
+  assert.deepEqual(values(storeOf(1)), ['y=a', 'x=new']);
+});
+
+test('without a board to follow, a replica shows the key that was written last', () => {
+  const centre = store => storeOf(3).centre({store});
+  assert.equal(centre({x: version('new', 1), y: version('a', 2)}), 'y=a');
+  assert.equal(centre({x: version('new', 3), y: version('a', 2)}), 'x=new');
+  assert.equal(centre({}), '');
+});
+
+const log = ['t1', 't2'].map(txn => ({kind: 'commit', txn}));
+const committed = [{log}, {log, states: {t1: 'c', t2: 'c'}}, {log: [log[0]], states: {t1: 'c'}}];
+const done = {status: 'done'};
+for (const [service, make, [n1, n2, n3]] of [
+  ['tcc', tcc, [{}, {fence: {t1: 'rolled-back', t2: 'committed'}}, {fence: {t1: 'committed'}}]],
+  ['saga', saga, [{}, {steps: {t2: done, t1: {status: 'refused'}}}, {steps: {t1: done}}]],
+  ['2pc', twoPhases, committed],
+  ['3pc', threePhases, committed],
+])
+  test(`${service}: a node that has not heard of a transfer has no sign of the previous one`, () => {
+    const lens = make(baseLens(service, {options: {}}));
+    const {told} = shown(lens, {n1: {...n1, role: 'coordinator'}, n2, n3});
+    const signs = id => lens.signs(told(id), {i18n}).map(({sign}) => sign);
+    assert.deepEqual([signs('n2'), signs('n3')], [['done'], []]);
+  });
+
+test('in one line, a disk that is ready differs from one that has voted yes', () => {
+  const yes = account => ({kind: 'yes', txn: 't1', updates: [{account, before: 5000, after: 4000}]});
+  const n2 = {log: [yes('A'), {kind: 'precommit', txn: 't1'}], forced: 2};
+  const {board} = shown(threePhases(baseLens('3pc', {options: {}})), {n1: {}, n2, n3: {log: [yes('B')], forced: 1}});
+  assert.deepEqual(
+    board.rows.slice(1).map(({cells}) => cells.disk.brief),
+    ['5000 ready', '5000 → 4000?'],
+  );
+});
+
+test('beside a question, the latest ballot says what a crashed acceptor would report', () => {
+  const lastCell = (decree, accepted) => {
+    const ballot = {round: 5, node: 'n1', decree};
+    const n1 = {promised: ballot, ballot, phase: 'prepare', wanted: 'blue', promises: {n1: null}};
+    const n3 = {promised: accepted?.ballot, accepted};
+    const {board} = shown(unconcluded(paxos(baseLens('paxos', {}))), {n1, n2: {}, n3}, {crashed: 'n3'});
+    const {text, sub} = board.rows[2].cells[board.columns.at(-1).key];
+    return [text, sub];
+  };
+  const red = {ballot: {round: 4, node: 'n3'}, value: 'red'};
+  assert.deepEqual(lastCell(0, red), ['no answer', 'has red from ballot 4']);
+  assert.deepEqual(lastCell(0, null), ['no answer', undefined]);
+  assert.deepEqual(lastCell(1, red), ['no answer', undefined]);
+});
