@@ -77,7 +77,10 @@ const lensOfValues = lens => ({
   standing: s => (showsLeader(lens, s) ? 'leads' : 'follows'),
   board: lens.board && isStore(lens) ? moment => applesOf(/** @type {Board} */ (lens.board?.(moment, null))) : null,
   operations: () => [],
-  pill: (m, i18n) => (m.service === lens.client || isStore(lens) ? lens.pill(m, i18n) : everydayWords(lens, m, i18n)),
+  pill: (m, i18n) =>
+    m.service === lens.client || m.type === 'ClientReply' || isStore(lens)
+      ? lens.pill(m, i18n)
+      : everydayWords(lens, m, i18n),
   quorum: () => null,
   role: s => roleOf(lens, s),
   centre: (s, i18n) => (lens.holding ? '' : lens.centre(s, i18n)), // else it is the state of a transaction

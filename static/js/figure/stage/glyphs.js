@@ -141,7 +141,7 @@ export function outline({x, y, r, pill, centre}, chosen) {
 /** Where one was lost. A heartbeat leaves a quiet mark, a pill has the cross on its corner. @param {Figure} figure @returns {Shape[]} */
 export function cross({glyph, pill, centre, l, ...figure}) {
   const {x, y} = pill
-    ? {x: centre.x + (l.ux < 0 ? -1 : 1) * (pill.w / 2 - 4), y: centre.y + (l.uy < 0 ? -1 : 1) * (pill.h / 2 - 3)}
+    ? {x: centre.x + (l.ux < 0 ? -1 : 1) * (pill.w / 2 + 1), y: centre.y + (l.uy < 0 ? -1 : 1) * (pill.h / 2 - 3)}
     : figure;
   const s = glyph.small ? 3 : 5;
   const points = [x - s, y - s, x + s, y + s, x, y, x + s, y - s, x - s, y + s];

@@ -13,6 +13,8 @@ export const LINE_EM = 1.25,
   WANTED_EM = 6.6;
 const WIDEST_EM = 15,
   NARROWEST_EM = 3;
+/** Words that are closer to a disc seem to belong to it. */
+const APART_EM = 0.6;
 const GAP_PX = 4;
 /** How far a crown reaches over its disc, in radii. */
 export const CROWN_RADII = 0.6;
@@ -43,13 +45,17 @@ export class Space {
     /** @type {Label[]} */ this.labels = [];
   }
 
-  /** Takes the first option that is wide enough, or else the widest. @param {Option[]} options @returns {Label|undefined} */
-  take(options) {
+  /** Takes the first option that is wide enough, or else the widest. @param {Option[]} options
+   * @param {Disc[]} [strangers] to whom words would seem to belong if they stood close to them @returns {Label|undefined} */
+  take(options, strangers = []) {
     const wanted = WANTED_EM * this.type;
+    const misleads = (/** @type {Label} */ label) =>
+      strangers.some(disc => distanceTo(disc, usualPart(label, this.type)) < disc.r + APART_EM * this.type);
     const found = options.flatMap(option => {
       const label = this.free(option);
       const width = label ? Math.min(wanted, label.right - label.left) : 0;
-      return label && width >= NARROWEST_EM * this.type ? [{label, worth: width * (option.worth ?? 1)}] : [];
+      if (!label || width < NARROWEST_EM * this.type) return [];
+      return [{label, worth: width * (option.worth ?? 1) * (misleads(label) ? 0.5 : 1)}];
     });
     const best = found.sort((a, b) => b.worth - a.worth)[0]?.label;
     if (!best) return undefined;
@@ -106,7 +112,7 @@ export function optionsAround({x, y, angle}, r, type, most) {
   return [most, 1].slice(0, most).flatMap(lines => {
     const high = lines * LINE_EM * type;
     const lean = Math.abs(sine) > 0.7 ? (high / 2) * Math.sign(sine) : 0; // away from the ring's line
-    const low = sine > 0.7 ? [r - high / 2] : []; // past a client in the corner
+    const low = sine > 0.7 ? [r - high / 2] : sine > -0.7 ? [high / 3] : []; // past a client in the corner
     const beside = [lean, 0, ...low].map(by => ({
       x: x + way * (1.15 * r + GAP_PX),
       top: y + by - high / 2,

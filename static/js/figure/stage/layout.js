@@ -136,7 +136,7 @@ function placeClients(box, ids, top, crowded) {
   const first = alone && !bare && w > 2 * h ? Math.max(top, 2.6 * type) : top; // under the chips of a low stage
   const [upper, lower, step] = [first + edge, h - edge - note, 2 * edge + 2 * note];
   const rows = [upper, lower, ...(away === beside || !alone ? [upper + step, lower - step] : [])];
-  if (crowded) rows.splice(2, 2, (upper + lower) / 2);
+  if (crowded) rows.splice(1, 3, (upper + lower) / 2, lower);
   const discs = Object.values(box.nodes).flatMap(place => discsOf(place, r));
   /** @type {ClientPlace[]} */ const places = [];
   for (const y of rows)
@@ -164,7 +164,10 @@ export function placeLabels({w, h, r, clientR, type, alone, narrow, nodes, clien
   const space = new Space({left: edge, right: w - edge, top, bottom: h}, discs, type);
   const places = Object.values(nodes);
   if (places.length <= MOST_LABELS)
-    for (const place of places) place.label = space.take(optionsAround(place, r, type, alone ? 2 : 1));
+    for (const place of places) {
+      const strangers = places.flatMap(other => (other === place ? [] : discsOf(other, r)));
+      place.label = space.take(optionsAround(place, r, type, alone ? 2 : 1), strangers);
+    }
   for (const place of Object.values(clients)) {
     const {x, y, side} = place;
     const away = clientR + 1.5 * MARGIN_PX;

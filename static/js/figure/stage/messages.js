@@ -328,7 +328,7 @@ export class Messages {
     const at = Math.min(gone, stop);
     const waiting = at >= 1; // arrived, but not handled yet
     figure.stands = gone > stop;
-    const ahead = waiting ? slot - r : slot;
+    const ahead = at > 0.999 ? slot - r : slot; // clear of its receiver, also where a lesson rests just before it arrives
     figure.stop = m.held ? Math.min(stop, Math.max(0.5, m.at)) : stop;
     figure.at = at;
     figure.waiting = waiting;

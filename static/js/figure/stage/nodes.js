@@ -128,6 +128,7 @@ export class NodeFigure {
     const state = this.box?.alone ? words.join([eraText, value]) : '';
     const brief = roleText.replace(/ [A-Z]\w+$/, ''); // “standby” for “standby NameNode”
     const role = words.join([...who, ...roleText.split(' · ')]) || words.join([brief]);
+    if (roleText && !role && words.label?.lines === 2) return words.draw(words.wrap(roleText));
     // Where a lesson shows nothing but values, they are what one looks at.
     const isLarge =
       !eraText &&
@@ -228,7 +229,7 @@ export class ClientFigure {
     const {words} = this;
     const watching = words.fits(model.watching) ? model.watching : model.watchedPaths || model.watching;
     const isTall = words.label?.lines === 2;
-    const fitting = words.fits(measure ?? '') ? measure : measure.replace(/^\D+ (?=\d)/, ''); // a time alone says enough
+    const fitting = words.fits(measure ?? '') ? measure : measure.replace(/^\D+ (?=\d)/, told ? '' : '> '); // the time alone
     const single = fitting || (model.onlyWatches && watching) || note || watching;
     const said = (isTall ? [note, fitting || (told ? '' : watching)] : [single]).filter(Boolean);
     const lines = isNamed || (said.length && !isTall) ? said : [name, ...said];

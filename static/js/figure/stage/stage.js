@@ -330,8 +330,12 @@ export class Stage {
     let box = placed();
     if (shot.since === undefined) return box;
     if (box.more) {
-      const all = !alone && placed(clients, true);
-      box = all && !all.more ? all : placed(seatingOrder(clients, wanted, clients.length - box.more.ids.size));
+      const [usual, crowded] = [false, true].map(is => {
+        const seats = clients.length - (placed(clients, is).more?.ids.size ?? 0);
+        return placed(seatingOrder(clients, wanted, seats), is);
+      });
+      const missing = (/** @type {typeof box} */ {more}) => wanted.filter(id => more?.ids.has(id)).length;
+      box = (!alone && !crowded.more) || missing(crowded) < missing(usual) ? crowded : usual;
     }
     return seatClients(box, this.ctx.store);
   }
@@ -347,7 +351,9 @@ export class Stage {
         set(el, {'data-absent': Boolean(present && !present.includes(id))});
     set(this.ring, {'data-absent': Boolean(present)});
     const heights = (present ?? []).flatMap(id => (box.nodes[id] ?? box.clients[id])?.y ?? []);
-    const down = heights.length && (isAlone || !board) ? box.cy - (Math.min(...heights) + Math.max(...heights)) / 2 : 0;
+    const [high, low] = [Math.min(...heights), Math.max(...heights)];
+    const lowest = Math.max(low, ...Object.values(box.nodes).map(({y}) => y));
+    const down = heights.length && (isAlone || !board) ? Math.min(box.cy - (high + low) / 2, lowest - low) : 0;
     this.shift = (isAlone ? [(w - ring.w) / 2, (board.bottom - ring.h) / 2 + down] : [0, spare / 2 + down]).map(
       Math.round,
     );

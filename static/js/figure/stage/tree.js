@@ -110,6 +110,7 @@ export class Tree {
       set(figure.label, {'font-size': name.size});
       text(figure.pays, block.pays.length ? fitText(`→${block.pays[0]}`, type, Math.max(2 * size, 3.5 * type)) : '');
       set(figure.pays, {y: size / 2 + 0.7 * type, 'font-size': type});
+      if (block.pays.length) this.written.push({x, y: y + size / 2 + 0.7 * type, w: 3 * type, h: type, r: -1});
     }
   }
 
@@ -138,6 +139,7 @@ export class Tree {
       const y = place.y - 0.55 * size - (1 + 2.08 * Math.floor(n / IN_ROW)) * r;
       set(figure.g, {transform: `translate(${x} ${y})`});
       set(figure.disc, {r});
+      this.written.push({x, y, w: 0, h: 0, r});
       text(figure.label, nameIn(id, r, type).words);
       set(figure.label, {'font-size': type});
     }
