@@ -8,6 +8,7 @@ import {baseLens} from '../../static/js/lenses/base.js';
 import paxos from '../../static/js/lenses/paxos.js';
 import zookeeper from '../../static/js/lenses/zookeeper.js';
 import {layout} from '../../static/js/figure/stage/layout.js';
+import {valuesOnly} from '../../static/js/figure/valuesonly.js';
 import {quietLayout} from '../../static/js/figure/stage/quiet.js';
 import {ClientFigure, NodeFigure} from '../../static/js/figure/stage/nodes.js';
 
@@ -90,6 +91,12 @@ test('in a small quiet ring, a client has a short name whole, and the initial of
   const box = quietLayout({w: 390, h: 290}, NAMES, ['c1'], 0, 13);
   assert.equal(drawn(box, {...CLIENT, name: 'Anna'}).name.textContent, 'Anna');
   assert.equal(drawn(box, {...CLIENT, name: 'Wilhelmina'}).name.textContent, 'W');
+});
+
+test('in a plain lesson, the answer to a client has words although a server sends it', () => {
+  const lens = valuesOnly({...baseLens('raft', {laws: [], groups: []}), pill: () => 'done: 5'});
+  const reply = {type: 'ClientReply', service: 'raft', fields: {status: 'ok'}};
+  assert.equal(lens.pill(reply, {has: () => false}), 'done: 5');
 });
 
 test("a timer's ring grows in steps that can be seen, up to its end", () => {

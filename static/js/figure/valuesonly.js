@@ -30,8 +30,9 @@ function everydayWords(lens, m, i18n) {
 const isStore = lens => lens.service === 'quorum';
 
 /** Only what each replica holds. @param {Board} board @returns {Board} */
-const applesOf = ({kind, rows}) => ({
+const applesOf = ({kind, rows, about}) => ({
   kind,
+  about,
   columns: [{key: 'holds', title: ''}],
   rows: rows.map(
     ({id, cells: {holds}}) =>
