@@ -2,8 +2,12 @@
 
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
+import {boardShapes} from '../../static/js/figure/board/draw.js';
+import {namesNotes, phasesIn} from '../../static/js/figure/board/names.js';
+import {phaseShapes} from '../../static/js/figure/board/phases.js';
 import {baseLens} from '../../static/js/lenses/base.js';
 import {Moment} from '../../static/js/lenses/boards/moment.js';
+import {sparingBoard} from '../../static/js/lenses/boards/sparing.js';
 import raftLens from '../../static/js/lenses/raft.js';
 
 const lens = raftLens(baseLens('raft', {}));
@@ -44,4 +48,49 @@ test('a server whose disk is gone has dropped nothing', () => {
   moment.start = momentOf(server([1, 2]), server([1, 2]));
   const notes = lens.board(moment, null).rows.map(({note}) => note?.text);
   assert.deepEqual(notes, [undefined, 'stage.board.dropped']);
+});
+
+const PHONE = {left: 6, right: 384, top: 0, bottom: 150};
+/** How many columns a phone shows of three logs, and whether it prints this note of theirs whole. */
+function onPhone(text, more) {
+  const keys = ['1', '2', '3'];
+  const cells = Object.fromEntries(keys.map(key => [key, {text: 'x=1 · epoch 1', look: 'solid'}]));
+  const rows = keys.map(key => ({id: `n${key}`, cells, note: {text}}));
+  const board = {kind: 'logs', columns: keys.map(key => ({key, title: key})), rows, ...more};
+  const {grid, shapes} = boardShapes(board, PHONE, 13, i18n);
+  return [grid.columns.length, JSON.stringify(shapes).includes(`"${text}"`)];
+}
+
+test('on a phone, notes get room when the step speaks of them, and side notes otherwise give way', () => {
+  const side = {notes: 'Now', hasSideNotes: true};
+  assert.deepEqual(onPhone('has a lease', {notes: '', areNotesNamed: true}), [1, true]);
+  assert.deepEqual(onPhone('has cut 1 record', {...side, areNotesNamed: false}), [2, false]);
+  assert.deepEqual(onPhone('has cut 1 record', side), [1, true], 'a room has no step');
+  assert.deepEqual(onPhone('votes for n1', {notes: 'Votes', areNotesNamed: false}), [1, true]);
+});
+
+test('a note on a phone is not cut', () => {
+  assert.deepEqual(onPhone('delays the commit', {notes: 'Now'}), [1, true]);
+});
+
+test('a step speaks of notes by their name or their topic', () => {
+  const rows = [{note: {text: 'watermark 1', topic: 'watermark', subTopic: 'flush'}}];
+  const shots = [{outlined: ['note n1']}, {outlined: [], topics: ['flush']}, {outlined: ['n1 at 1'], topics: ['era']}];
+  assert.deepEqual(
+    shots.map(shot => namesNotes(shot, rows)),
+    [true, true, false],
+  );
+});
+
+test('a phase that is named keeps its words on a phone', () => {
+  const operation = {title: 'Election, term 1', steps: ['n3 stands', 'A majority votes', 'n3 leads'], at: 3};
+  const drawn = phaseShapes(operation, false, {left: 0, right: 330, top: 0}, 13, phasesIn(['note n1', 'phase 2']));
+  assert.match(JSON.stringify(drawn), /A majority votes/);
+});
+
+test('a lesson gives the same reason for votes once', () => {
+  const note = {text: 'votes for n1', sub: 'n1’s log is not older', subTopic: 'reason'};
+  const board = {kind: 'logs', columns: [], rows: ['n2', 'n3', 'n4'].map(id => ({id, cells: {}, note}))};
+  const reasons = sparingBoard(board, [], ['note n4'], ['reason']).rows.map(row => row.note.sub);
+  assert.deepEqual(reasons, [note.sub, '', note.sub]);
 });

@@ -7,7 +7,7 @@ import {briefBoard} from '../../lenses/boards/brief.js';
 import {MOST_COLUMNS} from '../../lenses/boards/logs.js';
 import {Moment} from '../../lenses/boards/moment.js';
 import {sparingBoard} from '../../lenses/boards/sparing.js';
-import {isNamed} from './names.js';
+import {isNamed, namesNotes, phasesIn} from './names.js';
 import {CloseUp} from './closeup.js';
 import {boardShapes} from './draw.js';
 import {Following} from './following.js';
@@ -82,7 +82,8 @@ export class BoardFigure {
       (isHeld ? column.key === this.held : isNamed(shot, column)) ? {...column, named: true} : column,
     );
     const rows = board.rows.map(row => withHead(row, view, this.ctx));
-    return {operation, isPale, board: {...board, columns, rows}};
+    const areNotesNamed = shot?.topics && namesNotes(shot, rows);
+    return {operation, isPale, board: {...board, columns, rows, areNotesNamed}};
   }
 
   /** @param {Shown} shown @param {Parts} parts @param {number} type @param {boolean} moves whether changes are seen to happen */
@@ -104,7 +105,9 @@ export class BoardFigure {
         : found?.board;
     const board = whole && area && (isBrief ? briefBoard(whole, i18n, shot.isBoardAside) : whole);
     const phases =
-      found && area && shot?.hasPhases !== false ? phaseShapes(found.operation, found.isPale, area, type) : null;
+      found && area && shot?.hasPhases !== false
+        ? phaseShapes(found.operation, found.isPale, area, type, phasesIn(shot?.outlined ?? []))
+        : null;
     const drawn = JSON.stringify([board, phases, area, type, i18n.lang(), i18n.extent]);
     if (drawn === this.drawn) return;
     this.drawn = drawn;

@@ -79,15 +79,18 @@ function frameShape({x, y, width, height, rx}) {
 }
 
 /** A row says where its log ends if that is before the columns shown. @param {Grid} grid @returns {Shape[]} */
-export function earlierShapes({rows, columns, notes, type, height}) {
+export function earlierShapes({rows, columns, notes, card, type, height}) {
   return rows.flatMap(({row, y}) => {
     if (!columns.length || !row.earlier || columns.some(({column}) => row.cells[column.key])) return [];
     const x = columns[0].x + 0.3 * type;
     const inset = row.isApart ? 0.5 * type : 0;
-    const room = notes.x - x - 2 * inset;
+    const isLong = textWidth(row.earlier, type) > notes.x - x - 2 * inset;
+    const end =
+      isLong && !row.note?.text && !row.note?.sub && row.timer === undefined ? card.right - 0.5 * type : notes.x;
+    const room = end - x - 2 * inset;
     const words = lineShapes({text: '', sub: row.earlier}, {x: x + inset, y, room, type, anchor: 'start'});
     const tall = Math.min(height - 0.25 * type, 2.2 * type);
-    const panel = {x: x - 0.3 * type, y: y - tall / 2, width: notes.x - x - 0.2 * type, height: tall, rx: 0.45 * type};
+    const panel = {x: x - 0.3 * type, y: y - tall / 2, width: end - x - 0.2 * type, height: tall, rx: 0.45 * type};
     return row.isApart ? [/** @type {Shape} */ (['g', {class: 'apart'}, ['rect', panel], ...words])] : words;
   });
 }

@@ -1,6 +1,6 @@
 /** Where the rows and columns of a board stand: pure geometry. Lengths are in em of the figure's type. */
 
-import {textWidth} from '../../core/widths.js';
+import {fitClauses, textWidth} from '../../core/widths.js';
 import {ABOVE_CARD_EM, MOST_ROWS} from './parts.js';
 
 /** @import {Board, Column, Row} from '../../lenses/boards/types.js' */
@@ -13,7 +13,8 @@ const TITLES_EM = 1.9,
   LINE_EM = 1.25,
   /** A row of this height has two lines. */
   TALL_EM = 2.75,
-  WIDE_EM = 40;
+  WIDE_EM = 40,
+  NOTES_EM = 11;
 
 /** How many lines stand under the rows, where there is room. @type {Record<string, number>} */
 const MOST_FEET = {ballots: 3, replicas: 2};
@@ -38,10 +39,19 @@ export function frameOf(area, type, count, kind) {
   };
 }
 
-/** The words in the heads of logs give way if that shows more of the columns that a sentence names.
+/** On a lesson's narrow board, notes get room if the step speaks of them. Otherwise side notes give way to columns.
  * @param {Board} board @param {Area} area @param {number} type */
 export function gridOf(board, area, type) {
   if (board.whole) return wholeGrid(board, board.whole, area, type);
+  const noted = namedGrid(board, area, type);
+  if (!board.hasSideNotes || board.areNotesNamed !== false || area.right - area.left >= WIDE_EM * type) return noted;
+  const bare = namedGrid({...board, notes: undefined}, area, type);
+  return bare.columns.length > noted.columns.length ? bare : noted;
+}
+
+/** The words in the heads of logs give way if that shows more of the columns that a sentence names.
+ * @param {Board} board @param {Area} area @param {number} type */
+function namedGrid(board, area, type) {
   const usual = fittedGrid(board, area, type, board.kind === 'replicas' || board.isSqueezed);
   const missing = (/** @type {typeof usual} */ {columns}) =>
     board.columns.filter(one => one.named && !columns.some(({column}) => column === one)).length;
@@ -60,7 +70,7 @@ function fittedGrid(board, area, type, isTight) {
     x: frame.disc + frame.r + 0.5 * type,
     room: (board.isBrief || (isTight && wide < 36) ? 0 : headEm(board, wide)) * type,
   };
-  const notes = {room: (board.notesEm ?? notesEm(board, wide)) * type, x: 0};
+  const notes = {room: (board.notesEm ?? notesEm(board, wide, isTall)) * type, x: 0};
   notes.x = area.right - 0.5 * type - notes.room;
   const [left, right] = [head.x + head.room + 0.3 * type, notes.x - (notes.room ? 0.7 * type : 0)];
   const columns = board.kind === 'replicas' ? [] : columnsOf(board, {left, right}, type, isTall);
@@ -96,9 +106,20 @@ function headEm({kind, rows}, wide) {
   return wide >= 30 || kind !== 'logs' ? 6.3 : rows.some(row => row.brief) ? 5.8 : 4.5;
 }
 
-/** Where space is short, only notes with a title stay. @param {Board} board @param {number} wide */
-const notesEm = ({notes}, wide) =>
-  notes === undefined ? 0 : wide >= WIDE_EM ? 11 : notes ? Math.min(11, 0.32 * wide) : 0;
+/** Where space is short, only notes that are named or have a title stay, with room for lines that would be cut.
+ * @param {Board} board @param {number} wide @param {boolean} isTall */
+function notesEm({notes: title, areNotesNamed, rows}, wide, isTall) {
+  if (title === undefined) return 0;
+  if (wide >= WIDE_EM) return NOTES_EM;
+  if (!title && !areNotesNamed) return 0;
+  const usual = Math.min(NOTES_EM, 0.32 * wide);
+  const needs = rows.map(({note: {text = '', sub = ''} = {}, timer}) => {
+    const line = text || sub;
+    const fits = (isTall && !(text && sub)) || (!areNotesNamed && fitClauses(line, 1, usual));
+    return timer === undefined ? Math.min(textWidth(line, 1), fits ? usual : NOTES_EM, 0.45 * wide) : usual;
+  });
+  return Math.max(title ? usual : 0, ...needs);
+}
 
 /** Above nine, identical rows are one. The last row stands for all that are still left over. @param {Row[]} rows
  * @returns {{row: Row, others: string[]}[]} */

@@ -16,6 +16,15 @@ export function selectorOf(name) {
   return `${column(rest.slice('at '.length))} .board-cell[data-label-of=${quoted(first)}]:not([data-gone])`;
 }
 
+/** Whether a lesson's words name a note, or its step speaks of what the notes in the logs' rows are about.
+ * @param {{outlined: string[], topics?: string[]}} shot @param {import('../../lenses/boards/types.js').Row[]} rows */
+export const namesNotes = ({outlined, topics = []}, rows) =>
+  outlined.some(name => name.startsWith('note ')) ||
+  rows.some(({note}) => note?.topic && [note.topic, note.subTopic].some(it => it && topics.includes(it)));
+
+/** The indices of the phases among these names. @param {string[]} names */
+export const phasesIn = names => names.flatMap(name => (name.startsWith('phase ') ? Number(name.slice(6)) - 1 : []));
+
 /** Whether the words name this column or one of its cells. @param {{named?: [string, string[]][]}|undefined} direction
  * @param {{key: string, title: string}} column */
 export const isNamed = (direction, {key, title}) =>

@@ -13,15 +13,18 @@ const lookOf = ({at, failed, steps}, i) =>
   failed && i === Math.min(at, steps.length - 1) ? 'failed' : i < at ? 'done' : i > at ? 'later' : 'present';
 
 /** Where space is short, the phases farthest from the present one lose their words first, and then the title goes.
- * @param {Operation} operation @param {number} room @param {number} type @returns {string[]} the title and the phases */
-function wordsOf(operation, room, type) {
+ * A named phase outlasts even the present one.
+ * @param {Operation} operation @param {number} room @param {number} type @param {number[]} named
+ * @returns {string[]} the title and the phases */
+function wordsOf(operation, room, type, named) {
   const {title, steps, at} = operation;
   const present = Math.min(at, steps.length - 1);
   const words = [title, ...steps.map((step, i) => (lookOf(operation, i) === 'done' ? `✓ ${step}` : step))];
   const farthest = [...steps.keys()]
     .filter(i => i !== present)
     .sort((a, b) => Math.abs(b - present) - Math.abs(a - present) || a - b);
-  for (const i of [...farthest, -1]) {
+  const last = named.length ? [present] : [];
+  for (const i of [...farthest, -1, ...last].filter(one => !named.includes(one))) {
     if (words.reduce((sum, one) => sum + widthOf(one, type), 0) <= room) break;
     words[i + 1] = '';
   }
@@ -31,11 +34,12 @@ function wordsOf(operation, room, type) {
 /** @param {string} words @param {number} type */
 const widthOf = (words, type) => (words ? textWidth(words, type) + 1.2 * type : 1.1 * type);
 
-/** @param {Operation|null} operation @param {boolean} isPale @param {Area} area @param {number} type @returns {Shape} */
-export function phaseShapes(operation, isPale, {left, right, top}, type) {
+/** @param {Operation|null} operation @param {boolean} isPale @param {Area} area @param {number} type
+ * @param {number[]} [named] the phases that a lesson's words name @returns {Shape} */
+export function phaseShapes(operation, isPale, {left, right, top}, type, named = []) {
   if (!operation) return ['g', {class: 'phases'}];
   if (operation.failed) operation = {...operation, at: Math.min(operation.at, operation.steps.length - 1)}; // it can be over
-  const words = wordsOf(operation, right - left, type);
+  const words = wordsOf(operation, right - left, type, named);
   const [title, ...widths] = words.map((one, i) => (one || i ? widthOf(one, type) : 0));
   const spare = right - left - title - widths.reduce((sum, width) => sum + width, 0);
   const worded = words.slice(1).filter(Boolean).length;

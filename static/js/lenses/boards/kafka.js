@@ -38,6 +38,7 @@ export function board(moment, followed) {
   return {
     kind: 'logs',
     keepsRoles: true,
+    hasSideNotes: true,
     eraTopic: 'epoch',
     notes: replicas.some(({note}) => note?.tone === 'bad') ? t('board.kafka.notes') : '',
     columns: offsets.map(n => ({key: String(n), title: t('board.kafka.column', {n}), lit: n === lit})),

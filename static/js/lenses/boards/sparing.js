@@ -11,7 +11,9 @@ export const hasSparingBoard = lens =>
 /** @param {Board} board whose rows have their heads @param {string[]} ids the nodes that are named
  * @param {string[]} parts the parts of the board that are named @param {string[]} topics of the step @returns {Board} */
 export function sparingBoard(board, ids, parts, topics = []) {
-  const rows = board.rows.map(({note, ...row}) => {
+  /** A reason stands only at the first vote for which it was given. @param {Note} note @param {number} i */
+  const isEcho = ({sub, subTopic}, i) => subTopic === 'reason' && board.rows.findIndex(it => it.note?.sub === sub) < i;
+  const rows = board.rows.map(({note, ...row}, i) => {
     const isNamed = ids.includes(row.id);
     return {
       ...row,
@@ -19,7 +21,11 @@ export function sparingBoard(board, ids, parts, topics = []) {
       note:
         !note || parts.includes(`note ${row.id}`)
           ? note && withoutReason(note, topics)
-          : sparingNote(note, isNamed, isPointedAt(row, parts) ? [...topics, 'state'] : topics),
+          : sparingNote(
+              isEcho(note, i) ? {...note, sub: ''} : note,
+              isNamed,
+              isPointedAt(row, parts) ? [...topics, 'state'] : topics,
+            ),
     };
   });
   const remark = board.remark?.isKey && !(parts.length && topics.includes('key')) ? undefined : board.remark;

@@ -68,6 +68,8 @@
  * @property {Column[]} columns oldest first; the oldest give way where space is short
  * @property {Row[]} rows one for each machine, in the order of the ring
  * @property {string} [notes] the title over the rows' notes. With it, even an empty one, room is kept for them
+ * @property {boolean} [hasSideNotes] in a lesson, its columns matter more than notes of which the step does not speak
+ * @property {boolean} [areNotesNamed] set by the figure in a lesson: whether the step speaks of the notes
  * @property {number} [notesEm] their width, in place of the usual one
  * @property {boolean} [isSqueezed] its columns share the room equally, and get narrow before any gives way
  * @property {number} [leastEm] how narrow they get, in place of the usual width

@@ -97,7 +97,16 @@ export function board(moment, followed, words) {
   const notes = rows.some(row => row.note?.text) ? t(leader ? 'board.zab.notes' : 'board.zab.notes.votes') : '';
   /** @type {Partial<Board>} */
   const cut = isCut ? {remark: {text: t('board.zab.doomed', {leader}), tone: 'bad'}} : {};
-  return withComparedKey({...logs, rows, notes, ...cut}, moment.i18n);
+  return withComparedKey(
+    {
+      ...logs,
+      rows,
+      notes,
+      hasSideNotes: !rows.some(({id}) => moment.up.includes(id) && moment.state(id).role === 'looking'),
+      ...cut,
+    },
+    moment.i18n,
+  );
 }
 
 /** What a log has lost since a lesson's step began. A snapshot can hold whatever is not newer than itself.
