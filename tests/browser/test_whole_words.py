@@ -1,24 +1,32 @@
 """At rest, no word of the figure is cut short, and none lies on another, a disc or a crown."""
 
+from pathlib import Path
+
 import pytest
+from playwright.sync_api import expect
 
 from tests.browser.conftest import PHONE, OpenPage
 from tests.browser.moves import address_of, play
 from tests.browser.pages import at_rest, dress
 from tests.browser.test_lessons import lesson, to_the_end
 from tests.serving import Served
-from tests.walk.screen import FIGURE
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
 
 LAPTOP = (1366, 768)
+CLASHES = Path(__file__).with_name("clashes.js").read_text(encoding="utf-8")
 DRAWN = "document.querySelector('.stage svg').innerHTML"
+FROM_N3_PX = """role => {
+  const a = role.getBoundingClientRect();
+  const b = role.ownerSVGElement.querySelector('[data-node="n3"] .body').getBoundingClientRect();
+  return Math.max(a.left - b.right, b.left - a.right, a.top - b.bottom, b.top - a.bottom);
+}"""
 
 
 @pytest.mark.parametrize("locale", ["en-US", "zh-CN"])
 @pytest.mark.parametrize(
     "step",
-    ["zk-barrier#two", "kafka-acks#shrink", "zk-hdfs#epoch", "zab-election#epoch", "transfer#isolated"],
+    ["zk-barrier#two", "kafka-acks#shrink", "zk-hdfs#epoch", "transfer#isolated"],
 )
 def test_in_a_lesson(open_page: OpenPage, step: str, locale: str) -> None:
     page = lesson(open_page, f"/lessons/{step}", size=PHONE, locale=locale)
@@ -30,7 +38,7 @@ def test_in_a_lesson(open_page: OpenPage, step: str, locale: str) -> None:
     for size in (PHONE, LAPTOP):
         dress(page, size)
         at_rest(page, DRAWN)
-        assert page.evaluate(FIGURE) == [], size
+        assert page.evaluate(CLASHES) == [], size
 
 
 def test_in_a_round_on_a_phone(open_page: OpenPage, served: Served) -> None:
@@ -44,22 +52,14 @@ def test_in_a_round_on_a_phone(open_page: OpenPage, served: Served) -> None:
             page.locator(".trail-button.awaited").click()
             at_rest(page, DRAWN)
         at_rest(page, DRAWN)
-        assert page.evaluate(FIGURE) == []
+        assert page.evaluate(CLASHES) == []
         play(page)
 
 
 def test_the_labels_of_two_small_rings_stand_at_their_own_nodes(open_page: OpenPage) -> None:
     page = lesson(open_page, "/lessons/3pc-partition#healed", size=PHONE)
     at_rest(page, DRAWN)
-    nearest = """() => [...document.querySelectorAll('.stage .label .role')].filter(it => it.textContent).map(role => {
-      const {left, right, top, bottom} = role.getBoundingClientRect();
-      const gap = disc => {
-        const {x, y, width} = disc.getBoundingClientRect(), [cx, cy] = [x + width / 2, y + width / 2];
-        return Math.hypot(Math.max(left - cx, 0, cx - right), Math.max(top - cy, 0, cy - bottom));
-      };
-      const [disc] = [...role.ownerSVGElement.querySelectorAll('.node .body')].sort((a, b) => gap(a) - gap(b));
-      return [role.parentElement.dataset.labelOf, disc.parentElement.dataset.node];
-    })"""
-    pairs = page.evaluate(nearest)
-    assert len(pairs) == 8
-    assert [(own, near) for own, near in pairs if own != near] == []
+    beside = page.locator('.stage :is([data-label-of="n2"], [data-label-of="n4"]) .role')
+    expect(beside).to_have_count(4)
+    for role in beside.all():
+        assert role.evaluate(FROM_N3_PX) > 20

@@ -29,7 +29,6 @@ RESIZED = """() => new Promise(done => {
 """Until everything that watches the window's size has been told of it."""
 
 WORDS = Path(__file__).with_name("words.js").read_text(encoding="utf-8")
-FIGURE = Path(__file__).with_name("figure.js").read_text(encoding="utf-8")
 
 
 @cache

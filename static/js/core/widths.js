@@ -6,6 +6,9 @@ const NARROW_EM = 0.33,
   CAPITAL_EM = 0.68,
   WIDE_EM = 0.92;
 
+/** Chinese fonts give the middle dot a whole em. */
+const CHINESE = /[\u4e00-\u9fff]/;
+
 /** What a reader's own style sheet adds to each letter and each space, in em. */
 const spacing = {letter: 0, word: 0};
 
@@ -29,7 +32,8 @@ function emsOf(c) {
 export function textWidth(words, size) {
   let ems = 0;
   for (const c of words) ems += emsOf(c) + spacing.letter + (c === ' ' ? spacing.word : 0);
-  return ems * size;
+  const dots = words.includes('·') && CHINESE.test(words) ? words.split('·').length - 1 : 0;
+  return (ems + dots * (1 - NARROW_EM)) * size;
 }
 
 /** The words, or as much of their beginning as fits, and an ellipsis. @param {string} words @param {number} size of the type, in px
