@@ -260,7 +260,7 @@ SENT = """() => {
 def test_on_a_small_phone_a_long_challenge_begins_without_scrolling(open_page: OpenPage) -> None:
     page = lesson(open_page, "/lessons/3pc-partition#only-slow", size=(360, 740))
     to_the_end(page)
-    expect(page.locator(".l-bounds")).to_have_text("You can only use: slow links. One command only.")
+    expect(page.locator(".l-bounds")).to_have_text("One command only.")
     button = page.locator(".l-challenge .l-button").bounding_box()
     bar = page.locator(".l-bar").bounding_box()
     assert button

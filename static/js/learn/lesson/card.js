@@ -11,7 +11,7 @@ import {Needed} from './needed.js';
 import {addressAfter} from './path.js';
 import {COURSE_ADDRESS, assigned} from '../progress/assigned.js';
 import {progress} from '../progress/store.js';
-import {openChallenge, openRoom} from './source.js';
+import {hasMoves, openChallenge, openRoom} from './source.js';
 import {TASK, allowed, isShown, isSolved} from './task.js';
 import {Voice} from './voice.js';
 
@@ -247,7 +247,7 @@ export class Card {
     if (!challenge) return nothing;
     const solved = isSolved(player.lesson.name, id);
     const bounds = [
-      challenge.allow.length ? t('lesson.challenge.allow', {allow: allowed(challenge, t)}) : '',
+      challenge.allow.length && !hasMoves(challenge) ? t('lesson.challenge.allow', {allow: allowed(challenge, t)}) : '',
       challenge.most ? t(`lesson.challenge.most${challenge.most === 1 ? '.one' : ''}`, {most: challenge.most}) : '',
     ];
     return html`<section class="l-challenge ${solved ? 'solved' : ''}" aria-label=${t('lesson.challenge')}>

@@ -63,11 +63,14 @@ export class Away {
   }
 }
 
+/** Whether it offers nothing but its own clicks, buttons and shells. @param {import('../../types.js').Challenge} challenge */
+export const hasMoves = ({click, moves, shell}) => click.length + moves.length + shell.length > 0;
+
 /** The address of a new room for a step's challenge. @param {Lesson} lesson @param {string} id
  * @param {{group?: string, click?: string}} [more] */
 export function openChallenge({name, own, services, steps}, id, more = {}) {
   const {challenge, show = []} = steps.find(step => step.id === id) ?? {};
-  const kind = challenge?.click.length || challenge?.moves.length || challenge?.shell.length ? 'moves' : true;
+  const kind = challenge && hasMoves(challenge) ? 'moves' : true;
   return openRoom(name, {step: id}, {challenge: kind, own, show: services.length > 1 ? show : [], ...more});
 }
 
