@@ -23,7 +23,7 @@ def answered(open_page: OpenPage, step: str) -> Page:
 
 
 def test_three_laws_fit_under_a_board(open_page: OpenPage) -> None:
-    page = answered(open_page, "consistency-models#effect")
+    page = answered(open_page, "consistency-models#two-orders")
     for size in (LAPTOP, LOW_LAPTOP, PROJECTOR, PHONE):
         dress(page, size)
         expect(page.get_by_role("heading", name="Causally consistent")).to_be_in_viewport(ratio=1)
@@ -231,3 +231,38 @@ def test_a_client_spells_its_znode_as_messages_and_the_board_do(open_page: OpenP
     )  # in a narrow corner
     page = lesson(open_page, "/lessons/zk-lock#past", size=LAPTOP)
     expect(page.locator('#stage [data-node="c1"] .note')).to_contain_text("lock#0")
+
+
+OVERFLOW = "el => el.scrollHeight - el.clientHeight"
+
+
+@pytest.mark.parametrize("step", ["cap#siblings", "paxos-safe#latecomer", "2pc-single-point#by-themselves"])
+def test_the_bar_cuts_nothing_off_the_card(open_page: OpenPage, step: str) -> None:
+    page = lesson(open_page, f"/lessons/{step}", size=LAPTOP)
+    expect(page.locator(".l-aside")).to_be_visible()
+    assert page.locator("#card").evaluate(OVERFLOW) <= 1
+
+
+def test_a_question_keeps_only_the_fields_that_it_speaks_of(open_page: OpenPage) -> None:
+    screen = lesson(open_page, "/lessons/zk-shell#conditional", size=PHONE).locator(".z-screen").first
+    expect(screen.get_by_text("dataVersion = 2")).to_be_in_viewport(ratio=0.9)
+    expect(screen).not_to_contain_text("numChildren")
+    sliced = """el => {
+      const top = el.getBoundingClientRect().top + el.clientTop;
+      const lines = [...el.children].map(it => it.getBoundingClientRect());
+      return lines.some(it => it.top < top - 2 && it.bottom > top + 2);
+    }"""
+    assert screen.evaluate(OVERFLOW) > 0
+    assert not screen.evaluate(sliced)
+
+
+def test_idle_clients_give_way_to_the_one_that_is_named(open_page: OpenPage) -> None:
+    page = lesson(open_page, "/lessons/zk-drill#limits", size=LAPTOP)
+    to_the_end(page)
+    expect(page.locator(".z-typed", has_text="setquota 2 /queue")).to_be_in_viewport(ratio=0.9)
+
+
+def test_shells_are_shown_before_anything_is_typed(open_page: OpenPage) -> None:
+    expect(
+        lesson(open_page, "/lessons/zk-shell#prompt", size=LAPTOP).locator(".z-screen:visible")
+    ).to_have_count(2)

@@ -6,7 +6,8 @@
 /** @type {WeakMap<Lens, Lens>} */
 const made = new WeakMap();
 
-/** The same lens without phases and clients' watches, and without what its board makes of the cells. @param {Lens} lens @returns {Lens} */
+/** The same lens without phases, and without what its board makes of the cells. Clients keep their watches, except on
+ * missing znodes: whether a read that found nothing has left one is a conclusion. @param {Lens} lens @returns {Lens} */
 export function unconcluded(lens) {
   let less = made.get(lens);
   if (!less) {
@@ -15,7 +16,8 @@ export function unconcluded(lens) {
       ...lens,
       isUnconcluded: true,
       operations: () => [],
-      watches: () => [],
+      watches: (state, i18n) =>
+        lens.watches?.({...state, watched: state.watched && {...state.watched, exist: []}}, i18n) ?? [],
       board: board ? moment => cellsOf(board(moment, null), board(moment, electionOf(lens, moment))) : null,
     };
     made.set(lens, less);
@@ -49,7 +51,13 @@ function cellsOf(board, timed) {
 export function withoutForecast(board) {
   const isForecast = board.kind === 'logs' && board.rows.some(({cells}) => Object.values(cells).some(isDoomed));
   const rows = board.rows.map(row => ({...row, cells: withoutFates(row.cells)}));
-  return isForecast ? {...board, rows, remark: undefined} : board;
+  return isForecast ? {...board, rows, line: hasDetour(board) ? undefined : board.line, remark: undefined} : board;
+}
+
+/** Whether the line goes around an entry that will be cut. A straight one would call that entry committed. @param {Board} board */
+function hasDetour({columns, rows, line}) {
+  const within = line ? columns.slice(0, columns.findIndex(({key}) => key === line.after) + 1) : [];
+  return within.some(({key}) => rows.some(({cells}) => cells[key] && isDoomed(cells[key])));
 }
 
 /** @param {Row['cells'][string]} cell */

@@ -77,7 +77,7 @@ export default plain => {
     pill(m, i18n) {
       if (!(m.type in TAGS || carried(m.fields))) return base.pill.call(this, m, i18n);
       const {result, path} = m.fields;
-      const said = result?.path ? shortPath(result.path) : clipped(resultText(result));
+      const said = shortResult(result);
       const key = this.messageKey(m);
       const full = `pill.zookeeper.${key === 'Reply' && said && said !== 'OK' ? 'Reply.result' : key}`;
       const short = {op: requestText(carried(m.fields), i18n), path: shortPath(path ?? ''), result: said};
@@ -221,8 +221,7 @@ function txnText(command) {
   const sign = SIGNS[body?.txn] ?? body?.txn ?? '';
   if (!body?.path) return sign;
   const name = body.path.slice(body.path.lastIndexOf('/') + 1);
-  const number = /\d{10}$/.exec(name); // of a sequential znode: that is what tells it from the others
-  return sign + (number ? `#${Number(number[0])}` : name);
+  return sign + (numberOf(name) ?? name);
 }
 
 /** What a request was answered, short. @param {any} result */
@@ -231,6 +230,19 @@ function resultText(result) {
   if (result.names ?? result.paths) return `[${(result.names ?? result.paths).join(', ')}]`;
   if (result.is === 'data') return text(result.data);
   return result.path ?? (result.number !== undefined ? String(result.number) : 'OK');
+}
+
+/** The same in a pill, where a list has its sequential znodes by their numbers. @param {any} result */
+function shortResult(result) {
+  if (result?.path) return shortPath(result.path);
+  const names = result?.names?.map((/** @type {string} */ name) => numberOf(name) ?? name);
+  return clipped(resultText(names ? {names} : result)).replace(/, ?#?…$/, ', …');
+}
+
+/** `#3`, of a sequential znode: that is what tells it from the others. @param {string} name */
+function numberOf(name) {
+  const digits = /\d{10}$/.exec(name);
+  return digits && `#${Number(digits[0])}`;
 }
 
 /** @param {string|null|{begins: string, bytes: number}} data  long data is told by how it begins */

@@ -1,6 +1,7 @@
-/** Which of a client's lines its terminal shows in a step without a question. */
+/** Which of a client's lines its terminal shows in a step. */
 
 /** @typedef {{number: number, text: string}} Line */
+/** @typedef {Pick<import('../../figure/stage/spotlight.js').Direction, 'fields'|'topics'>} Subjects */
 
 /** A field of a znode, as `stat` prints it. */
 const FIELD = /^([cmp]Zxid|[cm]time|cversion|dataVersion|aclVersion|ephemeralOwner|dataLength|numChildren) = /;
@@ -14,19 +15,23 @@ export const isTyped = ({text}) => text.startsWith('[zk: ');
 /** What this step has printed, or else the client's last command with its answer, or its last line. Words that name
  * a silent client may speak of what it has said before that.
  * @param {Line[]} lines @param {Line|undefined} last its last line when the step began
- * @param {Pick<import('../../figure/stage/spotlight.js').Direction, 'fields'|'topics'>} direction
+ * @param {Subjects} direction
  * @param {boolean} [isNamed] @returns {Line[]} */
-export function linesOfStep(lines, last, {fields = [], topics = []}, isNamed = false) {
+export function linesOfStep(lines, last, direction, isNamed = false) {
   const fresh = lines.findIndex(({number, text}) => number === last?.number && text === last.text) + 1;
   const from = Math.min(fresh, lines.length - 1);
   const typed = lines.findLastIndex((line, i) => i <= from && isTyped(line));
   const untyped = isNamed && fresh === lines.length ? Math.max(0, fresh - RECALLED) : from;
-  const isSpokenOf = (/** @type {Line} */ {text}) => {
+  return counted(spokenOf(lines.slice(typed < 0 ? untyped : typed), direction));
+}
+
+/** Without the fields of `stat` that the step does not speak of.
+ * @param {Line[]} lines @param {Subjects} direction */
+export const spokenOf = (lines, {fields = [], topics = []}) =>
+  lines.filter(({text}) => {
     const field = FIELD.exec(text)?.[1].replace('dataVersion', 'version');
     return !field || topics.includes('stat') || fields.includes(field) || /^ephemeralOwner = 0x[^0]/.test(text);
-  };
-  return counted(lines.slice(typed < 0 ? untyped : typed).filter(isSpokenOf));
-}
+  });
 
 /** A line that is repeated stands once, with its count. @param {Line[]} lines */
 function counted(lines) {

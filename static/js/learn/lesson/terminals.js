@@ -6,13 +6,15 @@ import {whileVisible} from '../../room/panels/visible.js';
 import {clientsOf, colourOf} from '../../figure/zookeeper-values.js';
 import {namesOf} from '../../figure/stage/spotlight.js';
 import {followButton} from './journey.js';
-import {isTyped, linesOfStep} from './printed.js';
+import {isTyped, linesOfStep, spokenOf} from './printed.js';
 import {smallTree} from './znodes.js';
 
 /** So many of the latest lines are shown, of all clients together. */
 const LINES = 32;
 /** Of a client's new lines, this many of the latest are announced. */
 const SPOKEN_LINES = 3;
+/** Until something is printed, up to this many clients show their empty shells. */
+const EMPTY_SHELLS = 3;
 
 /** @param {HTMLElement} root @param {import('../../types.js').Ctx} ctx */
 export function mountTyped(root, ctx) {
@@ -26,20 +28,41 @@ export function mountTyped(root, ctx) {
       known = new Map(clients.map(({name, state}) => [name, state.output.at(-1)?.number ?? 0]));
       render(
         html`${shown.view ? smallTree(ctx, shown.view) : nothing}
-          <div class="lt-clients">${clients.map(client => terminalFigure(ctx, client, Math.ceil(LINES / clients.length)))}</div>${followButton(ctx, shown)}`,
+          <div class="lt-clients">${clients.map(client => terminalFigure(ctx, client, clients))}</div>${followButton(ctx, shown)}`,
         root,
       );
-      for (const screen of root.querySelectorAll('.z-screen')) scroll(screen, ctx.direction?.fields ?? []);
+      const screens = /** @type {NodeListOf<HTMLElement>} */ (root.querySelectorAll('.z-screen'));
+      for (const screen of screens) screen.style.removeProperty('--lt-slack');
+      fit(root, Boolean(ctx.direction?.asks));
+      for (const screen of screens) scroll(screen, ctx.direction?.fields ?? []);
     }),
   };
 }
 
-/** To the end, or back to the first of these fields in the last answer. @param {Element} screen @param {string[]} fields */
+/** Idle clients give way if one that the step is about is cut off, or has no room for this step's lines.
+ * @param {HTMLElement} root @param {boolean} hasEarlierLines which may be scrolled out */
+function fit(root, hasEarlierLines) {
+  root.classList.remove('lt-crowded');
+  const {bottom} = root.getBoundingClientRect();
+  const isCut = (/** @type {Element} */ client) => {
+    const screen = /** @type {Element} */ (client.lastElementChild);
+    const isScrolled = !hasEarlierLines && screen.scrollHeight > screen.clientHeight + 1;
+    return isScrolled || client.getBoundingClientRect().bottom > bottom + 1;
+  };
+  root.classList.toggle('lt-crowded', [...root.querySelectorAll('.lt-client:not(.lt-idle)')].some(isCut));
+}
+
+/** To the end, or back to the first of these fields in the last answer; the top line stays whole. @param {HTMLElement} screen @param {string[]} fields */
 function scroll(screen, fields) {
   const lines = [...screen.children];
   const answer = lines.slice(lines.findLastIndex(line => line.matches('.z-typed')) + 1);
   const first = answer.find(line => fields.some(field => line.textContent?.startsWith(`${field} = `)));
-  screen.scrollTop = screen.scrollHeight;
+  const style = getComputedStyle(screen);
+  const [row, padding] = [style.lineHeight, style.paddingTop].map(Number.parseFloat);
+  const hidden = screen.scrollHeight - screen.clientHeight;
+  const top = hidden > padding ? padding + Math.ceil((hidden - 2 * padding - 1) / row) * row : 0;
+  screen.style.setProperty('--lt-slack', `${Math.max(0, top - hidden)}px`);
+  screen.scrollTop = top;
   if (first)
     screen.scrollTop += first.getBoundingClientRect().top - screen.getBoundingClientRect().top - screen.clientTop;
 }
@@ -55,21 +78,36 @@ function announceOutput({name, state}, known) {
 /** @param {{text: string}} line */
 const isPrinted = ({text}) => Boolean(text) && !text.startsWith('WATCHER');
 
-/** @param {import('../../types.js').Ctx} ctx @param {import('../../figure/zookeeper-values.js').ZkClient} client @param {number} lines */
-function terminalFigure(ctx, {name, phase, server, session, state}, lines) {
-  const {t} = ctx.i18n;
+/** Its lines in this step, and whether the step is about it: it is named, or has printed or been given something.
+ * A question keeps the lines of earlier steps.
+ * @param {import('../../types.js').Ctx} ctx @param {import('../../figure/zookeeper-values.js').ZkClient} client */
+function partOf(ctx, {name, state}) {
   const {direction, store} = ctx;
-  const all = state.output.filter(isPrinted);
-  const since = direction?.asks ? undefined : direction?.since;
-  const before = since === undefined ? undefined : clientsOf(ctx, store.viewAt(since)).find(it => it.name === name);
-  const isWhole = !direction || since === undefined;
-  const isNamed = namesOf(direction?.named ?? [], 'client').includes(name);
-  const output = (isWhole ? all : linesOfStep(all, before?.state.output.findLast(isPrinted), direction, isNamed)).slice(
-    -lines,
-  );
+  /** @type {import('./printed.js').Line[]} */ const all = state.output.filter(isPrinted);
+  if (direction?.since === undefined) return {output: all, isActive: true};
+  const last = clientsOf(ctx, store.viewAt(direction.since))
+    .find(it => it.name === name)
+    ?.state.output.findLast(isPrinted);
+  const isNamed = namesOf(direction.named ?? [], 'client').includes(name);
+  return {
+    output: direction.asks ? spokenOf(all, direction) : linesOfStep(all, last, direction, isNamed),
+    isActive: isNamed || state.lines.length > 0 || all.at(-1)?.number !== last?.number,
+  };
+}
+
+/** @param {import('../../types.js').Ctx} ctx @param {import('../../figure/zookeeper-values.js').ZkClient} client
+ * @param {import('../../figure/zookeeper-values.js').ZkClient[]} clients all of them */
+function terminalFigure(ctx, client, clients) {
+  const {name, phase, server, session, state} = client;
+  const {t} = ctx.i18n;
+  const {direction} = ctx;
+  const {output: all, isActive} = partOf(ctx, client);
+  const output = all.slice(-Math.ceil(LINES / clients.length));
   const isUsual = phase === 'connected' || !all.length;
-  const saysPhase = isWhole || !isUsual || direction.topics?.includes('servers');
-  return html`<section class="lt-client lt-${phase} ${output.length || state.lines.length ? '' : 'lt-silent'}"><h3>${name} ${session ? html`<span class="z-kind ephemeral ${colourOf(session)}" aria-hidden="true"></span>` : nothing}
+  const saysPhase = !direction || direction.asks || !isUsual || direction.topics?.includes('servers');
+  const areAllEmpty = clients.length <= EMPTY_SHELLS && !clients.some(it => it.state.output.some(isPrinted));
+  const isSilent = !(output.length || state.lines.length || areAllEmpty);
+  return html`<section class="lt-client lt-${phase} ${isSilent ? 'lt-silent' : ''} ${isActive ? '' : 'lt-idle'}"><h3>${name} ${session ? html`<span class="z-kind ephemeral ${colourOf(session)}" aria-hidden="true"></span>` : nothing}
       <span class=${saysPhase ? 'z-lag' : 'hidden'}>${t(`zk.phase.${phase}`, {server})}</span></h3>
     <div class="z-screen" tabindex="0" role="group" aria-label=${name}>${output.map((/** @type {any} */ line) => html`<div class=${kind(line)}>${line.text}</div>`)}${state.lines.map((/** @type {string} */ line) => html`<div class="z-waits">… ${line}</div>`)}</div></section>`;
 }

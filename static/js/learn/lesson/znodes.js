@@ -54,7 +54,7 @@ export function smallTree(ctx, view) {
   const item = (/** @type {[string, Znode]} */ [path, {owner, data, mzxid}]) =>
     html`<li class=${indentClass(path)}><span class="z-kind ${owner ? `ephemeral ${colourOf(owner)}` : ''}" aria-hidden="true"></span>
       <span class=${mzxid === state.lastProcessed ? 'lz-fresh' : ''}><span class="hidden">${path.slice(0, -shortOf(path).length)}</span>${abbreviated(shortOf(path))}</span>
-      <q class="lz-data">${text(data)}</q>${owner ? html` <span class="hidden">${t('lesson.zk.owner', {owner: ownerOf(ctx, view, owner) || hex(owner)})}</span>` : nothing}</li>`;
+      <q class="lz-data">${text(data)}</q>${owner ? html` <span class="hidden">${t('lesson.zk.owner', {owner: ownerName(ctx, view, owner)})}</span>` : nothing}</li>`;
   const znodes = [...treeOf(state)].sort(([a], [b]) => byPlace(a, b));
   return html`<section class="lt-tree"><h3>${t('stage.tab.znodes')} <span class="z-lag">${t('lesson.zk.on', {node: told})}</span></h3>
     ${znodes.length ? html`<ul role="list">${znodes.map(item)}</ul>` : html`<p class="z-lag">${t('lesson.zk.empty')}</p>`}</section>`;
@@ -99,14 +99,26 @@ const indentClass = path => `lz-${Math.min(depthOf(path), 5)}`;
 const shortOf = path => (depthOf(path) > 1 ? nameOf(path) : path);
 
 /** A recipe's znode without its session and its leading zeros, as a client's label has it. @param {string} name */
-const abbreviated = name => name.replace(/^[\da-f]+-\d+-(\D+)-0*(\d+)$/, '$1 #$2');
+export const abbreviated = name => name.replace(/^[\da-f]+-\d+-(\D+?)\d*-0*(\d+)$/, '$1 #$2');
+
+/** The client that has this session, or had it when it crashed; else its number.
+ * @param {import('../../types.js').Ctx} ctx @param {import('../../types.js').View} view @param {number} session */
+export function ownerName(ctx, view, session) {
+  const {store} = ctx;
+  const beforeCrashes = () =>
+    store
+      .range(1, view.seq)
+      .flatMap(({kind, seq}) => (kind === 'crash' ? ownerOf(ctx, store.viewAt(seq - 1), session) : []));
+  return ownerOf(ctx, view, session) || beforeCrashes().find(Boolean) || hex(session);
+}
 
 /** One line, with what other servers have there instead.
  * @param {import('../../types.js').Ctx} ctx @param {import('../../types.js').View} view @param {string} path @param {Znode|null} z @param {number} last @param {[string, Tree][]} others */
 function row(ctx, view, path, z, last, others) {
   const {t} = ctx.i18n;
   const fresh = (/** @type {number} */ zxid) => (zxid === last ? 'lz-fresh' : '');
-  const owner = z?.owner ? ownerOf(ctx, view, z.owner) || hex(z.owner) : '';
+  const owner = z?.owner ? ownerName(ctx, view, z.owner) : '';
+  const label = abbreviated(shortOf(path));
   const apart = others
     .filter(([, tree]) => znodeText(tree.get(path)) !== znodeText(z ?? undefined))
     .map(([name, tree]) =>
@@ -116,7 +128,7 @@ function row(ctx, view, path, z, last, others) {
       }),
     );
   return html`<tr class=${z ? '' : 'lz-gone'}><th scope="row" class=${indentClass(path)}><span class="z-kind ${owner ? `ephemeral ${colourOf(z?.owner ?? 0)}` : ''}" aria-hidden="true"></span>
-      ${z ? shortOf(path) : html`<s>${shortOf(path)}</s>`} <q class="lz-data">${text(z?.data)}</q>${owner ? html` <span class="z-small">${t('lesson.zk.owner', {owner})}</span>` : nothing}
+      ${z ? label : html`<s>${label}</s>`} <q class="lz-data">${text(z?.data)}</q>${owner ? html` <span class="z-small">${t('lesson.zk.owner', {owner})}</span>` : nothing}
       ${apart.length ? html`<span class="lz-apart">${apart.join(' ')}</span>` : nothing}</th>
     <td class=${z ? fresh(z.mzxid) : ''} data-under=${z ? hex(z.mzxid) : ''}>${z?.version}</td><td class=${z ? fresh(z.pzxid) : ''} data-under=${z ? hex(z.pzxid) : ''}>${z ? 2 * z.creates - z.children : ''}</td>
     <td class="lz-wide ${z ? fresh(z.mzxid) : ''}">${z && hex(z.mzxid)}</td><td class="lz-wide ${z ? fresh(z.pzxid) : ''}">${z && hex(z.pzxid)}</td></tr>`;
