@@ -295,6 +295,17 @@ def test_whoever_follows_the_boards_advice_gets_a_stale_read(
 
 
 @pytest.mark.slow
+def test_an_abort_rests_on_the_vote_that_is_missing(open_page: OpenPage, served: Served) -> None:
+    room = room_at(served, 600, playing=True, services=["2pc"])
+    room.command("crash n2")
+    page = open_quiet(open_page, room)
+    page.get_by_role("button", name="Transfer 1000", exact=True).click()
+    expect(page.locator(".caption-words")).to_contain_text("No vote has come", timeout=40_000)
+    expect(page.locator(".stage .slot")).to_have_count(4)
+    expect(page.locator(".stage .filled")).to_have_count(3)
+
+
+@pytest.mark.slow
 def test_no_word_of_the_playground_is_cut_off_beside_the_panel(open_page: OpenPage, served: Served) -> None:
     room = room_at(served, 600, services=["quorum"])
     room.command("hold every StoreRequest * -> n3 on quorum")

@@ -151,7 +151,7 @@ export class Flights {
   makeTrail(trail) {
     const {l} = trail,
       length = lengthOf(l);
-    const el = this.spare.get(trail.line)?.pop() ?? h('i', {class: 'trail'});
+    const el = this.spare.get(trail.line)?.pop() ?? h('i', {class: 'streak'});
     if (!el.parentNode) this.root.prepend(el); // under the discs
     Object.assign(el.style, {width: `${length}px`, background: trail.line, opacity: trail.pale ? 0.14 : 0.32});
     const turn = `translate(${l.x1}px, ${l.y1}px) rotate(${Math.atan2(l.uy, l.ux)}rad) translateY(-50%)`;

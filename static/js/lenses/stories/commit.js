@@ -104,7 +104,7 @@ function deciding(it) {
       ? it.sending(['Commit', 'DoCommit'], 'decision', `commit.${whyCommit}`, whyCommit === 'votes' ? {slots} : {})
       : []),
     ...(it.has('abort') || isTold
-      ? it.sending(['Abort'], 'decision', `abort.${whyAbort}`, {}, {nodes: missing?.data.missing})
+      ? it.sending(['Abort'], 'decision', `abort.${whyAbort}`, missing ? {slots} : {}, {nodes: missing?.data.missing})
       : []),
   ];
 }
