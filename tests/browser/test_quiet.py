@@ -236,6 +236,30 @@ def test_a_question_begins_on_an_undisturbed_cluster(
 
 
 @pytest.mark.slow
+def test_a_comparison_keeps_ones_znodes(open_page: OpenPage, served: Served) -> None:
+    room = room_at(served, 2500, playing=True, services=["zookeeper", "raft"], nodes=3, options=CALM)
+    room.command("request c1 put a 1 on raft")  # alone, that would start over
+    page = open_quiet(open_page, room, "?show=zookeeper")
+    page.get_by_role("button", name="Create a znode", exact=True).click()
+    skip_to_result(page)
+    expect(page.locator(".caption-words")).to_contain_text("is created")
+    from_menu(page, "Side by side")
+    page.get_by_role("button", name="Raft or ZAB?").click()
+    page.get_by_role("button", name="Send to both").click()
+    expect(page.locator(".race")).to_be_visible()
+    assert served.hub.rooms[room.id].tree.current.id == "b1"
+
+
+@pytest.mark.slow
+def test_heal_gives_up_its_place_under_a_resting_mouse(open_page: OpenPage, served: Served) -> None:
+    room = room_at(served, 600, playing=True, services=["quorum"])
+    room.command("partition n1 n2 | n3 n4 n5")
+    page = open_quiet(open_page, room)
+    page.get_by_role("button", name="Heal the network").click()
+    expect(page.get_by_role("button", name="Read it")).to_be_visible()
+
+
+@pytest.mark.slow
 def test_on_a_phone_the_two_choices_of_a_pair_share_a_line(open_page: OpenPage, served: Served) -> None:
     page = open_quiet(open_page, room_at(served, 600, services=["raft", "zookeeper"]), size=PHONE)
     from_menu(page, "Side by side")

@@ -49,7 +49,7 @@ const restart = invitation('restart', 'back2', s => (restarts(s).length ? restar
 export const restartAll = invitation('restart-all', 'back2', s =>
   restarts(s).length ? restarts(s) : 'actions.why.up',
 );
-const heal = invitation('heal', 'heal', () => ['heal']);
+const heal = invitation('heal', 'heal', s => (s.isCut ? ['heal'] : 'actions.why.whole'));
 
 /** For protocols that count on every message and on every node: what is late is not lost. */
 export const pauseOne = invitation('pause-one', 'close', s =>

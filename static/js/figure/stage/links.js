@@ -1,7 +1,7 @@
 /** What the network does to the ring: walls between the groups of a partition, links drawn broken, slow ones dotted. */
 
 import {drawEnclosure, enclosures, nearest} from './enclosure.js';
-import {distanceTo, usualPart} from './labels.js';
+import {discsOf, distanceTo, usualPart} from './labels.js';
 import {line} from './layout.js';
 import {along, lengthOf} from './tracks.js';
 import {svg} from '../../core/dom.js';
@@ -160,7 +160,7 @@ const areaAround = ({x, y}, {w, h}) => ({left: x - w / 2, right: x + w / 2, top:
 
 /** @param {Layout} box @param {import('./labels.js').Area} area */
 const isClearOfDiscs = ({nodes, clients, r, clientR}, area) =>
-  Object.values(nodes).every(it => distanceTo(it, area) > r) &&
+  Object.values(nodes).every(it => discsOf(it, r).every(disc => distanceTo(disc, area) > disc.r)) &&
   Object.values(clients).every(it => distanceTo(it, area) > 1.3 * clientR);
 
 /** Where words can stand beside a line, which is left to its messages: clear of discs and labels, outside the ring first.

@@ -207,8 +207,7 @@ export class Stage {
     if (!shown.view) return;
     const recent = (this.recent = effects(shown, ctx.store, ctx.lens, this.fading));
     this.fadeOn(shown);
-    const followsBoard = shot.isDirected || shot.isQuiet;
-    const board = followsBoard && (shot.repeated || ctx.lens.stateAbout) ? this.board.read(shown)?.board : undefined;
+    const board = shot.repeated || ctx.lens.stateAbout ? this.board.read(shown)?.board : undefined;
     const inSight = this.parts.board && !shot.hidden.includes('board') ? board : undefined;
     this.about = ctx.lens.stateAbout ? board?.about : undefined;
     this.messages.txn = this.about?.txn ?? '';

@@ -74,11 +74,15 @@ function hasLeftovers({store, lenses}, pair) {
   return isBroken || manual || [cut, groups, rules, slow].some(list => list.length) || left !== right;
 }
 
-/** A private branch is deleted when it is left, and with it what a client of one's own has written there. @param {Ctx} ctx */
-function hasOwnData({store}) {
+/** Znodes are one's own work, and so is what a client of one's own has written on a private branch, which is deleted
+ * when it is left. @param {Ctx} ctx */
+function hasOwnData({store, lenses}) {
   const began = store.branches.find(({private: isPrivate}) => isPrivate)?.forkTime ?? 0;
   const nodes = Object.values(store.viewAt(store.head)?.nodes ?? {});
-  return store.isPrivate && nodes.some(node => node.joined && node.since >= began);
+  const writers = lenses.names.includes('zookeeper') ? nodes.map(it => it.services[lenses.of('zookeeper').client]) : [];
+  return (
+    writers.some(it => it?.state?.connection) || (store.isPrivate && nodes.some(it => it.joined && it.since >= began))
+  );
 }
 
 /** @param {string[]} pair @param {number} side 0 or 1 @param {string} name */
