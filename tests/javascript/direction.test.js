@@ -41,9 +41,9 @@ test('a client says how long its request has taken, only where a step asks for t
   const viewAt = seq => ({seq, nodes: {c1: up('client', {pending: seq < 3})}});
   const ctx = {i18n, lens: {client: 'client'}, store: {viewAt, range: (from, to) => events.slice(from - 1, to)}};
   const said = (seq, time, direction) => measureOfClient({...ctx, shot: shotOf({direction})}, viewAt(seq), 'c1', time);
-  assert.equal(said(2, 40_000, focusOn('times')), 'stage.client.so-far 30 ms');
-  assert.equal(said(4, 500_000, focusOn('times')), 'stage.client.took 80 ms');
-  assert.equal(said(4, 500_000, focusOn('votes')), '');
+  assert.deepEqual(said(2, 40_000, focusOn('times')), ['stage.client.so-far 30 ms', '> 30 ms']);
+  assert.deepEqual(said(4, 500_000, focusOn('times')), ['stage.client.took 80 ms', '80 ms']);
+  assert.deepEqual(said(4, 500_000, focusOn('votes')), []);
 });
 
 test('losses last from the beginning of their step', () => {

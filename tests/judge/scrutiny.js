@@ -91,9 +91,9 @@ export class Scrutiny {
     return {...this.note(note, s, pic), ...(measure === null ? {} : {[`“${last}”`]: measure})};
   }
 
-  /** Whether the measure that a line gives is true, or null if it gives none. A time alone claims no end. */
+  /** Whether the measure that a line gives is true, or null if it gives none. A time alone says that the wait is over. */
   measureIn(line, s) {
-    if (TIME.test(line)) return Boolean(s.pending || s.serial);
+    if (TIME.test(line.replace(/^> /, ''))) return Boolean(s.pending) === line.startsWith('>');
     const reading = this.readMeasure(line).find(({params}) => params.server || TIME.test(params.time));
     if (!reading) return null;
     if (reading.params.server) return s.phase === 'connected' && s.server === reading.params.server;

@@ -121,6 +121,7 @@ export function optionsAround({x, y, angle}, r, type, most) {
     }));
     const under = {x, top: y + r + GAP_PX, lines, way: 0, worth: sine < -0.7 ? 0.75 : 1};
     const over = {x, top: y - (1 + CROWN_RADII) * r - high - 1, lines, way: 0, worth: sine < -0.7 ? 1 : 0.75};
-    return sine > 0.7 ? [under, ...beside] : [...beside, under, over];
+    /** @type {Option[]} */ const all = sine > 0.7 ? [under, ...beside] : [...beside, under, over];
+    return all.map(one => (lines < most ? {...one, worth: 0.75 * (one.worth ?? 1)} : one));
   });
 }

@@ -11,22 +11,24 @@ export const inFocus = ({shot}, kind) => namesOf(shot?.focus ?? [], kind);
 /** @param {Ctx} ctx @param {Measure} measure */
 export const measures = (ctx, measure) => inFocus(ctx, 'measure').includes(measure);
 
-/** A client's second line. @param {Ctx} ctx @param {View} view @param {string} id @param {number} time */
+/** A client's second line, and its shorter forms. @param {Ctx} ctx @param {View} view @param {string} id @param {number} time
+ * @returns {string[]} */
 export function measureOfClient(ctx, view, id, time) {
   const {phase, server} = view.nodes[id].services[ctx.lens.client]?.state ?? {};
-  if (view.nodes[id].status !== 'up') return '';
-  if (measures(ctx, 'connections') && phase === 'connected') return ctx.i18n.t('stage.client.connected', {server});
-  return measures(ctx, 'times') ? latencyText(ctx, view, id, time) : '';
+  if (view.nodes[id].status !== 'up') return [];
+  if (measures(ctx, 'connections') && phase === 'connected') return [ctx.i18n.t('stage.client.connected', {server})];
+  return measures(ctx, 'times') ? latencyText(ctx, view, id, time) : [];
 }
 
 /** How long its latest request took, or has taken so far. @param {Ctx} ctx @param {View} view @param {string} id @param {number} time */
 function latencyText({store, lens, i18n}, view, id, time) {
   const own = store.range(1, view.seq).filter(({node, service}) => node === id && service === lens.client);
   const issued = own.findLastIndex(({why}) => why.some(([rule]) => rule === 'issue'));
-  if (issued < 0) return '';
+  if (issued < 0) return [];
   const end = own.slice(issued).find(({seq}) => !store.viewAt(seq)?.nodes[id].services[lens.client]?.state.pending);
   const ms = Math.round(((end?.time ?? time) - own[issued].time) / 1000);
-  return i18n.t(end ? 'stage.client.took' : 'stage.client.so-far', {time: i18n.span(1000 * ms)});
+  const span = i18n.span(1000 * ms);
+  return [i18n.t(end ? 'stage.client.took' : 'stage.client.so-far', {time: span}), end ? span : `> ${span}`];
 }
 
 /** What the rings in the nodes are, in two lines; nothing where none runs. @param {Ctx} ctx @param {View} view @returns {string[]} */

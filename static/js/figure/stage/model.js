@@ -229,7 +229,7 @@ export function clientModel(ctx, view, id, time) {
     told,
     chosen: ctx.selection.get().node === id,
     isRunning: Boolean(ctx.playhead?.playing),
-    aria: [i18n.t('stage.client.aria', {client: id, note: note || i18n.t('stage.client.idle')}), watching, measure]
+    aria: [i18n.t('stage.client.aria', {client: id, note: note || i18n.t('stage.client.idle')}), watching, measure[0]]
       .filter(Boolean)
       .join(', '),
   };

@@ -229,9 +229,9 @@ export class ClientFigure {
     const {words} = this;
     const watching = words.fits(model.watching) ? model.watching : model.watchedPaths || model.watching;
     const isTall = words.label?.lines === 2;
-    const fitting = words.fits(measure ?? '') ? measure : measure.replace(/^\D+ (?=\d)/, told ? '' : '> '); // the time alone
+    const fitting = measure?.find(form => words.fits(form));
     const single = fitting || (model.onlyWatches && watching) || note || watching;
-    const said = (isTall ? [note, fitting || (told ? '' : watching)] : [single]).filter(Boolean);
+    const said = (isTall ? [note, fitting ?? (told ? '' : watching)] : [single]).filter(Boolean);
     const lines = isNamed || (said.length && !isTall) ? said : [name, ...said];
     const apart = lines.flatMap(line => words.wrap(line, 1)).filter(Boolean);
     const wrapped = lines.map(line => words.wrap(line)).find(([first]) => first) ?? [];
