@@ -90,7 +90,7 @@ class Dramas:
             for play in self._plays.values():
                 play.seconds_left -= wall_seconds
             return
-        election = self._opening.tick(branch) if self._opening and branch.wants_background else None
+        election = self._opening.tick(branch) if self._opening else None
         if not branch.playing or self._audience.class_driver is not None:
             return
         if election and not self._silence and not self._clock.has_clients and is_undisturbed(self._cluster):

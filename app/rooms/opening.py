@@ -27,7 +27,8 @@ class Opening:
             return None
         now = monotonic()
         was_empty, self._looked_at = now - self._looked_at >= EMPTY_SECONDS, now
-        follower = _best_follower(branch) if was_empty and shown == {SERVICE} else None
+        is_due = was_empty and shown == {SERVICE} and branch.wants_background
+        follower = _best_follower(branch) if is_due else None
         return follower and f"timeout {follower} election on {SERVICE}"
 
 

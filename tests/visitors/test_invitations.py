@@ -375,6 +375,17 @@ def test_whoever_comes_to_the_empty_live_room_sees_an_election(browser: Browser,
         visitor.leave()
 
 
+def test_switching_background_clients_on_is_no_arrival(browser: Browser) -> None:
+    room = enter("raft")
+    line = room.tree.current.timeline
+    line.advance(SETTLED)
+    Visitor(room, browser, "raft", drives=False).look_for(1)
+    for viewer in room.tree.current.watchers.values():
+        viewer.background = True
+    room.dramas.tick(0.1)
+    assert not [text for text in journal(room) if text.startswith("timeout")]
+
+
 @pytest.mark.parametrize(("service", "label"), [("raft", "Write a value"), ("zookeeper", "Create a znode")])
 def test_the_request_keeps_its_words_after_a_crash(browser: Browser, service: str, label: str) -> None:
     visitor = settled_visitor(browser, service)

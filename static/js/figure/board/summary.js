@@ -66,19 +66,21 @@ const isSameLog = (a, b) =>
 /** The commands at these positions; neighbours of one term share it. @param {Log} log @param {number[]} positions @param {I18n} i18n */
 function entryWords(log, positions, i18n) {
   /** @type {{at: number[], sub?: string, commands: string[]}[]} */ const runs = [];
-  for (const at of positions.filter(one => log.get(one)).slice(-MOST_ENTRIES)) {
+  const held = positions.filter(one => log.get(one));
+  for (const at of held.slice(-MOST_ENTRIES)) {
     const {text, sub} = /** @type {BoardCell} */ (log.get(at));
     if (!runs.length || runs[runs.length - 1].sub !== sub) runs.push({at: [], sub, commands: []});
     runs[runs.length - 1].at.push(at);
     runs[runs.length - 1].commands.push(text);
   }
-  return runs.map(({at, sub, commands}) =>
+  const sentences = runs.map(({at, sub, commands}) =>
     i18n.t('access.board.entries', {
       count: at.length,
       where: joined(rangesOf(at, i18n), sub),
       what: commands.join(i18n.comma),
     }),
   );
+  return held.length > MOST_ENTRIES ? [i18n.t('access.board.latest'), ...sentences] : sentences;
 }
 
 /** The commonest log is told in full, and each other one by how it departs from it. @param {Board} board @param {I18n} i18n */
