@@ -339,7 +339,7 @@ def test_the_exam_is_judged_by_what_one_does(open_page: OpenPage) -> None:
 @pytest.mark.slow
 def test_a_visitor_in_the_middle_of_the_course_is_told_the_words_not_met_yet(open_page: OpenPage) -> None:
     page = lesson(open_page, "/lessons/raft-replication")
-    expect(page.locator(".l-term", has_text="vote")).to_be_visible()
+    expect(page.locator(".l-needed .l-term", has_text="term")).to_be_visible()
     page.goto(f"{page.url.partition('#')[0]}#majority")
     page.locator(".l-term", has_text="majority").click()
     expect(page.locator(".l-needed")).to_contain_text("More than half")

@@ -351,6 +351,7 @@ def test_at_400_percent_the_focus_follows_a_story_out_of_sight_of_its_button(
     page.get_by_role("button", name="Crash the leader").press("Enter")
     expect(page.locator(".caption")).to_be_focused()
     expect(page.locator(".caption")).to_be_in_viewport()
+    expect(page.locator(".trail-marks")).to_be_visible()
     page.keyboard.press("Tab")
     expect(page.locator(".trail-button:focus")).to_be_in_viewport()
 
