@@ -6,9 +6,11 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import PHONE, OpenPage
+from tests.browser.lasting import room_at
 from tests.browser.moves import address_of, play
 from tests.browser.pages import at_rest, dress
 from tests.browser.test_lessons import lesson, to_the_end
+from tests.browser.test_quiet import CUT_OFF, open_quiet
 from tests.serving import Served
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
@@ -63,3 +65,10 @@ def test_the_labels_of_two_small_rings_stand_at_their_own_nodes(open_page: OpenP
     expect(beside).to_have_count(4)
     for role in beside.all():
         assert role.evaluate(FROM_N3_PX) > 20
+
+
+def test_a_phone_has_room_for_the_way_out_of_a_pair(open_page: OpenPage, served: Served) -> None:
+    page = open_quiet(open_page, room_at(served, 600, services=["2pc", "3pc"]), "?show=2pc,3pc", size=PHONE)
+    assert page.evaluate(CUT_OFF) == []
+    page.locator(".pairing").click(timeout=10_000)
+    expect(page.locator(".pair")).to_have_count(0)
