@@ -88,7 +88,7 @@ test('words that lack room lose whole clauses, or break where a reader would pau
 });
 
 test('in a small quiet ring, a client has a short name whole, and the initial of a long one', () => {
-  const box = quietLayout({w: 390, h: 290}, NAMES, ['c1'], 0, 13);
+  const box = quietLayout({w: 390, h: 200}, NAMES, ['c1'], 0, 13);
   assert.equal(drawn(box, {...CLIENT, name: 'Anna'}).name.textContent, 'Anna');
   assert.equal(drawn(box, {...CLIENT, name: 'Wilhelmina'}).name.textContent, 'W');
 });
