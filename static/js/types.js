@@ -375,8 +375,8 @@
  * @property {import('./room/layers.js').Layers} layers
  * @property {ReturnType<typeof import('./room/views/menu-dialogs.js').makeDialogs>} dialogs
  * @property {Journey} journey
- * @property {import('./figure/stage/spotlight.js').Direction} [direction] what a lesson wants the stage to show
- * @property {import('./figure/stage/spotlight.js').Objects|null} [pointed] what the lesson's word under the pointer names
+ * @property {import('./figure/stage/direction.js').Direction} [direction] what a lesson wants the stage to show
+ * @property {import('./figure/stage/direction.js').Objects|null} [pointed] what the lesson's word under the pointer names
  * @property {import('./figure/stage/shot.js').Shot} [shot] what this frame shows; only inside a stage
  * @property {boolean} [isQuiet] whether the figure is the quiet one, on a page without `layers`
  * @property {boolean} [hasOwnWords] whether the page itself says what the picture shows, so that the stage has no caption

@@ -5,7 +5,7 @@ import {gridOf} from '../../static/js/figure/board/grid.js';
 import {divide} from '../../static/js/figure/board/parts.js';
 import {phaseShapes} from '../../static/js/figure/board/phases.js';
 import {isNamed} from '../../static/js/figure/board/names.js';
-import {presentIn} from '../../static/js/figure/stage/spotlight.js';
+import {presentIn} from '../../static/js/figure/stage/direction.js';
 import {sidesOf} from '../../static/js/figure/board/heads.js';
 import {baseLens} from '../../static/js/lenses/base.js';
 import {Moment} from '../../static/js/lenses/boards/moment.js';

@@ -11,7 +11,7 @@ import {lastingLosses, measureOfClient, timersKey} from '../../static/js/figure/
 import {clientModel, nodeModel} from '../../static/js/figure/stage/model.js';
 import {sampleOf, withTransaction} from '../../static/js/figure/stage/pills.js';
 import {shotOf} from '../../static/js/figure/stage/shot.js';
-import {followedIn} from '../../static/js/figure/stage/spotlight.js';
+import {followedIn} from '../../static/js/figure/stage/direction.js';
 import {clearOf} from '../../static/js/figure/stage/tracks.js';
 import {Waits} from '../../static/js/figure/stage/waits.js';
 import {styleOf} from '../../static/js/figure/stage/words.js';

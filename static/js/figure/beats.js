@@ -52,7 +52,7 @@ export function restOf(step, beat, store) {
 /** What the stage shows while these words are said. @param {Step} step @param {Beat} beat @param {Said['en']} words
  * @param {boolean} isOver whether the step has ended: who is to solve a challenge looks at everybody
  * @param {boolean} [isAsked] whether its question is open
- * @returns {import('./stage/spotlight.js').Direction} */
+ * @returns {import('./stage/direction.js').Direction} */
 export const directionOf = (step, {focus, hide}, words, isOver, isAsked = false) => ({
   focus: isOver && step.challenge ? focus.filter(([kind]) => !DIMMING.includes(kind)) : focus,
   named: words.flatMap(part => (typeof part === 'string' ? [] : [[part[1], part[2]]])),

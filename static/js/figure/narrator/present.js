@@ -4,7 +4,7 @@ import {lawsOnStage} from '../../core/laws.js';
 import {leaders} from '../../core/leaders.js';
 import {serviceName, roleAndEra} from '../../core/words.js';
 import {summaryOf} from '../board/summary.js';
-import {presentIn} from '../stage/spotlight.js';
+import {presentIn} from '../stage/direction.js';
 
 /** @import {Ctx, Shown, View} from '../../types.js' */
 /** @import {Board, Operation} from '../../lenses/boards/types.js' */

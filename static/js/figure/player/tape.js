@@ -11,7 +11,7 @@ import {directionOf} from '../beats.js';
 /** @typedef {import('../../core/wire.js').Recording} Recording */
 /** From here on time goes by at this `speed`, once the words are read.
  * @typedef {{seq: number, time: number, speed: number, words: Said|null, focus: [string, string[]][], show: string[], step?: string, panel?: string|null,
- *   direction?: import('../stage/spotlight.js').Direction, taught?: import('../taught.js').Taught, asks?: boolean, lastSeq?: number}
+ *   direction?: import('../stage/direction.js').Direction, taught?: import('../taught.js').Taught, asks?: boolean, lastSeq?: number}
  *   & Partial<Pick<import('../story/types.js').Step, 'legs'|'beats'>>} Line `legs` take the place of `speed`, and `beats` that of
  *   `words`; they show no event after `lastSeq`. The other optional fields are those of a lesson */
 /** `how` holds what a link's query says: `loop`, `lang`, `theme`, and `to`, if the end was chosen; in `show` the services on stage; in `act` the page where one takes over. `first` was said before this stretch of a run.

@@ -1,6 +1,6 @@
 /** What the figure adds while a lesson's step has it in focus: its measures. See docs/reference/lessons.md. */
 
-import {namesOf} from './spotlight.js';
+import {namesOf} from './direction.js';
 
 /** @import {Ctx, Event as TraceEvent, View} from '../../types.js' */
 /** @typedef {'times'|'delays'|'votes'|'losses'|'connections'|'timers'} Measure */

@@ -6,10 +6,10 @@
 import {leaders} from '../../core/leaders.js';
 import {hasBriefBoard, hasStandingBoard, isLeaderless} from '../../lenses/boards/brief.js';
 import {hasSparingBoard} from '../../lenses/boards/sparing.js';
-import {endpointsOf, litBy, namesOf, presentIn} from './spotlight.js';
+import {endpointsOf, litBy, namesOf, presentIn} from './direction.js';
 
 /** @import {Ctx, Shown} from '../../types.js' */
-/** @import {Objects} from './spotlight.js' */
+/** @import {Objects} from './direction.js' */
 /**
  * @typedef {object} Shot
  * @property {boolean} isQuiet large discs and few words. The text forms stay complete
@@ -78,7 +78,7 @@ export function shotOf(ctx, shown = {}, before) {
 
 /** An author's words may speak of anything on the board, so it keeps its facts. A question keeps all its words too, and so
  * does the board of a protocol without a sparing one.
- * @param {import('./spotlight.js').Direction} direction @param {Ctx} ctx @returns {Partial<Shot>} */
+ * @param {import('./direction.js').Direction} direction @param {Ctx} ctx @returns {Partial<Shot>} */
 function directedParts({focus, named = [], asks = false, namesTimers, topics, hasShell}, {lens, showing}) {
   const keepsWords = asks || !hasSparingBoard(lens);
   const objects = [...focus, ...named];

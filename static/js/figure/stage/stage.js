@@ -25,7 +25,7 @@ import {shotOf} from './shot.js';
 import {shownStanding} from '../../lenses/boards/brief.js';
 import {Sides} from './sides.js';
 import {slotShapes} from './slots.js';
-import {clientsIn, light} from './spotlight.js';
+import {clientsIn, light} from './direction.js';
 import {Tree} from './tree.js';
 import {Waits} from './waits.js';
 

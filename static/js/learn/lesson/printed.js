@@ -1,7 +1,7 @@
 /** Which of a client's lines its terminal shows in a step. */
 
 /** @typedef {{number: number, text: string}} Line */
-/** @typedef {Pick<import('../../figure/stage/spotlight.js').Direction, 'fields'|'topics'>} Subjects */
+/** @typedef {Pick<import('../../figure/stage/direction.js').Direction, 'fields'|'topics'>} Subjects */
 
 /** A field of a znode, as `stat` prints it. */
 const FIELD = /^([cmp]Zxid|[cm]time|cversion|dataVersion|aclVersion|ephemeralOwner|dataLength|numChildren) = /;

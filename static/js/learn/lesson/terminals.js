@@ -4,7 +4,7 @@ import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {announce} from '../../core/announcer.js';
 import {whileVisible} from '../../room/panels/visible.js';
 import {clientsOf, colourOf} from '../../figure/zookeeper-values.js';
-import {namesOf} from '../../figure/stage/spotlight.js';
+import {namesOf} from '../../figure/stage/direction.js';
 import {followButton} from './journey.js';
 import {isTyped, linesOfStep, spokenOf} from './printed.js';
 import {smallTree} from './znodes.js';

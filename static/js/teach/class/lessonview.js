@@ -53,7 +53,7 @@ export class LessonView {
     return !model.guides && model.place?.playing ? model.place.seq : ctx.playhead.shown.seq;
   }
 
-  /** Who is to tap a message needs the ring. @param {import('../../figure/stage/spotlight.js').Direction} direction */
+  /** Who is to tap a message needs the ring. @param {import('../../figure/stage/direction.js').Direction} direction */
   direct(direction) {
     const tapsMessage = this.desk.model.question?.kind === 'message';
     this.spotlight.aim(tapsMessage ? {focus: [], hide: direction.hide} : direction);

@@ -1,0 +1,80 @@
+/** A lesson's direction: what its step is about. The shot (shot.js) is made from it. */
+
+import {selectorOf} from '../board/names.js';
+
+/** @typedef {[kind: string, names: string[]][]} Objects */
+/**
+ * @typedef {object} Direction
+ * @property {Objects} focus
+ * @property {Objects} [named] by the words that are said: never dimmed, and outlined if they are on the board
+ * @property {string[]} [hide] parts of the figure
+ * @property {number} [since] the event at which the step began: what has finished since then is still followed
+ * @property {boolean} [hasPanel] it takes the place of a hidden board, so none is kept for that
+ * @property {boolean} [prefersBoard] where there is room for only one part
+ * @property {boolean} [asks] whether the step has a question, for which the figure keeps all its words
+ * @property {boolean} [namesTimers] whether the words speak of timers
+ * @property {string[]} [topics] the side facts that the step speaks of: see beats.js
+ * @property {boolean} [hasShell] whether the clients' terminals stand beside the stage
+ * @property {string[]} [vectors] the vector timestamps in the words
+ * @property {string[]} [fields] of znodes, which the step speaks of
+ */
+
+/** @param {Objects} objects @param {string} wanted */
+export const namesOf = (objects, wanted) => objects.flatMap(([kind, names]) => (kind === wanted ? names : []));
+
+/** @param {string} link */
+export const ends = link => link.split('->').map(end => end.trim());
+
+/** The nodes and clients that these objects are or connect. @param {Objects} objects */
+export const endpointsOf = objects => [
+  ...namesOf(objects, 'node'),
+  ...namesOf(objects, 'client'),
+  ...namesOf(objects, 'link').flatMap(ends),
+];
+
+/** @param {Objects} objects @param {import('../../types.js').View|null} view */
+export function messagesOf(objects, view) {
+  const [types, links] = [namesOf(objects, 'message'), namesOf(objects, 'link').map(link => `${ends(link)}`)];
+  return Object.values(view?.messages ?? {}).filter(m => types.includes(m.type) || links.includes(`${m.src},${m.dst}`));
+}
+
+/** With both types and links in focus, a message between nodes must match both.
+ * @param {Objects} focus @param {import('../../types.js').View|null} view */
+export function followedIn(focus, view) {
+  const [types, links] = ['message', 'link'].map(wanted => focus.filter(([kind]) => kind === wanted));
+  if (!types.length || !links.length) return messagesOf(focus, view);
+  const onLinks = messagesOf(links, view);
+  return messagesOf(types, view).filter(m => onLinks.includes(m) || [m.src, m.dst].some(id => view?.nodes[id].client));
+}
+
+/** The clients in focus, then those that the words name. @param {Direction} [direction] */
+export const clientsIn = ({focus, named = []} = {focus: []}) => namesOf([...focus, ...named], 'client');
+
+/** Who is on the stage while a step hides the others, or null for everybody. @param {Direction} direction */
+export const presentIn = ({focus, named = [], hide}) =>
+  hide?.includes('others') && endpointsOf(focus).length ? endpointsOf([...focus, ...named]) : null;
+
+/** Who has full contrast. Without a node or client in focus that is everybody, which is null.
+ * @param {Direction} direction @param {import('../../types.js').View|null} view */
+export function litBy({focus, named = []}, view) {
+  if (!endpointsOf(focus).length) return null;
+  const all = [...focus, ...named];
+  return [
+    ...endpointsOf(all),
+    ...messagesOf(all, view).flatMap(m => [m.src, m.dst]),
+    ...namesOf(all, 'board').flatMap(name => name.split(' ')),
+  ];
+}
+
+/** Dims and outlines in a picture. @param {Element} root @param {import('./shot.js').Shot} shot */
+export function light(root, {lit, outlined: names}) {
+  if (!lit && !names.length && !root.hasAttribute('data-spot') && !root.querySelectorAll('[data-outlined]').length)
+    return;
+  root.toggleAttribute('data-spot', Boolean(lit));
+  for (const name of ['data-node', 'data-label-of'])
+    for (const el of root.querySelectorAll(`[${name}]`))
+      el.toggleAttribute('data-lit', Boolean(lit?.includes(el.getAttribute(name) ?? '')));
+  const outlined = new Set(names.length ? root.querySelectorAll(names.map(selectorOf).join()) : []);
+  for (const el of [...root.querySelectorAll('[data-outlined]'), ...outlined])
+    el.toggleAttribute('data-outlined', outlined.has(el));
+}
