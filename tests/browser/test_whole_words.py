@@ -67,8 +67,11 @@ def test_the_labels_of_two_small_rings_stand_at_their_own_nodes(open_page: OpenP
         assert role.evaluate(FROM_N3_PX) > 20
 
 
-def test_a_phone_has_room_for_the_way_out_of_a_pair(open_page: OpenPage, served: Served) -> None:
-    page = open_quiet(open_page, room_at(served, 600, services=["2pc", "3pc"]), "?show=2pc,3pc", size=PHONE)
+@pytest.mark.parametrize("size", [PHONE, (360, 740)])
+def test_a_phone_has_room_for_the_way_out_of_a_pair(
+    open_page: OpenPage, served: Served, size: tuple[int, int]
+) -> None:
+    page = open_quiet(open_page, room_at(served, 600, services=["2pc", "3pc"]), "?show=2pc,3pc", size=size)
     assert page.evaluate(CUT_OFF) == []
     page.locator(".pairing").click(timeout=10_000)
     expect(page.locator(".pair")).to_have_count(0)
