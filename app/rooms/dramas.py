@@ -80,6 +80,9 @@ class Dramas:
         for play in self._plays.values():
             play.steps.clear()
 
+    def end_silence(self) -> None:
+        self._silence = 0.0
+
     def tick(self, wall_seconds: float) -> None:
         """Advance the dramas by so much time for those who look."""
         branch = self._tree.current

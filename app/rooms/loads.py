@@ -42,6 +42,9 @@ class Loads:
             self._seconds_left = REST_SECONDS
         self._stop(branch)
 
+    def end_rest(self) -> None:
+        self._seconds_left = 0.0
+
     def tick(self, wall_seconds: float) -> None:
         """Stop or continue the loads. One that somebody has set to another interval is left alone."""
         self._seconds_left -= wall_seconds

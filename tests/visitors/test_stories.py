@@ -413,6 +413,24 @@ def test_with_a_seeded_bug_an_answer_is_not_taken_for_a_majority(browser: Browse
     assert "majority" not in " ".join(result.said)
 
 
+@pytest.mark.parametrize(("service", "begun"), [("raft", "load c1 400ms"), ("paxos", "propose")])
+@pytest.mark.parametrize("is_alone", [True, False])
+def test_background_clients_begin_at_once_after_a_press_unless_others_watch(
+    browser: Browser, service: str, begun: str, is_alone: bool
+) -> None:
+    visitor = arrive(browser, service)
+    visitor.look_for(3)
+    visitor.look(press=next(iter(visitor.page.buttons)))
+    visitor.look_for(25)
+    if not is_alone:
+        Visitor(visitor.room, browser, service, drives=False).look_for(0.2)
+    journal = line_of(visitor).journal
+    given = len(journal)
+    visitor.look(control=("story.background", None))
+    visitor.look_for(5)
+    assert any(begun in text for *_, text in journal[given:]) is is_alone
+
+
 def test_only_the_visitor_acts_unless_background_clients_are_chosen(browser: Browser) -> None:
     visitor = arrive(browser, "zookeeper")
     journal = line_of(visitor).journal
