@@ -131,7 +131,7 @@ def test_a_board_says_what_has_not_been_counted(
     [
         ("kafka-acks#quorum", "#stage .board", "delays the commit", "flushed"),
         ("consistency-models#two-writes", "#panel", "Causally consistent", "Causes are seen"),
-        ("zk-config#skip", "#panel", "c2 runs with white", "c2 runs with gray"),
+        ("zk-config#skip", "#panel", "runs with white", "runs with gray"),
     ],
 )
 def test_a_step_has_words_only_for_what_it_speaks_of(
@@ -144,7 +144,41 @@ def test_a_step_has_words_only_for_what_it_speaks_of(
 
 def test_a_silent_client_that_is_named_shows_its_earlier_lines(open_page: OpenPage) -> None:
     page = lesson(open_page, "/lessons/zk-lock-asleep#number", size=LAPTOP)
-    expect(page.locator(".z-screen div", has_text="c1 is in the line as")).to_be_in_viewport(ratio=0.9)
+    expect(page.locator(".z-screen div", has_text="is in the line as")).to_be_in_viewport(ratio=0.9)
+
+
+def ended(open_page: OpenPage, step: str) -> Page:
+    page = lesson(open_page, f"/lessons/{step}", size=LAPTOP)
+    to_the_end(page)
+    return page
+
+
+def test_a_terminal_has_only_the_words_of_its_step(open_page: OpenPage) -> None:
+    screens = ended(open_page, "zk-drill#limits").locator(".z-screen")
+    expect(screens.first.locator(".z-typed").first).to_have_text("setquota 2 /queue")
+    expect(screens.nth(1)).to_be_empty()
+    screens = ended(open_page, "zk-lock#all-watch").locator(".z-screen")
+    expect(screens.last).to_have_text(re.compile("^waits for /herd/holder"))
+
+
+def test_the_other_of_two_clients_keeps_its_last_command(open_page: OpenPage) -> None:
+    screens = ended(open_page, "zk-lock-shell#second").locator(".z-screen")
+    expect(screens.first).to_contain_text("create /lock c1")
+
+
+@pytest.mark.parametrize(("step", "count"), [("one-each", 0), ("line", 1)])
+def test_a_znode_repeats_its_owner_only_in_a_step_about_sessions(
+    open_page: OpenPage, step: str, count: int
+) -> None:
+    page = ended(open_page, f"zk-lock#{step}")
+    expect(page.locator(".lz .ephemeral").first).to_be_visible()
+    expect(page.locator(".lz .z-small")).to_have_count(count)
+
+
+def test_an_epoch_stands_once_over_its_columns(open_page: OpenPage) -> None:
+    page = ended(open_page, "zk-stale#ahead")
+    expect(page.locator('.board .column[data-title="epoch 1"]').nth(1)).to_be_visible()
+    expect(page.locator(".board .column", has_text="epoch 1")).to_have_count(1)
 
 
 def test_a_map_has_its_codes_while_it_is_used(open_page: OpenPage) -> None:

@@ -17,6 +17,7 @@ const TOPICS = Object.entries({
   lock: /\block|锁/i,
   servers: /"node"|server|connect|服务器|连接/i,
   state: /value|execut|appl|state|data|\bread|znode|tree|值|执行|状态|数据|读/i,
+  session: /session|ephemeral|会话|临时/i,
   stat: /fields|字段/i,
   era: /\bterms?\b|epoch|ballot|任期|纪元/i,
   followers: /follow|miner|跟随|矿工/i,

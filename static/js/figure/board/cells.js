@@ -11,7 +11,7 @@ import {lineShapes} from './shapes.js';
 const FRAME_PX = 3;
 
 /** Each column is a group, so that it slides as a whole. @param {Grid} grid @param {Board} board @returns {Shape[]} */
-export function columnShapes(grid, {isBrief}) {
+export function columnShapes(grid, {isBrief, isSparing}) {
   const {type, card, top, foot, feet, bottom} = grid;
   return grid.columns.map(({column, x, width}, i) => {
     const place = {x: width / 2, room: width - 0.3 * type, type};
@@ -19,7 +19,7 @@ export function columnShapes(grid, {isBrief}) {
     const end = said ? foot + (said.sub ? 1.95 : 0.72) * type : bottom + 1; // above the words that are not its own
     const band = {y: card.top + 4, width, height: end - card.top - 4, rx: 0.5 * type};
     const fitting = column.short && textWidth(column.title, type) > place.room ? column.short : column.title;
-    const title = isBrief && column.title === grid.columns[i - 1]?.column.title ? '' : fitting;
+    const title = (isBrief || isSparing) && column.title === grid.columns[i - 1]?.column.title ? '' : fitting;
     return [
       'g',
       {

@@ -7,10 +7,17 @@
 const FIELD = /^([cmp]Zxid|[cm]time|cversion|dataVersion|aclVersion|ephemeralOwner|dataLength|numChildren) = /;
 
 /** The number of terminal lines from earlier steps that are shown for a client that the sentence names. */
-const RECALLED = 3;
+const RECALLED = 2;
 
 /** @param {Line} line */
 export const isTyped = ({text}) => text.startsWith('[zk: ');
+
+/** @param {string} text */
+export const withoutPrompt = text => text.replace(/^\[zk: [^\]]*\] /, '');
+
+/** A line under its client's name needs neither the prompt nor that name. @param {string} text @param {string} client */
+export const under = (text, client) =>
+  withoutPrompt(text.startsWith(`${client} `) ? text.slice(client.length + 1) : text);
 
 /** What this step has printed, or else the client's last command with its answer, or its last line. Words that name
  * a silent client may speak of what it has said before that.

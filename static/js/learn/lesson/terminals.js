@@ -6,7 +6,7 @@ import {whileVisible} from '../../room/panels/visible.js';
 import {clientsOf, colourOf} from '../../figure/zookeeper-values.js';
 import {namesOf} from '../../figure/stage/direction.js';
 import {followButton} from './journey.js';
-import {isTyped, linesOfStep, spokenOf} from './printed.js';
+import {isTyped, linesOfStep, spokenOf, under, withoutPrompt} from './printed.js';
 import {smallTree} from './znodes.js';
 
 /** So many of the latest lines are shown, of all clients together. */
@@ -28,7 +28,7 @@ export function mountTyped(root, ctx) {
       known = new Map(clients.map(({name, state}) => [name, state.output.at(-1)?.number ?? 0]));
       render(
         html`${shown.view ? smallTree(ctx, shown.view) : nothing}
-          <div class="lt-clients">${clients.map(client => terminalFigure(ctx, client, clients))}</div>${followButton(ctx, shown)}`,
+          <div class="lt-clients">${partsOf(ctx, clients).map((part, i) => terminalFigure(ctx, clients[i], clients, part))}</div>${followButton(ctx, shown)}`,
         root,
       );
       const screens = /** @type {NodeListOf<HTMLElement>} */ (root.querySelectorAll('.z-screen'));
@@ -71,7 +71,7 @@ function scroll(screen, fields) {
 function announceOutput({name, state}, known) {
   /** @type {{number: number, text: string}[]} */ const output = state.output;
   const lines = output.filter(line => line.number > known && isPrinted(line)).slice(-SPOKEN_LINES);
-  const words = lines.map(({text}) => text.replace(/^\[zk: [^\]]*\] /, '')).join('; ');
+  const words = lines.map(({text}) => withoutPrompt(text)).join('; ');
   if (words) announce(words.startsWith(`${name} `) ? `${words}.` : `${name}: ${words}.`, 'story');
 }
 
@@ -95,21 +95,32 @@ function partOf(ctx, {name, state}) {
   };
 }
 
+/** Of more than two clients, one that is neither active nor in focus has no lines while another is active.
+ * @param {import('../../types.js').Ctx} ctx @param {import('../../figure/zookeeper-values.js').ZkClient[]} clients */
+function partsOf(ctx, clients) {
+  const parts = clients.map(client => partOf(ctx, client));
+  const {asks, focus = []} = ctx.direction ?? {};
+  if (asks || parts.length <= 2 || !parts.some(part => part.isActive)) return parts;
+  const inFocus = namesOf(focus, 'client');
+  return parts.map((part, i) => (part.isActive || inFocus.includes(clients[i].name) ? part : {...part, output: []}));
+}
+
 /** @param {import('../../types.js').Ctx} ctx @param {import('../../figure/zookeeper-values.js').ZkClient} client
- * @param {import('../../figure/zookeeper-values.js').ZkClient[]} clients all of them */
-function terminalFigure(ctx, client, clients) {
+ * @param {import('../../figure/zookeeper-values.js').ZkClient[]} clients all of them @param {ReturnType<typeof partOf>} part */
+function terminalFigure(ctx, client, clients, {output: all, isActive}) {
   const {name, phase, server, session, state} = client;
   const {t} = ctx.i18n;
   const {direction} = ctx;
-  const {output: all, isActive} = partOf(ctx, client);
   const output = all.slice(-Math.ceil(LINES / clients.length));
   const isUsual = phase === 'connected' || !all.length;
-  const saysPhase = !direction || direction.asks || !isUsual || direction.topics?.includes('servers');
+  const saysPhase = !direction || direction.asks || !isUsual || (isActive && direction.topics?.includes('servers'));
   const areAllEmpty = clients.length <= EMPTY_SHELLS && !clients.some(it => it.state.output.some(isPrinted));
-  const isSilent = !(output.length || state.lines.length || areAllEmpty);
+  // Whoever has printed keeps its screen, so that the others stay in their places.
+  const isSilent = !(state.output.some(isPrinted) || state.lines.length || areAllEmpty);
+  const shown = (/** @type {string} */ text) => (direction && !direction.asks ? under(text, name) : text);
   return html`<section class="lt-client lt-${phase} ${isSilent ? 'lt-silent' : ''} ${isActive ? '' : 'lt-idle'}"><h3>${name} ${session ? html`<span class="z-kind ephemeral ${colourOf(session)}" aria-hidden="true"></span>` : nothing}
       <span class=${saysPhase ? 'z-lag' : 'hidden'}>${t(`zk.phase.${phase}`, {server})}</span></h3>
-    <div class="z-screen" tabindex="0" role="group" aria-label=${name}>${output.map((/** @type {any} */ line) => html`<div class=${kind(line)}>${line.text}</div>`)}${state.lines.map((/** @type {string} */ line) => html`<div class="z-waits">… ${line}</div>`)}</div></section>`;
+    <div class="z-screen" tabindex="0" role="group" aria-label=${name}>${output.map((/** @type {any} */ line) => html`<div class=${kind(line)}>${shown(line.text)}</div>`)}${state.lines.map((/** @type {string} */ line) => html`<div class="z-waits">… ${line}</div>`)}</div></section>`;
 }
 
 /** @param {import('./printed.js').Line} line */

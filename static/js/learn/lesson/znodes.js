@@ -44,6 +44,10 @@ function serversUp(view) {
   return {up, told};
 }
 
+/** @param {import('../../types.js').Ctx} ctx @param {string} node whose tree it is */
+const heading = ({i18n: {t}}, node) =>
+  html`<h3>${t('stage.tab.znodes')} <span class="z-lag">${t('lesson.zk.on', {node})}</span></h3>`;
+
 /** The tree without its numbers, as it stands beside the shells.
  * @param {import('../../types.js').Ctx} ctx @param {import('../../types.js').View} view */
 export function smallTree(ctx, view) {
@@ -56,7 +60,7 @@ export function smallTree(ctx, view) {
       <span class=${mzxid === state.lastProcessed ? 'lz-fresh' : ''}><span class="hidden">${path.slice(0, -shortOf(path).length)}</span>${abbreviated(shortOf(path))}</span>
       <q class="lz-data">${text(data)}</q>${owner ? html` <span class="hidden">${t('lesson.zk.owner', {owner: ownerName(ctx, view, owner)})}</span>` : nothing}</li>`;
   const znodes = [...treeOf(state)].sort(([a], [b]) => byPlace(a, b));
-  return html`<section class="lt-tree"><h3>${t('stage.tab.znodes')} <span class="z-lag">${t('lesson.zk.on', {node: told})}</span></h3>
+  return html`<section class="lt-tree">${heading(ctx, told)}
     ${znodes.length ? html`<ul role="list">${znodes.map(item)}</ul>` : html`<p class="z-lag">${t('lesson.zk.empty')}</p>`}</section>`;
 }
 
@@ -79,7 +83,7 @@ function panel(ctx, view) {
         ? html`<tr class=${`lz-gone ${all.size ? 'lz-own' : ''}`}><th scope="row" class=${indentClass(path)}><span class="z-kind" aria-hidden="true"></span> ${shortOf(path)}</th><td></td><td></td><td class="lz-wide"></td><td class="lz-wide"></td></tr>`
         : row(ctx, view, path, tree.get(path) ?? null, lastProcessed, others),
     );
-  return html`<h3>${t('stage.tab.znodes')}</h3><p class="z-lag">${t('lesson.zk.told', {node: told})}</p>
+  return html`${heading(ctx, told)}
     <table class="lz ${[...all.keys()].some(path => nameOf(path).length > LONG) ? 'lz-slim' : ''}" data-fields=${ctx.direction?.fields?.join(' ') ?? ''}><thead><tr><th>${t('lesson.zk.path')}</th><th data-under="mZxid">dataVersion</th><th data-under="pZxid">cversion</th><th class="lz-wide">mZxid</th><th class="lz-wide">pZxid</th></tr></thead>
     <tbody>${rows}</tbody></table>`;
 }
@@ -119,6 +123,8 @@ function row(ctx, view, path, z, last, others) {
   const fresh = (/** @type {number} */ zxid) => (zxid === last ? 'lz-fresh' : '');
   const owner = z?.owner ? ownerName(ctx, view, z.owner) : '';
   const label = abbreviated(shortOf(path));
+  const {asks, topics} = ctx.direction ?? {};
+  const isEcho = owner === text(z?.data) && !asks && !topics?.includes('session'); // a recipe writes its own name
   const apart = others
     .filter(([, tree]) => znodeText(tree.get(path)) !== znodeText(z ?? undefined))
     .map(([name, tree]) =>
@@ -128,7 +134,7 @@ function row(ctx, view, path, z, last, others) {
       }),
     );
   return html`<tr class=${z ? '' : 'lz-gone'}><th scope="row" class=${indentClass(path)}><span class="z-kind ${owner ? `ephemeral ${colourOf(z?.owner ?? 0)}` : ''}" aria-hidden="true"></span>
-      ${z ? label : html`<s>${label}</s>`} <q class="lz-data">${text(z?.data)}</q>${owner ? html` <span class="z-small">${t('lesson.zk.owner', {owner})}</span>` : nothing}
+      ${z ? label : html`<s>${label}</s>`} <q class="lz-data">${text(z?.data)}</q>${owner ? html` <span class=${isEcho ? 'hidden' : 'z-small'}>${t('lesson.zk.owner', {owner})}</span>` : nothing}
       ${apart.length ? html`<span class="lz-apart">${apart.join(' ')}</span>` : nothing}</th>
     <td class=${z ? fresh(z.mzxid) : ''} data-under=${z ? hex(z.mzxid) : ''}>${z?.version}</td><td class=${z ? fresh(z.pzxid) : ''} data-under=${z ? hex(z.pzxid) : ''}>${z ? 2 * z.creates - z.children : ''}</td>
     <td class="lz-wide ${z ? fresh(z.mzxid) : ''}">${z && hex(z.mzxid)}</td><td class="lz-wide ${z ? fresh(z.pzxid) : ''}">${z && hex(z.pzxid)}</td></tr>`;

@@ -50,6 +50,7 @@ export function sparingBoard(board, ids, parts, topics = []) {
   return {
     ...board,
     remark,
+    isSparing: true,
     rows: topics.includes('era') ? spared : spared.map(row => withoutRepeatedTerms(row, board, topics)),
   };
 }
