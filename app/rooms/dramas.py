@@ -17,6 +17,7 @@ from app.rooms.branch import MAX, Branch
 from app.rooms.clock import Clock
 from app.rooms.opening import Opening
 from app.rooms.record import Record
+from app.rooms.rest import Rest
 from app.sim.cluster import Cluster
 from app.sim.commands import Command, Load
 from app.sim.errors import Refused
@@ -30,8 +31,6 @@ from protocols.registry import PROTOCOLS, client_of
 FIRST, PAUSE, LOOK = 1.0, 12.0, 1.0
 """Seconds on the wall: before the first act, between two, in which people can read how one has ended, and
 between two looks at whether it is over."""
-SILENCE = 60.0
-"""So many after somebody has done something."""
 GUEST = "guest"
 
 
@@ -70,25 +69,22 @@ class Dramas:
         self._loaded_services = {order.service for order in orders if isinstance(order, Load)}
         """Protocols for which the script sets a client to work."""
         self._opening = Opening() if live else None
-        self._silence = 0.0
+        self._rest = Rest()
         self._plays: dict[str, Play] = {}
         self._branch: Branch | None = None
 
     def be_silent(self) -> None:
         """Interrupt all dramas, because somebody acts."""
-        self._silence = SILENCE
+        self._rest.begin()
         for play in self._plays.values():
             play.steps.clear()
-
-    def end_silence(self) -> None:
-        self._silence = 0.0
 
     def tick(self, wall_seconds: float) -> None:
         """Advance the dramas by so much time for those who look."""
         branch = self._tree.current
         if branch is not self._branch:
             self._branch, self._plays = branch, {}
-        self._silence = max(0.0, self._silence - wall_seconds)
+        self._rest.tick(branch, wall_seconds)
         if branch.is_held:  # a story is not interrupted, but it counts as the pause between two acts
             for play in self._plays.values():
                 play.seconds_left -= wall_seconds
@@ -96,7 +92,12 @@ class Dramas:
         election = self._opening.tick(branch) if self._opening else None
         if not branch.playing or self._audience.class_driver is not None:
             return
-        if election and not self._silence and not self._clock.has_clients and is_undisturbed(self._cluster):
+        if (
+            election
+            and not self._rest.lasts
+            and not self._clock.has_clients
+            and is_undisturbed(self._cluster)
+        ):
             self._execute_next(election)
         wanted = self._protocols_to_play(branch)
         for service in [service for service in self._plays if service not in wanted]:
@@ -130,7 +131,7 @@ class Dramas:
                 self._execute_next(play.steps.popleft()[1])
             return
         play.seconds_left -= wall_seconds
-        if self._silence or play.seconds_left > 0:
+        if self._rest.lasts or play.seconds_left > 0:
             return
         over = is_undisturbed(self._cluster) and not self._is_busy(play)
         if over and play.has_ended:

@@ -12,12 +12,12 @@ from contextlib import suppress
 from app.rooms.branch import Branch
 from app.rooms.clock import Publish
 from app.rooms.record import Record
+from app.rooms.rest import Rest
 from app.sim.commands import Load
 from app.sim.errors import Refused
 from app.sim.grammar import parse
 from protocols.registry import client_of
 
-REST_SECONDS = 60.0
 LONGEST_SCRIPT_US, LOOK_US = 3_000_000, 20_000
 """The virtual time in which the script is expected to end, and that between two looks at whether it has."""
 SETTLES_US = 250_000
@@ -32,28 +32,25 @@ class Loads:
         self._publish = publish
         commands = (parse(text) for step in record.config.script for text in step.do)
         self._scripted = [command for command in commands if isinstance(command, Load) and command.service]
-        self._seconds_left = 0.0
+        self._rest = Rest()
         current = self._tree.current
         self._resting = {it.service for it in self._scripted if not self._interval(current, it)}
         """The services whose load is to begin again. After a restart of the server: all that are off."""
 
     def rest(self, branch: Branch) -> None:
         if branch is self._tree.current:
-            self._seconds_left = REST_SECONDS
+            self._rest.begin()
         self._stop(branch)
-
-    def end_rest(self) -> None:
-        self._seconds_left = 0.0
 
     def tick(self, wall_seconds: float) -> None:
         """Stop or continue the loads. One that somebody has set to another interval is left alone."""
-        self._seconds_left -= wall_seconds
+        self._rest.tick(self._tree.current, wall_seconds)
         for branch in self._tree:
             if branch.is_held or not (branch.watchers or branch is self._tree.current):
                 continue
             if not branch.wants_background:
                 self._quieten(branch)
-            elif branch is self._tree.current and self._seconds_left > 0:
+            elif branch is self._tree.current and self._rest.lasts:
                 self._stop(branch)
             elif self._has_begun(branch):
                 self._continue(branch)

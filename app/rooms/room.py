@@ -218,8 +218,6 @@ class Room:
                     self.repairs.give_up(viewer)
                 return self._enter(fresh, viewer)
             case wire.Show(services=services, paced=paced, background=background):
-                if background and viewer.background is False:
-                    self._end_rest(viewer)
                 viewer.shown_services, viewer.paced, viewer.background = services, paced, background
                 return {}
             case _:
@@ -270,13 +268,6 @@ class Room:
     def _rest_loads(self, branch: Branch) -> None:
         if self.loads is not None and self.audience.class_driver is None:
             self.loads.rest(branch)
-
-    def _end_rest(self, viewer: Viewer) -> None:
-        """Begin the background work at once for a viewer who asks for it, unless it would disturb others."""
-        if list(self.tree.current.watchers.values()) == [viewer]:
-            self.dramas.end_silence()
-            if self.loads is not None:
-                self.loads.end_rest()
 
     def _must_drive(self, viewer: Viewer) -> None:
         watches = viewer.host is not None

@@ -6,9 +6,10 @@ import pytest
 
 from app.resources import SCENARIOS
 from app.rooms import wire
-from app.rooms.dramas import PAUSE, SILENCE
+from app.rooms.dramas import PAUSE
 from app.rooms.metrics import Metrics
 from app.rooms.record import Record
+from app.rooms.rest import REST_SECONDS
 from app.rooms.room import Room
 from app.settings import Settings
 from app.sim.config import ClusterConfig
@@ -148,7 +149,7 @@ def test_whoever_acts_has_the_room_to_himself_for_a_while(alone: Room) -> None:
     pass_time(alone, 2)
     assert given(alone) == ["join guest1 on 2pc", "request guest1 transfer 1000 on 2pc"]
     person.say("request c1 transfer 1")
-    pass_time(alone, SILENCE - 1)
+    pass_time(alone, REST_SECONDS - 1)
     assert len(given(alone)) == 3
     pass_time(alone, 3 + PAUSE)
     assert len(given(alone)) > 3
@@ -177,10 +178,10 @@ def test_it_waits_as_long_as_something_is_broken(alone: Room) -> None:
     ):
         person.say(breaks)
         before = len(given(alone))
-        pass_time(alone, 2 * SILENCE)
+        pass_time(alone, 2 * REST_SECONDS)
         assert len(given(alone)) == before
         person.say(mends)
-        pass_time(alone, SILENCE + 3 + PAUSE)
+        pass_time(alone, REST_SECONDS + 3 + PAUSE)
         assert len(given(alone)) > before + 1
 
 
@@ -226,5 +227,5 @@ def test_a_room_that_has_something_to_do_is_left_alone(work: dict[str, object]) 
     own = [] if work else ["load c1 400ms"]
     for text in own:
         person.say(text)
-    pass_time(room, SILENCE + 20)
+    pass_time(room, REST_SECONDS + 20)
     assert given(room) == own

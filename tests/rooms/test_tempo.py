@@ -6,7 +6,7 @@ import pytest
 
 from app.resources import SCENARIOS
 from app.rooms import wire
-from app.rooms.loads import REST_SECONDS
+from app.rooms.rest import REST_SECONDS
 from app.rooms.room import Room
 from app.rooms.tempo import LONGEST_EXPERIMENT_SECONDS
 from app.sim.config import read_config

@@ -415,19 +415,23 @@ def test_with_a_seeded_bug_an_answer_is_not_taken_for_a_majority(browser: Browse
 
 @pytest.mark.parametrize(("service", "begun"), [("raft", "load c1 400ms"), ("paxos", "propose")])
 @pytest.mark.parametrize("is_alone", [True, False])
-def test_background_clients_begin_at_once_after_a_press_unless_others_watch(
+def test_chosen_background_clients_go_on_soon_after_a_story_unless_others_watch(
     browser: Browser, service: str, begun: str, is_alone: bool
 ) -> None:
     visitor = arrive(browser, service)
     visitor.look_for(3)
     visitor.look(press=next(iter(visitor.page.buttons)))
-    visitor.look_for(25)
+    visitor.look(control=("story.background", None))
+    branch = visitor.room.tree.current
+    assert visitor.look_until(lambda: branch.is_held)
+    assert visitor.look_until(lambda: not branch.is_held)
     if not is_alone:
         Visitor(visitor.room, browser, service, drives=False).look_for(0.2)
     journal = line_of(visitor).journal
     given = len(journal)
-    visitor.look(control=("story.background", None))
     visitor.look_for(5)
+    assert len(journal) == given
+    visitor.look_for(6)
     assert any(begun in text for *_, text in journal[given:]) is is_alone
 
 
