@@ -151,3 +151,14 @@ test('a story about something else words only a command that some log lacks, and
   assert.deepEqual(said(true, same), ['', '', '']);
   for (const words of [said(false, same), said(true, shorter)]) assert.deepEqual(words, ['', 'slot 2', 'x=2']);
 });
+
+test('brief logs say over a column that only snapshots hold it', () => {
+  const gone = {text: 'stage.board.snapshot', look: 'hollow'};
+  const kept = {text: 'x=1', sub: 'term 1', look: 'solid', colour: 'era-1'};
+  const rows = [gone, kept].map((second, i) => ({id: FIVE[i], cells: {1: gone, 2: second}}));
+  const columns = ['1', '2'].map(key => ({key, title: `index ${key}`, short: key}));
+  assert.deepEqual(
+    briefBoard({kind: 'logs', rows, columns}, i18n).columns.map(({title}) => title),
+    [gone.text, 'term 1'],
+  );
+});

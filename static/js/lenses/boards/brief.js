@@ -50,7 +50,7 @@ const saying = (cell, text, sub = '') => ({...cell, text, sub, brief: [text, sub
 const faded = cell => ({...saying(cell, ''), isFaded: true, lit: false});
 
 /** The entry that is followed has words, or else the latest command; and so have entries that conflict. A column's title is
- * its term. A story about something else leaves out a command that all logs have.
+ * its term, or says that only snapshots hold it. A story about something else leaves out a command that all logs have.
  * @param {Board} board @param {I18n} i18n @param {boolean} isAside @returns {Board} */
 function logs(board, {t}, isAside) {
   const cellsOf = (/** @type {string} */ key) => board.rows.flatMap(({cells}) => cells[key] ?? []);
@@ -67,8 +67,10 @@ function logs(board, {t}, isAside) {
     const term = cell.look !== 'hollow' && cell.colour !== usual(key)?.colour && conflicts(key) ? cell.sub : '';
     return key === followed?.key || conflicts(key) ? {...saying(cell, cell.text, term), lit: false} : faded(cell);
   });
+  const snapshot = t('stage.board.snapshot');
   /** Those titled by their position have a `short` title. @param {Column} column */
   const titleOf = ({key, title, short}) => {
+    if (cellsOf(key).length && cellsOf(key).every(({text}) => text === snapshot)) return snapshot;
     if (short) return /.*\d.*/.exec(usual(key)?.sub ?? '')?.[0] ?? '';
     return !board.hasSlots || key === followed?.key || conflicts(key) ? title : '';
   };
