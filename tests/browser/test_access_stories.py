@@ -11,6 +11,7 @@ from tests.browser.conftest import OpenPage
 from tests.browser.lasting import quiet, room_at
 from tests.browser.moves import address_of, play
 from tests.browser.spoken import LISTENING, spoken, wait_to_hear
+from tests.browser.test_quiet import open_quiet
 from tests.serving import Served
 
 pytestmark = [pytest.mark.browser, pytest.mark.slow]
@@ -109,3 +110,21 @@ def test_a_request_is_spoken_once(open_page: OpenPage, served: Served) -> None:
     page.get_by_role("button", name="Write a value").press("Enter")
     wait_to_hear(page, " sends x=")
     assert " asks " not in " ".join(spoken(page))
+
+
+def test_arrows_on_the_trail_move_by_beats(open_page: OpenPage, served: Served) -> None:
+    page = open_quiet(open_page, room_at(served, 600), size=LAPTOP)
+    page.get_by_role("button", name="Crash the leader").press("Enter")
+    told = page.locator(".trail-marks .told")
+    expect(told.nth(1)).to_be_attached()
+    back = page.locator('[data-action="story.back"]')
+    back.press("ArrowLeft")
+    expect(page.locator(".chip.past")).to_be_visible()
+    expect(back).to_be_focused()
+    expect(page.locator(".chip.resume")).to_be_hidden()
+
+
+def test_magnified_the_way_out_of_a_pause_is_in_sight(open_page: OpenPage, served: Served) -> None:
+    page = open_quiet(open_page, room_at(served, 600), size=LAPTOP)
+    page.locator(".invitation").first.evaluate("el => el.scrollIntoView({block: 'end'})")
+    expect(page.locator(".chip.resume")).to_be_in_viewport(ratio=0.9)

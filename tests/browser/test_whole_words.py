@@ -75,3 +75,9 @@ def test_a_phone_has_room_for_the_way_out_of_a_pair(
     assert page.evaluate(CUT_OFF) == []
     page.locator(".pairing").click(timeout=10_000)
     expect(page.locator(".pair")).to_have_count(0)
+
+
+def test_two_protocols_on_a_phone_offer_to_crash_the_leader(open_page: OpenPage, served: Served) -> None:
+    room = room_at(served, 2500, services=["raft", "zookeeper"])
+    page = open_quiet(open_page, room, "?show=raft,zookeeper", size=PHONE)
+    expect(page.locator(".invitation:visible")).to_have_text(["Send to both", "Crash the leader"])

@@ -4,6 +4,9 @@ import {button, h, hide, icon, replace, set, text} from '../../core/dom.js';
 
 /** @import {Ctx} from '../../types.js' */
 
+/** On the trail, the arrow keys move by beats and not by events. @type {Record<string, string>} */
+const ARROWS = {ArrowLeft: 'story.back', ArrowRight: 'story.go'};
+
 export class Trail {
   /** @param {HTMLElement} root @param {Ctx} ctx @param {import('./player.js').Player} player */
   constructor(root, ctx, player) {
@@ -22,7 +25,16 @@ export class Trail {
     ];
     const [back, ...onwards] = this.controls;
     this.root = h('div', {class: 'trail', hidden: true}, [this.phase, back, this.marks, ...onwards]);
+    this.root.addEventListener('keydown', (/** @type {KeyboardEvent} */ e) => this.key(e));
     root.append(this.root);
+  }
+
+  /** @param {KeyboardEvent} e */
+  key(e) {
+    if (!ARROWS[e.key] || e.shiftKey || e.altKey || e.ctrlKey || e.metaKey) return;
+    e.preventDefault();
+    e.stopPropagation();
+    this.ctx.actions.run(ARROWS[e.key]);
   }
 
   /** @returns {boolean} whether there is a story */
