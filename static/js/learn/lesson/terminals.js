@@ -24,7 +24,7 @@ export function mountTyped(root, ctx) {
   return {
     draw: whileVisible(root, shown => {
       const clients = clientsOf(ctx, shown.view);
-      if (known) for (const client of clients) announceOutput(client, known.get(client.name) ?? 0);
+      if (known) for (const client of clients) announceOutput(client, known.get(client.name) ?? 0, ctx);
       known = new Map(clients.map(({name, state}) => [name, state.output.at(-1)?.number ?? 0]));
       render(
         html`${shown.view ? smallTree(ctx, shown.view) : nothing}
@@ -67,10 +67,12 @@ function scroll(screen, fields) {
     screen.scrollTop += first.getBoundingClientRect().top - screen.getBoundingClientRect().top - screen.clientTop;
 }
 
-/** @param {import('../../figure/zookeeper-values.js').ZkClient} client @param {number} known the number of its last line so far */
-function announceOutput({name, state}, known) {
+/** @param {import('../../figure/zookeeper-values.js').ZkClient} client @param {number} known the number of its last line so far
+ * @param {import('../../types.js').Ctx} ctx */
+function announceOutput({name, state}, known, {direction}) {
   /** @type {{number: number, text: string}[]} */ const output = state.output;
-  const lines = output.filter(line => line.number > known && isPrinted(line)).slice(-SPOKEN_LINES);
+  const fresh = output.filter(line => line.number > known && isPrinted(line));
+  const lines = (direction ? spokenOf(fresh, direction) : fresh).slice(-SPOKEN_LINES);
   const words = lines.map(({text}) => withoutPrompt(text)).join('; ');
   if (words) announce(words.startsWith(`${name} `) ? `${words}.` : `${name}: ${words}.`, 'story');
 }

@@ -35,6 +35,7 @@ export function mountShell(root, ctx, clients, give) {
     typedLine: (/** @type {unknown} */ _, /** @type {{text: string}} */ {text}) =>
       html`<div class="z-typed">${text}</div>`,
     waits: () => nothing,
+    announceWait() {}, // a line gets its answer at once
     tools: () => nothing,
   });
   return {

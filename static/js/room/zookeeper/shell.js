@@ -81,7 +81,7 @@ class Shell {
     const client = all.find(c => c.name === this.hand.name) ?? null;
     render(this.panel(all, client), this.root);
     if (this.opened) this.takeFocus();
-    if (client && shown.live) this.announceOutput(client.state.output);
+    if (client && shown.live) this.announceOutput(client.state);
     const printed = client?.state.output.at(-1)?.number ?? 0;
     if (`${client?.name} ${printed}` !== this.printed) {
       this.printed = `${client?.name} ${printed}`;
@@ -90,14 +90,18 @@ class Shell {
     }
   }
 
-  /** @param {{number: number, text: string}[]} output */
-  announceOutput(output) {
+  /** A command that prints nothing is said to be done.
+   * @param {{output: {number: number, text: string}[], typing: boolean, lines: string[]}} state of the client */
+  announceOutput({output, typing, lines: waiting}) {
     const {announced} = this;
-    if (announced === null) return;
+    const last = output.at(-1);
+    if (announced === null || !last || last.number === announced) return;
+    if (isTyped(last) && (typing || waiting.length)) return;
     const lines = withoutUsage(output, this.ctx.i18n)
       .filter(line => line.number > announced && line.text && !isTyped(line))
       .map(line => line.text);
-    this.announced = output.at(-1)?.number ?? 0;
+    if (isTyped(last)) lines.push(this.ctx.i18n.t('zk.shell.done'));
+    this.announced = last.number;
     const more = lines.length - MOST_ANNOUNCED_LINES;
     announce(lines.slice(0, MOST_ANNOUNCED_LINES).join('\n'));
     if (more > 0) announce(this.ctx.i18n.t('zk.shell.more', {count: more}));
@@ -144,13 +148,13 @@ class Shell {
     const {output = [], lines = [], typing = false} = client?.state ?? {};
     const waits = typing || lines.length;
     if (!output.length && !waits) return html`<p class="z-greeting">${t('zk.shell.greeting')}</p>`;
-    return html`${withoutUsage(output, this.ctx.i18n).map((/** @type {any} */ line) =>
+    const printed = withoutUsage(output, this.ctx.i18n).map(line =>
       isTyped(line)
         ? this.typedLine(client, line)
         : html`<div class=${/^WATCHER|^WatchedEvent/.test(line.text) ? 'z-event' : ''}>${line.text || ' '}</div>`,
-    )}
-      ${lines.map((/** @type {string} */ line) => html`<div class="z-waits">… ${line}</div>`)}
-      ${waits ? this.waits() : nothing}`;
+    );
+    const queued = lines.map((/** @type {string} */ line) => html`<div class="z-waits">… ${line}</div>`);
+    return [printed, queued, waits ? this.waits() : nothing]; // white space between them would be empty lines
   }
 
   /** The answer comes when time goes on; on a small screen the button for that is under the panel. */
@@ -223,13 +227,17 @@ class Shell {
     this.announced = client?.state.output.at(-1)?.number ?? 0;
     try {
       await this.hand.line(line);
-      if (!this.ctx.playhead.playing) announce(this.ctx.i18n.t('zk.shell.waits.paused'));
+      this.announceWait();
     } catch (error) {
       field.value = line;
       this.problem = this.ctx.actions.explain(error);
     }
     this.again();
     field.focus();
+  }
+
+  announceWait() {
+    if (!this.ctx.playhead.playing) announce(this.ctx.i18n.t('zk.shell.waits.paused'));
   }
 
   /** @param {KeyboardEvent} e */
