@@ -444,3 +444,16 @@ def test_only_the_visitor_acts_unless_background_clients_are_chosen(browser: Bro
     visitor.look(control=("story.background", None))
     assert visitor.look_until(lambda: any("guest1" in text for *_, text in journal), patience=20)
     assert any(text.startswith("load c1 400ms") for *_, text in journal[given:])
+
+
+@pytest.mark.parametrize("service", ["raft,zookeeper", "raft,multi-paxos", "multi-paxos,raft"])
+def test_background_clients_that_stop_are_no_part_of_a_press(browser: Browser, service: str) -> None:
+    """The room stops them after the first command of a press, here between the crashes of two leaders."""
+    visitor = arrive(browser, service, background=True)
+    visitor.look_for(80)
+    journal = line_of(visitor).journal
+    given = len(journal)
+    visitor.look("Crash the leader")
+    visitor.look_for(2)
+    assert [text.split()[0] for *_, text in journal[given:]] == ["crash", "load", "load", "crash"]
+    assert all("ask.order" not in beat for beat in browser.draw(ask="beats"))

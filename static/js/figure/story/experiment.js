@@ -29,7 +29,7 @@ export class Experiment {
     this.lens = lens;
     this.conclusions = conclusionsOf(lens);
     this.before = this.scene = new Scene(before, lens);
-    const commands = new Set(events.filter(e => e.kind === 'command').map(e => e.seq));
+    const commands = new Set(commandsIn(events).map(e => e.seq));
     const direct = events.filter(e => commands.has(e.cause));
     /** As they were typed. @type {string[]} */
     this.commands = events.filter(e => commands.has(e.seq)).map(e => e.body[0]);
@@ -148,6 +148,11 @@ export class Experiment {
     return ROUTINE.test(first.key) || sentences.some(({key}) => key === first.key) ? sentences : [first, sentences[0]];
   }
 }
+
+/** Without those by which the room stops its background clients, as soon as a press has given its first command.
+ * @param {TraceEvent[]} events */
+const commandsIn = events =>
+  events.filter(e => e.kind === 'command').filter((e, i) => i === 0 || !/^load \S+ off\b/.test(e.body[0]));
 
 /** Names the smaller side, if the servers fall into two. @param {Scene} scene */
 function cutIn(scene) {
