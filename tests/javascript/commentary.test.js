@@ -78,3 +78,15 @@ test('beside a lesson’s card nothing is a turn', () => {
   heard(1);
   assert.equal(heard(2), 'event: n1 crash');
 });
+
+test('after a fault, background requests are still routine, and other stories are not', () => {
+  const floor = {speech: {kind: 'beat', parts: [{text: 'words'}]}, topic: ''};
+  let beat = {};
+  const narrator = {voices: new Map([['raft', {floor}]]), beatOf: () => beat};
+  const {heard} = room({b1: []}, {narrator, story: {background: true}});
+  const levelOf = (topic, told) => {
+    [floor.topic, beat] = [topic, told];
+    return heard(0, {down: true}).split(':')[0];
+  };
+  assert.deepEqual([levelOf('write', {client: 'c1'}), levelOf('election', {})], ['event', 'story']);
+});

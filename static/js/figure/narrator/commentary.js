@@ -133,7 +133,8 @@ export class Commentary {
       if (speech?.kind !== 'beat' || !topic || topic === this.beats.get(service)) continue;
       this.beats.set(service, topic);
       const isOwn = Boolean(narrator?.player?.teller?.plan?.stories[service]?.conclusion.length);
-      const isNews = this.isDisturbed || !story?.background;
+      const isRoutine = !isOwn && Boolean(narrator?.beatOf(service)?.client);
+      const isNews = !story?.background || (this.isDisturbed && !isRoutine);
       const level = isOwn && (steps.length === count || this.awaitsOpening) ? 'result' : isNews ? 'story' : 'event';
       if (isOwn) this.awaitsOpening = false;
       if (isOwn || !this.cardSpeaks) this.tell(this.named(service, textOf(speech.parts)), level);
