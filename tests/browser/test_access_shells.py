@@ -52,3 +52,9 @@ def test_a_narrow_shell_has_room_for_a_command_and_its_answer(open_page: OpenPag
     field = page.locator("#z-line")
     field.fill("set -v 4 /n 9")
     assert field.evaluate("el => el.scrollWidth <= el.clientWidth")
+
+
+def test_magnified_the_page_stays_with_the_shells_answer(open_page: OpenPage, served: Served) -> None:
+    page = open_page(address_of(served, "zk-lock-shell/build"), size=MAGNIFIED)
+    play(page, "'c1: ls /'")
+    expect(page.locator(".z-screen div", has_text="[zookeeper]").last).to_be_in_viewport(ratio=0.9)

@@ -284,10 +284,11 @@ export class Played extends Aside {
   }
 
   /** Where the page scrolls, the verdict and the buttons under it take the story's place in the window. The picture stays
-   * while the focus is in it and there is nothing to read, and it stays above the words of a win. */
+   * while the focus is in it and there is nothing to read, and it stays above the words of a win. So does a shell. */
   showVerdict() {
     if (document.documentElement.scrollHeight <= innerHeight + 1) return;
     if (this.isSilent && document.activeElement?.closest('#stage')) return bringStoryIntoView();
+    if (this.isSilent && document.activeElement?.closest('.lm-shell')) return;
     const said = this.bar.querySelector('.lm-said');
     if (said && this.isWon && matchMedia(MAGNIFIED).matches) {
       focusPart(said);
