@@ -44,9 +44,10 @@ def test_a_scene_plays_a_real_run_and_another_when_asked(open_page: OpenPage) ->
     expect(page.locator("#one .f-served li").first).to_contain_text(f"c1 {answered} answered")
     asked: list[Route] = []
     page.route("**/recording", lambda route: asked.append(route))
+    page.locator("#one .f-area").evaluate("el => el.scrollIntoView({block: 'center'})")  # unseen, it stops
     with page.expect_request("**/recording"):
         page.get_by_role("button", name="Three servers", exact=True).click()
-    dress(page, (1000, 700))  # draws again what is still shown, which does not stop the next run
+    dress(page, (1000, 1100))  # draws again what is still shown, which does not stop the next run
     asked[0].continue_()
     expect(page.locator("#one .f-stage .node")).to_have_count(3)
     expect(page.locator("#one .f-play")).to_have_attribute("aria-label", "Pause")
