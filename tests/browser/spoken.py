@@ -54,6 +54,9 @@ def unseen_stops(page: Page, most: int = 80) -> list[str]:
         if stop and not stop["first"]:
             break
         stops += bool(stop)
+        if stop and stop["fault"]:  # a board's close-up closes in the task after it has lost the focus
+            page.evaluate("new Promise(done => setTimeout(done))")
+            stop = page.evaluate(FOCUS_FAULT)
         faults += [stop["fault"]] if stop and stop["fault"] else []
     assert stops, "nothing takes the focus"
     return faults
