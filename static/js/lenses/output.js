@@ -2,7 +2,7 @@
 
 /** @typedef {{text: string}} Said */
 
-const PROMPT = /^\[zk: [^\]]*\] /;
+export const PROMPT = /^\[zk: [^\]]*\] /;
 const EVENT = /^WatchedEvent .*type:(Node\w+) path:(\S+)/;
 /** A sequential znode is known by its number. */
 const SEQUENTIAL = /[^\s/]*(\d{10})\b/g;

@@ -1,5 +1,7 @@
 /** Which of a client's lines its terminal shows in a step. */
 
+import {PROMPT} from '../../lenses/output.js';
+
 /** @typedef {{number: number, text: string}} Line */
 /** @typedef {Pick<import('../../figure/stage/direction.js').Direction, 'fields'|'topics'>} Subjects */
 
@@ -13,7 +15,7 @@ const RECALLED = 2;
 export const isTyped = ({text}) => text.startsWith('[zk: ');
 
 /** @param {string} text */
-export const withoutPrompt = text => text.replace(/^\[zk: [^\]]*\] /, '');
+export const withoutPrompt = text => text.replace(PROMPT, '');
 
 /** A line under its client's name needs neither the prompt nor that name. @param {string} text @param {string} client */
 export const under = (text, client) =>
