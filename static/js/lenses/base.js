@@ -67,7 +67,8 @@ export function baseLens(service, described, clients = {}) {
     lastCells(s, count) {
       const all = this.entries(s) ?? [];
       const before = Math.max(0, all.length - count);
-      return {before, cells: all.slice(before).map((entry, i) => this.cell(entry, before + i, s))};
+      const cells = all.slice(before).map((entry, i) => this.cell(entry, before + i, s));
+      return {before: before + (this.compacted?.(s) ?? 0), cells};
     },
     marks: () => [],
     lines: () => [],

@@ -1,7 +1,7 @@
 /** How the generals are drawn: each wears the colour of what he has decided. */
 
 import {ORDERS, board, operations} from './boards/byzantine-generals.js';
-import {requestInvitation, invitation, invitations} from './invitations.js';
+import {invitation, invitations, lastFollower, requestInvitation, withLiar} from './invitations.js';
 import {limits, situation} from './situations/generals.js';
 
 /** The colours of the two orders, among those of eras. @type {Record<string, number>} */
@@ -61,23 +61,5 @@ const isReady = s =>
   !s.isAsked &&
   s.up.every(id => s.state(id).battle === s.state(s.leader).battle && (!s.state(id).battle || s.state(id).decision));
 const attack = {...requestInvitation('attack', () => 'order attack'), isReady};
-const lying = /** @param {string|undefined} id @param {string} lie @param {import('../types.js').ClusterNow} s */ (
-  id,
-  lie,
-  s,
-) => {
-  const asked = attack.run(s);
-  return typeof asked === 'string' || !id ? asked : [`byzantine ${id} ${lie}`, ...asked];
-};
-const traitor = invitation(
-  'traitor',
-  'abort',
-  s =>
-    lying(
-      s.up.findLast(id => id !== s.leader),
-      'alters',
-      s,
-    ),
-  {isReady},
-);
-const twoFaced = invitation('two-faced', 'split', s => lying(s.leader, 'two-faced', s), {isReady});
+const traitor = invitation('traitor', 'abort', s => withLiar(lastFollower(s), 'alters', attack.run(s)), {isReady});
+const twoFaced = invitation('two-faced', 'split', s => withLiar(s.leader, 'two-faced', attack.run(s)), {isReady});

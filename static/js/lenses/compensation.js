@@ -1,6 +1,6 @@
 /** What the pictures of TCC and sagas share: accounts without locks, a coordinator, and participants that may fail. */
 
-import {invitation, invitations} from './invitations.js';
+import {invitation, invitations, lastFollower} from './invitations.js';
 import {isReady, refusal, refusalLook, sayAccount, transferPill, transferring} from './money.js';
 import {limits} from './situations/transactions.js';
 
@@ -63,7 +63,7 @@ const failLast = transfer =>
     'abort',
     s => {
       const asked = transfer.run(s);
-      const last = s.up.findLast(id => id !== s.leader);
+      const last = lastFollower(s);
       return typeof asked === 'string' || !last ? asked : [...refusal(s, last), ...asked];
     },
     {isReady},

@@ -1,7 +1,7 @@
 /** How HDFS is drawn: the active NameNode leads, JournalNodes have a log, and everybody wears the epoch that counts for it. */
 
 import {board, editWords, keeps, operations} from './boards/hdfs.js';
-import {requestInvitation, invitation, invitations} from './invitations.js';
+import {crashLeader, invitation, invitations, requestInvitation} from './invitations.js';
 import {situation} from './situations/hdfs.js';
 import {clientOf, znodesOf} from './situations/zookeeper.js';
 
@@ -108,9 +108,7 @@ export default base => ({
 const replyKind = ({error, segment, edits, epoch, lastPromisedEpoch}) =>
   error || (segment ? 'segment' : edits ? 'edits' : epoch ? '' : lastPromisedEpoch ? 'promised' : 'none');
 
-const crashActive = invitation('crash-active', 'close', s =>
-  s.leader ? [`crash ${s.leader}`] : 'actions.why.no-leader',
-);
+const crashActive = invitation('crash-active', 'close', crashLeader.run);
 const pauseActive = invitation('pause-active', 'close', s =>
   s.leader ? [`pause ${s.leader}`] : 'actions.why.no-leader',
 );

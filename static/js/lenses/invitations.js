@@ -65,16 +65,19 @@ const resume = invitation('resume', 'back2', s => (s.paused.length ? [`resume ${
 const honest = invitation('honest', 'heal', s =>
   s.liars.length ? [`byzantine ${s.liars[0]} off`] : 'actions.why.same-lie',
 );
+/** The last node that runs and does not lead. @param {ClusterNow} s */
+export const lastFollower = s => s.up.findLast(id => id !== s.leader);
+/** Makes a node lie before a request is sent. @param {string|undefined} id @param {string} lie @param {string[]|string} asked */
+export const withLiar = (id, lie, asked) =>
+  typeof asked === 'string' || !id ? asked : [`byzantine ${id} ${lie}`, ...asked];
 /** @param {Invitation} ask */
 const lieMore = ask =>
   invitation(
     'lie-more',
     'abort',
     s => {
-      const asked = ask.run(s);
       const one = s.up.find(id => !s.liars.includes(id));
-      if (!one) return 'actions.why.all-lie';
-      return typeof asked === 'string' ? asked : [`byzantine ${one} alters`, ...asked];
+      return one ? withLiar(one, 'alters', ask.run(s)) : 'actions.why.all-lie';
     },
     {isReady: ask.isReady},
   );
@@ -126,10 +129,9 @@ export const invitations = (calm, ask = write, crashAnother = crashMore) => ({
 
 /** For a service that has no better ones: only what it can do. @param {{leads: boolean, writes: boolean}} can */
 export function ordinary({leads, writes}) {
-  const {calm, ask, crashed, cut: apart, ...others} = invitations([write, cut, leads ? crashLeader : crashOne]);
+  const {calm, ask, crashed, cut: apart, paused, lying} = invitations([write, cut, leads ? crashLeader : crashOne]);
   const possible = (/** @type {Invitation[]} */ list) =>
     list.filter(({name}) => writes || (name !== 'write' && name !== 'still'));
-  const {paused, lying} = others;
   return {
     ask,
     calm: possible(calm),

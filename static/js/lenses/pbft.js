@@ -1,9 +1,9 @@
 /** How PBFT is drawn: three phases by number, the primary of the view, and what the latest request left in the store. */
 
 import {ORDERS, board, operations, orderWords} from './boards/pbft.js';
-import {requestInvitation, invitation, invitations, write} from './invitations.js';
+import {invitation, invitations, lastFollower, withLiar, write} from './invitations.js';
 import {limits, need, situation} from './situations/pbft.js';
-import {commandText, orderHue} from './values.js';
+import {commandText, mapValues, orderHue} from './values.js';
 
 /** @typedef {Record<string, any>} State */
 
@@ -43,10 +43,6 @@ export default base => {
       committed: p.n <= s.executed,
       durable: true,
     }),
-    lastCells(s, count) {
-      const {before, cells} = base.lastCells.call(this, s, count);
-      return {before: before + compacted(s), cells};
-    },
 
     message: m => ({
       ...{...base.message(m), ...LOOKS[m.type]},
@@ -75,10 +71,7 @@ export default base => {
 
     weight: (rule, data) => WEIGHTS[rule] ?? base.weight(rule, data),
     reference: name => (name === 'view' ? 'era' : base.reference(name)),
-    invitations: invitations(
-      [write, silent, lying],
-      requestInvitation('write', s => `put x ${s.number}`),
-    ),
+    invitations: invitations([write, silent, lying]),
   };
 };
 
@@ -137,22 +130,5 @@ const BRIEF = {
   snapshots: snapshot => Object.keys(snapshot.data).length,
 };
 
-/** @param {any} table @param {(value: any) => any} how */
-const mapValues = (table, how) =>
-  Array.isArray(table)
-    ? table.map(how)
-    : Object.fromEntries(Object.entries(table).map(([name, value]) => [name, how(value)]));
-
-/** Makes somebody lie, and asks for something. @param {string|undefined} id @param {string} lie @param {import('../types.js').ClusterNow} s */
-const makeLie = (id, lie, s) => {
-  const asked = write.run(s);
-  return typeof asked === 'string' || !id ? asked : [`byzantine ${id} ${lie}`, ...asked];
-};
-const silent = invitation('silent-primary', 'close', s => makeLie(s.leader, 'silent', s));
-const lying = invitation('lying-backup', 'abort', s =>
-  makeLie(
-    s.up.findLast(id => id !== s.leader),
-    'alters',
-    s,
-  ),
-);
+const silent = invitation('silent-primary', 'close', s => withLiar(s.leader, 'silent', write.run(s)));
+const lying = invitation('lying-backup', 'abort', s => withLiar(lastFollower(s), 'alters', write.run(s)));

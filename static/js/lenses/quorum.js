@@ -5,6 +5,7 @@ import {board, isSlow, operations} from './boards/quorum.js';
 import {crashOne, cut, duringFaults, invitation, invitations, requestInvitation} from './invitations.js';
 import {limits, situation} from './situations/quorum.js';
 import {clockOf, isOneForAll, levelsOf, missedBy, preference, replaces, unusedValue, valuesOf} from './versions.js';
+import {mapValues} from './values.js';
 
 export {levelsOf, preference};
 
@@ -219,9 +220,6 @@ const WEIGHTS = {
   compares: 0,
   agrees: 0,
 };
-
-/** @param {any} table @param {(value: any) => string} how */
-const mapValues = (table, how) => Object.fromEntries(Object.entries(table).map(([name, value]) => [name, how(value)]));
 
 /** Values with their vector clocks: `5 [n1:2 n2:1]`. @param {any} versions */
 const spell = versions =>

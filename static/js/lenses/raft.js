@@ -1,7 +1,7 @@
 /** How Raft is drawn: all that the pages know of Raft's fields, messages and rules by name. */
 
 import {board, operations} from './boards/raft.js';
-import {situation} from './situations/raft.js';
+import {situation, compacted} from './situations/raft.js';
 import {candidateHue, commandText} from './values.js';
 
 /** @typedef {import('../types.js').Message} Message */
@@ -64,10 +64,6 @@ export default base => ({
       committed: index <= (s.commitIndex ?? 0),
       durable: true,
     };
-  },
-  lastCells(s, count) {
-    const {before, cells} = base.lastCells.call(this, s, count);
-    return {before: before + compacted(s), cells};
   },
   marks: (s, peer) =>
     [
@@ -169,9 +165,6 @@ const WEIGHTS = {
   'quorum-checked': 0,
   'timer-goes-on': 0,
 };
-
-/** The last index that the snapshot stands for: the log begins behind it. @param {State} s */
-const compacted = s => s.snapshot?.lastIncludedIndex ?? 0;
 
 /** @param {any} command */
 const entryKind = command =>

@@ -55,6 +55,12 @@ export function shortText(value) {
   );
 }
 
+/** A table or a list with each value changed. @param {any} table @param {(value: any) => any} how */
+export const mapValues = (table, how) =>
+  Array.isArray(table)
+    ? table.map(how)
+    : Object.fromEntries(Object.entries(table).map(([name, value]) => [name, how(value)]));
+
 /** Eleven eras in a row look different (tokens era-1 to era-11); 0 is none. @param {number} era */
 export const eraLook = era => (era > 0 ? 1 + ((era - 1) % 11) : 0);
 

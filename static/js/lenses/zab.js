@@ -3,7 +3,7 @@
 import {COUNTERS} from './boards/zab-phases.js';
 import {board, epochOf, operations, zxidText} from './boards/zab.js';
 import {situation} from './situations/zab.js';
-import {candidateHue, commandText} from './values.js';
+import {candidateHue, commandText, mapValues} from './values.js';
 
 /** @typedef {import('../types.js').Message} Message */
 /** @typedef {Record<string, any>} State */
@@ -147,9 +147,7 @@ const WEIGHTS = {
 /** The same with zxids as people say them. In a ZAB state or packet only they are so large. @param {any} value @returns {any} */
 function readable(value) {
   if (typeof value === 'number') return value >= COUNTERS ? zxidText(value) : value;
-  if (Array.isArray(value)) return value.map(readable);
-  if (value === null || typeof value !== 'object') return value;
-  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, readable(inner)]));
+  return value !== null && typeof value === 'object' ? mapValues(value, readable) : value;
 }
 
 /** @param {Message} m */

@@ -80,9 +80,7 @@ function write(moment, {key, client, serial, op, s: own}, active) {
   const txid = s.retryCache?.[client].txid ?? 0;
   const names = op.op === 'ls' ? ['request', 'answer'] : ['request', 'durable', 'answer'];
   const isOpen = txid > s.synced;
-  const isAnswered = moment.flying.some(
-    m => m.dst === client && m.fields.status === 'ok' && m.fields.serial === serial,
-  );
+  const isAnswered = moment.isAnswering(client, serial);
   const at = !own.pending ? names.length : isOpen ? 1 : node || isAnswered ? names.length - 1 : 0;
   const steps = stepsOf(moment, names, -1, {client});
   if (isOpen && s.call === 'Journal' && txid <= s.segment.last)

@@ -37,6 +37,11 @@ export class Moment extends Scene {
     return Object.values(this.view.messages).filter(m => m.service === service || m.service === client);
   }
 
+  /** Whether the answer to a client's request is on its way. @param {string} client @param {number} serial */
+  isAnswering(client, serial) {
+    return this.flying.some(m => m.dst === client && m.fields.status === 'ok' && m.fields.serial === serial);
+  }
+
   /** How far a running timer has come, from 0 to 1. @param {string} id @param {string} name */
   timer(id, name) {
     const [setAt, due] = this.view.nodes[id]?.services[this.lens.service]?.timers[name] ?? [];

@@ -4,6 +4,7 @@ import {allHearALeader} from '../situations/leaders.js';
 import {compare} from '../situations/paxos.js';
 import {commandText} from '../values.js';
 import {commandWords, logsBoard} from './logs.js';
+import {requestsOf} from './numbered.js';
 
 /** @import {Fields} from '../../types.js' */
 /** @import {Moment} from './moment.js' */
@@ -27,8 +28,7 @@ const inRole = (moment, role) =>
 /** @param {Moment} moment @returns {Operation[]} */
 export function operations(moment) {
   const leaders = inRole(moment, 'leader');
-  const clients = Object.keys(moment.view.nodes).filter(id => moment.view.nodes[id].client);
-  const requests = clients.flatMap(id => request(moment, id, leaders));
+  const requests = requestsOf(moment).map(one => request(moment, one, leaders));
   const won = leaders.slice(0, 1).map(leader => election(moment, leader));
   const mustWait = won.some(({at, steps, failed}) => at < steps.length && !failed); // for the old slots
   return [
@@ -89,18 +89,11 @@ function slotOf(s, client, serial) {
   return slot ? Number(slot) : s.log.findLastIndex(isIt) + 1;
 }
 
-/** What a client waits for, or was answered last. @param {Moment} moment @param {string} client @param {Server[]} leaders @returns {Operation[]} */
-function request(moment, client, leaders) {
-  const {status, services} = moment.view.nodes[client];
-  const {pending, answers} = services[moment.lens.client]?.state ?? {};
-  const op = pending ?? answers?.at(-1);
-  if (!op?.op || status !== 'up') return [];
-  const {serial} = op;
+/** @param {Moment} moment @param {ReturnType<typeof requestsOf>[0]} asked @param {Server[]} leaders @returns {Operation} */
+function request(moment, {key, client, serial, op, s: {pending}}, leaders) {
   const leader = leaders.find(({s}) => slotOf(s, client, serial));
   const slot = leader ? slotOf(leader.s, client, serial) : pending ? Infinity : 0;
-  const isAnswered = moment.flying.some(
-    m => m.dst === client && m.fields.status === 'ok' && m.fields.serial === serial,
-  );
+  const isAnswered = moment.isAnswering(client, serial);
   const isOpen = !isAnswered && leader && slot in leader.s.proposals;
   const waits = !isAnswered && leader && slot in leader.s.chosen;
   const count = {have: leader?.s.acceptances[slot]?.length ?? 0, need: needed(moment)};
@@ -111,19 +104,17 @@ function request(moment, client, leaders) {
     say(moment, 'step.answer', {client}),
   ];
   const what = commandWords(commandText(op), moment.i18n);
-  return [
-    {
-      key: `request ${client} ${serial}`,
-      title: op.op === 'put' ? say(moment, 'write', {what}) : what,
-      steps,
-      at: !pending ? steps.length : isOpen ? 1 : waits ? 2 : leader || isAnswered ? 3 : 0,
-      failed:
-        Boolean(pending) && !isAnswered && !(leader ? [leader] : leaders).some(({id}) => reachesMajority(moment, id)),
-      client,
-      serial,
-      about: {slot, leader: leader?.id},
-    },
-  ];
+  return {
+    key,
+    title: op.op === 'put' ? say(moment, 'write', {what}) : what,
+    steps,
+    at: !pending ? steps.length : isOpen ? 1 : waits ? 2 : leader || isAnswered ? 3 : 0,
+    failed:
+      Boolean(pending) && !isAnswered && !(leader ? [leader] : leaders).some(({id}) => reachesMajority(moment, id)),
+    client,
+    serial,
+    about: {slot, leader: leader?.id},
+  };
 }
 
 /** @param {Moment} moment @param {Operation|null} followed @returns {Board} */

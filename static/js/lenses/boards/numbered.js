@@ -1,4 +1,4 @@
-/** What the boards of PBFT, HDFS and proof of work share: logs that can have gaps, and their clients' requests. */
+/** What boards of logs share: their clients' requests, and for PBFT, HDFS and proof of work, logs that can have gaps. */
 
 import {indicesOf, unlistedOf} from './logs.js';
 

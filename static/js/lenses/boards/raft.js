@@ -1,21 +1,18 @@
 /** Raft's board and phases: the logs, and in an election each timer and each vote with its reason. */
 
 import {allHearALeader, majority} from '../situations/leaders.js';
-import {votersOf} from '../situations/raft.js';
+import {compacted, lastIndex, votersOf} from '../situations/raft.js';
 import {commandText} from '../values.js';
 import {commandWords, droppedNote, entryAt, logsBoard, withComparedKey} from './logs.js';
+import {requestsOf} from './numbered.js';
 
 /** @import {Fields} from '../../types.js' */
 /** @import {Moment} from './moment.js' */
 /** @import {Board, Note, Operation, Row} from './types.js' */
 /** @typedef {{id: string, s: Fields}} Server */
 
-/** @param {Fields} s */
-const start = s => s.snapshot?.lastIncludedIndex ?? 0;
-/** @param {Fields} s */
-const lastIndex = s => start(s) + (s.log?.length ?? 0);
 /** @param {Fields} s @param {number} index */
-const termAt = (s, index) => s.log?.[index - 1 - start(s)]?.term;
+const termAt = (s, index) => s.log?.[index - 1 - compacted(s)]?.term;
 /** The term in which it stands, or would. @param {Fields} s */
 const termOf = s => s.currentTerm + Number(s.role === 'pre-candidate');
 
@@ -59,10 +56,9 @@ function canCommit(moment, leader) {
 /** @param {Moment} moment @returns {Operation[]} */
 export function operations(moment) {
   const leaders = inRole(moment, 'leader');
-  const clients = Object.keys(moment.view.nodes).filter(id => moment.view.nodes[id].client);
   const entries = [
     ...leaders.flatMap(one => ownEntry(moment, one)),
-    ...clients.flatMap(id => request(moment, id, leaders)),
+    ...requestsOf(moment).map(one => request(moment, one, leaders)),
   ];
   const all = [...leaders.slice(0, 1).map(leader => wonElection(moment, leader)), ...entries];
   return [...all.sort((a, b) => a.about?.index - b.about?.index), ...openElection(moment, leaders)];
@@ -78,7 +74,7 @@ function electionSteps({i18n: {t}}, node, params) {
 function wonElection(moment, {id, s}) {
   const {t} = moment.i18n;
   const steps = [t('board.raft.timed-out', {node: id}), t('board.raft.majority'), t('board.raft.leads', {node: id})];
-  const index = start(s) + (s.log ?? []).findIndex((/** @type {Fields} */ entry) => entry.term === s.currentTerm);
+  const index = compacted(s) + (s.log ?? []).findIndex((/** @type {Fields} */ entry) => entry.term === s.currentTerm);
   const title = t('board.raft.election.term', {term: s.currentTerm});
   return {
     key: `election ${s.currentTerm} ${id}`,
@@ -142,7 +138,7 @@ function confirmed(moment, {id, s}, index) {
 function stored(moment, index, term) {
   const {t} = moment.i18n;
   const holds = (/** @type {string} */ id) =>
-    index <= start(moment.state(id)) || termAt(moment.state(id), index) === term;
+    index <= compacted(moment.state(id)) || termAt(moment.state(id), index) === term;
   const count = moment.members.filter(holds).length;
   if (!term || count >= majority(votersOf(moment))) return t('board.raft.stored');
   const covers = (/** @type {[string, Fields]} */ [rule, data]) =>
@@ -159,7 +155,7 @@ function ownEntry(moment, leader) {
     (/** @type {Fields} */ entry) => entry.term === s.currentTerm && !entry.command?.client,
   );
   if (at < 0) return [];
-  const index = start(s) + at + 1;
+  const index = compacted(s) + at + 1;
   const isDone = index <= s.commitIndex;
   const copies = isDone ? stored(moment, index, s.currentTerm) : confirmed(moment, leader, index);
   return [
@@ -174,39 +170,31 @@ function ownEntry(moment, leader) {
   ];
 }
 
-/** What a client waits for, or was answered last. @param {Moment} moment @param {string} client @param {Server[]} leaders @returns {Operation[]} */
-function request(moment, client, leaders) {
-  const {i18n, view, lens} = moment;
-  const {pending, answers} = view.nodes[client].services[lens.client]?.state ?? {};
-  const op = pending ?? answers?.at(-1);
-  if (!op?.op || view.nodes[client].status !== 'up') return [];
-  const {serial} = op;
+/** @param {Moment} moment @param {ReturnType<typeof requestsOf>[0]} asked @param {Server[]} leaders @returns {Operation} */
+function request(moment, {key, client, serial, op, s: {pending}}, leaders) {
+  const {i18n} = moment;
   const placeIn = (/** @type {Server} */ {s}) =>
     (s.log ?? []).findLastIndex(
       (/** @type {Fields} */ {command}) => command?.client === client && command.serial === serial,
     );
   const leader = leaders.find(one => placeIn(one) >= 0);
-  const index = leader ? start(leader.s) + placeIn(leader) + 1 : pending ? Infinity : 0;
+  const index = leader ? compacted(leader.s) + placeIn(leader) + 1 : pending ? Infinity : 0;
   const isOpen = Boolean(pending && leader && index > leader.s.commitIndex);
-  const isAnswered = moment.flying.some(
-    m => m.dst === client && m.fields.status === 'ok' && m.fields.serial === serial,
-  );
+  const isAnswered = moment.isAnswering(client, serial);
   const holder = leader ?? moment.members.map(id => ({id, s: moment.state(id)})).find(one => placeIn(one) >= 0);
-  const place = holder ? start(holder.s) + placeIn(holder) + 1 : 0;
+  const place = holder ? compacted(holder.s) + placeIn(holder) + 1 : 0;
   const copies =
     leader && isOpen ? confirmed(moment, leader, index) : stored(moment, place, holder && termAt(holder.s, place));
   const middle = op.op === 'get' && !leader ? [] : [copies, i18n.t('board.raft.commit')];
   const steps = [i18n.t('board.raft.request'), ...middle, i18n.t('board.raft.answer', {client})];
   const title = commandWords(commandText(op), i18n);
-  return [
-    {
-      ...{key: `request ${client} ${serial}`, client, serial, steps},
-      title: op.op === 'put' ? i18n.t('board.raft.write', {what: title}) : title,
-      at: !pending ? steps.length : isOpen ? 1 : leader || isAnswered ? steps.length - 1 : 0,
-      failed: Boolean(pending) && !isAnswered && !canCommit(moment, leader ?? leaders[0]),
-      about: {index, leader: leader?.id},
-    },
-  ];
+  return {
+    ...{key, client, serial, steps},
+    title: op.op === 'put' ? i18n.t('board.raft.write', {what: title}) : title,
+    at: !pending ? steps.length : isOpen ? 1 : leader || isAnswered ? steps.length - 1 : 0,
+    failed: Boolean(pending) && !isAnswered && !canCommit(moment, leader ?? leaders[0]),
+    about: {index, leader: leader?.id},
+  };
 }
 
 /** @param {Moment} moment @param {Operation|null} followed @returns {Board} */
@@ -238,8 +226,8 @@ function withDropped(moment, row) {
   if (moment.view.nodes[row.id].status === 'crashed') return row;
   const [before, s] = [moment.start?.state(row.id) ?? {}, moment.state(row.id)];
   const isGone = (/** @type {number} */ index) =>
-    index > Math.max(start(s), before.commitIndex) && termAt(s, index) !== termAt(before, index);
-  const gone = /** @type {Fields[]} */ (before.log ?? []).filter((_, i) => isGone(start(before) + i + 1));
+    index > Math.max(compacted(s), before.commitIndex) && termAt(s, index) !== termAt(before, index);
+  const gone = /** @type {Fields[]} */ (before.log ?? []).filter((_, i) => isGone(compacted(before) + i + 1));
   const words = gone.map(({command}) => commandWords(commandText(command), moment.i18n));
   return words.length ? {...row, note: droppedNote(words, moment.i18n)} : row;
 }

@@ -3,6 +3,7 @@
 import {commandText} from '../values.js';
 import {commandWords, droppedNote, logsBoard, withComparedKey} from './logs.js';
 import {COUNTERS, leaderOf, operationsOf, voteOf} from './zab-phases.js';
+import {requestsOf} from './numbered.js';
 
 /** @import {Fields} from '../../types.js' */
 /** @import {Moment} from './moment.js' */
@@ -16,20 +17,14 @@ export const zxidText = zxid => `${epochOf(zxid)}.${zxid % COUNTERS}`;
 
 /** With the writes of the key-value store: what each client waits for, or was answered last. @param {Moment} moment */
 export function operations(moment) {
-  const {view, lens, i18n} = moment;
   /** @type {import('./zab-phases.js').Write[]} */
-  const writes = Object.entries(view.nodes).flatMap(([client, node]) => {
-    const {pending, answers} = node.services[lens.client]?.state ?? {};
-    const op = pending ?? answers?.at(-1);
-    if (!op || op.op === 'get' || op.op === 'sync' || node.status !== 'up') return [];
-    const {serial} = op;
-    const isReplied = moment.flying.some(
-      m => m.dst === client && m.fields.status === 'ok' && m.fields.serial === serial,
-    );
+  const writes = requestsOf(moment).flatMap(({client, serial, op, s: {pending}}) => {
+    if (op.op === 'get' || op.op === 'sync') return [];
+    const isReplied = moment.isAnswering(client, serial);
     const is = (/** @type {Fields} */ command) => command.client === client && command.serial === serial;
     const isUnderWay = moment.flying.some(m => m.dst === client || (m.fields.command && is(m.fields.command)));
     const stage = !pending ? 'answered' : isReplied ? 'replied' : isUnderWay ? 'asked' : 'waits';
-    return [{client, serial, stage, is, text: commandWords(commandText(op), i18n)}];
+    return [{client, serial, stage, is, text: commandWords(commandText(op), moment.i18n)}];
   });
   return operationsOf(moment, writes);
 }

@@ -2,6 +2,7 @@
 
 import {leaders} from '../../core/leaders.js';
 import {byMajority, inFlight, isPlain, largestSide, trapped, yesOrNo} from './cluster.js';
+import {compareLogs} from '../situations/raft.js';
 
 /** @import {Experiment} from '../../figure/story/experiment.js' */
 /** @import {Scene} from '../situations/scene.js' */
@@ -69,15 +70,6 @@ export function zookeeper(experiment) {
   return asks.length ? byMajority('majority', scene) : afterFault(experiment);
 }
 
-/** The term and the index of a log's last entry. @param {Record<string, any>} s @returns {[number, number]} */
-const lastEntry = ({log, snapshot}) => [
-  log.at(-1)?.term ?? snapshot?.lastIncludedTerm ?? 0,
-  (snapshot?.lastIncludedIndex ?? 0) + log.length,
-];
-
-/** Section 5.4.1 of the Raft paper. @param {[number, number]} a @param {[number, number]} b */
-const compareLogs = (a, b) => a[0] - b[0] || a[1] - b[1];
-
 /** Where an election is due and the logs differ: whether the server with the oldest log can win it. @param {Scene} scene */
 function electable(scene) {
   const {side, isMajority, counts} = largestSide(scene);
@@ -85,8 +77,7 @@ function electable(scene) {
   const isOpen = inFlight(scene, 'RequestVote', 'RequestVoteReply', 'InstallSnapshot').length > 0;
   const isGrowing = inFlight(scene, 'AppendEntries').some(m => m.fields.entries.length);
   if (!isDue || isOpen || isGrowing || side.some(id => scene.state(id).role !== 'follower')) return null;
-  const compare = (/** @type {string} */ a, /** @type {string} */ b) =>
-    compareLogs(lastEntry(scene.state(a)), lastEntry(scene.state(b)));
+  const compare = (/** @type {string} */ a, /** @type {string} */ b) => compareLogs(scene.state(a), scene.state(b));
   const [node] = side.toSorted(compare);
   const have = side.filter(id => compare(node, id) >= 0).length;
   return have < side.length ? yesOrNo('electable', have >= counts.need, {...counts, have, node}) : null;

@@ -1,6 +1,6 @@
 /** What can happen to a leader who needs a majority, whatever the protocol: two at once, one cut off, nobody with a majority. */
 
-import {CALM, TROUBLE, tell} from './telling.js';
+import {CALM, TROUBLE, TURN, tell} from './telling.js';
 
 /** @typedef {import('./scene.js').Scene} Scene */
 
@@ -24,6 +24,12 @@ export function leadership(scene, leaders, voters) {
     params = lack.count;
   const [asks] = scene.waiting;
   return asks ? tell(`${key}.waits`, {...params, client: asks.client}, TROUBLE) : tell(key, params, TROUBLE);
+}
+
+/** Nobody leads or stands: the leader is gone, or there has been none. @param {Scene} scene @param {string} protocol */
+export function leaderless(scene, protocol) {
+  const gone = scene.up.map(id => scene.state(id).leaderId).find(id => id && !scene.up.includes(id));
+  return gone ? tell(`${protocol}.leader-gone`, {leader: gone}, TURN, gone) : tell(`${protocol}.nobody`, {}, CALM);
 }
 
 /** Why no voter reaches a majority: too few run, or they are cut off from each other. Null if one does.

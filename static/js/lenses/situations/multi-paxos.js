@@ -1,7 +1,8 @@
 /** What is going on in Multi-Paxos, the most urgent first. */
 
-import {leadership, majority, withoutSome} from './leaders.js';
+import {leaderless, leadership, majority, withoutSome} from './leaders.js';
 import {CALM, TROUBLE, TURN, WORK, tell} from './telling.js';
+import {isSameBallot} from './paxos.js';
 
 /** @typedef {import('./scene.js').Scene} Scene */
 /** @typedef {{id: string, s: Record<string, any>}} Server */
@@ -21,7 +22,7 @@ export function situation(scene) {
   );
   if (trouble) return [trouble];
   const [leader] = leaders;
-  if (!leader) return [candidates.length ? election(scene, candidates) : null, leaderless(scene, servers)];
+  if (!leader) return [candidates.length ? election(scene, candidates) : null, leaderless(scene, 'multi-paxos')];
   const {log} = leader.s;
   return [
     working(scene, leader),
@@ -39,21 +40,12 @@ const count = (scene, is) => ({
   need: majority(scene.members),
 });
 
-/** @param {any} a @param {any} b */
-const isSameBallot = (a, b) => a?.round === b?.round && a?.node === b?.node;
-
 /** @param {Scene} scene @param {Server[]} candidates */
 function election(scene, candidates) {
   const {id, s} = candidates.reduce((best, c) => (c.s.ballot.round >= best.s.ballot.round ? c : best));
   const params = {node: id, ballot: s.ballot, ...count(scene, other => isSameBallot(other.promised, s.ballot))};
   if (candidates.length > 1) return tell('multi-paxos.rivals', {...params, nodes: candidates.map(c => c.id)}, TROUBLE);
   return tell('multi-paxos.election', params, TURN, id, s.ballot.round);
-}
-
-/** @param {Scene} scene @param {Server[]} servers */
-function leaderless(scene, servers) {
-  const gone = servers.map(({s}) => s.leaderId).find(id => id && !scene.up.includes(id));
-  return gone ? tell('multi-paxos.leader-gone', {leader: gone}, TURN, gone) : tell('multi-paxos.nobody', {}, CALM);
 }
 
 /** The first slot whose value is not chosen yet. @param {Scene} scene @param {Server} leader */

@@ -72,7 +72,7 @@ function chosenBy(acceptors) {
 }
 
 /** @param {any} a @param {any} b */
-const isSameBallot = (a, b) => a?.round === b?.round && a?.node === b?.node;
+export const isSameBallot = (a, b) => a?.round === b?.round && a?.node === b?.node;
 
 /** @param {Scene} scene @param {Server[]} servers */
 function tellIdle(scene, servers) {

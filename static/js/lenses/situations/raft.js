@@ -1,7 +1,7 @@
 /** What is going on in Raft, the most urgent first. */
 
 import {leaders} from '../../core/leaders.js';
-import {leadership, majority, withoutSome} from './leaders.js';
+import {leaderless, leadership, majority, withoutSome} from './leaders.js';
 import {CALM, TROUBLE, TURN, WORK, tell} from './telling.js';
 
 /** @typedef {import('./scene.js').Scene} Scene */
@@ -24,7 +24,7 @@ export function situation(scene) {
   );
   if (trouble) return [trouble];
   const [leader] = leading;
-  if (!leader) return [candidates.length ? election(candidates, voters) : null, leaderless(scene, servers)];
+  if (!leader) return [candidates.length ? election(candidates, voters) : null, leaderless(scene, 'raft')];
   return [
     outsiders(scene, leader, candidates, voters),
     change(leader),
@@ -57,12 +57,6 @@ function election(candidates, usual) {
   return tell('raft.election', params, TURN, node, s.currentTerm);
 }
 
-/** @param {Scene} scene @param {Server[]} servers */
-function leaderless(scene, servers) {
-  const gone = servers.map(({s}) => s.leaderId).find(id => id && !scene.up.includes(id));
-  return gone ? tell('raft.leader-gone', {leader: gone}, TURN, gone) : tell('raft.nobody', {}, CALM);
-}
-
 /** Somebody stands although there is a leader. @param {Scene} scene @param {Server} leader @param {Server[]} candidates @param {string[]} voters */
 function outsiders(scene, leader, candidates, voters) {
   const [first] = candidates;
@@ -82,10 +76,14 @@ function change({id, s}) {
   return null;
 }
 
+/** The last index that the snapshot stands for: the log begins behind it. @param {Record<string, any>} s */
+export const compacted = s => s.snapshot?.lastIncludedIndex ?? 0;
 /** @param {Record<string, any>} s */
-const start = s => s.snapshot?.lastIncludedIndex ?? 0;
+export const lastIndex = s => compacted(s) + (s.log?.length ?? 0);
 /** @param {Record<string, any>} s */
-const lastIndex = s => start(s) + (s.log?.length ?? 0);
+const lastTerm = s => s.log.at(-1)?.term ?? s.snapshot?.lastIncludedTerm ?? 0;
+/** Positive if the first server's log is more up to date (§5.4.1). @param {Record<string, any>} a @param {Record<string, any>} b */
+export const compareLogs = (a, b) => lastTerm(a) - lastTerm(b) || lastIndex(a) - lastIndex(b);
 
 /** A member was away, and lacks more than what is on its way to everybody; a spare server lacks nothing.
  * @param {Scene} scene @param {Server} leader @param {string[]} voters */
@@ -97,7 +95,7 @@ function lagging(scene, {id, s}, voters) {
   if (!node) return null;
   const has = lastIndex(scene.state(node));
   return tell(
-    has < start(s) ? 'raft.snapshot' : 'raft.lagging',
+    has < compacted(s) ? 'raft.snapshot' : 'raft.lagging',
     {node, leader: id, count: s.commitIndex - has},
     TURN,
     node,
@@ -108,7 +106,7 @@ function lagging(scene, {id, s}, voters) {
  * @param {Scene} scene @param {Server} leader @param {string[]} voters */
 function writing(scene, leader, voters) {
   const {id, s} = leader;
-  const open = s.log.slice(s.commitIndex - start(s));
+  const open = s.log.slice(s.commitIndex - compacted(s));
   if (!open.length) return null;
   const own = Math.max(
     0,
@@ -123,7 +121,7 @@ function writing(scene, leader, voters) {
 /** The leader's entry at an index, and how many logs have it: whoever looks sees them all, the leader hears of them later.
  * @param {Scene} scene @param {Server} leader @param {string[]} voters @param {number} index @returns {Told|null} */
 function tellCopies(scene, {id, s}, voters, index) {
-  const entry = s.log[index - 1 - start(s)];
+  const entry = s.log[index - 1 - compacted(s)];
   if (!entry) return null;
   const have = voters.filter(peer => hasEntry(scene.state(peer), index, entry.term)).length;
   const params = {leader: id, have, of: voters.length, need: majority(voters), term: entry.term};
@@ -136,13 +134,13 @@ function tellCopies(scene, {id, s}, voters, index) {
 }
 
 /** @param {Record<string, any>} s @param {number} index @param {number} term */
-const hasEntry = (s, index, term) => start(s) >= index || s.log?.[index - 1 - start(s)]?.term === term;
+const hasEntry = (s, index, term) => compacted(s) >= index || s.log?.[index - 1 - compacted(s)]?.term === term;
 
 /** The entry with which the term has begun. @param {Scene} scene @param {Server} leader @param {string[]} voters */
 function beginning(scene, leader, voters) {
   const {s} = leader;
   const at = s.log.findIndex((/** @type {any} */ entry) => entry.term === s.currentTerm);
-  return at < 0 || s.log[at].command ? null : tellCopies(scene, leader, voters, start(s) + at + 1);
+  return at < 0 || s.log[at].command ? null : tellCopies(scene, leader, voters, compacted(s) + at + 1);
 }
 
 /** @param {Scene} scene @param {Server} leader @param {string[]} voters */

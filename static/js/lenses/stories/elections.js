@@ -1,7 +1,7 @@
 /** The elections of Raft and Multi-Paxos. Each story follows the candidate that will win. */
 
 import {majority} from '../situations/leaders.js';
-import {votersOf} from '../situations/raft.js';
+import {compareLogs, votersOf} from '../situations/raft.js';
 import {cue, flying, helpersIn, isEqual, nodesOf, slotsOf} from './cues.js';
 import {lastCells} from './logs.js';
 
@@ -50,13 +50,6 @@ const votesFor = (run, candidate, term, isGranted = true) =>
     ({type, dst, fields}) =>
       type === 'RequestVoteReply' && dst === candidate && fields.term === term && fields.voteGranted === isGranted,
   );
-
-/** Positive if the first log is more up to date (Raft, §5.4.1). @param {Fields} a @param {Fields} b two servers' states */
-function compareLogs(a, b) {
-  const termOf = (/** @type {Fields} */ s) => s.log.at(-1)?.term ?? s.snapshot?.lastIncludedTerm ?? 0;
-  const lengthOf = (/** @type {Fields} */ s) => (s.snapshot?.lastIncludedIndex ?? 0) + s.log.length;
-  return termOf(a) - termOf(b) || lengthOf(a) - lengthOf(b);
-}
 
 /** The votes for the winner, with the last entries that they have compared. A voter with a seeded bug compares nothing.
  * @param {Run} run @param {Applied} won @param {Applied[]} candidacies of its term @param {Slots} slots @returns {Cue[]} */
