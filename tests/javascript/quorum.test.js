@@ -9,7 +9,6 @@ import {FITS, quantileIn, readDistribution} from '../../static/js/room/quorum/di
 import {available, probabilityOfMissing, overlap} from '../../static/js/room/quorum/formulas.js';
 import {outage} from '../../static/js/room/quorum/numbers.js';
 import {judged} from '../../static/js/room/quorum/tolerance.js';
-import {hash32} from '../../static/js/room/quorum/ring.js';
 import {BLOCK, outcomes, summary, Wars} from '../../static/js/room/quorum/wars.js';
 import {near, subsets} from './near.js';
 import {told} from './told.js';
@@ -70,8 +69,7 @@ test('the texts of distributions are those of the simulator', () => {
 });
 
 test("the ring is the store's", () => {
-  for (const {key, hash, nodes} of told.ring) {
-    assert.equal(hash32(key), hash);
+  for (const {key, nodes} of told.ring) {
     assert.deepEqual(preference(key, ['n1', 'n2', 'n3', 'n4', 'n5', 'n6', 'n7']), nodes);
   }
 });

@@ -33,7 +33,7 @@ from app.sim.previews import scenario_run
 from app.sim.scenario import shipped_scenario
 from app.sim.timeline import Timeline, plain_view
 from protocols.key_value import Command
-from protocols.quorum.ring import hash32, preference
+from protocols.quorum.ring import preference
 from tests.encodings import READ, REFUSED
 
 COMMANDS = (
@@ -138,7 +138,7 @@ def quorum() -> Any:
             for fit in ("lnkd-ssd", "lnkd-disk", "ymmr", "wan")
         },
         "tolerances": TOLERANCES,
-        "ring": [{"key": key, "hash": hash32(key), "nodes": preference(key, nodes)} for key in keys],
+        "ring": [{"key": key, "nodes": preference(key, nodes)} for key in keys],
     }
 
 

@@ -1,8 +1,8 @@
 /** The room in which the calculator's numbers are tried out: a store of N replicas, and a node beside them that coordinates. */
 
 import {FITS, addDelay} from './distributions.js';
-import {keysAtFirst} from './ring.js';
 import {START, fitOf} from './settings.js';
+import {preference} from '../../lenses/versions.js';
 
 /** @typedef {import('./settings.js').Settings} Settings */
 /** @typedef {import('./distributions.js').Fit} Fit */
@@ -34,6 +34,15 @@ export function roomOf(settings, seed) {
     options: {quorum: {n, w, r, readRepair: false, timeout: '5s'}, 'client-quorum': {timeout: '6s'}},
     network: {delay: legs.a, delays: {...kindsOf(legs), QuorumRequest: '0us', QuorumReply: '0us'}},
   };
+}
+
+/** Key after key whose first replica is the first member. @param {string} stem @param {number} count @param {number} members */
+function keysAtFirst(stem, count, members) {
+  const places = Array.from({length: members}, (_, i) => String(i));
+  const found = [];
+  for (let i = 1; found.length < count; i++)
+    if (preference(`${stem}${i}`, places)[0] === '0') found.push(`${stem}${i}`);
+  return found;
 }
 
 /** Each client has a key of its own, on the same replicas as the others: the first N members. @param {number} members */
