@@ -264,8 +264,8 @@ function diagram(root, ctx) {
 
 /** A view that keeps its place among the others, and whose module is fetched when it is wanted. */
 class Later {
-  /** @param {Ctx} ctx @param {() => Promise<import('../types.js').Mounted>} load @param {() => boolean} [wanted] asked with each drawing */
-  constructor(ctx, load, wanted = () => false) {
+  /** @param {Ctx} ctx @param {() => Promise<import('../types.js').Mounted>} load @param {() => boolean} wanted asked with each drawing */
+  constructor(ctx, load, wanted) {
     this.ctx = ctx;
     this.load = load;
     this.wanted = wanted;

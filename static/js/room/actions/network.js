@@ -15,12 +15,11 @@ function somethingToHeal(ctx) {
   return cut.length || groups.length || rules.length ? true : 'actions.why.whole';
 }
 
-/** @param {string} id @param {(ctx: Ctx, t: any) => true|string} also @param {(t: any) => string} text @param {any} [more] */
-const onLink = (id, also, text, more = {}) => ({
+/** @param {string} id @param {(ctx: Ctx, t: any) => true|string} also @param {(t: any) => string} text */
+const onLink = (id, also, text) => ({
   id: `link.${id}`,
   label: `actions.link.${id}`,
   group: 'network',
-  ...more,
   enabled: (/** @type {Ctx} */ ctx, /** @type {any} */ t) => firstRefusal(mayAct(ctx), also(ctx, t)),
   run: (/** @type {Ctx} */ ctx, /** @type {any} */ t) => command(ctx, text(t)),
 });

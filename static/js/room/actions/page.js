@@ -6,9 +6,6 @@ import {members, message} from './common.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
 
-/** @type {() => true} */
-const always = () => true;
-
 const select = {
   id: 'page.select',
   label: 'actions.select',
@@ -61,20 +58,12 @@ const open = {
   },
 };
 
-const leave = {
-  id: 'page.escape',
-  label: 'actions.escape',
-  shortcut: 'Esc',
-  keys: ['Escape'],
-  group: 'page',
-  enabled: always,
-  /** @param {Ctx} ctx */
-  run({dialogs, layers, selection}) {
-    if (dialogs.close()) return;
-    if (layers.isCovering) layers.toggle('panel', false);
-    else selection.set({node: '', message: 0});
-  },
-};
+/** Closes a dialog, or else a panel that covers the stage, or else ends the selection. @param {Ctx} ctx */
+function leave({dialogs, layers, selection}) {
+  if (dialogs.close()) return;
+  if (layers.isCovering) layers.toggle('panel', false);
+  else selection.set({node: '', message: 0});
+}
 
 /** @param {string} id @param {string} shortcut @param {string[]} keys @param {(ctx: Ctx) => any} run */
 const pageAction = (id, shortcut, keys, run) => ({
@@ -83,19 +72,14 @@ const pageAction = (id, shortcut, keys, run) => ({
   shortcut,
   keys,
   group: 'page',
-  enabled: always,
+  enabled: () => /** @type {true} */ (true),
   run,
 });
 
 const pair = {
-  id: 'page.pair',
-  label: 'actions.pair',
-  shortcut: 'S',
-  keys: ['s', 'S'],
-  group: 'page',
+  ...pageAction('pair', 'S', ['s', 'S'], ctx => ctx.showing.toggle()),
   enabled: (/** @type {Ctx} */ ctx) =>
     ctx.lenses.names.length > 1 ? /** @type {true} */ (true) : 'actions.why.one-protocol',
-  run: (/** @type {Ctx} */ ctx) => ctx.showing.toggle(),
 };
 
 /** Asks which two. */
@@ -125,14 +109,6 @@ const details = {
   enabled: (/** @type {Ctx} */ ctx) => (ctx.layers.hasSwitch ? /** @type {true} */ (true) : 'actions.why.unknown'),
 };
 
-const branches = {
-  id: 'page.branches',
-  label: 'actions.branches',
-  group: 'page',
-  enabled: always,
-  run: (/** @type {Ctx} */ ctx) => ctx.dialogs.branches(),
-};
-
 /** The room becomes a class's: its driver leads it. */
 const teach = {
   id: 'page.class',
@@ -155,7 +131,7 @@ export const pageActions = [
   select,
   nextMessage,
   open,
-  leave,
+  pageAction('escape', 'Esc', ['Escape'], leave),
   pair,
   compare,
   compareOwn,
@@ -172,5 +148,5 @@ export const pageActions = [
     ['diagram', 'D'],
     ['tools', 'O'],
   ].map(([name, key]) => pageAction(name, key, [key.toLowerCase(), key], ctx => ctx.layers.toggle(name))),
-  branches,
+  pageAction('branches', '', [], ctx => ctx.dialogs.branches()),
 ];

@@ -9,8 +9,7 @@ const frame = inside =>
 const disc = svg`<circle cx="32" cy="24" r="16" fill="var(--node)"></circle>`;
 const rim = (/** @type {string} */ dash, /** @type {number} */ width) => svg`<circle cx="32" cy="24" r="18" fill="none"
   stroke="var(--ink)" stroke-width=${width} stroke-dasharray=${dash}></circle>`;
-const letter = (/** @type {string} */ text) =>
-  svg`<text x="32" y="29" text-anchor="middle" class="p-drawing-letter">${text}</text>`;
+const letter = svg`<text x="32" y="29" text-anchor="middle" class="p-drawing-letter">n1</text>`;
 /** A role's shape, where the stage has it. */
 const badge = (
   /** @type {string} */ d,
@@ -30,14 +29,12 @@ const route = svg`<line x1="6" y1="24" x2="58" y2="24" stroke="var(--append)" st
 
 /** @type {[string, any][]} */
 export const LEGEND = [
-  ['node', frame(svg`${disc}${letter('n1')}`)],
+  ['node', frame(svg`${disc}${letter}`)],
   [
     'leader',
-    frame(
-      svg`${disc}${rim('', 3.5)}${letter('n1')}${badge('M-12 8 L-13.5 -7 L-6 -1.5 L0 -11 L6 -1.5 L13.5 -7 L12 8 Z')}`,
-    ),
+    frame(svg`${disc}${rim('', 3.5)}${letter}${badge('M-12 8 L-13.5 -7 L-6 -1.5 L0 -11 L6 -1.5 L13.5 -7 L12 8 Z')}`),
   ],
-  ['candidate', frame(svg`${disc}${rim('5 4', 2.5)}${letter('n1')}`)],
+  ['candidate', frame(svg`${disc}${rim('5 4', 2.5)}${letter}`)],
   [
     'crashed',
     frame(svg`<circle cx="32" cy="24" r="16" fill="var(--crashed)"></circle>

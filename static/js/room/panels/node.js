@@ -22,16 +22,8 @@ import {whileVisible} from './visible.js';
 /** @param {HTMLElement} root @param {Ctx} ctx */
 export function mountNode(root, ctx) {
   root.classList.add('p-panel', 'p-node');
-  /** @type {Shown|undefined} */
-  let last;
-  const draw = whileVisible(root, shown => {
-    last = shown;
-    if (shown.view)
-      render(
-        panel(ctx, shown, shown.view, () => last && draw(last)),
-        root,
-      );
-  });
+  const draw = whileVisible(root, shown => shown.view && render(panel(ctx, shown, shown.view, again), root));
+  const again = () => draw();
   return {draw, everyFrame: true};
 }
 
