@@ -3,7 +3,6 @@
 from __future__ import annotations
 
 from collections.abc import Iterator
-from fractions import Fraction
 from pathlib import Path
 
 from app.learn.lessons.lesson import FILE, Challenge, Lesson, read_lesson
@@ -250,8 +249,7 @@ def _challenge(file: Path, run: Run, span: Span) -> Iterator[Refused]:
 
 
 def seconds_played(run: Run, span: Span) -> float:
-    speed = float(Fraction(span.step.speed)) if span.step.speed else run.lesson.config.speed
-    return (span.end.time - span.start.time) / 1e6 / speed
+    return (span.end.time - span.start.time) / 1e6 / run.lesson.speed_of(span.step)
 
 
 def minutes(lesson: Lesson, lang: Lang = "zh") -> float:

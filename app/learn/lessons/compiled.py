@@ -4,7 +4,6 @@ and what came true. `docs/reference/lessons.md` describes it.
 
 from __future__ import annotations
 
-from fractions import Fraction
 from typing import Any
 
 from app.learn.lessons.check import minutes
@@ -80,7 +79,7 @@ def left_alone(run: Run, span: Span) -> bytes:
     """Return how the run continues after a step if the student does nothing, in the form of
     `lesson_as_json`. It shows the problem of a challenge, and never its solution."""
     line = run.line.fork(span.end.seq, span.end.time)
-    line.advance(span.end.time + round(WATCHED * _speed(run.lesson, span)))
+    line.advance(span.end.time + round(WATCHED * run.lesson.speed_of(span.step)))
     return _branch_after_step(run, span, line)
 
 
@@ -90,7 +89,7 @@ def solution(run: Run, span: Span) -> bytes:
     if span.step.challenge is None:
         raise Refused("no-challenge", name=span.step.id)
     line = play_solution(run, span)
-    line.advance(line.time + round(SEEN * _speed(run.lesson, span)))
+    line.advance(line.time + round(SEEN * run.lesson.speed_of(span.step)))
     return _branch_after_step(run, span, line)
 
 
@@ -101,13 +100,9 @@ def _branch_after_step(run: Run, span: Span, line: Timeline) -> bytes:
         "view": plain_view(run.line.simulation_at(span.end.seq, span.end.time)),
         "events": line.events(span.end.seq + 1, line.head),
         "now": line.time,
-        "speed": _speed(run.lesson, span),
+        "speed": run.lesson.speed_of(span.step),
     }
     return encode(fields)
-
-
-def _speed(lesson: Lesson, span: Span) -> float:
-    return float(Fraction(span.step.speed)) if span.step.speed else lesson.config.speed
 
 
 def _step(lesson: Lesson, span: Span) -> dict[str, Any]:
@@ -117,7 +112,7 @@ def _step(lesson: Lesson, span: Span) -> dict[str, Any]:
         "id": step.id,
         "start": {"seq": span.start.seq, "time": span.start.time},
         "end": {"seq": span.end.seq, "time": span.end.time},
-        "speed": _speed(lesson, span),
+        "speed": lesson.speed_of(span.step),
         "freeze": step.freeze,
         "plain": lesson.about.plain,
         "letters": known_messages(lesson, step),

@@ -9,6 +9,7 @@ import hashlib
 import re
 from collections.abc import Callable
 from dataclasses import dataclass, field
+from fractions import Fraction
 from functools import partial
 from pathlib import Path
 from typing import Any
@@ -222,6 +223,9 @@ class Lesson:
         """Return the step named `id`. Raises Refused when there is none of that name."""
         find(id, [step.id for step in self.about.step], "unknown-step", lesson=self.name)
         return next(step for step in self.about.step if step.id == id)
+
+    def speed_of(self, step: Step) -> float:
+        return float(Fraction(step.speed)) if step.speed else self.config.speed
 
 
 def read_lesson(folder: Path, own: bool = False) -> Lesson:

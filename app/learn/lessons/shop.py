@@ -8,7 +8,7 @@ from pydantic import Field
 
 from app.sim.config import ClusterConfig, SpanText, Strict
 from app.sim.errors import Refused, find
-from protocols.registry import protocol_of, with_clients
+from protocols.registry import protocol_of
 
 Tool = Literal["crash", "pause", "cut", "send", "deliver", "wait"]
 PROTOCOLS_OF_GOODS = {
@@ -85,8 +85,7 @@ def check_props(props: Props | None, rules: list[ShopRules], config: ClusterConf
         raise Refused("lesson-shop-goods", known=", ".join(known))
     if props.asks.keys() != set(config.clients) and any("send" in it.tools or it.keep_coming for it in rules):
         raise Refused("lesson-shop-asks", known=", ".join(config.clients))
-    messages = [m.__name__ for s in with_clients(config.services) for m in protocol_of(s).actor.messages]
     for kind in props.letters:
-        find(kind, messages, "unknown-message-type")
+        find(kind, config.message_types, "unknown-message-type")
     for mutant in (it.mutant for it in rules if it.mutant):
         find(mutant, protocol_of(config.services[0]).mutants, "unknown-mutant")

@@ -10,7 +10,6 @@ from typing import Any, NamedTuple
 from app.learn.lessons.lesson import FILE, HOME, Lesson, Step
 from app.learn.lessons.reading import read_table
 from app.learn.lessons.words import spoken_text
-from protocols.registry import protocol_of, with_clients
 
 
 class Explained(NamedTuple):
@@ -30,25 +29,18 @@ def _table() -> dict[str, Any]:
     return tomllib.loads((HOME / "terms.toml").read_text(encoding="utf-8"))
 
 
-@cache
 def places_of_explanation() -> dict[str, Explained]:
     """Return where each term is explained, in the order of the course."""
-    found: dict[str, Explained] = {}
-    for lesson, table in _table()["lesson"].items():
-        steps = [step["id"] for step in read_table(HOME / lesson / FILE)["step"]]
-        for step, terms in table.get("introduces", {}).items():
-            for term in terms:
-                found.setdefault(term, Explained(lesson, steps.index(step)))
-    return found
+    return _first_places("introduces")
 
 
 @cache
-def _messages_named() -> dict[str, Explained]:
-    """Return where the text of a lesson names each message first."""
+def _first_places(*keys: str) -> dict[str, Explained]:
+    """Return where the course first lists each word under one of these keys."""
     found: dict[str, Explained] = {}
     for lesson, table in _table()["lesson"].items():
         steps = [step["id"] for step in read_table(HOME / lesson / FILE)["step"]]
-        for key in ("introduces", "names"):
+        for key in keys:
             for step, names in table.get(key, {}).items():
                 for name in names:
                     found.setdefault(name, Explained(lesson, steps.index(step)))
@@ -62,10 +54,10 @@ def known_messages(lesson: Lesson, step: Step) -> list[str] | None:
         return None
     order = list(_table()["lesson"])
     here = (order.index(lesson.name), lesson.about.step.index(step))
-    types = {m.__name__ for s in with_clients(lesson.config.services) for m in protocol_of(s).actor.messages}
+    types = lesson.config.message_types
     return [
         name
-        for name, where in _messages_named().items()
+        for name, where in _first_places("introduces", "names").items()
         if name in types and (order.index(where.lesson), where.step) <= here
     ]
 

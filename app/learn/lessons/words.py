@@ -11,7 +11,6 @@ from pydantic import Field
 from app.learn.lessons.shop import ShopTexts
 from app.sim.config import ClusterConfig, Strict
 from app.sim.errors import Refused, find
-from protocols.registry import protocol_of, with_clients
 
 Part = str | tuple[str, str, list[str]]
 """Plain words, or words, their kind (`node` `client` `link` `message` `era` `board` `measure` `strong`) and
@@ -118,8 +117,7 @@ def _kind(name: str, config: ClusterConfig) -> str:
         if row := on_board[1] or on_board[2]:
             find(row, config.nodes, "unknown-node")
         return "board"
-    messages = [m.__name__ for s in with_clients(config.services) for m in protocol_of(s).actor.messages]
-    find(name, [*config.nodes, *config.clients, *messages], "lesson-bound")
+    find(name, [*config.nodes, *config.clients, *config.message_types], "lesson-bound")
     return "message"
 
 
