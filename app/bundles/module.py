@@ -38,6 +38,12 @@ def in_static(name: str) -> Path:
     return STATIC / name
 
 
+def without_server(name: str) -> Path:
+    """Find a module for a script that has no server to ask: a picture's, or that of a file by itself."""
+    asks_server = name in ("js/core/base.js", "js/core/server.js")
+    return STATIC / ("js/figure/player/nowhere.js" if asks_server else name)
+
+
 @dataclass(frozen=True)
 class Module:
     name: str

@@ -5,7 +5,7 @@ from dataclasses import dataclass
 from functools import lru_cache
 from pathlib import Path
 
-from app.bundles.module import module
+from app.bundles.module import names_with_imports
 from app.bundles.pages import part_of, script_of
 from app.custom_protocols.shelf import lens_of
 from app.pages.file_versions import static_version
@@ -60,11 +60,6 @@ def _joined(entry: str, parts: tuple[str, ...], _edition: str) -> tuple[str, ...
 @lru_cache(maxsize=64)
 def _sources(entry: str, parts: tuple[str, ...], _edition: str) -> tuple[str, ...]:
     """Return all modules that these import, themselves first."""
-    found: dict[str, None] = {}
-    waiting = [f"js/{name}" for name in (entry, *parts)]
-    while waiting:
-        name = waiting.pop(0)
-        if name not in found and (STATIC / name).is_file():  # a lens of one's own lies elsewhere
-            found[name] = None
-            waiting += module(name).imports
-    return tuple(found)
+    paths = [f"js/{name}" for name in (entry, *parts)]
+    ours = [path for path in paths if (STATIC / path).is_file()]  # a lens of one's own lies elsewhere
+    return tuple(dict.fromkeys([*ours, *sorted(names_with_imports(ours))]))

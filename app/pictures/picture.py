@@ -9,7 +9,7 @@ from functools import cache
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal, NamedTuple
 
-from app.bundles.module import closure, functions, loader
+from app.bundles.module import closure, functions, loader, without_server
 from app.pictures.styles import FONTS, Values, resolve_variables, with_plain_attributes
 from app.resources import STATIC
 from app.texts import Lang, catalogue, picture_texts
@@ -30,8 +30,6 @@ HIGH_EM = 22
 DOCUMENT = "js/figure/stills/document.js"
 FUNCTIONS = {"draw": "js/figure/stills/draw.js", "reel": "js/figure/player/reel.js"}
 STORY_TEXTS = ("conclusions", "stories")
-NOWHERE = ("js/core/base.js", "js/core/server.js")
-"""Modules in whose place there is js/figure/player/nowhere.js: no server is asked."""
 _thread = ThreadPoolExecutor(1, "pictures")
 """QuickJS wants all that it does in one thread."""
 
@@ -174,18 +172,8 @@ def reel(
 
 
 def _drawing(moment: Moment, lang: Lang, size: Size, sizes: dict[str, str]) -> Drawing:
-    asked = {
-        "run": moment.run,
-        "seq": moment.seq,
-        "time": moment.time,
-        "service": moment.service,
-        "plain": moment.plain,
-        "hide": moment.hide,
-        "asks": moment.asks,
-        "quiet": moment.quiet,
-        "scenario": moment.scenario,
+    asked = moment._asdict() | {
         "lang": lang,
-        "beat": moment.beat,
         "texts": catalogue(lang, *STORY_TEXTS) if moment.beat else picture_texts(lang, [moment.service]),
         "width": size.width,
         "height": size.height,
@@ -206,17 +194,13 @@ def _function(name: str, entry: str, has_lenses: bool) -> Any:
 
     protocols = PROTOCOLS if has_lenses else ()
     lenses = {it: f"js/lenses/{it}.js" for it in protocols if (STATIC / f"js/lenses/{it}.js").is_file()}
-    modules = closure([DOCUMENT, *lenses.values(), entry], _picture_module).values()
+    modules = closure([DOCUMENT, *lenses.values(), entry], without_server).values()
     makers = ",".join(f"'{it}':modules.get('{path}').default" for it, path in lenses.items())
     begin = f"modules.get('{DOCUMENT}');const{{{name}}}=modules.get('{entry}'),makers={{{makers}}};"
     known = functions(modules, plain=True)
     context = Context()
     context.eval(f"{{{loader()}{known}{begin}globalThis.called=text=>{name}(JSON.parse(text),makers);}}")
     return context.get("called")
-
-
-def _picture_module(name: str) -> Path:
-    return STATIC / ("js/figure/player/nowhere.js" if name in NOWHERE else name)
 
 
 # -- the caption -----------------------------------------------------------------------------------------

@@ -7,10 +7,9 @@ import zlib
 from base64 import urlsafe_b64encode
 from collections.abc import Mapping, Sequence
 from functools import lru_cache
-from pathlib import Path
 from typing import Any
 
-from app.bundles.module import closure, functions, loader
+from app.bundles.module import closure, functions, loader, without_server
 from app.resources import STATIC, TEMPLATES
 from app.sim.config import ClusterConfig
 from app.sim.describe import describe_services
@@ -28,8 +27,6 @@ MOST = 20_000
 STYLES = ("tokens", "base", "board", "stage", "embed", "framed")
 SAID = (*DRAWN, "embed", "errors", "player", "beat", "conclusion")
 """Kinds of texts that the file needs."""
-NOWHERE = ("js/core/base.js", "js/core/server.js")
-"""Modules in whose place the file has js/figure/player/nowhere.js: there is no server to ask."""
 ENTRY = "js/figure/player/alone.js"
 STILL = '<figure class="still">'
 TAPE = '<script type="text/plain" id="tape">'
@@ -63,14 +60,10 @@ def player(_edition: str = "") -> str:
 def _script(lenses: list[str]) -> str:
     """Return all modules as one plain script, for a file by itself can import nothing."""
     drawn = {name: f"js/lenses/{name}.js" for name in lenses}
-    modules = closure([*drawn.values(), ENTRY], _player_module).values()
+    modules = closure([*drawn.values(), ENTRY], without_server).values()
     known = ",".join(f"'{name}':modules.get('{module}').default" for name, module in drawn.items())
     play = f"modules.get('{ENTRY}').play({{{known}}});"
     return f"'use strict';\n(()=>{{{loader()}{functions(modules)}{play}}})();\n"
-
-
-def _player_module(name: str) -> Path:
-    return STATIC / ("js/figure/player/nowhere.js" if name in NOWHERE else name)
 
 
 def _texts(all_of_them: dict[str, str]) -> dict[str, str]:

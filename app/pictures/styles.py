@@ -126,9 +126,7 @@ def _prune(element: Element) -> None:
         if child.get("hidden") is not None or child.get("fill") == child.get("stroke") == "none":
             element.remove(child)
             continue
-        for name in [
-            name for name in child.attrib if name in ("class", "role") or name[:5] in ("data-", "aria-")
-        ]:
+        for name in [name for name in child.attrib if name.startswith(FOR_PAGES)]:
             del child.attrib[name]
         _prune(child)
         if child.tag == "g" and not len(child):

@@ -372,13 +372,7 @@ class Room:
         refused command makes no branch."""
         branch = self._fork(at, private=shown.private, keeping=viewer)
         branch.timeline.execute(command, text)
-        self.tree.add(branch)
-        self.keep()
-        if branch.private and viewer is not None:
-            self.audience.show(viewer, branch)
-        else:
-            self._become_current(branch)
-        return {"branch": branch.id, "seq": branch.timeline.head}
+        return self._enter(branch, viewer)
 
     def _is_now(self, shown: Branch, at: wire.At) -> bool:
         line = shown.timeline
@@ -409,11 +403,11 @@ class Room:
         branch.playing = branch.playing and private
         return self._enter(branch, viewer)
 
-    def _enter(self, branch: Branch, viewer: Viewer) -> dict[str, Any]:
+    def _enter(self, branch: Branch, viewer: Viewer | None) -> dict[str, Any]:
         """Add a new branch, and show it to this viewer or, unless it is private, to everybody."""
         self.tree.add(branch)
         self.keep()
-        if branch.private:
+        if branch.private and viewer is not None:
             self.audience.show(viewer, branch)
         else:
             self._become_current(branch)

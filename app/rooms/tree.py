@@ -64,16 +64,14 @@ class Tree:
         """Delete one if there are too many: a private one that nobody watches, or the oldest public leaf."""
         if len(self) < self._limit:
             return
-        idle = [branch for branch in self if not branch.watchers and branch.id not in self._line_of_current()]
+        line = self._line_of(self.current.id)
+        idle = [branch for branch in self if not branch.watchers and branch.id not in line]
         parents = {branch.parent for branch in self}
         leaves = [branch for branch in idle if branch.id not in parents]
         if not leaves:
             raise Refused("too-many-branches", limit=self._limit)
         goes = min(leaves, key=lambda branch: (not branch.private, branch.last_used))
         del self._branches[goes.id]
-
-    def _line_of_current(self) -> list[str]:
-        return self._line_of(self.current.id)
 
     def _line_of(self, name: str | None) -> list[str]:
         """Return the names of that branch and of those it came from, as far as they are still here."""
