@@ -14,14 +14,14 @@ const SENTENCE = 'A client asks the coordinator to move 1000 from one account to
 const READ = readingTime(SENTENCE);
 
 /** A run in which something is said after each of these times, in ms. @param {number[]} times @param {number} end */
-async function played(times, end) {
+async function played(times, end, sentence = SENTENCE) {
   const clock = new FilmClock(),
     store = new Store({fetchJson: async () => []});
   const playhead = new Playhead(store, clock);
   const view = {seq: 0, time: 0, nodes: {}, messages: {}, network: {}, laws: {}};
-  const events = times.map((ms, i) => [i + 1, 1000 * ms, 'say', '', '', 0, [{en: SENTENCE, zh: SENTENCE}], [], []]);
+  const events = times.map((ms, i) => [i + 1, 1000 * ms, 'say', '', '', 0, [{en: sentence, zh: sentence}], [], []]);
   store.openRecording('', {services: {}, view, events, now: 1000 * end, speed: 0.02});
-  const words = {en: [SENTENCE], zh: [SENTENCE]};
+  const words = {en: [sentence], zh: [sentence]};
   const lines = times.map((ms, i) => ({seq: i + 1, time: 1000 * ms, speed: 0.02, words, focus: [], show: []}));
   const ctx = {playhead, store, i18n: {lang: () => 'en'}};
   const show = new TapePlayer(ctx, false, () => {});
@@ -33,6 +33,15 @@ async function played(times, end) {
   await wait(100);
   return {show, playhead, clock, wait};
 }
+
+test('a short sentence stays for three seconds', async () => {
+  const {show, wait} = await played([0, 4, 8], 12, 'n1 asks n2.');
+  show.start();
+  await wait(3000);
+  assert.equal(show.index, 0);
+  await wait(300);
+  assert.equal(show.index, 1);
+});
 
 test('the picture moves while a sentence is read, and the next one waits for it', async () => {
   const {show, playhead, wait} = await played([0, 40, 80], 120);

@@ -11,6 +11,9 @@ import {Player} from './player.js';
 /** @import {Effect, Reading} from './machine.js' */
 /** @import {Beat, Narration} from './types.js' */
 
+/** Even a short sentence stays this long, because the reader also has to take in what it changes in the picture. */
+const SHORTEST_READ_MS = 3100;
+
 export class StagePlayer extends Player {
   /** @param {Ctx} ctx @param {Pick<import('./player.js').Options, 'pace'|'onChange'>} [options] */
   constructor(ctx, options = {}) {
@@ -90,7 +93,11 @@ export class StagePlayer extends Player {
         text: this.textOf(service, narration),
       })),
     ];
-    const readings = sentences.map(({appearsMs, text}) => ({lang, appearsMs, readMs: readingTime(text ?? '')}));
+    const readings = sentences.map(({appearsMs, text}) => ({
+      lang,
+      appearsMs,
+      readMs: text ? Math.max(SHORTEST_READ_MS, readingTime(text)) : 0,
+    }));
     const [longest] = readings.sort((a, b) => b.appearsMs + b.readMs - a.appearsMs - a.readMs);
     if (sentences.every(({text}) => text !== undefined)) this.readings.set(beat, longest);
     return longest;
