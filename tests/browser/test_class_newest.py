@@ -64,6 +64,7 @@ def test_the_window_follows_a_detour_and_its_prediction(open_page, served):
     wait_to_hear(ada, "Your answer: No")
     lead.keyboard.press("PageDown")
     wait_to_see(ada, "Right answer: Another server")
+    expect(lead.locator(".k-asked .k-results")).to_be_visible()  # an earlier press counts as a double one
     lead.keyboard.press("PageDown")
     expect_sentence(ada, "asks for votes")
 

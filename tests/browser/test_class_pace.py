@@ -120,3 +120,22 @@ def test_going_back_does_not_reopen_a_revealed_vote(open_page, served):
     lead.keyboard.press("PageUp")
     expect(lead.locator(".k-caption")).to_contain_text("make n3 the leader")
     assert held.session.state.questions[0].phase == "revealed"
+
+
+def test_a_phone_explains_after_the_run_and_folds_everyones_answers(open_page, served):
+    held = on_lesson(open_page, served, "raft-election", "votes")
+    lead, ada = held.lead, held.phone("Ada")
+    lead.keyboard.press("x")
+    ada.locator(".k-way").last.click()
+    expect(lead.get_by_text("1 of 1 answered")).to_be_visible()
+    press(lead, "Reveal and play the run")
+    expect(ada.locator(".k-caption")).to_contain_text("asks the others")
+    ada.wait_for_timeout(6000)  # longer than any turn
+    why = ada.locator(".k-why .k-piece > span").first
+    expect(why).to_have_css("opacity", "0")
+    held.play_at_reading_pace()
+    lead.keyboard.press("PageDown")
+    expect(why).to_have_css("opacity", "1", timeout=40_000)
+    expect(ada.locator(".k-results")).to_be_hidden()
+    ada.get_by_text("Everyone’s answers").click()
+    expect(ada.locator(".k-results .own")).to_be_visible()

@@ -39,7 +39,7 @@ def test_one_press_too_many_reveals_nothing_and_a_reveal_is_undone(
     expect(lead.get_by_text("Nobody has answered yet.").first).to_be_visible()
     assert held.session.state.vote == ("q1", 1)
     lead.keyboard.press("PageDown")
-    expect(ada.locator(".k-results")).to_be_visible()
+    expect(ada.locator(".k-results")).to_be_attached()
     expect(lead.locator(".k-kept")).to_have_count(0)
     played = held.together(lead, ada, before=asked_at)
 
@@ -55,7 +55,7 @@ def test_one_press_too_many_reveals_nothing_and_a_reveal_is_undone(
     expect(lead.get_by_text("1 of 1 answered")).to_be_visible()
     expect(lead.get_by_text("Nobody has answered yet.")).to_have_count(0)
     lead.keyboard.press("PageDown")
-    expect(ada.locator(".k-results")).to_be_visible()
+    expect(ada.locator(".k-results")).to_be_attached()
     expect(lead.locator(".k-kept li summary")).to_have_count(1)
     assert len(held.session.state.questions) == 1
 

@@ -48,8 +48,8 @@ const PARTS = {
   ...PROMPT,
   advice: '.k-advice',
   count: '.k-count',
-  results: '.k-results',
   why: '.k-why .k-piece:not(.predicting *)',
+  results: ':is(.k-tally, .k-results:not(.k-tally *))',
 };
 
 /** A class that is open must not keep a student from the course. @param {(key: string) => string} t */
@@ -151,7 +151,7 @@ export class StudentView {
       ${missed ? html`<p class="k-own" data-announce>${t('class.offline.late', {value: inWords(q, missed)})}</p>` : nothing}
       ${
         q.phase === 'revealed'
-          ? html`${this.verdict(q, own || missed)}${this.truth(q, own || missed)}${explanation(q)}${results({...q, reveal: ''}, ctx.i18n, own)}`
+          ? html`${this.verdict(q, own || missed)}${this.truth(q, own || missed)}${explanation(q)}${this.tally(q, own)}`
           : html`${q.phase === 'open' ? this.answerChoices(q, waiting || own) : nothing}
           ${
             q.phase === 'open' && q.round > 1 && !own
@@ -187,6 +187,14 @@ export class StudentView {
   truth(q, own) {
     if (q.truth === null || q.truth === own) return nothing;
     return html`<p class="k-truth">${this.desk.ctx.i18n.t('class.question.truth', {value: inWords(q, q.truth)})}</p>`;
+  }
+
+  /** Folded where the right answer and its explanation are the news; the wall shows it. @param {Question} q @param {string} own */
+  tally(q, own) {
+    const {i18n} = this.desk.ctx;
+    const bars = results({...q, reveal: ''}, i18n, own);
+    if (q.truth === null || !q.reveal) return bars;
+    return html`<details class="k-tally"><summary>${i18n.t('class.question.tally')}</summary>${bars}</details>`;
   }
 
   /** @param {Question} q @param {string} own */

@@ -91,7 +91,7 @@ export class Turns {
   hasRoom(name, ms) {
     const {ctx, model} = this.desk;
     const isRunning = model.question?.planned && ctx.playhead.shown.playing;
-    const isUnfinished = document.body.matches('.projector-page.step-unfinished');
+    const isUnfinished = document.body.matches('.step-unfinished');
     if (name === 'why' && (isRunning || isUnfinished)) return false;
     return performance.now() >= this.endsAt || this.turnMs + ms <= TURN_MS;
   }
