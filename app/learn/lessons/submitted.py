@@ -4,7 +4,7 @@ for anything. What strangers have written is checked apart from the server (app/
 
 from __future__ import annotations
 
-from dataclasses import replace
+from dataclasses import astuple, replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from time import process_time
@@ -29,11 +29,13 @@ MOST_BYTES = 6_000_000
 
 
 class KeptSpan(msgspec.Struct, array_like=True):
-    """The span of a step: where it begins and ends, as (seq, time), and which choices came true."""
+    """The span of a step: where it begins and ends, which choices came true, and where its beats begin.
+    Moments are (seq, time)."""
 
     start: tuple[int, int]
     end: tuple[int, int]
     truths: dict[str, bool]
+    beats: list[tuple[int, int]] = msgspec.field(default_factory=list)
 
 
 class StoredLesson(msgspec.Struct):
@@ -74,7 +76,9 @@ def _encode_lesson(run: Run) -> str:
         files={path.name: read_text(path) for path in lesson.folder.iterdir()},
         config=lesson.config.model_dump(mode="json", by_alias=True),
         journal=line.journal,
-        spans=[KeptSpan((s.start.seq, s.start.time), (s.end.seq, s.end.time), s.truths) for s in run.spans],
+        spans=[
+            KeptSpan(astuple(s.start), astuple(s.end), s.truths, [*map(astuple, s.beats)]) for s in run.spans
+        ],
     )
     begun = process_time()
     assert _replayed(kept, lesson).line.hash() == line.hash()
@@ -99,7 +103,7 @@ def run_of(lesson: Lesson, text: str) -> Run:
 def _replayed(kept: StoredLesson, lesson: Lesson) -> Run:
     line = Timeline.replay(lesson.config, kept.journal, *kept.spans[-1].end)
     spans = [
-        Span(step, Moment(*span.start), Moment(*span.end), span.truths)
+        Span(step, Moment(*span.start), Moment(*span.end), span.truths, [Moment(*it) for it in span.beats])
         for step, span in zip(lesson.about.step, kept.spans, strict=True)
     ]
     return Run(lesson, line, spans)

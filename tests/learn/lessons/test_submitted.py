@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import io
+import json
 import tracemalloc
 from collections.abc import Callable
 from pathlib import Path
@@ -96,6 +97,7 @@ def test_what_is_no_lesson_is_refused_in_a_sentence(data: bytes, code: str) -> N
 
 def test_a_bomb_takes_no_more_memory_than_a_lesson() -> None:
     bomb = zipped({"a/lesson.toml": bytes(20_000_000)})
+    assert "bytes in total" in str(examine(bomb)[1][0])  # which also loads the catalogues
     tracemalloc.start()
     try:
         with pytest.raises(Refused, match="bytes in total"):
@@ -115,6 +117,21 @@ def test_what_is_kept_has_the_same_run(tmp_path: Path) -> None:
     again = run_of(lesson_of("raft", text), text)
     assert recording(again) == recording(run)
     assert lesson_as_json(again) == lesson_as_json(run)
+
+
+@pytest.mark.parametrize("name", ["2pc-blocks", "raft-election"])
+def test_a_lesson_is_kept_with_its_beats(name: str) -> None:
+    folder = Path(submitted.__file__).parent / "content" / name
+    text, _ = examine(zipped({f"{name}/{path.name}": path.read_bytes() for path in folder.iterdir()}))
+    beats = [span.beats for span in run_lesson(read_lesson(folder, own=True)).spans]
+    assert any(beats)
+    assert [span.beats for span in run_of(lesson_of(name, text), text).spans] == beats
+
+
+def test_a_lesson_that_was_kept_without_beats_opens() -> None:
+    kept = json.loads(examine(zipped(LESSON))[0])
+    text = json.dumps(kept | {"spans": [span[:3] for span in kept["spans"]]})
+    assert len(run_of(lesson_of("raft", text), text).spans) == len(kept["spans"])
 
 
 def test_a_run_that_would_keep_people_waiting_is_refused(monkeypatch: pytest.MonkeyPatch) -> None:
