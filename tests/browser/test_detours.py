@@ -60,7 +60,16 @@ def test_a_press_right_after_a_click_keeps_the_crash(open_page, served):
 
 
 def test_the_lesson_goes_on_with_the_sentence_that_was_left(open_page, served):
-    _, lead, wall = at_first_sentence(open_page, served)
+    """The next sentence is about the same instant."""
+    held = on_lesson(open_page, served, "raft-election", "votes")
+    lead, wall = held.lead, held.projector_beside_lead()
+    lead.keyboard.press("PageDown")
+    lead.get_by_role("button", name="Reveal and play the run").click()
+    quieten(lead)
+    expect(wall.locator(".k-caption")).to_contain_text("asks the others")
+    lead.keyboard.press("PageDown")
+    expect(wall.locator(".k-caption")).to_contain_text("None of them has voted")
+    held.together(lead, wall)
     expect(lead.locator(".k-next .primary")).to_have_text("Next sentence")
     left = wall.locator(".k-caption").text_content()
     crash(lead, "n3")
@@ -71,6 +80,8 @@ def test_the_lesson_goes_on_with_the_sentence_that_was_left(open_page, served):
     for page in (lead, wall):
         expect(page.locator(".k-caption")).to_have_text(left)
         assert page.evaluate("seen") == [left]
+    lead.keyboard.press("PageDown")
+    expect(wall.locator(".k-caption")).to_contain_text("Each saves its vote")
 
 
 def test_the_quiet_desk_ends_the_class(open_page, served):

@@ -276,6 +276,8 @@ class Improvise(Base, frozen=True, tag="improvise"):
     seq: Count
     time: Count
     playing: bool = False
+    beat: Annotated[int, msgspec.Meta(ge=0, le=100)] | None = None
+    """Which sentence of the lesson's step was shown. Several can share one moment."""
 
 
 class Resume(Base, frozen=True, tag="resume"):

@@ -10,7 +10,7 @@ from app.teach.classes.views import view_for_all
 from tests.teach.classes.test_plan import a_plan
 from tests.teach.classes.test_reduce import a_class, after, refusal
 
-ORIGIN = {"branch": "b1", "seq": 7, "time": 900, "playing": False}
+ORIGIN = {"branch": "b1", "seq": 7, "time": 900, "playing": False, "beat": 1}
 ASKED = {"kind": "number", "text": "How many?"}
 
 

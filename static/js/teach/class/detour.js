@@ -5,10 +5,10 @@
 /** A story's first sentence comes within this time. */
 const OPENING_MS = 2000;
 
-/** The moment that the class returns to. @param {import('../../types.js').Ctx} ctx */
-function originOf({playhead, store}) {
+/** The moment and the sentence that the class returns to. @param {Desk} desk */
+function originOf({ctx: {playhead, store}, lessonView}) {
   const {branch, seq, time, playing} = playhead.meant;
-  return {branch, seq: Math.max(seq, store.oldest), time: Math.floor(time), playing};
+  return {branch, seq: Math.max(seq, store.oldest), time: Math.floor(time), playing, beat: lessonView?.beat};
 }
 
 /** From now on, every command of the driver takes all screens to the cluster as it is. @param {Desk} desk */
@@ -18,7 +18,7 @@ export function followCommands(desk) {
   const send = connection.command.bind(connection);
   const startClock = ownClockStarter(desk);
   connection.command = async (text, ...rest) => {
-    const origin = model.guides && !store.isPrivate && !text.startsWith('set ') ? originOf(ctx) : null;
+    const origin = model.guides && !store.isPrivate && !text.startsWith('set ') ? originOf(desk) : null;
     const done = await send(text, ...rest);
     if (origin && model.question?.predicts) desk.say('dismiss'); // it was about the story before
     if (origin) showEffect(desk, origin);
@@ -78,16 +78,16 @@ function ownClockStarter({ctx: {playhead, store}, model, trial}) {
 }
 
 /** Shows the cluster in place of a slide, a break or a question. @param {Desk} desk */
-export const showCluster = desk => desk.say('improvise', originOf(desk.ctx));
+export const showCluster = desk => desk.say('improvise', originOf(desk));
 
 /** Returns all screens to where the class was. What was tried stays in a branch of its own. @param {Desk} desk */
 export async function endDetour(desk) {
   const {agenda, course, ctx, model} = desk;
   const {detour, driver} = model.everybody;
   if (!detour) return false;
-  const {playing, ...at} = detour;
+  const {playing, beat, ...at} = detour;
   if (driver) await desk.say('take-back');
-  if (agenda.teaches && course?.step) return desk.reportErrors(course.returnTo(at));
+  if (agenda.teaches && course?.step) return desk.reportErrors(course.returnTo(at, beat));
   const {connection, playhead, store} = ctx;
   if (store.isPrivate) await connection.send({type: 'return'});
   const hasMoved = store.branch !== at.branch || store.head !== at.seq;

@@ -114,12 +114,13 @@ export class LessonSteps {
   }
 
   /** Back in the lesson's run after an improvisation that began at that moment of the current step.
-   * @param {{seq: number, time: number}} origin */
-  async returnTo(origin) {
+   * @param {{seq: number, time: number}} origin @param {number|null} beat its index, if a player showed it */
+  async returnTo(origin, beat) {
     const {step} = this;
-    const wasPlayed = origin.seq > Math.max(1, step.start.seq) || origin.time > step.start.time;
+    const wasPlayed = beat !== null || origin.seq > Math.max(1, step.start.seq) || origin.time > step.start.time;
     await this.reach(step, wasPlayed);
-    await this.stand(step, !wasPlayed ? step.start : origin.time < step.end.time ? origin : step.end);
+    if (beat !== null) this.play(step, beat, true);
+    else await this.stand(step, !wasPlayed ? step.start : origin.time < step.end.time ? origin : step.end);
   }
 
   /** Plays a step from one of its beats on, or stays at that beat as after Back. @param {Step} step */
