@@ -76,7 +76,7 @@ class ClassWalk:
     def _go_on(self) -> bool:
         """The lead presses the key for whatever comes next; there may be nothing more."""
         lead, before = self.pages["lead"], self._moment()
-        if not lead.locator(".k-next").count():
+        if not lead.locator(".k-next .primary").count():
             return False
         lead.locator("body").press("PageDown")
         self._until(lambda: self._moment() != before, "the class does not go on")
@@ -115,8 +115,7 @@ class ClassWalk:
 
     def _end(self) -> None:
         lead = self.pages["lead"]
-        controls = lead.locator(".k-card.k-row")
-        controls.locator(".button").last.click()
+        lead.locator(".k-out .button").click()
         lead.locator(".k-sure .danger").click()
         self._until(lambda: self.session.state.ended, "the class does not end")
         self.pages["Ada"].locator(".k-home, .k-mine").first.wait_for()
