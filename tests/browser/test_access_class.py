@@ -257,14 +257,39 @@ def test_a_detour_from_a_revealed_question_is_told_in_order_at_400_percent(open_
     ]
 
 
-@pytest.mark.slow
-def test_a_refused_key_keeps_a_student_in_the_class_and_another_tells_the_way_back(open_page, make_room):
-    held = on_room(open_page, make_room())
-    ada = held.phone("Ada", script=LISTENING)
-    ada.evaluate(f"{CONTEXT}.actions.run('time.forward')")
-    assert ada.locator(".k-state.out").count() == 0
-    ada.evaluate(f"{CONTEXT}.actions.run('time.back')")
+def test_only_the_button_takes_a_student_out_of_the_class(open_page, served):
+    held = on_lesson(open_page, served, "raft-election", "votes")
+    lead, ada = held.lead, held.phone("Ada", script=LISTENING)
+    lead.keyboard.press("x")
+    press(ada, "3")
+    press(lead, "Reveal and play the run")
+    wait_to_hear(ada, "asks the others for their votes")
+    held.together(lead, ada)
+    for key in ("ArrowDown", "ArrowUp", "ArrowLeft", "ArrowRight", "Space", "Home", "End", "PageUp", *"rfb,"):
+        ada.keyboard.press(key)
+    press(ada, "Raise hand")  # the server answers in order
+    expect(ada.locator(".k-bar-bottom [aria-pressed=true]")).to_be_visible()
+    expect(ada.locator(".k-state")).to_have_text("Following the teacher")
+    held.together(lead, ada)
+    press(ada, "Try it yourself")
     wait_to_hear(ada, "To follow the teacher again")
+    expect(ada.get_by_role("button", name="Back to the class")).to_have_accessible_description("")
+
+
+def test_space_scrolls_a_students_page_and_says_nothing_of_a_driver(open_page, make_room):
+    ada = on_room(open_page, make_room()).phone("Ada")
+    ada.set_viewport_size(LAPTOP_MAGNIFIED)
+    ada.keyboard.press("Space")
+    assert "driver has paused" not in ada.locator("body").inner_text()
+    ada.wait_for_function("() => scrollY > 100")
+
+
+def test_the_top_bar_of_a_student_who_explores_fits_a_narrow_phone(open_page, served):
+    ada = on_lesson(open_page, served, "did-it-happen", "three-copies").phone("Ada")
+    ada.set_viewport_size({"width": 360, "height": 740})
+    press(ada, "Try it yourself")
+    expect(ada.locator(".panel-toggle")).to_be_visible()
+    expect(ada.get_by_role("switch", name="Details")).to_be_in_viewport(ratio=1)
 
 
 def test_page_down_scrolls_and_keeps_a_student_in_the_class(open_page, served):

@@ -10,15 +10,15 @@ from tests.browser.test_access_class import LAPTOP_MAGNIFIED, QUESTION, SLIDE, p
 pytestmark = pytest.mark.slow
 
 WATCHING = """() => {
-  globalThis.seen = new Set();
+  globalThis.seen = new Map();
   setInterval(() => {
     for (const el of document.querySelectorAll('.k-verdict, .k-truth')) {
       const {top, bottom} = el.getBoundingClientRect();
-      if (top >= 0 && bottom <= innerHeight) seen.add(el.textContent);
+      if (top >= 0 && bottom <= innerHeight) seen.set(el.textContent, (seen.get(el.textContent) ?? 0) + 50);
     }
   }, 50);
 }"""
-"""A verdict is in the window only for some seconds."""
+"""Counts for how many milliseconds each verdict is in the window."""
 
 
 def magnified(held: Held) -> Page:
@@ -28,8 +28,9 @@ def magnified(held: Held) -> Page:
     return page
 
 
-def wait_to_see(page: Page, words: str) -> None:
-    page.wait_for_function("words => [...seen].some(it => it.includes(words))", arg=words, polling=100)
+def wait_to_see(page: Page, words: str, for_ms: int = 0) -> None:
+    is_seen = f"words => [...seen].some(([text, ms]) => text.includes(words) && ms > {for_ms})"
+    page.wait_for_function(is_seen, arg=words, polling=100)
 
 
 def expect_sentence(page: Page, words: str = "") -> None:
@@ -51,6 +52,17 @@ def test_the_window_goes_from_question_to_verdict_to_sentence(open_page, served)
     expect_sentence(ada)
 
 
+def test_a_result_stays_in_the_window_for_its_reading_time(open_page, served):
+    held = on_lesson(open_page, served, "raft-election", "crash")
+    lead, ada = held.lead, magnified(held)
+    lead.keyboard.press("x")
+    ada.locator(".k-way").first.press("Enter")
+    press(lead, "Reveal and play the run")
+    wait_to_see(ada, "In this run: n5", for_ms=4500)
+    lead.keyboard.press("x")
+    expect_sentence(ada, "n5 is first")
+
+
 def test_the_window_follows_a_detour_and_its_prediction(open_page, served):
     held = on_lesson(open_page, served, "raft-election", "crash")
     lead, ada = held.lead, magnified(held)
@@ -58,6 +70,7 @@ def test_the_window_follows_a_detour_and_its_prediction(open_page, served):
     ada.locator(".k-way").first.press("Enter")
     crash(lead, "n3")
     expect_sentence(ada, "n3 is down")
+    expect(ada.get_by_text("Detour", exact=True)).to_be_in_viewport(ratio=1)
     lead.keyboard.press("PageDown")
     expect(ada.get_by_role("heading", name="Who will lead")).to_be_in_viewport(ratio=0.95)
     press(ada, "No server")
@@ -97,9 +110,13 @@ def test_a_phone_tells_of_a_detour_and_keeps_the_verdict_from_before_it(open_pag
     expect(ada.locator(".caption-words:visible")).to_contain_text("n3 is down")
     lead.keyboard.press("PageDown")
     expect(ada.get_by_role("heading", name="leader")).to_be_visible()
+    press(lead, "Reveal")
+    wait_to_hear(ada, "You have not answered")
+    verdict = ada.locator(".k-verdict").element_handle()
     press(lead, "Back to the lesson")
     expect(ada.locator(".k-verdict")).to_have_text("Not this time")
+    assert verdict.text_content() == "Not this time"  # Orca reads a paragraph that replaces its own
     wait_to_hear(ada, "Back to the lesson.")
-    assert times_heard(ada, "You have not answered") == 0, spoken(ada)
+    assert times_heard(ada, "You have not answered") == 1, spoken(ada)
     assert times_heard(ada, "Not this time") == 1, spoken(ada)
     assert times_heard(ada, "Following the teacher") <= 1, spoken(ada)

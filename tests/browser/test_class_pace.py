@@ -56,6 +56,7 @@ def test_a_long_question_and_its_run_come_in_turns(open_page, served):
     expect(wall.locator(".k-results")).to_have_css("opacity", "1")
     told = seen(wall)
     assert [it for it in told if "still believes" in it] == []
+    expect(ada.locator(".k-verdict")).to_be_in_viewport(ratio=0.95)
     assert [it for it in told if "hears nothing" in it and "n3 leads" not in it] == []
 
     lead.keyboard.press("PageDown")

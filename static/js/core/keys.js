@@ -15,7 +15,7 @@ const PRESSED = 'button, a, summary, input, [role=button]:not([data-node])';
 /** These scroll whatever has the focus, so they are shortcuts only at the figure, like characters. */
 const SCROLLING = ['ArrowUp', 'ArrowDown'];
 /** These are shortcuts only in a page that fits its window. */
-export const PAGING = ['PageUp', 'PageDown'];
+const PAGING = ['PageUp', 'PageDown'];
 
 /** The keys that go through a story, in rooms, lessons and recordings. @type {Record<string, 'next'|'back'|'skip'>} */
 export const BEAT_KEYS = {

@@ -3,7 +3,7 @@
 import {BASE, entitle} from '../../core/base.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {fetchJson} from '../../core/api.js';
-import {PAGING, isShortcut} from '../../core/keys.js';
+import {isShortcut} from '../../core/keys.js';
 import {unconcluded} from '../../figure/unconcluded.js';
 import {focusOn, isWriting, keepingFocus} from '../focus.js';
 import {Agenda} from './agenda.js';
@@ -386,29 +386,28 @@ export class Desk {
   }
 }
 
-/** Moving in time on one's own is exploring; F goes out into a branch, B comes back. @param {import('../../types.js').Ctx} ctx @param {Desk} desk */
-function letExplore(ctx, desk) {
-  const fork = ctx.actions.get('branch.fork');
-  if (role === 'student' && fork) fork.label = 'class.plan.explore';
-  const run = ctx.actions.run.bind(ctx.actions);
-  ctx.actions.run = (/** @type {string} */ action, target) => {
+/** A page that follows does not move in time, and leaves those keys to the browser: people read with them. A student goes
+ * out into a branch only by a button, and comes back by a button or B.
+ * @param {import('../../types.js').Ctx} ctx @param {Desk} desk */
+function letExplore({actions}, desk) {
+  const fork = actions.get('branch.fork');
+  if (role === 'student' && fork) Object.assign(fork, {label: 'class.plan.explore', shortcut: ''});
+  const isLocked = (/** @type {import('../../types.js').Action|undefined} */ action) =>
+    action?.group === 'time' && role !== 'lead' && !desk.model.drives && !desk.follower?.exploring;
+  const [run, forKey] = [actions.run.bind(actions), actions.forKey.bind(actions)];
+  actions.forKey = e => (isLocked(forKey(e)) ? undefined : forKey(e));
+  actions.run = async (action, target) => {
     const {follower} = desk;
-    if (role === 'projector' && ctx.actions.get(action)?.group === 'time') return Promise.resolve(); // the wall only follows
-    if (follower && role === 'student' && !desk.model.drives) {
-      if (action === 'branch.fork')
-        return follower.isAlone ? follower.returnToLead() : follower.explore(desk.trial.start);
-      if (ctx.actions.get(action)?.group === 'time' && ctx.actions.enabled(action, target) === true) follower.stray();
-    }
-    return run(action, target);
+    if (action === 'branch.fork' && follower && role === 'student' && !desk.model.drives)
+      return follower.isAlone ? follower.returnToLead() : follower.explore(desk.trial.start);
+    return isLocked(actions.get(action)) ? undefined : run(action, target);
   };
   addEventListener(
     'keydown',
     e => {
-      if (role !== 'student' || desk.model.drives) return;
-      if (PAGING.includes(e.key) && !desk.follower?.exploring) e.stopPropagation(); // who reads on stays in the class
-      if (e.key.toLowerCase() !== 'b' || !isShortcut(e)) return;
+      if (!desk.follower?.exploring || e.key.toLowerCase() !== 'b' || !isShortcut(e)) return;
       e.preventDefault(); // in a room this key goes to the moment before
-      if (desk.follower?.exploring) desk.follower.returnToLead();
+      desk.follower.returnToLead();
     },
     {capture: true},
   );

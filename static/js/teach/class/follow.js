@@ -215,7 +215,7 @@ export class Follower {
     here.show(ctx, room);
   }
 
-  /** Looking at another moment is exploring too. */
+  /** From now on this page does not follow. */
   stray() {
     if (this.exploring || this.model.role !== 'student') return;
     this.exploring = true;

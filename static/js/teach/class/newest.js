@@ -2,18 +2,21 @@
  * verdict when it is revealed, and a sentence, below its picture, when it is told. */
 
 import {pageScrolls} from '../../core/keys.js';
+import {readingTime} from '../../core/reading.js';
 import {shownSentence} from './turns.js';
 
 /** @import {Desk} from './desk.js' */
 
 /** Several parts of the page write sentences, and styles show and move them, so no event tells of all changes. */
 const LOOK_EVERY_MS = 200;
-/** A task stays this long before a sentence takes its place. A verdict is a few words, and its first sentence is already told. */
+/** A task stays this long before a sentence takes its place, and a verdict that long if its run does not wait. */
 const [TASK_MS, VERDICT_MS] = [4000, 1800];
 /** No sentence moves the window for this long after the student has used the page. */
 const LEFT_ALONE_MS = 8000;
 const HANDS = ['pointerdown', 'keydown', 'wheel', 'touchmove'];
 const TASK = '.k-board, .class > .k-card:not(.k-asked, .k-hands)';
+const RESULT = '.k-asked :is(.k-verdict, .k-truth, .k-why)';
+const result = () => document.querySelector(`${RESULT}, .k-results`);
 
 /** @param {string} selector */
 const allShown = selector =>
@@ -45,7 +48,7 @@ export class NewestInView {
     /** Where in the page that was when the window went there. */
     this.shownAt = '';
     this.sentenceWaits = false;
-    this.readUntil = 0;
+    this.readUntil = this.sentenceReadAt = 0;
     this.usedAt = -Infinity;
     for (const hand of HANDS) addEventListener(hand, () => this.leaveAlone(), {capture: true, passive: true});
     setInterval(() => this.look(), LOOK_EVERY_MS);
@@ -82,7 +85,8 @@ export class NewestInView {
     const isVerdict = q?.phase === 'revealed' && q.id === this.last.question;
     Object.assign(this.last, {turn, question: q?.id ?? ''});
     const card = (/** @type {string} */ selector) => this.desk.root.querySelector(selector);
-    if (isVerdict) this.turnTo(() => card('.k-asked :is(.k-verdict, .k-why, .k-results)'), VERDICT_MS);
+    const resultMs = allShown(RESULT).reduce((ms, el) => ms + readingTime(el.textContent ?? ''), 0);
+    if (isVerdict) this.turnTo(result, q.planned ? VERDICT_MS : Math.max(VERDICT_MS, resultMs));
     else if (q && q.phase !== 'revealed') this.turnTo(() => card('.k-asked h2'));
     else if (task && !q) this.turnTo(() => allShown(TASK)[0], TASK_MS);
     else this.turnTo(() => shownSentence() ?? card('.k-asked h2'));
@@ -90,7 +94,8 @@ export class NewestInView {
     this.usedAt = -Infinity;
   }
 
-  /** A cluster that runs by itself does not take the window from a task. */
+  /** A cluster that runs by itself does not take the window from a task. The run of a plan's question gives it back to
+   * the result. */
   noticeSentence() {
     const {question} = this.desk.model;
     const sentence = shownSentence();
@@ -98,9 +103,13 @@ export class NewestInView {
     if (sentence && sentence.textContent !== this.last.sentence) {
       this.last.sentence = sentence.textContent ?? '';
       const isAsked = question ? question.phase !== 'revealed' : allShown(TASK)[0] && !sentence.closest('.k-caption');
+      this.sentenceReadAt = now + Math.max(TASK_MS, readingTime(this.last.sentence));
+      if (this.sentenceWaits) this.readUntil = Math.min(this.readUntil, now + VERDICT_MS); // the run goes on
       this.sentenceWaits = !isAsked && now > this.usedAt + LEFT_ALONE_MS;
     }
     if (this.sentenceWaits && now >= this.readUntil) this.turnTo(shownSentence);
+    const isRunOver = question?.planned && !this.desk.ctx.playhead.shown.playing && now > this.sentenceReadAt;
+    if (isRunOver && this.newest === shownSentence) this.turnTo(result);
   }
 
   /** @param {() => Element|null|undefined} newest @param {number} [readingMs] */

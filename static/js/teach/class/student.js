@@ -14,7 +14,7 @@ import {detourInWords} from './detourspeech.js';
 import {USUAL_PERCENT, inWords, nameOf} from './model.js';
 import {NewestInView} from './newest.js';
 import {questionText, answerCount, explanation, extraTime, raised, results} from './question.js';
-import {StudentSpeech} from './studentspeech.js';
+import {StudentSpeech, verdictOn} from './studentspeech.js';
 import {Turns} from './turns.js';
 import {voicesToVote} from './voices.js';
 
@@ -174,25 +174,24 @@ export class StudentView {
     </section>`;
   }
 
-  /** @param {Question} q @param {string} own */
+  /** One paragraph for all verdicts: Orca reads a paragraph that replaces the one that it is on, as after a detour.
+   * @param {Question} q @param {string} own */
   verdict(q, own) {
-    const {t} = this.desk.ctx.i18n;
-    if (!own) return html`<p class="k-verdict">${t('class.question.none')}</p>`;
-    if (q.truth === null) return nothing;
-    const right = own === q.truth;
-    return html`<p class="k-verdict ${right ? 'right' : 'wrong'}">${t(right ? 'class.question.right' : 'class.question.wrong')}</p>`;
+    const kind = verdictOn(q, own);
+    return kind ? html`<p class="k-verdict ${kind}">${this.desk.ctx.i18n.t(`class.question.${kind}`)}</p>` : nothing;
   }
 
   /** Next to the verdict, because a small screen does not reach to its bar. @param {Question} q @param {string} own */
   truth(q, own) {
-    if (q.truth === null || q.truth === own) return nothing;
-    return html`<p class="k-truth">${this.desk.ctx.i18n.t('class.question.truth', {value: inWords(q, q.truth)})}</p>`;
+    const [key, value] = q.truth === null ? ['chance', q.outcome] : ['truth', q.truth !== own && q.truth];
+    if (!value) return nothing;
+    return html`<p class="k-truth">${this.desk.ctx.i18n.t(`class.question.${key}`, {value: inWords(q, value)})}</p>`;
   }
 
   /** Folded where the right answer and its explanation are the news; the wall shows it. @param {Question} q @param {string} own */
   tally(q, own) {
     const {i18n} = this.desk.ctx;
-    const bars = results({...q, reveal: ''}, i18n, own);
+    const bars = results({...q, reveal: '', outcome: ''}, i18n, own);
     if (q.truth === null || !q.reveal) return bars;
     return html`<details class="k-tally"><summary>${i18n.t('class.question.tally')}</summary>${bars}</details>`;
   }
@@ -372,7 +371,7 @@ export class StudentView {
     const showsDetour = e.detour && !(model.drives || out || model.isLeadAway || e.driver);
     return html`<div class="k-bar-bottom"><h2 class="hidden k-own-controls">${t('class.own-controls')}</h2>
       ${this.naming ? html`${this.rename()}${this.part('seat')}` : nothing}${this.writing ? this.write() : nothing}
-      <p class="k-me"><button type="button" class="k-name" aria-expanded=${String(this.naming)} title=${document.body.dataset.coursePage ? nothing : t('class.rename')} @click=${() => this.toggle('naming')}>${you?.name}</button> ${showsDetour ? html`<span class="k-aside">${detourInWords(this.desk)}</span>` : nothing}<span class="k-state ${out ? 'out' : ''}" data-announce="story">${state}</span>${e.ended ? nothing : toCourse(t)}
+      <p class="k-me"><button type="button" class="k-name" aria-expanded=${String(this.naming)} title=${document.body.dataset.coursePage ? nothing : t('class.rename')} @click=${() => this.toggle('naming')}>${you?.name}</button> ${showsDetour ? html`<span class="k-aside">${detourInWords(this.desk)}<b class="k-aside-mark" aria-hidden="true">${t('class.aside')}</b></span>` : nothing}<span class="k-state ${out ? 'out' : ''}" data-announce="story">${state}</span>${e.ended ? nothing : toCourse(t)}
         ${model.percent === USUAL_PERCENT ? nothing : html`<span class="k-state" data-announce>· ${t(`class.time.${model.percent}`)}</span>`}${this.leaveLink()}</p>
       ${out ? html`<p class="hidden" data-announce>${t('class.return.how')}</p>` : nothing}
       ${follower?.refused ? html`<p class="k-line" data-announce>${follower.refused}</p>` : nothing}
@@ -381,7 +380,7 @@ export class StudentView {
           model.drives
             ? nothing
             : out
-              ? html`<button type="button" class="button primary" data-focus title=${t('class.return.key')} @click=${() => follower.returnToLead()}>${t('class.return')}</button>`
+              ? html`<button type="button" class="button primary" data-focus @click=${() => follower.returnToLead()}>${t('class.return')}</button>`
               : this.explore()
         }
         <button type="button" class="button" aria-pressed=${String(you?.hand)} @click=${() => this.desk.say('hand', {up: !you?.hand})}>${raised} ${t(you?.hand ? 'class.hand.down' : 'class.hand.up')}</button>

@@ -8,11 +8,13 @@ import {shownSentence} from './turns.js';
 /** @import {Line} from './speech.js' */
 /** @import {Question} from './wire.js' */
 
+/** False where no answer is right. @param {Question} q @param {unknown} own the student's answer */
+export const verdictOn = (q, own) => (!own ? 'none' : q.truth !== null && (own === q.truth ? 'right' : 'wrong'));
+
 /** @param {Desk} desk @param {Question} q @returns {Line} */
 function verdict(desk, q) {
   const {t} = desk.ctx.i18n;
-  const own = desk.model.answer || desk.missed;
-  const outcome = !own ? 'none' : q.truth !== null && (own === q.truth ? 'right' : 'wrong');
+  const outcome = verdictOn(q, desk.model.answer || desk.missed);
   const sentences = () => [outcome && t(`class.question.${outcome}`), ...solutionInWords(desk, q, outcome === 'right')];
   return [`verdict ${q.id} ${q.truth}`, sentences];
 }
