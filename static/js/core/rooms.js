@@ -31,7 +31,7 @@ export async function roomWithin(what) {
 const textOf = what => (typeof what === 'string' ? what : JSON.stringify(what));
 
 /** @param {Made} made @returns {Made} */
-function keepToken({id, url, token}) {
+export function keepToken({id, url, token}) {
   const isKept = inBrowser.write(`quorumscope.driver.${id}`, token);
   return {id, url: isKept ? url : `${url}#driver=${encodeURIComponent(token)}`, token}; // else the link carries it
 }

@@ -3,6 +3,7 @@
  * this browser has seen. It answers from memory; what it does not hold it fetches, and says so when it came.
  */
 
+import {answered} from './api.js';
 import {BASE} from './base.js';
 import {ask} from './server.js';
 import {decodeEvent} from './reduce.js';
@@ -365,8 +366,4 @@ const LEADING = new Set(['leader', 'leading', 'active', 'primary']),
 const MARKED = new Set(['crash', 'restart', 'violation', 'command', 'leave']);
 
 /** @param {string} url */
-async function getJson(url) {
-  const response = await ask(url, {headers: {accept: 'application/json'}});
-  if (!response.ok) throw new Error(String(response.status));
-  return response.json();
-}
+const getJson = url => ask(url, {headers: {accept: 'application/json'}}).then(answered);

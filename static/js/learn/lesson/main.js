@@ -3,6 +3,7 @@
 import {announce, spokenText} from '../../core/announcer.js';
 import {HOME, entitle} from '../../core/base.js';
 import {I18n} from '../../core/i18n.js';
+import {inTab} from '../../core/keeping.js';
 import {BEAT_KEYS, isShortcut, leaveFocusOnClick, pageScrolls} from '../../core/keys.js';
 import {Lenses} from '../../figure/lenses.js';
 import {failAtStart, reloadsAfter} from '../../core/loading.js';
@@ -48,7 +49,6 @@ const SCROLLING_KEYS = ['PageUp', 'PageDown', 'Home', 'End'];
 class LessonPage {
   /** @param {Page} page @param {I18n} i18n @param {Lenses} lenses */
   constructor(page, i18n, lenses) {
-    Object.assign(this, {page, i18n, lenses});
     this.page = page;
     this.i18n = i18n;
     this.lenses = lenses;
@@ -121,38 +121,20 @@ class LessonPage {
     if (!navigation) return undefined;
     const id = location.hash.slice(1);
     const at = navigation.lesson.steps.findIndex(step => step.id === id);
-    const left = this.left();
+    const left = inTab.readJson(LEFT);
+    inTab.write(LEFT, null); // it counts only once
     const dared = at >= 0 && new URLSearchParams(location.search).get('challenge') === id;
     return left?.step === id && at >= 0
       ? navigation.resume(at, left.seq)
       : navigation.go(Math.max(0, at), dared ? 'end' : 'start');
   }
 
-  /** Where this page was left: for a room and back, or to be loaded anew. It is told once. */
-  left() {
-    try {
-      const left = JSON.parse(sessionStorage.getItem(LEFT) ?? 'null');
-      sessionStorage.removeItem(LEFT);
-      return left;
-    } catch {
-      return null;
-    }
-  }
-
+  /** Notes where this page is left: for a room and back, or to be loaded anew. */
   leave() {
     const {navigation, ctx} = this;
-    try {
-      if (navigation)
-        sessionStorage.setItem(
-          LEFT,
-          JSON.stringify({
-            step: navigation.step.id,
-            seq: navigation.phase === 'done' ? navigation.step.end.seq : ctx?.playhead.meant.seq,
-          }),
-        );
-    } catch {
-      /* then it begins with the step */
-    }
+    if (!navigation) return;
+    const {step, phase} = navigation;
+    inTab.write(LEFT, {step: step.id, seq: phase === 'done' ? step.end.seq : ctx?.playhead.meant.seq});
   }
 
   /** @param {Changed} what */

@@ -1,6 +1,7 @@
 /** Lessons that visitors have brought: this browser remembers those it has opened, and the keys of its own. */
 
 import {BASE} from '../../core/base.js';
+import {inBrowser} from '../../core/keeping.js';
 import {keepForGood} from '../../core/lasting.js';
 import {fetchJson} from '../../core/api.js';
 
@@ -11,24 +12,15 @@ const MOST = 50;
 
 /** @returns {Known[]} the one opened last first */
 export function knownLessons() {
-  try {
-    const all = JSON.parse(localStorage.getItem(KNOWN) ?? '[]');
-    return Array.isArray(all)
-      ? all.filter(it => typeof it?.name === 'string' && it.title instanceof Object && Array.isArray(it.steps))
-      : [];
-  } catch {
-    return [];
-  }
+  const all = inBrowser.readJson(KNOWN);
+  return Array.isArray(all)
+    ? all.filter(it => typeof it?.name === 'string' && it.title instanceof Object && Array.isArray(it.steps))
+    : [];
 }
 
-/** @param {Known[]} all */
+/** A browser that keeps nothing has the link. @param {Known[]} all */
 function keep(all) {
-  try {
-    localStorage.setItem(KNOWN, JSON.stringify(all.slice(0, MOST)));
-    if (all.some(it => it.key)) keepForGood();
-  } catch {
-    /* a browser that keeps nothing has the link */
-  }
+  if (inBrowser.write(KNOWN, all.slice(0, MOST)) && all.some(it => it.key)) keepForGood();
 }
 
 /** @param {string} name */

@@ -2,6 +2,7 @@
 
 import {Actions} from '../../core/actions.js';
 import {Refused} from '../../core/refused.js';
+import {keepToken} from '../../core/rooms.js';
 import {Lenses} from '../../figure/lenses.js';
 import {onThisDevice, placeFor} from '../../core/server.js';
 import {Showing} from '../../core/showing.js';
@@ -109,11 +110,5 @@ export async function openRoom(name, at, {challenge = false, show = [], group = 
       {begin: `${addressOf(name).slice(1)}/moment?${new URLSearchParams(/** @type {any} */ (at))}`},
       `?${query}`,
     );
-  const {id, url, token} = made;
-  try {
-    localStorage.setItem(`quorumscope.driver.${id}`, token);
-    return `${url}?${query}`;
-  } catch {
-    return `${url}?${query}#driver=${encodeURIComponent(token)}`;
-  }
+  return keepToken({...made, url: `${made.url}?${query}`}).url;
 }
