@@ -6,11 +6,12 @@ import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {Refused} from '../../core/refused.js';
 import {isHere} from '../../core/server.js';
 import {fetchJson, journalOf} from '../../core/api.js';
+import {judgeFrom} from '../../core/laws.js';
 import {pieces} from '../../core/linebreaks.js';
 import {plainText} from '../../core/reading.js';
 import {keepingFocus} from './focus.js';
 import {Offers} from './offers.js';
-import {addressAfter} from './path.js';
+import {linkAfter} from './path.js';
 import {ASSIGNED_QUERY, assigned} from '../progress/assigned.js';
 import {assignmentBar} from '../progress/barplace.js';
 import {progress} from '../progress/store.js';
@@ -31,7 +32,7 @@ export class Aside {
     this.hints = 0;
     this.folded = false;
     this.problem = '';
-    /** @type {{reached: boolean, seq: number, time: number, given: number, problem: string, back: {seq: number, time: number}|null, again?: Record<string, number>, refused?: boolean,
+    /** @type {{reached: boolean, seq: number, time: number, given: number, problem: string, back: {seq: number, time: number}|null, again?: import('../../core/laws.js').BrokenAgain, refused?: boolean,
      *   moves?: string[], remark?: string, coming?: number|null}} */
     this.verdict = {reached: false, seq: 0, time: 0, given: 0, problem: '', back: null};
     /** What came of calling a task of the exam impossible. @type {import('./task.js').Found|null} */ this.found = null;
@@ -131,7 +132,7 @@ export class Aside {
     const {store} = this.ctx;
     const query = new URLSearchParams({room: store.room?.id ?? '', branch: store.branch});
     this.verdict = await fetchJson(`${addressOf(this.lesson.name)}/steps/${this.step.id}/verdict?${query}`);
-    this.judge(this.verdict.again ?? {});
+    judgeFrom(this.ctx.playhead, this.step.end.seq, this.verdict.again);
   }
 
   /** It has been met. */
@@ -171,14 +172,6 @@ export class Aside {
     }
     this.busy = this.isSearching = false;
     this.draw();
-  }
-
-  /** A law that the lesson had broken turns red when it is broken again. @param {Record<string, number>} again */
-  judge(again) {
-    const {playhead} = this.ctx;
-    if (JSON.stringify(again) === JSON.stringify(playhead.again)) return;
-    playhead.again = again;
-    playhead.changed({all: true});
   }
 
   /** The class counts it, until the date that its plan names. */
@@ -301,18 +294,8 @@ export class Aside {
     const next = isExam ? undefined : lesson.steps[lesson.steps.indexOf(this.step) + 1];
     if (next)
       return html`<a class="button small primary la-next" href="${BASE}/lessons/${lesson.name}#${next.id}">${t('lesson.next')} <span aria-hidden="true">→</span></a>`;
-    const contents = isExam ? 'exam' : 'lessons';
-    const after = addressAfter(lesson.name, lesson.after);
-    const what = !after
-      ? isExam
-        ? 'pages.nav.exam'
-        : 'lesson.contents'
-      : isExam
-        ? 'lesson.done.task'
-        : after.startsWith('part/')
-          ? 'lesson.done.part'
-          : 'lesson.done.next';
-    return html`<a class="button small primary la-next" href="${BASE}/${after ? `lessons/${after}` : contents}">${t(what)} <span aria-hidden="true">→</span></a>`;
+    const {href, key} = linkAfter(lesson.name, lesson.after, isExam);
+    return html`<a class="button small primary la-next" href=${href}>${t(key)} <span aria-hidden="true">→</span></a>`;
   }
 
   async solve() {

@@ -10,7 +10,7 @@ import {renderParts} from '../../figure/stage/words.js';
 import {Trail} from '../../figure/story/trail.js';
 import {keepingFocus} from './focus.js';
 import {Needed} from './needed.js';
-import {addressAfter} from './path.js';
+import {linkAfter} from './path.js';
 import {COURSE_ADDRESS, assigned} from '../progress/assigned.js';
 import {progress} from '../progress/store.js';
 import {hasMoves, openChallenge, openRoom} from './source.js';
@@ -24,11 +24,12 @@ import {Voice} from './voice.js';
 export const LETTERS = 'ABCDEFGHI';
 
 export class Card {
-  /** @param {HTMLElement} root @param {import('../../types.js').LessonCtx} ctx @param {() => Navigation} navigation @param {import('./source.js').Lesson} lesson */
-  constructor(root, ctx, navigation, lesson) {
+  /** @param {HTMLElement} root @param {import('../../types.js').LessonCtx} ctx @param {Navigation} navigation */
+  constructor(root, ctx, navigation) {
+    const {lesson} = navigation;
     this.root = root;
     this.ctx = ctx;
-    this.navigation_ = navigation;
+    this.navigation = navigation;
     this.problem = '';
     this.notice = '';
     this.busy = false;
@@ -42,7 +43,7 @@ export class Card {
     /** The furthest step that the learner had come to before this visit. */
     this.knownUpTo = progress.of('lesson', lesson.name).far;
     this.trail = new Trail(ctx.i18n, ['back', 'marks', 'pace'], it =>
-      it === 'pace' ? this.navigation.changePace() : this.navigation.back(),
+      it === 'pace' ? navigation.changePace() : navigation.back(),
     );
     this.voice = new Voice(ctx.i18n);
     /** @type {ResizeObserver|undefined} */ this.barWatched = undefined;
@@ -52,9 +53,6 @@ export class Card {
     });
   }
 
-  get navigation() {
-    return this.navigation_();
-  }
   get t() {
     return this.ctx.i18n.t;
   }
@@ -356,14 +354,11 @@ export class Card {
   /** After the last step: to the next lesson, or task of the exam. It stands out once the challenge has been met. */
   nextLink() {
     const {navigation, t} = this;
-    const {contents} = document.body.dataset;
-    const after = addressAfter(navigation.lesson.name, document.body.dataset.after ?? '');
-    const next =
-      contents === 'exam' ? 'lesson.done.task' : after?.startsWith('part/') ? 'lesson.done.part' : 'lesson.done.next';
+    const {href, key} = linkAfter(navigation.lesson.name, document.body.dataset.after ?? '', this.isExam);
     const open = this.isGuess || (navigation.step.challenge && !isSolved(navigation.lesson.name, navigation.step.id));
     if (assigned)
       return html`<a class="button l-button l-next ${open ? '' : 'primary'}" id="next" href=${COURSE_ADDRESS}>${t('lesson.return.course')}</a>`;
-    return html`<a class="button l-button l-next ${open ? '' : 'primary'}" id="next" href=${`${BASE}/${after ? `lessons/${after}` : contents}`}>${t(after ? next : contents === 'exam' ? 'pages.nav.exam' : 'lesson.contents')} <span aria-hidden="true">→</span></a>`;
+    return html`<a class="button l-button l-next ${open ? '' : 'primary'}" id="next" href=${href}>${t(key)} <span aria-hidden="true">→</span></a>`;
   }
 
   /** @param {import('../../types.js').Step} step @param {number} i */

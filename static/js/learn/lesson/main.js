@@ -99,7 +99,7 @@ class LessonPage {
       turn();
     }));
     Object.assign(journey, {turned: turn, hold: () => navigation.hold()});
-    this.card = new Card(byId('card'), world, () => navigation, lesson);
+    this.card = new Card(byId('card'), world, navigation);
     const touch = (/** @type {string} */ id) =>
       navigation.phase === 'ask' && navigation.step.predict?.choices.some(c => c.id === id)
         ? navigation.choose(id)

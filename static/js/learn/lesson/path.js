@@ -1,6 +1,7 @@
 /** The path through the course that this tab follows (app/learn/lessons/paths.py). It is kept in the tab, because a
  * challenge is played at another address, and leads on from there. */
 
+import {BASE} from '../../core/base.js';
 import {session} from '../../core/page.js';
 
 /** @returns {{path?: string, lesson?: string, next?: string}} */
@@ -13,10 +14,15 @@ export function followPath(lesson, nextOn) {
   if (Object.hasOwn(nextOn, path)) session('path', 'course', JSON.stringify({path, lesson, next: nextOn[path]}));
 }
 
-/** What follows the lesson, below /lessons, or '' for the contents. @param {string} name @param {string} inCourse */
-export function addressAfter(name, inCourse) {
+/** The link to what follows a lesson or a task of the exam, or else to the contents, with the key of its words.
+ * @param {string} name @param {string} inCourse what follows it on no path, below /lessons @param {boolean} isExam */
+export function linkAfter(name, inCourse, isExam) {
   const {path, lesson, next} = followed();
-  return lesson === name ? next && `${next}?path=${path}` : inCourse;
+  const after = lesson === name ? next && `${next}?path=${path}` : inCourse;
+  if (!after)
+    return isExam ? {href: `${BASE}/exam`, key: 'pages.nav.exam'} : {href: `${BASE}/lessons`, key: 'lesson.contents'};
+  const key = isExam ? 'lesson.done.task' : after.startsWith('part/') ? 'lesson.done.part' : 'lesson.done.next';
+  return {href: `${BASE}/lessons/${after}`, key};
 }
 
 export const leavePath = () => session('path', 'course', '');

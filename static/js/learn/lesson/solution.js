@@ -1,7 +1,7 @@
 /** How a challenge is met: played over the room, which stays as it is, with the commands that do it. */
 
 import {BASE} from '../../core/base.js';
-import {openDialog} from '../../core/dialog.js';
+import {addDialog, openDialog} from '../../core/dialog.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 
 /** @import {I18n} from '../../types.js' */
@@ -9,9 +9,7 @@ import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 /** @param {import('../../types.js').Ctx['i18n']} i18n @param {string} lesson @param {import('../../types.js').Step} step with a challenge */
 export function showSolution(i18n, lesson, step) {
   const {t} = i18n;
-  const dialog = document.createElement('dialog');
-  dialog.className = 'p-export la-solution';
-  dialog.addEventListener('click', e => e.target === dialog && dialog.close());
+  const dialog = addDialog('p-export la-solution');
   dialog.addEventListener('close', () => dialog.remove());
   const query = new URLSearchParams({lesson, solution: step.id, lang: i18n.lang(), act: '0'});
   const {solution} = /** @type {import('../../types.js').Challenge} */ (step.challenge);
@@ -23,7 +21,6 @@ export function showSolution(i18n, lesson, step) {
         ${solution.map(part => html`<p>${moment(part, t)} <code>${part.do.join('; ')}</code></p>`)}</details>`,
     dialog,
   );
-  document.body.append(dialog);
   openDialog(dialog);
 }
 
