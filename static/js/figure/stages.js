@@ -12,7 +12,7 @@ import {MOST_ROWS} from './board/parts.js';
 import {Caption} from './caption.js';
 import {COMPARISON} from '../core/showing.js';
 import {h, text} from '../core/dom.js';
-import {mountStage} from './stage/stage.js';
+import {Stage} from './stage/stage.js';
 
 /** @import {Changed, Ctx, Shown} from '../types.js' */
 
@@ -31,7 +31,7 @@ class Part {
     const focus = () => ctx.showing.focus(service);
     this.box.addEventListener('pointerdown', focus, true);
     this.box.addEventListener('focusin', focus);
-    this.stage = mountStage(stage, this.ctx);
+    this.stage = new Stage(stage, this.ctx);
     this.caption = ctx.narrator && new Caption(caption, this.ctx, ctx.narrator);
   }
 

@@ -12,7 +12,7 @@ import {Narrator} from '../narrator/narrator.js';
 import {Asking} from '../asking.js';
 import {Caption} from '../caption.js';
 import {makeContext} from '../recording.js';
-import {mountStage} from '../stage/stage.js';
+import {Stage} from '../stage/stage.js';
 
 /** How much of the past is played again, at most, in virtual microseconds. */
 const AGAIN = 900_000;
@@ -45,7 +45,7 @@ export function mountLive(ctx, roots, shown, service = '') {
     mounted = true;
     ctx.lenses.describe(ctx.store.services);
     ctx.lens = ctx.lenses.of(service);
-    const stage = mountStage(roots.stage, ctx);
+    const stage = new Stage(roots.stage, ctx);
     ctx.playhead.addView(stage);
     const caption = new Caption(roots.caption, ctx, new Narrator(ctx));
     ctx.playhead.addView(caption);

@@ -5,7 +5,7 @@
  */
 
 import {Lenses} from '../lenses.js';
-import {mountStage} from '../stage/stage.js';
+import {Stage} from '../stage/stage.js';
 import {fetchJson} from '../../core/api.js';
 import {playable} from '../recording.js';
 import {TapePlayer} from './tape-player.js';
@@ -27,7 +27,7 @@ export class Miniature {
     this.show = Object.assign(new TapePlayer(ctx, true, () => {}), {loopPauseMs: REST_MS});
     this.show.open([{...silentLine(start, PACE), start: 0, segments: [[end.time, PACE]]}], end);
     this.show.send({type: 'end'}); // until it is seen, it shows its end
-    playhead.addView(mountStage(root, ctx));
+    playhead.addView(new Stage(root, ctx));
     root.dataset.ready = '';
   }
 

@@ -3,7 +3,7 @@
 import {serviceName} from '../../core/words.js';
 import {h, text} from '../../core/dom.js';
 import {Asking} from '../asking.js';
-import {mountStage} from '../stage/stage.js';
+import {Stage} from '../stage/stage.js';
 
 /** @import {Changed} from '../../types.js' */
 
@@ -22,7 +22,7 @@ export class PageStages {
         ctx.lenses.names.length > 1 ? [name, stage] : [stage],
       );
       root.append(box);
-      return {service, name, box, stage: mountStage(stage, own)};
+      return {service, name, box, stage: new Stage(stage, own)};
     });
     const words = () => root.parentElement?.querySelector('.f-words')?.textContent ?? '';
     new Asking(root, ctx.i18n, () =>

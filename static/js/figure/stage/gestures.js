@@ -9,10 +9,7 @@ const DRAG = 14;
 /**
  * @typedef {{kind: 'message'|'node'|'link'|'', id: any}} Target
  * @param {HTMLElement} root
- * @param {{find: (x: number, y: number, touch: boolean) => Target, tap: (t: Target, x: number, y: number) => void,
- *   double: (t: Target) => void, long: (t: Target, x: number, y: number) => void,
- *   knife: (a: {x: number, y: number}, b: {x: number, y: number}, done: boolean) => void,
- *   hover: (t: Target, x: number, y: number) => void, cancel: () => void}} on
+ * @param {import('./pointing.js').Pointing} on is told of each gesture
  */
 export function gestures(root, on) {
   /** @type {{x: number, y: number, target: Target, timer: any, dragging: boolean, spent: boolean, id: number}|null} */
@@ -45,7 +42,7 @@ export function gestures(root, on) {
   function hold() {
     if (!press || press.dragging || !press.target.kind) return;
     press.spent = true;
-    on.long(press.target, press.x, press.y);
+    on.openMenu(press.target, press.x, press.y);
   }
 
   /** @param {PointerEvent} e */
@@ -54,7 +51,7 @@ export function gestures(root, on) {
     if (!press) return e.pointerType === 'mouse' ? on.hover(on.find(p.x, p.y, false), p.x, p.y) : undefined;
     if (e.pointerId !== press.id) return;
     if (!press.dragging && Math.hypot(p.x - press.x, p.y - press.y) > DRAG) startDrag();
-    if (press.dragging) on.knife(press, p, false);
+    if (press.dragging) on.cut(press, p, false);
   }
 
   /** A press that has moved is no long press, wherever it began. */
@@ -73,7 +70,7 @@ export function gestures(root, on) {
     const start = press;
     press = null;
     clearTimeout(timer);
-    if (dragging) return on.knife(start, point(e), true);
+    if (dragging) return on.cut(start, point(e), true);
     pending = spent ? null : target;
   }
 
@@ -94,7 +91,7 @@ export function gestures(root, on) {
   function cancel() {
     if (press) clearTimeout(press.timer);
     press = null;
-    on.cancel();
+    on.cancelCut();
   }
 
   root.addEventListener('pointerdown', down);
@@ -113,7 +110,7 @@ export function gestures(root, on) {
     if (!target.kind) return;
     e.preventDefault();
     if (press) press.spent = true; // Control and a click on a Mac, or a long press
-    on.long(target, p.x, p.y);
+    on.openMenu(target, p.x, p.y);
   });
 }
 

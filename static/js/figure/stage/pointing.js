@@ -26,15 +26,7 @@ export class Pointing {
     // The keyboard has Enter on the node itself.
     this.button = button('node-menu', open, [icon('more')], {hidden: true, tabindex: -1});
     stage.root.append(this.button);
-    gestures(stage.root, {
-      find: (x, y, touch) => this.find(x, y, touch),
-      tap: (t, x, y) => this.tap(t, x, y),
-      double: t => this.double(t),
-      long: (t, x, y) => this.openMenu(t, x, y),
-      knife: (a, b, done) => this.cut(a, b, done),
-      hover: (t, x, y) => this.hover(t, x, y),
-      cancel: () => stage.knife.replaceChildren(),
-    });
+    gestures(stage.root, this);
     stage.svg.addEventListener('keydown', (/** @type {KeyboardEvent} */ e) => this.key(e));
   }
 
@@ -182,6 +174,10 @@ export class Pointing {
     const may = this.ctx.actions.enabled('network.partition') === true;
     svg('line', {x1: a.x, y1: a.y, x2: b.x, y2: b.y, class: may ? '' : 'no'}, knife);
     if (!whole) text(svg('text', {x: b.x + 14, y: b.y - 12}, knife), `${groups[0].length} | ${groups[1].length}`);
+  }
+
+  cancelCut() {
+    this.stage.knife.replaceChildren();
   }
 
   /** @param {KeyboardEvent} e */

@@ -282,7 +282,7 @@ export class Stage {
     this.svg.toggleAttribute('data-quiet', this.shot.isQuiet);
     this.svg.toggleAttribute('data-directed', this.shot.isDirected);
     const cast = [...Object.keys(this.box.nodes), ...Object.keys(this.box.clients)];
-    if (names !== this.names) this.names = names;
+    this.names = names;
     if (cast.join() !== [...this.figures.keys()].join()) this.cast(view, cast);
     this.hideParts(w, this.box);
     this.placeMore(this.box);
@@ -399,9 +399,4 @@ export class Stage {
   placeOf(kind, id) {
     return this.pointing.placeOf(kind, id);
   }
-}
-
-/** @param {HTMLElement} root @param {Ctx} ctx */
-export function mountStage(root, ctx) {
-  return new Stage(root, ctx);
 }

@@ -12,7 +12,7 @@ import {holdsAnything} from '../board/held.js';
 import {stillOf} from './still.js';
 import {Narrator} from '../narrator/narrator.js';
 import {colouredWords} from '../stage/wording.js';
-import {mountStage} from '../stage/stage.js';
+import {Stage} from '../stage/stage.js';
 
 /** @typedef {{run: import('../../core/wire.js').Recording, lang: 'en'|'zh', texts: Record<string, string>, service: string}} Recorded */
 /** @typedef {Recorded & {seq: number, time: number|null, plain: boolean, hide: string[], asks: boolean, quiet: boolean, scenario: string|null, beat: import('../story/types.js').Narration|null, width: number, height: number, sizes: Record<string, string>}} Asked */
@@ -50,7 +50,7 @@ export function draw(asked, makers) {
   const root = Object.assign(h('div', {class: 'stage'}), {clientWidth: width, clientHeight: height});
   const narrator = new Narrator(ctx);
   if (beat) ctx.narrator = Object.assign(narrator, {narrationOf: () => beat});
-  const still = stillOf(mountStage(root, ctx), ctx, seq, '', time ?? undefined);
+  const still = stillOf(new Stage(root, ctx), ctx, seq, '', time ?? undefined);
   narrator.tick(ctx.playhead.shown, {all: true});
   const speech = narrator.speechOf(ctx.lens.service);
   const words = h('p', {}, colouredWords(speech.parts, lenses.of(speech.service ?? service)));

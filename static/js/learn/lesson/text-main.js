@@ -12,7 +12,7 @@ import {unconcluded} from '../../figure/unconcluded.js';
 import {queryAll, byId, startPage} from '../../pages/page.js';
 import {h} from '../../core/dom.js';
 import {figuresInWords} from '../../figure/player/described.js';
-import {mountStage} from '../../figure/stage/stage.js';
+import {Stage} from '../../figure/stage/stage.js';
 
 /** @import {Ctx} from '../../types.js' */
 
@@ -26,7 +26,7 @@ async function drawStills(i18n, page) {
   root.className = 'lt-draw stage';
   root.setAttribute('aria-hidden', 'true');
   root.setAttribute('inert', '');
-  const stage = mountStage(root, ctx);
+  const stage = new Stage(root, ctx);
   for (const figure of queryAll('figure[data-seq]')) {
     const [seq, at, asks] = [Number(figure.dataset.seq), Number(figure.dataset.at), 'asks' in figure.dataset];
     const step = steps[at - 1];
