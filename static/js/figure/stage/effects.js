@@ -21,7 +21,7 @@ const SEEN = new Set(['drop', 'timeout', 'restart']);
  * @returns {{event: TraceEvent, age: number}[]}
  */
 export function effects(shown, store, lens, fading) {
-  const lasting = Math.max(1, LASTS * 1000 * shown.speed);
+  const lasting = effectDuration(shown.speed);
   const first = Math.max(store.seqAt(shown.time - 2 * lasting, !shown.live), shown.seq - MOST) + 1;
   const out = [];
   for (const event of store.range(first, shown.seq)) {

@@ -29,6 +29,9 @@ export const discsOf = ({x, y}, r) => [
   {x, y: y - 1.15 * r, r: (CROWN_RADII - 0.15) * r},
 ];
 
+/** @param {{x: number, y: number, w: number, h: number}} box around its centre @returns {Area} */
+export const areaOf = ({x, y, w, h}) => ({left: x - w / 2, right: x + w / 2, top: y - h / 2, bottom: y + h / 2});
+
 /** From a point to an area, in px. @param {{x: number, y: number}} point @param {Area} area */
 export const distanceTo = ({x, y}, {left, right, top, bottom}) =>
   Math.hypot(Math.max(left - x, 0, x - right), Math.max(top - y, 0, y - bottom));

@@ -2,9 +2,9 @@
 
 import {wayBetween} from './detours.js';
 import {drawEnclosure, enclosures, nearest} from './enclosure.js';
-import {discsOf, distanceTo, usualPart} from './labels.js';
+import {areaOf, discsOf, distanceTo, usualPart} from './labels.js';
 import {line} from './layout.js';
-import {along, lengthOf} from './tracks.js';
+import {along, awayFrom, lengthOf} from './tracks.js';
 import {svg} from '../../core/dom.js';
 import {textWidth} from '../../core/widths.js';
 import {isPartial, isSeparated, wallsOf} from './wall.js';
@@ -103,7 +103,7 @@ export class Links {
     const size = {w: textWidth(words, box.type), h: box.type, r: -1};
     const beside = isMany && !box.gutter ? [] : placesBeside(box, l, size);
     const shares = box.gutter ? [] : [both ? 0.36 : 0.64, 0.5]; // beside the middle, where lines cross; one-way near its end
-    const onLine = shares.map(at => along(l, at)).filter(point => isClearOfDiscs(box, areaAround(point, size)));
+    const onLine = shares.map(at => along(l, at)).filter(point => isClearOfDiscs(box, areaOf({...point, ...size})));
     const place = [...beside, ...onLine].find(point => !this.written.some(it => overlap(it, {...point, ...size})));
     if (place) this.written.push({...place, ...size});
     return place && {words, place};
@@ -163,9 +163,6 @@ function withArrow(words, {ux, uy}) {
 /** @param {Taken} a @param {Taken} b */
 const overlap = (a, b) => Math.abs(a.x - b.x) < (a.w + b.w) / 2 && Math.abs(a.y - b.y) < (a.h + b.h) / 2;
 
-/** @param {{x: number, y: number}} centre @param {{w: number, h: number}} size */
-const areaAround = ({x, y}, {w, h}) => ({left: x - w / 2, right: x + w / 2, top: y - h / 2, bottom: y + h / 2});
-
 /** @param {Layout} box @param {import('./labels.js').Area} area */
 const isClearOfDiscs = ({nodes, clients, r, clientR}, area) =>
   Object.values(nodes).every(it => discsOf(it, r).every(disc => distanceTo(disc, area) > disc.r)) &&
@@ -179,7 +176,7 @@ function placesBeside(box, l, {w, h}) {
   const away = (Math.abs(l.uy) * w + Math.abs(l.ux) * h) / 2 + box.type;
   const figures = [...Object.values(box.nodes), ...Object.values(box.clients)];
   const isFree = (/** @type {{x: number, y: number}} */ point) => {
-    const area = areaAround(point, {w, h});
+    const area = areaOf({...point, w, h});
     const meets = (/** @type {typeof area} */ it) =>
       it.left < area.right && it.right > area.left && it.top < area.bottom && it.bottom > area.top;
     if (area.left < 0 || area.right > box.w || area.top < box.top || area.bottom > box.h) return false;
@@ -256,7 +253,7 @@ export function linkAt(box, x, y, slop) {
     for (let k = i + 1; k < ids.length; k++) {
       const l = line(box, ids[i], ids[k]);
       if (!l) continue;
-      const away = distance(x, y, l);
+      const away = awayFrom(along(l, 0), along(l, 1), {x, y});
       if (away < nearest) {
         nearest = away;
         best = {src: ids[i], dst: ids[k]};
@@ -264,12 +261,4 @@ export function linkAt(box, x, y, slop) {
     }
   }
   return best;
-}
-
-/** @param {number} x @param {number} y @param {{x1: number, y1: number, x2: number, y2: number}} l */
-function distance(x, y, l) {
-  const dx = l.x2 - l.x1;
-  const dy = l.y2 - l.y1;
-  const t = Math.max(0, Math.min(1, ((x - l.x1) * dx + (y - l.y1) * dy) / (dx * dx + dy * dy || 1)));
-  return Math.hypot(x - l.x1 - t * dx, y - l.y1 - t * dy);
 }

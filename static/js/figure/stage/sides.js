@@ -3,7 +3,7 @@
 import {svg, text} from '../../core/dom.js';
 import {textWidth} from '../../core/widths.js';
 import {Scene} from '../../lenses/situations/scene.js';
-import {discsOf, distanceTo, LINE_EM, usualPart} from './labels.js';
+import {areaOf, discsOf, distanceTo, LINE_EM, usualPart} from './labels.js';
 import {sidesOf} from '../board/heads.js';
 import {measures, timersKey} from './measures.js';
 import {wallsOf} from './wall.js';
@@ -142,9 +142,6 @@ function placeBeside(box, [a, b], group, words, labels) {
   };
   return MOVES.map(placeOf).find(hasRoomIn(box, labels));
 }
-
-/** @param {Taken} words @returns {Area} */
-const areaOf = ({x, y, w, h}) => ({left: x - w / 2, right: x + w / 2, top: y - h / 2, bottom: y + h / 2});
 
 /** @param {Area} a @param {Area} b */
 const meets = (a, b) => a.left <= b.right && a.right >= b.left && a.top <= b.bottom && a.bottom >= b.top;

@@ -71,7 +71,7 @@ export function isClearWay({nodes, clients, r, clientR}, {src, dst}, points, rad
 }
 
 /** The distance of a point from the segment ab. @param {Point} a @param {Point} b @param {Point} point */
-function awayFrom(a, b, point) {
+export function awayFrom(a, b, point) {
   const part = ((point.x - a.x) * (b.x - a.x) + (point.y - a.y) * (b.y - a.y)) / (distance(a, b) ** 2 || 1);
   return distance(point, mix(a, b, Math.max(0, Math.min(1, part))));
 }

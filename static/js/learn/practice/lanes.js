@@ -4,7 +4,8 @@ import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {announce} from '../../core/announcer.js';
 import {onInterrupt} from '../../core/pointers.js';
 import {moved} from './draft.js';
-import {fillOf, held, labelled} from './slots.js';
+import {fillOf} from './pictures.js';
+import {held, labelled} from './slots.js';
 
 /** @import {DraftRow, Items, Table, Values} from './types.js' */
 /** @import {Editor} from './editor.js' */

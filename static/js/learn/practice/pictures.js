@@ -1,6 +1,7 @@
 /** Draws the pictures of a question that are no board: bars, listings and diagrams. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
+import {eraLook} from '../../lenses/values.js';
 
 /** @typedef {import('./types.js').Text} Text */
 /** A cut as an answer, with its key after the verdict. @typedef {{counts?: number[], key?: number[], move?: (counts: number[]) => void}} Cut */
@@ -12,11 +13,8 @@ import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
  *   asks: string, labelOf: (id: string) => string, isMarked: (id?: string) => boolean,
  *   part: (id: string|undefined, classes: string, content: any, style?: string) => any}} Pen */
 
-/** How many colours the terms cycle through, as on the stage. */
-const COLORS = 11;
-
-/** @param {number} [color] */
-const fill = color => `--fill: var(--era-${color ? 1 + ((color - 1) % COLORS) : 0});`;
+/** The colour of a term, a ballot or a zxid's epoch, as on the stage. @param {string|number} [value] */
+export const fillOf = value => `--fill: var(--era-${eraLook(Number.parseInt(String(value), 10))});`;
 
 /** @param {string} words */
 export const spoken = words => html`<span class="hidden">${words}</span>`;
@@ -37,7 +35,7 @@ export const plainPen = (i18n, flagged = []) => ({
 
 /** Cells that are only looked at. @param {import('./types.js').Cell[]} cells */
 export const strip = cells =>
-  html`<span class="pq-cells" aria-hidden="true">${cells.map(cell => html`<span class="pq-cell" .style=${fill(cell.color)}>${cell.text}</span>`)}</span>`;
+  html`<span class="pq-cells" aria-hidden="true">${cells.map(cell => html`<span class="pq-cell" .style=${fillOf(cell.color)}>${cell.text}</span>`)}</span>`;
 
 /** A history as a list, by the times of the calls. Each item says what the bars show at a glance: which others it overlaps.
  * @param {import('./types.js').Bars} picture @param {Pen} pen */
@@ -70,7 +68,7 @@ function drawBars(picture, pen) {
       id,
       `pq-bar ${end === null ? 'open' : ''}`,
       say(text),
-      `${fill(color)} left: ${percent(start - first)}; width: ${percent((end ?? last) - start)}`,
+      `${fillOf(color)} left: ${percent(start - first)}; width: ${percent((end ?? last) - start)}`,
     ),
     order ? html`<span class="pq-order" .style=${`left: ${percent(effect - first)}`}>${order}</span>` : nothing,
   ];

@@ -1,6 +1,7 @@
 /** The controls of the editor: one for each shape of slot in app/learn/practice/form.py. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
+import {fillOf} from './pictures.js';
 
 /** @import {Slot, Values} from './types.js' */
 /** @import {Editor} from './editor.js' */
@@ -8,17 +9,10 @@ import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
  * @typedef {{slot: Slot, values: Values, at: string, name: string}} Place */
 
 export const ON = 'on';
-const COLOURS = 11;
 /** @type {Record<string, string>} */ const KEYBOARDS = {number: 'numeric', dotted: 'decimal'};
 
 /** @param {Slot} slot @param {Values} values */
 export const held = (slot, values) => values[slot.key] ?? slot.default ?? '';
-
-/** The colour of a term, a ballot or a zxid's epoch. @param {string|number} value */
-export function fillOf(value) {
-  const era = Number.parseInt(String(value), 10);
-  return `--fill: var(--era-${era > 0 ? 1 + ((era - 1) % COLOURS) : 0});`;
-}
 
 /** The cells of a log get a keyboard with a dot, which goes on to the next cell: a phone's numbers have no space.
  * @param {Editor} editor @param {Place} place
