@@ -227,7 +227,7 @@ test('times are short and exact', () => {
 });
 
 test('nodes are listed as people count, and a crowd in short', () => {
-  const i18n = new I18n('en', {classify: name => (name === 'quorum' ? 'node' : '')});
+  const i18n = Object.assign(new I18n('en'), {classify: name => (name === 'quorum' ? 'node' : '')});
   const parts = nodes =>
     i18n
       .reference('quorum', nodes)

@@ -61,7 +61,7 @@ test('views are never changed in place', () => {
 });
 
 test('any moment of the history is the moment of a straight replay', () => {
-  const history = new History('b1');
+  const history = new History();
   history.reset(first);
   history.append(events);
   const straight = [first];
@@ -76,7 +76,7 @@ test('any moment of the history is the moment of a straight replay', () => {
 });
 
 test('what is shown stays the same however far somebody looks ahead of it', () => {
-  const history = new History('b1');
+  const history = new History();
   history.reset(first);
   history.append(events);
   const at = events.find(({kind, seq}) => kind === 'send' && seq % 32 > 8).seq;
@@ -84,7 +84,7 @@ test('what is shown stays the same however far somebody looks ahead of it', () =
   for (let seq = at + 1; seq <= history.head; seq++) history.view(seq);
   assert.equal(history.view(at), view);
   const message = view.messages[at];
-  const again = new History('b1');
+  const again = new History();
   again.reset(first);
   again.append(events);
   assert.notEqual(again.view(at), view);
@@ -92,7 +92,7 @@ test('what is shown stays the same however far somebody looks ahead of it', () =
 });
 
 test('the history refuses holes, skips what it holds and stays bounded', () => {
-  const history = new History('b1');
+  const history = new History();
   history.reset(base(40000));
   const event = seq => decodeEvent(row(seq));
   assert.equal(history.append([event(40002)]), false);
@@ -235,7 +235,7 @@ test('every event tells what the documentation says, in the same order, by the s
 });
 
 test('a full history forgets what is old, and not what the picture has yet to show', () => {
-  const history = new History('b1');
+  const history = new History();
   history.reset(base(0));
   for (let after = 0; after < 60_000; after += 1500) {
     history.append(rows(after, 1500).map(decodeEvent));

@@ -64,9 +64,7 @@ export class Chunk {
 }
 
 export class History {
-  /** @param {string} branch */
-  constructor(branch) {
-    this.branch = branch;
+  constructor() {
     /** @type {Chunk[]} sorted by base.seq; the last is the growing tail */
     this.chunks = [];
     this.tick = 0;

@@ -42,14 +42,14 @@ const SETTLED = 5000;
 const EXTENTS = ['picture', 'around', 'all'];
 
 export class I18n extends Emitter {
-  /** @param {'en'|'zh'} lang @param {{load?: (lang: string, later?: string, extent?: Extent, more?: boolean) => Promise<Record<string, string>>,
-   *   classify?: (name: string, value: any, key?: string) => string}} [options] */
-  constructor(lang, {load = loadCatalogue, classify = () => ''} = {}) {
+  /** @param {'en'|'zh'} lang @param {{load?: (lang: string, later?: string, extent?: Extent, more?: boolean) => Promise<Record<string, string>>}} [options] */
+  constructor(lang, {load = loadCatalogue} = {}) {
     super();
     this.language = lang;
     this.load = load;
-    /** What a parameter is (node, client, era …), so that its word can wear that thing's colour. */
-    this.classify = classify;
+    /** What a parameter is (node, client, era …), so that its word can wear that thing's colour.
+     * @type {(name: string, value: any, key?: string) => string} */
+    this.classify = () => '';
     /** How a structured value reads (a command, a list); the lens of the text's service knows.
      * @type {(name: string, value: any, key?: string) => string} */
     this.say = (_name, value) => String(value);
@@ -227,9 +227,9 @@ export class I18n extends Emitter {
     return rule.startsWith('byzantine-') ? `rule.${rule}` : `rule.${this.wordsOf(service)}.${rule}`; // a liar's, in any protocol
   }
 
-  /** Virtual microseconds as people read them. @param {number} us @param {number} [digits] */
-  time(us, digits = 3) {
-    return `${(us / 1e6).toFixed(digits)} s`;
+  /** Virtual microseconds as people read them. @param {number} us */
+  time(us) {
+    return `${(us / 1e6).toFixed(3)} s`;
   }
 
   /** A duration in the unit that keeps it short. @param {number} us */

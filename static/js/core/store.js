@@ -64,7 +64,7 @@ export class Store extends Emitter {
 
   get history() {
     let history = this.histories.get(this.branch);
-    if (!history) this.histories.set(this.branch, (history = new History(this.branch)));
+    if (!history) this.histories.set(this.branch, (history = new History()));
     return history;
   }
 

@@ -28,8 +28,6 @@ export class EventTeller {
     /** The branch and the event of the previous picture. */
     this.branch = '';
     this.seen = 0;
-    /** Whether a scenario's sentences are left out. */
-    this.skipsScript = false;
   }
 
   /** Gives the floor to the event that deserves it now. Unless `byEvent`, only a scenario's sentences and broken laws do.
@@ -95,8 +93,8 @@ export class EventTeller {
   /** Whether an event is of this stage's service, or of the machines and the network; a broken law only where the stage
    * shows laws. @param {TraceEvent} event */
   concerns(event) {
-    const {lens, playhead} = this.ctx;
-    if (event.kind === 'say' && this.skipsScript) return false;
+    const {lens, playhead, narrator} = this.ctx;
+    if (event.kind === 'say' && narrator?.script) return false; // a class's script says it
     if (event.kind === 'violation' && (lens.hidesLaws || isBefore(playhead, event.seq))) return false;
     return isOf(event, [lens.service, lens.client]);
   }

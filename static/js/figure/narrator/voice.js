@@ -51,7 +51,6 @@ export class Voice {
     if (floor.speech.kind === 'beat') floor.topic = '';
     if (this.asides.tell(shown, !changed.hand && !isScripted && !story?.led) || this.welcome(shown)) return;
     const byEvent = wantsEvents || !lens.situation || isScripted;
-    events.skipsScript = Boolean(this.narrator.script);
     if (events.tell(shown, byEvent, isScripted)) return;
     const asksSituation = !byEvent || (!shown.playing && !isScripted); // time may have leapt to where it stands still
     if (!(asksSituation && lens.situation && this.situations.tell(shown)) && !floor.topic) this.introduce();

@@ -2,6 +2,7 @@
 
 import {startAnnouncer} from '../../core/announcer.js';
 import {BEAT_KEYS, isShortcut} from '../../core/keys.js';
+import {watch} from '../../core/sight.js';
 import {Story} from '../../core/story.js';
 import {mountStages} from '../stages.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
@@ -31,7 +32,6 @@ export class Frame {
    *   with a `clock` where time is not the wall's, and a `director` for a tape without words */
   constructor(root, {title, run, lines, first, how}, {i18n, lenses, clock, director}) {
     this.i18n = i18n;
-    this.title = title;
     this.act = how.act ?? '';
     this.how = how;
     /** The line that the stage is about. @type {import('./tape.js').Line|null} */ this.line = null;
@@ -166,13 +166,10 @@ export class Frame {
         touched = true;
       });
     const {show, ctx} = this;
-    new IntersectionObserver(
-      ([{isIntersecting}]) => {
-        if (!isIntersecting && show.isGoing) show.hold();
-        else if (isIntersecting && !touched && !ctx.playhead.reduced()) show.start();
-      },
-      {threshold: 0.4},
-    ).observe(this.bar.parentElement ?? this.bar);
+    watch(this.bar.parentElement ?? this.bar, {threshold: 0.4}, isSeen => {
+      if (!isSeen && show.isGoing) show.hold();
+      else if (isSeen && !touched && !ctx.playhead.reduced()) show.start();
+    });
     addEventListener('keydown', e => this.key(e));
     if (parent !== window) this.listen();
   }
