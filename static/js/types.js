@@ -158,7 +158,6 @@
  * @property {boolean} live
  * @property {boolean} playing
  * @property {number} speed virtual per wall
- * @property {number} direction 1 or -1
  * @property {string} branch
  */
 

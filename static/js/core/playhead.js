@@ -99,7 +99,6 @@ export class Playhead {
       live: true,
       playing: false,
       speed: 0.02,
-      direction: 1,
       branch: '',
       loading: false,
     };
@@ -477,7 +476,6 @@ export class Playhead {
       live: this.following && !this.directed?.isPast,
       playing: this.playing,
       speed: this.speed,
-      direction: this.direction,
       branch: store.branch,
     };
     const view = store.viewAt(seq);

@@ -231,7 +231,6 @@ export class Stage {
     this.links.draw(box, network, this.hovered, {i18n: ctx.i18n, isTimed, absent: this.absent(), healed});
     const labels = [...this.figures.values()].flatMap(({words}) => words.written);
     this.sides.draw(box, shown.view, network.groups, ctx, [...labels, ...slots.written]);
-    this.root.classList.toggle('manual', shown.view.network.manual);
   }
 
   drawRing() {

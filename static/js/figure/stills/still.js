@@ -18,7 +18,6 @@ export function stillOf(stage, ctx, seq, label, at) {
     live: false,
     playing: false,
     speed: 0.02, // the usual pace, at which what was lost is still seen
-    direction: 1,
     branch: store.branch,
   };
   ctx.playhead.shown = shown;
