@@ -28,6 +28,9 @@ RESIZED = """() => new Promise(done => {
 })"""
 """Until everything that watches the window's size has been told of it."""
 
+PRIVATE_MARKS = re.compile(r"/branches/p[\w-]+/marks")
+"""A private branch is gone once it is left. The page expects that a request on its way then fails."""
+
 WORDS = Path(__file__).with_name("words.js").read_text(encoding="utf-8")
 
 
@@ -63,6 +66,8 @@ class Notebook:
         """Notes what the page's console complains of."""
 
         def said(message: ConsoleMessage) -> None:
+            if "status of 404" in message.text and PRIVATE_MARKS.search(message.location["url"]):
+                return
             if message.type in ("error", "warning") and "was preloaded" not in message.text:
                 self.note(where, f"console: {message.text[:300]}")
 
