@@ -587,6 +587,18 @@ def test_a_long_notice_leaves_the_crown_in_sight(
     assert 0 <= notice["y"] < notice["y"] + notice["height"] <= top["y"] - crown_height
 
 
+def test_a_notice_in_chinese_stays_until_it_can_have_been_read(open_page: OpenPage, served: Served) -> None:
+    page = open_quiet(open_page, room_at(served, 1000, services=["raft"]))
+    stays_ms = page.evaluate("""() => {
+      const [before, delays] = [setTimeout, []];
+      window.setTimeout = (run, ms) => delays.push(ms) && before(run, ms);
+      quorumscopeModules.get('js/room/room.js').context.actions.notice('字'.repeat(40));
+      window.setTimeout = before;
+      return Math.max(...delays);
+    }""")
+    assert stays_ms >= 400 + 125 * 40  # two characters count as a word, of which people read four a second
+
+
 def test_a_tab_shows_no_other_words_while_its_lens_is_on_its_way(open_page: OpenPage, served: Served) -> None:
     page = open_quiet(open_page, room_at(served, 1000, services=["raft", "paxos"]))
     held: list[Route] = []

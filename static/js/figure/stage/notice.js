@@ -2,6 +2,10 @@
 
 import {announce} from '../../core/announcer.js';
 import {h} from '../../core/dom.js';
+import {readingTime} from '../../core/reading.js';
+
+/** A notice appears where the reader is not looking, so it stays this much longer than it takes to read. */
+const UNEXPECTED_MS = 2000;
 
 export class Notice {
   /** @param {HTMLElement} root */
@@ -23,7 +27,7 @@ export class Notice {
         this.timer = 0;
         this.show(this.standing);
       },
-      2500 + words.length * 55,
+      UNEXPECTED_MS + readingTime(words),
     );
   }
 
