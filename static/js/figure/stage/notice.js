@@ -22,13 +22,10 @@ export class Notice {
     this.show(words);
     announce(words);
     clearTimeout(this.timer);
-    this.timer = setTimeout(
-      () => {
-        this.timer = 0;
-        this.show(this.standing);
-      },
-      UNEXPECTED_MS + readingTime(words),
-    );
+    this.timer = setTimeout(() => {
+      this.timer = 0;
+      this.show(this.standing);
+    }, UNEXPECTED_MS + readingTime(words));
   }
 
   /** Shows words whenever nothing else is said, until they are replaced. @param {string} words '' for none */

@@ -134,19 +134,22 @@ function readOfFailedWrite(scene) {
 export function limits(scene, {n, w, r, sloppy}, ringOf) {
   const nodes = absent(scene);
   if (!nodes.length) return null;
-  const left = (/** @type {string} */ key) => Math.min(n, scene.largest(ringOf(key).slice(0, sloppy ? undefined : n)));
+  const replicasOf = (/** @type {string} */ key) => ringOf(key).slice(0, sloppy ? undefined : n);
+  const left = (/** @type {string} */ key) => Math.min(n, scene.largest(replicasOf(key)));
   const keys = new Set(['x', ...scene.members.flatMap(id => Object.keys(scene.state(id).store ?? {}))]);
   const [key] = [...keys].sort((a, b) => left(a) - left(b));
   const have = left(key);
   const works = ['nothing', 'reads', 'writes', 'all'][Number(have >= r) + 2 * Number(have >= w)];
-  const told = tell(`quorum.left.${works}`, {key, have, n, w, r}, works === 'all' ? CALM : TURN, key, have);
+  const sentence = tell(`quorum.left.${works}`, {key, have, n, w, r}, works === 'all' ? CALM : TURN, key, have);
+  const running = replicasOf(key).filter(id => scene.up.includes(id));
+  const [together] = running.map(id => scene.reach(id, running)).sort((a, b) => b.length - a.length);
+  const label = works === 'all' ? 'replicas' : 'too-few';
+  const told = together ? withSlots(sentence, label, Math.max(w, r), together) : sentence;
   const sets = scene.members.map((_, i, all) => [...all.slice(i), ...all.slice(0, i)].slice(0, sloppy ? undefined : n));
   const unwritable = sets.filter(replicas => scene.largest(replicas) < w);
   if (unwritable.length === sets.length) return stuckIn(told);
   const [worst] = unwritable.sort((a, b) => scene.largest(a) - scene.largest(b));
-  const replicas = ringOf(key).slice(0, sloppy ? undefined : n);
-  const [together = []] = replicas.map(id => scene.reach(id, replicas)).sort((a, b) => b.length - a.length);
-  if (!worst) return works === 'all' ? withSlots(told, 'replicas', Math.max(w, r), together) : told;
+  if (!worst) return told;
   const others = tell('quorum.left.others', {key, have, n, w, nodes: worst}, TURN, key, have);
   return {...(works === 'all' ? others : told), isImpaired: true};
 }
