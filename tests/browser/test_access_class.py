@@ -265,7 +265,7 @@ def test_only_the_button_takes_a_student_out_of_the_class(open_page, served):
     press(lead, "Reveal and play the run")
     wait_to_hear(ada, "asks the others for their votes")
     held.together(lead, ada)
-    for key in ("ArrowDown", "ArrowUp", "ArrowLeft", "ArrowRight", "Space", "Home", "End", "PageUp", *"rfb,"):
+    for key in ("ArrowDown", "ArrowUp", "ArrowLeft", "ArrowRight", "Space", "Home", "End", "PageUp", *"rf,"):
         ada.keyboard.press(key)
     press(ada, "Raise hand")  # the server answers in order
     expect(ada.locator(".k-bar-bottom [aria-pressed=true]")).to_be_visible()
