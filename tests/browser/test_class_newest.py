@@ -82,6 +82,16 @@ def test_the_window_follows_a_detour_and_its_prediction(open_page, served):
     expect_sentence(ada, "asks for votes")
 
 
+def test_a_right_answer_keeps_the_paragraph_that_a_wrong_one_needs(open_page, served):
+    """If it went when a question returns from a detour, Orca would read the old explanation."""
+    held = on_plan(open_page, served, QUESTION)
+    ada = held.phone("Ada")
+    press(held.lead, "Begin")
+    press(ada, "All")
+    press(held.lead, "Reveal")
+    expect(ada.locator(".k-verdict.right + .k-truth")).to_be_empty()
+
+
 def test_a_new_part_comes_into_the_window(open_page, served):
     held = on_plan(open_page, served, QUESTION, SLIDE | {"text": {"en": "# Raft\n\n" + "- a line\n" * 9}})
     lead, ada = held.lead, magnified(held)

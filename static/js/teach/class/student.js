@@ -184,8 +184,8 @@ export class StudentView {
   /** Next to the verdict, because a small screen does not reach to its bar. @param {Question} q @param {string} own */
   truth(q, own) {
     const [key, value] = q.truth === null ? ['chance', q.outcome] : ['truth', q.truth !== own && q.truth];
-    if (!value) return nothing;
-    return html`<p class="k-truth">${this.desk.ctx.i18n.t(`class.question.${key}`, {value: inWords(q, value)})}</p>`;
+    const text = value ? this.desk.ctx.i18n.t(`class.question.${key}`, {value: inWords(q, value)}) : nothing;
+    return html`<p class="k-truth">${text}</p>`; // also if empty: Orca takes a removed paragraph for the one that it is on
   }
 
   /** Folded where the right answer and its explanation are the news; the wall shows it. @param {Question} q @param {string} own */
