@@ -128,6 +128,15 @@ const lacksMajority = ({have, need}, pic) => ({'no more can talk': pic.most() ==
 const isCutOff = ({old, leader = old, have}, pic) => ({'it reaches that many': pic.near(leader).length === have, 'that is too few': have < majority(pic.members.length)});
 const answered = ({client}, pic) => ({'the client has its answer': pic.asks(client).answers?.length > 0});
 
+const isAborted = ({txn}, pic) => ({'it names a transaction': Boolean(txn), 'none has committed': !pic.members.some(id => hasCommitted(pic, id, txn))});
+
+/** Whether the last znode that was asked for by the button is committed at a leader. */
+function isHelloServed(pic, past) {
+  const {session, xid} = pic.asks(past.applied('client-asks').findLast(({request}) => request.includes('/hello-')).node);
+  const isAsked = ({command}) => command?.session === session && command.cxid === xid;
+  return pic.count(s => s.role === 'leading' && s.log.some(txn => isAsked(txn) && txn.zxid <= s.committed), pic.running) > 0;
+}
+
 /** By key, without its first part. */
 export const BEATS = {
   ask: asks,
@@ -209,6 +218,8 @@ export const BEATS = {
   'zookeeper.tries': ({client, server}, pic, past) => ({'it has tried': past.sent(m => m.src === client && m.dst === server && m.type === 'Connect'), 'it has no session there': pic.asks(client).server !== server || pic.asks(client).phase !== 'connected'}),
   'zookeeper.created': hasJustHeard,
   'zookeeper.changed': hasJustHeard,
+  'zookeeper.lost': (_, pic, past) => ({'no server that serves has it': !isHelloServed(pic, past)}),
+  'zookeeper.lost.created': (_, pic, past) => ({'a server that serves has it': isHelloServed(pic, past)}),
   'zookeeper.expires': ({leader, client}, pic) => ({'the client is down': !pic.runs(client), 'it has logged the end': pic.state(leader).log.some(txn => txn.command?.body.txn === 'closeSession')}),
   'zookeeper.deletes': ({count}, pic) => ({'a server has applied that': pic.count(s => s.log.some(({zxid, command}) => command?.body.txn === 'closeSession' && command.body.paths.length === count && zxid <= s.lastProcessed)) > 0}),
   'zookeeper.notifies': ({client, server}, _, past) => ({'it has': past.sent(m => m.src === server && m.dst === client && m.type === 'WatchedEvent')}),
@@ -279,6 +290,11 @@ export const BEATS = {
   'commit.timeout-aborts.safe': (p, pic, past, beat) => ({...timedOut('a')(p, pic, past, beat), 'none had preCommit, and none has committed': !participants(pic).some(id => hasRecord(pic, id, 'precommit', beat.txn)) && !pic.members.some(id => hasCommitted(pic, id, beat.txn))}),
   'commit.terminated.committed': ended('c'),
   'commit.terminated.aborted': ended('a'),
+  'commit.aborted.no': isAborted,
+  'commit.aborted.balance': isAborted,
+  'commit.aborted.silent': isAborted,
+  'commit.aborted': isAborted,
+  'commit.stays-aborted': isAborted,
   'commit.committed': ({txn}, pic) => ({'all have': participants(pic).every(id => hasCommitted(pic, id, txn))}),
   'commit.committed.some': ({txn, nodes}, pic) => ({
     'a running node has': pic.up.some(id => hasCommitted(pic, id, txn)),

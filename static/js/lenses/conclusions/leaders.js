@@ -172,6 +172,8 @@ export const zookeeper = {
 const isLock = ask => /\brun lock /.test(ask.body[0]);
 /** The button's own request, whose znode is told from all others by its name. @param {import('../../types.js').Event} ask */
 const isHello = ask => ask.body[0].includes('"/hello-"');
+/** @param {State} data a transaction, or a message's fields */
+const namesHello = data => JSON.stringify(data).includes('"/hello-');
 
 /** By what the client's program says. @param {string} client @param {Mine} mine */
 function locked(client, mine) {
@@ -184,12 +186,18 @@ function locked(client, mine) {
 
 /** A request whose connection broke has no answer, and may have taken effect all the same. @param {Experiment} experiment @param {string} client */
 function lost(experiment, client) {
-  const {scene} = experiment;
+  const {scene, before} = experiment;
   const {requests = [], unsent = []} = experiment.clientIn(scene, client);
-  if (requests.length || unsent.length || !leaderOf(scene, ZAB)) return null;
+  const leader = scene.state(leaderOf(scene, ZAB));
+  if (requests.length || unsent.length || leader.phase !== 'broadcast') return null;
   if (!isHello(experiment.asks[0])) return say('zookeeper.unknown', {client});
-  const isCreated = experiment.all('apply').some(({data}) => data.op.startsWith('create /hello-'));
-  return say(isCreated ? 'zookeeper.lost.created' : 'zookeeper.lost', {client});
+  // A new leader commits its log as a whole, and applies no rule to the single request.
+  const known = Math.max(0, ...before.members.map(id => before.state(id).log?.at(-1)?.zxid ?? 0));
+  const txn = leader.log.find((/** @type {State} */ it) => it.zxid > known && namesHello(it));
+  if (txn) return txn.zxid <= leader.committed ? say('zookeeper.lost.created', {client}) : null;
+  if (Object.values(scene.view.messages).some(({fields}) => namesHello(fields))) return null;
+  const isCompacted = leader.snapshot?.zxid > known;
+  return say(isCompacted ? 'zookeeper.unknown' : 'zookeeper.lost', {client});
 }
 
 /** The answers without those to earlier requests, which come first. A broken connection loses the requests that were sent.
