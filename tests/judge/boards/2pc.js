@@ -104,7 +104,13 @@ function isCrashInOrder(id, {board: {lanes}, events}) {
 
 export function unwatched(frame) {
   const down = frame.board.lanes.txn ? frame.members.filter(id => frame.view.nodes[id].status === 'crashed') : [];
-  return {'each crash stands in its order': down.every(id => isCrashInOrder(id, frame))};
+  const {txn, rounds} = frame.board.lanes;
+  const committed = id => ['yes', 'commit'].every(kind => frame.state(id).log?.some(record => record.txn === txn && record.kind === kind));
+  const told = mailOf(frame.events, txn).filter(m => /^(Do)?Commit$/.test(m.type) && m.end === 'deliver' && committed(m.dst));
+  return {
+    'each crash stands in its order': down.every(id => isCrashInOrder(id, frame)),
+    'a commit that has arrived has its round': told.every(m => rounds.some(({title, out}) => /^(do)?commit$/i.test(title) && out[m.dst])),
+  };
 }
 
 export default function claims(frame) {

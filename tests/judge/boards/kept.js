@@ -53,9 +53,21 @@ function lossesInRow({id, cells, status}, marks, saysItsEnd) {
   ].filter(Boolean);
 }
 
+/** The first round of a transaction is drawn, or a mark says that it has given way. */
+function lossesInLanes(board, i18n) {
+  const [first] = board.lanes?.rounds ?? [];
+  if (!Object.keys(first?.out ?? {}).length) return [];
+  return Object.entries(STAGES).flatMap(([size, stage]) => {
+    const {shapes} = boardShapes(board, divide(stage, board.rows.length, 'board').board, stage.type, i18n);
+    const drawn = JSON.stringify(shapes);
+    return drawn.includes(`"${first.key} out `) || drawn.includes('"key":"fold"') ? [] : `${size}: a round is gone without a mark`;
+  });
+}
+
 /** @param {any} board as the lens gives it to a stage @param {any} complete the same with all positions of long logs
  * @returns {string[]} */
 export function lossesOn(board, complete, ctx) {
+  if (board.kind === 'lanes') return lossesInLanes(board, ctx.i18n);
   if (board.kind !== 'logs' && board.kind !== 'ballots') return [];
   return Object.entries(STAGES).flatMap(([size, stage]) =>
     viewsOf(board, stage, ctx).flatMap(([name, shown, area]) => {

@@ -32,6 +32,7 @@ export function laneShapes(board, grid, i18n) {
   const at = measure(lanes, grid);
   return [
     ...headings(lanes, grid, at),
+    ...(lanes.rounds.length < board.lanes.rounds.length ? [foldMark(grid)] : []),
     ...grid.rows.map(({row, y}) => shape('path', `lane ${row.id}`, 'lane', {d: `M${left} ${y}H${right}`})),
     ...lanes.spans.flatMap((span, i) => bar(span, i, lanes, grid, at)),
     ...lanes.rounds.flatMap(({key, out, back}, i) => [
@@ -58,6 +59,10 @@ function latest({rounds, present, spans, ...rest}, most) {
     spans: spans.map(span => ({...span, from: moved(span.from), to: moved(span.to)})),
   };
 }
+
+/** Says that older rounds have given way. @param {Grid} grid */
+const foldMark = ({free, top, type}) =>
+  shape('text', 'fold', 'lane-title', {x: free.left, y: top, 'font-size': type, 'text-anchor': 'end'}, '…');
 
 /** @param {Lanes} lanes @param {Grid} grid */
 function measure({rounds, length}, {free, rows, type}) {

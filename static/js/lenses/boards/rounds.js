@@ -150,7 +150,7 @@ class Story {
     }
   }
 
-  /** A participant's log has the decision, but no known event has brought it. @param {string} id */
+  /** A participant's log has the decision, but no known event has sent it. @param {string} id */
   decide(id) {
     const round = this.round(this.tx.outcome(id) === 'abort' ? 'abort' : this.plan[this.plan.length - 1]);
     round.out[id] = {sign: 'to'};
@@ -164,6 +164,7 @@ class Story {
     if (isFirst) this.begin();
     if (e.kind === 'send') this.send(e.seq, {...bodyOf.send(e), src: e.node});
     const ended = this.sent.get(endedBy(e));
+    if (!ended && this.bringsDecision(e)) this.decide(e.node);
     const round = ended && this.arrive(ended, e.kind === 'deliver');
     const place = round ? this.placeOf(round) : this.placeAt(e.time);
     const isOpen = this.spans[e.node]?.at(-1)?.look || !this.rounds.some(({title}) => DECISIONS.includes(title));
@@ -171,6 +172,12 @@ class Story {
       this.turn(e.node, 'down', place);
     if (e.kind === 'restart') this.turn(e.node, '', place);
     for (const [rule, data] of e.why) if (data.txn === this.tx.txn) this.apply(e.node, rule, place);
+  }
+
+  /** Whether a participant hears the decision in this event. @param {TraceEvent} e */
+  bringsDecision(e) {
+    const isDecision = e.kind === 'deliver' && DECISIONS.includes(ROUNDS[bodyOf.deliver(e).type]);
+    return isDecision && e.why.some(([rule, {txn}]) => txn === this.tx.txn && RELEASES.includes(rule));
   }
 
   /** Who is down already is so from the start. */
