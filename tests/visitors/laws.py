@@ -19,6 +19,7 @@ MAX_HOLD_SECONDS = 20
 PRIVATE = "p"
 """The first letter of a private branch."""
 LATE = "The cluster had already moved on"
+WAITED = "Skipped ahead"
 
 
 @dataclass
@@ -179,7 +180,7 @@ class Laws:
             watch.owes_notice_since = self.world.now
 
     def _late_action_is_admitted(self, tab: Tab, watch: Watch) -> None:
-        if any(LATE in notice for notice in tab.screen.notices) or not tab.is_well:
+        if any(LATE in notice or WAITED in notice for notice in tab.screen.notices) or not tab.is_well:
             watch.owes_notice_since = None
         if watch.owes_notice_since is not None:
             is_in_time = self.world.now - watch.owes_notice_since < 1 + tab.link.delay

@@ -298,7 +298,7 @@ def test_a_write_that_took_two_attempts_blocks_nobody_in_a_race(browser: Browser
     press(visitor, "Cut the network")
     visitor.look_for(0.5)
     press(visitor, "Write to the old leader")
-    assert browser.draw(ask="blocked") == "the client waits"
+    assert browser.draw(ask="blocked") == "the client"
     visitor.look(control=("story.go", None))  # the story has stopped there
     assert visitor.look_until(lambda: browser.draw(ask="blocked") == "none", patience=120)
     line = room.tree.current.timeline

@@ -91,6 +91,7 @@ def test_a_request_is_compared_by_its_message_delays(browser: Browser, show: str
     for _ in range(2):  # the second time, Paxos begins another instance without a client
         said = compared(visitor, "Send to both")
         assert [int(n) for n in re.findall(r"takes (\d)", said)] == delays, said
+        assert ("ZAB takes 3, because its client asks a follower" in said) == (show == "raft,zab"), said
 
 
 def test_the_buttons_do_not_depend_on_the_side_in_focus(browser: Browser) -> None:

@@ -175,6 +175,15 @@ def test_a_request_lets_the_last_answer_arrive(browser, service, label, beat, re
     assert visitor.untrue == {}
 
 
+def test_a_press_that_has_to_wait_says_why_the_picture_has_jumped(browser: Browser) -> None:
+    visitor = arrive(browser, "2pc")
+    visitor.look("Transfer 1000")
+    watch_until(visitor, "commit.prepare")
+    visitor.look("Let one vote no")
+    assert visitor.look_until(lambda: bool(visitor.page.notices), patience=3)
+    assert visitor.page.notices == ["Skipped ahead: what was under way had to finish first."]
+
+
 def test_the_answer_to_the_last_create_is_not_the_result_of_the_next(browser: Browser) -> None:
     visitor = arrive(browser, "zookeeper")
     visitor.look("Create a znode")

@@ -1,6 +1,6 @@
 /** The last beat of a story side by side: one sentence that says how the two results differ. */
 
-import {serversOf} from '../../core/leaders.js';
+import {leaders, serversOf} from '../../core/leaders.js';
 import {reduce} from '../../core/reduce.js';
 import {Tally} from './tally.js';
 
@@ -64,7 +64,11 @@ export function compare(sides, stretch) {
     params: {left, right, outcome, ...more},
   });
   if (outcomes.every(name => ANSWERS.includes(name))) {
-    const [count, otherCount] = sides.map(side => delaysOf(side, stretch));
+    const costs = sides.map(side => ({name: {nameOf: side.lens.service}, ...costOf(side, stretch)}));
+    const [count, otherCount] = costs.map(({delays}) => delays);
+    const [fast, slow] = count < otherCount ? costs : [costs[1], costs[0]];
+    if (fast.delays && slow.delays === fast.delays + 1 && slow.isForwarded)
+      return say('delays.forwarded', {left: fast.name, count: fast.delays, right: slow.name, otherCount: slow.delays});
     if (count && otherCount) return say(count === otherCount ? 'delays.same' : 'delays', {count, otherCount});
   }
   if (outcomes[0] !== outcomes[1]) return say('differ', {other});
@@ -79,9 +83,10 @@ function outcomeOf(story) {
   return known ?? (isStuck ? 'stuck' : 'works');
 }
 
-/** The message delays that the request has taken, as the table of a race counts them, or 0 if they are not known.
+/** The message delays that the request has taken, as the table of a race counts them, or 0 if they are not known;
+ * and whether its client has asked a follower, which must hear of the decision before it can answer.
  * @param {Side} side @param {Stretch} stretch */
-function delaysOf({lens, story}, {before, events}) {
+function costOf({lens, story}, {before, events}) {
   const tally = new Tally(lens, serversOf(before, lens), before.seq);
   const bySeq = new Map(events.map(event => [event.seq, event]));
   let view = before;
@@ -90,5 +95,7 @@ function delaysOf({lens, story}, {before, events}) {
     view = reduce(view, event);
     tally.read(event, trace);
   }
-  return tally.work.isPartial ? 0 : tally.work.delays;
+  const {isPartial, delays, server} = tally.work;
+  const leading = leaders(view, lens);
+  return {delays: isPartial ? 0 : delays, isForwarded: leading.length > 0 && !leading.includes(server)};
 }

@@ -376,9 +376,11 @@ export class RoomPlayer extends StagePlayer {
     return this.request;
   }
 
-  /** Plays the story of this page's commands. @param {Commands} commands @param {At} [seen] the moment at which they were given */
-  async playAction(commands, seen) {
-    if (seen && this.hasMissed(seen, commands)) this.ctx.actions.notice(this.ctx.i18n.t('beat.late'));
+  /** Plays the story of this page's commands. @param {Commands} commands @param {At} [seen] the moment at which they were given
+   * @param {boolean} [hasWaited] whether this page has let the room run on until they were possible */
+  async playAction(commands, seen, hasWaited = false) {
+    const why = hasWaited ? 'beat.late.waited' : 'beat.late';
+    if (seen && this.hasMissed(seen, commands)) this.ctx.actions.notice(this.ctx.i18n.t(why));
     if (!this.ctx.playhead.following) this.ctx.playhead.follow(); // a replay can stand at the present
     bringStoryIntoView();
     await this.ask('action', commands);

@@ -32,8 +32,8 @@ export function command(ctx, text) {
 const EXPERIMENTS = /^(?:(?:crash|restart|pause|resume) \S+$|(?:partition|heal|cut|request)\b)/;
 
 /** Gives commands that have one story together. The last one's answer carries the look-ahead, so a press costs one round trip.
- * @param {Ctx} ctx @param {string[]} texts at least one */
-export async function experiment(ctx, texts) {
+ * @param {Ctx} ctx @param {string[]} texts at least one @param {boolean} [hasWaited] whether the room has run on for their sake */
+export async function experiment(ctx, texts, hasWaited = false) {
   const loading = tellsStories(ctx) ? playerOf(ctx) : null;
   const seen = moment(ctx) || !ctx.playhead.mayDrive ? undefined : seenMoment(ctx);
   if (loading) session('driver-id', ctx.store.room.id, ctx.store.you.id);
@@ -48,7 +48,9 @@ export async function experiment(ctx, texts) {
   const [{first = 1}, done] = [all[0], all[all.length - 1]];
   loading?.then(
     player =>
-      player.playAction({events: [first, done.seq], branch: done.branch, ahead: done.ahead}, seen).then(focusStory),
+      player
+        .playAction({events: [first, done.seq], branch: done.branch, ahead: done.ahead}, seen, hasWaited)
+        .then(focusStory),
     () => ctx.connection.send({type: 'tell', steps: [], count: 0, after: done.seq, seconds: 0}).catch(() => {}),
   );
   return done;
@@ -130,7 +132,7 @@ async function tellOfBranch({i18n, store, actions, layers}, old) {
   const ids = store.branches.map(({id}) => id);
   const key = layers?.isFolded ? 'branched.kept.quiet' : 'branched.kept';
   if (store.branch !== old && ids.includes(old) && actions.enabled('branch.switch') === true)
-    actions.notice(i18n.t(key, {old, at: ids.indexOf(store.branch) + 1, of: ids.length}));
+    actions.notice(i18n.t(key, {at: ids.indexOf(store.branch) + 1, of: ids.length}));
 }
 
 /** Does what the picture does not show, and says so. @param {Ctx} ctx @param {string} text @param {string} said @param {any} params */

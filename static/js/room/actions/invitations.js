@@ -143,11 +143,12 @@ export function toAction(lens, invitation, asks) {
     },
     async run(ctx) {
       if (mayAct(ctx) !== true) await branchOff(ctx);
-      if (!(await untilReady(ctx, lens, invitation))) return;
+      const readiness = await untilReady(ctx, lens, invitation);
+      if (readiness === 'never') return;
       const found = commands(ctx, viewToActOn(ctx));
       if (typeof found === 'string') return ctx.actions.notice(ctx.i18n.t(found));
       if (found.some(text => ASKS.test(text))) asks();
-      await experiment(ctx, found);
+      await experiment(ctx, found, readiness === 'later');
       await keepPlaying(ctx);
       if (invitation.then) follow(ctx, lens, invitation.then);
     },
@@ -159,7 +160,7 @@ const keepPlaying = ({playhead, story}) => (playhead.playing || story?.waits ? u
 
 /** Lets the room run on until the invitation's precondition holds. While something is broken, that may never be, so nothing
  * is waited for, unless the invitation is made for that. @param {Ctx} ctx @param {Lens} lens @param {Invitation} invitation
- * @returns {Promise<boolean>} false if something else was pressed meanwhile, or the wait was in vain */
+ * @returns {Promise<'now'|'later'|'never'>} never if something else was pressed meanwhile, or the wait was in vain */
 async function untilReady(ctx, lens, invitation) {
   const {isReady} = invitation;
   const isDue = (/** @type {View|null} */ view) => {
@@ -169,13 +170,13 @@ async function untilReady(ctx, lens, invitation) {
     const isInVain = invitation === lens.invitations.oldLeader ? !isPossible(invitation, now) : isBroken;
     return !isReady || isInVain || isReady(now);
   };
-  if (!ctx.playhead.meant.live || !tellsStories(ctx) || isDue(viewToActOn(ctx))) return true;
+  if (!ctx.playhead.meant.live || !tellsStories(ctx) || isDue(viewToActOn(ctx))) return 'now';
   const [player] = await Promise.all([playerOf(ctx).catch(failAsOffline), keepPlaying(ctx)]);
-  if (!(await player.leapTo(isDue))) return false;
+  if (!(await player.leapTo(isDue))) return 'never';
   const view = viewToActOn(ctx);
   if (!isDue(view) || !isPossible(invitation, clusterNow(ctx, lens, view))) player.cancel();
   if (!isDue(view)) ctx.actions.notice(ctx.i18n.t('invitation.busy'));
-  return isDue(view);
+  return isDue(view) ? 'later' : 'never';
 }
 
 /** The rest of an invitation, as soon as its moment has come. At a quick pace that is over before the page knows of it.
