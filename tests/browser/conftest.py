@@ -37,7 +37,7 @@ _get_by_text = Page.get_by_text
 
 def _get_by_shown_text(page: Page, text: Any, **options: Any) -> Locator:
     """The announcer repeats a page's words for some seconds, which would make a match ambiguous by chance."""
-    return _get_by_text(page, text, **options).and_(page.locator(":not(#announcer > *)"))
+    return _get_by_text(page, text, **options).and_(page.locator(":not(#announcer *)"))
 
 
 Page.get_by_text = _get_by_shown_text  # type: ignore[method-assign]

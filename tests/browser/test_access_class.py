@@ -394,3 +394,13 @@ def test_a_teacher_extends_the_homework_of_one_student(open_page, served):
     expect(ada.locator(".a-about")).to_contain_text("12:34")
     check_reflow(ada)
     check_reflow(lead)
+
+
+@pytest.mark.parametrize(("button", "form"), [(".k-name", ".k-rename"), (".k-ask", ".k-write")])
+def test_escape_closes_a_students_form(open_page, served, button, form):
+    ada = on_lesson(open_page, served, "raft-election", "votes").phone("Ada")
+    ada.locator(button).press("Enter")
+    expect(ada.locator(f"{form} :focus")).to_have_count(1)
+    ada.keyboard.press("Escape")
+    expect(ada.locator(form)).to_have_count(0)
+    expect(ada.locator(button)).to_be_focused()

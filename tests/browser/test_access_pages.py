@@ -41,6 +41,15 @@ def test_the_announcer_speaks_whole_sentences_at_the_chosen_level(open_page):
     assert spoken(page) == ["n5 is a candidate.", "Later.", "Refused."]
 
 
+def test_announcements_that_follow_each_other_come_from_different_live_regions(open_page):
+    """A busy Orca speaks only the latest change of each."""
+    page = opened(open_page, "/tools")
+    for words in ("Not this time.", "n1 is cut off."):
+        page.evaluate(ADD, f"<p data-announce>{words}</p>")
+        wait_to_hear(page, words)
+    expect(page.locator("[aria-live=polite]:has(p)")).to_have_count(2)
+
+
 def test_a_lost_focus_stays_where_its_control_was(open_page):
     page = opened(open_page, "/tools")
     page.keyboard.press("Tab")

@@ -62,7 +62,7 @@ def test_a_teachers_dialog_has_the_focus_before_its_field_and_loses_no_letter(op
 CAPTION_WHEN_SPOKEN = """() => new MutationObserver(() => {
   if (document.querySelector('#announcer').textContent.includes('Solved'))
     globalThis.caption ??= document.querySelector('.lv-said p').textContent;
-}).observe(document.querySelector('#announcer'), {childList: true})"""
+}).observe(document.querySelector('#announcer'), {childList: true, subtree: true})"""
 
 
 def test_a_levels_fast_run_waits_until_its_result_is_announced(open_page: OpenPage) -> None:

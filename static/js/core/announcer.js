@@ -1,5 +1,5 @@
 /**
- * The page's only live region. It speaks what it is given, and the text of elements marked `data-announce` when they
+ * The page's only announcer. It speaks what it is given, and the text of elements marked `data-announce` when they
  * appear or change. The attribute's value is a level; without one it is a result. `off` leaves a part out.
  */
 
@@ -16,6 +16,8 @@ const BATCH_MS = 400;
 const REPEAT_MS = 3000;
 /** An announcement stays in the region this long: a busy screen reader fetches its text seconds after it was added. */
 const KEPT_MS = 15_000;
+/** Announcements take turns among this many live regions. When Orca is busy, it speaks only the latest of each region. */
+const CHANNELS = 8;
 const settings = guarded(storage);
 
 /** The most detailed level that the reader wants to hear. @returns {Level} */
@@ -41,7 +43,12 @@ export function spokenText(node) {
 class Announcer {
   constructor() {
     this.region = Object.assign(document.createElement('div'), {id: 'announcer', className: 'hidden'});
-    this.region.setAttribute('aria-live', 'polite');
+    this.channels = Array.from({length: CHANNELS}, () => document.createElement('div'));
+    for (const channel of this.channels) channel.setAttribute('aria-live', 'polite');
+    this.region.append(...this.channels);
+    /** How many announcements have been made. */
+    this.count = 0;
+    this.lastText = '';
     /** @type {string[]} */ this.waiting = [];
     /** The text that each marked element had when it was last looked at. @type {WeakMap<Element, string>} */
     this.seen = new WeakMap();
@@ -77,16 +84,19 @@ class Announcer {
     // A modal dialog makes the rest of the page inert. A region that has just moved is not heard yet.
     const home = [...document.querySelectorAll('dialog[open]')].findLast(el => el.matches(':modal')) ?? document.body;
     if (this.region.parentElement === home) return this.speak();
-    this.region.replaceChildren();
+    for (const channel of this.channels) channel.replaceChildren();
+    this.lastText = '';
     home.append(this.region);
     this.schedule();
   }
 
   speak() {
-    const recent = performance.now() < this.spokenAt + REPEAT_MS && this.region.lastChild?.textContent;
+    const recent = performance.now() < this.spokenAt + REPEAT_MS && this.lastText;
     const text = [...new Set(this.waiting.splice(0))].join(' ');
     if (!text || recent === text) return;
-    const line = this.region.appendChild(Object.assign(document.createElement('p'), {textContent: text}));
+    const line = Object.assign(document.createElement('p'), {textContent: text});
+    this.channels[this.count++ % CHANNELS].append(line);
+    this.lastText = text;
     setTimeout(() => line.remove(), KEPT_MS);
     this.spokenAt = performance.now();
   }

@@ -302,7 +302,7 @@ export class StudentView {
       announce(t('class.write.sent'));
       this.toggle('writing');
     };
-    return html`<form class="k-write" @submit=${send}><textarea name="text" rows="2" maxlength="300" aria-required="true" aria-label=${t('class.write')} placeholder=${t('class.write.placeholder')}></textarea>
+    return html`<form class="k-write" @submit=${send} @keydown=${this.closeOnEscape('writing')}><textarea name="text" rows="2" maxlength="300" aria-required="true" aria-label=${t('class.write')} placeholder=${t('class.write.placeholder')}></textarea>
       <div class="k-row"><button class="button primary">${t('class.write.send')}</button><button type="button" class="button" @click=${() => this.toggle('writing')}>${t('class.cancel')}</button></div></form>`;
   }
 
@@ -315,8 +315,13 @@ export class StudentView {
       const name = String(new FormData(/** @type {HTMLFormElement} */ (e.target)).get('name') ?? '');
       if (await this.desk.say('rename', {name})) this.toggle('naming');
     };
-    return html`<form class="k-row k-rename" @submit=${send}><input name="name" maxlength="24" autocomplete="nickname" required .value=${model.you?.name} aria-label=${t('class.name')}>
+    return html`<form class="k-row k-rename" @submit=${send} @keydown=${this.closeOnEscape('naming')}><input name="name" maxlength="24" autocomplete="nickname" required .value=${model.you?.name} aria-label=${t('class.name')}>
       <button class="button primary">${t('class.save')}</button></form>`;
+  }
+
+  /** @param {'writing'|'naming'} what */
+  closeOnEscape(what) {
+    return (/** @type {KeyboardEvent} */ e) => e.key === 'Escape' && !e.isComposing && this.toggle(what);
   }
 
   /** @param {'writing'|'naming'} what */
