@@ -242,6 +242,17 @@ def test_a_kept_question_says_what_had_happened(ask, service, commands, given):
     assert words["kept"].endswith(words["text"])
 
 
-@pytest.mark.parametrize("fault", ["pause n2", "cut n1 -> n2", "network manual", "cut n1 -- n2"])
+@pytest.mark.parametrize("service", ["raft", "multi-paxos"])
+@pytest.mark.parametrize("victims", [["n1"], ["n2", "n3"], ["n4", "n5"], ["n1", "n3", "n5"]])
+def test_links_that_are_quick_beside_the_timers_change_no_key(ask, service, victims):
+    slow = [f"link {it} -> * delay 50ms" for it in ("n1", "n2", "n4")]
+    line = settled(service, (slow, 1_000_000))
+    asked = ask(line, [f"crash {it}" for it in victims])
+    assert agrees(asked, endings_of(line, asked))
+
+
+@pytest.mark.parametrize(
+    "fault", ["pause n2", "cut n1 -> n2", "network manual", "cut n1 -- n2", "link n1 -> n2 delay 60ms"]
+)
 def test_nothing_is_asked_where_sides_do_not_decide(ask, fault):
     assert ask(settled("raft", ([fault], 0)), ["crash n5"]) is None

@@ -18,8 +18,9 @@ export const yesOrNo = (key, isSo, params, reason = `${key}.${isSo ? 'yes' : 'no
 });
 
 /** Whether all that is wrong is crashes and a clean partition of the servers, so that reasoning about sides is sound.
- * @param {Scene} scene @param {string[]} [rules] standing rules that the caller reasons about */
-export function isPlain(scene, rules = []) {
+ * @param {Scene} scene @param {string[]} [rules] standing rules that the caller reasons about
+ * @param {number} [harmlessUs] a link that is no slower than this changes no outcome */
+export function isPlain(scene, rules = [], harmlessUs = 0) {
   const {view, members, lens} = scene;
   const {network} = view;
   const isClean = members.every(a =>
@@ -27,7 +28,8 @@ export function isPlain(scene, rules = []) {
   );
   const isOneWay = network.cut.some(([a, b]) => !scene.cut.has(`${b} ${a}`) || !members.includes(a));
   const isOdd = Object.values(view.nodes).some(it => it.status === 'paused' || it.byzantine || it.clock !== 1);
-  const isByHand = network.manual || network.slow?.length || network.rules.some(rule => !rules.includes(rule));
+  const isSlow = network.slow?.some(([, , us]) => us > harmlessUs);
+  const isByHand = network.manual || isSlow || network.rules.some(rule => !rules.includes(rule));
   return isClean && !isOneWay && !isOdd && !isByHand && !lens.described.mutant;
 }
 

@@ -17,8 +17,14 @@ function allVote(scene) {
   return isWhole && !observers?.length && acknowledge === 'majority' && !removeDeadAfter;
 }
 
+/** A delay in µs with which a round trip ends well within the shortest election timeout. @param {Scene} scene */
+function harmlessDelay({lens}) {
+  const [, ms = 0] = /^([\d.]+)ms/.exec(lens.described.options.electionTimeout ?? '') ?? [];
+  return (1000 * Number(ms)) / 3;
+}
+
 /** @param {Scene} scene */
-const isUsual = scene => isPlain(scene) && allVote(scene) && !trapped(scene).length;
+const isUsual = scene => isPlain(scene, [], harmlessDelay(scene)) && allVote(scene) && !trapped(scene).length;
 
 /** The leader, if the network is whole and all others that run follow it in its term. @param {Scene} scene */
 function settledLeader(scene) {
