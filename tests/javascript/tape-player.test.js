@@ -34,10 +34,10 @@ async function played(times, end, sentence = SENTENCE) {
   return {show, playhead, clock, wait};
 }
 
-test('a short sentence stays for three seconds', async () => {
+test('a short sentence stays longer than its words take to read', async () => {
   const {show, wait} = await played([0, 4, 8], 12, 'n1 asks n2.');
   show.start();
-  await wait(3000);
+  await wait(2600);
   assert.equal(show.index, 0);
   await wait(300);
   assert.equal(show.index, 1);

@@ -12,7 +12,7 @@ import {Player} from './player.js';
 /** @import {Beat, Narration} from './types.js' */
 
 /** Even a short sentence stays this long, because the reader also has to take in what it changes in the picture. */
-const SHORTEST_READ_MS = 3100;
+const SHORTEST_READ_MS = 2700;
 
 export class StagePlayer extends Player {
   /** @param {Ctx} ctx @param {Pick<import('./player.js').Options, 'pace'|'onChange'>} [options] */
