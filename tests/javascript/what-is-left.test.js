@@ -33,5 +33,5 @@ test('Paxos shows a majority only where there is one', () => {
 test('only the replicas of the key count for W and R', () => {
   const left = (down, w) => filled(ofQuorums(sceneOf(down), {n: 3, w, r: 1}, () => IDS));
   assert.equal(left(['n2'], 2), 'n1 n3 of 2');
-  assert.equal(left(['n2'], 3), undefined);
+  assert.equal(left(['n2'], 3), 'n1 n3 of 3');
 });

@@ -159,7 +159,7 @@ function stepToStaleRead(moment, {columns: [, ofW, ofR], rows}, {w, r}) {
   const step = (/** @type {string} */ key, /** @type {Control|undefined} */ control) =>
     control && {text: say(moment, `next.${key}`, {node: old?.id}), control: control.name};
   if (replicas.length < 2) return undefined;
-  const isWhole = moment.up.length === moment.members.length && moment.view.network.groups.length < 2;
+  const isWhole = moment.up.length === moment.members.length && !moment.cut.size;
   if (r > 1) return isWhole ? step('r', ofR.controls?.[0]) : undefined; // a fault has its own story
   if (old) return step('read', old.controls?.r);
   if (w >= replicas.length) return step('w', ofW.controls?.[0]);
