@@ -113,7 +113,10 @@ def _is_held_by(branch: Branch, viewer_id: str) -> bool:
 
 
 def _is_overtaken(branch: Branch, viewer: Viewer, request: wire.Tell) -> bool:
-    """Return whether a command has come since the sender looked ahead, or the clock is not the sender's."""
+    """Return whether a command has come since the sender looked ahead, the clock is not the sender's, or the
+    story belongs to another branch."""
+    if request.branch not in ("", branch.id):
+        return True
     journal = branch.timeline.journal
     is_free = not branch.is_held and not request.keep
     may_hold = is_free or _is_held_by(branch, viewer.id) or _is_held_by(branch, request.resumes)

@@ -189,6 +189,8 @@ class Tell(msgspec.Struct, tag="tell", forbid_unknown_fields=True):
     """Whether only `until` is new."""
     resumes: Name = ""
     """The viewer whose story the sender takes over."""
+    branch: Name = ""
+    """The branch that the sender's page shows. The room may have moved the sender to another meanwhile."""
 
 
 DriverRequest = Command | Transport | Will | Experiment | Ahead | Tell

@@ -64,10 +64,11 @@ class Page {
     actions.add({id: 'round.go', enabled: () => true, run: () => turns.goOn()});
   }
 
-  /** @param {[string, any]} act an action with its target, or `press` with a button's label, or `pace` */
+  /** @param {[string, any]} act an action with its target, or `press` with a button's label, or `pace`, or `start-over` */
   act([id, target]) {
     const {actions, story} = this.ctx;
     if (id === 'press') return this.invitations.buttons.find(({el}) => el.textContent === target)?.el.click();
+    if (id === 'start-over') return this.ctx.connection.send({type: id});
     if (id !== 'pace') return actions.run(id, target);
     while (story.speed !== target) actions.run('story.speed');
   }

@@ -401,3 +401,20 @@ def test_back_in_a_class_shows_everybody_the_beat_before(browsers: list[Browser]
         world.run(seconds)
         assert [tab.screen.caption for tab in world.tabs] == [before] * 3
     assert len(world.branch.timeline.journal) == 1
+
+
+@pytest.mark.parametrize("early_seconds", [0.1, 0.3])
+def test_a_story_that_ends_while_its_driver_starts_over_stays_on_its_branch(
+    browsers: list[Browser], early_seconds: float
+) -> None:
+    world = gather(browsers, "alone", delay=0.4, pace="wait")
+    [driver] = world.tabs
+    crash_leader(driver)
+    driver.do("story.result")
+    world.run_until(lambda: is_at_result(driver))
+    result = driver.screen.caption
+    driver.do("start-over")
+    world.run(early_seconds)
+    driver.do("story.go")
+    world.run(3)
+    assert driver.screen.caption != result

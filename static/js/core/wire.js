@@ -45,7 +45,8 @@
  * @property {{events: number[], speedup?: number, over?: boolean, unseen?: boolean}} experiment
  * @property {{services: string[], span: number}} ahead
  * @property {{steps: import('../figure/story/types.js').WireBeat[], count: number, after: number, seconds: number, until?: number,
- *   position?: number, origin?: import('../figure/story/types.js').Origin, keep?: boolean, resumes?: string}} tell
+ *   position?: number, origin?: import('../figure/story/types.js').Origin, keep?: boolean, resumes?: string,
+ *   branch?: string}} tell
  * @property {{event: {type: string}}} say only of a class
  * @property {{way: string, message: number}} act only of a class
  */

@@ -83,7 +83,7 @@ export class Reporter {
     const {player} = this;
     const {id} = player.session;
     try {
-      await player.ctx.connection.send({type: 'tell', ...fields});
+      await player.ctx.connection.send({type: 'tell', ...fields, branch: player.ctx.store.branch});
       return true;
     } catch (/** @type {any} */ error) {
       if (error.code !== 'too-fast') throw error;
