@@ -11,7 +11,8 @@ LISTENING = """
   globalThis.spoken = [];
   new MutationObserver(changes => {
     for (const {target, addedNodes} of changes)
-      if (target.parentElement?.id === 'announcer') spoken.push(...[...addedNodes].map(line => line.textContent));
+      if (target.parentElement?.id === 'announcer')
+        spoken.push(...[...addedNodes].map(line => line.textContent));
   }).observe(document, {subtree: true, childList: true});
 """
 """A page's first script: `open_page(path, script=LISTENING)`."""
