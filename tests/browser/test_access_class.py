@@ -404,3 +404,13 @@ def test_escape_closes_a_students_form(open_page, served, button, form):
     ada.keyboard.press("Escape")
     expect(ada.locator(form)).to_have_count(0)
     expect(ada.locator(button)).to_be_focused()
+
+
+def test_a_student_who_follows_is_not_told_of_being_behind(open_page, served):
+    held = on_lesson(open_page, served, "raft-election", "votes")
+    ada = held.phone("Ada", script=LISTENING)
+    held.lead.keyboard.press("x")
+    wait_to_hear(ada, "How many votes")
+    ada.keyboard.press("Alt+w")
+    wait_to_hear(ada, "There is no leader")
+    assert [it for it in spoken(ada) if "Paused" in it or "earlier point" in it] == []

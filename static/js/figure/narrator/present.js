@@ -16,6 +16,7 @@ export function presentInWords(ctx, {view, playing, live}, found, caption) {
   if (!view) return '';
   const {i18n, lens, story, direction} = ctx;
   const shows = (/** @type {string} */ part) => !direction?.hide?.includes(part);
+  const setsTime = story && !document.body.matches('[data-seat="student"]:not(.exploring)'); // else the teacher does
   return [
     i18n.t('access.now.protocol', {protocol: serviceName(ctx, lens.service)}),
     ...(shows('roles') ? leading(ctx, view) : []),
@@ -25,8 +26,8 @@ export function presentInWords(ctx, {view, playing, live}, found, caption) {
     found?.operation && shows('phases') && shows('board') ? phase(ctx, found.operation) : '',
     ...(found && shows('board') ? summaryOf(found.board, i18n) : []),
     caption,
-    story && !playing ? i18n.t('story.said.paused') : '',
-    story && !live ? i18n.t('access.now.past') : '',
+    setsTime && !playing ? i18n.t('story.said.paused') : '',
+    setsTime && !live ? i18n.t('access.now.past') : '',
   ]
     .filter(Boolean)
     .join(' ');
