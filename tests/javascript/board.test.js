@@ -193,6 +193,7 @@ test('the replicas have the W of the last writer and the R of the last reader, a
     lens: {client: 'client', described: {options: {n: 3, w: 2, r: 3}}},
     members: names(3),
     up: names(3),
+    cut: new Set(),
     state: () => ({}),
     i18n: {t: key => key},
   });
