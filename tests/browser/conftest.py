@@ -71,7 +71,11 @@ def browser() -> Iterator[Browser]:
 @pytest.fixture(scope="package")
 def served() -> Iterator[Served]:
     with serving(
-        rooms_per_minute=100_000, max_rooms=1_000, live_loopback_drives=True, ticks_per_second=TICKS
+        rooms_per_minute=100_000,
+        max_rooms=1_000,
+        max_classes=1_000,
+        live_loopback_drives=True,
+        ticks_per_second=TICKS,
     ) as served:
         yield served
 
