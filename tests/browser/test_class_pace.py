@@ -63,7 +63,7 @@ def test_a_long_question_and_its_run_come_in_turns(open_page, served):
     wait_to_hear(ada, "There is no leader yet")
     expect(lead.locator(".k-lesson")).to_be_visible()
     crash(lead, "n1")
-    expect(lead.locator(".k-no-prediction")).to_contain_text("No prediction")
+    expect(lead.get_by_role("button", name="Let the class predict")).to_be_visible()  # despite slow links
 
 
 @pytest.mark.parametrize("pressed_on", ["lead", "wall"])
@@ -140,3 +140,11 @@ def test_a_phone_explains_after_the_run_and_folds_everyones_answers(open_page, s
     expect(ada.locator(".k-results")).to_be_hidden()
     ada.get_by_text("Everyone’s answers").click()
     expect(ada.locator(".k-results .own")).to_be_visible()
+
+
+def test_the_desk_says_when_it_has_no_prediction(open_page, served):
+    held = on_lesson(open_page, served, "raft-election", "heartbeats")
+    expect(held.lead.locator(".k-lesson")).to_be_visible()
+    held.does("link n1 -> n2 delay 200ms")
+    crash(held.lead, "n3")
+    expect(held.lead.locator(".k-no-prediction")).to_contain_text("No prediction")

@@ -13,7 +13,7 @@ export class Predicting {
     /** Each is offered once. @type {WeakSet<Prediction>} */
     this.asked = new WeakSet();
     const {ctx, model} = desk;
-    if (ctx.story) ctx.story.predict = origin => (model.everybody.plays ? null : predictionFor(ctx, origin));
+    if (ctx.story) ctx.story.predict = origin => (model.everybody?.plays ? null : predictionFor(ctx, origin));
     model.subscribe(() => this.holdStory(model.isPredicting));
     ctx.i18n.more('predictions').catch(() => {}); // offline: the question's words are fetched again when it is asked
   }
