@@ -51,7 +51,10 @@ export async function experiment(ctx, texts, hasWaited = false) {
       player
         .playAction({events: [first, done.seq], branch: done.branch, ahead: done.ahead}, seen, hasWaited)
         .then(focusStory),
-    () => ctx.connection.send({type: 'tell', steps: [], count: 0, after: done.seq, seconds: 0}).catch(() => {}),
+    () =>
+      ctx.connection
+        .send({type: 'tell', steps: [], count: 0, after: done.seq, seconds: 0, branch: done.branch})
+        .catch(() => {}),
   );
   return done;
 }
