@@ -42,7 +42,8 @@ def test_a_long_question_and_its_run_come_in_turns(open_page, served):
     record(wall, ".k-piece > span, .k-options")
     lead.keyboard.press("PageDown")
     ada.locator(".k-way").first.press("Enter")
-    expect(wall.locator(".k-count")).to_contain_text("1 of 1")
+    for page in (wall, lead):  # a desk that knows of no answer only warns
+        expect(page.locator(".k-count")).to_contain_text("1 of 1")
     first = seen(wall)[0]
     assert "basic Raft" in first
     assert "two leaders" not in first
