@@ -137,6 +137,12 @@ class Reveal(Base, frozen=True, tag="reveal"):
     truth: Value | None = None
 
 
+class Explain(Base, frozen=True, tag="explain"):
+    """The lead shows why the revealed answer is right, or the results again. This is not stored."""
+
+    on: bool
+
+
 class Reopen(Base, frozen=True, tag="reopen"):
     """The lead asks a `question` of this part again, also after its reveal. The answers so far stay."""
 
@@ -516,7 +522,7 @@ Said = (
     Ask | Close | Again | Reveal | Group | Cover | Dismiss | Lock | Back | HandOver | TakeBack
     | Rename | Hide | Remove | Lower | Settle | Share | Devices | Play | End | Place | Answer | Hand
     | Write | Vote | Try | Follow | Claim | Begin | Homework | Improvise | Resume | Record | Reopen | Merge
-    | Respond | Extend
+    | Respond | Extend | Explain
 )  # fmt: skip
 """What may come over a socket."""
 

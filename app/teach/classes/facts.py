@@ -4,9 +4,9 @@ from __future__ import annotations
 
 import msgspec
 
-from app.teach.classes.events import LEAD, Came, Event, Extend, Late, Place, Record, TimeUp, Went
+from app.teach.classes.events import LEAD, Came, Event, Explain, Extend, Late, Place, Record, TimeUp, Went
 
-FLEETING = (Came, Place, Record)
+FLEETING = (Came, Place, Record, Explain)
 """What is true only while somebody is there; never stored."""
 
 ADDED_TO_FORMAT = (Extend, Late, TimeUp)

@@ -16,6 +16,7 @@ from app.teach.classes.events import (
     Close,
     Cover,
     Dismiss,
+    Explain,
     Group,
     Reopen,
     Reveal,
@@ -120,6 +121,14 @@ def _(event: Reveal, state: ClassState, by: str, at: int) -> tuple[ClassState, A
 
 
 @apply.register
+def _(event: Explain, state: ClassState, by: str, at: int) -> tuple[ClassState, Audience]:
+    question = _open_question(state)
+    if question.phase != "revealed":
+        raise Refused("class-other-question")
+    return replace(state, explained=question.id if event.on else ""), Audience(public=True, at_once=True)
+
+
+@apply.register
 def _(event: Reopen, state: ClassState, by: str, at: int) -> tuple[ClassState, Audience]:
     """Put a question back on the screens, and let its last vote go on."""
     part = state.progress.at if state.progress else 0
@@ -129,7 +138,7 @@ def _(event: Reopen, state: ClassState, by: str, at: int) -> tuple[ClassState, A
         raise Refused("class-other-question")
     if state.questions[index].practice and state.questions[index].phase == "revealed":
         raise Refused("class-practice-again")
-    state = change_question(state.with_question(index), phase="open", reopened=at)
+    state = change_question(replace(state, explained="").with_question(index), phase="open", reopened=at)
     return state, Audience(public=True, at_once=True, people=tuple(state.people))
 
 

@@ -42,6 +42,7 @@ from app.teach.classes.events import (
     Dismiss,
     End,
     Erase,
+    Explain,
     Extend,
     Follow,
     Group,
@@ -84,7 +85,7 @@ MINUTE = 60_000
 BY_THE_LEAD = (
     Begin, Ask, Close, Again, Reveal, Group, Cover, Dismiss, Lock, Back, HandOver, TakeBack, Hide, Remove,
     Lower, Settle, Share, Devices, Play, End, Homework, Resume, Reopen, Merge, Assign, Pose, Demonstrate,
-    Extend, TimeUp,
+    Extend, TimeUp, Explain,
 )  # fmt: skip
 BY_THE_SERVER = (Join, Came, Went, Planned, Reach, Decide, Relink, Unlink, Deal, Erase)
 AFTER_THE_END = (Came, Went, Homework, Relink, Unlink, Merge, Assign, Extend, Erase)

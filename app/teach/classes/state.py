@@ -281,6 +281,8 @@ class ClassState(msgspec.Struct, frozen=True):
     due: int = 0
     """The deadline of all homework, if the lead has last set it as a time and not in days."""
     attempt_count: int = 0
+    explained: str = ""
+    """The id of the question whose explanation the screens show."""
 
     @property
     def skills(self) -> tuple[str, ...]:

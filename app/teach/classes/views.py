@@ -132,7 +132,11 @@ def _question(state: ClassState, q: Question, here: Iterable[Person]) -> dict[st
     }
     if q.phase != "revealed":
         return shown
-    return shown | _on_the_wall(state, q) | {"explanation": state.explanation_of(q)}
+    return (
+        shown
+        | _on_the_wall(state, q)
+        | {"explanation": state.explanation_of(q), "explained": q.id == state.explained}
+    )
 
 
 def _on_the_wall(state: ClassState, q: Question) -> dict[str, Any]:

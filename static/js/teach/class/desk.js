@@ -218,6 +218,7 @@ export class Desk {
     );
     body.classList.toggle('prepared', Boolean(question?.planned) && !this.showsOwnCluster);
     body.classList.toggle('predicting', Boolean(question?.predicts));
+    body.classList.toggle('explaining', Boolean(question?.explained) && !this.showsOwnCluster);
     body.classList.toggle('scripted-run', this.isRunScripted);
     body.classList.toggle('ended', Boolean(everybody?.ended));
     body.classList.toggle(

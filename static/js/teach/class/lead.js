@@ -193,13 +193,14 @@ export class LeadView {
   }
 
   /** A clicker's two keys as buttons. The second says what its next press does. With *Details*, the cards have buttons
-   * of their own, except for a prediction, and except on a phone. */
+   * of their own, except for a prediction, for the explanation of a plan's question, and on a phone. */
   clicker() {
     const {coming} = this.stepper;
     const back = this.isQuiet ? this.button('class.clicker.back', () => this.goBack()) : nothing;
     const isOff = coming?.[0] === 'class.story.coming';
     const next = coming ? this.button(coming[0], () => this.goOn(), 'primary', isOff) : nothing;
-    const isShown = this.isQuiet || this.predicting.offered;
+    const isShown =
+      this.isQuiet || this.predicting.offered || (this.desk.model.question?.planned && this.stepper.mayExplain);
     return coming || isShown ? html`<div class="k-next ${isShown ? 'shown' : ''}">${back}${next}</div>` : nothing;
   }
 

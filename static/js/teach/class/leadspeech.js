@@ -26,7 +26,7 @@ function resultsInWords({ctx: {i18n}}, q) {
 function questionLines(desk, q) {
   const {t} = desk.ctx.i18n;
   if (q.phase === 'revealed') {
-    const solution = q.practice ? [t('class.question.results')] : solutionInWords(desk, q);
+    const solution = q.practice ? [t('class.question.results')] : [solutionInWords(desk, q), q.reveal];
     return [[`results ${q.id}`, () => [...solution, ...resultsInWords(desk, q)]]];
   }
   const name = t(q.practice ? 'class.question.practice' : 'class.question');

@@ -41,7 +41,7 @@ export class LessonView {
     this.asks = Boolean(telling?.asks);
     this.desk.chooseLens();
     document.body.classList.toggle('taught', Boolean(words));
-    document.body.classList.toggle('step-unfinished', Boolean(model.question?.step) && telling?.isOver === false);
+    document.body.classList.toggle('returning', Boolean(telling) && this.isReturning);
     document.body.classList.toggle(
       'step-plays',
       Boolean(course.player?.hasStage && course.player.isRunning && !(course.player.isLast && course.player.hasMoved)),

@@ -1,5 +1,5 @@
 /** In a window so short that the page scrolls, as at 400 %, a student sees what is newest: a question when it opens, the
- * verdict when it is revealed, and a sentence, below its picture, when it is told. */
+ * verdict and the explanation when they come, and a sentence, below its picture, when it is told. */
 
 import {pageScrolls} from '../../core/keys.js';
 import {readingTime} from '../../core/reading.js';
@@ -9,7 +9,7 @@ import {shownSentence} from './turns.js';
 
 /** Several parts of the page write sentences, and styles show and move them, so no event tells of all changes. */
 const LOOK_EVERY_MS = 200;
-/** A task stays this long before a sentence takes its place, and a verdict that long if its run does not wait. */
+/** A task stays this long before a sentence takes its place, and a verdict without a reason that long. */
 const [TASK_MS, VERDICT_MS] = [4000, 1800];
 /** No sentence moves the window for this long after the student has used the page. */
 const LEFT_ALONE_MS = 8000;
@@ -79,18 +79,19 @@ export class NewestInView {
     const {everybody, place, question: q} = this.desk.model;
     const [task] = allShown(TASK);
     const turn = q
-      ? [q.id, q.round, q.phase === 'revealed'].join()
+      ? [q.id, q.round, q.phase === 'revealed', q.explained].join()
       : [everybody.plan?.at, place?.step, Boolean(everybody.detour), task?.className].join();
     if (turn === this.last.turn) return;
     const isVerdict = q?.phase === 'revealed' && q.id === this.last.question;
     Object.assign(this.last, {turn, question: q?.id ?? ''});
     const card = (/** @type {string} */ selector) => this.desk.root.querySelector(selector);
     const resultMs = allShown(RESULT).reduce((ms, el) => ms + readingTime(el.textContent ?? ''), 0);
-    if (isVerdict) this.turnTo(result, q.planned ? VERDICT_MS : Math.max(VERDICT_MS, resultMs));
+    if (q?.explained) this.turnTo(() => card('.k-why'));
+    else if (isVerdict) this.turnTo(result, q.predicts ? resultMs : VERDICT_MS);
     else if (q && q.phase !== 'revealed') this.turnTo(() => card('.k-asked h2'));
     else if (task && !q) this.turnTo(() => allShown(TASK)[0], TASK_MS);
     else this.turnTo(() => shownSentence() ?? card('.k-asked h2'));
-    if (isVerdict && !pageScrolls()) card('.k-truth')?.scrollIntoView({block: 'nearest'}); // a phone's sheet scrolls
+    if (isVerdict && !pageScrolls()) card(q.explained ? '.k-why' : '.k-truth')?.scrollIntoView({block: 'nearest'}); // a phone's sheet scrolls
     this.usedAt = -Infinity;
   }
 

@@ -7,7 +7,7 @@ import {Due} from './due.js';
 import {lobby} from './lobby.js';
 import {breakAddress, isLocal, waysIn} from './waysin.js';
 import {nameOf} from './model.js';
-import {questionText, answerCount, results} from './question.js';
+import {questionText, answerCount, forClass, results} from './question.js';
 import {nodesVotes} from './teams.js';
 import {Turns} from './turns.js';
 import {voicesOnWall} from './voices.js';
@@ -26,6 +26,7 @@ const PARTS = {
   answers: ':is(.k-options, .k-results)',
   count: '.k-count',
   why: '.k-why .k-piece',
+  chance: '.k-results ~ .k-note',
 };
 
 export class ProjectorView {
@@ -100,13 +101,13 @@ export class ProjectorView {
     const q = e.ended ? null : model.question;
     if (e.ended && document.body.dataset.coursePage) this.due ??= new Due(this.desk);
     const {note} = this.clicker;
-    return html`${note && !e.ended ? html`<p class="k-line k-for-lead">${t(note)}</p>` : nothing}${e.detour ? this.detour() : nothing}${
+    return html`${note && !e.ended ? html`<p class="k-line k-for-lead">${t(note)}</p>` : nothing}${e.detour && !q?.predicts ? this.detour() : nothing}${
       q?.practice
         ? (this.desk.practice?.wallCard() ?? nothing)
         : q
           ? html`<section class="card k-card k-asked">${questionText(q, ctx.i18n, true)}
         ${q.kind === 'choices' && q.phase !== 'revealed' ? html`<ol class="k-options" role="list">${q.choices.map((/** @type {string} */ c) => html`<li>${c}</li>`)}</ol>` : nothing}
-        ${q.phase === 'revealed' ? results(q, ctx.i18n) : answerCount(q, ctx.i18n)}</section>`
+        ${q.phase === 'revealed' ? results(forClass(q), ctx.i18n) : answerCount(q, ctx.i18n)}</section>`
           : nothing
     }
       ${q || e.ended ? nothing : html`${this.desk.agenda.break()}${voicesOnWall(this.desk)}${nodesVotes(this.desk)}`}

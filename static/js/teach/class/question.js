@@ -90,6 +90,9 @@ export function results(q, i18n, own = '') {
     ${q.outcome && q.truth === null && q.phase === 'revealed' ? html`<p class="k-note">${t('class.question.chance', {value: inWords(q, q.outcome)})}</p>` : nothing}`;
 }
 
+/** A question as the class sees it: without its explanation until the lead shows that. @param {Question} q */
+export const forClass = q => (q.explained || q.predicts ? q : {...q, reveal: ''});
+
 /** @param {Question} q */
 export const explanation = q =>
   q.reveal && q.phase === 'revealed' ? html`<p class="k-why">${pieces(q.reveal)}</p>` : nothing;

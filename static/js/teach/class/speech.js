@@ -95,10 +95,8 @@ export function choicesInWords({ctx: {i18n}, model}, q) {
 const outcomeInWords = ({ctx: {i18n}}, q) =>
   q.outcome ? i18n.t('class.question.chance', {value: inWords(q, q.outcome)}) : i18n.t('class.question.results');
 
-/** The right answer and its explanation. @param {Desk} desk @param {Question} q @param {boolean} isKnown */
-export const solutionInWords = (desk, q, isKnown = false) => [
+/** The right answer, unless it is known. @param {Desk} desk @param {Question} q @param {boolean} isKnown */
+export const solutionInWords = (desk, q, isKnown = false) =>
   q.truth === null
     ? outcomeInWords(desk, q)
-    : !isKnown && desk.ctx.i18n.t('class.question.truth', {value: inWords(q, q.truth)}),
-  q.reveal,
-];
+    : !isKnown && desk.ctx.i18n.t('class.question.truth', {value: inWords(q, q.truth)});

@@ -67,6 +67,7 @@ export class Stepper {
       !this.mayBegin &&
       !this.nextStep &&
       !this.hasBeatsLeft &&
+      !this.mayExplain &&
       !(agenda.teaches && this.hasOpenQuestion(course?.step))
     );
   }
@@ -90,7 +91,14 @@ export class Stepper {
     return Boolean(at && at.index < at.beats.length - 1);
   }
 
-  /** One after the other: the question is revealed, or asked; a story goes on; the lesson goes on, and after it the plan.
+  /** A prepared question's explanation has a press of its own. A prediction's reason comes with the reveal. */
+  get mayExplain() {
+    const q = this.desk.model.question;
+    return Boolean(q?.phase === 'revealed' && q.reveal && !q.predicts && !q.explained);
+  }
+
+  /** One after the other: the question is revealed, or asked; a story goes on; the answer is explained; the lesson goes on,
+   * and after it the plan.
    * @returns {[string, () => any]|null} what it is called, and how it is done */
   get coming() {
     const {agenda, course, model} = this.desk;
@@ -110,6 +118,7 @@ export class Stepper {
     if (agenda.teaches && course?.waits(q)) return ['class.step.play', () => this.play(course.step)];
     if (course && this.hasBeatsLeft)
       return ['story.go', () => course.play(course.step, (this.stepPosition?.index ?? 0) + 1)];
+    if (this.mayExplain) return ['class.step.explain', () => this.desk.say('explain', {on: true})];
     const [step, part] = [this.nextStep, agenda.nextPart];
     if (step) return ['class.next', () => this.goToStep(step)];
     return part === null ? null : ['class.plan.next', () => agenda.goToPart(part)];
@@ -134,6 +143,7 @@ export class Stepper {
       const at = this.stepPosition;
       if (model.isPredicting) return this.desk.say('dismiss');
       if (this.awaitsStory) return false;
+      if (model.question?.explained) return this.desk.say('explain', {on: false});
       if (this.story) return this.desk.ctx.actions.run('story.back');
       if (model.everybody.detour) return endDetour(this.desk);
       if (course && at?.index) return course.play(course.step, at.index - 1, true);
@@ -171,7 +181,7 @@ export class Stepper {
     const {course, model} = this.desk;
     this.going = true;
     this.desk.draw();
-    if (model.question) await this.desk.say('dismiss');
+    if (model.question && !model.question.explained) await this.desk.say('dismiss');
     const asked = this.askedIn(step);
     if (!step.predict || (asked && hasAnswers(asked))) return this.play(step);
     if (asked) await askAgain(this.view, asked);
@@ -193,9 +203,15 @@ export class Stepper {
     return this.desk.draw();
   }
 
-  /** @param {Step} step */
+  /** An explanation covers the sentence before, so it leaves only when the others have been told of the next one.
+   * @param {Step} step */
   async play(step) {
-    if (await this.reach(step, true)) this.desk.course?.play(step);
+    const {course, follower, model} = this.desk;
+    if (await this.reach(step, true)) course?.play(step);
+    if (model.question?.explained) {
+      follower?.guide?.draw();
+      await (model.question.step === step.id ? this.desk.say('explain', {on: false}) : this.desk.say('dismiss'));
+    }
     this.desk.draw();
   }
 

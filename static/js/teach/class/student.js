@@ -13,7 +13,7 @@ import {checkRequiredOnSubmit} from '../required.js';
 import {detourInWords} from './detourspeech.js';
 import {USUAL_PERCENT, inWords, nameOf} from './model.js';
 import {NewestInView} from './newest.js';
-import {questionText, answerCount, explanation, extraTime, raised, results} from './question.js';
+import {questionText, answerCount, explanation, extraTime, forClass, raised, results} from './question.js';
 import {StudentSpeech, verdictOn} from './studentspeech.js';
 import {Turns} from './turns.js';
 import {voicesToVote} from './voices.js';
@@ -151,7 +151,7 @@ export class StudentView {
       ${missed ? html`<p class="k-own" data-announce>${t('class.offline.late', {value: inWords(q, missed)})}</p>` : nothing}
       ${
         q.phase === 'revealed'
-          ? html`${this.verdict(q, own || missed)}${this.truth(q, own || missed)}${explanation(q)}${this.tally(q, own)}`
+          ? html`${this.verdict(q, own || missed)}${this.truth(q, own || missed)}${explanation(forClass(q))}${this.tally(q, own)}`
           : html`${q.phase === 'open' ? this.answerChoices(q, waiting || own) : nothing}
           ${
             q.phase === 'open' && q.round > 1 && !own

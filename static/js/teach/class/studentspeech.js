@@ -1,6 +1,7 @@
 /** What a student hears of the class. What the student's own presses come to is marked in the cards. */
 
 import {DetourSpeech} from './detourspeech.js';
+import {forClass} from './question.js';
 import {Speech, choicesInWords, partLines, solutionInWords, timeInWords, warnings} from './speech.js';
 import {shownSentence} from './turns.js';
 
@@ -11,12 +12,13 @@ import {shownSentence} from './turns.js';
 /** False where no answer is right. @param {Question} q @param {unknown} own the student's answer */
 export const verdictOn = (q, own) => (!own ? 'none' : q.truth !== null && (own === q.truth ? 'right' : 'wrong'));
 
-/** @param {Desk} desk @param {Question} q @returns {Line} */
-function verdict(desk, q) {
+/** @param {Desk} desk @param {Question} q @returns {Line[]} */
+function verdictLines(desk, q) {
   const {t} = desk.ctx.i18n;
   const outcome = verdictOn(q, desk.model.answer || desk.missed);
-  const sentences = () => [outcome && t(`class.question.${outcome}`), ...solutionInWords(desk, q, outcome === 'right')];
-  return [`verdict ${q.id} ${q.truth}`, sentences];
+  const sentences = () => [outcome && t(`class.question.${outcome}`), solutionInWords(desk, q, outcome === 'right')];
+  /** @type {Line} */ const verdict = [`verdict ${q.id} ${q.truth}`, sentences];
+  return forClass(q).reveal ? [verdict, [`why ${q.id}`, () => [q.reveal]]] : [verdict];
 }
 
 /** The vote has closed for the others. @param {Desk} desk @param {Question} q @returns {Line[]} */
@@ -32,7 +34,7 @@ function extraTime(desk, q) {
  * @returns {Line[]} */
 function questionLines(desk, q, isFocused) {
   const {t} = desk.ctx.i18n;
-  if (q.phase === 'revealed') return q.practice ? [] : [verdict(desk, q)];
+  if (q.phase === 'revealed') return q.practice ? [] : verdictLines(desk, q);
   const text = [q.practice ? t('class.question.practice') : !isFocused && t('class.question'), q.text];
   /** @type {Line} */ const asked = [`question ${q.id}`, () => [...text, ...choicesInWords(desk, q)]];
   if (q.phase === 'open') return [asked, ...extraTime(desk, q)];
@@ -64,7 +66,8 @@ export class StudentSpeech extends Speech {
   tell(desk, isQuestionFocused) {
     const {question: q} = desk.model;
     // The verdict on a question that comes back is no news, and the student's own answer arrives only after it.
-    if (q?.phase === 'revealed' && this.question !== null && this.question !== q.id) this.said.add(verdict(desk, q)[0]);
+    if (q?.phase === 'revealed' && this.question !== null && this.question !== q.id)
+      for (const [key] of verdictLines(desk, q)) this.said.add(key);
     this.question = q?.id ?? '';
     if (this.detours.tell(desk)) for (const [key] of partLines(desk)) this.said.delete(key);
     this.say([...studentLines(desk, isQuestionFocused), ...this.openingLines(desk)]);

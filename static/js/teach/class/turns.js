@@ -42,6 +42,7 @@ export class Turns {
     /** The parts of the question on screen that have had their turn. @type {Set<string>} */ this.shown = new Set();
     this.question = '';
     this.isRevealed = false;
+    this.isExplained = false;
     this.wasInDetour = false;
     /** Whether the question has come back from a detour with its answer, so that nobody needs it at once. */
     this.isBack = false;
@@ -61,7 +62,7 @@ export class Turns {
       for (const [index, el] of [...this.desk.root.querySelectorAll(`.k-asked ${selector}`)].entries()) {
         const key = `${name} ${index}`;
         const ms = this.shown.has(key) ? 0 : readingTime(spokenText(el));
-        waits ||= !this.shown.has(key) && !this.hasRoom(name, ms) && !this.isAtOnce();
+        waits ||= !this.shown.has(key) && !this.hasRoom(ms) && !this.isAtOnce();
         if (!this.shown.has(key) && (!waits || (this.prompt.includes(name) && !this.isBack))) {
           this.shown.add(key);
           this.add(ms);
@@ -70,7 +71,8 @@ export class Turns {
       }
   }
 
-  /** A new question comes at once. One that comes back from a detour, or whose run begins, lets the figure go first. */
+  /** A new question comes at once, and so does its explanation. One that comes back from a detour, or whose run begins,
+   * lets the figure go first. */
   noticeQuestion() {
     const {question: q, everybody} = this.desk.model;
     const isNew = (q?.id ?? '') !== this.question;
@@ -82,17 +84,15 @@ export class Turns {
     }
     const startsRun = isRevealed && !this.isRevealed && q.planned && everybody.plan?.run;
     if (isNew ? this.isBack : startsRun) this.add(TURN_MS);
+    if (q?.explained && !this.isExplained && !isNew) this.endsAt = 0;
+    this.isExplained = Boolean(q?.explained);
     this.wasInDetour = Boolean(everybody?.detour);
     this.question = q?.id ?? '';
     this.isRevealed = isRevealed;
   }
 
-  /** An explanation describes how the run ends. @param {string} name of a part @param {number} ms its reading time */
-  hasRoom(name, ms) {
-    const {ctx, model} = this.desk;
-    const isRunning = model.question?.planned && ctx.playhead.shown.playing;
-    const isUnfinished = document.body.matches('.step-unfinished');
-    if (name === 'why' && (isRunning || isUnfinished)) return false;
+  /** @param {number} ms the reading time of a part */
+  hasRoom(ms) {
     return performance.now() >= this.endsAt || this.turnMs + ms <= TURN_MS;
   }
 

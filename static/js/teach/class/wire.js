@@ -19,7 +19,7 @@
  * @typedef {{id: string, kind: string, text: string, choices: string[], messages: Record<string, string>, step: string, part: number,
  *   words: Record<string, {text: string, choices: string[]}>, round: number, phase: 'open'|'closed'|'revealed', count: number, of: number,
  *   planned: boolean, practice: Round|null, truth: string|null, tallies: Counts[], explanation: Record<string, string>,
- *   closed: number, lasted: number, predicts: boolean, split?: boolean, grouped?: Record<string, string>, covered?: string[], reveal?: string, outcome?: string}} Question */
+ *   closed: number, lasted: number, predicts: boolean, explained?: boolean, split?: boolean, grouped?: Record<string, string>, covered?: string[], reveal?: string, outcome?: string}} Question */
 /** The last four fields come with the decision, which is `way`.
  * @typedef {{node: string, message: number, voted: number, predicted: number, way: string, counts: Counts, predictions: Counts,
  *   right: string, verdict: Fields|null}} Ballot */
