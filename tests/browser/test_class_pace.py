@@ -1,5 +1,7 @@
 """A class's screens show one thing at a time, agree with each other, and lose no press."""
 
+import re
+
 import msgspec
 import pytest
 from playwright.sync_api import Page, expect
@@ -35,6 +37,15 @@ def seen(page: Page) -> list[str]:
     return [it for it in page.evaluate("[...seen]") if it]
 
 
+def through_sentences(lead: Page, until: str) -> None:
+    """Presses on while the step has sentences left."""
+    expect(lead.locator(".k-next .primary")).to_have_text("Next sentence")
+    while until not in (label := lead.locator(".k-next .primary").inner_text()):
+        said = lead.locator(".k-caption").inner_text()
+        press(lead, label)
+        expect(lead.locator(".k-caption")).not_to_have_text(said)
+
+
 def test_a_long_question_and_its_run_come_in_turns(open_page, served):
     held = on_plan(open_page, served, TWO_LEADERS, REPLICATION)
     lead, wall, ada = held.lead, held.projector(), held.phone("Ada", script=LISTENING)
@@ -49,16 +60,16 @@ def test_a_long_question_and_its_run_come_in_turns(open_page, served):
     assert "two leaders" not in first
     assert "No, only one" not in first
 
-    record(wall, ".caption-words, .k-why .k-piece > span")
+    record(wall, ".caption-words")
     lead.keyboard.press("PageDown")
     expect(ada.locator(".k-caption p", has_text="no more heartbeats")).to_be_in_viewport(ratio=0.95)
     expect(ada.locator('[data-node="n1"] .body')).to_be_in_viewport(ratio=0.95)
-    expect(wall.locator(".k-why .k-piece > span").first).to_have_css("opacity", "1", timeout=25_000)
-    expect(wall.locator(".k-results")).to_have_css("opacity", "1")
-    told = seen(wall)
-    assert [it for it in told if "still believes" in it] == []
-    expect(ada.locator(".k-verdict")).to_be_in_viewport(ratio=0.95)
-    assert [it for it in told if "hears nothing" in it and "n3 leads" not in it] == []
+    expect(wall.locator(".k-results")).to_have_css("opacity", "1", timeout=25_000)
+    expect(ada.locator(".k-verdict")).to_be_in_viewport(ratio=0.95, timeout=25_000)
+    assert [it for it in seen(wall) if "hears nothing" in it and "n3 leads" not in it] == []
+    press(lead, "Explain why")
+    wait_to_hear(ada, "still believes")
+    expect(ada.locator(".k-why .k-piece").first).to_be_in_viewport(ratio=0.95)
 
     lead.keyboard.press("PageDown")
     wait_to_hear(ada, "There is no leader yet")
@@ -113,10 +124,8 @@ def test_going_back_does_not_reopen_a_revealed_vote(open_page, served):
     lead.keyboard.press("PageDown")
     press(lead, "Reveal answer")
     expect(lead.locator(".k-results")).to_be_visible()
-    while "Next step" not in (label := lead.locator(".k-next .primary").inner_text()):
-        said = lead.locator(".k-caption").inner_text()
-        press(lead, label)
-        expect(lead.locator(".k-caption")).not_to_have_text(said)
+    through_sentences(lead, "Explain why")
+    press(lead, "Explain why")
     press(lead, "Next step")
     expect(lead.locator(".k-caption")).to_contain_text("pale dots")
     lead.keyboard.press("PageUp")
@@ -124,23 +133,38 @@ def test_going_back_does_not_reopen_a_revealed_vote(open_page, served):
     assert held.session.state.questions[0].phase == "revealed"
 
 
-def test_a_phone_explains_after_the_run_and_folds_everyones_answers(open_page, served):
-    held = on_lesson(open_page, served, "raft-election", "votes")
-    lead, ada = held.lead, held.phone("Ada")
-    lead.keyboard.press("x")
+def test_the_explanation_has_a_press_of_its_own(open_page, served):
+    part = {"kind": "lesson", "minutes": 5, "lesson": "raft-election", "from": "votes", "to": "heartbeats"}
+    held = on_plan(open_page, served, part)
+    lead, wall, ada = held.lead, held.projector(), held.phone("Ada")
+    quieten(lead)
+    lead.keyboard.press("PageDown")
     ada.locator(".k-way").last.click()
     expect(lead.get_by_text("1 of 1 answered")).to_be_visible()
-    press(lead, "Reveal and play the run")
-    expect(ada.locator(".k-caption")).to_contain_text("asks the others")
-    ada.wait_for_timeout(6000)  # longer than any turn
-    why = ada.locator(".k-why .k-piece > span").first
-    expect(why).to_have_css("opacity", "0")
-    held.play_at_reading_pace()
-    lead.keyboard.press("PageDown")
-    expect(why).to_have_css("opacity", "1", timeout=40_000)
+    press(lead, "Reveal answer")
+    through_sentences(lead, "Explain why")
+    expect(wall.locator(".k-caption")).to_contain_text("make n3 the leader")
+    assert [page.locator(".k-why").count() for page in (lead, wall, ada)] == [1, 0, 0]
+
+    press(lead, "Explain why")
+    for page in (wall, ada):
+        expect(page.locator(".k-why .k-piece > span").last).to_have_css("opacity", "1")
+        expect(page.locator(".k-caption")).to_be_hidden()
+    expect(wall.locator(".k-results li:visible")).to_have_text(re.compile("✓.*3"))
     expect(ada.locator(".k-results")).to_be_hidden()
+    expect(ada.locator(".k-question")).to_have_css("height", "1px")
     ada.get_by_text("Everyone’s answers").click()
     expect(ada.locator(".k-results .own")).to_be_visible()
+    expect(ada.locator(".k-question")).not_to_have_css("height", "1px")
+
+    lead.keyboard.press("PageUp")
+    expect(wall.locator(".k-results li:visible")).to_have_count(3)
+    expect(wall.locator(".k-caption:visible")).to_contain_text("make n3 the leader")
+    press(lead, "Explain why")
+    expect(wall.locator(".k-why")).to_be_visible()
+    press(lead, "Next step")
+    expect(wall.locator(".k-caption:visible")).to_contain_text("pale dots")
+    expect(wall.locator(".k-asked")).to_have_count(0)
 
 
 def test_the_desk_says_when_it_has_no_prediction(open_page, served):
