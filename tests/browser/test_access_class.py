@@ -80,18 +80,22 @@ def test_a_student_hears_each_turn_of_a_class_once_and_keeps_the_focus(open_page
     wait_to_hear(ada, "Your answer: Some")
     wait_to_hear(lead, "All students have answered")
     press(lead, "Reveal")
-    wait_to_hear(ada, "Not this time. Right answer: All. Each node has a vote.")
+    wait_to_hear(ada, "Not this time. Right answer: All.")
     wait_to_hear(lead, "Some: 1 of 1.")
     expect(ada.locator(".k-asked :focus")).to_have_text("Results")
     ada.get_by_text("Everyone’s answers").click()
     assert "Your answer. 1 of 1" in " ".join(ada.locator(".k-results .own").aria_snapshot().split())
     expect_focus_in(lead, ".k-asked")
+    assert times_heard(ada, "Each node has a vote.") == 0
+    press(lead, "Explain why")
+    wait_to_hear(ada, "Each node has a vote.")
+    expect_focus_in(lead, "#class")
     press(lead, "End the class")
     expect_focus_in(lead, ".k-sure")
     press(lead, "Yes")
     wait_to_hear(ada, "This class is over.")
     expect_focus_in(ada, "#class")
-    for once in ("one leader", "2 choices", "Your answer", "Not this time", "is over."):
+    for once in ("one leader", "2 choices", "Your answer", "Not this time", "Each node", "is over."):
         assert times_heard(ada, once) == 1, spoken(ada)
     assert times_heard(ada, "answered") == times_heard(lead, "1 has answered") == 0
 
@@ -168,6 +172,8 @@ def test_a_challenge_is_spoken(open_page, served):
     ada = held.phone("Ada", script=LISTENING)
     held.lead.keyboard.press("x")
     wait_to_hear(ada, "Challenge. ")
+    ada.set_viewport_size({"width": MAGNIFIED[0], "height": MAGNIFIED[1]})
+    expect(ada.locator("#k-challenge")).to_be_in_viewport()  # else the window goes there between two Tabs
     check_reflow(ada)
 
 
@@ -186,7 +192,7 @@ def test_a_reveal_says_its_verdict_then_its_run_and_the_wall_reflows(open_page, 
     wait_to_hear(ada, "Not this time.")
     wait_to_hear(ada, "Three votes of five make n3 the leader")
     heard = " ".join(spoken(ada))
-    assert heard.index("Not this time.") < heard.index("So a term has at most one leader.")
+    assert heard.index("Not this time.") < heard.index("None of them has voted")
     assert heard.endswith("Three votes of five make n3 the leader of term 1.")
 
 

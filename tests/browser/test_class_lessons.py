@@ -44,7 +44,6 @@ def test_a_lesson_is_led_step_by_step_in_two_languages(open_page: OpenPage, serv
         said = page.locator(".k-question").inner_text() + page.locator(".k-caption").inner_text()
         assert bool(re.search("[\u4e00-\u9fff]", said)) == (language == "zh")
     expect(ming.locator(".k-results .right")).to_have_count(1)
-    expect(ming.locator(".k-why")).to_have_count(1)
     line = session.room.tree.current.timeline
     assert line.head > hidden, "nobody had the events that decide it"
     stands = f"at => {TIME} === at && !{PLAYHEAD}.playing"

@@ -58,7 +58,7 @@ def test_a_result_stays_in_the_window_for_its_reading_time(open_page, served):
     lead.keyboard.press("x")
     ada.locator(".k-way").first.press("Enter")
     press(lead, "Reveal and play the run")
-    wait_to_see(ada, "In this run: n5", for_ms=4500)
+    wait_to_see(ada, "In this run: n5", for_ms=3000)
     lead.keyboard.press("x")
     expect_sentence(ada, "n5 is first")
 

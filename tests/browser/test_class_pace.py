@@ -68,7 +68,7 @@ def test_a_long_question_and_its_run_come_in_turns(open_page, served):
     expect(ada.locator(".k-verdict")).to_be_in_viewport(ratio=0.95, timeout=25_000)
     assert [it for it in seen(wall) if "hears nothing" in it and "n3 leads" not in it] == []
     press(lead, "Explain why")
-    wait_to_hear(ada, "still believes")
+    wait_to_hear(ada, "commits nothing")
     expect(ada.locator(".k-why .k-piece").first).to_be_in_viewport(ratio=0.95)
 
     lead.keyboard.press("PageDown")
@@ -127,7 +127,7 @@ def test_going_back_does_not_reopen_a_revealed_vote(open_page, served):
     through_sentences(lead, "Explain why")
     press(lead, "Explain why")
     press(lead, "Next step")
-    expect(lead.locator(".k-caption")).to_contain_text("pale dots")
+    expect(lead.locator(".k-caption:visible")).to_contain_text("pale dots")
     lead.keyboard.press("PageUp")
     expect(lead.locator(".k-caption")).to_contain_text("make n3 the leader")
     assert held.session.state.questions[0].phase == "revealed"

@@ -56,7 +56,10 @@ def test_the_back_row_reads_a_poll_and_no_menu_covers_it(open_page: OpenPage, se
     expect(wall.locator(".k-question")).to_contain_text("basic Raft")
     expect_readable(wall)
     lead.get_by_role("button", name="Reveal").first.click()
-    expect(wall.locator(".k-why")).to_be_visible()
+    expect(wall.locator(".k-results")).to_be_visible()
+    expect_readable(wall)
+    lead.get_by_role("button", name="Explain why").click()
+    expect(wall.locator(".k-why")).to_have_css("font-size", "36px")
     expect_readable(wall)
 
     text = "What happens when a leader is cut off with a follower? " * 4

@@ -128,7 +128,6 @@ def test_each_screen_shows_what_belongs_to_the_part(open_page: OpenPage, served:
     lead.get_by_role("button", name="Next part").click()
     expect(wall.locator('[data-node="n1"]')).to_be_visible()
     lead.get_by_role("button", name="Reveal", exact=True).click()
-    expect(wall.get_by_text("One in each term.")).to_be_visible()
     held.together(lead, wall, ming, before=0)
     expect(wall.locator(".k-caption:visible")).to_contain_text(
         "n1 has not heard of it, and still leads term 1"
@@ -137,6 +136,8 @@ def test_each_screen_shows_what_belongs_to_the_part(open_page: OpenPage, served:
         True,
         True,
     ]
+    lead.get_by_role("button", name="Explain why").click()
+    expect(wall.get_by_text("One in each term.")).to_be_visible()
 
 
 def play_step(held: Held) -> None:

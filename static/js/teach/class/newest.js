@@ -9,7 +9,7 @@ import {shownSentence} from './turns.js';
 
 /** Several parts of the page write sentences, and styles show and move them, so no event tells of all changes. */
 const LOOK_EVERY_MS = 200;
-/** A task stays this long before a sentence takes its place, and a verdict without a reason that long. */
+/** A task stays this long before a sentence takes its place, and a verdict that long if its run does not wait. */
 const [TASK_MS, VERDICT_MS] = [4000, 1800];
 /** No sentence moves the window for this long after the student has used the page. */
 const LEFT_ALONE_MS = 8000;
@@ -87,7 +87,7 @@ export class NewestInView {
     const card = (/** @type {string} */ selector) => this.desk.root.querySelector(selector);
     const resultMs = allShown(RESULT).reduce((ms, el) => ms + readingTime(el.textContent ?? ''), 0);
     if (q?.explained) this.turnTo(() => card('.k-why'));
-    else if (isVerdict) this.turnTo(result, q.predicts ? resultMs : VERDICT_MS);
+    else if (isVerdict) this.turnTo(result, q.planned ? VERDICT_MS : Math.max(VERDICT_MS, resultMs));
     else if (q && q.phase !== 'revealed') this.turnTo(() => card('.k-asked h2'));
     else if (task && !q) this.turnTo(() => allShown(TASK)[0], TASK_MS);
     else this.turnTo(() => shownSentence() ?? card('.k-asked h2'));
