@@ -162,9 +162,29 @@ def test_the_explanation_has_a_press_of_its_own(open_page, served):
     expect(wall.locator(".k-caption:visible")).to_contain_text("make n3 the leader")
     press(lead, "Explain why")
     expect(wall.locator(".k-why")).to_be_visible()
+    record(wall, ".k-caption")
     press(lead, "Next step")
     expect(wall.locator(".k-caption:visible")).to_contain_text("pale dots")
+    assert [it for it in seen(wall) if "make n3 the leader" in it] == []
     expect(wall.locator(".k-asked")).to_have_count(0)
+
+
+def test_the_way_back_from_a_detour_hides_the_end_of_the_step_for_a_moment(open_page, served):
+    held = on_lesson(open_page, served, "raft-election", "votes")
+    lead, wall = held.lead, held.projector()
+    lead.keyboard.press("x")
+    press(lead, "Reveal and play the run")
+    expect(wall.locator(".k-caption")).to_contain_text("asks the others")
+    crash(lead, "n1")
+    expect(wall.locator(".caption-words:visible")).to_contain_text("n1 is down")
+    wall.evaluate(
+        "addEventListener('animationstart', e => globalThis.unseen ||= e.target.matches('.stages'))"
+    )
+    lead.route("**/steps/votes", lambda route: route.fetch())  # the lead never hears that the room is back
+    press(lead, "Back to the lesson")
+    wall.wait_for_function("() => globalThis.unseen")
+    expect(wall.locator(".stages")).to_have_css("opacity", "1")
+    lead.unroute_all(behavior="ignoreErrors")
 
 
 def test_the_desk_says_when_it_has_no_prediction(open_page, served):
