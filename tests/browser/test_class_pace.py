@@ -6,6 +6,7 @@ import msgspec
 import pytest
 from playwright.sync_api import Page, expect
 
+from app.teach.classes.events import LEAD, Ask
 from app.teach.classes.plan import ready_plans
 from tests.browser.held import crash, on_lesson, on_plan
 from tests.browser.spoken import LISTENING, wait_to_hear
@@ -116,21 +117,85 @@ def test_nothing_flashes_around_a_reveal_and_two_detours(open_page, served):
     assert [it for it in seen(ada) if any(words in it for words in flashes)] == []
 
 
-def test_going_back_does_not_reopen_a_revealed_vote(open_page, served):
-    part = {"kind": "lesson", "minutes": 5, "lesson": "raft-election", "from": "votes", "to": "heartbeats"}
+def test_a_question_comes_back_with_its_step(open_page, served):
+    part = {"kind": "lesson", "minutes": 5, "lesson": "raft-election", "from": "votes", "to": "crash"}
     held = on_plan(open_page, served, part)
-    lead = held.lead
+    lead, wall, ada = held.lead, held.projector(), held.phone("Ada")
     quieten(lead)
     lead.keyboard.press("PageDown")
+    ada.locator(".k-way").last.click()
+    expect(lead.get_by_text("1 of 1 answered")).to_be_visible()
     press(lead, "Reveal answer")
-    expect(lead.locator(".k-results")).to_be_visible()
     through_sentences(lead, "Explain why")
     press(lead, "Explain why")
     press(lead, "Next step")
     expect(lead.locator(".k-caption:visible")).to_contain_text("pale dots")
+
+    record(ada, ".k-ways")
     lead.keyboard.press("PageUp")
-    expect(lead.locator(".k-caption")).to_contain_text("make n3 the leader")
-    assert held.session.state.questions[0].phase == "revealed"
+    expect(wall.locator(".k-caption:visible")).to_contain_text("make n3 the leader")
+    expect(wall.locator(".k-results li:visible")).to_have_count(3)
+    expect(ada.locator(".k-verdict")).to_have_text("Not this time")
+    assert seen(ada) == []
+    press(lead, "Explain why")
+    press(lead, "Next step")
+    expect(lead.locator(".k-caption:visible")).to_contain_text("pale dots")
+
+    through_sentences(lead, "Next step")
+    press(lead, "Next step")
+    ada.locator(".k-way").first.click()
+    expect(lead.get_by_text("1 of 1 answered")).to_be_visible()
+    lead.keyboard.press("PageUp")
+    expect(lead.locator(".k-caption:visible")).to_contain_text("restarts")
+    press(lead, "Next step")
+    expect(ada.locator(".k-way").first).to_have_attribute("aria-pressed", "true")
+    assert [q.phase for q in held.session.state.questions] == ["revealed", "open"]
+
+
+def test_a_vote_goes_on_after_a_question_in_between_unless_it_is_skipped(open_page, served):
+    held = on_lesson(open_page, served, "raft-election", "votes")
+    lead, ada = held.lead, held.phone("Ada")
+    lead.keyboard.press("x")
+    ada.locator(".k-way").last.click()
+    expect(lead.get_by_text("1 of 1 answered")).to_be_visible()
+    served.inside(lambda: held.session.say(LEAD, Ask("choices", "Too fast?", ("Yes", "No"))))
+    expect(lead.locator(".k-question")).to_have_text("Too fast?")
+    press(lead, "Done")
+    press(lead, "Ask this step’s question")
+    expect(ada.locator('.k-way[aria-pressed="true"]')).to_have_text("5")
+    expect(lead.locator(".k-question")).to_contain_text("How many votes")
+    press(lead, "Done")
+    expect(lead.locator(".k-asked")).to_have_count(0)
+    expect(lead.locator(".k-lesson .k-head .primary")).to_contain_text("Play")
+
+
+def test_going_back_to_a_lesson_finds_its_final_challenge(open_page, served):
+    part = {"kind": "lesson", "minutes": 5, "lesson": "raft-election", "from": "again", "to": "majority"}
+    held = on_plan(open_page, served, part, TWO_LEADERS)
+    lead, wall = held.lead, held.projector()
+    quieten(lead)
+    lead.keyboard.press("PageDown")
+    through_sentences(lead, "Next step")
+    press(lead, "Next step")
+    expect(wall.locator(".k-asked")).to_contain_text("Challenge")
+    press(lead, "Next part")
+    expect(lead.locator(".k-question")).to_contain_text("basic Raft")
+    lead.keyboard.press("PageUp")
+    expect(lead.locator("#k-lesson")).to_have_text("Step 2 of 2")
+    expect(wall.locator(".k-asked")).to_contain_text("Challenge")
+
+
+def test_the_wall_keeps_up_with_answers_and_presses(open_page, served):
+    held = on_plan(open_page, served, TWO_LEADERS)
+    lead, wall, ada = held.lead, held.projector(), held.phone("Ada")
+    wall.evaluate("performance.now = () => 1")  # no turn ends
+    lead.keyboard.press("PageDown")
+    expect(wall.locator(".k-options")).to_have_css("opacity", "0")
+    ada.locator(".k-way").first.click()
+    expect(wall.locator(".k-options")).to_have_css("opacity", "1")
+    press(lead, "Reveal")
+    press(lead, "Explain why")
+    expect(wall.locator(".k-why .k-piece > span").first).to_have_css("opacity", "1")
 
 
 def test_the_explanation_has_a_press_of_its_own(open_page, served):

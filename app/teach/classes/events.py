@@ -143,10 +143,12 @@ class Explain(Base, frozen=True, tag="explain"):
     on: bool
 
 
-class Reopen(Base, frozen=True, tag="reopen"):
-    """The lead asks a `question` of this part again, also after its reveal. The answers so far stay."""
+class Reopen(Base, frozen=True, tag="reopen", omit_defaults=True):
+    """The lead asks a `question` of this part again, also after its reveal. The answers so far stay.
+    Without `votes`, it only comes back to the screens as it was."""
 
     question: Name
+    votes: bool = True
 
 
 class Group(Base, frozen=True, tag="group"):

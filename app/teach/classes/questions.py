@@ -136,9 +136,11 @@ def _(event: Reopen, state: ClassState, by: str, at: int) -> tuple[ClassState, A
     index = next(found, None)
     if index is None:
         raise Refused("class-other-question")
-    if state.questions[index].practice and state.questions[index].phase == "revealed":
-        raise Refused("class-practice-again")
-    state = change_question(replace(state, explained="").with_question(index), phase="open", reopened=at)
+    state = replace(state, explained="").with_question(index)
+    if event.votes:
+        if state.questions[index].practice and state.questions[index].phase == "revealed":
+            raise Refused("class-practice-again")
+        state = change_question(state, phase="open", reopened=at)
     return state, Audience(public=True, at_once=True, people=tuple(state.people))
 
 

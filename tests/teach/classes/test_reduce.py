@@ -315,6 +315,12 @@ def test_a_revealed_question_is_asked_again_and_keeps_its_answers() -> None:
     assert [q.votes for q in state.questions] == [({"p1": "0", "p2": "1"},), ({},)]
 
 
+def test_a_question_comes_back_as_it_was() -> None:
+    state = after(a_class("p1"), (LEAD, "ask", WHICH), (LEAD, "reveal", {}))
+    back = after(state, (LEAD, "dismiss", {}), (LEAD, "reopen", {"question": "q1", "votes": False}))
+    assert view_for_all(back)["question"] == view_for_all(state)["question"]
+
+
 def test_the_lead_explains_a_revealed_answer_until_it_is_asked_again() -> None:
     state = after(a_class("p1"), (LEAD, "ask", WHICH))
     assert refusal(state, LEAD, "explain", on=True) == "class-other-question"

@@ -279,7 +279,7 @@ export class LeadView {
         ${this.detail(() => (revealed ? this.askAgainButton(q) : this.revealButtons(q)))}
         ${this.detail(() => (q.phase === 'open' ? this.button('class.ask.close', () => this.desk.say('close')) : nothing))}
         ${q.round === 1 && !revealed ? this.button('class.ask.again', () => this.desk.say('again')) : nothing}
-        ${q.planned || (this.isQuiet && q.step) ? nothing : this.button('class.ask.dismiss', () => this.desk.say('dismiss'))}
+        ${q.planned || (this.isQuiet && q.step) ? nothing : this.button('class.ask.dismiss', () => this.stepper.dismiss())}
         ${revealed && q.step && step && !course?.waits(q) && !this.isQuiet ? this.button('class.step.play', () => this.stepper.play(step)) : nothing}
       </div>
       ${this.notes(step)}

@@ -12,7 +12,7 @@ import {nodesVotes} from './teams.js';
 import {Turns} from './turns.js';
 import {voicesOnWall} from './voices.js';
 
-/** @import {Says, Step} from './wire.js' */
+/** @import {Question, Says, Step} from './wire.js' */
 /** @import {Desk} from './desk.js' */
 export {beginClass} from './desk.js';
 
@@ -20,21 +20,23 @@ export {beginClass} from './desk.js';
 const SIZES = [1, 0.95, 0.9, 0.85, 0.8, 0.7, 0.6, 0.5];
 /** What needs a column beside the figure. Without it, the figure has the whole width. */
 const IN_COLUMN = ':scope > :not(.k-join, .k-detour, .k-line), .k-no-way, .k-grow[aria-expanded="true"]';
-/** The parts of a question, in the order in which they are read. */
-const PARTS = {
+/** The parts of a question, in the order in which they are read. Once somebody has answered, the first ones wait no longer. */
+const FIRST = {
   text: '.k-question .k-piece',
   answers: ':is(.k-options, .k-results)',
-  count: '.k-count',
-  why: '.k-why .k-piece',
-  chance: '.k-results ~ .k-note',
+  reason: '.k-why .k-piece:first-child',
 };
+const PARTS = {...FIRST, count: '.k-count', why: '.k-why .k-piece + .k-piece', chance: '.k-results ~ .k-note'};
+
+/** @param {Question|null} q */
+const isUnderWay = q => Boolean(q?.count) || q?.phase === 'revealed';
 
 export class ProjectorView {
   /** @param {Desk} desk */
   constructor(desk) {
     this.desk = desk;
     this.clicker = new Clicker(desk);
-    this.turns = new Turns(desk, PARTS);
+    this.turns = new Turns(desk, PARTS, name => name in FIRST && isUnderWay(desk.model.question));
     /** Whether the code for cameras is large; until somebody touches it, as long as nobody is here. @type {boolean|null} */
     this.large = null;
     /** Once a course's class has ended. @type {Due|null} */ this.due = null;

@@ -40,9 +40,6 @@ export function revealByStep(view, q) {
   return ['class.step.reveal', warn];
 }
 
-/** @param {Question} q as the lead has it */
-export const hasAnswers = q => q.tallies.some((/** @type {object} */ tally) => Object.values(tally).some(Boolean));
-
 /** Opens a question again. A lesson returns to the moment before its answer. @param {LeadView} view @param {Question} q */
 export async function askAgain(view, q) {
   const {course} = view.desk;

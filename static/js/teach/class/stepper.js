@@ -2,7 +2,7 @@
 
 import {endDetour} from './detour.js';
 import {unlessWorking} from './moretime.js';
-import {askAgain, hasAnswers, revealByStep} from './reveal.js';
+import {revealByStep} from './reveal.js';
 
 /** @import {Step} from './wire.js' */
 
@@ -18,6 +18,8 @@ export class Stepper {
     /** The view's `position` at which the lead has pressed on, though nothing follows. */
     this.lastAt = '';
     this.awaitedStory = false;
+    /** The id of the question that the lead last took off the screens. */
+    this.skipped = '';
     this.desk.ctx.playhead.addView({draw: () => this.noteAwaiting()});
   }
 
@@ -147,7 +149,7 @@ export class Stepper {
       if (this.story) return this.desk.ctx.actions.run('story.back');
       if (model.everybody.detour) return endDetour(this.desk);
       if (course && at?.index) return course.play(course.step, at.index - 1, true);
-      if (agenda.teaches && course && course.index > 0) return this.goBackTo(course.steps[course.index - 1]);
+      if (agenda.teaches && course && course.index > 0) return this.goToStep(course.steps[course.index - 1], true);
       return agenda.plan && agenda.plan.at > 0 && agenda.goToPart(agenda.plan.at - 1);
     });
   }
@@ -164,9 +166,19 @@ export class Stepper {
     }
   }
 
-  /** Its question is still to be asked. @param {Step} [step] */
+  /** Its question is still to be asked, or has left the screens before its reveal, and not because the lead skipped it.
+   * @param {Step} [step] */
   hasOpenQuestion(step) {
-    return Boolean(step?.predict && !this.askedIn(step));
+    const asked = step && this.askedIn(step);
+    if (!asked) return Boolean(step?.predict);
+    const {course, model} = this.desk;
+    return asked.phase !== 'revealed' && asked.id !== this.skipped && Boolean(course?.waits(model.question));
+  }
+
+  /** The lead is done with the question on the screens. */
+  dismiss() {
+    this.skipped = this.desk.model.question?.id ?? '';
+    return this.desk.say('dismiss');
   }
 
   /** The question of that step, if it has been asked. @param {Step} step */
@@ -176,38 +188,29 @@ export class Stepper {
   }
 
   /** A step that is predicted first stands still at its beginning, and people are asked at once: there would be nothing to
-   * read. A question that nobody has answered is asked again. @param {Step} step */
-  async goToStep(step) {
+   * read. Once its answer has been revealed, it plays beside the results.
+   * @param {Step} step @param {boolean} [isBack] to its last sentence */
+  async goToStep(step, isBack = false) {
     const {course, model} = this.desk;
     this.going = true;
     this.desk.draw();
     if (model.question && !model.question.explained) await this.desk.say('dismiss');
     const asked = this.askedIn(step);
-    if (!step.predict || (asked && hasAnswers(asked))) return this.play(step);
-    if (asked) await askAgain(this.view, asked);
-    else if (await this.reach(step, false)) {
+    if (!step.predict || asked?.phase === 'revealed') {
+      await this.play(step, isBack);
+      if (asked) await this.desk.say('reopen', {question: asked.id, votes: false});
+    } else if (await this.reach(step, false)) {
       await course?.stand(step);
       await this.askStep(step);
     }
     this.desk.draw();
   }
 
-  /** To the last sentence of an earlier step. One whose answer has not been revealed begins with its question. @param {Step} step */
-  async goBackTo(step) {
-    const {course, model} = this.desk;
-    const asked = this.askedIn(step);
-    const isDone = asked && (asked.phase === 'revealed' || hasAnswers(asked));
-    if (!course || (step.predict && !isDone)) return this.goToStep(step);
-    if (model.question) await this.desk.say('dismiss');
-    if (await this.reach(step, true)) course.play(step, course.position(step).beats.length - 1, true);
-    return this.desk.draw();
-  }
-
   /** An explanation covers the sentence before, so it leaves only when the others have been told of the next one.
-   * @param {Step} step */
-  async play(step) {
+   * @param {Step} step @param {boolean} [isBack] stays at its last sentence */
+  async play(step, isBack = false) {
     const {course, follower, model} = this.desk;
-    if (await this.reach(step, true)) course?.play(step);
+    if (await this.reach(step, true)) course?.play(step, isBack ? course.position(step).beats.length - 1 : 0, isBack);
     if (model.question?.explained) {
       follower?.guide?.draw();
       await (model.question.step === step.id ? this.desk.say('explain', {on: false}) : this.desk.say('dismiss'));
@@ -228,6 +231,9 @@ export class Stepper {
   askStep(step) {
     const {course} = this.desk;
     if (!course || !step.predict) return;
+    const asked = this.askedIn(step);
+    this.view.warnedOf = '';
+    if (asked) return this.desk.say('reopen', {question: asked.id});
     const {question, choices, truth} = step.predict;
     /** @param {'en'|'zh'} lang */
     const wording = lang => ({text: question[lang], choices: choices.map((/** @type {any} */ c) => c[lang])});

@@ -18,6 +18,9 @@ export async function untilStoreHas(store, {branch, seq}) {
     });
 }
 
+/** @param {Step} step */
+const isStill = ({predict, start, end}) => !predict && start.time === end.time;
+
 export class LessonSteps {
   /** @param {import('../../types.js').Ctx} ctx @param {string} id of the class */
   constructor(ctx, id) {
@@ -36,14 +39,17 @@ export class LessonSteps {
   /** A first step in which nothing moves is where the class begins: whatever comes next moves something. */
   get opening() {
     const first = this.steps[0];
-    return first && !first.predict && first.start.time === first.end.time ? first.id : '';
+    return first && isStill(first) ? first.id : '';
   }
 
-  /** The last step that the room has played, as when the class comes back from another part; else the opening. */
+  /** The last step that the room has played, as when the class comes back from another part; else the opening. If nothing
+   * moves or is asked after that one, as in a final challenge, it is the lesson's last. */
   get reached() {
     const {branch, head, now} = this.ctx.store;
     const isPlayed = (/** @type {any} */ {start, end}) => start.time < end.time && end.seq <= head && end.time <= now;
-    return (branch === this.branch && this.steps.findLast(isPlayed)?.id) || this.opening;
+    const index = branch === this.branch ? this.steps.findLastIndex(isPlayed) : -1;
+    if (index < 0) return this.opening;
+    return this.steps[this.steps.slice(index + 1).every(isStill) ? this.steps.length - 1 : index].id;
   }
 
   /** Another page of the lead's, or this one before it was loaded again, went there. @param {Place} place */

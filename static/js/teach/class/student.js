@@ -37,18 +37,19 @@ const LATER = {
  * That is a heading: Orca takes a paragraph for a neighbour that is removed, and then reads the bar aloud. */
 const WHAT_IS_ON = '.k-card h2:not(.hidden), .k-own-controls';
 
-/** The parts of a question. What a student needs to answer, the verdict and a prediction's reason never wait. */
+/** The parts of a question. What a student needs to answer, the verdict and the beginning of its reason never wait.
+ * Nor does anything in a window that is so short that it scrolls. */
 const PROMPT = {
   text: 'h2 .k-piece',
   ways: '.k-ways',
   verdict: ':is(.k-verdict, .k-truth)',
-  reason: '.k-why .k-piece:is(.predicting *)',
+  reason: '.k-why .k-piece:first-child',
 };
 const PARTS = {
   ...PROMPT,
   advice: '.k-advice',
   count: '.k-count',
-  why: '.k-why .k-piece:not(.predicting *)',
+  why: '.k-why .k-piece + .k-piece',
   results: ':is(.k-tally, .k-results:not(.k-tally *))',
 };
 
@@ -72,7 +73,7 @@ export class StudentView {
     this.desk = desk;
     checkRequiredOnSubmit();
     this.newest = new NewestInView(desk);
-    this.turns = new Turns(desk, PARTS, Object.keys(PROMPT), pageScrolls);
+    this.turns = new Turns(desk, PARTS, name => name in PROMPT || pageScrolls());
     this.writing = false;
     this.naming = false;
     this.speech = new StudentSpeech();

@@ -32,20 +32,13 @@ export const shownSentence = () =>
 
 export class Turns {
   /** @param {Desk} desk @param {Record<string, string>} parts selectors within the question's card by name, in their order
-   * @param {string[]} prompt the names of those that wait only after a detour
-   * @param {() => boolean} isAtOnce whether nothing waits, because the window shows only a little at a time anyway */
-  constructor(desk, parts, prompt = [], isAtOnce = () => false) {
+   * @param {(name: string) => boolean} isDue whether that part does not wait */
+  constructor(desk, parts, isDue) {
     this.desk = desk;
     this.parts = parts;
-    this.prompt = prompt;
-    this.isAtOnce = isAtOnce;
+    this.isDue = isDue;
     /** The parts of the question on screen that have had their turn. @type {Set<string>} */ this.shown = new Set();
     this.question = '';
-    this.isRevealed = false;
-    this.isExplained = false;
-    this.wasInDetour = false;
-    /** Whether the question has come back from a detour with its answer, so that nobody needs it at once. */
-    this.isBack = false;
     this.sentence = '';
     /** How long the present turn takes to read, and when it ends. */
     this.turnMs = this.endsAt = 0;
@@ -62,8 +55,8 @@ export class Turns {
       for (const [index, el] of [...this.desk.root.querySelectorAll(`.k-asked ${selector}`)].entries()) {
         const key = `${name} ${index}`;
         const ms = this.shown.has(key) ? 0 : readingTime(spokenText(el));
-        waits ||= !this.shown.has(key) && !this.hasRoom(ms) && !this.isAtOnce();
-        if (!this.shown.has(key) && (!waits || (this.prompt.includes(name) && !this.isBack))) {
+        waits ||= !this.shown.has(key) && !this.hasRoom(ms);
+        if (!this.shown.has(key) && (!waits || this.isDue(name))) {
           this.shown.add(key);
           this.add(ms);
         }
@@ -71,24 +64,13 @@ export class Turns {
       }
   }
 
-  /** A new question comes at once, and so does its explanation. One that comes back from a detour, or whose run begins,
-   * lets the figure go first. */
+  /** A new question begins at once. */
   noticeQuestion() {
-    const {question: q, everybody} = this.desk.model;
-    const isNew = (q?.id ?? '') !== this.question;
-    const isRevealed = q?.phase === 'revealed';
-    if (isNew) {
-      this.shown.clear();
-      this.endsAt = 0;
-      this.isBack = isRevealed && this.wasInDetour && !everybody.detour;
-    }
-    const startsRun = isRevealed && !this.isRevealed && q.planned && everybody.plan?.run;
-    if (isNew ? this.isBack : startsRun) this.add(TURN_MS);
-    if (q?.explained && !this.isExplained && !isNew) this.endsAt = 0;
-    this.isExplained = Boolean(q?.explained);
-    this.wasInDetour = Boolean(everybody?.detour);
-    this.question = q?.id ?? '';
-    this.isRevealed = isRevealed;
+    const {id = ''} = this.desk.model.question ?? {};
+    if (id === this.question) return;
+    this.question = id;
+    this.shown.clear();
+    this.endsAt = 0;
   }
 
   /** @param {number} ms the reading time of a part */
