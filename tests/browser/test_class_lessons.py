@@ -254,3 +254,18 @@ def test_a_challenge_that_is_typed_leads_to_its_shell(open_page: OpenPage, serve
     ada.locator("#z-line").fill("create -e /here")
     ada.locator("#z-line").press("Enter")
     expect(taught.lead.get_by_text("Solved: 1 of 1")).to_be_visible()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("lesson", "step", "shown"),
+    [("2pc-blocks", "every", ".m-chart"), ("clocks", "message", "canvas"), ("zk-znodes", "stat", ".z-typed")],
+)
+def test_every_screen_shows_the_panel_that_a_step_speaks_of(open_page, served, lesson, step, shown):
+    held = on_lesson(open_page, served, lesson, step)
+    lead, wall, ada = held.lead, held.projector(), held.phone("Ada")
+    lead.keyboard.press("PageDown")
+    for page in (lead, wall, ada):
+        expect(page.locator(f".k-panel {shown}").first).to_be_in_viewport()
+    ada.get_by_role("button", name="Try it yourself").click()
+    expect(ada.locator(".k-panel")).to_be_hidden()

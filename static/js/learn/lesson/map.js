@@ -1,4 +1,5 @@
-/** The map of all that can happen, beside a lesson's stage: what is chosen there plays on it, until the lesson goes on. */
+/** The map of all that can happen, beside a lesson's stage: what is chosen there plays on it, until the lesson goes on.
+ * A class's stage stays as it is, and the map only marks the way there. */
 
 import {fetchJson} from '../../core/api.js';
 import {Chart} from '../../check/map/chart.js';
@@ -16,9 +17,10 @@ export function mountMap(root, ctx) {
   /** @param {number} at */
   const play = async at => {
     const run = await fetchJson(`${address}/${at}`);
+    chart?.follow(run.passed);
+    if (!ctx.away) return;
     ctx.journey.hold?.();
     ctx.away.visit(run);
-    chart?.follow(run.passed);
     await ctx.playhead.playTo(1, {seq: run.events.length, time: run.now}, run.speed);
   };
 
@@ -39,8 +41,8 @@ export function mountMap(root, ctx) {
   return {
     draw(shown, changed) {
       if (!chart) return;
-      if (ctx.away.isAway) chart.stand(shown.time);
-      else if (chart.passed.length) chart.follow([]);
+      if (ctx.away?.isAway) chart.stand(shown.time);
+      else if (ctx.away && chart.passed.length) chart.follow([]);
       if (changed?.lang) chart.draw();
     },
   };

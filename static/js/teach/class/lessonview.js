@@ -3,6 +3,7 @@
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {Spotlight} from '../../figure/stage/spotlight.js';
 import {asTaught} from '../../figure/taught.js';
+import {LessonPanel} from './lessonpanel.js';
 import {LessonSteps, wordElements} from './steps.js';
 
 /** @import {Desk} from './desk.js' */
@@ -18,8 +19,9 @@ export class LessonView {
     this.asks = false;
     /** After a detour, the room passes the step's end on its way to the moment that the class had left. */
     this.isReturning = false;
-    this.captions = document.createElement('div');
-    /** @type {HTMLElement} */ (document.querySelector('.stage-area')).append(this.captions);
+    const area = /** @type {HTMLElement} */ (document.querySelector('.stage-area'));
+    this.captions = area.appendChild(document.createElement('div'));
+    this.panel = new LessonPanel(desk.ctx, area);
   }
 
   /** What the lesson says of this moment, over what the rules say. */
@@ -34,14 +36,15 @@ export class LessonView {
       (first && ctx.store.head <= first.start.seq ? course.opening : ''); // what has not been played is not true yet
     const taught = id && agenda.teaches && !follower?.exploring && !model.everybody?.detour;
     const telling = taught ? course.telling(id, ctx.playhead.shown, model.question, this.beat) : null;
-    this.isReturning = ctx.playhead.following && (this.isReturning || Boolean(model.everybody?.detour));
+    this.isReturning = Boolean(model.everybody?.detour) || (this.isReturning && (ctx.playhead.following || !telling));
     const words = telling && this.isReturning ? [] : telling?.words;
     const isAtStart = !id && first && agenda.teaches && !follower?.exploring && ctx.store.head <= first.start.seq;
     this.direct(telling?.direction ?? {focus: [], hide: isAtStart ? first.hide : []});
+    if (telling || !taught || ctx.playhead.following) this.panel.show(telling?.panel ?? null); // it stays between two steps
     this.asks = Boolean(telling?.asks);
     this.desk.chooseLens();
     document.body.classList.toggle('taught', Boolean(words));
-    document.body.classList.toggle('returning', Boolean(telling) && this.isReturning);
+    document.body.classList.toggle('returning', Boolean(taught) && this.isReturning);
     document.body.classList.toggle(
       'step-plays',
       Boolean(course.player?.hasStage && course.player.isRunning && !(course.player.isLast && course.player.hasMoved)),

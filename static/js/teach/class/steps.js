@@ -180,7 +180,8 @@ export class LessonSteps {
     const asked = step.predict ? [this.words(step.predict.question)].filter(Boolean) : [];
     const words = asks ? asked : (this.words(beat.words) ?? []);
     const direction = directionOf(step, asks ? step : beat.passage, words, isOver, asks);
-    return {words: asks && question ? [] : words, asks, direction}; // a question that is asked has a card
+    const panel = direction.hasPanel ? step.panel : null;
+    return {words: asks && question ? [] : words, asks, direction, panel}; // a question that is asked has a card
   }
 
   /** @param {Step} step @param {import('../../types.js').Shown} shown */
