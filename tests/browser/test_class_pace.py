@@ -8,7 +8,7 @@ from playwright.sync_api import Page, expect
 
 from app.teach.classes.events import LEAD, Ask
 from app.teach.classes.plan import ready_plans
-from tests.browser.held import crash, on_lesson, on_plan
+from tests.browser.held import CONTEXT, PLAYHEAD, TIME, crash, on_lesson, on_plan
 from tests.browser.spoken import LISTENING, wait_to_hear
 from tests.browser.test_access_class import LAPTOP_MAGNIFIED, press
 from tests.browser.test_predictions import quieten
@@ -113,7 +113,9 @@ def test_nothing_flashes_around_a_reveal_and_two_detours(open_page, served):
         ada.wait_for_function("n => spoken.filter(it => it.includes('n3 is down')).length == n", arg=count)
         press(lead, "Back to the lesson")
         expect(ada.locator(".k-verdict")).to_have_text("Not this time")
-        expect(lead.locator(".k-caption")).to_contain_text("make n3 the leader")  # or a click would restart n3
+        expect(lead.locator(".k-caption")).to_contain_text(
+            "make n3 the leader"
+        )  # or a click would restart n3
     flashes = ("Voting has closed", "You have not answered", "sends AppendEntries")
     assert [it for it in seen(ada) if any(words in it for words in flashes)] == []
 
@@ -259,3 +261,58 @@ def test_the_desk_says_when_it_has_no_prediction(open_page, served):
     held.does("link n1 -> n2 delay 200ms")
     crash(held.lead, "n3")
     expect(held.lead.locator(".k-no-prediction")).to_contain_text("No prediction")
+
+
+def test_a_predictions_vote_survives_page_up_and_a_reload(open_page, served):
+    held = on_lesson(open_page, served, "raft-election", "heartbeats")
+    lead, ada = held.lead, held.phone("Ada")
+    quieten(lead)
+    lead.keyboard.press("PageDown")
+    expect(ada.locator(".k-caption")).to_contain_text("pale dots")
+    held.together(lead, ada)
+    crash(lead, "n3")
+    press(lead, "Let the class predict")
+    ada.get_by_role("button", name="Another server").click()
+    expect(lead.get_by_text("1 of 1 answered")).to_be_visible()
+    lead.keyboard.press("PageUp")
+    press(ada, "Try it yourself")
+    expect(ada.locator("body.exploring")).to_be_attached()
+    press(lead, "Let the class predict")
+    expect(ada.locator('.k-way[aria-pressed="true"]')).to_have_text("Another server")
+    expect(ada.locator("body.exploring")).to_have_count(0)
+    lead.reload()
+    lead.wait_for_function(
+        f"() => document.querySelector('.k-count') && {PLAYHEAD}.roomPlayer?.openPrediction"
+    )
+    press(lead, "Reveal answer")
+    expect(lead.locator(".k-next .primary")).to_have_text("Next sentence")
+    assert len(held.session.state.questions) == 1
+
+
+def test_no_page_leaps_to_the_end_of_the_first_step_that_plays(open_page, served):
+    held = on_lesson(open_page, served, "two-phases")
+    lead, wall = held.lead, held.projector()
+    held.begin()
+    before = wall.evaluate(TIME)
+    lead.route("**/steps/*", lambda route: route.fetch())  # the lead never hears that the room has gone on
+    head = held.branch.timeline.head
+    press(lead, "Next step")
+    wall.wait_for_function(f"head => {CONTEXT}.store.head > head && !{PLAYHEAD}.following", arg=head)
+    expect(wall.locator(".k-caption")).to_be_visible()
+    assert wall.evaluate(TIME) == before
+    lead.unroute_all(behavior="ignoreErrors")
+
+
+def test_the_last_walls_after_two_protocols_side_by_side(open_page, served):
+    part = {"kind": "lesson", "minutes": 5, "lesson": "three-phases", "to": "back"}
+    held = on_plan(open_page, served, part, {"kind": "voices", "minutes": 1})
+    lead, wall = held.lead, held.projector()
+    held.begin()
+    expect(wall.locator("body.pair")).to_be_attached()
+    press(lead, "Next part")
+    expect(wall.locator(".k-voices")).to_be_visible()
+    expect(wall.locator(".caption:visible")).to_have_count(0)
+    press(lead, "End the class")
+    press(lead, "Yes")
+    expect(wall.locator(".k-over")).to_be_visible()
+    assert wall.locator("#class").bounding_box()["width"] > 0.9 * wall.viewport_size["width"]

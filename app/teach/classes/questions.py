@@ -27,7 +27,7 @@ from app.teach.classes.events import (
 )
 from app.teach.classes.plan import QuestionPart, question_by_language
 from app.teach.classes.rules import Audience, apply
-from app.teach.classes.state import ClassState, Question, WrittenQuestion
+from app.teach.classes.state import ClassState, Person, Question, WrittenQuestion
 from app.texts import Lang
 
 MOST_QUESTIONS, MOST_WRITTEN, MOST_UNANSWERED = 200, 500, 5
@@ -64,6 +64,13 @@ def add_question(state: ClassState, question: Question) -> ClassState:
     return replace(state, questions=(*state.questions, question)).with_question(count)
 
 
+def _called_back(state: ClassState, question: Question) -> dict[str, Person]:
+    """Return the students who must stop exploring for a prediction, as following."""
+    return {
+        p.id: replace(p, follows=True) for p in state.people.values() if question.reason and not p.follows
+    }
+
+
 @apply.register
 def _(event: Ask, state: ClassState, by: str, at: int) -> tuple[ClassState, Audience]:
     choices = tuple(" ".join(choice.split()) for choice in event.choices)
@@ -75,9 +82,7 @@ def _(event: Ask, state: ClassState, by: str, at: int) -> tuple[ClassState, Audi
     )  # fmt: skip
     if event.truth is not None:
         question = replace(question, truth=_parse_answer(state, question, event.truth))
-    strayed = {
-        p.id: replace(p, follows=True) for p in state.people.values() if event.reason and not p.follows
-    }
+    strayed = _called_back(state, question)
     state = add_question(replace(state, people=state.people | strayed), question)
     return state, Audience(public=True, at_once=True, people=tuple(strayed))
 
@@ -140,7 +145,8 @@ def _(event: Reopen, state: ClassState, by: str, at: int) -> tuple[ClassState, A
     if event.votes:
         if state.questions[index].practice and state.questions[index].phase == "revealed":
             raise Refused("class-practice-again")
-        state = change_question(state, phase="open", reopened=at)
+        people = state.people | _called_back(state, state.questions[index])
+        state = change_question(replace(state, people=people), phase="open", reopened=at)
     return state, Audience(public=True, at_once=True, people=tuple(state.people))
 
 

@@ -219,6 +219,7 @@ export class Desk {
     body.classList.toggle('prepared', Boolean(question?.planned) && !this.showsOwnCluster);
     body.classList.toggle('predicting', Boolean(question?.predicts));
     body.classList.toggle('explaining', Boolean(question?.explained) && !this.showsOwnCluster);
+    body.classList.toggle('hearing', everybody?.plan?.kind === 'voices' && !everybody.detour && !this.showsOwnCluster);
     body.classList.toggle('scripted-run', this.isRunScripted);
     body.classList.toggle('ended', Boolean(everybody?.ended));
     body.classList.toggle(
@@ -460,9 +461,7 @@ export async function beginClass(ctx, arrival, View, LessonView) {
   }
   setInterval(() => desk.dependsOnTime && desk.draw(), 1000);
   setTimeout(() => desk.loadPractice(), PRELOAD_FROM + Math.random() * (PRELOAD_UNTIL - PRELOAD_FROM));
-  const {course, model} = desk;
-  const step = () => (role === 'lead' ? course?.current : model.place?.step) ?? '';
-  const guide = role === 'projector' ? null : new Guide(ctx, desk.line, step);
+  const guide = role === 'projector' ? null : new Guide(ctx, desk.line, () => desk.model.step);
   if (role === 'lead') ctx.playhead.addView({draw: (_, changed) => (changed.speech || changed.all) && desk.draw()}); // what the next press does
   desk.follower = new Follower(ctx, desk.line, guide, () => desk.draw());
   desk.line.open();

@@ -101,10 +101,16 @@ export class ClassModel {
     return Math.max(this.everybody.until, this.you?.due ?? 0);
   }
 
+  /** The id of the lesson's step at which the class is, if that is known. */
+  get step() {
+    return (this.role === 'lead' ? this.course?.current : this.place?.step) ?? '';
+  }
+
   /** Each page asks in its own language, as far as the question was written in it, and for as long as it may answer.
-   * @returns {Question|null} */
+   * The results of a lesson's question belong to its step. @returns {Question|null} */
   get question() {
     const common = this.everybody?.question ?? null;
+    if (common?.step && common.phase === 'revealed' && this.step && this.step !== common.step) return null;
     const isClosing =
       this.role === 'student' && common?.step && common.phase === 'closed' && performance.now() < this.closingUntil;
     /** @type {Question|null} */ const asked =

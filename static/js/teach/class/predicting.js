@@ -10,7 +10,7 @@ export class Predicting {
   /** @param {import('./desk.js').Desk} desk */
   constructor(desk) {
     this.desk = desk;
-    /** Each is offered once. @type {WeakSet<Prediction>} */
+    /** Each is offered once, unless it is withdrawn. @type {WeakSet<Prediction>} */
     this.asked = new WeakSet();
     const {ctx, model} = desk;
     if (ctx.story) ctx.story.predict = origin => (model.everybody?.plays ? null : predictionFor(ctx, origin));
@@ -28,7 +28,8 @@ export class Predicting {
   get offered() {
     const {ctx, model} = this.desk;
     const open = ctx.playhead.roomPlayer?.openPrediction;
-    return open && model.guides && !ctx.store.isPrivate && !this.asked.has(open) ? open : null;
+    const isAsked = model.question?.predicts || (open && this.asked.has(open));
+    return open && model.guides && !ctx.store.isPrivate && !isAsked ? open : null;
   }
 
   /** @param {Prediction} prediction */
@@ -39,14 +40,30 @@ export class Predicting {
       const [en, zh] = await Promise.all(LANGS.map(lang => wordsIn(prediction, lang, i18n)));
       if (this.offered !== prediction) return; // the story has gone on meanwhile
       const words = {en: {text: en.text, choices: en.choices}, zh: {text: zh.text, choices: zh.choices}};
-      await desk.line.say('ask', {
-        ...{kind: 'choices', words, ...words[/** @type {'en'|'zh'} */ (i18n.lang())]},
-        truth: String(prediction.choices.indexOf(prediction.truth)),
-        reason: {en: en.reason, zh: zh.reason},
-      });
+      const {text, choices} = words[/** @type {'en'|'zh'} */ (i18n.lang())];
+      const truth = String(prediction.choices.indexOf(prediction.truth));
+      const last = desk.model.lead.questions.at(-1);
+      if (last?.predicts && last.phase !== 'revealed' && last.text === text && last.truth === truth)
+        await desk.line.say('reopen', {question: last.id});
+      else
+        await desk.line.say('ask', {
+          kind: 'choices',
+          text,
+          choices,
+          words,
+          truth,
+          reason: {en: en.reason, zh: zh.reason},
+        });
       this.asked.add(prediction);
     };
     await desk.reportErrors(send());
+  }
+
+  /** Takes the question off the screens. The next press goes on with its vote. */
+  withdraw() {
+    const open = this.desk.ctx.playhead.roomPlayer?.openPrediction;
+    if (open) this.asked.delete(open);
+    return this.desk.say('dismiss');
   }
 
   /** Whether the story waits at its first sentence, where a question would be offered, and there is none. */

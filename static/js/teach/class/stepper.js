@@ -143,7 +143,7 @@ export class Stepper {
     const {agenda, course, model} = this.desk;
     return this.once(() => {
       const at = this.stepPosition;
-      if (model.isPredicting) return this.desk.say('dismiss');
+      if (model.isPredicting) return this.view.predicting.withdraw();
       if (this.awaitsStory) return false;
       if (model.question?.explained) return this.desk.say('explain', {on: false});
       if (this.story) return this.desk.ctx.actions.run('story.back');
@@ -194,7 +194,7 @@ export class Stepper {
     const {course, model} = this.desk;
     this.going = true;
     this.desk.draw();
-    if (model.question && !model.question.explained) await this.desk.say('dismiss');
+    if (model.question && !(model.question.step && model.question.explained)) await this.desk.say('dismiss'); // that one leaves with its step
     const asked = this.askedIn(step);
     if (!step.predict || asked?.phase === 'revealed') {
       await this.play(step, isBack);
@@ -206,22 +206,25 @@ export class Stepper {
     this.desk.draw();
   }
 
-  /** An explanation covers the sentence before, so it leaves only when the others have been told of the next one.
-   * @param {Step} step @param {boolean} [isBack] stays at its last sentence */
+  /** @param {Step} step @param {boolean} [isBack] stays at its last sentence */
   async play(step, isBack = false) {
-    const {course, follower, model} = this.desk;
+    const {course, model} = this.desk;
     if (await this.reach(step, true)) course?.play(step, isBack ? course.position(step).beats.length - 1 : 0, isBack);
-    if (model.question?.explained) {
-      follower?.guide?.draw();
-      await (model.question.step === step.id ? this.desk.say('explain', {on: false}) : this.desk.say('dismiss'));
-    }
+    if (model.question?.explained) await this.desk.say('explain', {on: false});
     this.desk.draw();
   }
 
-  /** Whoever goes on with the lesson drives. @param {Step} step @param {boolean} end */
+  /** Whoever goes on with the lesson drives. No page follows the room meanwhile, or it would leap to the step's end.
+   * @param {Step} step @param {boolean} end */
   async reach(step, end) {
     const {desk} = this;
     if (desk.model.everybody.driver) await desk.say('take-back');
+    const {playhead, store} = desk.ctx;
+    if (playhead.following) {
+      playhead.stop({seq: store.head, time: store.now});
+      playhead.leave();
+      desk.follower?.guide?.draw();
+    }
     return desk.reportErrors(desk.course?.reach(step, end)).finally(() => {
       this.going = false;
     });
