@@ -47,6 +47,20 @@ def through_sentences(lead: Page, until: str) -> None:
         expect(lead.locator(".k-caption")).not_to_have_text(said)
 
 
+def before_the_explanation(open_page, served):
+    """A class whose one student has answered wrongly, and has seen the run."""
+    part = {"kind": "lesson", "minutes": 5, "lesson": "raft-election", "from": "votes", "to": "crash"}
+    held = on_plan(open_page, served, part)
+    lead, wall, ada = held.lead, held.projector(), held.phone("Ada")
+    quieten(lead)
+    lead.keyboard.press("PageDown")
+    ada.locator(".k-way").last.click()
+    expect(lead.get_by_text("1 of 1 answered")).to_be_visible()
+    press(lead, "Reveal answer")
+    through_sentences(lead, "Explain why")
+    return held, wall, ada
+
+
 def test_a_long_question_and_its_run_come_in_turns(open_page, served):
     held = on_plan(open_page, served, TWO_LEADERS, REPLICATION)
     lead, wall, ada = held.lead, held.projector(), held.phone("Ada", script=LISTENING)
@@ -121,15 +135,8 @@ def test_nothing_flashes_around_a_reveal_and_two_detours(open_page, served):
 
 
 def test_a_question_comes_back_with_its_step(open_page, served):
-    part = {"kind": "lesson", "minutes": 5, "lesson": "raft-election", "from": "votes", "to": "crash"}
-    held = on_plan(open_page, served, part)
-    lead, wall, ada = held.lead, held.projector(), held.phone("Ada")
-    quieten(lead)
-    lead.keyboard.press("PageDown")
-    ada.locator(".k-way").last.click()
-    expect(lead.get_by_text("1 of 1 answered")).to_be_visible()
-    press(lead, "Reveal answer")
-    through_sentences(lead, "Explain why")
+    held, wall, ada = before_the_explanation(open_page, served)
+    lead = held.lead
     press(lead, "Explain why")
     press(lead, "Next step")
     expect(lead.locator(".k-caption:visible")).to_contain_text("pale dots")
@@ -202,15 +209,8 @@ def test_the_wall_keeps_up_with_answers_and_presses(open_page, served):
 
 
 def test_the_explanation_has_a_press_of_its_own(open_page, served):
-    part = {"kind": "lesson", "minutes": 5, "lesson": "raft-election", "from": "votes", "to": "heartbeats"}
-    held = on_plan(open_page, served, part)
-    lead, wall, ada = held.lead, held.projector(), held.phone("Ada")
-    quieten(lead)
-    lead.keyboard.press("PageDown")
-    ada.locator(".k-way").last.click()
-    expect(lead.get_by_text("1 of 1 answered")).to_be_visible()
-    press(lead, "Reveal answer")
-    through_sentences(lead, "Explain why")
+    held, wall, ada = before_the_explanation(open_page, served)
+    lead = held.lead
     expect(wall.locator(".k-caption")).to_contain_text("make n3 the leader")
     assert [page.locator(".k-why").count() for page in (lead, wall, ada)] == [1, 0, 0]
 
@@ -290,9 +290,13 @@ def test_a_predictions_vote_survives_page_up_and_a_reload(open_page, served):
 
 
 def test_no_page_leaps_to_the_end_of_the_first_step_that_plays(open_page, served):
-    held = on_lesson(open_page, served, "two-phases")
-    lead, wall = held.lead, held.projector()
-    held.begin()
+    slide = {"kind": "slide", "minutes": 1, "text": {"en": "One"}}
+    held = on_plan(open_page, served, slide, {"kind": "lesson", "minutes": 5, "lesson": "two-phases"})
+    lead = held.lead
+    press(lead, "Begin")
+    press(lead, "Next part")
+    expect(lead.locator(".k-caption")).to_be_visible()
+    wall = held.projector()
     before = wall.evaluate(TIME)
     lead.route("**/steps/*", lambda route: route.fetch())  # the lead never hears that the room has gone on
     head = held.branch.timeline.head
@@ -315,4 +319,5 @@ def test_the_last_walls_after_two_protocols_side_by_side(open_page, served):
     press(lead, "End the class")
     press(lead, "Yes")
     expect(wall.locator(".k-over")).to_be_visible()
+    wall.set_viewport_size({"width": 1920, "height": 1080})
     assert wall.locator("#class").bounding_box()["width"] > 0.9 * wall.viewport_size["width"]
