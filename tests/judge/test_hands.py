@@ -12,6 +12,7 @@ from app.rooms.metrics import Metrics
 from app.rooms.record import Record
 from app.rooms.room import Room
 from app.settings import Settings
+from app.sim.config import read_config
 from app.sim.scenario import read_file
 from app.sim.timeline import Timeline
 from app.texts import catalogue as texts
@@ -53,9 +54,12 @@ ASKS = {
 
 
 def live_room(**changes: object) -> Room:
-    settings = Settings()
     config = read_file(SCENARIOS / "live.toml").config
-    line = Timeline(config.model_copy(update={"scenario": None, **changes}))
+    return room_on(Timeline(config.model_copy(update={"scenario": None, **changes})))
+
+
+def room_on(line: Timeline) -> Room:
+    settings = Settings()
     return Room(
         Record.begin("live", {}, line, TOKEN, settings.max_branches), settings, Metrics(), TOKEN, True
     )
@@ -120,3 +124,23 @@ def test_all_stays_true_under_a_visitors_hand(lang: str, services: tuple[str, ..
             assert watcher.wrong == [], action
             assert [it for it in watcher.notices if not it.endswith(usual)] == [], action
         assert min(driver.sentences, watcher.sentences) > 3 * len(services)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("service", ["zab", "zookeeper"])
+@pytest.mark.parametrize("victims", [["n3"], ["n4"], ["n1", "n2"]])
+def test_observers_are_not_told_as_voters(service: str, victims: list[str]) -> None:
+    options = {service: {"observers": ["n4", "n5"]}}
+    line = Timeline(
+        read_config({"services": [service], "nodes": 5, "clients": 1, "seed": 1, "options": options})
+    )
+    line.advance(1_500_000)
+    room = room_on(line)
+    with enter(room, service, drives=True) as driver:
+        wait(room, BEGUN, driver)
+        for action in ("node.crash", "node.restart"):
+            for node in victims:
+                driver.look(act=[action, node])
+                wait(room, 35, driver)
+        assert driver.wrong == []
+        assert driver.sentences > 3

@@ -45,11 +45,15 @@ export const zookeeper = run => [...elections(run), ...change(run), ...expiry(ru
 /** @param {Run} run */
 const elections = run => electionsIn(run, 'established').flatMap(won => election(run, won));
 
+/** Observers look for the leader too, but have no vote. @param {Run} run @param {string} rule @param {Applied} won */
+const ofVoters = (run, rule, won) =>
+  candidaciesOf(run, rule, won).filter(({node}) => votersOf(run.before).includes(node));
+
 /** Fast leader election, then the new epoch. @param {Run} run @param {Applied} won @returns {Cue[]} */
 function election(run, won) {
   const {node: leader} = won,
     {epoch, quorum, of} = won.data;
-  const [looks] = candidaciesOf(run, 'look-for-leader', won);
+  const [looks] = ofVoters(run, 'look-for-leader', won);
   const better = comparison(run, won, looks?.time ?? 0);
   const syncs = run.by(leader, 'epoch-quorum', 0, won.time).at(-1);
   const counted = run.by(leader, 'leader-acknowledged', syncs?.time, won.time);
@@ -75,9 +79,7 @@ function comparison(run, won, since) {
     const {currentEpoch, lastProcessed} = run.sceneAt(time).state(node);
     return data.epoch !== currentEpoch ? '.epoch' : Number(data.zxid) !== lastProcessed ? '.zxid' : '';
   };
-  const moves = candidaciesOf(run, 'better-vote', won).filter(
-    ({data, time}) => data.leader === leader && time >= since,
-  );
+  const moves = ofVoters(run, 'better-vote', won).filter(({data, time}) => data.leader === leader && time >= since);
   const moved = moves.find(reasonOf) ?? moves.at(0);
   if (!moved) return [];
   const {node, time} = moved;
