@@ -55,7 +55,13 @@ class Ending:
         self.run()
         is_cut = self.sim.cluster.network.is_severed
         leaders = [name for name in self.up if self.leadership(name) is not None]
-        return [it for it in leaders if 2 * sum(not is_cut(it, other) for other in self.up) > len(self.nodes)]
+        voters = [
+            it
+            for it in self.nodes
+            if it not in self.sim.config.options.get(self.service, {}).get("observers", ())
+        ]
+        up = [name for name in self.up if name in voters]
+        return [it for it in leaders if 2 * sum(not is_cut(it, other) for other in up) > len(voters)]
 
     # --- one for each question ----------------------------------------------------------------------------
 

@@ -242,12 +242,43 @@ def test_a_kept_question_says_what_had_happened(ask, service, commands, given):
     assert words["kept"].endswith(words["text"])
 
 
-@pytest.mark.parametrize("service", ["raft", "multi-paxos"])
+@pytest.mark.parametrize("service", ["raft", "multi-paxos", "zab", "zookeeper"])
 @pytest.mark.parametrize("victims", [["n1"], ["n2", "n3"], ["n4", "n5"], ["n1", "n3", "n5"]])
 def test_links_that_are_quick_beside_the_timers_change_no_key(ask, service, victims):
-    slow = [f"link {it} -> * delay 50ms" for it in ("n1", "n2", "n4")]
+    slow = [f"link {it} -> * delay {80 if service.startswith('z') else 50}ms" for it in ("n1", "n2", "n4")]
     line = settled(service, (slow, 1_000_000))
     asked = ask(line, [f"crash {it}" for it in victims])
+    assert agrees(asked, endings_of(line, asked))
+
+
+@pytest.mark.parametrize(
+    "command", ["request c1 put x 1 at n5", "request c1 put x 1", "partition n1 n5 | n2 n3 n4"]
+)
+def test_slow_links_change_no_key_of_a_write_or_a_partition_in_zab(ask, command):
+    line = settled("zab", ([f"link {it} -> * delay 80ms" for it in ("n1", "n4", "n5")], 1_000_000))
+    asked = ask(line, [command])
+    assert agrees(asked, endings_of(line, asked))
+
+
+@pytest.mark.parametrize("service", ["zab", "zookeeper"])
+@pytest.mark.parametrize(
+    ("commands", "truth"),
+    [
+        (["crash n3"], "new-leader"),
+        (["crash n1", "crash n4", "crash n5"], "same-leader"),
+        (["crash n1", "crash n2"], "no-leader"),
+        (["partition n1 n2 | n3 n4 n5"], "new-leader"),
+    ],
+)
+def test_observers_do_not_count(ask, service, commands, truth):
+    options = {service: {"observers": ["n4", "n5"]}}
+    line = Timeline(
+        read_config({"services": [service], "nodes": 5, "clients": 1, "seed": 1, "options": options})
+    )
+    line.advance(1_500_000)
+    asked = ask(line, commands)
+    assert (asked["params"]["node"], asked["truth"]) == ("n3", truth)
+    assert "of the 3 voters" in asked["words"]["reason"]
     assert agrees(asked, endings_of(line, asked))
 
 

@@ -2,29 +2,48 @@
 
 import {leaders} from '../../core/leaders.js';
 import {byMajority, inFlight, isPlain, largestSide, trapped, yesOrNo} from './cluster.js';
+import {votersOf} from '../situations/zab.js';
 import {compareLogs} from '../situations/raft.js';
 
 /** @import {Experiment} from '../../figure/story/experiment.js' */
 /** @import {Scene} from '../situations/scene.js' */
 /** @import {Prediction} from './cluster.js' */
 
-/** Whether every server votes, and a write needs a majority of them. @param {Scene} scene */
+/** Whether every server but ZAB's observers votes, and a write needs a majority of them. @param {Scene} scene */
 function allVote(scene) {
   const {members, lens} = scene;
-  const {observers, acknowledge = 'majority', removeDeadAfter} = lens.described.options;
+  const {acknowledge = 'majority', removeDeadAfter} = lens.described.options;
   const states = scene.up.map(id => scene.state(id));
   const isWhole = (lens.voters?.(states) || members.length) === members.length;
-  return isWhole && !observers?.length && acknowledge === 'majority' && !removeDeadAfter;
+  return isWhole && acknowledge === 'majority' && !removeDeadAfter;
 }
 
-/** A delay in µs with which a round trip ends well within the shortest election timeout. @param {Scene} scene */
+/** A delay in µs with which a round trip ends well before a server gives its leader up. @param {Scene} scene */
 function harmlessDelay({lens}) {
-  const [, ms = 0] = /^([\d.]+)ms/.exec(lens.described.options.electionTimeout ?? '') ?? [];
-  return (1000 * Number(ms)) / 3;
+  const {electionTimeout, tick, syncLimit = 1} = lens.described.options;
+  const [, ms = 0] = /^([\d.]+)ms/.exec(electionTimeout ?? tick ?? '') ?? [];
+  return (1000 * Number(ms) * syncLimit) / 3;
 }
 
 /** @param {Scene} scene */
 const isUsual = scene => isPlain(scene, [], harmlessDelay(scene)) && allVote(scene) && !trapped(scene).length;
+
+/** The scene without its observers. @param {Scene} scene @returns {Scene} */
+function amongVoters(scene) {
+  const members = votersOf(scene);
+  return Object.assign(Object.create(scene), {members, up: scene.up.filter(id => members.includes(id))});
+}
+
+/** Where there are observers, the question is only about who leads, and its reason counts the voters.
+ * @param {Experiment} experiment @returns {Prediction|null} */
+function withObservers({before, scene, faults, asks}) {
+  if (asks.length) return null;
+  const prediction = afterFault({before: amongVoters(before), scene: amongVoters(scene), faults});
+  return {...prediction, reason: `${prediction.reason}.voters`};
+}
+
+/** @param {Scene} scene */
+const hasObservers = scene => votersOf(scene).length < scene.members.length;
 
 /** The leader, if the network is whole and all others that run follow it in its term. @param {Scene} scene */
 function settledLeader(scene) {
@@ -38,7 +57,7 @@ function settledLeader(scene) {
 }
 
 /** A repair can bring back a server with a later term, and then timing decides whether the leader stays.
- * @param {Experiment} experiment @returns {Prediction} */
+ * @param {Pick<Experiment, 'before'|'scene'|'faults'>} experiment @returns {Prediction} */
 function afterFault({before, scene, faults}) {
   const {side, isMajority, counts} = largestSide(scene);
   const node = faults.every(({kind}) => kind === 'crash' || kind === 'network') && settledLeader(before);
@@ -65,6 +84,7 @@ function afterRequest({scene, request}) {
 /** @param {Experiment} experiment */
 export function led(experiment) {
   if (!isUsual(experiment.scene)) return null;
+  if (hasObservers(experiment.scene)) return withObservers(experiment);
   return experiment.asks.length ? afterRequest(experiment) : afterFault(experiment);
 }
 
@@ -73,6 +93,7 @@ export function led(experiment) {
 export function zookeeper(experiment) {
   const {scene, asks, faults} = experiment;
   if (!isUsual(scene) || faults.some(({node}) => node && !scene.members.includes(node))) return null;
+  if (hasObservers(scene)) return withObservers(experiment);
   return asks.length ? byMajority('majority', scene) : afterFault(experiment);
 }
 
