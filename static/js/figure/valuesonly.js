@@ -93,5 +93,10 @@ const lensOfValues = lens => ({
   hidesPatience: !lens.isStore, // the lessons on time-outs have apples
   lines: () => [],
   ring: () => '',
-  situation: lens.situation && (scene => [...plainSituations(lens, scene), atRest(scene, tell('rest.try', {}, CALM))]),
+  situation:
+    lens.situation &&
+    (scene => [
+      ...plainSituations(lens, scene),
+      atRest(scene, tell(lens.described.crashes ? 'rest.try' : 'rest.all', {}, CALM)),
+    ]),
 });
