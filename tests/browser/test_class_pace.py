@@ -321,3 +321,16 @@ def test_the_last_walls_after_two_protocols_side_by_side(open_page, served):
     expect(wall.locator(".k-over")).to_be_visible()
     wall.set_viewport_size({"width": 1920, "height": 1080})
     assert wall.locator("#class").bounding_box()["width"] > 0.9 * wall.viewport_size["width"]
+
+
+def test_page_down_undoes_page_up_in_a_question_of_ones_own(open_page, served):
+    held = on_lesson(open_page, served, "raft-election", "heartbeats")
+    lead, ada = held.lead, held.phone("Ada")
+    quieten(lead)
+    served.inside(lambda: held.session.say(LEAD, Ask("choices", "Too fast?", ("Yes", "No"))))
+    ada.locator(".k-way").first.click()
+    expect(lead.get_by_text("1 of 1 answered")).to_be_visible()
+    lead.keyboard.press("PageUp")
+    press(lead, "Ask it again")
+    expect(ada.locator('.k-way[aria-pressed="true"]')).to_have_text("Yes")
+    expect(lead.locator(".k-next .primary")).to_have_text("Reveal answer")

@@ -231,7 +231,7 @@ export class LeadView {
     const label = hasMore && !this.stepper.mayBegin && this.stepper.coming?.[0]; // *Begin* stands beside the code to join
     return html`<section class="card k-card k-lesson" aria-labelledby="k-lesson"><div class="k-head"><h2 id="k-lesson">${step ? t('class.step', {at: index + 1, of: steps.length}) : t('class.lesson')}</h2>
         ${this.detail(() => html`<span class="k-row">${index > 0 ? this.button('class.step.back', () => this.stepper.goToStep(steps[index - 1]), '', this.stepper.going) : nothing}${label ? this.button(label, () => this.goOn(), 'primary', this.stepper.going) : nothing}</span>`)}</div>
-      ${step ? (model.question ? nothing : this.script(step)) : html`<p class="k-note">${t('class.lesson.text')}</p>`}</section>`;
+      ${step ? (model.question ? nothing : this.script(step)) : model.everybody.waits ? html`<p class="k-note">${t('class.lesson.text')}</p>` : nothing}</section>`;
   }
 
   /** @param {Question} [q] */

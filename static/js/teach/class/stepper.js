@@ -4,7 +4,7 @@ import {endDetour} from './detour.js';
 import {unlessWorking} from './moretime.js';
 import {revealByStep} from './reveal.js';
 
-/** @import {Step} from './wire.js' */
+/** @import {Question, Step} from './wire.js' */
 
 export class Stepper {
   /** @param {import('./lead.js').LeadView} view */
@@ -20,6 +20,8 @@ export class Stepper {
     this.awaitedStory = false;
     /** The id of the question that the lead last took off the screens. */
     this.skipped = '';
+    /** The `placeOf` the lead's own question when *Back* took it off the screens. */
+    this.withdrawnAt = '';
     this.desk.ctx.playhead.addView({draw: () => this.noteAwaiting()});
   }
 
@@ -105,6 +107,9 @@ export class Stepper {
   get coming() {
     const {agenda, course, model} = this.desk;
     const q = model.question;
+    const last = model.lead.questions.at(-1);
+    if (last && last.id !== q?.id && this.withdrawnAt === this.placeOf(last))
+      return ['class.ask.reopen', () => this.askAgain(last)];
     if (q && q.phase !== 'revealed') return revealByStep(this.view, q);
     if (this.awaitsStory) return ['class.story.coming', () => {}];
     if (q?.practice?.playing) return ['class.practice.return', () => this.desk.practice?.play('')];
@@ -144,8 +149,10 @@ export class Stepper {
     return this.once(() => {
       const at = this.stepPosition;
       if (model.isPredicting) return this.view.predicting.withdraw();
+      const q = model.question;
+      if (q && q.phase !== 'revealed' && !q.step && !q.planned && !q.practice) return this.withdraw(q);
       if (this.awaitsStory) return false;
-      if (model.question?.explained) return this.desk.say('explain', {on: false});
+      if (q?.explained) return this.desk.say('explain', {on: false});
       if (this.story) return this.desk.ctx.actions.run('story.back');
       if (model.everybody.detour) return endDetour(this.desk);
       if (course && at?.index) return course.play(course.step, at.index - 1, true);
@@ -173,6 +180,24 @@ export class Stepper {
     if (!asked) return Boolean(step?.predict);
     const {course, model} = this.desk;
     return asked.phase !== 'revealed' && asked.id !== this.skipped && Boolean(course?.waits(model.question));
+  }
+
+  /** @param {Question} q */
+  placeOf(q) {
+    const {agenda, model} = this.desk;
+    return [q.id, agenda.plan?.at, model.step, Boolean(model.everybody.detour)].join();
+  }
+
+  /** Until the next press forwards, which would otherwise reveal it. @param {Question} q */
+  withdraw(q) {
+    this.withdrawnAt = this.placeOf(q);
+    return this.desk.say('dismiss');
+  }
+
+  /** @param {Question} q */
+  askAgain(q) {
+    this.withdrawnAt = this.view.warnedOf = '';
+    return this.desk.say('reopen', {question: q.id});
   }
 
   /** The lead is done with the question on the screens. */
@@ -235,8 +260,7 @@ export class Stepper {
     const {course} = this.desk;
     if (!course || !step.predict) return;
     const asked = this.askedIn(step);
-    this.view.warnedOf = '';
-    if (asked) return this.desk.say('reopen', {question: asked.id});
+    if (asked) return this.askAgain(asked);
     const {question, choices, truth} = step.predict;
     /** @param {'en'|'zh'} lang */
     const wording = lang => ({text: question[lang], choices: choices.map((/** @type {any} */ c) => c[lang])});

@@ -37,12 +37,13 @@ const LATER = {
  * That is a heading: Orca takes a paragraph for a neighbour that is removed, and then reads the bar aloud. */
 const WHAT_IS_ON = '.k-card h2:not(.hidden), .k-own-controls';
 
-/** The parts of a question. What a student needs to answer, the verdict and the beginning of its reason never wait.
+/** The parts of a question. What a student needs to answer, the result and the beginning of its reason never wait.
  * Nor does anything in a window that is so short that it scrolls. */
 const PROMPT = {
   text: 'h2 .k-piece',
   ways: '.k-ways',
   verdict: ':is(.k-verdict, .k-truth)',
+  results: '.k-results:not(.k-tally *)',
   reason: '.k-why .k-piece:first-child',
 };
 const PARTS = {
@@ -50,7 +51,7 @@ const PARTS = {
   advice: '.k-advice',
   count: '.k-count',
   why: '.k-why .k-piece + .k-piece',
-  results: ':is(.k-tally, .k-results:not(.k-tally *))',
+  tally: '.k-tally',
 };
 
 /** A class that is open must not keep a student from the course. @param {(key: string) => string} t */
