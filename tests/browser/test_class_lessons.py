@@ -269,3 +269,12 @@ def test_every_screen_shows_the_panel_that_a_step_speaks_of(open_page, served, l
         expect(page.locator(f".k-panel {shown}").first).to_be_in_viewport()
     ada.get_by_role("button", name="Try it yourself").click()
     expect(ada.locator(".k-panel")).to_be_hidden()
+
+
+@pytest.mark.slow
+def test_the_rules_that_stage_a_lesson_do_not_cover_its_figure(open_page, served):
+    held = on_lesson(open_page, served, "paxos-safe", "red")
+    ada = held.phone("Ada")
+    held.lead.keyboard.press("PageDown")
+    expect(ada.locator(".taught .banner:not([hidden])")).to_contain_text("Lost")
+    expect(ada.locator(".banner")).to_be_hidden()
