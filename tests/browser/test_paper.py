@@ -9,6 +9,7 @@ from app.learn.practice.registry import KINDS
 from app.teach.exams.items import Options
 from app.teach.exams.markup import macros
 from app.teach.exams.variants import make_exam
+from tests.serving import PATIENCE
 
 pytestmark = pytest.mark.browser
 LETTER_HEIGHT_PX = (279 - 30) / 25.4 * 96
@@ -27,7 +28,7 @@ def test_a_teacher_prints_an_exam_and_downloads_the_same_one(open_page):
     page.get_by_label("Seed").fill("5")
     page.get_by_text("Your own questions").click()
     page.get_by_label("Your own questions").fill("# Why <b>odd</b>?\npoints: 3")
-    with page.expect_popup() as opened:
+    with page.expect_popup(timeout=2000 * PATIENCE) as opened:  # the worker yields to all other tests
         page.get_by_role("button", name="Open for printing").click()
     sheets = opened.value
     count = len(KINDS) + 1
