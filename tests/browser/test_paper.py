@@ -43,7 +43,7 @@ def test_a_teacher_prints_an_exam_and_downloads_the_same_one(open_page):
     assert max(height for height, _, _ in sizes) < LETTER_HEIGHT_PX, "each question fits on one sheet"
     assert {(wider, breaks) for _, wider, breaks in sizes} == {(0, "avoid")}
 
-    with page.expect_download() as download:
+    with page.expect_download(timeout=2000 * PATIENCE) as download:
         page.get_by_role("button", name="Download as separate files").click()
     assert download.value.suggested_filename == "exam-5-paper.zip"
     assert ZipFile(download.value.path()).namelist() == ["variant-A.html", "variant-B.html", "key.html"]
