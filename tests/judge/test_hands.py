@@ -128,7 +128,7 @@ def test_all_stays_true_under_a_visitors_hand(lang: str, services: tuple[str, ..
 
 @pytest.mark.slow
 @pytest.mark.parametrize("service", ["zab", "zookeeper"])
-@pytest.mark.parametrize("victims", [["n3"], ["n4"], ["n1", "n2"]])
+@pytest.mark.parametrize("victims", [["n3"], ["n4"], ["n1", "n2"], ["n1", "n2", "n3"]])
 def test_observers_are_not_told_as_voters(service: str, victims: list[str]) -> None:
     options = {service: {"observers": ["n4", "n5"]}}
     line = Timeline(

@@ -5,6 +5,7 @@
  */
 
 import {majority} from '../picture.js';
+import {voters} from './leaders.js';
 
 const equal = (a, b) => JSON.stringify(a) === JSON.stringify(b);
 const isOp = (a, b) => a?.client === b.client && a?.serial === b.serial;
@@ -198,8 +199,9 @@ export const BEATS = {
   'old-leader.leads': isCutOff,
   'old-leader.gave-up': (p, pic) => ({...isCutOff(p, pic), 'it does not lead': !leads(pic, p.old)}),
   'majority.down': ({have, need}, pic) => ({'that many run': pic.up.length === have, 'that is too few': have < need}),
+  'majority.down.voters': ({have, need}, pic) => ({'that many voters run': pic.up.filter(id => voters(pic).includes(id)).length === have, 'that is too few': have < need}),
   'majority.cut': lacksMajority,
-  'still-leads': ({leader, have}, pic) => ({'it leads': leads(pic, leader), 'it reaches that many voters': pic.near(leader).filter(id => !pic.option('observers')?.includes(id)).length === have}),
+  'still-leads': ({leader, have}, pic) => ({'it leads': leads(pic, leader), 'it reaches that many voters': pic.near(leader).filter(id => voters(pic).includes(id)).length === have}),
   rejoined: ({leader, nodes}, pic) => ({'it leads': leads(pic, leader), 'they follow it': nodes.every(id => pic.state(id).leaderId === leader)}),
   yields: ({node}, pic) => ({'it does not lead': !leads(pic, node)}),
   'yields.alone': ({node}, pic) => ({'it does not lead': !leads(pic, node)}),

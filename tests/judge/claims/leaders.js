@@ -2,7 +2,7 @@
 
 import {majority, names, same} from '../picture.js';
 
-const voters = pic => {
+export const voters = pic => {
   const observers = pic.option('observers') ?? [];
   const newest = pic.all
     .filter(({s}) => s.configuration?.voters?.length)

@@ -77,9 +77,11 @@ function leaderOf(scene, kind) {
 
 /** @param {Scene} scene @param {Kind} kind */
 function noMajority(scene, kind) {
-  const lack = lackOfMajority(scene, kind.voters(scene));
-  if (!lack?.count.have) return lack && nothingRuns();
-  return say(lack.isCut ? 'majority.cut' : 'majority.down', lack.count, '', {needsRepair: true});
+  const voters = kind.voters(scene);
+  const lack = lackOfMajority(scene, voters);
+  if (!lack || !scene.up.length) return lack && nothingRuns();
+  const down = voters.length < scene.members.length ? 'majority.down.voters' : 'majority.down';
+  return say(lack.isCut ? 'majority.cut' : down, lack.count, '', {needsRepair: true});
 }
 
 /** Who leads after a fault or a repair, once those that have come back follow it. @param {Experiment} experiment @param {Kind} kind */
