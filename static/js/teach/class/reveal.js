@@ -44,12 +44,11 @@ export function revealByStep(view, q) {
 export async function askAgain(view, q) {
   const {course} = view.desk;
   const step = course?.steps.find(s => s.id === q.step);
-  view.warnedOf = '';
   if (step) {
     if (!(await view.stepper.reach(step, false))) return;
     await course?.stand(step);
   }
-  await view.desk.say('reopen', {question: q.id});
+  await view.stepper.reopen(q);
 }
 
 /** What is right may be told before the reveal or after, when the run has decided it.

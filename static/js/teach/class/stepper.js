@@ -109,7 +109,7 @@ export class Stepper {
     const q = model.question;
     const last = model.lead.questions.at(-1);
     if (last && last.id !== q?.id && this.withdrawnAt === this.placeOf(last))
-      return ['class.ask.reopen', () => this.askAgain(last)];
+      return ['class.ask.reopen', () => this.reopen(last)];
     if (q && q.phase !== 'revealed') return revealByStep(this.view, q);
     if (this.awaitsStory) return ['class.story.coming', () => {}];
     if (q?.practice?.playing) return ['class.practice.return', () => this.desk.practice?.play('')];
@@ -195,7 +195,7 @@ export class Stepper {
   }
 
   /** @param {Question} q */
-  askAgain(q) {
+  reopen(q) {
     this.withdrawnAt = this.view.warnedOf = '';
     return this.desk.say('reopen', {question: q.id});
   }
@@ -260,7 +260,7 @@ export class Stepper {
     const {course} = this.desk;
     if (!course || !step.predict) return;
     const asked = this.askedIn(step);
-    if (asked) return this.askAgain(asked);
+    if (asked) return this.reopen(asked);
     const {question, choices, truth} = step.predict;
     /** @param {'en'|'zh'} lang */
     const wording = lang => ({text: question[lang], choices: choices.map((/** @type {any} */ c) => c[lang])});
