@@ -220,10 +220,8 @@ def test_the_explanation_has_a_press_of_its_own(open_page, served):
         expect(page.locator(".k-caption")).to_be_hidden()
     expect(wall.locator(".k-results li:visible")).to_have_text(re.compile("✓.*3"))
     expect(ada.locator(".k-results")).to_be_hidden()
-    expect(ada.locator(".k-question")).to_have_css("height", "1px")
     ada.get_by_text("Everyone’s answers").click()
     expect(ada.locator(".k-results .own")).to_be_visible()
-    expect(ada.locator(".k-question")).not_to_have_css("height", "1px")
 
     lead.keyboard.press("PageUp")
     expect(wall.locator(".k-results li:visible")).to_have_count(3)

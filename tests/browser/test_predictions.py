@@ -58,11 +58,9 @@ def test_a_class_predicts_with_a_clicker(open_page, served):
     expect(lead.locator(".k-next .primary")).to_have_text("Next sentence")
     assert len(held.branch.story.steps) == 1  # the reason has its own moment
     expect(ada.locator(".k-verdict")).to_be_visible()
-    expect(ada.locator(".k-question")).not_to_have_css("height", "1px")
     expect(wall.locator(".k-detour")).to_have_count(0)
     wall.keyboard.press("PageDown")
     expect(wall.locator(".caption-words:visible")).to_contain_text("timer runs out")
-    expect(ada.locator(".k-question")).to_have_css("height", "1px")
     assert held.session.state.questions[-1].mark_of("p1") == "right"
     expect_quiet(lead)
 
