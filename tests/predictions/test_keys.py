@@ -216,6 +216,34 @@ def test_the_questions_of_an_exam(ask, service, steps, commands, truth):
     assert agrees(asked, endings_of(line, asked))
 
 
+@pytest.mark.parametrize(
+    ("hindrance", "command", "truth"),
+    [
+        ("hold every FetchRequest * -> *", "request c1 put x 2 at n1", "yes"),
+        ("hold every StoreRequest n1 -> n2", "crash n3", "yes"),
+        ("hold every StoreRequest n1 -> *", "request c1 put x 2 at n1", None),
+        ("drop every StoreRequest * -> n2", "crash n3", "yes"),
+        ("drop every StoreRequest * -> *", "crash n3", None),
+        ("drop every Stored * -> *", "crash n3", None),
+        ("link n1 -> n2 delay 3s", "request c1 put x 2 at n1", "yes"),
+        ("link n1 -> n2 delay 3s", "crash n3", None),
+        ("link n1 -> c1 delay 3s", "request c1 put x 2 at n1", None),
+        ("link n1 -> n2 delay 3s", "partition n1 | n2 | n3", "no"),
+        ("hold every FetchRequest n1 -> *", "request c1 get x at n1", None),
+    ],
+)
+def test_a_write_is_asked_about_unless_a_rule_or_a_slow_link_decides_it(ask, hindrance, command, truth):
+    line = Timeline(read_config({"services": ["quorum"], "nodes": 3, "clients": 1, "seed": 1}))
+    line.execute("request c1 put x 1 at n1")
+    line.advance(500_000)
+    line.execute(hindrance)
+    asked = ask(line, [command])
+    assert (asked and asked["truth"]) == truth
+    if asked:
+        ending = Ending(line.sim, "quorum", asked["params"], [])
+        assert agrees(asked, {getattr(ending, asked["key"])()})
+
+
 @pytest.mark.parametrize("service", ["2pc", "3pc"])
 @pytest.mark.parametrize("victim", ["n1", "n3"])
 def test_a_crash_at_any_moment_of_a_transfer(ask, service, victim):

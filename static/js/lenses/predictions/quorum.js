@@ -21,6 +21,39 @@ const writable = (scene, server, key) =>
     .reach(server, replicasOf(scene, key))
     .filter(id => id === server || !scene.view.network.rules.includes(`hold ${slowRule(id)}`));
 
+/** A standing rule for one of the store's two requests, with its kind, sender and receiver. */
+const RULE = /^(?:hold|drop) every (Store|Fetch)Request (\S+) -> (\S+)/;
+
+/** In either direction. @param {Scene} scene @param {...string} ends */
+const isSlow = ({view}, ...ends) => view.network.slow?.some(([a, b]) => ends.includes(a) && ends.includes(b));
+
+/** Whether a slow link or a rule may keep a copy, or its confirmation, from arriving in time.
+ * @param {Scene} scene @param {string} from @param {string} to */
+function isHindered(scene, from, to) {
+  const applies = (/** @type {string[]} */ [, kind, sender, receiver]) =>
+    kind === 'Store' && [from, '*'].includes(sender) && [to, '*'].includes(receiver);
+  return isSlow(scene, from, to) || scene.view.network.rules.some(text => applies(RULE.exec(text) ?? []));
+}
+
+/** The replicas that a write at this server is sure to reach in time. @param {Scene} scene @param {string} server
+ * @param {string} key */
+function certain(scene, server, key) {
+  const clients = Object.keys(scene.view.nodes).filter(id => !scene.members.includes(id));
+  if (clients.some(id => isSlow(scene, id, server))) return [];
+  return writable(scene, server, key).filter(id => id === server || !isHindered(scene, server, id));
+}
+
+/** Nothing is asked if the answer depends on what hinders messages, because the picture does not show all of that.
+ * @param {string} question @param {Scene} scene @param {string[]} servers that may take the write @param {string} key
+ * @param {number} need @returns {Prediction|null} */
+function ofWrite(question, scene, servers, key, need) {
+  const [least, most] = [certain, writable].map(reached =>
+    Math.max(0, ...servers.map(id => reached(scene, id, key).length)),
+  );
+  if (least >= need) return yesOrNo(question, true, {key, have: least, need}, 'stores.yes');
+  return most < need ? yesOrNo(question, false, {key, have: most, need}, 'stores.no') : null;
+}
+
 /** A coordinator that is a replica counts its own copy first. The other answers come in any order.
  * @param {Scene} scene @param {string} server @param {string} key @param {number} need @returns {Prediction|null} */
 function ofRead(scene, server, key, need) {
@@ -42,18 +75,14 @@ function ofRead(scene, server, key, need) {
 /** @param {import('../../figure/story/experiment.js').Experiment} experiment */
 export function quorum({scene, asks}) {
   const {options} = scene.lens.described;
-  const slow = scene.members.map(id => `hold ${slowRule(id)}`);
   const isStrict = !options.sloppy && !options.writeBack && !options.antiEntropy && options.ask === 'all';
-  if (!isPlain(scene, slow) || !isStrict || trapped(scene).length) return null;
-  if (!asks.length) {
-    const have = Math.max(0, ...scene.up.map(id => writable(scene, id, KEY).length));
-    const need = levelsOf(scene.view, options).w;
-    return yesOrNo('writable', have >= need, {key: KEY, have, need}, `stores.${have >= need ? 'yes' : 'no'}`);
-  }
+  const known = scene.view.network.rules.filter(text => RULE.test(text));
+  if (!isPlain(scene, known, Infinity) || !isStrict || trapped(scene).length) return null;
+  if (!asks.length) return ofWrite('writable', scene, scene.up, KEY, levelsOf(scene.view, options).w);
   const [request, ...more] = inFlight(scene, 'QuorumRequest');
   if (!request || more.length || !scene.up.includes(request.dst) || request.fields.token?.length) return null;
   const {command, level} = request.fields;
-  if (command.op === 'get') return ofRead(scene, request.dst, command.key, level || options.r);
-  const [have, need] = [writable(scene, request.dst, command.key).length, level || options.w];
-  return yesOrNo('write', have >= need, {have, need}, `stores.${have >= need ? 'yes' : 'no'}`);
+  if (command.op !== 'get') return ofWrite('write', scene, [request.dst], command.key, level || options.w);
+  const slow = scene.members.map(id => `hold ${slowRule(id)}`);
+  return isPlain(scene, slow) ? ofRead(scene, request.dst, command.key, level || options.r) : null;
 }
