@@ -169,7 +169,7 @@ test('clients sit on their own sides of the partition that a lesson will make', 
     ['n3', 'n4', 'n5', 'c2'],
   ];
   const box = layout(560, 410, FIVE, ['c1', 'c2'], {alone: false});
-  const store = {head: 1, range: () => [{seq: 1, kind: 'network'}], viewAt: () => ({network: {groups}})};
+  const store = {head: 1, range: () => [{seq: 1, kind: 'network', body: [{groups}]}], viewAt: () => null};
   assert.deepEqual(
     [box, seatClients(box, store)].map(one => strays(one, groups).length),
     [2, 0],

@@ -35,6 +35,14 @@ test('the lens chooses the story and the conclusion, and the name of the protoco
   assert.deepEqual(keys, ['conclusion.ask.leader', 'beat.mine', 'conclusion.elected.raft']);
 });
 
+test('a standing rule is told neither as a cut nor as healing', () => {
+  const commands = ['hold every RequestVote * -> *', 'drop every RequestVote n1 -> n2', 'cut n1 -- n2'];
+  assert.deepEqual(
+    commands.map(command => directed(command, raft).keys[0]),
+    ['conclusion.ask.network', 'conclusion.ask.network', 'conclusion.ask.cut'],
+  );
+});
+
 test('a story or a conclusion that fails is reported once, and the action still has a result', () => {
   const faulty = [{story: broken}, {story: () => 7}, {story: () => [{key: 'a'}]}, {conclusions: {fault: broken}}];
   for (const members of faulty) {

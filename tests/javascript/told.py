@@ -282,7 +282,11 @@ def stories() -> Any:
         view, given = plain_view(line.sim), line.execute(command)
         return {"view": view, "given": given, "later": line.advance(2_000_000), "end": line.time}
 
-    return {
-        "services": describe_services(config),
-        "runs": {command: after(command) for command in ("crash leader", "pause leader")},
-    }
+    commands = (
+        "crash leader",
+        "pause leader",
+        "hold every RequestVote * -> *",
+        "drop every RequestVote n1 -> n2",
+        "cut n1 -- n2",
+    )
+    return {"services": describe_services(config), "runs": {command: after(command) for command in commands}}

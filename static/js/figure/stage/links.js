@@ -6,6 +6,7 @@ import {areaOf, discsOf, distanceTo, usualPart} from './labels.js';
 import {line} from './layout.js';
 import {along, awayFrom, lengthOf} from './tracks.js';
 import {svg} from '../../core/dom.js';
+import {bodyOf} from '../../core/events.js';
 import {textWidth} from '../../core/widths.js';
 import {isPartial, isSeparated, wallsOf} from './wall.js';
 
@@ -223,7 +224,7 @@ export function seatClients(box, store) {
   const [a, b] = Object.keys(box.clients);
   if (!b) return box;
   const changes = store.range(1, store.head).filter(({kind}) => kind === 'network');
-  const partitions = changes.map(({seq}) => store.viewAt(seq)?.network.groups ?? []);
+  const partitions = changes.map(event => bodyOf.network(event).state.groups);
   const astray = (/** @type {Layout} */ one) => partitions.flatMap(groups => strays(one, groups)).length;
   const swapped = {...box, clients: {...box.clients, [a]: box.clients[b], [b]: box.clients[a]}};
   return astray(swapped) < astray(box) ? swapped : box;

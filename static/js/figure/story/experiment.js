@@ -110,8 +110,14 @@ export class Experiment {
     if (request) return say('ask.request', request);
     if (asks.length) return say('ask.order', {nodes: [...new Set(asks.map(e => e.node))]});
     const [{kind}] = faults;
-    if (kind === 'network') return this.scene.cut.size ? cutIn(this.scene) : say('ask.heal');
+    if (kind === 'network') return this.networkQuestion;
     return say(`ask.${kind}`, {nodes: [...new Set(faults.map(e => e.node))]});
+  }
+
+  /** A standing rule changes the network too, but neither cuts nor heals it. */
+  get networkQuestion() {
+    if (!this.commands.some(text => /^(cut|mend|partition|heal)\b/.test(text))) return say('ask.network');
+    return this.scene.cut.size ? cutIn(this.scene) : say('ask.heal');
   }
 
   /** The sentences of its result, or null while there is none. If it is overdue, they say that there is no result yet.
