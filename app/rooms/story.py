@@ -21,6 +21,7 @@ from app.sim.timeline import Timeline
 from app.sim.trace import Event, encode_events
 
 MOST_EVENTS_PER_SECOND = 3_000
+MOST_EVENTS_AHEAD = 15_000
 """A look ahead ends after this many events for each virtual second of its span, because other rooms wait."""
 PLANNING_SECONDS = 10.0
 """How long the clock waits for the first beat after a command that has asked for no look-ahead."""
@@ -91,9 +92,10 @@ class Story:
 def look_ahead(line: Timeline, services: Collection[str], span: int) -> dict[str, Any]:
     """Return what these services, the machines and the network will do if nobody interferes."""
     future = line.sim.copy()
+    most = min(MOST_EVENTS_AHEAD, math.ceil(MOST_EVENTS_PER_SECOND * span / 1e6))
     # The branch prints what a handler prints, and reports its error, when it gets there.
     with suppress(Exception), redirect_stdout(None):
-        future.advance(line.time + span, math.ceil(MOST_EVENTS_PER_SECOND * span / 1e6))
+        future.advance(line.time + span, most)
     events = [event for event in future.take() if not event.service or event.service in services]
     has_news = any(is_news(event, services) for event in events)
     return {"seq": line.head, "now": future.now, "events": Raw(encode_events(events)), "news": has_news}

@@ -9,7 +9,7 @@ from app.rooms.audience import Audience
 from app.rooms.branch import Branch
 from app.rooms.clock import Clock
 from app.rooms.record import Record
-from app.rooms.story import MOST_EVENTS_PER_SECOND, Story, look_ahead
+from app.rooms.story import MOST_EVENTS_AHEAD, Story, look_ahead
 from app.rooms.viewer import Viewer
 from app.sim.errors import Refused, find
 from app.sim.trace import encode
@@ -17,8 +17,6 @@ from protocols.registry import client_of
 
 MOST_STORY_BYTES = 65_536
 """Every step sends the story so far to all who watch."""
-MAX_FOLLOWED_EVENTS = MOST_EVENTS_PER_SECOND * wire.MAX_SPAN_US // 1_000_000
-"""One message advances a branch by no more events than the longest look-ahead has."""
 
 
 class Telling:
@@ -84,7 +82,7 @@ class Telling:
     def _follow(self, branch: Branch, time: int) -> None:
         if branch.story is not None and branch.story.until is not None:
             branch.story.until, branch.story.awaited_seconds = time, 0.0
-        self._clock.run_to(branch, min(time, branch.timeline.time + wire.MAX_SPAN_US), MAX_FOLLOWED_EVENTS)
+        self._clock.run_to(branch, min(time, branch.timeline.time + wire.MAX_SPAN_US), MOST_EVENTS_AHEAD)
 
     def _future(self, branch: Branch, horizon: wire.Horizon | wire.Ahead) -> dict[str, Any]:
         sides = (client_of(service, self._record.config.services) for service in horizon.services)
@@ -102,9 +100,9 @@ class Telling:
 
     def _may_look_ahead(self, viewer: Viewer, branch: Branch) -> bool:
         """Real clients and a student's program are not in the copy, and the future could answer the question
-        that a class is asked."""
+        that a class is asked. In a private branch, a student could play that future anyway."""
         has_clients = branch is self._record.tree.current and self._clock.has_clients
-        is_student = viewer.seat not in ("", "lead")
+        is_student = viewer.seat not in ("", "lead") and not branch.private
         return branch.cluster.is_cheap_to_copy and not has_clients and not is_student
 
 

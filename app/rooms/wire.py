@@ -10,7 +10,8 @@ from app.sim.errors import Refused
 from app.sim.wellformed import check_message
 
 VERSION = 1
-MAX_SPAN_US = 5_000_000
+MAX_SPAN_US = 35_000_000
+"""Lessons whose elections are staged have timeouts of up to 30 s."""
 
 Count = Annotated[int, msgspec.Meta(ge=0, le=2**53)]
 Name = Annotated[str, msgspec.Meta(max_length=64)]

@@ -89,3 +89,17 @@ def test_ask_me_first(open_page, served):
     page.keyboard.press("Enter")
     expect(page.locator(".caption-words:visible")).to_contain_text("timer")
     expect(page.locator(".ask-first")).to_be_hidden()
+
+
+@pytest.mark.slow
+def test_a_predicted_election_is_shown_though_the_lessons_timers_are_long(open_page, served):
+    held = on_lesson(open_page, served, "raft-figure-8", "rule")
+    lead = held.lead
+    held.play_at_reading_pace()
+    lead.keyboard.press("PageDown")
+    expect(lead.locator(".k-caption")).to_contain_text("The logs are equal")
+    expect(lead.locator(".node.leads")).to_have_count(1)
+    crash(lead, "n1")
+    for name in ("Let the class predict", "Reveal and play the run"):
+        lead.get_by_role("button", name=name, exact=True).click()
+    expect(lead.locator(".node.leads:not(.crashed)")).to_have_count(1)

@@ -103,6 +103,13 @@ def test_who_may_not_look_ahead(who: str) -> None:
     assert refused.value.code == ("not-driver" if who == "viewer" else "no-look-ahead")
 
 
+def test_a_student_looks_ahead_in_a_private_branch() -> None:
+    person = join(make_room(), drives=False)
+    person.viewer.seat = "student"
+    person.ask(wire.Fork(1))
+    assert person.ask(AHEAD)["now"] > 0
+
+
 def test_a_story_has_a_limited_size() -> None:
     room, driver = crash()
     beat = wire.Beat(0, 0, "key", {"words": "x" * 70_000}, "phase", (), 0, False, False)

@@ -148,7 +148,7 @@ export class RoomPlayer extends StagePlayer {
     const furthest = Math.max(0, (left?.shown.length ?? 0) - 1);
     const isUntold = !index && furthest < 1 && plan.beats.length > 1 && plan.origin.actions.length > 0;
     this.prediction = (isUntold && story?.predict?.(plan.origin)) || null;
-    const waitsFirst = isUntold && Boolean(this.prediction || store.people.inClass);
+    const waitsFirst = isUntold && Boolean(this.prediction || (store.people.inClass && !store.isPrivate));
     const beats = plan.beats.map((beat, i) => ({
       ...{...beat, lastSeq},
       waits: (waitsFirst && !i) || (waits && i === plan.beats.length - 1),
@@ -330,9 +330,10 @@ export class RoomPlayer extends StagePlayer {
 
   // -- what the viewer does ----------------------------------------------------------------------------------
 
-  /** Whether this page may lead the room's story. A class's students cannot look ahead. */
+  /** Whether this page may lead the room's story. A class's students can look ahead only in their own branches. */
   get mayLead() {
-    return this.ctx.playhead.mayDrive && document.body.dataset.seat !== 'student';
+    const {playhead, store} = this.ctx;
+    return playhead.mayDrive && (document.body.dataset.seat !== 'student' || store.isPrivate);
   }
 
   get mayGoOn() {

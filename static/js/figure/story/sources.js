@@ -21,8 +21,8 @@ import {firstTime, originOf, planOf} from './plan.js';
 
 /** @type {Answer} */ const NOTHING = {outcome: 'nothing'};
 
-/** The longest look-ahead that the room gives. */
-const MAX_SPAN_US = 5_000_000;
+/** The look-ahead for a story that has no result in the usual one, and the longest that the room gives. */
+const [FAR_SPAN_US, MAX_SPAN_US] = [5_000_000, 35_000_000];
 /** A room that cannot look ahead gets this much wall time to reach a result, at up to this many times its speed. */
 const MAX_BEHIND_MS = 8000,
   MAX_SPEEDUP = 50;
@@ -47,6 +47,16 @@ export async function lookAhead(ctx, span = horizonOf(ctx).span) {
 const lookAheadIfAllowed = (ctx, span) =>
   lookAhead(ctx, span).catch(error => (error.code === 'no-look-ahead' ? null : Promise.reject(error)));
 
+/** Where timers are so long that none runs out within the far look-ahead, it begins to count at the first. @param {Ctx} ctx */
+function farSpanOf({store, lens}) {
+  const dues = Object.values(store.viewAt(store.head)?.nodes ?? {}).flatMap(({status, services}) => {
+    const {state, timers} = services[lens.service] ?? {};
+    return status === 'up' && state ? (timers[lens.ring(state, timers)]?.[1] ?? []) : [];
+  });
+  const wait = Math.min(...dues) - store.now;
+  return wait > FAR_SPAN_US && wait + FAR_SPAN_US <= MAX_SPAN_US ? wait + FAR_SPAN_US : FAR_SPAN_US;
+}
+
 /** Fetches the part of a story's past that the page does not hold. @param {Ctx['store']} store @param {Origin} origin */
 function fetchPast(store, {since, actions}) {
   const first = Math.max(1, store.oldest, Math.min(since, ...actions.map(([seq]) => seq - 1)));
@@ -68,7 +78,7 @@ async function action(player, {events, branch, ahead}, isWanted) {
     return {outcome: /** @type {const} */ ('leading'), plan, future};
   };
   const near = cut(new Future(ahead, branch));
-  const further = near.plan.isOverdue && (await lookAheadIfAllowed(ctx, MAX_SPAN_US));
+  const further = near.plan.isOverdue && (await lookAheadIfAllowed(ctx, farSpanOf(ctx)));
   const far = further && isWanted() && near.future.holdsIn(store) && cut(further);
   return far && !far.plan.isOverdue ? far : near;
 }
