@@ -117,7 +117,7 @@ test('lines, points and lanes come from the events', () => {
   assert.deepEqual(arrived, {time: 40, share: 1});
   assert.equal(lost.time, 60);
   near(lost.share, 40 / 79);
-  assert.deepEqual(extent(block.lines[1], undefined, 120), {time: 120, share: 0.5}, 'held beyond its time');
+  for (const time of [99, 120]) assert.deepEqual(extent(block.lines[1], undefined, time), {time, share: 0.7}, 'held');
   assert.deepEqual(
     block.points.map(p => [p.seq, p.mark]),
     [

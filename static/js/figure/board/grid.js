@@ -130,6 +130,7 @@ function wholeGrid({rows, columns, notesEm = 0}, {nameEm, columnEm}, area, type)
 /** A narrow log's heads hold a term, or the word that its rows give in its place. @param {Board} board @param {number} wide */
 function headEm({kind, rows}, wide) {
   if (wide >= WIDE_EM) return 7.4;
+  if (wide >= 30 && kind === 'lanes') return 6.6;
   return wide >= 30 || kind !== 'logs' ? 6.3 : rows.some(row => row.brief) ? 5.8 : 4.5;
 }
 
@@ -167,8 +168,8 @@ function folded(rows) {
 /** The columns that fit, and the folds that stand for the others. @param {Board} board @param {{left: number, right: number}} span
  * @param {number} type @param {{isTall: boolean, isTight: boolean}} options @returns {(Placed|Fold)[]} */
 function columnsOf(board, {left, right}, type, options) {
-  const room =
-    board.kind === 'lanes' ? Math.min((board.lanes?.columnsEm ?? 8.8) * type, 0.6 * (right - left)) : right - left;
+  const besideLanes = Math.min((board.lanes?.columnsEm ?? 8.8) * type, (options.isTight ? 0.75 : 0.6) * (right - left));
+  const room = board.kind === 'lanes' ? besideLanes : right - left;
   const share = Math.max((board.leastEm ?? 1.8) * type, Math.min(8 * type, room / board.columns.length));
   const all = board.columns.map(column => ({
     column,

@@ -161,16 +161,18 @@ class Lanes {
 /** @type {Record<string, string>} */
 const STATUS = {start: 'up', restart: 'up', resume: 'up', crash: 'crashed', pause: 'paused'};
 
+const HELD_SHARE = 0.7;
+
 /**
  * How far a line is drawn: to its end when that is known; a message under way, to where it would be at `now`. One that is
- * held beyond its time stays halfway, or it would seem to have arrived.
+ * held at its time or beyond stays short of its end, and of a lifeline in the middle, or it would seem to have arrived.
  * @param {Line} line @param {End|undefined} end @param {number} now
  * @returns {{time: number, share: number}} the last moment drawn, and how much of the way it has gone by then
  */
 export function extent(line, end, now) {
   if (end?.kind === 'deliver') return {time: end.time, share: 1};
   const time = end ? end.time : now;
-  if (!end && time > line.due) return {time, share: 0.5};
+  if (!end && time >= line.due) return {time, share: HELD_SHARE};
   const share = line.due > line.from ? (time - line.from) / (line.due - line.from) : 1;
   return {time, share: Math.min(1, Math.max(0.06, share))};
 }

@@ -56,7 +56,7 @@ export class Painter {
   }
 
   resize() {
-    const ratio = devicePixelRatio || 1;
+    const ratio = (devicePixelRatio || 1) * (this.canvas.currentCSSZoom || 1); // a wall enlarges its panels
     const {clientWidth, clientHeight} = this.canvas;
     this.height = clientHeight;
     const [w, h] = [Math.round(clientWidth * ratio), Math.round(clientHeight * ratio)];
