@@ -125,7 +125,7 @@ def test_a_countdown_is_spoken_at_its_start_and_near_its_end(open_page, served, 
     for seconds, words in ((241, "seconds left."), (300, "Time to stop exploring.")):
         now = held.session.state.progress.since + seconds * 1000
         monkeypatch.setattr(session, "wall_milliseconds", lambda now=now: now)
-        ada.locator(".k-bar-bottom [aria-pressed]").click()  # the next message has the server's time
+        ada.locator(".k-raise").click()  # the next message has the server's time
         wait_to_hear(ada, words)
     assert times_heard(bo, "seconds left") == times_heard(bo, "is over") == 0
 
@@ -274,7 +274,7 @@ def test_only_the_button_takes_a_student_out_of_the_class(open_page, served):
     for key in ("ArrowDown", "ArrowUp", "ArrowLeft", "ArrowRight", "Space", "Home", "End", "PageUp", *"rf,"):
         ada.keyboard.press(key)
     press(ada, "Raise hand")  # the server answers in order
-    expect(ada.locator(".k-bar-bottom [aria-pressed=true]")).to_be_visible()
+    wait_to_hear(ada, "Your hand is up")
     expect(ada.locator(".k-state")).to_have_text("Following the teacher")
     held.together(lead, ada)
     press(ada, "Try it yourself")
@@ -313,7 +313,7 @@ def test_page_down_scrolls_and_keeps_a_student_in_the_class(open_page, served):
 
 @pytest.mark.slow
 @pytest.mark.parametrize("has_cluster", [False, True])
-def test_back_in_the_class_the_focus_is_in_the_window(open_page, served, has_cluster):
+def test_back_in_the_class_its_verdict_is_in_the_window(open_page, served, has_cluster):
     if has_cluster:
         held = on_lesson(open_page, served, "raft-election", "votes")
     else:
@@ -331,7 +331,8 @@ def test_back_in_the_class_the_focus_is_in_the_window(open_page, served, has_clu
     press(ada, "Back to the class")
     expect(ada.locator(".k-state.out")).to_have_count(0)
     ada.wait_for_timeout(500)  # the class's stage comes back
-    expect(ada.locator(".k-asked h2:focus")).to_be_in_viewport()
+    expect(ada.locator(".k-asked h2")).to_be_focused()
+    expect(ada.locator(".k-verdict")).to_be_in_viewport()
 
 
 @pytest.mark.slow

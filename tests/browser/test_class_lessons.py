@@ -10,6 +10,7 @@ from playwright.sync_api import expect
 from tests.browser.conftest import PHONE, OpenPage
 from tests.browser.held import CONTEXT, CRASHED, PLAYHEAD, TIME, crash, on_lesson, solve
 from tests.browser.pages import barriers, choose
+from tests.browser.test_access_class import press
 from tests.serving import Served
 
 pytestmark = [pytest.mark.browser, pytest.mark.early]
@@ -97,10 +98,10 @@ def test_a_lessons_challenge_is_tried_alone_and_counted(open_page: OpenPage, ser
     for width, height in ((844, 390), (360, 640), PHONE):
         ada.set_viewport_size({"width": width, "height": height})
         assert ada.evaluate(SEEN), f"what is asked for, at {width}"
-    ada.locator('[data-node="n2"]').click(button="right")
-    expect(ada.get_by_text("In this challenge, you can click").first).to_be_visible()
+    ada.locator('[data-node="n2"]').press("Enter")
+    expect(ada.locator('[data-node="n2"]')).to_have_class(CRASHED)
     expect(ada.get_by_role("menuitem")).to_have_count(0)
-    crash(ada, "n2", "n3")
+    crash(ada, "n3")
     ada.get_by_role("button", name="Back to the last moment that works").click()
     expect(ada.locator('[data-node="n3"]')).not_to_have_class(CRASHED)
     solve(ada, "n1")
@@ -140,11 +141,11 @@ def test_a_class_sees_what_the_lesson_shows_who_reads_it_alone(open_page: OpenPa
 
 @pytest.mark.slow
 def test_a_first_step_is_not_told_before_it_has_been_played(open_page: OpenPage, served: Served) -> None:
-    """Its words say who leads, and there is no leader yet."""
+    """Its words say who leads, and there is no leader yet. The lesson's title stands there."""
     taught = on_lesson(open_page, served, "raft-replication")
     pages = (taught.lead, taught.projector(), taught.phone("Ada"))
     for page in pages:
-        expect(page.locator(".caption-words:visible")).to_contain_text("There is no leader yet")
+        expect(page.locator(".caption-words:visible")).to_have_text("Raft: replicating the log")
     taught.lead.get_by_role("button", name="Next step").click()
     taught.play_at_reading_pace()
     for page in pages:
@@ -247,6 +248,7 @@ def test_a_class_is_told_a_step_beat_by_beat_with_the_parts_that_it_shows(
 def test_a_challenge_that_is_typed_leads_to_its_shell(open_page: OpenPage, served: Served) -> None:
     taught = on_lesson(open_page, served, "zk-drill", "present")
     ada = taught.phone("Ada")
+    taught.play_at_reading_pace()
     taught.lead.keyboard.press("PageDown")
     ada.get_by_role("button", name="Start the challenge").click()
     ada.wait_for_selector('.role:has-text("private")', state="attached")
@@ -278,3 +280,50 @@ def test_the_rules_that_stage_a_lesson_do_not_cover_its_figure(open_page, served
     held.lead.keyboard.press("PageDown")
     expect(ada.locator(".taught .banner:not([hidden])")).to_contain_text("Lost")
     expect(ada.locator(".banner")).to_be_hidden()
+
+
+def asked_on_a_wall(open_page, served, lesson, step):
+    held = on_lesson(open_page, served, lesson, step)
+    wall, ada = held.projector(), held.phone("Ada")
+    wall.set_viewport_size({"width": 1920, "height": 1080})
+    held.lead.keyboard.press("PageDown")
+    expect(ada.locator(".k-way").first).to_be_visible()
+    return held, wall, ada
+
+
+@pytest.mark.slow
+def test_a_wall_names_the_laws_of_its_lesson_and_hides_their_verdicts_until_the_reveal(open_page, served):
+    held, wall, ada = asked_on_a_wall(open_page, served, "consistency-models", "sequential")
+    laws = wall.locator(".k-panel .p-law")
+    names = ["Linearizable", "Sequentially consistent", "Causally consistent"]
+    expect(laws).to_have_text(names, use_inner_text=True)
+    expect(ada.locator(".k-panel")).to_be_hidden()
+    press(held.lead, "Reveal and play the run")
+    expect(laws.nth(1).locator(".p-law-mark")).to_be_visible()
+    expect(laws.locator("p")).to_have_count(0)
+
+
+@pytest.mark.slow
+def test_a_wall_has_room_for_the_znodes_beside_a_question(open_page, served):
+    _, wall, _ = asked_on_a_wall(open_page, served, "zk-znodes", "child")
+    expect(wall.locator(".lz")).to_contain_text("/app")
+    assert wall.locator(".k-panel").evaluate("it => it.scrollWidth <= it.clientWidth")
+
+
+@pytest.mark.slow
+def test_a_shell_on_a_wall_leaves_the_board_its_words_and_does_not_answer_the_question(open_page, served):
+    held, wall, _ = asked_on_a_wall(open_page, served, "zk-znodes", "failed")
+    expect(wall.locator(".z-typed").last).to_have_text("create -s /app/n- x")
+    expect(wall.locator(".lt-tree")).to_be_hidden()
+    expect(wall.locator(".board-cell").last).to_contain_text("zxid 1.8")
+    press(held.lead, "Reveal and play the run")
+    expect(wall.locator(".lt-tree")).to_be_visible()
+
+
+@pytest.mark.slow
+def test_a_phone_keeps_both_columns_of_a_snapshot_beside_a_verdict(open_page, served):
+    held, _, ada = asked_on_a_wall(open_page, served, "snapshot", "sum")
+    press(held.lead, "Reveal and play the run")
+    expect(ada.locator(".board-alone")).to_be_visible()
+    for title in ("recorded", "on its way"):
+        expect(ada.locator(".stage-svg").get_by_text(title, exact=True)).to_be_visible()

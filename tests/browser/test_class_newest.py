@@ -3,7 +3,7 @@
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.held import Held, crash, on_lesson, on_plan
+from tests.browser.held import CRASHED, Held, crash, on_lesson, on_plan
 from tests.browser.spoken import LISTENING, spoken, wait_to_hear
 from tests.browser.test_access_class import LAPTOP_MAGNIFIED, QUESTION, SLIDE, press, times_heard
 
@@ -130,3 +130,59 @@ def test_a_phone_tells_of_a_detour_and_keeps_the_verdict_from_before_it(open_pag
     assert times_heard(ada, "You have not answered") == 1, spoken(ada)
     assert times_heard(ada, "Not this time") == 1, spoken(ada)
     assert times_heard(ada, "Following the teacher") <= 1, spoken(ada)
+
+
+def test_the_window_shows_the_class_after_exploring_and_a_sentence_after_a_key(open_page, served):
+    held = on_lesson(open_page, served, "raft-election", "heartbeats")
+    lead, ada = held.lead, magnified(held)
+    lead.keyboard.press("x")
+    expect_sentence(ada)
+    press(ada, "Try it yourself")
+    ada.get_by_role("button", name="Previous event").press("Enter")
+    expect_sentence(ada)
+    press(ada, "Back to the class")
+    expect_sentence(ada, held.lead.locator(".k-caption").inner_text())
+    press(ada, "Raise hand")
+    lead.keyboard.press("x")
+    expect(ada.locator(".k-bar-bottom")).to_be_in_viewport()
+    expect_sentence(ada)
+
+
+def test_a_challenge_is_solved_by_keyboard_in_a_short_window(open_page, served):
+    held = on_lesson(open_page, served, "raft-survive", "rescue")
+    held.play_at_reading_pace()
+    ada = magnified(held)
+    held.lead.keyboard.press("x")
+    press(ada, "Start the challenge")
+    n1 = ada.locator('#stage [data-node="n1"]').first
+    expect(n1).to_be_focused()
+    wait_to_hear(ada, "Enter crashes or restarts")
+    ada.keyboard.press("Enter")
+    expect(n1).to_have_class(CRASHED)
+    press(ada, "Heal the network")
+    n1.press("Enter")
+    expect(n1).not_to_have_class(CRASHED)
+    press(ada, "Let n1 time out")
+    press(ada, "Let time pass")
+    expect_sentence(ada)
+    expect(ada.locator(".k-challenge .k-verdict")).to_be_in_viewport(ratio=0.95)
+
+
+def test_a_sent_practice_answer_is_confirmed_in_the_window(open_page, served):
+    held = on_plan(open_page, served, {"kind": "practice", "minutes": 5, "skill": "raft-electable"})
+    ada = magnified(held)
+    press(held.lead, "Begin")
+    for field in (".pq-picture", ".pq-form"):
+        ada.locator(f"{field} [aria-pressed]").first.press("Enter")
+    press(ada, "Send answer")
+    expect(ada.locator(".k-own")).to_be_in_viewport(ratio=0.95)
+
+
+def test_the_laws_stand_above_the_figure_in_a_short_window(open_page, served):
+    held = on_lesson(open_page, served, "consistency-models", "two-writes")
+    ada = magnified(held)
+    held.lead.keyboard.press("x")
+    expect_sentence(ada, "W = R = 1")
+    ada.wait_for_function("() => (scrollTo(0, 0), document.querySelector('.k-panel h3'))")
+    assert ada.evaluate("""() => document.querySelector('.k-panel').getBoundingClientRect().bottom
+        <= document.querySelector('#stage').getBoundingClientRect().top + 1""")

@@ -87,7 +87,7 @@ def test_a_long_question_and_its_run_come_in_turns(open_page, served):
     expect(ada.locator(".k-why .k-piece").first).to_be_in_viewport(ratio=0.95)
 
     lead.keyboard.press("PageDown")
-    wait_to_hear(ada, "There is no leader yet")
+    wait_to_hear(ada, "Raft: replicating the log")
     expect(lead.locator(".k-lesson")).to_be_visible()
     crash(lead, "n1")
     expect(lead.get_by_role("button", name="Let the class predict")).to_be_visible()  # despite slow links

@@ -85,7 +85,7 @@ def test_the_wall_answers_every_key_of_a_clicker(open_page: OpenPage, served: Se
     held = on_plan(open_page, served, question)
     wall = held.lead.context.new_page()
     wall.goto(f"{served.address}/class/{held.id}/projector")
-    held.phone("Ada")
+    ada, *_ = (held.phone(name) for name in ("Ada", "Bob", "Cy"))
     held.lead.get_by_role("button", name="Begin").first.click()
     expect(wall.locator(".k-question")).to_be_visible()
     for key in (".", "b"):
@@ -95,6 +95,9 @@ def test_the_wall_answers_every_key_of_a_clicker(open_page: OpenPage, served: Se
         expect(held.lead.locator("body.blanked")).to_have_count(0)
     wall.keyboard.press("PageDown")
     expect(wall.locator(".k-for-lead")).to_contain_text("Nobody has answered yet")
+    ada.get_by_role("spinbutton").fill("2")
+    ada.keyboard.press("Enter")
+    expect(wall.locator(".k-asked + .k-for-lead")).to_contain_text("Most have not answered yet")
     assert held.session.state.vote
     wall.keyboard.press("PageDown")
     expect(held.lead.get_by_role("button", name="Ask it again")).to_be_visible()

@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Route, expect
 
 from tests.browser.conftest import PHONE, OpenPage
-from tests.browser.held import on_lesson
+from tests.browser.held import CONTEXT, on_lesson
 from tests.browser.moves import address_of, play
 from tests.browser.pages import barriers
 from tests.serving import Served
@@ -126,9 +126,11 @@ def test_a_read_that_waits_for_all_replicas_fails(open_page: OpenPage, served: S
 def test_a_class_has_the_buttons_of_a_round(open_page: OpenPage, served: Served) -> None:
     taught = on_lesson(open_page, served, "break-quorum", "prevent")
     ada = taught.phone("Ada")
+    taught.play_at_reading_pace()
     taught.lead.keyboard.press("PageDown")
     ada.get_by_role("button", name="Start the challenge").click()
     ada.wait_for_selector('.role:has-text("private")', state="attached")
+    ada.evaluate(f"{CONTEXT}.story.changeSpeed('double')")
     ada.get_by_role("button", name="R = 2").click()
     expect(taught.lead.get_by_text("Solved: 1 of 1")).to_be_visible()
 
@@ -137,6 +139,7 @@ def test_a_class_has_the_buttons_of_a_round(open_page: OpenPage, served: Served)
 def test_in_a_class_a_button_waits_for_its_condition(open_page: OpenPage, served: Served) -> None:
     taught = on_lesson(open_page, served, "break-paxos", "twice")
     ada = taught.phone("Ada")
+    taught.play_at_reading_pace()
     taught.lead.keyboard.press("PageDown")
     ada.get_by_role("button", name="Start the challenge").click()
     ada.wait_for_selector('.role:has-text("private")', state="attached")

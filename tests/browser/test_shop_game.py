@@ -166,6 +166,7 @@ def test_a_round_is_handed_in_as_an_assignment(browser: Browser, served: Served)
 def test_a_round_counts_for_a_class(open_page: OpenPage, served: Served) -> None:
     taught = on_lesson(open_page, served, "shop-close", "close")
     ada = taught.phone("Ada")
+    taught.play_at_reading_pace()
     taught.lead.keyboard.press("PageDown")
     ada.get_by_text("Start the challenge").click()
     ada.wait_for_url(f"**/shop-close?class={taught.id}#close")

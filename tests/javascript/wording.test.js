@@ -56,5 +56,7 @@ test('no lens tests the name of a rule by a pattern', () => {
 });
 
 test('no pattern has a Chinese word, as one over both languages of a text would', () => {
-  assert.deepEqual(filesWith(/^(figure|lenses|room|learn)\/.*[|/]\p{Script=Han}{2,}[|/]/u), ['figure/stage/words.js']);
+  assert.deepEqual(filesWith(/^(core|figure|lenses|room|learn)\/.*[|/]\p{Script=Han}{2,}[|/]/u), [
+    'core/linebreaks.js',
+  ]);
 });

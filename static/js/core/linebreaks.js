@@ -1,5 +1,5 @@
 /**
- * Where a line of Chinese may end. Browsers break it after any character, and a large caption then tears words apart:
+ * Where a line may end. Browsers break Chinese after any character, and a large caption then tears words apart:
  * 心 | 跳. Here <wbr> marks the ends of words, and the styles keep the rest together (`word-break: keep-all`).
  */
 
@@ -36,3 +36,7 @@ export function pieces(texts) {
     return [0, ...cuts].map((cut, i) => text.slice(cut, cuts[i]));
   });
 }
+
+/** No line ends inside “x = 5” or “60 ms”. @param {string} text */
+export const withoutBreaks = text =>
+  text.replace(/ (?=[=<>+−×] )|(?<= [=<>+−×]) |(?<=\d) (?=ms|s\b|%|毫秒|秒|个|次|台|份|条|跳)/g, '\u00a0');

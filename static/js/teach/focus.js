@@ -49,10 +49,16 @@ export function keepingFocus(home, draw) {
   else if (now !== before) focusOn(before, {preventScroll}); // a list has moved it
 }
 
-/** Whether somebody is in the middle of a sentence. @param {Node} [within] */
+/** Whether somebody is in the middle of a sentence, or on the way to its form's button. @param {Node} [within] */
 export function isWriting(within = document) {
-  const field = document.activeElement;
+  const focused = document.activeElement;
+  const fields = focused instanceof HTMLButtonElement ? [...(focused.form?.elements ?? [])] : [focused];
+  return within.contains(focused) && fields.some(hasText);
+}
+
+/** @param {Element|null} field */
+function hasText(field) {
   const isField = field instanceof HTMLTextAreaElement || field instanceof HTMLInputElement;
   const isText = isField && !field.readOnly && !['checkbox', 'radio', 'range'].includes(field.type);
-  return isText && Boolean(field.value) && within.contains(field);
+  return isText && Boolean(field.value);
 }

@@ -16,6 +16,7 @@ import {selectorOf} from '../board/names.js';
  * @property {boolean} [namesTimers] whether the sentence stresses the timers
  * @property {string[]} [topics] the side facts that the step declares: `TOPICS` in app/learn/lessons/lesson.py
  * @property {boolean} [hasShell] whether the clients' terminals stand beside the stage
+ * @property {boolean} [isLecture] whether a class sees it: its panels then keep to names and verdicts, also during a question
  * @property {string[]} [vectors] the vector timestamps that the sentence stresses
  * @property {string[]} [fields] of znodes, which the step declares
  */

@@ -4,7 +4,7 @@ import {html} from '../../../vendor/lit-html/lit-html.js';
 import {announce} from '../../core/announcer.js';
 import {onPress} from '../../core/dom.js';
 import {bodyOf} from '../../core/events.js';
-import {pieces} from '../../core/linebreaks.js';
+import {pieces, withoutBreaks} from '../../core/linebreaks.js';
 import {splitAtTerms, termButton} from '../../core/terms.js';
 import {eraNumber, eraLook} from '../../lenses/values.js';
 
@@ -79,7 +79,3 @@ export function inLines(parts, draw) {
     ),
   );
 }
-
-/** No line ends inside “x = 5” or “60 ms”. @param {string} text */
-const withoutBreaks = text =>
-  text.replace(/ (?=[=<>+−×] )|(?<= [=<>+−×]) |(?<=\d) (?=ms|s\b|%|毫秒|秒|个|次|台|份|条|跳)/g, '\u00a0');

@@ -10,7 +10,7 @@ const isMove = ({click, moves, shell}, text) =>
   click.some(name => [`crash ${name}`, `restart ${name}`].includes(text)) ||
   shell.some(name => text.startsWith(`tell ${name} zk `));
 
-/** Closes the menus and refuses other commands, as long as a challenge with moves is being tried.
+/** As long as a challenge with moves is being tried, other commands are refused, and Enter on a node is a click.
  * @param {import('../../types.js').Ctx} ctx @param {() => Moves|null|undefined} tried */
 export function offerOnlyMoves(ctx, tried) {
   const narrowing = () => {
@@ -26,9 +26,10 @@ export function offerOnlyMoves(ctx, tried) {
   const dialogs = /** @type {Record<string, (...how: any[]) => unknown>} */ (ctx.dialogs);
   for (const kind of ['node', 'client', 'message', 'link']) {
     const open = dialogs[kind];
-    dialogs[kind] = (...how) => {
+    dialogs[kind] = (id, ...how) => {
       const it = narrowing();
-      return it ? ctx.actions.notice(why(it)) : open(...how);
+      if (!it) return open(id, ...how);
+      return it.click.includes(id) ? ctx.actions.run('node.click', id) : ctx.actions.notice(why(it));
     };
   }
 }

@@ -11,7 +11,7 @@ import {smallTree} from './znodes.js';
 
 /** So many of the latest lines are shown, of all clients together. */
 const LINES = 32;
-/** Of a client's new lines, this many of the latest are announced. */
+/** Of a client's new lines, this many of the latest are announced, unless the step is about all that `stat` prints. */
 const SPOKEN_LINES = 3;
 /** Until something is printed, up to this many clients show their empty shells. */
 const EMPTY_SHELLS = 3;
@@ -72,7 +72,8 @@ function scroll(screen, fields) {
 function announceOutput({name, state}, known, {direction}) {
   /** @type {{number: number, text: string}[]} */ const output = state.output;
   const fresh = output.filter(line => line.number > known && isPrinted(line));
-  const lines = (direction ? spokenOf(fresh, direction) : fresh).slice(-SPOKEN_LINES);
+  const shown = direction ? spokenOf(fresh, direction) : fresh;
+  const lines = direction?.topics?.includes('stat') ? shown : shown.slice(-SPOKEN_LINES);
   const words = lines.map(({text}) => withoutPrompt(text)).join('; ');
   if (words) announce(words.startsWith(`${name} `) ? `${words}.` : `${name}: ${words}.`, 'story');
 }
@@ -119,7 +120,8 @@ function terminalFigure(ctx, client, clients, {output: all, isActive}) {
   const areAllEmpty = clients.length <= EMPTY_SHELLS && !clients.some(it => it.state.output.some(isPrinted));
   // Whoever has printed keeps its screen, so that the others stay in their places.
   const isSilent = !(state.output.some(isPrinted) || state.lines.length || areAllEmpty);
-  const shown = (/** @type {string} */ text) => (direction && !direction.asks ? under(text, name) : text);
+  const shown = (/** @type {string} */ text) =>
+    direction && (direction.isLecture || !direction.asks) ? under(text, name) : text;
   return html`<section class="lt-client lt-${phase} ${isSilent ? 'lt-silent' : ''} ${isActive ? '' : 'lt-idle'}"><h3>${name} ${session ? html`<span class="z-kind ephemeral ${colourOf(session)}" aria-hidden="true"></span>` : nothing}
       <span class=${saysPhase ? 'z-lag' : 'hidden'}>${t(`zk.phase.${phase}`, {server})}</span></h3>
     <div class="z-screen" tabindex="0" role="group" aria-label=${name}>${output.map((/** @type {any} */ line) => html`<div class=${kind(line)}>${shown(line.text)}</div>`)}${state.lines.map((/** @type {string} */ line) => html`<div class="z-waits">… ${line}</div>`)}</div></section>`;

@@ -47,8 +47,10 @@ function spokenOf({direction, playhead: {taught}}, laws) {
   return direction && taught.length ? laws.filter(([id, seq]) => seq || taught.includes(id)) : laws;
 }
 
-/** Outside its questions, a lesson states only the laws that this step has broken. @param {Ctx} ctx @param {number} seq */
-const isStated = ({direction}, seq) => !direction?.hasPanel || direction.asks || seq > (direction.since ?? 0);
+/** Outside its questions, a lesson states only the laws that this step has broken. A lecture only names them.
+ * @param {Ctx} ctx @param {number} seq */
+const isStated = ({direction}, seq) =>
+  !direction?.hasPanel || (!direction.isLecture && (direction.asks || seq > (direction.since ?? 0)));
 
 /** @param {Ctx} ctx @param {string} id @param {number} seq @param {Opened} opened */
 function lawItem(ctx, id, seq, opened) {

@@ -40,9 +40,9 @@ export class Agenda {
     return this.desk.model.everybody?.plan ?? null;
   }
 
-  /** The class goes through the steps of a lesson now. */
+  /** The class goes through the steps of this page's lesson now. */
   get teaches() {
-    return !this.plan || this.plan.kind === 'lesson';
+    return !this.desk.moving && (!this.plan || this.plan.kind === 'lesson');
   }
 
   /** Milliseconds that the part has lasted, by the server's clock; none while the class waits for its first step. */

@@ -26,14 +26,23 @@ export class Trial {
   }
 
   /** The step, when it has a challenge and the class has come to where that begins; not in another part of its plan.
-   * While nodes are played or the lead improvises, it is only for who was trying already. */
+   * While nodes are played or the lead improvises, it is only for who was trying already. Who went exploring before it
+   * finds it on coming back. */
   get step() {
     const {agenda, course, follower, model} = this.desk;
     const {detour, ended, plays} = model.everybody ?? {};
     if (!agenda.teaches || ended || ((plays || detour) && !follower?.exploring)) return null;
     const at = model.role === 'lead' ? course?.current : model.place?.step;
+    if (follower?.exploring && (follower.leftAt ?? at) !== at) return null;
     const step = course?.steps.find(s => s.id === at);
-    return step?.challenge ? step : null;
+    return step?.challenge && (follower?.exploring || this.isTold(step)) ? step : null;
+  }
+
+  /** The task waits for the step's last sentence. @param {import('./wire.js').Step} step */
+  isTold(step) {
+    const {course, lessonView} = this.desk;
+    const beat = lessonView?.beat;
+    return !course || beat === undefined || beat >= course.position(step).beats.length - 1;
   }
 
   /** The moment from which everybody tries it, also where the class has gone on; none where there is nothing to try. */
@@ -72,19 +81,16 @@ export class Trial {
     const {store} = ctx;
     if (!follower?.isAlone || (follower.device && !isHere(store.room.id))) return; // the class's room is still shown
     try {
-      const {problem, back, again, moves, journal} = follower.device
-        ? await follower.device.tried(store, lesson, step)
-        : {problem: '', back: null, again: this.again, moves: null, journal: ''};
-      Object.assign(this, {problem, way: back, again});
-      if (follower.device) this.offered = moves;
-      if (follower.device && !journal) return;
-      const body = journal ? `{"journal":${journal}}` : JSON.stringify({branch: store.branch});
+      const own = await follower.device?.tried(store, lesson, step);
+      if (own) Object.assign(this, {problem: own.problem, way: own.back, again: own.again, offered: own.moves});
+      if (own && !own.journal) return;
+      const body = own ? `{"journal":${own.journal}}` : JSON.stringify({branch: store.branch});
       const told = await fetchJson(`/api/classes/${this.id}/steps/${step}/verdict`, {method: 'POST', body});
       Object.assign(this, {
         problem: told.problem,
         way: told.back,
         again: told.again ?? {},
-        offered: told.moves ?? moves,
+        offered: told.moves ?? own?.moves ?? null,
       });
     } catch (error) {
       const refused = /** @type {any} */ (error);

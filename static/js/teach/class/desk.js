@@ -144,6 +144,7 @@ export class Desk {
   move() {
     if (this.moving) return;
     this.moving = true;
+    document.body.classList.add('moving');
     const patience = role === 'student' ? Math.random() * this.model.everybody.here * 5 : 0;
     const go = () => {
       if (isWriting()) setTimeout(go, 500);
@@ -219,7 +220,8 @@ export class Desk {
     body.classList.toggle('prepared', Boolean(question?.planned) && !this.showsOwnCluster);
     body.classList.toggle('predicting', Boolean(question?.predicts));
     body.classList.toggle('explaining', Boolean(question?.explained) && !this.showsOwnCluster);
-    body.classList.toggle('hearing', everybody?.plan?.kind === 'voices' && !everybody.detour && !this.showsOwnCluster);
+    const isStudentsTurn = ['voices', 'explore'].includes(everybody?.plan?.kind ?? '') && !everybody.detour;
+    body.classList.toggle('hearing', isStudentsTurn && !this.showsOwnCluster);
     body.classList.toggle('scripted-run', this.isRunScripted);
     body.classList.toggle('ended', Boolean(everybody?.ended));
     body.classList.toggle(

@@ -136,6 +136,8 @@ export class Follower {
     /** It does not know yet that we came back from an earlier trip. */
     this.returning = false;
     this.driving = false;
+    /** The lesson's step at which the student went exploring, if this page saw that. @type {string|null} */
+    this.leftAt = null;
     /** A cluster of one's own is on its way. */
     this.starting = false;
     /** Why there is no branch to explore in. */
@@ -219,6 +221,7 @@ export class Follower {
   stray() {
     if (this.exploring || this.model.role !== 'student') return;
     this.exploring = true;
+    this.leftAt = this.model.place?.step ?? '';
     this.told = false;
     this.pending = null;
     this.line.say('follow', {on: false}).then(

@@ -18,7 +18,7 @@ import {leadLines} from './leadspeech.js';
 import {slowdown, stillWorking, unlessWorking, workingNote} from './moretime.js';
 import {answerCount, explanation, questionText, results} from './question.js';
 import {PracticeChooser} from './practice/chooser.js';
-import {askAgain, isWarned, revealLabel, revealWarning, truthForm} from './reveal.js';
+import {askAgain, revealLabel, revealWarning, truthForm, warningOf} from './reveal.js';
 import {Predicting} from './predicting.js';
 import {Roster} from './roster.js';
 import {Speech} from './speech.js';
@@ -45,7 +45,7 @@ export class LeadView {
     this.kind = 'choices';
     this.open = '';
     this.sure = '';
-    /** The vote of which the lead has been told that nobody has answered. */
+    /** The vote of which the lead has been told that most have not answered. */
     this.warnedOf = '';
     /** The `position` at which the lead was told that students with more time are working. */
     this.heldAt = '';
@@ -110,7 +110,7 @@ export class LeadView {
   get whyNotMoved() {
     const {question, everybody} = this.desk.model;
     if (everybody.ended) return '';
-    if (question && isWarned(this, question)) return 'class.ask.nobody';
+    if (question && question.phase !== 'revealed') return warningOf(this, question);
     return this.stepper.lastAt === this.position && !this.stepper.coming ? 'class.plan.last' : '';
   }
 

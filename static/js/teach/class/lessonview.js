@@ -37,10 +37,13 @@ export class LessonView {
     const taught = id && agenda.teaches && !follower?.exploring && !model.everybody?.detour;
     const telling = taught ? course.telling(id, ctx.playhead.shown, model.question, this.beat) : null;
     this.isReturning = Boolean(model.everybody?.detour) || (this.isReturning && (ctx.playhead.following || !telling));
-    const words = telling && this.isReturning ? [] : telling?.words;
-    const isAtStart = !id && first && agenda.teaches && !follower?.exploring && ctx.store.head <= first.start.seq;
-    this.direct(telling?.direction ?? {focus: [], hide: isAtStart ? first.hide : []});
+    const isAtStart = !id && agenda.teaches && !follower?.exploring && this.isUntouched;
+    /** @type {import('../../types.js').Parts|undefined} */
+    const words = isAtStart ? [[this.title, 'strong', []]] : telling && this.isReturning ? [] : telling?.words;
+    this.direct(telling?.direction ?? {focus: [], hide: (isAtStart && first?.hide) || []});
     if (telling || !taught || ctx.playhead.following) this.panel.show(telling?.panel ?? null); // it stays between two steps
+    const hasBoard = Boolean(ctx.lens.board) && !ctx.direction?.hide?.includes('board');
+    if (telling) this.panel.root.classList.toggle('under-board', hasBoard);
     this.asks = Boolean(telling?.asks);
     this.desk.chooseLens();
     document.body.classList.toggle('taught', Boolean(words));
@@ -57,6 +60,18 @@ export class LessonView {
     );
   }
 
+  /** Nobody has done anything to the cluster, or plays a node of it. */
+  get isUntouched() {
+    const {everybody} = this.desk.model;
+    return Boolean(everybody) && !everybody.detour && !everybody.plays && !this.desk.ctx.playhead.shown.playing;
+  }
+
+  /** The lesson's. It stands in the sentence's place until the first step. */
+  get title() {
+    const {store, i18n} = this.desk.ctx;
+    return store.room.title?.[i18n.lang()] ?? '';
+  }
+
   /** The index of the beat on screen, if the lead's player has said it. */
   get beat() {
     const {course, model, follower} = this.desk;
@@ -66,6 +81,6 @@ export class LessonView {
   /** Who is to tap a message needs the ring. @param {import('../../figure/stage/direction.js').Direction} direction */
   direct(direction) {
     const tapsMessage = this.desk.model.question?.kind === 'message';
-    this.spotlight.aim(tapsMessage ? {focus: [], hide: direction.hide} : direction);
+    this.spotlight.aim(tapsMessage ? {focus: [], hide: direction.hide} : {...direction, isLecture: true});
   }
 }

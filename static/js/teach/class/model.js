@@ -1,5 +1,7 @@
 /** What a page knows of its class: what everybody sees, what is its own, and where whoever drives is. */
 
+import {withoutBreaks} from '../../core/linebreaks.js';
+
 /** @import {Message, Named, Question, Says} from './wire.js' */
 
 /** A student's time, in percent of the others'. */
@@ -174,7 +176,7 @@ export const nameOf = (person, i18n) => person.name || i18n.t('class.guest', {nu
 /** An answer in words. @param {Question} question @param {string} value */
 export const inWords = (question, value) =>
   (question.kind === 'choices'
-    ? question.choices[Number(value)]
+    ? withoutBreaks(question.choices[Number(value)] ?? value)
     : question.kind === 'message'
       ? (question.messages?.[value] ?? `#${value}`)
       : value) ?? value;

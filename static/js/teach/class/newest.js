@@ -11,7 +11,7 @@ import {shownSentence} from './turns.js';
 const LOOK_EVERY_MS = 200;
 /** A task stays this long before a sentence takes its place, and a verdict that long if its run does not wait. */
 const [TASK_MS, VERDICT_MS] = [4000, 1800];
-/** No sentence moves the window for this long after the student has used the page. */
+/** A sentence waits until the student has not used the page for this long. */
 const LEFT_ALONE_MS = 8000;
 const HANDS = ['pointerdown', 'keydown', 'wheel', 'touchmove'];
 const TASK = '.k-board, .class > .k-card:not(.k-asked, .k-hands)';
@@ -78,9 +78,10 @@ export class NewestInView {
   noticeTurn() {
     const {everybody, place, question: q} = this.desk.model;
     const [task] = allShown(TASK);
-    const turn = q
-      ? [q.id, q.round, q.phase === 'revealed', q.explained].join()
-      : [everybody.plan?.at, place?.step, Boolean(everybody.detour), task?.className].join();
+    const at = q
+      ? [q.id, q.round, q.phase === 'revealed', q.explained]
+      : [everybody.plan?.at, place?.step, Boolean(everybody.detour), task?.className];
+    const turn = [...at, this.desk.showsOwnCluster].join();
     if (turn === this.last.turn) return;
     const isVerdict = q?.phase === 'revealed' && q.id === this.last.question;
     Object.assign(this.last, {turn, question: q?.id ?? ''});
@@ -106,9 +107,9 @@ export class NewestInView {
       const isAsked = question ? question.phase !== 'revealed' : allShown(TASK)[0] && !sentence.closest('.k-caption');
       this.sentenceReadAt = now + Math.max(TASK_MS, readingTime(this.last.sentence));
       if (this.sentenceWaits) this.readUntil = Math.min(this.readUntil, now + VERDICT_MS); // the run goes on
-      this.sentenceWaits = !isAsked && now > this.usedAt + LEFT_ALONE_MS;
+      this.sentenceWaits = !isAsked;
     }
-    if (this.sentenceWaits && now >= this.readUntil) this.turnTo(shownSentence);
+    if (this.sentenceWaits && now >= Math.max(this.readUntil, this.usedAt + LEFT_ALONE_MS)) this.turnTo(shownSentence);
     const isRunOver = question?.planned && !this.desk.ctx.playhead.shown.playing && now > this.sentenceReadAt;
     if (isRunOver && this.newest === shownSentence) this.turnTo(result);
   }

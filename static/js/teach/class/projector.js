@@ -6,7 +6,7 @@ import {Clicker} from './clicker.js';
 import {Due} from './due.js';
 import {lobby} from './lobby.js';
 import {breakAddress, isLocal, waysIn} from './waysin.js';
-import {nameOf} from './model.js';
+import {inWords, nameOf} from './model.js';
 import {questionText, answerCount, forClass, results} from './question.js';
 import {nodesVotes} from './teams.js';
 import {Turns} from './turns.js';
@@ -20,7 +20,7 @@ export {beginClass} from './desk.js';
 const SIZES = [1, 0.95, 0.9, 0.85, 0.8, 0.7, 0.6, 0.5];
 /** What needs a column beside the figure. Without it, the figure has the whole width. */
 const IN_COLUMN = ':scope > :not(.k-join, .k-detour, .k-line), .k-no-way, .k-grow[aria-expanded="true"]';
-/** The parts of a question, in the order in which they are read. Once somebody has answered, the first ones wait no longer. */
+/** The parts of a question, in the order in which they are read. Once somebody has answered or the lead has pressed on, the first ones wait no longer. */
 const FIRST = {
   text: '.k-question .k-piece',
   answers: ':is(.k-options, .k-results)',
@@ -36,7 +36,11 @@ export class ProjectorView {
   constructor(desk) {
     this.desk = desk;
     this.clicker = new Clicker(desk);
-    this.turns = new Turns(desk, PARTS, name => name in FIRST && isUnderWay(desk.model.question));
+    this.turns = new Turns(
+      desk,
+      PARTS,
+      name => name in FIRST && (isUnderWay(desk.model.question) || Boolean(this.clicker.note)),
+    );
     /** Whether the code for cameras is large; until somebody touches it, as long as nobody is here. @type {boolean|null} */
     this.large = null;
     /** Once a course's class has ended. @type {Due|null} */ this.due = null;
@@ -103,15 +107,16 @@ export class ProjectorView {
     const q = e.ended ? null : model.question;
     if (e.ended && document.body.dataset.coursePage) this.due ??= new Due(this.desk);
     const {note} = this.clicker;
-    return html`${note && !e.ended ? html`<p class="k-line k-for-lead">${t(note)}</p>` : nothing}${e.detour && !q?.predicts ? this.detour() : nothing}${
+    return html`${e.detour && !q?.predicts ? this.detour() : nothing}${
       q?.practice
         ? (this.desk.practice?.wallCard() ?? nothing)
         : q
           ? html`<section class="card k-card k-asked">${questionText(q, ctx.i18n, true)}
-        ${q.kind === 'choices' && q.phase !== 'revealed' ? html`<ol class="k-options" role="list">${q.choices.map((/** @type {string} */ c) => html`<li>${c}</li>`)}</ol>` : nothing}
+        ${q.kind === 'choices' && q.phase !== 'revealed' ? html`<ol class="k-options" role="list">${q.choices.map((_, i) => html`<li>${inWords(q, String(i))}</li>`)}</ol>` : nothing}
         ${q.phase === 'revealed' ? results(forClass(q), ctx.i18n) : answerCount(q, ctx.i18n)}</section>`
           : nothing
     }
+      ${note && !e.ended ? html`<p class="k-line k-for-lead">${t(note)}</p>` : nothing}
       ${q || e.ended ? nothing : html`${this.desk.agenda.break()}${voicesOnWall(this.desk)}${nodesVotes(this.desk)}`}
       ${!q && this.desk.trial.step ? this.challenge(this.desk.trial.step) : nothing}
       ${

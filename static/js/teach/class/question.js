@@ -1,6 +1,7 @@
 /** A question as every page shows it: what is asked, how many have answered, and in the end how. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
+import {withoutBreaks} from '../../core/linebreaks.js';
 import {timeText} from './agenda.js';
 import {inWords} from './model.js';
 import {inTurns} from './turns.js';
@@ -11,7 +12,8 @@ import {inTurns} from './turns.js';
 export const raised = html`<svg class="k-icon" viewBox="0 0 20 20" aria-hidden="true"><path d="M6.5 11V4.6a1.2 1.2 0 0 1 2.4 0V9M8.9 9V3.2a1.2 1.2 0 0 1 2.4 0V9M11.3 9V4.2a1.2 1.2 0 0 1 2.4 0v6.3l.9-1.6a1.25 1.25 0 0 1 2.2 1.2l-2.4 5.1A4.5 4.5 0 0 1 10.3 18h-.6a4.3 4.3 0 0 1-4-2.8L4 10.6a1.2 1.2 0 0 1 2.2-.9z"/></svg>`;
 
 /** @param {string} text */
-const pieces = text => inTurns(text).map(piece => html`<span class="k-piece"><span>${piece}</span></span>`);
+const pieces = text =>
+  inTurns(text).map(piece => html`<span class="k-piece"><span>${withoutBreaks(piece)}</span></span>`);
 
 /** @param {Question} q @param {import('../../types.js').Ctx['i18n']} i18n @param {boolean} [isInPieces]
  * @param {string} [label] the key of the word above it */

@@ -12,26 +12,27 @@ import {stillWorking, workingNote} from './moretime.js';
 const voteOf = q => `${q.id} ${q.round}`;
 
 /** @param {LeadView} view @param {Question} q */
-const awaitsFirstAnswer = (view, q) => q.phase === 'open' && !q.count && view.desk.model.everybody.here > 0;
+const awaitsMost = (view, q) => q.phase === 'open' && 2 * q.count < view.desk.model.everybody.here;
 
-/** @param {LeadView} view @param {Question} q */
-export const isWarned = (view, q) => view.warnedOf === voteOf(q) && awaitsFirstAnswer(view, q);
+/** The key of the text that says why a press has not revealed it, or ''. @param {LeadView} view @param {Question} q */
+export const warningOf = (view, q) =>
+  view.warnedOf === voteOf(q) && awaitsMost(view, q) ? (q.count ? 'class.ask.few' : 'class.ask.nobody') : '';
 
 /** In the question's card, for a page without a cluster shows no notices. @param {LeadView} view @param {Question} q */
 export const revealWarning = (view, q) =>
-  isWarned(view, q)
-    ? html`<p class="k-note k-notes" data-announce>${view.desk.ctx.i18n.t('class.ask.nobody')}</p>`
+  warningOf(view, q)
+    ? html`<p class="k-note k-notes" data-announce>${view.desk.ctx.i18n.t(warningOf(view, q))}</p>`
     : workingNote(view);
 
 /** @param {LeadView} view @param {Question} q @param {string} [usual] */
 export const revealLabel = (view, q, usual = 'class.ask.reveal') =>
   q.phase === 'closed' && stillWorking(view.desk).length ? 'class.step.anyway' : usual;
 
-/** What stepping does to a question that is not revealed yet. While students are here and none has answered, the first
+/** What stepping does to a question that is not revealed yet. While most of those here have not answered, the first
  * press only says so. @param {LeadView} view @param {Question} q @returns {[string, () => any]} its label, and how it is done */
 export function revealByStep(view, q) {
   const reveal = () => view.reveal(view.runDecides(q));
-  if (!awaitsFirstAnswer(view, q)) return [revealLabel(view, q, 'class.step.reveal'), reveal];
+  if (!awaitsMost(view, q)) return [revealLabel(view, q, 'class.step.reveal'), reveal];
   if (view.warnedOf === voteOf(q)) return ['class.step.anyway', reveal];
   const warn = () => {
     view.warnedOf = voteOf(q);

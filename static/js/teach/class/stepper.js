@@ -51,7 +51,7 @@ export class Stepper {
   /** People join, and the class does not begin by playing a step. A first step in which nothing moves is only shown. */
   get mayBegin() {
     const {agenda, course, model} = this.desk;
-    const showsFirstStep = agenda.teaches && course?.index === 0 && course.current === course.opening;
+    const showsFirstStep = agenda.teaches && course?.showsOpening;
     return (showsFirstStep || !this.nextStep) && (agenda.plan ? !agenda.plan.begun : model.everybody.waits);
   }
 

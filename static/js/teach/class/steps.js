@@ -42,6 +42,10 @@ export class LessonSteps {
     return first && isStill(first) ? first.id : '';
   }
 
+  get showsOpening() {
+    return this.index === 0 && this.current === this.opening;
+  }
+
   /** The last step that the room has played, as when the class comes back from another part; else the opening. If nothing
    * moves or is asked after that one, as in a final challenge, it is the lesson's last. */
   get reached() {
@@ -69,6 +73,7 @@ export class LessonSteps {
   /** Students learn of a step when the class comes to it, and what is said afterwards when it is over. @param {Step} step */
   learn(step) {
     this.branch = step.branch;
+    if (step.breaks.length) this.ctx.playhead.taught = step.breaks;
     const known = this.steps.find(s => s.id === step.id);
     if (!known?.over || step.over)
       this.steps = [...this.steps.filter(s => s !== known), step].sort(

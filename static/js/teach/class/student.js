@@ -4,19 +4,18 @@ import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {announce} from '../../core/announcer.js';
 import {BASE} from '../../core/base.js';
 import {pageScrolls} from '../../core/keys.js';
-import {plainText} from '../../core/reading.js';
-import {openShell} from '../../learn/lesson/narrowed.js';
-import {shopAddress} from '../../learn/lesson/address.js';
-import {command} from '../../room/actions/common.js';
+import {bringStoryIntoView} from '../../figure/story/in-view.js';
 import {focusOn, isWriting} from '../focus.js';
 import {checkRequiredOnSubmit} from '../required.js';
+import {ChallengeCard} from './challengecard.js';
 import {detourInWords} from './detourspeech.js';
 import {USUAL_PERCENT, inWords, nameOf} from './model.js';
 import {NewestInView} from './newest.js';
-import {questionText, answerCount, explanation, extraTime, forClass, raised, results} from './question.js';
+import {questionText, explanation, extraTime, forClass, raised, results} from './question.js';
 import {StudentSpeech, verdictOn} from './studentspeech.js';
 import {Turns} from './turns.js';
 import {voicesToVote} from './voices.js';
+import {hasDraft, writingForm} from './writing.js';
 
 /** @import {Question} from './wire.js' */
 /** @import {Desk} from './desk.js' */
@@ -37,6 +36,8 @@ const LATER = {
  * That is a heading: Orca takes a paragraph for a neighbour that is removed, and then reads the bar aloud. */
 const WHAT_IS_ON = '.k-card h2:not(.hidden), .k-own-controls';
 
+const FIRST_QUESTION = 'q1';
+
 /** The parts of a question. What a student needs to answer, the result and the beginning of its reason never wait.
  * Nor does anything in a window that is so short that it scrolls. */
 const PROMPT = {
@@ -49,7 +50,6 @@ const PROMPT = {
 const PARTS = {
   ...PROMPT,
   advice: '.k-advice',
-  count: '.k-count',
   why: '.k-why .k-piece + .k-piece',
   tally: '.k-tally',
 };
@@ -73,16 +73,16 @@ export class StudentView {
   constructor(desk) {
     this.desk = desk;
     checkRequiredOnSubmit();
+    this.challenge = new ChallengeCard(desk);
     this.newest = new NewestInView(desk);
     this.turns = new Turns(desk, PARTS, name => name in PROMPT || pageScrolls());
-    this.writing = false;
+    this.writing = hasDraft();
     this.naming = false;
     this.speech = new StudentSpeech();
     /** The question to which the focus was last moved. */
     this.focused = '';
     /** The vote for which the page was last uncovered. */
     this.uncovered = '';
-    this.showedOwnCluster = false;
     /** @type {Record<string, {template: () => any}|null>} null while it is on its way */ this.parts = {};
   }
 
@@ -109,7 +109,7 @@ export class StudentView {
     const {agenda} = this.desk;
     const task = model.question ? nothing : agenda.break();
     const isLess = agenda.breakIsOver || model.everybody.plays; // whoever plays a node needs its buttons more than the task
-    return html`${this.question()}${isLess ? nothing : task}${voicesToVote(this.desk)}${this.challenge()}${model.everybody.plays ? this.part('playing') : nothing}${isLess ? task : nothing}${this.ownQuestions()}${this.bar()}`;
+    return html`${this.question()}${isLess ? nothing : task}${voicesToVote(this.desk)}${this.challenge.template()}${model.everybody.plays ? this.part('playing') : nothing}${isLess ? task : nothing}${this.ownQuestions()}${this.bar()}`;
   }
 
   /** A new question takes the focus, so that Tab leads to its answers, unless the student is in the middle of something. */
@@ -130,11 +130,8 @@ export class StudentView {
     if (takesFocus) focusOn(text);
     else if (document.activeElement === root)
       focusOn(root.querySelector(WHAT_IS_ON), {preventScroll: !root.matches(':focus-visible')});
-    // The class's stage, which has another height or none, comes back after the focus has moved.
-    if (this.showedOwnCluster && !desk.showsOwnCluster)
-      root.querySelector(':focus-visible')?.scrollIntoView({block: 'nearest'});
-    this.showedOwnCluster = desk.showsOwnCluster;
     if (text || !asked) this.focused = asked;
+    this.challenge.showOutcome();
     this.speech.tell(desk, takesFocus);
   }
 
@@ -144,7 +141,7 @@ export class StudentView {
     const {model, ctx} = this.desk;
     const q = model.question;
     if (!q) return nothing;
-    if (q.practice) return this.desk.practice?.studentCard() ?? nothing;
+    if (q.practice) return this.desk.practice?.studentCard() ?? html`<p class="k-note">${q.text}</p>`;
     const {t} = ctx.i18n;
     const {missed, waiting} = /** @type {{missed: string, waiting: string}} */ (this.desk); // only practice takes a response
     const {answer: own, firstAnswer: first} = model;
@@ -161,7 +158,7 @@ export class StudentView {
               : waiting && q.phase === 'open'
                 ? nothing // what is kept stands in its place, where a phone shows it
                 : q.phase === 'open'
-                  ? html`<p class="k-note k-advice">${t('class.question.open')}</p>`
+                  ? this.advice(q)
                   : html`<p class="k-note">${t('class.question.closed')}</p>`
           }
           ${
@@ -170,10 +167,15 @@ export class StudentView {
               : own
                 ? html`<p class="k-own" data-announce>${t('class.question.yours', {value: inWords(q, own)})}</p>`
                 : nothing
-          }
-          ${answerCount(q, ctx.i18n)}`
+          }`
       }
     </section>`;
+  }
+
+  /** With the first question only. @param {Question} q */
+  advice(q) {
+    const {t} = this.desk.ctx.i18n;
+    return q.id === FIRST_QUESTION ? html`<p class="k-note k-advice">${t('class.question.open')}</p>` : nothing;
   }
 
   /** One paragraph for all verdicts: Orca reads a paragraph that replaces the one that it is on, as after a detour.
@@ -236,52 +238,13 @@ export class StudentView {
     return html`<form class="k-row" @submit=${send}>${input}<button class="button ${own ? '' : 'primary'}">${t('class.question.send')}</button></form>`;
   }
 
-  // -- the lesson's challenge --------------------------------------------------------------------------------
-
-  challenge() {
-    const {ctx, course, follower, model, trial} = this.desk;
-    const {step} = trial;
-    if (!step || model.question) return nothing;
-    const {t} = ctx.i18n;
-    const trying = !trial.isSolved && follower?.exploring;
-    // What has come of it stands first: a phone shows little more while somebody tries.
-    return html`<section class="card k-card k-challenge" aria-labelledby="k-challenge"><h2 id="k-challenge">${t('class.challenge')}</h2>
-      ${trial.isSolved ? html`<p class="k-verdict right" data-announce>${t('class.challenge.solved')}</p>` : nothing}
-      ${trying ? this.trouble() : nothing}
-      <p>${course?.task(step)}</p>
-      ${trying ? html`${this.moves(step)}<p class="k-note">${t('class.challenge.trying')}</p>` : nothing}</section>`;
-  }
-
-  /** The challenge's own buttons. @param {import('./wire.js').Step} step */
-  moves({challenge}) {
-    const {ctx, trial} = this.desk;
-    const give = async (/** @type {{id: string, do: string[], isConditional?: boolean}} */ move) => {
-      const isOffered = !move.isConditional || (await trial.offers(move.id));
-      if (isOffered) for (const text of move.do) await command(ctx, text);
-      else ctx.actions.notice(ctx.i18n.t('class.challenge.not-now'));
-    };
-    const refused = (/** @type {any} */ error) => ctx.actions.notice(ctx.actions.explain(error));
-    const buttons = (challenge?.moves ?? []).map(
-      move =>
-        html`<button type="button" class="button small" data-move=${move.id} @click=${() => give(move).catch(refused)}>${plainText(move.words[/** @type {'en'|'zh'} */ (ctx.i18n.lang())])}</button> `,
-    );
-    const shells = (challenge?.shell ?? []).map(
-      name =>
-        html`<button type="button" class="button small" data-shell=${name} @click=${() => openShell(ctx, name).catch(refused)}>${name} · ${ctx.i18n.t('actions.shell')}</button> `,
-    );
-    return buttons.length + shells.length ? html`<p class="k-moves">${buttons}${shells}</p>` : nothing;
-  }
-
-  /** Why what was tried comes to nothing, and the way back to where it still can. */
-  trouble() {
-    const {ctx, trial} = this.desk;
-    const {t} = ctx.i18n;
-    const why = trial.problem || (trial.way ? t('class.challenge.lost') : '');
-    if (!why) return nothing;
-    return html`<p class="k-note" data-announce>${why}</p>${trial.way ? html`<button type="button" class="button" @click=${() => trial.returnToSolvable()}>${t('class.challenge.back')}</button>` : nothing}`;
-  }
-
   // -- hands -------------------------------------------------------------------------------------------------
+
+  /** @param {boolean} up */
+  async moveHand(up) {
+    if (await this.desk.say('hand', {up}))
+      announce(this.desk.ctx.i18n.t(up ? 'class.hand.raised' : 'class.hand.lowered'));
+  }
 
   /** What this student has asked. */
   ownQuestions() {
@@ -290,22 +253,6 @@ export class StudentView {
     const written = model.you?.written ?? [];
     if (!written.length) return nothing;
     return html`<section class="card k-card k-hands"><ul class="k-written" role="list">${written.map(w => html`<li class=${w.done ? 'done' : ''}><span>${w.text}</span> <small>${t(w.done ? 'class.write.done' : 'class.write.waiting')}</small></li>`)}</ul></section>`;
-  }
-
-  /** It opens where it is asked for, and never off the screen: the bar is always there. */
-  write() {
-    const {t} = this.desk.ctx.i18n;
-    const send = async (/** @type {Event} */ e) => {
-      e.preventDefault();
-      const form = /** @type {HTMLFormElement} */ (e.target);
-      const text = String(new FormData(form).get('text') ?? '');
-      if (!(await this.desk.say('write', {text}))) return;
-      form.reset();
-      announce(t('class.write.sent'));
-      this.toggle('writing');
-    };
-    return html`<form class="k-write" @submit=${send} @keydown=${this.closeOnEscape('writing')}><textarea name="text" rows="2" maxlength="300" aria-required="true" aria-label=${t('class.write')} placeholder=${t('class.write.placeholder')}></textarea>
-      <div class="k-row"><button class="button primary">${t('class.write.send')}</button><button type="button" class="button" @click=${() => this.toggle('writing')}>${t('class.cancel')}</button></div></form>`;
   }
 
   rename() {
@@ -317,13 +264,10 @@ export class StudentView {
       const name = String(new FormData(/** @type {HTMLFormElement} */ (e.target)).get('name') ?? '');
       if (await this.desk.say('rename', {name})) this.toggle('naming');
     };
-    return html`<form class="k-row k-rename" @submit=${send} @keydown=${this.closeOnEscape('naming')}><input name="name" maxlength="24" autocomplete="nickname" required .value=${model.you?.name} aria-label=${t('class.name')}>
+    const closeOnEscape = (/** @type {KeyboardEvent} */ e) =>
+      e.key === 'Escape' && !e.isComposing && this.toggle('naming');
+    return html`<form class="k-row k-rename" @submit=${send} @keydown=${closeOnEscape}><input name="name" maxlength="24" autocomplete="nickname" required .value=${model.you?.name} aria-label=${t('class.name')}>
       <button class="button primary">${t('class.save')}</button></form>`;
-  }
-
-  /** @param {'writing'|'naming'} what */
-  closeOnEscape(what) {
-    return (/** @type {KeyboardEvent} */ e) => e.key === 'Escape' && !e.isComposing && this.toggle(what);
   }
 
   /** @param {'writing'|'naming'} what */
@@ -339,15 +283,10 @@ export class StudentView {
   /** To a cluster of one's own, always in sight; the main thing to do where the class is to try something. */
   explore() {
     const {agenda, ctx, follower, model, trial} = this.desk;
-    const {start, step} = trial;
+    const {start} = trial;
     if (model.isPredicting) return nothing;
     const due = start || (agenda.plan?.kind === 'explore' && !model.question);
-    const go = async () => {
-      const isInShop = start && step?.challenge?.isInShop;
-      if (!isInShop) follower?.explore(start);
-      if (start) await this.desk.say('try', {step: step?.id});
-      if (isInShop) location.assign(shopAddress(this.desk.lesson, step.id, this.desk.id));
-    };
+    const go = () => (start ? this.challenge.begin() : follower?.explore().then(bringStoryIntoView));
     return html`<button type="button" class="button ${due ? 'primary' : ''}" @click=${go}>${ctx.i18n.t(start ? 'class.challenge.start' : 'class.plan.explore')}</button>`;
   }
 
@@ -375,10 +314,10 @@ export class StudentView {
           : e.driver
             ? t('class.driver.other', {name: nameOf(e.driver, ctx.i18n)})
             : t('class.follow.yes');
-    const showsDetour = e.detour && !(model.drives || out || model.isLeadAway || e.driver);
+    const follows = !(model.drives || out || model.isLeadAway || e.driver);
     return html`<div class="k-bar-bottom"><h2 class="hidden k-own-controls">${t('class.own-controls')}</h2>
-      ${this.naming ? html`${this.rename()}${this.part('seat')}` : nothing}${this.writing ? this.write() : nothing}
-      <p class="k-me"><button type="button" class="k-name" aria-expanded=${String(this.naming)} title=${document.body.dataset.coursePage ? nothing : t('class.rename')} @click=${() => this.toggle('naming')}>${you?.name}</button> ${showsDetour ? html`<span class="k-aside">${detourInWords(this.desk)}<b class="k-aside-mark" aria-hidden="true">${t('class.aside')}</b></span>` : nothing}<span class="k-state ${out ? 'out' : ''}" data-announce="story">${state}</span>${e.ended ? nothing : toCourse(t)}
+      ${this.naming ? html`${this.rename()}${this.part('seat')}` : nothing}${this.writing ? writingForm(this.desk, () => this.toggle('writing')) : nothing}
+      <p class="k-me"><button type="button" class="k-name" aria-expanded=${String(this.naming)} title=${document.body.dataset.coursePage ? nothing : t('class.rename')} @click=${() => this.toggle('naming')}>${you?.name}</button> ${follows && e.detour ? html`<span class="k-aside">${detourInWords(this.desk)}<b class="k-aside-mark" aria-hidden="true">${t('class.aside')}</b></span>` : nothing}<span class="k-state ${out ? 'out' : follows ? 'hidden' : ''}" data-announce="story">${state}</span>${e.ended ? nothing : toCourse(t)}
         ${model.percent === USUAL_PERCENT ? nothing : html`<span class="k-state" data-announce>· ${t(`class.time.${model.percent}`)}</span>`}${this.leaveLink()}</p>
       ${out ? html`<p class="hidden" data-announce>${t('class.return.how')}</p>` : nothing}
       ${follower?.refused ? html`<p class="k-line" data-announce>${follower.refused}</p>` : nothing}
@@ -390,7 +329,7 @@ export class StudentView {
               ? html`<button type="button" class="button primary" data-focus @click=${() => follower.returnToLead()}>${t('class.return')}</button>`
               : this.explore()
         }
-        <button type="button" class="button" aria-pressed=${String(you?.hand)} @click=${() => this.desk.say('hand', {up: !you?.hand})}>${raised} ${t(you?.hand ? 'class.hand.down' : 'class.hand.up')}</button>
+        <button type="button" class="button k-raise ${you?.hand ? 'up' : ''}" @click=${() => this.moveHand(!you?.hand)}>${raised} ${t(you?.hand ? 'class.hand.down' : 'class.hand.up')}</button>
         <button type="button" class="button k-ask" aria-expanded=${String(this.writing)} @click=${() => this.toggle('writing')}>${t('class.write')}</button>
       </div></div>`;
   }

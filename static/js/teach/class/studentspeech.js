@@ -73,14 +73,16 @@ export class StudentSpeech extends Speech {
     this.say([...studentLines(desk, isQuestionFocused), ...this.openingLines(desk)]);
   }
 
-  /** The sentence with which a part arrives is no event of the run, so nothing else announces it.
+  /** The sentence with which a part arrives is no event of the run, so nothing else announces it, nor a lesson's title.
    * @param {Desk} desk @returns {Line[]} */
-  openingLines({agenda: {plan}, model}) {
+  openingLines({agenda: {plan}, lessonView, model}) {
     const sentence = shownSentence();
     const isShown = sentence && !document.body.matches('.arriving, .no-cluster, .ended');
     if (!plan?.begun || plan.at === this.openedPart || !isShown) return [];
     this.openedPart = plan.at;
     const isSaid = model.question || model.everybody.detour || sentence.matches('[data-announce]');
-    return isSaid ? [] : [[`opening ${plan.at}`, () => [sentence.textContent ?? ''], 'story']];
+    const title = plan.kind === 'lesson' && lessonView?.title;
+    const words = [title !== sentence.textContent && title, !isSaid && (sentence.textContent ?? '')];
+    return words.some(Boolean) ? [[`opening ${plan.at}`, () => words, 'story']] : [];
   }
 }

@@ -29,7 +29,7 @@
  *   beat?: number|null}} Place */
 /** @typedef {Question & {practice: Round}} Practised */
 /** @typedef {{question: Text, choices: Text[], reveal: Text, truth?: string, outcome?: string}} Predict */
-/** @typedef {Omit<LessonStep, 'predict'> & {predict: Predict|null, branch: string, over?: boolean}} Step */
+/** @typedef {Omit<LessonStep, 'predict'> & {predict: Predict|null, branch: string, over?: boolean, breaks: string[]}} Step */
 
 /**
  * @typedef {object} Says

@@ -39,6 +39,7 @@ export class Practice {
       null;
     /** @type {Map<string, SheetView>} by round, for a student after the class */ this.reviews = new Map();
     /** Why the last press did nothing. A page without a cluster shows no notices. */ this.problem = '';
+    /** The response that was confirmed last, as JSON. */ this.sent = 'null';
     /** The round and its phase when the page was last drawn. */ this.step = '';
   }
 
@@ -83,7 +84,8 @@ export class Practice {
       if (round.phase === 'open') desk.root.scrollTo(0, 0);
     }
     this.step = step;
-    if (!this.isStudent) requestAnimationFrame(() => this.fit());
+    if (this.isStudent) this.showConfirmation();
+    else requestAnimationFrame(() => this.fit());
   }
 
   /** Nobody scrolls a wall. A tall question stays larger with its form beside its picture. */
@@ -101,6 +103,14 @@ export class Practice {
         if (fits()) return;
       }
     }
+  }
+
+  /** At 400 %, it is far below the button or the field in which Enter was pressed. */
+  showConfirmation() {
+    const sent = JSON.stringify(this.response);
+    if (sent !== this.sent && this.round?.phase === 'open')
+      requestAnimationFrame(() => this.desk.root.querySelector('.k-own')?.scrollIntoView({block: 'nearest'}));
+    this.sent = sent;
   }
 
   /** @param {() => Promise<any>} work */
