@@ -164,7 +164,6 @@ def step_of(run: Run, span: Span, leads: bool, come: Advance) -> dict[str, Any]:
         "end": {"seq": span.end.seq, "time": span.end.time},
         "speed": float(Fraction(step.speed)) if step.speed else config.speed,
         "show": step.show or config.services[:1],
-        "breaks": run.broken_laws if step.panel == "laws" else [],
         **direction | ({} if is_told else {"beats": []}),
         "stress": {key: names for key, names in direction["stress"].items() if key not in withheld},
         "plain": run.lesson.about.plain,
@@ -174,6 +173,7 @@ def step_of(run: Run, span: Span, leads: bool, come: Advance) -> dict[str, Any]:
         "notes": {lang: spoken_text(texts[lang].notes) for lang in LANGS} if leads else {},
         "predict": _predict(span, texts, leads, over),
         "challenge": _challenge(run, span, texts) if over else None,
+        "breaks": run.broken_laws if step.panel == "laws" else [],
     }
 
 
