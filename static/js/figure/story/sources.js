@@ -47,7 +47,7 @@ export async function lookAhead(ctx, span = horizonOf(ctx).span) {
 const lookAheadIfAllowed = (ctx, span) =>
   lookAhead(ctx, span).catch(error => (error.code === 'no-look-ahead' ? null : Promise.reject(error)));
 
-/** Where timers are so long that none runs out within the far look-ahead, it begins to count at the first. @param {Ctx} ctx */
+/** In virtual µs. If no node's timer runs out within `FAR_SPAN_US`, that span begins when the first one does. @param {Ctx} ctx */
 function farSpanOf({store, lens}) {
   const dues = Object.values(store.viewAt(store.head)?.nodes ?? {}).flatMap(({status, services}) => {
     const {state, timers} = services[lens.service] ?? {};

@@ -71,8 +71,8 @@ export class Clicker {
     this.takenAt = press.at;
     markTaken(press);
     this.desk.follower?.guide?.take();
-    const isAnswered = press.isEarly && press.by > 0 && this.desk.agenda.plan?.at && this.desk.course?.showsOpening;
-    if (!isAnswered) this.move(press.by); // or nobody would see the lesson's first sentence
+    const skipsOpening = press.isEarly && press.by > 0 && this.desk.agenda.plan?.at && this.desk.course?.showsOpening;
+    if (!skipsOpening) this.move(press.by);
   }
 
   /** @param {number} by */

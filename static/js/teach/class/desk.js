@@ -221,7 +221,7 @@ export class Desk {
     body.classList.toggle('predicting', Boolean(question?.predicts));
     body.classList.toggle('explaining', Boolean(question?.explained) && !this.showsOwnCluster);
     const isStudentsTurn = ['voices', 'explore'].includes(everybody?.plan?.kind ?? '') && !everybody.detour;
-    body.classList.toggle('hearing', isStudentsTurn && !this.showsOwnCluster);
+    body.classList.toggle('students-turn', isStudentsTurn && !this.showsOwnCluster);
     body.classList.toggle('scripted-run', this.isRunScripted);
     body.classList.toggle('ended', Boolean(everybody?.ended));
     body.classList.toggle(

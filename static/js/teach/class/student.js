@@ -36,8 +36,6 @@ const LATER = {
  * That is a heading: Orca takes a paragraph for a neighbour that is removed, and then reads the bar aloud. */
 const WHAT_IS_ON = '.k-card h2:not(.hidden), .k-own-controls';
 
-const FIRST_QUESTION = 'q1';
-
 /** The parts of a question. What a student needs to answer, the result and the beginning of its reason never wait.
  * Nor does anything in a window that is so short that it scrolls. */
 const PROMPT = {
@@ -158,7 +156,7 @@ export class StudentView {
               : waiting && q.phase === 'open'
                 ? nothing // what is kept stands in its place, where a phone shows it
                 : q.phase === 'open'
-                  ? this.advice(q)
+                  ? html`<p class="k-note k-advice">${t('class.question.open')}</p>`
                   : html`<p class="k-note">${t('class.question.closed')}</p>`
           }
           ${
@@ -170,12 +168,6 @@ export class StudentView {
           }`
       }
     </section>`;
-  }
-
-  /** With the first question only. @param {Question} q */
-  advice(q) {
-    const {t} = this.desk.ctx.i18n;
-    return q.id === FIRST_QUESTION ? html`<p class="k-note k-advice">${t('class.question.open')}</p>` : nothing;
   }
 
   /** One paragraph for all verdicts: Orca reads a paragraph that replaces the one that it is on, as after a detour.
