@@ -21,8 +21,9 @@ from app.sim.timeline import Timeline
 from app.sim.trace import Event, encode_events
 
 MOST_EVENTS_PER_SECOND = 3_000
-MOST_EVENTS_AHEAD = 15_000
 """A look ahead ends after this many events for each virtual second of its span, because other rooms wait."""
+MOST_EVENTS_AHEAD = 15_000
+"""The limit for any span, and for one message that advances a branch."""
 PLANNING_SECONDS = 10.0
 """How long the clock waits for the first beat after a command that has asked for no look-ahead."""
 ABSENCE_SECONDS = 19.0

@@ -49,6 +49,7 @@ def play(page: Page, presses: str = "") -> str:
 
 
 def type_line(page: Page, client: str, line: str) -> None:
+    page.wait_for_selector("#z-line")  # the choice of clients is drawn with it
     if page.locator("[data-shell]").count():
         page.locator(f'[data-shell="{client}"]').click()
     page.locator("#z-line").fill(line)
