@@ -269,6 +269,7 @@ def test_every_screen_shows_the_panel_that_a_step_speaks_of(open_page, served, l
     lead.keyboard.press("PageDown")
     for page in (lead, wall, ada):
         expect(page.locator(f".k-panel {shown}").first).to_be_in_viewport()
+        expect(page.get_by_text("Click an event")).to_be_hidden()
     ada.get_by_role("button", name="Try it yourself").click()
     expect(ada.locator(".k-panel")).to_be_hidden()
 

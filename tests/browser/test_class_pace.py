@@ -332,3 +332,19 @@ def test_page_down_undoes_page_up_in_a_question_of_ones_own(open_page, served):
     press(lead, "Ask it again")
     expect(ada.locator('.k-way[aria-pressed="true"]')).to_have_text("Yes")
     expect(lead.locator(".k-next .primary")).to_have_text("Reveal answer")
+
+
+def test_an_explained_question_does_not_come_back_after_a_detour(open_page, served):
+    held, wall, ada = before_the_explanation(open_page, served)
+    lead = held.lead
+    press(lead, "Explain why")
+    expect(wall.locator(".k-why")).to_be_visible()
+    record(wall, ".caption-words")
+    crash(lead, "n3")
+    expect(wall.locator(".caption-words:visible")).to_contain_text("n3 is down")
+    assert [it for it in seen(wall) if "make n3 the leader" in it] == []
+    press(lead, "Back to the lesson")
+    for page in (wall, ada):
+        expect(page.locator(".k-caption:visible")).to_contain_text("make n3 the leader")
+        expect(page.locator(".k-asked")).to_have_count(0)
+    expect(lead.locator(".k-next .primary")).to_have_text("Next step")

@@ -123,3 +123,16 @@ def test_a_second_move_takes_effect_at_the_moment_on_the_screen(open_page, serve
     ada.evaluate(f"{CONTEXT}.story.changeSpeed('read')")
     expect(held.lead.get_by_text("Solved: 1 of 1")).to_be_visible()
     assert not times_heard(ada, "already moved on")
+
+
+@pytest.mark.parametrize(
+    ("lesson", "step", "said"),
+    [("the-shop", "your-turn", "Click a machine to crash it."), ("did-it-happen", "puzzle", "All machines")],
+)
+def test_a_challenge_invites_a_click_only_if_that_is_a_move(open_page, served, lesson, step, said):
+    held = on_lesson(open_page, served, lesson, step)
+    ada = held.phone("Ada")
+    held.play_at_reading_pace()
+    held.lead.keyboard.press("PageDown")
+    press(ada, "Start the challenge")
+    expect(ada.locator(".exploring .caption-words:visible")).to_contain_text(said)

@@ -166,7 +166,8 @@ class Cover(Base, frozen=True, tag="cover"):
 
 
 class Dismiss(Base, frozen=True, tag="dismiss"):
-    """The lead takes the question off the screens. The class keeps it."""
+    """The lead takes the question off the screens, or drops the revealed one that waits for a detour's end.
+    The class keeps it."""
 
 
 class Lock(Base, frozen=True, tag="lock"):

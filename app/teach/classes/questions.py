@@ -152,7 +152,11 @@ def _(event: Reopen, state: ClassState, by: str, at: int) -> tuple[ClassState, A
 
 @apply.register
 def _(event: Dismiss, state: ClassState, by: str, at: int) -> tuple[ClassState, Audience]:
-    """Take the question off the screens. The plan's question comes back if another one had replaced it."""
+    """Take the question off the screens. The plan's question comes back if another one had replaced it.
+    A revealed question that waits for the end of a detour does not come back."""
+    waiting = state.detour.question if state.detour and state.question is None else None
+    if state.detour and waiting is not None and state.questions[waiting].phase == "revealed":
+        return replace(state, detour=replace(state.detour, question=None)), Audience(lead=False)
     question = _open_question(state)
     back = None if question.planned or state.detour else state.planned_question(question.part)
     people = () if back is None else tuple(state.people)

@@ -42,6 +42,15 @@ def test_a_lessons_question_waits_with_its_answers() -> None:
     assert (back.question.id, back.question.answers) == ("q1", {"p1": "3"})
 
 
+def test_a_waiting_question_can_be_dismissed_once_it_is_revealed() -> None:
+    asked = after(a_class(), (LEAD, "ask", ASKED | {"step": "votes"}))
+    assert refusal(after(asked, (LEAD, "improvise", ORIGIN)), LEAD, "dismiss") == "class-no-question"
+    state = after(asked, (LEAD, "reveal", {}), (LEAD, "improvise", ORIGIN))
+    dismiss, resume = (LEAD, "dismiss", {}), (LEAD, "resume", {})
+    assert after(state, dismiss, resume).question is None
+    assert after(state, (LEAD, "ask", ASKED), dismiss, resume).question == state.questions[0]
+
+
 def test_a_question_that_was_asked_on_the_spot_stays() -> None:
     assert after(a_class(), (LEAD, "ask", ASKED), (LEAD, "improvise", ORIGIN)).question is not None
 

@@ -11,6 +11,8 @@ import {KIND_WEIGHT} from '../stage/weight.js';
 /** @typedef {import('../../types.js').Told} Told */
 /** @typedef {import('../../types.js').View} View */
 
+const [INVITATION, ALL_RUNNING] = ['situation.rest.try', 'situation.rest.all'];
+
 export class SituationTeller {
   /** @param {import('../../types.js').Ctx} ctx @param {import('./floor.js').Floor} floor */
   constructor(ctx, floor) {
@@ -35,7 +37,15 @@ export class SituationTeller {
 
   /** The situations that are true and have words, the most urgent first. @param {View} view */
   allIn(view) {
-    return situationsOf(view, this.ctx.lens).filter(({key}) => this.ctx.i18n.has(key));
+    return situationsOf(view, this.ctx.lens)
+      .filter(({key}) => this.ctx.i18n.has(key))
+      .map(told => (told.key === INVITATION && !this.mayCrash(view) ? {...told, key: ALL_RUNNING} : told));
+  }
+
+  /** False on a page that only watches, and in a challenge that has other moves. @param {View} view */
+  mayCrash(view) {
+    const {connection, playhead} = this.ctx;
+    return playhead.mayDrive && Object.keys(view.nodes).some(id => connection && !connection.forbids(`crash ${id}`));
   }
 
   /** @param {Told} situation */

@@ -60,7 +60,9 @@ function showEffect(desk, origin) {
   const {detour, ended, plan, plays} = desk.model.everybody;
   if (!playhead.following) playhead.follow();
   if (ended || plays || !(plan || desk.lesson)) return;
+  const {question, role} = desk.model;
   if (!detour) desk.say('improvise', origin);
+  if (role === 'lead' && question?.step && question.explained) desk.say('dismiss'); // nobody needs to read it again
   if (!detour || detour.seq === origin.seq) playhead.play();
 }
 
