@@ -103,6 +103,19 @@ class Ending:
             applied += self.run()
         return yes_if(any(rule == "free" for rule, _, _ in applied))
 
+    def wins(self):
+        chosen = [(node, data["value"]) for rule, node, data in self.run() if rule == "chosen"]
+        return yes_if((self.params["node"], self.params["first"]) in chosen)
+
+    def replaced(self):
+        """Every server proposes another value. One that has learned the choice begins the next instance."""
+        decree = max(decree_of(self.state(name).promised) for name in self.nodes)
+        self.give(*(f"tell {name} propose late" for name in self.up if not self.state(name).learned))
+        chosen = [data for rule, _, data in self.run() if rule == "chosen"]
+        return yes_if(
+            any(decree_of(it["ballot"]) == decree and it["value"] != self.params["chosen"] for it in chosen)
+        )
+
     def outcome(self):
         ended = {txn for s in self.before.values() for txn in getattr(s, "in_doubt", ())}
         begun = [data["txn"] for rule, _, data in self.run() if rule == "begin"]

@@ -26,7 +26,7 @@ QUESTIONS = {
     "raft": {"leader", "majority", "confirms", "write", "electable"},
     "zookeeper": {"leader", "majority"},
     "multi-paxos": {"leader", "majority", "confirms", "write"},
-    "paxos": {"value", "proposal"},
+    "paxos": {"value", "proposal", "wins", "replaced"},
     "2pc": {"outcome", "commits"},
     "3pc": {"outcome", "commits"},
     "quorum": {"write", "writable", "read"},
@@ -91,7 +91,7 @@ def endings_of(line, asked):
 def agrees(asked, endings):
     """What is certain happens in every run, and what is possible in some."""
     match asked["key"], asked["truth"]:
-        case "electable" | "writable", "yes":
+        case "electable" | "writable" | "wins", "yes":
             return "yes" in endings
         case _, "either":
             return {"first", "second"} <= endings
@@ -254,6 +254,25 @@ def test_a_crash_at_any_moment_of_a_transfer(ask, service, victim):
             truths.add(asked["truth"])
             assert agrees(asked, endings_of(line, asked)), (span, asked)
     assert {"commit", "blocked" if (service, victim) == ("2pc", "n1") else "abort"} <= truths
+
+
+@pytest.mark.parametrize(
+    ("fault", "reasons"),
+    [
+        (["crash n1"], {"orphan", "chosen", "majority"}),
+        (["crash n2", "crash n3"], {"free", "wins.yes", "chosen", "majority"}),
+        (["partition n1 n2 | n3 n4 n5"], {"wins.no", "chosen", "majority"}),
+        (["crash n2", "crash n3", "crash n4"], {"wins.no", "chosen", "minority"}),
+    ],
+)
+def test_a_fault_at_any_moment_of_a_ballot(ask, fault, reasons):
+    found = set()
+    for span in range(2_000, 150_000, 9_000):
+        line = settled("paxos", (["request c1 propose blue at n1"], span))
+        asked = ask(line, fault)
+        found.add(asked["reason"])
+        assert agrees(asked, endings_of(line, asked)), (span, asked)
+    assert found == reasons
 
 
 @pytest.mark.parametrize(

@@ -1,7 +1,7 @@
 /** Predictions for Paxos: which value is chosen in the latest instance. */
 
 import {decreeOf} from '../situations/paxos.js';
-import {byMajority, inFlight, isPlain, largestSide, trapped} from './cluster.js';
+import {byMajority, inFlight, isPlain, largestSide, trapped, yesOrNo} from './cluster.js';
 
 /** @import {Scene} from '../situations/scene.js' */
 /** @import {Prediction} from './cluster.js' */
@@ -23,18 +23,26 @@ const whichValue = ([first, second], truth, reason, counts) => ({
   choices: second ? ['first', 'second', 'either', 'no-value'] : ['first', 'no-value'],
 });
 
+/** The latest instance: who takes part in it, and the value that is chosen there. @param {Scene} scene */
+function instanceOf(scene) {
+  const decree = Math.max(...scene.members.map(id => decreeOf(scene.state(id).promised)));
+  const isCurrent = (/** @type {string} */ id) => decreeOf(scene.state(id).promised) === decree;
+  const states = scene.members.filter(isCurrent).map(id => scene.state(id));
+  return {isCurrent, states, chosen: chosenIn(states, scene.lens.majority(scene.members.length))};
+}
+
+/** @param {Scene} scene */
+const proposersIn = scene => scene.up.filter(id => scene.state(id).phase !== 'idle');
+
 /** Where a value is accepted but not chosen, it depends on who answers first whether it is adopted. Then nothing is asked.
  * @param {Scene} scene */
 function afterProposal(scene) {
   const {side, isMajority, counts} = largestSide(scene);
-  const decree = Math.max(...scene.members.map(id => decreeOf(scene.state(id).promised)));
-  const isCurrent = (/** @type {string} */ id) => decreeOf(scene.state(id).promised) === decree;
-  const states = scene.members.filter(isCurrent).map(id => scene.state(id));
+  const {isCurrent, states, chosen} = instanceOf(scene);
   const requests = inFlight(scene, 'ClientRequest');
-  const proposers = scene.up.filter(id => scene.state(id).phase !== 'idle');
+  const proposers = proposersIn(scene);
   const asked = [...proposers, ...requests.map(m => m.dst)];
   const wanted = [...proposers.map(id => scene.state(id).wanted), ...requests.map(m => m.fields.command.value)];
-  const chosen = chosenIn(states, counts.need);
   const values = [...new Set(chosen ? [chosen, ...wanted] : wanted)].sort();
   const isSimple = asked.every(id => isCurrent(id) && (side.includes(id) || !isMajority));
   if (!isSimple || !wanted.length || wanted.includes(null) || values.length > 2) return null;
@@ -47,10 +55,36 @@ function afterProposal(scene) {
     : whichValue(values, 'first', 'free', counts);
 }
 
+/** Whether the only proposer can get its value chosen. Null where another value, or an Accept that has left, could decide.
+ * @param {Scene} scene @param {string} node */
+function ofOnlyProposer(scene, node) {
+  const {wanted, phase} = scene.state(node);
+  const accepted = instanceOf(scene).states.flatMap(s => s.accepted?.value ?? []);
+  const {counts} = largestSide(scene);
+  const have = scene.reach(node).length;
+  const canWin = have >= counts.need;
+  const isDecided = canWin ? accepted.every(value => value === wanted) : phase === 'prepare' && !accepted.length;
+  return wanted && isDecided ? yesOrNo('wins', canWin, {...counts, have, node, first: wanted}) : null;
+}
+
+/** The question is about what a fault has hit: a choice that not all know of, a proposer, or its ballot.
+ * @param {Scene} before @param {Scene} scene */
+function afterFault(before, scene) {
+  const {isCurrent, chosen} = instanceOf(scene);
+  if (chosen && scene.up.some(id => scene.state(id).learned !== chosen))
+    return yesOrNo('replaced', false, {chosen}, 'chosen');
+  const usual = byMajority('proposal', scene);
+  if (inFlight(scene, 'ClientRequest').length) return afterProposal(scene) ?? usual;
+  const [node, ...rivals] = proposersIn(before);
+  if (!node || rivals.length || chosen || !isCurrent(node)) return usual;
+  if (scene.up.includes(node)) return ofOnlyProposer(scene, node) ?? usual;
+  return usual.truth === 'yes' ? {...usual, reason: 'orphan', params: {...usual.params, node}} : usual;
+}
+
 /** @param {import('../../figure/story/experiment.js').Experiment} experiment */
-export function paxos({scene, asks}) {
+export function paxos({before, scene, asks}) {
   const {proposers, acceptors, learners, distinguishedProposer} = scene.lens.described.options;
   if (!isPlain(scene) || trapped(scene).length || proposers || acceptors || learners || distinguishedProposer)
     return null;
-  return asks.length ? afterProposal(scene) : byMajority('proposal', scene);
+  return asks.length ? afterProposal(scene) : afterFault(before, scene);
 }
