@@ -103,3 +103,23 @@ def test_a_predicted_election_is_shown_though_the_lessons_timers_are_long(open_p
     for name in ("Let the class predict", "Reveal and play the run"):
         lead.get_by_role("button", name=name, exact=True).click()
     expect(lead.locator(".node.leads:not(.crashed)")).to_have_count(1)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("victim", "question", "ending"),
+    [
+        ("n2", "Can n1 still get blue chosen?", "c1 learns that blue is chosen"),
+        ("n1", "Can a new proposal get a majority?", "3 of 5 acceptors remain"),
+    ],
+)
+def test_a_detour_is_about_the_request_that_the_lesson_has_begun(open_page, served, victim, question, ending):
+    held = on_lesson(open_page, served, "paxos-parliament", "promise")
+    lead = held.lead
+    expect(lead.locator(".k-lesson")).to_be_visible()
+    crash(lead, victim)
+    lead.get_by_role("button", name="Let the class predict").click()
+    expect(lead.locator(".k-question")).to_contain_text(question)
+    lead.get_by_role("button", name="Reveal").first.click()
+    lead.locator('[data-action="story.result"][aria-disabled="false"]').click()
+    expect(lead.locator(".caption-words:visible")).to_contain_text(ending)

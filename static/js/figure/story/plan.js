@@ -3,6 +3,7 @@
 import {cutOffLeader} from '../../core/cutoff.js';
 import {reduce} from '../../core/reduce.js';
 import {COMPARISON} from '../../core/showing.js';
+import {Scene} from '../../lenses/situations/scene.js';
 import {compare} from './comparison.js';
 import {direct} from './director.js';
 import {Experiment} from './experiment.js';
@@ -33,6 +34,19 @@ export function originOf(store, [from, last], earlier) {
   const interrupted = earlier?.branch === store.branch && first.time < earlier.end ? earlier.origin.actions : [];
   /** @type {Origin['actions']} */ const actions = [[first.seq, last], ...interrupted.slice(0, MAX_INTERRUPTED)];
   return {since: first.seq - 1, began: first.time, horizon: first.time, actions, after: last};
+}
+
+/** The same origin as an interruption of the latest request that is still open, although no story of it was told here,
+ * as in a lesson's run. @param {Pick<Ctx, 'store'|'lens'>} ctx @param {Origin} origin @returns {Origin|undefined} */
+export function interrupting({store, lens}, origin) {
+  const before = store.viewAt(origin.since);
+  if (!before || origin.actions.length > 1) return undefined;
+  const waiting = new Scene(before, lens).waiting.map(({client}) => client);
+  const request = store
+    .range(store.oldest, origin.since)
+    .findLast(({kind, node, why}) => kind === 'request' && why.length && waiting.includes(node));
+  const isHeld = request && store.event(request.cause)?.kind === 'command' && store.viewAt(request.cause - 1);
+  return isHeld ? {...origin, actions: [...origin.actions, [request.cause, request.seq]]} : undefined;
 }
 
 /** The room takes no more in an origin. */
