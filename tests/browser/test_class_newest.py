@@ -186,3 +186,24 @@ def test_the_laws_stand_above_the_figure_in_a_short_window(open_page, served):
     ada.wait_for_function("() => (scrollTo(0, 0), document.querySelector('.k-panel h3'))")
     assert ada.evaluate("""() => document.querySelector('.k-panel').getBoundingClientRect().bottom
         <= document.querySelector('#stage').getBoundingClientRect().top + 1""")
+
+
+def test_trying_during_a_question_shows_the_cluster(open_page, served):
+    held = on_lesson(open_page, served, "raft-election", "votes")
+    lead, ada = held.lead, magnified(held)
+    lead.keyboard.press("x")
+    expect(ada.locator(".k-asked h2")).to_be_in_viewport(ratio=0.95)
+    ada.keyboard.press("Enter")
+    press(ada, "Try it yourself")
+    expect(ada.locator('.exploring [data-node="n3"] .body')).to_be_in_viewport()
+    assert not times_heard(ada, "Choose a node first")
+
+
+def test_a_failure_to_join_is_told_in_the_window(open_page):
+    page = open_page("/join", ready=False)
+    page.set_viewport_size(LAPTOP_MAGNIFIED)
+    expect(page.locator("#enter")).to_be_enabled()
+    page.route("**/api/join", lambda route: route.fulfill(body="<p>Log in to this network"))
+    page.locator("#code").fill("AAAAAAAA")
+    page.keyboard.press("Enter")
+    expect(page.locator("#problem:not(:empty)")).to_be_in_viewport(ratio=0.95)

@@ -1,5 +1,7 @@
 """A class goes from one lesson to the next, and its pages are loaded again."""
 
+import re
+
 import pytest
 from playwright.sync_api import expect
 
@@ -136,3 +138,24 @@ def test_a_challenge_invites_a_click_only_if_that_is_a_move(open_page, served, l
     held.lead.keyboard.press("PageDown")
     press(ada, "Start the challenge")
     expect(ada.locator(".exploring .caption-words:visible")).to_contain_text(said)
+
+
+def test_nobody_waits_for_a_goal_that_is_only_a_matter_of_time(open_page, served):
+    """The story ends when the majority is gone. At this speed, the candidate would come minutes later."""
+    held, ada = on_a_challenge(open_page, served)
+    press(ada, "Start the challenge")
+    expect(ada.locator('[data-node="n1"]').first).to_be_focused()
+    crash(ada, "n2")
+    expect(ada.locator(".caption-words:visible")).to_contain_text("n2 is down")
+    crash(ada, "n1")
+    expect(ada.locator(".caption-words:visible")).to_contain_text("Only 2 of 5")
+    ada.evaluate(f"{CONTEXT}.playhead.setSpeed(1 / 1000)")
+    expect(ada.locator(".k-verdict")).to_have_text("Solved!")
+
+
+def test_a_clients_rule_cites_one_paper(open_page, served):
+    held = on_lesson(open_page, served, "paxos-parliament", "absent")
+    ada = held.phone("Ada")
+    held.lead.keyboard.press("PageDown")
+    press(ada, "Start the challenge")
+    expect(ada.locator(".caption-source:visible")).to_have_text(re.compile(r"^Raft §8 · event"))

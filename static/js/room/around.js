@@ -114,6 +114,7 @@ function onKey(ctx, e) {
   if (isShellOpen() && /^[a-z]$/i.test(e.key) && isShortcut(e, AT_FIGURE_OR_PANEL)) return byId('z-line').focus(); // and is typed there
   const action = (isArrowOfStory(ctx, e) && ctx.actions.get(STORY_ARROWS[e.key])) || ctx.actions.forKey(e);
   if (!action || !isShortcut(e, placeOfKey(action, e.key))) return;
+  if (e.key === 'Enter' && ctx.actions.enabled(action.id) !== true) return; // a screen reader sends it from any text
   e.preventDefault();
   ctx.actions.run(action.id, action.id === 'page.select' ? e.key : undefined);
 }

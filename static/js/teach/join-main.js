@@ -37,6 +37,12 @@ function sayNameIsTaken(sentence) {
   byId('taken').scrollIntoView({block: 'nearest'});
 }
 
+/** @param {any} error @param {import('../types.js').Ctx['i18n']} i18n */
+function sayProblem(error, i18n) {
+  byId('problem').textContent = error.code ? error.message : i18n.t('join.unreachable');
+  byId('problem').scrollIntoView({block: 'nearest'});
+}
+
 /** @param {import('../types.js').Ctx['i18n']} i18n @param {boolean} unique a name that is taken makes no second seat */
 async function join(i18n, unique) {
   if (!takesCookies()) return;
@@ -58,7 +64,7 @@ async function join(i18n, unique) {
   } catch (error) {
     const refused = /** @type {any} */ (error);
     if (refused.code === 'class-name-taken') sayNameIsTaken(refused.message);
-    else byId('problem').textContent = refused.code ? refused.message : i18n.t('join.unreachable');
+    else sayProblem(refused, i18n);
     button.ariaDisabled = null;
   }
 }
@@ -70,9 +76,7 @@ async function openClassOnLesson(lesson, i18n) {
     const {url, token} = await fetchJson('/api/classes', {method: 'POST', body: JSON.stringify({lesson})});
     location.href = `${url}/lead#lead=${encodeURIComponent(token)}`;
   } catch (error) {
-    const refused = /** @type {any} */ (error);
-    byId('problem').textContent = refused.code ? refused.message : i18n.t('join.unreachable');
-    byId('problem').scrollIntoView({block: 'center'});
+    sayProblem(error, i18n);
   }
 }
 

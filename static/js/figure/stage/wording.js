@@ -73,10 +73,8 @@ export function sourceOf(ctx, event, reasons) {
     ', ',
   );
   const service = serviceName(ctx, lenses.of(event.service).service);
-  return [
-    sections.startsWith(service) ? sections : sections && `${service} ${sections}`, // clients do as Raft's, in all protocols
-    i18n.t('stage.event', {seq: event.seq}),
-  ]
+  const namesPaper = [service, 'Raft'].some(name => sections.startsWith(name)); // clients do as Raft's, in all protocols
+  return [namesPaper ? sections : sections && `${service} ${sections}`, i18n.t('stage.event', {seq: event.seq})]
     .filter(Boolean)
     .join(' · ');
 }

@@ -92,10 +92,20 @@ export class Trial {
         again: told.again ?? {},
         offered: told.moves ?? own?.moves ?? null,
       });
+      if (told.coming) await this.leapTo(told.coming);
     } catch (error) {
       const refused = /** @type {any} */ (error);
       Object.assign(this, {problem: refused.code ? refused.message : '', offered: null});
     }
+  }
+
+  /** Once the student's story has been told, nobody waits for a goal that is only a matter of time. @param {number} time */
+  async leapTo(time) {
+    const {playhead} = this.desk.ctx;
+    const player = playhead.roomPlayer;
+    const isIdle = playhead.following && playhead.playing && !playhead.telling && this.desk.follower?.isAlone;
+    if (!player || !isIdle || player.hasOwnStory || player.isPreparing) return;
+    if (await player.leapTo(view => view.time >= time)) player.cancel();
   }
 
   /** Asked at the press, because a condition may hold for less time than lies between two verdicts. @param {string} move */
