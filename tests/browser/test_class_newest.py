@@ -203,7 +203,7 @@ def test_a_failure_to_join_is_told_in_the_window(open_page):
     page = open_page("/join", ready=False)
     page.set_viewport_size(LAPTOP_MAGNIFIED)
     expect(page.locator("#enter")).to_be_enabled()
-    page.route("**/api/join", lambda route: route.fulfill(body="<p>Log in to this network"))
+    page.evaluate("() => { globalThis.fetch = () => Promise.reject(new TypeError('offline')); }")
     page.locator("#code").fill("AAAAAAAA")
     page.keyboard.press("Enter")
     expect(page.locator("#problem:not(:empty)")).to_be_in_viewport(ratio=0.95)

@@ -348,3 +348,20 @@ def test_an_explained_question_does_not_come_back_after_a_detour(open_page, serv
         expect(page.locator(".k-caption:visible")).to_contain_text("make n3 the leader")
         expect(page.locator(".k-asked")).to_have_count(0)
     expect(lead.locator(".k-next .primary")).to_have_text("Next step")
+
+
+def test_a_phone_keeps_the_board_when_a_question_comes_before_its_step(open_page, served):
+    held = on_plan(
+        open_page, served, {"kind": "lesson", "minutes": 5, "lesson": "paxos-parliament", "from": "promise"}
+    )
+    lead, ada = held.lead, held.phone("Ada")
+    quieten(lead)
+    lead.keyboard.press("PageDown")
+    ada.locator(".k-way").first.click()
+    expect(lead.get_by_text("1 of 1 answered")).to_be_visible()
+    press(lead, "Reveal answer")
+    through_sentences(lead, "Explain why")
+    expect(ada.locator(".k-caption")).to_contain_text("three promises")
+    served.inside(lambda: held.session.say(LEAD, Ask("choices", "Free?", ("Yes", "No"), step="accept")))
+    expect(ada.locator(".k-way").first).to_be_visible()
+    expect(ada.locator("#stage")).to_contain_class("on-board")

@@ -142,7 +142,7 @@ def test_a_challenge_invites_a_click_only_if_that_is_a_move(open_page, served, l
 
 def test_nobody_waits_for_a_goal_that_is_only_a_matter_of_time(open_page, served):
     """The story ends when the majority is gone. At this speed, the candidate would come minutes later."""
-    held, ada = on_a_challenge(open_page, served)
+    _, ada = on_a_challenge(open_page, served)
     press(ada, "Start the challenge")
     expect(ada.locator('[data-node="n1"]').first).to_be_focused()
     crash(ada, "n2")

@@ -31,8 +31,9 @@ export class LessonView {
       desk: {agenda, ctx, follower, model},
     } = this;
     const first = course.steps[0];
+    const asking = model.question?.phase === 'open' && model.question.step; // it comes before the lead's place
     const id =
-      (model.role === 'lead' ? course.current : (model.place?.step ?? course.reached)) ||
+      (model.role === 'lead' ? course.current : asking || (model.place?.step ?? course.reached)) ||
       (first && ctx.store.head <= first.start.seq ? course.opening : ''); // what has not been played is not true yet
     const taught = id && agenda.teaches && !follower?.exploring && !model.everybody?.detour;
     const telling = taught ? course.telling(id, ctx.playhead.shown, model.question, this.beat) : null;
@@ -40,8 +41,10 @@ export class LessonView {
     const isAtStart = !id && agenda.teaches && !follower?.exploring && this.isUntouched;
     /** @type {import('../../types.js').Parts|undefined} */
     const words = isAtStart ? [[this.title, 'strong', []]] : telling && this.isReturning ? [] : telling?.words;
-    this.direct(telling?.direction ?? {focus: [], hide: (isAtStart && first?.hide) || []});
-    if (telling || !taught || ctx.playhead.following) this.panel.show(telling?.panel ?? null); // it stays between two steps
+    const isBetweenSteps = Boolean(taught) && !telling && !ctx.playhead.following; // the board and the panel stay
+    const prefersBoard = isBetweenSteps && this.spotlight.root.matches('.on-board');
+    this.direct(telling?.direction ?? {focus: [], hide: (isAtStart && first?.hide) || [], prefersBoard});
+    if (!isBetweenSteps) this.panel.show(telling?.panel ?? null);
     const hasBoard = Boolean(ctx.lens.board) && !ctx.direction?.hide?.includes('board');
     if (telling) this.panel.root.classList.toggle('under-board', hasBoard);
     this.asks = Boolean(telling?.asks);
