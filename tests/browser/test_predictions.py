@@ -107,14 +107,17 @@ def test_a_predicted_election_is_shown_though_the_lessons_timers_are_long(open_p
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("victim", "question", "ending"),
+    ("step", "victim", "question", "ending"),
     [
-        ("n2", "Can n1 still get blue chosen?", "c1 learns that blue is chosen"),
-        ("n1", "Can a new proposal get a majority?", "3 of 5 acceptors remain"),
+        ("paxos-parliament/promise", "n2", "Can n1 still get blue chosen?", "c1 learns that blue is chosen"),
+        ("paxos-parliament/promise", "n1", "a new proposal", "With n1 down, its ballot stalls"),
+        ("paxos-parliament/accept", "n1", "a new proposal", "so it is chosen, although n1 never finds out"),
+        ("paxos-duel/duel", "n1", "a new proposal", "c2 "),
+        ("paxos-duel/duel", "n5", "a new proposal", "c1 "),
     ],
 )
-def test_a_detour_is_about_the_request_that_the_lesson_has_begun(open_page, served, victim, question, ending):
-    held = on_lesson(open_page, served, "paxos-parliament", "promise")
+def test_a_detour_is_about_the_lessons_open_request(open_page, served, step, victim, question, ending):
+    held = on_lesson(open_page, served, *step.split("/"))
     lead = held.lead
     expect(lead.locator(".k-lesson")).to_be_visible()
     crash(lead, victim)

@@ -271,6 +271,9 @@ def test_a_fault_at_any_moment_of_a_ballot(ask, fault, reasons):
         line = settled("paxos", (["request c1 propose blue at n1"], span))
         asked = ask(line, fault)
         found.add(asked["reason"])
+        if asked["reason"] == "orphan":
+            applied = Ending(line.sim, "paxos", {}, []).run()
+            assert "n1" not in [data["proposer"] for rule, _, data in applied if rule == "accept"]
         assert agrees(asked, endings_of(line, asked)), (span, asked)
     assert found == reasons
 

@@ -36,17 +36,18 @@ export function originOf(store, [from, last], earlier) {
   return {since: first.seq - 1, began: first.time, horizon: first.time, actions, after: last};
 }
 
-/** The same origin as an interruption of the latest request that is still open, although no story of it was told here,
- * as in a lesson's run. @param {Pick<Ctx, 'store'|'lens'>} ctx @param {Origin} origin @returns {Origin|undefined} */
-export function interrupting({store, lens}, origin) {
+/** The same origin as an interruption of each request that is still open, although no story of it was told here, as in
+ * a lesson's run. @param {Pick<Ctx, 'store'|'lens'>} ctx @param {Origin} origin @returns {Origin[]} */
+export function interruptions({store, lens}, origin) {
   const before = store.viewAt(origin.since);
-  if (!before || origin.actions.length > 1) return undefined;
-  const waiting = new Scene(before, lens).waiting.map(({client}) => client);
-  const request = store
-    .range(store.oldest, origin.since)
-    .findLast(({kind, node, why}) => kind === 'request' && why.length && waiting.includes(node));
-  const isHeld = request && store.event(request.cause)?.kind === 'command' && store.viewAt(request.cause - 1);
-  return isHeld ? {...origin, actions: [...origin.actions, [request.cause, request.seq]]} : undefined;
+  if (!before || origin.actions.length > 1) return [];
+  const requests = store.range(store.oldest, origin.since).filter(({kind, why}) => kind === 'request' && why.length);
+  const answered = Object.values(before.messages).map(({dst}) => dst);
+  return new Scene(before, lens).waiting
+    .filter(({client}) => !answered.includes(client))
+    .flatMap(({client}) => requests.findLast(({node}) => node === client) ?? [])
+    .filter(({cause}) => store.event(cause)?.kind === 'command' && store.viewAt(cause - 1))
+    .map(({cause, seq}) => ({...origin, actions: [...origin.actions, [cause, seq]]}));
 }
 
 /** The room takes no more in an origin. */

@@ -4,7 +4,7 @@ import {horizonOf} from '../../core/horizon.js';
 import {session} from '../../core/page.js';
 import {Future} from './future.js';
 import {endOf, msUntil} from './motion.js';
-import {firstTime, interrupting, originOf, planOf} from './plan.js';
+import {firstTime, interruptions, originOf, planOf} from './plan.js';
 
 /** @import {Ctx, View} from '../../types.js' */
 /** @import {LookAhead} from '../../core/wire.js' */
@@ -73,11 +73,10 @@ async function action(player, {events, branch, ahead}, isWanted) {
   const origin = isWanted() && store.branch === branch && originOf(store, events, player.openAction);
   if (!origin) return NOTHING;
   if (!ahead) return behind(player, origin, isWanted);
-  const inLecture = store.people.inClass && !store.isPrivate && interrupting(ctx, origin);
+  const inLecture = store.people.inClass && !store.isPrivate ? interruptions(ctx, origin) : [];
   const cut = (/** @type {Future} */ future) => {
     const planFrom = (/** @type {Origin} */ it) => planOf(ctx, {...it, horizon: future.now, after: future.seq}, future);
-    const whole = inLecture && planFrom(inLecture); // a lesson's client may wait for ever
-    const plan = whole && !whole.isOverdue ? whole : planFrom(origin);
+    const plan = inLecture.map(planFrom).find(it => !it.isOverdue) ?? planFrom(origin); // a client may wait for ever
     return {outcome: /** @type {const} */ ('leading'), plan, future};
   };
   const near = cut(new Future(ahead, branch));

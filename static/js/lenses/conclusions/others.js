@@ -4,9 +4,10 @@ import {bodyOf} from '../../core/events.js';
 import {leaders} from '../../core/leaders.js';
 import {machinesOf} from '../situations/hdfs.js';
 import {majority} from '../situations/leaders.js';
+import {compare, decreeOf, isSameBallot, limits} from '../situations/paxos.js';
 import {situationOf, situationsOf} from '../situations/scene.js';
 import {isNewInstance} from '../stories/paxos.js';
-import {noAnswer, plainAnswer, say, stuck} from './saying.js';
+import {noAnswer, plainAnswer, say, stuck, whatWorks} from './saying.js';
 
 /** @typedef {import('../../figure/story/experiment.js').Experiment} Experiment */
 /** @typedef {Partial<import('../../types.js').Conclusions>} Conclusions */
@@ -23,21 +24,19 @@ function rivalsIn([first, second]) {
   return {first: first.node, wanted: wanted(first), second: second.node, other: wanted(second)};
 }
 
-/** What is left of a proposal whose only proposer has crashed, once its messages have arrived. @param {Experiment} experiment */
-function orphaned(experiment) {
-  const {asks, scene} = experiment;
-  const [{node}] = asks;
+/** What is left of a proposal whose only proposer has crashed, once its messages have arrived.
+ * @param {Experiment} experiment @param {string} node */
+function orphaned({scene}, node) {
   const isInFlight = Object.values(scene.view.messages).some(m => m.src === node && m.service === scene.lens.service);
-  if (asks.length > 1 || scene.up.includes(node) || isInFlight) return null;
-  const own = experiment.all('accept').filter(({data}) => data.proposer === node);
-  const last = own.filter(({data}) => `${data.ballot}` === `${own.at(-1)?.data.ballot}`);
-  const params = {
-    node,
-    value: last[0]?.data.value,
-    have: new Set(last.map(it => it.node)).size,
-    of: scene.members.length,
-  };
-  return say(params.have >= majority(scene.members) ? 'paxos.orphan.chosen' : 'paxos.orphan', params, 'overrule');
+  if (scene.up.includes(node) || isInFlight) return null;
+  const decree = Math.max(...scene.members.map(id => decreeOf(scene.state(id).promised)));
+  const own = scene.members
+    .flatMap(id => scene.state(id).accepted ?? [])
+    .filter(({ballot}) => ballot.node === node && decreeOf(ballot) === decree)
+    .sort((a, b) => compare(b.ballot, a.ballot));
+  const have = own.filter(({ballot}) => isSameBallot(ballot, own[0].ballot)).length;
+  const params = {node, value: own[0]?.value, have, of: scene.members.length};
+  return say(have >= majority(scene.members) ? 'paxos.orphan.chosen' : 'paxos.orphan', params, 'overrule');
 }
 
 /** @type {Conclusions} */
@@ -55,9 +54,15 @@ export const paxos = {
     const chosen = experiment
       .all('chosen')
       .find(({node, data}) => asks.some(ask => ask.node === node) || hasLearned(data.value))?.data;
-    if (!chosen) return orphaned(experiment);
+    if (!chosen) return asks.length > 1 ? null : orphaned(experiment, asks[0].node);
     if (asks.length < 2) return say(isNew(experiment) ? 'paxos.decree' : 'paxos.final', chosen, 'overrule');
     return say(`paxos.${duelOf(experiment)}`, {...chosen, ...rivalsIn(asks)}, 'overrule');
+  },
+  fault(experiment) {
+    const {before, scene, interrupted} = experiment;
+    const [node, ...rivals] = before.up.filter(id => before.state(id).phase !== 'idle');
+    const isOrphaned = node && !rivals.length && !scene.up.includes(node) && !limits(scene)?.isStuck;
+    return isOrphaned && !interrupted ? orphaned(experiment, node) : whatWorks(experiment);
   },
   request(experiment) {
     const {request, answer} = experiment;

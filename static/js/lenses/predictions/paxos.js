@@ -55,30 +55,30 @@ function afterProposal(scene) {
     : whichValue(values, 'first', 'free', counts);
 }
 
-/** Whether the only proposer can get its value chosen. Null where another value, or an Accept that has left, could decide.
- * @param {Scene} scene @param {string} node */
-function ofOnlyProposer(scene, node) {
-  const {wanted, phase} = scene.state(node);
-  const accepted = instanceOf(scene).states.flatMap(s => s.accepted?.value ?? []);
-  const {counts} = largestSide(scene);
-  const have = scene.reach(node).length;
-  const canWin = have >= counts.need;
-  const isDecided = canWin ? accepted.every(value => value === wanted) : phase === 'prepare' && !accepted.length;
-  return wanted && isDecided ? yesOrNo('wins', canWin, {...counts, have, node, first: wanted}) : null;
+/** The server that proposes, if it is the only one and no value has been sent out. An Accept could decide, or be seen
+ * to arrive while the class answers. @param {Scene} scene */
+function preparerIn(scene) {
+  const {isCurrent, states} = instanceOf(scene);
+  const [node = '', ...rivals] = proposersIn(scene);
+  const isOpen = !rivals.length && states.every(s => !s.accepted) && !inFlight(scene, 'Accept').length;
+  return node && isOpen && isCurrent(node) && scene.state(node).phase === 'prepare' ? node : '';
 }
 
 /** The question is about what a fault has hit: a choice that not all know of, a proposer, or its ballot.
  * @param {Scene} before @param {Scene} scene */
 function afterFault(before, scene) {
-  const {isCurrent, chosen} = instanceOf(scene);
+  const {chosen} = instanceOf(scene);
   if (chosen && scene.up.some(id => scene.state(id).learned !== chosen))
     return yesOrNo('replaced', false, {chosen}, 'chosen');
   const usual = byMajority('proposal', scene);
   if (inFlight(scene, 'ClientRequest').length) return afterProposal(scene) ?? usual;
-  const [node, ...rivals] = proposersIn(before);
-  if (!node || rivals.length || chosen || !isCurrent(node)) return usual;
-  if (scene.up.includes(node)) return ofOnlyProposer(scene, node) ?? usual;
-  return usual.truth === 'yes' ? {...usual, reason: 'orphan', params: {...usual.params, node}} : usual;
+  const node = preparerIn(before);
+  const first = node && before.state(node).wanted;
+  if (!first) return usual;
+  const {counts, isMajority} = largestSide(scene);
+  if (!scene.up.includes(node)) return isMajority ? yesOrNo('proposal', true, {...counts, node}, 'orphan') : usual;
+  const have = scene.reach(node).length;
+  return yesOrNo('wins', have >= counts.need, {...counts, have, node, first});
 }
 
 /** @param {import('../../figure/story/experiment.js').Experiment} experiment */
