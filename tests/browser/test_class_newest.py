@@ -142,7 +142,7 @@ def test_the_window_shows_the_class_after_exploring_and_a_sentence_after_a_key(o
     expect_sentence(ada)
     press(ada, "Back to the class")
     expect_sentence(ada, held.lead.locator(".k-caption").inner_text())
-    press(ada, "Raise hand")
+    ada.get_by_role("button", name="Raise hand").press("Shift")
     lead.keyboard.press("x")
     expect(ada.locator(".k-bar-bottom")).to_be_in_viewport()
     expect_sentence(ada)
@@ -207,3 +207,16 @@ def test_a_failure_to_join_is_told_in_the_window(open_page):
     page.locator("#code").fill("AAAAAAAA")
     page.keyboard.press("Enter")
     expect(page.locator("#problem:not(:empty)")).to_be_in_viewport(ratio=0.95)
+
+
+def test_a_raised_hand_does_not_keep_the_next_sentence_waiting(open_page, served):
+    held = on_lesson(open_page, served, "raft-replication", "request")
+    lead, ada = held.lead, magnified(held)
+    lead.keyboard.press("PageDown")
+    expect_sentence(ada, "c1 asks")
+    ada.evaluate("() => { const now = performance.now(); performance.now = () => now; }")  # no wait ends
+    press(ada, "Raise hand")
+    wait_to_hear(ada, "Your hand is up")
+    expect(ada.locator(".k-bar-bottom")).to_be_in_viewport()
+    press(lead, "Next sentence")
+    expect_sentence(ada)

@@ -124,3 +124,35 @@ def test_no_picture_comes_before_its_lesson_and_a_low_phone_has_all_choices(
     held.lead.locator(".k-lesson .k-head .primary").click()
     expect(ada.locator(".k-asked h2")).to_be_in_viewport()
     expect(ada.locator(".k-way").nth(2)).to_be_in_viewport(ratio=1)
+
+
+HOLDING_SECONDS = """() => {
+  const later = setTimeout;
+  globalThis.held = [];
+  globalThis.setTimeout = (run, ms) => (ms === 1000 ? held.push(run) : later(run, ms));
+}"""
+
+
+@pytest.mark.slow
+def test_a_press_is_not_lost_to_answers_that_were_on_their_way(open_page: OpenPage, served: Served) -> None:
+    question = {"kind": "question", "minutes": 1, "ask": "number", "text": {"en": "How many?"}}
+    held = on_plan(open_page, served, question)
+    lead, ada = held.lead, held.phone("Ada")
+    lead.get_by_role("button", name="Begin").first.click()
+    ada.get_by_role("spinbutton").fill("2")
+    lead.evaluate(HOLDING_SECONDS)
+    lead.keyboard.press("PageDown")
+    expect(lead.get_by_text("Nobody has answered yet")).to_be_visible()
+    ada.keyboard.press("Enter")
+    expect(lead.get_by_text("1 of 1 answered")).to_be_visible()
+    lead.evaluate("() => held.forEach(run => run())")
+    expect(lead.get_by_role("button", name="Ask it again")).to_be_visible()
+
+
+@pytest.mark.slow
+def test_a_part_that_borrows_a_lessons_cluster_does_not_open_with_its_title(open_page, served):
+    held = on_plan(open_page, served, TIMERS, {"kind": "explore", "minutes": 1})
+    held.lead.get_by_role("button", name="Begin", exact=True).click()
+    held.lead.get_by_role("button", name="Next part").first.click()
+    expect(held.lead.locator("#k-plan")).to_have_text("Part 2 of 2")
+    expect(held.projector().locator("#stage")).to_have_attribute("data-title", "A plan")

@@ -74,7 +74,8 @@ async def _page(request: Request, session: Session, role: str) -> Response:
     place = place_of(request) if state.question else None
     picture = "" if is_secret else await picture_of_room(request, room.id, lenses[:1], place)
     # Until the page knows how the lesson or the question shows the cluster, a title stands in its place.
-    arriving = (room.record.title if state.lesson else session.class_facts.title) if is_secret else {}
+    is_in_lesson = state.lesson and (state.progress is None or state.progress.stage >= state.progress.at)
+    arriving = (room.record.title if is_in_lesson else session.class_facts.title) if is_secret else {}
     page = render(
         request, "class.html", later=("class", "student"), room_id=room.id, class_id=session.id,
         role=role, modules=modules, then=rest, lenses=" ".join(lenses), texts=texts_of(room.config.services),

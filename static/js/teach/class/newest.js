@@ -60,6 +60,11 @@ export class NewestInView {
     this.sentenceWaits = false;
   }
 
+  /** What the student came for is done, so the next sentence need not wait. */
+  release() {
+    this.usedAt = -Infinity;
+  }
+
   look() {
     if (!this.desk.model.everybody || !this.desk.model.you || document.hidden) return;
     this.noticeTurn();
@@ -93,7 +98,7 @@ export class NewestInView {
     else if (task && !q) this.turnTo(() => allShown(TASK)[0], TASK_MS);
     else this.turnTo(() => shownSentence() ?? card('.k-asked h2'));
     if (isVerdict && !pageScrolls()) card(q.explained ? '.k-why' : '.k-truth')?.scrollIntoView({block: 'nearest'}); // a phone's sheet scrolls
-    this.usedAt = -Infinity;
+    this.release();
   }
 
   /** A cluster that runs by itself does not take the window from a task. The run of a plan's question gives it back to

@@ -8,6 +8,9 @@ import {stillWorking, workingNote} from './moretime.js';
 /** @import {Desk} from './desk.js' */
 /** @typedef {import('./lead.js').LeadView} LeadView */
 
+/** The lead's count of answers can be this late. */
+const LATE_COUNT_MS = 1000;
+
 /** @param {Question} q */
 const voteOf = q => `${q.id} ${q.round}`;
 
@@ -37,8 +40,15 @@ export function revealByStep(view, q) {
   const warn = () => {
     view.warnedOf = voteOf(q);
     view.desk.draw();
+    setTimeout(() => revealIfAnswered(view), LATE_COUNT_MS);
   };
   return ['class.step.reveal', warn];
+}
+
+/** The answers that a press has waited for were already on their way. @param {LeadView} view */
+function revealIfAnswered(view) {
+  const q = view.desk.model.question;
+  if (q?.phase === 'open' && view.warnedOf === voteOf(q) && !awaitsMost(view, q)) view.goOn();
 }
 
 /** Opens a question again. A lesson returns to the moment before its answer. @param {LeadView} view @param {Question} q */

@@ -234,6 +234,7 @@ export class StudentView {
 
   /** @param {boolean} up */
   async moveHand(up) {
+    this.newest.release();
     if (await this.desk.say('hand', {up}))
       announce(this.desk.ctx.i18n.t(up ? 'class.hand.raised' : 'class.hand.lowered'));
   }
