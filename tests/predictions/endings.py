@@ -1,5 +1,7 @@
 """How a run really ends, in the choices of a prediction. Each function plays a copy of the run on."""
 
+from itertools import combinations
+
 from app.sim.errors import Refused
 from app.sim.grammar import parse
 from protocols.paxos.ballot import decree_of
@@ -115,6 +117,22 @@ class Ending:
         return yes_if(
             any(decree_of(it["ballot"]) == decree and it["value"] != self.params["chosen"] for it in chosen)
         )
+
+    def adopts(self):
+        """Each majority that can talk is restarted, which keeps only its disks, and then holds a ballot."""
+        is_cut = self.sim.cluster.network.is_severed
+        proposed = set()
+        for side in combinations(self.up, len(self.nodes) // 2 + 1):
+            if not any(is_cut(a, b) for a, b in combinations(side, 2)):
+                proposed.add(Ending(self.sim, self.service, self.params, [])._proposed_by(side))
+        return yes_if(proposed == {self.params["value"]})
+
+    def _proposed_by(self, side):
+        self.give(*(f"crash {name}" for name in self.sim.cluster.machines))
+        self.run()  # what is in flight is lost
+        proposer = max(side, key=lambda name: decree_of(self.state(name).promised))
+        self.give("heal", *(f"restart {name}" for name in side), f"tell {proposer} propose late")
+        return next(data["value"] for rule, _, data in self.run() if rule in ("free", "adopt"))
 
     def outcome(self):
         ended = {txn for s in self.before.values() for txn in getattr(s, "in_doubt", ())}

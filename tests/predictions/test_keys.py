@@ -26,7 +26,7 @@ QUESTIONS = {
     "raft": {"leader", "majority", "confirms", "write", "electable"},
     "zookeeper": {"leader", "majority"},
     "multi-paxos": {"leader", "majority", "confirms", "write"},
-    "paxos": {"value", "proposal", "wins", "replaced"},
+    "paxos": {"value", "proposal", "wins", "replaced", "adopts"},
     "2pc": {"outcome", "commits"},
     "3pc": {"outcome", "commits"},
     "quorum": {"write", "writable", "read"},
@@ -108,7 +108,7 @@ def requests_of(service, rng, number):
         ["crash n1 before save", "request c1 transfer 10 at n1"],
     ]
     return {
-        "zookeeper": [[f"tell c1 zk create /n{number}"]],
+        "zookeeper": [[f'tell c1 zk "create /n{number}"']],
         "paxos": [
             [f"tell {a} propose v{number}"],
             [f"tell {a} propose v{number}", f"tell {b} propose w{number}"],
@@ -260,8 +260,8 @@ def test_a_crash_at_any_moment_of_a_transfer(ask, service, victim):
     ("fault", "reasons"),
     [
         (["crash n1"], {"orphan", "chosen", "majority"}),
-        (["crash n2", "crash n3"], {"free", "wins.yes", "chosen", "majority"}),
-        (["partition n1 n2 | n3 n4 n5"], {"wins.no", "chosen", "majority"}),
+        (["crash n2", "crash n3"], {"free", "wins.yes", "adopts.yes", "chosen", "majority"}),
+        (["partition n1 n2 | n3 n4 n5"], {"wins.no", "adopts.none", "chosen", "majority"}),
         (["crash n2", "crash n3", "crash n4"], {"wins.no", "chosen", "minority"}),
     ],
 )
@@ -276,6 +276,28 @@ def test_a_fault_at_any_moment_of_a_ballot(ask, fault, reasons):
             assert "n1" not in [data["proposer"] for rule, _, data in applied if rule == "accept"]
         assert agrees(asked, endings_of(line, asked)), (span, asked)
     assert found == reasons
+
+
+RED_AT_TWO = [f"drop every Accept n1 -> {it}" for it in ("n3", "n4", "n5")] + ["tell n1 propose red"]
+BLUE_AT_ONE = ["crash n1", "drop every Promise n2 -> n3", "drop every Accept n3 -> *", "tell n3 propose blue"]
+
+
+@pytest.mark.parametrize(
+    ("steps", "victims", "reason"),
+    [
+        ([RED_AT_TWO], ["n1"], "adopts.none"),
+        ([RED_AT_TWO], ["n1", "n2"], "adopts.none"),
+        ([RED_AT_TWO], ["n3"], "adopts.yes"),
+        ([RED_AT_TWO, BLUE_AT_ONE], ["n2"], "adopts.yes"),
+        ([RED_AT_TWO, BLUE_AT_ONE], ["n3"], "adopts.other"),
+        ([RED_AT_TWO, BLUE_AT_ONE], ["n4", "n5"], "minority"),
+    ],
+)
+def test_what_a_new_ballot_must_propose_is_asked_while_messages_are_dropped(ask, steps, victims, reason):
+    line = settled("paxos", *((commands, 120_000) for commands in steps))
+    asked = ask(line, [f"crash {it}" for it in victims])
+    assert asked["reason"] == reason
+    assert agrees(asked, endings_of(line, asked))
 
 
 @pytest.mark.parametrize(

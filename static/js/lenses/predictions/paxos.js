@@ -1,6 +1,6 @@
 /** Predictions for Paxos: which value is chosen in the latest instance. */
 
-import {decreeOf} from '../situations/paxos.js';
+import {compare, decreeOf} from '../situations/paxos.js';
 import {byMajority, inFlight, isPlain, largestSide, trapped, yesOrNo} from './cluster.js';
 
 /** @import {Scene} from '../situations/scene.js' */
@@ -64,12 +64,39 @@ function preparerIn(scene) {
   return node && isOpen && isCurrent(node) && scene.state(node).phase === 'prepare' ? node : '';
 }
 
-/** The question is about what a fault has hit: a choice that not all know of, a proposer, or its ballot.
- * @param {Scene} before @param {Scene} scene */
-function afterFault(before, scene) {
+/** Whether a new ballot must adopt the value with the highest ballot, whichever majority answers it. An Accept in flight
+ * could change that if it has another value, and a crashed proposer's is seen to arrive while the class answers.
+ * @param {Scene} scene */
+function adoptionIn(scene) {
+  const {side, counts} = largestSide(scene);
+  const {isCurrent} = instanceOf(scene);
+  const reportOf = (/** @type {string} */ id) => (isCurrent(id) && scene.state(id).accepted) || null;
+  const byBallot = (/** @type {string[]} */ ids) => [
+    ...ids.filter(id => !reportOf(id)),
+    ...ids.filter(reportOf).sort((a, b) => compare(reportOf(a).ballot, reportOf(b).ballot)),
+  ];
+  const value = reportOf(byBallot(scene.members).at(-1) ?? '')?.value;
+  const mayChangeIt = inFlight(scene, 'Accept').some(m => m.fields.value !== value || !scene.up.includes(m.src));
+  if (!value || side.length < counts.need || mayChangeIt) return null;
+  // In this order, each server from the `need`-th on has the highest report of some majority.
+  const ordered = byBallot(side);
+  const last = ordered.findIndex((id, i) => i + 1 >= counts.need && reportOf(id)?.value !== value);
+  if (last < 0) return yesOrNo('adopts', true, {value});
+  const nodes = ordered.slice(last + 1 - counts.need, last + 1).sort();
+  const other = reportOf(ordered[last])?.value;
+  return yesOrNo('adopts', false, {value, nodes, other}, other ? 'adopts.other' : 'adopts.none');
+}
+
+/** A question about what the acceptors hold. No lost or late message changes its key. @param {Scene} scene */
+function aboutSafety(scene) {
   const {chosen} = instanceOf(scene);
-  if (chosen && scene.up.some(id => scene.state(id).learned !== chosen))
-    return yesOrNo('replaced', false, {chosen}, 'chosen');
+  if (!chosen) return adoptionIn(scene);
+  const isKnown = scene.up.every(id => scene.state(id).learned === chosen);
+  return isKnown ? null : yesOrNo('replaced', false, {chosen}, 'chosen');
+}
+
+/** The question is about what a fault has hit: a proposer, or its ballot. @param {Scene} before @param {Scene} scene */
+function afterFault(before, scene) {
   const usual = byMajority('proposal', scene);
   if (inFlight(scene, 'ClientRequest').length) return afterProposal(scene) ?? usual;
   const node = preparerIn(before);
@@ -84,7 +111,9 @@ function afterFault(before, scene) {
 /** @param {import('../../figure/story/experiment.js').Experiment} experiment */
 export function paxos({before, scene, asks}) {
   const {proposers, acceptors, learners, distinguishedProposer} = scene.lens.described.options;
-  if (!isPlain(scene) || trapped(scene).length || proposers || acceptors || learners || distinguishedProposer)
-    return null;
-  return asks.length ? afterProposal(scene) : afterFault(before, scene);
+  if (trapped(scene).length || proposers || acceptors || learners || distinguishedProposer) return null;
+  if (asks.length) return isPlain(scene) ? afterProposal(scene) : null;
+  if (!isPlain(scene, scene.view.network.rules)) return null;
+  const mayRulesDecide = !isPlain(scene) && largestSide(scene).isMajority;
+  return aboutSafety(scene) ?? (mayRulesDecide ? null : afterFault(before, scene));
 }
