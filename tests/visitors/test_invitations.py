@@ -168,7 +168,7 @@ def test_paxos_is_never_asked_for_the_value_that_it_has_chosen(browser: Browser)
         for _ in range(4):
             [said] = press(visitor, "Try to change it").conclusion
             assert said["key"] == "conclusion.paxos.other"
-    assert "No promise reports" in " ".join(press(visitor, "Propose a value").said)
+    assert "received reports a value" in " ".join(press(visitor, "Propose a value").said)
 
 
 def test_each_write_to_the_quorum_store_can_be_told_from_the_one_before(browser: Browser) -> None:

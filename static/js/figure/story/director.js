@@ -4,6 +4,7 @@
  */
 
 import {ENDS, FAULTS} from '../../core/events.js';
+import {saysStuck} from '../../lenses/conclusions/saying.js';
 import {REPAIRS} from '../../lenses/invitations.js';
 import {ownStory, plainStory} from '../../lenses/stories/all.js';
 import {isEqual} from '../../lenses/stories/cues.js';
@@ -71,19 +72,25 @@ export function direct(lens, stretch, experiment) {
 }
 
 /** Finds the opening sentence of an action's story, and the first moment at which the action has a conclusion. A request that
- * the action has interrupted can have its `answer` long before. @param {Experiment} experiment @param {Run} run */
+ * the action has interrupted can have its `answer` long before. A service that is stuck may still answer from messages that
+ * were in flight, so being stuck is the conclusion only if no answer comes. @param {Experiment} experiment @param {Run} run */
 function follow(experiment, run) {
   /** @type {Sentence|undefined} */ let question;
   /** @type {{time: number, sentence: Sentence}|undefined} */ let answer;
+  let stuck;
   for (const {time, events, view} of run.moments()) {
     experiment.advance(events, view, time);
-    if (time < experiment.given) continue;
+    if (time < experiment.given || (stuck && experiment.isUnanswered)) continue;
     question ??= experiment.question;
     const [sentence] = answer ? [] : [experiment.interrupted?.concludeAsk() ?? []].flat();
-    if (sentence && !sentence.needsRepair) answer = {time, sentence};
+    if (sentence && !saysStuck(sentence)) answer = {time, sentence};
     const conclusion = experiment.conclude(false);
-    if (conclusion) return {question, time, conclusion, isOverdue: false, answer};
+    if (!conclusion) continue;
+    const found = {question, time, conclusion, isOverdue: false, answer};
+    if (!experiment.isUnanswered || !conclusion.some(saysStuck)) return found;
+    stuck = found;
   }
+  if (stuck) return stuck;
   experiment.advance([], run.sceneAt(run.end).view, run.end);
   const conclusion = experiment.conclude(true) ?? [];
   return {question: question ?? experiment.question, time: run.end, conclusion, isOverdue: true, answer};
@@ -99,9 +106,12 @@ function lastAnswer({request, given}, run) {
   return {from: given, to: ended.time, key: 'beat.last-answer', params: {client}, phase: 'request', message: reply.id};
 }
 
-/** The opening cue, which says what the viewer did. It lasts until the first consequence. @param {Sentence} question @param {Experiment} experiment
+/** The opening cue, which says what the viewer did. It lasts until the first consequence. In the middle of a request it
+ * stands still, so that a second fault hits the same moment.
+ * @param {Sentence} question @param {Experiment} experiment
  * @param {Pick<Cue, 'from'|'txn'|'cause'>} first what comes of it first @returns {Cue} */
-function openingOf({key, params}, {given, asks}, {from: until, txn, cause}) {
+function openingOf({key, params}, {given, asks, interrupted}, {from, txn, cause}) {
+  const until = interrupted ? given : from;
   const timers = !asks.length && until > given && !cause?.message;
   return {from: given, to: until - 1, key, params, phase: asks.length ? 'request' : 'fault', timers, txn, ...cause};
 }

@@ -5,7 +5,7 @@
 
 import {ENDS, FAULTS} from '../../core/events.js';
 import {conclusionsOf} from '../../lenses/conclusions/all.js';
-import {noAnswer, say} from '../../lenses/conclusions/saying.js';
+import {noAnswer, say, saysStuck} from '../../lenses/conclusions/saying.js';
 import {Scene, situationOf} from '../../lenses/situations/scene.js';
 
 /** @typedef {import('../../types.js').Event} TraceEvent */
@@ -132,11 +132,21 @@ export class Experiment {
     return situation ? [open, situation] : [open];
   }
 
+  /** What its own request or order has come to, or null. */
+  get result() {
+    return this.request ? this.conclusions.request(this) : (this.conclusions.order?.(this) ?? null);
+  }
+
+  /** Whether something was asked, by these commands or before them, that has no result yet. @returns {boolean} */
+  get isUnanswered() {
+    const asked = this.interrupted ?? this;
+    return asked.asks.length > 0 && !asked.result;
+  }
+
   concludeAsk() {
-    const {conclusions, request} = this;
-    const found = request ? conclusions.request(this) : (conclusions.order?.(this) ?? null);
-    if (found || this.elapsed < REQUEST_SETTLES_US || this.answer) return found;
-    return conclusions.obstacle?.(this) ?? null;
+    const {result} = this;
+    if (result || this.elapsed < REQUEST_SETTLES_US || this.answer) return result;
+    return this.conclusions.obstacle?.(this) ?? null;
   }
 
   /** What the faults have come to, and then what has become of the request that they interrupted. @param {boolean} isOverdue */
@@ -150,6 +160,7 @@ export class Experiment {
     if (!ofRequest) return isOverdue ? own : null;
     const sentences = [ofRequest].flat();
     if (txn && txn === sentences[0].params.txn) return first.next ? own : sentences;
+    if (saysStuck(first) && !sentences.some(saysStuck)) return [sentences[0], first]; // it was answered in time
     const isStatus = first.isStatus || 'weight' in first; // only situations have a weight, and they are statuses too
     return isStatus || sentences.some(({key}) => key === first.key) ? sentences : [first, sentences[0]];
   }

@@ -4,7 +4,7 @@ import {bodyOf} from '../../core/events.js';
 import {leaders} from '../../core/leaders.js';
 import {machinesOf} from '../situations/hdfs.js';
 import {majority} from '../situations/leaders.js';
-import {compare, decreeOf, isSameBallot, limits} from '../situations/paxos.js';
+import {compare, decreeOf, isOutbid, isSameBallot, limits} from '../situations/paxos.js';
 import {situationOf, situationsOf} from '../situations/scene.js';
 import {isNewInstance} from '../stories/paxos.js';
 import {noAnswer, plainAnswer, say, stuck, whatWorks} from './saying.js';
@@ -36,7 +36,8 @@ function orphaned({scene}, node) {
     .sort((a, b) => compare(b.ballot, a.ballot));
   const have = own.filter(({ballot}) => isSameBallot(ballot, own[0].ballot)).length;
   const params = {node, value: own[0]?.value, have, of: scene.members.length};
-  return say(have >= majority(scene.members) ? 'paxos.orphan.chosen' : 'paxos.orphan', params, 'overrule');
+  if (have >= majority(scene.members)) return say('paxos.orphan.chosen', params, 'overrule');
+  return limits(scene)?.isStuck ? null : say('paxos.orphan', params, 'overrule');
 }
 
 /** @type {Conclusions} */
@@ -62,7 +63,7 @@ export const paxos = {
     const {before, scene, interrupted} = experiment;
     const [node, ...rivals] = before.up.filter(id => before.state(id).phase !== 'idle');
     const isOrphaned = node && !rivals.length && !scene.up.includes(node) && !limits(scene)?.isStuck;
-    return isOrphaned && !interrupted ? orphaned(experiment, node) : whatWorks(experiment);
+    return isOrphaned && !interrupted && !isOutbid(before, node) ? orphaned(experiment, node) : whatWorks(experiment);
   },
   request(experiment) {
     const {request, answer} = experiment;

@@ -15,6 +15,9 @@ export const noAnswer = request => say('no-answer', request, '', {needsRepair: t
 
 export const nothingRuns = () => say('none', {}, '', {needsRepair: true});
 
+/** Whether a sentence says that nothing more can be done without a repair. @param {Sentence & {isStuck?: boolean}} sentence */
+export const saysStuck = ({needsRepair, isStuck}) => Boolean(needsRepair || isStuck);
+
 /** What the service can no longer do, or that nothing is missing. @param {Experiment} experiment @returns {Sentence} */
 export function whatWorks({scene, lens, faults}) {
   const [lie] = faults.filter(({kind}) => kind === 'byzantine');

@@ -6,20 +6,24 @@ import {CALM, TROUBLE, TURN, WORK, absent, atRest, stuckIn, tell, withSlots} fro
 /** @typedef {import('./scene.js').Scene} Scene */
 /** @typedef {{id: string, s: Record<string, any>}} Server */
 
-/** @param {Scene} scene @returns {import('../../types.js').Situations} */
-export function situation(scene) {
+/** The latest decree: its running servers, its acceptors, and its value if one is chosen. @param {Scene} scene */
+function latestIn(scene) {
   const decree = Math.max(0, ...scene.up.map(id => decreeOf(scene.state(id).promised)));
   const all = scene.members.map(id => ({id, s: inDecree(scene.state(id), decree)}));
   const servers = all.filter(({id}) => scene.up.includes(id));
   const acceptors = all.filter(({id}) => acceptorsOf(scene).includes(id));
+  return {servers, acceptors, value: servers.find(({s}) => isSaid(s.learned))?.s.learned ?? chosenBy(acceptors)};
+}
+
+/** @param {Scene} scene @returns {import('../../types.js').Situations} */
+export function situation(scene) {
+  const {servers, acceptors, value} = latestIn(scene);
   const active = servers.filter(({s}) => s.phase && s.phase !== 'idle').sort((a, b) => compare(b.s.ballot, a.s.ballot));
-  const value = servers.find(({s}) => isSaid(s.learned))?.s.learned ?? chosenBy(acceptors);
   const proposals = active.map(proposer => proposing(proposer, acceptors));
   const left = limits(scene);
   if (isSaid(value)) {
     const unaware = proposals.filter(told => told.params.wanted !== undefined); // it may be chosen, for all that they know
-    const stays = left?.isStuck ? tell('paxos.stays', {...left.params, value}, TROUBLE, value) : null;
-    return [stays, ...unaware, ...tellChosen(scene, servers, value, active), ...proposals];
+    return [left?.isStuck ? left : null, ...unaware, ...tellChosen(scene, servers, value, active), ...proposals];
   }
   if (left?.isStuck) return [left];
   return [active.length > 1 ? duel(active) : null, ...proposals, active.length ? null : tellIdle(scene, servers)];
@@ -36,13 +40,20 @@ export function limits(scene) {
   const names = acceptorsOf(scene);
   const running = scene.up.filter(id => names.includes(id)).length;
   const count = {have: scene.largest(names), of: names.length, need: majority(names)};
-  if (running < count.need) return stuckIn(tell('paxos.crashed', {...count, have: running}, TROUBLE));
-  if (count.have < count.need) return stuckIn(tell('paxos.cut', count, TROUBLE));
+  if (running < count.need) return withoutMajority(scene, 'paxos.crashed', {...count, have: running});
+  if (count.have < count.need) return withoutMajority(scene, 'paxos.cut', count);
   const nodes = absent(scene);
   const left = names.filter(id => !nodes.includes(id));
   if (!nodes.length || left.length < count.need) return null;
   const told = tell('paxos.without', {...count, have: left.length, nodes}, CALM, nodes.join());
   return withSlots(told, 'majority', count.need, left);
+}
+
+/** The loss of a majority does not undo a choice. @param {Scene} scene @param {string} key for when there is none
+ * @param {Record<string, number>} count */
+function withoutMajority(scene, key, count) {
+  const {value} = latestIn(scene);
+  return stuckIn(isSaid(value) ? tell('paxos.stays', {...count, value}, TROUBLE, value) : tell(key, count, TROUBLE));
 }
 
 /** @param {any} value */
@@ -54,6 +65,13 @@ export const decreeOf = ballot => ballot?.decree ?? 0;
 /** Negative if the first is the lower one. @param {any} a @param {any} b */
 export const compare = (a, b) =>
   decreeOf(a) - decreeOf(b) || a.round - b.round || Number(a.node > b.node) - Number(a.node < b.node);
+
+/** Whether a majority has promised more than this proposer's ballot. @param {Scene} scene @param {string} node */
+export function isOutbid(scene, node) {
+  const {ballot} = scene.state(node);
+  const promises = acceptorsOf(scene).map(id => scene.state(id).promised);
+  return promises.filter(it => it && compare(it, ballot) > 0).length >= majority(acceptorsOf(scene));
+}
 
 /** What a node knows of this decree: of one that is over, it may still have the value. @param {Record<string, any>} s
  * @param {number} decree @returns {Record<string, any>} */

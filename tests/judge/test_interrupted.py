@@ -1,0 +1,106 @@
+"""A fault at any moment of a request: its story agrees with what the run does afterwards."""
+
+import json
+import subprocess
+from pathlib import Path
+
+import pytest
+
+from app.sim.config import read_config
+from app.sim.describe import describe_services
+from app.sim.evaluation import leader
+from app.sim.timeline import Timeline
+from app.sim.trace import encode
+from tests.judge.runs import NODE
+from tests.sweeping import sampled
+
+REQUESTS = {
+    "paxos": "request c1 propose blue at {0}",
+    "raft": "request c1 put x 1 at {0}",
+    "multi-paxos": "request c1 put x 1 at {0}",
+    "zab": "request c1 put x 1 at {0}",
+    "zookeeper": 'tell c1 zk "create /a"',
+}
+FAULTS = {
+    "majority": "crash {1}; crash {2}; crash {3}",
+    "all": "crash {0}; crash {1}; crash {2}; crash {3}; crash {4}",
+    "three-sides": "partition {0} {1} | {2} {3} | {4}",
+}
+"""Each leaves no majority. The first server leads, or is asked."""
+
+
+@pytest.fixture(scope="module")
+def direct():
+    command = [str(NODE), str(Path(__file__).with_name("interrupted.js"))]
+    with subprocess.Popen(command, stdin=subprocess.PIPE, stdout=subprocess.PIPE) as page:
+
+        def direct(run):
+            page.stdin.write(encode(run) + b"\n")
+            page.stdin.flush()
+            return json.loads(page.stdout.readline())
+
+        yield direct
+
+
+def passing(line, span):
+    head = line.head
+    line.advance(line.time + span)
+    return line.events(head + 1, line.head)
+
+
+def has_answer(events):
+    return any(rule in ("answered", "answer-to") for event in events for rule, _ in event.why)
+
+
+def interrupted_runs(service, request, fault):
+    """Yield one for each moment before the answer."""
+    config = read_config({"services": [service], "nodes": 5, "clients": 1, "network": {"delay": "20ms"}})
+    for span in range(5_000, 400_000, 11_000):
+        line = Timeline(config)
+        line.advance(1_500_000)
+        first = leader(line.sim.cluster)
+        names = sorted(config.nodes, key=lambda name: not first or name != first.machine.name)
+        run = {"services": describe_services(config), "show": service, "start": line.view()}
+        events = [line.execute(request.format(*names)), passing(line, span)]
+        if has_answer(events[-1]):
+            return
+        run["before"] = line.view()
+        events.append([event for text in fault.format(*names).split("; ") for event in line.execute(text)])
+        events.append(passing(line, 1_000_000))
+        yield run | {"events": events, "end": line.time}
+
+
+def keys_of(beats):
+    return [beat["key"].partition(".")[2] for beat in beats]
+
+
+@pytest.mark.parametrize(
+    ("service", "fault"),
+    sampled([(a, b) for a in REQUESTS for b in FAULTS], [("paxos", "majority"), ("raft", "three-sides")]),
+)
+def test_no_answer_is_told_only_if_none_comes(direct, service, fault):
+    endings = set()
+    for run in interrupted_runs(service, REQUESTS[service], FAULTS[fault]):
+        opening, *later = direct(run)
+        is_answered = has_answer(run["events"][-1])
+        assert is_answered == {"no-answer", "no-service"}.isdisjoint(keys_of(later)), keys_of(later)
+        assert keys_of(later)[-1].startswith(("majority.", "none", "paxos.")), "the loss is told last"
+        assert opening["to"] == opening["from"], "a second fault would hit a later moment"
+        endings.add(is_answered)
+    assert endings == {True, False}
+
+
+@pytest.mark.parametrize("fault", ["majority", "three-sides"])
+def test_a_value_that_a_majority_has_accepted_stays_chosen(direct, fault):
+    endings = set()
+    for run in interrupted_runs("paxos", REQUESTS["paxos"], FAULTS[fault]):
+        _, before, _, after = run["events"]
+        is_chosen = sum(rule == "accept" for event in (*before, *after) for rule, _ in event.why) >= 3
+        assert is_chosen == (keys_of(direct(run))[-1] == "paxos.stays")
+        endings.add(is_chosen)
+    assert endings == {True, False}
+
+
+def test_no_other_server_is_said_to_propose_when_none_runs(direct):
+    for run in interrupted_runs("paxos", "tell n1 propose blue", FAULTS["all"]):
+        assert "paxos.orphan" not in keys_of(direct(run))
