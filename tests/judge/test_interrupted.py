@@ -52,12 +52,14 @@ def has_answer(events):
     return any(rule in ("answered", "answer-to") for event in events for rule, _ in event.why)
 
 
-def interrupted_runs(service, request, fault):
-    """Yield one for each moment before the answer."""
-    config = read_config({"services": [service], "nodes": 5, "clients": 1, "network": {"delay": "20ms"}})
+def interrupted_runs(service, request, fault, down=(), delay="20ms"):
+    """Yield one for each moment before the answer. The servers in `down` have crashed before the request."""
+    config = read_config({"services": [service], "nodes": 5, "clients": 1, "network": {"delay": delay}})
     for span in range(5_000, 400_000, 11_000):
         line = Timeline(config)
         line.advance(1_500_000)
+        for name in down:
+            line.execute(f"crash {name}")
         first = leader(line.sim.cluster)
         names = sorted(config.nodes, key=lambda name: not first or name != first.machine.name)
         run = {"services": describe_services(config), "show": service, "start": line.view()}
@@ -90,15 +92,21 @@ def test_no_answer_is_told_only_if_none_comes(direct, service, fault):
     assert endings == {True, False}
 
 
-@pytest.mark.parametrize("fault", ["majority", "three-sides"])
+@pytest.mark.parametrize("fault", [FAULTS["majority"], FAULTS["three-sides"], "crash n1; crash n2; crash n3"])
 def test_a_value_that_a_majority_has_accepted_stays_chosen(direct, fault):
     endings = set()
-    for run in interrupted_runs("paxos", REQUESTS["paxos"], FAULTS[fault]):
+    for run in interrupted_runs("paxos", REQUESTS["paxos"], fault, delay="30ms"):
         _, before, _, after = run["events"]
         is_chosen = sum(rule == "accept" for event in (*before, *after) for rule, _ in event.why) >= 3
         assert is_chosen == (keys_of(direct(run))[-1] == "paxos.stays")
         endings.add(is_chosen)
     assert endings == {True, False}
+
+
+@pytest.mark.parametrize("service", ["paxos", "raft", "multi-paxos"])
+def test_servers_that_are_down_still_count_towards_a_majority(direct, service):
+    runs = interrupted_runs(service, REQUESTS[service], "crash {1}", down=("n4", "n5"))
+    assert {beat["params"].get("need") for run in runs for beat in direct(run)} == {3, None}
 
 
 def test_no_other_server_is_said_to_propose_when_none_runs(direct):

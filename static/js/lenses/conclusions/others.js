@@ -40,6 +40,11 @@ function orphaned({scene}, node) {
   return limits(scene)?.isStuck ? null : say('paxos.orphan', params, 'overrule');
 }
 
+/** It can complete a choice even without a running majority, because a crashed acceptor's acceptance counts.
+ * @param {Experiment['scene']} scene */
+const isAcceptArriving = ({view, lens}) =>
+  Object.values(view.messages).some(m => m.service === lens.service && m.type === 'Accept' && !m.held);
+
 /** @type {Conclusions} */
 export const paxos = {
   question(experiment) {
@@ -62,7 +67,8 @@ export const paxos = {
   fault(experiment) {
     const {before, scene, interrupted} = experiment;
     const [node, ...rivals] = before.up.filter(id => before.state(id).phase !== 'idle');
-    const isOrphaned = node && !rivals.length && !scene.up.includes(node) && !limits(scene)?.isStuck;
+    if (limits(scene)?.isStuck) return isAcceptArriving(scene) ? null : whatWorks(experiment);
+    const isOrphaned = node && !rivals.length && !scene.up.includes(node);
     return isOrphaned && !interrupted && !isOutbid(before, node) ? orphaned(experiment, node) : whatWorks(experiment);
   },
   request(experiment) {

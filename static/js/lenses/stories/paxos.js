@@ -1,7 +1,7 @@
 /** The story of one decree in Paxos. It follows the ballot that will be chosen, and gives a rival's one sentence. */
 
 import {majority} from '../situations/leaders.js';
-import {compare, decreeOf} from '../situations/paxos.js';
+import {acceptorsOf, compare, decreeOf} from '../situations/paxos.js';
 import {shortText} from '../values.js';
 import {answerTo, asking, cue, flying, helpersIn, isEqual, requestIn, slotsOf} from './cues.js';
 import {promising} from './elections.js';
@@ -161,7 +161,7 @@ function ballot(run, own, chosen, isDuel) {
   const {node} = lead,
     {ballot} = lead.data;
   const its = (/** @type {string[]} */ ...rules) => run.all(...rules).filter(({data}) => isEqual(data.ballot, ballot));
-  const need = majority(run.before.members.filter(id => run.before.state(id).roles?.includes('acceptor') ?? true));
+  const need = majority(acceptorsOf(run.before));
   const [picked] = its('free', 'adopt');
   const counted = run.by(node, 'promise-counted', own?.time, picked?.time);
   const promised = slotsOf('promises', node, need, counted, 'acceptor', picked?.data.quorum);
