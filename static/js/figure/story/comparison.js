@@ -1,5 +1,6 @@
 /** The last beat of a story side by side: one sentence that says how the two results differ. */
 
+import {saysStuck} from '../../lenses/conclusions/saying.js';
 import {leaders, serversOf} from '../../core/leaders.js';
 import {reduce} from '../../core/reduce.js';
 import {Tally} from './tally.js';
@@ -79,7 +80,7 @@ export function compare(sides, stretch) {
 /** @param {Story} story @returns {Outcome} */
 function outcomeOf(story) {
   const known = story.conclusion.map(({key}) => OUTCOME_OF.get(key)).findLast(Boolean);
-  const isStuck = story.isStuck || story.conclusion.some(sentence => 'isStuck' in sentence && sentence.isStuck);
+  const isStuck = story.isStuck || story.conclusion.some(saysStuck);
   return known ?? (isStuck ? 'stuck' : 'works');
 }
 
