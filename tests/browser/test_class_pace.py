@@ -162,6 +162,30 @@ def test_a_question_comes_back_with_its_step(open_page, served):
     assert [q.phase for q in held.session.state.questions] == ["revealed", "open"]
 
 
+def test_only_the_lessons_sentences_show_on_the_way_back(open_page, served):
+    part = {"kind": "lesson", "minutes": 5, "lesson": "paxos-parliament", "from": "leaves"}
+    held = on_plan(open_page, served, part)
+    lead, wall = held.lead, held.projector()
+    caption = wall.locator(".caption-words:visible")
+    held.begin()
+    press(lead, "Next step")
+    press(lead, "Reveal answer")
+    expect(caption).to_contain_text("n2 still has")
+    expect(lead.locator(".k-next .primary")).to_have_text("Explain why")
+    record(wall, ".caption-words")
+    lead.keyboard.press("PageUp")
+    expect(caption).to_contain_text("n2 crashes")
+    assert [it[:10] for it in seen(wall)] in (["n2 still h", "n2 crashes"], ["n2 crashes"])
+
+    crash(lead, "n3")
+    expect(lead.get_by_role("button", name="Let the class predict")).to_be_visible()
+    expect(caption).to_contain_text("n3 is down")
+    record(wall, ".caption-words")
+    lead.keyboard.press("PageUp")
+    expect(caption).to_contain_text("n2 crashes")
+    assert {it[:10] for it in seen(wall)} <= {"n3 is down", "n2 crashes"}
+
+
 def test_a_vote_goes_on_after_a_question_in_between_unless_it_is_skipped(open_page, served):
     held = on_lesson(open_page, served, "raft-election", "votes")
     lead, ada = held.lead, held.phone("Ada")

@@ -7,6 +7,7 @@ import {LessonPanel} from './lessonpanel.js';
 import {LessonSteps, wordElements} from './steps.js';
 
 /** @import {Desk} from './desk.js' */
+/** @import {Moment} from './steps.js' */
 
 export class LessonView {
   /** @param {Desk} desk */
@@ -30,17 +31,21 @@ export class LessonView {
       course,
       desk: {agenda, ctx, follower, model},
     } = this;
+    if (model.question?.step) course.phases.set(model.question.step, model.question.phase);
     const first = course.steps[0];
     const asking = model.question?.phase === 'open' && model.question.step; // it comes before the lead's place
     const id =
       (model.role === 'lead' ? course.current : asking || (model.place?.step ?? course.reached)) ||
       (first && ctx.store.head <= first.start.seq ? course.opening : ''); // what has not been played is not true yet
     const taught = id && agenda.teaches && !follower?.exploring && !model.everybody?.detour;
-    const telling = taught ? course.telling(id, ctx.playhead.shown, model.question, this.beat) : null;
-    this.isReturning = Boolean(model.everybody?.detour) || (this.isReturning && (ctx.playhead.following || !telling));
+    const tellingAt = (/** @type {Moment} */ at) => (taught ? course.telling(id, at, model.question, this.beat) : null);
+    const shownTelling = tellingAt(ctx.playhead.shown);
+    const telling = shownTelling ?? tellingAt(this.destination);
+    this.isReturning =
+      Boolean(model.everybody?.detour) || (this.isReturning && (ctx.playhead.following || !shownTelling));
     const isAtStart = !id && agenda.teaches && !follower?.exploring && this.isUntouched;
     /** @type {import('../../types.js').Parts|undefined} */
-    const words = isAtStart ? [[this.title, 'strong', []]] : telling && this.isReturning ? [] : telling?.words;
+    const words = isAtStart ? [[this.title, 'strong', []]] : taught && this.isReturning ? [] : telling?.words;
     const isBetweenSteps = Boolean(taught) && !telling && !ctx.playhead.following; // the board and the panel stay
     const prefersBoard = isBetweenSteps && this.spotlight.root.matches('.on-board');
     this.direct(telling?.direction ?? {focus: [], hide: (isAtStart && first?.hide) || [], prefersBoard});
@@ -61,6 +66,12 @@ export class LessonView {
         : nothing,
       this.captions,
     );
+  }
+
+  /** Where the stage is about to be. A page learns of a step before it has fetched that moment. @returns {Moment} */
+  get destination() {
+    const {ctx, follower, model} = this.desk;
+    return follower?.guide?.used || !model.place || model.place.live ? ctx.playhead.meant : model.place;
   }
 
   /** Nobody has done anything to the cluster, or plays a node of it. */

@@ -153,7 +153,7 @@ export class Stepper {
       if (q && q.phase !== 'revealed' && !q.step && !q.planned && !q.practice) return this.withdraw(q);
       if (this.awaitsStory) return false;
       if (q?.explained) return this.desk.say('explain', {on: false});
-      if (this.story) return this.desk.ctx.actions.run('story.back');
+      if (this.story && (this.story.index || !model.everybody.detour)) return this.desk.ctx.actions.run('story.back');
       if (model.everybody.detour) return endDetour(this.desk);
       if (course && at?.index) return course.play(course.step, at.index - 1, true);
       if (agenda.teaches && course && course.index > 0) return this.goToStep(course.steps[course.index - 1], true);

@@ -7,6 +7,7 @@ import {beatsOfStep, directionOf, indexAt} from '../../figure/beats.js';
 import {inLines} from '../../figure/stage/words.js';
 
 /** @import {Place, Question, Step} from './wire.js' */
+/** @typedef {{branch: string, seq: number, time: number}} Moment */
 
 /** Waits until the room's socket has brought that event. @param {import('../../types.js').Ctx['store']} store
  * @param {{branch: string, seq: number}} event */
@@ -34,6 +35,8 @@ export class LessonSteps {
     this.branch = '';
     /** Only the lead's page has one. @type {import('../../figure/story/stage-player.js').StagePlayer|null} */
     this.player = null;
+    /** How far each step's question had come when this page last showed it. @type {Map<string, Question['phase']>} */
+    this.phases = new Map();
   }
 
   /** A first step in which nothing moves is where the class begins: whatever comes next moves something. */
@@ -174,35 +177,32 @@ export class LessonSteps {
 
   /** What is said and shown of a step: while it is played, and when it has been; only the question while that would answer it.
    * Null where the stage shows another branch or moment.
-   * @param {string} id @param {import('../../types.js').Shown} shown @param {Question|null} question
+   * @param {string} id @param {Moment} shown @param {Question|null} question
    * @param {number} [index] of the beat, if a player has said it */
   telling(id, shown, question, index) {
     const step = this.steps.find(s => s.id === id);
     if (!step || !this.shows(step, shown)) return null;
-    const asks = isAboutToAsk(step, shown, question);
+    const phase = this.phases.get(id);
+    const asks = question?.phase === 'open' || standsAtQuestion(step, shown, question?.phase ?? phase);
     const {beat} = this.position(step, index);
     const isOver = shown.seq >= step.end.seq;
     const asked = step.predict ? [this.words(step.predict.question)].filter(Boolean) : [];
     const words = asks ? asked : (this.words(beat.words) ?? []);
     const direction = directionOf(step, asks ? step : beat.passage, words, isOver, asks);
     const panel = direction.hasPanel ? step.panel : null;
-    return {words: asks && question ? [] : words, asks, direction, panel}; // a question that is asked has a card
+    return {words: asks && (question || phase) ? [] : words, asks, direction, panel}; // it has or had a card
   }
 
-  /** @param {Step} step @param {import('../../types.js').Shown} shown */
+  /** @param {Step} step @param {Moment} shown */
   shows({start, end}, {branch, seq, time}) {
     return branch === this.branch && time >= start.time && time <= end.time && seq <= end.seq;
   }
 }
 
-/** People answer, or soon will: a step with a question stands at its beginning until that is revealed.
- * @param {Step} step @param {import('../../types.js').Shown} shown @param {Question|null} question */
-function isAboutToAsk(step, shown, question) {
-  return (
-    question?.phase === 'open' ||
-    (Boolean(step.predict) && shown.time <= step.start.time && question?.phase !== 'revealed')
-  );
-}
+/** A step with a question stands at its beginning until that is revealed.
+ * @param {Step} step @param {Moment} shown @param {Question['phase']} [phase] */
+const standsAtQuestion = ({predict, start}, shown, phase) =>
+  Boolean(predict) && shown.time <= start.time && phase !== 'revealed';
 
 /** Words in pieces, those that name something in its colour. @param {import('../../types.js').Parts|null} parts */
 export function wordElements(parts) {
