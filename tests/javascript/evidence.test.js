@@ -1,9 +1,12 @@
 /** Boards and nodes speak of the request that is followed, and keep what decides its outcome in sight. */
 
 import assert from 'node:assert/strict';
+import {readFileSync} from 'node:fs';
 import test from 'node:test';
 import {catalogue} from '../judge/theatre.js';
 import {I18n} from '../../static/js/core/i18n.js';
+import {boardShapes} from '../../static/js/figure/board/draw.js';
+import {summaryOf} from '../../static/js/figure/board/summary.js';
 import {unconcluded} from '../../static/js/figure/unconcluded.js';
 import twoPhases from '../../static/js/lenses/2pc.js';
 import threePhases from '../../static/js/lenses/3pc.js';
@@ -12,9 +15,11 @@ import {Moment} from '../../static/js/lenses/boards/moment.js';
 import paxos from '../../static/js/lenses/paxos.js';
 import quorum from '../../static/js/lenses/quorum.js';
 import saga from '../../static/js/lenses/saga.js';
+import {Scene} from '../../static/js/lenses/situations/scene.js';
 import tcc from '../../static/js/lenses/tcc.js';
 
-const i18n = new I18n('en', {load: async () => catalogue('en')});
+const spoken = JSON.parse(readFileSync(new URL('../../static/i18n/en/later/access.json', import.meta.url), 'utf8'));
+const i18n = new I18n('en', {load: async () => ({...catalogue('en'), ...spoken})});
 await i18n.ready();
 
 /** The board of the latest operation, and each node's state as the ring tells it. */
@@ -106,17 +111,36 @@ test('in one line, a disk that is ready differs from one that has voted yes', ()
   );
 });
 
-test('beside a question, the latest ballot says what a crashed acceptor would report', () => {
-  const lastCell = (decree, accepted) => {
-    const ballot = {round: 5, node: 'n1', decree};
-    const n1 = {promised: ballot, ballot, phase: 'prepare', wanted: 'blue', promises: {n1: null}};
-    const n3 = {promised: accepted?.ballot, accepted};
-    const {board} = shown(unconcluded(paxos(baseLens('paxos', {}))), {n1, n2: {}, n3}, {crashed: 'n3'});
-    const {text, sub} = board.rows[2].cells[board.columns.at(-1).key];
-    return [text, sub];
-  };
-  const red = {ballot: {round: 4, node: 'n3'}, value: 'red'};
-  assert.deepEqual(lastCell(0, red), ['no answer', 'has red from ballot 4']);
-  assert.deepEqual(lastCell(0, null), ['no answer', undefined]);
-  assert.deepEqual(lastCell(1, red), ['no answer', undefined]);
+/** Ballot 5 of n1 collects promises. n2 has accepted blue in ballot 2, and n3, which is down, red in ballot 4. */
+function afterThreeBallots(lens, decree = 0) {
+  const ballot = {round: 5, node: 'n1', decree};
+  const having = (value, ballot) => ({promised: ballot, accepted: {ballot, value}});
+  const n1 = {promised: ballot, ballot, phase: 'prepare', wanted: 'blue', promises: {n1: null}};
+  const [n2, n3] = [having('blue', {round: 2, node: 'n2'}), having('red', {round: 4, node: 'n3'})];
+  return shown(lens, {n1, n2, n3}, {crashed: 'n3'}).board;
+}
+
+const titlesIn = (board, right) =>
+  boardShapes(board, {left: 0, right, top: 0, bottom: 300}, 16, i18n).grid.columns.map(({column}) => column.title);
+
+test('beside a question, no fold hides what an acceptor would report', () => {
+  const lens = paxos(baseLens('paxos', {}));
+  const board = afterThreeBallots(unconcluded(lens));
+  assert.deepEqual(titlesIn(board, 900), ['ballot 2.n2', 'ballot 4.n3', 'ballot 5.n1']);
+  assert.deepEqual(titlesIn(board, 340), ['last accepted']);
+  assert.match(summaryOf(board, i18n).join(' '), /n2: .*last accepted: blue.*ballot 2.* n3: .*red.*ballot 4/);
+  assert.deepEqual(titlesIn(afterThreeBallots(lens), 340), ['ballot 5.n1']);
+  assert.deepEqual(titlesIn(afterThreeBallots(unconcluded(lens), 1), 340), ['ballot 5.n1']);
+});
+
+test('where no majority is fully connected, Paxos names who still reaches one', () => {
+  const lens = paxos(baseLens('paxos', {}));
+  const node = {status: 'up', services: {paxos: {state: {}, timers: {}}}};
+  const cut = [
+    ['n1', 'n3'],
+    ['n3', 'n1'],
+  ];
+  const nodes = {n1: node, n2: node, n3: node, n4: {...node, status: 'crashed'}, n5: {...node, status: 'crashed'}};
+  const {key, params} = lens.limits(new Scene({nodes, messages: {}, network: {cut, rules: []}}, lens));
+  assert.deepEqual([key, params.nodes], ['situation.paxos.through', ['n2']]);
 });

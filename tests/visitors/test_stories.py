@@ -110,7 +110,7 @@ def test_each_sentence_is_true_after_a_fault_at_each_beat_of_a_request(browser, 
         ("zookeeper", 2, FAULTS[2], ["n4 leads epoch 2", "the znode was created anyway"]),
         ("zookeeper", 3, FAULTS[2], ["n4 leads epoch 2", "the znode was created anyway"]),
         ("paxos", 1, FAULTS[0], ["n1 is down", "its ballot stalls"]),
-        ("paxos", 3, FAULTS[0], ["n1 is down", "it is chosen, although n1 never finds out"]),
+        ("paxos", 3, FAULTS[0], ["n1 is down", "it is chosen, whether or not n1 has found out"]),
     ],
 )
 def test_an_interrupted_request_ends_with_what_became_of_it(browser, service, beat, fault, ending) -> None:

@@ -31,6 +31,10 @@ export const PAXOS = {
     'these are missing': names(p.nodes).every(id => !pic.runs(id) || pic.near(id).length < pic.up.length),
     'enough are left': Number(p.have) <= pic.most() && Number(p.have) >= majority(acceptors(pic).length),
   }),
+  'paxos.through': (p, pic) => {
+    const ids = acceptors(pic).map(({id}) => id);
+    return {'they reach enough': size(pic, p) && names(p.nodes).every(id => pic.near(id, ids).length >= Number(p.need))};
+  },
   'paxos.stays': (p, pic) => ({
     'it is on some disk': pic.all.some(({s}) => [s.learned, s.accepted?.value].includes(p.value)),
     'too few take part': Number(p.have) <= pic.up.length && Number(p.have) < Number(p.need),

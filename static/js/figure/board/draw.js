@@ -1,7 +1,7 @@
 /** All shapes of a board, as a pure function of its data and its area. */
 
 import {columnShapes, earlierShapes, footShapes, noteShapes} from './cells.js';
-import {foldShapes} from './folds.js';
+import {foldShapes, withDigest} from './folds.js';
 import {gridOf} from './grid.js';
 import {cutShapes, headShapes} from './heads.js';
 import {laneShapes} from './lanes.js';
@@ -49,8 +49,13 @@ function briefFrame({title = '', kind}, {disc, r, top, type, rows, card, columns
 /** @param {Board} given whose rows have their heads (heads.js) @param {import('./parts.js').Area} area @param {number} type
  * @param {import('../../types.js').I18n} i18n @param {boolean} [hasDiscs] @returns {{grid: Grid, shapes: Shape[], controls: (Shape|null)[]}} */
 export function boardShapes(given, area, type, i18n, hasDiscs = true) {
-  const board = area.right - area.left < NARROW_EM * type ? narrowed(given) : given;
-  const grid = gridOf(board, area, type);
+  const plain = area.right - area.left < NARROW_EM * type ? narrowed(given) : given;
+  const plainGrid = gridOf(plain, area, type);
+  const board = withDigest(
+    plain,
+    plainGrid.columns.map(({column}) => column),
+  );
+  const grid = board === plain ? plainGrid : gridOf(board, area, type);
   const {left, right, top, bottom} = grid.card;
   const card = {class: 'card', x: left, y: top, width: right - left, height: bottom - top, rx: 0.8 * type};
   const painted = PAINTERS[board.kind]?.(board, grid, i18n) ?? [];

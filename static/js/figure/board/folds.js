@@ -28,6 +28,19 @@ export function foldedColumns(board, all, room, type) {
   return withFolds(board, all, shown, type);
 }
 
+/** The board with its digest as first column, unless the `shown` columns have all that it says.
+ * @param {Board} board @param {Column[]} shown @returns {Board} */
+export function withDigest(board, shown) {
+  const {digest, columns, rows} = board;
+  if (!digest || digest.sources.every(key => shown.some(column => column.key === key))) return board;
+  const cellsOf = (/** @type {string} */ id) => digest.cells[id] && {digest: digest.cells[id]};
+  return {
+    ...board,
+    columns: [{key: 'digest', title: digest.title, named: true}, ...columns],
+    rows: rows.map(row => ({...row, cells: {...row.cells, ...cellsOf(row.id)}})),
+  };
+}
+
 /** Those that words name, the lit one, the one that a remark in colour is about, and then the newest. A table of
  * state is read from the left. @param {Board} board @param {Placed[]} all */
 function byImportance({kind}, all) {

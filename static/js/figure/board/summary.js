@@ -1,5 +1,6 @@
 /** A board in a few sentences: equal rows are named together, and of the others only what differs. */
 
+import {withDigest} from './folds.js';
 import {describeBoard, joined} from './table.js';
 
 /** @import {Board, BoardCell, Row} from '../../lenses/boards/types.js' */
@@ -12,9 +13,16 @@ const MOST_ENTRIES = 8,
 
 /** @param {Board} board @param {I18n} i18n @returns {string[]} */
 export function summaryOf(board, i18n) {
-  const sentences = board.summary ?? (board.kind === 'logs' ? logSentences : rowSentences)(board, i18n);
+  const told = board.kind === 'ballots' ? withLatestBallots(board) : board;
+  const sentences = board.summary ?? (board.kind === 'logs' ? logSentences : rowSentences)(told, i18n);
   const {remark} = board;
   return remark && !remark.isKey ? [...sentences, asSentence(joined(remark.text, remark.sub), i18n)] : sentences;
+}
+
+/** @param {Board} board */
+function withLatestBallots(board) {
+  const columns = board.columns.slice(-MOST_BALLOTS);
+  return withDigest({...board, columns}, columns);
 }
 
 /** @param {string} words @param {I18n} i18n */
@@ -156,7 +164,7 @@ function commitSentences({rows, line}, i18n) {
 /** Each row by its cells and what it is in the middle of, and then what the columns come to. @param {Board} board @param {I18n} i18n */
 function rowSentences(board, i18n) {
   const {t} = i18n;
-  const columns = board.kind === 'ballots' ? board.columns.slice(-MOST_BALLOTS) : board.columns;
+  const {columns} = board;
   const titled = (/** @type {string} */ title, /** @type {string} */ words) =>
     words && t('access.board.cell', {title, words});
   /** @param {Row} row */

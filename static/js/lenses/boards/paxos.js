@@ -66,6 +66,7 @@ export function board(moment, followed) {
       ),
     })),
     remark: remark(moment, polls, lit),
+    digest: moment.lens.isUnconcluded ? digestOf(moment, all) : undefined,
   };
 }
 
@@ -77,16 +78,22 @@ function acceptorCell(moment, poll, id) {
   const {promised} = moment.state(id);
   if (promised && compare(promised, poll.ballot) > 0)
     return {text: say(moment, 'would-refuse'), look: 'none', ink: 'muted'};
-  const kept = moment.lens.isUnconcluded ? keptBy(moment, poll, id) : undefined;
-  return {text: say(moment, 'silent'), sub: kept, brief: kept, look: 'none', ink: 'muted'};
+  return {text: say(moment, 'silent'), look: 'none', ink: 'muted'};
 }
 
-/** What a crashed acceptor would report, for a question: its disc is grey, and the earlier column may have given way.
- * @param {Moment} moment @param {Poll} poll @param {string} id */
-function keptBy(moment, {ballot}, id) {
-  const {accepted} = moment.state(id);
-  if (moment.up.includes(id) || !accepted || decreeOf(accepted.ballot) !== decreeOf(ballot)) return undefined;
-  return say(moment, 'keeps', {value: accepted.value, round: accepted.ballot.round});
+/** Each acceptor's latest proposal, which is what it would report. @param {Moment} moment @param {Poll[]} polls
+ * @returns {Board['digest']} */
+function digestOf(moment, polls) {
+  const held = acceptorsOf(moment).flatMap(id => {
+    const {accepted} = moment.state(id);
+    const poll = accepted && polls.find(({ballot}) => !compare(ballot, accepted.ballot));
+    return poll ? [{id, key: poll.key, value: accepted.value, round: poll.ballot.round}] : [];
+  });
+  const cells = held.map(({id, value, round}) => {
+    const words = {text: value, sub: say(moment, 'held.in', {round}), brief: say(moment, 'held.brief', {value, round})};
+    return [id, {...words, look: 'solid', colour: valueInk(value)}];
+  });
+  return {title: say(moment, 'held'), sources: held.map(({key}) => key), cells: Object.fromEntries(cells)};
 }
 
 /** @param {Moment} moment @param {Answer} answer @returns {BoardCell} */

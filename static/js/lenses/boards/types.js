@@ -85,6 +85,8 @@
  * @property {string} [eraTopic] without which a lesson prints no era in heads and cells, as long as they agree
  * @property {string} [title] over the heads of a brief board
  * @property {Note} [remark] under the rows
+ * @property {{title: string, sources: string[], cells: Record<string, BoardCell>}} [digest] what a question depends on, by
+ *   row. It gets a column when one of the columns that it comes from is folded
  * @property {{text: string, control?: string}} [advice] a brief board's remark, and the name of the control to press next
  * @property {string[]} [summary] the board in a few sentences, in place of those that are made from its cells
  * @property {Record<string, any>} [about] which of several operations it shows

@@ -44,7 +44,11 @@ export function limits(scene) {
   if (count.have < count.need) return withoutMajority(scene, 'paxos.cut', count);
   const nodes = absent(scene);
   const left = names.filter(id => !nodes.includes(id));
-  if (!nodes.length || left.length < count.need) return null;
+  if (!nodes.length) return null;
+  if (left.length < count.need) {
+    const reaching = scene.up.filter(id => scene.reach(id, names).length >= count.need);
+    return tell('paxos.through', {...count, nodes: reaching}, CALM, reaching.join());
+  }
   const told = tell('paxos.without', {...count, have: left.length, nodes}, CALM, nodes.join());
   return withSlots(told, 'majority', count.need, left);
 }
