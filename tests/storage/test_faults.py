@@ -1,7 +1,7 @@
 """Failures at every statement, as SQLite tests its I/O errors: the first fails, then the second, and so on.
 After a restart, everything that was acknowledged is there, and nothing is stored past a gap."""
 
-import asyncio
+import pickle
 import sqlite3
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -17,6 +17,7 @@ import pytest
 from app.settings import Settings
 from app.storage.postgresql import Postgresql
 from app.storage.sqlite import Sqlite
+from app.work.process import WorkerProcess
 from tests.serving import Served, serving, wait_until
 from tests.storage.life import Life
 from tests.sweeping import sampled
@@ -87,12 +88,13 @@ def _without_waiting(monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(Postgresql, "again", 0.05)
     monkeypatch.setattr(Postgresql, "wait_seconds", 0.1)
     monkeypatch.setattr("app.storage.leases.DOUBT", 0.1)
+    monkeypatch.setattr(WorkerProcess, "compute", _compute_here)
 
-    async def in_a_thread(_queue: Any, _settings: Any, _request: Any, work: Any, *args: Any) -> Any:
-        return await asyncio.to_thread(work, *args)
 
-    for module in ("homework_answers", "course_tasks"):
-        monkeypatch.setattr(f"app.teach.web.{module}.compute_in", in_a_thread)
+def _compute_here(_process: WorkerProcess, packed: bytes) -> Any:
+    """Starting a process takes longer than a whole case, and on a busy machine ten times as long."""
+    work, args = pickle.loads(packed)
+    return work(*args)
 
 
 @contextmanager
