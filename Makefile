@@ -62,7 +62,7 @@ test: setup-dev
 
 test-long: setup-dev
 	@$(BIN)/python -m tests.needs
-	@$(BIN)/python -m pytest -n $(WORKERS) --dist worksteal -m slow $(ORDER)
+	@$(BIN)/python -m pytest -n $(WORKERS) --dist worksteal -m slow $(ORDER) $(if $(MINUTES),--minutes $(MINUTES))
 
 # No browser, no servers, no real clients: protocols with their recorded runs, texts, docs, and how the house is built.
 QUICK := $(addprefix tests/, protocols sim check/explore check/history quorum learn released/test_runs.py \

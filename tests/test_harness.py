@@ -1,4 +1,4 @@
-"""The order of tests, their second tries, and what they leave behind."""
+"""The order of tests, their second tries, their time limit, and what they leave behind."""
 
 import re
 import subprocess
@@ -49,6 +49,26 @@ def test_second_tries_are_named_and_eleven_fail_a_run(
     assert (done.returncode, f"{count} passed" in done.stdout) == (code, True), done.stdout
     assert re.findall(r"SECOND TRY \S*test_a.py::test_it\[(\d+)]", done.stdout) == [*map(str, range(count))]
     assert "too early" in done.stdout
+
+
+TAKES_AN_HOUR = """
+import pytest
+
+@pytest.mark.parametrize("n", range(6))
+def test_it(n, request):
+    if n == {}:
+        plugins = request.config.pluginmanager.get_plugins()
+        next(it for it in plugins if hasattr(it, "left_out")).end -= 3600
+"""
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("last", "workers", "code"), [(5, 0, 0), (3, 1, 0), (2, 0, 1), (2, 1, 1)])
+def test_what_has_no_time_is_named_and_more_than_a_third_fails_a_run(tmp_path, last, workers, code):
+    (tmp_path / "test_a.py").write_text(TAKES_AN_HOUR.format(last), encoding="utf-8")
+    done = run(tmp_path, "-p", "tests.time_limit", "--minutes=30", f"--numprocesses={workers}")
+    assert (done.returncode, f"{last + 1} passed" in done.stdout) == (code, True), done.stdout
+    assert re.findall(r"NOT RUN \S*test_a.py: (\d)", done.stdout) == [str(5 - last)][: 5 - last]
 
 
 @pytest.mark.slow

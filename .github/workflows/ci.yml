@@ -27,4 +27,4 @@ jobs:
         with:
           persist-credentials: false
       # Firefox refuses to run as root in a home folder that root does not own.
-      - run: HOME=/root .ci/run
+      - run: HOME=/root CI_MINUTES=110 .ci/run
