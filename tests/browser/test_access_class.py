@@ -158,6 +158,7 @@ def test_a_practice_round_is_spoken_and_can_be_answered_at_400_percent(open_page
     press(lead, "Ask now")
     wait_to_hear(ada, "Practice round.")
     expect(ada.locator(".pq-prompt")).to_be_focused()
+    wait_to_hear(ada, ada.locator(".pq-prompt").inner_text()[:20])
     check_reflow(ada)
     answer(held, ada)
     wait_to_hear(ada, "Sent:")

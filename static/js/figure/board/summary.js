@@ -19,10 +19,11 @@ export function summaryOf(board, i18n) {
   return remark && !remark.isKey ? [...sentences, asSentence(joined(remark.text, remark.sub), i18n)] : sentences;
 }
 
-/** @param {Board} board */
+/** A digest takes their place, because they would repeat it. @param {Board} board */
 function withLatestBallots(board) {
   const columns = board.columns.slice(-MOST_BALLOTS);
-  return withDigest({...board, columns}, columns);
+  const digested = withDigest(board, columns);
+  return digested === board ? {...board, columns} : {...digested, columns: digested.columns.slice(0, 1)};
 }
 
 /** @param {string} words @param {I18n} i18n */

@@ -29,6 +29,12 @@ function extraTime(desk, q) {
   return left ? [[key, start], ...warnings(desk, key, left, left + serverTime - q.closed)] : [];
 }
 
+/** A student's own practice question arrives after the round's title. @param {Desk} desk @param {Question} q @returns {Line[]} */
+function promptLines({practice, root}, q) {
+  const prompt = practice?.sheet && root.querySelector('.pq-prompt')?.textContent;
+  return prompt ? [[`prompt ${q.id}`, () => [prompt]]] : [];
+}
+
 /** A screen reader may ignore a move of the focus, so the question is always announced.
  * @param {Desk} desk @param {Question} q @param {boolean} isFocused the focus has gone to the word "Question"
  * @returns {Line[]} */
@@ -37,7 +43,7 @@ function questionLines(desk, q, isFocused) {
   if (q.phase === 'revealed') return q.practice ? [] : verdictLines(desk, q);
   const text = [q.practice ? t('class.question.practice') : !isFocused && t('class.question'), q.text];
   /** @type {Line} */ const asked = [`question ${q.id}`, () => [...text, ...choicesInWords(desk, q)]];
-  if (q.phase === 'open') return [asked, ...extraTime(desk, q)];
+  if (q.phase === 'open') return [asked, ...promptLines(desk, q), ...extraTime(desk, q)];
   return [asked, [`closed ${q.id}`, () => [t('class.question.closed')]]];
 }
 
