@@ -12,10 +12,10 @@ SPAN_US = 3_000_000
 class Ending:
     """A copy of a run at a question, with other timers and delays."""
 
-    def __init__(self, sim, service, params, commands):
-        self.sim, self.service, self.params = sim.copy(), service, params
+    def __init__(self, sim, service, params, commands, span=SPAN_US):
+        self.sim, self.service, self.params, self.span = sim.copy(), service, params, span
         self.nodes = sim.config.nodes
-        self.before = {name: self.state(name).__copy__() for name in (*self.nodes, "c1")}
+        self.before = {name: self.state(name).__copy__() for name in self.nodes}
         self.eras = {name: self.leadership(name) for name in self.nodes}
         is_held = bool(sim.cluster.network.rules)  # `delay` would release a message that is held
         self.give(*(text for text in commands if not (is_held and text.startswith("delay"))))
@@ -34,6 +34,10 @@ class Ending:
     def up(self):
         return [name for name in self.nodes if self.sim.cluster.machines[name].status == "up"]
 
+    def is_cut(self, a, b):
+        network = self.sim.cluster.network
+        return a != b and (network.is_severed(a, b) or network.links[a][b].cut)
+
     def give(self, *commands):
         for text in commands:
             try:
@@ -44,8 +48,9 @@ class Ending:
     def run(self):
         """Let time pass, and return the rules that were applied, with their nodes and data."""
         self.sim.take()
-        self.sim.advance(self.sim.now + SPAN_US)
-        return [(rule, e.node, data) for e in self.sim.take() for rule, data in e.why]
+        self.sim.advance(self.sim.now + self.span)
+        events = [e for e in self.sim.take() if e.service == self.service]
+        return [(rule, e.node, data) for e in events for rule, data in e.why]
 
     def answer(self):
         """Let time pass, and return the answer to the client's pending request, or None."""
@@ -55,7 +60,6 @@ class Ending:
 
     def leaders_with_majority(self):
         self.run()
-        is_cut = self.sim.cluster.network.is_severed
         leaders = [name for name in self.up if self.leadership(name) is not None]
         voters = [
             it
@@ -63,7 +67,7 @@ class Ending:
             if it not in self.sim.config.options.get(self.service, {}).get("observers", ())
         ]
         up = [name for name in self.up if name in voters]
-        return [it for it in leaders if 2 * sum(not is_cut(it, other) for other in up) > len(voters)]
+        return [it for it in leaders if 2 * sum(not self.is_cut(it, other) for other in up) > len(voters)]
 
     # --- one for each question ----------------------------------------------------------------------------
 
@@ -120,10 +124,9 @@ class Ending:
 
     def adopts(self):
         """Each majority that can talk is restarted, which keeps only its disks, and then holds a ballot."""
-        is_cut = self.sim.cluster.network.is_severed
         proposed = set()
         for side in combinations(self.up, len(self.nodes) // 2 + 1):
-            if not any(is_cut(a, b) for a, b in combinations(side, 2)):
+            if not any(self.is_cut(a, b) for a, b in combinations(side, 2)):
                 proposed.add(Ending(self.sim, self.service, self.params, [])._proposed_by(side))
         return yes_if(proposed == {self.params["value"]})
 
@@ -137,7 +140,7 @@ class Ending:
     def outcome(self):
         ended = {txn for s in self.before.values() for txn in getattr(s, "in_doubt", ())}
         begun = [data["txn"] for rule, _, data in self.run() if rule == "begin"]
-        (txn,) = ended or begun[:1]
+        (txn,) = ended or begun[:1] or list(self.before[self.nodes[0]].states)[-1:]
         states = {self.state(name).states.get(txn) for name in self.up} - {None}
         names = {frozenset("c"): "commit", frozenset("a"): "abort", frozenset("ac"): "split"}
         return names.get(frozenset(states), "blocked")

@@ -1,27 +1,25 @@
 """A prediction's key follows from the rules. It is checked over random faults, against runs with other timers
 and delays."""
 
-import json
 import re
-import subprocess
 from functools import cache
-from pathlib import Path
+from itertools import product
 from random import Random
 
 import pytest
 
 from app.sim.config import read_config
-from app.sim.describe import describe_services
 from app.sim.errors import Refused
 from app.sim.evaluation import leader
 from app.sim.timeline import Timeline
-from app.sim.trace import encode
-from tests.judge.runs import LIVE, NODE
+from tests.judge.runs import LIVE
 from tests.predictions.endings import Ending
 from tests.sweeping import sampled
 
 NODES = ["n1", "n2", "n3", "n4", "n5"]
 ACTIONS_PER_RUN = 14
+SLOW_DISKS = (4, 5)
+"""The seeds of runs in which a write takes time."""
 QUESTIONS = {
     "raft": {"leader", "majority", "confirms", "write", "electable"},
     "zookeeper": {"leader", "majority"},
@@ -33,28 +31,10 @@ QUESTIONS = {
 }
 
 
-@pytest.fixture(scope="module")
-def ask():
-    with subprocess.Popen(
-        [str(NODE), str(Path(__file__).with_name("ask.js"))], stdin=subprocess.PIPE, stdout=subprocess.PIPE
-    ) as page:
-
-        def ask(line, commands):
-            """Give the commands, and return what the page would ask."""
-            before = line.view()
-            events = [event for text in commands for event in line.execute(text)]
-            moment = {"before": before, "events": events, "after": line.view()}
-            about = {"services": describe_services(line.config), "show": line.config.services[0]}
-            page.stdin.write(encode(moment | about) + b"\n")
-            page.stdin.flush()
-            return json.loads(page.stdout.readline())
-
-        yield ask
-
-
 @cache
-def config_of(service, seed=1):
-    return read_config({"services": [service], "nodes": 5, "clients": 1, "seed": seed})
+def config_of(service, seed=1, latency=None):
+    disk = {"disk": {"latency": latency}} if latency else {}
+    return read_config({"services": [service], "nodes": 5, "clients": 1, "seed": seed} | disk)
 
 
 def luck(asked):
@@ -141,7 +121,8 @@ def an_action(line, rng, number):
 
 
 def questions_in(ask, service, seed):
-    rng, line = Random(f"{service} {seed}"), Timeline(config_of(service, seed))
+    latency = "10ms" if seed in SLOW_DISKS else None
+    rng, line = Random(f"{service} {seed}"), Timeline(config_of(service, seed, latency))
     line.advance(1_500_000)
     for number in range(ACTIONS_PER_RUN):
         try:
@@ -154,7 +135,7 @@ def questions_in(ask, service, seed):
 
 
 @pytest.mark.parametrize(
-    ("service", "seed"), sampled([(it, seed) for seed in range(4) for it in LIVE], [(it, 0) for it in LIVE])
+    ("service", "seed"), sampled([(it, seed) for seed in range(6) for it in LIVE], [(it, 0) for it in LIVE])
 )
 def test_a_key_holds_whatever_the_timers_and_delays(ask, service, seed):
     keys = []
@@ -168,9 +149,9 @@ def test_a_key_holds_whatever_the_timers_and_delays(ask, service, seed):
     assert set(keys) <= QUESTIONS[service]
 
 
-def settled(service, *steps):
+def settled(service, *steps, latency=None):
     """Return a run in which each group of commands was followed by so many µs."""
-    line = Timeline(config_of(service))
+    line = Timeline(config_of(service, latency=latency))
     for commands, span in ([], 1_500_000), *steps:
         for text in commands:
             line.execute(text)
@@ -246,10 +227,11 @@ def test_a_write_is_asked_about_unless_a_rule_or_a_slow_link_decides_it(ask, hin
 
 @pytest.mark.parametrize("service", ["2pc", "3pc"])
 @pytest.mark.parametrize("victim", ["n1", "n3"])
-def test_a_crash_at_any_moment_of_a_transfer(ask, service, victim):
+@pytest.mark.parametrize("latency", [None, "10ms"])
+def test_a_crash_at_any_moment_of_a_transfer(ask, service, victim, latency):
     truths = set()
-    for span in range(4_000, 110_000, 7_000):
-        line = settled(service, (["request c1 transfer 5"], span))
+    for span in range(4_000, 180_000 if latency else 110_000, 7_000):
+        line = settled(service, (["request c1 transfer 5"], span), latency=latency)
         if asked := ask(line, [f"crash {victim}"]):
             truths.add(asked["truth"])
             assert agrees(asked, endings_of(line, asked)), (span, asked)
@@ -276,6 +258,15 @@ def test_a_fault_at_any_moment_of_a_ballot(ask, fault, reasons):
             assert "n1" not in [data["proposer"] for rule, _, data in applied if rule == "accept"]
         assert agrees(asked, endings_of(line, asked)), (span, asked)
     assert found == reasons
+
+
+@pytest.mark.parametrize("service", sampled(["paxos", "raft", "multi-paxos", "zab", "quorum"], 1))
+def test_a_crash_at_any_moment_of_a_request_with_slow_disks(ask, service):
+    request = "request c1 propose blue at n1" if service == "paxos" else "request c1 put x 1 at n1"
+    for span, victims in product(range(4_000, 140_000, 9_000), ("n1", "n2 n3")):
+        line = settled(service, ([request], span), latency="10ms")
+        if asked := ask(line, [f"crash {it}" for it in victims.split()]):
+            assert agrees(asked, endings_of(line, asked)), (span, victims, asked)
 
 
 RED_AT_TWO = [f"drop every Accept n1 -> {it}" for it in ("n3", "n4", "n5")] + ["tell n1 propose red"]

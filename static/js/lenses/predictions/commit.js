@@ -1,6 +1,6 @@
 /** Predictions for 2PC, and for 3PC with the textbooks' time-outs: commit, abort or blocked? */
 
-import {inFlight, isPlain, trapped, yesOrNo} from './cluster.js';
+import {inFlight, isPlain, isWriting, trapped, yesOrNo} from './cluster.js';
 
 /** @import {Scene} from '../situations/scene.js' */
 /** @import {Prediction} from './cluster.js' */
@@ -54,6 +54,8 @@ function ofOpenTransfer({before, scene}, coordinator, participants) {
   const [txn, ...others] = new Set(participants.flatMap(id => before.state(id).inDoubt ?? []));
   const down = scene.members.filter(id => !scene.up.includes(id));
   const wasWell = before.up.length === scene.members.length && !before.cut.size && !scene.cut.size;
+  const latest = Object.keys(before.state(coordinator).states ?? {}).at(-1);
+  if (txn !== latest || inFlight(scene, 'ClientRequest').length) return null; // "this transfer" could be another one
   if (others.length || !wasWell || down.length !== 1 || trapped(scene).length) return null;
   const arriving = inFlight(scene, ...Object.keys(STATE_AFTER)).filter(m => m.fields.txn === txn);
   const states = participants.map(
@@ -62,6 +64,8 @@ function ofOpenTransfer({before, scene}, coordinator, participants) {
   const isSettled = (/** @type {string} */ id) => before.state(id).asked || before.state(id).recovering;
   if (!states.every(state => ['w', 'p', 'c', 'a'].includes(state)) || participants.some(isSettled)) return null;
   if (down[0] === coordinator) return withoutCoordinator(scene, states);
+  const isUnsaved = isWriting(before, down[0]) && before.state(down[0]).states[txn] === 'w';
+  if (isUnsaved) return outcome(scene, 'abort', 'unsaved', {nodes: down});
   const isOn = !states.includes('a') && ['w', 'p', 'c'].includes(before.state(coordinator).states?.[txn]);
   return isOn && !before.state(coordinator).refusing ? outcome(scene, 'commit', 'voted', {nodes: down}) : null;
 }

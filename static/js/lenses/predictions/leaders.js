@@ -15,7 +15,8 @@ function allVote(scene) {
   const {acknowledge = 'majority', removeDeadAfter} = lens.described.options;
   const states = scene.up.map(id => scene.state(id));
   const isWhole = (lens.voters?.(states) || members.length) === members.length;
-  return isWhole && acknowledge === 'majority' && !removeDeadAfter;
+  const isJoint = states.some(s => s.configuration?.oldVoters?.length); // the old voters need a majority too
+  return isWhole && !isJoint && acknowledge === 'majority' && !removeDeadAfter;
 }
 
 /** A delay in µs with which a round trip ends well before a server gives its leader up. @param {Scene} scene */
