@@ -186,6 +186,28 @@ def test_only_the_lessons_sentences_show_on_the_way_back(open_page, served):
     assert {it[:10] for it in seen(wall)} <= {"n3 is down", "n2 crashes"}
 
 
+def test_a_prediction_and_its_reason_show_what_each_acceptor_holds(open_page, served):
+    held = on_lesson(open_page, served, "paxos-safe", "red-again")
+    lead, wall, ada = held.lead, held.projector(), held.phone("Ada")
+    quieten(lead)
+    lead.keyboard.press("PageDown")
+    expect(lead.locator(".k-caption")).to_contain_text("Back to before")
+    press(lead, "Next sentence")
+    expect(lead.locator(".k-caption")).to_contain_text("It finds red")
+    held.together(lead, wall)
+    lead.locator('[data-node="n1"]').click()
+    press(lead, "Let the class predict")
+    evidence = [page.locator(".board", has_text=re.compile("blue.{1,5}ballot 3")) for page in (wall, ada)]
+    ada.locator(".k-way").first.click()
+    expect(lead.get_by_text("1 of 1 answered")).to_be_visible()
+    press(lead, "Reveal answer")
+    expect(ada.locator(".k-verdict")).to_be_visible()
+    for board in evidence:
+        expect(board).to_be_visible()
+    press(lead, "Next sentence")
+    expect(wall.locator(".board", has_text="last accepted")).to_have_count(0)
+
+
 def test_a_vote_goes_on_after_a_question_in_between_unless_it_is_skipped(open_page, served):
     held = on_lesson(open_page, served, "raft-election", "votes")
     lead, ada = held.lead, held.phone("Ada")

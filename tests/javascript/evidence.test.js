@@ -111,6 +111,14 @@ test('in one line, a disk that is ready differs from one that has voted yes', ()
   );
 });
 
+test('a participant has not voted while its vote is being written', () => {
+  const lens = twoPhases(baseLens('2pc', {options: {}, words: '2pc'}));
+  const state = {role: 'participant', states: {t1: 'w'}, log: [{kind: 'yes', txn: 't1'}], forced: 1};
+  const roleWhile = busyUntil =>
+    lens.roleAmong(state, {view: {nodes: {n2: {services: {'2pc': {state, busyUntil}}}}}, id: 'n2', i18n});
+  assert.deepEqual([roleWhile(9), roleWhile(0)], ['writing', 'voted yes']);
+});
+
 /** Ballot 5 of n1 collects promises. n2 has accepted blue in ballot 2, and n3, which is down, red in ballot 4. */
 function afterThreeBallots(lens, decree = 0) {
   const ballot = {round: 5, node: 'n1', decree};

@@ -36,7 +36,8 @@ export function teachWords(ctx) {
  * @param {import('../types.js').Service|undefined} service */
 const hasPaper = service => Object.values(service?.rules ?? {}).some(Boolean);
 
-/** A node's role in the reader's language; '' for none. @param {Ctx} ctx @param {import('../types.js').Lens} lens @param {Record<string, any>} state */
+/** A node's role in the reader's language; '' for none. @param {Pick<Ctx, 'i18n'>} ctx
+ * @param {import('../types.js').Lens} lens @param {Record<string, any>} state */
 export function roleWord(ctx, lens, state) {
   const role = lens.role(state);
   const {i18n} = ctx;

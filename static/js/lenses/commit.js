@@ -1,5 +1,6 @@
 /** How atomic commitment is drawn, 2PC and 3PC alike. Their board and phases are in boards/commit.js. */
 
+import {roleWord} from '../core/words.js';
 import {board, operations} from './boards/commit.js';
 import {cut, duringFaults, invitation, invitations} from './invitations.js';
 import {isReady, refusal, refusalLook, sayAccount, transferPill, transferring} from './money.js';
@@ -49,6 +50,11 @@ export function commitLens(base, tags, asks) {
       s.role === 'participant' && STATES.has(s.states?.[latestTransaction(s)])
         ? s.states[latestTransaction(s)]
         : s.role,
+    /** A vote is sent only once it is on disk. */
+    roleAmong(s, {view, id, i18n}) {
+      const isUnsaved = this.role(s) === 'w' && view.nodes[id].services[base.service]?.busyUntil > 0;
+      return isUnsaved ? i18n.t('board.commit.saved.writing') : roleWord({i18n}, this, s);
+    },
     standing: s => (s.role === 'coordinator' ? 'leads' : s.election ? 'looks' : 'follows'),
     majority: () => 0,
     centre: s => DECIDED[s.states?.[latestTransaction(s)]] ?? '',

@@ -45,7 +45,8 @@ export function limits(scene) {
   const nodes = absent(scene);
   const left = names.filter(id => !nodes.includes(id));
   if (!nodes.length) return null;
-  if (left.length < count.need) {
+  const isPartlyCut = nodes.some(id => scene.up.includes(id) && scene.reach(id, left).length);
+  if (isPartlyCut || left.length < count.need) {
     const reaching = scene.up.filter(id => scene.reach(id, names).length >= count.need);
     return tell('paxos.through', {...count, nodes: reaching}, CALM, reaching.join());
   }

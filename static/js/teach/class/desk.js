@@ -252,11 +252,14 @@ export class Desk {
     return Boolean((question && !question.predicts && !question.step) || everybody?.plays || this.follower?.exploring);
   }
 
-  /** No stage shows what the lesson has not explained yet, nor the conclusion that a question asks for. */
+  /** No stage shows what the lesson has not explained yet, nor the conclusion that a question asks for. A prediction's
+   * reason is about the picture that was asked about, which stays until the story goes on. */
   chooseLens() {
     const {ctx, model, lessonView, course} = this;
     const taught = course?.steps.length ? lessonView?.taught : undefined;
-    const asks = model.question ? model.question.phase !== 'revealed' : Boolean(lessonView?.asks);
+    const {question: q} = model;
+    const givesReason = Boolean(q?.predicts) && ctx.playhead.roomPlayer?.index === 0 && !this.showsOwnCluster;
+    const asks = q ? q.phase !== 'revealed' || givesReason : Boolean(lessonView?.asks);
     const hidden = `${Boolean(taught)} ${course?.step?.plain} ${asks}`;
     if (hidden === this.hidden) return;
     this.hidden = hidden;
@@ -471,6 +474,7 @@ export async function beginClass(ctx, arrival, View, LessonView) {
   awaitDetourStories(desk);
   letExplore(ctx, desk);
   answerByTap(ctx, desk);
+  ctx.playhead.addView({draw: () => desk.model.question?.predicts && desk.chooseLens()});
   // The inboxes of nodes that are played follow the room: of one's own, and of those whose answers one predicts.
   ctx.playhead.addView({draw: () => role === 'student' && desk.model.everybody?.plays && desk.draw()});
   if (wasReloaded() && role !== 'projector' && document.activeElement === document.body) focusOn(root);
