@@ -208,6 +208,20 @@ def test_a_prediction_and_its_reason_show_what_each_acceptor_holds(open_page, se
     expect(wall.locator(".board", has_text="last accepted")).to_have_count(0)
 
 
+def test_a_detour_says_that_the_lesson_still_drops_messages(open_page, served):
+    held = on_lesson(open_page, served, "2pc-blocks", "dies")
+    lead = held.lead
+    quieten(lead)
+    lead.keyboard.press("PageDown")
+    expect(lead.locator(".k-question")).to_contain_text("What does n3 do?")
+    crash(lead, "n2")
+    sentence = lead.locator(".caption-words:visible")
+    for words in ("n2 is down", "sends the commit"):
+        expect(sentence).to_contain_text(words)
+        press(lead, "Next sentence")
+    expect(sentence).to_contain_text("dropped or held on purpose")
+
+
 def test_a_vote_goes_on_after_a_question_in_between_unless_it_is_skipped(open_page, served):
     held = on_lesson(open_page, served, "raft-election", "votes")
     lead, ada = held.lead, held.phone("Ada")

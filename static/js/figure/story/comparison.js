@@ -38,7 +38,7 @@ export const OUTCOMES = {
   'two-leaders': ['elected.two'],
   'steps-down': ['elected.cut-off'],
   'keeps-leader': ['still-leads', 'rejoined'],
-  unsettled: ['unsettled'],
+  unsettled: ['unsettled', 'unsettled.rules'],
 };
 
 /** @typedef {keyof typeof OUTCOMES|'stuck'|'works'} Outcome */

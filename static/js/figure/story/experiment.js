@@ -126,9 +126,10 @@ export class Experiment {
     const found = this.asks.length ? this.concludeAsk() : this.concludeFault(isOverdue);
     if (found || !isOverdue) return found && [found].flat();
     const situation = situationOf(this.scene.view, this.lens);
+    const isHindered = this.scene.view.network.rules.some(rule => /^(drop|hold) every/.test(rule));
     const open = this.request
       ? noAnswer(this.request)
-      : say('unsettled', {}, '', {needsRepair: true, isUnfinished: true});
+      : say(isHindered ? 'unsettled.rules' : 'unsettled', {}, '', {needsRepair: true, isUnfinished: true});
     return situation ? [open, situation] : [open];
   }
 
