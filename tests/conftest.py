@@ -10,6 +10,7 @@ test says so: no test leaves a database behind.
 
 import gc
 import os
+import pickle
 import signal
 import sys
 from collections.abc import Generator, Iterator
@@ -19,6 +20,7 @@ import pytest
 from hypothesis import settings
 
 from app.rooms.hub import GARBAGE
+from app.work.process import WorkerProcess
 from tests.isolation import protocols_restored
 from tests.lanes import in_lanes
 from tests.needs import look_everywhere, need, report
@@ -49,6 +51,17 @@ def registry() -> Iterator[None]:
     """Whatever a test does to protocols, it is undone after it."""
     with protocols_restored():
         yield
+
+
+@pytest.fixture
+def computing_here(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Servers start no worker process. That takes a second, and on a busy machine it yields to all tests."""
+
+    def compute(_process: WorkerProcess, packed: bytes) -> object:
+        work, args = pickle.loads(packed)
+        return work(*args)
+
+    monkeypatch.setattr(WorkerProcess, "compute", compute)
 
 
 @pytest.fixture(scope="module", autouse=True)

@@ -15,7 +15,7 @@ pytestmark = pytest.mark.browser
 LETTER_HEIGHT_PX = (279 - 30) / 25.4 * 96
 
 
-def test_a_teacher_prints_an_exam_and_downloads_the_same_one(open_page):
+def test_a_teacher_prints_an_exam_and_downloads_the_same_one(open_page, computing_here):
     page = open_page("/plans", ready=False)
     page.locator("main").get_by_role("link", name="Print an exam").click()
     expect(page.locator("#language")).to_be_enabled()
@@ -28,7 +28,7 @@ def test_a_teacher_prints_an_exam_and_downloads_the_same_one(open_page):
     page.get_by_label("Seed").fill("5")
     page.get_by_text("Your own questions").click()
     page.get_by_label("Your own questions").fill("# Why <b>odd</b>?\npoints: 3")
-    with page.expect_popup(timeout=2000 * PATIENCE) as opened:  # the worker yields to all other tests
+    with page.expect_popup(timeout=2000 * PATIENCE) as opened:
         page.get_by_role("button", name="Open for printing").click()
     sheets = opened.value
     count = len(KINDS) + 1

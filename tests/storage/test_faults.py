@@ -1,7 +1,6 @@
 """Failures at every statement, as SQLite tests its I/O errors: the first fails, then the second, and so on.
 After a restart, everything that was acknowledged is there, and nothing is stored past a gap."""
 
-import pickle
 import sqlite3
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -17,7 +16,6 @@ import pytest
 from app.settings import Settings
 from app.storage.postgresql import Postgresql
 from app.storage.sqlite import Sqlite
-from app.work.process import WorkerProcess
 from tests.serving import Served, serving, wait_until
 from tests.storage.life import Life
 from tests.sweeping import sampled
@@ -82,19 +80,12 @@ class Fault:
 
 
 @pytest.fixture(autouse=True)
-def _without_waiting(monkeypatch: pytest.MonkeyPatch) -> None:
+def _without_waiting(monkeypatch: pytest.MonkeyPatch, computing_here: None) -> None:
     monkeypatch.setattr(Settings, "prepares", False)
     monkeypatch.setattr(Sqlite, "again", 0.05)
     monkeypatch.setattr(Postgresql, "again", 0.05)
     monkeypatch.setattr(Postgresql, "wait_seconds", 0.1)
     monkeypatch.setattr("app.storage.leases.DOUBT", 0.1)
-    monkeypatch.setattr(WorkerProcess, "compute", _compute_here)
-
-
-def _compute_here(_process: WorkerProcess, packed: bytes) -> Any:
-    """Starting a process takes longer than a whole case, and on a busy machine ten times as long."""
-    work, args = pickle.loads(packed)
-    return work(*args)
 
 
 @contextmanager
