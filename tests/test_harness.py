@@ -63,8 +63,8 @@ def test_it(n, request):
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("last", "workers", "code"), [(5, 0, 0), (3, 1, 0), (2, 0, 1), (2, 1, 1)])
-def test_what_has_no_time_is_named_and_more_than_a_third_fails_a_run(tmp_path, last, workers, code):
+@pytest.mark.parametrize(("last", "workers", "code"), [(5, 0, 0), (2, 1, 0), (1, 0, 1), (1, 1, 1)])
+def test_what_has_no_time_is_named_and_more_than_half_fails_a_run(tmp_path, last, workers, code):
     (tmp_path / "test_a.py").write_text(TAKES_AN_HOUR.format(last), encoding="utf-8")
     done = run(tmp_path, "-p", "tests.time_limit", "--minutes=30", f"--numprocesses={workers}")
     assert (done.returncode, f"{last + 1} passed" in done.stdout) == (code, True), done.stdout

@@ -11,7 +11,8 @@ from collections import Counter
 import pytest
 
 REASON = "the time is up"
-MOST_LEFT_OUT = 1 / 3
+MOST_LEFT_OUT = 1 / 2
+"""Quick tests come last, so this is much less than half of the work."""
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -48,4 +49,4 @@ class TimeLimit:
         terminalreporter.section("out of time", yellow=True)
         for file, count in sorted(self.left_out.items()):
             terminalreporter.write_line(f"NOT RUN {file}: {count}", yellow=True)
-        terminalreporter.write_line(f"Not run: {self.left_out.total()}. More than a third fail the run.")
+        terminalreporter.write_line(f"Not run: {self.left_out.total()}. More than half fail the run.")
