@@ -20,8 +20,10 @@ export class Predicting {
 
   /** @param {boolean} holds */
   holdStory(holds) {
-    const {story} = this.desk.ctx;
-    if (story) story.awaitsAnswers = holds;
+    const {playhead, story} = this.desk.ctx;
+    if (!story || Boolean(story.awaitsAnswers) === holds) return;
+    story.awaitsAnswers = holds;
+    playhead.changed({all: true}); // the story's buttons depend on it
   }
 
   /** The question that the next press asks. */
