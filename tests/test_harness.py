@@ -72,6 +72,15 @@ def test_what_has_no_time_is_named_and_more_than_half_fails_a_run(tmp_path, last
 
 
 @pytest.mark.slow
+def test_a_test_that_has_begun_in_time_gets_its_second_try(tmp_path):
+    late = "    import time; time.monotonic = lambda now=time.monotonic: now() + 3600\n    tried.add(n)"
+    source = FAILS_ONCE.format(1).replace("    tried.add(n)", late)
+    (tmp_path / "test_a.py").write_text(source, encoding="utf-8")
+    done = run(tmp_path, "-p", "tests.time_limit", "--minutes=30")
+    assert (done.returncode, "SECOND TRY" in done.stdout) == (0, True), done.stdout
+
+
+@pytest.mark.slow
 def test_a_seed_gives_one_order_also_to_a_selection(tmp_path: Path) -> None:
     for name in "abcd":
         (tmp_path / f"test_{name}.py").write_text(FAILS_ONCE.format(5), encoding="utf-8")

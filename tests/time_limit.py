@@ -28,11 +28,14 @@ class TimeLimit:
     def __init__(self, minutes: float) -> None:
         self.end = time.monotonic() + 60 * minutes
         self.left_out: Counter[str] = Counter()
+        self.begun: pytest.Item | None = None
 
     @pytest.hookimpl(tryfirst=True)
-    def pytest_runtest_setup(self) -> None:
-        if time.monotonic() >= self.end:
+    def pytest_runtest_setup(self, item: pytest.Item) -> None:
+        """A test that has begun in time keeps its second try."""
+        if item is not self.begun and time.monotonic() >= self.end:
             pytest.skip(REASON)
+        self.begun = item
 
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
         if report.skipped and REASON in report.longreprtext:
