@@ -79,20 +79,17 @@ const LOOKS = {
   abort: {look: 'solid', colour: 'era-0'},
 };
 
-/** @param {Transaction} tx @param {string} id */
-const isWriting = ({moment}, id) => moment.view.nodes[id].services[moment.lens.service]?.busyUntil > 0;
-
 /** @param {Transaction} tx */
 function isSavingDecision(tx) {
   const last = diskOf(tx.moment, tx.coordinator).at(-1);
-  return isWriting(tx, tx.coordinator) && last?.txn === tx.txn && ['commit', 'abort'].includes(last.kind);
+  return tx.moment.isWriting(tx.coordinator) && last?.txn === tx.txn && ['commit', 'abort'].includes(last.kind);
 }
 
 /** @param {Transaction} tx @param {Words} t @returns {BoardCell} */
 function coordinatorDisk(tx, t) {
   const saved = savedOf(tx, tx.coordinator);
   const record = isSavingDecision(tx) ? t(`saved.record.${saved}`) : undefined;
-  if (isWriting(tx, tx.coordinator)) return {text: t('saved.writing'), sub: record, look: 'hollow'};
+  if (tx.moment.isWriting(tx.coordinator)) return {text: t('saved.writing'), sub: record, look: 'hollow'};
   if (saved === 'precommit') return {text: t('saved.all-yes'), sub: t('saved.undecided'), ...LOOKS[saved]};
   return saved ? {text: t(`saved.${saved}`), ...LOOKS[saved]} : {text: t('saved.undecided'), look: 'hollow'};
 }
@@ -112,7 +109,7 @@ function participantDisk(tx, id, account, t) {
   const isPromised = update && !outcome && yes?.txn === tx.txn;
   const text = isPromised ? `${balance} → ${update.after}?` : String(balance);
   const saved = savedOf(tx, id);
-  if (isWriting(tx, id)) return {text, balance, sub: t('saved.writing'), look: 'hollow'};
+  if (tx.moment.isWriting(id)) return {text, balance, sub: t('saved.writing'), look: 'hollow'};
   if (!saved) return {text, balance, look: 'hollow'};
   const sub = t(`saved.${isPromised && tx.outcome(id) ? 'unsaved' : saved}`);
   const mark = {commit: '✓', abort: '✗'}[saved] ?? t(`saved.${saved}`);

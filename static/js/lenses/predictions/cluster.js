@@ -44,9 +44,6 @@ export function largestSide(scene) {
 export const inFlight = ({view, lens}, ...types) =>
   Object.values(view.messages).filter(m => [lens.service, lens.client].includes(m.service) && types.includes(m.type));
 
-/** Until a write is on disk, a crash undoes it, and what was sent after it has not left. @param {Scene} scene @param {string} id */
-export const isWriting = ({view, lens}, id) => view.nodes[id].services[lens.service]?.busyUntil > 0;
-
 /** Whether a machine is set to crash at its next write to disk. @param {Scene} scene */
 export const trapped = ({view, members}) => members.filter(id => view.nodes[id].trap);
 

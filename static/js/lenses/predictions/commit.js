@@ -1,6 +1,6 @@
 /** Predictions for 2PC, and for 3PC with the textbooks' time-outs: commit, abort or blocked? */
 
-import {inFlight, isPlain, isWriting, trapped, yesOrNo} from './cluster.js';
+import {inFlight, isPlain, trapped, yesOrNo} from './cluster.js';
 
 /** @import {Scene} from '../situations/scene.js' */
 /** @import {Prediction} from './cluster.js' */
@@ -64,7 +64,7 @@ function ofOpenTransfer({before, scene}, coordinator, participants) {
   const isSettled = (/** @type {string} */ id) => before.state(id).asked || before.state(id).recovering;
   if (!states.every(state => ['w', 'p', 'c', 'a'].includes(state)) || participants.some(isSettled)) return null;
   if (down[0] === coordinator) return withoutCoordinator(scene, states);
-  const isUnsaved = isWriting(before, down[0]) && before.state(down[0]).states[txn] === 'w';
+  const isUnsaved = before.isWriting(down[0]) && before.state(down[0]).states[txn] === 'w';
   if (isUnsaved) return outcome(scene, 'abort', 'unsaved', {nodes: down});
   const isOn = !states.includes('a') && ['w', 'p', 'c'].includes(before.state(coordinator).states?.[txn]);
   return isOn && !before.state(coordinator).refusing ? outcome(scene, 'commit', 'voted', {nodes: down}) : null;

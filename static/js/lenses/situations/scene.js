@@ -25,6 +25,11 @@ export class Scene {
     return this.view.nodes[id]?.services[this.lens.service]?.state ?? {};
   }
 
+  /** Until a write is on disk, a crash undoes it, and what was sent after it has not left. @param {string} id */
+  isWriting(id) {
+    return this.view.nodes[id].services[this.lens.service]?.busyUntil > 0;
+  }
+
   /** Whether both hear each other. @param {string} a @param {string} b */
   talk(a, b) {
     return a === b || !(this.cut.has(`${a} ${b}`) || this.cut.has(`${b} ${a}`));
