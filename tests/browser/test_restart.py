@@ -157,13 +157,24 @@ def say(address: str, room: dict[str, str], text: str) -> None:
     assert answer.status_code == 200, answer.text
 
 
-def test_a_page_says_when_the_server_can_be_reached_again(browser: Browser, served: Served) -> None:
+@pytest.mark.parametrize("has_texts", [True, False])
+def test_a_page_says_when_the_server_can_be_reached_again(
+    browser: Browser, served: Served, has_texts: bool
+) -> None:
     page = browser.new_page(locale="en")
-    page.goto(served.address + "/museum", wait_until="networkidle")
+    held = []
+    if not has_texts:
+        page.route("**/i18n/en.json*", lambda route: held.append(route), times=1)
+    with page.expect_request("**/i18n/en.json*"):
+        page.goto(served.address + "/museum")
+    expect(page.locator("#language")).to_be_enabled(enabled=has_texts)
     page.context.set_offline(True)
+    for route in held:
+        route.abort("internetdisconnected")
     with page.expect_event("requestfailed", lambda request: request.url.endswith("/healthz")):
         page.locator("[data-open]:visible").first.click()
     expect(page.locator("#problem")).to_have_text("The server cannot be reached.")
     page.context.set_offline(False)
     expect(page.locator("#problem")).to_contain_text("The server is back")
+    expect(page.locator("#language")).to_be_enabled()
     page.close()

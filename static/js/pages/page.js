@@ -77,7 +77,7 @@ export async function startPage(said = () => {}) {
   page.attach(ctx);
   const title = document.body.dataset.title ?? '';
   mountOpeners(i18n);
-  await i18n.ready();
+  await i18n.ready().catch(() => whenReachable().then(() => i18n.ready()));
   keepLabels(i18n, title);
   i18n.subscribe(() => said(ctx));
   mountSwitches(ctx);
