@@ -3,7 +3,8 @@
 import pytest
 from playwright.sync_api import expect
 
-from tests.browser.held import crash, on_lesson
+from tests.browser.conftest import Room
+from tests.browser.held import crash, on_lesson, on_room
 from tests.browser.pages import QUIET
 
 pytestmark = pytest.mark.browser
@@ -100,8 +101,8 @@ def test_a_predicted_election_is_shown_though_the_lessons_timers_are_long(open_p
     expect(lead.locator(".k-caption")).to_contain_text("The logs are equal")
     expect(lead.locator(".node.leads")).to_have_count(1)
     crash(lead, "n1")
-    for name in ("Let the class predict", "Reveal and play the run"):
-        lead.get_by_role("button", name=name, exact=True).click()
+    for name in ("Let the class predict", "Reveal", "Next sentence"):
+        lead.get_by_role("button", name=name, exact=True).first.click()
     expect(lead.locator(".node.leads:not(.crashed)")).to_have_count(1)
 
 
@@ -126,3 +127,39 @@ def test_a_detour_is_about_the_lessons_open_request(open_page, served, step, vic
     lead.get_by_role("button", name="Reveal").first.click()
     lead.locator('[data-action="story.result"][aria-disabled="false"]').click()
     expect(lead.locator(".caption-words:visible")).to_contain_text(ending)
+
+
+IS_SEEN = """it => it.offsetHeight > 1 && it.checkVisibility({visibilityProperty: true})"""
+
+
+def seen(page, *selectors):
+    return [it for it in selectors if any(el.evaluate(IS_SEEN) for el in page.locator(it).all())]
+
+
+def test_a_prediction_shows_its_question_then_its_reason_then_its_story(open_page, served):
+    held = on_room(open_page, Room(served, services=["2pc"]))
+    lead, wall, ada = held.lead, held.projector(), held.phone("Ada", script=QUIET)
+    parts = (".k-given", ".k-why", ".caption-words")
+    crash(lead, "n2")
+    lead.get_by_role("button", name="Let the class predict").click()
+    expect(wall.locator(".k-given")).to_contain_text("n2 is down.")
+    assert seen(wall, *parts) == [".k-given", ".caption-words"]
+    expect(ada.locator("#stage svg").get_by_text("on its disk")).to_be_visible()
+    asked_about = ada.locator("#stage").bounding_box()
+
+    ada.get_by_role("button", name="Yes").click()
+    expect(ada.locator(".k-own")).to_be_visible()
+    assert ada.locator("#stage").bounding_box() == pytest.approx(asked_about, abs=3)
+    lead.get_by_role("button", name="Reveal").click()
+    for page in (wall, ada):
+        expect(page.locator(".k-why")).to_contain_text("A commit needs every server")
+        assert seen(page, *parts) == [".k-why"]
+    assert ada.locator("#stage").bounding_box() == pytest.approx(asked_about, abs=3)
+
+    lead.keyboard.press("PageDown")
+    fold = ada.get_by_text("Reason and answers")
+    expect(fold).to_be_visible()
+    expect(wall.locator(".caption-words:visible")).to_contain_text("A transfer needs every participant")
+    assert seen(wall, *parts) == seen(ada, *parts) == [".caption-words"]
+    fold.click()
+    assert seen(ada, ".k-why")

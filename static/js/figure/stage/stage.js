@@ -307,7 +307,7 @@ export class Stage {
     const rows = this.ctx.lens.board && !bare && !isReplaced ? nodes.length : 0;
     if (shot.isQuiet && !shot.isDirected) {
       const room = {w, h: height, top, type: shot.board === 'whole' ? type : Math.round(QUIET_TYPE * type - 1.5)};
-      this.parts = divideQuiet(room, rows, this.part, shot.board === 'brief');
+      this.parts = divideQuiet(room, rows, this.part || asked('quiet-part'), shot.board === 'brief');
       if (this.parts.ring) return quietLayout(this.parts.ring, nodes, clients, top, room.type);
     }
     const kind = (this.shown && this.board.read(this.shown)?.board.kind) ?? '';

@@ -164,6 +164,12 @@ export class RoomPlayer extends StagePlayer {
     return this.hasOwnStory && !this.furthest ? this.prediction : null;
   }
 
+  /** The first sentence outlasts its beat, until the second one begins. */
+  get isAtFirstSentence() {
+    const {service} = this.ctx.lens;
+    return !this.index || super.narrationOf(service) === this.state.beats[0].narrations?.[service];
+  }
+
   /** No later beat is shown or sent while a class answers. @param {import('./machine.js').Input} input */
   send(input) {
     const goesOn = input.type === 'next' || input.type === 'skip' || (input.type === 'resume' && this.hasMoved);

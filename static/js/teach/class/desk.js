@@ -219,6 +219,7 @@ export class Desk {
     );
     body.classList.toggle('prepared', Boolean(question?.planned) && !this.showsOwnCluster);
     body.classList.toggle('predicting', Boolean(question?.predicts));
+    body.dataset.prediction = this.predictionPhase;
     body.classList.toggle('explaining', Boolean(question?.explained) && !this.showsOwnCluster);
     const isStudentsTurn = ['voices', 'explore'].includes(everybody?.plan?.kind ?? '') && !everybody.detour;
     body.classList.toggle('students-turn', isStudentsTurn && !this.showsOwnCluster);
@@ -236,7 +237,7 @@ export class Desk {
     body.classList.toggle('plays', Boolean(this.model.everybody?.plays));
     body.classList.toggle('exploring', Boolean(this.follower?.exploring) || this.model.drives);
     this.ctx.layers.needWhole(this.needsWholeFigure);
-    if (role === 'projector') this.view.fit?.();
+    this.view.fit?.();
     this.view.turns?.look();
   }
 
@@ -252,14 +253,21 @@ export class Desk {
     return Boolean((question && !question.predicts && !question.step) || everybody?.plays || this.follower?.exploring);
   }
 
+  /** What has the attention in a prediction: the question, its reason, or the story that has gone on since. */
+  get predictionPhase() {
+    const {question} = this.model;
+    if (!question?.predicts) return '';
+    if (question.phase !== 'revealed') return 'question';
+    return this.ctx.playhead.roomPlayer?.isAtFirstSentence && !this.showsOwnCluster ? 'reason' : 'story';
+  }
+
   /** No stage shows what the lesson has not explained yet, nor the conclusion that a question asks for. A prediction's
    * reason is about the picture that was asked about, which stays until the story goes on. */
   chooseLens() {
     const {ctx, model, lessonView, course} = this;
     const taught = course?.steps.length ? lessonView?.taught : undefined;
     const {question: q} = model;
-    const givesReason = Boolean(q?.predicts) && ctx.playhead.roomPlayer?.index === 0 && !this.showsOwnCluster;
-    const asks = q ? q.phase !== 'revealed' || givesReason : Boolean(lessonView?.asks);
+    const asks = q ? q.phase !== 'revealed' || this.predictionPhase === 'reason' : Boolean(lessonView?.asks);
     const hidden = `${Boolean(taught)} ${course?.step?.plain} ${asks}`;
     if (hidden === this.hidden) return;
     this.hidden = hidden;
@@ -474,7 +482,7 @@ export async function beginClass(ctx, arrival, View, LessonView) {
   awaitDetourStories(desk);
   letExplore(ctx, desk);
   answerByTap(ctx, desk);
-  ctx.playhead.addView({draw: () => desk.model.question?.predicts && desk.chooseLens()});
+  ctx.playhead.addView({draw: () => desk.predictionPhase !== document.body.dataset.prediction && desk.draw()});
   // The inboxes of nodes that are played follow the room: of one's own, and of those whose answers one predicts.
   ctx.playhead.addView({draw: () => role === 'student' && desk.model.everybody?.plays && desk.draw()});
   if (wasReloaded() && role !== 'projector' && document.activeElement === document.body) focusOn(root);

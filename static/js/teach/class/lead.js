@@ -199,8 +199,8 @@ export class LeadView {
     const back = this.isQuiet ? this.button('class.clicker.back', () => this.goBack()) : nothing;
     const isOff = coming?.[0] === 'class.story.coming';
     const next = coming ? this.button(coming[0], () => this.goOn(), 'primary', isOff) : nothing;
-    const isShown =
-      this.isQuiet || this.predicting.offered || (this.desk.model.question?.planned && this.stepper.mayExplain);
+    const isPredicted = this.predicting.offered || this.desk.predictionPhase === 'reason';
+    const isShown = this.isQuiet || isPredicted || (this.desk.model.question?.planned && this.stepper.mayExplain);
     return coming || isShown ? html`<div class="k-next ${isShown ? 'shown' : ''}">${back}${next}</div>` : nothing;
   }
 
@@ -287,12 +287,13 @@ export class LeadView {
       ${truthForm(this.desk, q, known)}</section>`;
   }
 
-  /** The scenario of a plan's question always plays: the answer describes its end. @param {Question} q */
+  /** The scenario of a plan's question always plays: the answer describes its end. A prediction's story waits until
+   * the reason has been read. @param {Question} q */
   revealButtons(q) {
     const {agenda, model} = this.desk;
     const hasScenario = q.planned && agenda.plan?.run;
     return html`${this.button(revealLabel(this, q), () => this.reveal(), 'primary')}
-      ${model.everybody.cluster && !hasScenario ? this.button('class.ask.play', () => this.reveal(true)) : nothing}`;
+      ${model.everybody.cluster && !hasScenario && !q.predicts ? this.button('class.ask.play', () => this.reveal(true)) : nothing}`;
   }
 
   /** Many a lead's screen is on the wall as well: before the reveal, how the class answers is there to be opened. @param {Question} q @param {boolean} revealed */
@@ -308,7 +309,7 @@ export class LeadView {
   async reveal(play = false) {
     const {agenda, ctx, course, model} = this.desk;
     if (model.question?.phase === 'open' && stillWorking(this.desk).length) return void (await this.desk.say('close'));
-    if (model.question?.predicts) return this.predicting.reveal(play);
+    if (model.question?.predicts) return this.predicting.reveal();
     if (model.question?.planned && agenda.plan?.run) return void (await this.desk.reportErrors(agenda.revealWithRun()));
     const step = course?.steps.find(s => s.id === model.question?.step);
     if (step && !(await this.stepper.reach(step, true))) return;

@@ -76,11 +76,8 @@ export class Predicting {
     return Boolean(isAtStart && !player.prediction) && model.guides && !model.everybody.plays && !ctx.store.isPrivate;
   }
 
-  /** Marks the answers. The story waits for the next press, so that the reason can be read.
-   * @param {boolean} goesOn whether it goes on at once */
-  async reveal(goesOn) {
-    if (!(await this.desk.say('reveal'))) return;
-    this.holdStory(false);
-    if (goesOn && this.desk.ctx.playhead.roomPlayer?.hasOwnStory) await this.desk.ctx.actions.run('story.go');
+  /** Marks the answers. The story waits for the next press, so that the reason can be read. */
+  async reveal() {
+    if (await this.desk.say('reveal')) this.holdStory(false);
   }
 }

@@ -4,7 +4,7 @@ import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {withoutBreaks} from '../../core/linebreaks.js';
 import {timeText} from './agenda.js';
 import {inWords} from './model.js';
-import {inTurns} from './turns.js';
+import {inTurns, sentencesOf} from './turns.js';
 
 /** @import {Question} from './wire.js' */
 
@@ -15,12 +15,19 @@ export const raised = html`<svg class="k-icon" viewBox="0 0 20 20" aria-hidden="
 const pieces = text =>
   inTurns(text).map(piece => html`<span class="k-piece"><span>${withoutBreaks(piece)}</span></span>`);
 
+/** A prediction's last sentence is the question. Those before it say what the picture shows. @param {string} text */
+function givenAndAsked(text) {
+  const sentences = sentencesOf(text);
+  const asked = sentences.pop() ?? '';
+  return html`<span class="k-piece k-given"><span>${withoutBreaks(sentences.join(''))}</span></span>${pieces(asked)}`;
+}
+
 /** @param {Question} q @param {import('../../types.js').Ctx['i18n']} i18n @param {boolean} [isInPieces]
  * @param {string} [label] the key of the word above it */
 export function questionText(q, i18n, isInPieces = false, label = 'class.question') {
   const {t} = i18n;
   return html`<p class="k-eyebrow">${t(label)}${q.round > 1 && q.phase !== 'revealed' ? html` · <b>${t('class.question.round')}</b>` : nothing}</p>
-    <h2 class="k-question">${isInPieces ? pieces(q.text) : q.text}</h2>`;
+    <h2 class="k-question">${q.predicts ? givenAndAsked(q.text) : isInPieces ? pieces(q.text) : q.text}</h2>`;
 }
 
 /** @param {Question} q @param {import('../../types.js').Ctx['i18n']} i18n */

@@ -110,6 +110,11 @@ export class StudentView {
     return html`${this.question()}${isLess ? nothing : task}${voicesToVote(this.desk)}${this.challenge.template()}${model.everybody.plays ? this.part('playing') : nothing}${isLess ? task : nothing}${this.ownQuestions()}${this.bar()}`;
   }
 
+  fit() {
+    const {predictionPhase, root} = this.desk;
+    if (predictionPhase === 'question') root.style.setProperty('--asked-height', `${root.offsetHeight}px`);
+  }
+
   /** A new question takes the focus, so that Tab leads to its answers, unless the student is in the middle of something. */
   speak() {
     const {desk} = this;
@@ -189,7 +194,8 @@ export class StudentView {
     const {i18n} = this.desk.ctx;
     const bars = results({...q, reveal: '', outcome: ''}, i18n, own);
     if (q.truth === null || !q.reveal) return bars;
-    return html`<details class="k-tally"><summary>${i18n.t('class.question.tally')}</summary>${bars}</details>`;
+    const label = this.desk.predictionPhase === 'story' ? 'class.question.tally.reason' : 'class.question.tally';
+    return html`<details class="k-tally"><summary>${i18n.t(label)}</summary>${bars}</details>`;
   }
 
   /** @param {Question} q @param {string} own */

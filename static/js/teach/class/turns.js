@@ -13,10 +13,13 @@ const [SHORTEST_MS, LONGEST_MS] = [3300, 5000];
 /** Several parts of the page write sentences under the figure, so no event tells of all changes. */
 const LOOK_EVERY_MS = 200;
 
+/** @param {string} text @returns {string[]} each with the space after it */
+export const sentencesOf = text => text.match(/.+?(?:[.?!] |[。？！][”）]?|$)/gs) ?? [];
+
 /** A text in pieces of whole sentences, each for one turn. @param {string} text */
 export function inTurns(text) {
   /** @type {string[]} */ const pieces = [];
-  for (const sentence of text.match(/.+?(?:[.?!] |[。？！][”）]?|$)/gs) ?? []) {
+  for (const sentence of sentencesOf(text)) {
     const last = pieces.at(-1);
     if (last && readingTime(last + sentence) <= TURN_MS) pieces[pieces.length - 1] += sentence;
     else pieces.push(sentence);
