@@ -139,11 +139,20 @@ class Ending:
 
     def outcome(self):
         ended = {txn for s in self.before.values() for txn in getattr(s, "in_doubt", ())}
-        begun = [data["txn"] for rule, _, data in self.run() if rule == "begin"]
+        named = [(rule, data["txn"]) for rule, _, data in self.run() if "txn" in data]
+        begun = [txn for rule, txn in named if rule == "begin" or rule.startswith("vote")]
         (txn,) = ended or begun[:1] or list(self.before[self.nodes[0]].states)[-1:]
         states = {self.state(name).states.get(txn) for name in self.up} - {None}
         names = {frozenset("c"): "commit", frozenset("a"): "abort", frozenset("ac"): "split"}
         return names.get(frozenset(states), "blocked")
+
+    def learns(self):
+        self.run()
+        return yes_if(
+            not set(self.before[self.params["node"]].in_doubt) & set(self.state(self.params["node"]).in_doubt)
+        )
+
+    consults = learns
 
     def commits(self):
         self.give("request c1 transfer 1")

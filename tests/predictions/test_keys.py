@@ -25,7 +25,7 @@ QUESTIONS = {
     "zookeeper": {"leader", "majority"},
     "multi-paxos": {"leader", "majority", "confirms", "write"},
     "paxos": {"value", "proposal", "wins", "replaced", "adopts"},
-    "2pc": {"outcome", "commits"},
+    "2pc": {"outcome", "commits", "learns"},
     "3pc": {"outcome", "commits"},
     "quorum": {"write", "writable", "read"},
 }
@@ -236,6 +236,33 @@ def test_a_crash_at_any_moment_of_a_transfer(ask, service, victim, latency):
             truths.add(asked["truth"])
             assert agrees(asked, endings_of(line, asked)), (span, asked)
     assert {"commit", "blocked" if (service, victim) == ("2pc", "n1") else "abort"} <= truths
+
+
+@pytest.mark.parametrize(
+    ("cooperative", "before", "faults", "reasons"),
+    [
+        (False, [], ["cut n1 -- n3"], {"learns.no", "commits.no"}),
+        (False, [], ["crash n2", "crash n4"], {"learns.coordinator", "commits.no", "missing"}),
+        (False, [], ["crash n1", "restart n1"], {"logged.abort", "logged.commit"}),
+        (False, ["drop every Commit n1 -> n3"], ["crash n1"], {"learns.no"}),
+        (True, [], ["crash n1"], {"consults.no", "commits.no"}),
+        (True, [], ["cut n1 -- n3", "cut n2 -- n3"], {"learns.coordinator", "commits.no"}),
+        (True, ["drop every Commit n1 -> n3"], ["crash n1"], {"consults.no", "learns.peer"}),
+        (True, ["drop every Prepare n1 -> n3"], ["crash n1"], {"learns.unvoted"}),
+    ],
+)
+def test_whether_a_participant_in_doubt_learns_the_decision(ask, cooperative, before, faults, reasons):
+    found = set()
+    config = {"services": ["2pc"], "nodes": 5, "clients": 1, "options": {"2pc": {"cooperative": cooperative}}}
+    for span in range(4_000, 110_000, 7_000):
+        line = Timeline(read_config(config | {"seed": 1}))
+        for text in (*before, "request c1 transfer 5"):
+            line.execute(text)
+        line.advance(span)
+        if asked := ask(line, faults):
+            found.add(asked["reason"])
+            assert agrees(asked, endings_of(line, asked)), (span, asked)
+    assert found >= reasons
 
 
 @pytest.mark.parametrize(

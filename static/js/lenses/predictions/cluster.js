@@ -17,20 +17,24 @@ export const yesOrNo = (key, isSo, params, reason = `${key}.${isSo ? 'yes' : 'no
   truth: isSo ? 'yes' : 'no',
 });
 
+/** Whether the servers follow the protocol unless they have crashed, and no link is cut in one direction only.
+ * @param {Scene} scene */
+export function isOrdinary({view: {network, nodes}, members, lens, cut}) {
+  const isOneWay = network.cut.some(([a, b]) => !cut.has(`${b} ${a}`) || !members.includes(a));
+  const isOdd = Object.values(nodes).some(it => it.status === 'paused' || it.byzantine || it.clock !== 1);
+  return !isOneWay && !isOdd && !network.manual && !lens.described.mutant;
+}
+
 /** Whether all that is wrong is crashes and a clean partition of the servers, so that reasoning about sides is sound.
  * @param {Scene} scene @param {string[]} [rules] standing rules that the caller reasons about
  * @param {number} [harmlessUs] a link that is no slower than this changes no outcome */
 export function isPlain(scene, rules = [], harmlessUs = 0) {
-  const {view, members, lens} = scene;
-  const {network} = view;
+  const {members, view} = scene;
   const isClean = members.every(a =>
     members.every(b => !scene.talk(a, b) || members.every(c => scene.talk(a, c) === scene.talk(b, c))),
   );
-  const isOneWay = network.cut.some(([a, b]) => !scene.cut.has(`${b} ${a}`) || !members.includes(a));
-  const isOdd = Object.values(view.nodes).some(it => it.status === 'paused' || it.byzantine || it.clock !== 1);
-  const isSlow = network.slow?.some(([, , us]) => us > harmlessUs);
-  const isByHand = network.manual || isSlow || network.rules.some(rule => !rules.includes(rule));
-  return isClean && !isOneWay && !isOdd && !isByHand && !lens.described.mutant;
+  const isSlow = view.network.slow?.some(([, , us]) => us > harmlessUs);
+  return isClean && isOrdinary(scene) && !isSlow && view.network.rules.every(rule => rules.includes(rule));
 }
 
 /** The most servers that run and reach each other, and whether they are a majority. @param {Scene} scene */

@@ -1,7 +1,9 @@
 /** Predictions for 2PC, and for 3PC with the textbooks' time-outs: commit, abort or blocked? */
 
-import {inFlight, isPlain, trapped, yesOrNo} from './cluster.js';
+import {inFlight, isOrdinary, isPlain, trapped, yesOrNo} from './cluster.js';
+import {doubtedIn, isHindered, whetherItLearns} from './doubt.js';
 
+/** @import {Experiment} from '../../figure/story/experiment.js' */
 /** @import {Scene} from '../situations/scene.js' */
 /** @import {Prediction} from './cluster.js' */
 
@@ -11,6 +13,10 @@ const MESSAGES = ['Prepare', 'CanCommit', 'Vote', ...Object.keys(STATE_AFTER)];
 
 /** @param {Scene} scene */
 const hasThreePhases = ({lens}) => 'termination' in lens.described.options;
+
+/** @param {Scene} scene @param {string} id */
+const isUndecided = (scene, id) =>
+  Object.values(scene.state(id).states ?? {}).some(state => state !== 'c' && state !== 'a');
 
 /** @param {Scene} scene @param {string} truth @param {string} reason @returns {Prediction} */
 const outcome = (scene, truth, reason, params = {}) => ({
@@ -29,7 +35,7 @@ function withoutCoordinator(scene, states) {
   return outcome(scene, truth, isTold ? 'told' : `alone.${truth}`);
 }
 
-/** A transfer whose request is on its way to the coordinator.
+/** A transfer on which nobody has voted yet.
  * @param {Scene} scene @param {string} coordinator @param {string[]} missing @param {number} amount */
 function ofNewTransfer(scene, coordinator, missing, amount) {
   const balances = Object.assign({}, ...scene.up.map(id => scene.state(id).accounts));
@@ -48,7 +54,7 @@ function ofNewTransfer(scene, coordinator, missing, amount) {
     : outcome(scene, 'abort', 'uncovered');
 }
 
-/** A crash has hit a transaction that is in doubt. @param {import('../../figure/story/experiment.js').Experiment} experiment
+/** A crash has hit a transaction that is in doubt. @param {Experiment} experiment
  * @param {string} coordinator @param {string[]} participants */
 function ofOpenTransfer({before, scene}, coordinator, participants) {
   const [txn, ...others] = new Set(participants.flatMap(id => before.state(id).inDoubt ?? []));
@@ -70,19 +76,31 @@ function ofOpenTransfer({before, scene}, coordinator, participants) {
   return isOn && !before.state(coordinator).refusing ? outcome(scene, 'commit', 'voted', {nodes: down}) : null;
 }
 
-/** @param {import('../../figure/story/experiment.js').Experiment} experiment */
-export function commit(experiment) {
+/** A crash has hit a transfer whose requests for votes are all in flight.
+ * @param {Experiment} experiment @param {string} coordinator @param {string[]} missing */
+function ofAskedTransfer({before, scene, asks}, coordinator, missing) {
+  const requests = inFlight(scene, 'Prepare', 'CanCommit');
+  const wasWell = before.up.length === scene.members.length && !before.cut.size && !scene.cut.size;
+  const isAlone =
+    inFlight(scene, 'ClientRequest', ...MESSAGES).length === requests.length && scene.waiting.length === 1;
+  if (asks.length || trapped(scene).length || !wasWell || !isAlone || requests.length !== scene.members.length - 1)
+    return null;
+  const ending = ofNewTransfer(before, coordinator, [], requests[0].fields.amount);
+  if (missing.includes(coordinator)) return ending?.reason === 'all-yes' ? withoutCoordinator(scene, ['w']) : null;
+  return missing.length ? outcome(scene, 'abort', 'missing', {nodes: missing}) : null;
+}
+
+/** How a transfer ends, where only crashes and a clean partition can decide it.
+ * @param {Experiment} experiment @param {string} coordinator @param {string[]} missing */
+function ofTransfer(experiment, coordinator, missing) {
   const {scene, before, asks} = experiment;
   const {options} = scene.lens.described;
   if (!isPlain(scene) || options.cooperative || (options.termination ?? 'course') !== 'course') return null;
-  const coordinator = options.coordinator || scene.members[0];
   const participants = scene.members.filter(id => id !== coordinator);
-  const missing = scene.members.filter(id => !scene.up.includes(id) || !scene.talk(coordinator, id));
   if (participants.some(id => before.state(id).inDoubt?.length))
     return asks.length ? null : ofOpenTransfer(experiment, coordinator, participants);
-  const isBusy = (/** @type {string} */ id) =>
-    Object.values(scene.state(id).states ?? {}).some(state => state !== 'c' && state !== 'a');
-  if (scene.up.some(isBusy) || inFlight(scene, ...MESSAGES).length) return null;
+  if (scene.up.some(id => isUndecided(scene, id)) || inFlight(scene, ...MESSAGES).length)
+    return ofAskedTransfer(experiment, coordinator, missing);
   const [request, ...more] = inFlight(scene, 'ClientRequest');
   const mayRefuse = !missing.length && scene.up.some(id => scene.state(id).refusing);
   if (!scene.waiting.length && !asks.length)
@@ -90,4 +108,32 @@ export function commit(experiment) {
   const isNew = request?.dst === coordinator && !more.length && scene.waiting.every(({s}) => s.attempts === 1);
   const amount = Number(request?.fields.command.value);
   return isNew && amount && !missing.includes(coordinator) ? ofNewTransfer(scene, coordinator, missing, amount) : null;
+}
+
+/** Once the coordinator has decided and everybody hears it, its decision is the end.
+ * @param {Scene} scene @param {string} coordinator @param {string[]} missing @param {string} txn */
+function ofDoubt(scene, coordinator, missing, txn) {
+  const state = scene.state(coordinator).states?.[txn];
+  if (missing.length || state === 'w' || isHindered(scene)) return whetherItLearns(scene, coordinator, txn);
+  const truth = state === 'c' ? 'commit' : 'abort';
+  return outcome(scene, truth, `logged.${truth}`);
+}
+
+/** What holds after a fault or a repair, whichever links are slow or cut.
+ * @param {Scene} scene @param {string} coordinator @param {string[]} missing */
+function afterFault(scene, coordinator, missing) {
+  const txn = !hasThreePhases(scene) && !inFlight(scene, 'ClientRequest').length && doubtedIn(scene);
+  const isOff = missing.length && !isUndecided(scene, coordinator) && !inFlight(scene, 'ClientReply').length;
+  return (
+    (txn && ofDoubt(scene, coordinator, missing, txn)) || (isOff && yesOrNo('commits', false, {nodes: missing})) || null
+  );
+}
+
+/** @param {Experiment} experiment */
+export function commit(experiment) {
+  const {scene, asks} = experiment;
+  const coordinator = scene.lens.described.options.coordinator || scene.members[0];
+  const missing = scene.members.filter(id => !scene.up.includes(id) || !scene.talk(coordinator, id));
+  const isFault = !asks.length && isOrdinary(scene) && !trapped(scene).length;
+  return ofTransfer(experiment, coordinator, missing) ?? (isFault ? afterFault(scene, coordinator, missing) : null);
 }
