@@ -110,6 +110,18 @@ test('in 3PC somebody takes the coordinator’s place', async () =>
     'commit.committed.some',
   ));
 
+test('a node that has crashed still knows the decision on its disk', async () => {
+  const {views, lens} = await run('50-new-coordinator');
+  const view = views.findLast(it => situationOf(it, lens).key === 'situation.commit.telling');
+  const {node, txn, have} = situationOf(view, lens).params;
+  const after = structuredClone(view);
+  const stateOf = id => after.nodes[id].services[lens.service]?.state;
+  const other = Object.keys(view.nodes).find(id => id !== node && stateOf(id)?.states?.[txn] === 'c');
+  after.nodes[other].status = 'crashed';
+  stateOf(other).states = {};
+  assert.equal(situationOf(after, lens).params.have, have);
+});
+
 test('two proposers outbid each other', async () =>
   inOrder(await story('30-paxos-duel'), 'paxos.prepare', 'paxos.two', 'paxos.duel'));
 

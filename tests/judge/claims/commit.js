@@ -5,7 +5,8 @@ import {names, same} from '../picture.js';
 const participants = pic => pic.all.filter(({s}) => s.role !== 'coordinator');
 const is = (txn, ...states) => s => states.includes(s.states?.[txn]);
 const undecided = (txn, pic) => pic.running.filter(({s}) => s.inDoubt?.includes(txn)).map(({id}) => id);
-const knowing = (txn, pic) => pic.all.filter(({s}) => is(txn, 'c', 'a')(s)).length;
+const knows = (txn, s) => is(txn, 'c', 'a')(s) || s.log.some(r => r.txn === txn && /^(commit|abort)$/.test(r.kind));
+const knowing = (txn, pic) => pic.all.filter(({s}) => knows(txn, s)).length;
 /** Where the coordinator is out of reach, somebody else tells it; where it knows, too, both may. */
 const decides = (p, pic) => {
   const {id, s} = pic.all.find(one => one.s.role === 'coordinator');
@@ -41,7 +42,7 @@ const away = (p, pic) => ({
 const forgotten = (p, pic) => ({
   'it runs': pic.runs(p.coordinator),
   'it has no record': !pic.state(p.coordinator).log.some(record => record.txn === p.txn && record.kind !== 'end'),
-  'so many know': participants(pic).filter(({s}) => is(p.txn, 'c', 'a')(s)).length === Number(p.have),
+  'so many know': participants(pic).filter(({s}) => knows(p.txn, s)).length === Number(p.have),
   'of so many': participants(pic).length === Number(p.of),
 });
 

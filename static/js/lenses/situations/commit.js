@@ -85,9 +85,16 @@ const DECIDED = new Set(['c', 'a']),
 /** That a transaction ends so is one situation, until all know it. @param {string} txn @param {string} state */
 const endOf = (txn, state) => `commit ${txn} ${state}`;
 
+/** A crashed node knows what is on its disk. @param {Scene} scene @param {string} id @param {string} txn */
+function knowsDecision(scene, id, txn) {
+  const {states, log = []} = scene.state(id);
+  const isDecision = (/** @type {Record<string, any>} */ r) => r.txn === txn && ['commit', 'abort'].includes(r.kind);
+  return DECIDED.has(states?.[txn]) || log.some(isDecision);
+}
+
 /** How many know it. @param {Scene} scene @param {string} key @param {string} node who tells it @param {string} txn @param {string} state */
 function ending(scene, key, node, txn, state) {
-  const have = scene.members.filter(id => DECIDED.has(scene.state(id).states?.[txn])).length;
+  const have = scene.members.filter(id => knowsDecision(scene, id, txn)).length;
   return tellOn(endOf(txn, state), tell(key, {node, txn, have, of: scene.members.length}, WORK));
 }
 
@@ -95,7 +102,7 @@ function ending(scene, key, node, txn, state) {
  * @param {Scene} scene @param {string} coordinator @param {string} txn */
 function forgottenTransaction(scene, coordinator, txn) {
   const participants = scene.members.filter(id => id !== coordinator);
-  const have = participants.filter(id => DECIDED.has(scene.state(id).states?.[txn])).length;
+  const have = participants.filter(id => knowsDecision(scene, id, txn)).length;
   const params = {coordinator, txn, have, of: participants.length};
   return tellOn(endOf(txn, 'a'), tell('commit.forgotten', params, WORK));
 }
