@@ -54,15 +54,18 @@ function ofNewTransfer(scene, coordinator, missing, amount) {
     : outcome(scene, 'abort', 'uncovered');
 }
 
+/** Whether all was well until now, and crashes are all that is wrong. @param {Scene} before @param {Scene} scene */
+const isFirstCrash = (before, scene) =>
+  before.up.length === scene.members.length && !before.cut.size && !scene.cut.size && !trapped(scene).length;
+
 /** A crash has hit a transaction that is in doubt. @param {Experiment} experiment
  * @param {string} coordinator @param {string[]} participants */
 function ofOpenTransfer({before, scene}, coordinator, participants) {
   const [txn, ...others] = new Set(participants.flatMap(id => before.state(id).inDoubt ?? []));
   const down = scene.members.filter(id => !scene.up.includes(id));
-  const wasWell = before.up.length === scene.members.length && !before.cut.size && !scene.cut.size;
   const latest = Object.keys(before.state(coordinator).states ?? {}).at(-1);
   if (txn !== latest || inFlight(scene, 'ClientRequest').length) return null; // "this transfer" could be another one
-  if (others.length || !wasWell || down.length !== 1 || trapped(scene).length) return null;
+  if (others.length || !isFirstCrash(before, scene) || down.length !== 1) return null;
   const arriving = inFlight(scene, ...Object.keys(STATE_AFTER)).filter(m => m.fields.txn === txn);
   const states = participants.map(
     id => STATE_AFTER[arriving.find(m => m.dst === id)?.type ?? ''] ?? before.state(id).states?.[txn],
@@ -80,10 +83,9 @@ function ofOpenTransfer({before, scene}, coordinator, participants) {
  * @param {Experiment} experiment @param {string} coordinator @param {string[]} missing */
 function ofAskedTransfer({before, scene, asks}, coordinator, missing) {
   const requests = inFlight(scene, 'Prepare', 'CanCommit');
-  const wasWell = before.up.length === scene.members.length && !before.cut.size && !scene.cut.size;
   const isAlone =
     inFlight(scene, 'ClientRequest', ...MESSAGES).length === requests.length && scene.waiting.length === 1;
-  if (asks.length || trapped(scene).length || !wasWell || !isAlone || requests.length !== scene.members.length - 1)
+  if (asks.length || !isFirstCrash(before, scene) || !isAlone || requests.length !== scene.members.length - 1)
     return null;
   const ending = ofNewTransfer(before, coordinator, [], requests[0].fields.amount);
   if (missing.includes(coordinator)) return ending?.reason === 'all-yes' ? withoutCoordinator(scene, ['w']) : null;
@@ -123,10 +125,10 @@ function ofDoubt(scene, coordinator, missing, txn) {
  * @param {Scene} scene @param {string} coordinator @param {string[]} missing */
 function afterFault(scene, coordinator, missing) {
   const txn = !hasThreePhases(scene) && !inFlight(scene, 'ClientRequest').length && doubtedIn(scene);
-  const isOff = missing.length && !isUndecided(scene, coordinator) && !inFlight(scene, 'ClientReply').length;
-  return (
-    (txn && ofDoubt(scene, coordinator, missing, txn)) || (isOff && yesOrNo('commits', false, {nodes: missing})) || null
-  );
+  const aboutDoubt = txn && ofDoubt(scene, coordinator, missing, txn);
+  if (aboutDoubt) return aboutDoubt;
+  const isUnderWay = isUndecided(scene, coordinator) || inFlight(scene, 'ClientReply').length;
+  return missing.length && !isUnderWay ? yesOrNo('commits', false, {nodes: missing}) : null;
 }
 
 /** @param {Experiment} experiment */
