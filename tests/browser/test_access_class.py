@@ -422,3 +422,19 @@ def test_a_student_who_follows_is_not_told_of_being_behind(open_page, served):
     ada.keyboard.press("Alt+w")
     wait_to_hear(ada, "There is no leader")
     assert [it for it in spoken(ada) if "Paused" in it or "earlier point" in it] == []
+
+
+@pytest.mark.slow
+def test_a_withdrawn_prediction_is_heard_and_its_reason_stays_at_400_percent(open_page, make_room):
+    held = on_room(open_page, make_room())
+    lead, ada = held.lead, held.phone("Ada", script=LISTENING)
+    ada.set_viewport_size(LAPTOP_MAGNIFIED)
+    lead.locator(".node.leads").click()
+    press(lead, "Let the class predict")
+    wait_to_hear(ada, "Who will lead a majority now?")
+    lead.keyboard.press("PageUp")
+    wait_to_hear(ada, "The teacher has withdrawn the question.")
+    for name in ("Let the class predict", "Reveal", "Next sentence"):
+        press(lead, name)
+    expect(ada.locator("body")).to_have_attribute("data-prediction", "story")
+    assert ada.locator(".k-why").bounding_box()["height"] > 1

@@ -50,6 +50,7 @@ export class Commentary {
     this.beats = new Map();
     /** Whether the next beat of one's own story stands for the request that began it. */
     this.awaitsOpening = false;
+    this.isMuted = false;
   }
 
   /** In a lesson, also in a class's, and in an embedded run, a card tells the story. */
@@ -118,7 +119,7 @@ export class Commentary {
 
   /** @param {string} words @param {Level} level */
   tell(words, level) {
-    this.say(words, level);
+    if (!this.isMuted) this.say(words, level);
     this.next = null;
     this.busyUntil = this.ctx.playhead.wall() + SPEECH_SHARE * readingTime(words);
   }

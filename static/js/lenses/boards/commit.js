@@ -108,12 +108,13 @@ function participantDisk(tx, id, account, t) {
     update?.[outcome === 'commit' ? 'after' : 'before'] ?? moment.state(id).checkpoint?.accounts[account] ?? opening;
   const isPromised = update && !outcome && yes?.txn === tx.txn;
   const text = isPromised ? `${balance} → ${update.after}?` : String(balance);
+  const short = isPromised ? `${balance}→${update.after}` : undefined;
   const saved = savedOf(tx, id);
-  if (tx.moment.isWriting(id)) return {text, balance, sub: t('saved.writing'), look: 'hollow'};
+  if (tx.moment.isWriting(id)) return {text, short, balance, sub: t('saved.writing'), look: 'hollow'};
   if (!saved) return {text, balance, look: 'hollow'};
   const sub = t(`saved.${isPromised && tx.outcome(id) ? 'unsaved' : saved}`);
   const mark = {commit: '✓', abort: '✗'}[saved] ?? t(`saved.${saved}`);
-  return {text, balance, sub, brief: saved === 'yes' ? text : `${balance} ${mark}`, ...LOOKS[saved]};
+  return {text, short, balance, sub, brief: saved === 'yes' ? text : `${balance} ${mark}`, ...LOOKS[saved]};
 }
 
 /** What no single row shows. @param {Transaction} tx @param {Words} t @returns {Note|undefined} */

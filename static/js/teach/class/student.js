@@ -194,7 +194,8 @@ export class StudentView {
     const {i18n} = this.desk.ctx;
     const bars = results({...q, reveal: '', outcome: ''}, i18n, own);
     if (q.truth === null || !q.reveal) return bars;
-    const label = this.desk.predictionPhase === 'story' ? 'class.question.tally.reason' : 'class.question.tally';
+    const label =
+      this.desk.predictionPhase === 'story' && !pageScrolls() ? 'class.question.tally.reason' : 'class.question.tally';
     return html`<details class="k-tally"><summary>${i18n.t(label)}</summary>${bars}</details>`;
   }
 

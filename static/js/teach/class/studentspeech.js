@@ -1,5 +1,6 @@
 /** What a student hears of the class. What the student's own presses come to is marked in the cards. */
 
+import {announce} from '../../core/announcer.js';
 import {DetourSpeech} from './detourspeech.js';
 import {forClass} from './question.js';
 import {Speech, choicesInWords, partLines, solutionInWords, timeInWords, warnings} from './speech.js';
@@ -64,6 +65,8 @@ function studentLines(desk, isQuestionFocused) {
 export class StudentSpeech extends Speech {
   /** The id of the question that was on, and null before the first drawing. @type {string|null} */
   question = null;
+  /** Whether its vote was open. */
+  wasOpen = false;
   /** The last part of the plan whose opening sentence has been seen. */
   openedPart = -1;
   detours = new DetourSpeech();
@@ -74,7 +77,10 @@ export class StudentSpeech extends Speech {
     // The verdict on a question that comes back is no news, and the student's own answer arrives only after it.
     if (q?.phase === 'revealed' && this.question !== null && this.question !== q.id)
       for (const [key] of verdictLines(desk, q)) this.said.add(key);
-    this.question = q?.id ?? '';
+    const {ended} = desk.model.everybody;
+    if (this.wasOpen && !q && !ended) announce(desk.ctx.i18n.t('class.question.withdrawn'));
+    Object.assign(this, {question: q?.id ?? '', wasOpen: q?.phase === 'open'});
+    if (desk.ctx.commentary) desk.ctx.commentary.isMuted = ended; // the room may run on, unseen
     if (this.detours.tell(desk)) for (const [key] of partLines(desk)) this.said.delete(key);
     this.say([...studentLines(desk, isQuestionFocused), ...this.openingLines(desk)]);
   }
