@@ -183,3 +183,11 @@ def test_a_restart_is_not_told_as_a_crash(open_page: OpenPage, served: Served) -
 def test_an_old_read_counts_only_if_it_is_made_in_the_challenge(open_page: OpenPage, served: Served) -> None:
     page = open_page(address_of(served, "four-reads/clocks"), motion="reduce")
     assert play(page, "others > cut > > > write > >") == "open"
+
+
+@pytest.mark.browser
+@pytest.mark.slow
+def test_a_move_that_came_too_late_can_be_made_in_time(open_page: OpenPage, served: Served) -> None:
+    page = open_page(address_of(served, "2pc-patience/only-late"), motion="reduce")
+    assert play(page, "> > > slow") == "lost"
+    assert play(page, f"again {PRESSES['2pc-patience/only-late']}") == "won"

@@ -181,8 +181,14 @@ export class Played extends Aside {
     return this.attempt(() => (stride ? this.turns?.pass(stride) : this.turns?.goOn()));
   }
 
+  /** Where timing is the task, it may be too late already at the moment of a move. */
+  get retriesFrom() {
+    const beginsAnew = this.rules.stepped && (this.lesson.round || this.verdict.given <= 1);
+    return (!beginsAnew && this.verdict.back) || this.step.end;
+  }
+
   /** @param {{seq: number, time: number}} at */
-  again(at = (this.lesson.round && this.rules.stepped ? null : this.verdict.back) ?? this.step.end) {
+  again(at = this.retriesFrom) {
     const {story} = this.ctx;
     if (story) story.isStepped = this.rules.stepped;
     this.settlesAt = 0;
