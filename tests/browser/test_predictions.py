@@ -41,7 +41,6 @@ def test_a_class_predicts_with_a_clicker(open_page, served):
     expect(wall.locator(".k-question")).to_have_text(
         "Of the 5 servers, n3 is down. n3 was the leader. Who will lead a majority now?"
     )
-    expect(wall.locator(".caption-words:visible")).to_contain_text("n3 is down")
     ada.get_by_role("button", name="另一台服务器").click()
     expect(lead.locator(".k-count")).to_contain_text("1 of 1")
     expect(ada.get_by_role("button", name="自己动手")).to_have_count(0)
@@ -143,7 +142,7 @@ def test_a_prediction_shows_its_question_then_its_reason_then_its_story(open_pag
     crash(lead, "n2")
     lead.get_by_role("button", name="Let the class predict").click()
     expect(wall.locator(".k-given")).to_contain_text("n2 is down.")
-    assert seen(wall, *parts) == [".k-given", ".caption-words"]
+    assert seen(wall, *parts) == [".k-given"]
     expect(ada.locator("#stage svg").get_by_text("on its disk")).to_be_visible()
     asked_about = ada.locator("#stage").bounding_box()
 
@@ -163,3 +162,16 @@ def test_a_prediction_shows_its_question_then_its_reason_then_its_story(open_pag
     assert seen(wall, *parts) == seen(ada, *parts) == [".caption-words"]
     fold.click()
     assert seen(ada, ".k-why")
+
+
+def test_a_missed_prediction_is_kept_with_its_reason(open_page, served):
+    held = on_room(open_page, Room(served, services=["2pc"]))
+    lead, ada = held.lead, held.phone("Ada")
+    quieten(lead)
+    crash(lead, "n2")
+    lead.get_by_role("button", name="Let the class predict").click()
+    lead.locator(".k-next").get_by_role("button", name="Reveal").click()
+    lead.get_by_role("button", name="Reveal anyway").click()
+    lead.get_by_role("button", name="End the class").click()
+    lead.locator(".danger").click()
+    expect(ada.locator(".k-mine").get_by_text("A commit needs every server")).to_be_visible()

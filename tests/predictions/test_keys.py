@@ -322,13 +322,14 @@ def test_what_a_new_ballot_must_propose_is_asked_while_messages_are_dropped(ask,
     ("service", "commands", "given"),
     [
         ("raft", ["crash n2", "crash n4"], "Of the 5 servers, n2, n4 are down."),
-        ("raft", ["partition n1 n2 | n3 n4 n5"], "are running. The network is split: n1 n2 | n3 n4 n5."),
+        ("raft", ["partition n1 n2 | n3 n4 n5"], "The network is split: n1 n2 | n3 n4 n5."),
+        ("2pc", ["request c1 transfer 5"], "c1 sends a new request to n1."),
         ("2pc", ["crash n1 before save", "request c1 transfer 5"], "n1 will crash on the next disk write"),
     ],
 )
 def test_a_kept_question_says_what_had_happened(ask, service, commands, given):
     words = ask(settled(service), commands)["words"]
-    assert given in words["kept"]
+    assert given in " ".join(words["kept"].split())
     assert words["kept"].endswith(words["text"])
 
 

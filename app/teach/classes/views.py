@@ -207,6 +207,7 @@ def answers_of(
             "right": is_known and q.mark_of(person) == "right",
             "explanation": explain(q) if is_known else {},
             "sheet": _plain(sheet_for(q, person, is_known)),
+            "predicts": bool(q.reason),
         }
         for q in state.questions
         for is_known in [state.ended or q.phase == "revealed"]

@@ -51,17 +51,21 @@ export const inFlight = ({view, lens}, ...types) =>
 /** Whether a machine is set to crash at its next write to disk. @param {Scene} scene */
 export const trapped = ({view, members}) => members.filter(id => view.nodes[id].trap);
 
-/** Who is down, cut off or about to crash. @param {Scene} scene @returns {Circumstance[]} */
-export function circumstancesOf(scene) {
+/** Who is down, cut off or about to crash, and who has just asked.
+ * @param {import('../../figure/story/experiment.js').Experiment} experiment @returns {Circumstance[]} */
+export function circumstancesOf({scene, asks}) {
   const {members, up} = scene;
   const down = members.filter(id => !up.includes(id));
-  const sides = new Set(members.map(a => members.filter(b => scene.talk(a, b)).join(' ')));
+  const sides = new Set(members.map(a => members.filter(b => scene.talk(a, b)).join('\u00a0')));
   const doomed = trapped(scene);
-  return [
-    {key: down.length ? 'down' : 'up', params: {nodes: down, of: members.length}},
+  const requests = asks.length ? inFlight(scene, 'ClientRequest') : [];
+  const given = [
+    ...(down.length ? [{key: 'down', params: {nodes: down, of: members.length}}] : []),
     ...(sides.size > 1 ? [{key: 'split', params: {sides: [...sides].join(' | ')}}] : []),
     ...(doomed.length ? [{key: 'trap', params: {nodes: doomed}}] : []),
+    ...(requests.length === 1 ? [{key: 'request', params: {client: requests[0].src, node: requests[0].dst}}] : []),
   ];
+  return given.length ? given : [{key: 'up', params: {of: members.length}}];
 }
 
 /** A question whose answer is whether a majority can talk. @param {string} key @param {Scene} scene */

@@ -97,7 +97,8 @@ export class Home {
         ? html`<p class="k-right">${t('class.question.truth', {value: inWords(q, q.truth)})}</p>`
         : nothing;
     const solution = html`${truth}${q.reveal ? html`<p class="k-note">${q.reveal}</p>` : nothing}`;
-    const isHidden = q.answer === null && (q.truth !== null || q.reveal); // the student can still think about it
+    // The student can still think about it, unless it was about a picture that is gone.
+    const isHidden = q.answer === null && (q.truth !== null || q.reveal) && !q.predicts;
     return html`<li><b>${q.text}</b>${isHidden ? choiceList(q) : nothing}<p class=${right ? 'k-right' : ''}>${right ? html`<span role="img" aria-label=${t('class.question.right')}>✓</span> ` : ''}${said}</p>
       ${isHidden ? html`<details><summary>${t('class.mine.show')}</summary>${solution}</details>` : solution}</li>`;
   }

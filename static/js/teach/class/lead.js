@@ -82,10 +82,11 @@ export class LeadView {
       ${this.isQuiet ? this.quietWaysOut() : nothing}${this.detail(() => downloads(this))}${showsGrid ? grid(this) : nothing}`;
   }
 
-  /** The class can be ended whenever nothing is asked. */
+  /** The class can be ended whenever no answer is awaited. */
   quietWaysOut() {
     if (!this.stepper.coming) return waysOut(this);
-    return this.desk.model.question ? nothing : html`<p class="k-row k-end">${endButton(this)}</p>`;
+    const {phase = 'revealed'} = this.desk.model.question ?? {};
+    return phase !== 'revealed' ? nothing : html`<p class="k-row k-end">${endButton(this)}</p>`;
   }
 
   /** During a lecture, the desk has only what the lecture needs. The rest comes with *Details*. */
