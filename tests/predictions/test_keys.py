@@ -378,3 +378,10 @@ def test_observers_do_not_count(ask, service, commands, truth):
 )
 def test_nothing_is_asked_where_sides_do_not_decide(ask, fault):
     assert ask(settled("raft", ([fault], 0)), ["crash n5"]) is None
+
+
+def test_a_question_says_that_the_coordinator_has_restarted(ask):
+    line = settled("2pc", (["crash n1 before save", "request c1 transfer 5"], 200_000))
+    asked = ask(line, ["restart n1"])
+    assert asked["words"]["kept"] == "n1 has just restarted. How will this transfer end?"
+    assert asked["truth"] == "abort"

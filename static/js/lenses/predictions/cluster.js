@@ -51,15 +51,17 @@ export const inFlight = ({view, lens}, ...types) =>
 /** Whether a machine is set to crash at its next write to disk. @param {Scene} scene */
 export const trapped = ({view, members}) => members.filter(id => view.nodes[id].trap);
 
-/** Who is down, cut off or about to crash, and who has just asked.
+/** Who is down, cut off or about to crash, and who has just restarted or asked.
  * @param {import('../../figure/story/experiment.js').Experiment} experiment @returns {Circumstance[]} */
-export function circumstancesOf({scene, asks}) {
+export function circumstancesOf({before, scene, asks}) {
   const {members, up} = scene;
   const down = members.filter(id => !up.includes(id));
   const sides = new Set(members.map(a => members.filter(b => scene.talk(a, b)).join('\u00a0')));
+  const restarted = up.filter(id => before.view.nodes[id]?.status === 'crashed');
   const doomed = trapped(scene);
   const requests = asks.length ? inFlight(scene, 'ClientRequest') : [];
   const given = [
+    ...(restarted.length ? [{key: 'restarted', params: {nodes: restarted}}] : []),
     ...(down.length ? [{key: 'down', params: {nodes: down, of: members.length}}] : []),
     ...(sides.size > 1 ? [{key: 'split', params: {sides: [...sides].join(' | ')}}] : []),
     ...(doomed.length ? [{key: 'trap', params: {nodes: doomed}}] : []),
