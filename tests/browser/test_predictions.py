@@ -121,7 +121,7 @@ def test_a_detour_is_about_the_lessons_open_request(open_page, served, step, vic
     lead = held.lead
     expect(lead.locator(".k-lesson")).to_be_visible()
     crash(lead, victim)
-    lead.get_by_role("button", name="Let the class predict").click()
+    lead.get_by_role("button", name="Let the class predict").first.click()
     expect(lead.locator(".k-question")).to_contain_text(question)
     lead.get_by_role("button", name="Reveal").first.click()
     lead.locator('[data-action="story.result"][aria-disabled="false"]').click()
@@ -140,7 +140,7 @@ def test_a_prediction_shows_its_question_then_its_reason_then_its_story(open_pag
     lead, wall, ada = held.lead, held.projector(), held.phone("Ada", script=QUIET)
     parts = (".k-given", ".k-why", ".caption-words")
     crash(lead, "n2")
-    lead.get_by_role("button", name="Let the class predict").click()
+    lead.get_by_role("button", name="Let the class predict").first.click()
     expect(wall.locator(".k-given")).to_contain_text("n2 is down.")
     assert seen(wall, *parts) == [".k-given"]
     expect(ada.locator("#stage svg").get_by_text("on its disk")).to_be_visible()
@@ -169,9 +169,22 @@ def test_a_missed_prediction_is_kept_with_its_reason(open_page, served):
     lead, ada = held.lead, held.phone("Ada")
     quieten(lead)
     crash(lead, "n2")
-    lead.get_by_role("button", name="Let the class predict").click()
+    lead.get_by_role("button", name="Let the class predict").first.click()
     lead.locator(".k-next").get_by_role("button", name="Reveal").click()
     lead.get_by_role("button", name="Reveal anyway").click()
     lead.get_by_role("button", name="End the class").click()
     lead.locator(".danger").click()
     expect(ada.locator(".k-mine").get_by_text("A commit needs every server")).to_be_visible()
+
+
+@pytest.mark.slow
+def test_a_restarted_coordinator_shows_what_it_had_saved(open_page, served):
+    held = on_lesson(open_page, served, "two-phases", "commit")
+    lead, wall = held.lead, held.projector()
+    crash(lead, "n1")
+    expect(lead.get_by_role("button", name="Let the class predict").first).to_be_visible()
+    lead.locator('[data-node="n1"]').click()
+    expect(lead.locator(".caption-words:visible")).to_contain_text("n1 is back")
+    lead.get_by_role("button", name="Let the class predict").first.click()
+    expect(wall.locator(".k-question")).to_contain_text("n1 has just restarted.")
+    expect(wall.locator("#stage svg").get_by_text("no decision")).to_be_visible()

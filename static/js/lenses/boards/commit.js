@@ -89,7 +89,8 @@ function isSavingDecision(tx) {
 function coordinatorDisk(tx, t) {
   const saved = savedOf(tx, tx.coordinator);
   const record = isSavingDecision(tx) ? t(`saved.record.${saved}`) : undefined;
-  if (tx.moment.isWriting(tx.coordinator)) return {text: t('saved.writing'), sub: record, look: 'hollow'};
+  const isAboutIt = diskOf(tx.moment, tx.coordinator).at(-1)?.txn === tx.txn; // a restart is written too
+  if (tx.moment.isWriting(tx.coordinator) && isAboutIt) return {text: t('saved.writing'), sub: record, look: 'hollow'};
   if (saved === 'precommit') return {text: t('saved.all-yes'), sub: t('saved.undecided'), ...LOOKS[saved]};
   return saved ? {text: t(`saved.${saved}`), ...LOOKS[saved]} : {text: t('saved.undecided'), look: 'hollow'};
 }
