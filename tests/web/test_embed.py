@@ -25,7 +25,7 @@ def every_page() -> list[str]:
     return sorted(path for path in paths if not path.startswith(("/embed/", "/api/", "/workbench/frame")))
 
 
-def test_only_what_is_made_for_it_may_be_framed(served: Served) -> None:
+def test_only_what_is_made_for_it_may_be_framed(served: Served, computing_here: None) -> None:
     def policy(path: str) -> str:
         return served.http.get(path, headers=HTML).headers["content-security-policy"]
 
