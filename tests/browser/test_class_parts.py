@@ -1,7 +1,5 @@
 """A class goes from one lesson to the next, and its pages are loaded again."""
 
-import re
-
 import pytest
 from playwright.sync_api import expect
 
@@ -153,9 +151,15 @@ def test_nobody_waits_for_a_goal_that_is_only_a_matter_of_time(open_page, served
     expect(ada.locator(".k-verdict")).to_have_text("Solved!")
 
 
-def test_a_clients_rule_cites_one_paper(open_page, served):
-    held = on_lesson(open_page, served, "paxos-parliament", "absent")
-    ada = held.phone("Ada")
-    held.lead.keyboard.press("PageDown")
-    press(ada, "Start the challenge")
-    expect(ada.locator(".caption-source:visible")).to_have_text(re.compile(r"^Raft §8 · event"))
+SOURCE_OF_REQUEST = f"""() => {{
+  const ctx = {CONTEXT}, {{sourceOf}} = quorumscopeModules.get('js/figure/stage/wording.js');
+  const event = ctx.store.range(1, ctx.store.head).find(it => it.node === 'c1' && it.why.length);
+  return event && sourceOf(ctx, event, event.why);
+}}"""
+
+
+def test_a_clients_rule_cites_one_paper(open_page, make_room):
+    room = make_room(services=["paxos"])
+    page = open_page(room.driver)
+    room.command("request c1 propose blue")
+    assert page.wait_for_function(SOURCE_OF_REQUEST).json_value().startswith("Raft §8 · event")
