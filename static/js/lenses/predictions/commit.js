@@ -1,5 +1,6 @@
 /** Predictions for 2PC, and for 3PC with the textbooks' time-outs: commit, abort or blocked? */
 
+import {coordinatorOf} from '../situations/transactions.js';
 import {inFlight, isOrdinary, isPlain, trapped, yesOrNo} from './cluster.js';
 import {doubtedIn, isHindered, whetherItLearns} from './doubt.js';
 
@@ -134,7 +135,7 @@ function afterFault(scene, coordinator, missing) {
 /** @param {Experiment} experiment */
 export function commit(experiment) {
   const {scene, asks} = experiment;
-  const coordinator = scene.lens.described.options.coordinator || scene.members[0];
+  const coordinator = coordinatorOf(scene);
   const missing = scene.members.filter(id => !scene.up.includes(id) || !scene.talk(coordinator, id));
   const isFault = !asks.length && isOrdinary(scene) && !trapped(scene).length;
   return ofTransfer(experiment, coordinator, missing) ?? (isFault ? afterFault(scene, coordinator, missing) : null);

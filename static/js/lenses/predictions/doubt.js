@@ -1,5 +1,6 @@
 /** Predictions for 2PC once a participant is in doubt: whether it can still learn the decision. */
 
+import {doubting} from '../situations/transactions.js';
 import {inFlight, yesOrNo} from './cluster.js';
 
 /** @import {Scene} from '../situations/scene.js' */
@@ -27,7 +28,7 @@ export function doubtedIn(scene) {
 
 /** It asks about the participant that is worst off. @param {Scene} scene @param {string} coordinator @param {string} txn */
 export function whetherItLearns(scene, coordinator, txn) {
-  const doubters = scene.up.filter(id => scene.state(id).inDoubt?.includes(txn));
+  const doubters = doubting(scene, txn);
   const sourceOf = (/** @type {string} */ id) => {
     const knowing = informantsOf(scene, id, coordinator).filter(other => !doubters.includes(other));
     return knowing.includes(coordinator) ? coordinator : knowing[0];
