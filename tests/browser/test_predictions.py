@@ -181,10 +181,13 @@ def test_a_missed_prediction_is_kept_with_its_reason(open_page, served):
 def test_a_restarted_coordinator_shows_what_it_had_saved(open_page, served):
     held = on_lesson(open_page, served, "two-phases", "commit")
     lead, wall = held.lead, held.projector()
+    expect(wall.locator("#stage svg").get_by_text("writing")).to_be_visible()
     crash(lead, "n1")
     expect(lead.get_by_role("button", name="Let the class predict").first).to_be_visible()
     lead.locator('[data-node="n1"]').click()
     expect(lead.locator(".caption-words:visible")).to_contain_text("n1 is back")
     lead.get_by_role("button", name="Let the class predict").first.click()
     expect(wall.locator(".k-question")).to_contain_text("n1 has just restarted.")
+    expect(wall.locator('[data-node="n1"].crashed')).to_have_count(0)
+    expect(wall.locator("#stage svg").get_by_text("writing")).to_have_count(0)
     expect(wall.locator("#stage svg").get_by_text("no decision")).to_be_visible()
