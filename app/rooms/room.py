@@ -321,13 +321,17 @@ class Room:
             self.dramas.be_silent()
             if self.repairs is not None:
                 self.repairs.note(viewer)
+        coming = Story(viewer.id) if holds and viewer else None
         if at is None or self._is_now(shown, at):
             events = shown.timeline.execute(command, text)
-            if shown.story is not None:  # it ends first, or its sentence would stand over these events
-                shown.tell(Story(viewer.id) if holds and viewer else None)
+            shown.tell(coming)  # first, or another sentence would stand over these events
             self._publish(shown, events)
             return {"branch": shown.id, "seq": shown.timeline.head}
-        return self._intervene(command, text, at, shown, viewer)
+        # A command in the past begins a branch, and the old future stays. A refused one makes no branch.
+        branch = self._fork(at, private=shown.private, keeping=viewer)
+        branch.timeline.execute(command, text)
+        branch.story = coming
+        return self._enter(branch, viewer)
 
     def _run_to_answer(self, command: Command, viewer: Viewer) -> dict[str, Any]:
         """Run on until the client that was told to ask has its answer, unless the branch stands still."""
@@ -364,15 +368,6 @@ class Room:
             branch.timeline.go_on(journal, seq, time)
             self._publish(branch, branch.timeline.events(head + 1, branch.timeline.head))
         self.keep()
-
-    def _intervene(
-        self, command: Command, text: str, at: wire.At, shown: Branch, viewer: Viewer | None
-    ) -> dict[str, Any]:
-        """Execute a command. At a moment in the past it begins a new branch, and the old future stays. A
-        refused command makes no branch."""
-        branch = self._fork(at, private=shown.private, keeping=viewer)
-        branch.timeline.execute(command, text)
-        return self._enter(branch, viewer)
 
     def _is_now(self, shown: Branch, at: wire.At) -> bool:
         line = shown.timeline

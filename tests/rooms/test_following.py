@@ -103,6 +103,19 @@ def test_followers_get_no_sentence_beside_events_that_it_is_not_about() -> None:
     assert watcher.heard[0]["transport"]["story"]["steps"] == []
 
 
+@pytest.mark.parametrize("is_in_past", [False, True])
+def test_followers_know_that_a_first_story_is_coming_before_they_see_its_command(is_in_past: bool) -> None:
+    room = make_room()
+    driver, watcher = join(room, drives=True), join(room)
+    room.tree.current.timeline.advance(START_US)
+    room.tree.current.catch_up()
+    watcher.raw.clear()
+    at = wire.At("b1", 1, 0) if is_in_past else None
+    driver.ask(wire.Command(1, "crash n1", at=at, hold=True, ahead=HORIZON))
+    first = next(it for it in watcher.heard if "transport" in it or "events" in it)
+    assert first["transport"]["story"]["holds"]
+
+
 @pytest.mark.parametrize(
     ("who", "branch", "seen_us", "lands_us"),
     [
