@@ -13,7 +13,7 @@ export function predict(lens, before, events, after) {
   const experiment = new Experiment(lens, before, events);
   experiment.advance(events, after, after.time);
   const prediction = predictionOf(experiment);
-  return prediction && {...prediction, circumstances: circumstancesOf(experiment)};
+  return prediction && {...prediction, circumstances: circumstancesOf(experiment, prediction.circumstances)};
 }
 
 /** Side by side there are two endings, so nothing is asked. @param {Ctx} ctx @param {import('./types.js').Origin} origin */

@@ -52,8 +52,9 @@ export const inFlight = ({view, lens}, ...types) =>
 export const trapped = ({view, members}) => members.filter(id => view.nodes[id].trap);
 
 /** Who is down, cut off or about to crash, and who has just restarted or asked.
- * @param {import('../../figure/story/experiment.js').Experiment} experiment @returns {Circumstance[]} */
-export function circumstancesOf({before, scene, asks}) {
+ * @param {import('../../figure/story/experiment.js').Experiment} experiment
+ * @param {Circumstance[]} [own] those that the question adds @returns {Circumstance[]} */
+export function circumstancesOf({before, scene, asks}, own = []) {
   const {members, up} = scene;
   const down = members.filter(id => !up.includes(id));
   const sides = new Set(members.map(a => members.filter(b => scene.talk(a, b)).join('\u00a0')));
@@ -66,6 +67,7 @@ export function circumstancesOf({before, scene, asks}) {
     ...(sides.size > 1 ? [{key: 'split', params: {sides: [...sides].join(' | ')}}] : []),
     ...(doomed.length ? [{key: 'trap', params: {nodes: doomed}}] : []),
     ...(requests.length === 1 ? [{key: 'request', params: {client: requests[0].src, node: requests[0].dst}}] : []),
+    ...own,
   ];
   return given.length ? given : [{key: 'up', params: {of: members.length}}];
 }

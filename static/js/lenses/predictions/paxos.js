@@ -15,11 +15,11 @@ function chosenIn(states, need) {
   return states.find(s => s.learned)?.learned ?? states.find(isChosen)?.accepted.value;
 }
 
-/** @param {string[]} values one or two @param {string} truth @param {string} reason @param {Prediction['params']} counts
- * @returns {Prediction} */
-const whichValue = ([first, second], truth, reason, counts) => ({
+/** @param {Scene} scene @param {string[]} values one or two @param {string} truth @param {string} reason @returns {Prediction} */
+const whichValue = (scene, [first, second], truth, reason) => ({
   ...{key: 'value', truth, reason},
-  params: {...counts, first, second},
+  params: {...largestSide(scene).counts, first, second, chosen: instanceOf(scene).chosen},
+  circumstances: wishesIn(scene).map(params => ({key: 'wants', params})),
   choices: second ? ['first', 'second', 'either', 'no-value'] : ['first', 'no-value'],
 });
 
@@ -34,25 +34,28 @@ function instanceOf(scene) {
 /** @param {Scene} scene */
 const proposersIn = scene => scene.up.filter(id => scene.state(id).phase !== 'idle');
 
+/** Who wants which value: the proposers, and the clients whose requests are on their way. @param {Scene} scene */
+const wishesIn = scene => [
+  ...proposersIn(scene).map(node => ({node, value: scene.state(node).wanted})),
+  ...inFlight(scene, 'ClientRequest').map(m => ({node: m.src, value: m.fields.command.value})),
+];
+
 /** Where a value is accepted but not chosen, it depends on who answers first whether it is adopted. Then nothing is asked.
  * @param {Scene} scene */
 function afterProposal(scene) {
-  const {side, isMajority, counts} = largestSide(scene);
+  const {side, isMajority} = largestSide(scene);
   const {isCurrent, states, chosen} = instanceOf(scene);
   const requests = inFlight(scene, 'ClientRequest');
-  const proposers = proposersIn(scene);
-  const asked = [...proposers, ...requests.map(m => m.dst)];
-  const wanted = [...proposers.map(id => scene.state(id).wanted), ...requests.map(m => m.fields.command.value)];
+  const asked = [...proposersIn(scene), ...requests.map(m => m.dst)];
+  const wanted = wishesIn(scene).map(({value}) => value);
   const values = [...new Set(chosen ? [chosen, ...wanted] : wanted)].sort();
   const isSimple = asked.every(id => isCurrent(id) && (side.includes(id) || !isMajority));
   if (!isSimple || !wanted.length || wanted.includes(null) || values.length > 2) return null;
   if (scene.waiting.length > requests.length || inFlight(scene, 'Accept').length) return null;
-  if (chosen) return whichValue(values, chosen === values[0] ? 'first' : 'second', 'chosen', {...counts, chosen});
-  if (!isMajority) return whichValue(values, 'no-value', 'minority', counts);
+  if (chosen) return whichValue(scene, values, chosen === values[0] ? 'first' : 'second', 'chosen');
+  if (!isMajority) return whichValue(scene, values, 'no-value', 'minority');
   if (states.some(s => s.accepted) || new Set(asked).size < asked.length) return null;
-  return values.length > 1
-    ? whichValue(values, 'either', 'either', counts)
-    : whichValue(values, 'first', 'free', counts);
+  return values.length > 1 ? whichValue(scene, values, 'either', 'either') : whichValue(scene, values, 'first', 'free');
 }
 
 /** The server that proposes, if it is the only one and no value has been sent out. An Accept could decide, or be seen
