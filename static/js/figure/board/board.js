@@ -3,7 +3,7 @@
 
 import {isAnnouncing} from '../../core/announcer.js';
 import {svg} from '../../core/dom.js';
-import {briefBoard} from '../../lenses/boards/brief.js';
+import {briefBoard, withoutRemarks} from '../../lenses/boards/brief.js';
 import {MOST_COLUMNS} from '../../lenses/boards/logs.js';
 import {Moment} from '../../lenses/boards/moment.js';
 import {sparingBoard} from '../../lenses/boards/sparing.js';
@@ -104,8 +104,9 @@ export class BoardFigure {
       found && shot?.board === 'sparing'
         ? sparingBoard(found.board, shot.repeated ?? [], shot.outlined, shot.topics)
         : found?.board;
-    const plain = whole && area && (isBrief ? briefBoard(whole, i18n, shot.isBoardAside) : whole);
-    const board = plain && shot?.cells ? withLitCells(plain, whole, shot) : plain;
+    const told = whole && shot?.leavesRemarks ? withoutRemarks(whole) : whole;
+    const plain = told && area && (isBrief ? briefBoard(told, i18n, shot.isBoardAside) : told);
+    const board = plain && shot?.cells ? withLitCells(plain, told, shot) : plain;
     const phases =
       found && area && shot?.hasPhases !== false
         ? phaseShapes(found.operation, found.isPale, area, type, phasesIn(shot?.outlined ?? []))

@@ -27,6 +27,7 @@ import {endpointsOf, litBy, namesOf, presentIn} from './direction.js';
  * @property {string[]} [topics] the side facts that a sparing board prints
  * @property {boolean} [leavesOutput] whether what clients print is left to their terminals
  * @property {boolean} [leavesEras] whether the ring goes without terms: beside another, in a step that does not speak of them
+ * @property {boolean} [leavesRemarks] whether a whole board leaves its comments to the story's sentences, as a brief one does
  * @property {boolean} [isBoardAside] whether the beat is about something else than the board
  * @property {boolean} [leavesLead] whether the beat is about a request, and not about who leads in which term
  * @property {boolean} hasPhases whether the strip of phases is drawn
@@ -73,13 +74,30 @@ export function shotOf(ctx, shown = {}, before) {
   };
   if (!(ctx.layers ?? ctx).isQuiet)
     return {...whole, namesMessages: !direction && ctx.layers?.hasSwitch && ctx.layers.hasDetails};
-  return {
+  const quiet = {
     ...whole,
     hasCrowns: !ctx.lens.isLeaderless,
     hasPhases: false,
     ...(direction ? directedParts(direction, ctx, shown) : quietParts(ctx, shown, beat, before)),
   };
+  return isImprovised(ctx) && !shown.view?.network.manual ? improvised(quiet, ctx.lens) : quiet;
 }
+
+/** Whether a class has left its lesson or scenario for the story of a command. @param {Ctx} ctx */
+function isImprovised({direction, narrator, lens, store}) {
+  const isPlanned = narrator?.script || direction?.isLecture;
+  const story = isPlanned && lens.compactBoard === 'brief' && store.transport.story;
+  return Boolean(story && story.origin?.actions.length !== 0);
+}
+
+/** Such a story is worded for the live room, where only its sentence comments and only its own message has words.
+ * A question may be about any message. @param {Shot} shot @param {Ctx['lens']} lens @returns {Shot} */
+const improvised = (shot, lens) => ({
+  ...shot,
+  leavesRemarks: true,
+  wordsOthers: shot.wordsOthers && Boolean(lens.isUnconcluded),
+  labelled: shot.isDirected ? null : (shot.labelled ?? []),
+});
 
 /** The time at which the beat that is being played comes to rest, if there is one. @param {Ctx} ctx */
 function restOf({playhead}) {

@@ -16,6 +16,17 @@ export const shownStanding = (standing, shot) =>
 /** The board of replicas has the controls for W and R. @param {Lens} lens */
 export const hasStandingBoard = lens => Boolean(lens.isStore);
 
+/** Of the words under the rows, only a result stays, or the sum under a table of state. @param {Board} board @returns {Board} */
+export function withoutRemarks(board) {
+  if (board.kind === 'state') return board;
+  const result = board.columns.find(({foot}) => foot?.ink);
+  const columns = board.columns.map(column => ({
+    ...column,
+    foot: column === result && column.foot ? {...column.foot, sub: ''} : undefined,
+  }));
+  return {...board, columns, remark: undefined};
+}
+
 /** @param {Board} board @param {I18n} i18n @param {boolean} [isAside] whether the story is about something else
  * @returns {Board} */
 export function briefBoard(board, i18n, isAside = false) {
@@ -82,11 +93,7 @@ function logs(board, {t}, isAside) {
 function ballots(board) {
   const followed = board.columns.find(({named}) => named) ?? board.columns.find(({lit}) => lit) ?? board.columns.at(-1);
   const chosen = board.columns.find(({foot}) => foot?.ink);
-  const columns = board.columns.map(column => ({
-    ...column,
-    foot: column === chosen && column.foot ? {...column.foot, sub: ''} : undefined,
-  }));
-  return withCells({...board, columns}, (cell, key) => {
+  return withCells(withoutRemarks(board), (cell, key) => {
     if (cell.look === 'none') return null;
     const said = saying(cell, cell.brief ?? cell.text);
     return key === followed?.key || key === chosen?.key ? said : faded(said);
