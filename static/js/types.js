@@ -292,6 +292,7 @@
  * @property {((moment: Moment, followed: Operation|null) => Board)|null} board what each machine holds; null for the ring alone
  * @property {(experiment: import('./figure/story/experiment.js').Experiment, shipped: typeof import('./lenses/predictions/all.js').SHIPPED) => import('./lenses/predictions/cluster.js').Prediction|null} [prediction] what can be asked before a story goes on
  * @property {boolean} [isUnconcluded] beside an open question, where the stage draws no conclusions
+ * @property {boolean} [hidesCounts] of the servers that can reach each other, until that question is answered
  * @property {(moment: Moment) => Operation[]} operations those that are open or have just ended, oldest first
  * @property {(event: Event) => Quorum|null} quorum
  * @property {boolean} [needsLeader] whether no write can succeed while no server leads a majority

@@ -160,8 +160,61 @@ def test_a_prediction_shows_its_question_then_its_reason_then_its_story(open_pag
     expect(fold).to_be_visible()
     expect(wall.locator(".caption-words:visible")).to_contain_text("A transfer needs every participant")
     assert seen(wall, *parts) == seen(ada, *parts) == [".caption-words"]
+    folded = (".k-question", ".k-truth", ".k-why")
+    assert seen(ada, ".k-verdict", *folded) == [".k-verdict"]
     fold.click()
-    assert seen(ada, ".k-why")
+    assert seen(ada, *folded) == list(folded)
+
+
+WHEN_STORY_GOES_ON = """() => new MutationObserver(() => {
+  if (document.body.dataset.prediction === 'story')
+    window.firstPicture ??= document.querySelector('#stage .stage-svg').textContent;
+}).observe(document.body, {attributeFilter: ['data-prediction']})"""
+
+
+def test_the_sides_are_counted_with_the_reason_and_the_story_begins_in_one_frame(open_page, served):
+    held = on_room(open_page, Room(served, services=["raft"]))
+    lead, wall, ada = held.lead, held.projector(), held.phone("Ada", script=QUIET)
+    counts = wall.locator(".wall-sides")
+    lead.get_by_role("button", name="Cut the network").click()
+    expect(counts).to_contain_text("3 of 5")
+    expect(ada.locator(".banner")).to_contain_text("Partition")
+    expect(ada.locator(".banner")).to_have_css("opacity", "0")
+    lead.get_by_role("button", name="Let the class predict").first.click()
+    expect(wall.locator(".k-eyebrow")).to_have_text("Prediction")
+    expect(counts).to_be_empty()
+
+    ada.get_by_role("button", name="No server").click()
+    expect(lead.locator(".k-count")).to_contain_text("1 of 1")
+    lead.get_by_role("button", name="Reveal").click()
+    expect(counts).to_contain_text("3 of 5")
+    expect(wall.locator("#stage .stage-svg")).not_to_contain_text("committed")
+
+    wall.evaluate(WHEN_STORY_GOES_ON)
+    lead.keyboard.press("PageDown")
+    assert "committed" in wall.wait_for_function("() => window.firstPicture").json_value()
+
+
+def test_a_duel_says_who_wants_which_value(open_page, served):
+    held = on_room(open_page, Room(served, services=["paxos"]))
+    held.lead.get_by_role("button", name="Let two propose").click()
+    held.lead.get_by_role("button", name="Let the class predict").first.click()
+    expect(held.lead.locator(".k-question")).to_have_text(
+        "n1 wants red. n5 wants blue. Which value will be chosen?"
+    )
+
+
+def test_a_detour_leaves_comments_to_its_sentences_unless_details_are_on(open_page, served):
+    held = on_lesson(open_page, served, "paxos-parliament", "promise")
+    lead = held.lead
+    picture = lead.locator("#stage .stage-svg")
+    expect(lead.locator(".k-lesson")).to_be_visible()
+    crash(lead, "n2")
+    expect(lead.locator(".caption-words:visible")).to_contain_text("n2 is down")
+    expect(picture).to_contain_text("n1 wants blue")
+    quieten(lead)
+    expect(picture).not_to_contain_text("n1 wants blue")
+    expect(picture).to_contain_text("promised")
 
 
 def test_a_missed_prediction_is_kept_with_its_reason(open_page, served):

@@ -333,9 +333,10 @@ export class Playhead {
 
   // -- time --------------------------------------------------------------------------------------------------
 
-  /** It is drawn at once: nobody sees it empty. @param {Drawn} view */
-  addView(view) {
-    this.views.push(new ViewSlot(view));
+  /** It is drawn at once: nobody sees it empty. @param {Drawn} view
+   * @param {boolean} [isFirst] for one that decides how the others are drawn in the same frame */
+  addView(view, isFirst = false) {
+    this.views[isFirst ? 'unshift' : 'push'](new ViewSlot(view));
     this.wake(true);
   }
 

@@ -5,6 +5,8 @@
 
 /** @type {WeakMap<Lens, Lens>} */
 const made = new WeakMap();
+/** @type {WeakMap<Lens, Lens>} */
+const counting = new WeakMap();
 
 /** The same lens without phases, and without what its board makes of the cells. Clients keep their watches, except on
  * missing znodes: whether a read that found nothing has left one is a conclusion. @param {Lens} lens @returns {Lens} */
@@ -15,6 +17,7 @@ export function unconcluded(lens) {
     less = {
       ...lens,
       isUnconcluded: true,
+      hidesCounts: true,
       operations: () => [],
       watches: (state, i18n) =>
         lens.watches?.({...state, watched: state.watched && {...state.watched, exist: []}}, i18n) ?? [],
@@ -23,6 +26,13 @@ export function unconcluded(lens) {
     made.set(lens, less);
   }
   return less;
+}
+
+/** Beside the answer's reason: the same picture, which now counts the servers on each side. @param {Lens} lens @returns {Lens} */
+export function explained(lens) {
+  const more = counting.get(lens) ?? {...unconcluded(lens), hidesCounts: false};
+  counting.set(lens, more);
+  return more;
 }
 
 /** @param {Lens} lens @param {import('../lenses/boards/moment.js').Moment} moment */

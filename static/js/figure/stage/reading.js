@@ -40,7 +40,7 @@ function networkWords({i18n: {t}}, view, id) {
 /** @param {Ctx} ctx @param {View} view */
 function sideLines({lens, i18n: {t}}, view) {
   const {groups} = view.network;
-  const isCounted = !lens.isUnconcluded && sidesOf(view, groups).length > 0;
+  const isCounted = !lens.hidesCounts && sidesOf(view, groups).length > 0;
   return groups.map((group, i) => {
     const strength = isCounted && strengthOf(view, lens, group);
     const sum = strength ? joined(t('stage.side', strength), !strength.isEnough && t('stage.side.few')) : '';

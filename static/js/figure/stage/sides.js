@@ -44,13 +44,13 @@ export class Sides {
   draw(box, view, groups, ctx, labels) {
     const {lens, i18n} = ctx;
     const walls = box.bare ? [] : wallsOf(box, groups);
-    const sides = walls.length === 1 && !lens.isUnconcluded ? sidesOf(view, groups) : [];
+    const sides = walls.length === 1 && !lens.hidesCounts ? sidesOf(view, groups) : [];
     const strengths = sides.map(group => strengthOf(view, lens, group));
     const hasMiddle = !walls.length && !box.column;
     const isAsked = measures(ctx, 'votes');
     const isAtRest = ctx.shot?.isQuiet && !ctx.shot.isDirected && !ctx.shot.message;
     const all =
-      hasMiddle && !lens.isUnconcluded && (isAsked || isAtRest) ? strengthOf(view, lens, Object.keys(box.nodes)) : null;
+      hasMiddle && !lens.hidesCounts && (isAsked || isAtRest) ? strengthOf(view, lens, Object.keys(box.nodes)) : null;
     const timers = hasMiddle ? timersKey(ctx, view) : [];
     const whole = isAsked || !all?.isEnough ? all : null; // in the quiet view, a lost majority is drawn
     const isHealed = hasMiddle && Boolean(ctx.shot?.causes?.healed);

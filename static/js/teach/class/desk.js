@@ -4,7 +4,7 @@ import {BASE, entitle} from '../../core/base.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {fetchJson} from '../../core/api.js';
 import {isShortcut} from '../../core/keys.js';
-import {unconcluded} from '../../figure/unconcluded.js';
+import {explained, unconcluded} from '../../figure/unconcluded.js';
 import {focusOn, isWriting, keepingFocus} from '../focus.js';
 import {Agenda} from './agenda.js';
 import {offerOnlyMoves} from '../../learn/lesson/narrowed.js';
@@ -261,20 +261,26 @@ export class Desk {
     return this.ctx.playhead.roomPlayer?.isAtFirstSentence && !this.showsOwnCluster ? 'reason' : 'story';
   }
 
+  /** The card, the lens and the sentence change in one frame. */
+  followPrediction() {
+    if (this.predictionPhase !== document.body.dataset.prediction) keepingFocus(root, () => this.drawNow());
+  }
+
   /** No stage shows what the lesson has not explained yet, nor the conclusion that a question asks for. A prediction's
    * reason is about the picture that was asked about, which stays until the story goes on. */
   chooseLens() {
     const {ctx, model, lessonView, course} = this;
     const taught = course?.steps.length ? lessonView?.taught : undefined;
     const {question: q} = model;
-    const asks = q ? q.phase !== 'revealed' || this.predictionPhase === 'reason' : Boolean(lessonView?.asks);
-    const hidden = `${Boolean(taught)} ${course?.step?.plain} ${asks}`;
+    const explains = this.predictionPhase === 'reason';
+    const asks = q ? q.phase !== 'revealed' || explains : Boolean(lessonView?.asks);
+    const hidden = `${Boolean(taught)} ${course?.step?.plain} ${asks} ${explains}`;
     if (hidden === this.hidden) return;
     this.hidden = hidden;
     document.body.classList.toggle('unconcluded', asks);
     ctx.lenses.onStage = lens => {
       const less = taught?.(lens) ?? lens;
-      return asks ? unconcluded(less) : less;
+      return explains ? explained(less) : asks ? unconcluded(less) : less;
     };
     ctx.playhead.changed({all: true});
   }
@@ -482,7 +488,7 @@ export async function beginClass(ctx, arrival, View, LessonView) {
   awaitDetourStories(desk);
   letExplore(ctx, desk);
   answerByTap(ctx, desk);
-  ctx.playhead.addView({draw: () => desk.predictionPhase !== document.body.dataset.prediction && desk.draw()});
+  ctx.playhead.addView({everyFrame: true, draw: () => desk.followPrediction()}, true);
   // The inboxes of nodes that are played follow the room: of one's own, and of those whose answers one predicts.
   ctx.playhead.addView({draw: () => role === 'student' && desk.model.everybody?.plays && desk.draw()});
   if (wasReloaded() && role !== 'projector' && document.activeElement === document.body) focusOn(root);

@@ -107,12 +107,11 @@ export class ProjectorView {
     const q = e.ended ? null : model.question;
     if (e.ended && document.body.dataset.coursePage) this.due ??= new Due(this.desk);
     const {note} = this.clicker;
-    const label = this.desk.predictionPhase === 'story' ? 'class.question.earlier' : undefined;
     return html`${e.detour && !q?.predicts ? this.detour() : nothing}${
       q?.practice
         ? (this.desk.practice?.wallCard() ?? nothing)
         : q
-          ? html`<section class="card k-card k-asked">${questionText(q, ctx.i18n, true, label)}
+          ? html`<section class="card k-card k-asked">${questionText(q, ctx.i18n, true)}
         ${q.kind === 'choices' && q.phase !== 'revealed' ? html`<ol class="k-options" role="list">${q.choices.map((_, i) => html`<li>${inWords(q, String(i))}</li>`)}</ol>` : nothing}
         ${q.phase === 'revealed' ? results(forClass(q), ctx.i18n) : answerCount(q, ctx.i18n)}</section>`
           : nothing

@@ -19,12 +19,13 @@ const pieces = text =>
 function givenAndAsked(text) {
   const sentences = sentencesOf(text);
   const asked = sentences.pop() ?? '';
-  return html`<span class="k-piece k-given"><span>${withoutBreaks(sentences.join(''))}</span></span>${pieces(asked)}`;
+  const given = sentences.map(sentence => html`<span class="k-fact">${withoutBreaks(sentence)}</span>`);
+  return html`<span class="k-piece k-given"><span>${given}</span></span>${pieces(asked)}`;
 }
 
 /** @param {Question} q @param {import('../../types.js').Ctx['i18n']} i18n @param {boolean} [isInPieces]
  * @param {string} [label] the key of the word above it */
-export function questionText(q, i18n, isInPieces = false, label = 'class.question') {
+export function questionText(q, i18n, isInPieces = false, label = q.predicts ? 'class.prediction' : 'class.question') {
   const {t} = i18n;
   return html`<p class="k-eyebrow">${t(label)}${q.round > 1 && q.phase !== 'revealed' ? html` · <b>${t('class.question.round')}</b>` : nothing}</p>
     <h2 class="k-question">${q.predicts ? givenAndAsked(q.text) : isInPieces ? pieces(q.text) : q.text}</h2>`;
