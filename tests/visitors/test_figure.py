@@ -90,3 +90,14 @@ def test_replicas_that_run_apart_are_shown_to_be_too_few(browser: Browser) -> No
     slots = end.conclusion[0]["slots"]
     assert (len(slots["names"]), slots["need"]) == (1, 2)
     assert "advice" not in browser.draw(ask="figure")["board"]
+
+
+def test_the_board_stays_with_the_ballot_that_wins_a_duel(browser: Browser) -> None:
+    visitor = arrive(browser, "paxos")
+    visitor.look("Let two propose")
+    lit = []
+    for beat in ("paxos.free", "paxos.chosen"):
+        assert visitor.look_until(lambda beat=beat: visitor.page.beat.endswith(beat), patience=60)
+        visitor.look_for(1)
+        lit += [it["title"] for it in browser.draw(ask="figure")["board"]["columns"] if it.get("lit")]
+    assert lit == ["ballot 1.n5"] * 2

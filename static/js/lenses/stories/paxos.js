@@ -147,10 +147,13 @@ function preparing(run, own, isDuel, slots) {
   const isOutbid = previous && run.by(node, 'abandon', previous.time, time).length > 0;
   const isFirst = run.all('prepare')[0] === own;
   const isNew = isFirst && isNewInstance(run.before, data.ballot);
-  const key = isOutbid ? 'paxos.outbid.retries' : isNew ? 'paxos.prepares.next' : 'paxos.prepares';
+  const value = isFirst && !requestIn(run) && run.sceneAt(time).state(node).wanted; // no request has named it
+  const kind = isNew ? '.next' : value ? '.wants' : '';
+  const key = isOutbid ? 'paxos.outbid.retries' : `paxos.prepares${kind}`;
   const requests = run.wave(own, 'Prepare'); // they leave once the ballot is on disk
   const more = {...flying(requests, helpersIn(slots)), slots};
-  return cue(isDuel && !previous ? undefined : (requests[0] ?? own), 'prepare', key, {node, ballot: data.ballot}, more);
+  const params = {node, ballot: data.ballot, ...(kind === '.wants' && {value})};
+  return cue(isDuel && !previous ? undefined : (requests[0] ?? own), 'prepare', key, params, more);
 }
 
 /** Both phases of one ballot. @param {Run} run @param {Applied|undefined} own its beginning @param {Applied|undefined} chosen
@@ -173,6 +176,7 @@ function ballot(run, own, chosen, isDuel) {
   const isLong = isDuel && (report.length > 1 || run.by(node, 'prepare').length > 1);
   const isLeftToResult = isLong && run.isConcluded && chosen?.time === run.end;
   const result = {value: chosen?.data.value, need, of: chosen?.data.of};
+  const txn = `${decreeOf(ballot)} ${node}`; // the board stays with this ballot, whatever a rival begins meanwhile
   return [
     ...(own ? preparing(run, own, isDuel, promised) : []),
     ...(report.length ? report : promising(run, ballot, promised)),
@@ -184,5 +188,5 @@ function ballot(run, own, chosen, isDuel) {
       {...flying(accepts, helpersIn(slots)), slots},
     ),
     ...cue(isLeftToResult ? undefined : chosen, 'chosen', 'paxos.chosen', result, {slots}),
-  ];
+  ].map(one => ({...one, txn}));
 }
