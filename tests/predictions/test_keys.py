@@ -324,7 +324,7 @@ def test_what_a_new_ballot_must_propose_is_asked_while_messages_are_dropped(ask,
         ("raft", ["crash n2", "crash n4"], "Of the 5 servers, n2, n4 are down."),
         ("raft", ["partition n1 n2 | n3 n4 n5"], "The network is split: n1 n2 | n3 n4 n5."),
         ("2pc", ["request c1 transfer 5"], "c1 sends a new request to n1."),
-        ("2pc", ["crash n1 before save", "request c1 transfer 5"], "n1 will crash on the next disk write"),
+        ("2pc", ["crash n1 before save", "request c1 transfer 5"], "n1 will crash once the votes are in"),
     ],
 )
 def test_a_kept_question_says_what_had_happened(ask, service, commands, given):

@@ -12,12 +12,16 @@ import {Transaction, outcomeIn, transactionNames} from './transaction.js';
 /** @param {Moment} moment @returns {Words} */
 const wordsOf = moment => (key, params) => moment.i18n.t(`board.commit.${key}`, params);
 
+/** Whether the only message on its way is a client's request. @param {Moment} moment */
+const isAskedFor = ({flying}) => flying.length === 1 && flying[0].type === 'ClientRequest';
+
 /** @param {Moment} moment @param {Operation|null} followed @returns {Board} */
 export function board(moment, followed) {
   const t = wordsOf(moment);
   const names = transactionNames(moment);
   const doubted = names.find(txn => moment.members.some(id => moment.state(id).inDoubt?.includes(txn)));
-  const tx = new Transaction(moment, followed?.about?.txn ?? doubted ?? names.at(-1) ?? '');
+  const isAboutNext = moment.lens.isUnconcluded && isAskedFor(moment); // the last outcome would pass for the answer
+  const tx = new Transaction(moment, followed?.about?.txn ?? doubted ?? (isAboutNext ? '' : (names.at(-1) ?? '')));
   const lanes = lanesOf(tx, t);
   const isLit = followed && followed.at < followed.steps.length;
   return {

@@ -5,8 +5,9 @@
 /**
  * A question about how a story will end. Its key follows from the picture by the protocol's rules, whatever the timers and
  * delays. The texts are `predict.KEY`, `predict.choice.CHOICE` and `predict.why.REASON`, all filled with `params`.
+ * Where it is about something that nobody is doing, `demonstration` is a command that does it.
  * @typedef {{key: string, params: import('../../types.js').Fields, choices: string[], truth: string, reason: string,
- *   circumstances?: Circumstance[]}} Prediction
+ *   circumstances?: Circumstance[], demonstration?: string}} Prediction
  */
 /** A fact of the picture. Its text is `predict.given.KEY`. @typedef {{key: string, params: import('../../types.js').Fields}} Circumstance */
 
@@ -51,7 +52,7 @@ export const inFlight = ({view, lens}, ...types) =>
 /** Whether a machine is set to crash at its next write to disk. @param {Scene} scene */
 export const trapped = ({view, members}) => members.filter(id => view.nodes[id].trap);
 
-/** Who is down, cut off or about to crash, and who has just restarted or asked.
+/** Who is down or cut off, and who has just restarted or asked.
  * @param {import('../../figure/story/experiment.js').Experiment} experiment
  * @param {Circumstance[]} [own] those that the question adds @returns {Circumstance[]} */
 export function circumstancesOf({before, scene, asks}, own = []) {
@@ -59,13 +60,11 @@ export function circumstancesOf({before, scene, asks}, own = []) {
   const down = members.filter(id => !up.includes(id));
   const sides = new Set(members.map(a => members.filter(b => scene.talk(a, b)).join('\u00a0')));
   const restarted = up.filter(id => before.view.nodes[id]?.status === 'crashed');
-  const doomed = trapped(scene);
   const requests = asks.length ? inFlight(scene, 'ClientRequest') : [];
   const given = [
     ...(restarted.length ? [{key: 'restarted', params: {nodes: restarted}}] : []),
     ...(down.length ? [{key: 'down', params: {nodes: down, of: members.length}}] : []),
     ...(sides.size > 1 ? [{key: 'split', params: {sides: [...sides].join(' | ')}}] : []),
-    ...(doomed.length ? [{key: 'trap', params: {nodes: doomed}}] : []),
     ...(requests.length === 1 ? [{key: 'request', params: {client: requests[0].src, node: requests[0].dst}}] : []),
     ...own,
   ];

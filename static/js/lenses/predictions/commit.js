@@ -46,7 +46,8 @@ function ofNewTransfer(scene, coordinator, missing, amount) {
   const traps = trapped(scene);
   if (traps.length) {
     const isAfterVotes = String(traps) === coordinator && scene.view.nodes[coordinator].trap.startsWith('before');
-    return isAfterVotes && willVoteYes ? withoutCoordinator(scene, ['w']) : null;
+    const circumstances = [{key: 'trap', params: {nodes: traps}}];
+    return isAfterVotes && willVoteYes ? {...withoutCoordinator(scene, ['w']), circumstances} : null;
   }
   if (willVoteYes) return outcome(scene, 'commit', 'all-yes');
   if (missing.length) return outcome(scene, 'abort', 'missing', {nodes: missing});
