@@ -73,7 +73,7 @@ export class StudentView {
     checkRequiredOnSubmit();
     this.challenge = new ChallengeCard(desk);
     this.newest = new NewestInView(desk);
-    this.turns = new Turns(desk, PARTS, name => name in PROMPT || pageScrolls());
+    this.turns = new Turns(desk, PARTS, name => name in PROMPT || pageScrolls() || desk.predictionPhase === 'story');
     this.writing = hasDraft();
     this.naming = false;
     this.speech = new StudentSpeech();
