@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import Room
 from tests.browser.held import crash, on_lesson, on_room
-from tests.browser.pages import QUIET
+from tests.browser.pages import QUIET, drawn
 
 pytestmark = pytest.mark.browser
 
@@ -200,7 +200,7 @@ def test_a_duel_says_who_wants_which_value(open_page, served):
     held.lead.get_by_role("button", name="Let two propose").click()
     held.lead.get_by_role("button", name="Let the class predict").first.click()
     expect(held.lead.locator(".k-question")).to_have_text(
-        "n1 wants red. n5 wants blue. Which value will be chosen?"
+        "n1 wants red. n5 wants blue. Which value can be chosen?"
     )
 
 
@@ -217,14 +217,18 @@ def test_a_detour_leaves_comments_to_its_sentences_unless_details_are_on(open_pa
     expect(picture).to_contain_text("promised")
 
 
+def predict_and_reveal(lead):
+    """Nobody answers."""
+    for name in ("Let the class predict", "Reveal answer", "Reveal anyway"):
+        lead.locator(".k-next").get_by_role("button", name=name).click()
+
+
 def test_a_missed_prediction_is_kept_with_its_reason(open_page, served):
     held = on_room(open_page, Room(served, services=["2pc"]))
     lead, ada = held.lead, held.phone("Ada")
     quieten(lead)
     crash(lead, "n2")
-    lead.get_by_role("button", name="Let the class predict").first.click()
-    lead.locator(".k-next").get_by_role("button", name="Reveal").click()
-    lead.get_by_role("button", name="Reveal anyway").click()
+    predict_and_reveal(lead)
     lead.get_by_role("button", name="End the class").click()
     lead.locator(".danger").click()
     expect(ada.locator(".k-mine").get_by_text("A commit needs every server")).to_be_visible()
@@ -244,3 +248,71 @@ def test_a_restarted_coordinator_shows_what_it_had_saved(open_page, served):
     expect(wall.locator('[data-node="n1"].crashed')).to_have_count(0)
     expect(wall.locator("#stage svg").get_by_text("writing")).to_have_count(0)
     expect(wall.locator("#stage svg").get_by_text("no decision")).to_be_visible()
+
+
+def test_the_ballot_that_was_asked_about_is_played_next(open_page, served):
+    held = on_lesson(open_page, served, "paxos-safe", "crash")
+    lead, ada = held.lead, held.phone("Ada")
+    quieten(lead)
+    lead.keyboard.press("PageDown")
+    expect(lead.locator(".k-caption")).to_contain_text("Next, n3 wants blue.")
+    expect(lead.locator('[data-node="n1"].crashed')).to_be_visible()
+    held.together(lead)
+    crash(lead, "n4")
+    predict_and_reveal(lead)
+    expect(ada.locator(".k-why")).to_be_visible()
+    expect(lead.locator(".k-next .primary")).to_have_text("Show it")
+    lead.keyboard.press("PageDown")
+    expect(lead.locator(".caption-words:visible")).to_contain_text("n5 wants green")
+    expect(lead.locator(".k-next .primary")).to_have_text("Next sentence")
+    expect(lead.locator(".k-no-prediction")).to_have_count(0)
+    lead.keyboard.press("PageDown")
+    expect(lead.locator(".caption-words:visible")).to_contain_text("reports that it accepted red")
+
+
+@pytest.mark.parametrize("way", ["clicker", "tab"])
+def test_a_prediction_leaves_after_its_story_or_with_its_protocol(open_page, served, way):
+    held = on_room(open_page, Room(served, services=["2pc", "raft"]))
+    lead, ada = held.lead, held.phone("Ada")
+    quieten(lead)
+    crash(lead, "n2")
+    predict_and_reveal(lead)
+    expect(ada.locator(".k-why")).to_be_visible()
+    if way == "tab":
+        lead.locator(".lens-tabs").hover()
+        lead.get_by_role("button", name="Raft", exact=True).click()
+    else:
+        go_on, caption = lead.locator(".k-next .primary"), lead.locator(".caption-words:visible")
+        while go_on.inner_text() != "Done":
+            said = caption.inner_text()
+            lead.keyboard.press("PageDown")
+            expect(caption).not_to_have_text(said)
+            drawn(lead)
+        lead.keyboard.press("PageDown")
+    expect(ada.locator(".k-asked")).to_have_count(0)
+
+
+def test_the_desks_protocols_unfold_beside_the_pointer(open_page, served):
+    lead = on_room(open_page, Room(served, services=["2pc", "raft"])).lead
+    lead.get_by_role("button", name="Begin", exact=True).click()
+    quieten(lead)
+    raft = lead.get_by_role("button", name="Raft", exact=True)
+    expect(raft).to_be_hidden()
+    box = lead.locator(".lens-tabs").bounding_box()
+    lead.mouse.move(box["x"] + box["width"] - 15, box["y"] + box["height"] / 2)
+    expect(raft).to_be_visible()
+    assert raft.bounding_box()["x"] >= box["x"] + box["width"]
+
+
+def test_a_question_about_a_new_transfer_does_not_show_the_outcome_of_the_last(open_page, served):
+    room = Room(served, services=["2pc"])
+    room.command("request c1 transfer 1000")
+    lead = on_room(open_page, room).lead
+    quieten(lead)
+    picture = lead.locator("#stage .stage-svg")
+    expect(picture).to_contain_text("committed")
+    lead.get_by_role("button", name="Crash the coordinator after").click()
+    lead.get_by_role("button", name="Let the class predict").first.click()
+    expect(lead.locator(".k-question")).to_contain_text("n1 will crash once the votes are in.")
+    expect(picture).not_to_contain_text("committed")
+    expect(picture).to_contain_text("no decision")

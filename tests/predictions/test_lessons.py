@@ -5,6 +5,7 @@ from itertools import product
 import pytest
 
 from app.learn.lessons.shelf import Shelf
+from app.sim.events import Sent
 from tests.predictions.endings import Ending
 from tests.sweeping import sampled
 
@@ -38,3 +39,27 @@ def test_a_key_holds_at_any_moment_of_a_lesson(ask, name):
         asked = ask(line, [f"{verb} {node}"])
         if asked and asked["truth"] != "either":
             assert ending_of(line, asked, span) == asked["truth"], (seq, verb, node, asked)
+
+
+def first_accept_after(line, command):
+    """The value that the ballot of this command proposes, if it gets that far."""
+    proposer = command.split()[1]
+    line.execute(command)
+    events = line.advance(line.time + 200_000)
+    sent = (Sent(*it.body) for it in events if it.kind == "send" and it.node == proposer)
+    return next((it.fields.value for it in sent if it.type == "Accept"), None)
+
+
+def test_a_demonstration_proposes_what_its_key_says(ask):
+    run, seen = SHELF.run("paxos-safe"), set()
+    for (time, seq), node in product(moments_of(run), run.line.config.nodes):
+        line = run.line.fork(seq, time)
+        verb = "restart" if line.sim.cluster.machines[node].status == "crashed" else "crash"
+        asked = ask(line, [f"{verb} {node}"]) or {}
+        proposed = "demonstration" in asked and first_accept_after(line, asked["demonstration"])
+        if proposed:
+            kind = (asked["key"], asked["truth"])
+            value = asked["params"].get("value") or asked["params"]["chosen"]
+            assert (proposed == value) == (kind != ("adopts", "no")), (seq, node, asked)
+            seen.add(kind)
+    assert seen >= {("adopts", "yes"), ("adopts", "no")}

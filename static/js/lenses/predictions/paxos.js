@@ -67,6 +67,16 @@ function preparerIn(scene) {
   return node && isOpen && isCurrent(node) && scene.state(node).phase === 'prepare' ? node : '';
 }
 
+/** A new ballot that wants another value, unless one is under way or about to be announced. @param {Scene} scene */
+function withBallot(scene) {
+  const {isCurrent, states} = instanceOf(scene);
+  const {side, isMajority} = largestSide(scene);
+  const node = side.findLast(id => isCurrent(id) && !scene.state(id).learned);
+  const value = ['green', 'blue', 'gold'].find(colour => states.every(s => s.accepted?.value !== colour));
+  const isCalm = !proposersIn(scene).length && !inFlight(scene, 'Chosen', 'ClientRequest').length;
+  return node && value && isMajority && isCalm ? {demonstration: `tell ${node} propose ${value}`} : {};
+}
+
 /** Whether a new ballot must adopt the value with the highest ballot, whichever majority answers it. An Accept in flight
  * could change that if it has another value, and a crashed proposer's is seen to arrive while the class answers.
  * @param {Scene} scene */
@@ -84,10 +94,12 @@ function adoptionIn(scene) {
   // In this order, each server from the `need`-th on has the highest report of some majority.
   const ordered = byBallot(side);
   const last = ordered.findIndex((id, i) => i + 1 >= counts.need && reportOf(id)?.value !== value);
-  if (last < 0) return yesOrNo('adopts', true, {value});
+  if (last < 0) return {...yesOrNo('adopts', true, {value}), ...withBallot(scene)};
   const nodes = ordered.slice(last + 1 - counts.need, last + 1).sort();
   const other = reportOf(ordered[last])?.value;
-  return yesOrNo('adopts', false, {value, nodes, other}, other ? 'adopts.other' : 'adopts.none');
+  const question = yesOrNo('adopts', false, {value, nodes, other}, other ? 'adopts.other' : 'adopts.none');
+  const mayAdopt = side.some(id => reportOf(id)?.value === value); // then one ballot could seem to refute the answer
+  return mayAdopt ? question : {...question, ...withBallot(scene)};
 }
 
 /** A question about what the acceptors hold. No lost or late message changes its key. @param {Scene} scene */
@@ -95,7 +107,7 @@ function aboutSafety(scene) {
   const {chosen} = instanceOf(scene);
   if (!chosen) return adoptionIn(scene);
   const isKnown = scene.up.every(id => scene.state(id).learned === chosen);
-  return isKnown ? null : yesOrNo('replaced', false, {chosen}, 'chosen');
+  return isKnown ? null : {...yesOrNo('replaced', false, {chosen}, 'chosen'), ...withBallot(scene)};
 }
 
 /** The question is about what a fault has hit: a proposer, or its ballot. @param {Scene} before @param {Scene} scene */

@@ -1,6 +1,8 @@
 /** The lead turns what was just done to the cluster into a poll: how will its story end? */
 
+import {bodyOf} from '../../core/events.js';
 import {predictionFor, wordsIn} from '../../figure/story/prediction.js';
+import {experiment, onService} from '../../room/actions/common.js';
 
 /** @import {Prediction} from '../../lenses/predictions/cluster.js' */
 
@@ -13,9 +15,24 @@ export class Predicting {
     /** Each is offered once, unless it is withdrawn. @type {WeakSet<Prediction>} */
     this.asked = new WeakSet();
     const {ctx, model} = desk;
-    if (ctx.story) ctx.story.predict = origin => (model.everybody?.plays ? null : predictionFor(ctx, origin));
+    /** The protocols on stage. */
+    this.shown = String(ctx.showing.names);
+    /** The command of the latest demonstration, whose end the class knows already. */
+    this.demonstrated = '';
+    if (ctx.story)
+      ctx.story.predict = origin =>
+        model.everybody?.plays || this.isDemonstration(origin) ? null : predictionFor(ctx, origin);
+    ctx.playhead.addView({draw: () => this.followProtocol()});
     model.subscribe(() => this.holdStory(model.isPredicting));
     ctx.i18n.more('predictions').catch(() => {}); // offline: the question's words are fetched again when it is asked
+  }
+
+  /** A prediction leaves with its protocol. */
+  followProtocol() {
+    const {ctx, model} = this.desk;
+    const before = this.shown;
+    this.shown = String(ctx.showing.names);
+    if (this.shown !== before && model.question?.predicts && model.guides) this.desk.say('dismiss');
   }
 
   /** @param {boolean} holds */
@@ -61,6 +78,25 @@ export class Predicting {
     await desk.reportErrors(send());
   }
 
+  /** The command that the next press gives, in place of a story that would not show the answer. */
+  get demonstration() {
+    const {ctx, predictionPhase} = this.desk;
+    return (predictionPhase === 'reason' && ctx.playhead.roomPlayer?.openPrediction?.demonstration) || '';
+  }
+
+  /** @param {string} command */
+  demonstrate(command) {
+    const {ctx} = this.desk;
+    this.demonstrated = command + onService(ctx, ctx.lens.service);
+    return this.desk.reportErrors(experiment(ctx, [this.demonstrated]));
+  }
+
+  /** @param {import('../../figure/story/types.js').Origin} [origin] */
+  isDemonstration(origin) {
+    const event = origin?.actions.length && this.desk.ctx.store.event(origin.actions[0][0]);
+    return Boolean(event && bodyOf.command(event).text === this.demonstrated);
+  }
+
   /** Takes the question off the screens. The next press goes on with its vote. */
   withdraw() {
     const open = this.desk.ctx.playhead.roomPlayer?.openPrediction;
@@ -73,7 +109,8 @@ export class Predicting {
     const {ctx, model} = this.desk;
     const player = ctx.playhead.roomPlayer;
     const isAtStart = player?.hasOwnStory && !player.furthest && player.plan?.origin.actions.length;
-    return Boolean(isAtStart && !player.prediction) && model.guides && !model.everybody.plays && !ctx.store.isPrivate;
+    const isUnasked = isAtStart && !player.prediction && !this.isDemonstration(player.plan?.origin);
+    return Boolean(isUnasked) && model.guides && !model.everybody.plays && !ctx.store.isPrivate;
   }
 
   /** Marks the answers. The story waits for the next press, so that the reason can be read. */

@@ -117,8 +117,11 @@ export class Stepper {
     const {predicting} = this.view;
     const prediction = predicting.offered;
     if (prediction) return ['class.predict.ask', () => predicting.ask(prediction)];
+    const {demonstration} = predicting;
+    if (demonstration) return ['class.predict.show', () => predicting.demonstrate(demonstration)];
     if (this.story && !this.story.isLast) return ['story.go', () => this.desk.ctx.actions.run('story.go')];
     if (model.everybody.detour) return [this.returnLabel, () => endDetour(this.desk)];
+    if (q?.predicts) return ['class.ask.dismiss', () => this.dismiss()];
     if (agenda.teaches && course && this.hasOpenQuestion(course.step))
       return ['class.step.ask', () => this.askStep(course.step)];
     if (this.mayBegin) return ['class.begin', () => this.begin()];
