@@ -362,3 +362,19 @@ test('where no machine runs, nobody counts them', async () => {
   for (const node of Object.values(view.nodes)) if (!node.client) node.status = 'crashed';
   assert.equal(situationOf(view, lens).key, 'situation.rest.none');
 });
+
+test('a vote that was cast and lost is awaited, not counted', async () => {
+  const {views, lens} = await run('42-all-uncertain');
+  const votes = view => Object.entries(view.messages).filter(([, m]) => m.type === 'Vote');
+  const view = views.find(it => votes(it).length === 3);
+  const [[, lost], ...others] = votes(view);
+  assert.equal(situationOf(view, lens).key, 'situation.commit.voting');
+  const {key, params} = situationOf({...view, messages: Object.fromEntries(others)}, lens);
+  assert.deepEqual([key, params.node], ['situation.commit.silent', lost.src]);
+});
+
+test('a value that a majority has accepted is not one that may be chosen', async () => {
+  const {views, lens} = await run('20-paxos-adopted-value');
+  const adopted = views.map(view => situationOf(view, lens)).filter(({key}) => key === 'situation.paxos.adopted');
+  assert.ok(adopted.length && adopted.every(({params}) => params.have < params.need));
+});

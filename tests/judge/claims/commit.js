@@ -68,7 +68,10 @@ export const COMMIT = {
     'so many know': knowing(p.txn, pic) === Number(p.have),
   }),
   'commit.silent': (p, pic) => ({
-    'it is out of reach': !pic.near(p.coordinator).includes(p.node),
+    'it is out of reach, or its vote is neither counted nor coming':
+      !pic.near(p.coordinator).includes(p.node) ||
+      (!pic.state(p.coordinator).transactions[p.txn].yes.includes(p.node) &&
+        !Object.values(pic.view.messages).some(m => m.type === 'Vote' && m.src === p.node && !m.held)),
     'it is not decided': nobodyHas(p.txn, pic, 'c', 'a'),
   }),
   'commit.prepared': (p, pic) => ({

@@ -116,6 +116,14 @@ function line(servers) {
   return tell('commit.line', {node: server.id, account, holder, txn: next.txn ?? next}, TURN, holder);
 }
 
+/** @param {Scene} scene @param {string} coordinator @param {string} id a participant @param {string} txn */
+function isVoteLost(scene, coordinator, id, txn) {
+  const isComing = Object.values(scene.view.messages).some(m => m.type === 'Vote' && m.src === id && !m.held);
+  const isCounted = scene.state(coordinator).transactions[txn].yes.includes(id);
+  const isWaiting = scene.isWriting(id) || scene.isWriting(coordinator); // for either disk
+  return scene.state(id).states?.[txn] === 'w' && !isComing && !isCounted && !isWaiting;
+}
+
 /** The votes as they are cast, whatever the coordinator has heard of them; in 3PC then who knows that all are for it.
  * @param {Scene} scene @param {string} coordinator */
 function counting(scene, coordinator) {
@@ -126,7 +134,9 @@ function counting(scene, coordinator) {
   const are = (/** @type {string} */ states) =>
     participants.filter(id => states.includes(scene.state(id).states?.[txn] ?? '-')).length;
   const params = {coordinator, txn, of: participants.length};
-  const silent = participants.find(id => !scene.reach(coordinator).includes(id));
+  const silent = participants.find(
+    id => !scene.reach(coordinator).includes(id) || isVoteLost(scene, coordinator, id, txn),
+  );
   if (are('a') || are('c')) return null;
   if (s.states[txn] === 'w' && silent) return tell('commit.silent', {coordinator, txn, node: silent}, TROUBLE, txn);
   if (s.states[txn] === 'w') return tell('commit.voting', {...params, have: are('wp')}, TURN, txn);

@@ -22,7 +22,7 @@ export function situation(scene) {
   const proposals = active.map(proposer => proposing(proposer, acceptors));
   const left = limits(scene);
   if (isSaid(value)) {
-    const unaware = proposals.filter(told => told.params.wanted !== undefined); // it may be chosen, for all that they know
+    const unaware = proposals.filter(({params}) => params.wanted !== undefined && params.have < params.need); // it may be chosen, for all that they know
     return [left?.isStuck ? left : null, ...unaware, ...tellChosen(scene, servers, value, active), ...proposals];
   }
   if (left?.isStuck) return [left];
