@@ -4,8 +4,8 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.conftest import Room
-from tests.browser.held import crash, on_lesson, on_room
-from tests.browser.pages import QUIET, drawn
+from tests.browser.held import CONTEXT, PLAYHEAD, crash, on_lesson, on_room
+from tests.browser.pages import QUIET, choose, drawn
 
 pytestmark = pytest.mark.browser
 
@@ -316,3 +316,46 @@ def test_a_question_about_a_new_transfer_does_not_show_the_outcome_of_the_last(o
     expect(lead.locator(".k-question")).to_contain_text("n1 will crash once the votes are in.")
     expect(picture).not_to_contain_text("committed")
     expect(picture).to_contain_text("no decision")
+
+
+def test_a_dropped_vote_is_predicted_and_told_press_by_press(open_page, served):
+    held = on_lesson(open_page, served, "two-phases", "yes")
+    lead, ada = held.lead, held.phone("Ada")
+    caption = lead.locator(".caption-words:visible")
+    held.play_at_reading_pace()
+    quieten(lead)
+    lead.keyboard.press("PageDown")
+    expect(lead.locator(".k-caption")).to_contain_text("Only then does it vote yes")
+    held.together(lead)
+    votes = f"Object.entries({PLAYHEAD}.shown.view.messages).filter(([, m]) => m.src === 'n3')"
+    lead.evaluate(f"{CONTEXT}.actions.run('message.drop', {votes}[0][0])")
+    expect(caption).to_have_text("A message from n3 to n1 is lost.")
+    predict_and_reveal(lead)
+    expect(ada.locator(".k-why")).to_contain_text("No vote will arrive from n3")
+    lead.keyboard.press("PageDown")
+    expect(caption).to_contain_text("No vote arrived from n3 in time")
+    lead.keyboard.press("PageUp")
+    expect(caption).to_contain_text("is lost")
+
+
+def test_an_order_from_a_servers_menu_is_predicted(open_page, served):
+    lead = on_room(open_page, Room(served, services=["paxos"])).lead
+    lead.locator('[data-node="n5"]').click(button="right")
+    choose(lead, "Tell it: propose")
+    lead.locator(".menu-form input").fill("green")
+    lead.get_by_role("button", name="Send", exact=True).click()
+    lead.get_by_role("button", name="Let the class predict").first.click()
+    expect(lead.locator(".k-question")).to_have_text("n5 wants green. Which value can be chosen?")
+
+
+@pytest.mark.parametrize("loss", ["0", "0.5"])
+def test_nothing_is_predicted_while_a_link_loses_messages(open_page, served, loss):
+    room = Room(served, services=["2pc"])
+    for text in ("link n1 -- n3 loss 1", f"link n1 -- n3 loss {loss}"):
+        room.command(text)
+    lead = on_room(open_page, room).lead
+    quieten(lead)
+    crash(lead, "n2")
+    expect(lead.locator(".k-next .primary")).to_have_text(
+        "Let the class predict" if loss == "0" else "Next sentence"
+    )

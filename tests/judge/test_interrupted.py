@@ -112,3 +112,32 @@ def test_servers_that_are_down_still_count_towards_a_majority(direct, service):
 def test_no_other_server_is_said_to_propose_when_none_runs(direct):
     for run in interrupted_runs("paxos", "tell n1 propose blue", FAULTS["all"]):
         assert "paxos.orphan" not in keys_of(direct(run))
+
+
+def test_a_servers_early_timer_is_not_told_as_a_request(direct):
+    for run in interrupted_runs("zookeeper", REQUESTS["zookeeper"], "timeout {1} silence"):
+        keys = keys_of(direct(run))
+        assert keys[0] == "ask.timeout"
+        assert not {"unsettled", "carried-out"} & set(keys)
+
+
+def test_an_early_abort_is_not_called_safe_while_the_coordinator_can_still_commit(direct):
+    config = read_config({"services": ["3pc"], "clients": 1, "network": {"delay": "20ms"}})
+    line = Timeline(config)
+    run = {"services": describe_services(config), "show": "3pc", "start": line.view()}
+    events = [line.execute("request c1 transfer 10 at n1"), passing(line, 47_000)]
+    run["before"] = line.view()
+    events += [line.execute("timeout n2 decision"), passing(line, 1_000_000)]
+    keys = keys_of(direct(run | {"events": events, "end": line.time}))
+    assert (keys[0], keys[-1]) == ("commit.timeout-aborts", "commit.mixed")
+
+
+def test_a_rival_that_begins_after_the_winners_second_phase_is_no_duel(direct):
+    config = read_config({"services": ["paxos"], "clients": 1, "network": {"delay": "20ms"}})
+    line = Timeline(config)
+    run = {"services": describe_services(config), "show": "paxos", "start": line.view()}
+    run["before"] = line.view()
+    told = line.execute("tell n5 propose green")
+    later = [*passing(line, 65_000), *line.execute("tell n1 propose red"), *passing(line, 500_000)]
+    keys = keys_of(direct(run | {"events": [[], [], told, later], "end": line.time}))
+    assert keys == ["paxos.prepares.wants", "promises", "paxos.free", "paxos.chosen", "paxos.final"]

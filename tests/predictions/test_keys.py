@@ -385,3 +385,30 @@ def test_a_question_says_that_the_coordinator_has_restarted(ask):
     asked = ask(line, ["restart n1"])
     assert asked["words"]["kept"] == "n1 has just restarted. How will this transfer end?"
     assert asked["truth"] == "abort"
+
+
+@pytest.mark.parametrize("latency", [None, "10ms"])
+@pytest.mark.parametrize("service", ["2pc", "3pc", "paxos", "quorum"])
+def test_of_single_messages_only_a_lost_vote_is_asked_about(ask, service, latency):
+    start, asked_about = Timeline(config_of(service, latency=latency)), set()
+    start.execute(
+        "request c1 " + {"paxos": "propose red", "quorum": "put x 1"}.get(service, "transfer 10 at n1")
+    )
+    for time in range(2_000, 90_000, 7_000):
+        start.advance(time)
+        for number, message in list(start.view()["messages"].items())[-1:]:
+            for *earlier, verb in (["hold"], ["drop"], ["duplicate", "drop"]):
+                line = start.fork(start.head, start.time)
+                for text in earlier:
+                    line.execute(f"{text} #{number}")
+                if asked := ask(line, [f"{verb} #{number}"]):
+                    assert endings_of(line, asked) == {asked["truth"]}, (time, earlier, verb, message)
+                    asked_about.add(message["type"])
+    assert asked_about == {"2pc": {"Prepare", "Vote"}, "3pc": {"CanCommit", "Vote"}}.get(service, set())
+
+
+@pytest.mark.parametrize("command", ["timeout n2 silence", "link n1 -- n2 loss 1", "powerloss n2"])
+def test_nothing_is_asked_about_what_the_picture_does_not_show(ask, command):
+    line = Timeline(config_of("zookeeper"))
+    line.advance(1_500_000)
+    assert ask(line, [command]) is None

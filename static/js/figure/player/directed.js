@@ -92,14 +92,14 @@ function pressesIn(ctx, start, end) {
     .filter(({events}) => beginsStory(ctx, events));
 }
 
-/** A request or a fault on a stage does. A timer that is made to run out is told as any other, and a link that gets slow or
- * loses messages by its event's own words. @param {Ctx} ctx @param {[number, number]} events */
+/** A request or a fault on a stage does. A timer that is made to run out is told as any other, and a single message's
+ * mishap or a link that gets slow or loses messages by its event's own words. @param {Ctx} ctx @param {[number, number]} events */
 function beginsStory({store, showing, lenses}, [first, last]) {
   const [before, after] = [store.viewAt(first - 1), store.viewAt(last)];
   if (!before || !after) return false;
   const cuts = `${before.network.cut}` !== `${after.network.cut}`;
   return showing.names.some(name => {
-    const {asks, faults} = new Experiment(lenses.of(name), before, store.range(first, last));
-    return [...asks, ...faults].some(({kind}) => kind !== 'timeout' && (kind !== 'network' || cuts));
+    const {asks, faults, mishap} = new Experiment(lenses.of(name), before, store.range(first, last));
+    return !mishap && [...asks, ...faults].some(({kind}) => kind !== 'timeout' && (kind !== 'network' || cuts));
   });
 }

@@ -438,7 +438,8 @@ export class Messages {
     const fades = dead && !(lasts && !figure.glyph.small);
     const left = fades ? Math.min(found.left, 1 - this.fades.ageOf(event, shown)) : 1;
     const stop = Math.min(lostAt(event, m, wall), m.held ? Math.max(0.5, m.at) : 1);
-    const doomed = !dead && !wall && !shown.playing;
+    const isTold = this.ctx.shot?.message === figure.id && shown.time === event.time; // a story rests at its loss
+    const doomed = !dead && !wall && (!shown.playing || isTold);
     return left > 0 ? [{...figure, ...dotAt(figure, at, stop), pill: undefined, at, stop, left, dead, doomed}] : [];
   }
 

@@ -110,7 +110,8 @@ function lastAnswer({request, given}, run) {
  * stands still, so that a second fault hits the same moment.
  * @param {Sentence} question @param {Experiment} experiment
  * @param {Pick<Cue, 'from'|'txn'|'cause'>} first what comes of it first @returns {Cue} */
-function openingOf({key, params}, {given, asks, interrupted}, {from, txn, cause}) {
+function openingOf({key, params}, {given, asks, interrupted, mishap}, {from, txn, cause}) {
+  if (mishap) return {from: given, key, params, phase: 'fault', txn, message: mishap.id};
   const until = interrupted ? given : from;
   const timers = !asks.length && until > given && !cause?.message;
   return {from: given, to: until - 1, key, params, phase: asks.length ? 'request' : 'fault', timers, txn, ...cause};

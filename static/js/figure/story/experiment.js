@@ -32,7 +32,10 @@ export class Experiment {
     this.commands = events.filter(e => commands.has(e.seq)).map(e => e.body[0]);
     /** What the service or its clients were asked to do. @type {TraceEvent[]} */
     this.asks = direct.filter(e => ASKS.has(e.kind) && this.concerns(e));
-    this.faults = direct.filter(e => FAULTS.has(e.kind));
+    const [, verb, id] = this.commands[0]?.match(/^(drop|hold|delay|duplicate) #(\d+)/) ?? [];
+    /** What was done to a single message in flight, and to which. */
+    this.mishap = before.messages[id] && {verb, id: Number(id), message: before.messages[id]};
+    this.faults = direct.filter(e => FAULTS.has(e.kind) || (this.mishap && this.concerns(e)));
     this.setsTrap = direct.some(e => e.kind === 'trap');
     const asked = earlier?.asks.length ? earlier : earlier?.interrupted;
     /** An earlier request that was still unanswered when these faults came. @type {Experiment|undefined} */
@@ -57,6 +60,11 @@ export class Experiment {
   /** Whether the commands were about this service, or about the machines on which it runs. */
   get isRelevant() {
     return this.asks.length > 0 || this.faults.length > 0;
+  }
+
+  /** Whether it only makes timers run out early. */
+  get isTimeout() {
+    return this.asks.length > 0 && this.asks.every(({kind}) => kind === 'timeout');
   }
 
   /** Takes in the events up to a moment. @param {TraceEvent[]} events @param {View} view @param {number} time */
@@ -103,12 +111,14 @@ export class Experiment {
 
   /** The opening sentence, which says what was done. @returns {Sentence} */
   get question() {
-    const {request, asks, faults} = this;
+    const {request, asks, faults, mishap} = this;
+    if (mishap) return say(`ask.${mishap.verb}`, {src: mishap.message.src, dst: mishap.message.dst});
     if (request && asks.at(-1)?.why.some(([rule]) => rule === 'queued')) return say('ask.queued', request);
     const own = this.conclusions.question?.(this);
     if (own) return own;
     if (request) return say('ask.request', request);
-    if (asks.length) return say('ask.order', {nodes: [...new Set(asks.map(e => e.node))]});
+    if (asks.length)
+      return say(this.isTimeout ? 'ask.timeout' : 'ask.order', {nodes: [...new Set(asks.map(e => e.node))]});
     const [{kind}] = faults;
     if (kind === 'network') return this.networkQuestion;
     return say(`ask.${kind}`, {nodes: [...new Set(faults.map(e => e.node))]});

@@ -1,5 +1,6 @@
 /** The question that can be asked at the first beat of an action's story, and its words. */
 
+import {bodyOf} from '../../core/events.js';
 import {I18n} from '../../core/i18n.js';
 import {predictionOf} from '../../lenses/predictions/all.js';
 import {circumstancesOf} from '../../lenses/predictions/cluster.js';
@@ -16,9 +17,17 @@ export function predict(lens, before, events, after) {
   return prediction && {...prediction, circumstances: circumstancesOf(experiment, prediction.circumstances)};
 }
 
-/** Side by side there are two endings, so nothing is asked. @param {Ctx} ctx @param {import('./types.js').Origin} origin */
+/** Whether a link loses messages at random, which no view tells. @param {Ctx['store']} store @param {number} seq */
+function isLossy(store, seq) {
+  const commands = store.range(store.oldest, seq).filter(({kind}) => kind === 'command');
+  const settings = commands.flatMap(e => [...bodyOf.command(e).text.matchAll(/^link (.+?) (?:delay .*)?loss (\S+)/g)]);
+  const latest = new Map(settings.map(([, link, loss]) => [link, Number(loss)]));
+  return [store.room.config.network?.loss, ...latest.values()].some(Boolean);
+}
+
+/** Nothing is asked where luck decides, nor side by side, where there are two endings. @param {Ctx} ctx @param {import('./types.js').Origin} origin */
 export function predictionFor({store, lenses, showing}, {actions: [action]}) {
-  if (!action || showing.names.length > 1) return null;
+  if (!action || showing.names.length > 1 || isLossy(store, action[0])) return null;
   const [before, after] = [store.viewAt(action[0] - 1), store.viewAt(action[1])];
   return before && after ? predict(lenses.of(showing.names[0]), before, store.range(...action), after) : null;
 }

@@ -1,5 +1,6 @@
 /** Asks a lens what comes of an experiment. Where it has no answer, it gets what can be said of any protocol. */
 
+import {situationOf} from '../situations/scene.js';
 import {commit, saga, tcc} from './transactions.js';
 import {multiPaxos, raft, zab} from './leaders.js';
 import {generals, hdfs, mutex, paxos, pbft, proofOfWork, snapshot} from './others.js';
@@ -9,22 +10,35 @@ import {zookeeper} from './sessions.js';
 import {stalled} from './stall.js';
 
 /** @typedef {import('../../types.js').Conclusions} Conclusions */
+/** @typedef {import('../../figure/story/experiment.js').Experiment} Experiment */
 
 /** In virtual µs: of an order that only its protocol understands, the effects are shown for so long. */
 const ORDER_US = 100_000;
 
+/** @param {Experiment} experiment */
+function afterOrder({asks, elapsed, isTimeout, scene, lens}) {
+  if (elapsed < ORDER_US) return null;
+  return (isTimeout && situationOf(scene.view, lens)) || say('carried-out', {nodes: asks.map(e => e.node)});
+}
+
 /** @type {Conclusions} */
-const ANY = {
-  fault: whatWorks,
-  request: plainAnswer,
-  obstacle: stuck,
-  order: ({asks, elapsed}) => (elapsed < ORDER_US ? null : say('carried-out', {nodes: asks.map(e => e.node)})),
-};
+const ANY = {fault: whatWorks, request: plainAnswer, obstacle: stuck, order: afterOrder};
+
+/** Conclusions that would take any command for one of their own orders.
+ * @param {Partial<Conclusions>} own @param {(experiment: Experiment) => boolean} [isOther] @returns {Partial<Conclusions>} */
+const ownOrdersOnly = (own, isOther = ({isTimeout}) => isTimeout) => ({
+  ...own,
+  question: experiment => (isOther(experiment) ? null : (own.question?.(experiment) ?? null)),
+  order: experiment => (isOther(experiment) ? afterOrder(experiment) : (own.order?.(experiment) ?? null)),
+});
 
 /** A lens is handed these and does not import them, because a page loads them only with its first story. */
 export const SHIPPED = {
-  ...{commit, generals, hdfs, multiPaxos, mutex, pbft, proofOfWork, quorum, raft, saga, snapshot, tcc, zab, zookeeper},
-  paxos: {...paxos, obstacle: stalled},
+  ...{commit, generals, hdfs, multiPaxos, pbft, proofOfWork, quorum, raft, saga, tcc, zab},
+  mutex: ownOrdersOnly(mutex),
+  paxos: ownOrdersOnly({...paxos, obstacle: stalled}),
+  snapshot: ownOrdersOnly(snapshot),
+  zookeeper: ownOrdersOnly(zookeeper, ({asks, scene}) => scene.members.includes(asks[0]?.node)),
 };
 
 /** An error in one of the lens's conclusions counts as a failure of the lens.

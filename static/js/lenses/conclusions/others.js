@@ -18,10 +18,12 @@ const isNew = ({asks: [{why}], before}) => isNewInstance(before, why.find(([rule
 /** A duel after a choice is about the next decree, and must say so. @param {Experiment} experiment */
 const duelOf = experiment => (isNew(experiment) ? 'duel.next' : 'duel');
 
+/** @param {import('../../types.js').Event} order to propose */
+const wantedBy = order => bodyOf.order(order).text.split(' ').at(-1);
+
 /** Who was told to propose what. @param {import('../../types.js').Event[]} asks */
 function rivalsIn([first, second]) {
-  const wanted = (/** @type {import('../../types.js').Event} */ ask) => bodyOf.order(ask).text.split(' ').at(-1);
-  return {first: first.node, wanted: wanted(first), second: second.node, other: wanted(second)};
+  return {first: first.node, wanted: wantedBy(first), second: second.node, other: wantedBy(second)};
 }
 
 /** What is left of a proposal whose only proposer has crashed, once its messages have arrived.
@@ -51,7 +53,9 @@ export const paxos = {
     const {request, asks} = experiment;
     if (request) return say('ask.propose', {...request, value: request.op.value});
     if (asks.length > 1) return say(`ask.${duelOf(experiment)}`, rivalsIn(asks));
-    return asks.length && isNew(experiment) ? say('ask.decree', {node: asks[0].node}) : null;
+    if (!asks.length) return null;
+    const [{node}] = asks;
+    return isNew(experiment) ? say('ask.decree', {node}) : say('ask.wants', {node, value: wantedBy(asks[0])});
   },
   order(experiment) {
     const {asks, scene} = experiment;

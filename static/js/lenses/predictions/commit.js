@@ -133,6 +133,23 @@ function afterFault(scene, coordinator, missing) {
   return missing.length && !isUnderWay ? yesOrNo('commits', false, {nodes: missing}) : null;
 }
 
+/** The coordinator asks for each vote only once, so it aborts when the question or the answer is lost.
+ * @param {Experiment} experiment */
+export function ofLostVote({scene, mishap: {verb, message}}) {
+  const {type, src, dst, fields} = message;
+  if (verb !== 'drop' || !['Prepare', 'CanCommit', 'Vote'].includes(type) || !fields.txn) return null;
+  const [coordinator, node] = type === 'Vote' ? [dst, src] : [src, dst];
+  const {states, transactions} = scene.state(coordinator);
+  const isOnly = String(Object.keys(transactions ?? {})) === fields.txn && states[fields.txn] === 'w';
+  const isWhole = scene.reach(coordinator).length === scene.members.length && isPlain(scene) && !trapped(scene).length;
+  if (!isOnly || !isWhole) return null;
+  const hasCopy = inFlight(scene, 'Prepare', 'CanCommit', 'Vote').some(m => m.src === node || m.dst === node);
+  const mayHaveCome =
+    transactions[fields.txn].yes.includes(node) || scene.isWriting(node) || scene.isWriting(coordinator);
+  if (hasCopy || mayHaveCome) return null; // it had been duplicated
+  return {...outcome(scene, 'abort', 'missing', {nodes: [node]}), circumstances: [{key: 'lost', params: {src, dst}}]};
+}
+
 /** @param {Experiment} experiment */
 export function commit(experiment) {
   const {scene, asks} = experiment;

@@ -16,7 +16,9 @@ export function paxos(run) {
   const prepares = run.all('prepare').filter(({time}) => time <= (chosen?.time ?? run.end));
   const own = chosen ? prepares.find(({data}) => isEqual(data.ballot, chosen.data.ballot)) : prepares[0];
   const stall = chosen ? [] : outbidding(run, prepares);
-  const rivalry = duel(run, prepares, own);
+  const picked = run.all('free', 'adopt').find(({data}) => isEqual(data.ballot, chosen?.data.ballot));
+  const inTime = prepares.filter(({time}) => time <= (picked?.time ?? run.end)); // a later rival changes nothing
+  const rivalry = duel(run, inTime, own);
   const op = requestIn(run);
   const told = stall.length
     ? stall

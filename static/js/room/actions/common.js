@@ -26,10 +26,19 @@ export function moment(ctx) {
 /** Gives a command. What comes of a fault or a request is told as a story. @param {Ctx} ctx @param {string} text */
 export function command(ctx, text) {
   const answer = skipsToAnswer(ctx, text);
-  return EXPERIMENTS.test(text) && !answer ? experiment(ctx, [text]) : send(ctx, text, answer ? {answer} : {});
+  const hasStory = EXPERIMENTS.test(text) || isWhatIf(ctx, text);
+  return hasStory && !answer ? experiment(ctx, [text]) : send(ctx, text, answer ? {answer} : {});
 }
 
 const EXPERIMENTS = /^(?:(?:crash|restart|pause|resume) \S+$|(?:partition|heal|cut|request)\b)/;
+
+/** In a class, whatever is done to a server, a link or a message has a story, which waits for the clicker. Not so where
+ * messages are delivered by hand. @param {Ctx} ctx @param {string} text */
+function isWhatIf(ctx, text) {
+  const [, target = ''] = text.split(' ');
+  const isOfCluster = /^#\d+$/.test(target) || members(ctx).includes(target);
+  return leadsClass() && isOfCluster && !text.startsWith('deliver ') && !network(ctx).manual;
+}
 
 /** Gives commands that have one story together. The last one's answer carries the look-ahead, so a press costs one round trip.
  * @param {Ctx} ctx @param {string[]} texts at least one @param {boolean} [hasWaited] whether the room has run on for their sake */
