@@ -359,3 +359,14 @@ def test_nothing_is_predicted_while_a_link_loses_messages(open_page, served, los
     expect(lead.locator(".k-next .primary")).to_have_text(
         "Let the class predict" if loss == "0" else "Next sentence"
     )
+
+
+def test_a_press_does_not_reveal_a_question_while_the_phones_are_away(open_page, served):
+    held = on_room(open_page, Room(served, services=["2pc"]))
+    lead = held.lead
+    held.cut_off(held.phone("Ada"))
+    quieten(lead)
+    crash(lead, "n2")
+    expect(lead.get_by_text("0 here")).to_be_attached()
+    predict_and_reveal(lead)
+    expect(lead.locator(".k-why")).to_be_visible()

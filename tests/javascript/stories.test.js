@@ -39,7 +39,7 @@ test('a standing rule is told neither as a cut nor as healing', () => {
   const commands = ['hold every RequestVote * -> *', 'drop every RequestVote n1 -> n2', 'cut n1 -- n2'];
   assert.deepEqual(
     commands.map(command => directed(command, raft).keys[0]),
-    ['conclusion.ask.network', 'conclusion.ask.network', 'conclusion.ask.cut'],
+    ['conclusion.ask.network', 'conclusion.ask.network', 'conclusion.ask.cut.link'],
   );
 });
 

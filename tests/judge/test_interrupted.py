@@ -121,23 +121,59 @@ def test_a_servers_early_timer_is_not_told_as_a_request(direct):
         assert not {"unsettled", "carried-out"} & set(keys)
 
 
-def test_an_early_abort_is_not_called_safe_while_the_coordinator_can_still_commit(direct):
-    config = read_config({"services": ["3pc"], "clients": 1, "network": {"delay": "20ms"}})
+def story_of(direct, service, command, request="", span=0, later=()):
+    """Return the keys of a command's story. `later` has pairs of a time that passes and a further command."""
+    config = read_config({"services": [service], "clients": 1, "network": {"delay": "20ms"}})
     line = Timeline(config)
-    run = {"services": describe_services(config), "show": "3pc", "start": line.view()}
-    events = [line.execute("request c1 transfer 10 at n1"), passing(line, 47_000)]
+    line.advance(1_500_000)
+    first = leader(line.sim.cluster)
+    run = {"services": describe_services(config), "show": service, "start": line.view()}
+    events = [line.execute(request) if request else [], passing(line, span)]
     run["before"] = line.view()
-    events += [line.execute("timeout n2 decision"), passing(line, 1_000_000)]
-    keys = keys_of(direct(run | {"events": events, "end": line.time}))
+    events.append(line.execute(command.format(leader=first and first.machine.name)))
+    rest = [event for wait, text in later for event in (*passing(line, wait), *line.execute(text))]
+    return keys_of(direct(run | {"events": [*events, rest + passing(line, 2_000_000)], "end": line.time}))
+
+
+TRANSFER = "request c1 transfer 10 at n1"
+
+
+def test_an_early_abort_is_not_called_safe_while_the_coordinator_can_still_commit(direct):
+    keys = story_of(direct, "3pc", "timeout n2 decision", TRANSFER, 47_000)
     assert (keys[0], keys[-1]) == ("commit.timeout-aborts", "commit.mixed")
 
 
+@pytest.mark.parametrize(
+    ("order", "span", "opening", "ending"),
+    [
+        ("refuse", 27_000, "ask.refuse", "commit.aborted.no"),
+        ("refuse", 47_000, "ask.refuse.next", "commit.learned.committed"),
+        ("abort t1", 47_000, "ask.order", "commit.mixed"),
+    ],
+)
+def test_an_order_is_told_to_the_end_of_the_open_transfer(direct, order, span, opening, ending):
+    keys = story_of(direct, "2pc", f"tell n2 {order}", TRANSFER, span)
+    assert (keys[0], keys[-1]) == (opening, ending)
+
+
 def test_a_rival_that_begins_after_the_winners_second_phase_is_no_duel(direct):
-    config = read_config({"services": ["paxos"], "clients": 1, "network": {"delay": "20ms"}})
-    line = Timeline(config)
-    run = {"services": describe_services(config), "show": "paxos", "start": line.view()}
-    run["before"] = line.view()
-    told = line.execute("tell n5 propose green")
-    later = [*passing(line, 65_000), *line.execute("tell n1 propose red"), *passing(line, 500_000)]
-    keys = keys_of(direct(run | {"events": [[], [], told, later], "end": line.time}))
+    keys = story_of(direct, "paxos", "tell n5 propose green", later=[(65_000, "tell n1 propose red")])
     assert keys == ["paxos.prepares.wants", "promises", "paxos.free", "paxos.chosen", "paxos.final"]
+
+
+@pytest.mark.parametrize(
+    ("service", "command", "opening", "ending"),
+    [
+        ("raft", "cut {leader} -- n3", "ask.cut.link", "elected.raft"),
+        ("raft", "cut {leader} -> n3", "ask.cut.one-way", "elected.raft"),
+        ("raft", "cut n3 -> {leader}", "ask.cut.one-way", "still-leads"),
+        ("raft", "link {leader} -- n3 delay 500ms", "ask.link.delay", "elected.raft"),
+        ("multi-paxos", "cut {leader} -- n3", "ask.cut.link", "elected.multi-paxos"),
+        ("zab", "cut {leader} -- n3", "ask.cut.link", "still-leads"),
+    ],
+)
+def test_a_story_waits_for_a_follower_that_has_lost_only_its_leader(
+    direct, service, command, opening, ending
+):
+    keys = story_of(direct, service, command)
+    assert (keys[0], keys[-1]) == (opening, ending)

@@ -322,6 +322,7 @@ def test_what_a_new_ballot_must_propose_is_asked_while_messages_are_dropped(ask,
     ("service", "commands", "given"),
     [
         ("raft", ["crash n2", "crash n4"], "Of the 5 servers, n2, n4 are down."),
+        ("2pc", ["cut n1 -- n2"], "The link n1–n2 is cut."),
         ("raft", ["partition n1 n2 | n3 n4 n5"], "The network is split: n1 n2 | n3 n4 n5."),
         ("2pc", ["request c1 transfer 5"], "c1 sends a new request to n1."),
         ("2pc", ["crash n1 before save", "request c1 transfer 5"], "n1 will crash once the votes are in"),
@@ -412,3 +413,23 @@ def test_nothing_is_asked_about_what_the_picture_does_not_show(ask, command):
     line = Timeline(config_of("zookeeper"))
     line.advance(1_500_000)
     assert ask(line, [command]) is None
+
+
+def in_transfer(service, span):
+    line = Timeline(read_config({"services": [service], "clients": 1, "network": {"delay": "20ms"}}))
+    line.execute("request c1 transfer 10 at n1")
+    line.advance(span)
+    return line
+
+
+@pytest.mark.parametrize("service", ["2pc", "3pc"])
+def test_an_order_to_vote_no_is_asked_about_until_the_vote(ask, service):
+    asked = ask(line := in_transfer(service, 27_000), ["tell n2 refuse"])
+    assert endings_of(line, asked) == {asked["truth"]} == {"abort"}
+    assert ask(in_transfer(service, 47_000), ["tell n2 refuse"]) is None
+
+
+@pytest.mark.parametrize(("fault", "is_said"), [("cut n1 -- n2", True), ("crash n1", False)])
+def test_a_question_names_the_rule_where_asking_the_others_would_help(ask, fault, is_said):
+    asked = ask(in_transfer("2pc", 47_000), [fault])
+    assert any(it["key"] == "asks-coordinator" for it in asked["circumstances"]) == is_said

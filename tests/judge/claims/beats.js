@@ -154,6 +154,8 @@ export const BEATS = {
   'ask.leader': ({leader}, pic) => ({'it is down': !pic.runs(leader), 'no other leads': noOneLeads(pic)}),
   'ask.cut-off': (p, pic) => ({...isCutOff(p, pic), 'no other leads': noOneLeads(pic)}),
   'ask.cut': (_, pic) => ({'a link is cut': pic.cut.size > 0}),
+  'ask.cut.some': (_, pic) => ({'a link is cut': pic.cut.size > 0}),
+  'ask.cut.link': ({src, dst}, pic) => ({'it is cut': !pic.near(src).includes(dst)}),
   'ask.cut.side': ({nodes}, pic) => ({'they hear no other': nodes.every(id => !pic.runs(id) || pic.near(id).every(other => nodes.includes(other)))}),
   'ask.heal': (_, pic) => ({'no link is cut': pic.cut.size === 0}),
   'ask.restart': ({nodes}, pic) => ({'they run': nodes.every(id => pic.runs(id))}),

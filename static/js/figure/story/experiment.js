@@ -3,8 +3,9 @@
  * on through the future until it has a conclusion.
  */
 
-import {ENDS, FAULTS} from '../../core/events.js';
+import {ENDS, FAULTS, bodyOf} from '../../core/events.js';
 import {conclusionsOf} from '../../lenses/conclusions/all.js';
+import {ofNetwork} from '../../lenses/conclusions/network.js';
 import {noAnswer, say, saysStuck} from '../../lenses/conclusions/saying.js';
 import {Scene, situationOf} from '../../lenses/situations/scene.js';
 
@@ -117,17 +118,12 @@ export class Experiment {
     const own = this.conclusions.question?.(this);
     if (own) return own;
     if (request) return say('ask.request', request);
-    if (asks.length)
-      return say(this.isTimeout ? 'ask.timeout' : 'ask.order', {nodes: [...new Set(asks.map(e => e.node))]});
+    const nodes = [...new Set(asks.map(e => e.node))];
+    if (this.isTimeout) return say('ask.timeout', {nodes});
+    if (asks.length) return say('ask.order', {nodes, order: bodyOf.order(asks[0]).text});
     const [{kind}] = faults;
-    if (kind === 'network') return this.networkQuestion;
+    if (kind === 'network') return ofNetwork(this.scene, this.commands);
     return say(`ask.${kind}`, {nodes: [...new Set(faults.map(e => e.node))]});
-  }
-
-  /** A standing rule changes the network too, but neither cuts nor heals it. */
-  get networkQuestion() {
-    if (!this.commands.some(text => /^(cut|mend|partition|heal)\b/.test(text))) return say('ask.network');
-    return this.scene.cut.size ? cutIn(this.scene) : say('ask.heal');
   }
 
   /** The sentences of its result, or null while there is none. If it is overdue, they say that there is no result yet.
@@ -183,14 +179,4 @@ function commandsIn(events) {
   const loads = new Set(events.filter(e => e.kind === 'request' && !e.why.length).map(e => e.cause));
   const commands = events.filter(e => e.kind === 'command');
   return loads.has(commands[0]?.seq) ? commands : commands.filter(e => !loads.has(e.seq));
-}
-
-/** Names the smaller side, if the servers fall into two. @param {Scene} scene */
-function cutIn(scene) {
-  const {members} = scene;
-  const sides = members.map(id => members.filter(other => scene.talk(id, other))).sort((a, b) => a.length - b.length);
-  const [nodes] = sides;
-  const isClean =
-    new Set(sides.map(String)).size === 2 && nodes.length + sides[sides.length - 1].length === members.length;
-  return isClean ? say('ask.cut.side', {nodes}) : say('ask.cut');
 }

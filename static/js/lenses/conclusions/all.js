@@ -1,25 +1,15 @@
 /** Asks a lens what comes of an experiment. Where it has no answer, it gets what can be said of any protocol. */
 
-import {situationOf} from '../situations/scene.js';
 import {commit, saga, tcc} from './transactions.js';
 import {multiPaxos, raft, zab} from './leaders.js';
 import {generals, hdfs, mutex, paxos, pbft, proofOfWork, snapshot} from './others.js';
 import {quorum} from './quorum.js';
-import {plainAnswer, say, stuck, whatWorks} from './saying.js';
+import {afterOrder, plainAnswer, stuck, whatWorks} from './saying.js';
 import {zookeeper} from './sessions.js';
 import {stalled} from './stall.js';
 
 /** @typedef {import('../../types.js').Conclusions} Conclusions */
 /** @typedef {import('../../figure/story/experiment.js').Experiment} Experiment */
-
-/** In virtual µs: of an order that only its protocol understands, the effects are shown for so long. */
-const ORDER_US = 100_000;
-
-/** @param {Experiment} experiment */
-function afterOrder({asks, elapsed, isTimeout, scene, lens}) {
-  if (elapsed < ORDER_US) return null;
-  return (isTimeout && situationOf(scene.view, lens)) || say('carried-out', {nodes: asks.map(e => e.node)});
-}
 
 /** @type {Conclusions} */
 const ANY = {fault: whatWorks, request: plainAnswer, obstacle: stuck, order: afterOrder};

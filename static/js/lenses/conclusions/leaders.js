@@ -100,16 +100,34 @@ function leadership(experiment, kind) {
   const hasLed = before.up.includes(leader) && scene.lens.standing(before.state(leader)) === 'leads';
   if (!hasLed || JSON.stringify(params.era) !== JSON.stringify(kind.era(before.state(leader))))
     return [say(`elected.${kind.name}`, params), ...whatElse(experiment, old, voters)];
+  if (experiment.elapsed < challengeWithin(scene, before, leader, voters)) return null;
   if (back.length) return say('rejoined', {...params, nodes: back});
   if (!params.nodes.length) return whatWorks(experiment);
   const stillLeads = say('still-leads', params, '', {isStatus: true});
   return withSlots(stillLeads, 'majority', params.need, scene.reach(leader, voters), leader);
 }
 
+/** In virtual µs: the election that a timer begins has ended by then. */
+const ELECTION_US = 150_000;
+
+/** In virtual µs: how long it can take until a voter that no longer hears the leader in time, but reaches a majority, has
+ * tried to replace it. @param {Scene} scene @param {Scene} before @param {string} leader @param {string[]} voters */
+function challengeWithin(scene, before, leader, voters) {
+  const {lens, view} = scene;
+  const waits = before.reach(leader, voters).map(id => {
+    const {state, timers} = before.view.nodes[id].services[lens.service];
+    const [since = 0, due = 0] = timers[lens.ring(state, timers)] ?? [];
+    const isLate = view.network.slow?.some(([src, dst, us]) => src === leader && dst === id && us > due - since);
+    const isDeaf = scene.up.includes(id) && (isLate || !scene.talk(leader, id));
+    return isDeaf && scene.reach(id, voters).length >= majority(voters) ? 2 * (due - since) + ELECTION_US : 0;
+  });
+  return Math.max(0, ...waits);
+}
+
 /** @param {Experiment} experiment @param {string} old who led a majority before, or '' @param {string[]} voters */
-function whatElse({scene, lens, faults}, old, voters) {
+function whatElse({scene, before, lens, faults}, old, voters) {
   const isRepair = faults.every(
-    ({kind}) => kind === 'restart' || kind === 'resume' || (kind === 'network' && !scene.cut.size),
+    ({kind}) => kind === 'restart' || kind === 'resume' || (kind === 'network' && before.cut.size && !scene.cut.size),
   );
   if (isRepair) return [say(old ? 'elected.disturbed' : 'elected.majority-back', {old})];
   const have = scene.reach(old, voters).length;

@@ -1,5 +1,6 @@
 /** What the conclusions of all protocols share. */
 
+import {situationOf} from '../situations/scene.js';
 import {absent} from '../situations/telling.js';
 
 /** @typedef {import('../../figure/story/experiment.js').Experiment} Experiment */
@@ -39,4 +40,13 @@ export function stuck({scene, lens, request}) {
 /** The answer as the client has it. @param {Experiment} experiment */
 export function plainAnswer({request, answer}) {
   return answer ? say('answered', {...request, server: answer.data.server, result: answer.data.result}) : null;
+}
+
+/** In virtual µs: of an order that only its protocol understands, the effects are shown for so long. */
+const ORDER_US = 100_000;
+
+/** @param {Experiment} experiment */
+export function afterOrder({asks, elapsed, isTimeout, scene, lens}) {
+  if (elapsed < ORDER_US) return null;
+  return (isTimeout && situationOf(scene.view, lens)) || say('carried-out', {nodes: asks.map(e => e.node)});
 }

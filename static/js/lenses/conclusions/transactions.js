@@ -1,8 +1,9 @@
 /** What comes of an experiment with transactions: 2PC, 3PC, TCC and sagas. */
 
+import {bodyOf} from '../../core/events.js';
 import {coordinatorOf, doubting, outcomesOf} from '../situations/transactions.js';
 import {nodesOf} from '../stories/cues.js';
-import {plainAnswer, say, stuck, whatWorks} from './saying.js';
+import {afterOrder, plainAnswer, say, stuck, whatWorks} from './saying.js';
 
 /** @typedef {import('../../figure/story/experiment.js').Experiment} Experiment */
 /** @typedef {Partial<import('../../types.js').Conclusions>} Conclusions */
@@ -50,13 +51,15 @@ const firstOf = (experiment, txn, ...rules) => experiment.all(...rules).find(({d
 
 /** @param {Experiment} experiment */
 function question({request, asks, faults: [fault], setsTrap, scene}) {
+  const refuses = asks.find(e => e.kind === 'order' && bodyOf.order(e).text === 'refuse');
+  const arriving = Object.values(scene.view.messages).filter(({dst}) => dst === refuses?.node);
+  const isNow = request || arriving.some(({type}) => type === 'Prepare' || type === 'CanCommit');
+  if (refuses && !setsTrap) return say(isNow ? 'ask.refuse' : 'ask.refuse.next', {node: refuses.node});
   if (!request)
     return fault?.kind === 'crash' && fault.node === coordinatorOf(scene)
       ? say('ask.coordinator', {coordinator: fault.node})
       : null;
-  if (setsTrap) return say('ask.after-votes', {coordinator: coordinatorOf(scene)});
-  const refuses = asks.find(({kind}) => kind === 'order');
-  return refuses ? say('ask.refuse', {node: refuses.node}) : say('ask.transfer', request);
+  return setsTrap ? say('ask.after-votes', {coordinator: coordinatorOf(scene)}) : say('ask.transfer', request);
 }
 
 // -- 2PC and 3PC ----------------------------------------------------------------------------------------------
@@ -79,6 +82,18 @@ export const commit = {
     if (isOpen || mixed(experiment, txn)) return inDoubt(experiment, txn);
     if (answer.data.result !== 'committed') return whyAborted(experiment, txn);
     return committedInPart(experiment, txn) ?? say('commit.committed', {txn, of: scene.members.length - 1});
+  },
+  /** An order or an early timer can decide a transaction that is open. */
+  order(experiment) {
+    const {before} = experiment;
+    const states = Object.entries(before.state(coordinatorOf(before)).states ?? {});
+    const [open] = states.findLast(([, state]) => state === 'w' || state === 'p') ?? [];
+    const txn = before.up.flatMap(id => before.state(id).inDoubt ?? [])[0] ?? open;
+    if (!txn) return afterOrder(experiment);
+    if (experiment.elapsed < HOP_US) return null; // its votes may be on their way
+    const isRefused = firstOf(experiment, txn, 'vote-no-refused');
+    const ending = inDoubt(experiment, txn);
+    return ending && isRefused ? whyAborted(experiment, txn) : ending;
   },
   obstacle(experiment) {
     const {scene} = experiment;

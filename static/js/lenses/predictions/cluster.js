@@ -30,12 +30,9 @@ export function isOrdinary({view: {network, nodes}, members, lens, cut}) {
  * @param {Scene} scene @param {string[]} [rules] standing rules that the caller reasons about
  * @param {number} [harmlessUs] a link that is no slower than this changes no outcome */
 export function isPlain(scene, rules = [], harmlessUs = 0) {
-  const {members, view} = scene;
-  const isClean = members.every(a =>
-    members.every(b => !scene.talk(a, b) || members.every(c => scene.talk(a, c) === scene.talk(b, c))),
-  );
+  const {sides, view} = scene;
   const isSlow = view.network.slow?.some(([, , us]) => us > harmlessUs);
-  return isClean && isOrdinary(scene) && !isSlow && view.network.rules.every(rule => rules.includes(rule));
+  return Boolean(sides) && isOrdinary(scene) && !isSlow && view.network.rules.every(rule => rules.includes(rule));
 }
 
 /** The most servers that run and reach each other, and whether they are a majority. @param {Scene} scene */
@@ -52,19 +49,27 @@ export const inFlight = ({view, lens}, ...types) =>
 /** Whether a machine is set to crash at its next write to disk. @param {Scene} scene */
 export const trapped = ({view, members}) => members.filter(id => view.nodes[id].trap);
 
+/** The sides of a partition, else the links that are cut. @param {Scene} scene @returns {Circumstance[]} */
+function cutsIn(scene) {
+  const {members, sides} = scene;
+  const split = {key: 'split', params: {sides: sides?.map(side => side.join('\u00a0')).join(' | ')}};
+  if (sides) return sides.length > 1 ? [split] : [];
+  const pairs = members.flatMap((a, i) => members.slice(i + 1).flatMap(b => (scene.talk(a, b) ? [] : `${a}–${b}`)));
+  return [{key: 'cut', params: {links: pairs}}];
+}
+
 /** Who is down or cut off, and who has just restarted or asked.
  * @param {import('../../figure/story/experiment.js').Experiment} experiment
  * @param {Circumstance[]} [own] those that the question adds @returns {Circumstance[]} */
 export function circumstancesOf({before, scene, asks}, own = []) {
   const {members, up} = scene;
   const down = members.filter(id => !up.includes(id));
-  const sides = new Set(members.map(a => members.filter(b => scene.talk(a, b)).join('\u00a0')));
   const restarted = up.filter(id => before.view.nodes[id]?.status === 'crashed');
   const requests = asks.length ? inFlight(scene, 'ClientRequest') : [];
   const given = [
     ...(restarted.length ? [{key: 'restarted', params: {nodes: restarted}}] : []),
     ...(down.length ? [{key: 'down', params: {nodes: down, of: members.length}}] : []),
-    ...(sides.size > 1 ? [{key: 'split', params: {sides: [...sides].join(' | ')}}] : []),
+    ...cutsIn(scene),
     ...(requests.length === 1 ? [{key: 'request', params: {client: requests[0].src, node: requests[0].dst}}] : []),
     ...own,
   ];

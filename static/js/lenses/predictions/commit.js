@@ -81,14 +81,18 @@ function ofOpenTransfer({before, scene}, coordinator, participants) {
   return isOn && !before.state(coordinator).refusing ? outcome(scene, 'commit', 'voted', {nodes: down}) : null;
 }
 
-/** A crash has hit a transfer whose requests for votes are all in flight.
+/** A crash or an order to vote no has hit a transfer whose requests for votes are all in flight.
  * @param {Experiment} experiment @param {string} coordinator @param {string[]} missing */
 function ofAskedTransfer({before, scene, asks}, coordinator, missing) {
   const requests = inFlight(scene, 'Prepare', 'CanCommit');
   const isAlone =
     inFlight(scene, 'ClientRequest', ...MESSAGES).length === requests.length && scene.waiting.length === 1;
-  if (asks.length || !isFirstCrash(before, scene) || !isAlone || requests.length !== scene.members.length - 1)
-    return null;
+  if (!isFirstCrash(before, scene) || !isAlone || requests.length !== scene.members.length - 1) return null;
+  if (asks.length) {
+    const refusal = ofNewTransfer(scene, coordinator, missing, requests[0].fields.amount);
+    const isNew = refusal?.reason === 'refusing' && asks.every(({kind}) => kind === 'order');
+    return isNew ? {...refusal, circumstances: [{key: 'refuses', params: refusal.params}]} : null;
+  }
   const ending = ofNewTransfer(before, coordinator, [], requests[0].fields.amount);
   if (missing.includes(coordinator)) return ending?.reason === 'all-yes' ? withoutCoordinator(scene, ['w']) : null;
   return missing.length ? outcome(scene, 'abort', 'missing', {nodes: missing}) : null;

@@ -37,7 +37,10 @@ export function whetherItLearns(scene, coordinator, txn) {
   const [source, {cooperative}] = [sourceOf(node), scene.lens.described.options];
   const key = cooperative ? 'consults' : 'learns';
   if (inFlight(scene, 'Prepare').length) return null;
-  if (!source) return inFlight(scene, 'Commit', 'Abort').length ? null : yesOrNo(key, false, {node, coordinator});
+  if (!source && inFlight(scene, 'Commit', 'Abort').length) return null;
+  const couldHelp = (/** @type {string} */ id) => !doubters.includes(id) || scene.reach(id).includes(coordinator);
+  const rule = scene.reach(node).some(couldHelp) ? [{key: 'asks-coordinator', params: {}}] : []; // no picture shows it
+  if (!source) return {...yesOrNo(key, false, {node, coordinator}), circumstances: rule};
   const reason = source === coordinator ? 'coordinator' : scene.state(source).states[txn] ? 'peer' : 'unvoted';
   return isHindered(scene) ? null : yesOrNo(key, true, {node, source}, `learns.${reason}`);
 }

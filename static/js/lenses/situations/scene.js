@@ -30,6 +30,14 @@ export class Scene {
     return this.view.nodes[id].services[this.lens.service]?.busyUntil > 0;
   }
 
+  /** The groups into which cuts divide the members, or null if a member is connected to two that cannot talk. */
+  get sides() {
+    const {members} = this;
+    const distinct = new Map(members.map(a => members.filter(b => this.talk(a, b))).map(side => [String(side), side]));
+    const sides = [...distinct.values()];
+    return sides.flat().length === members.length ? sides : null;
+  }
+
   /** Whether both hear each other. @param {string} a @param {string} b */
   talk(a, b) {
     return a === b || !(this.cut.has(`${a} ${b}`) || this.cut.has(`${b} ${a}`));

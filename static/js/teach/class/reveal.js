@@ -14,8 +14,11 @@ const LATE_COUNT_MS = 1000;
 /** @param {Question} q */
 const voteOf = q => `${q.id} ${q.round}`;
 
-/** @param {LeadView} view @param {Question} q */
-const awaitsMost = (view, q) => q.phase === 'open' && 2 * q.count < view.desk.model.everybody.here;
+/** Nobody is here while the phones load the next part of a plan. @param {LeadView} view @param {Question} q */
+function awaitsMost(view, q) {
+  const {here, seats} = view.desk.model.everybody;
+  return q.phase === 'open' && 2 * q.count < (here || Math.min(1, seats));
+}
 
 /** The key of the text that says why a press has not revealed it, or ''. @param {LeadView} view @param {Question} q */
 export const warningOf = (view, q) =>
