@@ -429,7 +429,10 @@ def test_an_order_to_vote_no_is_asked_about_until_the_vote(ask, service):
     assert ask(in_transfer(service, 47_000), ["tell n2 refuse"]) is None
 
 
-@pytest.mark.parametrize(("fault", "is_said"), [("cut n1 -- n2", True), ("crash n1", False)])
+@pytest.mark.parametrize(
+    ("fault", "is_said"), [("cut n1 -- n2", True), ("partition n2 | n1 n3 n4 n5", False)]
+)
 def test_a_question_names_the_rule_where_asking_the_others_would_help(ask, fault, is_said):
     asked = ask(in_transfer("2pc", 47_000), [fault])
+    assert asked["key"] == "learns"
     assert any(it["key"] == "asks-coordinator" for it in asked["circumstances"]) == is_said
