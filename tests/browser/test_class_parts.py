@@ -111,6 +111,22 @@ def test_a_press_during_the_title_does_not_skip_the_first_sentence(open_page, se
     expect(lead.get_by_text("Nobody has answered yet")).to_have_count(0)
 
 
+def test_a_press_while_a_part_loads_does_not_skip_it(open_page, served):
+    held = on_plan(
+        open_page, served, SLIDE, {"kind": "scenario", "minutes": 1, "scenario": "leader-cut-off"}, SLIDE
+    )
+    lead = held.lead
+    press(lead, "Begin")
+    lead.route("**/later/class.json*", lambda route: None)
+    with lead.expect_request("**/later/class.json*"):
+        press(lead, "Next part")
+    lead.keyboard.press("PageDown")
+    lead.unroute("**/later/class.json*")  # which lets the request go on
+    lead.wait_for_function("() => localStorage['quorumscope.press.taken']")
+    lead.wait_for_timeout(1000)  # for a move that must not come
+    assert held.session.state.progress.at == 1
+
+
 def test_a_second_move_takes_effect_at_the_moment_on_the_screen(open_page, served):
     """After the leader's crash, the student's cluster does not run ahead to the next leader."""
     held, ada = on_a_challenge(open_page, served)

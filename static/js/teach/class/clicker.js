@@ -71,8 +71,9 @@ export class Clicker {
     this.takenAt = press.at;
     markTaken(press);
     this.desk.follower?.guide?.take();
-    const skipsOpening = press.isEarly && press.by > 0 && this.desk.agenda.plan?.at && this.desk.course?.showsOpening;
-    if (!skipsOpening) this.move(press.by);
+    const {agenda, course, view} = this.desk;
+    const isUnseen = course?.showsOpening || view.stepper?.coming?.[0] === 'class.plan.next'; // what the press would end
+    if (!(press.isEarly && press.by > 0 && agenda.plan?.at && isUnseen)) this.move(press.by);
   }
 
   /** @param {number} by */

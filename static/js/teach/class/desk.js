@@ -39,7 +39,7 @@ const wasReloaded = () =>
 /** @typedef {{link: string, problem: string}} Arrival the lead's private link, or why a personal link was refused */
 
 /** The lead's, a student's or the wall's part of the page.
- * @typedef {{template(): ReturnType<typeof html>|typeof nothing, turns?: import('./turns.js').Turns, fit?(): void, speak?(): void, goOn?(): void, goBack?(): void}} PageView */
+ * @typedef {{template(): ReturnType<typeof html>|typeof nothing, turns?: import('./turns.js').Turns, stepper?: import('./stepper.js').Stepper, fit?(): void, speak?(): void, goOn?(): void, goBack?(): void}} PageView */
 /** @typedef {{new (desk: Desk): PageView, Agenda?: typeof Agenda}} ViewClass */
 
 /** What the page's parts share. */

@@ -3,8 +3,8 @@
 
 import {inBrowser} from '../../core/keeping.js';
 
-/** `by` is 1 for forwards and -1 for backwards; `at` is its time in ms, and no two are equal. `isEarly`: a title stood in the
- * place of the figure. @typedef {{by: number, at: number, isEarly: boolean}} Press */
+/** `by` is 1 for forwards and -1 for backwards; `at` is its time in ms, and no two are equal. `isEarly`: the part was
+ * still loading. @typedef {{by: number, at: number, isEarly: boolean}} Press */
 
 /** After this time, whoever pressed no longer expects anything to come of it. */
 const KEPT_MS = 10_000;
@@ -17,7 +17,7 @@ const {class: id = ''} = document.body.dataset;
 /** @param {number} by @returns {Press} */
 export function keepPress(by) {
   const at = Math.max(Date.now(), (inBrowser.readJson(KEY)?.at ?? 0) + 1);
-  const press = {by, at, isEarly: document.body.matches('.arriving, .moving')};
+  const press = {by, at, isEarly: document.body.matches('.arriving, .moving, :not(.informed)')};
   inBrowser.write(KEY, {...press, id});
   return press;
 }
