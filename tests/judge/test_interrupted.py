@@ -168,6 +168,8 @@ def test_a_rival_that_begins_after_the_winners_second_phase_is_no_duel(direct):
         ("raft", "cut {leader} -> n3", "ask.cut.one-way", "elected.raft"),
         ("raft", "cut n3 -> {leader}", "ask.cut.one-way", "still-leads"),
         ("raft", "link {leader} -- n3 delay 500ms", "ask.link.delay", "elected.raft"),
+        ("raft", "byzantine {leader} silent", "ask.mute", "elected.raft"),
+        ("raft", "byzantine n3 silent", "ask.mute", "is-silent"),
         ("multi-paxos", "cut {leader} -- n3", "ask.cut.link", "elected.multi-paxos"),
         ("zab", "cut {leader} -- n3", "ask.cut.link", "still-leads"),
     ],

@@ -121,7 +121,8 @@ export class Experiment {
     const nodes = [...new Set(asks.map(e => e.node))];
     if (this.isTimeout) return say('ask.timeout', {nodes});
     if (asks.length) return say('ask.order', {nodes, order: bodyOf.order(asks[0]).text});
-    const [{kind}] = faults;
+    const [{kind, node}] = faults;
+    if (kind === 'byzantine' && this.scene.view.nodes[node].byzantine === 'silent') return say('ask.mute', {node});
     if (kind === 'network') return ofNetwork(this.scene, this.commands);
     return say(`ask.${kind}`, {nodes: [...new Set(faults.map(e => e.node))]});
   }

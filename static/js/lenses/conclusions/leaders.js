@@ -118,7 +118,8 @@ function challengeWithin(scene, before, leader, voters) {
     const {state, timers} = before.view.nodes[id].services[lens.service];
     const [since = 0, due = 0] = timers[lens.ring(state, timers)] ?? [];
     const isLate = view.network.slow?.some(([src, dst, us]) => src === leader && dst === id && us > due - since);
-    const isDeaf = scene.up.includes(id) && (isLate || !scene.talk(leader, id));
+    const isMute = id !== leader && view.nodes[leader].byzantine === 'silent';
+    const isDeaf = scene.up.includes(id) && (isLate || isMute || !scene.talk(leader, id));
     return isDeaf && scene.reach(id, voters).length >= majority(voters) ? 2 * (due - since) + ELECTION_US : 0;
   });
   return Math.max(0, ...waits);

@@ -22,7 +22,9 @@ export const saysStuck = ({needsRepair, isStuck}) => Boolean(needsRepair || isSt
 /** What the service can no longer do, or that nothing is missing. @param {Experiment} experiment @returns {Sentence} */
 export function whatWorks({scene, lens, faults}) {
   const [lie] = faults.filter(({kind}) => kind === 'byzantine');
-  if (lie) return say(scene.view.nodes[lie.node].byzantine ? 'lies' : 'honest', {node: lie.node});
+  const way = lie && scene.view.nodes[lie.node].byzantine;
+  if (lie && way !== 'silent') return say(way ? 'lies' : 'honest', {node: lie.node});
+  if (lie) return say('is-silent', {node: lie.node});
   if (!scene.up.length) return nothingRuns();
   const nodes = absent(scene),
     of = scene.members.length;
