@@ -19,12 +19,13 @@ export const nothingRuns = () => say('none', {}, '', {needsRepair: true});
 /** Whether a sentence says that nothing more can be done without a repair. @param {Sentence & {isStuck?: boolean}} sentence */
 export const saysStuck = ({needsRepair, isStuck}) => Boolean(needsRepair || isStuck);
 
+/** @param {{byzantine?: string}} machine */
+const conductOf = ({byzantine}) => (!byzantine ? 'honest' : byzantine === 'silent' ? 'is-silent' : 'lies');
+
 /** What the service can no longer do, or that nothing is missing. @param {Experiment} experiment @returns {Sentence} */
 export function whatWorks({scene, lens, faults}) {
   const [lie] = faults.filter(({kind}) => kind === 'byzantine');
-  const way = lie && scene.view.nodes[lie.node].byzantine;
-  if (lie && way !== 'silent') return say(way ? 'lies' : 'honest', {node: lie.node});
-  if (lie) return say('is-silent', {node: lie.node});
+  if (lie) return say(conductOf(scene.view.nodes[lie.node]), {node: lie.node});
   if (!scene.up.length) return nothingRuns();
   const nodes = absent(scene),
     of = scene.members.length;
@@ -44,7 +45,7 @@ export function plainAnswer({request, answer}) {
   return answer ? say('answered', {...request, server: answer.data.server, result: answer.data.result}) : null;
 }
 
-/** In virtual µs: of an order that only its protocol understands, the effects are shown for so long. */
+/** The length of the story of an order that has no conclusion of its own, in virtual µs. */
 const ORDER_US = 100_000;
 
 /** @param {Experiment} experiment */
