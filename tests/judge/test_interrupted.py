@@ -148,7 +148,7 @@ def test_an_early_abort_is_not_called_safe_while_the_coordinator_can_still_commi
     [
         ("refuse", 27_000, "ask.refuse", "commit.aborted.no"),
         ("refuse", 47_000, "ask.refuse.next", "commit.learned.committed"),
-        ("abort t1", 47_000, "ask.order", "commit.mixed"),
+        ("abort t1", 47_000, "ask.order.named", "commit.mixed"),
     ],
 )
 def test_an_order_is_told_to_the_end_of_the_open_transfer(direct, order, span, opening, ending):

@@ -120,7 +120,8 @@ export class Experiment {
     if (request) return say('ask.request', request);
     const nodes = [...new Set(asks.map(e => e.node))];
     if (this.isTimeout) return say('ask.timeout', {nodes});
-    if (asks.length) return say('ask.order', {nodes, order: bodyOf.order(asks[0]).text});
+    if (asks.length > 1) return say('ask.order', {nodes});
+    if (asks.length) return say('ask.order.named', {nodes, order: bodyOf.order(asks[0]).text});
     const [{kind, node}] = faults;
     if (kind === 'byzantine' && this.scene.view.nodes[node].byzantine === 'silent') return say('ask.mute', {node});
     if (kind === 'network') return ofNetwork(this.scene, this.commands);
