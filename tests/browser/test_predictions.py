@@ -250,6 +250,13 @@ def test_a_restarted_coordinator_shows_what_it_had_saved(open_page, served):
     expect(wall.locator("#stage svg").get_by_text("no decision")).to_be_visible()
 
 
+def tell_to_propose(lead, node, value):
+    lead.locator(f'[data-node="{node}"]').click(button="right")
+    choose(lead, "Tell it: propose")
+    lead.locator(".menu-form input").fill(value)
+    lead.get_by_role("button", name="Send", exact=True).click()
+
+
 def test_the_ballot_that_was_asked_about_is_played_next(open_page, served):
     held = on_lesson(open_page, served, "paxos-safe", "crash")
     lead, ada = held.lead, held.phone("Ada")
@@ -268,6 +275,11 @@ def test_the_ballot_that_was_asked_about_is_played_next(open_page, served):
     expect(lead.locator(".k-no-prediction")).to_have_count(0)
     lead.keyboard.press("PageDown")
     expect(lead.locator(".caption-words:visible")).to_contain_text("reports that it accepted red")
+
+    lead.get_by_role("button", name="Back to the lesson").first.click()
+    expect(lead.locator(".k-caption")).to_contain_text("Next, n3 wants blue.")
+    tell_to_propose(lead, "n5", "green")
+    expect(lead.locator(".k-no-prediction")).to_be_visible()  # it no longer counts as the demonstration
 
 
 @pytest.mark.parametrize("way", ["clicker", "tab"])
@@ -340,10 +352,7 @@ def test_a_dropped_vote_is_predicted_and_told_press_by_press(open_page, served):
 
 def test_an_order_from_a_servers_menu_is_predicted(open_page, served):
     lead = on_room(open_page, Room(served, services=["paxos"])).lead
-    lead.locator('[data-node="n5"]').click(button="right")
-    choose(lead, "Tell it: propose")
-    lead.locator(".menu-form input").fill("green")
-    lead.get_by_role("button", name="Send", exact=True).click()
+    tell_to_propose(lead, "n5", "green")
     lead.get_by_role("button", name="Let the class predict").first.click()
     expect(lead.locator(".k-question")).to_have_text("n5 wants green. Which value can be chosen?")
 

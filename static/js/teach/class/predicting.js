@@ -23,7 +23,12 @@ export class Predicting {
       ctx.story.predict = origin =>
         model.everybody?.plays || this.isDemonstration(origin) ? null : predictionFor(ctx, origin);
     ctx.playhead.addView({draw: () => this.followProtocol()});
-    model.subscribe(() => this.holdStory(model.isPredicting));
+    let wasDetour = false;
+    model.subscribe(() => {
+      this.holdStory(model.isPredicting);
+      if (wasDetour && !model.everybody?.detour) this.demonstrated = ''; // the same command is a new question then
+      wasDetour = Boolean(model.everybody?.detour);
+    });
     ctx.i18n.more('predictions').catch(() => {}); // offline: the question's words are fetched again when it is asked
   }
 
