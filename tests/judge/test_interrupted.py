@@ -156,6 +156,10 @@ def test_an_order_is_told_to_the_end_of_the_open_transfer(direct, order, span, o
     assert (keys[0], keys[-1]) == (opening, ending)
 
 
+def test_a_saga_is_not_said_to_vote(direct):
+    assert story_of(direct, "saga", "tell n3 refuse", TRANSFER, 27_000)[0] == "ask.refuse"
+
+
 def test_a_rival_that_begins_after_the_winners_second_phase_is_no_duel(direct):
     keys = story_of(direct, "paxos", "tell n5 propose green", later=[(65_000, "tell n1 propose red")])
     assert keys == ["paxos.prepares.wants", "promises", "paxos.free", "paxos.chosen", "paxos.final"]

@@ -52,9 +52,7 @@ const firstOf = (experiment, txn, ...rules) => experiment.all(...rules).find(({d
 /** @param {Experiment} experiment */
 function question({request, asks, faults: [fault], setsTrap, scene}) {
   const refuses = asks.find(e => e.kind === 'order' && bodyOf.order(e).text === 'refuse');
-  const arriving = Object.values(scene.view.messages).filter(({dst}) => dst === refuses?.node);
-  const isNow = request || arriving.some(({type}) => type === 'Prepare' || type === 'CanCommit');
-  if (refuses && !setsTrap) return say(isNow ? 'ask.refuse' : 'ask.refuse.next', {node: refuses.node});
+  if (refuses && !setsTrap) return say('ask.refuse', {node: refuses.node});
   if (!request)
     return fault?.kind === 'crash' && fault.node === coordinatorOf(scene)
       ? say('ask.coordinator', {coordinator: fault.node})
@@ -69,7 +67,10 @@ export const commit = {
   transactionOf,
   question(experiment) {
     const txn = awaited(experiment);
-    return txn ? say('ask.in-doubt', {txn, coordinator: coordinatorOf(experiment.scene)}) : question(experiment);
+    if (txn) return say('ask.in-doubt', {txn, coordinator: coordinatorOf(experiment.scene)});
+    const usual = question(experiment);
+    const isLater = usual?.key === 'conclusion.ask.refuse' && !isAboutToVote(experiment, usual.params.node);
+    return isLater ? say('ask.refuse.next', usual.params) : usual;
   },
   request(experiment) {
     const txn = transactionOf(experiment),
@@ -112,6 +113,11 @@ export const commit = {
     return txn ? inDoubt(experiment, txn) : whatWorks(experiment);
   },
 };
+
+/** @param {Experiment} experiment @param {string} node */
+const isAboutToVote = ({request, scene}, node) =>
+  Boolean(request) ||
+  Object.values(scene.view.messages).some(({dst, type}) => dst === node && ['Prepare', 'CanCommit'].includes(type));
 
 /** The participants that a repair has given their coordinator back. @param {Experiment} experiment */
 function reconnected({scene, before, asks}) {
