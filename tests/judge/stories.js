@@ -14,7 +14,6 @@ export class StoryJudge {
     this.seq = 0;
     this.branch = '';
     /** The beat that stood in the previous picture, and the frame in which it began. */ this.standing = null;
-    /** The beats that have been judged, in order. */ this.told = [];
     /** A key whose beat is left standing, as if the run went on under it. */ this.stuck = '';
   }
 
@@ -26,23 +25,27 @@ export class StoryJudge {
     const events = isElsewhere ? [] : store.range(this.seq + 1, seq);
     Object.assign(this, {seq, branch: store.branch});
     const present = narrator.narrationOf(lens.service);
-    const {beats = [], index = 0} = playhead.player?.state ?? {};
-    const steps = beats.slice(0, index + 1);
     const frames = events.filter((event, i) => events[i + 1]?.time !== event.time);
     if (!present || isElsewhere) return [];
     return [...frames, {seq, time: playhead.shown.time}].flatMap(frame => {
-      const beat = steps.findLast(({narrations}) => narrations[lens.service]?.from <= frame.time)?.narrations[lens.service];
-      return beat && store.viewAt(frame.seq) ? this.errorsIn(frame.seq, beat, steps.flatMap(({narrations}) => narrations[lens.service] ?? [])) : [];
+      const beat = this.story.findLast(({from}) => from <= frame.time);
+      return beat && store.viewAt(frame.seq) ? this.errorsIn(frame.seq, beat) : [];
     });
   }
 
-  /** @param {number} seq @param {any} told @param {any[]} [earlier] the story's beats so far; without them, those that were judged */
-  errorsIn(seq, told, earlier) {
+  /** The story's sentences so far, including those that this page has missed or that could not be judged. */
+  get story() {
+    const {playhead, lens} = this.ctx;
+    const {beats = [], index = 0} = playhead.player?.state ?? {};
+    return beats.slice(0, index + 1).flatMap(({narrations}) => narrations?.[lens.service] ?? []);
+  }
+
+  /** @param {number} seq @param {any} told */
+  errorsIn(seq, told) {
     const {store, lens} = this.ctx;
     const pic = new Picture(store.viewAt(seq), lens);
     const isNew = this.standing?.beat.key !== told.key || this.standing.beat.from !== told.from;
     if (isNew && this.standing?.beat.key !== this.stuck) this.standing = {beat: told, began: pic};
-    if (isNew) this.told.push(told);
     const {beat, began} = this.standing;
     if (beat.about || beat.event) return []; // their words are made from the frame, or from an event that has happened
     if (beat.params.txn && beat.txn !== beat.params.txn) return [`${beat.key}: the board shows another transaction`];
@@ -52,7 +55,7 @@ export class StoryJudge {
     const events = () => (own ??= store.range(Math.max(1, seq - MEMORY_EVENTS), seq).filter(e => e.service === lens.service || e.service === lens.client));
     const past = {
       began,
-      told: (earlier ?? this.told).filter(one => one !== beat && one.from <= beat.from),
+      told: this.story.filter(one => one.from < beat.from || (one.from === beat.from && one.key !== beat.key)),
       sent: isOne => events().some(e => e.kind === 'send' && isOne(messageOf(e))),
       applied: (...rules) => events().flatMap(({why, node, time}) => why.filter(([rule]) => rules.includes(rule)).map(([, data]) => ({...data, node, time}))),
       before: () => new Picture(store.viewAt(events().findLast(e => e.time < beat.from)?.seq ?? 0) ?? began.view, lens),

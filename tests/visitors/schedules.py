@@ -46,7 +46,7 @@ def begin(world: World) -> World:
     return world
 
 
-def play(browsers: Iterable[Browser], cast: str, seed: int) -> None:
+def play(browsers: Iterable[Browser], cast: str, seed: int) -> World:
     """Play one schedule. At its end nothing is wrong any more, and every story must come to its end."""
     rng = Random(f"{cast} {seed}")
     service = rng.choice(("raft", "raft", "raft", "multi-paxos", "zab", "2pc"))
@@ -61,6 +61,7 @@ def play(browsers: Iterable[Browser], cast: str, seed: int) -> None:
     world.run_until(lambda: all(tab.is_well for tab in world.tabs))
     world.run(7)
     finish(world)
+    return world
 
 
 def act(tab: Tab, rng: Random) -> None:

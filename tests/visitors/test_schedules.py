@@ -2,9 +2,11 @@
 
 from __future__ import annotations
 
+import time
 from collections.abc import Callable, Iterator
 from contextlib import ExitStack
 from itertools import groupby
+from types import SimpleNamespace
 
 import pytest
 
@@ -47,6 +49,12 @@ def browsers() -> Iterator[list[Browser]]:
         yield [stack.enter_context(browsing("tab.js")) for _ in range(3)]
 
 
+@pytest.fixture(autouse=True)
+def _without_wall_clock(monkeypatch: pytest.MonkeyPatch) -> None:
+    """Each message draws a delay, so one that the wall clock holds back would change all later delays."""
+    monkeypatch.setattr("app.rooms.audience.PEOPLE_EVERY", 0)
+
+
 def having(world: World, role: str) -> list[str]:
     nodes = world.branch.timeline.view()["nodes"]
     states = {id: node["services"].get("raft") for id, node in nodes.items() if node["status"] == "up"}
@@ -81,6 +89,14 @@ def is_at_result(tab: Tab) -> bool:
 )
 def test_a_schedule_breaks_no_law(browsers: list[Browser], cast: str, seed: int) -> None:
     play(browsers, cast, seed)
+
+
+def test_a_schedule_does_not_depend_on_the_speed_of_the_machine(browsers, monkeypatch):
+    usual = play(browsers, "two drivers", 8).log
+    racing = SimpleNamespace(monotonic=lambda: 100 * time.monotonic(), time=time.time)
+    for module in ("audience", "branch", "bucket", "keeping"):
+        monkeypatch.setattr(f"app.rooms.{module}.time", racing)
+    assert play(browsers, "two drivers", 8).log == usual
 
 
 @pytest.mark.parametrize("how", INTERRUPTIONS)
