@@ -20,6 +20,7 @@ import pytest
 from hypothesis import settings
 
 from app.rooms.hub import GARBAGE
+from app.work import process
 from app.work.process import WorkerProcess
 from tests.isolation import protocols_restored
 from tests.lanes import in_lanes
@@ -36,6 +37,8 @@ look_everywhere()
 # A script's background job ignores Ctrl+C, and so would all programs that tests start and end that way.
 signal.signal(signal.SIGINT, signal.default_int_handler)
 gc.set_threshold(GARBAGE)
+# A worker process that yields to all other tests needs minutes for the work of seconds.
+process.NICENESS = 0
 settings.register_profile("repeatable", deadline=None, derandomize=True)
 settings.register_profile("exploring", deadline=None, max_examples=10_000)
 settings.load_profile("repeatable")
@@ -55,7 +58,7 @@ def registry() -> Iterator[None]:
 
 @pytest.fixture
 def computing_here(monkeypatch: pytest.MonkeyPatch) -> None:
-    """Servers start no worker process. That takes a second, and on a busy machine it yields to all tests."""
+    """Servers start no worker process, which takes a second each time."""
 
     def compute(_process: WorkerProcess, packed: bytes) -> object:
         work, args = pickle.loads(packed)

@@ -24,6 +24,8 @@ SECONDS = 20
 """Of a processor, for one piece of work."""
 CLOCK = 3
 """Times as long a piece may take by the clock, where nothing bounds the processor's time (Windows)."""
+NICENESS = 10
+"""Added to the server's, so that the rooms get the processor first."""
 BYTES = 1_000_000_000
 LONGEST_ANSWER = 50_000_000
 """Bytes."""
@@ -91,7 +93,7 @@ class WorkerProcess:
         self._finalizer()
 
     def _start(self) -> subprocess.Popen[bytes]:
-        arguments = [str(it) for it in (self._seconds, self._protocols) if it is not None]
+        arguments = [str(it) for it in (NICENESS, self._seconds, self._protocols) if it is not None]
         process = start_module("app.work.process", *arguments, stdin=subprocess.PIPE, stdout=subprocess.PIPE)
         self._finalizer = finalize(self, _end, process)
         return process
@@ -157,16 +159,16 @@ def _limit(seconds: int) -> None:
             resource.setrlimit(kind, limits)
 
 
-def _yield_to_the_server() -> None:
+def _yield_to_the_server(niceness: int) -> None:
     """Let the rooms have the processor first, and let Linux kill this process first when memory runs out."""
     with suppress(AttributeError):
-        os.nice(10)
+        os.nice(niceness)
     with suppress(OSError):
         Path("/proc/self/oom_score_adj").write_text("1000", encoding="ascii")
 
 
 if __name__ == "__main__":
-    _yield_to_the_server()
+    _yield_to_the_server(int(sys.argv[1]))
     collect_rarely()  # imports and searches make many objects, and hardly a cycle
     signal.signal(signal.SIGINT, signal.SIG_IGN)  # Ctrl+C is meant for the server, which ends this process
-    serve_requests(sys.stdin.buffer, sys.stdout.buffer, int(sys.argv[1]), *sys.argv[2:])
+    serve_requests(sys.stdin.buffer, sys.stdout.buffer, int(sys.argv[2]), *sys.argv[3:])

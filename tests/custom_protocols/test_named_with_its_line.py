@@ -129,7 +129,9 @@ def test_where_nothing_happens_nobody_says_that_all_was_tried(
 def test_a_handler_that_never_ends_is_ended(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
 ) -> None:
-    monkeypatch.setattr("app.sim.endless.LOOK", 0.02)
+    monkeypatch.setattr(
+        "app.sim.endless.LOOK", 0.2
+    )  # loading the file counts too, and a busy machine is slow
     file, scenario = saved(tmp_path, ENDLESS)
     said = f"ring.py, line {line_of(ENDLESS, 'while True')}"
     for command in (["hunt", file], ["simulate", scenario, "--protocols", str(tmp_path)]):

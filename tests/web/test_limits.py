@@ -40,7 +40,7 @@ NAMES = [f"{method} {path}" for method, path, _ in ROUTES]
 
 
 CHEAP = {"/paper/exam": {"skill": "raft-safe", "variants": "1"}}
-"""A whole exam takes seconds in a process of low priority, which on a busy machine is minutes."""
+"""A whole exam takes seconds."""
 
 
 def _parameters(route: APIRoute) -> Iterator[str]:
@@ -52,12 +52,12 @@ def _parameters(route: APIRoute) -> Iterator[str]:
 def test_whatever_stands_in_an_address_is_answered_by_a_sentence(
     served: Served, method: str, path: str, route: APIRoute
 ) -> None:
-    names = [*_parameters(route)]
+    names, cheap = [*_parameters(route)], CHEAP.get(path, {})
     for wrong in WRONG if names or "{" in path else WRONG[:1]:
         address = re.sub(r"\{[^}]+\}", quote(wrong, safe=""), path)
         query = dict.fromkeys(names, wrong)
         for asked in (query, {}, *({name: wrong} for name in names)) if names else ({},):
-            check(served, method, address, params=CHEAP.get(path, {}) | asked)
+            check(served, method, address, params=cheap | asked, data=cheap if method == "POST" else None)
 
 
 def check(served: Served, method: str, address: str, **more: Any) -> None:
