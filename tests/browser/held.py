@@ -35,8 +35,8 @@ class Held:
         self.lead = lead
         self.id = lead.url.split("/")[4]
 
-    def projector(self) -> Page:
-        return _when_ready(self.open_page(f"/class/{self.id}/projector", PROJECTOR, ready=False))
+    def projector(self, **options: Any) -> Page:
+        return _when_ready(self.open_page(f"/class/{self.id}/projector", PROJECTOR, ready=False, **options))
 
     def projector_beside_lead(self) -> Page:
         """In a second window of the lead's own browser."""

@@ -3,7 +3,7 @@
 
 import {isAnnouncing} from '../../core/announcer.js';
 import {svg} from '../../core/dom.js';
-import {briefBoard, withoutRemarks} from '../../lenses/boards/brief.js';
+import {briefBoard, withoutRemarks, withoutTally} from '../../lenses/boards/brief.js';
 import {MOST_COLUMNS} from '../../lenses/boards/logs.js';
 import {Moment} from '../../lenses/boards/moment.js';
 import {sparingBoard} from '../../lenses/boards/sparing.js';
@@ -104,7 +104,8 @@ export class BoardFigure {
       found && shot?.board === 'sparing'
         ? sparingBoard(found.board, shot.repeated ?? [], shot.outlined, shot.topics)
         : found?.board;
-    const told = whole && shot?.leavesRemarks ? withoutRemarks(whole) : whole;
+    const counted = ring ? shot?.slots?.node : undefined;
+    const told = whole && shot?.leavesRemarks ? withoutTally(withoutRemarks(whole), counted) : whole;
     const plain = told && area && (isBrief ? briefBoard(told, i18n, shot.isBoardAside) : told);
     const board = plain && shot?.cells ? withLitCells(plain, told, shot) : plain;
     const phases =

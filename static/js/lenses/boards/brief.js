@@ -27,6 +27,12 @@ export function withoutRemarks(board) {
   return {...board, columns, remark: undefined};
 }
 
+/** @param {Board} board @param {string} [node] whose votes the ring's slots count already @returns {Board} */
+export const withoutTally = (board, node) => ({
+  ...board,
+  rows: board.rows.map(row => (row.id === node && row.note?.isTally ? {...row, note: undefined} : row)),
+});
+
 /** @param {Board} board @param {I18n} i18n @param {boolean} [isAside] whether the story is about something else
  * @returns {Board} */
 export function briefBoard(board, i18n, isAside = false) {

@@ -197,7 +197,8 @@ function electionRow(moment, row, candidate) {
     text: say(moment, `note.${key}`, params),
     sub: say(moment, `why.${key}`, params),
   });
-  if (s.role === 'candidate') return {...timed, note: note('own', {count: Object.keys(s.promises).length})};
+  if (s.role === 'candidate')
+    return {...timed, note: {...note('own', {count: Object.keys(s.promises).length}), isTally: true}};
   const order = compare(s.promised, moment.state(candidate).ballot);
   if (order > 0) return {...timed, note: {...note('higher', {ballot: s.promised}), tone: 'bad'}};
   if (order < 0) return timed;

@@ -283,7 +283,7 @@ function voteOf(moment, id, candidate) {
     tone,
   });
   if (s.role === 'candidate' || s.role === 'pre-candidate' || (id === candidate && s.votes?.length))
-    return note('own', {count: s.votes?.length ?? 0}, undefined);
+    return {...note('own', {count: s.votes?.length ?? 0}, undefined), isTally: true};
   if (s.votedFor && s.votedFor !== id && s.currentTerm === term) {
     const vote = note('yes', {candidate: s.votedFor}, s.votedFor === candidate ? 'good' : undefined);
     const flies = moment.flying.some(m => m.src === id && m.dst === s.votedFor && m.type === 'RequestVoteReply');

@@ -7,7 +7,9 @@
 
 /** One or two short lines; `ink` is a colour for the first. A remark that `isKey` only explains a look, so the table omits it.
  * A lesson prints a line with a `topic` or `subTopic` only in a step that speaks of that: see figure/beats.js.
- * @typedef {{text: string, sub?: string, tone?: Tone, ink?: string, isKey?: boolean, topic?: string, subTopic?: string}} Note */
+ * One that `isTally` counts a candidate's votes or promises.
+ * @typedef {{text: string, sub?: string, tone?: Tone, ink?: string, isKey?: boolean, topic?: string, subTopic?: string,
+ *   isTally?: boolean}} Note */
 
 /**
  * What one machine holds in one column.
