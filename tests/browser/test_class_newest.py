@@ -6,6 +6,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.held import CRASHED, Held, crash, on_lesson, on_plan
 from tests.browser.spoken import LISTENING, spoken, wait_to_hear
 from tests.browser.test_access_class import LAPTOP_MAGNIFIED, QUESTION, SLIDE, press, times_heard
+from tests.serving import wait_until
 
 pytestmark = pytest.mark.slow
 
@@ -80,6 +81,47 @@ def test_the_window_follows_a_detour_and_its_prediction(open_page, served):
     expect(lead.locator(".k-asked .k-results")).to_be_visible()  # an earlier press counts as a double one
     lead.keyboard.press("PageDown")
     expect_sentence(ada, "asks for votes")
+
+
+def test_the_logs_close_up_gives_way_to_escape_and_to_a_verdict(open_page, served):
+    held = on_lesson(open_page, served, "raft-replication", "told")
+    lead, ada = held.lead, magnified(held)
+    crash(lead, "n3")
+    press(lead, "Let the class predict")
+    ada.locator(".k-way").first.press("Enter")
+    expect(lead.locator(".k-count")).to_contain_text("1 of 1")
+    close_up = ada.locator(".board-close-up:popover-open")
+    for page, key in ((ada, "Escape"), (lead, "PageDown")):
+        ada.locator('.board-text [tabindex="0"]').press("ArrowDown")
+        expect(close_up).to_be_visible()
+        page.keyboard.press(key)
+        expect(close_up).to_have_count(0)
+    expect(ada.locator(".k-verdict")).to_be_in_viewport()
+
+
+def test_a_second_vote_is_seen_and_takes_the_same_keys_as_the_first(open_page, served):
+    held = on_lesson(open_page, served, "raft-election", "votes")
+    lead, ada = held.lead, magnified(held)
+    lead.keyboard.press("x")
+    ada.locator(".k-way").last.press("Enter")
+    press(lead, "Second vote")
+    expect(ada.locator(".k-eyebrow b")).to_be_in_viewport(ratio=0.9)
+    ada.keyboard.press("Tab")
+    expect(ada.locator(".k-way").first).to_be_focused()
+
+
+def test_a_reason_that_is_unfolded_is_spoken(open_page, served):
+    held = on_lesson(open_page, served, "raft-election", "crash")
+    lead, ada = held.lead, held.phone("Ada", script=LISTENING)
+    crash(lead, "n3")
+    press(lead, "Let the class predict")
+    press(ada, "No server")
+    expect(lead.locator(".k-count")).to_contain_text("1 of 1")
+    lead.keyboard.press("PageDown")
+    wait_to_hear(ada, "That majority elects")
+    lead.locator(".k-next").get_by_role("button", name="Next sentence").click()
+    ada.get_by_text("Why?", exact=True).press("Enter")
+    wait_until(lambda: times_heard(ada, "That majority elects") == 2)
 
 
 def test_a_right_answer_keeps_the_paragraph_that_a_wrong_one_needs(open_page, served):

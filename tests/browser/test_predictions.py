@@ -156,7 +156,7 @@ def test_a_prediction_shows_its_question_then_its_reason_then_its_story(open_pag
     assert ada.locator("#stage").bounding_box() == pytest.approx(asked_about, abs=3)
 
     lead.keyboard.press("PageDown")
-    fold = ada.get_by_text("Reason and answers")
+    fold = ada.get_by_text("Why?", exact=True)
     expect(fold).to_be_visible()
     expect(wall.locator(".caption-words:visible")).to_contain_text("A transfer needs every participant")
     assert seen(wall, *parts) == seen(ada, *parts) == [".caption-words"]
@@ -215,6 +215,20 @@ def test_a_detour_leaves_comments_to_its_sentences_unless_details_are_on(open_pa
     quieten(lead)
     expect(picture).not_to_contain_text("n1 wants blue")
     expect(picture).to_contain_text("promised")
+
+
+def test_a_detour_counts_a_candidates_votes_once(open_page, served):
+    room = Room(served)
+    made = served.make(protocol="raft", time=1_000_000)
+    room.id, room.token = made["id"], made["token"]
+    held = on_room(open_page, room)
+    lead, wall = held.lead, held.projector(script=QUIET)
+    lead.get_by_role("button", name="Crash the leader").click()
+    expect(lead.get_by_role("button", name="Let the class predict").first).to_be_visible()
+    lead.locator('[data-action="story.go"]').click()
+    expect(lead.locator("#stage .stage-svg")).to_contain_text("has 1 vote")  # with Details
+    expect(wall.locator("#stage")).to_contain_text("votes for n")
+    expect(wall.locator("#stage .stage-svg")).not_to_contain_text("has 1 vote")
 
 
 def predict_and_reveal(lead):

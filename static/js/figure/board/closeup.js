@@ -48,6 +48,9 @@ export class CloseUp {
     this.root = h('div', {class: 'board-close-up'}, [form]);
     this.picture = svg('svg', {class: 'board stage-svg', 'aria-hidden': 'true'});
     this.words = h('p', {'aria-hidden': 'true'});
+    form.addEventListener('keydown', ({key, target}) => {
+      if (key === 'Escape' && this.root.popover) /** @type {HTMLElement} */ (target).blur();
+    });
   }
 
   /** @param {Board} given @param {LiveTable} table @param {number} type @param {import('../../types.js').I18n} i18n

@@ -3,6 +3,7 @@
 
 import {pageScrolls} from '../../core/keys.js';
 import {readingTime} from '../../core/reading.js';
+import {focusOn} from '../focus.js';
 import {shownSentence} from './turns.js';
 
 /** @import {Desk} from './desk.js' */
@@ -94,7 +95,7 @@ export class NewestInView {
     const resultMs = allShown(RESULT).reduce((ms, el) => ms + readingTime(el.textContent ?? ''), 0);
     if (q?.explained) this.turnTo(() => card('.k-why'));
     else if (isVerdict) this.turnTo(result, q.planned ? VERDICT_MS : Math.max(VERDICT_MS, resultMs));
-    else if (q && q.phase !== 'revealed') this.turnTo(() => card('.k-asked h2'));
+    else if (q && q.phase !== 'revealed') this.turnTo(() => card(q.round > 1 ? '.k-eyebrow' : '.k-asked h2'));
     else if (task && !q) this.turnTo(() => allShown(TASK)[0], TASK_MS);
     else this.turnTo(() => shownSentence() ?? card('.k-asked h2'));
     if (isVerdict && !pageScrolls()) card(q.explained ? '.k-why' : '.k-truth')?.scrollIntoView({block: 'nearest'}); // a phone's sheet scrolls
@@ -128,6 +129,8 @@ export class NewestInView {
   show() {
     const element = this.newest?.();
     if (!element || !pageScrolls()) return;
+    if (document.activeElement?.closest('.board-close-up[popover]'))
+      focusOn(this.desk.root.querySelector('h2'), {preventScroll: true}); // the logs fill the window while they have the focus
     const {top, height} = element.getBoundingClientRect();
     const at = [top + scrollY, height].map(Math.round).join();
     if (at !== this.shownAt) bringIntoView(element);

@@ -77,7 +77,7 @@ export class StudentView {
     this.writing = hasDraft();
     this.naming = false;
     this.speech = new StudentSpeech();
-    /** The question to which the focus was last moved. */
+    /** The vote to which the focus was last moved. */
     this.focused = '';
     /** The vote for which the page was last uncovered. */
     this.uncovered = '';
@@ -115,25 +115,24 @@ export class StudentView {
     if (predictionPhase === 'question') root.style.setProperty('--asked-height', `${root.offsetHeight}px`);
   }
 
-  /** A new question takes the focus, so that Tab leads to its answers, unless the student is in the middle of something. */
+  /** A new vote takes the focus, so that Tab leads to its answers, unless the student is in the middle of something. */
   speak() {
     const {desk} = this;
     const {model, practice, root} = desk;
     if (!model.you) return;
     const q = model.everybody.ended ? null : model.question;
-    const asked = q?.phase === 'open' ? q.id : '';
-    const vote = asked && `${asked} ${q?.round}`;
+    const vote = q?.phase === 'open' ? `${q.id} ${q.round}` : '';
     if (vote && vote !== this.uncovered) uncover(desk.ctx);
     this.uncovered = vote;
     const text = q?.practice
       ? practice?.sheet && root.querySelector('.pq-prompt')
       : root.querySelector('.k-asked .k-eyebrow');
     const isBusy = this.writing || this.naming || document.querySelector('dialog[open]');
-    const takesFocus = Boolean(asked && text) && asked !== this.focused && !isBusy;
+    const takesFocus = Boolean(vote && text) && vote !== this.focused && !isBusy;
     if (takesFocus) focusOn(text);
     else if (document.activeElement === root)
       focusOn(root.querySelector(WHAT_IS_ON), {preventScroll: !root.matches(':focus-visible')});
-    if (text || !asked) this.focused = asked;
+    if (text || !vote) this.focused = vote;
     this.challenge.showOutcome();
     this.speech.tell(desk, takesFocus);
   }
@@ -194,9 +193,12 @@ export class StudentView {
     const {i18n} = this.desk.ctx;
     const bars = results({...q, reveal: '', outcome: ''}, i18n, own);
     if (q.truth === null || !q.reveal) return bars;
-    const label =
-      this.desk.predictionPhase === 'story' && !pageScrolls() ? 'class.question.tally.reason' : 'class.question.tally';
-    return html`<details class="k-tally"><summary>${i18n.t(label)}</summary>${bars}</details>`;
+    const foldsReason = this.desk.predictionPhase === 'story' && !pageScrolls();
+    const label = foldsReason ? 'class.question.tally.reason' : 'class.question.tally';
+    // The reason unfolds above the button, where a screen reader has already been.
+    const sayReason = (/** @type {ToggleEvent} */ e) =>
+      foldsReason && e.newState === 'open' && announce(q.reveal ?? '');
+    return html`<details class="k-tally" @toggle=${sayReason}><summary>${i18n.t(label)}</summary>${bars}</details>`;
   }
 
   /** @param {Question} q @param {string} own */
