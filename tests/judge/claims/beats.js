@@ -216,6 +216,7 @@ export const BEATS = {
   }),
   copies: ({leader, op}, pic) => ({'it has it': holds(pic.state(leader), op)}),
   confirmations: ({leader}, _, past) => ({'one has answered': past.sent(m => m.dst === leader && /^(AppendEntriesReply|Accepted|Ack)$/.test(m.type))}),
+  'committed.sent': ({server}, pic) => ({'it is down': !pic.runs(server)}),
   committed: ({op, need}, pic) => ({'a majority has it': pic.count(s => holds(s, op) || s.snapshot?.lastIncludedIndex > 0 || s.snapshot?.sessions?.[op.client]?.serial >= op.serial) >= need}),
   'no-answer': ({client}, pic) => ({'it waits': Boolean(pic.asks(client).pending)}),
 

@@ -2,7 +2,7 @@
 
 import {WRITES, errorName, shortPath} from '../requests.js';
 import {leaders} from '../../core/leaders.js';
-import {impliesMajority, followingOf, lackOfMajority, majority} from '../situations/leaders.js';
+import {committedKey, impliesMajority, followingOf, lackOfMajority, majority} from '../situations/leaders.js';
 import {votersOf as raftVoters} from '../situations/raft.js';
 import {withSlots} from '../situations/telling.js';
 import {votersOf as zabVoters} from '../situations/zab.js';
@@ -143,7 +143,8 @@ function committed(experiment, kind) {
   const {request, answer, scene, lens} = experiment;
   if (!request || !answer || !impliesMajority(request.op, lens)) return plainAnswer(experiment);
   const voters = kind.voters(scene);
-  return say('committed', {...request, server: answer.data.server, of: voters.length, need: majority(voters)});
+  const {server} = answer.data;
+  return say(committedKey(scene, server), {...request, server, of: voters.length, need: majority(voters)});
 }
 
 export const raft = withLeader({

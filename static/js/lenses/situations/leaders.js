@@ -70,6 +70,10 @@ export const allHearALeader = (scene, leaders) => scene.up.every(id => leaders.s
 /** @param {string[]} voters */
 export const majority = voters => Math.floor(voters.length / 2) + 1;
 
+/** The conclusion of a write whose answer comes from this server. @param {Scene} scene @param {string} server */
+export const committedKey = ({view}, server) =>
+  view.nodes[server]?.status === 'crashed' ? 'committed.sent' : 'committed';
+
 /** Whether the answer to this request means that a majority has stored it. With a seeded bug, the leader's count can be wrong,
  * and an option lets it answer without counting.
  * @param {import('../../types.js').Fields} op @param {import('../../types.js').Lens} lens */
