@@ -7,6 +7,8 @@
 const made = new WeakMap();
 /** @type {WeakMap<Lens, Lens>} */
 const counting = new WeakMap();
+/** @type {WeakMap<Lens, Lens>} */
+const countless = new WeakMap();
 
 /** The same lens without phases, and without what its board makes of the cells. Clients keep their watches, except on
  * missing znodes: whether a read that found nothing has left one is a conclusion. @param {Lens} lens @returns {Lens} */
@@ -33,6 +35,13 @@ export function explained(lens) {
   const more = counting.get(lens) ?? {...unconcluded(lens), hidesCounts: false};
   counting.set(lens, more);
   return more;
+}
+
+/** Before a question may be asked: the whole picture, but it does not say which side has a majority. @param {Lens} lens @returns {Lens} */
+export function uncounted(lens) {
+  const less = countless.get(lens) ?? {...lens, hidesCounts: true};
+  countless.set(lens, less);
+  return less;
 }
 
 /** @param {Lens} lens @param {import('../lenses/boards/moment.js').Moment} moment */

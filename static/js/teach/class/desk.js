@@ -4,7 +4,7 @@ import {BASE, entitle} from '../../core/base.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {fetchJson} from '../../core/api.js';
 import {isShortcut} from '../../core/keys.js';
-import {explained, unconcluded} from '../../figure/unconcluded.js';
+import {explained, unconcluded, uncounted} from '../../figure/unconcluded.js';
 import {focusOn, isWriting, keepingFocus} from '../focus.js';
 import {Agenda} from './agenda.js';
 import {offerOnlyMoves} from '../../learn/lesson/narrowed.js';
@@ -85,6 +85,7 @@ export class Desk {
     ctx.store.subscribe(what => {
       document.body.classList.toggle('untold', this.isStoryUntold);
       document.body.classList.toggle('scripted-run', this.isRunScripted);
+      this.chooseLens();
       if (what === 'snapshot') this.draw();
     });
   }
@@ -274,13 +275,14 @@ export class Desk {
     const {question: q} = model;
     const explains = this.predictionPhase === 'reason';
     const asks = q ? q.phase !== 'revealed' || explains : Boolean(lessonView?.asks);
-    const hidden = `${Boolean(taught)} ${course?.step?.plain} ${asks} ${explains}`;
+    const mayAsk = this.isStoryUntold && !q?.predicts;
+    const hidden = `${Boolean(taught)} ${course?.step?.plain} ${asks} ${explains} ${mayAsk}`;
     if (hidden === this.hidden) return;
     this.hidden = hidden;
     document.body.classList.toggle('unconcluded', asks);
     ctx.lenses.onStage = lens => {
       const less = taught?.(lens) ?? lens;
-      return explains ? explained(less) : asks ? unconcluded(less) : less;
+      return explains ? explained(less) : asks ? unconcluded(less) : mayAsk ? uncounted(less) : less;
     };
     ctx.playhead.changed({all: true});
   }
