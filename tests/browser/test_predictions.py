@@ -39,7 +39,7 @@ def test_a_class_predicts_with_a_clicker(open_page, served):
 
     wall.keyboard.press("PageDown")
     expect(wall.locator(".k-question")).to_have_text(
-        "Of the 5 servers, n3 is down. n3 was the leader. Who will lead a majority now?"
+        "Raft: Of the 5 servers, n3 is down. n3 was the leader. Who will lead a majority now?"
     )
     ada.get_by_role("button", name="另一台服务器").click()
     expect(lead.locator(".k-count")).to_contain_text("1 of 1")
@@ -128,6 +128,16 @@ def test_a_detour_is_about_the_lessons_open_request(open_page, served, step, vic
     expect(lead.locator(".caption-words:visible")).to_contain_text(ending)
 
 
+@pytest.mark.slow
+def test_a_crashed_leaders_answer_was_sent_before_the_crash(open_page, served):
+    lead = on_lesson(open_page, served, "raft-replication", "answer").lead
+    expect(lead.locator(".k-lesson")).to_be_visible()
+    crash(lead, "n1")
+    for name in ("Let the class predict", "Reveal", "Next sentence"):
+        lead.get_by_role("button", name=name, exact=True).first.click()
+    expect(lead.locator(".caption-words:visible")).to_contain_text("sent its answer before it crashed")
+
+
 IS_SEEN = """it => it.offsetHeight > 1 && it.checkVisibility({visibilityProperty: true})"""
 
 
@@ -177,7 +187,8 @@ def test_the_sides_are_counted_with_the_reason_and_the_story_begins_in_one_frame
     lead, wall, ada = held.lead, held.projector(), held.phone("Ada", script=QUIET)
     counts = wall.locator(".wall-sides")
     lead.get_by_role("button", name="Cut the network").click()
-    expect(counts).to_contain_text("3 of 5")
+    expect(wall.locator(".caption-words:visible")).to_contain_text("partition")
+    expect(counts).to_be_empty()  # they would give the answer away
     expect(ada.locator(".banner")).to_contain_text("Partition")
     expect(ada.locator(".banner")).to_have_css("opacity", "0")
     lead.get_by_role("button", name="Let the class predict").first.click()
@@ -200,7 +211,7 @@ def test_a_duel_says_who_wants_which_value(open_page, served):
     held.lead.get_by_role("button", name="Let two propose").click()
     held.lead.get_by_role("button", name="Let the class predict").first.click()
     expect(held.lead.locator(".k-question")).to_have_text(
-        "n1 wants red. n5 wants blue. Which value can be chosen?"
+        "Paxos: n1 wants red. n5 wants blue. Which value can be chosen?"
     )
 
 
@@ -318,6 +329,15 @@ def test_a_prediction_leaves_after_its_story_or_with_its_protocol(open_page, ser
     expect(ada.locator(".k-asked")).to_have_count(0)
 
 
+def test_wall_and_phone_name_the_protocol_that_the_lead_shows(open_page, served):
+    held = on_room(open_page, Room(served, services=["2pc", "raft"]))
+    wall, ada = held.projector(), held.phone("Ada")
+    for name in ("Begin", "Raft"):
+        held.lead.get_by_role("button", name=name, exact=True).click()
+    expect(wall.locator(".stage-name:visible")).to_have_text("Raft")
+    expect(ada.locator(".lens-tab:visible")).to_have_text(["Raft"])
+
+
 def test_the_desks_protocols_unfold_beside_the_pointer(open_page, served):
     lead = on_room(open_page, Room(served, services=["2pc", "raft"])).lead
     lead.get_by_role("button", name="Begin", exact=True).click()
@@ -368,7 +388,7 @@ def test_an_order_from_a_servers_menu_is_predicted(open_page, served):
     lead = on_room(open_page, Room(served, services=["paxos"])).lead
     tell_to_propose(lead, "n5", "green")
     lead.get_by_role("button", name="Let the class predict").first.click()
-    expect(lead.locator(".k-question")).to_have_text("n5 wants green. Which value can be chosen?")
+    expect(lead.locator(".k-question")).to_have_text("Paxos: n5 wants green. Which value can be chosen?")
 
 
 @pytest.mark.parametrize("loss", ["0", "0.5"])

@@ -92,6 +92,8 @@ class Ending:
         answer = self.answer()
         return yes_if(answer and getattr(answer, "outcome", "ok") == "ok")
 
+    stores = write
+
     def value(self):
         self.run()
         decree = max(decree_of(self.state(name).promised) for name in self.nodes)

@@ -27,7 +27,7 @@ QUESTIONS = {
     "paxos": {"value", "proposal", "wins", "replaced", "adopts"},
     "2pc": {"outcome", "commits", "learns"},
     "3pc": {"outcome", "commits"},
-    "quorum": {"write", "writable", "read"},
+    "quorum": {"stores", "writable", "read"},
 }
 
 
@@ -149,6 +149,17 @@ def test_a_key_holds_whatever_the_timers_and_delays(ask, service, seed):
     assert set(keys) <= QUESTIONS[service]
 
 
+@pytest.mark.parametrize("service", sampled(LIVE, ["3pc"]))
+def test_the_same_words_never_have_two_keys(ask, service):
+    """After the class, a question is read without its picture."""
+    keys = {}
+    for seed in range(30):
+        for _, asked, _ in questions_in(ask, service, seed):
+            words, key = asked["words"]["kept"], asked["truth"]
+            assert keys.setdefault(words, key) == key, words
+    assert len(keys) > 20
+
+
 def settled(service, *steps, latency=None):
     """Return a run in which each group of commands was followed by so many µs."""
     line = Timeline(config_of(service, latency=latency))
@@ -229,13 +240,36 @@ def test_a_write_is_asked_about_unless_a_rule_or_a_slow_link_decides_it(ask, hin
 @pytest.mark.parametrize("victim", ["n1", "n3"])
 @pytest.mark.parametrize("latency", [None, "10ms"])
 def test_a_crash_at_any_moment_of_a_transfer(ask, service, victim, latency):
-    truths = set()
+    truths = {}
     for span in range(4_000, 180_000 if latency else 110_000, 7_000):
         line = settled(service, (["request c1 transfer 5"], span), latency=latency)
         if asked := ask(line, [f"crash {victim}"]):
+            assert truths.setdefault(asked["words"]["kept"], asked["truth"]) == asked["truth"]
+            assert agrees(asked, endings_of(line, asked)), (span, asked)
+    assert {"commit", "blocked" if (service, victim) == ("2pc", "n1") else "abort"} <= {*truths.values()}
+
+
+@pytest.mark.parametrize("sides", ["n1 n2 | n3 n4 n5", "n1 | n2 n3 n4 n5", "n1 n2 n3 | n4 | n5"])
+@pytest.mark.parametrize("latency", [None, "10ms"])
+def test_a_partition_at_any_moment_of_three_phases(ask, sides, latency):
+    truths = set()
+    for span in range(4_000, 180_000 if latency else 110_000, 5_000):
+        line = settled("3pc", (["request c1 transfer 5"], span), latency=latency)
+        if asked := ask(line, [f"partition {sides}"]):
             truths.add(asked["truth"])
             assert agrees(asked, endings_of(line, asked)), (span, asked)
-    assert {"commit", "blocked" if (service, victim) == ("2pc", "n1") else "abort"} <= truths
+    assert truths >= {"abort", "split", "commit"}
+
+
+def test_a_znode_gives_a_question_only_if_the_ensemble_is_in_trouble(ask):
+    create = ['tell c1 zk "create /a"']
+    assert ask(settled("zookeeper"), create) is None
+    assert ask(settled("zookeeper", (["crash n1", "crash n2", "crash n3"], 0)), create)["truth"] == "no"
+
+
+def test_a_read_that_is_cut_off_from_the_newest_value_does_not_blame_timing(ask):
+    steps = [STORE[0], (["partition n1 n5 | n2 n3 n4", "request c1 put x 2 at n1"], 2_000_000)]
+    assert ask(settled("quorum", *steps), ["request c1 get x at n2"])["reason"] == "only-old"
 
 
 @pytest.mark.parametrize(
@@ -324,7 +358,10 @@ def test_what_a_new_ballot_must_propose_is_asked_while_messages_are_dropped(ask,
         ("raft", ["crash n2", "crash n4"], "Of the 5 servers, n2, n4 are down."),
         ("2pc", ["cut n1 -- n2"], "The link n1–n2 is cut."),
         ("raft", ["partition n1 n2 | n3 n4 n5"], "The network is split: n1 n2 | n3 n4 n5."),
-        ("2pc", ["request c1 transfer 5"], "c1 sends a new request to n1."),
+        ("2pc", ["request c1 transfer 5"], "c1 sends a request to n1."),
+        ("2pc", ["tell n2 refuse", "request c1 transfer 5"], "n2 will vote no."),
+        ("3pc", ["request c1 transfer 9000"], "The account has 5000 and must pay 9000."),
+        ("quorum", ["request c1 put x 1 at n4"], "With W = 2, will n4 confirm"),
         ("2pc", ["crash n1 before save", "request c1 transfer 5"], "n1 will crash once the votes are in"),
     ],
 )
@@ -384,7 +421,10 @@ def test_nothing_is_asked_where_sides_do_not_decide(ask, fault):
 def test_a_question_says_that_the_coordinator_has_restarted(ask):
     line = settled("2pc", (["crash n1 before save", "request c1 transfer 5"], 200_000))
     asked = ask(line, ["restart n1"])
-    assert asked["words"]["kept"] == "n1 has just restarted. How will this transfer end?"
+    assert (
+        asked["words"]["kept"]
+        == "n1 has just restarted. n1 has no commit on its disk. How will this transfer end?"
+    )
     assert asked["truth"] == "abort"
 
 

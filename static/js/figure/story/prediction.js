@@ -2,6 +2,7 @@
 
 import {bodyOf} from '../../core/events.js';
 import {I18n} from '../../core/i18n.js';
+import {shortServiceName} from '../../core/words.js';
 import {predictionOf} from '../../lenses/predictions/all.js';
 import {circumstancesOf} from '../../lenses/predictions/cluster.js';
 import {Experiment} from './experiment.js';
@@ -14,7 +15,7 @@ export function predict(lens, before, events, after) {
   const experiment = new Experiment(lens, before, events);
   experiment.advance(events, after, after.time);
   const prediction = predictionOf(experiment);
-  return prediction && {...prediction, circumstances: circumstancesOf(experiment, prediction.circumstances)};
+  return prediction && {...prediction, circumstances: circumstancesOf(experiment, prediction)};
 }
 
 /** Whether a link loses messages at random, which no view tells. @param {Ctx['store']} store @param {number} seq */
@@ -26,10 +27,13 @@ function isLossy(store, seq) {
 }
 
 /** Nothing is asked where luck decides, nor side by side, where there are two endings. @param {Ctx} ctx @param {import('./types.js').Origin} origin */
-export function predictionFor({store, lenses, showing}, {actions: [action]}) {
+export function predictionFor(ctx, {actions: [action]}) {
+  const {store, lenses, showing} = ctx;
   if (!action || showing.names.length > 1 || isLossy(store, action[0])) return null;
   const [before, after] = [store.viewAt(action[0] - 1), store.viewAt(action[1])];
-  return before && after ? predict(lenses.of(showing.names[0]), before, store.range(...action), after) : null;
+  const [service] = showing.names;
+  const prediction = before && after && predict(lenses.of(service), before, store.range(...action), after);
+  return prediction ? {...prediction, protocol: shortServiceName(ctx, service)} : null;
 }
 
 /** @param {Prediction} prediction @param {Pick<I18n, 't'>} i18n with the texts `predictions` */
@@ -52,5 +56,6 @@ export function standaloneText(prediction, i18n) {
 export async function wordsIn(prediction, lang, page) {
   const i18n = new I18n(lang, {load: async () => page.load(lang, 'predictions')});
   await i18n.ready();
-  return {...wordsOf(prediction, i18n), text: standaloneText(prediction, i18n)};
+  const text = i18n.t('predict.in', {protocol: prediction.protocol, text: standaloneText(prediction, i18n)});
+  return {...wordsOf(prediction, i18n), text};
 }

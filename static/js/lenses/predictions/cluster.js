@@ -5,9 +5,9 @@
 /**
  * A question about how a story will end. Its key follows from the picture by the protocol's rules, whatever the timers and
  * delays. The texts are `predict.KEY`, `predict.choice.CHOICE` and `predict.why.REASON`, all filled with `params`.
- * Where it is about something that nobody is doing, `demonstration` is a command that does it.
+ * Where it is about something that nobody is doing, `demonstration` is a command that does it. The page adds `protocol`, a name.
  * @typedef {{key: string, params: import('../../types.js').Fields, choices: string[], truth: string, reason: string,
- *   circumstances?: Circumstance[], demonstration?: string}} Prediction
+ *   circumstances?: Circumstance[], demonstration?: string, protocol?: string}} Prediction
  */
 /** A fact of the picture. Its text is `predict.given.KEY`. @typedef {{key: string, params: import('../../types.js').Fields}} Circumstance */
 
@@ -16,6 +16,13 @@ export const yesOrNo = (key, isSo, params, reason = `${key}.${isSo ? 'yes' : 'no
   ...{key, params, reason},
   choices: ['yes', 'no'],
   truth: isSo ? 'yes' : 'no',
+});
+
+/** Adds a fact on which the answer depends, so that the question can be answered without its picture.
+ * @param {Prediction} prediction @param {string} key @param {Circumstance['params']} [params] @returns {Prediction} */
+export const given = (prediction, key, params = {}) => ({
+  ...prediction,
+  circumstances: [...(prediction.circumstances ?? []), {key, params}],
 });
 
 /** Whether the servers follow the protocol unless they have crashed, and no link is cut in one direction only.
@@ -58,22 +65,22 @@ function cutsIn(scene) {
   return [{key: 'cut', params: {links: pairs}}];
 }
 
-/** Who is down or cut off, and who has just restarted or asked.
+/** Who is down or cut off, and who has just restarted or asked. The servers are counted if the answer counts them.
  * @param {import('../../figure/story/experiment.js').Experiment} experiment
- * @param {Circumstance[]} [own] those that the question adds @returns {Circumstance[]} */
-export function circumstancesOf({before, scene, asks}, own = []) {
+ * @param {Prediction} prediction @returns {Circumstance[]} */
+export function circumstancesOf({before, scene, asks}, {params, circumstances: own = []}) {
   const {members, up} = scene;
   const down = members.filter(id => !up.includes(id));
   const restarted = up.filter(id => before.view.nodes[id]?.status === 'crashed');
   const requests = asks.length ? inFlight(scene, 'ClientRequest') : [];
-  const given = [
+  const all = [
     ...(restarted.length ? [{key: 'restarted', params: {nodes: restarted}}] : []),
-    ...(down.length ? [{key: 'down', params: {nodes: down, of: members.length}}] : []),
+    ...(down.length ? [{key: params.of ? 'down' : 'crashed', params: {nodes: down, of: members.length}}] : []),
     ...cutsIn(scene),
     ...(requests.length === 1 ? [{key: 'request', params: {client: requests[0].src, node: requests[0].dst}}] : []),
     ...own,
   ];
-  return given.length ? given : [{key: 'up', params: {of: members.length}}];
+  return all.length ? all : [{key: 'up', params: {of: members.length}}];
 }
 
 /** A question whose answer is whether a majority can talk. @param {string} key @param {Scene} scene */

@@ -1,7 +1,7 @@
 /** Predictions for 2PC, and for 3PC with the textbooks' time-outs: commit, abort or blocked? */
 
 import {coordinatorOf} from '../situations/transactions.js';
-import {inFlight, isOrdinary, isPlain, trapped, yesOrNo} from './cluster.js';
+import {given, inFlight, isOrdinary, isPlain, trapped, yesOrNo} from './cluster.js';
 import {doubtedIn, isHindered, whetherItLearns} from './doubt.js';
 
 /** @import {Experiment} from '../../figure/story/experiment.js' */
@@ -36,24 +36,32 @@ function withoutCoordinator(scene, states) {
   return outcome(scene, truth, isTold ? 'told' : `alone.${truth}`);
 }
 
+/** The same, with how far the transfer has come. @param {Scene} scene @param {string[]} participants @param {string[]} states */
+function afterVotes(scene, participants, states) {
+  const prediction = withoutCoordinator(scene, states);
+  const nodes = participants.filter((_, i) => states[i] === 'w');
+  const furthest = ['c', 'a', 'p', 'w'].find(state => states.includes(state));
+  if (!nodes.length || furthest === 'w') return given(prediction, `sent.${furthest}`);
+  return given(prediction, prediction.truth === 'split' ? 'unprepared' : 'untold', {nodes});
+}
+
 /** A transfer on which nobody has voted yet.
  * @param {Scene} scene @param {string} coordinator @param {string[]} missing @param {number} amount */
 function ofNewTransfer(scene, coordinator, missing, amount) {
   const balances = Object.assign({}, ...scene.up.map(id => scene.state(id).accounts));
   const refusing = scene.reach(coordinator).filter(id => scene.state(id).refusing);
-  const isCovered = amount < 0 ? balances.B >= -amount : balances.A >= amount;
-  const willVoteYes = !missing.length && !refusing.length && isCovered;
+  const funds = {balance: amount < 0 ? balances.B : balances.A, amount: Math.abs(amount)};
+  const willVoteYes = !missing.length && !refusing.length && funds.balance >= funds.amount;
   const traps = trapped(scene);
   if (traps.length) {
     const isAfterVotes = String(traps) === coordinator && scene.view.nodes[coordinator].trap.startsWith('before');
-    const circumstances = [{key: 'trap', params: {nodes: traps}}];
-    return isAfterVotes && willVoteYes ? {...withoutCoordinator(scene, ['w']), circumstances} : null;
+    return isAfterVotes && willVoteYes ? given(withoutCoordinator(scene, ['w']), 'trap', {nodes: traps}) : null;
   }
   if (willVoteYes) return outcome(scene, 'commit', 'all-yes');
   if (missing.length) return outcome(scene, 'abort', 'missing', {nodes: missing});
   return refusing.length
-    ? outcome(scene, 'abort', 'refusing', {nodes: refusing})
-    : outcome(scene, 'abort', 'uncovered');
+    ? given(outcome(scene, 'abort', 'refusing', {nodes: refusing}), 'refuses', {nodes: refusing})
+    : given(outcome(scene, 'abort', 'uncovered'), 'funds', funds);
 }
 
 /** Whether all was well until now, and crashes are all that is wrong. @param {Scene} before @param {Scene} scene */
@@ -74,11 +82,13 @@ function ofOpenTransfer({before, scene}, coordinator, participants) {
   );
   const isSettled = (/** @type {string} */ id) => before.state(id).asked || before.state(id).recovering;
   if (!states.every(state => ['w', 'p', 'c', 'a'].includes(state)) || participants.some(isSettled)) return null;
-  if (down[0] === coordinator) return withoutCoordinator(scene, states);
+  if (down[0] === coordinator) return afterVotes(scene, participants, states);
   const isUnsaved = before.isWriting(down[0]) && before.state(down[0]).states[txn] === 'w';
-  if (isUnsaved) return outcome(scene, 'abort', 'unsaved', {nodes: down});
+  if (isUnsaved) return given(outcome(scene, 'abort', 'unsaved', {nodes: down}), 'unsaved');
   const isOn = !states.includes('a') && ['w', 'p', 'c'].includes(before.state(coordinator).states?.[txn]);
-  return isOn && !before.state(coordinator).refusing ? outcome(scene, 'commit', 'voted', {nodes: down}) : null;
+  return isOn && !before.state(coordinator).refusing
+    ? given(outcome(scene, 'commit', 'voted', {nodes: down}), 'voted')
+    : null;
 }
 
 /** A crash or an order to vote no has hit a transfer whose requests for votes are all in flight.
@@ -91,11 +101,41 @@ function ofAskedTransfer({before, scene, asks}, coordinator, missing) {
   if (asks.length) {
     const refusal = ofNewTransfer(scene, coordinator, missing, requests[0].fields.amount);
     const isNew = refusal?.reason === 'refusing' && asks.every(({kind}) => kind === 'order');
-    return isNew ? {...refusal, circumstances: [{key: 'refuses', params: refusal.params}]} : null;
+    return isNew ? refusal : null;
   }
   const ending = ofNewTransfer(before, coordinator, [], requests[0].fields.amount);
-  if (missing.includes(coordinator)) return ending?.reason === 'all-yes' ? withoutCoordinator(scene, ['w']) : null;
-  return missing.length ? outcome(scene, 'abort', 'missing', {nodes: missing}) : null;
+  if (missing.includes(coordinator))
+    return ending?.reason === 'all-yes' ? given(withoutCoordinator(scene, ['w']), 'asked') : null;
+  return missing.length ? given(outcome(scene, 'abort', 'missing', {nodes: missing}), 'asked') : null;
+}
+
+/** A partition has hit a transfer of 3PC. The coordinator's side follows it, and the others decide by their time-outs.
+ * @param {Experiment} experiment @param {string} coordinator @param {string[]} missing */
+function ofPartedTransfer({before, scene}, coordinator, missing) {
+  const {states, transactions = {}} = scene.state(coordinator);
+  const [txn, ...others] = Object.keys(transactions);
+  const isCalm = (/** @type {string} */ id) => {
+    const {asked, recovering, inDoubt = []} = scene.state(id);
+    return (
+      before.up.includes(id) &&
+      scene.up.includes(id) &&
+      !scene.isWriting(id) &&
+      !asked &&
+      !recovering &&
+      inDoubt.every((/** @type {string} */ it) => it === txn)
+    );
+  };
+  if (!txn || others.length || before.cut.size || trapped(scene).length || !scene.members.every(isCalm)) return null;
+  if (scene.members.some(id => scene.state(id).states[txn] === 'a') || inFlight(scene, 'ClientRequest').length)
+    return null;
+  if (states[txn] === 'w') {
+    const nodes = missing.filter(id => !transactions[txn].yes.includes(id));
+    return nodes.length ? given(outcome(scene, 'abort', 'missing', {nodes}), 'uncounted', {nodes}) : null;
+  }
+  const nodes = missing.filter(id => scene.state(id).states[txn] === 'w');
+  return nodes.length
+    ? given(outcome(scene, 'split', 'parted.split', {nodes}), 'unprepared', {nodes})
+    : given(outcome(scene, 'commit', 'parted.commit'), 'sent.p');
 }
 
 /** How a transfer ends, where only crashes and a clean partition can decide it.
@@ -104,6 +144,9 @@ function ofTransfer(experiment, coordinator, missing) {
   const {scene, before, asks} = experiment;
   const {options} = scene.lens.described;
   if (!isPlain(scene) || options.cooperative || (options.termination ?? 'course') !== 'course') return null;
+  const isParted = hasThreePhases(scene) && !asks.length && scene.cut.size > 0;
+  if (isParted && scene.up.some(id => isUndecided(scene, id)))
+    return ofPartedTransfer(experiment, coordinator, missing);
   const participants = scene.members.filter(id => id !== coordinator);
   if (participants.some(id => before.state(id).inDoubt?.length))
     return asks.length ? null : ofOpenTransfer(experiment, coordinator, participants);
@@ -124,7 +167,7 @@ function ofDoubt(scene, coordinator, missing, txn) {
   const state = scene.state(coordinator).states?.[txn];
   if (missing.length || state === 'w' || isHindered(scene)) return whetherItLearns(scene, coordinator, txn);
   const truth = state === 'c' ? 'commit' : 'abort';
-  return outcome(scene, truth, `logged.${truth}`);
+  return given(outcome(scene, truth, `logged.${truth}`), `logged.${truth}`, {node: coordinator});
 }
 
 /** What holds after a fault or a repair, whichever links are slow or cut.
@@ -133,7 +176,8 @@ function afterFault(scene, coordinator, missing) {
   const txn = !hasThreePhases(scene) && !inFlight(scene, 'ClientRequest').length && doubtedIn(scene);
   const aboutDoubt = txn && ofDoubt(scene, coordinator, missing, txn);
   if (aboutDoubt) return aboutDoubt;
-  const isUnderWay = isUndecided(scene, coordinator) || inFlight(scene, 'ClientReply').length;
+  const isUnderWay =
+    isUndecided(scene, coordinator) || scene.isWriting(coordinator) || inFlight(scene, 'ClientReply').length;
   return missing.length && !isUnderWay ? yesOrNo('commits', false, {nodes: missing}) : null;
 }
 
@@ -151,7 +195,7 @@ export function ofLostVote({scene, mishap: {verb, message}}) {
   const mayHaveCome =
     transactions[fields.txn].yes.includes(node) || scene.isWriting(node) || scene.isWriting(coordinator);
   if (hasCopy || mayHaveCome) return null; // it had been duplicated
-  return {...outcome(scene, 'abort', 'missing', {nodes: [node]}), circumstances: [{key: 'lost', params: {src, dst}}]};
+  return given(outcome(scene, 'abort', 'missing', {nodes: [node]}), 'lost', {src, dst});
 }
 
 /** @param {Experiment} experiment */

@@ -90,12 +90,14 @@ export function led(experiment) {
 }
 
 /** A ZooKeeper client may lose its connection and never hear the answer, so the question is about the servers.
+ * While their leader is well, a request leaves nothing to ask.
  * @param {Experiment} experiment */
 export function zookeeper(experiment) {
   const {scene, asks, faults} = experiment;
   if (!isUsual(scene) || faults.some(({node}) => node && !scene.members.includes(node))) return null;
   if (hasObservers(scene)) return withObservers(experiment);
-  return asks.length ? byMajority('majority', scene) : afterFault(experiment);
+  if (!asks.length) return afterFault(experiment);
+  return settledLeader(scene) && largestSide(scene).isMajority ? null : byMajority('majority', scene);
 }
 
 /** Where an election is due and the logs differ: whether the server with the oldest log can win it. @param {Scene} scene */

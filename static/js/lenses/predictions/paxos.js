@@ -1,7 +1,7 @@
 /** Predictions for Paxos: which value is chosen in the latest instance. */
 
 import {compare, decreeOf} from '../situations/paxos.js';
-import {byMajority, inFlight, isPlain, largestSide, trapped, yesOrNo} from './cluster.js';
+import {byMajority, given, inFlight, isPlain, largestSide, trapped, yesOrNo} from './cluster.js';
 
 /** @import {Scene} from '../situations/scene.js' */
 /** @import {Prediction} from './cluster.js' */
@@ -19,7 +19,7 @@ function chosenIn(states, need) {
 const whichValue = (scene, [first, second], truth, reason) => ({
   ...{key: 'value', truth, reason},
   params: {...largestSide(scene).counts, first, second, chosen: instanceOf(scene).chosen},
-  circumstances: wishesIn(scene).map(params => ({key: 'wants', params})),
+  circumstances: [...pastOf(scene), ...wishesIn(scene).map(params => ({key: 'wants', params}))],
   choices: second ? ['first', 'second', 'either', 'no-value'] : ['first', 'no-value'],
 });
 
@@ -29,6 +29,13 @@ function instanceOf(scene) {
   const isCurrent = (/** @type {string} */ id) => decreeOf(scene.state(id).promised) === decree;
   const states = scene.members.filter(isCurrent).map(id => scene.state(id));
   return {isCurrent, states, chosen: chosenIn(states, scene.lens.majority(scene.members.length))};
+}
+
+/** What has been chosen in this instance, or that the servers' values belong to an earlier one. @param {Scene} scene */
+function pastOf(scene) {
+  const {isCurrent, chosen} = instanceOf(scene);
+  if (chosen) return [{key: 'chosen', params: {chosen}}];
+  return scene.members.every(isCurrent) ? [] : [{key: 'instance', params: {}}];
 }
 
 /** @param {Scene} scene */
@@ -94,10 +101,12 @@ function adoptionIn(scene) {
   // In this order, each server from the `need`-th on has the highest report of some majority.
   const ordered = byBallot(side);
   const last = ordered.findIndex((id, i) => i + 1 >= counts.need && reportOf(id)?.value !== value);
-  if (last < 0) return {...yesOrNo('adopts', true, {value}), ...withBallot(scene)};
+  const holders = {value, nodes: scene.members.filter(id => reportOf(id)?.value === value)};
+  if (last < 0) return {...given(yesOrNo('adopts', true, {value}), 'accepted', holders), ...withBallot(scene)};
   const nodes = ordered.slice(last + 1 - counts.need, last + 1).sort();
   const other = reportOf(ordered[last])?.value;
-  const question = yesOrNo('adopts', false, {value, nodes, other}, other ? 'adopts.other' : 'adopts.none');
+  const reason = other ? 'adopts.other' : 'adopts.none';
+  const question = given(yesOrNo('adopts', false, {value, nodes, other}, reason), 'accepted', holders);
   const mayAdopt = side.some(id => reportOf(id)?.value === value); // then one ballot could seem to refute the answer
   return mayAdopt ? question : {...question, ...withBallot(scene)};
 }

@@ -2,7 +2,7 @@
 
 import {slowRule} from '../boards/quorum.js';
 import {levelsOf, preference, replaces} from '../versions.js';
-import {inFlight, isPlain, trapped, yesOrNo} from './cluster.js';
+import {given, inFlight, isPlain, trapped, yesOrNo} from './cluster.js';
 
 /** @import {Scene} from '../situations/scene.js' */
 /** @import {Version} from '../versions.js' */
@@ -14,12 +14,13 @@ const KEY = 'x';
 /** @param {Scene} scene @param {string} key */
 const replicasOf = (scene, key) => preference(key, scene.members).slice(0, scene.lens.described.options.n);
 
+/** Whether the copies for this replica are held back. @param {Scene} scene @param {string} id */
+const isHeld = ({view}, id) => view.network.rules.includes(`hold ${slowRule(id)}`);
+
 /** The replicas that a write at this server reaches. Its own copy needs no message. @param {Scene} scene
  * @param {string} server @param {string} key */
 const writable = (scene, server, key) =>
-  scene
-    .reach(server, replicasOf(scene, key))
-    .filter(id => id === server || !scene.view.network.rules.includes(`hold ${slowRule(id)}`));
+  scene.reach(server, replicasOf(scene, key)).filter(id => id === server || !isHeld(scene, id));
 
 /** A standing rule for one of the store's two requests, with its kind, sender and receiver. */
 const RULE = /^(?:hold|drop) every (Store|Fetch)Request (\S+) -> (\S+)/;
@@ -50,8 +51,14 @@ function ofWrite(question, scene, servers, key, need) {
   const [least, most] = [certain, writable].map(reached =>
     Math.max(0, ...servers.map(id => reached(scene, id, key).length)),
   );
-  if (least >= need) return yesOrNo(question, true, {key, have: least, need}, 'stores.yes');
-  return most < need ? yesOrNo(question, false, {key, have: most, need}, 'stores.no') : null;
+  const isSure = least >= need;
+  if (!isSure && most >= need) return null;
+  const params = {key, need, have: isSure ? least : most, node: servers[0]};
+  const prediction = yesOrNo(question, isSure, params, isSure ? 'stores.yes' : 'stores.no');
+  const nodes = replicasOf(scene, key).sort();
+  const slow = nodes.filter(id => isHeld(scene, id));
+  const placed = given(prediction, 'replicas', {key, nodes});
+  return slow.length ? given(placed, 'held', {nodes: slow}) : placed;
 }
 
 /** A coordinator that is a replica counts its own copy first. The other answers come in any order.
@@ -64,12 +71,15 @@ function ofRead(scene, server, key, need) {
   const isChanging = inFlight(scene, 'StoreRequest').some(m => !m.held);
   if (newest.size !== 1 || isChanging) return null;
   const reached = scene.reach(server, replicasOf(scene, key));
-  const old = reached.filter(id => !held(id).some(it => newest.has(it.value)));
+  const holders = replicasOf(scene, key).filter(id => held(id).some(it => newest.has(it.value)));
+  const old = reached.filter(id => !holders.includes(id));
   const isOwnNew = reached.includes(server) && !old.includes(server);
   const truth = reached.length < need ? 'fails' : old.length >= need && !isOwnNew ? 'may-be-old' : 'new';
-  const reason = truth === 'new' && old.length >= need ? 'own-copy' : truth;
+  const isOnlyOld = truth === 'may-be-old' && old.length === reached.length;
+  const reason = isOnlyOld ? 'only-old' : truth === 'new' && old.length >= need ? 'own-copy' : truth;
   const params = {node: server, need, have: reached.length, count: old.length};
-  return {key: 'read', params, choices: ['new', 'may-be-old', 'fails'], truth, reason};
+  const prediction = {key: 'read', params, choices: ['new', 'may-be-old', 'fails'], truth, reason};
+  return given(prediction, 'newest', {nodes: holders.sort()});
 }
 
 /** @param {import('../../figure/story/experiment.js').Experiment} experiment */
@@ -82,7 +92,7 @@ export function quorum({scene, asks}) {
   const [request, ...more] = inFlight(scene, 'QuorumRequest');
   if (!request || more.length || !scene.up.includes(request.dst) || request.fields.token?.length) return null;
   const {command, level} = request.fields;
-  if (command.op !== 'get') return ofWrite('write', scene, [request.dst], command.key, level || options.w);
+  if (command.op !== 'get') return ofWrite('stores', scene, [request.dst], command.key, level || options.w);
   const slow = scene.members.map(id => `hold ${slowRule(id)}`);
   return isPlain(scene, slow) ? ofRead(scene, request.dst, command.key, level || options.r) : null;
 }
