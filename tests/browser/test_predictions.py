@@ -206,6 +206,20 @@ def test_the_sides_are_counted_with_the_reason_and_the_story_begins_in_one_frame
     assert "committed" in wall.wait_for_function("() => window.firstPicture").json_value()
 
 
+@pytest.mark.parametrize("is_behind", [False, True])
+def test_a_phone_shows_the_logs_beside_a_question_only_if_they_differ(open_page, served, is_behind):
+    room = Room(served, services=["raft"])
+    if is_behind:
+        room.command("crash n5")
+    held = on_room(open_page, room, after=1_000_000)
+    lead, ada = held.lead, held.phone("Ada", script=QUIET)
+    crash(lead, "n2")
+    lead.get_by_role("button", name="Let the class predict").first.click()
+    expect(ada.locator(".k-ways")).to_be_visible()
+    expect(ada.locator(".stage-swap")).to_be_visible()
+    assert ("no-op" in ada.locator("#stage .stage-svg").text_content()) == is_behind
+
+
 def test_a_duel_says_who_wants_which_value(open_page, served):
     held = on_room(open_page, Room(served, services=["paxos"]))
     held.lead.get_by_role("button", name="Let two propose").click()

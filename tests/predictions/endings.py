@@ -164,7 +164,7 @@ class Ending:
     def writable(self):
         self.run()
         for name in self.up:
-            self.give(f"request c1 put x 99 at {name}")
+            self.give(f"request c1 put {self.params['key']} 99 at {name}")
             if self.write() == "yes":
                 return "yes"
         return "no"

@@ -261,6 +261,13 @@ def test_a_partition_at_any_moment_of_three_phases(ask, sides, latency):
     assert truths >= {"abort", "split", "commit"}
 
 
+def test_a_fault_is_asked_about_for_the_key_that_the_board_shows(ask):
+    line = settled("quorum", STORE[0], (["request c1 put y 2"], 500_000))
+    asked = ask(line, ["crash n3", "crash n4"])
+    assert (asked["params"]["key"], asked["truth"]) == ("y", "no")
+    assert agrees(asked, endings_of(line, asked))
+
+
 def test_a_znode_gives_a_question_only_if_the_ensemble_is_in_trouble(ask):
     create = ['tell c1 zk "create /a"']
     assert ask(settled("zookeeper"), create) is None
@@ -357,8 +364,8 @@ def test_what_a_new_ballot_must_propose_is_asked_while_messages_are_dropped(ask,
     [
         ("raft", ["crash n2", "crash n4"], "Of the 5 servers, n2, n4 are down."),
         ("2pc", ["cut n1 -- n2"], "The link n1–n2 is cut."),
-        ("raft", ["partition n1 n2 | n3 n4 n5"], "The network is split: n1 n2 | n3 n4 n5."),
-        ("2pc", ["request c1 transfer 5"], "c1 sends a request to n1."),
+        ("raft", ["partition n1 n2 | n3 n4 n5"], "A partition separates n1 n2 | n3 n4 n5."),
+        ("2pc", ["request c1 transfer 5"], "c1 requests a transfer."),
         ("2pc", ["tell n2 refuse", "request c1 transfer 5"], "n2 will vote no."),
         ("3pc", ["request c1 transfer 9000"], "The account has 5000 and must pay 9000."),
         ("quorum", ["request c1 put x 1 at n4"], "With W = 2, will n4 confirm"),

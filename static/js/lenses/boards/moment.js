@@ -31,12 +31,6 @@ export class Moment extends Scene {
       .filter(({service}) => !service || service === lens.service || service === lens.client));
   }
 
-  /** The messages of this service and its clients that are on their way. */
-  get flying() {
-    const {service, client} = this.lens;
-    return Object.values(this.view.messages).filter(m => m.service === service || m.service === client);
-  }
-
   /** Whether the answer to a client's request is on its way. @param {string} client @param {number} serial */
   isAnswering(client, serial) {
     return this.flying.some(m => m.dst === client && m.fields.status === 'ok' && m.fields.serial === serial);

@@ -2,6 +2,7 @@
 
 import {levelsOf, missedBy, preference, replaces, valuesOf} from '../versions.js';
 
+/** @import {Scene} from '../situations/scene.js' */
 /** @import {Fields} from '../../types.js' */
 /** @import {Version} from '../versions.js' */
 /** @import {Moment} from './moment.js' */
@@ -13,19 +14,19 @@ import {levelsOf, missedBy, preference, replaces, valuesOf} from '../versions.js
  * @typedef {Fields & {client: string, quorum: string[]}} Request
  */
 
-/** @param {Moment} moment @returns {Fields} */
+/** @param {Scene} moment @returns {Fields} */
 const optionsOf = moment => moment.lens.described.options ?? {};
 
 /** @param {Moment} moment @param {string} key @param {Fields} [params] */
 const say = (moment, key, params) => moment.i18n.t(`board.quorum.${key}`, params);
 
-/** Each client's name and state. @param {Moment} moment @returns {[string, Fields][]} */
+/** Each client's name and state. @param {Scene} moment @returns {[string, Fields][]} */
 const clientsOf = ({view, lens}) =>
   Object.entries(view.nodes).flatMap(([id, {services}]) =>
     services[lens.client] ? [[id, services[lens.client].state]] : [],
   );
 
-/** All that clients remember or wait for, in the order in which they asked. @param {Moment} moment @returns {Request[]} */
+/** All that clients remember or wait for, in the order in which they asked. @param {Scene} moment @returns {Request[]} */
 const requestsOf = moment =>
   clientsOf(moment)
     .flatMap(([client, {answers = [], pending}]) => [
@@ -34,7 +35,7 @@ const requestsOf = moment =>
     ])
     .sort((a, b) => a.asked - b.asked);
 
-/** @param {Moment} moment @param {Fields} pending what a client waits for @returns {Request} */
+/** @param {Scene} moment @param {Fields} pending what a client waits for @returns {Request} */
 function underWay(moment, {command, level, server, at}) {
   const {client, serial, op} = command;
   const {working = {}, done} = moment.state(server);
@@ -102,13 +103,17 @@ function operationOf(moment, request) {
   };
 }
 
+/** The key that the board is about. @param {Scene} scene @param {Request} [subject] @returns {string} */
+export const shownKey = (scene, subject = requestsOf(scene).at(-1)) =>
+  subject?.key ?? scene.members.flatMap(id => Object.keys(scene.state(id).store ?? {}))[0] ?? 'x';
+
 /** @param {Moment} moment @param {Operation|null} [followed] @returns {Board} */
 export function board(moment, followed) {
   const options = optionsOf(moment);
   const all = requestsOf(moment);
   const lit = all.find(one => one.client === followed?.client && one.serial === followed.serial);
   const subject = lit ?? all.at(-1);
-  const key = subject?.key ?? moment.members.flatMap(id => Object.keys(moment.state(id).store ?? {}))[0] ?? 'x';
+  const key = shownKey(moment, subject);
   const read = subject?.op === 'get' ? subject : undefined;
   const missed = read && missedBy(options, [{answers: all}], read);
   const write = read ? (missed ?? writeBefore(all, read)) : subject;

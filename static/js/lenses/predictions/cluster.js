@@ -50,8 +50,7 @@ export function largestSide(scene) {
 }
 
 /** The service's messages in flight, of these types. @param {Scene} scene @param {...string} types */
-export const inFlight = ({view, lens}, ...types) =>
-  Object.values(view.messages).filter(m => [lens.service, lens.client].includes(m.service) && types.includes(m.type));
+export const inFlight = ({flying}, ...types) => flying.filter(m => types.includes(m.type));
 
 /** Whether a machine is set to crash at its next write to disk. @param {Scene} scene */
 export const trapped = ({view, members}) => members.filter(id => view.nodes[id].trap);
@@ -59,11 +58,17 @@ export const trapped = ({view, members}) => members.filter(id => view.nodes[id].
 /** The sides of a partition, else the links that are cut. @param {Scene} scene @returns {Circumstance[]} */
 function cutsIn(scene) {
   const {members, sides} = scene;
-  const split = {key: 'split', params: {sides: sides?.map(side => side.join('\u00a0')).join(' | ')}};
+  const split = {key: 'split', params: {sides: sides?.map(side => side.join('\u00a0')).join('\u00a0| ')}};
   if (sides) return sides.length > 1 ? [split] : [];
   const pairs = members.flatMap((a, i) => members.slice(i + 1).flatMap(b => (scene.talk(a, b) ? [] : `${a}–${b}`)));
   return [{key: 'cut', params: {links: pairs}}];
 }
+
+/** @param {import('../../types.js').Message} message @returns {Circumstance} */
+const requestIn = ({src, dst, fields}) => ({
+  key: fields.command.op === 'transfer' ? 'transfer' : 'request',
+  params: {client: src, node: dst},
+});
 
 /** Who is down or cut off, and who has just restarted or asked. The servers are counted if the answer counts them.
  * @param {import('../../figure/story/experiment.js').Experiment} experiment
@@ -77,7 +82,7 @@ export function circumstancesOf({before, scene, asks}, {params, circumstances: o
     ...(restarted.length ? [{key: 'restarted', params: {nodes: restarted}}] : []),
     ...(down.length ? [{key: params.of ? 'down' : 'crashed', params: {nodes: down, of: members.length}}] : []),
     ...cutsIn(scene),
-    ...(requests.length === 1 ? [{key: 'request', params: {client: requests[0].src, node: requests[0].dst}}] : []),
+    ...(requests.length === 1 ? requests.map(requestIn) : []),
     ...own,
   ];
   return all.length ? all : [{key: 'up', params: {of: members.length}}];

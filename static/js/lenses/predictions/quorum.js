@@ -1,15 +1,12 @@
 /** Predictions for the quorum store: will a write be confirmed, and must a read be new? */
 
-import {slowRule} from '../boards/quorum.js';
+import {shownKey, slowRule} from '../boards/quorum.js';
 import {levelsOf, preference, replaces} from '../versions.js';
 import {given, inFlight, isPlain, trapped, yesOrNo} from './cluster.js';
 
 /** @import {Scene} from '../situations/scene.js' */
 /** @import {Version} from '../versions.js' */
 /** @import {Prediction} from './cluster.js' */
-
-/** The key that the board and the buttons are about. */
-const KEY = 'x';
 
 /** @param {Scene} scene @param {string} key */
 const replicasOf = (scene, key) => preference(key, scene.members).slice(0, scene.lens.described.options.n);
@@ -88,7 +85,7 @@ export function quorum({scene, asks}) {
   const isStrict = !options.sloppy && !options.writeBack && !options.antiEntropy && options.ask === 'all';
   const known = scene.view.network.rules.filter(text => RULE.test(text));
   if (!isPlain(scene, known, Infinity) || !isStrict || trapped(scene).length) return null;
-  if (!asks.length) return ofWrite('writable', scene, scene.up, KEY, levelsOf(scene.view, options).w);
+  if (!asks.length) return ofWrite('writable', scene, scene.up, shownKey(scene), levelsOf(scene.view, options).w);
   const [request, ...more] = inFlight(scene, 'QuorumRequest');
   if (!request || more.length || !scene.up.includes(request.dst) || request.fields.token?.length) return null;
   const {command, level} = request.fields;

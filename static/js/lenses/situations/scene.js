@@ -53,6 +53,12 @@ export class Scene {
     return Math.max(0, ...this.up.filter(id => some.includes(id)).map(id => this.reach(id, some).length));
   }
 
+  /** The messages of this service and its clients that are on their way. */
+  get flying() {
+    const {service, client} = this.lens;
+    return Object.values(this.view.messages).filter(m => m.service === service || m.service === client);
+  }
+
   /** The clients that run and wait for an answer. @returns {{client: string, s: Record<string, any>}[]} */
   get waiting() {
     return Object.entries(this.view.nodes)

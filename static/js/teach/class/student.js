@@ -5,6 +5,7 @@ import {announce} from '../../core/announcer.js';
 import {BASE} from '../../core/base.js';
 import {pageScrolls} from '../../core/keys.js';
 import {bringStoryIntoView} from '../../figure/story/in-view.js';
+import {Moment} from '../../lenses/boards/moment.js';
 import {focusOn, isWriting} from '../focus.js';
 import {checkRequiredOnSubmit} from '../required.js';
 import {ChallengeCard} from './challengecard.js';
@@ -66,6 +67,17 @@ function uncover({dialogs, layers}) {
   for (const dialog of document.querySelectorAll('dialog')) if (!isWriting(dialog)) dialog.close();
 }
 
+/** Equal logs decide no prediction: its evidence is then in the ring. @param {import('../../types.js').Ctx} ctx */
+function showsEqualLogs({lens, playhead, i18n, store}) {
+  const {view, time} = playhead.shown;
+  const board = view && lens.board?.(new Moment(view, lens, time, i18n, store), null);
+  if (board?.kind !== 'logs') return false;
+  const logs = board.rows.map(({cells}) =>
+    String(board.columns.map(({key}) => [cells[key]?.text, cells[key]?.colour])),
+  );
+  return new Set(logs).size === 1;
+}
+
 export class StudentView {
   /** @param {Desk} desk what the page's parts share */
   constructor(desk) {
@@ -111,7 +123,9 @@ export class StudentView {
   }
 
   fit() {
-    const {predictionPhase, root} = this.desk;
+    const {ctx, predictionPhase, root} = this.desk;
+    if (predictionPhase !== 'story')
+      document.body.classList.toggle('asked-of-board', Boolean(predictionPhase) && !showsEqualLogs(ctx));
     if (predictionPhase === 'question') root.style.setProperty('--asked-height', `${root.offsetHeight}px`);
   }
 
