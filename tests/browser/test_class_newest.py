@@ -108,6 +108,8 @@ def test_a_second_vote_is_seen_and_takes_the_same_keys_as_the_first(open_page, s
     expect(ada.locator(".k-eyebrow b")).to_be_in_viewport(ratio=0.9)
     ada.keyboard.press("Tab")
     expect(ada.locator(".k-way").first).to_be_focused()
+    press(lead, "Reveal and play the run")
+    expect(ada.locator(".k-verdict")).to_have_text("Not this time")  # the first answer still counts
 
 
 def test_a_reason_that_is_unfolded_is_spoken(open_page, served):

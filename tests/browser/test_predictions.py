@@ -6,6 +6,7 @@ from playwright.sync_api import expect
 from tests.browser.conftest import Room
 from tests.browser.held import CONTEXT, PLAYHEAD, crash, on_lesson, on_room
 from tests.browser.pages import QUIET, choose, drawn
+from tests.browser.spoken import LISTENING, wait_to_hear
 
 pytestmark = pytest.mark.browser
 
@@ -345,11 +346,12 @@ def test_a_prediction_leaves_after_its_story_or_with_its_protocol(open_page, ser
 
 def test_wall_and_phone_name_the_protocol_that_the_lead_shows(open_page, served):
     held = on_room(open_page, Room(served, services=["2pc", "raft"]))
-    wall, ada = held.projector(), held.phone("Ada")
+    wall, ada = held.projector(), held.phone("Ada", script=LISTENING)
     for name in ("Begin", "Raft"):
         held.lead.get_by_role("button", name=name, exact=True).click()
     expect(wall.locator(".stage-name:visible")).to_have_text("Raft")
     expect(ada.locator(".lens-tab:visible")).to_have_text(["Raft"])
+    wait_to_hear(ada, "Raft")
 
 
 def test_the_desks_protocols_unfold_beside_the_pointer(open_page, served):

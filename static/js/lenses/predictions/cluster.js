@@ -58,7 +58,8 @@ export const trapped = ({view, members}) => members.filter(id => view.nodes[id].
 /** The sides of a partition, else the links that are cut. @param {Scene} scene @returns {Circumstance[]} */
 function cutsIn(scene) {
   const {members, sides} = scene;
-  const split = {key: 'split', params: {sides: sides?.map(side => side.join('\u00a0')).join('\u00a0| ')}};
+  if (sides?.length === 2) return [{key: 'parted', params: {nodes: sides.toSorted((a, b) => a.length - b.length)[0]}}];
+  const split = {key: 'split', params: {sides: sides?.map(side => side.join('\u00a0')).join('; ')}};
   if (sides) return sides.length > 1 ? [split] : [];
   const pairs = members.flatMap((a, i) => members.slice(i + 1).flatMap(b => (scene.talk(a, b) ? [] : `${a}–${b}`)));
   return [{key: 'cut', params: {links: pairs}}];

@@ -3,6 +3,8 @@
  * it is; the others go there, unless they explore. What runs live needs no telling: everybody sees the same room.
  */
 
+import {announce} from '../../core/announcer.js';
+import {serviceName} from '../../core/words.js';
 import {moment} from '../../room/actions/common.js';
 import {endOf} from '../../figure/story/motion.js';
 import {journalOf} from '../../core/api.js';
@@ -277,6 +279,7 @@ export class Follower {
     showing.names = known;
     showing.aim(known[0]);
     showing.onChange();
+    if (!document.body.dataset.lesson) announce(known.map(name => serviceName(this.ctx, name)).join(', '), 'story');
   }
 
   /** There, as far as the room has told us of it by now. */

@@ -154,7 +154,8 @@ export class ClassModel {
   /** What this student has answered in the vote that is open. */
   get answer() {
     const {question} = this;
-    return (question && this.answers.get(`${question.id} ${question.round}`)) || '';
+    const given = question && this.answers.get(`${question.id} ${question.round}`);
+    return given || (question?.phase === 'revealed' ? this.firstAnswer : ''); // without a second answer, the first counts
   }
 
   /** What it answered in the first vote, once there is a second. */

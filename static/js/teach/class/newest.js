@@ -129,7 +129,7 @@ export class NewestInView {
   show() {
     const element = this.newest?.();
     if (!element || !pageScrolls()) return;
-    if (document.activeElement?.closest('.board-close-up[popover]'))
+    if (element.closest('.k-card') && document.activeElement?.closest('.board-close-up[popover]'))
       focusOn(this.desk.root.querySelector('h2'), {preventScroll: true}); // the logs fill the window while they have the focus
     const {top, height} = element.getBoundingClientRect();
     const at = [top + scrollY, height].map(Math.round).join();
