@@ -211,7 +211,7 @@ def test_the_sides_are_counted_with_the_reason_and_the_story_begins_in_one_frame
 def test_a_phone_shows_the_logs_beside_a_question_only_if_they_differ(open_page, served, is_behind):
     room = Room(served, services=["raft"])
     if is_behind:
-        room.command("crash n5")
+        room.command("partition n5 | n1 n2 n3 n4")
     held = on_room(open_page, room, after=1_000_000)
     lead, ada = held.lead, held.phone("Ada", script=QUIET)
     crash(lead, "n2")
@@ -342,6 +342,16 @@ def test_a_prediction_leaves_after_its_story_or_with_its_protocol(open_page, ser
             drawn(lead)
         lead.keyboard.press("PageDown")
     expect(ada.locator(".k-asked")).to_have_count(0)
+
+
+def test_another_protocols_tab_does_not_end_a_vote(open_page, served):
+    lead = on_room(open_page, Room(served, services=["2pc", "raft"])).lead
+    crash(lead, "n2")
+    lead.get_by_role("button", name="Let the class predict").first.click()
+    expect(lead.locator(".k-question")).to_be_visible()
+    lead.get_by_role("button", name="Raft", exact=True).click()
+    expect(lead.locator(".notice.shown")).to_have_text("Reveal the answer first.")
+    expect(lead.locator(".lens-tabs .on")).to_have_text("2PC")
 
 
 def test_wall_and_phone_name_the_protocol_that_the_lead_shows(open_page, served):

@@ -16,6 +16,7 @@ import {shotOf} from '../../static/js/figure/stage/shot.js';
 import {slotShapes} from '../../static/js/figure/stage/slots.js';
 import {along} from '../../static/js/figure/stage/tracks.js';
 import {wallAt, wallsOf} from '../../static/js/figure/stage/wall.js';
+import {explained, unconcluded, uncounted} from '../../static/js/figure/unconcluded.js';
 
 const ids = (letter, count) => Array.from({length: count}, (_, i) => `${letter}${i + 1}`);
 const room = stage => (nodes, clients) =>
@@ -195,4 +196,14 @@ test('a lesson rests on what it names or lights, and on heartbeats only if it na
   assert.deepEqual(step({focus: [['node', ['n4']]]}), [4]);
   assert.deepEqual(step({named, isAsked: true}), [1, 2, 4, 5]);
   assert.deepEqual(step({named}, AIR.slice(2, 5)), [3]);
+});
+
+test('messages in flight stay from the fault to the reason of its prediction', () => {
+  const figures = [{m: {arrives: 50}, glyph: {}}];
+  const shownWith = lens => {
+    const ctx = {lens, isQuiet: true, store: {}, narrator: {narrationOf: () => ({subject: ['n1']})}};
+    return relevantOf(figures, {...ctx, shot: shotOf(ctx, {time: 10})}, 10, () => false);
+  };
+  assert.deepEqual(shownWith({}), []);
+  for (const less of [uncounted, unconcluded, explained]) assert.deepEqual(shownWith(less({})), figures);
 });

@@ -159,7 +159,7 @@ function quietParts(ctx, {view, time = 0, playing}, beat, before) {
   const names = view && slots?.label === COPIES ? holders(answered, slots.node, beat.client, view, lens) : answered;
   return {
     ...{isQuiet: true, board, wordsOthers: isManual, restsAt},
-    isFreeText: Boolean(beat.event || beat.about),
+    isFreeText: Boolean(beat.event || beat.about || lens.isUnconcluded || lens.hidesCounts), // a prediction can depend on any
     isBoardAside: !beat.board,
     leavesLead: isBrief && beat.board && (lens.isLeaderless || (isWrite && leaders(view, lens).length < 2)),
     timers: beat.timers ? 'bold' : 'none',

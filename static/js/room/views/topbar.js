@@ -214,7 +214,7 @@ export class TopBar {
       const isShown = showing.names.includes(name);
       return button(
         `quiet lens-tab${isShown ? ' on' : ''}`,
-        () => showing.choose(name),
+        () => (ctx.story?.awaitsAnswers ? ctx.actions.notice(i18n.t('story.why.asking')) : showing.choose(name)),
         [shortServiceName(ctx, name)],
         {
           'aria-pressed': String(isShown),

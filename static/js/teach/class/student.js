@@ -72,9 +72,8 @@ function showsEqualLogs({lens, playhead, i18n, store}) {
   const {view, time} = playhead.shown;
   const board = view && lens.board?.(new Moment(view, lens, time, i18n, store), null);
   if (board?.kind !== 'logs') return false;
-  const logs = board.rows.map(({cells}) =>
-    String(board.columns.map(({key}) => [cells[key]?.text, cells[key]?.colour])),
-  );
+  const running = board.rows.filter(({id}) => view?.nodes[id]?.status === 'up');
+  const logs = running.map(({cells}) => String(board.columns.map(({key}) => [cells[key]?.text, cells[key]?.colour])));
   return new Set(logs).size === 1;
 }
 
