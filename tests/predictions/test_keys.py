@@ -356,6 +356,7 @@ def test_what_a_new_ballot_must_propose_is_asked_while_messages_are_dropped(ask,
     line = settled("paxos", *((commands, 120_000) for commands in steps))
     asked = ask(line, [f"crash {it}" for it in victims])
     assert asked["reason"] == reason
+    assert "Of the 5 servers" in asked["words"]["kept"]
     assert agrees(asked, endings_of(line, asked))
 
 

@@ -102,11 +102,12 @@ function adoptionIn(scene) {
   const ordered = byBallot(side);
   const last = ordered.findIndex((id, i) => i + 1 >= counts.need && reportOf(id)?.value !== value);
   const holders = {value, nodes: scene.members.filter(id => reportOf(id)?.value === value)};
-  if (last < 0) return {...given(yesOrNo('adopts', true, {value}), 'accepted', holders), ...withBallot(scene)};
+  if (last < 0)
+    return {...given(yesOrNo('adopts', true, {...counts, value}), 'accepted', holders), ...withBallot(scene)};
   const nodes = ordered.slice(last + 1 - counts.need, last + 1).sort();
   const other = reportOf(ordered[last])?.value;
   const reason = other ? 'adopts.other' : 'adopts.none';
-  const question = given(yesOrNo('adopts', false, {value, nodes, other}, reason), 'accepted', holders);
+  const question = given(yesOrNo('adopts', false, {...counts, value, nodes, other}, reason), 'accepted', holders);
   const mayAdopt = side.some(id => reportOf(id)?.value === value); // then one ballot could seem to refute the answer
   return mayAdopt ? question : {...question, ...withBallot(scene)};
 }
