@@ -7,6 +7,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import OpenPage
+from tests.browser.shop import rest
 from tests.serving import Served
 from tests.sweeping import sampled
 
@@ -82,3 +83,12 @@ def test_a_guess_under_todays_rule_stays_a_guess(open_page: OpenPage) -> None:
     expect(page.locator("[data-task=exam-half-a-transfer] .le-word")).to_contain_text("You guessed right")
     expect(page.locator("#tries li")).to_contain_text("4 of 8")
     expect(page.locator(".le-mine")).not_to_contain_text("earlier rule", use_inner_text=True)
+
+
+@pytest.mark.slow
+def test_a_won_round_keeps_its_picture_and_its_link(open_page):
+    page = opened(open_page, sample("e7eb4c04"), "/lessons/break-it")
+    picture = page.locator("[data-round=shop-close].done .r-picture")
+    expect(picture).to_have_attribute("href", "/lessons/shop-close?moves=crash+n2%2Ccrash+n3#close")
+    picture.click()
+    assert rest(page) == "won"

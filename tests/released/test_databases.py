@@ -3,12 +3,9 @@
 `database-N.json` tells what was in it, as that version saw it.
 """
 
-import gzip
 import hashlib
 import json
-import time
 from datetime import UTC, datetime
-from pathlib import Path
 from typing import Any
 
 import pytest
@@ -16,11 +13,10 @@ import pytest
 from app.rooms.hub import LIVE
 from app.rooms.room import Room
 from app.teach.classes.results import attempts_of
-from tests.serving import serving
+from tests.released.stored import HERE, serving_sample
 from tests.sweeping import sampled
 from tests.teach.classes.held import Browser
 
-HERE = Path(__file__).parent
 FORMATS = sorted(
     (path.name.removesuffix(".db.gz") for path in HERE.glob("database-*.db.gz")), key=lambda it: (len(it), it)
 )
@@ -28,22 +24,10 @@ OPENED_ON = datetime(2026, 12, 21, tzinfo=UTC)
 """A day on which nothing in the samples was old enough to be deleted."""
 
 
-@pytest.fixture(scope="module", autouse=True)
-def clock():
-    """Classes and rooms are deleted by age, so the wall clock runs on from a fixed day."""
-    now = time.time
-    ahead = now() - OPENED_ON.timestamp()
-    with pytest.MonkeyPatch.context() as patch:
-        patch.setattr(time, "time", lambda: now() - ahead)
-        yield
-
-
 @pytest.fixture(scope="module", params=sampled(FORMATS, [FORMATS[0], FORMATS[-1]]))
 def opened(request, tmp_path_factory):
     """The served database, and what was in it."""
-    file = tmp_path_factory.mktemp("released") / "q.db"
-    file.write_bytes(gzip.decompress((HERE / f"{request.param}.db.gz").read_bytes()))
-    with serving(database=str(file)) as served:
+    with serving_sample(request.param, tmp_path_factory.mktemp("released"), OPENED_ON) as served:
         yield served, json.loads((HERE / f"{request.param}.json").read_text(encoding="utf-8"))
 
 

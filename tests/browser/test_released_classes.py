@@ -1,0 +1,47 @@
+"""A class that an earlier release has stored in mid-lecture goes on."""
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.released.stored import CLASSES, serving_classes
+
+pytestmark = pytest.mark.browser
+
+
+@pytest.fixture(scope="module")
+def stored(tmp_path_factory):
+    with serving_classes(tmp_path_factory.mktemp("released")) as served:
+        yield served
+
+
+@pytest.fixture
+def lead(browser, stored, name):
+    """The teacher's page, on a device that has kept nothing."""
+    was = CLASSES[name]
+    with browser.new_context(reduced_motion="reduce", viewport={"width": 1366, "height": 768}) as profile:
+        page = profile.new_page()
+        page.goto(f"{stored.address}/class/{was['id']}/lead#lead={was['token']}")
+        page.wait_for_selector(".ready .k-next .primary", state="attached")
+        yield page
+
+
+@pytest.mark.parametrize("name", ["lesson"])
+def test_a_lesson_goes_on_from_its_step(lead):
+    expect(lead.locator("#k-lesson")).to_contain_text("1")
+    lead.keyboard.press("PageDown")
+    expect(lead.locator("#k-lesson")).to_contain_text("2")
+
+
+@pytest.mark.parametrize(("name", "right"), [("vote", 1), ("prediction", 0)])
+def test_an_open_question_is_revealed(lead, name, right):
+    question = CLASSES[name]["view"]["question"]
+    expect(lead.locator(".k-question")).to_have_text(question["text"])
+    lead.keyboard.press("PageDown")
+    expect(lead.locator(".k-results .right")).to_contain_text(question["choices"][right])
+
+
+@pytest.mark.parametrize("name", ["detour"])
+def test_a_detour_leads_back_to_its_lesson(lead):
+    expect(lead.locator(".node.crashed")).to_have_attribute("data-node", "n3")
+    lead.keyboard.press("PageDown")
+    expect(lead.locator(".node.crashed")).to_have_count(0)

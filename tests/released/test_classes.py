@@ -1,0 +1,34 @@
+"""A stored class stands where it stood. tests/browser/test_released_classes.py goes on from there."""
+
+import pytest
+
+from tests.released.stored import CLASSES, serving_classes
+from tests.teach.classes.held import Browser
+
+
+@pytest.fixture(scope="module")
+def served(tmp_path_factory):
+    with serving_classes(tmp_path_factory.mktemp("released")) as served:
+        yield served
+
+
+def without_new_fields(now, then):
+    if isinstance(now, dict) and isinstance(then, dict):
+        return {key: without_new_fields(now[key], value) for key, value in then.items()}
+    return now
+
+
+@pytest.mark.parametrize("name", CLASSES)
+def test_a_student_comes_back_to_the_same_part_question_and_detour(served, name):
+    was, student = CLASSES[name], Browser(served)
+    student.http.cookies.update(was["student"])
+    with student.talk(was["id"], "student") as talk:
+        assert without_new_fields(talk.hear("class"), was["view"]) == was["view"]
+
+
+@pytest.mark.parametrize("name", CLASSES)
+def test_the_teacher_has_all_votes(served, name):
+    was, lead = CLASSES[name], Browser(served)
+    lead.post(f"classes/{was['id']}/lead", 204, token=was["token"])
+    answers = lead.http.get(f"/api/classes/{was['id']}/answers.json").json()
+    assert [question["votes"] for question in answers["questions"]] == was["votes"]
