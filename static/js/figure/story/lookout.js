@@ -23,6 +23,17 @@ export class Lookout {
     this.seq = ctx.store.head;
     /** The id of the room in which it has looked before. */
     this.room = '';
+    /** The latest look-ahead in which there was nothing to tell. @type {Future|null} */
+    this.uneventful = null;
+  }
+
+  /** Whether the room has only run through that look-ahead between two events, so that a picture which lags behind has
+   * missed nothing. @param {number} seen the event on screen @param {number} command */
+  isUneventful(seen, command) {
+    const {store} = this.ctx;
+    const future = this.uneventful;
+    if (future?.branch !== store.branch || (store.event(command)?.time ?? Infinity) > future.now) return false;
+    return !store.range(Math.min(seen, future.seq) + 1, command - 1).some(({kind}) => kind === 'command');
   }
 
   /** @param {string} place */

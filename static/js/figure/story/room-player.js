@@ -399,7 +399,8 @@ export class RoomPlayer extends StagePlayer {
     const {store, playhead, lenses} = this.ctx;
     const between = store.range(seen.seq + 1, first - 1).filter(event => isOf(event, playhead.services));
     const isEarlier = (store.event(first)?.time ?? Infinity) < seen.time; // another command has ended the story
-    return seen.branch !== branch || isEarlier || between.some(event => weightOf(event, lenses) >= WORTH_TELLING);
+    if (seen.branch !== branch || isEarlier) return true;
+    return !this.lookout.isUneventful(seen.seq, first) && between.some(it => weightOf(it, lenses) >= WORTH_TELLING);
   }
 
   /** Plays beats from the past on this page alone. A story that this page leads waits meanwhile. @param {Beat[]} beats */

@@ -110,6 +110,7 @@ async function upcoming(player, _, isWanted) {
   const {place} = player;
   const isFirst = lookout.isNewRoom(store.room.id) && Boolean(store.room.config.scenario) && store.now < FRESH_US;
   const future = await lookout.look(() => lookAhead(ctx));
+  lookout.uneventful = future;
   if (!future.hasNews && !isFirst) return NOTHING;
   await Promise.all([showing.fetch(showing.names), isFirst && store.ensure(1)]);
   const since = isFirst ? 0 : future.seq;
@@ -117,6 +118,7 @@ async function upcoming(player, _, isWanted) {
   if (!before) return NOTHING;
   const began = since ? Math.max(before.time, Math.min(store.now, future.events[0]?.time ?? 0)) : 0;
   const plan = planOf(ctx, {since, began, horizon: future.now, actions: [], after: future.seq}, future);
+  if (plan.beats.length) lookout.uneventful = null;
   const earlier = player.plan;
   if (!plan.beats.length || !earlier || earlier.beats.length + plan.beats.length > MAX_JOINED_BEATS)
     return {outcome: 'leading', plan, future};
