@@ -145,6 +145,8 @@ class Link:
         elif what == "close":
             if viewer := self._sockets.pop(id, None):
                 self.server.room.leave(viewer)
+        elif id in self._sockets and wire.id_of(text or "") == "ping":  # the socket answers it, not the room
+            self._reply(id, "message", wire.message("ok", id="ping"))
         elif id in self._sockets:
             self._hear(id, wire.decode(text or ""))
 

@@ -85,7 +85,7 @@ PROMISES: dict[str, Callable[[Facts], Any]] = {
     "resume": lambda f: f.target in f.pressed.label and f.target in f.up,
     "restart": lambda f: f.target in f.up,
     "restart-all": lambda f: all(node["status"] != "crashed" for node in f.view["nodes"].values()),
-    "cut": lambda f: f.view["network"]["cut"],
+    "cut|cut-at-precommit": lambda f: f.view["network"]["cut"],
     "old-leader": lambda f: (
         f.is_asked and len(f.reach(re.findall(r"\bn\d+", f.pressed.commands[0])[0])) < f.majority
     ),
@@ -94,7 +94,7 @@ PROMISES: dict[str, Callable[[Facts], Any]] = {
     "lie-more|traitor|two-faced|silent-primary|lying-backup": lambda f: (
         f.nodes_that("byzantine") and f.is_asked
     ),
-    "crash-after-votes": lambda f: f.nodes_that("crash") == {"n1"} and f.voters_of_last_transaction == 4,
+    "crash-after-votes|crash-after-precommit": lambda f: f.nodes_that("crash") == {"n1"} and f.voters_of_last_transaction == 4,
     "crash-half-way": lambda f: f.nodes_that("crash") == {"n1"} and f.applied("reserve", "step"),
     "refuse": lambda f: f.applied("vote-no-refused") and f.applied("answered", result="aborted"),
     "fail-last": lambda f: f.applied("one-failed", "failed", participant=f.members[-1]),
