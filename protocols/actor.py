@@ -216,6 +216,8 @@ class Actor(Generic[S, Options]):
     `{since}` then."""
     messages: ClassVar[tuple[type[Message], ...]] = ()
     timers: ClassVar[tuple[str, ...]] = ()
+    work_timers: ClassVar[tuple[str, ...]] = ("load",)
+    """The timers that begin new work, rather than notice a fault. A story does not wait for them."""
     orders: ClassVar[Mapping[str, tuple[str, ...]]] = {}
     programs: ClassVar[Mapping[str, Callable[..., Any]]] = {}
     """What it can be told to run, by name: shown with its source."""

@@ -15,6 +15,7 @@ from typing import Any
 from msgspec import Raw
 
 from app.rooms import wire
+from app.rooms.settling import settling_time
 from app.rooms.tempo import election_marks, is_news
 from app.rooms.viewer import Viewer
 from app.sim.timeline import Timeline
@@ -91,12 +92,19 @@ class Story:
 
 
 def look_ahead(line: Timeline, services: Collection[str], span: int) -> dict[str, Any]:
-    """Return what these services, the machines and the network will do if nobody interferes."""
+    """Return what these services, the machines and the network will do if nobody interferes, and when
+    all services will have settled."""
     future = line.sim.copy()
     most = min(MOST_EVENTS_AHEAD, math.ceil(MOST_EVENTS_PER_SECOND * span / 1e6))
     # The branch prints what a handler prints, and reports its error, when it gets there.
     with suppress(Exception), redirect_stdout(None):
         future.advance(line.time + span, most)
-    events = [event for event in future.take() if not event.service or event.service in services]
-    has_news = any(is_news(event, services) for event in events)
-    return {"seq": line.head, "now": future.now, "events": Raw(encode_events(events)), "news": has_news}
+    coming = future.take()
+    events = [event for event in coming if not event.service or event.service in services]
+    return {
+        "seq": line.head,
+        "now": future.now,
+        "events": Raw(encode_events(events)),
+        "news": any(is_news(event, services) for event in events),
+        "settled": settling_time(line.time, line.head, coming),
+    }

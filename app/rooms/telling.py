@@ -42,7 +42,7 @@ class Telling:
             branch.tell(Story(viewer.id) if may_look_ahead else None)
             return {}
         future, line = self._future(branch, horizon), branch.timeline
-        origin = wire.Origin(events[0] - 1, line.time, future["now"], (events,), line.head)
+        origin = wire.Origin(events[0] - 1, line.time, future["now"], (events,), line.head, future["settled"])
         branch.tell(Story(viewer.id, until=line.time, origin=origin, is_class=self._leads_class(viewer)))
         return {"ahead": future}
 

@@ -171,6 +171,8 @@ class Origin(msgspec.Struct, forbid_unknown_fields=True):
     """The first and last event of its commands, and then of the earlier ones that these interrupted."""
     after: Count
     """The event from which the driver has looked ahead."""
+    settled: Count = 0
+    """The virtual time at which the cluster has settled; 0 for a story that ends with its result."""
 
 
 class Tell(msgspec.Struct, tag="tell", forbid_unknown_fields=True):

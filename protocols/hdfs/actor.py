@@ -33,6 +33,7 @@ class Hdfs(NameNode, JournalNode):
 
     messages = (ClientRequest, HaCall, JournalReply, *REQUESTS)
     timers = ("journal", "roll")
+    work_timers = ("roll",)
     operations: ClassVar[Mapping[str, tuple[str, ...]]] = {"mkdir": ("key",), "delete": ("key",), "ls": ()}
     orders = {"transition-to-active": (), "transition-to-standby": (), "roll-edits": (), "start-namenode": ()}
 

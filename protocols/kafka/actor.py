@@ -61,6 +61,7 @@ class Kafka(Leader, Follower, Controller):
         "fetch", "fetch_wait", "produce", "commit", "lag", "propose", "announce", "checkpoint", "flush",
         "ping", "silence", "reconnect", "pause",
     )  # fmt: skip
+    work_timers = ("checkpoint", "flush")
     operations: ClassVar[Mapping[str, tuple[str, ...]]] = {"produce": ("value",), "consume": ()}
     orders = {"elect": ("node",), "flush": (), "stop-broker": (), "start-broker": ()}
 

@@ -64,6 +64,7 @@ class Miner(Actor[MinerState, MinerOptions]):
 
     messages = (NewPayment, Found, GetBlocks, ClientRequest)
     timers = ("mine",)
+    work_timers = timers
     operations = {"pay": ("key", "value")}
     orders = {"attack": ("coin",), "publish": ()}
 

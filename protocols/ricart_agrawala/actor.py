@@ -47,6 +47,7 @@ class Mutex(Actor[MutexState, MutexOptions]):
     crashes = False
     messages = (Request, Reply)
     timers = ("want", "leave")
+    work_timers = timers
     operations: ClassVar[Mapping[str, tuple[str, ...]]] = {}
     orders = {"enter": ()}
 

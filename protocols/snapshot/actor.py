@@ -72,6 +72,7 @@ class Branch(Actor[BankState, BankOptions]):
     crashes = False
     messages = (Money, Marker)
     timers = ("pay",)
+    work_timers = timers
     operations: ClassVar[Mapping[str, tuple[str, ...]]] = {}
     orders = {"snapshot": (), "pay": ("node", "amount")}
 

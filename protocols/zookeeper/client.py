@@ -57,6 +57,7 @@ class Session(Actor[ClientState, ClientOptions]):
     )
     messages: ClassVar[tuple[type[Message], ...]] = SERVER_PACKETS
     timers = ("silence", "ping", "reconnect", "wake")
+    work_timers = ("wake",)
 
     def initial(self, durable: Mapping[str, Any]) -> ClientState:
         """Return the client's first state. Each client begins at a server of its own: c1 at the first, c2 at

@@ -60,6 +60,7 @@ def test_the_answer_to_a_command_has_the_future_and_the_room_keeps_its_origin() 
         "horizon": START_US + HORIZON.span,
         "actions": [[first, done["seq"]]],
         "after": done["seq"],
+        "settled": ahead["settled"],
     }
     assert bytes(ahead["events"]) == encode_events(room.tree.current.timeline.advance(ahead["now"]))
 

@@ -94,7 +94,9 @@ PROMISES: dict[str, Callable[[Facts], Any]] = {
     "lie-more|traitor|two-faced|silent-primary|lying-backup": lambda f: (
         f.nodes_that("byzantine") and f.is_asked
     ),
-    "crash-after-votes|crash-after-precommit": lambda f: f.nodes_that("crash") == {"n1"} and f.voters_of_last_transaction == 4,
+    "crash-after-votes|crash-after-precommit": lambda f: (
+        f.nodes_that("crash") == {"n1"} and f.voters_of_last_transaction == 4
+    ),
     "crash-half-way": lambda f: f.nodes_that("crash") == {"n1"} and f.applied("reserve", "step"),
     "refuse": lambda f: f.applied("vote-no-refused") and f.applied("answered", result="aborted"),
     "fail-last": lambda f: f.applied("one-failed", "failed", participant=f.members[-1]),

@@ -110,7 +110,7 @@ def test_a_server_that_has_missed_nothing_is_not_said_to_get_it(browser: Browser
 def test_votes_that_split_in_several_terms_are_told_from_the_first(browser: Browser) -> None:
     visitor = settled_visitor(browser, "raft", 13)
     told(visitor, "Crash the leader")
-    assert_in_order(told(visitor, "Crash one more"), "vote is split", "splits again in term 5", "in term 6")
+    assert_in_order(told(visitor, "Crash one more"), "vote is split", "splits again in term 4", "in term 5")
 
 
 def test_an_answer_is_told_when_it_arrives_and_not_after_the_election(browser: Browser) -> None:
@@ -126,7 +126,7 @@ def test_an_attempt_at_a_crashed_server_fails(browser: Browser) -> None:
     visitor = Visitor(enter("zookeeper"), browser, "zookeeper")
     visitor.look_for(12)
     after_fault(visitor, "crash", "n1")
-    assert_in_order(told(visitor, "Create a znode"), "tries n1 but cannot open a session", "asks n2")
+    assert_in_order(told(visitor, "Create a znode"), "tries n1 but cannot connect", "asks n2")
 
 
 def test_a_restart_is_not_told_with_a_proposal_that_nobody_has_asked_for(browser: Browser) -> None:

@@ -109,8 +109,8 @@ def test_each_sentence_is_true_after_a_fault_at_each_beat_of_a_request(browser, 
         ("raft", 3, FAULTS[4], ["n3, n4 are cut off", "It is committed"]),
         ("zookeeper", 2, FAULTS[2], ["n4 leads epoch 2", "the znode was created anyway"]),
         ("zookeeper", 3, FAULTS[2], ["n4 leads epoch 2", "the znode was created anyway"]),
-        ("paxos", 1, FAULTS[0], ["n1 is down", "its ballot stalls"]),
-        ("paxos", 3, FAULTS[0], ["n1 is down", "it is chosen, whether or not n1 has found out"]),
+        ("paxos", 1, FAULTS[0], ["sent before it crashed", "its ballot stalls"]),
+        ("paxos", 3, FAULTS[0], ["sent before it crashed", "it is chosen, whether or not n1 has found out"]),
     ],
 )
 def test_an_interrupted_request_ends_with_what_became_of_it(browser, service, beat, fault, ending) -> None:
@@ -224,7 +224,7 @@ def heal_after_a_write_to_the_old_leader(visitor: Visitor) -> None:
     [
         ("quorum", stale_read, "beat.quorum.missed"),
         ("raft", election, "beat.raft.asks.again"),
-        ("raft", heal_after_a_write_to_the_old_leader, "beat.yields.truncates"),
+        ("raft", heal_after_a_write_to_the_old_leader, "beat.truncates"),
     ],
 )
 def test_the_judge_catches_a_sentence_under_which_the_run_goes_on(
@@ -367,6 +367,7 @@ def test_a_run_without_an_end_says_what_it_waits_for_and_stops(browser: Browser)
     visitor = arrive(browser, "raft")
     for label in ("Crash the leader", "Crash one more", "Crash one more"):
         press(visitor, label)
+    visitor.look_for(1)
     time = line_of(visitor).time
     visitor.look_for(60)
     assert (line_of(visitor).time, visitor.page.beat) == (time, "conclusion.majority.down")

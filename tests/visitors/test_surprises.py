@@ -70,7 +70,7 @@ def test_after_a_restart_no_retry_commits_untold(browser: Browser, service: str,
     line = visitor.room.tree.current.timeline
     head = line.head
     press(visitor, "Restart n1")
-    assert visitor.look_until(lambda: "and tries again" in visitor.page.caption, patience=50) == commits
+    assert visitor.look_until(lambda: visitor.page.beat == "beat.commit.retry", patience=50) == commits
     visitor.look_for(20)
     rules = {rule for e in line.events(head, line.head) if e.service == service for rule, _ in e.why}
     assert ("commit" in rules) == commits

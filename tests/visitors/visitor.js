@@ -92,9 +92,8 @@ class Visitor {
     const {narrator, lens, playhead} = this.ctx;
     const {player, roomPlayer: {plan, openAction}} = playhead;
     const beat = narrator.narrationOf(lens.service);
-    const {conclusion = [], beats = [], end = 0} = plan?.stories[lens.service] ?? {};
-    const last = beats.at(-1);
-    const isResult = last && beat?.key === last.key && beat.from === last.from && playhead.shown.time >= Math.min(end, last.to);
+    const {conclusion = [], result: last, end = 0} = plan?.stories[lens.service] ?? {};
+    const isResult = last && beat && (beat.from > last.from || (beat.key === last.key && beat.from === last.from)) && playhead.shown.time >= Math.min(end, last.to);
     await soon();
     return {
       sent: sent.splice(0),
@@ -103,6 +102,7 @@ class Visitor {
       caption: this.caption.words.textContent,
       beat: beat?.key ?? '',
       step: player?.count ? [player.index + 1, player.count] : null,
+      is_over: Boolean(plan && player?.isLast && player.hasMoved),
       conclusion: isResult ? conclusion : [],
       action: plan && openAction?.origin.actions[0],
       end,

@@ -47,8 +47,10 @@ class Seen:
     """The key of the beat that it tells, if it does."""
     step: list[int] | None = None
     """Which step of a story is shown, and of how many."""
+    is_over: bool = False
+    """Whether the last beat of this page's story has come to rest."""
     conclusion: list[dict[str, Any]] = field(default_factory=list)
-    """Once the last beat of an action is shown, the sentences of its conclusion, with `key` and `params`."""
+    """Once an action's result has been shown, the sentences of its conclusion, with `key` and `params`."""
     action: list[int] | None = None
     """The first and the last event of the commands whose story this page tells."""
     end: int = 0

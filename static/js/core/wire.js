@@ -25,7 +25,7 @@
 /** A command's has the event that it has become, and a move's in a class its verdict.
  * @typedef {{id: string, kept?: boolean, branch: string, seq: number, answered?: number, verdict?: Fields, now?: number,
  *   events?: WireEvent[], news?: boolean, first?: number, ahead?: LookAhead}} Ok */
-/** @typedef {{seq: number, now: number, events: WireEvent[], news: boolean}} LookAhead */
+/** @typedef {{seq: number, now: number, events: WireEvent[], news: boolean, settled?: number}} LookAhead */
 /** `answer`: the room runs on until the client has its answer. `hold`: its clock waits for this page's story, and the answer
  * carries the look-ahead `ahead`. `seen`: the moment on screen, to which a room that follows this page advances first.
  * @typedef {{answer?: boolean, hold?: boolean, seen?: At, ahead?: Asks['ahead']}} CommandOptions */

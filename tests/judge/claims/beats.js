@@ -11,7 +11,8 @@ const equal = (a, b) => JSON.stringify(a) === JSON.stringify(b);
 const isOp = (a, b) => a?.client === b.client && a?.serial === b.serial;
 const leads = (pic, id) => pic.runs(id) && pic.lens.standing(pic.state(id)) === 'leads';
 const holds = (s, op) => JSON.stringify([s.log, s.accepted, s.proposals]).includes(`"client":"${op.client}","serial":${op.serial}`);
-const noOneLeads = pic => !pic.up.some(id => leads(pic, id) && pic.near(id).length >= majority(pic.members.length));
+const votersNear = (pic, id) => pic.near(id).filter(other => voters(pic).includes(other)).length;
+const noOneLeads = pic => !pic.up.some(id => leads(pic, id) && votersNear(pic, id) >= majority(voters(pic).length));
 const stateOf = (pic, id, txn) => pic.state(id).states?.[txn];
 const hasCommitted = (pic, id, txn) => hasRecord(pic, id, 'commit', txn);
 const participants = pic => pic.members.slice(1);
@@ -94,7 +95,7 @@ const isNewInstance = (node, past) => {
 };
 const prepares = ({node, ballot}, _, past) => ({'it has asked': past.sent(m => m.src === node && m.type === 'Prepare' && equal(m.fields.ballot, ballot))});
 /** What was accepted during this story has had a beat. */
-const isAccountedFor = (value, ballot, past) => wasTold(past, /paxos\.(accepts|free|adopt)/, beat => beat.params.value === value) || !past.applied('accept').some(it => equal(it.ballot, ballot) && it.time >= past.told[0]?.from) || past.applied('accept').some(it => equal(it.ballot, ballot) && it.time < past.told[0].from);
+const isAccountedFor = (value, ballot, past) => wasTold(past, /paxos\.(accepts|free|adopt)/, beat => beat.params.value === value) || !past.applied('accept').some(it => equal(it.ballot, ballot) && it.time > past.told[0]?.from) || past.applied('accept').some(it => equal(it.ballot, ballot) && it.time <= past.told[0].from);
 const reports = ({node, value}, _, past, {message}) => ({
   'its promise has it': past.sent(m => m.id === message && m.src === node && m.fields.accepted?.value === value),
   'that acceptance was told': past.sent(m => m.id === message && isAccountedFor(value, m.fields.accepted?.ballot, past)),
@@ -109,11 +110,11 @@ function quorumsOf(pic, past, {from}) {
   const asked = past.began.asks(read.client).pending;
   const answers = pic.clients.flatMap(id => past.began.asks(id).answers ?? []);
   const write = answers.filter(it => it.op === 'put' && it.outcome === 'ok' && it.key === asked.command.key && it.answered <= asked.at).sort((a, b) => b.answered - a.answered)[0];
-  return {shared: read.quorum.filter(id => write.quorum.includes(id)), isStrict: read.quorum.length + write.level > pic.option('n')};
+  return {level: write.level, shared: read.quorum.filter(id => write.quorum.includes(id)), isStrict: read.quorum.length + write.level > pic.option('n')};
 }
-const overlaps = (mustMeet, meets) => ({nodes}, pic, past, beat) => {
-  const {shared, isStrict} = quorumsOf(pic, past, beat);
-  return {'R + W compares so with N': isStrict === mustMeet, 'they share those': shared.length > 0 === meets && nodes.every(id => shared.includes(id))};
+const overlaps = (mustMeet, meets) => ({nodes, w}, pic, past, beat) => {
+  const {level, shared, isStrict} = quorumsOf(pic, past, beat);
+  return {'the write used that W': w === level, 'R + W compares so with N': isStrict === mustMeet, 'they share those': shared.length > 0 === meets && nodes.every(id => shared.includes(id))};
 };
 const decides = (state, type) => ({coordinator}, pic, past, {txn}) => ({
   'it has sent that': past.sent(m => m.src === coordinator && type.test(m.type) && m.fields.txn === txn),
@@ -125,8 +126,8 @@ const ended = state => ({txn}, pic) => ({
   'none that runs is in doubt or has done the opposite': pic.up.slice(1).every(id => [state, undefined].includes(stateOf(pic, id, txn))),
 });
 const timedOut = state => ({nodes}, pic, _past, {txn}) => ({'they have': nodes.every(id => !pic.runs(id) || stateOf(pic, id, txn) === state)});
-const lacksMajority = ({have, need}, pic) => ({'no more can talk': pic.most() === have, 'that is too few': have < need});
-const isCutOff = ({old, leader = old, have}, pic) => ({'it reaches that many': pic.near(leader).length === have, 'that is too few': have < majority(pic.members.length)});
+const lacksMajority = ({have, need}, pic) => ({'no more can talk': Math.max(0, ...pic.up.map(id => votersNear(pic, id))) === have, 'that is too few': have < need});
+const isCutOff = ({old, leader = old, have}, pic) => ({'it reaches that many': votersNear(pic, leader) === have, 'that is too few': have < majority(voters(pic).length)});
 const answered = ({client}, pic) => ({'the client has its answer': pic.asks(client).answers?.length > 0});
 
 const isAborted = ({txn}, pic) => ({'it names a transaction': Boolean(txn), 'none has committed': !pic.members.some(id => hasCommitted(pic, id, txn))});
@@ -136,6 +137,20 @@ function isHelloServed(pic, past) {
   const {session, xid} = pic.asks(past.applied('client-asks').findLast(({request}) => request.includes('/hello-')).node);
   const isAsked = ({command}) => command?.session === session && command.cxid === xid;
   return pic.count(s => s.role === 'leading' && s.log.some(txn => isAsked(txn) && txn.zxid <= s.committed), pic.running) > 0;
+}
+
+function inherits({leader, value}, _, past) {
+  const {commitIndex, currentTerm} = past.began.state(leader);
+  const fresh = [...columnsOf(past.began, leader).values()].filter(({index}) => index > past.before().state(leader).commitIndex && index <= commitIndex);
+  return {'it has committed an entry of its term': fresh.at(-1)?.era === currentTerm, 'and with it that older one': fresh.some(it => it.label === value && it.era < currentTerm)};
+}
+const reconnects = ({client, server}, pic, past) => ({
+  'it is connected there': past.began.asks(client).server === server && past.began.asks(client).phase === 'connected',
+  'its session is the same': pic.asks(client).session === past.before().asks(client).session,
+});
+function ownsZnode({log, lastProcessed}, session) {
+  const bodies = log.filter(({zxid}) => zxid <= lastProcessed).map(({command}) => command?.body ?? {});
+  return bodies.some(({owner, path}) => owner === session && !bodies.some(it => it.txn === 'delete' && it.path === path));
 }
 
 /** By key, without its first part. */
@@ -149,6 +164,17 @@ export const BEATS = {
   'paxos.knows': ({server, value}, pic) => ({'it has learned that': pic.state(server).learned === value}),
   'quorum.ask': asks,
   'commit.ask': asks,
+  'straggler.crashed': ({src, dst}, _, past, {message}) => ({
+    'it is on its way there': past.began.view.messages[message]?.src === src && past.began.view.messages[message].dst === dst,
+    'its sender has crashed since': past.began.view.nodes[src].since >= past.began.view.messages[message]?.sent,
+  }),
+  'straggler.late': ({src, dst}, _, past, {message}) => ({'it is on its way there': past.began.view.messages[message]?.src === src && past.began.view.messages[message].dst === dst}),
+  'gives-up': ({client}, _, past, {from}) => ({'it times out now': past.applied('timed-out').some(it => it.node === client && it.time === from)}),
+  'raft.inherits': inherits,
+  'raft.inherits.several': inherits,
+  'commit.retry': ({client}, _, past, {txn, from}) => ({'it has asked before': past.began.asks(client).attempts > 1, 'that transaction begins now': past.applied('begin').some(it => it.txn === txn && it.client === client && it.time === from)}),
+  'zookeeper.reconnects': reconnects,
+  'zookeeper.reconnects.lock': (p, pic, past) => ({...reconnects(p, pic, past), 'it has made a znode that is still there': ownsZnode(past.began.state(p.server), past.began.asks(p.client).session)}),
   'ask.crash': ({nodes}, pic) => ({'they are down': nodes.every(id => !pic.runs(id))}),
   'ask.coordinator': ({coordinator}, pic) => ({'it is down': !pic.runs(coordinator)}),
   'ask.leader': ({leader}, pic) => ({'it is down': !pic.runs(leader), 'no other leads': noOneLeads(pic)}),
@@ -210,6 +236,7 @@ export const BEATS = {
   truncates: deletes,
   'yields.truncates': (p, pic, past) => ({...BEATS.yields(p, pic), ...deletes(p, pic, past)}),
   'catches-up': ({node, leader}, pic, past, {from, cells = []}) => ({
+    'that one leads': leads(past.began, leader),
     'it hears the leader': pic.near(node).includes(leader),
     'what it gets is lit': cells.length > 0 || past.applied('install-snapshot', 'receive-snap').some(it => it.node === node && it.time === from),
     'it lacked what is lit': cells.every(([id, column]) => columnsOf(past.before(), id).get(column)?.label !== columnsOf(past.began, id).get(column)?.label),
@@ -258,7 +285,7 @@ export const BEATS = {
   'paxos.orphan.chosen': ({node, value, have}, pic) => ({'it is down': !pic.runs(node), 'that many have accepted it': pic.members.filter(id => pic.state(id).accepted?.value === value).length === have}),
   'paxos.chosen': ({value, need = 1}, pic) => ({'a majority has accepted it': pic.count(s => s.accepted?.value === value) >= need}),
 
-  'quorum.copies': ({node}, _, past) => ({'it has sent copies': past.sent(m => m.src === node && m.type === 'StoreRequest')}),
+  'quorum.copies': ({node, count}, _, past) => ({'it has sent copies, unless it is the only replica': past.applied('coordinates-write').some(it => count === 1 && equal(it.replicas, [node])) || past.sent(m => m.src === node && m.type === 'StoreRequest')}),
   'quorum.copies.slow': ({slow}, pic) => ({'a copy is held': slow.every(id => Object.values(pic.view.messages).some(m => m.held && m.dst === id))}),
   'quorum.stored': ({need}, pic, _, {slots}) => ({'that many have a value': slots.names.filter(([id]) => Object.keys(pic.state(id).store).length).length >= need}),
   'quorum.fetches': ({node}, _, past) => ({'it has asked': past.sent(m => m.src === node && m.type === 'FetchRequest')}),

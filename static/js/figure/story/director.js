@@ -1,6 +1,7 @@
 /**
  * The director cuts a stretch of trace into beats. It is pure, and it knows the end: an action's story opens with what was
  * done, goes on as its protocol tells it (lenses/stories), and closes with the conclusion (lenses/conclusions).
+ * It lasts until the cluster has settled, which the look-ahead says (app/rooms/settling.py).
  */
 
 import {ENDS, FAULTS} from '../../core/events.js';
@@ -8,6 +9,7 @@ import {saysStuck} from '../../lenses/conclusions/saying.js';
 import {REPAIRS} from '../../lenses/invitations.js';
 import {ownStory, plainStory} from '../../lenses/stories/all.js';
 import {isEqual} from '../../lenses/stories/cues.js';
+import {unanswered, withLooseEnds} from './loose-ends.js';
 import {Run} from './run.js';
 
 /** @import {Event as TraceEvent, Lens, Sentence} from '../../types.js' */
@@ -20,9 +22,12 @@ import {Run} from './run.js';
  * @property {Sentence[]} conclusion of its action, or none
  * @property {string[]} next the invitations that are the natural next question
  * @property {number} end the time of that conclusion
+ * @property {string} [client] whose request that conclusion is about
  * @property {boolean} [isStuck] whether nothing more comes of it without a repair
  * @property {boolean} [isOverdue] whether the stretch has ended before there was a result
  */
+/** A story with the beats after its `result`. It is complete if nothing is left to tell until the cluster has settled.
+ * @typedef {Story & {isComplete: boolean, result?: Narration}} WholeStory */
 
 /** A story with more than the usual number of beats loses its minor ones. */
 const USUAL_BEATS = 6,
@@ -30,29 +35,32 @@ const USUAL_BEATS = 6,
 /** After the last sentence of a scenario's script, the picture runs on for this virtual time. */
 const AFTER_SENTENCE_US = 250_000;
 /** A lens may propose any number of cues, but the room takes only 24 beats in one story. */
-const MOST_CUES = 20;
+const MOST_CUES = 19;
 
 /** @param {Lens} lens @param {Stretch} stretch @param {Experiment} [experiment] the action with which it begins @returns {Story} */
 export function direct(lens, stretch, experiment) {
   const whole = new Run(lens, stretch);
   if (!experiment?.isRelevant) return {beats: finish(unprovoked(whole), whole), conclusion: [], next: [], end: 0};
-  const {question, time: end, conclusion, isOverdue, answer} = follow(experiment, whole);
-  const run = new Run(lens, {...stretch, end}, conclusion);
+  const {settled = 0} = stretch;
+  const {question, time, conclusion, isOverdue, answer} = follow(experiment, whole, settled);
+  const run = new Run(lens, {...stretch, end: isState(conclusion) ? Math.max(time, settled) : time}, conclusion);
+  const asker = (experiment.interrupted ?? experiment).request?.client;
   const own = ownStory(run);
   const isUntold = (/** @type {Sentence} */ {key}) => !own?.some(cue => cue.key === key);
-  const early = conclusion.filter(one => answer && answer.time < end && isEqual(one, answer.sentence));
+  const early = conclusion.filter(one => answer && answer.time < run.end && isEqual(one, answer.sentence));
   const answers = early
     .filter(isUntold)
-    .map(({key, params}) => ({from: answer?.time ?? end, key, params, phase: 'result', txn: params.txn}));
-  const told = [...(own ?? plainStory(run).filter(({from}) => from < end)), ...answers];
-  const middle = withSurprises(told, run, experiment.began);
-  const isOpened = own && experiment.asks.length > 0 && middle[0]?.from === experiment.began;
+    .map(({key, params}) => ({from: answer?.time ?? time, key, params, phase: 'result', txn: params.txn}));
+  const told = [...(own ?? plainStory(run).filter(({from}) => from < run.end)), ...answers];
+  const middle = withLooseEnds(withSurprises(told, run, experiment.began), run, asker);
+  const end = Math.min(run.end, Math.max(time, ...middle.map(({from, to = from}) => to + 1)));
+  const isOpened = own && experiment.asks.length > 0 && told.includes(middle[0]) && middle[0].from === experiment.began;
   const opening = isOpened
     ? []
     : [lastAnswer(experiment, run) ?? openingOf(question, experiment, middle[0] ?? {from: end})];
   const {client, txn} = middle.at(-1) ?? {};
   const ending = {from: end, phase: 'result', client};
-  const closing = conclusion
+  const closing = [...(settled ? unanswered(whole, asker).slice(0, 1) : []), ...conclusion]
     .filter(one => isUntold(one) && !early.includes(one))
     .map(({key, params, isSummary, slots}) => ({...ending, key, params, isSummary, slots, txn: params.txn ?? txn}));
   const next = conclusion.flatMap(one => one.next || []);
@@ -65,35 +73,65 @@ export function direct(lens, stretch, experiment) {
     beats: canShorten ? ended(closing.slice(0, -1)) : beats,
     conclusion,
     end,
+    client: asker,
     isOverdue,
     next: [...next, ...(experiment.asks.length ? REPAIRS : ['still', lens.invitations.ask.name])],
     isStuck: next.some(name => REPAIRS.includes(name)) || conclusion.some(({needsRepair}) => needsRepair),
   };
 }
 
-/** Finds the opening sentence of an action's story, and the first moment at which the action has a conclusion. A request that
- * the action has interrupted can have its `answer` long before. A service that is stuck may still answer from messages that
- * were in flight, so being stuck is the conclusion only if no answer comes. @param {Experiment} experiment @param {Run} run */
-function follow(experiment, run) {
+/**
+ * Adds what happens after a story's last beat until the cluster has settled.
+ * @param {Story} story @param {Lens} lens @param {Stretch} stretch @param {number} most beats in all
+ * @returns {WholeStory}
+ */
+export function withSequel(story, lens, stretch, most) {
+  const {settled = 0, began} = stretch;
+  const whole = new Run(lens, {...stretch, end: settled});
+  const beats = [...story.beats];
+  const result = beats.at(-1);
+  for (let time = result?.to ?? began; time < settled; ) {
+    const run = whole.part(time, settled);
+    const cues = withLooseEnds(unprovoked(run), run, story.client, beats);
+    if (!cues.length) break;
+    const more = finish(cues, run);
+    if (beats.length + more.length > most) return {...story, beats, result, isComplete: false};
+    beats.push(...more);
+    time = Math.max(time + 1, more[more.length - 1].to);
+  }
+  return {...story, beats, result, isComplete: true};
+}
+
+/** Whether a conclusion says how the cluster stands, and not what has just happened. Only situations have a weight.
+ * @param {Sentence[]} conclusion */
+const isState = conclusion => conclusion.slice(-1).some(last => last.isStatus || saysStuck(last) || 'weight' in last);
+
+/**
+ * Finds the opening sentence of an action's story, its conclusion, and the time since which that holds. Something that happens
+ * is the conclusion at once. A state is only if it lasts until the cluster has settled, and being stuck only if no answer comes
+ * at all. A request that the action has interrupted can have its `answer` long before.
+ * @param {Experiment} experiment @param {Run} run @param {number} settled
+ */
+function follow(experiment, run, settled) {
   /** @type {Sentence|undefined} */ let question;
   /** @type {{time: number, sentence: Sentence}|undefined} */ let answer;
-  let stuck;
+  /** @type {{time: number, conclusion: Sentence[]}|null} */ let found = null;
   for (const {time, events, view} of run.moments()) {
+    const isFinal = found && time > settled;
+    if (isFinal && !(experiment.isUnanswered && found?.conclusion.some(saysStuck))) break;
     experiment.advance(events, view, time);
-    if (time < experiment.given || (stuck && experiment.isUnanswered)) continue;
+    if (time < experiment.given || (isFinal && experiment.isUnanswered)) continue;
     question ??= experiment.question;
     const [sentence] = answer ? [] : [experiment.interrupted?.concludeAsk() ?? []].flat();
     if (sentence && !saysStuck(sentence)) answer = {time, sentence};
     const conclusion = experiment.conclude(false);
-    if (!conclusion) continue;
-    const found = {question, time, conclusion, isOverdue: false, answer};
-    if (!experiment.isUnanswered || !conclusion.some(saysStuck)) return found;
-    stuck = found;
+    if (!isEqual(conclusion, found?.conclusion)) found = conclusion && {time, conclusion};
+    if (conclusion && !isState(conclusion)) break;
   }
-  if (stuck) return stuck;
+  question ??= experiment.question;
+  if (found) return {...found, question, isOverdue: false, answer};
   experiment.advance([], run.sceneAt(run.end).view, run.end);
-  const conclusion = experiment.conclude(true) ?? [];
-  return {question: question ?? experiment.question, time: run.end, conclusion, isOverdue: true, answer};
+  return {question, time: run.end, conclusion: experiment.conclude(true) ?? [], isOverdue: true, answer};
 }
 
 /** The opening of a request that only waits for the answer to the one before, which is on its way.
@@ -110,7 +148,8 @@ function lastAnswer({request, given}, run) {
  * stands still, so that a second fault hits the same moment.
  * @param {Sentence} question @param {Experiment} experiment
  * @param {Pick<Cue, 'from'|'txn'|'cause'>} first what comes of it first @returns {Cue} */
-function openingOf({key, params}, {given, asks, interrupted, mishap}, {from, txn, cause}) {
+function openingOf({key, params}, {given, asks, interrupted, mishap}, {from, cause, ...first}) {
+  const txn = params.txn ?? first.txn;
   if (mishap) return {from: given, key, params, phase: 'fault', txn, message: mishap.id};
   const until = interrupted ? given : from;
   const timers = !asks.length && until > given && !cause?.message;

@@ -11,13 +11,15 @@ import {countWhile} from '../../core/sorted.js';
 export class Future {
   /** @param {import('../../core/wire.js').LookAhead} answer holds the events after `seq`, up to the time `now`
    * @param {string} branch */
-  constructor({seq, now, events, news}, branch) {
+  constructor({seq, now, events, news, settled = 0}, branch) {
     this.branch = branch;
     this.seq = seq;
     this.now = now;
     this.events = events.map(decodeEvent);
     /** Whether anything but routine happens in it. */
     this.hasNews = news;
+    /** The time at which all services have settled, also those that are left out. */
+    this.settled = settled;
     /** The view after each event, as far as one has been asked for. @type {View[]} */ this.views = [];
   }
 

@@ -5,10 +5,10 @@ import {reduce} from '../../core/reduce.js';
 import {COMPARISON} from '../../core/showing.js';
 import {Scene} from '../../lenses/situations/scene.js';
 import {compare} from './comparison.js';
-import {direct} from './director.js';
+import {direct, withSequel} from './director.js';
 import {Experiment} from './experiment.js';
 import {endOf} from './motion.js';
-import {beatsOf, flightsIn} from './timing.js';
+import {beatsOf, flightsIn, untilSettled} from './timing.js';
 
 /** @import {Ctx, Lens, View} from '../../types.js' */
 /** @import {Future} from './future.js' */
@@ -16,7 +16,7 @@ import {beatsOf, flightsIn} from './timing.js';
 /**
  * @typedef {object} Plan
  * @property {Beat[]} beats
- * @property {Record<string, import('./director.js').Story>} stories by service
+ * @property {Record<string, import('./director.js').WholeStory>} stories by service
  * @property {Origin} origin
  * @property {string} branch
  * @property {number} end the time of its last result
@@ -52,26 +52,34 @@ export function interruptions({store, lens}, origin) {
 
 /** The room takes no more in an origin. */
 const MAX_INTERRUPTED = 23;
+/** What follows a result is added to its story up to this length. Side by side nothing is, because the comparison of the
+ * results comes last. The rest is the next story. */
+const MAX_STORY_BEATS = 16;
 
 /** @param {Ctx} ctx @param {Origin} origin @param {Future} [future] without it, the stretch ends with the event `after`
  * @param {boolean} [compares] whether it ends with a comparison of two sides. Where they take turns, only the second does
  * @returns {Plan} */
-export function planOf({store, lenses, showing}, origin, future, compares = !showing.isByTurns) {
+export function planOf({store, lenses, showing, story}, origin, future, compares = !showing.isByTurns) {
   const {since, began, horizon, actions, after} = origin;
   const before = /** @type {View} */ (store.viewAt(since));
   const known = [...store.range(since + 1, future?.seq ?? after), ...(future?.events ?? [])];
   const events = known.filter(({time}) => time <= horizon);
-  const stretch = {before, events, began, end: horizon};
+  const settled = story?.hasMoves ? 0 : (origin.settled ?? 0); // in a challenge, letting time pass is the learner's move
+  const stretch = {before, events, began, end: horizon, settled};
   const names = showing.told ?? showing.names;
   const sides = (compares ? showing.names : names).map(name => {
     const lens = lenses.onStage(lenses.of(name));
-    return {name, lens, story: direct(lens, stretch, experimentOf(store, lens, actions))};
+    const told = direct(lens, stretch, experimentOf(store, lens, actions));
+    return {name, lens, story: withSequel(told, lens, stretch, showing.pair ? 0 : MAX_STORY_BEATS)};
   });
   const stories = Object.fromEntries(sides.filter(({name}) => names.includes(name)).map(it => [it.name, it.story]));
   const all = Object.values(stories);
   const tracks = Object.fromEntries(names.map(name => [name, stories[name].beats]));
   const onStage = events.filter(({service}) => names.includes(lenses.of(service).service));
-  const beats = beatsOf(tracks, began, flightsIn({...stretch, events: onStage}, lenses), store.transport.speed);
+  const {speed} = store.transport;
+  const toResult = beatsOf(tracks, began, flightsIn({...stretch, events: onStage}, lenses), speed);
+  const isComplete = all.every(it => it.isComplete);
+  const beats = isComplete ? untilSettled(toResult, settled, speed) : toResult;
   const comparison = compares && compare(sides, stretch);
   return {
     beats: comparison ? [...beats, ...closingBeat(beats, names[0], comparison)] : beats,
@@ -79,7 +87,7 @@ export function planOf({store, lenses, showing}, origin, future, compares = !sho
     origin,
     branch: store.branch,
     end: Math.max(...all.map(({end}) => end)),
-    isStuck: all.some(({isStuck}) => isStuck),
+    isStuck: isComplete && all.some(({isStuck}) => isStuck),
     isOverdue: all.some(({isOverdue}) => isOverdue),
   };
 }

@@ -438,7 +438,13 @@ export class RoomPlayer extends StagePlayer {
 
   /** The invitations that are the natural next question, once the result is on screen. @param {string} service */
   suggestions(service) {
-    return (this.isLast && this.plan?.stories[service]?.next) || [];
+    return (this.hasResult(service) && this.plan?.stories[service]?.next) || [];
+  }
+
+  /** Whether the story has come to its result, which other beats may follow. @param {string} service */
+  hasResult(service) {
+    const [result, shown] = [this.plan?.stories[service]?.result, super.narrationOf(service)];
+    return this.isLast || Boolean(result && shown && (shown === result || shown.from > result.from));
   }
 }
 

@@ -6,7 +6,8 @@ import {countWhile} from '../../core/sorted.js';
 import {Scene} from '../../lenses/situations/scene.js';
 
 /** @import {Event as TraceEvent, Fields, Lens, Sentence, View} from '../../types.js' */
-/** The events after `before`, from `began` up to `end`. @typedef {{before: View, events: TraceEvent[], began: number, end: number}} Stretch */
+/** The events after `before`, from `began` up to `end`. The cluster has `settled` at some time in it, if that is known.
+ * @typedef {{before: View, events: TraceEvent[], began: number, end: number, settled?: number}} Stretch */
 /** A rule that a node has applied. @typedef {{rule: string, node: string, data: Fields, time: number}} Applied */
 /** @typedef {{id: number, src: string, time: number} & ReturnType<typeof bodyOf.send>} Sent */
 
@@ -51,6 +52,12 @@ export class Run {
   sceneAt(time) {
     const count = countWhile(this.events, event => event.time <= time);
     return count ? new Scene(this.views[count - 1], this.lens) : this.before;
+  }
+
+  /** The part after one time, up to another. @param {number} began @param {number} end */
+  part(began, end) {
+    const events = this.events.filter(({time}) => time > began);
+    return new Run(this.lens, {before: this.sceneAt(began).view, events, began, end});
   }
 
   /** The first group of messages of that kind that a node sends at one moment, from a time on.

@@ -57,6 +57,9 @@ function farSpanOf({store, lens}) {
   return wait > FAR_SPAN_US && wait + FAR_SPAN_US <= MAX_SPAN_US ? wait + FAR_SPAN_US : FAR_SPAN_US;
 }
 
+/** The part of an origin that comes from its look-ahead. @param {Future} future */
+const extentOf = ({now, seq, settled}) => ({horizon: now, after: seq, settled});
+
 /** Fetches the part of a story's past that the page does not hold. @param {Ctx['store']} store @param {Origin} origin */
 function fetchPast(store, {since, actions}) {
   const first = Math.max(1, store.oldest, Math.min(since, ...actions.map(([seq]) => seq - 1)));
@@ -75,7 +78,7 @@ async function action(player, {events, branch, ahead}, isWanted) {
   if (!ahead) return behind(player, origin, isWanted);
   const inLecture = store.people.inClass && !store.isPrivate ? interruptions(ctx, origin) : [];
   const cut = (/** @type {Future} */ future) => {
-    const planFrom = (/** @type {Origin} */ it) => planOf(ctx, {...it, horizon: future.now, after: future.seq}, future);
+    const planFrom = (/** @type {Origin} */ it) => planOf(ctx, {...it, ...extentOf(future)}, future);
     const plan = inLecture.map(planFrom).find(it => !it.isOverdue) ?? planFrom(origin); // a client may wait for ever
     return {outcome: /** @type {const} */ ('leading'), plan, future};
   };
@@ -117,7 +120,7 @@ async function upcoming(player, _, isWanted) {
   const before = isWanted() && place === player.place && store.viewAt(since);
   if (!before) return NOTHING;
   const began = since ? Math.max(before.time, Math.min(store.now, future.events[0]?.time ?? 0)) : 0;
-  const plan = planOf(ctx, {since, began, horizon: future.now, actions: [], after: future.seq}, future);
+  const plan = planOf(ctx, {since, began, actions: [], ...extentOf(future)}, future);
   if (plan.beats.length) lookout.uneventful = null;
   const earlier = player.plan;
   if (!plan.beats.length || !earlier || earlier.beats.length + plan.beats.length > MAX_JOINED_BEATS)

@@ -2,6 +2,7 @@
 
 import {bodyOf} from '../../core/events.js';
 import {weightOf} from '../stage/weight.js';
+import {endOf} from './motion.js';
 
 /** @import {Beat, Narration, Segment} from './types.js' */
 /** @typedef {[start: number, end: number]} Span */
@@ -64,6 +65,15 @@ export function beatsOf(tracks, began, flights, speed) {
     for (const {left} of resting) left.shift();
     start = end;
   }
+}
+
+/** Lets the last beat run on, under its sentence, until the cluster has settled.
+ * @param {Beat[]} beats @param {number} settled @param {number} speed the room's usual one @returns {Beat[]} */
+export function untilSettled(beats, settled, speed) {
+  const last = beats.at(-1);
+  if (!last || settled <= endOf(last)) return beats;
+  /** @type {Segment} */ const rest = [settled, Math.max(speed, (settled - endOf(last)) / 1e6 / SILENCE_S)];
+  return [...beats.slice(0, -1), {...last, segments: [...last.segments, rest]}];
 }
 
 /** A beat's segments: slow while messages fly, and quick in between. @param {Span} span @param {Narration[]} narrations @param {Span[]} flights

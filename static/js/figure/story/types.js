@@ -49,8 +49,9 @@
 
 /** The stretch of trace that a story is cut from: the events after `since`, up to the time `horizon`. Those after the event
  * `after` came from a look-ahead. `actions` has the first and last event of the story's commands, and then of the earlier
- * commands that these interrupted.
- * @typedef {{since: number, began: number, horizon: number, actions: [number, number][], after: number}} Origin */
+ * commands that these interrupted. The story runs on to the time `settled`; without one, it ends with its result.
+ * @typedef {{since: number, began: number, horizon: number, actions: [number, number][], after: number,
+ *   settled?: number}} Origin */
 
 /** A beat under the names that it has on the socket.
  * @typedef {{start: number, legs: Segment[], beats: Record<string, Narration>}} WireBeat */

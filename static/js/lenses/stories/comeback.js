@@ -15,11 +15,12 @@ const TRUNCATES = ['append-truncated', 'truncate'],
 /** A sentence names at most this many deleted entries. */
 const MOST_NAMED = 2;
 
+/** @param {Scene} scene @param {string} id */
+const leads = (scene, id) => scene.up.includes(id) && scene.lens.standing(scene.state(id)) === 'leads';
+
 /** @param {Run} run @returns {Cue[]} */
 export function comeback(run) {
-  const {before, lens} = run;
-  const leads = (/** @type {Scene} */ scene, /** @type {string} */ id) =>
-    scene.up.includes(id) && lens.standing(scene.state(id)) === 'leads';
+  const {before} = run;
   const old = before.up.filter(id => leads(before, id));
   const yields = run.applied.find(
     ({node, time, rule}) => old.includes(node) && rule !== 'recovered' && !leads(run.sceneAt(time), node),
@@ -82,7 +83,7 @@ function catchingUp(run) {
     const scene = run.sceneAt(since - 1);
     const missed = without(logIn(scene, leader), logIn(scene, node));
     const caught = SNAPSHOTS.includes(rule) ? offer : arrivalOf(run, offer, missed);
-    if (!caught || !run.sceneAt(caught.time).up.includes(leader)) continue; // its last message can outlast a leader
+    if (!caught || !leads(run.sceneAt(caught.time), leader)) continue; // its last message can outlast a leader
     const has = logIn(run.sceneAt(caught.time), node);
     const cells = cellsOf(node, without(has, without(has, missed)));
     const check = failedCheck(run, offer);

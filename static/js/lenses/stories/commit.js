@@ -68,9 +68,24 @@ export function commit(run) {
   const asked = op ? asking(run, op, 'commit.ask', {amount: Math.abs(Number(op.value))}, begun?.time) : [];
   if (!txn) return asked;
   const it = new Transaction(run, txn);
+  const retry = begun && op ? retrying(it, begun, op) : [];
+  if (retry.length) return retry;
   const cues = [...voting(it), ...deciding(it), ...withoutCoordinator(it), ...(run.isConcluded ? [] : outcome(it))];
   if (!run.isConcluded && cues.length) cues.unshift(...underWay(it));
   return [...asked, ...cues.map(one => ({...one, txn, board: true}))];
+}
+
+/** A request that has waited gets a new transaction, however an earlier one has ended. Its rounds are the usual ones, so they
+ * share a beat. @param {Transaction} it @param {import('../../figure/story/run.js').Applied} begun @param {Fields} op
+ * @returns {Cue[]} */
+function retrying(it, begun, {client}) {
+  const {run, txn, coordinator} = it;
+  const [result] = run.isConcluded ? [] : outcome(it);
+  if (!result || !(run.sceneAt(begun.time).waiting.find(one => one.client === client)?.s.attempts > 1)) return [];
+  if (run.by(client, 'issue', 0, begun.time).length) return [];
+  const subject = [coordinator, ...it.participants];
+  const retry = cue(begun, 'request', 'commit.retry', {client, coordinator}, {to: result.from, subject});
+  return [...retry, result].map(one => ({...one, txn, client, board: true}));
 }
 
 /** @param {string[]} nodes @returns {import('../../figure/story/types.js').Cells} */

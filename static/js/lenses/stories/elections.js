@@ -37,7 +37,13 @@ export function raftElection(run, won) {
   const requests = flying(run.wave(own, 'RequestVote'), helpersIn(slots));
   return [
     ...split,
-    ...cue(own, 'candidate', split.length ? 'raft.asks.again' : 'raft.asks', {node, term}, {...requests, slots}),
+    ...cue(
+      of > 1 ? own : undefined,
+      'candidate',
+      split.length ? 'raft.asks.again' : 'raft.asks',
+      {node, term},
+      {...requests, slots},
+    ),
     ...(refusal ? refusing(run, refusal, candidacies, own) : []),
     ...voting(run, won, inTerm, slots),
     ...cue(won, 'leader', 'conclusion.elected.raft', {leader: node, need: quorum.length, of, era: term}, {slots}),

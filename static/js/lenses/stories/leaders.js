@@ -3,8 +3,9 @@
 import {entryAt} from '../boards/logs.js';
 import {votersOf} from '../situations/raft.js';
 import {comeback} from './comeback.js';
-import {isSameRequest} from './cues.js';
+import {cue, isSameRequest} from './cues.js';
 import {ballotElection, electionsIn, raftElection} from './elections.js';
+import {cellsOf, logIn} from './logs.js';
 import {write} from './replication.js';
 
 export {candidaciesOf, promising} from './elections.js';
@@ -44,6 +45,7 @@ const MULTI_PAXOS = {
 /** @param {Run} run @returns {Cue[]} */
 export const raft = run => [
   ...electionsIn(run, 'become-leader').flatMap(won => raftElection(run, won)),
+  ...run.all('commit').flatMap(commit => inherited(run, commit)),
   ...write(run, RAFT, votersOf(run.before)),
   ...comeback(run),
 ];
@@ -54,6 +56,20 @@ export const multiPaxos = run => [
   ...write(run, MULTI_PAXOS, run.before.members),
   ...comeback(run),
 ];
+
+/** Copies never commit an entry of an earlier term: the leader's own entry after it does (Raft, §5.4.2 and figure 8). That is
+ * told where no server knew of a commit before, because there was none or because all have restarted.
+ * @param {Run} run @param {Applied} commit @returns {Cue[]} */
+function inherited(run, commit) {
+  const {node: leader, time, data} = commit;
+  const before = run.sceneAt(time - 1);
+  const known = Math.max(0, ...before.up.map(id => before.state(id).commitIndex));
+  const entries = logIn(run.sceneAt(time), leader).filter(({index}) => index > known && index <= data.index);
+  const old = entries.filter(({era, label}) => era < data.term && label !== '∅');
+  if (!old.length || entries.at(-1)?.era !== data.term) return [];
+  const key = old.length > 1 ? 'raft.inherits.several' : 'raft.inherits';
+  return cue(commit, 'commit', key, {leader, value: old[0].label}, {cells: cellsOf(leader, entries), board: true});
+}
 
 /** The consistency check, with the entries that it compares (Raft, §5.3). The first entry of a log has none before it, and
  * a follower with a seeded bug does not check.

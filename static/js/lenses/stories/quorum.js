@@ -15,7 +15,7 @@ export function quorum(run) {
   const op = requestIn(run);
   const cues = op ? [...(op.op === 'put' ? write(run, op) : read(run, op)), ...result(run, op)] : [];
   const repair = repairing(run, cues[0]?.from ?? 0);
-  return [...cues, ...repair].map(one => ({...one, board: true, client: op?.client}));
+  return [...cues, ...repair, ...handingOver(run)].map(one => ({...one, board: true, client: op?.client}));
 }
 
 /** A repair erases the evidence of a stale read, so it has a beat of its own. A coordinator repairs itself without a message.
@@ -26,6 +26,14 @@ function repairing(run, since) {
     .find(({rule, node, data, time}) => time >= since && (rule === 'repaired' || data.replica === node));
   const key = repaired?.rule === 'repaired' ? 'quorum.repaired' : 'quorum.repaired.itself';
   return cue(repaired, 'repair', key, {replica: repaired?.node, node: repaired?.data.by ?? repaired?.node});
+}
+
+/** A replica gets a value without any request: from its stand-in, or by anti-entropy. @param {Run} run @returns {Cue[]} */
+function handingOver({events}) {
+  const event = events.find(({why}) => why.some(([rule]) => rule === 'comes-home' || rule === 'exchanged'));
+  return event
+    ? [{from: event.time, key: '', params: {}, phase: 'repair', event: event.seq, subject: [event.node]}]
+    : [];
 }
 
 /** What the coordinator of a request does, up to its answer. @param {Run} run @param {Fields} op @param {'write'|'read'} kind */
@@ -91,7 +99,7 @@ function meeting(run, {client, key}, reached, slots) {
   if (![...readers, ...write.quorum].every(id => replicas.includes(id))) return []; // stand-ins promise nothing
   const nodes = readers.filter(id => write.quorum.includes(id)).sort();
   const kind = slots.need + write.level > n ? 'meets' : nodes.length ? 'meets.luck' : 'apart';
-  const params = {nodes: nodes.slice(0, MOST_NAMED), sum: `${slots.need}+${write.level}`, n};
+  const params = {nodes: nodes.slice(0, MOST_NAMED), sum: `${slots.need}+${write.level}`, n, w: write.level};
   const subject = nodes.length ? nodes : [...readers, ...write.quorum];
   return cue(reached, 'confirm', `quorum.${kind}`, params, {subject, slots});
 }

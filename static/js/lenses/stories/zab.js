@@ -3,6 +3,7 @@
 import {zxidText} from '../boards/zab.js';
 import {SEQUENTIAL, shortPrefix} from '../requests.js';
 import {votersOf} from '../situations/zab.js';
+import {holderOf} from '../situations/zookeeper.js';
 import {comeback} from './comeback.js';
 import {cue, flying, helpersIn, slotsOf} from './cues.js';
 import {candidaciesOf, electionsIn} from './elections.js';
@@ -40,7 +41,13 @@ function loggedBy(run, {data}, acks) {
 export const zab = run => [...elections(run), ...write(run, BROADCAST, votersOf(run.before)), ...comeback(run)];
 
 /** @param {Run} run @returns {Cue[]} */
-export const zookeeper = run => [...elections(run), ...change(run), ...expiry(run), ...comeback(run)];
+export const zookeeper = run => [
+  ...elections(run),
+  ...reconnection(run),
+  ...change(run),
+  ...expiry(run),
+  ...comeback(run),
+];
 
 /** @param {Run} run */
 const elections = run => electionsIn(run, 'established').flatMap(won => election(run, won));
@@ -110,6 +117,22 @@ function expiry(run) {
     ...cue(deleted, 'commit', 'zookeeper.deletes', {client, count: paths.length}),
     ...cue(news, 'commit', 'zookeeper.notifies', {client: news?.dst, server: news?.src}, flying(news ? [news] : [])),
   ];
+}
+
+/** A client connects again with the session that it had. Of several, the one that holds a lock is told.
+ * @param {Run} run @returns {Cue[]} */
+function reconnection(run) {
+  const {client: service} = run.lens;
+  const resumed = run.all('session-established').filter(({node, time, data}) => {
+    return run.sceneAt(time - 1).view.nodes[node]?.services[service].state.session === Number(data.session);
+  });
+  const holder = resumed.find(({node, time, data}) => {
+    const scene = run.sceneAt(time);
+    return holderOf(scene.state(data.server), scene.view, service) === node;
+  });
+  const {node: client, data} = holder ?? resumed.at(-1) ?? {};
+  const key = holder ? 'zookeeper.reconnects.lock' : 'zookeeper.reconnects';
+  return cue(holder ?? resumed.at(-1), 'repair', key, {client, server: data?.server});
 }
 
 /** A change of the tree. Opening and closing a session are proposals too, but nobody has asked for those.

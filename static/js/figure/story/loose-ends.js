@@ -1,0 +1,72 @@
+/** What was under way when a story began, and must not end unseen in any protocol: messages in flight, and open requests. */
+
+import {ENDS, bodyOf} from '../../core/events.js';
+import {noAnswer} from '../../lenses/conclusions/saying.js';
+import {cue} from '../../lenses/stories/cues.js';
+import {WORTH_TELLING} from '../stage/weight.js';
+
+/** @import {Event as TraceEvent} from '../../types.js' */
+/** @import {Run} from './run.js' */
+/** @import {Cue} from './types.js' */
+
+/** A message that is on its way for longer than this is late. */
+const LATE_US = 100_000;
+/** A beat shows this last part of a message's flight. */
+const APPROACH_US = 40_000;
+
+/** Adds a straggler, and the end of each open request that has no cue.
+ * @param {Cue[]} cues @param {Run} run @param {string} [asker] the client of whom the conclusion speaks
+ * @param {Cue[]} [earlier] what has been told before this run */
+export function withLooseEnds(cues, run, asker, earlier = []) {
+  const told = [...earlier, ...cues];
+  const results = told.filter(({phase}) => /(result|commit)$/.test(phase));
+  const served = [asker, ...results.map(({client, params}) => params.client ?? client)];
+  const endings = openRequests(run).flatMap(it => (it.ending && !served.includes(it.client) ? endOf(it.ending) : []));
+  return [...straggler(run, told), ...cues, ...endings].sort((a, b) => a.from - b.from);
+}
+
+/** A sentence for each other client whose request gets no answer in the whole run. @param {Run} run @param {string} [asker] */
+export const unanswered = (run, asker) =>
+  openRequests(run)
+    .filter(({client, ending}) => !ending && client !== asker && !run.lens.takesLong)
+    .filter(({client}) => run.sceneAt(run.end).waiting.some(it => it.client === client))
+    .map(({client}) => noAnswer({client}));
+
+/** An answer is told in the words of its rule. @param {TraceEvent} event @returns {Cue[]} */
+function endOf(event) {
+  const {node: client, time, seq, why} = event;
+  const more = {client, subject: [client], board: true};
+  if (why.some(([rule]) => rule === 'timed-out')) return cue(event, 'result', 'gives-up', {client}, more);
+  return [{from: time, key: '', params: {}, phase: 'result', event: seq, ...more}];
+}
+
+/** The first message in flight that changes a server although nobody expects it any more: its sender has crashed, or it is
+ * late. @param {Run} run @param {Cue[]} told @returns {Cue[]} */
+function straggler(run, told) {
+  for (const event of run.events.filter(it => it.kind === 'deliver' && changesServer(it, run))) {
+    const message = run.before.view.messages[bodyOf.deliver(event).id];
+    if (!message) continue;
+    const {id, src, dst, sent} = message;
+    const from = Math.max(run.began, event.time - APPROACH_US);
+    const hasCrashed = [run.before, run.sceneAt(from)].some(({view}) => view.nodes[src]?.status === 'crashed');
+    if (!hasCrashed && event.time - sent <= LATE_US) continue;
+    const key = hasCrashed ? 'straggler.crashed' : 'straggler.late';
+    if (told.some(it => it.key === `beat.${key}` && it.params.src === src)) continue;
+    const isMinor = run.lens.message(message).small; // a heartbeat brings no data
+    const more = {message: id, to: Math.floor((from + event.time) / 2), board: true, isMinor};
+    return cue({time: from}, 'story', key, {src, dst}, more);
+  }
+  return [];
+}
+
+/** @param {TraceEvent} event @param {Run} run */
+const changesServer = ({service, why, patch}, {lens}) =>
+  service === lens.service && patch.length > 0 && why.some(([rule, data]) => lens.weight(rule, data) >= WORTH_TELLING);
+
+/** The clients that waited when the run began, each with the event that ends its request, if the run has one.
+ * @param {Run} run */
+const openRequests = ({before, events}) =>
+  before.waiting.map(({client}) => ({
+    client,
+    ending: events.find(({node, why}) => node === client && why.some(([rule]) => ENDS.includes(rule))),
+  }));

@@ -1,0 +1,149 @@
+"""A story ends when the cluster has settled, and tells what has changed until then."""
+
+from __future__ import annotations
+
+from collections.abc import Iterator
+from itertools import product
+
+import pytest
+
+from app.sim.config import read_config
+from tests.judge.runs import LIVE
+from tests.rooms.people import make_room
+from tests.sweeping import sampled
+from tests.visitors.sequences import Experimenter, run_sequence
+from tests.visitors.test_stories import NODES, arrive, watch_until
+from tests.visitors.visitors import Browser, Visitor, browsing
+
+
+@pytest.fixture(scope="module")
+def browser() -> Iterator[Browser]:
+    with browsing() as running:
+        yield running
+
+
+def live(browser: Browser, service: str) -> Experimenter:
+    return Experimenter(arrive(browser, service, speed="double"))
+
+
+def after(browser: Browser, service: str, commands: list[str | int], **config: object) -> Experimenter:
+    """A room in which these commands were given without a story, as in a lesson. A number lets so many
+    microseconds pass."""
+    room = make_room(read_config({"services": [service], "nodes": 3, "clients": 2} | config))
+    line = room.tree.current.timeline
+    for command in (1_000_000, *commands):
+        line.advance(line.time + command) if isinstance(command, int) else line.execute(command)
+    return Experimenter(Visitor(room, browser, service, speed="double", led=True))
+
+
+def check(it: Experimenter) -> None:
+    assert (it.unsettled, it.visitor.untrue) == ({}, {}), it.visitor.given
+
+
+@pytest.mark.parametrize(("service", "seed"), sampled([*product(LIVE, range(20))], [("2pc", 1)]))
+def test_four_faults_and_repairs_each_end_settled(browser: Browser, service: str, seed: int) -> None:
+    check(run_sequence(live(browser, service), seed))
+
+
+def write_without_two(it: Experimenter) -> tuple[str, list[str]]:
+    leader, *absent = it.servers[:3]
+    for name in absent:
+        it.do(("node.crash", name))
+    it.do("still")
+    return leader, absent
+
+
+@pytest.mark.slow
+def test_a_restarted_follower_gets_no_entry_from_nowhere(browser: Browser) -> None:
+    it = live(browser, "raft")
+    leader, absent = write_without_two(it)
+    it.do(("node.crash", leader))
+    assert not [m for m in it.line.view()["messages"].values() if m["src"] == leader]
+    it.begin(("node.restart", absent[0]))
+    it.do(("node.restart", absent[1]))
+    assert it.servers[0] not in absent
+    check(it)
+
+
+@pytest.mark.slow
+def test_after_a_quick_restart_the_old_leaders_message_is_told(browser: Browser) -> None:
+    it = live(browser, "raft")
+    leader, follower = it.servers[:2]
+    it.do(("node.crash", follower))
+    it.begin("still")
+    watch_until(it.visitor, "beat.copies")
+    it.begin(("node.crash", leader))
+    it.do(("node.restart", follower))
+    assert it.beats[1] == "beat.straggler.crashed"
+    check(it)
+
+
+@pytest.mark.slow
+def test_an_entry_of_an_earlier_term_is_committed_by_the_leaders_own(browser: Browser) -> None:
+    it = live(browser, "raft")
+    it.begin("write")
+    watch_until(it.visitor, "beat.copies")
+    it.do("crash-leader")
+    assert "beat.raft.inherits" in it.beats
+    assert "conclusion.committed" not in it.beats
+    check(it)
+
+
+@pytest.mark.slow
+def test_entries_survive_the_crash_of_all(browser: Browser) -> None:
+    it = live(browser, "raft")
+    for name in NODES:
+        it.do(("node.crash", name))
+    it.do("restart-all")
+    assert "beat.raft.inherits.several" in it.beats
+    check(it)
+
+
+@pytest.mark.parametrize("shown", sampled(["raft", "zookeeper"], 1))
+def test_zookeeper_stops_without_a_majority_on_any_tab(browser: Browser, shown: str) -> None:
+    it = live(browser, shown)
+    it.begin(("node.crash", "n2"))
+    it.begin(("node.crash", "n3"))
+    it.do(("node.crash", "n4"))
+    nodes = it.line.view()["nodes"]
+    assert {nodes[name]["services"]["zookeeper"]["state"]["role"] for name in ("n1", "n5")} == {"looking"}
+    assert ("beat.yields.alone" in it.beats) == (shown == "zookeeper")
+    check(it)
+
+
+def test_a_client_keeps_its_session_and_lock_through_an_election(browser: Browser) -> None:
+    it = after(browser, "zookeeper", ["tell c1 run lock /lock 600000", 1_000_000])
+    it.do(("node.crash", it.servers[0]))
+    assert it.beats[-1] == "beat.zookeeper.reconnects.lock"
+    check(it)
+
+
+@pytest.mark.slow
+def test_a_retry_is_told_as_a_new_transaction(browser: Browser) -> None:
+    it = live(browser, "3pc")
+    it.do("crash-after-votes")
+    it.do(("node.restart", "n1"))
+    assert "beat.commit.retry" in it.beats
+    check(it)
+
+
+def test_each_client_that_waited_gets_its_result(browser: Browser) -> None:
+    it = after(browser, "quorum", ["request c1 put x second at n1", "request c2 get x at n1"])
+    it.do(("node.crash", "n1"))
+    assert all(any(client in said for said in it.visitor.said[-3:]) for client in ("c1", "c2"))
+    check(it)
+
+
+def test_a_client_that_keeps_waiting_is_named(browser: Browser) -> None:
+    it = after(browser, "raft", ["crash n1", "request c2 put x 1"])
+    it.do(("node.crash", "n2"))
+    assert "conclusion.no-answer" in it.beats
+    check(it)
+
+
+def test_a_slow_copy_arrives_in_a_beat_of_its_own(browser: Browser) -> None:
+    it = after(browser, "quorum", ["link n1 -> n3 delay 300ms"])
+    it.visitor.look_for(0.5)
+    it.do("write")
+    assert it.beats[-2:] == ["conclusion.quorum.written", "beat.straggler.late"]
+    check(it)
