@@ -157,9 +157,9 @@ def test_a_server_that_lags_is_seen_beside_the_leader(znodes: Page, room: Room) 
     room.command("pause n1")
     room.command("tell c1 zk 'create /late'")
     page.locator(".z-explorer select").select_option("n1")
-    expect(row(page, "/late")).to_contain_text("leader only")
+    expect(row(page, "/late")).to_contain_text("missing here")
     room.command("resume n1")
-    expect(row(page, "/late")).not_to_contain_text("leader only")
+    expect(row(page, "/late")).not_to_contain_text("missing here")
 
 
 def test_the_shell_completes_runs_and_shows_what_a_line_did(znodes: Page) -> None:
