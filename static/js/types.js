@@ -250,6 +250,7 @@
  * @property {(nodes: number) => number} majority how many of so many nodes make a majority; 0 where none decides
  * @property {(states: Fields[]) => number} [voters] of how many a majority decides, where that is not all nodes
  * @property {(id: string, states: Fields[]) => boolean} [isVoter] whether a node counts towards that majority
+ * @property {(ids: string[], states: Fields[]) => boolean} [isQuorum] whether these nodes suffice, where one count does not decide it
  * @property {(id: string, states: Fields[]) => boolean} [isOutsider] whether the cluster's configuration lacks a node
  * @property {(nodes: number, seed: number, i18n: I18n, view: View) => string} [facts] what stands in the stage's corner, where a majority is not what counts
  * @property {(state: Fields) => number} era what its colour cycles with; 0 for none
@@ -353,7 +354,8 @@
  * @property {string} name
  * @property {string} icon
  * @property {(now: ClusterNow) => string[]|string} run the commands it stands for, or the key of the reason why not now
- * @property {{when: (now: ClusterNow) => boolean, run: (now: ClusterNow) => string[]}} [then] what follows, and when
+ * @property {{when: (now: ClusterNow) => boolean, run: (now: ClusterNow) => string[], leaps?: boolean}} [then] what follows
+ *   its request, and when. With `leaps`, the room skips to that moment
  * @property {(now: ClusterNow) => boolean} [isReady] its precondition: the room runs on until that holds, and then the commands are given
  * @property {(now: ClusterNow) => Fields} [params] what fills its label
  * @property {(now: ClusterNow) => boolean} [isFutile] whether it leads nowhere, and so is not suggested; by default, while the service is stuck

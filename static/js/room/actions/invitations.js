@@ -150,7 +150,10 @@ export function toAction(lens, invitation, asks) {
       if (found.some(text => ASKS.test(text))) asks();
       await experiment(ctx, found, readiness === 'later');
       await keepPlaying(ctx);
-      if (invitation.then) follow(ctx, lens, invitation.then);
+      const {then} = invitation;
+      if (!then || !found.some(text => ASKS.test(text))) return;
+      if (then.leaps && tellsStories(ctx)) await leapToRest(ctx, lens, then);
+      else follow(ctx, lens, then);
     },
   };
 }
@@ -177,6 +180,17 @@ async function untilReady(ctx, lens, invitation) {
   if (!isDue(view) || !isPossible(invitation, clusterNow(ctx, lens, view))) player.cancel();
   if (!isDue(view)) ctx.actions.notice(ctx.i18n.t('invitation.busy'));
   return isDue(view) ? 'later' : 'never';
+}
+
+/** Skips to the moment for the rest of an invitation, which a viewer could otherwise step over.
+ * @param {Ctx} ctx @param {Lens} lens @param {NonNullable<Invitation['then']>} then */
+async function leapToRest(ctx, lens, then) {
+  const player = await playerOf(ctx).catch(failAsOffline);
+  if (!(await player.leapTo(view => then.when(clusterNow(ctx, lens, view))))) return;
+  const now = clusterNow(ctx, lens, viewToActOn(ctx));
+  if (then.when(now)) return experiment(ctx, then.run(now), true);
+  player.cancel();
+  ctx.actions.notice(ctx.i18n.t('invitation.busy'));
 }
 
 /** The rest of an invitation, as soon as its moment has come. At a quick pace that is over before the page knows of it.
