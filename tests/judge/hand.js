@@ -58,6 +58,7 @@ class Page {
     playhead.addView(this.witness);
     store.subscribe(what => what === 'snapshot' && ctx.showing.settle());
     ctx.connection.open();
+    ctx.connection.watchdog?.stop(); // its timer would run on the real clock
     this.socket = ctx.connection.socket;
     this.socket.onopen();
   }

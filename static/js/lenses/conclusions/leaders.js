@@ -144,7 +144,7 @@ function committed(experiment, kind) {
   if (!request || !answer || !impliesMajority(request.op, lens)) return plainAnswer(experiment);
   const voters = kind.voters(scene);
   const {server} = answer.data;
-  return say(committedKey(scene, server), {...request, server, of: voters.length, need: majority(voters)});
+  return say(committedKey(scene, server, request), {...request, server, of: voters.length, need: majority(voters)});
 }
 
 export const raft = withLeader({

@@ -70,9 +70,15 @@ export const allHearALeader = (scene, leaders) => scene.up.every(id => leaders.s
 /** @param {string[]} voters */
 export const majority = voters => Math.floor(voters.length / 2) + 1;
 
-/** The conclusion of a write whose answer comes from this server. @param {Scene} scene @param {string} server */
-export const committedKey = ({view}, server) =>
-  view.nodes[server]?.status === 'crashed' ? 'committed.sent' : 'committed';
+/** The conclusion of a write whose answer comes from this server. Raft does not commit an entry of an earlier term by counting
+ * its copies (§5.4.2). @param {Scene} scene @param {string} server @param {import('../../types.js').Fields} [request] */
+export function committedKey(scene, server, {client, serial} = {}) {
+  if (scene.view.nodes[server]?.status === 'crashed') return 'committed.sent';
+  const {log = [], currentTerm} = scene.state(server);
+  const entry =
+    client && log.find((/** @type {any} */ it) => it?.command?.client === client && it.command.serial === serial);
+  return entry && entry.term < currentTerm ? 'committed.earlier' : 'committed';
+}
 
 /** Whether the answer to this request means that a majority has stored it. With a seeded bug, the leader's count can be wrong,
  * and an option lets it answer without counting.
