@@ -1,7 +1,7 @@
 """Repairs the room that is there for everybody, once whoever broke something in it has gone.
 
 An operator would do the same, one thing after the other. The commands are ordinary ones, so they stand in the
-journal, and whoever looks sees them. Data and sessions stay.
+journal, and whoever looks sees them. Data and sessions stay. Dead clients that had joined leave.
 """
 
 from __future__ import annotations
@@ -18,7 +18,8 @@ from app.sim.commands import Command
 from app.sim.errors import Refused
 from app.sim.events import Sent
 from app.sim.grammar import parse
-from app.sim.process import CRASHED, PAUSED
+from app.sim.process import CRASHED, PAUSED, UP, Machine
+from protocols.zookeeper.client_state import ClientState
 
 GONE = 15.0
 """Seconds on the wall after which somebody who has left does not just load the page again."""
@@ -111,6 +112,8 @@ class Repairs:
             yield f"link * -> * delay {self._config.network.delay} loss {usual.loss}"
         for machine in cluster.machines.values():
             if machine.joined:
+                if _is_dead(machine):
+                    yield f"leave {machine.name}"
                 continue
             if machine.status in (CRASHED, PAUSED):
                 yield f"{'restart' if machine.status == CRASHED else 'resume'} {machine.name}"
@@ -119,6 +122,14 @@ class Repairs:
             if machine.rate != 1:
                 yield f"clock {machine.name} 1"
         yield from _releases(cluster)
+
+
+def _is_dead(client: Machine) -> bool:
+    """Return whether a client is down, or was only there for a ZooKeeper session that has ended."""
+    return client.status != UP or all(
+        isinstance(s, ClientState) and s.connection and s.phase == "closed" and not (s.tasks or s.outside)
+        for s in (p.state for p in client.processes)
+    )
 
 
 def _releases(cluster: Cluster) -> Iterator[str]:

@@ -12,7 +12,7 @@ from app.rooms.repairs import FORGOTTEN, GONE
 from app.rooms.room import Room
 from app.rooms.story import Story
 from app.settings import Settings
-from app.sim.config import ClusterConfig
+from app.sim.config import ClusterConfig, read_config
 from app.sim.process import UP
 from app.sim.timeline import Timeline
 from tests.rooms.people import TOKEN, join
@@ -157,3 +157,18 @@ def test_faults_are_repaired_when_everybody_who_acted_has_started_over(is_alone:
     person.ask(wire.Transport(1, action="pause"))
     wait(room, 1)
     assert (room.tree.current.cluster.machines["n1"].status == UP) == is_alone
+
+
+async def test_dead_clients_leave_and_the_others_stay() -> None:
+    settings, line = Settings(), Timeline(read_config({"services": ["zookeeper"], "nodes": 3, "clients": 1}))
+    room = Room(Record.begin("r", {}, line, TOKEN, settings.max_branches), settings, Metrics(), TOKEN, True)
+    for commands in (
+        [f"join {name}" for name in ("crashed", "closed", "working", "unused")],
+        [f"tell {name} connect n1" for name in ("closed", "working")],
+        ["crash crashed", "crash c1", "tell closed close"],
+    ):
+        for text in commands:
+            room.command(text, None)
+        line.advance(line.time + 1_000_000)
+    wait(room, GONE + 30)
+    assert list(room.tree.current.cluster.machines)[3:] == ["c1", "working", "unused"]
