@@ -2,12 +2,12 @@
 
 import {roleWord} from '../core/words.js';
 import {board, operations} from './boards/commit.js';
-import {cut, duringFaults, invitation, invitations} from './invitations.js';
+import {crashLeader, cut, duringFaults, invitation, invitations} from './invitations.js';
 import {isReady, refusal, refusalLook, sayAccount, transferPill, transferring} from './money.js';
 import {situation} from './situations/commit.js';
 import {limits} from './situations/transactions.js';
 
-/** @typedef {import('../types.js').Lens} Lens */
+/** @import {ClusterNow, Invitation, Lens} from '../types.js' */
 /** @typedef {Record<string, any>} State */
 
 /** What fits into a cell. An election is its ballot. @type {Record<string, string>} */
@@ -33,6 +33,9 @@ const STATES = new Set(['w', 'p', 'b', 'c', 'a']);
  */
 export function commitLens(base, tags, asks) {
   const note = `note.${base.service}`;
+  const faults = tags.PreCommit
+    ? [crashAfterVotes, cutAtPreCommit, crashAfterPreCommit]
+    : [duringFaults(refuse), cut, crashAfterVotes];
   return {
     ...base,
     story: (run, shipped) => shipped.commit(run),
@@ -45,7 +48,7 @@ export function commitLens(base, tags, asks) {
     operations,
     decides: true,
     needsLeader: true,
-    stateAbout: (s, {txn}) => (txn ? {...s, followed: txn} : s),
+    stateAbout: (s, {txn}) => ({...s, followed: txn}),
     role: s =>
       s.role === 'participant' && STATES.has(s.states?.[latestTransaction(s)])
         ? s.states[latestTransaction(s)]
@@ -120,7 +123,7 @@ export function commitLens(base, tags, asks) {
       };
     },
     refuses: result => result !== 'committed',
-    invitations: invitations([transfer, duringFaults(refuse), cut, crashAfterVotes], transfer),
+    invitations: invitations([transfer, ...faults], transfer),
 
     messageKey: m => (m.type === 'Vote' ? `Vote.${m.fields.yes ? 'yes' : 'no'}` : base.messageKey(m)),
     messageParams: m => ({...base.messageParams(m), amount: Math.abs(m.fields.amount)}),
@@ -150,6 +153,39 @@ const crashAfterVotes = invitation(
     return s.trapped.includes(s.leader) ? asked : [`crash ${s.leader} before save${s.on}`, ...asked];
   },
   {isReady: s => isReady(s) || areVotesOnTheirWay(s)},
+);
+
+/** A fault at a certain point of the transfer that is under way, or else of a new one.
+ * @param {string} name @param {string} icon @param {(s: ClusterNow) => boolean} when @param {Invitation} fault */
+function faultInTransfer(name, icon, when, fault) {
+  const run = (/** @type {ClusterNow} */ s) => {
+    const commands = fault.run(s);
+    return typeof commands === 'string' || when(s) ? commands : transfer.run(s);
+  };
+  return invitation(name, icon, run, {
+    isReady: s => isReady(s) || when(s),
+    then: {when, run: s => /** @type {string[]} */ (fault.run(s)), leaps: true},
+  });
+}
+
+/** The nodes that are ready to commit the transaction for which the coordinator has sent preCommit. @param {ClusterNow} s */
+function readyNodes(s) {
+  const {transactions = {}, states} = s.state(s.leader);
+  const txn = Object.keys(transactions).find(one => states[one] === 'p');
+  return txn ? s.members.filter(id => s.state(id).states?.[txn] === 'p') : [];
+}
+
+const cutAtPreCommit = faultInTransfer(
+  'cut-at-precommit',
+  'split',
+  s => readyNodes(s).length === 1 && Object.values(s.view?.messages ?? {}).some(({type}) => type === 'PreCommit'),
+  cut,
+);
+const crashAfterPreCommit = faultInTransfer(
+  'crash-after-precommit',
+  'close',
+  s => readyNodes(s).length === s.members.length,
+  crashLeader,
 );
 
 const refuse = invitation(

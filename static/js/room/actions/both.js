@@ -19,7 +19,7 @@ export function rowOfBoth(sides, now) {
   const machine = repair ?? crashOfBoth(ofKind('crash'), sides) ?? ofKind('pause').find(Boolean);
   const row = [
     {...together(asks, sides), name: 'race'},
-    network?.name === cut.name ? cutOfBoth(sides) : network,
+    network && !isRepair(network.name) ? cutOfBoth(sides) : network,
     machine,
   ];
   return row.filter(one => one !== undefined);

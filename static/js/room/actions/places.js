@@ -1,6 +1,6 @@
 /** Which invitation stands where. Each keeps the place that it has while all is well, and a fault's button becomes its repair. */
 
-import {REPAIRS, crashOne, restartAll, restarts} from '../../lenses/invitations.js';
+import {REPAIRS, crashOne, cut, restartAll, restarts} from '../../lenses/invitations.js';
 
 /** @import {ClusterNow, Invitation, Invitations} from '../../types.js' */
 
@@ -13,7 +13,7 @@ const ENDS = {restart: 'crash', 'restart-all': 'crash', resume: 'pause', heal: '
 /** Invitations of one kind take over from each other. @param {string} name @param {Invitations} all */
 export function kindOf(name, {ask}) {
   if (name === 'heal') return 'cut';
-  return name === 'still' ? ask.name : (/^(crash|pause|restart)-/.exec(name)?.[1] ?? name);
+  return name === 'still' ? ask.name : (/^(crash|cut|pause|restart)-/.exec(name)?.[1] ?? name);
 }
 
 /** The key of its words. The request keeps its own while something is broken. @param {string} name @param {Invitations} all */
@@ -65,7 +65,9 @@ function standIn(one, forFaults, all, now) {
   const isHindered = forFaults.length > 0 && !one.worksDuringFaults;
   const lacksLeader = now.members.length > 0 && one.run(now) === 'actions.why.no-leader';
   if (own) return own;
-  if (kind === 'crash' && (isHindered || lacksLeader)) return crashOne;
+  const isLastCrash = one.name === all.calm.slice(0, PLACES).findLast(({name}) => kindOf(name, all) === 'crash')?.name;
+  if (isLastCrash && (isHindered || lacksLeader)) return crashOne;
+  if (kind === 'cut' && isHindered) return cut;
   return isHindered ? {...one, run: () => NEEDS_REPAIR} : one;
 }
 
@@ -78,7 +80,7 @@ function placeOf(one, row, all, now) {
   const isSpare = (/** @type {string} */ kind) => !['repair', 'crash', 'cut', all.ask.name].includes(kind);
   if (kindOf(one.name, all) === 'crash' && kinds.includes('crash')) return -1;
   const choices = [
-    kinds.indexOf(ENDS[one.name]),
+    kinds.lastIndexOf(ENDS[one.name]),
     row.length < PLACES ? row.length : -1,
     row.findLastIndex(other => other.run(now) === NEEDS_REPAIR),
     isRepair(one.name) ? kinds.indexOf('crash') : -1,
