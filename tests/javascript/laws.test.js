@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import test from 'node:test';
-import {lawsOnStage} from '../../static/js/core/laws.js';
+import {isJustBroken, lawsOnStage} from '../../static/js/core/laws.js';
 import {onlyAllowed} from '../../static/js/room/views/menu-contents.js';
 
 const services = {raft: {laws: ['one-leader', 'log-matching']}, client: {laws: []}, zab: {laws: ['zab-agreement']}};
@@ -24,6 +24,17 @@ test('what breaks again in a challenge is red from that event on', () => {
   const at = seq => lawsOnStage(ctx(playhead), {...view, seq});
   assert.deepEqual(at(40), {'log-matching': 0});
   assert.deepEqual(at(41), {'one-leader': 41, 'log-matching': 0});
+});
+
+test('a broken law is news until the next command, or until its story is long over', () => {
+  const [broke, command] = [{seq: 30, time: 0, kind: 'violation'}, {seq: 40, time: 9, kind: 'command'}];
+  const isNews = (events, seq, time, story) =>
+    isJustBroken({transport: {story}, range: (from, to) => events.filter(e => e.seq >= from && e.seq <= to)}, 30, {seq, time});
+  assert.equal(isNews([broke, command], 39, 8), true);
+  assert.equal(isNews([broke, command], 40, 9), false);
+  assert.equal(isNews([broke], 90, 9e6), false);
+  assert.equal(isNews([broke], 90, 9e6, {origin: {after: 20}}), true);
+  assert.equal(isNews([], 31, 1), false, 'for a page that came later');
 });
 
 test('a menu offers what a challenge allows, at once', () => {

@@ -35,3 +35,17 @@ export function judgeFrom(playhead, seq, again = {}) {
   Object.assign(playhead, {judgedFrom: seq, again});
   playhead.changed({all: true});
 }
+
+/** For how much virtual time a broken law is news, if nobody acts. */
+const NEWS_US = 2_000_000;
+
+/** Whether the event that broke a law belongs to what is shown: no later command has begun something else, and its story is
+ * still being told or little time has passed. @param {import('../types.js').Ctx['store']} store @param {number} seq
+ * @param {import('../types.js').View} view */
+export function isJustBroken(store, seq, view) {
+  const [broke] = store.range(seq, seq);
+  if (!broke) return false;
+  const isTold = (store.transport.story?.origin?.after ?? Infinity) <= seq;
+  if (!isTold && view.time - broke.time > NEWS_US) return false;
+  return !store.range(seq, view.seq).some(({kind, time}) => kind === 'command' && time > broke.time);
+}

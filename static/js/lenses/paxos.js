@@ -21,6 +21,13 @@ export default base => ({
   board,
   operations,
   decides: true,
+  voters: states => base.described.options?.acceptors?.length || states.length,
+  isVoter(id) {
+    const {acceptors = []} = base.described.options ?? {};
+    return !acceptors.length || acceptors.includes(id);
+  },
+  /** A node that has not heard of the board's decree has no value in it. */
+  stateAbout: (s, {decree}) => (decreeOf(s.promised) < decree ? {...s, learned: null, accepted: null} : s),
 
   /** What it is busy with as a proposer; else the role that has most to say. */
   role(s) {

@@ -45,6 +45,11 @@ export default base => ({
 
   voters: states => votersIn(states).length,
   isVoter: (id, states) => votersIn(states).includes(id) || !votersIn(states).length,
+  /** A joint configuration needs a majority of the old voters too. */
+  isQuorum(ids, states) {
+    const {oldVoters = []} = configurationIn(states);
+    return !oldVoters.length || 2 * oldVoters.filter(id => ids.includes(id)).length > oldVoters.length;
+  },
   /** After a forced new cluster there can be two, so each leader's configuration counts too. */
   isOutsider(id, states) {
     const all = [states, ...states.filter(s => s.role === 'leader').map(s => [s])].map(configurationIn);

@@ -20,6 +20,9 @@ export default base => ({
   operations,
   needsLeader: true,
 
+  voters: states => states.length - (base.described.options?.observers?.length ?? 0),
+  isVoter: id => !base.described.options?.observers?.includes(id),
+
   standing: s =>
     s.role === 'leading' ? (s.phase === 'broadcast' ? 'leads' : 'looks') : (STANDINGS[s.role] ?? 'looks'),
 

@@ -6,7 +6,7 @@
 import {BASE} from '../../core/base.js';
 import {inBrowser} from '../../core/keeping.js';
 import {serversOf} from '../../core/leaders.js';
-import {lawsOnStage} from '../../core/laws.js';
+import {isJustBroken, lawsOnStage} from '../../core/laws.js';
 import {isOf} from '../../core/steps.js';
 import {h, hide, icon, replace, set, text} from '../../core/dom.js';
 import {shortServiceName} from '../../core/words.js';
@@ -38,6 +38,12 @@ class Overlay {
     this.stages = stages;
     this.ctx = ctx;
     this.laws = h('button', {class: 'chip laws', type: 'button', onclick: () => this.showLaws()});
+    this.earlier = h('button', {
+      class: 'chip earlier-law',
+      type: 'button',
+      hidden: true,
+      onclick: () => this.showLaws(),
+    });
     this.hindrance = h('p', {class: 'chip hindrance', hidden: true});
     this.facts = h('p', {class: 'facts'});
     this.hint = h('p', {class: 'facts hint'});
@@ -64,7 +70,7 @@ class Overlay {
     });
     root.append(
       h('div', {class: 'stage-top'}, [
-        h('div', {class: 'stage-top-left'}, [this.laws, this.banner, this.toClass]),
+        h('div', {class: 'stage-top-left'}, [this.laws, this.earlier, this.banner, this.toClass]),
         h('div', {class: 'stage-top-right'}, [
           h('div', {class: 'facts-row'}, [this.facts, this.hint, this.beside, this.past, this.resume]),
         ]),
@@ -75,7 +81,7 @@ class Overlay {
   /** @param {Shown} shown */
   draw(shown) {
     if (!shown.view) return;
-    this.drawLaws(lawsOnStage(this.ctx, shown.view), this.drawHindrances(shown.view, shown.time));
+    this.drawLaws(shown.view, this.drawHindrances(shown.view, shown.time));
     this.drawFacts(shown.view);
     this.drawBanner(shown);
     this.drawPast(shown);
@@ -116,27 +122,24 @@ class Overlay {
     return this.hindranceOn(first, view, time);
   }
 
-  /** @param {Record<string, number>} laws @param {string} stuck the hindrance */
-  drawLaws(laws, stuck) {
-    const {
-      i18n: {t},
-      lenses,
-      lens,
-    } = this.ctx;
-    const broken = lenses.onStage(lens).hidesLaws ? [] : Object.entries(laws).filter(([, seq]) => seq);
-    this.root.classList.toggle('broken', broken.length > 0);
-    const isTold = this.isQuiet ? broken.length : Object.keys(laws).length && !lenses.onStage(lens).hidesLaws;
-    hide(this.laws, !isTold);
-    this.broken = broken[0];
-    this.laws.classList.toggle('stuck', Boolean(stuck) && !broken.length);
-    const count = Object.keys(laws).length;
-    const word = broken.length
-      ? t('stage.laws.broken', {law: this.nameOf(broken[0][0]), seq: broken[0][1]})
-      : t(stuck ? `stage.laws.${stuck}` : count === 1 ? 'stage.laws.one' : 'stage.laws.hold', {count});
-    replace(this.laws, `${word}${broken.length}`, () => [
-      icon(broken.length ? 'close' : stuck ? 'abort' : 'laws'),
-      h('span', {}, [word]),
-    ]);
+  /** A law that was broken earlier is only a link to that moment. A lesson or a scenario is one story, so there it stays red.
+   * @param {import('../../types.js').View} view @param {string} stuck the hindrance */
+  drawLaws(view, stuck) {
+    const {i18n, lenses, lens, store, showing, direction} = this.ctx;
+    const laws = lenses.onStage(lens).hidesLaws ? [] : Object.entries(lawsOnStage(this.ctx, view));
+    const broken = laws.filter(([, seq]) => seq);
+    const isOneStory = direction || showing.ofLesson || store.room?.config?.scenario;
+    const alarm = broken.find(([, seq]) => isOneStory || isJustBroken(store, seq, view));
+    this.broken = alarm ?? broken[0];
+    this.root.classList.toggle('broken', Boolean(alarm));
+    hide(this.earlier, Boolean(alarm) || !this.broken);
+    text(this.earlier, this.broken ? i18n.t('stage.laws.earlier', {law: this.nameOf(this.broken[0])}) : '');
+    hide(this.laws, !alarm && (this.isQuiet || !laws.length || (broken.length > 0 && !stuck)));
+    this.laws.classList.toggle('stuck', Boolean(stuck) && !alarm);
+    const word = alarm
+      ? i18n.t('stage.laws.broken', {law: this.nameOf(alarm[0]), seq: alarm[1]})
+      : i18n.t(`stage.laws.${stuck || (laws.length === 1 ? 'one' : 'hold')}`, {count: laws.length});
+    replace(this.laws, word, () => [icon(alarm ? 'close' : stuck ? 'abort' : 'laws'), h('span', {}, [word])]);
   }
 
   /** Side by side, the chip stands on the first stage, so a law names its protocol. @param {string} law */

@@ -26,8 +26,9 @@ export function strengthOf(view, lens, group) {
   const need = lens.majority(of);
   const votes = (/** @type {string} */ id) =>
     lens.standing(scene.state(id)) !== 'observes' && (lens.isVoter?.(id, states) ?? true);
-  const have = group.filter(id => scene.up.includes(id) && votes(id)).length;
-  return need ? {have, of, isEnough: have >= need} : null;
+  const running = group.filter(id => scene.up.includes(id));
+  const have = running.filter(votes).length;
+  return need ? {have, of, isEnough: have >= need && (lens.isQuorum?.(running, states) ?? true)} : null;
 }
 
 /** What each side can do, for as long as the wall stands. */
@@ -80,7 +81,10 @@ export class Sides {
     strengths.forEach((side, i) => {
       if (!side) return;
       const more = side.isEnough ? '' : i18n.t('stage.side.few');
-      const sum = i18n.t('stage.side', {have: side.have, of: side.of});
+      const sum = i18n.t(side.of < Object.keys(box.nodes).length ? 'stage.side.of-voters' : 'stage.side', {
+        have: side.have,
+        of: side.of,
+      });
       const fit = fitBeside(box, walls[0], groups[i], [sum, more], `${side.have}/${side.of}`, labels);
       if (fit) this.write(fit.place, fit.words, side.isEnough ? 'enough' : 'few', box.type);
     });
