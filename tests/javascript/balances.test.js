@@ -41,12 +41,12 @@ test('an abort that is not forced is not on the disk', () => {
   assert.deepEqual(diskOf(node({log: [yes, {kind: 'abort', txn: 't1'}], forced: 1})), ['5000 → 4000?', 'not updated']);
 });
 
-test('a long wait is told from the logs', () => {
-  const {lanes, rows, remark} = boardOf(node({...voted, blocked: true}));
-  assert.deepEqual(lanes.rounds[0].back, {n2: {sign: 'yes'}});
+test('a long wait is told from the state, without messages', () => {
+  const {lanes, rows, remark, hasGap} = boardOf(node({...voted, blocked: true}));
+  assert.deepEqual([hasGap, lanes.rounds.map(({out, back}) => ({...out, ...back}))], [true, [{}]]);
   assert.deepEqual(
     lanes.spans.map(({id, look}) => `${id} ${look}`),
-    ['n2 locked', 'n2 blocked', 'n1 down'],
+    ['n1 down', 'n2 blocked'],
   );
   assert.deepEqual([rows[1].sub, remark.tone], ['blocked 3 s', 'bad']);
 });

@@ -166,7 +166,7 @@ test('no timer runs out while all that are left hear the leader', () => {
 
 test('of two candidates with equally many votes, the one that stood first is followed', () => {
   const candidate = votes => ({role: 'candidate', currentTerm: 2, votes});
-  const events = ['n5', 'n1'].map(node => ({node, why: [['start-election', {}]]}));
+  const events = ['n5', 'n1'].map((node, i) => ({seq: 8 + i, node, why: [['start-election', {}]]}));
   const followed = votes => elections(raftOperations, {n1: candidate(votes), n2: {}, n5: candidate(['n5'])}, {events});
   assert.deepEqual([followed(['n1']), followed(['n1', 'n2'])], [['election 2 n5'], ['election 2 n1']]);
 });

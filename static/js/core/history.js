@@ -117,7 +117,9 @@ export class History {
 
   /** Takes over what another branch holds of the time before the fork. @param {History} parent @param {number} forkSeq */
   share(parent, forkSeq) {
-    this.chunks = parent.chunks.filter(c => c.lastSeq <= forkSeq && c.events.length);
+    this.chunks = parent.chunks
+      .filter(c => c.base.seq < forkSeq && c.events.length)
+      .map(c => new Chunk(c.base, c.events.slice(0, forkSeq - c.base.seq)));
   }
 
   trim() {

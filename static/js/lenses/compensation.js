@@ -22,7 +22,7 @@ export function compensationLens(base, free, answer, outcome) {
     limits,
     decides: true,
     needsLeader: true,
-    stateAbout: (s, {txn}) => (txn ? {...s, followed: txn} : s),
+    stateAbout: (s, {txn}) => ({...s, followed: txn}),
     standing: s => (s.role === 'coordinator' ? 'leads' : 'follows'),
     majority: () => 0,
     ring: (_s, timers) => (timers.try ? 'try' : ''),
@@ -52,7 +52,8 @@ export function compensationLens(base, free, answer, outcome) {
 }
 
 /** A node's record of the transfer that the figure follows, else its last one. @param {State} s @param {State} [records] by transfer */
-export const partIn = ({followed}, records = {}) => (followed ? records[followed] : Object.values(records).at(-1));
+export const partIn = ({followed}, records = {}) =>
+  followed === undefined ? Object.values(records).at(-1) : records[followed];
 
 /** @typedef {import('../types.js').Invitation} Invitation */
 

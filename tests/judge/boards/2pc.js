@@ -109,7 +109,8 @@ export function unwatched(frame) {
   const told = mailOf(frame.events, txn).filter(m => /^(Do)?Commit$/.test(m.type) && m.end === 'deliver' && committed(m.dst));
   return {
     'each crash stands in its order': down.every(id => isCrashInOrder(id, frame)),
-    'a commit that has arrived has its round': told.every(m => rounds.some(({title, out}) => /^(do)?commit$/i.test(title) && out[m.dst])),
+    'each mark is a message that was sent': rounds.every(round => isRoundTrue(round, mailOf(frame.events, txn))),
+    'a commit that has arrived has its round, or a gap is marked': frame.board.hasGap || told.every(m => rounds.some(({title, out}) => /^(do)?commit$/i.test(title) && out[m.dst])),
   };
 }
 

@@ -43,10 +43,13 @@ const says = ({text, brief = text}, words) =>
   Boolean(words) && [text, brief].some(it => words.startsWith(it) || it.startsWith(words.split('…')[0]));
 
 function lossesInRow({id, cells, status}, marks, saysItsEnd) {
-  const held = Object.entries(cells).filter(([, cell]) => cell.look !== 'none');
+  const blocks = marks.filter(({key}) => cells[key]?.isCompacted);
+  const isInBlock = (key, cell) => cell.isCompacted && blocks.length > 0 && key !== blocks[0].key;
+  const held = Object.entries(cells).filter(([key, cell]) => cell.look !== 'none' && !isInBlock(key, cell));
   const drawn = held.flatMap(([key, cell]) => marks.filter(it => it.key === key).map(mark => ({...mark, cell})));
   const folded = marks.reduce((sum, {looks, words}) => sum + (looks.includes('board-fold') ? Number(words) : 0), 0);
   return [
+    marks.filter(({words}) => /^(snapshot|checkpoint)/.test(words)).length > 1 && `the snapshot of ${id} is in pieces`,
     drawn.length + folded < held.length && !saysItsEnd && `cells of ${id} are gone without a mark`,
     drawn.some(({cell, words}) => cell.text && !says(cell, words)) && `a cell of ${id} does not say what it holds`,
     drawn.some(({looks}) => looks.includes('down') !== (status === 'crashed')) && `the disk of ${id} has the wrong colour`,

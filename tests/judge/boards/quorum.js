@@ -46,7 +46,7 @@ function isRemarkTrue({remark, rows, columns}, {view, state, options}) {
     const isMissed = read =>
       writes.some(w => w.op === 'put' && w.outcome === 'ok' && w.value === wanted && w.answered <= read.asked);
     const reads = state(client).answers.filter(a => a.op === 'get' && a.result === value);
-    return value !== wanted && reads.some(isMissed) && Boolean(remark.sub) === !both.length;
+    return value !== wanted && reads.some(isMissed) && (/ used /.test(remark.sub) || Boolean(remark.sub) === !both.length);
   }
   if (remark?.text.startsWith('W + R')) return Number(columns[1].title.slice(4)) + Number(columns[2].title.slice(4)) <= options.n;
   return remark?.tone !== 'good' || remark.text.match(/\bn\d+/g).join() === both.sort().join();

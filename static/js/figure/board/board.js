@@ -24,6 +24,8 @@ import {BoardText} from './text.js';
 const TEXT_INTERVAL_MS = 2000;
 /** A summary compares at most this many positions of the logs. */
 const SUMMED_COLUMNS = 500;
+/** To close a gap, a page fetches the history up to this many events back. */
+const MOST_FETCHED_EVENTS = 8000;
 
 /** @param {import('../../lenses/boards/types.js').Board} board */
 const withoutControls = ({advice, ...board}) => ({
@@ -76,6 +78,8 @@ export class BoardFigure {
     const told = client ? [client] : [];
     const {operation, isPale} = this.following.choose(moment, playhead.wall(), isRunning, start, clients, told, named);
     const whole = lens.board(moment, isPale ? null : operation);
+    if (whole.hasGap && moment.missing >= Math.max(store.oldest, view.seq - MOST_FETCHED_EVENTS))
+      store.ensure(moment.missing);
     const board =
       whole.kind !== 'replicas' || this.ctx.actions?.enabled('board.play') === true ? whole : withoutControls(whole);
     const isHeld = board.columns.some(({key}) => key === this.held);

@@ -40,12 +40,27 @@ export function columnShapes(grid, {kind, isBrief, isSparing}) {
       [
         'g',
         {},
-        ...grid.rows.map(({row, y}) =>
-          cellShape(row.id, row.cells[column.key], width, y, grid, {isBrief, isDown: hasDisks && isCrashed(row)}),
-        ),
+        ...grid.rows.map(({row, y}) => {
+          const span = spanOf(row, grid.columns, i);
+          return (
+            span &&
+            cellShape(row.id, row.cells[column.key], {...span, y}, grid, {isBrief, isDown: hasDisks && isCrashed(row)})
+          );
+        }),
       ],
     ];
   });
+}
+
+/** Where a row's cell stands in a column, if it has one. A snapshot is drawn in its last column, and reaches back over the others.
+ * @param {import('../../lenses/boards/types.js').Row} row @param {Grid['columns']} columns @param {number} i */
+function spanOf({cells}, columns, i) {
+  const isCompacted = (/** @type {number} */ at) => cells[columns[at]?.column.key]?.isCompacted;
+  if (!cells[columns[i].column.key] || (isCompacted(i) && isCompacted(i + 1))) return null;
+  let first = i;
+  while (isCompacted(first) && isCompacted(first - 1)) first--;
+  const x = columns[first].x - columns[i].x;
+  return {x, width: columns[i].width - x};
 }
 
 /** A cell's one line. Where that is too long, the command is cut and not the term behind it, which its colour stands for.
@@ -57,11 +72,10 @@ export function briefOf({text, brief = text}, room, type) {
   return left > 2 * type ? fitText(text, type, left - 1) + term : term.slice(' · '.length);
 }
 
-/** @param {string} id @param {BoardCell|undefined} cell @param {number} width @param {number} y @param {Grid} grid
+/** @param {string} id @param {BoardCell} cell @param {{x: number, y: number, width: number}} place @param {Grid} grid
  * @param {{isBrief?: boolean, isDown: boolean}} options isBrief: it stays the same cell when its words change; isDown: it is on
- *   the disk of a crashed node @returns {Shape|null} */
-function cellShape(id, cell, width, y, {type, height: row, isTall}, {isBrief, isDown}) {
-  if (!cell) return null;
+ *   the disk of a crashed node @returns {Shape} */
+function cellShape(id, cell, {x, y, width}, {type, height: row, isTall}, {isBrief, isDown}) {
   const height = Math.min(row - 0.25 * type, (isBrief && !cell.sub ? 2.4 : 3.1) * type);
   const room = width - (cell.short ? 0.55 : 0.8) * type;
   const fitting = (words = '') => (cell.short && textWidth(words, type) > room ? '' : words);
@@ -71,12 +85,12 @@ function cellShape(id, cell, width, y, {type, height: row, isTall}, {isBrief, is
   const colour = cell.colour || 'era-0';
   const hue = `var(--${colour})`; // as attributes: the pages' policy allows no inline styles
   const look = `board-cell moves ${cell.look}${cell.lit ? ' lit' : ''}${colour.startsWith('era-') ? ' pale' : ''}${cell.isFaded ? ' faded' : ''}${isDown ? ' down' : ''}`;
-  const box = {x: 0.2 * type, y: y - height / 2, width: width - 0.4 * type, height, rx: 0.45 * type};
+  const box = {x: x + 0.2 * type, y: y - height / 2, width: width - 0.4 * type, height, rx: 0.45 * type};
   return [
     'g',
     {key: isBrief ? `${id} ${colour}` : `${id} ${cell.text} ${cell.sub}`, class: look, 'data-label-of': id},
     ['rect', {...box, fill: hue, stroke: hue}],
-    ...lineShapes({...words, ink: cell.ink}, {x: width / 2, y, room, type}),
+    ...lineShapes({...words, ink: cell.ink}, {x: x + width / 2, y, room, type}),
     cell.look === 'dashed' || cell.look === 'doomed' ? frameShape(box) : null,
   ];
 }

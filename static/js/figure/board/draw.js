@@ -1,7 +1,7 @@
 /** All shapes of a board, as a pure function of its data and its area. */
 
 import {columnShapes, earlierShapes, footShapes, noteShapes} from './cells.js';
-import {foldShapes, withDigest} from './folds.js';
+import {foldShapes, withDigest, withoutCompactedColumns} from './folds.js';
 import {gridOf} from './grid.js';
 import {cutShapes, headShapes} from './heads.js';
 import {laneShapes} from './lanes.js';
@@ -46,10 +46,25 @@ function briefFrame({title = '', kind}, {disc, r, top, type, rows, card, columns
   ];
 }
 
+/** A gap is put into words, unless the remark says something about the run.
+ * @param {Board} board @param {import('../../types.js').I18n} i18n @returns {Board} */
+const withGapRemark = (board, i18n) =>
+  board.hasGap && (!board.remark || board.remark.isKey)
+    ? {...board, remark: {text: i18n.t('stage.board.gap'), tone: 'muted'}}
+    : board;
+
+/** A torn edge, where the history that the page has begins. @param {Grid} grid @returns {Shape} */
+function gapShape({free, middles, height, bottom, type}) {
+  const [top, tooth] = [middles[0] - height / 2, type / 3];
+  const teeth = `l${tooth} ${tooth}l${-tooth} ${tooth}`.repeat((bottom - top) / (2 * tooth));
+  return ['path', {key: 'gap', class: 'board-gap', d: `M${free.left - tooth} ${top}${teeth}`}];
+}
+
 /** @param {Board} given whose rows have their heads (heads.js) @param {import('./parts.js').Area} area @param {number} type
  * @param {import('../../types.js').I18n} i18n @param {boolean} [hasDiscs] @returns {{grid: Grid, shapes: Shape[], controls: (Shape|null)[]}} */
 export function boardShapes(given, area, type, i18n, hasDiscs = true) {
-  const plain = area.right - area.left < NARROW_EM * type ? narrowed(given) : given;
+  const marked = withGapRemark(withoutCompactedColumns(given), i18n);
+  const plain = area.right - area.left < NARROW_EM * type ? narrowed(marked) : marked;
   const plainGrid = gridOf(plain, area, type);
   const board = withDigest(
     plain,
@@ -72,5 +87,6 @@ export function boardShapes(given, area, type, i18n, hasDiscs = true) {
     ['g', {class: 'board-earlier'}, ...earlierShapes(grid)],
     ['g', {}, ...painted.filter(shape => !controls.includes(shape))],
   ];
+  if (board.hasGap) shapes.push(gapShape(grid));
   return {grid, shapes, controls};
 }

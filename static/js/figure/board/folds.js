@@ -28,6 +28,18 @@ export function foldedColumns(board, all, room, type) {
   return withFolds(board, all, shown, type);
 }
 
+/** Without the columns that would only make snapshots wider. @param {Board} board @returns {Board} */
+export function withoutCompactedColumns(board) {
+  const columns = board.columns.filter(({key, named, lit}, i) => {
+    const holding = board.rows.filter(({cells}) => cells[key]);
+    const next = board.columns[i + 1]?.key;
+    return (
+      named || lit || !holding.length || !holding.every(({cells}) => cells[key].isCompacted && cells[next]?.isCompacted)
+    );
+  });
+  return {...board, columns};
+}
+
 /** The board with its digest as first column, unless the `shown` columns have all that it says.
  * @param {Board} board @param {Column[]} shown @returns {Board} */
 export function withDigest(board, shown) {
@@ -56,6 +68,7 @@ function withFolds({rows, kind}, all, shown, type) {
   return edges.slice(1).flatMap((to, i) => {
     const hidden = all.slice(edges[i] + 1, to);
     const counts = rows.map(({id, cells, unlisted: [before, after] = [0, 0]}) => {
+      if (cells[kept[i]?.column.key]?.isCompacted) return /** @type {const} */ ([id, 0]); // the snapshot has them
       const listed = hidden.filter(({column: {key}}) => cells[key] && cells[key].look !== 'none').length;
       return /** @type {const} */ ([id, listed + (i ? 0 : before) + (i === kept.length ? after : 0)]);
     });

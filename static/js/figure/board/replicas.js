@@ -1,6 +1,6 @@
 /** The board of replicas: apples for what each one holds, marks for the write's and the read's replicas, and the controls. */
 
-import {textWidth} from '../../core/widths.js';
+import {fitClauses, textWidth} from '../../core/widths.js';
 import {appleShape} from './apples.js';
 import {lineShapes} from './shapes.js';
 
@@ -108,15 +108,18 @@ function heldShape(id, {text, sub = '', apples = []}, {x, y, width, height}, typ
   const size = Math.min(height * 0.72, 2.6 * type, width / 4.5);
   const left = x + type / 2 + (shown.length && size * (0.4 + 0.6 * shown.length) + type / 3);
   const room = x + width - left;
-  const brief = textWidth(sub, type) > room ? sub.split(/[,，]/)[0] : sub;
-  const words = Math.max(textWidth(text, type), textWidth(brief, type));
+  const indent = text && height < 2.4 * type ? textWidth(text, type) + type / 2 : 0; // a low row has one line
+  const brief = fitClauses(sub, type, room - indent) || (indent ? '' : sub);
+  const words = Math.max(textWidth(text, type), indent + textWidth(brief, type));
+  const place = {x: left, y, room, type, anchor: 'start'};
   const outline = box({x, y, width: Math.min(width, left - x + words + type), height: height - 6});
   return [
     'g',
     {key: `holds ${id} ${text}`, class: 'board-cell held none', 'data-label-of': id},
     ['rect', {...outline, rx: 8}],
     ...shown.map((kind, i) => appleShape(kind, x + type / 2 + size * (0.5 + 0.6 * i), y + size / 20, size / 22)),
-    ...lineShapes({text, sub: text && height < 2.4 * type ? '' : brief}, {x: left, y, room, type, anchor: 'start'}),
+    ...lineShapes({text, sub: indent ? '' : brief}, place),
+    ...lineShapes({text: '', sub: indent ? brief : ''}, {...place, x: left + indent}),
   ];
 }
 

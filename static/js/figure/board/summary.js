@@ -14,7 +14,8 @@ const MOST_ENTRIES = 8,
 /** @param {Board} board @param {I18n} i18n @returns {string[]} */
 export function summaryOf(board, i18n) {
   const told = board.kind === 'ballots' ? withLatestBallots(board) : board;
-  const sentences = board.summary ?? (board.kind === 'logs' ? logSentences : rowSentences)(told, i18n);
+  const held = board.summary ?? (board.kind === 'logs' ? logSentences : rowSentences)(told, i18n);
+  const sentences = board.hasGap ? [...held, asSentence(i18n.t('stage.board.gap'), i18n)] : held;
   const {remark} = board;
   return remark && !remark.isKey ? [...sentences, asSentence(joined(remark.text, remark.sub), i18n)] : sentences;
 }

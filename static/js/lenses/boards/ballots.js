@@ -53,7 +53,8 @@ const found = new WeakMap();
 /** Lowest first. @param {Moment} moment @returns {Poll[]} */
 export function pollsOf(moment) {
   let ledger = found.get(moment.view);
-  if (ledger?.lens !== moment.lens) found.set(moment.view, (ledger = new Ledger(moment)));
+  if (ledger?.lens !== moment.lens || ledger.missing !== moment.missing)
+    found.set(moment.view, (ledger = new Ledger(moment)));
   return ledger.polls;
 }
 
@@ -61,6 +62,7 @@ class Ledger {
   /** @param {Moment} moment */
   constructor(moment) {
     this.lens = moment.lens;
+    this.missing = moment.missing;
     this.decree = presentDecree(moment);
     /** @type {Map<string, Poll>} */ this.known = new Map();
     /** The answers that each node has given since it last sent a message. @type {Record<string, Set<Answer>>} */

@@ -3,6 +3,7 @@
 import {natural} from '../../core/i18n.js';
 import {coordinatorOf} from '../situations/transactions.js';
 import {mailOf} from './mail.js';
+import {withNextTransfer} from './next-transfer.js';
 
 /** @import {Fields, Lens} from '../../types.js' */
 /** @import {Moment} from './moment.js' */
@@ -63,15 +64,18 @@ function namesOf(moment) {
 
 /** @param {Telling} telling @returns {Pick<Lens, 'board'|'operations'>} */
 export const branchBoard = telling => ({
-  operations: moment =>
-    namesOf(moment).map(txn => {
+  operations(moment) {
+    const begun = namesOf(moment).map(txn => {
       const tx = new Transfer(moment, txn);
       const title = moment.i18n.t('board.money.title', {txn});
       return {key: txn, title, client: tx.open?.client, serial: tx.open?.serial, ...telling.phases(tx)};
-    }),
+    });
+    return withNextTransfer(moment, begun);
+  },
 
   board(moment, followed) {
-    const tx = new Transfer(moment, followed?.key ?? Object.keys(tableOf(moment))[0] ?? namesOf(moment).at(-1) ?? '');
+    const named = followed?.about?.txn ?? followed?.key;
+    const tx = new Transfer(moment, named ?? Object.keys(tableOf(moment))[0] ?? namesOf(moment).at(-1) ?? '');
     const mail = mailOf(moment).filter(m => m.fields.txn === tx.txn);
     const rounds = telling.rounds(tx, mail);
     const latest = rounds.findLastIndex(({out}) => Object.keys(out).length);
@@ -88,6 +92,7 @@ export const branchBoard = telling => ({
         ...headOf(tx, id),
         cells: Object.fromEntries(id === tx.coordinator ? [] : [['account', telling.cell(tx, id)]]),
       })),
+      hasGap: Boolean(tx.txn) && moment.hasMissed('begin', ({txn}) => txn === tx.txn),
       remark: telling.remark(tx),
       lanes: {txn: tx.txn, rounds, spans, present: followed && tx.open ? latest : -1, roundEm: 1.8},
     };

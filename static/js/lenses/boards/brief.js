@@ -42,7 +42,8 @@ export function briefBoard(board, i18n, isAside = false) {
     sub: '',
     earlier: earlier === i18n.t('stage.board.empty') ? '' : earlier,
   }));
-  const bare = {...board, rows, isBrief: true, notes: undefined, remark: undefined};
+  const remark = board.advice && {text: board.advice.text, tone: board.advice.tone ?? 'muted'};
+  const bare = {...board, rows, isBrief: true, notes: undefined, remark};
   return KINDS[board.kind]?.(bare, i18n, isAside) ?? board;
 }
 
@@ -123,12 +124,9 @@ function lanes(board) {
   };
 }
 
-/** Apples with their values, the marks of the write and the read, and what to try next.
- * @param {Board} board @returns {Board} */
-const replicas = board => ({
-  ...withCells(board, (cell, key) => saying(cell, key === 'holds' && cell.apples?.[0] !== 'hollow' ? cell.text : '')),
-  remark: board.advice && {text: board.advice.text, tone: 'muted'},
-});
+/** Apples with their values and versions, and the marks of the write and the read. @param {Board} board @returns {Board} */
+const replicas = board =>
+  withCells(board, cell => (cell.apples && cell.apples[0] !== 'hollow' ? cell : saying(cell, '')));
 
 /** @type {Record<string, (board: Board, i18n: I18n, isAside: boolean) => Board>} */
 const KINDS = {logs, ballots, lanes, replicas};

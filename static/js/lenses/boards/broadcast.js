@@ -2,7 +2,7 @@
 
 import {awaitedBy, chatOf, disagreement, heldBy, idOf, tooEarly, wordsOf} from '../situations/broadcast.js';
 import {candidateHue} from '../values.js';
-import {mailOf, rulesOf} from './mail.js';
+import {lacksMail, mailOf, rulesOf} from './mail.js';
 
 /** @import {Fields, Message} from '../../types.js' */
 /** @import {Post} from '../situations/broadcast.js' */
@@ -22,14 +22,21 @@ const t = (moment, key, params) => moment.i18n.t(`board.broadcast.${key}`, param
 /** @param {{fields: Fields}} message @returns {Post} */
 const postIn = ({fields}) => fields.post ?? fields;
 
-/** The messages since a node was last told to speak while nothing was on its way. @param {Moment} moment @returns {Post[]} */
-function conversation(moment) {
+/** The event at which a node was last told to speak while nothing was on its way. @param {Moment} moment */
+function openingOf(moment) {
   const mail = mailOf(moment);
-  const opening = moment.events.findLast(
+  return moment.events.findLast(
     ({kind, why, time}) =>
       kind === 'order' && why.some(([rule]) => rule === 'say') && !mail.some(m => m.sent < time && m.ended > time),
   );
-  const sent = mail.filter(m => m.sent >= (opening?.time ?? 0)).map(postIn);
+}
+
+/** The messages since then. @param {Moment} moment @returns {Post[]} */
+function conversation(moment) {
+  const since = openingOf(moment)?.time ?? 0;
+  const sent = mailOf(moment)
+    .filter(m => m.sent >= since)
+    .map(postIn);
   const posts = sent.length ? sent : chatOf(moment, moment.members[0]).slice(-2);
   return [...new Map(posts.map(post => [idOf(post), post])).values()].slice(-MOST_POSTS);
 }
@@ -53,6 +60,7 @@ export function operations(moment) {
 /** @param {Moment} moment @returns {Board} */
 export function board(moment) {
   const posts = conversation(moment);
+  const opening = openingOf(moment);
   const lines = Array.from({length: Math.max(2, posts.length)}, (_, i) => ({
     key: String(i + 1),
     title: t(moment, i < 2 ? `line.${i + 1}` : 'line', {number: i + 1}),
@@ -64,6 +72,7 @@ export function board(moment) {
     rows: moment.members.map(id => rowOf(moment, id, posts)),
     isSqueezed: true,
     leastEm: 4.6,
+    hasGap: moment.missing > 0 && (!opening || lacksMail(moment, opening.seq)),
     remark: remarkOn(moment, posts),
     lanes: lanesOf(moment, posts),
   };

@@ -68,6 +68,7 @@ export function board(moment) {
   if (rows.some(({cells}) => Object.values(cells).some(({isMarked}) => isMarked))) remark.sub = t('star');
   return {
     ...{kind: 'state', rows, notes: t('decides'), notesEm: 4.6, isSqueezed: true},
+    hasGap: moment.hasMissed('command'),
     columns: senders.map(node => ({key: node, title: t('from', {node}), short: node})),
     remark:
       isOver && decided.length && (decisions.size > 1 || decided.length === lieutenants.length) ? remark : undefined,

@@ -1,6 +1,7 @@
 /** The board of 2PC and 3PC, and their phases: the lanes of one transaction, and what each node has of it on its disk. */
 
 import {bodyOf} from '../../core/events.js';
+import {withNextTransfer} from './next-transfer.js';
 import {ALONE, lanesOf} from './rounds.js';
 import {Transaction, outcomeIn, transactionNames} from './transaction.js';
 
@@ -30,6 +31,8 @@ export function board(moment, followed) {
     columns: [{key: 'disk', title: t('disk')}],
     rows: moment.members.map(id => rowOf(tx, id, t)),
     remark: remarkOn(tx, t),
+    advice: tx.isMixed ? {text: t('step.mixed'), tone: 'bad'} : undefined,
+    hasGap: Boolean(tx.txn) && !tx.isWhole,
     lanes: isLit ? lanes : {...lanes, present: -1},
   };
 }
@@ -136,7 +139,7 @@ function remarkOn(tx, t) {
 /** @param {Moment} moment @returns {Operation[]} */
 export function operations(moment) {
   const t = wordsOf(moment);
-  return transactionNames(moment).map(txn => {
+  const begun = transactionNames(moment).map(txn => {
     const tx = new Transaction(moment, txn);
     const {client, serial} = tx.records(tx.coordinator).find(r => r.client) ?? requestOf(tx);
     return {
@@ -148,6 +151,7 @@ export function operations(moment) {
       ...phasesOf(tx, t),
     };
   });
+  return withNextTransfer(moment, begun);
 }
 
 /** Who has asked for it, where the coordinator has lost that in a crash. @param {Transaction} tx @returns {Fields} */

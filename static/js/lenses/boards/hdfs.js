@@ -111,6 +111,7 @@ export function board(moment, followed) {
   return {
     ...logs,
     keepsRoles: true,
+    hasGap: last !== logs.columns.at(-1) && moment.hasMissed('durable'),
     notes: states.some(s => fenceOf(moment, s)) ? t('board.hdfs.notes') : '',
     line: last && {after: last.key, text: t('board.hdfs.line')},
     remark: recovering && {text: t('board.hdfs.ends', recovering.segment)},

@@ -40,6 +40,7 @@ export function board(moment, followed) {
     keepsRoles: true,
     hasSideNotes: true,
     eraTopic: 'epoch',
+    hasGap: hasGap(moment),
     notes: replicas.some(({note}) => note?.tone === 'bad') ? t('board.kafka.notes') : '',
     columns: offsets.map(n => ({key: String(n), title: t('board.kafka.column', {n}), lit: n === lit})),
     rows: [...replicas, ...p.zookeepers.map((id, i) => zookeeperRow(moment, p, id, !i))],
@@ -113,6 +114,13 @@ function noteOf(moment, p, id) {
 
 /** @param {Moment} moment @param {string} id */
 const lastCrash = ({events}, id) => events.findLast(({kind, node}) => kind === 'crash' && node === id);
+
+/** Whether the page may have missed a recent cut, or how a starting broker had gone down. @param {Moment} moment */
+function hasGap(moment) {
+  const {missing, events, time, up} = moment;
+  const isUnexplained = (/** @type {string} */ id) => moment.state(id).role === 'starting' && !lastCrash(moment, id);
+  return missing > 0 && (!(events[0]?.time < time - CUT_SHOWN_US) || up.some(isUnexplained));
+}
 
 /** What a follower has just cut from its log, or in this step of a lesson. @param {Moment} moment @param {string} id */
 function recentCut({events, start, time}, id) {

@@ -134,7 +134,9 @@ function cellsAt(log, index, second, i18n) {
   const cell = log.at(index);
   const held = index === log.compacted && log.held ? {sub: log.held} : {};
   if (!cell)
-    return index <= log.compacted ? [[index, {text: i18n.t('stage.board.snapshot'), ...held, look: 'hollow'}]] : [];
+    return index <= log.compacted
+      ? [[index, {text: i18n.t('stage.board.snapshot'), ...held, look: 'hollow', isCompacted: true}]]
+      : [];
   if (!cell.label) return [];
   const text = commandWords(cell.longLabel ?? cell.label, i18n);
   const sub = second(cell);

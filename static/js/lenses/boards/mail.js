@@ -37,3 +37,8 @@ export function marksOf(letters, answer) {
 /** The rules that were applied, oldest first, each with its data. @param {Moment} moment @returns {Fields[]} */
 export const rulesOf = ({events}) =>
   events.flatMap(({node, seq, time, why}) => why.map(([rule, data]) => ({...data, rule, node, seq, time})));
+
+/** Whether a message was sent before the known events, and was still on its way at an event.
+ * @param {Moment} moment @param {number} [seq] by default the present */
+export const lacksMail = ({events, flying, missing}, seq = Infinity) =>
+  flying.some(({id}) => id <= missing) || events.some(e => e.seq >= seq && endedBy(e) > 0 && endedBy(e) <= missing);

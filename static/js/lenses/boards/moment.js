@@ -2,10 +2,12 @@
 
 import {Scene} from '../situations/scene.js';
 
-/** @import {Event as TraceEvent, I18n, Lens, View} from '../../types.js' */
+/** @import {Event as TraceEvent, Fields, I18n, Lens, View} from '../../types.js' */
 
-/** How many events, of all services together, a board can look back. */
-const MEMORY_EVENTS = 4000;
+/** A board looks back in steps of this many events of all services, until it has enough of its own or has come to the limit. */
+const STEP_EVENTS = 4000,
+  ENOUGH_EVENTS = 1000,
+  MOST_EVENTS = 20_000;
 
 export class Moment extends Scene {
   /** @param {View} view @param {Lens} lens @param {number} time @param {I18n} i18n
@@ -20,15 +22,25 @@ export class Moment extends Scene {
     /** How many positions it has, if not as many as a stage can draw. @type {number|undefined} */
     this.mostColumns = undefined;
     /** In a lesson, the moment at which the step began. @type {Moment|null} */ this.start = null;
-    /** @type {TraceEvent[]|null} */ this.known = null;
+    /** @type {{events: TraceEvent[], missing: number}|null} */ this.known = null;
   }
 
-  /** The recent events of this service, its clients and the machines, oldest first. Whoever has just joined a room has few. */
+  /** The recent events of this service, its clients and the machines, oldest first and without holes. */
   get events() {
-    const {view, lens} = this;
-    return (this.known ??= this.trace
-      .range(Math.max(1, view.seq - MEMORY_EVENTS), view.seq)
-      .filter(({service}) => !service || service === lens.service || service === lens.client));
+    return (this.known ??= recentEvents(this)).events;
+  }
+
+  /** The latest event that comes before `events`, or 0 if they go back to the beginning of the run. */
+  get missing() {
+    return (this.known ??= recentEvents(this)).missing;
+  }
+
+  /** Whether a rule may have been applied before `events`, and was not since.
+   * @param {string} rule @param {(data: Fields, node: string) => boolean} [matches] */
+  hasMissed(rule, matches = () => true) {
+    return (
+      this.missing > 0 && !this.events.some(e => e.why.some(([one, data]) => one === rule && matches(data, e.node)))
+    );
   }
 
   /** Whether the answer to a client's request is on its way. @param {string} client @param {number} serial */
@@ -46,4 +58,20 @@ export class Moment extends Scene {
   at(id) {
     return {view: this.view, id, time: this.time, i18n: this.i18n};
   }
+}
+
+/** They end at the first hole, because a message that has arrived there would seem to be still on its way. @param {Moment} moment */
+function recentEvents({view, lens, trace}) {
+  /** @type {TraceEvent[]} */ const events = [];
+  let missing = view.seq;
+  while (missing > 0 && events.length < ENOUGH_EVENTS && view.seq - missing < MOST_EVENTS) {
+    const from = Math.max(1, missing - STEP_EVENTS + 1);
+    const loaded = trace.range(from, missing);
+    for (let i = loaded.length - 1; loaded[i]?.seq === missing; i--, missing--) {
+      const {service} = loaded[i];
+      if (!service || service === lens.service || service === lens.client) events.push(loaded[i]);
+    }
+    if (missing >= from) break;
+  }
+  return {events: events.reverse(), missing};
 }

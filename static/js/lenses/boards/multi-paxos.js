@@ -131,7 +131,8 @@ export function board(moment, followed) {
   if (leader) return {...slots, remark: tally(moment, leader, slot) ?? remark};
   if (!followed?.election) return slots;
   const notes = say(moment, candidate ? 'promises' : 'timer');
-  return {...slots, notes, rows: rows.map(row => electionRow(moment, row, candidate))};
+  const hasGap = Boolean(candidate) && moment.hasMissed('prepare', (_, node) => node === candidate);
+  return {...slots, notes, hasGap, rows: rows.map(row => electionRow(moment, row, candidate))};
 }
 
 /** About as many slots as a stage shows. */
@@ -205,11 +206,12 @@ function electionRow(moment, row, candidate) {
   const slots = reportedBy(moment, row.id, candidate);
   const cells = Object.entries(row.cells).map(([slot, cell]) => [slot, {...cell, lit: slots.includes(Number(slot))}]);
   const key = ['nothing', 'slot'][slots.length] ?? 'many';
+  const canWin = moment.reach(candidate).length >= moment.lens.majority(moment.members.length);
   const sub = say(moment, `why.${key}`, {slot: slots[0], count: slots.length});
   return {
     ...timed,
     cells: Object.fromEntries(cells),
-    note: {text: say(moment, 'note.promised', {candidate}), sub, tone: 'good'},
+    note: {text: say(moment, 'note.promised', {candidate}), sub, tone: canWin ? 'good' : undefined},
   };
 }
 

@@ -58,6 +58,7 @@ export function board(moment, followed) {
     kind: 'lanes',
     columns: [{key: 'defers', title: wordsOf(moment)('column')}],
     rows: moment.members.map(id => ({id, cells: {defers: cellOf(moment, id)}})),
+    hasGap: moment.missing > 0 && (requests.length < ROUNDS || requests.some(({asked}) => !asked)),
     remark: remarkOn(moment, requests.filter(isOpen)),
     lanes: {txn: '', rounds, present, spans: spansOf(moment, requests), roundEm: 1.8, columnsEm: 6.2},
   };

@@ -49,6 +49,7 @@ export function board(moment, followed) {
   const lit = polls.find(poll => poll.key === followed?.about?.poll);
   return {
     kind: 'ballots',
+    about: {decree: presentDecree(moment)},
     columns: polls.map(poll => ({
       key: poll.key,
       title: say(moment, 'column', {round: poll.ballot.round, node: poll.ballot.node}),
@@ -65,6 +66,7 @@ export function board(moment, followed) {
         }),
       ),
     })),
+    hasGap: moment.missing > 0 && all.length > 0 && (all[0].ballot.round > 1 || all.some(({isWhole}) => !isWhole)),
     remark: remark(moment, polls, lit),
     digest: moment.lens.isUnconcluded ? digestOf(moment, all) : undefined,
   };

@@ -107,9 +107,12 @@ export function board(moment, followed) {
   const fork = logs.columns.find(
     ({key}) => new Set(honest.flatMap(({cells: {[key]: cell}}) => (cell?.look === 'solid' ? cell.text : []))).size > 1,
   );
+  const isSeenToTurn = (/** @type {string} */ id) =>
+    moment.events.some(({kind, node}) => kind === 'byzantine' && node === id);
   return {
     ...logs,
     keepsCells: true,
+    hasGap: logs.rows.some(row => !honest.includes(row) && moment.missing > 0 && !isSeenToTurn(row.id)),
     notes: honest.length < logs.rows.length ? t('board.pbft.notes') : '',
     line: last && {after: last.key, text: t('stage.board.committed')},
     remark: fork && {text: t('board.pbft.fork', {n: fork.key}), tone: 'bad'},
@@ -120,7 +123,8 @@ export function board(moment, followed) {
 function cellOf(moment, s, n) {
   const {t} = moment.i18n;
   const order = orderAt(s, n);
-  if (!order) return n <= s.stable?.n ? {text: t('board.pbft.checkpoint'), look: 'hollow'} : undefined;
+  if (!order)
+    return n <= s.stable?.n ? {text: t('board.pbft.checkpoint'), look: 'hollow', isCompacted: true} : undefined;
   const stage = stageOf(moment, s, n);
   const text = orderWords(order, moment.i18n);
   const isEarlier = order.view < s.view; // else the row's head prints the view that gives it its colour

@@ -1,6 +1,6 @@
 /** The quorum store's board: what each replica has of one key, and who took part in its last write and read. */
 
-import {levelsOf, missedBy, preference, replaces, valuesOf} from '../versions.js';
+import {clockOf, levelsOf, missedBy, preference, replaces, valuesOf} from '../versions.js';
 
 /** @import {Scene} from '../situations/scene.js' */
 /** @import {Fields} from '../../types.js' */
@@ -124,6 +124,9 @@ export function board(moment, followed) {
   const said = !read || hasFailed ? undefined : verdict(moment, read, write, Boolean(missed));
   /** @type {Note|undefined} */
   const warning = w + r <= options.n ? {text: say(moment, 'may-miss'), tone: 'muted'} : undefined;
+  const used = usedLevels(moment, {w: write?.level, r: read?.level}, {w, r});
+  const remark = (missed || lit ? said : undefined) ?? warning ?? said;
+  let hasGap = false;
   /** @type {Board} */
   const whole = {
     kind: 'replicas',
@@ -144,16 +147,19 @@ export function board(moment, followed) {
       const gaveOld = missed && read.result && read.quorum.join() === id && hasCaughtUp;
       const isOvertaken = holds.apples?.join() === 'fresh' && heldFor(moment.view, id).length > 0;
       const by = row.controls?.r && (gaveOld || isOvertaken) ? broughtBy(moment, id, key) : '';
+      hasGap ||= by === null;
       if (gaveOld && row.controls?.r) holds.sub = say(moment, by ? `was.${by}` : 'was', {value: read.result});
       else if (by) holds.sub = say(moment, `by.${by}`);
       return row;
     }),
-    remark: (missed || lit ? said : undefined) ?? warning ?? said,
+    hasGap,
+    remark: !used ? remark : remark ? {...remark, sub: used} : {text: used, tone: 'muted'},
   };
-  if (all.some(one => !one.outcome)) return whole;
+  if (all.some(one => !one.outcome)) return used ? {...whole, advice: {text: used}} : whole;
   const next = stepToStaleRead(moment, whole, levels);
   const found = read?.level === levels.r ? (said?.sub ?? (missed ? '' : said?.text)) : '';
-  return {...whole, advice: found ? {text: found, control: missed ? undefined : next?.control} : next};
+  const advice = found ? {text: used || found, control: missed ? undefined : next?.control} : next;
+  return {...whole, advice: advice ?? (used ? {text: used} : undefined)};
 }
 
 /** What to press next for a stale read: R = 1, a W that leaves out a replica, a slow replica, and a read there.
@@ -173,14 +179,15 @@ function stepToStaleRead(moment, {columns: [, ofW, ofR], rows}, {w, r}) {
     : step('slow', replicas.at(-1)?.controls?.w);
 }
 
-/** What last changed a replica's copy, or '' if that was a write, or is not known.
+/** What last changed a replica's copy, or '' if that was a write, or null if the page has missed it.
  * @param {Moment} moment @param {string} id @param {string} key */
 function broughtBy(moment, id, key) {
   const own = moment.events.filter(e => e.node === id);
   const saving = new Set(own.filter(e => e.kind === 'save').map(e => e.cause));
-  const {why = []} =
+  const {why} =
     own.findLast(e => saving.has(e.seq) && e.why.some(([, data]) => data.key === key || data.keys?.includes?.(key))) ??
     {};
+  if (!why) return moment.missing ? null : '';
   if (why.some(([rule]) => rule === 'exchanged')) return 'exchange';
   return why.some(([rule, data]) => rule === 'repaired' || (rule === 'read-repair' && data.replica === id))
     ? 'repair'
@@ -195,12 +202,21 @@ function levelOf(moment, all, name) {
   return state && (state[name] || optionsOf(moment)[name]);
 }
 
-/** The last successful write that was over when a read was asked for, or whose value it returned. @param {Request[]} all @param {Request} read */
-const writeBefore = (all, {key, asked, result}) =>
-  all.findLast(
-    one =>
-      one.op === 'put' && one.key === key && one.outcome === 'ok' && (one.answered <= asked || one.value === result),
+/** The last write that was over when a read was asked for, or whose value it returned. If that one has failed, there is none:
+ * the marks of an earlier one would pass for its own. @param {Request[]} all @param {Request} read */
+function writeBefore(all, {key, asked, result}) {
+  const write = all.findLast(
+    one => one.op === 'put' && one.key === key && one.outcome && (one.answered <= asked || one.value === result),
   );
+  return write?.outcome === 'ok' ? write : undefined;
+}
+
+/** What the marked requests waited for, if the titles over their marks say something else; or ''.
+ * @param {Moment} moment @param {Record<string, number|undefined>} used @param {Record<string, number>} titled */
+function usedLevels(moment, used, titled) {
+  const names = ['w', 'r'].filter(name => used[name] && used[name] !== titled[name]);
+  return names.length ? say(moment, `used.${names.join('.')}`, used) : '';
+}
 
 /** Where a read has met the write, or that it has missed it.
  * @param {Moment} moment @param {Request} read @param {Request|undefined} write @param {boolean} isStale @returns {Note|undefined} */
@@ -283,11 +299,13 @@ function holding(moment, key, versions, homes) {
   return {text: `${key} = ${valuesOf(versions)}`, sub, look: 'none', apples};
 }
 
-/** Whether a version is outdated, with its time where that decides. @param {Moment} moment @param {Version} version
- * @param {'fresh'|'stale'} kind */
-function ageOf(moment, {stamp}, kind) {
-  const isTimed = stamp.node && optionsOf(moment).versions === 'last-write-wins';
-  return say(moment, isTimed ? `${kind}.time` : kind, {time: moment.i18n.span(stamp.at)});
+/** Whether a version is old or new, with its time where that decides. Otherwise its number is the sum of its vector clock, which
+ * is greater than that of each version that it replaces. @param {Moment} moment @param {Version} version @param {'fresh'|'stale'} kind */
+function ageOf(moment, version, kind) {
+  const {node, at} = version.stamp;
+  if (node && optionsOf(moment).versions === 'last-write-wins')
+    return say(moment, `${kind}.time`, {time: moment.i18n.span(at)});
+  return say(moment, kind, {number: clockOf(version).reduce((sum, [, count]) => sum + count, 0)});
 }
 
 /** The rule of the network that makes a replica slow. @param {string} id */

@@ -203,6 +203,8 @@ export function board(moment, followed) {
   const {index = 0, leader = '', node = ''} = followed?.about ?? {};
   const logs = withDoomed(moment, logsBoard(moment, {lit: leader ? index : 0, settled: lastCommitted(moment)}));
   const leaders = inRole(moment, 'leader');
+  logs.hasGap =
+    mayLackCommit(moment, logs, leaders) || (Boolean(node) && moment.missing > 0 && stoodAt(moment, node) < 0);
   const deposed = leaders.filter(({s}) => s.currentTerm < leaders[0].s.currentTerm);
   const rows = logs.rows
     .map(row => (deposed.some(({id}) => id === row.id) ? {...row, title: t('board.raft.old')} : row))
@@ -236,6 +238,13 @@ function withDropped(moment, row) {
 function lastCommitted(moment) {
   const {index, term} = moment.events.flatMap(({why}) => why).findLast(([rule]) => rule === 'commit')?.[1] ?? {};
   return index && moment.members.some(id => entryAt(moment, id, index)?.era === term) ? index : 0;
+}
+
+/** Whether the entry behind the line may have been committed unseen, by a leader that is gone.
+ * @param {Moment} moment @param {Board} logs @param {Server[]} leaders */
+function mayLackCommit(moment, {line}, leaders) {
+  const next = moment.members.flatMap(id => entryAt(moment, id, Number(line?.after ?? 0) + 1) ?? []);
+  return next.some(({era}) => !leaders.some(({s}) => s.currentTerm === era)) && moment.hasMissed('commit');
 }
 
 /** An entry can never be committed once another is committed at its index. @param {Moment} moment @param {Board} logs */
@@ -280,7 +289,7 @@ function voteOf(moment, id, candidate) {
     text: t(`board.raft.vote.${key}`, params),
     sub: t(`board.raft.why.${key}`, params),
     subTopic: ['own', 'yes'].includes(key) ? 'reason' : undefined,
-    tone,
+    tone: tone === 'good' && !reachesMajority(moment, candidate) ? undefined : tone,
   });
   if (s.role === 'candidate' || s.role === 'pre-candidate' || (id === candidate && s.votes?.length))
     return {...note('own', {count: s.votes?.length ?? 0}, undefined), isTally: true};

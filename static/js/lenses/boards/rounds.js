@@ -54,7 +54,7 @@ const RELEASES = ['committed', 'terminated-commit', ...ABORTS, ...NO_VOTES];
 /** @param {Transaction} tx @param {(key: string) => string} t @returns {Lanes} */
 export function lanesOf(tx, t) {
   const story = new Story(tx, t);
-  if (tx.txn && !tx.isWhole) story.recall();
+  if (tx.txn && !tx.isWhole) story.beginAfterGap();
   for (const e of tx.events) story.hear(e);
   story.catchUp();
   const now = story.placeAt(tx.moment.time);
@@ -121,40 +121,24 @@ class Story {
     if (look !== (last?.look ?? '')) spans.push({look, from: Math.max(place, last?.from ?? 0)});
   }
 
-  /** What the logs say of the time before the events that are known. */
-  recall() {
-    const {tx} = this;
-    const voted = tx.participants.filter(id => tx.has(id, 'yes'));
-    const ready = voted.filter(id => tx.records(id).some(r => r.kind === 'precommit' && !r.ballot));
-    for (const [i, ids] of [voted, ready].entries()) {
-      if (i && !ids.length) break;
-      const {out, back} = this.round(this.plan[i]);
-      out[tx.coordinator] = {sign: 'from'};
-      for (const id of ids) {
-        [out[id], back[id]] = [{sign: 'to'}, {sign: i ? 'from' : 'yes'}];
-        this.turn(id, i ? 'ready' : 'locked', 2 * i);
-      }
-    }
-    const votes = Math.max(0, 2 * this.rounds.length - 1);
-    const isReleased = (/** @type {string} */ id) =>
-      tx.rules.some(({node, rule}) => node === id && (RELEASES.includes(rule) || rule in ALONE));
-    const told = voted.filter(id => tx.outcome(id) && !isReleased(id));
-    for (const id of told) this.decide(id);
-    const [{time = -Infinity} = {}] = tx.events;
-    // What is known has happened after all that is recalled.
-    this.latest = {place: told.length ? this.latest.place : votes, time: time - HALF_WAY_US};
-    for (const id of tx.moment.members) {
-      const {status, since} = tx.moment.view.nodes[id];
-      if (status === 'crashed' && since < (tx.events[0]?.time ?? Infinity))
-        this.turn(id, 'down', (tx.outcome(id) ? this.latest.place : votes) + 0.3);
-    }
+  /** An empty round stands for the events that the page lacks. Logs say what a node has come to, but not through which
+   * messages or time-outs, so that round has no marks. */
+  beginAfterGap() {
+    this.round('gap');
+    for (const id of this.tx.moment.members) this.turn(id, this.lookAfterGap(id), 0);
   }
 
-  /** A participant's log has the decision, but no known event has sent it. @param {string} id */
-  decide(id) {
-    const round = this.round(this.tx.outcome(id) === 'abort' ? 'abort' : this.plan[this.plan.length - 1]);
-    round.out[id] = {sign: 'to'};
-    this.turn(id, '', this.placeOf(round));
+  /** What a node goes through when the known events begin. @param {string} id @returns {LaneSpan['look']|''} */
+  lookAfterGap(id) {
+    const {tx} = this;
+    const power = tx.events.find(e => e.node === id && (e.kind === 'crash' || e.kind === 'restart'));
+    const next = tx.rules.find(
+      ({node, rule}) => node === id && (rule in SPANS || rule in ALONE || RELEASES.includes(rule)),
+    );
+    if (!power && !next) return this.lookOf(id);
+    if (power?.kind === 'restart') return 'down';
+    const wasInDoubt = next ? ![...VOTES, 'waits-for-lock'].includes(next.rule) : !tx.outcome(id);
+    return tx.has(id, 'yes') && wasInDoubt ? 'locked' : '';
   }
 
   /** @param {TraceEvent} e */
@@ -164,7 +148,6 @@ class Story {
     if (isFirst) this.begin();
     if (e.kind === 'send') this.send(e.seq, {...bodyOf.send(e), src: e.node});
     const ended = this.sent.get(endedBy(e));
-    if (!ended && this.bringsDecision(e)) this.decide(e.node);
     const round = ended && this.arrive(ended, e.kind === 'deliver');
     const place = round ? this.placeOf(round) : this.placeAt(e.time);
     const isOpen = this.spans[e.node]?.at(-1)?.look || !this.rounds.some(({title}) => DECISIONS.includes(title));
@@ -172,12 +155,6 @@ class Story {
       this.turn(e.node, 'down', place);
     if (e.kind === 'restart') this.turn(e.node, '', place);
     for (const [rule, data] of e.why) if (data.txn === this.tx.txn) this.apply(e.node, rule, place);
-  }
-
-  /** Whether a participant hears the decision in this event. @param {TraceEvent} e */
-  bringsDecision(e) {
-    const isDecision = e.kind === 'deliver' && DECISIONS.includes(ROUNDS[bodyOf.deliver(e).type]);
-    return isDecision && e.why.some(([rule, {txn}]) => txn === this.tx.txn && RELEASES.includes(rule));
   }
 
   /** Who is down already is so from the start. */
@@ -193,7 +170,7 @@ class Story {
   /** @param {string} id @param {string} rule @param {number} place */
   apply(id, rule, place) {
     const outcome = ALONE[rule];
-    const from = VOTES.includes(rule) ? Math.min(place, 1) : place; // a late vote, too, is on the line of the votes
+    const from = VOTES.includes(rule) && this.tx.isWhole ? Math.min(place, 1) : place; // a late vote, too, is on the line of the votes
     if (outcome) {
       const round = this.round(this.tx.whyAlone(id));
       round.back[id] = {sign: outcome === 'commit' ? 'yes' : 'no', isAlone: true, word: this.t(`mark.${outcome}`)};
@@ -227,7 +204,8 @@ class Story {
   /** @param {Sent} m */
   reply({src, dst, type, fields}) {
     const isDoubt = type === 'Uncertain' || type === 'StateReply';
-    const round = type === 'Vote' ? this.rounds[0] : isDoubt ? this.round('ask') : this.acknowledged(src, fields);
+    const round =
+      type === 'Vote' ? this.round(this.plan[0]) : isDoubt ? this.round('ask') : this.acknowledged(src, fields);
     if (!round || (round.back[src] && round.back[src].sign !== 'to' && !round.back[src].fate)) return undefined;
     const place = this.placeOf(round) + 1;
     if (place > this.latest.place) this.latest = {place, time: this.time};
@@ -270,8 +248,6 @@ class Story {
   /** Each lane ends in what is so now, whatever the events have told. */
   catchUp() {
     const {tx} = this;
-    const isHeld = (/** @type {string} */ id) => !['', 'down', undefined].includes(this.spans[id]?.at(-1)?.look);
-    for (const id of tx.isWhole ? [] : tx.participants) if (tx.outcome(id) && isHeld(id)) this.decide(id);
     const place = Math.min(this.placeAt(tx.moment.time), this.latest.place + 0.3);
     for (const id of tx.txn ? tx.moment.members : []) this.turn(id, this.lookOf(id), place);
   }
@@ -297,7 +273,7 @@ class Story {
       !tx.moment.state(tx.coordinator).transactions?.[tx.txn]
     )
       return [];
-    if (names.includes('ask')) return [];
+    if (names.includes('ask') || names.includes('gap')) return [];
     return plan.filter(name => !names.includes(name)).map(name => (name === 'commit' ? 'decision' : name));
   }
 }

@@ -3,7 +3,7 @@
  * of arrivals is the whole point here, so each message is an arrow from when it left to when it came.
  */
 
-import {mailOf, rulesOf} from './mail.js';
+import {lacksMail, mailOf, rulesOf} from './mail.js';
 
 /** @import {Fields} from '../../types.js' */
 /** @import {Moment} from './moment.js' */
@@ -58,8 +58,16 @@ export function board(moment, followed) {
     columns: ['account', 'way'].map(key => ({key, title: t(key)})),
     rows: moment.members.map(id => rowOf(moment, id, number)),
     remark: remarkOn(moment, number),
+    hasGap: hasGap(moment, number),
     lanes: lanesOf(moment, number),
   };
+}
+
+/** Whether the page has missed the beginning of a snapshot, or the sending of a payment that was then on its way.
+ * @param {Moment} moment @param {number} number */
+function hasGap(moment, number) {
+  const begun = rulesOf(moment).find(({rule, snapshot}) => rule === 'begin' && snapshot === number);
+  return moment.missing > 0 && ((number > 0 && !begun) || lacksMail(moment, begun?.seq));
 }
 
 /** @param {Moment} moment @param {string} id @param {number} number @returns {Row} */

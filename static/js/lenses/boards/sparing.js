@@ -32,7 +32,6 @@ export function sparingBoard(board, ids, parts, topics = []) {
     const once = spans.map(it => (isFirst(it) ? it : {...it, text: ''}));
     return {...board, rows, lanes: {...board.lanes, spans: once, hasShortKey: !topics.includes('arrival')}};
   }
-  if (board.kind === 'replicas') return {...board, rows: rows.map(row => replicasRow(row, rows, parts))};
   if (board.kind === 'ballots')
     return {
       ...aroundNamedBallots(board, parts, topics),
@@ -115,14 +114,6 @@ function ballotsRow(row, {columns, rows}, ids, parts, topics) {
   const isUsual = isAcceptor && row.status === 'up' && !ids.includes(row.id) && !isPointedAt(row, parts);
   const isSaid = isAcceptor ? !topics.includes('promise') : columns.some(({title}) => title === row.sub);
   return {...row, title: isUsual ? '' : row.title, sub: isSaid ? '' : row.sub, cells: Object.fromEntries(cells)};
-}
-
-/** The newest version has its second line in the first copy only. @param {Row} row @param {Row[]} rows @param {string[]} parts */
-function replicasRow(row, rows, parts) {
-  const {holds} = row.cells;
-  const first = rows.find(({cells}) => cells.holds?.text === holds?.text && cells.holds?.sub === holds?.sub);
-  const isSaid = first !== row && String(holds?.apples) === 'fresh' && !isPointedAt(row, parts);
-  return isSaid ? {...row, cells: {...row.cells, holds: {...holds, sub: ''}}} : row;
 }
 
 /** The leader's era stands in its own head at most. @param {Row & {standing?: string}} row

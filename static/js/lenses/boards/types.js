@@ -24,6 +24,7 @@
  * @property {string} [colour]
  * @property {string} [ink] the colour of its first line
  * @property {boolean} [lit] it is what we follow
+ * @property {boolean} [isCompacted] a snapshot has replaced it. Neighbours of this kind are drawn as one block
  * @property {number} [balance] the balance of an account that its first line shows
  * @property {boolean} [isMarked] its text ends with a sign that the board's remark explains
  * @property {boolean} [isFaded] on a brief board: it is not what the story is about, so its colour is pale
@@ -89,9 +90,10 @@
  * @property {Note} [remark] under the rows
  * @property {{title: string, sources: string[], cells: Record<string, BoardCell>}} [digest] what a question depends on, by
  *   row. It gets a column when one of the columns that it comes from is folded
- * @property {{text: string, control?: string}} [advice] a brief board's remark, and the name of the control to press next
+ * @property {{text: string, tone?: Tone, control?: string}} [advice] a brief board's remark, and the name of the control to press next
  * @property {string[]} [summary] the board in a few sentences, in place of those that are made from its cells
  * @property {Record<string, any>} [about] which of several operations it shows
+ * @property {boolean} [hasGap] it needs earlier events than the moment has. The figure marks that, and fetches them
  * @property {Lanes} [lanes] between the rows' heads and the columns
  * @property {{nameEm: number, columnEm: number}} [whole] of a question: nothing is folded or gives way, and heads are only names
  */

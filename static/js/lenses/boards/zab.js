@@ -1,5 +1,6 @@
 /** ZAB's board: the logs, what will be cut from them, and on the way to a leader each vote with its reason. */
 
+import {votersOf} from '../situations/zab.js';
 import {commandText} from '../values.js';
 import {commandWords, droppedNote, logsBoard, withComparedKey} from './logs.js';
 import {COUNTERS, leaderOf, operationsOf, voteOf} from './zab-phases.js';
@@ -59,7 +60,9 @@ export function board(moment, followed, words) {
     const cellAt = key => {
       const txn = txnAt(i, key);
       if (!txn)
-        return zxidAt(key) <= s.snapshot?.zxid ? [[key, {text: t('stage.board.snapshot'), look: 'hollow'}]] : [];
+        return zxidAt(key) <= s.snapshot?.zxid
+          ? [[key, {text: t('stage.board.snapshot'), look: 'hollow', isCompacted: true}]]
+          : [];
       const text = words?.(txn.command) ?? row.cells[key].text;
       const zxid = zxidText(txn.zxid);
       const look = doomed.includes(txn) ? 'doomed' : row.cells[key].look;
@@ -170,11 +173,13 @@ function voteNote(moment, id) {
   const vote = voteOf(moment, id);
   if (!vote) return undefined;
   const isOwn = vote.leader === id;
+  const voters = votersOf(moment);
+  const canWin = moment.reach(vote.leader, voters).length >= moment.lens.majority(voters.length);
   const text = t(isOwn ? 'board.zab.votes.itself' : 'board.zab.votes', {node: vote.leader});
   const note = (/** @type {string} */ why, /** @type {Fields} */ params = {}) => ({
     text,
     sub: why && t(`board.zab.why.${why}`, params),
-    ...(isOwn ? {} : {tone: /** @type {const} */ ('good')}),
+    ...(isOwn || !canWin ? {} : {tone: /** @type {const} */ ('good')}),
   });
   if (typeof lastProcessed !== 'number') return note(''); // a real server's logs do not say
   const [theirs, mine] = [zxidText(vote.zxid), zxidText(lastProcessed)];

@@ -1,0 +1,62 @@
+/** Compares the boards of a page that has watched a run with those of pages that lack some of its events. Reads the run from its input. */
+
+import '../page.js';
+import {readFileSync} from 'node:fs';
+import {Following} from '../../../static/js/figure/board/following.js';
+import {Moment} from '../../../static/js/lenses/boards/moment.js';
+import {Clock, makeContext} from '../theatre.js';
+
+const MOMENTS = 60;
+/** Which events a page has, by their age. */
+const PAGES = {
+  'just reloaded': () => false,
+  'came 7 events ago': age => age < 7,
+  'came 40 events ago': age => age < 40,
+  'came 150 events ago': age => age < 150,
+  'was offline for 30 events': age => age < 10 || age >= 40,
+};
+
+/** Whom the lanes show to be reached by a request, or to decide alone. Questions about the outcome share one round. */
+const drawnOn = ({lanes}, signs) =>
+  (lanes?.rounds ?? []).flatMap(({title, out, back}) => {
+    const reached = Object.keys(out).filter(id => signs.includes(out[id].sign) && !out[id].fate && title !== 'outcome?');
+    const alone = Object.keys(back).filter(id => back[id].isAlone);
+    return [...reached.map(id => `${title.replace(/^Late /i, '')} reaches ${id}`), ...alone.map(id => `${id} ${back[id].sign} alone`)];
+  });
+
+/** The paths at which two values differ. */
+function differences(a, b, path = '') {
+  if (JSON.stringify(a) === JSON.stringify(b)) return [];
+  if (!a || !b || typeof a !== 'object') return [path];
+  return Object.keys({...a, ...b}).flatMap(key => differences(a[key], b[key], /\d/.test(key) ? path : `${path}.${key}`));
+}
+
+function faultsOf(late, watched) {
+  if (watched.hasGap) return ['a gap although nothing is missing'];
+  if (!late.hasGap) return differences(late, watched).map(path => `${path} differs without a mark`);
+  const real = drawnOn(watched, ['to', 'from']); // a round has one mark for a node that both sends and receives
+  return late.lanes?.txn ? drawnOn(late, ['to']).flatMap(mark => (real.includes(mark) ? [] : `invented: ${mark}`)) : [];
+}
+
+async function errorsIn(run) {
+  const {store, lens, i18n} = await makeContext(run, 'en', new Clock());
+  store.openRecording('r', {...run, events: run.batches.flatMap(batch => batch.events), now: run.batches.at(-1).now});
+  const ends = store.range(1, store.head).filter((e, i, all) => e.time !== all[i + 1]?.time);
+  const errors = new Map();
+  for (const {seq} of ends.filter((_, i) => (ends.length - 1 - i) % Math.ceil(ends.length / MOMENTS) === 0)) {
+    const view = store.viewAt(seq);
+    const momentOf = has => new Moment(view, lens, view.time, i18n, {range: (from, to) => store.range(from, to).filter(e => has(seq - e.seq))});
+    const whole = momentOf(() => true);
+    const {operation, isPale} = new Following().choose(whole, 0, false);
+    const boardOf = moment => lens.board(moment, isPale ? null : operation);
+    const watched = boardOf(whole);
+    for (const [page, has] of Object.entries(PAGES))
+      for (const fault of faultsOf(boardOf(momentOf(has)), watched)) errors.set(fault, `${fault} (event ${seq}, ${page})`);
+  }
+  return [...errors.values()];
+}
+
+const errors = [];
+for (const [name, run] of Object.entries(JSON.parse(readFileSync(0, 'utf8'))))
+  errors.push(...(await errorsIn(run)).map(error => `${name}: ${error}`));
+console.log(JSON.stringify(errors));
