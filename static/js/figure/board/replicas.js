@@ -103,12 +103,15 @@ function headShapes({key, title, short = title, controls = []}, {x, y, width, he
 }
 
 /** @param {string} id @param {BoardCell} cell @param {Place} place @param {number} type @returns {Shape} */
-function heldShape(id, {text, sub = '', apples = []}, {x, y, width, height}, type) {
+function heldShape(id, {text: value, sub = '', apples = []}, {x, y, width, height}, type) {
   const shown = apples.slice(0, MOST_APPLES);
   const size = Math.min(height * 0.72, 2.6 * type, width / 4.5);
   const left = x + type / 2 + (shown.length && size * (0.4 + 0.6 * shown.length) + type / 3);
   const room = x + width - left;
-  const indent = text && height < 2.4 * type ? textWidth(text, type) + type / 2 : 0; // a low row has one line
+  const isOneLine = Boolean(value && sub) && height < 2.4 * type;
+  const isTight = isOneLine && !fitClauses(sub, type, room - textWidth(value, type) - type / 3);
+  const text = isTight ? value.replace(' = ', '=') : value;
+  const indent = isOneLine ? textWidth(text, type) + type / 3 : 0;
   const brief = fitClauses(sub, type, room - indent) || (indent ? '' : sub);
   const words = Math.max(textWidth(text, type), indent + textWidth(brief, type));
   const place = {x: left, y, room, type, anchor: 'start'};

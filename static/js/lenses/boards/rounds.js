@@ -85,7 +85,7 @@ class Story {
     /** Until they are translated, their titles are the names of `ROUNDS`. @type {Round[]} */
     this.rounds = [];
     /** @type {Record<string, {look: LaneSpan['look']|'', from: number}[]>} */
-    this.spans = {};
+    this.spans = Object.fromEntries(tx.moment.members.map(id => [id, []])); // in one order, whichever events are known
     /** By their ids. @type {Map<number, Sent & {round?: Round}>} */
     this.sent = new Map();
     this.time = -Infinity;
