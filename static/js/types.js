@@ -218,8 +218,8 @@
 /** What a node holds, in its middle; `locked` by a client of that name, or true. @typedef {{label: string, value: string, locked: boolean|string, title: string,
  * tree?: import('./lenses/growth.js').Twig[]}} Holding `tree`: drawn in place of the value */
 /** What is going on: a text and what fills it. `weight` 0 nothing new to 3 trouble; it goes on as long as `about` is the same.
- * @typedef {{key: string, params: Fields, weight: number, about: string, isStuck?: boolean, isImpaired?: boolean, isResult?: boolean}} Told
- * `isStuck`: no write can succeed; `isImpaired`: some cannot; `isResult`: an operation has ended with it */
+ * @typedef {{key: string, params: Fields, weight: number, about: string, isStuck?: boolean, isImpaired?: boolean, isResult?: boolean, unserved?: string[]}} Told
+ * `isStuck`: no write can succeed; `isImpaired`: some cannot, such as those of the `unserved` clients; `isResult`: an operation has ended with it */
 /**
  * A text and what fills it. What a page does with it follows from its flags, and never from its key.
  * @typedef {object} Sentence
@@ -296,7 +296,6 @@
  * @property {boolean} [hidesCounts] of the servers that can reach each other, until that question is answered
  * @property {(moment: Moment) => Operation[]} operations those that are open or have just ended, oldest first
  * @property {(event: Event) => Quorum|null} quorum
- * @property {boolean} [needsLeader] whether no write can succeed while no server leads a majority
  * @property {boolean} [endsWithoutClients] without a client it is a run that is over, and nothing can be done in it
  * @property {(scene: import('./lenses/situations/scene.js').Scene) => Situations} [situation] what is going on, and why
  * @property {(scene: import('./lenses/situations/scene.js').Scene) => Told|null} [limits] what no longer works while nodes are down or cut off

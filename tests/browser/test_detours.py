@@ -39,7 +39,7 @@ def test_no_screen_gives_anything_away_before_a_prediction(open_page, served):
     crash(lead, "n3")
     expect(wall.locator(".caption-words:visible")).to_contain_text("n3 is down")
     for page in (lead, wall, phone):
-        expect(page.locator(".laws")).to_contain_text("No write succeeds now")
+        expect(page.locator(".laws")).to_contain_text("laws hold")
         expect(page.locator(".trail-marks")).to_be_hidden()
         expect(page.locator(".laws")).to_be_hidden()
     lead.locator('.trail [data-action="story.go"]').click()

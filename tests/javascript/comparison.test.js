@@ -24,12 +24,13 @@ test('an action that has concerned one side is compared with nothing', () => {
   assert.equal(compare([side('2pc', {key: 'conclusion.commit.blocked'}), side('3pc')], {began: 0}), undefined);
 });
 
-test('any other conclusion counts by whether the service is stuck', () => {
-  const {key, params} = compare([side('a', {key: 'situation.a', isStuck: true}), side('b', {key: 'situation.b'})], {
-    began: 0,
-  });
-  assert.deepEqual(
-    [key, params.outcome.phrase, params.other.phrase],
-    ['comparison.differ', 'comparison.outcome.stuck', 'comparison.outcome.works'],
-  );
+test('after any other conclusion, the lens says what still works', () => {
+  const nodes = {n1: {status: 'up'}, n2: {status: 'crashed'}};
+  const stretch = {began: 0, events: [], before: {nodes, network: {cut: [], rules: []}}};
+  const limitedBy = limits => ({...side('a', {key: 'situation.a'}), lens: {limits: () => limits}});
+  const outcomeWith = limits => compare([limitedBy(limits), limitedBy({weight: 0})], stretch)?.params.outcome.phrase;
+  assert.equal(outcomeWith({isStuck: true}), 'comparison.outcome.stuck');
+  assert.equal(outcomeWith({isImpaired: true}), 'comparison.outcome.impaired');
+  assert.equal(outcomeWith({weight: 0}), 'comparison.outcome.works');
+  assert.equal(outcomeWith(null), undefined, 'a node is missing, and the lens cannot tell');
 });

@@ -266,23 +266,15 @@ test('a spare server has missed nothing, and a majority is one of the voters', a
   assert.equal(lens.voters(Object.values(states)), 3);
 });
 
-test('no write succeeds while no server leads a majority', async () => {
+test('no write succeeds without a majority, but an election or retries are no such limit', async () => {
   const {views, lens} = await run('30-partition');
-  const leads = view => Object.values(view.nodes).some(n => n.services.raft?.state.role === 'leader');
-  assert.ok(
-    isStuck(
-      views.find(view => !leads(view)),
-      lens,
-    ),
-  );
-  assert.ok(!isStuck(views.at(-1), lens));
-  const alone = views.find(view => view.network.groups.length && leads(view));
-  assert.ok(isStuck(alone, lens), 'a leader among two of five');
+  assert.ok(!views.some(view => isStuck(view, lens)));
   const view = structuredClone(views.at(-1));
   for (const node of Object.values(view.nodes))
     if (node.client) Object.assign(node.services.client.state, {serial: 7, pending: {}, attempts: 3});
-  assert.ok(isStuck(view, lens), 'all clients ask in vain');
-  assert.ok(!isStuck(view, lens, true), 'they have yet to find a leader that is new');
+  assert.ok(!isStuck(view, lens), 'the clients have yet to find the leader');
+  for (const id of ['n1', 'n2', 'n3']) view.nodes[id].status = 'crashed';
+  assert.ok(isStuck(view, lens));
 });
 
 test('a transaction that some have committed and others aborted', async () => {

@@ -9,8 +9,6 @@ import {makeReader} from './reader.js';
 const FROM = ' · ';
 /** What a node's last transaction came to. */
 const OUTCOMES = {'✓': 'c', '✕': 'a'};
-/** From the third time on that a client asks for the same, it asks in vain. */
-const IN_VAIN = 3;
 const TIME = /^[\d.]+ [mµ]?s$/;
 
 /** What a state has for some words; nothing where it lacks that part, and then they are false. @param {(s: any) => any} part @param {any} s */
@@ -125,8 +123,8 @@ export class Scrutiny {
     const holds = {
       'stage.laws.one': () => !broken.length && judged.length === 1,
       'stage.laws.hold': ({count}) => !broken.length && judged.length === Number(count),
-      'stage.laws.stuck': () => !broken.length && isStuck(pic),
-      'stage.laws.impaired': () => !broken.length && isImpaired(pic),
+      'stage.laws.stuck': () => !broken.length && hasFault(pic),
+      'stage.laws.impaired': () => !broken.length && hasFault(pic),
       'stage.laws.broken': ({law}) => broken.some(one => [law, law.replace(/ \(.*\)$/, '')].includes(this.texts[`law.${one}`])),
     };
     const lawful = !laws || this.read(this.readLaws(laws), holds, (is, params) => is(params));
@@ -144,21 +142,13 @@ function holdsValue(value, s, pic) {
   return pic.lens.service in MIDDLE && partOf(MIDDLE[pic.lens.service], s) === value;
 }
 
-/** Nobody who leads can reach a majority, or whoever asks does so again and again, or a protocol without elections lacks a node. */
-function isStuck(pic) {
-  const asking = pic.clients.filter(id => pic.runs(id)).map(id => pic.asks(id)).filter(s => s.serial);
-  if (asking.length && asking.every(s => s.pending && s.attempts >= IN_VAIN)) return true;
-  if (pic.lens.service === 'kafka') return isKafkaStuck(pic);
-  const need = pic.lens.majority(pic.members.length);
-  if (pic.lens.limits && pic.members.some(id => pic.near(id).length < pic.members.length)) return true;
-  return !pic.up.some(id => pic.lens.standing(pic.state(id)) === 'leads' && pic.near(id).length >= need);
+/** Which faults stop which writes is checked by probes (claims/probed.js). Here, a chip needs a cause in the picture. */
+function hasFault(pic) {
+  if (pic.cut.size || pic.members.some(id => !pic.runs(id) || pic.view.nodes[id].byzantine)) return true;
+  if (pic.lens.service === 'kafka') return isKafkaStuck(pic) || isKafkaImpaired(pic);
+  return pic.lens.service === 'hdfs' && !pic.count(s => s.role === 'active');
 }
 
 const isSize = ({count, majority: most, voters, sum, replicas, min}, pic) =>
   replicas ? Number(replicas) === pic.members.length - 1 && Number(min) === pic.option('minInsyncReplicas') :
   sum !== undefined || ((count === undefined || Number(count) === pic.members.length) && (most === undefined || Number(most) === majority(Number(voters ?? pic.members.length))));
-
-function isImpaired(pic) {
-  if (pic.lens.service === 'kafka') return isKafkaImpaired(pic);
-  return pic.members.some(id => pic.near(id).length < pic.members.length);
-}

@@ -47,7 +47,6 @@ export function commitLens(base, tags, asks) {
     board,
     operations,
     decides: true,
-    needsLeader: true,
     stateAbout: (s, {txn}) => ({...s, followed: txn}),
     role: s =>
       s.role === 'participant' && STATES.has(s.states?.[latestTransaction(s)])

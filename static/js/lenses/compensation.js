@@ -21,7 +21,6 @@ export function compensationLens(base, free, answer, outcome) {
     ...base,
     limits,
     decides: true,
-    needsLeader: true,
     stateAbout: (s, {txn}) => ({...s, followed: txn}),
     standing: s => (s.role === 'coordinator' ? 'leads' : 'follows'),
     majority: () => 0,

@@ -2,7 +2,7 @@
 
 import {board, editWords, keeps, operations} from './boards/hdfs.js';
 import {crashLeader, invitation, invitations, requestInvitation} from './invitations.js';
-import {situation} from './situations/hdfs.js';
+import {limits, situation} from './situations/hdfs.js';
 import {clientOf, znodesOf} from './situations/zookeeper.js';
 
 /** @typedef {Record<string, any>} State */
@@ -32,7 +32,7 @@ export default base => ({
   situation,
   board,
   operations,
-  needsLeader: true,
+  limits,
   majority: () => 0,
   facts(count, seed, i18n) {
     const namenodes = Number(base.described.options?.namenodes ?? 2);

@@ -19,7 +19,6 @@ export default base => ({
   board,
   operations,
   conclusions,
-  needsLeader: true,
   takesLong: true,
   majority: () => 0,
   facts(_count, seed, i18n, view) {

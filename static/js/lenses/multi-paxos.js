@@ -2,6 +2,7 @@
 
 import {commandWords} from './boards/logs.js';
 import {board, operations} from './boards/multi-paxos.js';
+import {majorityLimits} from './situations/leaders.js';
 import {situation} from './situations/multi-paxos.js';
 import {commandText, eraNumber, shortText} from './values.js';
 
@@ -18,7 +19,7 @@ export default base => ({
   situation,
   board,
   operations,
-  needsLeader: true,
+  limits: majorityLimits,
 
   era: s => eraNumber(number(s)),
   eraShort: s => (number(s).round ? shortText(number(s)) : ''),

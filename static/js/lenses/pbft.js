@@ -18,7 +18,6 @@ export default base => {
     limits,
     board,
     operations,
-    needsLeader: true,
     compacted,
     standing: s => (s.role === 'primary' ? 'leads' : s.role === 'changing' ? 'looks' : 'follows'),
     majority: n => need(n, faulty),

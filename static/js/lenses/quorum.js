@@ -47,10 +47,7 @@ export default base => {
       };
       return situation(Object.assign(scene, {lens: {...scene.lens, described}}));
     },
-    limits: scene =>
-      limits(scene, {n: options.n, sloppy: options.sloppy, ...levelsOf(scene.view, options)}, key =>
-        preference(key, scene.members),
-      ),
+    limits: scene => limits(scene, /** @type {any} */ (options), key => preference(key, scene.members)),
     isStale,
     standing: s => (Object.keys(s.working ?? {}).length ? 'leads' : 'follows'),
     role: s => (Object.keys(s.working ?? {}).length ? 'coordinator' : ''),

@@ -1,7 +1,7 @@
 /** How Raft is drawn: all that the pages know of Raft's fields, messages and rules by name. */
 
 import {board, operations} from './boards/raft.js';
-import {situation, compacted} from './situations/raft.js';
+import {limits, situation, compacted} from './situations/raft.js';
 import {candidateHue, commandText} from './values.js';
 
 /** @typedef {import('../types.js').Message} Message */
@@ -30,7 +30,7 @@ export default base => ({
   situation,
   board,
   operations,
-  needsLeader: true,
+  limits,
   compacted,
 
   /** What the state machine answered last: the key that the newest applied command touched. */

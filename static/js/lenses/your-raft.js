@@ -6,6 +6,7 @@ import raft from './raft.js';
 export default base => ({
   ...raft(base),
   situation: undefined,
+  limits: undefined,
   story: undefined,
   conclusions: undefined,
   prediction: undefined,

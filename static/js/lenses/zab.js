@@ -2,7 +2,7 @@
 
 import {COUNTERS} from './boards/zab-phases.js';
 import {board, epochOf, operations, zxidText} from './boards/zab.js';
-import {situation} from './situations/zab.js';
+import {limits, situation} from './situations/zab.js';
 import {candidateHue, commandText, mapValues} from './values.js';
 
 /** @typedef {import('../types.js').Message} Message */
@@ -18,7 +18,7 @@ export default base => ({
   situation,
   board,
   operations,
-  needsLeader: true,
+  limits,
 
   voters: states => states.length - (base.described.options?.observers?.length ?? 0),
   isVoter: id => !base.described.options?.observers?.includes(id),

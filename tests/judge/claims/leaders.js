@@ -82,6 +82,10 @@ export const LEADERS = {
     'a client waits': waits(pic, p.client) && pic.asks(p.client).server === p.server,
     'its server is down': !pic.runs(p.server),
   }),
+  'leader.remains': (p, pic) => ({'it leads': leads(pic, p.leader), 'they are missing': !names(p.nodes).some(id => pic.near(p.leader).includes(id))}),
+  'zab.alone': (p, pic) => LEADERS['leader.alone'](p, pic),
+  unserved: (p, pic) => ({'each is cut off from a server': pic.clients.filter(id => p.clients.includes(id)).every(id => pic.near(id).length < pic.up.length)}),
+  'rest.all': (_p, pic) => ({'all run': pic.up.length === pic.members.length}),
   'rest.none': (_p, pic) => ({'nobody runs': !pic.running.length}),
   'rest.down': (p, pic) => ({
     'just these do not run': same(

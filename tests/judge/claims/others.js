@@ -25,10 +25,10 @@ const old = (pic, key) => {
   const newest = Math.max(...holders.map(({s}) => stamp(s.store[key])));
   return holders.filter(({s}) => stamp(s.store[key]) < newest).map(({id}) => id);
 };
-/** How many have the newest value that a running node has, or a newer one on their disk. */
+/** How many replicas have the newest value that a running node has, or a newer one on their disk. */
 const fresh = (pic, key) => {
   const stamps = nodes => nodes.map(({s}) => stamp(s.store?.[key] ?? []));
-  return stamps(pic.all).filter(at => at >= Math.max(...stamps(pic.running))).length;
+  return stamps(pic.all.filter(({id}) => replicas(pic, key).includes(id))).filter(at => at >= Math.max(...stamps(pic.running))).length;
 };
 /** Each client may have been told for how many replicas its requests wait. */
 const isSet = (pic, name, value) =>
@@ -38,16 +38,17 @@ const hint = (p, pic) => ({
   'it keeps it': (pic.state(p.node).hints ?? []).some(kept => kept.home === p.home && kept.key === p.key),
 });
 
-/** What is left of a key's replicas, and whether that is enough to read and to write. */
-const left = (reads, writes) => (p, pic) => {
-  const have = Math.min(Number(p.n), pic.most(preference(p.key, pic.members).slice(0, pic.option('sloppy') ? undefined : Number(p.n))));
-  const level = name => pic.asks(pic.clients[0])[name] || pic.option(name);
-  return {
-    'so many are left': have === Number(p.have),
-    'reads are as said': have >= level('r') === reads,
-    'writes are as said': have >= level('w') === writes,
-  };
-};
+const replicas = (pic, key) => preference(key, pic.members).slice(0, pic.option('n'));
+const running = (pic, key) => replicas(pic, key).filter(id => pic.runs(id));
+/** Whether they are enough is for probed.js to say. */
+const left = (p, pic) => ({'so many replicas run': Number(p.have) <= running(pic, p.key).length, ...settings(p, pic)});
+const spread = mustMeet => (p, pic) => ({
+  ...settings(p, pic),
+  'just these have an old value': same(names(p.nodes), old(pic, p.key)),
+  'so many have the new one': fresh(pic, p.key) === Number(p.have),
+  'the others are enough for a read, or not': Number(p.n) - Number(p.have) < Number(p.r) === mustMeet,
+});
+const isAnyMissing = (_p, pic) => ({'a node is down, or a link is cut': pic.up.length < pic.members.length || pic.cut.size > 0});
 /** Just these take no part. */
 const without = (p, pic) => ({
   'these are missing': names(p.nodes).every(id => !pic.runs(id) || pic.near(id).length < pic.up.length),
@@ -55,11 +56,14 @@ const without = (p, pic) => ({
 });
 
 export const QUORUM = {
-  'quorum.left.all': left(true, true),
-  'quorum.left.reads': left(true, false),
-  'quorum.left.writes': left(false, true),
-  'quorum.left.nothing': left(false, false),
-  'quorum.left.others': (p, pic) => ({...left(true, true)(p, pic), 'too few of these': pic.most(names(p.nodes)) < Number(p.w)}),
+  'quorum.left.all': left,
+  'quorum.left.reads': left,
+  'quorum.left.writes': left,
+  'quorum.left.nothing': left,
+  'quorum.left.stand-ins': (p, pic) => ({...left(p, pic), 'they run, and are no replicas': names(p.nodes).every(id => pic.runs(id) && !replicas(pic, p.key).includes(id))}),
+  'quorum.left.client': (p, pic) => ({'that is its W': Number(p.w) === (pic.asks(p.client).w || pic.option('w')), 'too few': Number(p.have) < Number(p.w)}),
+  'quorum.left.each': isAnyMissing,
+  'quorum.left.others': isAnyMissing,
   'quorum.failed-write': (p, pic) => ({
     'it has read that': pic.asks(p.client).answers.at(-1).versions.some(v => v.value === p.value),
     'such a write has failed': pic.clients.some(id => pic.asks(id).answers?.some(a => a.value === p.value && a.outcome === 'failed')),
@@ -84,16 +88,8 @@ export const QUORUM = {
       'so many are needed': found.some(work => work.need === Number(p.need)),
     };
   },
-  'quorum.stale': (p, pic) => ({'just these have an old value': same(names(p.nodes), old(pic, p.key)), ...settings(p, pic)}),
-  'quorum.overlap': (p, pic) => ({
-    ...QUORUM['quorum.stale'](p, pic),
-    'every read meets the new one': fresh(pic, p.key) + Number(p.r) > Number(p.n),
-  }),
-  'quorum.too-few': (p, pic) => ({
-    ...settings(p, pic),
-    'so many have it': fresh(pic, p.key) === Number(p.have),
-    'a read can miss it': Number(p.have) + Number(p.r) <= Number(p.n),
-  }),
+  'quorum.stale': spread(false),
+  'quorum.overlap': spread(true),
   'quorum.alone': (_p, pic) => ({'there is one copy': pic.option('n') === 1}),
   'quorum.steady': settings,
   'quorum.own': (p, pic) => ({
@@ -110,6 +106,10 @@ const views = pic => Math.max(...pic.running.map(({s}) => s.view ?? 0));
 
 export const PBFT = {
   'pbft.without': without,
+  'pbft.faulty': (p, pic) => ({
+    'each lies or is missing': names(p.nodes).every(id => liars(pic).includes(id) || !pic.runs(id) || pic.near(id).length < pic.up.length),
+    'they are too many': names(p.nodes).length > f(pic),
+  }),
   'pbft.few': (p, pic) => ({'too few': Number(p.have) < need(pic), 'so many are needed': Number(p.need) === need(pic)}),
   'pbft.changing': (p, pic) => ({
     'just these want it': same(
@@ -159,14 +159,17 @@ const agreed = (p, pic) => ({
 
 export const GENERALS = {
   'generals.without': without,
-  'generals.no-commander': (p, pic) => ({'it does not run': !pic.runs(p.node)}),
+  'generals.no-commander': (p, pic) => ({
+    'it does not run': !pic.runs(p.node),
+    'no order of its is under way': !Object.values(pic.view.messages).some(({src, dst, held}) => src === p.node && pic.up.includes(dst) && !held),
+  }),
   'generals.idle': (_p, pic) => ({'there is no battle': !battle(pic)}),
   'generals.exchange': (p, pic) => ({
     'it commands': pic.state(p.node).role === 'commander',
     'so many have decided': decided(pic).length === Number(p.have),
     'of so many': lieutenants(pic).length === Number(p.of),
   }),
-  'generals.signed': () => ({}),
+  'generals.signed': (_p, pic) => ({'orders are signed': Boolean(pic.option('signed'))}),
   'generals.agreed': agreed,
   'generals.withstood': (p, pic) => ({...agreed(p, pic), 'just these are traitors': same(names(p.traitors), liars(pic))}),
   'generals.past': (p, pic) => ({
@@ -188,8 +191,13 @@ const namenodes = pic => pic.members.slice(0, Number(pic.option('namenodes') ?? 
 const journals = pic => pic.members.slice(namenodes(pic).length);
 const active = pic => namenodes(pic).filter(id => pic.runs(id) && pic.state(id).role === 'active');
 const standby = pic => namenodes(pic).some(id => pic.runs(id) && pic.state(id).role === 'standby');
+const serving = pic => namenodes(pic).filter(id => pic.runs(id) && pic.state(id).role !== 'stopped');
+export const hasJournals = (pic, id) => pic.near(id, journals(pic)).length >= majority(journals(pic).length);
 
 export const HDFS = {
+  'hdfs.no-namenode': (_p, pic) => ({'none runs': !serving(pic).length}),
+  'hdfs.no-journals': (_p, pic) => ({'none reaches a majority': !serving(pic).some(id => hasJournals(pic, id))}),
+  'hdfs.no-failover': (_p, pic) => ({'no active one reaches a majority': !active(pic).some(id => hasJournals(pic, id))}),
   'hdfs.none': (_p, pic) => ({'none is active': !active(pic).length}),
   'hdfs.steady': (p, pic) => ({
     'it is active': same(active(pic), [p.node]) && pic.state(p.node).epoch === Number(p.epoch),

@@ -134,7 +134,12 @@ export class Commentary {
       const isOwn = Boolean(playhead.roomPlayer?.plan?.stories[service]?.conclusion.length);
       const isRoutine = !isOwn && Boolean(narrator?.narrationOf(service)?.client);
       const isNews = !story?.background || (this.isDisturbed && !isRoutine);
-      const level = isOwn && (playhead.player?.isLast || this.awaitsOpening) ? 'result' : isNews ? 'story' : 'event';
+      const level =
+        isOwn && (playhead.roomPlayer?.hasResult(service) || this.awaitsOpening)
+          ? 'result'
+          : isNews
+            ? 'story'
+            : 'event';
       if (isOwn) this.awaitsOpening = false;
       if (isOwn || !this.cardSpeaks) this.tell(this.named(service, textOf(speech.parts)), level);
     }

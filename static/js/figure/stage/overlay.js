@@ -81,7 +81,7 @@ class Overlay {
   /** @param {Shown} shown */
   draw(shown) {
     if (!shown.view) return;
-    this.drawLaws(shown.view, this.drawHindrances(shown.view, shown.time));
+    this.drawLaws(shown.view, this.drawHindrances(shown.view));
     this.drawFacts(shown.view);
     this.drawBanner(shown);
     this.drawPast(shown);
@@ -97,29 +97,29 @@ class Overlay {
   }
 
   /** The quiet view leaves this to its sentence. It is not said beside a board that shows a write that has succeeded.
-   * @param {Ctx['lens']} lens @param {import('../../types.js').View} view @param {number} time */
-  hindranceOn(lens, view, time) {
+   * @param {Ctx['lens']} lens @param {import('../../types.js').View} view */
+  hindranceOn(lens, view) {
     if (this.isQuiet) return '';
-    const found = hindranceOf(this.ctx.store, lens, view, time);
+    const found = hindranceOf(lens, view);
     const board = this.stages?.parts.find(part => part.service === lens.service)?.stage.board;
     return found === 'stuck' && hasSucceeded(board?.last?.found?.operation) ? '' : found;
   }
 
   /** Each stage says whether its own service takes writes. The second of two gets a chip for that.
-   * @param {import('../../types.js').View} view @param {number} time @returns {string} the hindrance of the first stage,
+   * @param {import('../../types.js').View} view @returns {string} the hindrance of the first stage,
    *   which the chip of the laws says */
-  drawHindrances(view, time) {
+  drawHindrances(view) {
     const {lenses, lens, showing, i18n} = this.ctx;
     const boxes = showing.pair ? [...this.root.querySelectorAll('.stage-box')].filter(box => box.clientWidth) : [];
     const [first = lens, second] = boxes.map(box => lenses.of(box.getAttribute('data-service') ?? ''));
-    const found = second && !lenses.onStage(second).hidesLaws && this.hindranceOn(second, view, time);
+    const found = second && !lenses.onStage(second).hidesLaws && this.hindranceOn(second, view);
     hide(this.hindrance, !found);
     if (found) {
       const words = i18n.t(`stage.laws.${found}`);
       replace(this.hindrance, words, () => [icon('abort'), words]);
       if (this.hindrance.parentNode !== boxes[1]) boxes[1].append(this.hindrance);
     }
-    return this.hindranceOn(first, view, time);
+    return this.hindranceOn(first, view);
   }
 
   /** A law that was broken earlier is only a link to that moment. A lesson or a scenario is one story, so there it stays red.

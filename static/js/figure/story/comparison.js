@@ -1,8 +1,9 @@
 /** The last beat of a story side by side: one sentence that says how the two results differ. */
 
-import {saysStuck} from '../../lenses/conclusions/saying.js';
 import {leaders, serversOf} from '../../core/leaders.js';
 import {reduce} from '../../core/reduce.js';
+import {Scene, limitsOf} from '../../lenses/situations/scene.js';
+import {CALM} from '../../lenses/situations/telling.js';
 import {Tally} from './tally.js';
 
 /** @import {Lens} from '../../types.js' */
@@ -25,6 +26,7 @@ export const OUTCOMES = {
   ],
   succeeds: [
     'committed',
+    'committed.earlier',
     'zookeeper.created',
     'quorum.written',
     'paxos.chosen',
@@ -41,7 +43,7 @@ export const OUTCOMES = {
   unsettled: ['unsettled', 'unsettled.rules'],
 };
 
-/** @typedef {keyof typeof OUTCOMES|'stuck'|'works'} Outcome */
+/** @typedef {keyof typeof OUTCOMES|'stuck'|'impaired'|'works'} Outcome */
 
 const OUTCOME_OF = new Map(
   Object.entries(OUTCOMES).flatMap(([name, keys]) =>
@@ -53,12 +55,14 @@ const OUTCOME_OF = new Map(
 const ANSWERS = ['commits', 'succeeds'],
   ELECTIONS = ['elects', 'two-leaders', 'steps-down'];
 
-/** The sentence, unless the action has concerned only one side. @param {Side[]} sides @param {Stretch} stretch
+/** The sentence, unless the action has concerned only one side, or an outcome is unknown.
+ * @param {Side[]} sides @param {Stretch} stretch
  * @returns {Pick<Narration, 'key'|'params'>|undefined} */
 export function compare(sides, stretch) {
   if (sides.length !== 2 || sides.some(({story}) => !story.conclusion.length)) return undefined;
   const [left, right] = sides.map(({lens}) => ({nameOf: lens.service}));
-  const outcomes = sides.map(side => outcomeOf(side.story));
+  const outcomes = sides.flatMap(side => outcomeOf(side, stretch) ?? []);
+  if (outcomes.length < 2) return undefined;
   const [outcome, other] = outcomes.map(name => ({phrase: `comparison.outcome.${name}`}));
   const say = (/** @type {string} */ key, more = {}) => ({
     key: `comparison.${key}`,
@@ -77,11 +81,17 @@ export function compare(sides, stretch) {
   return ELECTIONS.includes(outcomes[0]) ? say('times', {ms, otherMs}) : say('same');
 }
 
-/** @param {Story} story @returns {Outcome} */
-function outcomeOf(story) {
+/** What has happened, or else what still works. @param {Side} side @param {Stretch} stretch @returns {Outcome|undefined} */
+function outcomeOf({lens, story}, {before, events}) {
   const known = story.conclusion.map(({key}) => OUTCOME_OF.get(key)).findLast(Boolean);
-  const isStuck = story.isStuck || story.conclusion.some(saysStuck);
-  return known ?? (isStuck ? 'stuck' : 'works');
+  if (known) return known;
+  const view = events.filter(({time}) => time <= story.end).reduce(reduce, before);
+  const scene = new Scene(view, lens);
+  const limits = limitsOf(scene);
+  if (limits?.isStuck) return 'stuck';
+  if (limits?.isImpaired) return 'impaired';
+  const isWhole = scene.members.every(id => scene.reachFreely(id).length === scene.members.length);
+  return isWhole || limits?.weight === CALM ? 'works' : undefined;
 }
 
 /** The message delays that the request has taken, as the table of a race counts them, or 0 if they are not known;

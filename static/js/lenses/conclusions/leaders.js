@@ -2,11 +2,20 @@
 
 import {WRITES, errorName, shortPath} from '../requests.js';
 import {leaders} from '../../core/leaders.js';
-import {committedKey, impliesMajority, followingOf, lackOfMajority, majority} from '../situations/leaders.js';
+import {
+  canCommit,
+  committedKey,
+  countingVoters,
+  impliesMajority,
+  followingOf,
+  lackOfMajority,
+  majority,
+  withoutSome,
+} from '../situations/leaders.js';
 import {votersOf as raftVoters} from '../situations/raft.js';
 import {withSlots} from '../situations/telling.js';
 import {votersOf as zabVoters} from '../situations/zab.js';
-import {noAnswer, nothingRuns, plainAnswer, say, whatWorks} from './saying.js';
+import {noAnswer, nothingRuns, plainAnswer, say, stuck, whatWorks} from './saying.js';
 
 /** @typedef {import('../../figure/story/experiment.js').Experiment} Experiment */
 /** @typedef {import('../situations/scene.js').Scene} Scene */
@@ -17,7 +26,11 @@ import {noAnswer, nothingRuns, plainAnswer, say, whatWorks} from './saying.js';
  * @property {(scene: Scene) => string[]} voters
  * @property {(leader: State) => any} era the term, ballot or epoch in which it leads
  * @property {(s: State, leader: State) => boolean} isInStep whether a follower has all that its leader has committed
+ * @property {(scene: Scene) => import('../../types.js').Sentence|null} [withoutMajority] what else stops then
  */
+
+/** A sentence that counts voters. @param {Scene} scene @param {Parameters<typeof say>} sentence */
+const count = (scene, ...sentence) => countingVoters(scene, say(...sentence));
 
 /** @param {Kind} kind @returns {Partial<import('../../types.js').Conclusions>} */
 const withLeader = kind => ({
@@ -31,24 +44,28 @@ const withLeader = kind => ({
     const turned = oldLeaderAsked(experiment, kind);
     if (turned) return say('ask.old-leader', turned);
     const old = leaderOf(before, kind);
-    if (asks.length || !old || leaderOf(scene, kind) === old) return null;
+    if (asks.length || !old || leaderOf(scene, kind)) return null;
     if (fault.kind === 'crash' && fault.node === old) return say('ask.leader', {leader: old});
     const voters = kind.voters(scene);
     const isCutOff = fault.kind === 'network' && !noMajority(scene, kind);
     return isCutOff
-      ? say('ask.cut-off', {leader: old, have: scene.reach(old, voters).length, of: voters.length})
+      ? count(scene, 'ask.cut-off', {leader: old, have: scene.reach(old, voters).length, of: voters.length})
       : null;
   },
-  fault: experiment => noMajority(experiment.scene, kind) ?? leadership(experiment, kind),
+  fault(experiment) {
+    const lack = noMajority(experiment.scene, kind);
+    const more = lack && kind.withoutMajority?.(experiment.scene);
+    return more ? [lack, more] : (lack ?? leadership(experiment, kind));
+  },
   request: experiment => committed(experiment, kind),
   obstacle(experiment) {
     const {scene, request, asks} = experiment;
     const why = noMajority(scene, kind);
     if (why) return [request ? noAnswer(request) : say('no-service', {client: asks[0].node}), why];
     const turned = oldLeaderAsked(experiment, kind);
-    if (!turned) return null;
+    if (!turned) return stuck(experiment);
     const leads = leaders(scene.view, scene.lens).includes(turned.old);
-    return say(leads ? 'old-leader.leads' : 'old-leader.gave-up', turned, 'heal');
+    return count(scene, leads ? 'old-leader.leads' : 'old-leader.gave-up', turned, 'heal');
   },
 });
 
@@ -95,7 +112,8 @@ function leadership(experiment, kind) {
   const back = scene.reach(leader, voters).filter(id => !before.reach(leader).includes(id) && id !== leader);
   const follows = (/** @type {string} */ id) =>
     scene.state(id).leaderId === leader && kind.isInStep(scene.state(id), s);
-  if (!back.every(follows)) return null;
+  const isOutdated = scene.reach(leader, voters).some(id => scene.lens.era(scene.state(id)) > scene.lens.era(s));
+  if (isOutdated || !back.every(follows)) return null;
   const params = {...followingOf(scene, leader, voters), old, era: kind.era(s)};
   const hasLed = before.up.includes(leader) && scene.lens.standing(before.state(leader)) === 'leads';
   if (!hasLed || JSON.stringify(params.era) !== JSON.stringify(kind.era(before.state(leader))))
@@ -103,8 +121,11 @@ function leadership(experiment, kind) {
   if (experiment.elapsed < challengeWithin(scene, before, leader, voters)) return null;
   if (back.length) return say('rejoined', {...params, nodes: back});
   if (!params.nodes.length) return whatWorks(experiment);
-  const stillLeads = say('still-leads', params, '', {isStatus: true});
-  return withSlots(stillLeads, 'majority', params.need, scene.reach(leader, voters), leader);
+  if (!canCommit(scene, leader, voters)) return withoutSome(scene, leader, voters);
+  const stillLeads = count(scene, 'still-leads', params, '', {isStatus: true});
+  const told = withSlots(stillLeads, 'majority', params.need, scene.reach(leader, voters), leader);
+  const unserved = scene.lens.limits?.(scene);
+  return unserved ? [told, unserved] : told;
 }
 
 /** In virtual µs: the election that a timer begins has ended by then. */
@@ -135,7 +156,7 @@ function whatElse({scene, before, lens, faults}, old, voters) {
   const isCutOff = scene.up.includes(old) && have < majority(voters);
   const leading = leaders(scene.view, lens);
   const key = leading.includes(old) ? 'elected.two' : 'elected.cut-off';
-  return isCutOff ? [say(key, {old, have, of: voters.length, leading}, 'old-leader')] : [];
+  return isCutOff ? [count(scene, key, {old, have, of: voters.length, leading}, 'old-leader')] : [];
 }
 
 /** @param {Experiment} experiment @param {Kind} kind */
@@ -167,6 +188,10 @@ const ZAB = {
   voters: zabVoters,
   era: s => s.currentEpoch,
   isInStep: (s, leader) => s.phase === 'broadcast' && s.currentEpoch === leader.currentEpoch,
+  withoutMajority: scene =>
+    scene.up.length && scene.up.every(id => scene.state(id).role === 'looking')
+      ? say('majority.no-reads', {}, '', {needsRepair: true})
+      : null,
 };
 
 export const zab = withLeader(ZAB);

@@ -2,12 +2,12 @@
 
 import {bodyOf} from '../../core/events.js';
 import {leaders} from '../../core/leaders.js';
-import {machinesOf} from '../situations/hdfs.js';
+import {reachesJournals} from '../situations/hdfs.js';
 import {majority} from '../situations/leaders.js';
 import {compare, decreeOf, isOutbid, isSameBallot, limits} from '../situations/paxos.js';
 import {situationOf, situationsOf} from '../situations/scene.js';
 import {isNewInstance} from '../stories/paxos.js';
-import {noAnswer, plainAnswer, say, stuck, whatWorks} from './saying.js';
+import {plainAnswer, say, stuck, whatWorks} from './saying.js';
 
 /** @typedef {import('../../figure/story/experiment.js').Experiment} Experiment */
 /** @typedef {Partial<import('../../types.js').Conclusions>} Conclusions */
@@ -117,6 +117,18 @@ export const generals = {
     if (situation?.isResult) return situation;
     return loyal.some(s => s.battle < battle) ? stuck(experiment) : null;
   },
+  /** An order that has left the commander is carried out without it. */
+  fault(experiment) {
+    const {scene, lens} = experiment;
+    const isDeciding = (/** @type {string} */ id) =>
+      Object.keys(scene.view.nodes[id].services[lens.service].timers).length > 0;
+    const isRelaying = scene.flying.some(m => m.service === lens.service && !m.held && scene.up.includes(m.dst));
+    if (isRelaying || scene.up.some(isDeciding)) return null;
+    const situation = situationOf(scene.view, lens);
+    return situation?.isResult && experiment.all('obey', 'choose', 'exposed').length
+      ? situation
+      : whatWorks(experiment);
+  },
 };
 /** In virtual µs: by then an order has reached the lieutenants. */
 const BATTLE_US = 55_000;
@@ -156,10 +168,7 @@ export const hdfs = {
     if (!request || !answer || !durable || request.op.op !== 'mkdir') return plainAnswer(experiment);
     return say('hdfs.made', {path: request.op.key, node: answer.data.server, nodes: durable.quorum, of: durable.of});
   },
-  obstacle(experiment) {
-    const why = hdfsObstacle(experiment);
-    return why && experiment.request ? [noAnswer(experiment.request), why] : why;
-  },
+  obstacle: stuck,
   fault: whoIsActive,
   order: whoIsActive,
 };
@@ -167,7 +176,7 @@ export const hdfs = {
 /** @param {Experiment} experiment */
 function whoIsActive(experiment) {
   const {scene, before, lens} = experiment;
-  const why = hdfsObstacle(experiment);
+  const why = stuck(experiment);
   const actives = leaders(scene.view, lens).filter(id => scene.up.includes(id));
   if (why || actives.length !== 1 || !reachesJournals(scene, actives[0])) return why;
   const [node] = actives,
@@ -175,30 +184,6 @@ function whoIsActive(experiment) {
   if (epoch !== before.state(node).epoch) return say('hdfs.took-over', {node, epoch});
   const deposed = experiment.all('exit', 'killed').find(it => it.node !== node);
   return deposed ? say('hdfs.fenced', {node, old: deposed.node, epoch}) : say('hdfs.still', {node, epoch});
-}
-
-/** @param {import('../situations/scene.js').Scene} scene @param {string} namenode */
-function reachesJournals(scene, namenode) {
-  const {journals} = machinesOf(scene);
-  return scene.reach(namenode, journals).length > journals.length / 2;
-}
-
-/** In virtual µs: a new room starts its failover controllers once ZooKeeper has a leader, which takes less. */
-const CONTROLLERS_START_US = 1_000_000;
-
-/** Why nothing can be written, however long one waits. @param {Experiment} experiment */
-function hdfsObstacle({scene, lens, began}) {
-  const {namenodes} = machinesOf(scene);
-  const able = namenodes.filter(id => scene.up.includes(id) && scene.state(id).role !== 'stopped');
-  if (!able.length) return say('hdfs.no-namenode', {}, 'restart');
-  if (!able.some(id => reachesJournals(scene, id))) return say('hdfs.no-journals');
-  const tasks = Object.values(scene.view.nodes).flatMap(({services}) =>
-    Object.values(services['client-zookeeper']?.state.tasks ?? {}),
-  );
-  const hasController = tasks.some((/** @type {any} */ task) => task.name === 'zkfc') || began < CONTROLLERS_START_US;
-  const canFailOver = hasController && scene.largest() > scene.members.length / 2;
-  const serves = leaders(scene.view, lens).some(id => able.includes(id) && reachesJournals(scene, id));
-  return serves || canFailOver ? null : say('hdfs.no-failover');
 }
 
 /** @type {Conclusions} */

@@ -1,6 +1,6 @@
 /** What the conclusions of all protocols share. */
 
-import {situationOf} from '../situations/scene.js';
+import {limitsOf, situationOf} from '../situations/scene.js';
 import {absent} from '../situations/telling.js';
 
 /** @typedef {import('../../figure/story/experiment.js').Experiment} Experiment */
@@ -23,20 +23,22 @@ export const saysStuck = ({needsRepair, isStuck}) => Boolean(needsRepair || isSt
 const conductOf = ({byzantine}) => (!byzantine ? 'honest' : byzantine === 'silent' ? 'is-silent' : 'lies');
 
 /** What the service can no longer do, or that nothing is missing. @param {Experiment} experiment @returns {Sentence} */
-export function whatWorks({scene, lens, faults}) {
+export function whatWorks({scene, faults}) {
   const [lie] = faults.filter(({kind}) => kind === 'byzantine');
   if (lie) return say(conductOf(scene.view.nodes[lie.node]), {node: lie.node});
   if (!scene.up.length) return nothingRuns();
   const nodes = absent(scene),
     of = scene.members.length;
-  if (!nodes.length) return say('whole', {of}, '', {isStatus: true});
-  return lens.limits?.(scene) ?? say('absent', {nodes, have: of - nodes.length, of}, '', {isStatus: true});
+  return (
+    limitsOf(scene) ??
+    say(nodes.length ? 'absent' : 'whole', {nodes, have: of - nodes.length, of}, '', {isStatus: true})
+  );
 }
 
-/** That the client gets no answer, and why, if the service can do nothing now. @param {Experiment} experiment */
-export function stuck({scene, lens, request}) {
-  const limits = scene.up.length ? lens.limits?.(scene) : {...nothingRuns(), isStuck: true};
-  if (!limits?.isStuck) return null;
+/** That the client gets no answer, and why, if the service can do nothing for it. @param {Experiment} experiment */
+export function stuck({scene, request}) {
+  const limits = scene.up.length ? limitsOf(scene) : {...nothingRuns(), isStuck: true, unserved: scene.clients};
+  if (!limits || !(limits.isStuck || limits.unserved?.includes(request?.client ?? ''))) return null;
   return request ? [noAnswer(request), limits] : limits;
 }
 

@@ -67,7 +67,8 @@ export const commit = {
   transactionOf,
   question(experiment) {
     const txn = awaited(experiment);
-    if (txn) return say('ask.in-doubt', {txn, coordinator: coordinatorOf(experiment.scene)});
+    if (txn && !experiment.scene.cut.size)
+      return say('ask.in-doubt', {txn, coordinator: coordinatorOf(experiment.scene)});
     const usual = question(experiment);
     const isLater = usual?.key === 'conclusion.ask.refuse' && !isAboutToVote(experiment, usual.params.node);
     return isLater ? say('ask.refuse.next', usual.params) : usual;
@@ -201,10 +202,10 @@ const compensating = (name, table, failed) => ({
     const coordinator = coordinatorOf(scene);
     if (txn && !scene.up.includes(coordinator)) return say(`${name}.half-way`, {txn, coordinator}, 'restart');
     if (!txn || !answer) return plainAnswer(experiment);
-    const isOver = !(txn in scene.state(coordinator)[table]) || scene.lens.limits?.(scene);
-    if (!isOver) return null;
-    const of = scene.members.length - 1;
-    return answer.data.result === 'committed' ? say(`${name}.done`, {txn, of}) : failed(experiment, txn);
+    const isOver = !(txn in scene.state(coordinator)[table]);
+    if (!isOver && !scene.lens.limits?.(scene)?.isStuck) return null;
+    if (answer.data.result !== 'committed') return failed(experiment, txn);
+    return isOver ? say(`${name}.done`, {txn, of: scene.members.length - 1}) : plainAnswer(experiment);
   },
   obstacle: stuck,
   fault(experiment) {
@@ -212,7 +213,7 @@ const compensating = (name, table, failed) => ({
     const coordinator = coordinatorOf(scene);
     const recovered = experiment.all('recovered', 'recovered-undecided', 'recovered-decided')[0]?.data.txn;
     const txn = recovered ?? Object.keys(before.state(coordinator)[table] ?? {})[0];
-    if (!txn || scene.lens.limits?.(scene)) return whatWorks(experiment);
+    if (!txn || scene.lens.limits?.(scene)?.isStuck) return whatWorks(experiment);
     if (txn in scene.state(coordinator)[table]) return null;
     const isUndone = firstOf(experiment, txn, 'undone', 'cancel', 'empty-rollback', 'cancelled-before');
     return say(isUndone ? 'resumed.undone' : 'resumed.done', {txn, coordinator});

@@ -1,5 +1,9 @@
 /** What the predictions of several protocols need to know of a cluster. */
 
+import {majorityIn} from '../situations/leaders.js';
+
+export {majorityIn as largestSide};
+
 /** @import {Scene} from '../situations/scene.js' */
 
 /**
@@ -40,13 +44,6 @@ export function isPlain(scene, rules = [], harmlessUs = 0) {
   const {sides, view} = scene;
   const isSlow = view.network.slow?.some(([, , us]) => us > harmlessUs);
   return Boolean(sides) && isOrdinary(scene) && !isSlow && view.network.rules.every(rule => rules.includes(rule));
-}
-
-/** The most servers that run and reach each other, and whether they are a majority. @param {Scene} scene */
-export function largestSide(scene) {
-  const [side = []] = scene.up.map(id => scene.reach(id)).sort((a, b) => b.length - a.length);
-  const [have, of] = [side.length, scene.members.length];
-  return {side, isMajority: have >= scene.lens.majority(of), counts: {have, of, need: scene.lens.majority(of)}};
 }
 
 /** The service's messages in flight, of these types. @param {Scene} scene @param {...string} types */
@@ -91,6 +88,6 @@ export function circumstancesOf({before, scene, asks}, {params, circumstances: o
 
 /** A question whose answer is whether a majority can talk. @param {string} key @param {Scene} scene */
 export function byMajority(key, scene, reasonForYes = 'majority') {
-  const {isMajority, counts} = largestSide(scene);
+  const {isMajority, counts} = majorityIn(scene);
   return yesOrNo(key, isMajority, counts, isMajority ? reasonForYes : 'minority');
 }

@@ -14,7 +14,7 @@ function allVote(scene) {
   const {members, lens} = scene;
   const {acknowledge = 'majority', removeDeadAfter} = lens.described.options;
   const states = scene.up.map(id => scene.state(id));
-  const isWhole = (lens.voters?.(states) || members.length) === members.length;
+  const isWhole = (lens.voters?.(members.map(id => scene.state(id))) || members.length) === votersOf(scene).length;
   const isJoint = states.some(s => s.configuration?.oldVoters?.length); // the old voters need a majority too
   return isWhole && !isJoint && acknowledge === 'majority' && !removeDeadAfter;
 }

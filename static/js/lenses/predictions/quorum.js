@@ -1,6 +1,7 @@
 /** Predictions for the quorum store: will a write be confirmed, and must a read be new? */
 
 import {shownKey, slowRule} from '../boards/quorum.js';
+import {isHeld, prospectOf} from '../situations/replicas.js';
 import {levelsOf, preference, replaces} from '../versions.js';
 import {given, inFlight, isPlain, trapped, yesOrNo} from './cluster.js';
 
@@ -11,47 +12,22 @@ import {given, inFlight, isPlain, trapped, yesOrNo} from './cluster.js';
 /** @param {Scene} scene @param {string} key */
 const replicasOf = (scene, key) => preference(key, scene.members).slice(0, scene.lens.described.options.n);
 
-/** Whether the copies for this replica are held back. @param {Scene} scene @param {string} id */
-const isHeld = ({view}, id) => view.network.rules.includes(`hold ${slowRule(id)}`);
-
-/** The replicas that a write at this server reaches. Its own copy needs no message. @param {Scene} scene
- * @param {string} server @param {string} key */
-const writable = (scene, server, key) =>
-  scene.reach(server, replicasOf(scene, key)).filter(id => id === server || !isHeld(scene, id));
-
 /** A standing rule for one of the store's two requests, with its kind, sender and receiver. */
 const RULE = /^(?:hold|drop) every (Store|Fetch)Request (\S+) -> (\S+)/;
-
-/** In either direction. @param {Scene} scene @param {...string} ends */
-const isSlow = ({view}, ...ends) => view.network.slow?.some(([a, b]) => ends.includes(a) && ends.includes(b));
-
-/** Whether a slow link or a rule may keep a copy, or its confirmation, from arriving in time.
- * @param {Scene} scene @param {string} from @param {string} to */
-function isHindered(scene, from, to) {
-  const applies = (/** @type {string[]} */ [, kind, sender, receiver]) =>
-    kind === 'Store' && [from, '*'].includes(sender) && [to, '*'].includes(receiver);
-  return isSlow(scene, from, to) || scene.view.network.rules.some(text => applies(RULE.exec(text) ?? []));
-}
-
-/** The replicas that a write at this server is sure to reach in time. @param {Scene} scene @param {string} server
- * @param {string} key */
-function certain(scene, server, key) {
-  const clients = Object.keys(scene.view.nodes).filter(id => !scene.members.includes(id));
-  if (clients.some(id => isSlow(scene, id, server))) return [];
-  return writable(scene, server, key).filter(id => id === server || !isHindered(scene, server, id));
-}
 
 /** Nothing is asked if the answer depends on what hinders messages, because the picture does not show all of that.
  * @param {string} question @param {Scene} scene @param {string[]} servers that may take the write @param {string} key
  * @param {number} need @returns {Prediction|null} */
 function ofWrite(question, scene, servers, key, need) {
-  const [least, most] = [certain, writable].map(reached =>
-    Math.max(0, ...servers.map(id => reached(scene, id, key).length)),
-  );
-  const isSure = least >= need;
-  if (!isSure && most >= need) return null;
-  const params = {key, need, have: isSure ? least : most, node: servers[0]};
-  const prediction = yesOrNo(question, isSure, params, isSure ? 'stores.yes' : 'stores.no');
+  const settings = {n: scene.lens.described.options.n, w: need, r: need};
+  const {
+    succeeds,
+    certain,
+    nodes: possible,
+  } = prospectOf(scene, settings, preference(key, scene.members), 'Store', servers);
+  if (succeeds === undefined) return null;
+  const params = {key, need, have: (succeeds ? certain : possible).length, node: servers[0]};
+  const prediction = yesOrNo(question, succeeds, params, succeeds ? 'stores.yes' : 'stores.no');
   const nodes = replicasOf(scene, key).sort();
   const slow = nodes.filter(id => isHeld(scene, id));
   const placed = given(prediction, 'replicas', {key, nodes});

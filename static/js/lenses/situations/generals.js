@@ -1,6 +1,6 @@
 /** What is going on among the Byzantine generals, the most urgent first. */
 
-import {CALM, TROUBLE, TURN, WORK, atRest, result, stuckIn, tell} from './telling.js';
+import {CALM, TROUBLE, TURN, WORK, atRest, cutOffClients, result, stuckIn, tell} from './telling.js';
 
 /** @typedef {{id: string, s: Record<string, any>}} General */
 
@@ -61,5 +61,7 @@ export function limits(scene) {
   const node = scene.lens.described.options?.commander || scene.members[0];
   if (!scene.up.includes(node)) return stuckIn(tell('generals.no-commander', {node}, CALM));
   const nodes = scene.members.filter(id => !scene.reach(node).includes(id));
-  return nodes.length ? tell('generals.without', {node, nodes}, CALM, nodes.join()) : null;
+  return (
+    cutOffClients(scene, [node]) ?? (nodes.length ? tell('generals.without', {node, nodes}, CALM, nodes.join()) : null)
+  );
 }

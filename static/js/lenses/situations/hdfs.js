@@ -1,6 +1,7 @@
 /** What is going on in HDFS with two NameNodes, the most urgent first. */
 
-import {CALM, TROUBLE, TURN, WORK, tell} from './telling.js';
+import {majorityIn} from './leaders.js';
+import {CALM, TROUBLE, TURN, WORK, cutOffClients, stuckIn, tell} from './telling.js';
 
 /** So many of the latest edits are still told of, to whoever has not read it. */
 const STILL = 3;
@@ -9,6 +10,40 @@ const STILL = 3;
 export function machinesOf({members, lens}) {
   const count = Number(lens.described.options?.namenodes ?? 2);
   return {namenodes: members.slice(0, count), journals: members.slice(count)};
+}
+
+/** @param {import('./scene.js').Scene} scene @param {string} namenode */
+export function reachesJournals(scene, namenode) {
+  const {journals} = machinesOf(scene);
+  return scene.reach(namenode, journals).length > journals.length / 2;
+}
+
+/** In virtual µs: a new room starts its failover controllers once ZooKeeper has a leader, which takes less. */
+const CONTROLLERS_START_US = 1_000_000;
+
+/** Whether a NameNode has a failover controller that reaches it, and ZooKeeper's majority.
+ * @param {import('./scene.js').Scene} scene @param {string} namenode */
+function canTakeOver(scene, namenode) {
+  const {nodes, time} = scene.view;
+  const {side, isMajority} = majorityIn(scene);
+  const controls = (/** @type {string} */ id) => {
+    const {tasks = {}, queue = []} = nodes[id].services['client-zookeeper']?.state ?? {};
+    const programs = [...Object.values(tasks).map(({name, args}) => [name, args]), ...queue];
+    return programs.some(([name, args]) => name === 'zkfc' && args.includes(namenode));
+  };
+  const controllers = scene.clients.filter(controls);
+  const isConnected = (/** @type {string} */ id) => scene.talk(id, namenode) && scene.reach(id, side).length > 0;
+  return isMajority && (controllers.some(isConnected) || time < CONTROLLERS_START_US);
+}
+
+/** @param {import('./scene.js').Scene} scene */
+export function limits(scene) {
+  const running = machinesOf(scene).namenodes.filter(id => scene.up.includes(id) && scene.state(id).role !== 'stopped');
+  if (!running.length) return {...stuckIn(tell('hdfs.no-namenode', {}, TROUBLE)), next: 'restart'};
+  const able = running.filter(id => reachesJournals(scene, id));
+  if (!able.length) return stuckIn(tell('hdfs.no-journals', {}, TROUBLE));
+  const serves = able.some(id => scene.state(id).role !== 'standby' || canTakeOver(scene, id));
+  return serves ? cutOffClients(scene, able) : stuckIn(tell('hdfs.no-failover', {}, TROUBLE));
 }
 
 /** @param {import('./scene.js').Scene} scene @returns {import('../../types.js').Situations} */

@@ -1,7 +1,7 @@
 /** What is going on in Kafka's partition, the most urgent first. */
 
 import {partitionOf} from '../partition.js';
-import {CALM, TROUBLE, TURN, WORK, stuckIn, tell} from './telling.js';
+import {CALM, TROUBLE, TURN, WORK, cutOffClients, stuckIn, tell} from './telling.js';
 
 /** @import {Partition} from '../partition.js' */
 /** @import {Scene} from './scene.js' */
@@ -30,7 +30,11 @@ export function limits(scene) {
     return p.brokers.every(id => p.reachesZooKeeper(id)) ? null : stuckIn(tell('kafka.no-topic', {}, TROUBLE));
   if (p.isBelowMinimum)
     return {...tell('kafka.too-few', {nodes: p.s.isr, min: p.min}, TROUBLE, p.s.isr), isImpaired: true}; // acks=1 works
-  if (p.leader) return null;
+  if (p.leader)
+    return cutOffClients(
+      scene,
+      p.brokers.filter(id => id === p.leader || p.reachesZooKeeper(id)),
+    );
   if (!p.brokers.some(id => p.runs(id))) return stuckIn(tell('kafka.no-broker', {}, TROUBLE));
   if (!p.canDecide) return stuckIn(tell('kafka.no-election', {}, TROUBLE));
   return p.isOffline ? stuckIn(tell('kafka.offline', {nodes: p.electable}, TROUBLE, p.electable)) : null;

@@ -1,14 +1,14 @@
 /** What can happen to a leader who needs a majority, whatever the protocol: two at once, one cut off, nobody with a majority. */
 
-import {CALM, TROUBLE, TURN, tell} from './telling.js';
+import {CALM, TROUBLE, TURN, cutOffClients, stuckIn, tell} from './telling.js';
 
 /** @typedef {import('./scene.js').Scene} Scene */
 
 /**
  * @param {Scene} scene @param {string[]} leaders those who believe that they lead, the longest-serving first
- * @param {string[]} voters of whom a majority decides
+ * @param {string[]} voters of whom a majority decides @param {string} [alone] the key for a leader when no side has a majority
  */
-export function leadership(scene, leaders, voters) {
+export function leadership(scene, leaders, voters, alone = 'leader.alone') {
   const of = voters.length,
     need = majority(voters);
   const reach = (/** @type {string} */ id) => scene.reach(id, voters).length;
@@ -16,15 +16,42 @@ export function leadership(scene, leaders, voters) {
   const lack = lackOfMajority(scene, voters);
   const [leader] = leaders;
   if (leader && reach(leader) < need) {
-    return tell(lack ? 'leader.alone' : 'leader.left', {leader, have: reach(leader), of, need}, TROUBLE, leader);
+    return tell(lack ? alone : 'leader.left', {leader, have: reach(leader), of, need}, TROUBLE, leader);
   }
   if (!lack) return null;
   if (!scene.up.length) return tell('rest.none', {}, TROUBLE);
-  const key = lack.isCut ? 'majority.cut' : 'majority.crashed',
-    params = lack.count;
   const [asks] = scene.waiting;
-  return asks ? tell(`${key}.waits`, {...params, client: asks.client}, TROUBLE) : tell(key, params, TROUBLE);
+  return asks
+    ? tell(`${lack.key}.waits`, {...lack.count, client: asks.client}, TROUBLE)
+    : tell(lack.key, lack.count, TROUBLE);
 }
+
+/** The most voters that one of them reaches, and whether they are a majority. @param {Scene} scene @param {string[]} [voters] */
+export function majorityIn(scene, voters = scene.members) {
+  const sides = voters.filter(id => scene.up.includes(id)).map(id => scene.reach(id, voters));
+  const [side = []] = sides.sort((a, b) => b.length - a.length);
+  const counts = {have: side.length, of: voters.length, need: majority(voters)};
+  return {side, isMajority: counts.have >= counts.need, counts};
+}
+
+/** What still works where a write needs a majority of these voters. @param {Scene} scene @param {string[]} [voters] */
+export function majorityLimits(scene, voters = scene.members) {
+  if (!impliesMajority({op: 'put'}, scene.lens)) return null;
+  const lack = lackOfMajority(scene, voters);
+  if (lack) return stuckIn(tell(lack.key, lack.count, TROUBLE));
+  const electable = scene.up.filter(id => voters.includes(id) && scene.reach(id, voters).length >= majority(voters));
+  return cutOffClients(
+    scene,
+    electable.flatMap(id => scene.reach(id)),
+  );
+}
+
+/** Where some servers do not vote, a sentence calls what it counts voters: `{voters:voters|servers}`.
+ * @template {{params: import('../../types.js').Fields}|null} T @param {Scene} scene @param {T} sentence @returns {T} */
+export const countingVoters = (scene, sentence) =>
+  sentence && sentence.params.of < scene.members.length
+    ? {...sentence, params: {...sentence.params, voters: true}}
+    : sentence;
 
 /** Nobody leads or stands: the leader is gone, or there has been none. @param {Scene} scene @param {string} protocol */
 export function leaderless(scene, protocol) {
@@ -35,11 +62,11 @@ export function leaderless(scene, protocol) {
 /** Why no voter reaches a majority: too few run, or they are cut off from each other. Null if one does.
  * @param {Scene} scene @param {string[]} voters */
 export function lackOfMajority(scene, voters) {
-  const need = majority(voters),
-    most = scene.largest(voters);
-  if (most >= need) return null;
+  const {isMajority, counts} = majorityIn(scene, voters);
+  if (isMajority) return null;
   const running = voters.filter(id => scene.up.includes(id)).length;
-  return {isCut: running >= need, count: {have: running < need ? running : most, of: voters.length, need}};
+  const isCut = running >= counts.need;
+  return {isCut, key: isCut ? 'majority.cut' : 'majority.crashed', count: isCut ? counts : {...counts, have: running}};
 }
 
 /** The voters that a leader does not reach, and the count of those that it does.
@@ -50,10 +77,18 @@ export function followingOf(scene, leader, voters) {
   return {leader, nodes, have: reached.length, of: voters.length, need: majority(voters)};
 }
 
+/** Whether a leader is sure to commit. While the membership changes, it needs the old voters too.
+ * @param {Scene} scene @param {string} leader @param {string[]} voters */
+export function canCommit(scene, leader, voters) {
+  const groups = [voters, scene.state(leader).configuration?.oldVoters ?? []].filter(group => group.length);
+  return groups.every(group => scene.reachFreely(leader, group).length >= majority(group));
+}
+
 /** That a leader goes on without some voters, if it does. @param {Scene} scene @param {string} leader @param {string[]} voters */
 export function withoutSome(scene, leader, voters) {
   const params = followingOf(scene, leader, voters);
-  return params.nodes.length ? tell('leader.without', params, CALM, leader, params.nodes.join()) : null;
+  const key = canCommit(scene, leader, voters) ? 'leader.without' : 'leader.remains';
+  return params.nodes.length ? tell(key, params, CALM, leader, params.nodes.join()) : null;
 }
 
 /** @param {string} old @param {string} fresh @param {(id: string) => number} reach @param {number} of @param {number} need */

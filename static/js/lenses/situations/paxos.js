@@ -1,6 +1,6 @@
 /** What is going on in single-decree Paxos, the most urgent first. */
 
-import {majority} from './leaders.js';
+import {lackOfMajority, majority, majorityIn} from './leaders.js';
 import {CALM, TROUBLE, TURN, WORK, absent, atRest, stuckIn, tell, withSlots} from './telling.js';
 
 /** @typedef {import('./scene.js').Scene} Scene */
@@ -38,16 +38,15 @@ export function acceptorsOf({members, lens}) {
 /** @param {Scene} scene */
 export function limits(scene) {
   const names = acceptorsOf(scene);
-  const running = scene.up.filter(id => names.includes(id)).length;
-  const count = {have: scene.largest(names), of: names.length, need: majority(names)};
-  if (running < count.need) return withoutMajority(scene, 'paxos.crashed', {...count, have: running});
-  if (count.have < count.need) return withoutMajority(scene, 'paxos.cut', count);
+  const lack = lackOfMajority(scene, names);
+  if (lack) return withoutMajority(scene, lack.isCut ? 'paxos.cut' : 'paxos.crashed', lack.count);
+  const count = majorityIn(scene, names).counts;
   const nodes = absent(scene);
   const left = names.filter(id => !nodes.includes(id));
-  if (!nodes.length) return null;
+  const reaching = scene.up.filter(id => scene.reachFreely(id, names).length >= count.need);
+  if (!nodes.length || !reaching.length) return null;
   const isPartlyCut = nodes.some(id => scene.up.includes(id) && scene.reach(id, left).length);
   if (isPartlyCut || left.length < count.need) {
-    const reaching = scene.up.filter(id => scene.reach(id, names).length >= count.need);
     return tell('paxos.through', {...count, nodes: reaching}, CALM, reaching.join());
   }
   const told = tell('paxos.without', {...count, have: left.length, nodes}, CALM, nodes.join());

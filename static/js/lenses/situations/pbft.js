@@ -1,6 +1,6 @@
 /** What is going on in PBFT, the most urgent first. */
 
-import {CALM, TROUBLE, TURN, WORK, absent, atRest, stuckIn, tell} from './telling.js';
+import {CALM, TROUBLE, TURN, WORK, absent, atRest, cutOffClients, stuckIn, tell} from './telling.js';
 
 /** @typedef {import('../../types.js').Told} Told */
 /** @typedef {{id: string, s: Record<string, any>}} Server */
@@ -32,7 +32,11 @@ export function situation(scene) {
     ...(open ? (isUnheard(open, scene) ? [unheard(open, primary)] : progress(open, honest, primary)) : []),
     liars.length > f ? tell('pbft.too-many', {liars, of, f}, TROUBLE, liars.join()) : null,
     view.nodes[primary]?.byzantine === 'silent' ? tell('pbft.silent', {primary}, TURN, primary) : null,
-    liars.length && liars.length <= f ? tell('pbft.lying', {liars, need: enough, of}, TURN, liars.join()) : null,
+    left?.weight === TROUBLE
+      ? left
+      : liars.length && liars.length <= f
+        ? tell('pbft.lying', {liars, need: enough, of}, TURN, liars.join())
+        : null,
     liars.length ? null : steady,
     ...(done ? progress(done, honest, primary) : []),
   ];
@@ -78,8 +82,15 @@ export function limits(scene) {
     have = scene.largest(members.filter(id => view.nodes[id].byzantine !== 'silent'));
   const count = {have, of, need: need(of, Number(lens.described.options?.faulty ?? 1))};
   if (have < count.need) return stuckIn(tell('pbft.few', count, TROUBLE));
+  const working = scene.up.filter(id => scene.reach(id).length >= count.need);
+  const unserved = cutOffClients(
+    scene,
+    working.flatMap(id => scene.reach(id)),
+  );
+  if (unserved) return unserved;
   const nodes = absent(scene);
-  return nodes.length && of - nodes.length >= count.need
-    ? tell('pbft.without', {...count, have: of - nodes.length, nodes}, CALM, nodes.join())
-    : null;
+  const faulty = members.filter(id => nodes.includes(id) || view.nodes[id].byzantine);
+  if (nodes.length && of - faulty.length < count.need)
+    return tell('pbft.faulty', {nodes: faulty, of}, TROUBLE, faulty.join());
+  return nodes.length ? tell('pbft.without', {...count, have: of - nodes.length, nodes}, CALM, nodes.join()) : null;
 }

@@ -1,6 +1,9 @@
 /** What is going on in a quorum store, the most urgent first. */
 
-import {CALM, TROUBLE, TURN, WORK, absent, atRest, stuckIn, tell, withSlots} from './telling.js';
+import {preference} from '../versions.js';
+import {CALM, TROUBLE, TURN, WORK, atRest, tell} from './telling.js';
+
+export {limits} from './replicas.js';
 
 /** @typedef {import('./scene.js').Scene} Scene */
 /** @typedef {{id: string, s: Record<string, any>}} Server */
@@ -20,7 +23,7 @@ export function situation(scene) {
     first ? progress(scene, first, n) : null,
     readOfFailedWrite(scene),
     left?.weight ? left : null,
-    isOneForAll ? different(scene, servers, {n, w, r}) : null,
+    isOneForAll ? different(scene, servers, {n, r}) : null,
     atRest(scene, n === 1 ? tell('quorum.alone', {}, CALM) : steady),
     ...answered(servers).map(request => progress(scene, request, n)),
   ];
@@ -47,9 +50,12 @@ const answered = servers =>
 /** A request that cannot get its quorum for now. @param {Scene} scene @param {Request|undefined} first @param {number} n */
 function tellMissingQuorum(scene, first, n) {
   if (!first) return null;
-  const reached = scene.reach(first.id).length;
-  const {need} = first.work;
-  return reached < need ? tell('quorum.short', {node: first.id, have: reached, need, n}, TROUBLE, first.id) : null;
+  const {need, phase, answers = {}, quorum = []} = first.work;
+  const replying = scene.flying.filter(({dst, src}) => dst === first.id && scene.members.includes(src));
+  const counted = [...(phase === 'read' ? Object.keys(answers) : quorum), ...replying.map(({src}) => src)];
+  const reached = scene.reach(first.id);
+  if (new Set([...reached, ...counted]).size >= need) return null;
+  return tell('quorum.short', {node: first.id, have: reached.length, need, n}, TROUBLE, first.id);
 }
 
 /** Two values that do not know of each other. @param {Server[]} servers */
@@ -90,19 +96,19 @@ function progress(scene, {id, work}, n) {
   return tell(reads ? 'quorum.reads' : 'quorum.writes', params, WORK, client, serial);
 }
 
-/** Replicas that have an older value than others. A write that has failed may have left the newest one on too few.
- * @param {Scene} scene @param {Server[]} servers @param {{n: number, w: number, r: number}} numbers */
-function different(scene, servers, {n, w, r}) {
+/** Replicas that have an older value than others. It counts the copies, because the write may have failed, or had another W
+ * than the clients have now. @param {Scene} scene @param {Server[]} servers @param {{n: number, r: number}} numbers */
+function different(scene, servers, {n, r}) {
   const keys = new Set(servers.flatMap(({s}) => Object.keys(s.store ?? {})));
   for (const key of keys) {
     const holders = servers.filter(({s}) => s.store?.[key]?.length);
     const newest = Math.max(...holders.map(({s}) => s.store[key][0].stamp.at));
     const nodes = holders.filter(({s}) => s.store[key][0].stamp.at < newest).map(({id}) => id);
     if (!nodes.length) continue;
-    if (w + r <= n) return tell('quorum.stale', {nodes, key, n, w, r}, TROUBLE, key);
-    const have = scene.members.filter(id => scene.state(id).store?.[key]?.[0]?.stamp.at >= newest).length;
-    if (have + r <= n) return tell('quorum.too-few', {key, have, n, r}, TURN, key);
-    return tell('quorum.overlap', {nodes, key, n, w, r}, TURN, key);
+    const replicas = preference(key, scene.members).slice(0, n);
+    const have = replicas.filter(id => scene.state(id).store?.[key]?.[0]?.stamp.at >= newest).length;
+    if (have + r <= n) return tell('quorum.stale', {nodes, key, have, n, r}, TROUBLE, key);
+    if (!scene.lens.described.options?.sloppy) return tell('quorum.overlap', {nodes, key, have, n, r}, TURN, key);
   }
   return null;
 }
@@ -126,30 +132,4 @@ function readOfFailedWrite(scene) {
     if (failed) return tell('quorum.failed-write', {...failed, client, key: last.key}, TURN, client, last.serial);
   }
   return null;
-}
-
-/** What can still be done with the key that has lost most replicas. A sloppy quorum takes any node for one.
- * @param {Scene} scene @param {{n: number, w: number, r: number, sloppy?: boolean}} levels @param {(key: string) => string[]} ringOf
- * all nodes in the order in which they are asked for a key */
-export function limits(scene, {n, w, r, sloppy}, ringOf) {
-  const nodes = absent(scene);
-  if (!nodes.length) return null;
-  const replicasOf = (/** @type {string} */ key) => ringOf(key).slice(0, sloppy ? undefined : n);
-  const left = (/** @type {string} */ key) => Math.min(n, scene.largest(replicasOf(key)));
-  const keys = new Set(['x', ...scene.members.flatMap(id => Object.keys(scene.state(id).store ?? {}))]);
-  const [key] = [...keys].sort((a, b) => left(a) - left(b));
-  const have = left(key);
-  const works = ['nothing', 'reads', 'writes', 'all'][Number(have >= r) + 2 * Number(have >= w)];
-  const sentence = tell(`quorum.left.${works}`, {key, have, n, w, r}, works === 'all' ? CALM : TURN, key, have);
-  const running = replicasOf(key).filter(id => scene.up.includes(id));
-  const [together] = running.map(id => scene.reach(id, running)).sort((a, b) => b.length - a.length);
-  const label = works === 'all' ? 'replicas' : 'too-few';
-  const told = together ? withSlots(sentence, label, Math.max(w, r), together) : sentence;
-  const sets = scene.members.map((_, i, all) => [...all.slice(i), ...all.slice(0, i)].slice(0, sloppy ? undefined : n));
-  const unwritable = sets.filter(replicas => scene.largest(replicas) < w);
-  if (unwritable.length === sets.length) return stuckIn(told);
-  const [worst] = unwritable.sort((a, b) => scene.largest(a) - scene.largest(b));
-  if (!worst) return told;
-  const others = tell('quorum.left.others', {key, have, n, w, nodes: worst}, TURN, key, have);
-  return {...(works === 'all' ? others : told), isImpaired: true};
 }

@@ -1,7 +1,7 @@
 /** What is going on in Raft, the most urgent first. */
 
 import {leaders} from '../../core/leaders.js';
-import {leaderless, leadership, majority, withoutSome} from './leaders.js';
+import {countingVoters, leaderless, leadership, majority, majorityLimits, withoutSome} from './leaders.js';
 import {CALM, TROUBLE, TURN, WORK, tell} from './telling.js';
 
 /** @typedef {import('./scene.js').Scene} Scene */
@@ -12,7 +12,16 @@ import {CALM, TROUBLE, TURN, WORK, tell} from './telling.js';
 const STILL = 4;
 
 /** @param {Scene} scene @returns {import('../../types.js').Situations} */
-export function situation(scene) {
+export const situation = scene => situations(scene).map(told => countingVoters(scene, told));
+
+/** While the membership changes, timing decides whose majority counts. @param {Scene} scene */
+export function limits(scene) {
+  const isChanging = scene.up.some(id => scene.state(id).configuration?.oldVoters?.length);
+  return isChanging ? null : countingVoters(scene, majorityLimits(scene, votersOf(scene)));
+}
+
+/** @param {Scene} scene */
+function situations(scene) {
   const servers = scene.up.map(id => ({id, s: scene.state(id)}));
   const leading = servers.filter(({s}) => s.role === 'leader').sort((a, b) => a.s.currentTerm - b.s.currentTerm);
   const voters = votersOf(scene);

@@ -7,7 +7,8 @@
 /** @typedef {import('../../types.js').Lens} Lens */
 /** @typedef {import('../../types.js').Told} Told */
 
-import {leaders, serversOf} from '../../core/leaders.js';
+import {serversOf} from '../../core/leaders.js';
+import {TROUBLE, stuckIn, tell} from './telling.js';
 
 /** A view as one protocol sees it: who runs, who reaches whom, who waits for an answer. */
 export class Scene {
@@ -43,6 +44,21 @@ export class Scene {
     return a === b || !(this.cut.has(`${a} ${b}`) || this.cut.has(`${b} ${a}`));
   }
 
+  /** Whether a standing rule drops or holds this service's messages on a link: those of one type, or of any.
+   * @param {string} src @param {string} dst @param {string} [type] */
+  isRuled(src, dst, type) {
+    return (this.view.network.rules ?? []).some(rule => {
+      const [, , kind, from, , to, , service = '*'] = rule.split(' ');
+      const wanted = [type ?? kind, src, dst, this.lens.service];
+      return [kind, from, to, service].every((it, i) => it === '*' || it === wanted[i]);
+    });
+  }
+
+  /** Those of some that a node reaches without any rule in the way. @param {string} id @param {string[]} [some] */
+  reachFreely(id, some) {
+    return this.reach(id, some).filter(other => other === id || !(this.isRuled(id, other) || this.isRuled(other, id)));
+  }
+
   /** Those of some that run and exchange messages with a node, itself among them. @param {string} id @param {string[]} [some] */
   reach(id, some = this.members) {
     return some.filter(other => this.up.includes(other) && this.talk(id, other));
@@ -59,11 +75,18 @@ export class Scene {
     return Object.values(this.view.messages).filter(m => m.service === service || m.service === client);
   }
 
+  /** The running clients of this service. */
+  get clients() {
+    const {nodes} = this.view;
+    return Object.keys(nodes).filter(
+      id => nodes[id].client && nodes[id].status === 'up' && nodes[id].services[this.lens.client],
+    );
+  }
+
   /** The clients that run and wait for an answer. @returns {{client: string, s: Record<string, any>}[]} */
   get waiting() {
-    return Object.entries(this.view.nodes)
-      .filter(([, node]) => node.client && node.status === 'up')
-      .map(([client, node]) => ({client, s: node.services[this.lens.client]?.state ?? {}}))
+    return this.clients
+      .map(client => ({client, s: this.view.nodes[client].services[this.lens.client].state}))
       .filter(({s}) => s.pending);
   }
 }
@@ -83,22 +106,12 @@ export function situationsOf(view, lens) {
 /** What is going on, or null where the protocol has no words for it. @param {View} view @param {Lens} lens @returns {Told|null} */
 export const situationOf = (view, lens) => situationsOf(view, lens)[0] ?? null;
 
-/** From the third time on that a client asks for the same, something is wrong. */
-const IN_VAIN = 3;
-
-/** Whether no write can succeed now: nobody is up, no server leads a majority, or all clients ask in vain. @param {View} view @param {Lens} lens
- * @param {boolean} [isLeaderNew] whether a leader has just been elected, which clients have yet to find */
-export function isStuck(view, lens, isLeaderNew = false) {
-  const scene = new Scene(view, lens);
-  const asked = Object.values(view.nodes)
-    .filter(node => node.client && node.status === 'up')
-    .map(node => node.services[lens.client]?.state ?? {})
-    .filter(s => s.serial);
-  if (scene.members.length && !scene.up.length) return true;
-  if (!isLeaderNew && !lens.takesLong && asked.length && asked.every(s => s.pending && s.attempts >= IN_VAIN))
-    return true;
-  if (!lens.needsLeader) return false;
-  const states = scene.members.map(id => scene.state(id));
-  const need = lens.majority(lens.voters?.(states) || states.length);
-  return !leaders(view, lens).some(id => scene.up.includes(id) && scene.reach(id).length >= need);
+/** What still works, and for whom, once the cluster has settled. Null if nothing is missing, or if the lens cannot tell.
+ * @param {Scene} scene @returns {Told|null} */
+export function limitsOf(scene) {
+  if (scene.members.length && !scene.up.length) return stuckIn(tell('rest.none', {}, TROUBLE));
+  return scene.lens.limits?.(scene) ?? null;
 }
+
+/** Whether no new write succeeds until something is repaired. @param {View} view @param {Lens} lens */
+export const isStuck = (view, lens) => Boolean(limitsOf(new Scene(view, lens))?.isStuck);

@@ -27,6 +27,15 @@ export const tellOn = (about, told) => ({...told, about});
 /** A situation in which no write can succeed. @param {Told} told @returns {Told} */
 export const stuckIn = told => ({...told, isStuck: true});
 
+/** That some clients are cut off from the servers that still work, or null.
+ * @param {import('./scene.js').Scene} scene @param {string[]} servers @param {number} [need] how many of them a client must hear
+ * @returns {Told|null} */
+export function cutOffClients(scene, servers, need = 1) {
+  const clients = scene.clients.filter(id => servers.filter(server => scene.talk(id, server)).length < need);
+  if (!clients.length) return null;
+  return {...tell('unserved', {clients}, TURN, clients.join()), isImpaired: true, unserved: clients};
+}
+
 /** A situation with which an operation has ended. @param {Told} told @returns {Told} */
 export const result = told => ({...told, isResult: true});
 

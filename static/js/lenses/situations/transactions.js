@@ -1,6 +1,6 @@
 /** What a fault takes from a protocol in which one coordinator needs all participants: 2PC, 3PC, TCC and sagas. */
 
-import {CALM, stuckIn, tell, withSlots} from './telling.js';
+import {CALM, cutOffClients, stuckIn, tell, withSlots} from './telling.js';
 
 /** @typedef {import('./scene.js').Scene} Scene */
 
@@ -13,7 +13,7 @@ export function limits(scene) {
   if (!scene.up.includes(coordinator)) return stuckIn(tell('transfer.no-coordinator', {coordinator}, CALM));
   const reached = scene.reach(coordinator);
   const nodes = scene.members.filter(id => !reached.includes(id));
-  if (!nodes.length) return null;
+  if (!nodes.length) return cutOffClients(scene, [coordinator]);
   const told = stuckIn(tell('transfer.without', {coordinator, nodes}, CALM, nodes.join()));
   return withSlots(told, 'transfer', scene.members.length, reached, coordinator);
 }

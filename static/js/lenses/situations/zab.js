@@ -1,6 +1,6 @@
 /** What is going on in a ZooKeeper ensemble (ZAB), the most urgent first. */
 
-import {leadership, majority, withoutSome} from './leaders.js';
+import {countingVoters, leadership, majority, majorityLimits, withoutSome} from './leaders.js';
 import {CALM, TURN, WORK, tell} from './telling.js';
 
 /** @typedef {import('./scene.js').Scene} Scene */
@@ -14,7 +14,13 @@ const STILL = 4;
 export const votersOf = ({members, lens}) => members.filter(id => !lens.described.options?.observers?.includes(id));
 
 /** @param {Scene} scene @returns {(import('../../types.js').Told|null)[]} */
-export function situation(scene) {
+export const situation = scene => situations(scene).map(told => countingVoters(scene, told));
+
+/** @param {Scene} scene */
+export const limits = scene => countingVoters(scene, majorityLimits(scene, votersOf(scene)));
+
+/** @param {Scene} scene */
+function situations(scene) {
   const servers = scene.up.map(id => ({id, s: scene.state(id)}));
   const voters = votersOf(scene);
   const serving = servers
@@ -24,6 +30,7 @@ export function situation(scene) {
     scene,
     serving.map(l => l.id),
     voters,
+    'zab.alone',
   );
   if (trouble) return [trouble];
   const [leader] = serving;

@@ -5,7 +5,7 @@
 import {failAsOffline} from '../../core/refused.js';
 import {leaders, serversOf} from '../../core/leaders.js';
 import {cutOffLeader} from '../../core/cutoff.js';
-import {Scene, isStuck} from '../../lenses/situations/scene.js';
+import {isStuck} from '../../lenses/situations/scene.js';
 import {rowOfBoth} from './both.js';
 import {ASKS, branchOff, experiment, mayAct, onService, playerOf, tellsStories} from './common.js';
 import {PLACES, isPossible, isRepair, kindOf, labelOf, rowOf} from './places.js';
@@ -86,7 +86,7 @@ function suggestion(ctx, list, now) {
 }
 
 /** Whether no write can succeed now. @param {Lens} lens @param {ClusterNow} now */
-const isDown = (lens, {view}) => !view || lens.limits?.(new Scene(view, lens))?.isStuck || isStuck(view, lens, true);
+const isDown = (lens, {view}) => !view || isStuck(view, lens);
 
 /** Whether a challenge that is tried here allows its commands, and has a use for them. @param {Ctx} ctx @param {Invitation} one @param {ClusterNow} now */
 function mayGive(ctx, one, now) {

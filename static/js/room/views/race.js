@@ -60,7 +60,7 @@ export class Race {
 
   /** Nodes that can neither go on nor go back, the client while it waits, or writes that would fail. @param {string} service @param {Shown} shown @param {boolean} waits */
   blockedNote(service, {view, time}, waits) {
-    const {lenses, i18n, store} = this.ctx;
+    const {lenses, i18n} = this.ctx;
     const lens = lenses.of(service);
     if (!view) return '';
     const stuck = Object.keys(view.nodes).filter(
@@ -71,7 +71,7 @@ export class Race {
           .signs(view.nodes[id].services[service]?.state ?? {}, {view, id, time, i18n})
           .some(({sign}) => sign === 'blocked'),
     );
-    const hindrance = waits ? 'waits' : hindranceOf(store, lens, view, time);
+    const hindrance = waits ? 'waits' : hindranceOf(lens, view);
     return stuck.join(' ') || i18n.t(hindrance ? `race.${hindrance}` : 'stage.none');
   }
 }

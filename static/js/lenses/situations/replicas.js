@@ -1,0 +1,118 @@
+/** What still works in a quorum store, and for whom. tests/judge/test_detours.py compares this with the simulator. */
+
+import {slowRule} from '../boards/quorum.js';
+import {CALM, TURN, absent, stuckIn, tell, withSlots} from './telling.js';
+
+/** @import {Scene} from './scene.js' */
+/** @import {Told} from '../../types.js' */
+/** @typedef {{n: number, w: number, r: number, sloppy?: boolean, ask?: string, writeBack?: boolean}} Settings */
+/** A write stores, and a read fetches. @typedef {'Store'|'Fetch'} Kind */
+/** The nodes that can answer a request, and whether it succeeds: undefined if that depends on a rule or a slow link.
+ * @typedef {{nodes: string[], certain: string[], succeeds?: boolean}} Prospect */
+
+/** Whether the copies for this replica are held back. @param {Scene} scene @param {string} id */
+export const isHeld = ({view}, id) => Boolean(view.network.rules?.includes(`hold ${slowRule(id)}`));
+
+const MESSAGES = {
+  Store: ['StoreRequest', 'Stored'],
+  Fetch: ['FetchRequest', 'Fetched'],
+  Client: ['QuorumRequest', 'QuorumReply'],
+};
+
+/** Whether a slow link or a rule may keep a request, or its reply, from arriving in time.
+ * @param {Scene} scene @param {keyof MESSAGES} kind @param {string} from @param {string} to */
+function isHindered(scene, kind, from, to) {
+  const [request, reply] = MESSAGES[kind];
+  const isSlow = scene.view.network.slow?.some(link => link.includes(from) && link.includes(to));
+  return from !== to && (isSlow || scene.isRuled(from, to, request) || scene.isRuled(to, from, reply));
+}
+
+/** The nodes that count towards a request's quorum. A sloppy quorum asks one further node for each silent replica, once.
+ * @param {Settings} settings @param {string[]} ring @param {Kind} kind @param {string} server
+ * @param {(id: string) => boolean} answers */
+function counted({n, r, sloppy, ask}, ring, kind, server, answers) {
+  const replicas = ring.slice(0, n);
+  const nearest = replicas.toSorted((a, b) => Number(b === server) - Number(a === server)).slice(0, r);
+  const heard = (kind === 'Fetch' && ask === 'r' ? nearest : replicas).filter(answers);
+  return sloppy ? [...heard, ...ring.slice(n, 2 * n - heard.length).filter(answers)] : heard;
+}
+
+/** What a request can expect at the best of these servers.
+ * @param {Scene} scene @param {Settings} settings @param {string[]} ring all nodes, in the order in which the key uses them
+ * @param {Kind} kind @param {string[]} servers @returns {Prospect} */
+export function prospectOf(scene, settings, ring, kind, servers) {
+  const may = (/** @type {string} */ server, /** @type {string} */ id) =>
+    scene.reach(server).includes(id) && (id === server || kind === 'Fetch' || !isHeld(scene, id));
+  const must = (/** @type {string} */ server, /** @type {string} */ id) =>
+    may(server, id) &&
+    !isHindered(scene, kind, server, id) &&
+    !scene.clients.some(client => isHindered(scene, 'Client', client, server));
+  const [nodes, certain] = [may, must].map(answers =>
+    servers
+      .map(server => counted(settings, ring, kind, server, id => answers(server, id)))
+      .reduce((best, each) => (each.length > best.length ? each : best), []),
+  );
+  const need = kind === 'Store' ? settings.w : settings.r;
+  return {nodes, certain, succeeds: certain.length >= need || (nodes.length < need ? false : undefined)};
+}
+
+/** Each client's prospects with a key, by its own W and R. @param {Scene} scene @param {Settings} usual @param {string[]} ring */
+function byClient(scene, usual, ring) {
+  return (scene.clients.length ? scene.clients : ['']).map(client => {
+    const own = scene.view.nodes[client]?.services[scene.lens.client].state;
+    const settings = {...usual, w: own?.w || usual.w, r: own?.r || usual.r};
+    const servers = scene.reach(client);
+    const write = prospectOf(scene, settings, ring, 'Store', servers);
+    const read = prospectOf(scene, settings, ring, 'Fetch', servers);
+    const mayFailToWriteBack = usual.writeBack && write.certain.length < usual.w;
+    if (read.succeeds && mayFailToWriteBack) read.succeeds = undefined;
+    return {client, settings, write, read};
+  });
+}
+
+/** @typedef {ReturnType<typeof byClient>} Clients */
+
+/** @param {Clients} clients */
+const failing = clients => clients.filter(({write}) => write.succeeds === false);
+
+/** What can still be done with the key that has lost most. Null if nothing is missing, or if timing decides.
+ * @param {Scene} scene @param {Settings} settings the store's own @param {(key: string) => string[]} ringOf @returns {Told|null} */
+export function limits(scene, settings, ringOf) {
+  if (!absent(scene).length && !scene.cut.size) return null;
+  const keys = new Set(['x', ...scene.members.flatMap(id => Object.keys(scene.state(id).store ?? {}))]);
+  const reached = (/** @type {Clients} */ clients) => clients.flatMap(({write}) => write.nodes).length;
+  const [{key, clients}] = [...keys]
+    .map(key => ({key, clients: byClient(scene, settings, ringOf(key))}))
+    .sort((a, b) => reached(a.clients) - reached(b.clients));
+  const told = tellKey(key, ringOf(key).slice(0, settings.n), clients);
+  const rings = scene.members.map((_, i, all) => [...all.slice(i), ...all.slice(0, i)]);
+  const failures = rings.map(ring => failing(byClient(scene, settings, ring)).length);
+  if (!told || !failures.some(Boolean)) return told;
+  if (failures.every(count => count === clients.length)) return stuckIn(told);
+  const nodes = rings[failures.indexOf(clients.length)]?.slice(0, settings.n);
+  const others = nodes && told.weight === CALM && tell('quorum.left.others', {key, nodes}, TURN, key);
+  return {...(others || told), isImpaired: true, unserved: failing(clients).map(({client}) => client)};
+}
+
+/** @param {string} key @param {string[]} replicas @param {Clients} clients @returns {Told|null} */
+function tellKey(key, replicas, clients) {
+  const differ = (/** @type {(client: Clients[0]) => unknown} */ part) =>
+    new Set(clients.map(it => String(part(it)))).size > 1;
+  const {client, settings, write, read} = failing(clients)[0] ?? clients[0];
+  const {n, w, r} = settings;
+  const isKnown = write.succeeds !== undefined && read.succeeds !== undefined;
+  const isAlike = !differ(it => [it.write.nodes, it.settings.w, it.settings.r]);
+  if (write.succeeds === false && !(isKnown && isAlike))
+    return tell('quorum.left.client', {client, key, w, have: write.nodes.length}, TURN, key, client);
+  if (!isKnown || differ(it => [it.write.succeeds, it.read.succeeds])) return null;
+  const works = ['nothing', 'reads', 'writes', 'all'][Number(read.succeeds) + 2 * Number(write.succeeds)];
+  if (!isAlike) return works === 'all' ? tell('quorum.left.each', {key}, CALM, key) : null;
+  const {nodes} = works === 'writes' ? read : write;
+  const standIns = nodes.filter(id => !replicas.includes(id));
+  const have = nodes.length - standIns.length;
+  const need = Math.max(w, r);
+  if (works === 'all' && have < need)
+    return tell('quorum.left.stand-ins', {key, have, n, nodes: standIns}, CALM, key, have);
+  const told = tell(`quorum.left.${works}`, {key, have, n, w, r}, works === 'all' ? CALM : TURN, key, have);
+  return have ? withSlots(told, works === 'all' ? 'replicas' : 'too-few', need, nodes.slice(0, have)) : told;
+}
