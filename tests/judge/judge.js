@@ -34,10 +34,10 @@ const CLAIMS = {
 };
 
 /** Sentences that no change of the picture makes false: what a protocol is for, what one can do, that a law has been broken, and that the room has repaired something. */
-const TIMELESS = /^(protocol|panels\.did\.violation|situation\.rest\.try|aside\.repair)/;
+export const TIMELESS = /^(protocol|panels\.did\.violation|situation\.rest\.try|aside\.repair)/;
 
 /** What a text claims; all welcomes claim the same. @param {string} key */
-const claimsOf = key => CLAIMS[key.replace(/^situation\.|(?<=^welcome)\..*/, '')];
+export const claimsOf = key => CLAIMS[key.replace(/^situation\.|(?<=^welcome)\..*/, '')];
 
 export class Judge {
   /** @param {Record<string, string>} texts the catalogue of the language that is read */
@@ -75,7 +75,7 @@ export class Judge {
 }
 
 /** @param {string} key @param {Record<string, boolean>} claims @returns {string[]} */
-const broken = (key, claims) =>
+export const broken = (key, claims) =>
   Object.entries(claims).flatMap(([claim, holds]) => (holds ? [] : [`${key}: not that ${claim}`]));
 
 /** Of several readings, the one with which a sentence is most nearly true. @param {string[][]} found @returns {string[]} */

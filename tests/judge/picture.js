@@ -6,6 +6,8 @@ export class Picture {
     this.view = view;
     this.lens = lens;
     this.members = Object.keys(view.nodes).filter(id => !view.nodes[id].client);
+    /** Those that run this service: beside Kafka, ZooKeeper has machines of its own. */
+    this.servers = this.members.filter(id => view.nodes[id].services[lens.service]);
     this.clients = Object.keys(view.nodes).filter(id => view.nodes[id].client);
     this.up = this.members.filter(id => this.runs(id));
     this.all = this.members.map(id => ({id, s: this.state(id)}));

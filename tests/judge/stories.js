@@ -2,10 +2,18 @@
 
 import {messageOf} from '../../static/js/core/reduce.js';
 import {BEATS} from './claims/beats.js';
+import {CONCLUSIONS} from './claims/conclusions.js';
 import {Picture} from './picture.js';
 
 /** Events before a frame in which a claim looks for a message. */
 const MEMORY_EVENTS = 6000;
+
+/** That a story has no result says nothing about the run. */
+const NO_FACT = {unsettled: () => ({})};
+const CLAIMS = {...BEATS, ...CONCLUSIONS, ...NO_FACT};
+
+/** What a beat or a conclusion claims. @param {string} key */
+export const storyClaimsOf = key => CLAIMS[key.replace(/^(beat|conclusion)\./, '')];
 
 export class StoryJudge {
   /** @param {any} ctx */
@@ -49,15 +57,18 @@ export class StoryJudge {
     const {beat, began} = this.standing;
     if (beat.about || beat.event) return []; // their words are made from the frame, or from an event that has happened
     if (beat.params.txn && beat.txn !== beat.params.txn) return [`${beat.key}: the board shows another transaction`];
-    const claims = BEATS[beat.key.replace(/^\w+\./, '')];
-    if (!claims) return beat.key.startsWith('beat.') ? [`nothing is known of ${beat.key}`] : [];
+    const claims = storyClaimsOf(beat.key);
+    if (!claims) return /^(beat|conclusion)\./.test(beat.key) ? [`nothing is known of ${beat.key}`] : [];
     let own;
-    const events = () => (own ??= store.range(Math.max(1, seq - MEMORY_EVENTS), seq).filter(e => e.service === lens.service || e.service === lens.client));
+    const recent = () => store.range(Math.max(1, seq - MEMORY_EVENTS), seq);
+    const events = () => (own ??= recent().filter(e => e.service === lens.service || e.service === lens.client));
     const past = {
       began,
       told: this.story.filter(one => one.from < beat.from || (one.from === beat.from && one.key !== beat.key)),
       sent: isOne => events().some(e => e.kind === 'send' && isOne(messageOf(e))),
       applied: (...rules) => events().flatMap(({why, node, time}) => why.filter(([rule]) => rules.includes(rule)).map(([, data]) => ({...data, node, time}))),
+      happened: (...kinds) => recent().filter(({kind}) => kinds.includes(kind)),
+      hasBeen: (id, isSo) => events().findLast(e => e.node === id && isSo(new Picture(store.viewAt(e.seq - 1) ?? pic.view, lens).state(id))) !== undefined,
       before: () => new Picture(store.viewAt(events().findLast(e => e.time < beat.from)?.seq ?? 0) ?? began.view, lens),
     };
     return Object.entries(claims(beat.params, pic, past, beat)).flatMap(([claim, holds]) => (holds ? [] : `${beat.key}: not that ${claim}`));

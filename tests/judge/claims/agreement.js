@@ -33,11 +33,11 @@ export const PAXOS = {
   }),
   'paxos.through': (p, pic) => {
     const ids = acceptors(pic).map(({id}) => id);
-    return {'they reach enough': size(pic, p) && names(p.nodes).every(id => pic.near(id, ids).length >= Number(p.need))};
+    return {'they reach enough': names(p.nodes).every(id => pic.near(id, ids).length >= majority(ids.length))};
   },
   'paxos.stays': (p, pic) => ({
     'it is on some disk': pic.all.some(({s}) => [s.learned, s.accepted?.value].includes(p.value)),
-    'too few take part': Number(p.have) <= pic.up.length && Number(p.have) < Number(p.need),
+    'too few take part': Number(p.have) <= pic.up.length && Number(p.have) < majority(acceptors(pic).length),
   }),
   'paxos.idle': (_p, pic) => ({'nothing is accepted': !pic.running.some(({s}) => s.accepted && takesPart(pic, s))}),
   'paxos.left': (p, pic) => ({
@@ -52,7 +52,7 @@ export const PAXOS = {
     'too few': Number(p.have) < Number(p.need),
     size: size(pic, p),
   }),
-  'paxos.cut': (p, pic) => ({'the largest piece': pic.most(acceptors(pic).map(({id}) => id)) === Number(p.have), size: size(pic, p)}),
+  'paxos.cut': (p, pic) => ({'no side has enough': pic.most(acceptors(pic).map(({id}) => id)) < Number(p.need), size: size(pic, p)}),
   'paxos.two': (p, pic) => ({
     'both propose': [p.first, p.second].every(id => ['prepare', 'accept', 'backing-off'].includes(pic.state(id).phase)),
     'with these ballots':
