@@ -345,7 +345,7 @@ def test_the_board_says_what_overtook_a_held_write(
         room.command(text, None)
         visitor.look_for(8)
     assert visitor.look_until(lambda: browser.draw(ask="copies")["n3"] == said, patience=30)
-    assert browser.draw(ask="copies")["n2"] == "current"
+    assert browser.draw(ask="copies")["n2"].startswith("new")
 
 
 def test_buttons_keep_their_places(browser: Browser) -> None:

@@ -265,7 +265,7 @@ def test_a_replica_that_repairs_itself_gets_a_beat(browser: Browser) -> None:
     watch_until(visitor, "quorum.written")
     visitor.look(control=("board.play", {"verb": "read", "node": "n3", "key": "x"}))
     watch_until(visitor, "quorum.stale")
-    assert visitor.look_until(lambda: browser.draw(ask="copies")["n3"] != "outdated", patience=20)
+    assert visitor.look_until(lambda: not browser.draw(ask="copies")["n3"].startswith("old"), patience=20)
     assert "Read repair" in visitor.page.caption
 
 

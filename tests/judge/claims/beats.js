@@ -109,7 +109,7 @@ function quorumsOf(pic, past, {from}) {
   const read = past.applied('read-quorum').findLast(({time}) => time === from);
   const asked = past.began.asks(read.client).pending;
   const answers = pic.clients.flatMap(id => past.began.asks(id).answers ?? []);
-  const write = answers.filter(it => it.op === 'put' && it.outcome === 'ok' && it.key === asked.command.key && it.answered <= asked.at).sort((a, b) => b.answered - a.answered)[0];
+  const write = answers.filter(it => it.op === 'put' && it.outcome === 'ok' && it.key === asked.command.key && it.answered <= asked.at).sort((a, b) => a.answered - b.answered).at(-1);
   return {level: write.level, shared: read.quorum.filter(id => write.quorum.includes(id)), isStrict: read.quorum.length + write.level > pic.option('n')};
 }
 const overlaps = (mustMeet, meets) => ({nodes, w}, pic, past, beat) => {
@@ -290,6 +290,7 @@ export const BEATS = {
   'quorum.stored': ({need}, pic, _, {slots}) => ({'that many have a value': slots.names.filter(([id]) => Object.keys(pic.state(id).store).length).length >= need}),
   'quorum.fetches': ({node}, _, past) => ({'it has asked': past.sent(m => m.src === node && m.type === 'FetchRequest')}),
   'quorum.newest': ({nodes, need}) => ({'that many have answered': nodes.length === need}),
+  'quorum.further': ({nodes, need}) => ({'more have answered': nodes.length > need}),
   'quorum.meets': overlaps(true, true),
   'quorum.meets.luck': overlaps(false, true),
   'quorum.apart': overlaps(false, false),

@@ -45,7 +45,7 @@ function endOf(event) {
 function straggler(run, told) {
   for (const event of run.events.filter(it => it.kind === 'deliver' && changesServer(it, run))) {
     const message = run.before.view.messages[bodyOf.deliver(event).id];
-    if (!message) continue;
+    if (!message || event.time === run.began) continue; // no frame would show it in flight
     const {id, src, dst, sent} = message;
     const from = Math.max(run.began, event.time - APPROACH_US);
     const hasCrashed = [run.before, run.sceneAt(from)].some(({view}) => view.nodes[src]?.status === 'crashed');

@@ -74,11 +74,12 @@ function write(run, op) {
 function read(run, op) {
   const {begun, reached, slots, answers, params} = coordination(run, op, 'read');
   const asks = begun?.time === reached?.time ? [] : run.wave(begun, 'FetchRequest');
-  const key = isStale(run, op) ? 'quorum.missed' : 'quorum.newest';
+  const asksFurther = reached?.data.quorum.length > slots.need; // for a client's token
+  const key = asksFurther ? 'quorum.further' : isStale(run, op) ? 'quorum.missed' : 'quorum.newest';
   return [
     ...asking(run, op, 'quorum.ask', {key: op.key}, begun?.time),
     ...cue(asks[0], 'fetch', 'quorum.fetches', params, {...flying(asks, helpersIn(slots)), slots}),
-    ...(reached ? meeting(run, op, reached, slots) : []),
+    ...(reached && !asksFurther ? meeting(run, op, reached, slots) : []),
     ...cue(reached, 'confirm', key, {...params, key: op.key, nodes: reached?.data.quorum}, answers),
   ];
 }
