@@ -113,6 +113,18 @@ class CommitsWithTwoCopies(Raft):
         return max(s.match_index.values(), default=s.log.last_index)
 
 
+class CommitsAlone(Raft):
+    """Commits what it has stored itself, and waits for no follower. Breaks Leader Completeness."""
+
+    def majority_match(self, s: RaftState) -> int:
+        return s.log.last_index
+
+    def go_on_alone(self, s: RaftState, out: Effects) -> None:
+        super().go_on_alone(s, out)
+        if s.role == "leader":
+            self.advance_commit(s, out)
+
+
 class AcknowledgesOwnLastIndex(Raft):
     """Acknowledges all it has instead of all it verified. Breaks State Machine Safety."""
 
@@ -290,5 +302,6 @@ MUTANTS: dict[str, tuple[type[Raft], str]] = {
     "denies-in-old-term": (DeniesInOldTerm, ""),
     "wrong-hint": (WrongHint, ""),
     "commits-with-two-copies": (CommitsWithTwoCopies, "leader-completeness"),
+    "commits-alone": (CommitsAlone, "leader-completeness"),
 }
 """Each mutant's name, its actor, and the law that catches it ("" where only progress suffers)."""
