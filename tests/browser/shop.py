@@ -46,7 +46,9 @@ def make(page: Page, move: str) -> None:
     verb, *names = move.split()
     if verb == "cut":
         _cut(page, names)
-    elif verb in ("wait", "press"):
+    elif "to" in names:
+        _drag(page, complex(*centre(page, " ".join(names[:2]))), complex(*centre(page, names[-1])))
+    elif verb in ("wait", "press", "cure"):
         click(page, move)
     elif verb == "heal" or (verb == "pause" and thing(page, names[0]).get_attribute("data-kind") == "server"):
         click(page, TOOLS.get(verb, verb))
@@ -71,6 +73,10 @@ def _cut(page: Page, side: list[str]) -> None:
     middle = sum(places.values()) / len(places)
     middle += ((sum(nearest) / 2 - middle) / way).real * way
     start, end = (middle + 40j * sign * way / abs(way) for sign in (-1, 1))
+    _drag(page, start, end)
+
+
+def _drag(page: Page, start: complex, end: complex) -> None:
     page.mouse.move(start.real, start.imag)
     page.mouse.down()
     page.mouse.move(end.real, end.imag, steps=3)
@@ -83,12 +89,15 @@ def type_move(page: Page, move: str) -> None:
     buttons = {
         "cut": ["cut", *names, "cut off"],
         "send": ["send", *names[:1], move],
+        "deliver": ["deliver", " ".join(names[:2]), move],
         "wait": [move],
         "press": [move],
     }
     first, *later = buttons.get(verb, [TOOLS.get(verb, verb), move])
     page.locator(f'.sp-tools [data-do="{first}"]').press("Enter")
     for name in later:
+        if name.startswith("deliver") and not page.locator("#shop.is-choosing").count():
+            break  # the letter had only one receiver
         for _ in range(page.locator(".sp-tools button").count()):
             if page.evaluate("document.activeElement.dataset.do") != name:
                 page.keyboard.press("Tab")

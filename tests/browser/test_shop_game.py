@@ -89,6 +89,17 @@ def test_the_rule_is_struck_out_and_a_link_shows_it_without_counting(
     assert rest(page) == "broken"
 
 
+@pytest.mark.slow
+def test_the_stale_lock_leads_to_its_cure(open_page: OpenPage, served: Served) -> None:
+    page = open_page("/lessons/shop-keys", LAPTOP, ready=False, motion="reduce")
+    assert solve(page, served) == "won"
+    expect(page.locator(".sp-ways .primary")).to_have_attribute("data-do", "cure")
+    make(page, "cure")
+    assert rest(page) == "won"
+    expect(page.locator(".sp-picture text", has_text="sells it")).to_have_text(["Bob sells it"])
+    expect(page.locator(".sp-ways .primary")).to_have_attribute("data-do", "next")
+
+
 def test_moves_outlast_a_lost_connection(browser: Browser, served: Served) -> None:
     with browser.new_page() as page:
         held: list[Route] = []

@@ -91,6 +91,31 @@ test('a letter is delivered, whatever its id', () => {
   assert.equal(new Game(turn).press('Prepare n1', 'letter').asked, '?moves=deliver+Prepare+n1');
 });
 
+const POST = turnWith({
+  offers: ['crash n2', 'deliver Prepare n1', 'deliver Vote n2', 'deliver Prepare n1 to n2', 'deliver Prepare n1 to n3'],
+  scene: {
+    ...SCENE,
+    letters: [
+      {id: 'Prepare n1', dsts: ['n2', 'n3']},
+      {id: 'Vote n2', dsts: ['n1']},
+    ],
+  },
+});
+
+test('a letter that is carried to one of its receivers goes there alone', () => {
+  const carry = (letter, server) => new Game(POST).send({type: 'carry', letter, server});
+  assert.equal(carry('Prepare n1', 'n3').asked, '?moves=deliver+Prepare+n1+to+n3');
+  assert.equal(carry('Vote n2', 'n1').asked, '?moves=deliver+Vote+n2');
+  assert.deepEqual(carry('Vote n2', 'n3').state.note, {refusal: 'address'});
+});
+
+test('the tool asks who gets a letter, if it has several receivers', () => {
+  const pick = id => new Game(POST).send({type: 'tool', tool: 'deliver'}).press(id, 'letter');
+  assert.equal(pick('Vote n2').asked, '?moves=deliver+Vote+n2');
+  assert.equal(pick('Prepare n1').press('n2').asked, '?moves=deliver+Prepare+n1+to+n2');
+  assert.equal(pick('Prepare n1').press('Prepare n1', 'letter').asked, '?moves=deliver+Prepare+n1');
+});
+
 test('a cut that is already there is refused, from either side', () => {
   const turn = turnWith({offers: ['cut', 'heal']});
   const game = new Game({...turn, scene: {...turn.scene, sides: [['n1', 'n3'], ['n2']]}});

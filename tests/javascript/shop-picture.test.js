@@ -173,6 +173,7 @@ test('sloppy strokes do what was meant, and those far from the ring nothing', ()
   assert.deepEqual(sideOf(layout, by(n2, -2 * n2.x + 10, -25), by(n2, -10, -25)), ['n1']);
   assert.equal(stroke('server', 'n1', by(n1, -15, 0), by(n1, 20, 10)).does, 'press');
   assert.deepEqual(sideOf(layout, {x: -560, y: 250}, {x: -400, y: 250}), []);
+  assert.deepEqual(stroke('letter', 'Prepare n1', by(n1, -150, 0), by(n2, 20, 0)), {does: 'carry', servers: ['n2']});
   assert.deepEqual(stroke('person', 'anna', {x: -520, y: 400}, by(n2, 40, 30)), {does: 'send', servers: ['n2']});
   assert.equal(serverAt(layout, {x: 400, y: 400}), '');
 });

@@ -6,7 +6,7 @@ from collections.abc import Iterator
 from itertools import groupby
 from typing import NamedTuple
 
-from app.learn.lessons.runner import Run, Watch
+from app.learn.lessons.runner import Run, Watch, broken_rule
 from app.learn.shop.scene import Letter, News, Scene, name_of
 from app.learn.shop.views import VIEWS
 from app.sim.errors import Refused
@@ -54,6 +54,8 @@ class Game:
         """Whether a fault has ended the delivery by hand of letters that are not held."""
         self.moments: list[Moment] | None = None
         """Those of the present move, if it is recorded."""
+        self.cure: list[tuple[News, Scene]] = []
+        """The steps of the cure, once it has been applied. No move follows it."""
         self.scene = self._scene_at_rest()
 
     def is_true(self, condition: str | None) -> bool:
@@ -67,9 +69,13 @@ class Game:
 
     def offers(self) -> list[str]:
         """Return the moves that can be made now. `cut` stands for every cut."""
+        if self.cure:
+            return []
         is_won = self.watch.reached is not None and not self.watch.refused
         afterwards = (*REPAIRS, "deliver") if is_won else REPAIRS
-        return [move for move in self._moves() if not self.is_over or move.split()[0] in afterwards]
+        is_over = self.is_over
+        moves = [move for move in self._moves() if not is_over or move.split()[0] in afterwards]
+        return [*moves, "cure"] if is_won and self.view.cure(self.scene) else moves
 
     def _moves(self) -> Iterator[str]:
         tools, scene = self.rules.tools, self.scene
@@ -87,6 +93,14 @@ class Game:
         yield from (f"deliver {letter.id}" for letter in scene.letters)
         yield from ("wait",) if "wait" in tools else ()
         yield from (f"press {name}" for name in self.rules.settings)
+        for letter in scene.letters:
+            if len(letter.dsts) > 1 and self._may_reorder:
+                yield from (f"deliver {letter.id} to {dst}" for dst in letter.dsts)
+
+    @property
+    def _may_reorder(self) -> bool:
+        """Whether the challenge allows the command that delivers one message ahead of others."""
+        return broken_rule(self.challenge, ["deliver * * -> *"]) is None
 
     def is_offered(self, move: str) -> bool:
         verb, *names = move.split() or [""]
@@ -104,8 +118,13 @@ class Game:
             raise Refused("shop-move", move=move[:60])
         self.moments = [] if record else None
         verb, *names = move.split()
+        if verb == "cure":
+            self.cure = self.view.cure(self.scene)
+            _, self.scene = self.cure[-1]
+            return []
         if verb == "deliver":
-            self._deliver(*names)
+            letter, _, only = move.removeprefix("deliver ").partition(" to ")
+            self._deliver(next(it for it in self.scene.letters if it.id == letter), only)
         else:
             was_met = self.watch.reached
             self.give(*self._commands(verb, names))
@@ -148,15 +167,22 @@ class Game:
     def order_of(self, person: str) -> str:
         return f"request {person} {self.props.asks[person]}"
 
-    def _deliver(self, kind: str, src: str) -> None:
-        """Deliver a wave of letters. One that is not held arrives by itself, so time passes until it does."""
-        wave = [sent for sent in self._waiting() if (Sent(*sent.body).type, sent.node) == (kind, src)]
-        if Sent(*wave[0].body).held:
-            is_cut = self.sim.cluster.network.is_severed
-            dsts = dict.fromkeys(Sent(*sent.body).dst for sent in wave)
-            self.give(*(f"{'drop' if is_cut(src, dst) else 'deliver'} {kind} {src} -> {dst}" for dst in dsts))
+    def _deliver(self, letter: Letter, only: str) -> None:
+        """Deliver a letter to `only`, or else to all its receivers. One that is not held arrives by itself,
+        so time passes until it does, unless other messages must go on waiting."""
+        kind, first = letter.id.split()
+        waiting = [(sent.node, Sent(*sent.body)) for sent in self._waiting()]
+        wave = [
+            (src, it)
+            for src, it in waiting
+            if it.type == kind and src in letter.srcs and only in ("", it.dst)
+        ]
+        if wave[0][1].held or (len(wave) < len(waiting) and self._may_reorder):
+            for src, dst in dict.fromkeys((src, it.dst) for src, it in wave):
+                verb = "drop" if self.sim.cluster.network.is_severed(src, dst) else "deliver"
+                self.give(f"{verb} {kind} {src} -> {dst}")
         else:
-            self.run_for(max(Sent(*sent.body).arrives for sent in wave) - self.sim.now)
+            self.run_for(max(it.arrives for src, it in wave if src == first) - self.sim.now)
         if self._holds or not self._waiting():
             self.run_for(micros(self.rules.turn))
         if self._holds:

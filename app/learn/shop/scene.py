@@ -77,6 +77,7 @@ class Scene(Part, frozen=True):
     accounts: tuple[Account, ...] = ()
     missing: int = 0
     queue: tuple[str, ...] = ()
+    fence: str = ""
 
 
 class News(NamedTuple):

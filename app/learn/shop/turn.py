@@ -10,7 +10,7 @@ from app.learn.lessons.runner import Run, run_lesson
 from app.learn.lessons.struck import without_rule
 from app.learn.lessons.words import spoken_text
 from app.learn.shop.game import Game, Moment
-from app.learn.shop.scene import News, Part, Words, name_of
+from app.learn.shop.scene import News, Part, Scene, Words, name_of
 from app.learn.shop.story import Beat, Messages, Wave, cut_into_beats, shortened
 from app.sim.errors import Refused
 from app.sim.units import micros
@@ -68,9 +68,11 @@ def _told(game: Game, move: str) -> list[Beat]:
     before = game.scene
     earlier = [(sent, game.view.buyer_in(sent)) for sent in game.sim.cluster.in_flight.values()]
     moments = game.play(move, record=True)
+    if move == "cure":  # its last step is the ending
+        return [Beat(news.words(), (Wave((), scene),)) for news, scene in game.cure[:-1]]
     if move.startswith("press"):
         return [Beat(words_of(game, f"shop.settings.{move.split()[1]}"), (Wave((), game.scene),))]
-    if done := _of_move(game, move):
+    if done := _of_move(game, move, before):
         moments = _with_news(moments, done, after_arrival=move.startswith("send"))
     messages = Messages(before, earlier, moments)
     otherwise = _of_delivery(messages) if move.startswith("deliver") else News("nothing")
@@ -101,10 +103,10 @@ def _with_news(moments: list[Moment], news: News, after_arrival: bool) -> list[M
     return [*moments[:at], moments[at]._replace(news=[news, *moments[at].news]), *moments[at + 1 :]]
 
 
-def _of_move(game: Game, move: str) -> News | None:
+def _of_move(game: Game, move: str, before: Scene) -> News | None:
     verb, *names = move.split()
     if verb == "cut":
-        return News("cut", min(game.scene.sides, key=len))
+        return News("cut.moved" if before.sides else "cut", min(game.scene.sides, key=len))
     if verb == "send":
         return game.view.of_request(names[0], names[1], game.props.asks[names[0]])
     if verb in ("wait", "deliver"):
@@ -138,6 +140,8 @@ def _ordinary_business(game: Game) -> list[Beat]:
 
 
 def _ending(game: Game) -> Ending | None:
+    if game.cure:
+        return Ending("won", None, game.cure[-1][0].words())
     verdict = game.watch.verdict(game.journal)
     if verdict.reached:
         name, words = _remark(game, game.rules.solved, "shop.solved") or ("done", words_of(game, "done"))

@@ -1,22 +1,38 @@
 """What is true of an attempt, computed again from its trace alone, and without the shop's views."""
 
-from app.sim.timeline import Timeline
+from app.sim.simulation import Simulation
+from app.sim.timeline import run_to
 from app.sim.trace import as_plain_values
+
+
+class Message:
+    """A message, with the events that sent it (`seq`) and `delivered` it. Fields that it lacks are None."""
+
+    def __init__(self, sent, delivered):
+        self.seq, self.src, self.delivered = sent.seq, sent.node, delivered
+        self.dst, self.type, self.fields = sent.body[:3]
+
+    def __getattr__(self, name):
+        return getattr(self.fields, name, None)
 
 
 class Truth:
     def __init__(self, config, journal):
-        line = Timeline.replay(config, [tuple(it) for it in journal["commands"]], journal["seq"], None)
-        self.events = line.events(1, line.head)
+        sim = run_to(Simulation(config), journal["seq"], None, journal["commands"])
+        self.events = sim.take()
+        arrivals = {e.body[0]: e.seq for e in self.events if e.kind == "deliver"}
+        self.messages = [Message(e, arrivals.get(e.seq, 0)) for e in self.events if e.kind == "send"]
         self.nodes, self.clients = config.nodes, config.clients
-        self.machines = line.sim.cluster.machines
+        self.machines = sim.cluster.machines
 
     def rules(self, *names):
         return [(e, data) for e in self.events for rule, data in e.why if rule in names]
 
     def replies_to(self, client):
         """Return the results that have reached a client, with the events that delivered them."""
-        sent = {e.seq: as_plain_values(e.body[2]) for e in self.events if e.kind == "send"}
+        sent = {
+            e.seq: as_plain_values(e.body[2]) for e in self.events if e.kind == "send" and e.body[0] == client
+        }
         arrived = [(e, sent[e.body[0]]) for e in self.events if e.kind == "deliver" and e.node == client]
         return [(e, m) for e, m in arrived if m.get("status") == "ok"]
 
@@ -26,8 +42,23 @@ class Truth:
             f"{it.id} is {it.status}": self.machines[it.id].status == it.status
             for it in (*scene.servers, *scene.people)
         }
+        claims |= self.network(scene)
         claims |= getattr(self, scene.goods)(scene, {it.id: it for it in scene.people})
         return [claim for claim, is_true in claims.items() if not is_true]
+
+    def network(self, scene):
+        commands = (e.body[0] for e in reversed(self.events) if e.kind == "command")
+        last = next((it for it in commands if it.startswith(("partition", "heal"))), "heal")
+        sides = " | ".join(map(" ".join, scene.sides))
+        roles = {name: getattr(self.machines[name].processes[0].state, "role", "") for name in self.nodes}
+        crowns = {it.id for it in scene.servers if it.crown}
+        return {
+            "the cut": last == (f"partition {sides}" if sides else "heal"),
+            "only leaders have crowns": all(
+                roles[it] in ("leader", "leading", "coordinator") for it in crowns
+            ),
+            "Raft's leaders have crowns": {it for it in self.nodes if roles[it] == "leader"} <= crowns,
+        }
 
     def parcel(self, scene, people):
         confirmed = {(name, m["serial"]) for name in self.clients for _, m in self.replies_to(name)}
@@ -53,8 +84,12 @@ class Truth:
         committed = {e.node for e, _ in self.rules("committed", "timeout-commits")}
         aborted = {e.node for e, _ in self.rules("aborted", "timeout-aborts", "heuristic-abort")}
         locked = {e.node for e, _ in self.rules("vote-yes")} - committed - aborted
+        committed |= {e.node for e, _ in self.rules("commit")}
+        aborted |= {e.node for e, _ in self.rules("abort", "abort-before-work")}
+        shown = {it.id: slip.value for it in scene.servers for slip in it.slips if slip.sure}
         balances = [1000 - 400 * ("n2" in committed), 1000 + 400 * ("n3" in committed)]
         return {
+            "the decisions": shown == dict.fromkeys(committed, "commit") | dict.fromkeys(aborted, "abort"),
             "the balances": [it.balance for it in scene.accounts] == balances,
             "the locks": {it.server for it in scene.accounts if it.is_locked} == locked,
             "what is missing": scene.missing == (0 if locked else 2000 - sum(balances)),

@@ -5,20 +5,14 @@ from random import Random
 
 import pytest
 
-from app.learn.lessons.rounds import ROUNDS
-from app.learn.lessons.shelf import Shelf
 from app.learn.lessons.struck import without_rule
-from app.learn.shop.game import Game
-from app.learn.shop.turn import turn_of
 from app.learn.tasks.challenge import judge
-from app.learn.web.shop import challenges_in_shop
 from app.sim.errors import Refused
 from tests.learn.shop.judge import Truth
+from tests.learn.shop.playing import CHALLENGES, game_of, play
+from tests.learn.shop.reading import MOST_BEATS, MOST_WORDS, faults_in, keys_of, last_words
 from tests.sweeping import sampled
 
-SHELF = Shelf()
-CHALLENGES = [f"{name}/{step}" for lesson in ROUNDS for name, step in challenges_in_shop(SHELF, lesson)]
-MOST_BEATS, MOST_WORDS = 8, 18
 LOCKED = "deliver ClientRequest bob,deliver Prepare n1"
 ANNA_BUYS = "send anna n1,deliver Prepare n1,deliver Accept n1"
 BOB_TRIES = "send bob n3,deliver Prepare n3,deliver Accept n3"
@@ -28,23 +22,28 @@ ATTEMPTS = [
     ("shop-close/close", "crash n1,restart n1", None, "All three are back"),
     ("shop-close/close", "crash n2,crash n3", "won", "loss of quorum"),
     ("shop-close/close", "crash n1,crash n2,restart n1", "won", "Open again"),
-    ("shop-split/twice", "send anna n1,send bob n5", "missed", "same leader"),
-    ("shop-split/twice", "cut n1,send anna n1,send bob n3", "missed", "companion"),
+    ("shop-split/twice", "send anna n1,send bob n5", "missed", "One leader has both"),
+    ("shop-split/twice", "cut n1,send anna n1,send bob n3", "held", "Two leaders"),
     ("shop-split/twice", "cut n1 n2,send anna n1,send bob n2", "missed", "Both wait"),
     ("shop-split/twice", "cut n2 n3 n4,send anna n3,send bob n5", "held", "Two leaders"),
     ("shop-split/twice", "cut n1 n2,send anna n1,send bob n4,heal", "held", "never confirmed"),
     ("shop-freeze/freeze", "crash n1", "missed", "Too early"),
-    ("shop-freeze/freeze", "deliver ClientRequest bob,crash n2", "missed", "called the payment off"),
+    ("shop-freeze/freeze", "deliver ClientRequest bob,crash n2", "missed", "was called off"),
     ("shop-freeze/freeze", f"{LOCKED},deliver Vote n2,crash n1", "won", "blocking"),
     ("shop-freeze/freeze", "deliver ClientRequest bob,crash n1", "missed", "Too early"),
     ("shop-freeze/freeze", f"{LOCKED},deliver Vote n2,deliver Commit n1", "missed", "went through"),
     ("shop-freeze/freeze", f"{LOCKED},deliver Vote n2,cut n3", "missed", "Only one account"),
     ("shop-freeze/freeze", f"{LOCKED},cut n1", "won", "blocking"),
     ("shop-vanish/vanish", "crash n1", "missed", "both aborted"),
-    ("shop-vanish/vanish", "deliver Vote n2,deliver PreCommit n1,crash n1", "missed", "both committed"),
+    (
+        "shop-vanish/vanish",
+        "deliver Vote n2,deliver PreCommit n1,crash n1",
+        "missed",
+        "Both accounts committed",
+    ),
     ("shop-vanish/vanish", "deliver Vote n2,crash n3", "missed", "crashed server"),
     ("shop-vanish/vanish", "deliver Vote n2,cut n2", "won", "Free money"),
-    ("shop-post/twice", f"{ANNA_BUYS},deliver Chosen n1,send bob n3", "missed", "already knew"),
+    ("shop-post/twice", f"{ANNA_BUYS},deliver Chosen n1,send bob n3", "missed", "“Sold” letter"),
     ("shop-post/twice", f"cut n3,{ANNA_BUYS},deliver Chosen n1,cut n1,{BOB_TRIES}", "held", None),
     ("shop-post/twice", f"cut n3,{ANNA_BUYS},cut n1,{BOB_TRIES}", "held", "Any two majorities"),
     ("shop-post/stall", "deliver Prepare n3", None, "the other one too"),
@@ -55,8 +54,8 @@ ATTEMPTS = [
     ("shop-keys/keys", "crash n3,wait", None, "keeps it"),
     ("shop-keys/keys", "crash anna,wait", "missed", "died with her"),
     ("shop-keys/keys", "pause bob,wait", "missed", "out of the line"),
-    ("shop-keys/keys", "pause anna,wait", None, "wakes up now"),
-    ("shop-keys/keys", "pause anna,wait,pause bob,resume anna", "missed", "found out in time"),
+    ("shop-keys/keys", "pause anna,wait", None, "Two keys!"),
+    ("shop-keys/keys", "pause anna,wait,pause bob,resume anna", "missed", "has found out"),
     ("shop-keys/keys", "pause anna,wait,crash n1,resume anna", "won", "Two sellers"),
     ("shop-keys/keys", "crash n2,pause anna,wait,resume anna,restart n2", "won", "One key again"),
     ("shop-price/stale", "send bob n1", "missed", "still the right price"),
@@ -68,16 +67,6 @@ ATTEMPTS = [
     ("shop-price/prevent", "send bob n2", "missed", "luck"),
     ("shop-price/prevent", "press three,send bob n2", "missed", "without a price"),
 ]
-
-
-def play(challenge, moves, **how):
-    name, step = challenge.split("/")
-    return turn_of(SHELF.run(name), step, moves.split(",") if isinstance(moves, str) else moves, **how)
-
-
-def game_of(challenge):
-    name, step = challenge.split("/")
-    return Game(SHELF.run(name), step)
 
 
 @pytest.mark.parametrize("challenge", CHALLENGES)
@@ -100,6 +89,49 @@ def test_sensible_attempts_end_differently(challenge, moves, kind, words):
     assert words is None or words in said["en"]
 
 
+UNPLANNED = [
+    ("shop-split/twice", False, "cut n1,send anna n1,send bob n3", "held", "done"),
+    ("shop-split/twice", True, "cut n1,send anna n1,send bob n3", "broken", "shop.struck.twice"),
+    ("shop-split/twice", False, "send anna n1,cut n1 n2,send bob n3", "missed", "remarks.early"),
+    ("shop-split/twice", False, "cut n2 n3,cut n1 n2", None, "deposed.outdated"),
+    ("shop-split/twice", False, "cut n1,send anna n1,cut n1 n2,send bob n3", "held", "shop.solved.deposed"),
+    ("shop-split/twice", False, "cut n1 n2,send anna n1,cut n1", None, "sale.majority"),
+    ("shop-freeze/freeze", True, f"{LOCKED},deliver Vote n2,crash n3", "missed", "shop.struck.undecided"),
+    ("shop-freeze/freeze", True, f"{LOCKED},deliver Vote n2,cut n1", "broken", "shop.struck.undone"),
+    ("shop-freeze/freeze", False, f"{LOCKED} to n3,crash n1", "missed", "remarks.half"),
+    ("shop-vanish/vanish", False, "deliver Vote n2,cut n1", "won", "shop.solved.unpaid"),
+    ("shop-vanish/vanish", False, "deliver Vote n2,cut n3", "won", "shop.solved.cut"),
+    ("shop-vanish/vanish", False, "deliver Vote n2,deliver PreCommit n1 to n2,crash n1", "won", "done"),
+    ("shop-post/twice", False, f"send bob n1,{ANNA_BUYS}", "missed", "remarks.same"),
+    ("shop-post/stall", False, "deliver Prepare n3 to n1", None, "post.overtaken"),
+    ("shop-keys/keys", False, "pause anna,wait,crash n1,crash n2", None, "remarks.unaware"),
+    ("shop-keys/keys", False, "pause anna,wait,resume anna,cure", "won", "key.fenced"),
+]
+
+
+@pytest.mark.parametrize(("challenge", "struck", "moves", "kind", "key"), UNPLANNED)
+def test_an_unplanned_attempt_gets_the_true_answer(challenge, struck, moves, kind, key):
+    moves = moves.split(",")
+    before, turn = (play(challenge, it, struck=struck) for it in (moves[:-1], moves))
+    said = [*(it.words for it in turn["beats"]), last_words(turn)]
+    assert (turn["ending"] and turn["ending"].kind) == kind
+    assert any(key in keys_of(challenge, it) for it in said if it)
+    assert [*faults_in(challenge, struck, moves, before, turn)] == []
+
+
+def test_a_letter_to_one_server_goes_on_waiting_for_the_other():
+    scene = play("shop-vanish/vanish", "deliver Vote n2,deliver PreCommit n1 to n3,deliver Ack n3")["scene"]
+    assert [(it.id, it.dsts) for it in scene.letters] == [("PreCommit n1", ("n2",))]
+    assert [bool(it.slips) for it in scene.servers] == [True, False, True]
+
+
+def test_the_cure_follows_only_the_win_and_keeps_its_proof():
+    moves = ["pause anna", "wait", "resume anna", "cure"]
+    asleep, won, cured = (play("shop-keys/keys", moves[:count]) for count in (2, 3, 4))
+    assert "cure" not in asleep["offers"]
+    assert (cured["journal"], cured["offers"]) == (won["journal"], [])
+
+
 def test_a_server_whose_reservation_is_too_weak_tries_again():
     hidden = "cut n1,send anna n3,deliver Prepare n3,deliver Accept n3,heal,send bob n1,deliver Prepare n1"
     assert "tries a higher number" in play("shop-post/twice", hidden)["beats"][-1].words["en"]
@@ -115,8 +147,9 @@ def test_the_replay_tells_only_what_differs():
     turn = play("shop-split/twice", "cut n1 n2,send anna n1,send bob n4", struck=True, whole=True)
     assert [beat.words["en"] for beat in turn["beats"]] == [
         "The same attack, without the rule.",
-        "2 of 5 servers are now enough for Anna.",
+        "n1 answers Anna without waiting for a majority.",
         "Anna gets the bicycle.",
+        "n3 answers Bob without waiting for a majority.",
         "Bob gets a receipt, but no bicycle.",
     ]
     assert turn["beats"][0].waves[0].scene.sides

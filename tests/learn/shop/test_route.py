@@ -41,6 +41,8 @@ def test_a_turn_tells_the_last_move_or_all(http):
         (f"{PLAY}?moves=cut+n1+n2+n3", "shop-move"),
         (f"{PLAY}?moves=cut+n1+n1", "shop-move"),
         (f"{PLAY}?moves=cut", "shop-move"),
+        (f"{PLAY}?moves=cure", "shop-move"),
+        (f"{PLAY}?moves=send+anna+n1,deliver+Prepare+n1+to+n1", "shop-move"),
         (f"{PLAY}?moves=,", "shop-move"),
         (f"{PLAY}?moves=send+anna+n1,send+anna+n2", "shop-move"),
         (f"{PLAY}?moves={'cut+n1,heal,' * 20}cut+n1", "shop-moves"),
@@ -59,7 +61,7 @@ def test_what_cannot_be_played_is_refused(http, address, code):
     [
         ('goods = "bicycle"', 'goods = "coins"', "2pc, 3pc"),
         (', bob = "add sold 1"', "", "anna, bob"),
-        ("commits-with-two-copies", "no-such-bug", "no-such-bug"),
+        ("commits-alone", "no-such-bug", "no-such-bug"),
         ('over = "anna.serial', 'over = "carl.serial', "carl"),
         ("healed = ", "mended = ", "mended"),
     ],

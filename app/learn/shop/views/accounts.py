@@ -23,6 +23,7 @@ class Accounts(View):
         "begin", "vote-yes", "votes-missing", "precommit", "prepared", "commit", "committed",
         "aborted", "blocked", "timeout-commits", "timeout-aborts", "heuristic-abort", "recovered-undecided",
     )  # fmt: skip
+    situations = ("confirmed",)
 
     def slips(self, server: str) -> tuple[Slip, ...]:
         shown = [DECISIONS[it.kind] for it in self.state(server).log if it.kind in DECISIONS]

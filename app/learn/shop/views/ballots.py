@@ -61,18 +61,24 @@ class Ballots(Bicycle):
             return News("post.cut-off" if is_cut_off else "post.retries", (node,), {"who": who})
         if rule in ("chosen", "learned"):
             return News(f"post.{rule}", (node,), {"buyer": name_of(data["value"])})
-        return (
-            News("post.refused", (node,))
-            if rule == "accept-refused"
-            else super().of_rule(node, rule, data, scene)
-        )
+        if rule == "accept-refused" and not self._has_accepted_later(node, data["ballot"]):
+            return News("post.refused", (node,))
+        return super().of_rule(node, rule, data, scene)
+
+    def _has_accepted_later(self, server: str, refused: Ballot) -> bool:
+        """Return whether a later proposal in the same letter was accepted. A letter shows only its latest."""
+        accepted = self.state(server).accepted
+        return bool(accepted and accepted.ballot.node == refused.node and accepted.ballot > refused)
 
     def _proposal(self, node: str, who: str, buyer: str) -> News:
         """Say what the promises have reported, and what the proposer has made of it."""
         promises = self.state(node).promises
         reports = [(it.ballot, name != node, name, it.value) for name, it in promises.items() if it]
         if not reports:
-            return News("post.free", (node,), {"who": who})
+            standing = sum(self.state(name).promised == self.state(node).ballot for name in self.servers)
+            return News(
+                "post.free" if 2 * standing > len(self.servers) else "post.overtaken", (node,), {"who": who}
+            )
         _, is_other, witness, reported = max(reports)
         key = ("post.adopts" if name_of(reported) == buyer else "post.ignores") + ("" if is_other else ".own")
         return News(key, (node,), {"witness": witness, "reported": name_of(reported), "buyer": buyer})

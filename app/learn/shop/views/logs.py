@@ -7,7 +7,7 @@ from typing import Any
 from msgspec.structs import replace
 
 from app.learn.shop.scene import News, Person, Scene, Slip, name_of
-from app.learn.shop.views.view import Bicycle, Data, View
+from app.learn.shop.views.view import Bicycle, Data, View, is_stuck
 from protocols.key_value import Command
 from protocols.raft.figure_2 import RaftState
 
@@ -57,20 +57,25 @@ class Sales(Bicycle):
         return person if answer.result == "1" else replace(person, order="refused")
 
     def of_rule(self, node: str, rule: str, data: Data, scene: Scene) -> News | None:
+        if is_stuck(node, scene):  # a second search for the leader gets only one sentence
+            return super().of_rule(node, rule, data, scene)
         if rule == "redirected":
             return News("sale.redirected", (data["server"],), {"who": name_of(node), "to": data["leader"]})
         if rule == "no-leader-yet":
             return News("sale.leaderless", (data["server"],), {"who": name_of(node)})
         if rule == "answer":
-            params = self._copies_of(data["client"], scene)
-            return News("sale.majority" if 2 * params["copies"] > params["of"] else "sale.few", (), params)
+            params = self._copies_of(data["client"], node, scene)
+            key = "sale.majority" if 2 * params["copies"] > params["of"] else "sale.few"
+            return News(key, (node,), params)
         return super().of_rule(node, rule, data, scene)
 
     def of_person(self, person: Person, key: str, scene: Scene) -> News:
-        params = self._copies_of(person.id, scene)
+        params = self._copies_of(person.id, person.at, scene)
         is_written = person.is_stuck and params["copies"]
         return News("sale.stuck" if is_written else key, (), params)
 
-    def _copies_of(self, who: str, scene: Scene) -> dict[str, Any]:
-        copies = sum(any(slip.who == who for slip in it.slips) for it in scene.servers)
+    def _copies_of(self, who: str, leader: str, scene: Scene) -> dict[str, Any]:
+        """Count an order's copies on its leader's side. One beyond the cut comes from an earlier try."""
+        side = next((it for it in scene.sides if leader in it), self.servers)
+        copies = sum(any(slip.who == who for slip in it.slips) for it in scene.servers if it.id in side)
         return {"who": name_of(who), "copies": copies, "of": len(scene.servers)}

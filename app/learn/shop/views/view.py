@@ -15,6 +15,8 @@ from app.sim.trace import Event
 
 Data = Mapping[str, Any]
 """What an actor has explained a rule with."""
+REASONS_TO_STEP_DOWN = {"newer-term": "deposed.outdated", "quorum-lost": "deposed.alone"}
+"""The sentence for each rule that ends a leadership."""
 
 
 class View:
@@ -85,13 +87,17 @@ class View:
         """Add the rank of its message to a letter, where messages have ranks."""
         return letter
 
+    def cure(self, scene: Scene) -> list[tuple[News, Scene]]:
+        """Return the steps by which the shop itself can prevent the harm in this scene, if it can."""
+        return []
+
     # --- what is said -------------------------------------------------------------------------------------
 
     def news(self, events: list[Event], before: Scene, after: Scene) -> Iterator[News]:
         """Yield what is worth a sentence in these events, which have turned one scene into the other."""
         for was, now in zip(before.servers, after.servers, strict=True):
             if was.crown != now.crown and was.status == now.status == UP:
-                yield News("elected" if now.crown else "deposed", (now.id,))
+                yield News("elected" if now.crown else _why_deposed(events), (now.id,))
         for event in events:
             for rule, data in event.why:
                 if found := self.of_rule(event.node, rule, data, after):
@@ -109,6 +115,15 @@ class View:
 
     def of_person(self, person: Person, key: str, scene: Scene) -> News:
         return News(key, (), {"who": name_of(person.id)})
+
+
+def _why_deposed(events: list[Event]) -> str:
+    rules = (rule for event in events for rule, _ in event.why)
+    return next((REASONS_TO_STEP_DOWN[it] for it in rules if it in REASONS_TO_STEP_DOWN), "deposed")
+
+
+def is_stuck(name: str, scene: Scene) -> bool:
+    return any(it.id == name and it.is_stuck for it in scene.people)
 
 
 def situation_of(person: Person) -> str:
@@ -135,6 +150,6 @@ class Bicycle(View):
         return replace(scene, people=people, stock=int(not buyers))
 
     def of_rule(self, node: str, rule: str, data: Data, scene: Scene) -> News | None:
-        if rule == "retry" and any(it.id == node and it.is_stuck for it in scene.people):
-            return News("bicycle.retry", (data["server"],), {"who": name_of(node)})
+        if rule == "retry" and is_stuck(node, scene):
+            return News("bicycle.retry", (), {"who": name_of(node)})
         return None

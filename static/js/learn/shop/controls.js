@@ -2,7 +2,7 @@
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {hasCard} from './game.js';
-import {offersFor, offersOf, targetsOf, verbOf} from './moves.js';
+import {deliveriesOf, offersFor, offersOf, targetsOf, verbOf} from './moves.js';
 import {nameOf, piecesOf} from './sentence.js';
 
 /** @import {I18n} from '../../core/i18n.js' */
@@ -65,14 +65,14 @@ export function ruleCard({state, i18n, send, isAtRest}) {
 }
 
 /** @param {State} state */
-export const isChoosing = ({selection}) => Boolean(selection.tool || selection.person);
+export const isChoosing = ({selection}) => Boolean(selection.tool || selection.person || selection.letter);
 
 /** The tools, or the targets of the one that is chosen. @param {Panel} panel */
 export function tools(panel) {
   const {turn} = panel.state;
   if (isChoosing(panel.state))
     return html`${targets(panel)}${button(panel, 'cancel', panel.i18n.t('shop.cancel'), {type: 'tool', tool: ''}, 'quiet')}`;
-  if (!turn.offers.length && panel.isAtRest) return nothing;
+  if (turn.offers.every(move => move === 'cure') && panel.isAtRest) return nothing;
   return html`${settings(panel)}${turn.round.tools.map(tool => toolButton(panel, tool))}`;
 }
 
@@ -96,7 +96,9 @@ function toolButton(panel, tool) {
 /** @param {Panel} panel */
 function targets(panel) {
   const {turn, selection} = panel.state;
-  const {tool, person} = selection;
+  const {tool, person, letter} = selection;
+  if (letter) return deliveriesOf(turn, letter).map(move => deliveryButton(panel, move));
+  if (tool === 'deliver') return turn.scene.letters.map(it => letterButton(panel, it));
   if (person) return offersFor(turn, person).map(move => moveButton(panel, move));
   const offers = tool ? offersOf(turn, tool) : [];
   if (tool !== 'send') return offers.map(move => (move === 'cut' ? sideChooser(panel) : moveButton(panel, move)));
@@ -119,11 +121,24 @@ function moveButton(panel, move) {
   const {i18n} = panel;
   const {turn} = panel.state;
   const [id = '', server] = targetsOf(move);
-  const letter = verbOf(move) === 'deliver' && turn.scene.letters.find(it => it.id === id);
-  const params = letter
-    ? {words: letter.words[i18n.lang()], from: letter.srcs.map(src => nameOf(src, turn)).join(i18n.comma)}
-    : {name: nameOf(id, turn), server};
-  return button(panel, move, i18n.t(`shop.move.${verbOf(move)}`, params), {type: 'move', move});
+  return button(panel, move, i18n.t(`shop.move.${verbOf(move)}`, {name: nameOf(id, turn), server}), {
+    type: 'move',
+    move,
+  });
+}
+
+/** @param {Panel} panel @param {import('./types.js').Letter} letter */
+function letterButton(panel, {id, srcs, words}) {
+  const {i18n, state} = panel;
+  const params = {words: words[i18n.lang()], from: srcs.map(src => nameOf(src, state.turn)).join(i18n.comma)};
+  return button(panel, id, i18n.t('shop.move.deliver', params), {type: 'press', kind: 'letter', id});
+}
+
+/** @param {Panel} panel @param {string} move */
+function deliveryButton(panel, move) {
+  const [, server] = targetsOf(move);
+  const label = panel.i18n.t(server ? 'shop.move.deliver.one' : 'shop.move.deliver.all', {server});
+  return button(panel, move, label, {type: 'move', move});
 }
 
 /** Where it goes from a result. The first way is the main one, unless the attempt is still open. The way on stands last. @param {Panel} panel */
@@ -134,11 +149,17 @@ export function waysOn(panel) {
   const ways = waysOf(panel, isOver);
   const inPlace = [...ways].sort(([, a], [, b]) => Number(a === 'next') - Number(b === 'next'));
   return inPlace.map(([key, type]) =>
-    button(panel, type, i18n.t(key), {type}, isOver && type === ways[0][1] ? 'button primary' : 'button'),
+    button(
+      panel,
+      type,
+      i18n.t(key),
+      type === 'cure' ? {type: 'move', move: type} : {type},
+      isOver && type === ways[0][1] ? 'button primary' : 'button',
+    ),
   );
 }
 
-/** @param {Panel} panel @param {boolean} isOver @returns {[key: string, type: 'again'|'strike'|'next'][]} */
+/** @param {Panel} panel @param {boolean} isOver @returns {[key: string, type: 'again'|'strike'|'cure'|'next'][]} */
 function waysOf(panel, isOver) {
   const {turn, place, isPassed, attack} = panel.state;
   const {round, ending} = turn;
@@ -146,6 +167,7 @@ function waysOf(panel, isOver) {
   /** @type {[string, 'next'][]} */ const on = isPassed && leadsOn(panel) ? [[next, 'next']] : [];
   /** @type {[string, 'again'][]} */ const again = [[place.struck ? 'shop.again.struck' : 'shop.again', 'again']];
   if (!isOver) return on;
+  if (turn.offers.includes('cure')) return [['shop.cure', 'cure'], ...on];
   if (ending?.kind === 'broken') return [...on, ['shop.rule.back', 'strike']];
   if (place.struck) return `${place.moves}` === `${attack}` ? [...on, ...again] : [...again, ...on];
   if (!hasCard(panel.state)) return ending && ending.kind !== 'missed' ? on : [...again, ...on];

@@ -7,7 +7,7 @@ import {nameOf, newsOf} from './people.js';
 /** @typedef {(key: string, params?: Record<string, any>) => string} Say */
 
 /** @param {Scene} scene @param {Say} say */
-function goodsOf({goods, sign, confirmed, lost, stock, refusals, accounts, missing, queue}, say) {
+function goodsOf({goods, sign, confirmed, lost, stock, refusals, accounts, missing, queue, fence}, say) {
   return [
     sign && say(`sign.${sign}`),
     goods === 'parcel' && say('orders', {confirmed, lost}),
@@ -19,6 +19,7 @@ function goodsOf({goods, sign, confirmed, lost, stock, refusals, accounts, missi
     ]),
     missing !== 0 && say(missing > 0 ? 'missing' : 'surplus', {amount: Math.abs(missing)}),
     goods === 'key' && say(queue.length ? 'lock' : 'lock.free', {who: nameOf(queue[0] ?? '')}),
+    fence && say('fence', {fence}),
   ];
 }
 

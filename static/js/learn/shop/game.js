@@ -85,6 +85,7 @@ export function decide(state, input) {
   switch (input.type) {
     case 'press':
     case 'move':
+    case 'carry':
     case 'tool':
     case 'strike':
     case 'hint':

@@ -29,19 +29,20 @@ export function sideOf({servers, centre}, from, to) {
   return 2 * side.length > servers.size ? [...servers.keys()].filter(id => !side.includes(id)) : side;
 }
 
-/** The server on which somebody is dropped, or ''. @param {Layout} layout @param {Point} point */
+/** The server on which a person or a letter is dropped, or ''. @param {Layout} layout @param {Point} point */
 export function serverAt({servers}, point) {
   const [[id, place]] = [...servers].sort(([, a], [, b]) => distance(a, point) - distance(b, point));
   return distance(place, point) < 2.2 * SERVER_RADIUS ? id : '';
 }
 
 /** What a stroke does if it ends now. One that stays on its server is a press, however shaky.
- * @param {Layout} layout @param {Stroke} stroke @returns {{does: 'press'|'send'|'cut', servers: string[]}} */
+ * @param {Layout} layout @param {Stroke} stroke @returns {{does: 'press'|'send'|'carry'|'cut', servers: string[]}} */
 export function meaningOf(layout, {kind, id, from, to, hasMoved}) {
   const server = kind === 'server' && layout.servers.get(id);
   const isNear = kind && distance(from, to) < 2 * PRESS_SLACK && kind !== 'server';
   if (!hasMoved || isNear || (server && distance(server, to) < SERVER_RADIUS + 8)) return {does: 'press', servers: []};
   if (kind === 'person') return {does: 'send', servers: [serverAt(layout, to)].filter(Boolean)};
+  if (kind === 'letter') return {does: 'carry', servers: [serverAt(layout, to)].filter(Boolean)};
   return {does: 'cut', servers: sideOf(layout, from, to)};
 }
 

@@ -118,9 +118,10 @@ function money({scene: {accounts, missing, people}, layout: {frame, servers}, t}
   });
 }
 
-/** The bicycle, which two clerks who are awake with a key each are both selling, and the tree that says who really has the lock. A clerk whose znode is gone is struck out there.
+/** The bicycle, which two clerks who are awake with a key each are both selling unless a fence keeps one out,
+ * and the tree that says who really has the lock. A clerk whose znode is gone is struck out there.
  * @param {Setting} setting @returns {Sprites} */
-function lock({scene: {queue, people}, layout: {frame}, t}) {
+function lock({scene: {queue, people, fence = ''}, layout: {frame}, t}) {
   const expired = people
     .filter(it => (it.order !== 'none' || it.status === 'crashed') && !queue.includes(it.id))
     .map(it => it.id);
@@ -145,16 +146,17 @@ function lock({scene: {queue, people}, layout: {frame}, t}) {
     label(-56, 18, '/lock', 'ink'),
     ...rows,
   );
-  const sellers = people.filter(it => it.holds === 'key' && it.status === 'up');
-  const isOpen = sellers.length > 1;
-  const sales = (isOpen ? sellers : []).map(({id}, i) => {
-    const side = i ? 1 : -1;
+  const sellers = people.filter(it => it.holds === 'key' && it.status === 'up' && it.value === fence);
+  const isOpen = sellers.length > 1 || Boolean(fence);
+  const sales = (isOpen ? sellers : []).map(({id}) => {
+    const side = id === people[0].id ? -1 : 1;
     const tag = group(plate(150, 32, colourOf(id)), label(0, 0, t('selling', {who: nameOf(id)}), 'surface', TYPE, 142));
     const drawing = group(line(`M${-side * 60} 0H0`, colourOf(id), 4), at(side * 45, 0, tag, 1, side * 6));
     return {key: `selling ${id}`, x: side * 100, y: frame.floor - 40, drawing, pops: true};
   });
   return [
     ...sales,
+    !!fence && {key: 'fence', x: -160, y: frame.floor - 36, drawing: notice(t('fence', {fence})), pops: true},
     {key: 'tree', x: 104 - frame.wall, y: frame.awning + 14, drawing: tree, size: [184, 2 * height]},
     {
       key: 'bicycle 0',

@@ -2,15 +2,16 @@
 
 /** @import {Tool, Turn} from './types.js' */
 
-/** @typedef {{type: 'press', kind: 'server'|'person'|'letter'|'cut', id: string} | {type: 'move', move: string}} Gesture */
+/** @typedef {{type: 'press', kind: 'server'|'person'|'letter'|'cut', id: string} | {type: 'move', move: string}
+ *   | {type: 'carry', letter: string, server: string}} Gesture */
 
-/** A move that is being put together: the `tool` whose targets are offered, the `person` who is picked, or one `side` of a cut.
- * @typedef {{tool: Tool|'', person: string, side: string[]}} Selection */
+/** A move that is being put together: the `tool` whose targets are offered, the `person` or `letter` that is picked, or one `side` of a cut.
+ * @typedef {{tool: Tool|'', person: string, letter: string, side: string[]}} Selection */
 
 /** `refusal` is the end of a key `shop.no.…`. @typedef {{move: string} | {selection: Selection} | {refusal: string}} Meaning */
 
 /** @type {Selection} */
-export const NO_SELECTION = {tool: '', person: '', side: []};
+export const NO_SELECTION = {tool: '', person: '', letter: '', side: []};
 
 /** @type {Record<string, Tool>} */
 const TOOL_OF_VERB = {restart: 'crash', resume: 'pause', heal: 'cut'};
@@ -22,7 +23,7 @@ export const verbOf = move => move.split(' ')[0];
 /** The servers, people or letter that a move names. A letter's id may have spaces. @param {string} move */
 export function targetsOf(move) {
   const [verb, ...words] = move.split(' ');
-  return verb === 'deliver' ? [words.join(' ')] : words;
+  return verb === 'deliver' ? words.join(' ').split(' to ') : words;
 }
 /** @param {string} move */
 export const toolOf = move => TOOL_OF_VERB[verbOf(move)] ?? verbOf(move);
@@ -34,8 +35,12 @@ export const offersOf = ({offers}, tool) => offers.filter(move => toolOf(move) =
 export const offersFor = ({offers}, person) =>
   offers.filter(move => !['deliver', 'press'].includes(verbOf(move)) && targetsOf(move)[0] === person);
 
+/** The ways to deliver a letter: to all its receivers, and then to each alone. @param {Turn} turn @param {string} letter */
+export const deliveriesOf = (turn, letter) => offersOf(turn, 'deliver').filter(move => targetsOf(move)[0] === letter);
+
 /** The ids of what can be pressed in the picture. @param {Turn} turn @param {Selection} selection */
-export function pressableIn(turn, {tool, person}) {
+export function pressableIn(turn, {tool, person, letter}) {
+  if (letter) return new Set(deliveriesOf(turn, letter).flatMap(targetsOf));
   if (tool === 'cut' && turn.offers.includes('cut')) return new Set(turn.scene.servers.map(({id}) => id));
   const direct = turn.offers.filter(move => verbOf(move) !== 'press').map(move => targetsOf(move)[0]);
   const destinations = person ? offersFor(turn, person).map(move => targetsOf(move)[1]) : [];
@@ -45,9 +50,12 @@ export function pressableIn(turn, {tool, person}) {
 /** @param {Gesture} gesture @param {Turn} turn @param {Selection} selection @returns {Meaning} */
 export function meaningOf(gesture, turn, selection) {
   if (gesture.type === 'move') return checked(gesture.move, turn);
+  if (gesture.type === 'carry') return onCarry(gesture.letter, gesture.server, turn);
   const {kind, id} = gesture;
   if (kind === 'server') return onServer(id, turn, selection);
   if (kind === 'person') return onPerson(id, turn, selection);
+  if (kind === 'letter' && selection.tool === 'deliver' && deliveriesOf(turn, id).length > 1)
+    return {selection: {...NO_SELECTION, letter: id}};
   return checked(kind === 'cut' ? 'heal' : `deliver ${id}`, turn);
 }
 
@@ -66,6 +74,14 @@ function checkedCut(move, {scene}) {
   return isThere ? {refusal: 'same'} : {move};
 }
 
+/** @param {string} id of a letter @param {string} server @param {Turn} turn @returns {Meaning} */
+function onCarry(id, server, turn) {
+  const letter = turn.scene.letters.find(it => it.id === id);
+  if (!letter || !turn.offers.includes(`deliver ${id}`)) return refused('deliver', turn);
+  if (!letter.dsts.includes(server)) return {refusal: 'address'};
+  return checked(letter.dsts.length > 1 ? `deliver ${id} to ${server}` : `deliver ${id}`, turn);
+}
+
 /** @param {string} tool @param {Turn} turn @returns {Meaning} */
 function refused(tool, {round, offers}) {
   if (!offers.length) return {refusal: 'over'};
@@ -74,7 +90,8 @@ function refused(tool, {round, offers}) {
 
 /** @param {string} id @param {Turn} turn @param {Selection} selection @returns {Meaning} */
 function onServer(id, turn, selection) {
-  const {tool, person, side} = selection;
+  const {tool, person, letter, side} = selection;
+  if (letter) return onCarry(letter, id, turn);
   if (tool === 'cut' && turn.offers.includes('cut'))
     return {selection: {...selection, side: side.includes(id) ? side.filter(it => it !== id) : [...side, id].sort()}};
   if (offersFor(turn, person).some(move => verbOf(move) === 'send')) return checked(`send ${person} ${id}`, turn);

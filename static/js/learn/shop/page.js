@@ -71,6 +71,7 @@ export class ShopPage {
       onPress: (kind, id) => this.press(kind, id),
       onCut: side => this.send({type: 'move', move: ['cut', ...side].join(' ')}),
       onSend: (person, server) => this.send({type: 'move', move: `send ${person} ${server}`}),
+      onCarry: (letter, server) => this.send({type: 'carry', letter, server}),
     });
   }
 
@@ -252,7 +253,7 @@ export class ShopPage {
       stamp: kind && words ? {kind, words} : null,
       pressable: pressableIn(turn, selection),
       canCut: turn.offers.includes('cut'),
-      chosen: [selection.person, ...selection.side, ...pressed].filter(Boolean),
+      chosen: [selection.person, selection.letter, ...selection.side, ...pressed].filter(Boolean),
       isLoop: isLoop(state),
     });
   }

@@ -70,7 +70,8 @@ function figure(person, inward) {
 }
 
 /** The key of the words for what somebody has been told. @param {Person} person @param {string} goods */
-export function newsOf({order, holds, isWronged}, goods) {
+export function newsOf({order, holds, value, isWronged}, goods) {
+  if (holds === 'key' && value) return order === 'refused' ? 'key.outdated' : 'key.numbered';
   if (holds === 'key') return 'key.held';
   if (holds === 'raise' && order === 'confirmed') return 'price.raised';
   if (isWronged && (goods === 'price' || goods === 'coins')) return `${goods}.wronged`;
@@ -88,11 +89,15 @@ function bubble(person, {scene: {goods}, layout, t}, inward) {
     bicycle: at(0, 21, bicycle(), 0.52),
     parcel: PARCEL,
     coins: at(0, 16, coins(4, isWronged ? 'bad' : ''), 0.62),
-    key: at(0, 21, bicycle(), 0.52),
+    key: value ? label(0, 0, value, colour, 34, 80) : at(0, 21, bicycle(), 0.52),
     price: value ? label(0, 0, value, isBad ? 'bad' : 'ink', 34, 80) : at(0, 21, bicycle(), 0.52),
   }[goods];
   const marks = {none: label(0, 0, '?', 'muted', 32), open: HOURGLASS, confirmed: TICK, refused: CROSS};
-  const mark = isBad ? label(0, 0, '!?', 'bad', 32) : holds === 'key' ? at(2, 0, KEY, 0.72, -50) : marks[order];
+  const mark = isBad
+    ? label(0, 0, '!?', 'bad', 32)
+    : holds === 'key' && order !== 'refused'
+      ? at(2, 0, KEY, 0.72, -50)
+      : marks[order];
   const isReceipt = goods === 'bicycle' && order === 'confirmed';
   const tail = layout.frame.isNarrow
     ? `M${-76 * inward} 6l${-16 * inward} 18l${16 * inward} 0`
@@ -106,7 +111,7 @@ function bubble(person, {scene: {goods}, layout, t}, inward) {
           plate(BUBBLE.width - 2, BUBBLE.height - 2, 'surface', {rx: 15}),
         ),
     at(0, news ? -14 : 0, group(at(-20, 0, subject), at(42, 0, mark))),
-    news && label(0, 26, t(`told.${news}`), colour, undefined, BUBBLE.width - 8),
+    news && label(0, 26, t(`told.${news}`, {value}), colour, undefined, BUBBLE.width - 8),
   );
 }
 

@@ -34,7 +34,9 @@ export function noteText(note, turn, i18n) {
   if ('message' in note) return note.message;
   if ('hint' in note) return turn.round.hints[note.hint][i18n.lang()];
   const refusal = i18n.t(`shop.no.${note.refusal}`);
-  return ['over', 'side', 'same', 'undo'].includes(note.refusal) ? refusal : refusal + i18n.gap + howToPlay(turn, i18n);
+  return ['over', 'side', 'same', 'address', 'undo'].includes(note.refusal)
+    ? refusal
+    : refusal + i18n.gap + howToPlay(turn, i18n);
 }
 
 /** A wait, a note, or what a move still needs; otherwise ''. @param {State} state @param {I18n} i18n */
@@ -42,7 +44,8 @@ export function interjection({request, note, selection, turn}, i18n) {
   if (request?.failures) return i18n.t('stage.awaits.connection');
   if (request?.isLate) return i18n.t(PROGRAM ? 'shop.awaits.program' : 'stage.awaits.server');
   if (note) return noteText(note, turn, i18n);
-  const {tool, person} = selection;
+  const {tool, person, letter} = selection;
+  if (letter) return i18n.t('shop.choose.receiver');
   if (!person) return tool === 'cut' && turn.offers.includes('cut') ? i18n.t('shop.choose.side') : '';
   const isSent = offersFor(turn, person).some(move => verbOf(move) === 'send');
   return i18n.t(isSent ? 'shop.choose.server' : 'shop.choose.fault', {name: nameOf(person, turn)});

@@ -5,7 +5,7 @@ import {area, at, disc, edge, group, line, plate} from '../../figure/sketch.js';
 import {between, distance, pathOf, SERVER_RADIUS} from './layout.js';
 import {isLateOrder} from './describe.js';
 import {nameOf} from './people.js';
-import {colourOf, crown, halo, HOURGLASS, label, PARCEL, SCISSORS, statusSign, TYPE} from './things.js';
+import {colourOf, envelope, crown, halo, HOURGLASS, label, PARCEL, SCISSORS, statusSign, TYPE} from './things.js';
 
 /** @typedef {import('./types.js').Server} Server */
 /** @typedef {import('./types.js').Slip} Slip */
@@ -146,12 +146,11 @@ export function letterSprite({id, srcs, dsts, owner, words, rank, isOutranked}, 
   );
   const isSpent = isOver || isOutranked;
   const colour = isSpent ? 'muted' : scene.goods === 'bicycle' ? colourOf(owner) : 'accent';
-  const envelope = group(plate(26, 18, colour, {rx: 3}), line('M-11-7L0 2L11-7', 'surface', 2));
   const drawing = group(
     halo(plate(width + 10, height + 10, 'accent-soft', {rx: 12})),
     plate(width, height, 'surface', isSpent ? edge('line', 2, '5 6') : edge(colour, 3)),
     label(0, -12, words[lang], colour, TYPE, width - 2),
-    at(-textWidth(address, TYPE) / 2, 13, envelope),
+    at(-textWidth(address, TYPE) / 2, 13, envelope(colour)),
     label(15, 13, address, 'muted'),
     isOutranked && line(`M${10 - width / 2}-11H${width / 2 - 10}`, 'bad', 2),
     !!rank && at(width / 2 - 4, 20, badge(rank, colour)),

@@ -46,6 +46,8 @@ export const PARCEL = group(
   plate(40, 32, '#d9a866', {rx: 3, ...edge('#a8733a', 2)}),
   line('M0-15V15M-19 0H19M0-16l-7-7M0-16l7-7', '#8a5524', 2.5),
 );
+/** @param {string} colour */
+export const envelope = colour => group(plate(26, 18, colour, {rx: 3}), line('M-11-7L0 2L11-7', 'surface', 2));
 export const HOURGLASS = group(
   area('M-8 13H8L0 4ZM-5-8H5L0-1Z', 'waits'),
   line('M-12-15H12M-12 15H12M-9-15C-9 0 9 0 9 15M9-15C9 0-9 0-9 15', 'ink', 2.5),

@@ -25,7 +25,7 @@
  * @property {boolean} isStuck whether an open order has waited too long
  * @property {''|'parcel'|'bicycle'|'receipt'|'key'|'price'|'raise'} holds a `receipt` is a confirmation without a bicycle, a
  * `price` is what they were told, and `raise` is a price that they have set, or are setting
- * @property {string} value of a price
+ * @property {string} value of a price, or the number of a key
  * @property {boolean} isWronged whether the promise to them is broken: by a receipt, an old price, a second key or lost money
  * @property {string[]} heard the servers whose answers have made up the price that they were told
  */
@@ -53,6 +53,7 @@
  * @property {Account[]} accounts the payer's first
  * @property {number} missing money that no account has once all have decided; below 0 if there is more than before
  * @property {string[]} queue the clerks who have a znode under /lock. The first one really has the lock
+ * @property {string} [fence] once keys have numbers, the highest that the shop has seen. It refuses lower ones
  */
 
 /** A message between two servers or people. One that `isLost` ends at the cut, or at a server that is down.
@@ -89,7 +90,7 @@
 
 /**
  * A move is one of `crash X`, `restart X`, `pause X`, `resume X`, `cut SERVER …` (one side), `heal`, `send PERSON SERVER`,
- * `deliver LETTER`, `wait` and `press SETTING`.
+ * `deliver LETTER`, `deliver LETTER to SERVER`, `wait`, `press SETTING` and `cure`.
  * @typedef {object} Turn
  * @property {Round} round
  * @property {Scene} opening the picture before the first beat

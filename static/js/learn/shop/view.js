@@ -9,7 +9,7 @@ import {listen, meaningOf} from './gestures.js';
 import {flightAt, headOf, pathOf, suitsNarrow} from './layout.js';
 import {celebrate, change, enter} from './life.js';
 import {canvasOf, compose} from './picture.js';
-import {colourOf, CROSS, SCISSORS} from './things.js';
+import {colourOf, CROSS, envelope, SCISSORS} from './things.js';
 
 /** @typedef {import('./picture.js').Sprite} Sprite */
 /** @typedef {import('./gestures.js').Stroke} Stroke */
@@ -29,7 +29,7 @@ import {colourOf, CROSS, SCISSORS} from './things.js';
 
 /** A gesture is reported even if it is not allowed now, so that the page can say why.
  * @typedef {{onPress: (kind: import('./picture.js').Kind, id: string) => void, onCut: (side: string[]) => void,
- *   onSend: (person: string, server: string) => void}} Handlers */
+ *   onSend: (person: string, server: string) => void, onCarry: (letter: string, server: string) => void}} Handlers */
 
 /** Scissors that show how to cut, within the ring. @param {Layout} layout @returns {Sprite} */
 function cutHint({centre}) {
@@ -39,6 +39,17 @@ function cutHint({centre}) {
     ...centre,
     drawing: at(0, 0, shape('g', {class: 'hint'}, line('M-8 0H44', 'cut', 3, '5 8'), at(-26, 0, blades)), 1.25, 28),
   };
+}
+
+/** The head or the letter that is being carried, or the line that is being cut. @param {Layout} layout @param {Stroke} stroke */
+function inHand(layout, {kind, id, from, to}) {
+  if (kind === 'letter')
+    return group(line(pathOf([from, to]), 'accent', 3, '1 8'), at(to.x, to.y, envelope('accent'), 1.8));
+  const feet = kind === 'person' && layout.people.get(id);
+  const degrees = (180 * Math.atan2(to.y - from.y, to.x - from.x)) / Math.PI;
+  return feet
+    ? group(line(pathOf([headOf(layout, feet), to]), colourOf(id), 3, '1 8'), at(to.x, to.y, head(id, 'calm'), 0.7))
+    : group(line(pathOf([from, to]), 'cut', 5, '10 11'), at(to.x, to.y, SCISSORS, 1.4, degrees));
 }
 
 export class ShopView {
@@ -158,24 +169,19 @@ export class ShopView {
 
   /** Whether a drag from there does anything now. @param {Stroke} stroke */
   claims({kind, id, from}) {
+    if (kind === 'letter') return new Set(this.shown?.pressable).has(id);
     if (kind === 'person') return new Set(this.shown?.pressable).has(id) && this.shown?.scene.goods !== 'key';
     return Boolean(this.shown?.canCut) && from.y < (this.layout?.frame.floor ?? 0);
   }
 
-  /** Shows the line that is being cut, or the head that is being carried. @param {Stroke|null} stroke */
+  /** @param {Stroke|null} stroke */
   showStroke(stroke) {
     const {layout} = this;
     this.stroke = stroke;
     this.mark();
     this.hand.replaceChildren();
     if (!stroke || !layout || !this.claims(stroke) || meaningOf(layout, stroke).does === 'press') return;
-    const {id, from, to} = stroke;
-    const feet = stroke.kind === 'person' && layout.people.get(id);
-    const degrees = (180 * Math.atan2(to.y - from.y, to.x - from.x)) / Math.PI;
-    const drawing = feet
-      ? group(line(pathOf([headOf(layout, feet), to]), colourOf(id), 3, '1 8'), at(to.x, to.y, head(id, 'calm'), 0.7))
-      : group(line(pathOf([from, to]), 'cut', 5, '10 11'), at(to.x, to.y, SCISSORS, 1.4, degrees));
-    toElement(drawing, this.hand);
+    toElement(inHand(layout, stroke), this.hand);
   }
 
   /** @param {Stroke} stroke */
@@ -185,6 +191,7 @@ export class ShopView {
     if (does === 'press' && stroke.kind) this.handlers.onPress(stroke.kind, stroke.id);
     else if (does === 'press' || (!servers.length && this.claims(stroke))) return;
     else if (does === 'send') this.handlers.onSend(stroke.id, servers[0] ?? '');
+    else if (does === 'carry') this.handlers.onCarry(stroke.id, servers[0] ?? '');
     else this.handlers.onCut(servers);
   }
 }
