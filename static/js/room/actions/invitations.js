@@ -188,9 +188,11 @@ async function leapToRest(ctx, lens, then) {
   const player = await playerOf(ctx).catch(failAsOffline);
   if (!(await player.leapTo(view => then.when(clusterNow(ctx, lens, view))))) return;
   const now = clusterNow(ctx, lens, viewToActOn(ctx));
-  if (then.when(now)) return experiment(ctx, then.run(now), true);
-  player.cancel();
-  ctx.actions.notice(ctx.i18n.t('invitation.busy'));
+  if (then.when(now)) await experiment(ctx, then.run(now), true);
+  else {
+    player.cancel();
+    ctx.actions.notice(ctx.i18n.t('invitation.busy'));
+  }
 }
 
 /** The rest of an invitation, as soon as its moment has come. At a quick pace that is over before the page knows of it.
