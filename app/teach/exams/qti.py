@@ -125,10 +125,10 @@ def _add_feedback(element: Element, name: str, text: str) -> None:
 
 
 def _showing(diagnosed: list[str]) -> Element:
-    """Return the rules that show the solution, and an answer's diagnosis."""
+    """Return the rules that show an answer's diagnosis, and then the solution."""
     processing = Element("resprocessing")
     _add_path(processing, "outcomes/decvar", varname="SCORE", vartype="Decimal", minvalue="0", maxvalue="100")
-    for choice in (None, *diagnosed):
+    for choice in (*diagnosed, None):
         condition = _add_condition(processing, choice, is_last=False)
         SubElement(
             condition, "displayfeedback", feedbacktype="Response", linkrefid=f"{choice or 'general'}_fb"

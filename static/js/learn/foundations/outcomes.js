@@ -73,12 +73,13 @@ export class Outcomes extends Player {
       )}</span></div>`;
     }
     const right = outcome === 'ok' ? 'yes' : 'unknown';
+    const [yours, answer] = [this.guess, right].map(it => t(`foundations.outcomes.${it}`));
     const holds = view
       ? copies(view, 'quorum', KEY)
           .filter(copy => copy.values.includes('7'))
           .map(copy => copy.node)
       : [];
-    return html`<p class="f-so ${this.guess === right ? 'yes' : 'no'}" data-announce><b>${t(`foundations.outcomes.${this.guess === right ? 'right' : 'wrong'}`)}</b>
+    return html`<p class="f-so ${this.guess === right ? 'yes' : 'no'}" data-announce><b>${t(`foundations.outcomes.${this.guess === right ? 'right' : 'wrong'}`, {yours, answer})}</b>
       ${t(`foundations.outcomes.knows.${outcome}`)} ${t(holds.length ? 'foundations.outcomes.held' : 'foundations.outcomes.nowhere', {nodes: holds.join(this.i18n.comma)})}</p>`;
   }
 }

@@ -227,7 +227,7 @@ export class Card {
       <div class="l-choices" tabindex="-1"><button type="button" class="button l-button primary" aria-busy=${this.busy} @click=${() => this.leave(true, TASK)}>${t('lesson.exam.show')}</button></div>`;
   }
 
-  /** How the guess came out, and why. */
+  /** The guess, why not, the right answer, and why. A reason is read as being about the answer before it. */
   answered() {
     const {navigation, t} = this;
     const {gap} = this.ctx.i18n;
@@ -236,9 +236,15 @@ export class Card {
     const right = chosen?.id === predict.answer;
     const answer = this.label(/** @type {Choice} */ (predict.choices.find(c => c.id === predict.answer)));
     const word = !chosen ? 'was' : right ? 'right' : predict.chance ? 'chance' : 'wrong';
-    const verdict = t(`lesson.predict.${word}`, {choice: answer});
+    const verdict = (/** @type {string} */ key) => html`<b>${t(`lesson.predict.${key}`, {choice: answer})}</b>`;
+    const parts = [
+      chosen && html`<span class="l-said">${t('lesson.predict.said', {choice: this.label(chosen)})}</span>`,
+      word === 'wrong' && verdict('wrong'),
+      chosen && !right && this.words(chosen.why),
+      verdict(word === 'wrong' ? 'correct' : word),
+    ];
     return html`<div class="l-answer ${word}">
-      <p>${chosen ? html`<span class="l-said">${t('lesson.predict.said', {choice: this.label(chosen)})}</span>${gap}` : nothing}<b>${verdict}</b>${gap}${chosen && !right ? html`${this.words(chosen.why)}${gap}` : nothing}${this.words(predict.reveal)}
+      <p>${parts.filter(Boolean).map(part => html`${part}${gap}`)}${this.words(predict.reveal)}
         ${this.isExam ? nothing : html`<button type="button" class="quiet l-quiet" data-announce="off" @click=${() => navigation.askAgain()}>${t('lesson.predict.change')}</button>`}</p></div>`;
   }
 

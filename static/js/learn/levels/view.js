@@ -33,7 +33,7 @@ function task({level, ctx, verdict}) {
   const {t, gap} = ctx.i18n;
   const judged = verdict && (verdict === level.verdict ? 'right' : 'wrong');
   return html`<section class="lv-task">
-    <h2 class="lv-judged ${judged}" id="task" tabindex="-1">${judged && t(`levels.${judged}`) + gap}${t(`levels.is.${level.verdict}`)}</h2>
+    <h2 class="lv-judged ${judged}" id="task" tabindex="-1">${judged && t(`levels.${judged}`, {yours: t(`levels.verdict.${verdict}`)}) + gap}${t(`levels.is.${level.verdict}`)}</h2>
     <p class="lv-goal">${level.task[ctx.i18n.lang()]}</p>
   </section>`;
 }

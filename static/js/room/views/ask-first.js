@@ -65,7 +65,8 @@ class AskFirst {
         <div>${choices.map((choice, i) => html`<button type="button" class="button" @click=${() => this.choose(i)}>${choice}</button>`)}${goOn('predict.skip', 'quiet')}</div>`;
     const truth = prediction.choices.indexOf(prediction.truth);
     const verdict = i18n.t(this.answer === truth ? 'predict.right' : 'predict.wrong', {answer: choices[truth]});
-    return html`<p data-announce><b>${verdict}</b>${i18n.gap}${reason}</p><div>${goOn('predict.watch', 'button primary')}</div>`;
+    const yours = this.answer === truth ? '' : i18n.t('predict.yours', {answer: choices[this.answer]}) + i18n.gap;
+    return html`<p data-announce>${yours}<b>${verdict}</b>${i18n.gap}${reason}</p><div>${goOn('predict.watch', 'button primary')}</div>`;
   }
 }
 

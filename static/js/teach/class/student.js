@@ -191,7 +191,11 @@ export class StudentView {
    * @param {Question} q @param {string} own */
   verdict(q, own) {
     const kind = verdictOn(q, own);
-    return kind ? html`<p class="k-verdict ${kind}">${this.desk.ctx.i18n.t(`class.question.${kind}`)}</p>` : nothing;
+    const {t} = this.desk.ctx.i18n;
+    const yours = kind === 'wrong' ? t('class.question.yours', {value: inWords(q, own)}) : nothing;
+    return kind
+      ? html`<p class="k-yours">${yours}</p><p class="k-verdict ${kind}">${t(`class.question.${kind}`)}</p>`
+      : nothing;
   }
 
   /** Next to the verdict, because a small screen does not reach to its bar. @param {Question} q @param {string} own */

@@ -172,8 +172,8 @@ class QuestionView extends TaskView {
     const own =
       value === null
         ? html`<p>${t('class.question.none')}</p>`
-        : html`<p><b class=${right ? 'a-complete' : ''}>${t(word)}</b></p>
-      <p>${t('class.question.yours', inWords(value))}</p>`;
+        : html`<p>${t('class.question.yours', inWords(value))}</p>
+      <p><b class=${right ? 'a-complete' : ''}>${t(word)}</b></p>`;
     return html`<div class="s-verdict">${own}${hidden ? html`<p class="a-note">${t('mycourse.key-later')}</p>` : nothing}
         ${truth !== null && !right ? html`<p>${t('class.question.truth', inWords(truth))}</p>` : nothing}
         ${explanation ? html`<p class="a-note">${explanation}</p>` : nothing}</div>
