@@ -38,6 +38,15 @@ TAKING = re.compile(
 LEVEL = re.compile(r"\w ?(student|学生)", re.IGNORECASE)
 """Such as "Graduate student", which says nothing about the course."""
 ORDINARY = "taking"
+YES = re.compile(r"y(es)?|true|1|x|[✓✔√]|是|ja|wahr|oui|s[ií]", re.IGNORECASE)
+NO = re.compile(r"no?|false|0|否|nein|falsch|non", re.IGNORECASE)
+SUBJECT = r"(is|has|是否)?(user|account|enroll?ment|账[号户])?已?"
+LEFT_FLAG = re.compile(
+    SUBJECT + r"(suspended|withdrawn|withdrew|dropped|inactive|disabled|deleted|unenroll?ed|cancell?ed"
+    r"|waitlist(ed)?|audit(ing|or)?|onleave|gesperrt|暂停|停用|禁用|退课|退选|退学|休学|旁听)"
+)
+TAKING_FLAG = re.compile(SUBJECT + r"(active|enroll?ed|registered|enabled|在读|在籍|注册|选课)")
+"""Headings that are themselves a status, above cells that say yes or no."""
 
 
 def is_status_heading(heading: str) -> bool:
@@ -52,11 +61,25 @@ def other_statuses(header: Row, rows: Sequence[Row], columns: Columns) -> list[s
         heading, cells = cell_at(header, at), [cell_at(row, at) for row in rows]
         if at in identifying or kind_of(heading):
             continue
-        apart = set(filter(WITHDRAWN.fullmatch, set(cells)))
-        if is_status_heading(heading) or _are_statuses(cells):
-            apart |= _unlike_most(cells)
-        found = [before or cell * (cell in apart) for before, cell in zip(found, cells, strict=True)]
+        apart = _statuses_in(heading, cells) | _flags_in(heading, cells)
+        found = [before or apart.get(cell, "") for before, cell in zip(found, cells, strict=True)]
     return found
+
+
+def _statuses_in(heading: str, cells: Sequence[str]) -> dict[str, str]:
+    """Return the cells of a column that set a person apart, each with the status to show."""
+    apart = set(filter(WITHDRAWN.fullmatch, set(cells)))
+    if is_status_heading(heading) or _are_statuses(cells):
+        apart |= _unlike_most(cells)
+    return {cell: cell for cell in apart}
+
+
+def _flags_in(heading: str, cells: Sequence[str]) -> dict[str, str]:
+    """Return the same for a column of yes and no, such as `Suspended` or `Active`."""
+    for flag, answer in ((LEFT_FLAG, YES), (TAKING_FLAG, NO)):
+        if flag.fullmatch(heading_key(heading)):
+            return {cell: f"{heading}: {cell}" for cell in filter(answer.fullmatch, set(cells))}
+    return {}
 
 
 def _is_not_taking(cell: str) -> bool:

@@ -271,3 +271,24 @@ def test_what_is_no_roster_gets_a_sentence(code):
         with pytest.raises(Refused) as refused:
             read_roster(source)
         assert refused.value.code == code
+
+
+@for_each(
+    ("heading", "taking", "other"),
+    [
+        ("Suspended", "No", "Yes"),
+        ("suspended", "", "1"),
+        ("Is active", "TRUE", "FALSE"),
+        ("是否退课", "否", "是"),
+    ],
+)
+def test_a_heading_can_be_the_status(heading, taking, other):
+    rows = [
+        f"ID,Name,Paid,{heading}",
+        f"2601,Ada,Yes,{taking}",
+        f"2602,Bob,No,{other}",
+        f"2603,Cy,No,{other}",
+    ]
+    roster = read_roster("\n".join(rows))
+    assert [it.name for it in roster.entries] == ["Ada"]
+    assert [it.status for it in roster.lines[2:]] == [f"{heading}: {other}"] * 2
