@@ -75,21 +75,24 @@ def columns_in(marks: Marks, now: int) -> list[OutsideColumn]:
     """Return the assignments and the marks from elsewhere in one form. Work that has closed without an
     attempt is 0, because a platform leaves an empty cell out of its total."""
     settled = _settled(marks)
+    exported = {row.id: row.exported_scores(marks.assignments, now) for row in marks.students}
     assignments = []
     for at, it in enumerate(marks.assignments):
         scores: dict[str, float] = {
-            row.id: row.scores[at] or 0
+            row.id: exported[row.id][at] or 0
             for row in marks.students
-            if row.scores[at] is not None or (row.id in settled and max(it.due, row.dues.get(it.id, 0)) < now)
+            if exported[row.id][at] is not None or (row.id in settled and row.is_past(it, now))
         }
         assignments.append(OutsideColumn(it.id, it.title, it.of, scores))
     return assignments + marks.outside
 
 
-def total_of(marks: Marks, title: str) -> OutsideColumn:
-    of, settled = sum(it.of for it in marks.assignments), _settled(marks)
-    rows = [it for it in marks.students if it.id in settled or any(n is not None for n in it.scores)]
-    return OutsideColumn(TOTAL, title.format(of=of), of, {it.id: it.score for it in rows})
+def total_of(marks: Marks, title: str, now: int) -> OutsideColumn:
+    """Return the totals of the students who have a mark in any assignment."""
+    of = sum(it.of for it in marks.assignments)
+    marked = {id for it in columns_in(marks, now)[: len(marks.assignments)] for id in it.marks}
+    totals: dict[str, float] = {it.id: it.score for it in marks.students if it.id in marked}
+    return OutsideColumn(TOTAL, title.format(of=of), of, totals)
 
 
 def _others(students: Sequence[Student], taken: Sequence[Student]) -> list[str]:

@@ -55,6 +55,14 @@ class Row(Student, frozen=True, kw_only=True):
     last: int
     """When the student last answered or came to a class."""
 
+    def is_past(self, assignment: Column, now: int) -> bool:
+        return max(assignment.due, self.dues.get(assignment.id, 0)) < now
+
+    def exported_scores(self, assignments: Sequence[Column], now: int) -> list[int | None]:
+        """Return `scores` without the zeros of work that is not due yet, which would be read as failed."""
+        work = zip(assignments, self.scores, strict=True)
+        return [score if score or self.is_past(it, now) else None for it, score in work]
+
 
 class Marks(msgspec.Struct, frozen=True):
     assignments: list[Column]

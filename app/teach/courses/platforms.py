@@ -13,7 +13,7 @@ import msgspec
 
 from app.storage.database import Database, keep
 from app.storage.digest import digest
-from app.teach.courses.assignments import assignments_of
+from app.teach.courses.assignments import assignments_of, extension_of
 from app.teach.courses.students import (
     Student,
     check_room_for,
@@ -173,21 +173,23 @@ def _owe(db: Database, condition: str, *values: str) -> int:
     )  # fmt: skip
 
 
-async def mark_for(db: Database, link: str, learner: str) -> tuple[int, int, int] | None:
-    """Return a score, its maximum and when it was reached, or None if the assignment has not been begun."""
+async def mark_for(db: Database, link: str, learner: str) -> tuple[int, int, int, int] | None:
+    """Return a score, its maximum, when it was reached and the student's deadline, or None if the assignment
+    has not been begun."""
     rows = await db.read(
-        "SELECT a.course, a.assignment, a.task, a.completes, a.at FROM lti_mark m JOIN course_attempt a"
-        " ON a.course = m.course AND a.student = m.student AND a.assignment = m.assignment"
+        "SELECT a.course, a.assignment, a.student, a.task, a.completes, a.at FROM lti_mark m"
+        " JOIN course_attempt a ON a.course = m.course AND a.student = m.student AND a.assignment = m.assignment"
         " WHERE m.link = ? AND m.learner = ? ORDER BY a.at",
         link, learner,
     )  # fmt: skip
     if not rows:
         return None
-    course, id, _, _, begun = rows[0]
-    completed = {task: at for _, _, task, completes, at in rows if completes}
+    course, id, student, _, _, begun = rows[0]
+    completed = {task: at for *_, task, completes, at in rows if completes}
     for it in await assignments_of(db, course):
         if it.id == id:
-            return it.score(completed), len(it.items), max(completed.values(), default=begun)
+            due = it.due_with(await extension_of(db, course, student, id))
+            return it.score(completed), len(it.items), max(completed.values(), default=begun), due
     return None
 
 

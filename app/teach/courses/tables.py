@@ -2,16 +2,16 @@
 
 from __future__ import annotations
 
-from datetime import UTC, datetime, tzinfo
+from datetime import datetime, tzinfo
 
 from app.teach.classes.export import Table
 from app.teach.courses.marks import Marks
 from app.texts import Lang, full_catalogue
 
 
-def marks_table(marks: Marks, lang: Lang, zone: tzinfo = UTC) -> Table:
-    """Return a row for each student. An assignment that has not been begun is an empty cell. The dates of
-    classes are those in `zone`."""
+def marks_table(marks: Marks, lang: Lang, zone: tzinfo, now: int) -> Table:
+    """Return a row for each student. An assignment that has not been begun, or has no points and is not
+    due yet, is an empty cell. The dates of classes are those in `zone`."""
 
     def say(key: str, **gaps: object) -> str:
         return full_catalogue(lang)[f"marks.column.{key}"].format(**gaps)
@@ -31,7 +31,8 @@ def marks_table(marks: Marks, lang: Lang, zone: tzinfo = UTC) -> Table:
         *(say("score", title=it.title, of=it.of) for it in marks.outside),
     ]  # fmt: skip
     rows: Table = [
-        [it.name, it.number, *it.scores, it.score, it.missed, sum(it.attended), *map(int, it.attended)]
+        [it.name, it.number, *it.exported_scores(marks.assignments, now)]
+        + [it.score, it.missed, sum(it.attended), *map(int, it.attended)]
         + [column.marks.get(it.id) for column in marks.outside]
         for it in marks.students
     ]

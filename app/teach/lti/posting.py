@@ -44,6 +44,8 @@ class Score(msgspec.Struct, frozen=True):
     met: int
     of: int
     at: int
+    due: int = 0
+    """Until when the student can still earn points, if that is known."""
 
 
 async def post_score(

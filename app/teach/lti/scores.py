@@ -31,7 +31,7 @@ log = logging.getLogger("quorumscope")
 _platform_of = attrgetter("platform")
 
 
-MarkFor = Callable[[Database, str, str], Awaitable[tuple[int, int, int] | None]]
+MarkFor = Callable[[Database, str, str], Awaitable[tuple[int, int, int, int] | None]]
 """Gives the fields of a `Score` for a link to an assignment and a learner, or None if there is none yet."""
 
 
@@ -134,6 +134,12 @@ class Scores:
         if not platform.takes_scores_at(row.place):
             raise PlatformAway(f"it wants them at {row.place}, which is not below its 'scores'")
         table, key, score = row.queue.table, row.queue.row, await self._score_of(row)
+        now = int(self.clock() * 1000)
+        if score is not None and not (score.met or row.accepted) and now <= score.due:
+            # A zero waits for the deadline, which the teacher may move meanwhile.
+            postpone = f"UPDATE {table} SET due = ? WHERE {key} AND owed = ?"
+            self._db.write(postpone, min(score.due + 1, now + LATEST), *row.key, row.owed)
+            return
         try:
             if score is not None:
                 first = not row.accepted

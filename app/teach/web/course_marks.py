@@ -119,7 +119,7 @@ def _describe_rule(it: Misconception, shelf: Shelf) -> dict[str, Any]:
 
 async def _table(db: Database, course: Course, lang: Lang, zone: tzinfo, now: int) -> Table:
     records = await records_of(db, course.id, now)
-    return await asyncio.to_thread(lambda: marks_table(marks_of(records, now), lang, zone))
+    return await asyncio.to_thread(lambda: marks_table(marks_of(records, now), lang, zone, now))
 
 
 @router.get("/marks.csv")
@@ -165,7 +165,7 @@ async def marks_for_platform(
     if asked.to == "moodle":
         file = await asyncio.to_thread(moodle_file, records.students, columns, asked.points, asked.identifier)
         return private_json(file)
-    columns.append(await asyncio.to_thread(total_of, marks, texts["marks.column.total"]))
+    columns.append(await asyncio.to_thread(total_of, marks, texts["marks.column.total"], now))
     if not (column := next((it for it in columns if it.id == asked.column), None)):
         raise Refused("unknown-column")
     return private_json(

@@ -156,7 +156,7 @@ async def set_homework(
     session.say(LEAD, assign)
     if (assign.skills, counts) != (before.skills, before.counts_challenges):
         for person in session.state.students:
-            if person.attempts:
+            if any(map(person.has_completed, person.attempts)):  # a score begins with the first point
                 record_score(session, challenges, person.id)
     await session.keep()
     renew_cookies(request, response, session)

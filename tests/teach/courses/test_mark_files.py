@@ -13,7 +13,7 @@ from app.teach.courses.mark_files import canvas_file, filled_sheet, moodle_file
 from app.teach.courses.outside_marks import OutsideColumn
 from app.teach.courses.students import Student
 from tests.sweeping import for_each
-from tests.teach.courses.term import LAB, Term, in_days
+from tests.teach.courses.term import LAB, SKILL, Term, in_days
 
 STUDENTS = [
     Student("ada", "Ada Lovelace", "002601", 1, email="ada@example.org"),
@@ -62,7 +62,7 @@ def test_canvas_gets_its_own_identifiers_back_with_all_marks(served):
         ["ada0", "Lovelace, Ada", "1", "-"],
     ]
     sheet = {"to": "sheet", "data": base64.b64encode(b"Name,Mark\nAlan Turing,\nAda Lovelace,").decode()}
-    assert [row[2] for row in made(**sheet)] == ["Total (of 1)", "0", "1"]
+    assert [row[2] for row in made(**sheet)] == ["Total (of 1)", "", "1"]
     assert [row[1] for row in made(**sheet, column=exam, into=1)] == ["Mark", "70.5", ""]
     term.post("/mark-file", 404, **sheet, column="gone")
     term.post("/mark-file", 422, to="sheet")
@@ -86,9 +86,28 @@ def test_work_that_closed_without_an_attempt_is_zero_in_every_file(served):
     assert [row[2] for row in made(to="moodle")[1:]] == ["0", "-", "0", "-"]
     sheet = {"to": "sheet", "data": base64.b64encode(b"Name,Mark\nAda,\nBob,\nDi,").decode(), "into": 1}
     assert [row[1] for row in made(**sheet, column=closed)[1:]] == ["0", "", ""]
-    assert [row[1] for row in made(**sheet)[1:]] == ["0", "0", ""], "Di's work is in a row to be confirmed"
+    assert [row[1] for row in made(**sheet)[1:]] == ["0", "", ""], "Di's work is in a row to be confirmed"
     released = rows_in(term.teacher.http.get(f"/api/{term.path}/marks.csv").content)
     assert [cell for title, cell in zip(*released[:2], strict=True) if title.startswith("Closed")] == [""]
+
+
+def test_work_that_is_begun_is_zero_only_when_it_is_due(served):
+    term = Term(served)
+    term.post("/roster", 200, text="2601 Ada", save=True)
+    listed, assignment, ada = term.rows()["Ada"]["id"], term.assign(SKILL), term.student("Ada L")
+    ada.answer(assignment)
+    term.post("/merges", pairs=[{"student": ada.id, "into": listed}])
+    sheet = {"to": "sheet", "data": base64.b64encode(b"Name,Mark\nAda,").decode(), "into": 1}
+
+    def marks():
+        asked = [{"to": "canvas"}, {"to": "moodle"}, sheet, sheet | {"column": assignment}]
+        files = (base64.b64decode(term.post("/mark-file", 200, **it)["data"]) for it in asked)
+        table = rows_in(term.teacher.http.get(f"/api/{term.path}/marks.csv").content)
+        return [*(rows_in(it)[-1][-1] for it in files), table[-1][2]]
+
+    assert marks() == ["", "-", "", "", ""]
+    served.work(keep_due(served.database, assignment, in_days(-1)))
+    assert marks() == ["0"] * 5
 
 
 async def keep_due(db, assignment, due):

@@ -40,13 +40,13 @@ def test_the_table_the_students_page_and_both_downloads_have_the_same_scores(ser
     files = [term.teacher.http.get(f"/api/{term.path}/marks.{kind}").content for kind in ("csv", "xlsx")]
     assert list(csv.reader(io.StringIO(files[0].decode("utf-8-sig"))))[1:] == [
         ["Ada", "000", "3", "", "3", "0", "1", "1"],
-        ["Bob", "001", "0", "", "0", "0", "1", "1"],
+        ["Bob", "001", "", "", "0", "0", "1", "1"],  # no zero before the deadline
         ["Cy", "002", "", "", "0", "0", "0", "0"],
     ]
     assert "'=Week 2" in files[0].decode()
     assert CalamineWorkbook.from_filelike(io.BytesIO(files[1])).get_sheet_by_index(0).to_python()[1:] == [
         ["Ada", "000", 3, "", 3, 0, 1, 1],
-        ["Bob", "001", 0, "", 0, 0, 1, 1],
+        ["Bob", "001", "", "", 0, 0, 1, 1],
         ["Cy", "002", "", "", 0, 0, 0, 0],
     ]
 

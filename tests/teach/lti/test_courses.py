@@ -11,6 +11,7 @@ from typing import Any
 import httpx
 import pytest
 
+from app.teach.lti.scores import LATEST
 from tests.postgresql import Postgresql
 from tests.serving import PATIENCE, Served, serving, wait_until
 from tests.teach.classes.held import Browser
@@ -73,8 +74,9 @@ class Context:
         return len(self.served.work(self.served.database.read(query, self.term.id)))
 
     def gradebook(self, link: str = "a") -> dict[str, tuple[int, int]]:
-        """The platform's column once nothing is owed."""
-        wait_until(lambda: not self.rows("lti_mark", "AND owed IS NOT NULL"))
+        """The platform's column once nothing is owed, except zeros that wait for their deadline."""
+        soon = int(self.served.state.lti.scores.clock() * 1000) + LATEST // 2
+        wait_until(lambda: not self.rows("lti_mark", f"AND owed IS NOT NULL AND due < {soon}"))
         scores = [it for it in self.platform.scores if f"/{self.id}-{link}/" in it["to"]]
         return {it["userId"]: (it["scoreGiven"], it["scoreMaximum"]) for it in scores}
 
@@ -109,7 +111,7 @@ def check_marks_follow_the_table(context: Context, other: Served | None = None) 
 
     ada.hand_in(assignment, LAB, passed=True)
     bo.hand_in(assignment, LAB, passed=False)
-    check({"7": (1, 2), "8": (0, 2)})
+    check({"7": (1, 2)})
     joiner.hand_in(assignment, OTHER_LAB, passed=True)
     term.post(f"/students/{joiner.id}", name="Bo")
     term.post("/merges", pairs=[{"student": bo.id, "into": joiner.id}])
@@ -126,6 +128,14 @@ def check_marks_follow_the_table(context: Context, other: Served | None = None) 
 
 def test_the_platform_has_the_marks_of_the_table(context: Context) -> None:
     check_marks_follow_the_table(context)
+
+
+@pytest.mark.slow
+def test_a_zero_is_sent_after_the_deadline(context: Context, monkeypatch: pytest.MonkeyPatch) -> None:
+    context.bind().student().hand_in(context.assignment, LAB, passed=False)
+    assert context.gradebook() == {}
+    monkeypatch.setattr(context.served.state.lti.scores, "clock", lambda: in_days(8) / 1000)
+    assert context.gradebook() == {"7": (0, 2)}
 
 
 @pytest.mark.slow
