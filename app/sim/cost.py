@@ -39,6 +39,8 @@ class Work:
     forced: dict[str, int] = field(default_factory=dict)
     troubled: bool = False
     """One of its messages was lost, held or delayed."""
+    hops: int = 0
+    """Of its longest chain of messages."""
 
 
 @dataclass
@@ -81,6 +83,8 @@ class Ledger:
         self.decisions: dict[Any, Decision] = {}
         self.open: list[Decision] = []
         """Decisions that somebody does not know of yet."""
+        self.ordered: dict[str, Work] = {}
+        """The work for values that a member knew on taking up the request, as a commander knows his order."""
 
     def add_events(self, events: Iterable[Event]) -> list[Decision]:
         for e in events:
@@ -108,6 +112,7 @@ class Ledger:
             return
         self.work[e.seq] = work
         self.depth[e.seq] = self.depth[e.cause] + (e.kind == "deliver")
+        work.hops = max(work.hops, self.depth[e.seq])
         if e.kind == "send":
             self.count(e, work)
         elif e.kind == "save":
@@ -127,9 +132,14 @@ class Ledger:
         rule = self.rules[name]
         value = data[rule.decides or rule.knows]
         key = repr(value)
+        if rule.knows and key not in self.decisions and self.depth.get(e.seq) == 0:
+            self.ordered[key] = self.work[e.seq]
+        ordered = self.ordered.get(key)
+        if ordered and e.kind == "timeout":  # the last round has ended
+            self.work[e.seq], self.depth[e.seq] = ordered, ordered.hops
         if rule.decides and key not in self.decisions and not (rule.upto and self.is_past(value)):
             decision = Decision(value, rule.mark, e, self.work.get(e.seq), self.depth.get(e.seq, 0), {})
-            decision.knew[e.node] = decision.delays
+            decision.knew = ({ordered.origin.node: 0} if ordered else {}) | {e.node: decision.delays}
             self.decisions[key] = decision
             self.open.append(decision)
         told = [d for d in self.open if d.value == value or (rule.upto and d.value <= value)]

@@ -16,5 +16,5 @@ def cost_under_options(options: GeneralOptions) -> CostUnderOptions | None:
 
 
 COSTS = Costs(
-    "majority", survives="traitors", cap="none", messages=MESSAGES, delays=(0, 2), here=cost_under_options
+    "majority", survives="traitors", cap="none", messages=MESSAGES, delays=(2, 2), here=cost_under_options
 )

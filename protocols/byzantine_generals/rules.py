@@ -8,7 +8,7 @@ RULES = {
     "redirect": Rule("§1"),
     "not-an-order": Rule("§1"),
     "already-ordered": Rule("§1"),
-    "command": Rule("§3, OM(m) 1", mark="candidate", decides="battle"),
+    "command": Rule("§3, OM(m) 1", mark="candidate", knows="battle"),
     "heard": Rule("§3, OM(0)"),
     "relay": Rule("§3, OM(m) 2"),
     "sign": Rule("§4, SM(m) 2"),
@@ -18,8 +18,8 @@ RULES = {
     "too-late": Rule("§6, A3"),
     "stays-out": Rule("§6, A3"),
     "missing": Rule("§3, A3"),
-    "obey": Rule("§3, OM(m) 3", mark="commit", knows="battle"),
-    "choose": Rule("§4, SM(m) 3", mark="commit", knows="battle"),
-    "exposed": Rule("§4, SM(m) 3", mark="commit", knows="battle"),
+    "obey": Rule("§3, OM(m) 3", mark="commit", decides="battle"),
+    "choose": Rule("§4, SM(m) 3", mark="commit", decides="battle"),
+    "exposed": Rule("§4, SM(m) 3", mark="commit", decides="battle"),
 }
 """Every rule a handler explains, with its section. What they say is in the catalogues, not here."""

@@ -155,3 +155,9 @@ def test_the_same_from_a_trace_that_was_kept() -> None:
     events = sim.take()
     again = msgspec.json.decode(encode_events(events), type=list[Event])
     assert costs(events, sim.config) == costs(again, sim.config)
+
+
+@pytest.mark.parametrize("signed", [False, True])
+def test_the_lieutenants_decide_after_two_delays(signed: bool) -> None:
+    found = cost_of(steady("byzantine-generals", 4, signed=signed))
+    assert shape(found)[:3] == (9, 2, 2)

@@ -10,6 +10,7 @@ import pytest
 
 from app.sim.scenario import catalogue, famous
 from app.texts import catalogue as texts
+from app.texts import full_catalogue
 from protocols.cost import Formula
 from protocols.registry import PROTOCOLS
 from tests.serving import Served, serving
@@ -140,3 +141,9 @@ def test_formulas_read_as_people_write_them() -> None:
     assert [str(x) for x in formulas] == [
         "n", "3n", "2(n − 1)", "n − 1", "2n + 1",
     ]  # fmt: skip
+
+
+def test_the_comparison_has_a_text_under_each_heading() -> None:
+    parts = ("n", "safety", "liveness", "crash", "partition", "used", "paper")
+    keys = {f"compare.{name}.{part}" for name, it in PROTOCOLS.items() if it.costs for part in parts}
+    assert not keys - full_catalogue("en").keys()
