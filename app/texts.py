@@ -28,7 +28,7 @@ PICTURE = {
     *("story", "actions.time", "panels.did", "panels.event", "panels.follow", "panels.reason", "stage.aria"),
     *("stage.client", "stage.clients", "stage.clock", "stage.connection", "stage.era", "stage.event"),
     *("stage.lie", "stage.lies", "stage.nobody", "stage.node", "stage.none", "stage.side", "stage.slow"),
-    *("stage.board", "stage.pace", "stage.ring", "stage.status", "stage.table", "stage.trap"),
+    *("stage.board", "stage.pace", "stage.ring", "stage.status", "stage.table", "stage.trap", "server.field"),
 }
 """What a page needs besides for its picture and the caption."""
 AROUND = {"actions", "invitation", "protocol", "race", "service", "stage"}

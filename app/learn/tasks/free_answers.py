@@ -37,7 +37,7 @@ def as_text(value: str) -> str:
 def as_number(value: str) -> str:
     """Return equal numbers in the same spelling. Raises Refused if the value is no number."""
     try:
-        number = float(value)
+        number = float(unicodedata.normalize("NFKC", value))
     except ValueError:
         number = math.nan
     if not math.isfinite(number) or abs(number) > 1e12:

@@ -7,6 +7,7 @@ import contextlib
 import hmac
 import logging
 import secrets
+import unicodedata
 from collections.abc import Awaitable, Callable, Iterator, Mapping, Sequence
 from typing import TypeVar
 
@@ -215,7 +216,7 @@ class Classes:
 
     @staticmethod
     def normalise_code(code: str) -> str:
-        return "".join(code.split()).upper()
+        return "".join(unicodedata.normalize("NFKC", code).split()).upper()
 
     def by_code(self, code: str, address: str) -> Session:
         """Return the class with that code, until its homework closes. An address from which many wrong codes

@@ -1,6 +1,7 @@
 /** What belongs to this browser alone: language, theme, the driver's token. */
 
 import {startAnnouncer} from './announcer.js';
+import {guardFields} from './fields.js';
 import {keepFocus} from './focus.js';
 import {guarded, inTab, storage} from './keeping.js';
 
@@ -27,6 +28,7 @@ export class Page {
   /** @param {Speaking} ctx */
   attach(ctx) {
     this.ctx = ctx;
+    guardFields(ctx.i18n);
     const redraw = () => this.ctx.playhead.changed({theme: true, all: true});
     new MutationObserver(redraw).observe(this.root, {attributeFilter: ['data-theme']});
   }

@@ -54,7 +54,7 @@ async function report(entry, lang) {
 
 field.addEventListener('input', filter);
 field.addEventListener('keydown', e => {
-  if (e.key === 'Enter' && !e.isComposing && !byId('none').hidden) byId('none').querySelector('a')?.click();
+  if (e.key === 'Enter' && !byId('none').hidden) byId('none').querySelector('a')?.click();
 });
 addEventListener('hashchange', showLinked);
 showLinked();

@@ -19,8 +19,9 @@ export const written = document.documentElement.lang.startsWith('zh') ? 'zh' : '
  * script says (data-said), they are fetched for another language. @param {Page} page */
 export function wordsOf(page) {
   const i18n = new I18n(page.lang());
-  const {unreachable = '', reachable = ''} = document.documentElement.dataset;
+  const {unreachable = '', reachable = '', fieldFull = ''} = document.documentElement.dataset;
   i18n.own = {'home.unreachable': unreachable, 'home.reachable': reachable}; // needed just when no catalogue can be fetched
+  i18n.own['server.field.full'] = fieldFull; // some pages fetch none
   const {later = '', said} = document.body.dataset;
   for (const name of later.split(' ').filter(Boolean)) i18n.extras.add(name);
   if (said && i18n.lang() === written) {

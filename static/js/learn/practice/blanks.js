@@ -46,8 +46,8 @@ export function blankOf(view, field) {
     view.texts[name] = target.value;
     view.answer(name, found ? typed(found) : []);
   };
-  const pressed = (/** @type {KeyboardEvent} */ {key, isComposing}) => {
-    if (key !== 'Enter' || isComposing || view.locked) return;
+  const pressed = (/** @type {KeyboardEvent} */ {key}) => {
+    if (key !== 'Enter' || view.locked) return;
     const next = !isLacking(field) && view.question?.fields.find(isLacking);
     if (next) view.focusBlank(next);
     else view.submit();

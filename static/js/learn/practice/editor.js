@@ -162,7 +162,7 @@ export class Editor {
       };
       const onKey = (/** @type {KeyboardEvent} */ event) => {
         const isEmpty = !row.items[i]?.[slot.key];
-        if (event.isComposing || !(event.key === 'Enter' || (event.key === 'Backspace' && isEmpty))) return;
+        if (!(event.key === 'Enter' || (event.key === 'Backspace' && isEmpty))) return;
         event.preventDefault();
         if (event.key === 'Enter')
           return this.focus(isEmpty ? path.replace(/\d+$/, r => `${Number(r) + 1}/0`) : pathOf(i + 1));

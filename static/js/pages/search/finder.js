@@ -63,7 +63,7 @@ export class Finder {
     const stops = [this.field, ...this.links];
     const at = stops.indexOf(/** @type {HTMLElement} */ (e.target));
     const step = {ArrowDown: 1, ArrowUp: -1}[e.key];
-    if (at < 0 || e.isComposing || e.ctrlKey || e.metaKey) return;
+    if (at < 0 || e.ctrlKey || e.metaKey) return;
     if (step) {
       e.preventDefault();
       stops[at + step]?.focus();

@@ -62,7 +62,7 @@ export class Calculator extends Emitter {
     this.wrong.delete(name);
     this.typed.delete(name);
     try {
-      this.change({[name]: parseValue(name, text, this.settings)}, by);
+      this.change({[name]: parseValue(name, text.normalize('NFKC'), this.settings)}, by);
     } catch (error) {
       if (!(error instanceof Unreadable)) throw error;
       this.wrong.set(name, error);

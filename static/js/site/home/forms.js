@@ -192,7 +192,7 @@ export class ClusterForm extends RoomForm {
     );
     this.ask(
       {
-        config: {services, nodes: Number(nodes), seed: plainNumber(seed), options, mutants},
+        config: {services, nodes: Number(nodes), seed: plainNumber(seed.normalize('NFKC')), options, mutants},
         ...(this.open && services.includes('zookeeper') && {zookeeper: true}),
       },
       services.length > 1 ? services : [],

@@ -283,8 +283,7 @@ export class StudentView {
       const name = String(new FormData(/** @type {HTMLFormElement} */ (e.target)).get('name') ?? '');
       if (await this.desk.say('rename', {name})) this.toggle('naming');
     };
-    const closeOnEscape = (/** @type {KeyboardEvent} */ e) =>
-      e.key === 'Escape' && !e.isComposing && this.toggle('naming');
+    const closeOnEscape = (/** @type {KeyboardEvent} */ e) => e.key === 'Escape' && this.toggle('naming');
     return html`<form class="k-row k-rename" @submit=${send} @keydown=${closeOnEscape}><input name="name" maxlength="24" autocomplete="nickname" required .value=${model.you?.name} aria-label=${t('class.name')}>
       <button class="button primary">${t('class.save')}</button></form>`;
   }

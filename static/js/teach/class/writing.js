@@ -23,7 +23,6 @@ export function writingForm(desk, close) {
     end();
   };
   const onKey = (/** @type {KeyboardEvent} */ e) => {
-    if (e.isComposing) return;
     if (e.key === 'Escape') end();
     if (e.key !== 'Enter' || e.shiftKey || !(e.target instanceof HTMLTextAreaElement)) return;
     e.preventDefault();

@@ -139,7 +139,7 @@ class ColumnEditor {
 /** As in a spreadsheet, Enter goes to the next student. After the last one it saves. @param {KeyboardEvent} e */
 function nextOnEnter(e) {
   const next = /** @type {HTMLElement} */ (e.target).closest('li')?.nextElementSibling?.querySelector('input');
-  if (e.key !== 'Enter' || e.isComposing || !next) return;
+  if (e.key !== 'Enter' || !next) return;
   e.preventDefault();
   next.focus();
   next.select();
