@@ -115,9 +115,9 @@ export class Hand {
     return !(s.typing || s.lines?.length || s.requests?.length || s.unsent?.length);
   }
 
-  /** A line of the shell. @param {string} line */
-  line(line) {
-    return this.tell('zk', line, /^(create|set|setAcl|delete) /.test(line));
+  /** A line of the shell. @param {string} line @param {boolean} [isAlone] it is not one of a series */
+  line(line, isAlone = true) {
+    return this.tell('zk', line, isAlone && /^(create|set|setAcl|delete) /.test(line));
   }
 
   /** Asks for one operation, as protocols/zookeeper/operations.py has it. @param {Record<string, any>} operation

@@ -4,6 +4,7 @@ import {announce} from '../../core/announcer.js';
 import {bodyOf, sends} from '../../core/events.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {COPY_KEYS, copy} from '../../core/clipboard.js';
+import {insertedText} from '../../core/fields.js';
 import {handOf} from '../actions/hand.js';
 import {WRITES} from '../../lenses/requests.js';
 import {stretch} from './journey.js';
@@ -39,6 +40,10 @@ const HELPED = {
 /** Events within which a line has its answers, and from which back it is looked for. */
 const NEAR = 3000;
 const MOST_ANNOUNCED_LINES = 15;
+/** No command of a room is longer (app/sim/grammar.py). */
+const MAX_LINE_CHARS = 12_000;
+/** Between two pasted lines, so that they stay below the server's limit for messages. */
+const LINE_GAP_MS = 100;
 
 /** @param {HTMLElement} root @param {import('../../types.js').Ctx} ctx */
 export function mount(root, ctx) {
@@ -58,6 +63,7 @@ class Shell {
     /** @type {string[]} */ this.offers = [];
     this.problem = '';
     this.printed = '';
+    /** Lines that the room has not taken yet. The first is on its way. @type {string[]} */ this.unsent = [];
     /** The number of the last line that was announced; null until somebody has typed here. @type {number|null} */
     this.announced = null;
     /** It has just been opened: who opens a shell wants to type. */
@@ -122,6 +128,7 @@ class Shell {
           : nothing
       }
       ${this.input(client, may)}
+      ${client?.state.shell.closed ? html`<p class="p-aside z-closed" data-announce>${t('zk.shell.closed')}</p>` : nothing}
       ${this.problem ? html`<p class="z-problem" data-announce>${this.problem}</p>` : nothing}
       ${this.tools(client)}
       ${this.help()}`;
@@ -185,11 +192,13 @@ class Shell {
     const prompt = state
       ? `[zk: ${client.server}(${state.shell.closed ? 'CLOSED' : client.phase === 'connected' ? 'CONNECTED' : 'CONNECTING'}) ${state.shell.count}]`
       : '[zk]';
+    const paste = (/** @type {Event} */ e) => this.paste(e);
     return html`<form class="z-line" @submit=${(/** @type {Event} */ e) => {
       e.preventDefault();
-      this.enter();
+      this.enter(this.field?.value ?? '');
     }}><label for="z-line">${prompt}</label>
-      <input id="z-line" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false" enterkeyhint="send" maxlength="300"
+      <input id="z-line" autocomplete="off" autocapitalize="off" autocorrect="off" spellcheck="false" enterkeyhint="send" maxlength=${MAX_LINE_CHARS}
+        @paste=${paste} @drop=${paste} @beforeinput=${paste}
         aria-label=${t('zk.shell.line')} @keydown=${(/** @type {KeyboardEvent} */ e) => this.key(e)} @input=${() => this.forgetOffers()}>
       <button type="submit" class="button small primary" aria-label=${t('zk.shell.run')}>↵</button></form>`;
   }
@@ -216,24 +225,58 @@ class Shell {
     this.again();
   }
 
-  async enter() {
-    const {field} = this;
-    const line = field?.value.trim();
-    if (!field || !line) return;
-    Object.assign(this, {back: 0, draft: '', offers: [], problem: ''});
-    this.typed.push(line);
-    field.value = '';
-    const client = clientsOf(this.ctx, this.shown?.view ?? null).find(c => c.name === this.hand.name);
-    this.announced = client?.state.output.at(-1)?.number ?? 0;
-    try {
-      await this.hand.line(line);
-      this.announceWait();
-    } catch (error) {
-      field.value = line;
-      this.problem = this.ctx.actions.explain(error);
+  /** The field would join several lines into one. They are run in turn, as in a terminal. @param {Event} e */
+  paste(e) {
+    const text = insertedText(e);
+    if (!this.field || !text.trim().includes('\n')) return;
+    e.preventDefault();
+    const {value, selectionStart, selectionEnd} = this.field;
+    this.enter(value.slice(0, selectionStart ?? 0) + text + value.slice(selectionEnd ?? 0));
+  }
+
+  /** @param {string} text one or more lines */
+  async enter(text) {
+    const {field, unsent} = this;
+    const lines = text
+      .split('\n')
+      .map(line => line.trim())
+      .filter(Boolean);
+    if (!field || !lines.length) return;
+    if (lines.some(line => line.length > MAX_LINE_CHARS)) {
+      this.problem = this.ctx.i18n.t('server.field.full', {most: MAX_LINE_CHARS});
+      return this.again();
     }
+    Object.assign(this, {back: 0, draft: '', offers: [], problem: ''});
+    this.typed.push(...lines);
+    field.value = '';
+    const isSending = unsent.length > 0;
+    unsent.push(...lines);
+    if (isSending) return;
+    await this.sendLines().catch(error => this.giveBack(field, error));
     this.again();
     field.focus();
+  }
+
+  async sendLines() {
+    const {unsent} = this;
+    const client = clientsOf(this.ctx, this.shown?.view ?? null).find(c => c.name === this.hand.name);
+    this.announced = client?.state.output.at(-1)?.number ?? 0;
+    for (let isAlone = unsent.length === 1; unsent.length; isAlone = false) {
+      await this.hand.line(unsent[0], isAlone);
+      unsent.shift();
+      if (unsent.length) await new Promise(resolve => setTimeout(resolve, LINE_GAP_MS));
+    }
+    this.announceWait();
+  }
+
+  /** A refused line returns to the field. Those after it may depend on it, and are not run.
+   * @param {HTMLInputElement} field @param {unknown} error */
+  giveBack(field, error) {
+    const {actions, i18n} = this.ctx;
+    const [line, ...later] = this.unsent.splice(0);
+    field.value ||= line;
+    this.problem = actions.explain(error);
+    if (later.length) this.problem += i18n.gap + i18n.t('zk.shell.skipped', {count: later.length});
   }
 
   announceWait() {
