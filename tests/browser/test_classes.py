@@ -147,6 +147,7 @@ def the_lead_hides_a_free_answer(lead: Page, ada: Page, bob: Page, wall: Page) -
         page.get_by_label("In a few words").fill(answer)
         page.get_by_role("button", name="Answer", exact=True).click()
     lead.locator(".k-free li:has(.k-who:text('rubbish'))").get_by_role("button", name="Hide").click()
+    lead.locator(".k-free li:has(.k-who:text('a majority'))").get_by_text("Show to all").click()
     lead.get_by_role("button", name="Reveal", exact=True).click()
     expect(wall.locator(".k-results .k-value")).to_have_text(["a majority"])
 
@@ -214,6 +215,8 @@ def test_a_hand_a_written_question_and_the_controls_also_where_sockets_are_block
 def test_a_student_is_a_node(held: Callable[..., Held]) -> None:
     taught = held(services=["2pc"], nodes=3, clients=1)
     lead, wall, ada = taught.lead, taught.projector(), taught.phone("Ada")
+    lead.locator(".k-held summary").click()
+    lead.get_by_role("button", name="Show these names").click()
     lead.get_by_role("button", name="Let students be nodes").click()
     ada.get_by_role("button", name="n2", exact=True).click()
     expect(ada.get_by_role("heading", name="You are n2")).to_be_visible()

@@ -27,6 +27,8 @@ def test_the_wall_shows_how_to_join_and_a_phone_goes_on_where_the_laptop_fails(o
     ada = open_page(f"/join?id={id}", PHONE, ready=False, motion="reduce")
     ada.locator("#name").fill("Ada")
     ada.locator("#enter:enabled").click()
+    lead.locator(".k-held summary").click()
+    lead.get_by_role("button", name="Show these names").click()
     expect(wall.locator(".k-arrived li")).to_have_text("Ada")
     assert not barriers(wall)
 

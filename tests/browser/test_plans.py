@@ -104,6 +104,7 @@ def test_a_short_plan_from_its_editor_to_the_last_part(open_page: OpenPage, serv
     ming.get_by_role("button", name="提问").click()
     ming.locator("textarea").fill("为什么？")
     ming.get_by_role("button", name="发送").click()
+    lead.get_by_role("button", name="Show to all").click()
     ada.get_by_role("button", name="I want to know that, too: 0").click()
     expect(wall.locator(".k-voices li")).to_contain_text("1")
     assert wall.locator(".k-voices li").evaluate(ONE_NUMBER), "beside a long question, too"

@@ -230,7 +230,27 @@ class Settle(Base, frozen=True, tag="settle"):
 
 
 class Share(Base, frozen=True, tag="share"):
-    """The lead lets everybody read the written questions, without names, and vote for them, or ends that."""
+    """The lead lets everybody read the released questions, without names, and vote for them, or ends that."""
+
+    on: bool
+
+
+class Release(Base, frozen=True, tag="release"):
+    """The lead lets everybody see these `written` questions, free `answers`, and names of `people`."""
+
+    written: tuple[int, ...] = ()
+    answers: tuple[Value, ...] = ()
+    people: tuple[Name, ...] = ()
+
+
+class Withhold(Base, frozen=True, tag="withhold"):
+    """The lead takes a written question off the other screens again."""
+
+    written: int
+
+
+class Moderate(Base, frozen=True, tag="moderate"):
+    """The lead decides whether what students type from now on waits for its release. At first it does."""
 
     on: bool
 
@@ -525,7 +545,7 @@ Said = (
     Ask | Close | Again | Reveal | Group | Cover | Dismiss | Lock | Back | HandOver | TakeBack
     | Rename | Hide | Remove | Lower | Settle | Share | Devices | Play | End | Place | Answer | Hand
     | Write | Vote | Try | Follow | Claim | Begin | Homework | Improvise | Resume | Record | Reopen | Merge
-    | Respond | Extend | Explain
+    | Respond | Extend | Explain | Release | Withhold | Moderate
 )  # fmt: skip
 """What may come over a socket."""
 

@@ -4,7 +4,21 @@ from __future__ import annotations
 
 import msgspec
 
-from app.teach.classes.events import LEAD, Came, Event, Explain, Extend, Late, Place, Record, TimeUp, Went
+from app.teach.classes.events import (
+    LEAD,
+    Came,
+    Event,
+    Explain,
+    Extend,
+    Late,
+    Moderate,
+    Place,
+    Record,
+    Release,
+    TimeUp,
+    Went,
+    Withhold,
+)
 
 FLEETING = (Came, Place, Record, Explain)
 """What is true only while somebody is there; never stored."""
@@ -12,27 +26,40 @@ FLEETING = (Came, Place, Record, Explain)
 ADDED_TO_FORMAT = (Extend, Late, TimeUp)
 """Events that the first version of database format 8 does not know. They are stored in a field that it
 ignores, beside an event that changes nothing, so it can still open the class."""
+MODERATION = (Release, Withhold, Moderate)
+"""The same for the first version of format 10, in a further field."""
 
 
-class Fact(msgspec.Struct, frozen=True, array_like=True, omit_defaults=True):
+class Fact(msgspec.Struct, frozen=True):
     by: str
     at: int
     """Milliseconds of wall time since 1970."""
     event: Event
     present: tuple[str, ...] = ()
     """Students who were connected then: their attendance lasts until `at`. Older versions ignore it."""
+    moderated: bool = False
+    """The students' words that it would show to others wait for the lead: see moderation.py."""
 
 
-class _Stored(Fact, frozen=True):
+class _Stored(msgspec.Struct, frozen=True, array_like=True, omit_defaults=True):
+    by: str
+    at: int
+    event: Event
+    present: tuple[str, ...] = ()
     added: Event | None = None
+    moderated: bool = False
+    moderation: Release | Withhold | Moderate | None = None
 
 
 def pack(fact: Fact) -> bytes:
-    if isinstance(fact.event, ADDED_TO_FORMAT):
-        fact = _Stored(fact.by, fact.at, Went(LEAD), fact.present, fact.event)
-    return msgspec.json.encode(fact)
+    added = fact.event if isinstance(fact.event, ADDED_TO_FORMAT) else None
+    moderation = fact.event if isinstance(fact.event, MODERATION) else None
+    event = Went(LEAD) if added or moderation else fact.event
+    return msgspec.json.encode(
+        _Stored(fact.by, fact.at, event, fact.present, added, fact.moderated, moderation)
+    )
 
 
 def unpack(data: bytes) -> Fact:
-    stored = msgspec.json.decode(data, type=_Stored)
-    return Fact(stored.by, stored.at, stored.added or stored.event, stored.present)
+    it = msgspec.json.decode(data, type=_Stored)
+    return Fact(it.by, it.at, it.moderation or it.added or it.event, it.present, it.moderated)

@@ -215,7 +215,8 @@ def _(event: Group, state: ClassState, by: str, at: int) -> tuple[ClassState, Au
 def _(event: Cover, state: ClassState, by: str, at: int) -> tuple[ClassState, Audience]:
     question = _free_question(state, event.value)
     covered = question.covered | {event.value} if event.on else question.covered - {event.value}
-    return change_question(state, covered=covered), Audience(public=True, at_once=True)
+    state = change_question(state, covered=covered, held=question.held - {event.value})
+    return state, Audience(public=True, at_once=True)
 
 
 def _parse_answer(state: ClassState, question: Question, value: str) -> str:
@@ -283,7 +284,7 @@ def _(event: Share, state: ClassState, by: str, at: int) -> tuple[ClassState, Au
 @apply.register
 def _(event: Vote, state: ClassState, by: str, at: int) -> tuple[ClassState, Audience]:
     found = next((w for w in state.written if w.id == event.written and not w.done), None)
-    if found is None or not state.shares:
+    if found is None or not (state.shares and found.released):
         raise Refused("class-no-question")
     votes = found.votes | {by} if event.on else found.votes - {by}
     written = tuple(replace(w, votes=votes) if w is found else w for w in state.written)

@@ -55,12 +55,14 @@ from app.teach.classes.events import (
     Lock,
     Lower,
     Merge,
+    Moderate,
     Place,
     Planned,
     Play,
     Pose,
     Reach,
     Record,
+    Release,
     Relink,
     Remove,
     Rename,
@@ -74,8 +76,10 @@ from app.teach.classes.events import (
     Try,
     Unlink,
     Went,
+    Withhold,
 )
 from app.teach.classes.facts import Fact
+from app.teach.classes.moderation import moderate
 from app.teach.classes.plan import VoicesPart
 from app.teach.classes.rules import Audience, apply, find_person, with_changed_person
 from app.teach.classes.state import ClassState, Person, Progress
@@ -85,10 +89,10 @@ MINUTE = 60_000
 BY_THE_LEAD = (
     Begin, Ask, Close, Again, Reveal, Group, Cover, Dismiss, Lock, Back, HandOver, TakeBack, Hide, Remove,
     Lower, Settle, Share, Devices, Play, End, Homework, Resume, Reopen, Merge, Assign, Pose, Demonstrate,
-    Extend, TimeUp, Explain,
+    Extend, TimeUp, Explain, Release, Withhold, Moderate,
 )  # fmt: skip
 BY_THE_SERVER = (Join, Came, Went, Planned, Reach, Decide, Relink, Unlink, Deal, Erase)
-AFTER_THE_END = (Came, Went, Homework, Relink, Unlink, Merge, Assign, Extend, Erase)
+AFTER_THE_END = (Came, Went, Homework, Relink, Unlink, Merge, Assign, Extend, Erase, Settle)
 DURING_HOMEWORK = (Join, Attempted, Rename, Lock, Remove)
 BEGINNINGS = (Begin, Ask, Pose, Play, HandOver, Share)
 """With the first of them people no longer wait for each other."""
@@ -111,7 +115,8 @@ def _apply_fact(state: ClassState, fact: Fact) -> tuple[ClassState, Audience]:
     a server that is killed records nobody's leaving."""
     if fact.present:
         state = state.with_attendance(fact.present, fact.at)
-    state, told = apply(fact.event, state, fact.by, fact.at)
+    applied, told = apply(fact.event, state, fact.by, fact.at)
+    state = moderate(state, applied, fact)
     if not state.begun and (isinstance(fact.event, BEGINNINGS) or (state.progress and state.progress.at > 0)):
         state = replace(state, begun=fact.at)
     person = state.people.get(fact.by)

@@ -22,9 +22,10 @@ from app.storage.database import Database, HeldElsewhere, NotKept, Unavailable
 from app.storage.digest import digest
 from app.teach.classes.events import LEAD, PROJECTOR, SERVER, End, Relink
 from app.teach.classes.keeping import ClassFacts, ClassSummary, Keeper, Role
+from app.teach.classes.nicknames import nickname
 from app.teach.classes.practice.dealer import Compute, Dealer
 from app.teach.classes.session import Session, wall_milliseconds
-from app.texts import Lang, full_catalogue
+from app.texts import Lang
 
 log = logging.getLogger("quorumscope.classes")
 T = TypeVar("T")
@@ -240,11 +241,14 @@ class Classes:
             raise Refused("class-code", typed=code[:12])
         return found
 
-    def join(self, session: Session, name: str, lang: Lang, address: str, token: str = "") -> tuple[str, str]:
-        """Add a student to the class. Return the student's id, and the token that proves who it is."""
+    def join(
+        self, session: Session, name: str, lang: Lang, address: str, token: str = "", vetted: bool = False
+    ) -> tuple[str, str]:
+        """Add a student to the class. Return the student's id, and the token that proves who it is. A
+        `vetted` name comes from a roster or a learning platform."""
         session.check_storable(in_lecture=True)
         token = token or secrets.token_urlsafe(18)
-        person = session.take_seat(name.strip() or nickname(lang), lang, digest(token))
+        person = session.take_seat(name.strip() or nickname(lang), lang, digest(token), vetted)
         session.addresses.add(address)
         return person, token
 
@@ -377,10 +381,3 @@ class Classes:
             session.last_used = at
         if session.state.ended and self.has_expired(session, at):
             await self.forget(session)
-
-
-def nickname(lang: Lang) -> str:
-    """Return a made-up name in that language."""
-    texts = full_catalogue(lang)
-    first, second = (secrets.choice(texts[f"class.nick.{part}"].split()) for part in ("first", "second"))
-    return first + second if lang == "zh" else f"{first} {second}"

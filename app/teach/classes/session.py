@@ -50,6 +50,7 @@ from app.teach.classes.events import (
 )
 from app.teach.classes.facts import FLEETING, Fact
 from app.teach.classes.keeping import ClassFacts, Keeper, StoredClass
+from app.teach.classes.moderation import needs_moderation
 from app.teach.classes.more_time import as_stored
 from app.teach.classes.plan import SlidePart
 from app.teach.classes.play import Inboxes, answering_node, answers_of, as_predicted, choose, play, ways_of
@@ -143,16 +144,17 @@ class Session:
 
     # -- what happens ----------------------------------------------------------------------------------------
 
-    def say(self, by: str, event: Event, page: Viewer | None = None) -> int:
+    def say(self, by: str, event: Event, page: Viewer | None = None, vetted: bool = False) -> int:
         """Change the class by an event, and return the number of the write that keeps it, or 0 when nothing
         needs to be kept. `page` is where the event comes from: it need not be told what it shows already.
-        Raises Refused."""
+        `vetted` words were not typed by a student. Raises Refused."""
         if isinstance(event, Join | Rename):
             event = replace(event, name=unique_name(self.state, event.name, event.person or by))
         now = wall_milliseconds()
         if isinstance(event, Answer | Respond):
             event = as_stored(self.state, by, event, now)
-        fact = Fact(by, now, event, self._present() if isinstance(event, End | Merge) else ())
+        present = self._present() if isinstance(event, End | Merge) else ()
+        fact = Fact(by, now, event, present, not vetted and needs_moderation(self.state, by, event))
         before = self.state
         self.state, told = reduce(before, fact)
         self.last_used = fact.at
@@ -481,10 +483,10 @@ class Session:
 
     # -- seats -----------------------------------------------------------------------------------------------
 
-    def take_seat(self, name: str, lang: Lang, seat: str) -> str:
+    def take_seat(self, name: str, lang: Lang, seat: str, vetted: bool = False) -> str:
         """Add a student, and return the student's id from now on."""
         person = f"p{len(self.state.people) + 1}"
-        self.say(SERVER, Join(person, name, lang, seat))
+        self.say(SERVER, Join(person, name, lang, seat), vetted=vetted)
         return person
 
     def end(self) -> None:

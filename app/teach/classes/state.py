@@ -58,6 +58,8 @@ class Person(msgspec.Struct, frozen=True):
     """The student's time in class, in percent of the others'; 0 is no limit."""
     due: int = 0
     """The student's own deadline. It counts where it is later than that of the class."""
+    held: bool = False
+    """The student has typed the name, and the lead has neither released nor hidden it."""
 
     @property
     def is_connected(self) -> bool:
@@ -122,6 +124,8 @@ class Question(msgspec.Struct, frozen=True):
     """and when that was; 0 once it is closed for students with more time, too."""
     reason: dict[Lang, str] = {}
     """Of a prediction: why its answer is right."""
+    held: frozenset[str] = frozenset()
+    """Free answers that the lead has neither released nor covered."""
 
     @property
     def answers(self) -> dict[str, str]:
@@ -132,6 +136,13 @@ class Question(msgspec.Struct, frozen=True):
 
     def is_right(self, value: str) -> bool:
         return self.truth is not None and self.counted_as(value) == self.counted_as(self.truth)
+
+    def is_held(self, value: str) -> bool:
+        """Return whether an answer waits for the lead. The right one does not: the lead has chosen it."""
+        return value in self.held and not self.is_right(value)
+
+    def is_public(self, value: str) -> bool:
+        return value not in self.covered and not self.is_held(value)
 
     def last_answer(self, person: str) -> str | None:
         return next((vote[person] for vote in reversed(self.votes) if person in vote), None)
@@ -176,6 +187,8 @@ class WrittenQuestion(msgspec.Struct, frozen=True):
     done: bool = False
     votes: frozenset[str] = frozenset()
     """Who wants it answered."""
+    released: bool | None = None
+    """Whether others may read it; None until that is decided."""
 
 
 class Ballot(msgspec.Struct, frozen=True):
@@ -283,6 +296,8 @@ class ClassState(msgspec.Struct, frozen=True):
     attempt_count: int = 0
     explained: str = ""
     """The id of the question whose explanation the screens show."""
+    moderates: bool = True
+    """What students type waits for the lead before others see it."""
 
     @property
     def skills(self) -> tuple[str, ...]:

@@ -55,6 +55,7 @@ def view_for_all(state: ClassState) -> dict[str, Any]:
         "days": state.home_days,
         "skills": len(state.skills),
         "countsChallenges": state.counts_challenges,
+        "moderates": state.moderates,
     }
 
 
@@ -99,15 +100,17 @@ def view_of_arrivals(state: ClassState) -> list[dict[str, Any]]:
 
 
 def _shared_questions(state: ClassState) -> list[dict[str, Any]]:
-    """Return the open questions that students have written, those first that most people want answered.
+    """Return the open questions that the lead has released, those first that most people want answered.
     Nobody's name is in them."""
-    waiting = sorted((w for w in state.written if not w.done), key=lambda w: (-len(w.votes), w.id))
+    released = (w for w in state.written if w.released and not w.done)
+    waiting = sorted(released, key=lambda w: (-len(w.votes), w.id))
     return [{"id": w.id, "text": w.text, "votes": len(w.votes)} for w in waiting[:MOST_SHARED]]
 
 
 def _view_of_person(person: Person) -> dict[str, Any]:
-    """Return what is shown of a person: only the number where the name is hidden."""
-    return {"id": person.id, "number": person.number, "name": "" if person.hidden else person.name}
+    """Return what is shown of a person: only the number where the name is hidden or held."""
+    name = "" if person.hidden or person.held else person.name
+    return {"id": person.id, "number": person.number, "name": name}
 
 
 def _question(state: ClassState, q: Question, here: Iterable[Person]) -> dict[str, Any]:
@@ -140,10 +143,11 @@ def _question(state: ClassState, q: Question, here: Iterable[Person]) -> dict[st
 
 
 def _on_the_wall(state: ClassState, q: Question) -> dict[str, Any]:
-    """Return the result, without the answers that the lead hides."""
+    """Return the result, without the answers that the lead hides or has yet to release."""
     result = _result(state, q)
-    tallies = [{v: n for v, n in tally.items() if v not in q.covered} for tally in result["tallies"]]
-    return result | {"tallies": tallies}
+    tallies = [{v: n for v, n in tally.items() if q.is_public(v)} for tally in result["tallies"]]
+    waiting = sum(n for v, n in q.tally().items() if q.is_held(v))
+    return result | {"tallies": tallies, "waiting": waiting}
 
 
 def _result(state: ClassState, q: Question) -> dict[str, Any]:
@@ -158,7 +162,8 @@ def view_for_person(state: ClassState, person: Person) -> dict[str, Any]:
     q = state.question
     answer = q.answers.get(person.id) if q and not q.practice else None  # that would be its grade
     if q and answer is not None and q.phase == "revealed":
-        answer = q.counted_as(answer)  # in its own words before
+        counted = q.counted_as(answer)  # in its own words before
+        answer = counted if q.is_public(counted) or q.is_right(counted) else answer
     return {
         "id": person.id,
         "number": person.number,
@@ -245,6 +250,7 @@ def view_for_lead(state: ClassState) -> dict[str, Any]:
                 "diagnoses": diagnoses_of(state, p.id),
                 "percent": p.time_percent,
                 "due": p.due,
+                "held": p.held and not p.hidden,
             }
             for p in state.people.values()
             if not p.removed
@@ -257,6 +263,7 @@ def view_for_lead(state: ClassState) -> dict[str, Any]:
                 "name": state.people[w.person].name,
                 "text": w.text,
                 "votes": len(w.votes),
+                "released": bool(w.released),
             }
             for w in state.written
             if not w.done
@@ -266,6 +273,7 @@ def view_for_lead(state: ClassState) -> dict[str, Any]:
             | _result(state, question)
             | {"split": question.split, "grouped": question.grouped, "covered": sorted(question.covered)}
             | {"explanation": state.explanation_of(question)}
+            | {"held": sorted(filter(question.is_held, question.held - question.covered))}
             for question in state.questions
         ],
     }

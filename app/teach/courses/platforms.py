@@ -178,8 +178,8 @@ async def mark_for(db: Database, link: str, learner: str) -> tuple[int, int, int
     has not been begun."""
     rows = await db.read(
         "SELECT a.course, a.assignment, a.student, a.task, a.completes, a.at FROM lti_mark m"
-        " JOIN course_attempt a ON a.course = m.course AND a.student = m.student AND a.assignment = m.assignment"
-        " WHERE m.link = ? AND m.learner = ? ORDER BY a.at",
+        " JOIN course_attempt a ON a.course = m.course AND a.student = m.student"
+        " AND a.assignment = m.assignment WHERE m.link = ? AND m.learner = ? ORDER BY a.at",
         link, learner,
     )  # fmt: skip
     if not rows:

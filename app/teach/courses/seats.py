@@ -127,7 +127,7 @@ def take_seat(
     token = hmac.digest(str(course.secret).encode(), subject.encode(), "sha256").hex()
     person = (
         _known_seat(session, digest(token), known)
-        or classes.join(session, student.name, lang, address, token)[0]
+        or classes.join(session, student.name, lang, address, token, vetted=bool(student.listed))[0]
     )
     _note_seat(session, person, student.id, _is_led(session))
     return f"{person}.{token}"

@@ -206,7 +206,7 @@ async def _seat(
     id = person.id if person else ""
     if not id:
         name = launch.name if names else ""
-        id, _ = classes.join(session, name, language(request), address(request), token)
+        id, _ = classes.join(session, name, language(request), address(request), token, vetted=True)
     platform, learner, place = launch.platform.name, launch.learner, launch.place
     await Keeper(session.keeper.database).seat(session.id, id, platform, learner, place)
     return f"{id}.{token}"

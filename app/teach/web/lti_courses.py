@@ -15,7 +15,8 @@ from pydantic import Field
 from app.pages.language import language
 from app.sim.errors import Refused
 from app.storage.database import Database, keep
-from app.teach.classes.registry import TEACHER_COOKIE, nickname
+from app.teach.classes.nicknames import nickname
+from app.teach.classes.registry import TEACHER_COOKIE
 from app.teach.classes.session import wall_milliseconds
 from app.teach.classes.wording import one_line
 from app.teach.courses.assignments import assignments_of, find_assignment

@@ -219,8 +219,9 @@ def test_nobody_speaks_for_the_server() -> None:
             reduce(a_class("p1"), Fact(LEAD, 1, event(tag, **fields)))
 
 
-@for_each(("tag", "fields"), [*LEADS, *STUDENTS])
+@for_each(("tag", "fields"), [it for it in (*LEADS, *STUDENTS) if it[0] != "settle"])
 def test_after_the_end_nothing_changes(tag: str, fields: dict[str, Any]) -> None:
+    """Written questions can still be marked as answered: see test_moderation.py."""
     over = after(a_class("p1"), (LEAD, "end", {}))
     by = LEAD if (tag, fields) in LEADS else "p1"
     assert refusal(over, by, tag, **fields) == "class-over"
@@ -428,7 +429,7 @@ def test_questions_in_writing_reach_the_lead_alone() -> None:
     assert "why" not in str(view_for_all(state))
     assert view_for_person(state, state.people["p2"])["written"] == []
     assert view_for_lead(state)["written"] == [
-        {"id": 1, "person": "p1", "name": "P1", "text": "<i>why?</i>", "votes": 0}
+        {"id": 1, "person": "p1", "name": "P1", "text": "<i>why?</i>", "votes": 0, "released": False}
     ]
     settled = after(state, (LEAD, "settle", {"written": 1}))
     assert view_for_lead(settled)["written"] == []

@@ -9,11 +9,15 @@ import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 export function freeAnswers(desk, q) {
   const {t} = desk.ctx.i18n;
   const counts = q.tallies.at(-1) ?? {};
-  const {grouped = {}, covered = []} = q;
+  const {grouped = {}, covered = [], held = []} = q;
   const answers = Object.keys(counts);
   if (!answers.length) return nothing;
   const members = (/** @type {string} */ answer) => Object.keys(grouped).filter(value => grouped[value] === answer);
   const group = (/** @type {string} */ value, into = '') => desk.say('group', {value, into});
+  const waiting = answers.filter(answer => held.includes(answer));
+  /** @param {string} key @param {string[]} values */
+  const release = (key, values) =>
+    html`<button type="button" class="button" @click=${() => desk.say('release', {answers: values})}>${t(key, {count: values.length})}</button>`;
   /** @param {string} answer */
   const row = answer => {
     const off = covered.includes(answer);
@@ -26,7 +30,9 @@ export function freeAnswers(desk, q) {
         e.target.value = '';
       }}>
           <option value="">${t('class.free.group')}</option>${answers.filter(other => other !== answer).map(other => html`<option value=${other}>${other}</option>`)}</select>
+        ${waiting.includes(answer) ? release('class.release', [answer]) : nothing}
         <button type="button" class="button" aria-pressed=${String(off)} @click=${() => desk.say('cover', {value: answer, on: !off})}>${t(off ? 'class.free.show' : 'class.free.hide')}</button></span></li>`;
   };
-  return html`<ul class="k-free" role="list" aria-label=${t('class.kind.text')}>${answers.map(row)}</ul>`;
+  return html`${waiting.length > 1 ? html`<div class="k-row">${release('class.release.answers', waiting)}</div>` : nothing}
+    <ul class="k-free" role="list" aria-label=${t('class.kind.text')}>${answers.map(row)}</ul>`;
 }

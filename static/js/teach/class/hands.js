@@ -2,16 +2,17 @@
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {entitle} from '../../core/base.js';
+import {releaseButton} from './moderation.js';
 import {raised} from './question.js';
 
 /** @import {ClassModel} from './model.js' */
 /** @typedef {import('./lead.js').LeadView} LeadView */
 
 /** Hands in the order in which they went up; questions by their votes. @param {ClassModel} model */
-function waiting({everybody, lead}) {
+function waiting({lead}) {
   return {
     up: lead.roster.filter(p => p.hand).sort((a, b) => a.hand - b.hand),
-    written: everybody.ended ? [] : [...lead.written].sort((a, b) => b.votes - a.votes || a.id - b.id),
+    written: [...lead.written].sort((a, b) => b.votes - a.votes || a.id - b.id),
   };
 }
 
@@ -20,7 +21,7 @@ export function badge(view) {
   const {ctx, model, root} = view.desk;
   const {t} = ctx.i18n;
   const {up, written} = waiting(model);
-  const count = up.length + written.length;
+  const count = model.everybody.ended ? 0 : up.length + written.length;
   entitle(`${count ? `(${count}) ` : ''}${t('class.title')}`);
   const show = async () => {
     ctx.layers.toggle('panel', false);
@@ -42,7 +43,7 @@ export function hands(view) {
   const {model, ctx} = desk;
   const {up, written} = waiting(model);
   if (!up.length && !written.length) return nothing;
-  const {shared} = model.everybody;
+  const {shared, ended} = model.everybody;
   const button = (/** @type {string} */ key, /** @type {string} */ event, fields = {}) =>
     view.button(key, () => desk.say(event, fields), 'quiet');
   const hand = (/** @type {any} */ p) => html`<li><span>${raised} <b>${p.name}</b></span>
@@ -50,8 +51,8 @@ export function hands(view) {
   const question = (
     /** @type {any} */ w,
   ) => html`<li><span><b>${w.name}</b> ${w.text}${w.votes ? html` <b class="k-number">▲ ${w.votes}</b>` : nothing}</span>
-    <span class="k-does" role="group" aria-label=${w.text}>${view.isQuiet && w !== written[0] ? nothing : button('class.settle', 'settle', {written: w.id})}</span></li>`;
-  return html`<section class="card k-card k-hands" tabindex="0" aria-labelledby="k-hands"><div class="k-head"><h2 id="k-hands">${ctx.i18n.t('class.hands')}</h2>
-      ${written.length && !view.isQuiet ? button(shared ? 'class.voices.off' : 'class.voices.on', 'share', {on: !shared}) : nothing}${up.length > 1 ? button('class.hands.lower', 'lower') : nothing}</div>
+    <span class="k-does" role="group" aria-label=${w.text}>${shared ? releaseButton(view, w) : nothing}${view.isQuiet && w !== written[0] ? nothing : button('class.settle', 'settle', {written: w.id})}</span></li>`;
+  return html`<section class="card k-card k-hands" tabindex="0" aria-labelledby="k-hands"><div class="k-head"><h2 id="k-hands">${ctx.i18n.t(ended ? 'class.hands.unanswered' : 'class.hands')}</h2>
+      ${written.length && !view.isQuiet && !ended ? button(shared ? 'class.voices.off' : 'class.voices.on', 'share', {on: !shared}) : nothing}${up.length > 1 ? button('class.hands.lower', 'lower') : nothing}</div>
     <ul class="k-written" role="list">${up.map(hand)}${written.map(question)}</ul></section>`;
 }

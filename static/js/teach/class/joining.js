@@ -5,6 +5,7 @@ import {BASE, addressForOthers} from '../../core/base.js';
 import {announce} from '../../core/announcer.js';
 import {COPY_KEYS, copy} from '../../core/clipboard.js';
 import {nameOf} from './model.js';
+import {heldNames} from './moderation.js';
 import {isLocal, isPrivate, letPhonesIn} from './waysin.js';
 
 /** @typedef {import('./lead.js').LeadView} LeadView */
@@ -19,8 +20,8 @@ export function joining(view) {
   const people = html`<span class="k-people"><b>${t('class.here', {count: e.here})}</b> · ${t('class.following', {count: e.following, of: e.here})}</span>`;
   if (e.waits)
     return html`<section class="card k-card k-top"><p class="k-address">${address} ${code}</p><p>${people}</p>${waysIn(view)}
-      <p class="k-note">${t('class.begin.text')}</p></section>`;
-  return html`<details class="card k-card k-top"><summary>${code} ${people}</summary><p>${address}</p>${waysIn(view)}</details>`;
+      <p class="k-note">${t('class.begin.text')}</p>${heldNames(view)}</section>`;
+  return html`<details class="card k-card k-top"><summary>${code} ${people}</summary><p>${address}</p>${waysIn(view)}${heldNames(view)}</details>`;
 }
 
 /** @param {LeadView} view */

@@ -15,6 +15,7 @@ import {badge, hands} from './hands.js';
 import {joining, strays} from './joining.js';
 import {LeadAgenda} from './leadagenda.js';
 import {leadLines} from './leadspeech.js';
+import {moderationButton} from './moderation.js';
 import {slowdown, stillWorking, unlessWorking, workingNote} from './moretime.js';
 import {answerCount, explanation, questionText, results} from './question.js';
 import {PracticeChooser} from './practice/chooser.js';
@@ -147,7 +148,7 @@ export class LeadView {
 
   afterClass() {
     this.scrollToCurrentStep();
-    return html`${this.link.template()}${homework(this)}${rankedQuestions(this)}${this.roster.template()}`;
+    return html`${this.link.template()}${homework(this)}${hands(this)}${rankedQuestions(this)}${this.roster.template()}`;
   }
 
   /** Whenever the class moves on. */
@@ -384,6 +385,7 @@ export class LeadView {
       ${Object.keys(e.ways ?? {}).length ? html`${this.button(e.plays ? 'class.play.off' : 'class.play.on', () => this.letPlay(!e.plays))}${e.plays ? nothing : this.button('class.play.teams', () => this.letPlay(true, true))}` : nothing}
       ${this.button(e.locked ? 'class.unlock' : 'class.lock', () => this.desk.say('lock', {on: !e.locked}))}
       ${this.button(e.devices ? 'class.devices.off' : 'class.devices.on', () => this.desk.say('devices', {on: !e.devices}))}
+      ${moderationButton(this)}
       ${this.button('class.link.new', () => this.link.renew())}
       ${e.plays ? html`<p class="k-note">${t('class.play.begin')}</p>` : nothing}</section>`;
   }

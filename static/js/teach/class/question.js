@@ -96,6 +96,7 @@ export function results(q, i18n, own = '') {
           }</span>${bars(others)}</li>`
         : nothing
     }</ul>
+    ${q.waiting && !q.held ? html`<p class="k-note">${t('class.question.held', {count: q.waiting})}</p>` : nothing}
     ${explanation(q)}
     ${q.outcome && q.truth === null && q.phase === 'revealed' ? html`<p class="k-note">${t('class.question.chance', {value: inWords(q, q.outcome)})}</p>` : nothing}`;
 }

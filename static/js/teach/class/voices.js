@@ -1,4 +1,4 @@
-/** What students ask: all can read it, without names, and vote for what they want answered. */
+/** What students ask and the lead has released: all can read it, without names, and vote for what they want answered. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 
@@ -11,7 +11,7 @@ const MOST = 6;
 /** @param {Desk} desk @param {(question: Written) => any} [beside] what stands beside each @param {number} [most] */
 export function voices(desk, beside = ({votes}) => html`<b class="k-number">${votes}</b>`, most = Infinity) {
   const {model, ctx} = desk;
-  const {shared, plan} = model.everybody;
+  const {shared, plan, moderates} = model.everybody;
   if (!shared) return nothing;
   const {t} = ctx.i18n;
   const text = plan?.kind === 'voices' && (plan.text[ctx.i18n.lang()] || Object.values(plan.text)[0]);
@@ -19,7 +19,7 @@ export function voices(desk, beside = ({votes}) => html`<b class="k-number">${vo
     ${
       shared.length
         ? html`<ol class="k-written" role="list">${shared.slice(0, most).map(q => html`<li><span>${q.text}</span> ${beside(q)}</li>`)}</ol>`
-        : html`<p class="k-note">${t('class.voices.none')}</p>`
+        : html`<p class="k-note">${t(moderates ? 'class.voices.moderated' : 'class.voices.none')}</p>`
     }</section>`;
 }
 

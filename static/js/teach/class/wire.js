@@ -8,7 +8,7 @@
 /** The name is '' where it is hidden. @typedef {{id: string, number: number, name: string}} Named */
 /** @typedef {Named & {here: boolean, follows: boolean, hand: number, node: string, solved: string, tries: string, met: number,
  *   done: string[], marks: ('right'|'wrong'|'')[], tried: number, hidden: boolean, answered: boolean, home: string[], absent: boolean,
- *   diagnoses: Record<string, string>, percent: number, due: number}} Person */
+ *   diagnoses: Record<string, string>, percent: number, due: number, held: boolean}} Person */
 /** @typedef {{id: number, text: string, votes: number}} Written */
 
 /** @typedef {{skill: string, level: string, own: boolean, follows: string, rules: Record<string, Text>, playing: string, dealt: number,
@@ -19,7 +19,8 @@
  * @typedef {{id: string, kind: string, text: string, choices: string[], messages: Record<string, string>, step: string, part: number,
  *   words: Record<string, {text: string, choices: string[]}>, round: number, phase: 'open'|'closed'|'revealed', count: number, of: number,
  *   planned: boolean, practice: Round|null, truth: string|null, tallies: Counts[], explanation: Record<string, string>,
- *   closed: number, lasted: number, predicts: boolean, explained?: boolean, split?: boolean, grouped?: Record<string, string>, covered?: string[], reveal?: string, outcome?: string}} Question */
+ *   closed: number, lasted: number, predicts: boolean, explained?: boolean, split?: boolean, grouped?: Record<string, string>, covered?: string[],
+ *   held?: string[], waiting?: number, reveal?: string, outcome?: string}} Question */
 /** The last four fields come with the decision, which is `way`.
  * @typedef {{node: string, message: number, voted: number, predicted: number, way: string, counts: Counts, predictions: Counts,
  *   right: string, verdict: Fields|null}} Ballot */
@@ -37,12 +38,12 @@
  *   lead: boolean, led: number, locked: boolean, devices: boolean, ended: boolean, alone: boolean, until: number, plays: boolean, nodes: string[],
  *   teams: Counts|null, players: Record<string, Named>, driver: Named|null, question: Question|null, plan: Progress|null,
  *   shared: Written[]|null, cluster: boolean, detour: (At & {playing: boolean, beat: number|null})|null, days: number, skills: number,
- *   countsChallenges: boolean, ballots: Ballot[], ways: Record<string, Record<string, string[]>>}} class
+ *   countsChallenges: boolean, moderates: boolean, ballots: Ballot[], ways: Record<string, Record<string, string[]>>}} class
  * @property {Named & {hand: boolean, follows: boolean, node: string, solved: string, removed: boolean, merged: boolean,
  *   answer: {question: string, round: number, value: string}|null, first: string|null, response: {question: string, value: Response}|null,
  *   written: {id: number, text: string, done: boolean}[], wants: number[], said: Record<number, string>, predicted: number, foresaw: number,
  *   percent: number, due: number}} you
- * @property {{roster: Person[], written: (Written & {person: string, name: string})[], questions: Question[]}} lead
+ * @property {{roster: Person[], written: (Written & {person: string, name: string, released: boolean})[], questions: Question[]}} lead
  * @property {Place} place
  * @property {Fields} slide
  * @property {{id: string, question: Exercise, diff: Fields|null, response: Response|null, key: Key|null}} sheet
