@@ -9,8 +9,9 @@ from abc import ABC, abstractmethod
 from collections.abc import Coroutine
 from contextlib import suppress
 from functools import partial
-from typing import Any, Generic, Protocol, TypeVar, cast
+from typing import Any, Generic, Literal, Protocol, TypeVar, cast
 
+import msgspec
 from starlette.responses import JSONResponse
 from starlette.types import Receive, Scope, Send
 from starlette.websockets import WebSocket, WebSocketDisconnect, WebSocketDisconnected
@@ -48,6 +49,16 @@ class Hello(Protocol):
 
 
 H = TypeVar("H", bound=Hello)
+
+
+class Ping(msgspec.Struct, forbid_unknown_fields=True):
+    """Asks whether the connection is alive. Scripts in a browser can't see the WebSocket's own pings."""
+
+    type: Literal["ping"]
+    id: wire.Id
+
+
+_ping = msgspec.json.Decoder(Ping)
 
 
 class ViewerGone(Exception):
@@ -168,6 +179,8 @@ class Socket(ABC, Generic[H]):
         it, and Elsewhere if another server may have taken over what was here."""
         if not await self._hub.confirm():
             raise HeldElsewhere("")
+        with suppress(msgspec.DecodeError):
+            return wire.message("ok", id=_ping.decode(text).id)
         try:
             return await visit.answer(text)
         except Unavailable:

@@ -7,15 +7,15 @@ import {connect, isFar} from './server.js';
 import {Emitter} from './emitter.js';
 import {whenReachable} from './reachable.js';
 import {Refused} from './refused.js';
+import {PING, Watchdog} from './watchdog.js';
 
 /** @import {Answer, Asks, At, Ok, Refusal, Says, Tagged} from './wire.js' */
 /** @typedef {WebSocket|import('./pipe.js').Pipe} Line */
 
 const FIRST_WAIT = 500;
 const LONGEST_WAIT = 10000;
-/** A server that owes this page a message is said to stall after the first of these times, and given up after the second. */
-const STALL_MS = 1200,
-  MAX_SILENCE_MS = 20_000;
+/** A server that owes this page a message is said to stall after this time. */
+const STALL_MS = 1200;
 /** So many sockets must fail to open before it is believed that the network lets none through. */
 const TRIES = 3;
 /** When a connection is neither accepted nor refused within this time, the other way is tried beside it. */
@@ -59,12 +59,14 @@ export class Connection extends Emitter {
     /** The wall time since which nothing has come, or since the first open request if that is later. */
     this.heard = 0;
     this.timer = 0;
+    this.watchdog = new Watchdog(this);
     /** Why this page does not give a command now, if something forbids it. @type {(text: string) => Refused|null} */
     this.forbids = () => null;
     /** Called when the room has executed a command of this page. */
     this.onCommand = () => {};
     /** The only verbs that a challenge allows, if it names any. @type {string[]} */ this.allowed = [];
     document.addEventListener('visibilitychange', () => this.wakeUp());
+    document.addEventListener('resume', () => this.wakeUp());
     addEventListener('online', () => this.wakeUp());
     addEventListener('offline', () => this.cut());
     addEventListener('pagehide', () => this.socket?.close());
@@ -95,10 +97,14 @@ export class Connection extends Emitter {
   /** @param {Line} socket @param {boolean} overHttp @returns {() => void} what to call when it has opened */
   use(socket, overHttp) {
     this.socket = socket;
+    this.heard = performance.now();
+    this.watchdog.stop();
+    if (isFar(this.url)) this.watchdog.start();
     let opened = false;
     const onOpen = () => {
       if (socket !== this.socket) return;
       this.stopWaiting();
+      this.watchdog.onAnswer();
       opened = true;
       this.failures = 0;
       this.hello(socket);
@@ -176,6 +182,7 @@ export class Connection extends Emitter {
   /** @param {Answer|{type: keyof Says|'class'|'deleted'}} message */
   receive(message) {
     this.heard = performance.now();
+    if ('id' in message && message.id === PING) return this.watchdog.onAnswer();
     if (message.type === 'ok') {
       this.isKept(message.kept !== false);
       return this.answer(message.id)?.resolve(message);
@@ -212,6 +219,7 @@ export class Connection extends Emitter {
   }
 
   onLost() {
+    this.watchdog.stop();
     this.stopWaiting();
     this.socket = null;
     for (const {reject} of this.waiting.values()) reject(new Refused({code: 'offline', message: ''}));
@@ -250,20 +258,20 @@ export class Connection extends Emitter {
     return this.silentMs > STALL_MS && isFar(this.url);
   }
 
-  get isDead() {
-    return this.silentMs > MAX_SILENCE_MS;
-  }
-
   /** The page came back (a phone woke up): do not wait for the back-off, and do not trust a silent socket. */
   wakeUp() {
     if (document.visibilityState !== 'visible' || this.state === 'failed') return;
     this.attempts = 0;
-    const silent = this.isDead;
-    if (this.socket && this.socket.readyState <= WebSocket.OPEN && !silent) return;
+    if (!this.socket || this.socket.readyState > WebSocket.OPEN) this.reopen();
+    else if (isFar(this.url)) this.watchdog.checkNow();
+  }
+
+  /** Replaces the socket at once. */
+  reopen() {
     const old = this.socket;
     this.onLost();
     old?.close();
-    this.open();
+    if (this.state !== 'failed') this.open();
   }
 
   /** Resolved by ok, rejected by refused. @param {Tagged<Asks>} message @returns {Promise<Ok>} */

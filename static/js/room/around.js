@@ -78,11 +78,10 @@ function makeActions(ctx) {
 
 const WAIT_CHECK_MS = 250;
 
-/** Keeps a sentence on the stage while the page waits for the connection, the server or a driver. A connection that has been
- * silent for too long is replaced. @param {Ctx} ctx @param {Notice} notice */
+/** Keeps a sentence on the stage while the page waits for the connection, the server or a driver.
+ * @param {Ctx} ctx @param {Notice} notice */
 export function sayWhatIsAwaited(ctx, notice) {
   const {connection, playhead, i18n} = ctx;
-  if (connection.isDead) connection.cut();
   const line =
     connection.state === 'reconnecting' ? 'stage.awaits.connection' : connection.isStalled ? 'stage.awaits.server' : '';
   const lacksPlayer = ctx.narrator?.lacksPlayer && ctx.store.transport.story?.holds;

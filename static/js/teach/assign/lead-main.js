@@ -6,6 +6,7 @@ import {announce} from '../../core/announcer.js';
 import {fetchJson} from '../../core/api.js';
 import {BASE, addressForOthers} from '../../core/base.js';
 import {dateText, deadlineText} from '../../core/dates.js';
+import {poll} from '../polling.js';
 import {conventionFields, dueField, endOfDay, loadSkills, notATest, readAssignment, skillFields} from './fields.js';
 import {HomeworkPage, onSubmit, startHomeworkPage} from './page.js';
 import {StudentTable, hasBegun, misconceptions} from './results.js';
@@ -33,9 +34,8 @@ export class LeadPage extends HomeworkPage {
     [this.allSkills] = await Promise.all([loadSkills(), this.load()]);
     this.isSharingFirst = !this.results.students.some(hasBegun);
     // While the server is away, the last results stay.
-    setInterval(
+    poll(
       () =>
-        document.hidden ||
         this.load().then(
           () => this.draw(),
           () => {},

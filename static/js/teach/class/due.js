@@ -3,6 +3,7 @@
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {fetchJson} from '../../core/api.js';
 import {deadlineText} from '../../core/dates.js';
+import {poll} from '../polling.js';
 
 /** The teacher may set work while the wall is still on. */
 const REFRESH_MS = 15_000;
@@ -13,7 +14,7 @@ export class Due {
     this.desk = desk;
     /** @type {{assignments: {title: string, due: number}[], reading: string}|null} */ this.work = null;
     this.load();
-    setInterval(() => document.hidden || this.load(), REFRESH_MS);
+    poll(() => this.load(), REFRESH_MS);
   }
 
   async load() {

@@ -331,7 +331,9 @@ export class StudentView {
           ? t('class.lead.away')
           : e.driver
             ? t('class.driver.other', {name: nameOf(e.driver, ctx.i18n)})
-            : t('class.follow.yes');
+            : this.desk.line.state === 'open'
+              ? t('class.follow.yes')
+              : '';
     const follows = !(model.drives || out || model.isLeadAway || e.driver);
     return html`<div class="k-bar-bottom"><h2 class="hidden k-own-controls">${t('class.own-controls')}</h2>
       ${this.naming ? html`${this.rename()}${this.part('seat')}` : nothing}${this.writing ? writingForm(this.desk, () => this.toggle('writing')) : nothing}

@@ -3,6 +3,7 @@
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {Problem, fetchJson, postJson} from '../../core/api.js';
 import {BASE, entitle} from '../../core/base.js';
+import {poll} from '../polling.js';
 import {AssignmentEditor} from './assignment-editor.js';
 import {assignmentsView} from './assignments.js';
 import {chooseClass, classesView} from './classes.js';
@@ -94,8 +95,7 @@ export class CoursePage extends TeacherPage {
     });
     addEventListener('resize', () => this.table.fit());
     addEventListener('beforeunload', e => this.editor?.isChanged && e.preventDefault());
-    document.addEventListener('visibilitychange', () => this.refresh());
-    setInterval(() => this.refresh(), REFRESH_MS);
+    poll(() => this.refresh(), REFRESH_MS);
   }
 
   async load() {
@@ -111,7 +111,7 @@ export class CoursePage extends TeacherPage {
 
   /** While the server is away, the last marks stay. They go when this browser may no longer see them. */
   async refresh() {
-    if (document.hidden || this.isBusy) return;
+    if (this.isBusy) return;
     try {
       await this.load();
     } catch (error) {

@@ -8,6 +8,7 @@ import {dropWaiting, sendWaiting, waitingFor} from '../../learn/progress/handing
 import {byId, complain} from '../../pages/page.js';
 import {HomeworkPage, startHomeworkPage} from '../assign/page.js';
 import {focusOn} from '../focus.js';
+import {poll} from '../polling.js';
 import {Membership} from './membership.js';
 import {missedClasses, overview} from './overview.js';
 
@@ -30,8 +31,7 @@ export class CoursePage extends HomeworkPage {
   async start() {
     addEventListener('hashchange', () => this.follow());
     addEventListener('online', () => this.refresh());
-    document.addEventListener('visibilitychange', () => this.refresh()); // also when the back button restores the page
-    setInterval(() => this.refresh(), REFRESH_MS);
+    poll(() => this.refresh(), REFRESH_MS);
     try {
       if (waitingFor(this.id).length) await this.load(); // as the student who did that work, before a link names another
       if (await this.prove('student', 'enter')) dropWaiting(this.id);
@@ -61,7 +61,7 @@ export class CoursePage extends HomeworkPage {
 
   /** A failure is no news: the page keeps what it has, and tries again. */
   async refresh() {
-    if (document.hidden || this.view) return;
+    if (this.view) return;
     await this.load().catch(() => {});
     this.draw();
   }
