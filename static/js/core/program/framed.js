@@ -3,6 +3,7 @@
 import {BASE, PROGRAM} from '../base.js';
 import {BegunLine} from './begun.js';
 import {takeAlong} from './downloads.js';
+import {jsonResponse} from './json-response.js';
 
 /** @typedef {import('./begun.js').Begun} Begun */
 /** @typedef {import('./begun.js').Made} Made */
@@ -62,9 +63,8 @@ export async function ask(url, init = {}) {
   const {pathname, search} = new URL(url, document.baseURI);
   const path = pathname.slice(BASE.length);
   if (!/^\/api\//.test(path)) return fetch(url, init);
-  if (!shown.made && path.endsWith('/marks')) return Response.json([]);
-  if (!shown.application || !(shown.made ?? (await shown.coming)))
-    return Response.json({message: shown.recorded}, {status: 503});
+  if (!shown.made && path.endsWith('/marks')) return jsonResponse([]);
+  if (!shown.application || !(shown.made ?? (await shown.coming))) return jsonResponse({message: shown.recorded}, 503);
   return shown.application.ask(path + search, init);
 }
 

@@ -9,6 +9,7 @@ import {BegunLine} from './begun.js';
 import './serviceworker.js';
 import {application, isKept, prepare} from './program.js';
 import {takeAlong} from './downloads.js';
+import {jsonResponse} from './json-response.js';
 
 export {warmUp} from './program.js';
 
@@ -39,8 +40,8 @@ export async function ask(url, init = {}) {
   if (method === 'GET' && isWritten(path, search)) return fetch(`${BASE}${path}${search.replace('?', '@')}.json`, init);
   const room = ROOM.exec(path)?.[1];
   const isPlayed = room === begun?.room;
-  if (path.endsWith('/marks') && (isPlayed || room?.startsWith('lesson.'))) return Response.json([]); // the page marks what it sees itself
-  if (begun?.room && path.endsWith('/verdict')) return Response.json(NOT_MET);
+  if (path.endsWith('/marks') && (isPlayed || room?.startsWith('lesson.'))) return jsonResponse([]); // the page marks what it sees itself
+  if (begun?.room && path.endsWith('/verdict')) return jsonResponse(NOT_MET);
   if (!room || !isPlayed) return application.ask(path + search, init);
   const {id} = await /** @type {BegunLine} */ (begun).take();
   return application.ask(path.replace(room, id) + search, init);

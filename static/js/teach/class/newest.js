@@ -22,7 +22,7 @@ const result = () => document.querySelector(`${RESULT}, .k-results`);
 /** @param {string} selector */
 const allShown = selector =>
   [...document.querySelectorAll(selector)].filter(
-    el => el.textContent && el.checkVisibility({visibilityProperty: true}),
+    el => el.textContent && el.getClientRects().length && getComputedStyle(el).visibility === 'visible',
   );
 
 /** @param {Element|null} element */

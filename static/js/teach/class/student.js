@@ -213,8 +213,8 @@ export class StudentView {
     const foldsReason = this.desk.predictionPhase === 'story' && !pageScrolls();
     const label = foldsReason ? 'class.question.tally.reason' : 'class.question.tally';
     // The reason unfolds above the button, where a screen reader has already been.
-    const sayReason = (/** @type {ToggleEvent} */ e) =>
-      foldsReason && e.newState === 'open' && announce(q.reveal ?? '');
+    const sayReason = (/** @type {{target: HTMLDetailsElement}} */ e) =>
+      foldsReason && e.target.open && announce(q.reveal ?? '');
     return html`<details class="k-tally" @toggle=${sayReason}><summary>${i18n.t(label)}</summary>${bars}</details>`;
   }
 
