@@ -105,9 +105,9 @@ export class I18n extends Emitter {
     this.catalogues[lang] = Object.assign({}, this.catalogues[lang] ?? texts, ...more);
   }
 
-  /** The texts of static/i18n/LANG/later/NAME.json too, in whatever language is chosen. @param {string} name */
-  more(name) {
-    this.extras.add(name);
+  /** The texts of static/i18n/LANG/later/NAME.json too, in whatever language is chosen. @param {...string} names */
+  more(...names) {
+    for (const name of names) this.extras.add(name);
     return this.ready();
   }
 

@@ -7,7 +7,6 @@ import {Actions} from '../core/actions.js';
 import {lasts} from '../core/keeping.js';
 import {ANYWHERE, AT_FIGURE, isShellOpen, isShortcut} from '../core/keys.js';
 import {failAtStart} from '../core/loading.js';
-import {BEGINNING_US} from '../core/story.js';
 import {mountSearch} from '../pages/search/open.js';
 import {Notice} from '../figure/stage/notice.js';
 import {mountOverlay} from '../figure/stage/overlay.js';
@@ -231,14 +230,14 @@ function invitations(root, ctx) {
   return new Later(ctx, load, () => true);
 }
 
-/** What plays stories: from the first one on, in a run that has just begun, or once a page with buttons has fetched the rest.
+/** What plays stories: from the first one on, or with the buttons, so that the first press does not wait for it.
  * @param {Ctx} ctx */
 function stories(ctx) {
   const {store, i18n} = ctx;
   const mayPress = () => Boolean(document.getElementById('invitations')) && tellsStories(ctx);
-  const isBeginning = () => store.now < BEGINNING_US && store.transport.story === null && ctx.playhead.mayDrive;
-  const isWanted = () => Boolean(store.transport.story) || (mayPress() && (i18n.extent === 'all' || isBeginning()));
-  return new Later(ctx, () => playerOf(ctx).then(() => ({draw() {}})), isWanted);
+  const isWanted = () => Boolean(store.transport.story) || mayPress();
+  const load = () => Promise.all([playerOf(ctx), i18n.more('conclusions', 'stories')]); // its texts in the same round trip
+  return new Later(ctx, () => load().then(() => ({draw() {}})), isWanted);
 }
 
 /** From when *Ask me first* is first on. @param {Ctx} ctx */
