@@ -84,7 +84,10 @@ def test_what_a_client_can_know_is_guessed_before_the_curtain_rises(open_page: O
     scene = page.locator("#outcomes")
     scene.locator(".f-area").scroll_into_view_if_needed()
     scene.locator(".client").wait_for()
-    for number, guess, verdict in (("2", "… has happened", "Right."), ("4", "… has not happened", "No.")):
+    for number, guess, verdict in (
+        ("2", "… has happened", "Right."),
+        ("4", "… has not happened", "You said"),
+    ):
         scene.get_by_role("button", name=number, exact=True).click()
         expect(scene.locator(".node").first).not_to_be_visible()
         expect(scene.locator(".f-scrub")).not_to_be_visible()

@@ -134,7 +134,7 @@ def test_a_level_is_judged_solved_compared_and_remembered(open_page):
     page.locator("#bug-counts-old-terms").get_by_role("link", name="Break it yourself").click()
     expect(page.locator(".lv-code .added")).to_contain_text("return True")
     page.locator("[data-verdict=harmless]").click()
-    expect(page.locator(".lv-judged")).to_have_text("No. The change is unsafe. Now prove it.")
+    expect(page.locator(".lv-judged")).to_have_text("Not “Harmless”. The change is unsafe. Now prove it.")
     play(page, ["timeout n4 election"])
     page.locator("#undo").click()
     play(page, level_named("old-entries").challenge.solution)

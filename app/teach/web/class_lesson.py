@@ -228,6 +228,10 @@ def _predict(span: Span, texts: dict[Lang, StepTexts], leads: bool, over: bool) 
             {lang: spoken_text(w.choices.get(name, name)) for lang, w in words.items() if w} for name in names
         ],
         "reveal": {lang: spoken_text(w.reveal) for lang, w in words.items() if w and over},
+        "why": [
+            {lang: spoken_text(w.why.get(name, "")) for lang, w in words.items() if w and over}
+            for name in names
+        ],
     }
     if over and span.answer and span.step.predict.chance:
         return asked | {"outcome": str(names.index(span.answer))}

@@ -131,6 +131,7 @@ export class ClassModel {
           text,
           choices: predict.choices.map(c => course.words(c)),
           reveal: course.words(predict.reveal),
+          whyNot: predict.why.map(why => course.words(why)),
           outcome: predict.outcome,
         }
       : asked;

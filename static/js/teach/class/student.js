@@ -13,7 +13,7 @@ import {detourInWords} from './detourspeech.js';
 import {USUAL_PERCENT, inWords, nameOf} from './model.js';
 import {NewestInView} from './newest.js';
 import {questionText, explanation, extraTime, forClass, raised, results} from './question.js';
-import {StudentSpeech, verdictOn} from './studentspeech.js';
+import {StudentSpeech, mistakeIn, verdictOn} from './studentspeech.js';
 import {Turns} from './turns.js';
 import {voicesToVote} from './voices.js';
 import {hasDraft, writingForm} from './writing.js';
@@ -191,11 +191,10 @@ export class StudentView {
    * @param {Question} q @param {string} own */
   verdict(q, own) {
     const kind = verdictOn(q, own);
-    const {t} = this.desk.ctx.i18n;
-    const yours = kind === 'wrong' ? t('class.question.yours', {value: inWords(q, own)}) : nothing;
-    return kind
-      ? html`<p class="k-yours">${yours}</p><p class="k-verdict ${kind}">${t(`class.question.${kind}`)}</p>`
-      : nothing;
+    if (!kind) return nothing;
+    const {yours, whyNot} = mistakeIn(this.desk, q);
+    return html`<p class="k-yours">${yours}</p><p class="k-verdict ${kind}">${this.desk.ctx.i18n.t(`class.question.${kind}`)}</p>
+      <p class="k-why-not">${whyNot}</p>`;
   }
 
   /** Next to the verdict, because a small screen does not reach to its bar. @param {Question} q @param {string} own */

@@ -1,5 +1,6 @@
 /** What a student hears of the class. What the student's own presses come to is marked in the cards. */
 
+import {inWords} from './model.js';
 import {announce} from '../../core/announcer.js';
 import {DetourSpeech} from './detourspeech.js';
 import {forClass} from './question.js';
@@ -13,13 +14,24 @@ import {shownSentence} from './turns.js';
 /** False where no answer is right. @param {Question} q @param {unknown} own the student's answer */
 export const verdictOn = (q, own) => (!own ? 'none' : q.truth !== null && (own === q.truth ? 'right' : 'wrong'));
 
+/** A student's wrong answer and, once the class gets the explanation, what its lesson says against it.
+ * @param {Desk} desk @param {Question} q */
+export function mistakeIn({ctx, model, missed}, q) {
+  const own = String(model.answer || missed || '');
+  if (verdictOn(q, own) !== 'wrong') return {yours: '', whyNot: ''};
+  const whyNot = (q.explained && q.whyNot?.[Number(own)]) || '';
+  return {yours: ctx.i18n.t('class.question.yours', {value: inWords(q, own)}), whyNot};
+}
+
 /** @param {Desk} desk @param {Question} q @returns {Line[]} */
 function verdictLines(desk, q) {
   const {t} = desk.ctx.i18n;
   const outcome = verdictOn(q, desk.model.answer || desk.missed);
   const sentences = () => [outcome && t(`class.question.${outcome}`), solutionInWords(desk, q, outcome === 'right')];
   /** @type {Line} */ const verdict = [`verdict ${q.id} ${q.truth}`, sentences];
-  return forClass(q).reveal ? [verdict, [`why ${q.id}`, () => [q.reveal]]] : [verdict];
+  const {yours, whyNot} = mistakeIn(desk, q);
+  const rebuttal = whyNot ? [yours, whyNot, solutionInWords(desk, q)] : [];
+  return forClass(q).reveal ? [verdict, [`why ${q.id}`, () => [...rebuttal, q.reveal]]] : [verdict];
 }
 
 /** The vote has closed for the others. @param {Desk} desk @param {Question} q @returns {Line[]} */

@@ -20,7 +20,7 @@
  *   words: Record<string, {text: string, choices: string[]}>, round: number, phase: 'open'|'closed'|'revealed', count: number, of: number,
  *   planned: boolean, practice: Round|null, truth: string|null, tallies: Counts[], explanation: Record<string, string>,
  *   closed: number, lasted: number, predicts: boolean, explained?: boolean, split?: boolean, grouped?: Record<string, string>, covered?: string[],
- *   held?: string[], waiting?: number, reveal?: string, outcome?: string}} Question */
+ *   held?: string[], waiting?: number, reveal?: string, whyNot?: string[], outcome?: string}} Question */
 /** The last four fields come with the decision, which is `way`.
  * @typedef {{node: string, message: number, voted: number, predicted: number, way: string, counts: Counts, predictions: Counts,
  *   right: string, verdict: Fields|null}} Ballot */
@@ -29,7 +29,7 @@
 /** Where whoever drives is. @typedef {At & {live: boolean, playing: boolean, speed: number, direction: number, services: string[], step: string,
  *   beat?: number|null}} Place */
 /** @typedef {Question & {practice: Round}} Practised */
-/** @typedef {{question: Text, choices: Text[], reveal: Text, truth?: string, outcome?: string}} Predict */
+/** @typedef {{question: Text, choices: Text[], reveal: Text, why: Text[], truth?: string, outcome?: string}} Predict */
 /** @typedef {Omit<LessonStep, 'predict'> & {predict: Predict|null, branch: string, over?: boolean, breaks: string[]}} Step */
 
 /**
