@@ -146,7 +146,7 @@ def _on_the_wall(state: ClassState, q: Question) -> dict[str, Any]:
     """Return the result, without the answers that the lead hides or has yet to release."""
     result = _result(state, q)
     tallies = [{v: n for v, n in tally.items() if q.is_public(v)} for tally in result["tallies"]]
-    waiting = sum(n for v, n in q.tally().items() if q.is_held(v))
+    waiting = [sum(n for v, n in tally.items() if q.is_held(v)) for tally in result["tallies"]]
     return result | {"tallies": tallies, "waiting": waiting}
 
 

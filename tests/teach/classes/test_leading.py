@@ -70,6 +70,7 @@ def test_the_wall_shows_who_comes_until_the_class_begins() -> None:
             ada.talk(held.id, "student") as phone,
             eve.talk(held.id, "student"),
         ):
+            assert lead.does("release", people=["p1", "p2"])["type"] == "ok"
             while [p["name"] for p in wall.hear("arrived")["people"]] != ["Eve", "Ada"]:
                 pass
             assert phone.does("begin")["code"] == "class-not-yours"

@@ -88,7 +88,7 @@ def test_merged_seats_keep_the_longer_time(percent: int, kept: int) -> None:
 @for_each("event", [Extend("p1", 200), Late(Answer("q1", "1")), TimeUp()])
 def test_a_version_without_more_time_reads_its_facts_as_changing_nothing(event: Event) -> None:
     stored = pack(Fact(LEAD, 5, event))
-    assert msgspec.json.decode(stored, type=Fact) == Fact(LEAD, 5, Went(LEAD))
+    assert msgspec.json.decode(stored)[:4] == [LEAD, 5, msgspec.to_builtins(Went(LEAD)), []]
     assert unpack(stored) == Fact(LEAD, 5, event)
 
 

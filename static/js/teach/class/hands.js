@@ -8,11 +8,13 @@ import {raised} from './question.js';
 /** @import {ClassModel} from './model.js' */
 /** @typedef {import('./lead.js').LeadView} LeadView */
 
-/** Hands in the order in which they went up; questions by their votes. @param {ClassModel} model */
+/** Hands in the order in which they went up; released questions first, by their votes. @param {ClassModel} model */
 function waiting({lead}) {
   return {
     up: lead.roster.filter(p => p.hand).sort((a, b) => a.hand - b.hand),
-    written: [...lead.written].sort((a, b) => b.votes - a.votes || a.id - b.id),
+    written: [...lead.written].sort(
+      (a, b) => Number(b.released) - Number(a.released) || b.votes - a.votes || a.id - b.id,
+    ),
   };
 }
 

@@ -70,10 +70,11 @@ const READ = 24;
 export function results(q, i18n, own = '') {
   const {t} = i18n;
   const values = answersWithBars(q, own);
+  const waiting = q.held ? [] : (q.waiting ?? []); // the lead's tallies are whole
   const voteName = (/** @type {number} */ i) =>
     q.tallies.length > 1 ? t(`class.question.${i ? 'second' : 'first'}`) : '';
   const bars = (/** @type {(tally: Record<string, number>) => number} */ count) =>
-    html`<span class="k-bars">${q.tallies.map((tally, /** @type {number} */ i) => bar(count(tally), total(tally), i === q.tallies.length - 1, i18n, voteName(i)))}</span>`;
+    html`<span class="k-bars">${q.tallies.map((tally, /** @type {number} */ i) => bar(count(tally), total(tally) + (waiting[i] ?? 0), i === q.tallies.length - 1, i18n, voteName(i)))}</span>`;
   const others = (/** @type {Record<string, number>} */ tally) =>
     total(tally) - values.reduce((sum, value) => sum + (tally[value] ?? 0), 0);
   return html`${q.tallies.length > 1 ? html`<p class="k-votes" aria-hidden="true"><span class="k-was">${t('class.question.first')}</span> <span class="k-is">${t('class.question.second')}</span></p>` : nothing}
@@ -96,7 +97,7 @@ export function results(q, i18n, own = '') {
           }</span>${bars(others)}</li>`
         : nothing
     }</ul>
-    ${q.waiting && !q.held ? html`<p class="k-note">${t('class.question.held', {count: q.waiting})}</p>` : nothing}
+    ${waiting.at(-1) ? html`<p class="k-note">${t('class.question.held', {count: waiting.at(-1)})}</p>` : nothing}
     ${explanation(q)}
     ${q.outcome && q.truth === null && q.phase === 'revealed' ? html`<p class="k-note">${t('class.question.chance', {value: inWords(q, q.outcome)})}</p>` : nothing}`;
 }
