@@ -27,9 +27,15 @@ test('what breaks again in a challenge is red from that event on', () => {
 });
 
 test('a broken law is news until the next command, or until its story is long over', () => {
-  const [broke, command] = [{seq: 30, time: 0, kind: 'violation'}, {seq: 40, time: 9, kind: 'command'}];
+  const [broke, command] = [
+    {seq: 30, time: 0, kind: 'violation'},
+    {seq: 40, time: 9, kind: 'command'},
+  ];
   const isNews = (events, seq, time, story) =>
-    isJustBroken({transport: {story}, range: (from, to) => events.filter(e => e.seq >= from && e.seq <= to)}, 30, {seq, time});
+    isJustBroken({transport: {story}, range: (from, to) => events.filter(e => e.seq >= from && e.seq <= to)}, 30, {
+      seq,
+      time,
+    });
   assert.equal(isNews([broke, command], 39, 8), true);
   assert.equal(isNews([broke, command], 40, 9), false);
   assert.equal(isNews([broke], 90, 9e6), false);

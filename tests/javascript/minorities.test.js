@@ -32,7 +32,10 @@ test('a joint configuration needs both majorities', () => {
 });
 
 test('no candidate is green', () => {
-  assert.deepEqual(IDS.filter(id => ['commit', 'vote'].includes(candidateHue(id))), []);
+  assert.deepEqual(
+    IDS.filter(id => ['commit', 'vote'].includes(candidateHue(id))),
+    [],
+  );
 });
 
 test('a node has no colour in an instance of Paxos that it has not heard of', () => {

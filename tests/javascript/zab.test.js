@@ -125,7 +125,9 @@ test('a read is asked of one server, which answers from its own copy', () => {
   ];
   const strips = (requests, events, messages = {}) => {
     const nodes = {c1: {client: true, status: 'up', services: {[zk.client]: {state: {server: 'n2', requests}}}}};
-    const moment = new Moment({seq: events.length, nodes, messages, network: {cut: []}}, zk, 0, i18n, {range: () => events});
+    const moment = new Moment({seq: events.length, nodes, messages, network: {cut: []}}, zk, 0, i18n, {
+      range: () => events,
+    });
     return zk.operations(moment).map(({key, title, steps, at}) => [key, title, steps[at] ?? steps.at(-1), at]);
   };
   const reply = {service: 'zookeeper', type: 'Reply', dst: 'c1', fields: {xid: 4}};

@@ -34,9 +34,10 @@ def crash(visitor: Visitor, node: str) -> None:
 @pytest.mark.parametrize("service", sampled(LIVE, ["quorum", "2pc"]))
 def test_a_crash_changes_only_the_button_that_crashes(browser: Browser, service: str) -> None:
     visitor = settled_visitor(browser, service, speed="double")
-    before = list(visitor.page.buttons)
+    before = [CUT if label.startswith(CUT) else label for label in visitor.page.buttons]
     crash(visitor, "n2")
-    expected = ["Restart n2" if label.startswith("Crash") else label for label in before]
+    last_crash = [label for label in before if label.startswith("Crash")][-1:]
+    expected = ["Restart n2" if label in last_crash else label for label in before]
     assert list(visitor.page.buttons)[: len(before)] == expected
     check(press(visitor, CUT))
     assert list(visitor.page.buttons).index("Heal the network") == before.index(CUT)
@@ -47,7 +48,8 @@ def test_a_crash_changes_only_the_button_that_crashes(browser: Browser, service:
 def test_every_tab_can_cut_ask_and_heal(browser: Browser, service: str) -> None:
     visitor = settled_visitor(browser, service, speed="double")
     request = next(iter(visitor.page.buttons))
-    for label in (CUT, request, "Heal the network"):
+    cut = next(label for label in visitor.page.buttons if label.startswith(CUT))
+    for label in (cut, request, "Heal the network"):
         assert label in possible(visitor)
         check(press(visitor, label))
     assert visitor.untrue == {}

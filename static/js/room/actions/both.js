@@ -16,7 +16,8 @@ export function rowOfBoth(sides, now) {
   const asks = sides.map(({lens}) => lens.invitations.ask);
   const network = ofKind('cut').find(Boolean);
   const repair = rows.flat().find(({name}) => isRepair(name) && name !== network?.name);
-  const machine = repair ?? crashOfBoth(ofKind('crash'), sides) ?? ofKind('pause').find(Boolean);
+  const crashes = ofKind('crash').map((one, i) => (rows[i].includes(crashOne) ? crashOne : one));
+  const machine = repair ?? crashOfBoth(crashes, sides) ?? ofKind('pause').find(Boolean);
   const row = [
     {...together(asks, sides), name: 'race'},
     network && !isRepair(network.name) ? cutOfBoth(sides) : network,

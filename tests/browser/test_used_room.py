@@ -1,0 +1,24 @@
+"""What an earlier visitor has left in a room."""
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.conftest import OpenPage
+from tests.browser.pages import QUIET
+from tests.serving import Served
+
+
+@pytest.mark.slow
+def test_an_old_violation_is_a_link_and_its_lanes_are_fetched(
+    open_page: OpenPage, make_room, served: Served
+) -> None:
+    steps = {"10ms": "request c1 transfer 1000 at n1", "45ms": "partition n1 n2 | n3 n4 n5", "2s": "heal"}
+    script = [{"at": at, "do": [text]} for at, text in steps.items()]
+    room = make_room(services=["3pc", "2pc"], nodes=5, clients=1, script=script, network={"delay": "10ms"})
+    served.inside(lambda: served.hub.rooms[room.id].tree.current.timeline.advance(3_000_000))
+    page = open_page(room.driver, (390, 844), script=QUIET)
+    expect(page.locator(".lane-at .lane-mark.no")).to_have_count(3)
+    expect(page.locator(".board-gap, #stage.broken")).to_have_count(0)
+    expect(page.locator(".pairing.offer")).to_be_visible()
+    page.locator(".earlier-law").click()
+    expect(page.locator("#stage.broken")).to_have_count(1)
