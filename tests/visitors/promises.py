@@ -152,6 +152,8 @@ def shows_first(f: Facts, node: str, text: str, other: str) -> bool:
 CLAIMS: dict[str, Callable[[Any, Facts], Any]] = {
     "none": lambda p, f: not f.up,
     "whole": lambda p, f: f.largest == len(f.members) == p["of"],
+    r"majority\.no-reads": lambda p, f: all(f.state(n)["phase"] != "broadcast" for n in f.up),
+    "absent": lambda p, f: p["have"] <= f.largest,
     "honest": lambda p, f: not f.view["nodes"][p["node"]].get("byzantine"),
     "no-answer": lambda p, f: f.answer(p) is None,
     "no-service": lambda p, f: f.largest < f.majority,
@@ -212,13 +214,6 @@ CLAIMS: dict[str, Callable[[Any, Facts], Any]] = {
     r"pow\.(spread|contested)": lambda p, f: f.applied("found", node=p["node"], height=p["height"]),
     r"hdfs\.made": lambda p, f: f.applied("answered", server=p["node"]),
     r"hdfs\.(took-over|still|fenced)": lambda p, f: f.state(p["node"])["role"] == "active",
-    r"hdfs\.no-namenode": lambda p, f: all(
-        n not in f.up or f.state(n)["role"] == "stopped" for n in f.members[:2]
-    ),
-    r"hdfs\.no-journals": lambda p, f: all(len(set(f.reach(n)) - {"n1", "n2"}) < 2 for n in f.up if n < "n3"),
-    r"hdfs\.no-failover": lambda p, f: (
-        f.largest < f.majority or not f.view["nodes"]["c1"]["services"]["client-zookeeper"]["state"]["tasks"]
-    ),
     r"kafka\.(written|acks-1)": lambda p, f: f.answer(p)["result"] == "ok",
     r"kafka\.written\.without": lambda p, f: (
         f.answer(p)["result"] == "ok" and not {*p["nodes"]} & {*f.state(f.answer(p)["server"])["isr"]}
