@@ -82,3 +82,6 @@ function eachLevels(view, {w, r}) {
 
 /** Whether requests wait for as many replicas whoever sends them. @param {import('../types.js').View} view @param {any} options */
 export const isOneForAll = (view, options) => new Set(eachLevels(view, options).map(({w, r}) => `${w} ${r}`)).size < 2;
+
+/** The rule of the network that makes a replica slow. @param {string} id */
+export const slowRule = id => `every StoreRequest * -> ${id} on quorum`;

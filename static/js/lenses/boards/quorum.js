@@ -1,6 +1,8 @@
 /** The quorum store's board: what each replica has of one key, and who took part in its last write and read. */
 
-import {clockOf, levelsOf, missedBy, preference, replaces, valuesOf} from '../versions.js';
+import {clockOf, levelsOf, missedBy, preference, replaces, slowRule, valuesOf} from '../versions.js';
+
+export {slowRule};
 
 /** @import {Scene} from '../situations/scene.js' */
 /** @import {Fields} from '../../types.js' */
@@ -307,9 +309,6 @@ function ageOf(moment, version, kind) {
     return say(moment, `${kind}.time`, {time: moment.i18n.span(at)});
   return say(moment, kind, {number: clockOf(version).reduce((sum, [, count]) => sum + count, 0)});
 }
-
-/** The rule of the network that makes a replica slow. @param {string} id */
-export const slowRule = id => `every StoreRequest * -> ${id} on quorum`;
 
 /** The writes that are held on their way to a node. @param {import('../../types.js').View} view @param {string} id */
 export const heldFor = (view, id) =>
