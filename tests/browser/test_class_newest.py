@@ -133,7 +133,7 @@ def test_a_right_answer_keeps_the_paragraph_that_a_wrong_one_needs(open_page, se
     press(held.lead, "Begin")
     press(ada, "All")
     press(held.lead, "Reveal")
-    expect(ada.locator(".k-verdict.right + .k-truth")).to_be_empty()
+    expect(ada.locator(".k-verdict.right ~ .k-truth")).to_be_empty()
 
 
 def test_a_new_part_comes_into_the_window(open_page, served):
