@@ -6,7 +6,7 @@ export const voters = pic => {
   const observers = pic.option('observers') ?? [];
   const newest = pic.all
     .filter(({s}) => s.configuration?.voters?.length)
-    .sort((a, b) => leads(pic, b.id) - leads(pic, a.id) || b.s.currentTerm - a.s.currentTerm || b.s.log.length - a.s.log.length)[0];
+    .sort((a, b) => leads(pic, b.id) - leads(pic, a.id) || pic.runs(b.id) - pic.runs(a.id) || b.s.currentTerm - a.s.currentTerm || b.s.log.length - a.s.log.length)[0];
   return newest?.s.configuration.voters ?? pic.members.filter(id => !observers.includes(id));
 };
 const leads = (pic, id) => pic.runs(id) && pic.lens.standing(pic.state(id)) === 'leads';

@@ -122,7 +122,7 @@ export const PBFT = {
   'pbft.proposed': (p, pic) => ({
     'a backup has heard of it, or will': pic.running.filter(({s}) => s.log?.[p.n]).length > 1 || Object.values(pic.view.messages).some(m => ['PrePrepare', 'NewView'].includes(m.type)),
     'it is numbered': pic.running.some(({s}) => s.log?.[p.n] && commandText(s.log[p.n].request?.command) === p.op),
-    'so many are prepared': honest(pic).filter(({s}) => s.prepared?.[p.n] || s.executed >= Number(p.n)).length === Number(p.have),
+    'so many are prepared': honest(pic).filter(({s}) => s.prepared?.[p.n]?.prePrepare.view === views(pic) || s.executed >= Number(p.n)).length === Number(p.have),
     'of so many': honest(pic).length === Number(p.of),
   }),
   'pbft.unheard': (p, pic) => ({
@@ -177,7 +177,7 @@ export const GENERALS = {
       const told = pic.running.flatMap(({s}) => Object.entries(s.heard ?? {}).filter(([path]) => path.split(' ').at(-1) === id));
       return told.some(([path, order]) => order !== (path === id ? pic.state(id).decision : pic.state(id).heard[path.split(' ')[0]]));
     }),
-    'the others do the same': honest(pic).every(({id, s}) => names(p.liars).includes(id) || s.decision === word(p.order)),
+    'the others that took part do the same': honest(pic).every(({id, s}) => names(p.liars).includes(id) || !s.decision || s.decision === word(p.order)),
   }),
   'generals.too-few': (p, pic) => ({
     'they disagree': orders(pic).size > 1,

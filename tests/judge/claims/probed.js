@@ -38,7 +38,8 @@ function isPlain(pic) {
   const isPartition = cut.every(([a, b]) => groups.length && !groups.some(group => group.includes(a) && group.includes(b)));
   const overlaps = new Set(groups.flat()).size < groups.flat().length;
   const mayDuel = pic.option('backoff')?.includes('..') === false;
-  const isChanging = pic.count(s => s.configuration?.oldVoters?.length) > 0 || (pic.lens.service === 'hdfs' && !pic.count(s => s.epoch));
+  const memberships = new Set(pic.running.filter(({s}) => s.log?.length).map(({s}) => String(s.configuration?.voters)));
+  const isChanging = memberships.size > 1 || pic.count(s => s.configuration?.oldVoters?.length) > 0 || (pic.lens.service === 'hdfs' && !pic.count(s => s.epoch));
   return !isChanging && !overlaps && !mayDuel && !rules.length && !slow && !manual && !isSluggish && !isOdd && isPartition;
 }
 

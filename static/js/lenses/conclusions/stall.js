@@ -8,6 +8,8 @@ const STALL_BALLOTS = 6;
 /** @param {import('../../figure/story/experiment.js').Experiment} experiment */
 export function stalled(experiment) {
   const count = experiment.all('abandon').length;
-  const isStalled = count >= STALL_BALLOTS && !experiment.all('chosen').length;
+  const {scene} = experiment;
+  const rivals = scene.up.filter(id => scene.state(id).phase !== 'idle');
+  const isStalled = rivals.length > 1 && count >= STALL_BALLOTS && !experiment.all('chosen').length;
   return stuck(experiment) ?? (isStalled ? say('paxos.stalled', {count}, '', {isSummary: true}) : null);
 }

@@ -14,9 +14,10 @@ const STILL = 4;
 /** @param {Scene} scene @returns {import('../../types.js').Situations} */
 export const situation = scene => situations(scene).map(told => countingVoters(scene, told));
 
-/** While the membership changes, timing decides whose majority counts. @param {Scene} scene */
+/** While servers disagree about the membership, timing decides whose majority counts. @param {Scene} scene */
 export function limits(scene) {
-  const isChanging = scene.up.some(id => scene.state(id).configuration?.oldVoters?.length);
+  const known = scene.up.map(id => scene.state(id)).filter(s => lastIndex(s) && s.configuration).map(s => s.configuration);
+  const isChanging = known.some(({voters, oldVoters}) => oldVoters?.length || String(voters) !== String(known[0].voters));
   return isChanging ? null : countingVoters(scene, majorityLimits(scene, votersOf(scene)));
 }
 
@@ -47,11 +48,12 @@ function situations(scene) {
 
 const STANDS = new Set(['candidate', 'pre-candidate']);
 
-/** Who votes, by the configuration of the latest leader, or else of the first server that has one.
+/** Who votes, by the configuration of the latest leader, or else of the server with the newest log.
  * @param {Scene} scene @returns {string[]} */
 export function votersOf(scene) {
   const leading = leaders(scene.view, scene.lens).filter(id => scene.up.includes(id));
-  const known = [...leading, ...scene.up].map(id => scene.state(id).configuration?.voters);
+  const byLog = scene.up.filter(id => scene.state(id).log).sort((a, b) => compareLogs(scene.state(b), scene.state(a)));
+  const known = [...leading, ...byLog].map(id => scene.state(id).configuration?.voters);
   return known.find(voters => voters?.length) ?? scene.members;
 }
 
