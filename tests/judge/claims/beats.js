@@ -105,8 +105,8 @@ const isOnDisk = (pic, id, kind, txn) => pic.state(id).log.slice(0, pic.runs(id)
 const hasRecord = (pic, id, kind, txn) => pic.state(id).log.some(record => record.kind === kind && record.txn === txn);
 const votesYes = (_, __, past, {txn}) => ({'one has voted yes': past.sent(m => m.type === 'Vote' && m.fields.yes && m.fields.txn === txn)});
 /** The replicas of the latest read's answer, those of the last write before it, and whether R + W > N. */
-function quorumsOf(pic, past, {from}) {
-  const read = past.applied('read-quorum').findLast(({time}) => time === from);
+function quorumsOf(pic, past, {from, client}) {
+  const read = past.applied('read-quorum').findLast(it => it.time === from && it.client === client);
   const asked = past.began.asks(read.client).pending;
   const answers = pic.clients.flatMap(id => past.began.asks(id).answers ?? []);
   const write = answers.filter(it => it.op === 'put' && it.outcome === 'ok' && it.key === asked.command.key && it.answered <= asked.at).sort((a, b) => a.answered - b.answered).at(-1);
@@ -126,7 +126,7 @@ const ended = state => ({txn}, pic) => ({
   'none that runs is in doubt or has done the opposite': pic.up.slice(1).every(id => [state, undefined].includes(stateOf(pic, id, txn))),
 });
 const timedOut = state => ({nodes}, pic, _past, {txn}) => ({'they have': nodes.every(id => !pic.runs(id) || stateOf(pic, id, txn) === state)});
-const lacksMajority = ({have, need}, pic) => ({'no more can talk': Math.max(0, ...pic.up.map(id => votersNear(pic, id))) === have, 'that is too few': have < need});
+const lacksMajority = ({have, need}, pic) => ({'no more can talk': pic.most(voters(pic)) === have, 'that is too few': have < need});
 const isCutOff = ({old, leader = old, have}, pic) => ({'it reaches that many': votersNear(pic, leader) === have, 'that is too few': have < majority(voters(pic).length)});
 const answered = ({client}, pic) => ({'the client has its answer': pic.asks(client).answers?.length > 0});
 
@@ -213,7 +213,7 @@ export const BEATS = {
   'multi-paxos.accepts': (...all) => BEATS.confirmations(...all),
   'multi-paxos.asks': ({node, ballot}, pic) => ({'that is its ballot': equal(pic.state(node).ballot, ballot), 'it does not lead yet': !leads(pic, node)}),
   promises: ({ballot}, _, past) => ({'one has promised': past.sent(m => m.type === 'Promise' && equal(m.fields.ballot, ballot))}),
-  'zab.looks': ({node}, pic, past) => ({'it has voted for itself': past.sent(m => m.src === node && m.fields.leader === node), 'no election is over': !pic.running.some(({id, s}) => s.role === 'leading' && s.phase === 'broadcast' && pic.near(id).includes(node) && s.currentEpoch > past.began.state(node).currentEpoch)}),
+  'zab.looks': ({node}, pic, past) => ({'it has voted for itself': past.sent(m => m.src === node && m.fields.leader === node), 'no election is over': !pic.running.some(({id, s}) => s.role === 'leading' && s.phase === 'broadcast' && pic.near(id).includes(node) && s.currentEpoch > past.began.state(node).currentEpoch && !leads(past.before(), id))}),
   'zab.better': movesVote('id'),
   'zab.better.zxid': movesVote('zxid'),
   'zab.better.epoch': movesVote('epoch'),
@@ -282,7 +282,7 @@ export const BEATS = {
   'paxos.adopt.lower': ({node, value}, _, past) => ({'another has a higher ballot': highestReport(past.began.state(node)).value !== value}),
   'paxos.duel.next': (p, pic, past, {key}) => ({...BEATS['paxos.duel'](p, pic, past), ...(key.startsWith('beat.') && isNewInstance(p.first, past))}),
   'paxos.orphan': ({node}, pic) => ({'it is down': !pic.runs(node)}),
-  'paxos.orphan.chosen': ({node, value, have}, pic) => ({'it is down': !pic.runs(node), 'that many have accepted it': pic.members.filter(id => pic.state(id).accepted?.value === value).length === have}),
+  'paxos.orphan.chosen': ({node, value, have}, pic) => ({'it is down': !pic.runs(node), 'that many have accepted it in one ballot': pic.all.some(({s: {accepted}}) => accepted?.value === value && pic.count(s => equal(s.accepted, accepted)) === have)}),
   'paxos.chosen': ({value, need = 1}, pic) => ({'a majority has accepted it': pic.count(s => s.accepted?.value === value) >= need}),
 
   'quorum.copies': ({node, count}, _, past) => ({'it has sent copies, unless it is the only replica': past.applied('coordinates-write').some(it => count === 1 && equal(it.replicas, [node])) || past.sent(m => m.src === node && m.type === 'StoreRequest')}),

@@ -16,8 +16,13 @@ export const situation = scene => situations(scene).map(told => countingVoters(s
 
 /** While servers disagree about the membership, timing decides whose majority counts. @param {Scene} scene */
 export function limits(scene) {
-  const known = scene.up.map(id => scene.state(id)).filter(s => lastIndex(s) && s.configuration).map(s => s.configuration);
-  const isChanging = known.some(({voters, oldVoters}) => oldVoters?.length || String(voters) !== String(known[0].voters));
+  const known = scene.up
+    .map(id => scene.state(id))
+    .filter(s => lastIndex(s) && s.configuration)
+    .map(s => s.configuration);
+  const isChanging = known.some(
+    ({voters, oldVoters}) => oldVoters?.length || String(voters) !== String(known[0].voters),
+  );
   return isChanging ? null : countingVoters(scene, majorityLimits(scene, votersOf(scene)));
 }
 

@@ -1,6 +1,6 @@
 /** What still works in a quorum store, and for whom. tests/judge/test_detours.py compares this with the simulator. */
 
-import {slowRule} from '../boards/quorum.js';
+import {slowRule} from '../versions.js';
 import {CALM, TURN, absent, stuckIn, tell, withSlots} from './telling.js';
 
 /** @import {Scene} from './scene.js' */
