@@ -22,6 +22,7 @@ test('observers do not count, even while they look for a leader', () => {
 });
 
 test('in Paxos only acceptors count', () => {
+  assert.deepEqual(strength(paxos, {acceptors: null}, {}, IDS.slice(2)), {have: 3, of: 5, isEnough: true});
   assert.deepEqual(strength(paxos, {acceptors: IDS.slice(0, 3)}, {}, IDS.slice(2)), {have: 1, of: 3, isEnough: false});
 });
 

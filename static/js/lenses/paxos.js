@@ -23,7 +23,7 @@ export default base => ({
   decides: true,
   voters: states => base.described.options?.acceptors?.length || states.length,
   isVoter(id) {
-    const {acceptors = []} = base.described.options ?? {};
+    const acceptors = base.described.options?.acceptors ?? [];
     return !acceptors.length || acceptors.includes(id);
   },
   /** A node that has not heard of the board's decree has no value in it. */
