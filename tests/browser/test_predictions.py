@@ -136,6 +136,8 @@ def test_a_crashed_leaders_answer_was_sent_before_the_crash(open_page, served):
     crash(lead, "n1")
     for name in ("Let the class predict", "Reveal", "Next sentence"):
         lead.get_by_role("button", name=name, exact=True).first.click()
+    expect(lead.locator(".caption-words:visible")).to_contain_text("still reaches")
+    lead.get_by_role("button", name="Next sentence", exact=True).first.click()
     expect(lead.locator(".caption-words:visible")).to_contain_text("sent its answer before it crashed")
 
 

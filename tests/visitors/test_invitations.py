@@ -280,7 +280,7 @@ def test_in_a_partition_the_old_leader_can_be_asked_and_commits_nothing(
 @pytest.mark.parametrize("service", ["2pc", "3pc"])
 def test_a_press_that_waits_in_vain_says_so_and_hides_no_repair(browser: Browser, service: str) -> None:
     visitor = settled_visitor(browser, service)
-    label = "Let one vote no"
+    label = {"2pc": "Let one vote no", "3pc": "Crash the coordinator after preCommit"}[service]
     visitor.look("Crash the coordinator after the votes")
     visitor.look_for(0.5)
     visitor.aim_at(label)

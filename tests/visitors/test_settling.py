@@ -134,10 +134,11 @@ def test_each_client_that_waited_gets_its_result(browser: Browser) -> None:
     check(it)
 
 
-def test_a_client_that_keeps_waiting_is_named(browser: Browser) -> None:
-    it = after(browser, "raft", ["crash n1", "request c2 put x 1"])
+def test_each_client_that_keeps_waiting_is_named(browser: Browser) -> None:
+    it = after(browser, "raft", ["crash n1", "request c1 put y 1", "request c2 put x 1"])
     it.do(("node.crash", "n2"))
     assert "conclusion.no-answer" in it.beats
+    assert all(any(client in said for said in it.visitor.said[-3:]) for client in ("c1", "c2"))
     check(it)
 
 

@@ -35,7 +35,8 @@ const USUAL_BEATS = 6,
 /** After the last sentence of a scenario's script, the picture runs on for this virtual time. */
 const AFTER_SENTENCE_US = 250_000;
 /** A lens may propose any number of cues, but the room takes only 24 beats in one story. */
-const MOST_CUES = 19;
+const MOST_CUES = 17,
+  MOST_UNANSWERED = 3;
 
 /** @param {Lens} lens @param {Stretch} stretch @param {Experiment} [experiment] the action with which it begins @returns {Story} */
 export function direct(lens, stretch, experiment) {
@@ -51,7 +52,8 @@ export function direct(lens, stretch, experiment) {
   const answers = early
     .filter(isUntold)
     .map(({key, params}) => ({from: answer?.time ?? time, key, params, phase: 'result', txn: params.txn}));
-  const told = [...(own ?? plainStory(run).filter(({from}) => from < run.end)), ...answers];
+  const isOnTheWay = (/** @type {Cue} */ {from, key}) => from < run.end && conclusion.every(it => it.key !== key);
+  const told = [...(own ?? plainStory(run).filter(isOnTheWay)), ...answers];
   const middle = withLooseEnds(withSurprises(told, run, experiment.began), run, asker);
   const end = Math.min(run.end, Math.max(time, ...middle.map(({from, to = from}) => to + 1)));
   const isOpened = own && experiment.asks.length > 0 && told.includes(middle[0]) && middle[0].from === experiment.began;
@@ -60,7 +62,7 @@ export function direct(lens, stretch, experiment) {
     : [lastAnswer(experiment, run) ?? openingOf(question, experiment, middle[0] ?? {from: end})];
   const {client, txn} = middle.at(-1) ?? {};
   const ending = {from: end, phase: 'result', client};
-  const closing = [...(settled ? unanswered(whole, asker).slice(0, 1) : []), ...conclusion]
+  const closing = [...(settled ? unanswered(whole, asker).slice(0, MOST_UNANSWERED) : []), ...conclusion]
     .filter(one => isUntold(one) && !early.includes(one))
     .map(({key, params, isSummary, slots}) => ({...ending, key, params, isSummary, slots, txn: params.txn ?? txn}));
   const next = conclusion.flatMap(one => one.next || []);

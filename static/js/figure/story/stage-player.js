@@ -116,7 +116,12 @@ export class StagePlayer extends Player {
 /** Side by side, one stage's sentence can last through several beats. It is read in the first.
  * @param {Beat} beat @param {Beat} [before] */
 const newNarrations = ({narrations = {}}, before) =>
-  Object.entries(narrations).filter(([service, {from, key, event}]) => {
+  Object.entries(narrations).filter(([service, {from, key, event, params}]) => {
     const earlier = before?.narrations?.[service];
-    return earlier?.from !== from || earlier.key !== key || earlier.event !== event;
+    return (
+      earlier?.from !== from ||
+      earlier.key !== key ||
+      earlier.event !== event ||
+      earlier.params.client !== params.client
+    );
   });
