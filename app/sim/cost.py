@@ -139,7 +139,9 @@ class Ledger:
             self.work[e.seq], self.depth[e.seq] = ordered, ordered.hops
         if rule.decides and key not in self.decisions and not (rule.upto and self.is_past(value)):
             decision = Decision(value, rule.mark, e, self.work.get(e.seq), self.depth.get(e.seq, 0), {})
-            decision.knew = ({ordered.origin.node: 0} if ordered else {}) | {e.node: decision.delays}
+            if ordered:
+                decision.knew[ordered.origin.node] = 0
+            decision.knew[e.node] = decision.delays
             self.decisions[key] = decision
             self.open.append(decision)
         told = [d for d in self.open if d.value == value or (rule.upto and d.value <= value)]
