@@ -1,6 +1,7 @@
-# make run    set up what is needed and serve        make test       a test of everything, and samples of the sweeps
-# make class  the same, and let phones in            make test-long  all tests that `make test` leaves out
-# make quick  the tests that catch most, without browsers and servers
+# make run    set up what is needed and serve        make test       the basic tests: they need only Chromium
+# make class  the same, and let phones in            make test-ci    what CI adds: it installs browsers and servers
+# make test-long  all other tests; AREA="teach rooms" or SHARD=2/4 runs a part
+# make quick  the basic tests that catch most, without a browser
 # make check  style and types                        make bench  measure, and print ratios
 # make lock   resolve the lock files anew            make clean  forget what make made
 # make site   write the static site into build/site; SITE_ADDRESS and SITE_REPORTS_TO are optional
@@ -14,13 +15,14 @@ LOCKED := install --quiet --no-compile --require-hashes -r
 # The locked pip takes half the time of the one that comes with Python 3.11, and comes quickest by that one itself.
 FIRST_PIP = $(PYTHON) -m pip --python $(BIN)/python --disable-pip-version-check --no-input $(LOCKED) requirements-build.lock
 WORKERS ?= auto
-ORDER  := $(if $(SHUFFLE),--shuffle $(SHUFFLE))
+PYTEST := $(BIN)/python -m pytest -n $(WORKERS) --dist worksteal $(if $(SHUFFLE),--shuffle $(SHUFFLE))
+PART   := $(addprefix tests/,$(AREA)) $(if $(SHARD),--shard $(SHARD))
 
 # Some machines forbid it. Then each of the hundred processes of a test run would compile all packages again.
 unexport PYTHONDONTWRITEBYTECODE
 
 .DEFAULT_GOAL := run
-.PHONY: setup setup-dev run class site test test-long quick pythons test-zookeeper test-kazoo test-image check types-js bench lock clean
+.PHONY: setup setup-dev run class site test test-ci test-long quick pythons test-zookeeper test-kazoo test-image check types-js bench lock clean
 
 setup: $(VENV)/.stamp-run
 setup-dev: $(VENV)/.stamp-dev
@@ -57,19 +59,19 @@ site: setup-dev
 	@$(BIN)/quorumscope site build/site $${SITE_ADDRESS:+--address "$$SITE_ADDRESS"} $${SITE_REPORTS_TO:+--reports-to "$$SITE_REPORTS_TO"}
 
 test: setup-dev
-	@$(BIN)/python -m tests.needs
-	@$(BIN)/python -m pytest -n $(WORKERS) --dist worksteal -m "not slow" $(ORDER)
+	@$(BIN)/python -m tests.needs basic
+	@$(PYTEST) --suite basic $(PART)
 
-test-long: setup-dev
+test-ci test-long: test-%: setup-dev
 	@$(BIN)/python -m tests.needs
-	@$(BIN)/python -m pytest -n $(WORKERS) --dist worksteal -m slow $(ORDER) $(if $(MINUTES),--minutes $(MINUTES))
+	@$(PYTEST) --suite $* $(PART)
 
 # No browser, no servers, no real clients: protocols with their recorded runs, texts, docs, and how the house is built.
 QUICK := $(addprefix tests/, protocols sim check/explore check/history quorum learn released/test_runs.py \
          teach/classes/test_reduce.py teach/classes/test_class_lesson.py \
          test_bundles.py test_catalogues.py test_docs.py test_imports.py test_terms.py)
 quick: setup-dev
-	@$(BIN)/python -m pytest -n $(WORKERS) --dist worksteal -m "not browser and not slow" $(QUICK)
+	@$(PYTEST) --suite basic $(QUICK)
 
 pythons: setup-dev
 	@$(BIN)/python -m tests.pythons

@@ -23,12 +23,14 @@ from app.rooms.hub import GARBAGE
 from app.work import process
 from app.work.process import WorkerProcess
 from tests.isolation import protocols_restored
-from tests.lanes import in_lanes
 from tests.needs import look_everywhere, need, report
 from tests.postgresql import Postgresql, shared
+from tests.progress import Progress
 from tests.second_tries import SecondTries
 
 ROOT = Path(__file__).parents[1]
+MAX_WORKERS = 8
+"""Each collects all tests, and may start a browser and a server."""
 os.environ["QUORUMSCOPE_DATABASE"] = ":memory:"
 # Some machines forbid it. Then each of the hundred processes of a run would compile all packages again.
 sys.dont_write_bytecode = False
@@ -94,21 +96,17 @@ def postgresql(common_folder: Path) -> Iterator[Postgresql]:
         yield running
 
 
-@pytest.hookimpl(optionalhook=True)
-def pytest_xdist_auto_num_workers(config: pytest.Config) -> int:
-    """Tests of a browser or a real client often wait: with them, there are more workers than processors."""
-    processors = os.cpu_count() or 1
-    return processors if "not browser" in config.option.markexpr else 2 * processors + 1
-
-
-@pytest.hookimpl(trylast=True)
-def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
-    if beside := getattr(config, "workerinput", None):
-        items[:] = in_lanes(items, beside["workercount"], keep_order=config.getoption("shuffle") is not None)
+@pytest.hookimpl(wrapper=True, optionalhook=True)
+def pytest_xdist_auto_num_workers(config: pytest.Config) -> Generator[None, int, int]:
+    """One worker for each processor, and two in the suites that often wait for browsers and servers."""
+    processors = yield
+    return min(MAX_WORKERS, processors if config.getoption("suite") in (None, "basic") else 2 * processors)
 
 
 def pytest_configure(config: pytest.Config) -> None:
     config.pluginmanager.register(SecondTries())
+    if config.getoption("numprocesses"):
+        config.pluginmanager.register(Progress())
 
 
 def pytest_collection_finish() -> None:

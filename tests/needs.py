@@ -1,8 +1,8 @@
 """The programs that tests need beside the locked packages.
 
-`make test` installs those that are missing from the distribution, where it may do so without a password.
-Elsewhere `sudo .venv/bin/python -m tests.needs` does the same. A test whose program is not here is skipped,
-and the last line of the run says so. In continuous integration it fails.
+`python -m tests.needs` installs those that are missing from the distribution, where it may do so without a
+password, and with `basic` only Chromium. A test whose program is not here is skipped, and the last line of
+the run says so. In continuous integration it fails.
 """
 
 from __future__ import annotations
@@ -15,7 +15,6 @@ import subprocess
 import sys
 import tempfile
 from collections.abc import Callable, Iterable
-from contextlib import AbstractContextManager, nullcontext
 from functools import cache
 from pathlib import Path
 from typing import NamedTuple
@@ -95,6 +94,8 @@ NEEDS = {
     "PostgreSQL": Need(postgresql_programs, ("postgresql",), is_service=True),
     "pgbouncer": Need(has("pgbouncer"), ("pgbouncer",), is_service=True),
 }
+BASIC = ("Playwright's driver", "Chromium")
+"""All that `make test` needs."""
 
 
 def look_everywhere() -> None:
@@ -123,8 +124,9 @@ def report(reasons: Iterable[str]) -> str:
         return ""
     tests = "1 test" if len(lacking) == 1 else f"{len(lacking)} tests"
     names = ", ".join(name for name in NEEDS if name in lacking)
+    command = f"{COMMAND} basic" if set(lacking) <= set(BASIC) else COMMAND
     how = (
-        f"This installs what is missing: {COMMAND}" if shutil.which("apt-get") else "Install what is missing."
+        f"This installs what is missing: {command}" if shutil.which("apt-get") else "Install what is missing."
     )
     return f"{tests} did not run, for lack of {names}. {how}"
 
@@ -132,28 +134,17 @@ def report(reasons: Iterable[str]) -> str:
 # -- installing ----------------------------------------------------------------------------------------------
 
 
-def main() -> None:
+def main(names: Iterable[str]) -> None:
     """Install what is missing, as far as that can be done here without a question."""
     look_everywhere()
-    missing = [name for name in NEEDS if not is_here(name)]
-    root = _root()
-    if missing and root is not None and shutil.which("apt-get"):
+    missing = [name for name in names if not is_here(name)]
+    if missing and shutil.which("apt-get") and (root := _root()) is not None:
         print(f"Installing what tests need and this machine lacks: {', '.join(missing)} …", flush=True)
-        with _compiling():
-            _install(root, [NEEDS[name] for name in missing])
+        _install(root, [NEEDS[name] for name in missing])
         is_here.cache_clear()
     if not is_here("Chromium") and is_here("Playwright's driver"):
         print("Downloading a Chromium for the tests …", flush=True)
         download()
-
-
-def _compiling() -> AbstractContextManager[object]:
-    """Start `tests.compiling`, and wait for it at the end. What fails there, the tests will report. Under
-    `sudo` it would leave files of root in the user's clone."""
-    if "SUDO_USER" in os.environ:
-        return nullcontext()
-    unheard = subprocess.DEVNULL
-    return subprocess.Popen([sys.executable, "-m", "tests.compiling"], stdout=unheard, stderr=unheard)
 
 
 def _root() -> list[str] | None:
@@ -220,4 +211,4 @@ def _run(command: list[str], cwd: str | None = None) -> bool:
 
 
 if __name__ == "__main__":
-    main()
+    main(BASIC if sys.argv[1:] == ["basic"] else NEEDS)

@@ -1,7 +1,7 @@
-"""How a rule is tried on many inputs, and how `make test` and `make test-long` share the work.
+"""How a rule is tried on many inputs, and how a sample of them is chosen.
 
-`make test-long` runs the tests that are marked `slow`, and `make test` all others. Plain `pytest FILE` runs
-both kinds, and `-m "not slow"` leaves the slow ones out.
+`make test-long` runs the tests that are marked `slow`, and `make test` or CI the others (tests/suites.py).
+Plain `pytest FILE` runs both kinds.
 
     @pytest.mark.slow                                           # the whole test is for `make test-long`
     @pytest.mark.parametrize("name", sampled(LESSONS, 2))       # a test for each input, all but two slow

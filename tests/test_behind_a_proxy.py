@@ -19,7 +19,7 @@ from tests.serving import PATIENCE, Member, Served, hosting, http_client, servin
 ROOT = Path(__file__).parent.parent
 MANUAL = (ROOT / "docs/deployment.md").read_text(encoding="utf-8")
 PREFIX = "/quorumscope"
-pytestmark = [pytest.mark.flaky(retries=1), pytest.mark.early]
+pytestmark = pytest.mark.flaky(retries=1)
 
 
 def examples(language: str) -> list[str]:

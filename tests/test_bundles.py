@@ -43,6 +43,7 @@ def test_modules_import_each_other_in_no_circle() -> None:
     assert len(list(TopologicalSorter(graph).static_order())) >= len(MODULES)
 
 
+@pytest.mark.ci
 def test_imports_are_found_in_the_text() -> None:
     """Without reading it as a program, as `closure` does."""
     assert [name for name in MODULES if names_with_imports([name]) != closure([name]).keys()] == []
@@ -194,6 +195,7 @@ def _rules(styles: str) -> list[str]:
     return [re.sub(r"\s|(?<![\w.])0(?=\.\d)", "", text).replace(";}", "}") for text in texts]
 
 
+@pytest.mark.ci
 def test_what_modules_fetch_later_is_found_in_their_text() -> None:
     assert fetched_later() == {*_fetchers()}
 
@@ -233,6 +235,7 @@ def test_a_minified_program_does_the_same(tmp_path: Path) -> None:
     assert results([minify(body.encode()).decode() for body in SPACE_MATTERS]) == results(SPACE_MATTERS)
 
 
+@pytest.mark.ci
 @for_each("name", MODULES)
 def test_a_minified_module_has_the_same_syntax_tree(name: str) -> None:
     it = module(name)

@@ -90,6 +90,8 @@ def test_chinese_is_chinese() -> None:
 def refusals() -> Iterator[tuple[Path, str, set[str] | None]]:
     """Every `Refused("code", …)` in the source; None for parameters that only the run knows."""
     for path in sorted((ROOT / "app").rglob("*.py")):
+        if b"Refused(" not in path.read_bytes():
+            continue
         for node in ast.walk(syntax_tree(path)):
             if not (isinstance(node, ast.Call) and getattr(node.func, "id", "") == "Refused" and node.args):
                 continue

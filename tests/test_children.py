@@ -45,6 +45,7 @@ def test_python_is_started_in_one_place() -> None:
     named = {
         file.relative_to(ROOT).as_posix()
         for file in (ROOT / "app").rglob("*.py")
+        if b"sys.executable" in file.read_bytes()
         for node in ast.walk(syntax_tree(file))
         if isinstance(node, ast.List | ast.Tuple) and node.elts
         if ast.unparse(node.elts[0]) == "sys.executable"

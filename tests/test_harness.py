@@ -1,4 +1,4 @@
-"""The order of tests, their second tries, their time limit, and what they leave behind."""
+"""The order of tests, their second tries, their suites, and what they leave behind."""
 
 import re
 import subprocess
@@ -11,6 +11,8 @@ from app.custom_protocols.shelf import add_own, is_custom
 from app.texts import as_json
 from protocols.registry import PROTOCOLS
 from tests.isolation import protocols_restored
+from tests.progress import Progress
+from tests.suites import SUITES
 
 ROOT = Path(__file__).parents[1]
 CONFTEST = """
@@ -51,33 +53,47 @@ def test_second_tries_are_named_and_eleven_fail_a_run(
     assert "too early" in done.stdout
 
 
-TAKES_AN_HOUR = """
+KINDS = """
 import pytest
 
-@pytest.mark.parametrize("n", range(6))
-def test_it(n, request):
-    if n == {}:
-        plugins = request.config.pluginmanager.get_plugins()
-        next(it for it in plugins if hasattr(it, "left_out")).end -= 3600
+def test_plain(): ...
+def test_database(postgresql): ...
+@pytest.mark.parametrize("kind", ["postgresql"])
+def test_parameter(kind): ...
+@pytest.mark.basic
+def test_basic(): ...
+@pytest.mark.ci
+def test_ci(): ...
+@pytest.mark.slow
+def test_slow(): ...
 """
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize(("last", "workers", "code"), [(5, 0, 0), (2, 1, 0), (1, 0, 1), (1, 1, 1)])
-def test_what_has_no_time_is_named_and_more_than_half_fails_a_run(tmp_path, last, workers, code):
-    (tmp_path / "test_a.py").write_text(TAKES_AN_HOUR.format(last), encoding="utf-8")
-    done = run(tmp_path, "-p", "tests.time_limit", "--minutes=30", f"--numprocesses={workers}")
-    assert (done.returncode, f"{last + 1} passed" in done.stdout) == (code, True), done.stdout
-    assert re.findall(r"NOT RUN \S*test_a.py: (\d)", done.stdout) == [str(5 - last)][: 5 - last]
+@pytest.mark.ci
+def test_each_test_is_in_one_suite_and_one_shard(tmp_path):
+    for name in ("sim", "browser", "released"):
+        (tmp_path / "tests" / name).mkdir(parents=True)
+        (tmp_path / "tests" / name / f"test_{name}.py").write_text(KINDS, encoding="utf-8")
+
+    def chosen(*options):
+        listed = run(tmp_path, "-p", "tests.suites", "--collect-only", *options).stdout
+        return sorted(map(" ".join, re.findall(r"test_(\w+)\.py::test_(\w+)", listed)))
+
+    basic, ci, long = (chosen("--suite", name) for name in SUITES)
+    assert basic == ["browser basic", "released basic", "released plain", "sim basic", "sim plain"]
+    assert long == ["browser slow", "sim slow"]
+    assert len({*basic, *ci, *long}) == len(basic + ci + long) == 18
+    shards = [chosen("--suite=ci", f"--shard={k}/3") for k in (1, 2, 3)]
+    assert sorted(it for shard in shards for it in shard) == ci not in shards
+    assert chosen("--suite=long", "-m", "not browser") == ["sim slow"]
 
 
-@pytest.mark.slow
-def test_a_test_that_has_begun_in_time_gets_its_second_try(tmp_path):
-    late = "    import time; time.monotonic = lambda now=time.monotonic: now() + 3600\n    tried.add(n)"
-    source = FAILS_ONCE.format(1).replace("    tried.add(n)", late)
-    (tmp_path / "test_a.py").write_text(source, encoding="utf-8")
-    done = run(tmp_path, "-p", "tests.time_limit", "--minutes=30")
-    assert (done.returncode, "SECOND TRY" in done.stdout) == (0, True), done.stdout
+def test_a_long_run_says_what_it_is_doing():
+    progress = Progress()
+    for test in ("a.py::one", "b.py::two"):
+        progress.pytest_runtest_logstart(test)
+    progress.pytest_runtest_logfinish("a.py::one")
+    assert progress.describe(9) == "1 of 9 done. Running: b.py"
 
 
 @pytest.mark.slow

@@ -24,7 +24,8 @@ from app.sim.config import read_config
 from app.sim.timeline import Timeline
 from tests.serving import PATIENCE, Member, http_client
 
-pytestmark = pytest.mark.early
+pytestmark = pytest.mark.ci
+
 
 ROOT = Path(__file__).parent.parent
 LOAD = {"clients": 1, "speed": 0.2, "script": [{"at": "0ms", "do": ["load c1 40ms"]}]}

@@ -19,6 +19,7 @@ AS_PRINTED = doctest.ELLIPSIS | doctest.NORMALIZE_WHITESPACE
 MODULES = ("quorumscope", *(f"app.python_api.{name}" for name in ("runs", "events", "moment", "history")))
 
 
+@pytest.mark.ci
 @pytest.mark.usefixtures("registry")
 def test_its_page_is_true() -> None:
     found = doctest.testfile(str(ROOT / "docs/python.md"), module_relative=False, optionflags=AS_PRINTED)

@@ -1,5 +1,7 @@
 """Without a program that it needs, a test does not run, and whoever runs the tests is told how to get it."""
 
+from functools import cache
+
 import pytest
 
 from tests import needs
@@ -27,3 +29,14 @@ def test_the_last_line_says_how_many_tests_did_not_run_and_what_brings_them(
         "2 tests did not run, for lack of Firefox, nginx. This installs what is missing: "
         "sudo .venv/bin/python -m tests.needs"
     )
+
+
+def test_the_basic_tests_install_only_chromium(monkeypatch):
+    installed = []
+    monkeypatch.setattr(needs, "is_here", cache(lambda name: False))
+    monkeypatch.setattr(needs.shutil, "which", lambda program: program)
+    monkeypatch.setattr(needs, "_root", list)
+    monkeypatch.setattr(needs, "_install", lambda root, missing: installed.extend(missing))
+    needs.main(needs.BASIC)
+    assert [it.packages for it in installed] == [("libatomic1",), ("chromium-headless-shell",)]
+    assert needs.report(["Skipped: lacks Chromium"]).endswith("tests.needs basic")

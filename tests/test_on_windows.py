@@ -2,6 +2,7 @@
 
 import os
 import re
+import shutil
 import socket
 import subprocess
 import sys
@@ -15,7 +16,8 @@ import pytest
 from tests.serving import PATIENCE
 from tests.test_program import ROOT, printed, program
 
-pytestmark = pytest.mark.early
+pytestmark = pytest.mark.ci
+
 
 THERE = os.environ | {"PYTHONPATH": f"{ROOT}/tests/windows:{ROOT}"}
 
@@ -102,9 +104,12 @@ def test_a_checkout_has_the_same_bytes(tmp_path: Path) -> None:
     """Git as installed there ends every line with \\r\\n, and hashes would no longer fit."""
     files = ["requirements.lock", "static/vendor/lit-html/lit-html.js"]
     git = ["git", "-c", "core.autocrlf=true"]
-    if subprocess.run(
-        [*git, "ls-files", "--error-unmatch", *files], cwd=ROOT, capture_output=True
-    ).returncode:
+    if (
+        not shutil.which("git")
+        or subprocess.run(
+            [*git, "ls-files", "--error-unmatch", *files], cwd=ROOT, capture_output=True
+        ).returncode
+    ):
         pytest.skip("this is no checkout")
     subprocess.run([*git, "checkout-index", f"--prefix={tmp_path}/", *files], cwd=ROOT, check=True)
     for file in files:

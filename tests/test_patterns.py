@@ -17,6 +17,8 @@ RISKY = (codes.BRANCH, codes.MAX_REPEAT, codes.MIN_REPEAT, codes.ASSERT, codes.A
 
 def patterns(file: Path) -> Iterator[str]:
     """Yield the texts of a module that may be regular expressions with possessive repetitions."""
+    if not POSSESSIVE.search(file.read_text(encoding="utf-8")):
+        return
     for node in ast.walk(ast.parse(file.read_bytes())):
         if isinstance(node, ast.JoinedStr):
             text = "".join(str(it.value) if isinstance(it, ast.Constant) else "1" for it in node.values)

@@ -23,6 +23,8 @@ from app.sim.previews import preview, scenario_run
 from protocols.registry import PROTOCOLS
 from tests.sweeping import sampled
 
+pytestmark = pytest.mark.ci
+
 SVG = "{http://www.w3.org/2000/svg}"
 KEY = re.compile(r"\b(?:role|message|note|stage|situation|rule|panels)\.[a-z]")
 

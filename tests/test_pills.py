@@ -18,6 +18,8 @@ from app.texts import catalogue
 from tests.judge.runs import NODE
 from tests.sweeping import sampled
 
+pytestmark = pytest.mark.ci
+
 SCENARIO = """
 protocols = ["raft"]
 nodes = 5

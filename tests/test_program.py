@@ -25,8 +25,6 @@ from app.terminal import suit_terminal
 from tests.serving import PATIENCE, Member, read_answer, serving, wait_until
 from tests.sweeping import sampled
 
-pytestmark = pytest.mark.early
-
 ROOT = Path(__file__).parent.parent
 
 
@@ -123,6 +121,7 @@ def test_links_begin_with_the_address_that_people_know() -> None:
         assert "connect to quorum.example.org:" in running.stdout.readline()
 
 
+@pytest.mark.ci
 def test_one_option_lets_phones_in() -> None:
     """The QR code leads to this computer's address in the network, also from a page opened at 127.0.0.1."""
     assert own_address(towards="127.0.0.1") == "127.0.0.1"
@@ -257,6 +256,7 @@ def test_a_named_file_that_cannot_be_used_is_one_sentence(
     assert damaged.startswith(".quorumscope/quorumscope.db is damaged, or no database at all")
 
 
+@pytest.mark.ci
 def test_where_nothing_can_be_kept_and_nobody_asked_for_it_it_runs_without(tmp_path: Path) -> None:
     (tmp_path / ".quorumscope").write_text("")
     environment = {k: v for k, v in os.environ.items() if k != "QUORUMSCOPE_DATABASE"}

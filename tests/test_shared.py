@@ -26,8 +26,6 @@ from tests.serving import PATIENCE, Member, Served, http_client, serving, wait_u
 from tests.storage.cable import Cable
 from tests.test_killed import LOAD, ROOT, Process, five_free_ports, process
 
-pytestmark = pytest.mark.early
-
 COME_AGAIN = 1012
 PICTURE = re.compile(r'<div class="first-picture.*?</svg>.*?</div></div>', re.DOTALL)
 """A page has it if it is drawn in time."""

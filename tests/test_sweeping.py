@@ -27,6 +27,7 @@ def test_for_each(letter, n, tmp_path):
 """
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(
     ("marks", "tried"), [("not slow", "a2 b0 b2 c0 d0"), ("slow", "a1 a3 b1 b3 c1 c2 d1 d2")]
 )

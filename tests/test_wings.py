@@ -9,6 +9,8 @@ import pytest
 from app.server import wings
 from tests.serving import serving
 
+pytestmark = pytest.mark.ci
+
 ROOT = Path(__file__).parent.parent
 CORE_ALONE = """
 import sys

@@ -5,6 +5,7 @@ import signal
 import subprocess
 import sys
 from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import httpx
 import pytest
@@ -15,14 +16,14 @@ from tests.serving import PATIENCE, serving
 from tests.test_killed import ROOT
 from tests.test_shared import patiently
 
-pytestmark = pytest.mark.early
 
-
-def test_the_worker_that_runs_a_room_gets_the_connection_itself(
-    postgresql: Postgresql, tmp_path: Path
-) -> None:
+def test_the_worker_that_runs_a_room_gets_the_connection_itself(postgresql: Postgresql) -> None:
     chosen = {"database": postgresql.new_database(), "lease_seconds": 60, "live": False}
-    with serving(beside=tmp_path, **chosen) as here, serving(beside=tmp_path, **chosen) as there:
+    with (
+        TemporaryDirectory() as folder,  # `tmp_path` can be too long for the path of a socket
+        serving(beside=Path(folder), **chosen) as here,
+        serving(beside=Path(folder), **chosen) as there,
+    ):
         made = here.make()
         with there.enter(made["id"], token=made["token"]) as member:
             assert member.hear("welcome")["room"]["mine"]

@@ -16,7 +16,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 120
+    timeout-minutes: 90
     # tests/needs.py installs browsers and servers by their Debian names, some of which Ubuntu lacks.
     container:
       image: python:3.11-bookworm
@@ -27,4 +27,4 @@ jobs:
         with:
           persist-credentials: false
       # Firefox refuses to run as root in a home folder that root does not own.
-      - run: HOME=/root CI_MINUTES=110 .ci/run
+      - run: HOME=/root .ci/run

@@ -13,8 +13,6 @@ from tests.browser.pages import QUIET, open_layers, show
 from tests.browser.spoken import FOCUS_FAULT, LISTENING, wait_to_hear
 from tests.serving import Served
 
-pytestmark = pytest.mark.browser
-
 
 def with_writes(served: Served, count: int) -> Room:
     room = room_at(served, 600)

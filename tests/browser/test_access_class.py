@@ -264,6 +264,7 @@ def test_a_detour_from_a_revealed_question_is_told_in_order_at_400_percent(open_
     ]
 
 
+@pytest.mark.slow
 def test_only_the_button_takes_a_student_out_of_the_class(open_page, served):
     held = on_lesson(open_page, served, "raft-election", "votes")
     lead, ada = held.lead, held.phone("Ada", script=LISTENING)
@@ -283,6 +284,7 @@ def test_only_the_button_takes_a_student_out_of_the_class(open_page, served):
     expect(ada.get_by_role("button", name="Back to the class")).to_have_accessible_description("")
 
 
+@pytest.mark.slow
 def test_space_scrolls_a_students_page_and_says_nothing_of_a_driver(open_page, make_room):
     ada = on_room(open_page, make_room()).phone("Ada")
     ada.set_viewport_size(LAPTOP_MAGNIFIED)
@@ -291,6 +293,7 @@ def test_space_scrolls_a_students_page_and_says_nothing_of_a_driver(open_page, m
     ada.wait_for_function("() => scrollY > 100")
 
 
+@pytest.mark.slow
 def test_the_top_bar_of_a_student_who_explores_fits_a_narrow_phone(open_page, served):
     ada = on_lesson(open_page, served, "did-it-happen", "three-copies").phone("Ada")
     ada.set_viewport_size({"width": 360, "height": 740})
@@ -299,6 +302,7 @@ def test_the_top_bar_of_a_student_who_explores_fits_a_narrow_phone(open_page, se
     expect(ada.get_by_role("switch", name="Details")).to_be_in_viewport(ratio=1)
 
 
+@pytest.mark.slow
 def test_page_down_scrolls_and_keeps_a_student_in_the_class(open_page, served):
     held = on_lesson(open_page, served, "raft-election", "votes")
     lead, ada = held.lead, held.phone("Ada")
@@ -404,6 +408,7 @@ def test_a_teacher_extends_the_homework_of_one_student(open_page, served):
     check_reflow(lead)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("button", "form"), [(".k-name", ".k-rename"), (".k-ask", ".k-write")])
 def test_escape_closes_a_students_form(open_page, served, button, form):
     ada = on_lesson(open_page, served, "raft-election", "votes").phone("Ada")
@@ -414,6 +419,7 @@ def test_escape_closes_a_students_form(open_page, served, button, form):
     expect(ada.locator(button)).to_be_focused()
 
 
+@pytest.mark.slow
 def test_a_student_who_follows_is_not_told_of_being_behind(open_page, served):
     held = on_lesson(open_page, served, "raft-election", "votes")
     ada = held.phone("Ada", script=LISTENING)

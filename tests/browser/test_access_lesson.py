@@ -11,8 +11,6 @@ from tests.browser.pages import settled
 from tests.browser.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
 from tests.browser.test_lessons import RAFT, card, lesson, to_the_end
 
-pytestmark = pytest.mark.browser
-
 RESULTS_ONLY = f"{LISTENING}; localStorage['quorumscope.announce'] = 'result';"
 
 

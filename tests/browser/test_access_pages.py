@@ -5,8 +5,6 @@ from playwright.sync_api import expect
 
 from tests.browser.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
 
-pytestmark = pytest.mark.browser
-
 PAGES = (
     *("/", "/protocols", "/lessons", "/lessons/2pc-blocks/text", "/foundations", "/models", "/cap"),
     *("/compare", "/museum", "/tools", "/glossary", "/manual", "/manual/accessibility", "/logs"),

@@ -11,7 +11,6 @@ from tests.browser.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken,
 from tests.browser.test_looks import nothing_serious_in_any_theme
 from tests.browser.test_practice import answer, key_of
 
-pytestmark = pytest.mark.browser
 SITTING = "JSON.parse(sessionStorage['quorumscope.exam.sitting'])"
 
 

@@ -10,7 +10,7 @@ from tests.browser.moves import to_whole_room
 from tests.browser.spoken import LISTENING, MAGNIFIED, wait_to_hear
 from tests.browser.test_lessons import RAFT, lesson
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 def test_a_lesson_that_is_stepped_by_shortcuts_shows_its_words(open_page: OpenPage) -> None:

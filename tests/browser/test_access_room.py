@@ -12,8 +12,6 @@ from tests.browser.lasting import room_at
 from tests.browser.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
 from tests.serving import Served
 
-pytestmark = pytest.mark.browser
-
 CRASHED = re.compile(r"\bcrashed\b")
 
 

@@ -9,7 +9,7 @@ from tests.browser.spoken import LISTENING, MAGNIFIED, spoken, wait_to_hear
 from tests.browser.test_lessons import lesson, to_the_end
 from tests.serving import Served
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 CHALLENGE = "zk-shell/same-again"
 

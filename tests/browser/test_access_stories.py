@@ -14,7 +14,7 @@ from tests.browser.spoken import LISTENING, spoken, wait_to_hear
 from tests.browser.test_quiet import open_quiet
 from tests.serving import Served
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 LAPTOP = (341, 192)
 """A window of 1366 by 768 at 400 %."""

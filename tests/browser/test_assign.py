@@ -17,7 +17,6 @@ from tests.teach.classes import held
 from tests.teach.classes.homework import ELECT, Homework, exercise_of
 from tests.teach.lti.platform import CLAIM, running
 
-pytestmark = pytest.mark.browser
 PHONE = (390, 844)
 
 

@@ -10,8 +10,6 @@ from tests.browser.pages import skip_to_result
 from tests.serving import Served
 from tests.zookeeper.live import eventually
 
-pytestmark = pytest.mark.browser
-
 BOTH = ["raft", "zookeeper", "quorum"]
 
 
@@ -60,6 +58,7 @@ def looks(page: Page) -> list[str]:
     return found
 
 
+@pytest.mark.basic
 def test_a_stale_read_takes_three_clicks_on_the_board(open_page: OpenPage, served: Served) -> None:
     room = Room(served, services=["quorum"], speed=0.2)
     page = open_page(room.driver, motion="reduce")

@@ -11,8 +11,6 @@ from tests.browser.conftest import PHONE, WIDE, OpenPage
 from tests.browser.pages import check_looks
 from tests.serving import Served
 
-pytestmark = pytest.mark.browser
-
 KEYS = re.compile(r"\b(?:home|pages|player|cap)\.[a-z0-9][\w.-]*|\{\w+\}")
 
 

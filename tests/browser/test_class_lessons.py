@@ -13,8 +13,6 @@ from tests.browser.pages import barriers, choose
 from tests.browser.test_access_class import press
 from tests.serving import Served
 
-pytestmark = [pytest.mark.browser, pytest.mark.early]
-
 
 @pytest.mark.slow
 def test_a_lesson_is_led_step_by_step_in_two_languages(open_page: OpenPage, served: Served) -> None:

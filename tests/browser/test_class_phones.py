@@ -7,7 +7,7 @@ from app.teach.classes.events import LEAD, Answer, Ask, End, Reveal, Share, Writ
 from app.texts import full_catalogue
 from tests.browser.held import on_plan, on_room
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 TEXTS = full_catalogue("en")
 SLEEPY = """{
   const sockets = [];

@@ -14,7 +14,7 @@ from tests.browser.pages import QUIET
 from tests.serving import Served
 from tests.teach.courses.term import LAB, Term, get
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 WALL = (1920, 1080)
 TIMERS = {"kind": "lesson", "minutes": 5, "lesson": "raft-election", "from": "timers", "to": "timers"}

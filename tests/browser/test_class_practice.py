@@ -20,7 +20,6 @@ def answer(held, phone, rule=""):
     expect(phone.get_by_text("Sent:")).to_be_visible()
 
 
-@pytest.mark.slow
 def test_a_round_its_run_and_a_second_round(open_page, make_room):
     held = on_room(open_page, make_room())
     lead, wall, phone = held.lead, held.projector(), held.phone("Ada")

@@ -13,8 +13,6 @@ from tests.browser.test_evening import LESSON, QUESTION, play_step
 from tests.serving import Served
 from tests.teach.classes.images import picture
 
-pytestmark = pytest.mark.browser
-
 
 def end(held: Held) -> None:
     held.lead.get_by_role("button", name="End the class").click()

@@ -12,8 +12,6 @@ from tests.browser.conftest import PHONE, OpenPage, Room
 from tests.browser.held import PAUSED, Held, on_room
 from tests.browser.pages import barriers
 
-pytestmark = [pytest.mark.browser, pytest.mark.early]
-
 
 @pytest.fixture
 def held(open_page: OpenPage, make_room: Callable[..., Room]) -> Callable[..., Held]:
@@ -50,6 +48,7 @@ def ask(lead: Page, question: str, kind: str = "Choices", choices: str = "") -> 
     lead.get_by_role("button", name="Ask", exact=True).click()
 
 
+@pytest.mark.basic
 def test_predict_then_reveal_with_a_lead_a_projector_and_two_phones(
     open_page: OpenPage, make_room: Callable[..., Room]
 ) -> None:

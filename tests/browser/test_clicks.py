@@ -11,8 +11,6 @@ from tests.browser.conftest import PHONE, WIDE, OpenPage, Room
 from tests.browser.lasting import room_at
 from tests.serving import Served
 
-pytestmark = pytest.mark.browser
-
 
 def circle(page: Page, node: str) -> tuple[float, float, float]:
     box = page.locator(f'[data-node="{node}"] .border').bounding_box()

@@ -12,8 +12,6 @@ from tests.browser.lasting import room_at
 from tests.browser.pages import dress, open_layers, said_of
 from tests.serving import Served
 
-pytestmark = pytest.mark.browser
-
 SEVEN = ["raft", "zookeeper", "quorum", "multi-paxos", "paxos", "2pc", "3pc"]
 SCRIPTS = Path(__file__).parents[2] / "static" / "js"
 

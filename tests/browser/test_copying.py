@@ -12,8 +12,6 @@ from tests.browser.lasting import room_at
 from tests.browser.pages import open_layers, room_of, show
 from tests.serving import Served, serving
 
-pytestmark = pytest.mark.browser
-
 PLAIN_HTTP = "delete Navigator.prototype.clipboard;"
 REFUSE = "Document.prototype.execCommand = () => false"
 """What a page is told that has copied: from now on its browser does not."""
@@ -29,7 +27,7 @@ def pasted(page: Page) -> str:
         (document.querySelector('dialog[open]') ?? document.body).append(field);
         field.focus();
     }""")
-    page.keyboard.press("Control+V")
+    page.keyboard.press("ControlOrMeta+V")
     found = page.locator("#paste").input_value()
     page.locator("#paste").evaluate("field => field.remove()")
     return found

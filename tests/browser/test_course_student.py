@@ -17,8 +17,6 @@ from tests.browser.test_workbench import PROMISE, START_MS, change
 from tests.serving import Served
 from tests.teach.courses.term import LAB, PLAN, SKILL, Term, in_days
 
-pytestmark = pytest.mark.browser
-
 LEVEL, LESSON = "answer-first", "2pc-blocks"
 QUESTION = {
     "ask": "choices", "text": "How many of <b>five</b> are a majority?", "choices": ["Two", "Three"],

@@ -30,7 +30,7 @@ BROKEN = {
 }
 """Lenses, and what the notice must say."""
 
-pytestmark = [pytest.mark.browser, pytest.mark.usefixtures("registry")]
+pytestmark = pytest.mark.usefixtures("registry")
 
 
 @contextmanager

@@ -10,8 +10,6 @@ from tests.browser.moves import address_of
 from tests.serving import Served
 from tests.sweeping import sampled
 
-pytestmark = pytest.mark.browser
-
 CASES = {
     "a room's script": ("/live", r"room-main\.js", ".invitation"),
     "what stands around a room": ("/live", r"/i18n/.*around", ".invitation"),

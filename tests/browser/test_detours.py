@@ -6,8 +6,6 @@ from playwright.sync_api import expect
 from tests.browser.held import CONTEXT, crash, on_lesson
 from tests.browser.test_predictions import expect_quiet, quieten
 
-pytestmark = pytest.mark.browser
-
 DELAY_COMMANDS = f"""() => {{
   const {{connection}} = {CONTEXT};
   const send = connection.command;
@@ -33,6 +31,7 @@ def at_first_sentence(open_page, served, lesson="raft-election", step="heartbeat
     return held, lead, wall
 
 
+@pytest.mark.slow
 def test_no_screen_gives_anything_away_before_a_prediction(open_page, served):
     held, lead, wall = at_first_sentence(open_page, served)
     phone = held.phone("Ada")
@@ -46,6 +45,7 @@ def test_no_screen_gives_anything_away_before_a_prediction(open_page, served):
     expect(wall.locator(".trail-marks")).to_be_visible()
 
 
+@pytest.mark.slow
 def test_a_press_right_after_a_click_keeps_the_crash(open_page, served):
     held, lead, _ = at_first_sentence(open_page, served)
     lead.evaluate(DELAY_COMMANDS)
@@ -84,6 +84,7 @@ def test_the_lesson_goes_on_with_the_sentence_that_was_left(open_page, served):
     expect(wall.locator(".k-caption")).to_contain_text("Each saves its vote")
 
 
+@pytest.mark.slow
 def test_the_quiet_desk_ends_the_class(open_page, served):
     _, lead, wall = at_first_sentence(open_page, served)
     expect(lead.get_by_role("button", name="End the class")).to_be_in_viewport(ratio=1)

@@ -16,8 +16,6 @@ from tests.browser.conftest import OpenPage, complains
 from tests.browser.pages import drawn
 from tests.serving import Served, hosting, serving
 
-pytestmark = pytest.mark.browser
-
 
 def watched(page: Page) -> list[str]:
     """What the page complains of."""
@@ -249,6 +247,7 @@ def test_who_takes_over_is_at_the_moment_that_was_watched(open_page: OpenPage, w
     expect(room.get_by_role("button", name="Play", exact=True)).to_be_visible()
 
 
+@pytest.mark.slow
 def test_a_frame_concludes_nothing_beside_its_question(open_page: OpenPage) -> None:
     page = open_page("/embed/?lesson=raft-replication&from=answer&to=answer&paused=1", (720, 450))
     expect(page.locator(".board-cell").first).to_be_visible()
@@ -257,6 +256,7 @@ def test_a_frame_concludes_nothing_beside_its_question(open_page: OpenPage) -> N
     expect(page.locator(".board-line")).to_have_count(1)
 
 
+@pytest.mark.slow
 def test_a_small_frame_shows_the_board_of_a_run_about_logs_and_one_press_swaps_it(
     open_page: OpenPage,
 ) -> None:
@@ -266,6 +266,7 @@ def test_a_small_frame_shows_the_board_of_a_run_about_logs_and_one_press_swaps_i
     expect(page.locator(".board-cell")).to_have_count(0)
 
 
+@pytest.mark.slow
 def test_a_frame_of_a_first_lesson_has_no_board(open_page: OpenPage) -> None:
     page = open_page("/embed/?lesson=one-or-many&paused=1", (960, 600))
     expect(page.locator(".e-words p")).to_be_visible()
@@ -283,6 +284,7 @@ def test_keys_go_through_the_beats_of_a_run_without_sentences(open_page: OpenPag
     expect(page.locator(".caption-words")).to_contain_text("majority")
 
 
+@pytest.mark.slow
 def test_a_key_leads_to_where_a_scenarios_sentence_has_come_true(open_page: OpenPage) -> None:
     page = open_page("/embed/?scenario=60-figure-8&paused=1", (720, 450))
     page.keyboard.press("ArrowRight")

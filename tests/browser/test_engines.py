@@ -17,8 +17,6 @@ from tests.browser.lasting import room_at
 from tests.needs import need
 from tests.serving import PATIENCE, Served, hosting
 
-pytestmark = pytest.mark.browser
-
 WORDS = "document.querySelector('.caption-words')?.textContent ?? ''"
 
 

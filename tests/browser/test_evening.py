@@ -16,8 +16,6 @@ from tests.browser.pages import barriers, check_looks
 from tests.serving import Served
 from tests.teach.classes.images import picture
 
-pytestmark = pytest.mark.browser
-
 LAPTOP, WALL = {"width": 1366, "height": 768}, {"width": 1280, "height": 720}
 LESSON = {"kind": "lesson", "minutes": 9, "lesson": "raft-election"}
 QUESTION = {

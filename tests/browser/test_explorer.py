@@ -14,8 +14,6 @@ from tests.browser.test_zookeeper import CALM, act, exported, row
 from tests.serving import Served
 from tests.zookeeper.live import eventually
 
-pytestmark = pytest.mark.browser
-
 LAPTOP = (1366, 768)
 
 
@@ -102,6 +100,7 @@ def test_a_watch_is_set_by_mouse_and_is_seen_to_fire_with_the_data_in_view(page:
     expect(act(page, "Watch")).to_be_visible()
 
 
+@pytest.mark.basic
 def test_an_ephemeral_znode_survives_a_reload_and_goes_with_its_page(
     page: Page, room: Room, served: Served, open_page: OpenPage
 ) -> None:

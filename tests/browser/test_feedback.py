@@ -7,7 +7,7 @@ from playwright.sync_api import expect
 
 from tests.browser.held import on_lesson
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 IN_ORDER = re.compile("n5.*Its history is older.*answer.*n4.*The newest history comes first", re.DOTALL)
 
 

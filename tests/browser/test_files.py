@@ -12,8 +12,6 @@ from tests.browser.conftest import OpenPage
 from tests.encodings import FRENCH
 from tests.serving import Served
 
-pytestmark = pytest.mark.browser
-
 
 @pytest.mark.slow
 def test_a_scenario_from_a_file(open_page: OpenPage, tmp_path: Path) -> None:

@@ -12,7 +12,6 @@ NO_LONG_TIMERS = """;{
 }"""
 
 
-@pytest.mark.browser
 @pytest.mark.slow
 def test_the_player_comes_with_the_buttons(open_page, make_room, served):
     room = make_room()

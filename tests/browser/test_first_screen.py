@@ -16,8 +16,6 @@ from tests.serving import Served
 from tests.sweeping import sampled
 from tests.zookeeper.live import eventually
 
-pytestmark = pytest.mark.browser
-
 MakeRoom = Callable[..., Room]
 
 

@@ -10,8 +10,6 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import OpenPage, Room
 from tests.browser.held import PAUSED, Held, on_room
 
-pytestmark = pytest.mark.browser
-
 EVENT = "() => Number(/event (\\d+)/.exec(document.querySelector('.caption-source').textContent)?.[1])"
 
 

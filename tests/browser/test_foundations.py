@@ -13,8 +13,6 @@ from tests.browser.conftest import PHONE, WIDE, OpenPage
 from tests.browser.pages import at_rest, check_looks, dress
 from tests.serving import Served
 
-pytestmark = pytest.mark.browser
-
 KEYS = re.compile(r"\b(?:home|pages|player|foundations)\.[a-z0-9][\w.-]*|\{\w+\}")
 
 

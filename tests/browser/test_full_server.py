@@ -13,8 +13,6 @@ from tests.browser.held import CRASHED, on_lesson, solve
 from tests.browser.pages import Pages
 from tests.serving import Served, serving
 
-pytestmark = [pytest.mark.browser, pytest.mark.early]
-
 START_MS = 4 * PATIENCE_MS
 """How long Python may take to start where many tests run at once."""
 

@@ -17,8 +17,6 @@ from tests.browser.lasting import kept_open, leads_to
 from tests.browser.pages import Pages, at_rest
 from tests.serving import Served
 
-pytestmark = pytest.mark.browser
-
 KEYS = re.compile(r"\b(?:home|pages|compare|museum|mutant|law|protocol)\.[a-z0-9][\w.-]*|\{\w+\}")
 
 

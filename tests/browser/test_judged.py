@@ -13,8 +13,6 @@ from tests.browser.pages import show
 from tests.browser.test_panels_room import branch_of
 from tests.serving import Served
 
-pytestmark = pytest.mark.browser
-
 MakeRoom = Callable[..., Room]
 
 

@@ -10,8 +10,6 @@ from tests.browser.held import on_lesson
 from tests.browser.pages import barriers
 from tests.serving import Served
 
-pytestmark = pytest.mark.browser
-
 
 @pytest.mark.slow
 def test_the_wall_shows_how_to_join_and_a_phone_goes_on_where_the_laptop_fails(open_page: OpenPage) -> None:

@@ -23,8 +23,6 @@ from tests.browser.pages import choose, drawn, open_layers, said_of
 from tests.browser.test_panels_room import branch_of
 from tests.serving import Served
 
-pytestmark = pytest.mark.browser
-
 MakeRoom = Callable[..., Room]
 
 

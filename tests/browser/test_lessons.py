@@ -18,8 +18,6 @@ from tests.browser.pages import Pages, at_rest, barriers, drawn, dress, room_of
 from tests.browser.test_looks import nothing_serious_in_any_theme
 from tests.serving import Served, serving
 
-pytestmark = pytest.mark.browser
-
 RAFT = "/lessons/raft-election"
 
 
@@ -142,6 +140,7 @@ def words_light_up_what_they_name(page: Page) -> None:
     expect(lit).to_have_count(0)
 
 
+@pytest.mark.basic
 def test_a_question_is_answered_on_the_stage_and_remembered(open_page: OpenPage) -> None:
     """Where chance decides, no answer is wrong."""
     page = lesson(open_page, f"{RAFT}#crash")

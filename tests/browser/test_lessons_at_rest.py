@@ -9,7 +9,7 @@ from tests.browser.conftest import PHONE, PROJECTOR, OpenPage
 from tests.browser.pages import at_rest, dress
 from tests.browser.test_lessons import lesson, to_the_end
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 LAPTOP, LOW_LAPTOP = (1366, 768), (1366, 650)
 

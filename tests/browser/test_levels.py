@@ -8,7 +8,6 @@ from playwright.sync_api import expect
 from app.learn.levels.shelf import level_named
 from tests.browser.levels import press_move
 
-pytestmark = pytest.mark.browser
 PHONE, WIDE = (390, 844), (1366, 768)
 OTHER_PROTOCOLS = (
     "three-and-two",
@@ -47,6 +46,7 @@ def begin(open_page, name, size=PHONE, **options):
     return page
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("name", "size"),
     [
@@ -84,6 +84,7 @@ def test_a_board_does_not_ask_for_more_copies_than_the_changed_rule(open_page):
     expect(page.locator(".lv-figure")).to_contain_text("acknowledged but lost: x")
 
 
+@pytest.mark.slow
 def test_every_one_of_many_messages_on_a_link_can_be_read_and_pressed_on_a_phone(open_page):
     page = begin(open_page, "old-entries")
     play(page, ["timeout n1 election"] * 6)
@@ -97,6 +98,7 @@ def test_every_one_of_many_messages_on_a_link_can_be_read_and_pressed_on_a_phone
     expect(page.locator("[data-node=n3]")).to_be_focused()
 
 
+@pytest.mark.slow
 def test_an_open_verdict_hides_the_conclusions_and_is_asked_once(open_page):
     page = open_page("/practice/rules/three-and-two", ready=False, motion="reduce")
     expect(page.locator(".board-cell").first).to_be_visible()

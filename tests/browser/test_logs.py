@@ -16,7 +16,6 @@ from tests.browser.conftest import OpenPage
 from tests.operate.logs.judging import CLUSTERS, FAULTS, read_cluster
 from tests.operate.logs.wrappings import WRAPPINGS
 
-pytestmark = pytest.mark.browser
 LOGS = sorted((STATIC / "logs").glob("*.log"))
 STORED_HAS = """async text => {
   for (let tries = 0; tries < 600; tries++) {

@@ -13,8 +13,6 @@ from tests.browser.lasting import kept_open, room_at
 from tests.browser.pages import Pages, barriers, choose, drawn, dress, open_layers, settled
 from tests.serving import Served
 
-pytestmark = pytest.mark.browser
-
 MakeRoom = Callable[..., Room]
 
 

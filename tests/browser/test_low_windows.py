@@ -12,8 +12,6 @@ from tests.browser.moves import address_of, play
 from tests.browser.pages import QUIET, dress
 from tests.serving import Served
 
-pytestmark = pytest.mark.browser
-
 SIDEWAYS = ((667, 331), (568, 320), (640, 280), (740, 304), (844, 340))
 """What browsers' bars leave of phones' screens."""
 STORY = ".stage-box.focus :is(.stage, .caption-words, .trail-button)"

@@ -11,8 +11,6 @@ from tests.serving import serving, wait_until
 from tests.teach.courses.term import LAB, Term
 from tests.teach.lti.platform import Platform, running
 
-pytestmark = pytest.mark.browser
-
 
 def launched(browser: Browser, platform: Platform, person: str) -> Page:
     """The window that the frame's button opens."""
@@ -67,7 +65,6 @@ def test_a_frame_in_a_course_leads_to_a_class_in_a_window_of_its_own(
             page.context.close()
 
 
-@pytest.mark.slow
 def test_a_teacher_links_an_assignment_and_a_student_arrives_in_the_course(
     browser: Browser, tmp_path: Path
 ) -> None:

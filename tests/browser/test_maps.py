@@ -9,8 +9,6 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import PHONE, WIDE, OpenPage
 
-pytestmark = pytest.mark.browser
-
 
 def open_map(open_page: OpenPage, size: tuple[int, int], number: int) -> Page:
     page = open_page("/compare#map", size, ready=False)

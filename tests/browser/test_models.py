@@ -8,8 +8,6 @@ from playwright.sync_api import expect
 from tests.browser.conftest import PHONE, WIDE, OpenPage
 from tests.browser.pages import dress
 
-pytestmark = pytest.mark.browser
-
 CURES = {
     "primary": "Ask the primary",
     "window": "A time window after a write",

@@ -132,7 +132,6 @@ def test_every_challenge_has_moves_of_its_own_and_is_played_here() -> None:
     assert {f"{name}/{step.id}" for name, step in steps} == PRESSES.keys()
 
 
-@pytest.mark.browser
 @pytest.mark.slow
 @pytest.mark.parametrize("challenge", PRESSES)
 def test_it_is_solved_by_its_clicks_and_buttons(open_page: OpenPage, served: Served, challenge: str) -> None:
@@ -140,7 +139,6 @@ def test_it_is_solved_by_its_clicks_and_buttons(open_page: OpenPage, served: Ser
     assert play(page, PRESSES[challenge]) == "won", page.locator(".lm").inner_text()
 
 
-@pytest.mark.browser
 def test_a_shell_tells_a_mistake_and_its_task_leads_to_the_next(open_page: OpenPage, served: Served) -> None:
     page = open_page(address_of(served, "zk-drill/present"), motion="reduce")
     assert play(page, "'c1: create /here'") == "open"
@@ -150,7 +148,6 @@ def test_a_shell_tells_a_mistake_and_its_task_leads_to_the_next(open_page: OpenP
     expect(page.locator(".la-next")).to_have_attribute("href", "/lessons/zk-drill#version")
 
 
-@pytest.mark.browser
 @pytest.mark.slow
 def test_a_refused_move_says_why_and_is_not_counted(open_page: OpenPage, served: Served) -> None:
     page = open_page(address_of(served, "clocks/cause"), motion="reduce")
@@ -159,7 +156,6 @@ def test_a_refused_move_says_why_and_is_not_counted(open_page: OpenPage, served:
     assert play(page, PRESSES["clocks/cause"]) == "won"
 
 
-@pytest.mark.browser
 @pytest.mark.slow
 def test_a_double_tap_is_one_press(open_page: OpenPage, served: Served) -> None:
     """The second tap comes when the next button has taken the place of the first."""
@@ -170,7 +166,6 @@ def test_a_double_tap_is_one_press(open_page: OpenPage, served: Served) -> None:
     assert play(page, "@n1") == "lost"  # after one step, it would be the right moment
 
 
-@pytest.mark.browser
 @pytest.mark.slow
 def test_a_restart_is_not_told_as_a_crash(open_page: OpenPage, served: Served) -> None:
     page = open_page(address_of(served, "raft-survive/rescue"), motion="reduce")
@@ -178,14 +173,12 @@ def test_a_restart_is_not_told_as_a_crash(open_page: OpenPage, served: Served) -
     assert "n1 restarts" in page.locator(".caption-words").inner_text()
 
 
-@pytest.mark.browser
 @pytest.mark.slow
 def test_an_old_read_counts_only_if_it_is_made_in_the_challenge(open_page: OpenPage, served: Served) -> None:
     page = open_page(address_of(served, "four-reads/clocks"), motion="reduce")
     assert play(page, "others > cut > > > write > >") == "open"
 
 
-@pytest.mark.browser
 @pytest.mark.slow
 def test_a_move_that_came_too_late_can_be_made_in_time(open_page: OpenPage, served: Served) -> None:
     page = open_page(address_of(served, "2pc-patience/only-late"), motion="reduce")

@@ -6,7 +6,7 @@ from tests.browser.lasting import room_at
 from tests.browser.orca import listening
 from tests.browser.test_engines import WORDS, wait_for
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow, pytest.mark.needs("Firefox", "Orca")]
+pytestmark = [pytest.mark.slow, pytest.mark.needs("Firefox", "Orca")]
 
 
 def test_orca_reads_who_leads_after_a_crash_and_what_a_log_holds(served, tmp_path):

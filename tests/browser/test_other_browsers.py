@@ -13,8 +13,6 @@ from tests.browser.conftest import PHONE, OpenPage
 from tests.browser.lasting import room_at
 from tests.serving import Served
 
-pytestmark = pytest.mark.browser
-
 NEED_SCRIPTS = (
     *("/", "/live", "/open", "/workbench", "/lessons/raft-election", "/practice", "/exam", "/search"),
     *("/protocols", "/quorum", "/outage", "/logs", "/join", "/teach", "/plan", "/api/docs"),

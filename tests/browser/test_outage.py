@@ -8,8 +8,6 @@ from playwright.sync_api import Page, Route, expect
 from tests.browser.conftest import PHONE, PROJECTOR, WIDE, OpenPage
 from tests.browser.pages import check_looks
 
-pytestmark = pytest.mark.browser
-
 
 def calculator(open_page: OpenPage, path: str = "/outage") -> Page:
     page = open_page(path, ready=False)
@@ -17,7 +15,6 @@ def calculator(open_page: OpenPage, path: str = "/outage") -> Page:
     return page
 
 
-@pytest.mark.slow
 def test_a_longer_time_out_is_a_longer_outage_and_a_point_is_a_run(open_page: OpenPage) -> None:
     page = calculator(open_page)
     expect(page.locator(".o-answer")).to_contain_text("writes are blocked for 1.")

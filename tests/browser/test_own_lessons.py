@@ -4,15 +4,12 @@ from __future__ import annotations
 
 from pathlib import Path
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from app.learn.lessons.skeleton import FILES
 from tests.browser.conftest import PHONE, WIDE
 from tests.browser.pages import Pages, barriers, dress
 from tests.serving import Served
-
-pytestmark = pytest.mark.browser
 
 PATIENCE = 180_000
 """Milliseconds: whatever is checked gives way to all that the machine does besides."""
@@ -31,7 +28,6 @@ def choose(page: Page, folder: Path) -> None:
     page.locator("input[webkitdirectory]").set_input_files(folder)
 
 
-@pytest.mark.slow
 def test_from_a_folder_to_the_lesson_that_plays(pages: Pages, served: Served, tmp_path: Path) -> None:
     page = pages.take(WIDE, "", "light", "no-preference", locale="en-GB")
     page.goto(f"{served.address}/lessons")

@@ -44,7 +44,6 @@ def editor(open_page, kind, text):
     return page
 
 
-@pytest.mark.slow
 def test_the_answer_and_its_run_follow_the_board(open_page):
     page = editor(open_page, "raft-electable", "S1: 1 2; S2: 1")
     page.get_by_role("button", name="Add server").click()

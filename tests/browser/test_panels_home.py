@@ -13,8 +13,6 @@ from tests.browser.lasting import leads_to
 from tests.browser.pages import check_looks
 from tests.serving import Served
 
-pytestmark = pytest.mark.browser
-
 SHORT = 'protocol = "raft"\ntitle = "Short"\nnodes = 3\n'
 
 

@@ -15,8 +15,6 @@ from tests.browser.lasting import room_at
 from tests.browser.pages import barriers, drawn, open_layers, room_of, settled, show
 from tests.serving import Served
 
-pytestmark = pytest.mark.browser
-
 MakeRoom = Callable[..., Room]
 TABS = ("node", "logs", "messages", "laws", "events", "history", "cost", "code")
 

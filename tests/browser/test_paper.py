@@ -11,7 +11,6 @@ from app.teach.exams.markup import macros
 from app.teach.exams.variants import make_exam
 from tests.serving import PATIENCE
 
-pytestmark = pytest.mark.browser
 LETTER_HEIGHT_PX = (279 - 30) / 25.4 * 96
 
 

@@ -15,8 +15,6 @@ from tests.browser.conftest import PHONE, PROJECTOR, WIDE, Js, OpenPage, Room
 from tests.browser.pages import check_looks, dress, open_layers
 from tests.sweeping import sampled
 
-pytestmark = pytest.mark.browser
-
 PAGES = (
     *("/", "/protocols", "/lessons", "/lessons/2pc-blocks/text", "/foundations", "/quorum", "/quorum/table"),
     *("/outage", "/models", "/cap", "/compare", "/museum", "/join", "/plans", "/assign", "/paper"),

@@ -11,8 +11,6 @@ from playwright.sync_api import expect
 from tests.browser.test_evening import drop, editor_of
 from tests.teach.classes.images import picture
 
-pytestmark = pytest.mark.browser
-
 ID = "0" * 64
 SLIDE = {"kind": "slide", "minutes": 1, "text": {"en": "a"}}
 PLAN = {"version": 1, "title": {"zh": "选举"}, "parts": [SLIDE, SLIDE | {"image": ID}]}

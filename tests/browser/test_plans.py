@@ -12,8 +12,6 @@ from tests.browser.conftest import PHONE, PROJECTOR, WIDE, OpenPage
 from tests.browser.pages import check_looks
 from tests.serving import Served
 
-pytestmark = pytest.mark.browser
-
 PLAN: dict[str, Any] = {
     "version": 1,
     "title": {"en": "Waiting", "zh": "等待"},

@@ -11,7 +11,7 @@ from tests.browser.test_access_practice import SITTING, listening
 from tests.browser.test_looks import nothing_serious_in_any_theme
 from tests.browser.test_practice import PHONE, answer
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 
 def test_times_are_typed_and_only_then_events_show_their_past(open_page):

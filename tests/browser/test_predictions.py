@@ -8,9 +8,6 @@ from tests.browser.held import CONTEXT, PLAYHEAD, crash, on_lesson, on_room
 from tests.browser.pages import QUIET, choose, drawn
 from tests.browser.spoken import LISTENING, wait_to_hear
 
-pytestmark = pytest.mark.browser
-
-
 MOST_CONTROLS = 15
 CONTROLS = """() => [...document.querySelectorAll('a[href], button, input, select, summary')]
   .filter(it => it.checkVisibility({visibilityProperty: true}) && !it.closest('.hidden, .until-focused'))
@@ -148,6 +145,7 @@ def seen(page, *selectors):
     return [it for it in selectors if any(el.evaluate(IS_SEEN) for el in page.locator(it).all())]
 
 
+@pytest.mark.slow
 def test_a_prediction_shows_its_question_then_its_reason_then_its_story(open_page, served):
     held = on_room(open_page, Room(served, services=["2pc"]))
     lead, wall, ada = held.lead, held.projector(), held.phone("Ada", script=QUIET)
@@ -185,6 +183,7 @@ WHEN_STORY_GOES_ON = """() => new MutationObserver(() => {
 }).observe(document.body, {attributeFilter: ['data-prediction']})"""
 
 
+@pytest.mark.slow
 def test_the_sides_are_counted_with_the_reason_and_the_story_begins_in_one_frame(open_page, served):
     held = on_room(open_page, Room(served, services=["raft"]))
     lead, wall, ada = held.lead, held.projector(), held.phone("Ada", script=QUIET)
@@ -209,6 +208,7 @@ def test_the_sides_are_counted_with_the_reason_and_the_story_begins_in_one_frame
     assert "committed" in wall.wait_for_function("() => window.firstPicture").json_value()
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("is_behind", [False, True])
 def test_a_phone_shows_the_logs_beside_a_question_only_if_they_differ(open_page, served, is_behind):
     room = Room(served, services=["raft"])
@@ -223,6 +223,7 @@ def test_a_phone_shows_the_logs_beside_a_question_only_if_they_differ(open_page,
     assert ("no-op" in ada.locator("#stage .stage-svg").text_content()) == is_behind
 
 
+@pytest.mark.slow
 def test_a_duel_says_who_wants_which_value(open_page, served):
     held = on_room(open_page, Room(served, services=["paxos"]))
     held.lead.get_by_role("button", name="Let two propose").click()
@@ -232,6 +233,7 @@ def test_a_duel_says_who_wants_which_value(open_page, served):
     )
 
 
+@pytest.mark.slow
 def test_a_detour_leaves_comments_to_its_sentences_unless_details_are_on(open_page, served):
     held = on_lesson(open_page, served, "paxos-parliament", "promise")
     lead = held.lead
@@ -245,6 +247,7 @@ def test_a_detour_leaves_comments_to_its_sentences_unless_details_are_on(open_pa
     expect(picture).to_contain_text("promised")
 
 
+@pytest.mark.slow
 def test_a_detour_counts_a_candidates_votes_once(open_page, served):
     room = Room(served)
     made = served.make(protocol="raft", time=1_000_000)
@@ -265,6 +268,7 @@ def predict_and_reveal(lead):
         lead.locator(".k-next").get_by_role("button", name=name).click()
 
 
+@pytest.mark.slow
 def test_a_missed_prediction_is_kept_with_its_reason(open_page, served):
     held = on_room(open_page, Room(served, services=["2pc"]))
     lead, ada = held.lead, held.phone("Ada")
@@ -299,6 +303,7 @@ def tell_to_propose(lead, node, value):
     lead.get_by_role("button", name="Send", exact=True).click()
 
 
+@pytest.mark.slow
 def test_the_ballot_that_was_asked_about_is_played_next(open_page, served):
     held = on_lesson(open_page, served, "paxos-safe", "crash")
     lead, ada = held.lead, held.phone("Ada")
@@ -324,6 +329,7 @@ def test_the_ballot_that_was_asked_about_is_played_next(open_page, served):
     expect(lead.locator(".k-no-prediction")).to_be_visible()  # it no longer counts as the demonstration
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("way", ["clicker", "tab"])
 def test_a_prediction_leaves_after_its_story_or_with_its_protocol(open_page, served, way):
     held = on_room(open_page, Room(served, services=["2pc", "raft"]))
@@ -346,6 +352,7 @@ def test_a_prediction_leaves_after_its_story_or_with_its_protocol(open_page, ser
     expect(ada.locator(".k-asked")).to_have_count(0)
 
 
+@pytest.mark.slow
 def test_another_protocols_tab_does_not_end_a_vote(open_page, served):
     lead = on_room(open_page, Room(served, services=["2pc", "raft"])).lead
     crash(lead, "n2")
@@ -356,6 +363,7 @@ def test_another_protocols_tab_does_not_end_a_vote(open_page, served):
     expect(lead.locator(".lens-tabs .on")).to_have_text("2PC")
 
 
+@pytest.mark.slow
 def test_wall_and_phone_name_the_protocol_that_the_lead_shows(open_page, served):
     held = on_room(open_page, Room(served, services=["2pc", "raft"]))
     wall, ada = held.projector(), held.phone("Ada", script=LISTENING)
@@ -366,6 +374,7 @@ def test_wall_and_phone_name_the_protocol_that_the_lead_shows(open_page, served)
     wait_to_hear(ada, "Raft")
 
 
+@pytest.mark.slow
 def test_the_desks_protocols_unfold_beside_the_pointer(open_page, served):
     lead = on_room(open_page, Room(served, services=["2pc", "raft"])).lead
     lead.get_by_role("button", name="Begin", exact=True).click()
@@ -378,6 +387,7 @@ def test_the_desks_protocols_unfold_beside_the_pointer(open_page, served):
     assert raft.bounding_box()["x"] >= box["x"] + box["width"]
 
 
+@pytest.mark.slow
 def test_a_question_about_a_new_transfer_does_not_show_the_outcome_of_the_last(open_page, served):
     room = Room(served, services=["2pc"])
     room.command("request c1 transfer 1000")
@@ -392,6 +402,7 @@ def test_a_question_about_a_new_transfer_does_not_show_the_outcome_of_the_last(o
     expect(picture).to_contain_text("no decision")
 
 
+@pytest.mark.slow
 def test_a_dropped_vote_is_predicted_and_told_press_by_press(open_page, served):
     held = on_lesson(open_page, served, "two-phases", "yes")
     lead, ada = held.lead, held.phone("Ada")
@@ -412,6 +423,7 @@ def test_a_dropped_vote_is_predicted_and_told_press_by_press(open_page, served):
     expect(caption).to_contain_text("is lost")
 
 
+@pytest.mark.slow
 def test_an_order_from_a_servers_menu_is_predicted(open_page, served):
     lead = on_room(open_page, Room(served, services=["paxos"])).lead
     tell_to_propose(lead, "n5", "green")
@@ -419,6 +431,7 @@ def test_an_order_from_a_servers_menu_is_predicted(open_page, served):
     expect(lead.locator(".k-question")).to_have_text("Paxos: n5 wants green. Which value can be chosen?")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("loss", ["0", "0.5"])
 def test_nothing_is_predicted_while_a_link_loses_messages(open_page, served, loss):
     room = Room(served, services=["2pc"])
@@ -432,6 +445,7 @@ def test_nothing_is_predicted_while_a_link_loses_messages(open_page, served, los
     )
 
 
+@pytest.mark.slow
 def test_a_press_does_not_reveal_a_question_while_the_phones_are_away(open_page, served):
     held = on_room(open_page, Room(served, services=["2pc"]))
     lead = held.lead

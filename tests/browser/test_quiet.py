@@ -14,8 +14,6 @@ from tests.browser.pages import QUIET, barriers, choose, choose_tab, drawn, dres
 from tests.browser.test_zookeeper import CALM, row
 from tests.serving import Served
 
-pytestmark = pytest.mark.browser
-
 LAPTOP = (1366, 768)
 CONTROLS = """[...document.querySelectorAll('a[href], button, input, select, summary')]
   .filter(el => el.checkVisibility({visibilityProperty: true}) && el.offsetWidth > 2)
@@ -80,6 +78,7 @@ PLACES = """[...document.querySelectorAll('.stage [data-node]')].map(el => {
 })"""
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [LAPTOP, PHONE])
 def test_the_logs_are_there_from_the_start_and_no_node_moves(
     open_page: OpenPage, served: Served, size: tuple[int, int]
@@ -143,6 +142,7 @@ def test_nothing_in_the_top_bar_is_cut_off(open_page: OpenPage) -> None:
         page.get_by_role("switch").click()
 
 
+@pytest.mark.slow
 def test_start_over_gives_a_fresh_cluster(open_page: OpenPage, served: Served) -> None:
     room = room_at(served, 600, speed=0.5)
     room.command("crash n1")
@@ -574,6 +574,7 @@ def test_a_journey_plays_from_its_beginning_after_its_story_was_skipped(
     expect(page.locator(".z-stop").nth(1)).to_have_attribute("aria-current", "step")
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("size", [LAPTOP, (390, 664)])
 def test_a_long_notice_leaves_the_crown_in_sight(
     open_page: OpenPage, served: Served, size: tuple[int, int]
@@ -587,6 +588,7 @@ def test_a_long_notice_leaves_the_crown_in_sight(
     assert 0 <= notice["y"] < notice["y"] + notice["height"] <= top["y"] - crown_height
 
 
+@pytest.mark.slow
 def test_a_notice_in_chinese_stays_until_it_can_have_been_read(open_page: OpenPage, served: Served) -> None:
     page = open_quiet(open_page, room_at(served, 1000, services=["raft"]))
     stays_ms = page.evaluate("""() => {
@@ -599,6 +601,7 @@ def test_a_notice_in_chinese_stays_until_it_can_have_been_read(open_page: OpenPa
     assert stays_ms >= 400 + 125 * 40  # two characters count as a word, of which people read four a second
 
 
+@pytest.mark.slow
 def test_a_tab_shows_no_other_words_while_its_lens_is_on_its_way(open_page: OpenPage, served: Served) -> None:
     page = open_quiet(open_page, room_at(served, 1000, services=["raft", "paxos"]))
     held: list[Route] = []

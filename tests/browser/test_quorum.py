@@ -16,9 +16,6 @@ from tests.browser.conftest import PATIENCE_MS, PHONE, PROJECTOR, WIDE, OpenPage
 from tests.browser.pages import QUIET, barriers, check_looks
 from tests.serving import Served
 
-pytestmark = pytest.mark.browser
-
-
 COMPUTED = '#q-curves[data-trials="100000"]'
 
 
@@ -38,6 +35,7 @@ def figure(page: Page, name: str) -> str:
     return page.locator(f"[data-figure={name}]").inner_text()
 
 
+@pytest.mark.basic
 def test_the_words_and_the_picture_follow_the_sliders(open_page: OpenPage) -> None:
     page = calculator(open_page, "?n=3&w=1&r=1")
     expect(page.locator("#q-verdict")).to_contain_text("R + W ≤ N")

@@ -5,12 +5,10 @@ from playwright.sync_api import expect
 
 from tests.released.stored import CLASSES, serving_classes
 
-pytestmark = pytest.mark.browser
 
-
-@pytest.fixture(scope="module")
-def stored(tmp_path_factory):
-    with serving_classes(tmp_path_factory.mktemp("released")) as served:
+@pytest.fixture
+def stored(tmp_path):
+    with serving_classes(tmp_path) as served:
         yield served
 
 
@@ -28,8 +26,10 @@ def lead(browser, stored, name):
 @pytest.mark.parametrize("name", ["lesson"])
 def test_a_lesson_goes_on_from_its_step(lead):
     expect(lead.locator("#k-lesson")).to_contain_text("1")
+    caption = lead.locator(".k-caption:visible")
+    said = caption.inner_text()
     lead.keyboard.press("PageDown")
-    expect(lead.locator("#k-lesson")).to_contain_text("2")
+    expect(caption).not_to_have_text(said)
 
 
 @pytest.mark.parametrize(("name", "right"), [("vote", 1), ("prediction", 0)])
@@ -37,7 +37,7 @@ def test_an_open_question_is_revealed(lead, name, right):
     question = CLASSES[name]["view"]["question"]
     expect(lead.locator(".k-question")).to_have_text(question["text"])
     lead.keyboard.press("PageDown")
-    expect(lead.locator(".k-results .right")).to_contain_text(question["choices"][right])
+    expect(lead.locator(".k-results .right").first).to_contain_text(question["choices"][right])
 
 
 @pytest.mark.parametrize("name", ["detour"])

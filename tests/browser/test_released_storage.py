@@ -11,8 +11,6 @@ from tests.browser.shop import rest
 from tests.serving import Served
 from tests.sweeping import sampled
 
-pytestmark = pytest.mark.browser
-
 SAMPLES = Path(__file__).parent.parent / "released" / "browser"
 RELEASES = sorted(file.stem for file in SAMPLES.glob("*.json"))
 EARLIER = "Correct under the earlier rule. Now prove it"

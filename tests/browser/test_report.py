@@ -17,8 +17,6 @@ from tests.browser.pages import QUIET, barriers, choose, skip_to_result
 from tests.browser.shop import rest
 from tests.serving import Served, serving
 
-pytestmark = pytest.mark.browser
-
 PRIVATE = "class=SECRET1&course=SECRET2&assignment=SECRET3&key=SECRET4"
 
 
@@ -61,6 +59,7 @@ def test_a_lesson_is_reported_at_its_sentence(open_page: OpenPage) -> None:
     assert "beat" not in page.url
 
 
+@pytest.mark.slow
 def test_a_story_is_reported_without_its_room(open_page: OpenPage, served: Served) -> None:
     room = room_at(served, 1000, playing=True, services=["raft"], nodes=5)
     page = open_page(room.driver.replace("#", "?key=SECRET#"), script=QUIET)
@@ -79,6 +78,7 @@ def test_a_story_is_reported_without_its_room(open_page: OpenPage, served: Serve
     expect(page.locator(".node.crashed")).to_have_attribute("data-node", str(crashed))
 
 
+@pytest.mark.slow
 def test_a_round_is_reported_at_its_sentence(open_page: OpenPage, served: Served) -> None:
     moves = served.http.get("/api/lessons/shop-split/steps/twice/play").json()["round"]["solution"]
     page = open_page(f"/lessons/shop-split?moves={','.join(moves)}&class=SECRET", PHONE, ready=False)
@@ -95,6 +95,7 @@ def test_a_round_is_reported_at_its_sentence(open_page: OpenPage, served: Served
     expect(page.locator(".sp-sentence")).to_have_text(sentence)
 
 
+@pytest.mark.slow
 def test_a_glossary_entry_is_copied_where_reports_have_no_destination(open_page: OpenPage) -> None:
     page = open_page(f"/glossary?{PRIVATE}", ready=False, permissions=["clipboard-read", "clipboard-write"])
     question = page.locator(".gl-questions details").first
@@ -111,6 +112,7 @@ def test_a_glossary_entry_is_copied_where_reports_have_no_destination(open_page:
     assert copied.startswith("What is wrong: It is the other way round.\n\nSentence: ")
 
 
+@pytest.mark.slow
 def test_a_setting_says_where_reports_go_and_nothing_goes_by_itself(open_page: OpenPage) -> None:
     page = open_page("/healthz", ready=False)
     with serving(live=False, reports_to="mailto:course@example.org") as other:

@@ -18,7 +18,6 @@ from tests.serving import PATIENCE, Served, serving
 from tests.teach.classes.held import Class
 from tests.web.proxy import PREFIX, proxied
 
-pytestmark = pytest.mark.browser
 ROOT = Path(__file__).parent.parent.parent
 
 

@@ -15,8 +15,6 @@ from tests.browser.pages import Pages, choose, open_layers, show
 from tests.serving import Served
 from tests.zookeeper.live import eventually
 
-pytestmark = pytest.mark.browser
-
 MakeRoom = Callable[..., Room]
 LEADER = ".node.leads:not(.crashed)"
 TOGGLE = '[data-action="time.toggle"]'
@@ -127,6 +125,7 @@ def test_where_two_sentences_do_not_fit_the_caption_says_the_weightier_one(page:
     assert said == [[True, True], [False, True]]
 
 
+@pytest.mark.basic
 def test_the_leader_crashes_by_a_click_and_another_follows(page: Page, room: Room) -> None:
     quiet(room)
     page.locator(TOGGLE).click()

@@ -14,8 +14,6 @@ from tests.browser.moves import address_of, play
 from tests.browser.pages import barriers
 from tests.serving import Served
 
-pytestmark = pytest.mark.browser
-
 LATER_ROUNDS = (
     "leader anna bob", "> > n1", "@n1", "> > cut", "secret bob", "race", "leader till", "raise n3", "two",
 )  # fmt: skip
@@ -34,7 +32,6 @@ def test_a_released_round_leads_to_the_next_and_the_last_card_to_its_run(
 
 
 @pytest.mark.slow
-@pytest.mark.early
 def test_all_released_rounds_lead_to_the_last_card(open_page: OpenPage, served: Served) -> None:
     page = open_page(address_of(served, "break-crash/stop"))
     for presses in ("@n3 order @n1", *LATER_ROUNDS):

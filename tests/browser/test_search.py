@@ -9,7 +9,6 @@ from app.learn.glossary.entries import sources
 from tests.browser.conftest import PHONE
 from tests.browser.pages import barriers
 
-pytestmark = pytest.mark.browser
 RESULTS = "[data-state=ready] .se-result"
 LOADED = "performance.getEntriesByType('resource').map(it => it.name).join()"
 

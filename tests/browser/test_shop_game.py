@@ -16,8 +16,6 @@ from tests.browser.spoken import LISTENING, spoken, wait_to_hear
 from tests.serving import Served
 from tests.teach.courses.term import Term
 
-pytestmark = pytest.mark.browser
-
 LAPTOP = (1366, 768)
 FITS = """() => {
   const {scrollHeight, scrollWidth} = document.documentElement;
@@ -41,6 +39,7 @@ def solved(page: Page) -> list[str]:
     return [key.partition(":")[2] for key in keys if key.startswith("quorumscope.progress.challenge")]
 
 
+@pytest.mark.basic
 def test_the_front_page_is_played_without_a_room_or_a_page_load(open_page: OpenPage, served: Served) -> None:
     rooms = set(served.hub.rooms)
     page = open_page("/", LAPTOP, ready=False, script=LISTENING)
@@ -122,7 +121,6 @@ def test_moves_outlast_a_lost_connection(browser: Browser, served: Served) -> No
 
 
 @pytest.mark.slow
-@pytest.mark.early
 def test_all_rounds_lead_to_the_visitors_own_pictures(open_page: OpenPage, served: Served) -> None:
     page = open_page("/lessons", LAPTOP, ready=False, motion="reduce")
     page.locator("main .primary").click()

@@ -11,8 +11,6 @@ from tests.browser.conftest import PHONE, OpenPage
 from tests.browser.fingers import ON_A_PHONE, Fingers
 from tests.browser.shop import centre, rest, thing
 
-pytestmark = pytest.mark.browser
-
 
 def on_a_phone(open_page: OpenPage, path: str) -> Page:
     page = open_page(path, PHONE, ready=False, motion="reduce", **ON_A_PHONE)

@@ -46,7 +46,6 @@ PAGES = (
 OPENED = {"/live", "/rooms/", "/compare", "/open"}
 """Those that other tests open."""
 SCENARIO = "60-figure-8"
-pytestmark = [pytest.mark.browser, pytest.mark.early]
 START_MS = 4 * PATIENCE_MS
 """How long the program may take to start where many tests run at once."""
 

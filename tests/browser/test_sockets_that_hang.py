@@ -5,8 +5,6 @@ from playwright.sync_api import expect
 
 from tests.browser.held import on_plan
 
-pytestmark = pytest.mark.browser
-
 LESSON = {"kind": "lesson", "minutes": 5, "lesson": "raft-election"}
 HANGING = """window.WebSocket = class {
   static CONNECTING = 0; static OPEN = 1; static CLOSED = 3;

@@ -15,8 +15,6 @@ from tests.browser.pages import PATIENCE_MS, check_looks
 from tests.browser.term import Term, name_of
 from tests.serving import Served, http_client
 
-pytestmark = pytest.mark.browser
-
 MAGNIFIED = (320, 256)
 REGISTRAR = "选课名单\n学号;姓名;导师\n2026001;张三;王老师\n2026002;=李四;王老师\n".encode("gbk")
 

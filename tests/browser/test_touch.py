@@ -12,8 +12,6 @@ from tests.browser.lasting import room_at
 from tests.browser.pages import QUIET, drawn, open_layers
 from tests.serving import Served
 
-pytestmark = pytest.mark.browser
-
 NOTE_ACTIONS = """() => {
   const {actions} = quorumscopeModules.get('js/room/room.js').context, run = actions.run.bind(actions);
   globalThis.actionsRun = [];

@@ -8,7 +8,7 @@ from tests.browser.conftest import PHONE
 from tests.browser.held import on_room
 from tests.browser.pages import show
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 TEXTS = full_catalogue("en")
 
 

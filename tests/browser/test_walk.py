@@ -8,8 +8,6 @@ from tests.walk.__main__ import SERVER, walk
 from tests.walk.people import People
 from tests.walk.screen import Notebook
 
-pytestmark = pytest.mark.browser
-
 
 @pytest.mark.slow
 @pytest.mark.needs("Chinese fonts")

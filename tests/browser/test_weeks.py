@@ -15,8 +15,6 @@ from tests.teach.courses.term import SKILL, Term
 from tests.teach.courses.test_files import FILE
 from tests.teach.courses.test_struggles import wrong_one
 
-pytestmark = pytest.mark.browser
-
 LOOKS = ((PHONE, "light"), (WIDE, "light"))
 
 
@@ -103,6 +101,7 @@ def test_from_the_front_page_to_a_term_its_class_and_its_copy(open_page: OpenPag
     expect(titles).to_have_count(11)
 
 
+@pytest.mark.slow
 def test_a_file_with_slides_is_opened_and_saved_again(open_page: OpenPage, tmp_path: Path) -> None:
     page, file = open_page("/teach", ready=False), tmp_path / "course.json"
     file.write_text(json.dumps(FILE), encoding="utf-8")
@@ -114,6 +113,7 @@ def test_a_file_with_slides_is_opened_and_saved_again(open_page: OpenPage, tmp_p
     assert json.loads(downloaded(page, page.get_by_role("button", name="Save as a course file"))) == FILE
 
 
+@pytest.mark.slow
 def test_a_roster_with_namesakes_and_a_student_who_joins_meanwhile(
     open_page: OpenPage, served: Served
 ) -> None:
@@ -153,6 +153,7 @@ def test_a_roster_with_namesakes_and_a_student_who_joins_meanwhile(
     assert joined == ["412335"]
 
 
+@pytest.mark.slow
 def test_two_rosters_with_different_identifiers_go_to_moodle(open_page: OpenPage, served: Served) -> None:
     term = Term(served)
     term.post("/roster", 200, text="Name,ID\nGrace Hopper,2699", save=True)
@@ -200,6 +201,7 @@ def test_a_rehearsal_is_not_held_and_wrong_answers_are_seen(open_page: OpenPage,
     check_looks(page, *LOOKS)
 
 
+@pytest.mark.slow
 def test_a_press_during_an_import_is_told_to_wait(open_page: OpenPage) -> None:
     page = open_page("/teach", ready=False)
     press(page, "New course")

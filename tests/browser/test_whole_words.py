@@ -13,7 +13,7 @@ from tests.browser.test_lessons import lesson, to_the_end
 from tests.browser.test_quiet import CUT_OFF, open_quiet
 from tests.serving import Served
 
-pytestmark = [pytest.mark.browser, pytest.mark.slow]
+pytestmark = pytest.mark.slow
 
 LAPTOP = (1366, 768)
 CLASHES = Path(__file__).with_name("clashes.js").read_text(encoding="utf-8")

@@ -16,7 +16,6 @@ from tests.browser.conftest import PATIENCE_MS, PHONE, WIDE, OpenPage, complains
 from tests.browser.pages import at_rest
 from tests.serving import Served
 
-pytestmark = [pytest.mark.browser, pytest.mark.early]
 START_MS = 4 * PATIENCE_MS
 """How long Python may take to start where many tests run at once."""
 

@@ -17,8 +17,6 @@ from tests.browser.pages import dress, show
 from tests.serving import Served
 from tests.zookeeper.live import eventually
 
-pytestmark = pytest.mark.browser
-
 ANYONE = [{"perms": 31, "scheme": "world", "id": "anyone"}]
 SHELL = [
     "tell c1 zk 'create /a one'",
@@ -162,6 +160,7 @@ def test_a_server_that_lags_is_seen_beside_the_leader(znodes: Page, room: Room) 
     expect(row(page, "/late")).not_to_contain_text("missing here")
 
 
+@pytest.mark.basic
 def test_the_shell_completes_runs_and_shows_what_a_line_did(znodes: Page) -> None:
     page = znodes
     show(page, "shell")
@@ -370,7 +369,8 @@ def test_what_was_exported_is_imported_in_several_requests_and_goes_on_from_wher
     assert there == {f"/imported{znode['path']}": znode["text"] for znode in rows}
     find(page, "/imported/x")
     act(page, "Edit").click()
-    page.locator(".z-form textarea").press("Control+End")
+    page.locator(".z-form textarea").press("ControlOrMeta+A")
+    page.keyboard.press("ArrowRight")
     page.keyboard.insert_text("!")
     page.locator(".z-form button.primary").click()
     expect(status).to_contain_text("Edit /imported/x: done")

@@ -13,8 +13,6 @@ from app.sim.trace import encode
 from tests.javascript import told
 from tests.sweeping import sampled
 
-pytestmark = pytest.mark.early
-
 FILES = sorted(Path(__file__).parent.glob("*.test.js"))
 QUICK = [file for file in FILES if file.name != "search.test.js"]
 """That one asks the whole index hundreds of questions."""

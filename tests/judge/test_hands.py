@@ -20,8 +20,6 @@ from tests.judge.hands import FRAME, Hand, enter
 from tests.judge.runs import LIVE
 from tests.rooms.people import TOKEN
 
-pytestmark = pytest.mark.early
-
 BEGUN = 1.0
 """Seconds after which somebody acts who has just turned to a protocol, and is still being welcomed to it."""
 ACTS: tuple[tuple[float, Any], ...] = (

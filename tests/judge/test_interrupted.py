@@ -114,6 +114,7 @@ def test_no_other_server_is_said_to_propose_when_none_runs(direct):
         assert "paxos.orphan" not in keys_of(direct(run))
 
 
+@pytest.mark.ci
 def test_a_servers_early_timer_is_not_told_as_a_request(direct):
     for run in interrupted_runs("zookeeper", REQUESTS["zookeeper"], "timeout {1} silence"):
         keys = keys_of(direct(run))

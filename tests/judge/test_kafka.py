@@ -9,6 +9,7 @@ from tests.sweeping import sampled
 NAMES = [name for name in shipped_files() if "kafka-" in name and "zk-" not in name]
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("name", sampled(NAMES, ["21-kafka-unclean-election"]))
 def test_the_board_and_the_caption_say_what_is_true(name: str) -> None:
     run = runs.scenario_run(name, 4000)

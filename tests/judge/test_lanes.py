@@ -23,6 +23,7 @@ def watch_whole(config):
     return watch(run | {"show": config.services[0], "batches": [batch]}, "en")
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("name", sampled(SCENARIOS, SAMPLE))
 def test_lanes_say_what_is_true(name):
     seen = watch_whole(open_scenario(name).config)

@@ -19,6 +19,7 @@ NAMES = sorted(path.stem for service in SERVICES for path in HOME.glob(f"{servic
 SAMPLE = ["12-pbft-two-faced-primary", "30-hdfs-recovery", "12-generals-lying-commander", "30-pow-attack"]
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("name", sampled(NAMES, SAMPLE))
 def test_the_board_of_a_scenario_says_what_is_true(name):
     run = scenario_run(name, 2500)
@@ -28,6 +29,7 @@ def test_the_board_of_a_scenario_says_what_is_true(name):
         assert seen["boards"] > 2
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("name", SAMPLE)
 def test_the_judge_notices_a_board_that_comes_late(name):
     errors = watch(scenario_run(name), "en", late=3)["errors"]

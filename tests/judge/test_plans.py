@@ -8,8 +8,6 @@ from app.teach.classes.plan import read_plan, ready_plans
 from tests.judge.plans import plan_runs, watch_wall
 from tests.sweeping import sampled
 
-pytestmark = pytest.mark.early
-
 
 @pytest.mark.slow
 @pytest.mark.parametrize("lang", ["en", "zh"])

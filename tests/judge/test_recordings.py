@@ -51,6 +51,7 @@ def story(name: str) -> str:
     return "\n".join(said["words"] for said in watched(name)["said"])
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("name", sampled(RUNS, RUNS[:2]))
 def test_a_run_without_sentences_is_told_in_true_beats_that_can_be_read(name: str) -> None:
     seen = watched(name)
@@ -83,6 +84,7 @@ def test_a_scenarios_sentences_are_its_beats() -> None:
     assert "crashes before the others hear of it" in beats[1]["words"]
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(
     ("name", "parts"),
     [

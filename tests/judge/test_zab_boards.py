@@ -20,6 +20,7 @@ NAMES = [
 ]
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("name", sampled(NAMES, ["32-zab-trunc"]))
 def test_the_board_of_a_scenario_says_what_is_true(name):
     config = open_scenario(name).config

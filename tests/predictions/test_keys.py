@@ -236,6 +236,7 @@ def test_a_write_is_asked_about_unless_a_rule_or_a_slow_link_decides_it(ask, hin
         assert agrees(asked, {getattr(ending, asked["key"])()})
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("service", ["2pc", "3pc"])
 @pytest.mark.parametrize("victim", ["n1", "n3"])
 @pytest.mark.parametrize("latency", [None, "10ms"])
@@ -249,6 +250,7 @@ def test_a_crash_at_any_moment_of_a_transfer(ask, service, victim, latency):
     assert {"commit", "blocked" if (service, victim) == ("2pc", "n1") else "abort"} <= {*truths.values()}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("sides", ["n1 n2 | n3 n4 n5", "n1 | n2 n3 n4 n5", "n1 n2 n3 | n4 | n5"])
 @pytest.mark.parametrize("latency", [None, "10ms"])
 def test_a_partition_at_any_moment_of_three_phases(ask, sides, latency):
@@ -279,6 +281,7 @@ def test_a_read_that_is_cut_off_from_the_newest_value_does_not_blame_timing(ask)
     assert ask(settled("quorum", *steps), ["request c1 get x at n2"])["reason"] == "only-old"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("cooperative", "before", "faults", "reasons"),
     [
@@ -306,6 +309,7 @@ def test_whether_a_participant_in_doubt_learns_the_decision(ask, cooperative, be
     assert found >= reasons
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     ("fault", "reasons"),
     [
@@ -398,6 +402,7 @@ def test_slow_links_change_no_key_of_a_write_or_a_partition_in_zab(ask, command)
     assert agrees(asked, endings_of(line, asked))
 
 
+@pytest.mark.basic
 @pytest.mark.parametrize("service", ["zab", "zookeeper"])
 @pytest.mark.parametrize(
     ("commands", "truth"),
@@ -437,6 +442,7 @@ def test_a_question_says_that_the_coordinator_has_restarted(ask):
     assert asked["truth"] == "abort"
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("latency", [None, "10ms"])
 @pytest.mark.parametrize("service", ["2pc", "3pc", "paxos", "quorum"])
 def test_of_single_messages_only_a_lost_vote_is_asked_about(ask, service, latency):

@@ -24,8 +24,6 @@ from protocols.client import ClientRequest
 from protocols.registry import PROTOCOLS
 from tests.sweeping import sampled
 
-pytestmark = pytest.mark.early
-
 LATE = {"30ms": 30_000, "150ms": 150_000, "600ms": 600_000}
 """By so much a message is late: others overtake it; all have gone on; somebody has given up waiting."""
 AFTER, AGAIN = 100_000, 300_000

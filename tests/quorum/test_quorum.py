@@ -36,6 +36,7 @@ def test_the_closed_forms_are_those_of_counting(n: int, w: int, r: int) -> None:
     assert available(n, r, 0.2) == pytest.approx(sum(0.8**u * 0.2 ** (n - u) for u in ups if u >= r))
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(("n", "w", "r"), [(3, 1, 1), (3, 2, 1), (5, 2, 2), (4, 1, 2), (3, 2, 2)])
 def test_trials_in_which_nothing_spreads_are_the_closed_form(n: int, w: int, r: int) -> None:
     """The write reaches W replicas at random, the others only after an hour or so; all answer alike."""
@@ -52,6 +53,7 @@ def tail(values: list[float]) -> tuple[float, float]:
     return max(0, values[int(middle - reach)]), max(0, values[int(middle + reach)])
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("fit", sampled(["lnkd-ssd", "lnkd-disk", "ymmr-3.5", "wan"], 1))
 def test_the_published_table(fit: str) -> None:
     """PBS, table 4: latencies within 3 %, times to 99.9 % fresh within -5 and +20 %, plus sampling error."""
@@ -65,6 +67,7 @@ def test_the_published_table(fit: str) -> None:
             assert least <= theirs * (1 + high) + 0.005, (r, w, kind)
 
 
+@pytest.mark.ci
 @for_each(
     ("fit", "n", "w", "r"),
     [
@@ -91,6 +94,7 @@ def test_estimates_are_what_plain_trials_give(fit: Fit, n: int, w: int, r: int) 
     assert found.stale_read_probability() == pytest.approx(plain.stale_read_probability(), abs=0.015)
 
 
+@pytest.mark.ci
 def test_the_program_estimates_unless_it_is_asked_for_trials(capsys: pytest.CaptureFixture[str]) -> None:
     assert main(["quorum", "--write", "2ms", "--rest", "1ms", "--json"]) == 0
     found = json.loads(capsys.readouterr().out)

@@ -28,6 +28,8 @@ from tests.teach.courses.term import SKILL, Term
 from tests.web.test_given import bring, packed
 from tests.zookeeper.live import leave
 
+pytestmark = pytest.mark.ci
+
 BEAT = {
     "from": 1, "to": 2, "key": "beat.crash", "params": {"node": "n1"}, "phase": "crash", "subject": ["n1"],
     "message": 0, "board": False, "timers": True,

@@ -14,8 +14,6 @@ import pytest
 
 from tests.released.programs import FILES, command, digests, findings
 
-pytestmark = pytest.mark.early
-
 FOUND = json.loads(gzip.decompress((Path(__file__).parent / "programs-1.json.gz").read_bytes()))
 
 

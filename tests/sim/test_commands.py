@@ -314,6 +314,7 @@ REFUSALS = [
 ]
 
 
+@pytest.mark.ci
 @for_each(("text", "code", "before"), REFUSALS)
 def test_a_refused_command_says_why_and_changes_nothing(text: str, code: str, before: list[str]) -> None:
     # A slow disk where a write is to be under way; else the write of an election is immediate.

@@ -12,8 +12,6 @@ import pytest
 from app.operate.outage.published import CURVES, ELECTIONS, MEDIANS, curve, election
 from tests.sweeping import sampled
 
-pytestmark = pytest.mark.early
-
 
 @pytest.mark.parametrize(("low", "high"), sampled(MEDIANS, [(150, 300)]))
 def test_elections_take_as_long_as_published(low: int, high: int) -> None:

@@ -74,6 +74,7 @@ def filled(kind: Any, parts: Iterator[Any], own: dict[type, Any]) -> Any:
     return value
 
 
+@pytest.mark.ci
 @budget(max_examples=25)  # each fills every type
 @given(
     parts=st.lists(st.recursive(ATOMS, containers, max_leaves=5), min_size=1, max_size=9),

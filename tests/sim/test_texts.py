@@ -50,8 +50,6 @@ from tests.sweeping import for_each
 from tests.zookeeper.chaos import ZooKeeperChaos, zookeeper_config
 from tests.zookeeper.tour import tour
 
-pytestmark = pytest.mark.early
-
 FIRST = 6000
 """Of so many events, the lines of a transcript are read."""
 PLACEHOLDER = re.compile(r"\{(\w+)\}")

@@ -42,6 +42,7 @@ def follow(chaos: Chaos, rounds: int) -> None:
         chaos.run(1)
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("seed", range(5))
 def test_a_reduced_view_is_the_servers_view(seed: int) -> None:
     rng = Random(seed)

@@ -62,6 +62,7 @@ def test_all_pages_fetch_the_same_texts() -> None:
     assert '<link href="./i18n/en.json"><body data-begin="">' in html
 
 
+@pytest.mark.ci
 def test_the_manual_has_its_pictures_and_its_former_addresses(tmp_path: Path) -> None:
     wanted = ["/manual/live-room", "/manual/images/live-room.png", *FORMER]
 

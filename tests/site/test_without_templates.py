@@ -5,6 +5,8 @@ from __future__ import annotations
 import subprocess
 import sys
 
+import pytest
+
 LOADS = """
 import sys
 sys.modules |= dict.fromkeys(
@@ -15,5 +17,6 @@ import app.server.live_room, app.server.application, app.web.rooms, app.web.rout
 """
 
 
+@pytest.mark.ci
 def test_no_address_needs_them_to_be_loaded() -> None:
     subprocess.run([sys.executable, "-c", LOADS], check=True)

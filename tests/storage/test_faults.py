@@ -5,6 +5,7 @@ import sqlite3
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
+from functools import partial
 from itertools import product
 from pathlib import Path
 from typing import Any
@@ -12,6 +13,7 @@ from typing import Any
 import aiosqlite
 import asyncpg
 import pytest
+import segno
 
 from app.settings import Settings
 from app.storage.postgresql import Postgresql
@@ -19,6 +21,8 @@ from app.storage.sqlite import Sqlite
 from tests.serving import Served, serving, wait_until
 from tests.storage.life import Life
 from tests.sweeping import sampled
+
+pytestmark = pytest.mark.ci
 
 STATEMENTS = 212
 """More than a life has, with BEGIN and COMMIT. The last test checks that."""
@@ -86,6 +90,8 @@ def _without_waiting(monkeypatch: pytest.MonkeyPatch, computing_here: None) -> N
     monkeypatch.setattr(Postgresql, "again", 0.05)
     monkeypatch.setattr(Postgresql, "wait_seconds", 0.1)
     monkeypatch.setattr("app.storage.leases.DOUBT", 0.1)
+    # The search for the best mask of a QR code takes a fifth of a test's time.
+    monkeypatch.setattr(segno, "make", partial(segno.make, mask=0))
 
 
 @contextmanager

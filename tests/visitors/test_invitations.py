@@ -120,7 +120,6 @@ def press_at_random(visitor: Visitor, rng: Random, tabs: Sequence[str], presses:
 
 
 @pytest.mark.slow
-@pytest.mark.early
 @pytest.mark.parametrize("seed", range(SEEDS))
 def test_any_press_on_any_tab_of_the_live_room_ends_in_a_true_conclusion(browser: Browser, seed: int) -> None:
     visitor = Visitor(enter("raft"), browser, LIVE[seed % len(LIVE)], background=seed % 2 == 1)

@@ -63,6 +63,7 @@ def storm(browser: Browser, service: str, seed: int, actions: int) -> Visitor:
     return visitor
 
 
+@pytest.mark.basic
 @pytest.mark.parametrize(
     ("service", "seed"), sampled([(service, seed) for seed in range(2) for service in LIVE], [("raft", 0)])
 )

@@ -25,6 +25,7 @@ def every_page() -> list[str]:
     return sorted(path for path in paths if not path.startswith(("/embed/", "/api/", "/workbench/frame")))
 
 
+@pytest.mark.ci
 def test_only_what_is_made_for_it_may_be_framed(served: Served, computing_here: None) -> None:
     def policy(path: str) -> str:
         return served.http.get(path, headers=HTML).headers["content-security-policy"]
@@ -74,6 +75,7 @@ def test_the_frame_of_a_class_tells_nothing_that_will_be_asked(served: Served) -
     assert f'href="/class/{made["id"]}" target="_blank"' in served.http.get(frame).text
 
 
+@pytest.mark.ci
 def test_a_frame_has_a_picture_before_any_script_comes(served: Served) -> None:
     def shown(query: str) -> str:
         return served.http.get(f"/embed/?{query}").text
@@ -115,6 +117,7 @@ def test_an_address_that_is_pasted_elsewhere_unfolds(served: Served) -> None:
     assert served.http.get("/embed/oembed?url=http://elsewhere/").status_code == 404
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(
     ("path", "words"),
     [
@@ -145,6 +148,7 @@ def test_a_moment_can_have_a_unit_as_everywhere_else(served: Served) -> None:
     assert (wrong.status_code, wrong.json()["code"]) == (422, "duration")
 
 
+@pytest.mark.ci
 def test_a_challenge_that_is_sent_unfolds_without_its_solution(served: Served) -> None:
     """A friend sees the sentence, the task and how it begins. The lesson's summary tells who must crash."""
     page = served.http.get("/lessons/2pc-blocks?challenge=moment&lang=zh", headers=HTML).text

@@ -23,6 +23,7 @@ def get(served: Served, path: str, accepted: str, **headers: str) -> httpx.Respo
     return served.http.get(address, headers={"Accept-Encoding": accepted} | headers)
 
 
+@pytest.mark.ci
 @for_each(
     "accepted, encoding",
     [

@@ -48,6 +48,7 @@ def _parameters(route: APIRoute) -> Iterator[str]:
         yield from getattr(field.field_info.annotation, "model_fields", [field.alias])
 
 
+@pytest.mark.ci
 @for_each(("method", "path", "route"), ROUTES, sample=12)
 def test_whatever_stands_in_an_address_is_answered_by_a_sentence(
     served: Served, method: str, path: str, route: APIRoute

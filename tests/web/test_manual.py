@@ -2,6 +2,8 @@
 
 import re
 
+import pytest
+
 from app.resources import DOCS
 from app.web.manual import CONTENTS, anchor
 from tests.serving import Served
@@ -11,6 +13,7 @@ PAGES = sorted(name for name in FILES if "." not in name)
 """Some of them are there in Chinese as well."""
 
 
+@pytest.mark.ci
 def test_every_link_of_the_manual_leads_somewhere(served: Served) -> None:
     pages: dict[str, str] = {}
 

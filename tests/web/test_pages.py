@@ -293,6 +293,7 @@ MAX_DOWNLOAD_S = 1.25
 """Half of the 2.5 s that count as a good Largest Contentful Paint. Round trips and scripts need the rest."""
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("accepted", ["gzip, br", "gzip"])
 def test_the_live_room_is_light(monkeypatch: pytest.MonkeyPatch, accepted: str) -> None:
     """What a first visit fetches: the page, what it names, and the rest as soon as the picture is there. The

@@ -28,6 +28,7 @@ def one_of_each_kind(links: list[str]) -> list[str]:
     return list({(path.parts[:2], path.suffix): link for link, path in paths.items()}.values())
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("choose", [one_of_each_kind, pytest.param(list, marks=pytest.mark.slow, id="all")])
 def test_pages_files_and_api_are_below_it(
     behind: tuple[Served, str], choose: Callable[[list[str]], list[str]]

@@ -43,6 +43,7 @@ def test_no_text_is_missing(served: Served, path: str, lang: str) -> None:
     assert HOLES.findall(words(page(served, path, lang))) == []
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("path", sampled(["/protocols", "/compare", "/museum"], 1))
 def test_every_way_in_leads_to_a_room(path: str) -> None:
     with serving(rooms_per_minute=10_000, max_rooms=1_000) as served:

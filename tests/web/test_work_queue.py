@@ -202,6 +202,7 @@ PICTURES = (
 )
 
 
+@pytest.mark.ci
 def test_no_picture_is_drawn_in_the_server(served: Served, monkeypatch: pytest.MonkeyPatch) -> None:
     """Else the rooms wait for it."""
 
@@ -244,6 +245,7 @@ def test_a_search_ends_when_its_visitor_leaves(served: Served) -> None:
     wait_until(lambda: not queue._pieces and len(queue._idle_workers) == len(queue._workers))
 
 
+@pytest.mark.skipif(sys.platform != "linux", reason="other systems may refuse the memory limit")
 def test_memory_is_limited_also_where_the_system_refuses_the_limit_of_time() -> None:
     script = (
         "import resource as r, app.work.process as a; r.setrlimit(r.RLIMIT_CPU, (600, 600)); a._limit(900);"

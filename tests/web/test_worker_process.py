@@ -18,8 +18,6 @@ from app.sim.errors import Refused
 from app.work.process import WorkerProcess, pack
 from tests.sweeping import sampled
 
-pytestmark = pytest.mark.early
-
 
 def endless() -> None:
     deque(itertools.count(), 0)
@@ -70,7 +68,11 @@ def test_a_refusal_arrives_whole_and_the_process_goes_on(process: WorkerProcess)
     assert ask(process, os.getpid) == id
 
 
-@pytest.mark.parametrize("work", sampled([greedy, greedy_bit_by_bit, endless], 1))
+GREEDY = [greedy, greedy_bit_by_bit] if sys.platform == "linux" else []
+"""Where the system refuses the memory limit, they would fill the machine."""
+
+
+@pytest.mark.parametrize("work", sampled([*GREEDY, endless], 1))
 def test_what_is_too_much_ends_that_process_alone(process: WorkerProcess, work: Callable[[], Any]) -> None:
     id = ask(process, os.getpid)
     with pytest.raises(Refused, match="more time or memory"):

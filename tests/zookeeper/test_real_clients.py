@@ -29,8 +29,6 @@ from protocols.zookeeper.errors import ZooKeeperError
 from protocols.zookeeper.jute import ConnectRequest
 from tests.zookeeper.live import Live, Plain, eventually, live, together
 
-pytestmark = pytest.mark.early
-
 OPEN = (ops.Acl(31, "world", "anyone"),)
 
 

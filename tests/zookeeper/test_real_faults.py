@@ -19,8 +19,6 @@ from protocols.zookeeper import operations as ops
 from tests.serving import PATIENCE
 from tests.zookeeper.live import Live, Plain, eventually, live
 
-pytestmark = pytest.mark.early
-
 LOST = (ConnectionLoss, SessionExpiredError)
 
 
@@ -269,6 +267,7 @@ def test_whom_nobody_watches_gets_real_time() -> None:
         eventually(is_fast)
 
 
+@pytest.mark.ci
 def test_a_server_that_stands_still_is_left(room: Live) -> None:
     zk = room.client(timeout=1.0)
     session, server = zk.client_id[0], room.server_of(zk)

@@ -142,6 +142,7 @@ def run_hash() -> str:
     return hashlib.sha256(lines(chaos.sim.cluster.events)).hexdigest()
 
 
+@pytest.mark.ci
 def test_the_same_trace_under_any_hash_seed() -> None:
     """Trees are hash tries, whose order depends on the process: none of it reaches the trace."""
     code = "from tests.zookeeper.test_zookeeper_faults import run_hash; print(run_hash())"

@@ -79,6 +79,7 @@ def test_every_way_leads_where_it_says(service: str) -> None:
         assert [(s if up else "", up) for s, up in stands] == [(s if up else "", up) for s, up in it.stands]
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("service", sampled(CHARTED, 1))
 def test_short_cuts_hide_no_situation(service: str) -> None:
     """A client's request is there when the map begins."""

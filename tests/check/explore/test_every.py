@@ -175,6 +175,7 @@ def stands(nodes: Nodes, node: int) -> Hashable:
     return essence_of(nodes.nodes_seen[nodes.without_unread_fields(node, actor.unread)])
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(
     "short_cuts",
     [*({one} for one in sorted(SHORT_CUTS)), SHORT_CUTS],

@@ -191,6 +191,7 @@ def test_every_trial_comes_before_any_comes_again() -> None:
         assert {id(begin(rng)[0].trial) for _ in trials} == set(map(id, trials))
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(
     ("strategy", "service", "mutant", "seed"),
     sampled(
@@ -294,6 +295,7 @@ def test_a_known_bug_that_leads_handlers_astray_does_not_end_the_hunt(
     assert last("raft", mutant="votes-twice", runs=3).runs == 3
 
 
+@pytest.mark.ci
 def test_answers_that_no_single_copy_could_give_are_found_without_a_law() -> None:
     """A deposed leader answers reads from what it knows (diss. §6.4)."""
     laws = replace(

@@ -35,6 +35,7 @@ def holds(scenario: str, folder: Path) -> bool:
     return not run_scenario(open_scenario(str(file)).config).failed
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(
     "protocol",
     sampled(

@@ -11,8 +11,6 @@ from app.check.explore.store import StoreSearch, What
 from app.sim.simulation import Simulation
 from tests.sweeping import for_each, sampled
 
-pytestmark = pytest.mark.early
-
 LEVELS = [(n, w, r) for n in range(1, 6) for w in range(1, n + 1) for r in range(1, n + 1)]
 MEETING = [(n, w, r) for n, w, r in LEVELS if w + r > n and n < 5]
 

@@ -89,6 +89,7 @@ class Expected(Model):
 '''
 
 
+@pytest.mark.ci
 @pytest.mark.usefixtures("registry")
 @pytest.mark.parametrize(
     ("right", "wrong"),

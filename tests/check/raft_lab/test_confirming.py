@@ -13,8 +13,6 @@ from app.check.raft_lab.lab import find_go, find_lab
 from app.check.raft_lab.trying import Outcome, Trial
 from tests.check.raft_lab.test_raft_lab import LAB, registered
 
-pytestmark = pytest.mark.early
-
 __all__ = ["registered"]
 OWN = """package raft
 

@@ -20,8 +20,6 @@ from app.check.raft_lab.trying import Outcome, Trial, run, try_all
 from tests.check.raft_lab.test_raft_lab import LAB, first_broken, registered
 from tests.sweeping import for_each
 
-pytestmark = pytest.mark.early
-
 __all__ = ["registered"]
 
 Capture = pytest.CaptureFixture[str]

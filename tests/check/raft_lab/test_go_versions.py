@@ -15,8 +15,6 @@ from app.check.raft_lab.library import CHANGES, other_file
 from app.sim.errors import Refused
 from tests.sweeping import sampled
 
-pytestmark = pytest.mark.early
-
 NEW = ("1.25.0", "1.25.5", "1.26.6", "1.27.3")
 OLD = ("1.22.10", "1.23.4", "1.24.11")
 

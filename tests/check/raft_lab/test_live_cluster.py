@@ -17,8 +17,6 @@ from app.sim.errors import Refused
 from app.sim.timeline import Timeline
 from tests.check.raft_lab.test_raft_lab import LAB, registered
 
-pytestmark = pytest.mark.early
-
 __all__ = ["registered"]
 
 

@@ -21,8 +21,6 @@ from app.sim.errors import Refused
 from app.texts import LANGS, catalogue
 from tests.sweeping import sampled
 
-pytestmark = pytest.mark.early
-
 LAB = Path(__file__).with_name("lab")
 MISTAKES = {
     "votes-twice": ("TestUnreliable", "one-vote"),

@@ -15,8 +15,6 @@ from app.check.raft_lab.witness import Witness
 from tests.check.raft_lab.test_raft_lab import LAB, registered
 from tests.sweeping import sampled
 
-pytestmark = pytest.mark.early
-
 __all__ = ["registered"]
 
 

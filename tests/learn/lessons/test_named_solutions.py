@@ -59,6 +59,7 @@ def test_what_a_hint_or_note_names_is_played(claim):
     assert [way for way in claim.fails if play(run, span, way, claim.then)] == []
 
 
+@pytest.mark.ci
 @for_each("task", TASKS)
 def test_the_last_hint_is_played(task):
     """It is shown after two lost attempts, so it has to work."""

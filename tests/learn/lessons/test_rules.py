@@ -36,6 +36,7 @@ def problem_of(lesson: str, step: str, **rule) -> Refused | None:
     return Attack(run, span, GeneralRule(**{"says": "a rule"} | rule)).problem()
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("name", sampled(WITH_RULES, ["2pc-single-point", "paxos-safe", "pigeons"]))
 def test_no_rule_of_a_lesson_has_a_counter_example(name: str) -> None:
     problems = [attack.problem() for attack in attacks_on(run_of(name))]
@@ -43,6 +44,7 @@ def test_no_rule_of_a_lesson_has_a_counter_example(name: str) -> None:
     assert [str(problem) for problem in problems if problem] == []
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(
     "name", sampled(FALSE_RULES, ["raft-next-leader", "zab-next-leader", "majority-can-talk"])
 )

@@ -85,6 +85,7 @@ def listed(key: str) -> dict[str, tuple[str, str]]:
     return found
 
 
+@pytest.mark.ci
 def test_a_term_is_explained_before_it_is_used() -> None:
     early = []
     for term, place in listed("introduces").items():

@@ -4,6 +4,8 @@ import re
 from collections import Counter
 from pathlib import Path
 
+import pytest
+
 from app.learn.levels.checking import check_start
 from app.learn.levels.diff import diff_of
 from app.learn.levels.frames import comparison_of, position_of
@@ -27,6 +29,7 @@ def test_there_are_enough_levels_and_a_third_is_not_unsafe():
     assert len({level.about.place for level in found}) == len(found)
 
 
+@pytest.mark.ci
 @for_each("name", NAMES, sample=9)
 def test_the_replay_stops_where_the_protocols_part_and_points_at_a_line(name):
     level = level_named(name)

@@ -27,6 +27,7 @@ def solved(capsys, tmp_path, text, *flags):
     return [json.loads(line) for line in capsys.readouterr().out.splitlines()]
 
 
+@pytest.mark.ci
 @for_each("lang", ["en", "zh"])
 def test_each_example_in_the_instructions_is_read_whole(capsys, tmp_path, lang):
     assert main(["practice", "--instructions", "--lang", lang]) == 0
@@ -39,6 +40,7 @@ def test_each_example_in_the_instructions_is_read_whole(capsys, tmp_path, lang):
     ]
 
 
+@pytest.mark.ci
 @for_each("name", KINDS)
 def test_an_example_is_recognised_without_its_kind(name):
     assert not read_text(KINDS[name], KINDS[name].example).unread

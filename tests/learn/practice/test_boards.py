@@ -40,6 +40,7 @@ def last_of(kind, text, run):
     return played(solve_text(kind, text), run)[-1].board
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("name", WITH_BOARD)
 def test_a_proof_starts_on_the_questions_cells_and_names(name):
     exercises = [it for seed in range(12) if (it := generate(name, seed)).key.has_proof_run][:3]
@@ -59,6 +60,7 @@ def test_a_proof_starts_on_the_questions_cells_and_names(name):
                 assert wanted.items() <= reached.items()
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("name", WITH_BOARD)
 def test_each_wrong_rule_fails_on_the_questions_board(name):
     kind = KINDS[name]
@@ -151,6 +153,7 @@ def test_a_recording_keeps_its_fields_and_ends_with_the_frames():
     assert "pictures" in json.loads(recording("zookeeper-program", 0, "example-1"))["frames"][0]
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("name", KINDS)
 def test_a_wrong_rules_last_frame_marks_and_names_what_it_breaks(name):
     kind = KINDS[name]
@@ -210,6 +213,7 @@ def test_a_question_that_a_class_stored_without_a_board_gets_it(name):
     assert bytes(encoded(variant, name).question) == msgspec.json.encode(exercise.question)
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("seed", range(24))
 def test_nodes_that_a_caption_calls_waiting_wait_on_its_board(seed):
     exercise = generate("commit-recovery", seed, version=LATEST)

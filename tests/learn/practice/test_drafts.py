@@ -26,6 +26,7 @@ def shown(kind, source):
     return json.loads(edited(kind, source))
 
 
+@pytest.mark.ci
 @for_each("it", SHEETS)
 def test_a_sheet_is_answered_or_its_doubt_is_named(it):
     found = shown(it["kind"], it["text"])

@@ -1,6 +1,7 @@
 """The page never shows a board that is known to differ from its text."""
 
 import msgspec
+import pytest
 
 from app.learn.practice.exercises import generate, solve_draft
 from app.learn.practice.form import Draft
@@ -82,6 +83,7 @@ def is_answered(kind, text):
         return False
 
 
+@pytest.mark.ci
 @for_each("text", MISREAD)
 def test_prose_that_is_misread_is_answered_under_no_kind(text):
     assert [kind for kind in KINDS if is_answered(kind, text)] == []
@@ -152,6 +154,7 @@ def test_quorums_that_miss_each_other_say_how_large_each_must_be():
     assert shown("quorum", "N=5 W=3 R=3\nDo they overlap?")["findings"] == []
 
 
+@pytest.mark.ci
 @for_each("kind", KINDS)
 def test_no_answer_is_labelled_with_an_instruction(kind):
     for seed in range(8):

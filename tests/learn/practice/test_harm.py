@@ -395,6 +395,7 @@ def test_counting_events_fails_at_the_first_skipped_number():
     assert notes(overtaking)[2][1:] == ["✓m4", "✗m1", "✓m2"]
 
 
+@pytest.mark.ci
 def test_each_drawn_arrival_shows_its_fate_and_each_bar_ends_in_a_delivery():
     for exercise in (generate("delivery", seed, version=2) for seed in range(30)):
         for mistake in exercise.key.mistakes:

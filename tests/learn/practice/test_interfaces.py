@@ -86,6 +86,7 @@ def test_the_module_diagnoses_and_plays():
     assert question.run("commonest").laws["paxos-agreement"] is not None
 
 
+@pytest.mark.ci
 def test_the_routes(served):
     sheet = served.http.get("/api/practice/raft-electable/0").json()
     assert sheet["key"]["response"]["now"] == quorumscope.practice("raft-electable", 0).answer
@@ -113,6 +114,7 @@ def test_only_a_search_waits_for_a_process(monkeypatch, kind, in_process):
     assert (compute.called, take_turn.called) == (in_process, not in_process)
 
 
+@pytest.mark.ci
 def test_a_lesson_leads_to_its_skill(served):
     assert 'data-practice="practice/raft-safe"' in served.http.get("/lessons/raft-figure-8").text
     assert (skill_for("new", ["paxos"]), skill_for("pbft", ["pbft"])) == ("paxos-value", "")

@@ -31,6 +31,7 @@ def assert_runs_work(exercise):
         assert not (has_cluster and run_scenario(exercise.run(name)).failed), (exercise.given, name)
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("name", sampled(KINDS, 3))
 def test_generated_keys_agree_with_the_oracle(name):
     oracle = import_module(f"tests.learn.practice.oracles.{name.replace('-', '_')}")
@@ -38,6 +39,7 @@ def test_generated_keys_agree_with_the_oracle(name):
     assert [it for it in records if oracle.answer(it["given"]) != it["answer"]] == []
 
 
+@pytest.mark.ci
 @for_each("example", EXAMPLES)
 def test_the_examples_of_the_file_format(example):
     exercise = solve(example["kind"], example["given"])

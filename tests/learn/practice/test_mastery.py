@@ -73,6 +73,7 @@ def test_after_its_diagnosis_a_wrong_rule_earns_no_right_answer(name, rule):
         skill = record(skill, exercise, verdict, 1)
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("learner", [learners.guesser, learners.memoriser, learners.repeater])
 def test_guessing_and_memorising_do_not_reach_mastery(learner):
     assert not any(learners.day_of_mastery("paxos-possible", learner, seed, 10, 15) for seed in range(10))

@@ -159,6 +159,7 @@ def chooses(state, ballot):
     return sum(1 for _, accepted in state if accepted and accepted[0] == ballot) >= 2
 
 
+@pytest.mark.ci
 def test_all_promises_of_three_acceptors_up_to_ballot_four():
     reached = undecided = {((0, None),) * 3}
     for ballot in range(1, 5):

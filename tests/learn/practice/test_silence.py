@@ -5,6 +5,7 @@ import re
 from functools import cache
 
 import msgspec
+import pytest
 from hypothesis import example, given
 from hypothesis import strategies as st
 
@@ -79,6 +80,7 @@ def whole_texts():
     ]
 
 
+@pytest.mark.ci
 @examples(400)
 @given(
     source=st.deferred(lambda: st.sampled_from(whole_texts())),

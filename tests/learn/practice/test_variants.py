@@ -3,6 +3,8 @@
 from itertools import combinations
 from random import Random
 
+import pytest
+
 from app.learn.practice.exercises import solve, solve_text
 from app.learn.practice.paxos.story import Play
 
@@ -18,6 +20,7 @@ def random_story(rng):
     return {"accepted": [None] * 3, "messages": messages}
 
 
+@pytest.mark.ci
 def test_a_story_ends_in_a_state_that_paxos_can_reach_and_keeps_what_is_chosen():
     rng, chosen = Random(1), set()
     for _ in range(60):

@@ -31,6 +31,7 @@ def index(served):
     return [document for file in files for document in served.http.get(file).json()]
 
 
+@pytest.mark.ci
 def test_it_covers_every_scenario_bug_and_command(served):
     documents = index(served)
     kinds = Counter(it["kind"] for it in documents)
@@ -66,6 +67,7 @@ def test_the_glossary_is_kept_for_each_language(served):
     assert again.status_code == 304
 
 
+@pytest.mark.ci
 def test_a_lesson_of_ones_own_is_found_as_soon_as_it_is_saved(served, own_lessons):
     tag = served.http.get("/search/index.json").headers["etag"]
     assert served.http.get("/search/index.json", headers={"If-None-Match": tag}).status_code == 304

@@ -15,8 +15,6 @@ from app.sim.errors import Refused
 from app.sim.scenario import LARGEST, load_scenario
 from tests.growth import FREE, grows, work
 
-pytestmark = pytest.mark.early
-
 
 @pytest.mark.slow
 def test_no_shape_of_configuration_takes_long() -> None:

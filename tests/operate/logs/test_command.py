@@ -58,6 +58,7 @@ def test_what_is_no_log_is_refused(tmp_path: Path, capsys) -> None:
     assert main(["logs", "--follow", str(note)]) == 2
 
 
+@pytest.mark.ci
 def test_following_tells_what_is_new_while_it_goes_on() -> None:
     """The first leader is told before the stream goes on with the next."""
     (data,) = WRAPPINGS["compose"](read_cluster(CLUSTERS / "etcd34zap-pause")).values()

@@ -51,6 +51,7 @@ def _find_false(name, seed):
     ]
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("cases", split(CASES, ONCE_FALSE))
 def test_no_fact_contradicts_the_whole_logs(cases):
     assert [false for name, seed in cases for false in _find_false(name, seed)] == []

@@ -21,6 +21,7 @@ RECORDED = {path.name: path for path in sorted([*CLUSTERS.iterdir(), *FAULTS.ite
 ETCD = read_cluster(CLUSTERS / "etcd34zap-pause")
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("name", sampled(RECORDED, 5))
 def test_any_form_gives_the_same_facts(name):
     """A sample of the forms for each cluster: `python -m benchmarks.logs` takes all."""
@@ -51,6 +52,7 @@ def test_a_damaged_file_is_left_out_and_named():
     assert "logs from etcd2, etcd3." in said
 
 
+@pytest.mark.ci
 def test_no_damage_to_an_archive_ends_in_a_traceback():
     chance, outcomes = random.Random(1), Counter()
     packed = [*WRAPPINGS["zip"](ETCD).values(), *WRAPPINGS["tar"](ETCD).values()]
@@ -97,6 +99,7 @@ def _many_files():
     return out.getvalue()
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(
     ("make", "code"),
     [

@@ -58,6 +58,7 @@ def _read(**files):
     return logs
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("kind", FILLERS)
 def test_the_limit_is_stated_and_a_log_before_it_is_read(kind):
     logs = _read(a=_fill(kind, 3 * LIMIT) + LOG)
@@ -68,6 +69,7 @@ def test_the_limit_is_stated_and_a_log_before_it_is_read(kind):
     assert _read(a=_fill(kind, LIMIT - 1000) + LOG + _fill(kind, LIMIT)).story().reigns
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize(
     "pack", [gzip.compress, _zip, _tar, bz2.compress, lambda data: lzma.compress(data, preset=0)]
 )

@@ -379,6 +379,7 @@ def test_who_has_met_a_challenge_is_for_the_server_to_judge(served: Served) -> N
         assert page.until("class", solved={"moment": 1})
 
 
+@pytest.mark.ci
 def test_a_challenge_that_is_met_on_a_students_own_device_is_replayed_and_counted(served: Served) -> None:
     lead, ada = Browser(served), Browser(served)
     made = lead.post("classes", lesson="2pc-blocks")

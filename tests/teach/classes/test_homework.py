@@ -61,6 +61,7 @@ def test_a_student_who_keeps_a_misconception_does_not_complete_the_skill(skill: 
         assert rule.name in attempts[-1].suspected
 
 
+@pytest.mark.ci
 def test_a_student_has_own_questions_and_goes_on_with_them_on_any_device(served: Served) -> None:
     homework = Homework(served)
     ada, *others = (homework.student(name) for name in "ABCD")
@@ -257,6 +258,7 @@ def test_answers_are_limited_for_a_student_and_for_a_class(
     assert bob.question(status=422)["code"] == "assign-full"
 
 
+@pytest.mark.ci
 def test_questions_follow_the_course_s_convention_until_it_is_changed(served: Served) -> None:
     homework = Homework(served, "clocks")
     student, path = homework.student(), f"classes/{homework.id}/homework"

@@ -22,8 +22,6 @@ from tests.teach.classes.homework import ELECT, QUORUM, Homework, any_response, 
 from tests.test_killed import ROOT, Process, process
 from tests.test_shared import fall_asleep, patiently, servers
 
-pytestmark = pytest.mark.early
-
 
 def cookie_of(response: httpx.Response) -> dict[str, str]:
     return {"Cookie": response.raise_for_status().headers["set-cookie"].partition(";")[0]}

@@ -115,6 +115,7 @@ def test_playing_a_step_to_its_end_closes_the_vote_for_everybody(served: Served)
         assert phone.does("answer", question="q1", value="0")["code"] == "class-closed"
 
 
+@pytest.mark.ci
 def test_one_student_gets_a_later_deadline(served: Served, monkeypatch: pytest.MonkeyPatch) -> None:
     homework = Homework(served)
     ada, bo = homework.student("Ada"), homework.student("Bo")

@@ -98,6 +98,7 @@ def users_of(question, rule):
     return sum(count for value, count in question["tallies"][0].items() if rule in value.split("|"))
 
 
+@pytest.mark.ci
 def test_the_wall_shows_the_class_by_rule_and_a_second_round_who_has_changed(practising):
     held = practising("Ada", "Bo", "Cy")
     first = held.start(rule=RULE)
@@ -180,6 +181,7 @@ def everything_for(held, browser, role):
     return "\n".join([*heard, page, *(held.get(path, browser).text for path in paths)])
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("own", [False, True])
 def test_no_key_seed_or_grade_reaches_a_student_or_the_wall_before_the_reveal(practising, own):
     held = practising("Ada", "Bo")
@@ -337,7 +339,6 @@ def test_a_plan_starts_its_round_once_and_names_a_wrong_part(served):
 
 
 @pytest.mark.slow
-@pytest.mark.early
 def test_no_acknowledged_answer_is_lost_when_the_server_is_killed(tmp_path):
     acknowledged = {}
 

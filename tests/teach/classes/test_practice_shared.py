@@ -1,11 +1,7 @@
 """A practice round on several servers with one PostgreSQL."""
 
-import pytest
-
 from tests.teach.classes.held import Browser, Class
 from tests.test_shared import patiently, servers
-
-pytestmark = pytest.mark.early
 
 
 def test_a_round_goes_on_through_another_server_and_after_its_own_has_stopped(postgresql):

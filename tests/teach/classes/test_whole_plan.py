@@ -9,8 +9,6 @@ import pytest
 
 from tests.teach.classes.whole_plan import whole
 
-pytestmark = pytest.mark.early
-
 COUNT = 12
 
 

@@ -2,6 +2,8 @@
 
 import re
 
+import pytest
+
 from app.teach.web.routers import ROUTERS
 from tests.teach.classes.held import Browser
 from tests.teach.courses.term import SKILL, Term, in_days
@@ -58,6 +60,7 @@ def test_the_table_of_rights_has_every_route_of_a_class():
         )
 
 
+@pytest.mark.ci
 def test_every_role_on_every_route_of_a_class(served):
     term = Term(served)
     ada = term.student()

@@ -30,6 +30,7 @@ def rows_in(data):
     return list(csv.reader(io.StringIO(data.decode("utf-8-sig"))))
 
 
+@pytest.mark.ci
 def test_canvas_gets_its_own_identifiers_back_with_all_marks(served):
     term = Term(served)
     roster = "Student,ID,SIS User ID,SIS Login ID,Section\n Points Possible,,,,\n"

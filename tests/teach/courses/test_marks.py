@@ -22,6 +22,7 @@ def question_id(term, number=0):
     return next(it["id"] for it in term.get()["assignments"][number]["tasks"] if "question" in it)
 
 
+@pytest.mark.ci
 def test_the_table_the_students_page_and_both_downloads_have_the_same_scores(served):
     term, level = Term(served), levels(None)[0]
     first = term.assign(SKILL, f"level:{level.name}", {"question": QUESTION}, LAB)

@@ -14,6 +14,7 @@ def merge(term, other, into):
     term.post("/merges", pairs=[{"student": other.id, "into": into.id}])
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("answered", [(0, 0, 0), (2, 0, 1), (1, 1, 2)])
 def test_the_answers_in_progress_count_once_after_two_merges(served, answered):
     term = Term(served)

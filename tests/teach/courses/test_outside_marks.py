@@ -44,6 +44,7 @@ def test_a_sheet_without_marks_of_these_students_is_refused(text):
         read_mark_sheet(text, STUDENTS)
 
 
+@pytest.mark.ci
 def test_a_column_is_in_the_table_and_its_downloads_but_in_no_total(served):
     term = Term(served)
     ada, bob, twin = term.student(number="2601"), term.student("Bob"), term.student("Bobby")

@@ -105,6 +105,7 @@ def test_the_table_of_rights_has_every_route_of_a_course(served):
     assert routes == {re.sub(r"\?.*", "", route) for route in ROUTES}
 
 
+@pytest.mark.ci
 def test_every_role_on_every_route(served):
     term = Term(served)
     ada, assignment = term.student(), term.assign(SKILL, LAB)

@@ -33,6 +33,7 @@ def test_who_struggles(tallies, completed, expected):
     assert struggles_of(records, {ada.id: [Tally(*it) for it in tallies]}, {}).get(ada.id) == expected
 
 
+@pytest.mark.ci
 def test_wrong_homework_is_shown_with_what_to_practise_and_changes_no_mark(served):
     term = Term(served)
     assignment = term.assign(SKILL, *({"question": QUESTION | {"text": f"Who {n}?"}} for n in range(4)))

@@ -38,6 +38,7 @@ def test_the_same_phone_is_the_same_student_in_every_class(served):
     ]
 
 
+@pytest.mark.ci
 def test_nobody_takes_a_row_by_typing_its_name_or_number(served):
     term = Term(served)
     assignment = term.assign(LAB)

@@ -130,6 +130,7 @@ FAR = {
 }
 
 
+@pytest.mark.ci
 @for_each("cell", FAR)
 def test_a_far_cell_is_ignored_if_it_is_blank_and_else_named(cell):
     rows = read_sheets(FAR[cell](" "))[0].rows

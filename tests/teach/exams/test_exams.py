@@ -218,6 +218,7 @@ def test_two_exams_with_one_title_share_no_category_and_no_quiz(title):
 SMALL = ["--variants", "2", "--seed", "5", "--skills", "raft-electable,quorum", "--lang", "zh"]
 
 
+@pytest.mark.ci
 def test_the_page_gives_the_files_that_the_command_writes(tmp_path):
     with serving(live=False) as served:
         assert main(["exam", *SMALL, "--address", served.address, "--output", str(tmp_path / "new")]) == 0

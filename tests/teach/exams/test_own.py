@@ -92,6 +92,7 @@ def test_a_mistake_is_named(own, said):
     assert said in refusal.value.message("en")
 
 
+@pytest.mark.ci
 def test_the_form_gives_the_files_that_the_command_writes(tmp_path):
     (tmp_path / "own.txt").write_text(OWN)
     same = {"seed": "5", "generator": "2", "variants": "2", "points": "1.5", "lines": "4", "format": "moodle"}

@@ -17,6 +17,7 @@ def exam_of(skill, seed, variants=4, questions=3):
     return make_exam(Options(seed, variants, (skill,), questions, version=LATEST))
 
 
+@pytest.mark.ci
 @pytest.mark.parametrize("name", sampled(KINDS, ["paxos-possible"]))
 def test_no_answer_is_right_in_more_than_half_of_the_variants(name):
     for items in exam_of(name, 1):

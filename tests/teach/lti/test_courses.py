@@ -126,6 +126,7 @@ def check_marks_follow_the_table(context: Context, other: Served | None = None) 
     assert context.launch("8")[1]["code"] == "lti-closed"
 
 
+@pytest.mark.ci
 def test_the_platform_has_the_marks_of_the_table(context: Context) -> None:
     check_marks_follow_the_table(context)
 

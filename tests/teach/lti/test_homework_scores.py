@@ -10,6 +10,7 @@ from zipfile import ZipFile
 
 import httpx
 import msgspec
+import pytest
 
 from app.teach.classes.events import Assign
 from tests.serving import Served, wait_until
@@ -35,6 +36,7 @@ def test_a_link_names_skills_and_has_a_column_for_them(served: Served, platform:
     assert none.json()["code"] == "assign-no-skills"
 
 
+@pytest.mark.ci
 def test_completed_skills_are_the_score(served: Served, platform: Platform) -> None:
     teacher, visitor = (Visitor(served, platform, person, "drill") for person in "17")
     homework = {"skills": [ELECT, QUORUM], "due": tomorrow()}
