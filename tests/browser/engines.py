@@ -14,7 +14,7 @@ import subprocess
 import tempfile
 import time
 from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager
+from contextlib import contextmanager
 from pathlib import Path
 from typing import Any
 
@@ -133,9 +133,16 @@ Engine = Firefox | WebKit
 
 @contextmanager
 def started(engine: str) -> Iterator[Engine]:
-    with ExitStack() as over:
-        folder = Path(over.enter_context(tempfile.TemporaryDirectory(ignore_cleanup_errors=True)))
-        yield over.enter_context(firefox(folder) if engine == "Firefox" else _webkit(folder))
+    with profile_folder() as folder, (firefox if engine == "Firefox" else _webkit)(folder) as page:
+        yield page
+
+
+@contextmanager
+def profile_folder() -> Iterator[Path]:
+    """A Firefox that is a snap, as on Ubuntu, cannot see /tmp, but a visible folder in the user's home."""
+    parent = Path.home() if Path("/snap/bin/firefox").exists() else None
+    with tempfile.TemporaryDirectory(prefix="quorumscope-", dir=parent, ignore_cleanup_errors=True) as folder:
+        yield Path(folder)
 
 
 @contextmanager

@@ -11,7 +11,7 @@ from collections.abc import Callable, Iterator
 from contextlib import ExitStack, contextmanager, suppress
 from pathlib import Path
 
-from tests.browser.engines import START, Firefox, firefox
+from tests.browser.engines import START, Firefox, firefox, profile_folder
 
 SETTINGS = """
 import orca.debug, orca.settings
@@ -77,7 +77,8 @@ def listening(folder: Path) -> Iterator[Orca]:
         env["DBUS_SESSION_BUS_ADDRESS"] = _first_line(over.enter_context(_group(bus, env)))
         over.enter_context(_group(["orca", "--disable", "braille"], env))
         _wait_to_hear(log, "Screen reader on")
-        yield Orca(over.enter_context(firefox(folder, screen=env)), log, env)
+        profile = over.enter_context(profile_folder())
+        yield Orca(over.enter_context(firefox(profile, screen=env)), log, env)
 
 
 @contextmanager

@@ -14,6 +14,7 @@ import socket
 import subprocess
 import sys
 import zoneinfo
+from contextlib import suppress
 from pathlib import Path
 from types import ModuleType
 from typing import Any
@@ -128,7 +129,11 @@ for _stream in (sys.stdout, sys.stderr):
 def _is_open(path: Any) -> bool:
     if not Path(path).is_file():
         return False
-    return any(Path(path).samefile(each) for each in Path("/proc/self/fd").iterdir() if each.exists())
+    for descriptor in Path("/dev/fd").iterdir():
+        with suppress(OSError):  # the listing's own descriptor is closed again
+            if os.path.samestat(Path(path).stat(), os.fstat(int(descriptor.name))):
+                return True
+    return False
 
 
 def _guarded(name: str) -> Any:
