@@ -38,8 +38,8 @@ def ignored_report(f):
 
 
 def kept_buyer(f):
-    """A server has proposed another buyer than its own customer."""
-    return any(not f.got("ClientRequest", src=it.value, dst=it.src) for it in f.sent("Accept"))
+    """A server has proposed another buyer than its first customer."""
+    return any(f.got("ClientRequest", dst=it.src)[0].src != it.value for it in f.sent("Accept"))
 
 
 def chosen(f):
@@ -145,7 +145,7 @@ ENDINGS = {
         "remarks.closed": lambda f: [not f.is_majority(f.running)],
         "remarks.gone": lambda f: ["bob" not in f.scene.queue],
         "remarks.passed": lambda f: [
-            f.keys == {"bob"} == {*f.scene.queue},
+            "anna" not in f.keys,
             f.drawn("anna").status == "crashed",
         ],
         "remarks.silent": lambda f: [f.scene.queue[0] == "anna", f.drawn("anna").status != "up"],

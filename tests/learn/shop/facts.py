@@ -50,7 +50,9 @@ class Facts:
 
     @property
     def answers(self):
-        return self.got("ClientReply", status="ok")
+        """The first answer to each customer. One who has asked again can get two."""
+        replies = self.got("ClientReply", status="ok")
+        return [it for n, it in enumerate(replies) if all(it.dst != other.dst for other in replies[:n])]
 
     @property
     def sales(self):

@@ -70,6 +70,20 @@ def _look_of(server, scene):
     return repr((server.status, server.crown, server.slips, side, guests, mail))
 
 
+def detours(challenge, struck):
+    """Yield the solution with any one move put in anywhere, like `attacks`."""
+    solution = game_of(challenge).rules.solution
+    for place in range(len(solution) + 1):
+        start = play(challenge, solution[:place], struck=struck)
+        for detour in moves_after(start):
+            moves, turn = solution[:place], start
+            for move in (detour, *solution[place:]):
+                if move in moves_after(turn):
+                    moves = [*moves, move]
+                    before, turn = turn, play(challenge, moves, struck=struck)
+                    yield moves, before, turn
+
+
 def random_attack(challenge, struck, depth, rng):
     """Yield one attack as it grows, like `attacks`. Each kind of move is equally likely, except deliveries,
     of which an attempt needs many."""

@@ -6,7 +6,7 @@ import pytest
 
 from tests.learn.shop.beat_claims import BEATS, NO_FACTS
 from tests.learn.shop.ending_claims import ENDINGS
-from tests.learn.shop.playing import CHALLENGES, attacks, play, random_attack
+from tests.learn.shop.playing import CHALLENGES, attacks, detours, play, random_attack
 from tests.learn.shop.reading import SENTENCES, endings_of, faults_in
 from tests.sweeping import for_each, sampled
 
@@ -50,6 +50,12 @@ def test_a_part_of_another_turn_is_found_untrue(part):
 @pytest.mark.parametrize(("challenge", "struck", "depth", "merges"), sampled(SWEEPS, SWEEPS[-1:]))
 def test_all_short_attacks_are_told_truly(challenge, struck, depth, merges):
     assert faults_of(challenge, struck, attacks(challenge, struck, depth, merges)) == []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("struck", [False, True])
+def test_detours_from_a_solution_that_is_longer_than_the_sweep_are_told_truly(struck):
+    assert faults_of("shop-post/twice", struck, detours("shop-post/twice", struck)) == []
 
 
 @pytest.mark.slow
