@@ -97,7 +97,8 @@ function toolButton(panel, tool) {
 function targets(panel) {
   const {turn, selection} = panel.state;
   const {tool, person, letter} = selection;
-  if (letter) return deliveriesOf(turn, letter).map(move => deliveryButton(panel, move));
+  // A template of their own keeps the letters' buttons from being reused, so the focus moves to the first choice.
+  if (letter) return html`${deliveriesOf(turn, letter).map(move => deliveryButton(panel, move))}`;
   if (tool === 'deliver') return turn.scene.letters.map(it => letterButton(panel, it));
   if (person) return offersFor(turn, person).map(move => moveButton(panel, move));
   const offers = tool ? offersOf(turn, tool) : [];
