@@ -6,7 +6,8 @@ from collections.abc import Iterator
 from itertools import groupby
 from typing import NamedTuple
 
-from app.learn.lessons.runner import Run, Watch, broken_rule
+from app.learn.lessons.lesson import broken_rule
+from app.learn.lessons.runner import Run, Watch
 from app.learn.shop.scene import Letter, News, Scene, name_of
 from app.learn.shop.views import VIEWS
 from app.sim.errors import Refused
