@@ -1,13 +1,11 @@
 """A phone in a lecture: it sleeps, and what is typed on it waits for the lead."""
 
-import pytest
 from playwright.sync_api import expect
 
 from app.teach.classes.events import LEAD, Answer, Ask, End, Reveal, Share, Write
 from app.texts import full_catalogue
 from tests.browser.held import on_plan, on_room
 
-pytestmark = pytest.mark.slow
 TEXTS = full_catalogue("en")
 SLEEPY = """{
   const sockets = [];

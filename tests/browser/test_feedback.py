@@ -7,7 +7,6 @@ from playwright.sync_api import expect
 
 from tests.browser.held import on_lesson
 
-pytestmark = pytest.mark.slow
 IN_ORDER = re.compile("n5.*Its history is older.*answer.*n4.*The newest history comes first", re.DOTALL)
 
 
@@ -25,6 +24,7 @@ def test_in_the_text_of_a_lesson(served):
     assert text.index("Its history is older") < text.index("The newest history comes first, and")
 
 
+@pytest.mark.slow
 def test_on_a_phone_in_class(open_page, served):
     held = on_lesson(open_page, served, "zab-election", "again")
     phone = held.phone("Ada")

@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 
-import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import PHONE, OpenPage
@@ -38,7 +37,6 @@ def test_a_finger_cuts_and_carries_a_customer_and_a_second_one_cancels(open_page
     expect(picture).to_have_attribute("aria-label", re.compile("Anna went to n1"))
 
 
-@pytest.mark.slow
 def test_a_finger_carries_a_letter_to_one_server(open_page: OpenPage) -> None:
     page = on_a_phone(open_page, "/lessons/shop-vanish?moves=deliver+Vote+n2")
     (x, y), (to_x, to_y) = centre(page, "PreCommit n1"), centre(page, "n2")

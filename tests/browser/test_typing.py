@@ -1,6 +1,5 @@
 """Text that is pasted, too long, or typed with an input method."""
 
-import pytest
 from playwright.sync_api import Locator, expect
 
 from app.texts import full_catalogue
@@ -8,7 +7,6 @@ from tests.browser.conftest import PHONE
 from tests.browser.held import on_room
 from tests.browser.pages import show
 
-pytestmark = pytest.mark.slow
 TEXTS = full_catalogue("en")
 
 

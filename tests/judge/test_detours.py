@@ -3,7 +3,6 @@
 import pytest
 
 from tests.judge.detours import Detour, detour_judge, detours_from
-from tests.sweeping import sampled
 from tests.walk.lessons import LESSONS
 
 
@@ -31,7 +30,8 @@ CASES = [
 ]
 
 
-@pytest.mark.parametrize(("detour", "key", "params"), sampled(CASES, 1), ids=str)
+@pytest.mark.ci
+@pytest.mark.parametrize(("detour", "key", "params"), CASES, ids=str)
 def test_a_detour_says_what_still_works_and_for_whom(judge, detour, key, params):
     verdict = judge(detour)
     told = {sentence["key"].partition(".")[2]: sentence["params"] for sentence in verdict["told"]}

@@ -9,10 +9,11 @@ from app.sim.scenario import shipped_files
 from app.sim.trace import encode
 from tests.judge.runs import NODE, scenario_run
 from tests.judge.test_boards import HOME, JUDGED
+from tests.sweeping import sampled
 
 
-@pytest.mark.slow
-@pytest.mark.parametrize("service", JUDGED)
+@pytest.mark.ci
+@pytest.mark.parametrize("service", sampled(JUDGED, ["3pc"]))
 def test_a_late_page_has_the_same_board_or_marks_the_gap(service):
     names = [name for name, path in shipped_files().items() if path.parent.name == service]
     assert names

@@ -6,7 +6,7 @@ from tests.visitors.test_figure import arrive
 from tests.visitors.visitors import Visitor, browsing
 from tests.visitors.walk import press
 
-pytestmark = pytest.mark.slow
+pytestmark = pytest.mark.ci
 
 
 @pytest.fixture(scope="module")

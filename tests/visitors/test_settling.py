@@ -53,7 +53,6 @@ def write_without_two(it: Experimenter) -> tuple[str, list[str]]:
     return leader, absent
 
 
-@pytest.mark.slow
 def test_a_restarted_follower_gets_no_entry_from_nowhere(browser: Browser) -> None:
     it = live(browser, "raft")
     leader, absent = write_without_two(it)
@@ -65,7 +64,6 @@ def test_a_restarted_follower_gets_no_entry_from_nowhere(browser: Browser) -> No
     check(it)
 
 
-@pytest.mark.slow
 def test_after_a_quick_restart_the_old_leaders_message_is_told(browser: Browser) -> None:
     it = live(browser, "raft")
     leader, follower = it.servers[:2]
@@ -78,7 +76,6 @@ def test_after_a_quick_restart_the_old_leaders_message_is_told(browser: Browser)
     check(it)
 
 
-@pytest.mark.slow
 def test_an_entry_of_an_earlier_term_is_committed_by_the_leaders_own(browser: Browser) -> None:
     it = live(browser, "raft")
     it.begin("write")
@@ -89,7 +86,6 @@ def test_an_entry_of_an_earlier_term_is_committed_by_the_leaders_own(browser: Br
     check(it)
 
 
-@pytest.mark.slow
 def test_entries_survive_the_crash_of_all(browser: Browser) -> None:
     it = live(browser, "raft")
     for name in NODES:
@@ -118,7 +114,6 @@ def test_a_client_keeps_its_session_and_lock_through_an_election(browser: Browse
     check(it)
 
 
-@pytest.mark.slow
 def test_a_retry_is_told_as_a_new_transaction(browser: Browser) -> None:
     it = live(browser, "3pc")
     it.do("crash-after-votes")
