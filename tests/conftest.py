@@ -90,7 +90,8 @@ def common_folder(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture(scope="session")
-def postgresql(common_folder: Path) -> Iterator[Postgresql]:
+def postgresql(common_folder: Path, pytestconfig: pytest.Config) -> Iterator[Postgresql]:
+    assert pytestconfig.getoption("suite") != "basic", 'mark this test with needs("PostgreSQL")'
     need("PostgreSQL")
     with shared(common_folder) as running:
         yield running

@@ -9,8 +9,16 @@ from zlib import crc32
 import pytest
 
 SUITES = ("basic", "ci", "long")
-LEFT_TO_CI = ("tests/browser/", "tests/visitors/", "tests/predictions/", "tests/check/raft_lab/")
-"""Their tests take seconds each, or a compiler, so `make test` has only those marked `basic`."""
+LEFT_TO_CI = (
+    "tests/browser/",
+    "tests/visitors/",
+    "tests/predictions/",
+    "tests/check/raft_lab/",
+    "tests/operate/logs/",
+    "tests/teach/courses/",
+    "tests/teach/lti/",
+)
+"""The costliest folders. `make test` has only their tests that are marked `basic`."""
 WHOLE_IN_CI = ("tests/released/", "tests/browser/test_released_", "tests/storage/test_faults.py")
 """They guard what users have stored, so even their slow tests run for every change."""
 

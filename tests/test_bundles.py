@@ -34,6 +34,7 @@ def written_as(code: str, folder: Path, name: str = "js/a/it.js") -> Module:
     return module(name, lambda _: file)
 
 
+@pytest.mark.ci
 def test_modules_import_each_other_in_no_circle() -> None:
     """Neither at once nor later, but for the modules whose address is only known when they are needed."""
     graph = {
@@ -49,6 +50,7 @@ def test_imports_are_found_in_the_text() -> None:
     assert [name for name in MODULES if names_with_imports([name]) != closure([name]).keys()] == []
 
 
+@pytest.mark.ci
 def test_no_module_exports_a_variable_that_changes() -> None:
     query = '(export_statement declaration: (lexical_declaration "let")) @it'
     assert not [name for name in MODULES if find_nodes(parse_code((STATIC / name).read_bytes()), query)]
@@ -107,6 +109,7 @@ def test_a_module_runs_once_and_parts_come_when_they_are_needed(tmp_path: Path) 
     assert run(code, tmp_path) == "true function"
 
 
+@pytest.mark.ci
 def test_every_module_is_a_program_once_it_is_joined(tmp_path: Path) -> None:
     """Node only reads it: most modules need a page to run."""
     page = tmp_path / "all.mjs"

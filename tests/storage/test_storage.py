@@ -288,6 +288,7 @@ async def test_both_have_the_same_tables(postgresql: Postgresql) -> None:
     assert {table: [c for t, c in columns if t == table] for table in of_file} == of_file
 
 
+@pytest.mark.needs("PostgreSQL")
 @pytest.mark.parametrize("kinds", [("sqlite", "postgresql"), ("postgresql", "sqlite")])
 async def test_everything_moves_from_one_to_the_other(
     request: pytest.FixtureRequest, kinds: tuple[str, str]
