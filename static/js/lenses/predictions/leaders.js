@@ -11,10 +11,10 @@ import {compareLogs} from '../situations/raft.js';
 
 /** Whether every server but ZAB's observers votes, and a write needs a majority of them. @param {Scene} scene */
 function allVote(scene) {
-  const {members, lens} = scene;
+  const {lens} = scene;
   const {acknowledge = 'majority', removeDeadAfter} = lens.described.options;
   const states = scene.up.map(id => scene.state(id));
-  const isWhole = (lens.voters?.(members.map(id => scene.state(id))) || members.length) === votersOf(scene).length;
+  const isWhole = votersOf(scene).every(id => lens.isVoter?.(id, states) ?? true);
   const isJoint = states.some(s => s.configuration?.oldVoters?.length); // the old voters need a majority too
   return isWhole && !isJoint && acknowledge === 'majority' && !removeDeadAfter;
 }
