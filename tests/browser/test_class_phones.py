@@ -44,6 +44,9 @@ def test_the_lead_releases_a_name_a_question_and_an_answer(open_page, make_room,
     say("p1", Write("Something rude"), Write("Why a majority?"))
     lead.get_by_role("group", name="Why a majority?").get_by_text(TEXTS["class.release"]).click()
     expect(wall.locator(".k-voices li span")).to_have_text(["Why a majority?"])
+    say("p1", Write("Ruder"))
+    lead.get_by_role("group", name="Ruder").get_by_text(TEXTS["class.discard"]).click()
+    expect(lead.locator(".k-hands li")).to_have_count(2)
 
     say(LEAD, Ask("text", "Who decides?"))
     say("p1", Answer("q1", "the leader"))

@@ -50,10 +50,14 @@ export function hands(view) {
     view.button(key, () => desk.say(event, fields), 'quiet');
   const hand = (/** @type {any} */ p) => html`<li><span>${raised} <b>${p.name}</b></span>
     <span class="k-does" role="group" aria-label=${p.name}>${view.detail(() => button('class.roster.give', 'hand-over', {person: p.id}))}${view.isQuiet && up.length > 1 ? nothing : button('class.roster.lower', 'lower', {person: p.id})}</span></li>`;
+  const settle = (/** @type {any} */ w) => {
+    if (shared && !ended && !w.released) return button('class.discard', 'settle', {written: w.id});
+    return view.isQuiet && w !== written[0] ? nothing : button('class.settle', 'settle', {written: w.id});
+  };
   const question = (
     /** @type {any} */ w,
   ) => html`<li><span><b>${w.name}</b> ${w.text}${w.votes ? html` <b class="k-number">▲ ${w.votes}</b>` : nothing}</span>
-    <span class="k-does" role="group" aria-label=${w.text}>${shared ? releaseButton(view, w) : nothing}${view.isQuiet && w !== written[0] ? nothing : button('class.settle', 'settle', {written: w.id})}</span></li>`;
+    <span class="k-does" role="group" aria-label=${w.text}>${shared ? releaseButton(view, w) : nothing}${settle(w)}</span></li>`;
   return html`<section class="card k-card k-hands" tabindex="0" aria-labelledby="k-hands"><div class="k-head"><h2 id="k-hands">${ctx.i18n.t(ended ? 'class.hands.unanswered' : 'class.hands')}</h2>
       ${written.length && !view.isQuiet && !ended ? button(shared ? 'class.voices.off' : 'class.voices.on', 'share', {on: !shared}) : nothing}${up.length > 1 ? button('class.hands.lower', 'lower') : nothing}</div>
     <ul class="k-written" role="list">${up.map(hand)}${written.map(question)}</ul></section>`;
