@@ -20,6 +20,7 @@ def answer(held, phone, rule=""):
     expect(phone.get_by_text("Sent:")).to_be_visible()
 
 
+@pytest.mark.slow
 def test_a_round_its_run_and_a_second_round(open_page, make_room):
     held = on_room(open_page, make_room())
     lead, wall, phone = held.lead, held.projector(), held.phone("Ada")
@@ -61,7 +62,6 @@ def test_a_round_its_run_and_a_second_round(open_page, make_room):
     expect(lead.locator(".k-student-sheet .pq-verdict.wrong")).to_be_visible()
 
 
-@pytest.mark.slow
 def test_a_level_of_a_plan_is_judged_and_proved_on_a_phone(open_page, served):
     held = on_plan(open_page, served, {"kind": "practice", "minutes": 5, "level": "write-later"})
     lead, phone = held.lead, held.phone("Ada")
