@@ -28,7 +28,7 @@ def test_sockets_open_with_60_kilobytes_of_cookies(open_page, served):
     expect(held.lead.get_by_role("button", name="Lower the hand")).to_be_attached()
     assert not room.value.is_closed()
     assert not line.value.is_closed()
-    expect(phone.get_by_text("WebSocket is blocked here")).to_have_count(0)
+    expect(phone.get_by_text("No WebSocket could be opened")).to_have_count(0)
     phone.context.clear_cookies()
 
 
@@ -36,7 +36,7 @@ def test_sockets_open_with_60_kilobytes_of_cookies(open_page, served):
 def test_sockets_without_an_answer_give_way_to_server_sent_events(open_page, served):
     held = on_plan(open_page, served, LESSON)
     phone = held.phone("Ada", script=HANGING)
-    expect(phone.locator(".k-line")).to_contain_text("WebSocket is blocked here")
+    expect(phone.locator(".k-line")).to_contain_text("No WebSocket could be opened")
     phone.wait_for_selector(".ready .node")
     phone.get_by_role("button", name="Raise hand").click()
     expect(held.lead.get_by_role("button", name="Lower the hand")).to_be_attached()

@@ -21,6 +21,7 @@ def test_the_shell_loses_no_input(open_page, make_room):
     page = open_page(make_room(services=["zookeeper"], nodes=3).driver, motion="reduce")
     show(page, "shell")
     field, printed = page.locator("#z-line"), page.locator(".z-screen")
+    assert field.bounding_box()["width"] > 0.6 * printed.bounding_box()["width"]
     paste(field, f"create /a {'x' * 400}\r\n\r\ncreate /a/b\nstat /a\nquit")
     expect(printed).to_contain_text("dataLength = 400")
     expect(printed).to_contain_text("numChildren = 1")
