@@ -74,8 +74,8 @@ def test_from_the_front_page_to_a_term_its_class_and_its_copy(open_page: OpenPag
     press(page, "Your own sheet")
     sheet["buffer"] = b"Number,Name,Mark\n2026002,Alan Turing,\n2026009,Grace Hopper,"
     page.locator("#send [type=file]").set_input_files(sheet)
-    expect(page.locator("#send li")).to_have_text([re.compile("Ada Lovelace"), re.compile("Grace Hopper")])
     page.locator("#send [name=column]").select_option(label="Exam")
+    expect(page.locator("#send li")).to_have_text([re.compile("Ada Lovelace"), re.compile("Grace Hopper")])
     page.get_by_label("Into the column").select_option(label="Mark")
     assert "2026002,Alan Turing,70\n" in downloaded(page, save)
     check_looks(page, *LOOKS)
