@@ -149,6 +149,7 @@ def test_a_gif_moves(run: quorumscope.Run) -> None:
     assert film.n_frames > 5
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(
     "words", [{}, {"say": {"en": "The leader is gone, and all of the others wait.", "zh": "好"}}]
 )

@@ -34,6 +34,7 @@ def watch_board(visitor: Visitor, browser: Browser, seconds: float) -> set[tuple
     return seen
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize(("service", "seconds"), [("2pc", 3), ("2pc", 12), ("3pc", 3)])
 def test_the_board_stays_with_the_transfer_in_doubt(browser: Browser, service: str, seconds: int) -> None:
     """The coordinator repeats its previous decision, and the client's retry begins another transfer."""

@@ -157,6 +157,7 @@ def test_a_failed_write_is_followed_by_the_read_that_returns_it(browser: Browser
     assert "a replica stored the value" in press(visitor, "Read it").caption
 
 
+@pytest.mark.slow
 def test_paxos_is_never_asked_for_the_value_that_it_has_chosen(browser: Browser) -> None:
     visitor = Visitor(make_room(first_room("paxos")), browser, "paxos")
     visitor.look_for(1)

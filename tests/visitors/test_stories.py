@@ -385,6 +385,7 @@ def test_a_split_vote_is_explained(browser: Browser, seed: int, rivals: str) -> 
     assert visitor.untrue == {}
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("service", ["2pc", "3pc", "2pc,3pc"])
 @pytest.mark.parametrize("beat", ["commit.ask", "commit.prepare", "commit.yes"])
 def test_the_crash_after_the_votes_hits_the_transfer_that_is_shown(browser, service, beat) -> None:

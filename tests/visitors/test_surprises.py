@@ -34,6 +34,7 @@ def arrive(browser: Browser, service: str) -> Visitor:
     return Visitor(room, browser, service)
 
 
+@pytest.mark.slow
 @pytest.mark.parametrize("service", REQUESTS)
 def test_a_write_costs_the_same_whatever_else_is_under_way(browser: Browser, service: str) -> None:
     """It may open a session, wait behind another, overtake a ping, or be overtaken by a heartbeat."""
