@@ -143,3 +143,21 @@ test('the playhead ticks the narrator, and drawing a caption decides nothing', a
   caption.draw(shown, {});
   assert.match(caption.words.textContent, /n1/);
 });
+
+test('in a paused room, a restart takes the place of what happened before it', async () => {
+  const after = (by, kind) => ({
+    seq: elected.seq + by,
+    kind,
+    node: 'n4',
+    service: 'raft',
+    body: [],
+    why: [],
+    patch: [],
+  });
+  const [restart, sent] = [after(1, 'restart'), after(2, 'send')];
+  const {ctx, at} = await narrating([elected, restart]);
+  at(head);
+  at(elected);
+  at(sent);
+  assert.equal(ctx.narrator.voices.get('raft').floor.topic, `b1 ${restart.seq} en`);
+});

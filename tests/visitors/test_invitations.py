@@ -149,7 +149,7 @@ def test_a_failed_write_is_followed_by_the_read_that_returns_it(browser: Browser
     room.command("tell c1 levels 3 2", None)
     visitor = Visitor(room, browser, "quorum")
     visitor.look_for(1)
-    assert "but writes fail" in press(visitor, "Crash a node").caption
+    assert "but writes to x fail" in press(visitor, "Crash a node").caption
     visitor.look_for(1)
     assert "only 2 of the 3 required" in press(visitor, visitor.page.suggested).said[-2]
     visitor.look_for(1)

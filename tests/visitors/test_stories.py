@@ -196,6 +196,19 @@ def test_a_duel_after_a_choice_says_first_that_its_instance_is_new(browser: Brow
     assert "new Paxos instance" in press(arrive(browser, "paxos"), "Let two propose").said[0]
 
 
+@pytest.mark.slow
+def test_an_instance_that_resumes_after_a_repair_is_still_called_new(browser: Browser) -> None:
+    visitor = arrive(browser, "paxos")
+    press(visitor, "Propose a value")
+    for node in NODES[:3]:
+        visitor.say(f"crash {node}")
+        visitor.look_for(8)
+    press(visitor, "Propose a value")
+    visitor.look("Restart all")
+    watch_until(visitor, "beat.paxos.chosen")
+    assert "new instance" in visitor.page.caption
+
+
 def stale_read(visitor: Visitor) -> None:
     for name in "wr":
         visitor.look(control=("board.play", {"verb": "step", "name": name, "by": -1}))

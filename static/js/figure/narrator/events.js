@@ -80,14 +80,13 @@ export class EventTeller {
     return !live || event?.why.length ? event : (this.latestWorthTelling(seq) ?? event);
   }
 
-  /** A restart weighs nothing, but takes the place of the crash that it ends. @param {number} seq @param {number} [least] */
+  /** A restart weighs nothing, but takes the place of an earlier event, whose words it may have made false.
+   * @param {number} seq @param {number} [least] */
   latestWorthTelling(seq, least = WORTH_TELLING) {
     const recent = this.ctx.store.range(Math.max(1, seq - LOOK_BACK_EVENTS), seq);
     const latest = recent.findLast(e => this.concerns(e) && weightOf(e, this.ctx.lenses) >= least);
-    if (latest?.kind !== 'crash') return latest;
-    const undoes = (/** @type {TraceEvent} */ e) =>
-      e.kind === 'restart' && e.node === latest.node && e.seq > latest.seq;
-    return recent.findLast(e => undoes(e) && this.concerns(e)) ?? latest;
+    if (!latest || KIND_WEIGHT[latest.kind] >= KIND_WEIGHT.say) return latest;
+    return recent.findLast(e => e.kind === 'restart' && e.seq > latest.seq && this.concerns(e)) ?? latest;
   }
 
   /** Whether an event is of this stage's service, or of the machines and the network; a broken law only where the stage

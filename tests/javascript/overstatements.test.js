@@ -1,0 +1,29 @@
+/** A situation is chosen from one view and by a few facts. Its words may not claim more than those. */
+
+import assert from 'node:assert/strict';
+import test from 'node:test';
+
+import {catalogue} from '../judge/theatre.js';
+
+const texts = key => ['en', 'zh'].map(lang => catalogue(lang)[`situation.${key}`]);
+
+test('a leader may have just been elected', () => {
+  for (const text of ['leader.without', 'leader.remains'].flatMap(texts)) assert.doesNotMatch(text, /remains|仍/);
+});
+
+test('a participant that knows the outcome can end a blocked transaction too', () => {
+  for (const text of ['commit.blocked', 'commit.blocked.cut'].flatMap(texts)) assert.doesNotMatch(text, /only|唯一/);
+});
+
+test('a standby NameNode may have no failover controller', () => {
+  for (const text of texts('hdfs.steady')) assert.match(text, /controller|控制器/);
+});
+
+test('the histories in an election may be equal', () => {
+  for (const text of texts('zab.agreed')) assert.match(text, /ID|myid/);
+});
+
+test('other keys may have other replicas, so what fails names its key', () => {
+  for (const text of ['nothing', 'reads', 'writes'].flatMap(left => texts(`quorum.left.${left}`)))
+    assert.equal(text.match(/\{key\}/g).length, 2, text);
+});
