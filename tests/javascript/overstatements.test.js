@@ -27,3 +27,7 @@ test('other keys may have other replicas, so what fails names its key', () => {
   for (const text of ['nothing', 'reads', 'writes'].flatMap(left => texts(`quorum.left.${left}`)))
     assert.equal(text.match(/\{key\}/g).length, 2, text);
 });
+
+test('a participant that decides alone tells nobody', () => {
+  for (const text of ['commit.telling', 'commit.undoing'].flatMap(texts)) assert.doesNotMatch(text, /announces|通知/);
+});

@@ -209,6 +209,19 @@ def test_an_instance_that_resumes_after_a_repair_is_still_called_new(browser: Br
     assert "new instance" in visitor.page.caption
 
 
+@pytest.mark.slow
+def test_a_tie_names_both_servers_and_a_snapshot_is_no_missed_update(browser: Browser) -> None:
+    visitor = arrive(browser, "zookeeper")
+    visitor.look("Cut the network")
+    watch_until(visitor, "zab.better")
+    assert len(set(re.findall(r"n\d", visitor.page.caption))) == 2
+    watch_until(visitor, "conclusion.elected.zab")
+    visitor.look_for(10)
+    visitor.look("Heal the network")
+    watch_until(visitor, "catches-up")
+    assert "snapshot" in visitor.page.caption
+
+
 def stale_read(visitor: Visitor) -> None:
     for name in "wr":
         visitor.look(control=("board.play", {"verb": "step", "name": name, "by": -1}))

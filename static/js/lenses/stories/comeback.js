@@ -82,13 +82,14 @@ function catchingUp(run) {
     if (since === undefined) continue;
     const scene = run.sceneAt(since - 1);
     const missed = without(logIn(scene, leader), logIn(scene, node));
-    const caught = SNAPSHOTS.includes(rule) ? offer : arrivalOf(run, offer, missed);
+    const isSnapshot = SNAPSHOTS.includes(rule); // ZAB can send one to a server that has missed nothing
+    const caught = isSnapshot ? offer : arrivalOf(run, offer, missed);
     if (!caught || !leads(run.sceneAt(caught.time), leader)) continue; // its last message can outlast a leader
     const has = logIn(run.sceneAt(caught.time), node);
     const cells = cellsOf(node, without(has, without(has, missed)));
     const check = failedCheck(run, offer);
     const more = {board: true, cells, isMinor: !check.length, cause: arriving(run, caught)};
-    return [...check, ...cue(caught, 'repair', 'catches-up', {node, leader}, more)];
+    return [...check, ...cue(caught, 'repair', 'catches-up', {node, leader, isSnapshot}, more)];
   }
   return [];
 }
