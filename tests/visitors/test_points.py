@@ -63,7 +63,7 @@ POINTS = {
     },
     "multi-paxos": {
         "Write a value": ["skips phase 1"],
-        "Crash the leader": ["Phase 1", "propose again", "is the new leader", "proposes x=8 again"],
+        "Crash the leader": ["Phase 1", "propose again", "is the new leader"],
     },
     "2pc": {
         "Transfer 1000": ["writes its vote to disk", "writes the commit decision to disk"],
