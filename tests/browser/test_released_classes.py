@@ -26,10 +26,9 @@ def lead(browser, stored, name):
 @pytest.mark.parametrize("name", ["lesson"])
 def test_a_lesson_goes_on_from_its_step(lead):
     expect(lead.locator("#k-lesson")).to_contain_text("1")
-    caption = lead.locator(".k-caption:visible")
-    said = caption.inner_text()
+    expect(lead.locator(".k-caption:visible")).to_contain_text("n3")
     lead.keyboard.press("PageDown")
-    expect(caption).not_to_have_text(said)
+    expect(lead.locator("#k-lesson")).to_contain_text("2")
 
 
 @pytest.mark.parametrize(("name", "right"), [("vote", 1), ("prediction", 0)])
