@@ -330,6 +330,7 @@ class WholeClass:
 
     async def writes(self) -> None:
         await self.students[1].say(type="write", text="Why a majority?")
+        await self.lead.say(type="release", written=[1])
         await self.all(lambda s: s.say(type="vote", written=1, on=True))
 
     # -- from beginning to end ------------------------------------------------------------------------------
