@@ -170,7 +170,8 @@ async function leap(player, holds, isWanted) {
   session('driver-id', store.room.id, store.you.id);
   const resumes = store.transport.story?.teller; // a press takes the clock from another driver, as a command does
   try {
-    await connection.send({type: 'tell', steps: [], count: 0, after: future.seq, seconds: 1, until, resumes});
+    const {seq: after, branch} = future;
+    await connection.send({type: 'tell', steps: [], count: 0, after, seconds: 1, until, resumes, branch});
     await when(store, () => !isWanted() || store.now >= until || !store.transport.story);
   } catch (/** @type {any} */ error) {
     if (error?.code !== 'story-overtaken') throw error; // otherwise the caller checks the condition, and says if it is false
