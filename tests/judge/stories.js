@@ -59,6 +59,8 @@ export class StoryJudge {
     if (beat.params.txn && beat.txn !== beat.params.txn) return [`${beat.key}: the board shows another transaction`];
     const claims = storyClaimsOf(beat.key);
     if (!claims) return /^(beat|conclusion)\./.test(beat.key) ? [`nothing is known of ${beat.key}`] : [];
+    const snapshot = store.history?.tail?.base;
+    if (snapshot?.seq && snapshot.time >= beat.from && !store.event(snapshot.seq)) return []; // this page lacks the beat's events
     let own;
     const recent = () => store.range(Math.max(1, seq - MEMORY_EVENTS), seq);
     const events = () => (own ??= recent().filter(e => e.service === lens.service || e.service === lens.client));
