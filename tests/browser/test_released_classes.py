@@ -3,6 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
+from app.texts import full_catalogue
 from tests.released.stored import CLASSES, serving_classes
 
 
@@ -27,6 +28,9 @@ def lead(browser, stored, name):
 def test_a_lesson_goes_on_from_its_step(lead):
     expect(lead.locator("#k-lesson")).to_contain_text("1")
     expect(lead.locator(".k-caption:visible")).to_contain_text("n3")
+    lead.keyboard.press("PageDown")
+    expect(lead.locator(".k-caption:visible")).to_have_count(0)  # the vote's explanation takes its place
+    expect(lead.locator(".k-next .primary")).to_have_text(full_catalogue("en")["class.next"])
     lead.keyboard.press("PageDown")
     expect(lead.locator("#k-lesson")).to_contain_text("2")
 
