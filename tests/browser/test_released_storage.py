@@ -90,3 +90,9 @@ def test_a_won_round_keeps_its_picture_and_its_link(open_page):
     expect(picture).to_have_attribute("href", "/lessons/shop-close?moves=crash+n2%2Ccrash+n3#close")
     picture.click()
     assert rest(page) == "won"
+
+
+def test_build_it_goes_on_where_it_was_left(open_page):
+    page = opened(open_page, sample("2aa89f96"), "/lessons/build-it")
+    page.wait_for_url("**/build-it?path=need-boss,need-two")
+    expect(page.locator("[data-turn^=conflict]").first).to_be_visible()

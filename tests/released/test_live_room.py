@@ -1,0 +1,33 @@
+"""A live room that a release has stored comes back with its branches, its own copies and its znodes."""
+
+import json
+from base64 import b64decode
+from datetime import UTC, datetime
+
+import pytest
+
+from tests.released.stored import HERE, serving_sample
+
+STORED = json.loads((HERE / "live-2aa89f96.json").read_text(encoding="utf-8"))
+
+
+@pytest.fixture
+def served(tmp_path):
+    with serving_sample("live-2aa89f96", tmp_path, datetime(2027, 1, 2, 9, tzinfo=UTC)) as served:
+        yield served
+
+
+def test_every_branch_has_its_run_and_the_znodes_are_there(served):
+    tree = served.hub.rooms["live"].tree
+    assert tree.current.id == STORED["current"]
+    for name, was in STORED["branches"].items():
+        past = served.inside(lambda name=name, was=was: tree.get(name).timeline.fork(was["head"]))
+        assert (tree.get(name).private, past.hash()) == (was["private"], was["hash"])
+    znode = served.http.get(f"/api/rooms/live/branches/{tree.current.id}/znodes?path=/config/db").json()
+    assert b64decode(znode["node"]["data"]) == b"primary"
+
+
+def test_a_visitor_goes_on_in_their_own_copy(served):
+    (own,) = (name for name, was in STORED["branches"].items() if was["private"])
+    with served.enter(resume={"branch": own, "seq": 0}) as visitor:
+        assert visitor.ask("command", text="restart n2")["branch"] == own
