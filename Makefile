@@ -22,7 +22,7 @@ PART   := $(addprefix tests/,$(AREA)) $(if $(SHARD),--shard $(SHARD))
 unexport PYTHONDONTWRITEBYTECODE
 
 .DEFAULT_GOAL := run
-.PHONY: setup setup-dev run class site test test-ci test-long quick pythons test-zookeeper test-kazoo test-image check types-js bench lock clean
+.PHONY: setup setup-dev run class site test test-ci test-long quick pythons test-zookeeper test-kazoo test-image test-bare check types-js bench lock clean
 
 setup: $(VENV)/.stamp-run
 setup-dev: $(VENV)/.stamp-dev
@@ -58,9 +58,10 @@ class: setup
 site: setup-dev
 	@$(BIN)/quorumscope site build/site $${SITE_ADDRESS:+--address "$$SITE_ADDRESS"} $${SITE_REPORTS_TO:+--reports-to "$$SITE_REPORTS_TO"}
 
+# With FONT=DejaVu or FONT=Roboto, the browser uses that font, whatever else is installed.
 test: setup-dev
-	@$(BIN)/python -m tests.needs basic
-	@$(PYTEST) --suite basic $(PART)
+	@$(BIN)/python -m tests.needs basic $(FONT)
+	@$(if $(FONT),FONTCONFIG_FILE="$(CURDIR)/tests/fonts/$(FONT).conf") $(PYTEST) --suite basic $(PART)
 
 test-ci test-long: test-%: setup-dev
 	@$(BIN)/python -m tests.needs
@@ -89,6 +90,10 @@ test-image: setup-dev
 	@$(PIP) install --quiet podman-compose==1.6.0
 	@tests/image/build.sh
 	@$(BIN)/python -m pytest -n 0 tests/image/check_image.py
+
+# `make run` and `make test` in a bare Debian container, as root: apt install podman runc catatonit debootstrap
+test-bare:
+	@tests/image/bare.sh
 
 check: setup-dev
 	@$(BIN)/ruff check .

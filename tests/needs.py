@@ -1,8 +1,8 @@
 """The programs that tests need beside the locked packages.
 
 `python -m tests.needs` installs those that are missing from the distribution, where it may do so without a
-password, and with `basic` only Chromium. A test whose program is not here is skipped, and the last line of
-the run says so. In continuous integration it fails.
+password, and with `basic` only Chromium and what is named after it. A test whose program is not here is
+skipped, and the last line of the run says so. In continuous integration it fails.
 """
 
 from __future__ import annotations
@@ -29,6 +29,7 @@ UNPACKED = Path("/usr/local/lib/quorumscope-tests")
 """Programs whose packages would start a service. Here they lie without it."""
 SERVICE = re.compile(r"(\S+-common|ssl-cert|debconf|init-system-helpers|lsb-base)\b")
 """What only the service needs."""
+FONTS = Path("/usr/share/fonts/truetype")
 LACKS = "lacks "
 """How the reason of a skipped test begins, before the name of what it needs."""
 
@@ -87,6 +88,8 @@ NEEDS = {
         ("orca", "xdotool", "xvfb", "at-spi2-core", "dbus-x11", "gsettings-desktop-schemas", "procps"),
     ),
     "Chinese fonts": Need(_has_chinese_fonts, ("fontconfig", "fonts-noto-cjk")),
+    "DejaVu": Need((FONTS / "dejavu").exists, ("fonts-dejavu-core",)),
+    "Roboto": Need((FONTS / "roboto").exists, ("fonts-roboto-unhinted",)),
     "rsvg-convert": Need(has("rsvg-convert"), ("librsvg2-bin",)),
     "nginx": Need(has("nginx"), ("nginx",), is_service=True),
     "caddy": Need(has("caddy"), ("caddy",), is_service=True),
@@ -211,4 +214,4 @@ def _run(command: list[str], cwd: str | None = None) -> bool:
 
 
 if __name__ == "__main__":
-    main(BASIC if sys.argv[1:] == ["basic"] else NEEDS)
+    main((*BASIC, *sys.argv[2:]) if sys.argv[1:2] == ["basic"] else NEEDS)
