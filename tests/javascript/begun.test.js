@@ -98,15 +98,17 @@ test('a story is told from the recording, and a command takes over at the moment
   assert.deepEqual(reached, [[3, 320]]);
 });
 
-test('the program is fetched for whoever follows six sentences, but not for a glance or a skipped story', async () => {
-  let count = 0;
-  line = new BegunLine(Promise.resolve({run: 'run', news: []}), {file: async () => RUN, expectAction: () => count++});
-  await line.begin(HELLO);
-  const show = length => line.followStory({steps: Array.from({length}, (_, start) => ({start})), seconds: 1});
-  [1, 9, 9, 2, 3, 4].forEach(show);
-  assert.equal(count, 0);
-  show(5);
-  assert.equal(count, 1);
+test("the program is fetched during a room's opening story, but not for a picture in another page", async () => {
+  for (const hasStories of [true, false]) {
+    let isFetched = false;
+    const page = {file: async () => RUN, expectAction: () => (isFetched = true), hasStories};
+    line = new BegunLine(Promise.resolve({run: 'run', news: []}), page);
+    await line.begin(HELLO);
+    assert.equal(isFetched, false);
+    line.send(JSON.stringify({type: 'ahead', id: 1, services: [], span: 100}));
+    assert.equal(isFetched, hasStories);
+    line.close();
+  }
 });
 
 test("a lesson's room waits at the moment that was left, or at the end of its step", async () => {

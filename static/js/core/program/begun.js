@@ -21,8 +21,6 @@ const TICK = 50;
 const SILENCE_MS = 900;
 /** A page first loads its player and shows its welcome. The first event waits this long for its story, at most. */
 const FIRST_STORY_MS = 8000;
-/** Whoever has followed this many sentences, which is more than the first story, is likely to act. */
-const SENTENCES_OF_INTEREST = 6;
 const BRANCH = 'b1';
 const VIEWER = 'v1';
 
@@ -38,7 +36,6 @@ export class BegunLine {
     /** @type {any} The program's own, once it has taken over. */ this.line = null;
     /** @type {Promise<Made>|null} */ this.taking = null;
     /** @type {any[]} What the program has to hear when it takes over. */ this.owed = [];
-    /** When each sentence that the page has shown begins. @type {Set<number>} */ this.shown = new Set();
     this.next = 0;
     this.now = 0;
     this.last = 0;
@@ -88,6 +85,7 @@ export class BegunLine {
 
   /** @param {Run} run @param {{services: string[], span: number}} request */
   lookAhead(run, {services, span}) {
+    if (this.page.hasStories) this.page.expectAction?.(); // a room has loaded its player, so the line is idle from now on
     const now = Math.min(run.now, this.now + span);
     const shown = services.flatMap(name => [name, this.begun?.room.services[name]?.client]);
     const events = run.events.slice(this.next).filter(event => {
@@ -102,8 +100,6 @@ export class BegunLine {
   followStory({steps, count, seconds, until, position, origin, keep}) {
     this.waitMs = 0;
     this.reach(until);
-    for (const {start} of steps.slice(-1)) this.shown.add(start);
-    if (this.shown.size === SENTENCES_OF_INTEREST) this.page.expectAction?.();
     const story = {teller: VIEWER, steps, count, holds: seconds > 0, until, position, origin};
     if (keep) this.story &&= {...this.story, until};
     else {
