@@ -26,7 +26,7 @@ ROUNDS = 3
 NETWORK = {"offline": False, "latency": 150, "downloadThroughput": 1.6e6 / 8, "uploadThroughput": 750e3 / 8}
 SLOWER = 4
 GOAL = 1.0
-MAX_WEIGHT_KB = 250
+MAX_WEIGHT_KB = 280
 """What that phone downloads in 1.25 s: docs/figures.md has the reason."""
 AFTER_PICTURE_MS = 3_000
 LARGE = 1_000

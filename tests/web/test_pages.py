@@ -291,8 +291,8 @@ def test_a_room_has_its_title_before_any_script_runs(served: Served) -> None:
 
 SLOW_PHONE_BYTES_PER_S = 1_600_000 // 8
 """Lighthouse's slow phone, which benchmarks/loading.py emulates."""
-MAX_DOWNLOAD_S = 1.25
-"""Half of the 2.5 s that count as a good Largest Contentful Paint. Round trips and scripts need the rest."""
+MAX_DOWNLOAD_S = 1.4
+"""280 kB. Of the 2.5 s for a good Largest Contentful Paint, round trips and scripts need the rest."""
 
 
 @pytest.mark.ci

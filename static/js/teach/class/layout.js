@@ -1,4 +1,5 @@
-/** The layout of a class's page as a pure function. Its names become classes of `<body>`, which only style sheets read. */
+/** The layout of a class's page as a pure function. Its names become classes of `<body>`, for the style sheets.
+ * figure/narrator/present.js also reads `exploring`. */
 
 /**
  * What the class's messages do not say.
