@@ -11,6 +11,7 @@ import sys
 import time
 from collections.abc import Callable, Iterator
 from dataclasses import replace
+from typing import Literal
 
 from app.keep_running import LastingTask
 from app.rooms.bucket import MOST, Buckets
@@ -33,6 +34,7 @@ TURN = 0.0005
 that make pages held them up for a third of a second."""
 FINE_TICK = 0.01  # seconds between two, while a real client waits for an answer
 REST = 0.5  # seconds between two while no room has anybody: only what is to be kept or closed can be due
+CLASS_SHARE = 0.2  # of the places for rooms, which visitors' new rooms leave free
 TIDY_EVERY = 600.0
 WRONG_AT_ONCE, WRONG_A_SECOND = 60, 0.5  # wrong tokens taken from one address
 LONGEST_TICK = 0.25  # seconds of wall time; after a longer stop, time goes on from where it was
@@ -85,8 +87,10 @@ class Hub:
         id: str | None = None,
         token: str | None = None,
         playing: bool = True,
+        for_visitor: bool = False,
     ) -> Room:
-        self._make_way()
+        """Open a new room. One `for_visitor` could also run in a browser, so it leaves places for classes."""
+        self._make_way(int(self.settings.max_rooms * CLASS_SHARE) if for_visitor else 0)
         room = self.make(title, timeline, id=id, token=token)
         room.tree.current.playing = playing
         return self.open(room, {} if id is None else None, self._database_for_new(room.id))
@@ -136,9 +140,10 @@ class Hub:
         if len(config.nodes) > self.settings.max_nodes:
             raise Refused("too-many-nodes", nodes=len(config.nodes), limit=self.settings.max_nodes)
 
-    def check_new_room(self, address: str) -> None:
-        """Refuse an address that makes more rooms a minute than it may."""
-        if not self._new_rooms.bucket_of(address).take():
+    def check_new_room(self, address: str, budget: Literal["rooms", "classes", "teaching"] = "rooms") -> None:
+        """Refuse an address that makes more rooms a minute than it may. Each `budget` counts separately,
+        because a teacher shares an address with the students."""
+        if not self._new_rooms.bucket_of(f"{budget} {address}").take():
             raise Refused("too-many-new-rooms", limit=int(self.settings.rooms_per_minute))
 
     def may_drive(self, room: Room, token: str | None, address: str) -> bool:
@@ -253,9 +258,9 @@ class Hub:
         room.end()
         del self.rooms[room.id]
 
-    def _make_way(self) -> None:
+    def _make_way(self, reserved: int = 0) -> None:
         """Make room for one more: the one that has been unused for longest sleeps, where it can come back."""
-        if len(self.rooms) < self.settings.max_rooms:
+        if len(self.rooms) < self.settings.max_rooms - reserved:
             return
         idle = [room for room in self.rooms.values() if not room.active and self._may_sleep(room)]
         if self._database is None or not idle:

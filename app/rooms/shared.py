@@ -146,10 +146,10 @@ class SharedHub(Hub):
     def _may_sleep(self, room: Room) -> bool:
         return super()._may_sleep(room) and not self.is_needed(room.id)
 
-    def _make_way(self) -> None:
+    def _make_way(self, reserved: int = 0) -> None:
         """Free a place for a room. Raises Elsewhere if this server is full and another has fewer rooms."""
         try:
-            super()._make_way()
+            super()._make_way(reserved)
         except Refused:
             if self.leases.emptiest is not None and self.leases.emptiest[1] < len(self.rooms):
                 raise HeldElsewhere(self.leases.emptiest[0]) from None

@@ -96,7 +96,7 @@ async def make_room(
     ports = client_ports.reserve(timeline.config) if new.zookeeper else {}
     try:
         # a moment that somebody sent is looked at first
-        room = hub.add(title, timeline, playing=new.journal is None and new.time is None)
+        room = hub.add(title, timeline, playing=new.journal is None and new.time is None, for_visitor=True)
     except Refused:
         client_ports.release(ports)
         raise

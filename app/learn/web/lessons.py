@@ -127,7 +127,7 @@ async def play(
     run = await asyncio.to_thread(shelf.run, name)
     timeline = await asyncio.to_thread(_replay_to, run, at, hub.settings.max_events)
     title: dict[str, str] = {lang: run.lesson.texts[lang].title for lang in LANGS}
-    room = hub.add(title, timeline, playing=False)
+    room = hub.add(title, timeline, playing=False, for_visitor=True)
     made = MadeRoom(id=room.id, url=hub.settings.address_of_room(room.id), token=room.token)
     return made if await hub.keep_new(room) else not_kept(made)
 

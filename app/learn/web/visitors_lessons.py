@@ -57,7 +57,7 @@ async def keep(new: NewLesson, key: Key, given: SomeGiven, hub: AHub, request: R
     """Keep a lesson at `/lessons/NAME`. `zip` is a folder with one lesson, packed as a .zip, in Base64, see
     docs/lessons.md#without-a-shell. With `Authorization: Bearer KEY` it is the new version of the lesson that
     has this key. If the lesson has mistakes, `params.problems` lists all of them: `[{en, zh}…]`."""
-    hub.check_new_room(address(request))
+    hub.check_new_room(address(request), "teaching")
     await (given.text(name_of(key)) if key else given.check_room())
     text, problems = await compute(request, examine, new.zip)
     if problems:

@@ -156,7 +156,7 @@ async def open_class(
 ) -> MadeClass | Response:
     """Open a class on a `room`, with `Authorization: Bearer TOKEN` of that room, or on a `lesson` or a
     `plan`, which anybody may do. The answer also sets the lead's cookie, see docs/reference/classes.md."""
-    hub.check_new_room(address(request))
+    hub.check_new_room(address(request), "classes")
     teacher = await known_teacher(request)
     course = await staffed_course(request, new.course) if new.course else None
     plan, stored = await _plan_of(request, new)

@@ -130,7 +130,7 @@ def list_ready_courses(request: Request, shelf: AShelf) -> Response:
 @router.post("/course-files/outline")
 async def outline_course_file(given: CourseText, request: Request, hub: AHub, shelf: AShelf) -> Response:
     """Check a course file, and give `{title, weeks, assignments}`. Nothing is stored."""
-    hub.check_new_room(address(request))
+    hub.check_new_room(address(request), "teaching")
     file = await asyncio.to_thread(read_course_file, given.file)
     content = await _checked_content(request, file, ANY_START)
     return private_json(await asyncio.to_thread(_outline, file, content, language(request), shelf))
@@ -142,7 +142,7 @@ async def open_course_file(
 ) -> OpenedCourse:
     """Make a course from a ready one or from a file, see docs/reference/courses.md. `uploads` are the
     file's images that the server lacks. A browser without a teacher's link gets one."""
-    hub.check_new_room(address(request))
+    hub.check_new_room(address(request), "teaching")
     if new.ready and new.ready not in ready_courses():
         raise Refused("course-file-ready", name=new.ready, known=", ".join(ready_courses()))
     file = ready_courses()[new.ready] if new.ready else await asyncio.to_thread(read_course_file, new.file)
@@ -155,7 +155,7 @@ async def copy_course(
 ) -> OpenedCourse:
     """For the teacher: makes a course with the same weeks, plans and assignments from another first day. It
     has nothing of the students."""
-    the_hub(request).check_new_room(address(request))
+    the_hub(request).check_new_room(address(request), "teaching")
     file = await file_of(db, course, new.zone, new.ahead)
     content = await asyncio.to_thread(content_of, file, new.term(), language(request), shelf.folder)
     return await _create(request, response, new.title, content, now)

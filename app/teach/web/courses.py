@@ -77,7 +77,7 @@ async def make_course(
     """Make a course. A browser without a teacher's link gets one."""
     title = read_title(new.title)
     check_end(new.ends, now)
-    hub.check_new_room(address(request))
+    hub.check_new_room(address(request), "teaching")
     teacher, _ = await teacher_or_new(request, response, now)
     course = await new_course(db, teacher.id, title, new.ends)
     await keep(db, add_course(db, course))

@@ -123,7 +123,7 @@ async def new_homework(
 ) -> MadeClass:
     """Set homework without a class before it. The answer is that of `POST /api/classes`: students join with
     the code or the id, and the token leads it."""
-    hub.check_new_room(address(request))
+    hub.check_new_room(address(request), "teaching")
     teacher = await known_teacher(request)
     session, token = open_homework(classes, hub, new)
     if teacher:

@@ -249,7 +249,7 @@ async def open_class(
 ) -> dict[str, str]:  # fmt: skip
     """Open the class of an activity, or return the one that somebody else has opened first."""
     activity = tool.link_of(new.ticket)[0]
-    hub.check_new_room(address(request))
+    hub.check_new_room(address(request), "classes")
     token = tool.key.proof("lead", activity)
     id, _ = await tool.keeper.class_of(activity)
     await classes.locate(id)

@@ -85,7 +85,7 @@ ReadPlan = Annotated[Plan, Depends(check_given_plan)]
 @router.post("/plans", status_code=201, dependencies=[Depends(unique_keys)])
 async def keep(plan: ReadPlan, plans: SomePlans, hub: AHub, request: Request) -> KeptPlan:
     """Keep a plan under a new private link, see docs/reference/classes.md#plans."""
-    hub.check_new_room(address(request))
+    hub.check_new_room(address(request), "teaching")
     db, teacher = request.app.state.database, await known_teacher(request)
     return KeptPlan(key=await plans.add(plan, lambda id: teacher and add_item(db, teacher.id, "plan", id)))
 

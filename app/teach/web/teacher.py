@@ -52,7 +52,7 @@ async def teacher_or_new(request: Request, response: Response, now: int) -> tupl
     """Return this browser's teacher and token. A new one gets the classes that the browser leads."""
     if teacher := await known_teacher(request):
         return teacher, request.cookies[TEACHER_COOKIE]
-    the_hub(request).check_new_room(address(request))
+    the_hub(request).check_new_room(address(request), "teaching")
     db, token = the_database(request), new_token()
     led = await the_classes(request).led_by(request.cookies)
     teacher = teachers.add_teacher(db, token, now)
