@@ -178,7 +178,7 @@ class Settings(BaseSettings):
         default=100,
         ge=1,
         description="Rooms that are running. If there are more, unused ones are put to sleep, provided that"
-        " rooms are stored.",
+        " rooms are stored. The last fifth is reserved for classes.",
     )
     max_viewers: int = Field(default=1500, ge=1, description="Viewers of one room at the same time.")
     max_connections: int = Field(default=5000, ge=1, description="Viewers of all rooms at the same time.")
@@ -197,7 +197,13 @@ class Settings(BaseSettings):
     max_branches: int = Field(
         default=24,
         ge=2,
-        description="Branches of one room. If there are more, the oldest unused one is deleted.",
+        description="Shared branches of one room. If there are more, the oldest unused one is deleted.",
+    )
+    max_copies: int = Field(
+        default=80,
+        ge=0,
+        description="Visitors of one room who use their own copy of it on the server. Further copies run in"
+        " the visitors' browsers.",
     )
     max_message_bytes: int = Field(
         default=2_097_152,
@@ -216,7 +222,12 @@ class Settings(BaseSettings):
         default=20.0, gt=0, description="Messages a second from one viewer, in the long run."
     )
     message_burst: int = Field(default=60, ge=1, description="Messages that one viewer can send at once.")
-    rooms_per_minute: float = Field(default=30.0, gt=0, description="New rooms a minute from one address.")
+    rooms_per_minute: float = Field(
+        default=30.0,
+        gt=0,
+        description="New rooms a minute from one address. New classes count separately, and so does what else"
+        " teachers create.",
+    )
     hello_seconds: float = Field(
         default=5.0, gt=0, description="Time in which a new connection must say hello."
     )

@@ -73,6 +73,7 @@ class Audience:
         if resume is not None and resume.life not in (None, self._record.life):
             resume = None  # the same names, but another history
         branch = self._branch_to_resume(viewer, resume)
+        branch.end_abandoned_story(viewer)
         self.viewers[viewer.id] = viewer
         missed = self._missed_events(branch, resume)
         viewer.push(self._welcome(viewer, branch, missed is None, hello.services))
@@ -89,7 +90,7 @@ class Audience:
         viewer.leave()
         if viewer.will and viewer.drives:
             self._wills.append((time.monotonic() + viewer.grace, viewer))
-        self.branch_shown_to(viewer).watchers.pop(viewer.id, None)
+        self.branch_shown_to(viewer).note_departure(viewer)
         self._touch()
 
     def send_away(self) -> None:
@@ -169,7 +170,7 @@ class Audience:
         left, viewer.private = viewer.private, branch.id if branch.private else None
         branch.watchers[viewer.id] = viewer
         if left is not None:
-            self._tree.forget(left, viewer.private)
+            self._tree.forget(left)
         self._tell_branches(viewer)
         viewer.push(branch.transport_message())
         viewer.push(branch.snapshot_message())

@@ -6,7 +6,7 @@ from collections.abc import Collection, Mapping
 from typing import Any, Literal
 
 from app.rooms import wire
-from app.rooms.story import Story
+from app.rooms.story import ABSENCE_SECONDS, Departure, Story
 from app.rooms.tempo import Tempo
 from app.rooms.viewer import Viewer
 from app.sim.cluster import Cluster
@@ -104,6 +104,24 @@ class Branch:
         if has_left or has_lost_controls or is_over:
             self.tell(None)
         return story if self.is_held else None
+
+    def note_departure(self, viewer: Viewer) -> None:
+        self.watchers.pop(viewer.id, None)
+        self.last_used = time.monotonic()
+        if self.story is not None and self.story.teller == viewer.id:
+            self.story.departure = Departure(viewer.page, self.last_used)
+
+    def end_abandoned_story(self, newcomer: Viewer) -> None:
+        """Count the whole absence of a story's driver against it when somebody else comes, because an empty
+        room gets no ticks. Only its owner comes to a private branch."""
+        story = self.story
+        if story is None or story.departure is None or story.is_class or self.private:
+            return
+        if newcomer.page and newcomer.page == story.departure.page:
+            return
+        story.awaited_seconds = max(story.awaited_seconds, time.monotonic() - story.departure.wall_time)
+        if story.awaited_seconds > ABSENCE_SECONDS:
+            self.tell(None)
 
     @property
     def is_held(self) -> bool:

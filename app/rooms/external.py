@@ -31,6 +31,9 @@ class ExternalClients(Protocol):
     def on_events(self, events: Sequence[Event]) -> None:
         """Handle events that have just happened on the room's branch."""
 
+    def count_told_after(self, seq: int) -> int:
+        """Return how many open sessions have been told something after that event of the room's branch."""
+
     def on_branch_changed(self) -> None:
         """React to the room's change to another branch."""
 

@@ -14,6 +14,7 @@ from app.rooms.audience import Audience
 from app.rooms.branch import Branch
 from app.rooms.bucket import Bucket
 from app.rooms.clock import Clock
+from app.rooms.copies import make_way_for_copy
 from app.rooms.dramas import Dramas
 from app.rooms.keeping import Keeping, StoredBranch
 from app.rooms.loads import Loads
@@ -213,22 +214,23 @@ class Room:
         try:
             return self._answer(viewer, request)
         finally:
-            self.keep()
+            if not isinstance(request, wire.Tell | wire.Ahead):  # frequent, and `_publish` stores for them
+                self.keep()
 
     def _answer(self, viewer: Viewer, request: wire.Request) -> dict[str, Any]:
         is_held_back = self.audience.is_predicting and viewer.seat != "lead"
         if is_held_back and not isinstance(request, wire.Return | wire.Show):
             raise Refused("class-predicting")
         match request:
-            case wire.Switch(branch=name):
-                return self._switch(viewer, name)
+            case wire.Switch():
+                return self._switch(viewer, request)
             case wire.Fork(at=at, private=private):
                 return self._fork_without_command(viewer, at, private)
             case wire.Return():
                 return self._return(viewer)
             case wire.StartOver():
                 shared = self.permanent or bool(self.clock.external)
-                fresh = fresh_branch(self.record, self.audience, viewer, self.settings.max_events, shared)
+                fresh = fresh_branch(self.record, self.audience, viewer, self.settings, shared)
                 if self.repairs is not None:
                     self.repairs.give_up(viewer)
                 return self._enter(fresh, viewer)
@@ -260,6 +262,8 @@ class Room:
 
     def _driver_command(self, viewer: Viewer, request: wire.Command) -> dict[str, Any]:
         command = parse(request.text)
+        if request.careful and request.at is not None and viewer.private is None:
+            self._must_keep_sessions(self.tree.visible(request.at.branch, None), request.at.seq)
         if request.ahead is not None:
             self.telling.check(request.ahead)
         if request.seen is not None:
@@ -296,6 +300,12 @@ class Room:
     def _rest_loads(self, branch: Branch) -> None:
         if self.loads is not None and self.audience.class_driver is None:
             self.loads.rest(branch)
+
+    def _must_keep_sessions(self, branch: Branch, seq: int) -> None:
+        """Refuse to go to that moment if it lacks something that real clients have been told."""
+        kept = min(seq, self.tree.last_common_event(self.tree.current, branch))
+        if count := sum(clients.count_told_after(kept) for clients in self.clock.external):
+            raise Refused("ends-sessions", count=count)
 
     def _must_drive(self, viewer: Viewer) -> None:
         watches = viewer.host is not None
@@ -383,7 +393,10 @@ class Room:
         parent = self.tree.visible(at.branch, keeping.private if keeping else None)
         if at.seq > parent.timeline.head:
             raise Refused("not-yet", seq=at.seq, head=parent.timeline.head)
-        self.tree.make_way()
+        if private and keeping is not None:
+            make_way_for_copy(self.tree, keeping, self.settings.max_copies)
+        else:
+            self.tree.make_way()
         timeline = parent.timeline.fork(at.seq, min(at.time, parent.timeline.time))
         name = "p" + secrets.token_urlsafe(12) if private else self.tree.next_name()
         return Branch(
@@ -416,10 +429,12 @@ class Room:
             self.audience.show(viewer, self.tree.current)
         return {"branch": self.tree.current.id, "seq": self.tree.current.timeline.head}
 
-    def _switch(self, viewer: Viewer, name: str) -> dict[str, Any]:
+    def _switch(self, viewer: Viewer, request: wire.Switch) -> dict[str, Any]:
         if not viewer.drives:
             raise Refused("not-driver")
-        branch = self.tree.visible(name, None)
+        branch = self.tree.visible(request.branch, None)
+        if request.careful:
+            self._must_keep_sessions(branch, branch.timeline.head)
         if branch is not self.tree.current:
             self._become_current(branch)
         if viewer.private:

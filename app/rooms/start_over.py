@@ -4,13 +4,15 @@ import secrets
 
 from app.rooms.audience import Audience
 from app.rooms.branch import Branch
+from app.rooms.copies import make_way_for_copy
 from app.rooms.record import Record
 from app.rooms.viewer import Viewer
+from app.settings import Settings
 from app.sim.timeline import Timeline
 
 
 def fresh_branch(
-    record: Record, audience: Audience, viewer: Viewer, keep_events: int, shared: bool
+    record: Record, audience: Audience, viewer: Viewer, settings: Settings, shared: bool
 ) -> Branch:
     """Return a branch with the room's cluster at time 0, which is not in the tree yet. Raises Refused if
     there is no place for it.
@@ -22,6 +24,9 @@ def fresh_branch(
     drivers = [other for other in audience.viewers.values() if other.drives]
     is_alone = not shared and audience.class_driver is None and drivers == [viewer]
     private = not is_alone or audience.branch_shown_to(viewer) is not tree.current
-    tree.make_way()
+    if private:
+        make_way_for_copy(tree, viewer, settings.max_copies)
+    else:
+        tree.make_way()
     name = "p" + secrets.token_urlsafe(12) if private else tree.next_name()
-    return Branch(name, Timeline(record.config, keep_events), private=private)
+    return Branch(name, Timeline(record.config, settings.max_events), private=private)

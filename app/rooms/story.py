@@ -36,6 +36,14 @@ ABSENCE_SECONDS = 19.0
 """How long other viewers wait for a driver from whom nothing comes, except in a class."""
 
 
+@dataclass(frozen=True)
+class Departure:
+    """Which page has left in mid-story, and when."""
+
+    page: str
+    wall_time: float
+
+
 @dataclass
 class Story:
     teller: str
@@ -54,6 +62,7 @@ class Story:
     origin: wire.Origin | None = None
     is_class: bool = False
     """Whether its driver leads a class, and so may hold it for any time."""
+    departure: Departure | None = None
     awaited_seconds: float = 0.0
     """The wall time for which other viewers have waited since the driver's last message."""
 

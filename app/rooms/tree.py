@@ -6,6 +6,9 @@ from typing import Any
 from app.rooms.branch import Branch
 from app.sim.errors import Refused
 
+MAX_COPY_BRANCHES = 4
+"""The private branches that one viewer keeps: each command in the past adds one."""
+
 
 class Tree:
     def __init__(self, first: Branch, limit: int) -> None:
@@ -41,37 +44,50 @@ class Tree:
         return f"b{self.branches_made}"
 
     def add(self, branch: Branch) -> None:
+        """Add a branch. A copy that has become too deep loses its oldest branch."""
         self._branches[branch.id] = branch
+        for name in self._line_of(branch.id)[MAX_COPY_BRANCHES:]:
+            if self._branches[name].private and not self._branches[name].watchers:
+                del self._branches[name]
 
     def hold(self, branches: Iterable[Branch], made: int) -> None:
         """Replace all branches. `made` is how many have had a number."""
         self._branches, self.branches_made = {branch.id: branch for branch in branches}, made
 
-    def forget(self, private: str, keeping: str | None) -> None:
-        """Delete a private branch and the private ones it came from, but for those that `keeping` came from
-        and those that somebody watches."""
-        kept = self._line_of(keeping)
+    def copies(self) -> list[Branch]:
+        """Return the private branches that somebody is on, or was on last."""
+        parents = {branch.parent for branch in self}
+        return [it for it in self if it.private and (it.watchers or it.id not in parents)]
+
+    def is_leaf(self, branch: Branch) -> bool:
+        return all(other.parent != branch.id for other in self)
+
+    def forget(self, private: str) -> None:
+        """Delete a private branch and the private ones it came from, up to one that somebody watches or that
+        another branch came from."""
         for name in self._line_of(private):
             branch = self._branches[name]
-            if branch.private and not branch.watchers and name not in kept:
-                del self._branches[name]
-
-    def widen(self, more: int) -> None:
-        """Raise the limit by so many: in a class everybody may have a private branch."""
-        self._limit = max(self._limit, len(self) + more)
+            if not branch.private or branch.watchers or not self.is_leaf(branch):
+                return
+            del self._branches[name]
 
     def make_way(self) -> None:
-        """Delete one if there are too many: a private one that nobody watches, or the oldest public leaf."""
-        if len(self) < self._limit:
+        """Delete the oldest unused public branch if there are too many. A copy outlives the branch that it
+        came from, because it has its whole past."""
+        public = [branch for branch in self if not branch.private]
+        if len(public) < self._limit:
             return
-        line = self._line_of(self.current.id)
-        idle = [branch for branch in self if not branch.watchers and branch.id not in line]
-        parents = {branch.parent for branch in self}
-        leaves = [branch for branch in idle if branch.id not in parents]
-        if not leaves:
+        needed = {self.current.id, *(branch.parent for branch in public)}
+        unused = [branch for branch in public if branch.id not in needed]
+        if not unused:
             raise Refused("too-many-branches", limit=self._limit)
-        goes = min(leaves, key=lambda branch: (not branch.private, branch.last_used))
-        del self._branches[goes.id]
+        del self._branches[min(unused, key=lambda branch: branch.last_used).id]
+
+    def last_common_event(self, one: Branch, other: Branch) -> int:
+        """Return the last event that two branches of the tree share, or 0."""
+        ours, theirs = set(self._line_of(one.id)), set(self._line_of(other.id))
+        forks = [self._branches[name].fork_seq for name in ours ^ theirs]
+        return min(forks, default=one.timeline.head) if ours & theirs else 0
 
     def _line_of(self, name: str | None) -> list[str]:
         """Return the names of that branch and of those it came from, as far as they are still here."""

@@ -72,6 +72,8 @@ class Command(msgspec.Struct, tag="command", forbid_unknown_fields=True):
     """With `hold`: the look-ahead that the answer is to carry."""
     after: Sending | None = None
     """The branch skips to that moment first."""
+    careful: bool = False
+    """Whether to refuse a command in the past that would end the sessions of real clients."""
 
 
 class Transport(msgspec.Struct, tag="transport", forbid_unknown_fields=True):
@@ -84,6 +86,8 @@ class Transport(msgspec.Struct, tag="transport", forbid_unknown_fields=True):
 class Switch(msgspec.Struct, tag="switch", forbid_unknown_fields=True):
     id: Id
     branch: Name
+    careful: bool = False
+    """As in a command."""
 
 
 class Fork(msgspec.Struct, tag="fork", forbid_unknown_fields=True):

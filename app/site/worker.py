@@ -90,7 +90,13 @@ def make() -> FastAPI:
 
 
 settings = SiteSettings(
-    live=False, zookeeper=False, max_lessons=0, max_rooms=10, rooms_per_minute=600, lessons=SITE_LESSONS
+    live=False,
+    zookeeper=False,
+    max_lessons=0,
+    max_rooms=10,
+    max_copies=12,
+    rooms_per_minute=600,
+    lessons=SITE_LESSONS,
 )
 application = make()
 """Made with the module: where Python goes on from a snapshot, it is there."""

@@ -14,6 +14,7 @@ import base64
 import time
 from collections import deque
 from collections.abc import Callable, Sequence
+from contextlib import suppress
 from typing import Any
 
 from app.rooms.room import Room
@@ -21,7 +22,7 @@ from app.sim.cluster import Cluster
 from app.sim.commands import Join, Leave, Tell
 from app.sim.errors import Refused
 from app.sim.events import Sent, ended_by
-from app.sim.grammar import check_length
+from app.sim.grammar import check_length, parse
 from app.sim.process import CRASHED, PAUSED, Machine
 from app.sim.trace import Event
 from app.storage.database import Database
@@ -30,10 +31,10 @@ from app.zookeeper.arrivals import Arrivals, LeftSession
 from app.zookeeper.credentials import Credentials
 from app.zookeeper.facts import facts_of
 from app.zookeeper.gateway import Caller, Facts, Said, State, TurnedAway
+from app.zookeeper.room_connection import ClientConnection
 from protocols.registry import client_of
 from protocols.zookeeper.client import AUTH_XID, END_XID
 from protocols.zookeeper.jute import ConnectRequest, read_header
-from protocols.zookeeper.line import Line
 from protocols.zookeeper.messages import (
     SERVER_PACKETS,
     ClientPacket,
@@ -60,39 +61,6 @@ KEPT = """INSERT INTO zookeeper_sessions (session, given, "inner", branch, life)
     branch = excluded.branch, life = excluded.life"""
 
 
-class ClientConnection:
-    """One connection: a client machine of the room's branch, and who is behind it."""
-
-    def __init__(self, gateway: RoomGateway, client: str, caller: Caller | None, server: str = "") -> None:
-        self.gateway = gateway
-        self.client = client
-        self.server = server
-        self.caller = caller
-        """None when nobody listens any more."""
-        self.line = Line[ClientPacket](1)
-        self.session = 0
-        self.timeout = 0
-        self.closing = False
-        """The client has asked for the end of its session."""
-        self.outbox: deque[str] = deque()
-        """Requests that wait outside."""
-        self.requests_under_way = 0
-        """Requests in the room that are not answered."""
-        self.progress = 0
-        """The virtual time at which it last said or heard something."""
-        self.flying: set[int] = set()
-        """Its messages that are on their way."""
-
-    def send(self, frame: bytes, ends_session: bool) -> None:
-        if self.caller is not None:
-            self.closing = self.closing or ends_session
-            self.gateway.ask(self, frame)
-
-    def hang_up(self) -> None:
-        if self.caller is not None:
-            self.gateway.hang_up(self)
-
-
 class RoomGateway:
     """A `Gateway`, and the `ExternalClients` of the room."""
 
@@ -107,6 +75,9 @@ class RoomGateway:
         self._waiting: set[ClientConnection] = set()
         self._sending: dict[ClientConnection, None] = {}
         self._sessions_left: dict[int, LeftSession] = {}
+        self._branch = room.tree.current
+        self._revoked: set[int] = set()
+        """Sessions that are open on this branch, though their clients cannot have them back."""
         self._flying: dict[int, tuple[ClientConnection, ClientPacket | None]] = {}
         """Messages to client machines, and (None) from them."""
         self._todo: deque[Callable[[], None]] = deque()
@@ -177,6 +148,7 @@ class RoomGateway:
         if request.session == 0:
             password, zxid = b"", request.last_zxid
         else:
+            self._expire_if_revoked(request.session)
             password = self.credentials.password_in_room(request.session, request.password) or b"?"
             known = self.credentials.lives_on(request.session, self.room.tree.current.id)
             zxid = request.last_zxid if known else 0  # it has seen nothing of this world
@@ -328,6 +300,8 @@ class RoomGateway:
             )
             for each in turn:
                 self._hand_on(connection, each)
+                if isinstance(each, Connected | Reply | WatchedEvent):
+                    self.credentials.note_told(connection.session, e.seq)
 
     def _hand_on(self, connection: ClientConnection, said: ClientPacket) -> None:
         connection.progress = self._cluster.now
@@ -410,6 +384,10 @@ class RoomGateway:
 
     # -- another branch ----------------------------------------------------------------------------------
 
+    def count_told_after(self, seq: int) -> int:
+        open_sessions = {it.session for it in self._connections.values()} | self._sessions_left.keys()
+        return len(open_sessions & self.credentials.told_after(seq, self._branch.timeline.head))
+
     def on_branch_changed(self) -> None:
         """Break the connections of the branch before. The client machines that the new branch remembers have
         no real client behind them any more, so they hang up."""
@@ -424,11 +402,27 @@ class RoomGateway:
         for machine in list(self._cluster.machines.values()):
             if machine.joined and is_ours(machine, self._service):
                 self._adopt(machine)
+        self._revoke_lost_sessions()
         for server in self.servers:
             if self.state(server) is State.DOWN:
                 self._tell_down(server)
         self._is_busy = False
         self._work()
+
+    def _revoke_lost_sessions(self) -> None:
+        left, self._branch = self._branch, self.room.tree.current
+        common = self.room.tree.last_common_event(left, self._branch)
+        lost = self.credentials.told_after(common, left.timeline.head)
+        for session in lost:
+            self.credentials.revoke(session)
+        self._revoked = (self._revoked | lost) & self._sessions_left.keys()
+
+    def _expire_if_revoked(self, session: int) -> None:
+        """End it before its client hears so. In slow motion, its ephemeral znodes would stay for minutes."""
+        if session in self._revoked:
+            with suppress(Refused):  # there is no leader, or it has expired already
+                self.room.external_command(parse(f"tell leader expire {session:#x} on {SERVICE}"))
+                self._revoked.remove(session)
 
     def on_end(self) -> None:
         self._tell_over()

@@ -10,8 +10,8 @@ from playwright.sync_api import Page, expect
 from app.sim.errors import Refused
 from tests.browser.conftest import PATIENCE_MS, WIDE, OpenPage
 from tests.browser.held import CRASHED, on_lesson, solve
-from tests.browser.pages import Pages
-from tests.serving import Served, serving
+from tests.browser.pages import QUIET, Pages, skip_to_result
+from tests.serving import Served, serving, wait_until
 
 START_MS = 4 * PATIENCE_MS
 """How long Python may take to start where many tests run at once."""
@@ -56,13 +56,17 @@ def test_a_room_of_a_protocol_begins_on_this_device_if_it_can(pages: Pages, full
 
 
 @pytest.mark.slow
-def test_a_challenge_of_a_class_is_tried_on_this_device(open_page: OpenPage, served: Served) -> None:
+def test_a_challenge_of_a_class_is_tried_on_this_device(
+    open_page: OpenPage, served: Served, monkeypatch
+) -> None:
     """As when everybody else explores, and the class has no place left."""
     taught = on_lesson(open_page, served, "raft-election", "majority")
     taught.lead.keyboard.press("PageDown")
     bo, room = taught.phone("Bo"), taught.session.room
     assert room is not None
-    branches = room.tree._limit = len(room.tree)
+    branches = len(room.tree)
+    monkeypatch.setattr("app.rooms.copies.MAX_CLASS_COPIES", 0)
+    room.settings = room.settings.model_copy(update={"max_copies": 0})
     bo.get_by_role("button", name="Start the challenge").click()
     expect(bo.get_by_text("Exploring on your own on this device")).to_be_visible(timeout=START_MS)
     solve(bo, "n1", "n2")
@@ -89,3 +93,23 @@ def test_so_does_a_cluster_within_a_page(
     hand.locator("[data-service=quorum] [data-node=n3]").press("Enter", timeout=START_MS)
     expect(hand.locator(".node.crashed")).to_have_count(2)
     pages.give_back(page)
+
+
+@pytest.mark.parametrize("room", ["live", pytest.param("shared", marks=pytest.mark.slow)])
+def test_an_own_copy_runs_on_this_device_and_leads_back(pages: Pages, room: str) -> None:
+    with serving(max_copies=0, live_loopback_drives=False) as served:
+        id = room if room == "live" else served.make()["id"]
+        page = visit(pages, f"{served.address}/rooms/{id}", QUIET)
+        crashed = page.locator(".node.crashed")
+        page.locator('.ready .node[data-node="n2"]').click()
+        expect(crashed).to_have_attribute("data-node", "n2", timeout=START_MS)
+        skip_to_result(page)
+        assert (len(served.hub.rooms[id].tree), served.hub.viewers) == (1, 0)
+        page.reload()
+        expect(page.locator(".ready .node.crashed")).to_have_count(1, timeout=START_MS)
+        page.locator(".own-copy").click()
+        expect(crashed).to_have_count(0)
+        wait_until(lambda: served.hub.viewers == 1)
+        page.locator(".invitation", has_text="Crash the leader").click()
+        expect(crashed).to_have_count(1)
+        pages.give_back(page)

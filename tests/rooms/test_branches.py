@@ -201,22 +201,13 @@ def test_the_oldest_branch_that_nobody_uses_makes_way() -> None:
     assert [b["id"] for b in driver.of("branches")[-1]["branches"]] == ["b1", "b3", "b4"]
 
 
-def test_private_branches_make_way_before_public_ones() -> None:
-    room, driver, watcher = running_room(max_branches=3)
-    driver.say("crash n1", moment(room, 40))
-    watcher.ask(wire.Fork(1))
-    watcher.leave()
-    driver.say("crash n2", moment(room, 40))
-    assert [branch.id for branch in room.tree] == ["b1", "b2", "b3"]
-
-
 def test_when_all_are_in_use_it_is_said() -> None:
-    room, driver, watcher = running_room(max_branches=2)
-    watcher.ask(wire.Fork(1))
+    room, driver, _ = running_room(max_branches=2)
+    driver.say("crash n1", moment(room, 40))
     with pytest.raises(Refused) as refused:
-        driver.say("crash n2", moment(room, 40))
+        driver.say("crash n2", moment(room, 30, "b2"))
     assert (refused.value.code, refused.value.params) == ("too-many-branches", {"limit": 2})
-    assert room.tree.current.id == "b1"
+    assert room.tree.current.id == "b2"
 
 
 def test_history_beyond_the_bound_is_trimmed_and_everybody_is_told() -> None:

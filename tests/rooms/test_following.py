@@ -1,6 +1,7 @@
 """A driver's page plays from its look-ahead, and the room follows the position that it is told."""
 
 import json
+import time
 from typing import Any
 
 import msgspec
@@ -162,6 +163,23 @@ def test_others_wait_for_19_seconds_after_the_drivers_last_message() -> None:
     wait(room, 0.5)
     assert time_of(room) > START_US
     assert refusal(driver, tell(done, START_US + 400_000, keep=True)) == "story-overtaken"
+
+
+@pytest.mark.parametrize(
+    ("seat", "page", "away_seconds", "is_held"),
+    [("", "other", 60, False), ("", "other", 12, True), ("", "own", 60, True), ("lead", "other", 60, True)],
+)
+def test_a_newcomer_does_not_wait_for_a_driver_who_left_long_ago(
+    monkeypatch, seat, page, away_seconds, is_held
+):
+    room, driver, _ = crash(seat)
+    driver.viewer.page = "own"
+    driver.leave()
+    later = time.monotonic() + away_seconds
+    monkeypatch.setattr(time, "monotonic", lambda: later)
+    assert bool(join(room, page=page).of("welcome")[0]["transport"]["story"]) == is_held
+    wait(room, 8)
+    assert room.tree.current.is_held == (is_held and away_seconds == 60)
 
 
 def test_the_last_sentence_stays_until_another_election_begins() -> None:

@@ -16,7 +16,7 @@ from kazoo.exceptions import ConnectionLoss, KazooException, NodeExistsError, Se
 from app.rooms import wire
 from app.sim.timeline import Timeline
 from protocols.zookeeper import operations as ops
-from tests.serving import PATIENCE
+from tests.serving import LIVE_TOKEN, PATIENCE
 from tests.zookeeper.live import Live, Plain, eventually, live
 
 LOST = (ConnectionLoss, SessionExpiredError)
@@ -289,21 +289,42 @@ def go_back(room: Live, at: wire.At, text: str) -> None:
     room.served.inside(lambda: room.room.command(text, at))
 
 
-def test_going_back_breaks_the_connections_of_the_old_world(room: Live) -> None:
+@pytest.mark.parametrize("told", ["write", "read", "watch"])
+def test_going_back_ends_only_the_sessions_that_were_told_of_the_old_future(room: Live, told: str) -> None:
+    zk, writer, idle = room.client(), room.client(), room.client()
+    states, fired, idle_states = [], [], []
+    zk.add_listener(states.append)
+    idle.add_listener(idle_states.append)
+    zk.create("/lock", ephemeral=True)
+    idle.create("/before", ephemeral=True)
+    zk.exists("/after", watch=fired.append if told == "watch" else None)
+    at = room.served.inside(lambda: moment(room, 0))
+    (zk if told == "write" else writer).create("/after")
+    eventually(lambda: told == "write" or (fired if told == "watch" else zk.exists("/after")))
+    go_back(room, at, "clock n1 1.1")
+    eventually(lambda: zk.connected and KazooState.LOST in states)
+    assert sorted(zk.get_children("/")) == ["before", "zookeeper"]
+    eventually(lambda: idle_states[-1:] == [KazooState.CONNECTED])
+    assert KazooState.LOST not in idle_states
+
+
+def test_a_careful_driver_is_refused_what_would_end_sessions(room: Live) -> None:
     zk = room.client()
     states: list[str] = []
     zk.add_listener(states.append)
-    zk.create("/before")
-    at = room.served.inside(lambda: moment(room, 0))
-    session = zk.client_id[0]
-    for n in range(5):
-        zk.create(f"/after-{n}")
-    go_back(room, at, "crash n1")
-    eventually(lambda: zk.connected and KazooState.SUSPENDED in states)
-    assert zk.exists("/before")
-    assert zk.exists("/after-0") is None, "that has not happened here"
-    assert zk.client_id[0] == session, "the session is as old as that"
-    eventually(lambda: len(room.machines()) == 1)
+    with room.served.enter(token=LIVE_TOKEN) as driver:
+        seq = driver.ask("command", text="clock n1 1.1")["seq"]
+        driver.ask("command", text="clock n2 1.1")
+        rewind = {"text": "clock n3 1.1", "at": {"branch": "b1", "seq": seq, "time": 0}, "careful": True}
+        assert driver.ask("command", **rewind)["branch"] == "b2"
+        eventually(lambda: states[-1:] == [KazooState.CONNECTED])
+        zk.create("/acknowledged")
+        for answer in (driver.ask("command", **rewind), driver.ask("switch", branch="b1", careful=True)):
+            assert (answer["code"], answer["params"]) == ("ends-sessions", {"count": 1})
+        assert zk.exists("/acknowledged")
+        assert KazooState.LOST not in states
+        driver.ask("switch", branch="b1")
+        eventually(lambda: KazooState.LOST in states)
 
 
 def test_a_session_of_another_world_is_nobody_elses(room: Live) -> None:

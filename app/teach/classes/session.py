@@ -64,8 +64,6 @@ SOON = 0.25  # seconds that a count may be late
 ATTENDANCE_SECONDS = 60.0
 """The most attendance that a student loses who is connected when the server ends."""
 MOST_PROJECTORS = 20
-MOST_EXPLORERS = 200
-"""Branches of their own, at once."""
 
 
 def wall_milliseconds() -> int:
@@ -121,7 +119,6 @@ class Session:
     def begin(self) -> None:
         """Make the room obey the class from now on."""
         if not self.state.ended and self.room is not None:
-            self.room.tree.widen(min(self.class_facts.seats, MOST_EXPLORERS))
             self._settle()
 
     def move(self, room: Room, reach: Reach) -> None:

@@ -17,6 +17,8 @@ export class Page {
   /** @param {string} room */
   constructor(room) {
     this.room = room;
+    /** The id of the room on this device that has the visitor's own copy, while it is shown. */
+    this.deviceRoom = '';
     this.root = document.documentElement;
     this.token = this.findToken();
     /** @type {Speaking} */ this.ctx = /** @type {any} */ (null);

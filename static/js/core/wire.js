@@ -28,7 +28,7 @@
 /** @typedef {{seq: number, now: number, events: WireEvent[], news: boolean, settled?: number}} LookAhead */
 /** `answer`: the room runs on until the client has its answer. `hold`: its clock waits for this page's story, and the answer
  * carries the look-ahead `ahead`. `seen`: the moment on screen, to which a room that follows this page advances first.
- * @typedef {{answer?: boolean, hold?: boolean, seen?: At, ahead?: Asks['ahead'], after?: Sending}} CommandOptions */
+ * @typedef {{answer?: boolean, hold?: boolean, seen?: At, ahead?: Asks['ahead'], after?: Sending, careful?: boolean}} CommandOptions */
 /** The moment at which a service will have sent `count` more messages of a type.
  * @typedef {{service: string, message: string, count: number}} Sending */
 /** What both a room and a class answer. @typedef {Tagged<{ok: Ok, refused: Refusal & {id: string}, error: Refusal}>} Answer */
@@ -38,7 +38,7 @@
  * @typedef {object} Asks
  * @property {{text: string, at?: At} & CommandOptions} command
  * @property {{action?: string, speed?: number|'max', services?: string[]}} transport
- * @property {{branch: string}} switch
+ * @property {{branch: string, careful?: boolean}} switch
  * @property {{at?: At, private?: boolean}} fork
  * @property {{}} return
  * @property {{}} start-over

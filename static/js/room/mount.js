@@ -9,6 +9,7 @@ import {Lenses} from '../figure/lenses.js';
 import {Page, session} from '../core/page.js';
 import {Story} from '../core/story.js';
 import {Showing} from '../core/showing.js';
+import {findCopy} from './actions/own-copy.js';
 import {teachWords} from '../core/words.js';
 import {makeContext} from '../figure/recording.js';
 import {mountStages} from '../figure/stages.js';
@@ -28,7 +29,7 @@ function roomContext(page, i18n, signal) {
   ctx.connection = new Connection({
     url: `${scheme}//${location.host}${BASE}/ws/rooms/${encodeURIComponent(room)}${seat && `?as=${seat}`}`,
     store: ctx.store,
-    token: () => (seat ? '' : page.token),
+    token: () => (seat || page.deviceRoom ? '' : page.token),
     lang: () => i18n.lang(),
     wanted: () => page.privateBranch(),
     forget: () => page.forgetToken(),
@@ -137,6 +138,7 @@ export class RoomFrame {
     const {ctx, page, i18n} = this;
     const snapshot = firstSnapshot(ctx);
     page.attach(ctx);
+    if (!document.body.dataset.seat) await findCopy(ctx);
     ctx.connection.openWhenSeen();
     byId('stage').inert = true;
     const tree = ctx.showing.picture && ctx.lenses.loadTree(ctx);

@@ -149,6 +149,7 @@ function receive(data) {
   } else if (data.unkept) {
     kept = false;
     say(data.unkept);
+    if (!PROGRAM) setTimeout(() => takeBackMessage(data.unkept), NOTICE_MS); // over plain http it is every visitor's case
   } else if (data.failed) failed(data.failed);
   else if (data.progress) showProgress(data.progress);
 }

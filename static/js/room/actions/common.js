@@ -3,6 +3,7 @@
 import {bringFocusAlong} from '../../core/focus.js';
 import {horizonOf} from '../../core/horizon.js';
 import {session} from '../../core/page.js';
+import {takeCopy} from './own-copy.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
 
@@ -132,7 +133,8 @@ async function send(ctx, text, more, isFirst = true) {
   const seen = isFirst && !at && playhead.directed ? {seen: seenMoment(ctx)} : {};
   const settle = playhead.addPending(text);
   try {
-    const done = await ctx.connection.command(text, at, {...more, ...seen});
+    const give = (options = {}) => ctx.connection.command(text, at, {...more, ...seen, ...options});
+    const done = await (at ? carefully(ctx, give) : give());
     playhead.cutTo(done.seq);
     const hasStory = more.hold && !ctx.story?.events && (playhead.playing || ctx.story?.hasMoves);
     ctx.commentary?.tellCommand(done.seq, Boolean(hasStory));
@@ -150,6 +152,18 @@ async function send(ctx, text, more, isFirst = true) {
 /** A class has its own way back from a detour. */
 const leadsClass = () => document.body.dataset.seat === 'lead';
 
+/** Sends a request that leaves the room's branch. If that would end the sessions of real clients, the driver is asked first.
+ * @template T @param {Ctx} ctx @param {(options: {careful?: boolean}) => Promise<T>} request */
+export async function carefully(ctx, request) {
+  try {
+    return await request({careful: true});
+  } catch (/** @type {any} */ error) {
+    if (error?.code !== 'ends-sessions') throw error;
+    await (await import('../views/rewind-question.js')).confirmRewind(ctx, error);
+    return request({});
+  }
+}
+
 /** Says how to get back to the future that a command in the past has left. @param {Ctx} ctx @param {string} old its branch */
 async function tellOfBranch({i18n, store, actions, layers}, old) {
   await i18n.more('branched');
@@ -166,26 +180,23 @@ export async function commandUnseen(ctx, text, said, params) {
   return done;
 }
 
-/** A branch of one's own, for who may not drive the room. @param {Ctx} ctx @param {import('../../core/wire.js').At} [at] */
+/** A branch of one's own, for who may not drive the room. @param {Ctx} ctx @param {import('../../core/wire.js').At} [at]
+ * @returns {Promise<boolean>} whether the page has moved to this device for it */
 export async function branchOff(ctx, at = moment(ctx)) {
-  const arrived = new Promise(resolve => {
-    const leave = ctx.store.subscribe(() => {
-      if (!ctx.store.isPrivate) return;
-      leave();
-      resolve(undefined);
-    });
-  });
-  await ctx.connection.send({type: 'fork', at});
-  await arrived;
-  ctx.actions.notice(ctx.i18n.t('invitation.own'));
+  const {store} = ctx;
+  const hasMoved = await takeCopy(ctx, {type: 'fork', at});
+  if (!store.isPrivate) await store.until(() => store.isPrivate);
+  if (!hasMoved) ctx.actions.notice(ctx.i18n.t('invitation.own'));
+  return hasMoved;
 }
 
 /** Gives a visitor's command on a new private branch, at the moment on screen. Both messages leave together, or that branch
  * would run on for a round trip. @param {Ctx} ctx @param {string} text */
 export async function commandAlone(ctx, text) {
   if (moment(ctx)) return branchOff(ctx).then(() => command(ctx, text));
-  const [, done] = await Promise.all([branchOff(ctx, seenMoment(ctx)), command(ctx, text)]);
-  return done;
+  const [branching, sending] = [branchOff(ctx, seenMoment(ctx)), command(ctx, text)];
+  sending.catch(() => {}); // a server that has no place for the branch refuses it
+  return (await branching) ? command(ctx, text) : sending;
 }
 
 /** Whether somebody who asks for something is shown the answer, and not the long way to it: where the service's way is long,

@@ -1,6 +1,7 @@
 /** Moving through time: play, step, scrub, pace, branches. None of these changes an outcome. */
 
-import {branchOff, moment} from './common.js';
+import {branchOff, carefully, moment} from './common.js';
+import {leaveCopy, takeCopy} from './own-copy.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
 
@@ -83,7 +84,7 @@ const fork = {
   group: 'time',
   enabled: isOnline,
   run: (/** @type {Ctx} */ ctx) =>
-    ctx.store.isPrivate ? ctx.connection.send({type: 'return'}) : ctx.connection.send({type: 'fork', at: moment(ctx)}),
+    ctx.store.isPrivate ? leaveCopy(ctx) : takeCopy(ctx, {type: 'fork', at: moment(ctx)}),
 };
 
 /** A fresh cluster. Where others use the room, the server makes its branch a private one. */
@@ -92,9 +93,10 @@ const startOver = {
   label: 'actions.start-over',
   group: 'time',
   enabled: (/** @type {Ctx} */ ctx) => (ctx.layers.hasQuiet ? isOnline(ctx) : 'actions.why.unknown'),
-  async run(/** @type {Ctx} */ {connection, store, selection, actions, i18n}) {
+  async run(/** @type {Ctx} */ ctx) {
+    const {store, selection, actions, i18n} = ctx;
     const wasPrivate = store.isPrivate;
-    await connection.send({type: 'start-over'});
+    await takeCopy(ctx, {type: 'start-over'});
     selection.set({node: '', message: 0});
     actions.notice(i18n.t(store.isPrivate && !wasPrivate ? 'actions.done.start-over.own' : 'actions.done.start-over'));
   },
@@ -118,7 +120,10 @@ const switchTo = {
   group: 'time',
   enabled: (/** @type {Ctx} */ ctx) =>
     isOnline(ctx) !== true ? isOnline(ctx) : ctx.store.you.role === 'driver' ? true : 'actions.why.viewer',
-  run: (/** @type {Ctx} */ ctx, /** @type {string} */ branch) => ctx.connection.send({type: 'switch', branch}),
+  run: (/** @type {Ctx} */ ctx, /** @type {string} */ branch) =>
+    ctx.page?.deviceRoom
+      ? leaveCopy(ctx)
+      : carefully(ctx, options => ctx.connection.send({type: 'switch', branch, ...options})),
 };
 
 export const timeActions = [

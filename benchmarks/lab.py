@@ -1,0 +1,201 @@
+"""A full lab: 200 visitors from one address press every 15 seconds, in the live room, in a lesson's *Try it*
+and in the game. Meanwhile a teacher at that address opens a class for 40 students.
+
+The visitors speak to the server as pages do. One who is sent to their own browser downloads the program, and
+then needs no server. That browser's first press is measured afterwards, in Chromium.
+"""
+
+from __future__ import annotations
+
+import asyncio
+import json
+import random
+import re
+import time
+from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
+from contextlib import asynccontextmanager, contextmanager
+from dataclasses import dataclass, field
+from pathlib import Path
+from tempfile import TemporaryDirectory
+from typing import Any
+
+import httpx
+from websockets.asyncio.client import ClientConnection, connect
+
+from app.resources import STATIC
+from benchmarks.browser import PHONE, chromium
+from benchmarks.measure import Ratio
+from tests.processes import port_of, process
+from tests.serving import PATIENCE
+from tests.teach.classes.crowd import held
+
+ONLY_BY_NAME = True
+VISITORS, STUDENTS = 200, 40
+PRESS_SECONDS = 15.0
+SPAN_US = 2_000_000
+COMMANDS = ("crash n5", "restart n5", "crash n4", "restart n4")
+REPORTS, REPORT_SECONDS = 35, 0.2
+"""A story moves for about half of its time, and meanwhile its page reports its position."""
+LESSON, STEP = "raft-election", "majority"
+RUNTIME = [it.name for it in (STATIC / "vendor/pyodide").glob("*.*")]
+
+
+class Socket:
+    """A page's connection to a room. It skips all messages but the answers."""
+
+    def __init__(self, connection: ClientConnection) -> None:
+        self._connection = connection
+
+    async def ask(self, type: str, **fields: Any) -> Any:
+        await self._connection.send(json.dumps({"type": type, "id": 1} | fields))
+        while True:
+            text = await self._connection.recv(decode=False)
+            if text.startswith((b'{"type":"ok"', b'{"type":"refused"')):
+                return json.loads(text)
+
+    async def play_story(self, done: dict[str, Any]) -> None:
+        began, settled = done["ahead"]["now"] - SPAN_US, done["ahead"]["settled"]
+        story = {"steps": [], "count": 0, "after": done["seq"]}
+        for n in range(REPORTS):
+            await asyncio.sleep(REPORT_SECONDS)
+            await self.ask(
+                "tell", **story, seconds=1, keep=True, until=began + (settled - began) * n // REPORTS
+            )
+        await self.ask("tell", **story, seconds=0, until=settled)
+
+
+@dataclass
+class Lab:
+    port: int
+    waits: list[float] = field(default_factory=list)
+    refusals: list[str] = field(default_factory=list)
+    in_browsers: int = 0
+
+    def browser(self) -> httpx.AsyncClient:
+        return httpx.AsyncClient(base_url=f"http://127.0.0.1:{self.port}", timeout=PATIENCE, verify=False)
+
+    @asynccontextmanager
+    async def enter(self, room: str, token: str | None = None) -> AsyncIterator[Socket]:
+        async with connect(
+            f"ws://127.0.0.1:{self.port}/ws/rooms/{room}",
+            max_size=None,
+            max_queue=None,
+            open_timeout=PATIENCE,
+        ) as it:
+            await it.send(json.dumps({"type": "hello", "version": 1, "token": token}))
+            socket = Socket(it)
+            await socket.ask("show", services=["raft"], background=False)
+            yield socket
+
+    async def in_live_room(self, delay: float) -> None:
+        async with self.enter("live") as socket:
+            await asyncio.sleep(delay)
+            began = time.monotonic()
+            answer = await socket.ask("fork")
+            await (self.press(socket, began) if answer["type"] == "ok" else self.move_to_browser(answer))
+
+    async def in_lesson(self, delay: float) -> None:
+        await asyncio.sleep(delay)
+        began = time.monotonic()
+        async with self.browser() as http:
+            made = (await http.post(f"/api/lessons/{LESSON}/rooms", json={"step": STEP})).json()
+            if "code" in made:
+                (await http.get(f"/api/lessons/{LESSON}/moment?step={STEP}")).raise_for_status()
+                return await self.move_to_browser(made)
+        async with self.enter(made["id"], made["token"]) as socket:
+            await socket.ask("transport", action="play")
+            return await self.press(socket, began)
+
+    async def in_game(self, delay: float) -> None:
+        await asyncio.sleep(delay)
+        chance, moves, address = (
+            random.Random(delay),
+            list[str](),
+            "/api/lessons/shop-post/steps/twice/play",
+        )
+        async with self.browser() as http:
+            for _ in COMMANDS:
+                began = time.monotonic()
+                turn = (await http.get(address, params={"moves": ",".join(moves)})).json()
+                self.note(began, turn)
+                offers = [it for it in turn.get("offers", ()) if it != "cut"]
+                moves = [*moves, chance.choice(offers)] if offers else []
+                await asyncio.sleep(began + PRESS_SECONDS - time.monotonic())
+
+    async def press(self, socket: Socket, began: float) -> None:
+        for text in COMMANDS:
+            done = await socket.ask(
+                "command", text=text, hold=True, ahead={"services": ["raft"], "span": SPAN_US}
+            )
+            self.note(began, done)
+            if "ahead" in done:
+                await socket.play_story(done)
+            await asyncio.sleep(began + PRESS_SECONDS - time.monotonic())
+            began = time.monotonic()
+
+    def note(self, began: float, answer: dict[str, Any]) -> None:
+        self.waits.append(time.monotonic() - began)
+        if "code" in answer:
+            self.refusals.append(answer["code"])
+
+    async def move_to_browser(self, refusal: dict[str, Any]) -> None:
+        if refusal["code"] not in ("too-many-branches", "too-many-rooms", "too-many-new-rooms"):
+            self.refusals.append(refusal["code"])
+            return
+        self.in_browsers += 1
+        async with self.browser() as http:
+            page = (await http.get("/rooms/")).text
+            program = re.findall(r'data-program="([^"]+)"', page)
+            files = re.findall(r"/static/[0-9a-f]{12}", page)[0]
+            for address in [*program, *(f"{files}/vendor/pyodide/{name}" for name in RUNTIME)]:
+                async with http.stream("GET", address) as response:
+                    async for _ in response.raise_for_status().aiter_raw():
+                        pass
+
+    async def hold_class(self) -> float:
+        """Return the 99th percentile of the seconds from the lead's key to a student."""
+        await asyncio.sleep(1.5 * PRESS_SECONDS)
+        async with self.browser() as http:
+            answer = (await http.post("/api/classes", json={"lesson": LESSON})).raise_for_status()
+        made, cookie = answer.json(), answer.headers["set-cookie"].partition(";")[0]
+        return float((await held(self.port, made["id"], made["code"], cookie, STUDENTS))["p99"])
+
+
+@contextmanager
+def server(**settings: str) -> Iterator[int]:
+    with TemporaryDirectory() as folder:
+        usual = {"port": "0", "zookeeper": "false", "live_loopback_drives": "false"}
+        chosen = usual | {"database": str(Path(folder, "db"))} | settings
+        with process("app", "serve", **{f"QUORUMSCOPE_{k.upper()}": v for k, v in chosen.items()}) as it:
+            port = port_of(it)
+            httpx.get(f"http://127.0.0.1:{port}/live", timeout=PATIENCE)  # the teacher has looked first
+            yield port
+
+
+async def crowd(place: str, lab: Lab, visit: Callable[[Lab, float], Awaitable[None]]) -> list[Ratio]:
+    teaching = asyncio.create_task(lab.hold_class())
+    await asyncio.gather(*(visit(lab, PRESS_SECONDS * n / VISITORS) for n in range(VISITORS)))
+    waits = sorted(lab.waits)
+    detail = f"{len(waits)} presses, at worst {waits[-1]:.2f} s; {lab.in_browsers} visitors in their browsers"
+    return [
+        Ratio(f"{place}: refusals", len(lab.refusals), 0, False, " ".join({*lab.refusals})),
+        Ratio("seconds to 95 % of the server's answers", waits[len(waits) * 95 // 100], 1, False, detail),
+        Ratio("seconds from the lead's key to 99 % of the class beside them", await teaching, None, False),
+    ]
+
+
+def first_press_in_browser() -> Ratio:
+    with server(max_copies="0") as port, chromium() as browser:
+        page = browser.new_page(**PHONE)
+        page.goto(f"http://127.0.0.1:{port}/live")
+        page.locator('.ready .node[data-node="n1"]').click()
+        began = time.monotonic()
+        page.locator("body:has(.own-copy:not([hidden])) .node.crashed").wait_for(timeout=1000 * PATIENCE)
+        return Ratio("seconds for the first press in a browser's copy", time.monotonic() - began, None, False)
+
+
+def report() -> Iterator[Ratio]:
+    for place, visit in {"live room": Lab.in_live_room, "Try it": Lab.in_lesson, "game": Lab.in_game}.items():
+        with server() as port:
+            yield from asyncio.run(crowd(place, Lab(port), visit))
+    yield first_press_in_browser()

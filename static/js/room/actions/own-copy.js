@@ -1,0 +1,35 @@
+/** A visitor's own copy of a room: a private branch on the server, or on this device when the server has no place for it. */
+
+import {isFar} from '../../core/server.js';
+import {session} from '../../core/page.js';
+
+/** @import {Ctx} from '../../types.js' */
+/** @typedef {{type: 'fork', at?: import('../../core/wire.js').At} | {type: 'start-over'}} CopyRequest */
+
+const loadDevice = () => import('../device-copy.js');
+
+/** Resolves when the copy is on screen. A class's page has its own way to the device.
+ * @param {Ctx} ctx @param {CopyRequest} request @returns {Promise<boolean>} whether the page has moved to this device for it */
+export async function takeCopy(ctx, request) {
+  try {
+    await ctx.connection.send(request);
+    return false;
+  } catch (/** @type {any} */ error) {
+    const mayMove = isFar(ctx.connection.url) && globalThis.WebAssembly && !document.body.dataset.seat;
+    if (error?.code !== 'too-many-branches' || !mayMove) throw error;
+    await (await loadDevice()).moveToDevice(ctx, request);
+    return true;
+  }
+}
+
+/** Deletes the copy, and shows the shared room again. @param {Ctx} ctx */
+export async function leaveCopy(ctx) {
+  await ctx.connection.send({type: 'return'});
+  if (ctx.page.deviceRoom) (await loadDevice()).moveToServer(ctx);
+}
+
+/** Points a reloaded page at its copy on this device, if it had one. @param {Ctx} ctx */
+export async function findCopy(ctx) {
+  const room = session('device', ctx.page.room);
+  if (room) await (await loadDevice()).reopen(ctx, room);
+}
