@@ -12,6 +12,7 @@ import mimetypes
 import threading
 import time
 from collections.abc import Iterator
+from contextlib import suppress
 from http.server import BaseHTTPRequestHandler, ThreadingHTTPServer
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -33,7 +34,9 @@ ONLY_BY_NAME = True
 """`loading` includes it."""
 SITE = STATIC.parent / "build" / "site"
 DELAY_SECONDS, BYTES_PER_SECOND = 0.15, 1.6e6 / 8
-LOOKING_MS = 8_000
+FAST_BYTES_PER_SECOND = 10e6 / 8
+CHUNK_BYTES = 64_000
+LOOKING_MS, OPENING_STORY_MS = 8_000, 14_000
 TEXTS = (".html", ".js", ".css", ".json", ".svg")
 TIME_ANSWER = """() => addEventListener('pointerup', ({timeStamp}) => {
   const shop = document.querySelector('#shop');
@@ -46,7 +49,18 @@ TIME_ANSWER = """() => addEventListener('pointerup', ({timeStamp}) => {
 class Host(ThreadingHTTPServer):
     folder = SITE
     sent_bytes = 0
+    bytes_per_second = BYTES_PER_SECOND
+    busy_until = 0.0
     line = threading.Lock()
+
+    def carry(self, chunk: bytes) -> bytes:
+        """Return a chunk when it has had its turn on the line, which all downloads share."""
+        with self.line:
+            self.sent_bytes += len(chunk)
+            self.busy_until = max(self.busy_until, time.monotonic()) + len(chunk) / self.bytes_per_second
+            arrival = self.busy_until
+        time.sleep(max(0, arrival - time.monotonic()))
+        return chunk
 
     def take_kilobytes(self) -> float:
         sent, self.sent_bytes = self.sent_bytes, 0
@@ -66,14 +80,13 @@ class Files(BaseHTTPRequestHandler):
             data = gzip.compress(data, 6)
             headers |= {"Content-Encoding": "gzip", "Content-Type": mimetypes.types_map[file.suffix]}
         time.sleep(DELAY_SECONDS)
-        with self.server.line:
-            self.server.sent_bytes += len(data)
-            time.sleep(len(data) / BYTES_PER_SECOND)
         self.send_response(200)
         for name, value in headers.items():
             self.send_header(name, value)
         self.end_headers()
-        self.wfile.write(data)
+        with suppress(ConnectionError):  # the page was left
+            for start in range(0, len(data), CHUNK_BYTES):
+                self.wfile.write(self.server.carry(data[start : start + CHUNK_BYTES]))
         return None
 
     def log_message(self, *_: Any) -> None: ...
@@ -86,7 +99,7 @@ def report() -> list[Ratio]:
     with Host(("127.0.0.1", 0), Files) as host, chromium() as browser:
         threading.Thread(target=host.serve_forever, daemon=True).start()
         try:
-            return [*_visit(browser.new_page(**PHONE), host)]
+            return [*_visit(browser.new_page(**PHONE), host), first_press(browser.new_page(**PHONE), host)]
         finally:
             host.shutdown()
 
@@ -99,14 +112,23 @@ def _visit(page: Page, host: Host) -> Iterator[Ratio]:
     yield Ratio("seconds to the answer to its second click", _second_click_seconds(page), 1, False)
     _play_both_games(page, address)
     yield Ratio("kB for that, Break it and Build it, with mistakes", host.take_kilobytes(), 2000, False)
-    page.goto(f"{address}/live/")
-    page.locator('.node[aria-label*="leader" i]').wait_for(timeout=60_000)
-    yield Ratio("kB until the untouched live room has a leader", host.take_kilobytes(), None, False)
     with TemporaryDirectory() as folder:
         host.folder = deploy_changed_word(SITE, Path(folder, "site"))
         page.context.new_cdp_session(page).send("Network.clearBrowserCache")  # its ten minutes are over
         _play_both_games(page, address)
     yield Ratio("kB to play both again after a new deployment", host.take_kilobytes(), 1000, False)
+
+
+def first_press(page: Page, host: Host) -> Ratio:
+    host.folder, host.bytes_per_second = SITE, FAST_BYTES_PER_SECOND
+    page.goto(f"http://127.0.0.1:{host.server_port}/live/")
+    page.locator(".ready .invitation").first.wait_for()
+    page.wait_for_timeout(OPENING_STORY_MS)
+    page.locator(".invitation", has_text="Crash the leader").click()
+    began = time.monotonic()
+    page.locator(".site-said").wait_for()
+    page.locator("body:not(:has(.site-said)) .node.crashed").wait_for(timeout=120_000)
+    return Ratio("seconds for the live room's first press, at 10 Mbit/s", time.monotonic() - began, 5, False)
 
 
 def _play_both_games(page: Page, address: str) -> None:

@@ -289,11 +289,10 @@ def test_the_program_takes_over_runs_as_on_a_server_and_comes_back_without_a_net
     visit: Open, host: Host
 ) -> None:
     page = visit("/live")
+    host.wait_for("pyodide.asm.js")  # it loads during the first story, before anybody acts
+    expect(page.locator(".site-said")).to_have_count(0)
     page.locator('[data-action="story.result"]:enabled').press("Enter")
     page.locator('.node[aria-label*="leader" i]').wait_for()
-    assert not large_files(host)  # the first story comes from the recording
-    with page.expect_worker():  # who comes to an invitation is about to act
-        page.locator(".invitation").first.hover()
     crash(page, "n2")
     crashed = page.locator(".node.crashed")
     expect(crashed).to_have_count(1, timeout=START_MS)
@@ -310,10 +309,13 @@ def test_the_program_takes_over_runs_as_on_a_server_and_comes_back_without_a_net
 
 
 @pytest.mark.slow
-def test_the_first_command_hits_the_moment_on_screen(visit: Open) -> None:
-    page = visit("/live")
+def test_who_saves_data_loads_at_the_first_command_which_hits_the_moment_on_screen(
+    visit: Open, host: Host
+) -> None:
+    page = visit("/live", "Object.defineProperty(navigator, 'connection', {value: {saveData: true}})")
     page.locator(".node").first.wait_for()
     page.get_by_text("c1 sends x=5").first.wait_for()
+    assert not large_files(host)
     with page.expect_worker():
         page.get_by_role("button", name="Crash the leader").click()
     expect(page.locator(".site-said")).to_be_visible()
