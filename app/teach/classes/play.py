@@ -170,6 +170,10 @@ class Inboxes:
     def on_end(self) -> None:
         """Do nothing: the class notices the end of its room by itself."""
 
+    def count_told_after(self, seq: int) -> int:
+        """Return 0, because students who play nodes have no sessions."""
+        return 0
+
     def on_events(self, events: Sequence[Event]) -> None:
         if any(e.kind == "network" for e in events):
             self.on_branch_changed()  # a network that is healed has no rules any more

@@ -159,7 +159,7 @@ export async function carefully(ctx, request) {
     return await request({careful: true});
   } catch (/** @type {any} */ error) {
     if (error?.code !== 'ends-sessions') throw error;
-    await (await import('../views/rewind-question.js')).confirmRewind(ctx, error);
+    await (await import('./rewind-question.js')).confirmRewind(ctx, error);
     return request({});
   }
 }

@@ -6,7 +6,7 @@ import {session} from '../../core/page.js';
 /** @import {Ctx} from '../../types.js' */
 /** @typedef {{type: 'fork', at?: import('../../core/wire.js').At} | {type: 'start-over'}} CopyRequest */
 
-const loadDevice = () => import('../device-copy.js');
+const loadDevice = () => import('./device-copy.js');
 
 /** Resolves when the copy is on screen. A class's page has its own way to the device.
  * @param {Ctx} ctx @param {CopyRequest} request @returns {Promise<boolean>} whether the page has moved to this device for it */

@@ -1,16 +1,16 @@
 /** Moves a room's page between the server and the same application on this device. There, too, the visitor's copy is a private
  * branch, so the rest of the page treats both alike. */
 
-import {BASE} from '../core/base.js';
-import {ROOM, device} from '../core/program/device.js';
-import {Refused} from '../core/refused.js';
-import {isKept} from '../core/program/program.js';
-import {journalOf} from '../core/api.js';
-import {tryStyles} from '../core/styles.js';
-import {session} from '../core/page.js';
+import {BASE} from '../../core/base.js';
+import {ROOM, device} from '../../core/program/device.js';
+import {Refused} from '../../core/refused.js';
+import {isKept} from '../../core/program/program.js';
+import {journalOf} from '../../core/api.js';
+import {tryStyles} from '../../core/styles.js';
+import {session} from '../../core/page.js';
 
-/** @import {Ctx} from '../types.js' */
-/** @import {CopyRequest} from './actions/own-copy.js' */
+/** @import {Ctx} from '../../types.js' */
+/** @import {CopyRequest} from './own-copy.js' */
 
 const LIVE = 'live';
 let isMoving = false;
