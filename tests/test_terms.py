@@ -53,6 +53,7 @@ def chinese() -> list[tuple[str, str]]:
         found += [(file.name, text) for text in texts if CHINESE.search(text)]
     found += [("glossary", words["zh"]) for words in glossary_texts()]
     for folder in (
+        "app/learn/chapters",
         "app/learn/labs/content",
         "app/learn/lessons/content",
         "app/learn/topics/content",

@@ -40,6 +40,7 @@ class Learn(Wing):
 
     def routers(self) -> Iterable[APIRouter]:
         from app.learn.web import (
+            chapters,
             course_pages,
             embed,
             invent,
@@ -59,16 +60,17 @@ class Learn(Wing):
 
         yield from (rounds.pages, invent.pages, invent.router)  # first: `/lessons/{name}` matches them too
         yield from (visitors_lessons.router, lessons.router, lesson_challenges.router, lesson_pages.pages)
-        yield from (levels.router, levels.pages, tasks.router, shop.router)
+        yield from (levels.router, levels.pages, tasks.router, shop.router, chapters.pages)
         yield from (course_pages.pages, topics.pages, search.pages, workbench.router, embed.pages)
         yield from (practice.router, practice.pages)  # last: `/practice/{kind}` matches other pages too
 
     def static_answers(self, services: Services) -> Iterable[str]:
         from app.learn.practice.sheets import starter_addresses
-        from app.learn.web import invent, lessons, search, shop, workbench
+        from app.learn.web import invent, lesson_pages, lessons, search, shop, workbench
 
         yield from workbench.static_answers()
         yield from starter_addresses()
+        yield lesson_pages.PATHS
         yield from search.STATIC_ANSWERS
         yield from lessons.static_answers(services.lessons)
         yield from invent.static_answers()

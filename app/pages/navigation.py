@@ -15,6 +15,7 @@ class Page(NamedTuple):
 ENTRANCES = {
     "learn": (
         Page("lessons", "/lessons"),
+        Page("chapters", "/zookeeper-course"),
         Page("topics", "/topics"),
         Page("glossary", "/glossary"),
         Page("museum", "/museum"),

@@ -87,6 +87,11 @@ def claims() -> tuple[Claim, ...]:
     return tuple(Claim(id=id, **table) for id, table in _read("claims").items())
 
 
+def claims_named(ids: Iterable[str]) -> list[Claim]:
+    by_id = {it.id: it for it in claims()}
+    return [by_id[id] for id in ids]
+
+
 @cache
 def sources() -> dict[str, Source]:
     return {id: Source(**table) for id, table in _read("sources").items()}

@@ -7,6 +7,8 @@ from typing import Any
 
 from pydantic import Field, TypeAdapter
 
+from app.learn.chapters.source import Chapter, chapters
+from app.learn.glossary.entries import claims_named
 from app.learn.lessons.check import READ, minutes
 from app.learn.lessons.lesson import HOME, Lesson, Step
 from app.learn.lessons.shelf import Shelf
@@ -14,6 +16,9 @@ from app.learn.lessons.words import parts, width
 from app.learn.topics.source import Topic, topics
 from app.sim.config_parts import Strict
 from app.texts import LANGS, Lang
+
+RUN_MINUTES = 0.5
+"""For watching the run that refutes a wrong claim."""
 
 
 class Stop(Strict):
@@ -36,7 +41,7 @@ class Stop(Strict):
 
 
 Path = dict[str, list[Stop]]
-"""The stops, by topic."""
+"""The stops, by topic or by chapter."""
 
 
 @cache
@@ -54,6 +59,11 @@ def closing_topic(path: Path, stop: Stop) -> Topic | None:
     return next((topics().get(topic) for topic, stops in path.items() if stop == stops[-1]), None)
 
 
+def closing_chapter(path: Path, stop: Stop) -> Chapter | None:
+    """Return the chapter whose notes and corrections follow this stop."""
+    return next((chapters().get(id) for id, stops in path.items() if stop == stops[-1]), None)
+
+
 def offered_paths(shelf: Shelf) -> dict[str, Path]:
     """Return the paths of which the shelf has every lesson. A site may have only a selection."""
     there = {lesson.name for lesson in shelf.course()}
@@ -61,7 +71,7 @@ def offered_paths(shelf: Shelf) -> dict[str, Path]:
 
 
 def path_summaries(shelf: Shelf) -> dict[str, dict[str, list[dict[str, Any]]]]:
-    """Return the paths for the table of contents: each stop's lesson, minutes and last step's index."""
+    """Return the paths as static/js/learn/progress/paths.js reads them."""
     return {
         name: {topic: [_summary(shelf, path, stop) for stop in stops] for topic, stops in path.items()}
         for name, path in offered_paths(shelf).items()
@@ -71,14 +81,26 @@ def path_summaries(shelf: Shelf) -> dict[str, dict[str, list[dict[str, Any]]]]:
 def _summary(shelf: Shelf, path: Path, stop: Stop) -> dict[str, Any]:
     lesson = shelf.lesson(stop.lesson)
     steps = stop.steps(lesson)
-    topic = closing_topic(path, stop)
-    rules = [rule.name["zh"] for rule in topic.rule.values()] if topic else []
-    reading = sum(map(width, [*stop.zh, *rules])) / READ / 60
     return {
         "lesson": stop.lesson,
-        "minutes": round(minutes(lesson, without=stop.without) + reading, 1),
+        "minutes": round(minutes(lesson, without=stop.without) + _minutes_around(path, stop), 1),
         "last": max(map(lesson.about.step.index, steps), default=0),
+        "title": {lang: lesson.texts[lang].title for lang in LANGS},
+        "without": stop.without,
     }
+
+
+def _minutes_around(path: Path, stop: Stop) -> float:
+    """Estimate the time for what the path shows before and after a lesson."""
+    texts, runs = list(stop.zh), 0
+    if topic := closing_topic(path, stop):
+        texts += [rule.name["zh"] for rule in topic.rule.values()]
+    if chapter := closing_chapter(path, stop):
+        claims = claims_named(chapter.claims)
+        texts += [it.name["zh"] + it.text["zh"] for it in chapter.note.values()]
+        texts += [it.claim["zh"] + it.correction["zh"] for it in claims]
+        runs = sum(bool(it.run) for it in claims)
+    return sum(map(width, texts)) / READ / 60 + runs * RUN_MINUTES
 
 
 def stops_at(shelf: Shelf, lesson: str) -> dict[str, dict[str, Any]]:
@@ -94,6 +116,7 @@ def stops_at(shelf: Shelf, lesson: str) -> dict[str, dict[str, Any]]:
 def _stop_as_json(shelf: Shelf, path: Path, stop: Stop) -> dict[str, Any]:
     stops, config = stops_of(path), shelf.lesson(stop.lesson).config
     number = stops.index(stop) + 1
+    chapter = next(chapters().get(id) for id, listed in path.items() if stop in listed)
     return {
         "number": number,
         "of": len(stops),
@@ -102,6 +125,8 @@ def _stop_as_json(shelf: Shelf, path: Path, stop: Stop) -> dict[str, Any]:
         "opening": {lang: [parts(text, config) for text in stop.opening(lang)] for lang in LANGS},
         "closing": _closing(topic) if (topic := closing_topic(path, stop)) else None,
         "ending": stop.ending,
+        "chapter": chapter and {"number": chapter.number, "title": chapter.title},
+        "notes": closed.address if (closed := closing_chapter(path, stop)) else "",
     }
 
 

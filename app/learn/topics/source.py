@@ -61,6 +61,14 @@ class Picture(Strict):
     steps: list[PictureStep]
 
 
+class Table(Strict):
+    """Facts to look up."""
+
+    name: Words
+    row: dict[str, Words]
+    """By a command or a name that is the same in every language."""
+
+
 class Summary(Strict):
     """What topics and comparisons have in common."""
 
@@ -93,6 +101,10 @@ class Topic(Summary):
     """The titles of further pages on which to try it, by their addresses."""
     lessons: list[str]
     skills: list[str]
+    labs: list[str] = Field(default_factory=list)
+    claims: list[str] = Field(default_factory=list)
+    """The glossary's wrong claims about it."""
+    table: dict[str, Table] = Field(default_factory=dict)
 
     @property
     def statements(self) -> list[Statement]:

@@ -13,7 +13,7 @@ from app.learn.lessons.paths import path_summaries, stops_at
 from app.learn.lessons.rounds import ROUNDS
 from app.learn.lessons.shelf import Shelf
 from app.learn.lessons.words import spoken_text
-from app.learn.topics.source import summaries
+from app.learn.topics.source import comparisons, topics
 from app.learn.web.first_picture import PictureOfLesson
 from app.learn.web.practice import practice_address, skills
 from app.learn.web.shelf import AShelf, Name, address_after, explaining_lessons
@@ -28,6 +28,7 @@ from protocols.registry import PROTOCOLS
 
 pages = APIRouter(include_in_schema=False)
 TEXTS = ("pages", "lessons")
+PATHS = "/paths.json"
 PRACTICE = ("zab-election", "zk-shell", "zk-drill", "zk-lock-shell", "zk-hdfs")
 """What the homework asks for, on a running cluster first."""
 PLAY = {
@@ -58,19 +59,27 @@ BESIDE_PARTS = {
 
 @pages.get("/lessons")
 def contents(request: Request, shelf: AShelf) -> Response:
-    """Show the short paths, the course part by part, the labs, and this server's own lessons."""
+    """Show the paths and games, the lessons by topic, all others by part, and this server's own lessons."""
     listed = [lesson_summary(lesson) for lesson in shelf.course()]
-    parts = [(part, [it for it in listed if it["part"] == part]) for part in PARTS]
+    further = {it["name"]: it for it in listed if it["part"]}
+    by_topic = [(it, [further.pop(name) for name in it.lessons if name in further]) for it in topics().values()]
+    parts = [(part, [it for it in further.values() if it["part"] == part]) for part in PARTS]
     own = [it for it in listed if it["own"] and it["part"] is None]
     modules = modules_of("learn/lesson/list-main.js")
     return render(
-        request, "lessons.html", later=TEXTS, modules=modules, parts=parts, own=own,
+        request, "lessons.html", later=(*TEXTS, "paths"), modules=modules, parts=parts, own=own,
         labs=[brief_lab(lab) for lab in labs()], takes=shelf.visitors_lessons is not None,
         explained=[part for part in PARTS if explaining_lessons(shelf, part)],
         still_of=lambda name: still_of(shelf.lesson(name)), paths=path_summaries(shelf),
-        named={it["name"]: it for it in listed}, beside=BESIDE_PARTS, summaries=summaries(),
+        beside=BESIDE_PARTS, by_topic=by_topic, summaries=comparisons().values(),
         rounds=[f"{it['name']}/{id}" for it in listed if it["name"] in ROUNDS for id in it["challenges"]],
     )  # fmt: skip
+
+
+@pages.get(PATHS)
+def offered_stops(shelf: AShelf) -> dict[str, Any]:
+    """Return the paths, from which the front page finds a returning learner's next lesson."""
+    return path_summaries(shelf)
 
 
 @pages.get("/exam")

@@ -21,7 +21,7 @@ pages = APIRouter(include_in_schema=False)
 
 def way_in(request: Request) -> WayIn:
     shelf = the_shelf(request)
-    return WayIn(f"/lessons/{first_lesson(shelf)}", _first_round(request, shelf))
+    return WayIn(first_lesson(shelf), _first_round(request, shelf))
 
 
 def _first_round(request: Request, shelf: Shelf) -> FirstRound | None:

@@ -9,6 +9,7 @@ from fastapi import Depends, Path, Request
 from app.learn.lessons import exam
 from app.learn.lessons.explained import EXPLAINED
 from app.learn.lessons.lesson import Lesson
+from app.learn.lessons.paths import paths, stops_of
 from app.learn.lessons.rounds import ALL_ROUNDS, ROUNDS, UNLISTED_ROUNDS
 from app.learn.lessons.shelf import Shelf
 from app.learn.lessons.visitors_lessons import VisitorsLessons
@@ -17,8 +18,6 @@ from app.resources import SITE_LESSONS
 from app.server.services import Services
 
 log = logging.getLogger("quorumscope")
-FIRST_LESSON = "the-shop"
-"""Where the course begins."""
 LAST_CARD = "break-it"
 """The page after the last round, below /lessons."""
 
@@ -34,9 +33,12 @@ def install_shelf(services: Services) -> None:
 
 
 def first_lesson(shelf: Shelf) -> str:
-    """Return the name of the lesson to begin with: `FIRST_LESSON`, or the first of the course if the site has
-    a selection of lessons without that one."""
-    return FIRST_LESSON if FIRST_LESSON in shelf.folders() else shelf.course()[0].name
+    """Return the address at which a learner begins: the short path, or the first lesson of a site whose
+    selection lacks that path."""
+    stops, there = stops_of(paths()["short"]), shelf.folders()
+    if all(it.lesson in there for it in stops):
+        return f"/lessons/{stops[0].lesson}?path=short"
+    return f"/lessons/{shelf.course()[0].name}"
 
 
 def the_shelf(request: Request) -> Shelf:

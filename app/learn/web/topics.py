@@ -1,20 +1,29 @@
 """`/topics`: one page for each topic, and the comparisons."""
 
+from collections.abc import Iterable
 from typing import Any
 
 from fastapi import APIRouter, Request, Response
 
-from app.learn.glossary.entries import sources
+from app.learn.glossary.entries import claims_named, sources
+from app.learn.labs.compiled import lab_summary
+from app.learn.labs.lab import labs
 from app.learn.lessons.compiled import lesson_summary
+from app.learn.lessons.shelf import Shelf
+from app.learn.levels.frames import summary_of as level_summary
+from app.learn.levels.shelf import levels
 from app.learn.search.runs import catalogue_text
-from app.learn.topics.source import Summary, comparisons, summaries, topics
+from app.learn.topics.source import Summary, Topic, Words, comparisons, summaries, topics
 from app.learn.web.shelf import AShelf, Name
 from app.pages.render import render
 from app.pages.scripts import lenses_of, modules_of
 from app.sim.errors import Refused
-from app.sim.scenario import shipped_scenario
+from app.sim.scenario import incidents, shipped_scenario
+from app.web.protocols import summary_of
 
 pages = APIRouter(include_in_schema=False)
+Links = dict[str, Words]
+"""Titles by their addresses."""
 
 
 @pages.get("/topics")
@@ -31,19 +40,47 @@ def topic_page(request: Request, shelf: AShelf, name: Name) -> Response:
     topic = topics().get(name)
     if topic is None:
         raise Refused("unknown-page", path=f"/topics/{name}")
-    offered = {lesson.name: lesson for lesson in shelf.course()}
-    return _page(
-        request, "topic.html", topic, [it.run for it in topic.statements if it.run],
-        lessons=[lesson_summary(offered[it]) for it in topic.lessons if it in offered],
-        skills={it: catalogue_text(f"practice.{it}.title") for it in topic.skills},
-        compared=[it for it in comparisons().values() if any(col.topic == name for col in it.columns)],
-    )  # fmt: skip
+    claims = claims_named(topic.claims)
+    runs = [it.run for it in topic.statements] + [it.run for it in claims]
+    return _page(request, "topic.html", topic, runs, claims=claims, index=_index(topic, shelf))
+
+
+def _index(topic: Topic, shelf: Shelf) -> dict[str, Links]:
+    """Return all that the site has on a topic, by kind."""
+    offered = {it.name: lesson_summary(it) for it in shelf.course() if it.name in topic.lessons}
+    its_levels = [level_summary(it) for it in levels(shelf.folder) if it.protocol in topic.protocols]
+    its_labs = [lab_summary(it) for it in labs() if it.name in topic.labs]
+    compared = [it for it in comparisons().values() if any(col.topic == topic.id for col in it.columns)]
+    rooms = {f"/open?protocol={it}": catalogue_text(f"protocol.{it}") for it in topic.protocols}
+    return {
+        "lessons": {f"/lessons/{it}": offered[it]["title"] for it in topic.lessons if it in offered},
+        "practice": {f"/practice/{it}": catalogue_text(f"practice.{it}.title") for it in topic.skills},
+        "levels": {f"/practice/rules/{it['name']}": it["title"] for it in its_levels},
+        "labs": {f"/workbench#lab={it['name']}": it["title"] for it in its_labs},
+        "bugs": _real_bugs(topic),
+        "room": topic.playgrounds | rooms,
+        "compared": {it.address: it.title for it in compared},
+    }
+
+
+def _real_bugs(topic: Topic) -> Links:
+    """Return the museum's incidents, its bugs that name an origin, and the hall with the others."""
+    links = {f"/museum#{it.name}": dict(it.title) for it, _ in incidents() if it.protocol in topic.protocols}
+    for id in (it.id for name in topic.protocols for it in summary_of(name).mutants):
+        if any(catalogue_text(f"mutant.{id}.origin").values()):
+            links[f"/museum#bug-{id}"] = catalogue_text(f"mutant.{id}")
+    return links | {f"/museum#{name}": catalogue_text("topics.bugs.all") for name in topic.protocols[:1]}
+
+
+def lenses_for(runs: Iterable[str]) -> str:
+    """Return the lenses that a page needs to play these scenarios. Empty names are skipped."""
+    services = {service for run in runs if run for service in shipped_scenario(run).config.services}
+    return " ".join(lenses_of(sorted(services)))
 
 
 def _page(request: Request, template: str, it: Summary, runs: list[str], **context: Any) -> Response:
-    services = sorted({service for run in runs for service in shipped_scenario(run).config.services})
     return render(
         request, template, later=("pages", "player", "topics"), modules=modules_of("learn/topic/main.js"),
-        lenses=" ".join(lenses_of(services)), it=it, topics=topics(),
-        sources=[sources()[id] for id in it.sources], **context,
+        lenses=lenses_for(runs), it=it, topics=topics(), sources=[sources()[id] for id in it.sources],
+        **context,
     )  # fmt: skip

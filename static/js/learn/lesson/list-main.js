@@ -5,8 +5,10 @@ import {BASE} from '../../core/base.js';
 import {drawStills} from '../../figure/stills/small.js';
 import {pickedFile, readTextFile} from '../../core/textfile.js';
 import {Bring} from './bring.js';
+import {drawPath, pathOf} from './path-card.js';
 import {leavePath} from './path.js';
 import {isSolved} from './task.js';
+import {currentPlace, isPassed} from '../progress/paths.js';
 import {progress} from '../progress/store.js';
 import {warnOfLoss} from '../progress/warning.js';
 import {queryAll, byId, startPage} from '../../pages/page.js';
@@ -66,87 +68,67 @@ function drawLab(el) {
   );
 }
 
-/** Its button leads to the first lesson in which the path's last step has not been reached. @param {HTMLElement} el */
-function drawPath(el) {
-  const stops = [.../** @type {NodeListOf<HTMLAnchorElement>} */ (el.querySelectorAll('[data-stop]'))];
-  const mine = (/** @type {HTMLElement} */ stop) => progress.of('lesson', stop.dataset.stop ?? '');
-  const isDone = (/** @type {HTMLElement} */ stop) => mine(stop).done || mine(stop).far >= Number(stop.dataset.last);
-  for (const stop of stops) stop.classList.toggle('done', isDone(stop));
-  const left = stops.filter(stop => !isDone(stop));
-  const minutes = Math.round(left.reduce((sum, stop) => sum + Number(stop.dataset.minutes), 0));
-  const at = left.length ? mine(left[0]).at : '';
-  const isBegun = left.length > 0 && (left.length < stops.length || Boolean(at));
-  const go = /** @type {HTMLAnchorElement} */ (el.querySelector('.le-go'));
-  go.href = (left[0] ?? stops[0]).href + (at && `#${at}`);
-  go.textContent = i18n.t(isBegun ? 'lessons.path.continue' : 'lessons.state.new');
-  /** @type {HTMLElement} */ (el.querySelector('.le-left')).textContent = left.length
-    ? i18n.t(isBegun ? 'lessons.path.left' : 'lessons.path.length', {count: left.length, minutes})
-    : i18n.t('lessons.state.done');
-}
-
-/** @param {HTMLElement} el */
-function drawRounds(el) {
-  const met = (el.dataset.challenges ?? '').split(' ').map(id => progress.of('challenge', id).solved);
-  const key = met.at(-1) ? 'lessons.rounds.done' : met.includes(true) ? 'lessons.path.continue' : 'lessons.state.new';
-  el.classList.toggle('done', met.at(-1));
+/** A game is won when all its challenges are solved. @param {HTMLElement} el */
+function drawGame(el) {
+  const met = (el.dataset.game ?? '').split(' ').map(id => progress.of('challenge', id).solved);
+  const isWon = met.every(Boolean);
+  const key = isWon ? 'lessons.game.won' : met.includes(true) ? 'paths.continue' : 'lessons.game.play';
+  el.classList.toggle('done', isWon);
   /** @type {HTMLElement} */ (el.querySelector('.le-go')).textContent = i18n.t(key);
 }
 
-/** One route at a time: *Break it*, then the short path, then the whole course. Whoever has begun a later one stays on it. */
-function markMainButton() {
-  const begun = queryAll('[data-lesson]')
-    .map(el => el.dataset.lesson)
-    .filter(name => progress.of('lesson', name ?? '').at);
-  const short = queryAll('[data-path="short"] [data-stop]');
-  const isOnShort = begun.every(name => short.some(stop => stop.dataset.stop === name));
-  const routes = [
-    !begun.length && '#rounds:not(.done) .le-go',
-    isOnShort && '[data-path="short"]:has([data-stop]:not(.done)) .le-go',
-    '#continue',
-  ];
-  const main = routes.map(route => route && document.querySelector(route)).find(Boolean);
+/** The main button continues the learner's path. Without a card for that, it is a link to the next lesson. */
+function drawMainButton() {
+  const place = currentPlace(Object.fromEntries(queryAll('[data-stops]').map(it => [it.dataset.path, pathOf(it)])));
+  const onCard = document.querySelector(`.le-ways [data-path="${place?.name}"] .le-go`);
+  const lesson = place?.isLatest ? undefined : lessonBesidePaths(!place);
+  const link = /** @type {HTMLAnchorElement|undefined} */ (lesson?.querySelector('h3 a'));
+  const next = /** @type {HTMLAnchorElement} */ (byId('continue'));
+  next.hidden = !link && Boolean(onCard || !place);
+  next.href = link?.href ?? place?.href ?? '';
+  /** @type {HTMLElement} */ (next.querySelector('b')).textContent =
+    link?.textContent ?? place?.next?.title[/** @type {'en'} */ (i18n.lang())] ?? '';
+  const main = next.hidden ? onCard : next;
   for (const button of queryAll('.le-go, #continue')) button.classList.toggle('primary', button === main);
 }
 
+/** The first lesson that was begun, and neither finished nor passed on a path. @param {boolean} orNew else a new one */
+function lessonBesidePaths(orNew) {
+  const stops = queryAll('[data-stops]').flatMap(card => Object.values(pathOf(card)).flat());
+  const passed = stops.filter(isPassed).map(stop => stop.lesson);
+  const left = queryAll('[data-lesson]:not(.done)').filter(el => !passed.includes(el.dataset.lesson ?? ''));
+  return left.find(el => progress.of('lesson', el.dataset.lesson ?? '').at) ?? (orNew ? left.at(0) : undefined);
+}
+
+/** @param {ParentNode} within @param {string} selector */
+const countDone = (within, selector) => ({
+  done: within.querySelectorAll(`${selector}.done`).length,
+  of: within.querySelectorAll(selector).length,
+});
+
 /** @param {HTMLElement} el */
 function drawPart(el) {
-  const [done, of] = ['[data-lesson].done', '[data-lesson]'].map(which => el.querySelectorAll(which).length);
-  /** @type {HTMLElement} */ (el.querySelector('.le-left')).textContent = i18n.t('lessons.part.done', {done, of});
+  const text = i18n.t('lessons.part.done', countDone(el, '[data-lesson]'));
+  /** @type {HTMLElement} */ (el.querySelector('.le-left')).textContent = text;
 }
 
-/** The first lesson that was begun and is not done, or else the first that is not done. */
-function currentLesson() {
-  const left = queryAll('[data-lesson]:not(.done)');
-  return left.find(el => progress.of('lesson', el.dataset.lesson ?? '').at) ?? left[0];
-}
-
-function unfoldCurrentPart() {
-  const current = currentLesson();
-  for (const part of queryAll('[data-part]')) part.toggleAttribute('open', part.contains(current));
-  startFolds();
+function drawSum() {
+  const [lessons, games] = ['[data-lesson]', '[data-game]'].map(selector => countDone(document, selector));
+  const won = games.of ? i18n.t('lessons.progress.games', games) + i18n.gap : '';
+  byId('sum').textContent = won + i18n.t('lessons.progress.text', lessons);
+  const bar = /** @type {HTMLProgressElement} */ (byId('bar'));
+  bar.max = Math.max(1, lessons.of + games.of);
+  bar.value = lessons.done + games.done;
 }
 
 function draw() {
   queryAll('[data-lab]').forEach(drawLab);
-  const lessons = queryAll('[data-lesson]');
-  lessons.forEach(drawOne);
-  queryAll('[data-path]').forEach(drawPath);
+  queryAll('[data-lesson]').forEach(drawOne);
+  for (const card of queryAll('[data-stops]')) drawPath(card, i18n);
   queryAll('[data-part]').forEach(drawPart);
-  queryAll('#rounds').forEach(drawRounds);
-  markMainButton();
-  const done = lessons.filter(el => el.classList.contains('done')).length;
-  byId('sum').textContent = i18n.t('lessons.progress.text', {done, of: lessons.length});
-  const bar = /** @type {HTMLProgressElement} */ (byId('bar'));
-  bar.max = Math.max(1, lessons.length);
-  bar.value = done;
-  const open = currentLesson();
-  const next = /** @type {HTMLAnchorElement} */ (byId('continue'));
-  next.hidden = !open;
-  if (open) {
-    const link = /** @type {HTMLAnchorElement} */ (open.querySelector('h3 a'));
-    next.href = link.href;
-    /** @type {HTMLElement} */ (next.querySelector('b')).textContent = link.textContent;
-  }
+  queryAll('[data-game]').forEach(drawGame);
+  drawMainButton();
+  drawSum();
   byId('said').textContent = said;
   byId('forget').textContent = i18n.t(forgotten ? 'lessons.progress.undo' : 'lessons.progress.forget');
   warnOfLoss(byId('loss'), i18n);
@@ -203,5 +185,5 @@ startPage(ctx => {
     addEventListener('click', leavePath); // the links of a path name it again
   }
   draw();
-  if (first) unfoldCurrentPart();
+  if (first) startFolds();
 });

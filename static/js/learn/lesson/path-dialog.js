@@ -16,7 +16,9 @@ export function showOpening(i18n, stop) {
     parts => html`<p>${parts.map(it => (typeof it === 'string' ? it : html`<b>${it[0]}</b>`))}</p>`,
   );
   const buttons = html`<button class="button primary" data-focus>${i18n.t('lesson.path.begin')} <span aria-hidden="true">→</span></button>`;
-  const place = i18n.t('lesson.path.place', {path: i18n.t(`lessons.path.${stop.path}`), at: stop.number, of: stop.of});
+  const {chapter} = stop;
+  const path = chapter ? `${chapter.number} ${chapter.title[i18n.lang()]}` : i18n.t(`lessons.path.${stop.path}`);
+  const place = i18n.t('lesson.path.place', {path, at: stop.number, of: stop.of});
   show(place, plainText(question), body, buttons);
 }
 

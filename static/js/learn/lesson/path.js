@@ -3,13 +3,16 @@
 
 import {BASE} from '../../core/base.js';
 import {session} from '../../core/page.js';
+import {rememberStop} from '../progress/paths.js';
 
 /** @typedef {Record<'en'|'zh', string>} Words */
 /** The rules with which a topic ends.
  * @typedef {{title: Words, address: string, rules: {name: Words, text: Words}[]}} Closing */
-/** A lesson on a path. `opening` has its question, and then paragraphs.
+/** A lesson on a path. `opening` has its question, and then paragraphs. `notes` is the address of the
+ * notes of the chapter that it ends.
  * @typedef {{path: string, lesson: string, number: number, of: number, next: string, without: string[],
- *   opening: Record<'en'|'zh', import('../../types.js').Said['en'][]>, closing: Closing|null, ending: Words|null}} Stop */
+ *   opening: Record<'en'|'zh', import('../../types.js').Said['en'][]>, closing: Closing|null, ending: Words|null,
+ *   chapter: {number: string, title: Words}|null, notes: string}} Stop */
 
 /** The fragment that shows a topic's rules. No step can have this id. */
 export const CLOSING_HASH = '#path.rules';
@@ -24,8 +27,10 @@ function stopAt(lesson) {
  * @param {string} lesson @param {Record<string, Stop>} stops by path */
 export function followPath(lesson, stops) {
   const path = new URLSearchParams(location.search).get('path') ?? stopAt(lesson)?.path ?? '';
-  if (Object.hasOwn(stops, path)) session('path', 'course', JSON.stringify({...stops[path], path, lesson}));
-  else leavePath();
+  if (Object.hasOwn(stops, path)) {
+    session('path', 'course', JSON.stringify({...stops[path], path, lesson}));
+    rememberStop(path, lesson);
+  } else leavePath();
   return stopAt(lesson);
 }
 
@@ -41,6 +46,7 @@ export function stepAfter({name, steps}, id) {
  * @param {string} name @param {string} inCourse what follows it on no path, below /lessons @param {boolean} isExam */
 export function linkAfter(name, inCourse, isExam) {
   const stop = stopAt(name);
+  if (stop?.notes) return {href: BASE + stop.notes, key: 'lesson.path.notes'};
   if (stop?.closing)
     return {href: `${BASE}/lessons/${name}?path=${stop.path}${CLOSING_HASH}`, key: 'lesson.path.rules'};
   return stop ? linkToNextStop(stop) : linkTo(inCourse, isExam);

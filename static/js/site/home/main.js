@@ -15,7 +15,7 @@ const MOVED = ['#make', '#own'];
 async function welcomeBack(i18n) {
   const keys = orElse(() => Object.keys(localStorage), []);
   const hasCourse = 'course' in document.body.dataset || keys.includes('quorumscope.course');
-  if (hasCourse || keys.some(key => /^quorumscope\.(progress\.(skill|plan)|practice)/.test(key)))
+  if (hasCourse || keys.some(key => /^quorumscope\.(progress\.(skill|plan|lesson)|practice|lessons)/.test(key)))
     (await import('./returning.js')).mountReturning(i18n, hasCourse);
 }
 

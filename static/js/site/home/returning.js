@@ -1,4 +1,4 @@
-/** Leads a returning student to their courses, and to the skills that are due in practice. */
+/** Leads a returning student to their courses, to their next lesson, and to the skills that are due in practice. */
 
 import {fetchJson} from '../../core/api.js';
 import {BASE} from '../../core/base.js';
@@ -6,9 +6,11 @@ import {deadlineText} from '../../core/dates.js';
 import {h} from '../../core/dom.js';
 import {tryStyles} from '../../core/styles.js';
 import {isDue, today} from '../../learn/progress/mastery.js';
+import {currentPlace} from '../../learn/progress/paths.js';
 import {progress} from '../../learn/progress/store.js';
 
 /** @typedef {import('../../core/i18n.js').I18n} I18n */
+/** @typedef {Record<string, import('../../learn/progress/paths.js').Path>} Paths */
 /** `open` counts the tasks to do, and `next` is the first date. @typedef {{title: string, url: string, open: number, next: number, live: string}} Course */
 
 /** @param {string} href @param {string} title @param {string} text */
@@ -33,17 +35,30 @@ function practiceDue({t}) {
   return count ? t('returning.skills', {count}) : '';
 }
 
+/** For a learner who is on no path, it leads to the contents. @param {Paths} paths @param {I18n} i18n */
+function lessonCard(paths, i18n) {
+  const place = currentPlace(paths);
+  const title = i18n.t('returning.continue');
+  if (place?.next && place.isBegun) return card(place.href, title, place.next.title[i18n.lang()]);
+  return card(`${BASE}/lessons`, title, i18n.t('returning.lessons'));
+}
+
+const hasLessons = () => progress.names('lesson').some(name => progress.of('lesson', name).at);
+
 /** @param {I18n} i18n @param {boolean} hasCourse */
 export async function mountReturning(i18n, hasCourse) {
   const root = h('div', {class: 'h-returning'});
   /** @type {Course[]} */ let courses = [];
+  /** @type {Paths} */ let paths = {};
   const draw = () => {
     const due = practiceDue(i18n);
     const practice = due ? [card(`${BASE}/practice`, i18n.t('returning.practice'), due)] : [];
-    root.replaceChildren(...courses.map(it => courseCard(it, i18n)), ...practice);
+    const lessons = hasLessons() ? [lessonCard(paths, i18n)] : [];
+    root.replaceChildren(...courses.map(it => courseCard(it, i18n)), ...lessons, ...practice);
   };
   const load = async () => {
     if (hasCourse) courses = await fetchJson('/api/courses').catch(() => courses);
+    if (hasLessons()) paths = await fetchJson('/paths.json').catch(() => paths);
   };
   await Promise.all([i18n.more('returning'), tryStyles('returning'), load()]);
   draw();

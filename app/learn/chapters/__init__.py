@@ -1,0 +1,1 @@
+"""The course *ZooKeeper, from theory to practice*."""

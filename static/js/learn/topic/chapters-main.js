@@ -1,0 +1,18 @@
+/** The page of the ZooKeeper course. */
+
+import {mountPage, queryAll} from '../../pages/page.js';
+import {startFolds} from '../../pages/unfold.js';
+import {drawPath} from '../lesson/path-card.js';
+import {leavePath} from '../lesson/path.js';
+import {mountRuns} from './runs.js';
+
+mountPage(ctx => {
+  const draw = () => {
+    for (const card of queryAll('[data-stops]')) drawPath(card, ctx.i18n, document);
+  };
+  mountRuns(ctx);
+  startFolds();
+  addEventListener('pageshow', draw); // back from a lesson
+  addEventListener('click', leavePath); // the links of the path name it again
+  return draw;
+});
