@@ -16,14 +16,11 @@ from tests.serving import Served
 SHORT = 'protocol = "raft"\ntitle = "Short"\nnodes = 3\n'
 
 
-def test_the_front_page_leads_to_the_live_cluster_and_to_the_course(
-    open_page: OpenPage, served: Served
-) -> None:
+def test_the_front_page_leads_to_the_live_cluster_and_to_the_course(open_page: OpenPage) -> None:
     """Its round of *Break it* is in test_shop_game.py."""
-    first = served.http.get("/api/lessons").json()[0]["name"]
     page = open_page("/", ready=False)
     lesson = page.get_by_role("link", name="Take the first lesson")
-    expect(lesson).to_have_attribute("href", f"/lessons/{first}")
+    expect(lesson).to_have_attribute("href", "/lessons/one-or-many?path=short")
     page.get_by_role("link", name="Enter the live cluster").click()
     page.wait_for_url("**/live")
     page.wait_for_selector(".ready .node")

@@ -180,10 +180,10 @@ def test_the_front_page_has_five_entrances_and_leads_to_the_znode_explorer(open_
 
 
 @pytest.mark.slow
-def test_a_path_leads_from_lesson_to_lesson_and_the_current_part_is_unfolded(open_page):
+def test_a_path_leads_from_lesson_to_lesson(open_page):
     page = open_page("/lessons", ready=False)
     expect(page.locator("[data-path=short] .le-left")).to_contain_text("lessons")
-    expect(page.locator("[data-part][open] h2")).to_have_id("part-1")
+    page.locator("[data-path=short] summary").click()
     page.locator("[data-path=short] [data-stop=one-or-many]").click()
     page.wait_for_selector(".ready .node")
     page.goto(page.url.partition("?")[0])  # as after a challenge

@@ -13,6 +13,7 @@ import {told} from './told.js';
 const engine = await new Engine(told.documents).add(told.documents);
 const search = (query, lang = 'en') => engine.search(query, lang, 3);
 const firstThree = query => search(query).results.map(result => result.href);
+const firstEntry = query => firstThree(query).find(href => href.startsWith('/glossary'));
 const term = id => `/glossary#term-${id}`;
 const question = id => `/glossary#question-${id}`;
 
@@ -77,19 +78,37 @@ test('a wrong claim is found by the words of other notes', () => {
   assert.deepEqual(missed, []);
 });
 
-test('the names in Chinese course notes lead to their term and its lesson', () => {
-  for (const [name, id, lesson] of [
-    ['发布/订阅', 'configuration', 'zk-config'],
-    ['偏序', 'partial-order', 'zab-broadcast'],
-    ['时序锁', 'distributed-lock', 'zk-lock'],
+test('other names from Chinese course notes lead to the place that shows them, and then to their term', () => {
+  for (const [name, id, place] of [
+    ['发布/订阅', 'configuration', '/zookeeper-course#uses-configuration'],
+    ['偏序', 'partial-order', '/lessons/zab-broadcast#'],
+    ['时序锁', 'distributed-lock', '/zookeeper-course#locks-lock'],
   ]) {
-    const found = firstThree(name);
-    assert.equal(found[0], term(id));
-    assert.ok(
-      found.some(href => href.startsWith(`/lessons/${lesson}#`)),
-      name,
-    );
+    const [first, second] = firstThree(name);
+    assert.ok(first.startsWith(place), `${name}: ${first}`);
+    assert.equal(second, term(id));
   }
+});
+
+test('each heading and word of the ZooKeeper course leads with its own place', () => {
+  const notes = told.documents.filter(doc => doc.kind === 'chapter');
+  const leads = (name, href) => firstThree(name)[0] === href;
+  const lost = notes.flatMap(({title, names = [], href}) => [title.zh, ...names].filter(it => !leads(it, href)));
+  assert.ok(notes.length > 80);
+  assert.deepEqual(lost, []);
+});
+
+test('a heading is found however it is numbered or padded, also on a page that is no lesson', () => {
+  const wanted = {
+    'ZooKeeper 安装': '/homework#zk',
+    '3.1 zk集群搭建': '/homework#zk',
+    ZkClient: '/homework#java',
+    'myid file is missing': '/homework#wrong',
+    节点故障: '/foundations#crash',
+    'Write Once Read All': '/zookeeper-course#nwr-write-one',
+    '第五章 Zookeeper分布式锁案例': '/zookeeper-course#locks-lock',
+  };
+  for (const [query, href] of Object.entries(wanted)) assert.equal(firstThree(query)[0], href, query);
 });
 
 test('other names, typos, unfinished words and other scripts find their term', () => {
@@ -105,7 +124,7 @@ test('other names, typos, unfinished words and other scripts find their term', (
     naolie: 'split-brain',
     '２ＰＣ': '2pc',
   };
-  for (const [query, id] of Object.entries(wanted)) assert.equal(firstThree(query)[0], term(id), query);
+  for (const [query, id] of Object.entries(wanted)) assert.equal(firstEntry(query), term(id), query);
   assert.equal(search('quorom').corrected, 'quorum');
   assert.equal(search('quorum').corrected, '');
 });

@@ -21,7 +21,7 @@ from app.learn.lessons.compiled import lesson_as_json
 from app.learn.lessons.shelf import Shelf
 from app.learn.lessons.words import BOUND, Texts
 from app.learn.search.index import other_documents, question_documents, term_documents
-from app.pages.navigation import ENTRANCES
+from app.pages.navigation import ENTRANCES, IN_THE_COURSE
 from app.quorum.published import PUBLISHED, TOLERANCES
 from app.sim.config import ClusterConfig, read_config
 from app.sim.delays import NAMES, read_delay
@@ -251,7 +251,8 @@ def narrator() -> Any:
 def search() -> dict[str, Any]:
     sets = tomllib.loads((Path(__file__).parent.parent / "learn/search/questions.toml").read_text("utf-8"))
     shelf = Shelf()
-    documents = term_documents(shelf) + question_documents(shelf) + other_documents(shelf, ENTRANCES["live"])
+    pages = [*ENTRANCES["learn"], *ENTRANCES["live"], *IN_THE_COURSE]
+    documents = term_documents(shelf) + question_documents(shelf) + other_documents(shelf, pages)
     return {"documents": documents, "questions": sets["english"] + sets["chinese"]}
 
 

@@ -36,6 +36,7 @@ class Chapter(Strict):
     evening: int
     number: str
     title: Words
+    also: list[str] = Field(default_factory=list)
     note: dict[str, Note]
     claims: list[str] = Field(default_factory=list)
     """The glossary's wrong claims that courses make in this chapter."""

@@ -71,7 +71,7 @@ def offered_paths(shelf: Shelf) -> dict[str, Path]:
 
 
 def path_summaries(shelf: Shelf) -> dict[str, dict[str, list[dict[str, Any]]]]:
-    """Return the paths as static/js/learn/progress/paths.js reads them."""
+    """Return the paths, with each stop as static/js/learn/progress/paths.js reads it."""
     return {
         name: {topic: [_summary(shelf, path, stop) for stop in stops] for topic, stops in path.items()}
         for name, path in offered_paths(shelf).items()

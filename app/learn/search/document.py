@@ -9,7 +9,7 @@ from app.texts import LANGS, Lang
 
 Kind = Literal[
     "term", "question", "lesson", "step", "scenario", "incident", "bug", "skill", "level", "command",
-    "manual", "page", "claim", "summary",
+    "manual", "page", "claim", "summary", "chapter",
 ]  # fmt: skip
 Words = dict[Lang, str]
 
@@ -24,7 +24,7 @@ class Document(msgspec.Struct, omit_defaults=True):
     place: Words = {}
     """What it is a part of: a protocol, a term, or a page of the manual."""
     names: list[str] = []
-    """Other names of a term."""
+    """Other names of a term, or of a chapter's note."""
     phrasings: list[str] = []
     """How people ask for it. These are searched, and not shown."""
     links: list[str] = []
@@ -37,6 +37,8 @@ class Document(msgspec.Struct, omit_defaults=True):
     """The one interface language in which it is shown, if another document is its translation."""
     picture: str | None = None
     """The address of its small still (app/pages/moments.py)."""
+    in_course: bool = False
+    """Whether a step belongs to a lesson of the ZooKeeper course."""
 
 
 def in_both(text: Callable[[Lang], str]) -> Words:

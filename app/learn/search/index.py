@@ -6,6 +6,7 @@ from app.learn.glossary.entries import glossary
 from app.learn.lessons.shelf import Shelf
 from app.learn.search import course, practice, reference, runs
 from app.learn.search.document import Document
+from app.learn.search.pages import page_documents
 from app.learn.search.phrasings import phrasings
 from app.pages.navigation import Page
 
@@ -25,13 +26,14 @@ def other_documents(shelf: Shelf, pages: Sequence[Page]) -> list[Document]:
     return _with_phrasings(
         [
             *course.summary_documents(),
+            *course.chapter_documents(),
             *course.lessons(shelf),
             *practice.skills(),
             *practice.rule_levels(shelf),
             *runs.runs(),
             *reference.commands(),
             *reference.manual(),
-            *map(_page, pages),
+            *(it for page in pages for it in page_documents(page)),
         ]
     )
 
@@ -40,8 +42,3 @@ def _with_phrasings(documents: list[Document]) -> list[Document]:
     for document in documents:
         document.phrasings = phrasings().get(document.href, [])
     return documents
-
-
-def _page(page: Page) -> Document:
-    title, text = (runs.catalogue_text(f"pages.{key}.{page.name}") for key in ("nav", "text"))
-    return Document("page", page.address, title, [text])

@@ -1,5 +1,6 @@
 """The pages of the course: its contents, each lesson, the exam and the homework."""
 
+from itertools import chain
 from typing import Annotated, Any
 
 from fastapi import APIRouter, Path, Query, Request, Response
@@ -62,7 +63,9 @@ def contents(request: Request, shelf: AShelf) -> Response:
     """Show the paths and games, the lessons by topic, all others by part, and this server's own lessons."""
     listed = [lesson_summary(lesson) for lesson in shelf.course()]
     further = {it["name"]: it for it in listed if it["part"]}
-    by_topic = [(it, [further.pop(name) for name in it.lessons if name in further]) for it in topics().values()]
+    by_topic = [
+        (it, [further.pop(name) for name in it.lessons if name in further]) for it in topics().values()
+    ]
     parts = [(part, [it for it in further.values() if it["part"] == part]) for part in PARTS]
     own = [it for it in listed if it["own"] and it["part"] is None]
     modules = modules_of("learn/lesson/list-main.js")
@@ -79,7 +82,7 @@ def contents(request: Request, shelf: AShelf) -> Response:
 @pages.get(PATHS)
 def offered_stops(shelf: AShelf) -> dict[str, Any]:
     """Return the paths, from which the front page finds a returning learner's next lesson."""
-    return path_summaries(shelf)
+    return {name: [*chain(*path.values())] for name, path in path_summaries(shelf).items()}
 
 
 @pages.get("/exam")

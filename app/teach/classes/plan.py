@@ -20,6 +20,12 @@ from app.texts import LANGS, Lang
 
 READY = Path(__file__).with_name("ready")
 """The folder of the plans that come with the program."""
+READY_GROUPS = {
+    "zookeeper": (20, 21),
+    "topics": (2, 19, 16, 12, 15, 3, 11, 6, 5, 14, 10, 4, 17),
+    "further": (1, 8, 9, 18, 13, 7),
+}
+"""Their order, which is that of /lessons, by the numbers in their names. Stored courses use the names."""
 
 MOST_PARTS = 200
 MAX_PART_MINUTES = 240
@@ -219,10 +225,17 @@ def read_plan(value: Any) -> Plan:
 
 
 @cache
+def ready_groups() -> dict[str, list[str]]:
+    """Return the names of the plans that come with the program, by group."""
+    names = {int(path.stem.partition("-")[0]): path.stem for path in READY.glob("*.json")}
+    return {group: [names[number] for number in numbers] for group, numbers in READY_GROUPS.items()}
+
+
+@cache
 def ready_plans() -> dict[str, Plan]:
     """Return the plans that come with the program by their names, in their order."""
-    files = sorted(READY.glob("*.json"), key=lambda path: int(path.stem.partition("-")[0]))
-    written = {path.stem: parse_json(path.read_text(encoding="utf-8")) for path in files}
+    names = [name for group in ready_groups().values() for name in group]
+    written = {name: parse_json((READY / f"{name}.json").read_text(encoding="utf-8")) for name in names}
     return {name: read_plan(with_topic_slides(plan)) for name, plan in written.items()}
 
 

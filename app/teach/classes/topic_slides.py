@@ -7,6 +7,8 @@ A slide's `quote` lists what follows its own `text`:
     raft/why             its argument, with the sentences numbered
     raft/term/entry      a definition from a topic
     raft/rule/one-vote   the name of a `rule` or a `limit`; `raft/rule` quotes all of them
+    chapter/znodes/tree  notes of a chapter of the ZooKeeper course; `chapter/znodes` quotes all of them
+    claim/zk-fast-paxos  a wrong claim from the glossary, with its correction
 
 The result is an ordinary slide, so a teacher's copy of the plan has the text itself.
 """
@@ -16,7 +18,8 @@ from __future__ import annotations
 import re
 from typing import Any
 
-from app.learn.glossary.entries import Term, terms
+from app.learn.chapters.source import Note, chapters
+from app.learn.glossary.entries import Term, claims_named, terms
 from app.learn.topics.source import Statement, topics
 from app.texts import LANGS, Lang
 
@@ -40,6 +43,12 @@ def _lines(reference: str, lang: Lang) -> list[str]:
     source, section, *ids = reference.split("/")
     if source == "glossary":
         return [_definition({term.id: term for term in terms()}[section], lang)]
+    if source == "chapter":
+        notes = chapters()[section].note
+        return [_definition(notes[id], lang) for id in ids or notes]
+    if source == "claim":
+        [claim] = claims_named([section])
+        return ["", f"> ✗ {claim.claim[lang]}", "", claim.correction[lang]]
     quoted = getattr(topics()[source], section)
     if section == "term":
         return [_definition(quoted[id], lang) for id in ids or quoted]
@@ -50,5 +59,5 @@ def _lines(reference: str, lang: Lang) -> list[str]:
     return ["", quoted[lang]]
 
 
-def _definition(term: Term | Statement, lang: Lang) -> str:
+def _definition(term: Term | Statement | Note, lang: Lang) -> str:
     return f"- **{term.name[lang]}**{COLONS[lang]}{term.text[lang]}"

@@ -15,7 +15,7 @@ from tests.learn.lessons.test_terms_explained import terms, texts_of
 
 shelf = cache(Shelf)
 
-NAMES = {"a server's name", "a client's name", "RequestVote", "AppendEntries"}
+NAMES = {"a server's name", "a client's name", "RequestVote", "AppendEntries", "FetchRequest"}
 """The course's terms that the picture explains: their words are bound to it, so they cannot be bold."""
 OWN_TERMS = {
     **{
@@ -79,7 +79,7 @@ def unexplained(texts, written):
 
 
 @pytest.mark.parametrize("lang", LANGS)
-@pytest.mark.parametrize("path", ["short", "raft"])
+@pytest.mark.parametrize("path", paths())
 def test_a_path_explains_each_term_where_it_first_uses_it(path, lang):
     assert unexplained(reading(path, lang), patterns(lang)) == {}
 

@@ -17,7 +17,7 @@ from app.rooms.recovery import old_rooms
 from app.sim.errors import Refused
 from app.teach.classes.events import LEAD, SERVER, Attempted, Begin, Reach
 from app.teach.classes.facts import Fact
-from app.teach.classes.plan import read_plan, ready_plans
+from app.teach.classes.plan import READY, read_plan, ready_plans
 from app.teach.classes.reduce import reduce
 from app.teach.classes.registry import DAY
 from app.teach.classes.views import view_for_all, view_for_person
@@ -40,12 +40,14 @@ def a_plan(*parts: dict[str, Any], **more: Any) -> dict[str, Any]:
     return {"version": 1, "title": {"en": "Mine"}, "parts": list(parts or PARTS)} | more
 
 
-def test_the_ready_plans_take_45_minutes_and_can_be_taught_in_both_languages() -> None:
+def test_the_ready_plans_fill_their_time_and_can_be_taught_in_both_languages() -> None:
     shelf = Shelf()
-    assert len(ready_plans()) == 19
+    assert sorted(ready_plans()) == sorted(file.stem for file in READY.glob("*.json"))
+    assert len(ready_plans()) == 21
+    longer = {"7-exam": 55, "20-zookeeper-theory": 120, "21-zookeeper-practice": 120}
     for name, plan in ready_plans().items():
         check_plan(plan, shelf)
-        assert plan.minutes_before(len(plan.parts)) == (55 if name == "7-exam" else 45), name
+        assert plan.minutes_before(len(plan.parts)) == longer.get(name, 45), name
         texts = [plan.title, *(part.text for part in plan.parts if hasattr(part, "text"))]
         assert all(set(text) == {"en", "zh"} for text in texts), name
 

@@ -85,7 +85,7 @@ function drawMainButton() {
   const link = /** @type {HTMLAnchorElement|undefined} */ (lesson?.querySelector('h3 a'));
   const next = /** @type {HTMLAnchorElement} */ (byId('continue'));
   next.hidden = !link && Boolean(onCard || !place);
-  next.href = link?.href ?? place?.href ?? '';
+  next.href = link?.getAttribute('href') ?? place?.href ?? '';
   /** @type {HTMLElement} */ (next.querySelector('b')).textContent =
     link?.textContent ?? place?.next?.title[/** @type {'en'} */ (i18n.lang())] ?? '';
   const main = next.hidden ? onCard : next;
@@ -94,7 +94,7 @@ function drawMainButton() {
 
 /** The first lesson that was begun, and neither finished nor passed on a path. @param {boolean} orNew else a new one */
 function lessonBesidePaths(orNew) {
-  const stops = queryAll('[data-stops]').flatMap(card => Object.values(pathOf(card)).flat());
+  const stops = queryAll('[data-stops]').flatMap(pathOf);
   const passed = stops.filter(isPassed).map(stop => stop.lesson);
   const left = queryAll('[data-lesson]:not(.done)').filter(el => !passed.includes(el.dataset.lesson ?? ''));
   return left.find(el => progress.of('lesson', el.dataset.lesson ?? '').at) ?? (orNew ? left.at(0) : undefined);

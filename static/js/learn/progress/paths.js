@@ -6,7 +6,7 @@ import {progress} from './store.js';
 
 /** `last` is the index of the last step that the path shows.
  * @typedef {{lesson: string, title: Record<'en'|'zh', string>, minutes: number, last: number, without: string[]}} Stop */
-/** The stops by topic. @typedef {Record<string, Stop[]>} Path */
+/** @typedef {Stop[]} Path */
 
 const LATEST_KEY = 'quorumscope.latest-stop';
 
@@ -22,9 +22,8 @@ export function isPassed({lesson, last}) {
 const isVisited = (/** @type {Stop} */ stop) => isPassed(stop) || Boolean(progress.of('lesson', stop.lesson).at);
 
 /** `next` is the first open stop from the one that was visited last, so that skipped lessons come at the end.
- * @param {string} name @param {Path} path */
-export function placeOn(name, path) {
-  const stops = Object.values(path).flat();
+ * @param {string} name @param {Path} stops */
+export function placeOn(name, stops) {
   const latest = inBrowser.readJson(LATEST_KEY);
   const from = stops.findIndex(it => latest?.path === name && latest.lesson === it.lesson && isVisited(it));
   const left = stops.filter(stop => !isPassed(stop));

@@ -27,7 +27,8 @@ function playOnClick(link, i18n) {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     byId('run-title').textContent = link.querySelector('.hidden')?.textContent ?? '';
-    byId('run-text').textContent = link.closest('.tp-without, .tp-claims dd')?.querySelector('[data-en]')?.textContent ?? '';
+    byId('run-text').textContent =
+      link.closest('.tp-without, .tp-claims dd')?.querySelector('[data-en]')?.textContent ?? '';
     openDialog(dialog);
     attempt(() => play(link.dataset, i18n), i18n);
   });

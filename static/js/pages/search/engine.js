@@ -1,6 +1,7 @@
 /** Answers a query from the documents of app/learn/search. */
 
 import MiniSearch from '../../../vendor/minisearch/index.js';
+import {Headings} from './headings.js';
 import {plainQuery, queryTokens} from './query.js';
 import {Ranking, byScore, idOf, sum} from './ranking.js';
 import {Spelling} from './spelling.js';
@@ -9,7 +10,7 @@ import {Tokenizer, isHint, isTerm, unitsOf} from './tokens.js';
 
 /** @typedef {{en?: string, zh?: string}} Words */
 /** @typedef {{kind: string, href: string, title: Words, passages: Words[], place?: Words, names?: string[], phrasings?: string[],
- *   links?: string[], step?: number, moments?: number, only?: string, picture?: string}} Doc */
+ *   links?: string[], step?: number, moments?: number, only?: string, picture?: string, in_course?: boolean}} Doc */
 /** `marks` are the ranges of `text` that match. @typedef {{doc: Doc, href: string, text: string, marks: [number, number][]}} Result */
 /** `corrected` is the query that was used, if its spelling was changed. @typedef {{corrected: string, good: boolean, results: Result[], nearest: Doc[]}} Answer */
 /** @import {Ranked, Weights} from './ranking.js' */
@@ -47,6 +48,7 @@ export class Engine {
     this.spelling = new Spelling();
     for (const [word] of SYNONYMS) this.spelling.learn(unitsOf(word));
     this.ranking = new Ranking(this.tokenizer, units => this.spelling.learn(units));
+    this.headings = new Headings(this.tokenizer);
     /** Of the terms' names. Few queries need it. @type {MiniSearch|undefined} */ this.names = undefined;
   }
 
@@ -86,8 +88,14 @@ export class Engine {
     const shares = [...queryTokens(query, this.tokenizer)];
     const weights = new Map(shares.map(([token, share]) => [token, share * this.ranking.weightOf(token)]));
     const ranked = this.ranking.rank(weights).filter(({doc}) => (doc.only ?? lang) === lang);
-    const good = ranked.slice(0, 3).some(({doc}) => this.isGood(doc, weights));
-    const results = spread(this.withLinks(ranked), limit).map(doc => this.resultOf(doc, weights, lang));
+    const linked = this.withLinks(ranked);
+    const named = this.headings.placeNamed(
+      query,
+      linked.map(it => it.doc),
+    );
+    const good = Boolean(named) || ranked.slice(0, 3).some(({doc}) => this.isGood(doc, weights));
+    const docs = new Set([...(named ? [named] : []), ...spread(linked, limit)]);
+    const results = [...docs].slice(0, limit).map(doc => this.resultOf(doc, weights, lang));
     return {corrected: query === plain ? '' : query, good, results, nearest: good ? [] : this.nearestTerms(query)};
   }
 

@@ -20,6 +20,7 @@ const GROUPS = {
   application: `use case, real world, in practice, 应用场景, 使用场景, 适用场景, 典型场景, 用途`,
   kind: `type, kind, 类型, 种类, 分类`,
   detection: `detect, detected, detection, notice, discover, 检测, 感知, 察觉`,
+  installation: `install, installation, installing, 安装, 搭建, 安装部署`,
   example: `example, 例子, 举例, 示例`,
 };
 
