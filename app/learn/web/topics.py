@@ -19,6 +19,7 @@ from app.pages.render import render
 from app.pages.scripts import lenses_of, modules_of
 from app.sim.errors import Refused
 from app.sim.scenario import incidents, shipped_scenario
+from app.texts import LANGS
 from app.web.protocols import summary_of
 
 pages = APIRouter(include_in_schema=False)
@@ -65,7 +66,8 @@ def _index(topic: Topic, shelf: Shelf) -> dict[str, Links]:
 
 def _real_bugs(topic: Topic) -> Links:
     """Return the museum's incidents, its bugs that name an origin, and the hall with the others."""
-    links = {f"/museum#{it.name}": dict(it.title) for it, _ in incidents() if it.protocol in topic.protocols}
+    its = [it for it, _ in incidents() if it.protocol in topic.protocols]
+    links = {f"/museum#{it.name}": {lang: it.title[lang] for lang in LANGS} for it in its}
     for id in (it.id for name in topic.protocols for it in summary_of(name).mutants):
         if any(catalogue_text(f"mutant.{id}.origin").values()):
             links[f"/museum#bug-{id}"] = catalogue_text(f"mutant.{id}")

@@ -26,7 +26,7 @@ def test_a_new_coordinator_commits_on_the_acknowledgements():
 
 def test_all_that_acknowledge_were_asked_in_the_frame_before():
     *_, asks, acks, _, _ = drawn("commit-recovery", 2192, "majority")
-    assert arrows(asks, "get ready to commit") == {("n2", f"n{it}") for it in range(3, 7)}
+    assert arrows(asks, "pre-commit") == {("n2", f"n{it}") for it in range(3, 7)}
     assert arrows(acks, "acknowledged") == {(f"n{it}", "n2") for it in range(3, 7)}
 
 
