@@ -102,6 +102,7 @@ test('a heading is found however it is numbered or padded, also on a page that i
   const wanted = {
     'ZooKeeper 安装': '/homework#zk',
     '3.1 zk集群搭建': '/homework#zk',
+    工作机制: '/zookeeper-course#roles-what',
     ZkClient: '/homework#java',
     'myid file is missing': '/homework#wrong',
     节点故障: '/foundations#crash',

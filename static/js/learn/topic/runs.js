@@ -28,7 +28,7 @@ function playOnClick(link, i18n) {
     event.preventDefault();
     byId('run-title').textContent = link.querySelector('.hidden')?.textContent ?? '';
     byId('run-text').textContent =
-      link.closest('.tp-without, .tp-claims dd')?.querySelector('[data-en]')?.textContent ?? '';
+      link.closest('.tp-without')?.querySelector('[data-en]')?.textContent ?? '';
     openDialog(dialog);
     attempt(() => play(link.dataset, i18n), i18n);
   });

@@ -89,10 +89,8 @@ export class Engine {
     const weights = new Map(shares.map(([token, share]) => [token, share * this.ranking.weightOf(token)]));
     const ranked = this.ranking.rank(weights).filter(({doc}) => (doc.only ?? lang) === lang);
     const linked = this.withLinks(ranked);
-    const named = this.headings.placeNamed(
-      query,
-      linked.map(it => it.doc),
-    );
+    // A heading may consist of words that a question's tokens leave out, such as 工作机制.
+    const named = this.headings.placeNamed(query, linked.length ? linked.map(it => it.doc) : this.ranking.docs);
     const good = Boolean(named) || ranked.slice(0, 3).some(({doc}) => this.isGood(doc, weights));
     const docs = new Set([...(named ? [named] : []), ...spread(linked, limit)]);
     const results = [...docs].slice(0, limit).map(doc => this.resultOf(doc, weights, lang));
