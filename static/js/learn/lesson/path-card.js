@@ -8,8 +8,7 @@ export const pathOf = card => JSON.parse(card.dataset.stops ?? '[]');
 /** @param {HTMLElement} card @param {import('../../core/i18n.js').I18n} i18n @param {ParentNode} list has the lessons' links */
 export function drawPath(card, i18n, list = card) {
   const path = pathOf(card);
-  for (const stop of path)
-    list.querySelector(`[data-stop="${stop.lesson}"]`)?.classList.toggle('done', isPassed(stop));
+  for (const stop of path) list.querySelector(`[data-stop="${stop.lesson}"]`)?.classList.toggle('done', isPassed(stop));
   const {left, next, href, isBegun} = placeOn(card.dataset.path ?? '', path);
   const minutes = Math.round(left.reduce((sum, stop) => sum + stop.minutes, 0));
   const homework = next ? undefined : card.dataset.homework;

@@ -27,8 +27,7 @@ function playOnClick(link, i18n) {
     if (event.ctrlKey || event.metaKey || event.shiftKey) return;
     event.preventDefault();
     byId('run-title').textContent = link.querySelector('.hidden')?.textContent ?? '';
-    byId('run-text').textContent =
-      link.closest('.tp-without')?.querySelector('[data-en]')?.textContent ?? '';
+    byId('run-text').textContent = link.closest('.tp-without')?.querySelector('[data-en]')?.textContent ?? '';
     openDialog(dialog);
     attempt(() => play(link.dataset, i18n), i18n);
   });
