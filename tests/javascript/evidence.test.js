@@ -102,13 +102,13 @@ for (const [service, make, [n1, n2, n3]] of [
     assert.deepEqual([signs('n2'), signs('n3')], [['done'], []]);
   });
 
-test('in one line, a disk that is ready differs from one that has voted yes', () => {
+test('in one line, a disk that is pre-committed differs from one that has voted yes', () => {
   const yes = account => ({kind: 'yes', txn: 't1', updates: [{account, before: 5000, after: 4000}]});
   const n2 = {log: [yes('A'), {kind: 'precommit', txn: 't1'}], forced: 2};
   const {board} = shown(threePhases(baseLens('3pc', {options: {}})), {n1: {}, n2, n3: {log: [yes('B')], forced: 1}});
   assert.deepEqual(
     board.rows.slice(1).map(({cells}) => cells.disk.brief),
-    ['5000 ready', '5000 → 4000?'],
+    ['5000 pre-commit', '5000 → 4000?'],
   );
 });
 
