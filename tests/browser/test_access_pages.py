@@ -8,7 +8,7 @@ from tests.browser.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken,
 PAGES = (
     *("/", "/protocols", "/lessons", "/lessons/2pc-blocks/text", "/foundations", "/models", "/cap"),
     *("/compare", "/museum", "/tools", "/glossary", "/manual", "/manual/accessibility", "/logs"),
-    *("/topics/raft", "/topics/2pc-3pc-consensus"),
+    *("/topics/raft", "/topics/2pc-3pc-consensus", "/zookeeper-course"),
     "/practice/mistakes",
 )
 ADD = "markup => document.querySelector('main').insertAdjacentHTML('beforeend', markup)"

@@ -17,6 +17,7 @@ from tests.sweeping import sampled
 
 PAGES = (
     *("/", "/protocols", "/lessons", "/lessons/2pc-blocks/text", "/foundations", "/quorum", "/quorum/table"),
+    "/zookeeper-course",
     *("/outage", "/models", "/cap", "/compare", "/museum", "/join", "/plans", "/assign", "/paper"),
     *("/tools", "/search", "/teach"),
 )

@@ -15,7 +15,7 @@ const SAVED = {
   'voted yes': 'yes',
   'not updated': 'yes',
   'all said yes': 'precommit',
-  ready: 'precommit',
+  'pre-commit': 'precommit',
   'will abort': 'preabort',
   committed: 'commit',
   aborted: 'abort',
