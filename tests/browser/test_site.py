@@ -400,7 +400,7 @@ globalThis.Worker = class extends Worker {
 @pytest.mark.slow
 def test_after_a_failure_the_program_starts_without_the_snapshot(visit: Open) -> None:
     page = visit(f"/rooms/#begin={SCENARIO}", FIRST_FAILS)
-    crash(page, "n2")
+    page.locator(".invitation").first.hover()
     page.wait_for_function("() => begun.length")
     crash(page, "n3")
     page.wait_for_function("() => begun.length > 1")

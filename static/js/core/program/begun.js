@@ -36,6 +36,7 @@ export class BegunLine {
     /** @type {any} The program's own, once it has taken over. */ this.line = null;
     /** @type {Promise<Made>|null} */ this.taking = null;
     /** @type {any[]} What the program has to hear when it takes over. */ this.owed = [];
+    this.hasLookedAhead = false;
     this.next = 0;
     this.now = 0;
     this.last = 0;
@@ -85,7 +86,9 @@ export class BegunLine {
 
   /** @param {Run} run @param {{services: string[], span: number}} request */
   lookAhead(run, {services, span}) {
-    if (this.page.hasStories) this.page.expectAction?.(); // a room has loaded its player, so the line is idle from now on
+    // At its first look-ahead, a room has loaded its player, and the line is idle.
+    if (this.page.hasStories && !this.hasLookedAhead) this.page.expectAction?.();
+    this.hasLookedAhead = true;
     const now = Math.min(run.now, this.now + span);
     const shown = services.flatMap(name => [name, this.begun?.room.services[name]?.client]);
     const events = run.events.slice(this.next).filter(event => {
