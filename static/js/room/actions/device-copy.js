@@ -13,32 +13,43 @@ import {session} from '../../core/page.js';
 /** @import {CopyRequest} from './own-copy.js' */
 
 const LIVE = 'live';
-let isMoving = false;
 
-/** Until the program has started, the page shows the shared room, and further presses are refused.
+/** Until the program has started, the page shows the shared room, and refuses further presses. If the visitor turns to another
+ * protocol meanwhile, they get their copy, but this rejects, so that the press does not land there.
  * @param {Ctx} ctx @param {CopyRequest} request */
 export async function moveToDevice(ctx, request) {
-  const {store, connection, page} = ctx;
-  if (isMoving) throw new Refused({code: 'busy-starting', message: ''}); // the page already says that it starts
-  isMoving = true;
+  const {page, playhead, showing, i18n, actions} = ctx;
+  const shown = showing.names.join();
+  await i18n.more('branched');
+  if (page.isMoving) throw new Refused({code: 'copy-starting', message: i18n.t('branched.starting')});
+  page.isMoving = true;
+  playhead.changed({transport: true});
   try {
-    await Promise.all([findProgram(), ctx.i18n.more('branched')]);
-    const room = await makeRoom(ctx, request);
-    pointAt(ctx, room);
-    showAnew(ctx);
-    await store.until(() => connection.state === 'open' && Boolean(store.branch));
-    await connection.send({type: request.type});
-    await connection.send({type: 'transport', action: 'play'});
-    const forkTime = store.now;
-    await store.until(() => store.now > forkTime); // with its first tick, a fresh live room gets its leaders and data
-    if (room === LIVE) ctx.actions.notice(ctx.i18n.t('branched.device'));
-    if (isKept()) session('device', page.room, room);
+    await findProgram();
+    await enterCopy(ctx, await makeRoom(ctx, request), request);
   } catch (error) {
     if (page.deviceRoom) moveToServer(ctx);
     throw error;
   } finally {
-    isMoving = false;
+    page.isMoving = false;
+    playhead.changed({transport: true});
   }
+  const message = i18n.t(page.room === LIVE ? 'branched.device' : 'invitation.own');
+  if (showing.names.join() !== shown) throw new Refused({code: 'cancelled', message});
+  actions.notice(message);
+}
+
+/** @param {Ctx} ctx @param {string} room on this device @param {CopyRequest} request */
+async function enterCopy(ctx, room, {type}) {
+  const {store, connection, page} = ctx;
+  pointAt(ctx, room);
+  showAnew(ctx);
+  await store.until(() => Boolean(store.branch));
+  await connection.send({type});
+  const forkTime = store.now;
+  await connection.send({type: 'transport', action: 'play'});
+  await store.until(() => store.now > forkTime); // with its first tick, a fresh live room gets its leaders and data
+  if (isKept()) session('device', page.room, room);
 }
 
 /** @param {Ctx} ctx */
