@@ -98,19 +98,6 @@ test('a story is told from the recording, and a command takes over at the moment
   assert.deepEqual(reached, [[3, 320]]);
 });
 
-test("the program is fetched during a room's opening story, but not for a picture in another page", async () => {
-  for (const hasStories of [true, false]) {
-    let isFetched = false;
-    const page = {file: async () => RUN, expectAction: () => (isFetched = true), hasStories};
-    line = new BegunLine(Promise.resolve({run: 'run', news: []}), page);
-    await line.begin(HELLO);
-    assert.equal(isFetched, false);
-    line.send(JSON.stringify({type: 'ahead', id: 1, services: [], span: 100}));
-    assert.equal(isFetched, hasStories);
-    line.close();
-  }
-});
-
 test("a lesson's room waits at the moment that was left, or at the end of its step", async () => {
   const lesson = {steps: [{id: 'one', end: {seq: 2, time: 250}}]};
   const recording = {...RUN, events: [1, 2, 3].map(seq => [seq, seq * 100, 'command', '', '', 0, ['heal'], [], []])};

@@ -35,6 +35,9 @@ export const connect = url => serverFor(url)?.connect(url) ?? new WebSocket(url)
 /** On the workbench, the address that has the code, too. @type {(() => Promise<string>)|undefined} */
 export const addressWithCode = bench?.addressWithCode;
 
+/** On a site, starts the program ahead of the first press. */
+export const expectAction = () => site?.expectAction();
+
 /** The room that the page shows. A site has one page for all those that are made in it. */
 export const roomShown = () =>
   document.body.dataset.room || new URLSearchParams(location.hash.slice(1)).get('room') || '';

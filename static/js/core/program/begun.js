@@ -14,7 +14,7 @@ import {decodeEvent} from '../reduce.js';
 /** @typedef {{id: string, token: string}} Made */
 /** What it needs of the page: files, and the program.
  * @typedef {{file: (name: string|Run) => Promise<any>, reach: (begun: Begun, seq: number, time: number) => Promise<Made>,
- *   open: (made: Made) => any, expectAction?: () => void, hasStories?: boolean}} Page */
+ *   open: (made: Made) => any, hasStories?: boolean}} Page */
 
 const TICK = 50;
 /** The wall time in which the silence at the beginning of a run passes, as on a server (app/rooms/tempo.py). */
@@ -36,7 +36,6 @@ export class BegunLine {
     /** @type {any} The program's own, once it has taken over. */ this.line = null;
     /** @type {Promise<Made>|null} */ this.taking = null;
     /** @type {any[]} What the program has to hear when it takes over. */ this.owed = [];
-    this.hasLookedAhead = false;
     this.next = 0;
     this.now = 0;
     this.last = 0;
@@ -86,9 +85,6 @@ export class BegunLine {
 
   /** @param {Run} run @param {{services: string[], span: number}} request */
   lookAhead(run, {services, span}) {
-    // At its first look-ahead, a room has loaded its player, and the line is idle.
-    if (this.page.hasStories && !this.hasLookedAhead) this.page.expectAction?.();
-    this.hasLookedAhead = true;
     const now = Math.min(run.now, this.now + span);
     const shown = services.flatMap(name => [name, this.begun?.room.services[name]?.client]);
     const events = run.events.slice(this.next).filter(event => {

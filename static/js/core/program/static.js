@@ -95,7 +95,6 @@ async function file(name) {
 const PAGE = {
   file,
   hasStories: Boolean(document.querySelector('.room-page')),
-  expectAction: () => savesData() || prepare(),
   open: ({id, token}) => application.open(id, token),
   async reach({make, asked}, seq, time) {
     const made = make ? await makeRoom(make, asked) : {id: LIVE, token: ''};
@@ -137,6 +136,11 @@ export async function place(what, asked = '') {
 const isSameJson = (a, b) => JSON.stringify(a) === JSON.stringify(b);
 
 if (document.body?.classList.contains('room-page')) addEventListener('hashchange', () => location.reload()); // to another room
+
+/** Whoever opens a room will press something, so the program loads during the opening story. */
+export function expectAction() {
+  if (begun?.room && !savesData()) prepare();
+}
 
 /** Whoever comes to an invitation, or opens a menu of what can be done, is about to act: the program starts meanwhile. */
 const watching = new AbortController();
