@@ -3,20 +3,25 @@
 from __future__ import annotations
 
 from collections import deque
-from typing import TYPE_CHECKING
+from typing import Protocol
 
 from app.zookeeper.gateway import Caller
 from protocols.zookeeper.line import Line
 from protocols.zookeeper.messages import ClientPacket
 
-if TYPE_CHECKING:
-    from app.zookeeper.room_gateway import RoomGateway
+
+class ConnectionOwner(Protocol):
+    def ask(self, connection: ClientConnection, frame: bytes) -> None: ...
+
+    def hang_up(self, connection: ClientConnection) -> None: ...
 
 
 class ClientConnection:
     """One connection: a client machine of the room's branch, and who is behind it."""
 
-    def __init__(self, gateway: RoomGateway, client: str, caller: Caller | None, server: str = "") -> None:
+    def __init__(
+        self, gateway: ConnectionOwner, client: str, caller: Caller | None, server: str = ""
+    ) -> None:
         self.gateway = gateway
         self.client = client
         self.server = server
