@@ -34,7 +34,7 @@ def test_an_address_holds_a_query_and_text_stays_text(open_page):
     page = open_page("/search?q=半数机制", PHONE, ready=False)
     expect(page.locator(RESULTS).first).to_contain_text("More than half")
     page.locator("#language").click()
-    expect(page.locator(RESULTS).first).to_contain_text("超过全部成员的一半")
+    expect(page.locator(RESULTS).first).to_contain_text("超过一半的投票服务器")
     page.locator("#search-field").fill("<img src=x> pizza recipe")
     expect(page.locator(".se-status")).to_contain_text("没有找到与“<img src=x> pizza recipe”")
     expect(page.locator(".se-offers a.chip").first).to_be_visible()
@@ -162,8 +162,8 @@ def test_the_next_page_takes_the_stored_index_unless_a_document_has_changed(open
         page.wait_for_function("writes => stored.written === writes", arg=writes)
         return writes > 0
 
-    assert is_built("epoch", "/glossary#term-epoch")
-    assert not is_built("epoch", "/glossary#term-epoch")
+    assert is_built("epoch", "/zookeeper-course#elections-zxid")
+    assert not is_built("epoch", "/zookeeper-course#elections-zxid")
     page_of = {"kind": "page", "href": "/tools", "title": {"en": "Zebra"}, "passages": [{"en": "Zebra"}]}
     page.route("**/search/index.json", lambda route: route.fulfill(json=[page_of]))
     assert is_built("zebra", "/tools")
