@@ -128,8 +128,11 @@ def test_one_option_lets_phones_in() -> None:
     here = os.environ | {"QUORUMSCOPE_HOST": "127.0.0.1"}
     with program(environment=here, options=("--network", "laptop.example")) as running:
         link = printed(running)[1]
-        found = re.search(r"http://laptop\.example:(\d+)/live#driver=", link)
+        found = re.search(r"http://localhost:(\d+)/live#driver=", link)
         assert found
+        teacher, students = (line.split()[-1] for line in printed(running))
+        assert teacher == f"http://localhost:{found[1]}/teach"
+        assert students == f"http://laptop.example:{found[1]}/join"
         with urlopen(f"http://127.0.0.1:{found[1]}/join", timeout=PATIENCE) as page:
             assert f'data-home="http://laptop.example:{found[1]}"' in page.read().decode()
         it_stops_at_once_though_somebody_watches(running, f"http://127.0.0.1:{found[1]}", signal.SIGINT)

@@ -91,9 +91,9 @@ def _as_given(settings: Settings, given: argparse.Namespace) -> Settings:
 def _serve(settings: Settings, given: argparse.Namespace) -> int:
     from app.pages.own_address import NoNetwork, own_address
     from app.server.local_network import listen_to_network
-    from app.server.uvicorn_server import CannotListen, address_of, build, listen
+    from app.server.uvicorn_server import CannotListen, build, listen
     from app.server.workers import run_workers
-    from app.settings import EVERYWHERE, PREFIX
+    from app.settings import PREFIX
     from app.storage.file import CannotKeep
     from app.storage.remote import is_remote
 
@@ -114,19 +114,33 @@ def _serve(settings: Settings, given: argparse.Namespace) -> int:
             sock, settings = listen_to_network(settings, given.network or own_address())
     except (CannotKeep, CannotListen, NoNetwork) as error:
         return complain(str(error), 1)
-    address = settings.public_url or address_of(sock) + settings.prefix
-    print(f"Quorumscope is at {address}")
-    if settings.live:
-        print(f"Drive the live cluster: {address}/live#driver={settings.live_token.get_secret_value()}")
-    if settings.host in EVERYWHERE and not settings.public_url:
-        print("Other computers know this one by another address: name it with QUORUMSCOPE_PUBLIC_URL.")
-    sys.stdout.flush()
+    _print_addresses(settings, sock, is_for_class=given.network is not None)
     if given.workers is not None:
         options = {name: getattr(given, name) for name in (*FOLDERS, "port")}
         arguments = [f"--{name}={value}" for name, value in options.items() if value is not None]
         os.environ[f"{PREFIX}PUBLIC_URL"] = settings.public_url  # found out once, for all of them
         return run_workers(given.workers, sock, arguments)
     return _run_server(settings, build(settings), [sock])
+
+
+def _print_addresses(settings: Settings, sock: socket, is_for_class: bool) -> None:
+    """Give a teacher localhost: at other plain HTTP addresses, a page cannot keep the screen awake."""
+    from app.server.uvicorn_server import address_of
+    from app.settings import EVERYWHERE
+
+    host, port = sock.getsockname()[:2]
+    address = public = settings.public_url or address_of(sock) + settings.prefix
+    if is_for_class and public.startswith("http:") and host in (*EVERYWHERE, "127.0.0.1", "::1"):
+        address = f"http://localhost:{port}{settings.prefix}"
+    print(f"Quorumscope is at {address}")
+    if settings.live:
+        print(f"Drive the live cluster: {address}/live#driver={settings.live_token.get_secret_value()}")
+    if is_for_class:
+        print(f"Open a class on this computer: {address}/teach")
+        print(f"Students join at {settings.start_of_links}/join")
+    if settings.host in EVERYWHERE and not settings.public_url:
+        print("Other computers know this one by another address: name it with QUORUMSCOPE_PUBLIC_URL.")
+    sys.stdout.flush()
 
 
 def _work(settings: Settings, parent: str, folder: str, shared: str) -> int:
