@@ -38,6 +38,9 @@ const MOST_PRINTED = 40;
 const JSON_TYPE = {'content-type': 'application/json'};
 
 export class Bench {
+  /** What this tab has last loaded or stored. */
+  lastKept = {source: '', scenario: ''};
+
   /** @param {HTMLElement} root @param {Ctx} ctx */
   constructor(root, ctx) {
     this.ctx = ctx;
@@ -140,6 +143,7 @@ export class Bench {
   /** @param {{name: string, source: string, scenario?: string}} written */
   take({name, source, scenario = ''}) {
     Object.assign(this, {name, source, scenario, commands: [], hunt: null});
+    this.lastKept = {source, scenario};
     this.editor.turn('code', source);
     this.editor.text = source;
   }
@@ -159,8 +163,13 @@ export class Bench {
       this.timer = setTimeout(() => this.run(), Math.min(LONGEST_PAUSE, Math.max(PAUSE, this.took)));
   }
 
+  /** A lab's step has one program. If another tab has changed it, that version becomes a draft. */
   keep() {
-    this.isKept = this.task ? this.task.keep({source: this.source}) : drafts.keepDraft(this);
+    const {task, name, source, scenario, lastKept} = this;
+    const stored = task?.ownRecord.source;
+    if (stored && stored !== lastKept.source) drafts.storeDraft({name, source: stored, scenario});
+    this.isKept = task ? task.keep({source}) : drafts.keepDraft(this, lastKept);
+    if (this.isKept) this.lastKept = {source, scenario};
   }
 
   /** @param {string} path @param {any} [body] */

@@ -43,10 +43,19 @@ export function begin(id = '', chosen = null) {
   inTab.write(CHOSEN, chosen);
 }
 
-/** @param {Written} written @returns {boolean} whether the browser keeps it */
-export function keepDraft({name, source, scenario}) {
+const newId = () => crypto.getRandomValues(new Uint32Array(1))[0].toString(36);
+
+/** Two tabs have one draft if both have chosen it, or one was duplicated. The second to change it then gets a new one.
+ * @param {Written} written @param {Omit<Written, 'name'>} before what this tab has changed @returns {boolean} whether the browser keeps it */
+export function keepDraft(written, before) {
   let id = inTab.read(MINE);
-  if (!id) begin((id = crypto.getRandomValues(new Uint32Array(1))[0].toString(36)));
+  const {source, scenario = ''} = inBrowser.readJson(KEY + id) ?? before;
+  if (!id || source !== before.source || scenario !== before.scenario) begin((id = newId()));
+  return storeDraft(written, id);
+}
+
+/** @param {Written} written @returns {boolean} whether the browser keeps it */
+export function storeDraft({name, source, scenario}, id = newId()) {
   const draft = {name, source, scenario, id, at: Date.now()};
   if (!inBrowser.write(KEY + id, draft)) return false;
   known = [draft, ...drafts().filter(other => other.id !== id)];
