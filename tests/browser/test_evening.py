@@ -211,7 +211,7 @@ def test_homework_from_another_device_and_the_class_afterwards(open_page: OpenPa
     expect(lead.locator(".pl-when > span")).to_have_text(["at 0 min", "at 9 min", "at 11 min"])
     expect(lead.locator(".pl-home")).to_contain_text("lessons become homework")
     lead.get_by_role("button", name="Teach it now").click()
-    lead.get_by_role("button", name="Go on").click()
+    lead.locator(".k-top").wait_for()
     held = Held(open_page, served, lead)
     ada = held.phone("Ada")
     play_step(held)

@@ -243,7 +243,7 @@ def test_a_class_opens_on_what_its_teacher_sees(open_page: OpenPage, served: Ser
     page.get_by_role("button", name="Start over").click()
     expect(page.locator(".node.crashed")).to_have_count(0)
     from_menu(page, "Open a class")
-    page.wait_for_selector(".lead-page.ready")
+    page.get_by_role("button", name="Begin").click()
     expect(page.locator(".stage-box")).to_have_attribute("data-service", "3pc")
     expect(page.locator('.node[data-node="n1"]:not(.crashed)')).to_be_visible()
     assert served.hub.rooms[room.id].audience.class_driver is None
@@ -257,7 +257,7 @@ def test_a_class_is_ended_without_scrolling_and_leads_back(
     room = room_at(served, 600)
     page = open_quiet(open_page, room, size=size)
     from_menu(page, "Open a class")
-    expect(page.get_by_role("heading", name="Your class is open")).to_be_visible()
+    expect(page.get_by_role("button", name="Begin")).to_be_visible()
     expect(page.get_by_role("button", name="End the class")).to_be_in_viewport(ratio=1)
     for name in ("End the class", "Yes"):
         page.get_by_role("button", name=name, exact=True).click()
@@ -275,7 +275,7 @@ def test_a_room_that_a_class_has_paused_leads_back_to_it_and_can_be_played(
     room = room_at(served, 600)
     page = open_quiet(open_page, room)
     from_menu(page, "Open a class")
-    page.wait_for_selector(".lead-page.ready")
+    page.get_by_role("button", name="Begin").click()
     expect(page.locator(".invitation").first).to_be_visible()
     lead = page.url.partition("?")[0]
     page.goto(served.address + room.viewer)
@@ -476,6 +476,7 @@ def test_a_story_has_no_hint_beside_it(open_page: OpenPage, served: Served) -> N
 def test_a_teacher_on_a_phone_has_a_figure_that_can_be_tapped(open_page: OpenPage, served: Served) -> None:
     page = open_quiet(open_page, room_at(served, 600), size=PHONE)
     from_menu(page, "Open a class")
+    page.get_by_role("button", name="Begin").click()
     expect(page.locator(".lead-page.informed .invitation").first).to_be_in_viewport(ratio=1)
     page.wait_for_function("() => document.querySelector('.node .body').getBoundingClientRect().width >= 32")
 
