@@ -99,7 +99,8 @@ class Branch:
             return None
         teller = self.watchers.get(story.teller)
         has_left = teller is None and not (story.holds and story.until is not None)
-        has_lost_controls = teller is not None and not (teller.drives or self.private)
+        needs_controls = not (self.private or story.is_class or story.by_student)  # a class's lead goes on
+        has_lost_controls = teller is not None and needs_controls and not teller.drives
         is_over = story.holds and story.has_expired(wall_seconds, self.watchers.values())
         if has_left or has_lost_controls or is_over:
             self.tell(None)

@@ -239,7 +239,8 @@ class Room:
                 viewer.picture = request.picture
                 return {}
             case _:
-                self._must_drive(viewer)
+                if not self.telling.is_pacing_class(viewer, request):
+                    self._must_drive(viewer)
                 return self._answer_driver(viewer, request)
 
     def _answer_driver(self, viewer: Viewer, request: wire.DriverRequest) -> dict[str, Any]:

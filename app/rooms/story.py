@@ -65,6 +65,8 @@ class Story:
     departure: Departure | None = None
     awaited_seconds: float = 0.0
     """The wall time for which other viewers have waited since the driver's last message."""
+    by_student: bool = False
+    """Whether a student has begun it for a class, so that the lead's page should take it over."""
 
     @property
     def holds(self) -> bool:
@@ -102,6 +104,8 @@ class Story:
     def describe(self) -> dict[str, Any]:
         story = {"teller": self.teller, "steps": self.steps, "count": self.count, "holds": self.holds}
         optional = {"until": self.until, "position": self.position, "origin": self.origin}
+        if self.by_student:
+            story["byStudent"] = True
         return story | {name: value for name, value in optional.items() if value is not None}
 
 

@@ -20,12 +20,19 @@ MOST_STORY_BYTES = 65_536
 
 
 class Telling:
-    """Every method is for a viewer who drives the branch that it sees."""
+    """Every method is for a viewer who drives the branch that it sees, or who leads its class."""
 
     def __init__(self, record: Record, clock: Clock, audience: Audience) -> None:
         self._record = record
         self._clock = clock
         self._audience = audience
+
+    def is_pacing_class(self, viewer: Viewer, request: wire.Request) -> bool:
+        """Return whether a class's lead tells a story or starts the clock, which a lead may also do while a
+        student drives. Neither changes what happens in the run."""
+        plays = isinstance(request, wire.Transport) and request.action == "play"
+        is_pacing = plays or isinstance(request, wire.Ahead | wire.Tell)
+        return is_pacing and self._leads_class(viewer) and viewer.host is None
 
     def reach(self, viewer: Viewer, seen: wire.At) -> None:
         """Advance to the moment on a viewer's screen, if the branch follows that viewer's story."""
@@ -83,7 +90,7 @@ class Telling:
             return None
         return Story(
             viewer.id, request.steps, request.count, request.seconds, request.until, request.position,
-            request.origin, self._leads_class(viewer),
+            request.origin, self._leads_class(viewer), by_student=self._is_driving_student(viewer),
         )  # fmt: skip
 
     def _follow(self, branch: Branch, time: int) -> None:
@@ -99,6 +106,9 @@ class Telling:
     def _leads_class(self, viewer: Viewer) -> bool:
         return viewer.seat == "lead" and self._audience.class_driver is not None
 
+    def _is_driving_student(self, viewer: Viewer) -> bool:
+        return viewer.seat != "lead" and viewer.seat == self._audience.class_driver and viewer.private is None
+
     def _branch_of(self, viewer: Viewer) -> Branch:
         branch = self._audience.branch_shown_to(viewer)
         if not self._may_look_ahead(viewer, branch):
@@ -107,10 +117,11 @@ class Telling:
 
     def _may_look_ahead(self, viewer: Viewer, branch: Branch) -> bool:
         """Real clients and a student's program are not in the copy, and the future could answer the question
-        that a class is asked. In a private branch, a student could play that future anyway."""
+        that a class is asked. A student who drives, or is in a private branch, could play it anyway."""
         has_clients = branch is self._record.tree.current and self._clock.has_clients
         is_student = viewer.seat not in ("", "lead") and not branch.private
-        return branch.cluster.is_cheap_to_copy and not has_clients and not is_student
+        may_know = not is_student or self._is_driving_student(viewer)
+        return branch.cluster.is_cheap_to_copy and not has_clients and may_know
 
 
 def _is_held_by(branch: Branch, viewer_id: str) -> bool:

@@ -20,7 +20,7 @@ def test_a_lesson_is_led_step_by_step_in_two_languages(open_page: OpenPage, serv
     assert not barriers(lead)
     lead.locator("#choose summary").click()
     lead.get_by_role("button", name="Raft: electing a leader").click()
-    lead.get_by_role("button", name="Go on").click()
+    lead.locator(".k-top").wait_for()
     session = served.classes.get(lead.url.split("/")[4])
     ming = open_page(f"/join?id={session.id}", PHONE, ready=False, locale="zh-CN")
     assert not barriers(ming)

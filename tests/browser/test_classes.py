@@ -22,9 +22,9 @@ def opened_by_hand(open_page: OpenPage, room: Room) -> Held:
     """Its driver does it with one click."""
     lead = open_page(room.driver, motion="reduce")
     lead.get_by_role("button", name="Open a class").click()
-    lead.get_by_role("heading", name="Your class is open").wait_for()
+    lead.get_by_role("heading", name="Your private link").wait_for()
     assert "#lead=" in lead.get_by_label("Copy the link").input_value()
-    lead.get_by_role("button", name="Go on").click()
+    lead.get_by_role("button", name="Hide it").click()
     assert "lead=" not in lead.url, "the token has left the address"
     return Held(open_page, room.served, lead)
 

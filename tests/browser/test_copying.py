@@ -57,8 +57,8 @@ def test_the_private_link_of_a_class(served: Served, make_room: MakeRoom, open_p
     page = open_page(f"{made['url']}/lead#lead={made['token']}", ready=False, script=PLAIN_HTTP)
     link = page.locator(".k-link input").input_value()
     for said, copied in WAYS:
-        page.locator(".k-link button.primary").click()
-        expect(page.locator(".k-link button.primary")).to_contain_text(said)
+        page.locator(".k-link .k-copy").click()
+        expect(page.locator(".k-link .k-copy")).to_contain_text(said)
         assert copied(page) == link
         page.evaluate(REFUSE)
 

@@ -53,7 +53,7 @@ def test_a_short_plan_from_its_editor_to_the_last_part(open_page: OpenPage, serv
     expect(lead.get_by_text("Saved.", exact=True)).to_be_visible()
     check_looks(lead, (PHONE, "dark"), (WIDE, ""))
     lead.get_by_role("button", name="Teach it now").click()
-    lead.get_by_role("button", name="Go on").click()
+    lead.locator(".k-top").wait_for()
     id = lead.url.split("/")[4]
     wall = open_page(f"/class/{id}/projector", PROJECTOR)
     ada = open_page(f"/join?id={id}", PHONE)

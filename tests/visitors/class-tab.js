@@ -1,4 +1,4 @@
-/** A class's desk or wall with both of its sockets, and without its elements. class_tabs.py runs it, one line for each frame. */
+/** A class's desk, wall or phone with both of its sockets, and without its elements. class_tabs.py runs it, one line for each frame. */
 
 import {createInterface} from 'node:readline';
 import {Surroundings, openTab} from './surroundings.js';
@@ -24,7 +24,7 @@ class Page {
   /** As in main.js, the class comes after the room's first picture. */
   constructor(ctx, around, seat, modules) {
     Object.assign(this, {ctx, around, seat, notices: []});
-    Object.assign(ctx.story, {speed: 'wait', led: true, policy: classPolicy(ctx, seat, () => true)});
+    Object.assign(ctx.story, {speed: seat === 'student' ? 'read' : 'wait', led: true, policy: classPolicy(ctx, seat, () => true)});
     ctx.playhead.wantsPace = false;
     ctx.store.fetchJson = url => around.fetch(url);
     Object.assign(this, mountParts(ctx, '', words => this.notices.push(words)));

@@ -108,6 +108,7 @@ class ClassTab:
     def __init__(self, world, name, seat, browser):
         self.world, self.name, self._browser = world, name, browser
         self.link = ClassLink(world.server, seat, world.rng.choice((0, 0.15, 0.4)), world.rng)
+        self.role = seat if seat in ("lead", "projector") else "student"
         self.sight, self.label, self.time = None, "", 0
         self.reload()
 
@@ -116,7 +117,7 @@ class ClassTab:
         self.world.note(f"{self.name} loads")
         self.link.unload()
         page = {"services": describe_services(config), "config": {"speed": config.speed}, "lesson": lesson}
-        self.draw(load=page | {"show": config.services[0], "seat": self.link.seat})
+        self.draw(load=page | {"show": config.services[0], "seat": self.role})
 
     def lose_connection(self):
         self.world.note(f"{self.name} loses its connection")
@@ -152,6 +153,11 @@ class ClassWorld:
             ClassTab(self, *it, browser) for it, browser in zip(seats.items(), browsers, strict=True)
         ]
         self.desk, self.tablet, self.wall = self.tabs
+
+    def add_phone(self, browser):
+        seat = self.server.session.take_seat("Ada", "en", "")
+        self.tabs.append(ClassTab(self, "phone", seat, browser))
+        return self.tabs[-1]
 
     def restart(self):
         self.note("the server restarts")

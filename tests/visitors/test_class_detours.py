@@ -5,6 +5,7 @@ from contextlib import ExitStack
 
 import pytest
 
+from app.teach.classes.events import LEAD, HandOver
 from tests.sweeping import sampled
 from tests.visitors.class_tabs import ClassWorld
 from tests.visitors.visitors import browsing
@@ -34,6 +35,9 @@ class Schedule:
     def lead(self):
         return self.rng.choice([self.world.desk, self.world.desk, self.world.tablet])
 
+    def driver(self):
+        return self.lead()
+
     def begin_detour(self):
         world, server = self.world, self.world.server
         screen = self.rng.choice(
@@ -42,7 +46,7 @@ class Schedule:
         world.note(f"jump to {screen.id}")
         server.run(server.conductor.press("jump", server.session.state.turn, screen.id))
         self.origin, _ = self.settle()
-        self.lead().do("node.click", self.rng.choice(server.session.state.nodes))
+        self.driver().do("node.click", self.rng.choice(server.session.state.nodes))
         world.require(self.settle()[0].is_detour, "a click begins no detour")
 
     def settle(self):
@@ -71,6 +75,25 @@ class Schedule:
             self.world.require(self.press() == before, f"Back and Next do not return to {before}")
 
 
+class StudentSchedule(Schedule):
+    """A student begins each detour, and the teacher's presses tell it."""
+
+    def __init__(self, world, browser):
+        super().__init__(world)
+        self.phone = world.add_phone(browser)
+
+    def driver(self):
+        self.world.note("the student drives")
+        self.world.server.session.say(LEAD, HandOver(self.phone.link.seat))
+        self.settle()
+        return self.phone
+
+    def begin_detour(self):
+        super().begin_detour()
+        self.world.require(self.world.wall.sight.beat, "the wall has no sentence")
+        self.world.require(self.world.server.room.tree.current.story.is_class, "no desk leads the story")
+
+
 @pytest.mark.ci
 @pytest.mark.parametrize("seed", sampled(range(3), [0]))
 @pytest.mark.parametrize("lesson", sampled(LESSONS, LESSONS[:1]))
@@ -78,3 +101,12 @@ def test_the_laws_of_a_lecture_hold_in_detours(lesson, seed):
     with ExitStack() as stack, asyncio.Runner() as runner:
         browsers = [stack.enter_context(browsing("class-tab.js")) for _ in range(3)]
         Schedule(ClassWorld(lesson, seed, runner, browsers)).run()
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize("seed", sampled(range(2), [0]))
+@pytest.mark.parametrize("lesson", sampled(LESSONS, LESSONS[:1]))
+def test_they_hold_when_a_student_drives(lesson, seed):
+    with ExitStack() as stack, asyncio.Runner() as runner:
+        phone, *browsers = [stack.enter_context(browsing("class-tab.js")) for _ in range(4)]
+        StudentSchedule(ClassWorld(lesson, seed, runner, browsers), phone).run()

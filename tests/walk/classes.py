@@ -51,7 +51,7 @@ class ClassWalk:
         lead = self._enter("lead", self.lang, wide, "/plans")
         self._look("plans")
         lead.locator(f"[aria-labelledby='plan-{self.name}'] [data-do=teach]:enabled").click()
-        lead.locator(".k-link .button").last.click()
+        lead.locator(".k-top").wait_for()
         id = lead.url.split("/")[4]
         self.session: Session = self.people.served.classes.get(id)
         self._enter("wall", self.lang, wide[::-1], f"/class/{id}/projector")

@@ -17,6 +17,7 @@ from app.teach.classes.keeping import ClassSummary
 from app.teach.classes.plan import Plan, VoicesPart, read_plan
 from app.teach.classes.reduce import check_name_is_free
 from app.teach.classes.registry import lead_cookie, seat_cookie
+from app.teach.classes.rooms import copy_of, fresh_cluster, is_needed_by_others
 from app.teach.courses.seats import begin_in_course
 from app.teach.courses.teachers import OWN_PLAN, add_item, class_ids_of
 from app.teach.courses.week_plans import plan_named
@@ -71,6 +72,10 @@ class NewClass(Strict):
         str,
         Field(max_length=20, description="A class of this lead's. What it has left comes before the plan."),
     ] = ""
+    fresh: Annotated[bool, Field(description="The class gets a new cluster like the live room's.")] = False
+    may_copy: Annotated[
+        bool, Field(description="The class gets a copy of `room` if that has a class, or is the live room.")
+    ] = False
 
 
 class LedClass(Strict):
@@ -138,11 +143,17 @@ async def _continued(request: Request, id: str, plan: Plan | None) -> Plan:
     return read_plan(msgspec.to_builtins(msgspec.structs.replace(plan, parts=parts)))
 
 
-def _copy_of(hub: Hub, room: Room, name: str) -> Room:
-    """Make a room that goes on from a branch. Whoever knows the name of a private branch is its owner."""
-    branch = room.tree.visible(name, name)
-    line = branch.timeline
-    return hub.add(room.record.title, line.fork(line.head, line.time), playing=branch.playing)
+async def _room_of(request: Request, hub: Hub, new: NewClass, token: str) -> Room:
+    """Return the room for a class without a lesson or a plan. Raises Refused."""
+    if new.fresh:
+        return fresh_cluster(hub)
+    room = await hub.find(new.room)
+    trusted = room.id == LIVE and hub.settings.live_loopback_drives and from_this_machine(request)
+    if not trusted and not hub.may_drive(room, token, address(request)):
+        raise Refused("class-driver")
+    if new.branch or (new.may_copy and is_needed_by_others(room)):
+        return copy_of(hub, room, new.branch or room.tree.current.id)
+    return room
 
 
 @router.post("/classes", status_code=201, response_model=MadeClass, dependencies=[Depends(unique_keys)])
@@ -154,8 +165,9 @@ async def open_class(
     response: Response,
     authorization: Annotated[str, Header(max_length=300)] = "",
 ) -> MadeClass | Response:
-    """Open a class on a `room`, with `Authorization: Bearer TOKEN` of that room, or on a `lesson` or a
-    `plan`, which anybody may do. The answer also sets the lead's cookie, see docs/reference/classes.md."""
+    """Open a class on a `room`, with `Authorization: Bearer TOKEN` of that room, or on a `lesson`, a `plan`
+    or a `fresh` cluster, which anybody may do. The answer also sets the lead's cookie, see
+    docs/reference/classes.md."""
     hub.check_new_room(address(request), "classes")
     teacher = await known_teacher(request)
     course = await staffed_course(request, new.course) if new.course else None
@@ -175,11 +187,8 @@ async def open_class(
         room = await lesson_rooms.room_of(hub, request.app.state.lessons, new.lesson)
         session, token = classes.open(room, new.lesson)
     else:
-        room = await hub.find(new.room)
-        trusted = room.id == LIVE and hub.settings.live_loopback_drives and from_this_machine(request)
-        if not trusted and not hub.may_drive(room, authorization.partition(" ")[2].strip(), address(request)):
-            raise Refused("class-driver")
-        session, token = classes.open(_copy_of(hub, room, new.branch) if new.branch else room)
+        room = await _room_of(request, hub, new, authorization.partition(" ")[2].strip())
+        session, token = classes.open(room)
     if course:
         begin_in_course(classes, session, course)
         if week:

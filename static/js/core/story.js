@@ -20,7 +20,7 @@ export const BEGINNING_US = 400_000;
  * @property {() => boolean} waitsAtStart whether the story of an action waits for a key at its first sentence
  * @property {() => boolean} waitsAtEnd whether it also waits at its last one, and keeps the room's clock
  * @property {() => boolean} mayGoOn whether this page's story may show a later sentence now
- * @property {() => boolean} mayLead whether a driver on this page may lead the room's story
+ * @property {(mayDrive: boolean) => boolean} mayLead whether this page may lead the room's story
  * @property {() => boolean} expectsPauses whether the viewer needs no notice when another driver pauses for long
  */
 
@@ -29,7 +29,7 @@ export const USUAL_POLICY = {
   waitsAtStart: () => false,
   waitsAtEnd: () => false,
   mayGoOn: () => true,
-  mayLead: () => true,
+  mayLead: mayDrive => mayDrive,
   expectsPauses: () => false,
 };
 

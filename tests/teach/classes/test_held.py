@@ -31,6 +31,23 @@ def test_whoever_drives_a_room_opens_a_class_on_it(served: Served) -> None:
     assert stranger.post("classes", 422, room=room["id"])["code"] == "class-exists"
 
 
+def test_classes_on_the_live_cluster_leave_the_live_room_to_others() -> None:
+    with serving(live=True, live_loopback_drives=True) as served:
+        teacher, live = Browser(served), served.hub.get("live")
+
+        def room_of(**asked: Any) -> Any:
+            return served.classes.get(teacher.post("classes", **asked)["id"]).room
+
+        fresh, copy = room_of(fresh=True), room_of(room="live", may_copy=True)
+        assert live.audience.class_driver is None
+        assert fresh.config.services == copy.config.services == live.config.services
+        coming = served.inside(lambda: fresh.tree.current.timeline.advance(3_000_000))
+        assert not [it for it in coming if it.kind in ("command", "request")], "it waits for the class"
+        assert room_of(room="live") is live
+        assert room_of(room="live", may_copy=True) is not live
+        assert teacher.post("classes", 403, room=copy.id, may_copy=True)["code"] == "class-driver"
+
+
 def test_cookies_are_for_the_server_alone(a_class: MakeClass, served: Served) -> None:
     held = a_class()
     answer = Browser(served).http.post("/api/join", json={"code": held.code})
@@ -221,7 +238,12 @@ def test_one_seat_drives_the_room_and_nobody_else(a_class: MakeClass) -> None:
             pass
         assert phone.ask("command", text="restart n1")["type"] == "ok"
         assert desk.ask("command", text="crash n2")["code"] == "not-driver"
+        assert desk.ask("transport", action="step")["code"] == "not-driver"
+        assert desk.ask("transport", action="play")["type"] == "ok", "the lead still sets the pace"
+        ahead = {"services": ["raft"], "span": 1000}
+        assert [it.ask("ahead", **ahead)["type"] for it in (desk, phone, owner)] == ["ok", "ok", "refused"]
         lead.does("take-back")
+        assert phone.ask("ahead", **ahead)["code"] == "not-driver"
         assert phone.ask("command", text="crash n2")["code"] == "not-driver"
         assert desk.ask("command", text="crash n2")["type"] == "ok"
         lead.does("end")

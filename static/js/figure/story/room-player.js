@@ -366,7 +366,7 @@ export class RoomPlayer extends StagePlayer {
 
   /** Whether this page may lead the room's story. */
   get mayLead() {
-    return this.ctx.playhead.mayDrive && this.policy.mayLead();
+    return this.policy.mayLead(this.ctx.playhead.mayDrive);
   }
 
   get mayGoOn() {

@@ -35,7 +35,7 @@ export function command(ctx, text) {
 const EXPERIMENTS = /^(?:(?:crash|restart|pause|resume|erase) \S+$|(?:partition|heal|cut|mend|request|timeout)\b)/;
 
 /** Whether commands leave a run that a class or a lesson has prepared, and are no attempt at a challenge. @param {Ctx} ctx */
-export const isDetour = ctx => leadsClass() || isTryIt(ctx);
+export const isDetour = ctx => actsForClass(ctx) || isTryIt(ctx);
 
 /** Whether this room was opened with a lesson's *Try it*. @param {Ctx} ctx */
 export const isTryIt = ({story, showing}) => Boolean(story && showing.ofLesson && !story.waits);
@@ -139,7 +139,7 @@ async function send(ctx, text, more, isFirst = true) {
     playhead.cutTo(done.seq);
     const hasStory = more.hold && !ctx.story?.events && (playhead.playing || ctx.story?.hasMoves);
     ctx.commentary?.tellCommand(done.seq, Boolean(hasStory));
-    if (at && hasExperiments(ctx) && !leadsClass()) tellOfBranch(ctx, at.branch).catch(() => {}); // the command counts without it
+    if (at && hasExperiments(ctx) && !actsForClass(ctx)) tellOfBranch(ctx, at.branch).catch(() => {}); // the command counts without it
     const client = text.split(' ')[1];
     if (done.answered === 0) ctx.actions.notice(ctx.i18n.t('actions.no-answer', {client}));
     else if (!(more.hold && playhead.playing) && ctx.store.event(done.seq)?.why.some(([rule]) => rule === 'queued'))
@@ -150,8 +150,11 @@ async function send(ctx, text, more, isFirst = true) {
   }
 }
 
-/** A class has its own way back from a detour. */
-const leadsClass = () => document.body.dataset.seat === 'lead';
+/** Whether this is a class's lead, or the student who drives for it. A class has its own way back from a detour. @param {Ctx} ctx */
+function actsForClass({store}) {
+  const {seat} = document.body.dataset;
+  return seat === 'lead' || (seat === 'student' && Boolean(store.people.inClass) && !store.isPrivate);
+}
 
 /** Sends a request that leaves the room's branch. If that would end the sessions of real clients, the driver is asked first.
  * @template T @param {Ctx} ctx @param {(options: {careful?: boolean}) => Promise<T>} request */

@@ -1,6 +1,6 @@
 /** A class, one click away: the room's driver opens it on what they see, and leads it from here on. */
 
-import {fetchJson} from '../../core/api.js';
+import {postJson} from '../../core/api.js';
 
 /** @param {import('../../types.js').Ctx} ctx */
 export async function openClass(ctx) {
@@ -8,10 +8,12 @@ export async function openClass(ctx) {
   const {page, showing, store} = ctx;
   /** @type {Record<string, string>} */
   const headers = page.token ? {Authorization: `Bearer ${page.token}`} : {};
-  const {url, token} = await fetchJson(
-    '/api/classes',
-    {method: 'POST', body: JSON.stringify({room: store.room.id, branch: store.isPrivate ? store.branch : ''})},
-    headers,
+  const seen = {room: store.room.id, branch: store.isPrivate ? store.branch : '', may_copy: true};
+  // While the live room has a class, a page cannot know whether its visitor would drive there.
+  const {url, token} = await postJson('/api/classes', seen, headers).catch(error =>
+    error.code === 'class-driver' && seen.room === 'live'
+      ? postJson('/api/classes', {fresh: true})
+      : Promise.reject(error),
   );
   location.href = `${url}/lead?show=${showing.names.join()}${showing.picture && `&picture=${showing.picture}`}&from=${store.room.id}#lead=${encodeURIComponent(token)}`;
 }

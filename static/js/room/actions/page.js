@@ -109,13 +109,17 @@ const details = {
   enabled: (/** @type {Ctx} */ ctx) => (ctx.layers.hasSwitch ? /** @type {true} */ (true) : 'actions.why.unknown'),
 };
 
-/** The room becomes a class's: its driver leads it. */
+/** While a class is held in a room, its usual drivers are viewers. They can still open a class of their own. @param {Ctx} ctx */
+const mayTeach = ({page, store}) =>
+  store.you.role === 'driver' || (store.people.inClass && (page.token || store.room.id === 'live'));
+
+/** The room, or a copy of it, becomes a class's: its driver leads it. */
 const teach = {
   id: 'page.class',
   label: 'actions.class',
   group: 'page',
   enabled: (/** @type {Ctx} */ ctx) =>
-    ctx.store.you.role === 'driver' && !document.body.dataset.seat && !isHere(ctx.store.room.id)
+    mayTeach(ctx) && !document.body.dataset.seat && !isHere(ctx.store.room.id)
       ? /** @type {true} */ (true)
       : 'actions.why.class',
   run: async (/** @type {Ctx} */ ctx) => (await import('./open-class.js').catch(failAsOffline)).openClass(ctx),

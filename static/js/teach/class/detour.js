@@ -19,7 +19,7 @@ export function followCommands(desk) {
   connection.watchCommand = text => {
     const origin = model.guides && !store.isPrivate && !text.startsWith('set ') ? originOf(desk) : null;
     return () => {
-      if (origin && model.question?.predicts) desk.say('dismiss'); // it was about the story before
+      if (origin && !model.drives && model.question?.predicts) desk.say('dismiss'); // it was about the story before
       if (origin) showEffect(desk, origin);
       else if (desk.follower?.isAlone) startClock();
     };
@@ -52,15 +52,18 @@ export function awaitDetourStories({ctx, model}) {
   }, ctx.signal);
 }
 
-/** A lesson, a question or a slide has stopped the run, so it is started. A pause that the driver has chosen stays.
+/** A lesson, a question or a slide has stopped the run, so it is started. A pause that the lead has chosen stays
+ * for the lead's own commands. A student's command waits only for a poll's reveal.
  * @param {Desk} desk @param {ReturnType<typeof originOf>} origin */
 function showEffect(desk, origin) {
   const {playhead} = desk.ctx;
-  const {detour} = desk.model.everybody;
+  const {drives, everybody, question} = desk.model;
+  const {detour} = everybody;
   if (!playhead.following) playhead.follow();
-  if (!desk.hasDetours) return;
-  if (!detour) beginDetour(desk, origin);
-  if (!detour || detour.seq === origin.seq) playhead.play();
+  if (desk.hasDetours && !detour) beginDetour(desk, origin);
+  const isFirstOfDetour = desk.hasDetours && (!detour || detour.seq === origin.seq);
+  const isPolling = question && question.phase !== 'revealed';
+  if (isFirstOfDetour || (drives && !isPolling)) playhead.play();
 }
 
 /** The story can come before the answer. A press in between must not go to the screen, which would end the detour.

@@ -1,14 +1,42 @@
-/** How students join, on the lead's page: a card until the class begins, and one line after that. */
+/** How students join, on the lead's page: the lobby until the class begins, and one line after that. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {BASE, addressForOthers} from '../../core/base.js';
 import {announce} from '../../core/announcer.js';
 import {COPY_KEYS, copy} from '../../core/clipboard.js';
 import {nameOf} from './model.js';
+import {storyboardButton} from './preview.js';
 import {heldNames} from './moderation.js';
 import {isLocal, isPrivate, letPhonesIn} from './waysin.js';
 
 /** @typedef {import('./lead.js').LeadView} LeadView */
+/** @import {Desk} from './desk.js' */
+
+const MAX_NAMES = 40;
+
+/** All that the quiet desk has before the class begins. The private link is folded, because this screen may be on the wall.
+ * @param {LeadView} view */
+export function deskLobby(view) {
+  const {desk, link} = view;
+  const {i18n} = desk.ctx;
+  const {t} = i18n;
+  const {code, here, title} = desk.model.everybody;
+  const privateLink = link.template();
+  return html`<section class="card k-card k-top k-desk-lobby" aria-labelledby="k-lobby"><h2 id="k-lobby">${title[i18n.lang()] || Object.values(title)[0]}</h2>
+      <p>${t('class.at')} <b>${desk.join}</b></p><p class="k-code" translate="no">${code}</p>${localNote(desk)}
+      <div class="k-row">${wayInButtons(view)}</div>${view.clicker()}
+      <p class="k-people"><b>${t('class.here', {count: here})}</b></p>${arrivals(desk)}${heldNames(view)}</section>
+    <details class="k-lobby-more"><summary>${t('class.lobby.more')}</summary>${joinLink(view)}
+      <p class="k-row">${storyboardButton(view)}${view.button('class.frame', () => view.share())}${privateLink === nothing ? view.button('class.link.new', () => link.renew()) : nothing}</p>
+      ${privateLink}</details>`;
+}
+
+/** The latest to join come first. @param {Desk} desk */
+function arrivals({model}) {
+  const present = model.lead.roster.filter(it => it.here && !it.hidden).sort((a, b) => b.number - a.number);
+  const more = present.length - MAX_NAMES;
+  return html`<ul class="k-names" role="list">${present.slice(0, MAX_NAMES).map(it => html`<li>${it.name}</li>`)}${more > 0 ? html`<li>+${more}</li>` : nothing}</ul>`;
+}
 
 /** @param {LeadView} view */
 export function joining(view) {
@@ -26,13 +54,19 @@ export function joining(view) {
 
 /** @param {LeadView} view */
 function waysIn(view) {
+  return html`${localNote(view.desk)}
+    <div class="k-row">${wayInButtons(view)}${view.button('class.frame', () => view.share(), 'quiet')}</div>${joinLink(view)}`;
+}
+
+/** @param {Desk} desk */
+const localNote = ({ctx, join}) =>
+  isLocal(join) ? html`<p class="k-note">${ctx.i18n.t('class.at.local')}</p>` : nothing;
+
+/** @param {LeadView} view */
+function wayInButtons(view) {
   const {desk} = view;
-  const {t} = desk.ctx.i18n;
-  const local = isLocal(desk.join);
-  return html`${local ? html`<p class="k-note">${t('class.at.local')}</p>` : nothing}
-    <div class="k-row">${local ? view.button('class.network', () => letPhonesIn(desk, join => showNewAddress(view, join))) : nothing}
-      <a class="button" href=${`${BASE}/class/${desk.id}/projector`} target="_blank" rel="noopener">${t('class.projector')}</a>
-      ${view.button('class.frame', () => view.share(), 'quiet')}</div>${joinLink(view)}`;
+  return html`${isLocal(desk.join) ? view.button('class.network', () => letPhonesIn(desk, join => showNewAddress(view, join))) : nothing}
+    <a class="button" href=${`${BASE}/class/${desk.id}/projector`} target="_blank" rel="noopener">${desk.ctx.i18n.t('class.projector')}</a>`;
 }
 
 /** @param {LeadView} view @param {string} join */
@@ -66,6 +100,6 @@ export function strays(view) {
   const {i18n} = desk.ctx;
   const {driver, following, here} = desk.model.everybody;
   if (!driver && following === here) return nothing;
-  return html`<div class="k-row">${driver ? html`<span>${i18n.t('class.driver.other', {name: nameOf(driver, i18n)})}</span>${view.button('class.roster.take', () => desk.say('take-back'), 'primary')}` : nothing}
+  return html`<div class="k-row">${driver ? html`<span class="k-driver">${i18n.t('class.driver.other', {name: nameOf(driver, i18n)})}</span>${view.button('class.roster.take', () => desk.say('take-back'))}` : nothing}
     ${following < here ? view.button('class.back', () => desk.say('back')) : nothing}</div>`;
 }

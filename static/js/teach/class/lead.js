@@ -8,13 +8,15 @@ import {solutionCard, taskOf, wordElements} from './words.js';
 import {DeskClicker} from './clicker.js';
 import {inBrowser} from '../../core/keeping.js';
 import {withWaitNotice} from '../../core/loading.js';
+import {setupOf} from '../../learn/lesson/setup.js';
 import {playerOf} from '../../room/actions/common.js';
 import {PrivateLink} from './link.js';
 import {grid} from './grid.js';
 import {onTheirWay} from './flying.js';
 import {freeAnswers} from './freeanswers.js';
 import {badge, hands} from './hands.js';
-import {joining, strays} from './joining.js';
+import {deskLobby, joining, strays} from './joining.js';
+import {adoptStudentsStories, letRun, pausedNote} from './pacing.js';
 import {planCard} from './leadagenda.js';
 import {leadLines} from './leadspeech.js';
 import {moderationButton} from './moderation.js';
@@ -86,7 +88,12 @@ export class LeadView {
     const {ctx} = desk;
     inBrowser.write(`quorumscope.class.${ctx.store.room.id}`, desk.id); // the room's own page leads back here
     this.predicting = new Predicting(desk);
-    playerOf(ctx).catch(() => {}); // it resumes a story that this tab has led
+    if (desk.isLecture) ctx.i18n.more('detour').catch(() => {}); // offline: the desk does without that line
+    // The player also resumes a story that this tab has led.
+    playerOf(ctx).then(
+      player => adoptStudentsStories(desk, player),
+      () => {},
+    );
     ctx.playhead.addView({
       draw: (_, {speech, all, hand, transport}) => (speech || all || hand || transport) && desk.draw(),
     });
@@ -97,6 +104,9 @@ export class LeadView {
     if (!e) return nothing;
     const showsGrid = this.grid ?? (e.ended && this.desk.model.lead.roster.length > 0 && isWide());
     document.body.classList.toggle('quiet-desk', this.isQuiet);
+    const isOnlyLobby = e.waits && !e.ended && !e.detour && !this.desk.ctx.layers.hasDetails;
+    document.body.classList.toggle('only-lobby', isOnlyLobby);
+    if (isOnlyLobby) return html`${waysOut(this)}${deskLobby(this)}${hands(this)}`;
     return html`${badge(this)}${this.detail(() => waysOut(this))}${e.ended ? this.afterClass() : this.duringClass(e)}
       ${this.isQuiet ? this.quietWaysOut() : nothing}${this.detail(() => downloads(this))}${showsGrid ? grid(this) : nothing}`;
   }
@@ -148,7 +158,14 @@ export class LeadView {
     if (press === 'class.story.coming') return () => false;
     if (press === 'class.predict.ask') return () => predicting.offered && predicting.ask(predicting.offered);
     if (press === 'class.predict.show') return () => predicting.demonstrate(predicting.demonstration);
-    return () => this.desk.ctx.actions.run(press);
+    return () => this.moveStory(press);
+  }
+
+  /** @param {'story.go'|'story.back'} action it starts the clock only for a driver */
+  async moveStory(action) {
+    const done = await this.desk.ctx.actions.run(action);
+    if (!this.desk.model.guides) await letRun(this.desk);
+    return done;
   }
 
   /** The key of the text that says what Next does, or '' if nothing follows. */
@@ -175,16 +192,15 @@ export class LeadView {
   /** The current step comes first, and how to join only while people do. @param {Says['class']} e */
   duringClass(e) {
     const {desk} = this;
-    const isLinkFirst = e.waits || this.link.qr;
     this.scrollToCurrentStep();
     const last =
       e.warning === 'class.plan.last'
         ? html`<p class="k-line" data-announce>${desk.ctx.i18n.t('class.plan.last')}</p>`
         : nothing;
-    return html`${last}${isLinkFirst ? this.link.template() : nothing}${this.clicker()}${e.waits ? nothing : preview(this)}${laterPicture(desk)}${this.noPrediction()}${e.question && e.question.phase !== 'revealed' ? nothing : workingNote(this)}${e.waits ? joining(this) : nothing}
+    return html`${last}${this.link.qr ? this.link.template() : nothing}${this.clicker()}${pausedNote(this)}${e.waits ? nothing : preview(this)}${laterPicture(desk)}${this.noPrediction()}${e.question && e.question.phase !== 'revealed' ? nothing : workingNote(this)}${e.waits ? joining(this) : nothing}
       ${e.detour ? this.detour() : this.lesson()}${solutionCard(this.desk)}${this.question()}${nodesVotes(desk)}
       ${this.isQuiet ? hands(this) : nothing}${planCard(this)}${strays(this)}${e.waits ? nothing : joining(this)}${this.ask()}
-      ${this.detail(() => [hands(this), isLinkFirst ? nothing : this.link.template()])}${this.roster.template()}${this.detail(() => [this.controls(e), rankedQuestions(this)])}`;
+      ${this.detail(() => [hands(this), this.link.qr ? nothing : this.link.template()])}${this.roster.template()}${this.detail(() => [this.controls(e), rankedQuestions(this)])}`;
   }
 
   afterClass() {
@@ -216,7 +232,17 @@ export class LeadView {
     const isNext = this.nextLabel === returnLabel;
     return html`<section class="card k-card k-lesson k-detour" aria-labelledby="k-detour"><div class="k-head"><h2 id="k-detour">${t('class.detour')}</h2>
       ${isNext ? nothing : this.button(returnLabel, () => this.press('return'))}</div>
-      ${this.detail(() => html`<p class="k-note">${t('class.detour.text')}</p>`)}</section>`;
+      ${this.setup()}${this.detail(() => html`<p class="k-note">${t('class.detour.text')}</p>`)}</section>`;
+  }
+
+  /** What the lesson has staged, because that can decide how a detour ends. */
+  setup() {
+    const {ctx, agenda} = this.desk;
+    const {t} = ctx.i18n;
+    const {view} = ctx.playhead.shown;
+    const phrases =
+      view && agenda.teaches && ctx.i18n.has('detour.setup') && setupOf(ctx, view, []).join(t('detour.separator'));
+    return phrases ? html`<p class="k-note k-setup">${t('detour.setup', {phrases})}</p>` : nothing;
   }
 
   /** @param {string} key @param {() => any} run @param {string} [style] @param {boolean} [off] */
@@ -263,8 +289,8 @@ export class LeadView {
   }
 
   playIfRevealed() {
-    const {ctx, model} = this.desk;
-    if (model.question?.phase === 'revealed' && !model.clip && !ctx.playhead.playing) ctx.actions.run('time.toggle');
+    const {model} = this.desk;
+    if (model.question?.phase === 'revealed' && !model.clip) letRun(this.desk);
   }
 
   /** The question as only the lead has it. @param {Question} q */
@@ -298,11 +324,11 @@ export class LeadView {
 
   /** For the lead's own question. A prediction that is dropped makes way for its story. */
   dismissButton() {
-    const {ctx, model} = this.desk;
+    const {model} = this.desk;
     const dismiss = async () => {
       const {isPredicting} = model;
       await this.press('dismiss');
-      if (isPredicting && this.predicting?.offered) ctx.actions.run('story.go');
+      if (isPredicting && this.predicting?.offered) this.moveStory('story.go');
     };
     return model.lead.lecture?.isAside && this.nextLabel !== 'class.ask.dismiss'
       ? this.button('class.ask.dismiss', dismiss)

@@ -28,7 +28,7 @@ export class Predicting {
     const {ctx, model} = this.desk;
     const before = this.shown;
     this.shown = String(ctx.showing.names);
-    if (this.shown !== before && model.question?.predicts && model.guides) this.desk.say('dismiss');
+    if (this.shown !== before && model.question?.predicts) this.desk.say('dismiss');
   }
 
   /** @param {boolean} holds */
@@ -84,7 +84,7 @@ export class Predicting {
     const {ctx, model} = this.desk;
     const open = this.prediction;
     const isAsked = model.question?.predicts || this.asked?.phase === 'revealed';
-    return open && model.guides && !ctx.store.isPrivate && !isAsked ? open : null;
+    return open && !ctx.store.isPrivate && !isAsked ? open : null;
   }
 
   /** @param {Prediction} prediction */
@@ -115,7 +115,8 @@ export class Predicting {
 
   /** The command that the next press gives, in place of a story that would not show the answer. */
   get demonstration() {
-    return (this.desk.predictionPhase === 'reason' && this.prediction?.demonstration) || '';
+    const {model, predictionPhase} = this.desk;
+    return (model.guides && predictionPhase === 'reason' && this.prediction?.demonstration) || '';
   }
 
   /** @param {string} command */
@@ -139,6 +140,6 @@ export class Predicting {
   get hasNone() {
     const {ctx, model} = this.desk;
     const isUnasked = this.origin && !this.prediction && !this.isDemonstration(this.origin);
-    return Boolean(isUnasked) && model.guides && !model.everybody.plays && !ctx.store.isPrivate;
+    return Boolean(isUnasked) && !model.everybody.plays && !ctx.store.isPrivate;
   }
 }

@@ -136,7 +136,7 @@ export class ProjectorView {
         <p class="k-address"><span>${t('class.at')}</span> <b>${breakAddress(this.desk.join)}</b></p>
         <p class="k-code" translate="no"><span class="hidden">${t('class.code')}</span>${e.code}</p>
         ${this.code(e)}
-        <p class="k-people">${t('class.here', {count: e.here})}${e.driver ? html`<br>${t('class.driver.other', {name: nameOf(e.driver, ctx.i18n)})}` : nothing}</p></section>`
+        <p class="k-people">${t('class.here', {count: e.here})}${e.driver ? html` · ${t('class.driver.other', {name: nameOf(e.driver, ctx.i18n)})}` : nothing}</p></section>`
       }`;
   }
 }

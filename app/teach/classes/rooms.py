@@ -1,0 +1,40 @@
+"""The rooms of classes that have no lesson or plan."""
+
+from app.resources import SCENARIOS
+from app.rooms.hub import Hub
+from app.rooms.room import Room
+from app.sim.config_parts import Step
+from app.sim.scenario import read_file
+from app.texts import LANGS, catalogue
+
+SETTLED_US = 1_500_000
+"""By this virtual time, a new live cluster has answered the requests of its script."""
+
+
+def fresh_cluster(hub: Hub) -> Room:
+    """Make a room like the live one, but without its steady load: only what the class does happens."""
+    live = read_file(SCENARIOS / "live.toml").config
+    script = [
+        Step.model_validate(
+            step.model_dump(exclude_unset=True) | {"do": [it for it in step.do if not it.startswith("load ")]}
+        )
+        for step in live.script
+    ]
+    timeline = hub.timeline(
+        live.model_copy(update={"seed": hub.settings.live_seed, "scenario": None, "script": script})
+    )
+    timeline.advance(SETTLED_US)
+    return hub.add({lang: catalogue(lang)["server.live"] for lang in LANGS}, timeline)
+
+
+def copy_of(hub: Hub, room: Room, name: str) -> Room:
+    """Make a room that goes on from a branch. Whoever knows the name of a private branch is its owner."""
+    branch = room.tree.visible(name, name)
+    line = branch.timeline
+    return hub.add(room.record.title, line.fork(line.head, line.time), playing=branch.playing)
+
+
+def is_needed_by_others(room: Room) -> bool:
+    """Return whether a new class should leave this room alone: it has a class, or it is the live room. Real
+    clients cannot move to a copy, so a class that wants to show them takes the live room itself."""
+    return room.audience.class_driver is not None or (room.permanent and not room.clock.has_clients)
