@@ -40,6 +40,8 @@ STATUS = {
     "unknown-column": 404,
     "too-many-courses": 503,
     "plan-no-part": 404,
+    "plan-conflict": 409,
+    "plan-notes-long": 409,
     "unknown-image": 404,
     "image-large": 413,
     "plan-images": 413,

@@ -14,11 +14,13 @@ from app.storage.database import Database, keep
 from app.storage.digest import digest
 from app.teach.classes.images import Images
 from app.teach.classes.plan import Plan, read_plan
+from app.teach.classes.plan_merge import Merged, Side, merge_plans
 from app.teach.classes.session import wall_milliseconds
 
 DAY = 24 * 3_600_000
 KEPT_DAYS, MOST_PLANS = 800, 20_000
 """How long a plan is kept that nobody opens, and how many there may be: beyond them the oldest goes."""
+MAX_MERGES = 20
 
 
 class Plans:
@@ -52,12 +54,15 @@ class Plans:
     async def find_by_id(self, id: str) -> dict[str, Any]:
         """Return the plan with this id, as it was stored. Whoever has only the id may know of the plan, but
         not change it. Raises Refused."""
+        plan: dict[str, Any] = json.loads(await self._text_of(id))
+        self._db.write("UPDATE plan SET used = ? WHERE id = ?", wall_milliseconds(), id)
+        return plan
+
+    async def _text_of(self, id: str) -> str:
         found = await self._db.read("SELECT plan FROM plan WHERE id = ?", id)
         if not found:
             raise Refused("unknown-plan")
-        self._db.write("UPDATE plan SET used = ? WHERE id = ?", wall_milliseconds(), id)
-        plan: dict[str, Any] = json.loads(found[0][0])
-        return plan
+        return str(found[0][0])
 
     async def change(self, id: str, plan: Plan) -> None:
         """Replace the plan that has this id. Raises Refused when there is none."""
@@ -66,6 +71,27 @@ class Plans:
         self.images.update(id, before.images, plan.images)
         text = msgspec.json.encode(plan).decode()
         await keep(self._db, self._db.write("UPDATE plan SET plan = ? WHERE id = ?", text, id))
+
+    async def merge(self, id: str, base: Plan, plan: Plan, prefer: Side | None) -> Merged:
+        """Store the changes from `base` to `plan`, and keep what others have changed since. Raises Refused.
+
+        Another request, even on another server, may write between this one's read and its write. The write
+        then does nothing, and the merge is repeated."""
+        text = await self._text_of(id)
+        for _ in range(MAX_MERGES):
+            stored = read_plan(json.loads(text))
+            merged = merge_plans(base, plan, stored, prefer)
+            if merged.plan == stored:
+                return merged
+            images, wanted = merged.plan.images, msgspec.json.encode(merged.plan).decode()
+            await self.images.check_size(images)
+            self.images.update(id, set(), images - stored.images)
+            update = "UPDATE plan SET plan = ?, used = ? WHERE id = ? AND plan = ?"
+            await keep(self._db, self._db.write(update, wanted, wall_milliseconds(), id, text))
+            if (text := await self._text_of(id)) == wanted:
+                self.images.update(id, stored.images | images, images)
+                return merged
+        raise Refused("plan-conflict")
 
     async def forget(self, id: str) -> None:
         """Delete a plan with its images."""

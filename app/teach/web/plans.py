@@ -17,6 +17,7 @@ from app.sim.errors import Refused
 from app.sim.scenario import catalogue
 from app.teach.classes.images import MB
 from app.teach.classes.plan import Plan, SlidePart, check_plan_file, read_plan, ready_plans
+from app.teach.classes.plan_merge import Side
 from app.teach.classes.plans import Plans
 from app.teach.classes.slides import Node, parse_markdown
 from app.teach.courses.teachers import add_item
@@ -39,6 +40,14 @@ class APlan(Strict):
     plan: dict[str, Any]
 
 
+class PlanChange(APlan):
+    base: Annotated[
+        dict[str, Any] | None,
+        Field(description="The plan from which `plan` was made. What others have changed since then stays."),
+    ] = None
+    prefer: Annotated[Side | None, Field(description="Who wins where both have changed the same.")] = None
+
+
 class KeptPlan(Strict):
     key: Annotated[str, Field(description="Of the private link, /plan#KEY; also the bearer token.")]
 
@@ -48,6 +57,10 @@ class ChangedPlan(Strict):
 
     lacks: str
     part: Annotated[int, Field(description="The number of the part that lacks it, from 1.")] = 0
+    plan: Annotated[dict[str, Any] | None, Field(description="As stored, if it has others' changes.")] = None
+    origins: Annotated[
+        list[int | None] | None, Field(description="For each of its parts, the index in the request's plan.")
+    ] = None
 
 
 class NewImage(Strict):
@@ -112,18 +125,21 @@ async def get_plan(id: PlanId, plans: SomePlans, response: Response) -> dict[str
 
 @router.post("/plan", response_model_exclude_defaults=True, dependencies=[Depends(unique_keys)])
 async def change(
-    id: PlanId, given: APlan, plans: SomePlans, shelf: AShelf, hub: AHub, request: Request
+    id: PlanId, given: PlanChange, plans: SomePlans, shelf: AShelf, hub: AHub, request: Request
 ) -> ChangedPlan:
     """Change the plan whose key is in `Authorization: Bearer KEY`, even if the new version is unfinished.
-    `lacks` says why no class can follow it yet, or is `""`."""
-    plan = read_plan(given.plan)
-    await plans.change(id, plan)
+    `lacks` says why no class can follow it yet, or is `""`. Without `base`, it replaces what is stored."""
+    plan, others = read_plan(given.plan), {}
+    if given.base is None:
+        await plans.change(id, plan)
+    elif (merged := await plans.merge(id, read_plan(given.base), plan, given.prefer)).plan != plan:
+        plan, others = merged.plan, {"plan": msgspec.to_builtins(merged.plan), "origins": merged.origins}
     try:
         await asyncio.to_thread(check_plan, plan, shelf)
         await check_resources(plan, hub, plans.images)
     except Refused as refused:
-        return ChangedPlan(lacks=refused.message(language(request)), part=refused.params["number"])
-    return ChangedPlan(lacks="")
+        return ChangedPlan(lacks=refused.message(language(request)), part=refused.params["number"], **others)
+    return ChangedPlan(lacks="", **others)
 
 
 @router.delete("/plan", status_code=204)

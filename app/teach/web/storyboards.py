@@ -16,6 +16,7 @@ from app.pages.language import language
 from app.pictures.picture import Theme
 from app.sim.errors import Refused
 from app.teach.classes.plan import MAX_NOTE_CHARS, Plan, read_plan
+from app.teach.classes.plan_merge import merge_notes
 from app.teach.lecture.conductor import Conductor
 from app.teach.lecture.screens import unfold
 from app.teach.lecture.stills import draw_lesson_screen, draw_scenario_screen
@@ -36,6 +37,10 @@ class PartEdit(Strict):
     name: Annotated[str, Field(max_length=200)] = ""
     hidden: bool | None = None
     note: Annotated[str, Field(max_length=MAX_NOTE_CHARS)] | None = None
+    was: Annotated[
+        str | None,
+        Field(max_length=MAX_NOTE_CHARS, description="The note that was edited. A newer one is kept, too."),
+    ] = None
 
     def applied_to(self, plan: Plan, shelf: Shelf) -> Plan:
         """Return the changed plan. Raises Refused, also if it has become too large."""
@@ -45,7 +50,9 @@ class PartEdit(Strict):
         if self.hidden is not None:
             part = with_hidden(part, self.name, self.hidden, shelf)
         if self.note is not None:
-            part = with_note(part, self.name, self.note)
+            stored = part.notes.get(self.name, "").strip()
+            was = stored if self.was is None else self.was.strip()
+            part = with_note(part, self.name, merge_notes(was, self.note.strip(), stored))
         return read_plan(msgspec.to_builtins(plan.with_part(self.part, part)))
 
 

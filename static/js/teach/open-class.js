@@ -2,7 +2,7 @@
 
 import {postJson} from '../core/api.js';
 
-/** Opens a class and goes there to lead it. @param {object} what a lesson or a plan @param {string} course '' for none */
+/** Opens a class and goes there to lead it. @param {object} what a lesson, a plan or a fresh cluster @param {string} course '' for none */
 export async function openClass(what, course) {
   const {url, token} = await postJson('/api/classes', {...what, course});
   // A course's links lead its classes, which have no token.

@@ -56,6 +56,9 @@ export class LeadPage extends HomeworkPage {
 
   /** @param {HTMLFormElement} form */
   async save(form) {
+    // Drawing the latest results updates the fields that the teacher has not touched, which another window may have changed.
+    await this.load();
+    if (this.isEditing) this.draw();
     await this.post('homework', {...readAssignment(form), challenges: new FormData(form).has('challenges')});
     await this.load();
     this.isEditing = false;

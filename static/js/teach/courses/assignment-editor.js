@@ -6,6 +6,7 @@ import {announce} from '../../core/announcer.js';
 import {Problem} from '../../core/api.js';
 import {Unreadable} from '../../core/unreadable.js';
 import {localTime} from '../deadline.js';
+import {mergeFields, mergeNames} from './merge-fields.js';
 import {endOfDayIn, timeOf, timeZone} from './days.js';
 import {draftOf, questionFields, questionOf} from './own-question.js';
 import {onSubmit, onValue} from './page.js';
@@ -16,6 +17,21 @@ import {TaskPicker, taskLabel} from './task-picker.js';
 /** @typedef {{task: Task, draft?: undefined}|{task?: Task, draft: import('./own-question.js').Draft}} Entry a shipped task, or a question of one's own */
 
 const USUAL_DAYS = 7;
+
+/** @param {Task} task @returns {Entry} */
+const entryOf = task => (task.question ? {task, draft: draftOf(task.question)} : {task});
+
+/** A task as the server takes it. @param {Entry} entry */
+const sent = ({task, draft}) => (draft ? {id: task?.id, question: questionOf(draft)} : task.id);
+
+/** The same for all, in their order and by their ids. @param {Entry[]} entries */
+const sentById = entries => Object.fromEntries(entries.map((it, i) => [`task ${it.task?.id ?? i}`, sent(it)]));
+
+/** What the editor would send for an assignment that nobody has touched. @param {Assignment} assignment */
+const formOf = ({title, opens, due, tasks}) => ({
+  fields: {title, opens: opens ? timeOf(localTime(opens)) : 0, due},
+  tasks: sentById(tasks.map(entryOf)),
+});
 
 export class AssignmentEditor {
   /** @param {CoursePage} page @param {Task[]} shipped @param {Assignment|null} assignment null for a new one
@@ -32,7 +48,8 @@ export class AssignmentEditor {
     this.due = localTime(assignment?.due ?? proposal?.due ?? Math.min(endOfDayIn(USUAL_DAYS), ends));
     const tasks = assignment?.tasks ?? shipped.filter(({id}) => id === proposal?.task);
     /** @type {Entry[]} */
-    this.entries = tasks.map(task => (task.question ? {task, draft: draftOf(task.question)} : {task}));
+    this.entries = tasks.map(entryOf);
+    this.seen = assignment && formOf(assignment);
     this.picker = new TaskPicker(page, shipped, {
       has: ({id}) => this.entries.some(({task}) => task?.id === id),
       choose: (task, isChosen) => this.choose(task, isChosen),
@@ -42,12 +59,24 @@ export class AssignmentEditor {
 
   get body() {
     const {assignment} = this;
-    const sent = (/** @type {Entry} */ {task, draft}) =>
-      draft ? {id: task?.id, question: questionOf(draft)} : task.id;
     // The field has no seconds, and to drop them would count as an earlier date.
     const due = assignment && localTime(assignment.due) === this.due ? assignment.due : timeOf(this.due);
     const opens = this.opens ? timeOf(this.opens) : 0;
     return {title: this.title, opens, due, week: this.week, tasks: this.entries.map(sent)};
+  }
+
+  /** The body, with what another window has changed since the editor was opened. */
+  async mergedBody() {
+    const {page, seen} = this;
+    await page.load();
+    const latest = page.course.assignments.find(it => it.id === this.assignment?.id);
+    if (!seen || !latest) return this.body;
+    const {title, opens, due} = this.body;
+    const [typed, stored] = [sentById(this.entries), formOf(latest)];
+    const fields = mergeFields(seen.fields, {title, opens, due}, stored.fields);
+    const tasks = mergeFields(seen.tasks, typed, stored.tasks);
+    const known = Object.keys(seen.tasks).filter(id => seen.tasks[id]);
+    return {...fields, tasks: mergeNames(known, Object.keys(typed), Object.keys(stored.tasks)).map(id => tasks[id])};
   }
 
   get isChanged() {
@@ -88,7 +117,7 @@ export class AssignmentEditor {
     const send = async () => {
       if (!this.entries.length) throw new Unreadable('teach-no-tasks', {});
       try {
-        if (id) await page.post(`assignments/${id}`, {...this.body, confirm});
+        if (id) await page.post(`assignments/${id}`, {...(await this.mergedBody()), confirm});
         else ({id} = await page.post('assignments', this.body));
       } catch (error) {
         if (!(error instanceof Problem && error.code === 'course-begun')) throw error;

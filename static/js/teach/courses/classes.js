@@ -4,7 +4,7 @@ import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {BASE} from '../../core/base.js';
 import {dateText} from '../../core/dates.js';
 import {loadLoosePlans} from '../plans/storage.js';
-import {classChoices, loadOffers} from './holding.js';
+import {classChoices, liveChoice, loadOffers} from './holding.js';
 import {onSubmit} from './page.js';
 import {startClass} from './weeks.js';
 
@@ -24,7 +24,7 @@ export function chooseClass(page) {
     page.open({
       title: t('teach.hold'),
       body: () =>
-        html`<p class="tc-note">${t('teach.hold.text')} <a href="${BASE}/plans">${t('teach.hold.plan')}</a></p>${thisWeek}${classChoices(page, offers, plans, page.id)}`,
+        html`<p class="tc-note">${t('teach.hold.text')} <a href="${BASE}/plans">${t('teach.hold.plan')}</a></p>${thisWeek}${liveChoice(page, page.id)}${classChoices(page, offers, plans, page.id)}`,
     });
   });
 }

@@ -3,6 +3,7 @@
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {Problem, fetchJson, postJson} from '../../core/api.js';
 import {BASE, entitle} from '../../core/base.js';
+import {mergeFields} from './merge-fields.js';
 import {poll} from '../polling.js';
 import {AssignmentEditor} from './assignment-editor.js';
 import {assignmentsView} from './assignments.js';
@@ -129,6 +130,13 @@ export class CoursePage extends TeacherPage {
       if (this.sheet) this.close();
     }
     this.draw();
+  }
+
+  /** The fields to save, of a form that shows what `read` returns.
+   * @template {Record<string, any>} T @param {T} typed @param {() => T} read @param {T} seen */
+  async merged(typed, read, seen = read()) {
+    await this.load();
+    return mergeFields(seen, typed, read());
   }
 
   /** @param {string} path below the course's address @param {object} [body] */

@@ -31,9 +31,15 @@ class ColumnEditor {
   constructor(page, column) {
     this.page = page;
     this.column = column;
+    this.seen = this.storedHeading();
     const twins = new Set(page.marks.matches.map(it => it.student));
     const rows = page.marks.students.filter(({id}) => !twins.has(id) || column?.marks[id] !== undefined);
     this.students = sortStudents(rows, {column: 'name', isDescending: false}, [], page.i18n.lang());
+  }
+
+  storedHeading() {
+    const {title = '', of = 0} = this.page.marks.outside.find(it => it.id === this.column?.id) ?? {};
+    return {title, of};
   }
 
   get imported() {
@@ -75,10 +81,11 @@ class ColumnEditor {
   /** @param {Record<string, string>} fields */
   async save({title, of}) {
     const {page, column} = this;
-    const send = () => {
+    const send = async () => {
+      const heading = await page.merged({title, of: Number(of)}, () => this.storedHeading(), this.seen);
       const changed = page.marks.students.filter(({id}) => this.typed.has(id) || id in this.imported);
       const marks = Object.fromEntries(changed.map(it => [it.id, this.pointsOf(it)]));
-      return page.post(column ? `columns/${column.id}` : 'columns', {title, of: Number(of), marks});
+      return page.post(column ? `columns/${column.id}` : 'columns', {...heading, marks});
     };
     if (await page.change(send, page.t('teach.saved'), 'outside')) page.close();
   }

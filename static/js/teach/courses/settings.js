@@ -4,7 +4,7 @@ import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {fetchJson, postJson} from '../../core/api.js';
 import {BASE} from '../../core/base.js';
 import {courseFields, readCourseFields} from './course-fields.js';
-import {dayText} from './days.js';
+import {dayText, localDay} from './days.js';
 import {onSubmit} from './page.js';
 import {copyButton, fileButton} from './reuse.js';
 
@@ -20,9 +20,11 @@ export function settingsView(page) {
   const kept = html`<p>${t('teach.data.kept', {day: dayText(course.kept, page.i18n)})}</p>`;
   if (!page.isTeacher)
     return html`<section class="card tc-card"><h2>${t('teach.assistant')}</h2><p>${t('teach.assistants.text')}</p>${kept}</section>`;
-  const save = onSubmit(fields =>
-    page.change(() => postJson(page.address, readCourseFields(fields)), t('teach.saved'), 'course'),
-  );
+  const stored = () => ({title: page.course.title, ends: localDay(page.course.ends)});
+  const save = onSubmit(async (fields, form) => {
+    const send = async () => postJson(page.address, readCourseFields(await page.merged(fields, stored)));
+    if (await page.change(send, t('teach.saved'), 'course')) form.reset(); // its fields follow the course again
+  });
   return html`<div class="tc-halves"><section class="card tc-card"><h2>${t('teach.course')}</h2>
       <form class="tc-stack" @submit=${save}>${courseFields(page, course)}<p><button class="button">${t('teach.save')}</button></p></form>${page.outcomeAt('course')}</section>
     ${assistants(page)}

@@ -116,7 +116,14 @@ function extensionForm(page, student, {id, title, due}) {
 function management(page, student) {
   const {t, isTeacher} = page;
   const path = `students/${student.id}`;
-  const rename = onSubmit(fields => page.change(() => page.post(path, fields), t('teach.saved'), 'name'));
+  const stored = () => {
+    const {name, number} = page.marks.students.find(it => it.id === student.id) ?? student;
+    return {name, number};
+  };
+  const rename = onSubmit(async (fields, form) => {
+    const send = async () => page.post(path, await page.merged(fields, stored));
+    if (await page.change(send, t('teach.saved'), 'name')) form.reset(); // its fields follow the student again
+  });
   const forTeacher = html`${page.button('teach.student.link', () => askForLink(page, student))}
     ${page.marks.students.length > 1 ? page.button('teach.merge', () => askToMerge(page, student)) : nothing}
     ${page.button('teach.student.delete', () => askToDelete(page, student), 'tc-danger')}`;

@@ -7,7 +7,7 @@ import {dateText} from '../../core/dates.js';
 import {Unreadable} from '../../core/unreadable.js';
 import {addressOf, knownPlans, loadLoosePlans, remember} from '../plans/storage.js';
 import {dayText} from './days.js';
-import {classChoices, loadOffers, openOwnPlan} from './holding.js';
+import {classChoices, liveChoice, loadOffers, openOwnPlan} from './holding.js';
 import {askForCourse} from './new-course.js';
 import {TeacherPage, onSubmit, startTeacherPage, takeToken} from './page.js';
 import {readPasted} from './pasted.js';
@@ -43,7 +43,8 @@ class TeachPage extends TeacherPage {
     if (!teacher) return this.problemAt('page');
     const plans = [...teacher.plans, ...this.loosePlans];
     const isEmpty = !teacher.known && !teacher.courses.length && !teacher.classes.length && !plans.length;
-    return html`${this.problemAt('page')}${unsavedWarning(this, teacher)}${this.looseItems(teacher)}
+    return html`${this.problemAt('page')}<section class="card tc-card" id="live">${liveChoice(this, '', 'live')}${this.problemAt('live')}</section>
+      ${unsavedWarning(this, teacher)}${this.looseItems(teacher)}
       <div class="tc-columns"><div class="tc-stack">${this.courses(teacher)}
           ${isEmpty ? this.whyEmpty() : html`${this.classes(teacher)}${this.plans(plans)}${this.privateLink(teacher)}`}</div>
         <section class="card tc-card" id="single"><h2>${t('teach.single')}</h2><p class="tc-note">${t('teach.single.text')}</p>
@@ -63,7 +64,7 @@ class TeachPage extends TeacherPage {
         <small>${[...(role === 'assistant' ? [t('teach.assistant')] : []), ...facts].join(' · ')}</small></span></a></li>`;
     };
     return html`<section class="card tc-card" id="courses"><div class="tc-row tc-apart"><h2>${t('teach.courses')}</h2>
-        ${this.button('teach.course.new', () => askForCourse(this, this.readyCourses), courses.length ? '' : 'primary')}</div>
+        ${this.button('teach.course.new', () => askForCourse(this, this.readyCourses))}</div>
       ${courses.length ? html`<ul class="tc-list" role="list">${courses.map(item)}</ul>` : html`<p class="tc-note">${t('teach.courses.text')}</p>`}</section>`;
   }
 

@@ -134,8 +134,15 @@ export function addWeek(page) {
   openForm(page, page.t('teach.week.add'), fields, it => saveWeek(page, '', it));
 }
 
+/** The week as it is stored now: another window may have changed it. @param {CoursePage} page @param {Week} week */
+async function reloaded(page, week) {
+  await page.load();
+  return weeksOf(page).find(it => it.id === week.id) ?? week;
+}
+
 /** Makes a week's ready plan the teacher's own. @param {CoursePage} page @param {Week} week @returns {Promise<string>} its key */
-async function ownPlan(page, {id, plan}) {
+async function ownPlan(page, week) {
+  const {id, plan} = await reloaded(page, week);
   const key = needsTeacher(plan) ? plan : await storePlan(page.weeks.ready[plan]);
   if (key !== plan) await post(page, {weeks: weeksOf(page).map(it => (it.id === id ? {...it, plan: key} : it))});
   return key;
@@ -145,13 +152,14 @@ async function ownPlan(page, {id, plan}) {
 export async function showStoryboard(page, week) {
   const {openStoryboard, planSource} = await import('../storyboard/storyboard.js');
   let key = '';
-  const store = async (/** @type {object} */ changed) => {
+  const store = async (/** @type {object} */ changed, /** @type {object} */ base) => {
     key ||= await ownPlan(page, week);
-    await changePlan(key, changed);
-    await page.load();
-    page.draw();
+    const stored = await changePlan(key, changed, base);
+    await page.refresh();
+    return stored;
   };
-  const plan = page.weeks.ready[week.plan] ?? (await load(week.plan));
+  const {plan: name} = await reloaded(page, week);
+  const plan = page.weeks.ready[name] ?? (await load(name));
   await openStoryboard(page.i18n, planSource(plan, 'plan', store));
 }
 
@@ -159,6 +167,14 @@ export async function showStoryboard(page, week) {
 async function editPlan(page, week) {
   location.href = addressOf(await ownPlan(page, week));
   page.close();
+}
+
+/** A stored week as the fields of its form. @param {CoursePage} page @param {string} id @returns {Record<string, string>} */
+function formOf(page, id) {
+  const weeks = teachingWeeks(page);
+  const place = weeks.findIndex(it => it.id === id);
+  const {title = '', plan = '', reading = ''} = weeks[place] ?? {};
+  return {title, plan, reading, place: String(place)};
 }
 
 /** @param {CoursePage} page @param {DatedWeek} week */
@@ -180,6 +196,14 @@ export function askToChange(page, week) {
     ${page.weeks.plans[week.plan] ? page.button('teach.week.plan.edit', () => page.run(() => editPlan(page, week))) : nothing}
     ${page.button('teach.week.assign', () => page.editAssignment(null, {title: name, week: id, ...dates}))}
     ${page.button('teach.week.drop', askToDrop, 'tc-danger')}</div>`;
+  const seen = formOf(page, id);
+  const submit = async (/** @type {Record<string, string>} */ typed) => {
+    let merged = typed;
+    const merge = async () => {
+      merged = await page.merged(typed, () => formOf(page, id), seen);
+    };
+    if (await page.run(merge)) await saveWeek(page, id, merged);
+  };
   const fields = () => weekFields(page, week, number - 1, teachingWeeks(page).length);
-  openForm(page, `${t('teach.week.number', {number})} · ${week.days}`, fields, it => saveWeek(page, id, it), more);
+  openForm(page, `${t('teach.week.number', {number})} · ${week.days}`, fields, submit, more);
 }

@@ -13,6 +13,7 @@ import {Unreadable} from '../../core/unreadable.js';
 import {announce} from '../../core/announcer.js';
 import {lacksDescription} from '../description.js';
 import {focusOn, keepingFocus} from '../focus.js';
+import {PlanDraft} from './draft.js';
 import {Dragging} from './dragging.js';
 import {checkImageFiles, inDeckOrder, uploadImage, withImages} from './images.js';
 import {
@@ -45,7 +46,10 @@ class Editor {
     this.i18n = i18n;
     this.key = key;
     this.root = byId('plan');
-    /** @type {any} */ this.plan = null;
+    /** @type {PlanDraft|null} */ this.draft = null;
+    this.isUnsaved = false;
+    /** Whether the teacher has to choose between a change here and one in another window. */
+    this.hasConflict = false;
     this.problem = '';
     /** Where the problem is said: at a part, at 'deck', or at the top. @type {any} */ this.problemAt = null;
     /** How far the images of a deck are. @type {{done: number, of: number}|null} */ this.upload = null;
@@ -64,6 +68,13 @@ class Editor {
       JSON.parse(this.root.dataset.scenarios ?? '[]'),
     );
     this.open();
+    // Leaving the tab stores its changes, and coming back fetches those of other tabs.
+    document.addEventListener('visibilitychange', () => (this.isUnsaved || !document.hidden) && this.save());
+    addEventListener('beforeunload', e => this.isUnsaved && e.preventDefault());
+  }
+
+  get plan() {
+    return this.draft?.plan;
   }
 
   /** @param {() => Promise<any>} work @param {any} [place] where a problem is said @returns {Promise<boolean>} */
@@ -96,11 +107,15 @@ class Editor {
 
   open() {
     return this.runAndReport(async () => {
-      this.plan = await load(this.key);
+      this.draft = new PlanDraft(this.key, await load(this.key));
       remember(this.key, this.plan.title);
-      await Promise.all(this.plan.parts.map((/** @type {any} */ part) => this.offer(part.lesson)));
+      await this.offerLessons();
       [this.classes] = await Promise.all([loadClasses(this.key), this.loadPreviews()]);
     });
+  }
+
+  offerLessons() {
+    return Promise.all(this.plan.parts.map((/** @type {any} */ part) => this.offer(part.lesson)));
   }
 
   /** A lesson that a visitor has brought is in no list, but may be in the plan. @param {string|undefined} name */
@@ -113,6 +128,7 @@ class Editor {
   onChange() {
     clearTimeout(this.timer);
     this.timer = window.setTimeout(() => this.save(), PATIENCE);
+    this.isUnsaved = true;
     this.saved = '';
     this.draw();
   }
@@ -125,14 +141,19 @@ class Editor {
     };
   }
 
-  async save() {
+  /** @param {'mine'|'theirs'} [prefer] who wins a conflict */
+  async save(prefer) {
+    const {draft} = this;
+    if (!draft) return false;
     clearTimeout(this.timer);
     this.timer = 0;
     const kept = await this.runAndReport(async () => {
-      const parts = [...this.plan.parts];
-      const {lacks, part} = await change(this.key, this.plan);
-      Object.assign(this, {lacks, lacking: parts[part - 1]});
-      await this.loadPreviews();
+      const saved = await draft.save(prefer).catch(error => {
+        this.hasConflict = error.code === 'plan-conflict';
+        throw error;
+      });
+      Object.assign(this, saved, {hasConflict: false, isUnsaved: Boolean(this.timer)});
+      await Promise.all([this.offerLessons(), this.loadPreviews()]);
     });
     if (kept) remember(this.key, this.plan.title);
     this.saved = kept && !this.timer ? 'plan.saved' : '';
@@ -200,12 +221,13 @@ class Editor {
 
   async showStoryboard() {
     const {openStoryboard, planSource} = await import('../storyboard/storyboard.js');
-    const store = async (/** @type {object} */ plan) => {
-      await change(this.key, plan);
-      this.plan = plan;
+    const store = async (/** @type {object} */ plan, /** @type {object} */ base) => {
+      const changed = await change(this.key, plan, base);
+      this.draft = new PlanDraft(this.key, structuredClone(changed.plan ?? plan));
       this.draw();
+      return changed;
     };
-    await openStoryboard(this.i18n, planSource(this.plan, 'plan', store));
+    await openStoryboard(this.i18n, planSource(structuredClone(this.plan), 'plan', store));
   }
 
   /** Gives a lesson the minutes that its screens take, unless it has been changed meanwhile. @param {any} part */
@@ -247,7 +269,7 @@ class Editor {
 
   template() {
     const {t} = this.i18n;
-    const problem = this.problemHere(null);
+    const problem = this.hasConflict ? this.conflict() : this.problemHere(null);
     if (!this.plan) return html`${problem}<p><a href=${`${BASE}/plans`}>${t('pages.nav.plans')}</a></p>`;
     const {parts, title} = this.plan;
     return html`<section class="card pl-mine">
@@ -257,7 +279,7 @@ class Editor {
         )}</div>
         ${this.strip()}
         <div class="pl-tools"><button type="button" class="button primary" @click=${async () => (await this.save()) && this.runAndReport(() => openClassWithPlan(this.plan, this.key))}>${t('plans.teach')}</button>
-          <button type="button" class="button" @click=${() => this.runAndReport(() => this.showStoryboard())}>${t('class.storyboard')}</button>
+          <button type="button" class="button" @click=${async () => (await this.save()) && this.runAndReport(() => this.showStoryboard())}>${t('class.storyboard')}</button>
           <button type="button" class="button" @click=${() => this.runAndReport(() => this.download())}>${t('plan.file')}</button>
           <button type="button" class="button" @click=${() => this.copyPlan()}>${t('plan.copy')}</button>
           ${this.remove()}</div>
@@ -274,6 +296,14 @@ class Editor {
       ${this.deck()}
       <div class="pl-add" role="group" aria-label=${t('plan.add')}><b>${t('plan.add')}</b>${KINDS.map(kind => html`<button type="button" class="button" ?disabled=${parts.length >= MAX_PARTS} @click=${() => this.add(kind)}>${t(`plan.kind.${kind}`)}</button>`)}</div>
       <label class="h-field pl-home">${t('plan.home')}<input type="number" min="0" max="90" .value=${live(String(this.plan.home ?? 7))} @input=${this.edits(value => (this.plan.home = Number(value)))}></label>`;
+  }
+
+  /** It stays in sight, because the teacher may be typing far down the page. All other changes of both windows are kept. */
+  conflict() {
+    const {t} = this.i18n;
+    const choice = (/** @type {'mine'|'theirs'} */ side) =>
+      html`<button type="button" class="button" @click=${() => this.save(side)}>${t(`plan.conflict.${side}`)}</button>`;
+    return html`<div class="card pl-tools pl-conflict"><p data-announce>${t('errors.plan-conflict')}</p>${choice('mine')}${choice('theirs')}</div>`;
   }
 
   /** Where the images of a deck are picked, and what has come of them. */
@@ -330,6 +360,7 @@ class Editor {
   copyPlan() {
     return this.runAndReport(async () => {
       location.href = addressOf(await storePlan(this.plan));
+      this.isUnsaved = false;
       location.reload();
     });
   }
@@ -346,6 +377,7 @@ class Editor {
       this.runAndReport(async () => {
         await forget(this.key);
         remember(this.key, null);
+        this.isUnsaved = false;
         location.href = `${BASE}/plans`;
       });
     return html`<span><span tabindex="-1" data-focus>${t('plan.delete.sure')}</span> <button type="button" class="button" @click=${away}>${t('class.yes')}</button>

@@ -1,9 +1,11 @@
 /** Plans for a class: the ready ones, a new one, or one from a file. */
 
+import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {pickedFile, readTextFile} from '../../core/textfile.js';
 import {Unreadable} from '../../core/unreadable.js';
 import {attempt, byId, mountPage, queryAll} from '../../pages/page.js';
 import {storePlanFile} from './images.js';
+import {changeCopy, copyOf, currentPlan, returnToOriginal} from './ready.js';
 import {addressOf, storePlan, openClassWithPlan} from './storage.js';
 import {mountShares} from '../../pages/share/buttons.js';
 
@@ -29,23 +31,40 @@ const fresh = () => ({
   parts: [{kind: 'lesson', minutes: 12, lesson: 'raft-election'}],
 });
 
-/** The other buttons of a ready plan use what has been changed in its storyboard. @param {HTMLElement} card */
-function offerPlan(card) {
-  let plan = JSON.parse(card.dataset.plan ?? '');
-  const showStoryboard = async () => {
-    const {openStoryboard, planSource} = await import('../storyboard/storyboard.js');
-    await openStoryboard(
-      i18n,
-      planSource(plan, 'copy', changed => (plan = changed)),
-    );
+/** Says on a ready plan's card that its buttons use the teacher's copy. @param {HTMLElement} card @param {any} ready */
+function drawCopy(card, ready) {
+  const leave = () => {
+    returnToOriginal(ready);
+    drawCopy(card, ready);
+    card.querySelector('button')?.focus();
   };
+  const note = html`<p class="pl-said pl-copied">${i18n.t('plans.copied')}
+    <button type="button" class="button small" @click=${leave}>${i18n.t('plans.original')}</button></p>`;
+  render(copyOf(ready) ? note : nothing, card);
+}
+
+/** @param {HTMLElement} card of a ready plan */
+function offerPlan(card) {
+  const ready = JSON.parse(card.dataset.plan ?? '');
+  const draw = () => drawCopy(card, ready);
+  /** @type {Record<string, (current: {plan: any, key: string}) => unknown>} */
   const actions = {
-    teach: () => attempt(() => openClassWithPlan(plan), i18n),
-    storyboard: () => attempt(showStoryboard, i18n),
-    change: () => copyPlan(plan),
+    teach: ({plan, key}) => openClassWithPlan(plan, key),
+    async storyboard({plan}) {
+      const {openStoryboard, planSource} = await import('../storyboard/storyboard.js');
+      await openStoryboard(
+        i18n,
+        planSource(plan, 'copy', (changed, base) => changeCopy(ready, changed, base).finally(draw)),
+      );
+    },
+    change: async ({plan, key}) => location.assign(addressOf(key || (await storePlan(plan)))),
   };
   for (const [name, run] of Object.entries(actions))
-    card.querySelector(`[data-do="${name}"]`)?.addEventListener('click', run);
+    card
+      .querySelector(`[data-do="${name}"]`)
+      ?.addEventListener('click', () => attempt(() => currentPlan(ready).finally(draw).then(run), i18n));
+  i18n.subscribe(draw);
+  draw();
 }
 
 function listen() {

@@ -8,7 +8,10 @@ import {inBrowser} from '../../core/keeping.js';
 const MINE = 'quorumscope.plans';
 const MOST = 50;
 
-/** @typedef {{key: string, title: Record<string, string>}} Known */
+/** `copies` names the ready plan whose place it takes in this browser.
+ * @typedef {{key: string, title: Record<string, string>, copies?: string}} Known */
+/** Why no class can follow a plan yet, and in which part. If it has changes from elsewhere, also the stored `plan`, and the index
+ * that each of its parts had in the request. @typedef {{lacks: string, part: number, plan?: any, origins?: (number|null)[]}} Changed */
 
 /** @returns {Known[]} the one opened last first */
 export function knownPlans() {
@@ -27,10 +30,10 @@ export async function loadLoosePlans() {
 }
 
 /** @param {string} key @param {Record<string, string>|null} title none: it is forgotten */
-export function remember(key, title) {
+export function remember(key, title, copies = knownPlans().find(it => it.key === key)?.copies) {
   if (needsTeacher(key)) return;
   const others = knownPlans().filter(it => it.key !== key);
-  const isKept = inBrowser.write(MINE, (title ? [{key, title}, ...others] : others).slice(0, MOST));
+  const isKept = inBrowser.write(MINE, (title ? [{key, title, copies}, ...others] : others).slice(0, MOST));
   if (isKept && title) keepForGood();
 }
 
@@ -49,8 +52,9 @@ export const checkSyntax = text => fetchJson('/api/plans/syntax', {method: 'POST
 /** @param {string} key */
 export const load = key => fetchJson('/api/plan', {}, bearer(key));
 
-/** @param {string} key @param {any} plan @returns {Promise<{lacks: string, part: number}>} why no class can follow it yet, and in which part */
-export const change = (key, plan) => postJson('/api/plan', {plan}, bearer(key));
+/** @param {string} key @param {any} plan @param {any} [base] what it was made from: changes from elsewhere since then are kept
+ * @param {'mine'|'theirs'} [prefer] who wins a conflict @returns {Promise<Changed>} */
+export const change = (key, plan, base, prefer) => postJson('/api/plan', {plan, base, prefer}, bearer(key));
 
 /** @param {string} key */
 export const forget = key => fetchJson('/api/plan', {method: 'DELETE'}, bearer(key));

@@ -5,18 +5,28 @@ import {h} from '../../core/dom.js';
 import {cardContent, loadPictures, pictureAddress, pictured, stepsOf, translated} from './card.js';
 
 /** @import {Board} from './storyboard.js' */
+/** @import {Card} from '../class/wire.js' */
 /** @import {I18n} from '../../core/i18n.js' */
 
 const UNPRINTED_PARTS = ['break', 'voices', 'practice', 'build'];
 const UNPRINTED_SCREENS = ['title', 'solution'];
 
-/** @param {Board['parts'][number]} part @param {I18n} i18n */
-function partOf({kind, title, screens}, i18n) {
+/** The sentences and pictures after a vote answer it as well as its explanation does. @param {Card[]} step */
+function withoutAnswer(step) {
+  const vote = step.findIndex(it => it.kind === 'vote');
+  if (vote < 0) return step;
+  const challenges = step.slice(vote).filter(it => it.kind === 'challenge');
+  return [...step.slice(0, vote + 1), ...challenges.map(it => ({...it, picture: ''}))];
+}
+
+/** @param {Board['parts'][number]} part @param {I18n} i18n @param {boolean} hasAnswers */
+function partOf({kind, title, screens}, i18n, hasAnswers) {
   const printed = screens.filter(
     it => !it.isHidden && !UNPRINTED_SCREENS.includes(it.kind) && (it.kind !== 'reveal' || it.truth),
   );
   if (!printed.length || UNPRINTED_PARTS.includes(kind)) return nothing;
-  const steps = stepsOf(printed).map(step => {
+  const steps = stepsOf(printed).map(whole => {
+    const step = hasAnswers ? whole : withoutAnswer(whole);
     const card = pictured(step);
     const picture = card
       ? html`<img class="sb-picture" alt="" data-src=${pictureAddress(card, i18n, 'light')}>`
@@ -26,11 +36,11 @@ function partOf({kind, title, screens}, i18n) {
   return html`${kind === 'lesson' ? html`<h2>${translated(title, i18n)}</h2>` : nothing}${steps}`;
 }
 
-/** @param {Board} board @param {I18n} i18n */
-export async function printHandout({plan, parts}, i18n) {
+/** @param {Board} board @param {I18n} i18n @param {boolean} hasAnswers to the votes */
+export async function printHandout({plan, parts}, i18n, hasAnswers) {
   removeHandout();
   const sheet = document.body.appendChild(h('article', {class: 'sb-handout'}));
-  render(html`<h1>${translated(plan.title, i18n)}</h1>${parts.map(it => partOf(it, i18n))}`, sheet);
+  render(html`<h1>${translated(plan.title, i18n)}</h1>${parts.map(it => partOf(it, i18n, hasAnswers))}`, sheet);
   await loadPictures(sheet.querySelectorAll('img'));
   if (sheet.isConnected) print();
 }

@@ -12,7 +12,8 @@ import {printHandout, removeHandout} from './handout.js';
 /** @import {I18n} from '../../core/i18n.js' */
 /** @typedef {{kind: string, title: Record<string, string>, minutes: number, estimate: number, isHidden: boolean, hide: string[], screens: Card[]}} Part */
 /** @typedef {{plan: {title: Record<string, string>, parts: {skill?: string}[]}, parts: Part[], current?: string}} Board */
-/** @typedef {{part: number, name: string, hidden?: boolean, note?: string}} Edit */
+/** @typedef {{part: number, name: string, hidden?: boolean, note?: string, was?: string}} Edit */
+/** A note's field: its `text`, and what it `was` when it was last stored. @typedef {{part: number, name: string, text: string, was: string}} Typed */
 /**
  * @typedef {object} Source
  * @property {(edit?: Edit) => Promise<Board>} load after it has stored the edit
@@ -22,12 +23,18 @@ import {printHandout, removeHandout} from './handout.js';
 
 /** As in app/teach/classes/plan.py. */
 const MAX_NOTE_CHARS = 1000;
+/** A note is stored when nothing has been typed for this long. */
+const TYPING_PAUSE_MS = 700;
 
-/** @param {object} plan @param {Source['changes']} changes @param {(plan: any) => unknown} store gets each changed plan @returns {Source} */
+/** Changes from elsewhere appear with the next edit, unless they move parts, whose numbers the waiting edits name.
+ * @param {any} plan @param {Source['changes']} changes
+ * @param {(plan: any, base: any) => Promise<Partial<import('../plans/storage.js').Changed>>} store gets each changed plan @returns {Source} */
 export function planSource(plan, changes, store) {
   const load = async (/** @type {Edit|undefined} */ edit) => {
-    const board = await postJson('/api/plans/storyboard', {plan, edit});
-    if (edit) await store(board.plan);
+    let board = await postJson('/api/plans/storyboard', {plan, edit});
+    const {plan: merged, origins} = edit ? await store(board.plan, plan) : {};
+    if (String(origins) === String([...plan.parts.keys()]))
+      board = await postJson('/api/plans/storyboard', {plan: merged}).catch(() => board); // it may be unfinished
     ({plan} = board);
     return board;
   };
@@ -55,6 +62,12 @@ class Storyboard {
   saving = Promise.resolve();
   /** The ticks that the server has not confirmed yet, by part and name. @type {Map<string, boolean>} */
   unsaved = new Map();
+  /** By the screen's id. @type {Map<string, Typed>} */
+  typed = new Map();
+  typingTimer = 0;
+  hasAnswers = false;
+  /** Whether closing has failed to store a note, so that closing again discards it. */
+  mayDiscard = false;
 
   /** @param {HTMLDialogElement} dialog @param {I18n} i18n @param {Source} source @param {Board} board */
   constructor(dialog, i18n, source, board) {
@@ -68,7 +81,14 @@ class Storyboard {
   open() {
     const {dialog} = this;
     dialog.setAttribute('aria-labelledby', 'sb-title');
+    const warn = (/** @type {Event} */ e) => this.isUnsaved && e.preventDefault();
+    addEventListener('beforeunload', warn);
+    dialog.addEventListener('cancel', e => {
+      e.preventDefault();
+      this.close();
+    });
     dialog.addEventListener('close', () => {
+      removeEventListener('beforeunload', warn);
       dialog.remove();
       removeHandout();
     });
@@ -79,28 +99,83 @@ class Storyboard {
     loadPictures([...dialog.querySelectorAll('img')].sort((a, b) => distance(a) - distance(b)));
   }
 
-  /** @param {Edit} edit */
-  save(edit) {
-    const key = `${edit.part} ${edit.name}`;
-    if (edit.hidden !== undefined) this.unsaved.set(key, edit.hidden);
+  get isUnsaved() {
+    return this.unsaved.size > 0 || [...this.typed.values()].some(({text, was}) => text !== was);
+  }
+
+  /** @returns {Promise<boolean>} false if it stays open, to say that a note is not stored */
+  async close() {
+    if (!this.mayDiscard) await this.saveNotes();
+    const stays = this.isUnsaved && !this.mayDiscard;
+    this.mayDiscard = stays;
+    if (stays) this.draw();
+    else this.dialog.close();
+    return !stays;
+  }
+
+  /** @param {() => Promise<void>} work */
+  enqueue(work) {
     this.saving = this.saving.then(async () => {
       try {
-        this.board = await this.source.load(edit);
-        this.problem = '';
+        await work();
+        if (!this.isUnsaved) Object.assign(this, {problem: '', mayDiscard: false});
       } catch (error) {
         this.problem = sentenceOf(error, this.i18n);
       }
-      if (this.unsaved.get(key) === edit.hidden) this.unsaved.delete(key);
       this.draw();
     });
+  }
+
+  /** @param {number} part @param {string} name @param {boolean} hidden */
+  saveTick(part, name, hidden) {
+    const key = `${part} ${name}`;
+    this.unsaved.set(key, hidden);
+    this.enqueue(async () => {
+      try {
+        this.board = await this.source.load({part, name, hidden});
+      } finally {
+        if (this.unsaved.get(key) === hidden) this.unsaved.delete(key);
+      }
+    });
+  }
+
+  saveNotes() {
+    clearTimeout(this.typingTimer);
+    for (const typed of this.typed.values()) this.enqueue(() => this.saveNote(typed));
+    return this.saving;
+  }
+
+  /** @param {Typed} typed */
+  async saveNote(typed) {
+    const {part, name, text, was} = typed;
+    if (text === was) return;
+    this.board = await this.source.load({part, name, note: text, was});
+    typed.was = text;
+  }
+
+  /** What was typed, unless that is stored and another window has added to it. @param {Card} card */
+  noteOf({id, note}) {
+    const typed = this.typed.get(id);
+    return typed && (typed.text !== typed.was || typed.text.trim() === note) ? typed.text : note;
+  }
+
+  /** @param {number} part @param {Card} card @param {string} text */
+  type(part, card, text) {
+    const shown = this.noteOf(card);
+    const typed = this.typed.get(card.id) ?? {part, name: card.name, text: shown, was: shown};
+    if (typed.text !== shown) typed.was = shown;
+    this.typed.set(card.id, Object.assign(typed, {text}));
+    this.noting = card.id;
+    clearTimeout(this.typingTimer);
+    this.typingTimer = window.setTimeout(() => this.saveNotes(), TYPING_PAUSE_MS);
   }
 
   async print() {
     if (this.isPrinting) return;
     this.isPrinting = true;
     this.draw();
-    await this.saving;
-    await printHandout(this.board, this.i18n);
+    await this.saveNotes();
+    await printHandout(this.board, this.i18n, this.hasAnswers);
     this.isPrinting = false;
     this.draw();
   }
@@ -113,7 +188,8 @@ class Storyboard {
     render(
       html`<header><h2 id="sb-title">${translated(board.plan.title, i18n)}</h2><p class="sb-total" data-announce>${t(board.parts.some(isUndecided) ? 'storyboard.total.open' : 'storyboard.total', {minutes, votes})}</p>
           <button type="button" class="button small" @click=${() => this.print()}>${t(this.isPrinting ? 'storyboard.printing' : 'storyboard.print')}</button>
-          <button type="button" class="button small" @click=${() => dialog.close()}>${t('storyboard.close')}</button>
+          <label class="sb-answers"><input type="checkbox" @change=${() => (this.hasAnswers = !this.hasAnswers)}> ${t('storyboard.answers')}</label>
+          <button type="button" class="button small" @click=${() => this.close()}>${t(this.mayDiscard ? 'storyboard.discard' : 'storyboard.close')}</button>
           <p class="sb-problem" data-announce>${this.problem}</p></header>
         <p class="sb-help">${this.isEditable ? t(`storyboard.changes.${source.changes}`) + i18n.gap : nothing}${t('storyboard.rule')}${i18n.gap}${t('storyboard.order')}</p>
         ${board.parts.map((it, number) => this.part(it, number))}`,
@@ -123,7 +199,7 @@ class Storyboard {
 
   /** @param {number} part @param {string} name @param {boolean} isHidden @param {string} label */
   tick(part, name, isHidden, label) {
-    const change = (/** @type {{target: HTMLInputElement}} */ e) => this.save({part, name, hidden: !e.target.checked});
+    const change = (/** @type {{target: HTMLInputElement}} */ e) => this.saveTick(part, name, !e.target.checked);
     return html`<label class="sb-tick"><input type="checkbox" name=${name} ?disabled=${!this.isEditable}
       .checked=${live(!(this.unsaved.get(`${part} ${name}`) ?? isHidden))} @change=${change}> ${label}</label>`;
   }
@@ -160,27 +236,22 @@ class Storyboard {
 
   /** @param {number} part @param {Card} card */
   screen(part, card) {
-    const {board, dialog, i18n, source} = this;
-    const {id, name, note, isHidden} = card;
+    const {board, i18n, source} = this;
+    const {id, isHidden} = card;
+    const note = this.noteOf(card);
     const isCurrent = id === board.current;
     const hasNote = Boolean(note) || id === this.noting;
-    const jump = () => {
-      dialog.close();
-      this.saving.then(() => source.jump?.(id));
-    };
+    const jump = async () => (await this.close()) && source.jump?.(id);
     const openNote = () => {
       this.noting = id;
       this.draw();
       document.getElementById(`sb-note-${id}`)?.focus();
     };
-    const write = (/** @type {{target: HTMLTextAreaElement}} */ e) => {
-      card.note = e.target.value; // the field stays while it is being saved
-      this.save({part, name, note: card.note});
-    };
+    const write = (/** @type {{target: HTMLTextAreaElement}} */ e) => this.type(part, card, e.target.value);
     const button = (/** @type {string} */ key, /** @type {() => void} */ run) =>
       html`<button type="button" class="quiet" aria-describedby="sb-${id}" ?data-focus=${isCurrent} @click=${run}>${i18n.t(key)}</button>`;
     return html`<li class="sb-screen ${isHidden ? 'sb-off' : ''}" data-screen=${id} aria-current=${isCurrent ? 'step' : nothing}><div id="sb-${id}">${cardContent(card, i18n)}</div>
       <span class="sb-buttons">${this.isEditable && !hasNote && !isHidden ? button('storyboard.note', openNote) : nothing}${source.jump && !isHidden ? button('storyboard.jump', jump) : nothing}</span>
-      ${hasNote ? html`<textarea id="sb-note-${id}" rows="2" maxlength=${MAX_NOTE_CHARS} aria-label=${i18n.t('storyboard.note')} ?readonly=${!this.isEditable} .defaultValue=${note} @change=${write}></textarea>` : nothing}</li>`;
+      ${hasNote ? html`<textarea id="sb-note-${id}" rows="2" maxlength=${MAX_NOTE_CHARS} aria-label=${i18n.t('storyboard.note')} ?readonly=${!this.isEditable} .value=${live(note)} @input=${write} @change=${() => this.saveNotes()}></textarea>` : nothing}</li>`;
   }
 }
