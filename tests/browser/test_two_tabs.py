@@ -5,7 +5,7 @@ from functools import partial
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import OpenPage
+from tests.browser.conftest import Js, OpenPage
 from tests.browser.held import on_plan
 from tests.browser.term import TASKS, Term
 from tests.browser.test_teaching import go_to, press
@@ -196,3 +196,18 @@ def test_the_handout_has_answers_only_on_request(open_page: OpenPage, served: Se
         printed = page.wait_for_function("() => window.printed").json_value()
         assert "How many?" in printed
         assert [it in printed for it in answers] == [has_answers] * 4
+
+
+def test_the_workbench_keeps_what_another_tab_has_written(modules: Js) -> None:
+    kept = modules("""
+      const [{Bench}, drafts] = await Promise.all([m('learn/workbench/bench.js'), m('learn/workbench/drafts.js')]);
+      const tab = (source, task) => ({name: 'p', scenario: '', task, lastKept: {source, scenario: ''}});
+      const type = (it, ...all) => all.map(source => Bench.prototype.keep.call(Object.assign(it, {source})));
+      type(tab(''), 'old', 'first');
+      type(tab('old'), 'sec', 'second');
+      const task = {ownRecord: {}, keep: change => Object.assign(task.ownRecord, change)};
+      type(tab('', task), 'lab', 'lab: first');
+      type(tab('', task), 'lab: second');
+      return [task.ownRecord.source, ...drafts.drafts().map(it => it.source).sort()];
+    """)
+    assert kept == ["lab: second", "first", "lab: first", "second"]

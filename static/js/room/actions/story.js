@@ -42,7 +42,9 @@ const playerAction = (id, keys, type) =>
     ctx => mayPress(ctx, type),
     async ({playhead}) => {
       await playhead.player?.press(type);
-      if (playhead.following && !playhead.playing) await playhead.play();
+      if (!playhead.following || playhead.playing) return;
+      const leadsOnly = !playhead.mayDrive && playhead.roomPlayer?.mayLead; // a teacher, while a student drives
+      await (leadsOnly ? playhead.transport('play') : playhead.play());
     },
   );
 

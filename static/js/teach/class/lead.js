@@ -158,14 +158,7 @@ export class LeadView {
     if (press === 'class.story.coming') return () => false;
     if (press === 'class.predict.ask') return () => predicting.offered && predicting.ask(predicting.offered);
     if (press === 'class.predict.show') return () => predicting.demonstrate(predicting.demonstration);
-    return () => this.moveStory(press);
-  }
-
-  /** @param {'story.go'|'story.back'} action it starts the clock only for a driver */
-  async moveStory(action) {
-    const done = await this.desk.ctx.actions.run(action);
-    if (!this.desk.model.guides) await letRun(this.desk);
-    return done;
+    return () => this.desk.ctx.actions.run(press);
   }
 
   /** The key of the text that says what Next does, or '' if nothing follows. */
@@ -324,11 +317,11 @@ export class LeadView {
 
   /** For the lead's own question. A prediction that is dropped makes way for its story. */
   dismissButton() {
-    const {model} = this.desk;
+    const {ctx, model} = this.desk;
     const dismiss = async () => {
       const {isPredicting} = model;
       await this.press('dismiss');
-      if (isPredicting && this.predicting?.offered) this.moveStory('story.go');
+      if (isPredicting && this.predicting?.offered) ctx.actions.run('story.go');
     };
     return model.lead.lecture?.isAside && this.nextLabel !== 'class.ask.dismiss'
       ? this.button('class.ask.dismiss', dismiss)
