@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import OpenPage, Room
-from tests.browser.held import Held, crash, on_room
+from tests.browser.held import PLAYHEAD, Held, crash, on_room
 from tests.browser.pages import QUIET, barriers
 from tests.browser.test_classes import ask
 from tests.browser.test_quiet import from_menu
@@ -28,10 +28,9 @@ def from_teach(open_page: OpenPage, served: Served) -> Held:
 
 
 def hand_over(held: Held, phone: Page) -> None:
-    held.lead.locator(".k-roster summary").click()
-    press(held.lead, "Actions for Ada")
+    press(phone, "Raise hand")
     press(held.lead, "Make them the driver")
-    phone.get_by_text("You are the driver").wait_for()
+    expect(phone.locator(".k-turn")).to_contain_text("Tap a server")
 
 
 def leader_of(held: Held) -> str:
@@ -73,12 +72,28 @@ def test_a_students_crash_is_told_like_the_teachers(open_page: OpenPage, served:
     expect(paused).to_have_count(0)
     expect(wall.locator(".caption-words")).to_contain_text(leader)
     lead.locator(".k-next").get_by_role("button", name=re.compile("predict")).click()
+    expect(ada.locator(".k-way").first).to_be_in_viewport()
     ada.locator(".k-way").first.click()
     lead.get_by_text("1 of 1 answered").wait_for()
     lead.keyboard.press("PageDown")
     wall.locator(".k-results").wait_for()
     tell_to_the_end(lead, wall, ada)
     assert held.session.state.driver == "p1"
+
+
+@pytest.mark.slow
+def test_the_driver_goes_on_when_the_teacher_has_left(open_page: OpenPage, served: Served) -> None:
+    held = from_teach(open_page, served)
+    ada = held.phone("Ada", script=QUIET)
+    held.begin()
+    hand_over(held, ada)
+    crash(ada, leader_of(held))
+    expect(ada.locator(".k-turn")).to_contain_text("Your teacher shows")
+    held.lead.wait_for_function(f"() => {PLAYHEAD}.roomPlayer.holder === 'self'")
+    held.lead.goto(served.address + "/healthz")
+    expect(ada.locator(".k-turn")).to_contain_text("is away")
+    ada.locator('[data-action="story.go"]').click()
+    expect(ada.locator(".caption-words")).to_contain_text("new leader")
 
 
 def test_the_lobby_has_the_code_the_names_and_begin(open_page: OpenPage, served: Served) -> None:

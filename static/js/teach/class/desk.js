@@ -6,7 +6,7 @@ import {fetchJson} from '../../core/api.js';
 import {keepingFocus} from '../focus.js';
 import {Agenda} from './agenda.js';
 import {Trial} from './challenge.js';
-import {layoutOf} from './layout.js';
+import {layoutOf, showsControls} from './layout.js';
 import {ClassLine} from './line.js';
 import {ClassStage} from './stage.js';
 import {classPolicy} from './story-policy.js';
@@ -100,7 +100,13 @@ export class Desk {
   /** @param {import('../../types.js').Ctx} ctx of a room that has been mounted */
   enterRoom(ctx) {
     this.ctx = ctx;
-    if (ctx.story) ctx.story.policy = classPolicy(ctx, role, () => this.hasDetours);
+    if (ctx.story)
+      ctx.story.policy = classPolicy(
+        ctx,
+        role,
+        () => this.hasDetours,
+        () => this.model.everybody.lead,
+      );
     this.stage = new ClassStage(this);
     this.stage.start();
     this.view.enterRoom?.();
@@ -205,7 +211,15 @@ export class Desk {
   }
 
   template() {
-    return html`${this.state()}${this.isOut() ? this.departureNote() : this.view.template()}`;
+    return html`${this.state()}${this.driverHint()}${this.isOut() ? this.departureNote() : this.view.template()}`;
+  }
+
+  /** Tells a driving student whose turn it is. */
+  driverHint() {
+    const {ctx, model} = this;
+    if (!showsControls(model) || model.everybody.ended || this.showsOwnCluster) return nothing;
+    const inStory = model.everybody.lead ? 'class.driver.waits' : 'class.driver.alone';
+    return html`<div class="k-note k-turn" data-announce="story">${ctx.i18n.t(ctx.store.transport.story?.holds ? inStory : 'class.driver.tap')}</div>`;
   }
 
   isOut() {

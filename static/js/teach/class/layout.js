@@ -10,6 +10,11 @@
  * @property {boolean} hasScript whether the room's scenario has sentences of its own
  */
 
+/** A driving student's controls make way for a question, unless it is over and no lead is there to remove it.
+ * @param {import('./model.js').ClassModel} model */
+export const showsControls = ({drives, question, everybody}) =>
+  drives && (!question || (question.phase === 'revealed' && !everybody.lead));
+
 /** @param {import('./model.js').ClassModel} model @param {Local} local */
 export function layoutOf(model, {showsOwnCluster, isExploring, isStoryUntold, hasScript}) {
   const {everybody, question, role, screen} = model;
@@ -30,7 +35,7 @@ export function layoutOf(model, {showsOwnCluster, isExploring, isStoryUntold, ha
     'scripted-run': isPrepared && Boolean(plan?.run) && hasScript,
     untold: isStoryUntold,
     asking: Boolean(question) || (role === 'projector' && Boolean(hasTask || shared || teams || ballots.length)),
-    exploring: isExploring || model.drives,
+    exploring: isExploring || showsControls(model),
     ended,
     plays,
   };

@@ -23,10 +23,10 @@ export function aboutPerson(view, p) {
   const give = p.here && !ended ? view.button('class.roster.give', () => say('hand-over')) : nothing;
   const isHidden = p.hidden || p.held;
   const deadline = until ? deadlineForm(p, until, due => say('extend', {due}), i18n) : nothing;
-  return html`<div class="k-about"><form class="k-row" @submit=${rename}><input name="name" maxlength="24" required .value=${p.name} aria-label=${t('class.name')}><button class="button">${t('class.roster.rename')}</button></form>
+  return html`<div class="k-about">${view.drives(p) ? view.button('class.roster.take', () => desk.say('take-back')) : give}
+    <form class="k-row" @submit=${rename}><input name="name" maxlength="24" required .value=${p.name} aria-label=${t('class.name')}><button class="button">${t('class.roster.rename')}</button></form>
     ${ended ? deadline : timeField(desk, p)}
-    <div class="k-row">${view.drives(p) ? view.button('class.roster.take', () => desk.say('take-back')) : give}
-      ${ended ? nothing : view.button(isHidden ? 'class.roster.show' : 'class.roster.hide', () => say('hide', {on: !isHidden}))}
+    <div class="k-row">${ended ? nothing : view.button(isHidden ? 'class.roster.show' : 'class.roster.hide', () => say('hide', {on: !isHidden}))}
       ${assistant ? nothing : view.button('class.roster.remove', () => say('remove'))}</div>
     ${assistant ? nothing : [view.seatLink.template('class.roster.link'), mergeForm(view, p)]}</div>`;
 }

@@ -43,9 +43,11 @@ export class ClassStage {
     ctx.asksForNode = () => model.question?.kind === 'node' && model.question.phase === 'open';
     ctx.store.subscribe(what => {
       this.chooseLens();
-      if (what === 'snapshot') desk.draw();
+      if (what === 'snapshot' || (what === 'transport' && model.drives)) desk.draw();
       else desk.applyLayout();
     }, ctx.signal);
+    // A driving student's buttons for the story depend on whether the lead is here.
+    model.subscribe(what => what === 'class' && model.drives && ctx.playhead.changed({all: true}), ctx.signal);
     // The card, the lens and the sentence of a prediction change in one frame.
     ctx.playhead.addView(
       {everyFrame: true, draw: () => this.predictionPhase !== this.drawn.prediction && desk.drawNow()},
@@ -85,9 +87,11 @@ export class ClassStage {
   /** The server pauses the room for a vote. A driver who is replaying its past has to pause that, too. */
   pauseForVote() {
     const {playhead} = this.ctx;
-    const {everybody, guides} = this.desk.model;
+    const {drives, everybody, guides} = this.desk.model;
+    const mayPause = guides && !(drives && playhead.following); // a prediction refuses all that a student asks for
     const vote = everybody.question?.phase === 'open' ? `${everybody.question.id} ${everybody.question.round}` : '';
-    if (vote && vote !== this.drawn.vote && guides && playhead.playing && !this.player.isUndisturbed) playhead.pause();
+    if (vote && vote !== this.drawn.vote && mayPause && playhead.playing && !this.player.isUndisturbed)
+      playhead.pause();
     this.drawn.vote = vote;
   }
 
