@@ -16,6 +16,7 @@ from typing import Any
 
 from app.teach.classes.practice.dealer import Dealer
 from benchmarks.measure import Ratio
+from tests.browser.pages import DETAILS_ON
 from tests.find_chromium import find
 from tests.processes import process
 from tests.serving import serving
@@ -121,6 +122,7 @@ def report() -> Iterator[Ratio]:
             students.stdout.readline()
             browser = playwright.chromium.launch(executable_path=find())
             lead = browser.new_page(viewport={"width": 1366, "height": 768}, locale="en-GB")
+            lead.add_init_script(DETAILS_ON)  # which has *Practise*
             lead.goto(f"http://127.0.0.1:{port}{made['url']}/lead#lead={made['token']}")
             lead.evaluate(WATCH)
             dealer = served.classes.dealer_of(served.classes.get(made["id"]))

@@ -200,7 +200,8 @@ def test_the_handout_has_answers_only_on_request(open_page: OpenPage, served: Se
 
 def test_the_workbench_keeps_what_another_tab_has_written(modules: Js) -> None:
     kept = modules("""
-      const [{Bench}, drafts] = await Promise.all([m('learn/workbench/bench.js'), m('learn/workbench/drafts.js')]);
+      const {Bench} = await m('learn/workbench/bench.js');
+      const drafts = await m('learn/workbench/drafts.js');
       const tab = (source, task) => ({name: 'p', scenario: '', task, lastKept: {source, scenario: ''}});
       const type = (it, ...all) => all.map(source => Bench.prototype.keep.call(Object.assign(it, {source})));
       type(tab(''), 'old', 'first');

@@ -28,7 +28,7 @@ export function deskLobby(view) {
       <p class="k-people"><b>${t('class.here', {count: here})}</b></p>${arrivals(desk)}${heldNames(view)}</section>
     <details class="k-lobby-more"><summary>${t('class.lobby.more')}</summary>${joinLink(view)}
       <p class="k-row">${storyboardButton(view)}${view.button('class.frame', () => view.share())}${privateLink === nothing ? view.button('class.link.new', () => link.renew()) : nothing}</p>
-      ${privateLink}</details>`;
+      ${privateLink}${view.roster.template()}</details>`;
 }
 
 /** The latest to join come first. @param {Desk} desk */

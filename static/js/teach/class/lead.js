@@ -106,7 +106,7 @@ export class LeadView {
     document.body.classList.toggle('quiet-desk', this.isQuiet);
     const isOnlyLobby = e.waits && !e.ended && !e.detour && !this.desk.ctx.layers.hasDetails;
     document.body.classList.toggle('only-lobby', isOnlyLobby);
-    if (isOnlyLobby) return html`${waysOut(this)}${deskLobby(this)}${hands(this)}`;
+    if (isOnlyLobby) return html`${waysOut(this)}${deskLobby(this)}${hands(this)}${showsGrid ? grid(this) : nothing}`;
     return html`${badge(this)}${this.detail(() => waysOut(this))}${e.ended ? this.afterClass() : this.duringClass(e)}
       ${this.isQuiet ? this.quietWaysOut() : nothing}${this.detail(() => downloads(this))}${showsGrid ? grid(this) : nothing}`;
   }
