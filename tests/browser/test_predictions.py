@@ -273,6 +273,7 @@ def test_a_missed_prediction_is_kept_with_its_reason(open_page, served):
     held = on_room(open_page, Room(served, services=["2pc"]))
     lead, ada = held.lead, held.phone("Ada")
     quieten(lead)
+    lead.get_by_role("button", name="Begin", exact=True).click()
     crash(lead, "n2")
     predict_and_reveal(lead)
     lead.get_by_role("button", name="End the class").click()
@@ -335,6 +336,7 @@ def test_a_prediction_leaves_after_its_story_or_with_its_protocol(open_page, ser
     held = on_room(open_page, Room(served, services=["2pc", "raft"]))
     lead, ada = held.lead, held.phone("Ada")
     quieten(lead)
+    lead.get_by_role("button", name="Begin", exact=True).click()
     crash(lead, "n2")
     predict_and_reveal(lead)
     expect(ada.locator(".k-why")).to_be_visible()
@@ -393,6 +395,7 @@ def test_a_question_about_a_new_transfer_does_not_show_the_outcome_of_the_last(o
     room.command("request c1 transfer 1000")
     lead = on_room(open_page, room).lead
     quieten(lead)
+    lead.get_by_role("button", name="Begin", exact=True).click()
     picture = lead.locator("#stage .stage-svg")
     expect(picture).to_contain_text("committed")
     lead.get_by_role("button", name="Crash the coordinator after").click()
@@ -439,6 +442,7 @@ def test_nothing_is_predicted_while_a_link_loses_messages(open_page, served, los
         room.command(text)
     lead = on_room(open_page, room).lead
     quieten(lead)
+    lead.get_by_role("button", name="Begin", exact=True).click()
     crash(lead, "n2")
     expect(lead.locator(".k-next .primary")).to_have_text(
         "Let the class predict" if loss == "0" else "Next sentence"
@@ -451,6 +455,7 @@ def test_a_press_does_not_reveal_a_question_while_the_phones_are_away(open_page,
     lead = held.lead
     held.cut_off(held.phone("Ada"))
     quieten(lead)
+    lead.get_by_role("button", name="Begin", exact=True).click()
     crash(lead, "n2")
     expect(lead.get_by_text("0 here")).to_be_attached()
     predict_and_reveal(lead)
