@@ -1,7 +1,7 @@
 """Plans of classes over HTTP: the ready ones, those under a private link, and their pages."""
 
 import asyncio
-from typing import Annotated, Any
+from typing import Annotated, Any, Literal
 
 import msgspec
 from fastapi import APIRouter, Depends, Header, Path, Request, Response
@@ -16,7 +16,7 @@ from app.pages.scripts import modules_of
 from app.sim.errors import Refused
 from app.sim.scenario import catalogue
 from app.teach.classes.images import MB
-from app.teach.classes.plan import Plan, SlidePart, check_plan_file, read_plan, ready_plans
+from app.teach.classes.plan import Plan, SlidePart, check_plan_file, read_plan, ready_groups, ready_plans
 from app.teach.classes.plan_merge import Side
 from app.teach.classes.plans import Plans
 from app.teach.classes.slides import Node, parse_markdown
@@ -104,9 +104,10 @@ async def keep(plan: ReadPlan, plans: SomePlans, hub: AHub, request: Request) ->
 
 
 @router.get("/plans/ready")
-def list_ready_plans() -> list[dict[str, Any]]:
-    """List the plans that come with the program, each as `POST /api/classes` takes it."""
-    return [msgspec.to_builtins(plan) for plan in ready_plans().values()]
+def list_ready_plans(group: Literal["zookeeper", "topics", "further"] | None = None) -> list[dict[str, Any]]:
+    """List the plans that come with the program, or one `group`, each as `POST /api/classes` takes it."""
+    names = ready_groups()[group] if group else list(ready_plans())
+    return [msgspec.to_builtins(ready_plans()[name]) for name in names]
 
 
 @router.post("/plans/syntax", status_code=204)

@@ -10,11 +10,15 @@ import {onSubmit} from './page.js';
 
 /** @import {TeacherPage} from './page.js' */
 /** @import {ListedPlan, Texts} from './wire.js' */
-/** @typedef {{ready: {title: Texts}[], lessons: {name: string, title: Texts}[]}} Offers */
+/** @typedef {{ready: {title: Texts}[][], lessons: {name: string, title: Texts}[]}} Offers */
+
+/** The ready plans come in these groups. */
+const GROUPS = ['zookeeper', 'topics', 'further'];
 
 /** @returns {Promise<Offers>} */
 export async function loadOffers() {
-  const [ready, lessons] = await Promise.all([fetchJson('/api/plans/ready'), fetchJson('/api/classes/lessons')]);
+  const groups = GROUPS.map(group => fetchJson(`/api/plans/ready?group=${group}`));
+  const [lessons, ...ready] = await Promise.all([fetchJson('/api/classes/lessons'), ...groups]);
   return {ready, lessons: [...knownLessons(), ...lessons]};
 }
 
@@ -42,8 +46,11 @@ export function classChoices(page, {ready, lessons}, own, course, place) {
       ? html`<div><h3 class="tc-label">${t(heading)}</h3><ul class="tc-list" role="list">${items}</ul></div>`
       : nothing;
   const ownPlans = own.map(({key, title}) => choice(title, () => openOwnPlan(key, course)));
-  const readyPlans = ready.map(plan => choice(plan.title, () => openReadyPlan(plan, course), Boolean(copyOf(plan))));
-  return html`${list('teach.plans', ownPlans)}${list('teach.hold.ready', readyPlans)}
+  const [zookeeper, topics, further] = ready.map(plans =>
+    plans.map(plan => choice(plan.title, () => openReadyPlan(plan, course), Boolean(copyOf(plan)))),
+  );
+  return html`${list('teach.plans', ownPlans)}${list('teach.hold.zookeeper', zookeeper)}${list('teach.hold.topics', topics)}
+    <details><summary>${t('teach.hold.further')}</summary><ul class="tc-list" role="list">${further}</ul></details>
     <form class="tc-row tc-fields" @submit=${onSubmit(({lesson}) => page.run(() => openClass({lesson}, course), place))}>
       <label class="tc-field tc-grow">${t('teach.hold.lesson')}
         <select name="lesson">${lessons.map(({name, title}) => html`<option value=${name}>${page.say(title)}</option>`)}</select></label>
