@@ -37,10 +37,9 @@ MOST_SAID: dict[Lang, int] = {"en": 40, "zh": 20}
 
 
 class APlan(Strict):
+    """`base` and `prefer` apply only to a change of a stored plan."""
+
     plan: dict[str, Any]
-
-
-class PlanChange(APlan):
     base: Annotated[
         dict[str, Any] | None,
         Field(description="The plan from which `plan` was made. What others have changed since then stays."),
@@ -126,7 +125,7 @@ async def get_plan(id: PlanId, plans: SomePlans, response: Response) -> dict[str
 
 @router.post("/plan", response_model_exclude_defaults=True, dependencies=[Depends(unique_keys)])
 async def change(
-    id: PlanId, given: PlanChange, plans: SomePlans, shelf: AShelf, hub: AHub, request: Request
+    id: PlanId, given: APlan, plans: SomePlans, shelf: AShelf, hub: AHub, request: Request
 ) -> ChangedPlan:
     """Change the plan whose key is in `Authorization: Bearer KEY`, even if the new version is unfinished.
     `lacks` says why no class can follow it yet, or is `""`. Without `base`, it replaces what is stored."""
