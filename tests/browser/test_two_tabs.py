@@ -186,7 +186,8 @@ def test_the_handout_has_answers_only_on_request(open_page: OpenPage, served: Se
         "() => { print = () => { window.printed = document.querySelector('.sb-handout').textContent; }; }"
     )
     run, why = (
-        page.locator(f".sb-part:last-child {it} .sb-words").first for it in (AFTER_VOTE, "[data-screen$=why]")
+        page.locator(f".sb-part:last-of-type {it} .sb-words").first
+        for it in (AFTER_VOTE, "[data-screen$=why]")
     )
     answers = ["4711", "Count them", run.text_content(), why.text_content()]
     for has_answers in (False, True):

@@ -53,11 +53,13 @@ export class PrivateLink {
       desk.draw();
     };
     const copying = {true: 'class.link.copied', false: 'panels.copy.press', null: 'class.link.copy'};
-    return html`<section class="card k-card k-link" aria-labelledby="k-link"><h2 id="k-link">${t(qr ? 'class.link.new.title' : 'class.link.title')}</h2>
+    const card = html`<section class="card k-card k-link" aria-labelledby="k-link"><h2 id="k-link">${t(qr ? 'class.link.new.title' : 'class.link.title')}</h2>
       ${qr ? html`<img class="k-qr" src=${qr} alt=${t('class.link.qr')} width="220" height="220">` : nothing}<p>${t(qr ? 'class.link.new.text' : 'class.link.text')}</p>
       <div class="k-row"><input readonly .value=${this.url} aria-label=${t('class.link.copy')} @focus=${(/** @type {any} */ e) => e.target.select()}>
         <button type="button" class="button k-copy" @click=${() => this.copy()}>${t(copying[`${this.copied}`], {keys: COPY_KEYS})}</button>
         ${qr ? nothing : html`<button type="button" class="button" @click=${() => this.renew()}>${t('class.link.phone')}</button>`}
         <button type="button" class="button" @click=${done}>${t('class.link.done')}</button></div></section>`;
+    // During the class, this screen may be on the wall.
+    return qr || waits ? card : html`<details><summary>${t('class.link.title')}</summary>${card}</details>`;
   }
 }

@@ -22,7 +22,10 @@ export class PressQueue {
    * @returns {Promise<boolean>} whether the presses that wait behind it still count. They do not if the class has not moved,
    * or has come to a vote, which nobody means to reveal unseen */
   press(way, screen = '') {
-    const carryOutIf = async (/** @type {boolean} */ counts) => {
+    // A warning can be on screen before its press is acknowledged. A press that follows it is meant.
+    const seen = this.line.model.everybody?.warning;
+    const carryOutIf = async (/** @type {boolean} */ hasMoved) => {
+      const counts = hasMoved || Boolean(seen && seen === this.line.model.everybody.warning);
       if (!counts) this.onDropped();
       return counts && this.carryOut(way, screen);
     };
