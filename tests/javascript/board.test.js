@@ -277,12 +277,14 @@ test('a client has a fresh apple only for a version that no replica has replaced
   assert.equal(lens.told(read(1), here).kind, '');
 });
 
-test('the titles of two rounds never touch', () => {
+test('the titles of two rounds shrink before they touch, and then only one is left', () => {
   const rounds = ['a', 'b'].map(key => ({key, title: 'doCommit', out: {}, back: {}}));
   const titles = spare => {
     const free = {left: 0, right: 2 * (textWidth('doCommit', 14) + spare)};
     const grid = {free, rows: [{row: {id: 'n1'}, y: 20, height: 20}], top: 0, type: 14};
     return laneShapes({isBrief: true, lanes: {rounds, spans: [], present: 1}}, grid).filter(([tag]) => tag === 'text');
   };
-  assert.deepEqual([titles(1).length, titles(8).length], [1, 2]);
+  assert.deepEqual([titles(-15).length, titles(1).length, titles(8).length], [1, 2, 2]);
+  const sizeAt = spare => titles(spare)[0].find(it => it?.['font-size'])['font-size'];
+  assert.ok(sizeAt(1) < 14 && sizeAt(8) === 14);
 });

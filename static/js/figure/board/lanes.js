@@ -16,6 +16,8 @@ import {textWidth} from '../../core/widths.js';
 const ROUND_EM = 5.6;
 /** Titles that are closer than this read as one word. */
 const TITLE_GAP_EM = 0.25;
+/** Titles shrink to this size, if all fit then. */
+const SMALLEST_TITLE_PX = 12;
 
 /** What is drawn in a mark of radius 10. @type {Record<string, string>} */
 const SIGNS = {
@@ -91,8 +93,11 @@ function measure({rounds, length}, {free, rows, type}) {
 /** The rounds' titles, and a tint behind the present one. Where they do not all fit, that or the latest is named.
  * @param {Lanes} lanes @param {Grid} grid @param {Measures} at @returns {Shape[]} */
 function headings({rounds, present}, {free, rows, top, type}, {width}) {
-  const spare = rounds.map(({title}) => width - textWidth(title, type));
-  const doAllFit = spare.every((px, i) => px >= 0 && (i === 0 || (spare[i - 1] + px) / 2 >= TITLE_GAP_EM * type));
+  const ems = rounds.map(({title}) => textWidth(title, type) / type);
+  const needed = ems.map((em, i) => Math.max(em, i ? (ems[i - 1] + em) / 2 + TITLE_GAP_EM : 0));
+  const fitting = Math.min(type, width / Math.max(...needed));
+  const doAllFit = fitting >= Math.min(type, SMALLEST_TITLE_PX);
+  const size = doAllFit ? fitting : type;
   const newest = rounds.findLastIndex(({out, back}) => Object.keys({...out, ...back}).length);
   const last = rows[rows.length - 1];
   const y = top - 0.8 * type;
@@ -100,7 +105,7 @@ function headings({rounds, present}, {free, rows, top, type}, {width}) {
   return [
     ...(present < 0 ? [] : [shape('rect', 'present round', 'lane-present', tint)]),
     ...rounds.flatMap(({key, title}, i) => {
-      const half = textWidth(title, type) / 2;
+      const half = (ems[i] * size) / 2;
       if (!(doAllFit || i === Math.max(0, present < 0 ? newest : present)) || 2 * half > free.right - free.left)
         return [];
       const x = Math.min(
@@ -108,7 +113,7 @@ function headings({rounds, present}, {free, rows, top, type}, {width}) {
         free.left + i * width + half + Math.max(0, Math.min(0.5 * type, width / 2 - half)),
       );
       const name = `lane-title${i === present ? ' present' : ''}`;
-      return [shape('text', `round ${key}`, name, {x, y: top, 'font-size': type, 'text-anchor': 'middle'}, title)];
+      return [shape('text', `round ${key}`, name, {x, y: top, 'font-size': size, 'text-anchor': 'middle'}, title)];
     }),
   ];
 }
