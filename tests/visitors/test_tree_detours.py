@@ -2,9 +2,11 @@
 
 import pytest
 
+from app.sim.config import read_config
+from tests.rooms.people import make_room
 from tests.visitors.test_tree import button, story
 from tests.visitors.test_try_it import try_it
-from tests.visitors.visitors import browsing
+from tests.visitors.visitors import Visitor, browsing
 
 pytestmark = pytest.mark.slow
 
@@ -82,3 +84,18 @@ def test_a_barrier_is_said_to_count_a_crashed_member(browser):
     visitor.look(control=("node.click", "c1"))
     assert visitor.look_until(lambda: visitor.page.beat == "beat.tree.barrier.ghost", 40), visitor.said
     assert visitor.untrue == {}
+
+
+def test_a_restart_is_not_told_in_the_words_of_another_protocol(browser):
+    """Restarts that are some time apart, as with real clients, share a later sentence."""
+    script = [{"at": "1s", "do": ["crash n1", "crash n2"]}, {"at": "3020ms", "do": ["restart n2"]}]
+    room = make_room(read_config({"services": ["raft", "zookeeper"], "clients": 1, "script": script}))
+    room.tree.current.timeline.advance(3_000_000)
+    room.tree.current.playing = False
+    visitor = Visitor(room, browser, "zookeeper&picture=tree", speed="double", led=True)
+    assert visitor.look_until(lambda: any("tree-" in name for name in visitor.page.names.values()), 2000)
+    visitor.look(control=("node.restart", "n1"))
+    visitor.look(control=("time.toggle", None))
+    visitor.look_for(10)
+    assert any(said.startswith("n1 restarts") for said in visitor.said), visitor.said
+    assert not any(" term " in said for said in visitor.said)

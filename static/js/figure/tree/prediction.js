@@ -34,8 +34,15 @@ const releasesSoon = (model, name) =>
 
 /** @param {Model} model before the commands @param {import('../story/experiment.js').Experiment} experiment
  * @returns {import('../../lenses/predictions/cluster.js').Prediction|null} */
-export function predictionIn(model, {commands, before}) {
-  const [, crashed, woken] = /^(?:crash (\S+)|tell (\S+) wake(?: on \S+)?)$/.exec(commands.join('\n')) ?? [];
+export function predictionIn(model, experiment) {
+  const {before, asks, faults} = experiment;
+  const [{kind, node}, ...rest] = [...faults, ...asks];
+  if (rest.some(it => it.node !== node)) return null;
+  const [slept, sleeps] = [before, experiment.after].map(
+    at => Object.keys(experiment.clientIn(at, node).wakes ?? {}).length,
+  );
+  const crashed = kind === 'crash' ? node : undefined;
+  const woken = kind === 'order' && sleeps < slept ? node : '';
   const client = crashed ?? woken;
   const isWell = isPlain(before) && !before.cut.size && servingIn(model.view).length === before.members.length;
   const queue = client && isWell && leaderIn(model.view) ? queueOf(model, client) : [];

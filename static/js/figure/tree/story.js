@@ -1,6 +1,7 @@
 /** Stories at the clients' level: each fact is one beat, and how the servers agree is left to ZAB's story. */
 
 import {FAULTS} from '../../core/events.js';
+import {isOf} from '../../core/steps.js';
 import {isStuck} from '../../lenses/situations/scene.js';
 import {TROUBLE, WORK} from '../../lenses/situations/telling.js';
 import {parentOf, serversOf} from '../zookeeper-values.js';
@@ -17,10 +18,8 @@ import {znodesOf} from './znodes.js';
 /** @import {Fact} from './facts.js' */
 /** @import {Model} from './model.js' */
 
-const ASKS = 'beat.tree.asks';
-const STUCK = 'beat.tree.stuck';
-/** A story that ends with one of these has not said what comes of it. */
-const WITHOUT_RESULT = ['crashed', 'paused', 'cut', 'cut.leader', 'healed', 'back'].map(kind => `beat.tree.${kind}`);
+/** A story that ends with a fact of these kinds has not said what comes of it. */
+const WITHOUT_RESULT = ['crashed', 'paused', 'cut', 'cut.leader', 'healed', 'back'];
 /** A story goes on after this many beats only to reach a change of leader, quorum or session, or a barrier. */
 const MAX_BEATS = 10;
 const TURN = /^(elected|stopped|expired|barrier)/;
@@ -58,7 +57,7 @@ const still = (time, {key, params}, phase) => ({
 });
 
 /** @param {Model} first the model before the stretch @param {Lens} lens @param {Stretch} stretch
- * @param {boolean} isProvoked whether it begins with somebody's commands @returns {WholeStory & {isRoutine: boolean}} */
+ * @param {boolean} isProvoked whether it begins with somebody's commands @returns {WholeStory & {isRoutine: boolean, factOf: Map<Narration, Fact>}} */
 export function storyOf(first, lens, stretch, isProvoked) {
   const {facts, last} = follow(first, stretch, mindingCrashes);
   const isDown = !servingIn(last.view).length && isStuck(last.view, lens);
@@ -69,17 +68,18 @@ export function storyOf(first, lens, stretch, isProvoked) {
   const all = told.slice(0, Math.min(rest < 0 ? Infinity : rest, 2 * MAX_BEATS));
   if (!isProvoked && !first.tree.zxid && all[0]?.kind === 'elected') all[0] = {...all[0], kind: 'rest'}; // a new ensemble starts
   if (isDown && told.at(-1)?.kind === 'stopped' && rest < 0) all.push({...all.splice(-1)[0], kind: 'stuck'});
-  const beats = [...(isProvoked ? opening(stretch, all, last) : []), ...beatsOfFacts(all, stretch.began)];
+  const factOf = new Map(beatsOfFacts(all, stretch.began).map((beat, i) => [beat, all[i]]));
+  const beats = [...(isProvoked ? opening(stretch, all, last) : []), ...factOf.keys()];
   const isRejoining = facts.some(({kind}) => kind === 'healed' || kind === 'back') && joiningIn(last.view).length > 0;
   const isOverdue =
     isProvoked &&
     !isDown &&
     (isPending(last) || isRejoining || (!stretch.settled && stretch.end < stretch.began + NOTICED_US));
-  if (rest < 0 && (isProvoked || beats.length)) beats.push(...ending(beats, last, stretch, isDown));
+  if (rest < 0 && (isProvoked || beats.length)) beats.push(...ending(beats, last, stretch, isDown, all.at(-1)?.kind));
   if (rest < 0 && !isDown) beats.push(...inaction(beats, all, last));
   const result = beats.at(-1);
   return {
-    ...{beats, result, isOverdue, next: [], isComplete: rest < 0, isStuck: isDown},
+    ...{beats, factOf, result, isOverdue, next: [], isComplete: rest < 0, isStuck: isDown},
     conclusion: result ? [{key: result.key, params: result.params}] : [],
     isFamiliar: all.length > 0 && all.every(({kind}) => first.kinds.includes(kind)),
     isRoutine: timesSeen(facts, first) >= TIMES_TOLD_IN_FULL,
@@ -98,8 +98,9 @@ function timesSeen(facts, first) {
  * @param {ReturnType<typeof storyOf>} story @returns {WholeStory} */
 export function condensed(story) {
   const [first, ...rest] = story.beats;
-  const isPlain = first?.key === ASKS && rest.every(({phase}) => phase === first.phase || phase === 'beat.phase.watch');
-  const point = rest.findLast(({phase, key}) => phase === first.phase && key !== 'beat.tree.watches.again');
+  const isAsked = first?.phase === 'beat.phase.request' && !story.factOf.has(first);
+  const isPlain = isAsked && rest.every(({phase}) => phase === first.phase || phase === 'beat.phase.watch');
+  const point = rest.findLast(it => it.phase === first.phase && story.factOf.get(it)?.kind !== 'watches.again');
   if (!story.isRoutine || !isPlain || !point) return story;
   const result = {...point, to: story.end};
   return {...story, beats: [{...first, to: point.from - 1}, result], result};
@@ -120,10 +121,10 @@ export function retold(story, first, lens, stretch) {
 }
 
 /** Where a prediction may be asked, a crash gets a beat that gives nothing away.
- * @template {{beats: Narration[]}} T @param {T} story @returns {T} */
+ * @param {ReturnType<typeof storyOf>} story */
 export function withNeutralOpening(story) {
   const [first, ...rest] = story.beats;
-  if (first?.key !== 'beat.tree.silent.crashed' || first.to === first.from) return story;
+  if (story.factOf.get(first)?.kind !== 'silent.crashed' || first.to === first.from) return story;
   const opening = still(first.from, {key: 'beat.tree.crashed', params: first.params}, 'fault');
   return {...story, beats: [opening, {...first, from: first.from + 1}, ...rest]};
 }
@@ -199,12 +200,14 @@ function withoutLeftovers(facts, first) {
 function opening({events, began}, [first], {side}) {
   if (first?.time === began) return [];
   const given = events.filter(({time}) => time === began);
-  const fault = given.find(({kind}) => FAULTS.has(kind));
+  const fault = given.find(event => FAULTS.has(event.kind) && isOf(event, ['zookeeper', side]));
   if (fault) return [{...still(began, {key: '', params: {}}, 'fault'), event: fault.seq}];
   const who = [
     ...new Set(given.flatMap(({kind, service, node}) => (kind === 'order' && service === side ? node : []))),
   ];
-  return first && who.length ? [{...still(began, {key: ASKS, params: {who}}, 'request'), to: first.time - 1}] : [];
+  return first && who.length
+    ? [{...still(began, {key: 'beat.tree.asks', params: {who}}, 'request'), to: first.time - 1}]
+    : [];
 }
 
 /** @param {Fact[]} facts @param {number} began @returns {Narration[]} */
@@ -227,18 +230,18 @@ function beatsOfFacts(facts, began) {
 }
 
 /** Says how things stand where no fact does. @param {Narration[]} beats @param {Model} last @param {Stretch} stretch
- * @param {boolean} isDown @returns {Narration[]} */
-function ending(beats, last, {events, began, end, settled}, isDown) {
+ * @param {boolean} isDown @param {string} [kind] of the last fact @returns {Narration[]} */
+function ending(beats, last, {events, began, end, settled}, isDown, kind) {
   const latest = beats.at(-1);
   const time = latest ? latest.to + 1 : began;
   const ordered = new Set(events.flatMap(({kind, node, time: at}) => (kind === 'order' && at <= time ? node : [])));
   const who = [...ordered].filter(id => hasUnsent(clientIn(last, id)));
   if (isDown && who.length) return [still(time, {key: 'beat.tree.waits', params: {who}}, 'result')];
-  if (isDown) return latest?.key === STUCK ? [] : [still(time, {key: STUCK, params: {}}, 'result')];
+  if (isDown) return kind === 'stuck' ? [] : [still(time, {key: 'beat.tree.stuck', params: {}}, 'result')];
   const apart = who.filter(id => servingIn(last.view).every(server => isCut(last.view, id, server)));
   if (apart.length && leaderIn(last.view))
     return [still(time, {key: 'beat.tree.waits.cut', params: {who: apart}}, 'result')];
-  const isOpen = !latest?.key || WITHOUT_RESULT.includes(latest.key);
+  const isOpen = !kind || WITHOUT_RESULT.includes(kind);
   const isOfClient = last.view.nodes[latest?.params.who?.[0]]?.client;
   if (!isOpen || isOfClient || !leaderIn(last.view)) return [];
   const params = {count: servingIn(last.view).length, of: serversOf(last.view).length};
