@@ -219,7 +219,7 @@
 /** What a node holds, in its middle; `locked` by a client of that name, or true. @typedef {{label: string, value: string, locked: boolean|string, title: string,
  * tree?: import('./lenses/growth.js').Twig[]}} Holding `tree`: drawn in place of the value */
 /** What is going on: a text and what fills it. `weight` 0 nothing new to 3 trouble; it goes on as long as `about` is the same.
- * @typedef {{key: string, params: Fields, weight: number, about: string, isStuck?: boolean, isImpaired?: boolean, isResult?: boolean, unserved?: string[]}} Told
+ * @typedef {{key: string, params: Fields, weight: number, about: string, isStuck?: boolean, isImpaired?: boolean, isResult?: boolean, unserved?: string[], topic?: string}} Told
  * `isStuck`: no write can succeed; `isImpaired`: some cannot, such as those of the `unserved` clients; `isResult`: an operation has ended with it */
 /**
  * A text and what fills it. What a page does with it follows from its flags, and never from its key.
@@ -231,6 +231,8 @@
  * @property {boolean} [isUnfinished] it says only that there is no result yet
  * @property {boolean} [isInconclusive] a request's result that does not show what the service can still do
  * @property {boolean} [isStatus] it says only what the service can do now, so a request's result replaces it
+ * @property {boolean} [isElection] it names a new leader
+ * @property {string} [outcome] how it is summed up side by side: `comparison.outcome.NAME`
  * @property {boolean} [isSummary] it sums up repetitions, which the picture skips
  * @property {import('./figure/story/types.js').Slots} [slots] who is left of the quorum that it speaks of
  */
@@ -382,11 +384,12 @@
  * @property {Conclude} request after a client's request
  * @property {Conclude} [order] after an order to a node
  * @property {Conclude} [obstacle] why a request or an order cannot succeed, however long one waits
- * @property {Conclude} [impasse] why there is still no result when the look-ahead ends
+ * @property {Conclude} [impasse] what is still missing when the look-ahead ends
  * @property {(scene: import('./lenses/situations/scene.js').Scene, node: string) => Sentence|null} [recovered] what a restarted node has found on its disk
  * @property {(scene: import('./lenses/situations/scene.js').Scene, op: Fields) => Sentence|null} [fate] what has become of a request that has no answer
- * @property {Conclusions['fate']} [unreported] the same for a client that keeps retrying
+ * @property {Conclusions['fate']} [unreported] used where there is no `fate`
  * @property {(asked: import('./figure/story/experiment.js').Experiment, run: import('./figure/story/run.js').Run) => import('./figure/story/types.js').Cue[]} [earlier] how earlier requests end, where clients take orders
+ * @property {(run: import('./figure/story/run.js').Run) => Sentence[]} [stake] what has become of the things at stake, once the cluster has settled
  */
 /** All that is true now, the most urgent first; null where there is nothing to say. @typedef {Told|null|(Told|null)[]} Situations */
 /** Those for each situation, and what the service is asked for. @typedef {Record<'calm'|'crashed'|'cut'|'paused'|'lying', Invitation[]> & {ask: Invitation, oldLeader?: Invitation, slowed?: Invitation[], inLesson?: Invitation[], small?: Invitation[], takeTurns?: boolean}} Invitations */

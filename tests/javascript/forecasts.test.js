@@ -16,9 +16,8 @@ const isForecast = text => /\b(will|may|can(?!’t| reach)|final|for good)\b/.te
 
 /** These use the words, but forecast nothing that depends on the run. */
 const GROUNDS = {
-  'a command has arranged it': 'ask.byzantine ask.refuse ask.refuse.next ask.after-votes lies',
+  'a command has arranged it': 'ask.byzantine ask.refuse ask.after-votes lies',
   'what a node does not know': 'generals.exchange kafka.error paxos.adopted multi-paxos.again commit.asks',
-  'Raft’s rule for commits (§5.4.2)': 'no-answer.inherited',
   'a permission that is on record': 'tree.acl',
   '3PC’s termination rule': 'commit.takes-over',
 };

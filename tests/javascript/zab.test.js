@@ -100,10 +100,9 @@ test('any write ends in a conclusion, and so does a line that asks for none', ()
     const data = {request: 'setData /a', error, zxid: '0x100000001'};
     const asked = {'client-asks': [{node: 'z1', data}], 'answer-to': [{node: 'z1', data}]};
     const experiment = {
-      asks: [{node: 'z1', body: [order]}],
-      commands: [],
+      asks: [{node: 'z1', body: [order], why: []}],
       all: rule => (error && asked[rule]) || [],
-      clientIn: () => client,
+      clientIn: at => ({...client, shell: {count: at === experiment.scene ? 1 : 0}}),
       scene: momentOf({}, {}, {}),
       before: momentOf({}, {}, {}),
     };
@@ -144,9 +143,8 @@ test('the result of the button that creates a znode is not that of another write
   const used = (request, error) => ({node: 'c1', data: {request, error}});
   const writes = [used('create /stage', 'NodeExists'), used('create /hello-', 'NoAuth')];
   const experiment = {
-    commands: [],
-    asks: [{node: 'c1', body: [`ask '{"op":"create","path":"/hello-"}'`]}],
-    scene: {members: []},
+    asks: [{node: 'c1', why: [['client-asks', writes[1].data]]}],
+    scene: {members: [], up: []},
     clientIn: () => ({}),
     all: rule => (['client-asks', 'answer-to'].includes(rule) ? writes : []),
   };

@@ -5,8 +5,8 @@ import {broken} from './judge.js';
 
 const ENDINGS = ['answered', 'failed', 'timed-out', 'answer-to'];
 /** The sentences that call a request an earlier one, and all others that tell a client's answer. */
-const EARLIER = /^\w+\.(earlier\.(?!lost)|last-answer|transferred\.retry|paxos\.late)/;
-const ANSWER = /^\w+\.(answered|committed|transferred$|gives-up|quorum\.(written|read|stale|empty|siblings|time-out|write-failed)|paxos\.(chosen|same|other|late|earlier)|zookeeper\.(created|changed))/;
+const EARLIER = /^\w+\.(earlier\.|paxos\.late)/;
+const ANSWER = /^\w+\.(answered|committed|quorum\.(written|read|stale|empty|siblings|time-out|write-failed)|paxos\.(chosen|other|late|earlier)|zookeeper\.(created|changed))/;
 const LEADING = {raft: s => s.role === 'leader', 'multi-paxos': s => s.role === 'leader', zookeeper: s => s.role === 'leading' && s.phase === 'broadcast'};
 
 const dataOf = (event, ...rules) => event.why.find(([rule]) => rules.includes(rule))?.[1];
@@ -44,7 +44,7 @@ export class OrderJudge {
 
   errorsIn({beats, origin}) {
     const {store, lens} = this.ctx;
-    const told = beats.flatMap(({narrations}) => narrations[lens.service] ?? []).filter(({from}) => from >= origin.began);
+    const told = beats.flatMap(({narrations}) => narrations[lens.service] ?? []).filter(({from, phase}) => from >= origin.began && phase !== 'beat.phase.why');
     const events = this.events(origin.since, store.seqAt(endOf(beats.at(-1))));
     const story = told.map(({key}) => key.replace(/^\w+\./, '') || 'event').join(' ');
     const errors = lens.mountPicture ? inTree(told, events) : [...this.ofTurns(told, events), ...ofAnswers(told, events, origin)];

@@ -17,6 +17,7 @@ from app.sim.execute.clients import free_name
 from app.sim.grammar import parse
 from app.sim.process import UP
 from app.sim.simulation import Simulation
+from protocols.key_value import Command
 from protocols.quorum.ring import preference
 
 PATIENCE_US = 6_000_000
@@ -85,7 +86,8 @@ def _alike(sim: Simulation, service: str) -> list[tuple[str, ...]]:
     groups: dict[tuple[str, ...], list[str]] = {(): []}
     for name, machine in sim.cluster.machines.items():
         if machine.is_client and machine.status == UP:
-            groups.setdefault(tuple(_imitation(sim, service, name)), []).append(name)
+            route = [name] if service == "quorum" and _pinned(sim, name, "x") else []
+            groups.setdefault((*_imitation(sim, service, name), *route), []).append(name)
     return [tuple(names) for names in groups.values()]
 
 
@@ -98,6 +100,13 @@ def _imitation(sim: Simulation, service: str, name: str) -> Iterator[str]:
     for process in sim.cluster.machines[name].processes:
         if service == "quorum" and getattr(process.state, "w", 0):
             yield f"tell {{client}} levels {process.state.w} {process.state.r}"
+
+
+def _pinned(sim: Simulation, client: str, key: str) -> str:
+    """Return the only server that a quorum store's client asks for a key, or "" if it has none."""
+    processes: Any = sim.cluster.machines[client].processes
+    pinned = [it for it in processes if getattr(it.state, "route", "any") != "any"]
+    return str(pinned[0].actor.coordinator(pinned[0].state, Command("put", key), sim.now)) if pinned else ""
 
 
 def _targets(sim: Simulation, service: str) -> list[tuple[str, str]]:
@@ -113,7 +122,8 @@ def _targets(sim: Simulation, service: str) -> list[tuple[str, str]]:
 def _try_requests(sim: Simulation, service: str, clients: tuple[str, ...]) -> list[Probe]:
     setup = [f"join {{client}} on {service}", *(_imitation(sim, service, clients[0]) if clients else ())]
     probes = {}
-    for server, key in _targets(sim, service):
+    for target, key in _targets(sim, service):
+        server = (_pinned(sim, clients[0], key) if clients and key else "") or target
         for op, request in REQUESTS[service].items():
             client = free_name(sim.cluster, "probe")
             probes[client] = Probe(clients, op, server, key)

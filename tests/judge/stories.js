@@ -5,6 +5,7 @@ import {AFTERMATH} from './claims/aftermath.js';
 import {BEATS} from './claims/beats.js';
 import {ofComparison} from './claims/comparison.js';
 import {CONCLUSIONS} from './claims/conclusions.js';
+import {ENTRIES} from './claims/entries.js';
 import {TREE} from './claims/tree.js';
 import {Picture} from './picture.js';
 
@@ -13,7 +14,7 @@ const MEMORY_EVENTS = 6000;
 
 /** That a story has no result says nothing about the run. */
 const NO_FACT = {unsettled: () => ({})};
-const CLAIMS = {...BEATS, ...CONCLUSIONS, ...AFTERMATH, ...TREE, ...NO_FACT};
+const CLAIMS = {...BEATS, ...CONCLUSIONS, ...AFTERMATH, ...ENTRIES, ...TREE, ...NO_FACT};
 
 /** What a beat or a conclusion claims. @param {string} key */
 export const storyClaimsOf = key => CLAIMS[key.replace(/^(beat|conclusion)\./, '')];

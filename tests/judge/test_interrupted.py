@@ -147,8 +147,8 @@ def test_an_early_abort_is_not_called_safe_while_the_coordinator_can_still_commi
 @pytest.mark.parametrize(
     ("order", "span", "opening", "ending"),
     [
-        ("refuse", 27_000, "ask.refuse", "commit.aborted.no"),
-        ("refuse", 47_000, "ask.refuse.next", "commit.learned.committed"),
+        ("refuse", 27_000, "ask.refuse", "commit.learned.aborted"),
+        ("refuse", 47_000, "ask.refuse", "commit.learned.committed"),
         ("abort t1", 47_000, "ask.order.named", "commit.mixed"),
     ],
 )
@@ -172,7 +172,7 @@ def test_a_rival_that_begins_after_the_winners_second_phase_is_no_duel(direct):
         ("raft", "cut {leader} -- n3", "ask.cut.link", "elected.raft"),
         ("raft", "cut {leader} -> n3", "ask.cut.one-way", "elected.raft"),
         ("raft", "cut n3 -> {leader}", "ask.cut.one-way", "still-leads"),
-        ("raft", "link {leader} -- n3 delay 500ms", "ask.link.delay", "elected.raft"),
+        ("raft", "link {leader} -- n3 delay 500ms", "ask.network", "elected.raft"),
         ("raft", "byzantine {leader} silent", "ask.mute", "elected.raft"),
         ("raft", "byzantine n3 silent", "ask.mute", "is-silent"),
         ("multi-paxos", "cut {leader} -- n3", "ask.cut.link", "elected.multi-paxos"),

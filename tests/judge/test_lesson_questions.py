@@ -21,26 +21,26 @@ def told(judge, moment, commands):
 @pytest.mark.parametrize(
     ("moment", "commands", "key"),
     [
-        ("raft-members both end", "request c1 put x 5 at n1", "deposed"),
+        ("raft-members both end", "request c1 put x 5 at n1", "yields.removed"),
         ("raft-members both middle", "crash n1", "elected.raft.joint"),
-        ("raft-members joint end", "crash n1", "elected.voters"),
+        ("raft-members joint end", "crash n1", "elected.raft"),
         ("raft-members joint end", "crash n2; crash n3", "joint.stuck"),
-        ("raft-members both end", "partition n1 n2 | n3 n4 n5", "joint.stuck"),
+        ("raft-members both end", "partition n1 n2 | n3 n4 n5", "no-leader"),
         ("raft-members catch-up end", "partition n1 n2 | n3 n4 n5", "joint.stuck"),
         ("raft-members catch-up end", "partition n1 n2 n3 | n4 | n5", "joint.stuck"),
-        ("raft-members catch-up middle", "crash n1", "elected.voters"),
-        ("consistency-models inversion end", "heal", "ask.heal.held"),
-        ("paxos-safe three-blue end", "heal", "ask.heal.held"),
+        ("raft-members catch-up middle", "crash n1", "elected.raft"),
+        ("consistency-models inversion end", "heal", "still-held"),
+        ("paxos-safe three-blue end", "heal", "still-held"),
         ("zk-sessions pings end", "crash c1; crash n3", "zookeeper.abandoned"),
-        ("raft-members joint end", "crash n4", "raft.asks.blocked"),
-        ("raft-replication alone end", "crash n2", "raft.asks.blocked"),
-        ("raft-figure-8 c-again end", "crash n1", "election.distant"),
-        ("raft-partial ask end", "crash n1", "election.prevented"),
-        ("safety-liveness slow end", "crash n1", "election.slow"),
-        ("majority-lost lost end", "crash n3; restart n1; restart n2", "elected.empty"),
+        ("raft-members joint end", "crash n4", "raft.asks"),
+        ("raft-replication alone end", "crash n2", "raft.asks"),
+        ("raft-figure-8 c-again end", "crash n1", "no-leader"),
+        ("raft-partial ask end", "crash n1", "no-leader"),
+        ("safety-liveness slow end", "crash n1", "no-leader"),
+        ("majority-lost lost end", "crash n3; restart n1; restart n2", "elected.raft"),
         ("proof-of-work block end", "request c2 pay coin2 ann", "pow.no-block"),
         ("kafka-epochs tail end", "crash n1", "kafka.elected"),
-        ("raft-survive two-copies end", "crash n3", "rules"),
+        ("raft-survive two-copies end", "crash n3", "leader.remains"),
         ("majority-lost fire end", "restart n1", "ask.restart.empty"),
         ("zab-election epoch end", "restart n4", "ask.start"),
         ("majority-lost behind end", "request c1 get x at n1", "read.logged"),
@@ -48,7 +48,7 @@ def told(judge, moment, commands):
         ("zab-broadcast commit end", "request c1 get x at n1", "read.local"),
         ("zk-roles proposal end", "crash n3", "zookeeper.lost.change"),
         ("zk-roles forward end", "crash n3", "zookeeper.lost.change"),
-        ("zab-survive who end", "crash n1", "no-answer.missing"),
+        ("zab-survive who end", "crash n1", "entry.lost"),
         ("zk-roles read end", "crash n3", "zookeeper.reconnects.several"),
         ("zk-sessions pings end", "pause c1", "zookeeper.deletes"),
         ("zk-hdfs edit end", "crash n1", "hdfs.kills"),
@@ -60,11 +60,11 @@ def told(judge, moment, commands):
         ("proof-of-work paid end", "heal; timeout n3 mine", "pow.undone"),
         ("kafka-leader watermark end", "partition n1 | n2 n3 zk", "kafka.two"),
         ("zk-hdfs edit end", "crash n3; crash n4; request c3 mkdir /a at n1", "hdfs.exited"),
-        ("waiting-for-whom two-slow end", "request c1 put x 9; request c1 transfer 5", "times.answers"),
-        ("split-brain read end", "heal", "zab.dropped"),
+        ("waiting-for-whom two-slow end", "request c1 put x 9; request c1 transfer 5", "differ"),
+        ("split-brain read end", "heal", "entry.lost"),
         ("raft-partition majority end", "join c1; request c1 get x at n1", "old-leader.leads"),
         ("pbft lie end", "request c1 get x", "pbft.read"),
-        ("zab-survive without start", "request c3 put x 7 at n3", "no-answer.missing"),
+        ("zab-survive without start", "request c3 put x 7 at n3", "no-answer"),
         ("three-choices majority end", "partition n1 | n2 n3", "quorum.left.side"),
         ("which-one same-order end", "partition n1 c1 | n2 n3 n4 n5 c2", "quorum.left.only"),
     ],
@@ -91,7 +91,7 @@ def test_a_detour_does_not_tell_what_did_not_happen_in_it(judge, moment, command
     [
         ("paxos", "tell n1 propose red; 30; crash n1; 50; restart n1", "paxos.undecided"),
         ("broadcast", "crash n3; tell n1 say Hi; 200; restart n3", "broadcast.missed"),
-        ("raft", f"{WRITE}; 200; crash n2; crash n3; request c1 get x", "read.waits"),
+        ("raft", f"{WRITE}; 200; crash n2; crash n3; request c1 get x", "majority.down"),
         ("ricart-agrawala", "tell n1 enter; tell n2 enter; 50; pause n1; 5; resume n1", "mutex.entered"),
         (
             "broadcast",
@@ -108,9 +108,9 @@ def test_a_story_ends_with_what_has_come_of_the_request(judge, service, script, 
     assert key in story(judge, service, script)
 
 
-def test_a_client_that_is_redirected_to_a_crashed_leader_is_said_to_wait_for_it(judge):
+def test_a_client_that_is_redirected_to_a_crashed_leader_is_said_to_wait(judge):
     script = f"{WRITE}; 200; crash n1; request c1 put x 2 at n2"
-    assert "no-answer.crashed" in story(judge, "raft", script, **PATIENT)
+    assert "no-answer" in story(judge, "raft", script, **PATIENT)
 
 
 def test_a_follower_has_caught_up_only_after_its_conflict_is_deleted(judge):

@@ -18,7 +18,7 @@ def judge():
 def sentences(verdict):
     """Return the parameters of a true story's sentences, by key."""
     assert verdict["untrue"] == []
-    assert len(verdict["told"]) <= 8
+    assert sum(".entry." not in it["key"] for it in verdict["told"]) <= 8  # an entry's fate comes on top
     return {it["key"].partition(".")[2]: it["params"] for it in verdict["told"]}
 
 
@@ -35,18 +35,18 @@ def story(judge, service, *steps, **config):
     [
         (
             Detour("2pc-blocks", "told-one", "end", "crash n2"),
-            ["ask.crash", "straggler.crashed", "commit.commit.stored", "commit.blocked", "rules"],
+            ["ask.crash", "straggler.crashed", "commit.commit.stored", "commit.blocked"],
         ),
         (
             Detour("base", "missed", "start", "crash n1"),
             ["quorum.time-out.unstored", "quorum.left.stand-ins"],
         ),
-        (Detour("paxos-parliament", "bill", "start", "crash n1"), ["paxos.stopped", "paxos.without"]),
+        (Detour("paxos-parliament", "bill", "start", "crash n1"), ["waits", "paxos.without"]),
         (Detour("how-many", "two-sites", "end", "crash west2"), ["still-leads"]),
         (Detour("kafka-acks", "shrink", "middle", "crash n3"), ["kafka.too-few"]),
         (Detour("kafka-unclean", "read", "end", "partition n1 c1 | n2 n3 zk c2"), ["kafka.unaware"]),
         (Detour("mutual-exclusion", "tie", "start", "pause n1"), ["mutex.without"]),
-        (Detour("which-one", "same-order", "end", "crash n3"), ["both"]),
+        (Detour("which-one", "same-order", "end", "crash n3"), ["differ"]),
     ],
     ids=str,
 )
@@ -65,7 +65,7 @@ def test_a_lagging_server_loses_despite_its_higher_id(judge):
 
 def test_an_acknowledged_entry_is_not_committed_a_second_time(judge):
     told = sentences(judge.judge(Detour("raft-survive", "write", "end", "crash n1")))
-    assert "raft.inherits.kept" in told
+    assert "entry.kept" in told
 
 
 def test_a_failed_write_is_kept_only_where_reads_look(judge):
@@ -95,15 +95,15 @@ def test_a_decision_that_is_resent_in_vain_does_not_follow_the_next_transfer(jud
     assert "commit.commit.stored" not in told
 
 
-def test_a_deleted_entry_that_was_retried_is_not_lost(judge):
+def test_a_deleted_entry_that_was_retried_is_said_to_be_sent_again(judge):
     told = story(judge, "raft", "partition n1 n2 | n3 n4 n5", "request c1 put x 8 at n1", 3000, "heal")
-    assert told["raft.retried"]["op"]["value"] == "8"
+    assert told["entry.resent"]["op"]["value"] == "8"
 
 
 def test_a_heal_says_that_it_completes_an_earlier_transfer(judge):
     first = ("drop every Commit n1 -> n3", "request c1 transfer 1", 200, "partition n3 | n1 n2")
     told = story(judge, "2pc", *first, "request c1 transfer 1", 2000, "heal", nodes=3)
-    assert list(told)[:2] == ["ask.heal", "commit.earlier"]
+    assert list(told)[:2] == ["ask.heal", "commit.about"]
 
 
 def test_a_crash_is_not_credited_with_an_earlier_abort(judge):

@@ -36,7 +36,7 @@ def words_of(judge, service, script, **options):
         ("3pc", "30; crash n1; restart n1", "abort on timeout"),
         ("3pc", "50; crash n1; 2000; restart n1", "t1.1 after its restart"),
         ("3pc", "110; partition n3 c1 | n1 n2 n4", "n3 commits without n1"),
-        ("2pc", f"50; crash n3; 300; tell n2 refuse; {TRANSFER}; 5; restart n3", "another transfer, t2"),
+        ("2pc", f"50; crash n3; 300; tell n2 refuse; {TRANSFER}; 5; restart n3", "transfer t2 has failed"),
         ("3pc", "50; crash n1; restart n1", "has forgotten"),
         ("3pc", "90; crash n1; crash n2; 400; restart n2", "Every participant has now committed"),
         ("2pc", "70; partition n3 | n1 n2 n4; 20; heal", "sends the commit decision"),
@@ -44,11 +44,10 @@ def words_of(judge, service, script, **options):
         ("tcc", "50; crash n1; 100; restart n1", "no decision on t1"),
         ("tcc", "70; crash n1", "t1 succeeded"),
         ("2pc", "drop every Commit n1 -> *; 99; crash n3", "Blocked: n2, n4"),
-        ("3pc", f"90; crash n1; 2000; {TRANSFER}; restart n1", "“transfer 5”, has succeeded"),
+        ("3pc", f"90; crash n1; 2000; {TRANSFER}; restart n1", "transfer t1 has succeeded"),
         ("3pc", "50; pause n1", "never received preCommit"),
-        ("2pc", f"500; partition n3 c1 | n1 n2 n4; {TRANSFER}", "c1 cannot reach"),
-        ("saga", f"500; partition n3 c1 | n1 n2 n4; {TRANSFER}", "c1 cannot reach"),
-        ("2pc", "500; tell n3 refuse; crash n3", "forgets"),
+        ("2pc", f"500; partition n3 c1 | n1 n2 n4; {TRANSFER}", "c1 cannot get a reply"),
+        ("saga", f"500; partition n3 c1 | n1 n2 n4; {TRANSFER}", "c1 cannot get a reply"),
         ("tcc", f"50; crash n3; 99; {TRANSFER}; 400; restart n3", "cancelled t2"),
         ("tcc", "tell n3 refuse; 90; cut n2 -- n3", "cancelled t1"),
     ],
@@ -84,15 +83,9 @@ def test_blocking_is_no_contrast_to_taking_no_writes(judge):
 )
 def test_no_comparison_passes_over_what_was_under_way(judge, detour):
     keys = {sentence["key"] for sentence in judge.judge(detour)["told"]}
-    assert not keys & {"comparison.same", "comparison.both"}
+    assert not any(key.startswith("comparison.") for key in keys)
 
 
 def test_a_recovered_transfer_is_not_called_new(judge):
     split = f"{TRANSFER}; 70; partition n1 n2 | n3 n4; crash n1; 2000; heal"
     assert "new transfer" not in words_of(judge, "3pc", f"{TRANSFER}; 500; {split}; restart n1")
-
-
-def test_a_request_from_an_earlier_step_is_called_so(judge):
-    verdict = judge.judge(Detour("three-phases", "third", "end", "crash n1"))
-    assert "conclusion.no-answer.old" in [sentence["key"] for sentence in verdict["told"]]
-    assert verdict["untrue"] == []

@@ -31,10 +31,10 @@ def judge():
         (f"{TWO_DOWN}; 60; restart n1", "quorum.silent", {"nodes": ["n1", "n2"]}),
         (f"{TWO_DOWN}; 60; crash n3", "quorum.time-out.stored", {"nodes": ["n3"]}),
         ("partition n1 c1 c2 | n2 n3 n4 n5", "quorum.left.client", {"client": "c1"}),
-        ("cut c1 -- n2; request c1 put x 1 at n2", "quorum.cut-off", {"server": "n2"}),
-        ("link n1 -> c1 delay 2s; request c1 put x 1 at n1", "quorum.too-slow", {"server": "n1"}),
+        ("cut c1 -- n2; request c1 put x 1 at n2", "quorum.time-out.unstored", {"server": "n2"}),
+        ("link n1 -> c1 delay 2s; request c1 put x 1 at n1", "quorum.time-out.stored", {"server": "n1"}),
         ("pause n3; request c1 put x 1 at n1; 500; resume n3", "quorum.resumed", {"node": "n3"}),
-        ("cut n1 -> n2", "multi-paxos.asks.cut", {"old": "n1"}),
+        ("cut n1 -> n2", "multi-paxos.asks", {"node": "n2"}),
         (
             f"request c1 put x 0; 500; {TWO_DOWN}; 2000; tell c2 levels 2 1; "
             "request c2 get x at n3; 2000; crash n3; restart n1; request c2 get x at n1",
@@ -67,10 +67,10 @@ def test_a_duel_in_a_minority_fails_for_lack_of_a_majority(judge):
 @pytest.mark.parametrize(
     ("detour", "key"),
     [
-        (Detour("paxos-duel", "half", "end", "crash n1"), "no-answer.committed"),
-        (Detour("paxos-safe", "red", "end", "heal"), "paxos.accept"),
-        (Detour("paxos-safe", "too-low", "end", "crash n2"), "paxos.forgotten"),
-        (Detour("paxos-duel", "two", "end", "partition n1 n2 c1 | n3 n4 n5 c2 c3 c4"), "paxos.waits"),
+        (Detour("paxos-duel", "half", "end", "crash n1"), "entry.kept"),
+        (Detour("paxos-safe", "red", "end", "heal"), "waits"),
+        (Detour("paxos-safe", "too-low", "end", "crash n2"), "waits"),
+        (Detour("paxos-duel", "two", "end", "partition n1 n2 c1 | n3 n4 n5 c2 c3 c4"), "waits"),
         (Detour("paxos-safe", "three-blue", "end", "heal"), "still-held"),
         (Detour("pigeons", "one", "end", "heal"), "still-held"),
     ],
@@ -80,6 +80,6 @@ def test_a_value_is_accounted_for_although_its_client_does_not_retry(judge, deto
     assert key in sentences(judge.judge(detour))
 
 
-def test_each_of_two_waiting_clients_gets_its_reason(judge):
-    told = sentences(judge.judge(Detour("paxos-safe", "blue", "end", "crash n3")))
-    assert told["paxos.stopped"] == {"client": "c2", "server": "n3"}
+def test_each_of_two_waiting_clients_is_named(judge):
+    told = judge.judge(Detour("paxos-safe", "blue", "end", "crash n3"))["told"]
+    assert [it["params"]["client"] for it in told if it["key"] == "conclusion.waits"] == ["c1", "c2"]

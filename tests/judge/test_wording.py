@@ -25,7 +25,7 @@ def judge():
         (
             "2pc",
             f"{TRANSFER}; 50; crash n1; 1000; crash n3; restart n3; 1000; restart n1",
-            "commit.next.retry",
+            "commit.retry",
         ),
         ("3pc", f"{TRANSFER}; 70; crash n1; 3000; restart n1", "commit.asks commit.informs"),
         (
@@ -45,12 +45,12 @@ def judge():
             "quorum.copied",
         ),
         ("paxos", f"{RED}; {CUT}; tell n1 propose blue; 200; {THREE_DOWN}", "paxos.stays"),
-        ("raft", f"{WRITE}; 200; {CUT}; 2000; heal", "yields.disturbed elected.disturbed"),
+        ("raft", f"{WRITE}; 200; {CUT}; 2000; heal", "yields.disturbed elected.raft"),
         ("raft", f"{WRITE}; 200; crash n2; crash n3; 100; restart n2", "rejoined elected.majority-back"),
         ("paxos", f"tell n4 propose red; 50; {CUT}", "paxos.stranded"),
         ("paxos", f"tell n4 propose red; 70; {CUT}", "paxos.stranded.chosen"),
         ("3pc", f"{TRANSFER}; 90; crash n2; 900; restart n2", "ask.restart.prepared"),
-        ("quorum", f"{CUT}; request c1 put x 1 at n4", "quorum.unreachable"),
+        ("quorum", f"{CUT}; request c1 put x 1 at n4", "quorum.silent"),
         ("saga", f"crash n3; {TRANSFER}", "transfer.unfinished"),
         ("multi-paxos", f"crash n4; {WRITE}; 50; crash n1", "multi-paxos.chosen"),
         ("2pc", f"{TRANSFER}; 70; {CUT}", "commit.blocked.committed"),
@@ -72,7 +72,7 @@ def test_a_story_has_the_sentences_of_what_happened(judge, service, script, expe
 def test_of_two_deleted_entries_neither_seems_lost(judge):
     writes = "; ".join(f"request c1 put x {value} at n1; 3000" for value in (2, 3))
     told = story(judge, "raft", f"{WRITE}; 200; partition n1 | n2 n3 n4; {writes}; heal")
-    assert told.count("raft.retried") == 2
+    assert told.count("entry.resent") == 2
 
 
 def test_no_vote_is_split_in_a_term_that_is_over(judge):
@@ -128,8 +128,8 @@ def test_a_fault_is_answered_for_the_key_on_the_board(judge):
     assert told["quorum.left.side"]["key"] == "x"
 
 
-def test_a_client_that_is_cut_off_from_the_leader_is_told_so(judge):
-    assert "leader-out-of-reach" in story(
+def test_a_client_that_is_cut_off_from_the_leader_gets_no_answer(judge):
+    assert "no-answer" in story(
         judge, "raft", f"{WRITE}; 200; cut c1 -- n1; request c1 put x 2 at n2", **PATIENT
     )
 

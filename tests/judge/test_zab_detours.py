@@ -19,11 +19,11 @@ def judge():
     [
         (Detour("zab-survive", "two-copies", "end", "heal"), "zab.gaps"),
         (Detour("zab-recovery", "half", "end", "heal"), "zab.gaps"),
-        (Detour("zab-recovery", "lonely", "end", "crash n1"), "zab.sync-fails"),
-        (Detour("zk-roles", "observers", "end", "crash n3"), "zookeeper.searches"),
+        (Detour("zab-recovery", "lonely", "end", "crash n1"), "no-leader.zab"),
+        (Detour("zk-roles", "observers", "end", "crash n3"), "zookeeper.expires"),
         (Detour("zk-hdfs", "two", "end", "crash n1"), "hdfs.no-failover.controller"),
         (Detour("zk-hdfs", "two", "end", "cut n1 -- n2"), "hdfs.no-failover.controller"),
-        (Detour("zab-broadcast", "request", "end", "crash n1"), "no-answer.committed"),
+        (Detour("zab-broadcast", "request", "end", "crash n1"), "entry.kept"),
     ],
     ids=str,
 )

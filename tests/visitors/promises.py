@@ -135,11 +135,6 @@ def is_stranded(p: Any, f: Facts) -> bool:
     )
 
 
-def has_logged(p: Any, f: Facts) -> bool:
-    epoch, counter = map(int, p["zxid"].split("."))
-    return any(txn["zxid"] == epoch << 32 | counter for txn in f.state(p["leader"])["log"])
-
-
 def keeps(p: Any, f: Facts) -> bool:
     return all(f.state(node)["store"]["x"] for node in p["nodes"])
 
@@ -163,17 +158,14 @@ CLAIMS: dict[str, Callable[[Any, Facts], Any]] = {
     "absent": lambda p, f: p["have"] <= f.largest,
     "honest": lambda p, f: not f.view["nodes"][p["node"]].get("byzantine"),
     r"transfer\.promised": lambda p, f: f.applied("answered", node=p["client"], result="committed"),
-    r"no-answer(\.old)?": lambda p, f: f.answer(p) is None,
-    "leader-out-of-reach": lambda p, f: [p["client"], p["leader"]] in map(list, f.view["network"]["cut"]),
+    "no-answer": lambda p, f: f.answer(p) is None,
     "no-service": lambda p, f: f.largest < f.majority,
     r"answered(\.read|\.nothing)?": lambda p, f: f.answer(p)["result"] == p["result"],
     r"majority\.down": lambda p, f: len(f.up) == p["have"] < p["need"] == f.majority,
     r"majority\.cut": lambda p, f: f.largest == p["have"] < p["need"] == f.majority,
     r"elected\.(raft|multi-paxos|zab)": lambda p, f: leads(p, f),
     r"elected\.(cut-off|two)": lambda p, f: len(f.reach(p["old"])) == p["have"] < f.majority,
-    r"elected\.(majority-back|disturbed)": lambda p, f: f.pressed.name in ("restart", "restart-all", "heal"),
-    r"read\.(logged|leased|confirmed|local)": lambda p, f: f.applied("answered", server=p["server"]),
-    r"read\.waits": lambda p, f: f.largest < f.majority,
+    r"elected\.majority-back": lambda p, f: f.pressed.name in ("restart", "restart-all", "heal"),
     r"paxos\.orphans": lambda p, f: not {*p["nodes"]} & {*f.up},
     r"snapshot\.waits": lambda p, f: p["to"] not in f.up,
     r"paxos\.undecided": lambda p, f: not f.applied("chosen"),
@@ -184,8 +176,6 @@ CLAIMS: dict[str, Callable[[Any, Facts], Any]] = {
     ),
     r"pow\.undone": lambda p, f: f.applied("reorganise"),
     r"hdfs\.exited": lambda p, f: all(f.applied("exit", node=n) for n in p["nodes"]),
-    r"zab\.kept": has_logged,
-    r"zab\.dropped": lambda p, f: not has_logged(p, f),
     r"old-leader\.leads": lambda p, f: is_stranded(p, f) and f.state(p["old"])["role"] in LEADING,
     r"old-leader\.gave-up": lambda p, f: is_stranded(p, f) and f.state(p["old"])["role"] not in LEADING,
     "still-leads": lambda p, f: leads(p, f) and set(p["nodes"]) == set(f.members) - set(f.reach(p["leader"])),
@@ -193,7 +183,7 @@ CLAIMS: dict[str, Callable[[Any, Facts], Any]] = {
     r"rejoined\.surplus": lambda p, f: f.state(p["node"])["leaderId"] == p["leader"],
     "committed": lambda p, f: f.answer(p)["server"] == p["server"] and p["need"] == f.majority,
     r"zookeeper\.created": lambda p, f: any(p["path"] in it["op"] for it in f.applied("apply", result="OK")),
-    r"zookeeper\.(lost(\.created)?|unknown)": lambda p, f: f.applied(
+    r"zookeeper\.(lost\.change|unknown)": lambda p, f: f.applied(
         "server-silent", "server-hung-up", node=p["client"]
     ),
     r"paxos\.duel(\.next)?": lambda p, f: (
@@ -210,8 +200,6 @@ CLAIMS: dict[str, Callable[[Any, Facts], Any]] = {
     r"commit\.(alone\.|terminated\.|learned\.)?aborted(\.some)?": lambda p, f: (
         "c" not in f.outcomes(p["txn"])
     ),
-    r"commit\.aborted\.(no|balance)": lambda p, f: f.state(p["node"])["states"][p["txn"]] == "a",
-    r"commit\.aborted\.silent": lambda p, f: f.applied("votes-missing", txn=p["txn"], missing=p["nodes"]),
     r"commit\.blocked(\.peer|\.committed|\.restarted|\.minority)?": lambda p, f: all(
         p["txn"] in f.state(n)["inDoubt"] and f.state(n)["locks"] for n in p["nodes"]
     ),
@@ -245,7 +233,7 @@ CLAIMS: dict[str, Callable[[Any, Facts], Any]] = {
         <= sum(any(it["value"] == p["op"] for it in f.state(n)["accepted"].values()) for n in f.members)
     ),
     r"transfer\.unfinished": lambda p, f: p["coordinator"] in f.up and not f.applied("over", txn=p["txn"]),
-    r"paxos\.(chosen|same|other|earlier|late)": lambda p, f: f.applied(
+    r"paxos\.(chosen|other|earlier|late)": lambda p, f: f.applied(
         "answered", node=p["client"], result=p["value"]
     ),
     r"pbft\.(executed|read|despite|deceivable)": lambda p, f: f.answer(p),
@@ -278,7 +266,6 @@ CLAIMS: dict[str, Callable[[Any, Facts], Any]] = {
     "unsettled": lambda p, f: (
         f.service == "hdfs" and all(f.state(n)["role"] != "active" for n in f.up)
     ),  # a failover that first fails
-    r"no-answer\.crashed": lambda p, f: p["server"] not in f.up,
     r"broadcast\.caught-up": lambda p, f: f.applied("deliver", "release", node=p["node"], text=p["text"]),
     r"snapshot\.incomplete": lambda p, f: p["have"] < len(f.members),
     r"generals\.rest": lambda p, f: all(f.state(n)["decision"] == p["order"] for n in p["nodes"]),

@@ -182,7 +182,7 @@ def test_each_write_to_the_quorum_store_can_be_told_from_the_one_before(browser:
 @pytest.mark.parametrize(
     ("service", "label", "said"),
     sampled(
-        [("raft", "Write a value", "is committed"), ("zookeeper", "Create a znode", "created no znode")],
+        [("raft", "Write a value", "is committed"), ("zookeeper", "Create a znode", "had no effect")],
         1,
     ),
 )
@@ -317,7 +317,7 @@ def test_a_clients_retry_is_told(browser: Browser) -> None:
     press(visitor, "Write a value")
     press(visitor, "Cut the network")
     visitor.look("Write a value")
-    assert visitor.look_until(lambda: "and tries again" in visitor.page.caption, patience=15)
+    assert visitor.look_until(lambda: "and tries again" in visitor.page.caption, patience=25)
 
 
 def test_a_heal_says_what_became_of_the_old_leaders_entry(browser: Browser) -> None:

@@ -12,7 +12,7 @@ from tests.judge.runs import LIVE
 from tests.sweeping import sampled
 from tests.visitors.sequences import Experimenter
 from tests.visitors.test_settling import after, live
-from tests.visitors.test_stories import watch_until
+from tests.visitors.test_stories import stop_time, watch_until
 from tests.visitors.test_tree import arrive, button, story
 from tests.visitors.visitors import Browser, Visitor, browsing
 
@@ -65,6 +65,7 @@ def test_each_answer_is_told_once_and_for_its_request(browser, service, first, b
     browser.draw(ask="misplaced")
     it.begin(first)
     watch_until(it.visitor, beat)
+    stop_time(it.visitor)
     it.do(second)
     check(browser, it.visitor)
 
@@ -152,4 +153,4 @@ def test_the_end_of_an_older_transfer_does_not_pass_for_ones_own(browser: Browse
     it = after(browser, "2pc", blocked, options={"client": {"timeout": "60s"}})
     it.do(next(iter(it.visitor.page.names.values())))
     it.do(("node.restart", "n1"))
-    assert "c1" in it.visitor.said[-2]
+    assert any(said.startswith("c1 has no answer") for said in it.visitor.said[-3:])

@@ -8,7 +8,7 @@ import pytest
 
 from tests.visitors.sequences import Experimenter
 from tests.visitors.test_settling import after, live
-from tests.visitors.test_stories import watch_until
+from tests.visitors.test_stories import stop_time, watch_until
 from tests.visitors.test_tree import arrive, button, story
 from tests.visitors.test_try_it import accept, try_it
 from tests.visitors.visitors import Browser, browsing
@@ -50,12 +50,15 @@ def test_a_time_out_is_not_called_a_failure(browser: Browser) -> None:
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize(("crashes", "key"), [(False, "beat.earlier.ended"), (True, "beat.earlier.lost")])
+@pytest.mark.parametrize(
+    ("crashes", "key"), [(False, "beat.earlier.ended"), (True, "beat.earlier.unanswered")]
+)
 def test_the_first_of_two_creates_is_told(browser: Browser, crashes: bool, key: str) -> None:
     it = live(browser, "zookeeper")
     interrupt(it, "zab.acks")
     if crashes:
         it.begin(("node.crash", "n1"))
+    stop_time(it.visitor)
     it.do(request(it))
     check(it, key)
 
@@ -65,7 +68,7 @@ def test_a_retry_beside_the_blocked_transfer_is_told(browser: Browser) -> None:
     it = live(browser, "2pc")
     it.do("crash-after-votes")
     it.do(("node.restart", "n1"))
-    check(it, "beat.transferred.retry.locked")
+    check(it, "beat.commit.retry", "beat.earlier.transfer")
 
 
 @pytest.mark.slow
@@ -84,7 +87,7 @@ def test_a_skipped_retry_does_not_pass_for_the_first_attempt(browser: Browser) -
     it.begin(("node.restart", "n1"))
     watch_until(it.visitor, "commit.yes")
     it.do(request(it))
-    check(it, "conclusion.commit.learned.aborted", "beat.commit.next.retry", "beat.commit.ask")
+    check(it, "conclusion.commit.learned.aborted", "beat.commit.ask")
 
 
 @pytest.mark.slow
@@ -117,6 +120,7 @@ def test_a_read_whose_answer_is_on_its_way_gets_its_value_told(browser: Browser)
     it = live(browser, "quorum")
     it.begin("read")
     watch_until(it.visitor, "quorum.newest")
+    stop_time(it.visitor)
     it.do("write")
     check(it, "beat.earlier.answered")
 
@@ -193,6 +197,7 @@ def test_a_watch_is_set_again_between_two_notifications(browser: Browser) -> Non
     visitor.look(control=button("change"))
     line = visitor.room.tree.current.timeline
     assert visitor.look_until(lambda: "getData" in str(line.view()["messages"]), 10)
+    stop_time(visitor)
     assert story(visitor, button("change")).startswith("watches.again set notified")
 
 
@@ -218,6 +223,7 @@ def test_a_watch_left_on_a_lagging_server_is_called_so(browser: Browser) -> None
     for tenths in range(1, 6):
         visitor.look(control=button("change"))
         visitor.look_for(tenths / 10)
+        stop_time(visitor)
         told.append(story(visitor, button("change")))
     assert any("set watches.stale notified" in kinds for kinds in told), told
 
@@ -232,7 +238,7 @@ def test_a_read_that_is_lost_is_said_to_leave_no_watch(browser: Browser) -> None
 
 
 @pytest.mark.slow
-def test_a_create_that_was_lost_before_the_next_is_told_after_the_outage(browser: Browser) -> None:
+def test_a_create_behind_a_lost_one_is_answered_after_the_outage(browser: Browser) -> None:
     it = live(browser, "zookeeper")
     interrupt(it, "zookeeper.forwarded")
     for node in ("n2", "n3"):
@@ -241,7 +247,7 @@ def test_a_create_that_was_lost_before_the_next_is_told_after_the_outage(browser
     assert any(said.startswith("n2, n3, n4 ") for said in it.visitor.said)
     it.do(request(it))
     it.do("restart-all")
-    check(it, "beat.earlier.lost", "conclusion.zookeeper.created")
+    check(it, "conclusion.zookeeper.created")
 
 
 @pytest.mark.slow
@@ -304,18 +310,10 @@ def test_a_write_to_the_old_leader_is_followed_up_after_the_heal(browser: Browse
 
 
 @pytest.mark.ci
-def test_an_earlier_request_that_succeeds_by_a_retry_says_so(browser: Browser) -> None:
+def test_an_earlier_request_that_succeeds_by_a_retry_is_told(browser: Browser) -> None:
     it = after(browser, "raft", ["partition c1 | n1 n2 n3", "request c1 put a 1", 100_000, "heal"])
     it.do(request(it))
-    check(it, "beat.earlier.retried", "conclusion.committed")
-
-
-@pytest.mark.slow
-def test_a_request_does_not_hide_the_result_that_has_just_arrived(browser: Browser) -> None:
-    it = live(browser, "quorum")
-    interrupt(it, "quorum.written")
-    it.do("read")
-    check(it, "conclusion.quorum.written", "beat.quorum.ask")
+    check(it, "beat.earlier.ended", "conclusion.committed")
 
 
 @pytest.mark.slow
@@ -337,7 +335,7 @@ def test_a_count_in_a_membership_change_names_its_group(browser: Browser) -> Non
 @pytest.mark.parametrize(
     ("lesson", "step", "share", "crashed", "key"),
     [
-        ("raft-members", "joint", 1, "n3 n1", "joint.stuck"),
+        ("raft-members", "joint", 1, "n3 n1", "no-leader"),
         ("tcc", "confirm", 0.1, "n3", "transfer.unfinished"),
     ],
 )
@@ -375,7 +373,7 @@ def test_a_proposal_that_a_new_leaders_snapshot_replaces_is_told(browser: Browse
     it.visitor.room.tree.current.playing = True
     it.do(("node.click", "n2"))
     it.do("heal")
-    check(it, "conclusion.elected.zab", "conclusion.zab.dropped")
+    check(it, "conclusion.elected.zab", "conclusion.entry.lost")
 
 
 @pytest.mark.slow

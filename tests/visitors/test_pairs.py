@@ -53,17 +53,17 @@ def trace(visitor: Visitor) -> list[Event]:
 def test_each_coordinator_crashes_with_all_votes_and_no_decision(browser: Browser, seed: int) -> None:
     visitor = pair(browser, "2pc,3pc", seed)
     said = compared(visitor, "Crash the coordinator after the votes")
-    assert re.fullmatch("2PC blocks .*, but 3PC aborts by itself .*", said)
+    assert re.fullmatch("2PC blocks .*, while 3PC aborts by itself .*", said)
     events = trace(visitor)
     counted = [e.service for e in events for rule, _ in e.why if rule == "vote-counted"]
     assert sorted(counted) == ["2pc"] * 4 + ["3pc"] * 4
     assert not {e.body[1] for e in events if e.kind == "send"} & {"Commit", "PreCommit"}
-    assert compared(visitor, "Restart n1") == "2PC aborts the transfer, but 3PC had aborted already."
+    assert compared(visitor, "Restart n1") == "2PC aborts the transfer, while 3PC had aborted already."
 
 
 def test_the_sides_can_change_places(browser: Browser) -> None:
     said = compared(pair(browser, "3pc,2pc"), "Crash the coordinator after the votes")
-    assert re.fullmatch("3PC aborts by itself .*, but 2PC blocks .*", said)
+    assert re.fullmatch("3PC aborts by itself .*, while 2PC blocks .*", said)
 
 
 @pytest.mark.parametrize("seed", sampled(range(4), 1))
@@ -81,7 +81,7 @@ def test_a_cut_leaves_both_leaders_in_the_minority(browser: Browser, seed: int) 
     minority = command.partition(" |")[0].split()[1:]
     assert len(minority) == 2
     assert leaders <= set(minority)
-    assert re.match("Raft has two leaders for now, but ZAB has only|Both elect a new leader", said)
+    assert re.match("Raft has two leaders for now, while ZAB has only|Raft elects by timers", said)
 
 
 @pytest.mark.parametrize(
@@ -92,7 +92,7 @@ def test_a_request_is_compared_by_its_message_delays(browser: Browser, show: str
     for _ in range(2):  # the second time, Paxos begins another instance without a client
         said = compared(visitor, "Send to both")
         assert [int(n) for n in re.findall(r"takes (\d)", said)] == delays, said
-        assert ("ZAB takes 3, because its client asks a follower" in said) == (show == "raft,zab"), said
+        assert ("ZAB takes 3, because the answering follower" in said) == (show == "raft,zab"), said
 
 
 def test_the_buttons_do_not_depend_on_the_side_in_focus(browser: Browser) -> None:
@@ -113,3 +113,16 @@ def test_a_write_is_called_stuck_only_after_its_last_attempt(browser: Browser) -
     it = Experimenter(visitor)
     it.do("cut")
     assert it.beats[it.beats.index("conclusion.no-service") + 1] == "conclusion.majority.cut"
+
+
+def test_two_elections_are_compared_by_their_mechanisms(browser: Browser) -> None:
+    said = compared(pair(browser, "raft,zab"), "Crash the leader")
+    assert re.fullmatch("Raft elects by timers .*, while ZAB elects by the newest history.*", said)
+
+
+@pytest.mark.ci
+def test_a_request_is_compared_once_it_has_left_the_old_leader(browser: Browser) -> None:
+    visitor = pair(browser, "raft,zab")
+    for label in ("Send to both", "Cut the network", "Send to both"):
+        said = compared(visitor, label)
+    assert said == "This run shows no difference: each succeeds once a majority has agreed."

@@ -10,7 +10,7 @@ from app.sim.config import ClusterConfig
 from tests.rooms.people import make_room
 from tests.sweeping import sampled
 from tests.visitors.test_invitations import enter, settled_visitor
-from tests.visitors.test_stories import arrive, watch_until
+from tests.visitors.test_stories import arrive, stop_time, watch_until
 from tests.visitors.visitors import Browser, Visitor, browsing
 from tests.visitors.walk import possible, press
 
@@ -164,28 +164,11 @@ def test_an_acceptance_is_told_before_a_promise_reports_it(browser: Browser) -> 
     assert_in_order(told(visitor, "Let two propose"), "accepts it", "reports", "must propose")
 
 
-@pytest.mark.parametrize(
-    ("service", "label", "beat", "result"),
-    [
-        ("raft", "Write a value", "conclusion.committed", "It is committed"),
-        ("quorum", "Write a value", "quorum.stored", "succeeded"),
-        ("multi-paxos", "Write a value", "conclusion.committed", "It is committed"),
-    ],
-)
-def test_a_request_lets_the_last_answer_arrive(browser, service, label, beat, result) -> None:
-    visitor = arrive(browser, service)
-    visitor.look(label)
-    watch_until(visitor, beat)
-    visitor.look_for(0.2)
-    first, *_, last = press(visitor, label).said
-    assert (first, result in last) == ("First, c1 receives the previous response.", True)
-    assert visitor.untrue == {}
-
-
 def test_a_press_that_has_to_wait_says_why_the_picture_has_jumped(browser: Browser) -> None:
     visitor = arrive(browser, "2pc")
     visitor.look("Transfer 1000")
     watch_until(visitor, "commit.prepare")
+    stop_time(visitor)
     visitor.look("Let one vote no")
     assert visitor.look_until(lambda: bool(visitor.page.notices), patience=3)
     assert visitor.page.notices == ["Skipped ahead: what was under way had to finish first."]

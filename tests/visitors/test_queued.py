@@ -23,7 +23,7 @@ def browser() -> Iterator[Browser]:
 def test_a_queued_transfer_follows_the_results_before_it(browser: Browser, service: str, ahead: int) -> None:
     it = after(browser, service, ["crash n3", *[TRANSFER] * ahead])
     it.do(next(iter(it.visitor.page.names.values())))
-    assert it.beats[:3] == ["conclusion.ask.queued", "beat.earlier.aborted", "beat.commit.ask"]
+    assert it.beats[:3] == ["conclusion.ask.queued", "beat.earlier.transfer", "beat.commit.ask"]
     assert it.visitor.untrue == {}
 
 
@@ -32,7 +32,7 @@ def test_transfers_that_a_restart_lets_run_are_announced_and_end(browser: Browse
     it = after(browser, service, ["crash n1", TRANSFER, TRANSFER, 200_000])
     it.do(("node.restart", "n1"))
     start = it.beats.index("beat.commit.prepare")
-    assert it.beats[start - 1] in ("beat.commit.ask", "beat.commit.next"), it.beats
+    assert it.beats[start - 1] in ("beat.commit.ask", "beat.commit.about"), it.beats
     assert "conclusion.commit.learned.committed" in it.beats[start:]
     assert it.visitor.untrue == {}
 
@@ -52,7 +52,7 @@ def test_a_no_because_of_an_older_lock_is_explained(browser: Browser) -> None:
         options={"2pc": {"cooperative": False}},
     )
     it.do(next(iter(it.visitor.page.names.values())))
-    assert "beat.commit.abort.locked" in it.beats
+    assert "beat.commit.no.locked" in it.beats
     assert it.visitor.untrue == {}
 
 
@@ -64,7 +64,7 @@ def test_the_end_of_an_earlier_transfer_is_shown_on_its_own_board(browser: Brows
 
     def has_ended() -> bool:
         page = it.visitor.page
-        if page.beat in ("beat.earlier.ended", "beat.earlier.aborted") or "Atomicity" in page.caption:
+        if page.beat == "beat.earlier.transfer" or "Atomicity" in page.caption:
             shown.add(browser.draw(ask="figure")["board"]["about"]["txn"])
         return page.is_over
 

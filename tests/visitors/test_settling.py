@@ -12,7 +12,7 @@ from tests.judge.runs import LIVE
 from tests.rooms.people import make_room
 from tests.sweeping import sampled
 from tests.visitors.sequences import Experimenter, run_sequence
-from tests.visitors.test_stories import NODES, arrive, watch_until
+from tests.visitors.test_stories import NODES, arrive, stop_time, watch_until
 from tests.visitors.visitors import Browser, Visitor, browsing
 
 
@@ -107,7 +107,7 @@ def test_entries_survive_the_crash_of_all(browser: Browser) -> None:
     for name in NODES:
         it.do(("node.crash", name))
     it.do("restart-all")
-    assert "beat.raft.inherits.several" in it.beats
+    assert "beat.raft.inherits" in it.beats
     check(it)
 
 
@@ -148,7 +148,7 @@ def test_each_client_that_waited_gets_its_result(browser: Browser) -> None:
 def test_each_client_that_keeps_waiting_is_named(browser: Browser) -> None:
     it = after(browser, "raft", ["crash n1", "request c1 put y 1", "request c2 put x 1"])
     it.do(("node.crash", "n2"))
-    assert "conclusion.no-answer.several" in it.beats
+    assert "conclusion.waits" in it.beats
     assert all(any(client in said for said in it.visitor.said[-3:]) for client in ("c1", "c2"))
     check(it)
 
@@ -171,9 +171,10 @@ def test_a_store_without_x_is_asked_for_a_key_that_it_has(browser: Browser) -> N
 def test_a_leader_can_be_asked_as_soon_as_it_is_cut_off(browser: Browser, service: str) -> None:
     it = live(browser, service)
     it.begin("cut")
+    stop_time(it.visitor)
     it.do("old-leader")
     assert "conclusion.old-leader.leads" in it.beats
-    assert it.beats[-1] in ("conclusion.zookeeper.changed", "conclusion.committed")  # by the next leader
+    assert {"conclusion.zookeeper.changed", "conclusion.committed"} & {*it.beats[-2:]}  # by the next leader
     check(it)
 
 

@@ -108,8 +108,8 @@ def test_each_sentence_is_true_after_a_fault_at_each_beat_of_a_request(browser, 
         ("2pc", 3, FAULTS[1], ["n1 writes the commit", "committed, but n3 is not running"]),
         ("2pc", 3, FAULTS[4], ["cannot decide alone", "Blocked"]),
         ("raft", 3, FAULTS[4], ["n3, n4 are cut off", "It is committed"]),
-        ("zookeeper", 2, FAULTS[2], ["n4 leads epoch 2", "the znode was created anyway"]),
-        ("zookeeper", 3, FAULTS[2], ["n4 leads epoch 2", "the znode was created anyway"]),
+        ("zookeeper", 2, FAULTS[2], ["n4 leads epoch 2", "took effect"]),
+        ("zookeeper", 3, FAULTS[2], ["n4 leads epoch 2", "took effect"]),
         ("paxos", 1, FAULTS[0], ["sent before it crashed", "its ballot stalls"]),
         ("paxos", 3, FAULTS[0], ["sent before it crashed", "it is chosen, whether or not n1 has found out"]),
     ],
@@ -130,7 +130,7 @@ def test_a_transfer_that_waited_is_told_after_the_blocked_one(browser, seed, sec
     assert not [said for said in first if "voting yes" in said or "Can you commit" in said]
     told = len(visitor.said)
     visitor.look_for(40)
-    assert "a new transfer" in visitor.said[told]
+    assert re.search(r"a new transfer|about transfer t1\.", visitor.said[told])
     assert visitor.untrue == {}
 
 
@@ -153,7 +153,7 @@ def test_side_by_side_each_protocol_loses_its_leader(browser: Browser) -> None:
     visitor.look("Crash the leader")
     assert visitor.look_until(lambda: visitor.page.step and visitor.page.step[0] == visitor.page.step[1], 60)
     visitor.look_for(3)
-    assert browser.draw(ask="beats") == ["comparison.times", "conclusion.elected.zab"]
+    assert browser.draw(ask="beats") == ["comparison.differ", "conclusion.elected.zab"]
 
 
 def test_a_lock_is_taken_and_given_up_in_different_words(browser: Browser) -> None:
@@ -242,6 +242,7 @@ def election(visitor: Visitor) -> None:
 def heal_after_a_write_to_the_old_leader(visitor: Visitor) -> None:
     for label in ("Cut the network", "Write to the old leader", "Heal the network"):
         assert label in possible(visitor)
+        stop_time(visitor)
         press(visitor, label)
     visitor.look_for(3)
 
@@ -251,7 +252,7 @@ def heal_after_a_write_to_the_old_leader(visitor: Visitor) -> None:
     [
         ("quorum", stale_read, "beat.quorum.missed"),
         ("raft", election, "beat.raft.asks.again"),
-        ("raft", heal_after_a_write_to_the_old_leader, "beat.truncates"),
+        ("raft", heal_after_a_write_to_the_old_leader, "beat.yields.truncates"),
     ],
 )
 def test_the_judge_catches_a_sentence_under_which_the_run_goes_on(
@@ -484,3 +485,9 @@ def test_background_clients_that_stop_are_no_part_of_a_press(browser: Browser, s
     visitor.look_for(2)
     assert [text.split()[0] for *_, text in journal[given:]] == ["crash", "load", "load", "crash"]
     assert all("ask.order" not in beat for beat in browser.draw(ask="beats"))
+
+
+def stop_time(visitor: Visitor) -> None:
+    """The next request then comes at the moment shown, and lets time go on."""
+    visitor.look(control=("time.toggle", None))
+    visitor.look()

@@ -48,7 +48,7 @@ def test_the_next_transfer_is_set_apart_from_one_that_breaks_a_law(browser):
     it.begin("cut-at-precommit")
     watch_until(it.visitor, "ask.cut.side")
     it.do("still")
-    assert "beat.commit.next" in it.beats
+    assert it.beats[:2] == ["conclusion.commit.mixed", "beat.commit.ask"]
     check(it)
 
 

@@ -166,7 +166,7 @@ def test_a_client_joins_where_the_lesson_has_none(browser):
 def test_a_timed_crash_hits_the_transfer_that_the_lesson_has_just_sent(browser):
     visitor = try_it(browser, "three-phases", "second", share=0.3)
     assert accept(visitor, "crash-after-votes").commands == ["crash n1"]
-    assert visitor.look_until(lambda: visitor.page.caption.startswith("2PC blocks"), 30)
+    assert visitor.look_until(lambda: "conclusion.commit.blocked" in browser.draw(ask="beats"), 30)
 
 
 def test_the_lessons_key_can_be_read(browser):
@@ -273,7 +273,7 @@ def test_kafka_tells_a_loss_until_a_later_record_is_acknowledged(browser, step, 
     ("lesson", "step", "node", "repair", "words"),
     [
         ("saga", "first", "n1", "restart", "duplicate"),
-        ("zab-recovery", "lonely", "n2", "heal", "y=2 is committed"),
+        ("zab-recovery", "lonely", "n2", "heal", "y=2 has survived"),
     ],
 )
 def test_a_repair_tells_what_becomes_of_the_open_request(browser, lesson, step, node, repair, words):
@@ -293,3 +293,20 @@ def test_an_answer_is_not_given_to_the_question_of_the_lesson(browser):
     accept(visitor, "ask-and-answer")
     assert visitor.look_until(lambda: visitor.page.is_over, 60)
     assert not any("concurrent" in said for said in visitor.said)
+
+
+def test_a_client_with_a_long_time_out_can_try_again_now(browser):
+    visitor = try_it(browser, "raft-replication", "request")
+    visitor.room.tree.current.playing = True
+    assert "retry" not in visitor.page.names.values()
+    visitor.look(control=("node.crash", "n1"))
+    assert visitor.look_until(lambda: visitor.page.is_over)
+    visitor.look_for(1)
+    assert visitor.page.suggested == "Let c1 try again"
+    assert "restart" in visitor.page.names.values()
+    pressed = accept(visitor, "retry")
+    assert pressed.commands == ["timeout c1 retry"]
+    assert pressed.conclusion[0]["key"].startswith("conclusion.committed"), pressed.said
+    visitor.look_for(5)
+    assert "retry" not in visitor.page.names.values()
+    assert visitor.untrue == {}

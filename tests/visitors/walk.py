@@ -67,6 +67,8 @@ def walk(visitor: Visitor) -> list[Pressed]:
         if not labels:
             break
         done.append(press(visitor, labels[0]))
+        if done[-1].name == "still" and any("old" in it["params"] for it in done[-1].conclusion):
+            visitor.look_until(lambda: visitor.page.is_over)  # the client goes on from the old leader
     return done
 
 

@@ -95,7 +95,7 @@ const isOnlyFirstStep = done => (Array.isArray(done) ? done.length === 1 : done.
 
 /** Leaves out that the coordinator is gone, if the conclusion says the same.
  * @param {import('../figure/story/types.js').Cue[]} cues @param {import('../figure/story/run.js').Run} run */
-export const withoutEcho = (cues, {conclusion, lens: {service}}) =>
-  conclusion.some(({key}) => key === `conclusion.${service}.half-way`)
-    ? cues.filter(({key}) => key !== `situation.${service}.gone`)
-    : cues;
+export function withoutEcho(cues, run) {
+  const gone = run.conclusion.find(({next}) => next === 'restart')?.params.coordinator;
+  return cues.filter(({from}) => !gone || run.sceneAt(from).up.includes(gone));
+}

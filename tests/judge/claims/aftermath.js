@@ -12,13 +12,6 @@ const restarts = (claim, isSo) => (p, _, past) => ({
 const isBlocked = claimsOf => (p, pic) => ({...BEATS['commit.blocked'](p, pic), ...claimsOf(p, pic)});
 
 const mentions = (value, {client, serial}) => JSON.stringify(value).includes(`"client":"${client}","serial":${serial}`);
-/** Multi-Paxos's log has only what is chosen. */
-const committedIn = s => s.log.filter((entry, i) => ('commitIndex' in s ? i < s.commitIndex : !(entry?.zxid > s.committed)));
-const isLogged = (isCommitted, nodesOf) => (p, pic) => ({
-  'it waits for that': mentions(pic.asks(p.client).pending, p.op),
-  'a server has committed it, or none has': pic.running.some(({s}) => mentions(committedIn(s), p.op)) === isCommitted,
-  'just these have it': isCommitted || same(nodesOf(p), pic.running.filter(({s}) => mentions([s.log, s.accepted, s.chosen], p.op)).map(({id}) => id)),
-});
 const hasZxid = (log, text) => log.some(({zxid}) => `${Math.floor(zxid / 2 ** 32)}.${zxid % 2 ** 32}` === text);
 const stamps = (s, key) => (s.store[key] ?? []).map(({stamp}) => stamp.at);
 
@@ -29,26 +22,17 @@ const successes = past => [...past.applied('answered').filter(it => it.result !=
 const failures = past => [...past.applied('failed'), ...past.applied('answered').filter(it => it.result === 'aborted'), ...past.applied('answer-to').filter(it => it.error !== 'OK')];
 
 export const AFTERMATH = {
-  'earlier.proposed': (p, pic, past, beat) => ({...AFTERMATH['earlier.answered'](p, pic, past, beat), 'a server has learned it': past.began.count(s => s.learned === p.result) > 0}),
   'earlier.answered': endsNow((past, {result}) => past.applied('answered').filter(it => it.result === result)),
   'earlier.ended': endsNow((past, {isDone}) => (isDone ? successes : failures)(past)),
-  'earlier.retried': (p, pic, past, beat) => ({...endsNow(successes)(p, pic, past, beat), 'it has asked again': past.before().asks(p.client).attempts > 1}),
-  'earlier.aborted': (p, pic, past, beat) => ({
-    ...endsNow(failures)(p, pic, past, beat),
-    'they are the cause': past.applied(p.isSilent ? 'votes-missing' : 'vote-refused').some(it => it.txn === beat.txn && same(p.nodes, it.missing ?? [it.voter])),
-  }),
-  'ask.refuse.lost': ({node}, pic, past) => ({'it has crashed, and will not refuse': past.happened('crash').some(it => it.node === node) && !pic.state(node).refusing}),
   'transfer.promised': ({client, txn, coordinator}, pic, past) => ({
     'it has been told so': successes(past).some(({node}) => node === client),
     'that is still open': txn in (pic.state(coordinator).sagas ?? pic.state(coordinator).transactions),
   }),
-  'no-answer.old': (p, pic, {began}) => ({...BEATS['no-answer'](p, pic), 'it had asked before': Boolean(began.asks(p.client).pending)}),
-  'earlier.unanswered': endsNow(past => past.applied('timed-out')),
-  'earlier.lost'({client, isDone}, _, {began, sent}) {
-    const {session, xid: latest} = began.asks(client);
-    const isCommitted = xid => began.running.some(({s}) => s.log.some(({zxid, command}) => zxid <= s.lastProcessed && command.session === session && command.cxid === xid));
-    return {'an earlier write has ended so': sent(({src, type, fields: {xid}}) => src === client && type === 'Call' && xid > 0 && xid < latest && isCommitted(xid) === isDone)};
-  },
+  'earlier.transfer': (p, pic, past, beat) => ({
+    ...AFTERMATH['earlier.ended'](p, pic, past, beat),
+    'that is its transfer': past.applied('begin').every(({txn, client}) => txn !== p.txn || client === p.client),
+  }),
+  'earlier.unanswered': endsNow(past => past.applied('timed-out', 'client-connects')),
   'zab.truncates': (p, pic, past) => ({
     ...BEATS.truncates(p, pic, past),
     'its leader lacks that': !hasZxid(past.began.state(past.began.state(p.node).leaderId).log ?? [], p.lost.at(-1)),
@@ -61,27 +45,11 @@ export const AFTERMATH = {
     'it waits for that transfer': pic.all.some(({s}) => s.log.some(it => it.txn === txn && it.client === client && it.serial === pic.asks(client).pending?.serial)),
     'they have committed it': nodes.every(id => kinds(pic, id, txn).includes('commit')),
   }),
-  'transferred.other': (p, pic, past, beat) => ({
-    ...BEATS.transferred(p, pic, past, beat),
-    'it has asked for that transfer': past.applied('begin').some(({txn, client}) => txn === p.txn && client === p.client),
-  }),
-  'transferred.retry': (p, pic, past, beat) => ({
-    ...BEATS.transferred(p, pic, past, beat),
-    'it has sent its request again': past.began.asks(p.client).answers.at(-1).attempts > 1,
-    'that transfer has ended so': pic.members.some(id => kinds(pic, id, p.txn).includes(p.isDone ? 'commit' : 'abort')),
-  }),
-  'transferred.retry.locked': (p, pic, past, beat) => ({
-    ...AFTERMATH['transferred.retry'](p, pic, past, beat),
-    'a lock has refused it': past.applied('lock-timeout', 'missed-decision').some(({txn}) => txn === p.txn),
-  }),
   'ask.restart.raft': restarts('it follows, in a term that it knew', s => s.role === 'follower' && s.currentTerm > 0),
   'ask.restart.accepted': restarts('it has that value', (s, {value}) => s.accepted?.value === value && s.promised.round),
   'ask.restart.copy': restarts('it has that value', (s, {key, value}) => same(s.store[key].map(it => it.value), [value])),
   'ask.restart.in-doubt': restarts('it is locked for a vote without an outcome', (s, {node}, {began}) =>
     Object.values(s.locks).some(txn => kinds(began, node, txn).includes('yes') && !hasOutcome(began, node, txn)),
-  ),
-  'ask.restart.decided': restarts('its log says so', (s, {node, isDone}, {began}) =>
-    kinds(began, node, [...new Set(s.log.map(({txn}) => txn))].at(-1)).includes(isDone ? 'commit' : 'abort'),
   ),
   'rejoined.surplus': ({node, leader}, pic) => ({
     ...BEATS.rejoined({leader, nodes: [node]}, pic),
@@ -103,26 +71,11 @@ export const AFTERMATH = {
   'quorum.silent': ({node, nodes}, _, past) => ({
     'it fails without them': past.sent(m => m.src === node && m.fields.status === 'failed' && nodes.every(id => !m.fields.quorum?.includes(id))),
   }),
-  'quorum.cut-off': ({client, server}, _, {began}) => ({'that link is cut': began.cut.has(`${client} ${server}`)}),
-  'quorum.too-slow': ({client, server}, _, {began}) => ({'it is in flight': Object.values(began.view.messages).some(m => m.src === server && m.dst === client)}),
   'quorum.resumed': ({node, key, value}, _, past) => ({'it has stored that': past.applied('stored').some(it => it.node === node && it.key === key && it.value === value)}),
   'quorum.inversion': ({key, value}, pic) => ({
     'a read has returned it': Object.keys(pic.view.nodes).some(id => pic.view.nodes[id].client && pic.asks(id).answers?.some(it => it.op === 'get' && it.key === key && it.versions.some(one => one.value === value))),
   }),
   'still-held': ({src, dst}, pic) => ({'it is held': Object.values(pic.view.messages).some(m => m.src === src && m.dst === dst && m.held)}),
-  'paxos.forgotten': ({client, server}, pic) => ({
-    'it waits for that server': Boolean(pic.asks(client).pending) && pic.asks(client).server === server,
-    'which is back without the request': pic.view.nodes[server].since > 0 && !pic.state(server).waiting?.[client],
-  }),
-  'paxos.stopped': ({client, server}, pic) => ({'it waits for a stopped server': Boolean(pic.asks(client).pending) && pic.asks(client).server === server && !pic.runs(server)}),
-  'paxos.waits': ({client, server}, pic) => ({
-    'that server has its request': client in pic.state(server).waiting,
-    'and reaches no majority': pic.near(server).filter(id => pic.state(id).roles.includes('acceptor')).length * 2 <= pic.members.length,
-  }),
-  'multi-paxos.asks.cut': ({node, old, ballot}, _, {began}) => ({
-    'that is its ballot': began.state(node).ballot.round === ballot.round,
-    'it cannot hear that leader': began.state(old).role === 'leader' && began.cut.has(`${old} ${node}`),
-  }),
   'multi-paxos.unreported': ({node, op, slot}, _, {began}) => ({
     'no promise has it': !mentions(began.state(node).promises, op),
     'only a minority has it': began.count(s => mentions(s.accepted[slot] ?? null, op)) * 2 <= began.members.length,
@@ -131,7 +84,6 @@ export const AFTERMATH = {
   'multi-paxos.replaced': ({node, op, slot}, pic) => ({
     'that slot has another value': pic.state(node).log.length >= slot && !mentions(pic.state(node).log[slot - 1], op),
   }),
-  'quorum.unreachable': ({node, nodes}, _, {began}) => ({'they are out of its reach': !began.near(node, nodes).length}),
   'paxos.earlier': ({client, server, value}, _, {began, applied}) => ({
     'that is its answer': applied('answered').some(it => it.node === client && it.server === server && it.result === value),
     'another is in a later instance': began.count(s => s.promised.decree > (began.state(server).promised.decree ?? 0)) > 0,
@@ -170,19 +122,5 @@ export const AFTERMATH = {
     ...BEATS['commit.aborted'](p, pic),
     'they are down, and have no outcome': p.nodes.every(id => !pic.runs(id) && !hasOutcome(pic, id, p.txn)),
   }),
-  'no-answer.committed': isLogged(true),
-  'no-answer.logged': isLogged(false, ({nodes}) => nodes),
-  'no-answer.inherited': (p, pic) => ({
-    ...isLogged(false, () => pic.up.filter(id => mentions(pic.state(id).log, p.op)))(p, pic),
-    'the leader has it': pic.state(p.leader).role === 'leader' && mentions(pic.state(p.leader).log, p.op),
-    'it has no entry of its term': pic.state(p.leader).log.every(({term}) => term < pic.state(p.leader).currentTerm),
-  }),
   'multi-paxos.chosen': (p, pic) => ({'a majority has it': 2 * pic.count(s => mentions([s.accepted, s.log], p.op)) > pic.members.length}),
-  'leader-out-of-reach': ({client, leader}, pic) => ({'it leads': pic.lens.standing(pic.state(leader)) === 'leads', 'their link is cut': !pic.near(client).includes(leader)}),
-  'zab.kept': ({zxid, leader}, pic) => ({'it has committed that': hasZxid(committedIn(pic.state(leader)), zxid)}),
-  'zab.dropped': ({zxid, leader}, pic) => ({
-    'it leads a later epoch': pic.state(leader).currentEpoch > Number.parseInt(zxid, 10),
-    'it lacks that': !hasZxid(pic.state(leader).log, zxid),
-  }),
-  'no-answer.missing': isLogged(false, () => []),
 };

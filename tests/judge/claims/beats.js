@@ -133,14 +133,12 @@ const lacksMajority = ({have, need}, pic) => ({'no more can talk': pic.most(vote
 const isCutOff = ({old, leader = old, have}, pic) => ({'it reaches that many': votersNear(pic, leader) === have, 'that is too few': have < majority(voters(pic).length)});
 const answered = ({client}, pic) => ({'the client has its answer': pic.asks(client).answers?.length > 0});
 
+const votesNo = (...rules) => ({node}, _, past, {txn}) => ({
+  'it has voted no': past.sent(m => m.src === node && m.type === 'Vote' && !m.fields.yes && m.fields.txn === txn),
+  'that is why': past.applied(...rules).some(it => it.node === node && it.txn === txn),
+});
+const abortsBecause = isReason => (p, pic, past, beat) => ({...decides('a', /^Abort$/)(p, pic, past, beat), 'that is why': isReason(p, pic, past)});
 const isAborted = ({txn}, pic) => ({'it names a transaction': Boolean(txn), 'none has committed': !pic.members.some(id => hasCommitted(pic, id, txn))});
-
-/** Whether the last znode that was asked for by the button is committed at a leader. */
-function isHelloServed(pic, past) {
-  const {session, xid} = pic.asks(past.applied('client-asks').findLast(({request}) => request.includes('/hello-')).node);
-  const isAsked = ({command}) => command?.session === session && command.cxid === xid;
-  return pic.count(s => s.role === 'leading' && s.log.some(txn => isAsked(txn) && txn.zxid <= s.committed), pic.running) > 0;
-}
 
 function inherits({leader, value}, _, past) {
   const {commitIndex, currentTerm} = past.began.state(leader);
@@ -170,7 +168,6 @@ export const BEATS = {
   'ask.again': asks,
   'paxos.ask': asks,
   'paxos.ask.forgotten': (p, pic, past) => ({...asks(p, pic, past), 'it does not know the outcome': !pic.state(p.server).learned, 'it knew it': Boolean(past.before().state(p.server).learned)}),
-  'last-answer': ({client}, pic, _, {message, to}) => ({'it is on its way, or has arrived': pic.view.messages[message]?.dst === client || pic.view.time >= to}),
   'paxos.knows': ({server, value}, pic) => ({'it has learned that': pic.state(server).learned === value}),
   'quorum.ask': asks,
   'commit.ask': asks,
@@ -178,10 +175,7 @@ export const BEATS = {
   'straggler.stopped': outlived,
   'straggler.back': (p, pic, past, beat) => ({...straggles(p, pic, past, beat), 'it has restarted since': past.began.view.nodes[p.dst[0]].since >= past.began.view.messages[beat.message]?.sent}),
   'straggler.late': straggles,
-  'gives-up': ({client}, _, past, {from}) => ({'it times out now': past.applied('timed-out').some(it => it.node === client && it.time === from)}),
   'raft.inherits': inherits,
-  'raft.inherits.kept': inherits,
-  'raft.inherits.several': inherits,
   'commit.retry': ({client}, _, past, {txn, from}) => ({'it has asked before': past.began.asks(client).attempts > 1, 'that transaction begins now': past.applied('begin').some(it => it.txn === txn && it.client === client && it.time === from)}),
   'zookeeper.reconnects': reconnects,
   'zookeeper.reconnects.several': ({clients}, _, past) => ({'their sessions go on': clients.every(id => past.applied('session-goes-on').some(({client}) => client === id))}),
@@ -194,14 +188,12 @@ export const BEATS = {
   'ask.cut.some': (_, pic) => ({'a link is cut': pic.cut.size > 0}),
   'ask.cut.link': ({src, dst}, pic) => ({'it is cut': !pic.near(src).includes(dst)}),
   'ask.cut.side': ({nodes}, pic) => ({'they hear no other': nodes.every(id => !pic.runs(id) || pic.near(id).every(other => nodes.includes(other)))}),
-  'ask.heal.held': (_, {cut, view}) => ({'nothing stops new messages': !cut.size && !view.network.rules.length, 'one is held': Object.values(view.messages).some(m => m.held)}),
   'ask.heal': (_, pic) => ({'no link is cut': pic.cut.size === 0}),
   'ask.start': ({nodes}, pic) => ({'they run': nodes.every(id => pic.runs(id))}),
   'ask.restart': ({nodes}, pic) => ({'they run': nodes.every(id => pic.runs(id))}),
   'ask.in-doubt': ({coordinator}, pic) => ({'it runs': pic.runs(coordinator)}),
 
   'raft.asks': isFirstTry,
-  'raft.asks.blocked': (p, pic, past) => ({...isFirstTry(p, pic, past), 'a rule is in the way': isKeptFrom(pic, p.leader, p.node)}),
   'raft.asks.again': isCandidate,
   'raft.votes': getsFairVotes,
   'raft.votes.rivals': (p, pic, past, beat) => ({...getsFairVotes(p, pic, past, beat), 'the rivals have asked': p.rivals.every(id => past.sent(m => m.src === id && m.type === 'RequestVote'))}),
@@ -231,7 +223,6 @@ export const BEATS = {
   'zab.looks': ({node}, pic, past) => ({'it has voted for itself': past.sent(m => m.src === node && m.fields.leader === node), 'no election is over': !pic.running.some(({id, s}) => s.role === 'leading' && s.phase === 'broadcast' && pic.near(id).includes(node) && s.currentEpoch > past.began.state(node).currentEpoch && !leads(past.before(), id))}),
   'zab.deserted': ({leader, nodes}, _, {began}) => ({'none follows it': nodes.every(id => began.state(id).leaderId !== leader)}),
   'zab.gaps': ({leader, nodes}, _, {began}) => ({'packets wait at one end': nodes.every(id => [began.state(id).links[leader], began.state(leader).links[id]].some(link => link?.held.length))}),
-  'zab.sync-fails': ({leader}, pic, {began}) => ({'it does not serve': pic.state(leader).phase !== 'broadcast', 'a follower lacks a packet': began.running.some(({s}) => s.links[leader]?.held.length)}),
   'zab.in-vain': ({old}, pic, past) => ({'a server that does not reach it has elected it': past.applied('election-over').some(it => it.leader === old && !(pic.runs(old) && pic.near(it.node, [old]).length))}),
   'zab.absent': ({node, leader}, _, {began}) => ({'both count on followers': [node, leader].every(id => began.state(id).role === 'leading')}),
   'zab.too-late'({node, leader}, _, past) {
@@ -275,7 +266,6 @@ export const BEATS = {
     ...deletes(p, pic, past),
     'it had committed the first': past.applied('append-truncated').some(it => it.node === p.node && it.time === from && it.index <= past.before().state(p.node).commitIndex),
   }),
-  'raft.retried': ({leader, op}, _, past) => ({'it has it': holds(past.began.state(leader), op)}),
   'yields.truncates': (p, pic, past, beat) => ({...BEATS.yields(p, pic, past, beat), ...deletes(p, pic, past)}),
   'catches-up': ({node, leader}, pic, past, {from, cells = []}) => ({
     'that one leads': leads(past.began, leader),
@@ -292,21 +282,15 @@ export const BEATS = {
   'committed.in-time': (p, pic) => ({...BEATS.committed(p, pic), 'it no longer reaches all': pic.near(p.server, pic.members).length < pic.members.length}),
   'committed.sent': ({server}, pic) => ({'it is down': !pic.runs(server)}),
   committed: ({op, need}, pic) => ({'a majority has it': pic.count(s => holds(s, op) || s.snapshot?.lastIncludedIndex > 0 || s.snapshot?.sessions?.[op.client]?.serial >= op.serial) >= need}),
-  'no-answer.several': ({clients}, pic) => ({'they wait': clients.every(id => pic.asks(id).pending)}),
-  'no-answer.patient': (p, pic, past) => ({...BEATS['no-answer.several'](p, pic), 'none has sent it again': !past.sent(m => p.clients.includes(m.src) && m.sent > past.told[0]?.from)}),
-  ordered: hasJustHeard,
-  transferred: ({client, isDone}, _, past, {from}) => ({'that answer arrives now': past.applied('answered').some(it => it.node === client && it.time === from && (it.result === 'committed') === isDone)}),
   'kafka.retry.known': resends(true, 0),
   'kafka.retry.twice': resends(true, 1),
   'kafka.retry.missing': resends(false, 1),
+  waits: ({client, op}, pic) => ({'it waits for that': Boolean(pic.asks(client).pending) && pic.asks(client).serial === op.serial}),
   'no-answer': ({client}, pic) => ({'it waits': Boolean(pic.asks(client).pending)}),
 
-  'zookeeper.searches': ({client, servers}, pic, past) => ({'it has tried each': servers.every(id => past.sent(m => m.src === client && m.dst === id && m.type === 'Connect')), 'it reaches none': !pic.near(client, servers).length}),
   'zookeeper.tries': ({client, server}, pic, past) => ({'it has tried': past.sent(m => m.src === client && m.dst === server && m.type === 'Connect'), 'it has no session there': pic.asks(client).server !== server || pic.asks(client).phase !== 'connected'}),
   'zookeeper.created': hasJustHeard,
   'zookeeper.changed': hasJustHeard,
-  'zookeeper.lost': (_, pic, past) => ({'no server that serves has it': !isHelloServed(pic, past)}),
-  'zookeeper.lost.created': (_, pic, past) => ({'a server that serves has it': isHelloServed(pic, past)}),
   'zookeeper.returns-late': ({client}, _, past) => ({'it hears so': past.applied('session-expired').some(({node}) => node === client)}),
   'zookeeper.in-time'({zxid}, _, {began}) {
     const [epoch, counter] = zxid.split('.').map(Number);
@@ -380,12 +364,13 @@ export const BEATS = {
   'quorum.read': hasJustHeard,
   'quorum.stale': answered,
 
-  'commit.next': ({coordinator}, pic, _, {txn}) => ({'it has begun that': Boolean(stateOf(pic, coordinator, txn))}),
-  'commit.earlier': ({txn}, _, past) => ({'another has begun since': past.applied('begin').at(-1)?.txn !== txn}),
   'commit.prepare': (_, __, past, {txn}) => ({'it has asked': past.sent(m => /^(Prepare|CanCommit)$/.test(m.type) && m.fields.txn === txn)}),
   'commit.yes': (p, pic, past, beat) => ({...votesYes(p, pic, past, beat), 'each yes is on its disk': !past.sent(m => m.type === 'Vote' && m.fields.yes && m.fields.txn === beat.txn && !isOnDisk(pic, m.src, 'yes', beat.txn))}),
   'commit.yes.unsaved': votesYes,
-  'commit.no': ({node}, _, past, {txn}) => ({'it has voted no': past.sent(m => m.src === node && m.type === 'Vote' && !m.fields.yes && m.fields.txn === txn)}),
+  'commit.no': votesNo('vote-no-refused'),
+  'commit.no.balance': votesNo('vote-no-balance'),
+  'commit.no.locked': votesNo('lock-timeout', 'missed-decision'),
+  'commit.about': ({txn}, pic, past) => ({'there is such a transfer': pic.members.some(id => stateOf(pic, id, txn)) || past.sent(m => m.fields.txn === txn)}),
   'commit.precommit': (_, pic, past, {txn}) => ({'all have voted yes': allYes(past, pic, txn)}),
   'commit.commit.votes': (p, pic, past, beat) => ({...decides('c', /^Commit$/)(p, pic, past, beat), 'all have voted yes': allYes(past, pic, beat.txn), 'it is on its disk': isOnDisk(past.began, p.coordinator, 'commit', beat.txn)}),
   'commit.commit.unsaved': ({coordinator}, _, past, {txn}) => ({'it is not on its disk': !isOnDisk(past.began, coordinator, 'commit', txn)}),
@@ -395,16 +380,11 @@ export const BEATS = {
   }),
   'commit.commit.recovered': (p, pic, past, beat) => ({...decides('c', /^DoCommit$/)(p, pic, past, beat), 'all were down': past.applied('total-failure').some(it => it.txn === beat.txn)}),
   'commit.informs': ({peer, node, isDone}, _, past, {txn}) => ({'it has sent that': past.sent(m => m.src === peer && m.dst === node && m.fields.txn === txn && (isDone ? /^(Do)?Commit$/ : /^Abort$/).test(m.type))}),
-  'commit.next.retry': (p, pic, past, beat) => ({...BEATS['commit.next'](p, pic, past, beat), 'it has asked before': past.began.asks(p.client).attempts > 1}),
   'commit.commit.silent': decides('c', /^DoCommit$/),
   'commit.commit.stored': decides('c', /Commit$/),
-  'commit.abort.locked': (p, pic, past, beat) => ({
-    ...BEATS['commit.abort.no'](p, pic, past, beat),
-    'it refused while it held locks': p.nodes.every(id => past.hasBeen(id, s => s.states?.[beat.txn] === 'a' && Object.keys(s.locks).length > 0)),
-  }),
-  'commit.abort.no': decides('a', /^Abort$/),
-  'commit.abort.silent': decides('a', /^Abort$/),
-  'commit.abort.undecided': decides('a', /^Abort$/),
+  'commit.abort.no': abortsBecause(({nodes, txn}, _, past) => nodes.every(id => past.sent(m => m.src === id && m.type === 'Vote' && !m.fields.yes && m.fields.txn === txn))),
+  'commit.abort.silent': abortsBecause(({nodes, txn}, _, past) => past.applied('votes-missing').some(it => it.txn === txn && String(it.missing) === String(nodes))),
+  'commit.abort.undecided': abortsBecause(({coordinator, txn}, pic) => !hasRecord(pic, coordinator, 'commit', txn)),
   'commit.abort.stored': decides('a', /^Abort$/),
   'commit.forgot': ({coordinator, txn}, _, {began}) => ({'it runs without a record': began.runs(coordinator) && !began.state(coordinator).log.some(it => it.txn === txn)}),
   'commit.takes-over': ({node, isDone}, _, past, {txn}) => ({'it has found that': past.applied(isDone ? 'terminate-commit' : 'terminate-abort').some(it => it.node === node && it.txn === txn && it.states.includes('p') === isDone)}),
@@ -416,11 +396,8 @@ export const BEATS = {
   'commit.timeout-aborts.safe': (p, pic, past, beat) => ({...timedOut('a')(p, pic, past, beat), 'none had preCommit, and none has committed': !participants(pic).some(id => hasRecord(pic, id, 'precommit', beat.txn)) && !pic.members.some(id => hasCommitted(pic, id, beat.txn))}),
   'commit.terminated.committed': ended('c'),
   'commit.terminated.aborted': ended('a'),
-  'commit.aborted.no': isAborted,
-  'commit.aborted.balance': isAborted,
-  'commit.aborted.silent': isAborted,
   'commit.aborted': isAborted,
-  'commit.stays-aborted': isAborted,
+  'commit.stays-aborted': ({txn, coordinator}, pic) => ({'it is back': pic.runs(coordinator), 'all have aborted': participants(pic).every(id => stateOf(pic, id, txn) === 'a')}),
   'commit.committed': ({txn}, pic) => ({'all have': participants(pic).every(id => hasCommitted(pic, id, txn))}),
   'commit.committed.some': ({txn, nodes}, pic) => ({
     'a running node has': pic.up.some(id => hasCommitted(pic, id, txn)),

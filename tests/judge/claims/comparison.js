@@ -37,7 +37,6 @@ const decides = state => side => side.decisions.some(it => it.includes(state)) |
 /** By `comparison.outcome.NAME`. */
 export const OUTCOMES = {
   blocked: ({pic}) => pic.running.some(({s}) => s.blocked && s.inDoubt.length),
-  undecided: ({pic}) => pic.running.some(({s}) => s.blocked && s.inDoubt.length),
   split: side => side.decisions.some(it => /a.*c/.test(it)),
   'commits-alone': side => side.has('timeout-commits terminated-commit'),
   'aborts-alone': side => side.has('timeout-aborts terminated-abort'),
@@ -45,10 +44,14 @@ export const OUTCOMES = {
   commits: decides('c'),
   aborts: decides('a'),
   succeeds: side => side.has(ANSWERS),
-  fails: side => side.has('failed session-expired'),
+  majority: side => side.has(ANSWERS) && /raft|paxos|zab|zookeeper/.test(side.pic.lens.service),
+  replicas: side => side.has('write-quorum'),
+  fails: side => side.has('failed session-expired') || /"result":"[A-Z_]+"/.test(JSON.stringify(side.applying('answered'))),
   unretried: side => side.has('timed-out server-silent server-hung-up session-expired'),
   'no-answer': side => side.pic.clients.some(id => side.pic.asks(id).pending) || !side.has('answered answer-to'),
-  elects: side => side.has(WINS),
+  'elects.timer': side => side.has('start-election') && side.has('become-leader'),
+  'elects.ballot': side => side.has('promise-counted') && side.has('become-leader'),
+  'elects.history': side => side.has('election-over') && side.has('established'),
   'two-leaders': side => side.has(WINS) && side.leaders > 1,
   'steps-down': side => side.has(WINS) && side.leaders === 1,
   'keeps-leader': side => !side.applying(WINS).some(({time}) => time > side.began) && side.leaders > 0,
@@ -59,18 +62,13 @@ const outcomes = ({outcome, other = outcome}, left, right) => ({'the first ends 
 /** A chain can be longer than the request's own way, by a redirection or a new session. */
 const takes = (side, count) => side.applying(ANSWERS).some(event => side.hopsTo(event) >= count);
 const delays = (p, left, right) => ({'each answer has come such a way': takes(left, p.count) && takes(right, p.otherCount)});
-const appliesAfter = (side, rules, ms) => side.applying(rules).some(({time}) => Math.round((time - side.began) / 1000) === ms);
 
 /** By `comparison.KEY`. */
 export const COMPARISONS = {
   differ: outcomes,
-  both: outcomes,
   same: outcomes,
   delays,
-  'delays.same': delays,
-  'delays.forwarded': delays,
-  times: (p, left, right) => ({'each has won then': appliesAfter(left, WINS, p.ms) && appliesAfter(right, WINS, p.otherMs)}),
-  'times.answers': (p, left, right) => ({'each has answered then': appliesAfter(left, ANSWERS, p.ms) && appliesAfter(right, ANSWERS, p.otherMs)}),
+  'delays.forwarded': (p, left, right) => ({...delays(p, left, right), 'a follower has answered': right.pic.clients.some(id => right.pic.lens.standing(right.pic.state(right.pic.asks(id).server)) === 'follows')}),
 };
 
 /** The claims of a comparison at an event, in a story that began at a time. */

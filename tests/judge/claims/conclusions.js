@@ -43,6 +43,7 @@ const OPENINGS = {
   'ask.propose': requested('propose'),
   'ask.pay': requested('pay'),
   'ask.order-given': requested('order'),
+  'ask.retry': fired('retry', ({client, server}) => ({node: client, server})),
   'ask.queued': fired('queued', ofClient),
   'ask.order': befell('order', 'request', 'timeout'),
   'ask.order.named': befell('order', 'request'),
@@ -52,24 +53,21 @@ const OPENINGS = {
   'ask.erase': befell('erase'),
   'ask.byzantine': befell('byzantine'),
   'ask.network': (_, __, past) => ({'the network has changed': past.happened('network').length > 0}),
-  'ask.cut.one-way': ({src, dst}, pic) => ({'it is cut': pic.view.network.cut.some(([a, b]) => a === src && b === dst)}),
-  'ask.link.delay': commanded(p => `^link ${p.src} -- ${p.dst} delay ${p.delay}`),
-  ...Object.fromEntries(['drop', 'hold', 'delay', 'duplicate'].map(verb => [`ask.${verb}`, commanded(() => `^${verb} #`)])),
+  'ask.cut.one-way': ({src, dst}, pic) => ({'it is cut': src.every(a => dst.every(b => pic.view.network.cut.some(link => String(link) === String([a, b]))))}),
+  ...Object.fromEntries(['drop', 'hold', 'delay', 'duplicate'].map(verb => [`ask.${verb}`, commanded(() => `^${verb} `)])),
   'ask.refuse': commanded(p => `^tell ${p.node} refuse`),
-  'ask.refuse.next': commanded(p => `^tell ${p.node} refuse`),
   'ask.after-votes': (p, pic, past) => befell('trap')({node: p.coordinator}, pic, past),
   'ask.create': commanded(p => `^tell ${p.client} .*create`),
   'ask.lock': commanded(p => `^tell ${p.client} run lock`),
   'ask.change': befell('order'),
   'ask.session': isDown('client'),
-  'ask.old-leader': commanded(p => `^\\w+ ${p.client} .*\\b${p.old}\\b`),
+  'ask.old-leader': fired('issue client-connects', ({client, old}) => ({node: client, server: old})),
   'ask.silent': isSilent,
   'ask.mute': isSilent,
   'ask.liar': lies,
   'ask.luck': fired('found withhold', ofNode),
   'ask.active': all(isDown('node'), hasLed('node')),
   'ask.enter': commanded(p => `^tell ${p.nodes[0]} enter`),
-  'ask.restart.outsider': all(befell('restart'), ({node}, pic) => ({'a configuration lacks it': pic.all.some(({s}) => s.configuration?.voters.includes(node) === false)})),
   'ask.snapshot': fired('begin', ofNode),
   'ask.payment': fired('pay', ({node, to, amount}) => ({node, to, amount})),
   'ask.wants': commanded(proposed),
@@ -97,7 +95,6 @@ const ANY = {
       'these do not hear them all': nodes.every(id => !pic.runs(id) || pic.near(id, rest).length < have),
     };
   },
-  'unsettled.rules': (_, pic) => ({'a rule stands': pic.view.network.rules.length > 0}),
   rules: (_, pic) => ({'a rule stands': pic.view.network.rules.length > 0}),
   'is-silent': isSilent,
   lies,
@@ -109,50 +106,26 @@ const hasNoAnswer = ({client}, _, past) => ({
 });
 const says = pattern => ({client}, _, past) => ({'its program says so': applied(past, 'says', {node: client}).some(({text}) => pattern.test(text))});
 
-const hasOtherVoters = nodes => s => !same(nodes, s.configuration?.voters ?? nodes);
-
 const LEADERS = {
   'no-service': hasNoAnswer,
+  'no-leader.zab': (_, pic) => ({'no majority serves': pic.running.filter(({id, s}) => s.phase === 'broadcast' && voters(pic).includes(id)).length < majority(voters(pic).length)}),
+  'no-leader': (_, pic) => ({'none leads a majority': !pic.running.some(({id, s}) => pic.lens.standing(s) === 'leads' && pic.near(id, voters(pic)).length >= majority(voters(pic).length))}),
   'ask.restart.empty': ({node}, _, past) => ({'it has found nothing': !applied(past, 'recovered', {node}).at(-1)?.term}),
   'elected.raft.joint'({leader}, _, past) {
     const {quorum} = applied(past, 'become-leader', {node: leader}).at(-1);
     const {voters, oldVoters} = past.began.state(leader).configuration;
     return {'it has both majorities': [voters, oldVoters].every(group => group.filter(id => quorum.includes(id)).length >= majority(group.length))};
   },
-  'elected.voters': ({leader, nodes}, pic, past) => ({
-    'these are its voters': same(nodes, pic.state(leader).configuration.voters),
-    'another has had or prepared others': pic.members.some(id => hasOtherVoters(nodes)(pic.state(id)) || past.hasBeen(id, s => s.catchUp || hasOtherVoters(nodes)(s))),
-  }),
-  'election.prevented': all(fired('pre-vote-denied', ({node}) => ({node})), ({node, leader}, pic) => ({
-    'it follows that leader': pic.state(node).role === 'follower' && pic.state(node).leaderId === leader && pic.near(node).includes(leader),
-  })),
-  'election.distant': (_, pic) => ({
-    'a majority can talk': pic.most(voters(pic)) >= majority(voters(pic).length),
-    'nobody leads': pic.up.every(id => pic.state(id).role !== 'leader'),
-  }),
-  'election.slow': all(fired('vote-reply-ignored'), (_, pic) => ({'links are slow': pic.view.network.slow?.length > 0})),
-  'elected.empty': ({leader, nodes}, pic) => ({
-    'it has only entries of its own term': pic.state(leader).log.every(({term}) => term === pic.state(leader).currentTerm),
-    'they have writes': nodes.every(id => pic.state(id).log.some(({command}) => command?.op === 'put')),
-  }),
   'joint.stuck': ({leader, nodes, isNew}, pic) => ({
     'it has two groups of voters': pic.state(leader).configuration.oldVoters.length > 0,
     'this is that group': same(nodes, pic.state(leader).configuration[isNew ? 'voters' : 'oldVoters']),
     'it reaches too few': pic.near(leader, nodes).length < majority(nodes.length),
   }),
-  deposed: all(hasLed('server'), ({server, client}, pic) => ({
-    'it leads no more': pic.lens.standing(pic.state(server)) !== 'leads',
-    'the client waits': Boolean(pic.asks(client).pending),
-  })),
   'read.logged': ({server}, _, past) => ({'it has applied a read': applied(past, 'apply', {node: server}).some(({op}) => op?.op === 'get')}),
   'read.leased': fired('read-leased', ofServer),
   'read.confirmed': fired('read-confirmed', ofServer),
   'read.local': fired('read-locally', ofServer),
-  'read.waits': ({client}, pic) => ({'it waits': Boolean(pic.asks(client).pending), 'no majority can talk': pic.most(voters(pic)) < majority(voters(pic).length)}),
   'elected.majority-back': (_, pic) => ({'a majority can talk': pic.most(voters(pic)) >= majority(voters(pic).length)}),
-  'elected.disturbed': all(hasLed('old'), ({old}, _, past) => ({
-    'it has not stepped down by itself': !applied(past, 'quorum-lost', {node: old}).some(({time}) => time > past.told[0]?.from),
-  })),
   'majority.no-reads': (_, pic) => ({'no server serves': pic.running.every(({s}) => s.phase !== 'broadcast')}),
   'committed.earlier'({server, client, op, serial = op.serial}, _, {began}) {
     const {log, commitIndex, currentTerm, snapshot} = began.state(server);
@@ -227,7 +200,6 @@ function wasDropped(past, src, dst) {
 }
 
 const OTHERS = {
-  'paxos.same': fired('answered', ({client, value}) => ({node: client, result: value})),
   'paxos.stalled': ({count}, _, past) => ({'so many were abandoned': past.applied('abandon').length >= count}),
   'paxos.orphans': ({nodes}, pic) => ({'they are down': !nodes.some(id => pic.runs(id))}),
   'paxos.undecided'(_, pic, past) {
@@ -259,7 +231,6 @@ const OTHERS = {
   'hdfs.cut-off': all(isActive, ({node}, pic) => ({'it reaches no majority': !hasJournals(pic, node)})),
   'mutex.entered': all(fired('enter', ofNode), (_, pic) => ({'at most one is inside': pic.count(s => s.inside) < 2})),
   'snapshot.lost': ({src, dst, isOrdered}, pic, past) => ({'a message was dropped': wasDropped(past, src, dst), 'channels keep the order': !isOrdered || pic.option('fifo')}),
-  'no-answer.crashed': all(isDown('server'), ({client, server}, pic) => ({'it waits for that server': Boolean(pic.asks(client).pending) && pic.asks(client).server === server})),
   'generals.rest': ({nodes, order}, pic) => ({'each has chosen that': nodes.every(id => pic.state(id).decision === order)}),
   'mutex.behind': ({nodes, first}, pic) => ({'it defers their replies': nodes.every(id => id in pic.state(first).deferred)}),
   'mutex.tie': inTurn(true),

@@ -65,6 +65,7 @@ export const QUORUM = {
   'quorum.left.side': (p, pic) => ({'each reaches enough nodes': names(p.nodes).every(id => pic.near(id).length >= Math.max(p.w, p.r))}),
   'quorum.left.stand-ins': (p, pic) => ({...left(p, pic), 'they run, and are no replicas': names(p.nodes).every(id => pic.runs(id) && !replicas(pic, p.key).includes(id))}),
   'quorum.left.client': (p, pic) => ({'that is its W': Number(p.w) === (pic.asks(p.client).w || pic.option('w')), 'too few': Number(p.have) < Number(p.w)}),
+  'quorum.left.pinned': (p, pic) => ({'it has one server': pic.asks(p.client).route !== 'any', 'that is away': !pic.near(p.client).includes(p.server)}),
   'quorum.left.sides': (p, pic) => ({'each reaches enough nodes': pic.up.every(id => pic.near(id).length >= Math.max(p.w, p.r))}),
   'quorum.left.each': isAnyMissing,
   'quorum.left.only': isAnyMissing,

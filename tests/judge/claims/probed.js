@@ -95,6 +95,7 @@ export const PROBED = {
   'situation.quorum.left.writes': forAll(false, true),
   'situation.quorum.left.nothing': forAll(false, false),
   'situation.quorum.left.client': (p, probes) => isUnserved(p, probes.of(p.key)),
+  'situation.quorum.left.pinned': (p, probes) => ({...isUnserved(p, probes.of(p.key)), 'its reads fail': !probes.of(p.key).can('read', p.client)}),
   'situation.quorum.left.others': (p, probes) => ({...forAll(true, true)(p, probes), ...noWrite(p, probes.withHome(p.nodes[0]))}),
   'comparison.outcome.works': (_, probes) => ({'every client can write': probes.allCan('write')}),
   'comparison.outcome.impaired': (_, probes) => ({'some write fails': probes.byKey.some(it => !it.allCan('write'))}),

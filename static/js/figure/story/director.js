@@ -4,12 +4,13 @@
  * It lasts until the cluster has settled, which the look-ahead says (app/rooms/settling.py).
  */
 
-import {ENDS, FAULTS, bodyOf} from '../../core/events.js';
+import {FAULTS, bodyOf} from '../../core/events.js';
+import {conclusionsOf} from '../../lenses/conclusions/all.js';
 import {saysStuck} from '../../lenses/conclusions/saying.js';
 import {REPAIRS} from '../../lenses/invitations.js';
 import {ownStory, plainStory} from '../../lenses/stories/all.js';
 import {isEqual, transactionIn} from '../../lenses/stories/cues.js';
-import {isAnswer, isFateOpen, tells, unanswered, withLooseEnds} from './loose-ends.js';
+import {isAnswer, tells, unanswered, withLooseEnds} from './loose-ends.js';
 import {Run} from './run.js';
 
 /** @import {Event as TraceEvent, Lens, Sentence} from '../../types.js' */
@@ -22,13 +23,15 @@ import {Run} from './run.js';
  * @property {Sentence[]} conclusion of its action, or none
  * @property {string[]} next the invitations that are the natural next question
  * @property {number} end the time of that conclusion
+ * @property {Experiment} [action] the commands with which it begins
  * @property {Experiment} [asked] the request or order that it is about
  * @property {boolean} [isFamiliar] whether the page has shown all of its kinds of beats before
  * @property {boolean} [isStuck] whether nothing more comes of it without a repair
  * @property {boolean} [isOverdue] whether the stretch has ended before there was a result
  */
-/** A story with the beats after its `result`. It is complete if nothing is left to tell until the cluster has settled.
- * @typedef {Story & {isComplete: boolean, result?: Narration}} WholeStory */
+/** A story with the beats after its `result`. One of them can be its `upshot`: a later answer, or the fate of the thing at stake.
+ * It is complete if nothing is left to tell until the cluster has settled.
+ * @typedef {Story & {isComplete: boolean, result?: Narration, upshot?: Narration}} WholeStory */
 
 /** A story with more than the usual number of beats loses its minor ones, and with more than the most also its details. */
 const USUAL_BEATS = 6,
@@ -57,20 +60,18 @@ export function direct(lens, stretch, experiment) {
     .filter(isUntold)
     .map(({key, params}) => ({from: answer.time, key, params, phase: 'result', txn: params.txn}));
   const told = [...(own ?? plainStory(run)), ...answers];
-  const previous = lastAnswer(experiment, run);
-  const middle = withLooseEnds(withSurprises(told, run, experiment.began), run, asked).filter(
-    cue => !previous || !tells(cue, {client: previous.params.client, time: previous.to}),
-  );
-  const lastTold = Math.min(run.end, Math.max(time, ...middle.map(({from, to = from}) => to + 1)));
-  const end = !experiment.asks.length && isFateOpen(run, lastTold) ? run.end : lastTold;
+  const middle = withLooseEnds(withSurprises(told, run, experiment.began), run, asked);
+  const end = Math.min(run.end, Math.max(time, ...middle.map(({from, to = from}) => to + 1)));
   const isOpened = own && experiment.asks.length > 0 && told.includes(middle[0]) && middle[0].from === experiment.began;
-  const opening = isOpened ? [] : [previous ?? openingOf(question, experiment, middle[0] ?? {from: end})];
+  const opening = isOpened ? [] : [openingOf(question, experiment, middle[0] ?? {from: end})];
   const {client, txn} = middle.at(-1) ?? {};
   const ending = {from: end, phase: 'result', client};
   const asker = asked?.request?.client;
   const isAskerTold = asked?.result || conclusion.some(({params}) => params.client === asker);
   const closing = [
-    ...(settled && !experiment.asks.length ? unanswered(whole, end, isAskerTold ? asker : '') : []),
+    ...(settled && (!experiment.asks.length || experiment.isTimeout)
+      ? unanswered(whole, end, isAskerTold ? asker : '')
+      : []),
     ...conclusion,
   ]
     .filter(one => isUntold(one) && !early.includes(one))
@@ -85,6 +86,7 @@ export function direct(lens, stretch, experiment) {
     beats: canShorten ? ended(closing.slice(0, -1)) : beats,
     conclusion,
     end,
+    action: experiment,
     asked,
     isOverdue,
     next: [...next, ...(experiment.asks.length ? REPAIRS : ['still', lens.invitations.ask.name])],
@@ -111,7 +113,22 @@ export function withSequel(story, lens, stretch, most) {
     beats.push(...more);
     time = Math.max(time + 1, more[more.length - 1].to, ...cues.filter(isAnswer).map(({to = 0}) => to));
   }
-  return {...story, beats, result, isComplete: true};
+  const answered = story.asked?.outcome?.time ?? 0;
+  const upshot = beats.slice(story.beats.length).findLast(({from}) => from <= answered);
+  return {...story, beats, result, upshot, isComplete: true};
+}
+
+/** Ends an action's story with what has become of the thing at stake, such as a log entry.
+ * @param {WholeStory} story @param {Lens} lens @param {Stretch} stretch @returns {WholeStory} */
+export function withStake(story, lens, stretch) {
+  const {stake} = conclusionsOf(lens);
+  const last = story.beats.at(-1);
+  if (!stake || !last || !story.conclusion.length || !story.isComplete || !stretch.settled || lens.hidesLaws)
+    return story;
+  const run = new Run(lens, {...stretch, end: Math.max(last.to, stretch.settled)}, story.conclusion, story.asked);
+  const cues = (stake(run) ?? []).map(({key, params}) => ({from: run.end, key, params, phase: 'result', board: true}));
+  const beats = finish(cues, run);
+  return {...story, beats: [...story.beats, ...beats], upshot: beats.at(-1) ?? story.upshot};
 }
 
 /** Whether a conclusion says how the cluster stands, and not what has just happened. Only situations have a weight.
@@ -156,17 +173,6 @@ function outcomeOf(asked, run, settled) {
     asked.advance(events, view, time);
   }
   return asked.outcome;
-}
-
-/** The opening of a request that only waits for the answer to a write, which is on its way. A write's success is told as
- * its answer leaves.
- * @param {Experiment} experiment @param {Run} run @returns {(Cue & {to: number})|undefined} */
-function lastAnswer({request, given}, run) {
-  const {client, serial = 0} = request ?? {};
-  const ended = run.all(...ENDS).find(({node, data}) => node === client && data.op.serial === serial - 1);
-  const reply = Object.values(run.before.view.messages).find(m => m.dst === client && m.arrives === ended?.time);
-  if (!reply || ended?.rule !== 'answered' || ended.data.op.op !== 'put') return undefined;
-  return {from: given, to: ended.time, key: 'beat.last-answer', params: {client}, phase: 'request', message: reply.id};
 }
 
 /** The opening cue, which says what the viewer did. It lasts until the first consequence. In the middle of a request it

@@ -7,8 +7,9 @@ import {ENDS, FAULTS, bodyOf} from '../../core/events.js';
 import {reduce} from '../../core/reduce.js';
 import {conclusionsOf} from '../../lenses/conclusions/all.js';
 import {ofNetwork} from '../../lenses/conclusions/network.js';
-import {noAnswer, plainAnswer, say, saysStuck, standingRules} from '../../lenses/conclusions/saying.js';
-import {Scene, situationOf} from '../../lenses/situations/scene.js';
+import {noAnswer, plainAnswer, present, say, saysStuck, standingRules} from '../../lenses/conclusions/saying.js';
+import {Scene, limitsOf} from '../../lenses/situations/scene.js';
+import {isEqual} from '../../lenses/stories/cues.js';
 
 /** @typedef {import('../../types.js').Event} TraceEvent */
 /** @typedef {import('../../types.js').Lens} Lens */
@@ -22,6 +23,8 @@ const REQUEST_SETTLES_US = 75_000;
 const BURST_US = 100_000;
 
 const ASKS = new Set(['request', 'order', 'timeout']);
+/** What was done to a message, by the kind of its event. @type {Record<string, string>} */
+const MISHAPS = {drop: 'drop', hold: 'hold', reschedule: 'delay', send: 'duplicate'};
 
 export class Experiment {
   /** @param {Lens} lens @param {View} before @param {TraceEvent[]} events those that the commands made, and any between them
@@ -32,19 +35,16 @@ export class Experiment {
     this.before = this.scene = new Scene(before, lens);
     const commands = new Set(commandsIn(events).map(e => e.seq));
     const direct = events.filter(e => commands.has(e.cause));
-    /** The texts of the commands. @type {string[]} */
+    /** The texts of the commands, for users' lenses. Ours read the events. @type {string[]} */
     this.commands = events.filter(e => commands.has(e.seq)).map(e => e.body[0]);
     /** What the service or its clients were asked to do. @type {TraceEvent[]} */
     this.asks = direct.filter(e => ASKS.has(e.kind) && this.concerns(e));
-    const [, verb, id] = this.commands[0]?.match(/^(drop|hold|delay|duplicate) #(\d+)/) ?? [];
     /** What was done to a single message in flight, and to which. */
-    this.mishap = before.messages[id] && {verb, id: Number(id), message: before.messages[id]};
+    this.mishap = direct.length === 1 ? mishapOf(direct[0], before) : undefined;
     this.faults = direct.filter(e => FAULTS.has(e.kind) || (this.mishap && this.concerns(e)));
     this.setsTrap = direct.some(e => e.kind === 'trap');
     this.events = events;
     const open = earlier?.asked?.isOver ? undefined : earlier?.asked;
-    /** An earlier request that was still unanswered when this one was made, read up to then. @type {Experiment|undefined} */
-    this.previous = this.asks.length ? open : undefined;
     /** An earlier request that was still unanswered when these faults came. @type {Experiment|undefined} */
     this.interrupted = this.asks.length ? undefined : open;
     /** The leader that a partition had cut off before, or ''. */
@@ -90,9 +90,23 @@ export class Experiment {
     return this.faults.every(({kind}) => kind === 'restart' || kind === 'resume' || (kind === 'network' && isHealed));
   }
 
-  /** Whether it only makes timers run out early. */
+  /** Whether it ends all cuts and standing rules. */
+  get isHealing() {
+    const [was, is] = [this.before, this.scene].map(({view: {network}}) => network.cut.length + network.rules.length);
+    return was > 0 && is === 0;
+  }
+
+  /** Whether it only makes timers run out early. A client's retry counts as a request. */
   get isTimeout() {
-    return this.asks.length > 0 && this.asks.every(({kind}) => kind === 'timeout');
+    return this.asks.length > 0 && this.asks.every(({kind}) => kind === 'timeout') && !this.retry;
+  }
+
+  /** The request that a client was made to send again, or null. */
+  get retry() {
+    const client =
+      this.asks.find(({kind, why}) => kind === 'timeout' && why.some(([rule]) => rule === 'retry'))?.node ?? '';
+    const op = this.clientIn(this.before, client).pending;
+    return op ? {client, op, serial: op.serial} : null;
   }
 
   /** Takes in the events up to a moment. @param {TraceEvent[]} events @param {View} view @param {number} time */
@@ -122,14 +136,6 @@ export class Experiment {
     return this.asks.length ? this : this.interrupted;
   }
 
-  /** Whether a request was made before these commands. @param {Record<string, any>} op */
-  comesAfter({client, serial}) {
-    const {request, before} = this;
-    return request && client === request.client
-      ? serial < request.serial
-      : serial <= this.clientIn(before, client).serial;
-  }
-
   /** Each time that one of these rules has been applied. @param {...string} rules */
   all(...rules) {
     return this.applied.filter(({rule}) => rules.includes(rule));
@@ -140,7 +146,7 @@ export class Experiment {
   get request() {
     const event = this.asks.findLast(e => e.kind === 'request');
     const [, data] = event?.why.find(([rule]) => rule === 'issue' || rule === 'queued') ?? [];
-    if (!event || !data) return null;
+    if (!event || !data) return this.retry;
     const client = event.node;
     const issued = this.all('issue').filter(({node, time}) => node === client && time <= event.time);
     const last = issued.at(-1)?.data.op.serial ?? this.clientIn(this.before, client).serial ?? 0;
@@ -170,6 +176,8 @@ export class Experiment {
     const {request, asks, faults, mishap} = this;
     if (mishap) return say(`ask.${mishap.verb}`, {src: mishap.message.src, dst: mishap.message.dst});
     if (request && asks.at(-1)?.why.some(([rule]) => rule === 'queued')) return say('ask.queued', request);
+    if (request && this.retry)
+      return say('ask.retry', {...request, server: this.clientIn(this.scene, request.client).server});
     const own = this.conclusions.question?.(this);
     if (own) return own;
     if (request) return say('ask.request', request);
@@ -179,7 +187,8 @@ export class Experiment {
     if (asks.length) return say('ask.order.named', {nodes, order: bodyOf.order(asks[0]).text});
     const [{kind, node}] = faults;
     if (kind === 'byzantine' && this.scene.view.nodes[node].byzantine === 'silent') return say('ask.mute', {node});
-    if (kind === 'network') return ofNetwork(this.scene, this.commands);
+    const hasSameCuts = String([...this.before.cut]) === String([...this.scene.cut]);
+    if (kind === 'network') return hasSameCuts && !this.isHealing ? say('ask.network') : ofNetwork(this.scene);
     const hit = [...new Set(faults.map(e => e.node))];
     if (kind === 'restart') return this.ofRestart(this.restarted);
     const {members, view} = this.scene;
@@ -203,14 +212,11 @@ export class Experiment {
     if (found || !isOverdue) return found && [found].flat();
     const answered = this.answer?.rule === 'answered' && plainAnswer(this);
     if (answered) return [answered];
-    const rules = standingRules(this.scene);
     const flags = {needsRepair: true, isUnfinished: true};
-    const impasse = [this.conclusions.impasse?.(this) ?? []].flat().map(it => ({...it, ...flags}));
-    if (impasse.length) return this.request ? [noAnswer(this.request), ...impasse] : impasse;
-    if (rules && !this.request) return [say('unsettled.rules', {}, 'heal', {...flags, isSummary: true})];
-    const open = this.request ? noAnswer(this.request) : say('unsettled', {}, '', flags);
-    const why = rules ?? situationOf(this.scene.view, this.lens);
-    return why ? [open, why] : [open];
+    const sentences = [this.conclusions.impasse?.(this) ?? []].flat().map(it => ({...it, ...flags}));
+    const limit = standingRules(this.scene) ?? limitsOf(this.scene);
+    if (this.request) return present(noAnswer(this.request), ...sentences, limit);
+    return present(...(sentences.length ? sentences : [say('unsettled', {}, '', flags)]), limit);
   }
 
   /** What its own request or order has come to, or null. */
@@ -241,13 +247,20 @@ export class Experiment {
     if (!ofRequest) return isOverdue ? own : null;
     const sentences = [ofRequest].flat();
     if (txn && txn === sentences[0].params.txn) return first.next ? own : sentences;
+    if (sentences.some(it => isEqual(it, first))) return sentences;
     if (saysStuck(first) && !sentences.some(saysStuck)) return [sentences[0], first]; // it was answered in time
     if (sentences[0].isInconclusive) return [sentences[0], first];
     const isStatus = first.isStatus || 'weight' in first; // only situations have a weight, and they are statuses too
-    return isStatus || sentences.some(({key}) => key === first.key)
-      ? sentences
-      : [first, sentences[0], ...remarks.filter(it => it.next)];
+    if (isStatus || saysStuck(first)) return sentences;
+    return [first, sentences[0], ...remarks.filter(it => it.next)];
   }
+}
+
+/** What a command's event has done to a message in flight, if anything. @param {TraceEvent} event @param {View} before */
+function mishapOf(event, before) {
+  const verb = MISHAPS[event.kind];
+  const id = event.kind === 'send' ? bodyOf.send(event).copyOf : bodyOf.drop(event).id;
+  return verb && before.messages[id] ? {verb, id, message: before.messages[id]} : undefined;
 }
 
 /** The command events, without the changes of load by which the room stops its background clients, as soon as a press has given its first

@@ -2,21 +2,19 @@
 
 import {ENDS} from '../../core/events.js';
 import {conclusionsOf} from '../../lenses/conclusions/all.js';
-import {noAnswer, say} from '../../lenses/conclusions/saying.js';
+import {say} from '../../lenses/conclusions/saying.js';
 import {isStuck} from '../../lenses/situations/scene.js';
-import {answerTo, cue, isEqual, requestIn} from '../../lenses/stories/cues.js';
-import {isOfEarlierInstance} from '../../lenses/stories/paxos.js';
+import {cue, isSameRequest} from '../../lenses/stories/cues.js';
 import {stragglers} from './stragglers.js';
 
-/** @import {Event as TraceEvent} from '../../types.js' */
 /** @import {Experiment} from './experiment.js' */
-/** @import {Run} from './run.js' */
+/** @import {Applied, Run} from './run.js' */
 /** @import {Cue} from './types.js' */
 
+/** Of a client's longer queue, only the last requests are told. */
+const MAX_REQUESTS = 3;
 /** A request that is going well has its answer within this time. */
-const OLD_REQUEST_US = 300_000;
-/** Of a longer queue of requests, only the last ones are told. */
-const MAX_EARLIER = 3;
+const RECENT_US = 300_000;
 
 /** Whether a cue says how a client's request ends. @param {Cue} cue */
 export const isAnswer = ({client, phase, params}) =>
@@ -32,147 +30,73 @@ export const tells = (cue, {client, time}) =>
  * @param {Cue[]} [earlier] what has been told before this run */
 export function withLooseEnds(cues, run, asked, earlier = []) {
   const told = [...earlier, ...cues];
-  const results = told.filter(({phase}) => /(result|commit)$/.test(phase));
-  const served = results.map(({client, params}) => params.client ?? client);
-  const endings = openRequests(run).flatMap(({client, ending}) => {
-    const isAsker = client === asked?.request?.client;
-    const old = endsOfEarlier(run, client, asked).slice(-MAX_EARLIER);
-    if (old.length)
-      return old.flatMap(it => (cues.some(one => tells(one, {...it, client})) ? [] : endOfEarlier(it, run)));
-    return !ending || isAsker || served.includes(client) ? [] : endOf(ending, run);
-  });
-  const own = (asked && conclusionsOf(run.lens).earlier?.(asked, run)) ?? [];
-  return [
-    ...stragglers(run, told),
-    ...endings,
-    ...own.slice(-MAX_EARLIER),
-    ...cues,
-    ...lateOutcome(cues, run, asked),
-    ...ownTransfer(told, run, asked),
-  ].sort((a, b) => a.from - b.from);
+  const endings = run
+    .all(...ENDS)
+    .filter(end => wasOpen(end, run) && !isSameRequest(end.data.op, asked?.request ?? {}))
+    .filter(({node, time}) => !cues.some(it => tells(it, {client: node, time})))
+    .flatMap(end => plainEnding(end, run, told));
+  if (asked) endings.push(...(conclusionsOf(run.lens).earlier?.(asked, run) ?? []));
+  const clients = [...new Set(endings.map(({params}) => params.client))];
+  const latest = clients.flatMap(id => endings.filter(({params}) => params.client === id).slice(-MAX_REQUESTS));
+  const own = asked ? ownEnding(asked, run, told) : [];
+  return [...stragglers(run, told), ...latest, ...cues, ...own].sort((a, b) => a.from - b.from);
 }
 
-/** The ends of a client's requests before the one that the story follows. A story without a request of its own follows the
- * last. @param {Run} run @param {string} client @param {Experiment} [asked] */
-function endsOfEarlier(run, client, asked) {
-  const ends = run.all(...ENDS).filter(({node}) => node === client);
-  if (asked) return ends.filter(({data}) => asked.comesAfter(data.op));
-  const {waiting = []} = run.before.view.nodes[client].services[run.lens.client].state;
-  const followed = run.isConcluded ? requestIn(run) : undefined;
-  return ends
-    .slice(0, waiting.length)
-    .filter(({data}) => followed?.client === client && data.op.serial < followed.serial);
-}
+/** Whether a request was pending or queued when the run began. @param {Applied} end @param {Run} run */
+const wasOpen = ({node, data}, {before}) =>
+  before.waiting.some(({client, s}) => client === node && data.op.serial <= s.serial + (s.waiting?.length ?? 0));
 
-/** It names its request, or it would pass for the end of the story's own. @param {import('./run.js').Applied} ended @param {Run} run */
-function endOfEarlier(ended, run) {
-  const {node: client, rule, data, time} = ended;
-  const {op, result} = data;
-  const txn = conclusionsOf(run.lens).transactionFor?.(run.sceneAt(time), op);
-  const tell = (/** @type {string} */ key, more = {}) => cue(ended, 'result', key, {client, op, ...more}, {txn});
+/** One sentence with the client, its request and the result. A transfer needs none if its transaction's end is told.
+ * @param {Applied} end @param {Run} run @param {Cue[]} told @param {string} [known] its transaction @returns {Cue[]} */
+function plainEnding(end, run, told, known) {
+  const {node: client, rule, time} = end;
+  const {op, result} = end.data;
+  const txn = conclusionsOf(run.lens).transactionFor?.(run.sceneAt(time), op) || known;
+  const results = [...told.filter(({phase}) => phase.endsWith('result')), ...run.conclusion];
+  if (txn && results.some(({params}) => params.txn === txn)) return [];
+  const tell = (/** @type {string} */ key, more = {}) => cue(end, 'result', key, {client, op, ...more}, {txn});
   if (rule === 'timed-out') return tell('earlier.unanswered');
-  if (op.op === 'propose' && isOfEarlierInstance(run.sceneAt(time), result))
-    return tell('conclusion.paxos.late', {value: result});
-  if (op.op === 'propose') return tell('earlier.proposed', {result});
-  if (result && !['put', 'transfer'].includes(op.op)) return tell('earlier.answered', {result});
-  const {missing, voter} = run.all('votes-missing', 'vote-refused').find(it => txn && it.data.txn === txn)?.data ?? {};
-  if (missing || voter) return tell('earlier.aborted', {nodes: missing ?? [voter], isSilent: Boolean(missing)});
-  const isDone = rule === 'answered' && result !== 'aborted';
-  const {attempts} = run.sceneAt(time - 1).view.nodes[client].services[run.lens.client].state;
-  const isFresh = op.op !== 'transfer' || run.all('begin').some(it => it.data.txn === txn); // else the retry has only fetched the result
-  return isDone && isFresh && attempts > 1 ? tell('earlier.retried') : tell('earlier.ended', {isDone});
+  if (rule === 'failed') return tell('earlier.ended', {isDone: false});
+  if (op.op === 'transfer')
+    return tell(txn ? 'earlier.transfer' : 'earlier.ended', {txn, isDone: result === 'committed'});
+  return result && op.op !== 'put' ? tell('earlier.answered', {result}) : tell('earlier.ended', {isDone: true});
 }
 
 /** The answer to the story's own request, where something else was its conclusion.
- * @param {Cue[]} cues @param {Run} run @param {Experiment} [asked] @returns {Cue[]} */
-function lateOutcome(cues, run, asked) {
-  const {outcome} = asked ?? {};
-  if (!outcome || outcome.time <= run.began || outcome.time > run.end) return [];
+ * @param {Experiment} asked @param {Run} run @param {Cue[]} told @returns {Cue[]} */
+function ownEnding(asked, run, told) {
+  const {outcome, request} = asked;
+  if (!outcome) {
+    const end = run.all(...ENDS).find(({data}) => isSameRequest(data.op, request ?? {}));
+    const txn = conclusionsOf(run.lens).transactionOf?.(asked);
+    return end && txn ? plainEnding(end, run, told, txn) : [];
+  }
   const {client, time, sentences} = outcome;
-  if (run.conclusion.includes(sentences[0]) || cues.some(it => tells(it, outcome))) return [];
+  if (time <= run.began || time > run.end) return [];
+  if (run.conclusion.includes(sentences[0]) || told.some(it => tells(it, outcome))) return [];
   return sentences.map(({key, params}) => ({from: time, key, params, phase: 'result', client, board: true}));
 }
 
-/** The same for a transfer, whose result names its transaction and not its client.
- * @param {Cue[]} told @param {Run} run @param {Experiment} [asked] @returns {Cue[]} */
-function ownTransfer(told, run, asked) {
-  const txn = asked && !asked.outcome && conclusionsOf(run.lens).transactionOf?.(asked);
-  const answer = answerTo(run, asked?.request ?? {});
-  if (!txn || !answer) return [];
-  const results = [...told.filter(({phase}) => /result$/.test(phase)), ...run.conclusion];
-  if (results.some(({params}) => params.txn === txn)) return [];
-  const {node: client, data} = answer;
-  const key = results.some(({params}) => params.txn) ? 'transferred.other' : 'transferred';
-  return cue(answer, 'result', key, {client, txn, isDone: data.result === 'committed'}, {client, txn});
+/** A sentence for each request that is open from the beginning of a run to its end.
+ * @param {Run} run @param {number} time at which they are told @param {string} [except] a client */
+export function unanswered(run, time, except) {
+  if (run.lens.takesLong) return [];
+  const {fate, unreported} = conclusionsOf(run.lens);
+  const {waiting} = run.sceneAt(run.end);
+  return run.before.waiting
+    .filter(({client, s}) => waiting.some(it => it.client === client && it.s.serial === s.serial))
+    .filter(({client}) => client !== except && isAffected(client, run))
+    .map(({client, s: {pending}}) => {
+      const op = pending.command ?? pending;
+      return (fate ?? unreported)?.(run.sceneAt(time), op) ?? say('waits', {client, op});
+    });
 }
 
-/** The sentences for the other clients whose requests get no answer in the whole run.
- * @param {Run} run @param {number} time from which it stands @param {string} [asker] */
-export function unanswered(run, time, asker) {
-  const retries = (/** @type {string} */ client) => run.sent.some(({src}) => src === client);
-  // A request that a fault has stranded would seem to be served now.
-  const isReopened = isStuck(run.before.view, run.lens) && !isStuck(run.sceneAt(time).view, run.lens);
-  const clients = openRequests(run)
-    .flatMap(({client, ending}) => (ending || client === asker ? [] : client))
-    .filter(client => run.sceneAt(run.end).waiting.some(it => it.client === client))
-    .filter(client => retries(client) || isReopened || meetsItsFate(run, client) || !hasWaitedLong(run, client));
-  if (!clients.length || run.lens.takesLong) return [];
-  if (clients.some(retries) && clients.length > 1) return [say('no-answer.several', {clients})];
-  if (clients.some(retries)) return [fateOf(run, clients[0], time, 'unreported') ?? noAnswer({client: clients[0]})];
-  const fates = clients.flatMap(client => fateOf(run, client, time, 'fate') ?? []).slice(0, clients.length > 2 ? 1 : 2);
-  const others = clients.filter(client => !fates.some(({params}) => params.client === client));
-  return [...(others.length ? [say('no-answer.patient', {clients: others})] : []), ...fates];
+/** A client that has waited in silence since long before matters only when a repair lets it be served.
+ * @param {string} client @param {Run} run */
+function isAffected(client, run) {
+  const {before, lens, began} = run;
+  const [asked = began] = before.view.nodes[client].services[lens.client].timers.retry ?? [];
+  if (began - asked <= RECENT_US || run.sent.some(({src}) => src === client)) return true;
+  return isStuck(before.view, lens) && !isStuck(run.sceneAt(run.end).view, lens);
 }
-
-/** What has become of a client's request, unless that still changes after this time.
- * @param {Run} run @param {string} client @param {number} time @param {'fate'|'unreported'} conclusion */
-function fateOf(run, client, time, conclusion) {
-  const {pending} = run.before.view.nodes[client].services[run.lens.client].state;
-  const [now, last] = [time, run.end].map(at => conclusionsOf(run.lens)[conclusion]?.(run.sceneAt(at), pending));
-  return isEqual(now, last) ? now : null;
-}
-
-/** Whether a write that gets no answer is only decided after this time. @param {Run} run @param {number} time */
-export const isFateOpen = (run, time) =>
-  openRequests(run).some(
-    ({client, ending}) => !ending && meetsItsFate(run, client) && !fateOf(run, client, time, 'fate'),
-  );
-
-/** Whether a client's write becomes committed, or goes missing, in this run. @param {Run} run @param {string} client */
-function meetsItsFate(run, client) {
-  const {pending} = run.before.view.nodes[client].services[run.lens.client].state;
-  const [first, last] = [run.before, run.sceneAt(run.end)].map(at => conclusionsOf(run.lens).fate?.(at, pending));
-  const isDecided = last?.key === 'conclusion.no-answer.committed' || last?.key === 'conclusion.no-answer.missing';
-  return isDecided && first?.key !== last?.key;
-}
-
-/** Whether a client's last attempt is so old that it has nothing to do with this story. @param {Run} run @param {string} client */
-function hasWaitedLong({before, lens, began}, client) {
-  const [since = began] = before.view.nodes[client].services[lens.client].timers.retry ?? [];
-  return began - since > OLD_REQUEST_US;
-}
-
-/** An answer without a sentence here is told in the words of its rule. @param {TraceEvent} event @param {Run} run @returns {Cue[]} */
-function endOf(event, run) {
-  const {node: client, time, seq, why} = event;
-  const more = {client, subject: [client], board: true};
-  if (why.some(([rule]) => rule === 'timed-out')) return cue(event, 'result', 'gives-up', {client}, more);
-  const [, {op = {}, result = ''} = {}] = why.find(([rule]) => rule === 'answered') ?? [];
-  if (op.op === 'get' && result) return cue(event, 'result', 'quorum.read', {client, key: op.key, result}, more);
-  if (op.op === 'put') return cue(event, 'result', 'quorum.written', {client, op}, more);
-  if (op.op === 'propose') {
-    const key = isOfEarlierInstance(run.sceneAt(time), result) ? 'late' : 'chosen';
-    return cue(event, 'result', `conclusion.paxos.${key}`, {client, value: result}, more);
-  }
-  if (op.op === 'order' && result === op.value) return cue(event, 'result', 'ordered', {client}, more);
-  if (op.op === 'transfer') return cue(event, 'result', 'transferred', {client, isDone: result === 'committed'}, more);
-  return [{from: time, key: '', params: {}, phase: 'result', event: seq, ...more}];
-}
-
-/** The clients that waited when the run began, each with the event that ends its request, if the run has one.
- * @param {Run} run */
-const openRequests = ({before, events}) =>
-  before.waiting.map(({client}) => ({
-    client,
-    ending: events.find(({node, why}) => node === client && why.some(([rule]) => ENDS.includes(rule))),
-  }));

@@ -6,7 +6,7 @@ import {COMPARISON} from '../../core/showing.js';
 import {openShellWrites} from '../../lenses/stories/earlier-writes.js';
 import {Scene} from '../../lenses/situations/scene.js';
 import {compare} from './comparison.js';
-import {direct, withSequel} from './director.js';
+import {direct, withSequel, withStake} from './director.js';
 import {Experiment} from './experiment.js';
 import {endOf} from './motion.js';
 import {beatsOf, flightsIn, untilSettled} from './timing.js';
@@ -20,6 +20,7 @@ import {beatsOf, flightsIn, untilSettled} from './timing.js';
  * @property {Record<string, import('./director.js').WholeStory>} stories by service
  * @property {Origin} origin
  * @property {number} [opening] the index of the beat that says what was done, if others lead up to it
+ * @property {number} [skippedTo] the time to which a further request has skipped, if the result was still to be shown
  * @property {string} branch
  * @property {number} end the time of its last result
  * @property {boolean} isStuck
@@ -84,9 +85,15 @@ function fromItsSentence(beat) {
 const LEAD_IN_BEATS = 2;
 /** The room takes no more in an origin. */
 const MAX_INTERRUPTED = 23;
-/** What follows a result is added to its story up to this length. Side by side nothing is, because the comparison of the
- * results comes last. The rest is the next story. */
-const MAX_STORY_BEATS = 16;
+const MAX_STORY_BEATS = 16,
+  MAX_SIDE_BEATS = 10;
+
+/** The length up to which a story gets what follows its result. The rest is the next story. Side by side, the comparison
+ * comes as soon as the client has its answer. @param {import('./director.js').Story} story @param {boolean} isPair */
+function maxBeatsOf({asked, end}, isPair) {
+  if (!isPair) return MAX_STORY_BEATS;
+  return asked?.outcome && asked.outcome.time > end ? MAX_SIDE_BEATS : 0;
+}
 
 /** @param {Ctx} ctx @param {Origin} origin @param {Future} [future] without it, the stretch ends with the event `after`
  * @param {boolean} [compares] whether it ends with a comparison of two sides. Where they take turns, only the second does
@@ -101,13 +108,10 @@ export function planOf({store, lenses, showing, story}, origin, future, compares
   const names = showing.told ?? showing.names;
   const sides = (compares ? showing.names : names).map(name => {
     const lens = lenses.onStage(lenses.of(name));
-    const usual = (/** @type {Lens} */ it) =>
-      withSequel(
-        direct(it, stretch, experimentOf(store, it, actions)),
-        it,
-        stretch,
-        showing.pair ? 0 : MAX_STORY_BEATS,
-      );
+    const usual = (/** @type {Lens} */ it) => {
+      const own = direct(it, stretch, experimentOf(store, it, actions));
+      return withStake(withSequel(own, it, stretch, maxBeatsOf(own, Boolean(showing.pair))), it, stretch);
+    };
     return {name, lens, story: lens.direct?.(stretch, actions.length > 0, usual) ?? usual(lens)};
   });
   const stories = Object.fromEntries(sides.filter(({name}) => names.includes(name)).map(it => [it.name, it.story]));

@@ -17,9 +17,8 @@ import {firstTime, interruptions, leadIn, originOf, planOf, resumptions} from '.
  * @typedef {{outcome: 'leading'|'behind', plan: Plan, future?: Future, index?: number, elapsedMs?: number, left?: Mark}
  *   | {outcome: 'holding'|'nothing'|'lost', plan?: undefined}} Answer */
 /** Commands that the room has executed: their first and last event, their branch, and the look-ahead that came with them.
- * `setup` has the events of a request that the same press has made for them to interrupt. With `hasWaited`, the room has
- * skipped ahead until they were possible.
- * @typedef {{events: [number, number], branch: string, ahead?: LookAhead, setup?: [number, number], hasWaited?: boolean}} Commands */
+ * `setup` has the events of a request that the same press has made for them to interrupt.
+ * @typedef {{events: [number, number], branch: string, ahead?: LookAhead, setup?: [number, number]}} Commands */
 
 /** @type {Answer} */ const NOTHING = {outcome: 'nothing'};
 
@@ -32,7 +31,6 @@ const MAX_BEHIND_MS = 8000,
 const FRESH_US = 200_000;
 /** A story that comes by itself is added to the one before, if together they have no more beats than this. */
 const MAX_JOINED_BEATS = 8;
-const RETRIES = ['beat.commit.retry', 'beat.commit.next.retry'];
 
 /** Waits until the store holds a condition, which it may hold already. @param {Ctx['store']} store @param {() => boolean} holds */
 const when = (store, holds) => (holds() ? undefined : store.until(holds));
@@ -82,37 +80,20 @@ function untoldOpening({openAction, furthest, ctx}, {began, since}) {
   return furthest < opening && isOnStage ? [{...beats[opening], segments: [], lastSeq: since}] : [];
 }
 
-/** A press that skips the rest of a request's story first shows the last sentence that it has skipped. A request that
- * skips no time does so only for an answer that has just arrived.
- * @param {RoomPlayer} player @param {number} first the press's first event @param {boolean} [hasWaited] @returns {Plan['beats']} */
-function skippedOutcome({openAction, furthest, isGlimpsed, ctx: {store, showing}}, first, hasWaited) {
+/** A request that has skipped the rest of a story first shows that story's result, at its own moment.
+ * @param {RoomPlayer} player @param {number} first the press's first event @returns {Plan['beats']} */
+function skippedResult({openAction, ctx: {store, showing}}, first) {
+  if (showing.pair || openAction?.branch !== store.branch || openAction.skippedTo !== store.event(first)?.time)
+    return [];
   const [name] = showing.names;
-  if (showing.pair || openAction?.branch !== store.branch || !openAction.stories[name]?.asked) return [];
-  const {origin, beats} = openAction;
-  const time = store.event(first)?.time ?? 0;
-  const isOvertaken = store.range(origin.after + 1, first - 1).some(({kind}) => kind === 'command');
-  const outcome = openAction.stories[name].asked?.outcome;
-  const answer =
-    outcome && outcome.time <= time && store.event(first + 1)?.kind === 'request' && outcome.sentences[0].key;
-  const skipped = beats
-    .slice(isGlimpsed && !hasWaited ? furthest : furthest + 1)
-    .flatMap(({narrations}) => narrations?.[name] ?? [])
-    .filter(({key}) => hasWaited || key === answer);
-  const last = skipped.findLast(({from}) => from <= time);
-  if (!last || isOvertaken || time > origin.horizon) return [];
-  // The result of a retry would pass for that of the first attempt.
-  const retry = skipped.findIndex(({key, from}) => RETRIES.includes(key) && from < last.from);
-  return [...skipped.slice(Math.max(0, retry - 1), retry + 1), last].map(one => ({
-    start: time,
-    segments: [],
-    narrations: {[name]: {...one, phase: 'beat.phase.why'}},
-    lastSeq: first - 1,
-  }));
+  const {result, upshot: last = result} = openAction.stories[name] ?? {};
+  if (!last) return [];
+  return [{start: last.to, segments: [], narrations: {[name]: {...last, phase: 'beat.phase.why'}}, lastSeq: first - 1}];
 }
 
 /** The story of commands that this page has given.
  * @param {RoomPlayer} player @param {Commands} commands @param {() => boolean} isWanted @returns {Promise<Answer>} */
-async function action(player, {events, branch, ahead, setup, hasWaited}, isWanted) {
+async function action(player, {events, branch, ahead, setup}, isWanted) {
   const {ctx} = player;
   const {store, showing} = ctx;
   await when(store, () => !isWanted() || (store.branch === branch && store.head >= (ahead?.seq ?? events[1])));
@@ -127,7 +108,7 @@ async function action(player, {events, branch, ahead, setup, hasWaited}, isWante
     ...(isPrepared ? interruptions(ctx, origin) : []),
   ];
   const isAskedFirst = () => ctx.story?.predict?.(origin) || player.policy.waitsAtStart();
-  const skipped = skippedOutcome(player, (setup ?? events)[0], hasWaited);
+  const skipped = skippedResult(player, (setup ?? events)[0]);
   const lead = [
     ...(skipped.length && isAskedFirst() ? [] : skipped),
     ...(setup && !isAskedFirst() ? leadIn(ctx, origin, setup) : untoldOpening(player, origin)),

@@ -1,4 +1,4 @@
-/** What a lesson has set up that changes how an experiment ends, and that the stage does not show. */
+/** What a lesson has set up that changes how an experiment ends. Stories do not repeat it. */
 
 import {bodyOf} from '../../core/events.js';
 import {leaders, serversOf} from '../../core/leaders.js';
@@ -22,6 +22,7 @@ export function setupOf(ctx, view, steps) {
     id => view.nodes[id].trap && steps.some(step => step.do.some(text => text.startsWith(`crash ${id} `))),
   );
   const crashes = traps.map(node => ctx.i18n.t('detour.trap', {node}));
+  if (view.network.rules.length) phrases.unshift(ctx.i18n.t('detour.rules'));
   return [...new Set([...crashes, ...erasedDisks(ctx, view, steps), ...phrases, ...slowLinks(ctx, view)])];
 }
 

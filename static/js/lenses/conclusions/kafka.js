@@ -2,7 +2,7 @@
 
 import {isErrorCode, partitionOf} from '../partition.js';
 import {limits, loss, twoLeaders} from '../situations/kafka.js';
-import {nothingRuns, say, standingRules, stuck} from './saying.js';
+import {nothingRuns, present, say, stuck} from './saying.js';
 
 /** @import {Experiment} from '../../figure/story/experiment.js' */
 /** @import {Sentence} from '../../types.js' */
@@ -23,10 +23,13 @@ export const conclusions = {
     const params = {...request, node, result, value: op.value, count: result.split(' ').length};
     if (op.op === 'consume')
       return say(`kafka.read${isErrorCode(result) ? '.error' : result ? '' : '.nothing'}`, params);
-    if (result === 'NOT_ENOUGH_REPLICAS') return say('kafka.refused', params);
+    if (result === 'NOT_ENOUGH_REPLICAS') return say('kafka.refused', params, '', {outcome: 'fails'});
     const rivals = twoLeaders(partitionOf(experiment.scene));
     if (isErrorCode(result))
-      return [say('kafka.error', params), ...(rivals && rivals.params.old === node ? [rivals] : [])];
+      return [
+        say('kafka.error', params, '', {outcome: 'fails'}),
+        ...(rivals && rivals.params.old === node ? [rivals] : []),
+      ];
     return op.key === 'all' ? acknowledged(experiment) : say(`kafka.acks-${op.key}`, params);
   },
   obstacle(experiment) {
@@ -62,22 +65,8 @@ function outcome(experiment) {
     ? String(loss(p)?.params.values) === String(loss(then)?.params.values)
     : !p.isLatestLost;
   if (!result) return null;
-  const tooFew = result.key === 'conclusion.kafka.elected' && p.isBelowMinimum && limits(scene);
-  return [
-    ...forgotten.slice(0, 1),
-    (!isOldLoss && loss(p)) || result,
-    ...remarkOn(experiment),
-    ...(tooFew ? [tooFew] : []),
-  ];
-}
-
-/** An old leader that has not heard of the election, or a rule that keeps a restarted broker out of the ISR.
- * @param {Experiment} experiment @returns {Sentence[]} */
-function remarkOn({scene, isRepair}) {
-  const p = partitionOf(scene);
-  const isKeptOut = (/** @type {string} */ id) => p.runs(id) && !p.isr.includes(id) && scene.isRuled(p.leader, id);
-  const remark = isRepair ? p.leader && p.brokers.some(isKeptOut) && standingRules(scene) : twoLeaders(p);
-  return remark ? [remark] : [];
+  const tooFew = 'isElection' in result && p.isBelowMinimum ? limits(scene) : null;
+  return present(forgotten[0], (!isOldLoss && loss(p)) || result, experiment.isRepair ? null : twoLeaders(p), tooFew);
 }
 
 /** @param {Experiment} experiment @returns {Sentence|null} null while the leader or the in-sync replicas are still to change */
@@ -91,7 +80,9 @@ function settled(experiment) {
   if (!p.controller || s.version !== p.decided?.version || !p.brokers.every(isInPlace)) return null;
   const [elected] = experiment.all('elect', 'elect-unclean', 'elect-eligible', 'elect-last', 'elect-wanted').slice(-1);
   if (elected?.data.broker === node)
-    return say(elected.rule === 'elect-unclean' ? 'kafka.elected.unclean' : 'kafka.elected', {node});
+    return say(elected.rule === 'elect-unclean' ? 'kafka.elected.unclean' : 'kafka.elected', {node}, '', {
+      isElection: true,
+    });
   const joined = isr.filter(id => id !== node && !then.isr.includes(id));
   const left = then.isr.filter(id => !isr.includes(id));
   const hasCut = joined.every(id => experiment.all('truncate').some(it => it.node === id));

@@ -1,6 +1,5 @@
 /** What comes of an experiment in Paxos, PBFT, among generals and miners, in HDFS, mutual exclusion and snapshots. */
 
-import {bodyOf} from '../../core/events.js';
 import {leaders} from '../../core/leaders.js';
 import {lackOf, outOfSync, reachesJournals} from '../situations/hdfs.js';
 import {majority} from '../situations/leaders.js';
@@ -13,10 +12,10 @@ import {isNewInstance, isOfEarlierInstance} from '../stories/paxos.js';
 import {
   noAnswer,
   plainAnswer,
+  present,
   say,
   saysStuck,
   standingRules,
-  stillHeld,
   stuck,
   whatWorks,
   whatWorksAndLags,
@@ -27,9 +26,8 @@ import {stranded} from './stall.js';
 /** @typedef {Partial<import('../../types.js').Conclusions>} Conclusions */
 /** @typedef {import('../../types.js').Fields} Fields */
 
-/** The most urgent of these situations that holds, or null. @param {Experiment['scene']} scene @param {...string} keys */
-const situationAmong = ({view, lens}, ...keys) =>
-  situationsOf(view, lens).find(it => keys.some(key => it.key === `situation.${key}`)) ?? null;
+/** The most urgent situation with this topic, or null. @param {Experiment['scene']} scene @param {string} topic */
+const situationOn = ({view, lens}, topic) => situationsOf(view, lens).find(it => it.topic === topic) ?? null;
 
 /** Whether the proposers that were told to propose have begun a new instance. @param {Experiment} experiment */
 const isNew = ({asks: [{why}], before}) => isNewInstance(before, why.find(([rule]) => rule === 'prepare')?.[1].ballot);
@@ -37,12 +35,10 @@ const isNew = ({asks: [{why}], before}) => isNewInstance(before, why.find(([rule
 /** A duel after a choice is about the next decree, and must say so. @param {Experiment} experiment */
 const duelOf = experiment => (isNew(experiment) ? 'duel.next' : 'duel');
 
-/** @param {import('../../types.js').Event} order to propose */
-const wantedBy = order => bodyOf.order(order).text.split(' ').at(-1);
-
-/** Who was told to propose what. @param {import('../../types.js').Event[]} asks */
-function rivalsIn([first, second]) {
-  return {first: first.node, wanted: wantedBy(first), second: second.node, other: wantedBy(second)};
+/** Who was told to propose what. @param {Experiment} experiment */
+function rivalsIn({asks, after}) {
+  const [first, second] = asks.map(({node}) => node);
+  return {first, wanted: after.state(first).wanted, second, other: after.state(second).wanted};
 }
 
 /** What is left of a proposal whose only proposer has crashed, once its messages have arrived.
@@ -65,7 +61,7 @@ function orphaned({scene}, node) {
 function allOrphaned(experiment, nodes) {
   const left = nodes.map(node => orphaned(experiment, node));
   if (left.includes(null)) return null;
-  const chosen = left.find(it => it?.key === 'conclusion.paxos.orphan.chosen');
+  const chosen = left.find(it => it?.params.have >= majority(experiment.scene.members));
   return chosen ?? (nodes.length > 1 ? say('paxos.orphans', {nodes}, 'overrule') : left[0]);
 }
 
@@ -95,14 +91,12 @@ function undecided(scene) {
 }
 
 /** What still works. After a repair, or a fault that has hit the news of a choice, also who does not know it.
- * Healing brings back no lost Accept. @param {Experiment} experiment */
+ * @param {Experiment} experiment */
 function whatIsLeft(experiment) {
-  const {before, scene, commands} = experiment;
+  const {before, scene} = experiment;
   const missed = before.flying.some(({type}) => type === 'Chosen') && unaware(scene);
-  const open = missed || stillHeld(experiment) || (commands.includes('heal') && situationAmong(scene, 'paxos.accept'));
-  return open
-    ? [whatWorks(experiment), {...open, isStatus: true}]
-    : whatWorksAndLags(experiment, at => unaware(at) ?? undecided(at));
+  if (missed) return [whatWorks(experiment), {...missed, isStatus: true}];
+  return whatWorksAndLags(experiment, at => unaware(at) ?? undecided(at));
 }
 
 /** A choice is not final with a seeded bug, or where erased disks have already broken a law. @param {Experiment['scene']} scene */
@@ -110,17 +104,6 @@ const isChoiceFinal = ({lens: {described}, view}) => !described.mutant && !descr
 
 /** @type {Conclusions} */
 export const paxos = {
-  fate(scene, {client}) {
-    const {server} = scene.waiting.find(it => it.client === client)?.s ?? {};
-    if (server && !scene.up.includes(server)) return say('paxos.stopped', {client, server});
-    if (!server || scene.flying.some(m => m.src === client || m.dst === client)) return null;
-    const [sent = Infinity] = scene.view.nodes[client].services[scene.lens.client].timers.retry ?? [];
-    const {since} = scene.view.nodes[server];
-    if (!scene.state(server).waiting?.[client])
-      return since > 0 && since >= sent ? say('paxos.forgotten', {client, server}) : null;
-    const acceptors = acceptorsOf(scene);
-    return scene.reach(server, acceptors).length < majority(acceptors) ? say('paxos.waits', {client, server}) : null;
-  },
   recovered(scene, node) {
     const {value} = latestIn(scene).servers.find(({id}) => id === node)?.s.accepted ?? {};
     return value && !scene.lens.described.mutant ? say('ask.restart.accepted', {node, value}) : null;
@@ -128,10 +111,12 @@ export const paxos = {
   question(experiment) {
     const {request, asks} = experiment;
     if (request) return say('ask.propose', {...request, value: request.op.value});
-    if (asks.length > 1) return say(`ask.${duelOf(experiment)}`, rivalsIn(asks));
+    if (asks.length > 1) return say(`ask.${duelOf(experiment)}`, rivalsIn(experiment));
     if (!asks.length) return null;
     const [{node}] = asks;
-    return isNew(experiment) ? say('ask.decree', {node}) : say('ask.wants', {node, value: wantedBy(asks[0])});
+    return isNew(experiment)
+      ? say('ask.decree', {node})
+      : say('ask.wants', {node, value: experiment.after.state(node).wanted});
   },
   order(experiment) {
     const {asks, scene} = experiment;
@@ -146,26 +131,23 @@ export const paxos = {
         asks.map(({node}) => node),
       );
     if (!isChoiceFinal(scene)) return say('paxos.learned', chosen, 'overrule');
-    if (asks.length < 2) return say(isNew(experiment) ? 'paxos.decree' : 'paxos.final', chosen, 'overrule');
-    return say(`paxos.${duelOf(experiment)}`, {...chosen, ...rivalsIn(asks)}, 'overrule');
+    if (asks.length < 2)
+      return say(isNew(experiment) ? 'paxos.decree' : 'paxos.final', chosen, 'overrule', {outcome: 'majority'});
+    return say(`paxos.${duelOf(experiment)}`, {...chosen, ...rivalsIn(experiment)}, 'overrule');
   },
   fault(experiment) {
     const {before, scene, interrupted} = experiment;
     const [node, ...rivals] = before.up.filter(id => before.state(id).phase !== 'idle');
     if (limits(scene)?.isStuck) return isAcceptArriving(scene) ? null : whatWorks(experiment);
-    const hindrance = scene.up.some(id => scene.state(id).phase !== 'idle') ? standingRules(scene) : null;
+    const isAlone = node && !rivals.length;
+    if (isAlone && !scene.up.includes(node) && !interrupted && !isOutbid(before, node))
+      return orphaned(experiment, node);
+    const isProposing = scene.up.some(id => scene.state(id).phase !== 'idle');
+    const hindrance = isProposing && (stranded(experiment) ?? standingRules(scene));
+    if (hindrance) return hindrance;
     const isRetryDue =
-      experiment.isRepair &&
-      limits(before)?.isStuck &&
-      node &&
-      !rivals.length &&
-      scene.state(node).wanted &&
-      scene.state(node).phase !== 'idle';
-    if (isRetryDue && !hindrance && !stranded(experiment)) return null;
-    const isOrphaned = node && !rivals.length && !scene.up.includes(node);
-    return isOrphaned && !interrupted && !isOutbid(before, node)
-      ? orphaned(experiment, node)
-      : (stranded(experiment) ?? hindrance ?? whatIsLeft(experiment));
+      isAlone && isProposing && scene.state(node).wanted && experiment.isRepair && limits(before)?.isStuck;
+    return isRetryDue ? null : whatIsLeft(experiment);
   },
   request(experiment) {
     const {request, answer} = experiment;
@@ -176,10 +158,8 @@ export const paxos = {
     const decreeAt = (/** @type {string} */ id) => decreeOf(scene.state(id).promised);
     if (scene.members.some(id => decreeAt(id) > decreeAt(server))) return say('paxos.earlier', {...params, server});
     if (isOfEarlierInstance(scene, params.value)) return say('paxos.late', params);
-    if (!isChoiceFinal(scene)) return say('paxos.chosen', params, 'overrule');
-    const isFresh = experiment.all('free').some(({data}) => data.value === params.value);
-    if (params.value !== params.wanted) return say('paxos.other', params, 'duel');
-    return say(isFresh ? 'paxos.chosen' : 'paxos.same', params, 'overrule');
+    if (params.value !== params.wanted && isChoiceFinal(scene)) return say('paxos.other', params, 'duel');
+    return say('paxos.chosen', params, 'overrule', {outcome: 'majority'});
   },
 };
 
@@ -189,7 +169,7 @@ export const pbft = {
     const lie = request && fault && scene.view.nodes[fault.node]?.byzantine;
     return lie ? say(lie === 'silent' ? 'ask.silent' : 'ask.liar', {node: fault.node}) : null;
   },
-  fault: experiment => [whatWorks(experiment), situationAmong(experiment.scene, 'pbft.silent') ?? []].flat(),
+  fault: experiment => present(whatWorks(experiment), situationOn(experiment.scene, 'primary')),
   obstacle(experiment) {
     const {scene, request} = experiment;
     const why = tooManyFaults(scene);
@@ -261,22 +241,12 @@ export const proofOfWork = {
     const has = (/** @type {string} */ id) =>
       scene.state(id).chain.some((/** @type {any} */ b) => b.id === found.block);
     const params = {node, height: found.height, have: scene.up.filter(has).length, of: scene.up.length};
-    const unanswered = scene.waiting
-      .filter(({s}) => scene.view.nodes[s.server]?.status === 'crashed')
-      .map(({client, s: {server}}) => say('no-answer.crashed', {client, server}));
-    return [
-      say(params.have === params.of ? 'pow.spread' : 'pow.contested', params),
-      ...undonePayment(experiment),
-      ...unanswered,
-    ];
+    return [say(params.have === params.of ? 'pow.spread' : 'pow.contested', params), ...undonePayment(experiment)];
   },
   impasse: experiment =>
     experiment.request && !experiment.all('found').length ? say('pow.no-block', {}, 'luck') : null,
   fault: experiment =>
-    whatWorksAndLags(
-      experiment,
-      scene => undonePayment(experiment)[0] ?? situationAmong(scene, 'pow.tie', 'pow.behind'),
-    ),
+    whatWorksAndLags(experiment, scene => undonePayment(experiment)[0] ?? situationOn(scene, 'fork')),
 };
 
 /** The first payment that a miner has lost by switching to another chain. @param {Experiment} experiment */
@@ -298,7 +268,10 @@ const SPREADS_US = 60_000;
 /** @type {Conclusions} */
 export const hdfs = {
   question({faults: [fault], before, lens, asks}) {
-    if (asks[0]?.body[0] === 'start-namenode') return say('ask.restart', {nodes: asks.map(({node}) => node)});
+    const nodes = asks
+      .map(({node}) => node)
+      .filter(id => before.up.includes(id) && lens.startOrder?.(before.state(id)));
+    if (nodes.length) return say('ask.restart', {nodes});
     const isActive =
       !asks.length && ['crash', 'pause'].includes(fault.kind) && leaders(before.view, lens).includes(fault.node);
     return isActive ? say('ask.active', {node: fault.node}) : null;
@@ -351,12 +324,15 @@ export const mutex = {
   question: ({asks}) => (asks.length ? say('ask.enter', {nodes: asks.map(e => e.node)}) : null),
   fault(experiment) {
     const works = whatWorks(experiment);
-    const waiting = situationOf(experiment.scene.view, experiment.lens);
-    const entered = experiment.all('enter').map(({node}) => say('mutex.entered', {node}));
-    const isDue =
-      works.key === 'conclusion.whole' && ['situation.mutex.asks', 'situation.mutex.line'].includes(waiting?.key ?? '');
-    if (!saysStuck(works)) return lostPermission(experiment.scene) ?? entered[0] ?? (isDue ? null : works);
-    return waiting && waiting.weight >= TURN ? [waiting, works] : works;
+    const {scene, lens} = experiment;
+    const waiting = situationOf(scene.view, lens);
+    if (saysStuck(works)) return waiting && waiting.weight >= TURN ? [waiting, works] : works;
+    const lost = lostPermission(scene);
+    if (lost) return lost;
+    const [entered] = experiment.all('enter');
+    if (entered) return say('mutex.entered', {node: entered.node});
+    const isAsking = scene.up.some(id => scene.state(id).number && !scene.state(id).inside);
+    return isAsking && !scene.cut.size && !standingRules(scene) ? null : works;
   },
   order(experiment) {
     const nodes = experiment.asks.map(e => e.node);
@@ -390,16 +366,16 @@ const paymentIn = order => order?.why.find(([rule]) => rule === 'pay')?.[1];
 export const snapshot = {
   fault(experiment) {
     const {before, scene} = experiment;
-    const [old, result] = [before, scene].map(at => situationAmong(at, 'snapshot.right', 'snapshot.wrong'));
-    const completed = result && result.about !== old?.about ? result : [];
+    const [old, result] = [before, scene].map(at => situationsOf(at.view, at.lens).find(it => it.isResult));
+    const completed = result && result.about !== old?.about ? result : null;
     const [arrived] = experiment.all('received', 'on-its-way').filter(({node}) => !before.up.includes(node));
     const paid = arrived
       ? say('snapshot.paid', {to: arrived.node, node: arrived.data.sender, amount: arrived.data.amount})
-      : [];
+      : null;
     const [lost, latest] = [lostOnChannel(scene), situationOf(scene.view, scene.lens)];
-    if (lost && latest?.key === 'situation.snapshot.running' && !scene.flying.length)
+    if (lost && latest?.topic === 'markers' && !scene.flying.length)
       return [lost, say('snapshot.incomplete', latest.params, '', {isStatus: true})];
-    return [lost ?? paid, whatWorks(experiment), completed].flat();
+    return present(lost ?? paid, whatWorks(experiment), completed);
   },
   obstacle(experiment) {
     const {scene, asks} = experiment;

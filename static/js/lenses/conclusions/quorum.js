@@ -2,7 +2,7 @@
 
 import {failedWriteIn, replicasOf} from '../situations/quorum.js';
 import {replaces} from '../versions.js';
-import {say, standingRules, whatWorksAndLags} from './saying.js';
+import {say, whatWorksAndLags} from './saying.js';
 
 /** @typedef {import('../../figure/story/experiment.js').Experiment} Experiment */
 /** How a request has ended, as its client remembers it. @typedef {Record<string, any>} Outcome */
@@ -68,17 +68,12 @@ function timedOut(scene, params) {
     scene.state(id).store?.[params.key]?.some((/** @type {any} */ v) => v.value === params.op.value);
   const isNowhere = params.op.op === 'put' && !scene.members.some(mayHaveValue);
   const key = `quorum.time-out${nodes.length ? '.stored' : isNowhere ? '.unstored' : ''}`;
-  const gaveUp = say(key, {...params, nodes}, '', {isInconclusive: true});
-  const {client, server} = params;
-  const rules =
-    (scene.isRuled(client, server, 'QuorumRequest') || scene.isRuled(server, client, 'QuorumReply')) &&
-    standingRules(scene);
-  return rules ? [gaveUp, rules] : gaveUp;
+  return say(key, {...params, nodes}, '', {isInconclusive: true});
 }
 
 /** @param {Experiment} experiment @param {Outcome} outcome @param {Record<string, any>} params */
 function written({scene}, {outcome}, params) {
-  if (outcome === 'ok') return say('quorum.written', params, 'read');
+  if (outcome === 'ok') return say('quorum.written', params, 'read', {outcome: 'replicas'});
   const nodes = keepersOf(scene, params);
   const failed = say('quorum.write-failed', params);
   return nodes.length ? [failed, say('quorum.kept', {nodes, op: params.op}, 'read')] : failed;

@@ -1,7 +1,7 @@
 /** What the conclusions of all protocols share. */
 
 import {answeredKey} from '../situations/leaders.js';
-import {limitsOf, situationOf} from '../situations/scene.js';
+import {limitsOf} from '../situations/scene.js';
 import {absent} from '../situations/telling.js';
 
 /** @typedef {import('../../figure/story/experiment.js').Experiment} Experiment */
@@ -12,14 +12,21 @@ import {absent} from '../situations/telling.js';
  * @returns {Sentence} */
 export const say = (key, params = {}, next = '', flags = {}) => ({key: `conclusion.${key}`, params, next, ...flags});
 
+/** Those of these sentences that there are. @param {...(Sentence|null|undefined)} sentences */
+export const present = (...sentences) => sentences.filter(it => it !== null && it !== undefined);
+
 /** @param {Record<string, any>} request */
 export const noAnswer = request => say('no-answer', request, '', {needsRepair: true, isUnfinished: true});
 
 export const nothingRuns = () => say('none', {}, '', {needsRepair: true});
 
 /** That a standing rule, such as a lesson's, is in the way of some messages; or null. @param {Experiment['scene']} scene */
-export const standingRules = ({view}) =>
-  view.network.rules.some(text => /^(drop|hold) every/.test(text)) ? say('rules', {}, 'heal', {isStatus: true}) : null;
+export function standingRules(scene) {
+  const nodes = [...scene.members, ...scene.clients];
+  return nodes.some(src => nodes.some(dst => scene.isRuled(src, dst)))
+    ? say('rules', {}, 'heal', {isStatus: true})
+    : null;
+}
 
 /** Whether a sentence says that nothing more can be done without a repair. @param {Sentence & {isStuck?: boolean}} sentence */
 export const saysStuck = ({needsRepair, isStuck}) => Boolean(needsRepair || isStuck);
@@ -32,26 +39,26 @@ export function whatWorks({scene, faults}) {
   const [lie] = faults.filter(({kind}) => kind === 'byzantine');
   if (lie) return say(conductOf(scene.view.nodes[lie.node]), {node: lie.node});
   if (!scene.up.length) return nothingRuns();
+  const limits = limitsOf(scene);
+  if (limits) return limits;
   const nodes = absent(scene),
     of = scene.members.length;
-  return (
-    limitsOf(scene) ??
-    (nodes.length ? null : standingRules(scene)) ??
-    say(nodes.length ? 'absent' : 'whole', {nodes, have: of - nodes.length, of}, '', {isStatus: true})
-  );
+  if (nodes.length) return say('absent', {nodes, have: of - nodes.length, of}, '', {isStatus: true});
+  return standingRules(scene) ?? say('whole', {of}, '', {isStatus: true});
 }
 
 /** The same, and after a repair also who is still behind. @param {Experiment} experiment
  * @param {(scene: Experiment['scene']) => Sentence|null} lagging */
 export function whatWorksAndLags(experiment, lagging) {
   const works = whatWorks(experiment);
-  const lag = !saysStuck(works) && (stillHeld(experiment) || (experiment.isRepair && lagging(experiment.scene)));
+  if (saysStuck(works)) return works;
+  const lag = stillHeld(experiment) ?? (experiment.isRepair && lagging(experiment.scene));
   return lag ? [works, {...lag, isStatus: true}] : works;
 }
 
 /** Healing ends the rules that hold messages, but delivers none. @param {Experiment} experiment */
-export function stillHeld({scene, commands}) {
-  const held = commands.includes('heal') && scene.flying.findLast(m => m.held);
+export function stillHeld({scene, isHealing}) {
+  const held = isHealing && scene.flying.findLast(m => m.held);
   return held ? say('still-held', {src: held.src, dst: held.dst}) : null;
 }
 
@@ -80,7 +87,8 @@ export function plainAnswer({request, answer}) {
 const ORDER_US = 100_000;
 
 /** @param {Experiment} experiment */
-export function afterOrder({asks, elapsed, isTimeout, scene, lens}) {
+export function afterOrder(experiment) {
+  const {asks, elapsed, isTimeout} = experiment;
   if (elapsed < ORDER_US) return null;
-  return (isTimeout && situationOf(scene.view, lens)) || say('carried-out', {nodes: asks.map(e => e.node)});
+  return isTimeout ? experiment.conclusions.fault(experiment) : say('carried-out', {nodes: asks.map(e => e.node)});
 }

@@ -1,11 +1,9 @@
 /** What comes of an experiment with transactions: 2PC, 3PC, TCC and sagas. */
 
-import {bodyOf} from '../../core/events.js';
-import {transactionNames} from '../boards/transaction.js';
 import {cutOffClients} from '../situations/telling.js';
 import {coordinatorOf, doubting, downWithout, outcomesOf} from '../situations/transactions.js';
 import {nodesOf} from '../stories/cues.js';
-import {afterOrder, noAnswer, plainAnswer, say, standingRules, stuck, whatWorks} from './saying.js';
+import {afterOrder, noAnswer, plainAnswer, present, say, standingRules, stuck, whatWorks} from './saying.js';
 
 /** @typedef {import('../../figure/story/experiment.js').Experiment} Experiment */
 /** @typedef {Partial<import('../../types.js').Conclusions>} Conclusions */
@@ -36,25 +34,26 @@ function trapped(experiment) {
 function mixed({scene}, txn) {
   const {committed, aborted} = outcomesOf(scene, txn);
   const isGuess = scene.members.some(id => recordsOf(scene, id, txn).some(({byHand}) => byHand));
-  return committed.length && aborted.length ? say('commit.mixed', {txn, committed, aborted, isGuess}) : null;
+  return committed.length && aborted.length
+    ? say('commit.mixed', {txn, committed, aborted, isGuess}, '', {outcome: 'split'})
+    : null;
 }
 
 /** @param {Experiment['scene']} scene @param {string} id @param {string} txn @returns {{kind: string, byHand?: boolean}[]} */
 const recordsOf = (scene, id, txn) => scene.state(id).log?.filter((/** @type {any} */ it) => it.txn === txn) ?? [];
 
-/** What is said of a committed transaction while a crashed participant lacks the decision, or null.
- * @param {Experiment} experiment @param {string} txn */
-function committedInPart({scene}, txn) {
-  const nodes = downWithout(scene, txn, 'committed');
-  return nodes.length ? say('commit.committed.some', {txn, nodes}, 'restart') : null;
+/** How each ending is called side by side. */
+const OUTCOMES = {committed: 'commits', aborted: 'aborts'};
+
+/** What is said of a transaction whose ending a crashed participant has not logged, or null.
+ * @param {Experiment} experiment @param {string} txn @param {keyof OUTCOMES} ending */
+function endedInPart({scene}, txn, ending) {
+  const nodes = downWithout(scene, txn, ending);
+  return nodes.length ? say(`commit.${ending}.some`, {txn, nodes}, 'restart', {outcome: OUTCOMES[ending]}) : null;
 }
 
-/** What is said of an aborted transaction while a crashed participant has only its vote, or null.
- * @param {Experiment} experiment @param {string} txn */
-function abortedInPart({scene}, txn) {
-  const nodes = downWithout(scene, txn, 'aborted');
-  return nodes.length ? say('commit.aborted.some', {txn, nodes}, 'restart') : null;
-}
+/** @param {string} txn */
+const plainAbort = txn => say('commit.aborted', {txn}, '', {outcome: 'aborts'});
 
 /** The first of these rules that was applied to a transaction. @param {Experiment} experiment @param {string} txn @param {...string} rules */
 const firstOf = (experiment, txn, ...rules) => experiment.all(...rules).find(({data}) => data.txn === txn);
@@ -70,9 +69,9 @@ function undelivered(experiment) {
 
 /** @param {Experiment} experiment */
 function question({request, asks, faults: [fault], setsTrap, scene, before}) {
-  if (fault?.kind === 'crash' && before.members.includes(fault.node) && before.state(fault.node).refusing)
-    return say('ask.refuse.lost', {node: fault.node});
-  const refuses = asks.find(e => e.kind === 'order' && bodyOf.order(e).text === 'refuse');
+  const refuses = asks.find(
+    ({kind, node}) => kind === 'order' && scene.state(node).refusing && !before.state(node).refusing,
+  );
   if (refuses && !setsTrap) return say('ask.refuse', {node: refuses.node});
   if (!request)
     return fault?.kind === 'crash' && fault.node === coordinatorOf(scene)
@@ -97,33 +96,28 @@ export const commit = {
     const wasDown = !experiment.before.up.includes(coordinatorOf(experiment.scene));
     if (txn && wasDown && !experiment.scene.cut.size)
       return say('ask.in-doubt', {txn, coordinator: coordinatorOf(experiment.scene)});
-    const usual = question(experiment);
-    const isLater = usual?.key === 'conclusion.ask.refuse' && !isAboutToVote(experiment, usual.params.node);
-    return isLater ? say('ask.refuse.next', usual.params) : usual;
+    return question(experiment);
   },
   recovered(scene, node) {
     const {inDoubt: [txn] = [], states = {}, locks = {}} = scene.state(node);
-    if (txn)
-      return Object.keys(locks).length
-        ? say(`ask.restart.${states[txn] === 'p' ? 'prepared' : 'in-doubt'}`, {node, txn})
-        : null;
-    const latest = transactionNames(scene).at(-1) ?? ''; // an older outcome would seem to contradict this one's
-    const last = Object.keys(states).at(-1) === latest && states[latest];
-    const isDecided = node !== coordinatorOf(scene) && (last === 'c' || last === 'a');
-    return isDecided ? say('ask.restart.decided', {node, isDone: last === 'c'}) : null;
+    if (!txn || !Object.keys(locks).length) return null;
+    return say(states[txn] === 'p' ? 'ask.restart.prepared' : 'ask.restart.in-doubt', {node, txn});
   },
   request(experiment) {
     const txn = transactionOf(experiment),
       {scene, answer} = experiment;
     if (!txn) return plainAnswer(experiment);
     if (!scene.up.includes(coordinatorOf(scene)))
-      return hadEnded(experiment, txn) ? unreportedEnd(experiment, txn) : inDoubt(experiment, txn);
+      return hadEnded(experiment, txn) ? stuck(experiment) : inDoubt(experiment, txn);
     if (!answer || doubting(scene, txn).some(id => scene.talk(id, coordinatorOf(scene)))) return null;
     // Those who are cut off may still decide otherwise.
     const isOpen = answer.data.result === 'committed' && doubting(scene, txn).length > 0;
     if (isOpen || mixed(experiment, txn)) return inDoubt(experiment, txn);
-    if (answer.data.result !== 'committed') return whyAborted(experiment, txn);
-    return committedInPart(experiment, txn) ?? say('commit.committed', {txn, of: scene.members.length - 1});
+    if (answer.data.result !== 'committed') return plainAbort(txn);
+    return (
+      endedInPart(experiment, txn, 'committed') ??
+      say('commit.committed', {txn, of: scene.members.length - 1}, '', {outcome: 'commits'})
+    );
   },
   transactionFor,
   unreported(scene, op) {
@@ -141,9 +135,7 @@ export const commit = {
     const txn = before.up.flatMap(id => before.state(id).inDoubt ?? [])[0] ?? open;
     if (!txn) return afterOrder(experiment);
     if (experiment.elapsed < HOP_US) return null; // its votes may be on their way
-    const isRefused = firstOf(experiment, txn, 'vote-no-refused');
-    const ending = inDoubt(experiment, txn);
-    return ending && isRefused ? whyAborted(experiment, txn) : ending;
+    return inDoubt(experiment, txn);
   },
   obstacle(experiment) {
     const {scene} = experiment;
@@ -153,28 +145,22 @@ export const commit = {
   fault(experiment) {
     const {scene, before, lens, elapsed} = experiment;
     const forgotten = abortedMeanwhile(experiment);
-    if (forgotten) return say('commit.stays-aborted', {txn: forgotten, coordinator: coordinatorOf(scene)});
+    if (forgotten)
+      return say('commit.stays-aborted', {txn: forgotten, coordinator: coordinatorOf(scene)}, '', {
+        outcome: 'aborted-before',
+      });
     const [witness] =
       before.cut.size && !scene.cut.size ? [...reconnected(experiment), ...scene.up] : reconnected(experiment);
     const split = mixed(experiment, before.state(witness).log?.at(-1)?.txn);
     if (split) return split;
     const isInFlight = Object.values(scene.view.messages).some(({service}) => service === lens.service);
     if (isInFlight && elapsed < HOP_US) return null; // it may leave somebody in doubt
-    const txn =
-      awaited(experiment) ??
-      orphaned(experiment) ??
-      [scene, before].flatMap(at => at.up.flatMap(id => at.state(id).inDoubt ?? []))[0] ??
-      caughtUp(experiment);
+    const [txn] = transactionsAtStake(experiment);
     return txn ? inDoubt(experiment, txn) : whatWorks(experiment);
   },
 };
 
 const VOTE_REQUESTS = ['Prepare', 'CanCommit'];
-
-/** @param {Experiment} experiment @param {string} node */
-const isAboutToVote = ({request, scene}, node) =>
-  Boolean(request) ||
-  Object.values(scene.view.messages).some(({dst, type}) => dst === node && VOTE_REQUESTS.includes(type));
 
 /** Whether a transaction had ended before its coordinator went down, and no answer had left.
  * @param {Experiment} experiment @param {string} txn */
@@ -185,14 +171,6 @@ function hadEnded(experiment, txn) {
   return (
     last && last.time <= scene.view.nodes[coordinatorOf(scene)].since && !isAnswering && !doubting(scene, txn).length
   );
-}
-
-/** Its client still waits. After a later transaction, that would seem to be about the later one.
- * @param {Experiment} experiment @param {string} txn */
-function unreportedEnd(experiment, txn) {
-  const [waits, ...why] = [stuck(experiment) ?? []].flat();
-  const isOld = transactionNames(experiment.scene).at(-1) !== txn;
-  return [isOld ? {...waits, key: 'conclusion.no-answer.old'} : waits, ...why];
 }
 
 /** The participants that a repair has given their coordinator back. @param {Experiment} experiment */
@@ -206,16 +184,20 @@ function reconnected({scene, before, asks}) {
 /** The transaction that they were in doubt about. @param {Experiment} experiment @returns {string|undefined} */
 const awaited = experiment => reconnected(experiment).flatMap(id => experiment.before.state(id).inDoubt ?? [])[0];
 
-/** The transaction whose request for votes has outlasted the coordinator's crash and restart.
- * @param {Experiment} experiment @returns {string|undefined} */
-function orphaned({before, scene}) {
+/** The transactions that a fault or a repair can decide, the most affected first. @param {Experiment} experiment @returns {string[]} */
+function transactionsAtStake(experiment) {
+  const {before, scene} = experiment;
   const isBack = (/** @type {string} */ id) => !before.up.includes(id) && scene.up.includes(id);
-  return before.flying.find(({src, type}) => VOTE_REQUESTS.includes(type) && isBack(src))?.fields.txn;
+  const orphaned = before.flying.filter(({src, type}) => VOTE_REQUESTS.includes(type) && isBack(src));
+  const doubted = [scene, before].flatMap(at => at.up.flatMap(id => at.state(id).inDoubt ?? []));
+  const caughtUp = experiment.all('committed', 'aborted').filter(({node}) => isBack(node));
+  return [
+    awaited(experiment),
+    ...orphaned.map(m => m.fields.txn),
+    ...doubted,
+    ...caughtUp.map(it => it.data.txn),
+  ].filter(Boolean);
 }
-
-/** The transaction that a participant has finished since it came back. @param {Experiment} experiment @returns {string|undefined} */
-const caughtUp = experiment =>
-  experiment.all('committed', 'aborted').find(({node}) => !experiment.before.up.includes(node))?.data.txn;
 
 /** Their last transaction, if all have aborted it and the coordinator has lost it in its crash.
  * @param {Experiment} experiment @returns {string} */
@@ -236,39 +218,43 @@ const TIMEOUTS = ['timeout-commits', 'timeout-aborts'],
 /** What becomes of a transaction that a fault or a repair has found undecided. @param {Experiment} experiment @param {string} txn */
 function inDoubt(experiment, txn) {
   const {scene, elapsed} = experiment;
-  const coordinator = coordinatorOf(scene),
-    nodes = doubting(scene, txn);
-  const isHeard = (/** @type {string} */ id) => scene.reach(id).includes(coordinator);
+  const nodes = doubting(scene, txn);
   if (nodes.some(id => !scene.state(id).blocked)) return null;
   if (nodes.length) return blocked(scene, txn, nodes) ?? withheld(experiment, txn, nodes);
   const {committed, aborted} = outcomesOf(scene, txn);
   if (committed.length && aborted.length) return mixed(experiment, txn);
-  if (!committed.length && !aborted.length) return elapsed > UNHEARD_US ? whatWorks(experiment) : null;
-  const outcome = committed.length ? 'committed' : 'aborted';
+  if (committed.length) return endedInPart(experiment, txn, 'committed') ?? ended(experiment, txn, 'committed');
+  if (aborted.length) return ended(experiment, txn, 'aborted');
+  return elapsed > UNHEARD_US ? whatWorks(experiment) : null;
+}
+
+/** What is said of a transaction on which all running nodes agree.
+ * @param {Experiment} experiment @param {string} txn @param {keyof OUTCOMES} ending */
+function ended(experiment, txn, ending) {
+  const {scene, before, asks} = experiment;
+  const [then, now] = [before, scene].map(at => outcomesOf(at, txn)[ending]);
+  if (!asks.length && now.every(id => then.includes(id))) return whatWorks(experiment);
+  const coordinator = coordinatorOf(scene);
   const alone = experiment.all(...SETTLES_ALONE).filter(({data}) => data.txn === txn);
-  const inPart = committed.length ? committedInPart(experiment, txn) : null;
-  const earlier = outcomesOf(experiment.before, txn)[outcome];
-  const isOld = !experiment.asks.length && [...committed, ...aborted].every(id => earlier.includes(id));
-  if (isOld && !inPart) return whatWorks(experiment);
-  if (inPart) return inPart;
-  const hasCaughtUp = firstOf(experiment, txn, 'recovered-in-doubt');
-  if (!alone.length || hasCaughtUp)
+  if (!alone.length || firstOf(experiment, txn, 'recovered-in-doubt'))
     return (
-      (aborted.length ? abortedInPart(experiment, txn) : null) ?? say(`commit.learned.${outcome}`, {txn, coordinator})
+      endedInPart(experiment, txn, ending) ??
+      say(`commit.learned.${ending}`, {txn, coordinator}, '', {outcome: OUTCOMES[ending]})
     );
   const how = alone.some(({rule}) => TIMEOUTS.includes(rule)) ? 'alone' : 'terminated';
-  const unheard = how === 'alone' ? [] : [...committed, ...aborted].filter(id => !isHeard(id));
-  return say(`commit.${how}.${outcome}`, {txn, coordinator, nodes: unheard.length ? unheard : nodesOf(alone)});
+  const unheard = how === 'alone' ? [] : now.filter(id => !scene.reach(id).includes(coordinator));
+  const params = {txn, coordinator, nodes: unheard.length ? unheard : nodesOf(alone)};
+  return say(`commit.${how}.${ending}`, params, '', {outcome: `${OUTCOMES[ending]}-alone`});
 }
 
 /** In virtual µs: a participant has asked several times by then. */
 const WITHHELD_US = 1_000_000;
 
-/** That standing rules keep the outcome from these participants, or null.
+/** That these participants stay blocked under standing rules, or null.
  * @param {Experiment} experiment @param {string} txn @param {string[]} nodes */
 function withheld({scene, elapsed}, txn, nodes) {
-  const rules = elapsed > WITHHELD_US && standingRules(scene);
-  return rules ? [say('commit.blocked', {txn, nodes, coordinator: coordinatorOf(scene)}, 'heal'), rules] : null;
+  if (elapsed <= WITHHELD_US || !standingRules(scene)) return null;
+  return say('commit.blocked', {txn, nodes, coordinator: coordinatorOf(scene)}, 'heal', {outcome: 'blocked'});
 }
 
 /** Why participants are blocked, which depends on whom their variant asks. Null if an answer is still to come.
@@ -277,14 +263,15 @@ function blocked(scene, txn, nodes) {
   const coordinator = coordinatorOf(scene);
   const {termination, cooperative} = scene.lens.described.options ?? {};
   const repair = scene.cut.size ? 'heal' : 'restart';
-  const sentence = (/** @type {string} */ key, more = {}) => say(key, {txn, nodes, coordinator, ...more}, repair);
+  const sentence = (/** @type {string} */ key, more = {}) =>
+    say(key, {txn, nodes, coordinator, ...more}, repair, {outcome: 'blocked'});
   const others = nodes.flatMap(id => scene.reach(id)).filter(id => !nodes.includes(id));
   if (!termination) {
     const peer = others.find(id => !recordsOf(scene, id, txn).some(({byHand}) => byHand)); // a guess is not passed on
     if (others.includes(coordinator) || (peer && cooperative)) return null;
     const {committed} = outcomesOf(scene, txn);
-    const elsewhere = committed.length ? sentence('commit.blocked.committed', {committed}) : [];
-    return [peer ? sentence('commit.blocked.peer', {peer}) : elsewhere, sentence('commit.blocked')].flat();
+    const elsewhere = committed.length ? sentence('commit.blocked.committed', {committed}) : null;
+    return present(peer ? sentence('commit.blocked.peer', {peer}) : elsewhere, sentence('commit.blocked'));
   }
   const participants = scene.members.filter(id => id !== coordinator);
   const isUndecided = (/** @type {string} */ id) =>
@@ -298,23 +285,6 @@ function blocked(scene, txn, nodes) {
 
 /** In virtual µs: a transaction of which no running participant knows by then has not reached them. */
 const UNHEARD_US = 200_000;
-
-/** @param {Experiment} experiment @param {string} txn */
-function whyAborted(experiment, txn) {
-  const cause = firstOf(
-    experiment,
-    txn,
-    'vote-no-refused',
-    'vote-no-balance',
-    'lock-timeout',
-    'missed-decision',
-    'votes-missing',
-  );
-  if (!cause) return say('commit.aborted', {txn});
-  const {rule, node, data} = cause;
-  if (rule === 'votes-missing') return say('commit.aborted.silent', {txn, nodes: data.missing});
-  return say(rule === 'vote-no-balance' ? 'commit.aborted.balance' : 'commit.aborted.no', {txn, node});
-}
 
 // -- TCC and sagas --------------------------------------------------------------------------------------------
 
@@ -334,8 +304,9 @@ const compensating = (name, table, failed) => ({
     if (!isOver && !scene.up.includes(coordinator)) return abandoned(scene, name, txn);
     if (!txn || !answer) return plainAnswer(experiment);
     if (!isOver && !scene.lens.limits?.(scene)?.isStuck) return null;
-    if (answer.data.result !== 'committed') return [failed(experiment, txn), ...unfinished(scene, table, txn)];
-    if (isOver) return say(`${name}.done`, {txn, of: scene.members.length - 1});
+    if (answer.data.result !== 'committed')
+      return [{...failed(experiment, txn), outcome: 'aborts'}, ...unfinished(scene, table, txn)];
+    if (isOver) return say(`${name}.done`, {txn, of: scene.members.length - 1}, '', {outcome: 'commits'});
     return say('transfer.promised', {txn, coordinator, client: answer.node});
   },
   obstacle(experiment) {
@@ -372,7 +343,7 @@ function abandoned(scene, name, txn) {
   const coordinator = coordinatorOf(scene);
   const rows = scene.members.filter(id => id !== coordinator).map(id => scene.state(id).fence?.[txn]);
   if (rows.some(row => !row || row === 'tried')) return say(`${name}.half-way`, {txn, coordinator}, 'restart');
-  return rows.includes('committed') ? say('tcc.done', {txn, of: rows.length}) : say('commit.aborted', {txn});
+  return rows.includes('committed') ? say('tcc.done', {txn, of: rows.length}) : plainAbort(txn);
 }
 
 /** A running coordinator does not give up a transaction that it has begun.
@@ -388,13 +359,11 @@ export const tcc = compensating('tcc', 'transactions', (experiment, txn) => {
   const restarted = firstOf(experiment, txn, 'recovered-undecided');
   if (restarted) return say('tcc.undecided', {txn, coordinator: restarted.node});
   const {participant, missing} = firstOf(experiment, txn, 'one-failed', 'no-answer')?.data ?? {};
-  return participant || missing
-    ? say('tcc.cancelled', {txn, nodes: missing ?? [participant]})
-    : say('commit.aborted', {txn});
+  return participant || missing ? say('tcc.cancelled', {txn, nodes: missing ?? [participant]}) : plainAbort(txn);
 });
 
 export const saga = compensating('saga', 'sagas', (experiment, txn) => {
   const failed = firstOf(experiment, txn, 'failed')?.data;
-  if (!failed) return say('commit.aborted', {txn});
+  if (!failed) return plainAbort(txn);
   return say(failed.number > 1 ? 'saga.undone' : 'saga.refused', {...failed, node: failed.participant});
 });

@@ -10,11 +10,10 @@ import {say} from './saying.js';
 /** @typedef {(rule: string) => import('../../figure/story/experiment.js').Applied[]} Mine */
 
 /** @param {import('../../types.js').Event} ask */
-export const isLock = ask => /\brun lock /.test(ask.body[0]);
-/** The button's own request, whose znode is told from all others by its name. @param {import('../../types.js').Event} ask */
-export const isHello = ask => ask.body[0].includes('"/hello-"');
-/** @param {State} data a transaction, or a message's fields */
-const namesHello = data => JSON.stringify(data).includes('"/hello-');
+export const isLock = ({why}) => why.some(([rule, data]) => rule === 'program-begins' && data.name === 'lock');
+/** Whether it is the request of *Create a znode*. @param {import('../../types.js').Event} ask */
+export const isHello = ({why}) =>
+  why.some(([rule, data]) => rule === 'client-asks' && data.request === 'create /hello-');
 
 /** By what the client's program says. @param {string} client @param {Mine} mine */
 export function locked(client, mine) {
@@ -35,19 +34,11 @@ function lost(experiment, client, request, leaderId) {
   // A new leader commits its log as a whole, and applies no rule to the single request.
   const known = Math.max(0, ...before.members.map(id => before.state(id).log?.at(-1)?.zxid ?? 0));
   const {xid = 0} = experiment.clientIn(before, client);
-  const isCompacted = leader.snapshot?.zxid > known;
-  if (!isHello(experiment.asks[0])) {
-    const own = leader.log.find((/** @type {State} */ {command}) => command?.session === session && command.cxid > xid);
-    if (!own && isCompacted) return say('zookeeper.unknown', {client});
-    const isDecided = own ? own.zxid <= leader.committed : phase === 'connected';
-    const isDone = Boolean(own) && own.command.body.txn !== 'error';
-    return isDecided ? say('zookeeper.lost.change', {client, request, isDone}) : null;
-  }
-  const txn = leader.log.find((/** @type {State} */ it) => it.zxid > known && namesHello(it) && it.command.cxid > xid);
-  if (txn) return txn.zxid <= leader.committed ? say('zookeeper.lost.created', {client}) : null;
-  const copies = Object.values(scene.view.messages).filter(({fields}) => namesHello(fields));
-  if (copies.some(({dst, held}) => !held && scene.view.nodes[dst]?.status !== 'paused')) return null;
-  return say(isCompacted || copies.length ? 'zookeeper.unknown' : 'zookeeper.lost', {client});
+  const own = leader.log.find((/** @type {State} */ {command}) => command?.session === session && command.cxid > xid);
+  if (!own && leader.snapshot?.zxid > known) return say('zookeeper.unknown', {client}, '', {outcome: 'unretried'});
+  const isDecided = own ? own.zxid <= leader.committed : phase === 'connected';
+  const isDone = Boolean(own) && own.command.body.txn !== 'error';
+  return isDecided ? say('zookeeper.lost.change', {client, request, isDone}, '', {outcome: 'unretried'}) : null;
 }
 
 /** The answers without those to earlier requests, which come first. A broken connection loses the requests that were sent.
@@ -63,12 +54,13 @@ function laterAnswers(experiment, client, mine) {
  * @param {Mine} mine @param {string} leaderId */
 export function written(experiment, client, mine, leaderId) {
   const {scene} = experiment;
-  const isAsked = (/** @type {string} */ request) =>
-    isHello(experiment.asks[0]) ? request.startsWith('create /hello-') : WRITES.has(request.split(' ')[0]);
-  const asked = mine('client-asks').find(({data}) => isAsked(data.request))?.data.request;
+  const writes = mine('client-asks').filter(({data}) => WRITES.has(data.request.split(' ')[0]));
+  const atOnce = experiment.asks.flatMap(({why}) => why.map(([, data]) => data.request)); // a shell may send its write later
+  const asked = (writes.find(({data}) => atOnce.includes(data.request)) ?? writes[0])?.data.request;
   const answer = laterAnswers(experiment, client, mine).find(({data}) => data.request === asked);
-  const {typing, lines = []} = experiment.clientIn(scene, client);
-  const isLineOver = /^zk /.test(experiment.asks[0].body[0]) && !typing && !lines.length;
+  const {typing, lines = [], shell} = experiment.clientIn(scene, client);
+  const isLineOver =
+    shell?.count !== experiment.clientIn(experiment.before, client).shell?.count && !typing && !lines.length;
   if (!asked) return isLineOver ? say('zookeeper.unchanged', {client}) : null;
   if (!answer)
     return mine('server-silent').length || mine('server-hung-up').length
@@ -82,5 +74,5 @@ export function written(experiment, client, mine, leaderId) {
   const voters = votersOf(scene);
   const name = /\d{10}$/.test(body?.path) ? shortPath(body.path) : body?.path; // as the picture spells it
   const params = {client, request, path: body?.path, name, of: voters.length, need: majority(voters)};
-  return say(body?.txn === 'create' ? 'zookeeper.created' : 'zookeeper.changed', params);
+  return say(body?.txn === 'create' ? 'zookeeper.created' : 'zookeeper.changed', params, '', {outcome: 'majority'});
 }

@@ -10,7 +10,15 @@ export const SHIPPED = {commit, led, paxos, quorum, raft, zookeeper};
 /** @param {import('../../figure/story/experiment.js').Experiment} experiment as it stands right after its commands
  * @returns {import('./cluster.js').Prediction|null} null where luck decides, or the lens has no questions */
 export function predictionOf(experiment) {
-  if (experiment.mishap) return ofLostVote(experiment); // no other question is about a single message
-  const isUnseen = experiment.commands.every(text => /^(timeout|link|erase|powerloss) /.test(text)); // not in the picture
-  return (experiment.isRelevant && !isUnseen && experiment.lens.prediction?.(experiment, SHIPPED)) || null;
+  const {mishap, asks, faults} = experiment;
+  if (mishap) return ofLostVote(experiment); // no other question is about a single message
+  if (![...asks, ...faults].some(event => isInPicture(event, experiment))) return null;
+  return experiment.lens.prediction?.(experiment, SHIPPED) || null;
+}
+
+/** @param {import('../../types.js').Event} event of an action @param {import('../../figure/story/experiment.js').Experiment} experiment */
+function isInPicture(event, {before, scene}) {
+  if (event.kind !== 'network') return event.kind !== 'timeout' && event.kind !== 'erase';
+  const [was, is] = [before, scene].map(({view: {network}}) => String([network.cut, network.rules]));
+  return was !== is;
 }

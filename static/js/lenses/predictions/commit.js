@@ -183,7 +183,9 @@ function afterFault(scene, coordinator, missing) {
 
 /** The coordinator asks for each vote only once, so it aborts when the question or the answer is lost.
  * @param {Experiment} experiment */
-export function ofLostVote({scene, mishap: {verb, message}}) {
+export function ofLostVote({scene, mishap}) {
+  if (!mishap) return null;
+  const {verb, message} = mishap;
   const {type, src, dst, fields} = message;
   if (verb !== 'drop' || !['Prepare', 'CanCommit', 'Vote'].includes(type) || !fields.txn) return null;
   const [coordinator, node] = type === 'Vote' ? [dst, src] : [src, dst];

@@ -1,7 +1,7 @@
 /** What is going on in Kafka's partition, the most urgent first. */
 
 import {partitionOf} from '../partition.js';
-import {CALM, TROUBLE, TURN, WORK, cutOffClients, stuckIn, tell} from './telling.js';
+import {CALM, TROUBLE, TURN, WORK, cutOffClients, stuckIn, tell, withTopic} from './telling.js';
 
 /** @import {Partition} from '../partition.js' */
 /** @import {Scene} from './scene.js' */
@@ -15,7 +15,7 @@ export function situation(scene) {
   if (!scene.up.length) return tell('rest.none', {}, CALM);
   if (!p.decided) return limits(scene) ?? tell('kafka.starting', {}, WORK);
   const {leader: node, epoch} = p.decided;
-  const chosen = node ? tell('kafka.chosen', {node, epoch}, TURN, node) : null;
+  const chosen = node ? withTopic('election', tell('kafka.chosen', {node, epoch}, TURN, node)) : null;
   if (!p.leader) return [limits(scene) ?? leaderless(p), chosen];
   const cutOff = p.canDecide && !p.reachesZooKeeper(node) ? tell('kafka.cut-off', {node}, TURN, node) : null;
   return [twoLeaders(p), cutOff, limits(scene), stalled(p), p.isLatestLost ? loss(p) : null, ...working(p), chosen];
@@ -31,7 +31,10 @@ export function limits(scene) {
   if (!p.decided)
     return p.brokers.every(id => p.reachesZooKeeper(id)) ? null : stuckIn(tell('kafka.no-topic', {}, TROUBLE));
   if (p.isBelowMinimum)
-    return {...tell('kafka.too-few', {nodes: p.s.isr, min: p.min}, TROUBLE, p.s.isr), isImpaired: true}; // acks=1 works
+    return {
+      ...withTopic('minimum', tell('kafka.too-few', {nodes: p.s.isr, min: p.min}, TROUBLE, p.s.isr)),
+      isImpaired: true,
+    }; // acks=1 works
   const nodes = p.leader && !p.canDecide ? p.counted.filter(id => !p.runs(id) || !scene.talk(id, p.leader)) : [];
   if (nodes.length) return {...tell('kafka.blocked', {node: p.leader, nodes}, TROUBLE, nodes), isImpaired: true};
   if (p.leader)
@@ -64,14 +67,16 @@ function leaderless(p) {
 /** @param {Partition} p */
 function stalled(p) {
   const nodes = p.stalling;
-  return nodes.length ? tell('kafka.stalled', {node: p.leader, nodes}, TURN, p.leader, nodes) : null;
+  return nodes.length
+    ? withTopic('stall', tell('kafka.stalled', {node: p.leader, nodes}, TURN, p.leader, nodes))
+    : null;
 }
 
 /** @param {Partition} p */
 export function loss({lost, leader: node}) {
   const values = lost.map(({value}) => value);
   const isEarly = lost.every(({key: acks}) => acks === '1');
-  return node && values.length ? tell('kafka.lost', {values, node, isEarly}, TROUBLE, node) : null;
+  return node && values.length ? withTopic('loss', tell('kafka.lost', {values, node, isEarly}, TROUBLE, node)) : null;
 }
 
 /** @param {Partition} p */
@@ -80,7 +85,7 @@ function working(p) {
   const copies = (/** @type {number} */ offset) => {
     const {epoch, value} = s.log[offset];
     const have = isr.filter(id => scene.state(id).log[offset]?.epoch === epoch).length;
-    return tell('kafka.writing', {value, have, of: isr.length}, WORK, offset, epoch);
+    return withTopic('copies', tell('kafka.writing', {value, have, of: isr.length}, WORK, offset, epoch));
   };
   const recent = Array.from({length: Math.min(RECENT_RECORDS, s.log.length)}, (_, i) => s.log.length - 1 - i);
   const isBackground = scene.view.nodes[s.log.at(-1)?.client]?.services[scene.lens.client]?.state.load;
@@ -89,7 +94,9 @@ function working(p) {
   return [
     p.canDecide ? null : tell('kafka.frozen', {node}, TURN, node),
     ...(isOpen && !isBackground ? [copies(recent[0])] : []),
-    out.length ? tell('kafka.without', {node, nodes: out}, TURN, node, out) : tell('kafka.steady', {node}, CALM, node),
+    out.length
+      ? withTopic('isr', tell('kafka.without', {node, nodes: out}, TURN, node, out))
+      : tell('kafka.steady', {node}, CALM, node),
     ...recent.map(copies),
   ];
 }

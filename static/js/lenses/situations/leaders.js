@@ -12,11 +12,15 @@ export function leadership(scene, leaders, voters, alone = 'leader.alone') {
   const of = voters.length,
     need = majority(voters);
   const reach = (/** @type {string} */ id) => scene.reach(id, voters).length;
-  if (leaders.length > 1) return rivals(leaders[0], leaders[leaders.length - 1], reach, of, need);
+  if (leaders.length > 1)
+    return countingVoters(scene, rivals(leaders[0], leaders[leaders.length - 1], reach, of, need));
   const lack = lackOfMajority(scene, voters);
   const [leader] = leaders;
   if (leader && reach(leader) < need) {
-    return tell(lack ? alone : 'leader.left', {leader, have: reach(leader), of, need}, TROUBLE, leader);
+    return countingVoters(
+      scene,
+      tell(lack ? alone : 'leader.left', {leader, have: reach(leader), of, need}, TROUBLE, leader),
+    );
   }
   if (!lack) return null;
   if (!scene.up.length) return tell('rest.none', {}, TROUBLE);
@@ -50,12 +54,16 @@ export function majorityLimits(scene, voters = scene.members) {
   );
 }
 
-/** Where some servers do not vote, a sentence calls what it counts voters: `{voters:voters|servers}`.
+/** Where some servers do not vote, a sentence calls what it counts voters: `{voters:voters|servers}`. A link counts
+ * only if it works in both directions, which a sentence says where that matters: `{isOneWay:…|…}`.
  * @template {{params: import('../../types.js').Fields}|null} T @param {Scene} scene @param {T} sentence @returns {T} */
-export const countingVoters = (scene, sentence) =>
-  sentence && sentence.params.of < scene.members.length
-    ? {...sentence, params: {...sentence.params, voters: true}}
-    : sentence;
+export function countingVoters(scene, sentence) {
+  if (!sentence?.params.of) return sentence;
+  const params = {...sentence.params};
+  if (params.of < scene.members.length) params.voters = true;
+  if (scene.hasOneWayCut) params.isOneWay = true;
+  return {...sentence, params};
+}
 
 /** @param {Scene} scene @param {string} protocol @param {string} leader */
 export const leaderGone = ({view}, protocol, leader) =>
@@ -101,7 +109,7 @@ export function canCommit(scene, leader, voters) {
 export function withoutSome(scene, leader, voters) {
   const params = followingOf(scene, leader, voters);
   const key = canCommit(scene, leader, voters) ? 'leader.without' : 'leader.remains';
-  return params.nodes.length ? tell(key, params, CALM, leader, params.nodes.join()) : null;
+  return params.nodes.length ? countingVoters(scene, tell(key, params, CALM, leader, params.nodes.join())) : null;
 }
 
 /** @param {string} old @param {string} fresh @param {(id: string) => number} reach @param {number} of @param {number} need */

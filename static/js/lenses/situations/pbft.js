@@ -1,6 +1,6 @@
 /** What is going on in PBFT, the most urgent first. */
 
-import {CALM, TROUBLE, TURN, WORK, absent, atRest, cutOffClients, stuckIn, tell} from './telling.js';
+import {CALM, TROUBLE, TURN, WORK, absent, atRest, cutOffClients, stuckIn, tell, withTopic} from './telling.js';
 
 /** @typedef {import('../../types.js').Told} Told */
 /** @typedef {{id: string, s: Record<string, any>}} Server */
@@ -35,7 +35,7 @@ export function situation(scene) {
     tooManyFaults(scene),
     ...(isCatchingUp ? [] : work),
     view.nodes[primary]?.byzantine === 'silent' || !scene.up.includes(primary)
-      ? tell('pbft.silent', {primary}, TURN, primary)
+      ? withTopic('primary', tell('pbft.silent', {primary}, TURN, primary))
       : null,
     liars.length && liars.length <= f ? tell('pbft.lying', {liars, need: enough, of}, TURN, liars.join()) : null,
     liars.length ? null : steady,

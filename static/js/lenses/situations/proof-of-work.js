@@ -1,6 +1,6 @@
 /** What can be going on among miners, the most urgent first. */
 
-import {CALM, TROUBLE, TURN, WORK, absent, atRest, tell} from './telling.js';
+import {CALM, TROUBLE, TURN, WORK, absent, atRest, tell, withTopic} from './telling.js';
 
 /** @param {import('./scene.js').Scene} scene @returns {import('../../types.js').Situations} */
 export function situation(scene) {
@@ -18,8 +18,10 @@ export function situation(scene) {
   );
   const paid = waiting(miners);
   return [
-    other.length ? tell('pow.tie', {first: same, second: other}, TURN, height) : null,
-    behind.length && !isSpreading ? tell('pow.behind', {nodes: behind.map(({id}) => id)}, WORK, height) : null,
+    other.length ? withTopic('fork', tell('pow.tie', {first: same, second: other}, TURN, height)) : null,
+    behind.length && !isSpreading
+      ? withTopic('fork', tell('pow.behind', {nodes: behind.map(({id}) => id)}, WORK, height))
+      : null,
     paid ? tell('pow.pays', paid, WORK, paid.coin) : null,
     atRest(scene, first && height ? tellAgreement(first.tip, same.length, miners.length) : tell('pow.start', {}, CALM)),
     ...(first?.s.chain ?? []).slice(-1 - STILL, -1).map((/** @type {any} */ block) => {

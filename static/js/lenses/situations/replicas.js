@@ -1,7 +1,7 @@
 /** What still works in a quorum store, and for whom. tests/judge/test_detours.py compares this with the simulator. */
 
-import {slowRule} from '../versions.js';
-import {CALM, TURN, absent, stuckIn, tell, withSlots} from './telling.js';
+import {preference, slowRule} from '../versions.js';
+import {CALM, TURN, absent, stuckIn, tell, withSlots, withTopic} from './telling.js';
 
 /** @import {Scene} from './scene.js' */
 /** @import {Told} from '../../types.js' */
@@ -64,18 +64,27 @@ export function prospectOf(scene, settings, ring, kind, servers) {
   return {nodes, certain, succeeds: certain.length >= need || (nodes.length < need ? false : undefined)};
 }
 
+/** The only server that a client asks, or '' if it takes them in turn.
+ * @param {string} client @param {string[]} replicas of a key @param {string} [route] */
+function pinnedServer(client, replicas, route = 'any') {
+  if (route === 'any') return '';
+  if (route === 'sticky') return preference(client, replicas)[0];
+  return route === 'primary' ? replicas[0] : route;
+}
+
 /** Each client's prospects with a key, by its own W and R. @param {Scene} scene @param {Settings} usual @param {string[]} ring */
 function byClient(scene, usual, ring) {
   return (scene.clients.length ? scene.clients : ['']).map(client => {
     const own = scene.view.nodes[client]?.services[scene.lens.client].state;
     const settings = {...usual, w: own?.w || usual.w, r: own?.r || usual.r};
-    const servers = scene.reach(client);
+    const pinned = pinnedServer(client, ring.slice(0, usual.n), own?.route);
+    const servers = scene.reach(client, pinned ? [pinned] : scene.members);
     const write = prospectOf(scene, settings, ring, 'Store', servers);
     const read = prospectOf(scene, settings, ring, 'Fetch', servers);
     const mayFailToWriteBack = usual.writeBack && write.certain.length < usual.w;
     if (read.succeeds && mayFailToWriteBack) read.succeeds = undefined;
     const isCutOff = ring.slice(0, usual.n).some(id => scene.up.includes(id) && !scene.talk(client, id));
-    return {client, settings, write, read, isCutOff};
+    return {client, settings, write, read, isCutOff, missing: servers.length ? '' : pinned};
   });
 }
 
@@ -111,7 +120,7 @@ export function limits(scene, settings, ringOf, shown = 'x') {
   const nodes = rings[failures.indexOf(clients.length)]?.slice(0, settings.n);
   const others =
     told.weight === CALM &&
-    told.key !== 'situation.quorum.left.side' &&
+    told.topic !== 'side' &&
     tell(nodes ? 'quorum.left.others' : 'quorum.left.only', {key, nodes}, TURN, key);
   return {...(others || told), isImpaired: true, unserved: failing(clients).map(({client}) => client)};
 }
@@ -120,7 +129,8 @@ export function limits(scene, settings, ringOf, shown = 'x') {
 function tellKey(key, replicas, clients) {
   const differ = (/** @type {(client: Clients[0]) => unknown} */ part) =>
     new Set(clients.map(it => String(part(it)))).size > 1;
-  const {client, settings, write, read, isCutOff} = failing(clients)[0] ?? clients[0];
+  const {client, settings, write, read, isCutOff, missing} = failing(clients)[0] ?? clients[0];
+  if (missing) return tell('quorum.left.pinned', {client, key, server: missing}, TURN, key, client);
   const {n, w, r} = settings;
   const isKnown = write.succeeds !== undefined && read.succeeds !== undefined;
   const isAlike = !differ(it => [it.write.nodes, it.settings.w, it.settings.r]);
@@ -136,14 +146,17 @@ function tellKey(key, replicas, clients) {
   if (works === 'all' && have < need)
     return tell('quorum.left.stand-ins', {key, have, n, nodes: standIns}, CALM, key, have);
   const kind = works === 'nothing' && !have ? 'none' : works;
-  const told = tell(`quorum.left.${kind}`, {key, have, n, w, r}, works === 'all' ? CALM : TURN, key, have);
+  const told = withTopic(
+    works,
+    tell(`quorum.left.${kind}`, {key, have, n, w, r}, works === 'all' ? CALM : TURN, key, have),
+  );
   return have ? withSlots(told, works === 'all' ? 'replicas' : 'too-few', need, nodes.slice(0, have)) : told;
 }
 
 /** In a partition, the sentence about a key that works says on which sides it does.
  * @param {Scene} scene @param {Settings} settings @param {string[]} ring @param {ReturnType<typeof tellKey>} told */
 function withSide(scene, settings, ring, told) {
-  if (told?.key !== 'situation.quorum.left.all') return told;
+  if (told?.topic !== 'all') return told;
   const fails = (/** @type {Kind} */ kind, /** @type {string} */ id) =>
     prospectOf(scene, settings, ring, kind, [id]).succeeds === false;
   const nodes = scene.up.filter(id => !fails('Store', id) && !fails('Fetch', id));
@@ -151,5 +164,5 @@ function withSide(scene, settings, ring, told) {
     const isSplit = scene.sides && scene.largest() < nodes.length;
     return isSplit ? tell('quorum.left.sides', told.params, CALM, told.params.key) : told;
   }
-  return {...told, ...tell('quorum.left.side', {...told.params, nodes}, CALM, told.params.key, nodes)};
+  return {...told, ...tell('quorum.left.side', {...told.params, nodes}, CALM, told.params.key, nodes), topic: 'side'};
 }

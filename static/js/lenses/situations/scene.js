@@ -39,6 +39,11 @@ export class Scene {
     return sides.flat().length === members.length ? sides : null;
   }
 
+  /** Whether a link is cut in one direction only. */
+  get hasOneWayCut() {
+    return this.view.network.cut.some(([src, dst]) => !this.cut.has(`${dst} ${src}`));
+  }
+
   /** Whether both hear each other. @param {string} a @param {string} b */
   talk(a, b) {
     return a === b || !(this.cut.has(`${a} ${b}`) || this.cut.has(`${b} ${a}`));

@@ -1,6 +1,6 @@
 /** What can be going on in the bank that takes global snapshots. */
 
-import {CALM, TROUBLE, TURN, absent, atRest, result, stuckIn, tell} from './telling.js';
+import {CALM, TROUBLE, TURN, absent, atRest, result, stuckIn, tell, withTopic} from './telling.js';
 
 /** @param {import('./scene.js').Scene} scene @returns {import('../../types.js').Situations} */
 export function situation(scene) {
@@ -17,7 +17,7 @@ function snapshot({members, lens}, records, number) {
   if (!parts.length) return [];
   const have = parts.filter(part => !part.open.length).length,
     of = members.length;
-  const running = tell('snapshot.running', {number, have, of}, TURN, number);
+  const running = withTopic('markers', tell('snapshot.running', {number, have, of}, TURN, number));
   if (have < of) return [running];
   const accounts = total(parts.map(part => part.balance));
   const way = total(parts.flatMap(part => Object.values(part.channels)));

@@ -36,6 +36,9 @@ export function cutOffClients(scene, servers, need = 1) {
   return {...tell('unserved', {clients}, TURN, clients.join()), isImpaired: true, unserved: clients};
 }
 
+/** Marks what a situation is about, for a story that selects by that. @param {string} topic @param {Told} told @returns {Told} */
+export const withTopic = (topic, told) => ({...told, topic});
+
 /** A situation with which an operation has ended. @param {Told} told @returns {Told} */
 export const result = told => ({...told, isResult: true});
 

@@ -1,7 +1,7 @@
 /** A leader gives up, and a server whose log is behind or wrong gets the leader's: in Raft, Multi-Paxos and ZAB. */
 
 import {FAULTS} from '../../core/events.js';
-import {arriving, cue, flying, isSameRequest} from './cues.js';
+import {arriving, cue, flying} from './cues.js';
 import {cellsOf, logIn, without} from './logs.js';
 
 /** @import {Cue} from '../../figure/story/types.js' */
@@ -73,26 +73,7 @@ function truncating(run, truncated, isYielding) {
   return [
     ...failedCheck(run, truncated),
     ...cue(truncated, isYielding ? 'leader' : 'repair', data.index ? ofRaft : 'zab.truncates', {node, lost}, more),
-    ...retried(run, truncated),
   ];
-}
-
-/** A write that Raft deletes here is in the new leader's log too, so that it would seem to be lost.
- * @param {Run} run @param {Applied} truncated @returns {Cue[]} */
-function retried(run, {node, time, data}) {
-  const scene = run.sceneAt(time - 1);
-  const leader = scene.up.find(id => id !== node && leads(scene, id));
-  if (!leader || !data.index) return [];
-  /** @returns {import('../../types.js').Fields[]} */
-  const commandsOf = (/** @type {string} */ id) => {
-    const {log, snapshot} = scene.state(id);
-    const first = Math.max(0, data.index - 1 - (snapshot?.lastIncludedIndex ?? 0));
-    return log.slice(first).flatMap((/** @type {any} */ entry) => entry.command ?? []);
-  };
-  return commandsOf(node)
-    .filter(op => op.op === 'put' && commandsOf(leader).some(it => isSameRequest(it, op)))
-    .filter((_, i, all) => i === 0 || i === all.length - 1) // the deletion names only these
-    .flatMap(op => cue({time}, 'repair', 'raft.retried', {leader, op}, {board: true}));
 }
 
 /** The first server that gets entries which it has missed. @param {Run} run @returns {Cue[]} */

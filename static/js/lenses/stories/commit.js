@@ -1,7 +1,6 @@
 /** The story of one transaction in 2PC or 3PC. */
 
-import {bodyOf} from '../../core/events.js';
-import {byAge, transactionNames} from '../boards/transaction.js';
+import {transactionNames} from '../boards/transaction.js';
 import {coordinatorOf, doubting, downWithout, outcomesOf} from '../situations/transactions.js';
 import {asking, cue, flying, nodesOf, requestIn, slotsOf} from './cues.js';
 
@@ -10,8 +9,13 @@ import {asking, cue, flying, nodesOf, requestIn, slotsOf} from './cues.js';
 /** @import {Applied, Run} from '../../figure/story/run.js' */
 
 const ENDS = ['committed', 'aborted', 'timeout-commits', 'timeout-aborts'];
-/** A client that is only redirected to the coordinator makes this many attempts. */
-const REDIRECTED = 2;
+/** The rules by which a participant votes no, with their sentences. @type {Record<string, string>} */
+const REFUSALS = {
+  'vote-no-refused': 'commit.no',
+  'vote-no-balance': 'commit.no.balance',
+  'lock-timeout': 'commit.no.locked',
+  'missed-decision': 'commit.no.locked',
+};
 
 /** One transaction's part of a run. */
 class Transaction {
@@ -74,12 +78,12 @@ export function commit(run) {
     run.all('vote-yes', 'recovered-in-doubt', 'recovered-prepared', 'decided-without', ...ENDS)[0]?.data.txn;
   const op = concluded && concluded !== begun?.data.txn ? undefined : (askerOf(run, begun)?.pending ?? request);
   const asked = op ? asking(run, op, 'commit.ask', {amount: Math.abs(Number(op.value))}, begun?.time) : [];
-  const retries = otherRetries(run, txn);
-  if (!txn) return [...retries, ...asked];
+  if (!txn) return asked;
   const it = new Transaction(run, txn);
   const onBoard = (/** @type {Cue[]} */ some) => some.map(one => ({...one, txn, board: true}));
   const result = run.conclusion.some(({params}) => params.txn) ? [] : outcome(it, op?.client);
-  const [retry] = begun && op ? retrying(it, begun) : [];
+  const retries = run.all('begin').flatMap(one => retrying(new Transaction(run, one.data.txn), one));
+  const retry = retries.find(one => one.txn === txn);
   if (retry && result.length) return onBoard([{...retry, to: result[0].from}, ...result]); // the usual rounds share a beat
   const cues = [
     ...forgetting(it),
@@ -89,48 +93,20 @@ export function commit(run) {
     ...informing(it),
     ...result,
   ];
-  if (retry && !asked.length) cues.unshift(retry);
-  else if (run.isConcluded && !run.asked && !asked.length && it.has('begin'))
-    cues.unshift(...introduction(it, it.all('begin')[0].time));
-  else if (run.isConcluded) cues.unshift(...(concluded ? earlier(it, cues) : []));
-  else if (cues.length && !asked.length) cues.unshift(...[...earlier(it, cues), ...another(it)].slice(0, 1));
-  return [...retries, ...asked, ...onBoard([...afterViolation(it, cues), ...cues])];
+  if (!retry && !asked.length) cues.unshift(...introduction(it, cues));
+  return [...asked, ...retries, ...onBoard(cues)];
 }
 
 /** The state of the client for which a transaction begins. @param {Run} run @param {Pick<Applied, 'time'|'data'>|undefined} begun */
 const askerOf = (run, begun) =>
   begun && run.sceneAt(begun.time).waiting.find(({client}) => client === begun.data.client)?.s;
 
-/** A restarted coordinator runs a repeated request as a new transaction. This tells its end, if it has run beside
- * another.
- * @param {Run} run @param {string} [followed] @returns {Cue[]} */
-function otherRetries(run, followed) {
-  return run.all('answered').flatMap(({node: client, time, data}) => {
-    const scene = run.sceneAt(time);
-    /** @type {Fields[]} */ const log = scene.state(data.server).log ?? [];
-    const txn = log.findLast(record => record.client === client && record.serial === data.op.serial)?.txn;
-    const isRepeated = askerOf(run, {time: time - 1, data: {client}})?.attempts > REDIRECTED;
-    if (!isRepeated || !txn?.endsWith('.1')) return [];
-    const isDone = data.result === 'committed';
-    const isLocked = !isDone && scene.members.some(id => wasLocked({run, txn}, id, time));
-    const isBeside = followed && txn !== followed;
-    const key = isLocked ? 'transferred.retry.locked' : 'transferred.retry';
-    return cue(
-      isLocked || isBeside ? {time} : undefined,
-      'result',
-      key,
-      {client, txn, isDone},
-      {client, txn, board: true},
-    );
-  });
-}
-
 /** A request that has waited gets a new transaction, however an earlier one has ended.
  * @param {Transaction} it @param {Applied} begun @returns {Cue[]} */
 function retrying({run, txn, coordinator, participants}, begun) {
   const {client} = begun.data;
   const isRetry = askerOf(run, begun)?.attempts > 1 && !run.by(client, 'issue', 0, begun.time).length;
-  const more = {client, subject: [coordinator, ...participants]};
+  const more = {client, txn, board: true, subject: [coordinator, ...participants]};
   return cue(isRetry ? begun : undefined, 'request', 'commit.retry', {client, coordinator, ...numbered(txn)}, more);
 }
 
@@ -152,26 +128,30 @@ function forgetting(it) {
 /** @param {Transaction} it @returns {Cue[]} */
 function voting(it) {
   const {slots, participants} = it;
-  const votes = it.has('vote-yes', 'vote-no-refused', 'vote-no-balance', 'lock-timeout') ? it.sent('Vote') : [];
-  const no = votes.find(({fields}) => !fields.yes);
+  const [refusal] = it.all(...Object.keys(REFUSALS));
+  const votes = refusal || it.has('vote-yes') ? it.sent('Vote') : [];
+  const no = votes.find(({src, fields}) => src === refusal?.node && !fields.yes);
   const yes = it.isSavedBefore(votes[0], 'yes') ? 'commit.yes' : 'commit.yes.unsaved';
   const more = {...flying(votes), slots, subject: participants, cells: disksOf(nodesOf(it.all('vote-yes')))};
   return [
     ...(it.has('begin') ? it.sending(['Prepare', 'CanCommit'], 'prepare', 'prepare', {slots}) : []),
     ...(no
-      ? cue(no, 'votes', 'commit.no', {node: no.src}, {...flying([no]), slots})
-      : cue(votes[0], 'votes', yes, {}, more)),
+      ? cue(no, 'votes', REFUSALS[refusal.rule], {node: no.src}, {...flying([no]), slots})
+      : cue(
+          votes.find(({fields}) => fields.yes),
+          'votes',
+          yes,
+          {},
+          more,
+        )),
   ];
 }
 
-/** Whether a participant has refused while in doubt about another transaction.
- * @param {{run: Run, txn: string}} it @param {string} id @param {number} time */
-function wasLocked({run, txn}, id, time) {
-  /** @type {Fields[]} */ const log = run.sceneAt(time).state(id).log ?? [];
-  const refusal = log.findIndex(record => record.txn === txn);
-  const before = log.slice(0, Math.max(0, refusal));
-  const holder = before.findLast(({kind}) => kind === 'yes');
-  return holder && !before.some(it => it.txn === holder.txn && ['commit', 'abort'].includes(it.kind));
+/** @param {Transaction} it */
+function reasonToAbort(it) {
+  if (it.has('votes-missing')) return 'silent';
+  if (it.has('vote-refused')) return 'no';
+  return it.has('recovered-undecided', 'no-information') ? 'undecided' : 'stored';
 }
 
 /** @param {Transaction} it */
@@ -209,14 +189,6 @@ function deciding(it) {
     .some(({node, data}) => data.by === it.coordinator && !it.run.before.talk(node, data.by));
   const isTold = isResent || it.has('recovered-undecided', 'recovered-decided') || (isNews && hasAnswered);
   const [missing] = it.all('votes-missing');
-  const whyNo = it.all('vote-refused').some(({data, time}) => wasLocked(it, data.voter, time)) ? 'locked' : 'no';
-  const whyAbort = missing
-    ? 'silent'
-    : it.has('vote-refused')
-      ? whyNo
-      : it.has('recovered-undecided', 'no-information')
-        ? 'undecided'
-        : 'stored';
   const whyCommit = reasonToCommit(it);
   const commits = {cells: disksOf([it.coordinator]), ...(whyCommit === 'votes' && {slots})};
   return [
@@ -225,7 +197,7 @@ function deciding(it) {
       ? it.sending(['Commit', 'DoCommit'], 'decision', `commit.${whyCommit}`, commits)
       : []),
     ...(it.has('abort') || isTold
-      ? it.sending(['Abort'], 'decision', `abort.${whyAbort}`, missing ? {slots} : {}, {
+      ? it.sending(['Abort'], 'decision', `abort.${reasonToAbort(it)}`, missing ? {slots} : {}, {
           txn: it.txn,
           nodes: missing?.data.missing ?? it.all('vote-refused').map(({data}) => data.voter),
         })
@@ -296,46 +268,14 @@ function timingOut(it, rule) {
   return cue(last, 'timeout', `commit.${rule}${isSafe ? '.safe' : ''}`, {nodes}, {cells: disksOf(nodes)});
 }
 
-/** A transaction that was asked for while the story of another was told. @param {Transaction} it @returns {Cue[]} */
-function another(it) {
-  const {run, txn, coordinator} = it;
-  const [begun] = it.all('begin');
-  if (begun && run.before.flying.some(({src, sent}) => src === begun.data.client && sent === run.began)) return [];
-  const time = begun?.time ?? run.began;
-  const scene = run.sceneAt(time);
-  const {states = {}, recovered = {}} = scene.state(coordinator);
-  if (txn in recovered) return [];
-  const isLater = scene.members.some(id =>
-    scene.state(id).log?.some((/** @type {Fields} */ record) => record.txn !== txn),
-  );
-  return scene.up.includes(coordinator) && ['w', 'p'].includes(states[txn]) && isLater ? introduction(it, time) : [];
-}
-
-/** Says whose transaction the story turns to. @param {Transaction} it @param {number} time @returns {Cue[]} */
-function introduction({run, txn, coordinator}, time) {
-  const scene = run.sceneAt(time);
-  const {client} = scene.state(coordinator).transactions?.[txn] ?? {};
-  const isRetry = scene.waiting.some(it => it.client === client && it.s.attempts > 1);
-  return isRetry
-    ? cue({time}, 'story', 'commit.next.retry', {coordinator, client, ...numbered(txn)})
-    : cue({time}, 'story', 'commit.next', {coordinator, txn});
-}
-
-/** The story turns back to a transaction that is older than the latest.
- * @param {Transaction} it @param {Cue[]} cues of that transaction @returns {Cue[]} */
-function earlier({run, txn}, cues) {
-  const time = Math.min(run.end, ...cues.map(({from}) => from));
-  const isOlder = transactionNames(run.before).some(other => byAge(txn, other) < 0);
-  return cue(isOlder ? {time} : undefined, 'story', 'commit.earlier', {txn});
-}
-
-/** An earlier transaction breaks a law in the middle of this one's story, which then goes on.
+/** Names the transaction of these cues, unless it is the only one, or the one that an action has just hit.
  * @param {Transaction} it @param {Cue[]} cues @returns {Cue[]} */
-function afterViolation(it, cues) {
-  const {run, txn} = it;
-  const broken = run.events.find(e => e.kind === 'violation' && (bodyOf.violation(e).data.txn ?? txn) !== txn);
-  const next = broken && it.has('begin') ? cues.find(({from}) => from > broken.time) : undefined;
-  return next ? introduction(it, next.from) : [];
+function introduction({run, txn}, cues) {
+  if (run.asked?.conclusions.transactionOf?.(run.asked) === txn) return [];
+  const names = transactionNames(run.before);
+  const isObvious = names.at(-1) === txn && (run.isConcluded || names.length === 1);
+  if (isObvious || !cues.length) return [];
+  return cue({time: Math.min(...cues.map(({from}) => from))}, 'story', 'commit.about', {txn});
 }
 
 /** How a transaction ends that nobody has just asked for. @param {Transaction} it @param {string} [client] @returns {Cue[]} */

@@ -46,24 +46,11 @@ export function raftElection(run, won) {
   const requests = flying(run.wave(own, 'RequestVote'), helpersIn(slots));
   return [
     ...split,
-    ...(own && of > 1 ? standing(run, own, key, {...requests, slots}) : []),
+    ...(own && of > 1 ? cue(own, 'candidate', key, {node, term}, {...requests, slots}) : []),
     ...(refusal ? refusing(run, refusal, candidacies, own) : []),
     ...voting(run, won, inTerm, slots),
     ...cue(won, 'leader', `conclusion.${elected}`, {leader: node, need: quorum.length, of, era: term}, {slots}),
   ];
-}
-
-/** A candidate asks for votes. If a standing rule has kept its leader from it, that is told as the cause.
- * @param {Run} run @param {Applied} asks @param {string} key @param {Partial<Cue>} more */
-function standing(run, asks, key, more) {
-  const {node, time, data} = asks;
-  const scene = run.sceneAt(time);
-  const leader = scene
-    .reach(node)
-    .find(id => scene.state(id).role === 'leader' && scene.isRuled(id, node, 'AppendEntries'));
-  return leader && key === 'raft.asks'
-    ? cue(asks, 'candidate', 'raft.asks.blocked', {node, term: data.term, leader}, {...more, isDetail: false})
-    : cue(asks, 'candidate', key, {node, term: data.term}, more);
 }
 
 /** @param {Run} run @param {string} candidate @param {number} term @param {boolean} isGranted */
@@ -110,7 +97,7 @@ function refusing(run, {node: voter, time, data}, candidacies, own) {
   const cells = lastCells(run.sceneAt(time), [node, voter]);
   const request = flying(run.wave(asks, 'RequestVote'), [voter]);
   return [
-    ...(isEarlier ? standing(run, asks, 'raft.asks', {...request, isDetail: true}) : []),
+    ...(isEarlier ? cue(asks, 'candidate', 'raft.asks', {node, term}, {...request, isDetail: true}) : []),
     ...cue(
       reply[0] ?? {time},
       'votes',
@@ -182,9 +169,8 @@ export function ballotElection(run, won) {
   const promises = promisesTo(run, ballot);
   const reports = {...flying(promises, [...reporters.filter(id => id !== node), ...helpersIn(slots)]), slots};
   const lit = cells.length ? {cells, board: true} : {};
-  const old = own && unheardLeader(run.sceneAt(own.time), node);
   return [
-    ...cue(own, 'candidate', `multi-paxos.asks${old ? '.cut' : ''}`, {node, ballot, ...(old && {old})}, requests),
+    ...cue(own, 'candidate', 'multi-paxos.asks', {node, ballot}, requests),
     ...cue(promises[0], 'promise', 'multi-paxos.promises', {node, ballot}, {...reports, ...lit}),
     ...cue(
       won,
@@ -197,13 +183,6 @@ export function ballotElection(run, won) {
     ...unreported(run, won),
   ];
 }
-
-/** A leader that still reaches a majority, but not this node.
- * @param {import('../situations/scene.js').Scene} scene @param {string} node */
-const unheardLeader = (scene, node) =>
-  scene.up
-    .filter(id => scene.state(id).role === 'leader' && scene.cut.has(`${id} ${node}`))
-    .find(id => scene.reach(id).length >= majority(scene.members));
 
 /** A write that only servers outside the new leader's majority have accepted. @param {Run} run @param {Applied} won @returns {Cue[]} */
 function unreported(run, won) {

@@ -1,6 +1,7 @@
 /** Kafka's story: its situations, and what comes of a producer's retry or error. Its lens brings this along. */
 
 import {isErrorCode, partitionOf} from '../partition.js';
+import {situationOf} from '../situations/scene.js';
 import {cue, isSameRequest} from './cues.js';
 
 /** @import {Fields} from '../../types.js' */
@@ -10,21 +11,22 @@ import {cue, isSameRequest} from './cues.js';
 /** @param {Run} run @param {{plain: (run: Run) => Cue[]}} shipped @returns {Cue[]} */
 export function story(run, {plain}) {
   const [then, now] = [run.before, run.sceneAt(run.end)].map(partitionOf);
-  const isOld = (/** @type {Cue} */ {key, params}) =>
-    key === 'situation.kafka.chosen' && params.epoch === then.decided?.epoch;
-  const situations = plain(run).filter(it => !isOld(it));
+  const situations = plain(run);
+  const topics = situations.map(({from}) => situationOf(run.sceneAt(from).view, run.lens)?.topic ?? '');
   const retries = run.all('append', 'duplicate').flatMap(taken => retry(run, taken));
-  const has = (/** @type {string} */ key) => [...situations, ...run.conclusion].some(it => it.key === key);
-  const elected = retries.length || now.lost.length > then.lost.length ? election(run) : [];
-  const repeated = [
-    run.isConcluded && 'situation.kafka.without',
-    (has('situation.kafka.stalled') || retries.length > 0) && 'situation.kafka.writing',
-    (has('conclusion.kafka.elected') || elected.length > 0) && 'situation.kafka.chosen',
-    !now.isBelowMinimum && !run.before.waiting.length && 'situation.kafka.too-few',
-    then.lost.length >= now.lost.length && 'situation.kafka.lost',
-  ];
+  const hasLost = now.lost.length > then.lost.length;
+  const elected = retries.length || hasLost ? election(run) : [];
+  /** By topic, whether another sentence has said it. @type {Record<string, boolean>} */
+  const isRepeated = {
+    isr: run.isConcluded,
+    copies: topics.includes('stall') || retries.length > 0,
+    election:
+      now.decided?.epoch === then.decided?.epoch || elected.length > 0 || run.conclusion.some(it => it.isElection),
+    minimum: !now.isBelowMinimum && !run.before.waiting.length,
+    loss: !hasLost,
+  };
   const fates = run.before.clients.flatMap(client => afterError(run, client));
-  return [...elected, ...situations.filter(({key}) => !repeated.includes(key)), ...retries.slice(-1), ...fates];
+  return [...elected, ...situations.filter((_, i) => !isRepeated[topics[i]]), ...retries.slice(-1), ...fates];
 }
 
 /** The last clean election, as its winner takes over, and so before its consequences. @param {Run} run */

@@ -27,6 +27,7 @@ const RAFT = {
   covers: (data, {index}) => data.index >= index,
   confirms: checking,
   isAnsweredByTaker: true,
+  reads: {answer: 'read.logged', 'read-leased': 'read.leased', 'read-confirmed': 'read.confirmed'},
 };
 
 /** @type {Replication} */
@@ -54,23 +55,12 @@ export const raft = run => [
 export const multiPaxos = run => [
   ...everyElection(run, 'become-leader', ballotElection),
   ...write(run, MULTI_PAXOS, run.before.members),
-  ...run.all('chosen').flatMap(chosen => unannounced(run, chosen)),
   ...comeback(run),
   ...run
     .all('learned')
     .flatMap(learned => replaced(run, learned))
     .slice(0, 1),
 ];
-
-/** A new leader completes a write, but answers only a client that asks it. @param {Run} run @param {Applied} chosen @returns {Cue[]} */
-function unannounced(run, chosen) {
-  const {op} = chosen.data;
-  const client = run.sceneAt(run.end).waiting.find(({s}) => isSameRequest(s.pending, op))?.client;
-  const isSilent = client && op.op === 'put' && !run.sent.some(({src, dst}) => src === client || dst === client);
-  return isSilent && !run.isConcluded
-    ? cue(chosen, 'chosen', 'conclusion.no-answer.committed', {client, op}, {board: true})
-    : [];
-}
 
 /** The writes that a server had accepted for slots which have chosen other values.
  * @param {Run} run @param {Applied} learned @returns {Cue[]} */
@@ -94,22 +84,8 @@ function inherited(run, commit) {
   const entries = logIn(run.sceneAt(time), leader).filter(({index}) => index > known && index <= data.index);
   const old = entries.filter(({era, label}) => era < data.term && !/^[∅{]|\?$/.test(label)); // no no-op, membership or read
   if (!old.length || entries.at(-1)?.era !== data.term) return [];
-  const key =
-    old.length > 1
-      ? 'raft.inherits.several'
-      : isAnswered(before, leader, old[0].index)
-        ? 'raft.inherits.kept'
-        : 'raft.inherits';
-  return cue(commit, 'commit', key, {leader, value: old[0].label}, {cells: cellsOf(leader, entries), board: true});
-}
-
-/** Whether the client of an entry has its answer, so that an earlier leader has committed it.
- * @param {Run['before']} scene @param {string} leader @param {number} index */
-function isAnswered(scene, leader, index) {
-  const {log, snapshot} = scene.state(leader);
-  const {client, serial} = log[index - 1 - (snapshot?.lastIncludedIndex ?? 0)]?.command ?? {};
-  const {answers = []} = scene.view.nodes[client]?.services[scene.lens.client].state ?? {};
-  return answers.some((/** @type {Fields} */ it) => it.serial === serial);
+  const value = old[old.length - 1].label;
+  return cue(commit, 'commit', 'raft.inherits', {leader, value}, {cells: cellsOf(leader, entries), board: true});
 }
 
 /** The consistency check, with the entries that it compares (Raft, §5.3). The first entry of a log has none before it, and

@@ -9,8 +9,6 @@ import {promising} from './elections.js';
 /** @import {Cue, Slots} from '../../figure/story/types.js' */
 /** @import {Applied, Run} from '../../figure/story/run.js' */
 
-const STRANDED = ['conclusion.paxos.stranded', 'conclusion.paxos.stranded.chosen'];
-
 /** @param {Run} run @returns {Cue[]} */
 export function paxos(run) {
   const [chosen] = run.all('chosen');
@@ -18,7 +16,7 @@ export function paxos(run) {
   // A failed ballot of an earlier instance, which nobody has asked for, would pass for one of the instance on the board.
   const oldest = chosen || run.asked ? 0 : latestInstance(run.before);
   // Rivals in a minority outbid each other too, but that is not why they fail.
-  const isHopeless = run.conclusion.some(({key, params}) => STRANDED.includes(key) && params.nodes.length > 1);
+  const isHopeless = !chosen && areAllInMinority(run.sceneAt(run.end));
   const until = chosen?.time ?? (isHopeless ? run.began : run.end);
   const prepares = run.all('prepare').filter(({time, data}) => time <= until && decreeOf(data.ballot) >= oldest);
   const own = chosen ? prepares.find(({data}) => isEqual(data.ballot, chosen.data.ballot)) : prepares[0];
@@ -31,6 +29,13 @@ export function paxos(run) {
     ? stall
     : [...rivalry, ...ballot(run, own, chosen, rivalry.length > 0), ...(chosen ? [] : knowing(run, op))];
   return [...(op ? requesting(run, op, own) : []), ...told.map(one => ({...one, board: true}))];
+}
+
+/** Whether several servers propose, and none of them reaches a majority. @param {Run['before']} scene */
+function areAllInMinority(scene) {
+  const acceptors = acceptorsOf(scene);
+  const proposers = scene.up.filter(id => scene.state(id).phase !== 'idle' && scene.state(id).wanted);
+  return proposers.length > 1 && proposers.every(id => scene.reach(id, acceptors).length < majority(acceptors));
 }
 
 /** @param {Run['before']} scene */

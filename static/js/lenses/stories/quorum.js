@@ -129,7 +129,7 @@ function read(run, op) {
   const asks = begun?.time === reached?.time ? [] : run.wave(begun, 'FetchRequest');
   const asksFurther = reached?.data.quorum.length > slots.need; // for a client's token
   const overlap = reached && !asksFurther ? meeting(run, op, reached, slots) : [];
-  const key = asksFurther ? 'quorum.further' : resultKey(run, op, overlap[0]?.key === 'beat.quorum.apart');
+  const key = asksFurther ? 'quorum.further' : resultKey(run, op, overlap[0]?.params.nodes.length === 0);
   return [
     ...asking(run, op, 'quorum.ask', {key: op.key}, begun?.time),
     ...cue(asks[0], 'fetch', 'quorum.fetches', params, {...flying(asks, helpersIn(slots)), slots}),
@@ -171,33 +171,15 @@ function resultKey(run, op, isApart) {
   return isApart && isConfirmed ? 'quorum.copied' : 'quorum.newest';
 }
 
-/** Why a request has failed. @param {Run} run @param {Fields} op @returns {Cue[]} */
-function failure(run, {client, serial, key}) {
+/** A coordinator gives up on the replicas that have not replied. @param {Run} run @param {Fields} op @returns {Cue[]} */
+function failure(run, {client, serial}) {
   const reply = run.sent.find(
     ({dst, fields}) => dst === client && fields.serial === serial && fields.status === 'failed',
   );
-  if (!reply) return unanswered(run, client, serial);
-  const scene = run.sceneAt(reply.time);
-  const nodes = replicasOf(scene, key).filter(
-    id => !scene.reach(reply.src).includes(id) && !reply.fields.quorum?.includes(id),
-  );
-  const {asked, quorum, need, token = []} = scene.state(reply.src).done;
-  /** @type {string[]} */ const silent = asked.filter((/** @type {string} */ id) => !quorum.includes(id));
-  const back = silent.filter(id => scene.reach(reply.src).includes(id));
-  if (back.length && quorum.length + back.length >= need && !token.length)
-    return cue(reply, 'timeout', 'quorum.silent', {node: reply.src, nodes: silent});
-  return cue(nodes.length ? reply : undefined, 'timeout', 'quorum.unreachable', {node: reply.src, nodes});
-}
-
-/** Why a client times out at a running server. @param {Run} run @param {string} client @param {number} serial @returns {Cue[]} */
-function unanswered(run, client, serial) {
-  const ended = run.by(client, 'timed-out').find(({data}) => data.op.serial === serial);
-  if (!ended) return [];
-  const scene = run.sceneAt(ended.time);
-  const {server} = ended.data;
-  if (!scene.talk(client, server)) return cue(ended, 'timeout', 'quorum.cut-off', {client, server});
-  const isLate = scene.flying.some(({dst, fields, held}) => dst === client && fields.serial === serial && !held);
-  return isLate ? cue(ended, 'timeout', 'quorum.too-slow', {client, server}) : [];
+  if (!reply) return [];
+  const {asked, quorum} = run.sceneAt(reply.time).state(reply.src).done;
+  const nodes = asked.filter((/** @type {string} */ id) => !quorum.includes(id));
+  return cue(nodes.length ? reply : undefined, 'timeout', 'quorum.silent', {node: reply.src, nodes});
 }
 
 /** Where no conclusion follows. @param {Run} run @param {Fields} op @returns {Cue[]} */

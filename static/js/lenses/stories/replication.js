@@ -21,6 +21,7 @@ import {answerTo, asking, cue, flying, helpersIn, isSameRequest, requestIn, slot
  * @property {(entry: Fields) => Fields} [params] what fills these sentences besides `leader` and `op`
  * @property {(run: Run, commit: Applied|undefined, params: Fields, slots: Slots) => Cue[]} [announces] where a commit has its own message
  * @property {boolean} [isAnsweredByTaker] whether only the leader that has taken a request answers it
+ * @property {Record<string, string>} [reads] the rules by which a server answers a read, with the keys of their sentences
  */
 
 /** A client's request, through the last leader that takes it. @param {Run} run @param {Replication} kind
@@ -47,7 +48,7 @@ export function write(run, kind, voters) {
     client,
     key: op.key,
   });
-  if (op.op !== 'put') return [...asked, ...answered];
+  if (op.op !== 'put') return [...asked, ...reading(run, kind, answer), ...answered];
   const {cues, commit, slots} = replication(run, kind, taken, op, voters);
   const reply = run.sent.findLast(
     m => m.src === server && m.dst === client && m.fields.serial === serial && m.time <= (answer?.time ?? 0),
@@ -59,6 +60,16 @@ export function write(run, kind, voters) {
     ? cue(reply ?? answer, 'commit', `conclusion.${key}`, params, replying)
     : answered;
   return [...asked, ...[...cues, ...result].map(one => ({...one, client, board: true}))];
+}
+
+/** The rule by which a server answers a read. @param {Run} run @param {Replication} kind @param {Applied} [answer] @returns {Cue[]} */
+function reading(run, {reads = {}}, answer) {
+  if (answer?.data.op.op !== 'get' || run.lens.hidesLaws || run.lens.described.mutant) return [];
+  const {server, op} = answer.data;
+  const served = run
+    .all(...Object.keys(reads))
+    .findLast(({node, time, data}) => node === server && time <= answer.time && isSameRequest(data.op ?? op, op));
+  return served ? cue(served, 'fetch', reads[served.rule], {server}, {client: op.client}) : [];
 }
 
 /** The copies of an entry, their confirmations, and the commit where that is announced.

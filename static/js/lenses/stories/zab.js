@@ -23,6 +23,7 @@ export const BROADCAST = {
   commits: 'commit',
   covers: (data, {zxid}) => data.zxid === zxid,
   copies: 'zookeeper.proposes',
+  reads: {'read-locally': 'read.local'},
   confirms: (run, taken, acks) => ({key: 'zab.acks', more: {cells: loggedBy(run, taken, acks)}}),
   params: ({zxid}) => ({zxid: zxidText(Number(zxid))}),
   announces: (run, commit, params, slots) =>
@@ -53,7 +54,7 @@ export const zookeeper = run => [
 ];
 
 /** @param {Run} run */
-const elections = run => [...lostFollowers(run), ...everyElection(run, 'established', election), ...failedSync(run)];
+const elections = run => [...lostFollowers(run), ...everyElection(run, 'established', election)];
 
 /** Why a leader steps down although a majority is in its reach. @param {Run} run @returns {Cue[]} */
 function lostFollowers(run) {
@@ -73,15 +74,6 @@ function lostFollowers(run) {
 
 /** Whether a server holds packets back until an earlier one comes. @param {Run['before']} scene @param {string} id @param {string} sender */
 const hasGap = (scene, id, sender) => scene.state(id).links[sender]?.held.length > 0;
-
-/** Why an election has no result while messages are dropped on purpose. @param {Run} run @returns {Cue[]} */
-function failedSync(run) {
-  if (!run.before.view.network.rules.length) return [];
-  const early = run
-    .all('packet-early')
-    .find(({time, data}) => data.packet === 'NewLeader' && run.by(data.sender, 'no-quorum-in-time', time).length);
-  return cue(early, 'sync', 'zab.sync-fails', {leader: early?.data.sender});
-}
 
 /** Observers look for the leader too, but have no vote. @param {Run} run @param {string} rule @param {Applied} won */
 const ofVoters = (run, rule, won) =>
@@ -203,20 +195,10 @@ function expiry(run, end) {
   const isAbandoned = !now || (now.session && now.session !== session); // its client is unknown, or has a new session
   if (isAbandoned) return [...cue(deleted, 'commit', 'zookeeper.abandoned', {count: paths.length}), ...notice];
   return [
-    ...searching(run, end, client),
     ...cue(end, 'timeout', 'zookeeper.expires', {leader: end.node, client}, flying(proposals)),
     ...cue(deleted, 'commit', 'zookeeper.deletes', {client, count: paths.length}),
     ...notice,
   ];
-}
-
-/** Why a client that could reach the leader is too late. @param {Run} run @param {Applied} end @param {string} client @returns {Cue[]} */
-function searching(run, {node: leader, time}, client) {
-  const tried = run.sent.filter(m => m.type === 'Connect' && m.src === client && m.time < time);
-  const failed = tried.filter(m => !run.sceneAt(m.time).reach(client).includes(m.dst));
-  const servers = [...new Set(failed.map(({dst}) => dst))];
-  const isNear = run.sceneAt(time).talk(client, leader);
-  return isNear && servers.length ? cue({time: time - 1}, 'timeout', 'zookeeper.searches', {client, servers}) : [];
 }
 
 /** A client that was away learns that its session is over. @param {Run} run @returns {Cue[]} */
@@ -245,6 +227,7 @@ function committedInTime(run) {
 function reconnection(run) {
   const {client: service} = run.lens;
   const resumed = run.all('session-established').filter(({node, time, data}) => {
+    if (!run.sceneAt(time).up.includes(data.server)) return false; // its reply has outlasted it
     return run.sceneAt(time - 1).view.nodes[node]?.services[service].state.session === Number(data.session);
   });
   const holder = resumed.find(({node, time, data}) => {

@@ -8,8 +8,9 @@ import {cutOffLeader} from '../../core/cutoff.js';
 import {pendingRequests, withPendingCrashes} from '../../core/pending.js';
 import {isStuck} from '../../lenses/situations/scene.js';
 import {rowOfBoth} from './both.js';
-import {ASKS, branchOff, experiment, mayAct, onService, playerOf, tellsStories} from './common.js';
+import {ASKS, branchOff, experiment, isDetour, mayAct, onService, playerOf, tellsStories} from './common.js';
 import {isAsking, policyOf} from './detour.js';
+import {withRetry} from './patient-clients.js';
 import {PLACES, isPossible, isRepair, kindOf, labelOf, rowOf} from './places.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
@@ -94,7 +95,7 @@ function suggestion(ctx, list, now) {
   const useful = list.filter(
     one => isPossible(one, now) && (isRepair(one.name) || !(one.isFutile?.(now) ?? isDown(lens, now))),
   );
-  const named = wanted.map(name => useful.find(one => one.name === name || one.name === `${name}-all`));
+  const named = ['retry', ...wanted].map(name => useful.find(one => one.name === name || one.name === `${name}-all`));
   return (named.find(Boolean) ?? useful.find(({name}) => isRepair(name)))?.name ?? '';
 }
 
@@ -130,7 +131,10 @@ function fitting(ctx, now) {
     lens,
     sees: (/** @type {ClusterNow} */ {view}) => clusterNow(ctx, lens, view),
   }));
-  return sides ? rowOfBoth(sides, now) : rowOf(policyOf(ctx).invitationsOf(ctx.lenses.onStage(ctx.lens), now), now);
+  const row = sides
+    ? rowOfBoth(sides, now)
+    : rowOf(policyOf(ctx).invitationsOf(ctx.lenses.onStage(ctx.lens), now), now);
+  return isDetour(ctx) ? withRetry(row, ctx, now) : row;
 }
 
 /** @param {Lens} lens @param {Invitation} invitation */
@@ -149,21 +153,35 @@ export function toAction(lens, invitation, asks) {
       const found = invitation.run(clusterNow(ctx, lens, ctx.playhead.shown.view));
       return typeof found === 'string' ? found : true;
     },
-    async run(ctx) {
-      if (mayAct(ctx) !== true) await branchOff(ctx);
-      const readiness = await untilReady(ctx, lens, invitation);
-      if (readiness === 'never') return;
-      const now = clusterNow(ctx, lens, viewToActOn(ctx));
-      const found = commandsOf(ctx, lens, invitation);
-      if (typeof found === 'string') return ctx.actions.notice(ctx.i18n.t(found));
-      if (found.some(text => ASKS.test(text))) asks();
-      const after = invitation.run(now).length > 1 ? invitation.after?.(now) : undefined;
-      await experiment(ctx, found, readiness === 'later', after && {...after, service: lens.service});
-      await keepPlaying(ctx);
-      const {then} = invitation;
-      if (then && found.some(text => ASKS.test(text))) follow(ctx, lens, then, now.client);
+    run(ctx) {
+      const go = () => press(ctx, lens, invitation, asks);
+      if (!tellsStories(ctx) || !isRequest(ctx, lens, invitation)) return go();
+      const done = lastRequests.get(ctx.store)?.then(go, go) ?? go();
+      lastRequests.set(ctx.store, done);
+      return done;
     },
   };
+}
+
+/** A page's latest press that makes a request. The next waits until the room has answered it.
+ * @type {WeakMap<Ctx['store'], Promise<unknown>>} */
+const lastRequests = new WeakMap();
+
+/** @param {Ctx} ctx @param {Lens} lens @param {Invitation} invitation @param {() => void} asks */
+async function press(ctx, lens, invitation, asks) {
+  if (mayAct(ctx) !== true) await branchOff(ctx);
+  await finishOpenStory(ctx, lens, invitation);
+  const readiness = await untilReady(ctx, lens, invitation);
+  if (readiness === 'never') return;
+  const now = clusterNow(ctx, lens, viewToActOn(ctx));
+  const found = commandsOf(ctx, lens, invitation);
+  if (typeof found === 'string') return ctx.actions.notice(ctx.i18n.t(found));
+  if (found.some(text => ASKS.test(text))) asks();
+  const after = invitation.run(now).length > 1 ? invitation.after?.(now) : undefined;
+  await experiment(ctx, found, readiness === 'later', after && {...after, service: lens.service});
+  await keepPlaying(ctx);
+  const {then} = invitation;
+  if (then && found.some(text => ASKS.test(text))) follow(ctx, lens, then, now.client);
 }
 
 /** The commands that a press gives now, or the key of the reason why it cannot. A request avoids a server whose crash is
@@ -171,14 +189,35 @@ export function toAction(lens, invitation, asks) {
  * @param {Ctx} ctx @param {Lens} lens @param {Invitation} invitation */
 export function commandsOf(ctx, lens, invitation) {
   const view = viewToActOn(ctx);
-  const isRequest = [invitation.run(clusterNow(ctx, lens, view))].flat().every(text => ASKS.test(text));
-  const now = clusterNow(ctx, lens, view && isRequest ? withPendingCrashes(ctx, view) : view);
+  const onlyAsks = [invitation.run(clusterNow(ctx, lens, view))].flat().every(text => ASKS.test(text));
+  const now = clusterNow(ctx, lens, view && onlyAsks ? withPendingCrashes(ctx, view) : view);
   const found = invitation.run(now);
   return typeof found === 'string' ? found : policyOf(ctx).commandsOf(found, now, lens);
 }
 
 /** @param {Ctx} ctx */
 const keepPlaying = ({playhead, story}) => (playhead.playing || story?.waits ? undefined : playhead.play());
+
+/** One request at a time: a press that makes one first takes a playing story to its end. While time is stopped, it comes at
+ * the moment shown, as a fault always does. @param {Ctx} ctx @param {Lens} lens @param {Invitation} invitation */
+async function finishOpenStory(ctx, lens, invitation) {
+  const {playhead} = ctx;
+  const player = playhead.roomPlayer;
+  if (!player || !isRequest(ctx, lens, invitation)) return;
+  if (player.isPreparing) await player.request;
+  const {plan} = player;
+  if (!plan || player.session.name !== 'leading' || !player.isRunning) return;
+  if (!playhead.playing || !playhead.meant.live || player.ownPace === 'wait') return;
+  const {result, upshot = result} = plan.stories[lens.service] ?? {};
+  const place = plan.beats.findIndex(({narrations}) => narrations?.[lens.service] === upshot);
+  const isUnread = upshot && (player.index < place || player.time < upshot.from);
+  player.send({type: 'skip'});
+  if (isUnread) plan.skippedTo = player.time;
+}
+
+/** @param {Ctx} ctx @param {Lens} lens @param {Invitation} invitation */
+const isRequest = (ctx, lens, invitation) =>
+  !isRepair(invitation.name) && [commandsOf(ctx, lens, invitation)].flat().some(text => ASKS.test(text));
 
 /** Lets the room run on until the invitation's precondition holds. While something is broken, that may never be, so nothing
  * is waited for, unless the invitation is made for that. @param {Ctx} ctx @param {Lens} lens @param {Invitation} invitation

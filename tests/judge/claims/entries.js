@@ -1,0 +1,53 @@
+/** What sentences and predictions claim about one log entry. They give its `place`, its `era` and its command `op`. */
+
+import {majority, same} from '../picture.js';
+import {voters} from './leaders.js';
+
+const equal = (a, b) => JSON.stringify(a) === JSON.stringify(b);
+
+/** Whether a server has this very entry. In Multi-Paxos, a later leader adopts it under its own ballot. */
+function has(s, {place, era, op}) {
+  if (s.accepted) return equal(place <= s.log.length ? s.log[place - 1] : s.accepted[place]?.value, op);
+  if ('currentEpoch' in s) return s.log.some(({zxid}) => zxid === place);
+  return s.log?.[place - 1 - (s.snapshot?.lastIncludedIndex ?? 0)]?.term === era;
+}
+const hasCommitted = (s, p) => has(s, p) && p.place <= (s.commitIndex ?? s.committed ?? s.log.length);
+const holders = (p, pic) => pic.members.filter(id => has(pic.state(id), p));
+const isLater = (s, {era}) => (s.accepted ? !equal(s.promised, era) : (s.currentTerm ?? s.currentEpoch) > era);
+const isReassigned = (p, past) => past.applied('assign-slot').filter(it => it.slot === p.place && equal(it.op, p.op)).length > 1;
+
+const wasDeleted = (p, pic, past) => pic.members.some(id => !has(pic.state(id), p) && past.hasBeen(id, s => has(s, p)));
+const isLost = (p, pic, past) => ({
+  'there has been a later leader': pic.count(s => isLater(s, p)) > 0,
+  'it is not committed': !pic.count(s => hasCommitted(s, p)) || isReassigned(p, past),
+  'a log has lost it, or else one still has it': (p.isOverwritten ? wasDeleted(p, pic, past) : holders(p, pic).length > 0) || isReassigned(p, past),
+});
+
+export const ENTRIES = {
+  'entry.kept': (p, pic, past) => ({'that entry is committed': pic.count(s => hasCommitted(s, p)) > 0, 'it is no retry': !isReassigned(p, past)}),
+  'entry.open': (p, pic) => ({'they have it': p.nodes.every(id => has(pic.state(id), p)), 'none has committed it': !pic.count(s => hasCommitted(s, p))}),
+  'entry.lost': isLost,
+  'entry.resent': (p, pic, past) => ({
+    ...isLost(p, pic, past),
+    'a log has the request again': p.op.client === p.sender && pic.count(s => JSON.stringify([s.log, s.accepted]).includes(JSON.stringify(p.op))) > 0,
+  }),
+};
+
+const gets = (p, pic, id) =>
+  has(pic.state(id), p) || Object.values(pic.view.messages).some(m => m.dst === id && JSON.stringify(m.fields).includes(JSON.stringify(p.op)));
+const electorate = pic => pic.up.filter(id => voters(pic).includes(id) && pic.near(id, voters(pic)).length >= majority(voters(pic).length));
+
+/** By `predict.given.KEY`. */
+export const GIVEN_ENTRY = {
+  entry: (p, pic) => p.nodes.every(id => gets(p, pic, id)) && holders(p, pic).every(id => p.nodes.includes(id)),
+  stale: (p, pic) => same(p.nodes, holders(p, pic)) && pic.count(s => isLater(s, p)) > 0,
+  led: (p, {before, lens}) => lens.standing(before.state(p.node)) === 'leads',
+};
+
+/** By `predict.why.KEY`. */
+export const SURVIVALS = {
+  'survives.leader': ['yes', (p, pic) => electorate(pic).includes(p.node) && has(pic.state(p.node), p)],
+  'survives.overlap': ['yes', (p, pic) => electorate(pic).filter(id => !gets(p, pic, id)).length < majority(voters(pic).length)],
+  'survives.unseen': ['no', (p, pic) => !electorate(pic).some(id => has(pic.state(id), p))],
+  'survives.replaced': ['no', (p, pic) => pic.count(s => isLater(s, p) && !has(s, p)) >= majority(voters(pic).length)],
+};

@@ -1,0 +1,109 @@
+"""A story follows the thing at stake by its identity, and says of links and servers only what is so."""
+
+import pytest
+
+from app.sim.config import read_config
+from app.sim.evaluation import leader
+from app.sim.timeline import Timeline
+from tests.judge.detours import Detour, detour_judge
+
+pytestmark = pytest.mark.ci
+
+LOGS = ["raft", "multi-paxos", "zab"]
+WRITE = "request c1 put x 8 at {0}"
+CUT_OFF = "partition {0} {1} | {2} {3} {4}"
+KEPT = "x=8 has survived: the original entry is committed."
+OVERWRITTEN = "x=8 was overwritten. c1 sent it again."
+LOST = "x=8 was lost with the old leader. c1 sent it again."
+
+
+@pytest.fixture(scope="module")
+def judge():
+    with detour_judge() as page:
+        yield page
+
+
+def prepared(service, *steps):
+    """Return a run after these steps, and its servers, the leader first. A number lets milliseconds pass."""
+    config = {"services": [service], "nodes": 5, "clients": 1, "seed": 1, "network": {"delay": "20ms"}}
+    line = Timeline(read_config(config))
+    line.advance(1_500_000)
+    first = leader(line.sim.cluster)
+    names = sorted(line.config.nodes, key=lambda name: not first or name != first.machine.name)
+    for step in steps:
+        line.advance(line.time + 1000 * step) if isinstance(step, int) else line.execute(step.format(*names))
+    return line, names
+
+
+def words_in(verdict):
+    assert verdict["untrue"] == []
+    return [sentence["words"] for sentence in verdict["told"]]
+
+
+def story(judge, service, *steps):
+    line, names = prepared(service, *steps[:-1])
+    return words_in(judge.judge_next(line, steps[-1].format(*names)))
+
+
+def reaching(count):
+    """Return the steps of a write whose copies reach only so many followers."""
+    return [WRITE, 25, *(f"drop * {{0}} -> {{{i}}}" for i in range(count + 1, 5))]
+
+
+@pytest.mark.parametrize("service", LOGS)
+@pytest.mark.parametrize(("count", "ending"), [(0, LOST), (2, KEPT), (4, KEPT)])
+def test_a_retry_does_not_pass_for_the_entry_of_a_crashed_leader(judge, service, count, ending):
+    assert story(judge, service, *reaching(count), "crash {0}")[-1] == ending
+
+
+@pytest.mark.parametrize(("first", "ending"), [("{1}", KEPT), ("{2}", OVERWRITTEN)])
+def test_the_first_timer_decides_about_an_entry_on_one_follower(judge, first, ending):
+    told = story(judge, "raft", *reaching(1), "crash {0}", 30, f"timeout {first} election")
+    assert told[-1] == ending
+    assert "so c1 gets" in told[-2]
+    assert not any("waiting" in sentence for sentence in told)
+
+
+@pytest.mark.parametrize("service", ["raft", "zab"])
+def test_a_returning_leader_has_its_entry_overwritten(judge, service):
+    assert story(judge, service, CUT_OFF, WRITE, 3000, "heal")[-1] == OVERWRITTEN
+    assert story(judge, service, *reaching(0), "crash {0}", 3000, "restart {0}")[-1] == OVERWRITTEN
+
+
+@pytest.mark.parametrize("service", LOGS)
+def test_an_entry_that_is_not_at_stake_gets_no_sentence(judge, service):
+    assert "x=8" not in " ".join(story(judge, service, WRITE, 500, "crash {0}"))
+    assert KEPT not in story(judge, service, WRITE, 25, "crash {1}")
+
+
+@pytest.mark.parametrize("service", LOGS)
+def test_a_leader_that_hears_nobody_is_not_said_to_reach_nobody(judge, service):
+    cuts = [f"cut {{{i}}} -> {{0}}" for i in range(1, 5)]
+    told = " ".join(story(judge, service, *cuts) + story(judge, service, *cuts, WRITE))
+    assert "no longer reach" in told
+    assert "hears back from only 1 of 5" in told
+    assert "can reach" not in told
+
+
+def test_a_lost_vote_aborts_the_same_transfer(judge):
+    transfer = "request c1 transfer 5 at n1"
+    told = story(judge, "2pc", transfer, 500, transfer, 50, "drop Vote n3 -> n1")
+    assert told[0] == "A message from n3 to n1 is lost."
+    assert told[1].startswith("No vote arrived from n3")
+    assert told[2].startswith("Transfer t2 is aborted")
+
+
+def test_the_beat_of_a_no_has_its_rule(judge):
+    assert "n2 has insufficient funds, so it votes no." in story(judge, "2pc", "request c1 transfer 90000")
+
+
+def test_no_client_reconnects_to_a_server_that_is_down(judge):
+    steps = ("tell c1 zk 'create /a'", 500, "tell c1 connect {0}", 30)
+    name = prepared("zookeeper")[1][0]
+    assert f"reconnects to {name}" not in " ".join(story(judge, "zookeeper", *steps, "crash {0}"))
+
+
+@pytest.mark.parametrize(("step", "client", "server"), [("primary", "c1", "n1"), ("sticky", "c2", "n3")])
+def test_a_client_with_one_server_fails_without_it(judge, step, client, server):
+    told = words_in(judge.judge(Detour("own-writes", step, "end", f"crash {server}")))
+    assert told[-1].startswith(f"{client} asks only {server} for x")
