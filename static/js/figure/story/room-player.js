@@ -30,8 +30,6 @@ import {StagePlayer} from './stage-player.js';
 
 /** A request is given up after this time. It is longer than a connection may stay silent (core/connection.js). */
 const REQUEST_TIMEOUT_MS = 30_000;
-/** A sentence that was on screen for less than this has not been read. */
-const GLIMPSE_MS = 700;
 /** A follower plays up to this far behind the driver, which absorbs the network's jitter. */
 const MAX_LAG_MS = 700;
 
@@ -51,8 +49,6 @@ export class RoomPlayer extends StagePlayer {
     /** Set while the story has ended. @type {LastSentence|null} */ this.lastSentence = null;
     /** The index of the latest beat that has been shown. */
     this.furthest = 0;
-    /** Whether the last story was dropped just after that beat had appeared. */
-    this.isGlimpsed = false;
     /** Whether the viewer has gone back in this story, so that a command in its past starts a branch. */
     this.hasGoneBack = false;
     /** The wall time since which the viewer has had nothing new to see or read. */
@@ -217,8 +213,6 @@ export class RoomPlayer extends StagePlayer {
 
   drop() {
     const {store, playhead} = this.ctx;
-    const {name, index, elapsedMs} = this.state;
-    if (name !== 'idle') this.isGlimpsed = name !== 'ended' && index === this.furthest && elapsedMs < GLIMPSE_MS;
     Object.assign(this, {plan: null, mirrored: null, hasGoneBack: false});
     this.send({type: 'stop'});
     store.future = null;
@@ -417,7 +411,7 @@ export class RoomPlayer extends StagePlayer {
     if (seen && this.hasMissed(seen, commands)) this.ctx.actions.notice(this.ctx.i18n.t(why));
     if (!this.ctx.playhead.following) this.ctx.playhead.follow(); // a replay can stand at the present
     bringStoryIntoView();
-    await this.ask('action', {...commands, hasWaited});
+    await this.ask('action', commands);
   }
 
   /** Whether a viewer's commands have met another situation than the one that the viewer saw.

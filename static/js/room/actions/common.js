@@ -40,12 +40,13 @@ export const isDetour = ctx => actsForClass(ctx) || isTryIt(ctx);
 /** Whether this room was opened with a lesson's *Try it*. @param {Ctx} ctx */
 export const isTryIt = ({story, showing}) => Boolean(story && showing.ofLesson && !story.waits);
 
-/** In a detour, whatever is done to a server, a link or a message has a story. Not so where
+/** In a detour, whatever is done to a server, a link or a message has a story, and in a free room a lost message. Not so where
  * messages are delivered by hand. @param {Ctx} ctx @param {string} text */
 function isWhatIf(ctx, text) {
-  const [, target = ''] = text.split(' ');
+  const [verb, target = ''] = text.split(' ');
+  const isFreeLoss = verb === 'drop' && !ctx.story?.waits && !ctx.story?.hasMoves;
   const isOfCluster = /^#\d+$/.test(target) || members(ctx).includes(target);
-  return isDetour(ctx) && isOfCluster && !text.startsWith('deliver ') && !network(ctx).manual;
+  return (isDetour(ctx) || isFreeLoss) && isOfCluster && verb !== 'deliver' && !network(ctx).manual;
 }
 
 /** Gives commands that have one story together. The last one's answer carries the look-ahead, so a press costs one round trip.
