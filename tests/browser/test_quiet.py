@@ -218,7 +218,7 @@ def test_a_tab_offers_its_pair_and_the_comparison_stays(
         page.wait_for_selector('.focus[data-service="2pc"] [data-action="story.result"]')
         skip_to_result(page)
     sentence = page.locator(".comparison" if size == PHONE else ".compares .caption-words")
-    expect(sentence).to_contain_text("2PC blocks participants until they learn the decision, but 3PC aborts")
+    expect(sentence).to_contain_text("2PC blocks participants until they learn the decision, while 3PC")
     expect(sentence).to_be_in_viewport(ratio=1)
 
 
