@@ -80,6 +80,19 @@ class Ending:
     def majority(self):
         return yes_if(self.leaders_with_majority())
 
+    def survives(self):
+        """The clients are paused, so that no retry stands in for the entry."""
+        clients = self.sim.config.clients
+        self.give(*(text for it in clients for text in (f"pause {it}", f"drop * {it} -> * if any")))
+        (leader,) = self.leaders_with_majority()
+        log, place, op = list(self.state(leader).log), self.params["place"], self.params["op"]
+        if self.service == "raft":
+            return yes_if(any(it.term == self.params["era"] for it in log[place - 1 : place]))
+        if self.service == "multi-paxos":
+            request = op["client"], op["serial"]
+            return yes_if(any(it and (it.client, it.serial) == request for it in log[place - 1 : place]))
+        return yes_if(any(it.zxid == place for it in log))
+
     def electable(self):
         winners = [node for rule, node, _ in self.run() if rule == "become-leader"]
         return yes_if(winners[:1] == [self.params["node"]])

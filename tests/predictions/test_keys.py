@@ -21,9 +21,9 @@ ACTIONS_PER_RUN = 14
 SLOW_DISKS = (4, 5)
 """The seeds of runs in which a write takes time."""
 QUESTIONS = {
-    "raft": {"leader", "majority", "confirms", "write", "electable"},
-    "zookeeper": {"leader", "majority"},
-    "multi-paxos": {"leader", "majority", "confirms", "write"},
+    "raft": {"survives", "leader", "majority", "confirms", "write", "electable"},
+    "zookeeper": {"survives", "leader", "majority"},
+    "multi-paxos": {"survives", "leader", "majority", "confirms", "write"},
     "paxos": {"value", "proposal", "wins", "replaced", "adopts"},
     "2pc": {"outcome", "commits", "learns"},
     "3pc": {"outcome", "commits"},
@@ -176,7 +176,7 @@ def test_whether_an_old_log_can_win(ask, behind, truth):
     first = leader(line.sim.cluster).machine.name
     for name in [it for it in NODES if it != first][:behind]:
         line.execute(f"drop every AppendEntries {first} -> {name}")
-    line.execute(f"request c1 put x 1 at {first}")
+    line.execute(f"request c1 get x at {first}")  # its entry is no write, which would be the question
     line.advance(line.time + 45_000)
     line.execute("heal")
     line.execute("drop AppendEntries * -> * if any")
@@ -437,7 +437,8 @@ def test_a_question_says_that_the_coordinator_has_restarted(ask):
     asked = ask(line, ["restart n1"])
     assert (
         asked["words"]["kept"]
-        == "n1 has just restarted. n1 has no commit on its disk. How will this transfer end?"
+        == "n1 has just restarted. n1 has no commit on its disk. How will this transfer end? "
+        "A retry does not count."
     )
     assert asked["truth"] == "abort"
 
@@ -463,7 +464,7 @@ def test_of_single_messages_only_a_lost_vote_is_asked_about(ask, service, latenc
     assert asked_about == {"2pc": {"Prepare", "Vote"}, "3pc": {"CanCommit", "Vote"}}.get(service, set())
 
 
-@pytest.mark.parametrize("command", ["timeout n2 silence", "link n1 -- n2 loss 1", "powerloss n2"])
+@pytest.mark.parametrize("command", ["timeout n2 silence", "link n1 -- n2 loss 1"])
 def test_nothing_is_asked_about_what_the_picture_does_not_show(ask, command):
     line = Timeline(config_of("zookeeper"))
     line.advance(1_500_000)

@@ -6,6 +6,7 @@
 import {broken} from '../judge.js';
 import {majority, same} from '../picture.js';
 import {preference} from '../../../static/js/lenses/versions.js';
+import {GIVEN_ENTRY, SURVIVALS} from './entries.js';
 import {voters} from './leaders.js';
 
 const flying = (pic, type) => Object.values(pic.view.messages).filter(m => new RegExp(`^(${type})$`).test(m.type));
@@ -51,6 +52,7 @@ const oldOnes = (p, pic) => pic.near(p.node, replicas(pic)).filter(id => !newest
 
 /** By `predict.given.KEY`. */
 export const GIVEN = {
+  ...GIVEN_ENTRY,
   up: (p, pic) => pic.up.length === p.of && !down(pic).length,
   down: (p, pic) => same(p.nodes, down(pic)) && pic.members.length === p.of,
   crashed: (p, pic) => same(p.nodes, down(pic)),
@@ -95,6 +97,7 @@ const LEADERS = {
 
 /** By `predict.why.KEY`: the answers that it can explain, and what it says of the picture. */
 export const REASONS = {
+  ...SURVIVALS,
   ...LEADERS,
   ...Object.fromEntries(Object.entries(LEADERS).map(([key, claim]) => [`${key}.voters`, claim])),
   'electable.yes': ['yes', (p, pic) => supporters(p, pic) === p.have && isEnough(p)],

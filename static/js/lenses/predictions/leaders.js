@@ -2,6 +2,7 @@
 
 import {leaders} from '../../core/leaders.js';
 import {byMajority, inFlight, isPlain, largestSide, trapped, yesOrNo} from './cluster.js';
+import {survival} from './entries.js';
 import {votersOf} from '../situations/zab.js';
 import {compareLogs} from '../situations/raft.js';
 
@@ -26,8 +27,9 @@ function harmlessDelay({lens}) {
   return (1000 * Number(ms) * syncLimit) / 3;
 }
 
-/** @param {Scene} scene */
-const isUsual = scene => isPlain(scene, [], harmlessDelay(scene)) && allVote(scene) && !trapped(scene).length;
+/** @param {Scene} scene @param {string[]} [rules] that do no harm */
+const isUsual = (scene, rules) =>
+  isPlain(scene, rules, harmlessDelay(scene)) && allVote(scene) && !trapped(scene).length;
 
 /** The scene without its observers. @param {Scene} scene @returns {Scene} */
 function amongVoters(scene) {
@@ -82,8 +84,20 @@ function afterRequest({scene, request}) {
     : byMajority('write', scene, 'write.yes');
 }
 
+/** The question about an entry that a fault puts at stake, or null. Rules do no harm outside the majority.
+ * @param {Experiment} experiment */
+function ofEntry(experiment) {
+  const {scene, asks} = experiment;
+  const {side} = largestSide(scene);
+  const isFree = side.every(id => scene.reachFreely(id, side).length === side.length);
+  return !asks.length && isFree && isUsual(scene, scene.view.network.rules) ? survival(experiment) : null;
+}
+
 /** @param {Experiment} experiment */
-export function led(experiment) {
+export const led = experiment => ofEntry(experiment) ?? ofCluster(experiment);
+
+/** @param {Experiment} experiment */
+function ofCluster(experiment) {
   if (!isUsual(experiment.scene)) return null;
   if (hasObservers(experiment.scene)) return withObservers(experiment);
   return experiment.asks.length ? afterRequest(experiment) : afterFault(experiment);
@@ -94,7 +108,9 @@ export function led(experiment) {
  * @param {Experiment} experiment */
 export function zookeeper(experiment) {
   const {scene, asks, faults} = experiment;
-  if (!isUsual(scene) || faults.some(({node}) => node && !scene.members.includes(node))) return null;
+  if (faults.some(({node}) => node && !scene.members.includes(node))) return null;
+  const atStake = ofEntry(experiment);
+  if (atStake || !isUsual(scene)) return atStake;
   if (hasObservers(scene)) return withObservers(experiment);
   if (!asks.length) return afterFault(experiment);
   return settledLeader(scene) && largestSide(scene).isMajority ? null : byMajority('majority', scene);
@@ -114,5 +130,9 @@ function electable(scene) {
 }
 
 /** @param {Experiment} experiment */
-export const raft = experiment =>
-  (!experiment.asks.length && isUsual(experiment.scene) && electable(experiment.scene)) || led(experiment);
+export function raft(experiment) {
+  const {asks, scene} = experiment;
+  const atStake = ofEntry(experiment);
+  if (atStake) return atStake;
+  return (!asks.length && isUsual(scene) && electable(scene)) || ofCluster(experiment);
+}

@@ -1,0 +1,37 @@
+"""Where a fault puts an entry at stake, the question is about that entry, unless luck decides."""
+
+import pytest
+
+from tests.judge.test_stakes import CUT_OFF, LOGS, WRITE, prepared, reaching
+from tests.predictions.test_keys import endings_of
+
+pytestmark = pytest.mark.ci
+
+OTHER_WRITE = ("join c2", "request c2 put y 1 at {2}", 1000)
+
+
+def question(ask, service, *steps):
+    line, names = prepared(service, *steps[:-1])
+    return line, ask(line, [steps[-1].format(*names)])
+
+
+@pytest.mark.parametrize("service", LOGS)
+@pytest.mark.parametrize(
+    ("steps", "reason"),
+    [
+        ([*reaching(0), "crash {0}"], "unseen"),
+        ([*reaching(2), "crash {0}"], "overlap"),
+        ([*reaching(4), "crash {1}"], "leader"),
+        ([*reaching(4), CUT_OFF], "unseen"),
+        ([CUT_OFF, WRITE, "pause c1", 2000, *OTHER_WRITE, "resume c1", 3000, "heal"], "replaced"),
+    ],
+)
+def test_the_key_holds_whoever_wins(ask, service, steps, reason):
+    line, asked = question(ask, service, *steps)
+    assert asked["reason"] == f"survives.{reason}"
+    assert endings_of(line, asked) == {asked["truth"]}
+
+
+@pytest.mark.parametrize("service", LOGS)
+def test_an_entry_on_one_follower_is_not_asked_about(ask, service):
+    assert question(ask, service, *reaching(1), "crash {0}")[1]["key"] == "leader"
