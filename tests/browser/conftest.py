@@ -9,6 +9,7 @@ from typing import Any
 import pytest
 from playwright.sync_api import Browser, ConsoleMessage, Error, Frame, Locator, Page, expect, sync_playwright
 
+from tests.browser import sizes
 from tests.browser.pages import PATIENCE_MS, Pages, draw_seldom
 from tests.find_chromium import find
 from tests.needs import need
@@ -28,7 +29,7 @@ FLAGS = (
     "MediaRouter,OptimizationHints,PaintHolding,ThirdPartyStoragePartitioning,"
     "SpareRendererForSitePerProcess",
 )
-WIDE, PROJECTOR, PHONE = (1440, 900), (1024, 768), (390, 844)
+WIDE, PROJECTOR, PHONE = sizes.WIDE, sizes.PROJECTOR, sizes.PHONE
 
 expect.set_options(timeout=PATIENCE_MS)
 

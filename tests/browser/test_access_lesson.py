@@ -8,6 +8,7 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import PHONE, OpenPage
 from tests.browser.moves import play
 from tests.browser.pages import settled
+from tests.browser.sizes import LAPTOP
 from tests.browser.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
 from tests.browser.test_lessons import RAFT, card, lesson, to_the_end
 
@@ -139,7 +140,7 @@ def test_at_400_percent_every_theme_leaves_room_for_the_picture(open_page: OpenP
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("size", [(341, 192), (1366, 768)])
+@pytest.mark.parametrize("size", [(341, 192), LAPTOP])
 def test_a_new_challenge_takes_the_focus_from_the_way_on(open_page: OpenPage, size: tuple[int, int]) -> None:
     page = lesson(open_page, "/lessons/exam-vote-on-disk", size=size)
     page.locator("#next").focus()

@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 
 from app.learn.levels.shelf import level_named
 from app.learn.practice.registry import KINDS
+from tests.browser.sizes import LAPTOP
 from tests.browser.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
 from tests.browser.test_looks import nothing_serious_in_any_theme
 from tests.browser.test_practice import answer, key_of
@@ -14,7 +15,7 @@ from tests.browser.test_practice import answer, key_of
 SITTING = "JSON.parse(sessionStorage['quorumscope.exam.sitting'])"
 
 
-def listening(open_page, path, size=(1366, 768), **options):
+def listening(open_page, path, size=LAPTOP, **options):
     page = open_page(path, size, ready=False, script=LISTENING, motion="reduce", **options)
     page.wait_for_selector(".pq-submit, #start, [data-verdict]")
     return page

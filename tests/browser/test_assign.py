@@ -11,13 +11,12 @@ from app.learn.tasks.attempt import Attempt
 from app.learn.tasks.challenge import challenge_id
 from app.teach.classes.events import Attempted
 from tests.browser.conftest import PATIENCE_MS, OpenPage
+from tests.browser.sizes import PHONE
 from tests.browser.test_lti import launched
 from tests.serving import Served, serving
 from tests.teach.classes import held
 from tests.teach.classes.homework import ELECT, Homework, exercise_of
 from tests.teach.lti.platform import CLAIM, running
-
-PHONE = (390, 844)
 
 
 def join(page: Page, name: str) -> None:

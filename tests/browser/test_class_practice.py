@@ -8,6 +8,7 @@ from playwright.sync_api import expect
 
 from tests.browser.held import on_lesson, on_plan, on_room
 from tests.browser.levels import press_move
+from tests.browser.sizes import LAPTOP, viewport
 
 
 def answer(held, phone, rule=""):
@@ -117,7 +118,7 @@ def test_the_wall_calls_a_misconception_wrong_and_counts_who_did_not_answer(open
 @pytest.mark.slow
 def test_the_lead_can_start_practice_without_scrolling(open_page, served):
     lead = on_lesson(open_page, served, "raft-election").lead
-    lead.set_viewport_size({"width": 1366, "height": 768})
+    lead.set_viewport_size(viewport(LAPTOP))
     expect(lead.get_by_role("button", name="Practise")).to_be_in_viewport(ratio=1)
     lead.get_by_role("button", name="Practise").click()
     expect(lead.get_by_role("button", name="Ask now")).to_be_in_viewport(ratio=0.9)

@@ -13,10 +13,11 @@ from playwright.sync_api import Locator, Page, expect
 from tests.browser.conftest import PHONE, WIDE, OpenPage
 from tests.browser.held import CRASHED, Held, on_lesson, on_plan
 from tests.browser.pages import barriers, check_looks
+from tests.browser.sizes import LAPTOP, viewport
 from tests.serving import Served
 from tests.teach.classes.images import picture
 
-LAPTOP, WALL = {"width": 1366, "height": 768}, {"width": 1280, "height": 720}
+DESK, WALL = viewport(LAPTOP), {"width": 1280, "height": 720}
 LESSON = {"kind": "lesson", "minutes": 9, "lesson": "raft-election"}
 QUESTION = {
     "kind": "question",
@@ -179,7 +180,7 @@ def test_the_lead_sees_question_notes_and_hands_without_scrolling(
 ) -> None:
     held = on_plan(open_page, served, LESSON | {"from": "votes"})
     lead, ada = held.lead, held.phone("Ada")
-    lead.set_viewport_size(LAPTOP)
+    lead.set_viewport_size(DESK)
     play_step(held)
     ada.get_by_role("button", name="Raise hand").click()
     ada.get_by_role("button", name="Ask", exact=True).click()

@@ -10,11 +10,10 @@ from playwright.sync_api import Page, expect
 from tests.browser.conftest import OpenPage, Room
 from tests.browser.lasting import room_at
 from tests.browser.pages import show
+from tests.browser.sizes import LAPTOP
 from tests.browser.test_zookeeper import CALM, act, exported, row
 from tests.serving import Served
 from tests.zookeeper.live import eventually
-
-LAPTOP = (1366, 768)
 
 
 @pytest.fixture

@@ -235,7 +235,7 @@ def test_the_crash_waits_for_both_coordinators_also_on_a_phone(
     open_page: OpenPage, make_room: MakeRoom
 ) -> None:
     address = make_room(services=["2pc", "3pc"], speed=0.1).driver.replace("#", "?show=3pc,2pc#")
-    page = open_page(address, size=(390, 844), motion="reduce")
+    page = open_page(address, size=PHONE, motion="reduce")
     sent = []
     page.on("websocket", lambda socket: socket.on("framesent", lambda text: sent.append(text)))
     page.reload()

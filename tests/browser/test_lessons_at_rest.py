@@ -7,15 +7,16 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import PHONE, PROJECTOR, OpenPage
 from tests.browser.pages import at_rest, dress
+from tests.browser.sizes import LAPTOP
 from tests.browser.test_lessons import lesson, to_the_end
 
 pytestmark = pytest.mark.slow
 
-LAPTOP, LOW_LAPTOP = (1366, 768), (1366, 650)
+TALL_LAPTOP = (1366, 768)
 
 
 def answered(open_page: OpenPage, step: str) -> Page:
-    page = lesson(open_page, f"/lessons/{step}", size=LAPTOP)
+    page = lesson(open_page, f"/lessons/{step}", size=TALL_LAPTOP)
     page.locator(".l-choice").first.click()
     page.wait_for_selector('#card[data-phase="playing"]')
     to_the_end(page)
@@ -24,7 +25,7 @@ def answered(open_page: OpenPage, step: str) -> Page:
 
 def test_three_laws_fit_under_a_board(open_page: OpenPage) -> None:
     page = answered(open_page, "consistency-models#two-orders")
-    for size in (LAPTOP, LOW_LAPTOP, PROJECTOR, PHONE):
+    for size in (TALL_LAPTOP, LAPTOP, PROJECTOR, PHONE):
         dress(page, size)
         expect(page.get_by_role("heading", name="Causally consistent")).to_be_in_viewport(ratio=1)
 
@@ -38,7 +39,7 @@ def test_a_challenge_is_in_sight_under_an_answer(open_page: OpenPage) -> None:
 
 
 def test_a_map_says_that_it_loads_and_then_shows_its_broken_laws(open_page: OpenPage) -> None:
-    page = lesson(open_page, "/lessons/3pc-partition", size=LAPTOP)
+    page = lesson(open_page, "/lessons/3pc-partition", size=TALL_LAPTOP)
     page.route("**/3pc/map", lambda route: None)
     page.evaluate("location.hash = 'every'")
     expect(page.locator("#panel")).to_contain_text("Drawing the map")
@@ -76,7 +77,7 @@ def test_a_phone_keeps_what_a_step_names(open_page: OpenPage, step: str, named: 
 
 
 def test_a_map_and_its_legend_fit_their_panel(open_page: OpenPage) -> None:
-    page = lesson(open_page, "/lessons/paxos-safe#every", size=LAPTOP)
+    page = lesson(open_page, "/lessons/paxos-safe#every", size=TALL_LAPTOP)
     for part in (".m-legend", ".m-chart"):
         expect(page.locator(part)).to_be_in_viewport(ratio=0.99)
 
@@ -97,18 +98,18 @@ def test_a_dropped_message_has_its_cross_before_it_stops(open_page: OpenPage) ->
 
 
 def test_a_client_in_a_corner_leaves_room_for_a_role(open_page: OpenPage) -> None:
-    page = lesson(open_page, "/lessons/zk-hdfs#fence", size=LAPTOP)
+    page = lesson(open_page, "/lessons/zk-hdfs#fence", size=TALL_LAPTOP)
     expect(page.locator('#stage [data-label-of="n4"] .role')).to_have_text("JournalNode")
 
 
 def test_a_failed_write_is_not_counted_against_a_later_w(open_page: OpenPage) -> None:
-    board = lesson(open_page, "/lessons/pigeons#stale", size=LAPTOP).locator("#stage .board").first
+    board = lesson(open_page, "/lessons/pigeons#stale", size=TALL_LAPTOP).locator("#stage .board").first
     expect(board).to_contain_text("W = 1")
     expect(board).not_to_contain_text("stored it")
 
 
 def test_only_the_leader_has_a_lease(open_page: OpenPage) -> None:
-    page = lesson(open_page, "/lessons/four-reads#clocks", size=LAPTOP)
+    page = lesson(open_page, "/lessons/four-reads#clocks", size=TALL_LAPTOP)
     expect(page.locator("#stage .board-note", has_text="has a lease")).to_have_count(1)
 
 
@@ -137,18 +138,18 @@ def test_a_board_says_what_has_not_been_counted(
 def test_a_step_has_words_only_for_what_it_speaks_of(
     open_page: OpenPage, step: str, part: str, kept: str, dropped: str
 ) -> None:
-    shown = lesson(open_page, f"/lessons/{step}", size=LAPTOP).locator(part).first
+    shown = lesson(open_page, f"/lessons/{step}", size=TALL_LAPTOP).locator(part).first
     expect(shown).to_contain_text(kept)
     expect(shown).not_to_contain_text(dropped)
 
 
 def test_a_silent_client_that_is_named_shows_its_earlier_lines(open_page: OpenPage) -> None:
-    page = lesson(open_page, "/lessons/zk-lock-asleep#number", size=LAPTOP)
+    page = lesson(open_page, "/lessons/zk-lock-asleep#number", size=TALL_LAPTOP)
     expect(page.locator(".z-screen div", has_text="is in the line as")).to_be_in_viewport(ratio=0.9)
 
 
 def ended(open_page: OpenPage, step: str) -> Page:
-    page = lesson(open_page, f"/lessons/{step}", size=LAPTOP)
+    page = lesson(open_page, f"/lessons/{step}", size=TALL_LAPTOP)
     to_the_end(page)
     return page
 
@@ -179,7 +180,7 @@ def test_an_epoch_stands_once_over_its_columns(open_page: OpenPage) -> None:
 
 
 def test_a_map_has_its_codes_while_it_is_used(open_page: OpenPage) -> None:
-    page = lesson(open_page, "/lessons/2pc-blocks#every", size=LAPTOP)
+    page = lesson(open_page, "/lessons/2pc-blocks#every", size=TALL_LAPTOP)
     dots = page.locator(".m-chart .m-dot")
     expect(dots.last).to_be_visible()
     expect(dots.last.locator("text")).to_be_hidden()
@@ -194,7 +195,7 @@ def test_an_abort_is_not_answered_with_done(open_page: OpenPage) -> None:
 
 
 def test_a_read_meets_the_concurrent_write_that_it_returned(open_page: OpenPage) -> None:
-    page = lesson(open_page, "/lessons/three-choices#majority", size=LAPTOP)
+    page = lesson(open_page, "/lessons/three-choices#majority", size=TALL_LAPTOP)
     page.locator("#next").click()
     expect(page.locator("#stage .board text", has_text="stored it")).to_have_count(2)
     expect(page.locator("#stage .board-remark")).to_contain_text("n2")
@@ -202,7 +203,7 @@ def test_a_read_meets_the_concurrent_write_that_it_returned(open_page: OpenPage)
 
 def test_a_beat_rests_before_the_event_of_the_next_sentence(open_page: OpenPage) -> None:
     waits = "localStorage['quorumscope.lesson-waits'] = 'on'"
-    page = lesson(open_page, "/lessons/raft-election#crash", size=LAPTOP, script=waits)
+    page = lesson(open_page, "/lessons/raft-election#crash", size=TALL_LAPTOP, script=waits)
     page.locator(".l-choice").first.click()
     for words, role in (("the rings fill up", "follower"), ("asks for votes", "candidate")):
         expect(page.locator(".l-caption")).to_contain_text(words)
@@ -213,7 +214,7 @@ def test_a_beat_rests_before_the_event_of_the_next_sentence(open_page: OpenPage)
 
 
 def test_a_step_that_ends_by_itself_shows_its_last_event(open_page: OpenPage) -> None:
-    page = lesson(open_page, "/lessons/raft-election#timers", size=LAPTOP)
+    page = lesson(open_page, "/lessons/raft-election#timers", size=TALL_LAPTOP)
     page.locator(".l-choice").first.click()
     page.wait_for_selector('#card[data-phase="done"]')
     expect(page.locator('[data-node="n3"]')).to_have_attribute("aria-label", re.compile("candidate"))
@@ -248,7 +249,7 @@ SEEN_WORDS = """() => {
     ],
 )
 def test_a_step_without_a_question_ends_with_at_most_90_words(open_page: OpenPage, step: str) -> None:
-    page = lesson(open_page, f"/lessons/{step}", size=LAPTOP)
+    page = lesson(open_page, f"/lessons/{step}", size=TALL_LAPTOP)
     if page.locator("#card").get_attribute("data-phase") != "done":
         to_the_end(page)
     at_rest(page, f"({SEEN_WORDS})()")
@@ -258,7 +259,7 @@ def test_a_step_without_a_question_ends_with_at_most_90_words(open_page: OpenPag
 
 def test_sequential_names_are_spelled_one_way(open_page: OpenPage) -> None:
     for step in ("zk-servers#dead", "zk-lock#past"):
-        page = lesson(open_page, f"/lessons/{step}", size=LAPTOP)
+        page = lesson(open_page, f"/lessons/{step}", size=TALL_LAPTOP)
         expect(page.locator(".zt-owned").first).to_have_text(re.compile(r"^…[a-z]+-\d{10}$"))
 
 
@@ -267,7 +268,7 @@ OVERFLOW = "el => el.scrollHeight - el.clientHeight"
 
 @pytest.mark.parametrize("step", ["cap#siblings", "paxos-safe#latecomer", "2pc-single-point#by-themselves"])
 def test_the_bar_cuts_nothing_off_the_card(open_page: OpenPage, step: str) -> None:
-    page = lesson(open_page, f"/lessons/{step}", size=LAPTOP)
+    page = lesson(open_page, f"/lessons/{step}", size=TALL_LAPTOP)
     expect(page.locator(".l-aside")).to_be_visible()
     assert page.locator("#card").evaluate(OVERFLOW) <= 1
 
@@ -286,12 +287,12 @@ def test_a_question_keeps_only_the_fields_that_it_speaks_of(open_page: OpenPage)
 
 
 def test_idle_clients_give_way_to_the_one_that_is_named(open_page: OpenPage) -> None:
-    page = lesson(open_page, "/lessons/zk-drill#limits", size=LAPTOP)
+    page = lesson(open_page, "/lessons/zk-drill#limits", size=TALL_LAPTOP)
     to_the_end(page)
     expect(page.locator(".z-typed", has_text="setquota 2 /queue")).to_be_in_viewport(ratio=0.9)
 
 
 def test_shells_are_shown_before_anything_is_typed(open_page: OpenPage) -> None:
     expect(
-        lesson(open_page, "/lessons/zk-shell#prompt", size=LAPTOP).locator(".z-screen:visible")
+        lesson(open_page, "/lessons/zk-shell#prompt", size=TALL_LAPTOP).locator(".z-screen:visible")
     ).to_have_count(2)

@@ -7,8 +7,8 @@ from playwright.sync_api import expect
 
 from app.learn.levels.shelf import level_named
 from tests.browser.levels import press_move
+from tests.browser.sizes import LAPTOP, PHONE
 
-PHONE, WIDE = (390, 844), (1366, 768)
 OTHER_PROTOCOLS = (
     "three-and-two",
     "one-acknowledgement",
@@ -51,7 +51,7 @@ def begin(open_page, name, size=PHONE, **options):
     ("name", "size"),
     [
         ("old-entries", PHONE),
-        pytest.param("old-entries", WIDE, marks=pytest.mark.slow),
+        pytest.param("old-entries", LAPTOP, marks=pytest.mark.slow),
         *(pytest.param(name, PHONE, marks=pytest.mark.slow) for name in OTHER_PROTOCOLS),
     ],
 )
@@ -74,7 +74,7 @@ def test_nothing_moves_under_the_finger(open_page, name, size):
 
 @pytest.mark.slow
 def test_a_board_does_not_ask_for_more_copies_than_the_changed_rule(open_page):
-    page = begin(open_page, "minimum-of-copies", WIDE)
+    page = begin(open_page, "minimum-of-copies", LAPTOP)
     expect(page.locator(".lv-figure")).to_contain_text("ISR confirms: 1 of 3")
     solution = level_named("minimum-of-copies").challenge.solution
     play(page, solution[:2])  # x is acknowledged, and still above the high watermark

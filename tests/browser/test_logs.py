@@ -13,6 +13,7 @@ from playwright.sync_api import expect
 
 from app.resources import STATIC
 from tests.browser.conftest import OpenPage
+from tests.browser.sizes import PHONE, viewport
 from tests.operate.logs.judging import CLUSTERS, FAULTS, read_cluster
 from tests.operate.logs.wrappings import WRAPPINGS
 
@@ -45,7 +46,7 @@ def test_files_become_a_story_and_nothing_is_uploaded(open_page: OpenPage) -> No
     expect(page.locator(".l-story .now .l-lines")).to_contain_text("became leader at term 3")
     page.get_by_label("Hide names").check()
     expect(page.locator(".l-answer")).to_contain_text(re.compile(r"n\d, froze"))
-    page.set_viewport_size({"width": 390, "height": 844})
+    page.set_viewport_size(viewport(PHONE))
     page.locator(".l-story button").last.click()
     expect(page.locator(".l-stage .e-words"), "what one has asked for is in sight").to_be_in_viewport()
     assert not sent

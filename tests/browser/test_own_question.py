@@ -7,9 +7,9 @@ from playwright.sync_api import expect
 
 from app.learn.practice.instructions import instructions
 from app.learn.practice.registry import KINDS
+from tests.browser.sizes import LAPTOP, PHONE, viewport
 from tests.learn.practice.test_guesses import MISREAD
 
-PHONE = (390, 844)
 UNREAD = "Some of the text wasn’t recognised"
 DIFFERS = "Part of this text wasn’t recognised"
 LARGEST = """() => {
@@ -118,7 +118,7 @@ def test_a_confirmed_board_needs_no_second_tick_and_its_text_stays_in_sight(open
 @pytest.mark.slow
 def test_every_kind_shows_its_answer_first_and_largest(open_page):
     page = editor(open_page, "raft-electable", "1")
-    page.set_viewport_size({"width": 1366, "height": 768})
+    page.set_viewport_size(viewport(LAPTOP))
     for name, kind in KINDS.items():
         page.locator("#own-text").fill(f"kind: {name}\n{kind.example}\nend")
         expect(page.locator("#own-kind")).to_have_value(name)

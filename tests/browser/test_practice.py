@@ -7,8 +7,8 @@ import pytest
 from playwright.sync_api import expect
 
 from app.learn.practice.registry import KINDS
+from tests.browser.sizes import PHONE, viewport
 
-PHONE = (390, 844)
 A_DAY_LATER = """() => {
   for (const key of Object.keys(localStorage).filter(key => key.includes('.skill:'))) {
     const skill = JSON.parse(localStorage[key]);
@@ -261,7 +261,7 @@ def test_the_next_day_begins_with_advice_and_a_short_session(open_page, served):
 def test_a_plan_for_an_exam_has_its_topics_and_its_session_goes_on_after_a_break(open_page, served):
     page = opened(open_page, "/practice")
     page.get_by_role("button", name="Plan for an exam").click()
-    page.set_viewport_size({"width": 390, "height": 844})
+    page.set_viewport_size(viewport(PHONE))
     expect(page.get_by_role("button", name="Start today's session")).to_be_in_viewport()
     page.get_by_label("Date of the exam").fill("2020-01-01")
     expect(page.locator("#planner .pr-error")).to_contain_text("Choose a date")

@@ -6,6 +6,7 @@ from playwright.sync_api import expect
 from tests.browser.conftest import Room
 from tests.browser.held import CONTEXT, PLAYHEAD, crash, on_lesson, on_room
 from tests.browser.pages import QUIET, choose, drawn
+from tests.browser.sizes import LAPTOP, viewport
 from tests.browser.spoken import LISTENING, wait_to_hear
 
 MOST_CONTROLS = 15
@@ -15,7 +16,7 @@ CONTROLS = """() => [...document.querySelectorAll('a[href], button, input, selec
 
 
 def quieten(lead):
-    lead.set_viewport_size({"width": 1366, "height": 768})
+    lead.set_viewport_size(viewport(LAPTOP))
     lead.get_by_role("switch", name="Details").click()
 
 
@@ -74,9 +75,7 @@ def test_a_class_predicts_with_a_clicker(open_page, served):
 
 def test_ask_me_first(open_page, served):
     room = served.make(protocol="raft", time=1_000_000)
-    page = open_page(
-        f"/rooms/{room['id']}#driver={room['token']}", (1366, 768), script=QUIET, motion="reduce"
-    )
+    page = open_page(f"/rooms/{room['id']}#driver={room['token']}", LAPTOP, script=QUIET, motion="reduce")
     page.get_by_role("button", name="Menu").click()
     page.get_by_role("menuitemcheckbox", name="Ask me first").click()
     page.locator(".ask-first").wait_for(state="attached")

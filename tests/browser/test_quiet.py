@@ -11,10 +11,10 @@ from playwright.sync_api import Page, Route, expect
 from tests.browser.conftest import PHONE, OpenPage, Room
 from tests.browser.lasting import room_at
 from tests.browser.pages import QUIET, barriers, choose, choose_tab, drawn, dress, settled, skip_to_result
+from tests.browser.sizes import LAPTOP
 from tests.browser.test_zookeeper import CALM, row
 from tests.serving import Served
 
-LAPTOP = (1366, 768)
 CONTROLS = """[...document.querySelectorAll('a[href], button, input, select, summary')]
   .filter(el => el.checkVisibility({visibilityProperty: true}) && el.offsetWidth > 2)
   .filter(el => !el.closest('.caption'))
@@ -590,7 +590,7 @@ def test_a_journey_plays_from_its_beginning_after_its_story_was_skipped(
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("size", [LAPTOP, (390, 664)])
+@pytest.mark.parametrize("size", [LAPTOP, PHONE])
 def test_a_long_notice_leaves_the_crown_in_sight(
     open_page: OpenPage, served: Served, size: tuple[int, int]
 ) -> None:

@@ -4,6 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from app.texts import full_catalogue
+from tests.browser.sizes import LAPTOP, viewport
 from tests.released.stored import CLASSES, serving_classes
 
 
@@ -17,7 +18,7 @@ def stored(tmp_path):
 def lead(browser, stored, name):
     """The teacher's page, on a device that has kept nothing."""
     was = CLASSES[name]
-    with browser.new_context(reduced_motion="reduce", viewport={"width": 1366, "height": 768}) as profile:
+    with browser.new_context(reduced_motion="reduce", viewport=viewport(LAPTOP)) as profile:
         page = profile.new_page()
         page.goto(f"{stored.address}/class/{was['id']}/lead#lead={was['token']}")
         page.wait_for_selector(".ready .k-next .primary", state="attached")

@@ -14,6 +14,7 @@ import pytest
 from playwright.sync_api import Browser, Page, Response, expect
 
 from tests.browser.conftest import PATIENCE_MS
+from tests.browser.sizes import PHONE, viewport
 from tests.serving import PATIENCE, Served, serving
 from tests.teach.classes.held import Class
 from tests.web.proxy import PREFIX, proxied
@@ -120,7 +121,7 @@ def test_a_driver_is_told_while_the_servers_disk_refuses(browser: Browser, tmp_p
 def test_a_student_is_told_while_the_class_is_not_stored(browser: Browser, tmp_path: Path) -> None:
     with serving(database=str(tmp_path / "q.db"), live=False) as served:
         held = Class(served)
-        page = browser.new_page(viewport={"width": 390, "height": 844}, locale="en")
+        page = browser.new_page(viewport=viewport(PHONE), locale="en")
         page.request.post(f"{served.address}/api/join", data={"id": held.id, "name": "Ada"})
         with held.lead.talk(held.id, "lead") as desk:
             desk.does("ask", kind="choices", text="Who?", choices=["Alpha", "Beta"])

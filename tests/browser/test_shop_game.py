@@ -12,11 +12,11 @@ from tests.browser.conftest import PHONE, OpenPage
 from tests.browser.held import on_lesson
 from tests.browser.pages import barriers, check_looks
 from tests.browser.shop import centre, click, make, rest, thing, touch, type_move
+from tests.browser.sizes import LAPTOP
 from tests.browser.spoken import LISTENING, spoken, wait_to_hear
 from tests.serving import Served
 from tests.teach.courses.term import Term
 
-LAPTOP = (1366, 768)
 FITS = """() => {
   const {scrollHeight, scrollWidth} = document.documentElement;
   return scrollHeight <= innerHeight && scrollWidth <= innerWidth;

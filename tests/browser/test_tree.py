@@ -16,10 +16,10 @@ from tests.browser.held import on_lesson
 from tests.browser.lasting import Room, room_at
 from tests.browser.moves import address_of
 from tests.browser.pages import QUIET, barriers
+from tests.browser.sizes import LAPTOP, PHONE
 from tests.serving import Served
 from tests.zookeeper.live import live
 
-LAPTOP = (1366, 768)
 TREE = "?show=zookeeper&picture=tree"
 GUIDE = Path(__file__).parents[2] / "docs" / "zookeeper.md"
 
@@ -141,7 +141,7 @@ def test_a_solution_is_played_on_the_tree(open_page: OpenPage) -> None:
 
 @pytest.mark.slow
 def test_a_phone_lists_the_znodes_above_the_shells(open_page: OpenPage) -> None:
-    page = open_page("/lessons/zk-stale#slow", (390, 844))
+    page = open_page("/lessons/zk-stale#slow", PHONE)
     expect(page.locator(".zt-list b", has_text="/a")).to_be_visible()
 
 
@@ -158,7 +158,7 @@ def test_five_shells_fit_on_a_wall(open_page: OpenPage, served: Served) -> None:
 
 @pytest.mark.slow
 def test_a_detour_from_a_lesson_keeps_the_tree(open_page: OpenPage) -> None:
-    page = open_page("/lessons/zk-lock#middle", (390, 844), script=QUIET)
+    page = open_page("/lessons/zk-lock#middle", PHONE, script=QUIET)
     expect(page.locator(".zt-owned")).to_have_count(5)
     page.get_by_role("button", name="Try it").click()
     page.locator('[data-action$="tree-crash-holder"]').click()

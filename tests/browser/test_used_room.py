@@ -5,6 +5,7 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import OpenPage
 from tests.browser.pages import QUIET
+from tests.browser.sizes import PHONE
 from tests.serving import Served
 
 
@@ -20,7 +21,7 @@ def room(make_room, served: Served):
 
 @pytest.mark.slow
 def test_an_old_violation_is_a_link_and_its_lanes_are_fetched(open_page: OpenPage, room) -> None:
-    page = open_page(room.driver, (390, 844), script=QUIET)
+    page = open_page(room.driver, PHONE, script=QUIET)
     expect(page.locator(".lane-at .lane-mark.no")).to_have_count(3)
     expect(page.locator(".board-gap, #stage.broken")).to_have_count(0)
     expect(page.locator(".pairing.offer")).to_be_visible()

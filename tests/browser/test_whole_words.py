@@ -9,13 +9,13 @@ from tests.browser.conftest import PHONE, OpenPage
 from tests.browser.lasting import room_at
 from tests.browser.moves import address_of, play
 from tests.browser.pages import at_rest, dress
+from tests.browser.sizes import LAPTOP
 from tests.browser.test_lessons import lesson, to_the_end
 from tests.browser.test_quiet import CUT_OFF, open_quiet
 from tests.serving import Served
 
 pytestmark = pytest.mark.slow
 
-LAPTOP = (1366, 768)
 CLASHES = Path(__file__).with_name("clashes.js").read_text(encoding="utf-8")
 DRAWN = "document.querySelector('.stage svg').innerHTML"
 FROM_N3_PX = """role => {

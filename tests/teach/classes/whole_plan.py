@@ -23,6 +23,7 @@ from pathlib import Path
 from typing import Any
 
 from tests.browser.conftest import FLAGS
+from tests.browser.sizes import PHONE
 from tests.find_chromium import find
 from tests.serving import PATIENCE
 from tests.teach.classes.crowd import STUDENTS, Ended, Student, a_server, cookie_of, http
@@ -158,7 +159,7 @@ class Pages:
         here = f"/class/{self.member.id}"
         self.lead = await self._page(browser, f"{here}/lead", (1440, 900), cookie)
         self.wall = await self._page(browser, f"{here}/projector", (1440, 900))
-        self.phones = [await self._page(browser, f"/join?id={self.member.id}", (390, 844)) for _ in range(2)]
+        self.phones = [await self._page(browser, f"/join?id={self.member.id}", PHONE) for _ in range(2)]
         for phone in self.phones:
             await phone.locator("#name").fill("In Chromium")
             await phone.locator("#enter:enabled").click()
