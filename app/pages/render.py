@@ -61,6 +61,7 @@ def render(
     context |= {"base": base, "files": files, "lang": lang}
     context |= {"html_lang": "zh-CN" if lang == "zh" else "en", "t": texts(lang, *later)}
     context |= navigation(request)
+    context["in_both"] = _in_both
     context["later"] = " ".join(later)
     context["app_version"] = __version__
     context["site_name"] = request.app.state.settings.name
@@ -70,6 +71,12 @@ def render(
         context["modules"] = modules.addresses(sources)
     headers = {"Cache-Control": "no-cache", "Content-Language": lang, "Vary": "Accept-Language"}
     return _templates().TemplateResponse(request, name, context, status, headers)
+
+
+@cache
+def _in_both(key: str) -> dict[str, str]:
+    """Return a text of the site's menu in each language."""
+    return {lang: texts(lang, "pages")[key] for lang in LANGS}
 
 
 def _styles(files: str, sources: bool, *names: str) -> Markup:

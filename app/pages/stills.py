@@ -35,7 +35,7 @@ ROOMS: dict[Place, Stage] = {
     "wide": Stage(Size(1366, 557), 50, 126, part="board"),
     "phone": Stage(Size(390, 517), 34, 112, type_px=PHONE_TYPE_PX, part="board"),
     "quiet-wide": Stage(Size(1366, 622), 50, 126, part="board"),
-    "quiet-phone": Stage(Size(390, 636), 34, 112, type_px=PHONE_TYPE_PX, part="board"),
+    "quiet-phone": Stage(Size(390, 568), 12, 120, type_px=PHONE_TYPE_PX, part="board"),
 }
 EXACT = re.compile(r"(\.\d\d)\d{3,}")
 """Numbers that are more exact than a screen."""
@@ -56,8 +56,6 @@ def draw_room(snapshot: str, config: ClusterConfig, service: str, lang: Lang, pl
     )
     svg, words = drawing(moment, lang, *ROOMS[place])
     svg = EXACT.sub(r"\1", svg)
-    if place == "quiet-phone":  # the tabs come with the scripts, and take their row from the top of the stage
-        svg = svg.replace("<svg ", '<svg preserveAspectRatio="xMidYMax meet" ', 1)
     return f'{svg}<div class="caption"><p class="caption-words">{mark_words(words)}</p></div>'
 
 

@@ -13,6 +13,8 @@ class Shop(NamedTuple):
     """In each language."""
     given: str
     """JSON for the page's script."""
+    rounds: dict[str, dict[str, str]]
+    """The title of each round in each language, by its lesson's name."""
 
 
 class FirstRound(NamedTuple):

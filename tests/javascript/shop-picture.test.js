@@ -8,7 +8,7 @@ import {I18n} from '../../static/js/core/i18n.js';
 import {textWidth} from '../../static/js/core/widths.js';
 import {describe} from '../../static/js/learn/shop/describe.js';
 import {meaningOf, serverAt, sideOf} from '../../static/js/learn/shop/gestures.js';
-import {between, distance, flightAt, layOut, SERVER_RADIUS, suitsNarrow} from '../../static/js/learn/shop/layout.js';
+import {between, distance, flightAt, frameFor, layOut, LOW, NARROW, SERVER_RADIUS, WIDE} from '../../static/js/learn/shop/layout.js';
 import {compose} from '../../static/js/learn/shop/picture.js';
 import {TYPE} from '../../static/js/learn/shop/things.js';
 import {letter, person, SCENES, slip} from './shop-scenes.js';
@@ -20,7 +20,7 @@ async function speaker(lang) {
   return i18n;
 }
 const [en, zh] = await Promise.all(['en', 'zh'].map(speaker));
-const LAYOUTS = [false, true];
+const LAYOUTS = [WIDE, NARROW, LOW];
 
 function cutsOf({servers}) {
   const ids = servers.map(({id}) => id);
@@ -66,18 +66,18 @@ test('nothing covers a text or a server, is cut off, or is too small, whatever t
   const stamp = {kind: 'won', words: {en: '400 vanished', zh: '400 不见了'}};
   for (const [name, scene] of Object.entries(SCENES))
     for (const sides of [[], ...cutsOf(scene)])
-      for (const isNarrow of LAYOUTS)
+      for (const frame of LAYOUTS)
         for (const i18n of [en, zh])
-          assert.deepEqual(faultsOf({...scene, sides}, i18n, {isNarrow, stamp}), [], `${name} ${sides} ${isNarrow}`);
+          assert.deepEqual(faultsOf({...scene, sides}, i18n, {frame, stamp}), [], `${name} ${sides} ${frame.width}`);
 });
 
 test('a queue of any length fits, and everybody has a place of their own', () => {
-  for (const isNarrow of LAYOUTS)
+  for (const frame of LAYOUTS)
     for (let served = 0; served < 16; served++) {
       const news = i => ((served >> i) & 1 ? {order: 'confirmed', holds: 'parcel'} : {order: 'open'});
       const scene = {...SCENES.closed, people: SCENES.closed.people.map(({id}, i) => person(id, news(i)))};
-      assert.deepEqual(faultsOf(scene, en, {isNarrow}), []);
-      const xs = [...layOut(scene, isNarrow).people.values()].map(({x}) => x);
+      assert.deepEqual(faultsOf(scene, en, {frame}), []);
+      const xs = [...layOut(scene, frame).people.values()].map(({x}) => x);
       assert.deepEqual(
         xs.map(x => x > 0),
         scene.people.map(it => it.holds === 'parcel'),
@@ -92,8 +92,8 @@ const cross = (a, b, c, d) => turn(a, b, c) !== turn(a, b, d) && turn(c, d, a) !
 test('the way between two servers crosses the cut an odd number of times exactly if they are parted', () => {
   for (const scene of [SCENES.stale, SCENES.twice])
     for (const sides of cutsOf(scene))
-      for (const isNarrow of LAYOUTS) {
-        const layout = layOut({...scene, sides}, isNarrow);
+      for (const frame of LAYOUTS) {
+        const layout = layOut({...scene, sides}, frame);
         for (const [one, a] of layout.servers) {
           assert.ok(
             layout.cuts.flat().every(it => distance(it, a) > SERVER_RADIUS + 4),
@@ -116,8 +116,8 @@ test('the way between two servers crosses the cut an odd number of times exactly
 
 test('a letter keeps its place when another of its sender is delivered', () => {
   const letters = [letter('n3', 'bob', 'Reserve for Bob', ''), letter('n3', 'bob', 'Sell to Bob', '')];
-  const before = layOut({...SCENES.stalled, letters}, false).letters;
-  const after = layOut({...SCENES.stalled, letters: letters.slice(1)}, false, before).letters;
+  const before = layOut({...SCENES.stalled, letters}, WIDE).letters;
+  const after = layOut({...SCENES.stalled, letters: letters.slice(1)}, WIDE, before).letters;
   assert.deepEqual([...after], [...before].slice(1));
 });
 
@@ -131,14 +131,14 @@ test('the loop has no seam', () => {
   );
 });
 
-test('a phone has the narrow layout, and a laptop the wide one', () => {
-  assert.deepEqual([suitsNarrow(358, 410), suitsNarrow(768, 700), suitsNarrow(1366, 500)], [true, true, false]);
+test('a phone has the narrow layout or the low one, and a laptop the wide one', () => {
+  assert.deepEqual([frameFor(358, 410), frameFor(768, 900), frameFor(465, 340), frameFor(1366, 500)], [NARROW, NARROW, LOW, WIDE]);
 });
 
 test('a drag from gap to gap cuts there, in either direction', () => {
   for (const scene of [SCENES.stale, SCENES.twice])
-    for (const isNarrow of LAYOUTS) {
-      const layout = layOut(scene, isNarrow);
+    for (const frame of LAYOUTS) {
+      const layout = layOut(scene, frame);
       const [ids, places] = [[...layout.servers.keys()], [...layout.servers.values()]];
       const gapBefore = i => between(places.at((i % ids.length) - 1), places[i % ids.length]);
       for (let first = 0; first < ids.length; first++)

@@ -3,6 +3,7 @@
 import json
 from typing import Any
 
+from app.learn.lessons.rounds import ROUNDS
 from app.learn.lessons.shelf import Shelf
 from app.learn.web.shop import challenges_in_shop, turn_as_json
 from app.pages.way_in import Shop
@@ -24,7 +25,13 @@ GAME_TEXTS = (
 def shop_of(shelf: Shelf, name: str) -> Shop:
     openings = openings_of(shelf, name)
     given = {"openings": openings, "texts": {lang: _game_texts(lang) for lang in LANGS}}
-    return Shop(openings[0]["round"]["task"], json.dumps(given, ensure_ascii=False, separators=(",", ":")))
+    as_json = json.dumps(given, ensure_ascii=False, separators=(",", ":"))
+    return Shop(openings[0]["round"]["task"], as_json, _round_titles(shelf))
+
+
+def _round_titles(shelf: Shelf) -> dict[str, dict[str, str]]:
+    there = shelf.folders()
+    return {it: {lang: shelf.lesson(it).texts[lang].title for lang in LANGS} for it in ROUNDS if it in there}
 
 
 def openings_of(shelf: Shelf, name: str) -> list[dict[str, Any]]:

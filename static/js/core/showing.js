@@ -3,6 +3,8 @@
  * (`ctx.lens`). The address says it (`?show=2pc,3pc`), so that a link shows the same.
  */
 
+import {compactWindow} from './compact.js';
+
 /** @typedef {import('../types.js').Ctx} Ctx */
 
 const MOST = 2;
@@ -56,7 +58,7 @@ export class Showing {
   get isByTurns() {
     const {layers, story} = this.ctx;
     const hasOneStage = layers?.isFolded || (this.ofLesson && story && !story.waits);
-    return this.pair && Boolean(hasOneStage) && matchMedia('(max-width: 699px)').matches;
+    return this.pair && Boolean(hasOneStage) && compactWindow().matches;
   }
 
   /** The services whose story is told now. */

@@ -2,6 +2,7 @@
 
 import {entitle} from '../core/base.js';
 import {I18n} from '../core/i18n.js';
+import {mountFrame} from './frame.js';
 import {mountSearch} from './search/open.js';
 
 /** @typedef {import('../core/page.js').Page} Page */
@@ -55,7 +56,7 @@ export function keepLabels(i18n, title) {
 
 /** The search, and the buttons for language and theme. @param {{page: import('../core/page.js').Page}} ctx */
 export function mountSwitches({page}) {
-  mountMenu();
+  mountFrame();
   dismissHoveredByEscape();
   mountSearch(page.ctx.i18n);
   const openSettings = async () => (await import('./access.js')).openAccessSettings(page.ctx.i18n);
@@ -63,24 +64,6 @@ export function mountSwitches({page}) {
   byId('language').addEventListener('click', () => page.nextLang());
   byId('theme').addEventListener('click', () => page.nextTheme());
   for (const name of ['language', 'theme']) enable(byId(name));
-}
-
-/** The menu of pages closes when one is chosen, or by Escape, or when somebody turns to something else. */
-function mountMenu() {
-  const menu = /** @type {HTMLDetailsElement|null} */ (document.querySelector('.h-menu'));
-  if (!menu) return;
-  document.addEventListener('click', e => {
-    const at = /** @type {Element} */ (e.target);
-    if (!menu.contains(at) || at.closest('a')) menu.open = false;
-  });
-  menu.addEventListener('focusout', ({relatedTarget}) => {
-    if (relatedTarget instanceof Node && !menu.contains(relatedTarget)) menu.open = false;
-  });
-  document.addEventListener('keydown', e => {
-    if (e.key !== 'Escape' || !menu.open) return;
-    menu.open = false;
-    menu.querySelector('summary')?.focus();
-  });
 }
 
 /** The list that opens under the pointer covers the page, which matters to somebody who magnifies it. */

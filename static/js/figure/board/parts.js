@@ -28,6 +28,9 @@ const BRIEF_EM = 23,
   BRIEF_BESIDE_EM = 44,
   BRIEF_FRAME_EM = 3.65;
 const BRIEF_RING_SHARE = 0.6;
+/** The least widths on a phone held sideways. */
+const SIDEWAYS_BOARD_EM = 22,
+  SIDEWAYS_RING_EM = 13;
 
 /** The least height of a board: its phases, titles, rows of one line, and foot. @param {number} rows */
 const leastEm = rows => 6.2 + 1.55 * Math.min(rows, MOST_ROWS);
@@ -80,6 +83,15 @@ export function divideQuiet(room, rows, part, isBrief) {
   const ring = h - Math.max(heightOf(1.75), Math.min(heightOf(2.6), 0.4 * (h - top)));
   if (ring - top < RING_EM * type) return onePart(room, rows, part);
   return {ring: {w, h: ring}, board: area(marginOf(room), ring, h), canSwap: false};
+}
+
+/** A phone held sideways has no height for a board under the ring, and just enough width for one beside it.
+ * @param {Room} room @param {number} rows @returns {Parts|null} */
+export function divideSideways(room, rows) {
+  const {w, h, type} = room;
+  const ring = Math.round(Math.min(w / 2, w - SIDEWAYS_BOARD_EM * type));
+  if (!hasRoomForBoard(room, rows) || ring < SIDEWAYS_RING_EM * type) return null;
+  return {ring: {w: ring, h}, board: boardFrom(room, ring), canSwap: false};
 }
 
 /** The ring or the board, on the whole stage. @param {Room} room @param {number} rows @param {string} part @returns {Parts} */

@@ -7,7 +7,7 @@ import {serversOf} from '../../core/leaders.js';
 import {h, hide, icon, set, svg, text} from '../../core/dom.js';
 import {noteSpacing} from '../../core/widths.js';
 import {BoardFigure} from '../board/board.js';
-import {abovePanel, besidePanel, divide, divideQuiet} from '../board/parts.js';
+import {abovePanel, besidePanel, divide, divideQuiet, divideSideways} from '../board/parts.js';
 import {drawShapes} from '../board/shapes.js';
 import {columnLayout} from './column.js';
 import {effects, Fading} from './effects.js';
@@ -330,8 +330,9 @@ export class Stage {
     const isReplaced = hidesBoard && shot.hasPanel;
     const rows = this.ctx.lens.board && !bare && !isReplaced ? nodes.length : 0;
     if (shot.isQuiet && !shot.isDirected) {
-      const room = {w, h: height, top, type: shot.board === 'whole' ? type : Math.round(QUIET_TYPE * type - 1.5)};
-      this.parts = divideQuiet(room, rows, this.part || asked('quiet-part'), shot.board === 'brief');
+      const beside = asked('beside') ? divideSideways({w, h: height, top, type}, rows) : null;
+      const room = {w, h: height, top, type: beside || shot.board === 'whole' ? type : Math.round(QUIET_TYPE * type - 1.5)};
+      this.parts = beside ?? divideQuiet(room, rows, this.part || asked('quiet-part'), shot.board === 'brief');
       if (this.parts.ring) return quietLayout(this.parts.ring, nodes, quietSeating(clients, shot.lit), top, room.type);
     }
     const kind = (this.shown && this.board.read(this.shown)?.board.kind) ?? '';

@@ -1,8 +1,9 @@
 /** What stands around the picture. Each function draws one part of the page. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
+import {openPlaces} from '../../pages/frame.js';
 import {cards, freeCards} from './cards.js';
-import {attackBefore, beatenAt, offersAt, turnAt} from './path.js';
+import {NONE, attackBefore, beatenAt, offersAt, turnAt} from './path.js';
 
 /** @import {BuildPage} from './page.js' */
 /** @import {Offer} from './types.js' */
@@ -22,7 +23,24 @@ export function head(page) {
   const {path, free, discarded} = page;
   if (free) return button(page, path.length ? 'go.back' : 'own', () => page.open(path), 'quiet');
   if (!path.length) return discarded.length ? button(page, 'undo', () => page.open(discarded), 'quiet') : nothing;
-  return html`${button(page, 'go.rewatch', () => page.rewatch(), 'quiet')}${button(page, 'undo', () => page.open(path.slice(0, -1)), 'quiet')}${button(page, 'restart', () => page.startOver(), 'quiet')}`;
+  return button(page, 'undo', () => page.open(path.slice(0, -1)), 'quiet');
+}
+
+/** What a phone has in its menu. @param {BuildPage} page */
+export function more(page) {
+  if (page.free || !page.path.length) return nothing;
+  return html`${button(page, 'go.rewatch', () => page.rewatch(), 'quiet')}${button(page, 'restart', () => page.startOver(), 'quiet')}`;
+}
+
+/** A phone has room for one card: the rule that is at work, or else the new one. It opens the others. @param {BuildPage} page */
+export function lit(page) {
+  const {showing, free, replay, i18n} = page;
+  if (!showing && !page.hasWon) return nothing;
+  const card = page.beat?.card || (free || replay ? '' : turnAt(page.game, page.path).card);
+  const option = (card && showing?.design[card]) || NONE;
+  if (option === NONE && !free && !page.path.length) return nothing;
+  const words = option !== NONE ? `build.card.${card}.${option}` : free ? 'build.free' : 'build.rules';
+  return html`<button type="button" data-do="rules" @click=${openPlaces}>${i18n.t(words)}</button>`;
 }
 
 /** @param {BuildPage} page */

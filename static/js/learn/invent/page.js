@@ -10,10 +10,11 @@ import {readingTime} from '../../core/reading.js';
 import {Story} from '../../core/story.js';
 import {Player} from '../../figure/story/player.js';
 import {Trail} from '../../figure/story/trail.js';
+import {closeDrops, foldInto, inHeader} from '../../pages/frame.js';
 import {keepingFocus} from '../lesson/focus.js';
 import {breakable} from '../shop/controls.js';
 import {frameAt, playable} from '../shop/story.js';
-import {beaten, buttons, head, lamps, rules, title} from './controls.js';
+import {beaten, buttons, head, lamps, lit, more, rules, title} from './controls.js';
 import {NAMES, designNamed, designOf, idOf, playablePath, questionAt, showingsAt, turnAt, winningPath} from './path.js';
 import {BuildView} from './view.js';
 
@@ -58,6 +59,7 @@ export class BuildPage {
     const linked = query.get('path')?.split(',') ?? [];
     const design = designNamed(this.game, query.get('design') ?? '');
     this.part('sentence').replaceChildren();
+    foldInto(inHeader('#places'), this.part('aside'));
     addEventListener('keydown', e => this.onKey(e));
     this.i18n.subscribe(() => this.draw());
     const {path = '', unseen} = inBrowser.readJson(PLACE) ?? {};
@@ -69,7 +71,7 @@ export class BuildPage {
 
   /** @param {string} name */
   part(name) {
-    return /** @type {HTMLElement} */ (this.root.querySelector(`.bi-${name}`));
+    return /** @type {HTMLElement} */ (document.querySelector(`.bi-${name}`));
   }
 
   /** @returns {Showing|undefined} */
@@ -123,6 +125,7 @@ export class BuildPage {
     const premise = this.free ? [] : showingsAt(this.game, []).map(it => ({...it, moral: 'build.intro.free'}));
     const design = designOf(this.game, wishes);
     this.awaited = wishes;
+    closeDrops();
     try {
       /** @type {Recording[]} */ const recordings = await fetchJson(`/api/lessons/build-it/designs/${idOf(design)}`);
       if (this.awaited !== wishes) return;
@@ -169,7 +172,7 @@ export class BuildPage {
 
   /** @param {KeyboardEvent} e */
   onKey(e) {
-    if (!BEAT_KEYS[e.key] || !isShortcut(e, '.bi')) return;
+    if (!BEAT_KEYS[e.key] || !isShortcut(e, '.bi, .top-right, .bi-more')) return;
     e.preventDefault();
     this.control(BEAT_KEYS[e.key]);
   }
@@ -222,10 +225,11 @@ export class BuildPage {
     this.part('onward').hidden = Boolean(showing) || this.question.offers.length > 0;
     render(breakable(sentence), this.part('sentence'));
     const drawParts = () => {
-      for (const [name, part] of Object.entries({head, lamps, title, rules, buttons, beaten}))
+      render(head(this), inHeader('.top-right'));
+      for (const [name, part] of Object.entries({more, lit, lamps, title, rules, buttons, beaten}))
         render(part(this), this.part(name));
     };
-    keepingFocus(this.root, drawParts, () => this.root.querySelector('[data-do="go"]') ?? this.part('buttons'));
+    keepingFocus(document.body, drawParts, () => this.root.querySelector('[data-do="go"]') ?? this.part('buttons'));
     this.drawPicture();
     if (this.isMoving) this.frame ||= requestAnimationFrame(() => this.onFrame());
   }

@@ -16,7 +16,7 @@ import {NARROW, WIDE, spritesOf, wayAt} from './picture.js';
 const STAMPS = {twice: 'lost', stuck: 'lost', held: 'held', stalled: 'won', paxos: 'won'};
 /** How much of its way a lost letter flies. */
 const LOST_AT = 0.8;
-const LEAST_WIDE_RATIO = 1.5;
+const LEAST_WIDE_RATIO = 1.8;
 
 export class BuildView {
   /** @type {Shown|null} */ shown = null;

@@ -8,6 +8,7 @@ import {ICONS} from '../../core/dom.js';
 import {isStill} from '../../figure/beats.js';
 import {renderParts} from '../../figure/stage/words.js';
 import {Trail} from '../../figure/story/trail.js';
+import {inHeader, markOverflow} from '../../pages/frame.js';
 import {keepingFocus} from './focus.js';
 import {Needed} from './needed.js';
 import {linkAfter} from './path.js';
@@ -108,6 +109,7 @@ export class Card {
       },
       () => this.wayOn,
     );
+    this.drawSteps();
     this.root.dataset.phase = this.navigation.phase;
     const isOnWay = document.activeElement?.id === 'next';
     if (isNewQuestion) this.wasLedToChoices = isOnWay;
@@ -116,6 +118,13 @@ export class Card {
     this.offered = offered;
     this.barWatched ??= this.watchBar();
     this.voice.update(this.sentences());
+  }
+
+  /** The list that the lesson's title opens. A phone has no row of dots, only a line that shows how far one is. */
+  drawSteps() {
+    const {route, lesson, place} = this.navigation;
+    render(route.map((i, n) => this.dot(lesson.steps[i], i, 'l-place', n + 1)), inHeader('#steps'));
+    document.getElementById('topbar')?.style.setProperty('--progress', `${(100 * (place + 1)) / route.length}%`);
   }
 
   /** From the way on, the focus goes to a new question's choices or a new challenge's start. Else a page that scrolls, as at
@@ -143,6 +152,7 @@ export class Card {
     const {root} = this;
     root.classList.remove('tight');
     root.classList.toggle('tight', root.scrollHeight > root.clientHeight + 1);
+    markOverflow(root);
   }
 
   get position() {
@@ -340,7 +350,7 @@ export class Card {
     const main = phase === 'ready' ? 'lesson.play' : moving ? 'lesson.skip' : on;
     const over = (phase === 'done' && navigation.isLast) || this.isGuess;
     // The way on comes first, so that it is one Tab away from the words and the choices.
-    return html`<nav class="l-bar" aria-label=${t('lesson.steps')}>
+    return html`<nav class="l-bar frame-controls" aria-label=${t('lesson.steps')}>
       ${over ? this.nextLink() : html`<button type="button" class="button l-button ${guesses && phase === 'done' ? '' : 'primary'} l-next" id="next" aria-disabled=${phase === 'ask'} @click=${() => this.next()}>${t(main)} <span aria-hidden="true">→</span></button>`}
       <div class="l-ways">
         ${this.trail.draw(navigation.player, navigation.settings.speed, it => it === 'pace' || !isAtStart)}
@@ -379,8 +389,8 @@ export class Card {
     return html`<a class="button l-button l-next ${open ? '' : 'primary'}" id="next" href=${href}>${t(key)} <span aria-hidden="true">→</span></a>`;
   }
 
-  /** @param {import('../../types.js').Step} step @param {number} i */
-  dot(step, i) {
+  /** @param {import('../../types.js').Step} step @param {number} i @param {number} [number] to show */
+  dot(step, i, className = 'l-dot', number) {
     const {navigation, t} = this;
     const more = [step.predict ? t('lesson.step.question') : '', step.challenge ? t('lesson.step.challenge') : '']
       .filter(Boolean)
@@ -389,7 +399,7 @@ export class Card {
     const name = [t('lesson.step', {at: route.indexOf(i) + 1, of: route.length}), more].filter(Boolean).join(', ');
     const kind = step.challenge ? 'challenge' : step.predict ? 'question' : '';
     const past = i < navigation.at || i <= progress.of('lesson', navigation.lesson.name).far;
-    return html`<li><button type="button" class="l-dot ${kind} ${past ? 'past' : ''}" aria-label=${name} title=${name} aria-current=${i === navigation.at ? 'step' : nothing} @click=${() => navigation.go(i, 'start')}></button></li>`;
+    return html`<li><button type="button" class="${className} ${kind} ${past ? 'past' : ''}" aria-label=${name} title=${name} aria-current=${i === navigation.at ? 'step' : nothing} @click=${() => navigation.go(i, 'start')}>${number}</button></li>`;
   }
 }
 

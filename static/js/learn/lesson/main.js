@@ -113,7 +113,7 @@ class LessonPage {
     world.selection.subscribe(() => world.playhead.changed({selection: true}));
     byId('world').classList.toggle('names-services', lesson.services.length > 1 && !lesson.steps[0].plain);
     byId('world').classList.toggle('has-panels', lesson.steps.some(sharesStage));
-    for (const view of [world.stages, mountSwap(byId('title'), world.stages), world.spotlight])
+    for (const view of [world.stages, mountSwap(world.stages), world.spotlight])
       world.playhead.addView(view);
     await this.toHash();
     navigation.showBeat(takeLinkedBeat(navigation.beats.length));
@@ -297,7 +297,7 @@ async function start() {
   i18n.completeLater();
   showTermsSoon(page);
   addEventListener('keydown', e => onKey(page, e));
-  leaveFocusOnClick(/** @type {Element} */ (document.querySelector('.l-top')));
+  leaveFocusOnClick(byId('topbar'));
   addEventListener('resize', () => page.card?.fit());
   addEventListener('hashchange', () => page.toHash());
   addEventListener('pagehide', () => page.leave());

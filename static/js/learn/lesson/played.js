@@ -322,8 +322,7 @@ export class Played extends Aside {
     const anew = html`<button type="button" class="quiet la-anew" @click=${() => this.again(this.step.end)}>${t('lesson.challenge.anew')}</button>`;
     return html`<h2 class="hidden">${t('lesson.challenge')}</h2>
       <div class="la-tools">${round ? html`<span class="la-round">${t('lesson.round', round)}</span>` : this.backLink()}
-        ${this.isWon ? nothing : [this.help(rules), round ? skip : this.verdict.given ? anew : nothing]}
-        <button type="button" class="quiet" lang=${ctx.i18n.lang() === 'zh' ? 'en' : 'zh-CN'} @click=${() => ctx.actions.run('page.language')}>${ctx.i18n.lang() === 'zh' ? 'EN' : '中文'}</button></div>
+        ${this.isWon ? nothing : [this.help(rules), round ? skip : this.verdict.given ? anew : nothing]}</div>
       <p class="la-task" data-announce>${this.words(rules.task)}</p>
       ${hints.length ? html`<p class="la-hints">${this.words(hints[hints.length - 1])}</p>` : nothing}`;
   }

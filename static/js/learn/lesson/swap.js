@@ -1,16 +1,16 @@
 /** On a phone, the button that swaps ring and board stands beside the lesson's title, where it covers nothing. */
 
 import {h, hide, icon, set} from '../../core/dom.js';
+import {inHeader} from '../../pages/frame.js';
 
-/** @param {HTMLElement} title @param {import('../../figure/stages.js').Stages} stages @returns {import('../../types.js').Mounted} */
-export function mountSwap(title, stages) {
+/** @param {import('../../figure/stages.js').Stages} stages @returns {import('../../types.js').Mounted} */
+export function mountSwap(stages) {
   const swappable = () => stages.parts.map(({stage}) => stage).filter(({swap}) => !swap.hidden);
   const onclick = () => {
     for (const stage of swappable()) stage.showOther();
   };
   const button = h('button', {class: 'stage-swap', type: 'button', hidden: '', onclick}, [icon('pair')]);
-  title.parentElement?.querySelector('.stage-swap')?.remove(); // that of the lesson's last version
-  title.parentElement?.append(button);
+  inHeader('.top-right').replaceChildren(button);
   return {
     draw() {
       const [first] = swappable();

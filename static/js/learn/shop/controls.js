@@ -38,19 +38,30 @@ const toggle = ({send}, name, label, input, isOn) =>
 const leadsOn = ({state: {turn}, isAlone}) =>
   isAlone || !turn.round.number ? turn.round.next?.lesson === turn.round.lesson : true;
 
-/** The round's number, and what can be pressed at any time. @param {Panel} panel */
+/** @param {State} state */
+const isBegun = ({place, request}) => place.moves.length > 0 || request?.purpose === 'move';
+
+/** The round's number. @param {Panel} panel */
+export function roundName({state: {turn}, i18n: {t}, isFront, isAlone}) {
+  if (isFront) return nothing;
+  return html`<h1>${turn.round.number && !isAlone ? t('shop.round', turn.round) : t('shop.challenge')}</h1>`;
+}
+
+/** What the header always shows. @param {Panel} panel */
 export function head(panel) {
   if (panel.isFront) return nothing;
   const {t} = panel.i18n;
-  const {turn, place, request, hints} = panel.state;
-  const isBegun = place.moves.length > 0 || request?.purpose === 'move';
-  const hint = hints < turn.round.hints.length ? 'shop.hint' : 'shop.solution';
-  const title = turn.round.number && !panel.isAlone ? t('shop.round', turn.round) : t('shop.challenge');
-  return html`<h1>${title}</h1>
-    ${panel.classAddress ? html`<a class="quiet" href=${panel.classAddress}>${t('shop.class')}</a>` : nothing}
-    ${button(panel, 'undo', t('shop.undo'), {type: 'undo'}, 'quiet', !isBegun)}
-    ${button(panel, 'restart', t('shop.again'), {type: 'again'}, 'quiet', !isBegun)}
-    ${button(panel, 'hint', t(hint), {type: 'hint'}, 'quiet')}
+  const {turn, hints} = panel.state;
+  return html`${panel.classAddress ? html`<a class="quiet sp-class" href=${panel.classAddress}>${t('shop.class')}</a>` : nothing}
+    ${button(panel, 'hint', t(hints < turn.round.hints.length ? 'shop.hint' : 'shop.solution'), {type: 'hint'}, 'quiet')}
+    ${button(panel, 'undo', t('shop.undo'), {type: 'undo'}, 'quiet', !isBegun(panel.state))}`;
+}
+
+/** What a phone has in its menu. @param {Panel} panel */
+export function more(panel) {
+  if (panel.isFront) return nothing;
+  const {t} = panel.i18n;
+  return html`${button(panel, 'restart', t('shop.again'), {type: 'again'}, 'quiet', !isBegun(panel.state))}
     ${leadsOn(panel) ? button(panel, 'skip', t('shop.skip'), {type: 'next'}, 'quiet') : nothing}
     <button type="button" class="quiet" data-do="report" aria-haspopup="dialog" aria-label=${t('shop.report')} title=${t('shop.report')} @click=${panel.report}>
       <svg class="icon" viewBox="0 0 20 20" aria-hidden="true"><path class="line" d="M5 17V3.5h10.5L13 7.2l2.5 3.8H5"></path></svg></button>`;

@@ -1,4 +1,4 @@
-/** Where things stand in the shop. Both layouts have the same units, so each figure is drawn in one size. */
+/** Where things stand in the shop. All layouts have the same units, so each figure is drawn in one size. */
 
 /** @typedef {import('./types.js').Scene} Scene */
 /** @typedef {{x: number, y: number}} Point */
@@ -9,6 +9,9 @@ export const SERVER_RADIUS = 36;
 const CUT_OVERHANG = 30,
   CUT_MARGIN = 50;
 
+/** A tighter layout must gain this much in size. */
+const CLEARLY_LARGER = 1.08;
+
 /** @param {number} x @param {number} y @returns {Point} */
 const point = (x, y) => ({x, y});
 
@@ -17,7 +20,7 @@ const point = (x, y) => ({x, y});
  * `three` and `five` are half the width of such a ring, and its lowest servers' `y`. What exists on both sides is given
  * for the right one.
  */
-const WIDE = {
+export const WIDE = {
   isNarrow: false,
   width: 1200,
   height: 500,
@@ -38,7 +41,7 @@ const WIDE = {
 };
 /** @typedef {typeof WIDE} Frame */
 /** @type {Frame} */
-const NARROW = {
+export const NARROW = {
   isNarrow: true,
   width: 520,
   height: 600,
@@ -57,13 +60,23 @@ const NARROW = {
   queue: {x: 96, step: 63},
   stamp: {x: 0, y: 20, width: 320, height: 36, degrees: -1},
 };
+/** For a phone held sideways: the narrow shop, with its street in one row. @type {Frame} */
+export const LOW = {
+  ...NARROW,
+  width: 732,
+  height: 526,
+  ground: 520,
+  person: {x: 331, scale: 1},
+  bubble: point(218, 464),
+  goods: 70,
+  queue: {x: 272, step: 63},
+};
 
-/** @param {boolean} isNarrow */
-export const frameOf = isNarrow => (isNarrow ? NARROW : WIDE);
-
-/** Whether the narrow layout is drawn larger in a frame of this size, in px. @param {number} width @param {number} height */
-export const suitsNarrow = (width, height) =>
-  Math.min(width / NARROW.width, height / NARROW.height) > width / WIDE.width;
+/** The layout that is drawn largest in a box of this size, in px. @param {number} width @param {number} height */
+export function frameFor(width, height) {
+  const scaleOf = (/** @type {Frame} */ it) => Math.min(width / it.width, height / it.height);
+  return [WIDE, NARROW, LOW].reduce((best, it) => (scaleOf(it) > CLEARLY_LARGER * scaleOf(best) ? it : best));
+}
 
 /** @param {Point} a @param {Point} b */
 export const distance = (a, b) => Math.hypot(a.x - b.x, a.y - b.y);
@@ -163,9 +176,8 @@ function cutLines(places, isInside, centre) {
   );
 }
 
-/** @param {Scene} scene @param {boolean} isNarrow @param {Map<string, Point>} [lettersBefore] where they lay */
-export function layOut(scene, isNarrow, lettersBefore) {
-  const frame = frameOf(isNarrow);
+/** @param {Scene} scene @param {Frame} frame @param {Map<string, Point>} [lettersBefore] where they lay */
+export function layOut(scene, frame, lettersBefore) {
   const places = ring(scene, frame);
   const servers = new Map(scene.servers.map(({id}, i) => [id, places[i]]));
   const centre = {x: 0, y: places.reduce((sum, {y}) => sum + y, 0) / places.length};

@@ -10,12 +10,13 @@ import {readingTime} from '../../core/reading.js';
 import {Story} from '../../core/story.js';
 import {Player} from '../../figure/story/player.js';
 import {Trail} from '../../figure/story/trail.js';
+import {inHeader} from '../../pages/frame.js';
 import {ignoreSecondPress} from '../lesson/double-press.js';
 import {keepingFocus} from '../lesson/focus.js';
 import {takeLinkedBeat} from '../lesson/linked-beat.js';
 import {assigned} from '../progress/assigned.js';
 import {isSameRound, openingOf, pageAddress, turnAddress} from './address.js';
-import {breakable, head, isChoosing, ruleCard, tools, waysOn} from './controls.js';
+import {breakable, head, isChoosing, more, roundName, ruleCard, tools, waysOn} from './controls.js';
 import {begin, decide, hasCard, isLoop} from './game.js';
 import {writeAddress} from './history.js';
 import {pressableIn, targetsOf} from './moves.js';
@@ -264,7 +265,6 @@ export class ShopPage {
     root.classList.toggle('is-front', isFront);
     this.isAchieved ||= this.isPlayed && isAtRest && (ending?.kind ?? 'missed') !== 'missed';
     root.classList.toggle('is-achieved', this.isAchieved);
-    root.classList.toggle('has-rule', Boolean(round.rule));
     root.classList.toggle('is-choosing', isChoosing(state));
     set(root, {
       'data-state': state.request ? 'asking' : isAtRest ? (ending?.kind ?? 'open') : 'telling',
@@ -322,13 +322,25 @@ export class ShopPage {
       report: () => this.report(),
     };
     const drawAll = () => {
-      for (const [name, part] of Object.entries({round: head, rule: ruleCard, tools, ways: waysOn}))
+      for (const [name, part] of Object.entries({rule: ruleCard, tools, ways: waysOn}))
         render(part(panel), this.part(name));
     };
+    this.drawHeader(panel);
     keepingFocus(this.root, drawAll, () => this.successor());
     if (isAtRest && !this.wasAtRest && document.activeElement === this.part('buttons'))
       this.successor().focus({preventScroll: true});
     this.wasAtRest = isAtRest;
+  }
+
+  /** @param {import('./controls.js').Panel} panel */
+  drawHeader(panel) {
+    const {round} = this.state.turn;
+    render(roundName(panel), inHeader('.top-name'));
+    render(head(panel), inHeader('.top-right'));
+    render(more(panel), inHeader('.sp-more'));
+    inHeader('.places').hidden = this.isAlone || !round.number;
+    inHeader('#places [aria-current]')?.removeAttribute('aria-current');
+    inHeader(`[data-lesson-name="${round.lesson}"]`)?.setAttribute('aria-current', 'true');
   }
 
   /** What gets the focus when its button has gone. */

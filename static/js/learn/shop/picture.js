@@ -3,7 +3,7 @@
 import {area, at, edge, group, line, plate, shape, toElement} from '../../figure/sketch.js';
 import {describe} from './describe.js';
 import {goodsSprites} from './goods.js';
-import {layOut} from './layout.js';
+import {layOut, WIDE} from './layout.js';
 import {belongings, personSprite, ways} from './people.js';
 import {cutSprites, letterSprite, serverSprites, wires} from './servers.js';
 import {label} from './things.js';
@@ -87,13 +87,13 @@ function withQueue(scene) {
   };
 }
 
-/** @typedef {{stamp?: Stamp|null, isNarrow?: boolean, isLoop?: boolean, letters?: import('./layout.js').Layout['letters']}} Options
+/** @typedef {{stamp?: Stamp|null, frame?: Frame, isLoop?: boolean, letters?: import('./layout.js').Layout['letters']}} Options
  * `letters` are the places that they had in the picture before */
 
 /** @param {Scene} given @param {I18n} i18n @param {Options} [options] */
-export function compose(given, i18n, {stamp = null, isNarrow = false, isLoop = false, letters} = {}) {
+export function compose(given, i18n, {stamp = null, frame = WIDE, isLoop = false, letters} = {}) {
   const scene = isLoop ? withQueue(given) : given;
-  const layout = layOut(scene, isNarrow, letters);
+  const layout = layOut(scene, frame, letters);
   /** @type {Setting['t']} */
   const t = (key, params) => i18n.t(`shop.picture.${key}`, params);
   const setting = {scene, layout, isLoop, isOver: Boolean(stamp), lang: i18n.lang(), t};

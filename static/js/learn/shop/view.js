@@ -6,7 +6,7 @@ import {head} from '../../figure/faces.js';
 import {at, disc, edge, group, line, shape, toElement} from '../../figure/sketch.js';
 import {describe} from './describe.js';
 import {listen, meaningOf} from './gestures.js';
-import {flightAt, headOf, pathOf, suitsNarrow} from './layout.js';
+import {flightAt, frameFor, headOf, pathOf, WIDE} from './layout.js';
 import {canvasOf, compose} from './picture.js';
 import {Sprites} from './sprites.js';
 import {colourOf, CROSS, envelope, SCISSORS} from './things.js';
@@ -68,9 +68,9 @@ export class ShopView {
     /** @type {Stroke|null} */ this.stroke = null;
     /** What the sprites were made from, and the flights. @type {unknown[]} */ this.inputs = [];
     /** @type {Shown['wave']} */ this.wave = null;
-    this.isNarrow = false;
+    this.frame = WIDE;
     const measure = () => {
-      this.isNarrow = suitsNarrow(root.clientWidth, root.clientHeight || Infinity);
+      this.frame = frameFor(root.clientWidth, root.clientHeight || Infinity);
       if (this.shown) this.draw(this.shown);
     };
     measure();
@@ -87,7 +87,7 @@ export class ShopView {
     const {scene, stamp, isLoop, canCut} = shown;
     const hints = Boolean(canCut && !scene.sides.length && !stamp);
     const inputs = [
-      this.isNarrow,
+      this.frame,
       scene.goods,
       scene.servers.length,
       scene,
@@ -102,7 +102,7 @@ export class ShopView {
       // Nothing stays or travels from one layout or round to another.
       const continues = changed > 2;
       const letters = continues ? this.layout?.letters : undefined;
-      const {layout, sprites} = compose(scene, this.i18n, {stamp, isLoop, isNarrow: this.isNarrow, letters});
+      const {layout, sprites} = compose(scene, this.i18n, {stamp, isLoop, frame: this.frame, letters});
       this.layout = layout;
       set(this.canvas, {...canvasOf(layout.frame), 'aria-label': describe(scene, this.i18n, isLoop)});
       this.sprites.draw(hints ? [...sprites, cutHint(layout)] : sprites, continues && !this.wantsNoMotion());

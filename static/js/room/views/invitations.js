@@ -1,6 +1,7 @@
 /** The invitations: the buttons under the picture that fit what is on it and what is going on. */
 
 import {invitationId, offered, toAction} from '../actions/invitations.js';
+import {compactWindow} from '../../core/compact.js';
 import {h, hide, icon, set, text} from '../../core/dom.js';
 import {isRepair, kindOf, labelOf} from '../actions/places.js';
 
@@ -36,7 +37,7 @@ class Invitations {
       this.fill(
         buttons[i] ?? this.addButton(),
         one,
-        i18n.t(labelOf(one.name, ctx.lenses.onStage(lens).invitations), params(one)),
+        i18n.t(this.labelKey(one), params(one)),
       );
     for (const one of lens.invitations.small ?? []) actions.add(toAction(lens, one, () => {})); // its picture has their buttons
     while (buttons.length > list.length && !this.isHeld(buttons[buttons.length - 1])) buttons.pop()?.el.remove();
@@ -51,6 +52,13 @@ class Invitations {
       set(el, {'aria-disabled': may !== true, title: may === true ? '' : i18n.t(may)});
       el.classList.toggle('suggested', id === `invitation.${lens.service}.${suggested}`);
     }
+  }
+
+  /** On a phone the buttons share one row, so long labels have a short form. @param {Invitation} invitation */
+  labelKey({name}) {
+    const {lenses, lens, i18n} = this.ctx;
+    const key = labelOf(name, lenses.onStage(lens).invitations);
+    return compactWindow().matches && i18n.has(`${key}.short`) ? `${key}.short` : key;
   }
 
   async fetchRace() {

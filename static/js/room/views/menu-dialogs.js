@@ -1,5 +1,6 @@
 /** The menus of what is on the stage, and the forms that open over it: fetched when somebody comes near. */
 
+import {inHeader} from '../../pages/frame.js';
 import {nodeActions} from '../actions/node.js';
 import {BranchesDialog} from './branches.js';
 import {Menu} from './menu.js';
@@ -44,10 +45,7 @@ export function makeDialogs(stageRoot, ctx, stage) {
     partition: () => partition.open(),
     branches: () => branches.open(),
     pairs: () => pairs.open(),
-    async room() {
-      await ctx.i18n.more('pages').catch(() => {}); // the names of other pages
-      menu.open(null, roomMenu(ctx));
-    },
+    room: () => inHeader('.menu-own').replaceChildren(...roomMenu(ctx)),
     close,
   };
 }

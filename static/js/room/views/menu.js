@@ -3,15 +3,14 @@
  * *More* has the rest. An action that would change nothing is greyed and says why. Arrow keys move, Escape closes.
  */
 
-import {button, h, set} from '../../core/dom.js';
+import {button, h} from '../../core/dom.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
 
 /** Where the thing is that was clicked, and how far from it the menu keeps. @typedef {{x: number, y: number, away?: number}} Spot */
-/** @typedef {{id: string, target: any, label?: string, params?: any, row?: string, divided?: boolean, checked?: boolean}} Entry entries of one `row` share a
- * line; a `divided` one begins a group; a setting is `checked` or not */
-/** @typedef {{title: string, note?: string, entries: Entry[], more?: Entry[], body?: Node[], asks?: boolean, name?: string, links?: [string, string][]}} Content
- * `more` comes when it is asked for; `asks`: the body is a form for a request; `name` is for a menu without a title; `links` are words and addresses */
+/** @typedef {{id: string, target: any, label?: string, params?: any, row?: string}} Entry entries of one `row` share a line */
+/** @typedef {{title: string, note?: string, entries: Entry[], more?: Entry[], body?: Node[], asks?: boolean}} Content
+ * `more` comes when it is asked for; `asks`: the body is a form for a request */
 
 /** Whoever only watches may do all of it in a branch of their own. @type {Entry} */
 const FORK = {id: 'branch.fork', target: undefined};
@@ -35,8 +34,8 @@ export class Menu {
     );
   }
 
-  /** @param {Spot|null} spot none for the room's menu, which hangs from the top bar @param {Content} content */
-  open(spot, {title, note, entries, more = [], body = [], name = title, links = []}) {
+  /** @param {Spot} spot @param {Content} content */
+  open(spot, {title, note, entries, more = [], body = []}) {
     this.close();
     const watching = entries.some(({id, target}) => this.ctx.actions.enabled(id, target) === 'actions.why.viewer');
     this.items = [...(watching ? [FORK] : []), ...entries].map(entry => this.item(entry));
@@ -45,11 +44,9 @@ export class Menu {
       {role: 'menu', 'aria-label': this.ctx.i18n.t('stage.menu.actions'), class: 'menu-list'},
       this.lines(this.items),
     );
-    if (spot && more.length) list.append(this.moreButton(more, spot));
-    const anchors = links.map(([words, href]) => h('a', {href, role: 'menuitem', tabindex: -1}, [words]));
-    if (anchors.length) list.append(h('div', {class: 'menu-links', role: 'group'}, anchors));
+    if (more.length) list.append(this.moreButton(more, spot));
     const el = (this.el = /** @type {HTMLElement} */ (
-      h('div', {class: 'menu', role: 'group', tabindex: -1, 'aria-label': [name, note].filter(Boolean).join('. ')}, [
+      h('div', {class: 'menu', role: 'group', tabindex: -1, 'aria-label': [title, note].filter(Boolean).join('. ')}, [
         ...(title ? [h('p', {class: 'menu-title'}, [title])] : []),
         ...(note ? [h('p', {class: 'menu-note'}, [note])] : []),
         ...body,
@@ -60,8 +57,7 @@ export class Menu {
     this.before = document.activeElement;
     this.root.append(el);
     this.draw();
-    if (spot) this.place(spot);
-    else el.classList.add('room-menu');
+    this.place(spot);
     const first = el.querySelector('input, select, [role=menuitem]:not([aria-disabled=true])');
     focusItem(first ?? el.querySelector('[role=menuitem]'));
   }
@@ -109,8 +105,6 @@ export class Menu {
       {type: 'button', role: 'menuitem', tabindex: -1, 'data-action': entry.id, onclick: () => this.choose(entry)},
       [h('span', {}, [label]), ...(action.shortcut ? [h('kbd', {'aria-hidden': 'true'}, [action.shortcut])] : []), why],
     );
-    el.classList.toggle('divided', Boolean(entry.divided));
-    if (entry.checked !== undefined) set(el, {role: 'menuitemcheckbox', 'aria-checked': entry.checked});
     return {entry, el, why};
   }
 

@@ -1,67 +1,61 @@
-/** The room's one menu: how the story is told, what else can be done with the room, how the page looks, and other pages. */
+/** A room's entries in the site's menu: how the story is told, what else can be done with the room, and how the page looks. */
 
-import {BASE, HAS_SEARCH} from '../../core/base.js';
+import {HAS_SEARCH} from '../../core/base.js';
+import {button, h, set} from '../../core/dom.js';
 import {network} from '../actions/common.js';
 import {summaryAddress} from './summary.js';
 
-/** @typedef {import('../../types.js').Ctx} Ctx */
-/** @typedef {import('./menu.js').Entry} Entry */
+/** @import {Action, Ctx} from '../../types.js' */
 
 /** @type {Record<string, string>} */
 const LABELS = {'story.events': 'story.level.events'};
-/** With the keys of the names that they have in the site's own bar and lists. */
-const PAGES = {
-  lessons: 'part.learn',
-  practice: 'part.practice',
-  znodes: 'nav.znodes',
-  quorum: 'nav.quorum',
-  gallery: 'nav.gallery',
-};
 
-/** @param {Ctx} ctx @returns {import('./menu.js').Content} */
+/** @param {Ctx} ctx @returns {HTMLElement[]} */
 export function roomMenu(ctx) {
-  const {actions, playhead, showing, store, story} = ctx;
+  const ofPage = [...(HAS_SEARCH ? ['search'] : []), 'language', 'theme', 'help', 'report'];
+  const ofRoom = ctx.layers.hasQuiet ? [storyEntries(ctx), roomEntries(ctx)] : [entry(ctx, 'page.export')];
+  return [ofPage.flatMap(name => entry(ctx, `page.${name}`)), ...ofRoom]
+    .filter(entries => entries.length)
+    .map(entries => h('div', {class: 'menu-group'}, entries));
+}
+
+/** None for an action that is not possible now. @param {Ctx} ctx @param {string} id @param {string} [label] @returns {HTMLElement[]} */
+function entry({actions, i18n}, id, label) {
+  if (actions.enabled(id) !== true) return [];
+  const action = /** @type {Action} */ (actions.get(id));
+  const key = action.shortcut ? [h('kbd', {'aria-hidden': 'true'}, [action.shortcut])] : [];
+  return [button('quiet', () => actions.run(id), [h('span', {}, [i18n.t(label ?? action.label)]), ...key])];
+}
+
+/** @param {Ctx} ctx */
+function storyEntries(ctx) {
+  const {playhead, story} = ctx;
   const settings = {
     'story.pace': playhead.wantsPace,
     'story.ask': story?.asksFirst,
     'story.background': story?.background,
     'story.events': story?.events,
   };
-  /** @param {string} id @param {string} [label] @returns {Entry[]} */
-  const offer = (id, label) => (actions.enabled(id) === true ? [{id, label, target: undefined}] : []);
-  const groups = [
-    [
-      ...offer('time.toggle', playhead.playing ? 'actions.time.pause' : undefined),
-      ...Object.entries(settings).flatMap(([id, checked]) => offer(id, LABELS[id]).map(entry => ({...entry, checked}))),
-    ],
-    [
-      ...offer('network.heal'),
-      ...(network(ctx).manual ? offer('network.manual', 'actions.manual.on') : []),
-      ...(store.isPrivate ? offer('branch.fork', 'actions.fork.on') : []),
-      ...(showing.pair && !showing.isByTurns ? [] : offer('page.compare')),
-      ...(showing.pair ? offer('page.pair', 'actions.pair.off') : []),
-      ...offer('page.export'),
-      ...offer('page.class'),
-    ],
-    [
-      ...(HAS_SEARCH ? offer('page.search') : []),
-      ...['language', 'theme', 'help', 'report'].flatMap(name => offer(`page.${name}`)),
-    ],
+  return [
+    ...entry(ctx, 'time.toggle', playhead.playing ? 'actions.time.pause' : undefined),
+    ...Object.entries(settings).flatMap(([id, isOn]) =>
+      entry(ctx, id, LABELS[id]).map(el => set(el, {'aria-pressed': Boolean(isOn)})),
+    ),
   ];
-  const entries = groups.flatMap((group, g) => group.map((entry, i) => ({...entry, divided: g > 0 && i === 0})));
-  return {title: '', name: ctx.i18n.t('actions.menu'), entries, links: links(ctx)};
 }
 
-/** The front page, and those of the others that this server has. @param {Ctx} ctx @returns {[string, string][]} */
-function links(ctx) {
-  const {t} = ctx.i18n;
-  const {pages = ''} = document.body.dataset;
-  const served = new URLSearchParams(pages.replaceAll('&', '%26').replaceAll(' ', '&'));
-  /** @type {[string, string][]} */
-  const others = Object.entries(PAGES).flatMap(([name, key]) =>
-    served.has(name) ? [[t(`pages.${key}`), BASE + served.get(name)]] : [],
-  );
-  const summary = summaryAddress(ctx);
-  if (summary) others.push([t('pages.nav.topics'), summary]);
-  return [[t('actions.home'), `${BASE}/`], ...others];
+/** @param {Ctx} ctx */
+function roomEntries(ctx) {
+  const {showing, store, i18n} = ctx;
+  const href = summaryAddress(ctx);
+  return [
+    ...entry(ctx, 'network.heal'),
+    ...(network(ctx).manual ? entry(ctx, 'network.manual', 'actions.manual.on') : []),
+    ...(store.isPrivate ? entry(ctx, 'branch.fork', 'actions.fork.on') : []),
+    ...(showing.pair && !showing.isByTurns ? [] : entry(ctx, 'page.compare')),
+    ...(showing.pair ? entry(ctx, 'page.pair', 'actions.pair.off') : []),
+    ...entry(ctx, 'page.export'),
+    ...entry(ctx, 'page.class'),
+    ...(href ? [h('a', {class: 'quiet', href}, [i18n.t('stage.summary')])] : []),
+  ];
 }

@@ -1,18 +1,18 @@
 /** The top bar's living parts: what the room is, who is here, whether the line is up, and how the page looks. */
 
 import {HAS_SEARCH, entitle} from '../../core/base.js';
+import {compactWindow} from '../../core/compact.js';
 import {serviceName, shortServiceName} from '../../core/words.js';
 import {button, h, hide, icon, replace, set, text} from '../../core/dom.js';
 import {leaveFocusOnClick} from '../../core/keys.js';
 import {isHere} from '../../core/server.js';
 import {WITH_TREE} from '../../core/showing.js';
+import {foldInto, inHeader, mountFrame} from '../../pages/frame.js';
 import {summaryAddress} from './summary.js';
 
 /** @import {Changed, Ctx, I18n} from '../../types.js' */
 
 const STEPS = ['tight-1', 'tight-2', 'tight-3', 'tight-4', 'tight-5'];
-/** In narrower windows the protocols have a row of their own. */
-const PHONE_PX = 700;
 
 export class TopBar {
   /** @param {HTMLElement} root @param {Ctx} ctx */
@@ -55,7 +55,6 @@ export class TopBar {
     this.startOver = offer('quiet start-over', 'branch.startOver', [icon('undo'), h('span')]);
     this.details = offer('quiet details', 'page.details', [h('span'), h('i', {class: 'switch'})]);
     set(this.details, {role: 'switch'});
-    this.menu = ctx.layers.hasQuiet ? menuButton(root, ctx) : null;
     this.skip = h('a', {class: 'button until-focused', href: '#stage', onclick: skipToStage});
     this.skipOn = h('a', {class: 'button until-focused', href: '#invitations', onclick: skipToActions});
     this.access = button('button until-focused', () => ctx.dialogs.access(), [], {'aria-haspopup': 'dialog'});
@@ -68,9 +67,8 @@ export class TopBar {
     ]);
     left.addEventListener('focusout', () => left.scrollTo(0, 0)); // the focus brings its hidden second row into view
     root.prepend(this.skip, this.skipOn, this.access);
-    root.append(
-      left,
-      h('div', {class: 'top-right'}, [
+    inHeader('.top-where').after(left);
+    inHeader('.top-right').append(
         this.state,
         this.back,
         this.own,
@@ -85,9 +83,14 @@ export class TopBar {
         this.help,
         this.panel,
         this.startOver,
-        this.details,
-      ]),
     );
+    inHeader('.top-tools').append(this.details);
+    this.name = inHeader('.top-name');
+    const menu = /** @type {HTMLDetailsElement} */ (inHeader('.site-menu'));
+    menu.addEventListener('toggle', () => (menu.open ? ctx.dialogs.room() : inHeader('.menu-own').replaceChildren()));
+    if (menu.open) queueMicrotask(() => ctx.dialogs.room()); // it opens without a script
+    mountFrame(ctx.signal);
+    foldInto(inHeader('#places'), left, ctx.signal);
     leaveFocusOnClick(root);
     ctx.connection.subscribe(() => this.draw());
   }
@@ -145,6 +148,7 @@ export class TopBar {
     this.label(this.panel, t('actions.panel'));
     set(this.panel, {'aria-expanded': this.ctx.layers.has('panel')});
     this.drawSwitches(t);
+    for (const el of this.root.querySelectorAll('[data-en]')) text(el, el.getAttribute(`data-${i18n.lang()}`) ?? '');
     this.fit();
   }
 
@@ -157,7 +161,6 @@ export class TopBar {
     this.label(this.startOver, t('actions.start-over'));
     text(this.details.firstChild, t('actions.details'));
     set(this.details, {'aria-checked': hasDetails});
-    if (this.menu) this.label(this.menu, `${this.menu.textContent}: ${t('actions.menu')}`);
   }
 
   /** Gives up words and buttons step by step (`tight-1` to `tight-5` in the styles), until no protocol's name is cut off. */
@@ -175,7 +178,7 @@ export class TopBar {
     const isCut = () =>
       lenses.scrollWidth > lenses.clientWidth + 1 || (isInBar() && pair.offsetTop > lenses.offsetTop + 20);
     root.classList.remove(...STEPS);
-    for (const step of STEPS) if (innerWidth >= PHONE_PX && isCut()) root.classList.add(step);
+    for (const step of STEPS) if (!compactWindow().matches && isCut()) root.classList.add(step);
   }
 
   /** What a scenario shows, and where it was reported. @param {any} config @param {string} title */
@@ -262,6 +265,7 @@ export class TopBar {
         ? tabs.map(tab)
         : [h('span', {class: 'quiet lens-tab on'}, [serviceName(ctx, lens.service)])]),
     );
+    text(this.name, (this.lenses.querySelector('[aria-current]') ?? this.lenses.firstChild).textContent);
     this.lenses.children[focused]?.focus();
     this.lenses.querySelector('.on')?.scrollIntoView({block: 'nearest', inline: 'nearest'});
   }
@@ -285,20 +289,6 @@ export class TopBar {
   label(el, words) {
     set(el, {'aria-label': words, title: words});
   }
-}
-
-/** The site's name becomes the button of the room's menu, which has the link to the front page.
- * @param {HTMLElement} root @param {Ctx} ctx */
-function menuButton(root, ctx) {
-  const brand = /** @type {HTMLElement} */ (root.querySelector('.brand'));
-  let wasOpen = false;
-  const open = (/** @type {MouseEvent} */ e) => (wasOpen && e.detail) || ctx.dialogs.room();
-  const el = button('brand menu-button', open, [icon('menu'), ...brand.querySelectorAll('.brand-name')], {
-    'aria-haspopup': 'menu',
-    onpointerdown: () => (wasOpen = Boolean(document.querySelector('.room-menu'))), // this press closes it
-  });
-  brand.replaceWith(el);
-  return el;
 }
 
 /** The address keeps its fragment. @param {Event} e */

@@ -6,6 +6,7 @@ import {BASE} from '../../core/base.js';
 import {pageScrolls} from '../../core/keys.js';
 import {bringStoryIntoView} from '../../figure/story/in-view.js';
 import {Moment} from '../../lenses/boards/moment.js';
+import {closeDrops, markOverflow} from '../../pages/frame.js';
 import {focusOn, isWriting} from '../focus.js';
 import {checkRequiredOnSubmit} from '../required.js';
 import {ChallengeCard} from './challengecard.js';
@@ -64,6 +65,7 @@ function toCourse(t) {
  * @param {import('../../types.js').Ctx} ctx */
 function uncover({dialogs, layers}) {
   dialogs.close();
+  closeDrops();
   if (layers.has('panel')) layers.toggle('panel', false);
   for (const dialog of document.querySelectorAll('dialog')) if (!isWriting(dialog)) dialog.close();
 }
@@ -132,6 +134,7 @@ export class StudentView {
     if (predictionPhase !== 'story')
       document.body.classList.toggle('asked-of-board', Boolean(predictionPhase) && !showsEqualLogs(ctx));
     if (predictionPhase === 'question') root.style.setProperty('--asked-height', `${root.offsetHeight}px`);
+    markOverflow(root);
   }
 
   /** A new vote takes the focus, so that Tab leads to its answers, unless the student is in the middle of something. */
@@ -350,7 +353,7 @@ export class StudentView {
               ? t('class.follow.yes')
               : '';
     const follows = !(model.drives || out || model.isLeadAway || e.driver);
-    return html`<div class="k-bar-bottom"><h2 class="hidden k-own-controls">${t('class.own-controls')}</h2>
+    return html`<div class="k-bar-bottom frame-controls"><h2 class="hidden k-own-controls">${t('class.own-controls')}</h2>
       ${this.naming ? html`${this.rename()}${this.part('seat')}` : nothing}${this.writing ? writingForm(this.desk, () => this.toggle('writing')) : nothing}
       <p class="k-me"><button type="button" class="k-name" aria-expanded=${String(this.naming)} title=${document.body.dataset.coursePage ? nothing : t('class.rename')} @click=${() => this.toggle('naming')}>${you?.name}</button> ${follows && e.detour ? html`<span class="k-aside">${detourInWords(this.desk)}<b class="k-aside-mark" aria-hidden="true">${t('class.aside')}</b></span>` : nothing}<span class="k-state ${out ? 'out' : follows ? 'hidden' : ''}" data-announce="story">${state}</span>${e.ended ? nothing : toCourse(t)}
         ${model.percent === USUAL_PERCENT ? nothing : html`<span class="k-state" data-announce>· ${t(`class.time.${model.percent}`)}</span>`}${this.leaveLink()}</p>

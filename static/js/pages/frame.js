@@ -1,0 +1,66 @@
+/** The frame of the games, lessons, rooms and classes (templates/_frame.html, css/frame.css). */
+
+import {compactWindow} from '../core/compact.js';
+
+const ENTRIES = 'summary, a[href], button:enabled, select';
+
+/** @param {string} selector */
+export const inHeader = selector => /** @type {HTMLElement} */ (document.querySelector(`header ${selector}`));
+
+/** Makes the header's two lists work: the menu, and the places. @param {AbortSignal} [signal] ends it */
+export function mountFrame(signal) {
+  for (const drop of document.querySelectorAll('.drop')) mountDrop(/** @type {HTMLDetailsElement} */ (drop));
+  const onEscape = (/** @type {KeyboardEvent} */ e) => e.key === 'Escape' && closeDrops() && e.stopPropagation();
+  addEventListener('keydown', onEscape, {capture: true, signal});
+  if (inHeader('.top-tools')) foldInto(inHeader('.menu-tools'), inHeader('.top-tools'), signal);
+}
+
+export function openPlaces() {
+  inHeader('.places').setAttribute('open', '');
+  inHeader('.places > summary').focus();
+}
+
+/** @returns {boolean} whether one was open */
+export function closeDrops() {
+  const drop = document.querySelector('.drop[open]');
+  if (drop?.contains(document.activeElement)) drop.querySelector('summary')?.focus({preventScroll: true});
+  drop?.removeAttribute('open');
+  return Boolean(drop);
+}
+
+/** @param {HTMLDetailsElement} drop */
+function mountDrop(drop) {
+  // It closes before the entry acts, so that a dialog gives the focus back to its button.
+  drop.addEventListener('click', e => /** @type {Element} */ (e.target).closest('a, button') && closeDrops(), true);
+  drop.addEventListener('focusout', ({relatedTarget}) => {
+    if (relatedTarget instanceof Node && !drop.contains(relatedTarget)) drop.open = false;
+  });
+  drop.addEventListener('keydown', e => drop.open && moveByArrow(drop, e));
+}
+
+/** @param {HTMLElement} drop @param {KeyboardEvent} e */
+function moveByArrow(drop, e) {
+  const step = {ArrowDown: 1, ArrowUp: -1}[e.key];
+  if (!step || e.target instanceof HTMLSelectElement) return;
+  e.preventDefault();
+  const entries = [...drop.querySelectorAll(ENTRIES)].filter(el => el.getClientRects().length);
+  const next = entries.indexOf(/** @type {Element} */ (e.target)) + step;
+  /** @type {HTMLElement} */ (entries.at(next % entries.length)).focus();
+}
+
+/** In a compact window, `part` moves into one of the header's lists.
+ * @param {Element} list @param {Element} part @param {AbortSignal} [signal] */
+export function foldInto(list, part, signal) {
+  const home = document.createComment('');
+  part.before(home);
+  const move = () => (compactWindow().matches ? list.append(part) : home.after(part));
+  compactWindow().addEventListener('change', move, {signal});
+  if (compactWindow().matches) move();
+}
+
+/** A phone draws no scroll bar at rest, so a box with more below its edge says so. Call it after each drawing.
+ * @param {HTMLElement} box */
+export function markOverflow(box) {
+  box.toggleAttribute('data-more', box.scrollHeight - box.scrollTop - box.clientHeight > 8);
+  box.onscroll ??= () => markOverflow(box);
+}
