@@ -38,7 +38,7 @@ def touch(page: Page, name: str) -> None:
 
 def click(page: Page, name: str) -> None:
     time.sleep(DOUBLE_PRESS_S)
-    page.locator(f'#shop [data-do="{name}"]').click()
+    page.locator(f'[data-do="{name}"]').click()
 
 
 def make(page: Page, move: str) -> None:
@@ -83,8 +83,8 @@ def _drag(page: Page, start: complex, end: complex) -> None:
     page.mouse.up()
 
 
-def type_move(page: Page, move: str) -> None:
-    """Make a move with the keyboard. The focus must go to the targets by itself."""
+def buttons_for(move: str) -> list[str]:
+    """Return the buttons that make a move. A letter with only one receiver does not need the last."""
     verb, *names = move.split()
     buttons = {
         "cut": ["cut", *names, "cut off"],
@@ -93,7 +93,12 @@ def type_move(page: Page, move: str) -> None:
         "wait": [move],
         "press": [move],
     }
-    first, *later = buttons.get(verb, [TOOLS.get(verb, verb), move])
+    return buttons.get(verb, [TOOLS.get(verb, verb), move])
+
+
+def type_move(page: Page, move: str) -> None:
+    """Make a move with the keyboard. The focus must go to the targets by itself."""
+    first, *later = buttons_for(move)
     page.locator(f'.sp-tools [data-do="{first}"]').press("Enter")
     for name in later:
         if name.startswith("deliver") and not page.locator("#shop.is-choosing").count():

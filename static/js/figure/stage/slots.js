@@ -8,6 +8,8 @@ import {nameIn, textWidth} from '../../core/widths.js';
 
 /** From one slot to the next, in radii. */
 const PITCH = 2.25;
+/** How far under the slots their caption stands, where a ring is too narrow for both in one line. */
+const STACKED_EM = 1.85;
 /** Beside a node, the slots and then their caption stand under its role: how far their middles are from it, and their heights. */
 export const SLOT_ROWS_EM = [
   {middle: 1.3, high: 2},
@@ -46,11 +48,15 @@ export function slotShapes(slots, box, i18n) {
 
 /** The slots' radius, and the middles and widths of their row and its caption.
  * @param {Layout} box @param {string} node @param {number} need @param {number} wide the caption's width */
-function placesOf({w, cx, cy, ring, type, strip, nodes}, node, need, wide) {
+function placesOf({w, h, cx, cy, ring, type, strip, nodes}, node, need, wide) {
   const label = nodes[node]?.label?.hasSlots ? nodes[node].label : undefined;
-  const room = label ? label.right - label.left : w - wide - 1.5 * type;
+  const besideCaption = w - wide - 1.5 * type;
+  const isStacked = strip && besideCaption < PITCH * need * type && strip + (STACKED_EM + 0.5) * type < h;
+  const room = label ? label.right - label.left : isStacked ? w : besideCaption;
   const r = Math.min(type, room / (PITCH * need));
   const length = r * (PITCH * (need - 1) + 2);
+  if (!label && isStacked)
+    return {r, row: {x: cx, y: strip, w: length}, caption: {x: cx, y: strip + STACKED_EM * type, w: wide}};
   if (!label) {
     const [left, y] = [cx - (wide + 0.6 * type + length) / 2, strip || cy + 0.25 * ring];
     const row = {x: left + wide + 0.6 * type + length / 2, y, w: length};

@@ -329,13 +329,13 @@ export class Stage {
     const hidesBoard = shot.hidden.includes('board');
     const isReplaced = hidesBoard && shot.hasPanel;
     const rows = this.ctx.lens.board && !bare && !isReplaced ? nodes.length : 0;
+    const kind = (this.shown && this.board.read(this.shown)?.board.kind) ?? '';
     if (shot.isQuiet && !shot.isDirected) {
-      const beside = asked('beside') ? divideSideways({w, h: height, top, type}, rows) : null;
+      const beside = asked('beside') && kind !== 'replicas' ? divideSideways({w, h: height, top, type}, rows) : null;
       const room = {w, h: height, top, type: beside || shot.board === 'whole' ? type : Math.round(QUIET_TYPE * type - 1.5)};
       this.parts = beside ?? divideQuiet(room, rows, this.part || asked('quiet-part'), shot.board === 'brief');
       if (this.parts.ring) return quietLayout(this.parts.ring, nodes, quietSeating(clients, shot.lit), top, room.type);
     }
-    const kind = (this.shown && this.board.read(this.shown)?.board.kind) ?? '';
     const part = hidesBoard ? 'ring' : this.part || asked('part');
     this.parts = divide({w, h: height, top, type}, rows, part, kind === 'replicas', shot.hidden.includes('logs'));
     if (asked('panel')) this.parts = besidePanel({w, h: height, top, type}, rows, number('panel') * h);
