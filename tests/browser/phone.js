@@ -1,7 +1,7 @@
 /** What somebody sees on a phone without scrolling. tests/browser/phone.py runs this in the page. */
 globalThis.testPhone = (() => {
   const LEAST_TYPE_PX = 12;
-  const PICTURE = '.sp-picture, .l-world, .stage-box.focus > .stage';
+  const PICTURE = '.sp-picture, .l-world, .stage-box.focus > .stage, .stage-box:has(.zt)';
   const SENTENCE = '.sp-task, .sp-sentence, .l-caption, .caption-words, .k-question';
   const ANSWERS = '[data-turn], .l-choice, .k-way, .ask-first .button';
   const CONTROLS = `.menu-button, .invitation, .trail-button, .sp-card, .l-challenge .primary,
@@ -44,8 +44,9 @@ globalThis.testPhone = (() => {
 
   function* controlFaults(isPlaying) {
     const goesOn = el => !isPlaying && el.closest('[data-more]') && !el.closest('.frame-controls');
+    const isInFadingRow = el => getComputedStyle(el.parentElement).maskImage !== 'none';
     for (const el of shown(`${ANSWERS}, ${CONTROLS}`)) {
-      if (!canBeTapped(el) && !goesOn(el)) yield `${nameOf(el)} is out of sight`;
+      if (!canBeTapped(el) && !goesOn(el) && !isInFadingRow(el)) yield `${nameOf(el)} is out of sight`;
       if (el.scrollWidth > el.clientWidth + 1) yield `${nameOf(el)} is wider than its button`;
     }
     for (const el of shown(SENTENCE)) {

@@ -24,7 +24,7 @@ from tests.serving import Served
 from tests.sweeping import sampled
 
 NEXT = '[data-action="story.go"]'
-WAITING = QUIET + "localStorage['SPEEDKEY'] = 'wait';"
+WAITING = QUIET + "localStorage['quorumscope.lesson-waits'] = 'on';"
 """Every sentence waits for a tap."""
 TABS = {
     "Raft": "raft",
@@ -125,7 +125,7 @@ def test_a_tab(open_page: OpenPage, served: Served, name: str, size: Size, lang:
         read_story(phone)
         if name != "ZooKeeper":
             expect(page.locator(".stage .node:visible")).to_have_count(5)
-            expect(page.locator(".stage .board")).to_be_in_viewport(ratio=0.99)
+            expect(page.locator(".stage .board").first).to_be_in_viewport(ratio=0.99)
             assert not phone.has(".board-alone") or (name, size) == ("NWR", SIDEWAYS)
     phone.expect_no_faults()
 

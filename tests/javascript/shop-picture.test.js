@@ -152,7 +152,7 @@ test('a drag from gap to gap cuts there, in either direction', () => {
 
 test('a short stroke across a wire parts the two servers', () => {
   for (const scene of [SCENES.stale, SCENES.twice]) {
-    const layout = layOut(scene, false);
+    const layout = layOut(scene, WIDE);
     const all = [...layout.servers];
     all.forEach(([one, a], i) => {
       const [other, b] = all.at(i - 1);
@@ -164,7 +164,7 @@ test('a short stroke across a wire parts the two servers', () => {
 });
 
 test('sloppy strokes do what was meant, and those far from the ring nothing', () => {
-  const layout = layOut(SCENES.twice, false);
+  const layout = layOut(SCENES.twice, WIDE);
   const [n1, n2] = layout.servers.values();
   const by = ({x, y}, dx, dy) => ({x: x + dx, y: y + dy});
   const stroke = (kind, id, from, to) => meaningOf(layout, {kind, id, from, to, hasMoved: true});

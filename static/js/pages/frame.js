@@ -3,6 +3,7 @@
 import {compactWindow} from '../core/compact.js';
 
 const ENTRIES = 'summary, a[href], button:enabled, select';
+const LEAST_TYPE_PX = 12;
 
 /** @param {string} selector */
 export const inHeader = selector => /** @type {HTMLElement} */ (document.querySelector(`header ${selector}`));
@@ -63,4 +64,15 @@ export function foldInto(list, part, signal) {
 export function markOverflow(box) {
   box.toggleAttribute('data-more', box.scrollHeight - box.scrollTop - box.clientHeight > 8);
   box.onscroll ??= () => markOverflow(box);
+}
+
+/** Makes a text smaller until it fits the `max-height` of its row, so that another line moves nothing. One that is too
+ * long even then gets a higher row. @param {HTMLElement} el */
+export function fitText(el) {
+  const overflows = () => el.scrollHeight > el.clientHeight + 3;
+  Object.assign(el.style, {fontSize: '', maxHeight: ''});
+  const {fontSize, maxHeight} = getComputedStyle(el);
+  if (maxHeight === 'none') return;
+  for (let px = parseFloat(fontSize) - 1; px >= LEAST_TYPE_PX && overflows(); px--) el.style.fontSize = `${px}px`;
+  if (overflows()) el.style.maxHeight = 'none';
 }

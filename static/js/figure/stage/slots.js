@@ -8,6 +8,7 @@ import {nameIn, textWidth} from '../../core/widths.js';
 
 /** From one slot to the next, in radii. */
 const PITCH = 2.25;
+const LEAST_NAME_PX = 12;
 /** How far under the slots their caption stands, where a ring is too narrow for both in one line. */
 const STACKED_EM = 1.85;
 /** Beside a node, the slots and then their caption stand under its role: how far their middles are from it, and their heights. */
@@ -26,7 +27,7 @@ export function slotShapes(slots, box, i18n) {
   const {r, row, caption} = placesOf(box, node, need, textWidth(words, type));
   /** @type {Shape[]} */
   const all = Array.from({length: need}, (_, i) => {
-    const name = names[i] && nameIn(names[i], r, 0.85 * type);
+    const name = names[i] && nameIn(names[i], r, Math.max(LEAST_NAME_PX, 0.85 * type));
     return [
       'g',
       {transform: `translate(${row.x + PITCH * r * (i - (need - 1) / 2)} ${row.y})`},

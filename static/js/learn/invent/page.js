@@ -10,7 +10,7 @@ import {readingTime} from '../../core/reading.js';
 import {Story} from '../../core/story.js';
 import {Player} from '../../figure/story/player.js';
 import {Trail} from '../../figure/story/trail.js';
-import {closeDrops, foldInto, inHeader} from '../../pages/frame.js';
+import {closeDrops, fitText, foldInto, inHeader} from '../../pages/frame.js';
 import {keepingFocus} from '../lesson/focus.js';
 import {breakable} from '../shop/controls.js';
 import {frameAt, playable} from '../shop/story.js';
@@ -61,6 +61,7 @@ export class BuildPage {
     this.part('sentence').replaceChildren();
     foldInto(inHeader('#places'), this.part('aside'));
     addEventListener('keydown', e => this.onKey(e));
+    addEventListener('resize', () => this.draw());
     this.i18n.subscribe(() => this.draw());
     const {path = '', unseen} = inBrowser.readJson(PLACE) ?? {};
     const wanted = playablePath(this.game, linked.length ? linked : String(path).split(','));
@@ -230,6 +231,7 @@ export class BuildPage {
         render(part(this), this.part(name));
     };
     keepingFocus(document.body, drawParts, () => this.root.querySelector('[data-do="go"]') ?? this.part('buttons'));
+    fitText(this.part('sentence'));
     this.drawPicture();
     if (this.isMoving) this.frame ||= requestAnimationFrame(() => this.onFrame());
   }

@@ -28,7 +28,6 @@ export const WIDE = {
   bend: 280,
   clerk: 350,
   customer: 450,
-  scale: 1,
   receipt: {x: 250, y: 384},
   stamp: {x: -370, y: 60, width: 250, height: 60, degrees: -6},
 };
@@ -47,7 +46,6 @@ export const NARROW = {
   bend: 270,
   clerk: 150,
   customer: 226,
-  scale: 0.92,
   receipt: {x: 52, y: 396},
   stamp: {x: 0, y: 20, width: 320, height: 36, degrees: -1},
 };
@@ -188,7 +186,7 @@ function peopleSprites(clerk, setting, isStuck) {
     key: `${role} ${id}`,
     x: sideOf(id) * frame[role],
     y: frame.ground,
-    drawing: at(0, 0, part, frame.scale),
+    drawing: group(part),
   });
   return [
     standing('clerk', clerkDrawing(clerk, setting)),

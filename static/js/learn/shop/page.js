@@ -10,7 +10,7 @@ import {readingTime} from '../../core/reading.js';
 import {Story} from '../../core/story.js';
 import {Player} from '../../figure/story/player.js';
 import {Trail} from '../../figure/story/trail.js';
-import {inHeader} from '../../pages/frame.js';
+import {fitText, inHeader} from '../../pages/frame.js';
 import {ignoreSecondPress} from '../lesson/double-press.js';
 import {keepingFocus} from '../lesson/focus.js';
 import {takeLinkedBeat} from '../lesson/linked-beat.js';
@@ -80,6 +80,7 @@ export class ShopPage {
     this.part('task').replaceChildren();
     ignoreSecondPress(this.part('buttons'));
     addEventListener('keydown', e => this.onKey(e));
+    addEventListener('resize', () => this.draw());
     this.i18n.subscribe(() => this.draw());
     this.load(true);
   }
@@ -275,6 +276,7 @@ export class ShopPage {
     this.drawSentence();
     this.drawPace();
     this.drawButtons();
+    for (const name of ['task', 'sentence']) fitText(this.part(name));
     this.drawPicture();
     this.animate();
   }

@@ -265,7 +265,11 @@ export class TopBar {
         ? tabs.map(tab)
         : [h('span', {class: 'quiet lens-tab on'}, [serviceName(ctx, lens.service)])]),
     );
-    text(this.name, (this.lenses.querySelector('[aria-current]') ?? this.lenses.firstChild).textContent);
+    const others = [...this.lenses.querySelectorAll('button.on:not([aria-current])')];
+    this.name.replaceChildren(
+      (this.lenses.querySelector('[aria-current]') ?? this.lenses.firstChild).textContent,
+      ...others.map(other => h('small', {}, [` · ${other.textContent}`])),
+    );
     this.lenses.children[focused]?.focus();
     this.lenses.querySelector('.on')?.scrollIntoView({block: 'nearest', inline: 'nearest'});
   }
