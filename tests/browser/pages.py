@@ -170,6 +170,21 @@ def choose(page: Page, name: str, exact: bool = False) -> None:
     entry.click()
 
 
+def from_menu(page: Page, name: str) -> None:
+    """Choose an entry of the header's menu."""
+    page.locator(".menu-button").click()
+    page.locator(".site-menu").get_by_role("button", name=name, exact=True).click()
+
+
+def in_header(page: Page, selector: str) -> Locator:
+    """Return a control of the header. On a phone, this opens the list that holds it."""
+    control = page.locator(selector).first
+    control.wait_for(state="attached")
+    for summary in page.locator(".drop:not([open])", has=page.locator(selector)).locator("> summary").all():
+        summary.click()
+    return control
+
+
 def skip_to_result(page: Page) -> None:
     """Of the story that is being told, or is about to be."""
     page.locator('[data-action="story.result"]:visible').click()

@@ -299,7 +299,7 @@ def test_the_top_bar_of_a_student_who_explores_fits_a_narrow_phone(open_page, se
     ada.set_viewport_size({"width": 360, "height": 740})
     press(ada, "Try it yourself")
     expect(ada.locator(".panel-toggle")).to_be_visible()
-    expect(ada.get_by_role("switch", name="Details")).to_be_in_viewport(ratio=1)
+    expect(ada.locator(".menu-button")).to_be_in_viewport(ratio=1)
 
 
 @pytest.mark.slow

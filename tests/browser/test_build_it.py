@@ -7,7 +7,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from app.texts import catalogue
 from tests.browser.conftest import PHONE, OpenPage
-from tests.browser.pages import barriers
+from tests.browser.pages import barriers, in_header
 from tests.learn.invent.test_guide import WINNING
 from tests.serving import Served
 from tests.teach.courses.term import Term
@@ -42,9 +42,9 @@ def test_paxos_is_invented_stalled_changed_and_passed_on(open_page: OpenPage, se
     page.reload()
     page.locator('[data-do="go"]').wait_for()
     assert page.evaluate(WATCH) == ["held", "held", "held", "stuck"]
-    page.locator('[data-do="restart"]').click()
+    in_header(page, '[data-do="restart"]').click()
     page.locator('[data-do="undo"]').click()
-    page.locator('[data-attack="crash"]').click()
+    in_header(page, '[data-attack="crash"]').click()
     assert page.evaluate(WATCH) == ["held"]
     assert not barriers(page)
     assert choose(page, WINNING[1]) == ["held", "twice"]
@@ -58,7 +58,7 @@ def test_paxos_is_invented_stalled_changed_and_passed_on(open_page: OpenPage, se
     expect(page.locator(".bi-onward")).to_be_visible()
 
     page.locator('[data-do="free"]').click()
-    page.locator('[data-card="answered"] select').select_option("none")
+    in_header(page, '[data-card="answered"] select').select_option("none")
     expect(page.locator(".bi-lamp.broken")).to_have_attribute("data-lamp", "twice")
     page.locator('[data-do="share.design"]').click()
     page.goto(page.locator(".bi-note:not(:empty)").inner_text().split()[-1])

@@ -140,11 +140,11 @@ def test_on_a_phone_one_button_leads_to_all_pages(open_page: OpenPage) -> None:
     expect(page.locator("#theme")).to_be_enabled()
     wide = {a.get_attribute("href") for a in page.locator(".h-row > li > a").all()}
     expect(page.locator(".h-row")).to_be_hidden()
-    page.locator(".h-menu summary").tap()
-    links = page.locator(".h-menu a")
+    page.locator(".site-menu summary").tap()
+    links = page.locator(".site-menu a")
     assert {a.get_attribute("href") for a in links.all()} > wide
     page.keyboard.press("Escape")
     expect(links.first).to_be_hidden()
-    page.locator(".h-menu summary").tap()
+    page.locator(".site-menu summary").tap()
     page.get_by_role("link", name="Bug museum").tap()
     page.wait_for_url("**/museum")

@@ -503,7 +503,7 @@ def test_a_panel_leaves_the_ring_its_size(open_page: OpenPage, size: tuple[int, 
 def test_on_a_phone_the_swap_button_stands_outside_the_figure(open_page: OpenPage) -> None:
     page = lesson(open_page, "/lessons/zab-broadcast#read", size=PHONE)
     expect(page.locator(".l-world .stage-swap")).to_be_hidden()
-    page.locator(".l-top .stage-swap").click()
+    page.locator(".topbar .stage-swap").click()
     expect(page.locator(".board-alone")).to_be_visible()
 
 
@@ -512,7 +512,7 @@ def nothing_runs_off(page: Page) -> None:
         dress(page, size)
         whole = page.evaluate("[document.documentElement.scrollWidth, document.documentElement.scrollHeight]")
         assert whole == [*size]
-        outside = page.evaluate("""() => [...document.querySelectorAll('.l-top *, .l-card *')]
+        outside = page.evaluate("""() => [...document.querySelectorAll('.topbar *, .l-card *')]
             .filter(e => e.checkVisibility()).filter(e => { const b = e.getBoundingClientRect();
               return b.width && (b.right > innerWidth + 1 || b.left < -1); }).map(e => e.className)""")
         assert outside == [], size

@@ -9,7 +9,7 @@ from tests.browser.conftest import OpenPage
 from tests.browser.held import on_room
 from tests.browser.lasting import quiet, room_at
 from tests.browser.moves import address_of, play
-from tests.browser.pages import QUIET, dress
+from tests.browser.pages import QUIET, dress, in_header
 from tests.serving import Served
 
 SIDEWAYS = ((667, 331), (568, 320), (640, 280), (740, 304), (844, 340))
@@ -43,7 +43,7 @@ def test_a_story_has_its_buttons_in_the_window(open_page: OpenPage, served: Serv
     quiet(room)
     page = open_page(room.driver, SIDEWAYS[0], script=script)
     crash_and_hold(page)
-    expect_in_every_window(page, STORY, ".trail-button", ".invitation", ".lens-tab.on")
+    expect_in_every_window(page, STORY, ".trail-button", ".invitation", "#where")
 
 
 @pytest.mark.slow
@@ -63,7 +63,7 @@ def test_a_round_has_its_task_its_moves_and_its_verdict_beside_the_figure(
 def test_a_lesson_keeps_its_figure_while_its_words_scroll(open_page: OpenPage) -> None:
     page = open_page("/lessons/raft-election", SIDEWAYS[0], ready=False)
     expect_in_every_window(page, "#stage", ".l-caption", "#next")
-    page.locator(".l-dot.question").first.click()
+    in_header(page, ".l-place.question").click()
     page.locator(".l-choice").last.wait_for()
     page.evaluate("scrollTo(0, 100)")
     expect(page.locator("#stage")).to_be_in_viewport(ratio=0.99)

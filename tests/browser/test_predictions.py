@@ -5,7 +5,7 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import Room
 from tests.browser.held import CONTEXT, PLAYHEAD, crash, on_lesson, on_room
-from tests.browser.pages import QUIET, choose, drawn
+from tests.browser.pages import QUIET, choose, drawn, from_menu
 from tests.browser.sizes import LAPTOP, viewport
 from tests.browser.spoken import LISTENING, wait_to_hear
 
@@ -76,8 +76,7 @@ def test_a_class_predicts_with_a_clicker(open_page, served):
 def test_ask_me_first(open_page, served):
     room = served.make(protocol="raft", time=1_000_000)
     page = open_page(f"/rooms/{room['id']}#driver={room['token']}", LAPTOP, script=QUIET, motion="reduce")
-    page.get_by_role("button", name="Menu").click()
-    page.get_by_role("menuitemcheckbox", name="Ask me first").click()
+    from_menu(page, "Ask me first")
     page.locator(".ask-first").wait_for(state="attached")
     page.get_by_role("button", name="Crash the leader").click()
     expect(page.locator(".ask-first")).to_contain_text("Who will lead a majority now?")

@@ -10,7 +10,17 @@ from playwright.sync_api import Page, Route, expect
 
 from tests.browser.conftest import PHONE, OpenPage, Room
 from tests.browser.lasting import room_at
-from tests.browser.pages import QUIET, barriers, choose, choose_tab, drawn, dress, settled, skip_to_result
+from tests.browser.pages import (
+    QUIET,
+    barriers,
+    choose_tab,
+    drawn,
+    dress,
+    from_menu,
+    in_header,
+    settled,
+    skip_to_result,
+)
 from tests.browser.sizes import LAPTOP
 from tests.browser.test_zookeeper import CALM, row
 from tests.serving import Served
@@ -31,11 +41,6 @@ CUT_OFF = """[...document.querySelectorAll('.topbar :is(button, .chip):not(.unti
 def open_quiet(open_page: OpenPage, room: Room, query: str = "", **options: Any) -> Page:
     address = room.driver.replace("#", f"{query}#")
     return open_page(address, **{"size": LAPTOP, "script": QUIET} | options)
-
-
-def from_menu(page: Page, name: str) -> None:
-    page.locator(".menu-button").click()
-    choose(page, name, exact=True)
 
 
 def zookeeper(served: Served) -> Room:
@@ -112,7 +117,7 @@ def test_keys_work_in_the_quiet_view_and_a_pause_has_its_button(open_page: OpenP
     page.keyboard.press("v")
     expect(page.locator("#spacetime")).to_be_hidden()
     page.locator(".menu-button").press("Enter")
-    expect(page.get_by_role("menuitem", name="Learn")).to_have_attribute("href", "/lessons")
+    expect(page.get_by_role("link", name="Learn")).to_have_attribute("href", "/lessons")
     assert barriers(page) == []
     page.keyboard.press("Escape")
     expect(page.locator(".menu-button")).to_be_focused()
@@ -139,7 +144,7 @@ def test_nothing_in_the_top_bar_is_cut_off(open_page: OpenPage) -> None:
             dress(page, (width, 768))
             drawn(page)
             assert page.evaluate(CUT_OFF) == [], width
-        page.get_by_role("switch").click()
+        in_header(page, ".details").click()
 
 
 @pytest.mark.slow
@@ -187,7 +192,7 @@ def test_no_large_button_moves(open_page: OpenPage, served: Served, size: tuple[
     room = room_at(served, 600, services=["raft", "2pc"])
     page = open_quiet(open_page, room, size=size)
     for tab, request in [("Raft", "Write a value"), ("2PC", "Transfer 1000")]:
-        page.get_by_role("button", name=tab, exact=True).click()
+        in_header(page, f'.lens-tab:text-is("{tab}")').click()
         expect(page.locator(".invitation").first).to_have_text(request)
         buttons = page.locator(".invitation").all()
         places = [it.bounding_box() for it in buttons]
@@ -209,10 +214,10 @@ def test_a_tab_offers_its_pair_and_the_comparison_stays(
     expect(page.get_by_role("button", name="Read it")).to_be_visible()
     expect(page.locator(".pairing")).to_be_hidden()
     for name in ("3PC", "Compare with 2PC"):
-        page.get_by_role("button", name=name, exact=True).click()
+        in_header(page, f'.lens-tab:has-text("{name}")').click()
     page.wait_for_selector('.stage-box[data-service="2pc"]', state="attached")
     drawn(page)
-    page.get_by_role("button", name="Crash the coordinator after the votes", exact=True).click()
+    page.get_by_role("button", name="after the votes").click()
     skip_to_result(page)
     if size == PHONE:
         page.wait_for_selector('.focus[data-service="2pc"] [data-action="story.result"]')

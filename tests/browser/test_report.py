@@ -13,7 +13,7 @@ from playwright.sync_api import Page, expect
 from app import __version__
 from tests.browser.conftest import PHONE, OpenPage
 from tests.browser.lasting import room_at
-from tests.browser.pages import QUIET, barriers, choose, skip_to_result
+from tests.browser.pages import QUIET, barriers, skip_to_result
 from tests.browser.shop import rest
 from tests.serving import Served, serving
 
@@ -69,7 +69,7 @@ def test_a_story_is_reported_without_its_room(open_page: OpenPage, served: Serve
     page.keyboard.press("ArrowLeft")
     page.locator(".menu-button").click()
     crashed = page.locator(".node.crashed").get_attribute("data-node")
-    choose(page, "Report a mistake")
+    page.get_by_role("button", name="Report a mistake").click()
     text, link = report_of(page)
     assert re.search(r"^Sentence: .*[Vv]ote.*\.$", text, re.MULTILINE)
     journal = zlib.decompress(base64.urlsafe_b64decode(link.partition("#j=")[2] + "=="), -15).decode()

@@ -53,7 +53,7 @@ def test_the_front_page_is_played_without_a_room_or_a_page_load(open_page: OpenP
     make(page, "crash n2")
     assert (rest(page), solved(page)) == ("won", ["shop-close/close"])
     assert barriers(page) == []
-    expect(page.locator(".h-menu summary")).to_be_visible()
+    expect(page.locator(".site-menu summary")).to_be_visible()
     touch(page, "n1")
     page.wait_for_selector('#shop[data-state="telling"] [data-do="next"]')
     click(page, "next")

@@ -56,7 +56,7 @@ def test_a_swipe_is_answered_where_the_page_cannot_scroll(open_page: OpenPage) -
     x, y = centre(page, "n2")
     Fingers(page).put((x + 70, y)).move((0, -120)).lift()
     expect(page.locator(".sp-sentence")).to_contain_text("No cuts in this round")
-    expect(page.locator(".h-menu summary")).to_be_visible()
+    expect(page.locator(".site-menu summary")).to_be_visible()
 
 
 def test_two_fingers_zoom_where_one_would_cut(open_page: OpenPage) -> None:

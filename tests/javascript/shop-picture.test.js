@@ -8,7 +8,17 @@ import {I18n} from '../../static/js/core/i18n.js';
 import {textWidth} from '../../static/js/core/widths.js';
 import {describe} from '../../static/js/learn/shop/describe.js';
 import {meaningOf, serverAt, sideOf} from '../../static/js/learn/shop/gestures.js';
-import {between, distance, flightAt, frameFor, layOut, LOW, NARROW, SERVER_RADIUS, WIDE} from '../../static/js/learn/shop/layout.js';
+import {
+  between,
+  distance,
+  flightAt,
+  frameFor,
+  layOut,
+  LOW,
+  NARROW,
+  SERVER_RADIUS,
+  WIDE,
+} from '../../static/js/learn/shop/layout.js';
 import {compose} from '../../static/js/learn/shop/picture.js';
 import {TYPE} from '../../static/js/learn/shop/things.js';
 import {letter, person, SCENES, slip} from './shop-scenes.js';
@@ -132,7 +142,10 @@ test('the loop has no seam', () => {
 });
 
 test('a phone has the narrow layout or the low one, and a laptop the wide one', () => {
-  assert.deepEqual([frameFor(358, 410), frameFor(768, 900), frameFor(465, 340), frameFor(1366, 500)], [NARROW, NARROW, LOW, WIDE]);
+  assert.deepEqual(
+    [frameFor(358, 410), frameFor(768, 900), frameFor(465, 340), frameFor(1366, 500)],
+    [NARROW, NARROW, LOW, WIDE],
+  );
 });
 
 test('a drag from gap to gap cuts there, in either direction', () => {

@@ -332,7 +332,12 @@ export class Stage {
     const kind = (this.shown && this.board.read(this.shown)?.board.kind) ?? '';
     if (shot.isQuiet && !shot.isDirected) {
       const beside = asked('beside') && kind !== 'replicas' ? divideSideways({w, h: height, top, type}, rows) : null;
-      const room = {w, h: height, top, type: beside || shot.board === 'whole' ? type : Math.round(QUIET_TYPE * type - 1.5)};
+      const room = {
+        w,
+        h: height,
+        top,
+        type: beside || shot.board === 'whole' ? type : Math.round(QUIET_TYPE * type - 1.5),
+      };
       this.parts = beside ?? divideQuiet(room, rows, this.part || asked('quiet-part'), shot.board === 'brief');
       if (this.parts.ring) return quietLayout(this.parts.ring, nodes, quietSeating(clients, shot.lit), top, room.type);
     }

@@ -123,7 +123,10 @@ export class Card {
   /** The list that the lesson's title opens. A phone has no row of dots, only a line that shows how far one is. */
   drawSteps() {
     const {route, lesson, place} = this.navigation;
-    render(route.map((i, n) => this.dot(lesson.steps[i], i, 'l-place', n + 1)), inHeader('#steps'));
+    render(
+      route.map((i, n) => this.dot(lesson.steps[i], i, 'l-place', n + 1)),
+      inHeader('#steps'),
+    );
     document.getElementById('topbar')?.style.setProperty('--progress', `${(100 * (place + 1)) / route.length}%`);
   }
 

@@ -113,8 +113,7 @@ class LessonPage {
     world.selection.subscribe(() => world.playhead.changed({selection: true}));
     byId('world').classList.toggle('names-services', lesson.services.length > 1 && !lesson.steps[0].plain);
     byId('world').classList.toggle('has-panels', lesson.steps.some(sharesStage));
-    for (const view of [world.stages, mountSwap(world.stages), world.spotlight])
-      world.playhead.addView(view);
+    for (const view of [world.stages, mountSwap(world.stages), world.spotlight]) world.playhead.addView(view);
     await this.toHash();
     navigation.showBeat(takeLinkedBeat(navigation.beats.length));
     document.body.classList.add('seen', 'ready');

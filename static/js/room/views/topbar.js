@@ -69,20 +69,20 @@ export class TopBar {
     root.prepend(this.skip, this.skipOn, this.access);
     inHeader('.top-where').after(left);
     inHeader('.top-right').append(
-        this.state,
-        this.back,
-        this.own,
-        this.role,
-        this.room,
-        this.people,
-        this.teach,
-        this.search,
-        this.share,
-        this.language,
-        this.theme,
-        this.help,
-        this.panel,
-        this.startOver,
+      this.state,
+      this.back,
+      this.own,
+      this.role,
+      this.room,
+      this.people,
+      this.teach,
+      this.search,
+      this.share,
+      this.language,
+      this.theme,
+      this.help,
+      this.panel,
+      this.startOver,
     );
     inHeader('.top-tools').append(this.details);
     this.name = inHeader('.top-name');
