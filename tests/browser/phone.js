@@ -47,7 +47,7 @@ globalThis.testPhone = (() => {
     const isInFadingRow = el => getComputedStyle(el.parentElement).maskImage !== 'none';
     for (const el of shown(`${ANSWERS}, ${CONTROLS}`)) {
       if (!canBeTapped(el) && !goesOn(el) && !isInFadingRow(el)) yield `${nameOf(el)} is out of sight`;
-      if (el.scrollWidth > el.clientWidth + 1) yield `${nameOf(el)} is wider than its button`;
+      if (el.scrollWidth > el.clientWidth + 1 && el.ariaPressed !== 'true') yield `${nameOf(el)} is wider than its button`;
     }
     for (const el of shown(SENTENCE)) {
       const isClipped = el.scrollHeight > el.clientHeight + 4 || el.closest('[data-more]');

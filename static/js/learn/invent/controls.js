@@ -39,7 +39,8 @@ export function lit(page) {
   const card = page.beat?.card || (free || replay ? '' : turnAt(page.game, page.path).card);
   const option = (card && showing?.design[card]) || NONE;
   if (option === NONE && !free && !page.path.length) return nothing;
-  const words = option !== NONE ? `build.card.${card}.${option}` : free ? 'build.free' : 'build.rules';
+  const all = free ? 'build.free' : page.hasWon ? 'build.rules.named' : 'build.rules';
+  const words = option === NONE ? all : `build.card.${card}.${option}`;
   return html`<button type="button" data-do="rules" @click=${openPlaces}>${i18n.t(words)}</button>`;
 }
 

@@ -316,7 +316,7 @@ export class Played extends Aside {
   }
 
   head() {
-    const {t, round, rules, ctx} = this;
+    const {t, round, rules} = this;
     const hints = this.isWon ? [] : rules.hints.slice(0, this.hints);
     const skip = html`<button type="button" class="quiet la-skip" @click=${() => this.leave()}>${t('lesson.round.skip')}</button>`;
     const anew = html`<button type="button" class="quiet la-anew" @click=${() => this.again(this.step.end)}>${t('lesson.challenge.anew')}</button>`;
