@@ -12,7 +12,7 @@ from app.learn.lessons.lesson import HOME
 from app.learn.lessons.terms import places_of_explanation
 from tests.browser.conftest import PHONE, PROJECTOR, WIDE, OpenPage
 from tests.browser.moves import play, to_whole_room
-from tests.browser.pages import Pages, at_rest, barriers, drawn, dress, room_of
+from tests.browser.pages import in_header, Pages, at_rest, barriers, drawn, dress, room_of
 from tests.browser.test_looks import nothing_serious_in_any_theme
 from tests.serving import Served, serving
 
@@ -277,7 +277,7 @@ def test_on_a_small_phone_a_long_challenge_begins_without_scrolling(open_page: O
 def test_on_a_phone_nothing_covers_the_way_to_practice(open_page: OpenPage, served: Served) -> None:
     first = served.http.get("/api/lessons").json()[0]["name"]
     page = lesson(open_page, f"/lessons/{first}", size=PHONE)
-    page.locator(".l-dot").last.click()
+    in_header(page, "#steps li:last-child button").click()
     to_the_end(page)
     above, button, below = (page.locator(it).bounding_box() for it in (".l-challenge", "#practise", ".l-bar"))
     assert above["y"] + above["height"] <= button["y"] <= below["y"] - button["height"]
@@ -495,13 +495,15 @@ def test_a_panel_leaves_the_ring_its_size(open_page: OpenPage, size: tuple[int, 
     page.evaluate("location.hash = 'sequential'")
     expect(page.locator(".p-law").nth(1)).to_be_in_viewport()
     expect(page.locator(".p-law-mark").first).to_be_hidden()  # a verdict would answer the question
+    if size == PHONE:  # the answers have taken some of the picture's room
+        page.locator(".l-asked .quiet").click()
     drawn(page)
     assert float(ring.get_attribute("r") or 0) == pytest.approx(radius, abs=1)
 
 
 @pytest.mark.slow
 def test_on_a_phone_the_swap_button_stands_outside_the_figure(open_page: OpenPage) -> None:
-    page = lesson(open_page, "/lessons/zab-broadcast#read", size=PHONE)
+    page = lesson(open_page, "/lessons/zab-broadcast#read", size=(375, 553))
     expect(page.locator(".l-world .stage-swap")).to_be_hidden()
     page.locator(".topbar .stage-swap").click()
     expect(page.locator(".board-alone")).to_be_visible()

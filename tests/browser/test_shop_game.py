@@ -123,7 +123,7 @@ def test_moves_outlast_a_lost_connection(browser: Browser, served: Served) -> No
 @pytest.mark.slow
 def test_all_rounds_lead_to_the_visitors_own_pictures(open_page: OpenPage, served: Served) -> None:
     page = open_page("/lessons", LAPTOP, ready=False, motion="reduce")
-    page.locator("main .primary").click()
+    page.locator("#rounds .le-go").click()
     expect(page.locator(".r-picture svg")).to_have_count(7)
     openings = page.locator(".r-picture").evaluate_all("all => all.map(it => it.innerHTML)")
     page.get_by_role("link", name="Play round 1").click()

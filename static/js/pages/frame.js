@@ -63,7 +63,9 @@ export function foldInto(list, part, signal) {
  * @param {HTMLElement} box */
 export function markOverflow(box) {
   box.toggleAttribute('data-more', box.scrollHeight - box.scrollTop - box.clientHeight > 8);
-  box.onscroll ??= () => markOverflow(box);
+  if (box.onscroll) return;
+  box.onscroll = () => markOverflow(box);
+  new ResizeObserver(() => markOverflow(box)).observe(box);
 }
 
 /** Makes a text smaller until it fits the `max-height` of its row, so that another line moves nothing. One that is too

@@ -5,7 +5,8 @@
  * height that a ring leaves empty.
  * @typedef {{ring: {w: number, h: number}|null, board: Area|null, gutter?: {left: number, right: number}, canSwap: boolean,
  *   spare?: number}} Parts */
-/** In px. @typedef {{w: number, h: number, top: number, type: number}} Room */
+/** In px, but for `ringEm`: the least height of a ring above a board.
+ * @typedef {{w: number, h: number, top: number, type: number, ringEm?: number}} Room */
 
 /** Above this number, identical rows are folded. */
 export const MOST_ROWS = 9;
@@ -52,15 +53,15 @@ const hasRoomForBoard = ({w, h, top, type}, rows) => rows > 0 && (h - top) / typ
  * @param {boolean} [hasButtons] whether its rows must be high enough for a finger
  * @param {boolean} [isSlim] whether the board has no columns @returns {Parts} */
 export function divide(room, rows, part, hasButtons = false, isSlim = false) {
-  const {w, h, top, type} = room;
+  const {w, h, top, type, ringEm = RING_EM} = room;
   const high = (h - top) / type;
   if (!hasRoomForBoard(room, rows)) return onePart(room, rows, part);
   if (w / type >= BESIDE_EM) {
     const ring = Math.round(isSlim ? Math.min(WIDE_RING_SHARE * w, w - SLIM_EM * type) : RING_SHARE * w);
     return {ring: {w: ring, h}, board: boardFrom(room, ring), canSwap: false};
   }
-  if (high < RING_EM + leastEm(rows) + (hasButtons ? rows : 0)) return onePart(room, rows, part);
-  const ring = h - Math.min(high - RING_EM, boardEm(rows)) * type;
+  if (high < ringEm + leastEm(rows) + (hasButtons ? rows : 0)) return onePart(room, rows, part);
+  const ring = h - Math.min(Math.max(high - RING_EM, leastEm(rows) + (hasButtons ? rows : 0)), boardEm(rows)) * type;
   return {ring: {w, h: ring}, board: boardFrom(room, marginOf(room), ring), canSwap: false};
 }
 
@@ -68,7 +69,7 @@ export function divide(room, rows, part, hasButtons = false, isSlim = false) {
  * leaves most of the stage to the ring, which stays if both do not fit.
  * @param {Room} room @param {number} rows @param {string} part @param {boolean} isBrief @returns {Parts} */
 export function divideQuiet(room, rows, part, isBrief) {
-  const {w, h, top, type} = room;
+  const {w, h, top, type, ringEm = RING_EM} = room;
   if (!isBrief || !rows) return divide(room, rows, part);
   const heightOf = (/** @type {number} */ rowEm) => (BRIEF_FRAME_EM + rowEm * Math.min(rows, MOST_ROWS)) * type;
   const area = (/** @type {number} */ left, /** @type {number} */ from, /** @type {number} */ bottom) => ({
@@ -81,7 +82,7 @@ export function divideQuiet(room, rows, part, isBrief) {
     return {ring: {w: ring, h}, board: area(ring, top + spare, h - spare), canSwap: false};
   }
   const ring = h - Math.max(heightOf(1.75), Math.min(heightOf(2.6), 0.4 * (h - top)));
-  if (ring - top < RING_EM * type) return onePart(room, rows, part);
+  if (ring - top < ringEm * type) return onePart(room, rows, part);
   return {ring: {w, h: ring}, board: area(marginOf(room), ring, h), canSwap: false};
 }
 

@@ -330,21 +330,18 @@ export class Stage {
     const isReplaced = hidesBoard && shot.hasPanel;
     const rows = this.ctx.lens.board && !bare && !isReplaced ? nodes.length : 0;
     const kind = (this.shown && this.board.read(this.shown)?.board.kind) ?? '';
+    const whole = {w, h: height, top, type, ringEm: number('ring') || undefined};
     if (shot.isQuiet && !shot.isDirected) {
-      const beside = asked('beside') && kind !== 'replicas' ? divideSideways({w, h: height, top, type}, rows) : null;
-      const room = {
-        w,
-        h: height,
-        top,
-        type: beside || shot.board === 'whole' ? type : Math.round(QUIET_TYPE * type - 1.5),
+      const beside = asked('beside') && kind !== 'replicas' ? divideSideways(whole, rows) : null;
+      const room = {...whole, type: beside || shot.board === 'whole' ? type : Math.round(QUIET_TYPE * type - 1.5),
       };
       this.parts = beside ?? divideQuiet(room, rows, this.part || asked('quiet-part'), shot.board === 'brief');
       if (this.parts.ring) return quietLayout(this.parts.ring, nodes, quietSeating(clients, shot.lit), top, room.type);
     }
     const part = hidesBoard ? 'ring' : this.part || asked('part');
-    this.parts = divide({w, h: height, top, type}, rows, part, kind === 'replicas', shot.hidden.includes('logs'));
-    if (asked('panel')) this.parts = besidePanel({w, h: height, top, type}, rows, number('panel') * h);
-    else if (asked('above')) this.parts = abovePanel({w, h: height, top, type}, rows, part, h);
+    this.parts = divide(whole, rows, part, kind === 'replicas', shot.hidden.includes('logs'));
+    if (asked('panel')) this.parts = besidePanel(whole, rows, number('panel') * h);
+    else if (asked('above')) this.parts = abovePanel(whole, rows, part, h);
     const {ring, board, gutter} = this.parts;
     const wanted = [...clientsIn(shot), ...(shot.subject ?? [])].filter(id => clients.includes(id)); // a gutter has room for few
     const seated = [...new Set([...wanted, ...clients.filter(id => id === this.asker), ...clients])];
