@@ -7,7 +7,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import PHONE, OpenPage
 from tests.browser.moves import play
-from tests.browser.pages import settled
+from tests.browser.pages import in_header, settled
 from tests.browser.sizes import LAPTOP
 from tests.browser.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
 from tests.browser.test_lessons import RAFT, card, lesson, to_the_end
@@ -136,7 +136,7 @@ def test_at_400_percent_every_theme_leaves_room_for_the_picture(open_page: OpenP
     page = lesson(open_page, size=(341, 192), script="localStorage['quorumscope.theme'] = 'projector';")
     expect(page.locator(".l-caption")).to_be_in_viewport(ratio=0.95)
     expect(page.locator("#stage")).to_be_in_viewport(ratio=0.5)
-    expect(page.locator("#theme")).to_have_accessible_name("Light, dark, projector")
+    expect(in_header(page, "#theme")).to_have_accessible_name("Light, dark, projector")
 
 
 @pytest.mark.slow
@@ -194,7 +194,7 @@ def test_a_panel_takes_the_place_of_the_board(open_page: OpenPage, size: tuple[i
     page.wait_for_selector(".ring[r]", state="attached")
     settled(page)
     ring = page.evaluate(RING)
-    page.locator(".l-dot").nth(1).click()
+    in_header(page, "#steps li:nth-child(2) button").click()
     expect(page.locator("#panel")).to_contain_text("Election Safety")
     expect(page.locator(".board .card")).to_be_hidden()
     page.wait_for_function(f"ring => {RING} === ring", arg=ring)
@@ -204,7 +204,7 @@ def test_a_panel_takes_the_place_of_the_board(open_page: OpenPage, size: tuple[i
 @pytest.mark.parametrize("step", ["how-many?challenge=three-votes#three-votes", "transfer#isolated"])
 def test_on_a_phone_a_long_step_fits_its_card(open_page: OpenPage, step: str) -> None:
     page = lesson(open_page, f"/lessons/{step}", size=PHONE)
-    expect(page.locator(".l-card.tight")).to_be_visible()
+    expect(page.locator(".l-challenge, .l-choices")).to_be_visible()
     assert page.locator("#card").evaluate("el => el.scrollHeight - el.clientHeight") <= 1
 
 

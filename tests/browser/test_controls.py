@@ -9,7 +9,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import PHONE, OpenPage
 from tests.browser.lasting import room_at
-from tests.browser.pages import dress, open_layers, said_of
+from tests.browser.pages import dress, in_header, open_layers, said_of
 from tests.serving import Served
 
 SEVEN = ["raft", "zookeeper", "quorum", "multi-paxos", "paxos", "2pc", "3pc"]
@@ -17,7 +17,7 @@ SCRIPTS = Path(__file__).parents[2] / "static" / "js"
 
 
 def protocol(page: Page, name: str) -> None:
-    page.locator(".lens-tabs").get_by_role("button", name=name, exact=True).click()
+    in_header(page, ".lens-tabs").get_by_role("button", name=name, exact=True).click()
 
 
 @pytest.mark.slow
@@ -94,5 +94,5 @@ def test_a_phone_shows_all_seven_protocols_and_no_label_over_another(
     expect(said_of(page, "n1", "blue")).to_be_visible()
     assert page.evaluate(OVERPRINTED) == []
     for width in (390, 360):
-        dress(page, (width, 844))
-        assert page.locator(".lens-tabs").evaluate("tabs => tabs.scrollWidth <= tabs.clientWidth"), width
+        dress(page, (width, PHONE[1]))
+        assert in_header(page, ".lens-tabs").evaluate("tabs => tabs.scrollWidth <= tabs.clientWidth"), width

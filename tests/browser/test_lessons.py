@@ -12,7 +12,7 @@ from app.learn.lessons.lesson import HOME
 from app.learn.lessons.terms import places_of_explanation
 from tests.browser.conftest import PHONE, PROJECTOR, WIDE, OpenPage
 from tests.browser.moves import play, to_whole_room
-from tests.browser.pages import in_header, Pages, at_rest, barriers, drawn, dress, room_of
+from tests.browser.pages import Pages, at_rest, barriers, drawn, dress, in_header, room_of
 from tests.browser.test_looks import nothing_serious_in_any_theme
 from tests.serving import Served, serving
 

@@ -207,6 +207,9 @@ def test_on_a_tablet_and_a_phone_on_its_side_nothing_covers_anything(
             .map(([other]) => `${name} on ${other}`));
     }"""
     assert page.evaluate(nothing_covers) == []
+    if page.locator(".board-alone").count():
+        page.locator(".stage-swap").click()
+        expect(page.locator(".board-alone")).to_have_count(0)
     ring = page.locator(".ring").bounding_box()
     stage = page.locator(".stage").bounding_box()
     assert ring

@@ -162,7 +162,10 @@ def test_start_over_gives_a_fresh_cluster(open_page: OpenPage, served: Served) -
 @pytest.mark.parametrize("size", [LAPTOP, PHONE])
 def test_ones_own_copy_says_so_and_leads_back(open_page: OpenPage, size: tuple[int, int]) -> None:
     page = open_page("/live?show=raft", size, script=QUIET)
-    back, tab = page.get_by_role("button", name="Your own copy"), page.locator(":is(.lens-tab.on, #where):visible")
+    back, tab = (
+        page.get_by_role("button", name="Your own copy"),
+        page.locator(":is(.lens-tab.on, #where):visible"),
+    )
     start_over = page.get_by_role("button", name="Start over")
     expect(start_over).to_be_visible()
     expect(back).to_be_hidden()

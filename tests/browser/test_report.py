@@ -13,7 +13,7 @@ from playwright.sync_api import Page, expect
 from app import __version__
 from tests.browser.conftest import PHONE, OpenPage
 from tests.browser.lasting import room_at
-from tests.browser.pages import QUIET, barriers, skip_to_result
+from tests.browser.pages import QUIET, barriers, from_menu, in_header, skip_to_result
 from tests.browser.shop import rest
 from tests.serving import Served, serving
 
@@ -39,7 +39,7 @@ def follow(page: Page, link: str) -> None:
 def test_a_lesson_is_reported_at_its_sentence(open_page: OpenPage) -> None:
     """The link leads past the step's question, and into the reporter's language."""
     page = open_page("/lessons/raft-election?lang=zh&key=SECRET", PHONE)
-    page.locator(".l-dot.question").nth(1).click()
+    in_header(page, ".l-place.question >> nth=1").click()
     page.locator(".l-settings input").evaluate("box => box.click()")
     page.locator(".l-choice").first.click()
     first = page.locator(".l-caption").inner_text()
@@ -49,7 +49,7 @@ def test_a_lesson_is_reported_at_its_sentence(open_page: OpenPage) -> None:
     page.keyboard.press("ArrowLeft")
     expect(page.locator(".l-caption")).not_to_have_text(last)
     page.evaluate("query => history.replaceState(null, '', `?${query}${location.hash}`)", PRIVATE)
-    page.get_by_role("button", name="报告错误").click()
+    from_menu(page, "报告错误")
     text, link = report_of(page)
     sentence = page.locator(".l-caption").text_content()
     assert f"原文：{sentence}" in text
