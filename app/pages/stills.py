@@ -35,7 +35,7 @@ ROOMS: dict[Place, Stage] = {
     "wide": Stage(Size(1366, 557), 50, 126, part="board"),
     "phone": Stage(Size(390, 517), 34, 112, type_px=PHONE_TYPE_PX, part="board"),
     "quiet-wide": Stage(Size(1366, 622), 50, 126, part="board"),
-    "quiet-phone": Stage(Size(390, 568), 12, 120, type_px=PHONE_TYPE_PX, part="board"),
+    "quiet-phone": Stage(Size(390, 568), 24, 120, type_px=PHONE_TYPE_PX, part="board"),
 }
 EXACT = re.compile(r"(\.\d\d)\d{3,}")
 """Numbers that are more exact than a screen."""

@@ -88,7 +88,7 @@ def test_a_round_is_reported_at_its_sentence(open_page: OpenPage, served: Served
     page.keyboard.press("ArrowLeft")
     expect(page.locator(".sp-sentence")).not_to_have_text(result)
     sentence = page.locator(".sp-sentence").inner_text()
-    page.get_by_role("button", name="Report a mistake").click()
+    from_menu(page, "Report a mistake")
     text, link = report_of(page)
     assert sentence in text
     follow(page, link)

@@ -31,7 +31,7 @@ FRAME = Stage(Size(720, 340), 4, 0, type_px=14)
 """In a frame of the usual size."""
 STAGES: dict[Place, Stage] = {
     "wide": Stage(Size(1366, 491), 14, 10),
-    "phone": Stage(Size(390, 448), 14, 10, type_px=PHONE_TYPE_PX),
+    "phone": Stage(Size(390, 448), 4, 2, type_px=PHONE_TYPE_PX),
 }
 """Of a lesson."""
 

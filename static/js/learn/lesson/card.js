@@ -110,6 +110,7 @@ export class Card {
       () => this.wayOn,
     );
     this.drawSteps();
+    if (this.root.dataset.phase !== this.navigation.phase) this.root.scrollTop = 0;
     this.root.dataset.phase = this.navigation.phase;
     const isOnWay = document.activeElement?.id === 'next';
     if (isNewQuestion) this.wasLedToChoices = isOnWay;
