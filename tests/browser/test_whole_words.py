@@ -8,7 +8,7 @@ from playwright.sync_api import expect
 from tests.browser.conftest import PHONE, OpenPage
 from tests.browser.lasting import room_at
 from tests.browser.moves import address_of, play
-from tests.browser.pages import at_rest, dress
+from tests.browser.pages import at_rest, dress, in_header
 from tests.browser.sizes import LAPTOP
 from tests.browser.test_lessons import lesson, to_the_end
 from tests.browser.test_quiet import CUT_OFF, open_quiet
@@ -73,7 +73,7 @@ def test_a_phone_has_room_for_the_way_out_of_a_pair(
 ) -> None:
     page = open_quiet(open_page, room_at(served, 600, services=["2pc", "3pc"]), "?show=2pc,3pc", size=size)
     assert page.evaluate(CUT_OFF) == []
-    page.locator(".pairing").click(timeout=10_000)
+    in_header(page, ".pairing").click(timeout=10_000)
     expect(page.locator(".pair")).to_have_count(0)
 
 

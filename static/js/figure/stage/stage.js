@@ -333,8 +333,7 @@ export class Stage {
     const whole = {w, h: height, top, type, ringEm: number('ring') || undefined};
     if (shot.isQuiet && !shot.isDirected) {
       const beside = asked('beside') && kind !== 'replicas' ? divideSideways(whole, rows) : null;
-      const room = {...whole, type: beside || shot.board === 'whole' ? type : Math.round(QUIET_TYPE * type - 1.5),
-      };
+      const room = {...whole, type: beside || shot.board === 'whole' ? type : Math.round(QUIET_TYPE * type - 1.5)};
       this.parts = beside ?? divideQuiet(room, rows, this.part || asked('quiet-part'), shot.board === 'brief');
       if (this.parts.ring) return quietLayout(this.parts.ring, nodes, quietSeating(clients, shot.lit), top, room.type);
     }
