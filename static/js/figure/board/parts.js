@@ -118,7 +118,7 @@ export function besidePanel(room, rows, from) {
 export function abovePanel(room, rows, part, whole) {
   const {w, h, top, type} = room;
   const least = Math.min(top + RING_EM * type, PANEL_RING_SHARE * whole - (whole - h));
-  const ring = Math.max(least, h - boardEm(PANEL_ROWS) * type);
+  const ring = Math.max(least, Math.round(h - boardEm(PANEL_ROWS) * type));
   if (rows && h - ring >= leastEm(rows) * type)
     return {ring: {w, h: ring}, board: boardFrom(room, marginOf(room), ring), canSwap: false};
   const one = onePart(room, rows, part);
