@@ -15,7 +15,9 @@ fi
 
 git clone --quiet . "$work/checkout"
 # With CI set, a test that lacks its program fails instead of being skipped.
-podman run --rm --init --pull=never --network host --shm-size 1g -e CI=true -e PIP_CERT=/certificates.crt \
+# Podman's default limits can be higher than this machine allows.
+podman run --ulimit "nofile=$(ulimit -Hn)" --ulimit nproc=4096:4096 \
+  --rm --init --pull=never --network host --shm-size 1g -e CI=true -e PIP_CERT=/certificates.crt \
   -v "$certificates:/certificates.crt:ro" -v "$work/checkout:/checkout" -w /checkout $image bash -euc '
     QUORUMSCOPE_PORT=0 QUORUMSCOPE_ZOOKEEPER_PORT=0 timeout 600 make run >/tmp/served &
     until address=$(grep -som1 "http://[a-z0-9.]*:[0-9]*" /tmp/served); do kill -0 $!; sleep 1; done
