@@ -30,13 +30,21 @@ function queueWith(...outcomes) {
     () => undefined,
     () => dropped.push(true),
   );
-  return {turns, dropped, press: count => Promise.all(Array.from({length: count}, () => queue.press('next')))};
+  return {model, turns, dropped, press: count => Promise.all(Array.from({length: count}, () => queue.press('next')))};
 }
 
 test('quick presses each name the turn that the one before has led to', async () => {
   const {turns, press} = queueWith();
   await press(3);
   assert.deepEqual(turns, [0, 1, 2]);
+});
+
+test('a press after a warning counts, also if the press that caused it is not acknowledged yet', async () => {
+  const {model, turns, press} = queueWith('warns');
+  const first = press(1);
+  model.everybody.warning = 'class.ask.few';
+  await Promise.all([first, press(1)]);
+  assert.deepEqual(turns, [0, 1]);
 });
 
 test('a press whose answer was lost is sent again with its old turn', async () => {
