@@ -64,7 +64,7 @@ def test_the_end_of_an_earlier_transfer_is_shown_on_its_own_board(browser: Brows
 
     def has_ended() -> bool:
         page = it.visitor.page
-        if page.beat == "beat.earlier.transfer" or "Atomicity" in page.caption:
+        if "transfer t1 has" in page.caption or "Atomicity" in page.caption:
             shown.add(browser.draw(ask="figure")["board"]["about"]["txn"])
         return page.is_over
 
