@@ -12,7 +12,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import PHONE, PROJECTOR, WIDE, Js, OpenPage, Room
-from tests.browser.pages import check_looks, dress, open_layers
+from tests.browser.pages import check_looks, dress, in_header, open_layers
 from tests.sweeping import sampled
 
 PAGES = (
@@ -53,7 +53,7 @@ def test_a_page_is_whole_in_both_languages(open_page: OpenPage, path: str) -> No
     dress(page, SMALLEST)
     fits_and_has_no_space_after_a_chinese_stop(page)
 
-    page.locator("#language").click()
+    in_header(page, "#language").click()
     expect(page.locator("html")).to_have_attribute("lang", "en")
     expect(page.locator("h1")).not_to_have_text(title)
     expect(page.locator("main")).not_to_contain_text(CHINESE, use_inner_text=True)
