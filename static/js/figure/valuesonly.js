@@ -98,7 +98,7 @@ const lensOfValues = lens => ({
     lens.situation &&
     (scene => [
       ...plainSituations(lens, scene),
-      atRest(scene, tell(lens.described.crashes ? 'rest.try' : 'rest.all', {}, CALM)),
+      atRest(scene, lens.described.crashes ? {...tell('rest.try', {}, CALM), invitesCrash: true} : tell('rest.all', {}, CALM)),
     ]),
   ...lens.plain,
 });

@@ -11,7 +11,7 @@ import {KIND_WEIGHT} from '../stage/weight.js';
 /** @typedef {import('../../types.js').Told} Told */
 /** @typedef {import('../../types.js').View} View */
 
-const [INVITATION, ALL_RUNNING] = ['situation.rest.try', 'situation.rest.all'];
+const ALL_RUNNING = 'situation.rest.all';
 
 export class SituationTeller {
   /** @param {import('../../types.js').Ctx} ctx @param {import('./floor.js').Floor} floor */
@@ -39,7 +39,7 @@ export class SituationTeller {
   allIn(view) {
     return situationsOf(view, this.ctx.lens)
       .filter(({key}) => this.ctx.i18n.has(key))
-      .map(told => (told.key === INVITATION && !this.mayCrash(view) ? {...told, key: ALL_RUNNING} : told));
+      .map(told => (told.invitesCrash && !this.mayCrash(view) ? {...told, key: ALL_RUNNING} : told));
   }
 
   /** False on a page that only watches, and in a challenge that has other moves. @param {View} view */

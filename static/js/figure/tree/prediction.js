@@ -36,6 +36,7 @@ const releasesSoon = (model, name) =>
  * @returns {import('../../lenses/predictions/cluster.js').Prediction|null} */
 export function predictionIn(model, experiment) {
   const {before, asks, faults} = experiment;
+  if (!experiment.isRelevant) return null;
   const [{kind, node}, ...rest] = [...faults, ...asks];
   if (rest.some(it => it.node !== node)) return null;
   const [slept, sleeps] = [before, experiment.after].map(
