@@ -26,6 +26,6 @@ test('a page that keeps nothing asks for nothing, and one that keeps a draft ask
   begin();
   assert.deepEqual(asked, []);
   const draft = {name: 'mine', source: 'class A: ...', scenario: ''};
-  assert.ok(keepDraft(draft) && keepDraft(draft));
+  assert.ok(keepDraft(draft, draft) && keepDraft(draft, draft));
   assert.deepEqual(asked, ['persist']);
 });

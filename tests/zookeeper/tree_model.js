@@ -12,7 +12,7 @@ import {shapesOf} from '../../static/js/figure/tree/shapes.js';
 import {notesIn} from '../../static/js/figure/tree/words.js';
 import {znodesOf} from '../../static/js/figure/tree/znodes.js';
 import {serversOf} from '../../static/js/figure/zookeeper-values.js';
-import {Scene} from '../../static/js/lenses/situations/scene.js';
+import {Experiment} from '../../static/js/figure/story/experiment.js';
 
 const SPACES = [
   {width: 1366, height: 400, em: 17},
@@ -47,9 +47,10 @@ const {view, side, outline, stretches} = JSON.parse(readFileSync(0, 'utf8'));
 let model = modelOf(view, side, outline);
 const all = [];
 const nameOf = ({kind, who}) => [kind, ...who].join(' ');
-const reports = stretches.map(({command, events}) => {
-  const before = new Scene(model.view, {service: 'zookeeper', described: {}});
-  const prediction = predictionIn(model, {commands: [command], before});
+const reports = stretches.map(({events}) => {
+  const made = events.map(decodeEvent).filter(({time}, _, [first]) => time === first.time);
+  const experiment = new Experiment({service: 'zookeeper', client: side, described: {}}, model.view, made);
+  const prediction = predictionIn(model, experiment);
   const facts = events.flatMap(event => {
     const [next, found] = advance(model, decodeEvent(event));
     model = next;
