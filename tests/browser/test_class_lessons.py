@@ -7,6 +7,7 @@ import re
 import pytest
 from playwright.sync_api import expect
 
+from app.texts import catalogue
 from tests.browser.conftest import PHONE, OpenPage
 from tests.browser.held import CONTEXT, CRASHED, PLAYHEAD, TIME, crash, on_lesson, solve
 from tests.browser.pages import barriers, choose
@@ -278,7 +279,7 @@ def test_the_rules_that_stage_a_lesson_do_not_cover_its_figure(open_page, served
     held = on_lesson(open_page, served, "paxos-safe", "red")
     ada = held.phone("Ada")
     held.lead.keyboard.press("PageDown")
-    expect(ada.locator(".taught .banner:not([hidden])")).to_contain_text("Lost")
+    expect(ada.locator(".taught .banner:not([hidden])")).to_contain_text(catalogue("en")["stage.rule.many"])
     expect(ada.locator(".banner")).to_be_hidden()
 
 
