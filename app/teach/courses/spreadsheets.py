@@ -192,7 +192,10 @@ def _read_workbook(data: bytes) -> list[Sheet]:
             check_xls_size(data)
         uncomputed = without_value(data) if is_xlsx(data) else []
         book = CalamineWorkbook.from_filelike(io.BytesIO(data))
-        values = {it: book.get_sheet_by_name(it).to_python(skip_empty_area=False) for it in book.sheet_names}
+        values = {
+            it: book.get_sheet_by_name(it, load_merged_cells=False).to_python(skip_empty_area=False)
+            for it in book.sheet_names
+        }
     except (CalamineError, zipfile.BadZipFile, zlib.error, EOFError, KeyError, SyntaxError, RuntimeError):
         raise Refused("roster-file") from None
     sheets = [

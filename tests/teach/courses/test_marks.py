@@ -45,7 +45,9 @@ def test_the_table_the_students_page_and_both_downloads_have_the_same_scores(ser
         ["Cy", "002", "", "", "0", "0", "0", "0"],
     ]
     assert "'=Week 2" in files[0].decode()
-    assert CalamineWorkbook.from_filelike(io.BytesIO(files[1])).get_sheet_by_index(0).to_python()[1:] == [
+    assert CalamineWorkbook.from_filelike(io.BytesIO(files[1])).get_sheet_by_index(
+        0, load_merged_cells=False
+    ).to_python()[1:] == [
         ["Ada", "000", 3, "", 3, 0, 1, 1],
         ["Bob", "001", "", "", 0, 0, 1, 1],
         ["Cy", "002", "", "", 0, 0, 0, 0],
