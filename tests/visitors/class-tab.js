@@ -12,7 +12,6 @@ const errors = [];
 process.on('unhandledRejection', error => errors.push(String(error?.stack ?? error)));
 Object.assign(globalThis, {setInterval() {}, window: globalThis, BroadcastChannel: class { postMessage() {} }});
 document.getElementById = () => null;
-globalThis.matchMedia = () => ({matches: false, addEventListener() {}});
 
 class Page {
   static async load(page) {

@@ -99,3 +99,6 @@ export function openTab() {
   const value = {getItem: key => kept.get(key) ?? null, setItem: (key, text) => kept.set(key, text)};
   Object.defineProperty(globalThis, 'sessionStorage', {value, configurable: true});
 }
+
+// Every tab has a large window.
+globalThis.matchMedia = () => ({matches: false, addEventListener() {}});

@@ -70,7 +70,9 @@ class Schedule:
         self.world.require(self.settle() == before, f"a fault has changed {before}")
 
     def back_and_forth(self):
-        before = self.settle()
+        """A vote that is opened again has not yet warned of missing answers."""
+        sight, label = self.settle()
+        before = sight, "class.step.reveal" if label == "class.step.anyway" else label
         if self.press("back")[0].is_detour:
             self.world.require(self.press() == before, f"Back and Next do not return to {before}")
 
