@@ -46,7 +46,7 @@ def test_the_back_row_reads_a_poll_and_no_menu_covers_it(open_page: OpenPage, se
     expect(ada.locator("dialog[open]")).to_have_count(0)
     ada.get_by_role("button", name="Raise hand").click()
     expect(ada.get_by_role("button", name="Lower hand")).to_be_visible()
-    ada.get_by_role("link", name="Leave").click()
+    ada.get_by_role("link", name="Leave").press("Enter")  # a question hides it until it has the focus
     expect(lead.locator(".k-people")).to_contain_text("0 here")
     assert not held.session.state.people["p1"].hand
 
