@@ -186,3 +186,12 @@ def test_a_move_that_came_too_late_can_be_made_in_time(open_page: OpenPage, serv
     page = open_page(address_of(served, "2pc-patience/only-late"), motion="reduce")
     assert play(page, "> > > slow") == "lost"
     assert play(page, f"again {PRESSES['2pc-patience/only-late']}") == "won"
+
+
+@pytest.mark.slow
+def test_a_delivered_message_is_no_longer_called_held(open_page: OpenPage, served: Served) -> None:
+    page = open_page(address_of(served, "exam-two-leaders/task"))
+    play(page)
+    expect(page.locator(".banner:visible")).to_contain_text("Held")
+    play(page, "deliver")
+    expect(page.locator(".banner")).to_be_hidden()

@@ -208,7 +208,11 @@ class Overlay {
       words.push(splitInWords(network.groups, nodes, t));
     const isShown = (/** @type {string} */ rule) =>
       this.ctx.showing.names.includes(/ on (\S+)$/.exec(rule)?.[1] ?? this.ctx.lens.service);
-    const rules = network.rules.filter(isShown).map(rule => ruleInWords(rule, this.ctx));
+    // A challenge's buttons deliver what is held, and leave the rule in force.
+    const isDelivered = this.ctx.story?.hasMoves && !Object.values(messages).some(m => m.held);
+    const rules = network.rules
+      .filter(rule => isShown(rule) && !(isDelivered && rule.startsWith('hold ')))
+      .map(rule => ruleInWords(rule, this.ctx));
     const isCrowded = rules.length > FEW && this.root.clientWidth < NARROW_PX; // they would cover the board
     words.push(...(isCrowded ? [t('stage.rule.many')] : rules));
     hide(this.banner, !words.length);
