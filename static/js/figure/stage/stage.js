@@ -126,6 +126,7 @@ export class Stage {
     const {box, shot: before} = this;
     this.shot = shotOf(this.ctx, shown, box ? before : undefined);
     const isNewView =
+      (box?.column && this.whole.view?.network.groups.join('|') !== shown.view.network.groups.join('|')) ||
       before.board !== this.shot.board ||
       before.isQuiet !== this.shot.isQuiet ||
       !before.partitions !== !this.shot.partitions ||
@@ -344,7 +345,8 @@ export class Stage {
     const {ring, board, gutter} = this.parts;
     const wanted = [...clientsIn(shot), ...(shot.subject ?? [])].filter(id => clients.includes(id)); // a gutter has room for few
     const seated = [...new Set([...wanted, ...clients.filter(id => id === this.asker), ...clients])];
-    if (board && gutter) return columnLayout(board, gutter, nodes, seated, type, kind);
+    const groups = this.shown?.view?.network.groups ?? [];
+    if (board && gutter) return columnLayout(board, gutter, nodes, seated, type, kind, groups);
     const alone = !board && !shot.hasPanel && !asked('above');
     const options = {scale: number('scale') || 1, top, bare, type, alone, tall: (!board || hidesBoard) && !isReplaced};
     const placed = (ids = clients, crowded = false) =>
