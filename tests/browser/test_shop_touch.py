@@ -66,3 +66,13 @@ def test_two_fingers_zoom_where_one_would_cut(open_page: OpenPage) -> None:
     fingers.lift()
     fingers.expect_zoom()
     assert "moves" not in page.url
+
+
+def test_a_win_that_says_try_again_has_that_button(open_page: OpenPage) -> None:
+    page = on_a_phone(open_page, "/lessons/shop-vanish?moves=deliver+Vote+n2,cut+n3")
+    assert rest(page) == "won"
+    expect(page.locator(".sp-sentence")).to_contain_text("Try again")
+    again = page.locator('.sp-ways [data-do="again"]')
+    expect(again).to_be_in_viewport(ratio=1)
+    again.tap()
+    expect(page.locator('[data-do="crash"]')).to_be_enabled()

@@ -197,6 +197,8 @@ function waysOf(panel, isOver) {
   if (turn.offers.includes('cure')) return [['shop.cure', 'cure'], ...on];
   if (ending?.kind === 'broken') return [...on, ['shop.rule.back', 'strike']];
   if (place.struck) return `${place.moves}` === `${attack}` ? [...on, ...again] : [...again, ...on];
-  if (!hasCard(panel.state)) return ending && ending.kind !== 'missed' ? on : [...again, ...on];
+  const invitesAgain = ending?.words[panel.i18n.lang()].includes(panel.i18n.t('shop.again'));
+  const afterWin = invitesAgain ? [...on, ...again] : on;
+  if (!hasCard(panel.state)) return ending && ending.kind !== 'missed' ? afterWin : [...again, ...on];
   return attack.length ? [...on, ['shop.rule.remove', 'strike']] : [['shop.rule.remove', 'strike'], ...on];
 }
