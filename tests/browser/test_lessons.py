@@ -164,6 +164,14 @@ def test_a_question_is_answered_on_the_stage_and_remembered(open_page: OpenPage)
 
 
 @pytest.mark.slow
+@pytest.mark.parametrize(("step", "member", "spare"), [("crash", "n1", "n2"), ("price", "n3", "n4")])
+def test_spare_servers_are_only_outlined(open_page: OpenPage, step: str, member: str, spare: str) -> None:
+    page = lesson(open_page, f"/lessons/one-or-many#{step}")
+    expect(page.locator(f'.node[data-node="{spare}"] .body')).to_have_css("stroke-dasharray", "6px, 5px")
+    expect(page.locator(f'.node[data-node="{member}"] .body')).to_have_css("stroke-dasharray", "none")
+
+
+@pytest.mark.slow
 def test_the_first_lesson_shows_values_only(open_page: OpenPage) -> None:
     page = lesson(open_page, "/lessons/one-or-many#second")
     to_the_end(page)
