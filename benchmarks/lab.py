@@ -33,7 +33,7 @@ ONLY_BY_NAME = True
 VISITORS, STUDENTS = 200, 40
 PRESS_SECONDS = 15.0
 SPAN_US = 2_000_000
-COMMANDS = ("crash n5", "restart n5", "crash n4", "restart n4")
+COMMANDS = ("crash n1", "restart n1", "crash n2", "restart n2")
 REPORTS, REPORT_SECONDS = 35, 0.2
 """A story moves for about half of its time, and meanwhile its page reports its position."""
 LESSON, STEP = "raft-election", "majority"
