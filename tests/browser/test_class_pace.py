@@ -180,7 +180,7 @@ def test_a_detour_says_that_the_lesson_still_drops_messages(open_page, served):
     for words in ("n2 is down", "and reaches n1", "sends the commit", "Blocked"):
         expect(sentence).to_contain_text(words)
         press(lead, "Next sentence")
-    expect(sentence).to_contain_text("dropped or held on purpose")
+    expect(lead.locator(".k-setup:visible")).to_contain_text("dropped or held on purpose")
 
 
 def test_the_wall_keeps_up_with_answers_and_presses(open_page, served):

@@ -98,7 +98,10 @@ const lensOfValues = lens => ({
     lens.situation &&
     (scene => [
       ...plainSituations(lens, scene),
-      atRest(scene, lens.described.crashes ? {...tell('rest.try', {}, CALM), invitesCrash: true} : tell('rest.all', {}, CALM)),
+      atRest(
+        scene,
+        lens.described.crashes ? {...tell('rest.try', {}, CALM), invitesCrash: true} : tell('rest.all', {}, CALM),
+      ),
     ]),
   ...lens.plain,
 });
