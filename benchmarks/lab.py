@@ -72,7 +72,11 @@ class Lab:
     in_browsers: int = 0
 
     def browser(self) -> httpx.AsyncClient:
-        return httpx.AsyncClient(base_url=f"http://127.0.0.1:{self.port}", timeout=PATIENCE, verify=False)
+        """It reuses no connection: unlike a browser, httpx fails if the server has just closed it."""
+        limits = httpx.Limits(max_keepalive_connections=0)
+        return httpx.AsyncClient(
+            base_url=f"http://127.0.0.1:{self.port}", timeout=PATIENCE, verify=False, limits=limits
+        )
 
     @asynccontextmanager
     async def enter(self, room: str, token: str | None = None) -> AsyncIterator[Socket]:
