@@ -261,6 +261,10 @@ TRACES = """async journals => {
 }"""
 
 
+SAVES_DATA = "Object.defineProperty(navigator, 'connection', {value: {saveData: true}})"
+"""Then a room does not load the program by itself."""
+
+
 def until(page: Page, condition: str) -> None:
     """Of an asynchronous function; `wait_for_function` takes its promise for an answer."""
     assert page.evaluate(UNTIL, [condition, START_MS])
@@ -268,7 +272,7 @@ def until(page: Page, condition: str) -> None:
 
 @pytest.mark.slow
 def test_scripts_are_joined_and_parts_come_when_they_are_used(visit: Open) -> None:
-    page = visit("/live")
+    page = visit("/live", SAVES_DATA)
     node = page.locator('.ready .node[data-node="n2"]')
     node.wait_for()
     page.locator("[data-action='time.toggle']").wait_for()
@@ -312,7 +316,7 @@ def test_the_program_takes_over_runs_as_on_a_server_and_comes_back_without_a_net
 def test_who_saves_data_loads_at_the_first_command_which_hits_the_moment_on_screen(
     visit: Open, host: Host
 ) -> None:
-    page = visit("/live", "Object.defineProperty(navigator, 'connection', {value: {saveData: true}})")
+    page = visit("/live", SAVES_DATA)
     page.locator(".node").first.wait_for()
     page.get_by_text("c1 sends x=5").first.wait_for()
     assert not large_files(host)
