@@ -9,7 +9,7 @@ from app.learn.lessons.lesson import HOME as LESSONS
 from app.learn.practice.registry import KINDS
 from app.learn.topics.source import Rule, Statement, addresses_by_protocol, comparisons, summaries, topics
 from app.sim.config import ClusterConfig
-from app.sim.config_parts import Expectation
+from app.sim.config_parts import Expectation, Step
 from app.sim.events import Sent, ended_by
 from app.sim.expectations import run_scenario
 from app.sim.previews import MOST_PLAYED
@@ -22,14 +22,12 @@ RULES = {f"{id}/{name}": it for id, topic in topics().items() for name, it in to
 OPTIONS_WITH_RULE = {
     "32-coordinator-dies-half-way": {"3pc": {"termination": "elected"}},
     "11-nwr-stale-read": {"quorum": {"w": 2, "r": 2}},
-    "31-nwr-last-write-wins": {},
+    "33-nwr-lost-update": {"quorum": {"w": 1, "r": 3}},
     "76-nwr-never-converges": {"quorum": {"w": 1, "r": 1, "antiEntropy": "100ms"}},
     "88-acknowledged-by-the-leader-alone": {},
-    "13-cap-strict": {"quorum": {"sloppy": True, "antiEntropy": "200ms"}},
+    "13-nwr-minority-refuses": {"quorum": {"w": 1, "r": 1}},
 }
 """For runs in which an option, and no mutant, takes the rule away."""
-RUNS_WITH_RULE = {"11-zk-lock-herd": "10-zk-lock"}
-"""For runs in which the clients' program does."""
 
 
 @pytest.fixture(scope="module")
@@ -43,6 +41,11 @@ def shows(config: ClusterConfig, statement: Statement, condition: str) -> bool:
     run = run_scenario(expecting, statement.until_ms * 1000 or None)
     assert len(run.events) <= MOST_PLAYED, "a page would not play it to its end"
     return bool(run.verdicts[0].met)
+
+
+def with_queue_for_lock(step):
+    """That rule is in the clients' program."""
+    return Step(**step.model_dump() | {"do": [it.replace("run lock-herd", "run lock") for it in step.do]})
 
 
 @pytest.mark.parametrize("statement", SHOWN.values(), ids=SHOWN)
@@ -65,9 +68,10 @@ def test_without_the_rule_a_client_is_harmed(rule: Rule) -> None:
 
 @pytest.mark.parametrize("rule", RULES.values(), ids=RULES)
 def test_with_the_rule_the_same_script_does_no_such_harm(rule: Rule) -> None:
-    config = shipped_scenario(RUNS_WITH_RULE.get(rule.run, rule.run)).config
+    config = shipped_scenario(rule.run).config
     options = OPTIONS_WITH_RULE.get(rule.run, config.options)
-    config = config.model_copy(update={"mutants": {}, "options": options, "expect": []})
+    script = [with_queue_for_lock(step) for step in config.script]
+    config = config.model_copy(update={"mutants": {}, "options": options, "script": script, "expect": []})
     assert not any(shows(config, rule, it) for it in (rule.harm, rule.proof) if it)
     run = run_scenario(config)
     assert not run.refused

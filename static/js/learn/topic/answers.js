@@ -10,7 +10,7 @@ import {decodeEvent} from '../../core/reduce.js';
 
 const NO_NODE = -101;
 /** No more answers fit side by side on a phone. */
-const MAX_ANSWERS = 4;
+const MAX_ANSWERS = 3;
 
 /** @param {Fields} answer of a client that sends one request at a time @returns {Answer} */
 function ofRequest({op, key, value, result, outcome = 'ok'}) {
@@ -21,8 +21,12 @@ function ofRequest({op, key, value, result, outcome = 'ok'}) {
   return result === null ? ['missing', {key}] : ['read', {key, value: result}];
 }
 
+/** A nested znode goes by its last name, to fit. @param {string} path */
+const shortPath = path => path.replace(/.+\//, '');
+
 /** @param {Fields} operation of ZooKeeper @param {Fields} reply @returns {Answer[]} */
-function ofOperation({op, path: key, data}, {error, result}) {
+function ofOperation({op, path = '', data}, {error, result}) {
+  const key = shortPath(path);
   if (op === 'getData' && error) return [[error === NO_NODE ? 'missing' : 'unread', {key}]];
   if (op === 'getData') return [['read', {key, value: atob(result.data)}]];
   if (op !== 'setData' && !op.startsWith('create')) return [];
@@ -59,7 +63,7 @@ function answersOf(events, view, client) {
   const [key] = Object.values(state.watched ?? {}).flat();
   const seq = view.seq + 1;
   if (state.pending || state.requests?.length) return [...answers, {answer: ['waits', {}], seq}];
-  return key ? [...answers, {answer: ['watches', {key}], seq}] : answers;
+  return key ? [...answers, {answer: ['watches', {key: shortPath(key)}], seq}] : answers;
 }
 
 /** Counts an answer that repeats. @param {Timed[]} answers @param {I18n} i18n */
@@ -70,7 +74,7 @@ function inWords(answers, {t}) {
     if (last?.text === text) Object.assign(last, {seq, count: last.count + 1});
     else counted.push({text, count: 1, seq});
   }
-  return counted.map(({text, count, seq}) => ({seq, count, text: count > 1 ? `${text} (${count}×)` : text}));
+  return counted.map(({text, count, seq}) => ({seq, text: count > 1 ? `${text} (${count}×)` : text}));
 }
 
 /** At most two for each client, the oldest first.

@@ -6,9 +6,6 @@ import {holdsAnything} from '../../figure/board/held.js';
 import {Player} from '../../figure/player/player.js';
 import {changesOfBalance, latestAnswers} from './answers.js';
 
-/** Of more clients, only the victim's answers are listed. */
-const MOST_CLIENTS = 3;
-
 export class ExcerptPlayer extends Player {
   untilUs = Infinity;
   /** In a run without a rule, the client that is harmed. */
@@ -61,9 +58,8 @@ export class ExcerptPlayer extends Player {
     const {run, victim, i18n} = this;
     if (!run || !view?.nodes[victim]) return '';
     const clients = Object.keys(view.nodes).filter(id => view.nodes[id].client);
-    const told = latestAnswers(run, view, clients.length > MOST_CLIENTS ? [victim] : clients, i18n);
-    const own = told.filter(({client}) => client === victim);
-    const harmful = this.showsEnd && (own.findLast(({count}) => count > 1) ?? own.at(-1)); // a herd's harm is the repetition
+    const told = latestAnswers(run, view, clients, i18n);
+    const harmful = this.showsEnd && told.findLast(({client}) => client === victim);
     const items = told.map(
       it => html`<li class=${it === harmful ? 'is-harmed' : ''}><b>${it.client}</b> ${it.text}</li>`,
     );
