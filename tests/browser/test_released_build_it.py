@@ -2,10 +2,11 @@
 
 import json
 
+import pytest
+
 from app.learn.invent.cards import designs
 from tests.released.stored import HERE
 
-LINKS = json.loads((HERE / "build-it-2aa89f96.json").read_text(encoding="utf-8"))
 FOLLOW = """
   const {designNamed, idOf, playablePath, turnAt} = await m('learn/invent/path.js');
   const game = await (await fetch('/api/lessons/build-it/game')).json();
@@ -17,6 +18,8 @@ FOLLOW = """
 """
 
 
-def test_every_path_is_played_to_its_end_and_every_design_is_known(modules):
-    assert modules(FOLLOW, LINKS) == LINKS
-    assert set(LINKS["designs"]) <= set(designs())
+@pytest.mark.parametrize("release", ["2aa89f96", "1.2.0"])
+def test_every_path_is_played_to_its_end_and_every_design_is_known(modules, release):
+    links = json.loads((HERE / f"build-it-{release}.json").read_text(encoding="utf-8"))
+    assert modules(FOLLOW, links) == links
+    assert set(links["designs"]) <= set(designs())

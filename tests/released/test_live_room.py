@@ -9,27 +9,35 @@ import pytest
 from app.sim.grammar import parse
 from tests.released.stored import HERE, serving_sample
 
-STORED = json.loads((HERE / "live-2aa89f96.json").read_text(encoding="utf-8"))
+
+@pytest.fixture(params=["live-2aa89f96", "live-1.2.0"])
+def sample(request):
+    return request.param
 
 
 @pytest.fixture
-def served(tmp_path):
-    with serving_sample("live-2aa89f96", tmp_path, datetime(2027, 1, 2, 9, tzinfo=UTC)) as served:
+def stored(sample):
+    return json.loads((HERE / f"{sample}.json").read_text(encoding="utf-8"))
+
+
+@pytest.fixture
+def served(sample, tmp_path):
+    with serving_sample(sample, tmp_path, datetime(2027, 1, 2, 20, tzinfo=UTC)) as served:
         yield served
 
 
-def test_every_branch_has_its_run_and_the_znodes_are_there(served):
+def test_every_branch_has_its_run_and_the_znodes_are_there(served, stored):
     tree = served.hub.rooms["live"].tree
-    assert tree.current.id == STORED["current"]
-    for name, was in STORED["branches"].items():
+    assert tree.current.id == stored["current"]
+    for name, was in stored["branches"].items():
         past = served.inside(lambda name=name, was=was: tree.get(name).timeline.fork(was["head"]))
         assert (tree.get(name).private, past.hash()) == (was["private"], was["hash"])
     znode = served.http.get(f"/api/rooms/live/branches/{tree.current.id}/znodes?path=/config/db").json()
     assert b64decode(znode["node"]["data"]) == b"primary"
 
 
-def test_a_visitor_goes_on_in_their_own_copy(served):
-    (own,) = (name for name, was in STORED["branches"].items() if was["private"])
+def test_a_visitor_goes_on_in_their_own_copy(served, stored):
+    (own,) = (name for name, was in stored["branches"].items() if was["private"])
     with served.enter(resume={"branch": own, "seq": 0}) as visitor:
         assert visitor.ask("command", text="restart n2")["branch"] == own
 
