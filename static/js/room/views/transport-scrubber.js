@@ -34,7 +34,6 @@ export class Scrubber {
     root.append(this.box, this.live);
     this.drawn = 0;
     this.width = 1;
-    /** Who follows a class has no such bar. */
     this.visible = false;
     this.value = '';
     new ResizeObserver(entries => {

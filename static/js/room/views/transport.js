@@ -59,6 +59,12 @@ export class Transport {
     root.parentElement?.setAttribute('aria-labelledby', 'time-heading');
     root.append(this.heading, this.row, line, this.more, this.tools);
     this.scrubber = new Scrubber(line, ctx);
+    /** Who follows a class has no such bar. A phone can have it without the scrubber. */
+    this.isVisible = false;
+    new ResizeObserver(([{contentRect}]) => {
+      this.isVisible = contentRect.width > 0;
+      ctx.playhead.changed({size: true});
+    }).observe(root);
   }
 
   /** @param {string} id @param {string} name @param {string} style @param {boolean} [worded] */
@@ -100,9 +106,9 @@ export class Transport {
     text(this.time, i18n.time(shown.time));
     text(this.reached, ` / ${i18n.time(store.now)}`);
     text(this.paceWord, shown.live && store.transport.max ? t('stage.pace.max') : paceText(shown.speed, t));
-    if (!this.scrubber.visible && !changed.all) return; // as soon as it is seen its size changes
+    if (!this.isVisible && !changed.all) return; // as soon as it is seen its size changes
     if (Object.keys(changed).some(k => k !== 'time' && k !== 'events')) this.drawButtons(shown, t);
-    this.scrubber.draw(shown, changed);
+    if (this.scrubber.visible || changed.all) this.scrubber.draw(shown, changed);
   }
 
   /** @param {Shown} shown @param {I18n['t']} t */
