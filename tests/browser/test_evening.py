@@ -17,7 +17,7 @@ from tests.browser.sizes import LAPTOP, viewport
 from tests.serving import Served
 from tests.teach.classes.images import picture
 
-DESK, WALL = viewport(LAPTOP), {"width": 1280, "height": 720}
+DESK, WALL = {"width": 1366, "height": 768}, {"width": 1280, "height": 720}
 LESSON = {"kind": "lesson", "minutes": 9, "lesson": "raft-election"}
 QUESTION = {
     "kind": "question",
@@ -63,7 +63,7 @@ def test_a_deck_is_dropped_ordered_saved_and_opened_again(
     open_page: OpenPage, served: Served, tmp_path: Path
 ) -> None:
     page = editor_of(open_page, served, {"kind": "break", "minutes": 5})
-    large, small = ("image/png", picture("red", size=(4000, 2000))), ("image/jpeg", picture("blue", "JPEG"))
+    large, small = ("image/png", picture("red", size=(4000, 2000))), ("image/jpeg", picture("teal", "JPEG"))
     drop(page, Slide1=small, Drawing=("image/svg+xml", b"<svg/>"))
     expect(page.locator(".pl-deck")).to_contain_text("Drawing cannot be used as a slide")
     expect(page.locator(".pl-part")).to_have_count(1)
@@ -201,6 +201,21 @@ def test_the_lead_sees_question_notes_and_hands_without_scrolling(
     lead.get_by_role("button", name="Show as a grid").click()
     assert is_in_sight(lead.get_by_role("button", name="Raised hands: 1. Written questions: 1."))
     assert lead.title().startswith("(2) ")
+
+
+@pytest.mark.slow
+def test_a_low_quiet_desk_keeps_the_question_and_leads_to_the_hands(open_page, served):
+    held = on_plan(open_page, served, LESSON | {"from": "votes"})
+    lead, ada = held.lead, held.phone("Ada")
+    lead.set_viewport_size(viewport(LAPTOP))
+    lead.get_by_role("switch", name="Details").click()
+    play_step(held)
+    ada.get_by_role("button", name="Raise hand").click()
+    badge = lead.get_by_role("button", name="Raised hands: 1.")
+    expect(badge).to_be_visible()
+    assert all(is_in_sight(lead.locator(it)) for it in (".k-question", ".k-count", ".k-notes"))
+    badge.click()
+    expect(lead.locator(".k-hands li")).to_be_in_viewport(ratio=1)
 
 
 @pytest.mark.slow
