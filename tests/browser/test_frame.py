@@ -61,6 +61,19 @@ def test_the_rounds_open_from_the_header_and_a_press_beside_them_is_no_move(open
 
 
 @pytest.mark.slow
+def test_a_double_tap_that_closes_a_list_does_not_undo(open_page):
+    page = open_page("/lessons/build-it?path=need-two", PHONE, ready=False, motion="reduce")
+    undo = page.locator('[data-do="undo"]')
+    box = undo.bounding_box()
+    in_header(page, ".bi-rules")
+    page.context.new_cdp_session(page).send("Animation.setPlaybackRate", {"playbackRate": 0.1})
+    page.mouse.dblclick(box["x"] + box["width"] / 2, box["y"] + box["height"] / 2)
+    expect(page.locator("#places")).to_be_hidden()
+    assert page.url.endswith("path=need-two")
+    expect(undo).to_be_visible()
+
+
+@pytest.mark.slow
 def test_a_laptop_has_no_answer_where_next_was(open_page: OpenPage) -> None:
     laptop = open_phone(open_page, "/lessons/build-it", LAPTOP, "en", '[data-do="go"]')
     while laptop.has('[data-do="go"]'):
