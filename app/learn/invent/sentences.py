@@ -130,6 +130,7 @@ def _order(design: Design, step: Step, order: Order) -> Iterator[Clause]:
     elif is_old:
         if newer := [it for it in nodes if shown_number(design, step.before[it].number) > number]:
             yield Clause("outdated", nodes=newer, card="late")
+        yield Clause("replies-late")
     else:
         has_won = (
             design.need == PAXOS.need and sum(step.after[it].number == order.attempt for it in nodes) > 1
