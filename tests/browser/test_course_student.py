@@ -12,7 +12,7 @@ from app.learn.levels.shelf import level_named
 from tests.browser.conftest import PHONE, WIDE
 from tests.browser.levels import press_move
 from tests.browser.moves import play
-from tests.browser.pages import barriers, check_looks
+from tests.browser.pages import barriers, check_looks, in_header
 from tests.browser.test_workbench import PROMISE, START_MS, change
 from tests.serving import Served
 from tests.teach.courses.term import LAB, PLAN, SKILL, Term, in_days
@@ -245,14 +245,14 @@ def test_a_lesson_with_skipped_predictions_and_a_challenge_in_its_room(course: T
     page = join(device(f"/course/{course.id}"))
     start(page, "Lesson")
     expect(page.locator(".assigned")).to_contain_text("answer every prediction")
-    page.locator(".l-dot").last.click()
+    in_header(page, "#steps li:last-child button").click()
     for left in (4, 3, 2, 1):
         expect(page.locator(".assigned")).to_contain_text(f"{left} prediction")
         page.get_by_role("link", name="Answer it").click()
         page.locator(".l-choice").first.click()
     expect(page.locator(".assigned")).to_contain_text("submitted and recorded")
     assert barriers(page, (), context=".assigned") == []
-    page.locator(".l-dot").last.click()
+    in_header(page, "#steps li:last-child button").click()
     page.get_by_role("link", name="Back to your course").click()
 
     start(page, "Challenge")
