@@ -66,7 +66,7 @@ def test_a_challenge_of_a_class_is_tried_on_this_device(
     assert room is not None
     branches = len(room.tree)
     monkeypatch.setattr("app.rooms.copies.MAX_CLASS_COPIES", 0)
-    room.settings = room.settings.model_copy(update={"max_copies": 0})
+    room.branching.settings = room.settings.model_copy(update={"max_copies": 0})
     bo.get_by_role("button", name="Start the challenge").click()
     expect(bo.get_by_text("Exploring on your own on this device")).to_be_visible(timeout=START_MS)
     solve(bo, "n1", "n2")

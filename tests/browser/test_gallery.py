@@ -105,7 +105,7 @@ SHORT_RUN = """async () => {
     const store = new Store({fetchJson: async () => []});
     const lens = {quorum: () => null, weight: () => 0};
     const ctx = {store, lens, i18n: {t: k => k, lang: () => 'en'}, selection: {get: () => ({})},
-      playhead: new Playhead(store, {reduced: () => false})};
+      lenses: {}, playhead: new Playhead(store, {reduced: () => false})};
     const network = {cut: [], groups: [], manual: false, rules: []};
     store.receive({type: 'welcome', room: {id: 'x', services: {}}, you: store.you, people: store.people,
       transport: {playing: false, speed: 0.02, now: 0}, branches: [{id: 'r'}], branch: 'r', oldest: 1, now: 0,

@@ -295,8 +295,8 @@ TWO_LINES = """() => {
   const box = name => document.querySelector(name).getBoundingClientRect();
   const words = document.querySelector('.caption-words');
   words.textContent = 'The leader goes on without it and commits. '.repeat(2);
-  const nodes = [...document.querySelectorAll('.node .body')].map(it => it.getBoundingClientRect().bottom);
-  return Math.max(...nodes) <= box('.caption-words').top && box('.caption-foot').bottom <= box('.bottom').top;
+  const isBeside = box('.stage-svg').right <= box('.caption-words').left;
+  return isBeside && box('.caption-foot').bottom <= box('.bottom').top;
 }"""
 
 
@@ -305,7 +305,7 @@ def test_a_page_at_200_percent_still_has_its_picture(open_page: OpenPage) -> Non
     page = open_page("/live", size=(640, 400))
     assert page.locator(".stage-svg").bounding_box()["height"] > 180  # type: ignore[index]
     expect(page.locator(".node .name").first).to_be_visible()
-    assert page.evaluate(TWO_LINES), "two lines stand between the ring and the bar"
+    assert page.evaluate(TWO_LINES), "the sentence stands beside the picture, and above the bar"
 
 
 @pytest.mark.slow

@@ -67,6 +67,7 @@ def test_a_short_plan_from_its_editor_to_the_last_part(open_page: OpenPage, serv
     lead.keyboard.press("PageDown")
     expect(lead.locator("#k-lesson")).to_have_text("Step 1 of 1")
     lead.set_viewport_size({"width": PHONE[0], "height": PHONE[1]})  # a phone has no keys
+    lead.locator('[data-action="page.tools"]').click()  # they were open in the wide window
     lead.locator(".k-next").get_by_role("button", name="Next part").click()
     lead.set_viewport_size({"width": WIDE[0], "height": WIDE[1]})
     ada.get_by_role("button", name="All").click()

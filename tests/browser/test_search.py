@@ -176,7 +176,7 @@ def test_the_front_page_has_five_entrances_and_leads_to_the_znode_explorer(open_
         ["Learn", "Practice", "Live cluster", "Teach", "Tools"]
     )
     page.locator(".h-entrance").get_by_role("link", name="Znode explorer").click()
-    expect(page.locator(".zt").get_by_role("button", name="/zookeeper").first).to_be_visible()
+    expect(page.get_by_role("treeitem", name="/zookeeper")).to_be_visible()
 
 
 @pytest.mark.slow
