@@ -109,7 +109,7 @@ def test_a_confirmed_board_needs_no_second_tick_and_its_text_stays_in_sight(open
     expect(page.locator("#own-status")).to_contain_text(UNREAD)
     page.wait_for_timeout(600)  # Scrolling is smooth.
     expect(page.locator("#own-text")).to_be_in_viewport(ratio=1)
-    expect(page.locator("#own-board")).to_be_in_viewport(ratio=0.9)
+    expect(page.locator("#own-board input").first).to_be_in_viewport(ratio=1)
     confirm(page)
     page.get_by_role("button", name="Which entries are safe?").click()
     expect(page.locator("#own-status")).to_contain_text("Answer: up to index")

@@ -319,7 +319,7 @@ def test_a_lab_tells_what_is_wrong_and_remembers_what_is_solved(workbench: Workb
         expect(page).to_have_url(re.compile("#lab=in-doubt/ask"))
 
         later = page.context.new_page()
-        without_python(later, f"{workbench.address}/lessons")
+        without_python(later, f"{workbench.address}/lessons#labs")
         expect(later.locator("[data-lab=acceptor]")).to_contain_text("2 of 2 steps solved")
         later.locator("[data-lab=acceptor] a").click()
         expect(later.locator(".task-steps .done")).to_have_count(2)
