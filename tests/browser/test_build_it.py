@@ -107,3 +107,12 @@ def test_it_is_handed_in_as_an_assignment(browser: Browser, served: Served) -> N
         for turn in ("need-all", *WINNING):
             choose(page, turn)
         expect(page.locator(".assigned")).to_contain_text("submitted and recorded")
+
+
+@pytest.mark.slow
+def test_a_rule_that_changes_with_another_is_told(open_page):
+    page = open_page("/lessons/build-it?design=two-switch-two-finish-number-promise-higher", ready=False)
+    page.locator('[data-card="late"] select').select_option("lease")
+    expect(page.locator(".bi-note")).to_have_text(f"Also changed: {TEXTS['build.card.pick.own']}")
+    page.locator('[data-card="late"] select').select_option("number")
+    expect(page.locator(".bi-note")).to_be_empty()

@@ -19,6 +19,7 @@ import {
   NAMES,
   designNamed,
   designOf,
+  forcedCards,
   idOf,
   isWrongTurn,
   playablePath,
@@ -143,9 +144,12 @@ export class BuildPage {
     try {
       /** @type {Recording[]} */ const recordings = await fetchJson(`/api/lessons/build-it/designs/${idOf(design)}`);
       if (this.awaited !== wishes) return;
+      const before = this.free?.design ?? design;
       this.free = {wishes, design, showings: recordings.map(it => ({...it, design}))};
       this.writeAddress();
       this.play([...premise, ...this.free.showings]);
+      const rules = forcedCards(before, wishes, design).map(card => this.i18n.t(`build.card.${card}.${design[card]}`));
+      if (rules.length) this.note(this.i18n.t('build.forced', {rules: rules.join(' ')}));
     } catch (error) {
       // The list that was changed must show the design on screen again.
       render('', this.part('rules'));

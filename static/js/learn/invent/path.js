@@ -76,6 +76,10 @@ export function designOf(game, wishes) {
   return design;
 }
 
+/** The cards that have just got a rule which nobody wished for. @param {Design} before @param {Design} wishes @param {Design} design */
+export const forcedCards = (before, wishes, design) =>
+  Object.keys(design).filter(card => ![NONE, before[card], wishes[card]].includes(design[card]));
+
 /** @param {Design} design */
 export const idOf = design => Object.values(design).join('-');
 
