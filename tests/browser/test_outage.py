@@ -8,6 +8,9 @@ from playwright.sync_api import Page, Route, expect
 from tests.browser.conftest import PHONE, PROJECTOR, WIDE, OpenPage
 from tests.browser.pages import check_looks
 
+MEDIAN_RUN = "31-1139659"
+"""Its seed and time of crash, with the longer time-out. It plays until a point is chosen."""
+
 
 def calculator(open_page: OpenPage, path: str = "/outage") -> Page:
     page = open_page(path, ready=False)
@@ -23,11 +26,12 @@ def test_a_longer_time_out_is_a_longer_outage_and_a_point_is_a_run(open_page: Op
     expect(page.locator(".o-answer")).to_contain_text("writes are blocked for 2.")
     page.wait_for_selector("#outage[data-state=ready]")
     player = page.locator("#o-player")
-    before = player.get_attribute("data-run")
+    expect(player).to_have_attribute("data-run", MEDIAN_RUN)
+    page.locator("#o-chart").evaluate("it => it.scrollIntoView({block: 'center', behavior: 'instant'})")
     points = page.locator(".o-dots.answered").bounding_box()
     assert points is not None
     page.mouse.click(points["x"] + points["width"] - 3, points["y"] + 3)
-    expect(player).not_to_have_attribute("data-run", before or "")
+    expect(player).not_to_have_attribute("data-run", MEDIAN_RUN)
     expect(player.locator(".f-words")).to_contain_text("is the leader, and the client sends")
 
 
