@@ -4,13 +4,14 @@ import pytest
 from playwright.sync_api import expect
 
 from app.texts import full_catalogue
+from tests.browser.held import PAUSED
 from tests.browser.sizes import LAPTOP, viewport
 from tests.released.stored import CLASSES, serving_classes
 
 
 @pytest.fixture
-def stored(tmp_path):
-    with serving_classes(tmp_path) as served:
+def stored(tmp_path, name):
+    with serving_classes(CLASSES[name]["release"], tmp_path) as served:
         yield served
 
 
@@ -36,7 +37,7 @@ def test_a_lesson_goes_on_from_its_step(lead):
     expect(lead.locator("#k-lesson")).to_contain_text("2")
 
 
-@pytest.mark.parametrize(("name", "right"), [("vote", 1), ("prediction", 0)])
+@pytest.mark.parametrize(("name", "right"), [("vote", 1), ("prediction", 0), ("who-leads", 1)])
 def test_an_open_question_is_revealed(lead, name, right):
     question = CLASSES[name]["view"]["question"]
     expect(lead.locator(".k-question")).to_have_text(question["text"])
@@ -49,3 +50,20 @@ def test_a_detour_leads_back_to_its_lesson(lead):
     expect(lead.locator(".node.crashed")).to_have_attribute("data-node", "n3")
     lead.keyboard.press("PageDown")
     expect(lead.locator(".node.crashed")).to_have_count(0)
+
+
+@pytest.mark.parametrize("name", ["scenario"])
+def test_a_scenario_goes_on_to_its_end_and_then_to_the_next_part(lead):
+    expect(lead.locator(".caption-words:visible")).to_contain_text("y = 8")
+    if (play := lead.locator(PAUSED)).is_visible():
+        play.click()
+    expect(lead.locator(".node.leads:not(.crashed)")).to_have_count(1)
+    lead.get_by_role("button", name="Next part").first.click()
+    expect(lead.get_by_role("heading", name="The end").first).to_be_visible()
+
+
+@pytest.mark.parametrize("name", ["own-lesson"])
+def test_an_uploaded_lesson_goes_on_from_its_question(lead):
+    expect(lead.locator(".k-question")).to_have_text("Who will lead?")
+    lead.get_by_role("button", name="Reveal and play the run").click()
+    expect(lead.locator(".k-caption:visible")).to_contain_text("sends RequestVote")

@@ -12,7 +12,16 @@ import pytest
 from tests.serving import serving
 
 HERE = Path(__file__).parent
-CLASSES = json.loads((HERE / "classes-e7eb4c04.json").read_text(encoding="utf-8"))
+DAYS = {
+    "e7eb4c04": datetime(2026, 12, 31, 19, 46, tzinfo=UTC),
+    "1.2.0": datetime(2027, 1, 3, 9, 37, tzinfo=UTC),
+}
+"""When the server of each release stopped."""
+CLASSES = {
+    name: was | {"release": release}
+    for release in DAYS
+    for name, was in json.loads((HERE / f"classes-{release}.json").read_text(encoding="utf-8")).items()
+}
 """Classes that were held in a browser, by what they stood in when their server stopped."""
 
 
@@ -29,5 +38,5 @@ def serving_sample(name, folder, day, **settings):
             yield served
 
 
-def serving_classes(folder):
-    return serving_sample("classes-e7eb4c04", folder, datetime(2026, 12, 31, 19, 46, tzinfo=UTC), live=False)
+def serving_classes(release, folder):
+    return serving_sample(f"classes-{release}", folder, DAYS[release], live=False)

@@ -5,10 +5,12 @@ import pytest
 from tests.released.stored import CLASSES, serving_classes
 from tests.teach.classes.held import Browser
 
+pytestmark = pytest.mark.ci
 
-@pytest.fixture(scope="module")
-def served(tmp_path_factory):
-    with serving_classes(tmp_path_factory.mktemp("released")) as served:
+
+@pytest.fixture
+def served(tmp_path, name):
+    with serving_classes(CLASSES[name]["release"], tmp_path) as served:
         yield served
 
 
@@ -19,16 +21,12 @@ def without_new_fields(now, then):
 
 
 @pytest.mark.parametrize("name", CLASSES)
-def test_a_student_comes_back_to_the_same_part_question_and_detour(served, name):
+def test_a_student_comes_back_to_the_same_screen_and_the_teacher_has_all_votes(served, name):
     was, student = CLASSES[name], Browser(served)
     student.http.cookies.update(was["student"])
     with student.talk(was["id"], "student") as talk:
         assert without_new_fields(talk.hear("class"), was["view"]) == was["view"]
-
-
-@pytest.mark.parametrize("name", CLASSES)
-def test_the_teacher_has_all_votes(served, name):
-    was, lead = CLASSES[name], Browser(served)
+    lead = Browser(served)
     lead.post(f"classes/{was['id']}/lead", 204, token=was["token"])
     answers = lead.http.get(f"/api/classes/{was['id']}/answers.json").json()
     assert [question["votes"] for question in answers["questions"]] == was["votes"]
