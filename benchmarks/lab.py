@@ -23,6 +23,7 @@ import httpx
 from websockets.asyncio.client import ClientConnection, connect
 
 from app.resources import STATIC
+from app.texts import full_catalogue
 from benchmarks.browser import PHONE, chromium
 from benchmarks.measure import Ratio
 from tests.processes import port_of, process
@@ -194,6 +195,8 @@ def first_press_in_browser() -> Ratio:
         page.goto(f"http://127.0.0.1:{port}/live")
         page.locator('.ready .node[data-node="n1"]').click()
         began = time.monotonic()
+        page.get_by_text(full_catalogue("en")["branched.device"]).first.wait_for(timeout=1000 * PATIENCE)
+        page.locator('.ready .node[data-node="n1"]').click()  # a fresh cluster waits for another press
         page.locator("body:has(.own-copy:not([hidden])) .node.crashed").wait_for(timeout=1000 * PATIENCE)
         return Ratio("seconds for the first press in a browser's copy", time.monotonic() - began, None, False)
 

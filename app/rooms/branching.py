@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from typing import Any
 
 from app.rooms import wire
@@ -16,7 +16,6 @@ from app.rooms.record import Record
 from app.rooms.start_over import fresh_branch, fresh_for_everybody
 from app.rooms.tree import Tree
 from app.rooms.viewer import Viewer
-from app.rooms.young_copy import YoungCopies
 from app.settings import Settings
 from app.sim.errors import Refused
 
@@ -29,7 +28,6 @@ class Branching:
     settings: Settings
     keep: Callable[[], None]
     """Stores what has changed."""
-    young: YoungCopies = field(default_factory=YoungCopies)
 
     @property
     def tree(self) -> Tree:
@@ -74,15 +72,10 @@ class Branching:
             self.tree.make_way(parent)
         return self.tree.fork(parent, at.seq, at.time, private)
 
-    def fork_for(self, viewer: Viewer, request: wire.Fork, is_live: bool) -> dict[str, Any]:
+    def fork_for(self, viewer: Viewer, request: wire.Fork) -> dict[str, Any]:
         """Begin a branch for this viewer alone, or one that everybody is shown and that stands still."""
         shown, at = self.audience.branch_shown_to(viewer), request.at
         private = request.private or shown.private
-        if request.young and is_live and private and not shown.private:
-            make_way_for_copy(self.tree, viewer, self.settings.max_copies)
-            if young := self.young.in_place_of(shown, viewer.shown_services):
-                copy = Branch(self.tree.next_name(private), young, private=True)
-                return self.enter(copy, viewer)
         line = shown.timeline
         branch = self.fork(at or wire.At(shown.id, line.head, line.time), private=private, keeping=viewer)
         branch.playing = branch.playing and private

@@ -225,7 +225,7 @@ class Room:
             case wire.Fork():
                 if not request.private:
                     self._must_drive(viewer)
-                return self.branching.fork_for(viewer, request, self.permanent)
+                return self.branching.fork_for(viewer, request)
             case wire.Return():
                 return self.branching.leave_copy(viewer)
             case wire.StartOver():

@@ -125,7 +125,7 @@ class Fork(msgspec.Struct, tag="fork", forbid_unknown_fields=True):
     at: At | None = None
     private: bool = True
     young: bool = False
-    """Whether a fresh cluster may stand in for an old live room, so that a link can replay the copy."""
+    """Ignored. Pages of 1.2.0 send it."""
 
 
 class Return(msgspec.Struct, tag="return", forbid_unknown_fields=True):

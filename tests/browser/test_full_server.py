@@ -8,6 +8,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from app.sim.errors import Refused
+from app.texts import full_catalogue
 from tests.browser.conftest import PATIENCE_MS, WIDE, OpenPage
 from tests.browser.held import CRASHED, on_lesson, solve
 from tests.browser.pages import QUIET, Pages, skip_to_result
@@ -15,6 +16,7 @@ from tests.serving import Served, serving, wait_until
 
 START_MS = 4 * PATIENCE_MS
 """How long Python may take to start where many tests run at once."""
+FRESH = full_catalogue("en")["branched.device"]
 
 MAKE = """async what => {
   const {makeRoom} = await import('/static/js/core/rooms.js');
@@ -103,6 +105,10 @@ def test_an_own_copy_runs_on_this_device_and_leads_back(pages: Pages, room: str)
         crashed = page.locator(".node.crashed")
         page.locator('.ready .node[data-node="n2"]').click()
         expect(page.locator(".invitation").first).to_be_disabled()
+        if room == "live":
+            expect(page.get_by_text(FRESH)).to_be_visible(timeout=START_MS)
+            expect(crashed).to_have_count(0)
+            page.locator('.ready .node[data-node="n2"]').click()
         expect(crashed).to_have_attribute("data-node", "n2", timeout=START_MS)
         skip_to_result(page)
         assert (len(served.hub.rooms[id].tree), served.hub.viewers) == (1, 0)
@@ -112,6 +118,9 @@ def test_an_own_copy_runs_on_this_device_and_leads_back(pages: Pages, room: str)
         expect(crashed).to_have_count(0)
         wait_until(lambda: served.hub.viewers == 1)
         page.locator(".invitation", has_text="Crash the leader").click()
+        if room == "live":
+            expect(page.get_by_text(FRESH)).to_be_visible()
+            page.locator(".invitation", has_text="Crash the leader").click()
         expect(crashed).to_have_count(1)
         pages.give_back(page)
 
@@ -119,7 +128,8 @@ def test_an_own_copy_runs_on_this_device_and_leads_back(pages: Pages, room: str)
 @pytest.mark.slow
 def test_the_first_of_several_hasty_presses_starts_the_copy(pages: Pages) -> None:
     with serving(max_copies=0, live_loopback_drives=False) as served:
-        page = visit(pages, f"{served.address}/live", QUIET)
+        id = served.make(protocol="raft", time=1_000_000)["id"]
+        page = visit(pages, f"{served.address}/rooms/{id}", QUIET)
         expect(page.locator(".ready .invitation", has_text="Crash the leader")).to_be_enabled()
         page.locator(".invitation").evaluate_all("all => [2, 0, 1, 0].forEach(i => all[i].click())")
         expect(page.locator(".node.crashed")).to_have_count(1, timeout=START_MS)

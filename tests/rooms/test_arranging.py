@@ -1,8 +1,8 @@
-"""Arrangements, Undo, the reset of a shared room, and young copies."""
+"""Arrangements, Undo, the reset of a shared room, and copies of an old room."""
 
 import pytest
 
-from app.rooms import wire, young_copy
+from app.rooms import wire
 from app.sim.errors import Refused
 from app.sim.timeline import Timeline
 from tests.rooms.people import Person, join, make_room
@@ -128,17 +128,16 @@ def test_only_a_driver_resets_the_room_for_everybody(driver):
     assert shown(viewer).timeline.journal == []
 
 
-@pytest.mark.parametrize(("fault", "is_young"), [("timeout n4 election on raft", True), ("crash n4", False)])
-def test_a_copy_of_an_old_live_room_is_short_if_it_can_look_the_same(monkeypatch, fault, is_young):
-    monkeypatch.setattr(young_copy, "MAX_INHERITED_EVENTS", 5_000)
+def test_a_copy_of_an_old_live_room_has_all_that_the_visitor_saw():
     room = live_room()
     old = room.tree.current.timeline
-    old.advance(6_000_000)
-    old.execute(fault)
-    old.advance(7_000_000)
+    old.advance(old.time + 1_000_000)
+    old.execute("request c1 put seen 1 on raft")
+    while old.head <= 50_000:
+        old.advance(old.time + 1_000_000)
     visitor = join(room)
     visitor.ask(wire.Show(1, ("raft",)))
     visitor.ask(wire.Fork(1, young=True))
     copy = shown(visitor).timeline
-    assert (copy.head < old.head / 2, leader_of(copy)) == (is_young, leader_of(old))
-    assert Timeline.replay(copy.config, copy.journal, copy.head, copy.time).hash() == copy.hash()
+    assert copy is not old
+    assert copy.view() == old.view()

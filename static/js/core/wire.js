@@ -42,7 +42,7 @@
  * @property {{text: string, at?: At} & CommandOptions} command
  * @property {{action?: string, speed?: number|'max', services?: string[]}} transport
  * @property {{branch: string, careful?: boolean}} switch
- * @property {{at?: At, private?: boolean, young?: boolean}} fork
+ * @property {{at?: At, private?: boolean}} fork
  * @property {{marks: Mark[]|null}} arrange
  * @property {{at: At, marks: Mark[], careful?: boolean}} undo
  * @property {{}} return

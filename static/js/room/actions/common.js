@@ -242,12 +242,9 @@ export async function commandUnseen(ctx, text, said, params) {
  * @returns {Promise<boolean>} whether the page has moved to this device for it */
 export async function branchOff(ctx, at = moment(ctx)) {
   const {store} = ctx;
-  const showsData = ctx.showing.picture || ctx.layers?.has('panel'); // a fresh cluster would lack those znodes
-  const young = store.room.id === 'live' && !moment(ctx) && !showsData;
-  const hasMoved = await takeCopy(ctx, {type: 'fork', at, ...(young && {young})});
+  const hasMoved = await takeCopy(ctx, {type: 'fork', at});
   if (!store.isPrivate) await store.until(() => store.isPrivate);
-  const isFresh = store.branches.find(({id}) => id === store.branch)?.parent === null;
-  if (!hasMoved) ctx.actions.notice(ctx.i18n.t(isFresh ? 'actions.done.start-over.own' : 'invitation.own'));
+  if (!hasMoved) ctx.actions.notice(ctx.i18n.t('invitation.own'));
   return hasMoved;
 }
 

@@ -14,8 +14,8 @@ import {session} from '../../core/page.js';
 
 const LIVE = 'live';
 
-/** Until the program has started, the page shows the shared room. If the visitor turns to another
- * protocol meanwhile, they get their copy, but this rejects, so that the press does not land there.
+/** Until the program has started, the page shows the shared room. This rejects, although the visitor has their copy, if the
+ * press was aimed at another picture: a copy of the live room begins fresh, and the visitor may have changed the tab.
  * @param {Ctx} ctx @param {CopyRequest} request */
 export async function moveToDevice(ctx, request) {
   const {page, showing, i18n, actions} = ctx;
@@ -27,8 +27,9 @@ export async function moveToDevice(ctx, request) {
     if (page.deviceRoom) moveToServer(ctx);
     throw error;
   }
-  const message = i18n.t(page.room === LIVE ? 'branched.device' : 'invitation.own');
-  if (showing.names.join() !== shown) throw new Refused({code: 'cancelled', message});
+  const isOtherRun = page.room === LIVE && request.type === 'fork';
+  const message = i18n.t(isOtherRun ? 'branched.device' : 'invitation.own');
+  if (isOtherRun || showing.names.join() !== shown) throw new Refused({code: 'cancelled', message});
   actions.notice(message);
 }
 

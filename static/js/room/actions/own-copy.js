@@ -5,7 +5,7 @@ import {isFar} from '../../core/server.js';
 import {session} from '../../core/page.js';
 
 /** @import {Ctx} from '../../types.js' */
-/** @typedef {{type: 'fork', at?: import('../../core/wire.js').At, young?: boolean} | {type: 'start-over'}} CopyRequest */
+/** @typedef {{type: 'fork', at?: import('../../core/wire.js').At} | {type: 'start-over'}} CopyRequest */
 
 const loadDevice = () => import('./device-copy.js');
 
