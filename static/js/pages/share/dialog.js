@@ -23,6 +23,8 @@ const SIZES = {small: [480, 300], middle: [720, 450], large: [960, 600]};
 const BAR = 38;
 /** In characters: a longer address is cut off by what people paste it into. */
 const LONGEST = 60_000;
+/** The server's reasons why a run is too long for a link. */
+const TOO_LONG = ['journal-too-long', 'journal-too-large', 'journal-forgotten'];
 const PICTURES = ['svg', 'png', 'gif', 'webm'];
 
 /** @param {URLSearchParams} query */
@@ -56,6 +58,7 @@ export class ShareDialog {
   forget() {
     /** @type {string} */ this.url = '';
     /** @type {string} */ this.frame = '';
+    this.isTooLong = false;
     /** What was copied, and whether it was; or why not. @type {{what: string, key: string, problem?: string}|null} */ this.said =
       null;
   }
@@ -69,7 +72,8 @@ export class ShareDialog {
     openDialog(this.dialog);
     const found = await source.link().then(
       url => ({url}),
-      ({message}) => ({said: {what: 'link', key: 'failed', problem: message}}),
+      ({code, message}) =>
+        TOO_LONG.includes(code) ? {isTooLong: true} : {said: {what: 'link', key: 'failed', problem: message}},
     );
     if (this.source === source) Object.assign(this, found);
     this.render();
@@ -224,15 +228,12 @@ export class ShareDialog {
     return html`<header><h2>${t('share.title')}</h2>
         <button class="button small" @click=${() => this.close()} aria-label=${t('panels.close')}>✕</button></header>
       <ul class="p-exports" role="list">
-        <li><div><h3>${t(`share.link.${source.tells ?? source.kind}`)}</h3><p>${t(plays && !source.tells ? 'share.link.text' : `share.link.${source.tells ?? source.kind}.text`)}</p></div>
-          ${this.said?.problem ? nothing : html`<button class="button small primary" data-focus ?disabled=${!this.url} @click=${() => this.copyLink()}>${t('share.link.copy')}</button>`}
-          ${this.saying('link')}
-          ${this.url ? html`<textarea readonly rows="2" spellcheck="false" aria-label=${t(`share.link.${source.tells ?? source.kind}`)} .value=${this.url} @focus=${select}></textarea>` : nothing}</li>
+        ${this.isTooLong ? this.insteadOfLink(source) : this.linkRow(source)}
         <li><div><h3>${t('share.page')}</h3><p>${t(plays ? 'share.page.text' : 'share.page.agenda')}
             ${plays ? html`<a href="${BASE}/manual/writing" target="_blank">${t('share.manual')}</a>` : nothing}</p></div>
           <span class="sh-buttons"><button class="button small" @click=${() => this.try('frame', () => this.copyFrame())}>${t('share.frame')}</button>
           ${
-            plays
+            plays && !this.isTooLong
               ? html`<button class="button small" ?disabled=${!this.url} @click=${() => this.try('markdown', () => this.copyMarkdown())}>Markdown</button>
           <button class="button small" @click=${() => this.try('frame', () => this.saveFile())}>${t('share.file')}</button>`
               : nothing
@@ -254,6 +255,29 @@ export class ShareDialog {
             : nothing
         }
       </ul>`;
+  }
+
+  /** @param {Source} source */
+  linkRow({tells, kind, agenda}) {
+    const {t} = this.i18n,
+      name = `share.link.${tells ?? kind}`;
+    return html`<li><div><h3>${t(name)}</h3><p>${t(agenda || tells ? `${name}.text` : 'share.link.text')}</p></div>
+      ${this.said?.problem ? nothing : html`<button class="button small primary" data-focus ?disabled=${!this.url} @click=${() => this.copyLink()}>${t('share.link.copy')}</button>`}
+      ${this.saying('link')}
+      ${this.url ? html`<textarea readonly rows="2" spellcheck="false" aria-label=${t(name)} .value=${this.url} @focus=${select}></textarea>` : nothing}</li>`;
+  }
+
+  /** @param {Source} source */
+  insteadOfLink({startOver}) {
+    const {t} = this.i18n;
+    const begin = () => {
+      this.close();
+      startOver?.();
+    };
+    return html`<li><div><h3 data-announce>${t('share.too-long')}</h3><p>${t(startOver ? 'share.too-long.start-over' : 'share.too-long.file')}</p></div>
+      <span class="sh-buttons"><button class="button small primary" data-focus @click=${() => this.try('link', () => this.saveFile())}>${t('share.file')}</button>
+      ${startOver ? html`<button class="button small" @click=${begin}>${t('actions.start-over')}</button>` : nothing}</span>
+      ${this.saying('link')}</li>`;
   }
 
   /** @param {string} what */

@@ -3,6 +3,7 @@
 
 import {BASE, homeAddress} from '../../core/base.js';
 import {momentBefore} from '../../core/moments.js';
+import {Refused} from '../../core/refused.js';
 import {addressWithCode, ask} from '../../core/server.js';
 import {lessonTape, scenarioTape, stepsFrom, VERSION} from '../../figure/player/tape.js';
 import {fetchJson} from '../../core/api.js';
@@ -13,9 +14,10 @@ import {momentUrl, packJournal} from '../../core/link.js';
 /** @typedef {{value: string, label: string}} Option */
 /** `from` and `to` are steps of a lesson, else seconds; '' is the beginning or the end. `query` is given where a short address names it,
  * `agenda` where the frame is a page that plays nothing by itself.
- * `moment` is the address at which `to` is seen; else the link leads there.
+ * `moment` is the address at which `to` is seen; else the link leads there. `startOver` begins a run that is short enough for a link.
  * @typedef {{kind: 'room'|'lesson'|'scenario'|'logs'|'plan'|'class', tells?: 'experiment', agenda?: string, name: string, title: string, of: string, from: string, to: string, steps?: Option[],
- *   link: () => Promise<string>, tape: (from: string, to: string) => Promise<Tape>, query?: Record<string, string>, moment?: (to: string) => string, files?: {key: string, href: string, name: string}[]}} Source */
+ *   link: () => Promise<string>, tape: (from: string, to: string) => Promise<Tape>, query?: Record<string, string>, moment?: (to: string) => string, files?: {key: string, href: string, name: string}[],
+ *   startOver?: () => void}} Source */
 
 /** In virtual µs: the longest and the shortest stretch that is proposed of a room, and how long before a turn of the story it begins. */
 const LONGEST = 1_500_000,
@@ -92,7 +94,7 @@ export const agendaSource = (kind, name, title, address) => ({
 /** The run up to a moment, by default the one that is shown.
  * @param {import('../../types.js').Ctx} ctx @param {{seq: number, time: number}} [until] @returns {Source} */
 export function roomSource(ctx, {seq, time} = ctx.playhead.meant) {
-  const {store, playhead, lenses, i18n, layers, showing} = ctx,
+  const {store, playhead, lenses, i18n, layers, showing, actions} = ctx,
     {room, branch} = store;
   const base = `${BASE}/api/rooms/${encodeURIComponent(room.id)}/branches/${encodeURIComponent(branch)}`;
   const turn = momentBefore(store.marks(), seq, playhead.services, lenses, store.oldest)?.time ?? time;
@@ -101,7 +103,8 @@ export function roomSource(ctx, {seq, time} = ctx.playhead.meant) {
   const name = `${room.id}-${branch}`;
   const journalLink = async () => {
     const response = await ask(`${base}/journal?link=true&seq=${seq}&time=${Math.round(time)}&lang=${i18n.lang()}`);
-    if (!response.ok) throw new Error((await response.json().catch(() => ({}))).message ?? String(response.status));
+    if (!response.ok)
+      throw new Refused({message: String(response.status), ...(await response.json().catch(() => ({})))});
     return momentUrl(homeAddress(), await packJournal(await response.text()), layers.addTo(location.search));
   };
   const link = addressWithCode ?? journalLink;
@@ -113,6 +116,7 @@ export function roomSource(ctx, {seq, time} = ctx.playhead.meant) {
     from: (from / 1e6).toFixed(2),
     to: (time / 1e6).toFixed(2),
     link,
+    startOver: actions.enabled('branch.startOver') === true ? () => actions.run('branch.startOver') : undefined,
     tape: async (first, last) => {
       check(first, last, store.now);
       const act = await link().then(
