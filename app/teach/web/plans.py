@@ -23,7 +23,8 @@ from app.teach.classes.slides import Node, parse_markdown
 from app.teach.courses.teachers import add_item
 from app.teach.lecture.part_rooms import question_runs
 from app.teach.web.class_plan import check_plan, check_resources, outline
-from app.teach.web.course_access import known_teacher, plan_id
+from app.teach.web.course_access import Now, known_teacher, plan_id
+from app.teach.web.teacher import new_teacher
 from app.texts import LANGS, Lang
 from app.visitors import address
 from app.web.dependencies import AHub, Strict, unique_keys
@@ -95,11 +96,15 @@ ReadPlan = Annotated[Plan, Depends(check_given_plan)]
 
 
 @router.post("/plans", status_code=201, dependencies=[Depends(unique_keys)])
-async def keep(plan: ReadPlan, plans: SomePlans, hub: AHub, request: Request) -> KeptPlan:
-    """Keep a plan under a new private link, see docs/reference/classes.md#plans."""
+async def keep(
+    plan: ReadPlan, plans: SomePlans, hub: AHub, request: Request, response: Response, now: Now
+) -> KeptPlan:
+    """Keep a plan under a new private link, see docs/reference/classes.md#plans. It is added to the teacher's
+    link, whose cookie a browser gets with its first plan."""
     hub.check_new_room(address(request), "teaching")
-    db, teacher = request.app.state.database, await known_teacher(request)
-    return KeptPlan(key=await plans.add(plan, lambda id: teacher and add_item(db, teacher.id, "plan", id)))
+    db = request.app.state.database
+    teacher = await known_teacher(request) or (await new_teacher(request, response, now))[0]
+    return KeptPlan(key=await plans.add(plan, lambda id: add_item(db, teacher.id, "plan", id)))
 
 
 @router.get("/plans/ready")

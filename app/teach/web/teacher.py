@@ -49,10 +49,15 @@ def _link(request: Request, token: str) -> PrivateLink:
 
 
 async def teacher_or_new(request: Request, response: Response, now: int) -> tuple[Teacher, str]:
-    """Return this browser's teacher and token. A new one gets the classes that the browser leads."""
+    """Return this browser's teacher and token."""
     if teacher := await known_teacher(request):
         return teacher, request.cookies[TEACHER_COOKIE]
     the_hub(request).check_new_room(address(request), "teaching")
+    return await new_teacher(request, response, now)
+
+
+async def new_teacher(request: Request, response: Response, now: int) -> tuple[Teacher, str]:
+    """Make this browser a teacher's, who gets the classes that it leads. Return the teacher and the token."""
     db, token = the_database(request), new_token()
     led = await the_classes(request).led_by(request.cookies)
     teacher = teachers.add_teacher(db, token, now)

@@ -16,6 +16,8 @@ import {showPrivateLink, unsavedWarning} from './private-link.js';
 /** @import {LedClass, ListedCourse, ListedPlan, Teacher} from './wire.js' */
 
 const FIRST_CLASSES = 6;
+/** A browser keeps its cookies and plans apart for these two names of one computer. @type {Record<string, string>} */
+const OTHER_NAME = {localhost: '127.0.0.1', '127.0.0.1': 'localhost'};
 
 class TeachPage extends TeacherPage {
   /** @type {Teacher|null} */ teacher = null;
@@ -92,7 +94,7 @@ class TeachPage extends TeacherPage {
         ${this.button('teach.plan.hold', () => this.run(() => openOwnPlan(key, ''), 'plans'), 'small', this.say(title))}</li>`;
     return html`<section class="card tc-card" id="plans"><div class="tc-row tc-apart"><h2>${t('teach.plans')}</h2>
         <a class="button" href="${BASE}/plans">${t('teach.plan.new')}</a></div>
-      ${plans.length ? html`<ul class="tc-list" role="list">${plans.map(item)}</ul>` : html`<p class="tc-note">${t('teach.plans.text')}</p>`}
+      ${plans.length ? html`<ul class="tc-list" role="list">${plans.map(item)}</ul>` : html`<p class="tc-note">${t('teach.plans.text')}</p>${this.otherName()}`}
       ${this.problemAt('plans')}</section>`;
   }
 
@@ -112,8 +114,16 @@ class TeachPage extends TeacherPage {
   }
 
   whyEmpty() {
-    return html`<section class="card tc-card" id="empty"><h2>${this.t('teach.empty')}</h2><p>${this.t('teach.empty.text')}</p>
+    return html`<section class="card tc-card" id="empty"><h2>${this.t('teach.empty')}</h2>${this.otherName()}<p>${this.t('teach.empty.text')}</p>
       ${this.pasteForm('teach.link', 'teach.paste.open')}<p class="tc-note">${this.t('teach.empty.lost')}</p></section>`;
+  }
+
+  /** On the server's own computer: a link to this page under its other name. */
+  otherName() {
+    const there = new URL(location.pathname, location.href);
+    if (!Object.hasOwn(OTHER_NAME, there.hostname)) return nothing;
+    there.hostname = OTHER_NAME[there.hostname];
+    return html`<p id="other-name"><a href=${there.href}>${this.t('teach.other-name', {host: there.host})}</a></p>`;
   }
 
   /** @param {Teacher} teacher */
