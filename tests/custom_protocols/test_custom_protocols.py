@@ -125,12 +125,13 @@ def test_the_page_is_true(
     careless = re.sub(r"        if m\.turn <= s\.latest:\n            return\n", "", RING)
     hunts = re.findall(r"^    \$ quorumscope (hunt .*)\n    (.*)$", PAGE, re.MULTILINE)
     assert len(hunts) == 4
+    Path("mine").mkdir()
     for text, (command, told) in zip((RING, careless) * 2, hunts, strict=True):
-        Path("ring.py").write_text(text, encoding="utf-8")
+        Path("mine/ring.py").write_text(text, encoding="utf-8")
         assert main(command.split()) == (text is careless)
         assert capfd.readouterr().err == f"{told}\n"
         if text is careless:
-            assert main(["simulate", "found.toml", "--quiet", "--protocols", "."]) == 0
+            assert main(["simulate", "found.toml", "--quiet", "--protocols", "mine"]) == 0
             found = Path("found.toml").read_text(encoding="utf-8")
             until = re.findall(r'^until = "(\d+)ms"$', found, re.MULTILINE)
             assert [int(end) < 200 for end in until] == [True], "nobody waits long for it"
