@@ -31,6 +31,11 @@ def host(text: str) -> str:
     return text
 
 
+def host_or_nothing(text: str) -> str:
+    """For a flag whose value is optional: argparse checks the "" that stands for no value, too."""
+    return text and host(text)
+
+
 def _is_address(text: str) -> bool:
     """Return whether the text is an IPv4 address, or an IPv6 address in brackets."""
     bracket = re.fullmatch(r"\[(.+)\]", text)

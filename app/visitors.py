@@ -5,7 +5,8 @@ from urllib.parse import unquote_to_bytes, urlsplit
 
 from starlette.requests import HTTPConnection
 
-from app.settings import Settings
+from app.own_address import NoNetwork, own_address
+from app.settings import EVERYWHERE, Settings
 from app.sim.errors import Refused
 from app.sim.wellformed import decode_utf8
 
@@ -91,9 +92,30 @@ def prefix(connection: HTTPConnection) -> str:
 def public_address(connection: HTTPConnection) -> str:
     """Return what links for other people begin with: the public address, or the one at which this page was
     opened."""
-    url, settings = connection.url, connection.app.state.settings
-    known: str = settings.start_of_links or f"{url.scheme}://{url.netloc}{settings.prefix}"
+    url = connection.url
+    return start_of_links(connection) or f"{url.scheme}://{url.netloc}{prefix(connection)}"
+
+
+def start_of_links(connection: HTTPConnection) -> str:
+    """Return the public address with the prefix, or "" if there is none. A laptop moves between networks, so
+    an address that was found, and not named, is found again whenever its own user asks."""
+    state = connection.app.state
+    if state.open_hosts and from_this_machine(connection):
+        host = _reachable_host(state.open_hosts)
+        state.settings = state.settings.model_copy(
+            update={"public_url": host and f"http://{host}:{state.port}"}
+        )
+    known: str = state.settings.start_of_links
     return known
+
+
+def _reachable_host(open_hosts: set[str]) -> str:
+    """Return this computer's address in the network, or "" if it has none at which the server listens."""
+    try:
+        host = own_address()
+    except NoNetwork:
+        return ""
+    return host if host in open_hosts or open_hosts.intersection(EVERYWHERE) else ""
 
 
 def address(connection: HTTPConnection) -> str:

@@ -21,6 +21,7 @@ SHARED = {
     "app.children",
     "app.installing",
     "app.keep_running",
+    "app.own_address",
     "app.resources",
     "app.terminal",
     "app.texts",

@@ -18,7 +18,6 @@ from urllib.request import urlopen
 import pytest
 
 from app.__main__ import COMMANDS, main
-from app.pages.own_address import own_address
 from app.server import local_network
 from app.settings import Settings
 from app.terminal import suit_terminal
@@ -124,14 +123,13 @@ def test_links_begin_with_the_address_that_people_know() -> None:
 @pytest.mark.ci
 def test_one_option_lets_phones_in() -> None:
     """The QR code leads to this computer's address in the network, also from a page opened at 127.0.0.1."""
-    assert own_address(towards="127.0.0.1") == "127.0.0.1"
     here = os.environ | {"QUORUMSCOPE_HOST": "127.0.0.1"}
     with program(environment=here, options=("--network", "laptop.example")) as running:
         link = printed(running)[1]
-        found = re.search(r"http://localhost:(\d+)/live#driver=", link)
+        found = re.search(r"http://127.0.0.1:(\d+)/live#driver=", link)
         assert found
         teacher, students = (line.split()[-1] for line in printed(running))
-        assert teacher == f"http://localhost:{found[1]}/teach"
+        assert teacher == f"http://127.0.0.1:{found[1]}/teach"
         assert students == f"http://laptop.example:{found[1]}/join"
         with urlopen(f"http://127.0.0.1:{found[1]}/join", timeout=PATIENCE) as page:
             assert f'data-home="http://laptop.example:{found[1]}"' in page.read().decode()

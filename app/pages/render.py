@@ -16,7 +16,7 @@ from app.pages.scripts import Scripts, modules_of
 from app.resources import TEMPLATES
 from app.texts import LANGS
 from app.texts import catalogue as texts
-from app.visitors import prefix
+from app.visitors import prefix, start_of_links
 
 if TYPE_CHECKING:
     from fastapi.templating import Jinja2Templates
@@ -65,6 +65,7 @@ def render(
     context["later"] = " ".join(later)
     context["app_version"] = __version__
     context["site_name"] = request.app.state.settings.name
+    context["start_of_links"] = start_of_links(request)
     sources = request.app.state.settings.sources
     context["styles"] = partial(_styles, files, sources)
     if modules:

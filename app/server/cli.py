@@ -10,7 +10,7 @@ from contextlib import suppress
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
-from app.arguments import host, port, positive_whole
+from app.arguments import host_or_nothing, port, positive_whole
 from app.terminal import complain
 
 if TYPE_CHECKING:
@@ -37,7 +37,7 @@ def add_serve(commands: Any) -> None:
         metavar="ADDRESS",
         nargs="?",
         const="",
-        type=host,
+        type=host_or_nothing,
         help="let phones and other computers in; this computer's address in the network is found, or given",
     )
     serve.add_argument("--worker", nargs=3, help=argparse.SUPPRESS)
@@ -89,7 +89,7 @@ def _as_given(settings: Settings, given: argparse.Namespace) -> Settings:
 
 
 def _serve(settings: Settings, given: argparse.Namespace) -> int:
-    from app.pages.own_address import NoNetwork, own_address
+    from app.own_address import NoNetwork
     from app.server.local_network import listen_to_network
     from app.server.uvicorn_server import CannotListen, build, listen
     from app.server.workers import run_workers
@@ -104,6 +104,7 @@ def _serve(settings: Settings, given: argparse.Namespace) -> int:
         )
     if given.workers is not None and not is_remote(settings.database):
         return complain("Several workers need a PostgreSQL database: see docs/deployment.md.", 2)
+    follows_network = False
     try:
         settings = _keeping(settings)
         if given.worker is not None:
@@ -111,7 +112,8 @@ def _serve(settings: Settings, given: argparse.Namespace) -> int:
         if given.network is None:
             sock = listen(settings)
         else:
-            sock, settings = listen_to_network(settings, given.network or own_address())
+            follows_network = not given.network and not settings.public_url
+            sock, settings = listen_to_network(settings, given.network)
     except (CannotKeep, CannotListen, NoNetwork) as error:
         return complain(str(error), 1)
     _print_addresses(settings, sock, is_for_class=given.network is not None)
@@ -120,18 +122,22 @@ def _serve(settings: Settings, given: argparse.Namespace) -> int:
         arguments = [f"--{name}={value}" for name, value in options.items() if value is not None]
         os.environ[f"{PREFIX}PUBLIC_URL"] = settings.public_url  # found out once, for all of them
         return run_workers(given.workers, sock, arguments)
-    return _run_server(settings, build(settings), [sock])
+    server = build(settings)
+    if follows_network:
+        server.follow_network(settings.host)
+    return _run_server(settings, server, [sock])
 
 
 def _print_addresses(settings: Settings, sock: socket, is_for_class: bool) -> None:
-    """Give a teacher localhost: at other plain HTTP addresses, a page cannot keep the screen awake."""
+    """Give a teacher the address that `make run` prints, for which the browser has stored their plans. At the
+    network's plain HTTP address, a page could not keep the screen awake either."""
     from app.server.uvicorn_server import address_of
     from app.settings import EVERYWHERE
 
-    host, port = sock.getsockname()[:2]
+    host = sock.getsockname()[0]
     address = public = settings.public_url or address_of(sock) + settings.prefix
     if is_for_class and public.startswith("http:") and host in (*EVERYWHERE, "127.0.0.1", "::1"):
-        address = f"http://localhost:{port}{settings.prefix}"
+        address = address_of(sock) + settings.prefix
     print(f"Quorumscope is at {address}")
     if settings.live:
         print(f"Drive the live cluster: {address}/live#driver={settings.live_token.get_secret_value()}")

@@ -69,6 +69,8 @@ class Services(State):
         self.pictures = FirstPictures(partial(compute_in, self.drawing, settings, None))
         self.handover: Handover | None = None
         self.port = settings.port
+        self.open_hosts: set[str] = set()
+        """Where the server listens for phones, if links follow this computer's address in the network."""
 
     @asynccontextmanager
     async def running(self, jobs: Sequence[Job] = ()) -> AsyncIterator[None]:

@@ -28,7 +28,7 @@ from app.server.proxy import PATIENCE, place_of
 from app.server.proxy import SOCKET as PASS_ON
 from app.server.sockets_over_http import ALIVE
 from app.server.starting import Start
-from app.settings import Settings
+from app.settings import EVERYWHERE, Settings
 from app.zookeeper.sockets import listening_socket
 
 HIGH_WATER = 256 * 1024  # bytes that a connection may owe before its viewer counts as behind
@@ -157,6 +157,12 @@ class Server(uvicorn.Server):
         self._app.state.handover = Handover(folder, self._take)
         self._parent = parent
 
+    def follow_network(self, host: str) -> None:
+        """Let links begin with this computer's address in whatever network it is. The server listens at
+        `host`."""
+        if host in EVERYWHERE:
+            self._app.state.open_hosts.add(host)
+
     async def serve(self, sockets: list[socket.socket] | None = None) -> None:
         if sockets:
             self._app.state.port = sockets[0].getsockname()[1]
@@ -198,6 +204,7 @@ class Server(uvicorn.Server):
             return RequestProtocol(self.config, self.server_state, self.lifespan.state)
 
         self.servers.append(await asyncio.get_running_loop().create_server(connect, sock=sock))
+        self._app.state.open_hosts.add(host)
 
     def _take(self, connection: socket.socket, head: bytes) -> None:
         """Take over a viewer's connection from another worker."""

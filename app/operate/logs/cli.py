@@ -12,7 +12,7 @@ from pathlib import Path
 from time import sleep
 from typing import Any, BinaryIO
 
-from app.arguments import host, port
+from app.arguments import host_or_nothing, port
 from app.operate.logs.again import write_scenario
 from app.operate.logs.gathering import Logs
 from app.operate.logs.growing_logs import CannotShow, Screen, follow
@@ -22,6 +22,7 @@ from app.operate.logs.wording import write_story
 from app.sim.cli import print_document
 from app.sim.errors import Refused
 from app.sim.trace import encode
+from app.terminal import Complaint
 from app.texts import LANGS
 
 PIECE = 1 << 20
@@ -51,7 +52,7 @@ def add_logs(subparsers: Any) -> None:
     )
     parser.add_argument(
         "files",
-        nargs="+",
+        nargs="*",
         type=Path,
         metavar="FILE",
         help="the logs, also compressed or in archives, or folders of them; - for standard input",
@@ -66,7 +67,7 @@ def add_logs(subparsers: Any) -> None:
         metavar="ADDRESS",
         nargs="?",
         const="",
-        type=host,
+        type=_network,
         help="with --follow: let phones and other computers see the page; this computer's address in the "
         "network is found, or given",
     )
@@ -86,8 +87,15 @@ def add_logs(subparsers: Any) -> None:
     parser.set_defaults(run=run_logs)
 
 
+def _network(text: str) -> str:
+    """In `--follow --network -`, argparse takes the dash of standard input for the address."""
+    return "" if text == "-" else host_or_nothing(text)
+
+
 def run_logs(args: argparse.Namespace) -> int:
     """Run the command; gives the exit status."""
+    if not args.files and not args.follow:
+        raise Complaint("Name the files or folders with the logs, or - for standard input.")
     logs = Logs()
     try:
         if args.follow:
@@ -131,7 +139,7 @@ def _print_scenario(story: Story, args: argparse.Namespace) -> int:
 
 def _follow(logs: Logs, args: argparse.Namespace) -> int:
     """Print what is new whenever something has come, and show it on a page."""
-    if [str(path) for path in args.files] != ["-"]:
+    if [str(path) for path in args.files] not in (["-"], []):
         raise Refused("logs-follow")
     said: Counter[str] = Counter()
     with suppress(KeyboardInterrupt), ExitStack() as stack:

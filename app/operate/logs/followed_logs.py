@@ -25,7 +25,7 @@ from starlette.responses import Response
 from app.operate.logs.growing_logs import CannotShow
 from app.operate.logs.replay.desk import tell
 from app.operate.logs.story import Story
-from app.pages.own_address import NoNetwork, own_address
+from app.own_address import NoNetwork
 from app.server.application import all_routers
 from app.server.local_network import listen_to_network
 from app.server.uvicorn_server import CannotListen, address_of, build, listen
@@ -148,7 +148,7 @@ def _listen(given: Settings, fixed: dict[str, object], network: str | None) -> t
     if network is None:
         settings = given.model_copy(update=fixed | {"host": HERE, "public_url": ""})
         return listen(settings), settings
-    return listen_to_network(given.model_copy(update=fixed), network or own_address())
+    return listen_to_network(given.model_copy(update=fixed), network)
 
 
 @contextmanager

@@ -2,11 +2,11 @@
 
 from fastapi import APIRouter, BackgroundTasks, Request, Response
 
-from app.pages.own_address import NoNetwork, own_address
+from app.own_address import NoNetwork, own_address
 from app.sim.errors import Refused
 from app.teach.classes.registry import lead_cookie
 from app.teach.web.class_access import Led, Owned, SomeClasses, set_cookie
-from app.visitors import from_this_machine, public_address
+from app.visitors import from_this_machine, public_address, start_of_links
 from app.web.dependencies import Strict
 
 router = APIRouter(prefix="/api", tags=["classes"])
@@ -43,15 +43,13 @@ class Opened(Strict):
 @router.post("/classes/{id}/network")
 async def open_to_network(session: Led, request: Request) -> Opened:
     """For the lead, on the server's own machine: lets phones and other computers of its network in, until the
-    server ends. `address` is what links begin with from then on."""
+    server ends or the computer changes its network. `address` is what links begin with from then on."""
     state = request.app.state
     if not from_this_machine(request) or state.handover is not None:
         raise Refused("network-elsewhere")
-    if not state.settings.public_url:
+    if not start_of_links(request):
         try:
-            host = own_address()
-            await state.listen_also(host)
+            await state.listen_also(own_address())
         except (NoNetwork, OSError):
             raise Refused("no-network") from None
-        state.settings = state.settings.model_copy(update={"public_url": f"http://{host}:{state.port}"})
     return Opened(address=public_address(request))

@@ -9,6 +9,7 @@ import httpx
 import pytest
 from websockets.exceptions import ConnectionClosed
 
+from app.own_address import Interface
 from tests.serving import PATIENCE, serving
 from tests.teach.classes.held import Browser, Class
 
@@ -44,7 +45,8 @@ def test_a_new_private_link_leads_and_the_old_one_ends(tmp_path: Path) -> None:
 @pytest.mark.skipif(sys.platform != "linux", reason="elsewhere the loopback has one address")
 def test_the_lead_lets_phones_in_from_the_servers_own_computer(monkeypatch: pytest.MonkeyPatch) -> None:
     """A second address of the loopback stands for the one in the network."""
-    monkeypatch.setattr("app.teach.web.class_lead_link.own_address", lambda: "127.0.0.2")
+    networks = [Interface("wlan0", "127.0.0.2")]
+    monkeypatch.setattr("app.own_address.interfaces", lambda: networks)
     with serving() as served:
         held = Class(served)
         there = served.address.replace("127.0.0.1", "127.0.0.2")
@@ -58,6 +60,12 @@ def test_the_lead_lets_phones_in_from_the_servers_own_computer(monkeypatch: pyte
             assert held.lead.post(f"classes/{held.id}/network", 200) == {"address": there}
         assert httpx.get(f"{there}/join?id={held.id}", timeout=PATIENCE).status_code == 200
         assert held.lead.post(f"classes/{held.id}/link")["url"].startswith(there)
+
+        networks[0] = Interface("wlan0", "127.0.0.3")  # nobody has let that network in
+        assert held.lead.post(f"classes/{held.id}/link")["url"].startswith(served.address)
+        there = held.lead.post(f"classes/{held.id}/network", 200)["address"]
+        assert "127.0.0.3" in there
+        assert httpx.get(f"{there}/join?id={held.id}", timeout=PATIENCE).status_code == 200
 
 
 def test_the_wall_shows_who_comes_until_the_class_begins() -> None:
