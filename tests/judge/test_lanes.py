@@ -1,12 +1,22 @@
-"""Lanes are true of their scenarios, with termination, recovery, compensation and overtaking."""
+"""Lanes are true of their scenarios, with termination, recovery, compensation and overtaking, and each has
+the order of its server whatever goes wrong."""
 
 import json
+import subprocess
+from contextlib import suppress
+from random import Random
 
 import pytest
 
+from app.sim.config import read_config
+from app.sim.describe import describe_services
+from app.sim.errors import Refused
 from app.sim.previews import full_run
 from app.sim.scenario import load_scenario, open_scenario, shipped_files
-from tests.judge.test_boards import watch
+from app.sim.timeline import Timeline, origin_view
+from app.sim.trace import encode
+from tests.judge.runs import NODE
+from tests.judge.test_boards import HOME, watch
 from tests.sweeping import sampled
 
 SERVICES = ("2pc", "3pc", "tcc", "saga", "snapshot", "ricart-agrawala", "broadcast")
@@ -50,3 +60,89 @@ step = [
 def test_crashes_stand_behind_the_commit_of_a_transfer_that_nobody_watched(protocol):
     scenario = load_scenario(CRASHES_AFTER_THE_END.format(protocol=protocol), "crashes")
     assert watch_whole(scenario.config)["errors"] == []
+
+
+def transfer(service, options=None, seed=1):
+    cluster = {"services": [service], "nodes": 4, "clients": 1, "seed": seed}
+    line = Timeline(read_config(cluster | {"options": {service: options or {}}}))
+    line.advance(20_000)
+    line.execute("request c1 transfer 1000 at n1")
+    return line
+
+
+def judged(lines):
+    """Return what is false on the boards of these runs, and the last lanes of each."""
+    runs = {
+        name: {
+            "show": line.config.services[0],
+            "config": {},
+            "services": describe_services(line.config),
+            "view": origin_view(line.config),
+            "events": line.events(1, line.head),
+            "now": line.time,
+        }
+        for name, line in lines.items()
+    }
+    done = subprocess.run([NODE, HOME / "orders.js"], input=encode(runs), stdout=subprocess.PIPE, check=True)
+    return json.loads(done.stdout)
+
+
+def until_sent(line, kind):
+    while not any(m["type"] == kind for m in line.view()["messages"].values()):
+        line.advance(line.time + 500)
+
+
+@pytest.mark.ci
+def test_a_time_out_stands_before_the_precommit_that_it_did_not_wait_for():
+    line = transfer("3pc")
+    until_sent(line, "PreCommit")
+    line.execute("timeout n3 decision")
+    line.advance(line.time + 2_000_000)
+    seen = judged({"run": line})
+    assert seen["errors"] == []
+    marks = [(it["title"], it["out"].get("n3") or it["back"].get("n3")) for it in seen["lanes"]["run"]["rounds"]]
+    assert [title for title, mark in marks if mark] == ["canCommit", "time-out", "preCommit", "doCommit"]
+    assert [mark["word"] for title, mark in marks if mark and title == "preCommit"] == ["late"]
+
+
+def disturbances(line, rng):
+    """Return commands that could be given now, for one node and one message."""
+    view, node = line.view(), rng.choice(line.config.nodes)
+    machine, others = view["nodes"][node], " ".join(it for it in line.config.nodes if it != node)
+    if machine["status"] != "up":
+        return [f"restart {node}", f"resume {node}", f"resume {node} timers first"]
+    commands = [f"crash {node}", f"pause {node}", f"partition {node} | {others}", "heal", f"tell {node} refuse"]
+    commands += [f"timeout {node} {name}" for name in machine["services"][line.config.services[0]]["timers"]] * 2
+    commands += [f"tell {node} abort t1", f"crash {node} before save"]
+    if view["messages"]:
+        message = f"#{rng.choice(list(view['messages']))}"
+        commands += [f"{verb} {message}" for verb in ("drop", "duplicate", "hold", "deliver")]
+        commands += [f"delay {message} {rng.choice([15, 60, 700])}ms"] * 3
+    return commands
+
+
+def disturbed(service, options, seed):
+    rng, line = Random(seed), transfer(service, options, seed)
+    for _ in range(16):
+        line.advance(line.time + rng.choice([1_000, 3_000, 6_000, 6_000, 12_000, 400_000]), 80)
+        with suppress(Refused):
+            line.execute(rng.choice(disturbances(line, rng)))
+    line.advance(line.time + 1_000_000, 80)
+    return line
+
+
+VARIANTS = {
+    "2pc": ("2pc", {}),
+    "2pc-cooperative": ("2pc", {"cooperative": True, "presume": "abort"}),
+    "3pc": ("3pc", {}),
+    "3pc-elected": ("3pc", {"termination": "elected"}),
+    "3pc-quorum": ("3pc", {"termination": "quorum"}),
+    "tcc": ("tcc", {}),
+    "saga": ("saga", {}),
+}
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize("variant", sampled(list(VARIANTS), ["2pc", "3pc"]))
+def test_each_lane_has_the_order_of_its_server_under_random_faults_and_touched_timers(variant):
+    assert judged({f"seed {seed}": disturbed(*VARIANTS[variant], seed) for seed in range(30)})["errors"] == []

@@ -1,6 +1,7 @@
 /** What the lanes and phases of 2PC and 3PC claim. The first node coordinates. */
 
 import {fits, mailOf as allMail} from './mail.js';
+import {hasTrueOrder} from './order.js';
 
 const REQUESTS = {
   prepare: 'Prepare',
@@ -10,6 +11,23 @@ const REQUESTS = {
   commit: 'Commit',
   doCommit: 'DoCommit',
   abort: 'Abort',
+};
+const isAck = m => m.type === 'Ack' && 'ballot' in m;
+const isDone = m => m.type === 'Done' || (m.type === 'Ack' && !isAck(m));
+const isVote = m => m.type === 'Vote';
+const REPLIES = {prepare: isVote, canCommit: isVote, vote: isVote, preCommit: isAck, preAbort: isAck, ack: isAck, commit: isDone, doCommit: isDone, abort: isDone};
+const QUESTIONS = {out: ['DecisionRequest', 'StateRequest'], back: ['Uncertain', 'StateReply']};
+const LANES = {
+  isOn: (m, {title}, side) =>
+    title === 'outcome?' ? QUESTIONS[side].includes(m.type) : side === 'out' ? m.type === REQUESTS[title] : REPLIES[title]?.(m),
+  rulesOf: {
+    'time-out': ['timeout-commits', 'timeout-aborts'],
+    'by hand': ['heuristic-commit', 'heuristic-abort'],
+    queued: ['waits-for-lock'],
+    locked: ['vote-yes', 'recovered-in-doubt', 'prepared-to-abort'],
+    ready: ['prepared', 'recovered-in-doubt'],
+    blocked: ['blocked', 'no-quorum'],
+  },
 };
 const SAVED = {
   'voted yes': 'yes',
@@ -29,8 +47,8 @@ function isRoundTrue({title, out, back}, mail) {
     mail.some(m => m.type === REQUESTS[title] && (mark.sign === 'to' ? m.dst === id && fits(mark, m) : m.src === id));
   const isVoted = ([id, mark]) =>
     mark.sign === 'to' || mail.some(m => m.type === 'Vote' && m.src === id && m.yes === (mark.sign === 'yes') && fits(mark, m));
-  const isVoting = title === 'prepare' || title === 'canCommit';
-  return !REQUESTS[title] || (Object.entries(out).every(isSent) && (!isVoting || Object.entries(back).every(isVoted)));
+  const isVoting = REPLIES[title] === isVote;
+  return (!REQUESTS[title] || Object.entries(out).every(isSent)) && (!isVoting || Object.entries(back).every(isVoted));
 }
 
 /** The bar that reaches furthest is what is so now, and a lock is held only after a yes. */
@@ -103,6 +121,15 @@ function isCrashInOrder(id, {board: {lanes}, events}) {
   });
 }
 
+/** The coordinator's time-outs have no marks, so a reply that it has given up on must not look punctual. */
+function areMissedRepliesOpen({board: {lanes}, events, members: [coordinator]}) {
+  return Object.entries({'votes-missing': ['prepare', 'canCommit'], 'acks-missing': ['preCommit']}).every(([name, titles]) => {
+    const [, {missing = []} = {}] = events.flatMap(e => e.why).find(([rule, {txn}]) => rule === name && txn === lanes.txn) ?? [];
+    const round = lanes.rounds.find(({title, out}) => titles.includes(title) && out[coordinator]?.sign === 'from');
+    return missing.every(id => !round?.back[id] || round.back[id].fate);
+  });
+}
+
 export function unwatched(frame) {
   const down = frame.board.lanes.txn ? frame.members.filter(id => frame.view.nodes[id].status === 'crashed') : [];
   const {txn, rounds} = frame.board.lanes;
@@ -115,19 +142,28 @@ export function unwatched(frame) {
   };
 }
 
+export function ordered(frame) {
+  const {txn, rounds} = frame.board.lanes;
+  const mail = mailOf(frame.events, txn);
+  const marked = (title, id) => rounds.some(round => round.title === title && round.out[id]?.sign === 'to' && !round.out[id].fate);
+  return {
+    'each mark is a message with that fate': rounds.every(round => isRoundTrue(round, mail)),
+    'each request that has arrived is marked': Object.entries(REQUESTS).every(([title, type]) =>
+      mail.every(m => m.type !== type || m.end !== 'deliver' || marked(title, m.dst) || mail.some(own => own.type === type && own.src === m.dst && own.seq < m.endSeq)),
+    ),
+    'each lane has the order of its server': hasTrueOrder(frame, LANES),
+    'a reply that came after its time-out is not drawn as punctual': areMissedRepliesOpen(frame),
+  };
+}
+
 export default function claims(frame) {
-  const {board, members, events, operations} = frame;
+  const {board, members, operations} = frame;
   if (members.some(id => !frame.state(id).log)) return {};
-  const mail = mailOf(events, board.lanes.txn);
-  const marked = (title, id) => board.lanes.rounds.some(round => round.title === title && round.out[id]);
   return {
     'each machine has its row': board.rows.map(row => row.id).join() === members.join(),
-    'each mark is a message with that fate': board.lanes.rounds.every(round => isRoundTrue(round, mail)),
-    'each request that has arrived is marked': Object.entries(REQUESTS).every(([title, type]) =>
-      mail.every(m => m.type !== type || m.end !== 'deliver' || marked(title, m.dst)),
-    ),
-    'a tick is a yes, or a commit without a message': board.lanes.rounds.slice(1).every(({back}) =>
-      Object.values(back).every(mark => mark.sign !== 'yes' || mark.isAlone),
+    ...ordered(frame),
+    'a tick is a yes, or a commit without a message': board.lanes.rounds.every(({title, back}) =>
+      Object.values(back).every(mark => mark.sign !== 'yes' || mark.isAlone || REPLIES[title] === isVote),
     ),
     ...unwatched(frame),
     'each lane ends in what is so': members.every(id => isLaneTrue(id, frame)),

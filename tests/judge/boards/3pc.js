@@ -1,3 +1,3 @@
 /** The lanes of 3PC claim what those of 2PC do. */
 
-export {default, unwatched} from './2pc.js';
+export {default, ordered, unwatched} from './2pc.js';

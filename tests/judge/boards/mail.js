@@ -5,13 +5,13 @@ export function mailOf(events) {
   const ends = new Map(events.filter(({kind}) => kind === 'deliver' || kind === 'drop').map(e => [e.body[0], e]));
   return events
     .filter(({kind}) => kind === 'send')
-    .map(({seq, node, time, body: [dst, type, fields]}) => {
+    .map(({seq, node, time, body: [dst, type, fields, , , copyOf]}) => {
       const end = ends.get(seq);
-      return {...fields, src: node, dst, type, seq, time, end: end?.kind, endTime: end?.time};
+      return {...fields, src: node, dst, type, seq, time, copyOf, end: end?.kind, endSeq: end?.seq, endTime: end?.time};
     });
 }
 
-export const fits = (mark, m) => m.end === {flying: undefined, lost: 'drop', arrived: 'deliver'}[mark.fate ?? 'arrived'];
+export const fits = (mark, m) => m.end === {flying: undefined, lost: 'drop', late: 'deliver', arrived: 'deliver'}[mark.fate ?? 'arrived'];
 
 /** Each mark of a line is one of these messages, and each of them that has arrived is marked so at both ends. */
 export function isLineTrue(marks, mail) {

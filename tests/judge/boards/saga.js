@@ -1,6 +1,7 @@
 /** What the lanes and phases of a saga claim. The first node coordinates. */
 
-import {isLineTrue, isOnlyAskedFor, mailOf, numbersIn, who} from './mail.js';
+import {isOnlyAskedFor, mailOf, numbersIn, who} from './mail.js';
+import {orderedCalls} from './order.js';
 
 const TYPES = {step: ['Step', 'Stepped'], undo: ['Compensate', 'Compensated'], release: ['Release', 'Released']};
 const RULES = {committed: 'step', failed: 'refuse', compensated: 'compensate', irreversible: 'irreversible'};
@@ -25,19 +26,21 @@ function isRowTrue({id, cells: {account: cell}}, {board: {lanes}, state, events}
   return cell.text === String(balance) && isBarTrue && isSaid;
 }
 
+function isOn(m, {title}, side) {
+  const [name, number] = title.split(' ');
+  return m.type === TYPES[name][Number(side === 'back')] && String(m.number) === String(number);
+}
+
+export const ordered = frame => orderedCalls(frame, {isOn, rulesOf: {}});
+
 export default function claims(frame) {
   const {board, members, events, operations, state, options} = frame;
   if (members.some(id => !state(id).steps)) return {};
   const mail = mailOf(events).filter(m => m.txn === board.lanes.txn);
-  const lines = board.lanes.rounds.flatMap(({title, out, back}) => {
-    const [name, number] = title.split(' ');
-    return [out, back].map((marks, i) => [marks, mail.filter(m => m.type === TYPES[name][i] && String(m.number) === String(number))]);
-  });
   const {A, B} = Object.assign({}, ...members.map(id => state(id).accounts));
   const isWhole = Number.isNaN(A + B) || A + B === 2 * options.balance;
   return {
-    'each mark is a message with that fate': lines.every(([marks, sent]) => isLineTrue(marks, sent)),
-    'each message has its round': lines.flatMap(([, sent]) => sent).length === mail.length,
+    ...ordered(frame),
     'each account has that': board.rows.every(row => isRowTrue(row, frame, mail)),
     'that sum is visible': numbersIn(board.remark?.text) === (isWhole ? '' : `${A + B},${2 * options.balance}`),
     'each saga has come so far': operations.every(one => (one.about?.txn === '' ? isOnlyAskedFor : isPhaseTrue)(one, frame)),

@@ -1,6 +1,7 @@
 /** What the lanes and phases of TCC claim. The first node coordinates. */
 
-import {isLineTrue, isOnlyAskedFor, mailOf, numbersIn, who} from './mail.js';
+import {isOnlyAskedFor, numbersIn, who} from './mail.js';
+import {orderedCalls} from './order.js';
 
 const ENDS = {confirmed: 'confirm', cancelled: 'cancel', 'empty rollback': 'empty-rollback', 'said yes': 'reserve'};
 
@@ -20,30 +21,27 @@ function isRowTrue({id, cells: {account: cell}}, {board: {lanes}, state, events}
   if (available === undefined) return !cell?.text;
   const bar = lanes.spans.find(span => span.id === id && span.look === 'locked');
   if (Boolean(bar) !== Boolean(state(id).statement[lanes.txn]?.includes('try'))) return false;
-  if (bar && state(id).fence[lanes.txn] !== 'tried' && bar.to > 2) return false;
+  if (bar && state(id).fence[lanes.txn] !== 'tried' && bar.to > lanes.rounds.findLastIndex(({title, out}) => !title.endsWith('Try') && out[id]) * 2) return false;
   if (cell.text !== String(available)) return false;
   return reserved ? cell.sub === `${reserved} reserved` : !cell.sub || who(events, lanes.txn, ENDS[cell.sub]).has(id);
 }
+
+function isOn({type}, {title}, side) {
+  const [request, reply] = title.endsWith('Try') ? ['Try', 'Tried'] : [title, 'Finished'];
+  return type === (side === 'out' ? request : reply);
+}
+
+export const ordered = frame => orderedCalls(frame, {isOn, rulesOf: {}});
 
 export default function claims(frame) {
   const {board, members, events, operations, state, view} = frame;
   if (members.some(id => !state(id).fence)) return {};
   const {txn, rounds, spans} = board.lanes;
-  const mail = mailOf(events).filter(m => m.txn === txn);
-  const of = (...types) => mail.filter(m => types.includes(m.type));
-  const [first, second, late] = rounds;
-  const isLate = m => late?.out[m.dst] && m.end === 'deliver';
+  const late = rounds.filter(({title}) => title === 'late Try').flatMap(({out}) => Object.entries(out));
   const free = members.flatMap(id => Object.values(state(id).accounts)).find(one => one.reserved > 0)?.available;
   return {
-    'each mark is a message with that fate':
-      isLineTrue(first.out, of('Try').map(m => (isLate(m) ? {...m, end: undefined} : m))) &&
-      isLineTrue(first.back, of('Tried')) &&
-      isLineTrue(second.out, of('Confirm', 'Cancel')) &&
-      isLineTrue(second.back, of('Finished')),
-    'a late Try has met a row, or reserved for ever': Object.entries(late?.out ?? {}).every(
-      ([id, {sign, word}]) => sign === 'from' || who(events, txn, word ? 'try-refused' : 'reserve').has(id),
-    ),
-    'the second call is named': of('Confirm', 'Cancel').every(m => m.type === second.title),
+    ...ordered(frame),
+    'a late Try that is called refused was': late.every(([id, {word}]) => !word || who(events, txn, 'try-refused').has(id)),
     'each account has that': board.rows.every(row => isRowTrue(row, frame)),
     'who is down has a bar': members.every(
       id => spans.some(span => span.id === id && span.look === 'down' && !span.isOver) === (view.nodes[id].status === 'crashed'),

@@ -1,7 +1,7 @@
 /**
  * Holds the boards and phases of a run against its trace, and their shapes against each other. Reads one run from its input.
  *
- * A protocol's oracle is the file SERVICE.js beside this one. Its default export gets a frame (see `frameOf`), whose texts
+ * A protocol's oracle is the file SERVICE.js beside this one. Its default export gets a frame (see frame.js), whose texts
  * are English, and returns its claims as `{what is claimed: whether it holds}`. Its export `unwatched` gets the frames of
  * somebody who has just joined, and lacks most events.
  */
@@ -9,37 +9,14 @@
 import '../page.js';
 import {existsSync, readFileSync} from 'node:fs';
 import {boardShapes} from '../../../static/js/figure/board/draw.js';
-import {Following} from '../../../static/js/figure/board/following.js';
-import {withHead} from '../../../static/js/figure/board/heads.js';
 import {divide} from '../../../static/js/figure/board/parts.js';
 import {phaseShapes} from '../../../static/js/figure/board/phases.js';
-import {Moment} from '../../../static/js/lenses/boards/moment.js';
 import {Clock, makeContext} from '../theatre.js';
+import {frameOf} from './frame.js';
 import {lossesOn} from './kept.js';
 import {faultsOf} from './shapes.js';
 
 const STAGES = {laptop: {w: 1366, h: 456, top: 50, type: 16}, phone: {w: 390, h: 530, top: 34, type: 13}};
-
-/** `operations` are all that the lens lists, `operation` is the one that is followed, `events` the whole trace so far.
- * The lens knows only the last `known` of them. */
-function frameOf(ctx, view, events, known = Infinity) {
-  const {lens, i18n, store} = ctx;
-  const trace = {range: (from, to) => store.range(Math.max(from, to - known + 1), to)};
-  const moment = new Moment(view, lens, view.time, i18n, trace);
-  const {operation, isPale} = new Following().choose(moment, 0, false);
-  const board = lens.board(moment, isPale ? null : operation);
-  const withHeads = it => ({...it, rows: it.rows.map(row => withHead(row, view, ctx))});
-  const members = Object.keys(view.nodes).filter(id => !view.nodes[id].client);
-  return {
-    ...{view, events, members, operation, options: lens.described.options ?? {}, operations: lens.operations(moment)},
-    board: withHeads(board),
-    complete: () => withHeads(lens.board(Object.assign(new Moment(view, lens, view.time, i18n, trace), {mostColumns: Infinity}), isPale ? null : operation)),
-    pills: () => moment.flying.filter(m => !lens.message(m).small).map(m => lens.pill(m, i18n)),
-    up: members.filter(id => view.nodes[id].status === 'up'),
-    mutant: lens.described.mutant,
-    state: id => view.nodes[id].services[view.nodes[id].client ? lens.client : lens.service]?.state ?? {},
-  };
-}
 
 function faultsInLayout({board, operation}, i18n) {
   return Object.entries(STAGES).flatMap(([name, stage]) => {

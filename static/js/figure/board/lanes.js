@@ -231,6 +231,7 @@ function arrow(key, look, [x1, y1, x2, y2], type, colour) {
 const EXPLAINED = [
   ['defers', {sign: 'defers'}],
   ['lost', {sign: 'to', fate: 'lost'}],
+  ['late', {sign: 'to', fate: 'late'}],
   ['asks', {sign: 'asks'}],
   ['no', {sign: 'no'}],
   ['yes', {sign: 'yes'}],
@@ -255,7 +256,7 @@ function entriesOf({rounds, key, hasShortKey}, type, i18n) {
   return EXPLAINED.flatMap(([name, usual]) => {
     const such = marks.filter(one => USUAL.includes(name) || [one.sign, one.fate].some(is => is === name));
     if (!such.length || (hasShortKey && USUAL.includes(name))) return [];
-    const mark = name === 'lost' && !such.some(one => one.sign === 'to') ? such[0] : usual;
+    const mark = ['lost', 'late'].includes(name) && !such.some(one => one.sign === 'to') ? such[0] : usual;
     const look = {class: `lane-mark ${mark.sign} ${mark.fate ?? ''}`, transform: `scale(${type / 22})`};
     return [[i18n.t(`stage.board.key.${name}`), ['g', look, ...sign(mark, false)]]];
   });

@@ -53,7 +53,7 @@ function roundLines({title, out, back}, index, t) {
   const from = (/** @type {typeof requests} */ marks) =>
     joined(...marks.map(([id, mark]) => mark.sign !== 'to' && named(id, joined(meaningOf(mark), fateOf(mark)))));
   const to = (/** @type {typeof requests} */ marks) =>
-    joined(...marks.map(([id, mark]) => mark.sign === 'to' && named(id, joined(fateOf(mark)))));
+    joined(...marks.map(([id, mark]) => mark.sign === 'to' && named(id, joined(mark.word, fateOf(mark)))));
   /** @type {(place: number, kind: string, src: string, dst?: string) => Timed[]} */
   const line = (place, kind, src, dst) =>
     src || dst ? [[place, 0, t(`stage.table.lane.${kind}`, {title, src, dst})]] : [];
@@ -61,6 +61,7 @@ function roundLines({title, out, back}, index, t) {
   return [
     ...line(2 * index, from(requests) ? 'out' : 'to', from(requests), to(requests)),
     ...line(2 * index + 1, 'back', from(replies.filter(one => !alone.includes(one)))),
+    ...line(2 * index + 1, 'to', '', from(replies) ? '' : to(replies)),
     ...line(2 * index + 1, 'alone', from(alone)),
   ];
 }

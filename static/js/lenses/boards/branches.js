@@ -2,13 +2,17 @@
 
 import {natural} from '../../core/i18n.js';
 import {coordinatorOf} from '../situations/transactions.js';
-import {JUST_AFTER, withVisibleCrashes} from './crashes.js';
+import {withVisibleCrashes} from './crashes.js';
 import {mailOf} from './mail.js';
 import {withNextTransfer} from './next-transfer.js';
+import {ROUND_END, Sheet, emptyRound} from './sheet.js';
+import {Traffic} from './traffic.js';
 
 /** @import {Fields, Lens} from '../../types.js' */
 /** @import {Moment} from './moment.js' */
-/** @import {BoardCell, LaneSpan, Note, Operation, Round} from './types.js' */
+/** @import {Letter} from './mail.js' */
+/** @import {Message, Role} from './traffic.js' */
+/** @import {BoardCell, Lanes, LaneSpan, Note, Operation, Round} from './types.js' */
 
 /** How many transfers that are over can still be followed. */
 const KEPT = 3;
@@ -53,10 +57,16 @@ function namesOf(moment) {
   return [...new Set([...latest.slice(-KEPT), ...Object.keys(tableOf(moment))])].sort(natural);
 }
 
+/** Where a participant has last applied one of these rules. If the page has missed that, where the round with this title
+ * begins. @typedef {(rules: string[], title: string) => number} PlaceOf */
+
 /**
  * @typedef {object} Telling what a protocol says of a transfer
- * @property {(tx: Transfer, mail: import('./mail.js').Letter[]) => Round[]} rounds
- * @property {(tx: Transfer, id: string, rounds: Round[], change: number) => Omit<LaneSpan, 'id'>[]} spans of a
+ * @property {(tx: Transfer) => string[]} plan the titles of the rounds that are drawn even before they have begun
+ * @property {(tx: Transfer, m: Message, mail: Letter[]) => Role|undefined} roleOf
+ * @property {string[]} effects the rules that show that an arrival has changed something
+ * @property {(tx: Transfer, round: Round) => Round} worded a round in the reader's language
+ * @property {(tx: Transfer, id: string, placeOf: PlaceOf, change: number) => Omit<LaneSpan, 'id'>[]} spans of a
  *   participant; one that lasts has no finite end
  * @property {(tx: Transfer, id: string) => BoardCell} cell
  * @property {(tx: Transfer) => Note|undefined} remark
@@ -76,25 +86,8 @@ export const branchBoard = telling => ({
 
   board(moment, followed) {
     const tx = new Transfer(moment, followed?.about?.txn ?? namesOf(moment).at(-1) ?? '');
-    const mail = mailOf(moment).filter(m => m.fields.txn === tx.txn);
-    const rounds = telling.rounds(tx, mail);
-    const latest = rounds.findLastIndex(({out}) => Object.keys(out).length);
     const hasGap = Boolean(tx.txn) && moment.hasMissed('begin', ({txn}) => txn === tx.txn);
-    const isUnseen = hasGap && !tx.open && latest < 0; // all of it lies in the gap
-    const now = 2 * (isUnseen ? rounds.length - 1 : Math.max(0, latest)) + 1.9;
-    const arrivedBy = (/** @type {number} */ seq) =>
-      telling.rounds(
-        tx,
-        mail.filter(m => !m.fate && m.end < seq),
-      );
-    const spans = moment.members.flatMap(id => {
-      const own = id === tx.coordinator ? [] : telling.spans(tx, id, rounds, tx.change(id, mail));
-      const placeOf = (/** @type {number} */ seq) =>
-        isUnseen ? now - 0.6 : placeAfter(id, arrivedBy(seq), arrivedBy(Infinity));
-      const crashes = crashesOf(tx, id, placeOf, now);
-      const ended = own.map(span => ({...span, id, to: Math.min(span.to, now), isOver: span.to <= now}));
-      return [...crashes.reduce(interrupted, ended), ...crashes];
-    });
+    const lanes = lanesOf(tx, telling, hasGap);
     return {
       kind: 'lanes',
       about: {txn: tx.txn},
@@ -106,39 +99,73 @@ export const branchBoard = telling => ({
       })),
       hasGap,
       remark: telling.remark(tx),
-      lanes: {
-        txn: tx.txn,
-        rounds,
-        spans: withVisibleCrashes(spans, now),
-        present: followed && tx.open ? latest : -1,
-        roundEm: 1.8,
-      },
+      lanes: followed && tx.open ? lanes : {...lanes, present: -1},
     };
   },
 });
 
-/** A node's place at an earlier moment: behind the lines that had arrived, but before any in which it took part afterwards.
- * @param {string} id @param {Round[]} earlier with the messages that had arrived then @param {Round[]} present with those that have now */
-function placeAfter(id, earlier, present) {
-  const [then, now] = [earlier, present].map(rounds => rounds.flatMap(({out, back}) => [out, back]));
-  const next = now.findIndex((marks, i) => marks[id] && !then[i]?.[id]);
-  const last = then.findLastIndex((marks, i) => Object.keys(marks).length && (next < 0 || i < next));
-  return last < 0 ? 0 : last + 0.3;
+/** @param {Transfer} tx @param {Telling} telling @param {boolean} hasGap @returns {Lanes} */
+function lanesOf(tx, telling, hasGap) {
+  const {moment, txn} = tx;
+  const mail = mailOf(moment).filter(m => m.fields.txn === txn);
+  const plan = telling.plan(tx);
+  const sheet = new Sheet(moment.members);
+  const roleOf = (/** @type {Message} */ m) => telling.roleOf(tx, m, mail);
+  const traffic = new Traffic(sheet, txn, {roleOf, effects: telling.effects}, moment.i18n.t('stage.board.key.late'));
+  const events = eventsOf(tx);
+  if (!hasGap && events.length) sheet.event = events[0];
+  const firstSeen = mail.map(roleOf).find(role => role && !role.answers)?.title ?? '';
+  const missed =
+    hasGap && (firstSeen || !tx.open)
+      ? plan.slice(0, plan.includes(firstSeen) ? plan.indexOf(firstSeen) : undefined)
+      : [];
+  for (const title of missed.length ? missed : plan.slice(0, 1)) sheet.add(title);
+  const downFrom = hasGap && !tx.open && !firstSeen ? sheet.placeAt() - 0.6 : 0; // all of it lies in the gap
+  for (const id of moment.members) if (wasDown(moment, id, events)) sheet.turn(id, 'down', downFrom);
+  const applied = events.flatMap(e => {
+    const place = traffic.hear(e);
+    if ((e.kind === 'crash' || e.kind === 'restart') && e.node in sheet.lanes) sheet.power(e.node, e.kind === 'crash');
+    const rules = e.why.flatMap(([rule, data]) => (data.txn === txn ? rule : []));
+    if (rules.includes('no-answer')) sheet.giveUp(e.node);
+    return rules.map(rule => ({node: e.node, rule, place}));
+  });
+  const now = 2 * (sheet.rounds.length - 1) + ROUND_END;
+  const rounds = [...sheet.rounds, ...plan.filter(title => !sheet.kinds.has(title)).map(it => emptyRound(it, it))];
+  const crashes = sheet.spans(now, () => moment.i18n.t('stage.status.crashed'));
+  const spans = moment.members.flatMap(id => {
+    /** @type {PlaceOf} */
+    const placeOf = (rules, title) =>
+      applied.findLast(({node, rule}) => node === id && rules.includes(rule))?.place ??
+      2 *
+        Math.max(
+          0,
+          rounds.findIndex(it => it.title === title),
+        );
+    const own = id === tx.coordinator ? [] : telling.spans(tx, id, placeOf, tx.change(id, mail));
+    const ended = own.map(span => ({...span, id, to: Math.min(span.to, now), isOver: span.to <= now}));
+    const down = crashes.filter(span => span.id === id);
+    return [...down.reduce(interrupted, ended), ...down];
+  });
+  return {
+    txn,
+    rounds: rounds.map(round => telling.worded(tx, round)),
+    spans: withVisibleCrashes(spans, now),
+    present: sheet.rounds.findLastIndex(({out}) => Object.keys(out).length),
+    roundEm: 1.8,
+  };
 }
 
-/** A bar for each time that a node has been down since the transfer began.
- * @param {Transfer} tx @param {string} id @param {(seq: number) => number} placeOf @param {number} now @returns {LaneSpan[]} */
-function crashesOf({moment: {events, view, lens, i18n}, txn}, id, placeOf, now) {
-  const begun = events.findLastIndex(e => e.why.some(([rule, data]) => rule === 'begin' && data.txn === txn));
-  const since = txn ? events.slice(begun + 1) : [];
-  const power = since.filter(e => e.service === lens.service && (e.kind === 'crash' || e.kind === 'restart'));
-  const places = power.flatMap((e, i) => (e.node === id ? [placeOf(e.seq) + (i + 1) * JUST_AFTER] : []));
-  const wasDown = (view.nodes[id].status === 'crashed') === (places.length % 2 === 0);
-  const ends = wasDown ? [placeOf(0), ...places] : places;
-  const text = i18n.t('stage.status.crashed');
-  return ends.flatMap((from, i) =>
-    i % 2 ? [] : [{id, look: 'down', from, to: ends[i + 1] ?? now, text, isOver: i + 1 < ends.length}],
-  );
+/** The known events since a transfer began. @param {Transfer} tx */
+function eventsOf({moment: {events, lens}, txn}) {
+  const own = txn ? events.filter(e => e.service === lens.service) : [];
+  const begun = own.findLastIndex(e => e.why.some(([rule, data]) => rule === 'begin' && data.txn === txn));
+  return own.slice(Math.max(0, begun));
+}
+
+/** Whether a node was down before these events. @param {Moment} moment @param {string} id @param {Moment['events']} events */
+function wasDown({view}, id, events) {
+  const next = events.find(e => e.node === id && (e.kind === 'crash' || e.kind === 'restart'));
+  return next ? next.kind === 'restart' : view.nodes[id].status === 'crashed';
 }
 
 /** The parts of these bars before and after a crash. @param {LaneSpan[]} spans @param {LaneSpan} crash @returns {LaneSpan[]} */

@@ -1,20 +1,13 @@
-/**
- * The lanes of a transaction: its messages in rounds, and what each node goes through meanwhile. What is sent again adds
- * a round only if it gets through for the first time, so that a long wait takes no more room than a short one.
- */
+/** The lanes of a transaction of 2PC or 3PC: its messages in rounds, and what each node goes through meanwhile. */
 
-import {bodyOf, endedBy} from '../../core/events.js';
-import {JUST_AFTER, withVisibleCrashes} from './crashes.js';
+import {withVisibleCrashes} from './crashes.js';
+import {Sheet, emptyRound} from './sheet.js';
+import {Traffic} from './traffic.js';
 
 /** @import {Event as TraceEvent, Fields} from '../../types.js' */
-/** @import {Lanes, LaneMark, LaneSpan, Round} from './types.js' */
+/** @import {Lanes, LaneSpan} from './types.js' */
+/** @import {Message, Role} from './traffic.js' */
 /** @import {Transaction} from './transaction.js' */
-/** @typedef {{src: string, dst: string, type: string, fields: Fields, spansRestart?: boolean}} Sent */
-
-/** After this many µs a bar has grown through half of what is left of its round. */
-const HALF_WAY_US = 25_000;
-/** How far into its round, which is 2 long, a bar can grow. */
-const ROUND_END = 1.9;
 
 /** @type {Record<string, string>} */
 const ROUNDS = {
@@ -49,8 +42,11 @@ export const ALONE = {
 };
 const NO_VOTES = ['vote-no-refused', 'vote-no-balance', 'lock-timeout'];
 const VOTES = ['vote-yes', ...NO_VOTES];
+/** The rules by which the coordinator stops waiting for replies. */
+const GIVES_UP = ['votes-missing', 'acks-missing'];
 const ABORTS = ['aborted', 'abort-before-work', 'abort-for-peer', 'terminated-abort'];
 const RELEASES = ['committed', 'terminated-commit', ...ABORTS, ...NO_VOTES];
+const EFFECTS = [...Object.keys(SPANS), ...RELEASES, 'vote-counted', 'vote-refused', 'ack-counted'];
 
 /** @param {Transaction} tx @param {(key: string) => string} t @returns {Lanes} */
 export function lanesOf(tx, t) {
@@ -58,25 +54,17 @@ export function lanesOf(tx, t) {
   if (tx.txn && !tx.isWhole) story.beginAfterGap();
   for (const e of tx.events) story.hear(e);
   story.catchUp();
-  const now = story.placeAt(tx.moment.time);
-  const present = story.rounds.length - 1;
-  const rounds = [...story.rounds, ...story.ahead().map(name => emptyRound(name, name))];
-  const spans = Object.entries(story.spans).flatMap(([id, spans]) =>
-    spans.flatMap(({look, from}, i) => {
-      const to = spans[i + 1]?.from ?? Math.max(from, now);
-      return look ? [{id, look, from, to, text: t(`span.${look}`), isOver: i + 1 < spans.length}] : [];
-    }),
-  );
+  const {sheet} = story;
+  const now = sheet.placeAt(tx.moment.time);
+  const rounds = [...sheet.rounds, ...story.ahead().map(name => emptyRound(name, name))];
+  const spans = sheet.spans(now, look => t(`span.${look}`));
   return {
     txn: tx.txn,
     rounds: rounds.map(round => ({...round, title: t(`round.${round.title}`)})),
-    present,
+    present: sheet.rounds.length - 1,
     spans: withVisibleCrashes(spans, now),
   };
 }
-
-/** @param {string} key @param {string} title @returns {Round} */
-const emptyRound = (key, title) => ({key, title, out: {}, back: {}});
 
 /** The last known event that had a part in the outcome: 0 if there is none, and Infinity while the outcome is open.
  * @param {Transaction} tx */
@@ -92,74 +80,35 @@ class Story {
     this.tx = tx;
     this.t = t;
     this.plan = tx.hasThreePhases ? ['canCommit', 'preCommit', 'doCommit'] : ['prepare', 'commit'];
-    /** Until they are translated, their titles are the names of `ROUNDS`. @type {Round[]} */
-    this.rounds = [];
-    /** @type {Record<string, {look: LaneSpan['look']|'', from: number}[]>} */
-    this.spans = Object.fromEntries(tx.moment.members.map(id => [id, []])); // in one order, whichever events are known
-    /** By their ids. @type {Map<number, Sent & {round?: Round}>} */
-    this.sent = new Map();
-    this.time = -Infinity;
+    this.sheet = new Sheet(tx.moment.members);
+    const roleOf = (/** @type {Message} */ m) => (m.type in ROUNDS ? this.request(m) : this.reply(m));
+    this.traffic = new Traffic(
+      this.sheet,
+      tx.txn,
+      {roleOf, effects: EFFECTS},
+      tx.moment.i18n.t('stage.board.key.late'),
+    );
     this.settledAt = settlingEvent(tx);
-    /** The place of the latest line, and when it began. */
-    this.latest = {place: 0, time: -Infinity};
-  }
-
-  /** The round with this key; a new one goes behind the others. @param {string} key @param {string} [title] */
-  round(key, title = key) {
-    const known = this.rounds.find(round => round.key === key);
-    if (known) return known;
-    this.latest = {place: 2 * this.rounds.length, time: this.time};
-    this.rounds.push(emptyRound(key, title));
-    return this.rounds[this.rounds.length - 1];
-  }
-
-  /** @param {Round} round */
-  placeOf(round) {
-    return 2 * this.rounds.indexOf(round);
-  }
-
-  /** Behind the latest line, the further the longer nothing else has been sent. @param {number} time */
-  placeAt(time) {
-    const {place, time: since} = this.latest;
-    const left = place - (place % 2) + ROUND_END - place;
-    return place + left * (1 - HALF_WAY_US / (HALF_WAY_US + (since === -Infinity ? Infinity : time - since)));
-  }
-
-  /** @param {string} id @param {LaneSpan['look']|''} look @param {number} place */
-  turn(id, look, place) {
-    const spans = (this.spans[id] ??= []);
-    const last = spans.at(-1);
-    if (look !== (last?.look ?? '')) spans.push({look, from: Math.max(place, last?.from ?? 0)});
   }
 
   /** An empty round stands for the events that the page lacks. Logs say what a node has come to, but not through which
    * messages or time-outs, so that round has no marks. */
   beginAfterGap() {
-    this.round('gap');
+    const {sheet} = this;
+    sheet.add('gap');
     for (const id of this.tx.moment.members) {
       const look = this.lookAfterGap(id);
-      this.turn(id, look, look === 'down' && !this.settledAt ? this.placeOf(this.round('later')) : 0);
+      const isLater = look === 'down' && !this.settledAt;
+      sheet.turn(id, look, isLater ? sheet.placeOf(sheet.kinds.get('later') ?? sheet.add('later')) : 0);
     }
   }
 
   /** Crashes after the outcome begin a round of their own, or they would pass for its cause. @param {TraceEvent} e */
-  crash({node, seq, time}) {
-    if (seq < this.settledAt || this.rounds.some(({key}) => key === 'later'))
-      return this.turn(node, 'down', this.placeOfPower(time));
-    this.turn(node, 'down', this.placeOf(this.round('later')));
-    this.latest.time = -Infinity; // the bar has its full length at once
-  }
-
-  /** @param {TraceEvent} e */
-  restart({node, time}) {
-    this.turn(node, '', this.placeOfPower(time));
-    for (const m of this.sent.values()) m.spansRestart ||= m.dst === node;
-  }
-
-  /** A crash or restart stands behind all that has happened, even if no time has passed. @param {number} time */
-  placeOfPower(time) {
-    const turns = Object.values(this.spans).map(spans => spans.at(-1)?.from ?? 0);
-    return Math.max(this.placeAt(time), ...turns) + JUST_AFTER;
+  crash({node, seq}) {
+    const {sheet} = this;
+    if (seq < this.settledAt || sheet.kinds.has('later')) return sheet.power(node, true);
+    sheet.power(node, true, sheet.placeOf(sheet.add('later')));
+    sheet.latest.time = -Infinity; // the bar has its full length at once
   }
 
   /** What a node goes through when the known events begin. @param {string} id @returns {LaneSpan['look']|''} */
@@ -177,136 +126,72 @@ class Story {
 
   /** @param {TraceEvent} e */
   hear(e) {
-    const isFirst = this.tx.isWhole && this.time === -Infinity;
-    this.time = e.time;
-    if (isFirst) this.begin();
-    if (e.kind === 'send') this.send(e.seq, {...bodyOf.send(e), src: e.node});
-    const ended = this.sent.get(endedBy(e));
-    const round = ended && this.arrive(ended, e.kind === 'deliver');
-    const place = round ? this.placeOf(round) : this.placeAt(e.time);
+    if (!this.sheet.rounds.length) this.begin(e);
+    const place = this.traffic.hear(e);
     if (e.kind === 'crash') this.crash(e);
-    if (e.kind === 'restart') this.restart(e);
+    if (e.kind === 'restart') this.sheet.power(e.node, false);
     const locksNothing = !e.patch.some(([field]) => field === 'locks'); // a mutant votes yes without a lock
     for (const [rule, data] of e.why)
-      if (data.txn === this.tx.txn && !(rule === 'vote-yes' && locksNothing)) this.apply(e.node, rule, place);
+      if (data.txn === this.tx.txn && !(rule === 'vote-yes' && locksNothing)) this.apply(e.node, rule, data, place);
   }
 
-  /** Who is down already is so from the start. */
-  begin() {
+  /** Who is down already is so from the start. @param {TraceEvent} first */
+  begin(first) {
     const {moment, events} = this.tx;
-    this.round(this.plan[0]);
+    this.sheet.event = first;
+    this.sheet.add(this.plan[0]);
     for (const id of moment.members) {
       const next = events.find(e => e.node === id && (e.kind === 'crash' || e.kind === 'restart'));
-      if (next ? next.kind === 'restart' : moment.view.nodes[id].status === 'crashed') this.turn(id, 'down', 0);
+      if (next ? next.kind === 'restart' : moment.view.nodes[id].status === 'crashed') this.sheet.turn(id, 'down', 0);
     }
   }
 
-  /** @param {string} id @param {string} rule @param {number} place */
-  apply(id, rule, place) {
-    const outcome = ALONE[rule];
-    const from = VOTES.includes(rule) && this.tx.isWhole ? Math.min(place, 1) : place; // a late vote, too, is on the line of the votes
-    if (outcome) {
-      const round = this.round(this.tx.whyAlone(id));
-      round.back[id] = {sign: outcome === 'commit' ? 'yes' : 'no', isAlone: true, word: this.t(`mark.${outcome}`)};
-      this.turn(id, '', this.placeOf(round) + 1);
-    } else if (rule in SPANS) this.turn(id, SPANS[rule], from);
-    else if (RELEASES.includes(rule)) this.turn(id, '', from);
+  /** @param {string} id @param {string} rule @param {Fields} data @param {number} place */
+  apply(id, rule, data, place) {
+    const {sheet} = this;
+    if (rule in ALONE) this.decideAlone(id, rule);
+    else if (rule in SPANS) sheet.turn(id, data.state === 'p' ? 'ready' : SPANS[rule], place);
+    else if (RELEASES.includes(rule)) sheet.turn(id, '', place);
+    else if (GIVES_UP.includes(rule)) sheet.giveUp(id);
   }
 
-  /** @param {number} id @param {Sent} m */
-  send(id, m) {
-    if (m.fields.txn !== this.tx.txn) return;
-    const name = ROUNDS[m.type];
-    this.sent.set(id, {...m, round: name ? this.request(m, name) : this.reply(m)});
+  /** @param {string} id @param {string} rule */
+  decideAlone(id, rule) {
+    const {sheet} = this;
+    const [title, outcome] = [rule.split('-')[0], ALONE[rule]];
+    const known = sheet.kinds.get(title);
+    const round = known && sheet.isFree(id, known, 'back') && sheet.isLastFor(id, known) ? known : sheet.add(title);
+    const sign = outcome === 'commit' ? 'yes' : 'no';
+    sheet.turn(id, '', sheet.mark(id, round, 'back', {sign, isAlone: true, word: this.t(`mark.${outcome}`)}));
   }
 
-  /** @param {Sent} m @param {string} name @returns {Round|undefined} nothing for what has been sent before */
-  request({src, dst, fields}, name) {
-    const first = this.round(name !== 'ask' && fields.ballot ? `${name} of a successor` : name, name);
-    const isPassedOn = DECISIONS.includes(name) && src === this.tx.coordinator && first.out[src]?.sign === 'to';
-    const round = isPassedOn ? this.round(`${name} passed on`, name) : first;
-    if (name !== 'ask' && (round.out[dst] || round !== this.rounds.at(-1))) return undefined;
-    round.out[src] = {sign: name === 'ask' ? 'asks' : 'from'};
-    round.out[dst] ??= {sign: 'to', fate: 'flying'};
-    return round;
+  /** @param {Message} m @returns {Role} */
+  request({src, type, fields}) {
+    const title = ROUNDS[type];
+    if (title === 'ask') return {title, mark: {sign: 'asks'}, isMinor: true};
+    const isPassedOn = src === this.tx.coordinator && this.sheet.kinds.get(title)?.out[src]?.sign === 'to';
+    const kind = fields.ballot ? `${title} of ${src}` : isPassedOn ? `${title} passed on` : title;
+    return {title, kind, mark: {sign: 'from'}};
   }
 
-  /** The round that an acknowledgement answers: with a ballot a preparation, else a decision. @param {string} id @param {Fields} fields */
-  acknowledged(id, fields) {
-    const titles = 'ballot' in fields ? ['preCommit', 'preAbort'] : DECISIONS;
-    return this.rounds.findLast(({title, out}) => titles.includes(title) && out[id] && !out[id].fate);
-  }
-
-  /** @param {Sent} m */
-  reply({src, dst, type, fields}) {
-    const isDoubt = type === 'Uncertain' || type === 'StateReply';
-    const round =
-      type === 'Vote' ? this.round(this.plan[0]) : isDoubt ? this.round('ask') : this.acknowledged(src, fields);
-    if (!round || (round.back[src] && round.back[src].sign !== 'to' && !round.back[src].fate)) return undefined;
-    const place = this.placeOf(round) + 1;
-    if (place > this.latest.place) this.latest = {place, time: this.time};
-    const sign = isDoubt ? 'asks' : type !== 'Vote' ? 'from' : fields.yes ? 'yes' : 'no';
-    const no = round.out[src]?.fate ? 'no.unasked' : 'no'; // it has given up before the question came
-    const word = sign === 'no' ? no : DECISIONS.includes(round.title) ? 'done' : '';
-    round.back[src] = {sign, fate: 'flying', word: word && this.t(`mark.${word}`)};
-    round.back[dst] ??= {sign: 'to', fate: 'flying'};
-    return round;
-  }
-
-  /** @param {Sent & {round?: Round}} m @param {boolean} hasArrived @returns {Round|undefined} the round of a request that has arrived */
-  arrive(m, hasArrived) {
-    const name = ROUNDS[m.type];
-    if (hasArrived && m.round && DECISIONS.includes(name) && m.spansRestart) return this.arriveLate(m.dst, m.round);
-    if (hasArrived && !name && m.round?.title === 'preCommit' && m.spansRestart) m.round = this.replyLate(m, m.round);
-    const round = m.round ?? (name && hasArrived ? this.again(m, name) : undefined);
-    if (!round) return undefined;
-    const marks = name ? round.out : round.back;
-    if (marks[m.dst]?.sign === 'to' && marks[m.dst].fate) settle(marks[m.dst], hasArrived);
-    if (!name && marks[m.src]) settle(marks[m.src], hasArrived);
-    if (marks[m.dst]?.fate === 'lost') this.wasDownAt(m.dst, this.placeOf(round) + (name ? 0 : 1));
-    return name && hasArrived ? round : undefined;
-  }
-
-  /** A decision that was on its way while its receiver was down arrives in a round of its own, behind the restart.
-   * @param {string} id @param {Round} sentIn */
-  arriveLate(id, sentIn) {
-    const round = this.round(`${sentIn.title} late`, sentIn.title);
-    delete sentIn.out[id];
-    round.out[id] = {sign: 'to'};
-    return round;
-  }
-
-  /** So does an acknowledgement of preCommit, on which a restarted coordinator can commit. @param {Sent} m @param {Round} sentIn */
-  replyLate({src, dst}, sentIn) {
-    const round = this.round(`${sentIn.title} late`, sentIn.title);
-    Object.assign(round.back, {[src]: {sign: 'from'}, [dst]: {sign: 'to'}});
-    delete sentIn.back[src];
-    if (Object.keys(sentIn.back).length === 1) delete sentIn.back[dst];
-    return round;
-  }
-
-  /** A crash stands before the line of a message that it has lost, though that left earlier. @param {string} id @param {number} place */
-  wasDownAt(id, place) {
-    const [last, before] = [this.spans[id]?.at(-1), this.spans[id]?.at(-2)];
-    const isLater = this.rounds[Math.floor((last?.from ?? 0) / 2)].key === 'later';
-    if (last?.look === 'down' && !isLater) last.from = Math.max(before?.from ?? 0, Math.min(last.from, place - 0.5));
-  }
-
-  /** @param {Sent} m @param {string} name */
-  again({src, dst}, name) {
-    const hasHeard = (/** @type {Round} */ round) => round.title === name && round.out[dst] && !round.out[dst].fate;
-    if (this.rounds.some(hasHeard)) return undefined;
-    const round = this.round(`${name} again`, name);
-    round.out[src] ??= {sign: 'from'};
-    round.out[dst] = {sign: 'to'};
-    return round;
+  /** An acknowledgement with a ballot answers a preparation, and one without a decision. @param {Message} m @returns {Role} */
+  reply({type, fields}) {
+    if (type === 'Vote') {
+      const word = fields.yes ? '' : this.t('mark.no');
+      return {title: 'vote', mark: {sign: fields.yes ? 'yes' : 'no', word}, answers: [this.plan[0]]};
+    }
+    if (type === 'Uncertain' || type === 'StateReply')
+      return {title: 'doubt', mark: {sign: 'asks'}, answers: ['ask'], isMinor: true};
+    if (!('ballot' in fields))
+      return {title: 'done', mark: {sign: 'from', word: this.t('mark.done')}, answers: DECISIONS, isMinor: true};
+    return {title: 'ack', mark: {sign: 'from'}, answers: ['preCommit', 'preAbort']};
   }
 
   /** Each lane ends in what is so now, whatever the events have told. */
   catchUp() {
-    const {tx} = this;
-    const place = Math.min(this.placeAt(tx.moment.time), this.latest.place + 0.3);
-    for (const id of tx.txn ? tx.moment.members : []) this.turn(id, this.lookOf(id), place);
+    const {tx, sheet} = this;
+    const place = Math.min(sheet.placeAt(tx.moment.time), sheet.latest.place + 0.3);
+    for (const id of tx.txn ? tx.moment.members : []) sheet.turn(id, this.lookOf(id), place);
   }
 
   /** @param {string} id @returns {LaneSpan['look']|''} */
@@ -321,8 +206,8 @@ class Story {
 
   /** The rounds that are still to come if all goes well. */
   ahead() {
-    const {tx, rounds, plan} = this;
-    const names = rounds.map(({title}) => title);
+    const {tx, sheet, plan} = this;
+    const names = sheet.rounds.map(({title}) => title);
     if (names.some(name => DECISIONS.includes(name) || name === 'timeout')) return [];
     if (
       tx.txn &&
@@ -333,10 +218,4 @@ class Story {
     if (['ask', 'gap', 'later'].some(name => names.includes(name))) return [];
     return plan.filter(name => !names.includes(name)).map(name => (name === 'commit' ? 'decision' : name));
   }
-}
-
-/** @param {LaneMark} mark @param {boolean} hasArrived */
-function settle(mark, hasArrived) {
-  if (hasArrived) delete mark.fate;
-  else if (mark.fate) mark.fate = 'lost';
 }

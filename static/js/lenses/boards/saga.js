@@ -1,11 +1,11 @@
 /** The board of a saga: its steps and their compensations, and the balances that everybody can see in between. */
 
 import {branchBoard} from './branches.js';
-import {marksOf} from './mail.js';
 
 /** @import {Transfer} from './branches.js' */
 /** @import {Letter} from './mail.js' */
-/** @import {BoardCell, LaneMark, Round} from './types.js' */
+/** @import {Message} from './traffic.js' */
+/** @import {BoardCell, LaneMark} from './types.js' */
 
 /** @type {Record<string, Pick<BoardCell, 'look'|'colour'>>} */
 const LOOKS = {
@@ -15,6 +15,10 @@ const LOOKS = {
   compensated: {look: 'solid', colour: 'era-0'},
   refused: {look: 'hollow'},
 };
+/** The round of each request and of its reply. @type {Record<string, string>} */
+const REQUESTS = {Step: 'step', Compensate: 'undo', Release: 'release'};
+/** @type {Record<string, string>} */
+const REPLIES = {Stepped: 'step', Compensated: 'undo', Released: 'release'};
 /** The states of a step that has been carried out. */
 const TAKEN = ['done', 'kept', 'compensated'];
 
@@ -27,7 +31,7 @@ const isRunning = ({open}) => Boolean(open) && open?.phase !== 'releasing';
 /** @param {Transfer} tx */
 const hasFailed = tx => (isRunning(tx) ? tx.open?.phase === 'backward' : count(tx, 'done') < tx.participants.length);
 
-/** A refusal for want of money says what the participant saw. @param {Transfer} tx @param {Letter} m @param {Letter[]} mail @returns {LaneMark} */
+/** A refusal for want of money says what the participant saw. @param {Transfer} tx @param {Message} m @param {Letter[]} mail @returns {LaneMark} */
 function answerOf(tx, {src, fields}, mail) {
   if (fields.ok) return {sign: 'yes'};
   const [name = ''] = tx.account(src);
@@ -37,32 +41,33 @@ function answerOf(tx, {src, fields}, mail) {
 }
 
 export default branchBoard({
-  rounds(tx, mail) {
-    const of = (/** @type {string} */ type, /** @type {number|undefined} */ number) =>
-      mail.filter(m => m.type === type && m.fields.number === number);
-    /** @type {(key: string, asks: string, tells: string, number?: number) => Round} */
-    const round = (key, asks, tells, number) => ({
-      key: `${key} ${number}`,
-      title: tx.t(`round.${key}`, {number}),
-      out: marksOf(of(asks, number)),
-      back: marksOf(of(tells, number), m => (key === 'step' ? answerOf(tx, m, mail) : {sign: 'from'})),
-    });
+  effects: ['step', 'compensate', 'next', 'complete', 'failed', 'counted'],
+
+  plan(tx) {
     const reached = hasFailed(tx) && tx.txn ? count(tx, ...TAKEN) + 1 : Infinity;
-    const undone = new Set(mail.filter(m => m.type === 'Compensate').map(m => m.fields.number));
-    return [
-      ...tx.participants.slice(0, reached).map((_, i) => round('step', 'Step', 'Stepped', i + 1)),
-      ...[...undone].map(number => round('undo', 'Compensate', 'Compensated', number)),
-      ...(mail.some(m => m.type === 'Release') ? [round('release', 'Release', 'Released')] : []),
-    ];
+    return tx.participants.slice(0, reached).map((_, i) => `step ${i + 1}`);
   },
 
-  spans(tx, id, rounds, change) {
-    const [status, rank] = [statusOf(tx, id), tx.participants.indexOf(id)];
+  roleOf(tx, m, mail) {
+    const name = REQUESTS[m.type] ?? REPLIES[m.type];
+    const title = `${name} ${m.fields.number ?? ''}`;
+    if (m.type in REQUESTS) return {title, mark: {sign: 'from'}};
+    const mark = name === 'step' ? answerOf(tx, m, mail) : {sign: /** @type {const} */ ('from')};
+    return {title: `${title} reply`, mark, answers: [title], isMinor: name === 'release'};
+  },
+
+  worded(tx, round) {
+    const [name, number] = round.title.split(' ');
+    return {...round, title: tx.t(`round.${name}`, {number})};
+  },
+
+  spans(tx, id, placeOf, change) {
+    const [status, number] = [statusOf(tx, id), tx.participants.indexOf(id) + 1];
     if (!TAKEN.includes(status)) return [];
-    const undone = rounds.findIndex(({key}) => key === `undo ${rank + 1}`);
-    const to = status === 'compensated' ? 2 * Math.max(undone, rank) : Infinity;
+    const from = placeOf(['step'], `step ${number}`);
+    const to = status === 'compensated' ? Math.max(from, placeOf(['compensate'], `undo ${number}`)) : Infinity;
     const text = change ? `${change < 0 ? '−' : '+'}${Math.abs(change)}` : '';
-    return [{look: isRunning(tx) || hasFailed(tx) ? 'locked' : 'done', from: 2 * rank, to, text}];
+    return [{look: isRunning(tx) || hasFailed(tx) ? 'locked' : 'done', from, to, text}];
   },
 
   cell(tx, id) {

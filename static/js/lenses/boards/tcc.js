@@ -1,7 +1,6 @@
 /** The board of TCC: what is reserved between Try and the second call, and what can be used meanwhile. */
 
 import {branchBoard} from './branches.js';
-import {marksOf} from './mail.js';
 
 /** @import {Transfer} from './branches.js' */
 /** @import {BoardCell} from './types.js' */
@@ -27,31 +26,32 @@ const phaseOf = tx =>
   (count(tx, 'committed') ? 'confirming' : count(tx, 'rolled-back', 'suspended') ? 'cancelling' : 'trying');
 
 export default branchBoard({
-  rounds(tx, mail) {
-    const of = (/** @type {string[]} */ ...types) => mail.filter(m => types.includes(m.type));
-    const calls = of('Confirm', 'Cancel');
-    const late = of('Try').filter(m => !m.fate && calls.some(c => c.dst === m.dst && !c.fate && c.end < m.end));
-    const tries = of('Try').map(m => (late.includes(m) ? {...m, fate: /** @type {const} */ ('flying')} : m));
-    const done = marksOf(of('Finished'), m => ({sign: 'from', word: tx.t(`row.${rowOf(tx, m.src) || 'gone'}`)}));
-    const lateMarks = marksOf(late);
-    for (const {dst} of late) if (rowOf(tx, dst) !== 'tried') lateMarks[dst].word = tx.t('refused');
-    return [
-      {
-        key: 'try',
-        title: 'Try',
-        out: marksOf(tries),
-        back: marksOf(of('Tried'), m => ({sign: m.fields.ok ? 'yes' : 'no'})),
-      },
-      {key: 'call', title: tx.t(`call.${phaseOf(tx)}`), out: marksOf(calls), back: done},
-      ...(late.length ? [{key: 'late', title: tx.t('late'), out: lateMarks, back: {}}] : []),
-    ];
+  plan: () => ['try', 'call'],
+  effects: ['reserve', 'confirm', 'cancel', 'counted', 'one-failed'],
+
+  roleOf(tx, {src, type, fields}) {
+    if (type === 'Tried') return {title: 'tried', mark: {sign: fields.ok ? 'yes' : 'no'}, answers: ['try']};
+    if (type !== 'Finished') return {title: type === 'Try' ? 'try' : 'call', mark: {sign: 'from'}};
+    const word = tx.t(`row.${rowOf(tx, src) || 'gone'}`);
+    return {title: 'finished', mark: {sign: 'from', word}, answers: ['call'], isMinor: true};
   },
 
-  spans(tx, id, rounds, change) {
+  worded(tx, round) {
+    if (round.title === 'call') return {...round, title: tx.t(`call.${phaseOf(tx)}`)};
+    if (!Object.values(round.out).some(({word}) => word)) return {...round, title: 'Try'};
+    const isRefused = (/** @type {string} */ id) => rowOf(tx, id) === 'suspended';
+    const out = Object.entries(round.out).map(([id, mark]) => [
+      id,
+      {...mark, word: isRefused(id) ? tx.t('refused') : ''},
+    ]);
+    return {...round, title: tx.t('late'), out: Object.fromEntries(out)};
+  },
+
+  spans(tx, id, placeOf, change) {
     if (!hasReserved(tx, id)) return [];
     const text = change < 0 ? tx.t('reserved', {amount: -change}) : tx.t('row.tried');
-    const isOpen = rowOf(tx, id) === 'tried';
-    return [{look: 'locked', from: isOpen && rounds[2]?.out[id] ? 4 : 0, to: isOpen ? Infinity : 2, text}];
+    const to = rowOf(tx, id) === 'tried' ? Infinity : placeOf(['confirm', 'cancel'], 'call');
+    return [{look: 'locked', from: placeOf(['reserve'], 'try'), to, text}];
   },
 
   cell(tx, id) {

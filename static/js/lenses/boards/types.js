@@ -105,7 +105,7 @@
  * @typedef {object} LaneMark
  * @property {'from'|'to'|'yes'|'no'|'asks'|'defers'} sign it sends; it is sent to; it says yes, no, or that it does not know;
  *   it holds its reply back
- * @property {'flying'|'lost'} [fate] of a message that has not arrived
+ * @property {'flying'|'lost'|'late'} [fate] of a message that has not arrived on this line; a late one did afterwards
  * @property {boolean} [isAlone] it has decided so without a message
  * @property {string} [word] said behind it, where there is room
  */
