@@ -58,7 +58,7 @@ def test_a_drag_finds_a_stale_read_and_a_larger_r_leaves_none(open_page: OpenPag
     expect(page.locator(READER)).to_contain_text("got 0: stale")
     page.get_by_role("button", name="Raise R").dblclick()
     expect(page.locator(FORMULA)).to_have_text("W + R > N: 2 + 4 > 5")
-    expect(page.locator(".pg-stepper.r")).to_contain_text("survives 1 crash")
+    expect(page.locator(".pg-stepper.r")).to_contain_text("reads with 1 down")
     expect(page.locator(".pg-strip .stale")).to_have_count(0)
     page.locator("[data-set='n1 n2 n3 n4']").click()
     expect(page.locator(READER)).to_contain_text("got 42")
@@ -92,6 +92,17 @@ def test_its_controls_fit_a_thumb_and_keep_apart(open_page: OpenPage, served: Se
     for a, b in combinations(boxes, 2):
         sides = [("x", "width"), ("y", "height")]
         assert any(max(a[at] - b[at] - b[far], b[at] - a[at] - a[far]) >= 1.9 for at, far in sides), (a, b)
+
+
+@pytest.mark.slow
+def test_a_link_with_the_rooms_own_n_keeps_the_value_and_names_its_key(open_page: OpenPage, served: Served) -> None:
+    room = Room(served, services=["quorum"], nodes=5)
+    page = open_page(room.driver, script=QUIET)
+    write(page)
+    page.goto(room.driver.replace("#", "?nwr=3,1,1#"))
+    expect(page.locator(".pg-stepper.w")).to_contain_text("writes with 2 down")
+    expect(page.locator(".pg-stepper.n")).to_contain_text("key shown: x")
+    expect(page.locator(".row-server .row-value")).to_have_text(["42", "42", "0"])
 
 
 @pytest.mark.slow

@@ -88,6 +88,54 @@ def test_every_pair_of_sets_answers_as_chosen_and_as_the_strip_says(player: Play
             assert sum(it.held for it in player.line.sim.cluster.moved.values()) <= 2 * n - w - len(read)
 
 
+FIRST_PRESSES = {
+    "write": {"write": ["n1", "n2"]},
+    "read": {"read": ["n2", "n3"]},
+    "w": {"settings": {"w": 1}},
+    "r": {"settings": {"r": 3}},
+    "repair": {"settings": {"readRepair": True}},
+}
+
+
+@pytest.mark.parametrize("name", sampled(list(FIRST_PRESSES), ["w"]))
+def test_the_first_press_uses_the_key_that_is_shown_and_keeps_its_value(player: Player, name: str) -> None:
+    before = player.row
+    assert (before["settings"]["key"], player.values[:3]) == ("x", ["7"] * 3)
+    said = player.move(**FIRST_PRESSES[name])
+    assert player.row["settings"]["key"] == "x"
+    assert player.values[:3] == (["42", "42", "7"] if name == "write" else ["7"] * 3)
+    assert {"read": "7", "w": "waits for 1", "r": "first 3", "repair": "repair is on"}.get(name, "42") in said
+
+
+@pytest.mark.ci
+def test_each_key_keeps_its_value_while_another_is_shown(player: Player) -> None:
+    player.move(write=["n1", "n2"])
+    assert [it["version"] for it in player.row["servers"][:3]] == ["v4", "v4", "v3"]
+    assert "The key x keeps its value" in player.move(settings={"n": 4})
+    player.move(write=["n3", "n4"])
+    assert "has kept its value" in player.move(settings={"n": 3})
+    assert (player.row["settings"]["key"], player.values[:3]) == ("x", ["42", "42", "7"])
+    assert "The key x keeps its value" in player.move(settings={"sloppy": True})
+    player.move(settings={"n": 4, "sloppy": False})
+    assert player.values[:4] == ["0", "0", "42", "42"]
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize("key", ["x", "y", "z"])
+def test_the_buttons_go_on_with_the_key_that_another_client_has_used(player: Player, key: str) -> None:
+    player.move(settings={"n": 5}, write=["n1", "n2"])
+    player.move(read=["n1", "n2"])
+    player.visitor.room.command("heal", None)
+    player.act(control=("client.request", {"text": f"put {key} 9"}))
+    replicas = [it["id"] for it in player.row["servers"] if it["value"] == "9"]
+    assert len(replicas) == 3
+    player.press("read")
+    assert (player.outcome("Reader").key, player.outcome("Reader").result) == (key, "9")
+    player.press("write")
+    assert sorted(player.outcome("Writer").quorum) == replicas[:2]
+    assert [it for it in player.values if it] == ["42", "42", "9"]
+
+
 def test_a_finished_write_keeps_its_w_and_its_replicas(player: Player) -> None:
     player.move(settings={"n": 5}, write=["n1", "n2"])
     assert "The last one used W = 2" in player.move(settings={"w": 4})
@@ -107,7 +155,7 @@ def test_each_cure_is_explained_and_tried_in_the_worst_case(player: Player) -> N
     assert "the read overlaps the last confirmed write" in player.press("read")
     player.move(settings={"w": 2, "r": 2})
     assert [it["aim"] for it in player.row["clients"]] == [["n1", "n2"], ["n2", "n3"]]
-    assert "starts afresh" in player.move(settings={"n": 4})
+    assert "uses another key" in player.move(settings={"n": 4})
     assert player.row["clients"][0]["title"] == "Writer wrote 0"
 
 
@@ -127,7 +175,7 @@ def test_one_button_leads_through_the_four_limits(player: Player) -> None:
 def test_a_read_repairs_only_when_that_is_switched_on(player: Player) -> None:
     player.press("write")
     player.move(read=["n2", "n3"])
-    assert player.values[:3] == ["42", "42", "0"]
+    assert player.values[:3] == ["42", "42", "7"]
     player.move(settings={"readRepair": True})
     assert "Read repair:" in player.move(read=["n2", "n3"])
     assert player.values[:3] == ["42", "42", "42"]
@@ -144,7 +192,7 @@ def test_a_late_copy_is_not_delivered_to_a_crashed_server_or_across_a_cut(player
 
 def test_a_write_on_one_replica_is_missed_until_that_returns(player: Player) -> None:
     player.move(settings={"n": 3, "w": 1, "r": 2}, write=["n1"])
-    for first, value in ((["n2", "n3"], "0"), (["n1", "n2"], "42")):
+    for first, value in ((["n2", "n3"], "7"), (["n1", "n2"], "42")):
         player.act(control=("node.click", "n1"))
         player.move(read=first)
         assert player.outcome("Reader").result == value
@@ -183,7 +231,7 @@ def test_random_moves_and_faults_are_told_truly(player: Player, seed: int) -> No
         elif kind == "settings":
             numbers = {name: chance.randint(1, 5) for name in "nwr"}
             switches = {name: chance.random() < 0.3 for name in ("sloppy", "readRepair")}
-            player.move(settings=numbers | switches, resets=True)
+            player.move(settings=numbers | switches, resets=chance.random() < 0.3)
         elif kind == "crash":
             player.act(control=("node.click", chance.choice(SERVERS)))
         elif kind == "cut" and not player.line.sim.cluster.network.groups:

@@ -26,6 +26,12 @@ export function preference(key, members) {
   return [...members.slice(home), ...members.slice(0, home)];
 }
 
+/** A key's replicas in the order of the servers. @param {{key: string, n: number}} settings @param {string[]} members */
+export function replicasInRow({key, n}, members) {
+  const replicas = preference(key, members).slice(0, n);
+  return members.filter(id => replicas.includes(id));
+}
+
 /** Whether these versions have a write, or what replaced it. @param {any} options the store's @param {Version[]} have @param {Version} wanted */
 export const includes = (options, have, {stamp}) =>
   (options.versions === 'last-write-wins' ? includesLatest : includesCovered)(have, stamp);

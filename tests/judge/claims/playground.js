@@ -4,7 +4,16 @@ const players = pic => pic.clients.map(id => pic.asks(id)).filter(s => s.policy)
 const allUse = (pic, wanted) => players(pic).length > 0 && players(pic).every(s => Object.entries(wanted).every(([name, value]) => ({...s, ...s.policy})[name] === value));
 const uses = wanted => (params, pic) => ({'its clients are set so': allUse(pic, wanted(params))});
 
+const isStored = (key, pic) => pic.members.some(id => pic.state(id).store[key]?.length);
+const turns = sloppy => ({key, n, old}, pic) => ({
+  'its clients are set so': allUse(pic, {key, n, sloppy}),
+  'the other key has a value': old !== key && isStored(old, pic),
+});
+
 export const PLAYGROUND = {
+  'playground.key.other': turns(false),
+  'playground.key.sloppy.other': turns(true),
+  'playground.key.back': ({key, n}, pic) => ({'its clients are set so': allUse(pic, {key, n}), 'it has a value': isStored(key, pic)}),
   'playground.key': uses(({key, n}) => ({key, n, sloppy: false})),
   'playground.key.sloppy': uses(({key, n}) => ({key, n, sloppy: true})),
   'playground.w': uses(({n, w}) => ({n, w})),
@@ -14,7 +23,7 @@ export const PLAYGROUND = {
   'playground.drag': uses(() => ({})),
   'playground.w.earlier': ({w, earlier}, pic) => ({
     'its clients are set so': allUse(pic, {w}),
-    'the last write used that W': players(pic).flatMap(s => s.answers).filter(it => it.op === 'put').sort((a, b) => a.asked - b.asked).at(-1).level === earlier,
+    'the last write used that W': pic.clients.flatMap(id => pic.asks(id).answers ?? []).filter(it => it.op === 'put' && it.key === players(pic)[0].policy.key).sort((a, b) => a.asked - b.asked).at(-1).level === earlier,
   }),
   'playground.reads-first': ({client, key}, pic) => ({'it has read': pic.asks(client).answers.some(it => it.op === 'get' && it.key === key && it.outcome === 'ok')}),
   'playground.fastest': ({nodes}, _, past, {from}) => ({

@@ -2,7 +2,7 @@
 
 import {requestsOf, shownKey} from '../../lenses/boards/quorum.js';
 import {FIRST_VALUE, latestPolicy} from '../../lenses/policies.js';
-import {includes, levelsOf, missedBy, preference, replaces, valuesOf} from '../../lenses/versions.js';
+import {includes, levelsOf, missedBy, replaces, replicasInRow, valuesOf} from '../../lenses/versions.js';
 
 /** @import {Request} from '../../lenses/boards/quorum.js' */
 /** @import {Settings} from '../../lenses/policies.js' */
@@ -30,7 +30,7 @@ export class Facts {
     const {n, sloppy, readRepair} = this.options;
     /** @type {Settings} */
     this.settings = this.policy ?? {key: shownKey(scene), n, sloppy, readRepair, ...levelsOf(view, this.options)};
-    this.replicas = preference(this.settings.key, members).slice(0, this.settings.n);
+    this.replicas = replicasInRow(this.settings, members);
     this.stored = members.flatMap(id => this.versionsAt(id));
     this.all = requestsOf(scene).filter(({key}) => key === this.settings.key);
     const since = this.policy ? this.lastReset() : isInPlayground && this.isAtRest ? Infinity : 0;

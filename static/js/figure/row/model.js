@@ -1,7 +1,7 @@
 /** From the facts to what the row shows, in words and tones, without any geometry. */
 
-import {FIRST_VALUE} from '../../lenses/policies.js';
-import {numberOf, replaces, valuesOf} from '../../lenses/versions.js';
+import {FIRST_VALUE, versionNumber} from '../../lenses/policies.js';
+import {replaces, valuesOf} from '../../lenses/versions.js';
 import {READER, WRITER, roleOf} from './facts.js';
 
 /** @import {I18n} from '../../types.js' */
@@ -70,10 +70,10 @@ function serverOf(facts, id, i18n) {
 }
 
 /** @param {Facts} facts @param {Version[]} versions @param {I18n} i18n */
-function versionOf({options, newest}, [first, second], i18n) {
+function versionOf({options, newest, settings}, [first, second], i18n) {
   const isConcurrent = newest.length > 1 && !replaces(options, newest, first); // numbers would suggest an order
   if (second || isConcurrent) return say(i18n, 'sibling');
-  return options.versions === 'last-write-wins' ? `${Math.round(first.stamp.at / 1000)} ms` : `v${numberOf(first)}`;
+  return options.versions === 'last-write-wins' ? `${Math.round(first.stamp.at / 1000)} ms` : `v${versionNumber(settings.key, first)}`;
 }
 
 /** Walls cannot show that servers on both sides of another one belong together. @param {Facts} facts @param {string} id @param {I18n} i18n */

@@ -1,8 +1,8 @@
 /** The quorum store's board: what each replica has of one key, and who took part in its last write and read. */
 
 import {bodyOf} from '../../core/events.js';
-import {latestPolicy} from '../policies.js';
-import {levelsOf, missedBy, numberOf, preference, replaces, slowRule, valuesOf} from '../versions.js';
+import {latestPolicy, versionNumber} from '../policies.js';
+import {levelsOf, missedBy, preference, replaces, slowRule, valuesOf} from '../versions.js';
 
 export {slowRule};
 
@@ -317,17 +317,17 @@ function holding(moment, key, versions, homes) {
       ? say(moment, 'siblings', {count: versions.length})
       : apples[0] === 'fresh' && hasRival
         ? say(moment, 'concurrent')
-        : ageOf(moment, versions[0], apples[0]);
+        : ageOf(moment, key, versions[0], apples[0]);
   return {text: `${key} = ${valuesOf(versions)}`, sub, look: 'none', apples};
 }
 
 /** Whether a version is old or new, with its time where that decides.
- * @param {Moment} moment @param {Version} version @param {'fresh'|'stale'} kind */
-function ageOf(moment, version, kind) {
+ * @param {Moment} moment @param {string} key @param {Version} version @param {'fresh'|'stale'} kind */
+function ageOf(moment, key, version, kind) {
   const {node, at} = version.stamp;
   if (node && optionsOf(moment).versions === 'last-write-wins')
     return say(moment, `${kind}.time`, {time: moment.i18n.span(at)});
-  return say(moment, kind, {number: numberOf(version)});
+  return say(moment, kind, {number: versionNumber(key, version)});
 }
 
 /** The writes that are held on their way to a node. @param {import('../../types.js').View} view @param {string} id */

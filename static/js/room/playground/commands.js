@@ -1,11 +1,13 @@
 /** The commands that carry out a move in the playground. They are all given at one moment, so a move is one action. */
 
 import {READER, RIVAL, WRITER, roleOf} from '../../figure/row/facts.js';
-import {FIRST_VALUE} from '../../lenses/policies.js';
+import {requestsOf} from '../../lenses/boards/quorum.js';
+import {FIRST_VALUE, PLAYGROUND_KEYS} from '../../lenses/policies.js';
 import {Scene} from '../../lenses/situations/scene.js';
-import {includes, preference} from '../../lenses/versions.js';
+import {includes, preference, replicasInRow} from '../../lenses/versions.js';
 import {coordinatorOf} from './sets.js';
 
+/** @import {Fields} from '../../types.js' */
 /** @import {Facts} from '../../figure/row/facts.js' */
 /** @import {Settings} from '../../lenses/policies.js' */
 /** @import {Version} from '../../lenses/versions.js' */
@@ -22,43 +24,41 @@ import {coordinatorOf} from './sets.js';
 const ON = 'on quorum';
 /** In no order, so that nobody takes a value for a version. */
 const VALUES = ['42', '17', '85', '23', '64', '31', '96', '58', '12', '79'];
-/** Among five servers, each has its home on the first. */
-const KEYS = ['score', 'seats', 'price', 'tax', 'tip', 'level', 'sales', 'rent', 'cash', 'miles'];
 
-/** Changing N or sloppiness under a key's copies would break the overlap, so each pair has a key of its own. Its replicas
- * begin at the first server. @param {string[]} members @param {number} n @param {boolean} sloppy */
-function keyFor(members, n, sloppy) {
-  const names = [...KEYS, ...Array.from({length: 60}, (_, i) => `k${i}`)];
-  const keys = names.filter(key => preference(key, members)[0] === members[0]);
+/** Changing N or sloppiness under a key's copies would break the overlap, so each pair has a key of its own. For the store's
+ * own pair that is the key which the room's clients have used last. The replicas of the others begin at the first server.
+ * @param {Facts} facts @param {number} n @param {boolean} sloppy */
+function keyFor({scene, settings, options}, n, sloppy) {
+  const {members} = scene;
+  const isPairOf = (/** @type {Fields} */ it) => it.n === n && (Boolean(it.sloppy) && n < members.length) === sloppy;
+  if (isPairOf(settings)) return settings.key;
+  if (isPairOf(options)) return requestsOf(scene).findLast(({policy}) => !policy)?.key ?? 'x';
+  const keys = PLAYGROUND_KEYS.filter(key => preference(key, members)[0] === members[0]);
   return keys[members.length - n + (sloppy ? members.length : 0)];
 }
 
 /** Read repair starts off, whatever the store's options say. @param {Facts} facts @param {Partial<Settings>} [change] @returns {Settings} */
-export function settingsAfter({settings, policy, scene}, change) {
+export function settingsAfter(facts, change) {
+  const {settings, policy, scene} = facts;
   const {n, w, r, sloppy, readRepair} = {...settings, readRepair: Boolean(policy?.readRepair), ...change};
   const isSloppy = sloppy && n < scene.members.length;
-  return {
-    key: keyFor(scene.members, n, isSloppy),
-    n,
-    w: Math.min(w, n),
-    r: Math.min(r, n),
-    sloppy: isSloppy,
-    readRepair,
-  };
+  return {key: keyFor(facts, n, isSloppy), n, w: Math.min(w, n), r: Math.min(r, n), sloppy: isSloppy, readRepair};
 }
 
-/** @param {Facts} facts @param {Move} move @param {string[]} [departed] the clients that have left, whose names are used up
+/** A key that has a value keeps it, unless the move says otherwise.
+ * @param {Facts} facts @param {Move} move @param {string[]} [departed] the clients that have left, whose names are used up
  * @returns {string[]|string} the commands, or the key of the reason why there are none */
 export function commandsFor(facts, move, departed = []) {
   if (!facts.scene.up.length) return 'actions.why.all-crashed';
   const script = new Script(facts, settingsAfter(facts, move.settings), departed);
-  const resets = move.resets || script.settings.key !== facts.policy?.key;
+  const isOtherKey = script.settings.key !== facts.policy?.key;
+  const resets = move.resets || (isOtherKey && !script.versionsAt(facts.scene.members).length);
   if (move.sides) script.divide(move.sides);
   const [writer, reader] = [WRITER, READER].map(role => script.client(role));
   const rival = move.isRival || script.find(RIVAL) ? script.client(RIVAL) : '';
   if (move.write) script.write(move.isRival ? rival : writer, move.write, resets);
   else if (move.read) script.read(reader, move.read, resets);
-  else if (resets) script.reset(writer);
+  else if (resets || isOtherKey) script.turnToKey(writer, resets);
   return script.texts.length ? script.texts : 'playground.why.same';
 }
 
@@ -77,7 +77,7 @@ class Script {
     this.lastValue = lastWrite?.value;
     this.settings = settings;
     this.departed = departed;
-    this.replicas = scene.members.slice(0, settings.n);
+    this.replicas = replicasInRow(settings, scene.members);
     /** @type {string[]} */ this.texts = [];
   }
 
@@ -174,11 +174,15 @@ class Script {
     this.texts.push(`request ${client} get ${this.settings.key} at ${server} ${ON}`);
   }
 
-  /** @param {string} client */
-  reset(client) {
+  /** The picture follows the latest request, so settings for another key need one. A read leaves the key's value alone.
+   * @param {string} client @param {boolean} resets */
+  turnToKey(client, resets) {
     const reached = (/** @type {string} */ id) => this.scene.reach(id, this.replicas).length;
+    const [server] = [...this.scene.up].sort((a, b) => reached(b) - reached(a));
     this.hold([], ['StoreRequest', 'Fetched']);
-    this.prepare(client, [...this.scene.up].sort((a, b) => reached(b) - reached(a))[0], true);
+    if (resets) return this.prepare(client, server, true);
+    this.tell(client, `route ${server}`);
+    this.tell(client, `read ${this.settings.key} ${reached(server) || 1}`);
   }
 
   /** Queues what must come before a write: a read of what the client has not seen, or that would stay as a sibling, and

@@ -146,7 +146,7 @@ export class Controls {
     url.searchParams.delete('nwr');
     history.replaceState(null, '', url);
     if (n <= servers && w <= n && r <= n)
-      this.playground.play(() => ({settings: {n, w, r, sloppy: false, readRepair: false}, resets: true}));
+      this.playground.play(() => ({settings: {n, w, r, sloppy: false, readRepair: false}}));
     else this.refuse('link', {servers});
   }
 }

@@ -33,11 +33,11 @@ export class Handle {
   /** @param {Facts} facts @param {Model} model @param {RowLayout} layout */
   draw(facts, model, layout) {
     const {side, el, playground} = this;
-    const {scene, settings} = facts;
+    const {scene, settings, replicas} = facts;
     const {id = '', aim = []} = model.clients.find(it => it.side === side && it.aim) ?? {};
     const seat = layout.seatOf(id, side);
     if (!seat) return;
-    const sets = allSets(scene, scene.members.slice(0, settings.n), settings[side]).filter(it =>
+    const sets = allSets(scene, replicas, settings[side]).filter(it =>
       coordinatorOf(scene, it),
     );
     const index = sets.findIndex(it => it.join() === aim.join());
@@ -67,9 +67,9 @@ export class Handle {
     const {press, shown, side} = this;
     if (!press || !shown || (!press.hasMoved && Math.abs(clientX - press.x) < DRAG_PX)) return;
     press.hasMoved = true;
-    const {scene, settings} = shown.facts;
+    const {scene, settings, replicas} = shown.facts;
     const at = shown.layout.indexAt(clientX - (this.el.parentElement?.getBoundingClientRect().left ?? 0));
-    const ids = nearestSet(scene, scene.members.slice(0, settings.n), settings[side], at);
+    const ids = nearestSet(scene, replicas, settings[side], at);
     this.playground.moveTo(shown.facts, side, {ids, at});
   }
 

@@ -105,14 +105,13 @@ export class Playground {
 
   /** Who is to answer first: those chosen last, or the nearest that can. @param {Facts} facts @param {Side} side @returns {Aim} */
   aim(facts, side) {
-    const {scene, settings} = facts;
-    const replicas = scene.members.slice(0, settings.n);
+    const {scene, settings, replicas} = facts;
     const last = lastRequest(facts, side);
     const own = this.moved[side];
     const moved = own?.since === last?.asked ? own : undefined;
     const chosen = moved?.ids ?? (last ? firstOf(facts, last) : []);
     const isChoice = chosen.length > 0 && chosen.length < settings.n;
-    const at = moved?.at ?? (isChoice ? middleOf(scene, chosen) : side === 'w' ? 0 : settings.n);
+    const at = moved?.at ?? (isChoice ? middleOf(scene, chosen) : side === 'w' ? 0 : scene.members.length);
     const fits = chosen.length === settings[side] && chosen.every(id => replicas.includes(id));
     if ((fits && coordinatorOf(scene, chosen)) || (last && !last.outcome))
       return {ids: chosen, at: moved?.at ?? middleOf(scene, chosen), isMoved: Boolean(moved)};

@@ -2,9 +2,15 @@
 
 import {button, h, set, text} from '../../core/dom.js';
 
-/** Each silent replica gets one stand-in. So the worst crashes take the replicas that a request can spare, one more, and all
+/** With how many servers down a request still succeeds, which says nothing about what becomes of a written value.
+ * Each silent replica gets one stand-in. So the worst crashes take the replicas that a request can spare, one more, and all
  * their stand-ins. @param {number} n @param {number} level W or R @param {number} spare servers that may stand in */
-export const crashesSurvived = (n, level, spare) => n - level + Math.min(spare, n - level + 1);
+const mostDown = (n, level, spare) => n - level + Math.min(spare, n - level + 1);
+
+/** A longer name of a key would reach into the next stepper. */
+const LONGEST_KEY = 10;
+/** @param {string} key */
+const shortened = key => (key.length > LONGEST_KEY ? `${key.slice(0, LONGEST_KEY - 1)}…` : key);
 
 export class Stepper {
   /** @param {'n'|'w'|'r'} name @param {(by: number) => void} step */
@@ -29,15 +35,16 @@ export class Stepper {
     ]);
   }
 
-  /** @param {{n: number, w: number, r: number, sloppy?: boolean}} settings @param {number} servers
+  /** @param {{n: number, w: number, r: number, sloppy?: boolean, key?: string}} settings @param {number} servers
    * @param {import('../../types.js').I18n['t']} t */
   draw(settings, servers, t) {
     const {name} = this;
     const [letter, value] = [name.toUpperCase(), settings[name]];
-    const count = crashesSurvived(settings.n, value, settings.sloppy ? servers - settings.n : 0);
+    const count = mostDown(settings.n, value, settings.sloppy ? servers - settings.n : 0);
     text(this.value, `${letter}=${value}`);
     text(this.meaning, t(`playground.${name}`, {count: value}));
-    text(this.price, name === 'n' ? '' : t('playground.price', {count}));
+    const key = settings.key ? t('playground.key', {key: shortened(settings.key)}) : '';
+    text(this.price, name === 'n' ? key : t(`playground.${name}.down`, {count}));
     set(this.el, {'aria-label': `${letter} = ${value}`});
     const ends = [1, name === 'n' ? servers : settings.n];
     for (const [i, key] of ['less', 'more'].entries())

@@ -23,21 +23,23 @@ export function retold(story, lens, stretch, isFamiliar) {
   if (!after.policy || hitsServer || run.before.waiting.some(({s}) => s.policy)) return story;
   const request = after.requests.find(({asked}) => asked >= run.began);
   const next = isUnderWay(after) ? ['try-next'] : [];
-  if (request) return ofRequest({...story, next: [...next, ...story.next]}, run, after, request, isFamiliar);
+  if (request) return ofRequest({...story, next: [...next, ...story.next]}, run, [before, after], request, isFamiliar);
   const rest = hasNewCuts(run) ? [] : [...settings(run, before, after), ...arrivals(run, before)];
-  const cues = [...preparation(run, after), ...rest].slice(0, 1);
+  const prepared = preparation(run, before, after);
+  const isOnlyRead = prepared[0]?.key === 'beat.playground.reads-first'; // it has made the new settings hold
+  const cues = (isOnlyRead ? [...rest.map(it => ({...it, to: prepared[0].from})), ...prepared] : [...prepared, ...rest]).slice(0, 1);
   if (!cues.length) return story;
   const beats = finish(cues, run);
   return {beats, conclusion: [], next, end: beats[0].to, isComplete: true, isFamiliar: true};
 }
 
-/** @param {WholeStory} story @param {Run} run @param {Facts} facts at its end @param {Facts['all'][0]} request
+/** @param {WholeStory} story @param {Run} run @param {Facts[]} ends the facts before and after it @param {Facts['all'][0]} request
  * @param {(kind: string) => boolean} isFamiliar @returns {WholeStory} */
-function ofRequest(story, run, facts, {op, outcome, quorum, asked, answered, client}, isFamiliar) {
+function ofRequest(story, run, [before, facts], {op, outcome, quorum, asked, answered, client}, isFamiliar) {
   const scene = run.sceneAt(run.began);
   const {key, params} = ofNetwork(scene);
   const network = hasNewCuts(run) ? [{key, params, from: run.began, phase: 'fault'}] : [];
-  const opening = finish([...network, ...preparation(run, facts)], run);
+  const opening = finish([...network, ...preparation(run, before, facts)], run);
   const own = story.beats.filter(({from, phase}) => from >= asked && phase !== 'beat.phase.fault');
   const isUsual = outcome === 'ok' && quorum.every(id => facts.replicas.includes(id)) && facts.newest.length < 2;
   if (!isUsual) return {...story, beats: [...opening, ...own]};
@@ -66,22 +68,26 @@ function kindOf(op, {write, settings: {n, r}}) {
 /** @param {Run} run */
 const hasNewCuts = run => String([...run.sceneAt(run.began).cut]) !== String([...run.before.cut]);
 
-/** One sentence for the requests that come first, at the moment when they are over. @param {Run} run @param {Facts} facts @returns {Cue[]} */
-function preparation(run, {all, settings: {key, n, sloppy}}) {
+/** One sentence for the requests that come first, at the moment when they are over. Where the picture turns to another key,
+ * it says that the last one's value is still there. @param {Run} run @param {Facts} before @param {Facts} after @returns {Cue[]} */
+function preparation(run, before, {all, settings: {key, n, sloppy}}) {
   const last = all.findLast(it => it.asked >= run.began && it.outcome && isPreparation(it));
   if (!last) return [];
-  const name = last.op === 'get' ? 'reads-first' : sloppy ? 'key.sloppy' : 'key';
-  return cue({time: last.answered}, 'prepare', `playground.${name}`, {client: last.client, key, n}, {isSummary: true});
+  const old = before.settings.key;
+  const fresh = `key${sloppy ? '.sloppy' : ''}${old !== key && before.stored.length ? '.other' : ''}`;
+  const name = last.op === 'put' ? fresh : old === key ? 'reads-first' : 'key.back';
+  const params = {client: last.client, key, n, old};
+  return cue({time: last.answered}, 'prepare', `playground.${name}`, params, {isSummary: true});
 }
 
 /** @param {Run} run @param {Facts} before @param {Facts} after @returns {Cue[]} */
-function settings(run, {settings: old}, {settings: {n, w, r, readRepair}, lastWrite}) {
+function settings(run, {settings: old, policy}, {settings: {n, w, r, readRepair}, lastWrite}) {
   const tell = (/** @type {string} */ name, params = {}) =>
     cue({time: run.began}, 'result', `playground.${name}`, params);
   if (w !== old.w && lastWrite && lastWrite.level !== w) return tell('w.earlier', {w, earlier: lastWrite.level});
   if (w !== old.w) return tell('w', {n, w});
   if (r !== old.r) return tell('r', {n, r});
-  return readRepair === old.readRepair ? [] : tell(readRepair ? 'repair.on' : 'repair.off');
+  return readRepair === Boolean(policy?.readRepair) ? [] : tell(readRepair ? 'repair.on' : 'repair.off');
 }
 
 /** @param {Run} run @param {Facts} before @returns {Cue[]} */
