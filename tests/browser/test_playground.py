@@ -95,11 +95,13 @@ def test_its_controls_fit_a_thumb_and_keep_apart(open_page: OpenPage, served: Se
 
 
 @pytest.mark.slow
-def test_a_link_with_the_rooms_own_n_keeps_the_value_and_names_its_key(open_page: OpenPage, served: Served) -> None:
+def test_a_link_with_the_rooms_own_n_keeps_the_value_and_names_its_key(
+    open_page: OpenPage, served: Served
+) -> None:
     room = Room(served, services=["quorum"], nodes=5)
     page = open_page(room.driver, script=QUIET)
     write(page)
-    page.goto(room.driver.replace("#", "?nwr=3,1,1#"))
+    page.goto(served.address + room.driver.replace("#", "?nwr=3,1,1#"))
     expect(page.locator(".pg-stepper.w")).to_contain_text("writes with 2 down")
     expect(page.locator(".pg-stepper.n")).to_contain_text("key shown: x")
     expect(page.locator(".row-server .row-value")).to_have_text(["42", "42", "0"])

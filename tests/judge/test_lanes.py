@@ -100,7 +100,9 @@ def test_a_time_out_stands_before_the_precommit_that_it_did_not_wait_for():
     line.advance(line.time + 2_000_000)
     seen = judged({"run": line})
     assert seen["errors"] == []
-    marks = [(it["title"], it["out"].get("n3") or it["back"].get("n3")) for it in seen["lanes"]["run"]["rounds"]]
+    marks = [
+        (it["title"], it["out"].get("n3") or it["back"].get("n3")) for it in seen["lanes"]["run"]["rounds"]
+    ]
     assert [title for title, mark in marks if mark] == ["canCommit", "time-out", "preCommit", "doCommit"]
     assert [mark["word"] for title, mark in marks if mark and title == "preCommit"] == ["late"]
 
@@ -111,8 +113,16 @@ def disturbances(line, rng):
     machine, others = view["nodes"][node], " ".join(it for it in line.config.nodes if it != node)
     if machine["status"] != "up":
         return [f"restart {node}", f"resume {node}", f"resume {node} timers first"]
-    commands = [f"crash {node}", f"pause {node}", f"partition {node} | {others}", "heal", f"tell {node} refuse"]
-    commands += [f"timeout {node} {name}" for name in machine["services"][line.config.services[0]]["timers"]] * 2
+    commands = [
+        f"crash {node}",
+        f"pause {node}",
+        f"partition {node} | {others}",
+        "heal",
+        f"tell {node} refuse",
+    ]
+    commands += [
+        f"timeout {node} {name}" for name in machine["services"][line.config.services[0]]["timers"]
+    ] * 2
     commands += [f"tell {node} abort t1", f"crash {node} before save"]
     if view["messages"]:
         message = f"#{rng.choice(list(view['messages']))}"

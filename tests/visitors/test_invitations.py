@@ -385,7 +385,7 @@ def test_a_decision_that_outlives_a_restart_is_drawn_after_it(
 
     def rounds() -> list[tuple[str, dict]]:
         lanes = browser.draw(ask="figure")["board"]["lanes"]
-        return [(it["key"], it["out"]["n3"]) for it in lanes["rounds"] if "n3" in it["out"]]
+        return [(it["title"], it["out"]["n3"]) for it in lanes["rounds"] if "n3" in it["out"]]
 
     message = f"{decision[0].upper()}{decision[1:]} n1 -> n3"
     for text in (f"hold every {message}", "request c1 transfer 100 at n1"):
@@ -394,8 +394,10 @@ def test_a_decision_that_outlives_a_restart_is_drawn_after_it(
     assert visitor.look_until(lambda: decision in dict(rounds()), 30)
     for text in ("crash n1", "crash n2", "crash n3", "restart n3", f"delay {message} 10ms"):
         room.command(text, None)
-    assert visitor.look_until(lambda: rounds()[-1] == (f"{decision} late", {"sign": "to"}), 10), rounds()
-    assert decision not in dict(rounds())
+    assert visitor.look_until(lambda: rounds()[-1] == (decision, {"sign": "to", "word": "late"}), 10), (
+        rounds()
+    )
+    assert [title for title, _ in rounds()].count(decision) == 1
 
 
 @pytest.mark.parametrize(

@@ -262,8 +262,9 @@ def test_acknowledgements_that_outlive_a_restart_are_drawn_after_it(browser: Bro
     watch_until(it.visitor, "conclusion.ask.coordinator")
     it.do(("node.restart", "n1"))
     rounds = browser.draw(ask="figure")["board"]["lanes"]["rounds"]
-    assert [one["key"] for one in rounds][2:5] == ["ask", "preCommit late", "doCommit"]
-    assert (len(rounds[1]["back"]), len(rounds[3]["back"])) == (0, 5)
+    assert [one["title"] for one in rounds][2:5] == ["outcome?", "ack", "doCommit"]
+    assert [mark.get("fate") for mark in rounds[1]["back"].values()] == ["late"] * 4
+    assert rounds[3]["back"] == {"n1": {"sign": "to", "word": "late"}}
     check(it, "beat.commit.commit.acked")
 
 

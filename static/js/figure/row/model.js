@@ -73,7 +73,9 @@ function serverOf(facts, id, i18n) {
 function versionOf({options, newest, settings}, [first, second], i18n) {
   const isConcurrent = newest.length > 1 && !replaces(options, newest, first); // numbers would suggest an order
   if (second || isConcurrent) return say(i18n, 'sibling');
-  return options.versions === 'last-write-wins' ? `${Math.round(first.stamp.at / 1000)} ms` : `v${versionNumber(settings.key, first)}`;
+  return options.versions === 'last-write-wins'
+    ? `${Math.round(first.stamp.at / 1000)} ms`
+    : `v${versionNumber(settings.key, first)}`;
 }
 
 /** Walls cannot show that servers on both sides of another one belong together. @param {Facts} facts @param {string} id @param {I18n} i18n */

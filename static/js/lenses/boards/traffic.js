@@ -68,17 +68,19 @@ export class Traffic {
     const round = m.answers ? this.roundOfReply(m) : m.isMinor ? this.roundOfQuestion(m) : this.roundOfRequest(m);
     this.sent.set(seq, {...m, round});
     if (!round) return;
-    this.sheet.mark(src, round, sideOf(m), m.answers ? {...m.mark, fate: 'flying'} : m.mark);
+    if (this.sheet.isFree(src, round, sideOf(m)))
+      this.sheet.mark(src, round, sideOf(m), m.answers ? {...m.mark, fate: 'flying'} : m.mark);
     round[sideOf(m)][dst] ??= {sign: 'to', fate: 'flying'};
     if (!m.answers) this.known.add(`${m.title} ${src}`);
   }
 
-  /** @param {Sent} m @returns {Round|undefined} nothing for what has been sent before */
+  /** A node that tells one after the other has one mark for all, even if the first have replied meanwhile.
+   * @param {Sent} m @returns {Round|undefined} nothing for what has been sent before */
   roundOfRequest({src, dst, title, kind = title}) {
     const {sheet} = this;
     const round = sheet.kinds.get(kind) ?? sheet.add(kind, title);
     const isNew = round === sheet.rounds.at(-1) && !round.out[dst] && round.out[src]?.sign !== 'to';
-    return isNew && sheet.isFree(src, round, 'out') ? round : undefined;
+    return isNew && sheet.isFree(src, round, round.out[src] ? 'back' : 'out') ? round : undefined;
   }
 
   /** Questions about the outcome are asked over and over, so all share a round as long as their lanes allow it.
@@ -158,12 +160,13 @@ export class Traffic {
     return this.markArrival(m, round, this.late);
   }
 
-  /** Its sender gets a mark too, unless that lane has gone on since. @param {Sent} m */
+  /** It joins a round unless more than that round's replies came before it left. Its sender gets a mark too, unless that
+   * lane has gone on since. @param {Sent} m */
   arriveAgain(m) {
     const {src, dst, title, seq, after} = m;
     const {sheet} = this;
     const side = sideOf(m);
-    const round = this.roundApart(`${title} again, from ${src}`, title, side, [dst], after);
+    const round = this.roundApart(`${title} again, from ${src}`, title, side, [dst], after - 1);
     if (sheet.lanes[src].changedAt < seq && sheet.isFree(src, round, side)) sheet.mark(src, round, side, m.mark);
     return this.markArrival(m, round);
   }

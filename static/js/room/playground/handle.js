@@ -37,9 +37,7 @@ export class Handle {
     const {id = '', aim = []} = model.clients.find(it => it.side === side && it.aim) ?? {};
     const seat = layout.seatOf(id, side);
     if (!seat) return;
-    const sets = allSets(scene, replicas, settings[side]).filter(it =>
-      coordinatorOf(scene, it),
-    );
+    const sets = allSets(scene, replicas, settings[side]).filter(it => coordinatorOf(scene, it));
     const index = sets.findIndex(it => it.join() === aim.join());
     this.shown = {facts, layout, sets, index};
     const height = Math.max(THUMB_PX, seat.h);

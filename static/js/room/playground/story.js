@@ -27,7 +27,9 @@ export function retold(story, lens, stretch, isFamiliar) {
   const rest = hasNewCuts(run) ? [] : [...settings(run, before, after), ...arrivals(run, before)];
   const prepared = preparation(run, before, after);
   const isOnlyRead = prepared[0]?.key === 'beat.playground.reads-first'; // it has made the new settings hold
-  const cues = (isOnlyRead ? [...rest.map(it => ({...it, to: prepared[0].from})), ...prepared] : [...prepared, ...rest]).slice(0, 1);
+  const cues = (
+    isOnlyRead ? [...rest.map(it => ({...it, to: prepared[0].from})), ...prepared] : [...prepared, ...rest]
+  ).slice(0, 1);
   if (!cues.length) return story;
   const beats = finish(cues, run);
   return {beats, conclusion: [], next, end: beats[0].to, isComplete: true, isFamiliar: true};
