@@ -117,7 +117,7 @@ def test_only_the_leader_has_a_lease(open_page: OpenPage) -> None:
     ("step", "words", "count"),
     [
         ("raft-election#votes", "on its way", 2),
-        ("2pc-single-point#unasked", "no, later", 1),
+        ("2pc-single-point#unasked", "votes no", 1),
         ("two-crashes#returns", "Abort: 0 of 3 confirmed", 1),
     ],
 )
