@@ -27,9 +27,11 @@ def test_a_longer_time_out_is_a_longer_outage_and_a_point_is_a_run(open_page: Op
     page.wait_for_selector("#outage[data-state=ready]")
     player = page.locator("#o-player")
     expect(player).to_have_attribute("data-run", MEDIAN_RUN)
-    page.locator("#o-chart").evaluate("it => it.scrollIntoView({block: 'center', behavior: 'instant'})")
     points = page.locator(".o-dots.answered").bounding_box()
+    form = page.locator("#o-form").bounding_box()
     assert points is not None
+    assert form is not None
+    assert form["x"] + form["width"] < points["x"], "the sliders stand beside the chart"
     page.mouse.click(points["x"] + points["width"] - 3, points["y"] + 3)
     expect(player).not_to_have_attribute("data-run", MEDIAN_RUN)
     expect(player.locator(".f-words")).to_contain_text("is the leader, and the client sends")

@@ -47,7 +47,7 @@ export class Finder {
     const {t, question} = this;
     const busy = Boolean(question && !this.answer && !this.problem);
     render(
-      html`<div class="q-live-buttons">${['stale', 'non-linearizable'].map(
+      html`<div class="q-find-buttons">${['stale', 'non-linearizable'].map(
         what => html`<button type="button" class="button" data-find=${what} aria-busy=${String(busy)}
           @click=${() => busy || this.find(/** @type {any} */ (what))}>${t(`quorum.find.${what}`)}</button>`,
       )}
@@ -69,6 +69,6 @@ export class Finder {
     if (!answer.found)
       return html`<p class="q-result">${t(`quorum.find.${answer.allSeen ? 'none' : 'gave-up'}`, params)}</p>`;
     return html`<p class="q-result"><span>${t('quorum.find.found', params)}</span>
-      <button type="button" class="button primary" data-open=${JSON.stringify({config: answer.config})}>▶ ${t('quorum.find.watch')}</button></p>`;
+      <button type="button" class="button primary" data-open=${JSON.stringify({config: answer.config, title: t(`quorum.find.${question.what}.title`, params)})}>▶ ${t('quorum.find.watch')}</button></p>`;
   }
 }

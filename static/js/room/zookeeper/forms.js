@@ -202,7 +202,7 @@ export class Forms {
     const face = (/** @type {string} */ name) =>
       html`<button type="button" class="button small" aria-pressed=${fields.face === name} @click=${() => this.turn(name)}>${t(`zk.face.${name}`)}</button>`;
     return html`<div class="z-bar"><span>${t('zk.data')}</span><div class="p-segments" role="group" aria-label=${t('zk.data.as')}>${['text', 'hex', 'base64'].map(face)}</div>
-      <label class="z-live"><input type="checkbox" .checked=${fields.null} @change=${this.set('null')}> null</label></div>
+      <label class="z-null"><input type="checkbox" .checked=${fields.null} @change=${this.set('null')}> null</label></div>
       <textarea class="z-text" data-focus rows="6" spellcheck="false" aria-label=${t('zk.data')} ?disabled=${fields.null} .value=${fields.text} @input=${this.set('text')}></textarea>`;
   }
 

@@ -96,7 +96,7 @@ class JourneyView {
     return html`<div class="z-bar"><p class="p-aside">${t('zk.journey.choose')}</p><span class="p-spacer"></span>${widenPanel(ctx)}</div>
       ${
         calls.length
-          ? html`<ul class="z-found z-requests" role="list">${calls.map(e => this.offer(e))}</ul>`
+          ? html`<ul class="z-requests" role="list">${calls.map(e => this.offer(e))}</ul>`
           : html`<p class="p-empty">${t(this.searching ? 'zk.loading' : 'zk.journey.none')}</p>`
       }`;
   }
