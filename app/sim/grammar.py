@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable
-from fractions import Fraction
 
 from app.sim.commands import (
     Byzantine,
@@ -33,7 +32,7 @@ from app.sim.commands import (
 from app.sim.delays import spoken_delay
 from app.sim.errors import Refused
 from app.sim.shell_words import split
-from app.sim.units import duration_text, micros, span, spoken_span
+from app.sim.units import duration_text, fraction, micros, span, spoken_span
 from protocols.registry import arguments_of_operation, arguments_of_order, operations
 
 LONGEST, LONGEST_TOLD = 400, 12_000
@@ -281,12 +280,7 @@ def _leave(words: list[str], verb: str) -> Command:
 def _parse_set(words: list[str], verb: str) -> Command:
     what, speed = words
     _require(what == "speed")
-    if speed == "max":
-        return SetSpeed(speed="max")
-    try:
-        return SetSpeed(speed=float(Fraction(speed)))
-    except ZeroDivisionError:
-        raise _Malformed from None
+    return SetSpeed(speed="max" if speed == "max" else fraction(speed))
 
 
 def _require(condition: bool) -> None:

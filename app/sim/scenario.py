@@ -9,7 +9,6 @@ import re
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from difflib import get_close_matches
-from fractions import Fraction
 from functools import cache, lru_cache
 from pathlib import Path
 from threading import Lock
@@ -22,6 +21,7 @@ from app.sim.errors import Refused, find
 from app.sim.expectations import end_of
 from app.sim.files import PIPE, parse_toml, read_text
 from app.sim.possible import check_possible, types_of
+from app.sim.units import fraction
 from protocols.registry import PROTOCOLS, client_of, words_of
 
 MUSEUM = "museum"
@@ -188,8 +188,8 @@ def _table(values: dict[str, Any], key: str) -> dict[str, Any]:
 
 def _speed(value: Any) -> float:
     try:
-        return float(Fraction(str(value)))
-    except (ValueError, ZeroDivisionError):
+        return fraction(str(value))
+    except ValueError:
         raise Refused("config-value", where="speed", what="1/50") from None
 
 

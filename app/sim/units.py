@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import math
 import re
 from decimal import Decimal
 from functools import lru_cache
@@ -22,6 +23,19 @@ def micros(text: str) -> int:
     value = int(Decimal(match[1]) * FACTORS[match[2]]) if match else LONGEST + 1
     if value > LONGEST:
         raise Refused("duration", text=text)
+    return value
+
+
+def fraction(text: str) -> float:
+    """Read a number such as `1/50` or `0.02`. Raises ValueError for anything else. `Fraction` would take
+    minutes over `1e99999999`."""
+    numerator, slash, denominator = text.partition("/")
+    try:
+        value = int(numerator) / int(denominator) if slash else float(text)
+    except ArithmeticError:
+        raise ValueError(text) from None
+    if not math.isfinite(value):
+        raise ValueError(text)
     return value
 
 

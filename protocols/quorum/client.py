@@ -21,6 +21,7 @@ from msgspec.structs import replace
 from protocols.actor import Effects, Impossible, Span
 from protocols.client import ANSWERS_KEPT
 from protocols.key_value import Command
+from protocols.numerals import whole_number
 from protocols.quorum.client_state import Asked, Outcome, Probe, QuorumClientOptions, QuorumClientState
 from protocols.quorum.messages import QuorumReply, QuorumRequest
 from protocols.quorum.policy import OptionalPolicy, Policy
@@ -71,9 +72,10 @@ class QuorumClient(Requester[QuorumClientState, QuorumClientOptions]):
 
     def level(self, name: str, text: str, policy: OptionalPolicy = UNSET) -> int:
         n = (policy or self.server_options).n
-        if not text.isdecimal() or not 1 <= int(text) <= n:
+        level = whole_number(text) or 0
+        if not 1 <= level <= n:
             raise Impossible("quorum-level", level=name, value=text[:20], n=n)
-        return int(text)
+        return level
 
     def ask(self, s: QuorumClientState, asked: Asked, out: Effects) -> None:
         if s.pending is not None:
@@ -278,9 +280,8 @@ def read_probe(key: str, pause: str) -> Probe:
     spans, at, every = often.partition("@")
     low, _, high = spans.partition("..")
     probe = Probe(
-        key, duration(low), duration(high or low), int(times) if times.isdecimal() else None,
-        duration(every) if at else 0,
-    )  # fmt: skip
+        key, duration(low), duration(high or low), whole_number(times), duration(every) if at else 0
+    )
     if probe.low > probe.high or ("*" in pause and not 1 <= (probe.left or 0) <= MOST_TIMES):
         raise Impossible("quorum-duration", text=pause[:20])
     return probe

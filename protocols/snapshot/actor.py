@@ -23,6 +23,7 @@ import msgspec
 from msgspec.structs import replace
 
 from protocols.actor import Actor, Effects, Impossible, Span, State, Volatile
+from protocols.numerals import whole_number
 from protocols.snapshot.messages import Marker, Money
 
 KEPT = 5
@@ -95,7 +96,7 @@ class Branch(Actor[BankState, BankOptions]):
             self.pay(s, self.peers[turn], s.balance // 10, out)
 
     def order_pay(self, s: BankState, args: tuple[str, ...], out: Effects) -> None:
-        to, amount = args[0], int(args[1]) if args[1].isdecimal() else 0
+        to, amount = args[0], whole_number(args[1]) or 0
         if to not in self.peers or not 0 < amount <= s.balance:
             raise Impossible("cannot-pay", to=to[:60], amount=args[1][:20], balance=s.balance)
         self.pay(s, to, amount, out)

@@ -13,7 +13,6 @@ outside, frame by frame; that one reconnects by itself.
 from __future__ import annotations
 
 import base64
-import binascii
 from collections.abc import Mapping
 from typing import Any, ClassVar
 
@@ -370,5 +369,5 @@ def number(text: str) -> int:
 def decode_base64(text: str) -> bytes:
     try:
         return b"" if text == "-" else base64.b64decode(text, validate=True)
-    except binascii.Error:
+    except ValueError:
         raise Impossible("not-base64", text=text[:40]) from None

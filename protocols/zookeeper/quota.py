@@ -11,6 +11,7 @@ from collections.abc import Iterator
 
 import msgspec
 
+from protocols.numerals import whole_number
 from protocols.zookeeper.errors import Code, ZooKeeperError
 from protocols.zookeeper.paths import QUOTA, ROOT, ancestors, name_of, parent_of
 from protocols.zookeeper.tree import Tree
@@ -48,7 +49,7 @@ def decode(data: bytes | None) -> Quota:
     for item in (data or b"").decode(errors="replace").replace(";", ",").split(","):
         key, _, value = item.partition("=")
         digits = value.rstrip("=")
-        if key in _NAMES and digits.removeprefix("-").isdecimal():
+        if key in _NAMES and whole_number(digits.removeprefix("-")) is not None:
             found[_NAMES[key]] = int(digits)
     return Quota(**found)
 

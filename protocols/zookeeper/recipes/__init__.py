@@ -11,6 +11,7 @@ from inspect import Parameter, signature
 from typing import Any
 
 from protocols.actor import Impossible
+from protocols.numerals import whole_number
 from protocols.zookeeper.programs import Program
 from protocols.zookeeper.recipes.barrier import barrier_close, barrier_pass
 from protocols.zookeeper.recipes.config import publish, subscribe
@@ -44,7 +45,7 @@ def recipe(name: str, words: tuple[str, ...]) -> tuple[Program, tuple[Any, ...]]
     """Return the program `name`, and `words` as its arguments."""
     program = RECIPES.get(name)
     if program is None:
-        raise Impossible("unknown-recipe", recipe=name, known=", ".join(RECIPES))
+        raise Impossible("unknown-recipe", recipe=name[:40], known=", ".join(RECIPES))
     return program, arguments(name, program, words)
 
 
@@ -68,11 +69,12 @@ def arguments(name: str, program: Program, words: tuple[str, ...]) -> tuple[Any,
 
 def argument(name: str, parameter: Parameter, word: str) -> Any:
     if parameter.annotation == "int":
-        if not word.isdecimal():
-            raise Impossible("recipe-number", word=word, argument=parameter.name, usage=usage(name))
-        return int(word)
+        number = whole_number(word)
+        if number is None:
+            raise Impossible("recipe-number", word=word[:40], argument=parameter.name, usage=usage(name))
+        return number
     if parameter.name == "path" and (len(word) < 2 or word[0] != "/" or word[-1] == "/"):
-        raise Impossible("recipe-path", word=word, usage=usage(name))
+        raise Impossible("recipe-path", word=word[:40], usage=usage(name))
     return word
 
 

@@ -9,6 +9,7 @@ from __future__ import annotations
 
 import json
 
+from protocols.numerals import whole_number
 from protocols.zookeeper.errors import Code, ZooKeeperError
 from protocols.zookeeper.operations import EPHEMERAL, OPEN, Check, Create, Operation, SetData
 from protocols.zookeeper.programs import PAUSE, Zk
@@ -42,10 +43,11 @@ async def elect(zk: Zk, broker: int) -> tuple[int, int]:
     """Stand for controller, and return the new epoch and the version of its znode, or zeros if another broker
     was quicker. Both steps need the version that was read first."""
     data, stat = await zk.retry(zk.get, EPOCH)
+    epoch = (whole_number((data or b"").decode(errors="replace")) or 0) + 1  # anybody may have written it
     me = json.dumps({"version": 1, "brokerid": broker}).encode()
     try:
         await zk.multi(Check(EPOCH, stat.version), Create(CONTROLLER, me, OPEN, EPHEMERAL))
-        raised = await zk.set(EPOCH, str(int(data or b"0") + 1).encode(), stat.version)
+        raised = await zk.set(EPOCH, str(epoch).encode(), stat.version)
     except ZooKeeperError as e:
         if e.code not in (Code.NODE_EXISTS, Code.BAD_VERSION, Code.CONNECTION_LOSS):
             raise
@@ -54,8 +56,8 @@ async def elect(zk: Zk, broker: int) -> tuple[int, int]:
         if there is not None and there.ephemeral_owner == zk.session:
             await disown(zk, CONTROLLER)  # half of it was done: from the beginning
         return 0, 0
-    zk.say(f"broker {broker} is the controller, epoch {int(data or b'0') + 1}")
-    return int(data or b"0") + 1, raised.version
+    zk.say(f"broker {broker} is the controller, epoch {epoch}")
+    return epoch, raised.version
 
 
 async def control(zk: Zk, broker: int, epoch: int, version: int, decisions: int) -> bool:

@@ -52,7 +52,7 @@ async def version(shell: Shell, given: CommandLine) -> None:
 async def config(shell: Shell, given: CommandLine) -> None:
     """Print the members of the ensemble; with -c only the addresses for clients, in one line."""
     data, stat = await shell.zk.get(CONFIG, watch="w" in given.options)
-    text = (data or b"").decode()
+    text = (data or b"").decode(errors="replace")
     shell.say(*(client_config(text) if "c" in given.options else text).split("\n"))
     if "s" in given.options:
         shell.say(*stat_lines(stat))
