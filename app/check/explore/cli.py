@@ -117,6 +117,8 @@ def run_hunt(args: argparse.Namespace) -> int:
         return 2
     if last and last.scenario:
         _hand_over(last.scenario, args)
+    elif args.output:
+        said = join_sentences(args.lang, said, sentence("hunt.unwritten", {"file": args.output}, args.lang))
     print(said, file=sys.stderr)
     return 1 if last and last.found else 0
 

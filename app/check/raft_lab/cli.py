@@ -17,6 +17,7 @@ from typing import TYPE_CHECKING, Any
 
 from app.arguments import positive_number, positive_whole
 from app.sim.errors import Refused, find, sentence
+from app.terminal import written_to
 from app.texts import LANGS
 
 if TYPE_CHECKING:
@@ -72,7 +73,10 @@ def add_raft_lab(subparsers: Any) -> None:
         "--go-on", action="store_true", help="search on after a finding, until the time is over, and tell all"
     )
     parser.add_argument(
-        "--html", type=Path, metavar="FILE", help="write the run to this file instead of serving it"
+        "--html",
+        type=Path,
+        metavar="FILE",
+        help="write the run that fails to this file instead of serving it",
     )
     parser.add_argument("--no-browser", action="store_true", help="serve the run, but open no browser")
     parser.add_argument("--lang", choices=LANGS, default="en", help="language of sentences")
@@ -115,12 +119,15 @@ def _run_trials(args: argparse.Namespace, lab: Lab, home: Path) -> int:
     found = _findings(args, search, runnable)
     _print_coverage(args, search, names, known, tests, found)
     if not found:
+        _say_unwritten(args, "lab.unwritten.passed")
         return 0
     first = min(found, key=lambda finding: (not finding.is_certain, finding.is_of_storm))
     if not args.go_on:
         _print_finding(first, args.lang)
     if first.film:
         _show_run(args, first)
+    else:
+        _say_unwritten(args, "lab.unwritten.stuck")
     return int(not all(finding.is_of_storm for finding in found) or all(map(is_storm, tests)))
 
 
@@ -202,6 +209,7 @@ def _run_live(args: argparse.Namespace, lab: Lab, home: Path) -> int:
     from app.check.raft_lab.showing import show
     from app.check.raft_lab.talking import Program
 
+    _say_unwritten(args, "lab.unwritten.live")
     program = Program(build(lab, find_go(), "stage", home), SERVERS, args.seed or 1)
     title: dict[str, str] = {lang: sentence("lab.title.live", {}, lang) for lang in LANGS}
     try:
@@ -280,11 +288,19 @@ def _show_run(args: argparse.Namespace, finding: Finding) -> None:
     names = {"test": trial.test, "seed": trial.seed}
     title: dict[str, str] = {lang: sentence("lab.title", names, lang) for lang in LANGS}
     if args.html:
-        args.html.write_text(film.page(title[args.lang], args.lang), encoding="utf-8")
+        with written_to(args.html):
+            print(film.page(title[args.lang], args.lang), end="")
+        print(sentence("lab.written", {"file": args.html}, args.lang), file=sys.stderr)
         return
     from app.check.raft_lab.showing import show
 
     show(title, film.timeline(film.event_before), not args.no_browser, partial(_tell_address, args.lang))
+
+
+def _say_unwritten(args: argparse.Namespace, why: str) -> None:
+    """Say why there is no file, if one was asked for. An earlier run's may still be there."""
+    if args.html:
+        print(sentence(why, {"file": args.html}, args.lang), file=sys.stderr, flush=True)
 
 
 def _print_sentence(key: str, lang: str, **params: Any) -> None:

@@ -141,6 +141,8 @@ def _follow(logs: Logs, args: argparse.Namespace) -> int:
     """Print what is new whenever something has come, and show it on a page."""
     if [str(path) for path in args.files] not in (["-"], []):
         raise Refused("logs-follow")
+    if args.html or args.scenario:
+        print("quorumscope: with --follow, --html and --scenario write nothing.", file=sys.stderr, flush=True)
     said: Counter[str] = Counter()
     with suppress(KeyboardInterrupt), ExitStack() as stack:
         screen = None if args.json else _open_screen(stack, args)

@@ -368,6 +368,14 @@ def test_whoever_has_had_enough_gets_what_was_found_so_far(
     assert (tmp_path / "found.toml").read_text() == scenario_text(broken(12))
 
 
+def test_a_hunt_that_finds_nothing_says_that_it_writes_no_file(
+    tmp_path: Path, capsys: pytest.CaptureFixture[str], monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr(cli, "hunt", lambda *_, **__: iter([Progress(7)]))
+    assert main(["hunt", "raft", "--output", str(tmp_path / "found.toml")]) == 0
+    assert "found.toml was not written" in capsys.readouterr().err
+
+
 SELFISH = """from quorumscope import Actor, Message, Options, State
 
 class Ping(Message):

@@ -143,6 +143,18 @@ def test_the_command_writes_the_run_and_changes_no_file(
     assert digest(lab) == before
 
 
+@pytest.mark.slow
+def test_the_command_says_why_it_writes_no_file(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch, capsys: pytest.CaptureFixture[str]
+) -> None:
+    command = ["raft-lab", str(LAB), "--test", "Unreliable", "--html", str(tmp_path / "none" / "run.html")]
+    assert main([*command, "--seed", "1"]) == 0
+    assert "run.html was not written, because no run failed" in capsys.readouterr().err
+    monkeypatch.setenv("MISTAKE", "votes-twice")
+    assert main(command) == 2
+    assert "run.html cannot be written" in capsys.readouterr().err
+
+
 def test_what_is_missing_is_said(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
     with pytest.raises(Refused) as refused:
         find_lab(tmp_path)
