@@ -211,4 +211,5 @@ def _place(names: Sequence[str], member: Member) -> str | None:
 def _is_name_of(name: str, member: Member) -> bool:
     name, host, id = "".join(name.lower().split()), member.host.lower(), member.id.lower()
     own = {id, host, host.partition(".")[0], f"server.{id}"}
-    return name in own or bool(re.search(rf"(?:^|[.-]){re.escape(name)}(?:[.-]|$)", f"{host} {id}"))
+    part = re.compile(rf"(?:^|[._-]){re.escape(name)}(?:[._-]|$)")
+    return name in own or bool(part.search(host) or part.search(id))

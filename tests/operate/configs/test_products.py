@@ -419,6 +419,16 @@ def test_half_a_round_trip_is_the_delay_of_a_link(table: str) -> None:
     load_scenario(write_scenario(cluster), "mine")
 
 
+@for_each("host", ["{name}.{site}", "{name}-{site}", "{name}_{site}", "{site}.{name}"])
+def test_a_site_may_end_or_begin_a_host_s_name(host: str) -> None:
+    hosts = [host.format(name=f"zoo{n}", site=site) for n, site in enumerate(["york", "paris", "london"], 1)]
+    zoo = "".join(f"server.{n}={it}:2888:3888\n" for n, it in enumerate(hosts, 1))
+    cluster = read_cluster(zoo, "paris london 8\nparis york 78\nlondon york 70\n")
+    york, paris, london = cluster.names
+    links = {tuple(command.split()[1:4:2]): command.split()[-1] for command in cluster.delays}
+    assert [links.get((york, other), cluster.delay) for other in (paris, london)] == ["39ms", "35ms"]
+
+
 def test_regions_named_us_are_no_microseconds() -> None:
     zoo = ZOO.replace("paris", "us-east-1").replace("london", "us-west-2").replace("york", "eu-west-1")
     table = "us-east-1 us-west-2 64\neu-west-1 us-east-1 70\neu-west-1 us-west-2 124\n"
