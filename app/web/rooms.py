@@ -1,6 +1,5 @@
 """Rooms, for programs: make one, look at it, and give it commands."""
 
-from functools import cache
 from typing import Annotated, Any, Self
 
 from fastapi import APIRouter, Request, Response
@@ -9,7 +8,7 @@ from pydantic import Field, model_validator
 from app.rooms import wire
 from app.rooms.hub import Hub
 from app.sim.config import ClusterConfig, read_config, read_journal_config
-from app.sim.errors import Refused, find, sentence
+from app.sim.errors import Refused, find
 from app.sim.previews import MOST_PLAYED, preview_config
 from app.sim.scenario import load_scenario, shipped_scenario
 from app.sim.timeline import KEEP_COMMANDS, Timeline
@@ -18,6 +17,7 @@ from app.texts import LANGS
 from app.visitors import address
 from app.web.dependencies import LAST, PROBLEMS, AHub, ARoom, MyRoom, SomePorts, Strict, json_bytes, not_kept
 from app.web.room_models import ANY_OBJECT, RoomDescription, also_described_as
+from app.web.room_titles import title_of
 from app.work.queue import read_text, take_turn
 from app.zookeeper.client_ports import for_real_clients
 from app.zookeeper.typed import as_meant
@@ -46,10 +46,11 @@ class NewRoom(Strict):
     journal: Journal | None = None
     time: Annotated[int, Field(ge=0, le=LAST)] | None = None
     zookeeper: bool = False
+    title: Annotated[str, Field(min_length=1, max_length=200)] | None = None
 
     @model_validator(mode="after")
     def _check_one_source(self) -> Self:
-        if len(self.model_fields_set - {"time", "zookeeper"}) != 1:
+        if len(self.model_fields_set - {"time", "zookeeper", "title"}) != 1:
             raise ValueError("give exactly one of scenario, protocol, toml, config and journal")
         if self.time is not None and not (self.scenario or self.protocol):
             raise ValueError("a time belongs to a scenario or a protocol")
@@ -90,9 +91,12 @@ async def make_room(
 ) -> MadeRoom | Response:
     """Make a room from exactly one of `scenario` (such as `60-figure-8`), `protocol` (such as `raft`), `toml`
     (a scenario's text), `config` and `journal`. The run of a scenario or a protocol can start paused at a
-    `time`, in virtual microseconds. With `zookeeper: true`, real ZooKeeper clients can connect at once."""
+    `time`, in virtual microseconds. With `zookeeper: true`, real ZooKeeper clients can connect at once.
+    A `title` replaces the one that the room would get."""
     hub.check_new_room(address(request))
     title, timeline = await begin(new, hub, request)
+    if new.title:
+        title = dict.fromkeys(LANGS, new.title)
     ports = client_ports.reserve(timeline.config) if new.zookeeper else {}
     try:
         # a moment that somebody sent is looked at first
@@ -112,17 +116,18 @@ async def make_room(
 async def begin(new: NewRoom, hub: Hub, request: Request | None = None) -> tuple[dict[str, str], Timeline]:
     """Return the title of a new room, and the run with which it begins. Without a `request`, the room is for
     a class. Raises Refused if `new` cannot be made into a room."""
+    names_bugs = request is not None  # a class may have to find them
     if new.journal is not None:
         config = await read_text(request, read_journal_config, new.journal.config)
-        return _cluster_title(len(config.nodes)), await _replay(config, new.journal, hub, request)
+        return title_of(config, names_bugs), await _replay(config, new.journal, hub, request)
     suited = for_real_clients if new.zookeeper else lambda config: config
     if new.config is not None:
         config = await read_text(request, read_config, new.config)
-        return _cluster_title(len(config.nodes)), hub.timeline(suited(config))
+        return title_of(config, names_bugs), hub.timeline(suited(config))
     if new.protocol is not None:
         find(new.protocol, PROTOCOLS, "unknown-service")
         config = suited(preview_config(new.protocol))
-        return _cluster_title(len(config.nodes)), await _play_up_to(config, new.time, hub, request)
+        return title_of(config, names_bugs), await _play_up_to(config, new.time, hub, request)
     scenario = (
         await read_text(request, load_scenario, new.toml, "scenario")
         if new.toml is not None
@@ -156,12 +161,6 @@ def check_length(seq: int, hub: Hub) -> None:
     limit = hub.settings.max_replay_events
     if seq > limit:
         raise Refused("journal-too-long", seq=seq, limit=limit)
-
-
-@cache
-def _cluster_title(nodes: int) -> dict[str, str]:
-    key = "server.cluster.one" if nodes == 1 else "server.cluster"
-    return {lang: sentence(key, {"nodes": nodes}, lang) for lang in LANGS}
 
 
 @router.get("/rooms/{room}", response_model=RoomDescription, responses=also_described_as(ANY_OBJECT))

@@ -80,6 +80,20 @@ def test_a_room_from_a_configuration(served: Served) -> None:
     assert alone.json()["title"] == {"en": "A cluster of one node", "zh": "一个节点的集群"}
 
 
+def test_a_room_keeps_the_name_of_what_it_was_opened_for(served: Served) -> None:
+    def described(**what: Any) -> Any:
+        return served.http.get(f"/api/rooms/{served.make(**what)['id']}").json()
+
+    bug = described(config={"mutants": {"raft": "votes-twice"}})["title"]
+    assert bug["en"] == "Bug: Votes twice in a term. Try to break “Election Safety”."
+    assert bug["zh"] != bug["en"]
+    scenario = described(scenario="60-figure-8")
+    moment = {"config": scenario["config"], "commands": [], "seq": 0, "time": 0}
+    assert described(journal=moment)["title"] == scenario["title"]
+    assert described(config=scenario["config"] | {"script": [], "expect": []})["title"] != scenario["title"]
+    assert described(config={}, title="Mine")["title"] == {"en": "Mine", "zh": "Mine"}
+
+
 def test_a_room_from_a_scenario_text(served: Served) -> None:
     base, _ = played(served, toml=SCENARIO)
     described = served.http.get(base).json()

@@ -21,7 +21,9 @@ class ModelPlayer extends Player {
   }
 
   get room() {
-    return {config: this.run?.config};
+    const {i18n} = this;
+    const cure = this.chosen && this.choices.find(({name}) => name === this.chosen)?.title[i18n.lang()];
+    return {config: this.run?.config, title: [i18n.t(`models.${this.model}`), cure].filter(Boolean).join(' · ')};
   }
 }
 

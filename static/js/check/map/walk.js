@@ -28,7 +28,7 @@ export class Walk extends Player {
   }
 
   get room() {
-    return {config: this.run?.room};
+    return {config: this.run?.room, title: this.i18n.t('map.title')};
   }
 
   /** @type {Player['open']} */

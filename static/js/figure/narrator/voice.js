@@ -22,6 +22,16 @@ import {SituationTeller} from './situations.js';
 
 /** @typedef {import('../../types.js').Shown} Shown */
 
+/** @typedef {import('../../types.js').Ctx} Ctx */
+
+/** The title of a room that a visitor has opened with a bug. It names the bug and its law, and a phone shows no title.
+ * @param {Ctx} ctx */
+function bugTitle({store, lens, layers, i18n}) {
+  const {config, title} = store.room ?? {};
+  const isNamed = config?.mutants?.[lens.service] && !config.scenario && !layers?.isLed;
+  return (isNamed && title?.[i18n.lang()]) || '';
+}
+
 export class Voice {
   /** @param {import('../../types.js').Ctx} ctx @param {import('./narrator.js').Narrator} narrator
    * @param {boolean} hasTurned whether another protocol was on stage before */
@@ -103,11 +113,14 @@ export class Voice {
     const mayBegin = !this.welcomeUntil && story && !story.led && !story.known.has(key) && !this.narrator.isScripted;
     const isCalm =
       view && layers?.isQuiet && !story?.led && !this.narrator.isScripted && !situationOf(view, lens)?.weight;
-    if (!playing || !live || !view || !i18n.has(key) || !(mayBegin || isCalm || now < this.welcomeUntil)) return false;
+    const bug = bugTitle(this.ctx);
+    if (!playing || !live || !view || !(bug || i18n.has(key)) || !(mayBegin || isCalm || now < this.welcomeUntil))
+      return false;
     const servers = serversOf(view, lens).map(id => view.nodes[id]);
     if (servers.length < 2 || servers.some(node => node.status !== 'up') || view.network.cut.length) return false;
     if (Object.values(lawsOnStage(this.ctx, view)).some(Boolean)) return false; // it promises what is already broken
-    this.floor.say({kind: 'welcome', parts: i18n.parts(key, {count: servers.length}), source: this.name});
+    const parts = bug ? [{text: bug}] : i18n.parts(key, {count: servers.length});
+    this.floor.say({kind: 'welcome', parts, source: this.name});
     this.floor.topic = '';
     if (mayBegin) {
       this.floor.begin(now, 0);

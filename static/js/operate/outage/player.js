@@ -45,7 +45,7 @@ export class OutagePlayer extends Player {
   }
 
   get room() {
-    return this.run ? {journal: this.run.journal} : {};
+    return this.run ? {journal: this.run.journal, title: this.i18n.t('outage.headline')} : {};
   }
 
   /** @param {import('../../core/wire.js').WireEvent[]} events */
