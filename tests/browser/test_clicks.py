@@ -9,6 +9,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import PHONE, WIDE, OpenPage, Room
 from tests.browser.lasting import room_at
+from tests.browser.pages import choose
 from tests.serving import Served
 
 
@@ -60,6 +61,16 @@ def test_a_visitors_click_crashes_a_node_in_a_private_branch(open_page: OpenPage
     room = room_at(served, 600)
     page = open_page(room.viewer)
     page.mouse.click(*circle(page, "n2")[:2])
+    expect(page.locator('.crashed[data-node="n2"]')).to_be_visible()
+    assert commands(served, room) == []
+
+
+@pytest.mark.ci
+def test_a_visitors_menu_acts_on_a_private_branch(open_page: OpenPage, served: Served) -> None:
+    room = room_at(served, 600)
+    page = open_page(room.viewer)
+    page.mouse.click(*circle(page, "n2")[:2], button="right")
+    choose(page, "Crash", exact=True)
     expect(page.locator('.crashed[data-node="n2"]')).to_be_visible()
     assert commands(served, room) == []
 

@@ -209,9 +209,7 @@ def test_two_browsers_see_the_same_cluster_and_only_one_drives(page: Page, viewe
     click_node(page, node)
     expect(viewer.locator(f'.node.crashed[data-node="{node}"]')).to_be_visible()
     click_node(viewer, node, button="right")
-    expect(viewer.get_by_role("menuitem", name="Restart")).to_contain_text("You are watching")
-    expect(viewer.get_by_text("You are watching")).to_have_count(1)
-    expect(viewer.get_by_role("menuitem", name="Try it privately")).to_be_enabled()
+    expect(viewer.get_by_role("menuitem", name="Restart")).to_be_enabled()  # on a private branch
     viewer.keyboard.press("Escape")
     click_node(page, node, button="right")
     choose(page, "Restart", exact=True)

@@ -31,7 +31,7 @@ def browser() -> Iterator[Browser]:
     ids=lambda it: it,
 )
 def test_no_control_is_silent_in_a_room_that_stands_still(browser: Browser, service: str, place: str) -> None:
-    """In the past, a command begins a branch. Only who watches may do nothing to the cluster."""
+    """In the past, a command begins a branch. Who only watches acts on a private branch."""
     room = make_room(first_room(service).model_copy(update={"speed": SPEED}))
     driver = join(room, drives=True)
     visitor = Visitor(room, browser, service, drives=place != "viewer")

@@ -1,7 +1,7 @@
 /** Everything that a person can do in a room, except what only the menus of machines and clients offer (node.js). */
 
 import {failAsOffline} from '../../core/refused.js';
-import {clients, mayAct} from './common.js';
+import {clients, firstRefusal, mayAct, mayTry} from './common.js';
 import {messageActions} from './message.js';
 import {networkActions} from './network.js';
 import {pageActions} from './page.js';
@@ -17,7 +17,7 @@ const openRequest = {
   label: 'actions.request.open',
   group: 'client',
   enabled: (/** @type {Ctx} */ ctx) => {
-    const may = mayAct(ctx);
+    const may = mayTry(ctx);
     return may === true && !clients(ctx).length ? 'actions.why.no-client' : may;
   },
   run: (/** @type {Ctx} */ ctx, /** @type {any} */ target) => ctx.dialogs.request(target ?? {}),
@@ -36,7 +36,8 @@ const openOrder = {
 const playOnBoard = {
   id: 'board.play',
   label: 'actions.order',
-  enabled: (/** @type {Ctx} */ ctx) => (ctx.showing.ofLesson ? 'actions.why.viewer' : openRequest.enabled(ctx)),
+  enabled: (/** @type {Ctx} */ ctx) =>
+    ctx.showing.ofLesson ? 'actions.why.viewer' : firstRefusal(mayAct(ctx), openRequest.enabled(ctx)),
   run: async (/** @type {Ctx} */ ctx, /** @type {any} */ move) =>
     (await import('./replicas.js').catch(failAsOffline)).play(ctx, move),
 };

@@ -17,6 +17,15 @@ export function mayAct(ctx) {
   return ctx.playhead.mayDrive ? true : 'actions.why.viewer';
 }
 
+/** The same for what a visitor may do on a private branch. A student stays with the class. @param {Ctx} ctx @returns {true|string} */
+export function mayTry(ctx) {
+  const may = mayAct(ctx);
+  return may === 'actions.why.viewer' && !document.body.dataset.seat ? true : may;
+}
+
+/** Gives a command; a visitor gets a private branch with it. @param {Ctx} ctx @param {string} text */
+export const tryCommand = (ctx, text) => (ctx.playhead.mayDrive ? command : commandAlone)(ctx, text);
+
 /** The first reason that is not true. @param {...(true|string)} reasons @returns {true|string} */
 export function firstRefusal(...reasons) {
   return reasons.find(r => r !== true) ?? true;
@@ -233,7 +242,7 @@ async function tellOfBranch({i18n, store, actions, layers}, old) {
 
 /** Does what the picture does not show, and says so. @param {Ctx} ctx @param {string} text @param {string} said @param {any} params */
 export async function commandUnseen(ctx, text, said, params) {
-  const done = await command(ctx, text);
+  const done = await tryCommand(ctx, text);
   ctx.actions.notice(ctx.i18n.t(said, params));
   return done;
 }

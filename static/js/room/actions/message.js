@@ -1,6 +1,6 @@
 /** What can be done to one message in flight. The target is its id, or {id, delay} for a delay. */
 
-import {firstRefusal, command, mayAct, message} from './common.js';
+import {firstRefusal, mayTry, message, tryCommand} from './common.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
 
@@ -24,9 +24,9 @@ const onMessage = (verb, text, also = () => true) => ({
   id: `message.${verb}`,
   label: `actions.message.${verb}`,
   group: 'message',
-  enabled: (/** @type {Ctx} */ ctx, /** @type {any} */ t) => firstRefusal(mayAct(ctx), flies(ctx, t), also(ctx, t)),
+  enabled: (/** @type {Ctx} */ ctx, /** @type {any} */ t) => firstRefusal(mayTry(ctx), flies(ctx, t), also(ctx, t)),
   run(/** @type {Ctx} */ ctx, /** @type {any} */ t) {
-    if (!ctx.hands?.stands) return command(ctx, text(t));
+    if (!ctx.hands?.stands) return tryCommand(ctx, text(t));
     if (verb === 'drop' || verb === 'hold') return ctx.hands.markMessage(verb, idOf(t));
     return ctx.hands.toggle({kind: 'message', target: String(idOf(t)), commands: [text(t)]});
   },

@@ -1,6 +1,6 @@
 /** What can be done to links and to the network as a whole. A link's target is {src, dst}. */
 
-import {firstRefusal, command, commandUnseen, experiment, mayAct, members, network} from './common.js';
+import {firstRefusal, commandUnseen, experiment, mayTry, members, network, tryCommand} from './common.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
 
@@ -20,8 +20,8 @@ const onLink = (id, also, text) => ({
   id: `link.${id}`,
   label: `actions.link.${id}`,
   group: 'network',
-  enabled: (/** @type {Ctx} */ ctx, /** @type {any} */ t) => firstRefusal(mayAct(ctx), also(ctx, t)),
-  run: (/** @type {Ctx} */ ctx, /** @type {any} */ t) => command(ctx, text(t)),
+  enabled: (/** @type {Ctx} */ ctx, /** @type {any} */ t) => firstRefusal(mayTry(ctx), also(ctx, t)),
+  run: (/** @type {Ctx} */ ctx, /** @type {any} */ t) => tryCommand(ctx, text(t)),
 });
 
 /** Only slow links are drawn. */
@@ -29,7 +29,7 @@ const delay = {
   id: 'link.delay',
   label: 'actions.link.delay',
   group: 'network',
-  enabled: mayAct,
+  enabled: mayTry,
   /** @param {Ctx} ctx @param {{src: string, dst: string, delay: string}} t */
   run: (ctx, {src, dst, delay}) =>
     commandUnseen(ctx, `link ${src} -- ${dst} delay ${delay}`, 'actions.done.delay', {
@@ -43,7 +43,7 @@ const loss = {
   id: 'link.loss',
   label: 'actions.link.loss',
   group: 'network',
-  enabled: mayAct,
+  enabled: mayTry,
   /** @param {Ctx} ctx @param {{src: string, dst: string, loss: string}} t */
   run: (ctx, {src, dst, loss}) =>
     commandUnseen(ctx, `link ${src} -- ${dst} loss ${loss}`, `actions.done.${Number(loss) ? 'loss' : 'no-loss'}`, {
@@ -65,13 +65,14 @@ const partition = {
   label: 'actions.partition',
   group: 'network',
   enabled: (/** @type {Ctx} */ ctx) =>
-    firstRefusal(mayAct(ctx), members(ctx).length > 1 ? true : 'actions.why.one-node'),
+    firstRefusal(mayTry(ctx), members(ctx).length > 1 ? true : 'actions.why.one-node'),
   /** @param {Ctx} ctx @param {string[][]} groups */
   run(ctx, groups) {
     if (!Array.isArray(groups)) return ctx.dialogs.partition();
     const commands = [`partition ${groups.map(g => g.join(' ')).join(' | ')}`];
     /** @type {import('../../core/wire.js').Mark} */ const mark = {kind: 'cut', target: 'network', commands};
-    return ctx.hands?.stands ? ctx.hands.toggle(mark) : experiment(ctx, commands, {mark});
+    if (ctx.hands?.stands) return ctx.hands.toggle(mark);
+    return ctx.playhead.mayDrive ? experiment(ctx, commands, {mark}) : tryCommand(ctx, commands[0]);
   },
 };
 
@@ -81,12 +82,12 @@ const manual = {
   shortcut: 'N',
   keys: ['n', 'N'],
   group: 'network',
-  enabled: mayAct,
+  enabled: mayTry,
   /** Whoever becomes the network has all the time in the world: the cluster stands still until it is played or
    *  stepped. @param {Ctx} ctx */
   async run(ctx) {
     const on = !network(ctx).manual;
-    await command(ctx, on ? 'network manual' : 'network auto');
+    await tryCommand(ctx, on ? 'network manual' : 'network auto');
     if (on && ctx.playhead.playing) await ctx.playhead.pause();
     if (!on && !ctx.playhead.playing) await ctx.playhead.play();
   },
@@ -98,8 +99,8 @@ const heal = {
   shortcut: 'H',
   keys: ['h', 'H'],
   group: 'network',
-  enabled: (/** @type {Ctx} */ ctx) => firstRefusal(mayAct(ctx), somethingToHeal(ctx)),
-  run: (/** @type {Ctx} */ ctx) => command(ctx, 'heal'),
+  enabled: (/** @type {Ctx} */ ctx) => firstRefusal(mayTry(ctx), somethingToHeal(ctx)),
+  run: (/** @type {Ctx} */ ctx) => tryCommand(ctx, 'heal'),
 };
 
 export const networkActions = [

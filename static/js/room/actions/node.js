@@ -2,16 +2,17 @@
 
 import {failAsOffline} from '../../core/refused.js';
 import {
+  branchOff,
   firstRefusal,
   clients,
-  command,
   commandUnseen,
-  mayAct,
+  mayTry,
   members,
   newClient,
   node,
   onService,
   playerOf,
+  tryCommand,
 } from './common.js';
 import {canCrash, chosenNode, clickNode, crashOrRestart, hasStatus} from './power.js';
 
@@ -36,14 +37,14 @@ const timeout = {
     const id = chosenNode(ctx, t?.id ?? t);
     const running = runningTimers(ctx, id);
     return firstRefusal(
-      mayAct(ctx),
+      mayTry(ctx),
       hasStatus(ctx, id, 'up'),
       (t?.timer ? running.includes(t.timer) : running.length) ? true : 'actions.why.no-timer',
     );
   },
   run(/** @type {Ctx} */ ctx, /** @type {any} */ t) {
     const id = chosenNode(ctx, t?.id ?? t);
-    return command(ctx, `timeout ${id} ${t?.timer ?? runningTimers(ctx, id)[0]}${onService(ctx, ctx.lens.service)}`);
+    return tryCommand(ctx, `timeout ${id} ${t?.timer ?? runningTimers(ctx, id)[0]}${onService(ctx, ctx.lens.service)}`);
   },
 };
 
@@ -52,9 +53,9 @@ const order = {
   id: 'node.order',
   label: 'actions.order',
   group: 'node',
-  enabled: (/** @type {Ctx} */ ctx, /** @type {any} */ t) => firstRefusal(mayAct(ctx), hasStatus(ctx, t?.id, 'up')),
+  enabled: (/** @type {Ctx} */ ctx, /** @type {any} */ t) => firstRefusal(mayTry(ctx), hasStatus(ctx, t?.id, 'up')),
   run: (/** @type {Ctx} */ ctx, /** @type {{id: string, order: string, args?: string[], service?: string}} */ t) =>
-    command(
+    tryCommand(
       ctx,
       `${['tell', t.id, t.order, ...(t.args ?? [])].join(' ')}${onService(ctx, t.service ?? ctx.lens.service)}`,
     ),
@@ -73,14 +74,14 @@ const cutOff = {
   group: 'node',
   enabled: (/** @type {Ctx} */ ctx, /** @type {string} */ t) =>
     firstRefusal(
-      mayAct(ctx),
+      mayTry(ctx),
       hasStatus(ctx, chosenNode(ctx, t), 'up', 'paused', 'crashed'),
       sidesOf(ctx).some(side => side.join() === chosenNode(ctx, t)) ? 'actions.why.cut-off' : true,
     ),
   run(/** @type {Ctx} */ ctx, /** @type {string} */ t) {
     const id = chosenNode(ctx, t);
     const others = sidesOf(ctx).map(side => side.filter(other => other !== id).join(' '));
-    return command(ctx, `partition ${[id, ...others].join(' | ')}`);
+    return tryCommand(ctx, `partition ${[id, ...others].join(' | ')}`);
   },
 };
 
@@ -98,13 +99,13 @@ const onMachine = (id, label, statuses, text, more = {}) => ({
   ...more,
   enabled: (/** @type {Ctx} */ ctx, /** @type {string} */ target) =>
     firstRefusal(
-      mayAct(ctx),
+      mayTry(ctx),
       hasStatus(ctx, chosenNode(ctx, target), ...statuses),
       more.also ? more.also(ctx, chosenNode(ctx, target)) : true,
     ),
   run(/** @type {Ctx} */ ctx, /** @type {string} */ target) {
     const node = chosenNode(ctx, target);
-    return more.done ? commandUnseen(ctx, text(node), more.done, {node}) : command(ctx, text(node));
+    return more.done ? commandUnseen(ctx, text(node), more.done, {node}) : tryCommand(ctx, text(node));
   },
 });
 
@@ -131,10 +132,10 @@ const request = {
   id: 'client.request',
   label: 'actions.request',
   group: 'client',
-  enabled: (/** @type {Ctx} */ ctx) => firstRefusal(mayAct(ctx), clients(ctx).length ? true : 'actions.why.no-client'),
+  enabled: (/** @type {Ctx} */ ctx) => firstRefusal(mayTry(ctx), clients(ctx).length ? true : 'actions.why.no-client'),
   /** @param {Ctx} ctx @param {{client?: string, text: string, at?: string, service?: string}} t */
   run: (ctx, t) =>
-    command(
+    tryCommand(
       ctx,
       `request ${t.client || clients(ctx)[0]} ${t.text}${t.at ? ` at ${t.at}` : ''}${onService(ctx, t.service ?? ctx.lens.service)}`,
     ),
@@ -147,9 +148,9 @@ const load = {
   id: 'client.load',
   label: 'actions.load',
   group: 'client',
-  enabled: (/** @type {Ctx} */ ctx) => mayAct(ctx),
+  enabled: (/** @type {Ctx} */ ctx) => mayTry(ctx),
   /** @param {Ctx} ctx @param {{client: string, every: string}} t */
-  run: (ctx, t) => command(ctx, `load ${t.client} ${t.every}${onService(ctx, ctx.lens.service)}`),
+  run: (ctx, t) => tryCommand(ctx, `load ${t.client} ${t.every}${onService(ctx, ctx.lens.service)}`),
 };
 
 const loadOff = {
@@ -157,9 +158,9 @@ const loadOff = {
   label: 'actions.load.off',
   group: 'client',
   enabled: (/** @type {Ctx} */ ctx, /** @type {string} */ t) =>
-    firstRefusal(mayAct(ctx), loadOf(ctx, t) ? true : 'actions.why.no-load'),
+    firstRefusal(mayTry(ctx), loadOf(ctx, t) ? true : 'actions.why.no-load'),
   run: (/** @type {Ctx} */ ctx, /** @type {string} */ t) =>
-    command(ctx, `load ${t} off${onService(ctx, ctx.lens.service)}`),
+    tryCommand(ctx, `load ${t} off${onService(ctx, ctx.lens.service)}`),
 };
 
 /** The next free name of its kind: one that has left keeps its own, and the server says which is free. */
@@ -167,8 +168,9 @@ const join = {
   id: 'client.join',
   label: 'actions.join',
   group: 'client',
-  enabled: (/** @type {Ctx} */ ctx) => mayAct(ctx),
+  enabled: (/** @type {Ctx} */ ctx) => mayTry(ctx),
   async run(/** @type {Ctx} */ ctx) {
+    if (!ctx.playhead.mayDrive) await branchOff(ctx);
     const taken = clients(ctx).map(id => Number(/^k(\d{1,9})$/.exec(id)?.[1] ?? 0));
     return newClient(ctx, `k${taken.reduce((a, b) => Math.max(a, b), 0) + 1}`);
   },
@@ -179,8 +181,8 @@ const leave = {
   label: 'actions.leave',
   group: 'client',
   enabled: (/** @type {Ctx} */ ctx, /** @type {string} */ t) =>
-    firstRefusal(mayAct(ctx), node(ctx, t)?.joined ? true : 'actions.why.not-joined'),
-  run: (/** @type {Ctx} */ ctx, /** @type {string} */ t) => command(ctx, `leave ${t}`),
+    firstRefusal(mayTry(ctx), node(ctx, t)?.joined ? true : 'actions.why.not-joined'),
+  run: (/** @type {Ctx} */ ctx, /** @type {string} */ t) => tryCommand(ctx, `leave ${t}`),
 };
 
 const inspect = {

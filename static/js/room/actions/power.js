@@ -1,7 +1,7 @@
 /** Crash or restart: the one action on a machine that needs no menu. The others (node.js) are fetched with the menus. */
 
 import {pendingVerb} from '../../core/pending.js';
-import {command, commandAlone, firstRefusal, mayAct, node} from './common.js';
+import {firstRefusal, mayTry, node, tryCommand} from './common.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
 
@@ -39,11 +39,11 @@ export const crashOrRestart = {
   group: 'node',
   enabled: (/** @type {Ctx} */ ctx, /** @type {string} */ t) =>
     firstRefusal(
-      mayAct(ctx),
+      mayTry(ctx),
       hasStatus(ctx, chosenNode(ctx, t), 'up', 'paused', 'crashed'),
       canCrash(ctx, chosenNode(ctx, t)),
     ),
-  run: (/** @type {Ctx} */ ctx, /** @type {string} */ t) => command(ctx, powerCommand(ctx, chosenNode(ctx, t))),
+  run: (/** @type {Ctx} */ ctx, /** @type {string} */ t) => tryCommand(ctx, powerCommand(ctx, chosenNode(ctx, t))),
 };
 
 /** @param {Ctx} ctx @param {string} id */
@@ -52,7 +52,6 @@ const isPaused = (ctx, id) => node(ctx, id)?.status === 'paused';
 const clickCommand = (ctx, id) => (isPaused(ctx, id) ? `resume ${id}` : powerCommand(ctx, id));
 
 /** The same by a click on a server, or on a client of the tree; one that is paused goes on.
- * A visitor gets a private branch with it, but a student stays with the class.
  * Where it is not enabled, the click opens the node's menu or answers a question. */
 export const clickNode = {
   id: 'node.click',
@@ -60,15 +59,14 @@ export const clickNode = {
   group: 'node',
   /** @param {Ctx} ctx @param {string} id @returns {true|string} */
   enabled(ctx, id) {
-    const may = mayAct(ctx);
-    const isViewer = may === 'actions.why.viewer';
+    const may = mayTry(ctx);
     const isTaken =
-      (isViewer && document.body.dataset.seat) ||
+      may === 'actions.why.viewer' ||
       (node(ctx, id)?.client && !ctx.lens.mountPicture) ||
       ctx.asksForNode?.() ||
       ctx.connection.forbids(clickCommand(ctx, id));
-    return isTaken ? 'actions.why.unknown' : firstRefusal(isViewer || may, isPaused(ctx, id) || canCrash(ctx, id));
+    return isTaken ? 'actions.why.unknown' : firstRefusal(may, isPaused(ctx, id) || canCrash(ctx, id));
   },
   /** @param {Ctx} ctx @param {string} id */
-  run: (ctx, id) => (mayAct(ctx) === true ? command : commandAlone)(ctx, clickCommand(ctx, id)),
+  run: (ctx, id) => tryCommand(ctx, clickCommand(ctx, id)),
 };

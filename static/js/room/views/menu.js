@@ -12,7 +12,7 @@ import {button, h} from '../../core/dom.js';
 /** @typedef {{title: string, note?: string, entries: Entry[], more?: Entry[], body?: Node[], asks?: boolean}} Content
  * `more` comes when it is asked for; `asks`: the body is a form for a request */
 
-/** Whoever only watches may do all of it in a branch of their own. @type {Entry} */
+/** A student who only watches may do all of it in a branch of their own. @type {Entry} */
 const FORK = {id: 'branch.fork', target: undefined};
 
 /** A title and two entries. */
