@@ -346,3 +346,12 @@ def test_what_was_exported_is_imported_in_several_requests_and_goes_on_from_wher
     page.locator(".z-form button.primary").click()
     expect(status).to_contain_text("Edit /imported/x: done")
     assert exported(room, "/imported/x")[0]["text"] == long + "!"
+
+
+@pytest.mark.slow
+def test_a_name_that_ends_in_digits_is_not_said_to_be_the_leader_s(znodes: Page, room: Room) -> None:
+    room.command("tell c1 zk 'create /build-1767225600000 a'")
+    expect(row(znodes, "/build-1767225600000")).to_be_attached()
+    find(znodes, "/build-1767225600000")
+    expect(znodes.locator(".z-path")).to_contain_text("build-1767225600000")
+    expect(znodes.locator(".z-what")).to_have_text("A persistent znode.", use_inner_text=True)

@@ -5,7 +5,7 @@
 export const PROMPT = /^\[zk: [^\]]*\] /;
 const EVENT = /^WatchedEvent .*type:(Node\w+) path:(\S+)/;
 /** A sequential znode is known by its number. */
-const SEQUENTIAL = /[^\s/]*(\d{10})\b/g;
+const SEQUENTIAL = /[^\s/]*(?<!\d)(0\d{9})\b/g;
 
 /** @param {Said[]} output @param {string} id the client's name, with which programs begin their lines
  * @param {(command: string) => string} [silent] what is said of a command that has printed nothing */

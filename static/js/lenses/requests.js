@@ -44,10 +44,14 @@ export function clipped(text) {
   return characters.length > MOST_CHARACTERS ? `${characters.slice(0, MOST_CHARACTERS - 1).join('')}…` : text;
 }
 
+/** Ten digits with a leading zero, as servers append them. Another long number, such as a timestamp, is never shortened. */
+export const SEQUENCE_NUMBER = /(?<!\d)0\d{9}$/;
+const NUMBERED_END = new RegExp(`-?(${SEQUENCE_NUMBER.source})`);
+
 /** A long path loses its parents, then the beginning of its name. A sequence number is written `#3`, and
  * needs only the word before it. @param {string} path */
 export function shortPath(path) {
-  const whole = path.replace(/-?(\d{10})$/, (_, digits) => `#${Number(digits)}`);
+  const whole = path.replace(NUMBERED_END, (_, digits) => `#${Number(digits)}`);
   if ([...whole].length <= MOST_CHARACTERS) return whole;
   const numbered = whole === path ? null : /\p{L}*#\d+$/u.exec(whole)?.[0];
   const name = [...(numbered ?? whole.replace(/^.+\//, '…/'))];

@@ -3,7 +3,7 @@
 import {board, zxidText} from './boards/zab.js';
 import {operations} from './boards/zookeeper.js';
 import {crashLeader, cut, invitation, invitations, toOldLeader} from './invitations.js';
-import {clipped, errorName, requestText, shortPath} from './requests.js';
+import {SEQUENCE_NUMBER, clipped, errorName, requestText, shortPath} from './requests.js';
 import {aheadOf, situation} from './situations/zookeeper.js';
 import {watchedBy, watchesInUse} from './watches.js';
 import zab from './zab.js';
@@ -230,7 +230,7 @@ function shortResult(result) {
 
 /** `#3`, of a sequential znode: that is what tells it from the others. @param {string} name */
 function numberOf(name) {
-  const digits = /\d{10}$/.exec(name);
+  const digits = SEQUENCE_NUMBER.exec(name);
   return digits && `#${Number(digits[0])}`;
 }
 

@@ -254,7 +254,7 @@ function clientNote(lens, i18n, state) {
 }
 
 /** The name of a sequential znode, which a label spells as messages and the board do. */
-const SEQUENTIAL = /[\w/.-]*\d{10}\b/g;
+const SEQUENTIAL = /[\w/.-]*(?<!\d)0\d{9}\b/g;
 
 /** In a lesson, what a client of ZooKeeper has printed last: a room has its terminals for that.
  * @param {Ctx} ctx @param {import('../../types.js').Fields} state @param {string} id */

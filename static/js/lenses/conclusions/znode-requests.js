@@ -1,6 +1,6 @@
 /** What comes of a ZooKeeper client's write, or of its request for the lock. */
 
-import {WRITES, errorName, shortPath} from '../requests.js';
+import {SEQUENCE_NUMBER, WRITES, errorName, shortPath} from '../requests.js';
 import {majority} from '../situations/leaders.js';
 import {votersOf} from '../situations/zab.js';
 import {say} from './saying.js';
@@ -72,7 +72,7 @@ export function written(experiment, client, mine, leaderId) {
   if (error !== 'OK' || body?.txn === 'error')
     return say('zookeeper.refused', {request, error: errorName(body?.code) ?? error});
   const voters = votersOf(scene);
-  const name = /\d{10}$/.test(body?.path) ? shortPath(body.path) : body?.path; // as the picture spells it
+  const name = SEQUENCE_NUMBER.test(body?.path) ? shortPath(body.path) : body?.path; // as the picture spells it
   const params = {client, request, path: body?.path, name, of: voters.length, need: majority(voters)};
   return say(body?.txn === 'create' ? 'zookeeper.created' : 'zookeeper.changed', params, '', {outcome: 'majority'});
 }

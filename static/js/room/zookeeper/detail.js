@@ -107,7 +107,8 @@ function crumbs(explorer, path) {
   );
 }
 
-/** In a sentence. @param {Explorer} explorer @param {any} node */
+/** In a sentence. No znode records whether it was created as a sequential one: only its request's story can say so.
+ * @param {Explorer} explorer @param {any} node */
 function describeZnode(explorer, node) {
   const {t} = explorer.ctx.i18n;
   const owner = node.ephemeralOwner ? ownerOf(explorer.ctx, explorer.view, node.ephemeralOwner) : '';
@@ -115,8 +116,7 @@ function describeZnode(explorer, node) {
     owner: owner || hex(node.ephemeralOwner),
     left: node.ttlLeft === null || node.ttlLeft === undefined ? '–' : `${(node.ttlLeft / 1000).toFixed(1)} s`,
   });
-  return html`${node.ephemeralOwner ? html`<span class="z-kind ephemeral ${colourOf(node.ephemeralOwner)}" aria-hidden="true"></span> ` : nothing}${withTerms(text, explorer.ctx.i18n)}
-    ${node.kinds.includes('sequential') ? t('zk.what.sequential') : nothing}`;
+  return html`${node.ephemeralOwner ? html`<span class="z-kind ephemeral ${colourOf(node.ephemeralOwner)}" aria-hidden="true"></span> ` : nothing}${withTerms(text, explorer.ctx.i18n)}`;
 }
 
 /** The usual three, and the rest under *More*. @param {Explorer} explorer @param {any} node @param {string} path */
