@@ -161,3 +161,24 @@ def test_a_stale_read_is_found_and_played(open_page: OpenPage) -> None:
     page.get_by_role("button", name="Watch it").click()
     page.wait_for_url("**/rooms/**")
     page.wait_for_selector(".ready .node")
+
+
+TRANSLATE = """() => {
+  const walker = document.createTreeWalker(document.querySelector('main'), NodeFilter.SHOW_TEXT), texts = [];
+  while (walker.nextNode()) texts.push(walker.currentNode);
+  for (const text of texts.filter(it => it.data.trim() && !it.parentElement.closest('svg, option, textarea')))
+    text.replaceWith(Object.assign(document.createElement('font'), {textContent: text.data}));
+}"""
+"""What a browser does to a page that it translates."""
+
+
+@pytest.mark.ci
+def test_the_figures_are_right_on_a_page_that_the_browser_has_translated(open_page: OpenPage) -> None:
+    page = calculator(open_page, "?n=3&w=2&r=2")
+    behind = page.get_by_role("slider", name="How far behind")
+    for key in ("ArrowRight", "ArrowLeft"):
+        page.evaluate(TRANSLATE)
+        behind.press(key)
+    page.get_by_role("button", name="Lower R").click()
+    page.get_by_role("button", name="Lower W").click()
+    expect(page.locator("[data-figure=stale]")).to_contain_text("56.")

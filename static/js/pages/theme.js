@@ -60,6 +60,20 @@
     if (isOwnFile && document.readyState !== 'complete') onCutOff();
   }, true);
 
+  /** lit-html remembers where a value ends by the node that follows it. A browser that translates the page replaces text
+   * nodes, so that must be a comment. It reads this hook when it is loaded; core/i18n.js has the other half. */
+  Object.assign(window, {litHtmlPolyfillSupport: function (/** @type {any} */ Template) {
+    var create = Template.createElement;
+    Template.createElement = function (/** @type {unknown} */ markup) {
+      var template = create(markup), markers = document.createTreeWalker(template.content, NodeFilter.SHOW_COMMENT);
+      while (markers.nextNode()) {
+        var next = markers.currentNode.nextSibling;
+        if (markers.currentNode.nodeValue && next instanceof Text) next.before(new Comment());
+      }
+      return template;
+    };
+  }});
+
   /** Each of these came last to one of the browsers: to Chrome, to Firefox, to Safari. */
   function isNew() {
     try {
