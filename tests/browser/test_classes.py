@@ -258,3 +258,18 @@ def test_a_student_who_votes_twice_is_told_which_rule_and_which_law(held: Callab
     taught.does("set speed 1/20")
     expect(ming.locator(".k-alarm")).to_contain_text("选举安全")
     assert not barriers(ming)
+
+
+@pytest.mark.ci
+def test_join_works_again_on_a_page_that_back_has_restored(open_page: OpenPage) -> None:
+    """An answer without content keeps the page as it is, like the back/forward cache."""
+    page = open_page("/join", PHONE, ready=False)
+    page.route("**/api/join", lambda route: route.fulfill(json={"url": "/elsewhere"}))
+    page.route("**/elsewhere", lambda route: route.fulfill(status=204))
+    page.locator("#code").fill("ABCDEF")
+    for _ in range(2):
+        with page.expect_response("**/elsewhere"):
+            page.locator("#enter").click()
+        expect(page.locator("#enter")).to_be_disabled()
+        for event in ("pagehide", "pageshow"):
+            page.evaluate("type => dispatchEvent(new PageTransitionEvent(type, {persisted: true}))", event)

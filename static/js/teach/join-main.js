@@ -2,6 +2,7 @@
 
 import {announce} from '../core/announcer.js';
 import {fetchJson, postJson} from '../core/api.js';
+import {leaveFor} from '../core/leaving.js';
 import {queryAll, byId, startPage} from '../pages/page.js';
 import {checkRequiredOnSubmit} from './required.js';
 
@@ -60,13 +61,13 @@ async function join(i18n, unique) {
   button.ariaDisabled = 'true';
   try {
     const joining = isCourseCode() ? postJson('/api/join/course', {code: body.code}) : postJson('/api/join', body);
-    location.href = (await joining).url;
+    await leaveFor((await joining).url);
   } catch (error) {
     const refused = /** @type {any} */ (error);
     if (refused.code === 'class-name-taken') sayNameIsTaken(refused.message);
     else sayProblem(refused, i18n);
-    button.ariaDisabled = null;
   }
+  button.ariaDisabled = null;
 }
 
 /** A class on a lesson: whoever opens it leads it. @param {string} lesson @param {import('../types.js').Ctx['i18n']} i18n */
