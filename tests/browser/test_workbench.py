@@ -14,6 +14,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.browser.conftest import PATIENCE_MS, PHONE, WIDE, OpenPage, complains
 from tests.browser.pages import at_rest
+from tests.browser.sizes import LAPTOP
 from tests.serving import Served
 
 START_MS = 4 * PATIENCE_MS
@@ -294,8 +295,11 @@ LOOP = "while s.promised: pass"
 def test_a_lab_tells_what_is_wrong_and_remembers_what_is_solved(workbench: Workbench) -> None:
     with workbench.begin("#lab=acceptor/") as page:
         said, note, check = (page.locator(name) for name in (".task-said", ".cm-note", "[data-bench=check]"))
+        page.set_viewport_size({"width": LAPTOP[0], "height": LAPTOP[1]})
         check.click()
         expect(said).to_contain_text("n3 was asked for its first promise")
+        assert page.locator(".bench-editor").evaluate("it => it.clientHeight") > 160, "eight lines of code"
+        page.set_viewport_size({"width": WIDE[0], "height": WIDE[1]})
         expect(page.locator("#bench-sides")).to_have_text(
             re.compile("See what broke it")
         )  # as a phone has it

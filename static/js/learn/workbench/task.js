@@ -11,8 +11,8 @@ import {addressOf, readProgress, countSolved} from './labs.js';
 /** @typedef {import('./bench.js').Bench} Bench */
 /** How far the check is: see app/learn/labs/examine.py. @typedef {{passed: number, runs: number, broken: string, scenario: string, done: boolean}} Verdict */
 
-/** In CSS pixels: where the code, the task and what came of it do not fit together. */
-const PHONE = 700;
+/** In a narrower or lower window, the code, the task and what came of it do not fit together. */
+const ROOMY_PX = {width: 700, height: 800};
 
 /** Code stands between `backticks`. @param {string} text */
 const prose = text => text.split('`').map((part, i) => (i % 2 ? html`<code>${part}</code>` : part));
@@ -72,7 +72,7 @@ export class Task {
 
   /** Asks whether what runs is right, or stops asking. */
   async check() {
-    this.isFolded ||= innerWidth < PHONE;
+    this.isFolded ||= innerWidth < ROOMY_PX.width || innerHeight < ROOMY_PX.height;
     this.verdict = this.isChecking ? null : {passed: 0, runs: 0, broken: '', scenario: '', done: false};
     this.bench.draw();
     if (this.verdict && !(await this.bench.isCurrent())) {
