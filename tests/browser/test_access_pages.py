@@ -3,6 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
+from tests.browser.sizes import PHONE
 from tests.browser.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
 
 PAGES = (
@@ -94,3 +95,10 @@ def test_the_code_of_a_class_is_not_invalid_until_it_is_sent_empty(open_page):
     expect(page.locator("#code:valid")).to_have_count(1)
     page.locator("#enter:enabled").press("Enter")
     expect(page.locator("#code:invalid")).to_be_focused()
+
+
+@pytest.mark.slow
+def test_a_page_of_the_manual_begins_with_its_text_on_a_phone(open_page):
+    page = open_page("/manual/install", PHONE, ready=False)
+    expect(page.locator("article p").first).to_be_in_viewport()
+    expect(page.locator(".m-home")).to_be_in_viewport()
