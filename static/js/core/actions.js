@@ -3,6 +3,8 @@
  * sheet: {id, label, shortcut?, enabled(ctx, target) -> true | reason key, run(ctx, target)}.
  */
 
+import {keyOf} from './keys.js';
+
 /** @typedef {import('../types.js').Ctx} Ctx */
 
 /** @typedef {import('../types.js').Action} Action */
@@ -71,7 +73,8 @@ export class Actions {
 
   /** The action of a key press, by its name ("ArrowLeft", "Shift+ArrowLeft", "c"). @param {KeyboardEvent} event */
   forKey(event) {
-    const name = (event.shiftKey && event.key.length > 1 ? 'Shift+' : '') + event.key;
+    const key = keyOf(event);
+    const name = (event.shiftKey && key.length > 1 ? 'Shift+' : '') + key;
     return this.list().find(a => a.keys?.includes(name) && !this.isLocked(a));
   }
 }

@@ -28,6 +28,32 @@ export const BEAT_KEYS = {
   '>': 'skip',
 };
 
+/** Letters of alphabets other than the Latin one. One key of the Arabic layout types two. */
+const OTHER_LETTERS = /^((?!\p{sc=Latin})[\p{L}\p{M}])+$/u;
+/** What a US keyboard types without and with Shift, where other layouts have letters. @type {Record<string, string>} */
+const US_SIGNS = {
+  Period: '.>',
+  Comma: ',<',
+  Slash: '/?',
+  BracketLeft: '[{',
+  BracketRight: ']}',
+  Minus: '-_',
+  Equal: '=+',
+};
+
+/** The key's name for shortcuts. A layout without Latin letters, such as the Russian, counts as a US keyboard.
+ * @param {KeyboardEvent} e */
+export function keyOf({key = '', code, shiftKey}) {
+  if (!OTHER_LETTERS.test(key)) return key;
+  const printed = /^(?:Key|Digit)(.)$/.exec(code)?.[1];
+  if (printed) return shiftKey ? printed : printed.toLowerCase();
+  return US_SIGNS[code]?.[Number(shiftKey)] ?? key;
+}
+
+/** Ctrl+Z, or ⌘Z, outside a field. With Shift it means Redo. @param {KeyboardEvent} e */
+export const isUndo = e =>
+  (e.ctrlKey || e.metaKey) && !e.shiftKey && !e.altKey && keyOf(e).toLowerCase() === 'z' && !isTyped(e);
+
 export const pageScrolls = () => document.documentElement.scrollHeight > innerHeight + 1;
 
 /** Whether letters, digits, signs and the space bar are shortcuts (WCAG 2.1.4). */
@@ -45,7 +71,7 @@ export function isShortcut(e, place = AT_FIGURE) {
   if (e.ctrlKey || e.metaKey || e.altKey || e.defaultPrevented) return false;
   if (isTyped(e) || document.querySelector('dialog[open]') || isUsedBy(target, e.key)) return false;
   const isInPlace = target === document.body || Boolean(target.closest(place));
-  if (e.key.length === 1) return isInPlace && hasSingleKeys();
+  if (keyOf(e).length === 1) return isInPlace && hasSingleKeys();
   return isInPlace || !SCROLLING.includes(e.key);
 }
 

@@ -2,7 +2,7 @@
 
 import {announce} from '../core/announcer.js';
 import {button, h, text} from '../core/dom.js';
-import {isShellOpen, isShortcut, isWithAlt} from '../core/keys.js';
+import {isShellOpen, isShortcut, isWithAlt, keyOf} from '../core/keys.js';
 
 /** @import {I18n} from '../types.js' */
 /** A stage, and the words that go with its picture. @typedef {{stage: import('./stage/stage.js').Stage, words: string}} Captioned */
@@ -12,7 +12,7 @@ import {isShellOpen, isShortcut, isWithAlt} from '../core/keys.js';
 /** A screen reader keeps plain letters for itself, so the key also works with Alt. Of several figures, the one nearest to
  * the focus answers. @param {KeyboardEvent} e */
 function onKey(e) {
-  if (!isWithAlt(e, 'w') && !(e.key?.toLowerCase() === 'w' && isShortcut(e) && !isShellOpen())) return;
+  if (!isWithAlt(e, 'w') && !(keyOf(e).toLowerCase() === 'w' && isShortcut(e) && !isShellOpen())) return;
   const shown = [...askings].filter(one => !one.isHidden);
   for (let around = document.activeElement; around; around = around.parentElement) {
     const near = shown.filter(({root}) => around?.contains(root));

@@ -5,7 +5,7 @@ import {playerOf, tellsStories} from './actions/common.js';
 import {reportResult} from './actions/results.js';
 import {Actions} from '../core/actions.js';
 import {lasts} from '../core/keeping.js';
-import {ANYWHERE, AT_FIGURE, isShellOpen, isShortcut} from '../core/keys.js';
+import {ANYWHERE, AT_FIGURE, isShellOpen, isShortcut, keyOf} from '../core/keys.js';
 import {failAtStart} from '../core/loading.js';
 import {mountSearch} from '../pages/search/open.js';
 import {Notice} from '../figure/stage/notice.js';
@@ -112,12 +112,13 @@ const STORY_ARROWS = {ArrowLeft: 'story.back', ArrowRight: 'story.go'};
 
 /** @param {Ctx} ctx @param {KeyboardEvent} e */
 function onKey(ctx, e) {
-  if (isShellOpen() && /^[a-z]$/i.test(e.key) && isShortcut(e, AT_FIGURE_OR_PANEL)) return byId('z-line').focus(); // and is typed there
+  const key = keyOf(e);
+  if (isShellOpen() && /^[a-z]$/i.test(key) && isShortcut(e, AT_FIGURE_OR_PANEL)) return byId('z-line').focus(); // and is typed there
   const action = (isArrowOfStory(ctx, e) && ctx.actions.get(STORY_ARROWS[e.key])) || ctx.actions.forKey(e);
-  if (!action || !isShortcut(e, placeOfKey(action, e.key))) return;
+  if (!action || !isShortcut(e, placeOfKey(action, key))) return;
   if (e.key === 'Enter' && ctx.actions.enabled(action.id) !== true) return; // a screen reader sends it from any text
   e.preventDefault();
-  ctx.actions.run(action.id, action.id === 'page.select' ? e.key : undefined);
+  ctx.actions.run(action.id, action.id === 'page.select' ? key : undefined);
 }
 
 /** @param {string} id */

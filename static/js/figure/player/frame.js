@@ -1,7 +1,7 @@
 /** A frame, or a page by itself, that plays a tape: the stage, the words, and a bar with what there is to do. */
 
 import {startAnnouncer} from '../../core/announcer.js';
-import {BEAT_KEYS, isShortcut} from '../../core/keys.js';
+import {BEAT_KEYS, isShortcut, keyOf} from '../../core/keys.js';
 import {watch} from '../../core/sight.js';
 import {Story} from '../../core/story.js';
 import {mountStages} from '../stages.js';
@@ -200,7 +200,7 @@ export class Frame {
 
   /** @param {KeyboardEvent} e */
   key(e) {
-    const type = BEAT_KEYS[e.key];
+    const type = BEAT_KEYS[keyOf(e)];
     if (!isShortcut(e) || e.target instanceof HTMLInputElement || !(type || e.key === ' ')) return;
     e.preventDefault();
     if (type) this.show.press(type);

@@ -5,7 +5,7 @@ import {fetchJson, sentenceOf} from '../../core/api.js';
 import {addressForOthers} from '../../core/base.js';
 import {copy} from '../../core/clipboard.js';
 import {inBrowser} from '../../core/keeping.js';
-import {BEAT_KEYS, isShortcut} from '../../core/keys.js';
+import {BEAT_KEYS, isShortcut, keyOf} from '../../core/keys.js';
 import {readingTime} from '../../core/reading.js';
 import {Story} from '../../core/story.js';
 import {Player} from '../../figure/story/player.js';
@@ -191,9 +191,9 @@ export class BuildPage {
 
   /** @param {KeyboardEvent} e */
   onKey(e) {
-    if (!BEAT_KEYS[e.key] || !isShortcut(e, '.bi, .top-right, .bi-more')) return;
+    if (!BEAT_KEYS[keyOf(e)] || !isShortcut(e, '.bi, .top-right, .bi-more')) return;
     e.preventDefault();
-    this.control(BEAT_KEYS[e.key]);
+    this.control(BEAT_KEYS[keyOf(e)]);
   }
 
   /** A dare leads to the beginning, so that it gives nothing away. */

@@ -4,7 +4,7 @@ import {announce, spokenText} from '../../core/announcer.js';
 import {homeAddress, entitle} from '../../core/base.js';
 import {I18n} from '../../core/i18n.js';
 import {inTab} from '../../core/keeping.js';
-import {BEAT_KEYS, isShortcut, leaveFocusOnClick, pageScrolls} from '../../core/keys.js';
+import {BEAT_KEYS, isShortcut, keyOf, leaveFocusOnClick, pageScrolls} from '../../core/keys.js';
 import {Lenses} from '../../figure/lenses.js';
 import {failAtStart, reloadsAfter} from '../../core/loading.js';
 import {Page} from '../../core/page.js';
@@ -250,9 +250,10 @@ function onKey(page, e) {
     t: () => byId('theme').click(),
     '?': () => card?.tellKeys(),
   };
-  const nth = navigation.phase === 'ask' && e.key.length === 1 ? LETTERS.indexOf(e.key.toUpperCase()) : -1;
+  const key = keyOf(e);
+  const nth = navigation.phase === 'ask' && key.length === 1 ? LETTERS.indexOf(key.toUpperCase()) : -1;
   const choice = navigation.step.predict?.choices[nth];
-  const run = choice ? () => navigation.choose(choice.id) : keys[e.key.length === 1 ? e.key.toLowerCase() : e.key];
+  const run = choice ? () => navigation.choose(choice.id) : keys[key.length === 1 ? key.toLowerCase() : key];
   if (!run) return;
   e.preventDefault();
   run();

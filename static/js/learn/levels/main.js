@@ -3,7 +3,7 @@
 import {render} from '../../../vendor/lit-html/lit-html.js';
 import {entitle} from '../../core/base.js';
 import {focusPart} from '../../core/focus.js';
-import {isShortcut, isTyped} from '../../core/keys.js';
+import {isShortcut, isUndo, keyOf} from '../../core/keys.js';
 import {Asking} from '../../figure/asking.js';
 import {Lenses} from '../../figure/lenses.js';
 import {levelContext} from './context.js';
@@ -44,10 +44,9 @@ function showOutcome() {
 
 /** @param {KeyboardEvent} event */
 function pressKey(event) {
-  const {key} = event;
-  const isUndo = (event.ctrlKey || event.metaKey) && key === 'z' && !isTyped(event);
-  if (game.isAsked || !(isUndo || isShortcut(event))) return;
-  if (key === 'u' || isUndo) game.undo();
+  const key = keyOf(event);
+  if (game.isAsked || !(isUndo(event) || isShortcut(event))) return;
+  if (key === 'u' || isUndo(event)) game.undo();
   else if (key === 'h' && game.attempt.position.outcome !== 'won') game.hint();
   else if (/^[1-9]$/.test(key)) game.figure.focus(Object.keys(game.frame.nodes)[Number(key) - 1]);
   else if (key === 'm') game.figure.find('.lv-deliver')?.focus();

@@ -3,7 +3,7 @@
 import {render} from '../../../vendor/lit-html/lit-html.js';
 import {BASE, PROGRAM, addressForOthers, entitle} from '../../core/base.js';
 import {button, icon, set} from '../../core/dom.js';
-import {BEAT_KEYS, isShortcut} from '../../core/keys.js';
+import {BEAT_KEYS, isShortcut, keyOf} from '../../core/keys.js';
 import {PATIENCE_MS} from '../../core/loading.js';
 import {wantsNoMotion} from '../../core/motion.js';
 import {readingTime} from '../../core/reading.js';
@@ -122,9 +122,9 @@ export class ShopPage {
   /** @param {KeyboardEvent} e */
   onKey(e) {
     if (e.key === 'Escape' && isChoosing(this.state)) return this.send({type: 'tool', tool: ''});
-    if (!BEAT_KEYS[e.key] || isLoop(this.state) || !isShortcut(e)) return;
+    if (!BEAT_KEYS[keyOf(e)] || isLoop(this.state) || !isShortcut(e)) return;
     e.preventDefault();
-    this.control(BEAT_KEYS[e.key]);
+    this.control(BEAT_KEYS[keyOf(e)]);
   }
 
   /** @param {import('../../figure/story/trail.js').Control} control */

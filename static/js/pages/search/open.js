@@ -2,13 +2,13 @@
 
 import {BASE, HAS_SEARCH} from '../../core/base.js';
 import {holdKeys} from '../../core/fields.js';
-import {ANYWHERE, isShortcut} from '../../core/keys.js';
+import {ANYWHERE, isShortcut, keyOf} from '../../core/keys.js';
 
 /** @param {KeyboardEvent} e */
 function opensSearch(e) {
   if (e.altKey || e.defaultPrevented || document.querySelector('dialog[open]')) return false;
-  if (e.ctrlKey || e.metaKey) return e.key === 'k';
-  return e.key === '/' && isShortcut(e, ANYWHERE);
+  if (e.ctrlKey || e.metaKey) return keyOf(e) === 'k';
+  return keyOf(e) === '/' && isShortcut(e, ANYWHERE);
 }
 
 /** @param {import('../../core/i18n.js').I18n} i18n @param {Event} e */

@@ -3,7 +3,7 @@
 import {announce} from '../../core/announcer.js';
 import {button, h, hide, icon, replace, set, text} from '../../core/dom.js';
 import {inBrowser} from '../../core/keeping.js';
-import {isTyped} from '../../core/keys.js';
+import {isUndo} from '../../core/keys.js';
 import {takeHandover} from '../../core/handover.js';
 import {tryStyles} from '../../core/styles.js';
 import {inHeader} from '../../pages/frame.js';
@@ -57,8 +57,7 @@ class Controls {
 
   /** @param {KeyboardEvent} e */
   onKey(e) {
-    const isUndo = (e.ctrlKey || e.metaKey) && !e.shiftKey && !e.altKey && e.key.toLowerCase() === 'z';
-    if (!isUndo || isTyped(e) || document.querySelector('dialog[open]')) return;
+    if (!isUndo(e) || document.querySelector('dialog[open]')) return;
     e.preventDefault();
     this.ctx.actions.run('hands.undo');
   }

@@ -1,5 +1,6 @@
 /** Pointer, wheel and keys on the space-time diagram, told apart: scrub, pan, zoom, pinch, hover, click. */
 
+import {keyOf} from '../../core/keys.js';
 import {onInterrupt} from '../../core/pointers.js';
 
 /** @typedef {{zoom: (factor: number, x?: number) => void, pan: (pixels: number) => void, refollow: () => void,
@@ -101,9 +102,10 @@ export class Gestures {
       ']': () => this.target.pan(width / 6),
       0: () => this.target.refollow(),
     };
-    if (!keys[e.key] || e.ctrlKey || e.metaKey) return;
+    const run = keys[keyOf(e)];
+    if (!run || e.ctrlKey || e.metaKey) return;
     e.preventDefault();
     e.stopPropagation();
-    keys[e.key]();
+    run();
   }
 }

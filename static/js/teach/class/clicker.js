@@ -1,6 +1,6 @@
 /** A presenter's remote control. It works in the desk's window and in the wall's, which tell each other of its keys. */
 
-import {isShortcut} from '../../core/keys.js';
+import {isShortcut, keyOf} from '../../core/keys.js';
 import {withWaitNotice} from '../../core/loading.js';
 import {ClassLine} from './line.js';
 import {PressQueue} from './press-queue.js';
@@ -34,9 +34,9 @@ class Clicker {
   onKey(e) {
     const {cluster, detour} = this.desk.model.everybody ?? {};
     const isSlide = cluster === false || this.desk.model.role === 'projector';
-    const way = (isSlide ? SLIDE_MOVES : MOVES)[e.key];
+    const way = (isSlide ? SLIDE_MOVES : MOVES)[keyOf(e)];
     const isPrepared = this.desk.isLecture && !detour; // elsewhere, these keys are the room's
-    const blanks = BLANKING.includes(e.key) && (isSlide || isPrepared || this.isBlank);
+    const blanks = BLANKING.includes(keyOf(e)) && (isSlide || isPrepared || this.isBlank);
     if (!(way || blanks) || !isShortcut(e)) return;
     e.preventDefault();
     if (e.repeat) return;

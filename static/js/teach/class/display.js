@@ -1,7 +1,7 @@
 /** The wall's display: full screen, and no sleep while the class lasts. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
-import {isShortcut} from '../../core/keys.js';
+import {isShortcut, keyOf} from '../../core/keys.js';
 
 const toggleFullScreen = () =>
   (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen?.())?.catch(
@@ -19,7 +19,7 @@ export class Display {
     desk.model.subscribe(() => this.keepAwake());
     addEventListener('keydown', e => {
       const isPresenting = e.key === 'F5' && !e.ctrlKey && !document.fullscreenElement; // a clicker's start button
-      if (!isPresenting && !(e.key?.toLowerCase() === 'f' && isShortcut(e))) return;
+      if (!isPresenting && !(keyOf(e).toLowerCase() === 'f' && isShortcut(e))) return;
       e.preventDefault();
       toggleFullScreen();
     });

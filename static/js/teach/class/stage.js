@@ -1,6 +1,6 @@
 /** All that a class adds to one room. It ends with the room's `signal`, when the class goes to another. */
 
-import {isShortcut} from '../../core/keys.js';
+import {isShortcut, keyOf} from '../../core/keys.js';
 import {explained, unconcluded, uncounted} from '../../figure/unconcluded.js';
 import {offerOnlyMoves} from '../../learn/lesson/narrowed.js';
 import {awaitDetourStories, followCommands} from './detour.js';
@@ -150,7 +150,7 @@ export class ClassStage {
       run: () => (model.drives ? fork.run(ctx) : toggle()),
     });
     const returnByKey = (/** @type {KeyboardEvent} */ e) => {
-      if (!follower.exploring || e.key.toLowerCase() !== 'b' || !isShortcut(e)) return;
+      if (!follower.exploring || keyOf(e).toLowerCase() !== 'b' || !isShortcut(e)) return;
       e.preventDefault(); // in a room this key goes to the moment before
       follower.returnToLead();
     };
