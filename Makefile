@@ -6,6 +6,7 @@
 # make lock   resolve the lock files anew            make clean  forget what make made
 # make site   write the static site into build/site; SITE_ADDRESS and SITE_REPORTS_TO are optional
 # make pythons  recorded runs and stored data, with the oldest Python here and the newest that can be had
+# make looks  the pages that differ from a commit, side by side; SINCE=commit and PAGES="outage live-*" are optional
 
 PYTHON ?= python3
 VENV   := .venv
@@ -104,6 +105,11 @@ check: setup-dev
 # The front end is plain JavaScript; TypeScript only reads its comments.
 types-js: setup-dev
 	@scripts/check-js
+
+.PHONY: looks
+looks: setup-dev
+	@$(BIN)/python -m tests.needs basic
+	@$(BIN)/python -m scripts.looks --since="$${SINCE:-HEAD}" --pages="$$PAGES"
 
 bench: setup-dev
 	@$(BIN)/python -m benchmarks
