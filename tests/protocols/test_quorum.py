@@ -460,6 +460,7 @@ def test_what_makes_no_sense_is_refused(text: str, code: str) -> None:
         ({"n": 4}, "quorum-n"),
         ({"n": 0}, "quorum-n"),
         ({"w": 0}, "quorum-level"),
+        ({"w": 4}, "quorum-level"),
         ({"r": 4}, "quorum-level"),
         ({"claims": ["perfect"]}, "quorum-claim"),
     ],
