@@ -152,9 +152,7 @@ def look(since: str, patterns: list[str]) -> None:
         found = worth_a_look(asyncio.run(compare(old, ROOT, views, OUT)))
     for sheet, rows in write_sheets(found, OUT).items():
         print(os.path.relpath(sheet), *(row.title for row in rows), sep="\n  ")
-    print(
-        f"Pages that differ or fail: {len(found)} of {len(views)}. The pictures are in {os.path.relpath(OUT)}."
-    )
+    print(f"Pages that differ or fail: {len(found)} of {len(views)}. Pictures: {os.path.relpath(OUT)}")
 
 
 def main(arguments: list[str] | None = None) -> int:
