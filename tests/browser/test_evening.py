@@ -204,15 +204,16 @@ def test_the_lead_sees_question_notes_and_hands_without_scrolling(
 
 
 @pytest.mark.slow
-def test_a_low_desk_keeps_the_question_and_leads_to_the_hands(open_page, served):
+def test_a_low_quiet_desk_keeps_the_question_and_leads_to_the_hands(open_page, served):
     held = on_plan(open_page, served, LESSON | {"from": "votes"})
     lead, ada = held.lead, held.phone("Ada")
     lead.set_viewport_size(viewport(LAPTOP))
+    lead.get_by_role("switch", name="Details").click()
     play_step(held)
     ada.get_by_role("button", name="Raise hand").click()
     badge = lead.get_by_role("button", name="Raised hands: 1.")
     expect(badge).to_be_visible()
-    assert all(is_in_sight(lead.locator(it)) for it in (".k-question", ".k-notes"))
+    assert all(is_in_sight(lead.locator(it)) for it in (".k-question", ".k-count", ".k-notes"))
     badge.click()
     expect(lead.locator(".k-hands li")).to_be_in_viewport(ratio=1)
 
