@@ -11,6 +11,7 @@ from tests.browser.held import PLAYHEAD, Held, crash, on_room
 from tests.browser.pages import QUIET, barriers
 from tests.browser.test_classes import ask
 from tests.browser.test_quiet import from_menu
+from tests.limits import report_over
 from tests.serving import Served
 
 CONTROLS = ":is(a, button, input, select, summary, [role=button]):visible"
@@ -103,7 +104,7 @@ def test_the_lobby_has_the_code_the_names_and_begin(open_page: OpenPage, served:
     expect(lead.locator(".k-names li")).to_have_text(["<b>Ada</b>"])
     expect(lead.locator(".k-code")).to_have_text(held.session.class_facts.code)
     expect(lead.locator(".primary:visible")).to_have_text(["Begin"])
-    assert lead.locator(CONTROLS).count() <= 12
+    report_over(12, "controls", lead.locator(CONTROLS).all_inner_texts())
     assert not barriers(lead)
     expect(lead.locator(".k-link input")).to_be_hidden()
     lead.get_by_text("Links and more").click()

@@ -9,6 +9,7 @@ from tests.browser.held import CONTEXT, PLAYHEAD, crash, on_lesson, on_room
 from tests.browser.pages import QUIET, choose, drawn, from_menu
 from tests.browser.sizes import LAPTOP, viewport
 from tests.browser.spoken import LISTENING, wait_to_hear
+from tests.limits import report_over
 
 MOST_CONTROLS = 15
 CONTROLS = """() => [...document.querySelectorAll('a[href], button, input, select, summary')]
@@ -22,8 +23,7 @@ def quieten(lead):
 
 
 def expect_quiet(lead):
-    controls = lead.evaluate(CONTROLS)
-    assert len(controls) <= MOST_CONTROLS, controls
+    report_over(MOST_CONTROLS, "controls", lead.evaluate(CONTROLS))
 
 
 def test_a_class_predicts_with_a_clicker(open_page, served):

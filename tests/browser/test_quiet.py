@@ -23,6 +23,7 @@ from tests.browser.pages import (
 )
 from tests.browser.sizes import LAPTOP
 from tests.browser.test_zookeeper import CALM, row
+from tests.limits import report_over
 from tests.serving import Served
 
 CONTROLS = """[...document.querySelectorAll('a[href], button, input, select, summary')]
@@ -50,7 +51,7 @@ def zookeeper(served: Served) -> Room:
 def test_a_room_begins_quiet_and_details_are_remembered(open_page: OpenPage) -> None:
     page = open_page("/live", LAPTOP, script=QUIET)
     expect(page.locator(".invitation").first).to_be_visible()
-    assert len(page.evaluate(CONTROLS)) <= 17, page.evaluate(CONTROLS)
+    report_over(17, "controls", page.evaluate(CONTROLS))
     assert not re.search("transport|details|panels", page.evaluate(LOADED))
     switch = page.get_by_role("switch", name="Details")
     switch.click()

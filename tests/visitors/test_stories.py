@@ -11,6 +11,7 @@ import pytest
 
 from tests.judge.runs import LIVE
 from tests.judge.test_hands import live_room
+from tests.limits import report_over
 from tests.sweeping import sampled
 from tests.visitors.test_invitations import enter, settled_visitor
 from tests.visitors.visitors import Browser, Control, Visitor, browsing
@@ -274,7 +275,7 @@ def test_each_buttons_story_is_short_and_never_stalls(browser: Browser, service:
     for pressed in walk(arrive(browser, service)):
         has_two_results = {"election", "commit"} <= pressed.marks.keys()
         assert len(pressed.said) <= (9 if has_two_results else 8), "\n".join(pressed.said)
-        assert max(len(said.split()) for said in pressed.said) <= 18, pressed.said
+        report_over(18, "words", max((said.split() for said in pressed.said), key=len))
         assert pressed.longest_silence <= 1.5, str(pressed)
 
 

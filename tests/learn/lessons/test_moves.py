@@ -17,20 +17,21 @@ from app.learn.lessons.shelf import Shelf
 from app.learn.lessons.words import spoken_text
 from app.learn.levels.shelf import levels
 from app.sim.grammar import parse
+from tests.limits import report_over
 from tests.serving import serving
 
 OPENING_WORDS = 25
 
 
 @pytest.mark.parametrize("name", rounds.ALL_ROUNDS)
-def test_a_round_has_no_mistakes_and_opens_with_few_words(name: str) -> None:
+def test_a_round_has_no_mistakes(name: str) -> None:
     assert check(rounds.HOME / name)[1] == []
     lesson = read_lesson(rounds.HOME / name)
     for step in lesson.about.step:
         if step.challenge:
             assert step.challenge.has_moves or step.challenge.shop
             task = lesson.texts["en"].step[step.id].by_key()["challenge.task"]
-            assert len(spoken_text(task).split()) <= OPENING_WORDS
+            report_over(OPENING_WORDS, "words", spoken_text(task).split())
 
 
 def test_rounds_lead_to_lessons_and_levels_that_exist() -> None:

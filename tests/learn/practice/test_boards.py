@@ -17,6 +17,7 @@ from app.learn.practice.versions import LATEST
 from app.sim.expectations import run_scenario
 from app.teach.classes.events import Variant
 from app.teach.classes.practice.sheets import encoded
+from tests.limits import report_over
 
 ON_LANES = ("clocks", "cut", "snapshot", "delivery")
 WITH_BOARD = [name for name in KINDS if name not in ("history", "zookeeper-program", *ON_LANES)]
@@ -166,7 +167,9 @@ def test_a_wrong_rules_last_frame_marks_and_names_what_it_breaks(name):
         finding, rows = frames[-1]["finding"], frames[-1].get("board", {"rows": []})["rows"]
         parts = {row["id"] for row in rows} | {f"{row['id']}/{key}" for row in rows for key in row["cells"]}
         parts |= {*re.findall(r'"id": "(.+?)"', json.dumps(frames[-1].get("pictures")))}
-        assert 2 <= len(finding["text"]["en"].split()) <= 5
+        words = finding["text"]["en"].split()
+        assert len(words) >= 2
+        report_over(5, "words", words)
         assert finding["marks"]
         assert {*finding["marks"]} <= parts
         cells = [

@@ -12,6 +12,7 @@ from tests.learn.shop.ending_claims import ENDINGS
 from tests.learn.shop.facts import Facts
 from tests.learn.shop.judge import Truth
 from tests.learn.shop.playing import game_of, play
+from tests.limits import report_over
 
 CATALOGUE = Path(__file__).parents[3] / "static/i18n/en/later/shop-stories.json"
 SENTENCES = {
@@ -112,9 +113,10 @@ def _check(challenge, key, text, facts):
 
 def _form_of(before, turn):
     beats, was, now = turn["beats"], before["ending"], turn["ending"]
+    for beat in beats:
+        report_over(MOST_WORDS, "words", beat.words["en"].split())
     return {
         "the story is empty or long": 1 <= len(beats) <= MOST_BEATS,
-        "a sentence is long": all(len(it.words["en"].split()) <= MOST_WORDS for it in beats),
         "a text is missing": not any(re.search(r"[{}]|shop\.say", it.words["zh"]) for it in beats),
         "the story ends on another picture": beats[-1].waves[-1].scene == turn["scene"],
         "there is no way on": now or turn["offers"],

@@ -12,6 +12,7 @@ from app.sim.errors import Refused
 from tests.learn.shop.judge import Truth
 from tests.learn.shop.playing import CHALLENGES, game_of, play
 from tests.learn.shop.reading import MOST_BEATS, MOST_WORDS, faults_in, keys_of, last_words
+from tests.limits import report_over
 from tests.sweeping import for_each, sampled
 
 LOCKED = "deliver ClientRequest bob,deliver Prepare n1"
@@ -270,7 +271,7 @@ def test_under_any_attack_the_picture_is_true_and_the_story_is_short(challenge, 
         assert turn["beats"][-1].waves[-1].scene == turn["scene"]
         for beat in turn["beats"]:
             assert not re.search(r"[{}]|shop\.say", " ".join(beat.words.values()))
-            assert len(beat.words["en"].split()) <= MOST_WORDS
+            report_over(MOST_WORDS, "words", beat.words["en"].split())
         assert turn["ending"] or turn["offers"], moves[:count]
     if game.rules.mutant:
         struck = play(challenge, moves, struck=True)

@@ -15,6 +15,7 @@ from app.teach.lecture.lesson_rooms import steps_between
 from app.teach.lecture.minutes import minutes_of
 from app.teach.lecture.screens import unfold
 from app.texts import LANGS
+from tests.limits import report_over
 
 WEEKS = [week.plan for week in ready_courses()["distributed-systems"].weeks]
 SHELF = Shelf()
@@ -32,7 +33,8 @@ def test_it_opens_with_its_question_has_definitions_and_closes_with_a_summary(na
         assert text.endswith(("?", "？"))
     assert any(it.text["en"].startswith("## Definitions") for it in slides)
     assert slides[-1].text["en"].startswith("## Summary")
-    assert max(len(it.text["en"].split()) for it in slides) <= MAX_SLIDE_WORDS
+    for slide in slides:
+        report_over(MAX_SLIDE_WORDS, "words", slide.text["en"].split())
 
 
 @pytest.mark.ci
