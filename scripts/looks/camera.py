@@ -26,10 +26,10 @@ PROFILE: dict[str, Any] = {
     "timezone_id": "UTC",
     "extra_http_headers": {"Accept-Encoding": "identity"},  # saves the server's time
 }
-STEPS_MS = (200, 300, 500, 1000)
+STEPS, STEP_MS = 6, 250
 QUIET_S = 0.04
 PATIENCE_S = 120
-WATCH = Path(__file__).with_name("watch.js")
+WATCH = Path(__file__).with_name("watch.js").read_text(encoding="utf-8").strip().removesuffix(";")
 ACTIVITY = "[looks.changes, [...looks.unanswered].some(owed => owed.size)]"
 
 
@@ -71,10 +71,9 @@ class Visit:
             raise Refusal(address, answer.status)
         try:
             async with asyncio.timeout(PATIENCE_S):
-                for ms in STEPS_MS:
+                for _ in range(STEPS):
                     await self._settle()
-                    await self.page.clock.run_for(ms)
-                    await self.page.evaluate(TURN_MOTIONS, ms)
+                    await self._evaluate(f"looks.advance({STEP_MS}).then(() => ({TURN_MOTIONS})({STEP_MS}))")
                 await self._settle()
         except TimeoutError:
             return f"still loading after {PATIENCE_S} s"
@@ -90,13 +89,17 @@ class Visit:
         """Return how much has happened so far, or None while the page waits for something."""
         if self.loading:
             return None
+        changes, is_waiting = await self._evaluate(ACTIVITY) or (0, True)
+        return None if is_waiting or self.loading else (changes, self.loaded)
+
+    async def _evaluate(self, script: str) -> Any:
+        """Return None if the page is just going on to another."""
         try:
-            changes, is_waiting = await self.page.evaluate(ACTIVITY)
+            return await self.page.evaluate(script)
         except Error as error:
             if "navigation" not in error.message:
                 raise
             return None
-        return None if is_waiting or self.loading else (changes, self.loaded)
 
 
 async def take(browser: Browser, server: str, view: View, window: str, file: Path) -> Shot:
@@ -131,8 +134,7 @@ async def _prepare(context: BrowserContext, view: View) -> str:
 
 
 async def _page_without_time(context: BrowserContext) -> Page:
-    await context.clock.pause_at(NOW_S)
-    await context.add_init_script(path=WATCH)
+    await context.add_init_script(f"({WATCH})({1000 * NOW_S})")
     page = await context.new_page()
     devtools = await context.new_cdp_session(page)
     await devtools.send("Animation.setPlaybackRate", {"playbackRate": 0})

@@ -31,15 +31,17 @@ def fix_secrets() -> None:
 
 
 def stop_rooms() -> None:
-    """Rooms answer their viewers, but their clocks stand."""
+    """A room gets a tick of no length with each request, and no other: else it would work between visits."""
     from app.rooms.room import Room
 
-    tick = Room.tick
+    tick, ask = Room.tick, Room.ask
 
-    def tick_in_place(room: Room, wall_seconds: float, *rest: Any, **named: Any) -> None:
-        tick(room, 0.0, *rest, **named)
+    def ask_and_tick(room: Room, *request: Any) -> Any:
+        answer = ask(room, *request)
+        tick(room, 0.0)
+        return answer
 
-    Room.tick = tick_in_place  # type: ignore[method-assign]
+    Room.tick, Room.ask = lambda *given, **named: None, ask_and_tick
 
 
 if __name__ == "__main__":
