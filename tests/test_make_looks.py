@@ -1,6 +1,8 @@
 """`make looks` knows every page and tab, and says what became of each."""
 
+import asyncio
 import re
+import shutil
 import tomllib
 from pathlib import Path
 from urllib.parse import parse_qs, urlsplit
@@ -10,7 +12,7 @@ from PIL import Image
 from starlette.routing import Route
 
 from app.server.application import all_routers
-from scripts.looks.__main__ import main
+from scripts.looks.__main__ import compare, main, views_named
 from scripts.looks.camera import Shot
 from scripts.looks.pages import VIEWS
 from scripts.looks.sheets import Pair, Row, worth_a_look, write_sheets
@@ -82,3 +84,26 @@ def test_each_page_gets_its_outcome_and_failures_come_first(tmp_path: Path) -> N
 def test_a_wrong_name_gets_one_sentence(argument: str, said: str, capsys: pytest.CaptureFixture[str]) -> None:
     assert main([argument]) == 1
     assert capsys.readouterr().err.startswith(said)
+
+
+@pytest.mark.slow
+@pytest.mark.needs("Playwright's driver", "Chromium")
+def test_only_the_pages_that_differ_between_two_trees_are_found(tmp_path: Path) -> None:
+    old = tmp_path / "old"
+    for folder in ("app", "docs", "protocols", "scenarios", "static", "templates"):
+        shutil.copytree(ROOT / folder, old / folder)
+    shutil.copy(ROOT / "quorumscope.py", old)
+    with (old / "static/css/outage.css").open("a") as styles:
+        styles.write("h1 { margin-top: 99px !important; }")
+    (old / "docs/live-room.md").unlink()
+    (old / "templates/tools.html").write_text("{{ 1 / 0 }}")
+    (old / "templates/assign.html").write_text('<script src="{{ files }}/throws.js"></script>')
+    (old / "static/throws.js").write_text("throw new Error('on purpose');")
+    views = views_named(["outage", "manual-live-room", "tools", "assign", "live-raft", "class-lead"])
+    found = worth_a_look(asyncio.run(compare(old, ROOT, views, tmp_path)))
+    assert {row.name: row.pairs["phone"].outcome.rpartition("% ")[2] for row in found} == {
+        "outage": "differs",
+        "manual-live-room": "new",
+        "tools": "failed before: /tools answers 500",
+        "assign": "failed before: script error: on purpose",
+    }
