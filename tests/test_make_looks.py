@@ -24,7 +24,7 @@ NOT_SHOWN = {
     "/lti/start",  # only redirects
     "/workbench/frame",  # hidden inside the workbench
     "/rooms/",  # the room's page again, while the server is full
-    "/embed/lti/choose",  # needs a learning platform's signed request
+    *("/embed/lti/login", "/embed/lti/choose"),  # need a learning platform
 }
 
 

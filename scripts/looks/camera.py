@@ -26,7 +26,8 @@ PROFILE: dict[str, Any] = {
     "timezone_id": "UTC",
     "extra_http_headers": {"Accept-Encoding": "identity"},  # saves the server's time
 }
-STEPS, STEP_MS = 6, 250
+STEPS, STEP_MS = 5, 200
+"""After more than a second, a room that stands would say that it waits for the server."""
 QUIET_S = 0.04
 PATIENCE_S = 120
 WATCH = Path(__file__).with_name("watch.js").read_text(encoding="utf-8").strip().removesuffix(";")
@@ -108,7 +109,7 @@ async def take(browser: Browser, server: str, view: View, window: str, file: Pat
         context.set_default_timeout(1000 * PATIENCE_S)
         try:
             address = await _prepare(context, view)
-            page = await _page_without_time(context)
+            page = await _page_without_time(context, view)
             problem = await Visit(page).open(address, view.status)
             await page.screenshot(path=file, animations="disabled")
         except Refusal as refusal:
@@ -133,8 +134,10 @@ async def _prepare(context: BrowserContext, view: View) -> str:
     return view.address.format_map(made)
 
 
-async def _page_without_time(context: BrowserContext) -> Page:
+async def _page_without_time(context: BrowserContext, view: View) -> Page:
     await context.add_init_script(f"({WATCH})({1000 * NOW_S})")
+    if not view.has_workers:
+        await context.add_init_script("Worker.prototype.postMessage = () => {};")
     page = await context.new_page()
     devtools = await context.new_cdp_session(page)
     await devtools.send("Animation.setPlaybackRate", {"playbackRate": 0})

@@ -19,6 +19,8 @@ class View:
     joins: bool = False
     """Whether it then joins that class as a student."""
     status: int = 200
+    has_workers: bool = True
+    """False shows the page before its workers have answered, where that takes them long."""
 
     @property
     def has_state(self) -> bool:
@@ -30,6 +32,8 @@ NEXT_WEEK_MS = 1000 * (NOW_S + 7 * 24 * 3600)
 ROOM: Post = "/api/rooms", {"config": {"seed": 3}}
 CLASS: Post = "/api/classes", {"lesson": "raft-election"}
 HOMEWORK: Post = "/api/homework", {"skills": ["raft-electable"], "due": NEXT_WEEK_MS}
+LESSON = {"kind": "lesson", "minutes": 12, "lesson": "raft-election"}
+PLAN: Post = "/api/plans", {"version": 1, "title": {"en": "Elections"}, "parts": [LESSON]}
 COURSE: Post = "/api/courses", {"title": "Distributed Systems", "ends": NEXT_WEEK_MS}
 
 LIVE_TABS = {name: f"show={name}" for name in ("raft", "quorum", "multi-paxos", "paxos", "2pc", "3pc")} | {
@@ -42,12 +46,12 @@ PANEL_TABS = {
     "quorum": ("levels",),
 }
 NAMED_BY_PATH = """
-    protocols tools compare quorum quorum/table manual manual/live-room models outage logs api/docs
+    protocols tools compare quorum manual manual/live-room models outage logs api/docs
     lessons lessons/break-it lessons/shop-split lessons/build-it lessons/raft-election lessons/zk-lock
     lessons/raft-election/text lessons/part/1 zookeeper-course exam homework museum foundations cap
     practice practice/mistakes practice/own practice/raft-safe practice/rules practice/rules/longer-log
     topics topics/raft topics/raft-zab-multi-paxos glossary workbench
-    join assign plans plan teach paper embed/lti/register lti/launch
+    join assign plans teach paper embed/lti/register lti/launch
 """
 VIEWS = (
     View("home", "/"),
@@ -62,8 +66,10 @@ VIEWS = (
     View("room", "/rooms/{id}#driver={token}", ROOM),
     View("open", "/open?protocol=paxos"),
     *(View(path.replace("/", "-"), f"/{path}") for path in NAMED_BY_PATH.split()),
+    View("quorum-table", "/quorum/table", has_workers=False),
     View("search", "/search?q=leader"),
     View("paper-exam", "/paper/exam?skill=raft-electable&variants=1&seed=1"),
+    View("plan", "/plan#{key}", PLAN),
     View("class-lead", "/class/{id}/lead#lead={token}", CLASS),
     View("class-projector", "/class/{id}/projector", CLASS),
     View("class-student", "/class/{id}", CLASS, joins=True),
@@ -74,6 +80,5 @@ VIEWS = (
     View("embed", "/embed/?lesson=raft-election"),
     View("embed-plan", "/embed/plans/15-raft"),
     View("embed-class", "/embed/classes/{id}", CLASS),
-    View("embed-lti-login", "/embed/lti/login?iss=platform&login_hint=ada"),
     View("not-found", "/nowhere", status=404),
 )

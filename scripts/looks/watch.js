@@ -1,6 +1,6 @@
 // Runs before a page's own scripts: fixes time and chance, and notes what the page still waits for.
 startMs => {
-  const FRAME_MS = 125;
+  const FRAME_MS = 100;
   const MAX_PROMISE_CHAIN = 50;
 
   let state = 1;
