@@ -36,7 +36,7 @@ export function badge(view) {
     written.length ? html`<span>? ${written.length}</span>` : nothing,
   ];
   const label = t('class.hands.badge', {hands: up.length, count: written.length});
-  return html`<div class="k-badge">${count ? html`<button type="button" class="chip" aria-label=${label} title=${label} @click=${show}>${parts}</button>` : nothing}</div>`;
+  return html`<div class="k-badge ${view.isQuiet ? 'k-quiet' : ''}">${count ? html`<button type="button" class="chip" aria-label=${label} title=${label} @click=${show}>${parts}</button>` : nothing}</div>`;
 }
 
 /** @param {LeadView} view */
