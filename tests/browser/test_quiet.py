@@ -563,8 +563,9 @@ def test_no_tick_of_an_earlier_transfer_stands_beside_an_abort(open_page: OpenPa
         page.get_by_role("button", name=label, exact=True).click()
         skip_to_result(page)
         expect(page.locator(".caption-words")).to_contain_text(result)
-    expect(page.locator('[data-node="n5"] .note-sign.undone')).to_be_visible()
-    expect(page.locator(".note-sign.done")).to_have_count(0)
+    expect(page.locator('.board-cell[data-label-of="n5"]')).to_have_text("aborted")
+    expect(page.locator(".board-cell", has_text="committed")).to_have_count(0)
+    expect(page.locator(".note-sign")).to_have_count(0)
 
 
 @pytest.mark.slow

@@ -96,7 +96,7 @@ const STAGES = [
 
 test('slots are on the stage, and clear of discs, of their node’s role and of all messages between nodes', () => {
   for (const stage of STAGES)
-    for (const rows of [0, 5])
+    for (const rows of [0, 5, 6])
       for (const node of FIVE) {
         const {ring} = divideQuiet(stage, rows, '', true);
         const box = quietLayout(ring, FIVE, ['c1'], stage.top, stage.type);

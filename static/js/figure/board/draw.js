@@ -7,6 +7,7 @@ import {cutShapes, headShapes} from './heads.js';
 import {laneShapes} from './lanes.js';
 import {replicaShapes} from './replicas.js';
 import {lineShapes} from './shapes.js';
+import {moneyShapes} from './trays.js';
 
 /** @import {Board, BoardCell} from '../../lenses/boards/types.js' */
 /** @import {Grid} from './grid.js' */
@@ -46,10 +47,10 @@ function briefFrame({title = '', kind}, {disc, r, top, type, rows, card, columns
   ];
 }
 
-/** A gap is put into words, unless the remark says something about the run.
+/** A gap is put into words, unless its line says something about the run.
  * @param {Board} board @param {import('../../types.js').I18n} i18n @returns {Board} */
 const withGapRemark = (board, i18n) =>
-  board.hasGap && (!board.remark || board.remark.isKey)
+  board.hasGap && !(board.isBrief && board.money) && (!board.remark || board.remark.isKey)
     ? {...board, remark: {text: i18n.t('stage.board.gap'), tone: 'muted'}}
     : board;
 
@@ -87,6 +88,7 @@ export function boardShapes(given, area, type, i18n, hasDiscs = true) {
     ['g', {class: 'board-earlier'}, ...earlierShapes(grid)],
     ['g', {}, ...painted.filter(shape => !controls.includes(shape))],
   ];
+  if (board.isBrief && board.money) shapes.push(...moneyShapes(board.money, grid));
   if (board.hasGap) shapes.push(gapShape(grid));
   return {grid, shapes, controls};
 }

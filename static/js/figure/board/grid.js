@@ -17,7 +17,12 @@ const TITLES_EM = 1.9,
   TALL_EM = 2.75,
   WIDE_EM = 40,
   NOTES_EM = 11,
-  TIMER_EM = 6;
+  TIMER_EM = 6,
+  /** The letter of an account, beside a brief board's disc. */
+  ACCOUNT_EM = 0.85;
+/** The height of the trays with the gap above them, in rows; and the least height of a row above them. */
+const TRAY_ROWS = 1.25,
+  LEAST_ROW_EM = 1.45;
 /** A narrower head has one line. */
 export const TWO_LINE_HEAD_EM = 6;
 
@@ -25,20 +30,23 @@ export const TWO_LINE_HEAD_EM = 6;
 const MOST_FEET = {ballots: 3, replicas: 2};
 
 /** The rows' places and the card around them, which do not depend on what the rows say.
- * @param {Area} area @param {number} type @param {number} count @param {string} kind */
-export function frameOf(area, type, count, kind) {
+ * @param {Area} area @param {number} type @param {number} count @param {string} kind
+ * @param {number} [below] the room for trays under them, in rows */
+export function frameOf(area, type, count, kind, below = 0) {
   const card = {...area, top: area.top + ABOVE_CARD_EM * type};
   const first = card.top + TITLES_EM * type;
   const spare = (card.bottom - first) / type - 0.5;
   const feet = Math.max(1, Math.min(MOST_FEET[kind] ?? 1, Math.floor((spare - 2 * count) / LINE_EM)));
-  const height = Math.min(4.6, (spare - feet * LINE_EM) / count) * type;
+  const height = Math.min(4.6, (spare - feet * LINE_EM) / (count + below)) * type;
   const bottom = first + count * height;
-  card.bottom = bottom + (feet * LINE_EM + 0.5) * type;
+  const end = bottom + below * height;
+  card.bottom = end + (feet * LINE_EM + 0.5) * type;
   const r = Math.min(1.2 * type, 0.46 * height);
   return {
     ...{card, type, feet, bottom, height, r},
     top: card.top + 0.55 * TITLES_EM * type,
-    foot: bottom + 0.75 * type,
+    trays: below ? {top: end - height, bottom: end} : undefined,
+    foot: end + 0.75 * type,
     disc: card.left + 0.6 * type + r,
     middles: Array.from({length: count}, (_, i) => first + (i + 0.5) * height),
   };
@@ -75,14 +83,15 @@ function namedGrid(board, area, type) {
  *   isTight: nothing is wider than its words need */
 function fittedGrid(board, area, type, {hasBareHeads, isTight = false}) {
   const rows = folded(board.rows);
-  const frame = frameOf(area, type, Math.min(board.rows.length, MOST_ROWS), board.isBrief ? '' : board.kind);
+  const money = board.isBrief ? board.money : undefined;
+  const frame = fittedFrame(board, area, type);
   const wide = (area.right - area.left) / type;
   const isTall = frame.height >= TALL_EM * type;
   const needs = isTight ? neededEm(board) : {head: Infinity, notes: Infinity};
-  const head = {
-    x: frame.disc + frame.r + 0.5 * type,
-    room: (board.isBrief || (hasBareHeads && wide < 36) ? 0 : Math.min(headEm(board, wide), needs.head)) * type,
-  };
+  const isBare = board.isBrief || (hasBareHeads && wide < 36);
+  const head = money
+    ? {x: frame.disc + frame.r + 0.25 * type, room: ACCOUNT_EM * type}
+    : {x: frame.disc + frame.r + 0.5 * type, room: (isBare ? 0 : Math.min(headEm(board, wide), needs.head)) * type};
   const notes = {room: (board.notesEm ?? Math.min(notesEm(board, wide, isTall), needs.notes)) * type, x: 0};
   notes.x = area.right - 0.5 * type - notes.room;
   const [left, right] = [head.x + head.room + 0.3 * type, notes.x - (notes.room ? 0.7 * type : 0)];
@@ -94,6 +103,14 @@ function fittedGrid(board, area, type, {hasBareHeads, isTight = false}) {
     free: {left, right: (columns[0]?.x ?? right) - 0.5 * type},
     rows: rows.map((one, i) => ({...one, y: frame.middles[i], height: frame.height})),
   };
+}
+
+/** A brief board keeps room for its trays, unless its rows would get too low. @param {Board} board @param {Area} area @param {number} type */
+function fittedFrame({rows, kind, isBrief, money}, area, type) {
+  const count = Math.min(rows.length, MOST_ROWS);
+  const withTrays = isBrief && money?.hasTrays ? frameOf(area, type, count, '', TRAY_ROWS) : undefined;
+  if (withTrays && withTrays.height >= LEAST_ROW_EM * type) return withTrays;
+  return frameOf(area, type, count, isBrief ? '' : kind);
 }
 
 /** The least room in which heads and notes lose no words. @param {Board} board */

@@ -67,10 +67,13 @@ export function divide(room, rows, part, hasButtons = false, isSlim = false) {
 
 /** In the quiet view a board has no strip of phases, so its area begins that much higher than what is drawn. A brief one
  * leaves most of the stage to the ring, which stays if both do not fit.
- * @param {Room} room @param {number} rows @param {string} part @param {boolean} isBrief @returns {Parts} */
-export function divideQuiet(room, rows, part, isBrief) {
+ * @param {Room} room @param {number} rows @param {string} part @param {boolean} isBrief
+ * @param {boolean} [hasTrays] whether it gets one more row, for coins, if ring and board still fit then @returns {Parts} */
+export function divideQuiet(room, rows, part, isBrief, hasTrays = false) {
   const {w, h, top, type, ringEm = RING_EM} = room;
   if (!isBrief || !rows) return divide(room, rows, part);
+  const higher = hasTrays ? divideQuiet(room, rows + 1, part, true) : undefined;
+  if (higher?.ring && higher.board) return higher;
   const heightOf = (/** @type {number} */ rowEm) => (BRIEF_FRAME_EM + rowEm * Math.min(rows, MOST_ROWS)) * type;
   const area = (/** @type {number} */ left, /** @type {number} */ from, /** @type {number} */ bottom) => ({
     ...boardFrom(room, left, from - ABOVE_CARD_EM * type),

@@ -4,6 +4,7 @@ import {set, svg, text} from '../../core/dom.js';
 import {fitClauses, fitTwoLines, textWidth} from '../../core/widths.js';
 import {LINE_EM} from './labels.js';
 import {pop} from './motion.js';
+import {PADLOCK} from './padlock.js';
 
 /** @typedef {import('./labels.js').Label} Label */
 
@@ -75,8 +76,7 @@ export class Words {
 /** On a 20 by 20 grid around the origin. @type {Record<string, string>} */
 const SIGNS = {
   lock: 'M-5 -1 V-4 A5 5 0 0 1 5 -4 V-1 M-7 -1 H7 V8 H-7 Z',
-  padlock:
-    'M-9 -3V-8a9 9 0 0 1 18 0V-3h1a3 3 0 0 1 3 3V12a3 3 0 0 1 -3 3H-10a3 3 0 0 1 -3 -3V0a3 3 0 0 1 3 -3ZM-4.6 -3H4.6V-8a4.6 4.6 0 0 0 -9.2 0Z',
+  padlock: PADLOCK,
   blocked: 'M-5.5 -8 H5.5 M-5.5 8 H5.5 M-4.5 -8 C-4.5 -2 4.5 -2 4.5 -8 M-4.5 8 C-4.5 2 4.5 2 4.5 8 M0 -2.5 V2.5',
   refused: 'M-5 -5 L5 5 M5 -5 L-5 5',
   yes: 'M-6 0.5 L-1.5 5 L6.5 -4.5',

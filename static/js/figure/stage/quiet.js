@@ -24,6 +24,8 @@ const LOWER_CLIENTS_EM = 5;
 const MARGIN_PX = 6;
 /** The signs of how a transaction has ended. They are drawn only if the board or a story says which one that is. */
 const OUTCOMES = ['done', 'undone'];
+/** Beside lanes and money, a disc keeps only its padlock. */
+const SAID_BY_LANES = [...OUTCOMES, 'blocked'];
 
 /** The places of the nodes depend only on the frame and on their number, so that none moves during a story.
  * @param {{w: number, h: number}} frame @param {string[]} nodes @param {string[]} clients @param {number} top @param {number} type
@@ -120,7 +122,8 @@ function withPadlock(signs) {
 /** What the quiet view draws of a node. Following is not worth a word, and nor is a crown in the story of a write.
  * @param {ReturnType<typeof import('./model.js').nodeModel>} model @param {string} id @param {Shot} shot
  * @param {import('../../lenses/boards/types.js').Board} [board] if one is in sight */
-export function quietNode(model, id, {labelled, timers, leavesLead, hasCrowns, isBoardAside = true}, board) {
+export function quietNode(model, id, shot, board) {
+  const {labelled, timers, leavesLead, hasCrowns, isBoardAside = true} = shot;
   const isLabelled = !labelled || (labelled.includes(id) && (model.standing !== 'follows' || model.status !== 'up'));
   const isCrowned = hasCrowns && model.standing === 'leads' && model.status === 'up';
   const words =
@@ -128,8 +131,10 @@ export function quietNode(model, id, {labelled, timers, leavesLead, hasCrowns, i
   const roleText = [...words, model.causeText].filter(Boolean).join(' · ');
   const timer = timers === 'none' ? -1 : model.timer;
   const isUnexplained = labelled && !board && isBoardAside;
-  const signs = isUnexplained ? model.signs.filter(({sign}) => !OUTCOMES.includes(sign)) : model.signs;
-  return {...model, timer, roleText, signs: withPadlock(signs)};
+  const hasMoney = shot.board === 'brief' && Boolean(board?.money);
+  const hidden = hasMoney ? SAID_BY_LANES : isUnexplained ? OUTCOMES : [];
+  const signs = withPadlock(model.signs.filter(({sign}) => !hidden.includes(sign)));
+  return {...model, timer, roleText, signs};
 }
 
 /** What it draws of a node in a lesson: a follower's role is left to its row on the board. In a narrow label the value

@@ -48,6 +48,12 @@ function sideLines({lens, i18n: {t}}, view) {
   });
 }
 
+/** @param {import('../../lenses/boards/types.js').Money} money @param {Ctx['i18n']['t']} t */
+function moneyLine({accounts, notes}, t) {
+  const balances = accounts.map(it => t(it.isLocked ? 'board.money.locked' : 'board.money.has', it));
+  return [...balances, ...notes.map(({text}) => text)].join('; ');
+}
+
 /** @param {Board} board @param {Ctx['i18n']['t']} t */
 function remarkLines({kind, remark, columns}, t) {
   const isCut = kind === 'logs' && Number(columns[0]?.key) > 1;
@@ -72,11 +78,12 @@ export function readingOf(ctx, {view, time, playing}, found, held = '') {
   const timer = hasTimers ? (/** @type {Row} */ row) => timerWords(partOf(row), playing, t) : undefined;
   const operation = shows('phases') && drawn?.operation;
   const flying = shows('messages') && !playing ? flyingMessages(ctx, view) : [];
+  const money = board.money && shot?.board === 'brief' ? [moneyLine(board.money, t)] : [];
   return {
     caption: t(drawn ? `stage.board.${board.kind}` : 'stage.table.nodes'),
     table: drawn || state || timer ? describeBoard(board, t, {state, timer}) : null,
     lists: {
-      remarks: {title: '', lines: remarkLines(board, t)},
+      remarks: {title: '', lines: [...money, ...remarkLines(board, t)]},
       phases: {title: operation ? operation.title : '', lines: operation ? phaseLines(operation, t) : []},
       lanes: {title: t('stage.table.lanes'), lines: board.lanes ? laneLines(board.lanes, t) : []},
       sides: {title: t('stage.table.sides'), lines: sideLines(ctx, view)},

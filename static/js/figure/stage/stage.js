@@ -262,7 +262,7 @@ export class Stage {
     this.slotsWritten = slots.written;
     set(this.svg, {'data-timers': shot.timers});
     this.drawRing();
-    this.waitsFor.draw(box, waiting);
+    this.waitsFor.draw(box, waiting, !(shot.board === 'brief' && inSight?.money));
     this.tree.draw(box, ctx.lens.tree?.(shown.view) ?? null);
     const network = pendingNetwork(ctx, shown.view.network);
     const isTimed = !(shot.isDirected || shot.labelled) || measures(ctx, 'delays');
@@ -348,13 +348,14 @@ export class Stage {
     const hidesBoard = shot.hidden.includes('board');
     const isReplaced = hidesBoard && shot.hasPanel;
     const rows = this.ctx.lens.board && !bare && !isReplaced ? nodes.length : 0;
-    const kind = (this.shown && this.board.read(this.shown)?.board.kind) ?? '';
+    const {kind = '', money} = (this.shown && this.board.read(this.shown)?.board) ?? {};
     const whole = {w, h: height, top, type, ringEm: number('ring') || undefined};
     const labelsValues = this.ctx.lens.isValuesOnly && !rows; // the quiet ring has no room for them
     if (shot.isQuiet && !shot.isDirected && !labelsValues) {
       const beside = asked('beside') && kind !== 'replicas' ? divideSideways(whole, rows) : null;
       const room = {...whole, type: beside || shot.board === 'whole' ? type : Math.round(QUIET_TYPE * type - 1.5)};
-      this.parts = beside ?? divideQuiet(room, rows, this.part || asked('quiet-part'), shot.board === 'brief');
+      const isBrief = shot.board === 'brief';
+      this.parts = beside ?? divideQuiet(room, rows, this.part || asked('quiet-part'), isBrief, money?.hasTrays);
       if (this.parts.ring) return quietLayout(this.parts.ring, nodes, quietSeating(clients, shot.lit), top, room.type);
     }
     const part = hidesBoard ? 'ring' : this.part || asked('part');

@@ -117,15 +117,20 @@ function ballots(board) {
   });
 }
 
-/** Each kind of bar is named where it is widest, and a disk says only what it knows of the transaction. @param {Board} board @returns {Board} */
+/** Each kind of bar is named where it is widest, and a disk says only what it knows of the transaction: the money stands under
+ * the rows, whose heads name its accounts. @param {Board} board @returns {Board} */
 function lanes(board) {
   if (!board.lanes) return board;
   const {rounds, spans} = board.lanes;
   const widest = [...spans].sort((a, b) => b.to - b.from - (a.to - a.from));
   const silent = (/** @type {import('./types.js').Round['back']} */ marks) =>
     Object.fromEntries(Object.entries(marks).map(([id, mark]) => [id, {...mark, word: ''}]));
+  const {rows} = withCells(board, cell => saying(cell, 'balance' in cell ? (cell.sub ?? '') : cell.text));
+  const accountAt = (/** @type {string} */ id) => board.money?.accounts.find(it => it.id === id)?.name ?? '';
   return {
-    ...withCells(board, cell => saying(cell, 'balance' in cell ? (cell.sub ?? '') : cell.text)),
+    ...board,
+    rows: rows.map(row => ({...row, title: accountAt(row.id)})),
+    remark: board.money ? undefined : board.remark,
     lanes: {
       ...board.lanes,
       columnsEm: 6.8,

@@ -1,6 +1,7 @@
 /** The board of 2PC and 3PC, and their phases: the lanes of one transaction, and what each node has of it on its disk. */
 
 import {bodyOf} from '../../core/events.js';
+import {moneyOf} from './accounts.js';
 import {withNextTransfer} from './next-transfer.js';
 import {ALONE, lanesOf} from './rounds.js';
 import {Transaction, outcomeIn, transactionNames} from './transaction.js';
@@ -33,6 +34,7 @@ export function board(moment, followed) {
     advice: tx.isMixed ? {text: t('step.mixed'), tone: 'bad'} : undefined,
     hasGap: Boolean(tx.txn) && !tx.isWhole,
     lanes: isLit ? lanes : {...lanes, present: -1},
+    money: moneyOf(tx),
   };
 }
 

@@ -98,6 +98,17 @@
  * @property {boolean} [hasGap] it needs earlier events than the moment has. The figure marks that, and fetches them
  * @property {Lanes} [lanes] between the rows' heads and the columns
  * @property {{nameEm: number, columnEm: number}} [whole] of a question: nothing is folded or gives way, and heads are only names
+ * @property {Money} [money] on a brief board it stands under the rows, in place of the remark
+ */
+
+/**
+ * Two accounts, and what is unsettled or wrong between them.
+ * @typedef {object} Money
+ * @property {{id: string, name: string, balance: number, isLocked: boolean}[]} accounts the left and the right one
+ * @property {Note[]} notes the most important first
+ * @property {boolean} hasTrays whether a row is kept for coins
+ * @property {{looks: ('held'|'open'|'lost'|'extra')[], left: number, right: number}} [coins] the opening total, and how many of
+ *   its coins each tray has. A coin is in one tray; or in doubt; or in none; or in both
  */
 
 /**

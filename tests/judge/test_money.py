@@ -1,0 +1,68 @@
+"""The trays of 2PC and 3PC say where the money is, whatever goes wrong."""
+
+import json
+import subprocess
+from contextlib import suppress
+from random import Random
+
+import pytest
+
+from app.sim.config import read_config
+from app.sim.describe import describe_services
+from app.sim.errors import Refused
+from app.sim.timeline import Timeline, origin_view
+from app.sim.trace import encode
+from tests.judge.runs import NODE
+from tests.judge.test_boards import HOME
+from tests.judge.test_lanes import disturbances
+
+pytestmark = pytest.mark.ci
+UNSETTLED = {"N to X?", "N owed to X", "X still owes N"}
+
+
+def disturbed(service, nodes, seed):
+    """Several transfers in both directions. No operator decides by hand."""
+    rng = Random(seed)
+    line = Timeline(read_config({"services": [service], "nodes": nodes, "clients": 1, "seed": seed}))
+    for step in range(40):
+        line.advance(line.time + rng.choice([3_000, 6_000, 12_000, 12_000, 25_000, 400_000]), 80)
+        commands = [it for it in disturbances(line, rng) if " abort " not in it]
+        if step % 10 == 0:
+            commands = [f"request c1 transfer {rng.choice([1000, 1000, -1000, 2000, 1500])} at n1"]
+        with suppress(Refused):
+            line.execute(rng.choice(commands))
+    return line
+
+
+def judged(lines):
+    runs = {
+        name: {
+            "show": line.config.services[0],
+            "config": {},
+            "services": describe_services(line.config),
+            "view": origin_view(line.config),
+            "events": line.events(1, line.head),
+            "now": line.time,
+        }
+        for name, line in lines.items()
+    }
+    done = subprocess.run([NODE, HOME / "money.js"], input=encode(runs), stdout=subprocess.PIPE, check=True)
+    return json.loads(done.stdout)
+
+
+def under_faults(service):
+    return judged(
+        {f"{n} nodes, seed {seed}": disturbed(service, n, seed) for n in (3, 5) for seed in range(25)}
+    )
+
+
+def test_two_phases_never_lose_money():
+    seen = under_faults("2pc")
+    assert not seen["errors"], "\n".join(seen["errors"])
+    assert set(seen["notes"]) == UNSETTLED
+
+
+def test_three_phases_can_lose_money_or_make_it():
+    seen = under_faults("3pc")
+    assert not seen["errors"], "\n".join(seen["errors"])
+    assert set(seen["notes"]) == UNSETTLED | {"N lost", "N from nowhere", "Outcomes differ"}
