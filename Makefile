@@ -1,6 +1,7 @@
 # make run    set up what is needed and serve        make test       the basic tests: they need only Chromium
 # make class  the same, and let phones in            make test-ci    what CI adds: it installs browsers and servers
-# make test-long  all other tests; AREA="teach rooms" or SHARD=2/4 runs a part
+# make test-slow  each test function that CI leaves out, with a sample of its inputs
+# make test-long  all that CI leaves out, with all inputs; AREA="teach rooms" or SHARD=2/4 runs a part
 # make quick  the basic tests that catch most, without a browser
 # make check  style and types                        make bench  measure, and print ratios
 # make lock   resolve the lock files anew            make clean  forget what make made
@@ -23,7 +24,7 @@ PART   := $(addprefix tests/,$(AREA)) $(if $(SHARD),--shard $(SHARD))
 unexport PYTHONDONTWRITEBYTECODE
 
 .DEFAULT_GOAL := run
-.PHONY: setup setup-dev run class site test test-ci test-long quick pythons test-zookeeper test-kazoo test-image test-bare check types-js bench lock clean
+.PHONY: setup setup-dev run class site test test-ci test-slow test-long quick pythons test-zookeeper test-kazoo test-image test-bare check types-js bench lock clean
 
 setup: $(VENV)/.stamp-run
 setup-dev: $(VENV)/.stamp-dev
@@ -64,7 +65,7 @@ test: setup-dev
 	@$(BIN)/python -m tests.needs basic $(FONT)
 	@$(if $(FONT),FONTCONFIG_FILE="$(CURDIR)/tests/fonts/$(FONT).conf") $(PYTEST) --suite basic $(PART)
 
-test-ci test-long: test-%: setup-dev
+test-ci test-slow test-long: test-%: setup-dev
 	@$(BIN)/python -m tests.needs
 	@$(PYTEST) --suite $* $(PART)
 

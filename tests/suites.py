@@ -1,14 +1,16 @@
-"""A pytest plugin for `--suite` and `--shard`. Each test is in exactly one suite: see tests/README.md."""
+"""A pytest plugin for `--suite` and `--shard`. tests/README.md describes the suites."""
 
 from __future__ import annotations
 
 import re
 from argparse import ArgumentTypeError
+from collections import defaultdict
 from zlib import crc32
 
 import pytest
 
-SUITES = ("basic", "ci", "long")
+SUITES = ("basic", "ci", "long", "slow")
+"""Each test is in exactly one of the first three. `slow` is a part of `long`."""
 LEFT_TO_CI = (
     "tests/browser/",
     "tests/visitors/",
@@ -51,13 +53,35 @@ def suite_of(item: pytest.Item) -> str:
     return "ci" if "needs" in marks or (is_costly and "basic" not in marks) else "basic"
 
 
+def slow_suite(items: list[pytest.Item]) -> set[pytest.Item]:
+    """Return the first and the last input of each function that CI leaves out: in a product of parameters,
+    these differ in all. If the function names a sample of its own, they are taken from that."""
+    functions = defaultdict(list)
+    for item in items:
+        functions[item.nodeid.partition("[")[0]].append(item)
+    chosen = set()
+    for inputs in functions.values():
+        if all(suite_of(item) == "long" for item in inputs):
+            sample = [item for item in inputs if not _is_slow_input(item)] or inputs
+            chosen |= {sample[0], sample[-1]}
+    return chosen
+
+
+def _is_slow_input(item: pytest.Item) -> bool:
+    return hasattr(item, "callspec") and any(mark.name == "slow" for mark in item.callspec.marks)
+
+
+@pytest.hookimpl(tryfirst=True)  # before -k and --shuffle, which must not change a sample
 def pytest_collection_modifyitems(config: pytest.Config, items: list[pytest.Item]) -> None:
     """A shard has whole files, so that their fixtures are made once."""
     suite, (shard, shards) = config.getoption("suite"), config.getoption("shard")
+    slow = slow_suite(items) if suite == "slow" else set()
 
     def is_chosen(item: pytest.Item) -> bool:
         file = item.nodeid.partition("::")[0]
-        return suite in (None, suite_of(item)) and crc32(file.encode()) % shards == shard - 1
+        return (item in slow or suite in (None, suite_of(item))) and crc32(
+            file.encode()
+        ) % shards == shard - 1
 
     config.hook.pytest_deselected(items=[item for item in items if not is_chosen(item)])
     items[:] = filter(is_chosen, items)

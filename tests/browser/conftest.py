@@ -4,13 +4,24 @@ from __future__ import annotations
 
 import re
 from collections.abc import Callable, Iterator
+from functools import partialmethod
 from typing import Any
 
 import pytest
-from playwright.sync_api import Browser, ConsoleMessage, Error, Frame, Locator, Page, expect, sync_playwright
+from playwright.sync_api import (
+    Browser,
+    ConsoleMessage,
+    Error,
+    Frame,
+    Locator,
+    Page,
+    Playwright,
+    expect,
+    sync_playwright,
+)
 
 from tests.browser import sizes
-from tests.browser.pages import PATIENCE_MS, Pages, draw_seldom
+from tests.browser.pages import PATIENCE_MS, WITH_DETAILS, Pages, Running, draw_seldom
 from tests.find_chromium import find
 from tests.needs import need
 from tests.serving import Served, serving
@@ -42,6 +53,9 @@ def _get_by_shown_text(page: Page, text: Any, **options: Any) -> Locator:
 
 
 Page.get_by_text = _get_by_shown_text  # type: ignore[method-assign]
+# A page that comes from the back/forward cache does not load again.
+Page.go_back = partialmethod(Page.go_back, wait_until="commit")
+Page.go_forward = partialmethod(Page.go_forward, wait_until="commit")
 
 THRIFTY = (
     *FLAGS,
@@ -58,12 +72,26 @@ TICKS = 8
 OpenPage = Callable[..., Page]
 
 
+def launch(playwright: Playwright) -> Browser:
+    """Start Chromium with the back/forward cache and the scrollbars that people have."""
+    return playwright.chromium.launch(
+        executable_path=find(),
+        args=[*THRIFTY, "--enable-bfcache"],  # the headless shell has no cache without it
+        ignore_default_args=["--disable-back-forward-cache", "--hide-scrollbars"],
+    )
+
+
+@pytest.hookimpl(tryfirst=True)
+def pytest_runtest_setup(item: pytest.Item) -> None:
+    Running.has_details = item.path.name in WITH_DETAILS
+
+
 @pytest.fixture(scope="package")
 def browser() -> Iterator[Browser]:
     """For this folder: while it is open its event loop runs, and other tests could run none of their own."""
     need("Playwright's driver", "Chromium")
     with sync_playwright() as playwright:
-        browser = playwright.chromium.launch(executable_path=find(), args=list(THRIFTY))
+        browser = launch(playwright)
         draw_seldom(browser)
         yield browser
         browser.close()

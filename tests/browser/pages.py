@@ -9,6 +9,7 @@ from __future__ import annotations
 import re
 from collections.abc import Callable
 from functools import partial
+from pathlib import Path
 from typing import Any
 
 from axe_playwright_python.sync_playwright import Axe
@@ -47,14 +48,33 @@ NOTE_CONNECTIONS = """
 """
 """So that they can be ended when the page is left."""
 
+OVERLAY_SCROLLBARS = """
+  if (self === top) {
+    const sheet = new CSSStyleSheet();
+    sheet.replaceSync(
+      '@media screen and ((width <= 500px) or (height <= 500px)) { * { scrollbar-width: none !important } }');
+    document.adoptedStyleSheets.push(sheet);
+  }
+"""
+"""A window this small is a phone's, whose scrollbars take no room, or a magnified one, where they take four
+pixels. In all others they take 15, as on Windows."""
+
 DETAILS_ON = """
   try {
     localStorage['quorumscope.details'] ??= 'yes';
   } catch {}
 """
-"""Rooms open with *Details*, whose clock and panels most tests read, until somebody switches it off."""
+"""A page's `script` with which rooms open with *Details*, until somebody switches it off."""
 QUIET = "if (!sessionStorage.visited) localStorage['quorumscope.details'] = ''; sessionStorage.visited = 1;"
-"""A page's `script` with which rooms open as they do for a newcomer."""
+"""A page's `script` with which rooms open as they do for a newcomer, also in a file of `with_details.txt`."""
+WITH_DETAILS = frozenset(Path(__file__).with_name("with_details.txt").read_text(encoding="utf-8").split())
+"""Files whose tests read the clock and panels of *Details* without asking. Add none."""
+
+
+class Running:
+    """What pages are opened with for the test that is running."""
+
+    has_details = False
 
 
 def draw_seldom(browser: Browser) -> None:
@@ -66,7 +86,7 @@ def draw_seldom(browser: Browser) -> None:
 def _opened(open_it: Callable[..., Any], **options: Any) -> Any:
     made = open_it(**options)
     made.set_default_timeout(PATIENCE_MS)
-    made.add_init_script(FEW_FRAMES + NOTE_CONNECTIONS + DETAILS_ON)
+    made.add_init_script(FEW_FRAMES + NOTE_CONNECTIONS + OVERLAY_SCROLLBARS + DETAILS_ON * Running.has_details)
     return made
 
 
@@ -100,7 +120,7 @@ class Pages:
         self, size: tuple[int, int], script: str, color_scheme: Any, motion: Any, **options: Any
     ) -> Page:
         """A page that remembers nothing; `script` runs before its own, `options` are the profile's."""
-        kind = repr(sorted(options.items()))
+        kind = repr([Running.has_details, *sorted(options.items())])
         free = self._free.setdefault(kind, [])
         if not free:
             free.append(self._browser.new_context(**options).new_page())
