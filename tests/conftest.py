@@ -106,8 +106,8 @@ def pytest_xdist_auto_num_workers(config: pytest.Config) -> Generator[None, int,
 
 def pytest_configure(config: pytest.Config) -> None:
     config.pluginmanager.register(SecondTries())
-    if config.getoption("numprocesses"):
-        config.pluginmanager.register(Progress())
+    if not hasattr(config, "workerinput"):
+        config.pluginmanager.register(Progress(config))
 
 
 def pytest_collection_finish() -> None:

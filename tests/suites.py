@@ -54,16 +54,16 @@ def suite_of(item: pytest.Item) -> str:
 
 
 def slow_suite(items: list[pytest.Item]) -> set[pytest.Item]:
-    """Return the first and the last input of each function that CI leaves out: in a product of parameters,
-    these differ in all. If the function names a sample of its own, they are taken from that."""
+    """Return a sample of each function that CI leaves out: its own sample if it has one, and otherwise its
+    first and last input. In a product of parameters, these two differ in all."""
     functions = defaultdict(list)
     for item in items:
         functions[item.nodeid.partition("[")[0]].append(item)
     chosen = set()
     for inputs in functions.values():
         if all(suite_of(item) == "long" for item in inputs):
-            sample = [item for item in inputs if not _is_slow_input(item)] or inputs
-            chosen |= {sample[0], sample[-1]}
+            sample = [item for item in inputs if not _is_slow_input(item)]
+            chosen.update(sample if 0 < len(sample) < len(inputs) else (inputs[0], inputs[-1]))
     return chosen
 
 

@@ -12,15 +12,16 @@ from app.texts import as_json
 from protocols.registry import PROTOCOLS
 from tests.isolation import protocols_restored
 from tests.progress import Progress
-from tests.suites import SUITES
 
 ROOT = Path(__file__).parents[1]
 CONFTEST = """
+from tests.progress import Progress
 from tests.second_tries import SecondTries
 
 def pytest_configure(config):
     config.addinivalue_line("markers", "browser: drives a browser")
     config.pluginmanager.register(SecondTries())
+    config.pluginmanager.register(Progress(config))
 """
 FAILS_ONCE = """
 import pytest
@@ -53,6 +54,15 @@ def test_second_tries_are_named_and_eleven_fail_a_run(
     assert "too early" in done.stdout
 
 
+@pytest.mark.ci
+def test_a_failure_is_reported_before_the_next_test_ends(tmp_path):
+    tests = FAILS_ONCE.format(1) + "def test_wrong(): assert 'a' == 'b'\ndef test_last(): print('the last')"
+    (tmp_path / "test_a.py").write_text(tests, encoding="utf-8")
+    before = run(tmp_path, "-s").stdout.partition("the last")[0]
+    assert re.search(r"FIRST TRY FAILED \S*::test_it\[0]\n.*test_a.py:10: .*\n.*too early", before)
+    assert re.search(r"\nFAILED \S*::test_wrong\n.*test_a.py:11: .*\n.*'a' == 'b'", before)
+
+
 KINDS = """
 import pytest
 
@@ -79,7 +89,7 @@ def test_each_test_is_in_one_suite_and_one_shard(tmp_path):
         listed = run(tmp_path, "-p", "tests.suites", "--collect-only", *options).stdout
         return sorted(map(" ".join, re.findall(r"test_(\w+)\.py::test_(\w+)", listed)))
 
-    basic, ci, long = (chosen("--suite", name) for name in SUITES)
+    basic, ci, long = (chosen("--suite", name) for name in ("basic", "ci", "long"))
     assert basic == ["browser basic", "released basic", "released plain", "sim basic", "sim plain"]
     assert long == ["browser slow", "sim slow"]
     assert len({*basic, *ci, *long}) == len(basic + ci + long) == 18
@@ -88,8 +98,35 @@ def test_each_test_is_in_one_suite_and_one_shard(tmp_path):
     assert chosen("--suite=long", "-m", "not browser") == ["sim slow"]
 
 
-def test_a_long_run_says_what_it_is_doing():
-    progress = Progress()
+SWEEPS = """
+import pytest
+from tests.sweeping import sampled
+
+@pytest.mark.slow
+def test_plain(): ...
+@pytest.mark.slow
+@pytest.mark.parametrize("n", range(9))
+def test_many(n): ...
+@pytest.mark.slow
+@pytest.mark.parametrize("n", sampled(range(9), [3, 4, 5]))
+def test_sampled(n): ...
+@pytest.mark.parametrize("n", [pytest.param(0, marks=pytest.mark.slow)])
+def test_slow_input(n): ...
+@pytest.mark.parametrize("n", sampled(range(9), 1))
+def test_in_ci(n): ...
+"""
+
+
+@pytest.mark.ci
+def test_the_slow_suite_samples_each_function_that_ci_leaves_out(tmp_path):
+    (tmp_path / "test_a.py").write_text(SWEEPS, encoding="utf-8")
+    listed = run(tmp_path, "-p", "tests.suites", "--collect-only", "--suite=slow", "--shuffle=1").stdout
+    chosen = " ".join(sorted(re.findall(r"::test_(\S+)", listed)))
+    assert chosen == "many[0] many[8] plain sampled[3] sampled[4] sampled[5] slow_input[0]"
+
+
+def test_a_long_run_says_what_it_is_doing(pytestconfig):
+    progress = Progress(pytestconfig)
     for test in ("a.py::one", "b.py::two"):
         progress.pytest_runtest_logstart(test)
     progress.pytest_runtest_logfinish("a.py::one")

@@ -14,6 +14,7 @@ from playwright.sync_api import (
     Error,
     Frame,
     Locator,
+    LocatorAssertions,
     Page,
     Playwright,
     expect,
@@ -21,7 +22,8 @@ from playwright.sync_api import (
 )
 
 from tests.browser import sizes
-from tests.browser.pages import PATIENCE_MS, WITH_DETAILS, Pages, Running, draw_seldom
+from tests.browser.pages import OLDER_FILES, PATIENCE_MS, Pages, Running, draw_seldom
+from tests.browser.visible_text import expect_visible_text
 from tests.find_chromium import find
 from tests.needs import need
 from tests.serving import Served, serving
@@ -52,7 +54,22 @@ def _get_by_shown_text(page: Page, text: Any, **options: Any) -> Locator:
     return _get_by_text(page, text, **options).and_(page.locator(":not(#announcer *)"))
 
 
+def _of_visible_text(check: Callable[..., None], whole: bool) -> Callable[..., None]:
+    """With `use_inner_text=False`, and in the older files, the check stays Playwright's own."""
+
+    def checked(self: LocatorAssertions, expected: Any, **options: Any) -> None:
+        __tracebackhide__ = True
+        if Running.is_older or options.pop("use_inner_text", True) is False:
+            return check(self, expected, **options)
+        options = {"whole": whole, "timeout": PATIENCE_MS} | options
+        return expect_visible_text(Locator(self._impl_obj._actual_locator), expected, **options)
+
+    return checked
+
+
 Page.get_by_text = _get_by_shown_text  # type: ignore[method-assign]
+LocatorAssertions.to_have_text = _of_visible_text(LocatorAssertions.to_have_text, whole=True)
+LocatorAssertions.to_contain_text = _of_visible_text(LocatorAssertions.to_contain_text, whole=False)
 # A page that comes from the back/forward cache does not load again.
 Page.go_back = partialmethod(Page.go_back, wait_until="commit")
 Page.go_forward = partialmethod(Page.go_forward, wait_until="commit")
@@ -83,7 +100,7 @@ def launch(playwright: Playwright) -> Browser:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_setup(item: pytest.Item) -> None:
-    Running.has_details = item.path.name in WITH_DETAILS
+    Running.is_older = item.path.name in OLDER_FILES
 
 
 @pytest.fixture(scope="package")

@@ -66,15 +66,15 @@ DETAILS_ON = """
 """
 """A page's `script` with which rooms open with *Details*, until somebody switches it off."""
 QUIET = "if (!sessionStorage.visited) localStorage['quorumscope.details'] = ''; sessionStorage.visited = 1;"
-"""A page's `script` with which rooms open as they do for a newcomer, also in a file of `with_details.txt`."""
-WITH_DETAILS = frozenset(Path(__file__).with_name("with_details.txt").read_text(encoding="utf-8").split())
-"""Files whose tests read the clock and panels of *Details* without asking. Add none."""
+"""A page's `script` with which rooms open as they do for a newcomer, also in a file of `older_files.txt`."""
+OLDER_FILES = frozenset(Path(__file__).with_name("older_files.txt").read_text(encoding="utf-8").split())
+"""Their tests get *Details* without asking, and their checks also read hidden text. Add none."""
 
 
 class Running:
-    """What pages are opened with for the test that is running."""
+    """The test that is running."""
 
-    has_details = False
+    is_older = False
 
 
 def draw_seldom(browser: Browser) -> None:
@@ -86,7 +86,7 @@ def draw_seldom(browser: Browser) -> None:
 def _opened(open_it: Callable[..., Any], **options: Any) -> Any:
     made = open_it(**options)
     made.set_default_timeout(PATIENCE_MS)
-    made.add_init_script(FEW_FRAMES + NOTE_CONNECTIONS + OVERLAY_SCROLLBARS + DETAILS_ON * Running.has_details)
+    made.add_init_script(FEW_FRAMES + NOTE_CONNECTIONS + OVERLAY_SCROLLBARS + DETAILS_ON * Running.is_older)
     return made
 
 
@@ -120,7 +120,7 @@ class Pages:
         self, size: tuple[int, int], script: str, color_scheme: Any, motion: Any, **options: Any
     ) -> Page:
         """A page that remembers nothing; `script` runs before its own, `options` are the profile's."""
-        kind = repr([Running.has_details, *sorted(options.items())])
+        kind = repr([Running.is_older, *sorted(options.items())])
         free = self._free.setdefault(kind, [])
         if not free:
             free.append(self._browser.new_context(**options).new_page())
