@@ -2,10 +2,26 @@
 
 from __future__ import annotations
 
+import os
+
 import pytest
 from pytest_retry.retry_plugin import retry_manager
 
 MAX_SECOND_TRIES = 10
+IDLE_PATIENCE = 20
+"""Seconds that a browser test waits for its page on an idle machine."""
+PATIENCE_PER_LOAD = 6
+"""And for each process that a processor has to serve."""
+TRIES = pytest.StashKey[int]()
+
+
+def patience_of(item: pytest.Item) -> float:
+    """Count a try, and return how long it waits: a wrong label should fail soon, and a busy machine not at
+    all. The second try waits twice as long."""
+    item.stash[TRIES] = tries = item.stash.get(TRIES, 0) + 1
+    mark = item.get_closest_marker("patience")
+    load = os.getloadavg()[0] / (os.cpu_count() or 1)
+    return tries * ((mark.args[0] if mark else IDLE_PATIENCE) + PATIENCE_PER_LOAD * load)
 
 
 class SecondTries:

@@ -1,9 +1,11 @@
 """The order of tests, their second tries, their suites, and what they leave behind."""
 
+import os
 import re
 import subprocess
 import sys
 from pathlib import Path
+from types import SimpleNamespace
 
 import pytest
 
@@ -12,6 +14,7 @@ from app.texts import as_json
 from protocols.registry import PROTOCOLS
 from tests.isolation import protocols_restored
 from tests.progress import Progress
+from tests.second_tries import patience_of
 
 ROOT = Path(__file__).parents[1]
 CONFTEST = """
@@ -61,6 +64,18 @@ def test_a_failure_is_reported_before_the_next_test_ends(tmp_path):
     before = run(tmp_path, "-s").stdout.partition("the last")[0]
     assert re.search(r"FIRST TRY FAILED \S*::test_it\[0]\n.*test_a.py:10: .*\n.*too early", before)
     assert re.search(r"\nFAILED \S*::test_wrong\n.*test_a.py:11: .*\n.*'a' == 'b'", before)
+
+
+def test_patience_grows_with_the_load_and_in_a_second_try(request, monkeypatch):
+    def first_and_second(load):
+        monkeypatch.setattr("os.getloadavg", lambda: (load * os.cpu_count(), 0, 0))
+        item = SimpleNamespace(stash=pytest.Stash(), get_closest_marker=request.node.get_closest_marker)
+        return patience_of(item), patience_of(item)
+
+    assert first_and_second(0) == (20, 40)
+    assert first_and_second(10) == (80, 160)
+    request.applymarker(pytest.mark.patience(90))
+    assert first_and_second(0) == (90, 180)
 
 
 KINDS = """

@@ -26,6 +26,7 @@ from tests.browser.pages import OLDER_FILES, PATIENCE_MS, Pages, Running, draw_s
 from tests.browser.visible_text import expect_visible_text
 from tests.find_chromium import find
 from tests.needs import need
+from tests.second_tries import patience_of
 from tests.serving import Served, serving
 
 FLAGS = (
@@ -61,7 +62,7 @@ def _of_visible_text(check: Callable[..., None], whole: bool) -> Callable[..., N
         __tracebackhide__ = True
         if Running.is_older or options.pop("use_inner_text", True) is False:
             return check(self, expected, **options)
-        options = {"whole": whole, "timeout": PATIENCE_MS} | options
+        options = {"whole": whole, "timeout": Running.patience_ms} | options
         return expect_visible_text(Locator(self._impl_obj._actual_locator), expected, **options)
 
     return checked
@@ -70,6 +71,7 @@ def _of_visible_text(check: Callable[..., None], whole: bool) -> Callable[..., N
 Page.get_by_text = _get_by_shown_text  # type: ignore[method-assign]
 LocatorAssertions.to_have_text = _of_visible_text(LocatorAssertions.to_have_text, whole=True)
 LocatorAssertions.to_contain_text = _of_visible_text(LocatorAssertions.to_contain_text, whole=False)
+Page.goto = partialmethod(Page.goto, timeout=PATIENCE_MS)  # a server is slow to make its first page
 # A page that comes from the back/forward cache does not load again.
 Page.go_back = partialmethod(Page.go_back, wait_until="commit")
 Page.go_forward = partialmethod(Page.go_forward, wait_until="commit")
@@ -100,7 +102,10 @@ def launch(playwright: Playwright) -> Browser:
 
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_setup(item: pytest.Item) -> None:
+    """Also before a second try."""
     Running.is_older = item.path.name in OLDER_FILES
+    Running.patience_ms = 1000 * patience_of(item)
+    expect.set_options(timeout=Running.patience_ms)
 
 
 @pytest.fixture(scope="package")

@@ -75,6 +75,7 @@ class Running:
     """The test that is running."""
 
     is_older = False
+    patience_ms = PATIENCE_MS
 
 
 def draw_seldom(browser: Browser) -> None:
@@ -85,7 +86,7 @@ def draw_seldom(browser: Browser) -> None:
 
 def _opened(open_it: Callable[..., Any], **options: Any) -> Any:
     made = open_it(**options)
-    made.set_default_timeout(PATIENCE_MS)
+    made.set_default_timeout(Running.patience_ms)
     made.add_init_script(FEW_FRAMES + NOTE_CONNECTIONS + OVERLAY_SCROLLBARS + DETAILS_ON * Running.is_older)
     return made
 
@@ -126,6 +127,7 @@ class Pages:
             free.append(self._browser.new_context(**options).new_page())
             self._kind[free[0]] = kind
         page = free.pop()
+        page.context.set_default_timeout(Running.patience_ms)
         if script:  # Playwright's own stay for good
             self._scripts[page] = page.context.new_cdp_session(page)
             self._scripts[page].send("Page.enable")

@@ -11,7 +11,7 @@ import pytest
 from playwright.sync_api import Browser, Locator, Page, expect
 
 from tests.browser.conftest import PHONE, WIDE, OpenPage
-from tests.browser.pages import PATIENCE_MS, check_looks
+from tests.browser.pages import check_looks
 from tests.browser.term import Term, name_of
 from tests.serving import Served, http_client
 
@@ -44,7 +44,6 @@ def refused_page(browser: Browser) -> Iterator[Callable[[], Page]]:
 
         def open_it() -> Page:
             context = contexts.enter_context(browser.new_context(locale="en-GB"))
-            context.set_default_timeout(PATIENCE_MS)
             return context.new_page()
 
         yield open_it

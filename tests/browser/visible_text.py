@@ -41,7 +41,7 @@ def expect_visible_text(
 ) -> None:
     """Wait as `to_have_text` does if `whole`, and otherwise as `to_contain_text` does."""
     __tracebackhide__ = True
-    is_single = isinstance(expected, Text)
+    is_single = isinstance(expected, str | re.Pattern)
     patterns = [_pattern(it, whole, ignore_case) for it in ([expected] if is_single else expected)]
     end = time.monotonic() + timeout / 1000
     while True:
