@@ -1,9 +1,9 @@
 """How a rule is tried on many inputs, and how a sample of them is chosen.
 
 `make test-long` runs the tests that are marked `slow`, and `make test` or CI the others (tests/suites.py).
-Plain `pytest FILE` runs both kinds.
+`make test-slow` runs only a sample of the functions that have no input in CI. Plain `pytest FILE` runs all.
 
-    @pytest.mark.slow                                           # the whole test is for `make test-long`
+    @pytest.mark.slow                                           # CI leaves out the whole test
     @pytest.mark.parametrize("name", sampled(LESSONS, 2))       # a test for each input, all but two slow
     @pytest.mark.parametrize("seeds", split(range(200), 10))    # two tests: ten seeds, and the other 190
     @for_each("seed", range(200), sample=10)                    # the same, without a loop in the test

@@ -17,8 +17,7 @@ from typing import Any
 
 from playwright.sync_api import sync_playwright
 
-from tests.browser.conftest import THRIFTY
-from tests.find_chromium import find
+from tests.browser.conftest import launch
 from tests.serving import serving
 from tests.walk.classes import PLANS, ClassWalk
 from tests.walk.labs import LABS, LabWalk
@@ -64,7 +63,7 @@ def main() -> int:
     done = asked.done.read_text(encoding="utf-8").splitlines() if asked.done and asked.done.exists() else []
     wrong = 0
     with sync_playwright() as playwright, serving(**SERVER) as served:
-        people = People(playwright.chromium.launch(executable_path=find(), args=list(THRIFTY)), served)
+        people = People(launch(playwright), served)
         for name, lang in product(names, asked.lang):
             if f"{name} {lang}" in done:
                 continue

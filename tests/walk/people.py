@@ -4,7 +4,7 @@ from __future__ import annotations
 
 from playwright.sync_api import Browser, BrowserContext, Page
 
-from tests.browser.pages import PATIENCE_MS
+from tests.browser.pages import OVERLAY_SCROLLBARS, PATIENCE_MS
 from tests.serving import Served
 from tests.walk.screen import FRAME_MS, Notebook, Size
 
@@ -50,5 +50,5 @@ class People:
             found.set_default_timeout(PATIENCE_MS)
             if driven:
                 found.clock.install()
-            found.add_init_script(FEW_FRAMES + NEWCOMER)
+            found.add_init_script(FEW_FRAMES + OVERLAY_SCROLLBARS + NEWCOMER)
         return found
