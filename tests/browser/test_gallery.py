@@ -255,4 +255,4 @@ def test_a_room_from_the_museum_says_its_bug_and_its_law_also_on_a_phone(open_pa
     page.locator("#raft > summary").click()
     page.locator("#bug-term-not-durable").get_by_role("button", name="Break it yourself").click()
     sentence = "Bug: The term is not on disk. Try to break “"
-    expect(page.locator(".stage-area").get_by_text(sentence).first).to_be_visible()
+    expect(page.locator(".caption")).to_contain_text(sentence, use_inner_text=True)
