@@ -109,6 +109,11 @@ def test_a_failed_write_is_not_counted_against_a_later_w(open_page: OpenPage) ->
     expect(page.locator(".row-arc")).to_have_count(0)
 
 
+def test_a_vote_that_nobody_asked_for_stands_behind_the_question_that_caused_it(open_page: OpenPage) -> None:
+    titles = answered(open_page, "2pc-single-point#unasked").locator("#stage .lane-title:visible")
+    expect(titles).to_have_text(["prepare", "outcome?", "vote", "abort"])
+
+
 def test_only_the_leader_has_a_lease(open_page: OpenPage) -> None:
     page = lesson(open_page, "/lessons/four-reads#clocks", size=TALL_LAPTOP)
     expect(page.locator("#stage .board-note", has_text="has a lease")).to_have_count(1)
@@ -118,7 +123,6 @@ def test_only_the_leader_has_a_lease(open_page: OpenPage) -> None:
     ("step", "words", "count"),
     [
         ("raft-election#votes", "on its way", 2),
-        ("2pc-single-point#unasked", "votes no", 1),
         ("two-crashes#returns", "Abort: 0 of 3 confirmed", 1),
     ],
 )
