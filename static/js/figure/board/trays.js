@@ -1,7 +1,7 @@
 /** Money under the lanes: two trays that grow from the edges of a row of coins, and the balances under them. */
 
 import {textWidth} from '../../core/widths.js';
-import {PADLOCK} from '../stage/padlock.js';
+import {PADLOCK} from './padlock.js';
 import {lineShapes} from './shapes.js';
 
 /** @import {Money} from '../../lenses/boards/types.js' */

@@ -4,7 +4,7 @@ import {set, svg, text} from '../../core/dom.js';
 import {fitClauses, fitTwoLines, textWidth} from '../../core/widths.js';
 import {LINE_EM} from './labels.js';
 import {pop} from './motion.js';
-import {PADLOCK} from './padlock.js';
+import {PADLOCK} from '../board/padlock.js';
 
 /** @typedef {import('./labels.js').Label} Label */
 

@@ -18,8 +18,8 @@ export class Waits {
   }
 
   /** @param {Layout} box @param {[string, string][]} pairs who waits, and for whom
-   * @param {boolean} hasQuestions false where the board has the only question: a coin in doubt */
-  draw(box, pairs, hasQuestions) {
+   * @param {boolean} [hasQuestions] false where the board has the only question: a coin in doubt */
+  draw(box, pairs, hasQuestions = true) {
     const key = `${box.w} ${box.h} ${box.ring} ${hasQuestions} ${pairs.join(' ')}`;
     if (key === this.key) return;
     this.key = key;
