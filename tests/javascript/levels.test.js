@@ -18,7 +18,7 @@ const levels = ({n, w, r}) => [n, w, r];
 const bare = (kind, fields) => Object.assign(Object.create(kind.prototype), fields);
 
 test('in the playground, W and R shrink with N, and do not grow beyond it', () => {
-  const facts = {settings: {n: 3, w: 3, r: 3}, scene: {members: SERVERS}};
+  const facts = {settings: {n: 3, w: 3, r: 3}, options: {n: 3}, scene: {members: SERVERS}};
   assert.deepEqual(levels(settingsAfter(facts, {n: 2})), [2, 2, 2]);
   assert.deepEqual(levels(settingsAfter(facts, {w: 4, r: 4})), [3, 3, 3]);
   assert.deepEqual(levels(settingsAfter(facts, {n: 5, w: 4})), [5, 4, 3]);
