@@ -33,7 +33,7 @@ ROOM: Post = "/api/rooms", {"config": {"seed": 3}}
 CLASS: Post = "/api/classes", {"lesson": "raft-election"}
 HOMEWORK: Post = "/api/homework", {"skills": ["raft-electable"], "due": NEXT_WEEK_MS}
 LESSON = {"kind": "lesson", "minutes": 12, "lesson": "raft-election"}
-PLAN: Post = "/api/plans", {"version": 1, "title": {"en": "Elections"}, "parts": [LESSON]}
+PLAN: Post = "/api/plans", {"plan": {"version": 1, "title": {"en": "Elections"}, "parts": [LESSON]}}
 COURSE: Post = "/api/courses", {"title": "Distributed Systems", "ends": NEXT_WEEK_MS}
 
 LIVE_TABS = {name: f"show={name}" for name in ("raft", "quorum", "multi-paxos", "paxos", "2pc", "3pc")} | {
@@ -50,7 +50,7 @@ NAMED_BY_PATH = """
     lessons lessons/break-it lessons/shop-split lessons/build-it lessons/raft-election lessons/zk-lock
     lessons/raft-election/text lessons/part/1 zookeeper-course exam homework museum foundations cap
     practice practice/mistakes practice/own practice/raft-safe practice/rules practice/rules/longer-log
-    topics topics/raft topics/raft-zab-multi-paxos glossary workbench
+    topics topics/raft topics/raft-zab-multi-paxos glossary
     join assign plans teach paper embed/lti/register lti/launch
 """
 VIEWS = (
@@ -67,6 +67,7 @@ VIEWS = (
     View("open", "/open?protocol=paxos"),
     *(View(path.replace("/", "-"), f"/{path}") for path in NAMED_BY_PATH.split()),
     View("quorum-table", "/quorum/table", has_workers=False),
+    View("workbench", "/workbench", has_workers=False),
     View("search", "/search?q=leader"),
     View("paper-exam", "/paper/exam?skill=raft-electable&variants=1&seed=1"),
     View("plan", "/plan#{key}", PLAN),

@@ -9,6 +9,7 @@ startMs => {
     return state / 2147483647;
   };
 
+  const realFrame = requestAnimationFrame.bind(globalThis);
   let now = 0;
   let lastTimer = 0;
   const timers = new Map();
@@ -37,8 +38,9 @@ startMs => {
     },
   });
 
-  /** In one task, so that no answer from the network comes between two timers, as it can with Playwright's clock. */
+  /** Timers run in one task, so that no answer from the network comes between two timers, as it can with Playwright's clock. */
   async function advance(ms) {
+    await new Promise(drawn => realFrame(() => realFrame(drawn))); // observers of sizes have been told
     const end = now + ms;
     for (let [id, timer] = nextTimer(); timer?.at <= end; [id, timer] = nextTimer()) {
       now = timer.at;
