@@ -45,7 +45,7 @@ def words_of(judge, service, script, **options):
         ("tcc", "70; crash n1", "t1 succeeded"),
         ("2pc", "drop every Commit n1 -> *; 99; crash n3", "Blocked: n2, n4"),
         ("3pc", f"90; crash n1; 2000; {TRANSFER}; restart n1", "transfer t1 has succeeded"),
-        ("3pc", "50; pause n1", "never received preCommit"),
+        ("3pc", "50; pause n1", "got no preCommit in time"),
         ("2pc", f"500; partition n3 c1 | n1 n2 n4; {TRANSFER}", "c1 cannot get a reply"),
         ("saga", f"500; partition n3 c1 | n1 n2 n4; {TRANSFER}", "c1 cannot get a reply"),
         ("tcc", f"50; crash n3; 99; {TRANSFER}; 400; restart n3", "cancelled t2"),
