@@ -2,7 +2,7 @@
 
 from playwright.sync_api import expect
 
-from tests.browser.pages import QUIET, from_menu
+from tests.browser.pages import from_menu, skip_to_result
 from tests.browser.sizes import LAPTOP
 from tests.serving import serving
 
@@ -12,13 +12,19 @@ def test_share_offers_the_file_and_a_fresh_start(pages):
         line = served.hub.rooms["live"].tree.current.timeline
         while line.head < 8_000:
             served.inside(lambda: line.advance(line.time + 1_000_000))
-        page = pages.take(LAPTOP, QUIET, "light", "reduce", locale="en-GB")
+        page = pages.take(LAPTOP, "", "light", "reduce", locale="en-GB")
         page.goto(f"{served.address}/live")
         page.locator(".ready .invitation", has_text="Crash the leader").click()
         expect(page.locator(".node.crashed")).to_have_count(1)
+        skip_to_result(page)
+        expect(page.locator(".node.leads:not(.crashed)")).to_have_count(1)
         from_menu(page, "Share")
         dialog = page.get_by_role("dialog")
         expect(dialog.get_by_text("too long for a link")).to_be_visible()
+        audience = served.hub.rooms["live"].audience
+        (copy,) = map(audience.branch_shown_to, audience.viewers.values())
+        crashed = next(time for _, time, text in reversed(copy.timeline.journal) if text.startswith("crash"))
+        assert 0 < crashed / 1e6 - float(dialog.locator("[name=from]").input_value()) < 0.1
         with page.expect_download() as saving:
             dialog.get_by_role("button", name="Download the file").click()
         assert 'id="tape">' in saving.value.path().read_text(encoding="utf-8")

@@ -73,7 +73,9 @@ export class ShareDialog {
     const found = await source.link().then(
       url => ({url}),
       ({code, message}) =>
-        TOO_LONG.includes(code) ? {isTooLong: true} : {said: {what: 'link', key: 'failed', problem: message}},
+        TOO_LONG.includes(code)
+          ? {isTooLong: true, range: {from: source.began ?? source.from, to: source.to}} // the file stands in for the link
+          : {said: {what: 'link', key: 'failed', problem: message}},
     );
     if (this.source === source) Object.assign(this, found);
     this.render();

@@ -7,8 +7,10 @@ import {roomSource} from './sources.js';
 
 /** @import {Changed} from '../../types.js' */
 
+const BEFORE_US = 40_000;
+
 /** A room whose link also tells the actions up to its moment. With *Details*, a picture that stands still is shared as it is.
- * @param {import('../../types.js').Ctx} ctx @param {{seq: number, origin?: unknown}[]} actions */
+ * @param {import('../../types.js').Ctx} ctx @param {{seq: number, time: number, origin?: unknown}[]} actions */
 function experimentSource(ctx, actions) {
   const {seq, time, live, playing} = ctx.playhead.meant;
   const {head, now} = ctx.store;
@@ -20,6 +22,7 @@ function experimentSource(ctx, actions) {
   return {
     ...source,
     tells: /** @type {const} */ ('experiment'),
+    began: (Math.max(ctx.store.oldestTime(), told[0].time - BEFORE_US) / 1e6).toFixed(2),
     link: async () => `${await source.link()}&a=${await packJournal(JSON.stringify(told))}`,
   };
 }

@@ -14,10 +14,11 @@ import {momentUrl, packJournal} from '../../core/link.js';
 /** @typedef {{value: string, label: string}} Option */
 /** `from` and `to` are steps of a lesson, else seconds; '' is the beginning or the end. `query` is given where a short address names it,
  * `agenda` where the frame is a page that plays nothing by itself.
- * `moment` is the address at which `to` is seen; else the link leads there. `startOver` begins a run that is short enough for a link.
+ * `moment` is the address at which `to` is seen; else the link leads there. `startOver` begins a run that is short enough for a link,
+ * and `began` is the second just before an experiment's first action.
  * @typedef {{kind: 'room'|'lesson'|'scenario'|'logs'|'plan'|'class', tells?: 'experiment', agenda?: string, name: string, title: string, of: string, from: string, to: string, steps?: Option[],
  *   link: () => Promise<string>, tape: (from: string, to: string) => Promise<Tape>, query?: Record<string, string>, moment?: (to: string) => string, files?: {key: string, href: string, name: string}[],
- *   startOver?: () => void}} Source */
+ *   startOver?: () => void, began?: string}} Source */
 
 /** In virtual µs: the longest and the shortest stretch that is proposed of a room, and how long before a turn of the story it begins. */
 const LONGEST = 1_500_000,
