@@ -54,6 +54,9 @@ export class QuestionView {
     this.incomplete = false;
     /** Whether the verdict's diagnosis was given before. */
     this.repeated = false;
+    /** Whether a key has been pressed in it. After a reload, browsers show any focus as if one had. */
+    this.hasKeyboard = false;
+    root.addEventListener('keydown', () => (this.hasKeyboard = true), {capture: true});
     this.board = new BoardView(settings.i18n);
     /** @type {Run|null} */ this.run = null;
     this.t = settings.i18n.t;
@@ -178,7 +181,7 @@ export class QuestionView {
     else target?.focus({preventScroll: true});
     target?.scrollIntoView({block: 'nearest'});
     // On a phone, a long verdict would push the first mistake out of view. Keys and magnifiers follow the focus.
-    if (target?.matches(':focus-visible') || innerHeight <= SHORT_WINDOW_PX) return;
+    if ((this.hasKeyboard && target?.matches(':focus-visible')) || innerHeight <= SHORT_WINDOW_PX) return;
     this.root.querySelector(':is(.pq-option, .pq-blank):is(.wrong, .missed)')?.scrollIntoView({block: 'nearest'});
   }
 
