@@ -8,9 +8,9 @@ import pytest
 from pytest_retry.retry_plugin import retry_manager
 
 MAX_SECOND_TRIES = 10
-IDLE_PATIENCE = 20
-"""Seconds that a browser test waits for its page on an idle machine."""
-PATIENCE_PER_LOAD = 6
+IDLE_PATIENCE = 30
+"""Seconds that a browser test waits for its page on an idle machine: few stories take longer to read."""
+PATIENCE_PER_LOAD = 5
 """And for each process that a processor has to serve."""
 TRIES = pytest.StashKey[int]()
 

@@ -72,7 +72,7 @@ def test_patience_grows_with_the_load_and_in_a_second_try(request, monkeypatch):
         item = SimpleNamespace(stash=pytest.Stash(), get_closest_marker=request.node.get_closest_marker)
         return patience_of(item), patience_of(item)
 
-    assert first_and_second(0) == (20, 40)
+    assert first_and_second(0) == (30, 60)
     assert first_and_second(10) == (80, 160)
     request.applymarker(pytest.mark.patience(90))
     assert first_and_second(0) == (90, 180)

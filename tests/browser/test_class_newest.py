@@ -8,7 +8,7 @@ from tests.browser.spoken import LISTENING, spoken, wait_to_hear
 from tests.browser.test_access_class import LAPTOP_MAGNIFIED, QUESTION, SLIDE, press, times_heard
 from tests.serving import wait_until
 
-pytestmark = pytest.mark.slow
+pytestmark = [pytest.mark.slow, pytest.mark.patience(60)]
 
 WATCHING = """() => {
   globalThis.seen = new Map();

@@ -17,6 +17,8 @@ from tests.browser.sizes import PHONE, viewport
 from tests.operate.logs.judging import CLUSTERS, FAULTS, read_cluster
 from tests.operate.logs.wrappings import WRAPPINGS
 
+pytestmark = pytest.mark.patience(60)  # the page starts its own Python
+
 LOGS = sorted((STATIC / "logs").glob("*.log"))
 STORED_HAS = """async text => {
   for (let tries = 0; tries < 600; tries++) {

@@ -49,7 +49,7 @@ def test_a_skill_is_complete_when_a_first_day_of_practice_alone_would_be_done(sk
 
 
 @pytest.mark.slow
-@for_each("skill", KINDS)
+@for_each("skill", KINDS, sample=2)
 def test_a_student_who_keeps_a_misconception_does_not_complete_the_skill(skill: str) -> None:
     task = SkillTask.named(skill)
     for rule in KINDS[skill].targets(LATEST):
