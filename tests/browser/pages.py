@@ -137,10 +137,11 @@ class Pages:
         return page
 
     def give_back(self, page: Page) -> None:
-        """Where a test has opened more pages, none is kept."""
+        """Where a test has opened more pages, none is kept. Nor is a phone's page: used again, it misses the
+        touches of `Fingers`."""
         context = page.context
         script = self._scripts.pop(page, None)
-        if len(context.pages) != 1:
+        if len(context.pages) != 1 or "is_mobile" in self._kind[page]:
             context.close()
             return
         if script:

@@ -39,7 +39,6 @@ def test_a_finger_cuts_and_carries_a_customer_and_a_second_one_cancels(open_page
 
 def test_a_finger_carries_a_letter_to_one_server(open_page: OpenPage) -> None:
     page = on_a_phone(open_page, "/lessons/shop-vanish?moves=deliver+Vote+n2")
-    rest(page)
     (x, y), (to_x, to_y) = centre(page, "PreCommit n1"), centre(page, "n2")
     Fingers(page).put((x, y)).move((to_x - x, to_y - y)).lift()
     page.wait_for_url(re.compile(r"deliver\+PreCommit\+n1\+to\+n2#"))
