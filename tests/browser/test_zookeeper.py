@@ -100,6 +100,7 @@ def test_the_tree_by_keyboard_and_an_edit_that_the_ensemble_makes(znodes: Page) 
     expect(page.locator(".z-data")).to_have_text("two “both” ' and \"\nlines")
     expect(page.locator(".z-stat")).to_be_hidden()
     page.get_by_text("Stat and access control").click()
+    page.mouse.move(0, 0)  # or the row that scrolls under it is explained
     page.locator(".z-stat div", has_text="dataVersion").focus()
     expect(page.locator(".z-about")).to_contain_text("times this znode’s data has been set")
 
