@@ -264,7 +264,7 @@ export class Scroller {
     if (!keys[e.key] || e.altKey || e.ctrlKey || e.metaKey) return;
     e.preventDefault();
     e.stopPropagation();
-    keys[e.key]();
+    if (listing.rows.length) keys[e.key](); // it has none before its first picture
   }
 }
 
