@@ -64,7 +64,7 @@ def expect_to_read(place: Locator, words: str) -> None:
 
 JOURNEYS = [
     ("Raft", PHONE, "Crash the leader", r"n\d is the new leader"),
-    ("ZAB", LAPTOP, "Crash the leader", r"n\d leads epoch"),
+    ("ZAB", LAPTOP, "Crash the leader", r"n\d leads epoch|c1 reconnects to n\d"),
     ("ZooKeeper", LAPTOP, "Queue for the lock", "gets the lock"),
     ("NWR", PHONE, "Write a value", r"wrote \d+"),
     ("Multi-Paxos", LAPTOP, "Write a value", "It is committed"),

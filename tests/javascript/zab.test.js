@@ -87,7 +87,8 @@ test('messages say what they carry, however long the path', () => {
   assert.equal(pill('Reply', {error: -110}), 'failed: NodeExists');
   const paths = ['/lock/n-0000000012', '/lock/c2-1-lock-0000000003', '/services/payments/a', `/${'😀'.repeat(30)}`];
   assert.deepEqual(paths.map(shortPath), ['/lock/n#12', 'lock#3', '…/a', `…${'😀'.repeat(10)}`]);
-  for (const time of ['/b-1767225600000', '/b-1700000000000', '/b-1767225600']) assert.doesNotMatch(shortPath(time), /#/);
+  for (const time of ['/b-1767225600000', '/b-1700000000000', '/b-1767225600'])
+    assert.doesNotMatch(shortPath(time), /#/);
   const sequential = path => requestText({op: 'create', flags: 2, path}, {has: () => false});
   assert.deepEqual(['/hello-', '/lock/100000186001-1-lock-', '/q/'].map(sequential), [
     'create /hello',
