@@ -10,8 +10,7 @@ const LEGEND_PX = 48;
 
 /** @param {HTMLElement} root @param {import('../../types.js').LessonCtx} ctx @returns {import('../../types.js').Mounted} */
 export function mountMap(root, ctx) {
-  const [service] = ctx.showing.names;
-  const address = `/api/protocols/${service}/map`;
+  let address = '';
   /** @type {Chart|null} */ let chart = null;
 
   /** @param {number} at */
@@ -34,12 +33,21 @@ export function mountMap(root, ctx) {
     chart.draw();
     scrollToBroken(root);
   };
-  root.dataset.map = service;
-  begin().catch(() => {
-    root.textContent = ctx.i18n.t('map.failed');
-  });
+
+  /** The learner may be at another protocol's step by the time this is loaded, and later steps may ask for another map. */
+  const followStep = () => {
+    const [service] = ctx.showing.names;
+    if (root.parentElement?.hidden || root.dataset.map === service) return;
+    root.dataset.map = service;
+    address = `/api/protocols/${service}/map`;
+    begin().catch(() => {
+      root.textContent = ctx.i18n.t('map.failed');
+    });
+  };
+  followStep();
   return {
     draw(shown, changed) {
+      followStep();
       if (!chart) return;
       if (ctx.away?.isAway) chart.stand(shown.time);
       else if (ctx.away && chart.passed.length) chart.follow([]);
