@@ -182,7 +182,10 @@ class Life:
         file = {"version": 1, "title": "Term", "weeks": weeks, "columns": [{"title": "Project", "of": 5}]}
 
         def get(again: Served, id: str, path: str = "") -> Any:
-            return again.http.get(f"/api/courses/{id}{path}", headers=teacher.headers).json()
+            body = again.http.get(f"/api/courses/{id}{path}", headers=teacher.headers).json()
+            if again is self.served and body.get("code") in REFUSALS:
+                raise Stopped
+            return body
 
         def is_whole(again: Served, made: Any) -> bool:
             saved = get(again, made["id"], "/file")
