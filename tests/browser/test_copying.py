@@ -73,7 +73,7 @@ def test_a_moment_that_nobody_could_open_has_no_link(
     page.goto(served.address + room.viewer)
     open_layers(page, "tools")
     page.get_by_role("button", name="link to this moment").click()
-    expect(page.locator(".p-said")).to_contain_text("first commands are no longer stored")
+    expect(page.get_by_role("heading", name="This run is too long for a link")).to_be_visible()
     expect(page.get_by_role("button", name="Copy the link")).to_have_count(0)
     page.close()
 
