@@ -70,8 +70,9 @@ def transfer(service, options=None, seed=1):
     return line
 
 
-def judged(lines):
-    """Return what is false on the boards of these runs, and the last lanes of each."""
+def judged(lines, script="orders.js"):
+    """Return what that script finds on the boards of these runs: by default what is false, and the last lanes
+    of each."""
     runs = {
         name: {
             "show": line.config.services[0],
@@ -83,7 +84,7 @@ def judged(lines):
         }
         for name, line in lines.items()
     }
-    done = subprocess.run([NODE, HOME / "orders.js"], input=encode(runs), stdout=subprocess.PIPE, check=True)
+    done = subprocess.run([NODE, HOME / script], input=encode(runs), stdout=subprocess.PIPE, check=True)
     return json.loads(done.stdout)
 
 

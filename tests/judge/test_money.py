@@ -1,20 +1,14 @@
 """The trays of 2PC and 3PC say where the money is, whatever goes wrong."""
 
-import json
-import subprocess
 from contextlib import suppress
 from random import Random
 
 import pytest
 
 from app.sim.config import read_config
-from app.sim.describe import describe_services
 from app.sim.errors import Refused
-from app.sim.timeline import Timeline, origin_view
-from app.sim.trace import encode
-from tests.judge.runs import NODE
-from tests.judge.test_boards import HOME
-from tests.judge.test_lanes import disturbances
+from app.sim.timeline import Timeline
+from tests.judge.test_lanes import disturbances, judged
 
 pytestmark = pytest.mark.ci
 UNSETTLED = {"N to X?", "N owed to X", "X still owes N"}
@@ -34,26 +28,9 @@ def disturbed(service, nodes, seed):
     return line
 
 
-def judged(lines):
-    runs = {
-        name: {
-            "show": line.config.services[0],
-            "config": {},
-            "services": describe_services(line.config),
-            "view": origin_view(line.config),
-            "events": line.events(1, line.head),
-            "now": line.time,
-        }
-        for name, line in lines.items()
-    }
-    done = subprocess.run([NODE, HOME / "money.js"], input=encode(runs), stdout=subprocess.PIPE, check=True)
-    return json.loads(done.stdout)
-
-
 def under_faults(service):
-    return judged(
-        {f"{n} nodes, seed {seed}": disturbed(service, n, seed) for n in (3, 5) for seed in range(25)}
-    )
+    runs = {f"{n} nodes, seed {seed}": disturbed(service, n, seed) for n in (3, 5) for seed in range(25)}
+    return judged(runs, "money.js")
 
 
 def test_two_phases_never_lose_money():
