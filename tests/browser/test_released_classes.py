@@ -4,7 +4,6 @@ import pytest
 from playwright.sync_api import expect
 
 from app.texts import full_catalogue
-from tests.browser.held import PAUSED
 from tests.browser.sizes import LAPTOP, viewport
 from tests.released.stored import CLASSES, serving_classes
 
@@ -54,10 +53,9 @@ def test_a_detour_leads_back_to_its_lesson(lead):
 
 @pytest.mark.parametrize("name", ["scenario"])
 def test_a_scenario_goes_on_to_its_end_and_then_to_the_next_part(lead):
-    expect(lead.locator(".caption-words:visible")).to_contain_text("y = 8")
-    if (play := lead.locator(PAUSED)).is_visible():
-        play.click()
-    expect(lead.locator(".node.leads:not(.crashed)")).to_have_count(1)
+    """The room was stored while it ran, and goes on while the page loads. Only its end lasts."""
+    expect(lead.locator(".board-cell.solid", has_text="y=8")).to_have_count(5)
+    expect(lead.locator(".node.leads:not(.crashed)")).to_have_attribute("data-node", "n2")
     lead.get_by_role("button", name="Next part").first.click()
     expect(lead.get_by_role("heading", name="The end").first).to_be_visible()
 
