@@ -18,7 +18,7 @@ from app.rooms.bucket import MOST, Buckets
 from app.rooms.keeping import StoredBranch, forget_room
 from app.rooms.metrics import Metrics
 from app.rooms.record import Record
-from app.rooms.recovery import RecoveredRoom, old_rooms, recover_room
+from app.rooms.recovery import RecoveredRoom, is_untouched, old_rooms, recover_room
 from app.rooms.room import Room
 from app.settings import Settings
 from app.sim.config import ClusterConfig
@@ -192,7 +192,7 @@ class Hub:
 
     async def keep_in(self, database: Database) -> None:
         """Keep everything in that database from now on. What is there already sleeps; the live room comes
-        back at once, with the configuration that it had, unless another seed is asked for."""
+        back at once."""
         if not database.keeps:
             return
         self._database = database
@@ -202,10 +202,13 @@ class Hub:
             await self._reopen(room, database)
 
     async def _reopen(self, room: Room, database: Database) -> Room:
-        """Open a permanent room as it was left. It begins anew if the database does not have it, or has it
-        with another seed."""
+        """Open a permanent room as it was left. It begins anew if the database does not have it, has it
+        with another seed, or has it untouched with another script. One transaction then replaces it."""
         found = await self._recover_room(room.id, database)
         if found is None or found.record.config.seed != room.config.seed:
+            return self.open(room, None, database)
+        is_outdated = found.record.config.script != room.config.script
+        if is_outdated and found.stored_branches is not None and await is_untouched(database, room.id):
             return self.open(room, None, database)
         record = replace(found.record, title=room.record.title, token_hash=room.record.token_hash)
         again = Room(record, self.settings, self.metrics, room.token, room.permanent)

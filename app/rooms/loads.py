@@ -16,6 +16,7 @@ from app.rooms.record import Record
 from app.rooms.rest import Rest
 from app.sim.commands import Load
 from app.sim.config import ClusterConfig
+from app.sim.config_parts import Step
 from app.sim.errors import Refused
 from app.sim.grammar import parse
 from app.sim.scenario import read_file
@@ -26,9 +27,30 @@ LONGEST_SCRIPT_US, LOOK_US = 3_000_000, 20_000
 SETTLES_US = 250_000
 """The virtual time in which the requests that are under way are answered."""
 
+RELEASED_SCRIPTS = (
+    [
+        Step(when="leader is not none and leader.commitIndex >= 1", do=["request c1 put x 5"]),
+        Step(when="c1.answered == 1"),
+        Step(after="150ms", do=["request c1 put y 2"]),
+        Step(when="c1.answered == 2"),
+        Step(after="150ms", do=["request c1 put x 7"]),
+        Step(
+            when="c1.answered == 3",
+            do=[
+                "request c1 propose blue",
+                "request c1 transfer 1000",
+                "load c1 400ms on raft",
+                "load c1 400ms on quorum",
+            ],
+        ),
+    ],
+)
+"""The live room's scripts of earlier releases, which links and stored rooms still have. Up to 1.2.0 there was
+one."""
+
 
 def has_live_script(config: ClusterConfig) -> bool:
-    return config.script == read_file(SCENARIOS / "live.toml").config.script
+    return config.script in (read_file(SCENARIOS / "live.toml").config.script, *RELEASED_SCRIPTS)
 
 
 class Loads:

@@ -101,6 +101,17 @@ async def old_rooms(database: Database, asleep: set[str], since: float, most: in
     return [id for n, (id, used, kept) in enumerate(sleeping) if n >= most or (used < since and not kept)]
 
 
+async def is_untouched(database: Database, id: str) -> bool:
+    """Return whether nothing of anybody's is in a stored room: no class needs it, and each branch has all its
+    commands, none of which is other than `load`. The live room gives those itself."""
+    return not await database.read(
+        "SELECT 1 FROM needed WHERE what = 'room' AND id = ?"
+        " UNION ALL SELECT 1 FROM branches WHERE room = ? AND origin > 0"
+        " UNION ALL SELECT 1 FROM commands WHERE room = ? AND substr(text, 1, 5) <> 'load ' LIMIT 1",
+        *(id, id, id),
+    )
+
+
 async def recover_room(database: Database, id: str, settings: Settings) -> RecoveredRoom | None:
     """Return the room with this id, or None if it is not in the database. What cannot be computed again in
     whole is set aside."""

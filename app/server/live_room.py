@@ -23,8 +23,9 @@ if TYPE_CHECKING:
 
 log = logging.getLogger("quorumscope")
 
-BEGUN = 400_000
-"""The virtual time at which the live room opens, in microseconds: ZooKeeper has a leader and can answer."""
+BEGUN = 700_000
+"""The virtual time at which the live room opens, in microseconds: ZooKeeper can answer, and the script has made
+its znodes and closed its session."""
 
 
 def make_live(hub: Hub, time: int = BEGUN) -> Room:
