@@ -1,21 +1,54 @@
 /** What can be touched while time stands, besides the servers: messages and timers. */
 
+import {discsOf, distanceTo} from './labels.js';
+import {SLOT_ROWS_EM} from './slots.js';
+
 /** @import {Ctx, Message} from '../../types.js' */
+/** @import {Layout} from './layout.js' */
 
-/** From a disc's rim to the middle of its timer's target, and that target's radius. */
-const TIMER_PX = 22;
+/** From a disc's rim to the middle of its timer's target, and that target's radius; and the radius of what is seen of it. */
+const TIMER_PX = 22,
+  ICON_PX = 14;
+/** The directions in which a target is tried, in sixteenths of a turn from the one that leaves the ring. */
+const TURNS = [0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5, 6, -6, 7, -7, 8];
 
-/** The timers' targets stand outside the ring, where few messages fly.
- * @param {Pick<Ctx, 'hands'>} ctx @param {import('./layout.js').Layout} box */
+/** Where words and slots may stand. @param {Layout} box @returns {import('./labels.js').Area[]} */
+function wordAreas({nodes, clients, type, strip, w, h}) {
+  const slots = (SLOT_ROWS_EM[1].middle + SLOT_ROWS_EM[1].high / 2) * type;
+  const labels = Object.values({...nodes, ...clients}).flatMap(({label}) => label ?? []);
+  const areas = labels.map(label => ({...label, bottom: label.bottom + (label.hasSlots ? slots : 0)}));
+  return strip ? [...areas, {left: 0, right: w, top: strip - type, bottom: h}] : areas;
+}
+
+/** Discs, crowns and the signs on their rims. @param {Layout} box */
+const discsIn = ({nodes, clients, r, clientR}) => [
+  ...Object.values(nodes).flatMap(({x, y}) => [...discsOf({x, y}, r), {x: x + 0.9 * r, y: y - 0.75 * r, r: 0.4 * r}]),
+  ...Object.values(clients).map(({x, y}) => ({x, y, r: clientR})),
+];
+
+/** A timer's target stands as far outside the ring as it can without covering anything. Its place depends only on the
+ * layout, so that it does not move from under the pointer. @param {Layout} box @param {string} id */
+export function timerSpot(box, id) {
+  const {x, y, angle} = box.nodes[id];
+  const [areas, discs, away] = [wordAreas(box), discsIn(box), box.r + TIMER_PX];
+  const spots = TURNS.map(n => angle + (n * Math.PI) / 8).map(to => ({
+    x: x + away * Math.cos(to),
+    y: y + away * Math.sin(to),
+  }));
+  const clearance = (/** @type {{x: number, y: number}} */ spot) =>
+    Math.min(
+      ...[ICON_PX, spot.x, box.w - spot.x, spot.y - box.top, box.h - spot.y],
+      ...areas.map(area => distanceTo(spot, area)),
+      ...discs.map(disc => Math.hypot(disc.x - spot.x, disc.y - spot.y) - disc.r),
+    );
+  const clear = spots.map(clearance);
+  return spots[clear.indexOf(Math.max(...clear))];
+}
+
+/** @param {Pick<Ctx, 'hands'>} ctx @param {Layout} box */
 export function timerSpots({hands}, box) {
   const ids = hands && box.ring && !box.column ? Object.keys(box.nodes).filter(id => hands.timerOf(id)) : [];
-  return ids.map(id => {
-    const {x, y} = box.nodes[id];
-    const away = box.r + TIMER_PX;
-    const fitsBeside = Math.abs(x - box.cx) + away + TIMER_PX <= box.cx;
-    const spot = fitsBeside ? {x: x < box.cx - 1 ? x - away : x + away, y} : {x, y: y < box.cy ? y - away : y + away};
-    return {id, ...spot, w: 0, h: 0, r: TIMER_PX};
-  });
+  return ids.map(id => ({id, ...timerSpot(box, id), w: 0, h: 0, r: TIMER_PX}));
 }
 
 /** Messages that say the same on the same link are one thing to a visitor: one is drawn, and a touch hits them all.
