@@ -4,6 +4,7 @@
  * call each other through `this`, so one that is replaced is heard everywhere.
  */
 
+import {askedOfService} from './asked.js';
 import {plainBoard} from './boards/plain.js';
 import {ordinary} from './invitations.js';
 import {commandText, eraNumber, shortText} from './values.js';
@@ -121,6 +122,9 @@ export function baseLens(service, described, clients = {}) {
     },
 
     refuses: () => false,
+    asked(s, rules, i18n) {
+      return askedOfService(this, s, rules, i18n);
+    },
     weight: rule => MARK_WEIGHTS[described.landmarks?.[rule]] ?? CLIENT_WEIGHTS[rule] ?? (DULL.test(rule) ? 0 : 2),
     invitations: ordinary({
       leads: fieldsOf(described).has(roleField),

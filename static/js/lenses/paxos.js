@@ -1,6 +1,7 @@
 /** How single-decree Paxos is drawn: an acceptor by its promise and what it accepted, a proposer by its ballot, anybody by what it learned. */
 
 import {board, operations} from './boards/paxos.js';
+import {wishOf} from './boards/wishes.js';
 import {requestInvitation, cut, duringFaults, invitation, invitations} from './invitations.js';
 import {decreeOf, limits, situation} from './situations/paxos.js';
 import {COLOUR_WORDS, eraNumber, namedHue, shortText, valueHue, valueInk} from './values.js';
@@ -50,6 +51,13 @@ export default base => ({
     const value = s.learned ?? s.accepted?.value;
     return value ? valueInk(value) : '';
   },
+
+  /** Only accepting colours a disc. A proposer carries its wish for as long as it works on it. */
+  quietDisc: ({accepted, phase, wanted, value}, {i18n}) => ({
+    backs: accepted ? valueInk(accepted.value) : '',
+    isHollow: !accepted,
+    wish: phase in STANDINGS ? wishOf(wanted, phase === 'accept' ? value : null, i18n) : [],
+  }),
 
   ring: (s, timers) => (s.phase !== 'idle' && timers.retry ? 'retry' : ''),
   rings: timer => timer === 'retry',

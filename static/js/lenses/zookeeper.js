@@ -1,5 +1,6 @@
 /** How ZooKeeper is drawn: the ensemble is ZAB's; what comes on top are znodes, clients' sessions, and what clients are told. */
 
+import {askedOfZooKeeper} from './asked.js';
 import {board, zxidText} from './boards/zab.js';
 import {operations} from './boards/zookeeper.js';
 import {crashLeader, cut, invitation, invitations, toOldLeader} from './invitations.js';
@@ -20,6 +21,7 @@ export default plain => {
     board: (moment, followed) => board(moment, followed, command => requestText(command?.body, moment.i18n)),
     operations,
     answersLate: true,
+    asked: askedOfZooKeeper,
     watches: (s, i18n) => (i18n ? watchWords(s, i18n) : watchesInUse(s)),
     /** Who has the lock, and whom each of the others watches until it is its turn. */
     told(s, {view, id, i18n}) {

@@ -34,7 +34,7 @@ export function columnShapes(grid, {kind, isBrief, isSparing}) {
         'data-title': column.title,
         transform: `translate(${x} 0)`,
       },
-      ['rect', {...band, class: column.lit ? 'band lit' : 'band'}],
+      ['rect', {...band, class: column.lit && !column.wish ? 'band lit' : 'band'}],
       ['g', {}, ...lineShapes({text: title, tone: 'muted'}, {...place, y: top})],
       ['g', {}, ...(said ? lineShapes(said, {...place, y: foot + (said.sub ? 0.6 * type : 0)}) : [])],
       [

@@ -7,6 +7,7 @@ import {cutShapes, headShapes} from './heads.js';
 import {laneShapes} from './lanes.js';
 import {replicaShapes} from './replicas.js';
 import {lineShapes} from './shapes.js';
+import {reachShape, threadShapes, wishShapes} from './threads.js';
 import {moneyShapes} from './trays.js';
 
 /** @import {Board, BoardCell} from '../../lenses/boards/types.js' */
@@ -79,6 +80,7 @@ export function boardShapes(given, area, type, i18n, hasDiscs = true) {
   /** @type {Shape[]} */
   const shapes = [
     board.isBrief ? briefFrame(board, grid) : ['rect', card],
+    ['g', {class: 'threads'}, ...threadShapes(grid)],
     ['g', {}, ...columnShapes(grid, board)],
     ['g', {}, ...foldShapes(grid)],
     ['g', {}, ...cutShapes(grid)],
@@ -89,6 +91,8 @@ export function boardShapes(given, area, type, i18n, hasDiscs = true) {
     ['g', {}, ...painted.filter(shape => !controls.includes(shape))],
   ];
   if (board.isBrief && board.money) shapes.push(...moneyShapes(board.money, grid));
+  if (board.hasWishes) shapes.push(['g', {key: 'wishes'}, ...wishShapes(grid)]);
+  if (board.isBrief && board.reach?.texts.length) shapes.push(reachShape(board.reach, grid));
   if (board.hasGap) shapes.push(gapShape(grid));
   return {grid, shapes, controls};
 }

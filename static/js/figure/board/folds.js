@@ -15,16 +15,19 @@ const PADDING_EM = 0.9;
 /** @param {number} count */
 const foldWords = count => `+${count}`;
 
-/** The columns that fit into `room` with the folds between them, from left to right. At least one column is shown.
+/** The columns that fit into `room` with the folds between them, from left to right. At least one column is shown,
+ * and all that are needed: those then get narrower.
  * @param {Board} board @param {Placed[]} all @param {number} room @param {number} type @returns {(Placed|Fold)[]} */
 export function foldedColumns(board, all, room, type) {
   const widthOf = (/** @type {Placed[]} */ shown) =>
     withFolds(board, all, shown, type).reduce((sum, {width}) => sum + width, 0);
   const ranked = byImportance(board, all);
   let count = ranked.length;
-  while (count > 1 && widthOf(ranked.slice(0, count)) > room + 0.01) count--;
+  const least = Math.max(1, ranked.findLastIndex(({column}) => column.isNeeded) + 1);
+  while (count > least && widthOf(ranked.slice(0, count)) > room + 0.01) count--;
   const shown = ranked.slice(0, count);
-  if (count === 1) shown[0].width = Math.max(2 * type, shown[0].width - Math.max(0, widthOf(shown) - room));
+  const excess = count > least ? 0 : Math.max(0, widthOf(shown) - room) / count;
+  for (const one of excess ? shown : []) one.width = Math.max(2 * type, one.width - excess);
   return withFolds(board, all, shown, type);
 }
 
@@ -63,8 +66,8 @@ export function withDigest(board, shown) {
 /** Those that words name, the lit one, one that is preferred or has a remark in colour, and then the newest. A table of
  * state is read from the left. @param {Board} board @param {Placed[]} all */
 function byImportance({kind}, all) {
-  const rank = (/** @type {Placed} */ {column: {named, lit, foot, isPreferred}}) =>
-    named ? 3 : lit ? 2 : foot?.ink || isPreferred ? 1 : 0;
+  const rank = (/** @type {Placed} */ {column: {named, lit, foot, isPreferred, isNeeded}}) =>
+    named ? 4 : lit ? 3 : isNeeded ? 2 : foot?.ink || isPreferred ? 1 : 0;
   return (kind === 'state' ? [...all] : [...all].reverse()).sort((a, b) => rank(b) - rank(a));
 }
 

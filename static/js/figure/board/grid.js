@@ -3,6 +3,7 @@
 import {fitClauses, textWidth} from '../../core/widths.js';
 import {foldedColumns} from './folds.js';
 import {ABOVE_CARD_EM, MOST_ROWS} from './parts.js';
+import {wordsOf} from './shapes.js';
 
 /** @import {Board, Column, Row} from '../../lenses/boards/types.js' */
 /** @import {Area} from './parts.js' */
@@ -23,6 +24,9 @@ const TITLES_EM = 1.9,
 /** The height of the trays with the gap above them, in rows; and the least height of a row above them. */
 const TRAY_ROWS = 1.25,
   LEAST_ROW_EM = 1.45;
+/** The height of a second line of titles, and the room for a thread before a column. */
+const SECOND_TITLE_EM = 1.15,
+  THREAD_GAP_EM = 1.2;
 /** A narrower head has one line. */
 export const TWO_LINE_HEAD_EM = 6;
 
@@ -31,10 +35,10 @@ const MOST_FEET = {ballots: 3, replicas: 2};
 
 /** The rows' places and the card around them, which do not depend on what the rows say.
  * @param {Area} area @param {number} type @param {number} count @param {string} kind
- * @param {number} [below] the room for trays under them, in rows */
-export function frameOf(area, type, count, kind, below = 0) {
+ * @param {number} [below] the room for trays under them, in rows @param {number} [above] that for more titles, in em */
+export function frameOf(area, type, count, kind, below = 0, above = 0) {
   const card = {...area, top: area.top + ABOVE_CARD_EM * type};
-  const first = card.top + TITLES_EM * type;
+  const first = card.top + (TITLES_EM + above) * type;
   const spare = (card.bottom - first) / type - 0.5;
   const feet = Math.max(1, Math.min(MOST_FEET[kind] ?? 1, Math.floor((spare - 2 * count) / LINE_EM)));
   const height = Math.min(4.6, (spare - feet * LINE_EM) / (count + below)) * type;
@@ -45,6 +49,7 @@ export function frameOf(area, type, count, kind, below = 0) {
   return {
     ...{card, type, feet, bottom, height, r},
     top: card.top + 0.55 * TITLES_EM * type,
+    second: card.top + (0.55 * TITLES_EM + above) * type,
     trays: below ? {top: end - height, bottom: end} : undefined,
     foot: end + 0.75 * type,
     disc: card.left + 0.6 * type + r,
@@ -106,11 +111,18 @@ function fittedGrid(board, area, type, {hasBareHeads, isTight = false}) {
 }
 
 /** A brief board keeps room for its trays, unless its rows would get too low. @param {Board} board @param {Area} area @param {number} type */
-function fittedFrame({rows, kind, isBrief, money}, area, type) {
+function fittedFrame({rows, kind, isBrief, money, hasWishes, reach}, area, type) {
   const count = Math.min(rows.length, MOST_ROWS);
   const withTrays = isBrief && money?.hasTrays ? frameOf(area, type, count, '', TRAY_ROWS) : undefined;
   if (withTrays && withTrays.height >= LEAST_ROW_EM * type) return withTrays;
-  return frameOf(area, type, count, isBrief ? '' : kind);
+  if (isBrief && reach) return underReach(area, type, count);
+  return frameOf(area, type, count, isBrief ? '' : kind, 0, hasWishes ? SECOND_TITLE_EM : 0);
+}
+
+/** The columns' titles stand in the second line. @param {Area} area @param {number} type @param {number} count */
+function underReach(area, type, count) {
+  const frame = frameOf(area, type, count, '', 0, SECOND_TITLE_EM + 0.3);
+  return {...frame, top: frame.second, second: frame.top};
 }
 
 /** The least room in which heads and notes lose no words. @param {Board} board */
@@ -188,10 +200,11 @@ function columnsOf(board, {left, right}, type, options) {
   const besideLanes = Math.min((board.lanes?.columnsEm ?? 8.8) * type, (options.isTight ? 0.75 : 0.6) * (right - left));
   const room = board.kind === 'lanes' ? besideLanes : right - left;
   const share = Math.max((board.leastEm ?? 1.8) * type, Math.min(8 * type, room / board.columns.length));
+  const gap = board.hasWishes ? THREAD_GAP_EM * type : 0;
   const all = board.columns.map(column => ({
     column,
     x: 0,
-    width: board.isSqueezed ? share : Math.min(room, widthOf(column, board, type, options)),
+    width: board.isSqueezed ? share : Math.min(room, gap + widthOf(column, board, type, options)),
   }));
   const placed = foldedColumns(board, all, room, type);
   const spare = room - placed.reduce((sum, {width}) => sum + width, 0);
@@ -202,18 +215,19 @@ function columnsOf(board, {left, right}, type, options) {
       one.width = Math.max(one.width, Math.min((board.isBrief ? 8.5 : 14) * type, one.width + spare / count));
     one.x = x;
     x += one.width;
+    if ('column' in one) Object.assign(one, {x: one.x + gap, width: one.width - gap});
   }
   return placed;
 }
 
 /** @param {Column} column @param {Board} board @param {number} type @param {{isTall: boolean, isTight: boolean}} options */
-function widthOf({key, title, foot}, {rows, kind, isBrief}, type, {isTall, isTight}) {
+function widthOf({key, title, foot, wish: [wish = []] = []}, {rows, kind, isBrief}, type, {isTall, isTight}) {
   const cells = rows.flatMap(({cells: {[key]: cell}}) =>
     cell ? (isTall ? [cell.text, cell.sub ?? ''] : [cell.brief ?? cell.text]) : [],
   );
   const widest = Math.max(
     ...cells.map(words => textWidth(words, type) + (isTight ? 0.9 : 1.1) * type),
-    ...[title, foot?.text ?? '', foot?.sub ?? ''].map(words => textWidth(words, type) + 0.4 * type),
+    ...[title, foot?.text ?? '', foot?.sub ?? '', wordsOf(wish)].map(words => textWidth(words, type) + 0.4 * type),
   );
   const leastEm = isTight ? 2.4 : isBrief ? 4 : 4.8;
   return Math.min((kind === 'logs' ? 13 : 18) * type, Math.max(leastEm * type, widest));

@@ -186,20 +186,30 @@ export function placeLabels({w, h, r, clientR, type, alone, narrow, nodes, clien
   const edge = (narrow ? 1 : 2) * MARGIN_PX;
   const owners = ownersOf({nodes, clients, r, clientR});
   const space = new Space({left: edge, right: w - edge, top, bottom: h}, discs, Object.values(owners), type);
-  if (Object.keys(nodes).length <= MOST_LABELS)
-    for (const [id, place] of Object.entries(nodes))
+  const labelNodes = () => {
+    for (const [id, place] of Object.keys(nodes).length <= MOST_LABELS ? Object.entries(nodes) : [])
       place.label = space.take(optionsAround(place, r, type, alone ? 2 : 1, Boolean(strip)), owners[id]);
-  for (const [id, place] of Object.entries(clients)) {
-    const {x, y, side} = place;
-    const away = clientR + 1.5 * MARGIN_PX;
-    const [under, over] = [
-      [2, 1].map(lines => ({x, top: y + away, lines, way: 0, worth: lines > 1 ? 1 : 0.85})),
-      [2, 1].map(lines => ({x, top: y - away - lines * LINE_EM * type, lines, way: 0, worth: lines > 1 ? 0.9 : 0.8})),
-    ];
-    const inward = {x: x - side * (clientR + 2 * MARGIN_PX), top: y - (LINE_EM * type) / 2, lines: 1, way: -side};
-    place.label = space.take(y > h / 2 ? [...under, ...over] : under, owners[id]) ?? space.take([inward], owners[id]);
-  }
+  };
+  // In a room's quiet ring, a client's request and its answer need two lines more than a node needs its best place.
+  const isRoom = strip !== undefined;
+  if (!isRoom) labelNodes();
+  for (const [id, place] of Object.entries(clients))
+    place.label = clientLabel(space, place, owners[id], {isLow: place.y > h / 2, oneLine: isRoom ? 0.5 : 0.85});
+  if (isRoom) labelNodes();
   space.widen();
+}
+
+/** @param {Space} space @param {ClientPlace} place @param {import('./labels.js').Disc} disc
+ * @param {{isLow: boolean, oneLine: number}} options oneLine: what a single line under it is worth, against two */
+function clientLabel(space, {x, y, side}, disc, {isLow, oneLine}) {
+  const {type} = space;
+  const away = disc.r + 1.5 * MARGIN_PX;
+  const [under, over] = [
+    [2, 1].map(lines => ({x, top: y + away, lines, way: 0, worth: lines > 1 ? 1 : oneLine})),
+    [2, 1].map(lines => ({x, top: y - away - lines * LINE_EM * type, lines, way: 0, worth: lines > 1 ? 0.9 : 0.8})),
+  ];
+  const inward = {x: x - side * (disc.r + 2 * MARGIN_PX), top: y - (LINE_EM * type) / 2, lines: 1, way: -side};
+  return space.take(isLow ? [...under, ...over] : under, disc) ?? space.take([inward], disc);
 }
 
 /** How far from a node, as an angle, the ring's line may begin: at the node's rim, or where its label is past.

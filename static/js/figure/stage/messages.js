@@ -10,13 +10,14 @@ import {MAX_FRAME_MS} from '../../core/frame-timing.js';
 import {leaders} from '../../core/leaders.js';
 import {markOf} from '../../core/pending.js';
 import {share} from '../../core/reduce.js';
+import {quietColour} from './cargo.js';
 import {wayBetween} from './detours.js';
 import {endOf, Fading, isResent, messageBeforeDrop, requestOf} from './effects.js';
 import {Flights} from './flights.js';
 import {cross, heading, lineColour, outline, route, spoken} from './glyphs.js';
 import {lostFigures} from './lost.js';
 import {inFocus, measures} from './measures.js';
-import {flyingMessages} from './model.js';
+import {flyingMessages, isRoomPicture} from './model.js';
 import {isIdle} from './weight.js';
 import {calmed, MOST_READ, planPills, sampleOf, withTransaction, withType} from './pills.js';
 import {relevantOf} from './relevant.js';
@@ -350,7 +351,9 @@ export class Messages {
   /** A yes to a heartbeat says as little as the heartbeat. @param {Message} m @returns {MessageLook} */
   lookOf(m) {
     const {lens, store} = this.ctx;
-    const look = lens.message(m);
+    const own = lens.message(m);
+    const isCalm = isRoomPicture(this.ctx) && !lens.isStore;
+    const look = isCalm ? {...own, color: quietColour(m, own.color, Boolean(lens.quietDisc))} : own;
     const request = look.reply && look.ok && !look.small && requestOf(m, store);
     return request && lens.message(request).small ? {...look, small: true} : look;
   }

@@ -2,9 +2,11 @@
 
 import {statusWord} from '../../core/words.js';
 import {roleAt} from '../board/heads.js';
+import {wordsOf} from '../board/shapes.js';
 import {lastOutput} from '../../lenses/output.js';
 import {shortPath} from '../../lenses/requests.js';
 import {candidateHue, shortText} from '../../lenses/values.js';
+import {askedBy} from './asked.js';
 import {inFocus, measureOfClient} from './measures.js';
 import {markOf, pendingVerb} from '../../core/pending.js';
 
@@ -43,6 +45,7 @@ export function nodeModel(ctx, view, id, time, box, recent, about) {
     told,
     player,
     backs: down || told === 'crash' ? '' : backedHue(lens, view, state) || (lens.tint?.(state, here) ?? ''),
+    ...(isRoomPicture(ctx) && {mostSigns: 1, ...(down || told === 'crash' ? {} : lens.quietDisc?.(state, here))}),
     waitsFor: node.status === 'up' ? (lens.waitsFor?.(state, here) ?? '') : '',
     standing: lens.isObserver?.(id) ? 'observes' : standing,
     isOutside: Boolean(lens.isOutsider?.(id, statesOf(view, lens))),
@@ -74,6 +77,9 @@ export function nodeModel(ctx, view, id, time, box, recent, about) {
     ),
   };
 }
+
+/** Whether the ring is the quiet one of a room, in which marks take the place of words. @param {Ctx} ctx */
+export const isRoomPicture = ({shot}) => shot?.board === 'brief';
 
 /** @param {View} view @param {import('../../types.js').Lens} lens */
 const statesOf = (view, {service}) => Object.values(view.nodes).flatMap(({services}) => services[service]?.state ?? []);
@@ -208,7 +214,9 @@ export function clientModel(ctx, view, id, time) {
   const node = view.nodes[id];
   const {state = {}} = node.services[lens.client] ?? {};
   const told = node.status === 'up' ? (lens.told?.(state, {view, id, time, i18n}) ?? null) : null;
+  const request = isRoomPicture(ctx) && !told?.kind ? askedBy(ctx, view, id) : null;
   const own =
+    (request && [request.request, request.answer].map(([longest]) => wordsOf(longest)).join(', ')) ??
     told?.note ??
     (node.status === 'up' ? clientNote(lens, i18n, state) || null : i18n.t(`stage.status.${node.status}`));
   const note = own ?? outputNote(ctx, state, id);
@@ -228,6 +236,7 @@ export function clientModel(ctx, view, id, time) {
     watchedPaths: watching && i18n.t('stage.client.watches', {paths: lens.watches?.(state).join(', ')}),
     measure,
     told,
+    request,
     chosen: ctx.selection.get().node === id,
     isRunning: isRunning(ctx),
     aria: [i18n.t(note ? 'stage.client.aria' : 'stage.client.name', {client: id, note}), watching, measure[0]]

@@ -98,7 +98,7 @@ export class NodeFigure {
   draw(model, turns = true) {
     const {r, column} = /** @type {Layout} */ (this.box);
     set(this.root, {
-      class: `node ${model.status} ${model.standing}${model.isOutside ? ' outside' : ''}${model.busy ? ' busy' : ''}${model.chosen ? ' chosen' : ''}${model.waitsFor ? ' waits' : ''}${model.told ? ` told-${model.told}` : ''}`,
+      class: `node ${model.status} ${model.standing}${model.isOutside ? ' outside' : ''}${model.isHollow ? ' hollow' : ''}${model.busy ? ' busy' : ''}${model.chosen ? ' chosen' : ''}${model.waitsFor ? ' waits' : ''}${model.told ? ` told-${model.told}` : ''}`,
       ...nameOf(this, model, `${model.status} ${model.standing}`),
     });
     this.body.style.fill = model.backs ? `var(--${model.backs})` : '';
@@ -108,11 +108,8 @@ export class NodeFigure {
     this.drawTimer(model.timer, turns);
     this.drawMoments(model, r);
     this.drawLabel(model);
-    this.signs.draw(
-      [...statusSigns(model.status), ...(column ? [] : model.signs)],
-      r,
-      model.isLively && Boolean(this.was),
-    );
+    const signs = [...statusSigns(model.status), ...(column ? [] : model.signs)];
+    this.signs.draw(signs.slice(0, model.mostSigns), r, model.isLively && Boolean(this.was));
     this.react(model, r);
   }
 
@@ -126,8 +123,9 @@ export class NodeFigure {
   }
 
   /** Its role, or who plays it; and where no board tells them, its term and its value. @param {any} model */
-  drawLabel({player, roleText, eraText, value, prefersValue}) {
+  drawLabel({player, roleText, eraText, value, prefersValue, wish}) {
     const {words} = this;
+    if (wish?.length && !player) return words.draw([words.fitting(wish)]);
     const who = [this.isNamed ? '' : this.id, player].map(name => fitText(name, words.type, words.room));
     const dropsEra = prefersValue && value && words.fits(value) && !words.fits(`${eraText} · ${value}`);
     const state = this.box?.alone ? words.join([dropsEra ? '' : eraText, value]) : '';
@@ -217,15 +215,17 @@ export class ClientFigure {
     });
     this.drawTimer(model.waiting);
     const kind = column ? '' : (model.told?.kind ?? '');
-    set(this.note, {class: `note${BAD_NEWS.has(kind) ? ` ${kind}` : ''}`});
+    const {request} = model;
+    set(this.note, {class: `note${BAD_NEWS.has(kind) ? ` ${kind}` : ''}${request ? ` asked ${request.outcome}` : ''}`});
     drawShapes(
       this.apples,
       APPLES.has(kind) ? [appleShape(kind === 'none' ? 'hollow' : kind, 0, 0, 0.056 * r)] : [],
       false,
     );
-    const sign = kind === 'locks' ? 'lock' : kind === 'watches' || model.watching ? 'watches' : '';
+    const sign = request?.sign ?? (kind === 'locks' ? 'lock' : kind === 'watches' || model.watching ? 'watches' : '');
     this.signs.draw([...statusSigns(model.status), ...(sign && !column ? [{sign, title: model.watching}] : [])], r);
-    if (model.isSilent) this.words.draw([]);
+    if (request) this.words.draw([request.request, request.answer].map(forms => this.words.fitting(forms)));
+    else if (model.isSilent) this.words.draw([]);
     else this.drawLabel(model, words === model.name);
   }
 

@@ -21,6 +21,8 @@ const CALLOUT_EM = 9,
 const LIFTS_EM = [1.4, 2.3, 3.1, 3.9, 4.7, 0.6];
 /** The clients in the lower corners stand this much farther out, beyond the words of the lowest nodes. */
 const LOWER_CLIENTS_EM = 5;
+/** From a client's middle to the nearest node, so that its words have room under it. */
+const CLIENT_WORDS_EM = 4;
 const MARGIN_PX = 6;
 /** The signs of how a transaction has ended. They are drawn only if the board or a story says which one that is. */
 const OUTCOMES = ['done', 'undone'];
@@ -68,7 +70,10 @@ export const quietSeating = (clients, lit) =>
 function placeClients(box, ids) {
   const {w, cx, cy, ring, r, clientR, type} = box;
   const row = (/** @type {number} */ y, /** @type {number} */ more) => {
-    const away = Math.min(CLIENTS_AWAY * ring + more, w / 2 - 1.2 * clientR - MARGIN_PX);
+    const away = Math.min(
+      Math.max(CLIENTS_AWAY * ring, ring + r + CLIENT_WORDS_EM * type) + more,
+      w / 2 - 1.2 * clientR - MARGIN_PX,
+    );
     return [-1, 1].map(side => ({x: cx + side * away, y, side}));
   };
   const corners = [...row(cy - ring - 0.3 * r, 0), ...row(cy + 0.95 * ring, LOWER_CLIENTS_EM * type)];

@@ -79,11 +79,12 @@ export function readingOf(ctx, {view, time, playing}, found, held = '') {
   const operation = shows('phases') && drawn?.operation;
   const flying = shows('messages') && !playing ? flyingMessages(ctx, view) : [];
   const money = board.money && shot?.board === 'brief' ? [moneyLine(board.money, t)] : [];
+  const spoken = (shot?.board === 'brief' && board.spoken) || [];
   return {
     caption: t(drawn ? `stage.board.${board.kind}` : 'stage.table.nodes'),
     table: drawn || state || timer ? describeBoard(board, t, {state, timer}) : null,
     lists: {
-      remarks: {title: '', lines: [...money, ...remarkLines(board, t)]},
+      remarks: {title: '', lines: [...new Set([...money, ...spoken, ...remarkLines(board, t)])]},
       phases: {title: operation ? operation.title : '', lines: operation ? phaseLines(operation, t) : []},
       lanes: {title: t('stage.table.lanes'), lines: board.lanes ? laneLines(board.lanes, t) : []},
       sides: {title: t('stage.table.sides'), lines: sideLines(ctx, view)},

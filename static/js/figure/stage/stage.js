@@ -45,6 +45,11 @@ const QUIET_TYPE = 1.22;
 const flows = ({playing}, changed) =>
   playing && Object.keys(changed).every(what => what === 'time' || what === 'seq' || what === 'events');
 
+/** Whether the board counts the promises that slots would. @param {import('./shot.js').Shot} shot
+ * @param {import('../../lenses/boards/types.js').Board} [board] */
+const hasBeads = (shot, board) =>
+  shot.board === 'brief' && board?.kind === 'ballots' && shot.slots?.label === 'beat.slots.promises';
+
 export class Stage {
   /** @param {HTMLElement} root @param {Ctx} shared */
   constructor(root, shared) {
@@ -257,7 +262,7 @@ export class Stage {
       } else figure.draw(quietClient(clientModel(ctx, shown.view, id, shown.time), id, shot));
     }
     this.row?.draw();
-    const slots = slotShapes(this.row ? null : shot.slots, box, ctx.i18n);
+    const slots = slotShapes(this.row || hasBeads(shot, inSight) ? null : shot.slots, box, ctx.i18n);
     drawShapes(this.slots, slots.shapes, isLively);
     this.slotsWritten = slots.written;
     set(this.svg, {'data-timers': shot.timers});
@@ -348,14 +353,15 @@ export class Stage {
     const hidesBoard = shot.hidden.includes('board');
     const isReplaced = hidesBoard && shot.hasPanel;
     const rows = this.ctx.lens.board && !bare && !isReplaced ? nodes.length : 0;
-    const {kind = '', money} = (this.shown && this.board.read(this.shown)?.board) ?? {};
+    const {kind = '', money, reach} = (this.shown && this.board.read(this.shown)?.board) ?? {};
     const whole = {w, h: height, top, type, ringEm: number('ring') || undefined};
     const labelsValues = this.ctx.lens.isValuesOnly && !rows; // the quiet ring has no room for them
     if (shot.isQuiet && !shot.isDirected && !labelsValues) {
       const beside = asked('beside') && kind !== 'replicas' ? divideSideways(whole, rows) : null;
       const room = {...whole, type: beside || shot.board === 'whole' ? type : Math.round(QUIET_TYPE * type - 1.5)};
       const isBrief = shot.board === 'brief';
-      this.parts = beside ?? divideQuiet(room, rows, this.part || asked('quiet-part'), isBrief, money?.hasTrays);
+      const isHigher = Boolean(money?.hasTrays || reach) || kind === 'ballots';
+      this.parts = beside ?? divideQuiet(room, rows, this.part || asked('quiet-part'), isBrief, isHigher);
       if (this.parts.ring) return quietLayout(this.parts.ring, nodes, quietSeating(clients, shot.lit), top, room.type);
     }
     const part = hidesBoard ? 'ring' : this.part || asked('part');

@@ -22,6 +22,7 @@ import {shortText} from '../values.js';
  * @property {Record<string, Answer>} answers by acceptor
  * @property {Set<string>} promises those that have reached the proposer
  * @property {Set<string>} acceptances likewise
+ * @property {string|null} [wanted] what its proposer would propose if it were free; null if it only asks what is chosen
  * @property {string} [value] what is proposed
  * @property {'adopt'|'free'|'nothing-to-propose'} [choice] how the proposer came by it
  * @property {boolean} [isWhole] its beginning was seen. Otherwise, what acceptors have since replaced is missing
@@ -53,6 +54,8 @@ function passesOverHighest({promises, answers, value}) {
   return taken.length > 0 && taken.every(({reportsRound = 0}) => reportsRound < highest);
 }
 
+const ENDS_PHASE_1 = ['adopt', 'free', 'nothing-to-propose', 'abandon', 'retry', 'learned', 'recovered', 'next-decree'];
+
 /** @type {WeakMap<object, Ledger>} */
 const found = new WeakMap();
 
@@ -73,6 +76,10 @@ class Ledger {
     /** @type {Map<string, Poll>} */ this.known = new Map();
     /** The answers that each node has given since it last sent a message. @type {Record<string, Set<Answer>>} */
     this.untold = {};
+    /** What each proposer wants, once the events have told that. @type {Record<string, string|null>} */
+    this.wishes = {};
+    /** The ballot for which each proposer is collecting promises. @type {Record<string, Poll|undefined>} */
+    this.preparing = {};
     for (const event of moment.events) if (event.service === moment.lens.service) this.readEvent(event);
     for (const id of moment.members) this.readState(id, moment.state(id));
     this.polls = [...this.known.values()].sort((a, b) => compare(a.ballot, b.ballot));
@@ -107,11 +114,18 @@ class Ledger {
   readEvent({kind, node, why, patch}) {
     const changed = Object.fromEntries(patch);
     if (kind === 'start') this.readState(node, changed);
+    if ('wanted' in changed) this.wishes[node] = changed.wanted;
     if (kind === 'send') this.untold[node]?.clear();
     if (kind === 'crash') this.forget(node, changed);
     for (const [rule, {ballot, value, ...data}] of why) {
+      const preparing = this.preparing[node];
+      if (rule === 'wanted' && preparing) preparing.wanted = data.wanted;
+      if (rule === 'promise-counted') preparing?.promises.add(data.acceptor);
+      if (ENDS_PHASE_1.includes(rule)) this.preparing[node] = undefined;
+      if (rule === 'free') this.poll(ballot).wanted ??= value;
       if (rule === 'prepare')
-        Object.assign(this.poll(ballot), {
+        this.preparing[node] = Object.assign(this.poll(ballot), {
+          wanted: this.wishes[node],
           isWhole: true,
           choice: undefined,
           promises: new Set(),
@@ -150,7 +164,7 @@ class Ledger {
   }
 
   /** What a node begins with, and all that is left of events that were not seen. @param {string} id @param {Record<string, any>} s */
-  readState(id, {promised, accepted, ballot, promises, value, acceptances}) {
+  readState(id, {promised, accepted, ballot, promises, value, acceptances, wanted}) {
     if (accepted) this.answer(id, accepted.ballot, {accepted: accepted.value});
     if (promised && (!accepted || compare(promised, accepted.ballot) > 0))
       this.poll(promised).answers[id] ??= {promised: true, ...reportOf(accepted)};
@@ -159,6 +173,9 @@ class Ledger {
       if (heard.ballot.node === id) this.poll(heard.ballot).acceptances.add(heard.acceptor);
     }
     const own = this.poll(ballot);
+    if (wanted !== undefined && !(id in this.wishes))
+      // it has not changed in the events
+      for (const poll of this.known.values()) if (poll.ballot.node === id) poll.wanted ??= wanted;
     for (const [acceptor, report] of Object.entries(promises ?? {})) {
       own.promises.add(acceptor);
       own.answers[acceptor] = {...own.answers[acceptor], promised: true, ...reportOf(report)};

@@ -105,15 +105,19 @@ function logs(board, {t}, isAside) {
   };
 }
 
-/** The ballot that is followed has full colour, or else the latest; and so has the one that was chosen.
+/** A cell holds only the accepted value, because beads and threads say what is reported. Ballots that no longer matter fade.
  * @param {Board} board @returns {Board} */
 function ballots(board) {
-  const followed = board.columns.find(({named}) => named) ?? board.columns.find(({lit}) => lit) ?? board.columns.at(-1);
-  const chosen = resultColumns(board).map(({key}) => key);
-  return withCells({...withoutRemarks(board), remark: board.remark}, (cell, key) => {
+  const columns = board.columns.map(({brief, ...column}) => ({...column, ...brief}));
+  const matter = columns
+    .filter(it => it.named || it.lit || it.isNeeded || it.isPreferred || it.foot?.ink)
+    .map(({key}) => key);
+  const hasWishes = columns.some(it => it.wish);
+  return withCells({...board, columns, hasWishes}, (cell, key) => {
     if (cell.look === 'none') return null;
-    const said = saying(cell, cell.brief ?? cell.text);
-    return key === followed?.key || chosen.includes(key) ? said : faded(said);
+    const plain = cell.bare && cell.look === 'hollow' ? {...cell, colour: undefined, ink: undefined} : cell;
+    const said = saying(plain, cell.bare ?? cell.brief ?? cell.text);
+    return matter.includes(key) ? said : faded(said);
   });
 }
 

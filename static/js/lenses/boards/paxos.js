@@ -3,6 +3,7 @@
 import {acceptorsOf, compare, decreeOf} from '../situations/paxos.js';
 import {valueInk} from '../values.js';
 import {pollsOf, presentDecree} from './ballots.js';
+import {sourceOf, threadOf, wishOf} from './wishes.js';
 
 /** @import {Answer, Poll} from './ballots.js' */
 /** @import {Moment} from './moment.js' */
@@ -33,6 +34,9 @@ function proposerOf(moment, {ballot}) {
   return (s.phase === 'prepare' || s.phase === 'accept') && !compare(s.ballot, ballot) ? s : null;
 }
 
+/** @param {Moment} moment @param {Poll} poll */
+const isActive = (moment, poll) => Boolean(proposerOf(moment, poll));
+
 /** The nodes that have learned a value in the present decree. @param {Moment} moment @param {string|undefined} value */
 function knowing(moment, value) {
   const decree = presentDecree(moment);
@@ -45,7 +49,9 @@ function knowing(moment, value) {
 export function board(moment, followed) {
   const all = pollsOf(moment);
   const decisive = all.findLast(poll => chosenIn(moment, poll) !== undefined);
-  const polls = all.filter((poll, i) => i >= all.length - SHOWN_BALLOTS || poll === decisive);
+  const main = all.find(poll => poll.key === followed?.about?.poll) ?? all.at(-1);
+  const source = main && sourceOf(main, all);
+  const polls = all.filter((poll, i) => i >= all.length - SHOWN_BALLOTS || poll === decisive || poll === source);
   const lit = polls.find(poll => poll.key === followed?.about?.poll);
   const hasGap = moment.missing > 0 && all.length > 0 && (all[0].ballot.round > 1 || all.some(({isWhole}) => !isWhole));
   return {
@@ -56,6 +62,13 @@ export function board(moment, followed) {
       title: say(moment, 'column', {round: poll.ballot.round, node: poll.ballot.node}),
       lit: poll === lit,
       foot: foot(moment, poll, hasGap),
+      brief: {
+        wish: wishOf(poll.wanted, poll.value, moment.i18n),
+        thread: poll === main || isActive(moment, poll) ? threadOf(poll, all, poll === main) : undefined,
+        foot: fate(moment, poll, all, hasGap),
+        isNeeded: poll === main || poll === source,
+        isPreferred: isActive(moment, poll),
+      },
     })),
     rows: moment.members.map(id => ({
       id,
@@ -69,6 +82,7 @@ export function board(moment, followed) {
       ),
     })),
     hasGap,
+    spoken: main ? adoption(moment, main) : [],
     remark: remark(moment, polls, lit),
     advice: instanceNote(moment),
     digest: moment.lens.isUnconcluded ? digestOf(moment, all) : undefined,
@@ -111,7 +125,7 @@ function answerCell(moment, {accepted, reports, reportsRound, refusedFor, forgot
   if (forgotten) return {text, sub: say(moment, 'forgotten'), brief: say(moment, 'forgotten'), look: 'doomed'};
   if (accepted !== undefined) {
     const sub = reports === undefined || isLate ? undefined : say(moment, 'reported', {value: reports});
-    return {text, sub, look: 'solid', colour: valueInk(accepted)};
+    return {text, sub, bare: accepted, look: 'solid', colour: valueInk(accepted)};
   }
   if (refusedFor)
     return {
@@ -126,6 +140,7 @@ function answerCell(moment, {accepted, reports, reportsRound, refusedFor, forgot
     text: say(moment, 'reports', params),
     sub: reportsRound ? say(moment, 'reports.from', {round: reportsRound}) : undefined,
     brief: say(moment, 'reports.brief', params),
+    bare: text,
     look: 'hollow',
     colour,
     ink: colour,
@@ -173,6 +188,34 @@ function foot(moment, poll, hasGap) {
     text: say(moment, 'open'),
     sub: say(moment, wanted === null ? 'asks' : 'wants', {node: poll.ballot.node, wanted}),
   };
+}
+
+/** What the thread and the struck wish say. @param {Moment} moment @param {Poll} poll */
+function adoption(moment, poll) {
+  const {ballot, value, wanted} = poll;
+  const [source] = threadOf(poll, [], true).reporters;
+  const key = wanted && wanted !== value ? 'bound-instead' : 'bound';
+  return source ? [say(moment, key, {node: ballot.node, source, value, wanted})] : [];
+}
+
+/** What has become of a ballot, in a brief board's few words. @param {Moment} moment @param {Poll} poll @param {Poll[]} polls
+ * @param {boolean} hasGap @returns {Note|undefined} */
+function fate(moment, poll, polls, hasGap) {
+  const chosen = chosenIn(moment, poll);
+  const need = needed(moment);
+  if (chosen !== undefined) {
+    const isAgain = polls.find(it => chosenIn(moment, it) === chosen) !== poll;
+    const text = isAgain ? say(moment, 'chosen.again') : (foot(moment, poll, hasGap)?.text ?? '');
+    return {text, ink: valueInk(chosen)};
+  }
+  if (isActive(moment, poll))
+    return poll.value === undefined
+      ? {text: say(moment, 'heard', {have: poll.promises.size, need})}
+      : {text: say(moment, 'has', {have: votesFor(poll, poll.value), need})};
+  const refusals = Object.values(poll.answers).flatMap(({refusedFor}) => refusedFor ?? []);
+  const [rival] = refusals.filter(({node}) => node !== poll.ballot.node).sort(compare);
+  if (rival) return {text: say(moment, 'outbid', {ballot: rival}), tone: 'bad'};
+  return poll.isWhole ? {text: say(moment, 'unchosen'), tone: 'muted'} : undefined;
 }
 
 /** Why the proposer that we follow is not free; else a choice whose column may have slid out; else which decree this is.

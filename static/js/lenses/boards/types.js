@@ -17,6 +17,7 @@
  * @property {string} text
  * @property {string} [sub] a second line, left out where rows are low
  * @property {string} [brief] the one line for low rows, if `text` alone would say too little
+ * @property {string} [bare] on a brief board of ballots, whose other marks say the rest
  * @property {string} [short] in place of both lines in a squeezed column that is too narrow for `text`
  * @property {'solid'|'dashed'|'hollow'|'doomed'|'none'} look settled; not known to be settled; an outline; about to be
  *   removed; words alone
@@ -50,6 +51,20 @@
  * @property {boolean} [isPreferred] where not all fit, it is shown before newer ones
  * @property {Note} [foot] what the column comes to
  * @property {Control[]} [controls] on a board of replicas: before and after the title
+ * @property {Pick<Column, 'wish'|'thread'|'foot'|'isNeeded'|'isPreferred'>} [brief] what a brief board of ballots lays over the column
+ * @property {Phrase[]} [wish] under the title: the longest form that fits
+ * @property {Thread} [thread]
+ * @property {boolean} [isNeeded] it is never folded
+ */
+
+/** Words in one line, each with its colour. @typedef {{text: string, ink?: string, isStruck?: boolean}[]} Phrase */
+
+/**
+ * The promises that a proposer has counted.
+ * @typedef {object} Thread
+ * @property {Record<string, string>} beads by acceptor: the colour of the value that it reports, or ''
+ * @property {string[]} reporters those that report the ballot whose value is adopted. The thread begins at the first
+ * @property {string} [source] the key of that ballot's column
  */
 
 /**
@@ -98,6 +113,10 @@
  * @property {boolean} [hasGap] it needs earlier events than the moment has. The figure marks that, and fetches them
  * @property {Lanes} [lanes] between the rows' heads and the columns
  * @property {{nameEm: number, columnEm: number}} [whole] of a question: nothing is folded or gives way, and heads are only names
+ * @property {boolean} [hasWishes] its columns have a second title, and room for a thread before them
+ * @property {{from: number, texts: string[], isOpen: boolean}} [reach] over a brief board: the slots that a leader's phase 1 covers,
+ *   the words for that, longest first (none while nobody leads), and whether it still lacks promises
+ * @property {string[]} [spoken] what the marks of a brief board say beyond its table, for a screen reader
  * @property {Money} [money] on a brief board it stands under the rows, in place of the remark
  */
 

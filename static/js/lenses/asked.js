@@ -1,0 +1,64 @@
+/** A client's request and its answer, in the two short lines that stand at its disc. */
+
+import {requestText, shortPath} from './requests.js';
+import {shortText, valueInk} from './values.js';
+
+/** @import {Fields, I18n, Lens, Why} from '../types.js' */
+/** @import {Phrase} from './boards/types.js' */
+/** Each line has its longest form first. With `unknown`, the client has given up, and the request may still take effect.
+ * @typedef {{request: Phrase[], answer: Phrase[], outcome: 'waiting'|'confirmed'|'refused'|'unknown'}} Asked */
+
+/** @param {...string} texts @returns {Phrase[]} */
+const forms = (...texts) => texts.map(text => [{text}]);
+
+/** @param {Phrase[]} request @param {Asked['outcome']} outcome @param {I18n} i18n @returns {Asked} */
+const plainly = (request, outcome, {t}) => ({request, outcome, answer: forms(t(`stage.asked.${outcome}`))});
+
+/** @param {string} key @param {string} value @param {I18n} i18n @returns {Phrase[]} */
+const inColour = (key, value, {t}) => [t(key, {value}), value].map(text => [{text, ink: valueInk(value)}]);
+
+/** @param {Lens} lens @param {Fields} request @param {I18n} i18n */
+function requestForms(lens, request, i18n) {
+  const {op, key, value} = request;
+  const amount = String(value).replace(/^-/, '');
+  if (op === 'propose') return inColour('stage.asked.propose', value, i18n);
+  if (op === 'transfer') return forms(i18n.t('stage.client.transfer', {amount}), i18n.t('stage.asked.transfer', {amount, to: value < 0 ? 'A' : 'B'}));
+  const short = lens.say('op', request, i18n);
+  if (op === 'put') return forms(i18n.t('stage.asked.put', {op: short}), short);
+  const long = {get: 'stage.asked.get', delete: 'stage.client.delete'}[/** @type {string} */ (op)];
+  return forms(long ? i18n.t(long, {key}) : short, short);
+}
+
+/** Of a client that has one request at a time. @param {Lens} lens @param {Fields} state
+ * @param {Why[]} rules those that it has applied since the latest action @param {I18n} i18n @returns {Asked|null} */
+export function askedOfService(lens, {pending, answers}, rules, i18n) {
+  if (pending) return plainly(requestForms(lens, pending, i18n), 'waiting', i18n);
+  const last = answers?.at(-1);
+  if (!last || !rules.some(([rule]) => rule === 'answered')) return null;
+  const {op, value, result = null} = last;
+  const request = requestForms(lens, last, i18n);
+  if (op === 'propose') {
+    const answer = inColour('stage.asked.told', result, i18n);
+    return {request, answer, outcome: result === value ? 'confirmed' : 'refused'};
+  }
+  if (op !== 'get') return plainly(request, lens.refuses(result) ? 'refused' : 'confirmed', i18n);
+  const got = result === null ? i18n.t('stage.asked.nothing') : i18n.t('stage.asked.got', {value: shortText(result)});
+  return {request, answer: forms(got, shortText(result)), outcome: 'confirmed'};
+}
+
+/** Of a client of ZooKeeper, which forgets a request when that is answered, or when its connection ends.
+ * @param {Fields} state @param {Why[]} rules @param {I18n} i18n @returns {Asked|null} */
+export function askedOfZooKeeper({requests = [], unsent = []}, rules, i18n) {
+  const formsOf = (/** @type {Fields} */ {op, path}) => forms(requestText({op, path}, i18n), path ? shortPath(path) : op);
+  const open = [...requests, ...unsent].find(({xid}) => xid > 0); // the others restore watches and logins
+  if (open) return plainly(formsOf(open.operation), 'waiting', i18n);
+  const [rule, {request = '', error = ''} = {}] = rules.findLast(isOfRequest) ?? [];
+  if (!rule) return null;
+  const [op, ...path] = request.split(' ');
+  const outcome = rule === 'client-asks' ? 'unknown' : error === 'OK' ? 'confirmed' : 'refused';
+  return plainly(formsOf({op, path: path.join(' ')}), outcome, i18n);
+}
+
+/** After a reconnect, a client restores its watches by itself. @param {Why} why */
+const isOfRequest = ([rule, data]) =>
+  (rule === 'client-asks' || rule === 'answer-to') && !data.request.startsWith('setWatches');

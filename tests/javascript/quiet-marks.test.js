@@ -1,0 +1,88 @@
+/** The quiet ring's marks: what a client was told, the colours of messages, and where timers' targets stand. */
+
+import assert from 'node:assert/strict';
+import test from 'node:test';
+import {catalogue} from '../judge/theatre.js';
+import {I18n} from '../../static/js/core/i18n.js';
+import {textWidth} from '../../static/js/core/widths.js';
+import {quietColour} from '../../static/js/figure/stage/cargo.js';
+import {distanceTo} from '../../static/js/figure/stage/labels.js';
+import {quietLayout} from '../../static/js/figure/stage/quiet.js';
+import {slotShapes} from '../../static/js/figure/stage/slots.js';
+import {timerSpot} from '../../static/js/figure/stage/touchable.js';
+import {askedOfService, askedOfZooKeeper} from '../../static/js/lenses/asked.js';
+import {baseLens} from '../../static/js/lenses/base.js';
+
+const i18n = new I18n('en', {load: async () => catalogue('en')});
+await i18n.ready();
+
+const said = asked => asked && [asked.request[0][0].text, asked.answer[0][0].text, asked.outcome].join(' | ');
+const lens = {...baseLens('2pc', {}), refuses: result => result === 'aborted'};
+const after = answer => said(askedOfService(lens, {answers: [answer]}, [['answered', {}]], i18n));
+
+test('a client is confirmed, refused, or given a value', () => {
+  const transfer = {op: 'transfer', key: '', value: '-1000'};
+  assert.equal(after({...transfer, result: 'committed'}), 'transfer 1000 | confirmed | confirmed');
+  assert.equal(after({...transfer, result: 'aborted'}), 'transfer 1000 | refused | refused');
+  assert.equal(after({op: 'propose', value: 'red', result: 'purple'}), 'asks for red | told purple | refused');
+  assert.equal(after({op: 'get', key: 'x', result: '7'}), 'read x | got 7 | confirmed');
+  assert.equal(after({op: 'get', key: 'x', result: null}), 'read x | no value | confirmed');
+});
+
+test('an answer ends with the next action, but waiting does not', () => {
+  const put = {op: 'put', key: 'x', value: '8'};
+  assert.equal(askedOfService(lens, {answers: [put]}, [], i18n), null);
+  assert.equal(said(askedOfService(lens, {pending: put}, [], i18n)), 'write x=8 | waiting | waiting');
+});
+
+test('a client of ZooKeeper that has lost its connection was not refused', () => {
+  const request = 'create /a';
+  const asks = ['client-asks', {request}];
+  const of = (state, ...rules) => said(askedOfZooKeeper(state, rules, i18n));
+  assert.equal(of({unsent: [{xid: 1, operation: {op: 'create', path: '/a'}}]}, asks), 'create /a | waiting | waiting');
+  assert.equal(of({}, asks, ['answer-to', {request, error: 'OK'}]), 'create /a | confirmed | confirmed');
+  assert.equal(of({}, asks, ['answer-to', {request, error: 'NODEEXISTS'}]), 'create /a | refused | refused');
+  assert.equal(of({}, asks, ['server-silent', {}]), 'create /a | no answer | unknown');
+  assert.equal(of({}, asks, ['answer-to', {request: 'setWatches', error: 'OK'}]), 'create /a | no answer | unknown');
+  assert.equal(of({}, ['server-silent', {}]), null);
+});
+
+test('a message is neutral unless it carries a value or a vote', () => {
+  const colour = (type, fields, hasOwnColours) => quietColour({type, fields}, 'own', hasOwnColours);
+  assert.equal(colour('AppendEntries', {entries: []}), 'message');
+  assert.equal(colour('AppendEntries', {entries: [{term: 1}]}), 'append');
+  assert.equal(colour('Proposal', {txn: {command: {op: 'put'}}}), 'append');
+  assert.equal(colour('PreCommit', {txn: 't1'}), 'message');
+  assert.equal(colour('Vote', {txn: 't1', yes: true}), 'own');
+  assert.equal(colour('Promise', {accepted: null}, true), 'message');
+  assert.equal(colour('Promise', {accepted: {value: 'red'}}, true), 'own');
+});
+
+const RINGS = {laptop: [{w: 820, h: 470}, 12, 20], phone: [{w: 390, h: 250}, 8, 15], wall: [{w: 1150, h: 900}, 12, 30]};
+for (const [name, [frame, top, type]] of Object.entries(RINGS))
+  for (const count of [3, 5]) {
+    const ids = Array.from({length: count}, (_, i) => `n${i + 1}`);
+    const box = quietLayout(frame, ids, ['c1'], top, type);
+
+    test(`timers' targets cover no label and no slots: ${name}, ${count} nodes`, () => {
+      const slots = ids.flatMap(
+        node => slotShapes({label: 'stage.board.logs', node, need: 3, names: []}, box, i18n).written,
+      );
+      const areas = [
+        ...Object.values({...box.nodes, ...box.clients}).map(({label}) => label),
+        ...slots.map(({x, y, w, h}) => ({left: x - w / 2, right: x + w / 2, top: y - h / 2, bottom: y + h / 2})),
+      ];
+      for (const id of ids)
+        assert.ok(
+          areas.every(area => distanceTo(timerSpot(box, id), area) >= 12),
+          id,
+        );
+    });
+
+    test(`a client has room for its request and its answer: ${name}, ${count} nodes`, () => {
+      const {lines, left, right} = box.clients.c1.label;
+      assert.equal(lines, 2);
+      for (const words of ['write x=8', '1000 to B', 'confirmed', 'told purple'])
+        assert.ok(textWidth(words, type) <= right - left, words);
+    });
+  }

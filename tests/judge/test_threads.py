@@ -1,0 +1,54 @@
+"""The wishes, beads and threads of Paxos, and the reach of a phase 1 of Multi-Paxos, agree with the servers'
+states, whatever goes wrong. So does what a client is shown to have been told."""
+
+from contextlib import suppress
+from random import Random
+
+import pytest
+
+from app.sim.config import read_config
+from app.sim.errors import Refused
+from app.sim.timeline import Timeline
+from tests.judge.test_lanes import disturbances, judged
+
+pytestmark = pytest.mark.ci
+VALUES = ("red", "purple", "green", "gold")
+
+
+def proposals(line, rng):
+    node, value = rng.choice(line.config.nodes), rng.choice(VALUES)
+    return [f"request c1 propose {value} at {node}", *[f"tell {node} propose {value}"] * 2]
+
+
+def writes(_line, rng):
+    return [f"request c1 put x {rng.randrange(9)}"]
+
+
+def disturbed(service, requests, nodes, seed):
+    rng = Random(seed)
+    line = Timeline(read_config({"services": [service], "nodes": nodes, "clients": 1, "seed": seed}))
+    for step in range(30):
+        line.advance(line.time + rng.choice([3_000, 6_000, 12_000, 12_000, 25_000, 300_000]), 60)
+        with suppress(Refused):
+            line.execute(rng.choice(disturbances(line, rng) if step % 5 else requests(line, rng)))
+    return line
+
+
+def under_faults(service, requests, seeds):
+    runs = {
+        f"{n} nodes, seed {seed}": disturbed(service, requests, n, seed)
+        for n in (3, 5)
+        for seed in range(seeds)
+    }
+    seen = judged(runs, "threads.js")
+    assert not seen["errors"], "\n".join(seen["errors"])
+    return set(seen["seen"])
+
+
+def test_a_thread_leads_from_the_highest_counted_report_to_the_wish():
+    seen = under_faults("paxos", proposals, 14)
+    assert seen >= {"thread", "struck", "late", "outbid", "waiting", "confirmed", "refused"}
+
+
+def test_one_phase_1_covers_the_slots_from_the_first_that_it_asked_for():
+    assert under_faults("multi-paxos", writes, 4) >= {"asking", "leading", "waiting", "confirmed"}
