@@ -109,7 +109,7 @@ async def take(browser: Browser, server: str, view: View, window: str, file: Pat
         context.set_default_timeout(1000 * PATIENCE_S)
         try:
             address = await _prepare(context, view)
-            page = await _page_without_time(context, view)
+            page = await _page_without_time(context, view, window)
             problem = await Visit(page).open(address, view.status)
             await page.screenshot(path=file, animations="disabled")
         except Refusal as refusal:
@@ -134,11 +134,13 @@ async def _prepare(context: BrowserContext, view: View) -> str:
     return view.address.format_map(made)
 
 
-async def _page_without_time(context: BrowserContext, view: View) -> Page:
+async def _page_without_time(context: BrowserContext, view: View, window: str) -> Page:
     await context.add_init_script(f"({WATCH})({1000 * NOW_S})")
     if not view.has_workers:
         await context.add_init_script("Worker.prototype.postMessage = () => {};")
     page = await context.new_page()
     devtools = await context.new_cdp_session(page)
     await devtools.send("Animation.setPlaybackRate", {"playbackRate": 0})
+    if window == "phone":  # its scrollbars take no room, and fade by the real clock
+        await devtools.send("Emulation.setScrollbarsHidden", {"hidden": True})
     return page

@@ -109,7 +109,8 @@ def test_the_shell_announces_its_output(open_page: OpenPage, served: Served) -> 
 
 def test_page_down_and_up_scroll_a_short_window(open_page: OpenPage, served: Served) -> None:
     page = open_page(room_at(served, 600).driver, size=MAGNIFIED)
+    page.evaluate("addEventListener('scrollend', () => { window.restsAt = scrollY; })")
     press(page, "PageDown")
-    page.wait_for_function("() => scrollY > 100")
+    page.wait_for_function("() => window.restsAt > 100")
     press(page, "PageUp")
     page.wait_for_function("() => scrollY < 50")
