@@ -108,6 +108,20 @@ def test_a_time_out_stands_before_the_precommit_that_it_did_not_wait_for():
     assert [mark["word"] for title, mark in marks if mark and title == "preCommit"] == ["late"]
 
 
+@pytest.mark.ci
+@pytest.mark.parametrize("service", ["2pc", "3pc"])
+def test_a_lost_vote_is_followed_by_the_coordinators_time_out(service):
+    line = transfer(service)
+    line.execute("drop every Vote n3 -> n1")
+    line.advance(line.time + 2_000_000)
+    seen = judged({"run": line})
+    assert seen["errors"] == []
+    votes, timeout, decision = seen["lanes"]["run"]["rounds"]
+    assert votes["back"]["n3"]["fate"] == "lost"
+    assert timeout["back"] == {"n1": {"sign": "no", "isAlone": True, "isTimeout": True, "word": "aborts"}}
+    assert decision["title"] == "abort"
+
+
 def disturbances(line, rng):
     """Return commands that could be given now, for one node and one message."""
     view, node = line.view(), rng.choice(line.config.nodes)

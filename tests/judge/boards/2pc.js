@@ -1,5 +1,6 @@
 /** What the lanes and phases of 2PC and 3PC claim. The first node coordinates. */
 
+import {keepsCauses} from './causes.js';
 import {fits, mailOf as allMail} from './mail.js';
 import {hasTrueOrder} from './order.js';
 
@@ -21,7 +22,7 @@ const LANES = {
   isOn: (m, {title}, side) =>
     title === 'outcome?' ? QUESTIONS[side].includes(m.type) : side === 'out' ? m.type === REQUESTS[title] : REPLIES[title]?.(m),
   rulesOf: {
-    'time-out': ['timeout-commits', 'timeout-aborts'],
+    'time-out': ['timeout-commits', 'timeout-aborts', 'votes-missing', 'acks-missing'],
     'by hand': ['heuristic-commit', 'heuristic-abort'],
     queued: ['waits-for-lock'],
     locked: ['vote-yes', 'recovered-in-doubt', 'prepared-to-abort'],
@@ -121,12 +122,23 @@ function isCrashInOrder(id, {board: {lanes}, events}) {
   });
 }
 
-/** The coordinator's time-outs have no marks, so a reply that it has given up on must not look punctual. */
+/** A reply that the coordinator has given up on must not look punctual. */
 function areMissedRepliesOpen({board: {lanes}, events, members: [coordinator]}) {
   return Object.entries({'votes-missing': ['prepare', 'canCommit'], 'acks-missing': ['preCommit']}).every(([name, titles]) => {
     const [, {missing = []} = {}] = events.flatMap(e => e.why).find(([rule, {txn}]) => rule === name && txn === lanes.txn) ?? [];
     const round = lanes.rounds.find(({title, out}) => titles.includes(title) && out[coordinator]?.sign === 'from');
     return missing.every(id => !round?.back[id] || round.back[id].fate);
+  });
+}
+
+/** A node has one clock if it has timed out, and else none. The clock's sign is what the node decided at that moment. */
+function areTimeoutsMarked({board: {lanes}, events, members}) {
+  const ownRules = e => e.why.flatMap(([rule, {txn}]) => (txn === lanes.txn ? rule : []));
+  return members.every(id => {
+    const first = events.find(e => e.node === id && ownRules(e).some(rule => LANES.rulesOf['time-out'].includes(rule)));
+    const decided = ending => ownRules(first).some(rule => rule === ending || rule === `timeout-${ending}s`);
+    const expected = first ? [decided('commit') ? 'yes' : decided('abort') ? 'no' : 'defers'] : [];
+    return `${lanes.rounds.flatMap(({back}) => (back[id]?.isTimeout ? back[id].sign : []))}` === `${expected}`;
   });
 }
 
@@ -152,6 +164,8 @@ export function ordered(frame) {
       mail.every(m => m.type !== type || m.end !== 'deliver' || marked(title, m.dst) || mail.some(own => own.type === type && own.src === m.dst && own.seq < m.endSeq)),
     ),
     'each lane has the order of its server': hasTrueOrder(frame, LANES),
+    'each time-out has its clock, and no other mark has one': areTimeoutsMarked(frame),
+    'narrow lanes keep the time-outs and the first loss': keepsCauses(frame),
     'a reply that came after its time-out is not drawn as punctual': areMissedRepliesOpen(frame),
   };
 }

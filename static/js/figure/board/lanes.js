@@ -5,12 +5,15 @@
  */
 
 import {textWidth} from '../../core/widths.js';
+import {foldedLanes} from './lane-folds.js';
 
 /** @import {Board, LaneArrow, LaneMark, LaneSpan, Lanes} from '../../lenses/boards/types.js' */
 /** @import {I18n} from '../../types.js' */
 /** @import {Shape} from './shapes.js' */
 /** @import {Grid} from './grid.js' */
 /** @typedef {ReturnType<typeof measure>} Measures */
+/** @typedef {ReturnType<typeof foldedLanes>} FoldedLanes */
+/** A word on a lane, and the room that it takes. @typedef {{id: string, text: string, left: number, right: number}} LaneWord */
 
 /** The least width of a round, once there are more than three: its title fits. */
 const ROUND_EM = 5.6;
@@ -26,24 +29,34 @@ const SIGNS = {
   no: 'M-4-4l8 8m0-8l-8 8',
   asks: 'M-3.2-2.6a3.2 3.2 0 1 1 4.6 2.9q-1.4.6-1.4 1.9m0 3.4v.1',
   defers: 'M-2.5-4v8m5-8v8',
+  sent: 'M0-2a2 2 0 1 0 0 4a2 2 0 1 0 0-4',
 };
+/** A time-out is an alarm clock, in the colour of what its node has decided then. @type {Shape[]} */
+const CLOCK = [
+  ['path', {key: 'bells', d: 'M-10.5-6.5l4.5-4M10.5-6.5l-4.5-4M-6 8l-2 2.5M6 8l2 2.5', 'stroke-width': 3}],
+  ['circle', {key: 'face', r: 8.5, fill: 'var(--surface)', 'stroke-width': 2.4}],
+  ['g', {key: 'hands'}, ['path', {d: 'M0-5V.5h4', fill: 'none'}]],
+];
 
 /** @param {Board} board @param {Grid} grid @param {I18n} i18n @returns {Shape[]} */
 export function laneShapes(board, grid, i18n) {
   const {left, right} = grid.free;
   if (!board.lanes || !grid.rows.length || right <= left) return [];
   const least = (board.lanes.roundEm ?? ROUND_EM) * grid.type;
-  const lanes = latest(board.lanes, Math.max(3, Math.floor((right - left) / least)));
+  const lanes = foldedLanes(board.lanes, Math.max(3, Math.floor((right - left) / least)));
   const at = measure(lanes, grid);
+  const loss = lossWord(lanes, grid, at, i18n);
   return [
     ...headings(lanes, grid, at),
-    ...(lanes.rounds.length < board.lanes.rounds.length ? [foldMark(grid)] : []),
     ...grid.rows.map(({row, y}) => shape('path', `lane ${row.id}`, 'lane', {d: `M${left} ${y}H${right}`})),
-    ...lanes.spans.flatMap((span, i) => bar(span, i, lanes, grid, at)),
+    ...lanes.spans.flatMap((span, i) => bar(span, i, lanes, grid, at, loss)),
+    ...lanes.folds.map(place => foldMark(place, grid, at)),
     ...lanes.rounds.flatMap(({key, out, back}, i) => [
       ...line(`${key} out`, out, at.x(2 * i), at),
       ...line(`${key} back`, back, at.x(2 * i + 1), at),
     ]),
+    ...lanes.tucked.flatMap(({key, place, marks}) => line(`${key} back`, marks, at.x(place), at)),
+    ...(loss ? [lossShape(loss, grid, at)] : []),
     ...markWords(lanes, grid, at),
     ...arrows(lanes.arrows ?? [], grid, at),
     ...(board.isBrief ? [] : keyShapes(lanes, board, grid, i18n)),
@@ -53,21 +66,16 @@ export function laneShapes(board, grid, i18n) {
 /** @param {string} tag @param {string} key @param {string} name its class @param {Record<string, any>} attributes @param {...any} children @returns {Shape} */
 const shape = (tag, key, name, attributes, ...children) => [tag, {key, class: name, ...attributes}, ...children];
 
-/** The oldest rounds give way. @param {Lanes} lanes @param {number} most @returns {Lanes} */
-function latest({rounds, present, spans, ...rest}, most) {
-  const gone = Math.max(0, rounds.length - most);
-  const moved = (/** @type {number} */ place) => (place < 2 * gone ? -1 : place - 2 * gone);
-  return {
-    ...rest,
-    rounds: rounds.slice(gone),
-    present: present - gone,
-    spans: spans.map(span => ({...span, from: moved(span.from), to: moved(span.to)})),
-  };
+/** Says that rounds have given way: dots before the first title, or a tear through the lanes.
+ * @param {number} place @param {Grid} grid @param {Measures} at */
+function foldMark(place, {free, top, type, rows}, at) {
+  if (place < 0)
+    return shape('text', 'fold', 'lane-title', {x: free.left, y: top, 'font-size': type, 'text-anchor': 'end'}, '…');
+  const [{y, height}, tooth] = [rows[0], type / 4];
+  const teeth = `l${tooth} ${tooth}l${-tooth} ${tooth}`.repeat((rows.length * height) / (2 * tooth));
+  const d = `M${at.x(place) - tooth / 2} ${y - height / 2}${teeth}`;
+  return shape('path', `fold ${place}`, 'lane-fold', {d, fill: 'none', stroke: 'var(--muted)'});
 }
-
-/** Says that older rounds have given way. @param {Grid} grid */
-const foldMark = ({free, top, type}) =>
-  shape('text', 'fold', 'lane-title', {x: free.left, y: top, 'font-size': type, 'text-anchor': 'end'}, '…');
 
 /** @param {Lanes} lanes @param {Grid} grid */
 function measure({rounds, length}, {free, rows, type}) {
@@ -120,9 +128,10 @@ function headings({rounds, present}, {free, rows, top, type}, {width}) {
   ];
 }
 
-/** With its word, where that fits between two lines. @param {LaneSpan} span @param {number} index @param {Lanes} lanes @param {Grid} grid
- * @param {Measures} at @returns {Shape[]} */
-function bar({id, look, from, to, text}, index, {rounds, spans}, {rows, type}, at) {
+/** With its word, where that fits between two lines. @param {LaneSpan} span @param {number} index @param {FoldedLanes} lanes
+ * @param {Grid} grid @param {Measures} at @param {LaneWord} [taken] @returns {Shape[]} */
+function bar({id, look, from, to, text}, index, lanes, {rows, type}, at, taken) {
+  const {rounds, spans} = lanes;
   const y = at.y.get(id);
   const [left, right] = [at.x(from), at.x(to)];
   if (y === undefined || right <= left) return [];
@@ -131,8 +140,12 @@ function bar({id, look, from, to, text}, index, {rounds, spans}, {rows, type}, a
   const lines = rounds.flatMap(({out, back}, i) =>
     [out, back].flatMap((marks, k) => (Object.keys(marks).length ? [at.x(2 * i + k)] : [])),
   );
-  const crossing = lines.filter(x => x > left - at.radius && x < right + at.radius);
-  const starts = [left, ...crossing.map(x => x + at.radius)];
+  const crossing = [...lines, ...seamsOn(id, lanes).map(at.x)]
+    .filter(x => x > left - at.radius && x < right + at.radius)
+    .sort((a, b) => a - b);
+  const clear = (/** @type {number} */ x) =>
+    taken?.id === id && x > taken.left - type && x < taken.right ? taken.right + 0.3 * type : x;
+  const starts = [left, ...crossing.map(x => x + at.radius)].map(clear);
   const ends = [...crossing.map(x => x - at.radius), right];
   const gap = starts.findIndex((x, i) => ends[i] - x >= textWidth(text, type) + 2);
   const box = {x: left, y: y - height / 2, width: right - left, height, rx: Math.min(height / 4, (right - left) / 2)};
@@ -146,6 +159,38 @@ function bar({id, look, from, to, text}, index, {rounds, spans}, {rows, type}, a
   };
   return [...shapes, shape('text', `${key} word`, `lane-word ${look}`, place, text)];
 }
+
+/** The places between rounds at which something stands on a lane. @param {string} id @param {FoldedLanes} lanes */
+const seamsOn = (id, {tucked, folds}) => [
+  ...folds.filter(place => place >= 0),
+  ...tucked.flatMap(({place, marks}) => (marks[id] ? place : [])),
+];
+
+/** The first lost message is named, where the word fits. A crashed lane has its own word.
+ * @param {FoldedLanes} lanes @param {Grid} grid @param {Measures} at @param {I18n} i18n @returns {LaneWord|undefined} */
+function lossWord(lanes, {free, type}, at, i18n) {
+  const lines = lanes.rounds.flatMap(({out, back}) => [out, back]);
+  const place = lines.findIndex(marks => Object.values(marks).some(({fate}) => fate === 'lost'));
+  if (place < 0) return undefined;
+  const text = i18n.t('stage.board.key.lost');
+  const left = at.x(place) + at.radius + 0.2 * type;
+  const right = left + textWidth(text, type);
+  const fits = (/** @type {[string, LaneMark]} */ [id, {sign, fate, word}]) => {
+    const y = at.y.get(id);
+    if (y === undefined || fate !== 'lost' || word || (sign === 'to') === Boolean(place % 2)) return false;
+    const heights = lines.map(marks => Object.keys(marks).flatMap(other => at.y.get(other) ?? []));
+    const crossing = heights.flatMap((ys, i) => (Math.min(...ys) <= y && y <= Math.max(...ys) ? i : []));
+    const ends = [...crossing, ...seamsOn(id, lanes)].flatMap(it => (it > place ? at.x(it) - at.radius : []));
+    const isDown = lanes.spans.some(it => it.id === id && it.look === 'down' && it.to > place && at.x(it.from) < right);
+    return !isDown && right <= Math.min(free.right, ...ends);
+  };
+  const [id] = Object.entries(lines[place]).find(fits) ?? [];
+  return id ? {id, text, left, right} : undefined;
+}
+
+/** @param {LaneWord} word @param {Grid} grid @param {Measures} at */
+const lossShape = ({id, text, left}, {type}, at) =>
+  shape('text', 'loss', 'lane-word bad', {x: left, y: at.y.get(id), 'font-size': type}, text);
 
 /** One line for all messages: solid as far as one has arrived. @param {string} key @param {Record<string, LaneMark>} marks @param {number} x
  * @param {Measures} at @returns {Shape[]} */
@@ -177,16 +222,19 @@ function line(key, marks, x, at) {
 }
 
 /** The marks' own words, each where it fits before the next mark or bar of its lane.
- * @param {Lanes} lanes @param {Grid} grid @param {Measures} at @returns {Shape[]} */
-function markWords({rounds, spans}, {free, type}, at) {
+ * @param {FoldedLanes} lanes @param {Grid} grid @param {Measures} at @returns {Shape[]} */
+function markWords(lanes, {free, type}, at) {
+  const {rounds, spans} = lanes;
   const lines = rounds.flatMap(({out, back}) => [out, back]);
   return lines.flatMap((marks, place) =>
     Object.entries(marks).flatMap(([id, {word}]) => {
-      const next = lines.findIndex((other, i) => i > place && Object.keys(other).length);
+      const used = lines.flatMap((other, i) => (Object.keys(other).length ? i : []));
+      const next = Math.min(...[...used, ...seamsOn(id, lanes)].filter(it => it > place));
       const [x, y] = [at.x(place) + at.radius + 0.2 * type, at.y.get(id)];
       const end = x + textWidth(word ?? '', type);
       const isBarred = spans.some(span => span.id === id && span.to > place && at.x(span.from) < end);
-      if (!word || y === undefined || isBarred || end > (next < 0 ? free.right : at.x(next) - at.radius)) return [];
+      if (!word || y === undefined || isBarred || end > (next < Infinity ? at.x(next) - at.radius : free.right))
+        return [];
       return [shape('text', `word ${place} ${id}`, 'lane-said', {x, y, 'font-size': type}, word)];
     }),
   );
@@ -252,7 +300,8 @@ function entriesOf({rounds, key, hasShortKey}, type, i18n) {
       [key.plain, arrow('sample', 'plain', [-half, 0, half, 0], type)],
       [key.recording, shape('rect', 'sample', 'lane-span recording', {x: -half, y: -half, width: type, height: type})],
     ];
-  const marks = rounds.flatMap(({out, back}) => [...Object.values(out), ...Object.values(back)]);
+  const all = rounds.flatMap(({out, back}) => [...Object.values(out), ...Object.values(back)]);
+  const marks = all.filter(mark => !mark.isTimeout); // the title of their round explains them
   return EXPLAINED.flatMap(([name, usual]) => {
     const such = marks.filter(one => USUAL.includes(name) || [one.sign, one.fate].some(is => is === name));
     if (!such.length || (hasShortKey && USUAL.includes(name))) return [];
@@ -278,13 +327,20 @@ function keyShapes(lanes, {remark}, {card, free, foot, top, type}, i18n) {
   });
 }
 
-/** @param {LaneMark} mark @param {boolean} isUpwards @returns {Shape[]} */
-function sign({sign: name, fate}, isUpwards) {
-  if (name === 'from') return [['circle', {r: 5}]];
-  if (name !== 'to')
+/** What is lost is a dashed red outline, like a lost coin: a cross would read as a no.
+ * @param {LaneMark} mark @param {boolean} isUpwards @returns {Shape[]} */
+function sign({sign: name, fate, isTimeout}, isUpwards) {
+  if (isTimeout) return CLOCK;
+  const d = name === 'to' ? (isUpwards ? 'M-7 6H7L0-7Z' : 'M-7-6H7L0 7Z') : SIGNS[name];
+  if (fate === 'lost')
     return [
-      ['circle', {r: 10}],
-      ['path', {d: SIGNS[name]}],
+      ['circle', {key: 'lost', r: 10, stroke: 'var(--bad)', 'stroke-width': 2, 'stroke-dasharray': '3 3.3'}],
+      ['path', {key: 'lost', d: d ?? SIGNS.sent, transform: `scale(${name === 'to' ? 0.55 : 0.9})`}],
     ];
-  return [['path', {d: fate === 'lost' ? 'M-6-6L6 6M6-6L-6 6' : isUpwards ? 'M-7 6H7L0-7Z' : 'M-7-6H7L0 7Z'}]];
+  if (name === 'from') return [['circle', {r: 5}]];
+  if (name === 'to') return [['path', {d}]];
+  return [
+    ['circle', {r: 10}],
+    ['path', {d}],
+  ];
 }

@@ -5,7 +5,7 @@ import {Sheet, emptyRound} from './sheet.js';
 import {Traffic} from './traffic.js';
 
 /** @import {Event as TraceEvent, Fields} from '../../types.js' */
-/** @import {Lanes, LaneSpan} from './types.js' */
+/** @import {LaneMark, Lanes, LaneSpan} from './types.js' */
 /** @import {Message, Role} from './traffic.js' */
 /** @import {Transaction} from './transaction.js' */
 
@@ -40,6 +40,8 @@ export const ALONE = {
   'heuristic-commit': 'commit',
   'heuristic-abort': 'abort',
 };
+/** @type {Record<string, LaneMark['sign']>} */
+const SIGNS = {commit: 'yes', abort: 'no'};
 const NO_VOTES = ['vote-no-refused', 'vote-no-balance', 'lock-timeout'];
 const VOTES = ['vote-yes', ...NO_VOTES];
 /** The rules by which the coordinator stops waiting for replies. */
@@ -132,7 +134,7 @@ class Story {
     if (e.kind === 'restart') this.sheet.power(e.node, false);
     const locksNothing = !e.patch.some(([field]) => field === 'locks'); // a mutant votes yes without a lock
     for (const [rule, data] of e.why)
-      if (data.txn === this.tx.txn && !(rule === 'vote-yes' && locksNothing)) this.apply(e.node, rule, data, place);
+      if (data.txn === this.tx.txn && !(rule === 'vote-yes' && locksNothing)) this.apply(e, rule, data, place);
   }
 
   /** Who is down already is so from the start. @param {TraceEvent} first */
@@ -146,23 +148,38 @@ class Story {
     }
   }
 
-  /** @param {string} id @param {string} rule @param {Fields} data @param {number} place */
-  apply(id, rule, data, place) {
+  /** @param {TraceEvent} e @param {string} rule @param {Fields} data @param {number} place */
+  apply(e, rule, data, place) {
     const {sheet} = this;
+    const id = e.node;
     if (rule in ALONE) this.decideAlone(id, rule);
     else if (rule in SPANS) sheet.turn(id, data.state === 'p' ? 'ready' : SPANS[rule], place);
     else if (RELEASES.includes(rule)) sheet.turn(id, '', place);
-    else if (GIVES_UP.includes(rule)) sheet.giveUp(id);
+    else if (GIVES_UP.includes(rule)) this.giveUp(e);
+  }
+
+  /** The coordinator's time-out. Under quorums it decides nothing and is repeated, so only the first is marked.
+   * @param {TraceEvent} e */
+  giveUp({node, why}) {
+    const {sheet} = this;
+    sheet.giveUp(node);
+    if (sheet.rounds.some(({back}) => back[node]?.isTimeout)) return;
+    const [outcome = 'retry'] = why.find(([rule, {txn}]) => txn === this.tx.txn && rule in SIGNS) ?? [];
+    this.markAlone(node, 'timeout', outcome);
   }
 
   /** @param {string} id @param {string} rule */
   decideAlone(id, rule) {
+    this.sheet.turn(id, '', this.markAlone(id, rule.split('-')[0], ALONE[rule]));
+  }
+
+  /** @param {string} id @param {string} title @param {string} outcome @returns {number} its place */
+  markAlone(id, title, outcome) {
     const {sheet} = this;
-    const [title, outcome] = [rule.split('-')[0], ALONE[rule]];
     const known = sheet.kinds.get(title);
     const round = known && sheet.isFree(id, known, 'back') && sheet.isLastFor(id, known) ? known : sheet.add(title);
-    const sign = outcome === 'commit' ? 'yes' : 'no';
-    sheet.turn(id, '', sheet.mark(id, round, 'back', {sign, isAlone: true, word: this.t(`mark.${outcome}`)}));
+    const mark = {sign: SIGNS[outcome] ?? 'defers', isAlone: true, word: this.t(`mark.${outcome}`)};
+    return sheet.mark(id, round, 'back', title === 'timeout' ? {...mark, isTimeout: true} : mark);
   }
 
   /** @param {Message} m @returns {Role} */
