@@ -4,7 +4,7 @@ import {bodyOf} from '../../core/events.js';
 import {moneyOf} from './accounts.js';
 import {withNextTransfer} from './next-transfer.js';
 import {ALONE, lanesOf} from './rounds.js';
-import {Transaction, outcomeIn, transactionNames} from './transaction.js';
+import {Transaction, outcomeIn, transactionAtStake, transactionNames} from './transaction.js';
 
 /** @import {Fields} from '../../types.js' */
 /** @import {Moment} from './moment.js' */
@@ -22,7 +22,8 @@ export function board(moment, followed) {
   const t = wordsOf(moment);
   const names = transactionNames(moment);
   const isAboutNext = moment.lens.isUnconcluded && isAskedFor(moment); // the last outcome would pass for the answer
-  const tx = new Transaction(moment, followed?.about?.txn ?? (isAboutNext ? '' : (names.at(-1) ?? '')));
+  const txn = followed?.about?.txn ?? (isAboutNext ? '' : transactionAtStake(moment, names));
+  const tx = new Transaction(moment, txn, true);
   const lanes = lanesOf(tx, t);
   const isLit = followed && followed.at < followed.steps.length;
   return {
@@ -147,22 +148,29 @@ function remarkOn(tx, t) {
 
 // -- phases ---------------------------------------------------------------------------------------------------
 
-/** @param {Moment} moment @returns {Operation[]} */
+/** The one at stake comes last, because the figure follows that. A request that cannot begin does not displace a split.
+ * @param {Moment} moment @returns {Operation[]} */
 export function operations(moment) {
   const t = wordsOf(moment);
-  const begun = transactionNames(moment).map(txn => {
-    const tx = new Transaction(moment, txn);
-    const {client, serial} = tx.records(tx.coordinator).find(r => r.client) ?? requestOf(tx);
-    return {
-      key: txn,
-      title: moment.i18n.t('board.money.title', {txn}),
-      client,
-      serial,
-      about: {txn},
-      ...phasesOf(tx, t),
-    };
-  });
-  return withNextTransfer(moment, begun);
+  const names = transactionNames(moment);
+  const atStake = transactionAtStake(moment, names);
+  const begun = [...names]
+    .sort((a, b) => Number(a === atStake) - Number(b === atStake))
+    .map(txn => {
+      const tx = new Transaction(moment, txn);
+      const {client, serial} = tx.records(tx.coordinator).find(r => r.client) ?? requestOf(tx);
+      return {
+        key: txn,
+        title: moment.i18n.t('board.money.title', {txn}),
+        client,
+        serial,
+        about: {txn},
+        ...phasesOf(tx, t),
+      };
+    });
+  const latest = new Transaction(moment, atStake);
+  const canBegin = moment.waiting.some(({client}) => moment.reach(client).includes(latest.coordinator));
+  return latest.isMixed && !canBegin ? begun : withNextTransfer(moment, begun);
 }
 
 /** Who has asked for it, where the coordinator has lost that in a crash. @param {Transaction} tx @returns {Fields} */

@@ -3,11 +3,13 @@
 import {natural} from '../../core/i18n.js';
 import {coordinatorOf} from '../situations/transactions.js';
 
-/** @import {Fields} from '../../types.js' */
+/** @import {Event as TraceEvent, Fields} from '../../types.js' */
 /** @import {Moment} from './moment.js' */
 
 /** How many transactions that are over can still be followed. */
 const KEPT = 3;
+/** A long wait fills the trace with repeated messages. The lanes look this many events back for its beginning. */
+const FARTHEST_EVENTS = 20_000;
 
 /** @param {Fields[]} records @returns {string} `commit`, `abort` or '' */
 export const outcomeIn = records => records.find(({kind}) => kind === 'commit' || kind === 'abort')?.kind ?? '';
@@ -18,7 +20,15 @@ const age = txn => (txn.includes('.') ? txn : `t0.${txn.slice(1)}`);
 /** Sorts transactions, oldest first. @param {string} a @param {string} b */
 export const byAge = (a, b) => natural(age(a), age(b));
 
-/** The transactions that somebody still works on, and the latest others, oldest first.
+/** The transactions that some nodes have committed and others aborted, as far as the logs go back. @param {Fields[]} states */
+function splitIn(states) {
+  const records = states.flatMap(s => s.log ?? []);
+  const aborted = new Set(records.flatMap(({kind, txn}) => (kind === 'abort' ? txn : [])));
+  return [...new Set(records.flatMap(({kind, txn}) => (kind === 'commit' && aborted.has(txn) ? txn : [])))];
+}
+
+/** The transactions that a sentence can be about, oldest first: those that somebody still works on or has just ended,
+ * the latest that are split, and the latest others.
  * @param {import('../situations/scene.js').Scene} moment */
 export function transactionNames(moment) {
   const states = moment.members.map(id => moment.state(id));
@@ -29,20 +39,51 @@ export function transactionNames(moment) {
   ]);
   const logged = states.flatMap(s => (s.log ?? []).slice(-4 * KEPT).map((/** @type {Fields} */ r) => r.txn));
   const asked = moment.flying.filter(m => 'amount' in m.fields).map(m => m.fields.txn);
-  const all = [...new Set([...open, ...logged, ...asked])].sort(byAge);
-  return all.filter((txn, i) => open.includes(txn) || i >= all.length - KEPT);
+  const ended = states.flatMap(s => (s.log ?? []).slice(-KEPT).map((/** @type {Fields} */ r) => r.txn));
+  const kept = [...open, ...ended, ...splitIn(states).sort(byAge).slice(-KEPT)];
+  const all = [...new Set([...kept, ...logged, ...asked])].sort(byAge);
+  return all.filter((txn, i) => kept.includes(txn) || i >= all.length - KEPT);
+}
+
+/** The transaction that the board shows unless a sentence names another. That is the latest, but one that blocks a
+ * participant without its coordinator comes back as soon as the latest has nothing more to show.
+ * @param {Moment} moment @param {string[]} names oldest first @returns {string} */
+export function transactionAtStake(moment, names) {
+  const [latest = ''] = names.slice(-1);
+  const coordinator = coordinatorOf(moment);
+  const reached = moment.up.includes(coordinator) ? moment.reach(coordinator) : [];
+  const stuck = moment.up.find(
+    id => moment.state(id).blocked && moment.state(id).inDoubt?.length && !reached.includes(id),
+  );
+  const isRunning = reached.some(id => ['q', 'w', 'p'].includes(moment.state(id).states?.[latest]));
+  return stuck && !isRunning && !moment.start ? moment.state(stuck).inDoubt[0] : latest;
+}
+
+/** @param {TraceEvent} e @param {string} txn */
+const begins = (e, txn) => e.why.some(([rule, data]) => rule === 'begin' && data.txn === txn);
+
+/** The service's events from a transaction's beginning up to the moment's own; none if the page lacks any of them.
+ * @param {Moment} moment @param {string} txn */
+function earlierEvents({trace, view, missing, lens}, txn) {
+  const loaded = missing ? trace.range(Math.max(1, view.seq - FARTHEST_EVENTS), missing) : [];
+  const first = loaded.findLastIndex(e => e.service === lens.service && begins(e, txn));
+  const isComplete = first >= 0 && loaded.length - first === missing - loaded[first].seq + 1;
+  return isComplete ? loaded.slice(first).filter(e => e.service === lens.service) : [];
 }
 
 export class Transaction {
-  /** @param {Moment} moment @param {string} txn its name; '' before the first */
-  constructor(moment, txn) {
+  /** @param {Moment} moment @param {string} txn its name; '' before the first
+   * @param {boolean} [looksFarBack] whether it is worth a search for its beginning */
+  constructor(moment, txn, looksFarBack = false) {
     this.moment = moment;
     this.txn = txn;
     this.coordinator = coordinatorOf(moment);
     this.participants = moment.members.filter(id => id !== this.coordinator);
     this.hasThreePhases = Boolean(moment.lens.described.messages?.includes('PreCommit'));
-    const events = txn ? moment.events.filter(e => e.service === moment.lens.service) : [];
-    const begun = events.findLastIndex(e => e.why.some(([rule, data]) => rule === 'begin' && data.txn === txn));
+    const recent = txn ? moment.events.filter(e => e.service === moment.lens.service) : [];
+    const isOlder = looksFarBack && txn && !recent.some(e => begins(e, txn));
+    const events = isOlder ? earlierEvents(moment, txn).concat(recent) : recent;
+    const begun = events.findLastIndex(e => begins(e, txn));
     /** Whether the events go back to its beginning. */
     this.isWhole = begun >= 0;
     this.events = events.slice(Math.max(0, begun));
