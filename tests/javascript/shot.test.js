@@ -88,6 +88,21 @@ test('the tick of a transaction needs the board or a story that says which one i
   assert.deepEqual([count(), count(BEAT), count(undefined, {}), count({...BEAT, board: true})], [0, 0, 1, 1]);
 });
 
+test('without a board a disc says its balance, and keeps its outcome between stories', () => {
+  const model = {status: 'up', standing: 'follows', balance: 'A 3000', signs: [{sign: 'done', title: ''}]};
+  const [alone, beside] = [undefined, {money: {}}].map(board => quietNode(model, 'n2', shotOf(room({})), board));
+  assert.deepEqual([alone.roleText, alone.signs.length, beside.roleText], ['A 3000', 1, '']);
+});
+
+test('on a phone, lanes take the place of the slots, and the ring gets their room', () => {
+  const stage = {w: 390, h: 480, top: 8, type: 14};
+  const {ring} = divideQuiet(stage, 5, '', true, true);
+  const [box, usual] = [ring, {w: ring.w, h: ring.h}].map(it => quietLayout(it, FIVE, ['c1'], stage.top, stage.type));
+  const count = it => slotShapes({label: 'yes', node: 'n1', need: 4, names: []}, it, i18n).shapes.length;
+  assert.deepEqual([count(box), count(usual)], [0, 1]);
+  assert.ok(box.ring > 1.15 * usual.ring);
+});
+
 const STAGES = [
   {w: 1366, h: 470, top: 12, type: 18},
   {w: 930, h: 470, top: 12, type: 18},

@@ -1,8 +1,12 @@
 """In the live room, a board has the marks of the request that it follows, also after a reload."""
 
+from collections import Counter
+
 import pytest
 
+from tests.sweeping import sampled
 from tests.visitors.test_figure import arrive
+from tests.visitors.test_settling import after, check, live
 from tests.visitors.visitors import Visitor, browsing
 from tests.visitors.walk import press
 
@@ -48,12 +52,64 @@ def test_a_reloaded_page_fetches_the_time_outs_of_a_cut_during_precommit(browser
     accept(visitor, "heal")
     visitor.look_for(5)
     watched = board_in(browser)
-    assert decided_alone(watched) == dict.fromkeys(["n3", "n4", "n5"], "no")
+    assert decided_alone(watched) == {"n1": "yes"} | dict.fromkeys(["n3", "n4", "n5"], "no")
     visitor.room.leave(visitor.viewer)
     late = Visitor(visitor.room, browser, "3pc")
     assert board_in(browser)["hasGap"]
     assert late.look_until(lambda: not board_in(browser)["hasGap"], patience=10)
     assert board_in(browser)["lanes"]["rounds"] == watched["lanes"]["rounds"]
+
+
+@pytest.mark.parametrize("nodes", sampled([3, 4, 5, 7], [3]))
+@pytest.mark.parametrize(
+    ("service", "name", "looks", "is_locked"),
+    [
+        ("3pc", "cut-at-precommit", {"held": 9, "lost": 1}, False),
+        ("2pc", "crash-after-votes", {"held": 9, "open": 1}, True),
+    ],
+)
+def test_a_split_has_a_hole_and_a_block_has_all_coins(browser, nodes, service, name, looks, is_locked):
+    it = after(browser, service, [], nodes=nodes, clients=1)
+    it.do(name)
+    money = board_in(browser)["money"]
+    assert Counter(money["coins"]["looks"]) == looks
+    assert [account["isLocked"] for account in money["accounts"]] == [is_locked] * 2
+    check(it)
+
+
+def test_a_request_that_cannot_begin_leaves_a_split_on_the_board(browser):
+    it = live(browser, "3pc")
+    it.do("cut-at-precommit")
+    split = board_in(browser)["about"]
+    it.do(("node.crash", "n1"))
+    it.do("still")
+    assert board_in(browser)["about"] == split
+
+
+@pytest.mark.slow
+def test_the_board_returns_to_a_blocked_transfer_and_keeps_its_beginning(browser):
+    it = live(browser, "2pc")
+    it.do("crash-after-votes")
+    blocked = board_in(browser)["about"]
+    for name in ("cut", "restart", "still"):
+        it.do(name)
+    assert it.visitor.look_until(lambda: f"{blocked['txn']} is blocked" in it.visitor.page.caption, 60)
+    assert board_in(browser)["about"] == blocked
+    it.do(("node.crash", "n5"))
+    it.do("heal")
+    assert (board_in(browser)["about"], board_in(browser)["hasGap"]) == (blocked, False)
+
+
+@pytest.mark.slow
+def test_a_split_is_shown_with_its_sentence_after_many_later_transfers(browser):
+    it = live(browser, "3pc")
+    it.do("cut-at-precommit")
+    split = board_in(browser)["about"]
+    for _ in range(3):
+        it.do("still")
+    it.do("heal")
+    assert it.beats[-1] == "conclusion.commit.mixed"
+    assert board_in(browser)["about"] == split
 
 
 @pytest.mark.parametrize("service", ["2pc", "3pc"])

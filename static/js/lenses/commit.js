@@ -1,6 +1,7 @@
 /** How atomic commitment is drawn, 2PC and 3PC alike. Their board and phases are in boards/commit.js. */
 
 import {roleWord} from '../core/words.js';
+import {balanceWords} from './boards/accounts.js';
 import {board, operations} from './boards/commit.js';
 import {crashLeader, cut, duringFaults, faultDuring, invitation, invitations} from './invitations.js';
 import {isReady, refusal, refusalLook, sayAccount, transferPill, transferring} from './money.js';
@@ -108,6 +109,7 @@ export function commitLens(base, tags, asks) {
             : `${label} ${value} ${becomes}`.trim(),
       };
     },
+    balance: (s, here) => balanceWords(base, s, here),
     waitsFor: (s, here) => silentCoordinator(base, s, here),
     signs(s, {i18n}) {
       /** @type {import('../types.js').NodeSign[]} */
@@ -191,10 +193,16 @@ function readyNodes(s) {
   return txn ? s.members.filter(id => s.state(id).states?.[txn] === 'p') : [];
 }
 
+/** Leaves the coordinator with the holder of A alone. In a cluster of any size, A and B are then on different sides. */
+const cutBetweenAccounts = invitation('cut', cut.icon, s => {
+  const [holder, ...others] = s.members.filter(id => id !== s.leader);
+  return s.leader && others.length ? [`partition ${s.leader} ${holder} | ${others.join(' ')}`] : cut.run(s);
+});
+
 const cutAtPreCommit = faultInTransfer(
   'cut-at-precommit',
   s => readyNodes(s).length === 1 && Object.values(s.view?.messages ?? {}).some(({type}) => type === 'PreCommit'),
-  cut,
+  cutBetweenAccounts,
   () => ({message: 'PreCommit', count: 1}),
 );
 const crashAfterPreCommit = faultInTransfer(

@@ -1,9 +1,10 @@
 /** How a stage is divided between the ring and the board: pure geometry. Lengths are in em of the figure's type. */
 
 /** @typedef {{left: number, right: number, top: number, bottom: number}} Area */
+/** `hasLanes`: the board in sight shows who has answered. @typedef {{w: number, h: number, hasLanes?: boolean}} RingPart */
 /** `ring` begins at the stage's left edge. With the board alone, messages fly in the `gutter`. `spare` is the
  * height that a ring leaves empty.
- * @typedef {{ring: {w: number, h: number}|null, board: Area|null, gutter?: {left: number, right: number}, canSwap: boolean,
+ * @typedef {{ring: RingPart|null, board: Area|null, gutter?: {left: number, right: number}, canSwap: boolean,
  *   spare?: number}} Parts */
 /** In px, but for `ringEm`: the least height of a ring above a board.
  * @typedef {{w: number, h: number, top: number, type: number, ringEm?: number}} Room */
@@ -73,7 +74,7 @@ export function divideQuiet(room, rows, part, isBrief, hasTrays = false) {
   const {w, h, top, type, ringEm = RING_EM} = room;
   if (!isBrief || !rows) return divide(room, rows, part);
   const higher = hasTrays ? divideQuiet(room, rows + 1, part, true) : undefined;
-  if (higher?.ring && higher.board) return higher;
+  if (higher?.ring && higher.board) return {...higher, ring: {...higher.ring, hasLanes: true}};
   const heightOf = (/** @type {number} */ rowEm) => (BRIEF_FRAME_EM + rowEm * Math.min(rows, MOST_ROWS)) * type;
   const area = (/** @type {number} */ left, /** @type {number} */ from, /** @type {number} */ bottom) => ({
     ...boardFrom(room, left, from - ABOVE_CARD_EM * type),

@@ -30,16 +30,17 @@ const OUTCOMES = ['done', 'undone'];
 const SAID_BY_LANES = [...OUTCOMES, 'blocked'];
 
 /** The places of the nodes depend only on the frame and on their number, so that none moves during a story.
- * @param {{w: number, h: number}} frame @param {string[]} nodes @param {string[]} clients @param {number} top @param {number} type
- * @returns {Layout} */
+ * @param {import('../board/parts.js').RingPart} frame @param {string[]} nodes @param {string[]} clients @param {number} top
+ * @param {number} type @returns {import('./slots.js').SlottedLayout} */
 export function quietLayout(frame, nodes, clients, top, type) {
   const open = ringOf(frame, nodes, top, type, 0);
   const hasCallouts = nodes.every(id => calloutOf(open, id));
-  const box = hasCallouts ? open : ringOf(frame, nodes, top, type, STRIP_EM * type);
+  const leavesSlots = !hasCallouts && Boolean(frame.hasLanes);
+  const box = hasCallouts || leavesSlots ? open : ringOf(frame, nodes, top, type, STRIP_EM * type);
   placeClients(box, clients);
   placeLabels({...box, r: QUIET_RIM * box.r, h: box.strip ? box.strip - 1.1 * type : frame.h}, top);
   if (hasCallouts) for (const id of nodes) box.nodes[id].label = calloutOf(box, id) ?? box.nodes[id].label;
-  return box;
+  return {...box, leavesSlots};
 }
 
 /** @param {{w: number, h: number}} frame @param {string[]} nodes @param {number} top @param {number} type
@@ -125,15 +126,17 @@ function withPadlock(signs) {
 }
 
 /** What the quiet view draws of a node. Following is not worth a word, and nor is a crown in the story of a write.
+ * Without a board, it has its balance, and between stories also the outcome of the last transfer.
  * @param {ReturnType<typeof import('./model.js').nodeModel>} model @param {string} id @param {Shot} shot
  * @param {import('../../lenses/boards/types.js').Board} [board] if one is in sight */
 export function quietNode(model, id, shot, board) {
-  const {labelled, timers, leavesLead, hasCrowns, isBoardAside = true} = shot;
+  const {labelled, timers, leavesLead, hasCrowns, isBoardAside = model.balance === undefined} = shot;
   const isLabelled = !labelled || (labelled.includes(id) && (model.standing !== 'follows' || model.status !== 'up'));
   const isCrowned = hasCrowns && model.standing === 'leads' && model.status === 'up';
   const words =
     isLabelled && !(leavesLead && isCrowned) ? [model.roleText, labelled && !leavesLead && model.eraText] : [];
-  const roleText = [...words, model.causeText].filter(Boolean).join(' · ');
+  const balance = board ? '' : model.balance;
+  const roleText = [balance, ...words, model.causeText].filter(Boolean).join(' · ');
   const timer = timers === 'none' ? -1 : model.timer;
   const isUnexplained = labelled && !board && isBoardAside;
   const hasMoney = shot.board === 'brief' && Boolean(board?.money);

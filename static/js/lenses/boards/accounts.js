@@ -31,12 +31,18 @@ export function moneyOf(tx) {
   };
 }
 
-/** A participant changes its account at the yes vote, but money moves only with the commit. A crashed one takes its locks
- * again when it restarts. @param {Transaction} tx @param {string} id @param {string} name @param {number} opening */
-function accountAt({moment}, id, name, opening) {
-  /** @type {{log?: Fields[], checkpoint?: Fields, locks?: Fields}} */
-  const {log = [], checkpoint, locks} = moment.state(id);
-  const isCrashed = moment.view.nodes[id].status === 'crashed';
+/** What a disc says of its accounts where there is no board: “A 4000”, or '' for a node without one.
+ * @param {import('../../types.js').Lens} lens @param {Fields} state @param {import('../../types.js').Here} here */
+export function balanceWords({described: {options}}, state, {view, id}) {
+  const members = Object.keys(view.nodes).filter(name => !view.nodes[name].client);
+  const participants = members.filter(name => name !== (options?.coordinator || members[0]));
+  const names = ['A', 'B'].filter((_, i) => id === (participants[i] ?? participants[0]));
+  return names.map(name => `${name} ${ledgerOf(state, name, options?.balance).balance}`).join(' · ');
+}
+
+/** A participant changes its account at the yes vote, but money moves only with the commit.
+ * @param {{log?: Fields[], checkpoint?: Fields}} state @param {string} name @param {number} opening */
+function ledgerOf({log = [], checkpoint}, name, opening) {
   const outcome = (/** @type {string} */ txn) => outcomeIn(log.filter(r => r.txn === txn));
   const updates = log.flatMap(({txn, updates = []}) =>
     updates.filter((/** @type {Fields} */ it) => it.account === name).map((/** @type {Fields} */ it) => ({...it, txn})),
@@ -44,7 +50,15 @@ function accountAt({moment}, id, name, opening) {
   const doubt = updates.find(({txn}) => !outcome(txn));
   const last = updates.findLast(({txn}) => outcome(txn) === 'commit');
   /** @type {number} */ const balance = last?.after ?? checkpoint?.accounts[name] ?? opening;
-  return {id, name, balance, doubt, outcome, isLocked: Boolean(isCrashed ? doubt : locks?.[name])};
+  return {balance, doubt, outcome};
+}
+
+/** A crashed participant takes its locks again when it restarts.
+ * @param {Transaction} tx @param {string} id @param {string} name @param {number} opening */
+function accountAt({moment}, id, name, opening) {
+  const ledger = ledgerOf(moment.state(id), name, opening);
+  const isCrashed = moment.view.nodes[id].status === 'crashed';
+  return {id, name, ...ledger, isLocked: Boolean(isCrashed ? ledger.doubt : moment.state(id).locks?.[name])};
 }
 
 /** The transfer that is in doubt. If the other account has committed it, it explains a `gap` in the total: a positive one
