@@ -103,6 +103,11 @@ test('on a phone, lanes take the place of the slots, and the ring gets their roo
   assert.ok(box.ring > 1.15 * usual.ring);
 });
 
+test('on a wall, lanes with money are as wide as on a phone', () => {
+  const {board} = divideQuiet({w: 1400, h: 860, top: 40, type: 31}, 5, '', true, true);
+  assert.ok((board.right - board.left) / 31 > 27);
+});
+
 const STAGES = [
   {w: 1366, h: 470, top: 12, type: 18},
   {w: 930, h: 470, top: 12, type: 18},

@@ -77,10 +77,10 @@ function foldMark(place, {free, top, type, rows}, at) {
   return shape('path', `fold ${place}`, 'lane-fold', {d, fill: 'none', stroke: 'var(--muted)'});
 }
 
-/** @param {Lanes} lanes @param {Grid} grid */
-function measure({rounds, length}, {free, rows, type}) {
+/** @param {FoldedLanes} lanes @param {Grid} grid */
+function measure({rounds, length, tucked}, {free, rows, type}) {
   const width = (free.right - free.left) / Math.max(1, rounds.length);
-  const radius = Math.min(0.62 * type, 0.4 * rows[0].height, 0.23 * width);
+  const radius = Math.min(0.62 * type, 0.4 * rows[0].height, (tucked.length ? 0.14 : 0.23) * width);
   const inset = Math.min(1.1 * type, width / 4);
   const gap = Math.min(1.9 * type, width / 2);
   const line = (/** @type {number} */ n) =>

@@ -30,6 +30,8 @@ const BRIEF_EM = 23,
   BRIEF_BESIDE_EM = 44,
   BRIEF_FRAME_EM = 3.65;
 const BRIEF_RING_SHARE = 0.6;
+/** The least width of lanes with money: the titles of three rounds fit. */
+const MONEY_EM = 29;
 /** The least widths on a phone held sideways. */
 const SIDEWAYS_BOARD_EM = 22,
   SIDEWAYS_RING_EM = 13;
@@ -71,17 +73,23 @@ export function divide(room, rows, part, hasButtons = false, isSlim = false) {
  * @param {Room} room @param {number} rows @param {string} part @param {boolean} isBrief
  * @param {boolean} [hasTrays] whether it gets one more row, for coins, if ring and board still fit then @returns {Parts} */
 export function divideQuiet(room, rows, part, isBrief, hasTrays = false) {
-  const {w, h, top, type, ringEm = RING_EM} = room;
   if (!isBrief || !rows) return divide(room, rows, part);
-  const higher = hasTrays ? divideQuiet(room, rows + 1, part, true) : undefined;
+  const higher = hasTrays ? divideBrief(room, rows + 1, part, MONEY_EM) : undefined;
   if (higher?.ring && higher.board) return {...higher, ring: {...higher.ring, hasLanes: true}};
+  return divideBrief(room, rows, part, BRIEF_EM);
+}
+
+/** @param {Room} room @param {number} rows @param {string} part @param {number} widthEm the board's least, beside the ring
+ * @returns {Parts} */
+function divideBrief(room, rows, part, widthEm) {
+  const {w, h, top, type, ringEm = RING_EM} = room;
   const heightOf = (/** @type {number} */ rowEm) => (BRIEF_FRAME_EM + rowEm * Math.min(rows, MOST_ROWS)) * type;
   const area = (/** @type {number} */ left, /** @type {number} */ from, /** @type {number} */ bottom) => ({
     ...boardFrom(room, left, from - ABOVE_CARD_EM * type),
     bottom,
   });
   if (w / type >= BRIEF_BESIDE_EM && h - top >= heightOf(1.55)) {
-    const ring = Math.round(Math.min(BRIEF_RING_SHARE * w, w - BRIEF_EM * type));
+    const ring = Math.round(Math.min(BRIEF_RING_SHARE * w, w - widthEm * type));
     const spare = Math.max(0, h - top - heightOf(3.3)) / 2;
     return {ring: {w: ring, h}, board: area(ring, top + spare, h - spare), canSwap: false};
   }
