@@ -316,6 +316,7 @@
  * @property {(state: Fields, about: Fields) => Fields} [stateAbout] the state as the ring tells it, given the board's `about`
  * @property {(state: Fields, here: Here) => Holding|null} [holding] what is drawn in its middle in place of the value
  * @property {(view: View) => import('./lenses/blocks.js').BlockTree} [tree] what is drawn in the middle of the ring: a tree of blocks
+ * @property {(state: Fields, here: Here) => string} [balance] the money that a quiet ring prints beside it while no board is in sight
  * @property {(view: View) => Insider[]} [inside] who is in the critical section, on a plain board
  * @property {(state: Fields, here: Here) => string} [waitsFor] the silent node without which this one can do nothing, or ''
  * @property {(state: Fields, here?: Here) => string} [tint] the colour of what it has decided or accepted, or of whom it votes for, as a token's name, or ''

@@ -55,6 +55,7 @@ export function nodeModel(ctx, view, id, time, box, recent, about) {
     eraText: down ? '' : eraWords(ctx, state),
     lines,
     value,
+    balance: lens.balance?.(state, here),
     timer: timesOut ? 1 : ringOf(lens, node, time),
     busy: service.busyUntil > time,
     flash: flashOf(ctx, id, recent),

@@ -137,6 +137,7 @@
  *   it holds its reply back
  * @property {'flying'|'lost'|'late'} [fate] of a message that has not arrived on this line; a late one did afterwards
  * @property {boolean} [isAlone] it has decided so without a message
+ * @property {boolean} [isTimeout] it did so because its time was up
  * @property {string} [word] said behind it, where there is room
  */
 
