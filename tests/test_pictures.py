@@ -59,6 +59,11 @@ def test_a_picture_tells_the_moment() -> None:
     assert re.search(r"n\d leads term 2", after)
 
 
+def test_the_marks_of_lanes_keep_their_colours_in_a_png() -> None:
+    svg = picture(moment(scenario_run("40-partition-after-precommit"), "3pc", 1.0))
+    assert ('stroke="currentColor"' in svg, "currentcolor" in svg) == (True, False)
+
+
 def test_no_line_of_a_caption_has_a_word_alone() -> None:
     words = [Word("n3 wants to lead. ", ""), Word("It has one of five votes, and needs three", "")]
     lines = ["".join(word.text for word in line) for line in _balance_lines(words, 29)]

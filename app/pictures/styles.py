@@ -105,7 +105,8 @@ def _write(element: Element, declared: Values) -> None:
             element.set(name, "#" + "".join(f"{int(found[i]):02x}" for i in (1, 2, 3)))
             element.set(f"{name}-opacity", str(int(found[4]) / 100))
         elif name in DRAWN:
-            element.set(name, value.removesuffix("px"))
+            spelled = value.replace("currentcolor", "currentColor")  # the painter of PNGs knows only this
+            element.set(name, spelled.removesuffix("px"))
     if element.tag == "text":
         element.set("xml:space", "preserve")
     if element.get("pathLength") and element.get("stroke-dasharray"):

@@ -158,13 +158,17 @@ function placeClients(box, ids, top, crowded) {
   box.more = {x, y, ids: new Set(ids.slice(places.length))};
 }
 
+/** The server's engine has no `structuredClone`. @template T @param {Record<string, T>} places @returns {Record<string, T>} */
+const copied = places => Object.fromEntries(Object.entries(places).map(([id, place]) => [id, {...place}]));
+
 /** The layout with a client at another of its places; whoever was there takes the client's.
  * @param {Layout} box @param {string} id @param {ClientPlace} place
  * @returns {Layout} */
 export function withClientAt(box, id, place) {
   const free = box.free?.map(it => (it === place ? box.clients[id] : it));
   const holder = Object.keys(box.clients).find(it => box.clients[it] === place) ?? id;
-  const moved = structuredClone({...box, free, clients: {...box.clients, [holder]: box.clients[id], [id]: place}});
+  const clients = copied({...box.clients, [holder]: box.clients[id], [id]: place});
+  const moved = {...box, free, clients, nodes: copied(box.nodes)};
   if (!box.bare) placeLabels({...moved, r: box.r * (box.isQuiet ? QUIET_RIM : 1)}, box.top);
   return moved;
 }
