@@ -1,7 +1,7 @@
 /** How a stage is divided between the ring and the board: pure geometry. Lengths are in em of the figure's type. */
 
 /** @typedef {{left: number, right: number, top: number, bottom: number}} Area */
-/** `hasLanes`: the board in sight shows who has answered. @typedef {{w: number, h: number, hasLanes?: boolean}} RingPart */
+/** `isCounted`: the board in sight shows who has answered. @typedef {{w: number, h: number, isCounted?: boolean}} RingPart */
 /** `ring` begins at the stage's left edge. With the board alone, messages fly in the `gutter`. `spare` is the
  * height that a ring leaves empty.
  * @typedef {{ring: RingPart|null, board: Area|null, gutter?: {left: number, right: number}, canSwap: boolean,
@@ -30,8 +30,8 @@ const BRIEF_EM = 23,
   BRIEF_BESIDE_EM = 44,
   BRIEF_FRAME_EM = 3.65;
 const BRIEF_RING_SHARE = 0.6;
-/** The least width of lanes with money: the titles of three rounds fit. */
-const MONEY_EM = 29;
+/** The least width of a higher one: the titles of three rounds, or of three ballots, fit. */
+const WIDE_BRIEF_EM = 29;
 /** The least widths on a phone held sideways. */
 const SIDEWAYS_BOARD_EM = 22,
   SIDEWAYS_RING_EM = 13;
@@ -71,11 +71,12 @@ export function divide(room, rows, part, hasButtons = false, isSlim = false) {
 /** In the quiet view a board has no strip of phases, so its area begins that much higher than what is drawn. A brief one
  * leaves most of the stage to the ring, which stays if both do not fit.
  * @param {Room} room @param {number} rows @param {string} part @param {boolean} isBrief
- * @param {boolean} [hasTrays] whether it gets one more row, for coins, if ring and board still fit then @returns {Parts} */
-export function divideQuiet(room, rows, part, isBrief, hasTrays = false) {
+ * @param {boolean} [isHigher] whether it gets one more row, for coins or a second title, if ring and board still fit then
+ * @param {boolean} [isCounted] whether it then shows who has answered @returns {Parts} */
+export function divideQuiet(room, rows, part, isBrief, isHigher = false, isCounted = isHigher) {
   if (!isBrief || !rows) return divide(room, rows, part);
-  const higher = hasTrays ? divideBrief(room, rows + 1, part, MONEY_EM) : undefined;
-  if (higher?.ring && higher.board) return {...higher, ring: {...higher.ring, hasLanes: true}};
+  const higher = isHigher ? divideBrief(room, rows + 1, part, WIDE_BRIEF_EM) : undefined;
+  if (higher?.ring && higher.board) return {...higher, ring: {...higher.ring, isCounted}};
   return divideBrief(room, rows, part, BRIEF_EM);
 }
 

@@ -35,7 +35,7 @@ const SAID_BY_LANES = [...OUTCOMES, 'blocked'];
 export function quietLayout(frame, nodes, clients, top, type) {
   const open = ringOf(frame, nodes, top, type, 0);
   const hasCallouts = nodes.every(id => calloutOf(open, id));
-  const leavesSlots = !hasCallouts && Boolean(frame.hasLanes);
+  const leavesSlots = !hasCallouts && Boolean(frame.isCounted);
   const box = hasCallouts || leavesSlots ? open : ringOf(frame, nodes, top, type, STRIP_EM * type);
   placeClients(box, clients);
   placeLabels({...box, r: QUIET_RIM * box.r, h: box.strip ? box.strip - 1.1 * type : frame.h}, top);

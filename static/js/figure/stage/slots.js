@@ -1,6 +1,6 @@
 /** The slots of a quorum, which fill with the names of those who have answered. They stand outside the ring: beside the
  * node that counts, or under a narrow ring. Only where a client takes their place do they stand in its middle.
- * A narrow ring with lanes has none: the lanes show who has answered. */
+ * A narrow ring with lanes or ballots has none: that board shows who has answered. */
 
 import {nameIn, textWidth} from '../../core/widths.js';
 

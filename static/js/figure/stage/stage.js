@@ -360,8 +360,9 @@ export class Stage {
       const beside = asked('beside') && kind !== 'replicas' ? divideSideways(whole, rows) : null;
       const room = {...whole, type: beside || shot.board === 'whole' ? type : Math.round(QUIET_TYPE * type - 1.5)};
       const isBrief = shot.board === 'brief';
-      const isHigher = Boolean(money?.hasTrays || reach) || kind === 'ballots';
-      this.parts = beside ?? divideQuiet(room, rows, this.part || asked('quiet-part'), isBrief, isHigher);
+      const isCounted = money?.hasTrays || kind === 'ballots';
+      const part = this.part || asked('quiet-part');
+      this.parts = beside ?? divideQuiet(room, rows, part, isBrief, isCounted || Boolean(reach), isCounted);
       if (this.parts.ring) return quietLayout(this.parts.ring, nodes, quietSeating(clients, shot.lit), top, room.type);
     }
     const part = hidesBoard ? 'ring' : this.part || asked('part');
