@@ -97,7 +97,7 @@ PROMISES: dict[str, Callable[[Facts], Any]] = {
     "crash-after-votes|crash-after-precommit": lambda f: (
         f.nodes_that("crash") == {"n1"} and f.voters_of_last_transaction == 4
     ),
-    "interrupt-write": lambda f: f.is_asked and f.led(f.pressed.commands[-1].split()[1]),
+    "interrupt-write": lambda f: f.is_asked and [f.led(name) for name in f.nodes_that("crash")] == [True],
     "crash-half-way": lambda f: f.nodes_that("crash") == {"n1"} and f.applied("reserve", "step"),
     "refuse": lambda f: f.applied("vote-no-refused") and f.applied("answered", result="aborted"),
     "fail-last": lambda f: f.applied("one-failed", "failed", participant=f.members[-1]),

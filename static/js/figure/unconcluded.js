@@ -58,9 +58,11 @@ function cellsOf(board, timed) {
       ...row,
       cells: board.kind === 'logs' ? withoutFates(row.cells) : row.cells,
       note: undefined,
+      mark: undefined,
       timer: hasTimers ? timed.rows[i].timer : undefined,
     })),
     notes: hasTimers ? timed.notes : board.notes && '',
+    margin: undefined,
     line: undefined,
     remark: undefined,
   };

@@ -84,12 +84,21 @@ export default base => ({
     ...base.message(m),
     ...(isVoteReply(m) && m.dst ? {color: candidateHue(m.dst)} : {}),
     ...(isVoteRequest(m) && m.src ? {color: candidateHue(m.src)} : {}),
+    ...(m.type === 'RequestVoteReply' && m.fields.voteGranted ? {fills: 'votes'} : {}),
+    ...(m.type === 'AppendEntriesReply' && m.fields.success ? {fills: 'copies'} : {}),
     small: isHeartbeat(m),
     idle: m.fields.entries?.every((/** @type {any} */ entry) => !entry.command),
   }),
   /** Votes wear their candidate's colour, which a word cannot. */
   wordColour: word => (/^(Request|Pre)Vote(Reply)?$/.test(word) ? 'message' : base.wordColour(word)),
   backs: s => s.votedFor ?? '',
+  /** Terms decide between leaders, and votes between candidates. */
+  quietLabel(s, i18n) {
+    const era = this.eraText(s, i18n);
+    if (!era || this.standing(s) === 'follows') return undefined;
+    const count = s.role === 'candidate' ? s.votes?.length : 0;
+    return {era, votes: count ? ['note.raft.votes', 'note.raft.votes.short'].map(key => i18n.t(key, {count})) : []};
+  },
   messageKey(m) {
     if (isHeartbeat(m)) return `${m.type}.heartbeat`;
     if (m.type === 'RequestVote' && !m.fields.lastLogIndex) return `${m.type}.empty`;

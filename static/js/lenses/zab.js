@@ -1,9 +1,12 @@
 /** How ZAB is drawn: votes as they change, phases, zxids as epoch and counter, the colours of a broadcast. */
 
+import {cardOf} from './boards/zab-cards.js';
 import {COUNTERS} from './boards/zab-phases.js';
 import {board, epochOf, operations, zxidText} from './boards/zab.js';
+import {write} from './invitations.js';
 import {limits, situation} from './situations/zab.js';
 import {candidateHue, commandText, mapValues} from './values.js';
+import {interruptWrite} from './zab-invitations.js';
 
 /** @typedef {import('../types.js').Message} Message */
 /** @typedef {Record<string, any>} State */
@@ -21,6 +24,7 @@ export default base => ({
   board,
   operations,
   limits,
+  invitations: {...base.invitations, calm: [...base.invitations.calm, interruptWrite(write, s => !s.pending)]},
 
   voters: states => states.length - (base.described.options?.observers?.length ?? 0),
   isVoter: id => !base.described.options?.observers?.includes(id),
@@ -39,6 +43,8 @@ export default base => ({
 
   /** For whom it votes, as its votes have it: who looks on sees them agree. */
   tint: s => (s.role === 'looking' && s.vote ? candidateHue(s.vote.leader) : ''),
+
+  quietLabel: () => ({isOnBoard: true}),
 
   ring: (_s, timers) => ['finalize', 'silence', 'notification'].find(name => timers[name]) ?? '',
   rings: timer => timer === 'finalize' || timer === 'silence' || timer === 'notification',
@@ -87,7 +93,9 @@ export default base => ({
     const color = elects ? candidateHue(elects) : m.type === 'ClientRequest' ? 'ink' : base.message(m).color;
     const tag = m.type in TAGS ? TAGS[m.type] : base.message(m).tag;
     const reply = m.type === 'ClientReply';
-    return {...base.message(m), tag, color, reply, small: m.type === 'Ping'};
+    const card = elects && m.fields.state === 'looking' ? {card: cardOf(m.fields)} : {}; // a settled server sends an old vote
+    const fills = m.type === 'Ack' ? {fills: m.fields.zxid % COUNTERS ? 'copies' : 'synced'} : {};
+    return {...base.message(m), tag, color, reply, small: m.type === 'Ping', ...card, ...fills};
   },
   messageKey(m) {
     if (m.type === 'Notification')

@@ -7,6 +7,7 @@ import {crashLeader, cut, invitation, invitations, toOldLeader} from './invitati
 import {SEQUENCE_NUMBER, clipped, errorName, requestText, shortPath} from './requests.js';
 import {aheadOf, situation} from './situations/zookeeper.js';
 import {watchedBy, watchesInUse} from './watches.js';
+import {interruptWrite} from './zab-invitations.js';
 import zab from './zab.js';
 
 /** @type {import('../types.js').MakeLens} */
@@ -18,7 +19,13 @@ export default plain => {
     conclusions: shipped => shipped.zookeeper,
     prediction: (experiment, shipped) => shipped.zookeeper(experiment),
     situation,
-    board: (moment, followed) => board(moment, followed, command => requestText(command?.body, moment.i18n)),
+    board: (moment, followed) =>
+      board(
+        moment,
+        followed,
+        command => requestText(command?.body, moment.i18n),
+        command => subjectOf(command?.body, moment.i18n),
+      ),
     operations,
     answersLate: true,
     asked: askedOfZooKeeper,
@@ -89,7 +96,7 @@ export default plain => {
       return i18n.t(full, {...this.messageParams(m), ...short});
     },
 
-    invitations: {...invitations([create, cut, crashLeader], create), oldLeader},
+    invitations: {...invitations([create, cut, crashLeader, interruptCreate], create), oldLeader},
 
     weight: rule => WEIGHTS[rule] ?? base.weight(rule),
   };
@@ -112,6 +119,12 @@ const HELLO = `ask '${JSON.stringify({
 })}'`;
 const create = invitation('create', 'ask', s =>
   s.client ? [`tell ${s.client} ${HELLO}${s.on}`] : 'actions.why.no-client',
+);
+/** A client without a session opens one first, which is a proposal too. */
+const interruptCreate = interruptWrite(
+  create,
+  s => s.phase !== 'connecting' && s.phase !== 'waiting' && !s.requests?.length && !s.unsent?.length,
+  s => (s.session && s.phase !== 'closed' ? 0 : 1),
 );
 const oldLeader = {
   ...toOldLeader(s => [`connect ${s.cutOff}`, HELLO].map(order => `tell ${s.client} ${order}${s.on}`)),
@@ -204,6 +217,12 @@ function operationText(op) {
   const name = op.op ?? op.txn ?? '';
   if (op.operations ?? op.bodies) return `${name} (${(op.operations ?? op.bodies).length})`;
   return op.path ? `${name} ${op.path}` : name;
+}
+
+/** What a transaction creates, or that it is about a session; else ''. @param {any} body @param {import('../types.js').I18n} i18n */
+function subjectOf(body, {t}) {
+  if (body?.txn === 'create') return shortPath(body.path);
+  return body?.txn === 'createSession' || body?.txn === 'closeSession' ? t('board.zab.card.session') : '';
 }
 
 /** A transaction in a log's cell, which has room for a sign and a few letters. @param {any} command */

@@ -184,6 +184,10 @@ export const BEATS = {
   'ask.crash': ({nodes}, pic) => ({'they are down': nodes.every(id => !pic.runs(id))}),
   'ask.coordinator': ({coordinator}, pic) => ({'it is down': !pic.runs(coordinator)}),
   'ask.leader': ({leader}, pic) => ({'it is down': !pic.runs(leader), 'no other leads': noOneLeads(pic)}),
+  'ask.leader.proposal': ({leader, nodes, lostIds}, pic, past) => ({
+    'it is down': !pic.runs(leader),
+    'its proposal to each is gone': nodes.every(id => past.sent(m => lostIds.includes(m.id) && m.type === 'Proposal' && m.src === leader && m.dst === id && !pic.view.messages[m.id])),
+  }),
   'ask.cut-off': (p, pic) => ({...isCutOff(p, pic), 'no other leads': noOneLeads(pic)}),
   'ask.cut': (_, pic) => ({'a link is cut': pic.cut.size > 0}),
   'ask.cut.some': (_, pic) => ({'a link is cut': pic.cut.size > 0}),
@@ -196,6 +200,10 @@ export const BEATS = {
 
   'raft.asks': isFirstTry,
   'raft.asks.again': isCandidate,
+  'raft.race': (_, pic, past, {from}) => ({
+    'a timer runs': pic.up.some(id => pic.view.nodes[id].services[pic.lens.service].timers.election),
+    'none has run out': !past.applied('start-election', 'start-pre-vote').some(({time}) => time >= from),
+  }),
   'raft.votes': getsFairVotes,
   'raft.votes.rivals': (p, pic, past, beat) => ({...getsFairVotes(p, pic, past, beat), 'the rivals have asked': p.rivals.every(id => past.sent(m => m.src === id && m.type === 'RequestVote'))}),
   'raft.rivals': ({nodes, term}, pic, past) => ({'each has asked': nodes.every(id => past.sent(m => m.src === id && m.type === 'RequestVote' && m.fields.term === term)), 'none leads': noOneLeads(pic)}),
@@ -222,6 +230,7 @@ export const BEATS = {
   'multi-paxos.asks': ({node, ballot}, pic) => ({'that is its ballot': equal(pic.state(node).ballot, ballot), 'it does not lead yet': !leads(pic, node)}),
   promises: ({ballot}, _, past) => ({'one has promised': past.sent(m => m.type === 'Promise' && equal(m.fields.ballot, ballot))}),
   'zab.looks': ({node}, pic, past) => ({'it has voted for itself': past.sent(m => m.src === node && m.fields.leader === node), 'no election is over': !pic.running.some(({id, s}) => s.role === 'leading' && s.phase === 'broadcast' && pic.near(id).includes(node) && s.currentEpoch > past.began.state(node).currentEpoch && !leads(past.before(), id))}),
+  'zab.only': ({node, zxid, src}, pic) => ({'no other follower has it': pic.servers.every(id => src.includes(id) || pic.state(id).log.some(txn => txn.zxid === zxidOf(zxid)) === (id === node))}),
   'zab.deserted': ({leader, nodes}, _, {began}) => ({'none follows it': nodes.every(id => began.state(id).leaderId !== leader)}),
   'zab.gaps': ({leader, nodes}, _, {began}) => ({'packets wait at one end': nodes.every(id => [began.state(id).links[leader], began.state(leader).links[id]].some(link => link?.held.length))}),
   'zab.in-vain': ({old}, pic, past) => ({'a server that does not reach it has elected it': past.applied('election-over').some(it => it.leader === old && !(pic.runs(old) && pic.near(it.node, [old]).length))}),

@@ -112,7 +112,9 @@ export function earlierShapes({rows, columns, folds, notes, card, type, height})
     const inset = row.isApart ? 0.5 * type : 0;
     const isLong = textWidth(row.earlier, type) > notes.x - x - 2 * inset;
     const end =
-      isLong && !row.note?.text && !row.note?.sub && row.timer === undefined ? card.right - 0.5 * type : notes.x;
+      isLong && !row.note?.text && !row.note?.sub && row.timer === undefined && !(row.mark && notes.room)
+        ? card.right - 0.5 * type
+        : notes.x;
     const room = end - x - 2 * inset;
     const words = lineShapes({text: '', sub: row.earlier}, {x: x + inset, y, room, type, anchor: 'start'});
     const tall = Math.min(height - 0.25 * type, 2.2 * type);

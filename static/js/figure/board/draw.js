@@ -36,14 +36,15 @@ function narrowed(board) {
 }
 
 /** In place of a card: its title, and a line in each row that is empty. @param {Board} board @param {Grid} grid @returns {Shape} */
-function briefFrame({title = '', kind}, {disc, r, top, type, rows, card, columns}) {
+function briefFrame({title = '', kind, margin}, {disc, r, top, type, rows, card, columns, notes}) {
+  const end = margin ? notes.x - 0.5 * type : card.right;
   const lines = rows.filter(
     ({row}) => kind !== 'lanes' && kind !== 'replicas' && !columns.some(at => row.cells[at.column.key]) && !row.earlier,
   );
   return [
     'g',
     {key: 'brief', class: 'brief'},
-    ['path', {class: 'lane', d: lines.map(({y}) => `M${disc + r + 0.5 * type} ${y}H${card.right}`).join('')}],
+    ['path', {class: 'lane', d: lines.map(({y}) => `M${disc + r + 0.5 * type} ${y}H${end}`).join('')}],
     ...lineShapes({text: title}, {x: disc, y: top, room: 2 * r + 1.2 * type, type}),
   ];
 }
@@ -60,6 +61,13 @@ function gapShape({free, middles, height, bottom, type}) {
   const [top, tooth] = [middles[0] - height / 2, type / 3];
   const teeth = `l${tooth} ${tooth}l${-tooth} ${tooth}`.repeat((bottom - top) / (2 * tooth));
   return ['path', {key: 'gap', class: 'board-gap', d: `M${free.left - tooth} ${top}${teeth}`}];
+}
+
+/** Its foot gives way to a remark. @param {NonNullable<Board['margin']>} margin @param {Board} board @param {Grid} grid
+ * @returns {Shape} */
+function marginShape(margin, {remark}, {notes, type, top, foot, rows}) {
+  const shapes = margin.draw(remark ? {...margin, foot: ''} : margin, {...notes, type, top, bottom: foot, rows});
+  return ['g', {key: 'margin', class: 'board-margin'}, ...shapes];
 }
 
 /** @param {Board} given whose rows have their heads (heads.js) @param {import('./parts.js').Area} area @param {number} type
@@ -93,6 +101,7 @@ export function boardShapes(given, area, type, i18n, hasDiscs = true) {
   if (board.isBrief && board.money) shapes.push(...moneyShapes(board.money, grid));
   if (board.hasWishes) shapes.push(['g', {key: 'wishes'}, ...wishShapes(grid)]);
   if (board.isBrief && board.reach?.texts.length) shapes.push(reachShape(board.reach, grid));
+  if (board.isBrief && board.margin) shapes.push(marginShape(board.margin, board, grid));
   if (board.hasGap) shapes.push(gapShape(grid));
   return {grid, shapes, controls};
 }

@@ -97,7 +97,11 @@ function fittedGrid(board, area, type, {hasBareHeads, isTight = false}) {
   const head = money
     ? {x: frame.disc + frame.r + 0.25 * type, room: ACCOUNT_EM * type}
     : {x: frame.disc + frame.r + 0.5 * type, room: (isBare ? 0 : Math.min(headEm(board, wide), needs.head)) * type};
-  const notes = {room: (board.notesEm ?? Math.min(notesEm(board, wide, isTall), needs.notes)) * type, x: 0};
+  const margin = board.isBrief ? board.margin : undefined;
+  const notes = {
+    room: (margin?.em ?? board.notesEm ?? Math.min(notesEm(board, wide, isTall), needs.notes)) * type,
+    x: 0,
+  };
   notes.x = area.right - 0.5 * type - notes.room;
   const [left, right] = [head.x + head.room + 0.3 * type, notes.x - (notes.room ? 0.7 * type : 0)];
   const placed = board.kind === 'replicas' ? [] : columnsOf(board, {left, right}, type, {isTall, isTight});

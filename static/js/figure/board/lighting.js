@@ -3,8 +3,8 @@
 /** @import {Board, BoardCell} from '../../lenses/boards/types.js' */
 /** @import {Shot} from '../stage/shot.js' */
 
-/** Lit entries of logs have their term or zxid again, because that is what beats compare. The other entries fade, except those
- * of the request that is followed, and those that will be removed.
+/** Lit entries of logs have their term again, because that is what beats compare; a zxid stands over its column already.
+ * The other entries fade, except those of the request that is followed, and those that will be removed.
  * @param {Board} board as it will be drawn @param {Board} whole with all its words @param {Pick<Shot, 'cells'|'client'>} shot
  * @returns {Board} */
 export function withLitCells(board, whole, {cells = [], client}) {
@@ -12,11 +12,12 @@ export function withLitCells(board, whole, {cells = [], client}) {
     cells.some(([node, column]) => node === id && column === key);
   if (!board.rows.some(({id, cells}) => Object.keys(cells).some(key => isLit(id, key)))) return board;
   const isLogs = board.kind === 'logs';
+  const regainsWords = isLogs && !(board.isBrief && board.entryName);
   const followed = client ? board.columns.find(({lit}) => lit)?.key : undefined;
   /** @type {(cell: BoardCell, row: number, key: string) => BoardCell} */
   const lighted = (cell, row, key) => {
     if (isLit(board.rows[row].id, key))
-      return {...(isLogs ? whole.rows[row].cells[key] : cell), lit: true, isFaded: false};
+      return {...(regainsWords ? whole.rows[row].cells[key] : cell), lit: true, isFaded: false};
     const fades = isLogs && board.isBrief && key !== followed && cell.look !== 'doomed';
     return {...cell, lit: false, isFaded: fades || cell.isFaded};
   };

@@ -10,6 +10,7 @@ import {MAX_FRAME_MS} from '../../core/frame-timing.js';
 import {leaders} from '../../core/leaders.js';
 import {markOf} from '../../core/pending.js';
 import {share} from '../../core/reduce.js';
+import {cardWords} from './cards.js';
 import {quietColour} from './cargo.js';
 import {wayBetween} from './detours.js';
 import {endOf, Fading, isResent, messageBeforeDrop, requestOf} from './effects.js';
@@ -76,6 +77,8 @@ export class Messages {
     this.hovered = 0;
     /** The transaction that a lesson's board follows. */
     this.txn = '';
+    /** Whether the beat's message may be a card: the board then names its fields. */
+    this.hasCards = false;
     this.fades = new Fading(ctx.playhead);
     /** The sides of a partition, and how far messages come. @type {{groups: string[][], stops: Map<string, number>}} */
     this.walls = {groups: [], stops: new Map()};
@@ -178,7 +181,7 @@ export class Messages {
     const isSame =
       wordy.length === said.length && wordy.every(({m, stop}, i) => m === said[i].m && stop === said[i].stop);
     if (!isSame || this.txn !== this.plan.txn || (rest && rest !== this.plan.rest)) {
-      const now = wordy.map(({m, l, words, glyph: {reply, color}, at, stop, x, y, left, dead}) => ({
+      const now = wordy.map(({m, l, words, glyph: {reply, color, card}, at, stop, x, y, left, dead}) => ({
         ...{
           m,
           l,
@@ -192,7 +195,10 @@ export class Messages {
         },
         isOfWave: shot?.isQuiet && shot.since !== undefined,
         isTouchable: shot?.isArranging || Boolean(shot?.lost),
-        words: withType(withTransaction(words || this.wordsOf(m), m, this.txn), shot?.namesMessages ? m.type : ''),
+        words:
+          card && this.hasCards && m.id === shot?.message
+            ? cardWords(card)
+            : withType(withTransaction(words || this.wordsOf(m), m, this.txn), shot?.namesMessages ? m.type : ''),
         ...{dot: m.held && at < stop ? along(l, stop) : {x, y}, fades: left < (playing ? 0.6 : 0.3)},
       }));
       const around = now.length

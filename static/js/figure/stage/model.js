@@ -53,6 +53,7 @@ export function nodeModel(ctx, view, id, time, box, recent, about) {
     signs:
       holding?.locked && !signs.some(s => s.sign === 'lock') ? [...signs, {sign: 'lock', title: holding.title}] : signs,
     eraText: down ? '' : eraWords(ctx, state),
+    quietLabel: lens.quietLabel?.(state, i18n),
     lines,
     value,
     balance: lens.balance?.(state, here),

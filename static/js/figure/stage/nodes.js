@@ -123,9 +123,10 @@ export class NodeFigure {
   }
 
   /** Its role, or who plays it; and where no board tells them, its term and its value. @param {any} model */
-  drawLabel({player, roleText, eraText, value, prefersValue, wish}) {
+  drawLabel({player, labelForms, roleText: usual, eraText, value, prefersValue, wish}) {
     const {words} = this;
     if (wish?.length && !player) return words.draw([words.fitting(wish)]);
+    const roleText = labelForms?.find((/** @type {string} */ form) => words.fits(form)) ?? usual;
     const who = [this.isNamed ? '' : this.id, player].map(name => fitText(name, words.type, words.room));
     const dropsEra = prefersValue && value && words.fits(value) && !words.fits(`${eraText} · ${value}`);
     const state = this.box?.alone ? words.join([dropsEra ? '' : eraText, value]) : '';

@@ -54,6 +54,13 @@ function moneyLine({accounts, notes}, t) {
   return [...balances, ...notes.map(({text}) => text)].join('; ');
 }
 
+/** What only a brief board draws. @param {Board} board @param {Ctx['i18n']['t']} t */
+const markLines = ({money, spoken = [], rows}, t) => [
+  ...(money ? [moneyLine(money, t)] : []),
+  ...spoken,
+  ...rows.flatMap(({id, mark}) => (mark ? [`${id}: ${mark.said}`] : [])),
+];
+
 /** @param {Board} board @param {Ctx['i18n']['t']} t */
 function remarkLines({kind, remark, columns}, t) {
   const isCut = kind === 'logs' && Number(columns[0]?.key) > 1;
@@ -78,13 +85,12 @@ export function readingOf(ctx, {view, time, playing}, found, held = '') {
   const timer = hasTimers ? (/** @type {Row} */ row) => timerWords(partOf(row), playing, t) : undefined;
   const operation = shows('phases') && drawn?.operation;
   const flying = shows('messages') && !playing ? flyingMessages(ctx, view) : [];
-  const money = board.money && shot?.board === 'brief' ? [moneyLine(board.money, t)] : [];
-  const spoken = (shot?.board === 'brief' && board.spoken) || [];
+  const marks = shot?.board === 'brief' ? markLines(board, t) : [];
   return {
     caption: t(drawn ? `stage.board.${board.kind}` : 'stage.table.nodes'),
     table: drawn || state || timer ? describeBoard(board, t, {state, timer}) : null,
     lists: {
-      remarks: {title: '', lines: [...new Set([...money, ...spoken, ...remarkLines(board, t)])]},
+      remarks: {title: '', lines: [...new Set([...marks, ...remarkLines(board, t)])]},
       phases: {title: operation ? operation.title : '', lines: operation ? phaseLines(operation, t) : []},
       lanes: {title: t('stage.table.lanes'), lines: board.lanes ? laneLines(board.lanes, t) : []},
       sides: {title: t('stage.table.sides'), lines: sideLines(ctx, view)},

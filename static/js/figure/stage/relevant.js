@@ -27,12 +27,18 @@ export function relevantOf(figures, ctx, time, isChosen) {
       );
   const passes = (/** @type {T} */ {m, dead}) => time < restsAt && (dead || m.arrives <= restsAt);
   return figures.filter(
-    figure => subject.has(figure) || lasting.includes(figure) || passes(figure) || isChosen(figure),
+    figure =>
+      subject.has(figure) || lasting.includes(figure) || isAwaited(figure, shot) || passes(figure) || isChosen(figure),
   );
 }
 
 /** @param {Candidate} figure */
 const isRoutine = ({glyph}) => Boolean(glyph.small);
+
+/** An answer on its way to the slots. Without it, they would count fewer than the board shows, for no reason in sight.
+ * @param {Candidate} figure @param {Shot} shot */
+const isAwaited = ({m, glyph, dead}, {slots}) =>
+  !dead && !glyph.small && slots?.label === `beat.slots.${glyph.fills}` && slots.node === m.dst;
 
 /** What a crashed server has sent stays in sight, and so does what is held. @param {Candidate} figure @param {Ctx} ctx */
 function isLasting(figure, {playhead}) {

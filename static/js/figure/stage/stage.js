@@ -20,6 +20,7 @@ import {clientModel, nodeModel, patienceOf, ringOf} from './model.js';
 import {ClientFigure, NodeFigure} from './nodes.js';
 import {Pointing} from './pointing.js';
 import {directedNode, quietClient, quietLayout, quietNode, quietSeating} from './quiet.js';
+import {withQuietLabel} from './ranks.js';
 import {readingOf} from './reading.js';
 import {shotOf} from './shot.js';
 import {shownStanding} from '../../lenses/boards/brief.js';
@@ -247,9 +248,12 @@ export class Stage {
     const recent = (this.recent = effects(shown, ctx.store, ctx.lens, this.fading));
     this.fadeOn(shown);
     const board = shot.repeated || ctx.lens.stateAbout ? this.board.read(shown)?.board : undefined;
-    const inSight = this.parts.board && !shot.hidden.includes('board') ? board : undefined;
+    const hasBoard = Boolean(this.parts.board) && !shot.hidden.includes('board');
+    const inSight = hasBoard ? board : undefined;
     this.about = ctx.lens.stateAbout ? board?.about : undefined;
     this.messages.txn = this.about?.txn ?? '';
+    const isBrief = shot.isQuiet && shot.board === 'brief';
+    this.messages.hasCards = isBrief && hasBoard;
     /** @type {[string, string][]} */ const waiting = [];
     for (const [id, figure] of this.figures) {
       if (figure instanceof NodeFigure) {
@@ -258,7 +262,9 @@ export class Stage {
         const quiet = shot.isDirected ? directedNode : quietNode;
         const standing = shownStanding(model.standing, shot);
         const drawn = shot.isQuiet ? {...quiet(model, id, shot, inSight), standing, isLively} : model;
-        figure.draw(this.row?.nodeModel(drawn, id) ?? drawn, turns);
+        const around = {isCounted: shot.slots?.node === id, hasBoard};
+        const labelled = isBrief ? withQuietLabel(drawn, model.quietLabel, around) : drawn;
+        figure.draw(this.row?.nodeModel(drawn, id) ?? labelled, turns);
       } else figure.draw(quietClient(clientModel(ctx, shown.view, id, shown.time), id, shot));
     }
     this.row?.draw();

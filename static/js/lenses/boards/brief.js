@@ -66,6 +66,9 @@ const saying = (cell, text, sub = '') => ({...cell, text, sub, brief: [text, sub
 /** @param {BoardCell} cell @returns {BoardCell} */
 const faded = cell => ({...cell, isFaded: true, lit: false});
 
+/** The distinct names of a column's entries. @param {Board} board @param {string} key */
+const namesIn = ({rows}, key) => [...new Set(rows.flatMap(({cells}) => cells[key]?.name ?? []))];
+
 /** The entry that is followed has full colour, or else the latest command; and so have entries that conflict. A column's title
  * is its term, or its slot. A story about something else fades a command that all logs have.
  * @param {Board} board @param {I18n} i18n @param {boolean} isAside @returns {Board} */
@@ -84,17 +87,20 @@ function logs(board, {t}, isAside) {
   const conflicts = (/** @type {string} */ key) => cellsOf(key).some(it => it.look === 'doomed' || isOther(it, key));
   const brief = withCells(board, (cell, key) => {
     const term = cell.look !== 'hollow' && cell.colour !== usual(key)?.colour && conflicts(key) ? cell.sub : '';
-    const said = saying(cell, cell.text, cell.look === 'hollow' ? cell.sub : term); // a snapshot's values
+    const second = board.entryName ? (namesIn(board, key).length > 1 ? cell.name : '') : term;
+    const text = (board.margin && cell.besideMargin) || cell.text;
+    const said = saying(cell, text, cell.look === 'hollow' ? cell.sub : second); // a snapshot's values
     return key === followed?.key || conflicts(key) ? {...said, lit: false} : faded(said);
   });
   /** Those titled by their position have a `short` title. @param {Column} column */
   const titleOf = ({key, title, short}) => {
+    if (board.entryName) return namesIn(board, key).length === 1 ? namesIn(board, key)[0] : '';
     if (short) return /.*\d.*/.exec(usual(key)?.sub ?? '')?.[0] ?? '';
     return !board.hasSlots || key === followed?.key || conflicts(key) ? title : '';
   };
   return {
     ...brief,
-    title: t('stage.board.logs'),
+    title: board.entryName ?? t('stage.board.logs'),
     columns: board.columns.map(column => ({
       ...column,
       title: titleOf(column),

@@ -26,6 +26,8 @@
  * @property {string} [ink] the colour of its first line
  * @property {boolean} [lit] it is what we follow
  * @property {boolean} [isCompacted] a snapshot has replaced it. Neighbours of this kind are drawn as one block
+ * @property {string} [name] its entry's own name, on a board with an `entryName`
+ * @property {string} [besideMargin] in place of `text` while a margin takes the columns' room
  * @property {number} [balance] the balance of an account that its first line shows
  * @property {boolean} [isMarked] its text ends with a sign that the board's remark explains
  * @property {boolean} [isFaded] on a brief board: it is not what the story is about, so its colour is pale
@@ -79,6 +81,7 @@
  * @property {boolean} [isApart] it has no part in the columns, so `earlier` stands on a panel that covers them
  * @property {string} [topic] without which a lesson leaves `earlier` out, unless it names the node
  * @property {Note} [note] at the end of the row
+ * @property {Mark} [mark] in the board's margin
  * @property {number} [timer] a bar at the end of the row, filled from 0 to 1
  * @property {Record<string, Control>} [controls] on a board of replicas: by the key of their column
  * @property {[before: number, after: number]} [unlisted] how many more cells it has on each side of the board's columns
@@ -118,6 +121,32 @@
  *   the words for that, longest first (none while nobody leads), and whether it still lacks promises
  * @property {string[]} [spoken] what the marks of a brief board say beyond its table, for a screen reader
  * @property {Money} [money] on a brief board it stands under the rows, in place of the remark
+ * @property {Margin} [margin] on a brief board it stands at the end of the rows, in place of the notes
+ * @property {string} [entryName] what the `name` of its cells is called. A brief board has these names over its columns, in
+ *   place of eras, and in the cells only where logs have diverged
+ */
+
+/**
+ * The room for the rows' marks. Its lens draws them, so that other protocols' pages do not load that code.
+ * @typedef {object} Margin
+ * @property {string[]} titles over the marks' fields
+ * @property {string} foot under them
+ * @property {number} em its width
+ * @property {(margin: Margin, place: MarginPlace) => import('../../figure/board/shapes.js').Shape[]} draw
+ */
+
+/** In px. `top` and `bottom` are the middles of the lines over and under the rows.
+ * @typedef {{x: number, room: number, type: number, top: number, bottom: number, rows: {row: Row, y: number, height: number}[]}} MarginPlace */
+
+/**
+ * A server's vote, or its way through the phases that follow the vote.
+ * @typedef {object} Mark
+ * @property {'card'|'way'} kind
+ * @property {string[]} texts of its fields
+ * @property {number} filled the field that decides, or -1; the last phase that is complete
+ * @property {string} [beaten] the server's own value in the field that decides
+ * @property {string} [colour]
+ * @property {string} said all of it in words
  */
 
 /**

@@ -33,6 +33,9 @@ export function leaderOf(moment) {
 /** A server's vote in its present election. @param {Moment} moment @param {string} id @returns {State|undefined} */
 export const voteOf = (moment, id) => moment.state(id).votes?.[id];
 
+/** A learner's third packet, after FOLLOWERINFO and ACKEPOCH, acknowledges NEWLEADER. @param {State} s */
+export const hasSaved = s => s.links?.[s.leaderId]?.sent > 2;
+
 /** @param {Moment} moment */
 const needOf = moment => moment.lens.majority(votersOf(moment).length);
 

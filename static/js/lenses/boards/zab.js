@@ -3,7 +3,8 @@
 import {votersOf} from '../situations/zab.js';
 import {commandText} from '../values.js';
 import {commandWords, droppedNote, logsBoard, withComparedKey} from './logs.js';
-import {leaderOf, operationsOf, voteOf} from './zab-phases.js';
+import {withCards} from './zab-cards.js';
+import {hasSaved, leaderOf, operationsOf, voteOf} from './zab-phases.js';
 import {requestsOf} from './numbered.js';
 import {epochOf, zxidText} from './zxids.js';
 
@@ -29,8 +30,9 @@ export function operations(moment) {
 }
 
 /** @param {Moment} moment @param {Operation|null} followed
- * @param {(command: any) => string} [words] for a transaction, in place of its label @returns {Board} */
-export function board(moment, followed, words) {
+ * @param {(command: any) => string} [words] for a transaction, in place of its label
+ * @param {(command: any) => string} [fewerWords] the same beside the cards @returns {Board} */
+export function board(moment, followed, words, fewerWords) {
   const {t} = moment.i18n;
   const leader = leaderOf(moment);
   const states = moment.members.map(id => moment.state(id));
@@ -66,9 +68,8 @@ export function board(moment, followed, words) {
       const zxid = zxidText(txn.zxid);
       const look = doomed.includes(txn) ? 'doomed' : row.cells[key].look;
       const lit = isCompared && Boolean(followed?.election) && txn === s.log.at(-1);
-      return [
-        [key, {...row.cells[key], text, sub: t('board.zab.zxid', {zxid}), brief: `${text} · ${zxid}`, look, lit}],
-      ];
+      const names = {text, sub: t('board.zab.zxid', {zxid}), brief: `${text} · ${zxid}`, name: zxid};
+      return [[key, {...row.cells[key], ...names, besideMargin: fewerWords?.(txn.command), look, lit}]];
     };
     const last = s.log?.at(-1)?.zxid ?? s.snapshot?.zxid ?? 0;
     const dropped = droppedNote(
@@ -97,8 +98,8 @@ export function board(moment, followed, words) {
   const cut = isCut ? {remark: {text: t('board.zab.doomed', {leader}), tone: 'bad'}} : {};
   return withComparedKey(
     {
-      ...logs,
-      rows,
+      ...withCards({...logs, rows}, moment),
+      entryName: 'zxid',
       notes,
       hasGap: mayLackCommit(moment),
       hasSideNotes: !rows.some(({id}) => moment.up.includes(id) && moment.state(id).role === 'looking'),
@@ -181,9 +182,6 @@ function noteOf(moment, id, leader) {
   const count = doomedOf(moment, id, leader).length;
   return count ? {text: t('board.zab.cuts', {count}), tone: 'bad'} : {text: t('board.zab.accepted', {epoch})};
 }
-
-/** A learner's third packet, after FOLLOWERINFO and ACKEPOCH, acknowledges NEWLEADER. @param {Fields} s */
-const hasSaved = s => s.links?.[s.leaderId]?.sent > 2;
 
 /** Whom it votes for, and what decided against itself: the epoch, then the last zxid, then the id.
  * @param {Moment} moment @param {string} id @returns {Note|undefined} */

@@ -61,11 +61,21 @@ function opening(experiment, kind) {
   if (asked) return say('ask.old-leader', asked);
   const leader = leaderOf(before, kind);
   if (asks.length || !leader || leaderOf(scene, kind)) return null;
-  if (faults[0].kind === 'crash' && faults[0].node === leader) return say('ask.leader', {leader});
+  if (faults[0].kind === 'crash' && faults[0].node === leader) return leaderCrash(experiment, leader);
   const voters = kind.voters(scene);
   if (faults[0].kind !== 'network' || scene.hasOneWayCut || !voters.includes(leader) || noMajority(scene, kind))
     return null;
   return count(scene, 'ask.cut-off', {leader, have: scene.reach(leader, voters).length, of: voters.length});
+}
+
+/** In ZAB, a crash can take some copies of a proposal along. @param {Experiment} experiment @param {string} leader */
+function leaderCrash({mishaps}, leader) {
+  const lost = mishaps.filter(
+    ({verb, message}) => verb === 'drop' && message.type === 'Proposal' && message.src === leader,
+  );
+  if (!lost.length) return say('ask.leader', {leader});
+  const nodes = [...new Set(lost.map(({message}) => message.dst))];
+  return say('ask.leader.proposal', {leader, nodes, lostIds: lost.map(({id}) => id)});
 }
 
 /** Null while it is open who leads. @param {Experiment} experiment @param {Kind} kind */

@@ -1,5 +1,6 @@
 /** The elections of Raft and Multi-Paxos. Each story follows the candidate that will win. */
 
+import {FAULTS} from '../../core/events.js';
 import {majority} from '../situations/leaders.js';
 import {compareLogs, electedKey, votersOf} from '../situations/raft.js';
 import {cue, flying, helpersIn, isEqual, isSameRequest, nodesOf, slotsOf} from './cues.js';
@@ -45,12 +46,28 @@ export function raftElection(run, won) {
   const key = split.at(-1)?.params.term === term - 1 ? 'raft.asks.again' : 'raft.asks';
   const requests = flying(run.wave(own, 'RequestVote'), helpersIn(slots));
   return [
+    ...race(run, candidacies[0]),
     ...split,
     ...(own && of > 1 ? cue(own, 'candidate', key, {node, term}, {...requests, slots}) : []),
     ...(refusal ? refusing(run, refusal, candidacies, own) : []),
     ...voting(run, won, inTerm, slots),
     ...cue(won, 'leader', `conclusion.${elected}`, {leader: node, need: quorum.length, of, era: term}, {slots}),
   ];
+}
+
+/** A shorter wait for the first candidate is no race. */
+const LEAST_RACE_US = 30_000;
+
+/** The timers run under a story's opening, unless its fault hits a request: then the opening stands still, and they get
+ * a beat of their own, once all that was in flight has landed. @param {Run} run @param {Applied} [first] candidacy @returns {Cue[]} */
+function race(run, first) {
+  const isHit = run.asked && run.events.some(({kind, time}) => FAULTS.has(kind) && time === run.began);
+  if (!first || !isHit) return [];
+  const [{time: end}] = run.all('start-pre-vote', 'start-election').filter(it => it === first || it.time < first.time);
+  const landings = run.before.flying.map(({arrives}) => arrives).filter(time => time < end);
+  const results = run.all('commit', 'answered').filter(({time}) => time < end);
+  const from = Math.max(run.began, ...landings, ...results.map(({time}) => time)) + 1;
+  return end - from < LEAST_RACE_US ? [] : cue({time: from}, 'timeout', 'raft.race', {}, {timers: true, to: end - 1});
 }
 
 /** @param {Run} run @param {string} candidate @param {number} term @param {boolean} isGranted */

@@ -1,5 +1,6 @@
 /** The stories of ZAB, and of ZooKeeper on top of it. */
 
+import {endedBy} from '../../core/events.js';
 import {zxidText} from '../boards/zxids.js';
 import {SEQUENTIAL, WRITES, shortPrefix} from '../requests.js';
 import {majority} from '../situations/leaders.js';
@@ -54,7 +55,27 @@ export const zookeeper = run => [
 ];
 
 /** @param {Run} run */
-const elections = run => [...lostFollowers(run), ...everyElection(run, 'established', election)];
+const elections = run => [...lastProposal(run), ...lostFollowers(run), ...everyElection(run, 'established', election)];
+
+/** A crashed leader's proposal reaches one follower, because its other copies were dropped. It is told in place of a straggler.
+ * @param {Run} run @returns {Cue[]} */
+function lastProposal(run) {
+  const {messages} = run.before.view;
+  const copies = (/** @type {string} */ kind) =>
+    run.events.flatMap(event => {
+      const m = event.kind === kind && messages[endedBy(event)];
+      return m && m.type === 'Proposal' && !run.sceneAt(run.began).up.includes(m.src) ? [{...m, time: event.time}] : [];
+    });
+  const [arrived, ...more] = copies('deliver');
+  if (!arrived || more.length || !copies('drop').some(({time}) => time === run.began)) return [];
+  const {src, dst: node, time, fields} = arrived;
+  const zxid = zxidText(fields.txn.zxid);
+  const scene = run.sceneAt(time);
+  const entriesOf = (/** @type {string} */ id) => logIn(scene, id).filter(({name}) => name === zxid);
+  if (`${scene.members.filter(id => id !== src && entriesOf(id).length)}` !== node) return [];
+  const lit = {cells: cellsOf(node, entriesOf(node)), board: true};
+  return cue(arrived, 'copy', 'zab.only', {node, zxid, src: [src], cause: 'crashed'}, lit);
+}
 
 /** Why a leader steps down although a majority is in its reach. @param {Run} run @returns {Cue[]} */
 function lostFollowers(run) {

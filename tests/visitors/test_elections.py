@@ -1,0 +1,63 @@
+"""The fact that decides an election gets a beat: ZAB's zxid, and the race of Raft's timers."""
+
+import pytest
+
+from tests.sweeping import sampled
+from tests.visitors.test_settling import after, check, live
+from tests.visitors.test_stories import watch_until
+from tests.visitors.visitors import browsing
+
+pytestmark = pytest.mark.ci
+
+
+@pytest.fixture(scope="module")
+def browser():
+    with browsing() as running:
+        yield running
+
+
+def interrupt_write(it):
+    old, *followers = it.servers
+    it.do("interrupt-write")
+    assert it.servers[0] != max(followers), it.visitor.said
+    told = [key for key in it.beats if "zab." in key or "proposal" in key]
+    assert told[:2] == ["conclusion.ask.leader.proposal", "beat.zab.only"], it.beats
+    assert "beat.zab.better.zxid" in told, it.beats
+    assert "conclusion.entry.kept" in it.beats, it.beats
+    state = it.line.view()["nodes"][old]["services"][it.visitor.service]["state"]
+    assert state["log"][-1]["command"].get("body", {"txn": "create"})["txn"] == "create"
+    assert not it.line.view()["network"]["rules"]
+
+
+ROOMS = [(service, nodes, seed) for service in ("zookeeper", "zab") for nodes in (3, 5) for seed in range(4)]
+
+
+@pytest.mark.parametrize(("service", "nodes", "seed"), sampled(ROOMS, [("zookeeper", 3, 0), ("zab", 5, 0)]))
+def test_the_zxid_beats_a_higher_id_whoever_leads(browser, service, nodes, seed):
+    it = after(browser, service, [], nodes=nodes, clients=1, seed=seed)
+    for _ in range(3):
+        interrupt_write(it)
+        it.do("restart")
+    check(it)
+
+
+def test_the_live_room_has_that_button(browser):
+    it = live(browser, "zookeeper")
+    interrupt_write(it)
+    check(it)
+
+
+@pytest.mark.parametrize("fault", ["crash-leader", "cut"])
+def test_timers_race_when_the_leader_is_hit_in_mid_write(browser, fault):
+    it = live(browser, "raft")
+    it.begin("write")
+    watch_until(it.visitor, "beat.copies")
+    it.do(fault)
+    assert next(key for key in it.beats if key.startswith("beat.raft.")) == "beat.raft.race", it.beats
+    check(it)
+
+
+def test_an_opening_that_shows_the_race_needs_no_second_one(browser):
+    it = live(browser, "raft")
+    it.do("crash-leader")
+    assert "beat.raft.race" not in it.beats
