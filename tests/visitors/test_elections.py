@@ -47,11 +47,14 @@ def test_the_live_room_has_that_button(browser):
     check(it)
 
 
-@pytest.mark.parametrize("fault", ["crash-leader", "cut"])
-def test_timers_race_when_the_leader_is_hit_in_mid_write(browser, fault):
+@pytest.mark.parametrize(
+    ("fault", "beat"),
+    [("crash-leader", "beat.copies"), ("cut", "beat.copies"), ("crash-leader", "conclusion.committed")],
+)
+def test_timers_race_when_the_leader_is_hit_in_mid_write(browser, fault, beat):
     it = live(browser, "raft")
     it.begin("write")
-    watch_until(it.visitor, "beat.copies")
+    watch_until(it.visitor, beat)
     it.do(fault)
     assert next(key for key in it.beats if key.startswith("beat.raft.")) == "beat.raft.race", it.beats
     check(it)

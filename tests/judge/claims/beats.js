@@ -200,9 +200,9 @@ export const BEATS = {
 
   'raft.asks': isFirstTry,
   'raft.asks.again': isCandidate,
-  'raft.race': (_, pic, past, {from}) => ({
+  'raft.race': (_, pic, past, {from, to}) => ({
     'a timer runs': pic.up.some(id => pic.view.nodes[id].services[pic.lens.service].timers.election),
-    'none has run out': !past.applied('start-election', 'start-pre-vote').some(({time}) => time >= from),
+    'none runs out before the picture rests': !past.applied('start-election', 'start-pre-vote').some(({time}) => time >= from && time <= to),
   }),
   'raft.votes': getsFairVotes,
   'raft.votes.rivals': (p, pic, past, beat) => ({...getsFairVotes(p, pic, past, beat), 'the rivals have asked': p.rivals.every(id => past.sent(m => m.src === id && m.type === 'RequestVote'))}),

@@ -58,15 +58,18 @@ export function raftElection(run, won) {
 /** A shorter wait for the first candidate is no race. */
 const LEAST_RACE_US = 30_000;
 
-/** The timers run under a story's opening, unless its fault hits a request: then the opening stands still, and they get
- * a beat of their own, once all that was in flight has landed. @param {Run} run @param {Applied} [first] candidacy @returns {Cue[]} */
+/** The timers run under a story's opening, unless its fault hits a write: then the opening stands still or ends early, and
+ * they get a beat of their own, once all that was in flight has landed.
+ * @param {Run} run @param {Applied} [first] candidacy @returns {Cue[]} */
 function race(run, first) {
-  const isHit = run.asked && run.events.some(({kind, time}) => FAULTS.has(kind) && time === run.began);
-  if (!first || !isHit) return [];
-  const [{time: end}] = run.all('start-pre-vote', 'start-election').filter(it => it === first || it.time < first.time);
-  const landings = run.before.flying.map(({arrives}) => arrives).filter(time => time < end);
+  if (!first || !run.events.some(({kind, time}) => FAULTS.has(kind) && time === run.began)) return [];
+  const [{time: end}] = run.all('start-pre-vote', 'start-election').filter(({time}) => time <= first.time);
+  const landing = run.before.flying.filter(({arrives}) => arrives < end);
   const results = run.all('commit', 'answered').filter(({time}) => time < end);
-  const from = Math.max(run.began, ...landings, ...results.map(({time}) => time)) + 1;
+  const {up} = run.sceneAt(run.began);
+  const hasLastCopy = landing.some(({src, fields}) => fields.entries?.length && !up.includes(src));
+  if (!run.asked && !hasLastCopy && !results.some(({rule}) => rule === 'answered')) return [];
+  const from = Math.max(run.began, ...landing.map(({arrives}) => arrives), ...results.map(({time}) => time)) + 1;
   return end - from < LEAST_RACE_US ? [] : cue({time: from}, 'timeout', 'raft.race', {}, {timers: true, to: end - 1});
 }
 

@@ -44,12 +44,20 @@ const MULTI_PAXOS = {
 };
 
 /** @param {Run} run @returns {Cue[]} */
-export const raft = run => [
-  ...everyElection(run, 'become-leader', raftElection),
-  ...run.all('commit').flatMap(commit => inherited(run, commit)),
-  ...write(run, RAFT, votersOf(run.before, answerTo(run, requestIn(run))?.data.server)),
-  ...comeback(run),
-];
+export function raft(run) {
+  const elections = everyElection(run, 'become-leader', raftElection);
+  const request = write(run, RAFT, votersOf(run.before, answerTo(run, requestIn(run))?.data.server));
+  // In a story that is too long, the client's retry gives way to the race of the timers.
+  const hasRace = elections.some(({phase}) => phase === 'timeout');
+  return [
+    ...elections,
+    ...run.all('commit').flatMap(commit => inherited(run, commit)),
+    ...request.map(one =>
+      hasRace && one.phase === 'request' && one.from > run.began ? {...one, isDetail: true} : one,
+    ),
+    ...comeback(run),
+  ];
+}
 
 /** @param {Run} run @returns {Cue[]} */
 export const multiPaxos = run => [
