@@ -57,6 +57,27 @@ def test_a_phone_gets_both_endings_across_a_reload_and_shares_one(enter, open_pa
     expect(reader.page.locator('.message-target[aria-pressed="true"]')).to_have_count(3)
 
 
+def test_a_link_tells_each_action_on_its_tab(enter, open_page, served):
+    def tab(hands: Hands):
+        return hands.page.locator(".lens-tab.on")
+
+    hands, stories = enter("2pc"), []
+    for name, button in (("2PC", "transfer"), ("Paxos", "overrule")):
+        hands.page.locator(".lens-tab").get_by_text(name, exact=True).click()
+        hands.press(button)
+        hands.begun()
+        stories.append(hands.story())
+    hands.page.locator(".lens-tab").get_by_text("Raft", exact=True).click()
+
+    reader = open_shared(hands, open_page, served)
+    expect(tab(reader)).to_have_text("2PC")
+    assert reader.story() == [*stories[0], *stories[1]]
+    reader.page.get_by_text(TEXTS["hands.link.yours"]).wait_for()
+    expect(tab(reader)).to_have_text("Raft")
+    reader.undo()
+    expect(tab(reader)).to_have_text("Paxos")
+
+
 @pytest.mark.slow
 def test_a_link_tells_no_prevented_arrival_and_starts_over_quietly(enter, open_page, served):
     hands = enter()

@@ -36,6 +36,8 @@ export class Showing {
     this.picture = /[?&]picture=tree\b/.test(location.search) || EXPLORER_LINK.test(location.href) ? 'tree' : '';
     this.ofLesson = new URLSearchParams(location.search).has('lesson');
     /** What stays in focus from that lesson. @type {[string, string[]][]} */ this.lessonFocus = [];
+    /** Set once the page tells stories. @type {((names: string[]) => Promise<unknown>)|undefined} */
+    this.loadStories = undefined;
     ctx.connection.subscribe?.((/** @type {string} */ state) => {
       if (state === 'open') this.tellServer();
     });
@@ -90,8 +92,14 @@ export class Showing {
     this.fetch(this.names);
   }
 
-  /** A lens is fetched when its service is shown, or is about to be; until then the base lens draws. @param {string[]} names */
+  /** A lens and its stories are fetched when its service is shown, or is about to be. What fails is tried again the next time.
+   * @param {string[]} names */
   async fetch(names) {
+    await Promise.all([this.fetchLenses(names), this.loadStories?.(names).catch(() => {})]);
+  }
+
+  /** Until a lens is here, the base lens draws. @param {string[]} names */
+  async fetchLenses(names) {
     const {ctx} = this;
     const known = (document.body.dataset.first ?? '').split(' ');
     const [isNew] = await Promise.all([
@@ -99,7 +107,7 @@ export class Showing {
       names.every(name => known.includes(name)) || ctx.i18n.complete(),
       ctx.lenses.usePicture(this.picture, ctx),
     ]);
-    if (!isNew) return; // or offline, and tried again the next time
+    if (!isNew) return;
     this.aim(ctx.lens.service);
     ctx.playhead.changed({all: true});
   }
@@ -123,6 +131,12 @@ export class Showing {
     if (!this.names.includes(service)) this.names = [...this.names.slice(0, -1), service];
     this.aim(service);
     this.onChange();
+  }
+
+  /** Shows a service, and none beside it. @param {string} service @param {string} picture */
+  showAlone(service, picture) {
+    this.names = [];
+    this.choose(service, picture);
   }
 
   /** The pair to which the service in focus belongs, if the room runs both. */

@@ -1,7 +1,8 @@
-/** Tells the experiment of a shared link from its first action, and then hands the cluster to the reader. The room has replayed
- * the whole journal, so the stories are cut from its past. */
+/** Tells the experiment of a shared link from its first action, each on its tab, and then hands the cluster to the reader. The room
+ * has replayed the whole journal, so the stories are cut from its past. */
 
 import {unpackJournal} from '../../core/link.js';
+import {WITH_TREE} from '../../core/showing.js';
 import {endOf} from '../../figure/story/motion.js';
 import {leadIn, planOf} from '../../figure/story/plan.js';
 import {replay} from '../../figure/story/replay.js';
@@ -14,22 +15,66 @@ import {keepActions} from '../actions/action-log.js';
 /** @import {Beat, Origin} from '../../figure/story/types.js' */
 /** @import {LoggedAction} from '../actions/action-log.js' */
 
+/** What the stages show. @typedef {{names: string[], picture: string}} Tab */
+
 /** @param {Ctx} ctx @param {string} packed the link's actions */
 export async function retell(ctx, packed) {
-  const {store, i18n} = ctx;
+  const {store, i18n, showing, lenses} = ctx;
+  /** @type {Tab} */ const linked = {names: showing.names, picture: showing.picture};
   try {
     /** @type {LoggedAction[]} */ const actions = JSON.parse(await unpackJournal(packed));
-    await Promise.all([playerOf(ctx), ctx.showing.fetch(ctx.showing.names)]);
-    const kept = actions.filter(({seq, tab}) => seq >= store.oldest && seq < store.head && ctx.lenses.has(tab[0]));
-    const beats = await beatsOf(ctx, kept);
+    const kept = actions.filter(({seq, tab}) => seq >= store.oldest && seq < store.head && lenses.made.has(tab[0]));
+    await playerOf(ctx);
+    await showing.fetch([...new Set([...linked.names, ...kept.map(({tab}) => tab[0])])]);
+    const tabs = await beatsOf(ctx, kept, linked);
+    const beats = [...tabs.keys()];
+    const last = beats[beats.length - 1];
     keepActions(store, kept);
-    await holdRoom(ctx, beats[beats.length - 1]);
+    await holdRoom(ctx, last);
+    await turnTo(ctx, tabs.get(beats[0]) ?? linked);
     if (kept.length < actions.length) ctx.actions.notice(i18n.t('hands.link.trimmed'));
-    replay(ctx, beats, {onEnd: () => ctx.actions.notice(i18n.t('hands.link.yours'))});
+    const onEnd = () => {
+      if (isSame(showing, tabs.get(last))) turnTo(ctx, linked);
+      ctx.actions.notice(i18n.t('hands.link.yours'));
+    };
+    followTabs(ctx, replay(ctx, beats, {onEnd}), tabs);
     playAfterwards(ctx);
   } catch {
+    turnTo(ctx, linked);
     ctx.actions.notice(i18n.t('hands.link.untold')); // a link can hold anything
   }
+}
+
+/** An action is told where it was done, or side by side if the link shows its protocol so.
+ * @param {LoggedAction} action @param {Tab} linked @returns {Tab} */
+function tabOf({tab: [service, picture]}, linked) {
+  if (service === WITH_TREE && picture) return {names: [service], picture: 'tree'};
+  return {names: linked.names.includes(service) ? linked.names : [service], picture: ''};
+}
+
+/** @param {Tab} one @param {Tab} [other] */
+const isSame = (one, other) => one.names.join() === other?.names.join() && one.picture === other.picture;
+
+/** Resolves when its picture is here. @param {Ctx} ctx @param {Tab} tab */
+async function turnTo({showing}, tab) {
+  if (isSame(showing, tab)) return;
+  if (tab.names.length > 1) showing.showPair(tab.names);
+  else showing.showAlone(tab.names[0], tab.picture);
+  await showing.fetch(tab.names);
+}
+
+/** Changes the tab whenever the player comes to a beat of another one. A reader who has chosen a tab keeps it until then.
+ * @param {Ctx} ctx @param {ReturnType<typeof replay>} player @param {Map<Beat, Tab>} tabs */
+function followTabs(ctx, player, tabs) {
+  const {onChange} = player;
+  const current = () => player.beat && tabs.get(player.beat);
+  let before = current();
+  player.onChange = effects => {
+    const tab = current();
+    if (tab && !isSame(tab, before)) turnTo(ctx, tab);
+    before = tab;
+    onChange(effects);
+  };
 }
 
 /** The room waits until the telling is over or left. @param {Ctx} ctx */
@@ -45,20 +90,26 @@ function holdRoom({store, connection}, last) {
   return connection.send({type: 'tell', steps: [toWire(last, 1)], count: 1, after, seconds: 0, until, branch});
 }
 
-/** @param {Ctx} ctx @param {LoggedAction[]} actions */
-async function beatsOf(ctx, actions) {
+/** A story is cut for what is shown, so this turns to each action's tab. The stage is still hidden.
+ * @param {Ctx} ctx @param {LoggedAction[]} actions @param {Tab} linked @returns {Promise<Map<Beat, Tab>>} the beats in their order */
+async function beatsOf(ctx, actions, linked) {
   const {store} = ctx;
-  /** @type {Beat[]} */ const beats = [];
-  for (const [i, {origin, seq}] of actions.entries()) {
+  /** @type {Map<Beat, Tab>} */ const tabs = new Map();
+  for (const [i, action] of actions.entries()) {
+    const {origin, seq} = action;
     if (!origin) continue;
     const next = actions.slice(i + 1).find(it => it.origin);
+    const tab = tabOf(action, linked);
+    await turnTo(ctx, tab);
     await store.ensureRange(Math.min(...origin.actions.map(([first]) => first - 1)), next?.seq ?? store.head);
     const setup = origin.actions.slice(1).find(([first]) => first > seq);
-    if (setup) beats.push(...leadIn(ctx, origin, setup));
-    if (next) beats.push(...beatsUntil(ctx, origin, next));
-    else beats.push(...planOf(ctx, origin, await lookAhead(ctx, Math.max(0, origin.horizon - store.now))).beats);
+    const lead = setup ? leadIn(ctx, origin, setup) : [];
+    const story = next
+      ? beatsUntil(ctx, origin, next)
+      : planOf(ctx, origin, await lookAhead(ctx, Math.max(0, origin.horizon - store.now))).beats;
+    for (const beat of [...lead, ...story]) tabs.set(beat, tab);
   }
-  return beats;
+  return tabs;
 }
 
 /** A story as far as it came before the next action. One that was interrupted has no result.
