@@ -74,10 +74,10 @@ def test_a_slow_replica_misses_every_write(browser: Browser, node: str) -> None:
 
     for name in "wr":
         play(1, verb="step", name=name, by=-1)
-    play(12, verb="slow", node=node, key="x")
+    play(12, verb="slow", node=node, key="bill")
     for _ in range(3):
         check(press(visitor, "Write a value"))
-        play(1, verb="read", node=node, key="x")
+        play(1, verb="read", node=node, key="bill")
         assert visitor.look_until(lambda: bool(visitor.page.conclusion), patience=20)
         assert "The read is stale" in visitor.page.caption
 

@@ -100,9 +100,9 @@ FIRST_PRESSES = {
 @pytest.mark.parametrize("name", sampled(list(FIRST_PRESSES), ["w"]))
 def test_the_first_press_uses_the_key_that_is_shown_and_keeps_its_value(player: Player, name: str) -> None:
     before = player.row
-    assert (before["settings"]["key"], player.values[:3]) == ("x", ["7"] * 3)
+    assert (before["settings"]["key"], player.values[:3]) == ("bill", ["7"] * 3)
     said = player.move(**FIRST_PRESSES[name])
-    assert player.row["settings"]["key"] == "x"
+    assert player.row["settings"]["key"] == "bill"
     assert player.values[:3] == (["42", "42", "7"] if name == "write" else ["7"] * 3)
     assert {"read": "7", "w": "waits for 1", "r": "first 3", "repair": "repair is on"}.get(name, "42") in said
 
@@ -110,12 +110,12 @@ def test_the_first_press_uses_the_key_that_is_shown_and_keeps_its_value(player: 
 @pytest.mark.ci
 def test_each_key_keeps_its_value_while_another_is_shown(player: Player) -> None:
     player.move(write=["n1", "n2"])
-    assert [it["version"] for it in player.row["servers"][:3]] == ["v4", "v4", "v3"]
-    assert "The key x keeps its value" in player.move(settings={"n": 4})
+    assert [it["version"] for it in player.row["servers"][:3]] == ["v2", "v2", "v1"]
+    assert "The key bill keeps its value" in player.move(settings={"n": 4})
     player.move(write=["n3", "n4"])
     assert "has kept its value" in player.move(settings={"n": 3})
-    assert (player.row["settings"]["key"], player.values[:3]) == ("x", ["42", "42", "7"])
-    assert "The key x keeps its value" in player.move(settings={"sloppy": True})
+    assert (player.row["settings"]["key"], player.values[:3]) == ("bill", ["42", "42", "7"])
+    assert "The key bill keeps its value" in player.move(settings={"sloppy": True})
     player.move(settings={"n": 4, "sloppy": False})
     assert player.values[:4] == ["0", "0", "42", "42"]
 

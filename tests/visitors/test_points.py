@@ -54,7 +54,7 @@ POINTS = {
         "Crash the leader": ["compare last entries", "once per term"],
     },
     "zookeeper": {
-        "Create a znode": ["/hello.", "zxid 1.2", "PROPOSAL", "ACK", "COMMIT", "/hello#0 was created"],
+        "Create a znode": ["/hello.", "zxid 1.7", "PROPOSAL", "ACK", "COMMIT", "/hello#1 was created"],
         "Crash the leader": ["epoch first, then last zxid", "higher ID", "epoch 2 and now rejects"],
     },
     "paxos": {
@@ -178,7 +178,7 @@ def test_the_answer_to_the_last_create_is_not_the_result_of_the_next(browser: Br
     visitor = arrive(browser, "zookeeper")
     visitor.look("Create a znode")
     watch_until(visitor, "zookeeper.commits")
-    assert_in_order(told(visitor, "Create a znode"), "PROPOSAL", "/hello#1 was created")
+    assert_in_order(told(visitor, "Create a znode"), "PROPOSAL", "/hello#2 was created")
 
 
 def test_a_read_that_need_not_meet_the_write_says_so(browser: Browser) -> None:

@@ -228,11 +228,11 @@ def stale_read(visitor: Visitor) -> None:
     for name in "wr":
         visitor.look(control=("board.play", {"verb": "step", "name": name, "by": -1}))
         visitor.look_for(0.5)
-    visitor.look(control=("board.play", {"verb": "slow", "node": "n3", "key": "x"}))
+    visitor.look(control=("board.play", {"verb": "slow", "node": "n3", "key": "bill"}))
     watch_until(visitor, "quorum.written")
-    visitor.look(control=("board.play", {"verb": "read", "node": "n3", "key": "x"}))
+    visitor.look(control=("board.play", {"verb": "read", "node": "n3", "key": "bill"}))
     watch_until(visitor, "quorum.stale")
-    visitor.look(control=("board.play", {"verb": "slow", "node": "n3", "key": "x"}))
+    visitor.look(control=("board.play", {"verb": "slow", "node": "n3", "key": "bill"}))
     visitor.look_for(8)
 
 
@@ -291,9 +291,9 @@ def test_a_replica_that_repairs_itself_gets_a_beat(browser: Browser) -> None:
     visitor = arrive(browser, "quorum")
     visitor.look(control=("board.play", {"verb": "step", "name": "r", "by": -1}))
     visitor.look_for(1)
-    visitor.look(control=("board.play", {"verb": "slow", "node": "n3", "key": "x"}))
+    visitor.look(control=("board.play", {"verb": "slow", "node": "n3", "key": "bill"}))
     watch_until(visitor, "quorum.written")
-    visitor.look(control=("board.play", {"verb": "read", "node": "n3", "key": "x"}))
+    visitor.look(control=("board.play", {"verb": "read", "node": "n3", "key": "bill"}))
     watch_until(visitor, "quorum.stale")
     assert visitor.look_until(lambda: not browser.draw(ask="copies")["n3"].startswith("old"), patience=20)
     assert "Read repair" in visitor.page.caption

@@ -303,7 +303,7 @@ def test_going_back_ends_only_the_sessions_that_were_told_of_the_old_future(room
     eventually(lambda: told == "write" or (fired if told == "watch" else zk.exists("/after")))
     go_back(room, at, "clock n1 1.1")
     eventually(lambda: zk.connected and KazooState.LOST in states)
-    assert sorted(zk.get_children("/")) == ["before", "zookeeper"]
+    assert sorted(zk.get_children("/")) == ["before", "welcome", "zookeeper"]
     eventually(lambda: idle_states[-1:] == [KazooState.CONNECTED])
     assert KazooState.LOST not in idle_states
 
