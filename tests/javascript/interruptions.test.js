@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
+import '../../static/js/figure/story/whole-library.js';
 import {Experiment} from '../../static/js/figure/story/experiment.js';
 
 function isInterrupted(result) {

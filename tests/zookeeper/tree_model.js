@@ -14,6 +14,7 @@ import {shapesOf} from '../../static/js/figure/tree/shapes.js';
 import {notesIn} from '../../static/js/figure/tree/words.js';
 import {znodesOf} from '../../static/js/figure/tree/znodes.js';
 import {serversOf} from '../../static/js/figure/zookeeper-values.js';
+import '../../static/js/figure/story/whole-library.js';
 import {Experiment} from '../../static/js/figure/story/experiment.js';
 
 const SPACES = [

@@ -1,81 +1,17 @@
-/** Asks a lens for its story. One without a story gets beats from the sentences that it has. */
+/** The stories of all protocols. A room loads only those of the protocols that it shows (figure/story/library.js). */
 
-import {situationOf} from '../situations/scene.js';
-import {WORK} from '../situations/telling.js';
-import {commit} from './commit.js';
-import {transactionIn} from './cues.js';
+import {stories as commit} from '../shipped/commit.js';
+import {stories as leaders} from '../shipped/leaders.js';
+import {stories as paxos} from '../shipped/paxos.js';
+import {stories as quorum} from '../shipped/quorum.js';
+import {stories as zab} from '../shipped/zab.js';
+import {plainStory, storyFrom} from './any.js';
 import {hdfs} from './hdfs.js';
-import {multiPaxos, raft} from './leaders.js';
-import {paxos} from './paxos.js';
-import {quorum} from './quorum.js';
-import {zab, zookeeper} from './zab.js';
 
-/** @import {Cue} from '../../figure/story/types.js' */
-/** @import {Run} from '../../figure/story/run.js' */
+export {plainStory};
 
 /** A lens is handed these and does not import them, because a page loads them only with its first story. */
-export const SHIPPED = {commit, hdfs, multiPaxos, paxos, plain: plainStory, quorum, raft, zab, zookeeper};
+export const SHIPPED = {...commit, ...leaders, ...paxos, ...quorum, ...zab, hdfs, plain: plainStory};
 
-const MOST_PLAIN_BEATS = 4;
-/** From this weight on, a rule's sentence can be a beat. */
-const LEAST_RULE_WEIGHT = 2;
-
-/** @param {Run} run @returns {Cue[]|undefined} */
-export function ownStory(run) {
-  const cues = run.lens.story?.(run, SHIPPED);
-  if (!cues || (Array.isArray(cues) && cues.every(isCue))) return cues;
-  run.lens.fail?.(new TypeError('story() must return a list of cues, each with from, key, params and phase'));
-  return undefined;
-}
-
-/** @param {any} it */
-const isCue = it => Number.isFinite(it?.from) && typeof it.key === 'string' && it.params && it.phase;
-
-/** Each kind of situation or rule is told once. On the way to a result the weightiest are chosen, and otherwise the next.
- * @param {Run} run @returns {Cue[]} */
-export function plainStory(run) {
-  const all = run.lens.situation ? situations(run) : rules(run);
-  const firsts = all.filter(({key}, i) => all.findIndex(one => one.key === key) === i);
-  if (run.isConcluded) firsts.sort((a, b) => b.weight - a.weight);
-  const isOnTheWay = (/** @type {Cue} */ {from, key}) => from < run.end && run.conclusion.every(it => it.key !== key);
-  const cues = firsts.slice(0, MOST_PLAIN_BEATS).map(({weight, ...one}) => one);
-  return run.isConcluded ? cues.filter(isOnTheWay) : cues;
-}
-
-/** Each new situation, for as long as it lasts. @param {Run} run */
-function situations(run) {
-  /** @type {(Cue & {weight: number})[]} */ const found = [];
-  let {about, isResult: wasOver} = situationOf(run.before.view, run.lens) ?? {};
-  for (const {time, view} of run.moments()) {
-    const told = situationOf(view, run.lens);
-    if (told?.about === about) continue;
-    const last = found.at(-1);
-    if (last) last.to = Math.min(last.to ?? time, time - 1);
-    about = told?.about;
-    wasOver &&= told?.isResult; // a fault only rewords an old result
-    if (told && told.weight >= WORK && !(told.isResult && wasOver)) {
-      const {key, params, weight} = told;
-      found.push({
-        from: time,
-        to: run.end,
-        key,
-        params,
-        about,
-        weight,
-        txn: transactionIn(params),
-        phase: 'story',
-        board: true,
-      });
-    }
-  }
-  return found;
-}
-
-/** @param {Run} run */
-const rules = ({events, lens}) =>
-  events
-    .map(({why, time, seq, node}) => ({
-      ...{from: time, key: why[0]?.[0] ?? '', params: {}, phase: 'story', event: seq, subject: [node], board: true},
-      weight: Math.max(0, ...why.map(([rule, data]) => lens.weight(rule, data))),
-    }))
-    .filter(({weight}) => weight >= LEAST_RULE_WEIGHT);
+/** @param {import('../../figure/story/run.js').Run} run */
+export const ownStory = run => storyFrom(run, SHIPPED);

@@ -3,6 +3,7 @@
 import {bringFocusAlong} from '../../core/focus.js';
 import {horizonOf} from '../../core/horizon.js';
 import {session} from '../../core/page.js';
+import {loadShipped} from '../../figure/story/library.js';
 import {logAction, logStory} from './action-log.js';
 import {takeCopy} from './own-copy.js';
 
@@ -163,7 +164,9 @@ const PLAYER_RETRY_MS = 2000;
 export function playerOf(ctx) {
   const known = players.get(ctx.store);
   if (known) return known;
-  const player = import('../../figure/story/room-player.js').then(m => m.startPlayer(ctx));
+  ctx.showing.loadStories = loadShipped;
+  const parts = Promise.all([import('../../figure/story/room-player.js'), loadShipped(ctx.showing.names)]);
+  const player = parts.then(([m]) => m.startPlayer(ctx));
   players.set(ctx.store, player);
   player.catch(() => {
     players.delete(ctx.store);

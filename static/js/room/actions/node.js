@@ -220,6 +220,7 @@ const why = {
     const [{explain}, player] = await Promise.all([import('../../figure/story/why.js'), playerOf(ctx)]).catch(
       failAsOffline,
     );
+    await ctx.showing.fetch(ctx.showing.names);
     const beats = await explain(ctx, thing);
     if (beats) player.replay(beats);
     else ctx.actions.notice(ctx.i18n.t('why.gone'));

@@ -1,0 +1,7 @@
+/** Importing this loads the stories and conclusions of all protocols, for a page that has no tabs to load them with. */
+
+import {SHIPPED as conclusions} from '../../lenses/conclusions/all.js';
+import {SHIPPED as stories} from '../../lenses/stories/all.js';
+import {handToAll} from './library.js';
+
+handToAll({stories, conclusions});
