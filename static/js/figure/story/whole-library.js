@@ -2,6 +2,7 @@
 
 import {SHIPPED as conclusions} from '../../lenses/conclusions/all.js';
 import {SHIPPED as stories} from '../../lenses/stories/all.js';
+import {compare} from './comparison.js';
 import {handToAll} from './library.js';
 
-handToAll({stories, conclusions});
+handToAll({stories, conclusions}, compare);
