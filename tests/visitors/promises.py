@@ -87,7 +87,7 @@ PROMISES: dict[str, Callable[[Facts], Any]] = {
     "restart-all": lambda f: all(node["status"] != "crashed" for node in f.view["nodes"].values()),
     "cut|cut-at-precommit": lambda f: f.view["network"]["cut"],
     "old-leader": lambda f: (
-        f.is_asked and len(f.reach(re.findall(r"\bn\d+", f.pressed.commands[0])[0])) < f.majority
+        f.is_asked and len(f.reach(re.findall(r"\bn\d+", " ".join(f.pressed.commands))[0])) < f.majority
     ),
     "heal": lambda f: not f.view["network"]["cut"],
     "honest": lambda f: not f.view["nodes"][f.target].get("byzantine"),
@@ -142,7 +142,7 @@ def is_stranded(p: Any, f: Facts) -> bool:
 
 
 def keeps(p: Any, f: Facts) -> bool:
-    return all(f.state(node)["store"]["x"] for node in p["nodes"])
+    return all(f.state(node)["store"][p["op"]["key"]] for node in p["nodes"])
 
 
 def said_and_shown(f: Facts, node: str) -> list[str]:

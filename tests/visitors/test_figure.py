@@ -88,7 +88,7 @@ def test_replicas_that_run_apart_are_shown_to_be_too_few(browser: Browser) -> No
     visitor.look(control=("node.crash", "n2"))
     visitor.look_for(12)
     end = press(visitor, "Cut the network")
-    assert "reach at most 1 of x’s 3 replicas" in end.caption
+    assert "reach at most 1 of bill’s 3 replicas" in end.caption
     slots = end.conclusion[0]["slots"]
     assert (len(slots["names"]), slots["need"]) == (1, 2)
     assert "advice" not in browser.draw(ask="figure")["board"]
