@@ -1,0 +1,7 @@
+/** The conclusions that the lens of Paxos is handed. */
+
+import {ownOrdersOnly} from './any.js';
+import {paxos as ofProposals} from './others.js';
+import {stalled} from './stall.js';
+
+export const paxos = ownOrdersOnly({...ofProposals, obstacle: stalled});
