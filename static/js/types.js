@@ -207,8 +207,11 @@
  * @typedef {{index: number, era: number, label: string, committed: boolean, durable: boolean, name?: string,
  *   longLabel?: string}} Cell */
 /** `color` is a family of messages (or the name of any other colour token); `sign` replaces a reply's + or −.
- * @typedef {{tag: string, color: string, reply: boolean, ok: boolean, small: boolean, sign?: string, idle?: boolean, aside?: boolean}} MessageLook
- *   idle: it carries nothing that a client has asked for; aside: a small one that gets words only where a lesson has it in focus */
+ * @typedef {{tag: string, color: string, reply: boolean, ok: boolean, small: boolean, sign?: string, idle?: boolean, aside?: boolean, card?: string[], fills?: string}} MessageLook
+ *   idle: it carries nothing that a client has asked for; aside: a small one that gets words only where a lesson has it in focus;
+ *   card: the values that a beat shows in place of its words; fills: the slots that count it, `beat.slots.NAME` */
+/** What the quiet ring says of a node: its `era` at all times, and its `votes` in their forms, longest first, unless slots count them.
+ * `isOnBoard`: its role is left to the board, where that is in sight. @typedef {{era?: string, votes?: string[], isOnBoard?: boolean}} QuietLabel */
 /** A word in small print under a node: `promised 3.n1`; with an era it wears that era's colour.
  * @typedef {{label: string, value: string, era?: number}} NodeLine */
 /** Something to be seen on a node's rim; `since` (virtual µs) makes it say for how long.
@@ -321,6 +324,7 @@
  * @property {(state: Fields, here: Here) => string} [waitsFor] the silent node without which this one can do nothing, or ''
  * @property {(state: Fields, here?: Here) => string} [tint] the colour of what it has decided or accepted, or of whom it votes for, as a token's name, or ''
  * @property {(state: Fields) => string} [backs] for whom it has voted in its era, or ''
+ * @property {(this: Lens, state: Fields, i18n: I18n) => QuietLabel|undefined} [quietLabel] beside a brief board
  * @property {(state: Fields, states: Fields[]) => number} [logOffset] by how many columns its log moves beside those of all servers
  * @property {(state: Fields) => number} [compacted] the last index of its log that a snapshot stands for
  * @property {boolean} [decides] its decisions are rare enough to be turns of the story
@@ -373,8 +377,8 @@
  * @property {(now: ClusterNow) => string[]|string} run the commands it stands for, or the key of the reason why not now
  * @property {{when: (now: ClusterNow) => boolean, run: (now: ClusterNow) => string[]}} [then] what follows
  *   its request, and when
- * @property {(now: ClusterNow) => {message: string, count: number}} [after] the last of several commands is given when the
- *   service has sent `count` messages of that type
+ * @property {(now: ClusterNow) => {message: string, count: number, commands?: number}} [after] the last of several commands is
+ *   given when the service has sent `count` messages of that type; with `commands`, so many of the last, together
  * @property {(now: ClusterNow) => boolean} [isReady] its precondition: the room runs on until that holds, and then the commands are given
  * @property {(now: ClusterNow) => Fields} [params] what fills its label
  * @property {(now: ClusterNow) => boolean} [isFutile] whether it leads nowhere, and so is not suggested; by default, while the service is stuck

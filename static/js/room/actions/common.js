@@ -88,7 +88,8 @@ function isWhatIf(ctx, text) {
  * @param {object} [how]
  * @param {boolean} [how.hasWaited] whether the room has run on for their sake
  * @param {boolean} [how.isUntimed] whether their moment does not matter
- * @param {import('../../core/wire.js').Sending} [how.after] the room skips to that moment for the last command, and the story begins there
+ * @param {import('../../core/wire.js').Sending & {commands?: number}} [how.after] the room skips to that moment for the last command, or
+ *   for so many `commands`, and the story begins there
  * @param {Mark} [how.mark] as which Undo offers a fault again. An undone request is simply gone */
 export async function experiment(ctx, texts, {hasWaited, isUntimed, after, mark = markFor(texts)} = {}) {
   const loading = claimPlayer(ctx);
@@ -96,10 +97,14 @@ export async function experiment(ctx, texts, {hasWaited, isUntimed, after, mark 
   const seen = at || !ctx.playhead.mayDrive ? undefined : seenMoment(ctx);
   const isAimed = !after && !ctx.playhead.telling; // else the commands follow others of this page, and cannot be late
   /** @type {Promise<Ok>[]} */ const answers = [];
-  for (const [i, text] of texts.entries()) {
-    const isLast = i === texts.length - 1;
+  const {commands = 1, ...sending} = after ?? {};
+  const also = texts.slice(texts.length - commands + 1);
+  const timed = after && {after: /** @type {typeof after} */ (sending), also: also.length ? also : undefined};
+  const sent = texts.slice(0, texts.length - also.length);
+  for (const [i, text] of sent.entries()) {
+    const isLast = i === sent.length - 1;
     const held = loading && {hold: true, ahead: isLast ? horizonOf(ctx) : undefined};
-    answers.push(send(ctx, text, {...held, ...(isLast && after && {after})}, i ? null : at));
+    answers.push(send(ctx, text, {...held, ...(isLast && timed)}, i ? null : at));
     if (!i && !seen) await answers[0]; // the others belong on the branch that it starts
   }
   const all = await Promise.all(answers);
