@@ -5,6 +5,7 @@ import {situationOf} from '../../lenses/situations/scene.js';
 import {Experiment} from '../story/experiment.js';
 import {originOf, planOf} from '../story/plan.js';
 import {flightsOf} from '../story/timing.js';
+import '../story/whole-library.js';
 
 /** @import {Ctx} from '../../types.js' */
 /** @import {Plan} from '../story/plan.js' */

@@ -5,10 +5,10 @@
  */
 
 import {FAULTS, bodyOf} from '../../core/events.js';
-import {conclusionsOf} from '../../lenses/conclusions/all.js';
+import {conclusionsOf, ownStory} from './own.js';
 import {saysStuck} from '../../lenses/conclusions/saying.js';
 import {REPAIRS} from '../../lenses/invitations.js';
-import {ownStory, plainStory} from '../../lenses/stories/all.js';
+import {plainStory} from '../../lenses/stories/any.js';
 import {isEqual, transactionIn} from '../../lenses/stories/cues.js';
 import {afterLosses} from '../../lenses/stories/losses.js';
 import {arrangedOpening} from './arranged.js';

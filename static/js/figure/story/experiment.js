@@ -5,7 +5,7 @@
 
 import {ENDS, FAULTS, bodyOf} from '../../core/events.js';
 import {reduce} from '../../core/reduce.js';
-import {conclusionsOf} from '../../lenses/conclusions/all.js';
+import {conclusionsOf} from './own.js';
 import {ofNetwork} from '../../lenses/conclusions/network.js';
 import {noAnswer, plainAnswer, present, say, saysStuck, standingRules} from '../../lenses/conclusions/saying.js';
 import {Scene, limitsOf} from '../../lenses/situations/scene.js';

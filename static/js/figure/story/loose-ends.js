@@ -1,7 +1,7 @@
 /** What was under way when a story began, and must not end unseen in any protocol: messages in flight, and open requests. */
 
 import {ENDS} from '../../core/events.js';
-import {conclusionsOf} from '../../lenses/conclusions/all.js';
+import {conclusionsOf} from './own.js';
 import {say} from '../../lenses/conclusions/saying.js';
 import {isStuck} from '../../lenses/situations/scene.js';
 import {cue, isSameRequest} from '../../lenses/stories/cues.js';

@@ -5,9 +5,9 @@ import {reduce} from '../../core/reduce.js';
 import {COMPARISON} from '../../core/showing.js';
 import {openShellWrites} from '../../lenses/stories/earlier-writes.js';
 import {Scene} from '../../lenses/situations/scene.js';
-import {compare} from './comparison.js';
 import {direct, withSequel, withStake} from './director.js';
 import {Experiment} from './experiment.js';
+import {comparisonOf} from './library.js';
 import {endOf} from './motion.js';
 import {answersIn, beatsOf, flightsIn, untilSettled, withRestOnAnswer} from './timing.js';
 
@@ -127,7 +127,7 @@ export function planOf({store, lenses, showing, story}, origin, future, compares
   const isTouchable = story && !story.waits && !showing.pair && !sides[0].lens.direct;
   const answers = isTouchable ? answersIn(stretch, sides[0].lens).slice(0, 1) : [];
   const beats = whole.map(beat => withRestOnAnswer(beat, answers, !store.people?.inClass)); // there, a press is a sentence
-  const comparison = compares && compare(sides, stretch);
+  const comparison = compares && comparisonOf(sides, stretch);
   return {
     beats: comparison ? [...beats, ...closingBeat(beats, names[0], comparison)] : beats,
     stories,

@@ -6,6 +6,7 @@ import {shortServiceName} from '../../core/words.js';
 import {predictionOf} from '../../lenses/predictions/all.js';
 import {circumstancesOf} from '../../lenses/predictions/cluster.js';
 import {Experiment} from './experiment.js';
+import './whole-library.js';
 
 /** @import {Ctx, Lens, View} from '../../types.js' */
 /** @import {Prediction} from '../../lenses/predictions/cluster.js' */

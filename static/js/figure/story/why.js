@@ -2,8 +2,8 @@
 
 import {FAULTS} from '../../core/events.js';
 import {Scene} from '../../lenses/situations/scene.js';
-import {ownStory} from '../../lenses/stories/all.js';
 import {eventCue, finish} from './director.js';
+import {ownStory} from './own.js';
 import {Run} from './run.js';
 import {beatsOf, flightsIn} from './timing.js';
 

@@ -1,0 +1,17 @@
+/** A lens's own story and conclusions. While those cannot be fetched, it is told as a lens that has none. */
+
+import {conclusionsFrom} from '../../lenses/conclusions/any.js';
+import {storyFrom} from '../../lenses/stories/any.js';
+import {shippedFor} from './library.js';
+
+/** @param {import('./run.js').Run} run */
+export function ownStory(run) {
+  const shipped = shippedFor(run.lens.service);
+  return shipped && storyFrom(run, shipped.stories);
+}
+
+/** @param {import('../../types.js').Lens} lens */
+export function conclusionsOf(lens) {
+  const shipped = shippedFor(lens.service);
+  return conclusionsFrom(shipped ? lens : {...lens, conclusions: undefined}, shipped?.conclusions);
+}
