@@ -285,8 +285,8 @@
  * @property {(state: Fields, here: Here) => NodeSign[]} signs
  * @property {(state: Fields, here: Here) => {key: string, apples: {kind: string, label: string}[], parcels: string[], marks: string, title: string}} [apples] the versions that it has, in place of a value
  * @property {(state: Fields, here: Here) => {kind: string, label: string, note: string}|null} [told] what a client was told last
- * @property {(state: Fields, rules: Why[], i18n: I18n) => import('./lenses/asked.js').Asked|null} asked a client's request and its
- *   answer, given the rules that it has applied since the latest action
+ * @property {(state: Fields, since: import('./lenses/asked.js').Since, i18n: I18n) => import('./lenses/asked.js').Asked|null} asked
+ *   a client's request and its answer
  * @property {(state: Fields, here: Here) => {backs: string, isHollow: boolean, wish: import('./lenses/boards/types.js').Phrase[]}} [quietDisc]
  *   in the quiet view: a disc's colour, whether it is only an outline, and the words that it carries in place of its role
  * @property {(result: string|null) => boolean} refuses whether this answer says that nothing came of what a client asked

@@ -18,7 +18,7 @@ await i18n.ready();
 
 const said = asked => asked && [asked.request[0][0].text, asked.answer[0][0].text, asked.outcome].join(' | ');
 const lens = {...baseLens('2pc', {}), refuses: result => result === 'aborted'};
-const after = answer => said(askedOfService(lens, {answers: [answer]}, [['answered', {}]], i18n));
+const after = answer => said(askedOfService(lens, {answers: [answer]}, {rules: [['answered', {}]]}, i18n));
 
 test('a client is confirmed, refused, or given a value', () => {
   const transfer = {op: 'transfer', key: '', value: '-1000'};
@@ -31,20 +31,22 @@ test('a client is confirmed, refused, or given a value', () => {
 
 test('an answer ends with the next action, but waiting does not', () => {
   const put = {op: 'put', key: 'x', value: '8'};
-  assert.equal(askedOfService(lens, {answers: [put]}, [], i18n), null);
-  assert.equal(said(askedOfService(lens, {pending: put}, [], i18n)), 'write x=8 | waiting | waiting');
+  assert.equal(askedOfService(lens, {answers: [put]}, {rules: []}, i18n), null);
+  assert.equal(said(askedOfService(lens, {pending: put}, {rules: []}, i18n)), 'write x=8 | waiting | waiting');
 });
 
 test('a client of ZooKeeper that has lost its connection was not refused', () => {
   const request = 'create /a';
   const asks = ['client-asks', {request}];
-  const of = (state, ...rules) => said(askedOfZooKeeper(state, rules, i18n));
+  const of = (state, ...rules) => said(askedOfZooKeeper(state, {rules, before: {}}, i18n));
   assert.equal(of({unsent: [{xid: 1, operation: {op: 'create', path: '/a'}}]}, asks), 'create /a | waiting | waiting');
   assert.equal(of({}, asks, ['answer-to', {request, error: 'OK'}]), 'create /a | confirmed | confirmed');
   assert.equal(of({}, asks, ['answer-to', {request, error: 'NODEEXISTS'}]), 'create /a | refused | refused');
   assert.equal(of({}, asks, ['server-silent', {}]), 'create /a | no answer | unknown');
   assert.equal(of({}, asks, ['answer-to', {request: 'setWatches', error: 'OK'}]), 'create /a | no answer | unknown');
   assert.equal(of({}, ['server-silent', {}]), null);
+  const before = {requests: [{xid: 1, operation: {op: 'create', path: '/a'}}]};
+  assert.equal(said(askedOfZooKeeper({}, {rules: [], before}, i18n)), 'create /a | no answer | unknown');
 });
 
 test('a message is neutral unless it carries a value or a vote', () => {

@@ -7,6 +7,7 @@ import {shortText, valueInk} from './values.js';
 /** @import {Phrase} from './boards/types.js' */
 /** Each line has its longest form first. With `unknown`, the client has given up, and the request may still take effect.
  * @typedef {{request: Phrase[], answer: Phrase[], outcome: 'waiting'|'confirmed'|'refused'|'unknown'}} Asked */
+/** A client's state at the latest action, and the rules that it has applied since. @typedef {{before: Fields, rules: Why[]}} Since */
 
 /** @param {...string} texts @returns {Phrase[]} */
 const forms = (...texts) => texts.map(text => [{text}]);
@@ -30,8 +31,8 @@ function requestForms(lens, request, i18n) {
 }
 
 /** Of a client that has one request at a time. @param {Lens} lens @param {Fields} state
- * @param {Why[]} rules those that it has applied since the latest action @param {I18n} i18n @returns {Asked|null} */
-export function askedOfService(lens, {pending, answers}, rules, i18n) {
+ * @param {Since} since @param {I18n} i18n @returns {Asked|null} */
+export function askedOfService(lens, {pending, answers}, {rules}, i18n) {
   if (pending) return plainly(requestForms(lens, pending, i18n), 'waiting', i18n);
   const last = answers?.at(-1);
   if (!last || !rules.some(([rule]) => rule === 'answered')) return null;
@@ -47,17 +48,21 @@ export function askedOfService(lens, {pending, answers}, rules, i18n) {
 }
 
 /** Of a client of ZooKeeper, which forgets a request when that is answered, or when its connection ends.
- * @param {Fields} state @param {Why[]} rules @param {I18n} i18n @returns {Asked|null} */
-export function askedOfZooKeeper({requests = [], unsent = []}, rules, i18n) {
-  const formsOf = (/** @type {Fields} */ {op, path}) => forms(requestText({op, path}, i18n), path ? shortPath(path) : op);
-  const open = [...requests, ...unsent].find(({xid}) => xid > 0); // the others restore watches and logins
-  if (open) return plainly(formsOf(open.operation), 'waiting', i18n);
+ * @param {Fields} state @param {Since} since @param {I18n} i18n @returns {Asked|null} */
+export function askedOfZooKeeper(state, {rules, before}, i18n) {
+  /** @type {(operation: Fields, outcome: Asked['outcome']) => Asked} */
+  const of = ({op, path}, outcome) =>
+    plainly(forms(requestText({op, path}, i18n), path ? shortPath(path) : op), outcome, i18n);
+  const [open, earlier] = [state, before].map(openOperation);
+  if (open) return of(open, 'waiting');
   const [rule, {request = '', error = ''} = {}] = rules.findLast(isOfRequest) ?? [];
-  if (!rule) return null;
+  if (!rule) return earlier ? of(earlier, 'unknown') : null;
   const [op, ...path] = request.split(' ');
-  const outcome = rule === 'client-asks' ? 'unknown' : error === 'OK' ? 'confirmed' : 'refused';
-  return plainly(formsOf({op, path: path.join(' ')}), outcome, i18n);
+  return of({op, path: path.join(' ')}, rule === 'client-asks' ? 'unknown' : error === 'OK' ? 'confirmed' : 'refused');
 }
+
+/** Requests with a negative xid only restore watches and logins. @param {Fields} state */
+const openOperation = ({requests = [], unsent = []}) => [...requests, ...unsent].find(({xid}) => xid > 0)?.operation;
 
 /** After a reconnect, a client restores its watches by itself. @param {Why} why */
 const isOfRequest = ([rule, data]) =>

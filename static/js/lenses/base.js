@@ -122,8 +122,8 @@ export function baseLens(service, described, clients = {}) {
     },
 
     refuses: () => false,
-    asked(s, rules, i18n) {
-      return askedOfService(this, s, rules, i18n);
+    asked(s, since, i18n) {
+      return askedOfService(this, s, since, i18n);
     },
     weight: rule => MARK_WEIGHTS[described.landmarks?.[rule]] ?? CLIENT_WEIGHTS[rule] ?? (DULL.test(rule) ? 0 : 2),
     invitations: ordinary({

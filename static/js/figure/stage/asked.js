@@ -5,28 +5,32 @@
 /** The sign on the client's rim. @type {Record<string, string>} */
 const SIGNS = {waiting: 'blocked', confirmed: 'done', refused: 'undone', unknown: 'unknown'};
 
-/** @type {WeakMap<View, Event[]>} */
+/** @type {WeakMap<View, {action?: Event, events: Event[]}>} */
 const known = new WeakMap();
+/** @type {WeakMap<Event, View|null>} */
+const viewsAt = new WeakMap();
 
-/** What clients have done since the latest command, as far as the page still has it. @param {Ctx['store']} store @param {View} view */
+/** The latest command, and what clients have done since, as far as the page still has it.
+ * @param {Ctx['store']} store @param {View} view */
 function sinceLastAction(store, view) {
-  let events = known.get(view);
-  if (!events) {
+  let since = known.get(view);
+  if (!since) {
     const all = store.range(store.oldest, view.seq);
-    const action = all.findLastIndex(({kind}) => kind === 'command');
-    events = all.slice(action + 1).filter(({node, why}) => why.length && view.nodes[node]?.client);
-    known.set(view, events);
+    const at = all.findLastIndex(({kind}) => kind === 'command');
+    const events = all.slice(at + 1).filter(({node, why}) => why.length && view.nodes[node]?.client);
+    known.set(view, (since = {action: all[at], events}));
   }
-  return events;
+  return since;
 }
 
 /** @param {Ctx} ctx @param {View} view @param {string} id a client
  * @returns {(import('../../lenses/asked.js').Asked & {sign: string})|null} */
 export function askedBy({lens, store, i18n}, view, id) {
-  const {status, services} = view.nodes[id];
-  if (status === 'crashed') return null;
-  const own = sinceLastAction(store, view).filter(({node, service}) => node === id && service === lens.client);
-  const rules = own.flatMap(({why}) => why);
-  const asked = lens.asked(services[lens.client]?.state ?? {}, rules, i18n);
+  if (view.nodes[id].status === 'crashed') return null;
+  const {action, events} = sinceLastAction(store, view);
+  const stateIn = (/** @type {View|null|undefined} */ at) => at?.nodes[id]?.services[lens.client]?.state ?? {};
+  if (action && !viewsAt.has(action)) viewsAt.set(action, store.viewAt(action.seq));
+  const rules = events.flatMap(({node, service, why}) => (node === id && service === lens.client ? why : []));
+  const asked = lens.asked(stateIn(view), {rules, before: stateIn(action && viewsAt.get(action))}, i18n);
   return asked && {...asked, sign: SIGNS[asked.outcome]};
 }
