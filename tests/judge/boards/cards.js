@@ -6,6 +6,7 @@ import {readFileSync} from 'node:fs';
 import {messageOf} from '../../../static/js/core/reduce.js';
 import {boardShapes} from '../../../static/js/figure/board/draw.js';
 import {divideQuiet} from '../../../static/js/figure/board/parts.js';
+import {readingOf} from '../../../static/js/figure/stage/reading.js';
 import {briefBoard} from '../../../static/js/lenses/boards/brief.js';
 import {Clock, makeContext} from '../theatre.js';
 import {frameOf} from './frame.js';
@@ -66,9 +67,21 @@ function faultsOfZxids({columns, rows}, whole, seen) {
   );
 }
 
+/** A screen reader gets a line for each mark, with the numbers and names that are drawn. */
+function faultsInWords(frame, known, ctx) {
+  const quiet = Object.create(ctx, {shot: {value: {board: 'brief', hidden: []}}});
+  const {lines} = readingOf(quiet, {view: frame.view, time: frame.view.time, playing: true}, frame).lists.remarks;
+  return frame.members.flatMap(id => {
+    const drawn = expectedOf(id, known[id] ?? {}, frame)?.texts.join(' ').match(/n?[\d.]+/g) ?? [];
+    const line = lines.find(it => it.startsWith(`${id}: `))?.slice(id.length) ?? '';
+    return drawn.every(it => line.includes(it)) && Boolean(line) === drawn.length > 0 ? [] : [`${id} is read as “${line}”`];
+  });
+}
+
 const judged = new Set();
 
-function faultsIn(frame, known, i18n, seen) {
+function faultsIn(frame, known, ctx, seen) {
+  const {i18n} = ctx;
   const brief = briefBoard(frame.board, i18n);
   const facts = JSON.stringify([brief, frame.members.map(id => expectedOf(id, known[id] ?? {}, frame))]);
   if (judged.has(facts)) return [];
@@ -89,7 +102,7 @@ function faultsIn(frame, known, i18n, seen) {
     if (brief.margin && lineEnds.some(x => x > grid.notes.x)) wrong.push('the line of an empty log crosses the cards');
     return [...wrong, ...(brief.margin ? faultsOf(shapes, area, stage.type) : [])].map(fault => `${name}: ${fault}`);
   });
-  return [...ofStages, ...faultsOfZxids(brief, frame.board, seen)];
+  return [...ofStages, ...faultsOfZxids(brief, frame.board, seen), ...faultsInWords(frame, known, ctx)];
 }
 
 const errors = new Map();
@@ -105,7 +118,7 @@ for (const [name, run] of Object.entries(JSON.parse(readFileSync(0, 'utf8')))) {
     note(known, event, ctx.lens, found);
     isNews ||= event.patch.some(([field]) => !/^(links|heard|ticks)/.test(field)) && !ctx.store.viewAt(event.seq).nodes[event.node]?.client;
     if (isNews && event.time !== events[i + 1]?.time) {
-      found.push(...faultsIn(frameOf(ctx, ctx.store.viewAt(event.seq), [], 0), known, ctx.i18n, seen));
+      found.push(...faultsIn(frameOf(ctx, ctx.store.viewAt(event.seq), [], 0), known, ctx, seen));
       isNews = false;
     }
     for (const error of found) if (!errors.has(error)) errors.set(error, `${name}: ${error} (event ${event.seq})`);

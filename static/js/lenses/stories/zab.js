@@ -70,11 +70,14 @@ function lastProposal(run) {
   if (!arrived || more.length || !copies('drop').some(({time}) => time === run.began)) return [];
   const {src, dst: node, time, fields} = arrived;
   const zxid = zxidText(fields.txn.zxid);
-  const scene = run.sceneAt(time);
-  const entriesOf = (/** @type {string} */ id) => logIn(scene, id).filter(({name}) => name === zxid);
-  if (`${scene.members.filter(id => id !== src && entriesOf(id).length)}` !== node) return [];
-  const lit = {cells: cellsOf(node, entriesOf(node)), board: true};
-  return cue(arrived, 'copy', 'zab.only', {node, zxid, src: [src], cause: 'crashed'}, lit);
+  const entriesOf = (/** @type {string} */ id, /** @type {number} */ at) =>
+    logIn(run.sceneAt(at), id).filter(({name}) => name === zxid);
+  // It waits if it has overtaken an earlier packet.
+  const logged = run.applied.find(it => it.node === node && it.time >= time && entriesOf(node, it.time).length);
+  if (!logged || run.before.members.some(id => id !== src && id !== node && entriesOf(id, logged.time).length))
+    return [];
+  const lit = {cells: cellsOf(node, entriesOf(node, logged.time)), board: true};
+  return cue(logged, 'copy', 'zab.only', {node, zxid, src: [src], cause: 'crashed'}, lit);
 }
 
 /** Why a leader steps down although a majority is in its reach. @param {Run} run @returns {Cue[]} */
