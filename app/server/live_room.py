@@ -24,8 +24,8 @@ if TYPE_CHECKING:
 log = logging.getLogger("quorumscope")
 
 BEGUN = 700_000
-"""The virtual time at which the live room opens, in microseconds: ZooKeeper can answer, and the script has made
-its znodes and closed its session."""
+"""The virtual time at which the live room opens, in microseconds: ZooKeeper can answer, and the script has
+made its znodes and closed its session."""
 
 
 def make_live(hub: Hub, time: int = BEGUN) -> Room:
