@@ -92,7 +92,7 @@ export default base => ({
 /** @type {Record<string, Record<string, any>>} */
 const LOOKS = {
   Promise: {reply: true, ok: true},
-  Accepted: {reply: true, ok: true},
+  Accepted: {reply: true, ok: true, fills: 'copies'},
   Heartbeat: {small: true},
   Fetch: {tag: '?'},
 };

@@ -102,7 +102,7 @@ const REFERENCES = {highest: 'era', higher: 'era', promised: 'era', wanted: 'val
 /** @type {Record<string, Record<string, any>>} */
 const LOOKS = {
   Promise: {reply: true, ok: true},
-  Accepted: {reply: true, ok: true},
+  Accepted: {reply: true, ok: true, fills: 'acceptances'},
   Inquire: {tag: '?'},
 };
 /** @type {Record<string, number>} */
