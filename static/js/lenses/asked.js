@@ -15,14 +15,15 @@ const forms = (...texts) => texts.map(text => [{text}]);
 /** @param {Phrase[]} request @param {Asked['outcome']} outcome @param {I18n} i18n @returns {Asked} */
 const plainly = (request, outcome, {t}) => ({request, outcome, answer: forms(t(`stage.asked.${outcome}`))});
 
-/** @param {string} key @param {string} value @param {I18n} i18n @returns {Phrase[]} */
-const inColour = (key, value, {t}) => [t(key, {value}), value].map(text => [{text, ink: valueInk(value)}]);
+/** @param {string[]} keys @param {string} value @param {I18n} i18n @returns {Phrase[]} */
+const inColour = (keys, value, {t}) =>
+  [...keys.map(key => t(`stage.asked.${key}`, {value})), value].map(text => [{text, ink: valueInk(value)}]);
 
 /** @param {Lens} lens @param {Fields} request @param {I18n} i18n */
 function requestForms(lens, request, i18n) {
   const {op, key, value} = request;
   const amount = String(value).replace(/^-/, '');
-  if (op === 'propose') return inColour('stage.asked.propose', value, i18n);
+  if (op === 'propose') return inColour(['propose', 'propose.short'], value, i18n);
   if (op === 'transfer') return forms(i18n.t('stage.client.transfer', {amount}), i18n.t('stage.asked.transfer', {amount, to: value < 0 ? 'A' : 'B'}));
   const short = lens.say('op', request, i18n);
   if (op === 'put') return forms(i18n.t('stage.asked.put', {op: short}), short);
@@ -39,7 +40,7 @@ export function askedOfService(lens, {pending, answers}, {rules}, i18n) {
   const {op, value, result = null} = last;
   const request = requestForms(lens, last, i18n);
   if (op === 'propose') {
-    const answer = inColour('stage.asked.told', result, i18n);
+    const answer = inColour(['told', 'told.short'], result, i18n);
     return {request, answer, outcome: result === value ? 'confirmed' : 'refused'};
   }
   if (op !== 'get') return plainly(request, lens.refuses(result) ? 'refused' : 'confirmed', i18n);
