@@ -73,8 +73,13 @@ class Hub:
             return self.get(id)
         if id not in self._waking:
             self._waking[id] = asyncio.create_task(self._wake(id))
-            self._waking[id].add_done_callback(lambda _: self._waking.pop(id, None))
+            self._waking[id].add_done_callback(lambda task: self._end_waking(id, task))
         return await asyncio.shield(self._waking[id])
+
+    def _end_waking(self, id: str, task: asyncio.Task[Room]) -> None:
+        self._waking.pop(id, None)
+        if not task.cancelled():
+            task.exception()  # those who still wait are told; if all have left, it is no news for the log
 
     async def locate(self, id: str) -> None:
         """Raise Elsewhere if another server runs that room. Where there is one server, none does."""
