@@ -45,7 +45,7 @@ test('without any event, the states alone show the choice and the promise that c
 
 test('a promise says what it carries', () => {
   const promise = (one, fields) => one.pill({type: 'Promise', fields: {ballot: second, ...fields}}, i18n);
-  assert.equal(promise(lens, {accepted: red}), 'promise; accepted red in 1.n1');
+  assert.equal(promise(lens, {accepted: red}), 'promise with red, from 1.n1');
   const multi = multiPaxos(baseLens('multi-paxos', {}));
   const put = {op: 'put', key: 'x', value: '1'};
   const said = (accepted, chosen) => promise(multi, {first: 3, accepted, chosen});

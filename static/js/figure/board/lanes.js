@@ -172,7 +172,7 @@ function lossWord(lanes, {free, type}, at, i18n) {
   const lines = lanes.rounds.flatMap(({out, back}) => [out, back]);
   const place = lines.findIndex(marks => Object.values(marks).some(({fate}) => fate === 'lost'));
   if (place < 0) return undefined;
-  const text = i18n.t('stage.board.key.lost');
+  const text = i18n.t(place % 2 ? 'stage.board.reply-lost' : 'stage.board.key.lost');
   const left = at.x(place) + at.radius + 0.2 * type;
   const right = left + textWidth(text, type);
   const fits = (/** @type {[string, LaneMark]} */ [id, {sign, fate, word}]) => {

@@ -8,7 +8,7 @@ import {nameIn, fitText, textWidth} from '../../core/widths.js';
 import {drawShapes} from '../board/shapes.js';
 import {appleShape} from '../board/apples.js';
 import {Bust} from './bust.js';
-import {WANTED_EM} from './labels.js';
+import {areaOf, WANTED_EM} from './labels.js';
 import {jolt, land} from './motion.js';
 import {Signs, Words} from './notes.js';
 
@@ -170,6 +170,18 @@ const BAD_NEWS = new Set(['stale', 'undone']);
 /** What a read has brought. */
 const APPLES = new Set(['fresh', 'stale', 'none']);
 
+/** An outline around a client's words, tied to its disc, so that a server's label near them is not read as their next line.
+ * @param {Words} words @param {number} r the disc's radius */
+function bubbleAround({written, origin, type}, r) {
+  if (!written.length) return '';
+  const areas = written.map(({x, y, w, h}) => areaOf({x: x - origin.x, y: y - origin.y, w, h}));
+  const left = Math.max(1 - origin.x, Math.min(...areas.map(it => it.left)) - 0.3 * type);
+  const right = Math.max(...areas.map(it => it.right)) + 0.3 * type;
+  const [top, bottom] = [areas[0].top - 0.15 * type, areas[areas.length - 1].bottom + 0.2 * type];
+  const tip = top > r ? `H${-0.3 * type}L0 ${r}L${0.3 * type} ${top}` : '';
+  return `M${left} ${top}${tip}H${right}V${bottom}H${left}Z`;
+}
+
 export class ClientFigure {
   /** @param {string} id @param {Element} parent */
   constructor(id, parent) {
@@ -182,6 +194,7 @@ export class ClientFigure {
     this.name = svg('text', {class: 'name'}, this.root);
     this.root.append(' '); // its visible words, read as one text, are then part of its name
     this.note = svg('g', {class: 'note'}, this.root);
+    this.bubble = svg('path', {class: 'bubble'}, this.note);
     this.words = new Words(this.note, ['', '']);
     this.signs = new Signs(this.root);
     this.apples = svg('g', {class: 'apples', 'aria-hidden': 'true'}, this.root);
@@ -228,6 +241,7 @@ export class ClientFigure {
     if (request) this.words.draw([request.request, request.answer].map(forms => this.words.fitting(forms)));
     else if (model.isSilent) this.words.draw([]);
     else this.drawLabel(model, words === model.name);
+    set(this.bubble, {d: request ? bubbleAround(this.words, r) : ''});
   }
 
   /** What it asks or was told, over a measure or its watches. In a single line, a measure goes first, and old news last.

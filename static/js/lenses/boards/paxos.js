@@ -48,6 +48,7 @@ function knowing(moment, value) {
 /** @param {Moment} moment @param {Operation|null} followed @returns {Board} */
 export function board(moment, followed) {
   const all = pollsOf(moment);
+  const decree = presentDecree(moment);
   const decisive = all.findLast(poll => chosenIn(moment, poll) !== undefined);
   const main = all.find(poll => poll.key === followed?.about?.poll) ?? all.at(-1);
   const source = main && sourceOf(main, all);
@@ -56,13 +57,14 @@ export function board(moment, followed) {
   const hasGap = moment.missing > 0 && all.length > 0 && (all[0].ballot.round > 1 || all.some(({isWhole}) => !isWhole));
   return {
     kind: 'ballots',
-    about: {decree: presentDecree(moment)},
+    about: {decree},
     columns: polls.map(poll => ({
       key: poll.key,
       title: say(moment, 'column', {round: poll.ballot.round, node: poll.ballot.node}),
       lit: poll === lit,
       foot: foot(moment, poll, hasGap),
       brief: {
+        ...(decree > 0 && {title: say(moment, 'column.later', {instance: decree + 1, ballot: poll.ballot})}),
         wish: wishOf(poll.wanted, poll.value, moment.i18n),
         thread: poll === main || isActive(moment, poll) ? threadOf(poll, all, poll === main) : undefined,
         foot: fate(moment, poll, all, hasGap),
@@ -72,7 +74,7 @@ export function board(moment, followed) {
     })),
     rows: moment.members.map(id => ({
       id,
-      ...(decreeOf(moment.state(id).promised) < presentDecree(moment) && {sub: ''}), // its promise is of an earlier decree
+      ...(decreeOf(moment.state(id).promised) < decree && {sub: ''}), // its promise is of an earlier decree
       unlisted: [all.filter(poll => !polls.includes(poll) && poll.answers[id]).length, 0],
       cells: Object.fromEntries(
         polls.flatMap(poll => {
@@ -84,7 +86,7 @@ export function board(moment, followed) {
     hasGap,
     spoken: main ? adoption(moment, main) : [],
     remark: remark(moment, polls, lit),
-    advice: instanceNote(moment),
+    advice: decree ? {text: say(moment, 'decree.earlier'), tone: 'muted'} : undefined,
     digest: moment.lens.isUnconcluded ? digestOf(moment, all) : undefined,
   };
 }

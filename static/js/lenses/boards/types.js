@@ -53,7 +53,7 @@
  * @property {boolean} [isPreferred] where not all fit, it is shown before newer ones
  * @property {Note} [foot] what the column comes to
  * @property {Control[]} [controls] on a board of replicas: before and after the title
- * @property {Pick<Column, 'wish'|'thread'|'foot'|'isNeeded'|'isPreferred'>} [brief] what a brief board of ballots lays over the column
+ * @property {Partial<Column>} [brief] what a brief board of ballots lays over the column
  * @property {Phrase[]} [wish] under the title: the longest form that fits
  * @property {Thread} [thread]
  * @property {boolean} [isNeeded] it is never folded
