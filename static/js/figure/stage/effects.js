@@ -61,9 +61,9 @@ export class Fading {
 const lostMessages = new WeakMap();
 
 /** The event at which the shot's worded message has arrived or was dropped, if that is past.
- * @param {import('../../types.js').Ctx} ctx @param {import('../../types.js').Shown} shown */
-export function endOf({shot, store}, {view, seq}) {
-  const id = shot?.message;
+ * @param {import('../../types.js').Ctx} ctx @param {import('../../types.js').Shown} shown
+ * @param {number} [id] another message */
+export function endOf({shot, store}, {view, seq}, id = shot?.message) {
   return id && id < seq && !view?.messages[id] ? store.range(id, seq).find(event => endedBy(event) === id) : undefined;
 }
 

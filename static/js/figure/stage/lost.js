@@ -10,8 +10,9 @@ import {isSeparated, wallAt} from './wall.js';
 
 /** @param {Messages} messages @param {{event: Event}[]} recent @param {Shown} shown */
 export function lostFigures(messages, recent, shown) {
-  const end = endOf(messages.ctx, shown);
-  const lasting = [...lastingLosses(messages.ctx, shown.seq), ...(end?.kind === 'drop' ? [end] : [])];
+  const {ctx} = messages;
+  const told = [ctx.shot?.message, ...(ctx.shot?.lost ?? [])].flatMap(id => endOf(ctx, shown, id) ?? []);
+  const lasting = [...lastingLosses(ctx, shown.seq), ...told.filter(({kind}) => kind === 'drop')];
   const drops = new Set([...lasting, ...recent.map(({event}) => event).filter(({kind}) => kind === 'drop')]);
   return [...drops].flatMap(event => lostFigure(messages, event, shown, lasting.includes(event)));
 }

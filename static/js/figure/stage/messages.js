@@ -203,7 +203,7 @@ export class Messages {
       }));
       const around = now.length
         ? {
-            written: [...written(), ...(shot?.isArranging ? timerSpots(this.ctx, box) : [])],
+            written: [...written(), ...(this.restsWithTargets ? timerSpots(this.ctx, box) : [])],
             walls: box.column ? [] : wallsOf(box, this.walls.groups),
             rests: !playing,
           }
@@ -220,6 +220,12 @@ export class Messages {
       figure.pill = this.plan.pills.get(figure.id);
       if (figure.pill) figure.centre = placeAt(figure.pill, figure.at);
     }
+  }
+
+  /** Whether timers can be touched now, or when the present sentence waits. */
+  get restsWithTargets() {
+    const {shot, hands, playhead} = this.ctx;
+    return shot?.isArranging || (hands?.isOffered && playhead.player?.pace() === 'wait');
   }
 
   /** Few, and none that somebody holds, follows or points at. @param {import('../../types.js').Shown} shown @param {Figure[]} gone */
