@@ -236,7 +236,7 @@ def test_slow_motion_neither_delays_a_handshake_nor_expires_anybody(slow: Live) 
     zk.add_listener(states.append)
     made = zk.create_async("/slow")
     time.sleep(4)
-    assert states == []
+    assert set(states) <= {"CONNECTED"}  # kazoo may report the first connection after start() has returned
     assert not made.ready(), "a write takes its virtual tenth of a second, and that takes ten"
     assert slow.machines() != []
 
@@ -249,7 +249,7 @@ def test_time_that_stands_is_answered_as_well(room: Live) -> None:
     room.served.inside(lambda: setattr(room.room.tree.current, "playing", False))
     stood, made = room.timeline.time, zk.create_async("/later")
     time.sleep(4)
-    assert (room.timeline.time, states, made.ready()) == (stood, [], False)
+    assert (room.timeline.time, set(states) - {"CONNECTED"}, made.ready()) == (stood, set(), False)
     room.served.inside(lambda: setattr(room.room.tree.current, "playing", True))
     assert made.get(timeout=PATIENCE) == "/later"
 
