@@ -24,7 +24,11 @@ function requestForms(lens, request, i18n) {
   const {op, key, value} = request;
   const amount = String(value).replace(/^-/, '');
   if (op === 'propose') return inColour(['propose', 'propose.short'], value, i18n);
-  if (op === 'transfer') return forms(i18n.t('stage.client.transfer', {amount}), i18n.t('stage.asked.transfer', {amount, to: value < 0 ? 'A' : 'B'}));
+  if (op === 'transfer')
+    return forms(
+      i18n.t('stage.client.transfer', {amount}),
+      i18n.t('stage.asked.transfer', {amount, to: value < 0 ? 'A' : 'B'}),
+    );
   const short = lens.say('op', request, i18n);
   if (op === 'put') return forms(i18n.t('stage.asked.put', {op: short}), short);
   const long = {get: 'stage.asked.get', delete: 'stage.client.delete'}[/** @type {string} */ (op)];
