@@ -21,5 +21,5 @@ test('a tab loads what its lens asks for, and any other lens loads all', async (
     assert.equal(lens.conclusions(conclusions), lens.conclusions(CONCLUSIONS) ?? 'none', service);
   }
   await loadShipped(['mine']);
-  assert.deepEqual(shippedFor('mine'), {stories: STORIES, conclusions: CONCLUSIONS});
+  assert.deepEqual({...shippedFor('mine')}, {stories: STORIES, conclusions: CONCLUSIONS});
 });

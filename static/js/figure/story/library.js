@@ -39,7 +39,5 @@ export async function loadShipped(services) {
 
 /** @param {string} service */
 async function load(service) {
-  const file = FILES.get(service);
-  if (file) loaded.set(service, await import(`../../lenses/shipped/${file}.js`));
-  else await import('./whole-library.js');
+  loaded.set(service, await import(`../../lenses/shipped/${FILES.get(service) ?? 'all'}.js`));
 }

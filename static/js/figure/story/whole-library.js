@@ -1,7 +1,6 @@
 /** Importing this loads the stories and conclusions of all protocols, for a page that has no tabs to load them with. */
 
-import {SHIPPED as conclusions} from '../../lenses/conclusions/all.js';
-import {SHIPPED as stories} from '../../lenses/stories/all.js';
+import {conclusions, stories} from '../../lenses/shipped/all.js';
 import {compare} from './comparison.js';
 import {handToAll} from './library.js';
 
