@@ -174,4 +174,5 @@ def test_an_outcome_that_the_coordinator_passes_on_has_its_own_round(browser):
     accept(visitor, "crash-after-precommit")
     accept(visitor, "restart")
     rounds = board_in(browser)["lanes"]["rounds"]
-    assert [it["out"]["n1"]["sign"] for it in rounds if it["title"] == "doCommit"] == ["to", "from"]
+    *answers, passed_on = [it["out"]["n1"]["sign"] for it in rounds if it["title"] == "doCommit"]
+    assert (set(answers), passed_on) == ({"to"}, "from")

@@ -9,6 +9,7 @@ from random import Random
 
 import pytest
 
+from app.rooms.loads import RELEASED_SCRIPTS
 from tests.judge.runs import LIVE
 from tests.judge.test_hands import live_room
 from tests.limits import report_over
@@ -213,7 +214,9 @@ def test_an_instance_that_resumes_after_a_repair_is_told_from_the_earlier_one(br
 
 @pytest.mark.slow
 def test_a_tie_names_both_servers_and_a_snapshot_is_no_missed_update(browser: Browser) -> None:
-    visitor = arrive(browser, "zookeeper")
+    """Only a server with an empty log is sent a snapshot although it has missed nothing."""
+    visitor = Visitor(live_room(script=RELEASED_SCRIPTS[0]), browser, "zookeeper")
+    visitor.look_for(1)
     visitor.look("Cut the network")
     watch_until(visitor, "zab.better")
     assert len(set(re.findall(r"n\d", visitor.page.caption))) == 2
