@@ -136,8 +136,8 @@ def complains(message: ConsoleMessage) -> bool:
     return message.type in ("error", "warning") and "was preloaded using link preload" not in message.text
 
 
-ENDED = re.compile(r"/branches/p[\w-]{16}/marks")
-"""A private branch may end while a page asks for its marks. The page goes on without them."""
+ENDED = re.compile(r"/branches/p[\w-]{16}/(marks|history)")
+"""A private branch may end while a page asks for its marks or earlier events. The page goes on without."""
 NAME_TAKEN = re.compile(r"status of 409 .*/api/join$")
 """Chromium logs each refusal. The join page answers this one with a question."""
 
