@@ -7,6 +7,7 @@ import {I18n} from '../../static/js/core/i18n.js';
 import {colouredWords} from '../../static/js/figure/stage/wording.js';
 import {baseLens} from '../../static/js/lenses/base.js';
 import {Moment} from '../../static/js/lenses/boards/moment.js';
+import {threadOf} from '../../static/js/lenses/boards/wishes.js';
 import multiPaxos from '../../static/js/lenses/multi-paxos.js';
 import paxos from '../../static/js/lenses/paxos.js';
 import '../../static/js/figure/stills/document.js';
@@ -73,4 +74,16 @@ test('a proposer must take a value only if that is the highest report', () => {
     return lens.operations(new Moment(view, lens, 0, i18n, {range: () => []}))[0].steps[2];
   };
   assert.deepEqual(['blue', 'red'].map(choice), ['Must take blue', 'Picks red']);
+});
+
+test('of two reports of one value, the thread begins at the one with the higher ballot', () => {
+  const report = reportsRound => ({reports: 'red', reportsRound, reportsNode: 'n1'});
+  const answers = {n1: report(1), n2: report(2), n3: {}, n4: report(3)};
+  const poll = {ballot: {round: 4, node: 'n3'}, answers, promises: new Set(['n1', 'n2', 'n3']), choice: 'adopt', value: 'red'};
+  const earlier = [1, 2, 3].map(round => ({key: `${round}.n1`, ballot: {round, node: 'n1'}}));
+  assert.deepEqual(threadOf(poll, earlier, true), {
+    beads: {n1: 'propose', n2: 'propose', n3: ''},
+    reporters: ['n2'],
+    source: '2.n1',
+  });
 });
