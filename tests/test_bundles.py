@@ -45,6 +45,14 @@ def test_modules_import_each_other_in_no_circle() -> None:
 
 
 @pytest.mark.ci
+def test_what_a_module_fetches_later_is_served() -> None:
+    """The server finds those addresses in the text, where a quote inside of `${…}` would hide one."""
+    addresses = {it for name in MODULES for it in module(name).fetches}
+    files = {it for address in addresses for it in STATIC.glob(re.sub(r"\$\{.*?\}", "*", address))}
+    assert {it.relative_to(STATIC).as_posix() for it in files} <= fetched_later()
+
+
+@pytest.mark.ci
 def test_imports_are_found_in_the_text() -> None:
     """Without reading it as a program, as `closure` does."""
     assert [name for name in MODULES if names_with_imports([name]) != closure([name]).keys()] == []

@@ -39,5 +39,6 @@ export async function loadShipped(services) {
 
 /** @param {string} service */
 async function load(service) {
-  loaded.set(service, await import(`../../lenses/shipped/${FILES.get(service) ?? 'all'}.js`));
+  const file = FILES.get(service) ?? 'all';
+  loaded.set(service, await import(`../../lenses/shipped/${file}.js`));
 }
