@@ -81,7 +81,7 @@ def test_a_press_is_told_to_its_end_in_an_own_copy(
     page = open_page("/live", size, script=QUIET)
     in_header(page, f'.lens-tab:text-is("{tab}")').click()
     of_tab = page.locator(f'[data-action^="invitation.{SERVICES.get(tab, tab.lower())}."]')
-    page.get_by_role("button", name=button).and_(of_tab).click()
+    page.get_by_role("button", name=re.compile(f"^{button}")).and_(of_tab).click()
     skip_to_result(page)
     expect_to_read(page.locator(WRITER if tab == "NWR" else ".caption-words"), result)
     expect_to_read(page.locator(".own-copy b"), "Your own copy")

@@ -79,7 +79,13 @@ test('a proposer must take a value only if that is the highest report', () => {
 test('of two reports of one value, the thread begins at the one with the higher ballot', () => {
   const report = reportsRound => ({reports: 'red', reportsRound, reportsNode: 'n1'});
   const answers = {n1: report(1), n2: report(2), n3: {}, n4: report(3)};
-  const poll = {ballot: {round: 4, node: 'n3'}, answers, promises: new Set(['n1', 'n2', 'n3']), choice: 'adopt', value: 'red'};
+  const poll = {
+    ballot: {round: 4, node: 'n3'},
+    answers,
+    promises: new Set(['n1', 'n2', 'n3']),
+    choice: 'adopt',
+    value: 'red',
+  };
   const earlier = [1, 2, 3].map(round => ({key: `${round}.n1`, ballot: {round, node: 'n1'}}));
   assert.deepEqual(threadOf(poll, earlier, true), {
     beads: {n1: 'propose', n2: 'propose', n3: ''},
