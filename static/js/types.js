@@ -378,7 +378,7 @@
  * @property {{when: (now: ClusterNow) => boolean, run: (now: ClusterNow) => string[]}} [then] what follows
  *   its request, and when
  * @property {(now: ClusterNow) => {message: string, count: number, commands?: number}} [after] the last of several commands is
- *   given when the service has sent `count` messages of that type; with `commands`, so many of the last, together
+ *   given when the service has sent `count` messages of that type; `commands` is the number of last commands given together
  * @property {(now: ClusterNow) => boolean} [isReady] its precondition: the room runs on until that holds, and then the commands are given
  * @property {(now: ClusterNow) => Fields} [params] what fills its label
  * @property {(now: ClusterNow) => boolean} [isFutile] whether it leads nowhere, and so is not suggested; by default, while the service is stuck

@@ -89,7 +89,7 @@ function isWhatIf(ctx, text) {
  * @param {boolean} [how.hasWaited] whether the room has run on for their sake
  * @param {boolean} [how.isUntimed] whether their moment does not matter
  * @param {import('../../core/wire.js').Sending & {commands?: number}} [how.after] the room skips to that moment for the last command, or
- *   for so many `commands`, and the story begins there
+ *   for the last `commands` commands, and the story begins there
  * @param {Mark} [how.mark] as which Undo offers a fault again. An undone request is simply gone */
 export async function experiment(ctx, texts, {hasWaited, isUntimed, after, mark = markFor(texts)} = {}) {
   const loading = claimPlayer(ctx);
