@@ -4,6 +4,7 @@
  */
 
 import './page.js';
+import '../../static/js/figure/board/all-painters.js';
 import '../../static/js/figure/story/whole-library.js'; // or a story would take some frames to load
 import {readFileSync, readdirSync} from 'node:fs';
 import {I18n} from '../../static/js/core/i18n.js';

@@ -6,6 +6,7 @@
 
 import {WITH_TREE} from '../core/showing.js';
 import {baseLens} from '../lenses/base.js';
+import {loadPainters} from './board/painters.js';
 import {guarded} from './guarded.js';
 import {plainLens} from './unlensed.js';
 
@@ -21,6 +22,12 @@ import {plainLens} from './unlensed.js';
 
 /** The service whose servers can stand in a row (figure/row). */
 export const WITH_ROW = 'quorum';
+
+/** A lens's module, once its board can be drawn. @param {string} name */
+async function loadLens(name) {
+  const [file] = await Promise.all([import(`../lenses/${name}.js`), loadPainters(name)]);
+  return file;
+}
 
 export class Lenses {
   constructor() {
@@ -47,7 +54,7 @@ export class Lenses {
   async load(names = document.body.dataset.lenses ?? '') {
     const wanted = names.split(' ').filter(Boolean);
     const row = wanted.includes(WITH_ROW) && this.loadRow().catch(() => {}); // the ring and the board can do without
-    const found = await Promise.allSettled(wanted.map(name => import(`../lenses/${name}.js`)));
+    const found = await Promise.allSettled(wanted.map(loadLens));
     await row;
     found.forEach((file, i) => {
       const report = (/** @type {unknown} */ error) => this.report(wanted[i], error);

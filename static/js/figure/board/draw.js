@@ -4,18 +4,19 @@ import {columnShapes, earlierShapes, footShapes, noteShapes} from './cells.js';
 import {foldShapes, withDigest, withoutCompactedColumns} from './folds.js';
 import {gridOf} from './grid.js';
 import {cutShapes, headShapes} from './heads.js';
-import {laneShapes} from './lanes.js';
-import {replicaShapes} from './replicas.js';
+import {painters} from './painters.js';
 import {lineShapes} from './shapes.js';
-import {reachShape, threadShapes, wishShapes} from './threads.js';
-import {moneyShapes} from './trays.js';
 
 /** @import {Board, BoardCell} from '../../lenses/boards/types.js' */
 /** @import {Grid} from './grid.js' */
 /** @import {Shape} from './shapes.js' */
 
-/** What a kind of board draws besides rows and columns. @type {Record<string, (board: Board, grid: Grid, i18n: import('../../types.js').I18n) => (Shape|null)[]>} */
-const PAINTERS = {lanes: laneShapes, replicas: replicaShapes};
+/** What a kind of board draws besides rows and columns. @param {Board} board @param {Grid} grid
+ * @param {import('../../types.js').I18n} i18n @returns {(Shape|null)[]} */
+function kindShapes(board, grid, i18n) {
+  if (board.kind === 'lanes') return painters.laneShapes(board, grid, i18n);
+  return board.kind === 'replicas' ? painters.replicaShapes(board, grid) : [];
+}
 
 /** A board that is narrower, as at 400 %, would have room for only one entry of a log. */
 const NARROW_EM = 24.5;
@@ -83,12 +84,12 @@ export function boardShapes(given, area, type, i18n, hasDiscs = true) {
   const grid = board === plain ? plainGrid : gridOf(board, area, type);
   const {left, right, top, bottom} = grid.card;
   const card = {class: 'card', x: left, y: top, width: right - left, height: bottom - top, rx: 0.8 * type};
-  const painted = PAINTERS[board.kind]?.(board, grid, i18n) ?? [];
+  const painted = kindShapes(board, grid, i18n);
   const controls = painted.filter(shape => shape?.[1]['data-action']);
   /** @type {Shape[]} */
   const shapes = [
     board.isBrief ? briefFrame(board, grid) : ['rect', card],
-    ['g', {class: 'threads'}, ...threadShapes(grid)],
+    ['g', {class: 'threads'}, ...(board.columns.some(it => it.thread) ? painters.threadShapes(grid) : [])],
     ['g', {}, ...columnShapes(grid, board)],
     ['g', {}, ...foldShapes(grid)],
     ['g', {}, ...cutShapes(grid)],
@@ -98,9 +99,9 @@ export function boardShapes(given, area, type, i18n, hasDiscs = true) {
     ['g', {class: 'board-earlier'}, ...earlierShapes(grid)],
     ['g', {}, ...painted.filter(shape => !controls.includes(shape))],
   ];
-  if (board.isBrief && board.money) shapes.push(...moneyShapes(board.money, grid));
-  if (board.hasWishes) shapes.push(['g', {key: 'wishes'}, ...wishShapes(grid)]);
-  if (board.isBrief && board.reach?.texts.length) shapes.push(reachShape(board.reach, grid));
+  if (board.isBrief && board.money) shapes.push(...painters.moneyShapes(board.money, grid));
+  if (board.hasWishes) shapes.push(['g', {key: 'wishes'}, ...painters.wishShapes(grid)]);
+  if (board.isBrief && board.reach?.texts.length) shapes.push(painters.reachShape(board.reach, grid));
   if (board.isBrief && board.margin) shapes.push(marginShape(board.margin, board, grid));
   if (board.hasGap) shapes.push(gapShape(grid));
   return {grid, shapes, controls};

@@ -6,7 +6,7 @@
 import {h, hide, set} from '../../core/dom.js';
 import {LiveList} from './livelist.js';
 import {LiveTable} from './livetable.js';
-import {quorumColumns} from './replicas.js';
+import {painters} from './painters.js';
 import {FOOT, HEAD, NOTE, STATE, tableRows} from './table.js';
 
 /** @import {Board} from '../../lenses/boards/types.js' */
@@ -21,7 +21,7 @@ const LISTS = {remarks: 'ul', phases: 'ol', lanes: 'ol', sides: 'ul', messages: 
  * @param {Board} board @param {Grid} grid @param {string} key */
 function edgesOf(board, grid, key) {
   const {card, head, notes} = grid;
-  const drawn = board.kind === 'replicas' ? quorumColumns(board, grid) : grid.columns;
+  const drawn = board.kind === 'replicas' ? painters.quorumColumns(board, grid) : grid.columns;
   const found = drawn.find(({column}) => column.key === key);
   if (found) return [found.x, found.x + found.width];
   if (key === HEAD) return [card.left + 4, head.x + head.room];

@@ -1,6 +1,7 @@
 /** A file that plays its run: app/pictures/player.py has written the texts, the lenses and the run into it. */
 
 import {I18n} from '../../core/i18n.js';
+import '../board/all-painters.js';
 import {Lenses} from '../lenses.js';
 import {prepare, treeLens} from '../tree/lens.js';
 import {narrationsOfRun} from './directed.js';

@@ -8,6 +8,7 @@ import {teachWords} from '../../core/words.js';
 import {playable} from '../recording.js';
 import {valuesOnly} from '../valuesonly.js';
 import {unconcluded} from '../unconcluded.js';
+import '../board/all-painters.js';
 import {holdsAnything} from '../board/held.js';
 import {stillOf} from './still.js';
 import {Narrator} from '../narrator/narrator.js';

@@ -1,0 +1,9 @@
+/** Importing this loads all that a board can draw, for a program that is handed its lenses and fetches nothing. */
+
+import * as lanes from './lanes.js';
+import {painters} from './painters.js';
+import * as replicas from './replicas.js';
+import * as threads from './threads.js';
+import * as trays from './trays.js';
+
+Object.assign(painters, lanes, trays, threads, replicas);
