@@ -4,6 +4,8 @@
 
 Each is taken in one of the windows, and every screen is looked at in all of them. Says what was wrong on the
 way, each thing once, and ends with 1 if anything was.
+
+`python -m tests.walk --sentences --pictures build/sheets silence` only steps through a lesson's sentences.
 """
 
 from __future__ import annotations
@@ -13,6 +15,7 @@ import sys
 import time
 from itertools import product
 from pathlib import Path
+from statistics import median
 from typing import Any
 
 from playwright.sync_api import sync_playwright
@@ -23,10 +26,13 @@ from tests.walk.classes import PLANS, ClassWalk
 from tests.walk.labs import LABS, LabWalk
 from tests.walk.lessons import LESSONS, LessonWalk
 from tests.walk.people import LOCALES, People
-from tests.walk.screen import Notebook
+from tests.walk.screen import Notebook, Size
+from tests.walk.sentences import step_through, write_sheet
 
 SERVER: dict[str, Any] = {"rooms_per_minute": 100_000, "max_rooms": 1_000, "sources": True}
 """Settings. The judge needs each module as it is written."""
+WINDOWS = ["390x664", "1366x640"]
+"""Where sentences are checked."""
 
 
 def walk(people: People, name: str, lang: str, notes: Notebook) -> Notebook:
@@ -47,25 +53,54 @@ def walk(people: People, name: str, lang: str, notes: Notebook) -> Notebook:
     return notes
 
 
+def check_sentences(people: People, name: str, lang: str, size: Size, sheets: Path | None) -> int:
+    """Print the faults of a lesson's screens, and return their number."""
+    notes = Notebook()
+    page = people.enter(notes, name, lang, size)
+    screens = step_through(page, people.served, notes, name, takes_pictures=bool(sheets))
+    page.close()
+    title = f"{name}-{lang}-{size[0]}x{size[1]}"
+    words = [screen.words for screen in screens if screen.has_board]
+    print(
+        f"{title}: {len(screens)} screens"
+        + (f", median {median(words):g} words with a board" if words else "")
+    )
+    for what in notes.found:
+        print(f"  {what}", flush=True)
+    if sheets:
+        write_sheet(screens, sheets / f"{title}.png")
+    return len(notes.found)
+
+
 def main() -> int:
     parser = argparse.ArgumentParser(prog="python -m tests.walk", description=__doc__)
     parser.add_argument("names", nargs="*", metavar="NAME")
     parser.add_argument("--lang", nargs="+", default=["en"], choices=LOCALES)
-    parser.add_argument("--size", nargs="+", default=["1440x900"], metavar="WIDTHxHEIGHT")
+    parser.add_argument("--size", nargs="+", metavar="WIDTHxHEIGHT")
+    parser.add_argument(
+        "--sentences",
+        action="store_true",
+        help="check lessons' sentences only; --pictures gets contact sheets",
+    )
     parser.add_argument("--both", action="store_true", help="look at each screen in both languages")
     parser.add_argument("--pictures", type=Path, metavar="FOLDER", help="a picture of every screen")
     parser.add_argument(
         "--done", type=Path, metavar="FILE", help="what it lists is left out, and the rest is added"
     )
     asked = parser.parse_args()
-    names = asked.names or (*LESSONS, *LABS, *PLANS)
-    sizes = [(int(width), int(height)) for width, height in (size.split("x") for size in asked.size)]
+    names = asked.names or (LESSONS if asked.sentences else (*LESSONS, *LABS, *PLANS))
+    windows = asked.size or (WINDOWS if asked.sentences else ["1440x900"])
+    sizes = [(int(width), int(height)) for width, height in (size.split("x") for size in windows)]
     done = asked.done.read_text(encoding="utf-8").splitlines() if asked.done and asked.done.exists() else []
     wrong = 0
     with sync_playwright() as playwright, serving(**SERVER) as served:
         people = People(launch(playwright), served)
         for name, lang in product(names, asked.lang):
             if f"{name} {lang}" in done:
+                continue
+            if name in LESSONS:
+                wrong += sum(check_sentences(people, name, lang, size, asked.pictures) for size in sizes)
+            if asked.sentences:
                 continue
             begun = time.monotonic()
             notes = walk(people, name, lang, Notebook(tuple(sizes), asked.pictures, asked.both))

@@ -48,8 +48,6 @@ WATCHED = """() => {
 CONCLUSIONS = (
     "#stage :is(.phase, .board-line, .board-note:not(.took-part), .board-remark text), .p-law-mark:visible"
 )
-CARD_MAY_GROW = "() => innerWidth < 700 && Boolean(document.querySelector('.l-answer, .l-challenge'))"
-"""On a phone, an answer and a challenge take what they need of the figure's room."""
 SIZE = "['clientWidth', 'clientHeight'].map(it => document.querySelector('.l-world')[it]).join('×')"
 
 
@@ -113,7 +111,7 @@ class LessonWalk:
             self.notes.note(where, "a step does not end")
             self.page.keyboard.press("ArrowRight")
         self._reading(where)
-        if (size := self.page.evaluate(SIZE)) != self.size and not self.page.evaluate(CARD_MAY_GROW):
+        if (size := self.page.evaluate(SIZE)) != self.size:
             self.notes.note(where, f"the figure's room changes from {self.size} to {size}")
         self._judge(where)
         last = span is self.run.spans[-1]
