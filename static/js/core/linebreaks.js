@@ -37,6 +37,13 @@ export function pieces(texts) {
   });
 }
 
+/** A label whose lines end between its words. @param {string} text */
+export function wordsOnLines(text) {
+  const span = Object.assign(document.createElement('span'), {className: 'whole-words'});
+  span.append(...pieces([text])[0].flatMap((piece, i) => (i ? [document.createElement('wbr'), piece] : [piece])));
+  return span;
+}
+
 /** No line ends inside “x = 5” or “60 ms”. @param {string} text */
 export const withoutBreaks = text =>
   text.replace(/ (?=[=<>+−×] )|(?<= [=<>+−×]) |(?<=\d) (?=ms|s\b|%|毫秒|秒|个|次|台|份|条|跳)/g, '\u00a0');

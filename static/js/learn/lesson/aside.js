@@ -69,20 +69,23 @@ export class Aside {
     } else ctx.playhead.addView({draw: () => this.setup() === this.saidSetup || this.draw()});
     if (this.challenge && 'zookeeper' in ctx.store.services) this.lend();
     this.turn();
-    this.keepTimes();
+    this.keepFocus();
   }
 
-  /** Where the lesson measures how long requests take, its room does too. */
-  keepTimes() {
+  /** The room shows the step's fields of znodes, and how long requests take if the lesson measures that. */
+  keepFocus() {
+    const {showing, playhead} = this.ctx;
+    const {fields = []} = this.step;
     const focus = this.lesson.steps.flatMap(step => step.focus);
-    if (namesOf(focus, 'measure').includes('times')) this.ctx.showing.lessonFocus = [['measure', ['times']]];
+    if (namesOf(focus, 'measure').includes('times')) showing.lessonFocus.push(['measure', ['times']]);
+    if (fields.length) showing.lessonFocus.push(['field', fields]);
+    playhead.changed({all: true});
   }
 
   /** To the tab that the step has beside its stage; or to the shell, where something is to be typed. On a small screen the panel stays closed. */
   turn() {
     const {selection, layers, showing} = this.ctx;
     const tab = this.challenge && isTyped(this.challenge) ? 'shell' : this.step.panel;
-    if (layers.isFolded && !this.challenge) return;
     if (!tab || tab === 'map' || tab === 'logs') return; // a room has no map, and its logs are on the board
     if (tab === 'znodes' && showing.picture) return; // the tree is on the stage
     if (['znodes', 'shell'].includes(tab) && !showing.names.includes('zookeeper')) return; // only its panel has them
@@ -90,6 +93,7 @@ export class Aside {
       showClocks(this.ctx, tab);
       return;
     }
+    if (layers.isFolded && !this.challenge) return;
     selection.set({tab});
     layers.lend('panel');
   }

@@ -3,6 +3,7 @@
 import {BASE} from '../../core/base.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {focusPart} from '../../core/focus.js';
+import {inLines} from '../../figure/stage/words.js';
 import {bringStoryIntoView} from '../../figure/story/in-view.js';
 import {playerOf} from '../../room/actions/common.js';
 import {loadRoomStyles} from '../../core/styles.js';
@@ -12,6 +13,7 @@ import {Aside} from './aside.js';
 import {besideStage, showClocks} from './beside.js';
 import {ignoreSecondPress} from './double-press.js';
 import {keepingFocus} from './focus.js';
+import {offerGestures} from './gestures.js';
 import {keepRun, nextRound} from './rounds.js';
 import {findOut} from './task.js';
 import {Turns} from './turns.js';
@@ -26,6 +28,8 @@ const FAILURES_BEFORE_HINT = 2;
 const SETTLE_US = 200_000;
 /** How often that time is given to a shell that has no answer yet. */
 const MOST_SETTLES = 10;
+/** How many stories lead from a move to a goal that is only a matter of time. The rest of that time passes at once. */
+const MOST_FOLLOW_UPS = 3;
 /** A window that cannot hold the picture, the verdict and the buttons together, as at 400 %. */
 const MAGNIFIED = '(max-height: 520px) and (max-width: 559px)';
 
@@ -33,6 +37,8 @@ export class Played extends Aside {
   bar = document.createElement('section');
   /** @type {Turns|null} */ turns = null;
   failures = 0;
+  /** The stories that have followed the latest move's own. */
+  followUps = 0;
   /** The virtual time until which the latest move takes effect. */
   settlesAt = 0;
   /** Whether the goal has been met, and its story told. */
@@ -76,6 +82,7 @@ export class Played extends Aside {
     ctx.playhead.judgedFrom = this.step.end.seq;
     Object.assign(ctx.story ?? {}, {hasMoves: true, isStepped: this.rules.stepped});
     this.narrowRoom();
+    this.keepFocus();
     this.draw();
     if (this.step.picture && !this.rules.stepped)
       await ctx.lenses.usePicture((ctx.showing.picture = this.step.picture), ctx);
@@ -102,6 +109,7 @@ export class Played extends Aside {
     actions.add({id: 'node.click', label: 'actions.power', group: 'node', enabled, run: (_, id) => this.click(id)});
     const click = (/** @type {string} */ id) => this.click(id);
     Object.assign(dialogs, {node: click, client: click, message() {}, link() {}});
+    offerGestures(this);
   }
 
   /** The tree beside the ring, where the challenge needs that too. */
@@ -165,6 +173,7 @@ export class Played extends Aside {
     if (this.busy) return;
     const {most, stepped, paused} = this.rules;
     this.verdict = {...this.verdict, given: this.verdict.given + commands.length};
+    this.followUps = 0;
     this.settlesAt = stepped || paused || this.lesson.round ? 0 : this.ctx.store.now + SETTLE_US;
     if (story) story.isStepped = stepped && this.verdict.given < (most ?? Infinity);
     await this.attempt(() => this.turns?.give(commands, paused || isTyped)?.then(() => this.look()));
@@ -209,11 +218,12 @@ export class Played extends Aside {
     }
   }
 
-  /** A story has ended. If the goal is only a matter of time now, that time passes. */
+  /** A story has ended. If the goal is only a matter of time now, what leads to it is told, and the rest of that time passes. */
   judgeTurn() {
     const turn = this.turns?.turn;
     return this.guarded(async () => {
       if (this.problem) this.settlesAt = 0; // the move was refused
+      if (await this.tellWayToGoal(turn)) return;
       await this.turns?.leapTo(this.settlesAt);
       if (!this.rules.paused) await this.awaitAnswers();
       await this.look();
@@ -226,6 +236,18 @@ export class Played extends Aside {
       if (this.isWon && this.lesson.round) keepRun(this.lesson.name);
       if (this.isWon) await this.count();
     });
+  }
+
+  /** A shell's answers come without a story. @param {number|undefined} turn @returns {Promise<boolean>} whether another turn has begun */
+  async tellWayToGoal(turn) {
+    const {turns, rules, ctx} = this;
+    if (!turns || rules.shell.length || ctx.story?.isStepped || this.followUps >= MOST_FOLLOW_UPS) return false;
+    await this.look();
+    if (turn !== turns.turn) return true;
+    if (this.verdict.reached || !this.verdict.coming) return false;
+    this.followUps++;
+    await turns.tellUpcoming();
+    return true;
   }
 
   /** Lets time pass until the shells have their answers. */
@@ -300,11 +322,13 @@ export class Played extends Aside {
     });
   }
 
-  /** The caption has the place of the verdict. While a story is prepared, no other sentence flashes up there. */
+  /** The caption has the place of the verdict. While a story is prepared, no other sentence flashes up there. Afterwards it
+   * says how things stand, or nothing: a single event speaks of what the lesson has not explained. */
   drawCaption() {
     const {narrator, lens, story} = this.ctx;
-    const hasBeat = narrator?.speechOf(lens.service).kind === 'beat';
-    const isTold = this.isSilent && (this.turns?.isTelling ? hasBeat : this.isJudged);
+    const kind = narrator?.speechOf(lens.service).kind;
+    const isAtRest = this.isJudged && !this.turns?.isTelling;
+    const isTold = this.isSilent && (isAtRest ? kind === 'beat' || kind === 'situation' : kind === 'beat' && Boolean(this.turns?.isTelling));
     document.body.classList.toggle('is-told', isTold);
     document.body.classList.toggle('is-stepped', Boolean(story?.isStepped));
   }
@@ -369,7 +393,7 @@ export class Played extends Aside {
     const hasBegun = verdict.given > 0 && !isOnlyTyped && (paused || !this.lesson.round);
     const waits = stepped || rules.stride > 0 || hasNothingElse || hasBegun;
     return html`${waits ? large(stepped ? 'primary lm-on' : 'lm-on', t(stepped ? 'lesson.moves.step' : 'lesson.moves.wait'), () => this.goOn()) : nothing}
-      ${offered.map(it => html`<button type="button" class="button large" data-move=${it.id} @click=${() => this.move(it.do)}>${this.words(it.words)}</button>`)}
+      ${offered.map(it => html`<button type="button" class="button large" data-move=${it.id} @click=${() => this.move(it.do)}><span class="whole-words">${this.words(it.words)}</span></button>`)}
       ${this.isExam ? large('la-claim', t('lesson.exam.impossible'), () => this.concede()) : nothing}`;
   }
 
@@ -394,4 +418,4 @@ export class Played extends Aside {
 
 /** @param {string} className @param {string} label @param {() => unknown} run */
 const large = (className, label, run) =>
-  html`<button type="button" class="button large ${className}" @click=${run}>${label}</button>`;
+  html`<button type="button" class="button large ${className}" @click=${run}><span class="whole-words">${inLines([label], words => words)}</span></button>`;

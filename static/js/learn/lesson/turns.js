@@ -45,6 +45,12 @@ export class Turns {
     if (this.pending || player.isPreparing) return undefined;
     bringStoryIntoView();
     if (this.isTelling && player.hasOwnStory) return player.press('next');
+    return this.tellUpcoming();
+  }
+
+  /** Tells what happens next by itself. */
+  tellUpcoming() {
+    const {player} = this;
     return this.tell(async () => {
       player.cancel();
       await player.ask('upcoming');

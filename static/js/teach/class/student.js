@@ -1,6 +1,7 @@
 /** A student's page: the question, hands and questions, and the way out to explore and back. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
+import {inLines} from '../../figure/stage/words.js';
 import {announce} from '../../core/announcer.js';
 import {BASE} from '../../core/base.js';
 import {pageScrolls} from '../../core/keys.js';
@@ -256,7 +257,7 @@ export class StudentView {
     return html`${hint ? html`<p class="k-note">${hint}</p>` : nothing}
       <div class="k-ways ${q.kind}">${values.map(
         value => html`
-        <button type="button" class="button large k-way" aria-pressed=${String(value === own)} @click=${() => this.desk.answer(value)}>${inWords(q, value)}${isSpare(value) ? html` <small>${t('stage.status.outside')}</small>` : nothing}</button>`,
+        <button type="button" class="button large k-way" aria-pressed=${String(value === own)} @click=${() => this.desk.answer(value)}><span class="whole-words">${inLines([inWords(q, value)], words => words)}</span>${isSpare(value) ? html` <small>${t('stage.status.outside')}</small>` : nothing}</button>`,
       )}</div>`;
   }
 
