@@ -59,6 +59,16 @@ def type_line(page: Page, client: str, line: str) -> None:
     page.locator(".lm-shell .z-screen", has_text=line).wait_for()
 
 
+def to_screen(page: Page, screen: str) -> None:
+    """In a lesson's step that is done: goes on to its `mistake`, `explanation`, `challenge` or `ending`."""
+    card = page.locator('#card[data-phase="done"]')
+    for _ in range(4):
+        if card.get_attribute("data-screen") == screen:
+            return
+        page.locator("button#next").click()
+    assert card.get_attribute("data-screen") == screen
+
+
 def to_whole_room(page: Page) -> None:
     """A challenge has been started: opens it as earlier releases' links do, with `challenge=1`."""
     page.wait_for_url("**challenge=moves**")

@@ -43,7 +43,7 @@ globalThis.testPhone = (() => {
   }
 
   function* controlFaults(isPlaying) {
-    const goesOn = el => !isPlaying && el.closest('[data-more]') && !el.closest('.frame-controls');
+    const goesOn = el => (!isPlaying || el.closest('.l-card')) && el.closest('[data-more]') && !el.closest('.frame-controls');
     const isInFadingRow = el => getComputedStyle(el.parentElement).maskImage !== 'none';
     for (const el of shown(`${ANSWERS}, ${CONTROLS}`)) {
       if (!canBeTapped(el) && !goesOn(el) && !isInFadingRow(el)) yield `${nameOf(el)} is out of sight`;

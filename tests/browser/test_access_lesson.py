@@ -144,7 +144,7 @@ def test_at_400_percent_every_theme_leaves_room_for_the_picture(open_page: OpenP
 def test_a_new_challenge_takes_the_focus_from_the_way_on(open_page: OpenPage, size: tuple[int, int]) -> None:
     page = lesson(open_page, "/lessons/exam-vote-on-disk", size=size)
     page.locator("#next").focus()
-    while card(page) != "done":
+    while not page.locator(".l-challenge").count():
         page.keyboard.press("Enter")
     start = page.get_by_role("button", name="Start the challenge")
     expect(start).to_be_focused()

@@ -11,7 +11,7 @@ from playwright.sync_api import Browser, Page, expect
 from app.learn.levels.shelf import level_named
 from tests.browser.conftest import PHONE, WIDE
 from tests.browser.levels import press_move
-from tests.browser.moves import play
+from tests.browser.moves import play, to_screen
 from tests.browser.pages import barriers, check_looks, in_header
 from tests.browser.test_workbench import PROMISE, START_MS, change
 from tests.serving import Served
@@ -253,6 +253,7 @@ def test_a_lesson_with_skipped_predictions_and_a_challenge_in_its_room(course: T
     expect(page.locator(".assigned")).to_contain_text("submitted and recorded")
     assert barriers(page, (), context=".assigned") == []
     in_header(page, "#steps li:last-child button").click()
+    to_screen(page, "ending")
     page.get_by_role("link", name="Back to your course").click()
 
     start(page, "Challenge")

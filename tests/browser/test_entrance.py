@@ -3,6 +3,7 @@
 import pytest
 from playwright.sync_api import expect
 
+from tests.browser.moves import to_screen
 from tests.browser.pages import barriers
 from tests.browser.test_lessons import lesson
 
@@ -14,6 +15,7 @@ def test_a_chapter_ends_with_its_corrections_and_the_front_page_continues_there(
     expect(page.locator(".l-path .l-kind")).to_contain_text("2.2")
     page.locator(".l-path button").click()
     page.keyboard.press("End")
+    to_screen(page, "ending")
     page.locator("a#next").click()
     expect(page.locator("#znodes-tree")).to_be_in_viewport()
     expect(page.locator("[data-stop].done")).to_have_attribute("data-stop", "zk-sessions")

@@ -6,6 +6,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.held import on_lesson
+from tests.browser.moves import to_screen
 
 IN_ORDER = re.compile("n5.*Its history is older.*answer.*n4.*The newest history comes first", re.DOTALL)
 
@@ -14,9 +15,12 @@ def test_in_a_lesson(open_page):
     page = open_page("/lessons/zab-election", motion="reduce")
     page.locator(".l-dot").nth(7).click()
     page.locator('[data-choice="n5"]').click()
-    while not page.locator(".l-answer").count():
-        page.evaluate("document.querySelector('.l-answer') || document.getElementById('next').click()")
-    expect(page.locator(".l-answer")).to_have_text(IN_ORDER)
+    page.keyboard.press(">")
+    said = []
+    for screen in ("mistake", "explanation"):
+        to_screen(page, screen)
+        said.append(page.locator(".l-answer").inner_text())
+    assert IN_ORDER.search(" ".join(said))
 
 
 def test_in_the_text_of_a_lesson(served):

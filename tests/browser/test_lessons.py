@@ -9,9 +9,8 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from app.learn.lessons.lesson import HOME
-from app.learn.lessons.terms import places_of_explanation
 from tests.browser.conftest import PHONE, PROJECTOR, WIDE, OpenPage
-from tests.browser.moves import play, to_whole_room
+from tests.browser.moves import play, to_screen, to_whole_room
 from tests.browser.pages import Pages, at_rest, barriers, drawn, dress, in_header, room_of
 from tests.browser.test_looks import nothing_serious_in_any_theme
 from tests.serving import Served, serving
@@ -55,12 +54,14 @@ def test_a_lesson_by_keyboard_alone(open_page: OpenPage) -> None:
     assert card(page) == "playing"
     to_the_end(page)
     shows(page, "n3", "candidate")
-    expect(page.locator(".l-answer.wrong")).to_contain_text("Each timeout is drawn at random")
+    to_screen(page, "mistake")
+    expect(page.locator(".l-answer")).to_contain_text("Each timeout is drawn at random")
     for _ in range(40):
         if page.evaluate("location.hash") == "#majority":
             break
         page.keyboard.press({"ask": "b", "playing": "ArrowRight"}.get(card(page), "Enter"))
     expect(page).to_have_url(re.compile("#majority$"))
+    page.keyboard.press("Enter")
     expect(page.locator(".l-challenge")).to_contain_text("no server can be elected")
     page.keyboard.press("Home")
     expect(page.locator(".l-count")).to_have_text("1 / 9")
@@ -87,6 +88,9 @@ def test_there_and_back_and_in_the_middle_also_where_a_browser_translates(open_p
     page.keyboard.press("ArrowLeft")
     expect(page.locator(".l-count")).to_have_text("3 / 9")
     shows(page, "n3", "leader")
+    expect(page.locator(".l-answer")).to_be_visible()
+    page.keyboard.press("ArrowLeft")
+    expect(page.locator(".l-verdict")).to_be_visible()
     last = page.locator(".l-caption").inner_text()
     page.keyboard.press("ArrowLeft")  # one sentence, and it stays there
     expect(page.locator(".l-caption")).not_to_have_text(last)
@@ -144,16 +148,16 @@ def test_a_question_is_answered_on_the_stage_and_remembered(open_page: OpenPage)
     page = lesson(open_page, f"{RAFT}#crash")
     page.keyboard.press("a")
     to_the_end(page)
-    expect(page.locator(".l-answer.chance")).to_contain_text("This time it was n5. It could have gone")
+    expect(page.locator(".l-verdict.chance")).to_contain_text("This time it was n5. It could have gone")
     page.get_by_role("button", name="Answer again").click()
     page.wait_for_selector('#card[data-phase="ask"]')
     page.locator('[data-node="n5"]').click()
     page.wait_for_selector('#card[data-phase="playing"]')
     to_the_end(page)
-    expect(page.locator(".l-answer.right")).to_contain_text("You said: n5")
+    expect(page.locator(".l-verdict.right")).to_contain_text("You said: n5")
     page.reload()
     page.wait_for_selector("body.ready .l-caption")
-    expect(page.locator(".l-answer.right")).to_contain_text("You said: n5")
+    expect(page.locator(".l-verdict.right")).to_contain_text("You said: n5")
     page.locator(".l-dot[aria-current]").click()
     assert card(page) == "ready", "it has been answered already"
     words_light_up_what_they_name(page)
@@ -184,15 +188,15 @@ def test_the_first_lesson_shows_values_only(open_page: OpenPage) -> None:
 def test_a_question_sends_nobody_to_nodes_that_are_no_answers(open_page: OpenPage) -> None:
     """Its choices are n3 and “one of the other two”: a click on n1 would do nothing."""
     page = lesson(open_page, "/lessons/old-term#election")
-    expect(page.locator(".l-aside")).to_have_text("Just show me")
+    expect(page.locator(".l-peek")).to_have_text("Just show me")
+    expect(page.locator(".l-aside")).to_have_count(0)
     page.goto(page.url.split("/lessons")[0] + f"{RAFT}#crash")
     expect(page.locator(".l-aside")).to_contain_text("click it in the picture")
 
 
 @pytest.mark.slow
 def test_the_first_challenge_speaks_plainly_and_starts_with_the_first_command(open_page: OpenPage) -> None:
-    page = lesson(open_page, "/lessons/the-shop#your-turn")
-    to_the_end(page)
+    page = lesson(open_page, "/lessons/the-shop?challenge=your-turn#your-turn")
     page.locator(".l-challenge .l-button").click()
     to_whole_room(page)
     expect(page.locator(".caption")).to_contain_text("Click a machine")
@@ -206,8 +210,7 @@ def test_the_first_challenge_speaks_plainly_and_starts_with_the_first_command(op
 
 @pytest.mark.slow
 def test_a_challenge_that_needs_commands_at_one_moment_waits(open_page: OpenPage, served: Served) -> None:
-    page = lesson(open_page, "/lessons/snapshot#twice")
-    to_the_end(page)
+    page = lesson(open_page, "/lessons/snapshot?challenge=twice#twice")
     page.locator(".l-challenge .l-button").click()
     to_whole_room(page)
     page.evaluate("quorumscopeModules.get('js/room/room.js').context.connection.command('tell n1 snapshot')")
@@ -271,8 +274,7 @@ SENT = """() => {
 
 @pytest.mark.slow
 def test_on_a_small_phone_a_long_challenge_begins_without_scrolling(open_page: OpenPage) -> None:
-    page = lesson(open_page, "/lessons/3pc-partition#only-slow", size=(360, 740))
-    to_the_end(page)
+    page = lesson(open_page, "/lessons/3pc-partition?challenge=only-slow#only-slow", size=(360, 740))
     expect(page.locator(".l-bounds")).to_have_text("One command only.")
     button = page.locator(".l-challenge .l-button").bounding_box()
     bar = page.locator(".l-bar").bounding_box()
@@ -286,8 +288,8 @@ def test_on_a_phone_nothing_covers_the_way_to_practice(open_page: OpenPage, serv
     first = served.http.get("/api/lessons").json()[0]["name"]
     page = lesson(open_page, f"/lessons/{first}", size=PHONE)
     in_header(page, "#steps li:last-child button").click()
-    to_the_end(page)
-    above, button, below = (page.locator(it).bounding_box() for it in (".l-challenge", "#practise", ".l-bar"))
+    to_screen(page, "ending")
+    above, button, below = (page.locator(it).bounding_box() for it in (".l-caption", "#practise", ".l-bar"))
     assert above["y"] + above["height"] <= button["y"] <= below["y"] - button["height"]
 
 
@@ -319,9 +321,9 @@ def test_a_guess_in_the_exam_does_not_count(open_page: OpenPage) -> None:
     """It is told as one, nothing is played, and the task comes back."""
     page = lesson(open_page, f"{EXAM}#answer")
     page.get_by_role("button", name="It cannot").click()
-    expect(page.locator(".l-answer.right")).to_contain_text("You guessed right.")
+    expect(page.locator(".l-verdict.right")).to_contain_text("You guessed right.")
     page.keyboard.press("a")
-    expect(page.locator(".l-answer")).to_contain_text("You said: It cannot")
+    expect(page.locator(".l-verdict")).to_contain_text("You said: It cannot")
     assert card(page) == "ask"
     page.goto(page.url.split("/lessons")[0] + "/exam")
     expect(page.locator("#score")).to_have_text("0 of 8 done.")
@@ -347,23 +349,6 @@ def test_the_exam_is_judged_by_what_one_does(open_page: OpenPage) -> None:
     page.wait_for_selector('#card[data-phase="ready"]')
     page.goto(page.url.split("/lessons")[0] + "/exam")
     expect(page.locator("#score")).to_have_text("1 of 8 done.")
-
-
-@pytest.mark.slow
-def test_a_visitor_in_the_middle_of_the_course_is_told_the_words_not_met_yet(open_page: OpenPage) -> None:
-    page = lesson(open_page, "/lessons/raft-replication")
-    expect(page.locator(".l-needed .l-term", has_text="term")).to_be_visible()
-    page.goto(f"{page.url.partition('#')[0]}#majority")
-    page.locator(".l-term", has_text="majority").click()
-    expect(page.locator(".l-needed")).to_contain_text("More than half")
-    done = {"at": "x", "far": 0, "done": True, "answers": {}, "solved": [], "again": {}}
-    before = {
-        where.lesson: done for where in places_of_explanation().values() if where.lesson != "one-or-many"
-    }
-    kept = json.dumps({"version": 1, "lessons": before})
-    page.evaluate("kept => { localStorage['quorumscope.lessons'] = kept; }", kept)
-    page.reload()
-    expect(page.locator(".l-term")).to_have_text(["majority"])
 
 
 @pytest.mark.slow
@@ -503,8 +488,6 @@ def test_a_panel_leaves_the_ring_its_size(open_page: OpenPage, size: tuple[int, 
     page.evaluate("location.hash = 'sequential'")
     expect(page.locator(".p-law").nth(1)).to_be_in_viewport()
     expect(page.locator(".p-law-mark").first).to_be_hidden()  # a verdict would answer the question
-    if size == PHONE:  # the answers have taken some of the picture's room
-        page.locator(".l-asked .quiet").click()
     drawn(page)
     assert float(ring.get_attribute("r") or 0) == pytest.approx(radius, abs=1)
 

@@ -6,6 +6,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import PHONE, PROJECTOR, OpenPage
+from tests.browser.moves import to_screen
 from tests.browser.pages import at_rest, dress
 from tests.browser.sizes import LAPTOP
 from tests.browser.test_lessons import lesson, to_the_end
@@ -31,8 +32,9 @@ def test_three_laws_fit_under_a_board(open_page: OpenPage) -> None:
         expect(page.get_by_role("heading", name="Causally consistent")).to_be_in_viewport(ratio=1)
 
 
-def test_a_challenge_is_in_sight_under_an_answer(open_page: OpenPage) -> None:
+def test_a_challenge_is_in_sight_after_an_answer(open_page: OpenPage) -> None:
     page = answered(open_page, "kafka-acks#back")
+    to_screen(page, "challenge")
     button, bar = (page.locator(it).bounding_box() for it in (".l-challenge .l-button", ".l-bar"))
     assert button
     assert bar
@@ -275,7 +277,6 @@ OVERFLOW = "el => el.scrollHeight - el.clientHeight"
 @pytest.mark.parametrize("step", ["cap#siblings", "paxos-safe#latecomer", "2pc-single-point#by-themselves"])
 def test_the_bar_cuts_nothing_off_the_card(open_page: OpenPage, step: str) -> None:
     page = lesson(open_page, f"/lessons/{step}", size=TALL_LAPTOP)
-    expect(page.locator(".l-aside")).to_be_visible()
     assert page.locator("#card").evaluate(OVERFLOW) <= 1
 
 

@@ -7,6 +7,7 @@ from app.learn.lessons.paths import paths
 from app.learn.topics.source import topics
 from app.texts import catalogue
 from tests.browser.held import on_lesson, on_plan
+from tests.browser.moves import to_screen
 from tests.browser.pages import barriers
 from tests.browser.test_lessons import lesson
 
@@ -24,7 +25,7 @@ def test_a_path_opens_with_the_problem_leaves_out_steps_and_ends_with_the_rules(
     page.wait_for_url("**#healed")
     page.locator("#next").click()
     page.wait_for_url("**#dilemma")
-    page.locator("#next").click()
+    to_screen(page, "ending")
     page.locator("a#next").click()
     rules = [rule.name["en"] for rule in topics()["3pc"].rule.values()]
     expect(page.locator(".l-path summary")).to_have_text(rules)

@@ -139,7 +139,7 @@ def test_a_lesson_of_the_short_path(open_page: OpenPage, name: str, size: Size, 
     phone = open_phone(open_page, f"/lessons/{name}?path=short", size, lang, "#next")
     phone.tap(".l-path .primary")
     while True:
-        phone.look(is_playing=not phone.has(".l-asked, .l-answer, .l-challenge, .l-aside"))
+        phone.look()
         if phone.has("a#next"):
             break
         if phone.has(".l-choice"):

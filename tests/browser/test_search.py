@@ -7,6 +7,7 @@ from playwright.sync_api import expect
 
 from app.learn.glossary.entries import sources
 from tests.browser.conftest import PHONE
+from tests.browser.moves import to_screen
 from tests.browser.pages import barriers
 
 RESULTS = "[data-state=ready] .se-result"
@@ -190,6 +191,7 @@ def test_a_path_leads_from_lesson_to_lesson(open_page):
     page.wait_for_selector(".ready .node")
     page.locator(".l-path button").click()
     page.keyboard.press("End")
+    to_screen(page, "ending")
     expect(page.locator("a#next")).to_have_attribute("href", "/lessons/transfer?path=short")
     page.get_by_role("link", name="All lessons").click()
     expect(page.locator("[data-path=short] [data-stop=one-or-many]")).to_have_class("done")

@@ -62,7 +62,7 @@ def check_sentences(people: People, name: str, lang: str, size: Size, sheets: Pa
     title = f"{name}-{lang}-{size[0]}x{size[1]}"
     words = [screen.words for screen in screens if screen.has_board]
     print(
-        f"{title}: {len(screens)} screens"
+        f"{title}: {len(screens)} screens, {sum(screen.scrolls for screen in screens)} scroll"
         + (f", median {median(words):g} words with a board" if words else "")
     )
     for what in notes.found:

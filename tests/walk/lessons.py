@@ -12,7 +12,7 @@ from app.learn.lessons.runner import Run, Span, Watch, run_lesson
 from app.rooms.room import Room
 from app.sim.evaluation import holds
 from app.sim.units import micros
-from tests.browser.moves import to_whole_room
+from tests.browser.moves import to_screen, to_whole_room
 from tests.browser.pages import room_of
 from tests.serving import Served
 from tests.walk import judging
@@ -74,8 +74,7 @@ class LessonWalk:
         self.size = self.page.evaluate(SIZE)
         for span in self.run.spans:
             self._step(span)
-            if span.step.challenge:
-                self._challenge(span)
+            self._sequels(span)
             if span is not self.run.spans[-1]:
                 self.page.locator("#next").click()
             elif not judging.has_looked(self.page) and not span.step.challenge:
@@ -114,9 +113,18 @@ class LessonWalk:
         if (size := self.page.evaluate(SIZE)) != self.size:
             self.notes.note(where, f"the figure's room changes from {self.size} to {size}")
         self._judge(where)
-        last = span is self.run.spans[-1]
-        way = ".l-challenge .l-button" if span.step.challenge else "" if last else "#next"
-        self.notes.look(self.page, f"{where}, played", on=way)
+        self.notes.look(self.page, f"{where}, played", on="#next")
+
+    def _sequels(self, span: Span) -> None:
+        """The screens after a step's last sentence. The last one stays."""
+        is_last = span is self.run.spans[-1] and not self.name.startswith("exam-")
+        due = {"explanation": span.step.predict, "challenge": span.step.challenge, "ending": is_last}
+        for screen in (screen for screen, is_due in due.items() if is_due):
+            to_screen(self.page, screen)
+            way = ".l-challenge .l-button" if screen == "challenge" else "#next"
+            self.notes.look(self.page, f"{self.name}#{span.step.id}, {screen}", on=way)
+            if screen == "challenge":
+                self._challenge(span)
 
     def _judge(self, where: str) -> None:
         """All that stood on the stage was true of the picture."""

@@ -19,6 +19,10 @@ async () => {
 
   const world = document.getElementById('world');
   const all = (selector, within = world) => [...within.querySelectorAll(selector)];
+  // What glides or fades in does so by this clock.
+  const now = performance.now.bind(performance);
+  let skippedMs = 0;
+  performance.now = () => now() + skippedMs;
   const frame = () => new Promise(requestAnimationFrame);
 
   /** Whether its middle is inside everything that clips it, and not under a panel. */
@@ -53,7 +57,7 @@ async () => {
   function* faults() {
     const {direction, playhead} = navigation.ctx;
     const {named = [], focus} = direction;
-    const words = document.querySelector('.l-words').innerText;
+    const words = document.querySelector('.l-caption').innerText;
     const unbound = (words.match(/\b[nc]\d+\b/g) ?? []).filter(id => id in playhead.shown.view.nodes);
     for (const id of new Set([...endpointsOf(named), ...unbound])) if (!isDrawn(id)) yield `${id} is named, but not visible`;
     const marked = navigation.phase === 'ask' ? named : [...named, ...focus];
@@ -73,7 +77,8 @@ async () => {
       all('#panel:not([hidden]) > :not([hidden])').some(box => !box.firstChild?.firstChild);
     for (let i = 0; i < 300 && isLoading(); i++) await frame();
     for (let i = 0; i < 3; i++) {
-      ctx.playhead.changed({});
+      skippedMs += 400;
+      ctx.playhead.changed({hover: true});
       await frame();
       for (const change of document.getAnimations()) if (change.effect.getTiming().iterations < Infinity) change.finish();
     }
@@ -83,13 +88,14 @@ async () => {
     /** What is wrong with the present screen, once its picture rests. */
     async look() {
       await settle();
-      const {step, phase, player} = navigation;
+      const {step} = navigation;
       const texts = all('svg text').filter(isVisible).map(el => el.textContent).join(' ');
       return {
-        place: `${step.id} ${document.getElementById('card').dataset.screen ?? (phase === 'ask' ? phase : player.index + 1)}`,
+        place: `${step.id} ${document.getElementById('card').dataset.screen}`,
         size: `${world.clientWidth}×${world.clientHeight}`,
         words: (texts.match(/\S*[\p{L}\d]\S*/gu) ?? []).length,
         hasBoard: all('.board-head').some(isVisible),
+        scrolls: 'more' in document.getElementById('card').dataset,
         faults: [...faults()],
       };
     },

@@ -27,6 +27,8 @@ class Screen:
     words: int
     """In the picture."""
     has_board: bool
+    scrolls: bool
+    """Whether its words go on below the card's edge."""
     faults: list[str]
     picture: bytes | None
 
@@ -50,7 +52,9 @@ def step_through(
         for fault in faults:
             notes.note(name, f"{seen['place']}: {fault}")
         picture = page.screenshot(type="jpeg", quality=80) if takes_pictures else None
-        screens.append(Screen(seen["place"], seen["words"], seen["hasBoard"], faults, picture))
+        screens.append(
+            Screen(seen["place"], seen["words"], seen["hasBoard"], seen["scrolls"], faults, picture)
+        )
         if not page.evaluate("presence.next()"):
             return screens
     notes.note(name, "the lesson does not end")

@@ -14,10 +14,17 @@ const GAP = 8;
 /** @type {Record<string, any>|undefined} */ let terms;
 /** @type {HTMLDialogElement|undefined} */ let sheet;
 
-/** @param {string} id @param {DOMRect} word @param {import('./i18n.js').I18n} i18n */
+/** A term of the course that is only in the catalogues. @param {string} key @param {import('./i18n.js').I18n} i18n */
+function termInCatalogue(key, {t}) {
+  const [name, text] = [t(key), t(`${key}.text`)].map(words => ({en: words, zh: words}));
+  return {name, text, sources: []};
+}
+
+/** @param {string} id of a term of the glossary, or its key in the catalogues @param {DOMRect} word @param {import('./i18n.js').I18n} i18n */
 export async function showDefinition(id, word, i18n) {
+  const isInGlossary = !id.startsWith('term.');
   const [all, made] = await Promise.all([
-    terms ?? fetchJson('/glossary/terms.json'),
+    isInGlossary ? (terms ?? fetchJson('/glossary/terms.json')) : terms,
     sheet ?? makeSheet('gl-term gl-definition', ['glossary']),
     i18n.more('glossary'),
   ]);
@@ -25,14 +32,15 @@ export async function showDefinition(id, word, i18n) {
   const dialog = (sheet ??= made);
   const {t} = i18n;
   const lang = i18n.lang();
-  const term = all[id];
+  const term = isInGlossary ? all[id] : termInCatalogue(id, i18n);
   const otherName = term.name[lang === 'en' ? 'zh' : 'en'];
   const link = (/** @type {'step'|'run'} */ kind) =>
     term[kind]
       ? html`<p class="gl-link">${t(`glossary.${kind}`)} <a href=${BASE + term[kind].href} target=${LINK_TARGET}>${term[kind].title[lang]}</a></p>`
       : nothing;
+  const address = isInGlossary ? `${homeAddress()}/glossary#term-${id}` : location.href;
   const report = (/** @type {{target: Element}} */ {target}) =>
-    openReport(lang, `${term.name[lang]} – ${term.text[lang]}`, `${homeAddress()}/glossary#term-${id}`).catch(
+    openReport(lang, `${term.name[lang]} – ${term.text[lang]}`, address).catch(
       () => (target.textContent = t('glossary.report.failed')),
     );
   render(
@@ -40,7 +48,7 @@ export async function showDefinition(id, word, i18n) {
       <h3>${term.name[lang]} ${otherName.toLowerCase() === term.name[lang].toLowerCase() ? nothing : html`<small>${otherName}</small>`}</h3>
       <p>${term.text[lang]}</p>${link('step')}${link('run')}
       ${term.sources.length ? html`<p class="gl-link gl-sources">${t('glossary.sources')} ${term.sources.map(sourceLink)}</p>` : nothing}
-      <p class="gl-link"><a href=${`${BASE}/glossary#term-${id}`} target=${LINK_TARGET}>${t('glossary.open')}</a></p>
+      ${isInGlossary ? html`<p class="gl-link"><a href=${`${BASE}/glossary#term-${id}`} target=${LINK_TARGET}>${t('glossary.open')}</a></p>` : nothing}
       <button type="button" class="quiet gl-report" @click=${report} .textContent=${live(t('glossary.report'))}></button>`,
     dialog,
   );

@@ -12,12 +12,27 @@ let known;
 /** @type {Promise<void>|undefined} */
 let loading;
 
-/** @param {Record<string, string>} words each with the id of its term */
+/** The glossary's words, and those that a page has added. @type {Record<string, string>[]} */
+const lists = [{}, {}];
+
+/** @param {Record<string, string>} words of the glossary, each with the id of its term */
 export function useWords(words) {
+  lists[0] = words;
+  compile();
+}
+
+/** @param {Record<string, string>} words each with its key in the catalogues. The glossary's definition goes first */
+export function addWords(words) {
+  Object.assign(lists[1], words);
+  compile();
+}
+
+function compile() {
+  const words = {...lists[1], ...lists[0]};
   const escaped = Object.keys(words)
     .sort((a, b) => b.length - a.length)
     .map(word => word.replace(/[+()]/g, '\\$&'));
-  const [latin, chinese] = [true, false].map(wanted => escaped.filter(it => /^\w/.test(it) === wanted).join('|'));
+  const [latin, chinese] = [true, false].map(wanted => escaped.filter(it => /^\w/.test(it) === wanted).join('|') || '(?!)');
   known = {
     pattern: new RegExp(`(?<![\\w/-])(${latin})s?(?![\\w-])|(${chinese})`, 'gi'),
     ids: new Map(Object.entries(words).map(([word, id]) => [word.toLowerCase(), id])),

@@ -6,11 +6,10 @@ import {plainText} from '../../core/reading.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {ICONS} from '../../core/dom.js';
 import {isStill} from '../../figure/beats.js';
-import {renderParts} from '../../figure/stage/words.js';
+import {inLines, renderParts} from '../../figure/stage/words.js';
 import {Trail} from '../../figure/story/trail.js';
 import {inHeader, markOverflow} from '../../pages/frame.js';
 import {keepingFocus} from './focus.js';
-import {Needed} from './needed.js';
 import {linkAfter} from './path.js';
 import {COURSE_ADDRESS, assigned} from '../progress/assigned.js';
 import {progress} from '../progress/store.js';
@@ -39,14 +38,15 @@ export class Card {
     this.busy = false;
     /** The words that the page last scrolled to. */
     this.followed = '';
+    /** The screen that was drawn last. Another one begins at its top. */
+    this.screen = '';
     /** Whether the focus went to the choices, whose name says that this is a question. */
     this.wasLedToChoices = false;
     /** The step whose unsolved challenge is shown, or ''. */
     this.offered = '';
-    this.needed = new Needed(ctx.i18n, lesson.terms, () => this.draw());
     /** The furthest step that the learner had come to before this visit. */
     this.knownUpTo = progress.of('lesson', lesson.name).far;
-    this.trail = new Trail(ctx.i18n, ['back', 'marks', 'pace'], it =>
+    this.trail = new Trail(ctx.i18n, ['back', 'pace'], it =>
       it === 'pace' ? navigation.changePace() : navigation.back(),
     );
     this.voice = new Voice(ctx.i18n);
@@ -110,8 +110,11 @@ export class Card {
       () => this.wayOn,
     );
     this.drawSteps();
-    if (this.root.dataset.phase !== this.navigation.phase) this.root.scrollTop = 0;
-    this.root.dataset.phase = this.navigation.phase;
+    const {step, phase, sequel, player} = this.navigation;
+    Object.assign(this.root.dataset, {phase, screen: sequel || (phase === 'ask' ? phase : player.index + 1)});
+    const screen = `${step.id} ${this.root.dataset.screen}`;
+    if (screen !== this.screen) this.root.scrollTop = 0;
+    this.screen = screen;
     const isOnWay = document.activeElement?.id === 'next';
     if (isNewQuestion) this.wasLedToChoices = isOnWay;
     const offered = this.root.querySelector('.l-challenge .primary') ? this.navigation.step.id : '';
@@ -140,8 +143,7 @@ export class Card {
     if (isNewTask) this.wayOn?.focus({preventScroll: true});
     if (!(isNew || isNewTask) || document.documentElement.scrollHeight <= innerHeight + 1) return;
     document.activeElement?.scrollIntoView({block: 'end'});
-    if (isNewTask)
-      (this.root.querySelector('.l-task') ?? this.root.querySelector('.l-caption'))?.scrollIntoView({block: 'nearest'});
+    if (isNewTask) this.root.querySelector('.l-caption')?.scrollIntoView({block: 'nearest'});
   }
 
   /** After a shortcut, a page that scrolls must follow the words too, and it follows the focus. */
@@ -171,29 +173,24 @@ export class Card {
     return [
       t('lesson.spoken.step', {step: this.position}),
       isOpen && !this.wasLedToChoices ? t('lesson.predict') : '',
-      plainText(navigation.words[this.lang]),
+      navigation.sequel === 'challenge' ? t('lesson.challenge.task') : '',
+      ...[...this.root.querySelectorAll('.l-caption')].map(spokenText),
       choices.map((it, i) => t('lesson.spoken.choice', {letter: LETTERS[i], choice: this.label(it)})).join(' '),
-      this.root.querySelector('.l-challenge') ? t('lesson.challenge.task') : '',
-      ...[...this.root.querySelectorAll('.l-answer, .l-task, .l-solved')].map(spokenText),
+      ...[...this.root.querySelectorAll('.l-verdict, .l-solved')].map(spokenText),
     ];
   }
 
   template() {
-    const {navigation, t} = this;
-    const {step, phase} = navigation;
-    const asked = phase === 'ask';
-    const answered = phase === 'done' && step.predict ? this.answered() : nothing;
+    const {navigation} = this;
+    const {step, phase, sequel} = navigation;
     return html`
       <div class="l-words">
         <div><h2 class="l-step" id="step">${this.position}</h2>
           <div class="l-earlier">${navigation.earlierWords.map(words => html`<p>${plainText(words[this.lang])}</p>`)}</div>
-          ${asked ? html`<p class="l-kind">${t('lesson.predict')}</p>` : nothing}<p class="l-caption" data-caption>${this.words(navigation.words)}</p></div>
-        ${answered}
+          ${sequel ? this[sequel]() : this.sentence()}</div>
+        ${phase === 'done' && step.predict && !sequel ? this.verdict() : nothing}
       </div>
-      ${phase === 'playing' ? nothing : this.needed.draw(navigation.at)}
-      ${asked ? html`<div class="l-asked">${this.isGuess ? this.guess() : this.question()}</div>` : nothing}
-      ${phase === 'done' && step.challenge ? this.challenge() : nothing}
-      ${phase === 'done' && navigation.isLast ? this.furtherLinks() : nothing}
+      ${phase === 'ask' ? html`<div class="l-asked">${this.isGuess ? this.guess() : this.question()}</div>` : nothing}
       ${this.context()}
       ${this.gameLink()}
       ${this.problem ? html`<p class="l-problem" data-announce>${this.problem}</p>` : nothing}
@@ -201,7 +198,19 @@ export class Card {
       ${this.bar()}`;
   }
 
-  /** How much of the card its bar covers: the button of a challenge stays above it. */
+  sentence() {
+    const {phase, words} = this.navigation;
+    return html`${phase === 'ask' ? html`<p class="l-kind">${this.t('lesson.predict')}</p>` : nothing}<p class="l-caption" data-caption>${this.words(words)}</p>`;
+  }
+
+  /** A phone draws no scroll bar, so a button shows that the words go on. Keys and screen readers scroll by themselves. */
+  moreButton() {
+    const {root} = this;
+    const scroll = () => root.scrollBy({top: root.clientHeight / 2, behavior: 'smooth'});
+    return html`<button type="button" class="l-more" tabindex="-1" aria-hidden="true" @click=${scroll}>${this.t('lesson.more')} ↓</button>`;
+  }
+
+  /** How much of the card its bar covers: what gets the focus is scrolled above it. */
   watchBar() {
     const bar = /** @type {HTMLElement} */ (this.root.querySelector('.l-bar'));
     const watch = new ResizeObserver(() => this.root.style.setProperty('--l-bar', `${bar.offsetHeight}px`));
@@ -222,10 +231,9 @@ export class Card {
     const choices = navigation.step.predict?.choices ?? [];
     return html`<div class="l-choices" role="group" tabindex="-1" aria-label=${t('lesson.predict')}>
         <p class="hidden">${t('lesson.predict.choices')}</p>
-        ${choices.map((choice, i) => html`<button type="button" class="l-choice" data-choice=${choice.id} @click=${() => navigation.choose(choice.id)}><kbd aria-hidden="true">${LETTERS[i]}</kbd> ${this.label(choice)}</button>`)}
+        ${choices.map((choice, i) => html`<button type="button" class="l-choice" data-choice=${choice.id} @click=${() => navigation.choose(choice.id)}><kbd aria-hidden="true">${LETTERS[i]}</kbd> <span class="whole-words">${inLines([this.label(choice)], words => words)}</span></button>`)}
       </div>
-      <p class="l-aside">${choices.every(c => c.endpoint) ? html`<span>${t('lesson.predict.node')}</span>` : nothing}
-        ${this.isExam ? nothing : html`<button type="button" class="quiet l-quiet" @click=${() => navigation.peek()}>${t('lesson.predict.skip')}</button>`}</p>`;
+      ${choices.every(c => c.endpoint) ? html`<p class="l-aside">${t('lesson.predict.node')}</p>` : nothing}`;
   }
 
   /** Whether a question of the exam was answered, and its task not done yet. */
@@ -240,33 +248,48 @@ export class Card {
     const {answer, choices} = /** @type {import('../../types.js').Predict} */ (navigation.step.predict);
     const said = this.label(/** @type {Choice} */ (choices.find(c => c.id === navigation.answer)));
     const word = navigation.answer === answer ? 'right' : 'wrong';
-    return html`<div class="l-answer ${word}">
+    return html`<div class="l-verdict ${word}">
       <p><span class="l-said">${t('lesson.predict.said', {choice: said})}</span>${gap}<b>${t(`lesson.exam.${word}`)}</b>${gap}${t(`lesson.exam.counts.${answer}`)}</p></div>
       <div class="l-choices" tabindex="-1"><button type="button" class="button l-button primary" aria-busy=${this.busy} @click=${() => this.leave(true, TASK)}>${t('lesson.exam.show')}</button></div>`;
   }
 
-  /** The guess, why not, the right answer, and why. A reason is read as being about the answer before it. */
-  answered() {
-    const {navigation, t} = this;
-    const {gap} = this.ctx.i18n;
-    const predict = /** @type {import('../../types.js').Predict} */ (navigation.step.predict);
-    const chosen = predict.choices.find(c => c.id === navigation.answer);
-    const right = chosen?.id === predict.answer;
-    const answer = this.label(/** @type {Choice} */ (predict.choices.find(c => c.id === predict.answer)));
-    const word = !chosen ? 'was' : right ? 'right' : predict.chance ? 'chance' : 'wrong';
-    const verdict = (/** @type {string} */ key) => html`<b>${t(`lesson.predict.${key}`, {choice: answer})}</b>`;
-    const parts = [
-      chosen && html`<span class="l-said">${t('lesson.predict.said', {choice: this.label(chosen)})}</span>`,
-      word === 'wrong' && verdict('wrong'),
-      chosen && !right && this.words(chosen.why),
-      verdict(word === 'wrong' ? 'correct' : word),
-    ];
-    return html`<div class="l-answer ${word}">
-      <p>${parts.filter(Boolean).map(part => html`${part}${gap}`)}${this.words(predict.reveal)}
-        ${this.isExam ? nothing : html`<button type="button" class="quiet l-quiet" data-announce="off" @click=${() => navigation.askAgain()}>${t('lesson.predict.change')}</button>`}</p></div>`;
+  /** How the guess has turned out, the words that repeat it, and words about the right answer by their key. */
+  get outcome() {
+    const {step, answer} = this.navigation;
+    const predict = /** @type {import('../../types.js').Predict} */ (step.predict);
+    const [chosen, right] = [answer, predict.answer].map(id => predict.choices.find(c => c.id === id));
+    const word = !chosen ? 'was' : chosen === right ? 'right' : predict.chance ? 'chance' : 'wrong';
+    const say = (/** @type {string} */ key) =>
+      html`<b>${this.t(`lesson.predict.${key}`, {choice: this.label(/** @type {Choice} */ (right))})}</b>${this.ctx.i18n.gap}`;
+    const said = chosen
+      ? html`<span class="l-said">${this.t('lesson.predict.said', {choice: this.label(chosen)})}</span>${this.ctx.i18n.gap}`
+      : nothing;
+    return {word, say, said};
   }
 
-  // -- challenges --------------------------------------------------------------------------------------------
+  /** Under the step's last sentence: only whether the guess was right. */
+  verdict() {
+    const {navigation, t} = this;
+    const {word, say, said} = this.outcome;
+    return html`<p class="l-verdict ${word}">${said}${say(word)}${
+      this.isExam
+        ? nothing
+        : html`<button type="button" class="quiet l-quiet" data-announce="off" @click=${() => navigation.askAgain()}>${t('lesson.predict.change')}</button>`
+    }</p>`;
+  }
+
+  /** Why not the guess. */
+  mistake() {
+    return html`<p class="l-caption l-answer" data-caption>${this.outcome.said}${this.words(this.navigation.words)}</p>`;
+  }
+
+  /** The right answer, and why. */
+  explanation() {
+    const {word, say} = this.outcome;
+    return html`<p class="l-caption l-answer" data-caption>${say(word === 'chance' || word === 'was' ? word : 'correct')}${this.words(this.navigation.words)}</p>`;
+  }
+
+  // -- challenges and the ending -----------------------------------------------------------------------------
 
   challenge() {
     const {navigation, t} = this;
@@ -278,12 +301,24 @@ export class Card {
       challenge.most ? t(`lesson.challenge.most${challenge.most === 1 ? '.one' : ''}`, {most: challenge.most}) : '',
     ];
     return html`<section class="l-challenge ${solved ? 'solved' : ''}" aria-label=${t('lesson.challenge')}>
-      <h3 class="l-kind">${t('lesson.challenge')}</h3>
-      <p class="l-task">${this.words(challenge.task)} <span class="l-bounds">${bounds.filter(Boolean).join(this.ctx.i18n.gap)}</span></p>
-      ${solved ? html`<p class="l-solved"><b>${t('lesson.challenge.solved')}</b>${this.ctx.i18n.gap}${this.words(challenge.done)}</p>` : nothing}
-      <p><button type="button" class="button l-button ${solved ? '' : 'primary'}" aria-busy=${this.busy} @click=${() => this.leave(true)}>${t(solved ? 'lesson.challenge.anew' : 'lesson.challenge.start')}</button>
+      <div><h3 class="l-kind">${t('lesson.challenge')}</h3>
+        <p class="l-caption l-task" data-caption>${this.words(challenge.task)} <span class="l-bounds">${bounds.filter(Boolean).join(this.ctx.i18n.gap)}</span></p></div>
+      <p class="l-buttons"><button type="button" class="button l-button ${solved ? '' : 'primary'}" aria-busy=${this.busy} @click=${() => this.leave(true)}>${t(solved ? 'lesson.challenge.anew' : 'lesson.challenge.start')}</button>
         ${solved && !this.isExam ? html`<button type="button" class="button l-button" @click=${() => this.dare()}>${t('lesson.dare')}</button>` : nothing}</p>
+      ${solved ? html`<p class="l-solved"><b>${t('lesson.challenge.solved')}</b>${this.ctx.i18n.gap}${this.words(challenge.done)}</p>` : nothing}
     </section>`;
+  }
+
+  /** Where the lesson is practised, what the path has left out, and the page on which one can go on playing. */
+  ending() {
+    const {t} = this;
+    const {play, practice = 'practice'} = document.body.dataset;
+    const {without, lesson} = this.navigation;
+    const label = t(practice.includes('/') ? 'lessons.practise' : 'lessons.practise.any');
+    return html`<p class="l-caption" data-caption>${t('lesson.ending', {title: lesson.title[this.lang]})}</p>
+      <p class="l-buttons"><a class="button" id="practise" href="${BASE}/${practice}">${label}</a>
+        ${without.length ? html`<a class="button" id="left-out" href="#${without[0]}">${t('lesson.path.more', {count: without.length})}</a>` : nothing}</p>
+      ${play ? html`<p class="l-aside"><span>${t('lesson.beside')} <a href="${BASE}/${play}">${t(`pages.text.${play.split('#')[0]}`)}</a></span></p>` : nothing}`;
   }
 
   gameLink() {
@@ -306,16 +341,6 @@ export class Card {
     const {lesson, step} = this.navigation;
     if (step.challenge)
       await new Dare(this.ctx.i18n, {name: lesson.name, step: step.id, words: step.challenge.dare}).open();
-  }
-
-  /** Where the lesson is practised, and the page on which one can go on playing with what it was about. */
-  furtherLinks() {
-    const {play, practice = 'practice'} = document.body.dataset;
-    const {without} = this.navigation;
-    const label = this.t(practice.includes('/') ? 'lessons.practise' : 'lessons.practise.any');
-    return html`<p class="l-aside"><a class="button small" id="practise" href="${BASE}/${practice}">${label}</a>
-      ${without.length ? html`<a id="left-out" href="#${without[0]}">${this.t('lesson.path.more', {count: without.length})}</a>` : nothing}
-      ${play ? html`<span>${this.t('lesson.beside')} <a href="${BASE}/${play}">${this.t(`pages.text.${play.split('#')[0]}`)}</a></span>` : nothing}</p>`;
   }
 
   /** To a room of one's own: for the challenge, or at the shown moment to do as one likes.
@@ -353,29 +378,35 @@ export class Card {
   bar() {
     const {navigation, t} = this;
     const {phase, at, lesson, route} = navigation;
-    const guesses = this.isExam && navigation.step.challenge && !isShown(lesson.name);
+    const isOpenChallenge = navigation.sequel === 'challenge' && !isSolved(lesson.name, navigation.step.id);
+    const guesses = this.isExam && isOpenChallenge && !isShown(lesson.name);
+    const mayPeek = phase === 'ask' && !this.isExam;
     const on = guesses ? 'lesson.exam.answer' : 'lesson.next';
     const moving = phase === 'playing' && navigation.player.state.name !== 'waiting';
-    const isPaused = !navigation.player.isRunning;
-    const isAtStart = at === 0 && !navigation.player.index && (phase === 'ready' || isStill(navigation.step));
+    const isAtStart = at === 0 && !navigation.player.index && !navigation.sequel && (phase === 'ready' || isStill(navigation.step));
     const main = phase === 'ready' ? 'lesson.play' : moving ? 'lesson.skip' : on;
-    const over = (phase === 'done' && navigation.isLast) || this.isGuess;
+    const over = navigation.isOver || this.isGuess;
     // The way on comes first, so that it is one Tab away from the words and the choices.
     return html`<nav class="l-bar frame-controls" aria-label=${t('lesson.steps')}>
-      ${over ? this.nextLink() : html`<button type="button" class="button l-button ${guesses && phase === 'done' ? '' : 'primary'} l-next" id="next" aria-disabled=${phase === 'ask'} @click=${() => this.next()}>${t(main)} <span aria-hidden="true">→</span></button>`}
+      ${over ? this.nextLink() : html`<button type="button" class="button l-button ${isOpenChallenge ? '' : 'primary'} l-next" id="next" aria-disabled=${phase === 'ask'} @click=${() => this.next()}>${t(main)} <span aria-hidden="true">→</span></button>`}
       <div class="l-ways">
         ${this.trail.draw(navigation.player, navigation.settings.speed, it => it === 'pace' || !isAtStart)}
-        ${
-          moving
-            ? round(isPaused ? 'lesson.resume' : 'lesson.pause', isPaused ? PLAY : PAUSE, () => navigation.toggle(), t)
-            : round('lesson.replay', REPLAY, () => this.replay(), t, isStill(navigation.step) || phase === 'ask')
-        }
+        ${mayPeek ? html`<button type="button" class="quiet l-peek" @click=${() => navigation.peek()}>${t('lesson.predict.skip')}</button>` : this.playButton(moving)}
       </div>
       <ol class="l-dots" role="list">${route.map(i => this.dot(lesson.steps[i], i))}</ol>
       <span class="l-count" aria-hidden="true">${navigation.place + 1} / ${route.length}</span>
       ${this.isExam ? nothing : html`<button type="button" class="button l-button l-leave" title=${t('lesson.leave.text')} aria-busy=${this.busy} @click=${() => this.leave(false)}>${t('lesson.leave')}</button>`}
-      ${this.settings()}
+      ${this.settings()}${this.moreButton()}
     </nav>`;
+  }
+
+  /** @param {boolean} isMoving whether the step is under way, or paused on its way */
+  playButton(isMoving) {
+    const {navigation, t} = this;
+    const {player, step, phase} = navigation;
+    if (!isMoving) return round('lesson.replay', REPLAY, () => this.replay(), t, isStill(step) || phase === 'ask');
+    const [key, icon] = player.isRunning ? ['lesson.pause', PAUSE] : ['lesson.resume', PLAY];
+    return round(key, icon, () => navigation.toggle(), t);
   }
 
   /** For those who listen or magnify. They are shown in short windows, and while they have the focus. */
@@ -390,11 +421,11 @@ export class Card {
       <button type="button" class="quiet" aria-haspopup="dialog" @click=${open}>${t('lesson.access')}</button></div>`;
   }
 
-  /** After the last step: to the next lesson, or task of the exam. It stands out once the challenge has been met. */
+  /** After the last step: to the next lesson, or task of the exam. It does not stand out beside an open task. */
   nextLink() {
     const {navigation, t} = this;
     const {href, key} = linkAfter(navigation.lesson.name, document.body.dataset.after ?? '', this.isExam);
-    const open = this.isGuess || (navigation.step.challenge && !isSolved(navigation.lesson.name, navigation.step.id));
+    const open = this.isGuess || (navigation.sequel === 'challenge' && !isSolved(navigation.lesson.name, navigation.step.id));
     if (assigned)
       return html`<a class="button l-button l-next ${open ? '' : 'primary'}" id="next" href=${COURSE_ADDRESS}>${t('lesson.return.course')}</a>`;
     return html`<a class="button l-button l-next ${open ? '' : 'primary'}" id="next" href=${href}>${t(key)} <span aria-hidden="true">→</span></a>`;

@@ -5,10 +5,12 @@ import {homeAddress, entitle} from '../../core/base.js';
 import {I18n} from '../../core/i18n.js';
 import {inTab} from '../../core/keeping.js';
 import {BEAT_KEYS, isShortcut, keyOf, leaveFocusOnClick, pageScrolls} from '../../core/keys.js';
+import {isStill} from '../../figure/beats.js';
 import {Lenses} from '../../figure/lenses.js';
 import {failAtStart, reloadsAfter} from '../../core/loading.js';
 import {Page} from '../../core/page.js';
 import {loadWords} from '../../core/terms.js';
+import {addAssumedTerms} from './assumed-terms.js';
 import {Card, LETTERS} from './card.js';
 import {brief, remember} from './own.js';
 import {Followed, latestCall} from './journey.js';
@@ -122,7 +124,7 @@ class LessonPage {
   }
 
   /** To the step that the address names, or the first; in it to where the page was left, if it was. A friend's link
-   * leads to the challenge at its end. */
+   * leads to the challenge at its end, and so does any link to a step in which nothing else happens. */
   toHash() {
     const {navigation} = this;
     if (!navigation) return undefined;
@@ -131,15 +133,21 @@ class LessonPage {
     const at = navigation.lesson.steps.findIndex(step => step.id === id);
     const left = inTab.readJson(LEFT);
     inTab.write(LEFT, null); // it counts only once
-    const dared = at >= 0 && new URLSearchParams(location.search).get('challenge') === id;
-    return left?.step === id && at >= 0
-      ? navigation.resume(at, left.seq)
-      : navigation.go(Math.max(0, at), dared ? 'end' : 'start');
+    if (at < 0) return navigation.go(0, 'start');
+    if (left?.step === id) return navigation.resume(at, left.seq, left.sequel);
+    const step = navigation.lesson.steps[at];
+    const isOnlyChallenge = at > 0 && step.challenge && !step.predict && isStill(step);
+    const isDared = new URLSearchParams(location.search).get('challenge') === id;
+    const isToSentence = new URLSearchParams(location.search).has('beat');
+    if (isToSentence || !(isOnlyChallenge || isDared)) return navigation.go(at, 'start');
+    navigation.go(at, 'end');
+    return navigation.showSequel('challenge');
   }
 
   /** Shows the topic's rules over the last picture. @param {Navigation} navigation */
   async closeTopic(navigation) {
     navigation.go(navigation.last, 'end');
+    navigation.showSequel('ending');
     history.replaceState(null, '', `#${navigation.step.id}`);
     if (stop?.closing) (await pathDialog()).showClosing(this.i18n, stop, stop.closing);
   }
@@ -148,8 +156,8 @@ class LessonPage {
   leave() {
     const {navigation, ctx} = this;
     if (!navigation) return;
-    const {step, phase} = navigation;
-    inTab.write(LEFT, {step: step.id, seq: phase === 'done' ? step.end.seq : ctx?.playhead.meant.seq});
+    const {step, phase, sequel} = navigation;
+    inTab.write(LEFT, {step: step.id, sequel, seq: phase === 'done' ? step.end.seq : ctx?.playhead.meant.seq});
   }
 
   /** @param {Changed} what */
@@ -160,7 +168,7 @@ class LessonPage {
   async report() {
     const {navigation, i18n} = this;
     if (!navigation) return;
-    const sentence = queryAll('#card :is(.l-caption, .l-choice, .l-answer, .l-task, .l-solved)')
+    const sentence = queryAll('#card :is(.l-caption, .l-choice, .l-verdict, .l-solved)')
       .map(spokenText)
       .join(' ');
     const beat = navigation.phase === 'ask' ? '' : `?beat=${navigation.player.index + 1}`;
@@ -263,7 +271,15 @@ function onKey(page, e) {
 /** The glossary's words are no part of the first visit: they come at the first sign of a reader, or after a while.
  * @param {LessonPage} page */
 function showTermsSoon(page) {
-  const show = () => loadWords().then(() => page.card?.draw());
+  const show = async () => {
+    await Promise.allSettled([loadWords(), addAssumedTerms(page.i18n, page.navigation?.lesson.terms ?? [])]);
+    page.card?.draw();
+  };
+  let lang = page.i18n.lang();
+  page.i18n.subscribe(() => {
+    if (lang !== page.i18n.lang()) show();
+    lang = page.i18n.lang();
+  });
   for (const sign of ['pointermove', 'pointerup', 'keyup']) addEventListener(sign, show, {once: true});
   setTimeout(show, TERMS_DELAY_MS);
 }

@@ -1,6 +1,8 @@
 /**
  * Where a learner is in a lesson. A step is first asked about, if it has a question, then played, and then done. The player
  * (figure/story) plays the beats of one step. All steps are parts of one recorded run, so every way leads back.
+ * After a step's last sentence, each of these has a screen of its own: why a guess was wrong, the explanation, the challenge,
+ * and the lesson's ending.
  */
 
 import {Story} from '../../core/story.js';
@@ -13,6 +15,10 @@ import {isShown, isTask, noteAnswer} from './task.js';
 
 /** @typedef {import('../../types.js').Step} Step */
 /** @typedef {import('./source.js').Lesson} Lesson */
+/** A screen that follows a step's last sentence. @typedef {'mistake'|'explanation'|'challenge'|'ending'} Sequel */
+
+/** @type {import('../../types.js').Said} */
+const NO_WORDS = {en: [], zh: []};
 
 export class Navigation {
   /** @param {import('../../types.js').LessonCtx} ctx @param {Lesson} lesson @param {() => void} onChange
@@ -28,6 +34,8 @@ export class Navigation {
     /** What the step waits for before it is played: the answer to its question, or Play. @type {'ask'|'ready'|''} */
     this.awaits = 'ready';
     this.peeked = false;
+    /** The one on screen, or '' for a sentence or a question. @type {Sequel|''} */
+    this.sequel = '';
     /** The step that was last recorded in the learner's progress, and whether it was done. */
     this.noted = '';
     this.beats = beatsOfStep(this.step, ctx.store);
@@ -68,6 +76,32 @@ export class Navigation {
   get phase() {
     return this.awaits || (this.player.isLast && this.player.hasMoved ? 'done' : 'playing');
   }
+  /** What speaks against the learner's answer, unless that is the right one. */
+  get whyNot() {
+    const {predict} = this.step;
+    return predict?.choices.find(({id}) => id === this.answer && id !== predict.answer)?.why;
+  }
+  /** @returns {Sequel[]} of this step, in their order */
+  get sequels() {
+    const {predict, challenge} = this.step;
+    /** @type {(Sequel|false)[]} */
+    const all = [
+      Boolean(this.whyNot?.en.length) && 'mistake',
+      Boolean(predict) && 'explanation',
+      Boolean(challenge) && 'challenge',
+      this.isLast && !isTask(this.lesson.name) && 'ending',
+    ];
+    return all.filter(it => it !== false);
+  }
+  /** @returns {Sequel|undefined} */
+  get nextSequel() {
+    const {sequel, sequels} = this;
+    return sequels[sequel ? sequels.indexOf(sequel) + 1 : 0];
+  }
+  /** Whether this is the lesson's last screen. */
+  get isOver() {
+    return this.phase === 'done' && this.isLast && !this.nextSequel;
+  }
   get beat() {
     return this.beats[this.player.index];
   }
@@ -81,14 +115,18 @@ export class Navigation {
   }
   /** What is said now. */
   get words() {
-    const {predict} = this.step;
-    return this.phase === 'ask' && predict ? predict.question : this.beat.words;
+    const {predict, challenge} = this.step;
+    if (predict && this.phase === 'ask') return predict.question;
+    if (this.whyNot && this.sequel === 'mistake') return this.whyNot;
+    if (predict && this.sequel === 'explanation') return predict.reveal;
+    if (challenge && this.sequel === 'challenge') return challenge.task;
+    return this.sequel ? NO_WORDS : this.beat.words;
   }
   /** What this step has said before that. */
   get earlierWords() {
     const {step, words} = this;
     const all = [step.predict?.question, step.caption, ...step.beats.map(it => it.caption), step.after];
-    return all.slice(0, all.indexOf(words)).flatMap(it => (it?.[this.lang].length ? [it] : []));
+    return (this.sequel ? all : all.slice(0, all.indexOf(words))).flatMap(it => (it?.[this.lang].length ? [it] : []));
   }
   /** @returns {'en'|'zh'} */
   get lang() {
@@ -101,6 +139,7 @@ export class Navigation {
     ctx.away.end();
     this.at = Math.max(0, Math.min(at, this.lesson.steps.length - 1));
     this.peeked = false;
+    this.sequel = '';
     const {step} = this;
     if (this.without.includes(step.id)) this.without = []; // a link to such a step opens the whole lesson
     const isAsked = where !== 'end' && this.isAsked;
@@ -118,10 +157,17 @@ export class Navigation {
     if (isAsked) ctx.playhead.stop(step.start);
   }
 
-  /** To where somebody was in a step. @param {number} at @param {number} seq */
-  async resume(at, seq) {
+  /** To a screen after the step's last sentence, if the step is done and has it. @param {Sequel|''} [sequel] */
+  showSequel(sequel = '') {
+    this.sequel = sequel && this.sequels.includes(sequel) ? sequel : '';
+    this.playerChanged([]);
+  }
+
+  /** To where somebody was in a step. @param {number} at @param {number} seq @param {Sequel|''} [sequel] */
+  async resume(at, seq, sequel) {
     const {start, end} = this.lesson.steps[at];
     this.go(at, seq >= end.seq ? 'end' : 'start');
+    this.showSequel(sequel);
     if (this.phase === 'ready' && seq > start.seq) await this.standAt(seq, false);
   }
 
@@ -138,6 +184,7 @@ export class Navigation {
   play() {
     this.ctx.away.end();
     this.awaits = '';
+    this.sequel = '';
     this.player.send({type: 'load', beats: this.beats});
   }
 
@@ -149,18 +196,24 @@ export class Navigation {
     this.playerChanged([]);
   }
 
-  /** On by one sentence, which may be the first of the next step. */
+  /** On by one screen, which may be the first of the next step. */
   next() {
     const {phase} = this;
     if (phase === 'ready') this.playOn();
     else if (phase === 'playing') this.player.press('next');
+    else if (phase === 'done' && this.nextSequel) this.showSequel(this.nextSequel);
     else if (phase === 'done' && !this.isLast) this.go(this.route[this.place + 1], 'play');
   }
 
-  /** Back by one sentence, which may be the last of the step before. */
+  /** Back by one screen, which may be the last of the step before. */
   back() {
-    if (this.player.index === 0)
-      return this.place > 0 ? this.go(this.route[this.place - 1], 'end') : this.go(0, 'start');
+    const {sequel, sequels} = this;
+    if (sequel) return this.showSequel(sequels[sequels.indexOf(sequel) - 1]);
+    if (this.player.index === 0 && this.place === 0) return this.go(0, 'start');
+    if (this.player.index === 0) {
+      this.go(this.route[this.place - 1], 'end');
+      return this.showSequel(this.sequels.at(-1));
+    }
     this.ctx.away.end();
     this.awaits = '';
     return this.player.press('back');
@@ -168,7 +221,7 @@ export class Navigation {
 
   /** To the end of the step, unless its question is open. */
   skip() {
-    if (this.phase !== 'ask') this.go(this.at, 'end');
+    if (this.phase !== 'ask' && !this.sequel) this.go(this.at, 'end');
   }
 
   replay() {
@@ -247,7 +300,8 @@ export class Navigation {
    * @param {import('../../figure/story/machine.js').Effect[]} effects */
   playerChanged(effects) {
     const {step, phase, player} = this;
-    const leadsOn = effects.includes('ended') && !step.freeze && !this.isLast && player.pace() !== 'wait';
+    if (phase !== 'done') this.sequel = '';
+    const leadsOn = effects.includes('ended') && !step.freeze && !this.isLast && !this.sequels.length && player.pace() !== 'wait';
     if (leadsOn) return this.go(this.route[this.place + 1], 'play');
     this.ctx.spotlight.aim({
       ...directionOf(step, this.passage, this.words[this.lang], phase === 'done', phase === 'ask'),

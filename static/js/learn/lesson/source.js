@@ -14,7 +14,7 @@ import {assigned} from '../progress/assigned.js';
 import {shopAddress} from './address.js';
 
 /** @import {Step} from '../../types.js' */
-/** @typedef {{name: string, version: string, own: boolean, title: {en: string, zh: string}, services: string[], speed: number, plain: boolean, breaks: string[], terms: import('./needed.js').Taken[], after: string, steps: Step[],
+/** @typedef {{name: string, version: string, own: boolean, title: {en: string, zh: string}, services: string[], speed: number, plain: boolean, breaks: string[], terms: import('./assumed-terms.js').Assumed[], after: string, steps: Step[],
  *   round?: {number: number, count: number, level: string}, shop?: boolean}} Lesson */
 
 /** @param {string} name */
@@ -81,8 +81,7 @@ export function openChallenge({name, own, services, steps, shop}, id, more = {})
 
 /** The address at which a class's challenge is done at home. @param {string} name @param {string} step @param {string} group */
 export async function openHomework(name, step, group) {
-  const {shop} = await withWaitNotice(fetchLesson(name));
-  return shop ? shopAddress(name, step, group) : openRoom(name, {step}, {challenge: true, group});
+  return openChallenge(await withWaitNotice(fetchLesson(name)), step, {group});
 }
 
 /** A room of one's own, where a step ends or at another moment; its maker drives it. Gives its address.

@@ -124,8 +124,7 @@ function terminalFigure(ctx, client, clients, {output: all, isActive}) {
   const areAllEmpty = clients.length <= EMPTY_SHELLS && !clients.some(it => it.state.output.some(isPrinted));
   // Whoever has printed keeps its screen, so that the others stay in their places.
   const isSilent = !(state.output.some(isPrinted) || state.lines.length || areAllEmpty);
-  const shown = (/** @type {string} */ text) =>
-    direction && (direction.isLecture || !direction.asks) ? under(text, name) : text;
+  const shown = (/** @type {string} */ text) => (direction ? under(text, name) : text);
   return html`<section class="lt-client lt-${phase} ${isSilent ? 'lt-silent' : ''} ${isActive ? '' : 'lt-idle'}"><h3><span class="word ${(ctx.lens.hueOf ?? usualHue)(name)}">${name}</span>
       <span class=${saysPhase ? 'z-lag' : 'hidden'}>${t(`zk.phase.${phase}`, {server})}</span></h3>
     <div class="z-screen" tabindex="0" role="group" aria-label=${name}>${output.map((/** @type {any} */ line) => html`<div class=${kind(line)}>${shown(line.text)}</div>`)}${state.lines.map((/** @type {string} */ line) => html`<div class="z-waits">… ${line}</div>`)}</div></section>`;

@@ -1,0 +1,134 @@
+"""A lesson has one still frame, and its challenges and *Try it* are the quiet room."""
+
+import json
+
+import pytest
+from playwright.sync_api import Browser, Page, expect
+
+from tests.browser.conftest import OpenPage
+from tests.browser.moves import address_of, play
+from tests.browser.test_lessons import lesson
+from tests.serving import Served, serving
+from tests.walk.people import People
+from tests.walk.screen import Notebook
+from tests.walk.sentences import step_through
+
+PHONE, LAPTOP = (390, 664), (1366, 640)
+RECORD_CAPTIONS = """() => {
+  window.captions = new Set();
+  const note = () => {
+    const words = document.querySelector('.caption-words');
+    if (words?.checkVisibility({visibilityProperty: true})) captions.add(words.textContent);
+  };
+  new MutationObserver(note).observe(document.body, {subtree: true, childList: true, attributes: true});
+}"""
+
+
+def screen_of(page: Page) -> str:
+    return page.locator("#card").get_attribute("data-screen") or ""
+
+
+@pytest.mark.slow
+def test_every_screen_has_the_same_frame_and_shows_whom_it_names(browser: Browser) -> None:
+    notes = Notebook()
+    with serving(sources=True, live=False) as served:
+        people = People(browser, served)
+        for size in (PHONE, LAPTOP):
+            page = people.enter(notes, "silence", "en", size)
+            step_through(page, served, notes, "silence")
+            assert 390 <= page.locator("#world").bounding_box()["height"] <= 410
+        page.context.close()
+    assert not notes.found
+
+
+def test_what_follows_a_last_sentence_has_screens_of_its_own(open_page: OpenPage) -> None:
+    page = lesson(open_page, "/lessons/zk-lock#share", size=PHONE)
+    frame = page.locator("#world").bounding_box()
+    page.locator(".l-choice").first.click()
+    page.keyboard.press(">")
+    expect(page.locator(".l-verdict.wrong")).to_be_visible()
+    last_sentence = screen_of(page)
+    sequels = ["mistake", "explanation", "challenge", "ending"]
+    for screen in sequels:
+        page.locator("button#next").click()
+        assert (screen_of(page), page.locator("#world").bounding_box()) == (screen, frame)
+    expect(page.locator("a#next")).to_be_visible()
+    page.reload()
+    page.wait_for_selector('.ready [data-screen="ending"]')
+    for screen in reversed([last_sentence, *sequels[:-1]]):
+        page.keyboard.press("ArrowLeft")
+        assert screen_of(page) == screen
+
+
+@pytest.mark.slow
+def test_long_answers_scroll_by_a_button_that_chooses_none(open_page: OpenPage) -> None:
+    page = lesson(open_page, "/lessons/silence#slow", size=(320, 540))
+    expect(page.locator(".l-choice").last).not_to_be_in_viewport(ratio=1)
+    page.locator(".l-more").click()
+    expect(page.locator(".l-more")).to_be_hidden()
+    assert screen_of(page) == "ask"
+
+
+@pytest.mark.slow
+def test_a_term_from_an_earlier_lesson_is_touched_in_the_sentence(open_page: OpenPage) -> None:
+    """The glossary has no entry for it. Whoever has come by its explanation does not need it."""
+    page = lesson(open_page, "/lessons/raft-partition")
+    term = page.locator(".l-caption .defined", has_text="leader")
+    term.click()
+    expect(page.locator("dialog[open] h3")).to_have_text("leader")
+    done = {"at": "x", "far": 0, "done": True, "answers": {}, "solved": [], "again": {}}
+    kept = json.dumps({"version": 1, "lessons": dict.fromkeys(("the-shop", "one-or-many"), done)})
+    with page.expect_response("**/glossary/words.json"):
+        page.evaluate("kept => { localStorage['quorumscope.lessons'] = kept; location.reload(); }", kept)
+    expect(term).to_have_count(0)
+
+
+@pytest.mark.slow
+def test_try_it_is_quiet_and_has_details(open_page: OpenPage) -> None:
+    page = lesson(open_page, "/lessons/raft-replication", size=LAPTOP)
+    page.locator(".l-leave").click()
+    page.wait_for_selector("body.ready.is-quiet .la-back")
+    expect(page.locator("#transport")).to_be_hidden()
+    page.locator('[data-action="page.details"]').click()
+    expect(page.locator("#transport")).to_be_visible()
+
+
+@pytest.mark.slow
+def test_a_drag_is_a_move_where_a_challenge_allows_cuts(open_page: OpenPage, served: Served) -> None:
+    page = open_page(address_of(served, "raft-partition/depose"), LAPTOP, motion="reduce")
+    play(page)
+    leader = page.locator('.node[data-node="n3"] .body').bounding_box()
+    page.mouse.move(leader["x"] - 120, leader["y"] - 130)
+    page.mouse.down()
+    page.mouse.move(leader["x"] + 200, leader["y"] + 10, steps=4)
+    page.mouse.up()
+    page.wait_for_selector('.lm:not([data-state="open"])')
+    assert play(page) == "won"
+
+
+@pytest.mark.slow
+def test_what_wins_a_challenge_by_itself_is_told(open_page: OpenPage, served: Served) -> None:
+    page = open_page(address_of(served, "paxos-parliament/absent"), PHONE, motion="reduce")
+    play(page)
+    page.evaluate(RECORD_CAPTIONS)
+    assert play(page, "@n5") == "won"
+    assert any("blue" in words for words in page.evaluate("[...captions]"))
+
+
+@pytest.mark.slow
+def test_the_first_challenge_says_nothing_of_the_log(open_page: OpenPage, served: Served) -> None:
+    page = open_page(address_of(served, "one-or-many/grow"), PHONE, motion="reduce")
+    play(page)
+    page.evaluate(RECORD_CAPTIONS)
+    play(page, "@n1 n4 n5")
+    assert not [words for words in page.evaluate("[...captions]") if "index" in words or "entr" in words]
+
+
+@pytest.mark.slow
+def test_a_challenge_draws_the_numbers_to_reach_above_its_shell(open_page: OpenPage, served: Served) -> None:
+    page = open_page(address_of(served, "zk-znodes/make"), PHONE, ready=False, motion="reduce")
+    play(page, "'c1: create /made'")
+    made = page.locator('.zt-znode[data-path="/made"]')
+    for field in ("dataVersion 0", "cversion 0", "numChildren 0"):
+        expect(made).to_contain_text(field)
+    assert made.bounding_box()["y"] < page.locator(".lm-shell").bounding_box()["y"]
