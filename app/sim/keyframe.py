@@ -1,7 +1,7 @@
 """A moment of a run as bytes, and back: from where a journal can begin anew when it has become too long.
 
 The first byte is the format's version; then comes what `moment.describe` tells, written by `records` and
-compressed.
+compressed. A second compressed part may follow: the branch's excerpts, as JSON.
 """
 
 from __future__ import annotations
@@ -9,16 +9,20 @@ from __future__ import annotations
 import zlib
 from typing import Any
 
+import msgspec
+
 from app.sim.config import ClusterConfig
 from app.sim.difference import difference
+from app.sim.excerpts import Excerpts
 from app.sim.keyframe_1 import is_first, read_first
 from app.sim.moment import describe, restore
 from app.sim.records import Unreadable, read, write
 from app.sim.simulation import Simulation
+from app.sim.trace import encode
 
 VERSION = 2
 
-__all__ = ["Unreadable", "check", "freeze", "is_whole", "thaw"]
+__all__ = ["Unreadable", "check", "excerpts_in", "freeze", "is_whole", "thaw", "with_excerpts"]
 
 
 def freeze(sim: Simulation) -> bytes:
@@ -28,6 +32,20 @@ def freeze(sim: Simulation) -> bytes:
         return bytes([VERSION]) + zlib.compress(write(describe(sim)), 1)
     except Exception as error:  # a protocol of somebody's own may hold anything
         raise Unreadable(str(error)) from error
+
+
+def with_excerpts(data: bytes, excerpts: Excerpts) -> bytes:
+    return data + zlib.compress(encode(excerpts), 1) if excerpts else data
+
+
+def excerpts_in(data: bytes) -> Excerpts:
+    """Return the excerpts behind a moment. Earlier releases wrote none, and a run can go on without them."""
+    moment = zlib.decompressobj()
+    try:
+        moment.decompress(data[1:])
+        return msgspec.json.decode(zlib.decompress(moment.unused_data), type=Excerpts)
+    except (zlib.error, msgspec.DecodeError):
+        return {}
 
 
 def check(sim: Simulation, data: bytes) -> None:

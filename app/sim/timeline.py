@@ -22,6 +22,7 @@ from app.sim.commands import Command
 from app.sim.config import ClusterConfig
 from app.sim.errors import Refused
 from app.sim.evaluation import ASKS
+from app.sim.excerpts import Excerpts, cut_excerpts, empty_excerpts, extend_excerpts
 from app.sim.grammar import parse
 from app.sim.simulation import Simulation
 from app.sim.trace import Event, as_array, as_plain_values, encode, encode_events, lines
@@ -117,6 +118,8 @@ class Timeline:
         self._open_first = 1
         self._kept_from = 0
         """Chunks that end before this event would be trimmed at once: they are not kept."""
+        self._excerpts = empty_excerpts(config)
+        """Of the events before the open chunk."""
 
     # --- now ----------------------------------------------------------------------------------------------
 
@@ -216,26 +219,42 @@ class Timeline:
             not 0 < seq == self._start_seq == self.oldest_event - 1
         ):  # it begins there, with a moment and no event
             self._check(seq)
-        start = self._keyframe_before(seq)
+        start = self.keyframe_before(seq)
         return run_to(start.copy() if start else Simulation.endless(self.config), seq, time, self.journal)
 
     def fork(self, seq: int, time: int | None = None) -> Timeline:
         """Return a new branch that begins at that moment. It shares the past with this one."""
+        if seq == self.head and time == self.time:
+            return self._branch_at(self.sim.copy(), self._open_events.copy(), self._keyframe)
+        return self.fork_by_replay(seq, time)
+
+    def fork_by_replay(self, seq: int, time: int | None = None) -> Timeline:
+        """Return the same as `fork`, always computed from a keyframe."""
         sim = self.simulation_at(seq, time)
+        return self._branch_at(sim, sim.take(), self.keyframe_before(seq))
+
+    def _branch_at(self, sim: Simulation, open_events: list[Event], keyframe: Simulation | None) -> Timeline:
         twin = Timeline.__new__(Timeline)
         twin.config, twin.keep_events, twin.sim = self.config, self.keep_events, sim
         twin.journal = [entry for entry in self.journal if entry[0] < sim.seq]
-        twin.origin, twin._start_seq, twin._journal_bytes = (
-            self.origin,
-            self._start_seq,
-            weight_of(twin.journal),
-        )
-        twin._open_events, twin._kept_from = sim.take(), 0
+        twin.origin, twin._start_seq = self.origin, self._start_seq
+        twin._journal_bytes = weight_of(twin.journal)
+        twin._open_events, twin._keyframe, twin._kept_from = open_events, keyframe, 0
         twin._open_first = twin._open_events[0].seq if twin._open_events else sim.seq + 1
         twin._sealed = [kept for kept in self._sealed if kept.last < twin._open_first]
-        twin._keyframe = self._keyframe_before(seq)
         twin._trimmed = self._trimmed.copy()
+        twin._excerpts = cut_excerpts(self._excerpts, twin._open_first - 1)
         return twin
+
+    def keyframe_before(self, seq: int) -> Simulation | None:
+        """Return the latest keyframe from before event `seq`, or from before the oldest event that is kept.
+        None means the beginning of the run."""
+        open_ = seq >= self._open_first or not self._sealed
+        return self._keyframe if open_ else self._chunk_with(max(seq, self.oldest_event)).keyframe
+
+    def excerpts(self) -> Excerpts:
+        """Return the latest events of the services that are silent between requests."""
+        return extend_excerpts(self._excerpts, self.config, self._open_events)
 
     def marks(self) -> list[Mark]:
         """Return the moments worth a mark on a time line, as (seq, time, mark, node, service)."""
@@ -295,7 +314,12 @@ class Timeline:
 
     @classmethod
     def begin_at(
-        cls, config: ClusterConfig, sim: Simulation, keep_events: int = KEEP, journal: Journal | None = None
+        cls,
+        config: ClusterConfig,
+        sim: Simulation,
+        keep_events: int = KEEP,
+        journal: Journal | None = None,
+        excerpts: Excerpts | None = None,
     ) -> Timeline:
         """Create a branch whose history begins at this moment. Its `hash` covers only what comes after it.
         `journal` holds all commands that led to the moment, if they are known."""
@@ -306,6 +330,7 @@ class Timeline:
         twin._sealed, twin._trimmed = [], hashlib.sha256()
         twin._keyframe = sim.keyframe()
         twin._open_events, twin._open_first, twin._kept_from = [], sim.seq + 1, 0
+        twin._excerpts = empty_excerpts(config, sim.seq) | (excerpts or {})
         return twin
 
     def go_on(
@@ -336,6 +361,7 @@ class Timeline:
         if len(self._open_events) >= CHUNK:
             if self.head >= self._kept_from:
                 self._seal()
+            self._excerpts = self.excerpts()
             self._keyframe, self._open_events, self._open_first = self.sim.keyframe(), [], self.head + 1
             self._trim()
         return made
@@ -365,12 +391,6 @@ class Timeline:
     def _commands_before(self, seq: int) -> int:
         """Return how many of the journal's commands were given before event `seq`."""
         return bisect_left(self.journal, (seq, 0, ""))
-
-    def _keyframe_before(self, seq: int) -> Simulation | None:
-        """Return the latest keyframe from before event `seq`, or from before the oldest event that is kept.
-        None means the beginning of the run."""
-        open_ = seq >= self._open_first or not self._sealed
-        return self._keyframe if open_ else self._chunk_with(max(seq, self.oldest_event)).keyframe
 
     def _chunk_with(self, seq: int) -> Sealed:
         return self._sealed[bisect_right(self._sealed, seq, key=lambda kept: kept.first) - 1]

@@ -4,12 +4,13 @@ import gc
 import hashlib
 import json
 import weakref
+from contextlib import suppress
 from random import Random
 from typing import Any
 
 import pytest
 
-from app.sim import timeline
+from app.sim import excerpts, timeline
 from app.sim.build import build
 from app.sim.cluster import FOREVER
 from app.sim.commands import Crash
@@ -180,6 +181,36 @@ def test_a_fork_shares_the_past_and_then_goes_its_own_way(share: float) -> None:
     assert digest(fork.events(1, at)) == digest(LIVED.events(1, at))
     assert fork.events(at + 1, at + 1)[0].kind == "command"
     assert (LIVED.hash(), LIVED.view()) == before, "the old branch is as it was"
+
+
+@pytest.mark.parametrize("seed", range(3))
+def test_a_copy_of_the_head_is_what_a_replay_gives(seed: int) -> None:
+    rng, t = Random(seed), Timeline(ClusterConfig(seed=seed, services=["raft", "2pc"], clients=["c1"]), 1_000)
+    for n in range(20):
+        t.advance(t.time + rng.randint(1, 400_000), rng.choice([7, CHUNK, 100_000]))
+        with suppress(Refused):
+            t.execute(rng.choice([COMMANDS[n % len(COMMANDS)], "request c1 transfer 1", "restart n9"]))
+        before = (t.hash(), t.view())
+        twins = [fork(t.head, t.time) for fork in (t.fork, t.fork_by_replay)]
+        for twin in twins:
+            assert (twin.hash(), twin.view(), twin.journal) == (*before, t.journal)
+            twin.execute("request c1 transfer 2")
+            twin.advance(twin.time + 150_000)
+        copied, replayed = ((it.hash(), it.view(), it.excerpts(), it.fork(t.head).view()) for it in twins)
+        assert copied == replayed
+        assert (t.hash(), t.view()) == before
+
+
+def test_an_excerpt_has_no_holes_and_outlasts_the_history(monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(excerpts, "MAX_EVENTS", 100)
+    t, own = Timeline(ClusterConfig(services=["raft", "2pc"], clients=["c1"]), 1_000), []
+    for _ in range(4):
+        events = t.execute("request c1 transfer 1") + t.advance(t.time + 2_000_000)
+        own += [e for e in events if "2pc" in e.service]
+    t.advance(t.time + 6_000_000)
+    assert t.oldest_event > own[-1].seq
+    for line in (t, t.fork(t.oldest_event)):
+        assert line.excerpts() == {"2pc": excerpts.Excerpt(own[-101].seq, tuple(own[-100:]))}
 
 
 def test_a_fork_without_a_command_is_the_same_future() -> None:
