@@ -69,12 +69,15 @@ class Audience:
         viewer.proved, viewer.seat = trusted or hello.token is not None, seat
         viewer.page, viewer.drives = hello.page, self._may_drive(viewer)
         viewer.author = hello.tab or viewer.id
+        if hello.page:  # or background work would begin before its `show`, and end with it
+            viewer.background = False
         self._tree.current.catch_up()
         resume = hello.resume
         if resume is not None and resume.life not in (None, self._record.life):
             resume = None  # the same names, but another history
         branch = self._branch_to_resume(viewer, resume)
         branch.end_abandoned_story(viewer)
+        branch.wake()
         self.viewers[viewer.id] = viewer
         missed = self._missed_events(branch, resume)
         viewer.push(self._welcome(viewer, branch, missed is None, hello.services))

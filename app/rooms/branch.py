@@ -41,6 +41,9 @@ class Branch:
         self.fork_time = fork_time
         self.private = private
         self.playing: bool = parent.playing if parent else True
+        self.rests = False
+        """Whether its clock stands although it is playing, because nobody attends to it (`resting.py`)."""
+        self.unattended_seconds = 0.0
         self.failed: bool | Mapping[str, str] = False
         """Whether an error has stopped it; where a protocol of one's own is wrong, the sentence that says so,
         by language. It may be set going again."""
@@ -63,6 +66,10 @@ class Branch:
         self._unshown: list[Event] = []
         self._snapshot: tuple[tuple[int, int, int], str] | None = None
 
+    @property
+    def last_author(self) -> str:
+        return self._last_action[0]
+
     def note_action(self, author: str = "") -> None:
         """Note who has given the latest command. One without an author is never undone."""
         (former, seq), head = self._last_action, self.timeline.head
@@ -84,6 +91,17 @@ class Branch:
     def cluster(self) -> Cluster:
         """The branch's machines, network and messages as they are now."""
         return self.timeline.sim.cluster
+
+    def wake(self) -> None:
+        """Note a sign of attention."""
+        self.unattended_seconds = 0.0
+        self.set_resting(False)
+
+    def set_resting(self, rests: bool) -> None:
+        if rests != self.rests:
+            self.rests = rests
+            self.catch_up()
+            self.show_transport()
 
     def rehearsal(self) -> Simulation:
         """Return a copy of the simulation on which commands can be tried."""
@@ -158,12 +176,17 @@ class Branch:
             self.show_transport()
 
     @property
+    def background_wishes(self) -> set[bool | None]:
+        """Whether its watchers want background work. A visitor can have that only in a private branch."""
+        return {it.background and (it.drives or self.private) for it in self.watchers.values()}
+
+    @property
     def wants_background(self) -> bool:
         """Whether the room's own clients may work here: if anybody asks for them, or else unless a driver or
-        all who watch ask for quiet."""
-        wishes = {viewer.background for viewer in self.watchers.values()}
+        all who watch ask for quiet. They do not work where nobody watches."""
+        wishes = self.background_wishes
         refused = any(viewer.drives and viewer.background is False for viewer in self.watchers.values())
-        return True in wishes or not (refused or wishes == {False})
+        return True in wishes or not (refused or wishes <= {False})
 
     def note_skipped(self, covered: int, wall_seconds: float) -> None:
         """Tell watchers with the next batch that `covered` virtual microseconds are to be shown in so much
@@ -253,6 +276,8 @@ class Branch:
         }
         story = {"story": self.story and self.story.describe()}
         state |= failed | experiment | ({"repair": self.repair} if self.repair else {}) | story
+        if self.rests:
+            state["rests"] = True
         if self.arrangement is not None and not self.playing:
             state["arrangement"] = self.arrangement
         return state | ({"undoFloor": self.undo_floor} if self.undo_floor else {})

@@ -63,6 +63,7 @@ class Branching:
 
     def fork(self, at: wire.At, private: bool, keeping: Viewer | None) -> Branch:
         """Return a new branch that is not in the tree yet, so that a refusal later leaves nothing behind."""
+        at = self.tree.locate(at)
         parent = self.tree.visible(at.branch, keeping.private if keeping else None)
         if at.seq > parent.timeline.head:
             raise Refused("not-yet", seq=at.seq, head=parent.timeline.head)
@@ -75,6 +76,8 @@ class Branching:
     def fork_for(self, viewer: Viewer, request: wire.Fork) -> dict[str, Any]:
         """Begin a branch for this viewer alone, or one that everybody is shown and that stands still."""
         shown, at = self.audience.branch_shown_to(viewer), request.at
+        if at is not None and viewer.allows_rest and self.tree.is_discarded(at):
+            at = None  # a press has crossed the renewal of the branch, and lands in the new present
         private = request.private or shown.private
         line = shown.timeline
         branch = self.fork(at or wire.At(shown.id, line.head, line.time), private=private, keeping=viewer)
@@ -90,6 +93,14 @@ class Branching:
         else:
             self.make_current(branch)
         return {"branch": branch.id, "seq": branch.timeline.head}
+
+    def replace_current(self, branch: Branch) -> None:
+        """Make a fork of the room's branch the room's, and delete the one that it came from."""
+        old = self.tree.current
+        self.enter(branch, None)  # pages take the new branch's past from its parent
+        self.tree.replace(old, branch)
+        self.keep()
+        self.audience.tell_branches()
 
     def leave_copy(self, viewer: Viewer) -> dict[str, Any]:
         if viewer.private is not None or viewer.host is not None:

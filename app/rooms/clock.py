@@ -49,9 +49,8 @@ class Clock:
 
     def is_running(self, branch: Branch) -> bool:
         """Return whether the time of a branch goes by. A branch that nobody watches or uses stands still."""
-        return branch.playing and (
-            bool(branch.watchers) or (branch is self._tree.current and self.has_clients)
-        )
+        is_watched = bool(branch.watchers) and not branch.rests
+        return branch.playing and (is_watched or (branch is self._tree.current and self.has_clients))
 
     def tick(self, wall_seconds: float, show: bool) -> None:
         """Advance all running branches by so much wall time. Without `show`, what happened is shown to

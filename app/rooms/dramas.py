@@ -1,6 +1,6 @@
 """What goes on in a room by itself: the drama of each protocol that somebody looks at (`protocols/drama.py`).
 
-Its commands are ordinary ones, on the room's branch, so they stand in the journal like anybody's. People come
+Its commands are ordinary ones, so they stand in the journal like anybody's. People come
 first: it is silent while somebody acts and as long as something is crashed, cut off or held, and it rests
 while a class is held, a real client is here, or nobody looks.
 """
@@ -11,6 +11,7 @@ from collections import deque
 from collections.abc import Callable, Iterator
 from contextlib import suppress
 from dataclasses import dataclass, field
+from functools import partial
 
 from app.rooms.audience import Audience
 from app.rooms.branch import MAX, Branch
@@ -49,8 +50,8 @@ class Play:
 
 
 class Dramas:
-    """The dramas of one room. `execute` gives a command on its branch; `live`: the room is there for
-    everybody. Nothing here is stored: after a restart each drama begins with its first act again."""
+    """The dramas of a room's own branch, or of one `copy`. `execute` gives a command there; `live`: the room
+    is there for everybody. Nothing here is stored: after a restart each drama begins with its first act."""
 
     def __init__(
         self,
@@ -59,7 +60,9 @@ class Dramas:
         audience: Audience,
         execute: Callable[[Command], None],
         live: bool,
+        copy: Branch | None = None,
     ) -> None:
+        self._copy = copy
         self._config, self._tree = record.config, record.tree
         self._clock = clock
         self._audience = audience
@@ -68,7 +71,7 @@ class Dramas:
         orders = [parse(text) for step in record.config.script for text in step.do]
         self._loaded_services = {order.service for order in orders if isinstance(order, Load)}
         """Protocols for which the script sets a client to work."""
-        self._opening = Opening() if live else None
+        self._opening = Opening() if live and copy is None else None
         self._rest = Rest()
         self._plays: dict[str, Play] = {}
         self._branch: Branch | None = None
@@ -81,7 +84,7 @@ class Dramas:
 
     def tick(self, wall_seconds: float) -> None:
         """Advance the dramas by so much time for those who look."""
-        branch = self._tree.current
+        branch = self._copy or self._tree.current
         if branch is not self._branch:
             self._branch, self._plays = branch, {}
         self._rest.tick(branch, wall_seconds)
@@ -115,7 +118,8 @@ class Dramas:
         if any(len(viewer.shown_services) > 1 for viewer in branch.watchers.values()):
             return {}
         shown = {service for viewer in branch.watchers.values() for service in viewer.shown_services}
-        if not shown or not branch.wants_background or branch.speed == MAX or self._clock.has_clients:
+        has_clients = self._copy is None and self._clock.has_clients
+        if not shown or not branch.wants_background or branch.speed == MAX or has_clients:
             return {}
         if self._config.script and not self._is_live:
             return {}
@@ -168,7 +172,7 @@ class Dramas:
 
     @property
     def _cluster(self) -> Cluster:
-        return self._tree.current.cluster
+        return (self._copy or self._tree.current).cluster
 
     def _clients(self, service: str) -> dict[str, str]:
         first = next(iter(self._config.clients), "")
@@ -186,6 +190,38 @@ class Dramas:
     def _side(self, service: str) -> str:
         """Return the name of what a client runs for this service."""
         return client_of(service, self._config.services)
+
+
+@dataclass
+class CopyDramas:
+    """The dramas of those private branches whose viewers have asked for background work."""
+
+    record: Record
+    clock: Clock
+    audience: Audience
+    execute: Callable[[Branch, Command], None]
+    live: bool
+    by_branch: dict[Branch, Dramas] = field(default_factory=dict)
+
+    def be_silent(self, branch: Branch) -> None:
+        if branch in self.by_branch:
+            self.by_branch[branch].be_silent()
+
+    def tick(self, wall_seconds: float) -> None:
+        watched = [branch for branch in self.record.tree if branch.private and branch.watchers]
+        self.by_branch = {
+            branch: self.by_branch.get(branch) or self._begin(branch)
+            for branch in watched
+            if branch in self.by_branch or True in branch.background_wishes
+        }
+        for dramas in self.by_branch.values():
+            dramas.tick(wall_seconds)
+
+    def _begin(self, copy: Branch) -> Dramas:
+        dramas = Dramas(self.record, self.clock, self.audience, partial(self.execute, copy), self.live, copy)
+        if copy.story is not None:
+            dramas.be_silent()
+        return dramas
 
 
 def is_undisturbed(cluster: Cluster) -> bool:

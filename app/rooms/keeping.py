@@ -19,8 +19,11 @@ from dataclasses import dataclass, field
 
 from app.rooms.branch import Branch
 from app.rooms.record import Record
+from app.rooms.tree import SPARE
 from app.rooms.valve import Valve
-from app.sim.keyframe import Unreadable, check, freeze
+from app.sim.excerpts import cut_excerpts
+from app.sim.keyframe import Unreadable, check, freeze, with_excerpts
+from app.sim.simulation import Simulation
 from app.sim.timeline import weight_of
 from app.storage.database import Database, Value
 
@@ -31,6 +34,9 @@ AHEAD = 2.0
 EVENTS, COMMANDS, WRITTEN = 20_000, 5_000, 1_000_000
 """So many events, commands, or bytes of commands after one keyframe there is another: a few seconds' work to
 bring it back, or less."""
+PAST_EVENTS = 5_000
+"""A shared branch of a long run is stored with this much of its past, so that its last action can still be
+explained after a restart."""
 LINKED = 2_000_000
 """Bytes of a whole journal that are kept for the sake of links: no larger one is opened."""
 SHARE = 0.25
@@ -85,6 +91,8 @@ class Keeping:
     database: Database
     branches: dict[str, StoredBranch] = field(default_factory=dict)
     row: Row = ()
+    last_frozen: tuple[Simulation, bytes] | None = None
+    """The keyframe that was stored last. Copies that are taken at about the same time all begin with it."""
 
     @property
     def has_running_branch(self) -> bool:
@@ -99,15 +107,15 @@ class Keeping:
         self.store_changes()
 
     def store_changes(self) -> None:
-        tree = self.record.tree
-        for name in [name for name in self.branches if tree.get(name) is None]:
+        present = {branch.id: branch for branch in self.record.tree.with_spare()}
+        for name in [name for name in self.branches if name not in present]:
             del self.branches[name]
             forget_branch(self.database, self.record.id, name)
         row = room_row(self.record)
         if row != self.row:
             self.row = row
             self._write_before_telling(ROOM, *row)
-        for branch in tree:
+        for branch in present.values():
             self.store_branch(branch)
 
     def store_branch(self, branch: Branch) -> None:
@@ -133,11 +141,12 @@ class Keeping:
         line = branch.timeline
         kept = StoredBranch(bases=[0])
         if line.origin or line.head > EVENTS or len(line.journal) > COMMANDS:
-            if not self._store_keyframe(branch, kept) and not line.origin:
+            start = _first_keyframe(branch)
+            if not self._store_keyframe(branch, kept, start) and not line.origin:
                 return kept
-            kept.bases = [line.head]  # where there is no keyframe, it comes back as a branch of another
+            kept.bases = [start.seq]  # where there is no keyframe, it comes back as a branch of another
             if line.origin or weight_of(line.journal) > LINKED:
-                kept.origin, kept.last_command = line.head, line.journal[-1][0] if line.journal else -1
+                kept.origin, kept.last_command = start.seq, start.seq - 1
         return kept
 
     def _store_commands(self, branch: Branch, kept: StoredBranch) -> None:
@@ -178,7 +187,7 @@ class Keeping:
 
     def _begin_at_keyframe(self, branch: Branch, kept: StoredBranch) -> None:
         """Store another keyframe, and delete what came before the last but one."""
-        if not self._store_keyframe(branch, kept):
+        if not self._store_keyframe(branch, kept, branch.timeline.sim.keyframe()):
             return
         kept.bases.append(branch.timeline.head)
         kept.commands = kept.journal_bytes = 0
@@ -189,26 +198,43 @@ class Keeping:
                 self._forget("commands", branch, kept.bases[0])
                 kept.origin = kept.bases[0]
 
-    def _store_keyframe(self, branch: Branch, kept: StoredBranch) -> bool:
-        """Write the branch down as it stands, if it comes back from that as it is."""
-        begun, sim = time.monotonic(), branch.timeline.sim
+    def _store_keyframe(self, branch: Branch, kept: StoredBranch, keyframe: Simulation) -> bool:
+        """Write a moment of the branch down, if it comes back from that as it is."""
+        begun = time.monotonic()
         try:
-            data = freeze(sim)
-            check(sim, data)
+            data = self._freeze(branch, keyframe)
         except Unreadable as error:
             log.error(NO_KEYFRAME, branch.id, self.record.id, error)
             kept.next_keyframe = begun + AGAIN
             return False
-        self.database.write(KEYFRAME, self.record.id, branch.id, sim.seq, data)
+        self.database.write(KEYFRAME, self.record.id, branch.id, keyframe.seq, data)
         now = time.monotonic()
         kept.next_keyframe = now + (now - begun) / SHARE
         return True
+
+    def _freeze(self, branch: Branch, keyframe: Simulation) -> bytes:
+        if self.last_frozen is None or self.last_frozen[0] is not keyframe:
+            sim = keyframe.copy()
+            data = with_excerpts(freeze(sim), cut_excerpts(branch.timeline.excerpts(), sim.seq))
+            check(sim, data)
+            self.last_frozen = keyframe, data
+        return self.last_frozen[1]
 
     def _forget(self, table: str, branch: Branch, before: int) -> None:
         self.database.write(
             f"DELETE FROM {table} WHERE room = ? AND branch = ? AND seq < ?",
             *(self.record.id, branch.id, before),
         )
+
+
+def _first_keyframe(branch: Branch) -> Simulation:
+    """Return the moment from which a new branch of a long run is stored."""
+    line = branch.timeline
+    is_copy = branch.private and branch.id != SPARE
+    keyframe = line.keyframe_before(line.head - (0 if is_copy else PAST_EVENTS))
+    if keyframe is None or weight_of([it for it in line.journal if it[0] >= keyframe.seq]) > WRITTEN:
+        return line.sim.keyframe()
+    return keyframe
 
 
 def room_row(room: Record) -> Row:

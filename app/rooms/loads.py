@@ -1,8 +1,8 @@
 """The background work of the live room: the steady load that its script begins.
 
 It uses the same client and keys as the buttons do, so it would delay a person's request and overwrite the
-value before they read it. It rests while somebody experiments, and where those who watch ask for quiet. Its
-commands are ordinary ones, so they stand in the journal.
+value before they read it. It rests while somebody experiments, where those who watch ask for quiet, and while
+nobody watches. Its commands are ordinary ones, so they stand in the journal.
 """
 
 from __future__ import annotations
@@ -112,7 +112,7 @@ class Loads:
         return bool(running)
 
     def _continue(self, branch: Branch) -> None:
-        is_asked_for = any(viewer.background for viewer in branch.watchers.values())
+        is_asked_for = True in branch.background_wishes
         if branch is not self._tree.current and not is_asked_for:
             return
         for load in self._scripted:

@@ -17,6 +17,7 @@ import time
 from collections.abc import Callable, Iterable, Iterator
 from dataclasses import dataclass, field
 from functools import partial
+from itertools import zip_longest
 from typing import Any
 
 from app.rooms.branch import Branch
@@ -26,7 +27,7 @@ from app.rooms.tree import Tree
 from app.settings import Settings
 from app.sim.config import ClusterConfig, read_journal_config
 from app.sim.errors import Refused
-from app.sim.keyframe import Unreadable, is_whole, thaw
+from app.sim.keyframe import Unreadable, excerpts_in, is_whole, thaw
 from app.sim.timeline import CHUNK, Journal, Timeline, weight_of
 from app.storage.database import Database
 
@@ -35,6 +36,8 @@ log = logging.getLogger("quorumscope.rooms")
 HISTORY_SECONDS = 1.0
 """Of computing, spent for the sake of history alone: a branch that needs more to get from an earlier
 beginning to its latest keyframe begins there."""
+NEIGHBOURS = 8
+"""A branch whose parent is gone looks for a common past among so many that were restored before it."""
 LACKING = "A keyframe of branch %s of room %s lacks data. What the commands still hold is computed again."
 
 Keyframes = list[tuple[int, bytes]]
@@ -173,7 +176,11 @@ class _Branches:
         above = made.get(parent)
         begun = bases[0] if bases else origin
         forked = above if above and begun <= fork_seq and _remembers(above, fork_seq) else None
-        beginnings = self._beginnings(id, whole, forked, (fork_seq, fork_time), None if origin else commands)
+        fork: tuple[int, int | None] = (fork_seq, fork_time)
+        if forked is None and whole:
+            forked, common = _longest_common_past(list(made.values())[-NEIGHBOURS:], commands, seq)
+            fork = (common, None)
+        beginnings = self._beginnings(id, whole, forked, fork, None if origin else commands)
         line = self._line(id, beginnings, commands, (seq, time))
         branch = Branch(id, line, fork_seq=fork_seq, fork_time=fork_time, private=bool(private))
         branch.parent, branch.playing, branch.speed = parent, bool(playing), speed
@@ -237,7 +244,12 @@ class _Branches:
         self.is_complete = False
 
     def _beginnings(
-        self, id: str, whole: int, forked: Branch | None, fork: tuple[int, int], journal: Journal | None
+        self,
+        id: str,
+        whole: int,
+        forked: Branch | None,
+        fork: tuple[int, int | None],
+        journal: Journal | None,
     ) -> Iterator[Callable[[], Timeline]]:
         """Yield functions that make the beginning of a branch, the earliest first. `journal` has all
         commands, if they are there from the beginning of everything."""
@@ -256,11 +268,27 @@ class _Branches:
     def _forked_from(self, keyframe: bytes, journal: Journal | None, lacking: bool = False) -> Timeline:
         sim = thaw(self.config, keyframe, lacking)
         before = None if journal is None else [entry for entry in journal if entry[0] < sim.seq]
-        return Timeline.begin_at(self.config, sim, self.settings.max_events, before)
+        return Timeline.begin_at(self.config, sim, self.settings.max_events, before, excerpts_in(keyframe))
 
 
 def _remembers(branch: Branch, seq: int) -> bool:
     return branch.timeline.oldest_event <= seq <= branch.timeline.head
+
+
+def _longest_common_past(
+    others: list[Branch], commands: Journal, end: int | None
+) -> tuple[Branch | None, int]:
+    """Return the branch that has run longest with the same commands, and the last event that it shares. The
+    copies of a replaced branch would otherwise each compute its run again."""
+    best, longest = None, 0
+    for other in [it for it in others if it.timeline.oldest_event == 1]:
+        pairs = zip_longest(commands, other.timeline.journal)
+        differing = next((pair for pair in pairs if pair[0] != pair[1]), ())
+        own_end = end or (commands[-1][0] if commands else 0)
+        common = min(own_end, other.timeline.head, *(entry[0] for entry in differing if entry))
+        if common > longest:
+            best, longest = other, common
+    return best, longest
 
 
 def _run_if_quick(seq: int, line: Timeline, commands: Journal) -> bool:

@@ -25,6 +25,5 @@ class Rest:
     def tick(self, branch: Branch, wall_seconds: float) -> None:
         self._seconds_left -= wall_seconds
         self._untold_seconds = 0.0 if branch.is_held else self._untold_seconds + wall_seconds
-        wishes = {viewer.background for viewer in branch.watchers.values()}
-        if wishes == {True} and self._untold_seconds >= ASKED_SECONDS:
+        if branch.background_wishes == {True} and self._untold_seconds >= ASKED_SECONDS:
             self._seconds_left = 0.0

@@ -5,6 +5,7 @@ from __future__ import annotations
 import logging
 from collections.abc import Callable
 from contextlib import suppress
+from time import monotonic
 from typing import Any, Literal
 
 from app.rooms import wire
@@ -15,17 +16,19 @@ from app.rooms.branch import Branch
 from app.rooms.branching import Branching
 from app.rooms.bucket import Bucket
 from app.rooms.clock import Clock
-from app.rooms.dramas import Dramas
+from app.rooms.dramas import CopyDramas, Dramas
 from app.rooms.keeping import Keeping, StoredBranch
 from app.rooms.loads import Loads, has_live_script
 from app.rooms.metrics import Metrics
 from app.rooms.record import Record
+from app.rooms.renewal import Renewal
 from app.rooms.repairs import Repairs
+from app.rooms.resting import AWAKE_SECONDS, Resting
 from app.rooms.story import Story
 from app.rooms.telling import Telling
 from app.rooms.tempo import Experiment
 from app.rooms.valve import Valve
-from app.rooms.viewer import Viewer
+from app.rooms.viewer import Send, Viewer
 from app.settings import Settings
 from app.sim.commands import Command, OnMessage, Request, SetSpeed, Tell
 from app.sim.errors import Refused, find
@@ -33,6 +36,7 @@ from app.sim.grammar import parse
 from app.sim.timeline import Journal
 from app.sim.trace import Event
 from app.storage.database import Database
+from app.texts import Lang
 
 log = logging.getLogger("quorumscope.rooms")
 
@@ -63,10 +67,13 @@ class Room:
         self.audience = Audience(record, settings, self.valve)
         self.clock = Clock(record, settings, self._publish, self._on_branch_stopped)
         self.dramas = Dramas(record, self.clock, self.audience, self.external_command, permanent)
+        self.copy_dramas = CopyDramas(record, self.clock, self.audience, self._execute_on, permanent)
         self.repairs = Repairs(record, self.audience, self.external_command) if permanent else None
         self.loads = Loads(record, self._publish) if permanent else None
         self.telling = Telling(record, self.clock, self.audience)
         self.branching = Branching(record, self.audience, self.clock, settings, self.keep)
+        self.resting = Resting(self.tree, self.audience, self.clock)
+        self.renewal = Renewal(record, self.resting, self.branching) if permanent else None
         self.keeping: Keeping | None = None
         self.http_bucket = Bucket(settings.message_rate, settings.message_burst)
         self.wake_pump: Callable[[], None] = lambda: None
@@ -127,6 +134,12 @@ class Room:
 
     # -- people ----------------------------------------------------------------------------------
 
+    def join(self, hello: wire.Hello, lang: Lang, send: Send, trusted: bool, seat: str = "") -> Viewer:
+        """Add a viewer. A newcomer renews the live room, if that is due."""
+        if self.renewal is not None and hello.resume is None:
+            self.renewal.renew(hello.tab)
+        return self.audience.join(hello, lang, send, trusted, seat)
+
     def leave(self, viewer: Viewer) -> None:
         self.metrics.behind += viewer.times_behind
         self.audience.leave(viewer)
@@ -167,10 +180,13 @@ class Room:
         if self.audience.class_driver is None and self.tree.current.story is not None:
             self.tree.current.story.is_class = False  # the class has ended
         self.dramas.tick(wall_seconds)
+        self.copy_dramas.tick(wall_seconds)
         if self.loads is not None and self.audience.class_driver is None:
             self.loads.tick(wall_seconds)
         if self.repairs is not None and self.repairs.tick(wall_seconds):
             self._settle()
+        if self.resting.tick(wall_seconds):
+            self.keep()
         self.clock.tick(wall_seconds, show)
         if show:
             self.audience.tell_people()
@@ -192,10 +208,14 @@ class Room:
             branch.show_events(events)
         else:
             branch.show_later(events)
+        if any(event.kind == "command" for event in events):
+            branch.wake()
         if self._oldest_events.get(branch.id, 1) != branch.timeline.oldest_event:
             self._oldest_events[branch.id] = branch.timeline.oldest_event
             self.audience.tell_branches()
         if branch is self.tree.current:
+            if self.renewal is not None:
+                self.renewal.note(events)
             for clients in self.clock.external:
                 clients.on_events(events)
 
@@ -213,6 +233,7 @@ class Room:
             return self._answer(viewer, request)
         finally:
             if not isinstance(request, wire.Tell | wire.Ahead):  # frequent, and `_publish` stores for them
+                self.audience.branch_shown_to(viewer).wake()
                 self.keep()
 
     def _answer(self, viewer: Viewer, request: wire.Request) -> dict[str, Any]:
@@ -232,7 +253,8 @@ class Room:
                 return self._start_over(viewer, request.everybody)
             case wire.Show(services=services, paced=paced, background=background):
                 viewer.shown_services, viewer.paced, viewer.background = services, paced, background
-                viewer.picture = request.picture
+                viewer.picture, viewer.allows_rest = request.picture, request.rests
+                viewer.reads_until = monotonic() + AWAKE_SECONDS if request.past else 0.0
                 return {}
             case _:
                 if not self.telling.is_pacing_class(viewer, request):
@@ -338,6 +360,7 @@ class Room:
         also: tuple[str, ...] | None = None,
     ) -> dict[str, Any]:
         shown = self.audience.branch_shown_to(viewer) if viewer else self.tree.current
+        at = at and self.tree.locate(at)
         self.metrics.commands += 1
         if also is not None or (isinstance(command, OnMessage) and command.verb == "duplicate"):
             self._must_not_be_crowded(shown)
@@ -347,6 +370,7 @@ class Room:
             self.dramas.be_silent()
             if self.repairs is not None:
                 self.repairs.note(viewer)
+        self.copy_dramas.be_silent(shown)
         coming = Story(viewer.id) if holds and viewer else None
         # A command in the past begins a branch, and the old future stays. A refused one makes no branch.
         branch = (
@@ -381,8 +405,10 @@ class Room:
     def external_command(self, command: Command, text: str | None = None) -> None:
         """Execute a command of an external client on the room's branch. Viewers are shown it with the next
         batch."""
+        self._execute_on(self.tree.current, command, text)
+
+    def _execute_on(self, branch: Branch, command: Command, text: str | None = None) -> None:
         self.metrics.commands += 1
-        branch = self.tree.current
         self._publish(branch, branch.timeline.execute(command, text), at_once=False)
         branch.tell(None)
 

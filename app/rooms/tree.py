@@ -1,14 +1,36 @@
 """The branches of a room, which of them is the room's, and which makes way when there are too many."""
 
+import re
 import secrets
 from collections.abc import Iterable, Iterator
 from typing import Any
 
+from app.rooms import wire
 from app.rooms.branch import Branch
 from app.sim.errors import Refused
 
 MAX_COPY_BRANCHES = 4
 """The private branches that one viewer keeps: each command in the past adds one."""
+SPARE = "spare"
+"""The name under which the spare is stored."""
+PUBLIC_NAME = re.compile(r"(b[0-9]+)(?:-([1-9][0-9]{0,8}))?")
+"""`b1` is replaced by `b1-2`, and that by `b1-3`. So a name leads to its successor without any record."""
+
+
+def successor_name(name: str) -> str:
+    stem, generation = _stem_and_generation(name)
+    return f"{stem}-{generation + 1}"
+
+
+def _stem_and_generation(name: str) -> tuple[str, int]:
+    match = PUBLIC_NAME.fullmatch(name)
+    return (match[1], int(match[2] or 1)) if match else (name, 1)
+
+
+def check_moment(branch: Branch, name: str, seq: int) -> None:
+    """Refuse an event of the branch `name` that was discarded when this branch replaced it."""
+    if name != branch.id and seq > branch.timeline.head:
+        raise Refused("moment-discarded", seq=seq, branch=name, successor=branch.id)
 
 
 class Tree:
@@ -17,6 +39,8 @@ class Tree:
         self._branches = {first.id: first}
         self._limit = limit
         self.branches_made = 1
+        self.spare: Branch | None = None
+        """The fork that is to replace the current branch (`renewal.py`). It is stored, but never shown."""
 
     def __iter__(self) -> Iterator[Branch]:
         return iter(list(self._branches.values()))
@@ -27,10 +51,34 @@ class Tree:
     def get(self, name: str) -> Branch | None:
         return self._branches.get(name)
 
+    def with_spare(self) -> list[Branch]:
+        return [*self, self.spare] if self.spare else [*self]
+
+    def find(self, name: str) -> Branch | None:
+        """Return the branch of that name, or the one that has replaced it."""
+        if name in self._branches:
+            return self._branches[name]
+        stem, generation = _stem_and_generation(name)
+        named = ((branch, *_stem_and_generation(branch.id)) for branch in self)
+        return next((branch for branch, same, later in named if same == stem and later > generation), None)
+
+    def is_discarded(self, at: wire.At) -> bool:
+        """Return whether a moment lies in the stretch that a replaced branch has given back."""
+        branch = self.find(at.branch)
+        return branch is not None and branch.id != at.branch and at.seq > branch.timeline.head
+
+    def locate(self, at: wire.At) -> wire.At:
+        """Return the moment under its branch's present name. Raises Refused if it was discarded."""
+        branch = self.find(at.branch)
+        if branch is None:
+            return at
+        check_moment(branch, at.branch, at.seq)
+        return wire.At(branch.id, at.seq, at.time)
+
     def visible(self, name: str, private: str | None) -> Branch:
         """Return the branch of that name, for somebody whose private branch is `private`. Raises Refused if
         there is none that they may see."""
-        branch = self._branches.get(name)
+        branch = self.find(name)
         if branch is None or (branch.private and name not in self._line_of(private)):
             raise Refused("unknown-branch", branch=name)
         return branch
@@ -56,6 +104,7 @@ class Tree:
     def hold(self, branches: Iterable[Branch], made: int) -> None:
         """Replace all branches. `made` is how many have had a number."""
         self._branches, self.branches_made = {branch.id: branch for branch in branches}, made
+        self.spare = self._branches.pop(SPARE, None)
 
     def copies(self) -> list[Branch]:
         """Return the private branches that somebody is on, or was on last."""
@@ -95,6 +144,17 @@ class Tree:
                 child.parent = branch.parent
                 child.fork_seq = min(child.fork_seq, branch.fork_seq)
                 child.fork_time = min(child.fork_time, branch.fork_time)
+
+    def replace(self, old: Branch, new: Branch) -> None:
+        """Delete a branch, and give its place in the tree to one that came from it."""
+        del self._branches[old.id]
+        for child in self:
+            if child.parent == old.id and child is not new:
+                child.parent = new.id
+                child.fork_seq = min(child.fork_seq, new.fork_seq)
+                child.fork_time = min(child.fork_time, new.fork_time)
+        new.parent = old.parent
+        new.fork_seq, new.fork_time = min(new.fork_seq, old.fork_seq), min(new.fork_time, old.fork_time)
 
     def fork(self, parent: Branch, seq: int, time: int, private: bool) -> Branch:
         """Return a branch from that moment, which is not in the tree yet."""

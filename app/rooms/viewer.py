@@ -46,6 +46,10 @@ class Viewer:
         """Whether it wants the room to skip silence now; None if it leaves that to others."""
         self.background: bool | None = None
         """Whether it wants the room's own clients to work; None if it leaves that to others."""
+        self.allows_rest = False
+        """Whether its branch may rest, and be renewed, while it watches."""
+        self.reads_until = 0.0
+        """The wall time until which it counts as a reader of the past."""
         self.will: tuple[tuple[Command, str], ...] = ()
         """Commands to be given when it has been gone for `grace` seconds, however it went."""
         self.grace = 0.0

@@ -153,6 +153,10 @@ class Show(msgspec.Struct, tag="show", forbid_unknown_fields=True):
     """Whether the room's own clients and dramas are wanted; None leaves that to others."""
     picture: Name = ""
     """`tree` while the page shows ZooKeeper's tree in place of the ring."""
+    rests: bool = False
+    """Whether the branch may rest and be renewed. The sender repeats `show` while somebody attends to it."""
+    past: bool = False
+    """Whether the sender reads or shares an earlier moment, which a renewal could discard."""
 
 
 class Experiment(msgspec.Struct, tag="experiment", forbid_unknown_fields=True):

@@ -66,6 +66,7 @@ STATUS = {
     "no-such-znode": 404,
     "history-trimmed": 410,
     "journal-forgotten": 410,
+    "moment-discarded": 410,
     "lti-off": 404,
     "lti-closed": 404,
     "lti-away": 502,

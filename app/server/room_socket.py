@@ -88,4 +88,4 @@ class RoomSocket(Socket[wire.Hello]):
         trusted = room.id == LIVE and self._settings.live_loopback_drives and from_this_machine(socket)
         self._hub.may_drive(room, hello.token, address(socket))
         seat = await self._seating.seat_in(room.id, socket.cookies, socket.query_params.get("as", ""))
-        return room, room.audience.join(hello, lang, say, trusted, seat)
+        return room, room.join(hello, lang, say, trusted, seat)

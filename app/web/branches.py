@@ -8,10 +8,11 @@ from fastapi import APIRouter, Query, Request, Response
 from starlette.responses import StreamingResponse
 
 from app.pages.language import language
-from app.sim.errors import Refused
+from app.sim.errors import Refused, find
+from app.sim.excerpts import Excerpt
 from app.sim.spacetime import endpoints, spacetime_svg
 from app.sim.timeline import KEEP_COMMANDS, SERVICE_MARKS, Mark, Passage
-from app.sim.trace import Event
+from app.sim.trace import Event, encode
 from app.texts import Lang
 from app.web.dependencies import LAST, PROBLEMS, ABranch, AHub, ARoom, Seq, json_bytes
 from app.web.room_models import (
@@ -19,6 +20,7 @@ from app.web.room_models import (
     BranchJournal,
     HistoryChunk,
     NetworkLinks,
+    ServiceExcerpt,
     TraceFile,
     also_described_as,
 )
@@ -52,6 +54,17 @@ async def history(branch: ABranch, seq: Annotated[int, Query(ge=1, le=LAST)]) ->
     # A complete chunk never changes, but its branch's name may come again after a restart.
     response.headers["Cache-Control"] = "private, max-age=300" if chunk.complete else "no-store"
     return response
+
+
+@router.get("/rooms/{room}/branches/{branch}/excerpt", response_model=ServiceExcerpt)
+async def excerpt(branch: ABranch, service: Annotated[str, Query(max_length=64)]) -> Response:
+    """Return all events of a service and its clients after event `since`, up to event `until`. The latest
+    2,000 of 2PC, 3PC, Paxos, the quorum store, sagas and TCC outlast the history. Others have none."""
+    line = branch.timeline
+    find(service, line.config.services, "service-not-here")
+    found = line.excerpts().get(service, Excerpt(line.head))
+    fields = {"branch": branch.id, "since": found.since, "until": line.head, "events": found.events}
+    return json_bytes(encode(fields))
 
 
 @router.get("/rooms/{room}/branches/{branch}/marks", response_model=list[Mark])

@@ -1,6 +1,7 @@
 """What routes take and answer with: the hub, a room, a branch, bodies without unknown fields, refusals."""
 
 import asyncio
+import re
 from typing import Annotated, Any
 
 from fastapi import Depends, Header, Query, Request, Response
@@ -10,6 +11,7 @@ from starlette.responses import JSONResponse
 from app.rooms.branch import Branch
 from app.rooms.hub import Hub
 from app.rooms.room import Room
+from app.rooms.tree import check_moment
 from app.sim.errors import Refused
 from app.sim.json_text import parse_json
 from app.visitors import address
@@ -72,12 +74,15 @@ async def the_room(request: Request, room: str, hub: Annotated[Hub, Depends(the_
     return found
 
 
-def the_branch(branch: str, room: Annotated[Room, Depends(the_room)]) -> Branch:
+def the_branch(request: Request, branch: str, room: Annotated[Room, Depends(the_room)]) -> Branch:
     """Return the branch of that name. Whoever knows the name of a private branch may read the branch, because
-    the name cannot be guessed. Raises Refused for an unknown name."""
-    found = room.tree.get(branch)
+    the name cannot be guessed. The name of a replaced branch leads to its successor. Raises Refused for an
+    unknown name, and for a `seq` that was discarded."""
+    found = room.tree.find(branch)
     if found is None:
         raise Refused("unknown-branch", branch=branch[:64])
+    if re.fullmatch("[0-9]{1,16}", seq := request.query_params.get("seq", "")):
+        check_moment(found, branch, int(seq))
     return found
 
 

@@ -101,6 +101,13 @@ class HistoryChunk(Answer):
     complete: bool
 
 
+class ServiceExcerpt(Answer):
+    branch: str
+    since: int
+    until: int
+    events: list[TraceEvent]
+
+
 class NetworkLink(Answer):
     src: str
     dst: str

@@ -71,6 +71,7 @@
  * @property {number} at
  * @property {number} copyOf
  * @property {boolean} [isRoutine] set by the stage, for a pill: it is a heartbeat, or says yes to one
+ * @property {string[]} [rules] set by the stage, for the pill of a refusal: the rules by which its sender has decided
  */
 
 /**
@@ -144,7 +145,7 @@
 
 /** @typedef {{playing: boolean, speed: number, max?: boolean, now: number, experiment?: [number, number], failed?: string, repair?: number,
  *   story?: import('./figure/story/types.js').RoomStory|null, arrangement?: import('./core/wire.js').Mark[],
- *   undoFloor?: number}} Transport */
+ *   undoFloor?: number, rests?: boolean}} Transport */
 /** @typedef {{id: string, role: 'driver'|'viewer'}} You */
 /** @typedef {{viewers: number, driving: boolean, inClass?: boolean}} People */
 /** @typedef {{seq: number, time: number, mark: string, node: string, service: string}} Mark */
@@ -215,7 +216,8 @@
 /** A word in small print under a node: `promised 3.n1`; with an era it wears that era's colour.
  * @typedef {{label: string, value: string, era?: number}} NodeLine */
 /** Something to be seen on a node's rim; `since` (virtual µs) makes it say for how long.
- * @typedef {{sign: 'lock'|'blocked'|'refused'|'yes'|'abort'|'done'|'undone'|'back'|'flag'|'lies', title: string, since?: number}} NodeSign */
+ * @typedef {{sign: 'lock'|'blocked'|'refused'|'yes'|'abort'|'done'|'undone'|'back'|'flag'|'lies', title: string, since?: number,
+ *   ink?: string}} NodeSign */
 /** What a leading node knows of a peer's log, written under that peer's row. @typedef {{index: number, key: string}} LogMark */
 /** How a node takes part, which is what its border shows. @typedef {'follows'|'looks'|'leads'|'holds'|'observes'} Standing */
 /** A node that uses what only one at a time may use. @typedef {{id: string, era: number, hue: string}} Insider */
@@ -287,7 +289,7 @@
  * @property {(state: Fields, here: Here) => {kind: string, label: string, note: string}|null} [told] what a client was told last
  * @property {(state: Fields, since: import('./lenses/asked.js').Since, i18n: I18n) => import('./lenses/asked.js').Asked|null} asked
  *   a client's request and its answer
- * @property {(state: Fields, here: Here) => {backs: string, isHollow: boolean, wish: import('./lenses/boards/types.js').Phrase[]}} [quietDisc]
+ * @property {(state: Fields, here: Here) => {backs: string, isHollow: boolean, wish: import('./lenses/boards/types.js').Phrase[], value?: string, signs?: NodeSign[]}} [quietDisc]
  *   in the quiet view: a disc's colour, whether it is only an outline, and the words that it carries in place of its role
  * @property {(result: string|null) => boolean} refuses whether this answer says that nothing came of what a client asked
  * @property {(message: Message) => MessageLook} message

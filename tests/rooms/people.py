@@ -67,7 +67,7 @@ class Person:
 def join(room: Room, drives: bool = False, resume: wire.Resume | None = None, page: str = "") -> Person:
     person = Person(room)
     hello = wire.Hello(wire.VERSION, token=TOKEN if drives else None, resume=resume, page=page)
-    person.viewer = room.audience.join(hello, "en", person.send, trusted=False)
+    person.viewer = room.join(hello, "en", person.send, trusted=False)
     return person
 
 

@@ -28,7 +28,7 @@ let plain = null;
 const loadPipe = async () => (await import('./pipe.js').catch(() => null))?.Pipe ?? null;
 
 /** Who is told what the server says: a room's store, or a class's model.
- * @typedef {{branch: string, head?: number, room?: {life?: string}, transport: {playing: boolean}, forget?(): void, receive(message: {type: string}): void}} Listener */
+ * @typedef {{branch: string, head?: number, room?: {life?: string}, transport: {playing: boolean, rests?: boolean}, forget?(): void, receive(message: {type: string}): void}} Listener */
 
 /** @extends {Emitter<string>} */
 export class Connection extends Emitter {
@@ -287,9 +287,10 @@ export class Connection extends Emitter {
     old.close();
   }
 
-  /** For how long the server has owed a message: an answer, or the next batch of a room that plays. */
+  /** For how long the server has owed a message: an answer, or the next batch of a room whose clock runs. */
   get silentMs() {
-    const isOwed = this.state === 'open' && (this.store.transport.playing || this.waiting.size > 0);
+    const {playing, rests} = this.store.transport;
+    const isOwed = this.state === 'open' && ((playing && !rests) || this.waiting.size > 0);
     return isOwed ? performance.now() - this.heard : 0;
   }
 

@@ -38,6 +38,8 @@ export class Showing {
     /** What stays in focus from that lesson. @type {[string, string[]][]} */ this.lessonFocus = [];
     /** Set once the page tells stories. @type {((names: string[]) => Promise<unknown>)|undefined} */
     this.loadStories = undefined;
+    /** Set by a page whose room may rest. @type {{report: () => {rests: boolean, past: boolean}}|undefined} */
+    this.attention = undefined;
     ctx.connection.subscribe?.((/** @type {string} */ state) => {
       if (state === 'open') this.tellServer();
     });
@@ -45,11 +47,17 @@ export class Showing {
 
   /** Tells the room what is looked at, and whether its own clients are wanted. A lesson's room has none. */
   tellServer() {
+    const attention = this.attention?.report();
     if (this.ofLesson) return;
-    const {background} = this.ctx.story ?? {};
+    const {names: services, hasBackground: background} = this;
     this.ctx.connection
-      .send({type: 'show', services: this.names, background, picture: this.picture || undefined})
+      .send({type: 'show', services, background, picture: this.picture || undefined, ...attention})
       .catch(() => {}); // told again when it is open
+  }
+
+  /** Whether the room's own clients are wanted. A visitor can have them only in a copy. */
+  get hasBackground() {
+    return this.ctx.story?.background && this.ctx.playhead.mayDrive;
   }
 
   get pair() {

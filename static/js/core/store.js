@@ -14,6 +14,9 @@ import {Emitter} from './emitter.js';
 /** @import {Recording, Says, WireEvent, WireMark} from './wire.js' */
 /** @import {Branch, Event as TraceEvent, Mark, View} from '../types.js' */
 
+/** Up to this event, a board fetches the history itself. */
+const YOUNG_EVENTS = 2000;
+
 /** @extends {Emitter<string>} */
 export class Store extends Emitter {
   /** @param {{fetchJson?: (url: string) => Promise<any>}} [options] */
@@ -41,6 +44,7 @@ export class Store extends Emitter {
     this.began = {branch: '', seq: 0, time: 0};
     this.finding = false;
     /** @type {Map<string, History>} */ this.histories = new Map();
+    /** Once a board has needed one. @type {import('./excerpts.js').Excerpts|null} */ this.excerpts = null;
     /** @type {Map<string, Map<string, Mark>>} */ this.markSets = new Map();
     /** The same in order, until others come. @type {WeakMap<Map<string, Mark>, Mark[]>} */ this.markLists =
       new WeakMap();
@@ -75,6 +79,7 @@ export class Store extends Emitter {
     this.now = 0;
     this.histories.clear();
     this.markSets.clear();
+    this.excerpts = null;
   }
 
   /** What the server says, by type. @param {import('./wire.js').Tagged<Says>} m */
@@ -153,6 +158,8 @@ export class Store extends Emitter {
   /** The tree changed; the branch shown changes with the snapshot that follows. @param {Says['branches']} m */
   on_branches(m) {
     this.branches = m.branches;
+    const isGone = (/** @type {string} */ name) => name !== this.branch && !m.branches.some(({id}) => id === name);
+    for (const kept of [this.histories, this.markSets]) for (const name of kept.keys()) if (isGone(name)) kept.delete(name);
     this.oldest = this.branches.find(b => b.id === this.branch)?.oldest ?? this.oldest;
     this.notify('branches');
   }
@@ -169,8 +176,9 @@ export class Store extends Emitter {
     this.branches = branches;
     if (branch === this.branch) return;
     this.branch = branch;
-    if (this.histories.has(branch)) return;
     const born = branches.find(b => b.id === branch);
+    this.excerpts?.inherit(born);
+    if (this.histories.has(branch)) return;
     const parent = born?.parent && this.histories.get(born.parent);
     if (born && parent) this.history.share(parent, born.forkSeq);
   }
@@ -269,6 +277,13 @@ export class Store extends Emitter {
       await this.ensure(seq);
       if (!this.history.event(seq)) return;
     }
+  }
+
+  /** Loads a service's events up to `seq`, also where history no longer has them. @param {{service: string, client: string}} lens @param {number} seq */
+  async needExcerpt(lens, seq) {
+    if (this.isRecording || seq < YOUNG_EVENTS) return;
+    const module = await import('./excerpts.js').catch(() => null);
+    if (module) await (this.excerpts ??= new module.Excerpts(this)).need(lens, seq);
   }
 
   /** @param {number} seq @returns {Promise<void>} */

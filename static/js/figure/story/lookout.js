@@ -43,6 +43,7 @@ export class Lookout {
     if (hasCommand || place !== this.place)
       Object.assign(this, {quietUntil: 0, notBefore: playhead.wall() + SETTLE_MS});
     Object.assign(this, {place, seq: store.head});
+    if (store.transport.rests) return false; // a story would wake the branch
     return playhead.wall() >= this.notBefore && store.now + MARGIN_US > this.quietUntil;
   }
 
