@@ -70,6 +70,8 @@ class Moment(NamedTuple):
     """The beat of a story that is told at this moment."""
     fields: Sequence[str] = ()
     """Those that are noted under each znode."""
+    lanes: Mapping[str, Any] | None = None
+    """Those of the clients, as a lesson's step has them."""
 
 
 class Drawing(NamedTuple):

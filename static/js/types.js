@@ -198,6 +198,7 @@
  *   do: string[], focus: [string, string[]][], show: string[], panel: string|null, caption: Said, after: Said,
  *   notes: {en: string, zh: string}, predict: Predict|null, challenge: Challenge|null, hide: string[], beats: Passage[],
  *   concealed?: string[], picture?: string, topics?: string[], fields?: string[],
+ *   lanes?: import('./figure/history/client-model.js').Lanes|null,
  *   stress?: Partial<Record<'question'|'caption'|'after'|'reveal', string[]>>}} Step */
 /** What an author has written for one beat of a step: from `start` on, these words are said.
  * @typedef {Pick<Step, 'start'|'focus'|'hide'|'caption'|'stress'>} Passage */

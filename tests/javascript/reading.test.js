@@ -8,7 +8,7 @@ import {describeBoard} from '../../static/js/figure/board/table.js';
 import {readingOf, timerWords} from '../../static/js/figure/stage/reading.js';
 import {shotOf} from '../../static/js/figure/stage/shot.js';
 import {baseLens} from '../../static/js/lenses/base.js';
-import {overlapping} from '../../static/js/room/panels/bars.js';
+import {overlapping} from '../../static/js/figure/history/bars.js';
 import {listedEvents} from '../../static/js/room/panels/spacetimelist.js';
 
 const i18n = new I18n('en');

@@ -55,7 +55,7 @@ def lesson_as_json(run: Run) -> dict[str, Any]:
         "breaks": run.broken_laws,
         "plain": lesson.about.plain,
         "terms": [] if lesson.is_custom else assumed_terms(lesson),
-        "steps": [_step(lesson, span) for span in run.spans],
+        "steps": [_step(lesson, span) | {"lanes": lanes_of(run, span.step)} for span in run.spans],
         "shop": lesson.about.shop is not None,
     }
 
@@ -142,6 +142,14 @@ def direction_of(lesson: Lesson, span: Span) -> dict[str, Any]:
         "fields": [topic for topic in topics if topic in ZNODE_FIELDS],
         "stress": {key: found for key, names in step.stress if (found := _stressed(step, names))},
     }
+
+
+def lanes_of(run: Run, step: Step) -> dict[str, Any] | None:
+    """Return the virtual time from which a step draws its clients' lanes, and the model that judges them."""
+    if step.lanes is None:
+        return None
+    first = next(span for span in run.spans if span.step.id == (step.lanes.since or step.id))
+    return {"since": first.start.time, "model": step.lanes.model}
 
 
 def picture_of(step: dict[str, Any]) -> str:

@@ -12,7 +12,7 @@ from dataclasses import dataclass, field
 from fractions import Fraction
 from functools import partial
 from pathlib import Path
-from typing import Any
+from typing import Any, Literal
 
 from pydantic import Field, field_validator
 from pydantic_core import PydanticCustomError
@@ -47,6 +47,7 @@ PANELS = (
 HIDEABLE = ("board", "phases", "clients", "timers", "roles", "others", "messages", "fates", "logs")
 MOST_IN_A_ROW = 5
 """A quorum store with up to this many servers can hide its ring too, and then stands in a row."""
+MOST_LANES = 4
 ZNODE_FIELDS = ("version", "cZxid", "mZxid", "pZxid")
 TOPICS = (
     "era", "order", "followers", "state", "key", "reason", "promise", "choice", "arrival",
@@ -163,6 +164,17 @@ class Stress(Strict):
     _lists = field_validator("*", mode="before")(_as_list)
 
 
+class Lanes(Strict):
+    """One lane for each client of a quorum store, with its reads and writes as bars."""
+
+    since: str | None = None
+    """The earliest step whose requests are drawn. Without it, this one."""
+    model: Literal["linearizable", "sequential", "causal", "read-your-writes", "monotonic-reads"] | None = (
+        None
+    )
+    """The consistency model by which the page judges the drawn bars."""
+
+
 class Step(Strict):
     """One step: what is done, what is waited for, and where to look meanwhile."""
 
@@ -183,6 +195,7 @@ class Step(Strict):
     topics: list[str] | None = Field(default=None, max_length=len(TOPICS))
     """The side facts that are printed. Without it, all of them."""
     stress: Stress = Field(default_factory=Stress)
+    lanes: Lanes | None = None
 
     _lists = field_validator("do", "focus", "show", "hide", "topics", mode="before")(_as_list)
 
@@ -309,9 +322,22 @@ def _check_steps(lesson: Lesson, found: Mistakes) -> None:
             if step.id in seen:
                 raise Refused("lesson-twice", id=step.id)
         seen.add(step.id)
+        with found.collect_at(file, "lanes", step.id):
+            _check_lanes(lesson, step, seen)
         _check_step(file, step, scripted, check, found)
         for rule in step.rule:
             _check_rule(lesson, step, rule, check, found)
+
+
+def _check_lanes(lesson: Lesson, step: Step, begun: set[str]) -> None:
+    if step.lanes is None:
+        return
+    config = lesson.config
+    is_store = (step.show or config.services[:1]) == ["quorum"]
+    if not is_store or len(config.nodes) > MOST_IN_A_ROW or not 0 < len(config.clients) <= MOST_LANES:
+        raise Refused("lesson-lanes", servers=MOST_IN_A_ROW, clients=MOST_LANES)
+    if step.lanes.since not in (None, *begun):
+        raise Refused("lesson-lanes-since", name=str(step.lanes.since)[:60])
 
 
 def _check_props(lesson: Lesson, config: ClusterConfig) -> None:

@@ -15,7 +15,7 @@ from fractions import Fraction
 from itertools import zip_longest
 from typing import Any
 
-from app.learn.lessons.compiled import direction_of
+from app.learn.lessons.compiled import direction_of, lanes_of
 from app.learn.lessons.lesson import Lesson
 from app.learn.lessons.runner import Moment, Run, Span
 from app.learn.lessons.shelf import Shelf
@@ -170,6 +170,7 @@ def step_of(run: Run, span: Span, leads: bool, come: Advance) -> dict[str, Any]:
         "show": step.show or config.services[:1],
         **direction | ({} if is_told else {"beats": []}),
         "stress": {key: names for key, names in direction["stress"].items() if key not in withheld},
+        "lanes": lanes_of(run, step),
         "plain": run.lesson.about.plain,
         "letters": known_messages(run.lesson, step),
         "caption": said("caption") if is_told else {},

@@ -30,7 +30,7 @@ MAX_STEP_SECONDS = 10
 """A step that would take longer at its own speed is played faster, as in static/js/figure/beats.js."""
 DIRECTION = (
     "id", "start", "show", "focus", "hide", "panel", "concealed", "topics", "fields", "plain", "letters",
-    "breaks",
+    "breaks", "lanes",
 )  # fmt: skip
 """The fields of a step that say how its figure is drawn. They give no sentence away."""
 

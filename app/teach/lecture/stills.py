@@ -34,8 +34,9 @@ def draw_lesson_screen(
     hide = [*shown["hide"], *(shown["concealed"] if asks else ())]
     recording = recording_at(line, sim, shown["picture"])
     moment = Moment(
-        recording, sim.seq, shown["show"][0], sim.now, shown["plain"], hide, asks, fields=shown["fields"]
-    )
+        recording, sim.seq, shown["show"][0], sim.now, shown["plain"], hide, asks, fields=shown["fields"],
+        lanes=shown["lanes"],
+    )  # fmt: skip
     is_on_board = shown["panel"] == "logs" or any(kind == "board" for kind, _ in shown["focus"])
     part: Part = "board" if is_on_board else "ring"
     return picture(moment, lang, theme, SIZE, words=False, part=part).encode()

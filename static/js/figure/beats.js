@@ -79,6 +79,7 @@ export function directionOf(step, beat, words, isOver, isAsked = false) {
     namesTimers: stressed.includes('timers'),
     topics: step.topics,
     fields: step.fields,
+    lanes: step.lanes,
     since: step.start.seq,
     prefersBoard: step.panel === 'logs',
     hasPanel: Boolean(step.panel) && step.panel !== 'logs',

@@ -46,6 +46,7 @@ export class Lenses {
     /** The page for which ZooKeeper's lens is the tree's. @type {import('../types.js').Ctx|null} */ this.treeFor =
       null;
     /** It comes with that service's lens. @type {typeof import('./row/row.js').Row|undefined} */ this.Row = undefined;
+    /** @type {typeof import('./history/client-lanes.js').ClientLanes|undefined} */ this.ClientLanes = undefined;
     /** @type {Playground|undefined} */ this.playground = undefined;
     /** Set by a room. @type {(() => Promise<Playground>)|undefined} */ this.loadPlayground = undefined;
   }
@@ -66,8 +67,9 @@ export class Lenses {
   }
 
   async loadRow() {
-    const [{Row}, playground] = await Promise.all([import('./row/row.js'), this.loadPlayground?.()]);
-    this.Row = Row;
+    const parts = /** @type {const} */ ([import('./row/row.js'), import('./history/client-lanes.js')]);
+    const [{Row}, {ClientLanes}, playground] = await Promise.all([...parts, this.loadPlayground?.()]);
+    Object.assign(this, {Row, ClientLanes});
     this.playground ??= playground;
   }
 

@@ -4,7 +4,7 @@
 const quoted = text => `"${CSS.escape(text)}"`;
 
 /** Of the shapes that an author's name for a part of the board means. @param {string} name */
-export const selectorOf = name => `${selectorOnBoard(name)}, .row [data-part=${quoted(name)}]`;
+export const selectorOf = name => `${selectorOnBoard(name)}, :is(.row, .client-lanes) [data-part=${quoted(name)}]`;
 
 /** @param {string} name */
 function selectorOnBoard(name) {

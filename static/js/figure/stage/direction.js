@@ -19,6 +19,7 @@ import {selectorOf} from '../board/names.js';
  * @property {boolean} [isLecture] whether a class sees it: its panels then keep to names and verdicts, also during a question
  * @property {string[]} [vectors] the vector timestamps that the sentence stresses
  * @property {string} [picture] `tree`, or '' for the ring. Without it, as in a class's detour, the picture stays
+ * @property {import('../history/client-model.js').Lanes|null} [lanes] the clients' lanes, in place of the board
  * @property {string[]} [fields] of znodes, which the step declares
  * @property {string[][][]} [partitions] all that the lesson makes: a class has its run only up to the current step
  */

@@ -10,7 +10,8 @@ import {CROWN_RADII, discsOf, distanceTo, LINE_EM, optionsAround, Space, usualPa
  *   w: number, h: number, top: number, cx: number, cy: number, ring: number, r: number,
  *   unit: number, clientR: number, narrow: boolean, bare: boolean, nodes: Record<string, Place>,
  *   clients: Record<string, ClientPlace>, more: More|null, isQuiet?: boolean, strip?: number, free?: ClientPlace[],
- *   row?: import('../row/layout.js').RowParts}} Layout
+ *   row?: import('../row/layout.js').RowParts, own?: import('../history/client-lanes.js').ClientLanes}} Layout
+ *   own: a picture with its own words and colours for messages and clients;
  *   strip: the height at which a quiet ring has its slots, or 0 if they stand beside its nodes; free: places without a client
  * @typedef {{x: number, y: number, ids: Set<string>}} More clients for whom there is no room: one place stands for all
  * @typedef {{w: number, h: number, scale: number, top: number, bare: boolean, type: number, alone: boolean, isQuiet: boolean}} Frame

@@ -357,13 +357,14 @@ export class Messages {
 
   /** @param {Message} m */
   wordsOf(m) {
+    if (this.box?.own) return this.box.own.wordsOf(m);
     return this.ctx.lens.pill({...m, isRoutine: this.lookOf(m).small}, this.ctx.i18n);
   }
 
   /** A yes to a heartbeat says as little as the heartbeat. @param {Message} m @returns {MessageLook} */
   lookOf(m) {
     const {lens, store} = this.ctx;
-    const own = lens.message(m);
+    const own = {...lens.message(m), ...(this.box?.own && {color: this.box.own.colourOf(m)})};
     const isCalm = isRoomPicture(this.ctx) && !lens.isStore;
     const look = isCalm ? {...own, color: quietColour(m, own.color, Boolean(lens.quietDisc))} : own;
     const request = look.reply && look.ok && !look.small && requestOf(m, store);

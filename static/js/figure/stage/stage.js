@@ -103,7 +103,8 @@ export class Stage {
     /** @type {any} */ this.hovered = null;
     /** What a lens draws in place of ring and board. @type {import('../tree/picture.js').Picture|undefined} */
     this.picture = undefined;
-    /** A quorum store's servers in a row, in place of ring and board. @type {import('../row/row.js').Row|undefined} */
+    /** A quorum store's row, or its clients' lanes, in place of ring and board.
+     * @type {import('../row/row.js').Row|import('../history/client-lanes.js').ClientLanes|undefined} */
     this.row = undefined;
     this.pointing = this.makePointing();
     this.listen();
@@ -180,10 +181,11 @@ export class Stage {
 
   /** @param {import('../../types.js').View} view @returns {string} what the row's layout depends on, if there is a row */
   readRow(view) {
-    const Row = this.ctx.lenses.Row;
-    if (Row && Row.isWanted(this.ctx, view) !== Boolean(this.row)) {
+    const {ClientLanes, Row} = this.ctx.lenses;
+    const Wanted = [ClientLanes, Row].find(it => it?.isWanted(this.ctx, view));
+    if (Wanted !== this.row?.constructor) {
       this.row?.remove();
-      this.row = this.row ? undefined : new Row(this);
+      this.row = Wanted && new Wanted(this);
     }
     return this.row?.read(view) ?? '';
   }
@@ -228,7 +230,7 @@ export class Stage {
       ...(this.parts.ring ? [this.waitsFor, this.tree] : []),
       ...labelled.map(({words}) => words),
     ];
-    return [...parts, this.links].flatMap(part => part.written).concat(this.slotsWritten);
+    return [...parts, this.links].flatMap(part => part.written).concat(this.slotsWritten, this.box.own?.written ?? []);
   }
 
   /** While nothing happens, only timers run. @param {Shown} shown */
@@ -265,7 +267,10 @@ export class Stage {
         const around = {isCounted: shot.slots?.node === id, hasBoard};
         const labelled = isBrief ? withQuietLabel(drawn, model.quietLabel, around) : drawn;
         figure.draw(this.row?.nodeModel(drawn, id) ?? labelled, turns);
-      } else figure.draw(quietClient(clientModel(ctx, shown.view, id, shown.time), id, shot));
+      } else {
+        const model = quietClient(clientModel(ctx, shown.view, id, shown.time), id, shot);
+        figure.draw(box.own?.clientModel(model) ?? model);
+      }
     }
     this.row?.draw();
     const slots = slotShapes(this.row || hasBeads(shot, inSight) ? null : shot.slots, box, ctx.i18n);
@@ -330,7 +335,7 @@ export class Stage {
     this.svg.classList.toggle('board-alone', !this.parts.ring);
     this.svg.toggleAttribute('data-quiet', this.shot.isQuiet);
     this.svg.toggleAttribute('data-directed', this.shot.isDirected);
-    const cast = [...Object.keys(this.box.nodes), ...Object.keys(this.row ? {} : this.box.clients)];
+    const cast = [...Object.keys(this.box.nodes), ...Object.keys(this.box.row ? {} : this.box.clients)];
     this.names = names;
     if (cast.join() !== [...this.figures.keys()].join()) this.cast(view, cast);
     this.hideParts(w, this.box);
@@ -409,7 +414,8 @@ export class Stage {
     const heights = (present ?? []).flatMap(id => (box.nodes[id] ?? box.clients[id])?.y ?? []);
     const [high, low] = [Math.min(...heights), Math.max(...heights)];
     const lowest = Math.max(low, ...Object.values(box.nodes).map(({y}) => y));
-    const down = heights.length && (isAlone || !board) ? Math.min(box.cy - (high + low) / 2, lowest - low) : 0;
+    const down =
+      heights.length && !this.row && (isAlone || !board) ? Math.min(box.cy - (high + low) / 2, lowest - low) : 0;
     this.shift = (isAlone ? [(w - ring.w) / 2, (board.bottom - ring.h) / 2 + down] : [0, spare / 2 + down]).map(
       Math.round,
     );

@@ -13,18 +13,19 @@ import {holdsAnything} from '../board/held.js';
 import {stillOf} from './still.js';
 import {Narrator} from '../narrator/narrator.js';
 import {colouredWords} from '../stage/wording.js';
+import {ClientLanes} from '../history/client-lanes.js';
 import {Row} from '../row/row.js';
 import {Stage} from '../stage/stage.js';
 
 /** @typedef {{run: import('../../core/wire.js').Recording, lang: 'en'|'zh', texts: Record<string, string>, service: string}} Recorded */
-/** @typedef {Recorded & {seq: number, time: number|null, plain: boolean, hide: string[], asks: boolean, quiet: boolean, scenario: string|null, beat: import('../story/types.js').Narration|null, width: number, height: number, sizes: Record<string, string>}} Asked */
+/** @typedef {Recorded & {seq: number, time: number|null, plain: boolean, hide: string[], asks: boolean, lanes: import('../history/client-model.js').Lanes|null, quiet: boolean, scenario: string|null, beat: import('../story/types.js').Narration|null, width: number, height: number, sizes: Record<string, string>}} Asked */
 /** @typedef {Record<string, import('../../types.js').MakeLens>} Makers */
 
 /** @param {Recorded} recorded @param {Makers} makers */
 export function recordedContext({run, lang, texts, service}, makers) {
   const i18n = new I18n(lang, {load: async () => texts});
   i18n.catalogues[lang] = texts;
-  const lenses = Object.assign(new Lenses(), {Row});
+  const lenses = Object.assign(new Lenses(), {Row, ClientLanes});
   for (const [name, make] of Object.entries(makers)) lenses.makers.set(name, make);
   const ctx = playable('', run, lenses, i18n, {raf: () => 0, wall: () => 0});
   ctx.showing.names = [service];
@@ -43,7 +44,7 @@ export function draw(asked, makers) {
     Object.assign(ctx.store, {room: {...ctx.store.room, config: {scenario: rest.scenario}}});
   } else
     Object.assign(ctx, {
-      direction: {focus: [], hide: rest.hide, asks: rest.asks},
+      direction: {focus: [], hide: rest.hide, asks: rest.asks, isAsked: rest.asks, lanes: rest.lanes},
       isQuiet: !Number(sizes['--stage-bare']),
     });
   ctx.lens = plain ? valuesOnly(lenses.of(service)) : lenses.of(service);

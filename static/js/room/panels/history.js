@@ -1,21 +1,28 @@
 /** The History tab: what the clients asked and heard, as bars in time, and whether one order explains it. */
 
-import {html, nothing, render, svg} from '../../../vendor/lit-html/lit-html.js';
+import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {withTerms} from '../../core/terms.js';
 import {Asked, progress} from './asked.js';
-import {operationsBefore, isOpen, layOut, overlapping} from './bars.js';
+import {operationsBefore, isOpen, layOut, overlapping} from '../../figure/history/bars.js';
+import {barShape, laneShape} from '../../figure/history/shapes.js';
+import {drawShapes} from '../../figure/board/shapes.js';
 import {moment} from '../../figure/format.js';
-import {onPress} from '../../core/dom.js';
+import {onPress, set, svg} from '../../core/dom.js';
 import {whileVisible} from './visible.js';
 import {eventLink, goToEvent} from './eventlink.js';
 
 /** @import {Ctx, Shown} from '../../types.js' */
-/** @typedef {import('./bars.js').Operation} Operation */
+/** @import {Shape} from '../../figure/board/shapes.js' */
+/** @typedef {import('../../figure/history/bars.js').Operation} Operation */
 /** @typedef {{guarantee: string, read: number, wanted: number}} Breach */
 /** @typedef {{key: string, operation: number, possible: (string|null)[], core: number[], whateverBefore: boolean}} Refusal */
 
 const LANE = 30;
 const GUTTER = 30;
+const TYPE = 12;
+
+/** @param {number} lane */
+const middleOf = lane => (lane + 0.5) * LANE;
 
 /** @param {HTMLElement} root @param {Ctx} ctx */
 export function mountHistory(root, ctx) {
@@ -32,6 +39,12 @@ class HistoryPanel {
     this.service = '';
     /** @type {Shown|null} */ this.shown = null;
     this.asked = new Asked(ctx.store, () => this.shown && this.draw(this.shown));
+    this.drawing = svg('svg', {class: 'p-bars', role: 'group'});
+    const go = onPress((/** @type {any} */ e) => {
+      const seq = e.target.closest('[data-seq]')?.dataset.seq;
+      if (seq) goToEvent(ctx, Number(seq));
+    });
+    for (const kind of ['click', 'keydown']) this.drawing.addEventListener(kind, go);
   }
 
   /** @param {Shown} shown */
@@ -115,22 +128,21 @@ class HistoryPanel {
       refused.has(number) ? 'refused' : core.has(number) ? 'core' : '';
     const width = Math.max(240, this.root.clientWidth);
     const x = (/** @type {number} */ time) => GUTTER + ((time - from) / (to - from)) * (width - GUTTER - 2);
-    return html`<svg class="p-bars" width="${width}" height="${lanes.length * LANE}" role="group" aria-label="${this.ctx.i18n.t('history.title')}">
-      ${lanes.map(
-        (name, n) => svg`<text class="p-bars-name" x="0" y="${n * LANE + 19}">${name}</text>
-        <line class="p-bars-line" x1="${GUTTER}" x2="${width}" y1="${n * LANE + LANE / 2}" y2="${n * LANE + LANE / 2}"></line>`,
-      )}
-      ${bars.map(bar => {
-        const [left, right] = [x(bar.from), x(bar.to)];
-        return this.bar(bar, lookOf(bar), left, Math.max(3, right - left));
-      })}</svg>
+    const heads = lanes.flatMap((name, lane) => [
+      /** @type {Shape} */ (['text', {key: name, class: 'p-bars-name', x: 0, y: middleOf(lane)}, name]),
+      laneShape(name, GUTTER, width, middleOf(lane)),
+    ]);
+    const drawn = bars.map(bar => this.bar(bar, lookOf(bar), x(bar.from), Math.max(3, x(bar.to) - x(bar.from))));
+    set(this.drawing, {width, height: lanes.length * LANE, 'aria-label': this.ctx.i18n.t('history.title')});
+    drawShapes(this.drawing, [...heads, ...drawn], false);
+    return html`${this.drawing}
       <ol class="hidden" aria-label=${this.ctx.i18n.t('history.list')}>${bars.map(
         bar => html`<li>${this.line(bar, bars, lookOf(bar))}</li>`,
       )}</ol>`;
   }
 
-  /** What a bar's place, length and colour say. @param {import('./bars.js').Bar} bar
-   * @param {import('./bars.js').Bar[]} bars @param {string} look */
+  /** What a bar's place, length and colour say. @param {import('../../figure/history/bars.js').Bar} bar
+   * @param {import('../../figure/history/bars.js').Bar[]} bars @param {string} look */
   line(bar, bars, look) {
     const {t} = this.ctx.i18n;
     const others = overlapping(bar, bars).map(one => bars.indexOf(one) + 1);
@@ -142,15 +154,14 @@ class HistoryPanel {
     ].join(' ');
   }
 
-  /** @param {import('./bars.js').Bar} bar @param {string} look @param {number} left @param {number} width */
+  /** @param {import('../../figure/history/bars.js').Bar} bar @param {string} look @param {number} left @param {number} width */
   bar(bar, look, left, width) {
-    const y = bar.lane * LANE + 4;
     const label = this.spokenText(bar.operation, bar.open);
-    const go = onPress(() => goToEvent(this.ctx, bar.open ? bar.operation.called : Number(bar.operation.returned)));
-    return svg`<g class="p-op ${look} ${bar.open ? 'open' : ''}" role="button" tabindex="0" aria-label="${bar.operation.process}: ${label}"
-      @click=${go} @keydown=${go}><title>${label}</title>
-      <rect x="${left}" y="${y}" width="${width}" height="${LANE - 8}" rx="4"></rect>
-      ${width > label.length * 6 + 8 ? svg`<text x="${left + 5}" y="${y + 15}">${label}</text>` : nothing}</g>`;
+    const place = {x: left, y: middleOf(bar.lane), width, height: LANE - 8};
+    const seq = bar.open ? bar.operation.called : Number(bar.operation.returned);
+    const button = {role: 'button', tabindex: 0, 'aria-label': `${bar.operation.process}: ${label}`, 'data-seq': seq};
+    const shape = barShape(bar, place, [[label]], TYPE, {...button, class: `p-op ${look}`});
+    return /** @type {Shape} */ ([...shape, ['title', {}, label]]);
   }
 
   /** @param {Operation[]} history @param {Refusal} refusal */

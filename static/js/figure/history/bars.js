@@ -45,10 +45,12 @@ export function layOut(history, shown, also = []) {
   return {lanes, bars, from, to: Math.max(...bars.map(bar => bar.to), from + 1)};
 }
 
-/** The others that were under way at the same time. Events decide, because several can have one time.
- * @param {Bar} bar @param {Bar[]} bars */
+/** Whether one that has returned did so before the other was called. Events decide, because several can have one time.
+ * @param {Operation} a @param {Operation} b */
+export const precedes = (a, b) => Number(a.returned) < b.called;
+
+/** The others that were under way at the same time. @param {Bar} bar @param {Bar[]} bars */
 export function overlapping(bar, bars) {
-  const precedes = (/** @type {Bar} */ a, /** @type {Bar} */ b) =>
-    !a.open && Number(a.operation.returned) < b.operation.called;
-  return bars.filter(other => other !== bar && !precedes(other, bar) && !precedes(bar, other));
+  const isBefore = (/** @type {Bar} */ a, /** @type {Bar} */ b) => !a.open && precedes(a.operation, b.operation);
+  return bars.filter(other => other !== bar && !isBefore(other, bar) && !isBefore(bar, other));
 }
