@@ -200,7 +200,7 @@ class Settings(BaseSettings):
         description="Shared branches of one room. If there are more, the oldest unused one is deleted.",
     )
     max_copies: int = Field(
-        default=80,
+        default=200,
         ge=0,
         description="Visitors of one room who use their own copy of it on the server. Further copies run in"
         " the visitors' browsers.",

@@ -1,8 +1,10 @@
 """A full lab: 200 visitors from one address press every 15 seconds, in the live room, in a lesson's *Try it*
 and in the game. Meanwhile a teacher at that address opens a class for 40 students.
 
-The visitors speak to the server as pages do. One who is sent to their own browser downloads the program, and
-then needs no server. That browser's first press is measured afterwards, in Chromium.
+The visitors speak to the server as pages do: in the live room, each takes a copy at the moment on screen,
+makes one of several experiments, and looks ahead again after every story. One who is sent to their own
+browser downloads the program, and then needs no server. That browser's first press is measured afterwards, in
+Chromium.
 """
 
 from __future__ import annotations
@@ -16,6 +18,7 @@ from collections.abc import AsyncIterator, Awaitable, Callable, Iterator
 from contextlib import asynccontextmanager, contextmanager
 from dataclasses import dataclass, field
 from pathlib import Path
+from secrets import token_hex
 from tempfile import TemporaryDirectory
 from typing import Any
 
@@ -35,6 +38,15 @@ VISITORS, STUDENTS = 200, 40
 PRESS_SECONDS = 15.0
 SPAN_US = 2_000_000
 COMMANDS = ("crash n1", "restart n1", "crash n2", "restart n2")
+EXPERIMENTS = (
+    ("crash leader", "request c1 put x 1 on raft", "restart n3", "request c1 put y 2 on raft"),
+    ("request c1 put x 1 on raft", "crash leader", "request c1 get x on raft", "restart n3"),
+    ("partition n1 n2 | n3 n4 n5", "request c1 put x 1 on raft", "heal", "crash leader"),
+    ("crash n1", "request c1 put x 1 on raft", "restart n1", "timeout n2 election on raft"),
+    ("crash leader", "restart n3", "partition n1 n2 | n3 n4 n5", "heal"),
+)
+"""In the live room, where n3 leads at first."""
+HORIZON = {"services": ["raft"], "span": SPAN_US, "calm": True}
 REPORTS, REPORT_SECONDS = 35, 0.2
 """A story moves for about half of its time, and meanwhile its page reports its position."""
 LESSON, STEP = "raft-election", "majority"
@@ -42,10 +54,11 @@ RUNTIME = [it.name for it in (STATIC / "vendor/pyodide").glob("*.*")]
 
 
 class Socket:
-    """A page's connection to a room. It skips all messages but the answers."""
+    """A page's connection to a room. It decodes only the answers, and the last batch if that is asked for."""
 
     def __init__(self, connection: ClientConnection) -> None:
         self._connection = connection
+        self._batch = b""
 
     async def ask(self, type: str, **fields: Any) -> Any:
         await self._connection.send(json.dumps({"type": type, "id": 1} | fields))
@@ -53,9 +66,18 @@ class Socket:
             text = await self._connection.recv(decode=False)
             if text.startswith((b'{"type":"ok"', b'{"type":"refused"')):
                 return json.loads(text)
+            if text.startswith(b'{"type":"events"') and b'"events":[[' in text:
+                self._batch = text
+
+    async def seen_moment(self) -> dict[str, Any] | None:
+        await self.ask("ping")
+        if not self._batch:
+            return None
+        batch = json.loads(self._batch)
+        return {"branch": batch["branch"], "seq": batch["events"][-1][0], "time": batch["events"][-1][1]}
 
     async def play_story(self, done: dict[str, Any]) -> None:
-        began, settled = done["ahead"]["now"] - SPAN_US, done["ahead"]["settled"]
+        began, settled = json.loads(self._batch)["now"], done["ahead"]["settled"]
         story = {"steps": [], "count": 0, "after": done["seq"]}
         for n in range(REPORTS):
             await asyncio.sleep(REPORT_SECONDS)
@@ -63,6 +85,7 @@ class Socket:
                 "tell", **story, seconds=1, keep=True, until=began + (settled - began) * n // REPORTS
             )
         await self.ask("tell", **story, seconds=0, until=settled)
+        await self.ask("ahead", **HORIZON)
 
 
 @dataclass
@@ -87,17 +110,19 @@ class Lab:
             max_queue=None,
             open_timeout=PATIENCE,
         ) as it:
-            await it.send(json.dumps({"type": "hello", "version": 1, "token": token}))
+            await it.send(json.dumps({"type": "hello", "version": 1, "token": token, "page": token_hex()}))
             socket = Socket(it)
-            await socket.ask("show", services=["raft"], background=False)
+            await socket.ask("show", services=["raft"], background=False, rests=True)
             yield socket
 
     async def in_live_room(self, delay: float) -> None:
         async with self.enter("live") as socket:
             await asyncio.sleep(delay)
-            began = time.monotonic()
-            answer = await socket.ask("fork")
-            await (self.press(socket, began) if answer["type"] == "ok" else self.move_to_browser(answer))
+            at, began = await socket.seen_moment(), time.monotonic()
+            answer = await socket.ask("fork", at=at)
+            if answer["type"] != "ok":
+                return await self.move_to_browser(answer)
+            return await self.press(socket, began, random.Random(delay).choice(EXPERIMENTS))
 
     async def in_lesson(self, delay: float) -> None:
         await asyncio.sleep(delay)
@@ -109,7 +134,7 @@ class Lab:
                 return await self.move_to_browser(made)
         async with self.enter(made["id"], made["token"]) as socket:
             await socket.ask("transport", action="play")
-            return await self.press(socket, began)
+            return await self.press(socket, began, COMMANDS)
 
     async def in_game(self, delay: float) -> None:
         await asyncio.sleep(delay)
@@ -127,11 +152,9 @@ class Lab:
                 moves = [*moves, chance.choice(offers)] if offers else []
                 await asyncio.sleep(began + PRESS_SECONDS - time.monotonic())
 
-    async def press(self, socket: Socket, began: float) -> None:
-        for text in COMMANDS:
-            done = await socket.ask(
-                "command", text=text, hold=True, ahead={"services": ["raft"], "span": SPAN_US}
-            )
+    async def press(self, socket: Socket, began: float, commands: tuple[str, ...]) -> None:
+        for text in commands:
+            done = await socket.ask("command", text=text, hold=True, ahead=HORIZON)
             self.note(began, done)
             if "ahead" in done:
                 await socket.play_story(done)

@@ -44,6 +44,8 @@ class Branch:
         self.rests = False
         """Whether its clock stands although it is playing, because nobody attends to it (`resting.py`)."""
         self.unattended_seconds = 0.0
+        self.due_seconds = 0.0
+        """The wall time of ticks that it has not run through yet."""
         self.failed: bool | Mapping[str, str] = False
         """Whether an error has stopped it; where a protocol of one's own is wrong, the sentence that says so,
         by language. It may be set going again."""

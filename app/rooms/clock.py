@@ -17,6 +17,9 @@ from app.texts import LANGS
 log = logging.getLogger("quorumscope.rooms")
 
 LEAP_EVENTS = 100  # at speed `max`, between two looks at what else there is to do
+MANY_BRANCHES, COPY_TICK_SECONDS = 40, 0.09
+"""In a room with more branches, a private one advances in steps of at least this wall time. Pages stay 150 ms
+behind, so they still move evenly."""
 
 
 class Publish(Protocol):
@@ -55,9 +58,13 @@ class Clock:
     def tick(self, wall_seconds: float, show: bool) -> None:
         """Advance all running branches by so much wall time. Without `show`, what happened is shown to
         viewers later."""
+        least = COPY_TICK_SECONDS if len(self._tree) > MANY_BRANCHES else 0.0
         for branch in self._tree:
             if self.is_running(branch):
-                self._advance(branch, wall_seconds, show)
+                branch.due_seconds += wall_seconds
+                if branch.due_seconds >= least or not branch.private:
+                    seconds, branch.due_seconds = branch.due_seconds, 0.0
+                    self._advance(branch, seconds, show)
 
     def leap(self) -> bool:
         """Leap, at speed `max`, straight to what external clients wait for. Return False if none of them

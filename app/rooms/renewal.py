@@ -6,22 +6,19 @@ command, so the fork has all that anybody has done, and would run through the sa
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Sequence
 from time import monotonic
 
 from app.rooms.branch import Branch
 from app.rooms.branching import Branching
+from app.rooms.countdowns import countdowns, has_expiry
 from app.rooms.loads import SETTLES_US
 from app.rooms.record import Record
 from app.rooms.resting import Resting
 from app.rooms.tempo import is_news
 from app.rooms.tree import SPARE, successor_name
-from app.sim.cluster import FOREVER, Cluster
-from app.sim.events import Sent
-from app.sim.process import UP
+from app.sim.cluster import Cluster
 from app.sim.trace import Event
-from protocols.zookeeper.client_state import ClientState
-from protocols.zookeeper.state import ZooKeeperState
 
 ROUTINE_EVENTS = 10_000
 """After so many routine events in a row, the next arrival renews the branch."""
@@ -55,7 +52,7 @@ class Renewal:
         if spare is None or not self._resting.is_idle(old) or _is_needed(old, newcomer):
             return
         line = spare.timeline
-        if _has_countdown(old.cluster, line.time) or _has_expiry(old.cluster):
+        if _has_countdown(old.cluster, line.time) or has_expiry(old.cluster):
             return
         self._tree.spare = None
         new = Branch(successor_name(old.id), line, parent=old, fork_seq=line.head, fork_time=line.time)
@@ -98,22 +95,4 @@ def _is_needed(branch: Branch, newcomer: str) -> bool:
 def _has_countdown(cluster: Cluster, since: int) -> bool:
     """Return whether a timer or a message has been on its way ever since that time. A cluster that went
     back there again and again would never see it arrive."""
-    return any(began <= since and due > cluster.now for began, due in _countdowns(cluster))
-
-
-def _countdowns(cluster: Cluster) -> Iterator[tuple[int, int]]:
-    for machine in cluster.machines.values():
-        for process in machine.processes:
-            yield from ((set_at, due) for due, _, set_at in process.timers.values())
-    for message, sent in cluster.in_flight.items():
-        moved = cluster.moved.get(message)
-        if not (moved and moved.held):
-            yield sent.time, moved.arrives if moved else Sent(*sent.body).arrives
-
-
-def _has_expiry(cluster: Cluster) -> bool:
-    """Return whether a ZooKeeper session without a connected client, or a znode's TTL, is running out."""
-    states = [p.state for it in cluster.machines.values() if it.status == UP for p in it.processes]
-    healthy = {s.session for s in states if isinstance(s, ClientState) and s.phase == "connected"}
-    servers = [s for s in states if isinstance(s, ZooKeeperState) and s.is_serving]
-    return any(s.sessions.keys() - healthy or s.tree.expired_nodes(FOREVER) for s in servers)
+    return any(began <= since and due > cluster.now for began, due in countdowns(cluster))

@@ -70,7 +70,7 @@ class Room:
         self.copy_dramas = CopyDramas(record, self.clock, self.audience, self._execute_on, permanent)
         self.repairs = Repairs(record, self.audience, self.external_command) if permanent else None
         self.loads = Loads(record, self._publish) if permanent else None
-        self.telling = Telling(record, self.clock, self.audience)
+        self.telling = Telling(record, self.clock, self.audience, permanent)
         self.branching = Branching(record, self.audience, self.clock, settings, self.keep)
         self.resting = Resting(self.tree, self.audience, self.clock)
         self.renewal = Renewal(record, self.resting, self.branching) if permanent else None
@@ -232,8 +232,9 @@ class Room:
         try:
             return self._answer(viewer, request)
         finally:
-            if not isinstance(request, wire.Tell | wire.Ahead):  # frequent, and `_publish` stores for them
+            if not isinstance(request, wire.Tell | wire.Ahead):  # a page sends these by itself
                 self.audience.branch_shown_to(viewer).wake()
+            if not isinstance(request, wire.Tell | wire.Ahead | wire.Show):  # `_publish` stores for them
                 self.keep()
 
     def _answer(self, viewer: Viewer, request: wire.Request) -> dict[str, Any]:

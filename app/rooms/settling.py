@@ -17,6 +17,9 @@ LONGEST_ROUND_US = 200_000
 NEVER_REPEATED = frozenset({"session-expires"})
 """Rules that, like an answer, end something else each time that they apply."""
 
+Notable = dict[int, list[tuple[str, str]]]
+"""By event, the rules that are more than routine."""
+
 
 def settling_time(now: int, head: int, future: Sequence[Event]) -> int:
     """Return the time at which a run has settled, as far as its future after the event `head` shows.
@@ -27,7 +30,8 @@ def settling_time(now: int, head: int, future: Sequence[Event]) -> int:
     scripted = next((e.time for e in future if e.kind in ("command", "say")), None)
     events = list(_without_new_work(takewhile(lambda e: e.time != scripted, future)))
     landings = [e.time for e in events if e.kind in ("deliver", "drop") and e.body[0] <= head]
-    return _next_pause(max([now, *landings, *_times_of_change(events)]), events)
+    notable = {e.seq: rules for e in events if e.why and (rules := _notable_rules(e))}
+    return _next_pause(max([now, *landings, *_times_of_change(events, notable)]), events, notable)
 
 
 def _without_new_work(events: Iterator[Event]) -> Iterator[Event]:
@@ -44,12 +48,12 @@ def _without_new_work(events: Iterator[Event]) -> Iterator[Event]:
             yield event
 
 
-def _times_of_change(events: Sequence[Event]) -> Iterator[int]:
+def _times_of_change(events: Sequence[Event], notable: Notable) -> Iterator[int]:
     seen: set[tuple[str, str, str]] = set()
     for event in events:
         if event.kind == "crash":  # at a disk write, where no rule is applied
             yield event.time
-        for name, mark in _notable_rules(event):
+        for name, mark in notable.get(event.seq, ()):
             rule = (event.service, event.node, name)
             if (mark == "answer" or name in NEVER_REPEATED) and rule in seen:
                 seen.clear()  # what follows a further one is new again
@@ -58,9 +62,9 @@ def _times_of_change(events: Sequence[Event]) -> Iterator[int]:
                 yield event.time
 
 
-def _next_pause(time: int, events: Sequence[Event]) -> int:
+def _next_pause(time: int, events: Sequence[Event], notable: Notable) -> int:
     """Return the first time from this one on at which only routine messages are in flight."""
-    arrivals = {e.body[0]: e.time for e in events if e.kind == "deliver" and _notable_rules(e)}
+    arrivals = {e.body[0]: e.time for e in events if e.kind == "deliver" and e.seq in notable}
     pause = time
     for event in events:
         if event.time <= pause:

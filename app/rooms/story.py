@@ -15,6 +15,7 @@ from typing import Any
 from msgspec import Raw
 
 from app.rooms import wire
+from app.rooms.calm import advance_until_calm, is_silent, may_become_calm
 from app.rooms.settling import settling_time
 from app.rooms.tempo import election_marks, is_news
 from app.rooms.viewer import Viewer
@@ -109,36 +110,43 @@ class Story:
         return story | {name: value for name, value in optional.items() if value is not None}
 
 
-def _future_of(line: Timeline, span: int) -> Simulation:
-    future = line.sim.copy()
+def _future_of(line: Timeline, span: int, until_calm: bool = False) -> tuple[Simulation, bool]:
+    """Return a copy of the run at the end of the span, and whether it has stopped before, being calm."""
+    future, is_calm = line.sim.copy(), False
     most = min(MOST_EVENTS_AHEAD, math.ceil(MOST_EVENTS_PER_SECOND * span / 1e6))
     # The branch prints what a handler prints, and reports its error, when it gets there.
     with suppress(Exception), redirect_stdout(None):
-        future.advance(line.time + span, most)
-    return future
+        if until_calm and may_become_calm(line):
+            is_calm = advance_until_calm(future, line.time + span, most)
+        else:
+            future.advance(line.time + span, most)
+    return future, is_calm
 
 
 def time_of_sending(line: Timeline, wanted: wire.Sending) -> int:
     """Return when these messages will have been sent. Raise Refused unless that is soon."""
-    sends = (
-        e for e in _future_of(line, MAX_SKIP_US).take() if e.kind == "send" and e.service == wanted.service
-    )
+    future, _ = _future_of(line, MAX_SKIP_US)
+    sends = (e for e in future.take() if e.kind == "send" and e.service == wanted.service)
     times = [line.time, *(e.time for e in sends if Sent(*e.body).type == wanted.message)]
     if wanted.count >= len(times):
         raise Refused("not-sent", name=wanted.message)
     return times[wanted.count]
 
 
-def look_ahead(line: Timeline, services: Collection[str], span: int) -> dict[str, Any]:
+def look_ahead(
+    line: Timeline, services: Collection[str], span: int, until_calm: bool = False
+) -> dict[str, Any]:
     """Return what these services, the machines and the network will do if nobody interferes, and when
     all services will have settled."""
-    future = _future_of(line, span)
+    future, is_calm = _future_of(line, span, until_calm)
+    end = line.time + span
+    is_whole = is_calm and is_silent(future, services, end)  # the rest of the span has none of their events
     coming = future.take()
     events = [event for event in coming if not event.service or event.service in services]
     return {
         "seq": line.head,
-        "now": future.now,
+        "now": end if is_whole else future.now,
         "events": Raw(encode_events(events)),
         "news": any(is_news(event, services) for event in events),
         "settled": settling_time(line.time, line.head, coming),
-    }
+    } | ({"calmUntil": end} if is_calm else {})

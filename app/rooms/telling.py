@@ -22,7 +22,8 @@ MOST_STORY_BYTES = 65_536
 class Telling:
     """Every method is for a viewer who drives the branch that it sees, or who leads its class."""
 
-    def __init__(self, record: Record, clock: Clock, audience: Audience) -> None:
+    def __init__(self, record: Record, clock: Clock, audience: Audience, is_live: bool = False) -> None:
+        self._is_live = is_live
         self._record = record
         self._clock = clock
         self._audience = audience
@@ -101,7 +102,8 @@ class Telling:
     def _future(self, branch: Branch, horizon: wire.Horizon | wire.Ahead) -> dict[str, Any]:
         sides = (client_of(service, self._record.config.services) for service in horizon.services)
         branch.catch_up()
-        return look_ahead(branch.timeline, {*horizon.services, *sides}, horizon.span)
+        until_calm = horizon.calm and self._is_live and branch.private
+        return look_ahead(branch.timeline, {*horizon.services, *sides}, horizon.span, until_calm)
 
     def _leads_class(self, viewer: Viewer) -> bool:
         return viewer.seat == "lead" and self._audience.class_driver is not None

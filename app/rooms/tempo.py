@@ -154,11 +154,11 @@ def is_news(event: Event, services: Collection[str]) -> bool:
     """Return whether somebody who looks at these services would not want to miss the event."""
     if not event.service:
         return event.kind != "drop"
-    if event.service not in services:
+    if event.service not in services or not (event.why or event.kind == "deliver"):
         return False
     rules = protocol_of(event.service).rules
     if not event.why:
-        return not rules and event.kind == "deliver"  # a protocol that explains nothing has no routine
+        return not rules  # a protocol that explains nothing has no routine
     return any(name not in rules or not rules[name].routine for name, _ in event.why)
 
 

@@ -51,6 +51,8 @@ class Horizon(msgspec.Struct, forbid_unknown_fields=True):
 
     services: Annotated[tuple[Name, ...], msgspec.Meta(max_length=24)]
     span: Annotated[int, msgspec.Meta(ge=0, le=MAX_SPAN_US)]
+    calm: bool = False
+    """Whether it may end early, where only heartbeats can follow."""
 
 
 class Sending(msgspec.Struct, forbid_unknown_fields=True):
@@ -173,6 +175,8 @@ class Ahead(msgspec.Struct, tag="ahead", forbid_unknown_fields=True):
     services: Annotated[tuple[Name, ...], msgspec.Meta(max_length=24)]
     span: Annotated[int, msgspec.Meta(ge=0, le=MAX_SPAN_US)]
     """Virtual microseconds."""
+    calm: bool = False
+    """As in a horizon."""
 
 
 class Slots(msgspec.Struct, forbid_unknown_fields=True):

@@ -34,7 +34,7 @@ def is_refused(person, request):
 
 @pytest.mark.parametrize("request_", [wire.Fork(1), wire.StartOver(1)])
 def test_a_full_room_refuses_only_a_newcomers_copy(request_):
-    room = used_room()
+    room = used_room(max_copies=80)
     visitors = [with_copy(room) for _ in range(80)]
     drivers = [join(room, drives=True) for _ in range(2)]
     assert is_refused(join(room), request_)

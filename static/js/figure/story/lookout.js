@@ -59,7 +59,7 @@ export class Lookout {
     const {playhead} = this.ctx;
     this.notBefore = playhead.wall() + RETRY_MS;
     const future = await lookAhead();
-    Object.assign(this, {quietUntil: future.now, notBefore: playhead.wall() + SETTLE_MS});
+    Object.assign(this, {quietUntil: future.calmUntil ?? future.now, notBefore: playhead.wall() + SETTLE_MS});
     return future;
   }
 }
