@@ -6,6 +6,8 @@ import {h} from '../core/dom.js';
 const SIGNS = ['pointermove', 'pointerdown', 'keydown', 'wheel', 'focusin', 'visibilitychange'];
 /** While there are signs of attention, the room is told so this often. It rests after two minutes (app/rooms/resting.py). */
 const REPEAT_MS = 20_000;
+/** A room that rests is told at once, and again if it has not woken within this time. */
+const WAKE_MS = 1000;
 
 export class Attention {
   toldAt = 0;
@@ -36,7 +38,9 @@ export class Attention {
   }
 
   attend() {
-    if (!document.hidden && performance.now() - this.toldAt > REPEAT_MS) this.ctx.showing.tellServer();
+    const {store, showing} = this.ctx;
+    const pauseMs = store.transport.rests ? WAKE_MS : REPEAT_MS;
+    if (!document.hidden && performance.now() - this.toldAt > pauseMs) showing.tellServer();
   }
 
   drawNote() {
