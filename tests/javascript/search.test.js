@@ -106,6 +106,8 @@ test('a heading is found however it is numbered or padded, also on a page that i
     ZkClient: '/homework#java',
     'myid file is missing': '/homework#wrong',
     节点故障: '/foundations#crash',
+    '请求/表决阶段': '/zookeeper-course#transactions-phases',
+    'Paxos 的活锁': '/zookeeper-course#consensus-livelock',
     'Write Once Read All': '/zookeeper-course#nwr-write-one',
     '第五章 Zookeeper分布式锁案例': '/zookeeper-course#locks-lock',
   };

@@ -48,7 +48,7 @@ HIDEABLE = ("board", "phases", "clients", "timers", "roles", "others", "messages
 MOST_IN_A_ROW = 5
 """A quorum store with up to this many servers can hide its ring too, and then stands in a row."""
 MOST_LANES = 4
-ZNODE_FIELDS = ("version", "cZxid", "mZxid", "pZxid")
+ZNODE_FIELDS = ("version", "cZxid", "mZxid", "pZxid", "cversion", "numChildren")
 TOPICS = (
     "era", "order", "followers", "state", "key", "reason", "promise", "choice", "arrival",
     "watermark", "flush", "epoch", "isr", "controller", "lock", "servers", "session", "stat", *ZNODE_FIELDS,

@@ -35,6 +35,9 @@ const ERRORS = {
 /** @param {number} code @returns {string|undefined} */
 export const errorName = code => ERRORS[-code];
 
+/** The names of watches' events, by their numbers. */
+export const EVENTS = ['', 'NodeCreated', 'NodeDeleted', 'NodeDataChanged', 'NodeChildrenChanged'];
+
 /** The most characters of a path, or of a result, in the figure. */
 const MOST_CHARACTERS = 11;
 

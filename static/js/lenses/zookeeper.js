@@ -4,7 +4,7 @@ import {askedOfZooKeeper} from './asked.js';
 import {board, zxidText} from './boards/zab.js';
 import {operations} from './boards/zookeeper.js';
 import {crashLeader, cut, invitation, invitations, toOldLeader} from './invitations.js';
-import {SEQUENCE_NUMBER, clipped, errorName, requestText, shortPath} from './requests.js';
+import {EVENTS, SEQUENCE_NUMBER, clipped, errorName, requestText, shortPath} from './requests.js';
 import {aheadOf, situation} from './situations/zookeeper.js';
 import {watchedBy, watchesInUse} from './watches.js';
 import {interruptWrite} from './zab-invitations.js';
@@ -99,8 +99,15 @@ export default plain => {
     invitations: {...invitations([create, cut, crashLeader, interruptCreate], create), oldLeader},
 
     weight: rule => WEIGHTS[rule] ?? base.weight(rule),
+    say: (name, value, i18n) => (typeof value === 'number' && CODES.get(name)?.(value)) || base.say(name, value, i18n),
   };
 };
+
+/** The fields whose numbers stand for names. @type {Map<string, (code: number) => string|undefined>} */
+const CODES = new Map([
+  ['event', code => EVENTS[code]],
+  ['error', errorName],
+]);
 
 /** Each watched path; with its kind, unless its data is watched. @param {import('../types.js').Fields} s @param {import('../types.js').I18n} i18n */
 const watchWords = (s, i18n) =>

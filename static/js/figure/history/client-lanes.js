@@ -76,9 +76,9 @@ export class ClientLanes {
     return (made && this.picture?.tones.get(nameOf(made))) || OLD_TONE;
   }
 
-  /** The colour says the value, so only a held message needs a word. @param {Message} m */
+  /** The colour says the value, so only a copy that is held needs a word. @param {Message} m */
   wordsOf(m) {
-    return m.held ? this.stage.ctx.i18n.t('board.quorum.lanes.stuck') : '';
+    return m.held && m.type === 'StoreRequest' ? this.stage.ctx.i18n.t('board.quorum.lanes.stuck') : '';
   }
 
   /** A disc has no crown and no timer here, and a screen reader hears its values.

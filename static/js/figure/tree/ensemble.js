@@ -60,6 +60,17 @@ export function beliefOf(state) {
   return claim ?? (recipes.some(({line}) => line?.includes(' waits for ')) ? 'waits' : '');
 }
 
+/** What a running subscriber or listener has read last: its two latest settings, or who is online.
+ * @param {Fields} state @returns {{settings: string[], online?: string}} */
+export function knowledgeOf({tasks = {}, output = []}) {
+  /** @type {string[]} */
+  const lines = output.flatMap((/** @type {Fields} */ it) => (it.task in tasks && tasks[it.task].name !== 'zk' ? it.text : []));
+  return {
+    settings: lines.flatMap(line => / runs with (.*), version \d+$/s.exec(line)?.[1] ?? []).slice(-2),
+    online: lines.flatMap(line => /^online: (.*)/s.exec(line)?.[1] ?? []).at(-1),
+  };
+}
+
 /** Whether a client has a request or a program that it will send once it is connected. @param {Fields} state */
 export const hasUnsent = ({unsent = [], queue = []}) => unsent.length + queue.length > 0;
 

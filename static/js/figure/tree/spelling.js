@@ -4,8 +4,6 @@ const MAX_NAME_CHARS = 28,
   MAX_PATH_CHARS = 44,
   MAX_DATA_CHARS = 24;
 
-export const EVENTS = ['', 'NodeCreated', 'NodeDeleted', 'NodeDataChanged', 'NodeChildrenChanged'];
-
 /** Keeps the end, where names differ. @param {string} text @param {number} most characters */
 export function elided(text, most) {
   const letters = [...text];

@@ -2,9 +2,10 @@
 
 import {textWidth} from '../../core/widths.js';
 import {hex, serversOf} from '../zookeeper-values.js';
-import {leaderIn, servingIn, timeLeft} from './ensemble.js';
+import {leaderIn, servingIn, timeLeft, knowledgeOf} from './ensemble.js';
+import {clientIn} from './facts.js';
 import {copyOf, nameOfSession} from './model.js';
-import {dataText, shortPath} from './spelling.js';
+import {dataText, shortPath, elided} from './spelling.js';
 import {isServersOwn, znodesOf} from './znodes.js';
 
 /** @import {I18n} from '../../types.js' */
@@ -16,6 +17,7 @@ import {isServersOwn, znodesOf} from './znodes.js';
 const FIELDS = {
   dataVersion: row => row.version,
   cversion: row => 2 * row.creates - row.children,
+  numChildren: row => row.children,
   cZxid: row => hex(row.czxid),
   mZxid: row => hex(row.mzxid),
   pZxid: row => hex(row.pzxid),
@@ -49,19 +51,29 @@ export function notesIn(model, {t}, {server, fields = [], comparesAll}) {
   };
 }
 
+/** @param {import('../../types.js').Fields} state of a client @param {I18n['t']} t */
+function knownBy(state, t) {
+  const {settings, online} = knowledgeOf(state);
+  if (online) return online === 'nobody' ? t('tree.belief.online.none') : t('tree.belief.online', {names: elided(online, 24)});
+  const values = settings.map(it => elided(it, 12));
+  return values.length === 1 ? t('tree.belief.setting', {value: values[0]}) : values.join(' → ');
+}
+
 /** What a client believes, and how its session stands. @param {Model} model @param {Client} client @param {number} time
  * @param {I18n} i18n @param {boolean} namesServer @returns {[belief: string, session: string]} */
 export function labelsOf(
-  {view, tree, partialSince},
-  {name, session, phase, belief, server, place},
+  model,
+  {name, machine, status, session, phase, belief, server, place},
   time,
   {t},
   namesServer,
 ) {
+  const {view, tree, partialSince} = model;
+  const known = machine && status !== 'crashed' ? knownBy(clientIn(model, machine), t) : '';
   const where = place && {...place, parent: place.parent.replace(/^.+\//s, '…/')};
   const hasNoZnode = () => !partialSince && ![...znodesOf(tree).values()].some(({owner}) => owner === session);
   const isMistaken = ['lock', 'master'].includes(belief) && (phase === 'expired' || hasNoZnode());
-  const believed = belief && t(`tree.belief.${belief}${isMistaken ? '.wrongly' : ''}`, where);
+  const believed = belief ? t(`tree.belief.${belief}${isMistaken ? '.wrongly' : ''}`, where) : known;
   if (!phase && view.network.slow?.some(link => link.includes(name) && link.includes(server)))
     return [believed, t('tree.session.slow')];
   if (!phase) return [believed, namesServer ? t('tree.session.at', {server}) : ''];
