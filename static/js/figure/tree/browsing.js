@@ -23,16 +23,6 @@ export class Browsing {
   lastActiveMs = 0;
   lastFact = '';
   lastZxid = Infinity;
-  branch = '';
-
-  /** A branch without a parent is another cluster, as after *Start over*, so all choices go back to their defaults. @param {Ctx} ctx */
-  followBranch({store, selection}) {
-    const branch = `${store.room.id} ${store.branch}`;
-    if (branch === this.branch) return;
-    const isFresh = this.branch && store.branches.some(({id, parent}) => id === store.branch && !parent);
-    Object.assign(this, isFresh ? new Browsing() : {}, {branch});
-    if (isFresh) selection.set({copy: '', opened: ''});
-  }
 
   /** @param {number} nowMs */
   hold(nowMs) {
@@ -76,9 +66,16 @@ export class Browsing {
 /** @type {WeakMap<object, Browsing>} */
 const pages = new WeakMap();
 
-/** @param {Ctx} ctx */
-export function browsingOf({selection}) {
-  const browsing = pages.get(selection) ?? new Browsing();
+/** A snapshot of time 0 is another cluster, as after *Start over*, so all choices then go back to their defaults. @param {Ctx} ctx */
+export function browsingOf({selection, store}) {
+  const known = pages.get(selection);
+  if (known) return known;
+  const browsing = new Browsing();
   pages.set(selection, browsing);
+  store.subscribe(what => {
+    if (what !== 'snapshot' || store.now > 0 || store.isRecording) return;
+    Object.assign(browsing, new Browsing());
+    selection.set({copy: '', opened: ''});
+  });
   return browsing;
 }

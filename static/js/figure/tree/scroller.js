@@ -109,7 +109,6 @@ export class Scroller {
   /** Follows the run, and returns what the layout depends on besides the model. @param {Model} model */
   update(model) {
     const {browsing, ctx} = this;
-    browsing.followBranch(ctx);
     const {znode} = ctx.selection.get();
     if (!this.aiming || browsing.isHeld) browsing.follow(model, performance.now());
     const created = browsing.takeCreated(model, ctx.hand?.name);
