@@ -23,13 +23,15 @@ import {numberOf, znodesOf} from './znodes.js';
  * @property {{parent: string, number: number}} [place] of a real client in a queue, from 1
  */
 
-/** @param {Model} model @returns {Client[]} */
+/** A restarted client's earlier session is left out, unless it still owns a znode.
+ * @param {Model} model @returns {Client[]} */
 export function clientsIn(model) {
   const {view, side, sessions, recent} = model;
   const open = Object.keys(sessions)
     .map(Number)
     .filter(session => !model.unheard.includes(session))
-    .map(session => withSession(model, session));
+    .map(session => withSession(model, session))
+    .filter(({belief, session}) => belief !== 'former' || [...znodesOf(model.tree).values()].some(it => it.owner === session));
   const machines = Object.keys(view.nodes).filter(
     id => view.nodes[id].services[side] && !clientIn(model, id).outside && !open.some(it => it.machine === id),
   );

@@ -2,7 +2,7 @@
 
 import {set, svg, text} from '../../core/dom.js';
 import {pendingNetwork, pendingVerb} from '../../core/pending.js';
-import {endpointsOf} from '../stage/direction.js';
+import {endpointsOf, namesOf} from '../stage/direction.js';
 import {SERVICE, serversOf} from '../zookeeper-values.js';
 import {servingIn} from './ensemble.js';
 import {layOut} from './layout.js';
@@ -43,7 +43,8 @@ export class Drawing {
     this.isLoading = Boolean(model.partialSince);
     if (this.isLoading && scroller && this.last && !this.last.model.partialSince) return;
     const isAboutServers = Boolean(direction?.topics?.includes('servers'));
-    const notes = {server, fields: direction?.fields, comparesAll: isAboutServers && !playing};
+    const fields = direction?.fields ?? namesOf(ctx.showing?.lessonFocus ?? [], 'field');
+    const notes = {server, fields, comparesAll: isAboutServers && !playing};
     const isOnStage = Boolean(ctx.lens.mountPicture);
     const hasFault = serversOf(view).some(id => view.nodes[id].status !== 'up') || view.network.groups.length > 0;
     const space = isOnStage && hasFault ? {...wanted, isBare: false} : wanted;
