@@ -72,6 +72,8 @@ class Moment(NamedTuple):
     """Those that are noted under each znode."""
     lanes: Mapping[str, Any] | None = None
     """Those of the clients, as a lesson's step has them."""
+    topics: Sequence[str] | None = None
+    """The side facts of a lesson's step. With them, it is drawn as a step is."""
 
 
 class Drawing(NamedTuple):

@@ -163,7 +163,7 @@ def _still_at(run: Run, told: dict[str, Any], at: dict[str, int], words: dict[st
     said = {lang: [_word(part) for part in words[lang]] for lang in LANGS}
     moment = Moment(
         recording, sim.seq, told["show"][0], sim.now, told["plain"], told["hide"], fields=told["fields"],
-        lanes=told["lanes"],
+        lanes=told["lanes"], topics=told["topics"],
     )  # fmt: skip
     return Still(moment, said, "board" if told["panel"] == "logs" else "ring")
 

@@ -35,7 +35,7 @@ def draw_lesson_screen(
     recording = recording_at(line, sim, shown["picture"])
     moment = Moment(
         recording, sim.seq, shown["show"][0], sim.now, shown["plain"], hide, asks, fields=shown["fields"],
-        lanes=shown["lanes"],
+        lanes=shown["lanes"], topics=shown["topics"],
     )  # fmt: skip
     is_on_board = shown["panel"] == "logs" or any(kind == "board" for kind, _ in shown["focus"])
     part: Part = "board" if is_on_board else "ring"

@@ -53,7 +53,11 @@ function cellsOf(board, timed) {
   const hasTimers = timed.rows.some(row => row.timer !== undefined);
   return {
     ...board,
-    columns: board.columns.map(column => ({...column, foot: undefined})),
+    columns: board.columns.map(column => ({
+      ...column,
+      foot: undefined,
+      brief: column.brief && {...column.brief, foot: undefined},
+    })),
     rows: board.rows.map((row, i) => ({
       ...row,
       cells: board.kind === 'logs' ? withoutFates(row.cells) : row.cells,
@@ -65,6 +69,7 @@ function cellsOf(board, timed) {
     margin: undefined,
     line: undefined,
     remark: undefined,
+    advice: board.advice?.tone === 'bad' ? undefined : board.advice,
   };
 }
 

@@ -6,14 +6,15 @@ import {shortText, valueInk} from './values.js';
 /** @import {Fields, I18n, Lens, Why} from '../types.js' */
 /** @import {Phrase} from './boards/types.js' */
 /** Each line has its longest form first. With `unknown`, the client has given up, and the request may still take effect.
- * @typedef {{request: Phrase[], answer: Phrase[], outcome: 'waiting'|'confirmed'|'refused'|'unknown'}} Asked */
+ * @typedef {{request: Phrase[], answer: Phrase[], outcome: 'waiting'|'confirmed'|'refused'|'unknown', isPlain?: boolean}} Asked
+ *   isPlain: the answer says no more than the outcome */
 /** A client's state at the latest action, and the rules that it has applied since. @typedef {{before: Fields, rules: Why[]}} Since */
 
 /** @param {...string} texts @returns {Phrase[]} */
 const forms = (...texts) => texts.map(text => [{text}]);
 
 /** @param {Phrase[]} request @param {Asked['outcome']} outcome @param {I18n} i18n @returns {Asked} */
-const plainly = (request, outcome, {t}) => ({request, outcome, answer: forms(t(`stage.asked.${outcome}`))});
+const plainly = (request, outcome, {t}) => ({request, outcome, isPlain: true, answer: forms(t(`stage.asked.${outcome}`))});
 
 /** @param {string[]} keys @param {string} value @param {I18n} i18n @returns {Phrase[]} */
 const inColour = (keys, value, {t}) =>

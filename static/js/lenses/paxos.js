@@ -52,8 +52,10 @@ export default base => ({
     return value ? valueInk(value) : '';
   },
 
-  /** Only accepting colours a disc. A proposer carries its wish for as long as it works on it. */
-  quietDisc: ({accepted, phase, wanted, value}, {i18n}) => ({
+  /** Only accepting colours a disc. Who has learned the result has a tick in its colour. A proposer carries its wish for as
+   * long as it works on it. */
+  quietDisc: ({accepted, phase, wanted, value, learned}, {i18n}) => ({
+    ...(learned && knowing(learned, i18n)),
     backs: accepted ? valueInk(accepted.value) : '',
     isHollow: !accepted,
     wish: phase in STANDINGS ? wishOf(wanted, phase === 'accept' ? value : null, i18n) : [],
@@ -217,6 +219,12 @@ const duel = invitation(
   },
   {isReady: isSettled},
 );
+
+/** @param {string} value @param {import('../types.js').I18n} i18n */
+function knowing(value, {t}) {
+  const title = t('board.paxos.knows', {value});
+  return {value: title, signs: [{sign: 'done', title, ink: valueInk(value)}]};
+}
 
 /** @param {State} s */
 const proposes = s => s.phase === 'prepare' || s.phase === 'accept';

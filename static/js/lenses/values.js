@@ -76,8 +76,8 @@ const HUES = ['forward', 'append', 'discover', 'prevote', 'commit', 'sync'];
 /** One for whatever has this number. @param {number} n */
 const hue = n => HUES[n % HUES.length];
 
-/** None is green, which would make a minority that votes in vain look successful. */
-const CANDIDATE_HUES = ['message', 'forward', 'append', 'discover', 'prevote', 'sync'];
+/** None is green, which would make a minority that votes in vain look successful, or blue like any other node. */
+const CANDIDATE_HUES = ['message', 'ack-line', 'append', 'discover', 'prevote', 'sync'];
 
 /** That of a candidate, its votes, and whoever has voted for it. @param {string} id a node's name */
 export const candidateHue = id => CANDIDATE_HUES[Number(/\d+$/.exec(id)?.[0] ?? id.length) % CANDIDATE_HUES.length];

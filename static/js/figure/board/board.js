@@ -6,6 +6,8 @@ import {svg} from '../../core/dom.js';
 import {briefBoard, withoutRemarks, withoutTally} from '../../lenses/boards/brief.js';
 import {MOST_COLUMNS} from '../../lenses/boards/logs.js';
 import {Moment} from '../../lenses/boards/moment.js';
+import {pointedBoard} from '../../lenses/boards/pointed.js';
+import {slotsOf} from '../../lenses/boards/slots.js';
 import {sparingBoard} from '../../lenses/boards/sparing.js';
 import {isNamed, namesNotes, phasesIn} from './names.js';
 import {CloseUp} from './closeup.js';
@@ -78,6 +80,7 @@ export class BoardFigure {
     const told = client ? [client] : [];
     const {operation, isPale} = this.following.choose(moment, playhead.wall(), isRunning, start, clients, told, named);
     const whole = lens.board(moment, isPale ? null : operation);
+    if (whole.hasGap) store.needExcerpt?.(lens, moment.missing);
     if (whole.hasGap && moment.missing >= Math.max(store.oldest, view.seq - MOST_FETCHED_EVENTS))
       store.ensure(moment.missing);
     const board =
@@ -88,7 +91,8 @@ export class BoardFigure {
     );
     const rows = board.rows.map(row => withHead(row, view, this.ctx));
     const areNotesNamed = shot?.topics && namesNotes(shot, rows);
-    return {operation, isPale, board: {...board, columns, rows, areNotesNamed}};
+    const slots = shot?.isStep && operation && !isPale ? slotsOf(moment, operation) : null;
+    return {operation, isPale, slots, board: {...board, columns, rows, areNotesNamed}};
   }
 
   /** @param {Shown} shown @param {Parts} parts @param {number} type @param {boolean} moves whether changes are seen to happen */
@@ -105,13 +109,14 @@ export class BoardFigure {
     const {i18n, shot} = this.ctx;
     const isBrief = ring && shot?.board === 'brief';
     const whole =
-      found && shot?.board === 'sparing'
+      found && (shot?.board === 'sparing' || (shot?.isStep && !ring))
         ? sparingBoard(found.board, shot.repeated ?? [], shot.outlined, shot.topics)
         : found?.board;
     const counted = ring ? shot?.slots?.node : undefined;
     const told = whole && shot?.leavesRemarks ? withoutTally(withoutRemarks(whole), counted) : whole;
     const plain = told && area && (isBrief ? briefBoard(told, i18n, shot.isBoardAside) : told);
-    const board = plain && shot?.cells ? withLitCells(plain, told, shot) : plain;
+    const pointed = plain && isBrief && shot.isStep ? pointedBoard(plain, told, shot) : plain;
+    const board = pointed && told && shot?.cells ? withLitCells(pointed, told, shot) : pointed;
     const phases =
       found && area && shot?.hasPhases !== false
         ? phaseShapes(found.operation, found.isPale, area, type, phasesIn(shot?.outlined ?? []))

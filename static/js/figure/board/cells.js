@@ -164,9 +164,11 @@ function ruleShape({rows, columns, middles, height}, x, end) {
 /** The line behind what is committed, with its word where that has room, and the remark, which gives way to the
  * columns' feet, and to that word if it is grey. @param {Board} board @param {Grid} grid
  * @returns {(Shape|null)[]} */
-export function footShapes({line, remark}, grid) {
+export function footShapes({line, remark, isBrief}, grid) {
   const {columns, card, foot, feet, type, bottom} = grid;
-  const [left, right] = [card.left + 0.6 * type, card.right - 0.6 * type];
+  const left = card.left + 0.6 * type;
+  const beside = Math.max(left, ...columns.map(one => one.x + one.width)) + textWidth(remark?.text ?? '', type) + type;
+  const right = Math.min(card.right - 0.6 * type, isBrief && !remark?.sub ? beside : Infinity);
   const after = columns.find(({column}) => column.key === line?.after);
   const x = after ? after.x + after.width : 0;
   const whole = [remark?.text, remark?.sub].filter(Boolean).join(' ');

@@ -37,8 +37,8 @@ function narrowed(board) {
 }
 
 /** In place of a card: its title, and a line in each row that is empty. @param {Board} board @param {Grid} grid @returns {Shape} */
-function briefFrame({title = '', kind, margin}, {disc, r, top, type, rows, card, columns, notes}) {
-  const end = margin ? notes.x - 0.5 * type : card.right;
+function briefFrame({title = '', kind}, {disc, r, top, type, rows, card, columns, notes}) {
+  const end = notes.room ? notes.x - 0.5 * type : card.right;
   const lines = rows.filter(
     ({row}) => kind !== 'lanes' && kind !== 'replicas' && !columns.some(at => row.cells[at.column.key]) && !row.earlier,
   );

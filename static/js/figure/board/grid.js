@@ -27,6 +27,8 @@ const TRAY_ROWS = 1.25,
 /** The height of a second line of titles, and the room for a thread before a column. */
 const SECOND_TITLE_EM = 1.15,
   THREAD_GAP_EM = 1.2;
+/** On a wide brief board the notes stay near the columns, but at least this far from the heads. */
+const NEAR_EM = 14;
 /** A narrower head has one line. */
 export const TWO_LINE_HEAD_EM = 6;
 
@@ -106,6 +108,8 @@ function fittedGrid(board, area, type, {hasBareHeads, isTight = false}) {
   const [left, right] = [head.x + head.room + 0.3 * type, notes.x - (notes.room ? 0.7 * type : 0)];
   const placed = board.kind === 'replicas' ? [] : columnsOf(board, {left, right}, type, {isTall, isTight});
   const columns = placed.filter(one => 'column' in one);
+  const end = Math.max(left + NEAR_EM * type, ...placed.map(({x, width}) => x + width + type));
+  if (board.isBrief && wide >= WIDE_EM) notes.x = Math.min(notes.x, end);
   return {
     ...{...frame, area, head, notes, isTall, columns},
     folds: placed.filter(one => 'counts' in one),

@@ -173,7 +173,7 @@ function lossWord(lanes, {free, type}, at, i18n) {
   const place = lines.findIndex(marks => Object.values(marks).some(({fate}) => fate === 'lost'));
   if (place < 0) return undefined;
   const text = i18n.t(place % 2 ? 'stage.board.reply-lost' : 'stage.board.key.lost');
-  const left = at.x(place) + at.radius + 0.2 * type;
+  const left = at.x(place) + (place % 2 ? 1.7 : 1) * at.radius + 0.2 * type;
   const right = left + textWidth(text, type);
   const fits = (/** @type {[string, LaneMark]} */ [id, {sign, fate, word}]) => {
     const y = at.y.get(id);
@@ -210,16 +210,29 @@ function line(key, marks, x, at) {
     ...(arrived.length < joined.length ? stretch('open', joined) : []),
     ...stretch('arrived', arrived.some(mark => mark.sign === 'to') ? arrived : []),
     ...all.map(mark => {
-      const transform = `translate(${x} ${mark.y}) scale(${at.radius / 10})`;
-      const name = `lane-mark ${mark.sign} ${mark.fate ?? ''}`.trim();
-      return shape('g', `${key} ${mark.id}`, 'lane-at', {}, [
-        'g',
-        {class: name, transform},
-        ...sign(mark, mark.y < source),
-      ]);
+      const {y} = mark;
+      const isLostReply = mark.fate === 'lost' && mark.sign !== 'to';
+      const marks = isLostReply
+        ? lostReply(mark, {x, y, r: at.radius}, y > (all.find(it => it.sign === 'to')?.y ?? -Infinity))
+        : [markShape(mark, {x, y, r: at.radius}, y < source)];
+      return shape('g', `${key} ${mark.id}`, 'lane-at', {}, ...marks);
     }),
   ];
 }
+
+/** @param {LaneMark} mark @param {{x: number, y: number, r: number}} place @param {boolean} isUpwards @returns {Shape} */
+const markShape = (mark, {x, y, r}, isUpwards) => [
+  'g',
+  {class: `lane-mark ${mark.sign} ${mark.fate ?? ''}`.trim(), transform: `translate(${x} ${y}) scale(${r / 10})`},
+  ...sign(mark, isUpwards),
+];
+
+/** Its sender has answered, so it keeps its whole mark. What is lost stands beside that, on the way to the receiver.
+ * @param {LaneMark} mark @param {{x: number, y: number, r: number}} place @param {boolean} isUpwards */
+const lostReply = (mark, {x, y, r}, isUpwards) => [
+  markShape({...mark, fate: undefined}, {x, y, r}, isUpwards),
+  markShape({sign: 'to', fate: 'lost'}, {x: x + 1.1 * r, y: y + (isUpwards ? -0.8 : 0.8) * r, r: 0.7 * r}, isUpwards),
+];
 
 /** The marks' own words, each where it fits before the next mark or bar of its lane.
  * @param {FoldedLanes} lanes @param {Grid} grid @param {Measures} at @returns {Shape[]} */

@@ -6,8 +6,8 @@
  * height that a ring leaves empty.
  * @typedef {{ring: RingPart|null, board: Area|null, gutter?: {left: number, right: number}, canSwap: boolean,
  *   spare?: number}} Parts */
-/** In px, but for `ringEm`: the least height of a ring above a board.
- * @typedef {{w: number, h: number, top: number, type: number, ringEm?: number}} Room */
+/** In px, but for `ringEm`, the least height of a ring above a board, and `ringShare`, its part of the width beside a brief one.
+ * @typedef {{w: number, h: number, top: number, type: number, ringEm?: number, ringShare?: number}} Room */
 
 /** Above this number, identical rows are folded. */
 export const MOST_ROWS = 9;
@@ -21,6 +21,7 @@ const PANEL_ROWS = 3,
 const BESIDE_EM = 51,
   SLIM_EM = 29,
   RING_EM = 14,
+  STEP_RING_EM = 12,
   GUTTER_EM = 10;
 
 /** The strip of phases and the gap under it. */
@@ -83,20 +84,30 @@ export function divideQuiet(room, rows, part, isBrief, isHigher = false, isCount
 /** @param {Room} room @param {number} rows @param {string} part @param {number} widthEm the board's least, beside the ring
  * @returns {Parts} */
 function divideBrief(room, rows, part, widthEm) {
-  const {w, h, top, type, ringEm = RING_EM} = room;
+  const {w, h, top, type, ringEm = RING_EM, ringShare = BRIEF_RING_SHARE} = room;
   const heightOf = (/** @type {number} */ rowEm) => (BRIEF_FRAME_EM + rowEm * Math.min(rows, MOST_ROWS)) * type;
   const area = (/** @type {number} */ left, /** @type {number} */ from, /** @type {number} */ bottom) => ({
     ...boardFrom(room, left, from - ABOVE_CARD_EM * type),
     bottom,
   });
   if (w / type >= BRIEF_BESIDE_EM && h - top >= heightOf(1.55)) {
-    const ring = Math.round(Math.min(BRIEF_RING_SHARE * w, w - widthEm * type));
+    const ring = Math.round(Math.min(ringShare * w, w - widthEm * type));
     const spare = Math.max(0, h - top - heightOf(3.3)) / 2;
     return {ring: {w: ring, h}, board: area(ring, top + spare, h - spare), canSwap: false};
   }
   const ring = h - Math.max(heightOf(1.75), Math.min(heightOf(2.6), 0.4 * (h - top)));
   if (ring - top < ringEm * type) return onePart(room, rows, part);
   return {ring: {w, h: ring}, board: area(marginOf(room), ring, h), canSwap: false};
+}
+
+/** A lesson's ring has the same place beside a brief board as beside a panel. Its frame is low, so the ring may be small.
+ * Therefore it also takes the room of a hidden board under it.
+ * @param {Room} room @param {number} rows @param {string} part
+ * @param {{isHigher: boolean, isCounted: boolean, hidesBoard: boolean}} options see `divideQuiet` @returns {Parts} */
+export function divideStep(room, rows, part, {isHigher, isCounted, hidesBoard}) {
+  const parts = divideQuiet({...room, ringEm: STEP_RING_EM, ringShare: RING_SHARE}, rows, part, true, isHigher, isCounted);
+  if (hidesBoard && parts.ring?.w === room.w) return onePart(room, 0, 'ring');
+  return parts.ring && parts.board ? parts : (divideSideways(room, rows) ?? parts);
 }
 
 /** A phone held sideways has no height for a board under the ring, and just enough width for one beside it.

@@ -5,6 +5,7 @@ import {set, svg} from '../../core/dom.js';
 import {serversOf} from '../../core/leaders.js';
 import {Scene} from '../../lenses/situations/scene.js';
 import {drawShapes} from '../board/shapes.js';
+import {measureOfClient} from '../stage/measures.js';
 import {Facts} from './facts.js';
 import {RowLayout, wayThrough} from './layout.js';
 import {isAnswer, isDrawn, modelOf, sideOfMessage} from './model.js';
@@ -64,6 +65,8 @@ export class Row {
     this.model = modelOf(this.facts, i18n, this.controls?.aims(this.facts));
     this.model.hasApples = direction?.topics?.includes('state');
     if (this.model.hasApples) for (const server of this.model.servers) server.tone += '-apple';
+    for (const client of this.model.clients)
+      client.sub = measureOfClient(this.stage.ctx, view, client.id, view.time)[0] ?? client.sub;
     if (shot?.hidden.includes('messages')) this.model.late = [];
     if (shot?.hidden.includes('phases')) this.model.formula = undefined;
     const seats = this.model.clients.map(({id, at, title, sub}) => [id, at, title, sub]);

@@ -13,7 +13,7 @@ import {share} from '../../core/reduce.js';
 import {cardWords} from './cards.js';
 import {quietColour} from './cargo.js';
 import {wayBetween} from './detours.js';
-import {endOf, Fading, isResent, messageBeforeDrop, requestOf} from './effects.js';
+import {endOf, Fading, isResent, messageBeforeDrop, requestOf, rulesBehind} from './effects.js';
 import {Flights} from './flights.js';
 import {cross, heading, lineColour, outline, route, spoken} from './glyphs.js';
 import {lostFigures} from './lost.js';
@@ -24,6 +24,7 @@ import {calmed, MOST_READ, planPills, sampleOf, withTransaction, withType} from 
 import {relevantOf} from './relevant.js';
 import {boundsOf, Sheet} from './sheet.js';
 import {Stamps} from './stamps.js';
+import {wordedIn} from './step.js';
 import {timerSpots} from './touchable.js';
 import {along, clearOf, crownsOf, dotAt, freePlace, lengthOf, placeAt} from './tracks.js';
 import {drawTrails, measureTrails} from './trails.js';
@@ -173,8 +174,10 @@ export class Messages {
         (!followed || dead || followed.has(id)),
     );
     const lessonRests = shot?.since !== undefined && !playing && !shot.isArranging;
-    const wordy = lessonRests && !measures(this.ctx, 'losses') ? calmed(all) : all;
-    const needsSample = lessonRests && !followed && !box.bare && wordy.every(({dead}) => dead);
+    const isStep = shot?.isStep && !shot.isArranging;
+    const calm = lessonRests && !measures(this.ctx, 'losses') ? calmed(all) : all;
+    const wordy = isStep ? wordedIn(all, shot, view, id => playing && pills.has(id)) : calm;
+    const needsSample = lessonRests && !followed && !box.bare && wordy.every(({dead}) => dead && !isStep);
     if (needsSample) wordy.push(...sampleOf(figures, m => this.wordsOf(m)));
     wordy.push(...figures.filter(({id}) => id === shot?.message));
     const rest = playing || !wordy.length ? '' : JSON.stringify([time, shot?.isArranging || written()]);
@@ -196,7 +199,7 @@ export class Messages {
         isOfWave: shot?.isQuiet && shot.since !== undefined,
         isTouchable: shot?.isArranging || Boolean(shot?.lost),
         words:
-          card && this.hasCards && m.id === shot?.message
+          card && this.hasCards && (isStep || m.id === shot?.message)
             ? cardWords(card)
             : withType(withTransaction(words || this.wordsOf(m), m, this.txn), shot?.namesMessages ? m.type : ''),
         ...{dot: m.held && at < stop ? along(l, stop) : {x, y}, fades: left < (playing ? 0.6 : 0.3)},
@@ -358,7 +361,9 @@ export class Messages {
   /** @param {Message} m */
   wordsOf(m) {
     if (this.box?.own) return this.box.own.wordsOf(m);
-    return this.ctx.lens.pill({...m, isRoutine: this.lookOf(m).small}, this.ctx.i18n);
+    const {lens, i18n, store} = this.ctx;
+    const {small, reply, ok} = this.lookOf(m);
+    return lens.pill({...m, isRoutine: small, ...(reply && !ok && {rules: rulesBehind(m, store)})}, i18n);
   }
 
   /** A yes to a heartbeat says as little as the heartbeat. @param {Message} m @returns {MessageLook} */

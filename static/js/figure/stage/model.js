@@ -45,7 +45,6 @@ export function nodeModel(ctx, view, id, time, box, recent, about) {
     told,
     player,
     backs: down || told === 'crash' ? '' : backedHue(lens, view, state) || (lens.tint?.(state, here) ?? ''),
-    ...(isRoomPicture(ctx) && {mostSigns: 1, ...(down || told === 'crash' ? {} : lens.quietDisc?.(state, here))}),
     waitsFor: node.status === 'up' ? (lens.waitsFor?.(state, here) ?? '') : '',
     standing: lens.isObserver?.(id) ? 'observes' : standing,
     isOutside: Boolean(lens.isOutsider?.(id, statesOf(view, lens))),
@@ -56,6 +55,7 @@ export function nodeModel(ctx, view, id, time, box, recent, about) {
     quietLabel: lens.quietLabel?.(state, i18n),
     lines,
     value,
+    ...(isRoomPicture(ctx) && {mostSigns: 1, ...(down || told === 'crash' ? {} : lens.quietDisc?.(state, here))}),
     balance: lens.balance?.(state, here),
     timer: timesOut ? 1 : ringOf(lens, node, time),
     busy: service.busyUntil > time,
@@ -80,7 +80,7 @@ export function nodeModel(ctx, view, id, time, box, recent, about) {
   };
 }
 
-/** Whether the ring is the quiet one of a room, in which marks take the place of words. @param {Ctx} ctx */
+/** Whether the ring is the quiet one of a room or a lesson, in which marks take the place of words. @param {Ctx} ctx */
 export const isRoomPicture = ({shot}) => shot?.board === 'brief';
 
 /** @param {View} view @param {import('../../types.js').Lens} lens */
@@ -216,7 +216,9 @@ export function clientModel(ctx, view, id, time) {
   const node = view.nodes[id];
   const {state = {}} = node.services[lens.client] ?? {};
   const told = node.status === 'up' ? (lens.told?.(state, {view, id, time, i18n}) ?? null) : null;
-  const request = isRoomPicture(ctx) && !told?.kind ? askedBy(ctx, view, id) : null;
+  const measure = measureOfClient(ctx, view, id, time);
+  const saysMore = ctx.shot?.isStep && (measure.length > 0 || state.output?.length > 0);
+  const request = isRoomPicture(ctx) && !told?.kind && !saysMore ? askedBy(ctx, view, id) : null;
   const own =
     (request && [request.request, request.answer].map(([longest]) => wordsOf(longest)).join(', ')) ??
     told?.note ??
@@ -224,7 +226,6 @@ export function clientModel(ctx, view, id, time) {
   const note = own ?? outputNote(ctx, state, id);
   const watches = node.status === 'up' ? (lens.watches?.(state, i18n) ?? []) : [];
   const watching = watches.length ? i18n.t('stage.client.watches', {paths: watches.join(', ')}) : '';
-  const measure = measureOfClient(ctx, view, id, time);
   const name = `role.client.${id}`; // who has one in the lessons
   return {
     name: i18n.has?.(name) ? i18n.t(name) : id,

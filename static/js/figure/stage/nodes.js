@@ -123,8 +123,9 @@ export class NodeFigure {
   }
 
   /** Its role, or who plays it; and where no board tells them, its term and its value. @param {any} model */
-  drawLabel({player, labelForms, roleText: usual, eraText, value, prefersValue, wish}) {
+  drawLabel({player, labelForms, roleText: usual, eraText, value, prefersValue, wish, facts}) {
     const {words} = this;
+    if (facts && !player) return words.draw(this.linesOf(wish?.length ? words.fitting(wish) : usual, facts));
     if (wish?.length && !player) return words.draw([words.fitting(wish)]);
     const roleText = labelForms?.find((/** @type {string} */ form) => words.fits(form)) ?? usual;
     const who = [this.isNamed ? '' : this.id, player].map(name => fitText(name, words.type, words.room));
@@ -140,6 +141,17 @@ export class NodeFigure {
       !role &&
       textWidth(state, LARGE_EM * words.type) <= Math.min(words.room, WANTED_EM * words.type);
     words.draw([role, state], isLarge ? LARGE_EM * words.type : words.type);
+  }
+
+  /** In a single line the facts go before the role, but not before a wish.
+   * @param {string|import('../../lenses/boards/types.js').Phrase} role @param {string[]} facts */
+  linesOf(role, facts) {
+    const {words} = this;
+    const said = words.join(facts);
+    if (typeof role !== 'string') return [role, said];
+    const own = words.join([this.isNamed ? '' : this.id, ...role.split(' · ')]);
+    if (words.label?.lines === 2) return own ? [own, said] : role && !said ? words.wrap(role) : [said];
+    return [own && said && words.fits(`${own} · ${said}`) ? `${own} · ${said}` : said || own];
   }
 
   /** Clockwise from twelve o'clock. @param {number} part 0 to 1, or less than 0 for no timer @param {boolean} [turns] whether it is time
@@ -171,12 +183,12 @@ const BAD_NEWS = new Set(['stale', 'undone']);
 const APPLES = new Set(['fresh', 'stale', 'none']);
 
 /** An outline around a client's words, tied to its disc, so that a server's label near them is not read as their next line.
- * @param {Words} words @param {number} r the disc's radius */
-function bubbleAround({written, origin, type}, r) {
+ * @param {Words} words @param {number} r the disc's radius @param {number} w the ring's width */
+function bubbleAround({written, origin, type}, r, w) {
   if (!written.length) return '';
   const areas = written.map(({x, y, w, h}) => areaOf({x: x - origin.x, y: y - origin.y, w, h}));
   const left = Math.max(1 - origin.x, Math.min(...areas.map(it => it.left)) - 0.3 * type);
-  const right = Math.max(...areas.map(it => it.right)) + 0.3 * type;
+  const right = Math.min(w - 1 - origin.x, Math.max(...areas.map(it => it.right)) + 0.3 * type);
   const [top, bottom] = [areas[0].top - 0.15 * type, areas[areas.length - 1].bottom + 0.2 * type];
   const tip = top > r ? `H${-0.3 * type}L0 ${r}L${0.3 * type} ${top}` : '';
   return `M${left} ${top}${tip}H${right}V${bottom}H${left}Z`;
@@ -219,7 +231,7 @@ export class ClientFigure {
 
   /** @param {any} model */
   draw(model) {
-    const {clientR: r, type, column} = /** @type {Layout} */ (this.box);
+    const {clientR: r, type, column, w} = /** @type {Layout} */ (this.box);
     const {words, size} = nameIn(model.name, r, type);
     text(this.name, words);
     set(this.name, {'font-size': size, ...this.bust.draw(model, words, r, type)});
@@ -238,10 +250,18 @@ export class ClientFigure {
     );
     const sign = request?.sign ?? (kind === 'locks' ? 'lock' : kind === 'watches' || model.watching ? 'watches' : '');
     this.signs.draw([...statusSigns(model.status), ...(sign && !column ? [{sign, title: model.watching}] : [])], r);
-    if (request) this.words.draw([request.request, request.answer].map(forms => this.words.fitting(forms)));
+    if (request) this.drawRequest(request);
     else if (model.isSilent) this.words.draw([]);
     else this.drawLabel(model, words === model.name);
-    set(this.bubble, {d: request ? bubbleAround(this.words, r) : ''});
+    set(this.bubble, {d: request ? bubbleAround(this.words, r, w) : ''});
+  }
+
+  /** A single line has the answer, unless the sign on the rim says all of that.
+   * @param {import('../../lenses/asked.js').Asked} asked */
+  drawRequest({request, answer, isPlain}) {
+    const {words} = this;
+    const lines = words.label?.lines === 1 && !isPlain ? [answer] : [request, answer];
+    words.draw(lines.map(forms => words.fitting(forms)));
   }
 
   /** What it asks or was told, over a measure or its watches. In a single line, a measure goes first, and old news last.

@@ -121,7 +121,7 @@ export class Signs {
     this.key = '';
   }
 
-  /** @param {{sign: string, title: string}[]} signs @param {number} r the disc's radius
+  /** @param {{sign: string, title: string, ink?: string}[]} signs @param {number} r the disc's radius
    * @param {boolean} [isLively] whether a new one is seen to come */
   draw(signs, r, isLively = false) {
     const key = `${r} ${signs.map(s => `${s.sign}${s.title}`).join('|')}`;
@@ -129,12 +129,13 @@ export class Signs {
     const before = this.key;
     this.key = key;
     this.root.replaceChildren(
-      ...signs.slice(0, QUARTERS.length).map(({sign, title}, i) => {
+      ...signs.slice(0, QUARTERS.length).map(({sign, title, ink}, i) => {
         const away = (sign === 'padlock' ? 1.2 : 1.05) * r;
         const [x, y] = [Math.cos, Math.sin].map(fn => away * fn((QUARTERS[i] * Math.PI) / 2));
         const g = svg('g', {class: `note-sign ${sign}`, transform: `translate(${x} ${y}) scale(${0.25 + r / 50})`});
         if (title) text(svg('title', {}, g), title);
-        svg('circle', {r: 12}, g);
+        const {style} = svg('circle', {r: 12}, g);
+        if (ink) Object.assign(style, {fill: `var(--${ink})`, stroke: 'var(--paper)'});
         svg('path', {d: SIGNS[sign] ?? SIGNS.flag}, g);
         if (isLively && !before.includes(sign)) pop(g);
         return g;

@@ -15,8 +15,8 @@ const RIM = 1.28,
 const DISC = 0.235,
   CLIENTS_AWAY = 1.85;
 /** In em: the width of a role or of the slots beside a node, and the height of the slots under a ring without that room. */
-const CALLOUT_EM = 9,
-  STRIP_EM = 2.7;
+const CALLOUT_EM = 9;
+export const STRIP_EM = 2.7;
 /** How far above its node's middle a role is tried, in em. At the top and the bottom of the ring the first is left out. */
 const LIFTS_EM = [1.4, 2.3, 3.1, 3.9, 4.7, 0.6];
 /** The clients in the lower corners stand this much farther out, beyond the words of the lowest nodes. */
@@ -27,7 +27,7 @@ const MARGIN_PX = 6;
 /** The signs of how a transaction has ended. They are drawn only if the board or a story says which one that is. */
 const OUTCOMES = ['done', 'undone'];
 /** Beside lanes and money, a disc keeps only its padlock. */
-const SAID_BY_LANES = [...OUTCOMES, 'blocked'];
+export const SAID_BY_LANES = [...OUTCOMES, 'blocked'];
 
 /** The places of the nodes depend only on the frame and on their number, so that none moves during a story.
  * @param {import('../board/parts.js').RingPart} frame @param {string[]} nodes @param {string[]} clients @param {number} top
@@ -120,7 +120,7 @@ function calloutOf(box, id) {
 }
 
 /** One padlock stands for all locks. @param {{sign: string, title: string}[]} signs */
-function withPadlock(signs) {
+export function withPadlock(signs) {
   const lock = signs.find(({sign}) => sign === 'lock');
   return [...(lock ? [{...lock, sign: 'padlock'}] : []), ...signs.filter(({sign}) => sign !== 'lock')];
 }
@@ -161,7 +161,9 @@ export function directedNode(model, id, {repeated, leavesEras, topics}, board) {
 
 /** What the quiet view draws of a client. What it asks is on its message.
  * @param {ReturnType<typeof import('./model.js').clientModel>} model @param {string} id @param {Shot} shot */
-export function quietClient(model, id, {labelled, timers, repeated, lit, leavesOutput}) {
+export function quietClient(model, id, {labelled, timers, repeated, lit, leavesOutput, isStep}) {
+  if (isStep && !model.isOutput && !model.told && !model.measure.length && !repeated?.includes(id))
+    return {...model, isSilent: true}; // an earlier step's answer
   if (repeated && lit && !lit.includes(id)) return {...model, isSilent: true}; // a lesson has dimmed it
   if (leavesOutput && model.isOutput) return {...model, note: ''};
   if (!labelled) return model;

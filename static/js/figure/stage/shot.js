@@ -4,6 +4,7 @@
  */
 
 import {leaders} from '../../core/leaders.js';
+import {hasBriefSteps} from '../../lenses/boards/brief.js';
 import {causesOf} from './causes.js';
 import {endpointsOf, litBy, namesOf, presentIn} from './direction.js';
 
@@ -13,6 +14,8 @@ import {endpointsOf, litBy, namesOf, presentIn} from './direction.js';
  * @typedef {object} Shot
  * @property {boolean} isQuiet large discs and few words. The text forms stay complete
  * @property {boolean} isDirected by a lesson
+ * @property {boolean} [isStep] whether it is a lesson's step with the room's picture: see step.js
+ * @property {boolean} [hidesSlots] whether such a step withholds them
  * @property {number|undefined} since the event at which a lesson's step began
  * @property {string[][][]} [partitions] those that a prepared run is known to make; absent where anything may come
  * @property {boolean} hasPanel a lesson's panel takes the place of the hidden board
@@ -90,10 +93,10 @@ export function shotOf(ctx, shown = {}, before) {
     ...whole,
     hasCrowns: !ctx.lens.isLeaderless,
     hasPhases: false,
-    ...(direction ? directedParts(direction, ctx, shown) : quietParts(ctx, shown, beat, before)),
+    ...(direction && !isDetour(ctx) ? directedParts(direction, ctx, shown) : quietParts(ctx, shown, beat, before)),
   };
   if (quiet.isArranging) return {...quiet, wordsOthers: true, lit: null, slots: null, labelled: [], timers: 'thin'};
-  return isImprovised(ctx) && !shown.view?.network.manual ? improvised(quiet, ctx.lens) : quiet;
+  return isImprovised(ctx) && quiet.board !== 'brief' && !shown.view?.network.manual ? improvised(quiet, ctx.lens) : quiet;
 }
 
 /** Whether a class follows a lesson or a scenario. @param {Ctx} ctx */
@@ -105,6 +108,10 @@ function isImprovised(ctx) {
   const story = isLectured(ctx) && lens.compactBoard === 'brief' && store.transport.story;
   return Boolean(story && story.origin?.actions.length !== 0);
 }
+
+/** A class that leaves a lesson keeps the room's picture, and the story directs it. @param {Ctx} ctx */
+const isDetour = ctx =>
+  ctx.direction?.since === undefined && isImprovised(ctx) && hasBriefSteps(ctx.lens) && !ctx.store.room?.config?.scenario;
 
 /** Such a story is worded for the live room, where only its sentence comments and only its own message has words.
  * A question may be about any message. @param {Shot} shot @param {Ctx['lens']} lens @returns {Shot} */
@@ -121,22 +128,35 @@ function restOf({playhead}) {
   return beat ? (beat.segments.at(-1)?.[0] ?? beat.start) : undefined;
 }
 
-/** An author's words may speak of anything on the board, so it keeps its facts. A question keeps all its words too, and so
- * does the board of a protocol without a sparing one.
+/** A lesson's step has the room's picture, if its protocol has one. Other words may speak of anything on the board, so it keeps
+ * its facts, and beside a question all its words.
  * @param {import('./direction.js').Direction} direction @param {Ctx} ctx @param {Partial<Shown>} shown
  * @returns {Partial<Shot>} */
-function directedParts({focus, named = [], asks = false, isAsked, namesTimers, topics, hasShell, since}, ctx, shown) {
+function directedParts(direction, ctx, shown) {
+  const {focus, named = [], hide = [], asks = false, isAsked, namesTimers, topics, hasShell, since} = direction;
   const {lens, showing} = ctx;
-  const keepsWords = asks || !lens.compactBoard;
   const objects = [...focus, ...named];
-  const isPaired = showing?.names.length > 1;
-  return {
+  const common = {
     isQuiet: true,
     topics,
     restsAt: since === undefined ? undefined : shown.playing ? restOf(ctx) : shown.time,
     isFreeText: isAsked,
     leavesOutput: hasShell && !asks,
-    timers: namesTimers ? 'bold' : 'thin',
+    timers: /** @type {Shot['timers']} */ (namesTimers ? 'bold' : 'thin'),
+  };
+  if (since !== undefined && hasBriefSteps(lens))
+    return {
+      ...common,
+      isStep: true,
+      board: 'brief',
+      repeated: endpointsOf(objects),
+      hidesSlots: hide.includes('phases') || hide.includes('board'),
+      hidden: hide.includes('logs') && !lens.balance ? [...hide, 'board'] : hide, // the ring has timers and votes
+    };
+  const keepsWords = asks || !lens.compactBoard;
+  const isPaired = showing?.names.length > 1;
+  return {
+    ...common,
     repeated: asks ? null : endpointsOf(objects),
     leavesEras: isPaired && !keepsWords && !topics?.includes('era') && !namesOf(objects, 'era').length,
     board: keepsWords ? 'whole' : 'sparing',

@@ -3,11 +3,11 @@
  * pointing. It draws the shown moment and nothing else; every change goes through an action.
  */
 
-import {serversOf} from '../../core/leaders.js';
+import {leaders, serversOf} from '../../core/leaders.js';
 import {h, hide, icon, set, svg, text} from '../../core/dom.js';
 import {noteSpacing} from '../../core/widths.js';
 import {BoardFigure} from '../board/board.js';
-import {abovePanel, besidePanel, divide, divideQuiet, divideSideways} from '../board/parts.js';
+import {abovePanel, besidePanel, divide, divideQuiet, divideSideways, divideStep} from '../board/parts.js';
 import {drawShapes} from '../board/shapes.js';
 import {columnLayout} from './column.js';
 import {effects, Fading} from './effects.js';
@@ -19,13 +19,14 @@ import {Messages} from './messages.js';
 import {clientModel, nodeModel, patienceOf, ringOf} from './model.js';
 import {ClientFigure, NodeFigure} from './nodes.js';
 import {Pointing} from './pointing.js';
-import {directedNode, quietClient, quietLayout, quietNode, quietSeating} from './quiet.js';
+import {directedNode, quietClient, quietLayout, quietNode, quietSeating, STRIP_EM} from './quiet.js';
 import {withQuietLabel} from './ranks.js';
 import {readingOf} from './reading.js';
 import {shotOf} from './shot.js';
 import {shownStanding} from '../../lenses/boards/brief.js';
 import {Sides} from './sides.js';
 import {slotShapes} from './slots.js';
+import {clientsOnStage, stepNode} from './step.js';
 import {clientsIn, light} from './direction.js';
 import {Tree} from './tree.js';
 import {Waits} from './waits.js';
@@ -39,6 +40,8 @@ const PAUSE = 40,
 const TURNS = 170;
 /** In wall ms: so often what is said of time is written anew, where only that goes on. */
 const WORDS = 250;
+/** A lesson's ring that is lower keeps no room for slots. */
+const SLOTTED_EM = 15;
 /** The few words of the quiet view are larger by this factor, less a constant that keeps a phone's small. */
 const QUIET_TYPE = 1.22;
 
@@ -46,10 +49,13 @@ const QUIET_TYPE = 1.22;
 const flows = ({playing}, changed) =>
   playing && Object.keys(changed).every(what => what === 'time' || what === 'seq' || what === 'events');
 
-/** Whether the board counts the promises that slots would. @param {import('./shot.js').Shot} shot
- * @param {import('../../lenses/boards/types.js').Board} [board] */
-const hasBeads = (shot, board) =>
-  shot.board === 'brief' && board?.kind === 'ballots' && shot.slots?.label === 'beat.slots.promises';
+/** A story's slots, or those of a lesson that shows its phases. Promises are left to the beads of a board in sight.
+ * @param {import('./shot.js').Shot} shot @param {ReturnType<BoardFigure['read']>} found @param {boolean} hasBoard */
+function slotsIn(shot, found, hasBoard) {
+  const slots = shot.slots ?? (shot.hidesSlots ? null : found?.slots);
+  const hasBeads = shot.board === 'brief' && hasBoard && found?.board.kind === 'ballots';
+  return !slots || (hasBeads && slots.label === 'beat.slots.promises') ? null : slots;
+}
 
 export class Stage {
   /** @param {HTMLElement} root @param {Ctx} shared */
@@ -133,7 +139,7 @@ export class Stage {
     this.shown = shown;
     const {box, shot: before} = this;
     this.shot = shotOf(this.ctx, shown, box ? before : undefined);
-    const names = `${Object.keys(shown.view.nodes)} ${Boolean(this.ctx.lens.board)} ${serversOf(shown.view, this.ctx.lens)} ${this.readRow(shown.view)}`;
+    const names = `${Object.keys(shown.view.nodes)} ${Boolean(this.ctx.lens.board)} ${serversOf(shown.view, this.ctx.lens)} ${this.readRow(shown.view)} ${this.shot.isStep && this.clientsOf(shown.view)}`;
     const isNewView =
       (box?.column && this.whole.view?.network.groups.join('|') !== shown.view.network.groups.join('|')) ||
       before.board !== this.shot.board ||
@@ -249,34 +255,37 @@ export class Stage {
     if (!shown.view) return;
     const recent = (this.recent = effects(shown, ctx.store, ctx.lens, this.fading));
     this.fadeOn(shown);
-    const board = shot.repeated || ctx.lens.stateAbout ? this.board.read(shown)?.board : undefined;
+    const found = shot.repeated || ctx.lens.stateAbout ? this.board.read(shown) : null;
+    const board = found?.board;
     const hasBoard = Boolean(this.parts.board) && !shot.hidden.includes('board');
     const inSight = hasBoard ? board : undefined;
     this.about = ctx.lens.stateAbout ? board?.about : undefined;
     this.messages.txn = this.about?.txn ?? '';
-    const isBrief = shot.isQuiet && shot.board === 'brief';
-    this.messages.hasCards = isBrief && hasBoard;
+    this.messages.hasCards = shot.board === 'brief' && hasBoard && (!shot.isStep || Boolean(board?.margin));
+    const tally = this.row ? null : slotsIn(shot, found, hasBoard);
+    const slots = slotShapes(tally, box, ctx.i18n);
+    const counted = shot.slots?.node ?? (slots.shapes.length ? tally?.node : '');
+    const ledEras = shot.isStep ? this.erasOfLeaders(shown.view) : [];
     /** @type {[string, string][]} */ const waiting = [];
     for (const [id, figure] of this.figures) {
       if (figure instanceof NodeFigure) {
         const model = nodeModel(ctx, shown.view, id, shown.time, box, recent, this.about);
         if (model.waitsFor) waiting.push([id, model.waitsFor]);
-        const quiet = shot.isDirected ? directedNode : quietNode;
+        const note = board?.rows.find(row => row.id === id)?.note;
+        const around = {board: inSight, note, hasBoard, ledEras, isCounted: counted === id};
         const standing = shownStanding(model.standing, shot);
-        const drawn = shot.isQuiet ? {...quiet(model, id, shot, inSight), standing, isLively} : model;
-        const around = {isCounted: shot.slots?.node === id, hasBoard};
-        const labelled = isBrief ? withQuietLabel(drawn, model.quietLabel, around) : drawn;
-        figure.draw(this.row?.nodeModel(drawn, id) ?? labelled, turns);
+        const drawn = shot.isQuiet ? {...this.quietened(model, id, around), standing, isLively} : model;
+        figure.draw(this.row?.nodeModel(drawn, id) ?? drawn, turns);
       } else {
         const model = quietClient(clientModel(ctx, shown.view, id, shown.time), id, shot);
         figure.draw(box.own?.clientModel(model) ?? model);
       }
     }
     this.row?.draw();
-    const slots = slotShapes(this.row || hasBeads(shot, inSight) ? null : shot.slots, box, ctx.i18n);
     drawShapes(this.slots, slots.shapes, isLively);
     this.slotsWritten = slots.written;
     set(this.svg, {'data-timers': shot.timers});
+    this.svg.toggleAttribute('data-directed', shot.isDirected && (shot.board !== 'brief' || Boolean(ctx.pointed)));
     this.drawRing();
     this.waitsFor.draw(box, waiting, !(shot.board === 'brief' && inSight?.money));
     this.tree.draw(box, ctx.lens.tree?.(shown.view) ?? null);
@@ -286,6 +295,22 @@ export class Stage {
     this.links.draw(box, network, this.hovered, {i18n: ctx.i18n, isTimed, absent: this.absent(), healed});
     const labels = [...this.figures.values()].flatMap(({words}) => words.written);
     this.sides.draw(box, withPendingCrashes(ctx, shown.view), network.groups, ctx, [...labels, ...slots.written]);
+  }
+
+  /** What a quiet ring draws of a node. @param {ReturnType<typeof nodeModel>} model @param {string} id
+   * @param {Parameters<typeof stepNode>[3] & {hasBoard: boolean}} around */
+  quietened(model, id, around) {
+    const {shot} = this;
+    if (shot.isStep) return stepNode(model, id, shot, around);
+    if (shot.board !== 'brief') return (shot.isDirected ? directedNode : quietNode)(model, id, shot, around.board);
+    const drawn = quietNode(model, id, shot, around.board);
+    return this.row ? drawn : withQuietLabel(drawn, model.quietLabel, around);
+  }
+
+  /** @param {import('../../types.js').View} view */
+  erasOfLeaders(view) {
+    const {lens, i18n} = this.ctx;
+    return leaders(view, lens).map(id => lens.eraText(view.nodes[id].services[lens.service].state, i18n));
   }
 
   drawRing() {
@@ -319,22 +344,13 @@ export class Stage {
   arrange(view, names) {
     const {clientWidth: w, clientHeight: h} = this.root;
     if (!w || !h) return;
-    const servers = serversOf(view, this.ctx.lens);
-    const ids = Object.keys(view.nodes).filter(
-      id => servers.includes(id) || this.ctx.lens.client in view.nodes[id].services,
-    );
-    this.box = this.layOut(
-      w,
-      h,
-      ids.filter(id => !view.nodes[id].client),
-      ids.filter(id => view.nodes[id].client),
-    );
+    const nodes = this.castOf(view).filter(id => !view.nodes[id].client);
+    this.box = this.layOut(w, h, nodes, this.clientsOf(view));
     hide(this.swap, !this.parts.canSwap);
     const other = this.ctx.i18n.t(`stage.board.show.${this.parts.ring ? 'board' : 'ring'}`);
     set(this.swap, {'aria-label': other, title: other});
     this.svg.classList.toggle('board-alone', !this.parts.ring);
     this.svg.toggleAttribute('data-quiet', this.shot.isQuiet);
-    this.svg.toggleAttribute('data-directed', this.shot.isDirected);
     const cast = [...Object.keys(this.box.nodes), ...Object.keys(this.box.row ? {} : this.box.clients)];
     this.names = names;
     if (cast.join() !== [...this.figures.keys()].join()) this.cast(view, cast);
@@ -346,6 +362,19 @@ export class Stage {
     for (const figure of this.figures.values()) figure.place(this.box);
     this.messages.place(this.box);
     this.pointing.moveButton(this.pointing.near);
+  }
+
+  /** The servers and clients of its service. @param {import('../../types.js').View} view */
+  castOf(view) {
+    const {lens} = this.ctx;
+    const servers = serversOf(view, lens);
+    return Object.keys(view.nodes).filter(id => servers.includes(id) || lens.client in view.nodes[id].services);
+  }
+
+  /** @param {import('../../types.js').View} view */
+  clientsOf(view) {
+    const clients = this.castOf(view).filter(id => view.nodes[id].client);
+    return this.shot.isStep ? clientsOnStage(clients, this.shot, view, this.ctx) : clients;
   }
 
   /** Divides the stage, and places nodes and clients. @param {number} w @param {number} h @param {string[]} nodes @param {string[]} clients */
@@ -367,17 +396,21 @@ export class Stage {
     const {kind = '', money, reach} = (this.shown && this.board.read(this.shown)?.board) ?? {};
     const whole = {w, h: height, top, type, ringEm: number('ring') || undefined};
     const labelsValues = this.ctx.lens.isValuesOnly && !rows; // the quiet ring has no room for them
+    const isBrief = shot.board === 'brief';
+    const isCounted = money?.hasTrays || kind === 'ballots';
+    const isHigher = isCounted || Boolean(reach);
     if (shot.isQuiet && !shot.isDirected && !labelsValues) {
       const beside = asked('beside') && kind !== 'replicas' ? divideSideways(whole, rows) : null;
       const room = {...whole, type: beside || shot.board === 'whole' ? type : Math.round(QUIET_TYPE * type - 1.5)};
-      const isBrief = shot.board === 'brief';
-      const isCounted = money?.hasTrays || kind === 'ballots';
       const part = this.part || asked('quiet-part');
-      this.parts = beside ?? divideQuiet(room, rows, part, isBrief, isCounted || Boolean(reach), isCounted);
+      this.parts = beside ?? divideQuiet(room, rows, part, isBrief, isHigher, isCounted);
       if (this.parts.ring) return quietLayout(this.parts.ring, nodes, quietSeating(clients, shot.lit), top, room.type);
     }
     const part = hidesBoard ? 'ring' : this.part || asked('part');
-    this.parts = divide(whole, rows, part, kind === 'replicas', shot.hidden.includes('logs'));
+    const isStep = isBrief && shot.isDirected;
+    this.parts = isStep
+      ? divideStep(whole, rows, part, {isHigher, isCounted, hidesBoard})
+      : divide(whole, rows, part, kind === 'replicas', shot.hidden.includes('logs'));
     if (asked('panel')) this.parts = besidePanel(whole, rows, number('panel') * h);
     else if (asked('above')) this.parts = abovePanel(whole, rows, part, h);
     const {ring, board, gutter} = this.parts;
@@ -386,9 +419,13 @@ export class Stage {
     const groups = this.shown?.view?.network.groups ?? [];
     if (board && gutter) return columnLayout(board, gutter, nodes, seated, type, kind, groups);
     const alone = !board && !shot.hasPanel && !asked('above');
-    const options = {scale: number('scale') || 1, top, bare, type, alone, tall: (!board || hidesBoard) && !isReplaced};
-    const placed = (ids = clients, crowded = false) =>
-      layout(ring?.w ?? w, ring?.h ?? height, nodes, ids, {...options, crowded, isQuiet: shot.isQuiet});
+    const tall = isStep || ((!board || hidesBoard) && !isReplaced);
+    const {w: wide = w, h: high = height} = ring ?? {};
+    const isUnder = board && board.left < wide;
+    const forSlots = isStep && rows && !(isUnder && isCounted) && high - top > SLOTTED_EM * type ? STRIP_EM * type : 0;
+    const strip = isStep ? forSlots && high - forSlots / 2 : undefined;
+    const options = {scale: number('scale') || 1, top, bare, type, alone, tall, strip, isQuiet: shot.isQuiet};
+    const placed = (ids = clients, crowded = false) => layout(wide, high - forSlots, nodes, ids, {...options, crowded});
     let box = placed();
     if (box.more && (shot.since !== undefined || shot.subject)) {
       const [usual, crowded] = [false, true].map(is => {
@@ -398,7 +435,8 @@ export class Stage {
       const missing = (/** @type {typeof box} */ {more}) => wanted.filter(id => more?.ids.has(id)).length;
       box = (!alone && !crowded.more) || missing(crowded) < missing(usual) ? crowded : usual;
     }
-    return shot.partitions ? seatClients(box, this.ctx.store, shot.partitions) : box;
+    const settled = shot.partitions ? seatClients(box, this.ctx.store, shot.partitions) : box;
+    return {...settled, leavesSlots: isStep && !forSlots};
   }
 
   /** While a lesson hides the board, the ring keeps its size and stands in the middle. So do the few who are left of it.

@@ -5,6 +5,7 @@ import {h} from '../../core/dom.js';
 import {I18n} from '../../core/i18n.js';
 import {Lenses} from '../lenses.js';
 import {teachWords} from '../../core/words.js';
+import {hasBriefSteps} from '../../lenses/boards/brief.js';
 import {playable} from '../recording.js';
 import {valuesOnly} from '../valuesonly.js';
 import {unconcluded} from '../unconcluded.js';
@@ -18,7 +19,7 @@ import {Row} from '../row/row.js';
 import {Stage} from '../stage/stage.js';
 
 /** @typedef {{run: import('../../core/wire.js').Recording, lang: 'en'|'zh', texts: Record<string, string>, service: string}} Recorded */
-/** @typedef {Recorded & {seq: number, time: number|null, plain: boolean, hide: string[], asks: boolean, lanes: import('../history/client-model.js').Lanes|null, quiet: boolean, scenario: string|null, beat: import('../story/types.js').Narration|null, width: number, height: number, sizes: Record<string, string>}} Asked */
+/** @typedef {Recorded & {seq: number, time: number|null, plain: boolean, hide: string[], asks: boolean, lanes: import('../history/client-model.js').Lanes|null, topics: string[]|null, quiet: boolean, scenario: string|null, beat: import('../story/types.js').Narration|null, width: number, height: number, sizes: Record<string, string>}} Asked */
 /** @typedef {Record<string, import('../../types.js').MakeLens>} Makers */
 
 /** @param {Recorded} recorded @param {Makers} makers */
@@ -39,12 +40,13 @@ export function draw(asked, makers) {
   Object.assign(sizes, rest.sizes);
   const ctx = recordedContext(asked, makers);
   const {lenses} = ctx;
+  const step = rest.topics && !plain && hasBriefSteps(lenses.of(service)) && {topics: rest.topics, since: seq};
   if (rest.quiet) {
     Object.assign(ctx, {layers: {isQuiet: true}});
     Object.assign(ctx.store, {room: {...ctx.store.room, config: {scenario: rest.scenario}}});
   } else
     Object.assign(ctx, {
-      direction: {focus: [], hide: rest.hide, asks: rest.asks, isAsked: rest.asks, lanes: rest.lanes},
+      direction: {focus: [], hide: rest.hide, asks: rest.asks, isAsked: rest.asks, lanes: rest.lanes, ...step},
       isQuiet: !Number(sizes['--stage-bare']),
     });
   ctx.lens = plain ? valuesOnly(lenses.of(service)) : lenses.of(service);

@@ -6,6 +6,9 @@
 /** @param {Lens} lens */
 export const hasBriefBoard = lens => lens.compactBoard === 'brief';
 
+/** Whether a lesson's steps have the room's picture. A quorum store has a row of its own for them. @param {Lens} lens */
+export const hasBriefSteps = lens => hasBriefBoard(lens) && !lens.isStore && !lens.isValuesOnly;
+
 /** @param {Lens} lens */
 export const isLeaderless = lens => Boolean(lens.isLeaderless);
 
@@ -78,7 +81,9 @@ function logs(board, {t}, isAside) {
   const commands = board.columns.filter(({key}) => cellsOf(key).some(isCommand));
   const latest = commands.find(({lit}) => lit) ?? commands.at(-1);
   const isIdle = isAside && latest && cellsOf(latest.key).length === board.rows.length;
-  const followed = board.columns.find(({named}) => named) ?? (isIdle ? undefined : latest);
+  const named = board.columns.filter(it => it.named);
+  const isFollowed = (/** @type {string} */ key) =>
+    named.length ? named.some(it => it.key === key) : !isIdle && key === latest?.key;
   const usual = (/** @type {string} */ key) =>
     cellsOf(key).find(({look}) => look === 'solid') ?? cellsOf(key).find(({look}) => look === 'dashed');
   /** A slot's value is the same in whichever ballot it was accepted. @param {BoardCell} cell @param {string} key */
@@ -90,13 +95,13 @@ function logs(board, {t}, isAside) {
     const second = board.entryName ? (namesIn(board, key).length > 1 ? cell.name : '') : term;
     const text = (board.margin && cell.besideMargin) || cell.text;
     const said = saying(cell, text, cell.look === 'hollow' ? cell.sub : second); // a snapshot's values
-    return key === followed?.key || conflicts(key) ? {...said, lit: false} : faded(said);
+    return isFollowed(key) || conflicts(key) ? {...said, lit: false} : faded(said);
   });
   /** Those titled by their position have a `short` title. @param {Column} column */
   const titleOf = ({key, title, short}) => {
     if (board.entryName) return namesIn(board, key).length === 1 ? namesIn(board, key)[0] : '';
     if (short) return /.*\d.*/.exec(usual(key)?.sub ?? '')?.[0] ?? '';
-    return !board.hasSlots || key === followed?.key || conflicts(key) ? title : '';
+    return !board.hasSlots || isFollowed(key) || conflicts(key) ? title : '';
   };
   return {
     ...brief,

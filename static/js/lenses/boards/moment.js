@@ -12,7 +12,8 @@ const STEP_EVENTS = 4000,
 
 export class Moment extends Scene {
   /** @param {View} view @param {Lens} lens @param {number} time @param {I18n} i18n
-   * @param {{range: (from: number, to: number) => TraceEvent[], head?: number}} trace */
+   * @param {{range: (from: number, to: number) => TraceEvent[], head?: number,
+   *   excerpts?: {before: (service: string, seq: number) => {since: number, events: TraceEvent[]}|null}|null}} trace */
   constructor(view, lens, time, i18n, trace) {
     super(view, lens);
     this.time = time;
@@ -82,5 +83,6 @@ function recentEvents({view, lens, trace}) {
       if (isOwn(loaded[i])) events.push(loaded[i]);
     if (missing >= from) break;
   }
-  return {events: events.reverse(), missing};
+  const earlier = missing && events.length < enough ? trace.excerpts?.before(lens.service, missing) : null;
+  return {events: (earlier?.events ?? []).concat(events.reverse()), missing: earlier?.since ?? missing};
 }

@@ -284,6 +284,6 @@ function operation(moment, poll) {
     failed: !isOver && !proposerOf(moment, poll),
     client,
     serial,
-    about: {poll: poll.key},
+    about: {poll: poll.key, node, promises: [...promises], acceptances: hasValue ? [...acceptances] : undefined},
   };
 }

@@ -90,7 +90,7 @@ function election(moment, leader, lookers) {
   const round = leader ? s.round : Math.max(...lookers.map(id => moment.state(id).round ?? 0));
   const title = t('board.zab.election.title');
   const failed = at < 3 && moment.largest(votersOf(moment)) < need;
-  const about = at < 3 ? {} : {zxid: s.currentEpoch * COUNTERS};
+  const about = at < 3 ? {leader} : {zxid: s.currentEpoch * COUNTERS};
   return [{key: `election ${round ?? 0}`, title, steps, at: at < 3 ? at : steps.length, failed, election: true, about}];
 }
 
@@ -138,5 +138,5 @@ function write(moment, {client, serial, xid, text, is, stage, error}, leader) {
   ];
   const isStuck = at < 3 && (s.phase !== 'broadcast' || moment.reach(leader, votersOf(moment)).length < need);
   const failed = isStuck || (!at && stage === 'waits') || Boolean(error);
-  return {key: `${client} ${serial ?? xid}`, title: text, steps, at, failed, client, serial, about: {zxid}};
+  return {key: `${client} ${serial ?? xid}`, title: text, steps, at, failed, client, serial, about: {zxid, leader}};
 }

@@ -1,0 +1,44 @@
+/** A brief board in a lesson: what the step points at gets its words back. */
+
+/** @import {Board, Note, Row} from './types.js' */
+/** @typedef {{outlined: string[], repeated: string[]|null, topics?: string[]}} Pointing the board's parts and the nodes that the
+ *   step names, and its topics */
+
+/** @param {Board} brief @param {Board} whole the same with all its words @param {Pointing} pointing @returns {Board} */
+export function pointedBoard(brief, whole, pointing) {
+  const rows = brief.rows.map((row, i) => ({
+    ...row,
+    ...(!row.mark && noteOf(whole.rows[i], pointing)),
+    cells: whole.kind === 'ballots' ? withReports(row, whole.rows[i], pointing.outlined) : row.cells,
+    earlier: row.unlisted?.[0] || Object.keys(row.cells).length ? row.earlier : '',
+  }));
+  const hasNotes = rows.some(({note, timer}) => note || timer !== undefined);
+  const isRemarked = pointing.outlined.includes('remark') && !whole.money && whole.remark && !whole.remark.isKey;
+  const columns = brief.columns.map((column, i) => {
+    const {short: index, title, key} = whole.columns[i];
+    if (column.named && index) return {...column, foot: /** @type {Note} */ ({text: title, tone: 'muted'})};
+    const hasValue = whole.kind === 'ballots' && rows.some(({cells}) => cells[key]?.look === 'solid');
+    return hasValue ? {...column, isPreferred: true} : column;
+  });
+  return {
+    ...{...brief, rows, columns},
+    ...(hasNotes && {notes: '', areNotesNamed: true, margin: undefined}),
+    ...(isRemarked && {remark: whole.remark}),
+  };
+}
+
+/** A note that is named, or the entries that a named node has dropped. @param {Row} row @param {Pointing} pointing */
+function noteOf({id, note, timer}, {outlined, repeated, topics = []}) {
+  if (!outlined.includes(`note ${id}`)) return note?.isDropped && repeated?.includes(id) ? {note} : {};
+  return {timer, note: note?.subTopic && !topics.includes(note.subTopic) ? {...note, sub: ''} : note};
+}
+
+/** A named promise says what it reports: a lost one has no bead. @param {Row} row @param {Row} whole @param {string[]} parts */
+function withReports({id, cells}, whole, parts) {
+  const isNamed = (/** @type {string} */ key) => parts.includes(`${id} at ${key.split(' ').at(-1)}`);
+  const all = Object.entries(cells).map(([key, cell]) => {
+    const {look, text, ink} = whole.cells[key];
+    return [key, look === 'hollow' && isNamed(key) ? {...cell, text, brief: text, ink} : cell];
+  });
+  return Object.fromEntries(all);
+}
