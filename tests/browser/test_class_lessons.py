@@ -294,14 +294,25 @@ def asked_on_a_wall(open_page, served, lesson, step):
 
 @pytest.mark.slow
 def test_a_wall_names_the_laws_of_its_lesson_and_hides_their_verdicts_until_the_reveal(open_page, served):
-    held, wall, ada = asked_on_a_wall(open_page, served, "consistency-models", "sequential")
+    held, wall, ada = asked_on_a_wall(open_page, served, "safety-liveness", "slow")
     laws = wall.locator(".k-panel .p-law")
-    names = ["Linearizable", "Sequentially consistent", "Causally consistent"]
-    expect(laws).to_have_text(names, use_inner_text=True)
+    expect(laws.nth(1)).to_be_visible()
+    expect(laws.nth(1).locator(".p-law-mark")).to_be_hidden()
     expect(ada.locator(".k-panel")).to_be_hidden()
     press(held.lead, "Reveal and play the run")
     expect(laws.nth(1).locator(".p-law-mark")).to_be_visible()
     expect(laws.locator("p")).to_have_count(0)
+
+
+@pytest.mark.slow
+def test_a_class_sees_the_lanes_and_their_verdict_only_after_the_reveal(open_page, served):
+    held, wall, ada = asked_on_a_wall(open_page, served, "consistency-models", "sequential")
+    for page in (wall, ada):
+        expect(page.locator(".client-lanes .op:not(.value)")).to_have_count(3)
+        expect(page.locator(".op-verdict")).to_have_count(0)
+    press(held.lead, "Reveal and play the run")
+    expect(wall.locator(".op-verdict")).to_have_text("✓ sequentially consistent")
+    expect(wall.locator(".op-rank")).to_have_text(["2", "3", "1"])
 
 
 @pytest.mark.slow

@@ -229,10 +229,10 @@ def test_a_sent_practice_answer_is_confirmed_in_the_window(open_page, served):
 
 
 def test_the_laws_stand_above_the_figure_in_a_short_window(open_page, served):
-    held = on_lesson(open_page, served, "consistency-models", "two-writes")
+    held = on_lesson(open_page, served, "safety-liveness", "safety")
     ada = magnified(held)
     held.lead.keyboard.press("x")
-    expect_sentence(ada, "W = R = 1")
+    expect_sentence(ada, "nothing bad ever happens")
     ada.wait_for_function("() => (scrollTo(0, 0), document.querySelector('.k-panel h3'))")
     assert ada.evaluate("""() => document.querySelector('.k-panel').getBoundingClientRect().bottom
         <= document.querySelector('#stage').getBoundingClientRect().top + 1""")

@@ -86,3 +86,16 @@ def test_an_unknown_topic_or_stress_is_a_mistake(folder, pattern, text, place):
     problem = check(folder)[1][0]
     assert place in problem.message("en")
     assert place in problem.message("zh")
+
+
+def test_lanes_begin_where_the_step_that_they_name_does():
+    steps = steps_of(HOME / "own-writes")
+    assert steps["back"]["lanes"] == {"since": steps["new"]["start"]["time"], "model": "monotonic-reads"}
+
+
+def test_lanes_need_a_quorum_store_and_an_earlier_step(folder, tmp_path):
+    rewrite(folder / "lesson.toml", r'^id = "votes"', 'id = "votes"\nlanes = {}')
+    assert "Lanes need a step that shows only a quorum store" in str(*check(folder)[1])
+    store = shutil.copytree(HOME / "own-writes", tmp_path / "own-writes")
+    rewrite(store / "lesson.toml", r'since = "new"', 'since = "token"')
+    assert "“token” is neither this step nor an earlier one" in str(*check(store)[1])

@@ -11,9 +11,6 @@ import {isWrite} from './verdict.js';
 /** @import {BarPlace} from './shapes.js' */
 /** @typedef {Chip & {id: string, x: number, y: number, w: number, h: number, r: number}} PlacedChip */
 
-/** @param {string} tone */
-const colourOf = tone => `var(--${tone || 'muted'})`;
-
 /** @param {Picture} picture @param {LanesLayout} layout @returns {PlacedChip[]} */
 export const placedChips = ({chips}, layout) =>
   Object.entries(chips).flatMap(([id, own]) =>
@@ -29,7 +26,7 @@ export const chipShape = ({id, key, text, tone, x, y, w, h}, type) => [
   {
     key: `${id} ${key}`,
     class: `op value${tone ? '' : ' missing'}`,
-    color: colourOf(tone),
+    'data-tone': tone,
     'data-part': `${id} at holds`,
   },
   ['rect', {x: x - w / 2, y: y - h / 2, width: w, height: h, rx: 0.3 * type}],
@@ -83,7 +80,7 @@ export function lanesShapes(picture, layout, absent, axis) {
       absent.includes(id) ? [] : [laneShape(id, left, right, y)],
     ),
     atRight('op-axis', top + 0.75 * type, `${axis} →`),
-    ...bars.map((bar, i) => barShape(bar, places[i], bar.labels, type, {class: looks(bar), color: colourOf(bar.tone)})),
+    ...bars.map((bar, i) => barShape(bar, places[i], bar.labels, type, {class: looks(bar), 'data-tone': bar.tone})),
     ['g', {key: 'evidence'}, ...evidenceShapes(picture, places, layout)],
     ...bars.flatMap(({rank}, i) => (rank ? [rankShape(rank, places[i], type)] : [])),
     ...(verdict ? [atRight(`op-verdict ${verdict.isKept ? 'good' : 'bad'}`, bottom - 0.75 * type, said)] : []),

@@ -381,10 +381,11 @@ function labels(it, {model, layout: {em, isNarrow, isDense, labelWidth}, time, i
   const line = (key, words, look, x, y) =>
     when(words, () => ['text', {key, class: look, x, y}, fitText(words, em, labelWidth + 1.5 * em)]);
   if (isNarrow) {
-    const look = `zt-middle ${session ? 'zt-note' : strong}`;
+    const said = it.phase || it.belief || !belief ? session || belief : belief; // what it has read goes before its link
+    const look = `zt-middle ${said === session ? 'zt-note' : strong}`;
     return [
       ...(badge ? [sign(badge, {x: 2.3 * em, y: 0}, em)] : []),
-      ...line('label', isDense ? '' : session || belief, look, 0, 1.85 * em),
+      ...line('label', isDense ? '' : said, look, 0, 1.85 * em),
     ];
   }
   const y = belief && session ? 0.6 * em : 0;
