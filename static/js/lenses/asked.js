@@ -14,7 +14,12 @@ import {shortText, valueInk} from './values.js';
 const forms = (...texts) => texts.map(text => [{text}]);
 
 /** @param {Phrase[]} request @param {Asked['outcome']} outcome @param {I18n} i18n @returns {Asked} */
-const plainly = (request, outcome, {t}) => ({request, outcome, isPlain: true, answer: forms(t(`stage.asked.${outcome}`))});
+const plainly = (request, outcome, {t}) => ({
+  request,
+  outcome,
+  isPlain: true,
+  answer: forms(t(`stage.asked.${outcome}`)),
+});
 
 /** @param {string[]} keys @param {string} value @param {I18n} i18n @returns {Phrase[]} */
 const inColour = (keys, value, {t}) =>

@@ -105,7 +105,14 @@ function divideBrief(room, rows, part, widthEm) {
  * @param {Room} room @param {number} rows @param {string} part
  * @param {{isHigher: boolean, isCounted: boolean, hidesBoard: boolean}} options see `divideQuiet` @returns {Parts} */
 export function divideStep(room, rows, part, {isHigher, isCounted, hidesBoard}) {
-  const parts = divideQuiet({...room, ringEm: STEP_RING_EM, ringShare: RING_SHARE}, rows, part, true, isHigher, isCounted);
+  const parts = divideQuiet(
+    {...room, ringEm: STEP_RING_EM, ringShare: RING_SHARE},
+    rows,
+    part,
+    true,
+    isHigher,
+    isCounted,
+  );
   if (hidesBoard && parts.ring?.w === room.w) return onePart(room, 0, 'ring');
   return parts.ring && parts.board ? parts : (divideSideways(room, rows) ?? parts);
 }

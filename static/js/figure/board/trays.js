@@ -69,7 +69,14 @@ function wordShapes({accounts, notes, coins}, {foot: y, type}, {left, right}) {
   const text = textWidth(all, type) <= to - from ? all : (notes[0]?.text ?? '');
   const half = Math.min(textWidth(text, type), to - from) / 2;
   const x = Math.max(from + half, Math.min(to - half, left + shareOfUnsettled(coins) * (right - left)));
-  return [...sides, ['g', {key: 'notes', class: 'money-notes'}, ...lineShapes({text, tone: notes[0]?.tone}, {x, y, type, room: to - from})]];
+  return [
+    ...sides,
+    [
+      'g',
+      {key: 'notes', class: 'money-notes'},
+      ...lineShapes({text, tone: notes[0]?.tone}, {x, y, type, room: to - from}),
+    ],
+  ];
 }
 
 /** The middle of the coins that are not simply in one tray, as a share of the row. @param {Money['coins']} coins */

@@ -43,7 +43,17 @@ export function layout(
   h,
   nodes,
   clients,
-  {scale = 1, top = 0, bare = false, type = 16, alone = true, tall = alone, crowded = false, isQuiet = false, strip} = {},
+  {
+    scale = 1,
+    top = 0,
+    bare = false,
+    type = 16,
+    alone = true,
+    tall = alone,
+    crowded = false,
+    isQuiet = false,
+    strip,
+  } = {},
 ) {
   const frame = {w, h, scale, top, bare, type, alone, isQuiet, strip};
   const expected = isQuiet && clients.length > USUAL_CLIENTS.length ? clients.slice(0, CORNERS) : USUAL_CLIENTS;

@@ -31,7 +31,9 @@ export function nodeModel(ctx, view, id, time, box, recent, about) {
   const holding =
     down || node.status === 'paused' || standing === 'looks' ? null : (lens.holding?.(state, here) ?? null);
   const basket = down ? null : (lens.apples?.(state, here) ?? null);
-  const value = down || standing === 'looks' ? '' : holdingText(holding) || lens.centre(state, i18n, here);
+  const keepsValue = lens.isStore && lens.isValuesOnly; // on its disk, which nothing else shows
+  const value =
+    (down && !keepsValue) || standing === 'looks' ? '' : holdingText(holding) || lens.centre(state, i18n, here);
   const told = pendingVerb(ctx, id);
   const timesOut = markOf(ctx, id) === 'timer';
   const causes = ctx.shot?.causes;

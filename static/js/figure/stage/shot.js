@@ -96,7 +96,9 @@ export function shotOf(ctx, shown = {}, before) {
     ...(direction && !isDetour(ctx) ? directedParts(direction, ctx, shown) : quietParts(ctx, shown, beat, before)),
   };
   if (quiet.isArranging) return {...quiet, wordsOthers: true, lit: null, slots: null, labelled: [], timers: 'thin'};
-  return isImprovised(ctx) && quiet.board !== 'brief' && !shown.view?.network.manual ? improvised(quiet, ctx.lens) : quiet;
+  return isImprovised(ctx) && quiet.board !== 'brief' && !shown.view?.network.manual
+    ? improvised(quiet, ctx.lens)
+    : quiet;
 }
 
 /** Whether a class follows a lesson or a scenario. @param {Ctx} ctx */
@@ -111,7 +113,10 @@ function isImprovised(ctx) {
 
 /** A class that leaves a lesson keeps the room's picture, and the story directs it. @param {Ctx} ctx */
 const isDetour = ctx =>
-  ctx.direction?.since === undefined && isImprovised(ctx) && hasBriefSteps(ctx.lens) && !ctx.store.room?.config?.scenario;
+  ctx.direction?.since === undefined &&
+  isImprovised(ctx) &&
+  hasBriefSteps(ctx.lens) &&
+  !ctx.store.room?.config?.scenario;
 
 /** Such a story is worded for the live room, where only its sentence comments and only its own message has words.
  * A question may be about any message. @param {Shot} shot @param {Ctx['lens']} lens @returns {Shot} */

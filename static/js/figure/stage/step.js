@@ -27,7 +27,9 @@ export function stepNode(model, id, shot, {board, note, ledEras, isCounted}) {
   const isAboutEra = topics.includes('era') || (!board && topics.includes('promise'));
   const isOwnEra = standing === 'leads' || !ledEras.includes(eraText);
   const hasEra = isAboutEra ? isNamed || isOwnEra : isAsked && isNamed && isOwnEra;
-  const hasValue = board?.money ? isNamed && isUsual && !model.balance : !board || (hasLogs ? topics.includes('state') : isNamed);
+  const hasValue = board?.money
+    ? isNamed && isUsual && !model.balance
+    : !board || (hasLogs ? topics.includes('state') : isNamed);
   const facts = [
     isNoted && !board && !note?.isTally ? note?.text : '',
     quietLabel?.era || (hasEra && !isSaid ? eraText : ''),

@@ -23,7 +23,9 @@ function colourOf({store, lens, lenses, showing, direction}, types) {
       .map(e => {
         const m = /** @type {Message} */ ({...bodyOf.send(e), src: e.node, service: e.service});
         const {color} = one.message(m);
-        return direction?.since !== undefined && hasBriefSteps(one) ? quietColour(m, color, Boolean(one.quietDisc)) : color;
+        return direction?.since !== undefined && hasBriefSteps(one)
+          ? quietColour(m, color, Boolean(one.quietDisc))
+          : color;
       }),
   );
   if (!colours.length) return lens.wordColour?.(types[0]) || 'message';

@@ -31,7 +31,9 @@ export function clientsIn(model) {
     .map(Number)
     .filter(session => !model.unheard.includes(session))
     .map(session => withSession(model, session))
-    .filter(({belief, session}) => belief !== 'former' || [...znodesOf(model.tree).values()].some(it => it.owner === session));
+    .filter(
+      ({belief, session}) => belief !== 'former' || [...znodesOf(model.tree).values()].some(it => it.owner === session),
+    );
   const machines = Object.keys(view.nodes).filter(
     id => view.nodes[id].services[side] && !clientIn(model, id).outside && !open.some(it => it.machine === id),
   );

@@ -50,9 +50,10 @@ export class Drawing {
     const space = isOnStage && hasFault ? {...wanted, isBare: false} : wanted;
     const cast = (direction?.since !== undefined || ctx.layers?.isPlayed) && isOnStage ? Object.keys(view.nodes) : [];
     const named = ctx.playhead.player?.narrationOf(SERVICE)?.params.who;
-    const key = JSON.stringify([space, chosen, notes, cast, named, i18n.lang(), scroller?.update(model)]);
+    const omitsFormer = direction?.since !== undefined && !direction.topics?.includes('session');
+    const key = JSON.stringify([space, chosen, notes, cast, named, omitsFormer, i18n.lang(), scroller?.update(model)]);
     if (this.last?.model !== model || this.last.key !== key) {
-      const choice = {chosen, server, cast, named, notesOf: notesIn(model, i18n, notes)};
+      const choice = {chosen, server, cast, named, omitsFormer, notesOf: notesIn(model, i18n, notes)};
       this.last = {model, key, layout: scroller ? scroller.layOut(model, space, choice) : layOut(model, space, choice)};
     }
     const namesServers = isAboutServers || Boolean(server) || doServersMatter(model);

@@ -64,7 +64,9 @@ export function beliefOf(state) {
  * @param {Fields} state @returns {{settings: string[], online?: string}} */
 export function knowledgeOf({tasks = {}, output = []}) {
   /** @type {string[]} */
-  const lines = output.flatMap((/** @type {Fields} */ it) => (it.task in tasks && tasks[it.task].name !== 'zk' ? it.text : []));
+  const lines = output.flatMap((/** @type {Fields} */ it) =>
+    it.task in tasks && tasks[it.task].name !== 'zk' ? it.text : [],
+  );
   return {
     settings: lines.flatMap(line => / runs with (.*), version \d+$/s.exec(line)?.[1] ?? []).slice(-2),
     online: lines.flatMap(line => /^online: (.*)/s.exec(line)?.[1] ?? []).at(-1),

@@ -19,7 +19,8 @@ import {isServersOwn} from './znodes.js';
  * @typedef {{width: number, height: number, em: number, isBare?: boolean, scrolls?: boolean}} Space */
 /** `cast` has clients that are shown even while idle. The one `pinned` by the visitor and those `named` by the sentence are seated first.
  * `notesOf` gives the words under a znode.
- * @typedef {{chosen?: string, server?: string, cast?: string[], named?: string[], pinned?: string, notesOf?: (row: Row) => string[]}} Choice */
+ * `omitsFormer` leaves out the earlier sessions of restarted clients, in a step that is not about sessions.
+ * @typedef {{chosen?: string, server?: string, cast?: string[], named?: string[], pinned?: string, omitsFormer?: boolean, notesOf?: (row: Row) => string[]}} Choice */
 /** Its `width` includes that of its `button`. One with `hiddenAt` is only the end of the lines to a znode that is folded or
  * scrolled away at that height.
  * @typedef {Row & Point & {width: number, name: string, text: string, notes: string[], client: string, button?: number, hiddenAt?: number}} PlacedRow */

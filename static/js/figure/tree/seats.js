@@ -29,10 +29,11 @@ function rowsOfClient({name, session}, rows, watches) {
 /** The clients that could be drawn, the most important first. One `isNeeded` for the rows in sight, or for the story.
  * @param {Model} model @param {PlacedRow[]} rows
  * @param {Watchers} watches @param {import('./layout.js').Choice} choice */
-export function rankedClients(model, rows, watches, {cast = [], named = [], pinned}) {
+export function rankedClients(model, rows, watches, {cast = [], named = [], pinned, omitsFormer}) {
   const told = model.recent.flatMap(({kind, who}) => (kind === 'moved' ? [] : who)); // after an election, all have moved
   const best = (/** @type {PlacedRow[]} */ some) => Math.min(Number.MAX_SAFE_INTEGER, ...some.map(it => it.priority));
   return clientsIn(model)
+    .filter(({belief}) => !omitsFormer || belief !== 'former')
     .filter(({name, phase}) => phase !== 'idle' || [told, cast, named].some(names => names.includes(name)))
     .map(client => {
       const {name, session, phase} = client;

@@ -54,7 +54,8 @@ export function notesIn(model, {t}, {server, fields = [], comparesAll}) {
 /** @param {import('../../types.js').Fields} state of a client @param {I18n['t']} t */
 function knownBy(state, t) {
   const {settings, online} = knowledgeOf(state);
-  if (online) return online === 'nobody' ? t('tree.belief.online.none') : t('tree.belief.online', {names: elided(online, 24)});
+  if (online)
+    return online === 'nobody' ? t('tree.belief.online.none') : t('tree.belief.online', {names: elided(online, 24)});
   const values = settings.map(it => elided(it, 12));
   return values.length === 1 ? t('tree.belief.setting', {value: values[0]}) : values.join(' → ');
 }

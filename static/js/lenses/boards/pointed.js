@@ -9,7 +9,7 @@ export function pointedBoard(brief, whole, pointing) {
   const rows = brief.rows.map((row, i) => ({
     ...row,
     ...(!row.mark && noteOf(whole.rows[i], pointing)),
-    cells: whole.kind === 'ballots' ? withReports(row, whole.rows[i], pointing.outlined) : row.cells,
+    cells: whole.kind === 'ballots' ? withReports(row, whole.rows[i], pointing.outlined, brief.rows) : row.cells,
     earlier: row.unlisted?.[0] || Object.keys(row.cells).length ? row.earlier : '',
   }));
   const hasNotes = rows.some(({note, timer}) => note || timer !== undefined);
@@ -33,12 +33,15 @@ function noteOf({id, note, timer}, {outlined, repeated, topics = []}) {
   return {timer, note: note?.subTopic && !topics.includes(note.subTopic) ? {...note, sub: ''} : note};
 }
 
-/** A named promise says what it reports: a lost one has no bead. @param {Row} row @param {Row} whole @param {string[]} parts */
-function withReports({id, cells}, whole, parts) {
+/** A named promise says what it reports, since a lost one has no bead. A ballot that no longer matters names each kind of
+ * answer once. @param {Row} row @param {Row} whole @param {string[]} parts @param {Row[]} rows */
+function withReports({id, cells}, whole, parts, rows) {
   const isNamed = (/** @type {string} */ key) => parts.includes(`${id} at ${key.split(' ').at(-1)}`);
   const all = Object.entries(cells).map(([key, cell]) => {
     const {look, text, ink} = whole.cells[key];
-    return [key, look === 'hollow' && isNamed(key) ? {...cell, text, brief: text, ink} : cell];
+    if (look === 'hollow' && isNamed(key)) return [key, {...cell, text, brief: text, ink}];
+    const isEcho = look !== 'solid' && rows.find(it => it.cells[key]?.text === cell.text)?.id !== id;
+    return [key, cell.isFaded && isEcho ? {...cell, text: '', brief: ''} : cell];
   });
   return Object.fromEntries(all);
 }
