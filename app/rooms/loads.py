@@ -80,7 +80,7 @@ class Loads:
         """Stop or continue the loads. One that somebody has set to another interval is left alone."""
         self._rest.tick(self._tree.current, wall_seconds)
         for branch in self._tree:
-            if branch.is_held or not (branch.watchers or branch is self._tree.current):
+            if branch.is_held or not (branch.watchers or (branch is self._tree.current and branch.playing)):
                 continue
             if not branch.wants_background:
                 self._quieten(branch)
