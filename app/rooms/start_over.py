@@ -1,4 +1,4 @@
-"""*Start over*: a fresh cluster as a new branch. The branch that is left stays as it is."""
+"""*Start over*: a fresh cluster as a new branch. The branch that is left stays, so that Undo can return."""
 
 from app.rooms.audience import Audience
 from app.rooms.branch import Branch
@@ -22,12 +22,16 @@ def fresh_branch(
     tree = record.tree
     drivers = [other for other in audience.viewers.values() if other.drives]
     is_alone = not shared and audience.class_driver is None and drivers == [viewer]
-    private = not is_alone or audience.branch_shown_to(viewer) is not tree.current
+    left = audience.branch_shown_to(viewer)
+    private = not is_alone or left is not tree.current
     if private:
         make_way_for_copy(tree, viewer, settings.max_copies)
     else:
         tree.make_way()
-    return Branch(tree.next_name(private), Timeline(record.config, settings.max_events), private=private)
+    branch = Branch(tree.next_name(private), Timeline(record.config, settings.max_events), private=private)
+    if left.private and viewer.host is None:
+        branch.parent = left.id  # a private branch is kept only while another comes from it
+    return branch
 
 
 def fresh_for_everybody(record: Record, audience: Audience, viewer: Viewer, settings: Settings) -> Branch:

@@ -3,6 +3,7 @@
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.held import CONTEXT
+from tests.browser.pages import from_menu
 
 STEP_PACE = """localStorage['quorumscope.story'] ??= '{"speed": "wait"}';"""
 """A page's `script` with which no touch depends on how busy the machine is."""
@@ -22,7 +23,8 @@ class Hands:
 
     def start_over(self) -> None:
         """Begin with a cluster of one's own, once that has its first data."""
-        self.page.locator(".start-over").click()
+        button = self.page.locator(".start-over")
+        button.click() if button.is_visible() else from_menu(self.page, "Start over")
         self.page.locator(".own-copy").wait_for()
         playhead = self.page.evaluate_handle(f"async () => {CONTEXT}.playhead")
         self.page.wait_for_function("playhead => playhead.shown.time > 1e6", arg=playhead)
@@ -47,12 +49,13 @@ class Hands:
         self.page.locator(".is-stopped").wait_for()
 
     def stop_at(self, words: str) -> None:
-        """Read on until a sentence rests on such a message. At reading pace, that takes no touch."""
+        """Read on until a sentence rests on such a message. At reading pace, that takes one touch: *Pause*."""
         while True:
             self.page.locator(".trail .awaited").wait_for()
             self.page.evaluate("new Promise(requestAnimationFrame)")
             if self.message(words).count():
-                return self.stop()
+                self.touches += 1
+                return
             self.read_on()
 
     def read_on(self) -> None:

@@ -48,7 +48,7 @@ def test_a_phone_gets_both_endings_across_a_reload_and_shares_one(enter, open_pa
     hands.timer("n4")
     hands.go()
     story = hands.story()
-    assert (story[-1], hands.touches) == ("x=8 was overwritten. c1 sent it again.", 8 + 3)
+    assert (story[-3], hands.touches) == ("x=8 was overwritten.", 8 + 3)
 
     reader = open_shared(hands, open_page, served)
     assert reader.story() == ["c1 sends x=8 to n3.", "n3 logs x=8 and replicates it to followers.", *story]
@@ -104,7 +104,7 @@ SITUATIONS = [
     ("zookeeper", "press create; stop_at n5 → n2; lose → n1, → n2, → n3, → n4; server n5; go; story; "
      "press restart; begun", "n5 discards"),
     ("paxos", "press propose; stop_at accept red; lose → n3, → n4, → n5; server n1; server n3; "
-     "press overrule; go",
+     "press overrule; begun",
      "red is chosen"),
     ("paxos", "press propose; stop_at accept red; lose → n4, → n5; server n1; go", "so it is chosen"),
     ("2pc", "press transfer; stop_at I vote; lose n2 →; go", "is aborted"),
@@ -148,7 +148,7 @@ def test_a_touch_near_a_moving_message_only_stops_time(enter):
 def test_a_touch_in_a_lesson_begins_a_quiet_detour(open_page):
     page = open_page("/lessons/raft-election#heartbeats", LAPTOP, script=STEP_PACE)
     page.locator('.node[data-node="n3"]').click()
-    page.locator(".is-quiet .told-crash").wait_for()
+    page.locator(".is-quiet .plan").wait_for()
     hands = Hands(page)
     hands.timer("n5")
     hands.go()
@@ -182,16 +182,16 @@ def test_the_wall_shows_what_the_desk_arranges(open_page, served):
     hands.stop()
     hands.server("n3")
     hands.server("n1")
-    expect(wall.locator(".told-crash")).to_have_count(2)
+    expect(wall.locator(".plan")).to_have_text(["will crash"] * 2)
     lead.keyboard.press("PageDown")
     expect(wall.locator(".caption-words:visible")).to_have_text("n1, n3 crash.")
     expect(lead.locator(".k-next .primary")).to_have_text("Let the class predict")
     hands.undo()
-    expect(wall.locator(".node.up.told-crash")).to_have_count(2)
+    expect(wall.locator(".plan")).to_have_count(2)
     for timer in lead.locator(".timer-target").all():
         expect(timer).to_be_in_viewport(ratio=1)
     lead.get_by_role("button", name="Back to the lesson").click()
-    expect(wall.locator(".told-crash, .node.crashed")).to_have_count(0)
+    expect(wall.locator(".plan, .node.crashed")).to_have_count(0)
 
 
 def test_a_driver_is_asked_before_the_room_is_reset_for_everybody(open_page, served):

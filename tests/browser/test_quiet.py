@@ -167,14 +167,13 @@ def test_ones_own_copy_says_so_and_leads_back(open_page: OpenPage, size: tuple[i
         page.get_by_role("button", name="Your own copy"),
         page.locator(":is(.lens-tab.on, #where):visible"),
     )
-    start_over = page.get_by_role("button", name="Start over")
-    expect(start_over).to_be_visible()
+    undo = page.get_by_role("button", name="Undo")
+    expect(undo).to_be_visible()
     expect(back).to_be_hidden()
-    right_edge = "it => it.getBoundingClientRect().right"  # on a phone, its words wrap to make room
-    places = [tab.bounding_box(), start_over.evaluate(right_edge)]
-    start_over.click()
+    places = [tab.bounding_box(), undo.bounding_box()]
+    page.locator(".start-over").click() if size == LAPTOP else from_menu(page, "Start over")
     expect(back).to_be_visible()
-    assert [tab.bounding_box(), start_over.evaluate(right_edge)] == places
+    assert [tab.bounding_box(), undo.bounding_box()] == places
     page.reload()
     back.press("Enter")
     expect(back).to_be_hidden()
@@ -275,7 +274,7 @@ def test_a_class_is_ended_without_scrolling_and_leads_back(
     expect(page.locator(".k-link, .k-grid")).to_have_count(0)
     page.get_by_role("link", name="Back to the cluster").click()
     expect(page).to_have_url(re.compile(f"/rooms/{room.id}"))
-    expect(page.get_by_role("button", name="Start over")).to_be_visible()
+    expect(page.get_by_role("button", name="Undo")).to_be_visible()
 
 
 @pytest.mark.slow

@@ -8,6 +8,7 @@ import '../judge/page.js';
 import {logAction, loggedActions} from '../../static/js/room/actions/action-log.js';
 import {command} from '../../static/js/room/actions/common.js';
 import {Hands} from '../../static/js/room/hands/hands.js';
+import {mayTakeBack} from '../../static/js/room/hands/undo.js';
 
 /** In place of the dialog, `ctx.answer` says yes, or throws for no. */
 const QUESTION = 'data:text/javascript,export const confirmRewind = async ctx => ctx.answer();';
@@ -28,7 +29,7 @@ function page({hasSessions = false} = {}) {
   const ctx = {
     store: Object.assign(store, {subscribe() {}, event() {}, range: () => []}),
     connection: {send, command: (text, at, more) => send({text, at, ...more})},
-    playhead: {changed() {}, cutTo() {}, shown: {view: {nodes: {}}}, addPending: () => () => {}},
+    playhead: {changed() {}, transport() {}, cutTo() {}, shown: {view: {nodes: {}}}, addPending: () => () => {}},
     lens: {service: 'raft'},
     showing: {names: ['raft'], picture: ''},
     selection: {set() {}},
@@ -69,9 +70,9 @@ for (const [way, goBack] of Object.entries({Undo: it => it.hands.undo(), 'an act
 
 test("Undo is not offered for what lies before another's action, has been trimmed, or was in an earlier room", () => {
   const after = change => {
-    const {ctx, hands} = page();
+    const {ctx} = page();
     change(ctx.store);
-    return hands.mayUndoAction;
+    return mayTakeBack(ctx.store);
   };
   assert.deepEqual(
     [

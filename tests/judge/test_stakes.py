@@ -14,7 +14,7 @@ WRITE = "request c1 put x 8 at {0}"
 CUT_OFF = "partition {0} {1} | {2} {3} {4}"
 KEPT = "x=8 has survived: the original entry is committed."
 OVERWRITTEN = "x=8 was overwritten. c1 sent it again."
-LOST = "x=8 was lost with the old leader. c1 sent it again."
+RETRIED = "c1 has sent x=8 again"
 
 
 @pytest.fixture(scope="module")
@@ -50,18 +50,32 @@ def reaching(count):
     return [WRITE, 25, *(f"drop * {{0}} -> {{{i}}}" for i in range(count + 1, 5))]
 
 
+def before_retry(told):
+    [place] = [i for i, sentence in enumerate(told) if sentence.startswith(RETRIED)]
+    return told[place - 1]
+
+
 @pytest.mark.parametrize("service", LOGS)
-@pytest.mark.parametrize(("count", "ending"), [(0, LOST), (2, KEPT), (4, KEPT)])
-def test_a_retry_does_not_pass_for_the_entry_of_a_crashed_leader(judge, service, count, ending):
-    assert story(judge, service, *reaching(count), "crash {0}")[-1] == ending
+@pytest.mark.parametrize("count", [2, 4])
+def test_an_entry_that_a_majority_has_survives(judge, service, count):
+    assert story(judge, service, *reaching(count), "crash {0}")[-1] == KEPT
 
 
-@pytest.mark.parametrize(("first", "ending"), [("{1}", KEPT), ("{2}", OVERWRITTEN)])
-def test_the_first_timer_decides_about_an_entry_on_one_follower(judge, first, ending):
-    told = story(judge, "raft", *reaching(1), "crash {0}", 30, f"timeout {first} election")
-    assert told[-1] == ending
-    assert "so c1 gets" in told[-2]
-    assert not any("waiting" in sentence for sentence in told)
+@pytest.mark.parametrize("service", LOGS)
+def test_a_retry_does_not_pass_for_the_entry_of_a_crashed_leader(judge, service):
+    """In Multi-Paxos, the entry's slot is open until the retry takes it."""
+    verdict = before_retry(story(judge, service, *reaching(0), "crash {0}"))
+    assert ("still has x=8" if service == "multi-paxos" else "x=8 was lost with the old leader") in verdict
+
+
+def test_the_first_timer_decides_about_an_entry_on_one_follower(judge):
+    kept, lost = (
+        story(judge, "raft", *reaching(1), "crash {0}", 30, f"timeout {first} election")
+        for first in ("{1}", "{2}")
+    )
+    assert (kept[-1], before_retry(lost)) == (KEPT, "x=8 was overwritten.")
+    assert all("so c1 gets" in sentence for sentence in (kept[-2], lost[-1]))
+    assert not any("waiting" in sentence for sentence in kept + lost)
 
 
 @pytest.mark.parametrize("service", ["raft", "zab"])
@@ -81,8 +95,8 @@ def test_a_leader_that_hears_nobody_is_not_said_to_reach_nobody(judge, service):
     cuts = [f"cut {{{i}}} -> {{0}}" for i in range(1, 5)]
     told = " ".join(story(judge, service, *cuts) + story(judge, service, *cuts, WRITE))
     assert "no longer reach" in told
-    assert "hears back from only 1 of 5" in told
-    assert "can reach" not in told
+    assert "hears no other server" in told
+    assert "only 1 of 5" not in told
 
 
 def test_a_lost_vote_aborts_the_same_transfer(judge):

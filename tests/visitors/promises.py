@@ -183,6 +183,7 @@ CLAIMS: dict[str, Callable[[Any, Facts], Any]] = {
     ),
     r"pow\.undone": lambda p, f: f.applied("reorganise"),
     r"hdfs\.exited": lambda p, f: all(f.applied("exit", node=n) for n in p["nodes"]),
+    r"deaf(\.asked|\.leads)?": lambda p, f: len(f.reach(p["old"])) == 1,
     r"old-leader\.leads": lambda p, f: is_stranded(p, f) and f.state(p["old"])["role"] in LEADING,
     r"old-leader\.gave-up": lambda p, f: is_stranded(p, f) and f.state(p["old"])["role"] not in LEADING,
     "still-leads": lambda p, f: leads(p, f) and set(p["nodes"]) == set(f.members) - set(f.reach(p["leader"])),

@@ -41,7 +41,7 @@ def test_undo_and_another_timer_give_the_other_ending(browser):
     assert (it.beats[-1], it.ask("prediction")) == ("conclusion.entry.kept", "yes")
     it.run("hands.undo")
     it.run("timer.touch", others[0])
-    assert it.finish().endswith("x=8 was overwritten. c1 sent it again.")
+    assert "x=8 was overwritten. c1 has sent x=8 again" in it.finish()
     assert it.ask("prediction") == "no"
 
 

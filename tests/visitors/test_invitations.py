@@ -435,7 +435,7 @@ def test_whoever_comes_to_the_empty_live_room_sees_an_election(browser: Browser,
     for now, expected in [(0, 1), (5, 0), (5 + SILENCE, 1)]:
         monkeypatch.setattr("app.rooms.opening.monotonic", lambda now=now: now)
         head = line.head
-        visitor = Visitor(room, browser, "raft", drives=False, background=True)
+        visitor = Visitor(room, browser, "raft", background=True)
         visitor.look_for(4)
         won = [e for e in line.events(head + 1, line.head) for rule, _ in e.why if rule == "become-leader"]
         assert len(won) == expected
@@ -446,7 +446,7 @@ def test_switching_background_clients_on_is_no_arrival(browser: Browser) -> None
     room = enter("raft")
     line = room.tree.current.timeline
     line.advance(SETTLED)
-    Visitor(room, browser, "raft", drives=False).look_for(1)
+    Visitor(room, browser, "raft").look_for(1)
     for viewer in room.tree.current.watchers.values():
         viewer.background = True
     room.dramas.tick(0.1)

@@ -15,11 +15,14 @@ import {sends} from '../../static/js/core/events.js';
 import {playerOf} from '../../static/js/room/actions/common.js';
 import '../../static/js/figure/story/room-player.js'; // or it would take some frames to load
 import '../../static/js/figure/story/why.js';
+import '../../static/js/room/actions/compare.js';
+import '../../static/js/room/hands/back.js';
 import {BoardFigure} from '../../static/js/figure/board/board.js';
 import {Following} from '../../static/js/figure/board/following.js';
 import {Messages} from '../../static/js/figure/stage/messages.js';
 import {flyingMessages} from '../../static/js/figure/stage/model.js';
 import {relevantOf} from '../../static/js/figure/stage/relevant.js';
+import {restsBeforeRetry} from '../../static/js/figure/story/motion.js';
 import {predictionFor} from '../../static/js/figure/story/prediction.js';
 import {shotOf} from '../../static/js/figure/stage/shot.js';
 import {briefBoard} from '../../static/js/lenses/boards/brief.js';
@@ -115,6 +118,7 @@ class Visitor {
       conclusion: isResult ? conclusion : [],
       action: plan && openAction?.origin.actions[0],
       end,
+      rests: Boolean(player?.beat && restsBeforeRetry(player.beat) && player.state.name === 'waiting' && player.pace() !== 'wait'),
       looks_back: !playhead.shown.live,
       untrue: this.judge.look(),
       names: Object.fromEntries(this.invitations.buttons.map(({id, el}) => [el.textContent, id.split('.').at(-1)])),
@@ -174,6 +178,11 @@ function touchable(ctx) {
 
 const waits = ({playhead: {player}}) => player.state.name === 'waiting';
 const timers = ({hands, playhead}) => Object.keys(playhead.shown.view.nodes).filter(id => hands.timerOf(id));
+const isAtRest = ({playhead: {player}}) => player.hasMoved;
+const tab = ({showing}) => showing.names;
+/** Offers *Start over*, as a room's own page does. */
+const asQuietRoom = ({layers}) => Boolean(Object.assign(layers, {hasQuiet: true, restore() {}}));
+const mode = ({hands}) => hands.mode;
 const prediction = ctx => predictionFor(ctx, ctx.playhead.roomPlayer.plan.origin)?.truth ?? '';
 
 /** What has been told at the wrong moment since this was first asked. */
@@ -181,7 +190,7 @@ const misplaced = ctx => [...(visitor.order ??= new OrderJudge(ctx)).wrong];
 
 /** @type {Visitor} */ let visitor;
 /** What is asked of the page besides a picture. */
-const ANSWERS = {brief, ...tryIt, beats, why, controls, look, copies, cost, blocked, figure, journey, misplaced, touchable, waits, timers, prediction};
+const ANSWERS = {brief, ...tryIt, beats, why, controls, look, copies, cost, blocked, figure, journey, misplaced, touchable, waits, timers, mode, isAtRest, tab, asQuietRoom, prediction};
 for await (const line of createInterface({input: process.stdin})) {
   const frame = JSON.parse(line);
   if (frame.enter) visitor = await Visitor.enter(frame.enter, frame.show);

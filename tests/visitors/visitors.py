@@ -55,6 +55,8 @@ class Seen:
     """The first and the last event of the commands whose story this page tells."""
     end: int = 0
     """The virtual time of their conclusion."""
+    rests: bool = False
+    """Whether the story waits before a retry, although the pace is not *Step*."""
     looks_back: bool = False
     """Whether the picture has left the room for its past."""
     untrue: list[str] = field(default_factory=list)
@@ -118,12 +120,16 @@ class Visitor(Person):
         token = TOKEN if drives else ""
         entered = {"token": token, "services": describe_services(config), "config": {"speed": config.speed}}
         self.goes_on = False
-        """Whether *Go on* follows the next press, which joins an arrangement while time is stopped."""
+        """Whether *Go on* follows the next press, which may be a mark while time is stopped."""
+        self.passes_rests = True
+        """Whether *Go on* is pressed where a story waits before a retry."""
         self._draw(enter=entered | {"story": story}, show=service)
         self.look_until(lambda: self.page.shown > 0 or room.tree.current.timeline.head == 0)
 
     def look(self, press: str = "", control: Control | None = None) -> None:
         """Let time go on until the next picture, after one button or one other control was pressed."""
+        if self.page.rests and self.passes_rests and not press:
+            control = control or ("time.go", None)
         self.room.tick(FRAME)
         heard, self.raw = self.raw, []
         self.seconds += FRAME

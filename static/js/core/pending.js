@@ -6,40 +6,62 @@
 const NODE_COMMAND = /^(?:(?:crash|restart|pause|resume) \S+$|request )/;
 
 /** @param {Ctx['playhead']} [playhead] */
-const commandsOf = playhead => [
-  ...(playhead?.arrangement ?? []).flatMap(mark => mark.commands),
-  ...(playhead?.pending ?? []),
-];
+const markedCommands = playhead => (playhead?.arrangement ?? []).flatMap(mark => mark.commands);
+
+/** @param {Ctx['playhead']} [playhead] */
+const commandsOf = playhead => [...markedCommands(playhead), ...(playhead?.pending ?? [])];
 
 /** What is arranged for a message or for a node's timer, or ''. @param {Pick<Ctx, 'playhead'>} ctx @param {number|string} id */
 export const markOf = ({playhead}, id) => playhead?.arrangement?.find(({target}) => target === String(id))?.kind ?? '';
 
-/** The verb of the latest pending command to a node, or ''. @param {Ctx} ctx @param {string} id */
+/** @param {string[]} commands @param {string} id */
+const lastVerb = (commands, id) =>
+  commands.findLast(text => NODE_COMMAND.test(text) && text.split(' ')[1] === id)?.split(' ')[0] ?? '';
+
+/** The verb of the latest command to a node that is on its way, or ''. One that is only marked begins with `plan-`, so no
+ * picture takes it for done. @param {Pick<Ctx, 'playhead'>} ctx @param {string} id */
 export function pendingVerb({playhead}, id) {
-  const commands = commandsOf(playhead)
-    .filter(text => NODE_COMMAND.test(text))
-    .map(text => text.split(' '));
-  return commands.findLast(([, node]) => node === id)?.[0] ?? '';
+  const marked = lastVerb(markedCommands(playhead), id);
+  if (marked) return playhead.telling ? marked : `plan-${marked}`;
+  return lastVerb(playhead?.pending ?? [], id);
 }
 
 /** How many requests a client is about to get. @param {Ctx} ctx @param {string} client */
 export const pendingRequests = ({playhead}, client) =>
   commandsOf(playhead).filter(text => text.startsWith(`request ${client} `)).length;
 
-/** The view in which the nodes with a pending crash are down. @param {Ctx} ctx @param {View} view @returns {View} */
-export function withPendingCrashes(ctx, view) {
+/** The view in which the nodes whose crash is on its way are down. @param {Ctx} ctx @param {View} view */
+export const withPendingCrashes = (ctx, view) => withCrashes(view, id => pendingVerb(ctx, id) === 'crash');
+
+/** The same with the marked crashes too. @param {Ctx} ctx @param {View} view */
+export const withPlannedCrashes = (ctx, view) => withCrashes(view, id => pendingVerb(ctx, id).endsWith('crash'));
+
+/** @param {View} view @param {(id: string) => boolean} isDown @returns {View} */
+function withCrashes(view, isDown) {
   const crashed = Object.keys(view.nodes)
-    .filter(id => pendingVerb(ctx, id) === 'crash')
+    .filter(isDown)
     .map(id => [id, {...view.nodes[id], status: 'crashed'}]);
   return crashed.length ? {...view, nodes: {...view.nodes, ...Object.fromEntries(crashed)}} : view;
 }
 
-/** The network after the pending partitions and repairs. @param {Ctx} ctx @param {NetworkState} network */
-export const pendingNetwork = ({playhead}, network) => commandsOf(playhead).reduce(networkAfter, network);
+/** The network after all marked and pending cuts and repairs. @param {Ctx} ctx @param {NetworkState} network */
+export const plannedNetwork = ({playhead}, network) => commandsOf(playhead).reduce(networkAfter, network);
+
+/** The network to draw. A cut stays in the picture while its repair is only marked. @param {Ctx} ctx @param {NetworkState} network */
+export function pendingNetwork({playhead}, network) {
+  const isDrawn = (/** @type {string} */ text) => Boolean(playhead.telling) || !/^(heal|mend)\b/.test(text);
+  return commandsOf(playhead).filter(isDrawn).reduce(networkAfter, network);
+}
 
 /** @param {NetworkState} network @param {string} command @returns {NetworkState} */
 function networkAfter(network, command) {
   if (command === 'heal') return {...network, groups: [], cut: []};
   const sides = /^partition (.+\|.+)$/.exec(command)?.[1].split('|');
-  return sides ? {...network, groups: sides.map(side => side.trim().split(/\s+/))} : network;
+  if (sides) return {...network, groups: sides.map(side => side.trim().split(/\s+/))};
+  const [, verb, src, arrow, dst] = /^(cut|mend) (\S+) (->|--) (\S+)$/.exec(command) ?? [];
+  if (!verb) return network;
+  /** @type {[string, string][]} */ const links = [[src, dst]];
+  if (arrow === '--') links.push([dst, src]);
+  const others = network.cut.filter(([a, b]) => !links.some(link => link[0] === a && link[1] === b));
+  return {...network, cut: verb === 'cut' ? [...others, ...links] : others};
 }

@@ -92,18 +92,8 @@ export class Playhead {
     this.branch = '';
     /** @type {(action: string, value?: number|'max') => Promise<unknown>} set by whoever can reach the server (around.js in a room): asks it to play, pause, step */
     this.transport = () => Promise.resolve();
-    /** @type {Shown} */
-    this.shown = {
-      time: 0,
-      seq: 0,
-      view: null,
-      event: undefined,
-      live: true,
-      playing: false,
-      speed: 0.02,
-      branch: '',
-      loading: false,
-    };
+    const standing = {live: true, playing: false, speed: this.localSpeed, branch: ''};
+    /** @type {Shown} */ this.shown = {...standing, time: 0, seq: 0, view: null, event: undefined, loading: false};
     store.subscribe(what => this.onChange(what));
   }
 
@@ -113,8 +103,8 @@ export class Playhead {
   onChange(what) {
     const {store} = this;
     if (what === 'events' || what === 'transport' || what === 'snapshot') {
-      const {playing, speed, story} = store.transport;
-      this.clock.observe(store.tempo.even(store.now), this.wall(), playing && !story?.holds, speed);
+      const {playing, speed, story, rests} = store.transport;
+      this.clock.observe(store.tempo.even(store.now), this.wall(), playing && !story?.holds && !rests, speed);
     }
     if (what === 'snapshot') this.arrive();
     this.changed({[what]: true});
@@ -293,12 +283,7 @@ export class Playhead {
   /** Back to the live cluster. */
   follow() {
     this.detach();
-    this.following = true;
-    this.arriving = false;
-    this.running = false;
-    this.direction = 1;
-    this.pin = null;
-    this.glide = null;
+    Object.assign(this, {following: true, arriving: false, running: false, direction: 1, pin: null, glide: null});
     this.time = Math.max(this.nearNow, Math.min(this.time, this.store.now)); // who stands nearer to now does not go back
     this.changed({transport: true});
   }
@@ -400,7 +385,8 @@ export class Playhead {
 
   /** Is there anything left to draw? */
   active() {
-    if (this.glide || this.playing || this.localPlayer?.isRunning) return true;
+    const rests = this.following && this.store.transport.rests;
+    if (this.glide || (this.playing && !rests) || this.localPlayer?.isRunning) return true;
     if (this.following && !this.directed && this.time < this.store.now) return true;
     return this.views.some(slot => Object.keys(slot.pending).length);
   }
@@ -485,12 +471,8 @@ export class Playhead {
   /** @returns {Shown} */
   resolve(time = this.time, seq = this.seqNow()) {
     const {store} = this;
-    const state = {
-      live: this.following && !this.directed?.isPast,
-      playing: this.playing,
-      speed: this.speed,
-      branch: store.branch,
-    };
+    const {playing, speed} = this;
+    const state = {live: this.following && !this.directed?.isPast, playing, speed, branch: store.branch};
     const view = store.viewAt(seq);
     if (!view) return {...this.shown, ...state, loading: true};
     const event = seq > 0 ? store.event(seq) : undefined;

@@ -52,6 +52,7 @@ export function mountAround(stage, ctx) {
     sideChoices(byId('stage'), ctx),
     stories(ctx),
     hands(stage, ctx),
+    plans(stage, ctx),
     askFirst(ctx),
     turns(ctx),
     ...panels,
@@ -257,6 +258,12 @@ function hands(stage, ctx) {
     () => import('./hands/controls.js').then(m => m.mountHands(ctx, stage)),
     () => isWanted,
   );
+}
+
+/** From when time is first stopped, on every page that watches the room. @param {Stages} stage @param {Ctx} ctx */
+function plans(stage, ctx) {
+  const load = () => import('./hands/plans.js').then(m => m.mountPlans(ctx, stage));
+  return new Later(ctx, load, () => Boolean(ctx.playhead.arrangement));
 }
 
 /** From when *Ask me first* is first on. @param {Ctx} ctx */

@@ -41,11 +41,13 @@ export class Layers {
     /** The tab that the link names, or ''. */
     this.tab = wish?.find(name => !ALL.includes(name) && name !== 'stage' && name !== 'sheet') ?? '';
     const named = wish?.filter(name => ALL.includes(name));
-    /** Whether the whole page has a quiet view. Of a class, only the figure has. A lesson's room and the workbench show everything. */
+    /** Whether the page is a room of its own, with a quiet view. Of a class, only the figure has one. The workbench shows everything. */
     this.hasQuiet = 'quiet' in document.body.dataset && !this.isLed;
-    this.hasSwitch = this.hasQuiet || this.inClass;
+    /** A lesson's *Try it* has the quiet view, too. */
+    this.isTryIt = query.has('lesson') && !query.has('challenge');
+    this.hasSwitch = this.hasQuiet || this.inClass || this.isTryIt;
     /** A challenge that offers only its own moves is always quiet, and so is a detour that a touch has begun. */
-    this.isPlayed = query.get('challenge') === 'moves' || (query.has('lesson') && query.has('touched'));
+    this.isPlayed = query.get('challenge') === 'moves' || (this.isTryIt && query.has('touched'));
     /** The switch. */
     this.hasDetails =
       !this.isPlayed && (!this.hasSwitch || Boolean(this.tab || named?.length || inBrowser.read(DETAILS)));
@@ -78,7 +80,7 @@ export class Layers {
 
   /** Whether what stands around the figure is quiet, too. */
   get isFolded() {
-    return (this.hasQuiet || this.isPlayed) && !this.hasDetails;
+    return (this.hasQuiet || this.isTryIt || this.isPlayed) && !this.hasDetails;
   }
 
   /** @param {boolean} needed */

@@ -40,7 +40,17 @@ const CLAUSES = {
 
 const holds = ({phrase, params}, pic, past) => CLAUSES[phrase.replace('arranged.', '')](params, pic, past);
 
+const isCut = (pic, src, dst) => pic.view.network.cut.some(([a, b]) => a === src && b === dst);
+const isDeaf = ({old}, pic) => ({
+  'no server reaches it': pic.up.every(id => id === old || isCut(pic, id, old)),
+  'it reaches some': pic.up.some(id => id !== old && !isCut(pic, old, id)),
+});
+
 export const ARRANGED = {
+  answer: ({server, client}, _, past, {message}) => ({'it has sent that': past.sent(m => m.id === message && m.src === server && m.dst === client)}),
+  deaf: isDeaf,
+  'deaf.asked': isDeaf,
+  'deaf.leads': (p, pic) => ({...isDeaf(p, pic), 'the others follow it': pic.up.every(id => id === p.old || pic.state(id).leaderId === p.old)}),
   arranged: ({all}, _, past) => ({'each part has happened': holds(all, past.began, past)}),
   resent: ({sender, nodes, message}, _, past, {from}) => ({
     'one was lost': nodes.every(id => wasHit(past, 'drop', sender, id)),

@@ -27,6 +27,10 @@ export const ENTRIES = {
   'entry.kept': (p, pic, past) => ({'that entry is committed': pic.count(s => hasCommitted(s, p)) > 0, 'it is no retry': !isReassigned(p, past)}),
   'entry.open': (p, pic) => ({'they have it': p.nodes.every(id => has(pic.state(id), p)), 'none has committed it': !pic.count(s => hasCommitted(s, p))}),
   'entry.lost': isLost,
+  'entry.retried': (p, _, past) => ({
+    'its client has sent it': p.op.client === p.sender,
+    'the leader has just logged it': JSON.stringify([past.began.state(p.leader).log, past.began.state(p.leader).accepted]).includes(JSON.stringify(p.op)),
+  }),
   'entry.resent': (p, pic, past) => ({
     ...isLost(p, pic, past),
     'a log has the request again': p.op.client === p.sender && pic.count(s => JSON.stringify([s.log, s.accepted]).includes(JSON.stringify(p.op))) > 0,

@@ -72,7 +72,7 @@ export class Pointing {
     const {actions, dialogs, selection} = this.ctx;
     const disc = t.kind === 'node' && this.discAt(x, y) === t.id ? t.id : undefined;
     const isByHand = t.kind === 'message' && this.stage.shown?.view?.network.manual;
-    this.moveButton(this.ctx.hands?.stands ? '' : disc);
+    this.moveButton(this.ctx.hands?.collectsMarks ? '' : disc);
     this.hasActed = Boolean(disc && this.isSwitch(disc));
     if (disc && !this.hasActed) this.explainClick(disc);
     if (this.hasActed) this.switchNode(t.id);
@@ -89,7 +89,7 @@ export class Pointing {
     const {actions, hands, playhead, shot, showing} = this.ctx;
     return (
       actions?.enabled('message.touch') === true &&
-      Boolean(shot?.isQuiet || showing.ofLesson || playhead.playing || hands?.stands)
+      Boolean(shot?.isQuiet || showing.ofLesson || playhead.playing || hands?.collectsMarks)
     );
   }
 
@@ -115,7 +115,7 @@ export class Pointing {
   /** @param {string} id */
   switchNode(id) {
     this.ctx.dialogs.close();
-    if (!this.ctx.hands?.stands) this.ctx.selection.set({node: id});
+    if (!this.ctx.hands?.collectsMarks) this.ctx.selection.set({node: id});
     this.ctx.actions.run('node.click', id);
   }
 

@@ -80,7 +80,7 @@ export function shotOf(ctx, shown = {}, before) {
     },
     ...{message: beat?.message ?? 0, wordsOthers: true, client: beat?.client ?? '', txn: beat?.txn ?? ''},
     cells: beat?.cells,
-    isArranging: Boolean(ctx.playhead?.arrangement || ctx.hands?.isStopped),
+    isArranging: Boolean(ctx.playhead?.arrangement || ctx.hands?.mode === 'arranging'),
     lost: beat?.params?.lostIds,
   };
   if (!(ctx.layers ?? ctx).isQuiet)

@@ -1,7 +1,7 @@
 /** The one sentence that says all that was arranged, such as: “store x=8” reaches only n2, and n3 crashes. */
 
 import {bodyOf} from '../../core/events.js';
-import {wordsOf} from '../../lenses/stories/losses.js';
+import {bringsSame, wordsOf} from '../../lenses/stories/losses.js';
 
 /** @import {Fields, Message} from '../../types.js' */
 /** @import {Experiment} from './experiment.js' */
@@ -59,12 +59,12 @@ function ofLosses(lost, run) {
   ];
 }
 
-/** "Only" is said if the whole broadcast was still in flight, and the rest arrives. @param {Message[]} lost @param {Run} run */
+/** "Only" is said if the whole broadcast was still in flight, and the rest brings the same. @param {Message[]} lost @param {Run} run */
 function ofBroadcast(lost, {before, events}) {
   const [{src, type, sent}] = lost;
   const wave = Object.values(before.view.messages).filter(m => m.src === src && m.type === type && m.sent === sent);
   const rest = wave.filter(m => !lost.some(({dst}) => dst === m.dst));
-  const arrives = (/** @type {Message} */ m) => events.some(e => e.kind === 'deliver' && bodyOf.deliver(e).id === m.id);
+  const arrives = (/** @type {Message} */ m) => events.some(e => e.kind === 'deliver' && bodyOf.deliver(e).id === m.id && bringsSame(m, e, lost[0]));
   const isWhole = before.members.every(id => id === src || wave.some(({dst}) => dst === id));
   if (!isWhole || !rest.every(arrives)) return clause('lost', paramsOf(lost));
   return rest.length ? clause('only', paramsOf(rest)) : clause('nobody', paramsOf(lost));

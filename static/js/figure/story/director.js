@@ -5,7 +5,7 @@
  */
 
 import {FAULTS, bodyOf} from '../../core/events.js';
-import {conclusionsOf, ownStory} from './own.js';
+import {ownStory} from './own.js';
 import {saysStuck} from '../../lenses/conclusions/saying.js';
 import {REPAIRS} from '../../lenses/invitations.js';
 import {plainStory} from '../../lenses/stories/any.js';
@@ -36,8 +36,8 @@ import {Run} from './run.js';
  * @typedef {Story & {isComplete: boolean, result?: Narration, upshot?: Narration}} WholeStory */
 
 /** A story with more than the usual number of beats loses its minor ones, and with more than the most also its details. */
-const USUAL_BEATS = 6,
-  MOST_BEATS = 8;
+const USUAL_BEATS = 6;
+export const MOST_BEATS = 8;
 /** After the last sentence of a scenario's script, the picture runs on for this virtual time. */
 const AFTER_SENTENCE_US = 250_000;
 /** A lens may propose any number of cues, but the room takes only 24 beats in one story. */
@@ -65,7 +65,9 @@ export function direct(lens, stretch, experiment, isArranged = false) {
   const told = withLosses([...(own ?? plainStory(run)), ...answers], run, experiment);
   const middle = withLooseEnds(withSurprises(told, run, experiment.began), run, asked);
   const end = Math.min(run.end, Math.max(time, ...middle.map(({from, to = from}) => to + 1)));
-  const isOpened = own && experiment.asks.length > 0 && told.includes(middle[0]) && middle[0].from === experiment.began;
+  // A protocol's first cue says what was asked. That a timer was made to run out, it says only of a candidate's.
+  const saysAction = experiment.asks.length > 0 && (!experiment.isTimeout || middle[0]?.phase === 'candidate');
+  const isOpened = own && saysAction && told.includes(middle[0]) && middle[0].from === experiment.began;
   const arranged = isArranged ? arrangedOpening(experiment, whole) : undefined;
   const opening = isOpened && !arranged ? [] : [arranged ?? openingOf(question, experiment, middle[0] ?? {from: end})];
   const {client, txn} = middle.at(-1) ?? {};
@@ -127,19 +129,6 @@ export function withSequel(story, lens, stretch, most) {
   return {...story, beats, result, upshot, isComplete: true};
 }
 
-/** Ends an action's story with what has become of the thing at stake, such as a log entry.
- * @param {WholeStory} story @param {Lens} lens @param {Stretch} stretch @returns {WholeStory} */
-export function withStake(story, lens, stretch) {
-  const {stake} = conclusionsOf(lens);
-  const last = story.beats.at(-1);
-  if (!stake || !last || !story.conclusion.length || !story.isComplete || !stretch.settled || lens.hidesLaws)
-    return story;
-  const run = new Run(lens, {...stretch, end: Math.max(last.to, stretch.settled)}, story.conclusion, story.asked);
-  const cues = (stake(run) ?? []).map(({key, params}) => ({from: run.end, key, params, phase: 'result', board: true}));
-  const beats = finish(cues, run);
-  return {...story, beats: [...story.beats, ...beats], upshot: beats.at(-1) ?? story.upshot};
-}
-
 /** Whether a conclusion says how the cluster stands, and not what has just happened. Only situations have a weight.
  * @param {Sentence[]} conclusion */
 const isState = conclusion => conclusion.slice(-1).some(last => last.isStatus || saysStuck(last) || 'weight' in last);
@@ -161,7 +150,8 @@ function follow(experiment, run, settled) {
     if (time < experiment.given || (isFinal && experiment.isUnanswered)) continue;
     question ??= experiment.question;
     const sentences = [experiment.interrupted?.concludeAsk() ?? []].flat();
-    if (!sentences.some(saysStuck) && !isEqual(sentences, answer.sentences)) answer = {time, sentences};
+    const isAnswered = !sentences.some(it => saysStuck(it) || it.isStatus); // a status is told last, as it stands then
+    if (isAnswered && !isEqual(sentences, answer.sentences)) answer = {time, sentences};
     const conclusion = experiment.conclude(false);
     if (!isEqual(conclusion, found?.conclusion)) found = conclusion && {time, conclusion, answer};
     if (conclusion && !isState(conclusion)) break;

@@ -42,14 +42,16 @@ export class Experiment {
     this.mishaps = own.flatMap(e => mishapOf(e, before) ?? []);
     /** The same, if one message is all that it is about. */
     this.mishap = direct.length === 1 ? mishapOf(direct[0], before) : undefined;
-    this.faults = [...direct.filter(e => FAULTS.has(e.kind)), ...own.filter(e => mishapOf(e, before))];
     /** The servers' timers that were chosen to run out first. After a fault, they only decide how that ends. */
     this.timers = own.filter(e => e.kind === 'timeout' && !before.nodes[e.node]?.client);
+    const open = earlier?.asked?.isOver ? undefined : earlier?.asked;
+    const faults = [...direct.filter(e => FAULTS.has(e.kind)), ...own.filter(e => mishapOf(e, before))];
+    /** A timer that runs out in the middle of a request is a fault of that request. @type {TraceEvent[]} */
+    this.faults = faults.length || !open || open.isTimeout ? faults : this.timers;
     /** What the service or its clients were asked to do. @type {TraceEvent[]} */
     this.asks = own.filter(e => ASKS.has(e.kind) && !(this.faults.length && this.timers.includes(e)));
     this.setsTrap = direct.some(e => e.kind === 'trap');
     this.events = events;
-    const open = earlier?.asked?.isOver ? undefined : earlier?.asked;
     /** An earlier request that was still unanswered when these faults came. @type {Experiment|undefined} */
     this.interrupted = this.asks.length ? undefined : open;
     /** The leader that a partition had cut off before, or ''. */

@@ -11,7 +11,7 @@ import {countWhile} from '../../core/sorted.js';
 export class Future {
   /** @param {import('../../core/wire.js').LookAhead} answer holds the events after `seq`, up to the time `now`
    * @param {string} branch */
-  constructor({seq, now, events, news, settled = 0}, branch) {
+  constructor({seq, now, events, news, settled = 0, calmUntil}, branch) {
     this.branch = branch;
     this.seq = seq;
     this.now = now;
@@ -20,6 +20,8 @@ export class Future {
     this.hasNews = news;
     /** The time at which all services have settled, also those that are left out. */
     this.settled = settled;
+    /** If it has ended early, the time up to which only heartbeats follow. */
+    this.calmUntil = calmUntil;
     /** The view after each event, as far as one has been asked for. @type {View[]} */ this.views = [];
   }
 

@@ -8,7 +8,7 @@
  *                     └─pause─► paused ─resume─► playing
  */
 
-import {MIDWAY_US, endOf, movementMs, msUntil} from './motion.js';
+import {MIDWAY_US, endOf, movementMs, msUntil, restsBeforeRetry} from './motion.js';
 
 /** @import {Beat} from './types.js' */
 
@@ -32,7 +32,8 @@ import {MIDWAY_US, endOf, movementMs, msUntil} from './motion.js';
  * @typedef {{type: 'load', beats: Beat[], index?: number, elapsedMs?: number, isPaused?: boolean, isBack?: boolean}
  *   | {type: 'tick', ms: number, pace: Pace, reading: Reading, knownUs?: number}
  *   | {type: 'seek', index: number, elapsedMs: number}
- *   | {type: 'next'|'step'|'back'|'skip'|'pause'|'resume'|'end'|'stop'}} Input
+ *   | {type: 'skip', passesRests?: boolean}
+ *   | {type: 'next'|'step'|'back'|'pause'|'resume'|'end'|'stop'}} Input
  */
 
 /** `moved`: the position has jumped, or another beat has begun. `ended`: the last beat has been read.
@@ -77,7 +78,7 @@ export function play(state, input) {
     case 'back':
       return state.index ? stayAt(state, state.index - 1) : stayAt(state, 0, 0);
     case 'skip':
-      return state.name === 'ended' ? [state, []] : enterAtRest(state, state.beats.length - 1);
+      return state.name === 'ended' ? [state, []] : enterAtRest(state, resultIndex(state, input.passesRests));
     case 'pause':
       return [state.name === 'playing' || state.name === 'resting' ? {...state, name: 'paused'} : state, []];
     case 'resume':
@@ -109,7 +110,7 @@ function onTick(state, {ms, pace, reading, knownUs = Infinity}) {
   if (pace === 'wait' && state.elapsedMs <= stopMs && later.elapsedMs >= stopMs)
     return [{...later, elapsedMs: stopMs, name: 'waiting'}, []];
   if (!hasMoved(later)) return [{...later, name: 'playing'}, []];
-  if (pace === 'wait' && !isLast(later)) return [{...later, name: 'waiting'}, []];
+  if ((pace === 'wait' || restsBeforeRetry(beat)) && !isLast(later)) return [{...later, name: 'waiting'}, []];
   if (later.elapsedMs < length) return [{...later, name: 'resting'}, []];
   return beat.waits ? [{...later, name: 'waiting'}, []] : onNext(later);
 }
@@ -117,15 +118,24 @@ function onTick(state, {ms, pace, reading, knownUs = Infinity}) {
 /** @param {Beat} beat */
 const midwayMs = (beat, laterUs = 0) => (beat.midway ? msUntil(beat, beat.midway + laterUs) : Infinity);
 
+/** Whether it stands where an answer is in flight. @param {State} state */
+export const isAtMidway = ({beats, index, elapsedMs}) => elapsedMs === midwayMs(beats[index]);
+
+/** The beat to which a skip leads: the last one, or a result before it that a retry would erase. @param {State} state */
+function resultIndex({beats, index}, passesRests = false) {
+  const rest = passesRests ? -1 : beats.findIndex((beat, i) => i > index && restsBeforeRetry(beat));
+  return rest < 0 ? beats.length - 1 : rest;
+}
+
 /** Next goes on by one sentence. On the last one it first completes the movement, so that nobody misses the result.
  * @param {State} state @returns {Result} */
 function onNext(state) {
   if (state.name === 'ended') return [state, []];
   const beat = state.beats[state.index];
   const hasMoreToSay = Object.values(beat.narrations ?? {}).some(({from}) => from > (beat.midway ?? 0));
-  if (state.elapsedMs === midwayMs(beat) && (isLast(state) || hasMoreToSay))
+  if (isAtMidway(state) && (isLast(state) || hasMoreToSay))
     return enter(state, state.index, midwayMs(beat, MIDWAY_US), 0);
-  if (state.isBack && !hasMoved(state) && state.elapsedMs !== midwayMs(beat)) return enter(state, state.index, 0);
+  if (state.isBack && !hasMoved(state) && !isAtMidway(state)) return enter(state, state.index, 0);
   if (isLast(state)) return hasMoved(state) ? [ended(state), ['ended']] : enterAtRest(state, state.index);
   return state.name === 'paused' ? enterAtRest(state, state.index + 1) : enter(state, state.index + 1, 0);
 }

@@ -8,6 +8,10 @@ export const MIDWAY_US = 2;
 /** The virtual time at which a beat rests. @param {Beat} beat */
 export const endOf = ({start, segments}) => segments.at(-1)?.[0] ?? start;
 
+/** Whether a beat says what has become of an entry, just before a client's retry would hide that. The story waits there.
+ * @param {Beat} beat */
+export const restsBeforeRetry = ({narrations = {}}) => Object.values(narrations).some(it => it.params.isBeforeRetry);
+
 /** The wall time that a beat takes to reach a virtual time. @param {Beat} beat @param {number} time */
 export const msUntil = ({start, segments}, time) =>
   segments.reduce(

@@ -5,10 +5,11 @@ import {reduce} from '../../core/reduce.js';
 import {COMPARISON} from '../../core/showing.js';
 import {openShellWrites} from '../../lenses/stories/earlier-writes.js';
 import {Scene} from '../../lenses/situations/scene.js';
-import {direct, withSequel, withStake} from './director.js';
+import {MOST_BEATS, direct, withSequel} from './director.js';
 import {Experiment} from './experiment.js';
 import {comparisonOf} from './library.js';
 import {endOf} from './motion.js';
+import {withStake} from './stake.js';
 import {answersIn, beatsOf, flightsIn, untilSettled, withRestOnAnswer} from './timing.js';
 
 /** @import {Ctx, Lens, View} from '../../types.js' */
@@ -67,13 +68,15 @@ export function resumptions(store, origin, earlier) {
 }
 
 /** The last steps of a request that was made only for a fault to interrupt it. The room is past them already, so they are few.
- * @param {Ctx} ctx @param {Origin} origin of the fault @param {[number, number]} setup the request's events @returns {Beat[]} */
-export function leadIn(ctx, {since, began}, setup) {
+ * @param {Ctx} ctx @param {Origin} origin of the fault @param {[number, number]} setup the request's events
+ * @param {number} following how many beats the fault's story has. A long one leaves room for only one step @returns {Beat[]} */
+export function leadIn(ctx, {since, began}, setup, following) {
   const request = originOf(ctx.store, setup);
   const beats = request
     ? planOf(ctx, {...request, actions: [], horizon: began, after: since}, undefined, false).beats
     : [];
-  return beats.slice(-LEAD_IN_BEATS).map((beat, i) => ({...(i ? beat : fromItsSentence(beat)), lastSeq: since}));
+  const count = following + LEAD_IN_BEATS > MOST_BEATS ? 1 : LEAD_IN_BEATS;
+  return beats.slice(-count).map((beat, i) => ({...(i ? beat : fromItsSentence(beat)), lastSeq: since}));
 }
 
 /** @param {Beat} beat @returns {Beat} */
@@ -112,7 +115,8 @@ export function planOf({store, lenses, showing, story}, origin, future, compares
       const action = experimentOf(store, it, actions);
       // A challenge follows no earlier request, so a lost answer would be concluded with the state of the servers.
       const own = direct(it, stretch, story?.hasMoves && action?.hitsAnswer ? undefined : action, origin.arranged);
-      return withStake(withSequel(own, it, stretch, maxBeatsOf(own, Boolean(showing.pair))), it, stretch);
+      const isPair = Boolean(showing.pair);
+      return withStake(withSequel(own, it, stretch, maxBeatsOf(own, isPair)), it, stretch, !isPair);
     };
     return {name, lens, story: lens.direct?.(stretch, actions.length > 0, usual) ?? usual(lens)};
   });

@@ -3,6 +3,13 @@
 import {StagePlayer} from './stage-player.js';
 
 class Replay extends StagePlayer {
+  /** @type {import('./types.js').Origin|undefined} */
+  replayedOrigin = undefined;
+
+  get origin() {
+    return this.replayedOrigin;
+  }
+
   /** Like a room's own story, it is drawn as in motion while a sentence is read. */
   get isPlaying() {
     return this.state.name !== 'paused';
@@ -10,9 +17,13 @@ class Replay extends StagePlayer {
 }
 
 /** @param {import('../../types.js').Ctx} ctx @param {import('./types.js').Beat[]} beats
- * @param {{index?: number, isBack?: boolean, stays?: boolean, onEnd?: () => void}} [how] the first beat to play, whether Back has led there, and
- * whether the picture stays at the last one */
-export function replay(ctx, beats, {index = 0, isBack = false, stays = false, onEnd} = {}) {
+ * @param {object} [how]
+ * @param {number} [how.index] of the first beat to play
+ * @param {boolean} [how.isBack] whether Back has led there
+ * @param {boolean} [how.stays] whether the picture stays at the last beat
+ * @param {import('./types.js').Origin} [how.origin] if the beats are the story of an action
+ * @param {() => void} [how.onEnd] */
+export function replay(ctx, beats, {index = 0, isBack = false, stays = false, origin, onEnd} = {}) {
   const {playhead, story} = ctx;
   const player = new Replay(ctx, {
     pace: () => story?.pace ?? 'read',
@@ -23,6 +34,7 @@ export function replay(ctx, beats, {index = 0, isBack = false, stays = false, on
       onEnd?.();
     },
   });
+  player.replayedOrigin = origin;
   player.send({type: 'load', beats, index, isBack});
   return player;
 }

@@ -165,11 +165,14 @@ export class RoomPlayer extends StagePlayer {
     this.send({type: 'load', beats, index, elapsedMs, isBack: left?.isBack});
   }
 
+  get origin() {
+    return (this.plan ?? this.mirrored)?.origin;
+  }
+
   /** The origin of an action's story of which only the first beat has been shown, whoever leads it. */
   get untoldOrigin() {
-    const {plan, mirrored, furthest} = this;
+    const {origin, mirrored, furthest} = this;
     const isUntold = this.hasOwnStory ? !furthest : mirrored?.holds && mirrored.steps.length === 1;
-    const origin = (this.hasOwnStory ? plan : mirrored)?.origin;
     return isUntold && origin?.actions.length ? origin : null;
   }
 
@@ -388,9 +391,23 @@ export class RoomPlayer extends StagePlayer {
 
   /** Continues a story that Back has stopped. @returns {boolean} whether there was one */
   continueAfterBack() {
-    const isStopped = this.hasOwnStory && this.state.isBack;
-    if (isStopped) this.send({type: 'resume'});
-    return isStopped;
+    const isBack = this.hasOwnStory && this.state.isBack;
+    if (isBack) this.send({type: 'resume'});
+    return isBack;
+  }
+
+  /** Plays this page's story from its first sentence, as when Next comes from the action before it. */
+  startAgain() {
+    this.hasGoneBack = true;
+    this.send({type: 'load', beats: this.state.beats});
+  }
+
+  /** Cuts an earlier story again, and shows it at a time, as after Undo of the action that had interrupted it.
+   * @param {import('./types.js').Origin} origin @param {number} time */
+  reopen(origin, time) {
+    const position = {index: 0, time, hasGoneBack: false, isBack: false};
+    this.bookmark.update({origin, shown: [], count: 1, ...position, place: this.place, life: this.ctx.store.room.life});
+    this.ask('resume');
   }
 
   /** Only the beats whose events have all come are replayed. A later command can have the time of the last one. */
@@ -398,8 +415,8 @@ export class RoomPlayer extends StagePlayer {
     const {now, head} = this.ctx.store;
     const known = this.state.beats.filter(beat => endOf(beat) <= now);
     const beats = known.map(beat => ({...beat, waits: false, lastSeq: head}));
-    if (beats.length)
-      replay(this.ctx, beats, {index: Math.max(0, Math.min(beats.length, this.index) - 1), isBack: true});
+    const index = Math.max(0, Math.min(beats.length, this.index) - 1);
+    if (beats.length) replay(this.ctx, beats, {index, isBack: true, origin: this.origin});
   }
 
   /** @param {import('./session.js').Purpose} purpose @param {unknown} [details] @returns {Promise<boolean>} false if it has failed,

@@ -27,9 +27,9 @@ export class RoomTrail {
 
   /** @returns {boolean} whether there is a story */
   draw() {
-    const {i18n, actions, showing, story, lens, playhead} = this.ctx;
+    const {i18n, actions, showing, story, lens, playhead, hands} = this.ctx;
     const {player, roomPlayer} = playhead;
-    const isHere = player?.isOnThisTab;
+    const isHere = player?.isOnThisTab || Boolean(hands?.actionBehind); // after Undo, Back leads to the action before
     const isShown = isHere && lens.service === (showing.told ?? showing.names)[0];
     const isComing = roomPlayer?.isPreparing || playhead.telling || roomPlayer?.holder !== 'nobody';
     // Between two stories it stays, and so does the keyboard's focus.

@@ -37,11 +37,11 @@ const MAX_JOINED_BEATS = 8;
 /** Waits until the store holds a condition, which it may hold already. @param {Ctx['store']} store @param {() => boolean} holds */
 const when = (store, holds) => (holds() ? undefined : store.until(holds));
 
-/** @param {Ctx} ctx @param {number} [span] in µs */
-export async function lookAhead(ctx, span = horizonOf(ctx).span) {
+/** @param {Ctx} ctx @param {number} [span] in µs @param {boolean} [calm] whether it may end where only heartbeats follow */
+export async function lookAhead(ctx, span = horizonOf(ctx).span, calm = false) {
   const {store, connection} = ctx;
   const {branch} = store;
-  const answer = await connection.send({type: 'ahead', ...horizonOf(ctx), span});
+  const answer = await connection.send({type: 'ahead', ...horizonOf(ctx), span, calm});
   await when(store, () => store.head >= answer.seq || store.branch !== branch);
   return new Future(/** @type {LookAhead} */ (answer), branch);
 }
@@ -117,13 +117,15 @@ async function action(player, {events, branch, ahead, setup, interrupts, isArran
   ];
   const isAskedFirst = () => ctx.story?.predict?.(origin) || player.policy.waitsAtStart();
   const skipped = skippedResult(player, (setup ?? events)[0]);
-  const lead = [
+  const opening = untoldOpening(player, origin);
+  const leadFor = (/** @type {Plan} */ {beats}) => [
     ...(skipped.length && isAskedFirst() ? [] : skipped),
-    ...(setup && !isAskedFirst() ? leadIn(ctx, origin, setup) : untoldOpening(player, origin)),
+    ...(setup && !isAskedFirst() ? leadIn(ctx, origin, setup, beats.length) : opening),
   ];
   const cut = (/** @type {Future} */ future) => {
     const planFrom = (/** @type {Origin} */ it) => planOf(ctx, {...it, ...extentOf(future)}, future);
     const plan = interrupting.map(planFrom).find(hasResult) ?? planFrom(origin);
+    const lead = leadFor(plan);
     return {
       outcome: /** @type {const} */ ('leading'),
       plan: {...plan, beats: [...lead, ...plan.beats], opening: lead.length},
@@ -160,7 +162,7 @@ async function upcoming(player, _, isWanted) {
   const {store, showing} = ctx;
   const {place} = player;
   const isFirst = lookout.isNewRoom(store.room.id) && Boolean(store.room.config.scenario) && store.now < FRESH_US;
-  const future = await lookout.look(() => lookAhead(ctx));
+  const future = await lookout.look(() => lookAhead(ctx, undefined, true));
   lookout.uneventful = future;
   const settle = () => (isWanted() && place === player.place ? skipToSettled(player, future) : NOTHING);
   if (!future.hasNews && !isFirst) return settle();

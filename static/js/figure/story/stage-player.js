@@ -2,7 +2,7 @@
 
 import {plainText, readingTime} from '../../core/reading.js';
 import {partsOfNarration} from '../stage/wording.js';
-import {factorOf} from './machine.js';
+import {factorOf, isAtMidway} from './machine.js';
 import {msUntil, segmentAt, timeAt} from './motion.js';
 import {Player} from './player.js';
 
@@ -54,6 +54,11 @@ export class StagePlayer extends Player {
     return this.state.beats.some(({narrations = {}}) => this.ctx.showing.names.some(name => name in narrations));
   }
 
+  /** What its story was cut from, if that is a story of the room. @returns {import('./types.js').Origin|undefined} */
+  get origin() {
+    return undefined;
+  }
+
   /** The virtual time of the position. */
   get time() {
     return this.beat ? timeAt(this.beat, this.state.elapsedMs) : 0;
@@ -75,14 +80,18 @@ export class StagePlayer extends Player {
     };
   }
 
-  /** The sentence under the stage of a service. Until the beat's own one begins, the one before stays.
+  /** The sentence under the stage of a service. Until the beat's own one begins, the one before stays, except where the
+   * player waits while an answer is in flight: each stop has a sentence of its own.
    * @param {string} service @returns {Narration|undefined} */
   narrationOf(service) {
     const {state, time} = this;
     if (!this.beat?.narrations) return undefined;
     const isDue = (/** @type {Beat} */ {narrations}, /** @type {number} */ i) =>
       i <= state.index && (narrations?.[service]?.from ?? Infinity) <= time;
-    return state.beats.findLast(isDue)?.narrations?.[service];
+    const due = state.beats.findLast(isDue)?.narrations?.[service];
+    const {answer} = this.beat;
+    const hasStopped = answer && (isAtMidway(state) || (this.pace() === 'wait' && time >= answer.from));
+    return hasStopped && due && due !== this.beat.narrations[service] ? answer : due;
   }
 
   /** @param {number} index @returns {Reading} */

@@ -81,24 +81,24 @@ export function untilSettled(beats, settled, speed) {
   return [...beats.slice(0, -1), {...last, segments: [...last.segments, rest]}];
 }
 
-/** The flights of the answers that clients get. @param {import('./run.js').Stretch} stretch
- * @param {import('../../types.js').Lens} lens @returns {Span[]} */
+/** The answers that clients get. @param {import('./run.js').Stretch} stretch
+ * @param {import('../../types.js').Lens} lens */
 export function answersIn({before, events}, lens) {
   const sent = events.filter(e => e.kind === 'send' && e.service === lens.service).map(messageOf);
   const isTaken = (/** @type {number} */ id) =>
     events.some(
       e => e.kind === 'deliver' && bodyOf.deliver(e).id === id && e.why.some(([rule]) => ANSWERED.includes(rule)),
     );
-  return sent.filter(m => before.nodes[m.dst]?.client && isTaken(m.id)).map(m => [m.sent, m.arrives]);
+  return sent.filter(m => before.nodes[m.dst]?.client && isTaken(m.id));
 }
 
 /** A beat in which an answer leaves and arrives also rests while that is in flight, so that it can be touched. The rest is a very
- * slow segment, which followers play too. @param {Beat} beat @param {Span[]} answers
+ * slow segment, which followers play too. @param {Beat} beat @param {import('../../types.js').Message[]} answers
  * @param {boolean} isStop whether the pace *Step* waits there @returns {Beat} */
 export function withRestOnAnswer(beat, answers, isStop) {
-  const flight = answers.findLast(([sent, arrives]) => sent >= beat.start && arrives <= endOf(beat));
+  const flight = answers.findLast(({sent, arrives}) => sent >= beat.start && arrives <= endOf(beat));
   if (!flight) return beat;
-  const midway = Math.floor((flight[0] + flight[1]) / 2);
+  const midway = Math.floor((flight.sent + flight.arrives) / 2);
   const {segments} = beat;
   const i = segments.findIndex(([to]) => to >= midway);
   const fits = midway > beat.start && segments[i]?.[0] > midway + MIDWAY_US && segments.length + 2 <= MAX_SEGMENTS;
@@ -107,7 +107,11 @@ export function withRestOnAnswer(beat, answers, isStop) {
     [midway, segments[i][1]],
     [midway + MIDWAY_US, SLOWEST],
   ];
-  return {...beat, ...(isStop && {midway}), segments: [...segments.slice(0, i), ...rest, ...segments.slice(i)]};
+  const {id: message, src: server, dst: client} = flight;
+  const [own] = Object.values(beat.narrations ?? {});
+  const words = {key: 'beat.answer', params: {server, client}, subject: [server, client], message};
+  const answer = {...own, ...words, from: midway, to: midway, slots: undefined, cells: undefined};
+  return {...beat, ...(isStop && {midway, answer}), segments: [...segments.slice(0, i), ...rest, ...segments.slice(i)]};
 }
 
 /** A beat's segments: slow while messages fly, and quick in between. @param {Span} span @param {Narration[]} narrations @param {Span[]} flights

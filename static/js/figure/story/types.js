@@ -14,6 +14,7 @@
  * @property {number} [firstSeq] the event shown before anything has moved, where several share the start time
  * @property {number} [lastSeq] the last event that it may show, because the next beat can begin at the same time
  * @property {number} [midway] the time at which it also rests, while an answer is in flight
+ * @property {Narration} [answer] the sentence for that rest, if its own begins later
  * @property {boolean} [waits] whether it waits for Next at any pace
  */
 

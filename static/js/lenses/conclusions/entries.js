@@ -139,8 +139,17 @@ function lossSentence(log, run, entry, writes) {
   const left = holdersOf(log, run.sceneAt(run.end), entry).length;
   const isOverwritten = !left || [run.before, ...beforeWins(run)].some(at => holdersOf(log, at, entry).length > left);
   const params = {...entry, entry: nameOf(entry), isOverwritten};
-  const isResent = writes.some(it => it !== entry && isSameRequest(it.op, entry.op));
-  return isResent ? say('entry.resent', {...params, sender: entry.op.client}) : say('entry.lost', params);
+  const retry = writes.find(it => it !== entry && isSameRequest(it.op, entry.op));
+  if (!retry) return say('entry.lost', params);
+  return say('entry.resent', {...params, sender: entry.op.client, retry: appending(log, run, retry)});
+}
+
+/** When a leader appends an entry, and which; or undefined if that was before the run. @param {Log} log @param {Run} run @param {Entry} entry */
+function appending(log, run, entry) {
+  const has = (/** @type {string} */ node, /** @type {number} */ time) =>
+    holdersOf(log, run.sceneAt(time), entry).includes(node);
+  const found = run.all(log.appends).find(({node, time}) => time > run.began && has(node, time) && !has(node, time - 1));
+  return found && {time: found.time, node: found.node};
 }
 
 /** Whether most running servers do not know the entry's fate.

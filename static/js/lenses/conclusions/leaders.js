@@ -50,9 +50,24 @@ const withLeader = kind => ({
   request: experiment => answer(experiment, kind),
   obstacle: experiment => obstacle(experiment, kind),
   impasse: ({scene, lens}) =>
-    leaderOf(scene, kind) ? null : present(say('no-leader'), lacksOneMajority(scene, ...leaders(scene.view, lens))),
+    leaderOf(scene, kind)
+      ? null
+      : (deafLeader(scene) ?? present(say('no-leader'), lacksOneMajority(scene, ...leaders(scene.view, lens)))),
   stake: run => entryFates(kind.log, run),
 });
+
+/** Whether a server's messages reach others, while none of theirs reach it. @param {Scene} scene @param {string} id */
+function isDeaf({up, cut}, id) {
+  const others = up.filter(it => it !== id);
+  return others.every(it => cut.has(`${it} ${id}`)) && others.some(it => !cut.has(`${id} ${it}`));
+}
+
+/** That the others go on following a leader that cannot hear them; or null. @param {Scene} scene */
+function deafLeader(scene) {
+  const old = leaders(scene.view, scene.lens).find(id => isDeaf(scene, id));
+  const isFollowed = old && scene.up.every(id => id === old || scene.state(id).leaderId === old);
+  return isFollowed ? say('deaf.leads', {old}, 'heal', {needsRepair: true}) : null;
+}
 
 /** @param {Experiment} experiment @param {Kind} kind */
 function opening(experiment, kind) {
@@ -120,6 +135,7 @@ function obstacle(experiment, kind) {
   const leads = leaders(scene.view, scene.lens).includes(asked.old);
   const hasMovedOn = scene.waiting.some(({client, s}) => client === asked.client && s.server !== asked.old);
   if (leads && hasMovedOn) return null;
+  if (isDeaf(scene, asked.old)) return say('deaf.asked', {old: asked.old, client: asked.client}, 'heal');
   return count(scene, leads ? 'old-leader.leads' : 'old-leader.gave-up', asked, 'heal');
 }
 
@@ -203,6 +219,7 @@ function newLeader(experiment, kind, leader) {
   const have = scene.reach(old, voters).length;
   if (!scene.up.includes(old) || have >= majority(voters))
     return present(elected, majorityBack(experiment, kind, leader));
+  if (isDeaf(scene, old)) return [elected, say('deaf', {old}, 'old-leader')];
   const leading = leaders(scene.view, lens);
   const key = leading.includes(old) ? 'elected.two' : 'elected.cut-off';
   return [elected, count(scene, key, {old, have, of: voters.length, leading}, 'old-leader')];
@@ -325,7 +342,7 @@ const ZAB = {
 /** @type {Partial<Conclusions>} */
 export const zab = {
   ...withLeader(ZAB),
-  impasse: ({scene}) => (leaderOf(scene, ZAB) ? null : say('no-leader.zab')), // winning the vote is not enough
+  impasse: ({scene}) => (leaderOf(scene, ZAB) ? null : (deafLeader(scene) ?? say('no-leader.zab'))), // winning the vote is not enough
 };
 
 /** @type {Partial<Conclusions>} */

@@ -16,6 +16,11 @@ export function afterLosses(run, lost) {
   return [...resending(run, news), ...stalling(run, ofServers)];
 }
 
+/** Whether a delivery gives its receiver what a lost message of the same broadcast had for another. A Raft follower that lags
+ * is sent other entries, or rejects them. @param {Message} message @param {import('../../types.js').Event} delivery @param {Message} lost */
+export const bringsSame = ({fields: {entries}}, {why}, lost) =>
+  isEqual(entries, lost.fields.entries) && (!entries?.length || why.some(([rule]) => rule === 'append-stored'));
+
 /** Raft repeats the entries with a newer commit index. @param {Sent} m @param {Message} lost */
 const repeats = (m, {src, dst, type, fields}) =>
   m.src === src &&

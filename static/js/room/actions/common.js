@@ -38,21 +38,21 @@ export function moment(ctx) {
   return live ? undefined : {branch, seq: Math.max(seq, ctx.store.oldest), time: Math.floor(time)};
 }
 
-/** Gives a command. What comes of a fault or a request is told as a story, and while time stands it joins the arrangement.
+/** Gives a command. What comes of a fault or a request is told as a story. While time stands, a fault becomes a mark,
+ * and a request joins the marks and goes on (room/hands/mode.js).
  * @param {Ctx} ctx @param {string} text @returns {Promise<Ok>} */
 export async function command(ctx, text) {
   const answer = skipsToAnswer(ctx, text);
   const hasStory = EXPERIMENTS.test(text) || isWhatIf(ctx, text);
-  if (hasStory && ctx.hands?.stands) return ctx.hands.toggle(markFor([text]));
+  const {hands} = ctx;
+  if (hands?.collectsMarks && ASKS.test(text) && !answer) return /** @type {Promise<Ok>} */ (hands.goOn([text]));
+  if (hands?.collectsMarks && hasStory && !answer) return hands.toggle({kind: 'command', target: '', commands: [text]});
   if (hasStory && !answer) return experiment(ctx, [text]);
   const [at, {head}] = [moment(ctx), ctx.store];
   const done = await send(ctx, text, answer ? {answer} : {}, at);
-  logCommands(ctx, at ?? momentBefore(ctx, head, done), done, []);
+  logCommands(ctx, at ?? momentBefore(ctx, head, done), done);
   return done;
 }
-
-/** @param {string[]} commands @returns {Mark} */
-const markFor = commands => ({kind: 'command', target: '', commands});
 
 /** The moment before a command that has landed in the present.
  * @param {Ctx} ctx @param {number} head when it was sent @param {Ok} done @returns {At|undefined} */
@@ -61,8 +61,8 @@ function momentBefore({store}, head, {branch, seq, first}) {
   return event && {branch, seq: event.seq - 1, time: event.time};
 }
 
-/** @param {Ctx} ctx @param {At|undefined} at @param {Ok} done @param {Mark[]} marks */
-function logCommands(ctx, at, {branch}, marks) {
+/** @param {Ctx} ctx @param {At|undefined} at @param {Ok} done @param {Mark[]} [marks] */
+function logCommands(ctx, at, {branch}, marks = []) {
   if (at) logAction(ctx, at, branch, marks);
 }
 
@@ -89,9 +89,8 @@ function isWhatIf(ctx, text) {
  * @param {boolean} [how.hasWaited] whether the room has run on for their sake
  * @param {boolean} [how.isUntimed] whether their moment does not matter
  * @param {import('../../core/wire.js').Sending & {commands?: number}} [how.after] the room skips to that moment for the last command, or
- *   for the last `commands` commands, and the story begins there
- * @param {Mark} [how.mark] as which Undo offers a fault again. An undone request is simply gone */
-export async function experiment(ctx, texts, {hasWaited, isUntimed, after, mark = markFor(texts)} = {}) {
+ *   for the last `commands` commands, and the story begins there */
+export async function experiment(ctx, texts, {hasWaited, isUntimed, after} = {}) {
   const loading = claimPlayer(ctx);
   const [at, {head}] = [moment(ctx), ctx.store];
   const seen = at || !ctx.playhead.mayDrive ? undefined : seenMoment(ctx);
@@ -111,8 +110,7 @@ export async function experiment(ctx, texts, {hasWaited, isUntimed, after, mark 
   const [{first = 1}, done] = [all[0], all[all.length - 1]];
   /** @type {[number, number]} */ const events = [(after && done.first) || first, done.seq];
   /** @type {[number, number]|undefined} */ const setup = after && [first, all[all.length - 2].seq];
-  const isRequest = after || texts.some(text => ASKS.test(text));
-  logCommands(ctx, at ?? momentBefore(ctx, head, all[0]), done, isRequest ? [] : [mark]);
+  logCommands(ctx, at ?? momentBefore(ctx, head, all[0]), done);
   tell(ctx, loading, {...done, events, setup}, isAimed && !isUntimed ? seen : undefined, hasWaited);
   return done;
 }
@@ -122,12 +120,14 @@ export async function experiment(ctx, texts, {hasWaited, isUntimed, after, mark 
 export async function giveArrangement(ctx, marks, story) {
   const {store, playhead} = ctx;
   const loading = claimPlayer(ctx);
-  const at = moment(ctx) ?? (playhead.directed && playhead.time < store.now ? seenMoment(ctx) : undefined);
+  const isBehindRoom = playhead.directed && (playhead.time < store.now || playhead.directed.seq < store.head);
+  const at = moment(ctx) ?? (isBehindRoom ? seenMoment(ctx) : undefined);
   const [text, ...also] = marks.flatMap(mark => mark.commands);
   const done = await send(ctx, text, {also, hold: true, ahead: horizonOf(ctx)}, at);
   const {first = 1} = done;
   logCommands(ctx, at ?? momentBefore(ctx, 0, {...done, seq: first}), done, marks);
   tell(ctx, loading, {...done, ...story, events: [first, done.seq]});
+  return done;
 }
 
 /** The player that will tell this page's next commands, or null where they have no story. @param {Ctx} ctx */
@@ -268,7 +268,7 @@ export async function branchOff(ctx, at = moment(ctx)) {
 /** Gives a visitor's command on a new private branch, at the moment on screen. Both messages leave together, or that branch
  * would run on for a round trip. @param {Ctx} ctx @param {string} text */
 export async function commandAlone(ctx, text) {
-  if (ctx.hands?.stands) return command(ctx, text);
+  if (ctx.hands?.collectsMarks) return command(ctx, text);
   if (moment(ctx)) return branchOff(ctx).then(() => command(ctx, text));
   const [branching, sending] = [branchOff(ctx, seenMoment(ctx)), command(ctx, text)];
   sending.catch(() => {}); // a server that has no place for the branch refuses it

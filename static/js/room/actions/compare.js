@@ -2,11 +2,13 @@
 
 /** @import {Ctx} from '../../types.js' */
 
-/** Shows two protocols, on a fresh cluster if this one would favour either. @param {Ctx} ctx @param {string[]} pair */
+/** Shows two protocols, on a fresh cluster if this one would favour either. Undo then returns to the cluster and its tab.
+ * @param {Ctx} ctx @param {string[]} pair */
 export function compareAfresh(ctx, pair) {
   const startsOver = hasLeftovers(ctx, pair) && !hasOwnData(ctx) && ctx.actions.enabled('branch.startOver') === true;
+  const {names, picture} = ctx.showing;
   ctx.showing.showPair(pair);
-  if (startsOver) ctx.actions.run('branch.startOver');
+  if (startsOver) ctx.actions.run('branch.startOver', {names, picture});
 }
 
 /** Whether a comparison would be unfair: something is broken, or one side has had more requests.

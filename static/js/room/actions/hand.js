@@ -110,7 +110,8 @@ export class Hand {
     const name = await this.client();
     const several = onService(this.ctx, SERVICE);
     const text = `tell ${name} ${order} ${quoteWord(argument)}${several}`;
-    if (isWatched && !this.ctx.showing.picture && hasExperiments(this.ctx) && this.isIdle(name))
+    const joinsMarks = this.ctx.hands?.mode === 'arranging';
+    if (isWatched && !joinsMarks && !this.ctx.showing.picture && hasExperiments(this.ctx) && this.isIdle(name))
       return {name, ...(await experiment(this.ctx, [text]))};
     return {name, ...(await command(this.ctx, text))};
   }

@@ -5,7 +5,7 @@
 import {failAsOffline} from '../../core/refused.js';
 import {leaders, serversOf} from '../../core/leaders.js';
 import {cutOffLeader} from '../../core/cutoff.js';
-import {pendingRequests, withPendingCrashes} from '../../core/pending.js';
+import {pendingRequests, withPlannedCrashes} from '../../core/pending.js';
 import {isStuck} from '../../lenses/situations/scene.js';
 import {rowOfBoth} from './both.js';
 import {ASKS, branchOff, experiment, isDetour, mayAct, onService, playerOf, tellsStories} from './common.js';
@@ -74,7 +74,7 @@ const sidesOf = ({lenses, showing: {pair, names}}) =>
 /** The view that a command given now would meet: the picture's, unless the room is ahead of it. @param {Ctx} ctx */
 function viewToActOn({playhead, store, hands}) {
   const {live, seq, view} = playhead.resolve();
-  return live && seq < store.head && !hands?.stands ? store.viewAt(store.head) : view;
+  return live && seq < store.head && !hands?.collectsMarks ? store.viewAt(store.head) : view;
 }
 
 /** Those that fit what is going on, with the one that is the natural next question, and what fills their labels. @param {Ctx} ctx
@@ -170,7 +170,7 @@ const lastRequests = new WeakMap();
 /** @param {Ctx} ctx @param {Lens} lens @param {Invitation} invitation @param {() => void} asks */
 async function press(ctx, lens, invitation, asks) {
   if (mayAct(ctx) !== true) await branchOff(ctx);
-  if (ctx.hands?.stands && !needsTime(ctx, lens, invitation)) return arrange(ctx, lens, invitation, asks);
+  if (ctx.hands?.collectsMarks && !needsTime(ctx, lens, invitation)) return pressWhileTimeStands(ctx, lens, invitation, asks);
   if (ctx.hands?.marks.length) await ctx.hands.goOn();
   await finishOpenStory(ctx, lens, invitation);
   const readiness = await untilReady(ctx, lens, invitation);
@@ -184,7 +184,6 @@ async function press(ctx, lens, invitation, asks) {
     hasWaited: readiness === 'later',
     isUntimed: invitation.isUntimed,
     after: after && {...after, service: lens.service},
-    mark: markOfPress(invitation, found),
   });
   await keepPlaying(ctx);
   const {then} = invitation;
@@ -198,24 +197,24 @@ function needsTime(ctx, lens, invitation) {
   return Boolean(invitation.then || (invitation.run(now).length > 1 && invitation.after?.(now)));
 }
 
-/** @param {Invitation} invitation @param {string[]} commands @returns {import('../../core/wire.js').Mark} */
-const markOfPress = ({name}, commands) => ({kind: 'press', target: name, commands});
-
-/** @param {Ctx} ctx @param {Lens} lens @param {Invitation} invitation @param {() => void} asks */
-async function arrange(ctx, lens, invitation, asks) {
-  const found = commandsOf(ctx, lens, invitation);
-  if (typeof found === 'string') return ctx.actions.notice(ctx.i18n.t(found));
-  if (isRequest(ctx, lens, invitation)) asks();
-  await ctx.hands?.toggle(markOfPress(invitation, found));
+/** A fault becomes a mark. A request joins the marks, and time goes on.
+ * @param {Ctx} ctx @param {Lens} lens @param {Invitation} invitation @param {() => void} asks */
+async function pressWhileTimeStands(ctx, lens, invitation, asks) {
+  const commands = commandsOf(ctx, lens, invitation);
+  if (typeof commands === 'string') return ctx.actions.notice(ctx.i18n.t(commands));
+  if (!isRequest(ctx, lens, invitation))
+    return void (await ctx.hands?.toggle({kind: 'press', target: invitation.name, commands}));
+  asks();
+  await ctx.hands?.goOn(commands);
 }
 
 /** The commands that a press gives now, or the key of the reason why it cannot. A request avoids a server whose crash is
- * still being sent. A fault does not, or a double click would hit a second server.
+ * marked or still being sent. A fault does not, or a double click would hit a second server.
  * @param {Ctx} ctx @param {Lens} lens @param {Invitation} invitation */
 export function commandsOf(ctx, lens, invitation) {
   const view = viewToActOn(ctx);
   const onlyAsks = [invitation.run(clusterNow(ctx, lens, view))].flat().every(text => ASKS.test(text));
-  const now = clusterNow(ctx, lens, view && onlyAsks ? withPendingCrashes(ctx, view) : view);
+  const now = clusterNow(ctx, lens, view && onlyAsks ? withPlannedCrashes(ctx, view) : view);
   const found = invitation.run(now);
   return typeof found === 'string' ? found : policyOf(ctx).commandsOf(found, now, lens);
 }
@@ -236,7 +235,7 @@ async function finishOpenStory(ctx, lens, invitation) {
   const {result, upshot = result} = plan.stories[lens.service] ?? {};
   const place = plan.beats.findIndex(({narrations}) => narrations?.[lens.service] === upshot);
   const isUnread = upshot && (player.index < place || player.time < upshot.from);
-  player.send({type: 'skip'});
+  player.send({type: 'skip', passesRests: true});
   if (isUnread) plan.skippedTo = player.time;
 }
 

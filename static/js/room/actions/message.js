@@ -26,7 +26,7 @@ const onMessage = (verb, text, also = () => true) => ({
   group: 'message',
   enabled: (/** @type {Ctx} */ ctx, /** @type {any} */ t) => firstRefusal(mayTry(ctx), flies(ctx, t), also(ctx, t)),
   run(/** @type {Ctx} */ ctx, /** @type {any} */ t) {
-    if (!ctx.hands?.stands) return tryCommand(ctx, text(t));
+    if (!ctx.hands?.collectsMarks) return tryCommand(ctx, text(t));
     if (verb === 'drop' || verb === 'hold') return ctx.hands.markMessage(verb, idOf(t));
     return ctx.hands.toggle({kind: 'message', target: String(idOf(t)), commands: [text(t)]});
   },

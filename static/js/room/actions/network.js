@@ -1,6 +1,6 @@
 /** What can be done to links and to the network as a whole. A link's target is {src, dst}. */
 
-import {firstRefusal, commandUnseen, experiment, mayTry, members, network, tryCommand} from './common.js';
+import {firstRefusal, commandUnseen, mayTry, members, network, tryCommand} from './common.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
 
@@ -69,10 +69,9 @@ const partition = {
   /** @param {Ctx} ctx @param {string[][]} groups */
   run(ctx, groups) {
     if (!Array.isArray(groups)) return ctx.dialogs.partition();
-    const commands = [`partition ${groups.map(g => g.join(' ')).join(' | ')}`];
-    /** @type {import('../../core/wire.js').Mark} */ const mark = {kind: 'cut', target: 'network', commands};
-    if (ctx.hands?.stands) return ctx.hands.toggle(mark);
-    return ctx.playhead.mayDrive ? experiment(ctx, commands, {mark}) : tryCommand(ctx, commands[0]);
+    const text = `partition ${groups.map(g => g.join(' ')).join(' | ')}`;
+    if (ctx.hands?.collectsMarks) return ctx.hands.toggle({kind: 'cut', target: 'network', commands: [text]});
+    return tryCommand(ctx, text);
   },
 };
 

@@ -6,8 +6,10 @@ import {
   firstRefusal,
   clients,
   commandUnseen,
+  experiment,
   mayTry,
   members,
+  network,
   newClient,
   node,
   onService,
@@ -82,6 +84,27 @@ const cutOff = {
     const id = chosenNode(ctx, t);
     const others = sidesOf(ctx).map(side => side.filter(other => other !== id).join(' '));
     return tryCommand(ctx, `partition ${[id, ...others].join(' | ')}`);
+  },
+};
+
+/** The commands that cut each link from another server to this one. @param {Ctx} ctx @param {string} id */
+const cutsTowards = (ctx, id) =>
+  members(ctx)
+    .filter(src => src !== id && !network(ctx).cut.some(link => link[0] === src && link[1] === id))
+    .map(src => `cut ${src} -> ${id}`);
+
+/** A server can still send, but no message of another server reaches it. */
+const deafen = {
+  id: 'node.deafen',
+  label: 'actions.deafen',
+  group: 'node',
+  enabled: (/** @type {Ctx} */ ctx, /** @type {string} */ id) =>
+    firstRefusal(mayTry(ctx), cutsTowards(ctx, id).length ? true : 'actions.why.deaf'),
+  async run(/** @type {Ctx} */ ctx, /** @type {string} */ id) {
+    const commands = cutsTowards(ctx, id);
+    if (ctx.hands?.collectsMarks) return ctx.hands.toggle({kind: 'cut', target: `towards ${id}`, commands});
+    if (!ctx.playhead.mayDrive) await branchOff(ctx);
+    return experiment(ctx, commands);
   },
 };
 
@@ -239,6 +262,7 @@ export const nodeActions = [
   onMachine('node.restart', 'actions.restart', ['crashed'], id => `restart ${id}`),
   onMachine('node.erase', 'actions.erase', ['crashed'], id => `erase ${id}`, {done: 'actions.done.erase'}),
   cutOff,
+  deafen,
   onMachine('node.pause', 'actions.pause', ['up'], id => `pause ${id}`),
   onMachine('node.resume', 'actions.resume', ['paused'], id => `resume ${id}`),
   timeout,

@@ -24,9 +24,9 @@ export function canCrash(ctx, id) {
   return it?.client ? 'actions.why.client' : 'actions.why.never-crashes';
 }
 
-/** In an arrangement, the same command again takes the first one back. @param {Ctx} ctx @param {string} id */
+/** Whether it has crashed, or its crash is on its way to the room. @param {Ctx} ctx @param {string} id */
 const looksCrashed = (ctx, id) =>
-  node(ctx, id)?.status === 'crashed' || (!ctx.hands?.stands && pendingVerb(ctx, id) === 'crash');
+  node(ctx, id)?.status === 'crashed' || pendingVerb(ctx, id) === 'crash';
 /** @param {Ctx} ctx @param {string} id */
 const powerCommand = (ctx, id) => `${looksCrashed(ctx, id) ? 'restart' : 'crash'} ${id}`;
 

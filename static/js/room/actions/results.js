@@ -51,7 +51,7 @@ function focusNode({selection, layers}) {
 export function reportResult(ctx, id) {
   if (id === 'page.message') document.getElementById('stage')?.focus({preventScroll: true}); // so that Enter opens it
   if (id === 'page.select') focusNode(ctx);
-  else if (id === 'hands.undo') announce(ctx.i18n.t('hands.undone'));
+  else if (id === 'hands.undo') announce(ctx.i18n.t(ctx.hands?.collectsMarks ? 'hands.undone' : 'hands.undone.runs'));
   else if (MOVES.includes(id)) ctx.commentary?.tellPosition();
   else if (id in RESULTS && document.activeElement?.getAttribute('data-action') !== id) announce(RESULTS[id](ctx));
 }

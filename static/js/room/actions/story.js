@@ -1,6 +1,7 @@
 /** The viewer is in charge of a story: on, back, to its result, and at which pace. */
 
 import {momentBefore} from '../../core/moments.js';
+import {branchOff, mayTry} from './common.js';
 
 /** @import {Ctx} from '../../types.js' */
 
@@ -21,9 +22,10 @@ const storyAction = (id, shortcut, keys, enabled, run) => ({
 });
 
 /** Whether the player on stage can do this now, or why not. @param {Ctx} ctx @param {'next'|'back'|'skip'} type */
-function mayPress({playhead, connection, story}, type) {
+function mayPress({playhead, connection, story, hands}, type) {
   const {player, roomPlayer} = playhead;
   if (type !== 'back' && story?.awaitsAnswers) return 'story.why.asking';
+  if (type === 'back' && hands?.actionBehind && connection.state === 'open') return true;
   if (type === 'next' && playhead.arrangement?.length && playhead.mayDrive) return true;
   if (!player?.beat || (type !== 'back' && player.state.name === 'ended')) return 'story.why.none';
   if (player === roomPlayer && roomPlayer?.session.name === 'offline') return 'actions.why.offline';
@@ -34,7 +36,7 @@ function mayPress({playhead, connection, story}, type) {
 }
 
 /** Whether time has been stopped in this page's story, before its end. @param {Ctx['playhead']} playhead */
-function isStepping({arrangement, player, roomPlayer}) {
+function isStoppedInStory({arrangement, player, roomPlayer}) {
   const isOwn = player !== roomPlayer || roomPlayer?.hasOwnStory;
   return arrangement && isOwn && player?.beat?.narrations && !(player.isLast && player.hasMoved);
 }
@@ -47,9 +49,10 @@ const playerAction = (id, keys, type) =>
     keys[0],
     keys,
     ctx => mayPress(ctx, type),
-    async ({playhead}) => {
+    async ({playhead, hands}) => {
+      if (type === 'back' && hands?.actionBehind) return hands.goBack();
       if (type !== 'back' && playhead.arrangement?.length && playhead.mayDrive) return void (await playhead.play());
-      if (type === 'next' && isStepping(playhead)) return playhead.player?.send({type: 'step'});
+      if (type === 'next' && isStoppedInStory(playhead)) return playhead.player?.send({type: 'step'});
       await playhead.player?.press(type);
       if (type === 'back' && playhead.arrangement) return;
       if (playhead.localPlayer && playhead.arrangement) return void (await playhead.goOn?.());
@@ -113,8 +116,11 @@ export const storyActions = [
       playhead.changed({all: true});
     },
   ),
-  storyAction('background', '', [], always, ({story, showing, playhead}) => {
-    story.background = !story.background;
+  storyAction('background', '', [], mayTry, async ctx => {
+    const {story, showing, playhead} = ctx;
+    const isWanted = !showing.hasBackground;
+    if (!playhead.mayDrive) await branchOff(ctx);
+    story.background = isWanted;
     story.keep();
     showing.tellServer();
     playhead.changed({all: true});

@@ -1,5 +1,6 @@
 /** Moving through time: play, step, scrub, pace, branches. None of these changes an outcome. */
 
+import {logStartOver} from './action-log.js';
 import {branchOff, carefully, moment} from './common.js';
 import {leaveCopy, takeCopy} from './own-copy.js';
 
@@ -69,8 +70,9 @@ function mayToggle(ctx) {
 
 /** Pauses or plays. A story that Back has stopped counts as paused. @param {Ctx['playhead']} playhead @param {Ctx} ctx */
 function toggle(playhead, {hands, layers}) {
-  if (hands?.isStopped) return hands.goOn();
-  if (hands?.isOffered && layers.isFolded && playhead.playing && playhead.mayDrive) return hands.arrange();
+  const isLikeMainButton = layers.isFolded || hands?.mode === 'arranging';
+  if (isLikeMainButton && hands?.collectsMarks && hands.offersGoOn) return hands.goOn();
+  if (isLikeMainButton && hands?.isOffered && playhead.playing && playhead.mayDrive) return hands.arrange();
   const hasContinued = playhead.following && playhead.roomPlayer?.continueAfterBack();
   return playhead.playing && !hasContinued ? playhead.pause() : playhead.play();
 }
@@ -95,10 +97,14 @@ const startOver = {
   label: 'actions.start-over',
   group: 'time',
   enabled: (/** @type {Ctx} */ ctx) => (ctx.layers.hasQuiet ? isOnline(ctx) : 'actions.why.unknown'),
-  async run(/** @type {Ctx} */ ctx) {
+  /** @param {Ctx} ctx @param {import('./action-log.js').Tab} [tab] to which Undo returns */
+  async run(ctx, tab) {
     const {store, selection, actions, i18n} = ctx;
     const wasPrivate = store.isPrivate;
+    const log = logStartOver(ctx, tab ?? ctx.showing);
     await takeCopy(ctx, {type: 'start-over'});
+    log();
+    ctx.playhead.changed({transport: true});
     selection.set({node: '', message: 0});
     actions.notice(i18n.t(store.isPrivate && !wasPrivate ? 'actions.done.start-over.own' : 'actions.done.start-over'));
   },

@@ -3,6 +3,7 @@
 import {failAsOffline} from '../../core/refused.js';
 import {firstRefusal, mayAct} from '../actions/common.js';
 import {Hands} from './hands.js';
+import {mayTakeBack} from './undo.js';
 
 /** @import {Action, Ctx} from '../../types.js' */
 
@@ -34,7 +35,7 @@ export function addHands(ctx) {
     if (ctx.story?.waits) return 'actions.why.unknown';
     if (ctx.story?.awaitsAnswers) return 'story.why.asking';
     return firstRefusal(
-      hands.earlier.length + hands.marks.length + ctx.playhead.pending.length > 0 || hands.mayUndoAction,
+      hands.earlier.length + hands.marks.length + ctx.playhead.pending.length > 0 || mayTakeBack(ctx.store),
       mayAct(ctx),
     );
   };

@@ -26,7 +26,7 @@ class Controls {
     this.targets = new Targets(ctx);
     this.isOnDesk = Boolean(document.body.dataset.seat);
     this.needsHint = !inBrowser.read(HINT_USED) && !this.isOnDesk;
-    this.wasStopped = false;
+    this.wasArranging = false;
     const control = (/** @type {string} */ look, /** @type {string} */ id) =>
       button(look, () => ctx.actions.run(id), [], {'data-action': id});
     this.pause = button('button small pause', () => this.togglePause());
@@ -40,19 +40,13 @@ class Controls {
   }
 
   get everyFrame() {
-    return this.hands.stands;
-  }
-
-  /** A lecture's screen stands still by itself, so on the desk Pause always begins an arrangement. */
-  get isPaused() {
-    const {playing, telling} = this.ctx.playhead;
-    return this.hands.isStopped || (!playing && !telling && !this.isOnDesk);
+    return this.hands.collectsMarks;
   }
 
   /** Where nothing can be arranged, it is a plain pause. */
   togglePause() {
     const [go, stop] = this.hands.isOffered ? ['time.go', 'time.stop'] : ['time.resume', 'time.toggle'];
-    return this.ctx.actions.run(this.isPaused ? go : stop);
+    return this.ctx.actions.run(this.hands.offersGoOn ? go : stop);
   }
 
   /** @param {KeyboardEvent} e */
@@ -66,27 +60,30 @@ class Controls {
     const {ctx, hands, stages} = this;
     const part = stages.parts.find(({service}) => service === ctx.lens.service);
     if (!part) return;
-    const {isStopped, stands} = hands;
+    const {mode, collectsMarks} = hands;
+    const isArranging = mode === 'arranging';
     if (this.hint.parentNode !== part.box) {
       (this.isOnDesk ? inHeader('.top-right') : part.caption?.foot)?.append(this.bar); // a lesson hides the desk's caption
       part.box.append(this.hint);
     }
-    stages.root.classList.toggle('is-stopped', isStopped);
-    if (isStopped && !this.wasStopped && ctx.playhead.arrangement) announce(ctx.i18n.t('hands.stopped'));
-    this.wasStopped = isStopped;
-    this.targets.draw(isStopped || (stands && !this.isOnDesk) ? part.stage : undefined);
-    this.drawButtons();
-    this.drawHint(part.stage, stands);
+    stages.root.classList.toggle('is-stopped', isArranging);
+    if (isArranging && !this.wasArranging && ctx.playhead.arrangement) announce(ctx.i18n.t('hands.stopped'));
+    this.wasArranging = isArranging;
+    this.targets.draw(collectsMarks && hands.offersGoOn ? part.stage : undefined);
+    this.drawButtons(mode);
+    this.drawHint(part.stage, collectsMarks);
   }
 
-  /** With *Details*, the bar of time has Pause. */
-  drawButtons() {
-    const {isPaused, hands} = this;
+  /** With *Details*, the bar of time has Pause. While a story steps, Next is the main button.
+   * @param {import('./mode.js').Mode} mode */
+  drawButtons(mode) {
+    const {hands} = this;
+    const {offersGoOn} = hands;
     const {actions, i18n, layers} = this.ctx;
-    const words = i18n.t(isPaused ? 'time.go' : 'actions.time.pause');
-    hide(this.bar, this.isOnDesk ? !hands.isOffered : !layers.isQuiet && !hands.isStopped);
-    replace(this.pause, words, () => [icon(isPaused ? 'play' : 'pause'), words]);
-    this.pause.classList.toggle('primary', isPaused);
+    const words = i18n.t(offersGoOn ? 'time.go' : 'actions.time.pause');
+    hide(this.bar, this.isOnDesk ? !hands.isOffered : !layers.isQuiet && mode !== 'arranging');
+    replace(this.pause, words, () => [icon(offersGoOn ? 'play' : 'pause'), words]);
+    this.pause.classList.toggle('primary', offersGoOn && mode !== 'stepping');
     hide(this.clear, !hands.marks.length);
     text(this.clear, i18n.t('hands.clear'));
     const [may, name] = [actions.enabled('hands.undo'), i18n.t('hands.undo')];
@@ -95,16 +92,16 @@ class Controls {
     set(this.undo, {'aria-disabled': may !== true, 'aria-label': name, title: may === true ? 'Ctrl+Z' : i18n.t(may)});
   }
 
-  /** @param {Stages['parts'][0]['stage']} stage @param {boolean} stands */
-  drawHint({picture, messages}, stands) {
+  /** @param {Stages['parts'][0]['stage']} stage @param {boolean} collectsMarks */
+  drawHint({picture, messages}, collectsMarks) {
     const {hands, ctx} = this;
     if (this.needsHint && hands.marks.some(isOfMessage)) {
       this.needsHint = false;
       inBrowser.write(HINT_USED, 'yes');
     }
-    const hasMessages = !picture && (stands ? messages.figures.length : ctx.playhead.directed);
+    const hasMessages = !picture && (collectsMarks ? messages.figures.length : ctx.playhead.directed);
     hide(this.hint, !(this.needsHint && hasMessages && hands.isOffered && ctx.layers.isFolded && !ctx.showing.pair));
-    text(this.hint, ctx.i18n.t(stands ? 'hands.hint.lose' : 'hands.hint'));
+    text(this.hint, ctx.i18n.t(collectsMarks ? 'hands.hint.lose' : 'hands.hint'));
   }
 }
 
@@ -114,7 +111,7 @@ async function beginDetour(ctx, touch) {
   await ctx.actions.run('time.stop');
   await ctx.actions.run(...touch);
   const player = await playerOf(ctx);
-  if (ctx.hands?.stands && player.session.name === 'following') await player.ask('upcoming');
+  if (ctx.hands?.collectsMarks && player.session.name === 'following') await player.ask('upcoming');
 }
 
 /** @param {Ctx} ctx @param {Stages} stages */
@@ -125,7 +122,7 @@ export async function mountHands(ctx, stages) {
   const {touch, experiment} = takeHandover();
   if (touch) beginDetour(ctx, touch).catch(() => {}); // it works without a story
   // Without its module, the link still opens its last moment.
-  const telling = experiment && import('./retelling.js').then(m => m.retell(ctx, experiment));
+  const telling = experiment && import('./link.js').then(m => m.tellLink(ctx, experiment));
   Promise.allSettled([telling]).then(() => document.body.classList.remove('awaits-telling'));
   return controls;
 }

@@ -1,14 +1,14 @@
 /**
- * Arranging while time stands, and Undo. An arrangement is a list of marks. The room shows it to all who watch, and executes
- * nothing until the visitor goes on. Then it is one action.
+ * Arranging while time stands. An arrangement is a list of marks. The room shows it to all who watch, and executes nothing
+ * until the visitor goes on. Then it is one action. figure/story/README.md follows Pause, Back and Undo through the code.
  */
 
-import {markOf, pendingNetwork, withPendingCrashes} from '../../core/pending.js';
+import {markOf, plannedNetwork, withPlannedCrashes} from '../../core/pending.js';
+import {failAsOffline} from '../../core/refused.js';
 import {isCopyOf} from '../../figure/stage/touchable.js';
 import {isSeparated} from '../../figure/stage/wall.js';
 import {
   branchOff,
-  carefully,
   giveArrangement,
   message,
   moment,
@@ -17,8 +17,10 @@ import {
   seenMoment,
   tellsStories,
 } from '../actions/common.js';
-import {keepActions, loggedActions} from '../actions/action-log.js';
-import {executable, isOfMessage, isTimer, toggled, withoutOvertaken} from './marks.js';
+import {loggedActions} from '../actions/action-log.js';
+import {executable, isArrangement, isTimer, toggled, withoutOvertaken} from './marks.js';
+import {factsOf, modeOf} from './mode.js';
+import {mayTakeBack, originAt, takeBack} from './undo.js';
 
 /** @import {Ctx} from '../../types.js' */
 /** @import {Mark} from '../../core/wire.js' */
@@ -33,19 +35,18 @@ export class Hands {
   constructor(ctx) {
     this.ctx = ctx;
     /** The arrangement before each touch, for Undo. @type {Mark[][]} */ this.earlier = [];
-    /** The action that Undo has just taken back. @type {import('../actions/action-log.js').LoggedAction|null} */
-    this.undone = null;
-    /** Whether the chosen timers are that action's, so that the next choice replaces them. */
+    /** Whether the marked timers have come back with Undo, so that the next choice replaces them. */
     this.replacesTimers = false;
     /** The private branch that a viewer is waiting for. @type {Promise<unknown>|null} */ this.copying = null;
-    /** The latest Undo. The next one waits for it. @type {Promise<unknown>} */ this.undoing = Promise.resolve();
+    /** The latest Undo, or Back to an earlier action. The next one waits for it. @type {Promise<unknown>} */
+    this.returning = Promise.resolve();
     ctx.playhead.goOn = () => this.goOn();
     ctx.store.subscribe(() => {
-      if (!ctx.playhead.arrangement) Object.assign(this, {earlier: [], undone: null, replacesTimers: false});
+      if (!ctx.playhead.arrangement) Object.assign(this, {earlier: [], replacesTimers: false});
     });
   }
 
-  /** A challenge counts single moves, and a manual network has its own taps. A class has one driver. */
+  /** Whether this page can arrange. A challenge counts single moves, a manual network has its own taps, and a class has one driver. */
   get isOffered() {
     const {ctx} = this;
     const mayDrive = ctx.playhead.mayDrive || !document.body.dataset.seat;
@@ -53,23 +54,19 @@ export class Hands {
     return mayDrive && isFree && tellsStories(ctx) && !('your-raft' in ctx.store.services);
   }
 
-  /** Whether somebody has stopped time. A room that is merely paused outside a story executes each command at once: one that
-   * a link has opened, a lecture's screen, or one that is stepped through with *Details*. */
-  get isStopped() {
-    const {playhead, layers} = this.ctx;
-    const {arrangement, playing, player, roomPlayer} = playhead;
-    const isInStory = player === roomPlayer && Boolean(roomPlayer?.hasOwnStory);
-    const isPaused = !playing && isInStory && (layers.isFolded || Boolean(player?.state.elapsedMs));
-    const isBack = player?.state.isBack && player.beat?.narrations;
-    return this.isOffered && Boolean(arrangement || isPaused || isBack);
+  get mode() {
+    return modeOf(factsOf(this.ctx, this.isOffered));
   }
 
-  /** Whether touches and presses join an arrangement: also between two sentences at the pace *Step*. */
-  get stands() {
-    const {player, telling} = this.ctx.playhead;
-    const isBetween = player?.state.name === 'waiting' && !(player.isLast && player.hasMoved);
-    const isStepping = isBetween && player.pace() === 'wait' && Boolean(player.beat?.narrations);
-    return !telling && (this.isStopped || (this.isOffered && isStepping));
+  /** Whether a fault becomes a mark now, and is not given at once. */
+  get collectsMarks() {
+    return ['stepping', 'arranging'].includes(this.mode);
+  }
+
+  /** Whether the main button says *Go on*, and not *Pause*. A lecture's screen stands still by itself, so on the teacher's desk
+   * *Pause* is there until an arrangement begins. */
+  get offersGoOn() {
+    return document.body.dataset.seat ? this.mode === 'arranging' : this.mode !== 'running';
   }
 
   get marks() {
@@ -117,10 +114,10 @@ export class Hands {
   touchMessage(id) {
     const {ctx} = this;
     const m = message(ctx, id);
-    if ((!this.stands && ctx.playhead.playing) || !m) return this.arrange();
+    if ((!this.collectsMarks && ctx.playhead.playing) || !m) return this.arrange();
     if (markOf(ctx, id)) return this.change(this.marks.filter(({target}) => target !== String(id)));
     if (!m.held) return this.markMessage('drop', id);
-    const {cut, groups} = pendingNetwork(ctx, network(ctx));
+    const {cut, groups} = plannedNetwork(ctx, network(ctx));
     const isCut = isSeparated(groups, m.src, m.dst) || cut.some(([src, dst]) => src === m.src && dst === m.dst);
     return isCut ? ctx.actions.notice(ctx.i18n.t('hands.stays-held')) : this.markMessage('release', id);
   }
@@ -137,7 +134,7 @@ export class Hands {
   /** The name of the timer on a server's rim, or ''. @param {string} id */
   timerOf(id) {
     const {lens, playhead} = this.ctx;
-    const node = playhead.shown.view && withPendingCrashes(this.ctx, playhead.shown.view).nodes[id];
+    const node = playhead.shown.view && withPlannedCrashes(this.ctx, playhead.shown.view).nodes[id];
     const service = node?.status === 'up' && node.services[lens.service];
     return service ? lens.ring(service.state, service.timers) : '';
   }
@@ -152,92 +149,96 @@ export class Hands {
     return this.change(toggled(kept, {kind: 'timer', target: id, commands}));
   }
 
-  /** The earlier actions whose story has no result yet at the moment on screen. */
+  /** The logged actions before the moment on screen. */
+  get pastActions() {
+    const {store, playhead} = this.ctx;
+    return loggedActions(store).filter(({seq}) => seq < playhead.shown.seq);
+  }
+
+  /** The first and last event of each earlier action whose story has no result yet at the moment on screen. */
   get interrupted() {
     const {store, playhead} = this.ctx;
     const {seq, time} = playhead.shown;
     const open = playhead.roomPlayer?.openAction;
-    const isOpen = open?.branch === store.branch && time < open.end;
-    const actions = isOpen ? open.origin.actions : (this.undone?.origin?.actions ?? []);
-    return actions.filter(([, last]) => last <= seq);
+    const isKnown = open?.branch === store.branch && open.origin.since < seq;
+    const origin = isKnown ? time < open.end && open.origin : originAt(this.pastActions, time);
+    return origin ? origin.actions.filter(([, last]) => last <= seq) : [];
   }
 
-  /** The last action's timers, if the picture stands before they run out. A branch from here would lose them. */
+  /** The timers of the action on screen, if the picture stands before they run out. A branch from here would lose them. */
   get dueTimers() {
-    const {store, playhead} = this.ctx;
-    const {seq = 0, marks = [], origin} = loggedActions(store).at(-1) ?? {};
-    const isWithin = origin && seq < playhead.shown.seq && playhead.shown.seq < origin.actions[0][1];
+    const {marks = [], origin} = this.pastActions.at(-1) ?? {};
+    const isWithin = origin && this.ctx.playhead.shown.seq < origin.actions[0][1];
     return isWithin ? marks.filter(mark => isTimer(mark) && this.timerOf(mark.target)) : [];
   }
 
-  async goOn() {
+  /** Gives all marks as one action, and lets time go on. @param {string[]} [request] the commands of a request that joins them */
+  async goOn(request) {
     const {ctx} = this;
     const {playhead} = ctx;
     await this.copying;
-    if (playhead.telling || !playhead.shown.view) return;
-    if (!playhead.mayDrive && playhead.following) await branchOff(ctx);
+    if (playhead.telling || !playhead.shown.view) return undefined;
+    if (!playhead.mayDrive && (playhead.following || request)) await branchOff(ctx);
     const {view} = playhead.shown;
+    /** @type {Mark[]} */ const joining = request ? [{kind: 'request', target: '', commands: request}] : [];
     const marks = playhead.mayDrive
-      ? executable(withoutOvertaken(this.marks, view), withPendingCrashes(ctx, view))
+      ? executable(withoutOvertaken([...this.marks, ...joining], view), withPlannedCrashes(ctx, view))
       : [];
-    if (!marks.length) return this.resume();
+    if (!marks.length) return void (await this.resume());
     if (!marks.some(isTimer)) marks.push(...this.dueTimers);
-    const isArranged = marks.length > 1 || marks.some(isOfMessage);
-    await giveArrangement(ctx, marks, {isArranged, interrupts: this.interrupted});
+    return giveArrangement(ctx, marks, {isArranged: isArrangement(marks), interrupts: this.interrupted});
   }
 
   /** Goes on with nothing arranged. A lecture's screen plays without the room. */
   async resume() {
     const {playhead, connection} = this.ctx;
     const {player, localPlayer, following, arrangement, mayDrive} = playhead;
-    const waits = player?.state.name === 'waiting' && (player.state.isBack || player.pace() === 'wait');
+    const {isPausedInStory, awaitsNext} = factsOf(this.ctx, true);
+    const waits = awaitsNext || (isPausedInStory && player?.state.isBack);
     if (localPlayer || waits) player?.send({type: 'resume'});
     if (following) return void (await playhead.transport('play'));
     if (arrangement && mayDrive) await connection.send({type: 'arrange', marks: null});
     if (!localPlayer) await playhead.play();
   }
 
-  /** True, or why the last action cannot be taken back. @returns {true|string} */
-  get mayUndoAction() {
-    const {store} = this.ctx;
-    const last = loggedActions(store).at(-1);
-    if (!last) return 'hands.why.nothing';
-    if (last.seq < (store.transport.undoFloor ?? 0)) return 'errors.not-yours-to-undo';
-    return last.seq < store.oldest ? 'stage.trimmed' : true;
-  }
-
-  undo() {
-    const next = () => this.undoOne();
-    return (this.undoing = this.undoing.then(next, next));
-  }
+  // -- Undo and Back -----------------------------------------------------------------------------------------
 
   /** Takes back the last touch, or else the last action, or else what is left of the arrangement. */
-  async undoOne() {
-    const {store, connection, showing, selection, playhead} = this.ctx;
-    while (playhead.telling) await new Promise(resolve => playhead.later(() => resolve(null), ANSWER_CHECK_MS));
-    if (this.earlier.length || this.mayUndoAction !== true) return this.arrange(this.earlier.pop() ?? []);
-    const actions = loggedActions(store);
-    const last = actions[actions.length - 1];
-    const {seq, time, marks, tab} = last;
-    const at = {branch: store.branch, seq, time};
-    const done = await carefully(this.ctx, options => connection.send({type: 'undo', at, marks, ...options}));
-    keepActions(store, actions.slice(0, -1), done.branch);
-    Object.assign(this, {undone: last, replacesTimers: true});
-    if (!showing.names.includes(tab[0]) || showing.picture !== tab[1]) showing.choose(...tab);
-    selection.set({node: '', message: 0});
-    this.reopenStory(actions.at(-2)?.origin, time);
-    playhead.changed({hand: true, transport: true});
-    return done;
+  undo() {
+    return this.inTurn(async () => {
+      const {store, playhead} = this.ctx;
+      while (playhead.telling) await new Promise(resolve => playhead.later(() => resolve(null), ANSWER_CHECK_MS));
+      if (this.earlier.length || mayTakeBack(store) !== true) return this.arrange(this.earlier.pop() ?? []);
+      await takeBack(this.ctx);
+      this.replacesTimers = true;
+    });
   }
 
-  /** Shows the story that the undone action had interrupted, so that Back and Next work in it again.
-   * @param {import('../../figure/story/types.js').Origin|undefined} origin @param {number} time */
-  reopenStory(origin, time) {
-    const {playhead, store} = this.ctx;
-    const player = playhead.roomPlayer;
-    if (!player || !origin?.settled || time >= origin.settled || origin.after > store.head) return;
-    const position = {index: 0, time, hasGoneBack: false, isBack: false};
-    player.bookmark.update({origin, shown: [], count: 1, ...position, place: player.place, life: store.room.life});
-    player.ask('resume');
+  /** The action to which Back leads from the first sentence of a story, or from no story. A class would not be taken along. */
+  get actionBehind() {
+    const {store, playhead, showing} = this.ctx;
+    const {player, roomPlayer, telling} = playhead;
+    if (!player || telling || roomPlayer?.isPreparing || document.body.dataset.seat) return undefined;
+    const told = loggedActions(store).filter(({origin, seq}) => origin && seq >= store.oldest);
+    if (!player.isOnThisTab)
+      return player === roomPlayer ? told.slice(-1).find(({tab}) => showing.names.includes(tab[0])) : undefined;
+    const {index, origin, state} = player;
+    if (index > 0 || (!origin && player !== roomPlayer)) return undefined;
+    if (!origin?.actions.length) return told.findLast(({time}) => time <= state.beats[0].start);
+    return told.findLast(it => it.origin && it.origin.since < origin.since);
+  }
+
+  /** Back, where it leaves the story on screen. */
+  goBack() {
+    return this.inTurn(async () => {
+      const {goBackTo} = await import('./back.js').catch(failAsOffline);
+      const action = this.actionBehind;
+      await (action ? goBackTo(this.ctx, action) : this.ctx.playhead.player?.press('back'));
+    });
+  }
+
+  /** Of quick presses, each starts from where the one before has led. @param {() => Promise<unknown>} work */
+  inTurn(work) {
+    return (this.returning = this.returning.then(work, work));
   }
 }

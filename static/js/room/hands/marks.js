@@ -9,6 +9,12 @@ export const isOfMessage = ({kind}) => ['drop', 'hold', 'release', 'message'].in
 /** @param {Mark} mark */
 export const isTimer = ({kind}) => kind === 'timer';
 
+/** Whether the marks of an action are more than one fault or request. Its story then opens with all of them. @param {Mark[]} marks */
+export const isArrangement = marks => marks.length > 1 || marks.some(isOfMessage);
+
+/** A lone action is gone after Undo. An arrangement returns, without the request that has sent it off. @param {Mark[]} marks */
+export const marksAfterUndo = marks => (isArrangement(marks) ? marks.filter(({kind}) => kind !== 'request') : []);
+
 /** A second touch takes the first one back. A thing has one mark, so another kind of touch replaces it.
  * @param {Mark[]} marks @param {Mark} mark */
 export function toggled(marks, mark) {

@@ -43,15 +43,6 @@ export class Playground {
     /** @type {WeakMap<View, Facts>} */ this.known = new WeakMap();
     /** The name of the thing to try, which stays while a request is under way. */
     this.offered = 'try-failed';
-    ctx.store.subscribe(() => this.keepLastMove());
-  }
-
-  /** Each move's commands assume that it is the only one. So while time stands, a move replaces the one before. */
-  keepLastMove() {
-    const {hands, playhead} = this.ctx;
-    const outdated = hands?.marks.filter(isMove).slice(0, -1) ?? [];
-    if (outdated.length && playhead.mayDrive && this.isOn)
-      hands?.arrange(hands.marks.filter(mark => !outdated.includes(mark))).catch(() => {}); // tried again with the next news
   }
 
   /** A prepared run has its own clients and keys, and a store with other rules would not answer as chosen. Who delivers
@@ -160,25 +151,16 @@ export class Playground {
     return {ask, calm, crashed: usual.crashed.slice(0, 1), paused: usual.paused.slice(0, 1), cut: [], lying: []};
   }
 
-  /** Makes a move as a large button would, but lets time go on, or its control would seem dead.
+  /** Makes a move as a large button would.
    * @param {(facts: Facts) => Move} moveAt is asked when the move's turn has come */
   play(moveAt) {
-    const {actions, lenses, hands} = this.ctx;
+    const {actions, lenses} = this.ctx;
     const button = this.button('move', 'ask', facts => this.commands(facts, moveAt(facts)));
     const action = toAction(lenses.of(WITH_ROW), {...button, isUntimed: true}, () => {});
-    const press = async () => {
-      if (!hands?.stands) return action.run(this.ctx);
-      await hands.arrange(hands.marks.filter(mark => !isMove(mark)));
-      await action.run(this.ctx);
-      return hands.goOn();
-    };
-    actions.add({...action, run: press});
+    actions.add(action);
     return actions.run(action.id);
   }
 }
-
-/** @param {import('../../core/wire.js').Mark} mark */
-const isMove = ({kind, target}) => kind === 'press' && ['write', 'read', 'try-next', 'move'].includes(target);
 
 /** @param {Facts} facts @param {Side} side */
 const lastRequest = ({requests}, side) =>

@@ -3,6 +3,7 @@
 import {invitationId, offered, toAction} from '../actions/invitations.js';
 import {compactWindow} from '../../core/compact.js';
 import {h, hide, icon, set, text} from '../../core/dom.js';
+import {wordsOnLines} from '../../core/linebreaks.js';
 import {isRepair, kindOf, labelOf} from '../actions/places.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
@@ -123,7 +124,7 @@ class Invitations {
     if (isSameTab && id === button.id && label === button.label) return;
     Object.assign(button, {id, kind, label, lenses});
     set(button.el, {'data-action': id});
-    button.el.replaceChildren(icon(invitation.icon), h('span', {}, [label]));
+    button.el.replaceChildren(icon(invitation.icon), wordsOnLines(label));
   }
 }
 

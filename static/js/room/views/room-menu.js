@@ -29,15 +29,15 @@ function entry({actions, i18n}, id, label) {
 
 /** @param {Ctx} ctx */
 function storyEntries(ctx) {
-  const {playhead, story} = ctx;
+  const {playhead, story, layers, hands} = ctx;
   const settings = {
     'story.pace': playhead.wantsPace,
     'story.ask': story?.asksFirst,
-    'story.background': story?.background,
+    'story.background': ctx.showing.hasBackground,
     'story.events': story?.events,
   };
   return [
-    ...entry(ctx, 'time.toggle', playhead.playing ? 'actions.time.pause' : undefined),
+    ...entry(ctx, 'time.toggle', playhead.playing && !(layers.isFolded && hands?.offersGoOn) ? 'actions.time.pause' : undefined),
     ...Object.entries(settings).flatMap(([id, isOn]) =>
       entry(ctx, id, LABELS[id]).map(el => set(el, {'aria-pressed': Boolean(isOn)})),
     ),

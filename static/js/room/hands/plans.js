@@ -1,0 +1,67 @@
+/** Draws the marks of machines and links as plans: the picture stays as it is, and a dashed label says what will happen. All
+ * who watch the room see them. */
+
+import {h, text} from '../../core/dom.js';
+import {pendingVerb} from '../../core/pending.js';
+import {tryStyles} from '../../core/styles.js';
+
+/** @import {Ctx} from '../../types.js' */
+/** @import {Stages} from '../../figure/stages.js' */
+
+const OF_NETWORK = ['partition', 'cut', 'mend', 'heal'];
+
+class Plans {
+  /** @param {Ctx} ctx @param {Stages} stages */
+  constructor(ctx, stages) {
+    this.ctx = ctx;
+    this.stages = stages;
+    this.network = h('p', {class: 'plan-label plan-network'});
+    this.root = h('div', {class: 'plans'}, [this.network]);
+    /** The outline of each marked machine's disc, by that disc. @type {Map<Element, HTMLElement>} */
+    this.outlines = new Map();
+    stages.root.append(this.root);
+  }
+
+  /** A disc can move without any news, as when the tree is scrolled. */
+  get everyFrame() {
+    return this.outlines.size > 0;
+  }
+
+  draw() {
+    const {playhead, i18n} = this.ctx;
+    const commands = playhead.telling ? [] : (playhead.arrangement ?? []).flatMap(mark => mark.commands);
+    const verbs = OF_NETWORK.filter(verb => commands.some(it => it.split(' ')[0] === verb));
+    this.stages.root.dataset.plans = verbs.join(' ');
+    text(this.network, verbs.map(verb => i18n.t(`hands.plan.${verb}`)).join(' · '));
+    this.drawMachines(commands.length ? [...this.stages.root.querySelectorAll('[data-node]')] : []);
+  }
+
+  /** @param {Element[]} figures */
+  drawMachines(figures) {
+    const {ctx, outlines, root} = this;
+    const unused = new Set(outlines.keys());
+    for (const figure of figures) {
+      const [, verb] = pendingVerb(ctx, figure.getAttribute('data-node') ?? '').split('plan-');
+      const disc = verb && (figure.querySelector('.body') ?? figure.querySelector('circle'));
+      if (!disc || !ctx.i18n.has(`hands.plan.${verb}`)) continue;
+      const [{left, top, width, height}, frame] = [disc, root].map(el => el.getBoundingClientRect());
+      if (!width) continue;
+      const outline = outlines.get(disc) ?? root.appendChild(h('div', {class: 'plan'}, [h('span', {class: 'plan-label'})]));
+      outlines.set(disc, outline);
+      unused.delete(disc);
+      text(outline.firstChild, ctx.i18n.t(`hands.plan.${verb}`));
+      const box = {left: left - frame.left, top: top - frame.top, width, height};
+      for (const [name, px] of Object.entries(box)) outline.style.setProperty(name, `${px}px`);
+    }
+    for (const disc of unused) {
+      outlines.get(disc)?.remove();
+      outlines.delete(disc);
+    }
+  }
+}
+
+/** @param {Ctx} ctx @param {Stages} stages */
+export async function mountPlans(ctx, stages) {
+  await Promise.all([ctx.i18n.more('hands'), tryStyles('hands')]);
+  return ctx.signal?.aborted ? {draw() {}} : new Plans(ctx, stages);
+}

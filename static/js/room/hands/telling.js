@@ -1,0 +1,80 @@
+/** The one telling of an experiment's past: it cuts logged actions into beats, and plays them on this page alone, each on the
+ * tab where it was done. A shared link (link.js) and Back (back.js) both use it. */
+
+import {WITH_TREE} from '../../core/showing.js';
+import {leadIn, planOf} from '../../figure/story/plan.js';
+import {replay} from '../../figure/story/replay.js';
+import {lookAhead} from '../../figure/story/sources.js';
+import {isSameTab, tabOnScreen, turnTo} from './tabs.js';
+
+/** @import {Ctx} from '../../types.js' */
+/** @import {Beat, Origin} from '../../figure/story/types.js' */
+/** @import {LoggedAction, Tab} from '../actions/action-log.js' */
+/** The beats in their order, each with its tab. @typedef {Map<Beat, Tab>} Telling */
+
+/** No look-ahead has more events (app/rooms/story.py), so no story needs more of the past. */
+const MAX_STORY_EVENTS = 15_000;
+
+/** A story is cut for what is shown, so this turns to each action's tab.
+ * @param {Ctx} ctx @param {LoggedAction[]} actions
+ * @param {{next?: LoggedAction, looksAhead?: boolean}} end the action that comes after these. Without one, the last story ends
+ *   at the room's present, unless it `looksAhead` @returns {Promise<Telling>} */
+export async function cutTelling(ctx, actions, end) {
+  const {store} = ctx;
+  const shown = tabOnScreen(ctx);
+  /** @type {Telling} */ const telling = new Map();
+  for (const [i, action] of actions.entries()) {
+    const {origin, seq} = action;
+    if (!origin) continue;
+    const next = actions.slice(i + 1).find(it => it.origin) ?? end.next;
+    const isWhole = !next && end.looksAhead;
+    const lastSeq = isWhole ? store.head : Math.min(next?.seq ?? store.head, origin.after + MAX_STORY_EVENTS);
+    await store.ensureRange(Math.min(...origin.actions.map(([first]) => first - 1)), lastSeq);
+    const tab = tabOf(action, shown);
+    await turnTo(ctx, tab);
+    const story = isWhole
+      ? planOf(ctx, origin, await lookAhead(ctx, Math.max(0, origin.horizon - store.now))).beats
+      : beatsUntil(ctx, origin, lastSeq, next?.time ?? store.now);
+    const setup = origin.actions.slice(1).find(([first]) => first > seq);
+    const lead = setup ? leadIn(ctx, origin, setup, story.length) : [];
+    for (const beat of [...lead, ...story]) telling.set(beat, tab);
+  }
+  return telling;
+}
+
+/** A story as far as it came by an event and a time. One that was interrupted has no result.
+ * @param {Ctx} ctx @param {Origin} origin @param {number} seq @param {number} time @returns {Beat[]} */
+function beatsUntil(ctx, origin, seq, time) {
+  /** @type {Origin['actions']} */ const actions = origin.actions.map(([first, last]) => [first, Math.min(last, seq)]);
+  const {beats, isOverdue, end} = planOf(ctx, {...origin, actions, after: seq});
+  const isCutShort = time < (origin.settled ?? 0);
+  const hasBegun = (/** @type {Beat} */ {narrations = {}}) =>
+    Object.values(narrations).every(({from}) => from <= time && !(isCutShort && isOverdue && from >= end));
+  return beats.filter(hasBegun).map(beat => ({
+    ...beat,
+    lastSeq: seq,
+    segments: beat.segments.map(([to, speed]) => [Math.min(to, time), speed]),
+  }));
+}
+
+/** Changes the tab whenever the player comes to a beat of another one. A reader who has chosen a tab keeps it until then.
+ * @param {Ctx} ctx @param {Telling} telling @param {Parameters<typeof replay>[2]} how */
+export function playTelling(ctx, telling, how) {
+  const player = replay(ctx, [...telling.keys()], how);
+  const {onChange} = player;
+  const current = () => player.beat && telling.get(player.beat);
+  let before = current();
+  player.onChange = effects => {
+    const tab = current();
+    if (tab && !isSameTab(tab, before)) turnTo(ctx, tab);
+    before = tab;
+    onChange(effects);
+  };
+}
+
+/** An action is told where it was done, or side by side if its protocol is shown so.
+ * @param {LoggedAction} action @param {Tab} shown @returns {Tab} */
+function tabOf({tab: [service, picture]}, shown) {
+  if (service === WITH_TREE && picture) return {names: [service], picture: 'tree'};
+  return {names: shown.names.includes(service) ? shown.names : [service], picture: ''};
+}

@@ -1,0 +1,71 @@
+/** Takes back this tab's last action, or its *Start over*. Both are in the tab's log (room/actions/action-log.js). */
+
+import {keepActions, lastStartOver, loggedActions, undoStartOver} from '../actions/action-log.js';
+import {carefully} from '../actions/common.js';
+import {leaveCopy} from '../actions/own-copy.js';
+import {marksAfterUndo} from './marks.js';
+import {turnTo} from './tabs.js';
+
+/** @import {Ctx} from '../../types.js' */
+/** @import {LoggedAction, StartOver} from '../actions/action-log.js' */
+/** @import {Origin} from '../../figure/story/types.js' */
+
+/** True, or the key of the reason why nothing can be taken back. @param {Ctx['store']} store @returns {true|string} */
+export function mayTakeBack(store) {
+  const last = loggedActions(store).at(-1);
+  if (!last && !lastStartOver(store)) return 'hands.why.nothing';
+  if ((last?.seq ?? 0) < (store.transport.undoFloor ?? 0)) return 'errors.not-yours-to-undo';
+  return last && last.seq < store.oldest ? 'stage.trimmed' : true;
+}
+
+/** @param {Ctx} ctx */
+export async function takeBack(ctx) {
+  const {store, selection, playhead} = ctx;
+  const startOver = lastStartOver(store);
+  if (loggedActions(store).length) await takeBackAction(ctx);
+  else if (startOver) await takeBackStartOver(ctx, startOver);
+  selection.set({node: '', message: 0});
+  playhead.changed({hand: true, transport: true});
+}
+
+/** The room forks at the moment before the action, and stands still there. It runs on if it was running by itself then.
+ * @param {Ctx} ctx */
+async function takeBackAction(ctx) {
+  const {store, connection, showing, playhead, story, hands} = ctx;
+  const actions = loggedActions(store);
+  const {seq, time, marks, tab} = actions[actions.length - 1];
+  const earlier = actions.slice(0, -1);
+  const from = store.branch;
+  const interrupted = originAt(earlier, time);
+  const runsOn = !marks.length && !interrupted && !story?.led && hands?.mode !== 'stopped';
+  const done = await carefully(ctx, options => {
+    const at = {branch: from, seq, time};
+    const undoing = connection.send({type: 'undo', at, marks: marksAfterUndo(marks), ...options});
+    if (runsOn) playhead.transport('play'); // sent together, or the picture would look stopped for a round trip
+    return undoing;
+  });
+  keepActions(store, earlier, done.branch, from);
+  if (!showing.names.includes(tab[0]) || showing.picture !== tab[1]) showing.choose(...tab);
+  if (interrupted && interrupted.after <= store.head) playhead.roomPlayer?.reopen(interrupted, time);
+}
+
+/** The origin of the last action's story, if that story is still under way at a time.
+ * @param {LoggedAction[]} actions @param {number} time @returns {Origin|undefined} */
+export function originAt(actions, time) {
+  const origin = actions.at(-1)?.origin;
+  return time < (origin?.settled ?? 0) ? origin : undefined;
+}
+
+/** Returns to what *Start over* has left. The room keeps a private branch as the parent of the fresh one, and a fork of its
+ * last moment shows it again. So does a fork of the shared branch, whose faults the live room has repaired meanwhile.
+ * @param {Ctx} ctx @param {StartOver} startOver */
+async function takeBackStartOver(ctx, {at, isPrivate, actions, tab, marks}) {
+  const {store, connection, hands, page} = ctx;
+  const forks = isPrivate || (store.isPrivate && actions.length > 0 && !page.deviceRoom);
+  if (forks) await connection.send({type: 'fork', at});
+  else if (store.isPrivate) await leaveCopy(ctx);
+  else await carefully(ctx, options => connection.send({type: 'switch', branch: at.branch, ...options}));
+  undoStartOver(store, forks ? store.branch : at.branch);
+  await turnTo(ctx, tab);
+  if (forks) await (marks ? hands?.arrange(marks) : ctx.playhead.transport('play'));
+}
