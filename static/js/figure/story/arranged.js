@@ -64,7 +64,8 @@ function ofBroadcast(lost, {before, events}) {
   const [{src, type, sent}] = lost;
   const wave = Object.values(before.view.messages).filter(m => m.src === src && m.type === type && m.sent === sent);
   const rest = wave.filter(m => !lost.some(({dst}) => dst === m.dst));
-  const arrives = (/** @type {Message} */ m) => events.some(e => e.kind === 'deliver' && bodyOf.deliver(e).id === m.id && bringsSame(m, e, lost[0]));
+  const arrives = (/** @type {Message} */ m) =>
+    events.some(e => e.kind === 'deliver' && bodyOf.deliver(e).id === m.id && bringsSame(m, e, lost[0]));
   const isWhole = before.members.every(id => id === src || wave.some(({dst}) => dst === id));
   if (!isWhole || !rest.every(arrives)) return clause('lost', paramsOf(lost));
   return rest.length ? clause('only', paramsOf(rest)) : clause('nobody', paramsOf(lost));

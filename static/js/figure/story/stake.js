@@ -35,7 +35,13 @@ export function withStake(story, lens, stretch, mayRest) {
 /** @param {Sentence[]} sentences @param {Run} run at whose end they are told */
 const told = (sentences, run, more = {}) =>
   finish(
-    sentences.map(({key, params}) => ({from: run.end, key, params: {...params, ...more}, phase: 'result', board: true})),
+    sentences.map(({key, params}) => ({
+      from: run.end,
+      key,
+      params: {...params, ...more},
+      phase: 'result',
+      board: true,
+    })),
     run,
   );
 
@@ -43,7 +49,12 @@ const told = (sentences, run, more = {}) =>
 function ending(story, beats, fates) {
   const same = (/** @type {Narration|undefined} */ one) =>
     beats.find(({key, from}) => key === one?.key && from === one.from);
-  return {...story, beats: [...beats, ...fates], result: same(story.result), upshot: fates.at(-1) ?? same(story.upshot)};
+  return {
+    ...story,
+    beats: [...beats, ...fates],
+    result: same(story.result),
+    upshot: fates.at(-1) ?? same(story.upshot),
+  };
 }
 
 /** A retry leaves the board as if the entry had survived. So the story rests just before a leader appends it, and says what
@@ -54,7 +65,9 @@ function withRest(beats, verdict, {params}, run) {
   const isOfRetry = (/** @type {Narration} */ it) =>
     it.from > run.began && it.client === params.sender && ATTEMPT.includes(it.phase);
   const others = beats.filter(it => !isOfRetry(it));
-  const before = others.filter(it => it.from < from).map(it => ({...it, to: Math.max(it.from, Math.min(it.to, from - 2))}));
+  const before = others
+    .filter(it => it.from < from)
+    .map(it => ({...it, to: Math.max(it.from, Math.min(it.to, from - 2))}));
   const retry = {from, key: 'conclusion.entry.retried', params: {...params, leader}, phase: 'copy', board: true};
   return [...before, ...verdict, ...finish([retry], run), ...others.filter(it => it.from >= from)];
 }

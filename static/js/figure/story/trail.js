@@ -32,7 +32,10 @@ export class Trail {
     replace(this.marks, `${index} ${count}`, () =>
       Array.from({length: count}, (_, i) => h('i', {class: i <= index ? 'told' : ''})),
     );
-    set(this.marks, {'aria-label': t('story.position', {number: index + 1, count}), 'aria-hidden': count ? null : 'true'});
+    set(this.marks, {
+      'aria-label': t('story.position', {number: index + 1, count}),
+      'aria-hidden': count ? null : 'true',
+    });
     for (const [control, el] of this.buttons) {
       const title = t(control === 'pace' ? `story.speed.${pace}` : ACTIONS[control]);
       if (control === 'pace') text(el, t(`story.speed.${pace}.short`));

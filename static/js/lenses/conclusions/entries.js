@@ -148,7 +148,9 @@ function lossSentence(log, run, entry, writes) {
 function appending(log, run, entry) {
   const has = (/** @type {string} */ node, /** @type {number} */ time) =>
     holdersOf(log, run.sceneAt(time), entry).includes(node);
-  const found = run.all(log.appends).find(({node, time}) => time > run.began && has(node, time) && !has(node, time - 1));
+  const found = run
+    .all(log.appends)
+    .find(({node, time}) => time > run.began && has(node, time) && !has(node, time - 1));
   return found && {time: found.time, node: found.node};
 }
 

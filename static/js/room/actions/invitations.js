@@ -170,7 +170,8 @@ const lastRequests = new WeakMap();
 /** @param {Ctx} ctx @param {Lens} lens @param {Invitation} invitation @param {() => void} asks */
 async function press(ctx, lens, invitation, asks) {
   if (mayAct(ctx) !== true) await branchOff(ctx);
-  if (ctx.hands?.collectsMarks && !needsTime(ctx, lens, invitation)) return pressWhileTimeStands(ctx, lens, invitation, asks);
+  if (ctx.hands?.collectsMarks && !needsTime(ctx, lens, invitation))
+    return pressWhileTimeStands(ctx, lens, invitation, asks);
   if (ctx.hands?.marks.length) await ctx.hands.goOn();
   await finishOpenStory(ctx, lens, invitation);
   const readiness = await untilReady(ctx, lens, invitation);

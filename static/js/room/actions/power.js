@@ -25,8 +25,7 @@ export function canCrash(ctx, id) {
 }
 
 /** Whether it has crashed, or its crash is on its way to the room. @param {Ctx} ctx @param {string} id */
-const looksCrashed = (ctx, id) =>
-  node(ctx, id)?.status === 'crashed' || pendingVerb(ctx, id) === 'crash';
+const looksCrashed = (ctx, id) => node(ctx, id)?.status === 'crashed' || pendingVerb(ctx, id) === 'crash';
 /** @param {Ctx} ctx @param {string} id */
 const powerCommand = (ctx, id) => `${looksCrashed(ctx, id) ? 'restart' : 'crash'} ${id}`;
 

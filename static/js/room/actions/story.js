@@ -50,7 +50,7 @@ const playerAction = (id, keys, type) =>
     keys,
     ctx => mayPress(ctx, type),
     async ({playhead, hands}) => {
-      if (type === 'back' && hands?.actionBehind) return hands.goBack();
+      if (type === 'back' && hands?.actionBehind) return void (await hands.goBack());
       if (type !== 'back' && playhead.arrangement?.length && playhead.mayDrive) return void (await playhead.play());
       if (type === 'next' && isStoppedInStory(playhead)) return playhead.player?.send({type: 'step'});
       await playhead.player?.press(type);

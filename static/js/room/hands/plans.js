@@ -46,7 +46,8 @@ class Plans {
       if (!disc || !ctx.i18n.has(`hands.plan.${verb}`)) continue;
       const [{left, top, width, height}, frame] = [disc, root].map(el => el.getBoundingClientRect());
       if (!width) continue;
-      const outline = outlines.get(disc) ?? root.appendChild(h('div', {class: 'plan'}, [h('span', {class: 'plan-label'})]));
+      const outline =
+        outlines.get(disc) ?? root.appendChild(h('div', {class: 'plan'}, [h('span', {class: 'plan-label'})]));
       outlines.set(disc, outline);
       unused.delete(disc);
       text(outline.firstChild, ctx.i18n.t(`hands.plan.${verb}`));

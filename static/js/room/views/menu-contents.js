@@ -46,7 +46,13 @@ export function nodeMenu(ctx, id, position) {
     {id: 'dialog.request', target: {at: id}, label: 'stage.menu.ask'},
   ];
   const more = [
-    ...entriesFor(id, 'node.inspect', 'node.partition', 'node.deafen', ...(node?.status === 'crashed' ? ['node.erase'] : [])),
+    ...entriesFor(
+      id,
+      'node.inspect',
+      'node.partition',
+      'node.deafen',
+      ...(node?.status === 'crashed' ? ['node.erase'] : []),
+    ),
     ...linkEntries(ctx, id),
     ...timerEntries(ctx, id),
     ...entriesFor(id, 'node.crashBeforeSave', 'node.crashAfterSave'),

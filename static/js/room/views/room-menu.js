@@ -37,7 +37,11 @@ function storyEntries(ctx) {
     'story.events': story?.events,
   };
   return [
-    ...entry(ctx, 'time.toggle', playhead.playing && !(layers.isFolded && hands?.offersGoOn) ? 'actions.time.pause' : undefined),
+    ...entry(
+      ctx,
+      'time.toggle',
+      playhead.playing && !(layers.isFolded && hands?.offersGoOn) ? 'actions.time.pause' : undefined,
+    ),
     ...Object.entries(settings).flatMap(([id, isOn]) =>
       entry(ctx, id, LABELS[id]).map(el => set(el, {'aria-pressed': Boolean(isOn)})),
     ),
