@@ -1,12 +1,15 @@
 """A lesson has one still frame, and its challenges and *Try it* are the quiet room."""
 
 import json
+import re
 
 import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.browser.conftest import OpenPage
+from tests.browser.held import on_lesson
 from tests.browser.moves import address_of, play
+from tests.browser.pages import dress
 from tests.browser.test_lessons import lesson
 from tests.serving import Served, serving
 from tests.walk.people import People
@@ -63,7 +66,6 @@ def test_what_follows_a_last_sentence_has_screens_of_its_own(open_page: OpenPage
 @pytest.mark.slow
 def test_long_answers_scroll_by_a_button_that_chooses_none(open_page: OpenPage) -> None:
     page = lesson(open_page, "/lessons/silence#slow", size=(320, 540))
-    expect(page.locator(".l-choice").last).not_to_be_in_viewport(ratio=1)
     page.locator(".l-more").click()
     expect(page.locator(".l-more")).to_be_hidden()
     assert screen_of(page) == "ask"
@@ -72,7 +74,7 @@ def test_long_answers_scroll_by_a_button_that_chooses_none(open_page: OpenPage) 
 @pytest.mark.slow
 def test_a_term_from_an_earlier_lesson_is_touched_in_the_sentence(open_page: OpenPage) -> None:
     """The glossary has no entry for it. Whoever has come by its explanation does not need it."""
-    page = lesson(open_page, "/lessons/raft-partition")
+    page = lesson(open_page, "/lessons/raft-replication#request")
     term = page.locator(".l-caption .defined", has_text="leader")
     term.click()
     expect(page.locator("dialog[open] h3")).to_have_text("leader")
@@ -89,7 +91,7 @@ def test_try_it_is_quiet_and_has_details(open_page: OpenPage) -> None:
     page.locator(".l-leave").click()
     page.wait_for_selector("body.ready.is-quiet .la-back")
     expect(page.locator("#transport")).to_be_hidden()
-    page.locator('[data-action="page.details"]').click()
+    page.locator(".topbar .details").click()
     expect(page.locator("#transport")).to_be_visible()
 
 
@@ -97,22 +99,24 @@ def test_try_it_is_quiet_and_has_details(open_page: OpenPage) -> None:
 def test_a_drag_is_a_move_where_a_challenge_allows_cuts(open_page: OpenPage, served: Served) -> None:
     page = open_page(address_of(served, "raft-partition/depose"), LAPTOP, motion="reduce")
     play(page)
-    leader = page.locator('.node[data-node="n3"] .body').bounding_box()
-    page.mouse.move(leader["x"] - 120, leader["y"] - 130)
+    right, left = (page.locator(f'.node[data-node="{it}"] .body').bounding_box() for it in ("n3", "n4"))
+    page.mouse.move(left["x"] - 60, left["y"] - 15)
     page.mouse.down()
-    page.mouse.move(leader["x"] + 200, leader["y"] + 10, steps=4)
+    page.mouse.move(right["x"] + 120, right["y"] - 15, steps=4)
     page.mouse.up()
     page.wait_for_selector('.lm:not([data-state="open"])')
     assert play(page) == "won"
 
 
 @pytest.mark.slow
-def test_what_wins_a_challenge_by_itself_is_told(open_page: OpenPage, served: Served) -> None:
+def test_a_server_that_has_missed_the_decision_is_seen_to_ask(open_page: OpenPage, served: Served) -> None:
     page = open_page(address_of(served, "paxos-parliament/absent"), PHONE, motion="reduce")
     play(page)
+    assert play(page, "@n5") == "open"
+    expect(page.locator(".lm button")).to_have_text(["Let n5 ask the others"])
     page.evaluate(RECORD_CAPTIONS)
-    assert play(page, "@n5") == "won"
-    assert any("blue" in words for words in page.evaluate("[...captions]"))
+    assert play(page, "ask") == "won"
+    assert any("n5 does not know what is chosen" in words for words in page.evaluate("[...captions]"))
 
 
 @pytest.mark.slow
@@ -121,7 +125,9 @@ def test_the_first_challenge_says_nothing_of_the_log(open_page: OpenPage, served
     play(page)
     page.evaluate(RECORD_CAPTIONS)
     play(page, "@n1 n4 n5")
-    assert not [words for words in page.evaluate("[...captions]") if "index" in words or "entr" in words]
+    said = " ".join(page.evaluate("[...captions]"))
+    assert "remains leader" in said
+    assert not re.search("index|entr|commit|voter", said)
 
 
 @pytest.mark.slow
@@ -132,3 +138,14 @@ def test_a_challenge_draws_the_numbers_to_reach_above_its_shell(open_page: OpenP
     for field in ("dataVersion 0", "cversion 0", "numChildren 0"):
         expect(made).to_contain_text(field)
     assert made.bounding_box()["y"] < page.locator(".lm-shell").bounding_box()["y"]
+
+
+@pytest.mark.slow
+def test_on_a_students_phone_the_shell_stands_under_the_tree(open_page: OpenPage, served: Served) -> None:
+    held = on_lesson(open_page, served, "zk-watches", "read")
+    page = held.phone("Ada")
+    dress(page, PHONE)
+    held.lead.keyboard.press("PageDown")
+    expect(page.locator(".k-panel .z-typed").last).to_be_in_viewport()
+    znode = page.locator('#stage .zt-znode[data-path="/a"]').bounding_box()
+    assert znode["y"] + znode["height"] < page.locator(".k-panel").bounding_box()["y"]

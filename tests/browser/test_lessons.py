@@ -481,13 +481,12 @@ def test_nothing_runs_off_the_page(open_page: OpenPage) -> None:
 @pytest.mark.slow
 @pytest.mark.parametrize("size", [PHONE, (768, 1024), (900, 700), (1366, 650)], ids=str)
 def test_a_panel_leaves_the_ring_its_size(open_page: OpenPage, size: tuple[int, int]) -> None:
-    page = lesson(open_page, "/lessons/consistency-models#writing", size=size)
+    page = lesson(open_page, "/lessons/safety-liveness", size=size)
     drawn(page)
     ring = page.locator(".stage-svg > .ring")
     radius = float(ring.get_attribute("r") or 0)
-    page.evaluate("location.hash = 'sequential'")
+    page.evaluate("location.hash = 'safety'")
     expect(page.locator(".p-law").nth(1)).to_be_in_viewport()
-    expect(page.locator(".p-law-mark").first).to_be_hidden()  # a verdict would answer the question
     drawn(page)
     assert float(ring.get_attribute("r") or 0) == pytest.approx(radius, abs=1)
 

@@ -5,10 +5,9 @@ import re
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.conftest import PHONE, PROJECTOR, OpenPage
+from tests.browser.conftest import PHONE, OpenPage
 from tests.browser.moves import to_screen
-from tests.browser.pages import at_rest, dress
-from tests.browser.sizes import LAPTOP
+from tests.browser.pages import at_rest
 from tests.browser.test_lessons import lesson, to_the_end
 from tests.limits import report_over
 
@@ -23,13 +22,6 @@ def answered(open_page: OpenPage, step: str) -> Page:
     page.wait_for_selector('#card[data-phase="playing"]')
     to_the_end(page)
     return page
-
-
-def test_three_laws_fit_under_a_board(open_page: OpenPage) -> None:
-    page = answered(open_page, "consistency-models#two-orders")
-    for size in (TALL_LAPTOP, LAPTOP, PROJECTOR, PHONE):
-        dress(page, size)
-        expect(page.get_by_role("heading", name="Causally consistent")).to_be_in_viewport(ratio=1)
 
 
 def test_a_challenge_is_in_sight_after_an_answer(open_page: OpenPage) -> None:
@@ -138,8 +130,6 @@ def test_a_board_says_what_has_not_been_counted(
     ("step", "part", "kept", "dropped"),
     [
         ("kafka-acks#quorum", "#stage .board", "delays the commit", "flushed"),
-        ("consistency-models#two-writes", "#panel", "Causally consistent", "Causes are seen"),
-        ("zk-config#skip", "#panel", "runs with white", "runs with gray"),
     ],
 )
 def test_a_step_has_words_only_for_what_it_speaks_of(
@@ -165,8 +155,6 @@ def test_a_terminal_has_only_the_words_of_its_step(open_page: OpenPage) -> None:
     screens = ended(open_page, "zk-drill#limits").locator(".z-screen")
     expect(screens.first.locator(".z-typed").first).to_have_text("setquota 2 /queue")
     expect(screens.nth(1)).to_be_empty()
-    screens = ended(open_page, "zk-lock#all-watch").locator(".z-screen")
-    expect(screens.last).to_have_text(re.compile("^waits for /herd/holder"))
 
 
 def test_the_other_of_two_clients_keeps_its_last_command(open_page: OpenPage) -> None:

@@ -137,7 +137,7 @@ def glossary(shelf: Shelf) -> list[dict[str, Any]]:
         if place and not lesson.is_custom:
             step = lesson.about.step[place.step].id
         title = {lang: lesson.texts[lang].title for lang in LANGS}
-        if any(it.id == step and it.challenge and not (it.predict or it.until) for it in lesson.about.step):
+        if any(it.id == step and it.challenge and not (it.predict or it.do) for it in lesson.about.step):
             title = {
                 lang: full_catalogue(lang)["glossary.challenge"].format(title=title[lang]) for lang in LANGS
             }

@@ -42,6 +42,9 @@ const SETTLED = 5000;
 const EXTENTS = ['picture', 'around', 'all'];
 
 export class I18n extends Emitter {
+  /** Whether everyday words are preferred, where a text has them. */
+  isPlain = false;
+
   /** @param {'en'|'zh'} lang @param {{load?: (lang: string, later?: string, extent?: Extent, more?: boolean) => Promise<Record<string, string>>}} [options] */
   constructor(lang, {load = loadCatalogue} = {}) {
     super();
@@ -139,8 +142,10 @@ export class I18n extends Emitter {
   }
 
   /** Of a log without entries, `KEY.empty` is said, and of a request's result `KEY.OP.RESULT`, if there is such a text.
+   * In the room of a lesson for beginners, `plain.KEY` goes first.
    * @param {string} key @param {Record<string, any>} params */
   suited(key, params) {
+    if (this.isPlain && this.has(`plain.${key}`)) return `plain.${key}`;
     const outcome = params.op?.op && `${key}.${params.op.op}.${params.result}`;
     if (outcome && this.has(outcome)) return outcome;
     const isEmpty = Object.keys(EMPTY).some(name => EMPTY[name].includes(params[name]));

@@ -32,7 +32,9 @@ function compile() {
   const escaped = Object.keys(words)
     .sort((a, b) => b.length - a.length)
     .map(word => word.replace(/[+()]/g, '\\$&'));
-  const [latin, chinese] = [true, false].map(wanted => escaped.filter(it => /^\w/.test(it) === wanted).join('|') || '(?!)');
+  const [latin, chinese] = [true, false].map(
+    wanted => escaped.filter(it => /^\w/.test(it) === wanted).join('|') || '(?!)',
+  );
   known = {
     pattern: new RegExp(`(?<![\\w/-])(${latin})s?(?![\\w-])|(${chinese})`, 'gi'),
     ids: new Map(Object.entries(words).map(([word, id]) => [word.toLowerCase(), id])),

@@ -383,7 +383,8 @@ export class Card {
     const mayPeek = phase === 'ask' && !this.isExam;
     const on = guesses ? 'lesson.exam.answer' : 'lesson.next';
     const moving = phase === 'playing' && navigation.player.state.name !== 'waiting';
-    const isAtStart = at === 0 && !navigation.player.index && !navigation.sequel && (phase === 'ready' || isStill(navigation.step));
+    const isAtStart =
+      at === 0 && !navigation.player.index && !navigation.sequel && (phase === 'ready' || isStill(navigation.step));
     const main = phase === 'ready' ? 'lesson.play' : moving ? 'lesson.skip' : on;
     const over = navigation.isOver || this.isGuess;
     // The way on comes first, so that it is one Tab away from the words and the choices.
@@ -391,7 +392,7 @@ export class Card {
       ${over ? this.nextLink() : html`<button type="button" class="button l-button ${isOpenChallenge ? '' : 'primary'} l-next" id="next" aria-disabled=${phase === 'ask'} @click=${() => this.next()}>${t(main)} <span aria-hidden="true">→</span></button>`}
       <div class="l-ways">
         ${this.trail.draw(navigation.player, navigation.settings.speed, it => it === 'pace' || !isAtStart)}
-        ${mayPeek ? html`<button type="button" class="quiet l-peek" @click=${() => navigation.peek()}>${t('lesson.predict.skip')}</button>` : this.playButton(moving)}
+        ${mayPeek ? html`<button type="button" class="quiet l-peek" @click=${() => navigation.peek()}><span class="whole-words">${t('lesson.predict.skip')}</span></button>` : this.playButton(moving)}
       </div>
       <ol class="l-dots" role="list">${route.map(i => this.dot(lesson.steps[i], i))}</ol>
       <span class="l-count" aria-hidden="true">${navigation.place + 1} / ${route.length}</span>
@@ -425,7 +426,8 @@ export class Card {
   nextLink() {
     const {navigation, t} = this;
     const {href, key} = linkAfter(navigation.lesson.name, document.body.dataset.after ?? '', this.isExam);
-    const open = this.isGuess || (navigation.sequel === 'challenge' && !isSolved(navigation.lesson.name, navigation.step.id));
+    const open =
+      this.isGuess || (navigation.sequel === 'challenge' && !isSolved(navigation.lesson.name, navigation.step.id));
     if (assigned)
       return html`<a class="button l-button l-next ${open ? '' : 'primary'}" id="next" href=${COURSE_ADDRESS}>${t('lesson.return.course')}</a>`;
     return html`<a class="button l-button l-next ${open ? '' : 'primary'}" id="next" href=${href}>${t(key)} <span aria-hidden="true">→</span></a>`;

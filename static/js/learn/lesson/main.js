@@ -168,9 +168,7 @@ class LessonPage {
   async report() {
     const {navigation, i18n} = this;
     if (!navigation) return;
-    const sentence = queryAll('#card :is(.l-caption, .l-choice, .l-verdict, .l-solved)')
-      .map(spokenText)
-      .join(' ');
+    const sentence = queryAll('#card :is(.l-caption, .l-choice, .l-verdict, .l-solved)').map(spokenText).join(' ');
     const beat = navigation.phase === 'ask' ? '' : `?beat=${navigation.player.index + 1}`;
     const link = `${homeAddress()}/lessons/${encodeURIComponent(name)}${beat}#${navigation.step.id}`;
     await (await import('../../core/report.js')).openReport(i18n.lang(), sentence, link);

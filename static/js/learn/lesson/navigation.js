@@ -301,16 +301,24 @@ export class Navigation {
   playerChanged(effects) {
     const {step, phase, player} = this;
     if (phase !== 'done') this.sequel = '';
-    const leadsOn = effects.includes('ended') && !step.freeze && !this.isLast && !this.sequels.length && player.pace() !== 'wait';
+    const leadsOn =
+      effects.includes('ended') && !step.freeze && !this.isLast && !this.sequels.length && player.pace() !== 'wait';
     if (leadsOn) return this.go(this.route[this.place + 1], 'play');
-    this.ctx.spotlight.aim({
-      ...directionOf(step, this.passage, this.words[this.lang], phase === 'done', phase === 'ask'),
-      hasShell: step.panel === 'shell',
-    });
+    this.ctx.spotlight.aim({...this.direction, hasShell: step.panel === 'shell'});
     const place = `${step.id} ${phase === 'done'}`;
     if (place !== this.noted) this.note();
     this.noted = place;
     return this.onChange();
+  }
+
+  /** What the stage shows. An explanation keeps the evidence that the step's last sentence has pointed at. */
+  get direction() {
+    const {step, passage, phase, sequel, lang} = this;
+    const during = (/** @type {import('../../types.js').Said} */ words) =>
+      directionOf(step, passage, words[lang], phase === 'done', phase === 'ask');
+    const own = during(this.words);
+    if (sequel !== 'mistake' && sequel !== 'explanation') return own;
+    return {...own, named: [own, during(this.beat.words)].flatMap(({named = []}) => named)};
   }
 
   /** What the author says of the picture at this beat. */

@@ -83,6 +83,7 @@ export class Played extends Aside {
     Object.assign(ctx.story ?? {}, {hasMoves: true, isStepped: this.rules.stepped});
     this.narrowRoom();
     this.keepFocus();
+    if (this.step.lanes) ctx.direction = {focus: [], lanes: this.step.lanes};
     this.draw();
     if (this.step.picture && !this.rules.stepped)
       await ctx.lenses.usePicture((ctx.showing.picture = this.step.picture), ctx);
@@ -328,7 +329,9 @@ export class Played extends Aside {
     const {narrator, lens, story} = this.ctx;
     const kind = narrator?.speechOf(lens.service).kind;
     const isAtRest = this.isJudged && !this.turns?.isTelling;
-    const isTold = this.isSilent && (isAtRest ? kind === 'beat' || kind === 'situation' : kind === 'beat' && Boolean(this.turns?.isTelling));
+    const isTold =
+      this.isSilent &&
+      (isAtRest ? kind === 'beat' || kind === 'situation' : kind === 'beat' && Boolean(this.turns?.isTelling));
     document.body.classList.toggle('is-told', isTold);
     document.body.classList.toggle('is-stepped', Boolean(story?.isStepped));
   }
@@ -391,7 +394,7 @@ export class Played extends Aside {
     const isOnlyTyped = rules.shell.length > 0 && !rules.click.length && !paused;
     const hasNothingElse = !offered.length && !rules.click.some(id => this.clickOn(id)) && !rules.shell.length;
     const hasBegun = verdict.given > 0 && !isOnlyTyped && (paused || !this.lesson.round);
-    const waits = stepped || rules.stride > 0 || hasNothingElse || hasBegun;
+    const waits = stepped || rules.stride > 0 || hasNothingElse || (hasBegun && !turns.isIdle);
     return html`${waits ? large(stepped ? 'primary lm-on' : 'lm-on', t(stepped ? 'lesson.moves.step' : 'lesson.moves.wait'), () => this.goOn()) : nothing}
       ${offered.map(it => html`<button type="button" class="button large" data-move=${it.id} @click=${() => this.move(it.do)}><span class="whole-words">${this.words(it.words)}</span></button>`)}
       ${this.isExam ? large('la-claim', t('lesson.exam.impossible'), () => this.concede()) : nothing}`;

@@ -17,6 +17,7 @@ export async function mountAside(ctx, query, started) {
     started,
   ]);
   const step = lesson.steps.find(({id}) => id === query.get('step')) ?? lesson.steps[0];
+  ctx.i18n.isPlain = step.plain;
   ctx.lenses.onStage = asTaught(() => step);
   const Kind = played && step.challenge ? played.Played : Aside;
   await new Kind(ctx, lesson, step.id, query.has('challenge'), query.get('class') ?? '').start();

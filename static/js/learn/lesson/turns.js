@@ -24,6 +24,8 @@ export class Turns {
     this.isTelling = false;
     /** How many things that were asked of the room are under way. */
     this.pending = 0;
+    /** Whether time could not pass, because nothing happens by itself as far as the room can see. */
+    this.isIdle = false;
     /** Counts the learner's presses: what an earlier one has begun is dropped. */
     this.turn = 0;
     /** The id of the latest resumed story for which the clock has been started. */
@@ -33,6 +35,7 @@ export class Turns {
   /** @param {string[]} commands @param {boolean} waits whether more can follow at the same moment */
   give(commands, waits) {
     const {ctx} = this;
+    this.isIdle = false;
     return this.tell(async () => {
       if (waits) for (const text of commands) await ctx.connection.command(text, moment(ctx));
       else await experiment(ctx, commands).then(() => this.play());
@@ -73,7 +76,8 @@ export class Turns {
       if (!(await player.leapTo(view => view.time >= to))) return;
       await this.stop();
       player.cancel();
-      if (ctx.store.now === from) return; // nothing happens any more
+      this.isIdle = ctx.store.now === from;
+      if (this.isIdle) return;
     }
   }
 
@@ -82,7 +86,7 @@ export class Turns {
     const {connection, store} = this.ctx;
     this.turn++;
     this.pending++;
-    this.isTelling = false;
+    this.isTelling = this.isIdle = false;
     try {
       await this.stop();
       this.player.cancel();

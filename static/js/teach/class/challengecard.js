@@ -1,6 +1,7 @@
 /** A student's card for the challenge at which the class stands: its task, its buttons, and what has come of the attempt. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
+import {inLines} from '../../figure/stage/words.js';
 import {announce} from '../../core/announcer.js';
 import {pageScrolls} from '../../core/keys.js';
 import {plainText} from '../../core/reading.js';
@@ -74,7 +75,7 @@ export class ChallengeCard {
     const refused = (/** @type {any} */ error) => ctx.actions.notice(ctx.actions.explain(error));
     const buttons = (challenge?.moves ?? []).map(
       move =>
-        html`<button type="button" class="button small" data-move=${move.id} @click=${() => give(move).catch(refused)}>${plainText(move.words[/** @type {'en'|'zh'} */ (ctx.i18n.lang())])}</button> `,
+        html`<button type="button" class="button small" data-move=${move.id} @click=${() => give(move).catch(refused)}><span class="whole-words">${inLines([plainText(move.words[/** @type {'en'|'zh'} */ (ctx.i18n.lang())])], words => words)}</span></button> `,
     );
     const shells = (challenge?.shell ?? []).map(
       name =>
