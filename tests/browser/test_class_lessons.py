@@ -177,7 +177,7 @@ def test_no_screen_of_a_class_shows_a_conclusion_while_its_question_is_open(
     for page in (lead, wall, phone):
         expect(page.locator(".k-question")).to_be_visible()
         expect(page.locator(".board-cell").first).to_be_visible()
-        expect(page.locator(".board-line, .phase")).to_have_count(0)
+        expect(page.locator(".board-line, .slot")).to_have_count(0)
         expect(page.locator(".stage-box > .caption")).to_be_hidden()
     sizes = wall.locator(".stage-svg text:visible").evaluate_all(
         "all => all.filter(it => it.textContent).map(it => parseFloat(getComputedStyle(it).fontSize))"
@@ -190,7 +190,7 @@ def test_no_screen_of_a_class_shows_a_conclusion_while_its_question_is_open(
     lead.get_by_role("button", name="Reveal and play the run").click()
     for page in (lead, wall):
         expect(page.locator(".board-line")).to_have_count(1)
-        expect(page.locator(".phase").first).to_be_visible()
+        expect(page.locator(".slot").first).to_be_visible()
 
 
 SAID = """() => {
@@ -239,9 +239,7 @@ def test_a_class_is_told_a_step_beat_by_beat_with_the_parts_that_it_shows(
         lead.keyboard.press("PageUp")
     for page in pages:
         expect(page.locator(".k-caption")).to_have_text(told[1])
-        expect(page.locator(".stage-svg")).to_have_attribute(
-            "data-hidden", " ".join(step["beats"][0]["hide"])
-        )
+        expect(page.locator(".stage-svg")).to_have_attribute("data-hidden", "logs board")
 
 
 @pytest.mark.slow

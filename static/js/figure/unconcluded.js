@@ -67,6 +67,8 @@ function cellsOf(board, timed) {
     })),
     notes: hasTimers ? timed.notes : board.notes && '',
     margin: undefined,
+    reach: board.reach && {...board.reach, texts: []},
+    spoken: board.reach ? [] : board.spoken,
     line: undefined,
     remark: undefined,
     advice: board.advice?.tone === 'bad' ? undefined : board.advice,

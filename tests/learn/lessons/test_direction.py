@@ -36,7 +36,7 @@ def test_beats_begin_one_after_another_inside_their_step(folder):
 def test_parts_stay_hidden_until_a_step_or_beat_says_otherwise(folder):
     steps = steps_of(folder)
     assert steps["followers"]["hide"] == steps["votes"]["hide"] == ["board", "logs"]
-    assert [beat["hide"] for beat in steps["votes"]["beats"]] == [["phases", "logs"]] * 2 + [["logs"]]
+    assert [beat["hide"] for beat in steps["votes"]["beats"]] == [["logs"]] * 3
     assert steps["same-moment"]["hide"] == steps["again"]["hide"] == ["logs"]
 
 

@@ -22,7 +22,8 @@ export function columnShapes(grid, {kind, isBrief, isSparing}) {
     const place = {x: width / 2, room: width - 0.3 * type, type};
     const said = column.foot && {...column.foot, sub: feet > 1 ? column.foot.sub : ''};
     const end = said ? foot + (said.sub ? 1.95 : 0.72) * type : bottom + 1; // above the words that are not its own
-    const band = {y: card.top + 4, width, height: end - card.top - 4, rx: 0.5 * type};
+    const from = Math.max(card.top + 4, top - 0.9 * type); // under what spans the columns
+    const band = {y: from, width, height: end - from, rx: 0.5 * type};
     const fitting = column.short && textWidth(column.title, type) > place.room ? column.short : column.title;
     const title = (isBrief || isSparing) && column.title === grid.columns[i - 1]?.column.title ? '' : fitting;
     return [

@@ -156,7 +156,7 @@ function directedParts(direction, ctx, shown) {
       board: 'brief',
       repeated: endpointsOf(objects),
       hidesSlots: hide.includes('phases') || hide.includes('board'),
-      hidden: hide.includes('logs') && !lens.balance ? [...hide, 'board'] : hide, // the ring has timers and votes
+      hidden: hide.includes('logs') && !lens.balance ? [...new Set([...hide, 'board'])] : hide, // the ring has timers and votes
     };
   const keepsWords = asks || !lens.compactBoard;
   const isPaired = showing?.names.length > 1;

@@ -22,7 +22,7 @@ export function commandWords(label, {t}) {
 export function droppedNote([first, ...more], {t}) {
   if (!first) return undefined;
   const sub = more.length ? t('stage.board.dropped.more', {count: more.length}) : '';
-  return {text: t('stage.board.dropped', {entry: first}), sub, tone: 'bad', isDropped: true};
+  return {text: t('stage.board.dropped', {entry: first}), sub, tone: 'bad', isOfNode: true};
 }
 
 /** In an election, the key says which cells are lit. @param {Board} board @param {I18n} i18n @returns {Board} */

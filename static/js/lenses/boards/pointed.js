@@ -14,22 +14,22 @@ export function pointedBoard(brief, whole, pointing) {
   }));
   const hasNotes = rows.some(({note, timer}) => note || timer !== undefined);
   const isRemarked = pointing.outlined.includes('remark') && !whole.money && whole.remark && !whole.remark.isKey;
+  const remark = isRemarked ? whole.remark : brief.remark;
   const columns = brief.columns.map((column, i) => {
     const {short: index, title, key} = whole.columns[i];
-    if (column.named && index) return {...column, foot: /** @type {Note} */ ({text: title, tone: 'muted'})};
+    if (column.named && index && !remark) return {...column, foot: /** @type {Note} */ ({text: title, tone: 'muted'})};
     const hasValue = whole.kind === 'ballots' && rows.some(({cells}) => cells[key]?.look === 'solid');
     return hasValue ? {...column, isPreferred: true} : column;
   });
   return {
-    ...{...brief, rows, columns},
+    ...{...brief, rows, columns, remark},
     ...(hasNotes && {notes: '', areNotesNamed: true, margin: undefined}),
-    ...(isRemarked && {remark: whole.remark}),
   };
 }
 
-/** A note that is named, or the entries that a named node has dropped. @param {Row} row @param {Pointing} pointing */
+/** A note that is named, or that of a named node on its lease or on entries that it has dropped. @param {Row} row @param {Pointing} pointing */
 function noteOf({id, note, timer}, {outlined, repeated, topics = []}) {
-  if (!outlined.includes(`note ${id}`)) return note?.isDropped && repeated?.includes(id) ? {note} : {};
+  if (!outlined.includes(`note ${id}`)) return note?.isOfNode && repeated?.includes(id) ? {note} : {};
   return {timer, note: note?.subTopic && !topics.includes(note.subTopic) ? {...note, sub: ''} : note};
 }
 

@@ -7,10 +7,10 @@
 
 /** One or two short lines; `ink` is a colour for the first. A remark that `isKey` only explains a look, so the table omits it.
  * A lesson prints a line with a `topic` or `subTopic` only in a step that speaks of that: see figure/beats.js.
- * One that `isTally` counts a candidate's votes or promises, and one that `isDropped` names entries that have left a log.
+ * One that `isTally` counts a candidate's votes or promises, and one that `isOfNode` stands in a lesson whenever its node is named.
  * A remark is `short` where it shares its line.
  * @typedef {{text: string, sub?: string, tone?: Tone, ink?: string, isKey?: boolean, topic?: string, subTopic?: string,
- *   isTally?: boolean, isDropped?: boolean, short?: string}} Note */
+ *   isTally?: boolean, isOfNode?: boolean, short?: string}} Note */
 
 /**
  * What one machine holds in one column.
