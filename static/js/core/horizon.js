@@ -1,4 +1,4 @@
-/** What a page asks of a look-ahead: the services on stage, and a span of virtual time. */
+/** What a page asks of a look-ahead: the services on stage, and a span of virtual time. It may end once the cluster is calm. */
 
 const SPAN_US = 2_000_000;
 /** A room runs faster than this speed because its time-outs are long. It needs twice the span. */
@@ -8,5 +8,6 @@ const SLOW_ROOM_SPEED = 0.02;
 export function horizonOf({showing, lenses, store}) {
   const shown = showing.names.map(name => lenses.of(name));
   const isSlow = store.transport.speed > SLOW_ROOM_SPEED || shown.some(lens => lens.takesLong);
-  return {services: shown.flatMap(lens => [lens.service, lens.hears ?? []]).flat(), span: SPAN_US * (isSlow ? 2 : 1)};
+  const services = shown.flatMap(lens => [lens.service, lens.hears ?? []]).flat();
+  return {services, span: SPAN_US * (isSlow ? 2 : 1), calm: true};
 }
