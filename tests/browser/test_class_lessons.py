@@ -309,6 +309,8 @@ def test_a_class_sees_the_lanes_and_their_verdict_only_after_the_reveal(open_pag
         expect(page.locator(".client-lanes .op:not(.value)")).to_have_count(3)
         expect(page.locator(".op-verdict")).to_have_count(0)
     press(held.lead, "Reveal and play the run")
+    expect(wall.locator(".caption")).to_contain_text("The copies arrive")
+    held.lead.keyboard.press("ArrowRight")
     expect(wall.locator(".op-verdict")).to_have_text("✓ sequentially consistent")
     expect(wall.locator(".op-rank")).to_have_text(["2", "3", "1"])
 

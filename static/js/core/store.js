@@ -159,7 +159,8 @@ export class Store extends Emitter {
   on_branches(m) {
     this.branches = m.branches;
     const isGone = (/** @type {string} */ name) => name !== this.branch && !m.branches.some(({id}) => id === name);
-    for (const kept of [this.histories, this.markSets]) for (const name of kept.keys()) if (isGone(name)) kept.delete(name);
+    for (const kept of [this.histories, this.markSets])
+      for (const name of kept.keys()) if (isGone(name)) kept.delete(name);
     this.oldest = this.branches.find(b => b.id === this.branch)?.oldest ?? this.oldest;
     this.notify('branches');
   }

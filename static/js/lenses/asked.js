@@ -34,6 +34,7 @@ function requestForms(lens, request, i18n) {
     return forms(
       i18n.t('stage.client.transfer', {amount}),
       i18n.t('stage.asked.transfer', {amount, to: value < 0 ? 'A' : 'B'}),
+      String(amount),
     );
   const short = lens.say('op', request, i18n);
   if (op === 'put') return forms(i18n.t('stage.asked.put', {op: short}), short);

@@ -23,7 +23,7 @@ const LEAST_ABREAST = 2.6;
 export class LanesLayout {
   /** @param {Frame} frame @param {number} type @param {string[]} servers @param {string[]} clients */
   constructor(frame, type, servers, clients) {
-    const w = Math.min(frame.w - 8, WIDEST_EM * type);
+    const w = Math.min(0.98 * frame.w, WIDEST_EM * type);
     const left = frame.left + (frame.w - w) / 2;
     const isBeside = w >= BESIDE_EM * type;
     const most = (isBeside ? 1 : 0.5) * frame.h;

@@ -324,5 +324,8 @@ function voteOf(moment, id, candidate) {
 /** A leader's lease stands over its value. @param {Moment} moment @param {Row} row @returns {Row} */
 function withLease(moment, row) {
   if (!moment.up.includes(row.id) || !moment.state(row.id).leased) return row;
-  return {...row, note: {text: moment.i18n.t('board.raft.lease'), sub: row.note?.text || row.note?.sub, isOfNode: true}};
+  return {
+    ...row,
+    note: {text: moment.i18n.t('board.raft.lease'), sub: row.note?.text || row.note?.sub, isOfNode: true},
+  };
 }

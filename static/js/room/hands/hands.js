@@ -208,7 +208,8 @@ export class Hands {
     return this.inTurn(async () => {
       const {store, playhead} = this.ctx;
       while (playhead.telling) await new Promise(resolve => playhead.later(() => resolve(null), ANSWER_CHECK_MS));
-      if (this.earlier.length || mayTakeBack(store) !== true) return void (await this.arrange(this.earlier.pop() ?? []));
+      if (this.earlier.length || mayTakeBack(store) !== true)
+        return void (await this.arrange(this.earlier.pop() ?? []));
       await takeBack(this.ctx);
       this.replacesTimers = true;
     });
