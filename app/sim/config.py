@@ -32,6 +32,7 @@ from app.sim.config_parts import (
     Whole,
 )
 from app.sim.errors import Refused, find
+from app.sim.frozen import FROZEN
 from app.sim.starts import check_laws
 from app.sim.units import span
 from protocols import edition
@@ -375,8 +376,24 @@ def names_of_counts(config: ClusterConfig) -> dict[str, frozenset[str]]:
 
 def read_journal_config(values: dict[str, Any]) -> ClusterConfig:
     """Read the configuration that a journal was made with. A journal that names no edition has the
-    first one. Raises Refused if the values are not valid."""
-    return read_config({"edition": edition.FIRST} | values)
+    first one. With the name of a `frozen` one, the other values replace its own. Raises Refused if the values
+    are not valid."""
+    if "frozen" not in values:
+        return read_config({"edition": edition.FIRST} | values)
+    name = str(values["frozen"])[:40]
+    find(name, FROZEN, "link-newer")
+    return read_config(FROZEN[name] | {key: value for key, value in values.items() if key != "frozen"})
+
+
+def shortest_values(config: ClusterConfig) -> dict[str, Any]:
+    """Return the shortest values that `read_journal_config` reads as this configuration: all of its own, or
+    the name of a frozen one and what differs from that."""
+    values = config.model_dump(mode="json", by_alias=True)
+    forms = [values]
+    for name in FROZEN:
+        frozen = read_journal_config({"frozen": name}).model_dump(mode="json", by_alias=True)
+        forms.append({"frozen": name} | {key: value for key, value in values.items() if value != frozen[key]})
+    return min(forms, key=lambda form: len(msgspec.json.encode(form)))
 
 
 def read_config(values: dict[str, Any]) -> ClusterConfig:

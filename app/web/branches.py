@@ -8,6 +8,7 @@ from fastapi import APIRouter, Query, Request, Response
 from starlette.responses import StreamingResponse
 
 from app.pages.language import language
+from app.sim.config import shortest_values
 from app.sim.errors import Refused, find
 from app.sim.excerpts import Excerpt
 from app.sim.spacetime import endpoints, spacetime_svg
@@ -160,10 +161,11 @@ def _events_between(past: Passage, start: int, end: int) -> list[Event]:
 
 @router.get("/rooms/{room}/branches/{branch}/journal", response_model=BranchJournal)
 async def journal(
-    branch: ABranch, hub: AHub, seq: Seq = None, time: Seq = None, link: bool = False
+    branch: ABranch, hub: AHub, seq: Seq = None, time: Seq = None, link: bool = False, short: bool = False
 ) -> Response:
     """Return what reproduces a moment. A command is `[seq, time, text]`. With `link=true`, return it only
-    if this server would open it, and otherwise say why not."""
+    if this server would open it, and otherwise say why not. With `short=true`, `config` may name a frozen
+    configuration."""
     line = branch.timeline
     if line.origin > 0:
         raise (
@@ -174,7 +176,9 @@ async def journal(
     seq = line.head if seq is None else min(seq, line.head)
     commands = [entry for entry in line.journal if entry[0] < seq]
     fields = {
-        "config": line.config.model_dump(mode="json", by_alias=True),
+        "config": shortest_values(line.config)
+        if short
+        else line.config.model_dump(mode="json", by_alias=True),
         "commands": commands,
         "seq": seq,
         "time": line.time if time is None else min(time, line.time),

@@ -29,8 +29,8 @@ export async function packJournal(journal) {
 /** Larger than any journal that a room accepts; a bomb is cut off here. */
 const LIMIT = 8_000_000;
 
-/** @param {string} text @returns {Promise<string>} JSON; rejects when the text is not a packed journal */
-export async function unpackJournal(text) {
+/** @param {string} text @returns {Promise<string>} what `packJournal` was given */
+export async function unpackText(text) {
   const reader = new Blob([fromBase64url(text)])
     .stream()
     .pipeThrough(new DecompressionStream('deflate-raw'))
@@ -41,7 +41,12 @@ export async function unpackJournal(text) {
     json += decoder.decode(part.value, {stream: true});
     if (json.length > LIMIT) throw new RangeError('too long');
   }
-  json += decoder.decode();
+  return json + decoder.decode();
+}
+
+/** @param {string} text @returns {Promise<string>} JSON; rejects when the text is not a packed journal */
+export async function unpackJournal(text) {
+  const json = await unpackText(text);
   if (!(JSON.parse(json) instanceof Object)) throw new TypeError('no journal');
   return json;
 }
