@@ -49,7 +49,7 @@ class Hands:
         self.page.locator(".is-stopped").wait_for()
 
     def stop_at(self, words: str) -> None:
-        """Read on until a sentence rests on such a message. At reading pace, that takes one touch: *Pause*."""
+        """Read on until a sentence rests on such a message. At reading pace, that takes one touch."""
         while True:
             self.page.locator(".trail .awaited").wait_for()
             self.page.evaluate("new Promise(requestAnimationFrame)")

@@ -1,4 +1,4 @@
-"""One rule while time stands, for all pairs of presses: a fault is a mark, and a request joins the marks and goes on."""
+"""Any two presses while time stands: a fault is a mark, and a request joins the marks and goes on."""
 
 from itertools import product
 
