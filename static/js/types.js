@@ -238,6 +238,7 @@
  * @property {boolean} [isUnfinished] it says only that there is no result yet
  * @property {boolean} [isInconclusive] a request's result that does not show what the service can still do
  * @property {boolean} [isStatus] it says only what the service can do now, so a request's result replaces it
+ * @property {boolean} [isAllWell] it says only that nothing is broken, so the story of a request or a loss leaves it out
  * @property {boolean} [isElection] it names a new leader
  * @property {string} [outcome] how it is summed up side by side: `comparison.outcome.NAME`
  * @property {boolean} [isSummary] it sums up repetitions, which the picture skips

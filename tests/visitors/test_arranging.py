@@ -98,6 +98,30 @@ def test_a_commit_that_reaches_one_follower_ends_with_its_fate(browser):
     assert it.beats[-1] == "conclusion.entry.kept"
 
 
+def test_a_lost_answer_ends_with_its_request(browser):
+    it = asking(browser, "quorum", "QuorumReply")
+    it.lose("QuorumReply", "c1")
+    it.finish()
+    assert it.beats[-1] == "conclusion.quorum.time-out.stored"
+
+
+def test_entries_are_not_said_to_reach_a_follower_that_rejects_them(browser):
+    it = asking(browser, "raft", "AppendEntries")
+    old, lagging, new, *others = it.servers
+    it.lose("AppendEntries", lagging)
+    it.run("time.go")
+    it.stop_at("AppendEntriesReply")
+    it.lose("AppendEntries", lagging)
+    it.run("timer.touch", new)
+    it.run("time.go")
+    while it.rest() and "is the new leader" not in it.visitor.page.caption:
+        it.run("story.go")
+    it.run("time.stop")
+    it.lose("AppendEntries", *(f"{new} {name}" for name in (old, *others)))
+    assert "reaches" not in it.finish()
+    assert "conclusion.whole" not in it.beats
+
+
 def test_after_back_touches_are_arranged_at_that_moment(browser):
     it = asking(browser, "2pc")
     it.finish()
@@ -155,3 +179,4 @@ def test_random_losses_are_told_truly(browser, service, seed):
     if (timers := it.ask("timers")) and rng.random() < 0.4:
         it.run("timer.touch", rng.choice(timers))
     it.finish()
+    assert it.beats[-1] != "conclusion.whole"

@@ -3,8 +3,10 @@
 import pytest
 
 from tests.judge.test_hands import live_room
+from tests.judge.runs import LIVE
+from tests.sweeping import sampled
 from tests.visitors.arranger import Arranger
-from tests.visitors.sequences import Experimenter
+from tests.visitors.sequences import Experimenter, standing
 from tests.visitors.test_arranging import asking
 from tests.visitors.test_stories import arrive
 from tests.visitors.visitors import Visitor, browsing
@@ -46,6 +48,17 @@ def test_a_lone_fault_is_gone_after_undo(browser, is_paused):
     it.run("hands.undo")
     assert (crashed(it), shown_branch(it).arrangement or ()) == ([], ())
     assert it.ask("mode") == ("arranging" if is_paused else "running")
+
+
+@pytest.mark.parametrize("service", sampled(list(LIVE), ["3pc"]))
+def test_undo_leaves_nothing_of_any_button(browser, service):
+    it = Arranger(browser, service)
+    before = standing(it.line)
+    for name in list(it.visitor.page.names.values()):
+        sentences_of(it, name)
+        it.run("hands.undo")
+        assert (standing(it.line), crashed(it), it.line.view()["network"]["cut"]) == (before, [], []), name
+        assert it.ask("mode") == "running", name
 
 
 def test_an_arrangement_returns_as_marks_without_its_request(browser):

@@ -436,7 +436,7 @@ def test_whoever_comes_to_the_empty_live_room_sees_an_election(browser: Browser,
         monkeypatch.setattr("app.rooms.opening.monotonic", lambda now=now: now)
         head = line.head
         visitor = Visitor(room, browser, "raft", background=True)
-        visitor.look_for(4)
+        visitor.look_for(15)
         won = [e for e in line.events(head + 1, line.head) for rule, _ in e.why if rule == "become-leader"]
         assert len(won) == expected
         visitor.leave()

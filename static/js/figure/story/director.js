@@ -74,13 +74,14 @@ export function direct(lens, stretch, experiment, isArranged = false) {
   const ending = {from: end, phase: 'result', client};
   const asker = asked?.request?.client;
   const isAskerTold = asked?.result || conclusion.some(({params}) => params.client === asker);
+  const hasOwnEnding = Boolean(asker) || (experiment.mishaps.length > 0 && middle.length > 0);
   const closing = [
     ...(settled && (!experiment.asks.length || experiment.isTimeout)
       ? unanswered(whole, end, isAskerTold ? asker : '')
       : []),
     ...conclusion,
   ]
-    .filter(one => isUntold(one) && !early.includes(one))
+    .filter(one => isUntold(one) && !early.includes(one) && !(one.isAllWell && hasOwnEnding))
     .map(({key, params, isSummary, slots}) => ({...ending, key, params, isSummary, slots, txn: params.txn ?? txn}));
   const next = conclusion.flatMap(one => one.next || []);
   const ended = (/** @type {Cue[]} */ last) => finish([...opening, ...fitting(middle), ...last], whole);

@@ -62,8 +62,9 @@ function ending(story, beats, fates) {
  * @param {Narration[]} beats @param {Narration[]} verdict @param {Sentence} retried @param {Run} run */
 function withRest(beats, verdict, {params}, run) {
   const {time: from, node: leader} = params.retry;
+  const firstLogged = params.original?.time ?? run.began;
   const isOfRetry = (/** @type {Narration} */ it) =>
-    it.from > run.began && it.client === params.sender && ATTEMPT.includes(it.phase);
+    it.from > firstLogged && it.client === params.sender && ATTEMPT.includes(it.phase);
   const others = beats.filter(it => !isOfRetry(it));
   const before = others
     .filter(it => it.from < from)

@@ -141,7 +141,8 @@ function lossSentence(log, run, entry, writes) {
   const params = {...entry, entry: nameOf(entry), isOverwritten};
   const retry = writes.find(it => it !== entry && isSameRequest(it.op, entry.op));
   if (!retry) return say('entry.lost', params);
-  return say('entry.resent', {...params, sender: entry.op.client, retry: appending(log, run, retry)});
+  const [original, again] = [entry, retry].map(it => appending(log, run, it));
+  return say('entry.resent', {...params, sender: entry.op.client, original, retry: again});
 }
 
 /** When a leader appends an entry, and which; or undefined if that was before the run. @param {Log} log @param {Run} run @param {Entry} entry */

@@ -44,7 +44,7 @@ export function whatWorks({scene, faults}) {
   const nodes = absent(scene),
     of = scene.members.length;
   if (nodes.length) return say('absent', {nodes, have: of - nodes.length, of}, '', {isStatus: true});
-  return standingRules(scene) ?? say('whole', {of}, '', {isStatus: true});
+  return standingRules(scene) ?? say('whole', {of}, '', {isStatus: true, isAllWell: true});
 }
 
 /** The same, and after a repair also who is still behind. @param {Experiment} experiment
