@@ -25,3 +25,9 @@ def test_the_lanes_begin_at_the_step_that_they_name(open_page):
     page.evaluate("location.hash = 'own'")
     expect(page.locator(".client-lanes .op:not(.value)")).to_have_text(["writes first (n1)"])
     expect(page.locator(".client-lanes .value")).to_have_text(["x = first", "x = first", "no x"])
+
+
+def test_no_server_is_dimmed(open_page):
+    page = lesson(open_page, "/lessons/consistency-models#inversion")
+    expect(page.locator(".node[data-lit]")).to_have_count(3)
+    expect(page.locator(".client[data-lit]")).to_have_count(2)

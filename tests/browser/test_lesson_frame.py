@@ -149,3 +149,22 @@ def test_on_a_students_phone_the_shell_stands_under_the_tree(open_page: OpenPage
     expect(page.locator(".k-panel .z-typed").last).to_be_in_viewport()
     znode = page.locator('#stage .zt-znode[data-path="/a"]').bounding_box()
     assert znode["y"] + znode["height"] < page.locator(".k-panel").bounding_box()["y"]
+
+
+@pytest.mark.slow
+def test_a_question_about_an_earlier_transfer_has_that_transfer_on_the_board(open_page: OpenPage) -> None:
+    page = lesson(open_page, "/lessons/2pc-lost-commit#asks", size=PHONE)
+    expect(page.locator(".board")).to_contain_text("t1 on disk")
+
+
+@pytest.mark.slow
+def test_on_a_phone_what_the_acceptors_would_report_is_not_cut(open_page: OpenPage) -> None:
+    page = lesson(open_page, "/lessons/paxos-safe#not-chosen", size=PHONE)
+    expect(page.locator(".board .board-cell", has_text="blue, ballot 3")).to_be_visible()
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("challenge", ["consistency-models/again", "own-writes/mend"])
+def test_a_challenge_keeps_the_clients_lanes(open_page: OpenPage, served: Served, challenge: str) -> None:
+    page = open_page(address_of(served, challenge), PHONE, motion="reduce")
+    expect(page.locator(".client-lanes .op:not(.value)").first).to_be_visible()

@@ -109,10 +109,10 @@ def test_there_and_back_and_in_the_middle_also_where_a_browser_translates(open_p
     shows(page, "n3", "follower")
 
 
-def test_beats_bring_in_the_board_and_point_at_it(open_page: OpenPage) -> None:
+def test_beats_bring_in_the_slots_and_point_at_them(open_page: OpenPage) -> None:
     page = lesson(open_page, f"{RAFT}#votes")
-    ring, card_of_board = page.locator(".stage .ring"), page.locator(".board .card")
-    expect(card_of_board).to_be_hidden()
+    ring, slots = page.locator(".stage .ring"), page.locator(".slots .slot")
+    expect(slots).to_have_count(0)
     radius = ring.get_attribute("r")
     page.keyboard.press("b")
     page.locator(".l-dot[aria-current]").click()  # to where the step begins
@@ -125,10 +125,9 @@ def test_beats_bring_in_the_board_and_point_at_it(open_page: OpenPage) -> None:
         expect(page.locator(".l-caption")).to_contain_text(words)
 
     step_to("None of them has voted")
-    expect(card_of_board).to_be_visible()
-    expect(page.locator(".phases")).to_be_hidden()
+    expect(slots).to_have_count(3)
     step_to("counts them")
-    expect(page.locator("[data-outlined]")).to_have_text(re.compile("has 2 votes, needs 3"))
+    expect(page.locator(".slots [data-outlined]")).to_contain_text("votes for n3")
     assert ring.get_attribute("r") == radius
 
 

@@ -114,19 +114,6 @@ def test_only_the_leader_has_a_lease(open_page: OpenPage) -> None:
 
 
 @pytest.mark.parametrize(
-    ("step", "words", "count"),
-    [
-        ("raft-election#votes", "on its way", 2),
-        ("two-crashes#returns", "Abort: 0 of 3 confirmed", 1),
-    ],
-)
-def test_a_board_says_what_has_not_been_counted(
-    open_page: OpenPage, step: str, words: str, count: int
-) -> None:
-    expect(answered(open_page, step).locator("#stage text", has_text=words)).to_have_count(count)
-
-
-@pytest.mark.parametrize(
     ("step", "part", "kept", "dropped"),
     [
         ("kafka-acks#quorum", "#stage .board", "delays the commit", "flushed"),
@@ -166,12 +153,6 @@ def test_a_znode_hangs_on_its_owner_and_does_not_repeat_that_name(open_page: Ope
     page = ended(open_page, "zk-lock#one-each")
     expect(page.locator(".zt-owns")).to_have_count(5)
     expect(page.locator(".zt-owned").first).to_have_text("…lock-0000000000")
-
-
-def test_an_epoch_stands_once_over_its_columns(open_page: OpenPage) -> None:
-    page = ended(open_page, "zk-stale#ahead")
-    expect(page.locator('.board .column[data-title="epoch 1"]').nth(1)).to_be_visible()
-    expect(page.locator(".board .column", has_text="epoch 1")).to_have_count(1)
 
 
 def test_a_map_has_its_codes_while_it_is_used(open_page: OpenPage) -> None:

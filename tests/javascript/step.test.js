@@ -3,6 +3,8 @@
 import './document.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
+import {ClientLanes} from '../../static/js/figure/history/client-lanes.js';
+import {isOfEarlierTransfer} from '../../static/js/figure/stage/asked.js';
 import {shotOf} from '../../static/js/figure/stage/shot.js';
 import {clientsOnStage, stepNode, wordedIn} from '../../static/js/figure/stage/step.js';
 import {rulesBehind} from '../../static/js/figure/stage/effects.js';
@@ -135,4 +137,25 @@ test("ZAB's leader counts its own copy", () => {
     ['acknowledged', {follower: 'n4', zxid: '0x100000001'}],
   ]);
   assert.deepEqual(slotsOf(moment, {about: {leader: 'n1', zxid}}).names, ['n1', 'n4']);
+});
+
+test('a client that waits for an earlier transfer has no words in a later step, unless it is named', () => {
+  const asks = (node, seq) => ({seq, node, service: 'client', why: [['issue', {}]]});
+  const store = {oldest: 1, range: () => [asks('c1', 2), asks('c2', 9)]};
+  const earlier = (direction, lens = {client: 'client', balance() {}}) =>
+    ['c1', 'c2'].filter(id => isOfEarlierTransfer({lens, store, shot: shotIn(direction)}, {seq: 9, nodes: {}}, id));
+  assert.deepEqual(earlier({since: 5}), ['c1']);
+  assert.deepEqual([earlier({since: 1}), earlier({since: 5, ...naming('client', 'c1')})], [[], []]);
+  assert.deepEqual(earlier({since: 5}, {client: 'client'}), []);
+});
+
+test("beside the clients' lanes, a held question is drawn only while its read is open", () => {
+  const pending = {command: {client: 'c1', op: 'get'}, server: 'n2', level: 2};
+  const view = {nodes: {c1: {services: {client: {state: {pending}}}}}};
+  const scene = {view, lens: {client: 'client'}, flying: [], state: () => ({})};
+  const isSpent = (type, src) => ClientLanes.prototype.isSpent.call({scene}, {held: true, type, src});
+  assert.deepEqual(
+    [isSpent('FetchRequest', 'n2'), isSpent('FetchRequest', 'n3'), isSpent('StoreRequest', 'n3')],
+    [false, true, false],
+  );
 });

@@ -74,6 +74,7 @@ async () => {
     const isLoading = () =>
       !ctx.playhead.shown.view ||
       ctx.lenses.coming.length ||
+      !all('svg text, #panel:not([hidden])').some(isVisible) ||
       all('#panel:not([hidden]) > :not([hidden])').some(box => !box.firstChild?.firstChild);
     for (let i = 0; i < 300 && isLoading(); i++) await frame();
     for (let i = 0; i < 3; i++) {
@@ -88,6 +89,7 @@ async () => {
     /** What is wrong with the present screen, once its picture rests. */
     async look() {
       await settle();
+      if ([...faults()].length) await settle(); // on a busy machine, something may still be fading in
       const {step} = navigation;
       const texts = all('svg text').filter(isVisible).map(el => el.textContent).join(' ');
       return {

@@ -50,7 +50,7 @@ export function withoutCompactedColumns(board) {
   return {...board, columns, rows};
 }
 
-/** The board with its digest as first column, unless the `shown` columns have all that it says.
+/** The board with its digest as first column, unless the `shown` columns have all that it says. The others fold before it is cut.
  * @param {Board} board @param {Column[]} shown @returns {Board} */
 export function withDigest(board, shown) {
   const {digest, columns, rows} = board;
@@ -58,7 +58,10 @@ export function withDigest(board, shown) {
   const cellsOf = (/** @type {string} */ id) => digest.cells[id] && {digest: digest.cells[id]};
   return {
     ...board,
-    columns: [{key: 'digest', title: digest.title, named: true}, ...columns],
+    columns: [
+      {key: 'digest', title: digest.title, named: true, isNeeded: true},
+      ...columns.map(column => ({...column, isNeeded: false})),
+    ],
     rows: rows.map(row => ({...row, cells: {...row.cells, ...cellsOf(row.id)}})),
   };
 }

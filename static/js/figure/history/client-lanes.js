@@ -2,6 +2,7 @@
  * usual stage, which keeps drawing the discs, the messages and the network. */
 
 import {set, svg} from '../../core/dom.js';
+import {requestsOf} from '../../lenses/boards/quorum.js';
 import {Scene} from '../../lenses/situations/scene.js';
 import {drawShapes} from '../board/shapes.js';
 import {overlapping} from './bars.js';
@@ -79,6 +80,20 @@ export class ClientLanes {
   /** The colour says the value, so only a copy that is held needs a word. @param {Message} m */
   wordsOf(m) {
     return m.held && m.type === 'StoreRequest' ? this.stage.ctx.i18n.t('board.quorum.lanes.stuck') : '';
+  }
+
+  /** Every server's value is evidence, and a pale disc would pass for one that is down.
+   * @param {import('../stage/shot.js').Shot} shot */
+  withServersLit(shot) {
+    if (!shot.lit || this.stage.ctx.pointed) return shot;
+    return {...shot, lit: [...shot.lit, ...(this.scene?.members ?? [])]};
+  }
+
+  /** A question to a replica that is still held after its read has ended explains nothing. @param {Message} m */
+  isSpent({held, type, src}) {
+    const {scene} = this;
+    if (!held || type !== 'FetchRequest' || !scene) return false;
+    return !requestsOf(scene).some(({op, server, outcome}) => op === 'get' && server === src && !outcome);
   }
 
   /** A disc has no crown and no timer here, and a screen reader hears its values.

@@ -5,12 +5,12 @@
 /** The sign on the client's rim. @type {Record<string, string>} */
 const SIGNS = {waiting: 'blocked', confirmed: 'done', refused: 'undone', unknown: 'unknown'};
 
-/** @type {WeakMap<View, {action?: Event, events: Event[]}>} */
+/** @type {WeakMap<View, {action?: Event, events: Event[], requests: Event[]}>} */
 const known = new WeakMap();
 /** @type {WeakMap<Event, View|null>} */
 const viewsAt = new WeakMap();
 
-/** The latest command, and what clients have done since, as far as the page still has it.
+/** The latest command, what clients have done since, and all their requests, as far as the page still has it.
  * @param {Ctx['store']} store @param {View} view */
 function sinceLastAction(store, view) {
   let since = known.get(view);
@@ -18,9 +18,19 @@ function sinceLastAction(store, view) {
     const all = store.range(store.oldest, view.seq);
     const at = all.findLastIndex(({kind}) => kind === 'command');
     const events = all.slice(at + 1).filter(({node, why}) => why.length && view.nodes[node]?.client);
-    known.set(view, (since = {action: all[at], events}));
+    const requests = all.filter(({why}) => why.some(([rule]) => rule === 'issue'));
+    known.set(view, (since = {action: all[at], events, requests}));
   }
   return since;
+}
+
+/** A step's board follows one transfer. A client that still waits for an earlier one would seem to wait for this one.
+ * @param {Ctx} ctx @param {View} view @param {string} id a client */
+export function isOfEarlierTransfer({lens, store, shot}, view, id) {
+  if (!shot?.isStep || !lens.balance || shot.repeated?.includes(id)) return false;
+  const requests = sinceLastAction(store, view).requests.filter(({service}) => service === lens.client);
+  const own = requests.findLast(({node}) => node === id);
+  return own !== undefined && own !== requests.at(-1) && own.seq <= (shot.since ?? 0);
 }
 
 /** @param {Ctx} ctx @param {View} view @param {string} id a client

@@ -280,7 +280,7 @@ export class Messages {
     /** @type {Figure[]} */ const still = [];
     for (const m of shown.view ? flyingMessages(this.ctx, shown.view) : []) {
       const figure = this.figureOf(m);
-      if (!figure) continue;
+      if (!figure || this.box?.own?.isSpent(m)) continue;
       const mark = markOf(this.ctx, m.id);
       Object.assign(figure, {pill: undefined, mark, doomed: mark === 'drop'});
       this.move(figure, shown.time, 0);

@@ -6,7 +6,7 @@ import {wordsOf} from '../board/shapes.js';
 import {lastOutput} from '../../lenses/output.js';
 import {shortPath} from '../../lenses/requests.js';
 import {candidateHue, shortText} from '../../lenses/values.js';
-import {askedBy} from './asked.js';
+import {askedBy, isOfEarlierTransfer} from './asked.js';
 import {inFocus, measureOfClient} from './measures.js';
 import {markOf, pendingVerb} from '../../core/pending.js';
 
@@ -220,7 +220,8 @@ export function clientModel(ctx, view, id, time) {
   const told = node.status === 'up' ? (lens.told?.(state, {view, id, time, i18n}) ?? null) : null;
   const measure = measureOfClient(ctx, view, id, time);
   const saysMore = ctx.shot?.isStep && (measure.length > 0 || state.output?.length > 0);
-  const request = isRoomPicture(ctx) && !told?.kind && !saysMore ? askedBy(ctx, view, id) : null;
+  const hasRequest = isRoomPicture(ctx) && !told?.kind && !saysMore && !isOfEarlierTransfer(ctx, view, id);
+  const request = hasRequest ? askedBy(ctx, view, id) : null;
   const own =
     (request && [request.request, request.answer].map(([longest]) => wordsOf(longest)).join(', ')) ??
     told?.note ??

@@ -164,7 +164,7 @@ export class Stage {
     }
     if (this.whole.at === now || this.turned === now) {
       this.board.draw(shown, this.parts, this.box.type, !changed.all && !changed.size && !changed.scrubbed);
-      light(this.svg, this.shot);
+      light(this.svg, this.box?.own?.withServersLit(this.shot) ?? this.shot);
     }
     this.messages.draw(shown, this.recent, () => this.written());
     this.seatAsker();

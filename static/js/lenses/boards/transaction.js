@@ -52,6 +52,9 @@ export function transactionAtStake(moment, names) {
   const [latest = ''] = names.slice(-1);
   const coordinator = coordinatorOf(moment);
   const reached = moment.up.includes(coordinator) ? moment.reach(coordinator) : [];
+  const isDecided = ['a', 'c'].includes(moment.state(coordinator).states?.[latest]);
+  const earlier = moment.up.flatMap(id => moment.state(id).inDoubt ?? []).find(txn => txn !== latest);
+  if (moment.start && moment.lens.isUnconcluded && isDecided && earlier) return earlier; // a step asks what is still open
   const stuck = moment.up.find(
     id => moment.state(id).blocked && moment.state(id).inDoubt?.length && !reached.includes(id),
   );
