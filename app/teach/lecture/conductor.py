@@ -31,7 +31,15 @@ from app.teach.classes.events import (
     TakeBack,
     Withdraw,
 )
-from app.teach.classes.plan import MAX_PART_MINUTES, AnyPart, BuildPart, LessonPart, Plan, PracticePart
+from app.teach.classes.plan import (
+    MAX_PART_MINUTES,
+    AnyPart,
+    BuildPart,
+    LessonPart,
+    Plan,
+    PracticePart,
+    ScenarioPart,
+)
 from app.teach.classes.position import Position, locate
 from app.teach.classes.presses import Effect, Remove, Show, Way, effect_of
 from app.teach.classes.questions import MOST_QUESTIONS
@@ -41,6 +49,7 @@ from app.teach.classes.session import Session, wall_milliseconds
 from app.teach.lecture.lesson_rooms import go_on
 from app.teach.lecture.minutes import minutes_of
 from app.teach.lecture.part_rooms import enter_part, finish_run, return_to, room_for_part, services_of
+from app.teach.lecture.scenario_screens import play_scenario
 from app.teach.lecture.screens import screens_of, unfold
 from app.teach.lecture.solutions import solved_run
 from app.texts import LANGS, Lang
@@ -178,7 +187,9 @@ class Conductor:
         if show.reopens and session.state.question:
             session.say(LEAD, Reopen(session.state.question.id))
         room = session.room
-        if room and screen.clip:
+        if room and screen.clip and isinstance(session.state.parts[screen.part], ScenarioPart):
+            play_scenario(room, screen.clip)
+        elif room and screen.clip:
             _run_to(room, screen, supplies.run)
         session.say(LEAD, Move(screen.id, room.tree.current.id if room else "", show.is_back))
 

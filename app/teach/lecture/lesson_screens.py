@@ -167,11 +167,21 @@ class _Step:
         reasons = outcome | {"reveal": predict["reveal"], "why": predict["why"]}
         why = self._adding(self._following(sentences[-1], "why", "explanation"), predict=reasons)
         why = replace(why, words=predict["reveal"], question=ask)
-        if not self._hides("vote"):
+        if self._hides("vote"):
+            why = self._without_question(why)
+        else:
             sentences = [replace(self._adding(it, predict=outcome), question=ask) for it in sentences]
             sentences[:-1] = [replace(it, content=it.content | {"runGoesOn": True}) for it in sentences[:-1]]
-        explanations = [self._switched(why, "vote")] if any(why.words.values()) else []
+        explanations = [why] if any(why.words.values()) else []
         return [self._switched(vote, "vote"), *sentences, *explanations]
+
+    def _without_question(self, why: Screen) -> Screen:
+        """Return an explanation as one more sentence under the picture, for a step whose vote is skipped."""
+        lesson = self._run.lesson
+        reasons = {lang: it.reveal for lang in LANGS if (it := lesson.texts[lang].step[self._id].predict)}
+        caption = {lang: parts(text, lesson.config) for lang, text in reasons.items()}
+        stress = {"caption": self._step["stress"].get("reveal", [])}
+        return replace(self._adding(why, caption=caption, stress=stress), question=None)
 
     def _ask(self) -> Ask:
         predict = self._step["predict"]

@@ -116,7 +116,7 @@ def brings_stage(part: AnyPart) -> bool:
 
 def plays(part: AnyPart) -> bool:
     """Return whether the cluster of that part runs by itself. A lesson goes step by step, and a moment and
-    the run of a question are paused."""
+    the run of a question are paused. A scenario runs, except on the screens of its sentences."""
     return isinstance(part, ScenarioPart) or not (brings_stage(part) or _has_scenario(part))
 
 
@@ -176,8 +176,7 @@ def enter_part(session: Session, progress: Progress, number: int, room: Room) ->
     """Move the class to a part of its plan, and start a cluster that runs by itself."""
     stage = stage_of(progress.plan, number)
     source, branch = progress.plan.parts[stage], room.tree.current
-    waits = branch.timeline.time == 0 or not brings_stage(source)
-    if waits and plays(source) and shows_cluster(progress.plan.parts[number]):
+    if plays(source) and shows_cluster(progress.plan.parts[number]):
         branch.playing = True
         branch.show_transport()
     if not progress.begun and number == 0:  # a class that leaves out its first part is on time, too

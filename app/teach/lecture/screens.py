@@ -31,11 +31,11 @@ from app.teach.classes.state import Question
 from app.teach.lecture.build_screens import build_screens
 from app.teach.lecture.lesson_screens import lesson_screens
 from app.teach.lecture.part_rooms import question_time, scenario_of
+from app.teach.lecture.scenario_screens import scenario_screens
 from app.texts import LANGS
 
 SINGLE_SCREENS: dict[type, Kind] = {
     SlidePart: "slide", BreakPart: "break", ExplorePart: "explore", VoicesPart: "voices",
-    ScenarioPart: "scenario",
 }  # fmt: skip
 
 
@@ -67,13 +67,16 @@ def _screens_of(number: int, part: AnyPart, shelf: Shelf, asked: Sequence[Questi
             return lesson_screens(number, part, shelf.run(part.lesson))
         case BuildPart():
             return list(build_screens(number, asked))
+        case ScenarioPart():
+            screens = scenario_screens(number, part, title)
+            return [replace(it, picture=_picture(part, it.clip.end if it.clip else 0)) for it in screens]
         case QuestionPart():
             return _question_screens(number, part, title)
         case PracticePart():
             vote = Screen(number, "vote", "vote", title, question="practice")
             return [vote, replace(vote, name="reveal", kind="reveal")]
     kind = SINGLE_SCREENS[type(part)]
-    return [Screen(number, kind, kind, title, picture=_picture(part, 0))]
+    return [Screen(number, kind, kind, title)]
 
 
 def _question_screens(number: int, part: QuestionPart, title: dict[str, str]) -> list[Screen]:

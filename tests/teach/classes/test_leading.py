@@ -92,7 +92,7 @@ def test_the_wall_shows_who_comes_until_the_class_begins() -> None:
 
 def test_a_plan_that_begins_with_a_question_asks_it_when_everybody_is_here() -> None:
     question = {"kind": "question", "minutes": 3, "ask": "node", "text": {"en": "Who leads?"}}
-    scenario = {"kind": "scenario", "minutes": 5, "scenario": "10-leader-crash"}
+    scenario = {"kind": "scenario", "minutes": 5, "toml": 'protocol = "raft"'}
     with serving() as served:
         for first in (question, scenario):
             lead = Browser(served)

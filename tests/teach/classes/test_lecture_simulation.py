@@ -9,7 +9,7 @@ import pytest
 
 from app.sim.errors import Refused
 from app.teach.classes.events import LEAD
-from app.teach.classes.plan import ready_plans
+from app.teach.classes.plan import ScenarioPart, ready_plans
 from app.teach.classes.screen import question_of
 from app.teach.lecture.solutions import solved_run
 from tests.sweeping import sampled
@@ -173,8 +173,11 @@ class Schedule:
         if clip and clip.last_seq is not None:
             line = branch.timeline
             assert branch.id == at.branch
-            assert clip.last_seq <= line.head <= self.furthest[at.screen.part]
             assert line.time >= clip.end
+            if isinstance(state.progress.part, ScenarioPart):
+                assert clip.last_seq <= min([line.head, *(seq for seq, _, _ in line.journal)])
+                return
+            assert clip.last_seq <= line.head <= self.furthest[at.screen.part]
             run = SHELF.run(state.lesson)
             run = solved_run(run, at.screen.step) if at.screen.kind == "solution" else run
             assert line.journal == run.line.journal[: len(line.journal)]
