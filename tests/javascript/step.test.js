@@ -110,6 +110,12 @@ test('a note, an index and a report come back when they are named', () => {
   );
 });
 
+test('a rule stands under the logs only where the step names the remark', () => {
+  const advice = {text: 'old term', tone: 'bad'};
+  const logs = {kind: 'logs', rows: [], columns: [], advice, remark: advice};
+  assert.deepEqual([pointed(logs).remark, pointed(logs, 'remark').remark], [undefined, advice]);
+});
+
 test('beside a question, a brief board says neither what is chosen nor what is wrong', () => {
   const columns = [{key: '1', brief: {foot: {text: 'blue is chosen'}}}];
   const board = () => ({kind: 'ballots', rows: [], columns, advice: {text: 'Outcomes differ', tone: 'bad'}});

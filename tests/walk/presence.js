@@ -44,10 +44,12 @@ async () => {
     all(`[data-node="${id}"], [data-label-of="${id}"], [data-part="${id} at holds"]`).some(isVisible) ||
     all('.zt-name, .lt-client h3 .word').some(el => el.textContent === id && isVisible(el));
 
-  /** A board's rows repeat the names of the ring, so only figures count. */
-  function* drawnTwice() {
+  /** A board's rows repeat the names of the ring, so only figures count. A step about sessions may draw a restarted client's old one.
+   * @param {string[]} topics */
+  function* drawnTwice(topics) {
+    const figures = topics.includes('session') ? '[data-node]' : '[data-node], .zt-client';
     for (const picture of all('.stage-box, #panel')) {
-      const names = all('[data-node], .zt-client', picture)
+      const names = all(figures, picture)
         .filter(isVisible)
         .map(el => el.dataset.node ?? el.querySelector('.zt-name').textContent);
       yield* new Set(names.filter((name, i) => names.indexOf(name) < i));
@@ -63,7 +65,7 @@ async () => {
     const marked = navigation.phase === 'ask' ? named : [...named, ...focus];
     for (const name of new Set(namesOf(marked, 'board')))
       if (!all(selectorOf(name)).some(isVisible)) yield `“${name}” is marked, but not visible`;
-    for (const id of drawnTwice()) yield `${id} is drawn twice`;
+    for (const id of drawnTwice(direction.topics ?? [])) yield `${id} is drawn twice`;
   }
 
   /** A panel's module and a picture's may still be on their way. */

@@ -14,7 +14,8 @@ export function pointedBoard(brief, whole, pointing) {
   }));
   const hasNotes = rows.some(({note, timer}) => note || timer !== undefined);
   const isRemarked = pointing.outlined.includes('remark') && !whole.money && whole.remark && !whole.remark.isKey;
-  const remark = isRemarked ? whole.remark : brief.remark;
+  const isUnasked = whole.kind === 'logs' && !pointing.outlined.includes('remark'); // it may answer a later question
+  const remark = isRemarked ? whole.remark : isUnasked ? undefined : brief.remark;
   const columns = brief.columns.map((column, i) => {
     const {short: index, title, key} = whole.columns[i];
     if (column.named && index && !remark) return {...column, foot: /** @type {Note} */ ({text: title, tone: 'muted'})};
