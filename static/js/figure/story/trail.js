@@ -34,7 +34,7 @@ export class Trail {
     );
     set(this.marks, {
       'aria-label': t('story.position', {number: index + 1, count}),
-      'aria-hidden': count ? null : 'true',
+      'aria-hidden': !count,
     });
     for (const [control, el] of this.buttons) {
       const title = t(control === 'pace' ? `story.speed.${pace}` : ACTIONS[control]);
