@@ -117,7 +117,8 @@ export function earlierShapes({rows, columns, folds, notes, card, type, height})
         ? card.right - 0.5 * type
         : notes.x;
     const room = end - x - 2 * inset;
-    const words = lineShapes({text: '', sub: row.earlier}, {x: x + inset, y, room, type, anchor: 'start'});
+    const sub = row.earlierShort && textWidth(row.earlier, type) > room ? row.earlierShort : row.earlier;
+    const words = lineShapes({text: '', sub}, {x: x + inset, y, room, type, anchor: 'start'});
     const tall = Math.min(height - 0.25 * type, 2.2 * type);
     const panel = {x: x - 0.3 * type, y: y - tall / 2, width: end - x - 0.2 * type, height: tall, rx: 0.45 * type};
     return row.isApart ? [/** @type {Shape} */ (['g', {class: 'apart'}, ['rect', panel], ...words])] : words;

@@ -79,6 +79,7 @@
  * @property {string} [sub] in place of its term
  * @property {string} [brief] in place of `sub` where its head has one line
  * @property {string} [earlier] said in place of cells where all of them lie before the columns shown
+ * @property {string} [earlierShort] what is left of `earlier` where that does not fit
  * @property {boolean} [isApart] it has no part in the columns, so `earlier` stands on a panel that covers them
  * @property {string} [topic] without which a lesson leaves `earlier` out, unless it names the node
  * @property {Note} [note] at the end of the row

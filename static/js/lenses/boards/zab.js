@@ -86,6 +86,7 @@ export function board(moment, followed, words, fewerWords) {
         : last && logs.columns[0].title
           ? t('board.zab.earlier', {zxid: zxidText(last)})
           : '',
+      ...(last && {earlierShort: zxidText(last)}),
       note: moment.up.includes(row.id)
         ? (dropped ?? noteOf(moment, row.id, leader) ?? holdings(moment, row))
         : undefined,
