@@ -53,6 +53,36 @@ def test_rows_keep_their_places_through_writes_and_an_outage(open_page: OpenPage
     assert znode(page, "/n25").bounding_box() == place
 
 
+def test_a_laptop_shows_twelve_rows_and_a_larger_screen_more(open_page: OpenPage, served: Served) -> None:
+    _, page = visit(open_page, served, creating(*(f"/n{n:02}" for n in range(30))))
+    expect(row(page, "/n09")).to_be_in_viewport(ratio=0.9)
+    page.set_viewport_size({"width": 1920, "height": 1000})
+    expect(row(page, "/n15")).to_be_in_viewport(ratio=0.9)
+
+
+def test_a_znode_is_created_and_shows_its_stat_without_tools(open_page: OpenPage, served: Served) -> None:
+    _, page = visit(open_page, served)
+    page.get_by_role("button", name="New znode").click()
+    page.get_by_label("Name", exact=True).fill("mine")
+    page.keyboard.press("Enter")
+    expect(page.locator(".z-card .z-path")).to_have_text("/mine")
+    expect(page.locator(".z-card .z-stat")).to_contain_text("dataVersion")
+
+
+@pytest.mark.slow
+def test_a_client_that_has_released_the_lock_leaves(open_page: OpenPage, served: Served) -> None:
+    room = room_at(served, 2500, playing=True, services=["zookeeper"], nodes=3, options=CALM)
+    page = open_page(room.driver.replace("#", f"{TREE}#"), LAPTOP, script=QUIET)
+    for count in (1, 2, 3):
+        page.get_by_role("button", name="Queue for the lock").click()
+        expect(page.locator(".zt-owned")).to_have_count(count)
+    for holder in ("c3", "c4"):
+        page.locator('[data-action$="tree-release"]').click()
+        expect(page.locator(f'.zt-client[data-node="{holder}"]')).to_contain_text("has the lock")
+    expect(page.locator(".trail-marks i"), "a second hand-over is told briefly").to_have_count(2)
+    expect(page.locator('.zt-client[data-node="c2"]')).to_have_count(0)
+
+
 @pytest.mark.slow
 def test_every_one_of_5000_children_can_be_reached(open_page: OpenPage, served: Served) -> None:
     room, page = visit(open_page, served, creating("/many"))

@@ -19,6 +19,7 @@ export class Browsing {
   /** The paths that are kept in view, the most important last. @type {string[]} */ wanted = [];
   /** A client that the visitor has asked to see. */ pinned = '';
   /** Whether the quiet view's panel has all of a znode's tools. */ hasTools = false;
+  /** Whether the panel, once it has loaded, is to open the form for a new znode. */ wantsNewZnode = false;
   /** Whether the visitor has scrolled or folded since their last action. */ isHeld = false;
   lastActiveMs = 0;
   lastFact = '';

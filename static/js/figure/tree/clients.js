@@ -2,7 +2,7 @@
 
 import {natural} from '../../core/i18n.js';
 import {parentOf, stateOf} from '../zookeeper-values.js';
-import {beliefOf, isBusy, servingIn} from './ensemble.js';
+import {beliefOf, isBusy, recipesIn, servingIn} from './ensemble.js';
 import {clientIn} from './facts.js';
 import {nameOfSession} from './model.js';
 import {leftBy, watchesIn} from './watches.js';
@@ -128,6 +128,14 @@ function placeOf(model, session) {
   if (!place) return {belief: ''};
   const mayWait = watched.length > 0 || isBusy(clientIn(model, nameOfSession(model, session)));
   return {place, belief: place.number === 1 ? 'first' : mayWait ? 'behind' : 'unwatching'};
+}
+
+/** Whether a client that a visitor has added has nothing left to do. Its session stays open for the next press.
+ * @param {Model} model @param {Client} client */
+export function hasFinished(model, {machine, phase}) {
+  if (phase || !model.view.nodes[machine]?.joined) return false;
+  const state = clientIn(model, machine);
+  return !recipesIn(state).length && !state.shell?.count && !isBusy(state);
 }
 
 /** Whether a session is that of somebody's own program or shell. @param {Model} model @param {number} session */

@@ -50,7 +50,8 @@ export class Controls {
     this.servers = h('div', {class: 'zt-servers'}, [this.copy, this.agreed, this.buttons.atServers]);
     this.shell = button('chip', () => this.openShell(), [], {'data-opens': 'shell'});
     this.tools = button('chip', () => this.openTools(), [], {'data-opens': 'znodes'});
-    const panels = h('div', {class: 'zt-panels'}, [this.shell, this.tools]);
+    this.create = button('chip zt-create', () => this.openNewZnode());
+    const panels = h('div', {class: 'zt-panels'}, [this.create, this.shell, this.tools]);
     sheet.append(this.buttons.el, this.servers);
     root.append(h('div', {class: 'zt-bar'}, [this.search.el, this.address.el, panels]));
   }
@@ -77,11 +78,17 @@ export class Controls {
     if (this.copy.value !== copy) this.copy.value = copy;
     set(this.copy, {'aria-label': t('tree.copy')});
     text(this.agreed, t('tree.agreed'));
+    text(this.create, t('tree.create'));
     text(this.shell, t('stage.tab.shell'));
     text(this.tools, t('tree.tools'));
     this.search.draw();
     this.address.draw();
     this.buttons.draw(model, layout);
+  }
+
+  openNewZnode() {
+    Object.assign(browsingOf(this.ctx), {hasTools: false, wantsNewZnode: true});
+    this.open('znodes');
   }
 
   openTools() {

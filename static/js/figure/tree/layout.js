@@ -4,7 +4,7 @@ import {natural} from '../../core/i18n.js';
 import {fitText, textWidth} from '../../core/widths.js';
 import {nameOf, parentOf, serversOf} from '../zookeeper-values.js';
 import {dormantWatches} from './clients.js';
-import {NOTE_EM, OWNED_ROW_EM, ROW_EM} from './listing.js';
+import {NOTE_EM, OWNED_ROW_EM, ROW_EM, listedRowEm} from './listing.js';
 import {nameOfSession} from './model.js';
 import {rowsOf, shownWatches} from './rows.js';
 import {columnOf, placeClients, rankedClients} from './seats.js';
@@ -66,6 +66,7 @@ export function frameOf({width, height, em, isBare, scrolls}) {
     top,
     bottom: height - margin,
     pitch,
+    rowEm: scrolls ? listedRowEm(em) : ROW_EM,
   };
 }
 

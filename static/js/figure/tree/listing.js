@@ -14,6 +14,10 @@ import {znodeAt, znodesOf} from './znodes.js';
 export const ROW_EM = 2.1,
   OWNED_ROW_EM = 2.8,
   NOTE_EM = 1.15;
+/** A row of a tree that scrolls is lower, as far as it stays this easy to touch. */
+const [LEAST_ROW_EM, LEAST_ROW_PX] = [1.8, 27];
+/** @param {number} em in px */
+export const listedRowEm = em => Math.max(LEAST_ROW_EM, Math.min(ROW_EM, LEAST_ROW_PX / em));
 /** A znode with more children is large. It begins folded if it is that when it is first seen. */
 export const FEW_CHILDREN = 20;
 
@@ -57,7 +61,7 @@ function additionsTo(model, server) {
 
 /** @param {Model} model @param {Folds} folds @param {string} server whose copy is shown, or ''
  * @param {(row: Row) => string[]} notesOf @returns {Listing} */
-export function listingOf(model, folds, server, notesOf) {
+export function listingOf(model, folds, server, notesOf, rowEm = ROW_EM) {
   const [znodes, added] = [znodesOf(model.tree), additionsTo(model, server)];
   const {children} = indexOf(znodes);
   /** @type {Map<string, string[]>} */ const extra = new Map();
@@ -76,7 +80,7 @@ export function listingOf(model, folds, server, notesOf) {
     /** @type {Row} */ const row = {state: '', ...znode, ...position, folded, priority: 0};
     if (path !== '/' && (known.length || extra.has(path))) row.isOpen = isOpen;
     const notes = notesOf(row);
-    const height = (row.owner ? OWNED_ROW_EM : ROW_EM) + NOTE_EM * notes.length;
+    const height = (row.owner ? OWNED_ROW_EM : rowEm) + NOTE_EM * notes.length;
     listing.numbers.set(path, listing.rows.length);
     listing.rows.push(Object.assign(row, position, {notes, top: listing.height, height}));
     listing.height += height;

@@ -14,6 +14,8 @@ import {Scroller} from './scroller.js';
 
 /** A shorter drag cuts nothing. */
 const MIN_CUT_PX = 40;
+/** The type grows once the picture is higher than this. A tree that scrolls first gets more rows. */
+const [HEIGHT_EM, SCROLLED_HEIGHT_EM] = [23, 36];
 
 export class Picture {
   /** @param {HTMLElement} stage the ring's element, whose place and margins it takes @param {Ctx} ctx */
@@ -70,6 +72,7 @@ export class Picture {
     drawing.scroller?.remove();
     const redraw = () => this.draw(ctx.playhead.shown, {});
     drawing.scroller = scrolls ? new Scroller(sheet, ctx, {redraw, open: path => this.open(path)}) : null;
+    this.measure();
   }
 
   /** On a phone, a lesson's terminals or a class's vote leave so little room that servers are drawn only where they are spoken of. */
@@ -83,7 +86,8 @@ export class Picture {
     const px = (/** @type {string} */ name) => parseFloat(style.getPropertyValue(`--stage-${name}`)) || 0;
     Object.assign(this.root.style, {top: `${px('top')}px`, bottom: `${px('bottom')}px`});
     const {clientWidth: width, clientHeight: height} = this.sheet;
-    this.space = {width, height, em: Math.round(Math.max(px('type') || 16, Math.min(width / 62, height / 23)))};
+    const fitting = Math.min(width / 62, height / (this.drawing.scroller ? SCROLLED_HEIGHT_EM : HEIGHT_EM));
+    this.space = {width, height, em: Math.round(Math.max(px('type') || 16, fitting))};
   }
 
   remove() {

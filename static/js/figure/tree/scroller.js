@@ -7,7 +7,7 @@ import {h, set} from '../../core/dom.js';
 import {parentOf, serversOf, stateOf} from '../zookeeper-values.js';
 import {browsingOf} from './browsing.js';
 import {frameOf} from './layout.js';
-import {ROW_EM, listingOf, rowNumberAt, rowNumberOf} from './listing.js';
+import {listingOf, rowNumberAt, rowNumberOf} from './listing.js';
 import {Overflow, place} from './overflow.js';
 import {layOutScrolled, placeRow} from './scrolled.js';
 import {describeZnode} from './words.js';
@@ -136,13 +136,13 @@ export class Scroller {
   list(model, {server = '', notesOf = () => []}) {
     const {view, tree, recent, watches} = model;
     const {folds, anchor} = this.browsing;
-    const {treeX, top, right, bottom, em} = this.frame;
+    const {treeX, top, right, bottom, em, rowEm} = this.frame;
     const copies = serversOf(view).map(id => stateOf(view, id).lastProcessed);
     const settings = [folds.changes, server, copies, this.ctx.i18n.lang(), top, right, bottom, em].join();
     const sources = [tree, recent, watches, settings];
     if (sources.every((it, i) => it === this.sources[i])) return;
     const before = this.listing;
-    const listing = listingOf(model, folds, server, notesOf);
+    const listing = listingOf(model, folds, server, notesOf, rowEm);
     Object.assign(this, {sources, listing, brought: null});
     place(this.el, {left: treeX - 0.5 * em, top, width: right - treeX + 0.5 * em - 2, height: bottom - top});
     const start = rowNumberOf(before, anchor.path);
@@ -199,9 +199,9 @@ export class Scroller {
 
   /** @param {HTMLElement} item @param {Model} model @param {ListedRow & PlacedRow} row */
   fill(item, model, row) {
-    const {treeX, top, em} = this.frame;
+    const {treeX, top, em, rowEm} = this.frame;
     const {path, x, y, width, button = 0} = row;
-    const height = ROW_EM * em;
+    const height = rowEm * em;
     place(item, {
       left: x - treeX + 0.5 * em,
       top: y - top + this.scrollTop - height / 2,
@@ -245,7 +245,7 @@ export class Scroller {
     const {listing, frame} = this;
     const at = rowNumberOf(listing, this.selected);
     const row = listing.rows[at];
-    const page = (frame.bottom - frame.top) / frame.em - ROW_EM;
+    const page = (frame.bottom - frame.top) / frame.em - frame.rowEm;
     const go = (/** @type {number} */ to) => this.select((listing.rows[to] ?? row).path);
     /** @type {Record<string, () => unknown>} */
     const keys = {

@@ -1,7 +1,7 @@
 /** Which clients the picture has room for, and where each stands. */
 
 import {natural} from '../../core/i18n.js';
-import {clientsIn, isPersonal} from './clients.js';
+import {clientsIn, hasFinished, isPersonal} from './clients.js';
 import {hueOf} from './hues.js';
 import {indexOf} from './rows.js';
 import {znodesOf} from './znodes.js';
@@ -32,9 +32,11 @@ function rowsOfClient({name, session}, rows, watches) {
 export function rankedClients(model, rows, watches, {cast = [], named = [], pinned, omitsFormer}) {
   const told = model.recent.flatMap(({kind, who}) => (kind === 'moved' ? [] : who)); // after an election, all have moved
   const best = (/** @type {PlacedRow[]} */ some) => Math.min(Number.MAX_SAFE_INTEGER, ...some.map(it => it.priority));
+  const hasLeft = (/** @type {Client} */ client) =>
+    hasFinished(model, client) && Object.values(rowsOfClient(client, rows, watches)).every(some => !some.length);
   return clientsIn(model)
     .filter(({belief}) => !omitsFormer || belief !== 'former')
-    .filter(({name, phase}) => phase !== 'idle' || [told, cast, named].some(names => names.includes(name)))
+    .filter(it => (it.phase !== 'idle' && !hasLeft(it)) || [told, cast, named].some(names => names.includes(it.name)))
     .map(client => {
       const {name, session, phase} = client;
       const {owned, watched} = rowsOfClient(client, rows, watches);

@@ -93,7 +93,9 @@ export function shapesOf(scene) {
       ...eyes.filter(eye => !eye.isHidden).map(eye => watch(eye, em)),
       ...eyes.flatMap(eye => notification(eye, scene)),
     ]),
-    ...when(!clients.length && !moreClients.length && !layout.isBare, () => mute(vacancy(scene))),
+    ...when(!clients.length && !moreClients.length && !layout.isBare && !hasSessions(scene.model), () =>
+      mute(vacancy(scene)),
+    ),
     ...when(moreClients.length && !scrolls, () => [
       'text',
       {class: 'zt-note zt-middle', x: clientX, y: height - 0.6 * em},
@@ -132,13 +134,14 @@ function branch({above, depth, x, y}, layout) {
 }
 
 /** @param {PlacedRow} row @param {Scene} scene @returns {Shape} */
-function znode(row, {model, layout: {em}, i18n, marked = [], isOperable}) {
+function znode(row, {model, layout: {em, rowEm}, i18n, marked = [], isOperable}) {
   const {path, name, text, width, folded, state, notes, isOpen, button = 0} = row;
   const fold = isOpen === undefined ? 0 : FOLD_EM * em;
   const [, stem = name, zeros = '', digits = ''] = /^(.*?)(?=\d{10}$)(0*)(\d+)$/.exec(name) ?? [];
   const isTold = model.recent.at(-1)?.paths.includes(path);
   const look = `zt-znode ${row.client && `zt-owned hue-${hueOf(model, row.client)}`}`;
-  const body = {x: 0, y: -0.85 * em, width, height: 1.7 * em, rx: 0.45 * em};
+  const height = Math.min(1.7, rowEm - 0.25) * em;
+  const body = {x: 0, y: -height / 2, width, height, rx: 0.45 * em};
   /** @type {Shape[]} */
   const words = [
     ['tspan', {}, stem],
@@ -329,6 +332,9 @@ function fault(status, r, em) {
     sign(status, corner, em),
   ];
 }
+
+/** @param {Scene['model']} model */
+const hasSessions = ({sessions, unheard}) => Object.keys(sessions).some(session => !unheard.includes(Number(session)));
 
 /** Where the first client will stand. @param {Scene} scene @returns {Shape[]} */
 const vacancy = ({layout: {clientX, em}, i18n}) => [

@@ -24,7 +24,6 @@ const WITHOUT_RESULT = ['crashed', 'paused', 'cut', 'cut.leader', 'healed', 'bac
 /** A story goes on after this many beats only to reach a change of leader, quorum or session, or a barrier. */
 const MAX_BEATS = 10;
 const TURN = /^(elected|stopped|expired|barrier)/;
-const TIMES_TOLD_IN_FULL = 2;
 /** A session's timer rests this long before its end is committed, so that some of it is left to see. */
 const TIMER_REST_US = 250_000;
 /** Without a look-ahead, a fault gets this long to have consequences. */
@@ -85,15 +84,15 @@ export function storyOf(first, lens, stretch, isProvoked) {
     ...{beats, factOf, result, isOverdue, next: [], isComplete: rest < 0, isStuck: isDown},
     conclusion: result ? [{key: result.key, params: result.params}] : [],
     isFamiliar: all.length > 0 && all.every(({kind}) => first.kinds.includes(kind)),
-    isRoutine: timesSeen(facts, first) >= TIMES_TOLD_IN_FULL,
+    isRoutine: wasSeen(facts, first),
     end: result?.to ?? 0,
   };
 }
 
-/** How often facts of these kinds have followed each other before. @param {Fact[]} facts @param {Model} first */
-function timesSeen(facts, first) {
+/** Whether facts of these kinds have followed each other before. @param {Fact[]} facts @param {Model} first */
+function wasSeen(facts, first) {
   const kinds = facts.map(({kind}) => kind).filter((kind, i, all) => kind !== all[i - 1]);
-  return first.kinds.filter((_, at) => kinds.every((kind, i) => first.kinds[at + i] === kind)).length;
+  return first.kinds.some((_, at) => kinds.every((kind, i) => first.kinds[at + i] === kind));
 }
 
 /** Leaves out what the visitor has seen. Only a run's first request is shown on its way. A routine story of requests and

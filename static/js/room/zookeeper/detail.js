@@ -59,7 +59,7 @@ export function detail(explorer) {
     ${metadata(explorer, node, path)}`;
 }
 
-/** In the quiet view: the chosen znode's data, and what people do most with it. @param {Explorer} explorer */
+/** In the quiet view: the chosen znode's data, what people do most with it, and beside the tree its stat. @param {Explorer} explorer */
 export function briefDetail(explorer) {
   const path = explorer.source.chosen;
   const node = explorer.source.answerAt(path)?.node;
@@ -73,13 +73,17 @@ export function briefDetail(explorer) {
   return html`<h3 class="z-path">${path}</h3>
     ${explorer.isBesideTree ? html`<p class="z-what">${describeZnode(explorer, node)}</p>` : nothing}
     ${words ? html`<pre class="z-data" tabindex="0" aria-label=${t('zk.data')}>${words}</pre>` : nothing}
-    <div class="z-actions">${ids.map(id => actionButton(explorer, id, node, path))}</div>`;
+    <div class="z-actions">${ids.map(id => actionButton(explorer, id, node, path))}</div>
+    ${explorer.isBesideTree ? stat(explorer, node) : nothing}`;
 }
 
-/** Creates a child of the root. @param {Explorer} explorer */
+/** Opens the form for a child of the root. @param {Explorer} explorer */
+export const askForNewZnode = explorer => act(explorer, 'create', {data: null, acl: []}, '/');
+
+/** @param {Explorer} explorer */
 export function newZnodeButton(explorer) {
   return html`<button type="button" class="button small primary"
-    @click=${() => act(explorer, 'create', {data: null, acl: []}, '/')}>${explorer.ctx.i18n.t('zk.act.new')}</button>`;
+    @click=${() => askForNewZnode(explorer)}>${explorer.ctx.i18n.t('zk.act.new')}</button>`;
 }
 
 /** Folded until somebody asks for it; then it stays open for other znodes. @param {Explorer} explorer @param {any} node @param {string} path */

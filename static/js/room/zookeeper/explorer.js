@@ -5,7 +5,7 @@
 
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {failureOf} from '../../lenses/zookeeper.js';
-import {briefDetail, detail, newZnodeButton} from './detail.js';
+import {askForNewZnode, briefDetail, detail, newZnodeButton} from './detail.js';
 import {committedTree} from './ensemble.js';
 import {Forms} from './forms.js';
 import {handOf} from '../actions/hand.js';
@@ -94,6 +94,10 @@ export class Explorer {
     this.want(shown);
     render(this.panel(), this.root);
     this.goToCreatedZnode();
+    if (this.browsing.wantsNewZnode) {
+      this.browsing.wantsNewZnode = false;
+      askForNewZnode(this);
+    }
     return this.tree?.draw();
   }
 
