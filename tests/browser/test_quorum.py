@@ -38,19 +38,30 @@ def test_the_words_and_the_picture_follow_the_settings(open_page: OpenPage) -> N
     page = calculator(open_page, "?n=3&w=1&r=1")
     expect(page.locator(FORMULA)).to_contain_text("W + R ≤ N")
     assert float(figure(page, "stale").removesuffix(" %")) == pytest.approx(56.3, abs=1)
-    page.get_by_role("button", name="Raise R").click()
-    page.get_by_role("button", name="Raise W").click()
+    page.locator("#q-first").get_by_role("button", name="Raise R").click()
+    page.locator("#q-first").get_by_role("button", name="Raise W").click()
     expect(page.locator(FORMULA)).to_contain_text("W + R > N")
     expect(page.locator(".q-node.new")).to_have_count(2)
     expect(page.locator(".row-overlap")).to_have_count(1)
     expect(page.locator("[data-figure=stale]")).to_have_text("0 %")
     assert [figure(page, f"fail-{what}") for what in ("reads", "writes", "data")] == ["1", "1", "1"]
     page.wait_for_url("**/quorum?n=3&w=2&r=2")
-    page.get_by_role("button", name="Read one, write all").click()
+    page.get_by_role("button", name="Quick reads").click()
     expect(page.locator(FORMULA)).to_contain_text("3 + 1 > 3")
     expect(page.locator("#q-classics")).to_contain_text("a single crashed replica blocks all writes")
     page.get_by_role("button", name="Try ZooKeeper").click()
     page.wait_for_url("**/quorum?n=5&w=3&r=1")
+
+
+@pytest.mark.parametrize("size", [LAPTOP, PHONE], ids=["laptop", "phone"])
+def test_the_levels_stay_in_sight_beside_the_figures(open_page: OpenPage, size: tuple[int, int]) -> None:
+    page = calculator(open_page, "?n=3&w=2&r=2", size=size)
+    lower = page.locator("#q-levels").get_by_role("button", name="Lower R")
+    for name in ("stale", "available-reads"):
+        page.locator(f"[data-figure={name}]").evaluate("el => el.scrollIntoView()")
+        expect(lower).to_be_in_viewport(ratio=1)
+    lower.click()
+    expect(page.locator("[data-figure=fail-reads]")).to_have_text("2")
 
 
 @pytest.mark.slow
@@ -99,7 +110,7 @@ def test_what_cannot_be_is_said_at_its_field_and_changes_nothing(known: Page) ->
 def test_everybody_can_use_it(known: Page) -> None:
     """Also when it draws more replicas, one of them crashed."""
     page = known
-    page.get_by_role("button", name="Raise N").dblclick()
+    page.locator("#q-first").get_by_role("button", name="Raise N").dblclick()
     page.locator("[data-node='2']").click()
     expect(page.locator(".q-node.down")).to_have_count(1)
     page.wait_for_selector(COMPUTED)
@@ -179,6 +190,6 @@ def test_the_figures_are_right_on_a_page_that_the_browser_has_translated(open_pa
     for key in ("ArrowRight", "ArrowLeft"):
         page.evaluate(TRANSLATE)
         behind.press(key)
-    page.get_by_role("button", name="Lower R").click()
-    page.get_by_role("button", name="Lower W").click()
+    page.locator("#q-first").get_by_role("button", name="Lower R").click()
+    page.locator("#q-first").get_by_role("button", name="Lower W").click()
     expect(page.locator("[data-figure=stale]")).to_contain_text("56.")

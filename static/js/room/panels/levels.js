@@ -6,19 +6,13 @@ import {setLevels} from '../actions/replicas.js';
 import {BASE} from '../../core/base.js';
 import {levelsOf} from '../../lenses/versions.js';
 import {SERVERS, beginnings} from '../playground/limits.js';
+import {CLASSICS} from '../quorum/formulas.js';
 import {whileVisible} from './visible.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
 /** @typedef {{n: number, w: number, r: number}} Levels */
 
 const SERVICE = 'quorum';
-/** What courses compare, for N replicas. @type {[string, (n: number) => Partial<Levels>][]} */
-const KNOWN = [
-  ['majority', n => ({w: Math.floor(n / 2) + 1, r: Math.floor(n / 2) + 1})],
-  ['read-one', n => ({w: n, r: 1})],
-  ['write-one', n => ({w: 1, r: n})],
-  ['fast', () => ({w: 1, r: 1})],
-];
 
 /** @param {HTMLElement} root @param {Ctx} ctx */
 export function mountLevels(root, ctx) {
@@ -39,8 +33,8 @@ function panel(ctx, now) {
   const meets = w + r > n;
   const query = `n=${n}&w=${w}&r=${r}&room=${ctx.store.room?.id ?? ''}`;
   return html`<p class="p-lead ${meets ? 'good' : 'bad'}">${t(meets ? 'panels.levels.meet' : 'panels.levels.miss', {sum: w + r, w, r, n})}</p>
-      <p class="p-levels-known">${KNOWN.map(([name, levels]) => {
-        const chosen = {w, r, ...levels(n)};
+      <p class="p-levels-known">${Object.entries(CLASSICS).map(([name, levels]) => {
+        const chosen = levels(n);
         const on = chosen.w === w && chosen.r === r;
         return html`<button type="button" class="button small" aria-pressed=${on} @click=${() => choose(ctx, chosen)}>${t(`panels.levels.${name}`, chosen)}</button>`;
       })}</p>

@@ -4,7 +4,7 @@ import {button, h, replace, set, text} from '../../core/dom.js';
 import {settingsAfter} from './commands.js';
 import {Handle} from './handle.js';
 import {allSets, coordinatorOf} from './sets.js';
-import {Stepper} from './stepper.js';
+import {steppersOf} from './stepper.js';
 
 /** @import {Facts} from '../../figure/row/facts.js' */
 /** @import {Frame, RowLayout} from '../../figure/row/layout.js' */
@@ -20,7 +20,7 @@ export class Controls {
   /** @param {HTMLElement} stage @param {import('./playground.js').Playground} playground */
   constructor(stage, playground) {
     this.playground = playground;
-    this.steppers = /** @type {const} */ (['n', 'w', 'r']).map(name => new Stepper(name, by => this.step(name, by)));
+    this.steppers = steppersOf((name, by) => this.step(name, by));
     this.switches = SWITCHES.map(name =>
       button('button', () => this.toggle(name), [], {role: 'switch', 'data-name': name}),
     );

@@ -12,7 +12,7 @@ const LONGEST_KEY = 10;
 /** @param {string} key */
 const shortened = key => (key.length > LONGEST_KEY ? `${key.slice(0, LONGEST_KEY - 1)}…` : key);
 
-export class Stepper {
+class Stepper {
   /** @param {'n'|'w'|'r'} name @param {(by: number) => void} step */
   constructor(name, step) {
     this.name = name;
@@ -54,3 +54,7 @@ export class Stepper {
       });
   }
 }
+
+/** One each for N, W and R. @param {(name: 'n'|'w'|'r', by: number) => void} step */
+export const steppersOf = step =>
+  /** @type {const} */ (['n', 'w', 'r']).map(name => new Stepper(name, by => step(name, by)));

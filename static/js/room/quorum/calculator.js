@@ -4,11 +4,12 @@ import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {queryAll, byId} from '../../pages/page.js';
 import {freshChart, latencyChart, valueAt} from './charts.js';
 import {Unreadable} from '../../core/unreadable.js';
-import {available, mayFail, minutesAYear, probabilityOfMissing} from './formulas.js';
+import {CLASSICS, available, mayFail, minutesAYear, probabilityOfMissing} from './formulas.js';
 import {outage, percent, time} from './numbers.js';
+import {steppersOf} from '../playground/stepper.js';
 import {Card, sets} from './card.js';
 import {comparison} from './comparison.js';
-import {CLASSICS, NAMES, SYSTEMS, fitOf, fromLink, parseValue, toLink} from './settings.js';
+import {MOST_NODES, NAMES, SYSTEMS, fitOf, fromLink, parseValue, toLink} from './settings.js';
 import {Trials} from './trials.js';
 import {ALONG, PERCENTS} from './wars.js';
 
@@ -39,6 +40,9 @@ export class Calculator {
       new Card(byId('q-first'), this.t, what => this.change(what)),
       new Card(byId('q-second'), this.t, what => this.changeSecond(what)),
     ];
+    /** They stay in sight above the figures. */
+    this.steppers = steppersOf((name, by) => this.change({[name]: this.settings[name] + by}));
+    byId('q-levels').append(...this.steppers.map(({el}) => el));
   }
 
   start() {
@@ -178,6 +182,7 @@ export class Calculator {
     byId('q-second').hidden = shown.length < 2;
     byId('q-compare').textContent = t(shown.length < 2 ? 'quorum.compare' : 'quorum.compare.end');
     for (const [i, setting] of shown.entries()) this.cards[i].draw(setting, this.room);
+    for (const stepper of this.steppers) stepper.draw(this.settings, MOST_NODES, t);
     byId('q-writes').textContent = t(2 * w > n ? 'quorum.writes.meet' : 'quorum.writes.miss');
     render(this.tiles(), byId('q-tiles'));
     render(this.classics(), byId('q-classics'));

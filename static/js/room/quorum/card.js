@@ -5,7 +5,7 @@ import {h, hide, onPress, svg, set, text} from '../../core/dom.js';
 import {drawShapes} from '../../figure/board/shapes.js';
 import {RowLayout} from '../../figure/row/layout.js';
 import {formulaText, shapesOver, shapesUnder} from '../../figure/row/shapes.js';
-import {Stepper} from '../playground/stepper.js';
+import {steppersOf} from '../playground/stepper.js';
 import {choose, overlap} from './formulas.js';
 import {MOST_NODES, liveAddress} from './settings.js';
 
@@ -78,9 +78,7 @@ export class Card {
   constructor(root, t, change) {
     this.t = t;
     /** @type {Setting} */ this.setting = {n: 1, w: 1, r: 1, down: []};
-    this.steppers = /** @type {const} */ (['n', 'w', 'r']).map(
-      name => new Stepper(name, by => change({[name]: this.setting[name] + by})),
-    );
+    this.steppers = steppersOf((name, by) => change({[name]: this.setting[name] + by}));
     this.picture = svg('svg', {class: 'q-row', role: 'group', 'data-row': ''});
     this.verdict = h('p', {class: 'q-verdict', 'data-announce': true});
     this.live = h('a', {class: 'button primary q-try'});

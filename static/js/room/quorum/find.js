@@ -3,8 +3,7 @@
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {postJson, sentenceOf} from '../../core/api.js';
 import {byId} from '../../pages/page.js';
-import {overlap} from './formulas.js';
-import {CLASSICS} from './settings.js';
+import {CLASSICS, overlap} from './formulas.js';
 
 /** @typedef {import('./settings.js').Settings} Settings */
 /** @typedef {{what: 'stale'|'non-linearizable', n: number, w: number, r: number, writeBack: boolean}} Question */

@@ -29,3 +29,11 @@ export const mayFail = (n, w, r) => ({reads: n - r, writes: n - w, data: w - 1})
 
 /** Minutes a year of 365 days in which it is not there. @param {number} availability */
 export const minutesAYear = availability => (1 - availability) * 365 * 24 * 60;
+
+/** The settings that courses compare. @type {Record<string, (n: number) => {w: number, r: number}>} */
+export const CLASSICS = {
+  majority: n => ({w: Math.floor(n / 2) + 1, r: Math.floor(n / 2) + 1}),
+  'read-one': n => ({w: n, r: 1}),
+  'write-one': n => ({w: 1, r: n}),
+  fast: () => ({w: 1, r: 1}),
+};

@@ -126,13 +126,6 @@ export function fitOf({fit, ownW, ownArs}) {
   return FITS[fit] ?? {w: ownW, a: ownArs, r: ownArs, s: ownArs, far: 0};
 }
 
-/** The classic choices. @type {Record<string, (n: number) => {w: number, r: number}>} */
-export const CLASSICS = {
-  'read-one': n => ({w: n, r: 1}),
-  majority: n => ({w: Math.floor(n / 2) + 1, r: Math.floor(n / 2) + 1}),
-  'write-one': n => ({w: 1, r: n}),
-};
-
 /** What well-known systems do unless told otherwise, and what their other levels mean. */
 export const SYSTEMS = [
   {id: 'dynamo', n: 3, w: 2, r: 2},
