@@ -95,7 +95,7 @@ def test_a_long_question_and_its_run_come_in_turns(open_page, served):
 
     lead.keyboard.press("PageDown")
     wait_to_hear(ada, "Raft: replicating the log")
-    expect(lead.locator(".k-lesson")).to_be_visible()
+    expect(lead.locator("#k-lesson")).to_be_visible()
     crash(lead, "n1")
     expect(lead.get_by_role("button", name="Let the class predict")).to_be_visible()  # despite slow links
 
@@ -225,7 +225,7 @@ def test_the_explanation_has_a_press_of_its_own(open_page, served):
 
 def test_the_desk_says_when_it_has_no_prediction(open_page, served):
     held = on_lesson(open_page, served, "raft-election", "heartbeats")
-    expect(held.lead.locator(".k-lesson")).to_be_visible()
+    expect(held.lead.locator("#k-lesson")).to_be_visible()
     held.does("link n1 -> n2 delay 200ms")
     held.lead.evaluate(f"{PLAYHEAD}.follow()")  # the screen rests before that command
     crash(held.lead, "n3")

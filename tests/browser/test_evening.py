@@ -13,7 +13,6 @@ from playwright.sync_api import Locator, Page, expect
 from tests.browser.conftest import PHONE, WIDE, OpenPage
 from tests.browser.held import CRASHED, Held, on_lesson, on_plan
 from tests.browser.pages import barriers, check_looks
-from tests.browser.sizes import LAPTOP, viewport
 from tests.serving import Served
 from tests.teach.classes.images import picture
 
@@ -201,21 +200,6 @@ def test_the_lead_sees_question_notes_and_hands_without_scrolling(
     lead.get_by_role("button", name="Show as a grid").click()
     assert is_in_sight(lead.get_by_role("button", name="Raised hands: 1. Written questions: 1."))
     assert lead.title().startswith("(2) ")
-
-
-@pytest.mark.slow
-def test_a_low_quiet_desk_keeps_the_question_and_leads_to_the_hands(open_page, served):
-    held = on_plan(open_page, served, LESSON | {"from": "votes"})
-    lead, ada = held.lead, held.phone("Ada")
-    lead.set_viewport_size(viewport(LAPTOP))
-    lead.get_by_role("switch", name="Details").click()
-    play_step(held)
-    ada.get_by_role("button", name="Raise hand").click()
-    badge = lead.get_by_role("button", name="Raised hands: 1.")
-    expect(badge).to_be_visible()
-    assert all(is_in_sight(lead.locator(it)) for it in (".k-question", ".k-count", ".k-notes"))
-    badge.click()
-    expect(lead.locator(".k-hands li")).to_be_in_viewport(ratio=1)
 
 
 @pytest.mark.slow

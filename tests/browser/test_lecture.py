@@ -26,7 +26,7 @@ def test_a_lecture_is_previewed_changes_its_room_and_goes_on_next_week(open_page
     click(wall, "class.full-screen")
     click(lead, "class.storyboard")
     click(lead.locator('[data-screen="0/heartbeats/0"]'), "storyboard.jump")
-    expect(lead.locator(".k-preview img")).to_have_js_property("naturalWidth", 520)
+    expect(lead.locator("#k-lesson")).to_contain_text("Step 2")
     coming = lead.locator(".k-preview .sb-words").inner_text()
     lead.keyboard.press("PageDown")
     expect(wall.locator(".k-caption")).to_have_text(coming)
@@ -86,7 +86,7 @@ def test_a_class_builds_paxos_by_its_votes(open_page, served):
     click(lead, "story.go")
     expect(ada.locator(".k-scene > p")).not_to_be_empty()
     expect(ada.locator(".k-scene svg").first).to_be_visible()
-    expect(lead.locator(".k-preview .bi-picture > svg")).to_be_visible()
+    expect(lead.locator(".k-preview .sb-words")).not_to_be_empty()
 
 
 @pytest.mark.slow

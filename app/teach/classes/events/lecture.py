@@ -101,3 +101,7 @@ class Place(Base, frozen=True, tag="place"):
     """The `visit` of the screen on which the driver moved the picture. Pages ignore the place of another."""
     picture: Name = ""
     """Which of its pictures the service has on stage, if not the usual one."""
+    shell: Name = ""
+    """The client whose shell the driver has open."""
+    znode: Annotated[str, msgspec.Meta(max_length=1_000)] = ""
+    """The path of the znode that the driver has open."""

@@ -157,9 +157,11 @@ export function cross({glyph, pill, centre, l, ...figure}) {
   const {x, y} = pill
     ? {x: centre.x + (l.ux < 0 ? -1 : 1) * (pill.w / 2 + 1), y: centre.y + (l.uy < 0 ? -1 : 1) * (pill.h / 2 - 3)}
     : figure;
-  const s = glyph.small ? 3 : 5;
+  const s = glyph.small ? 3 : Math.max(5, 3 * (figure.r - 6)); // it grows with a wall's large dots
   const points = [x - s, y - s, x + s, y + s, x, y, x + s, y - s, x - s, y + s];
-  return glyph.small ? [path(points, MUTED, 1.5, 0.6)] : [path(points, PAPER, 5.5), path(points, ALARM, 2.8)];
+  if (glyph.small) return [path(points, MUTED, 1.5, 0.6)];
+  const width = Math.max(2.8, 0.4 * s);
+  return [path(points, PAPER, width + 2.7), path(points, ALARM, width)];
 }
 
 /** A figure's pill where it is now. @param {Figure} figure @returns {Shape[]} */

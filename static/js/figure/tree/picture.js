@@ -50,7 +50,8 @@ export class Picture {
     const {scroller, last} = this.drawing;
     const isOnlyTime = Object.keys(changed).every(what => what === 'time');
     if (scroller && this.controls && !isOnlyTime) scroller.buttons = this.controls.buttons.update(this.space.em);
-    const chosen = scroller || (layers?.has('panel') && tab === 'znodes') ? opened : '';
+    const isOnWall = document.body.dataset.seat === 'projector'; // which follows the driver's choice
+    const chosen = scroller || isOnWall || (layers?.has('panel') && tab === 'znodes') ? opened : '';
     const {focus = [], named = []} = direction ?? {};
     const isBare =
       (!isFree || document.body.dataset.seat === 'student') &&

@@ -34,8 +34,7 @@ class Controls {
     this.undo = control('quiet undo', 'hands.undo');
     this.bar = h('div', {class: 'hands'}, [this.pause, this.clear]);
     this.hint = h('p', {class: 'hands-hint'});
-    if (this.isOnDesk) this.pause.after(this.undo);
-    else inHeader('.top-right').append(this.undo);
+    inHeader('.top-right').append(this.undo);
     addEventListener('keydown', e => this.onKey(e), {signal: ctx.signal});
   }
 
@@ -63,7 +62,7 @@ class Controls {
     const {mode, collectsMarks} = hands;
     const isArranging = mode === 'arranging';
     if (this.hint.parentNode !== part.box) {
-      (this.isOnDesk ? inHeader('.top-right') : part.caption?.foot)?.append(this.bar); // a lesson hides the desk's caption
+      part.caption?.foot.append(this.bar);
       part.box.append(this.hint);
     }
     stages.root.classList.toggle('is-stopped', isArranging);
@@ -74,7 +73,7 @@ class Controls {
     this.drawHint(part.stage, collectsMarks);
   }
 
-  /** With *Details*, the bar of time has Pause. While a story steps, Next is the main button.
+  /** With *Details*, the bar of time has Pause. While a story steps, and on a desk, Next is the main button.
    * @param {import('./mode.js').Mode} mode */
   drawButtons(mode) {
     const {hands} = this;
@@ -83,11 +82,10 @@ class Controls {
     const words = i18n.t(offersGoOn ? 'time.go' : 'actions.time.pause');
     hide(this.bar, this.isOnDesk ? !hands.isOffered : !layers.isQuiet && mode !== 'arranging');
     replace(this.pause, words, () => [icon(offersGoOn ? 'play' : 'pause'), words]);
-    this.pause.classList.toggle('primary', offersGoOn && mode !== 'stepping');
+    this.pause.classList.toggle('primary', offersGoOn && mode !== 'stepping' && !this.isOnDesk);
     hide(this.clear, !hands.marks.length);
     text(this.clear, i18n.t('hands.clear'));
     const [may, name] = [actions.enabled('hands.undo'), i18n.t('hands.undo')];
-    hide(this.undo, this.isOnDesk && may !== true);
     replace(this.undo, name, () => [icon('back2'), h('span', {}, [name])]);
     set(this.undo, {'aria-disabled': may !== true, 'aria-label': name, title: may === true ? 'Ctrl+Z' : i18n.t(may)});
   }

@@ -2,7 +2,7 @@
  * who watch the room see them. */
 
 import {h, text} from '../../core/dom.js';
-import {pendingVerb} from '../../core/pending.js';
+import {markOf, pendingVerb} from '../../core/pending.js';
 import {tryStyles} from '../../core/styles.js';
 
 /** @import {Ctx} from '../../types.js' */
@@ -36,12 +36,19 @@ class Plans {
     this.drawMachines(commands.length ? [...this.stages.root.querySelectorAll('[data-node]')] : []);
   }
 
+  /** What will happen to a machine, or ''. A page that arranges marks the timer's own target instead. @param {string} id */
+  planOf(id) {
+    const {ctx} = this;
+    const [, verb = ''] = pendingVerb(ctx, id).split('plan-');
+    return verb || (!ctx.hands?.isOffered && markOf(ctx, id) === 'timer' ? 'timer' : '');
+  }
+
   /** @param {Element[]} figures */
   drawMachines(figures) {
     const {ctx, outlines, root} = this;
     const unused = new Set(outlines.keys());
     for (const figure of figures) {
-      const [, verb] = pendingVerb(ctx, figure.getAttribute('data-node') ?? '').split('plan-');
+      const verb = this.planOf(figure.getAttribute('data-node') ?? '');
       const disc = verb && (figure.querySelector('.body') ?? figure.querySelector('circle'));
       if (!disc || !ctx.i18n.has(`hands.plan.${verb}`)) continue;
       const [{left, top, width, height}, frame] = [disc, root].map(el => el.getBoundingClientRect());

@@ -83,7 +83,9 @@ export class Playground {
       const shown = this.ctx.lenses.onStage(lens);
       const isFamiliar = (/** @type {string} */ op) =>
         (this.explained[op] ??= stretch.before.seq) !== stretch.before.seq;
-      return isProvoked && this.isOn ? retold(cut(shown), shown, stretch, isFamiliar) : cut(shown);
+      if (!isProvoked || !this.isOn) return cut(shown);
+      const {people, isPrivate} = this.ctx.store;
+      return retold(cut(shown), shown, stretch, isFamiliar, isPrivate || !people?.inClass);
     };
   }
 

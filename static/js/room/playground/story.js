@@ -15,15 +15,17 @@ import {isUnderWay} from './limits.js';
 /** @import {Cue} from '../../figure/story/types.js' */
 
 /** @param {WholeStory} story as the director has cut it @param {Lens} lens @param {Stretch} stretch
- * @param {(kind: string) => boolean} isFamiliar whether a request of this kind has been explained @returns {WholeStory} */
-export function retold(story, lens, stretch, isFamiliar) {
+ * @param {(kind: string) => boolean} isFamiliar whether a request of this kind has been explained
+ * @param {boolean} [mayDrag] whether its readers can drag the handles; a class cannot @returns {WholeStory} */
+export function retold(story, lens, stretch, isFamiliar, mayDrag = true) {
   const run = new Run(lens, stretch);
   const [before, after] = [run.before, run.sceneAt(run.end)].map(scene => new Facts(scene));
   const hitsServer = run.events.some(({kind}) => ['crash', 'restart', 'pause'].includes(kind));
   if (!after.policy || hitsServer || run.before.waiting.some(({s}) => s.policy)) return story;
   const request = after.requests.find(({asked}) => asked >= run.began);
   const next = isUnderWay(after) ? ['try-next'] : [];
-  if (request) return ofRequest({...story, next: [...next, ...story.next]}, run, [before, after], request, isFamiliar);
+  if (request)
+    return ofRequest({...story, next: [...next, ...story.next]}, run, [before, after], request, {isFamiliar, mayDrag});
   const rest = hasNewCuts(run) ? [] : [...settings(run, before, after), ...arrivals(run, before)];
   const prepared = preparation(run, before, after);
   const isOnlyRead = prepared[0]?.key === 'beat.playground.reads-first'; // it has made the new settings hold
@@ -36,8 +38,8 @@ export function retold(story, lens, stretch, isFamiliar) {
 }
 
 /** @param {WholeStory} story @param {Run} run @param {Facts[]} ends the facts before and after it @param {Facts['all'][0]} request
- * @param {(kind: string) => boolean} isFamiliar @returns {WholeStory} */
-function ofRequest(story, run, [before, facts], {op, outcome, quorum, asked, answered, client}, isFamiliar) {
+ * @param {{isFamiliar: (kind: string) => boolean, mayDrag: boolean}} reader @returns {WholeStory} */
+function ofRequest(story, run, [before, facts], {op, outcome, quorum, asked, answered, client}, reader) {
   const scene = run.sceneAt(run.began);
   const {key, params} = ofNetwork(scene);
   const network = hasNewCuts(run) ? [{key, params, from: run.began, phase: 'fault'}] : [];
@@ -45,9 +47,11 @@ function ofRequest(story, run, [before, facts], {op, outcome, quorum, asked, ans
   const own = story.beats.filter(({from, phase}) => from >= asked && phase !== 'beat.phase.fault');
   const isUsual = outcome === 'ok' && quorum.every(id => facts.replicas.includes(id)) && facts.newest.length < 2;
   if (!isUsual) return {...story, beats: [...opening, ...own]};
-  if (!isFamiliar(kindOf(op, facts))) {
+  if (!reader.isFamiliar(kindOf(op, facts))) {
     const hint =
-      op === 'put' && !scene.cut.size ? cue({time: own.at(-1)?.to ?? answered}, 'result', 'playground.drag', {}) : [];
+      op === 'put' && !scene.cut.size && reader.mayDrag
+        ? cue({time: own.at(-1)?.to ?? answered}, 'result', 'playground.drag', {})
+        : [];
     return {...story, beats: [...opening, ...own, ...finish(hint, run)]};
   }
   const nodes = [...quorum].sort();

@@ -8,7 +8,7 @@ import {insertedText} from '../../core/fields.js';
 import {handOf} from '../actions/hand.js';
 import {WRITES} from '../../lenses/requests.js';
 import {stretch} from './journey.js';
-import {commandsIn} from './transcript.js';
+import {commandsIn, isTyped, withoutUsage} from './transcript.js';
 import {widenPanel} from './widen.js';
 import {SERVICE, clientsOf, colourOf, leaderOf} from '../../figure/zookeeper-values.js';
 
@@ -398,25 +398,6 @@ class Shell {
       <dl>${Object.entries(HELPED).map(([name, form]) => html`<div><dt><button type="button" class="p-link" @click=${put(form)}><code>${form}</code></button></dt><dd>${t(`zk.cmd.${name}`)}</dd></div>`)}</dl></details>`;
   }
 }
-
-const NOT_FOUND = /^Command not found: Command not found (.*)/s;
-
-/** zkCli answers an unknown command with the list of all commands. The page shows one line instead; the trace and the
- * copied text keep them all.
- * @param {{number: number, text: string}[]} output @param {import('../../types.js').I18n} i18n */
-function withoutUsage(output, {t}) {
-  /** @type {typeof output} */ const shown = [];
-  const isUsage = (/** @type {string} */ text = '') => /^(\t|ZooKeeper -server )/.test(text);
-  for (const line of output) {
-    const name = NOT_FOUND.exec(line.text)?.[1];
-    while (name !== undefined && isUsage(shown.at(-1)?.text)) shown.pop();
-    shown.push(name === undefined ? line : {...line, text: t('zk.shell.unknown', {name})});
-  }
-  return shown;
-}
-
-/** Whether somebody typed this line of the output. @param {any} line */
-const isTyped = line => line.text.startsWith('[zk: ');
 
 /** What two words begin with. @param {string} a @param {string} b */
 function common(a, b) {

@@ -1,4 +1,4 @@
-/** Which lines of a pasted text are commands. */
+/** Which lines of a shell's output, or of a pasted text, are commands. */
 
 /** As in `[zk: localhost:2181(CONNECTED) 3]` and `[zkshell: 3]` (protocols/zookeeper/shell/pasted.py). */
 const PROMPT = /^\[zk(?:shell)?(?::(?:[^[\]]|\[[^[\]]*\])*)?\]\s*/;
@@ -18,4 +18,31 @@ export function commandsIn(text) {
   const isScript = plain.length > 1 && plain.every(line => COMMAND.test(line) || WITHOUT_PATH.test(line));
   const typed = lines.filter((line, i) => isScript || PROMPT.test(line) || (i === 0 && COMMAND.test(line)));
   return {commands: typed.map(line => line.replace(PROMPT, '')).filter(Boolean), skipped: lines.length - typed.length};
+}
+
+const NOT_FOUND = /^Command not found: Command not found (.*)/s;
+
+/** zkCli answers an unknown command with the list of all commands. The page shows one line instead; the trace and the
+ * copied text keep them all.
+ * @param {{number: number, text: string}[]} output @param {import('../../types.js').I18n} i18n */
+export function withoutUsage(output, {t}) {
+  /** @type {typeof output} */ const shown = [];
+  const isUsage = (/** @type {string} */ text = '') => /^(\t|ZooKeeper -server )/.test(text);
+  for (const line of output) {
+    const name = NOT_FOUND.exec(line.text)?.[1];
+    while (name !== undefined && isUsage(shown.at(-1)?.text)) shown.pop();
+    shown.push(name === undefined ? line : {...line, text: t('zk.shell.unknown', {name})});
+  }
+  return shown;
+}
+
+/** Whether somebody typed this line of the output. @param {any} line */
+export const isTyped = line => line.text.startsWith('[zk: ');
+
+/** The last command of an output, without its prompt, and the lines printed since. @param {{text: string}[]} output */
+export function lastExchange(output) {
+  const at = output.findLastIndex(isTyped);
+  if (at < 0) return null;
+  const [typed, ...answer] = output.slice(at).map(line => line.text);
+  return {command: typed.replace(PROMPT, ''), answer: answer.filter(Boolean)};
 }

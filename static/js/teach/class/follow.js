@@ -13,14 +13,16 @@ import {journalOf} from '../../core/api.js';
 
 const OFTEN = 80; // milliseconds between two tellings while somebody drags
 const AWAY = 500; // milliseconds of playing: whoever is farther from where the others take it to be tells again
+/** As in app/teach/classes/events/lecture.py. */
+const MAX_PATH_CHARS = 1000;
 const HANDS = ['pointerdown', 'keydown', 'wheel'];
 
 /** What two tellings must differ in. @param {Place} place */
-const key = ({branch, seq, time, live, playing, speed, direction, services, picture, visit}) =>
+const key = ({branch, seq, time, live, playing, speed, direction, services, picture, visit, shell, znode}) =>
   JSON.stringify(
     live || playing
-      ? {branch, live, playing, speed, direction, services, picture, visit}
-      : {branch, seq, time, services, picture, visit},
+      ? {branch, live, playing, speed, direction, services, picture, visit, shell, znode}
+      : {branch, seq, time, services, picture, visit, shell, znode},
   );
 
 /** The page of whoever drives tells where it is. Of several pages of one seat, the one that was used last. */
@@ -127,6 +129,18 @@ export class Guide {
       services: showing.names,
       picture: showing.picture,
       visit: this.model.screen.visit,
+      ...this.opened(),
+    };
+  }
+
+  /** What the panel has open of ZooKeeper, which the wall shows too. */
+  opened() {
+    const {hand, layers, selection, showing} = this.ctx;
+    const {tab, opened = ''} = selection.get();
+    const open = layers.has('panel') && showing.names.includes('zookeeper') ? tab : '';
+    return {
+      shell: open === 'shell' ? (hand?.name ?? '') : '',
+      znode: open === 'znodes' && opened.length <= MAX_PATH_CHARS ? opened : '',
     };
   }
 }

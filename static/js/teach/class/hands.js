@@ -18,7 +18,7 @@ function waiting({lead}) {
   };
 }
 
-/** It lies over the grid and the room's panels, and its number is in the title of the tab. @param {LeadView} view */
+/** It lies over the grid and the room's panels, which hide the list. Its number is in the title of the tab. @param {LeadView} view */
 export function badge(view) {
   const {ctx, model, root} = view.desk;
   const {t} = ctx.i18n;

@@ -25,10 +25,9 @@ import {answerCount, explanation, questionText, results} from './question.js';
 import {PracticeChooser} from './practice/chooser.js';
 import {revealWarning, truthForm} from './reveal.js';
 import {Predicting} from './predicting.js';
-import {laterPicture, preview, storyboardButton} from './preview.js';
+import {preview} from './preview.js';
 import {Rest} from './rest.js';
 import {Roster} from './roster.js';
-import {Scene} from './scene.js';
 import {Speech} from './speech.js';
 import {PressQueue} from './press-queue.js';
 import {storyPress, storyState} from './story-press.js';
@@ -54,7 +53,6 @@ export class LeadView {
     this.remote = new DeskClicker(desk);
     /** One for each room. @type {Predicting|null} */ this.predicting = null;
     /** Once a lecture has ended. @type {Rest|null} */ this.rest = null;
-    this.nextScene = new Scene();
     this.isBusy = false;
     this.kind = 'choices';
     this.open = '';
@@ -102,20 +100,19 @@ export class LeadView {
   template() {
     const e = this.desk.model.everybody;
     if (!e) return nothing;
-    const showsGrid = this.grid ?? (e.ended && this.desk.model.lead.roster.length > 0 && isWide());
+    const showsGrid = this.grid ?? (e.ended && this.hasResults && isWide());
     document.body.classList.toggle('quiet-desk', this.isQuiet);
     const isOnlyLobby = e.waits && !e.ended && !e.detour && !this.desk.ctx.layers.hasDetails;
     document.body.classList.toggle('only-lobby', isOnlyLobby);
     if (isOnlyLobby) return html`${waysOut(this)}${deskLobby(this)}${hands(this)}${showsGrid ? grid(this) : nothing}`;
-    return html`${badge(this)}${this.detail(() => waysOut(this))}${e.ended ? this.afterClass() : this.duringClass(e)}
-      ${this.isQuiet ? this.quietWaysOut() : nothing}${this.detail(() => downloads(this))}${showsGrid ? grid(this) : nothing}`;
+    return html`${badge(this)}${e.ended ? this.afterClass() : this.duringClass(e)}
+      ${this.detail(() => downloads(this))}${showsGrid ? grid(this) : nothing}`;
   }
 
-  /** The class can be ended whenever no answer is awaited. */
-  quietWaysOut() {
-    if (!this.nextLabel) return waysOut(this);
-    const {phase = 'revealed'} = this.desk.model.question ?? {};
-    return phase !== 'revealed' ? nothing : html`<p class="k-row k-end">${endButton(this)}</p>`;
+  /** Whether the grid of students has anything but their names. */
+  get hasResults() {
+    const {roster, questions} = this.desk.model.lead;
+    return roster.length > 0 && questions.length + this.challenges.length > 0;
   }
 
   /** During a lecture, the desk has only what the lecture needs. The rest comes with *Details*. */
@@ -182,24 +179,35 @@ export class LeadView {
     this.isBusy = false;
   }
 
-  /** The current step comes first, and how to join only while people do. @param {Says['class']} e */
+  /** What changes with each press comes first. How to join is open only while people do. @param {Says['class']} e */
   duringClass(e) {
-    const {desk} = this;
+    const {desk, link} = this;
     this.scrollToCurrentStep();
     const last =
       e.warning === 'class.plan.last'
         ? html`<p class="k-line" data-announce>${desk.ctx.i18n.t('class.plan.last')}</p>`
         : nothing;
-    return html`${last}${this.link.qr ? this.link.template() : nothing}${this.clicker()}${desk.ctx.playhead.arrangement ? nothing : pausedNote(this)}${e.waits ? nothing : preview(this)}${laterPicture(desk)}${this.noPrediction()}${e.question && e.question.phase !== 'revealed' ? nothing : workingNote(this)}${e.waits ? joining(this) : nothing}
-      ${e.detour ? this.detour() : this.lesson()}${solutionCard(this.desk)}${this.question()}${nodesVotes(desk)}
-      ${this.isQuiet ? hands(this) : nothing}${planCard(this)}${strays(this)}${e.waits ? nothing : joining(this)}${this.ask()}
-      ${this.detail(() => [hands(this), this.link.qr ? nothing : this.link.template()])}${this.roster.template()}${this.detail(() => [this.controls(e), rankedQuestions(this)])}`;
+    const isVoting = e.question && e.question.phase !== 'revealed';
+    return html`${this.clicker()}${this.detail(() => waysOut(this))}${last}${link.qr ? link.template() : nothing}
+      ${desk.ctx.playhead.arrangement ? nothing : pausedNote(this)}${e.waits ? nothing : preview(this)}${this.noPrediction()}
+      ${isVoting ? nothing : workingNote(this)}${e.waits ? joining(this) : nothing}${e.detour ? this.detour() : nothing}
+      ${hands(this)}${strays(this)}${solutionCard(desk)}${this.question()}${nodesVotes(desk)}${e.detour ? nothing : this.lesson()}
+      <div class="k-foot">${planCard(this)}${this.ask()}${this.isQuiet ? this.quietWaysOut() : nothing}
+        ${e.waits ? nothing : joining(this)}${this.roster.template()}</div>
+      ${this.detail(() => [link.qr ? nothing : link.template(), this.controls(e), rankedQuestions(this)])}`;
+  }
+
+  /** The class can be ended whenever no answer is awaited. */
+  quietWaysOut() {
+    if (!this.nextLabel) return waysOut(this);
+    const {phase = 'revealed'} = this.desk.model.question ?? {};
+    return phase !== 'revealed' ? nothing : html`<p class="k-row k-end">${endButton(this)}</p>`;
   }
 
   afterClass() {
     this.scrollToCurrentStep();
     if (this.desk.isLecture) this.rest ??= new Rest(this);
-    return html`${this.link.template()}${homework(this)}${this.rest?.template()}${hands(this)}${rankedQuestions(this)}${this.roster.template()}`;
+    return html`${waysOut(this)}${this.link.template()}${homework(this)}${rankedQuestions(this)}${this.rest?.template()}${hands(this)}${this.roster.template()}`;
   }
 
   /** Whenever the class moves on. */
@@ -293,17 +301,16 @@ export class LeadView {
 
   // -- the lesson --------------------------------------------------------------------------------------------
 
-  /** The step, and the notes of its author and of the teacher. */
+  /** The notes of the teacher and of the step's author, and the step's challenge. */
   lesson() {
     const {ctx, model, trial} = this.desk;
     const {t} = ctx.i18n;
-    const {step, note, authorNotes} = model.lead.lecture ?? {};
-    const notes = [note, authorNotes?.[ctx.i18n.lang()]]
-      .filter(Boolean)
-      .map(text => html`<p class="k-note k-notes"><b>${t('class.notes')}</b> ${text}</p>`);
-    if (!model.screen.step) return notes;
-    return html`<section class="card k-card k-lesson" aria-labelledby="k-lesson"><div class="k-head"><h2 id="k-lesson">${step ? t('class.step', step) : t('class.lesson')}</h2>${model.everybody.plan ? nothing : storyboardButton(this)}</div>
-      ${model.everybody.waits ? html`<p class="k-note">${t('class.lesson.text')}</p>` : nothing}${notes}${trial.step ? this.challenge(trial.step) : nothing}</section>`;
+    const {note, authorNotes} = model.lead.lecture ?? {};
+    const notes = [note, authorNotes?.[ctx.i18n.lang()]].filter(Boolean).join('\n');
+    const waits = model.everybody.waits && model.screen.step;
+    return html`${waits ? html`<p class="k-note">${t('class.lesson.text')}</p>` : nothing}
+      ${trial.step ? html`<section class="card k-card k-lesson">${this.challenge(trial.step)}</section>` : nothing}
+      ${notes ? html`<p class="k-note k-notes" role="note" tabindex="0"><b>${t('class.notes')}</b> ${notes}</p>` : nothing}`;
   }
 
   /** A prepared question returns to the picture before its answer. @param {Question} q */

@@ -12,24 +12,34 @@ import {storyboardButton} from './preview.js';
 const minutesLate = ({since, begun, minutes}, minutesBefore, spentMs) =>
   Math.trunc((since - begun) / MINUTE - minutesBefore + Math.max(0, spentMs / MINUTE - minutes));
 
-/** @param {LeadView} view */
+/** @param {LeadView} view @param {import('./wire.js').Progress} plan @param {number} minutesBefore */
+function timeOf({desk: {agenda, ctx}}, plan, minutesBefore) {
+  const {t} = ctx.i18n;
+  const {spent} = agenda;
+  if (!plan.begun) return html`<span class="k-time">${t('class.plan.waits', {minutes: plan.minutes})}</span>`;
+  const late = minutesLate(plan, minutesBefore, spent);
+  const pace = t(`class.plan.${late > 0 ? 'late' : late < 0 ? 'early' : 'on-time'}`, {minutes: Math.abs(late)});
+  return html`<span class="k-time ${late > 0 ? 'over' : ''}">${t('class.plan.time', {spent: clock(spent), minutes: plan.minutes})} · ${pace}</span>`;
+}
+
+/** A class on a single lesson has only its steps. @param {LeadView} view */
 export function planCard(view) {
   const {desk} = view;
   const {agenda, ctx, model} = desk;
-  const {plan, spent} = agenda;
+  const {plan} = agenda;
   const {lecture} = model.lead;
-  if (!plan || !lecture) return nothing;
+  if (!desk.isLecture || !lecture) return nothing;
   const {t} = ctx.i18n;
-  const late = minutesLate(plan, lecture.minutesBefore, spent);
-  const pace = t(`class.plan.${late > 0 ? 'late' : late < 0 ? 'early' : 'on-time'}`, {minutes: Math.abs(late)});
-  const maySkip = lecture.hasNextPart && lecture.label !== 'class.plan.next';
+  const step = !model.everybody.detour && model.screen.step;
+  const maySkip = plan && lecture.hasNextPart && lecture.label !== 'class.plan.next';
   const mayImprovise =
-    plan.begun && desk.layout['no-cluster'] && !model.screen.scene && model.question?.phase !== 'open';
-  return html`<section class="card k-card k-plan" aria-labelledby="k-plan"><div class="k-head"><h2 id="k-plan">${t('class.plan.part', {at: plan.at + 1, of: plan.of})}</h2>
-      <span class="k-row">${storyboardButton(view)}${maySkip ? view.button('class.plan.next', () => view.press('next-part')) : nothing}</span></div>
-    ${model.question || (agenda.teaches && plan.begun) ? nothing : html`<p class="k-part">${titleOf({kind: plan.kind, title: lecture.title}, ctx.i18n)}</p>`}
-    <p class="k-time ${plan.begun && late > 0 ? 'over' : ''}"><meter min="0" max="1" .value=${Math.min(1, spent / (plan.minutes * MINUTE))} aria-hidden="true"></meter>
-      <span>${plan.begun ? html`${t('class.plan.time', {spent: clock(spent), minutes: plan.minutes})} · ${pace}` : t('class.plan.waits', {minutes: plan.minutes})}</span></p>
-    ${mayImprovise ? html`<p class="k-row">${view.button('class.detour.begin', () => showCluster(desk))}</p>` : nothing}
-    ${plan.begun ? nothing : html`<p class="k-note k-keys">${t('class.plan.key')}</p>`}</section>`;
+    plan?.begun && desk.layout['no-cluster'] && !model.screen.scene && model.question?.phase !== 'open';
+  return html`<div class="k-plan">
+      ${plan ? html`<h2 id="k-plan">${t('class.plan.part', {at: plan.at + 1, of: plan.of})}</h2>` : nothing}
+      ${step ? html`<h2 id="k-lesson">${lecture.step ? t('class.step', lecture.step) : t('class.lesson')}</h2>` : nothing}
+      ${plan ? timeOf(view, plan, lecture.minutesBefore) : nothing}
+      ${!plan || model.question || (agenda.teaches && plan.begun) ? nothing : html`<p class="k-part">${titleOf({kind: plan.kind, title: lecture.title}, ctx.i18n)}</p>`}
+      ${!plan || plan.begun ? nothing : html`<p class="k-keys">${t('class.plan.key')}</p>`}</div>
+    ${storyboardButton(view)}${maySkip ? view.button('class.plan.next', () => view.press('next-part')) : nothing}
+    ${mayImprovise ? view.button('class.detour.begin', () => showCluster(desk)) : nothing}`;
 }

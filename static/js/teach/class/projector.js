@@ -48,8 +48,34 @@ export class ProjectorView {
     /** Whether the code for cameras is large; until somebody touches it, as long as nobody is here. @type {boolean|null} */
     this.large = null;
     /** Once a course's class has ended. @type {Due|null} */ this.due = null;
+    /** Fetched when the driver first opens a shell or a znode. @type {typeof import('./zookeeper-cards.js')|null} */
+    this.cards = null;
+    desk.model.subscribe(what => what === 'place' && this.followOpened());
     whenPhonesAreLetIn(join => Object.assign(desk, {join}).draw());
     addEventListener('resize', () => this.fit());
+  }
+
+  enterRoom() {
+    const {desk} = this;
+    desk.ctx.playhead.addView({draw: (_, {seq}) => seq && this.opened && desk.draw()});
+    this.followOpened();
+  }
+
+  /** The driver's place, if a shell or a znode is open there. */
+  get opened() {
+    const {place} = this.desk.model;
+    return place?.shell || place?.znode ? place : null;
+  }
+
+  async followOpened() {
+    const {desk, opened} = this;
+    if (opened && !this.cards) {
+      const loading = Promise.all([import('./zookeeper-cards.js'), desk.ctx.i18n.more('zookeeper')]);
+      [this.cards] = await loading.catch(() => [null]); // offline: tried again with the next place
+    }
+    if (!this.cards) return;
+    desk.ctx.selection.set({opened: this.opened?.znode ?? ''});
+    desk.draw();
   }
 
   /** Nobody scrolls a wall. Gaps and how to join give way before the question's type does. */
@@ -58,7 +84,7 @@ export class ProjectorView {
     const {root, layout} = this.desk;
     const hasColumn = root.querySelector(IN_COLUMN) || layout.asking || layout['no-cluster'] || layout.ended;
     document.body.classList.toggle('join-below', !hasColumn);
-    const asked = /** @type {HTMLElement|null} */ (root.querySelector('.k-asked, .k-solution, .k-due'));
+    const asked = /** @type {HTMLElement|null} */ (root.querySelector('.k-asked, .k-solution, .k-due, .k-opened'));
     root.classList.remove('tight');
     if (!asked) return;
     asked.style.zoom = '1';
@@ -128,6 +154,7 @@ export class ProjectorView {
     }
       ${note && !e.ended ? html`<p class="k-line k-for-lead">${t(note)}</p>` : nothing}
       ${q || e.ended ? nothing : html`${solutionCard(this.desk)}${this.desk.agenda.break()}${voicesOnWall(this.desk)}${nodesVotes(this.desk)}`}
+      ${q || e.ended || !this.opened ? nothing : this.cards?.zookeeperCard(ctx, this.opened)}
       ${!q && this.desk.trial.step ? this.challenge(this.desk.trial.step) : nothing}
       ${
         e.ended

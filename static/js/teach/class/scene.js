@@ -1,4 +1,4 @@
-/** A scene of the game *Build it* on a class's board, or in the desk's preview. Its module is fetched with the first one. */
+/** A scene of the game *Build it* on a class's board. Its module is fetched with the first one. */
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {h} from '../../core/dom.js';
@@ -17,12 +17,6 @@ export class Scene {
     this.show(String(screen.visit), screen.scene, !screen.isBack, i18n);
     const text = screen.text?.[i18n.lang()];
     return html`<div class="k-scene">${this.root}${text ? html`<p data-announce="story">${withoutBreaks(text)}</p>` : nothing}</div>`;
-  }
-
-  /** @param {import('./wire.js').Card} card @param {I18n} i18n */
-  still({id, scene}, i18n) {
-    this.show(id, scene, false, i18n);
-    return html`<div class="sb-picture" aria-hidden="true">${this.root}</div>`;
   }
 
   /** @param {string} key @param {import('../../learn/invent/class-scene.js').Data} scene @param {boolean} isAnimated @param {I18n} i18n */

@@ -23,6 +23,8 @@ export class ClassStage {
     this.script = ctx.store.room.config.scenario ? new ScriptCaption(ctx) : null;
     const guide = model.role === 'projector' ? null : new Guide(ctx, line, this.player);
     this.follower = new Follower(ctx, line, guide, this.player, () => desk.draw());
+    /** Whether the buttons of a driving student have been asked for. */
+    this.hasButtons = false;
     /** What the lens was last chosen for. */
     this.lensKey = '';
     /** The open vote and the prediction's phase, when they were last drawn. */
@@ -61,6 +63,7 @@ export class ClassStage {
     const {question, everybody} = this.desk.model;
     this.pauseForVote();
     this.namePlayers();
+    this.offerButtons();
     this.lessonView?.draw();
     this.chooseLens();
     this.script?.follow(everybody);
@@ -93,6 +96,15 @@ export class ClassStage {
     if (vote && vote !== this.drawn.vote && mayPause && playhead.playing && !this.player.isUndisturbed)
       playhead.pause();
     this.drawn.vote = vote;
+  }
+
+  offerButtons() {
+    if (!this.desk.model.drives || this.hasButtons) return;
+    this.hasButtons = true;
+    import('./driver-buttons.js').then(
+      module => module.mountDriverButtons(this.desk, this.ctx),
+      () => (this.hasButtons = false), // offline: the next drawing tries again
+    );
   }
 
   /** Labels each played node with its player or team. */

@@ -27,7 +27,7 @@
 /** @typedef {{at: number, of: number, kind: string, text: Record<string, string>, minutes: number, since: number, begun: number,
  *   stopwatch: string, whole: number, record: number, run: boolean}} Progress */
 /** Where whoever drives is. @typedef {At & {live: boolean, playing: boolean, speed: number, direction: number, services: string[], picture?: string,
- *   visit?: number|null}} Place */
+ *   visit?: number|null, shell?: string, znode?: string}} Place */
 /** @typedef {Question & {practice: Round}} Practised */
 /** A lesson's step, reduced to one screen. The reasons come with the explanation.
  * @typedef {Omit<LessonStep, 'predict'> & {predict?: {reveal?: Text, why?: Text[], outcome?: string}, breaks: string[],
