@@ -66,7 +66,9 @@ globalThis.testPhone = (() => {
       shown(ANSWERS)
         .filter(el => {
           const box = boxOf(el);
-          return box.left < right && box.right > left && box.top < bottom && box.bottom > top;
+          const isOver = box.left < right && box.right > left && box.top < bottom && box.bottom > top;
+          const hit = document.elementFromPoint(Math.max(left, box.left) + 1, Math.max(top, box.top) + 1);
+          return isOver && !hit?.closest('.l-bar'); // long answers scroll behind a lesson's bar
         })
         .map(nameOf),
   };

@@ -7,6 +7,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.browser.conftest import OpenPage
+from tests.browser.hands import STEP_PACE
 from tests.browser.held import on_lesson
 from tests.browser.moves import address_of, play
 from tests.browser.pages import dress
@@ -110,13 +111,13 @@ def test_a_drag_is_a_move_where_a_challenge_allows_cuts(open_page: OpenPage, ser
 
 @pytest.mark.slow
 def test_a_server_that_has_missed_the_decision_is_seen_to_ask(open_page: OpenPage, served: Served) -> None:
-    page = open_page(address_of(served, "paxos-parliament/absent"), PHONE, motion="reduce")
+    page = open_page(address_of(served, "paxos-parliament/absent"), PHONE, motion="reduce", script=STEP_PACE)
     play(page)
     assert play(page, "@n5") == "open"
     expect(page.locator(".lm button")).to_have_text(["Let n5 ask the others"])
-    page.evaluate(RECORD_CAPTIONS)
-    assert play(page, "ask") == "won"
-    assert any("n5 does not know what is chosen" in words for words in page.evaluate("[...captions]"))
+    page.locator('[data-move="ask"]').click()
+    expect(page.locator(".caption-words:visible")).to_contain_text("n5 does not know what is chosen")
+    assert play(page) == "won"
 
 
 @pytest.mark.slow

@@ -492,7 +492,7 @@ def test_a_panel_leaves_the_ring_its_size(open_page: OpenPage, size: tuple[int, 
 
 @pytest.mark.slow
 def test_on_a_phone_the_swap_button_stands_outside_the_figure(open_page: OpenPage) -> None:
-    page = lesson(open_page, "/lessons/zab-broadcast#read", size=(375, 553))
+    page = lesson(open_page, "/lessons/zk-stale#stale", size=(375, 553))
     expect(page.locator(".l-world .stage-swap")).to_be_hidden()
     page.locator(".topbar .stage-swap").click()
     expect(page.locator(".board-alone")).to_be_visible()

@@ -87,7 +87,7 @@ def test_a_dropped_message_has_its_cross_before_it_stops(open_page: OpenPage) ->
     page = open_page("/lessons/zab-recovery/text")
     still = page.locator("#half .still-messages").last
     page.locator("#half").scroll_into_view_if_needed()
-    expect(still).to_contain_text("logged 2.3")
+    expect(still).to_contain_text(re.compile(r"logged ?2\.3"))  # in one line or two
     crosses = still.locator('polyline[stroke="var(--alarm)"][opacity="1"]')
     expect(crosses).to_have_count(4)  # two proposals and two acknowledgements
 

@@ -422,7 +422,8 @@ export class Stage {
     const tall = isStep || ((!board || hidesBoard) && !isReplaced);
     const {w: wide = w, h: high = height} = ring ?? {};
     const isUnder = board && board.left < wide;
-    const forSlots = isStep && rows && !(isUnder && isCounted) && high - top > SLOTTED_EM * type ? STRIP_EM * type : 0;
+    const mayCount = isStep && (rows > 0 || isReplaced) && !(isUnder && isCounted); // a panel leaves the ring its size
+    const forSlots = mayCount && high - top > SLOTTED_EM * type ? STRIP_EM * type : 0;
     const strip = isStep ? forSlots && high - forSlots / 2 : undefined;
     const options = {scale: number('scale') || 1, top, bare, type, alone, tall, strip, isQuiet: shot.isQuiet};
     const placed = (ids = clients, crowded = false) => layout(wide, high - forSlots, nodes, ids, {...options, crowded});

@@ -124,7 +124,8 @@ class LessonPage {
   }
 
   /** To the step that the address names, or the first; in it to where the page was left, if it was. A friend's link
-   * leads to the challenge at its end, and so does any link to a step in which nothing else happens. */
+   * leads to the challenge at its end, and so does any link to a step of the course in which nothing else happens. In
+   * another author's lesson, the task may need the step's sentence. */
   toHash() {
     const {navigation} = this;
     if (!navigation) return undefined;
@@ -136,7 +137,7 @@ class LessonPage {
     if (at < 0) return navigation.go(0, 'start');
     if (left?.step === id) return navigation.resume(at, left.seq, left.sequel);
     const step = navigation.lesson.steps[at];
-    const isOnlyChallenge = at > 0 && step.challenge && !step.predict && isStill(step);
+    const isOnlyChallenge = !navigation.lesson.own && at > 0 && step.challenge && !step.predict && isStill(step);
     const isDared = new URLSearchParams(location.search).get('challenge') === id;
     const isToSentence = new URLSearchParams(location.search).has('beat');
     if (isToSentence || !(isOnlyChallenge || isDared)) return navigation.go(at, 'start');
