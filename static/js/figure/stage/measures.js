@@ -14,8 +14,8 @@ export const measures = (ctx, measure) => inFocus(ctx, 'measure').includes(measu
 /** A client's second line, and its shorter forms. @param {Ctx} ctx @param {View} view @param {string} id @param {number} time
  * @returns {string[]} */
 export function measureOfClient(ctx, view, id, time) {
+  if (view.nodes[id]?.status !== 'up') return []; // the playground draws its clients before they have joined
   const {phase, server} = view.nodes[id].services[ctx.lens.client]?.state ?? {};
-  if (view.nodes[id].status !== 'up') return [];
   if (measures(ctx, 'connections') && phase === 'connected') return [ctx.i18n.t('stage.client.connected', {server})];
   return measures(ctx, 'times') ? latencyText(ctx, view, id, time) : [];
 }
