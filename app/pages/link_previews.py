@@ -8,7 +8,7 @@ from urllib.parse import urlencode
 from fastapi import Request
 
 from app.pages.language import language
-from app.sim.errors import find
+from app.sim.errors import find, sentence
 from app.sim.scenario import shipped_scenario
 from app.texts import Lang
 from app.texts import catalogue as texts
@@ -32,6 +32,19 @@ def card(request: Request, kind: str, name: str, title: str, text: str, challeng
     address = home + page_of(kind, name, lang) + more
     picture = f"{home}/embed/picture.png?{urlencode({kind: name, 'lang': lang})}{more}"
     return Card(title, text, address, picture, f"{home}/embed/oembed?{urlencode({'url': address})}")
+
+
+def experiment_card(request: Request, show: str) -> Card:
+    """Return the preview of an experiment on the protocols that `show` names. The experiment itself is in the
+    link's fragment, which no server sees. The card names no address, or sites would link to that instead."""
+    lang = language(request)
+    names = [name for name in show.partition("#")[0].split(",")[:2] if name in PROTOCOLS]
+    protocols = " / ".join(title_and_summary("protocol", name, lang)[0] for name in names)
+    title = sentence("server.experiment" if names else "server.experiment.any", {"protocol": protocols}, lang)
+    found = card(
+        request, "protocol", names[0] if names else "raft", title, texts(lang)["server.experiment.text"]
+    )
+    return found._replace(address="", oembed="")
 
 
 def title_and_summary(kind: str, name: str, lang: Lang) -> tuple[str, str]:

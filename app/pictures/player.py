@@ -26,7 +26,7 @@ VERSION = 1
 MOST = 20_000
 """Events of a run that a page holds in memory."""
 STYLES = ("tokens", "base", "board", "stage", "stage-frame", "tree", "embed", "framed")
-SAID = (*DRAWN, "embed", "errors", "player", "beat", "conclusion", "tree")
+SAID = (*DRAWN, "embed", "errors", "player", "beat", "conclusion", "tree", "arranged", "whatif")
 """Kinds of texts that the file needs."""
 ENTRY = "js/figure/player/alone.js"
 STILL = '<figure class="still">'
@@ -48,7 +48,7 @@ def player(_edition: str = "") -> str:
         "script": _script(drawn),
         "style": "".join((STATIC / "css" / f"{name}.css").read_text(encoding="utf-8") for name in STYLES),
         "texts": {
-            lang: _texts(catalogue(lang, "embed", "player", "conclusions", "stories", "tree"))
+            lang: _texts(catalogue(lang, "embed", "player", "conclusions", "stories", "tree", "whatif"))
             for lang in LANGS
         },
     }

@@ -43,17 +43,18 @@ class SharedExperiment(NamedTuple):
 
 
 class _Row(msgspec.Struct, array_like=True):
-    seq: wire.Count
-    time: wire.Count
+    moment: int | tuple[int, int]
+    """The index of a step, or an event and a time. msgspec 0.23 crashes on a bounded int in such a union."""
     service: wire.Name
     picture: wire.Name
-    marks: list[list[str]]
+    marks: list[list[str | wire.Count]]
     times: tuple[int, int, int | None] | None = None
     events: list[int] = []
     arranged: int = 0
 
 
-_Rest = tuple[list[tuple[int, int, str]], list[_Row], _Row | None, str, int]
+_Steps = list[tuple[int, int, str]]
+_Rest = tuple[list[int], list[int], list[str], list[_Row], _Row | None, str, int]
 
 
 def is_experiment(packed: str) -> bool:
@@ -71,7 +72,7 @@ def read_experiment(packed: str) -> SharedExperiment:
         raise Refused("link-cut")
     try:
         return _read(*_inflate(data[:length]).split("\n"))
-    except (ValueError, TypeError, zlib.error, msgspec.DecodeError, Refused):
+    except (ValueError, TypeError, IndexError, zlib.error, msgspec.DecodeError, Refused):
         raise Refused("link-damaged") from None
 
 
@@ -83,26 +84,37 @@ def _inflate(data: str) -> str:
 def _read(config: str, rest: str) -> SharedExperiment:
     check_message(config)
     check_message(rest)
-    steps, rows, pose, title, is_reworded = msgspec.json.decode(rest, type=_Rest)
-    seqs, times, texts = zip(*steps, strict=True)
-    *commands, (seq, time, _) = zip(accumulate(seqs), accumulate(times), texts, strict=True)
-    journal = Journal(config=msgspec.json.decode(config), commands=commands, seq=seq, time=time)
-    actions = [_action(row) for row in rows]
-    waiting = _action(pose) if pose else None
+    seqs, times, texts, rows, pose, title, is_reworded = msgspec.json.decode(rest, type=_Rest)
+    steps = list(zip(accumulate(seqs), accumulate(times), texts, strict=True))
+    *commands, (seq, time, _) = steps
+    values = msgspec.json.decode(config)
+    named = {"frozen": values} if isinstance(values, str) else values
+    journal = Journal(config=named, commands=commands, seq=seq, time=time)
+    actions = [_action(row, steps) for row in rows]
+    waiting = _action(pose, steps) if pose else None
     return SharedExperiment(journal, actions, waiting, title[:MAX_TITLE_LENGTH], bool(is_reworded))
 
 
-def _action(row: _Row) -> Action:
-    fields = [{"kind": kind, "target": target, "commands": texts} for kind, target, *texts in row.marks]
+def _action(row: _Row, steps: _Steps) -> Action:
+    moment = steps[msgspec.convert(row.moment, wire.Count)][:2] if isinstance(row.moment, int) else row.moment
+    seq, time = (msgspec.convert(it, wire.Count) for it in moment)
+    fields = [
+        {
+            "kind": kind,
+            "target": target,
+            "commands": [steps[it][2] if isinstance(it, int) else it for it in short],
+        }
+        for kind, target, *short in row.marks
+    ]
     marks = msgspec.convert(fields, wire.Marks)
-    return Action(row.seq, row.time, marks, (row.service, row.picture), _origin(row))
+    return Action(seq, time, marks, (row.service, row.picture), _origin(row, seq, time))
 
 
-def _origin(row: _Row) -> dict[str, Any] | None:
+def _origin(row: _Row, seq: int, time: int) -> dict[str, Any] | None:
     if row.times is None:
         return None
-    began, horizon, settled = (0 if it is None else row.time + it for it in row.times)
-    since, after, *ends = (row.seq + it for it in row.events)
+    began, horizon, settled = (0 if it is None else time + it for it in row.times)
+    since, after, *ends = (seq + it for it in row.events)
     actions = [list(pair) for pair in zip(ends[::2], ends[1::2], strict=True)]
     origin = {"since": since, "began": began, "horizon": horizon, "actions": actions, "after": after}
     origin |= {"settled": settled, **({"arranged": True} if row.arranged else {})}

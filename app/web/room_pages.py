@@ -10,7 +10,7 @@ from starlette.responses import Response
 from app.pages.caching import KEEP
 from app.pages.first_picture import place_of
 from app.pages.language import language
-from app.pages.link_previews import card, title_and_summary
+from app.pages.link_previews import card, experiment_card, title_and_summary
 from app.pages.program import program_archive, program_name
 from app.pages.render import render
 from app.pages.scripts import lenses_of, modules_of
@@ -43,11 +43,14 @@ async def room(request: Request, room: str) -> Response:
 
 
 @router.get("/open")
-def open_moment(request: Request, scenario: Name = "", protocol: Name = "") -> Response:
+def open_moment(request: Request, scenario: Name = "", protocol: Name = "", show: str = "") -> Response:
     """Show the page that makes a room of a scenario or a protocol, or at a moment. The moment is in the
     link's fragment, which browsers keep to themselves, so the page posts it."""
     kind, name = ("scenario", scenario) if scenario else ("protocol", protocol)
-    told = card(request, kind, name, *title_and_summary(kind, name, language(request))) if name else None
+    if name:
+        told = card(request, kind, name, *title_and_summary(kind, name, language(request)))
+    else:
+        told = experiment_card(request, show)
     room = _as_request(first_room(protocol)) if protocol in PROTOCOLS and not scenario else None
     return render(request, "open.html", modules=modules_of("site/open-main.js"), card=told, room=room)
 

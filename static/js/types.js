@@ -448,6 +448,7 @@
  * @property {() => boolean} [asksForNode] whether a click on a node answers a question, in a class
  * @property {Record<string, string>} [players] who plays each node, in a class
  * @property {import('./room/hands/hands.js').Hands} [hands] arranges while time stands
+ * @property {import('./room/hands/link.js').Linked} [linked] the shared experiment with which the room was opened
  * @property {import('./room/actions/hand.js').Hand} [hand] tries ZooKeeper's lessons (room/actions/hand.js)
  */
 

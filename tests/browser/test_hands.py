@@ -32,7 +32,7 @@ def reach_only_n2(hands: Hands) -> None:
 
 def open_shared(hands: Hands, open_page, served) -> Hands:
     from_menu(hands.page, "Share")
-    link = hands.page.locator("dialog textarea").first.input_value()
+    link = hands.page.locator("dialog textarea[readonly]").input_value()
     return Hands(open_page(link.removeprefix(served.address), LAPTOP, script=QUIET + STEP_PACE))
 
 

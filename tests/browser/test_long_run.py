@@ -1,5 +1,9 @@
 """A run that is too long for a link."""
 
+import json
+import zlib
+from base64 import urlsafe_b64decode
+
 from playwright.sync_api import expect
 
 from tests.browser.pages import from_menu, skip_to_result
@@ -21,13 +25,12 @@ def test_share_offers_the_file_and_a_fresh_start(pages):
         from_menu(page, "Share")
         dialog = page.get_by_role("dialog")
         expect(dialog.get_by_text("too long for a link")).to_be_visible()
-        audience = served.hub.rooms["live"].audience
-        (copy,) = map(audience.branch_shown_to, audience.viewers.values())
-        crashed = next(time for _, time, text in reversed(copy.timeline.journal) if text.startswith("crash"))
-        assert 0 < crashed / 1e6 - float(dialog.locator("[name=from]").input_value()) < 0.1
         with page.expect_download() as saving:
             dialog.get_by_role("button", name="Download the file").click()
-        assert 'id="tape">' in saving.value.path().read_text(encoding="utf-8")
+        file = saving.value.path().read_text(encoding="utf-8")
+        packed = file.partition('id="tape">')[2].partition("<")[0]
+        tape = json.loads(zlib.decompress(urlsafe_b64decode(packed + "=="), -15))
+        assert tape["title"]["en"] == "What if n3 crashes?"
 
         dialog.get_by_role("button", name="Start over").click()
         expect(page.locator(".node.crashed")).to_have_count(0)

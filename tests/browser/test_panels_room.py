@@ -218,7 +218,7 @@ def json_of(line: Any, seq: int) -> Any:
 @pytest.mark.slow
 def test_a_link_that_was_cut_short_says_so(open_page: OpenPage) -> None:
     page = open_page("/open#j=abc", ready=False)
-    expect(page.locator("#opening")).to_contain_text("This link cannot be opened")
+    expect(page.locator("#opening")).to_contain_text("This link is cut off")
 
 
 @pytest.mark.slow

@@ -38,6 +38,7 @@ from tests.browser.deploying import CHANGED, NEW_VERSION, deploy_changed_word
 from tests.browser.levels import press_move
 from tests.browser.moves import play
 from tests.browser.shop import make, rest
+from tests.released.stored import HERE
 from tests.serving import PlainServer
 
 PAGES = (
@@ -577,3 +578,23 @@ def test_a_released_link_to_the_first_round_opens_its_room(visit: Open) -> None:
     page = visit("/rooms/?lesson=break-crash&step=stop&challenge=moves#begin=first-round")
     page.set_default_timeout(START_MS)
     assert play(page, "@n1 @n2") == "won"
+
+
+@pytest.mark.slow
+def test_an_experiments_link_waits_at_its_marks_also_after_a_reload_and_is_shared_again(visit: Open) -> None:
+    samples = json.loads((HERE / "experiment-links.json").read_text(encoding="utf-8"))
+    fragment = f"#e={samples['posed']['packed']}"
+    page = visit(f"/open?show=raft{fragment}")
+    for is_last in (False, True):
+        expect(page.locator(".what-if q")).to_have_text(
+            samples["posed"]["experiment"]["title"], timeout=START_MS
+        )
+        expect(page.locator(".plan")).to_have_count(1)
+        assert page.url.endswith(fragment)
+        if not is_last:
+            page.reload()
+    page.locator(".hands .pause").click()
+    page.locator(".ask-first .quiet").click()
+    page.locator('.trail [data-action="story.result"]').click()
+    page.locator(".hands .share").click()
+    expect(page.locator("dialog textarea[readonly]")).to_have_value(re.compile(r"/below/open\?show=raft#e="))

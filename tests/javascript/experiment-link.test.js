@@ -40,7 +40,12 @@ test('a link that is cut anywhere says so', async () => {
 });
 
 test('anything else is damaged', async () => {
-  const rests = ['[]', '[[[1,"2","x"]],[],null,"",0]', '[[],[[1,2,3]],null,"",0]', '[[],[],null,{},0]'];
+  const rests = [
+    '[]',
+    '[[1],["2"],[""],[],null,"",0]',
+    '[[1],[2],[""],[[7,"a","",[]]],null,"",0]',
+    '[[1],[2],[""],[],null,{},0]',
+  ];
   for (const data of ['AAAA', ...(await Promise.all(rests.map(rest => packJournal(`{}\n${rest}`))))])
     await assert.rejects(unpackExperiment(`${data.length}.${data}z`), {code: 'damaged'});
 });

@@ -2,6 +2,7 @@
 
 import hashlib
 import json
+import re
 
 import msgspec
 import pytest
@@ -37,7 +38,7 @@ def test_a_link_is_read_as_it_was_written(name):
 
 
 def test_a_bad_link_says_whether_it_is_cut():
-    texts = ["{}", "{}\n[]", '{}\n[[],[],null,"",0]', '{}\n[[[1,1,""]],[[1,1,"a","",[[]]]],null,"",0]']
+    texts = ["{}", "{}\n[]", '{}\n[[],[],[],[],null,"",0]', '{}\n[[1],[1],[""],[[7,"a","",[]]],null,"",0]']
     damaged = [f"{len(data)}.{data}z" for data in ["AAAA", *(pack(text.encode()) for text in texts)]]
     for packed, code in [
         (SAMPLES["told"]["packed"][:-9], "link-cut"),
@@ -70,3 +71,19 @@ def test_any_configuration_comes_back_from_its_shortest_values():
 def test_an_unknown_frozen_configuration_is_of_a_newer_release():
     with pytest.raises(Refused, match="newer release"):
         read_journal_config({"frozen": "live-99"})
+
+
+@pytest.mark.parametrize(
+    ("query", "title"),
+    [
+        ("show=raft", "with Raft"),
+        (f"show=paxos%23e=400.{'A' * 400}z", "with Paxos"),
+        ("show=%3Cb%3E", "a distributed"),
+    ],
+)
+def test_a_chats_preview_names_the_protocol_and_no_address_without_the_experiment(served, query, title):
+    page = served.http.get(f"/open?{query}", headers={"accept": "text/html"}).text
+    card = dict(re.findall(r'property="og:(\w+)" content="([^"]*)"', page))
+    assert title in card["title"]
+    assert "url" not in card
+    assert "/embed/picture.png?protocol=" in card["image"]

@@ -31,7 +31,7 @@ export class BadLink extends Error {
 export const experimentUrl = (home, packed, search) => `${home}/open${search}#e=${packed}`;
 
 /** Mail programs and chats escape these signs. @param {string} text */
-export const unescaped = text => text.replace(/%(23|26|3D)/gi, decodeURIComponent);
+const unescaped = text => text.replace(/%(23|26|3D)/gi, decodeURIComponent);
 
 /** Finds an experiment or a moment in an address, whatever stands around it. @param {string} text @returns {Link|null} */
 export function linkIn(text) {
@@ -45,23 +45,31 @@ export function linkIn(text) {
 /** @param {string} packed */
 const withoutSequel = packed => packed.slice(0, packed.indexOf('.') + Number.parseInt(packed, 10) + 2 || undefined);
 
+/** A command at its moment. The last one is the link's moment, and has no text. @typedef {[seq: number, time: number, text: string]} Step */
+
 /** @param {SharedExperiment} experiment @returns {Promise<string>} */
 export async function packExperiment({journal, actions, pose, title, isReworded}) {
   const config = journal.slice('{"config":'.length, journal.lastIndexOf(',"commands":['));
   const {commands, seq, time} = JSON.parse(journal);
-  /** @type {[number, number, string][]} */ const moments = [...commands, [seq, time, '']];
-  const steps = moments.map(([seq, time, text], i) => {
-    const [lastSeq, lastTime] = moments[i - 1] ?? [0, 0];
-    return [seq - lastSeq, time - lastTime, text];
-  });
-  const rest = [steps, actions.map(rowOf), pose && rowOf(pose), title, Number(isReworded)];
-  const data = await packJournal(`${config}\n${JSON.stringify(rest)}`);
+  /** @type {Step[]} */ const steps = [...commands, [seq, time, '']];
+  const differences = (/** @type {0|1} */ column) => steps.map((it, i) => it[column] - (steps[i - 1]?.[column] ?? 0));
+  const rows = [actions.map(it => rowOf(it, steps)), pose && rowOf(pose, steps)];
+  const rest = [differences(0), differences(1), steps.map(it => it[2]), ...rows, title, Number(isReworded)];
+  const data = await packJournal(`${config.replace(/^{"frozen":("[\w-]+")}$/, '$1')}\n${JSON.stringify(rest)}`);
   return `${data.length}.${data}z`;
 }
 
-/** An origin's numbers are relative to the action's moment. @param {LoggedAction} action */
-function rowOf({seq, time, tab, marks, origin}) {
-  const row = [seq, time, tab[0], tab[1] ?? '', marks.map(({kind, target, commands}) => [kind, target, ...commands])];
+/** A moment or a command that a step has is written as that step's index. An origin's numbers are relative to the moment.
+ * @param {LoggedAction} action @param {Step[]} steps */
+function rowOf({seq, time, tab, marks, origin}, steps) {
+  /** @param {unknown} value @param {(step: Step) => boolean} has */
+  const indexOr = (value, has) => (steps.some(has) ? steps.findIndex(has) : value);
+  const short = marks.map(({kind, target, commands}) => [
+    kind,
+    target,
+    ...commands.map(text => indexOr(text, it => it[2] === text)),
+  ]);
+  const row = [indexOr([seq, time], it => it[0] === seq && it[1] === time), tab[0], tab[1] ?? '', short];
   if (!origin) return row;
   const {since, after, began, horizon, settled, arranged, actions} = origin;
   const times = [began - time, horizon - time, settled ? settled - time : null];
@@ -73,13 +81,15 @@ export async function unpackExperiment(packed) {
   const [length, data = ''] = packed.split('.');
   if (!data || data.length < Number(length)) throw new BadLink('cut');
   try {
-    const [config, rest] = (await unpackText(data.slice(0, Number(length)))).split('\n');
-    const [steps, actions, pose, title, isReworded] = JSON.parse(rest);
-    JSON.parse(config);
+    const [first, rest] = (await unpackText(data.slice(0, Number(length)))).split('\n');
+    const config = typeof JSON.parse(first) === 'string' ? `{"frozen":${first}}` : first;
+    const [seqs, times, texts, actions, pose, title, isReworded] = JSON.parse(rest);
+    const steps = stepsOf(seqs, times, texts);
+    const [seq, time] = steps[steps.length - 1];
     return {
-      journal: journalOf(config, steps),
-      actions: actions.map(actionOf),
-      pose: pose && actionOf(pose),
+      journal: `{"config":${config},"commands":${JSON.stringify(steps.slice(0, -1))},"seq":${seq},"time":${time}}`,
+      actions: actions.map((/** @type {any[]} */ row) => actionOf(row, steps)),
+      pose: pose && actionOf(pose, steps),
       title: [...text(title)].slice(0, MAX_TITLE_LENGTH).join(''),
       isReworded: Boolean(isReworded),
     };
@@ -88,17 +98,22 @@ export async function unpackExperiment(packed) {
   }
 }
 
-/** @param {string} config JSON @param {[number, number, string][]} steps */
-function journalOf(config, steps) {
+/** @param {unknown[]} seqs @param {unknown[]} times @param {unknown[]} texts @returns {Step[]} */
+function stepsOf(seqs, times, texts) {
   let [seq, time] = [0, 0];
-  const moments = steps.map(step => [(seq += whole(step[0])), (time += whole(step[1])), text(step[2])]);
-  return `{"config":${config},"commands":${JSON.stringify(moments.slice(0, -1))},"seq":${seq},"time":${time}}`;
+  return texts.map((it, i) => [(seq += whole(seqs[i])), (time += whole(times[i])), text(it)]);
 }
 
-/** @param {any[]} row @returns {LoggedAction} */
-function actionOf([seq, time, service, picture, marks, times, events, arranged]) {
+/** @param {any[]} row @param {Step[]} steps @returns {LoggedAction} */
+function actionOf([moment, service, picture, marks, times, events, arranged], steps) {
+  const [seq, time] = (Array.isArray(moment) ? moment : steps[whole(moment)]).slice(0, 2).map(whole);
   /** @type {LoggedAction} */
-  const action = {seq: whole(seq), time: whole(time), marks: marks.map(markOf), tab: [text(service), text(picture)]};
+  const action = {
+    seq,
+    time: whole(time),
+    marks: marks.map((/** @type {unknown[]} */ it) => markOf(it, steps)),
+    tab: [text(service), text(picture)],
+  };
   if (!times) return action;
   const [began, horizon, settled] = times.map((/** @type {unknown} */ it) => (it === null ? 0 : time + whole(it)));
   /** @type {number[]} */ const [since, after, ...ends] = events.map((/** @type {unknown} */ it) => seq + whole(it));
@@ -107,10 +122,10 @@ function actionOf([seq, time, service, picture, marks, times, events, arranged])
   return {...action, origin: {since, began, horizon, actions, after, settled, ...(arranged ? {arranged: true} : {})}};
 }
 
-/** @param {unknown[]} row @returns {import('./wire.js').Mark} */
-function markOf(row) {
-  const [kind, target, ...commands] = row.map(text);
-  return {kind: /** @type {any} */ (kind), target, commands};
+/** @param {unknown[]} row @param {Step[]} steps @returns {import('./wire.js').Mark} */
+function markOf([kind, target, ...short], steps) {
+  const commands = short.map(it => (typeof it === 'number' ? steps[it][2] : text(it)));
+  return {kind: /** @type {any} */ (text(kind)), target: text(target), commands};
 }
 
 /** @param {unknown} value */

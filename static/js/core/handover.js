@@ -1,11 +1,14 @@
 /** What a page leaves for the room that it is about to open in this tab: the touch that has begun a lesson's detour, as an
- * action and its target, or the packed actions of a shared experiment. */
+ * action and its target, or the link to a shared experiment. */
 
 import {inTab} from './keeping.js';
 
-/** @typedef {{touch?: [action: string, target?: unknown], experiment?: string|null}} Handover */
+/** A link, with the path and the fragment under which it opens again.
+ * @typedef {import('./experiment-link.js').Link & {pathname: string, hash: string}} OpenedLink */
+/** @typedef {{touch?: [action: string, target?: unknown], experiment?: OpenedLink|null}} Handover */
 
 const KEY = 'quorumscope.handover';
+const ROOM_OF_LINK = 'quorumscope.room-of-link';
 
 /** @param {string} address of the room @param {Handover} handover */
 export const handOver = (address, handover) =>
@@ -20,4 +23,13 @@ export function takeHandover() {
   inTab.write(KEY, null);
   const query = new URLSearchParams(location.search);
   return found.query.some((/** @type {string[]} */ [name, value]) => query.get(name) === value) ? found : {};
+}
+
+/** @param {OpenedLink} link @param {string} address of the room that this tab has made for it, or '' once that has changed */
+export const keepRoomOfLink = ({hash}, address) => inTab.write(ROOM_OF_LINK, {hash, address});
+
+/** @param {OpenedLink} link @returns {string} */
+export function roomOfLink({hash}) {
+  const kept = inTab.readJson(ROOM_OF_LINK);
+  return kept?.hash === hash ? kept.address : '';
 }

@@ -50,6 +50,8 @@ export class Story {
     this.background = background === true;
     /** *Ask me first*: whether a story asks how it will end. */
     this.asksFirst = asksFirst === true;
+    /** Whether it asks so on this occasion, because a link has posed the experiment. */
+    this.isPosed = false;
     /** Finds that question. It is set by the part of the page that asks it.
      * @type {((origin: import('../figure/story/types.js').Origin) => import('../lenses/predictions/cluster.js').Prediction|null)|null} */
     this.predict = null;

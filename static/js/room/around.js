@@ -10,7 +10,6 @@ import {failAtStart} from '../core/loading.js';
 import {mountSearch} from '../pages/search/open.js';
 import {Notice} from '../figure/stage/notice.js';
 import {mountOverlay} from '../figure/stage/overlay.js';
-import {loggedActions} from './actions/action-log.js';
 import {TopBar} from './views/topbar.js';
 import {Tabs} from './views/topbar-tabs.js';
 import {FETCHED, loadPanel, withStyles} from './panels/fetched.js';
@@ -151,9 +150,7 @@ function panelWhenSeen(root, ctx, load) {
  * opens, and that of the menus as soon as somebody comes near. @param {Stages} stage @param {Ctx} ctx @returns {Record<string, any>} */
 function dialogs(stage, ctx) {
   const help = whenAsked(ctx, () => withStyles(import('./views/help.js')).then(m => m.mountHelp(ctx)));
-  const sheet = whenAsked(ctx, () =>
-    withStyles(import('../pages/share/room.js')).then(m => m.mountShare(ctx, () => loggedActions(ctx.store))),
-  );
+  const sheet = whenAsked(ctx, () => withStyles(import('./share/dialog.js')).then(m => m.mountShare(ctx)));
   const root = byId('stage');
   /** @type {any} */ let menus = null;
   const load = () => withStyles(import('./views/menu-dialogs.js'));
@@ -269,7 +266,11 @@ function plans(stage, ctx) {
 /** From when *Ask me first* is first on. @param {Ctx} ctx */
 function askFirst(ctx) {
   const load = () => import('./views/ask-first.js').then(m => m.mountAskFirst(byId('invitations'), ctx));
-  return new Later(ctx, load, () => Boolean(ctx.story?.asksFirst) && ctx.actions.enabled('story.ask') === true);
+  return new Later(
+    ctx,
+    load,
+    () => Boolean(ctx.story?.asksFirst || ctx.story?.isPosed) && ctx.actions.enabled('story.ask') === true,
+  );
 }
 
 /** From when two protocols first share a phone's screen. @param {Ctx} ctx */

@@ -1,11 +1,12 @@
-/** `/open#j=…`: makes a room at the moment that the link holds, and goes there; `/open?scenario=NAME`: one of that scenario, or of a
+/** `/open#e=…` or `#j=…`: makes a room for the experiment or the moment that the link holds, and goes there; `/open?scenario=NAME`: one of that scenario, or of a
  * `protocol`; with `&at=SECONDS` at that moment of what a frame plays of it, and with `&say=N` where the scenario says its Nth sentence. */
 
 import {startAnnouncer} from '../core/announcer.js';
 import {fetchJson} from '../core/api.js';
-import {handOver} from '../core/handover.js';
+import {linkIn, unpackExperiment} from '../core/experiment-link.js';
+import {handOver, roomOfLink} from '../core/handover.js';
 import {makeRoom} from '../core/rooms.js';
-import {packedIn, unpackJournal} from '../core/link.js';
+import {unpackJournal} from '../core/link.js';
 
 startAnnouncer();
 const said = /** @type {HTMLElement} */ (document.getElementById('opening'));
@@ -28,18 +29,37 @@ async function openRoom() {
     );
   if (scenario) return location.replace(await makeRoom({scenario}));
   if (said.dataset.room) return location.replace(await makeRoom({config: JSON.parse(said.dataset.room)}));
-  const packed = packedIn(location.hash);
-  const journal = await unpackJournal(packed ?? '').catch(() => null);
-  if (!journal) {
-    said.textContent = said.dataset.failed ?? '';
-    return undefined;
-  }
-  const room = new URL(await makeRoom(`{"journal":${journal}}`), location.href);
-  const query = new URLSearchParams(location.search);
-  if (!query.has('open')) query.set('open', 'panel,diagram,tools'); // links that are older than this word show everything
-  room.search = `${query}`.replaceAll('%2C', ',');
-  handOver(room.href, {experiment: new URLSearchParams(location.hash.slice(1)).get('a')});
-  return location.replace(room);
+  return openLink();
 }
 
+/** @param {import('../core/experiment-link.js').Link|null} link @returns {Promise<string>} JSON */
+async function journalOf(link) {
+  if (link?.kind === 'e') return (await unpackExperiment(link.packed)).journal;
+  return unpackJournal(link?.packed ?? '');
+}
+
+/** The room that this tab has made for the link before, unless it is gone. @param {import('../core/handover.js').OpenedLink} link */
+async function earlierRoom(link) {
+  const address = roomOfLink(link);
+  return address && (await fetch(address).catch(() => null))?.ok ? address : '';
+}
+
+async function openLink() {
+  const link = linkIn(location.href);
+  const journal = await journalOf(link).catch(({code}) => {
+    throw new Error(said.dataset[code === 'cut' || code === 'damaged' ? code : link ? 'cut' : 'failed']);
+  });
+  const {kind, packed, actions} = /** @type {NonNullable<typeof link>} */ (link);
+  const hash = `#${kind}=${packed}${actions && `&a=${actions}`}`;
+  const opened = {kind, packed, actions, pathname: location.pathname, hash};
+  const room = new URL((await earlierRoom(opened)) || (await makeRoom(`{"journal":${journal}}`)), location.href);
+  const query = new URLSearchParams(location.search.replace(/%23.*/, ''));
+  // Links to a moment that are older than this word show everything.
+  if (!query.has('open')) query.set('open', kind === 'e' ? 'stage' : 'panel,diagram,tools');
+  room.search = `${query}`.replaceAll('%2C', ',');
+  handOver(room.href, {experiment: kind === 'e' || actions ? opened : null});
+  location.replace(room);
+}
+
+addEventListener('hashchange', () => location.reload()); // the whole link was pasted over a cut one
 openRoom().catch(problem => (said.textContent = problem.message));

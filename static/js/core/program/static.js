@@ -32,6 +32,9 @@ const JSON_TYPE = {'content-type': 'application/json'};
 
 /** The room of this page, as long as the program has not taken it over. @type {BegunLine|null} */ let begun = null;
 
+/** The fragment that names this page's room. The address bar may show a shared experiment's link instead. */
+let roomHash = location.hash;
+
 /** What `fetch` does. @param {string} url @param {RequestInit} [init] @returns {Promise<Response>} */
 export async function ask(url, init = {}) {
   const {pathname, search} = new URL(url, document.baseURI);
@@ -59,7 +62,7 @@ export function connect(url) {
   const isPicture = !document.querySelector('.room-page') && !new URLSearchParams(location.search).has('room');
   if (room === LIVE && (isPicture || !inBrowser.read(WENT_ON)))
     return (begun = new BegunLine(file(`begun/${LIVE}.json`), PAGE));
-  const asked = new URLSearchParams(location.hash.slice(1)),
+  const asked = new URLSearchParams(roomHash.slice(1)),
     make = asked.get('make'),
     name = asked.get('begin');
   const id = room || asked.get('room');
@@ -120,7 +123,8 @@ async function makeRoom(make, asked = '/api/rooms') {
 function remember({id, token}) {
   inBrowser.write(id === LIVE ? WENT_ON : TOKEN + id, token || 'yes');
   if (id === LIVE || !isKept()) return;
-  history.replaceState(null, '', `${location.pathname}${location.search}#room=${encodeURIComponent(id)}`);
+  roomHash = `#room=${encodeURIComponent(id)}`;
+  history.replaceState(null, '', `${location.pathname}${location.search}${roomHash}`);
 }
 
 /** Where a room is that is yet to be made: its page makes it. @param {any} what as it is posted to `asked` @param {string} [asked] */

@@ -17,6 +17,9 @@ export class Narrator {
     /** One for each stage, by service. @type {Map<string, Voice>} */ this.voices = new Map();
     /** Makes the trail under a caption. @type {((root: HTMLElement, ctx: Ctx) => {draw: () => boolean})|null} */
     this.trail = null;
+    /** Words the marks that stand, if there are any.
+     * @type {((view: import('../../types.js').View) => import('../../core/i18n.js').Part[]|null)|null} */
+    this.readMarks = null;
     /** Whether the room's player could not be fetched, so that no story's sentences will come. */
     this.lacksPlayer = false;
     /** In a class whose room has a scenario. @type {import('./script.js').Script|null} */ this.script = null;

@@ -1,7 +1,7 @@
 /**
  * Chooses the words under one stage. It takes the first of these that has any:
  *
- * 1. The beat of a story (figure/story), unless the viewer wants the caption event by event.
+ * 1. The question that the marks ask, or the beat of a story (figure/story), unless the viewer wants the caption event by event.
  * 2. An aside about a fault or a repair that came from elsewhere (asides.js), and the welcome, for somebody who meets a
  *    protocol for the first time.
  * 3. An event (events.js): what a scenario says itself, and broken laws. For somebody who steps, or wants it so, any event.
@@ -57,7 +57,7 @@ export class Voice {
       {isScripted} = this.narrator;
     this.notice(shown, changed);
     const wantsEvents = this.stepped || Boolean(story?.events);
-    if (!story?.events && this.tellStory(shown)) return;
+    if (!story?.events && (this.readMarks(shown) || this.tellStory(shown))) return;
     if (playhead.telling) return; // no other sentence flashes up before the room has answered
     if (floor.speech.kind === 'beat') floor.topic = '';
     if (this.asides.tell(shown, !changed.hand && !isScripted && !story?.led) || this.welcome(shown)) return;
@@ -65,6 +65,15 @@ export class Voice {
     if (events.tell(shown, byEvent, isScripted)) return;
     const asksSituation = !byEvent || (!shown.playing && !isScripted); // time may have leapt to where it stands still
     if (!(asksSituation && lens.situation && this.situations.tell(shown)) && !floor.topic) this.introduce();
+  }
+
+  /** @param {Shown} shown @returns {boolean} whether their question has the floor */
+  readMarks({view}) {
+    const parts = view && this.narrator.readMarks?.(view);
+    if (!parts) return false;
+    this.floor.say({kind: 'beat', parts, source: ''});
+    this.floor.topic = '';
+    return true;
   }
 
   /** Nothing is said while a story is being planned, so that no sentence flashes up.

@@ -5,6 +5,7 @@ import '../board/all-painters.js';
 import {Lenses} from '../lenses.js';
 import {prepare, treeLens} from '../tree/lens.js';
 import {narrationsOfRun} from './directed.js';
+import {tellExperiment} from './experiment.js';
 import {openFrame} from './frame.js';
 import {unpackTape} from './tape.js';
 
@@ -34,7 +35,7 @@ export async function play(makers) {
   for (const [name, make] of Object.entries(makers)) lenses.makers.set(name, make);
   const frame = await openFrame(
     i18n,
-    tape.then(found => ({tape: found, lenses, director: narrationsOfRun})),
+    tape.then(found => ({tape: found, lenses, director: narrationsOfRun, teller: tellExperiment})),
   );
   if (frame) frame.wake();
   document.querySelector('.cut')?.remove();

@@ -79,9 +79,12 @@ export async function film(frame, clock, kind, told) {
   return (kind === 'gif' ? gif : video)(frame, clock, canvas, told);
 }
 
-/** The last moment, or the first. @param {Frame} frame @param {FilmClock} clock @param {string} kind @param {HTMLCanvasElement} canvas @returns {Promise<Blob>} */
+/** What an experiment has arranged; of any other run the last moment, or the first.
+ * @param {Frame} frame @param {FilmClock} clock @param {string} kind @param {HTMLCanvasElement} canvas @returns {Promise<Blob>} */
 async function still(frame, clock, kind, canvas) {
-  frame.show.seek(frame.how.first ? 0 : frame.show.durationMs);
+  const {show, how} = frame;
+  if (frame.still !== undefined) show.seek(show.msBefore(frame.still + 1) - 1);
+  else show.seek(how.first ? 0 : show.durationMs);
   await clock.advance(100);
   for (const motion of document.getAnimations()) motion.finish();
   const drawing = drawingOf(frame);

@@ -17,7 +17,7 @@ import {asTaught} from '../taught.js';
 import {unconcluded} from '../unconcluded.js';
 import {controls} from './controls.js';
 import {Described} from './described.js';
-import {directedBeats, loadDirector, scriptedBeats, steadyBeats} from './lines.js';
+import {directedBeats, loadDirector, loadTeller, scriptedBeats, steadyBeats} from './lines.js';
 import {TapePlayer} from './tape-player.js';
 import {Unplayable, endOf, fromStart, isSilent, linesOfRun} from './tape.js';
 
@@ -26,11 +26,12 @@ import {Unplayable, endOf, fromStart, isSilent, linesOfRun} from './tape.js';
 /** @typedef {import('../lenses.js').Lenses} Lenses */
 /** @typedef {import('../../core/playhead.js').Clock} Clock */
 /** @typedef {import('./lines.js').Director} Director */
+/** @typedef {import('./lines.js').Teller} Teller */
 
 export class Frame {
-  /** @param {HTMLElement} root @param {Tape} tape @param {{i18n: I18n, lenses: Lenses, clock?: Clock, director?: Director}} given
-   *   with a `clock` where time is not the wall's, and a `director` for a tape without words */
-  constructor(root, {title, run, lines, first, how}, {i18n, lenses, clock, director}) {
+  /** @param {HTMLElement} root @param {Tape} tape @param {{i18n: I18n, lenses: Lenses, clock?: Clock, director?: Director, teller?: Teller}} given
+   *   with a `clock` where time is not the wall's, a `director` for a tape without words, and a `teller` for an experiment */
+  constructor(root, {title, run, lines, first, how, experiment}, {i18n, lenses, clock, director, teller}) {
     this.i18n = i18n;
     this.act = how.act ?? '';
     this.how = how;
@@ -39,13 +40,10 @@ export class Frame {
     this.bar = h('div', {class: 'e-bar'});
     const stages = h('div', {class: 'stages', inert: true});
     this.described = new Described(stages, i18n, () => this.ctx.stages.parts);
+    const name = title[/** @type {'en'|'zh'} */ (i18n.lang())];
+    const heading = h('h1', {class: how.title ? 'e-title' : 'hidden'}, [name]);
     /** What a drawing shows. */
-    this.picture = h('div', {class: 'e-picture'}, [
-      h('h1', {class: how.title ? 'e-title' : 'hidden'}, [title[/** @type {'en'|'zh'} */ (i18n.lang())]]),
-      stages,
-      this.described.root,
-      this.words,
-    ]);
+    this.picture = h('div', {class: 'e-picture'}, [heading, stages, this.described.root, this.words]);
     root.replaceChildren(this.picture, this.bar);
     const ctx = (this.ctx = /** @type {import('../../types.js').FrameCtx} */ (
       playable(title.en, run, lenses, i18n, clock)
@@ -53,7 +51,7 @@ export class Frame {
     const {store, playhead} = ctx;
     const start = {seq: run.view.seq, time: run.view.time},
       end = lines || how.to ? {seq: store.head, time: run.now} : endOf(run);
-    this.silent = isSilent({run, lines, first});
+    this.silent = isSilent({run, lines, first, experiment});
     Object.assign(ctx, {hasOwnWords: !this.silent, isQuiet: true});
     teachWords(ctx);
     if (lines?.some(({step}) => step)) {
@@ -69,14 +67,19 @@ export class Frame {
       },
     });
     ctx.stages = mountStages(stages, ctx);
+    const told = experiment && teller?.(ctx, experiment, names => this.put(names));
+    /** The index of the beat that a still shows, if that is not the end. */
+    this.still = told?.still;
+    if (experiment?.isReworded) heading.replaceChildren(h('i', {}, [i18n.t('whatif.quoted', {title: name})]));
+    else if (told?.question) heading.replaceChildren(told.question);
     ctx.spotlight = new Spotlight(ctx, stages);
     const said = fromStart(lines ?? linesOfRun(run), start, run.speed, first ?? null);
-    const beats =
+    const cut = () =>
       director && this.silent
         ? directedBeats(ctx, director, start, end, run.speed)
         : (lines ? steadyBeats : scriptedBeats)(ctx, said, end);
     this.show = new TapePlayer(ctx, how.loop === '1', () => this.draw(), clock ? undefined : new Story());
-    this.show.open(beats, end);
+    this.show.open(told?.beats ?? cut(), told?.end ?? end);
     root.classList.toggle('silent', this.silent);
     for (const view of [ctx.stages, ctx.spotlight, this.described]) playhead.addView(view);
     playhead.addView({draw: (_shown, changed) => changed.all && this.draw()}); // the bar has the stages' buttons
@@ -101,14 +104,24 @@ export class Frame {
       ctx,
       show: {beat: line},
     } = this;
-    if (this.line === line || this.silent) return;
+    if (this.line === line) return;
     if (this.line?.asks !== line.asks) ctx.playhead.changed({all: true});
     this.line = line;
     if (line.show.length && line.show.join() !== ctx.showing.names.join()) this.put(line.show);
+    if (this.silent) return this.showMarks(line.marks);
     const prefersBoard = line.step
       ? line.panel === 'logs'
       : holdsAnything(ctx, this.show.beats[this.show.index + 1]?.seq ?? this.show.end.seq);
     ctx.spotlight.aim(line.direction ?? {focus: line.focus, prefersBoard});
+  }
+
+  /** A drawing holds no labels of plans, so marks are drawn as a room draws them at *Go on*.
+   * @param {import('../../core/wire.js').Mark[]} [marks] */
+  showMarks(marks) {
+    const {playhead} = this.ctx;
+    if (!marks && !playhead.draft) return;
+    Object.assign(playhead, {draft: marks ?? null, pending: marks?.flatMap(mark => mark.commands) ?? []});
+    playhead.changed({all: true});
   }
 
   /** Which services are on stage. @param {string[]} names none for the first */
@@ -208,7 +221,7 @@ export class Frame {
   }
 }
 
-/** Plays what `found` gives in this page, or says why not. @param {I18n} i18n @param {Promise<{tape: Tape, lenses: Lenses, director?: Director}>} found
+/** Plays what `found` gives in this page, or says why not. @param {I18n} i18n @param {Promise<{tape: Tape, lenses: Lenses, director?: Director, teller?: Teller}>} found
  * @param {Clock} [clock] where time is not the wall's @returns {Promise<Frame|null>} */
 export async function openFrame(i18n, found, clock) {
   const root = h('main', {class: 'e-frame'});
@@ -217,10 +230,12 @@ export async function openFrame(i18n, found, clock) {
   /** It has stood in until now. */
   const still = document.querySelector('.still');
   try {
-    const {tape, lenses, director = isSilent(tape) ? await loadDirector(i18n) : undefined} = await found;
+    const {tape, lenses, ...given} = await found;
+    const {teller = tape.experiment && (await loadTeller(i18n))} = given;
+    const {director = isSilent(tape) && !teller ? await loadDirector(i18n) : undefined} = given;
     document.title = `${tape.title[/** @type {'en'|'zh'} */ (i18n.lang())]} · Quorumscope`;
     if (tape.run.picture || tape.lines?.some(({direction}) => direction?.picture)) await lenses.loadTree({i18n}); // or a film would begin with the ring
-    const frame = new Frame(root, tape, {i18n, lenses, clock, director});
+    const frame = new Frame(root, tape, {i18n, lenses, clock, director, teller});
     document.body.classList.add('ready');
     frame.ctx.playhead.frame(); // browsers give no time to a frame that is out of sight, but may print it
     still?.remove();

@@ -17,6 +17,14 @@ export async function loadDirector(i18n) {
   return directed.narrationsOfRun;
 }
 
+/** @typedef {typeof import('./experiment.js').tellExperiment} Teller */
+
+/** The same for an experiment. @param {Ctx['i18n']} i18n @returns {Promise<Teller>} */
+export async function loadTeller(i18n) {
+  const [module] = await Promise.all([import('./experiment.js'), i18n.more('conclusions', 'stories', 'whatif')]);
+  return module.tellExperiment;
+}
+
 /** Each line is a beat, which rests just before the next one. @param {Line[]} lines @param {Moment} end
  * @param {(line: Line, to: number) => Segment[]} segmentsOf its movement up to a later time @returns {TapeBeat[]} */
 export const beatsOfLines = (lines, end, segmentsOf) =>

@@ -6,7 +6,7 @@
 import {svg} from '../../core/dom.js';
 import {drawMessages} from '../stills/still.js';
 
-const WORDS = '.e-words p, .caption-words, .caption-source, .stage-name';
+const WORDS = '.e-title, .e-words p, .caption-words, .caption-source, .stage-name';
 
 /** @param {import('./frame.js').Frame} frame @returns {{text: string, width: number, height: number}} */
 export function drawingOf({ctx, picture}) {
@@ -59,7 +59,7 @@ function styles() {
   return (known[document.styleSheets.length] ||= [...document.styleSheets]
     .filter(({href}) => /(tokens|board|stage|embed|tree)[^/]*\.css/.test(href ?? ''))
     .flatMap(sheet => [...sheet.cssRules])
-    .filter(rule => rule instanceof CSSStyleRule)
+    .filter(rule => rule instanceof CSSStyleRule || rule instanceof CSSFontFaceRule)
     .map(rule => rule.cssText)
     .join('\n'));
 }

@@ -1,6 +1,7 @@
 /**
  * What a frame or a file plays: a recorded run, and the lines that are read at its moments. A lesson's are its captions, a
- * scenario's what it says itself; a run without any is told by the director (directed.js).
+ * scenario's what it says itself; a run without any is told by the director (directed.js), and an experiment by its actions
+ * (experiment.js).
  */
 
 import {unpackJournal} from '../../core/link.js';
@@ -13,14 +14,16 @@ import {directionOf} from '../beats.js';
  * @typedef {{seq: number, time: number, speed: number, words: Said|null, focus: [string, string[]][], show: string[], step?: string, panel?: string|null,
  *   direction?: import('../stage/direction.js').Direction, taught?: import('../taught.js').Taught, asks?: boolean}} Line The
  *   optional fields are those of a lesson */
-/** @typedef {Line & import('../story/types.js').Beat} TapeBeat */
+/** `marks` wait in its picture. @typedef {Line & import('../story/types.js').Beat & {marks?: import('../../core/wire.js').Mark[]}} TapeBeat */
 /** `how` holds what a link's query says: `loop`, `lang`, `theme`, and `to`, if the end was chosen; in `show` the services on stage; in `act` the page where one takes over. `first` was said before this stretch of a run.
- * @typedef {{quorumscope: number, title: {en: string, zh: string}, run: Recording, lines?: Line[], first?: Said|null, how: Record<string, string>}} Tape */
+ * @typedef {{quorumscope: number, title: {en: string, zh: string}, run: Recording, lines?: Line[], first?: Said|null, how: Record<string, string>,
+ *   experiment?: Pick<import('../../core/experiment-link.js').SharedExperiment, 'actions'|'pose'|'isReworded'>}} Tape */
 
 export const VERSION = 1;
 
-/** Whether it has no words of its own. @param {Pick<Tape, 'run'|'lines'|'first'>} tape */
-export const isSilent = ({run, lines, first}) => !first && !(lines ?? linesOfRun(run)).length;
+/** Whether it has no words of its own. @param {Pick<Tape, 'run'|'lines'|'first'|'experiment'>} tape */
+export const isSilent = ({run, lines, first, experiment}) =>
+  Boolean(experiment) || (!first && !(lines ?? linesOfRun(run)).length);
 
 /** Why nothing is played: `embed.CODE` is the sentence. */
 export class Unplayable extends Error {

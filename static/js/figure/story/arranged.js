@@ -7,6 +7,8 @@ import {bringsSame, wordsOf} from '../../lenses/stories/losses.js';
 /** @import {Experiment} from './experiment.js' */
 /** @import {Run} from './run.js' */
 /** @typedef {{phrase: string, params: Fields}} Clause */
+/** @typedef {{view: import('../../types.js').View, members: string[]}} Before */
+/** Whether a message gives its receiver what a lost one had for another. @typedef {(m: Message, lost: Message) => boolean} Arrives */
 
 const OF_MACHINES = ['crash', 'erase', 'restart', 'pause', 'resume'];
 
@@ -20,12 +22,12 @@ const distinct = names => [...new Set(names)];
  * @param {Experiment} experiment @param {Run} run what follows it @returns {import('./types.js').Cue|undefined} */
 export function arrangedOpening(experiment, run) {
   const {began, mishaps, before, lens} = experiment;
-  const isCopy = (/** @type {Message} */ m, /** @type {number} */ i) =>
-    mishaps.slice(0, i).some(({message: it}) => it.src === m.src && it.dst === m.dst && it.type === m.type);
-  const touched = mishaps.filter(({message}, i) => !isCopy(message, i));
+  const touched = withoutCopies(mishaps);
   const lost = touched.filter(({verb}) => verb === 'drop').map(({message}) => message);
+  const arrives = (/** @type {Message} */ m, /** @type {Message} */ like) =>
+    run.events.some(e => e.kind === 'deliver' && bodyOf.deliver(e).id === m.id && bringsSame(m, e, like));
   const clauses = [
-    ...ofLosses(lost, run),
+    ...ofLosses(lost, run.before, arrives),
     ...ofOtherMessages(touched),
     ...ofMachines(experiment),
     ...ofRequests(experiment),
@@ -39,18 +41,26 @@ export function arrangedOpening(experiment, run) {
   return {from: began, key: 'beat.arranged', params, phase: 'fault', subject, board: Boolean(lens.board)};
 }
 
+/** @param {Experiment['mishaps']} mishaps */
+export const withoutCopies = mishaps =>
+  mishaps.filter(
+    ({message: m}, i) =>
+      !mishaps.slice(0, i).some(({message: it}) => it.src === m.src && it.dst === m.dst && it.type === m.type),
+  );
+
 /** @param {Message[]} messages @param {(m: Message) => string} keyOf */
 const groupsOf = (messages, keyOf) => distinct(messages.map(keyOf)).map(key => messages.filter(m => keyOf(m) === key));
 
 /** @param {Message[]} wave of one sender */
 const paramsOf = wave => ({message: wordsOf(wave[0]), src: wave[0].src, dst: wave.map(({dst}) => dst)});
 
-/** One clause for each broadcast, and one for several replies to the same node. @param {Message[]} lost @param {Run} run */
-function ofLosses(lost, run) {
+/** One clause for each broadcast, and one for several replies to the same node.
+ * @param {Message[]} lost @param {Before} before @param {Arrives} arrives */
+export function ofLosses(lost, before, arrives) {
   const waves = groupsOf(lost, m => `${m.src} ${m.type}`);
   const singles = groupsOf(waves.filter(wave => wave.length === 1).flat(), m => `${m.dst} ${m.type}`);
   return [
-    ...waves.filter(wave => wave.length > 1).map(wave => ofBroadcast(wave, run)),
+    ...waves.filter(wave => wave.length > 1).map(wave => ofBroadcast(wave, before, arrives)),
     ...singles.map(some =>
       some.length > 1
         ? clause('unheard', {dst: some[0].dst, src: some.map(({src}) => src)})
@@ -59,20 +69,19 @@ function ofLosses(lost, run) {
   ];
 }
 
-/** "Only" is said if the whole broadcast was still in flight, and the rest brings the same. @param {Message[]} lost @param {Run} run */
-function ofBroadcast(lost, {before, events}) {
+/** "Only" is said if the whole broadcast was still in flight, and the rest brings the same.
+ * @param {Message[]} lost @param {Before} before @param {Arrives} arrives */
+function ofBroadcast(lost, before, arrives) {
   const [{src, type, sent}] = lost;
   const wave = Object.values(before.view.messages).filter(m => m.src === src && m.type === type && m.sent === sent);
   const rest = wave.filter(m => !lost.some(({dst}) => dst === m.dst));
-  const arrives = (/** @type {Message} */ m) =>
-    events.some(e => e.kind === 'deliver' && bodyOf.deliver(e).id === m.id && bringsSame(m, e, lost[0]));
   const isWhole = before.members.every(id => id === src || wave.some(({dst}) => dst === id));
-  if (!isWhole || !rest.every(arrives)) return clause('lost', paramsOf(lost));
+  if (!isWhole || !rest.every(m => arrives(m, lost[0]))) return clause('lost', paramsOf(lost));
   return rest.length ? clause('only', paramsOf(rest)) : clause('nobody', paramsOf(lost));
 }
 
 /** @param {Experiment['mishaps']} touched */
-function ofOtherMessages(touched) {
+export function ofOtherMessages(touched) {
   const verbOf = (/** @type {typeof touched[0]} */ {verb, message}) =>
     verb === 'delay' && message.held ? 'release' : verb;
   return ['hold', 'release', 'delay', 'duplicate'].flatMap(verb => {

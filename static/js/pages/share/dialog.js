@@ -8,6 +8,7 @@ import {ask} from '../../core/server.js';
 import {focusDialog, openDialog} from '../../core/dialog.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {atSpeed} from '../../figure/player/tape.js';
+import {MAX_TITLE_LENGTH} from '../../core/experiment-link.js';
 import {packJournal} from '../../core/link.js';
 import {Making} from './making.js';
 
@@ -25,6 +26,8 @@ const BAR = 38;
 const LONGEST = 60_000;
 /** The server's reasons why a run is too long for a link. */
 const TOO_LONG = ['journal-too-long', 'journal-too-large', 'journal-forgotten'];
+/** The errors that have a sentence of their own, `share.NAME`. */
+const SAID_PROBLEMS = ['long', 'long.experiment', 'forgotten'];
 const PICTURES = ['svg', 'png', 'gif', 'webm'];
 
 /** @param {URLSearchParams} query */
@@ -52,6 +55,7 @@ export class ShareDialog {
       speed: '',
     };
     /** @type {Source|null} */ this.source = null;
+    /** Resolves when the link has the title that was typed last. @type {Promise<void>|null} */ this.rewording = null;
     this.forget();
   }
 
@@ -68,18 +72,35 @@ export class ShareDialog {
     this.forget();
     this.source = source;
     this.range = {from: source.from, to: source.to};
+    if (source.tells) this.how.heading = true;
+    /** What the field of the title begins with. */
+    this.typed = source.title;
+    render(nothing, this.dialog); // the field and the fold keep nothing of the last time
     this.render();
     openDialog(this.dialog);
+    await this.findLink(source);
+    if (document.activeElement === this.dialog) focusDialog(this.dialog); // the link can be copied now
+  }
+
+  /** @param {Source} source */
+  async findLink(source) {
     const found = await source.link().then(
       url => ({url}),
       ({code, message}) =>
         TOO_LONG.includes(code)
-          ? {isTooLong: true, range: {from: source.began ?? source.from, to: source.to}} // the file stands in for the link
-          : {said: {what: 'link', key: 'failed', problem: message}},
+          ? {isTooLong: true}
+          : {said: {what: 'link', key: source.of ? 'failed' : 'failed.link', problem: message}},
     );
     if (this.source === source) Object.assign(this, found);
     this.render();
-    if (document.activeElement === this.dialog) focusDialog(this.dialog); // the link can be copied now
+  }
+
+  /** @param {string} words the author's title for an experiment */
+  reword(words) {
+    const source = this.source?.reword?.(words);
+    if (!source) return;
+    Object.assign(this, {source, frame: '', said: null});
+    this.rewording = this.findLink(source);
   }
 
   close() {
@@ -87,7 +108,8 @@ export class ShareDialog {
   }
 
   async copyLink() {
-    if (this.url) await this.copy('link', this.url, 'textarea');
+    await this.rewording;
+    if (this.url) await this.copy('link', this.url, 'textarea[readonly]');
   }
 
   /** @param {string} what @param {string} text @param {string} shown */
@@ -137,7 +159,7 @@ export class ShareDialog {
     const [width, height] = this.size;
     const el = document.createElement('iframe');
     Object.assign(el, {src: await this.address(), width, height, title: this.source?.title}); // not lazy: it may be printed before anybody scrolls there
-    if (el.src.length > LONGEST) throw new Error('long');
+    if (el.src.length > LONGEST) throw new Error(this.source?.tells ? 'long.experiment' : 'long');
     const behind = this.source?.agenda || (this.source?.query && !PROGRAM) ? '' : await this.backgroundStyle();
     this.frame = el.outerHTML.replace('></iframe>', ` style="border: 0; max-width: 100%${behind}"></iframe>`); // this page allows no such attribute
     this.render();
@@ -207,8 +229,8 @@ export class ShareDialog {
       const key =
         error.code === 'moment' || error instanceof RangeError
           ? 'moment'
-          : error.message === 'long'
-            ? 'long'
+          : SAID_PROBLEMS.includes(error.message)
+            ? error.message
             : /novideo|MediaRecorder/.test(error.message)
               ? 'novideo'
               : 'wrong';
@@ -225,13 +247,35 @@ export class ShareDialog {
 
   /** @param {Source} source */
   template(source) {
-    const {t} = this.i18n,
-      plays = !source.agenda;
+    const {t} = this.i18n;
+    const link = this.isTooLong ? this.insteadOfLink(source) : this.linkRow(source);
     return html`<header><h2>${t('share.title')}</h2>
         <button class="button small" @click=${() => this.close()} aria-label=${t('panels.close')}>✕</button></header>
-      <ul class="p-exports" role="list">
-        ${this.isTooLong ? this.insteadOfLink(source) : this.linkRow(source)}
-        <li><div><h3>${t('share.page')}</h3><p>${t(plays ? 'share.page.text' : 'share.page.agenda')}
+      ${
+        source.tells
+          ? html`${this.titleField(source)}<ul class="p-exports" role="list">${link}</ul>
+            <details class="sh-more"><summary>${t('share.more')}</summary><ul class="p-exports" role="list">${this.otherForms(source)}</ul></details>`
+          : html`<ul class="p-exports" role="list">${link}${this.otherForms(source)}</ul>`
+      }`;
+  }
+
+  /** Enter copies the link. @param {Source} source */
+  titleField({question}) {
+    const onKey = (/** @type {KeyboardEvent} */ e) => {
+      if (e.key !== 'Enter' || e.isComposing) return;
+      e.preventDefault();
+      this.copyLink();
+    };
+    return html`<label class="sh-title">${this.i18n.t('share.own-title')}
+      <textarea name="title" rows="2" maxlength=${MAX_TITLE_LENGTH} placeholder=${question} .value=${this.typed} @keydown=${onKey}
+        @input=${(/** @type {any} */ e) => this.reword(e.target.value)}></textarea></label>`;
+  }
+
+  /** @param {Source} source */
+  otherForms(source) {
+    const {t} = this.i18n,
+      plays = !source.agenda;
+    return html`<li><div><h3>${t('share.page')}</h3><p>${t(plays ? 'share.page.text' : 'share.page.agenda')}
             ${plays ? html`<a href="${BASE}/manual/writing" target="_blank">${t('share.manual')}</a>` : nothing}</p></div>
           <span class="sh-buttons"><button class="button small" @click=${() => this.try('frame', () => this.copyFrame())}>${t('share.frame')}</button>
           ${
@@ -242,10 +286,10 @@ export class ShareDialog {
           }</span>
           ${this.saying('frame')}${this.saying('markdown')}
           ${this.frame ? html`<input class="sh-frame" readonly spellcheck="false" aria-label=${t('share.frame')} .value=${this.frame} @focus=${select}>` : nothing}
-          ${plays ? this.stretch(source) : nothing}${this.options(plays)}</li>
+          ${plays && !source.tells ? this.stretch(source) : nothing}${this.options(plays)}</li>
         ${
           plays
-            ? html`<li><div><h3>${t('share.picture')}</h3><p>${t('share.picture.text')}</p></div>
+            ? html`<li><div><h3>${t('share.picture')}</h3><p>${t(source.tells ? 'share.picture.experiment' : 'share.picture.text')}</p></div>
           ${this.making.template(t) ?? html`<span class="sh-buttons">${PICTURES.map(kind => html`<button class="button small" @click=${() => this.try('picture', () => this.savePicture(kind))}>${t(`share.${kind}`)}</button>`)}</span>`}
           ${this.saying('picture')}</li>`
             : nothing
@@ -255,8 +299,7 @@ export class ShareDialog {
             ? html`<li><div><h3>${t('share.run')}</h3><p>${t('share.run.text')}</p></div>
           <span class="sh-buttons">${source.files.map(({key, href, name}) => html`<a class="button small" download=${name} href=${href}>${t(`share.${key}.get`)}</a>`)}</span></li>`
             : nothing
-        }
-      </ul>`;
+        }`;
   }
 
   /** @param {Source} source */
@@ -270,13 +313,18 @@ export class ShareDialog {
   }
 
   /** @param {Source} source */
-  insteadOfLink({startOver}) {
+  insteadOfLink({startOver, tells}) {
     const {t} = this.i18n;
+    const advice = tells
+      ? 'share.too-long.experiment'
+      : startOver
+        ? 'share.too-long.start-over'
+        : 'share.too-long.file';
     const begin = () => {
       this.close();
       startOver?.();
     };
-    return html`<li><div><h3 data-announce>${t('share.too-long')}</h3><p>${t(startOver ? 'share.too-long.start-over' : 'share.too-long.file')}</p></div>
+    return html`<li><div><h3 data-announce>${t('share.too-long')}</h3><p>${t(advice)}</p></div>
       <span class="sh-buttons"><button class="button small primary" data-focus @click=${() => this.try('link', () => this.saveFile())}>${t('share.file')}</button>
       ${startOver ? html`<button class="button small" @click=${begin}>${t('actions.start-over')}</button>` : nothing}</span>
       ${this.saying('link')}</li>`;

@@ -14,11 +14,11 @@ import {momentUrl, packJournal} from '../../core/link.js';
 /** @typedef {{value: string, label: string}} Option */
 /** `from` and `to` are steps of a lesson, else seconds; '' is the beginning or the end. `query` is given where a short address names it,
  * `agenda` where the frame is a page that plays nothing by itself.
- * `moment` is the address at which `to` is seen; else the link leads there. `startOver` begins a run that is short enough for a link,
- * and `began` is the second just before an experiment's first action.
- * @typedef {{kind: 'room'|'lesson'|'scenario'|'logs'|'plan'|'class', tells?: 'experiment', agenda?: string, name: string, title: string, of: string, from: string, to: string, steps?: Option[],
+ * `moment` is the address at which `to` is seen; else the link leads there. `startOver` begins a run that is short enough for a link.
+ * An experiment has no `from` and `to`. Its title is its `question`, until its author gives other words to `reword`.
+ * @typedef {{kind: 'room'|'lesson'|'scenario'|'logs'|'plan'|'class', tells?: 'experiment'|'pose', agenda?: string, name: string, title: string, of: string, from: string, to: string, steps?: Option[],
  *   link: () => Promise<string>, tape: (from: string, to: string) => Promise<Tape>, query?: Record<string, string>, moment?: (to: string) => string, files?: {key: string, href: string, name: string}[],
- *   startOver?: () => void, began?: string}} Source */
+ *   startOver?: () => void, question?: string, reword?: (words: string) => Source}} Source */
 
 /** In virtual µs: the longest and the shortest stretch that is proposed of a room, and how long before a turn of the story it begins. */
 const LONGEST = 1_500_000,
@@ -97,17 +97,13 @@ export const agendaSource = (kind, name, title, address) => ({
 export function roomSource(ctx, {seq, time} = ctx.playhead.meant) {
   const {store, playhead, lenses, i18n, layers, showing, actions} = ctx,
     {room, branch} = store;
-  const base = `${BASE}/api/rooms/${encodeURIComponent(room.id)}/branches/${encodeURIComponent(branch)}`;
+  const base = branchAddress(store);
   const turn = momentBefore(store.marks(), seq, playhead.services, lenses, store.oldest)?.time ?? time;
   const from = Math.max(store.oldestTime(), Math.min(time - SHORTEST, Math.max(turn - BEFORE, time - LONGEST)), 0);
   const title = room.title?.[i18n.lang()] ?? room.id;
   const name = `${room.id}-${branch}`;
-  const journalLink = async () => {
-    const response = await ask(`${base}/journal?link=true&seq=${seq}&time=${Math.round(time)}&lang=${i18n.lang()}`);
-    if (!response.ok)
-      throw new Refused({message: String(response.status), ...(await response.json().catch(() => ({})))});
-    return momentUrl(homeAddress(), await packJournal(await response.text()), layers.addTo(location.search));
-  };
+  const journalLink = async () =>
+    momentUrl(homeAddress(), await packJournal(await readJournal(ctx, {seq, time})), layers.addTo(location.search));
   const link = addressWithCode ?? journalLink;
   return {
     kind: 'room',
@@ -143,6 +139,25 @@ export function roomSource(ctx, {seq, time} = ctx.playhead.meant) {
   };
 }
 
+/** The journal up to a moment as JSON, if a link can hold it. @param {import('../../types.js').Ctx} ctx
+ * @param {{seq: number, time: number}} until @param {Record<string, string>} [more] of the query */
+export async function readJournal({store, i18n}, {seq, time}, more = {}) {
+  const query = new URLSearchParams({
+    link: 'true',
+    seq: `${seq}`,
+    time: `${Math.round(time)}`,
+    lang: i18n.lang(),
+    ...more,
+  });
+  const response = await ask(`${branchAddress(store)}/journal?${query}`);
+  if (!response.ok) throw new Refused({message: String(response.status), ...(await response.json().catch(() => ({})))});
+  return response.text();
+}
+
+/** @param {import('../../types.js').Ctx['store']} store */
+const branchAddress = ({room, branch}) =>
+  `${BASE}/api/rooms/${encodeURIComponent(room.id)}/branches/${encodeURIComponent(branch)}`;
+
 /** What this browser holds of a room's run, and what it does not. @param {import('../../types.js').Ctx['store']} store @param {number} from @param {number} to */
 async function readRecording(store, from, to) {
   const first = await lastEventBy(store, from),
@@ -167,7 +182,7 @@ async function readRecording(store, from, to) {
 
 /** A recording has no room to ask for the znodes at its beginning, so it brings them along.
  * @param {import('../../types.js').Ctx['store']} store @param {import('../../core/wire.js').Recording} run */
-async function withTree(store, run) {
+export async function withTree(store, run) {
   const {seq} = run.view;
   const outline = seq ? await store.fetchJson(`${store.branchUrl(store.branch)}/znodes/outline?seq=${seq}`) : undefined;
   return {...run, picture: 'tree', outline};

@@ -7,6 +7,7 @@ import {isUndo} from '../../core/keys.js';
 import {takeHandover} from '../../core/handover.js';
 import {tryStyles} from '../../core/styles.js';
 import {inHeader} from '../../pages/frame.js';
+import {loggedActions} from '../actions/action-log.js';
 import {playerOf} from '../actions/common.js';
 import {addHands} from './actions.js';
 import {isOfMessage} from './marks.js';
@@ -32,7 +33,8 @@ class Controls {
     this.pause = button('button small pause', () => this.togglePause());
     this.clear = control('quiet', 'hands.clear');
     this.undo = control('quiet undo', 'hands.undo');
-    this.bar = h('div', {class: 'hands'}, [this.pause, this.clear]);
+    this.share = button('quiet share', () => ctx.dialogs.exports());
+    this.bar = h('div', {class: 'hands'}, [this.pause, this.clear, this.share]);
     this.hint = h('p', {class: 'hands-hint'});
     inHeader('.top-right').append(this.undo);
     addEventListener('keydown', e => this.onKey(e), {signal: ctx.signal});
@@ -40,6 +42,15 @@ class Controls {
 
   get everyFrame() {
     return this.hands.collectsMarks;
+  }
+
+  /** Whether the story of this tab's last action has come to its result. *Share* is offered there. */
+  get isAtResult() {
+    const {store, playhead, lens} = this.ctx;
+    const {player, roomPlayer, telling} = playhead;
+    if (this.isOnDesk || this.hands.marks.length || telling || player !== roomPlayer || !roomPlayer) return false;
+    const isTelling = roomPlayer.isPreparing || (roomPlayer.hasOwnStory && !roomPlayer.hasResult(lens.service));
+    return !isTelling && Boolean(loggedActions(store).at(-1)?.origin);
   }
 
   /** Where nothing can be arranged, it is a plain pause. */
@@ -85,6 +96,8 @@ class Controls {
     this.pause.classList.toggle('primary', offersGoOn && mode !== 'stepping' && !this.isOnDesk);
     hide(this.clear, !hands.marks.length);
     text(this.clear, i18n.t('hands.clear'));
+    hide(this.share, !this.isAtResult);
+    text(this.share, i18n.t('actions.export'));
     const [may, name] = [actions.enabled('hands.undo'), i18n.t('hands.undo')];
     replace(this.undo, name, () => [icon('back2'), h('span', {}, [name])]);
     set(this.undo, {'aria-disabled': may !== true, 'aria-label': name, title: may === true ? 'Ctrl+Z' : i18n.t(may)});

@@ -1,55 +1,171 @@
-/** Tells the experiment of a shared link from its first action, and then hands the cluster to the reader. The room has
- * replayed the whole journal, so the stories are cut from its past. */
+/**
+ * The reader's page of a shared experiment. The room has replayed the whole journal, so the stories are cut from its past.
+ * After them the link's marks are arranged, or else the cluster is handed to the reader.
+ *
+ * While the experiment on screen is the link's, the address bar shows the link. Until the reader acts, opening it again in
+ * this tab leads to the same room (site/open-main.js).
+ */
 
+import {unpackExperiment} from '../../core/experiment-link.js';
+import {keepRoomOfLink} from '../../core/handover.js';
 import {unpackJournal} from '../../core/link.js';
+import {tryStyles} from '../../core/styles.js';
 import {endOf} from '../../figure/story/motion.js';
+import {loadQuestion, questionOf} from '../../figure/story/question.js';
 import {toWire} from '../../figure/story/reporter.js';
 import {playerOf} from '../actions/common.js';
-import {keepActions} from '../actions/action-log.js';
+import {keepActions, loggedActions} from '../actions/action-log.js';
+import {poseOnScreen} from '../share/experiment.js';
+import {Heading} from '../share/heading.js';
 import {isSameTab, tabOnScreen, turnTo} from './tabs.js';
 import {cutTelling, playTelling} from './telling.js';
+import {originAt} from './undo.js';
 
 /** @import {Ctx} from '../../types.js' */
+/** @import {OpenedLink} from '../../core/handover.js' */
 /** @import {Beat} from '../../figure/story/types.js' */
 /** @import {LoggedAction} from '../actions/action-log.js' */
+/** @typedef {Pick<import('../../core/experiment-link.js').SharedExperiment, 'actions'|'pose'|'title'|'isReworded'>} Shared */
 
-/** @param {Ctx} ctx @param {string} packed the link's actions */
-export async function tellLink(ctx, packed) {
-  const {store, i18n, showing, lenses} = ctx;
-  const linked = tabOnScreen(ctx);
-  try {
-    /** @type {LoggedAction[]} */ const actions = JSON.parse(await unpackJournal(packed));
-    const kept = actions.filter(({seq, tab}) => seq >= store.oldest && seq < store.head && lenses.made.has(tab[0]));
-    await playerOf(ctx);
-    await showing.fetch([...new Set([...linked.names, ...kept.map(({tab}) => tab[0])])]);
-    const telling = await cutTelling(ctx, kept, {looksAhead: true});
+/** Equal for an arrangement before and after *Go on*, and after Undo. @param {LoggedAction[]} actions @param {LoggedAction|null} pose */
+function signatureOf(actions, pose) {
+  const commandsOf = (/** @type {LoggedAction} */ {marks}) => marks.flatMap(mark => mark.commands).sort();
+  return [...actions, ...(pose ? [pose] : [])].map(it => commandsOf(it).join() || it.seq).join('\n');
+}
+
+export class Linked {
+  /** @param {Ctx} ctx @param {OpenedLink} link @param {Shared} shared */
+  constructor(ctx, link, shared) {
+    this.ctx = ctx;
+    this.link = link;
+    this.shared = shared;
+    this.signature = signatureOf(shared.actions, shared.pose);
+    const {pathname, hash, href} = location;
+    this.room = {pathname, hash, href, branch: ctx.store.branch};
+    /** The marks that will be arranged when the telling ends. @type {LoggedAction|null} */ this.comingPose =
+      shared.pose;
+    /** Whether the experiment on screen is the link's, and whether the room is as the link has made it. */
+    this.isSame = this.isUntouched = false;
+    this.title = '';
+    /** The telling that is under way. A later one replaces it. @type {object|null} */ this.telling = null;
+    this.heading = new Heading(ctx.i18n, () => this.tellAgain());
+  }
+
+  /** The author's own title, while it still is that of the experiment on screen. */
+  get ownWords() {
+    return this.isSame && this.shared.isReworded ? this.shared.title : '';
+  }
+
+  draw() {
+    const {ctx, shared} = this;
+    const {store, i18n, playhead, story} = ctx;
+    if (playhead.telling) return; // an action is between the marks and the log
+    const [actions, pose] = [loggedActions(store), poseOnScreen(ctx)];
+    const isSame = signatureOf(actions, pose) === this.signature;
+    this.showAddress(isSame, isSame && store.branch === this.room.branch && actions.length === shared.actions.length);
+    if (story) story.isPosed = isSame && Boolean(shared.pose);
+    const question = questionOf(ctx, actions, pose);
+    const ours = question ? i18n.t(question.key, question.params) : i18n.t('whatif.open');
+    this.heading.draw(this.ownWords || ours, Boolean(this.ownWords));
+    const title = this.ownWords ? i18n.t('whatif.quoted', {title: this.ownWords}) : ours;
+    if (title !== this.title) playhead.changed({transport: true}); // the header names the page
+    this.title = title;
+  }
+
+  /** @param {boolean} isSame @param {boolean} isUntouched */
+  showAddress(isSame, isUntouched) {
+    const {pathname, hash} = isSame ? this.link : this.room;
+    if (isSame !== this.isSame) history.replaceState(null, '', `${pathname}${location.search}${hash}`);
+    if (isUntouched !== this.isUntouched) keepRoomOfLink(this.link, isUntouched ? this.room.href : '');
+    Object.assign(this, {isSame, isUntouched});
+  }
+
+  tellAgain() {
+    const {ctx} = this;
+    const pose = poseOnScreen(ctx);
+    const actions = loggedActions(ctx.store).filter(({seq}) => seq < (pose?.seq ?? Infinity));
+    return this.tell(actions, pose).catch(error => ctx.actions.notice(ctx.actions.explain(error)));
+  }
+
+  /** @param {LoggedAction[]} actions @param {LoggedAction|null} pose */
+  async tell(actions, pose) {
+    const {ctx} = this;
+    const {playhead, connection, showing, i18n} = ctx;
+    const shown = tabOnScreen(ctx);
+    const own = (this.telling = {});
+    this.comingPose = pose;
+    if (playhead.arrangement) await connection.send({type: 'arrange', marks: null});
+    else if (ctx.store.transport.playing) await playhead.transport('pause');
+    const telling = await cutTelling(ctx, actions, pose ? {next: pose} : {looksAhead: true});
     const beats = [...telling.keys()];
     const last = beats[beats.length - 1];
-    keepActions(store, kept);
-    await holdRoom(ctx, last);
-    await turnTo(ctx, telling.get(beats[0]) ?? linked);
-    if (kept.length < actions.length) ctx.actions.notice(i18n.t('hands.link.trimmed'));
+    if (last && !pose) await holdRoom(ctx, last);
+    await turnTo(ctx, telling.get(beats[0]) ?? shown);
     const onEnd = () => {
-      if (isSameTab(showing, telling.get(last))) turnTo(ctx, linked);
-      ctx.actions.notice(i18n.t('hands.link.yours'));
+      if (isSameTab(showing, telling.get(last))) turnTo(ctx, shown);
+      if (!pose) ctx.actions.notice(i18n.t('hands.link.yours'));
     };
-    playTelling(ctx, telling, {onEnd});
-    playAfterwards(ctx);
+    if (last) playTelling(ctx, telling, {onEnd});
+    else playhead.follow();
+    this.afterwards(own, actions, pose).catch(error => ctx.actions.notice(ctx.actions.explain(error)));
+  }
+
+  /** The room waits until the telling is over or left. @param {object} telling @param {LoggedAction[]} actions @param {LoggedAction|null} pose */
+  async afterwards(telling, actions, pose) {
+    const {ctx} = this;
+    const {playhead, store, hands} = ctx;
+    const {branch} = store;
+    await new Promise(resolve => playhead.addView({draw: () => playhead.following && resolve(null)}));
+    if (this.telling !== telling) return;
+    const isOvertaken = playhead.arrangement?.length || playhead.telling || store.branch !== branch;
+    this.comingPose = null;
+    if (isOvertaken || !pose) return void (playhead.arrangement || (await playhead.transport('play')));
+    const arranging = hands?.arrange(pose.marks);
+    const [service, picture] = pose.tab;
+    if (!ctx.showing.names.includes(service)) await turnTo(ctx, {names: [service], picture});
+    await arranging;
+    const interrupted = originAt(actions, pose.time);
+    if (pose.seq < store.head) await playhead.seek({seq: pose.seq}).then(() => playhead.stop(pose));
+    else if (interrupted) playhead.roomPlayer?.reopen(interrupted, pose.time);
+    ctx.actions.notice(ctx.i18n.t('hands.link.posed'));
+  }
+}
+
+/** A link of release 1.2.0 has only actions. @param {OpenedLink} link @returns {Promise<Shared>} */
+async function read({kind, packed, actions}) {
+  if (kind === 'e') return unpackExperiment(packed);
+  return {actions: JSON.parse(await unpackJournal(actions)), pose: null, title: '', isReworded: false};
+}
+
+/** @param {Ctx} ctx @param {OpenedLink} link */
+export async function tellLink(ctx, link) {
+  const {store, i18n, showing, lenses, playhead} = ctx;
+  const shown = tabOnScreen(ctx);
+  try {
+    const shared = await read(link);
+    const isKept = (/** @type {LoggedAction} */ {seq, tab}) =>
+      seq >= store.oldest && seq < store.head && lenses.made.has(tab[0]);
+    const actions = shared.actions.filter(isKept);
+    const names = new Set([...shown.names, ...actions.map(({tab}) => tab[0])]);
+    await Promise.all([playerOf(ctx), loadQuestion(ctx, actions), tryStyles('what-if')]);
+    await showing.fetch([...names]);
+    keepActions(store, actions);
+    const linked = (ctx.linked = new Linked(ctx, link, {...shared, actions}));
+    playhead.addView(linked);
+    addEventListener('hashchange', () => location.reload(), {signal: ctx.signal}); // another link was pasted
+    await linked.tell(actions, shared.pose);
+    if (actions.length < shared.actions.length) ctx.actions.notice(i18n.t('hands.link.trimmed'));
   } catch {
-    turnTo(ctx, linked);
+    turnTo(ctx, shown);
+    if (ctx.linked) ctx.linked.comingPose = null;
     ctx.actions.notice(i18n.t('hands.link.untold')); // a link can hold anything
   }
 }
 
-/** The room waits until the telling is over or left. @param {Ctx} ctx */
-async function playAfterwards({playhead}) {
-  await new Promise(resolve => playhead.addView({draw: () => playhead.following && resolve(null)}));
-  if (!playhead.arrangement) await playhead.transport('play');
-}
-
 /** Takes the paused room to the end of the last story, whose last sentence then stays. @param {Ctx} ctx @param {Beat} last */
-function holdRoom({store, connection}, last) {
-  const {head: after, branch} = store;
-  const until = Math.max(store.now, endOf(last));
-  return connection.send({type: 'tell', steps: [toWire(last, 1)], count: 1, after, seconds: 0, until, branch});
+async function holdRoom({store, connection}, last) {
+  const {head: after, branch, now, transport} = store;
+  if (now > endOf(last) && !transport.story) return; // it has run on since an earlier reading
+  const story = {steps: [toWire(last, 1)], count: 1, seconds: 0, resumes: transport.story?.teller};
+  await connection.send({type: 'tell', ...story, after, until: Math.max(now, endOf(last)), branch});
 }

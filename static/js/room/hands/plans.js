@@ -1,9 +1,10 @@
 /** Draws the marks of machines and links as plans: the picture stays as it is, and a dashed label says what will happen. All
- * who watch the room see them. */
+ * who watch the room see them, and read their question in the caption. */
 
 import {h, text} from '../../core/dom.js';
 import {markOf, pendingVerb} from '../../core/pending.js';
 import {tryStyles} from '../../core/styles.js';
+import {questionOfMarks} from '../../figure/story/question.js';
 
 /** @import {Ctx} from '../../types.js' */
 /** @import {Stages} from '../../figure/stages.js' */
@@ -20,6 +21,14 @@ class Plans {
     /** The outline of each marked machine's disc, by that disc. @type {Map<Element, HTMLElement>} */
     this.outlines = new Map();
     stages.root.append(this.root);
+    if (ctx.narrator) ctx.narrator.readMarks = view => this.question(view);
+  }
+
+  /** @param {import('../../types.js').View} view */
+  question(view) {
+    const {playhead, i18n} = this.ctx;
+    const question = playhead.arrangement && questionOfMarks(view, playhead.arrangement);
+    return question && i18n.parts(question.key, question.params);
   }
 
   /** A disc can move without any news, as when the tree is scrolled. */
@@ -70,6 +79,6 @@ class Plans {
 
 /** @param {Ctx} ctx @param {Stages} stages */
 export async function mountPlans(ctx, stages) {
-  await Promise.all([ctx.i18n.more('hands'), tryStyles('hands')]);
+  await Promise.all([ctx.i18n.more('hands', 'stories', 'whatif'), tryStyles('hands')]);
   return ctx.signal?.aborted ? {draw() {}} : new Plans(ctx, stages);
 }

@@ -2,13 +2,14 @@
  * tab where it was done. A shared link (link.js) and Back (back.js) both use it. */
 
 import {WITH_TREE} from '../../core/showing.js';
-import {leadIn, planOf} from '../../figure/story/plan.js';
+import {beatsUntil, withLeadIn} from '../../figure/story/past.js';
+import {planOf} from '../../figure/story/plan.js';
 import {replay} from '../../figure/story/replay.js';
 import {lookAhead} from '../../figure/story/sources.js';
 import {isSameTab, tabOnScreen, turnTo} from './tabs.js';
 
 /** @import {Ctx} from '../../types.js' */
-/** @import {Beat, Origin} from '../../figure/story/types.js' */
+/** @import {Beat} from '../../figure/story/types.js' */
 /** @import {LoggedAction, Tab} from '../actions/action-log.js' */
 /** The beats in their order, each with its tab. @typedef {Map<Beat, Tab>} Telling */
 
@@ -35,26 +36,9 @@ export async function cutTelling(ctx, actions, end) {
     const story = isWhole
       ? planOf(ctx, origin, await lookAhead(ctx, Math.max(0, origin.horizon - store.now))).beats
       : beatsUntil(ctx, origin, lastSeq, next?.time ?? store.now);
-    const setup = origin.actions.slice(1).find(([first]) => first > seq);
-    const lead = setup ? leadIn(ctx, origin, setup, story.length) : [];
-    for (const beat of [...lead, ...story]) telling.set(beat, tab);
+    for (const beat of withLeadIn(ctx, seq, origin, story)) telling.set(beat, tab);
   }
   return telling;
-}
-
-/** A story as far as it came by an event and a time. One that was interrupted has no result.
- * @param {Ctx} ctx @param {Origin} origin @param {number} seq @param {number} time @returns {Beat[]} */
-function beatsUntil(ctx, origin, seq, time) {
-  /** @type {Origin['actions']} */ const actions = origin.actions.map(([first, last]) => [first, Math.min(last, seq)]);
-  const {beats, isOverdue, end} = planOf(ctx, {...origin, actions, after: seq});
-  const isCutShort = time < (origin.settled ?? 0);
-  const hasBegun = (/** @type {Beat} */ {narrations = {}}) =>
-    Object.values(narrations).every(({from}) => from <= time && !(isCutShort && isOverdue && from >= end));
-  return beats.filter(hasBegun).map(beat => ({
-    ...beat,
-    lastSeq: seq,
-    segments: beat.segments.map(([to, speed]) => [Math.min(to, time), speed]),
-  }));
 }
 
 /** Changes the tab whenever the player comes to a beat of another one. A reader who has chosen a tab keeps it until then.

@@ -21,7 +21,7 @@ class AskFirst {
     this.root = Object.assign(document.createElement('section'), {className: 'ask-first'});
     buttons.append(this.root);
     const {story, lenses, i18n} = ctx;
-    if (story) story.predict = origin => (story.asksFirst ? predictionFor(ctx, origin) : null);
+    if (story) story.predict = origin => (story.asksFirst || story.isPosed ? predictionFor(ctx, origin) : null);
     const usual = lenses.onStage;
     lenses.onStage = lens => (this.open && this.answer < 0 ? unconcluded(usual(lens)) : usual(lens));
     i18n.subscribe(() => this.render());

@@ -112,7 +112,7 @@ export class TopBar {
     this.drawSummary(t);
     this.drawPairing(t);
     this.drawOwnCopy(t);
-    const title = titleOf(store.room.title, i18n.lang());
+    const title = this.ctx.linked?.title || titleOf(store.room.title, i18n.lang());
     text(this.title, title);
     if (!document.body.dataset.seat) entitle(`${title} · Quorumscope`);
     this.drawAbout(store.room.config, title);

@@ -1,0 +1,155 @@
+/** The question that an experiment asks, such as: What if “store x=8” reaches only n2, and n3 crashes? It is read from the
+ * commands alone, so it is the same before and after they are given, and it says nothing of the ending. */
+
+import {isEqual} from '../../lenses/stories/cues.js';
+import {ofLosses, ofOtherMessages, withoutCopies} from './arranged.js';
+
+/** @import {Ctx, Fields, Message, View} from '../../types.js' */
+/** @import {LoggedAction} from '../../room/actions/action-log.js' */
+/** @import {Clause} from './arranged.js' */
+
+/** A longer experiment is asked about from its latest actions. */
+const MAX_CLAUSES = 5;
+const MAX_QUOTED_LENGTH = 40;
+
+/** @type {Record<string, string>} */
+const OF_MESSAGES = {drop: 'drop', hold: 'hold', delay: 'delay', duplicate: 'duplicate'};
+const OF_MACHINES = ['crash', 'erase', 'restart', 'pause', 'resume'];
+/** What only prepares the other commands of a press. */
+const UNSAID = ['load', 'join', 'leave'];
+/** The recipes of the tree's buttons that have words of their own. */
+const RECIPES = ['lock-demo', 'subscribe', 'member', 'election-demo'];
+
+/** @param {string} name @param {Fields} params @returns {Clause} */
+const clause = (name, params = {}) => ({phrase: `whatif.${name}`, params});
+
+/** @param {string} name @param {Clause[]} clauses at least one */
+const joined = (name, clauses) => clauses.reduce((a, b) => clause(name, {a, b}));
+
+/** @param {Clause} [all] */
+const asked = all => (all ? {key: 'whatif.question', params: {all}} : null);
+
+/** The question of marks that wait at a moment. @param {View} view @param {LoggedAction['marks']} marks */
+export function questionOfMarks(view, marks) {
+  const clauses = clausesOf(view, commandsOf(marks));
+  return asked(clauses.length ? joined('and', clauses) : undefined);
+}
+
+/** The question of the latest actions on one protocol, or null if they ask none. `loadQuestion` fetches what it reads.
+ * @param {Pick<Ctx, 'store'>} ctx @param {LoggedAction[]} actions @param {LoggedAction|null} [pose] marks that still wait */
+export function questionOf({store}, actions, pose) {
+  const all = latest(actions, pose);
+  /** @type {Clause[][]} */ const parts = [];
+  let isNamed = false;
+  for (const action of all.reverse()) {
+    const view = store.viewAt(action.seq);
+    if (!view) break;
+    const commands = action.marks.length ? commandsOf(action.marks) : commandsGiven(store, action);
+    // A request is not said again before the loss of its messages.
+    const clauses = isNamed && commands.every(isAsking) ? [] : clausesOf(view, commands);
+    if (parts.length && parts.flat().length + clauses.length > MAX_CLAUSES) break;
+    if (clauses.length) parts.unshift(clauses);
+    isNamed = commands.some(text => messageIn(view, text)) && (action.origin?.actions.length ?? 2) > 1;
+  }
+  const wholes = parts.map(part => joined('and', part));
+  return asked(wholes.length ? joined('then', wholes) : undefined);
+}
+
+/** Fetches the events and the texts that `questionOf` needs. @param {Pick<Ctx, 'store'|'i18n'>} ctx @param {LoggedAction[]} actions */
+export async function loadQuestion({store, i18n}, actions) {
+  const kept = latest(actions).filter(({seq}) => seq >= store.oldest);
+  for (const {seq, origin} of kept) await store.ensureRange(seq, origin?.actions[0]?.[1] ?? seq);
+  await i18n.more('stories', 'whatif');
+}
+
+/** @param {LoggedAction[]} actions @param {LoggedAction|null} [pose] */
+function latest(actions, pose) {
+  const all = [...actions.filter(it => it.origin), ...(pose ? [pose] : [])];
+  return all.filter(({tab}) => tab[0] === all.at(-1)?.tab[0]).slice(-MAX_CLAUSES - 1);
+}
+
+/** @param {LoggedAction['marks']} marks */
+const commandsOf = marks => marks.flatMap(mark => mark.commands);
+
+/** @param {Ctx['store']} store @param {LoggedAction} action @returns {string[]} */
+function commandsGiven(store, {seq, origin}) {
+  const events = store.range(seq + 1, origin?.actions[0]?.[1] ?? seq);
+  return events.filter(({kind}) => kind === 'command').map(({body}) => body[0]);
+}
+
+/** @param {string} text */
+const isAsking = text => ['request', 'tell', ...UNSAID].includes(text.split(' ')[0]);
+
+/** @param {View} view @param {string} text @returns {Message|undefined} */
+const messageIn = ({messages}, text) => messages[/^\w+ #(\d+)/.exec(text)?.[1] ?? ''];
+
+/** Messages come first and timers last, as they are executed. @param {View} view @param {string[]} commands @returns {Clause[]} */
+function clausesOf(view, commands) {
+  const words = commands.filter(text => !/^\w+ #/.test(text)).map(text => text.replace(/ on [\w-]+$/, '').split(' '));
+  const nodesOf = (/** @type {string} */ verb) => [...new Set(words.filter(it => it[0] === verb).map(it => it[1]))];
+  const others = words.flatMap(it => {
+    const [verb] = it;
+    if (OF_MACHINES.includes(verb) && it.length === 2)
+      return {phrase: `arranged.${verb}`, params: {nodes: nodesOf(verb)}};
+    return verb === 'timeout' || UNSAID.includes(verb) ? [] : clauseOf(it);
+  });
+  const timers = nodesOf('timeout');
+  return [
+    ...ofMessages(view, commands, nodesOf('crash')),
+    ...others.filter((it, i) => !others.slice(0, i).some(earlier => isEqual(earlier, it))),
+    ...(timers.length ? [clause('timeout', {nodes: timers})] : []),
+  ];
+}
+
+/** @param {View} view @param {string[]} commands @param {string[]} crashing */
+function ofMessages(view, commands, crashing) {
+  const touched = withoutCopies(
+    commands.flatMap(text => {
+      const [verb, message] = [OF_MESSAGES[text.split(' ')[0]], messageIn(view, text)];
+      return verb && message ? [{verb, id: message.id, message}] : [];
+    }),
+  );
+  const lost = touched.filter(({verb}) => verb === 'drop').map(({message}) => message);
+  const isCutting = commands.some(text => /^(partition|cut) /.test(text));
+  const isReachable = (/** @type {Message} */ {src, dst}) =>
+    view.nodes[dst]?.status === 'up' &&
+    !crashing.includes(dst) &&
+    !view.network.cut.some(link => link[0] === src && link[1] === dst);
+  const arrives = (/** @type {Message} */ m, /** @type {Message} */ like) =>
+    isReachable(m) &&
+    !(isCutting || m.held || touched.some(({id}) => id === m.id)) &&
+    isEqual(m.fields.entries, like.fields.entries);
+  const members = Object.keys(view.nodes).filter(id => !view.nodes[id].client);
+  return [...ofLosses(lost, {view, members}, arrives), ...ofOtherMessages(touched)];
+}
+
+/** @param {string[]} words of one command, without its service @returns {Clause} */
+function clauseOf(words) {
+  const [verb, node, ...rest] = words;
+  if (verb === 'request' || verb === 'tell') return ofRequest(node, rest);
+  if (verb === 'heal') return {phrase: 'arranged.heal', params: {}};
+  if (verb === 'mend') return clause('mend');
+  const sides = words.slice(1).join(' ').split('|');
+  if (verb === 'partition' && sides.length === 2) {
+    const [nodes] = sides.map(side => side.trim().split(' ')).sort((a, b) => a.length - b.length);
+    return {phrase: 'arranged.cut-off', params: {nodes}};
+  }
+  if (verb === 'partition' || verb === 'cut') return {phrase: 'arranged.cut', params: {}};
+  return clause('command', {text: shortened(words.join(' '))});
+}
+
+/** @param {string} node @param {string[]} words what it is asked or told @returns {Clause} */
+function ofRequest(node, words) {
+  const [op, first, second] = words;
+  if (op === 'put') return clause('put', {node, key: first, text: second});
+  if (op === 'get') return clause('get', {node, key: first});
+  if (op === 'propose') return clause('propose', {node, value: first});
+  if (op === 'transfer' || op === 'refuse') return clause(op, {node});
+  if (op === 'run' && RECIPES.includes(first)) return clause(`run.${first}`, {node, path: second});
+  const text = words.join(' ');
+  const [, call, path] = /^ask .*"op": ?"(\w+)".*"path": ?"([^"]*)"/.exec(text) ?? [];
+  return clause(call ? 'call' : 'order', {node, text: shortened(call ? `${call} ${path}` : text)});
+}
+
+/** @param {string} text */
+const shortened = text => (text.length > MAX_QUOTED_LENGTH ? `${text.slice(0, MAX_QUOTED_LENGTH - 1)}…` : text);

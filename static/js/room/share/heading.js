@@ -1,0 +1,27 @@
+/** The question above a shared experiment. An author's own words are quoted, so that nobody takes them for ours. */
+
+import {button, h, icon, replace, set, text} from '../../core/dom.js';
+
+export class Heading {
+  /** @param {import('../../types.js').I18n} i18n @param {() => unknown} again tells the experiment from its start */
+  constructor(i18n, again) {
+    this.i18n = i18n;
+    this.words = h('h2');
+    this.again = button('quiet', again, [icon('again'), h('span')]);
+    this.root = h('div', {class: 'what-if'}, [this.words, this.again]);
+    document.getElementById('stage')?.before(this.root);
+    const {style} = document.body;
+    new ResizeObserver(() => style.setProperty('--what-if', `${this.root.offsetHeight}px`)).observe(this.root);
+  }
+
+  /** @param {string} title @param {boolean} isAuthors */
+  draw(title, isAuthors) {
+    const {t} = this.i18n;
+    const by = t('whatif.author');
+    replace(this.words, `${isAuthors && by} ${title}`, () =>
+      isAuthors ? [h('small', {}, [by]), h('q', {dir: 'auto'}, [title])] : [title],
+    );
+    text(this.again.lastChild, t('whatif.again'));
+    set(this.again, {'aria-label': t('whatif.again'), title: t('whatif.again')});
+  }
+}

@@ -1,0 +1,152 @@
+"""An experiment is passed on: as a question before *Go on*, as an answer after it, and as a file."""
+
+import re
+from pathlib import Path
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from app.sim.trace import encode
+from app.texts import catalogue
+from tests.browser.hands import STEP_PACE, Hands
+from tests.browser.pages import QUIET, from_menu
+from tests.browser.sizes import LAPTOP, PHONE
+
+TEXTS = catalogue("en", "share", "whatif")
+QUESTION = "What if “store x=8” reaches only n2, and n3 crashes, and n4 times out first?"
+BEGINNING = ["c1 sends x=8 to n3.", "n3 logs x=8 and replicates it to followers."]
+MAX_LINK_LENGTH = 500
+
+
+@pytest.fixture
+def author(open_page) -> Hands:
+    """Has arranged the guide's example, and has not gone on."""
+    hands = Hands(open_page("/live?show=raft", LAPTOP, script=QUIET + STEP_PACE, motion="reduce"))
+    hands.start_over()
+    hands.press("write")
+    hands.stop_at("store x")
+    hands.lose("→ n1", "→ n4", "→ n5")
+    hands.server("n3")
+    hands.timer("n4")
+    return hands
+
+
+@pytest.fixture
+def read(open_page, served):
+    def read(link: str, size=LAPTOP, **options) -> Hands:
+        address = link.removeprefix(served.address)
+        return Hands(open_page(address, size, script=QUIET + STEP_PACE, motion="reduce", **options))
+
+    return read
+
+
+def link_in(page: Page) -> str:
+    return page.locator("dialog textarea[readonly]").input_value()
+
+
+def read_to_pose(reader: Hands) -> None:
+    expect(reader.caption).to_have_text(BEGINNING[0])
+    expect(reader.page.locator(".plan")).to_have_count(0)
+    reader.next.click()
+    expect(reader.page.locator(".plan")).to_have_count(1)
+    expect(reader.caption).to_have_text(QUESTION)
+
+
+def sentences_of(frame: Page) -> list[str]:
+    """Step through a paused frame or file by its slider."""
+    slider, said = frame.locator(".e-bar input"), []
+    while True:
+        words = frame.locator(".caption-words").inner_text()
+        said += [words] if words and words not in said[-1:] else []
+        position = slider.input_value()
+        slider.press("ArrowRight")
+        frame.evaluate("new Promise(done => requestAnimationFrame(() => requestAnimationFrame(done)))")
+        if slider.input_value() == position:
+            return said
+
+
+def saved(page: Page, button: str, to: Path) -> Path:
+    with page.expect_download() as saving:
+        page.get_by_role("button", name=button, exact=True).click()
+    saving.value.save_as(to)
+    return to
+
+
+def test_a_question_waits_at_its_marks_and_can_be_read_again_and_changed(author, read, served):
+    expect(author.caption).to_have_text(QUESTION)
+    from_menu(author.page, "Share")
+    link = link_in(author.page)
+    rooms = set(served.hub.rooms)
+
+    reader = read(f"{link.replace('#', '%23')}).", PHONE, has_touch=True)
+    page, heading = reader.page, reader.page.locator(".what-if h2")
+    expect(heading).to_have_text(QUESTION)
+    read_to_pose(reader)
+    assert page.url.endswith(link[link.index("#") :])
+    page.reload()
+    read_to_pose(reader)
+    (room,) = set(served.hub.rooms) - rooms
+
+    reader.touch(reader.pause)
+    expect(page.locator(".ask-first")).to_contain_text("survive")
+    reader.undo()
+    reader.timer("n2")
+    expect(heading).to_contain_text("n2 times out first")
+    assert f"/rooms/{room}" in page.url
+    reader.go()
+    assert "x=8 has survived" in " ".join(reader.story())
+    page.locator(".hands .share").click()
+    expect(page.locator("dialog [name=title]")).to_have_value(re.compile("n2 times out first"))
+
+
+def test_the_link_the_file_and_the_still_tell_the_same_answer(author, read, served, tmp_path):
+    page = author.page
+    author.go()
+    expect(page.locator(".hands .share")).to_be_hidden()
+    story = [*BEGINNING, *author.story()]
+    page.locator(".hands .share").click()
+    assert len(link_in(page).replace(served.address, "https://quorum.example.org")) <= MAX_LINK_LENGTH
+    expect(page.locator("dialog .button:visible")).to_have_text(["✕", TEXTS["share.link.copy"]])
+    before, title = link_in(page), "Is <b>x=8</b> safe?"
+    page.locator("dialog [name=title]").fill(title)
+    expect(page.locator("dialog textarea[readonly]")).not_to_have_value(before)
+    page.get_by_text(TEXTS["share.more"]).click()
+    page.get_by_label(TEXTS["share.paused"]).check()
+    file = saved(page, TEXTS["share.file"], tmp_path / "run.html")
+    still = re.sub(r"<[^>]*>", "", saved(page, "SVG", tmp_path / "still.svg").read_text(encoding="utf-8"))
+    assert all(words in still for words in ("safe?", "reaches only", "crashed"))
+    rooms = set(served.hub.rooms)
+
+    reader = read(link_in(page))
+    expect(reader.page.locator(".what-if q")).to_have_text(title)
+    assert reader.story() == story
+    reader.page.get_by_role("button", name=TEXTS["whatif.again"]).click()
+    expect(reader.caption).to_have_text(story[0])
+    (room,) = set(served.hub.rooms) - rooms
+    line = served.hub.rooms[room].tree.current.timeline
+    originals = [it.timeline for it in served.hub.rooms["live"].tree if it.timeline.journal == line.journal]
+    last = min(line.head, originals[0].head)
+    assert encode(line.events(1, last)) == encode(originals[0].events(1, last))
+
+    page.goto(file.as_uri())
+    expect(page.locator(".e-title")).to_have_text(f"“{title}”")
+    assert sentences_of(page) == story
+
+
+@pytest.mark.slow
+def test_a_questions_frame_ends_at_its_marks_in_the_readers_language(author, open_page, served):
+    page = author.page
+    from_menu(page, "Share")
+    page.get_by_text(TEXTS["share.more"]).click()
+    page.get_by_label(TEXTS["share.paused"]).check()
+    page.get_by_role("button", name=TEXTS["share.frame"]).click()
+    address = re.search(r'src="([^"]*)"', page.locator(".sh-frame").input_value())[1].replace("&amp;", "&")
+    frame = open_page(address.removeprefix(served.address), (720, 450), locale="zh-CN")
+    expect(frame.locator(".e-title")).to_contain_text("n3 宕机，n4 最先超时，会怎样？")
+    said = sentences_of(frame)
+    assert (len(said), said[-1][:2]) == (3, "假设")
+
+
+def test_a_cut_link_says_so(open_page):
+    page = open_page("/open?show=raft#e=400.ZZBBbsMgEEX3", ready=False)
+    expect(page.locator("#opening")).to_have_text(TEXTS["errors.link-cut"])
