@@ -29,7 +29,7 @@ export function preview(view) {
   if (!shown) return nothing;
   if (reveals || next?.kind === 'solution')
     return html`<details class="k-card k-preview"><summary>${ctx.i18n.t('class.preview.answer')}</summary>${shown}</details>`;
-  return html`<section class="k-card k-preview" aria-labelledby="k-preview"><h2 id="k-preview">${ctx.i18n.t('class.preview')}</h2>${shown}</section>`;
+  return html`<section class="k-card k-preview" data-kind=${next?.kind ?? nothing} aria-labelledby="k-preview"><h2 id="k-preview">${ctx.i18n.t('class.preview')}</h2>${shown}</section>`;
 }
 
 /** @param {LeadView} view */
