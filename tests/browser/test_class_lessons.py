@@ -10,7 +10,7 @@ from playwright.sync_api import expect
 from app.texts import catalogue
 from tests.browser.conftest import PHONE, OpenPage
 from tests.browser.held import CONTEXT, CRASHED, PLAYHEAD, TIME, crash, on_lesson, solve
-from tests.browser.pages import barriers, choose
+from tests.browser.pages import QUIET, barriers, choose
 from tests.browser.test_access_class import press
 from tests.serving import Served
 
@@ -170,14 +170,14 @@ def test_no_screen_of_a_class_shows_a_conclusion_while_its_question_is_open(
 ) -> None:
     """The entry is committed when the question is asked, and the question is about the logs."""
     taught = on_lesson(open_page, served, "raft-replication", "answer")
-    lead, wall = taught.lead, taught.projector()
+    lead, wall = taught.lead, taught.projector(script=QUIET)
     wall.set_viewport_size({"width": 1920, "height": 1080})
     lead.keyboard.press("PageDown")
     phone = taught.phone("Ada")
     for page in (lead, wall, phone):
         expect(page.locator(".k-question")).to_be_visible()
         expect(page.locator(".board-cell").first).to_be_visible()
-        expect(page.locator(".board-line, .slot")).to_have_count(0)
+        expect(page.locator(".board-line, .slot, .phase")).to_have_count(0)
         expect(page.locator(".stage-box > .caption")).to_be_hidden()
     sizes = wall.locator(".stage-svg text:visible").evaluate_all(
         "all => all.filter(it => it.textContent).map(it => parseFloat(getComputedStyle(it).fontSize))"
@@ -188,9 +188,9 @@ def test_no_screen_of_a_class_shows_a_conclusion_while_its_question_is_open(
     assert cell
     assert node["x"] < cell["x"], "the ring stands beside the board"
     lead.get_by_role("button", name="Reveal and play the run").click()
-    for page in (lead, wall):
+    for page, progress in ((lead, ".phase"), (wall, ".slot")):
         expect(page.locator(".board-line")).to_have_count(1)
-        expect(page.locator(".slot").first).to_be_visible()
+        expect(page.locator(progress).first).to_be_visible()
 
 
 SAID = """() => {

@@ -53,7 +53,10 @@ def test_a_detour_leads_back_to_its_lesson(lead):
 
 @pytest.mark.parametrize("name", ["scenario"])
 def test_a_scenario_goes_on_to_its_end_and_then_to_the_next_part(lead):
-    """The room was stored while it ran, and goes on while the page loads. Only its end lasts."""
+    """The room was stored while it ran by itself. The class is at the scenario's first sentence."""
+    for words in ("n1 is the leader", "n1 has y = 8", "The client repeated"):
+        expect(lead.locator(".k-caption:visible")).to_contain_text(words)
+        lead.keyboard.press("PageDown")
     expect(lead.locator(".board-cell.solid", has_text="y=8")).to_have_count(5)
     expect(lead.locator(".node.leads:not(.crashed)")).to_have_attribute("data-node", "n2")
     lead.get_by_role("button", name="Next part").first.click()

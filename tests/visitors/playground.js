@@ -1,4 +1,5 @@
-/** visitor.js with the NWR playground. The control `move` makes a move, and `row` reports the picture as a notice. */
+/** visitor.js with the NWR playground. The control `move` makes a move, `row` reports the picture as a notice, and `class`
+ * lets the page believe that a class is watching. */
 
 import '../judge/theatre.js';
 import {Showing} from '../../static/js/core/showing.js';
@@ -23,6 +24,7 @@ Showing.prototype.settle = function () {
     ctx.lenses.describe(ctx.lenses.services);
     ctx.actions.add({id: 'move', enabled: () => true, run: (_, move) => ctx.lenses.playground.play(() => move)});
     ctx.actions.add({id: 'row', enabled: () => true, run: report});
+    ctx.actions.add({id: 'class', enabled: () => true, run: () => (ctx.store.people.inClass = true)});
   }
   ctx.store.room.config.scenario = null; // as in the live room of a server
   settle.call(this);

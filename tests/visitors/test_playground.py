@@ -237,3 +237,11 @@ def test_random_moves_and_faults_are_told_truly(player: Player, seed: int) -> No
         elif kind == "cut" and not player.line.sim.cluster.network.groups:
             at = chance.randint(1, 4)
             player.act(control=("network.partition", [SERVERS[:at], SERVERS[at:]]))
+
+
+@pytest.mark.ci
+@pytest.mark.parametrize("is_in_class", [False, True])
+def test_only_somebody_who_can_drag_is_told_to(player: Player, is_in_class: bool) -> None:
+    if is_in_class:
+        player.visitor.look(control=("class", None))
+    assert ("drag the reader" in player.press("write")) is not is_in_class
