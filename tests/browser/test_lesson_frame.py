@@ -116,7 +116,10 @@ def test_a_server_that_has_missed_the_decision_is_seen_to_ask(open_page: OpenPag
     assert play(page, "@n5") == "open"
     expect(page.locator(".lm button")).to_have_text(["Let n5 ask the others"])
     page.locator('[data-move="ask"]').click()
-    expect(page.locator(".caption-words:visible")).to_contain_text("n5 does not know what is chosen")
+    sentence = page.locator(".caption-words:visible")
+    expect(sentence).to_contain_text("timer runs out")
+    page.locator('[data-action="story.go"]').click()
+    expect(sentence).to_contain_text("n5 does not know what is chosen")
     assert play(page) == "won"
 
 
@@ -169,3 +172,14 @@ def test_on_a_phone_what_the_acceptors_would_report_is_not_cut(open_page: OpenPa
 def test_a_challenge_keeps_the_clients_lanes(open_page: OpenPage, served: Served, challenge: str) -> None:
     page = open_page(address_of(served, challenge), PHONE, motion="reduce")
     expect(page.locator(".client-lanes .op:not(.value)").first).to_be_visible()
+
+
+@pytest.mark.slow
+def test_try_it_without_a_connection_says_so_until_the_next_screen(open_page: OpenPage) -> None:
+    page = lesson(open_page, "/lessons/raft-election", size=PHONE)
+    page.evaluate("() => { window.fetch = () => Promise.reject(new TypeError('offline')); }")
+    for go_on in (lambda: page.evaluate("dispatchEvent(new Event('online'))"), page.locator("#next").click):
+        page.locator(".l-leave").click()
+        expect(page.locator(".l-problem")).to_contain_text("server cannot be reached")
+        go_on()
+        expect(page.locator(".l-problem")).to_have_count(0)

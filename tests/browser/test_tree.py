@@ -147,8 +147,9 @@ def test_a_phone_lists_the_znodes_above_the_shells(open_page: OpenPage) -> None:
 
 @pytest.mark.slow
 def test_three_shells_fit_on_a_wall(open_page: OpenPage, served: Served) -> None:
-    held = on_lesson(open_page, served, "zk-group", "ensemble")
+    held = on_lesson(open_page, served, "zk-group", "again")
     wall = held.projector()
+    held.lead.keyboard.press("PageDown")
     wall.set_viewport_size({"width": 1366, "height": 768})
     expect(wall.locator(".lt-client")).to_have_count(3)
     for shell in wall.locator(".lt-client:not(.lt-idle)").all():

@@ -186,7 +186,7 @@ export class Aside {
       if (this.isMet) await this.count();
     } catch (error) {
       const refused = /** @type {any} */ (error);
-      this.problem = refused.code ? refused.message : this.t('lesson.failed');
+      this.problem = refused.code ? refused.message : this.t('lesson.unreachable');
     }
     this.busy = this.isSearching = false;
     this.draw();

@@ -34,6 +34,8 @@ export class Card {
     this.ctx = ctx;
     this.navigation = navigation;
     this.problem = '';
+    /** Whether a room could not be made on this screen, for lack of a connection. */
+    this.isCutOff = false;
     this.notice = '';
     this.busy = false;
     /** The words that the page last scrolled to. */
@@ -51,6 +53,11 @@ export class Card {
     );
     this.voice = new Voice(ctx.i18n);
     /** @type {ResizeObserver|undefined} */ this.barWatched = undefined;
+    addEventListener('online', () => {
+      if (!this.isCutOff) return;
+      this.isCutOff = false;
+      this.draw();
+    });
     document.getElementById('skip')?.addEventListener('click', e => {
       e.preventDefault(); // the address's fragment is the step
       this.wayOn?.focus();
@@ -100,7 +107,11 @@ export class Card {
   }
 
   draw() {
-    const isNewQuestion = this.navigation.phase === 'ask' && this.root.dataset.phase !== 'ask';
+    const {step, phase, sequel, player} = this.navigation;
+    const isNewQuestion = phase === 'ask' && this.root.dataset.phase !== 'ask';
+    const name = sequel || (phase === 'ask' ? phase : player.index + 1);
+    const screen = `${step.id} ${name}`;
+    if (screen !== this.screen) this.isCutOff = false;
     keepingFocus(
       this.root,
       () => {
@@ -110,9 +121,7 @@ export class Card {
       () => this.wayOn,
     );
     this.drawSteps();
-    const {step, phase, sequel, player} = this.navigation;
-    Object.assign(this.root.dataset, {phase, screen: sequel || (phase === 'ask' ? phase : player.index + 1)});
-    const screen = `${step.id} ${this.root.dataset.screen}`;
+    Object.assign(this.root.dataset, {phase, screen: name});
     if (screen !== this.screen) this.root.scrollTop = 0;
     this.screen = screen;
     const isOnWay = document.activeElement?.id === 'next';
@@ -194,6 +203,7 @@ export class Card {
       ${this.context()}
       ${this.gameLink()}
       ${this.problem ? html`<p class="l-problem" data-announce>${this.problem}</p>` : nothing}
+      ${this.isCutOff ? html`<p class="l-problem" data-announce>${this.t('lesson.unreachable')}</p>` : nothing}
       ${this.notice ? html`<p class="l-notice" data-announce>${this.notice}</p>` : nothing}
       ${this.bar()}`;
   }
@@ -362,12 +372,14 @@ export class Card {
     if (this.busy) return;
     this.busy = true;
     this.problem = '';
+    this.isCutOff = false;
     this.draw();
     try {
       location.href = await makeRoom();
     } catch (error) {
       const refused = /** @type {any} */ (error);
-      this.problem = refused.code ? refused.message : this.t('lesson.failed');
+      if (refused.code) this.problem = refused.message;
+      else this.isCutOff = true;
     }
     this.busy = false;
     this.draw();

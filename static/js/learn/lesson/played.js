@@ -215,7 +215,7 @@ export class Played extends Aside {
     try {
       await act();
     } catch (/** @type {any} */ error) {
-      this.problem = error.code ? this.ctx.actions.explain(error) : this.t('lesson.failed');
+      this.problem = error.code ? this.ctx.actions.explain(error) : this.t('lesson.unreachable');
     }
   }
 

@@ -213,7 +213,7 @@ function fate(moment, poll, polls, hasGap) {
   if (isActive(moment, poll))
     return poll.value === undefined
       ? {text: say(moment, 'heard', {have: poll.promises.size, need})}
-      : {text: say(moment, 'has', {have: votesFor(poll, poll.value), need})};
+      : {text: say(moment, 'votes', {have: votesFor(poll, poll.value), need})};
   const refusals = Object.values(poll.answers).flatMap(({refusedFor}) => refusedFor ?? []);
   const [rival] = refusals.filter(({node}) => node !== poll.ballot.node).sort(compare);
   if (rival) return {text: say(moment, 'outbid', {ballot: rival}), tone: 'bad'};
