@@ -213,6 +213,7 @@ def test_shells_have_the_tree_beside_them(open_page: OpenPage) -> None:
     page = lesson(open_page, "/lessons/zk-barrier#leave", script=LISTENING)
     expect(page.locator("#stage .zt-svg")).to_contain_text("ready")
     expect(page.locator(".zt-eye").first).to_be_visible()
+    expect(page.locator(".lt-client")).to_have_count(3)  # what they have when they are loaded is not spoken
     page.keyboard.press("ArrowRight")
     to_the_end(page)
     expect(page.locator('.zt-znode[data-path^="/work"][data-state=""]')).to_have_text(["work"])

@@ -158,7 +158,7 @@ def test_on_a_students_phone_the_shell_stands_under_the_tree(open_page: OpenPage
 @pytest.mark.slow
 def test_a_question_about_an_earlier_transfer_has_that_transfer_on_the_board(open_page: OpenPage) -> None:
     page = lesson(open_page, "/lessons/2pc-lost-commit#asks", size=PHONE)
-    expect(page.locator(".board")).to_contain_text("t1 on disk")
+    expect(page.locator(".board").first).to_contain_text("t1 on disk")
 
 
 @pytest.mark.slow
