@@ -167,6 +167,14 @@ def crash(page: Page, *nodes: str) -> None:
         page.wait_for_selector(f'[data-node="{node}"].crashed')
 
 
+def tell_to_the_end(lead: Page) -> None:
+    """The story of a prediction whose votes are shown, which marks its answer."""
+    expect(lead.locator('body[data-prediction="story"]')).to_be_attached()
+    player = lead.evaluate_handle(f"{PLAYHEAD}.roomPlayer")
+    lead.wait_for_function("it => it.isLast || void it.press('next')", arg=player, polling=100)
+    expect(lead.locator(".k-results .right")).to_be_attached()
+
+
 def solve(page: Page, *nodes: str) -> None:
     """The first crash starts the clock."""
     crash(page, *nodes)

@@ -6,7 +6,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from app.teach.classes import session
-from tests.browser.held import CONTEXT, crash, on_lesson, on_plan, on_room
+from tests.browser.held import CONTEXT, crash, on_lesson, on_plan, on_room, tell_to_the_end
 from tests.browser.spoken import LISTENING, MAGNIFIED, scrolls_sideways, spoken, unseen_stops, wait_to_hear
 from tests.browser.test_class_practice import answer
 from tests.teach.classes.homework import Homework
@@ -433,7 +433,7 @@ def test_a_student_who_follows_is_not_told_of_being_behind(open_page, served):
 
 
 @pytest.mark.slow
-def test_a_withdrawn_prediction_is_heard_and_its_reason_stays_at_400_percent(open_page, make_room):
+def test_a_withdrawn_prediction_is_heard_and_its_reason_is_seen_at_400_percent(open_page, make_room):
     held = on_room(open_page, make_room())
     lead, ada = held.lead, held.phone("Ada", script=LISTENING)
     ada.set_viewport_size(LAPTOP_MAGNIFIED)
@@ -442,7 +442,8 @@ def test_a_withdrawn_prediction_is_heard_and_its_reason_stays_at_400_percent(ope
     wait_to_hear(ada, "Who will lead a majority now?")
     lead.keyboard.press("PageUp")
     wait_to_hear(ada, "The teacher has withdrawn the question.")
-    for name in ("Let the class predict", "Reveal", "Next sentence"):
+    for name in ("Let the class predict", "Reveal"):
         press(lead, name)
-    expect(ada.locator("body")).to_have_attribute("data-prediction", "story")
-    assert ada.locator(".k-why").bounding_box()["height"] > 1
+    tell_to_the_end(lead)
+    press(lead, "Explain why")
+    expect(ada.locator(".k-why")).to_be_in_viewport()

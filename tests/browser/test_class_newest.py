@@ -3,10 +3,9 @@
 import pytest
 from playwright.sync_api import Page, expect
 
-from tests.browser.held import CRASHED, Held, crash, on_lesson, on_plan
+from tests.browser.held import CRASHED, Held, crash, on_lesson, on_plan, tell_to_the_end
 from tests.browser.spoken import LISTENING, spoken, wait_to_hear
 from tests.browser.test_access_class import LAPTOP_MAGNIFIED, QUESTION, SLIDE, press, times_heard
-from tests.serving import wait_until
 
 pytestmark = [pytest.mark.slow, pytest.mark.patience(60)]
 
@@ -100,6 +99,7 @@ def test_the_logs_close_up_gives_way_to_escape_and_to_a_verdict(open_page, serve
         expect(close_up).to_be_visible()
         page.keyboard.press(key)
         expect(close_up).to_have_count(0)
+    tell_to_the_end(lead)
     expect(ada.locator(".k-verdict")).to_be_in_viewport()
 
 
@@ -117,7 +117,7 @@ def test_a_second_vote_is_seen_and_takes_the_same_keys_as_the_first(open_page, s
     expect(ada.locator(".k-verdict")).to_have_text("Not this time")  # the first answer still counts
 
 
-def test_a_reason_that_is_unfolded_is_spoken(open_page, served):
+def test_a_predictions_reason_is_spoken_after_its_story(open_page, served):
     held = on_lesson(open_page, served, "raft-election", "crash")
     lead, ada = held.lead, held.phone("Ada", script=LISTENING)
     crash(lead, "n3")
@@ -125,10 +125,11 @@ def test_a_reason_that_is_unfolded_is_spoken(open_page, served):
     press(ada, "No server")
     expect(lead.locator(".k-count")).to_contain_text("1 of 1")
     lead.keyboard.press("PageDown")
+    wait_to_hear(ada, "The run will show the answer.")
+    tell_to_the_end(lead)
+    assert not times_heard(ada, "That majority elects")
+    press(lead, "Explain why")
     wait_to_hear(ada, "That majority elects")
-    lead.locator(".k-next").get_by_role("button", name="Next sentence").click()
-    ada.get_by_text("Why?", exact=True).press("Enter")
-    wait_until(lambda: times_heard(ada, "That majority elects") == 2)
 
 
 def test_a_right_answer_keeps_the_paragraph_that_a_wrong_one_needs(open_page, served):

@@ -147,7 +147,7 @@ def test_only_the_lessons_sentences_show_on_the_way_back(open_page, served):
     assert {it[:10] for it in seen(wall)} <= {"n2, n3, n5", "n2 crashes"}
 
 
-def test_a_prediction_and_its_reason_show_what_each_acceptor_holds(open_page, served):
+def test_a_prediction_shows_what_each_acceptor_holds(open_page, served):
     held = on_lesson(open_page, served, "paxos-safe", "red-again")
     lead, wall, ada = held.lead, held.projector(), held.phone("Ada")
     quieten(lead)
@@ -161,10 +161,9 @@ def test_a_prediction_and_its_reason_show_what_each_acceptor_holds(open_page, se
     evidence = [page.locator(".board", has_text=re.compile("blue.{1,5}ballot 3")) for page in (wall, ada)]
     ada.locator(".k-way").first.click()
     expect(lead.get_by_text("1 of 1 answered")).to_be_visible()
-    press(lead, "Reveal answer")
-    expect(ada.locator(".k-verdict")).to_be_visible()
     for board in evidence:
         expect(board).to_be_visible()
+    press(lead, "Reveal votes")
     press(lead, "Next sentence")
     expect(wall.locator(".board", has_text="last accepted")).to_have_count(0)
 
@@ -229,7 +228,7 @@ def test_the_desk_says_when_it_has_no_prediction(open_page, served):
     held.does("link n1 -> n2 delay 200ms")
     held.lead.evaluate(f"{PLAYHEAD}.follow()")  # the screen rests before that command
     crash(held.lead, "n3")
-    expect(held.lead.locator(".k-no-prediction")).to_contain_text("No prediction")
+    expect(held.lead.locator(".k-no-prediction")).to_contain_text("Ask your own")
 
 
 def test_a_predictions_vote_survives_page_up_and_a_reload(open_page, served):
@@ -251,7 +250,7 @@ def test_a_predictions_vote_survives_page_up_and_a_reload(open_page, served):
     expect(ada.locator("body.exploring")).to_have_count(0)
     lead.reload()
     lead.wait_for_function(f"() => document.querySelector('.k-count') && {PLAYHEAD}.roomPlayer?.untoldOrigin")
-    press(lead, "Reveal answer")
+    press(lead, "Reveal votes")
     expect(lead.locator(".k-next .primary")).to_have_text("Next sentence")
     assert len(held.session.state.questions) == 1
 

@@ -5,8 +5,8 @@ from playwright.sync_api import expect
 
 from tests.browser.conftest import Room
 from tests.browser.hands import Hands
-from tests.browser.held import CONTEXT, PLAYHEAD, crash, on_lesson, on_room
-from tests.browser.pages import QUIET, choose, drawn, from_menu
+from tests.browser.held import CONTEXT, PLAYHEAD, crash, on_lesson, on_room, tell_to_the_end
+from tests.browser.pages import QUIET, choose, from_menu
 from tests.browser.sizes import LAPTOP, viewport
 from tests.browser.spoken import LISTENING, wait_to_hear
 from tests.limits import report_over
@@ -54,22 +54,22 @@ def test_a_class_predicts_with_a_clicker(open_page, served):
     assert len(held.branch.story.steps) == 1
 
     wall.keyboard.press("PageDown")
-    expect(wall.locator(".k-why")).to_contain_text("That majority elects a leader.")
-    expect(wall.locator(".k-results .right")).to_contain_text("Another server")
+    expect(wall.locator(".k-results")).to_be_visible()
+    expect(wall.locator(".k-results .right, .k-why, .k-detour")).to_have_count(0)
     expect(lead.locator(".k-next .primary")).to_have_text("Next sentence")
-    assert len(held.branch.story.steps) == 1  # the reason has its own moment
-    expect(ada.locator(".k-verdict")).to_be_visible()
-    expect(wall.locator(".k-detour")).to_have_count(0)
+    assert len(held.branch.story.steps) == 1  # the votes have their own moment
     wall.keyboard.press("PageDown")
     expect(wall.locator(".caption-words:visible")).to_contain_text("timer runs out")
-    assert held.session.state.questions[-1].mark_of("p1") == "right"
+    expect(ada.locator(".k-verdict")).to_have_count(0)
     expect_quiet(lead)
 
-    way_back = lead.locator(".k-next").get_by_role("button", name="Back to the lesson")
-    while not way_back.count():
-        said = wall.locator(".caption-words:visible").inner_text()
-        wall.keyboard.press("PageDown")
-        expect(wall.locator(".caption-words:visible")).not_to_have_text(said)
+    tell_to_the_end(lead)
+    expect(wall.locator(".k-results .right")).to_contain_text("Another server")
+    expect(ada.locator(".k-verdict.right")).to_be_visible()
+    assert held.session.state.questions[-1].mark_of("p1") == "right"
+    wall.keyboard.press("PageDown")
+    expect(wall.locator(".k-why")).to_contain_text("That majority elects a leader.")
+    expect(lead.locator(".k-next .primary")).to_have_text("Back to the lesson")
     wall.keyboard.press("PageDown")
     expect(wall.locator(".k-detour")).to_have_count(0)
     expect(wall.locator(".k-question")).to_have_count(0)
@@ -146,7 +146,7 @@ def seen(page, *selectors):
 
 
 @pytest.mark.slow
-def test_a_prediction_shows_its_question_then_its_reason_then_its_story(open_page, served):
+def test_a_prediction_shows_its_question_then_its_story_then_its_reason(open_page, served):
     held = on_room(open_page, Room(served, services=["2pc"]))
     lead, wall, ada = held.lead, held.projector(), held.phone("Ada", script=QUIET)
     parts = (".k-given", ".k-why", ".caption-words")
@@ -161,30 +161,20 @@ def test_a_prediction_shows_its_question_then_its_reason_then_its_story(open_pag
     expect(ada.locator(".k-own")).to_be_visible()
     assert ada.locator("#stage").bounding_box() == pytest.approx(asked_about, abs=3)
     lead.get_by_role("button", name="Reveal", exact=True).click()
+    expect(ada.locator(".k-tally")).to_be_visible()
+    lead.keyboard.press("PageDown")
+    expect(wall.locator(".caption-words:visible")).to_contain_text("A transfer needs every participant")
+    assert seen(ada, *parts) == [".caption-words"]
+
+    tell_to_the_end(lead)
+    lead.keyboard.press("PageDown")
     for page in (wall, ada):
         expect(page.locator(".k-why")).to_contain_text("A commit needs every server")
         assert seen(page, *parts) == [".k-why"]
-    assert ada.locator("#stage").bounding_box() == pytest.approx(asked_about, abs=3)
-
-    lead.keyboard.press("PageDown")
-    fold = ada.get_by_text("Why?", exact=True)
-    expect(fold).to_be_visible()
-    expect(wall.locator(".caption-words:visible")).to_contain_text("A transfer needs every participant")
-    assert seen(wall, *parts) == seen(ada, *parts) == [".caption-words"]
-    folded = (".k-question", ".k-truth", ".k-why")
-    assert seen(ada, ".k-verdict", *folded) == [".k-verdict"]
-    fold.click()
-    assert seen(ada, *folded) == list(folded)
-
-
-WHEN_STORY_GOES_ON = """() => new MutationObserver(() => {
-  if (document.body.dataset.prediction === 'story')
-    window.firstPicture ??= document.querySelector('#stage .stage-svg').textContent;
-}).observe(document.body, {attributeFilter: ['data-prediction']})"""
 
 
 @pytest.mark.slow
-def test_the_sides_are_counted_with_the_reason_and_the_story_begins_in_one_frame(open_page, served):
+def test_the_sides_are_counted_only_after_the_vote(open_page, served):
     held = on_room(open_page, Room(served, services=["raft"]))
     lead, wall, ada = held.lead, held.projector(), held.phone("Ada", script=QUIET)
     counts = wall.locator(".wall-sides")
@@ -201,11 +191,6 @@ def test_the_sides_are_counted_with_the_reason_and_the_story_begins_in_one_frame
     expect(lead.locator(".k-count")).to_contain_text("1 of 1")
     lead.get_by_role("button", name="Reveal", exact=True).click()
     expect(counts).to_contain_text("3 of 5")
-    expect(wall.locator("#stage .stage-svg")).not_to_contain_text("committed")
-
-    wall.evaluate(WHEN_STORY_GOES_ON)
-    lead.keyboard.press("PageDown")
-    assert "committed" in wall.wait_for_function("() => window.firstPicture").json_value()
 
 
 @pytest.mark.slow
@@ -264,7 +249,7 @@ def test_a_detour_counts_a_candidates_votes_once(open_page, served):
 
 def predict_and_reveal(lead):
     """Nobody answers."""
-    for name in ("Let the class predict", "Reveal answer", "Reveal anyway"):
+    for name in ("Let the class predict", "Reveal votes", "Reveal anyway"):
         lead.locator(".k-next").get_by_role("button", name=name).click()
 
 
@@ -291,8 +276,6 @@ def test_a_restarted_coordinator_shows_what_it_had_saved(open_page, served):
     Hands(lead).stop()
     lead.locator('[data-node="n1"]').click()
     lead.keyboard.press("PageDown")
-    expect(lead.locator(".caption-words:visible")).to_contain_text("n1 is back")
-    lead.get_by_role("button", name="Let the class predict").first.click()
     expect(wall.locator(".k-question")).to_contain_text("n1 has just restarted.")
     expect(wall.locator('[data-node="n1"].crashed')).to_have_count(0)
     expect(wall.locator("#stage svg").get_by_text("writing")).to_have_count(0)
@@ -317,7 +300,7 @@ def test_the_ballot_that_was_asked_about_is_played_next(open_page, served):
     held.together(lead)
     crash(lead, "n4")
     predict_and_reveal(lead)
-    expect(ada.locator(".k-why")).to_be_visible()
+    expect(ada.locator(".k-tally")).to_be_visible()
     expect(lead.locator(".k-next .primary")).to_have_text("Show it")
     lead.keyboard.press("PageDown")
     expect(lead.locator(".caption-words:visible")).to_contain_text("n5 wants green")
@@ -325,6 +308,7 @@ def test_the_ballot_that_was_asked_about_is_played_next(open_page, served):
     expect(lead.locator(".k-no-prediction")).to_have_count(0)
     lead.keyboard.press("PageDown")
     expect(lead.locator(".caption-words:visible")).to_contain_text("reports that it accepted red")
+    tell_to_the_end(lead)
 
     lead.get_by_role("button", name="Back to the lesson").first.click()
     expect(lead.locator(".k-caption")).to_contain_text("Next, n3 wants blue.")
@@ -341,17 +325,14 @@ def test_a_prediction_leaves_after_its_story_or_with_its_protocol(open_page, ser
     lead.get_by_role("button", name="Begin", exact=True).click()
     crash(lead, "n2")
     predict_and_reveal(lead)
-    expect(ada.locator(".k-why")).to_be_visible()
+    expect(ada.locator(".k-tally")).to_be_visible()
     if way == "tab":
         lead.locator(".lens-tabs").hover()
         lead.get_by_role("button", name="Raft", exact=True).click()
     else:
-        go_on, caption = lead.locator(".k-next .primary"), lead.locator(".caption-words:visible")
-        while go_on.inner_text() != "Done":
-            said = caption.inner_text()
-            lead.keyboard.press("PageDown")
-            expect(caption).not_to_have_text(said)
-            drawn(lead)
+        tell_to_the_end(lead)
+        lead.keyboard.press("PageDown")
+        expect(lead.locator(".k-next .primary")).to_have_text("Done")
         lead.keyboard.press("PageDown")
     expect(ada.locator(".k-asked")).to_have_count(0)
 
@@ -421,11 +402,13 @@ def test_a_dropped_vote_is_predicted_and_told_press_by_press(open_page, served):
     lead.evaluate(f"{CONTEXT}.actions.run('message.drop', {votes}[0][0])")
     expect(caption).to_have_text("A message from n3 to n1 is lost.")
     predict_and_reveal(lead)
-    expect(ada.locator(".k-why")).to_contain_text("No vote will arrive from n3")
     lead.keyboard.press("PageDown")
     expect(caption).to_contain_text("No vote arrived from n3 in time")
     lead.keyboard.press("PageUp")
     expect(caption).to_contain_text("is lost")
+    tell_to_the_end(lead)
+    lead.keyboard.press("PageDown")
+    expect(ada.locator(".k-why")).to_contain_text("No vote will arrive from n3")
 
 
 @pytest.mark.slow
@@ -461,4 +444,4 @@ def test_a_press_does_not_reveal_a_question_while_the_phones_are_away(open_page,
     crash(lead, "n2")
     expect(lead.get_by_text("0 here")).to_be_attached()
     predict_and_reveal(lead)
-    expect(lead.locator(".k-why")).to_be_visible()
+    expect(lead.locator(".k-results")).to_be_visible()

@@ -16,7 +16,7 @@ import {shotOf} from '../../static/js/figure/stage/shot.js';
 import {slotShapes} from '../../static/js/figure/stage/slots.js';
 import {along} from '../../static/js/figure/stage/tracks.js';
 import {wallAt, wallsOf} from '../../static/js/figure/stage/wall.js';
-import {explained, unconcluded, uncounted} from '../../static/js/figure/unconcluded.js';
+import {unconcluded, uncounted} from '../../static/js/figure/unconcluded.js';
 
 const ids = (letter, count) => Array.from({length: count}, (_, i) => `${letter}${i + 1}`);
 const room = stage => (nodes, clients) =>
@@ -205,5 +205,5 @@ test('messages in flight stay from the fault to the reason of its prediction', (
     return relevantOf(figures, {...ctx, shot: shotOf(ctx, {time: 10})}, 10, () => false);
   };
   assert.deepEqual(shownWith({}), []);
-  for (const less of [uncounted, unconcluded, explained]) assert.deepEqual(shownWith(less({})), figures);
+  for (const less of [uncounted, unconcluded]) assert.deepEqual(shownWith(less({})), figures);
 });

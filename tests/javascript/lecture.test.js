@@ -74,6 +74,8 @@ test('a story takes the presses between its ends, unless a question covers it', 
   const both = story => ['back', 'next'].map(way => storyPress({index: 0, count: 3, ...story}, way));
   assert.deepEqual(both({}), [null, 'story.go']);
   assert.deepEqual(both({offersPrediction: true}), [null, 'class.predict.ask']);
+  assert.deepEqual(both({isArranging: true}), [null, 'time.go']);
+  assert.deepEqual(both({isArranging: true, hasMarks: true}), [null, 'class.predict.ask']);
   assert.deepEqual(both({index: 2}), ['story.back', null]);
   assert.deepEqual(both({index: 1, isCovered: true}), [null, null]);
   assert.deepEqual(both({count: 0}), [null, null]);

@@ -12,8 +12,8 @@ from tests.visitors.visitors import browsing
 
 LESSONS = ["raft-election", "two-phases", "paxos-safe", "zab-election"]
 MOVES = 20
-MAX_PRESSES = 15
-"""A story has at most eight sentences, and its prediction takes up to three presses."""
+MAX_PRESSES = 16
+"""A story has at most eight sentences, and its prediction takes up to four presses."""
 
 
 class Schedule:
@@ -72,7 +72,7 @@ class Schedule:
     def back_and_forth(self):
         """A vote that is opened again has not yet warned of missing answers."""
         sight, label = self.settle()
-        before = sight, "class.step.reveal" if label == "class.step.anyway" else label
+        before = sight, "class.step.votes" if label == "class.step.anyway" else label
         if self.press("back")[0].is_detour:
             self.world.require(self.press() == before, f"Back and Next do not return to {before}")
 

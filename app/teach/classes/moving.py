@@ -21,7 +21,9 @@ def count_turn(before: ClassState, after: ClassState) -> ClassState:
 def _cursor(state: ClassState) -> tuple[object, ...]:
     q = state.question
     vote = q and (q.id, q.phase, len(q.votes), q.practice and q.practice.playing)
-    return state.visit, state.progress and state.progress.at, state.detour is None, vote
+    # A prediction with a reason goes on to that, whether or not its answer has appeared meanwhile.
+    ending = q and q.predicts and (q.id == state.explained if q.reason else q.awaits_run)
+    return state.visit, state.progress and state.progress.at, state.detour is None, vote, ending
 
 
 @apply.register
@@ -41,6 +43,8 @@ def _(event: Present, state: ClassState, by: str, at: int) -> tuple[ClassState, 
     if question and event.before_reveal and question.phase == "revealed":
         phase = "closed" if any(question.votes) else "open"
         state = change_question(state, phase=phase, closed=0, reopened=at, was_revealed=True)
+    elif question and event.explained:
+        state = change_question(state, awaits_run=False)
     return state, replace(EVERYBODY, people=tuple(state.people) if question else ())
 
 

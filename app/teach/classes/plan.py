@@ -103,6 +103,25 @@ class QuestionPart(Part, frozen=True, tag="question", forbid_unknown_fields=True
         return bool(self.scenario or self.toml)
 
 
+class ExperimentPart(Part, frozen=True, tag="experiment", forbid_unknown_fields=True):
+    """An experiment from a link. The class sees it up to its pose, predicts its end, and then sees it run."""
+
+    moment: str = ""
+    """What follows `#e=` in the link."""
+    title: Texts = {}
+    text: Texts = {}
+    """The teacher's own question. Without one, the desk asks its usual prediction."""
+    choices: Annotated[tuple[dict[Lang, Choice], ...], msgspec.Meta(max_length=MOST_CHOICES)] = ()
+    truth: Value | None = None
+    explanation: Texts = {}
+
+    @property
+    def question(self) -> QuestionPart | None:
+        if not (self.choices or any(self.text.values())):
+            return None
+        return QuestionPart("choices", self.text, self.choices, self.truth, minutes=self.minutes)
+
+
 class ExplorePart(Part, frozen=True, tag="explore", forbid_unknown_fields=True):
     """A break in which everybody tries the cluster alone."""
 
@@ -162,6 +181,7 @@ AnyPart = (
     | BreakPart
     | PracticePart
     | BuildPart
+    | ExperimentPart
 )
 
 

@@ -5,8 +5,10 @@ from __future__ import annotations
 from collections.abc import Sequence
 from typing import Any
 
-from app.teach.classes.events import Ask, Demonstrate, Present
-from app.teach.classes.plan import AnyPart, SlidePart, shows_cluster
+import msgspec
+
+from app.teach.classes.events import Ask, Demonstrate, Present, Reveal
+from app.teach.classes.plan import AnyPart, ExperimentPart, SlidePart, shows_cluster
 from app.teach.classes.position import Position
 from app.teach.classes.presses import (
     Effect,
@@ -18,6 +20,7 @@ from app.teach.classes.presses import (
     reveals,
     time_left,
 )
+from app.teach.classes.questions import planned_question
 from app.teach.classes.screen import Screen
 from app.teach.classes.slides import view_of_slide
 from app.teach.classes.state import ClassState
@@ -71,7 +74,7 @@ def view_for_desk(at: Position, now: int) -> dict[str, Any]:
         "reveals": reveals(effect, at),
         "lacksAnswers": lacks_answers(state),
         "isAside": at.aside is not None,
-        "hasWithdrawn": isinstance(effect, Present),
+        "hasWithdrawn": isinstance(effect, Present) and not effect.explained,
         "hasNextPart": next_part(at) is not None,
         "step": {"at": steps.index(screen.step) + 1, "of": len(steps)} if screen.step else None,
         "title": screen.title,
@@ -81,7 +84,17 @@ def view_for_desk(at: Position, now: int) -> dict[str, Any]:
         "working": time_left(at, now) if is_closed or state.warning == "working" else [],
         "minutesBefore": sum(it.shown_minutes for it in state.parts[: screen.part]),
         "laterPicture": next((it.picture for it in at.later[1:] if it.picture and not it.is_hidden), ""),
+        "question": _own_question(state.parts[screen.part]) if screen.kind == "experiment" else None,
     }
+
+
+def _own_question(part: AnyPart) -> dict[str, Any] | None:
+    """Return the fields of the `ask` that the teacher has written for an experiment, if any."""
+    if not isinstance(part, ExperimentPart) or part.question is None:
+        return None
+    ask = msgspec.to_builtins(planned_question(part.question, "en", ()))
+    reason = {lang: text for lang, text in part.explanation.items() if text.strip()}
+    return {key: value for key, value in ask.items() if key != "type"} | {"reason": reason}
 
 
 def card_of(screen: Screen, parts: Sequence[AnyPart]) -> dict[str, Any]:
@@ -119,12 +132,14 @@ def _label(effect: Effect, at: Position, now: int) -> str:
     """Return the key of the text on the button for Next, or "" if nothing follows."""
     if reveals(effect, at):
         insists = public_warning(at.state) if at.state.vote else time_left(at, now)
-        return "class.step.anyway" if insists else _label_of_reveal(effect)
+        return "class.step.anyway" if insists else _label_of_reveal(effect, at)
     match effect:
         case Show(screen):
             return _label_of_screen(screen, at)
-        case Present():
-            return "class.ask.reopen"
+        case Present(explained=is_explained):
+            return "class.step.explain" if is_explained else "class.ask.reopen"
+        case Reveal():
+            return "class.step.reveal"
         case Demonstrate():
             return "class.practice.return"
         case Remove():
@@ -132,14 +147,16 @@ def _label(effect: Effect, at: Position, now: int) -> str:
     return ""
 
 
-def _label_of_reveal(effect: Effect) -> str:
+def _label_of_reveal(effect: Effect, at: Position) -> str:
     """Promise no answer where there is none, as in a game, or where it comes with a later screen."""
+    if at.aside and not at.aside.practice and (at.aside.predicts or at.aside.truth is None):
+        return "class.step.votes"
     content = effect.screen.content if isinstance(effect, Show) else {}
     return "class.step.votes" if "scene" in content or "runGoesOn" in content else "class.step.reveal"
 
 
 def _label_of_screen(screen: Screen, at: Position) -> str:
-    if at.state.detour:
+    if at.state.detour and screen is at.screen:
         return "class.detour.lesson" if "step" in screen.content else "class.detour.plan"
     if at.screen.kind == "lobby":
         return "class.begin"

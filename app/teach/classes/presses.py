@@ -74,17 +74,25 @@ def forward(at: Position) -> Effect:
         return _reveal(at)
     if question and question.practice and question.practice.playing:
         return Demonstrate("")
-    if at.aside and not (state.detour and at.aside.reason):  # a prediction ends with its detour
+    if at.aside and at.aside.reason and state.explained != at.aside.id:
+        return Present(at.aside.id, explained=True)
+    if at.aside and at.aside.awaits_run:
+        return Reveal()
+    if at.aside and not (state.detour and at.aside.predicts):  # a prediction ends with its detour
         return Remove()
-    if state.detour or (at.screen.kind == "vote" and question is None):
+    returns = state.detour and at.screen.kind != "experiment"  # whose run is its detour
+    if returns or (at.screen.kind == "vote" and question is None):
         return Show(at.screen, is_back=True)
     return Show(at.following) if at.following else None
 
 
 def backward(at: Position) -> Effect:
     """Return where Back leads. A prediction need not be kept: its story offers it again."""
-    if at.aside and not (at.aside.reason and at.aside.phase == "revealed" and at.state.detour):
-        return Remove(comes_back=not at.aside.reason)
+    aside = at.aside
+    if aside and aside.predicts and aside.phase == "revealed":
+        return Present(aside.id, before_reveal=at.state.explained != aside.id)
+    if aside and not (aside.predicts and aside.was_revealed and at.state.detour):
+        return Remove(comes_back=not aside.reason or aside.was_revealed)
     screen = at.screen if at.state.detour else at.preceding
     return Show(screen, is_back=True) if screen else None
 

@@ -67,7 +67,7 @@ def add_question(state: ClassState, question: Question) -> ClassState:
 def _called_back(state: ClassState, question: Question) -> dict[str, Person]:
     """Return the students who must stop exploring for a prediction, as following."""
     return {
-        p.id: replace(p, follows=True) for p in state.people.values() if question.reason and not p.follows
+        p.id: replace(p, follows=True) for p in state.people.values() if question.predicts and not p.follows
     }
 
 
@@ -79,7 +79,8 @@ def _(event: Ask, state: ClassState, by: str, at: int) -> tuple[ClassState, Audi
     question = Question(
         "", event.kind, event.text.strip(), choices, None, event.step, at,
         messages=event.messages, words=event.words, planned=_is_planned(state, event), reason=event.reason,
-        key=event.key,
+        key=event.key, predicts=event.predicts or bool(event.reason), link=event.link,
+        awaits_run=event.predicts and (event.truth is not None or bool(event.reason)),
     )  # fmt: skip
     if event.truth is not None:
         question = replace(question, truth=_parse_answer(state, question, event.truth))
@@ -118,12 +119,13 @@ def _(event: Reveal, state: ClassState, by: str, at: int) -> tuple[ClassState, A
     decided it."""
     question = _open_question(state)
     truth = question.truth if event.truth is None else _parse_answer(state, question, event.truth)
-    if question.phase == "revealed" and truth == question.truth:
+    is_revealed = question.phase == "revealed"
+    if is_revealed and truth == question.truth and not question.awaits_run:
         raise Refused("class-revealed")
     people = tuple(question.answers) if question.grouped else ()
-    return change_question(state, phase="revealed", truth=truth), Audience(
-        public=True, at_once=True, people=people
-    )
+    awaits_run = question.awaits_run and not is_revealed
+    state = change_question(state, phase="revealed", truth=truth, awaits_run=awaits_run)
+    return state, Audience(public=True, at_once=True, people=people)
 
 
 @apply.register

@@ -11,7 +11,7 @@ from app.teach.classes.state import ClassState, Question
 
 Kind = Literal[
     "lobby", "cluster", "slide", "break", "explore", "voices", "scenario", "title", "sentence", "vote",
-    "reveal", "explanation", "challenge", "solution", "scene",
+    "reveal", "explanation", "challenge", "solution", "scene", "lead-up", "experiment",
 ]  # fmt: skip
 
 

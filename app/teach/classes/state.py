@@ -130,6 +130,11 @@ class Question(msgspec.Struct, frozen=True):
     key: str = ""
     was_revealed: bool = False
     """Whether Back has hidden its results again."""
+    predicts: bool = False
+    """Whether it asks how the story on the screens ends."""
+    awaits_run: bool = False
+    """Whether its `truth` and `reason` are still secret, because that story has yet to show them."""
+    link: str = ""
 
     @property
     def answers(self) -> dict[str, str]:
@@ -392,7 +397,7 @@ class ClassState(msgspec.Struct, frozen=True):
     @property
     def is_predicting(self) -> bool:
         """Whether the run would give away the answer to the question on the screens."""
-        return bool(self.question and self.question.reason and self.question.phase != "revealed")
+        return bool(self.question and self.question.predicts and self.question.phase != "revealed")
 
     def with_question(self, index: int | None) -> ClassState:
         """Return the class with that question on the screens, or with none."""

@@ -131,10 +131,13 @@ def _question(state: ClassState, q: Question, here: Iterable[Person]) -> dict[st
         "practice": q.practice and view_of_round(q.practice),
         "closed": q.closed,
         "lasted": q.lasted,
-        "predicts": bool(q.reason),
+        "predicts": q.predicts,
     }
     if q.phase != "revealed":
         return shown
+    if q.awaits_run:
+        votes = _on_the_wall(state, replace(q, truth=None))
+        return shown | votes | {"explanation": {}, "explained": False, "awaitsRun": True}
     return (
         shown
         | _on_the_wall(state, q)
@@ -212,10 +215,11 @@ def answers_of(
             "right": is_known and q.mark_of(person) == "right",
             "explanation": explain(q) if is_known else {},
             "sheet": _plain(sheet_for(q, person, is_known)),
-            "predicts": bool(q.reason),
+            "predicts": q.predicts,
+            "link": q.link if is_known else "",
         }
         for q in state.questions
-        for is_known in [state.ended or q.phase == "revealed"]
+        for is_known in [state.ended or (q.phase == "revealed" and not q.awaits_run)]
     ]
 
 

@@ -35,6 +35,7 @@ from app.teach.classes.plan import (
     MAX_PART_MINUTES,
     AnyPart,
     BuildPart,
+    ExperimentPart,
     LessonPart,
     Plan,
     PracticePart,
@@ -48,7 +49,14 @@ from app.teach.classes.screen import Lecture, Screen, question_of
 from app.teach.classes.session import Session, wall_milliseconds
 from app.teach.lecture.lesson_rooms import go_on
 from app.teach.lecture.minutes import minutes_of
-from app.teach.lecture.part_rooms import enter_part, finish_run, return_to, room_for_part, services_of
+from app.teach.lecture.part_rooms import (
+    enter_part,
+    finish_run,
+    return_to,
+    room_for_part,
+    services_of,
+    stand_at_pose,
+)
 from app.teach.lecture.scenario_screens import play_scenario
 from app.teach.lecture.screens import screens_of, unfold
 from app.teach.lecture.solutions import solved_run
@@ -80,7 +88,9 @@ class Conductor:
         session = self.session
         if session.lecture is None:
             async with session.moving:
-                session.lecture = session.lecture or await self._unfold(session.state.parts)
+                if session.lecture is None:
+                    session.lecture = await self._unfold(session.state.parts)
+                    self._restore_marks(session.lecture)
         return session.lecture
 
     async def position(self) -> Position:
@@ -130,6 +140,14 @@ class Conductor:
         played = [it for it in own if it.kind in ("sentence", "challenge")]
         if own and room:
             self.session.say(LEAD, Move((played[-1] if has_ended else own[0]).id, room.tree.current.id, True))
+
+    def _restore_marks(self, lecture: Lecture) -> None:
+        """Put up an experiment's marks after a restart, because a room does not store its arrangement."""
+        state, room = self.session.state, self.session.room
+        screen = locate(lecture.screens, state, room).screen
+        part = state.parts[screen.part] if screen.kind == "experiment" else None
+        if room and isinstance(part, ExperimentPart) and not (state.detour or state.ended):
+            stand_at_pose(room, part, shows_marks=True)
 
     def _is_at(self, turn: int) -> bool:
         if self.session.state.ended:
@@ -186,8 +204,10 @@ class Conductor:
         self._present(screen)
         if show.reopens and session.state.question:
             session.say(LEAD, Reopen(session.state.question.id))
-        room = session.room
-        if room and screen.clip and isinstance(session.state.parts[screen.part], ScenarioPart):
+        room, part = session.room, session.state.parts[screen.part] if session.state.parts else None
+        if room and isinstance(part, ExperimentPart):
+            stand_at_pose(room, part, shows_marks=screen.kind == "experiment")
+        elif room and screen.clip and isinstance(part, ScenarioPart):
             play_scenario(room, screen.clip)
         elif room and screen.clip:
             _run_to(room, screen, supplies.run)
@@ -196,7 +216,7 @@ class Conductor:
     def _leave(self, at: Position, screen: Screen) -> None:
         """End the detour, and whatever else would keep a page from showing the screen."""
         session, state = self.session, self.session.state
-        if state.driver and (state.detour or screen.clip):
+        if state.driver and (state.detour or screen.clip or screen.kind == "experiment"):
             session.say(LEAD, TakeBack())
         if state.detour:
             if session.room:
@@ -206,6 +226,8 @@ class Conductor:
             at.screen.kind == "solution" and (clip := at.screen.clip) and session.room
         ):  # later parts use the room
             return_to(session.room, Improvise(at.branch, clip.first_seq or 0, clip.start))
+        if at.screen.kind == "experiment" and session.room:  # later parts use the room
+            session.room.tree.current.arrange(None)
         if screen.kind == "solution":
             session.say(LEAD, Back())
         for seat in (LEAD, PROJECTOR):

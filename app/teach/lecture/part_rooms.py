@@ -25,6 +25,7 @@ from app.teach.classes.plan import (
     READY,
     AnyPart,
     BuildPart,
+    ExperimentPart,
     ExplorePart,
     LessonPart,
     Plan,
@@ -35,6 +36,7 @@ from app.teach.classes.plan import (
 from app.teach.classes.session import Session
 from app.teach.classes.state import Progress
 from app.teach.lecture import lesson_rooms
+from app.teach.lecture.experiments import experiment_of
 from app.web.rooms import Journal, NewRoom, begin
 
 LARGEST_MOMENTS = 4_000_000
@@ -107,7 +109,7 @@ def _has_scenario(part: AnyPart) -> bool:
 def brings_stage(part: AnyPart) -> bool:
     """Return whether a part brings a cluster that the parts after it go on with."""
     match part:
-        case LessonPart() | ScenarioPart() | BuildPart():
+        case LessonPart() | ScenarioPart() | BuildPart() | ExperimentPart():
             return True
         case QuestionPart() | ExplorePart():
             return bool(part.moment)
@@ -126,6 +128,8 @@ def services_of(part: AnyPart, shelf: Shelf) -> list[str]:
         return shelf.lesson(part.lesson).config.services
     if isinstance(part, ScenarioPart) or (isinstance(part, QuestionPart) and part.has_scenario):
         return scenario_of(part).config.services
+    if isinstance(part, ExperimentPart):
+        return experiment_of(part.moment).services
     if isinstance(part, QuestionPart | ExplorePart) and part.moment:
         return read_journal_config(read_moment(unzip_moment(part.moment)).config).services
     return _plain_services(part)
@@ -148,7 +152,9 @@ async def begin_run(hub: Hub, part: AnyPart) -> tuple[dict[str, str], Timeline]:
     """Return the title and the run with which a part begins that is not a lesson."""
     if isinstance(part, ScenarioPart) or (isinstance(part, QuestionPart) and part.has_scenario):
         return await asyncio.to_thread(_begin_scenario, hub, part)
-    if isinstance(part, QuestionPart | ExplorePart) and part.moment:
+    if isinstance(part, ExperimentPart):
+        new = NewRoom(journal=(await asyncio.to_thread(experiment_of, part.moment)).journal)
+    elif isinstance(part, QuestionPart | ExplorePart) and part.moment:
         new = NewRoom(journal=await asyncio.to_thread(lambda: read_moment(unzip_moment(part.moment))))
     else:
         new = NewRoom(config={"services": _plain_services(part)})
@@ -200,6 +206,19 @@ def return_to(room: Room, origin: Improvise) -> None:
             room.tree.add(branch)
     branch.playing = origin.playing
     room.show_branch(branch)
+
+
+def stand_at_pose(room: Room, part: ExperimentPart, shows_marks: bool) -> None:
+    """Show the room as it is just before an experiment. The room's first branch has all of that run."""
+    pose, branch = experiment_of(part.moment).pose, room.tree.current
+    if (branch.timeline.head, branch.timeline.time) != (pose.seq, pose.time):
+        first = next((it for it in room.tree if it.parent is None and not it.private), branch)
+        return_to(room, Improvise(first.id, pose.seq, pose.time))
+        branch = room.tree.current
+    branch.playing = False
+    branch.tell(None)
+    branch.arrangement = pose.marks if shows_marks else None
+    branch.show_transport()
 
 
 def finish_run(room: Room) -> None:

@@ -15,6 +15,7 @@ from app.teach.classes.plan import (
     AnyPart,
     BreakPart,
     BuildPart,
+    ExperimentPart,
     ExplorePart,
     LessonPart,
     PracticePart,
@@ -29,6 +30,7 @@ from app.teach.classes.screen import Clip, Kind, Screen, Screens
 from app.teach.classes.slides import title_of_slide
 from app.teach.classes.state import Question
 from app.teach.lecture.build_screens import build_screens
+from app.teach.lecture.experiments import experiment_screens, title_of_experiment
 from app.teach.lecture.lesson_screens import lesson_screens
 from app.teach.lecture.part_rooms import question_time, scenario_of
 from app.teach.lecture.scenario_screens import scenario_screens
@@ -70,6 +72,8 @@ def _screens_of(number: int, part: AnyPart, shelf: Shelf, asked: Sequence[Questi
         case ScenarioPart():
             screens = scenario_screens(number, part, title)
             return [replace(it, picture=_picture(part, it.clip.end if it.clip else 0)) for it in screens]
+        case ExperimentPart():
+            return list(experiment_screens(number, part))
         case QuestionPart():
             return _question_screens(number, part, title)
         case PracticePart():
@@ -118,6 +122,8 @@ def title_of(part: AnyPart, shelf: Shelf) -> dict[str, str]:
             return {str(lang): title for lang, title in title_of_practice(part, shelf.folder).items()}
         case BuildPart():
             return {lang: sentence("build.assignment", {}, lang) for lang in LANGS}
+        case ExperimentPart():
+            return title_of_experiment(part)
         case SlidePart():
             return title_of_slide(part)
         case QuestionPart() | ExplorePart() | VoicesPart() | BreakPart():

@@ -11,11 +11,13 @@ from app.learn.lessons.shelf import Shelf
 from app.learn.lessons.words import spoken_text
 from app.learn.tasks.challenge import challenge_id
 from app.rooms.hub import Hub
+from app.sim.config import read_journal_config
 from app.sim.errors import Refused
 from app.teach.classes.events import LEAD, SERVER, Planned, Reach
 from app.teach.classes.images import Images
 from app.teach.classes.plan import (
     AnyPart,
+    ExperimentPart,
     ExplorePart,
     LessonPart,
     Plan,
@@ -31,6 +33,7 @@ from app.teach.classes.session import Session
 from app.teach.classes.slides import view_of_slide
 from app.teach.classes.state import ClassState
 from app.teach.lecture import lesson_rooms
+from app.teach.lecture.experiments import experiment_of
 from app.teach.lecture.lesson_screens import hideable_in
 from app.teach.lecture.part_rooms import (
     LARGEST_MOMENTS,
@@ -44,6 +47,7 @@ from app.teach.lecture.part_rooms import (
 )
 from app.teach.lecture.screens import title_of
 from app.texts import LANGS, Lang
+from app.web.rooms import check_length
 
 
 def check_plan(plan: Plan, shelf: Shelf) -> None:
@@ -58,6 +62,10 @@ def check_plan(plan: Plan, shelf: Shelf) -> None:
                 if left < 0:
                     raise Refused("plan-moments", limit=LARGEST_MOMENTS)
                 read_moment(moment)
+            if isinstance(part, ExperimentPart):
+                left -= len(experiment_of(part.moment).journal.model_dump_json())
+                if left < 0:
+                    raise Refused("plan-moments", limit=LARGEST_MOMENTS)
         except Refused as refused:
             raise Refused("plan-part", number=number, what=refused) from None
 
@@ -77,6 +85,8 @@ def _check_part(part: AnyPart, shelf: Shelf) -> None:
                 raise Refused("plan-two-runs")
             if part.has_scenario:
                 question_time(part)
+        case ExperimentPart() if part.question:
+            check_planned(part.question)
         case PracticePart():
             check_practice(part, shelf.folder)
         case SlidePart() if not (view_of_slide(part)["text"] or part.image):
@@ -86,7 +96,7 @@ def _check_part(part: AnyPart, shelf: Shelf) -> None:
 
 
 async def check_resources(plan: Plan, hub: Hub, images: Images) -> None:
-    """Raise Refused if an image of the plan is not on this server, or a scenario is too large for it. Call
+    """Raise Refused if an image of the plan is not on this server, or a run is too large for it. Call
     `check_plan` first."""
     stored = await images.sizes(plan.images)
     for number, part in enumerate(plan.parts, 1):
@@ -95,6 +105,10 @@ async def check_resources(plan: Plan, hub: Hub, images: Images) -> None:
                 raise Refused("unknown-image")
             if isinstance(part, ScenarioPart | QuestionPart) and part.toml:
                 hub.check_size((await asyncio.to_thread(scenario_of, part)).config)
+            if isinstance(part, ExperimentPart):
+                journal = (await asyncio.to_thread(experiment_of, part.moment)).journal
+                hub.check_size(read_journal_config(journal.config))
+                check_length(journal.seq, hub)
         except Refused as refused:
             raise Refused("plan-part", number=number, what=refused) from None
 
@@ -171,7 +185,9 @@ def agenda(plan: Plan, shelf: Shelf) -> list[dict[str, Any]]:
         if lines and line["kind"] == lines[-1]["kind"] == "slide":
             lines[-1]["minutes"] += line["minutes"]
         else:
-            lines.append(line | {"title": {}} if line["kind"] in ("question", "slide") else line)
+            lines.append(
+                line | {"title": {}} if line["kind"] in ("question", "slide", "experiment") else line
+            )
     return lines
 
 

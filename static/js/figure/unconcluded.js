@@ -6,8 +6,6 @@
 /** @type {WeakMap<Lens, Lens>} */
 const made = new WeakMap();
 /** @type {WeakMap<Lens, Lens>} */
-const counting = new WeakMap();
-/** @type {WeakMap<Lens, Lens>} */
 const countless = new WeakMap();
 
 /** The same lens without phases, and without what its board makes of the cells. Clients keep their watches, except on
@@ -28,13 +26,6 @@ export function unconcluded(lens) {
     made.set(lens, less);
   }
   return less;
-}
-
-/** Beside the answer's reason: the same picture, which now counts the servers on each side. @param {Lens} lens @returns {Lens} */
-export function explained(lens) {
-  const more = counting.get(lens) ?? {...unconcluded(lens), hidesCounts: false};
-  counting.set(lens, more);
-  return more;
 }
 
 /** Before a question may be asked: the whole picture, but it does not say which side has a majority. @param {Lens} lens @returns {Lens} */

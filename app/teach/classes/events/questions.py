@@ -21,8 +21,11 @@ from app.teach.classes.wording import (
     Wordings,
 )
 
+MAX_LINK_CHARS = 20_000
+Link = Annotated[str, msgspec.Meta(max_length=MAX_LINK_CHARS, pattern=r"^(/open[?#][!-~]+)?\Z")]
 
-class Ask(Base, frozen=True, tag="ask"):
+
+class Ask(Base, frozen=True, tag="ask", omit_defaults=True):
     """The lead asks a question, from a lesson's step or made up on the spot. `messages` has the words for the
     messages that can be chosen, and `words` the question in other languages."""
 
@@ -42,6 +45,10 @@ class Ask(Base, frozen=True, tag="ask"):
     students can't explore."""
     key: Text = ""
     """Names what the question is about, so that the lead's page finds it again. Only the lead is told."""
+    predicts: bool = False
+    """Makes it a prediction that the run answers: the first `Reveal` shows only the votes."""
+    link: Link = ""
+    """The path of the experiment that it is about. Students get it with the right answer."""
 
 
 class Close(Base, frozen=True, tag="close"):
@@ -53,7 +60,8 @@ class Again(Base, frozen=True, tag="again"):
 
 
 class Reveal(Base, frozen=True, tag="reveal"):
-    """The lead shows how the class answered, and what is right if that is known."""
+    """The lead shows how the class answered, and what is right if that is known. If the question `predicts`,
+    that takes a second `reveal`."""
 
     truth: Value | None = None
 

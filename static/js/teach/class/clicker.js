@@ -110,7 +110,7 @@ export class WallClicker extends Clicker {
     const {people, transport} = ctx.store;
     if (model.everybody?.lead === false) this.hasDesk = false;
     if (this.hasDesk) this.handOver(way);
-    else if (transport.story?.holds && people.driving) this.say('class.clicker.no-desk');
+    else if ((transport.story?.holds || model.screen.experiment) && people.driving) this.say('class.clicker.no-desk');
     else this.desk.reportErrors(withWaitNotice((this.presses ??= this.connect()).press(way)));
   }
 

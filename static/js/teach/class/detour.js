@@ -18,8 +18,10 @@ export function followCommands(desk) {
   const startClock = ownClockStarter(desk);
   connection.watchCommand = text => {
     const origin = model.guides && !store.isPrivate && !text.startsWith('set ') ? originOf(desk) : null;
+    const showsAnswer = model.lead.questions.find(({id}) => id === model.question?.id)?.key?.split('\n')[2] === text;
     return () => {
-      if (origin && !model.drives && model.question?.predicts) desk.say('dismiss'); // it was about the story before
+      // A prediction was about the story before, unless this is its demonstration (predicting.js).
+      if (origin && !model.drives && model.question?.predicts && !showsAnswer) desk.say('dismiss');
       if (origin) showEffect(desk, origin);
       else if (desk.follower?.isAlone) startClock();
     };

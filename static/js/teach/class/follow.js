@@ -25,6 +25,9 @@ const key = ({branch, seq, time, live, playing, speed, direction, services, pict
       : {branch, seq, time, services, picture, visit, shell, znode},
   );
 
+/** A place with a `beat` only says which sentence of the screen is shown. @param {Place|null} place */
+const isByHand = place => Boolean(place) && typeof place?.beat !== 'number';
+
 /** The page of whoever drives tells where it is. Of several pages of one seat, the one that was used last. */
 export class Guide {
   /** @param {import('../../types.js').Ctx} ctx @param {import('./line.js').ClassLine} line @param {ScreenPlayer} player */
@@ -101,11 +104,19 @@ export class Guide {
     });
   }
 
+  /** Takes all pages to the next or the last sentence of a screen that has several. @param {1|-1} step */
+  stepBeat(step) {
+    const place = {...this.place(), beat: this.player.index + step};
+    this.model.lastPlace = place;
+    this.player.showBeat(place.beat);
+    return this.line.say('place', place);
+  }
+
   /** Whether nobody has moved the picture away from the lecture's screen, so that there is nothing to tell. */
   get showsScreen() {
     const {names} = this.ctx.showing;
     const {place, screen} = this.model;
-    return !place && this.player.isUndisturbed && String(screen.step?.show ?? names) === String(names);
+    return !isByHand(place) && this.player.isUndisturbed && String(screen.step?.show ?? names) === String(names);
   }
 
   /** It plays, but from elsewhere than it said: it has jumped meanwhile, or this page was busy. @param {Place} place */
@@ -193,7 +204,7 @@ export class Follower {
     const {model, player} = this;
     if (this.pending && !this.guide?.used && ['snapshot', 'events', 'history'].includes(what)) this.showMoment();
     const isBackInBranch = what === 'snapshot' && model.clip && this.ctx.store.branch === model.screen.branch;
-    if (isBackInBranch && !model.place && !this.exploring && !player.isUndisturbed) player.show('resting');
+    if (isBackInBranch && !isByHand(model.place) && !this.exploring && !player.isUndisturbed) player.show('resting');
     else player.loadIfReady();
   }
 
@@ -201,9 +212,9 @@ export class Follower {
     const {connection, store} = this.ctx;
     const {clip, place, role, screen} = this.model;
     this.followed = this.screenKey;
-    if (this.exploring || place) return;
+    if (this.exploring || isByHand(place)) return;
     if (clip && role === 'lead' && store.isPrivate) connection.send({type: 'return'}).catch(() => {});
-    this.goTo(null, screen.isBack ? 'resting' : 'moving');
+    this.goTo(place, screen.isBack ? 'resting' : 'moving');
   }
 
   /** @param {string} what */
@@ -317,13 +328,15 @@ export class Follower {
   /** @param {Place|null} place without one, to the screen's clip or the live room @param {'moving'|'resting'} [how] */
   goTo(place, how = 'resting') {
     const {clip, screen} = this.model;
-    const step = screen.step ?? screen.taught;
-    const services = place?.services ?? step?.show;
-    this.pending = place;
+    const step = screen.step ?? screen.experiment ?? screen.taught;
+    const moved = isByHand(place) ? place : null;
+    const services = moved?.services ?? step?.show;
+    this.pending = moved;
     this.way++;
-    if (services) this.show(services, (place ?? step)?.picture);
-    this.player.show(clip && !place ? how : null);
-    if (!place && !clip && !this.ctx.playhead.following) this.ctx.playhead.follow();
+    if (services) this.show(services, (moved ?? step)?.picture);
+    if (clip && typeof place?.beat === 'number') this.player.showBeat(place.beat);
+    else this.player.show(clip && !moved ? how : null);
+    if (!moved && !clip && !this.ctx.playhead.following) this.ctx.playhead.follow();
     this.showMoment();
   }
 

@@ -96,7 +96,8 @@ export class Home {
       q.truth !== null && !right
         ? html`<p class="k-right">${t('class.question.truth', {value: inWords(q, q.truth)})}</p>`
         : nothing;
-    const solution = html`${truth}${q.reveal ? html`<p class="k-note">${q.reveal}</p>` : nothing}`;
+    const link = q.link ? html`<p><a href=${BASE + q.link}>${t('class.mine.experiment')}</a></p>` : nothing;
+    const solution = html`${truth}${q.reveal ? html`<p class="k-note">${q.reveal}</p>` : nothing}${link}`;
     // The student can still think about it, unless it was about a picture that is gone.
     const isHidden = q.answer === null && (q.truth !== null || q.reveal) && !q.predicts;
     return html`<li><b>${q.text}</b>${isHidden ? choiceList(q) : nothing}<p class=${right ? 'k-right' : ''}>${right ? html`<span role="img" aria-label=${t('class.question.right')}>✓</span> ` : ''}${said}</p>

@@ -22,7 +22,8 @@ export function layoutOf(model, {showsOwnCluster, isExploring, isStoryUntold, ha
   const follows = !showsOwnCluster;
   const kind = detour || ended ? '' : screen.kind;
   const isPrepared = Boolean(question?.planned) && follows;
-  const hasTask = kind === 'explore' || (['challenge', 'solution'].includes(kind) && !plays);
+  const hasTask =
+    kind === 'explore' || (screen.experiment && !ended) || (['challenge', 'solution'].includes(kind) && !plays);
   return {
     'no-cluster': !cluster && follows,
     guessing: question?.planned

@@ -145,6 +145,8 @@ export class LeadView {
   /** @param {import('./press-queue.js').Way} way */
   storyPress(way) {
     const {ctx, model, stage} = this.desk;
+    if (way === 'next' && model.clip && model.screen.kind === 'lead-up' && stage?.player.due)
+      return 'class.story.coming';
     return stage && this.predicting && storyPress(storyState(ctx, model, this.predicting), way);
   }
 
@@ -153,9 +155,11 @@ export class LeadView {
     const [press, {predicting}] = [this.storyPress(way), this];
     if (!press || !predicting) return undefined;
     if (press === 'class.story.coming') return () => false;
-    if (press === 'class.predict.ask') return () => predicting.offered && predicting.ask(predicting.offered);
+    if (press === 'class.predict.ask') return async () => !(await predicting.ask());
     if (press === 'class.predict.show') return () => predicting.demonstrate(predicting.demonstration);
-    return () => this.desk.ctx.actions.run(press);
+    const {ctx, model, follower} = this.desk;
+    const isLeadUp = model.clip && (press === 'story.go' || press === 'story.back');
+    return () => (isLeadUp ? follower?.guide?.stepBeat(press === 'story.go' ? 1 : -1) : ctx.actions.run(press));
   }
 
   /** The key of the text that says what Next does, or '' if nothing follows. */
@@ -187,11 +191,12 @@ export class LeadView {
       e.warning === 'class.plan.last'
         ? html`<p class="k-line" data-announce>${desk.ctx.i18n.t('class.plan.last')}</p>`
         : nothing;
+    const isImprovised = e.detour && desk.model.screen.kind !== 'experiment';
     const isVoting = e.question && e.question.phase !== 'revealed';
     return html`${this.clicker()}${this.detail(() => waysOut(this))}${last}${link.qr ? link.template() : nothing}
       ${desk.ctx.playhead.arrangement ? nothing : pausedNote(this)}${e.waits ? nothing : preview(this)}${this.noPrediction()}
-      ${isVoting ? nothing : workingNote(this)}${e.waits ? joining(this) : nothing}${e.detour ? this.detour() : nothing}
-      ${hands(this)}${strays(this)}${solutionCard(desk)}${this.question()}${nodesVotes(desk)}${e.detour ? nothing : this.lesson()}
+      ${isVoting ? nothing : workingNote(this)}${e.waits ? joining(this) : nothing}${isImprovised ? this.detour() : nothing}
+      ${hands(this)}${strays(this)}${solutionCard(desk)}${this.question()}${nodesVotes(desk)}${isImprovised ? nothing : this.lesson()}
       <div class="k-foot">${planCard(this)}${this.ask()}${this.isQuiet ? this.quietWaysOut() : nothing}
         ${e.waits ? nothing : joining(this)}${this.roster.template()}</div>
       ${this.detail(() => [link.qr ? nothing : link.template(), this.controls(e), rankedQuestions(this)])}`;
@@ -279,8 +284,9 @@ export class LeadView {
 
   noPrediction() {
     const {ctx, model} = this.desk;
-    if (model.question || !this.predicting?.hasNone) return nothing;
-    return html`<p class="k-note k-no-prediction" data-announce="story">${ctx.i18n.t('class.predict.unfair')}</p>`;
+    if (model.question || this.open === 'ask' || !this.predicting?.hasNone) return nothing;
+    return html`<div class="k-head k-no-prediction"><span class="k-note" data-announce="story">${ctx.i18n.t('class.predict.unfair')}</span>
+      ${this.button('class.predict.own', () => this.toggle('ask'))}</div>`;
   }
 
   /** Whether the answer to a question is seen when the live cluster runs on. @param {Question} q */
@@ -328,7 +334,7 @@ export class LeadView {
     const dismiss = async () => {
       const {isPredicting} = model;
       await this.press('dismiss');
-      if (isPredicting && this.predicting?.offered) ctx.actions.run('story.go');
+      if (isPredicting && this.predicting?.isOffered) ctx.actions.run('story.go');
     };
     return model.lead.lecture?.isAside && this.nextLabel !== 'class.ask.dismiss'
       ? this.button('class.ask.dismiss', dismiss)
@@ -363,7 +369,7 @@ export class LeadView {
       ${truthForm(this.desk, q, known)}</section>`;
   }
 
-  /** These do not wait for answers. A prediction's story waits until its reason has been read. @param {Question} q */
+  /** These do not wait for answers. A prediction's story goes on with the next press. @param {Question} q */
   revealButtons(q) {
     const {clip, everybody} = this.desk.model;
     const reveal = () => this.press('reveal');
@@ -385,6 +391,7 @@ export class LeadView {
     const {t} = ctx.i18n;
     if (this.open === 'practice') return this.chooser.template();
     if (this.open !== 'ask' && this.isQuiet && model.question && model.question.phase !== 'revealed') return nothing;
+    if (this.open !== 'ask' && this.isQuiet && !model.question && this.predicting?.hasNone) return nothing;
     if (this.open !== 'ask')
       return html`<div class="k-row k-open">${this.button('class.ask', () => this.toggle('ask'), this.nextLabel || this.desk.isLecture || this.isQuiet ? '' : 'primary')}
         ${this.detail(() => this.button('class.practice.open', () => this.chooser.open()))}</div>`;
@@ -400,8 +407,8 @@ export class LeadView {
           : [];
       const messages = this.kind === 'message' ? await onTheirWay(this.desk) : {};
       if (!messages) return ctx.actions.notice(t('class.question.message.none'));
-      if (await this.desk.say('ask', {kind: this.kind, text: String(data.get('text') ?? ''), choices, messages}))
-        this.toggle('');
+      const question = {kind: this.kind, text: String(data.get('text') ?? ''), choices, messages};
+      if (await (this.predicting?.askOwn(question) ?? this.desk.say('ask', question))) this.toggle('');
     };
     return html`<section class="card k-card"><form class="k-form" aria-label=${t('class.ask')} @submit=${send}>
       <div class="k-kinds" role="radiogroup" aria-label=${t('class.ask')}>${KINDS.map(
@@ -411,7 +418,7 @@ export class LeadView {
             this.desk.draw();
           }}><span>${t(`class.kind.${kind}`)}</span></label>`,
       )}</div>
-      <label class="k-field"><span>${t('class.ask.text')}</span><textarea name="text" data-focus rows="2" maxlength="300" required></textarea></label>
+      <label class="k-field"><span>${t('class.ask.text')}</span><textarea name="text" data-focus rows="2" maxlength="300" required .defaultValue=${this.predicting?.suggestion ?? ''}></textarea></label>
       ${this.kind === 'choices' ? html`<label class="k-field"><span>${t('class.ask.choices')}</span><textarea name="choices" rows="4" required></textarea></label>` : nothing}
       <div class="k-row"><button class="button primary">${t('class.ask.send')}</button>${this.button('class.cancel', () => this.toggle(''))}</div></form></section>`;
   }

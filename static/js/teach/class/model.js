@@ -36,6 +36,8 @@ export class ClassModel extends Emitter {
     this.lang = () => 'en';
     /** Whether this page's picture has yet to reach the end of the screen's clip. */
     this.isClipPlaying = () => false;
+    /** Whether the room's story has yet to reach its result on this page. */
+    this.isStoryRunning = () => false;
     this.transport = {playing: false};
   }
 
@@ -141,15 +143,19 @@ export class ClassModel extends Emitter {
     return {...asked, reveal: reveal?.[lang], whyNot: why?.map(it => it[lang]), outcome};
   }
 
-  /** Whether the screen's clip belongs to the run that answers a revealed question. */
+  /** Whether the screen's clip, or the room's story, is the run that answers a revealed question. */
   get runAnswers() {
-    const {phase, planned, step} = this.everybody.question ?? {};
-    return Boolean(phase === 'revealed' && (planned || step) && this.clip);
+    const {phase, planned, predicts, step} = this.everybody.question ?? {};
+    return Boolean(phase === 'revealed' && (predicts || ((planned || step) && this.clip)));
   }
 
   /** Whether that run is still being shown. The right answer is marked after it. */
   get awaitsRun() {
-    return this.runAnswers && (this.screen.runGoesOn || this.isClipPlaying());
+    const {predicts, awaitsRun, explained} = this.everybody.question ?? {};
+    if (!this.runAnswers) return false;
+    return predicts
+      ? awaitsRun || (!explained && this.isStoryRunning())
+      : this.screen.runGoesOn || this.isClipPlaying();
   }
 
   /** Whether this page's student has the controls. */

@@ -1,34 +1,75 @@
-/** The lead turns what was just done to the cluster into a poll: how will its story end? */
+/** The lead lets the class predict how a story ends. As in a lesson, the class votes, sees its votes, sees the run, and then gets
+ * the explanation. */
 
 import {bodyOf} from '../../core/events.js';
 import {predictionFor, wordsIn} from '../../figure/story/prediction.js';
-import {experiment, onService} from '../../room/actions/common.js';
+import {experiment, onService, playerOf} from '../../room/actions/common.js';
+import {commandsOf, isAsPlanned} from './experiment.js';
+import {linkOfStory} from './story-link.js';
+import {hasToldFate} from './story-press.js';
+import {shownSentence} from './turns.js';
 
 /** @import {Prediction} from '../../lenses/predictions/cluster.js' */
+/** The fields of the event `ask`. @typedef {Record<string, unknown>} Ask */
 
+/** The prediction that a retry does not count for. */
+const OF_ENTRY = 'survives';
 const LANGS = /** @type {const} */ (['en', 'zh']);
+
+/** A short name for a text of any length. @param {string} text */
+const digest = text => [...text].reduce((sum, char) => (Math.imul(sum, 31) + char.charCodeAt(0)) >>> 0, 0);
 
 export class Predicting {
   /** @param {import('./desk.js').Desk} desk */
   constructor(desk) {
     this.desk = desk;
     const {ctx, model} = desk;
-    /** The protocols on stage. */
-    this.shown = String(ctx.showing.names);
+    /** The protocols on stage, and their branch. */
+    this.shown = {names: String(ctx.showing.names), branch: ctx.store.branch};
     /** The last result of `prediction`, and the story that it is about. @type {{story: string, prediction: Prediction|null}} */
     this.cached = {story: '', prediction: null};
-    ctx.playhead.addView({draw: () => this.followProtocol()});
+    /** Whether a question is on its way to the class. */
+    this.isAsking = false;
+    /** The id of the last question whose run has been reported as over. */
+    this.answered = '';
+    const draw = () => {
+      this.dismissIfLeft();
+      this.answerAtEnd();
+    };
+    ctx.playhead.addView({everyFrame: true, draw});
     model.subscribe(() => this.holdStory(model.isPredicting), ctx.signal);
     this.holdStory(model.isPredicting);
     ctx.i18n.more('predictions').catch(() => {}); // offline: the question's words are fetched again when it is asked
   }
 
-  /** A prediction leaves with its protocol. */
-  followProtocol() {
-    const {ctx, model} = this.desk;
+  /** A prediction leaves with its protocol, and with Undo, which stands still on a new branch. */
+  dismissIfLeft() {
+    const {ctx, line, model} = this.desk;
     const before = this.shown;
-    this.shown = String(ctx.showing.names);
-    if (this.shown !== before && model.question?.predicts) this.desk.say('dismiss');
+    this.shown = {names: String(ctx.showing.names), branch: ctx.store.branch};
+    const isUndone = this.shown.branch !== before.branch && ctx.playhead.arrangement && !ctx.store.isPrivate;
+    if ((isUndone || this.shown.names !== before.names) && model.question?.predicts)
+      line.say('dismiss').catch(() => {}); // another device was first
+  }
+
+  /** Whether the run has answered a question about an entry, and so ends before the client's retry. */
+  get isAtFate() {
+    const {ctx, model} = this.desk;
+    const asked = model.lead.questions.find(({id}) => id === model.question?.id);
+    return asked?.key?.split('\n')[3] === OF_ENTRY && hasToldFate(ctx.playhead.roomPlayer);
+  }
+
+  /** The server keeps the answer from the class until the story's last sentence has been played. */
+  answerAtEnd() {
+    const {ctx, line, model} = this.desk;
+    const {id, awaitsRun} = model.everybody.question ?? {};
+    const player = ctx.playhead.roomPlayer;
+    if (!id || !awaitsRun || id === this.answered || line.state !== 'open' || ctx.store.isPrivate) return;
+    if (!player?.beat || !(player.isLast || this.isAtFate) || !(player.hasMoved || player.isFinished)) return;
+    this.answered = id;
+    line.say('reveal').catch(({code}) => {
+      if (code === 'offline') this.answered = ''; // otherwise another device was first
+    });
   }
 
   /** @param {boolean} holds */
@@ -39,38 +80,63 @@ export class Predicting {
     playhead.changed({all: true}); // the story's buttons depend on it
   }
 
+  // -- what can be asked -------------------------------------------------------------------------------------
+
+  /** What the lead has arranged for the class, and has yet to send off. */
+  get marks() {
+    const {ctx, model} = this.desk;
+    return ctx.hands?.isOffered && !ctx.store.isPrivate && !model.everybody.plays ? ctx.hands.marks : [];
+  }
+
+  /** Of the class's story, while that waits at its first sentence. */
   get origin() {
-    return this.desk.ctx.playhead.roomPlayer?.untoldOrigin ?? null;
+    const {ctx, model} = this.desk;
+    const player = ctx.playhead.roomPlayer;
+    return player && !model.everybody.plays && !ctx.store.isPrivate ? player.untoldOrigin : null;
   }
 
-  /** Names the story on stage. */
+  /** Names the story on stage by what was done, and when. The same action on another branch has the same story. */
   get story() {
-    return `${this.desk.ctx.store.branch} ${this.origin?.after}`;
+    const {playhead, store} = this.desk.ctx;
+    const origin = playhead.roomPlayer?.origin;
+    return origin ? `${origin.since} ${origin.began} ${digest(commandsOf(store, origin).join('\n'))}` : '';
   }
 
-  /** What can be asked about the room's story. It follows from the room and the class alone, so all devices agree.
+  /** Our question about the room's story. It follows from the room and the class alone, so all devices agree.
    * @returns {Prediction|null} */
   get prediction() {
-    const {ctx, model} = this.desk;
-    const {origin, story} = this;
-    if (!origin || model.everybody.plays || ctx.playhead.roomPlayer?.count === 1) return null;
+    const {ctx} = this.desk;
+    const {origin} = this;
+    if (!origin || ctx.playhead.roomPlayer?.count === 1) return null;
+    const story = `${ctx.store.branch} ${origin.after}`;
     if (story !== this.cached.story) {
       const cached = (this.cached = {story, prediction: predictionFor(ctx, origin)});
       const [[first, last]] = origin.actions;
       // A page that was loaded during the story lacks the moment before it.
       ctx.store.ensureRange(Math.max(1, first - 1), last).then(() => {
-        if (story === this.story) cached.prediction ??= predictionFor(ctx, origin);
+        if (cached === this.cached && this.origin) cached.prediction ??= predictionFor(ctx, origin);
         this.desk.draw();
       });
     }
     return this.isDemonstration(origin) ? null : this.cached.prediction;
   }
 
-  /** Names the story, and the command that shows its answer. The class stores it with the question. */
+  /** The question that the teacher has written for the plan's experiment, unless that has been changed. @returns {Ask|null} */
+  get planned() {
+    return (this.origin && isAsPlanned(this.desk) && this.desk.model.lead.lecture?.question) || null;
+  }
+
+  /** A plan's experiment keeps its votes when the class comes back to it. */
+  get scope() {
+    const {experiment, id, visit} = this.desk.model.screen;
+    return experiment ? id : String(visit);
+  }
+
+  /** Names the story, the command that shows its answer, and our question. The class stores it with the question. */
   get key() {
-    const {ctx, model} = this.desk;
-    const command = this.prediction?.demonstration;
-    return [model.screen.visit, this.story, command && command + onService(ctx, ctx.lens.service)].join('\n');
+    const {ctx} = this.desk;
+    const {demonstration: command, key} = (!this.planned && this.prediction) || {};
+    return [this.scope, this.story, command && command + onService(ctx, ctx.lens.service), key].join('\n');
   }
 
   /** The question about that story, if it has been asked. */
@@ -79,44 +145,93 @@ export class Predicting {
     return this.desk.model.lead.questions.findLast(it => it.key === key);
   }
 
-  /** The question that the next press asks. */
-  get offered() {
-    const {ctx, model} = this.desk;
-    const open = this.prediction;
-    const isAsked = model.question?.predicts || this.asked?.phase === 'revealed';
-    return open && !ctx.store.isPrivate && !isAsked ? open : null;
+  /** Whether the next press asks a question about the story on stage. */
+  get isOffered() {
+    const hasQuestion = Boolean(this.prediction || this.planned);
+    return hasQuestion && !this.desk.model.question?.predicts && this.asked?.phase !== 'revealed';
   }
 
-  /** @param {Prediction} prediction */
-  async ask(prediction) {
-    const {desk} = this;
-    const {i18n} = desk.ctx;
-    const send = async () => {
-      const [en, zh] = await Promise.all(LANGS.map(lang => wordsIn(prediction, lang, i18n)));
-      if (this.offered !== prediction) return; // the story has gone on meanwhile
-      const words = {en: {text: en.text, choices: en.choices}, zh: {text: zh.text, choices: zh.choices}};
-      const {text, choices} = words[/** @type {'en'|'zh'} */ (i18n.lang())];
-      const truth = String(prediction.choices.indexOf(prediction.truth));
-      const {asked, key} = this;
-      if (asked) await desk.line.say('reopen', {question: asked.id});
-      else
-        await desk.line.say('ask', {
-          kind: 'choices',
-          text,
-          choices,
-          words,
-          truth,
-          key,
-          reason: {en: en.reason, zh: zh.reason},
-        });
-    };
-    await desk.reportErrors(send());
+  /** Whether the story waits at its first sentence, where a question would be offered, and there is none. */
+  get hasNone() {
+    const {origin} = this;
+    return Boolean(origin && !this.prediction && !this.planned && !this.isDemonstration(origin));
   }
+
+  /** What the lead's own question begins as, where it is about a story. */
+  get suggestion() {
+    const {i18n} = this.desk.ctx;
+    const sentence = (this.origin || this.marks.length ? shownSentence()?.textContent : '') ?? '';
+    return !sentence || /[?？]$/.test(sentence) ? sentence : sentence + i18n.gap + i18n.t('class.predict.next');
+  }
+
+  // -- asking ------------------------------------------------------------------------------------------------
+
+  /** Asks the question about the arrangement, or about the story on stage. One that has been asked comes back with its votes.
+   * @returns {Promise<boolean>} whether a question is on the screens now */
+  ask() {
+    return this.askWith(async () => {
+      const {asked, planned, prediction} = this;
+      if (!this.origin) return null;
+      if (asked) return ['reopen', {question: asked.id, votes: asked.phase !== 'revealed'}];
+      const question = planned ?? (prediction && (await this.inWords(prediction)));
+      return question && ['ask', await this.aboutStory(question)];
+    });
+  }
+
+  /** The lead's own question is a prediction if something is arranged, or a story is under way.
+   * @param {Ask} question @returns {Promise<boolean>} whether it was asked */
+  askOwn(question) {
+    return this.askWith(async () => {
+      const isAboutStory = this.origin || this.desk.stage?.isStoryRunning;
+      return ['ask', isAboutStory ? await this.aboutStory(question) : question];
+    });
+  }
+
+  /** Sends the marks off first. Their story waits at its first sentence, which only says what was done.
+   * @param {() => Promise<[event: string, fields: Ask]|null>} prepare */
+  async askWith(prepare) {
+    const {desk} = this;
+    const {ctx} = desk;
+    let isAsked = false;
+    const send = async () => {
+      if (this.marks.length) {
+        await ctx.hands?.goOn();
+        await (await playerOf(ctx)).request;
+      }
+      const {story} = this;
+      const event = await prepare();
+      if (!event || story !== this.story) return; // something else was done meanwhile
+      await desk.line.say(...event);
+      isAsked = true;
+    };
+    this.isAsking = true;
+    await desk.reportErrors(send()).finally(() => (this.isAsking = false));
+    desk.draw();
+    return isAsked;
+  }
+
+  /** @param {Prediction} prediction @returns {Promise<Ask>} */
+  async inWords(prediction) {
+    const {i18n} = this.desk.ctx;
+    const [en, zh] = await Promise.all(LANGS.map(lang => wordsIn(prediction, lang, i18n)));
+    const words = {en: {text: en.text, choices: en.choices}, zh: {text: zh.text, choices: zh.choices}};
+    const truth = String(prediction.choices.indexOf(prediction.truth));
+    const reason = {en: en.reason, zh: zh.reason};
+    return {kind: 'choices', ...words[/** @type {'en'|'zh'} */ (i18n.lang())], words, truth, reason};
+  }
+
+  /** @param {Ask} question @returns {Promise<Ask>} */
+  async aboutStory(question) {
+    return {...question, predicts: true, key: this.key, link: await linkOfStory(this.desk)};
+  }
+
+  // -- a question that its story would not answer ------------------------------------------------------------
 
   /** The command that the next press gives, in place of a story that would not show the answer. */
   get demonstration() {
-    const {model, predictionPhase} = this.desk;
-    return (model.guides && predictionPhase === 'reason' && this.prediction?.demonstration) || '';
+    const {model} = this.desk;
+    const isDue = model.guides && model.question?.predicts && model.question.phase === 'revealed';
+    return (isDue && !this.planned && this.prediction?.demonstration) || '';
   }
 
   /** @param {string} command */
@@ -125,21 +240,12 @@ export class Predicting {
     return this.desk.reportErrors(experiment(ctx, [command + onService(ctx, ctx.lens.service)]));
   }
 
-  /** Whether a story shows the answer of the last prediction, so that the class knows its end already.
+  /** Whether a story shows the answer of the last prediction.
    * @param {import('../../figure/story/types.js').Origin} origin */
   isDemonstration(origin) {
     const {ctx, model} = this.desk;
-    const [visit, story, command] = (model.lead.questions.at(-1)?.key ?? '').split('\n');
+    const [scope, story, command] = (model.lead.questions.at(-1)?.key ?? '').split('\n');
     const event = ctx.store.event(origin.actions[0][0]);
-    return Boolean(
-      event && story !== this.story && visit === String(model.screen.visit) && bodyOf.command(event).text === command,
-    );
-  }
-
-  /** Whether the story waits at its first sentence, where a question would be offered, and there is none. */
-  get hasNone() {
-    const {ctx, model} = this.desk;
-    const isUnasked = this.origin && !this.prediction && !this.isDemonstration(this.origin);
-    return Boolean(isUnasked) && !model.everybody.plays && !ctx.store.isPrivate;
+    return Boolean(event && story !== this.story && scope === this.scope && bodyOf.command(event).text === command);
   }
 }

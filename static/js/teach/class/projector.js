@@ -5,6 +5,7 @@ import {deadlineText} from '../../core/dates.js';
 import {WallClicker} from './clicker.js';
 import {Display} from './display.js';
 import {Due} from './due.js';
+import {experimentTitle} from './experiment.js';
 import {lobby} from './lobby.js';
 import {breakAddress, isLocal, waysIn, whenPhonesAreLetIn} from './waysin.js';
 import {inWords, nameOf} from './model.js';
@@ -143,7 +144,7 @@ export class ProjectorView {
     const q = e.ended ? null : model.question;
     if (e.ended && document.body.dataset.coursePage) this.due ??= new Due(this.desk);
     const note = e.warning;
-    return html`${e.detour && !q?.predicts ? this.detour() : nothing}${
+    return html`${e.detour && !q?.predicts && !model.screen.experiment ? this.detour() : nothing}${experimentTitle(this.desk)}${
       q?.practice
         ? (this.desk.practice?.wallCard() ?? nothing)
         : q

@@ -15,10 +15,11 @@ export const raised = html`<svg class="k-icon" viewBox="0 0 20 20" aria-hidden="
 const pieces = text =>
   inTurns(text).map(piece => html`<span class="k-piece"><span>${withoutBreaks(piece)}</span></span>`);
 
-/** A prediction's last sentence is the question. Those before it say what the picture shows. @param {string} text */
+/** The sentences before a prediction's first question mark say what the picture shows. @param {string} text */
 function givenAndAsked(text) {
   const sentences = sentencesOf(text);
-  const asked = sentences.pop() ?? '';
+  const first = sentences.findIndex(sentence => /[?？]/.test(sentence));
+  const asked = sentences.splice(Math.max(0, first)).join('');
   const given = sentences.map(sentence => html`<span class="k-fact">${withoutBreaks(sentence)}</span>`);
   return html`<span class="k-piece k-given"><span>${given}</span></span>${pieces(asked)}`;
 }
@@ -103,7 +104,7 @@ export function results(q, i18n, own = '') {
 }
 
 /** A question as the class sees it: without its explanation until the lead shows that. @param {Question} q */
-export const forClass = q => (q.explained || q.predicts ? q : {...q, reveal: ''});
+export const forClass = q => (q.explained ? q : {...q, reveal: ''});
 
 /** @param {Question} q */
 export const explanation = q =>

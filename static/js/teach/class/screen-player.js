@@ -1,8 +1,11 @@
-/** Plays the clip of the lecture's screen as one beat. The desk, the wall and every phone play it by themselves. */
+/** Plays the clip of the lecture's screen as one beat, or as the story of an action that leads up to an experiment. The desk, the wall and every phone play it by themselves. */
 
 import {StagePlayer} from '../../figure/story/stage-player.js';
+import {playerOf} from '../../room/actions/common.js';
 
 /** @import {Desk} from './desk.js' */
+/** @import {Beat} from '../../figure/story/types.js' */
+/** @import {LoggedAction} from '../../room/actions/action-log.js' */
 
 /** @param {import('./wire.js').Clip} clip @param {import('../../types.js').Said} [words]
  * @returns {import('../../figure/story/types.js').Beat} */
@@ -15,6 +18,19 @@ const beatOf = ({start, end, speed, firstSeq, lastSeq}, words) => ({
   waits: true,
 });
 
+/** None if the story cannot be fetched or cut: a link can hold anything.
+ * @param {Desk['ctx']} ctx @param {LoggedAction} action @param {LoggedAction} next @returns {Promise<Beat[]>} */
+async function cutLeadUp(ctx, action, next) {
+  try {
+    const [{cutTelling}] = await Promise.all([import('../../room/hands/telling.js'), playerOf(ctx)]);
+    await ctx.showing.fetch([action.tab[0]]);
+    const telling = await cutTelling(ctx, [action], {next});
+    return [...telling.keys()].map(beat => ({...beat, midway: undefined, waits: true}));
+  } catch {
+    return [];
+  }
+}
+
 export class ScreenPlayer extends StagePlayer {
   /** @param {Desk} desk */
   constructor(desk) {
@@ -22,6 +38,8 @@ export class ScreenPlayer extends StagePlayer {
     this.desk = desk;
     /** How the clip is to be shown once the room has sent its events. @type {'moving'|'resting'|null} */
     this.due = null;
+    /** The story of a lead-up, with no beats while it is being cut. @type {{screen: string, beats?: Beat[]}} */
+    this.story = {screen: ''};
   }
 
   /** @param {'moving'|'resting'|null} how null if the picture is to come from elsewhere */
@@ -30,16 +48,40 @@ export class ScreenPlayer extends StagePlayer {
     this.loadIfReady();
   }
 
+  /** Only the sentence after the one on screen is played. @param {number} index */
+  showBeat(index) {
+    this.show(this.hasStage && index === this.index + 1 ? 'moving' : 'resting');
+  }
+
+  /** @param {import('./wire.js').Clip} clip @returns {Beat[]|undefined} */
+  beatsOf(clip) {
+    const {id, experiment, step} = this.desk.model.screen;
+    const plain = [beatOf(clip, step?.caption)];
+    if (!experiment?.action) return plain;
+    if (this.story.screen === id) return this.story.beats;
+    const story = (this.story = /** @type {this['story']} */ ({screen: id}));
+    const next = {...experiment.action, seq: clip.lastSeq ?? 0, time: clip.end};
+    cutLeadUp(this.ctx, experiment.action, next).then(beats => {
+      story.beats = beats.length ? beats : plain;
+      if (!this.ctx.signal?.aborted) this.loadIfReady();
+      this.desk.draw();
+    });
+    return undefined;
+  }
+
   /** The class and the room have a socket each, so a screen can come before its events. */
   loadIfReady() {
     const {store} = this.ctx;
-    const {clip, screen} = this.desk.model;
+    const {clip, place, screen} = this.desk.model;
     if (!this.due || !clip || store.branch !== screen.branch) return;
     const needed = this.due === 'resting' ? clip.lastSeq : clip.firstSeq;
     if (store.head < (needed ?? 0) || store.now < clip.start) return;
+    const beats = this.beatsOf(clip);
+    if (!beats) return;
     const isBack = this.due === 'resting';
+    const index = Math.min(place?.beat ?? (screen.isBack ? Infinity : 0), beats.length - 1);
     this.due = null;
-    this.send({type: 'load', beats: [beatOf(clip, screen.step?.caption)], isBack});
+    this.send({type: 'load', beats, index, isBack});
   }
 
   tick() {

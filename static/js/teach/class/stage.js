@@ -1,13 +1,14 @@
 /** All that a class adds to one room. It ends with the room's `signal`, when the class goes to another. */
 
 import {isShortcut, keyOf} from '../../core/keys.js';
-import {explained, unconcluded, uncounted} from '../../figure/unconcluded.js';
+import {unconcluded, uncounted} from '../../figure/unconcluded.js';
 import {offerOnlyMoves} from '../../learn/lesson/narrowed.js';
 import {awaitDetourStories, followCommands} from './detour.js';
 import {Follower, Guide} from './follow.js';
 import {LessonView} from './lessonview.js';
 import {nameOf} from './model.js';
 import {ScreenPlayer} from './screen-player.js';
+import {hasToldFate} from './story-press.js';
 import {ScriptCaption} from './scriptcaption.js';
 
 /** @import {Desk} from './desk.js' */
@@ -35,6 +36,7 @@ export class ClassStage {
   start() {
     const {ctx, desk, lessonView} = this;
     const {model} = desk;
+    model.isStoryRunning = () => this.isStoryRunning && !hasToldFate(ctx.playhead.roomPlayer);
     followCommands(desk);
     awaitDetourStories(desk);
     this.offerExploring();
@@ -56,6 +58,9 @@ export class ClassStage {
       true,
     );
     ctx.playhead.addView({draw: () => model.role === 'student' && model.everybody.plays && desk.draw()}); // the nodes' inboxes
+    ctx.playhead.addView({
+      draw: (_, {hand, transport}) => (hand || transport) && model.screen.experiment && desk.draw(),
+    }); // its title
     for (const view of lessonView ? [lessonView, lessonView.spotlight] : []) ctx.playhead.addView(view);
   }
 
@@ -68,8 +73,8 @@ export class ClassStage {
     this.chooseLens();
     this.script?.follow(everybody);
     this.drawn.prediction = this.predictionPhase;
-    const isAboutAnything = question && !question.predicts && !question.step;
-    this.ctx.layers.needWhole(Boolean(isAboutAnything || everybody.plays || this.follower.exploring));
+    const needsWhole = question?.planned || question?.kind === 'message'; // any other keeps the picture that it was asked at
+    this.ctx.layers.needWhole(Boolean(needsWhole || everybody.plays || this.follower.exploring));
   }
 
   /** Whether the story of an action is still at its first sentence, so that the class may predict its end. */
@@ -79,12 +84,18 @@ export class ClassStage {
     return !story.steps.length || (story.steps.length === 1 && story.count > 1 && story.origin?.actions.length !== 0);
   }
 
-  /** What has the attention in a prediction: the question, its reason, or the story that has gone on since. */
+  get isStoryRunning() {
+    const player = this.ctx.playhead.roomPlayer;
+    return Boolean(player?.beat && !player.isLast && player.state.name !== 'ended' && !this.desk.showsOwnCluster);
+  }
+
+  /** How far a prediction has come: the question, the story with the votes, the answer, or its reason. */
   get predictionPhase() {
-    const {model, showsOwnCluster} = this.desk;
-    if (!model.question?.predicts) return '';
-    if (model.question.phase !== 'revealed') return 'question';
-    return this.ctx.playhead.roomPlayer?.isAtFirstSentence && !showsOwnCluster ? 'reason' : 'story';
+    const {question} = this.desk.model;
+    if (!question?.predicts) return '';
+    if (question.phase !== 'revealed') return 'question';
+    if (question.awaitsRun) return 'story';
+    return question.explained ? 'reason' : 'answer';
   }
 
   /** The server pauses the room for a vote. A driver who is replaying its past has to pause that, too. */
@@ -122,22 +133,20 @@ export class ClassStage {
     ctx.playhead.changed({all: true});
   }
 
-  /** The stage shows nothing that the lesson has yet to explain, nor the conclusion that a question asks for. A
-   * prediction's reason is about the picture that was asked about, which stays until the story goes on. */
+  /** The stage shows nothing that the lesson has yet to explain, nor the conclusion that a question asks for. */
   chooseLens() {
     const {ctx, lessonView} = this;
     const {question, screen} = this.desk.model;
-    const explains = this.predictionPhase === 'reason';
     const isAtVote = screen.kind === 'vote' && Boolean(lessonView?.step) && !question?.step;
-    const asks = isAtVote || (question ? question.phase !== 'revealed' || explains : false);
+    const asks = isAtVote || (question ? question.phase !== 'revealed' : false);
     const mayAsk = this.isStoryUntold && !question?.predicts;
-    const key = `${screen.id} ${asks} ${explains} ${mayAsk}`;
+    const key = `${screen.id} ${asks} ${mayAsk}`;
     if (key === this.lensKey) return;
     this.lensKey = key;
     document.body.classList.toggle('unconcluded', asks);
     ctx.lenses.onStage = lens => {
       const less = lessonView?.taught(lens) ?? lens;
-      return explains ? explained(less) : asks ? unconcluded(less) : mayAsk ? uncounted(less) : less;
+      return asks ? unconcluded(less) : mayAsk ? uncounted(less) : less;
     };
     ctx.playhead.changed({all: true});
   }

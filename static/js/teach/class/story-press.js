@@ -5,7 +5,8 @@
  * @typedef {object} StoryState
  * @property {boolean} isComing whether the lead's command, or its story, is on its way
  * @property {boolean} [isArranging] whether the lead has stopped time to arrange something
- * @property {boolean} isCovered whether a question comes first
+ * @property {boolean} [hasMarks] whether something is arranged, so that the class can predict its end
+ * @property {boolean} isCovered whether a question or its explanation comes first
  * @property {boolean} offersPrediction
  * @property {boolean} offersDemonstration
  * @property {number} index of the sentence on screen
@@ -15,11 +16,19 @@
 /** Each is also the key of its button's text.
  * @typedef {'class.story.coming'|'class.predict.ask'|'class.predict.show'|'time.go'|'story.go'|'story.back'} StoryPress */
 
+/** Whether a story has said what became of the entry at stake. The client's retry, which follows, would seem to contradict that.
+ * @param {import('../../figure/story/player.js').Player|null} [player] */
+export const hasToldFate = player =>
+  (player?.state.beats.slice(0, player.index + 1) ?? []).some(({narrations = {}}) =>
+    Object.values(narrations).some(({params}) => params.isBeforeRetry),
+  );
+
 /** @param {StoryState} story @param {import('./press-queue.js').Way} way @returns {StoryPress|null} null if the server decides */
 export function storyPress(story, way) {
   if (story.isCovered || (way !== 'next' && way !== 'back')) return null;
   if (story.isComing) return 'class.story.coming';
   if (way === 'back') return story.index > 0 ? 'story.back' : null;
+  if (story.hasMarks) return 'class.predict.ask';
   if (story.isArranging) return 'time.go';
   if (story.offersPrediction) return 'class.predict.ask';
   if (story.offersDemonstration) return 'class.predict.show';
@@ -28,17 +37,26 @@ export function storyPress(story, way) {
 
 /** @param {import('../../types.js').Ctx} ctx @param {import('./model.js').ClassModel} model
  * @param {import('./predicting.js').Predicting} predicting @returns {StoryState} */
-export function storyState({playhead, store, hands}, {lead, question, isPredicting, clip, awaitsDetour}, predicting) {
+export function storyState(
+  {playhead, store, hands},
+  {lead, question, isPredicting, clip, screen, awaitsDetour},
+  predicting,
+) {
   const {player, roomPlayer, telling} = playhead;
-  const {index = 0, count = 0} = (!clip && player?.beat?.narrations && player) || {};
+  const isStory = (!clip || screen.kind === 'lead-up') && player?.beat?.narrations;
+  const {index = 0, count = 0} = (isStory && player) || {};
   const isOwnPoll = Boolean(lead.lecture?.isAside) && !question?.predicts;
+  const isExplained = Boolean(question?.predicts && question.explained && !predicting.marks.length);
   return {
-    isComing: Boolean(telling || awaitsDetour || (roomPlayer?.isPreparing ?? store.transport.story?.holds)),
+    isComing: Boolean(
+      telling || predicting.isAsking || awaitsDetour || (roomPlayer?.isPreparing ?? store.transport.story?.holds),
+    ),
     isArranging: Boolean(playhead.arrangement && hands?.isOffered),
-    isCovered: isOwnPoll || isPredicting || Boolean(lead.lecture?.hasWithdrawn),
-    offersPrediction: !clip && Boolean(predicting.offered),
+    hasMarks: predicting.marks.length > 0,
+    isCovered: isOwnPoll || isPredicting || isExplained || Boolean(lead.lecture?.hasWithdrawn),
+    offersPrediction: !clip && predicting.isOffered,
     offersDemonstration: Boolean(predicting.demonstration),
     index,
-    count,
+    count: predicting.isAtFate ? index + 1 : count,
   };
 }

@@ -12,6 +12,7 @@ import {focusOn, isWriting} from '../focus.js';
 import {checkRequiredOnSubmit} from '../required.js';
 import {ChallengeCard} from './challengecard.js';
 import {detourInWords} from './detourspeech.js';
+import {experimentTitle} from './experiment.js';
 import {USUAL_PERCENT, inWords, nameOf} from './model.js';
 import {NewestInView} from './newest.js';
 import {questionText, explanation, extraTime, forClass, raised, results} from './question.js';
@@ -88,7 +89,7 @@ export class StudentView {
     checkRequiredOnSubmit();
     this.challenge = new ChallengeCard(desk);
     this.newest = new NewestInView(desk);
-    this.turns = new Turns(desk, PARTS, name => name in PROMPT || pageScrolls() || desk.predictionPhase === 'story');
+    this.turns = new Turns(desk, PARTS, name => name in PROMPT || pageScrolls());
     this.writing = hasDraft();
     this.naming = false;
     this.speech = new StudentSpeech();
@@ -127,14 +128,12 @@ export class StudentView {
     const {agenda} = this.desk;
     const task = model.question ? nothing : agenda.break();
     const isLess = agenda.breakIsOver || model.everybody.plays; // whoever plays a node needs its buttons more than the task
-    return html`${this.question()}${isLess ? nothing : task}${voicesToVote(this.desk)}${this.challenge.template()}${solutionCard(this.desk)}${model.everybody.plays ? this.part('playing') : nothing}${isLess ? task : nothing}${this.ownQuestions()}${this.bar()}`;
+    return html`${experimentTitle(this.desk)}${this.question()}${isLess ? nothing : task}${voicesToVote(this.desk)}${this.challenge.template()}${solutionCard(this.desk)}${model.everybody.plays ? this.part('playing') : nothing}${isLess ? task : nothing}${this.ownQuestions()}${this.bar()}`;
   }
 
   fit() {
     const {ctx, predictionPhase, root} = this.desk;
-    if (predictionPhase !== 'story')
-      document.body.classList.toggle('asked-of-board', Boolean(predictionPhase) && !showsEqualLogs(ctx));
-    if (predictionPhase === 'question') root.style.setProperty('--asked-height', `${root.offsetHeight}px`);
+    document.body.classList.toggle('asked-of-board', predictionPhase === 'question' && !showsEqualLogs(ctx));
     markOverflow(root);
   }
 
@@ -229,12 +228,7 @@ export class StudentView {
     const {i18n} = this.desk.ctx;
     const bars = results({...q, reveal: '', outcome: ''}, i18n, own);
     if (!q.awaitsRun && (q.truth === null || !(q.reveal || q.step))) return bars;
-    const foldsReason = this.desk.predictionPhase === 'story' && !pageScrolls();
-    const label = foldsReason ? 'class.question.tally.reason' : 'class.question.tally';
-    // The reason unfolds above the button, where a screen reader has already been.
-    const sayReason = (/** @type {{target: HTMLDetailsElement}} */ e) =>
-      foldsReason && e.target.open && announce(q.reveal ?? '');
-    return html`<details class="k-tally" @toggle=${sayReason}><summary>${i18n.t(label)}</summary>${bars}</details>`;
+    return html`<details class="k-tally"><summary>${i18n.t('class.question.tally')}</summary>${bars}</details>`;
   }
 
   /** @param {Question} q @param {string} own */
@@ -356,7 +350,7 @@ export class StudentView {
     const follows = !(model.drives || out || model.isLeadAway || e.driver);
     return html`<div class="k-bar-bottom frame-controls"><h2 class="hidden k-own-controls">${t('class.own-controls')}</h2>
       ${this.naming ? html`${this.rename()}${this.part('seat')}` : nothing}${this.writing ? writingForm(this.desk, () => this.toggle('writing')) : nothing}
-      <p class="k-me"><button type="button" class="k-name" aria-expanded=${String(this.naming)} title=${document.body.dataset.coursePage ? nothing : t('class.rename')} @click=${() => this.toggle('naming')}>${you?.name}</button> ${follows && e.detour ? html`<span class="k-aside">${detourInWords(this.desk)}<b class="k-aside-mark" aria-hidden="true">${t('class.aside')}</b></span>` : nothing}<span class="k-state ${out ? 'out' : follows ? 'hidden' : ''}" data-announce="story">${state}</span>${e.ended ? nothing : toCourse(t)}
+      <p class="k-me"><button type="button" class="k-name" aria-expanded=${String(this.naming)} title=${document.body.dataset.coursePage ? nothing : t('class.rename')} @click=${() => this.toggle('naming')}>${you?.name}</button> ${follows && e.detour && !model.screen.experiment ? html`<span class="k-aside">${detourInWords(this.desk)}<b class="k-aside-mark" aria-hidden="true">${t('class.aside')}</b></span>` : nothing}<span class="k-state ${out ? 'out' : follows ? 'hidden' : ''}" data-announce="story">${state}</span>${e.ended ? nothing : toCourse(t)}
         ${model.percent === USUAL_PERCENT ? nothing : html`<span class="k-state" data-announce>· ${t(`class.time.${model.percent}`)}</span>`}${this.leaveLink()}</p>
       ${out ? html`<p class="hidden" data-announce>${t('class.return.how')}</p>` : nothing}
       ${follower?.refused ? html`<p class="k-line" data-announce>${follower.refused}</p>` : nothing}

@@ -2,6 +2,7 @@
 
 /** @import {At, Tagged} from '../../core/wire.js' */
 /** @import {Fields, Step as LessonStep} from '../../types.js' */
+/** @import {LoggedAction} from '../../room/actions/action-log.js' */
 /** @import {Key, Question as Exercise, Response, Text} from '../../learn/practice/types.js' */
 
 /** @typedef {Record<string, number>} Counts */
@@ -27,7 +28,7 @@
 /** @typedef {{at: number, of: number, kind: string, text: Record<string, string>, minutes: number, since: number, begun: number,
  *   stopwatch: string, whole: number, record: number, run: boolean}} Progress */
 /** Where whoever drives is. @typedef {At & {live: boolean, playing: boolean, speed: number, direction: number, services: string[], picture?: string,
- *   visit?: number|null, shell?: string, znode?: string}} Place */
+ *   visit?: number|null, beat?: number|null, shell?: string, znode?: string}} Place */
 /** @typedef {Question & {practice: Round}} Practised */
 /** A lesson's step, reduced to one screen. The reasons come with the explanation.
  * @typedef {Omit<LessonStep, 'predict'> & {predict?: {reveal?: Text, why?: Text[], outcome?: string}, breaks: string[],
@@ -40,7 +41,11 @@
 /** What only the lead knows of the position: see `view_for_desk` in app/teach/classes/position_views.py.
  * @typedef {{turn: number, part: number, label: string, next: Card|null, reveals: boolean, lacksAnswers: boolean, isAside: boolean, hasWithdrawn: boolean, hasNextPart: boolean,
  *   step: {at: number, of: number}|null, title: Text, authorNotes: Text, note: string, explanation: Text, working: (number|null)[],
- *   minutesBefore: number, laterPicture: string}} Lecture */
+ *   minutesBefore: number, laterPicture: string, question: Fields|null}} Lecture */
+/** A plan's experiment, which waits after the event `seq` for its `commands`. A lead-up tells an `action`, and the pose has all of
+ * those as `before`.
+ * @typedef {{title: Record<string, string>, seq: number, commands: string[], show: string[], picture: string, action?: LoggedAction,
+ *   before?: LoggedAction[]}} Experiment */
 
 /**
  * @typedef {object} Says
@@ -59,7 +64,8 @@
  * @property {{id: string, question: Exercise, diff: Fields|null, response: Response|null, key: Key|null}} sheet
  * @property {{people: Named[]}} arrived
  * @property {{id: string, kind: string, visit: number, isBack: boolean, lesson: string, branch: string, clip: Clip|null, step?: Step,
- *   taught?: Pick<Step, 'plain'|'letters'|'hide'|'show'|'picture'>, runGoesOn?: boolean, text?: Text, scene?: any}} screen
+ *   taught?: Pick<Step, 'plain'|'letters'|'hide'|'show'|'picture'>, runGoesOn?: boolean, text?: Text, scene?: any,
+ *   experiment?: Experiment}} screen
  * @property {{}} deleted
  */
 /** @typedef {Tagged<Says>} Message */

@@ -6,6 +6,7 @@ import {live} from '../../../vendor/lit-html/directives/live.js';
 import {repeat} from '../../../vendor/lit-html/directives/repeat.js';
 import {BASE, addressForOthers} from '../../core/base.js';
 import {COPY_KEYS, copy} from '../../core/clipboard.js';
+import {linkIn} from '../../core/experiment-link.js';
 import {knownLessons, load as loadLesson} from '../../learn/lesson/own.js';
 import {sentenceOf} from '../../core/api.js';
 import {byId, mountPage} from '../../pages/page.js';
@@ -15,6 +16,7 @@ import {lacksDescription} from '../description.js';
 import {focusOn, keepingFocus} from '../focus.js';
 import {PlanDraft} from './draft.js';
 import {Dragging} from './dragging.js';
+import {takeLink} from './experiment.js';
 import {checkImageFiles, inDeckOrder, uploadImage, withImages} from './images.js';
 import {
   addressOf,
@@ -34,7 +36,18 @@ import {fresh, PartForm} from './part.js';
 
 const PATIENCE = 700; // milliseconds without a change
 const MAX_PARTS = 200; // as in app/teach/classes/plan.py
-const KINDS = ['slide', 'lesson', 'question', 'practice', 'explore', 'scenario', 'break', 'voices', 'build'];
+const KINDS = [
+  'slide',
+  'lesson',
+  'experiment',
+  'question',
+  'practice',
+  'explore',
+  'scenario',
+  'break',
+  'voices',
+  'build',
+];
 const LANGS = /** @type {const} */ (['en', 'zh']);
 
 /** @param {{hidden?: boolean, minutes: number}} part */
@@ -70,6 +83,7 @@ class Editor {
     this.open();
     // Leaving the tab stores its changes, and coming back fetches those of other tabs.
     document.addEventListener('visibilitychange', () => (this.isUnsaved || !document.hidden) && this.save());
+    addEventListener('paste', e => this.onPaste(e));
     addEventListener('beforeunload', e => this.isUnsaved && e.preventDefault());
   }
 
@@ -161,9 +175,19 @@ class Editor {
     return kept;
   }
 
-  /** @param {string} kind */
-  add(kind) {
-    this.plan.parts.push(fresh(kind));
+  /** An experiment's link that is pasted outside the fields becomes a part. @param {ClipboardEvent} e */
+  async onPaste(e) {
+    const text = e.clipboardData?.getData('text') ?? '';
+    const isInField = /** @type {Element} */ (e.target).closest?.('input, textarea, dialog');
+    if (isInField || !linkIn(text) || !this.plan || this.plan.parts.length >= MAX_PARTS) return;
+    const part = fresh('experiment');
+    await takeLink(part, text);
+    this.add(part);
+  }
+
+  /** @param {object} part */
+  add(part) {
+    this.plan.parts.push(part);
     this.onChange();
     const card = this.cardOf(this.plan.parts.at(-1));
     focusOn(card?.querySelector('h2'), {preventScroll: true});
@@ -294,7 +318,7 @@ class Editor {
         (part, n) => this.part(part, n),
       )}</ol>
       ${this.deck()}
-      <div class="pl-add" role="group" aria-label=${t('plan.add')}><b>${t('plan.add')}</b>${KINDS.map(kind => html`<button type="button" class="button" ?disabled=${parts.length >= MAX_PARTS} @click=${() => this.add(kind)}>${t(`plan.kind.${kind}`)}</button>`)}</div>
+      <div class="pl-add" role="group" aria-label=${t('plan.add')}><b>${t('plan.add')}</b>${KINDS.map(kind => html`<button type="button" class="button" ?disabled=${parts.length >= MAX_PARTS} @click=${() => this.add(fresh(kind))}>${t(`plan.kind.${kind}`)}</button>`)}</div>
       <label class="h-field pl-home">${t('plan.home')}<input type="number" min="0" max="90" .value=${live(String(this.plan.home ?? 7))} @input=${this.edits(value => (this.plan.home = Number(value)))}></label>`;
   }
 

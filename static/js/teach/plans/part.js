@@ -2,9 +2,9 @@
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {live} from '../../../vendor/lit-html/directives/live.js';
-import {packedIn} from '../../core/link.js';
 import {BASE} from '../../core/base.js';
 import {pickedFile, readTextFile} from '../../core/textfile.js';
+import {experimentFields, momentIn} from './experiment.js';
 import {PracticeFields} from './practice.js';
 import {ScenarioChooser} from './scenarios.js';
 import {slideFields} from './slide.js';
@@ -29,6 +29,7 @@ do = "crash n1"
 export function fresh(kind) {
   if (kind === 'lesson') return {kind, minutes: 12, lesson: 'raft-election'};
   if (kind === 'build') return {kind, minutes: 20};
+  if (kind === 'experiment') return {kind, minutes: 5};
   if (kind === 'scenario') return {kind, minutes: 5, scenario: '10-leader-crash'};
   if (kind === 'practice') return {kind, minutes: 6, skill: 'raft-electable'};
   if (kind === 'question') return {kind, minutes: 3, ask: 'choices', text: {}, choices: [{}, {}]};
@@ -67,6 +68,7 @@ export class PartForm {
   template(part) {
     if (part.kind === 'lesson') return this.lesson(part);
     if (part.kind === 'build') return html`<p class="pl-said">${this.i18n.t('plan.build.text')}</p>`;
+    if (part.kind === 'experiment') return experimentFields(this, part);
     if (part.kind === 'slide') return slideFields(this, part);
     if (part.kind === 'scenario') return this.scenario(part);
     if (part.kind === 'practice') return this.practice.template(part, 'h-field', this.changed);
@@ -200,7 +202,7 @@ export class PartForm {
     const {t} = this.i18n;
     const lang = this.i18n.lang();
     const none = ['', t('plan.truth.none')];
-    if (part.ask === 'choices') {
+    if (part.ask === 'choices' || part.kind === 'experiment') {
       const said = /** @type {any[]} */ (part.choices).map((c, i) => [`${i}`, c[lang] || c.en || c.zh || `${i + 1}`]);
       return this.choice('plan.truth', [none, ...said], part.truth ?? '', value => setField(part, 'truth', value));
     }
@@ -211,10 +213,10 @@ export class PartForm {
   /** A link to a moment of any room; its picture stands on the stage. @param {any} part */
   moment(part) {
     const {t} = this.i18n;
-    const set = this.editor.edits(value => {
-      const text = value.trim();
-      setField(part, 'moment', packedIn(text.slice(text.indexOf('#'))) ?? text);
-    });
+    const set = async (/** @type {{target: HTMLInputElement}} */ e) => {
+      setField(part, 'moment', await momentIn(e.target.value));
+      this.changed();
+    };
     const link = part.moment ? `${location.origin}${BASE}/open#j=${part.moment}` : '';
     return html`<label class="h-field">${t('plan.moment')}<input type="text" placeholder=${t(part.kind === 'question' && part.ask !== 'node' ? 'plan.moment.no-picture' : 'plan.moment.none')} .value=${live(link)} @change=${set}></label>
       ${link ? html`<a class="quiet" href=${link} target="_blank" rel="noopener">${t('plan.moment.look')}</a>` : nothing}`;

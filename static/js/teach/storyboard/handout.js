@@ -9,7 +9,7 @@ import {cardContent, loadPictures, pictureAddress, pictured, stepsOf, translated
 /** @import {I18n} from '../../core/i18n.js' */
 
 const UNPRINTED_PARTS = ['break', 'voices', 'practice', 'build'];
-const UNPRINTED_SCREENS = ['title', 'solution'];
+const UNPRINTED_SCREENS = ['title', 'solution', 'lead-up'];
 
 /** The sentences and pictures after a vote answer it as well as its explanation does. @param {Card[]} step */
 function withoutAnswer(step) {

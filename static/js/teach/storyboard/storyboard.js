@@ -208,7 +208,9 @@ class Storyboard {
   part(part, number) {
     const {t} = this.i18n;
     const hasTitle = ['lesson', 'practice', 'build'].includes(part.kind); // the others say it in their screen
-    const title = (hasTitle && translated(part.title, this.i18n)) || t(`class.screen.${part.screens[0]?.kind}`);
+    const title =
+      (hasTitle && translated(part.title, this.i18n)) ||
+      t(`class.screen.${part.screens.find(it => it.kind !== 'lead-up')?.kind}`);
     const steps = stepsOf(part.screens);
     const ids = steps.map(([{step}]) => step).filter(Boolean);
     return html`<section class="sb-part"><h3>${this.tick(number, '', part.isHidden, `${number + 1}. ${title}`)} <small>${t(part.isHidden || part.estimate === part.minutes ? 'storyboard.minutes' : 'storyboard.estimate', part)}</small></h3>

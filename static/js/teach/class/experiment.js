@@ -1,0 +1,37 @@
+/** An experiment of a plan. The server stands the room at its pose, with its marks. From there it is a detour like any other. */
+
+import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
+import {bodyOf} from '../../core/events.js';
+import {inLanguage} from './agenda.js';
+
+/** @import {Desk} from './desk.js' */
+
+/** What was done for a story, in an order that does not depend on the touches.
+ * @param {import('../../types.js').Ctx['store']} store @param {import('../../figure/story/types.js').Origin} origin */
+export function commandsOf(store, {actions: [action]}) {
+  const events = action ? store.range(...action).filter(({kind}) => kind === 'command') : [];
+  return events.map(event => bodyOf.command(event).text).sort();
+}
+
+/** Whether the stage shows the plan's experiment, and not one that the teacher has made of it. @param {Desk} desk */
+export function isAsPlanned({ctx: {playhead, store}, model: {everybody, screen}}) {
+  const {experiment} = screen;
+  if (!experiment) return false;
+  if (screen.kind === 'lead-up') return !everybody.detour;
+  const {arrangement, roomPlayer} = playhead;
+  const origin = roomPlayer?.origin;
+  /** @param {number} seq @param {string[]} commands */
+  const isPose = (seq, commands) =>
+    seq === experiment.seq && String(commands) === String(experiment.commands.toSorted());
+  if (arrangement?.length) return isPose(store.head, arrangement.flatMap(mark => mark.commands).sort());
+  return Boolean(origin && isPose(origin.since, commandsOf(store, origin)));
+}
+
+/** The experiment's title, until a question takes its place. @param {Desk} desk */
+export function experimentTitle(desk) {
+  const {ctx, model} = desk;
+  if (!model.screen.experiment || model.everybody.ended || model.question || desk.showsOwnCluster || !isAsPlanned(desk))
+    return nothing;
+  return html`<section class="card k-card k-experiment"><p class="k-eyebrow">${ctx.i18n.t('class.experiment')}</p>
+    <h2 class="k-question">${inLanguage(model.screen.experiment.title, ctx.i18n)}</h2></section>`;
+}

@@ -1,0 +1,69 @@
+/** An experiment's link as a part of a plan. */
+
+import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
+import {live} from '../../../vendor/lit-html/directives/live.js';
+import {BASE} from '../../core/base.js';
+import {experimentUrl, linkIn, packExperiment, unpackExperiment} from '../../core/experiment-link.js';
+import {packJournal, unpackJournal} from '../../core/link.js';
+
+/** @import {PartForm} from './part.js' */
+
+/** The experiment in a pasted text, in today's format. Anything else stays as it is, and the server says what is wrong with it.
+ * @param {string} text */
+async function packedIn(text) {
+  const link = linkIn(text);
+  if (link?.kind !== 'j') return link?.packed ?? text.trim();
+  try {
+    const actions = link.actions ? JSON.parse(await unpackJournal(link.actions)) : [];
+    const journal = await unpackJournal(link.packed);
+    return await packExperiment({journal, actions, pose: null, title: '', isReworded: false});
+  } catch {
+    return text.trim();
+  }
+}
+
+/** The last moment of any link, for a part that only shows a picture. @param {string} text */
+export async function momentIn(text) {
+  const link = linkIn(text);
+  const experiment = link?.kind === 'e' && (await unpackExperiment(link.packed).catch(() => null));
+  return experiment ? packJournal(experiment.journal) : (link?.packed ?? text.trim());
+}
+
+/** Gives a part a link's experiment, and its title. @param {any} part @param {string} text */
+export async function takeLink(part, text) {
+  const moment = await packedIn(text);
+  const experiment = await unpackExperiment(moment).catch(() => null);
+  if (moment === part.moment) return;
+  part.moment = moment;
+  if (!experiment) return;
+  const {title} = experiment;
+  part.title = title ? {[/\p{sc=Han}/u.test(title) ? 'zh' : 'en']: title} : {};
+}
+
+/** @param {PartForm} form @param {any} part */
+export function experimentFields(form, part) {
+  const {t} = form.i18n;
+  const set = async (/** @type {{target: HTMLInputElement}} */ e) => {
+    await takeLink(part, e.target.value);
+    form.changed();
+  };
+  const link = /^\d+\.[\w-]*$/.test(part.moment ?? '') ? experimentUrl(location.origin + BASE, part.moment, '') : '';
+  return html`<label class="h-field">${t('plan.experiment.link')}<input type="text" placeholder=${t('plan.experiment.how')} .value=${live(link || part.moment || '')} @input=${set}></label>
+    ${link ? html`<a class="quiet" href=${link} target="_blank" rel="noopener">${t('plan.moment.look')}</a>` : nothing}
+    ${form.words((part.title ??= {}), 'plan.experiment.title')}${ownQuestion(form, part)}`;
+}
+
+/** @param {PartForm} form @param {any} part */
+function ownQuestion(form, part) {
+  const {t} = form.i18n;
+  const turn = () => {
+    if (part.choices) for (const key of ['text', 'choices', 'truth', 'explanation']) delete part[key];
+    else part.choices = [{}, {}];
+    form.changed();
+  };
+  const toggle = html`<button type="button" class="quiet" @click=${turn}>${t(part.choices ? 'plan.experiment.ours' : 'plan.experiment.own')}</button>`;
+  if (!part.choices)
+    return html`<p class="pl-said">${t('plan.experiment.text')}</p><div class="pl-tools">${toggle}</div>`;
+  return html`${form.words((part.text ??= {}), 'class.ask.text')}${form.choices(part)}${form.truth(part)}
+    ${form.words((part.explanation ??= {}), 'plan.explanation')}<div class="pl-tools">${toggle}</div>`;
+}

@@ -1,0 +1,139 @@
+"""An experiment's link is pasted into a plan, and held with a clicker, a wall and a phone."""
+
+import json
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.hands import Hands
+from tests.browser.held import Held, on_plan
+from tests.browser.pages import QUIET
+from tests.browser.sizes import LAPTOP, PHONE
+from tests.released.stored import HERE
+
+RELEASED = json.loads((HERE / "experiments-1.2.0.json").read_text(encoding="utf-8"))
+SAMPLES = json.loads((HERE / "experiment-links.json").read_text(encoding="utf-8"))
+END = {"kind": "slide", "minutes": 1, "text": {"en": "The end"}}
+PASTE = """text => {
+  const clipboardData = new DataTransfer();
+  clipboardData.setData('text', text);
+  document.body.dispatchEvent(new ClipboardEvent('paste', {clipboardData, bubbles: true}));
+}"""
+
+
+def caption(page):
+    return page.locator(".caption-words:visible")
+
+
+def forward(lead):
+    return lead.locator(".k-next .primary")
+
+
+def press(lead, label):
+    expect(forward(lead)).to_have_text(label)
+    lead.keyboard.press("PageDown")
+
+
+def run_to_its_end(lead, wall):
+    """The wall marks no answer before the last sentence."""
+    expect(forward(lead)).to_have_text("Next sentence")
+    while forward(lead).inner_text() == "Next sentence":
+        expect(wall.locator(".k-results")).to_be_visible()
+        assert not wall.locator(".k-results .right, .k-why").count()
+        said = caption(lead).inner_text()
+        lead.keyboard.press("PageDown")
+        expect(caption(lead)).not_to_have_text(said)
+
+
+def paste_into_plan(open_page, served, link):
+    plan = {"version": 1, "title": {"en": "Mine"}, "parts": [END]}
+    key = served.http.post("/api/plans", json={"plan": plan}).json()["key"]
+    lead = open_page(f"/plan#{key}", LAPTOP, ready=False, script=QUIET, motion="reduce")
+    lead.locator(".pl-part").wait_for()
+    lead.evaluate(PASTE, f"Look at this: {served.address}{link}.")
+    lead.locator(".pl-experiment").get_by_label("Title · English").fill("Who has x=8?")
+    lead.get_by_role("button", name="Move part 2 up").click()
+    lead.get_by_role("button", name="Teach it now").click()
+    lead.wait_for_selector(".informed .node", state="attached")
+    return Held(open_page, served, lead)
+
+
+def test_a_pasted_link_is_held_to_both_endings(open_page, served):
+    held = paste_into_plan(open_page, served, RELEASED["raft"]["link"])
+    lead, wall, ada = held.lead, held.projector(script=QUIET), held.phone("Ada", script=QUIET)
+    lead.keyboard.press("PageDown")
+    for sentence in ("c1 sends x=8", "logs x=8"):
+        for page in (wall, ada):
+            expect(caption(page)).to_contain_text(sentence)
+            expect(page.locator(".k-experiment")).to_contain_text("Who has x=8?")
+        press(lead, "Next sentence")
+    expect(wall.locator(".plan-label").get_by_text("will crash")).to_be_visible()
+    Hands(lead).lose("→ n5")  # otherwise luck decides, and there is no ready question
+    expect(wall.locator(".k-experiment")).to_have_count(0)  # its title is about another experiment
+
+    for ending, timer in (("No", "n2"), ("Yes", "")):
+        press(lead, "Let the class predict")
+        ada.get_by_role("button", name="Yes").click()
+        expect(lead.locator(".k-count")).to_contain_text("1 of 1")
+        press(lead, "Reveal votes")
+        expect(ada.locator(".k-truth")).to_contain_text("The run will show the answer.")
+        run_to_its_end(lead, wall)
+        expect(wall.locator(".k-results .right")).to_contain_text(ending)
+        expect(ada.locator(".k-verdict")).to_have_text("Right" if ending == "Yes" else "Not this time")
+        expect(caption(wall)).to_contain_text("has survived" if ending == "Yes" else "was overwritten")
+        assert not wall.locator(".k-why").count()
+        press(lead, "Explain why")
+        expect(wall.locator(".k-why")).to_contain_text("wins")
+        expect(wall.locator(".k-question > :not(.k-given)")).to_contain_text("Will the entry x=8 survive?")
+        if timer:
+            lead.keyboard.press("Control+z")
+            expect(wall.locator(".k-asked")).to_have_count(0)
+            lead.locator(f'.timer-target[aria-label*="{timer}"]').click()
+
+    press(lead, "Next part")
+    expect(wall.locator(".k-board")).to_contain_text("The end")
+
+    lead.get_by_role("button", name="End the class").click()
+    lead.locator(".danger").click()
+    links = ada.get_by_role("link", name="Watch the experiment again")
+    expect(links).to_have_count(2)
+    reader = open_page(links.last.get_attribute("href"), PHONE, script=QUIET, motion="reduce")
+    expect(caption(reader)).to_contain_text("c1 sends x=8")
+
+
+@pytest.mark.slow
+def test_the_teachers_own_question_is_asked_in_the_plan_and_on_the_spot(open_page, served):
+    own = {"text": {"en": "Who leads?"}, "choices": [{"en": "n2"}, {"en": "n4"}], "truth": "0"}
+    part = {"kind": "experiment", "minutes": 5, "moment": SAMPLES["posed"]["packed"]}
+    held = on_plan(open_page, served, part | own | {"explanation": {"en": "It has x=8."}}, part)
+    lead, wall = held.lead, held.projector(script=QUIET)
+    lead.keyboard.press("PageDown")
+    for label in ("Next sentence", "Next sentence", "Let the class predict"):
+        press(lead, label)
+    expect(wall.locator(".k-question")).to_have_text("Who leads?")
+    press(lead, "Reveal votes")
+    run_to_its_end(lead, wall)
+    press(lead, "Explain why")
+    expect(wall.locator(".k-why")).to_have_text("It has x=8.")
+
+    press(lead, "Next part")
+    expect(caption(wall)).to_contain_text("c1 sends x=8")
+    lead.keyboard.press("PageUp")
+    press(lead, "Let the class predict")
+    expect(wall.locator(".k-results")).to_be_visible()  # it has kept its votes
+    assert len(held.session.state.questions) == 1
+    lead.get_by_role("button", name="Storyboard").click()
+    lead.locator('[data-screen="1/before/0"]').get_by_role("button", name="Go here").click()
+    expect(caption(wall)).to_contain_text("c1 sends x=8")
+    for label in ("Next sentence", "Next sentence", "Let the class predict"):
+        press(lead, label)
+    lead.get_by_role("button", name="Ask your own").click()
+    lead.get_by_label("Choices, one per line").fill("It survives\nIt is lost")
+    lead.get_by_role("button", name="Ask", exact=True).click()
+    expect(wall.locator(".k-question")).to_contain_text("n4 will time out first. What will happen?")
+    press(lead, "Reveal votes")
+    run_to_its_end(lead, wall)
+    lead.get_by_label("Which is right?").select_option("0")
+    lead.get_by_role("button", name="Save").click()
+    expect(wall.locator(".k-results .right")).to_contain_text("It survives")
+    assert all(it.link.startswith("/open?show=raft#e=") for it in held.session.state.questions)

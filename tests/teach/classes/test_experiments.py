@@ -1,0 +1,154 @@
+"""An experiment in a plan, and the rhythm of a prediction: the votes, the run, the answer, the reason."""
+
+import json
+
+import pytest
+
+from app.pictures.player import pack
+from app.sim.errors import Refused
+from app.teach.classes.views import answers_of
+from app.teach.lecture.experiments import experiment_of
+from app.teach.web.class_plan import agenda, check_plan
+from tests.released.stored import HERE
+from tests.teach.classes.lecture_world import SHELF, plan_of
+from tests.teach.classes.test_lecture import POLL, held_on
+
+SAMPLES = json.loads((HERE / "experiment-links.json").read_text(encoding="utf-8"))
+TOLD = {"kind": "experiment", "moment": SAMPLES["told"]["packed"]}
+OWN = {"text": {"en": "Who leads?"}, "choices": [{"en": "Two"}, {"en": "Four"}], "truth": "0"}
+SLIDE = {"kind": "slide", "text": {"en": "The end"}}
+LINK = "/open?show=raft#e=4.AAAAz"
+PREDICTION = POLL | {"truth": "0", "reason": {"en": "Because."}, "predicts": True, "link": LINK}
+
+
+def packed(steps, actions):
+    rest = json.dumps([*zip(*steps, strict=True), actions, None, "", 0])
+    data = pack(f'{{"services":["raft"]}}\n{rest}'.encode())
+    return f"{len(data)}.{data}z"
+
+
+def commands_in(world):
+    return [text for _, _, text in world.session.room.tree.current.timeline.journal]
+
+
+def marks_in(world):
+    return [text for mark in world.session.room.tree.current.arrangement or () for text in mark.commands]
+
+
+def test_links_from_before_and_after_go_on_have_the_same_pose():
+    told, posed = (experiment_of(SAMPLES[name]["packed"]) for name in ("told", "posed"))
+    assert told._replace(title="") == posed._replace(title="")
+
+
+def test_a_button_that_asks_and_then_crashes_is_posed_at_its_crash():
+    steps = [[50, 500, "request c1 put x 8"], [10, 30, "crash n1"], [40, 900, ""]]
+    action = [[50, 500], "raft", "", [], [30, 2000, None], [10, 12, 11, 12, 1, 3], 0]
+    experiment = experiment_of(packed(steps, [action]))
+    assert experiment.journal.commands == [(50, 500, "request c1 put x 8")]
+    assert (experiment.pose.seq, experiment.pose.marks[0].commands) == (60, ("crash n1",))
+    assert [it.origin["actions"] for it in experiment.lead_up] == [[[51, 53]]]
+
+
+def test_a_link_without_actions_is_posed_at_its_last_command():
+    steps = [
+        [50, 500, "crash n1"],
+        [9, 30, "crash n2"],
+        [2, 0, "crash n3"],
+        [5, 7, "load c1 off"],
+        [9, 9, ""],
+    ]
+    experiment = experiment_of(packed(steps, []))
+    assert experiment.journal.commands == [(50, 500, "crash n1")]
+    assert experiment.pose.marks[0].commands == ("crash n2", "crash n3")
+
+
+@pytest.mark.parametrize(
+    ("fields", "code"),
+    [
+        ({"moment": ""}, "plan-experiment"),
+        ({"moment": "https://example.org/"}, "plan-experiment"),
+        ({"moment": packed([[9, 9, ""]], [])}, "plan-experiment"),
+        ({"moment": TOLD["moment"][:-9]}, "link-cut"),
+        ({"text": {"en": "Who?"}}, "class-question-form"),
+    ],
+)
+def test_a_plan_says_what_its_experiment_lacks(fields, code):
+    with pytest.raises(Refused) as refusal:
+        check_plan(plan_of(TOLD | fields), SHELF)
+    assert Refused(code).message("en") in refusal.value.message("en")
+
+
+def test_the_agenda_does_not_tell_the_question():
+    assert agenda(plan_of(TOLD), SHELF)[0]["title"] == {}
+
+
+@held_on(TOLD | OWN | {"explanation": {"en": "Its log is longer."}}, SLIDE)
+async def test_the_room_stands_at_the_pose_and_only_the_desk_knows_more(world):
+    assert (world.position.screen.kind, marks_in(world)) == ("lead-up", [])
+    await world.press()
+    await world.restart()
+    assert "crash n3" in marks_in(world)
+    assert commands_in(world)[-1] == "request c1 put x 8 on raft"
+    assert world.desk.lecture["question"]["reason"] == {"en": "Its log is longer."}
+    heard = json.dumps([it for device, it, _ in world.sent if device in (world.wall, *world.phones)])
+    assert "Who leads?" not in heard
+    assert "longer" not in heard
+
+
+@held_on(TOLD, SLIDE)
+async def test_its_run_leads_on_and_back_finds_the_pose_again(world):
+    await world.improvise("crash n1")  # in the lead-up, from which Next returns
+    await world.press(times=2)
+    pose = commands_in(world), marks_in(world)
+    assert "crash n1" not in pose[0]
+    await world.improvise("crash n3")
+    assert world.desk.lecture["label"] == "class.plan.next"
+    await world.press()
+    assert (world.position.screen.kind, marks_in(world)) == ("slide", [])
+    await world.press("back")
+    assert (commands_in(world), marks_in(world)) == pose
+
+
+@held_on(TOLD, SLIDE)
+async def test_a_phone_gets_the_answer_only_after_the_run(world):
+    def seen():
+        question, (record,) = ada.question, answers_of(world.state, ada.seat, world.state.explanation_of)
+        assert (record["truth"], record["link"]) == (question.get("truth"), LINK if record["truth"] else "")
+        return (
+            question["phase"],
+            question.get("truth"),
+            question.get("explained"),
+            world.desk.lecture["label"],
+        )
+
+    ada = world.phones[0]
+    await world.press()
+    await world.improvise("crash n3")
+    await world.say(world.desk, "ask", **PREDICTION)
+    for phone in world.phones:
+        await world.say(phone, "answer", question="q1", value="0")
+    assert seen() == ("open", None, None, "class.step.votes")
+    await world.press()
+    await world.restart()
+    votes = ("revealed", None, False, "class.step.explain")
+    assert (seen(), ada.question["tallies"]) == (votes, [{"0": 3, "1": 0}])
+    await world.press("back")
+    assert seen() == ("closed", None, None, "class.step.votes")
+    await world.press()
+    assert seen() == votes
+    assert "Because" not in json.dumps([it for device, it, _ in world.sent if device is ada])
+
+    await world.say(world.desk, "reveal")
+    answer = ("revealed", "0", False, "class.step.explain")
+    assert seen() == answer
+    await world.press()
+    assert seen() == ("revealed", "0", True, "class.plan.next")
+    await world.press("back")
+    assert seen() == answer
+
+
+@held_on(SLIDE)
+async def test_a_predictions_link_stays_on_this_server(world):
+    answer = await world.say(world.desk, "ask", **PREDICTION | {"link": "//example.org/open#e=1"})
+    assert answer["type"] == "refused"
+    assert not world.state.questions
