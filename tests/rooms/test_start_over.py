@@ -58,14 +58,15 @@ def test_where_others_use_the_room_the_fresh_cluster_is_private(how: str) -> Non
     assert not watcher.of("snapshot")
 
 
-def test_a_viewer_can_start_over_without_end_and_leaves_one_branch() -> None:
+def test_a_viewer_can_start_over_without_end_and_has_one_copy_of_few_branches() -> None:
     room = make_room(max_branches=4)
     break_it(room)
     viewer = join(room)
     for _ in range(10):
         viewer.ask(START_OVER)
         viewer.say("crash n2")
-    assert [branch.private for branch in room.tree] == [False, True]
+    assert len(room.tree.copies()) == 1
+    assert [branch.private for branch in room.tree] == [False, *[True] * 4], "Undo can return three times"
 
 
 async def test_the_fresh_branch_comes_back_after_a_restart(tmp_path: Path) -> None:
