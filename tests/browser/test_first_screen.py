@@ -124,7 +124,7 @@ def test_who_may_not_drive_gets_a_branch_by_the_same_click(open_page: OpenPage, 
     driver, viewer = open_page(room.driver), open_page(room.viewer)
     viewer.wait_for_selector(".node.leads")
     accept(viewer, "Crash the leader")
-    expect(viewer.locator(".notice.shown")).to_contain_text("a private branch")
+    expect(viewer.locator(".chip.back")).to_be_visible()
     crashed(viewer, 1)
     crashed(driver, 0)
     viewer.get_by_role("button", name="Back to the room").first.click()

@@ -145,7 +145,6 @@ def test_a_late_copy_is_released_by_touches_and_undo_takes_moves_back(
     undo.click()
     expect(page.locator(READER)).not_to_contain_text("stale")
     page.locator("[data-action='invitation.quorum.write']").click()
-    page.get_by_role("button", name="Go on").click()
     expect(values).to_have_text(["17", "17", "0", "0", "42"])
 
 

@@ -84,6 +84,6 @@ def test_a_press_is_told_to_its_end_in_an_own_copy(
     page.get_by_role("button", name=re.compile(f"^{button}")).and_(of_tab).click()
     skip_to_result(page)
     expect_to_read(page.locator(WRITER if tab == "NWR" else ".caption-words"), result)
-    expect_to_read(page.locator(".own-copy b"), "Your own copy")
+    expect_to_read(page.locator(".own-copy summary"), "Your own copy")
     shared = served.hub.rooms["live"].tree.current.timeline
     assert [text for *_, text in shared.journal if not text.startswith("load")] == list(EARLIER)

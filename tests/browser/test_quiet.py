@@ -32,7 +32,8 @@ CONTROLS = """[...document.querySelectorAll('a[href], button, input, select, sum
   .map(el => el.ariaLabel ?? el.textContent)"""
 """Without those of the trail of beats, which are four."""
 LOADED = "performance.getEntriesByType('resource').map(file => file.name).join(' ')"
-CUT_OFF = """[...document.querySelectorAll('.topbar :is(button, .chip):not(.until-focused)')].filter(el => {
+CUT_OFF = """[...document.querySelectorAll(
+  '.topbar :is(button, .chip, .own-copy):not(.until-focused, .own-copy *)')].filter(el => {
   const box = el.getBoundingClientRect();
   const at = x => el.contains(document.elementFromPoint(x, box.y + box.height / 2));
   return box.width && !(at(box.left + 6) && at(box.right - 6));
@@ -164,7 +165,7 @@ def test_start_over_gives_a_fresh_cluster(open_page: OpenPage, served: Served) -
 def test_ones_own_copy_says_so_and_leads_back(open_page: OpenPage, size: tuple[int, int]) -> None:
     page = open_page("/live?show=raft", size, script=QUIET)
     back, tab = (
-        page.get_by_role("button", name="Your own copy"),
+        page.locator(".own-copy summary"),
         page.locator(":is(.lens-tab.on, #where):visible"),
     )
     undo = page.get_by_role("button", name="Undo")
@@ -176,6 +177,8 @@ def test_ones_own_copy_says_so_and_leads_back(open_page: OpenPage, size: tuple[i
     assert [tab.bounding_box(), undo.bounding_box()] == places
     page.reload()
     back.press("Enter")
+    page.keyboard.press("Tab")
+    page.keyboard.press("Enter")
     expect(back).to_be_hidden()
 
 
@@ -183,7 +186,7 @@ def test_ones_own_copy_says_so_and_leads_back(open_page: OpenPage, size: tuple[i
 def test_a_reloaded_own_copy_does_not_begin_with_the_shared_picture(open_page: OpenPage) -> None:
     page = open_page("/live?show=raft", script=QUIET)
     page.get_by_role("button", name="Start over").click()
-    expect(page.get_by_role("button", name="Your own copy")).to_be_visible()
+    expect(page.locator(".own-copy")).to_be_visible()
     page.route("**/room-main*", lambda route: route.fulfill(body="", content_type="text/javascript"))
     page.reload()
     assert page.locator(".first-picture").count() == 1

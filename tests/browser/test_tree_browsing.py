@@ -143,6 +143,20 @@ def test_the_shell_has_80_columns_and_runs_a_transcripts_commands(
 
 
 @pytest.mark.slow
+def test_undo_after_start_over_keeps_the_folds(open_page: OpenPage, served: Served) -> None:
+    _, page = visit(open_page, served)
+    page.locator(".start-over").click()
+    page.locator(".notice.shown").wait_for()
+    page.locator('.invitation[data-action$=".tree-setting"]').click()
+    expect(znode(page, "/config")).to_be_visible()
+    row(page, "/zookeeper").locator(".zt-fold").click()
+    expect(row(page, "/zookeeper/quota")).to_be_visible()
+    page.locator(".undo").click()
+    expect(row(page, "/config")).to_have_count(0)
+    expect(row(page, "/zookeeper/quota")).to_be_visible()
+
+
+@pytest.mark.slow
 def test_a_real_session_keeps_its_name_and_colour_and_a_copy_says_where_it_is(browser: Browser) -> None:
     with live(speed=0.02) as room, browser.new_page() as page:
         page.add_init_script(QUIET)

@@ -2,8 +2,8 @@
 
 import pytest
 
-from tests.judge.test_hands import live_room
 from tests.judge.runs import LIVE
+from tests.judge.test_hands import live_room
 from tests.sweeping import sampled
 from tests.visitors.arranger import Arranger
 from tests.visitors.sequences import Experimenter, standing

@@ -1,6 +1,7 @@
 /** Moves a room's page between the server and the same application on this device. There, too, the visitor's copy is a private
  * branch, so the rest of the page treats both alike. */
 
+import {announce} from '../../core/announcer.js';
 import {BASE} from '../../core/base.js';
 import {ROOM, device} from '../../core/program/device.js';
 import {Refused} from '../../core/refused.js';
@@ -18,7 +19,7 @@ const LIVE = 'live';
  * press was aimed at another picture: a copy of the live room begins fresh, and the visitor may have changed the tab.
  * @param {Ctx} ctx @param {CopyRequest} request */
 export async function moveToDevice(ctx, request) {
-  const {page, showing, i18n, actions} = ctx;
+  const {page, showing, i18n} = ctx;
   const shown = showing.names.join();
   try {
     await Promise.all([i18n.more('branched'), findProgram()]);
@@ -30,7 +31,7 @@ export async function moveToDevice(ctx, request) {
   const isOtherRun = page.room === LIVE && request.type === 'fork';
   const message = i18n.t(isOtherRun ? 'branched.device' : 'invitation.own');
   if (isOtherRun || showing.names.join() !== shown) throw new Refused({code: 'cancelled', message});
-  actions.notice(message);
+  announce(message);
 }
 
 /** @param {Ctx} ctx @param {string} room on this device @param {CopyRequest} request */

@@ -99,14 +99,13 @@ const startOver = {
   enabled: (/** @type {Ctx} */ ctx) => (ctx.layers.hasQuiet ? isOnline(ctx) : 'actions.why.unknown'),
   /** @param {Ctx} ctx @param {import('./action-log.js').Tab} [tab] to which Undo returns */
   async run(ctx, tab) {
-    const {store, selection, actions, i18n} = ctx;
-    const wasPrivate = store.isPrivate;
+    const {selection, actions, i18n} = ctx;
     const log = logStartOver(ctx, tab ?? ctx.showing);
     await takeCopy(ctx, {type: 'start-over'});
     log();
     ctx.playhead.changed({transport: true});
     selection.set({node: '', message: 0});
-    actions.notice(i18n.t(store.isPrivate && !wasPrivate ? 'actions.done.start-over.own' : 'actions.done.start-over'));
+    actions.notice(i18n.t('actions.done.start-over'));
   },
 };
 

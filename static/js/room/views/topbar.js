@@ -30,19 +30,18 @@ export class TopBar {
     this.fitted = '';
     this.title = h('span', {class: 'room-title'});
     this.about = h('details', {class: 'about', hidden: true}, [h('summary', {}, [icon('about')]), h('div')]);
-    document.addEventListener(
-      'pointerdown',
-      e => {
-        if (!this.about.contains(/** @type {Node} */ (e.target))) this.about.removeAttribute('open');
-      },
-      {signal: ctx.signal},
-    );
+    closeWhenLeft(this.about, ctx.signal);
     this.state = h('span', {class: 'chip state', 'data-announce': 'story', hidden: true});
     this.role = h('span', {class: 'chip role'});
     this.room = h('span', {class: 'chip room'});
     this.teach = offer('quiet plain teach', 'page.class');
     this.back = offer('chip back', 'branch.fork', [icon('back2'), h('span')]);
-    this.own = offer('chip own-copy', 'branch.fork', [h('b'), icon('back2'), h('span')]);
+    this.ownName = h('summary', {class: 'quiet'});
+    this.ownText = h('p');
+    this.leave = button('button small', run('branch.fork'));
+    const card = h('div', {class: 'card'}, [this.ownText, this.leave]);
+    this.own = h('details', {class: 'own-copy', hidden: true}, [this.ownName, card]);
+    closeWhenLeft(this.own, ctx.signal);
     this.people = h('span', {class: 'chip people', hidden: true});
     this.share = button('quiet plain', () => ctx.dialogs.exports(), [icon('share')]);
     this.search = h('button', {type: 'button', class: 'quiet plain', id: 'search', hidden: !HAS_SEARCH}, [
@@ -220,13 +219,14 @@ export class TopBar {
     this.label(this.pair, words);
   }
 
-  /** In the quiet view, a private branch says that it is one, and leads back. @param {I18n['t']} t */
+  /** In the quiet view, a private branch says that it is one. The way back deletes it, so that takes a second press. @param {I18n['t']} t */
   drawOwnCopy(t) {
     const {store, layers} = this.ctx;
     hide(this.own, !store.isPrivate || !layers.hasQuiet || !layers.isFolded);
-    text(this.own.firstChild, t('stage.own'));
-    text(this.own.lastChild, t('stage.own.back'));
-    set(this.own, {'aria-label': `${t('stage.own')}: ${t('stage.own.back')}`, title: t('stage.own.text')});
+    if (this.own.hidden) this.own.removeAttribute('open');
+    text(this.ownName, t('stage.own'));
+    text(this.ownText, t('stage.own.text'));
+    text(this.leave, t('actions.fork.on'));
   }
 
   /** A tab for each service. ZooKeeper has two: ZAB's ring, and its tree. */
@@ -293,6 +293,20 @@ export class TopBar {
   label(el, words) {
     set(el, {'aria-label': words, title: words});
   }
+}
+
+/** Closes it on Escape, and when a touch or the focus goes elsewhere. @param {HTMLElement} details @param {AbortSignal} [signal] */
+function closeWhenLeft(details, signal) {
+  const close = (/** @type {Event} */ e) => {
+    if (!details.contains(/** @type {Node} */ (e.target))) details.removeAttribute('open');
+  };
+  for (const type of ['pointerdown', 'keyup']) document.addEventListener(type, close, {signal});
+  details.addEventListener('keydown', e => {
+    if (e.key !== 'Escape' || !details.hasAttribute('open')) return;
+    e.stopPropagation();
+    details.removeAttribute('open');
+    details.querySelector('summary')?.focus();
+  });
 }
 
 /** The address keeps its fragment. @param {Event} e */
