@@ -52,6 +52,7 @@ def test_a_phone_gets_both_endings_across_a_reload_and_shares_one(enter, open_pa
 
     reader = open_shared(hands, open_page, served)
     assert reader.story() == ["c1 sends x=8 to n3.", "n3 logs x=8 and replicates it to followers.", *story]
+    reader.next.click()  # the last answer is still in flight
     reader.page.get_by_text(TEXTS["hands.link.yours"]).wait_for()
     reader.undo()
     expect(reader.page.locator('.message-target[aria-pressed="true"]')).to_have_count(3)
@@ -72,6 +73,7 @@ def test_a_link_tells_each_action_on_its_tab(enter, open_page, served):
     reader = open_shared(hands, open_page, served)
     expect(tab(reader)).to_have_text("2PC")
     assert reader.story() == [*stories[0], *stories[1]]
+    reader.next.click()  # the last answer is still in flight
     reader.page.get_by_text(TEXTS["hands.link.yours"]).wait_for()
     expect(tab(reader)).to_have_text("Raft")
     reader.undo()

@@ -108,8 +108,6 @@ class Laws:
             watch.acted_at = watch.still_since = now
         if tab.action and tab.action[0] in ("node.click", "round.move"):
             watch.clicked_on = [before]
-        elif tab.action and tab.action[0] in ("story.go", "story.result") and self.world.branch.arrangement:
-            watch.clicked_on = [before]  # marks are given where one goes on
         elif tab.action and tab.action[0] == "press":
             watch.clicked_on = []  # a button may wait for its moment
         if screen.leads:

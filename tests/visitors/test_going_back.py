@@ -2,6 +2,7 @@
 
 import pytest
 
+from app.sim.errors import Refused
 from tests.judge.runs import LIVE
 from tests.judge.test_hands import live_room
 from tests.sweeping import sampled
@@ -177,3 +178,58 @@ def test_a_crash_in_a_write_is_told_in_eight_beats(browser, service):
     it = Arranger(browser, service)
     assert "has survived" in sentences_of(it, "interrupt-write")[-1]
     assert it.visitor.page.step[1] <= 8
+
+
+def test_undo_of_start_over_returns_the_marks_of_the_shared_room(browser):
+    it = Arranger(browser, "raft")
+    browser.draw(ask="asQuietRoom")
+    for control in (("time.stop",), ("node.click", "n1"), ("branch.startOver",)):
+        it.run(*control)
+    it.visitor.room.tree.current.arrangement = None  # as the live room's repairs do
+    it.run("hands.undo")
+    it.visitor.look_for(1)
+    assert [mark.commands for mark in shown_branch(it).arrangement] == [("crash n1",)]
+
+
+def test_back_and_next_across_actions_keep_time_stopped(browser):
+    it = Arranger(browser, "raft")
+    *_, written = sentences_of(it, "write")
+    first = sentences_of(it, "cut")
+    it.begin("heal")
+    opening = it.visitor.page.caption
+    it.run("time.stop")
+    for _ in range(len(first) + 1):
+        it.run("story.back")
+    assert it.visitor.page.caption == written
+    for sentence in (*first, opening):
+        it.run("story.go")
+        it.visitor.look_for(8)
+        assert (it.visitor.page.caption, it.ask("mode")) == (sentence, "arranging")
+    assert not shown_branch(it).playing
+
+
+def test_marks_stay_at_their_moment(browser):
+    it = Arranger(browser, "raft")
+    sentences_of(it, "write")
+    it.begin("crash-leader")
+    opening = it.visitor.page.caption
+    it.run("time.stop")
+    it.run("node.click", "n5")
+    it.run("story.back")
+    assert it.visitor.page.caption == opening
+    it.run("story.go")
+    assert len(crashed(it)) == 2
+
+
+def test_undo_passes_over_a_touch_that_the_room_never_got(browser, monkeypatch):
+    def refuse(*_):
+        raise Refused("not-driver")
+
+    it = Arranger(browser, "raft")
+    it.run("time.stop")
+    it.run("node.click", "n1")
+    with monkeypatch.context() as patch:
+        patch.setattr(type(it.visitor.room), "ask", refuse)
+        it.run("node.click", "n3")
+    it.run("hands.undo")
+    assert shown_branch(it).arrangement == ()

@@ -56,7 +56,8 @@ export function logStartOver({store, playhead}, {names, picture}) {
   const {branch, head, now, isPrivate, room} = store;
   const at = {branch, seq: head, time: now};
   const {actions = [], startOvers: earlier = []} = logOf(store) ?? {};
-  const left = {at, life: room.life, actions, isPrivate, tab: {names, picture}, marks: playhead.arrangement};
+  const marks = playhead.mayDrive ? playhead.arrangement : null;
+  const left = {at, life: room.life, actions, isPrivate, tab: {names, picture}, marks};
   const startOvers = [...earlier, left].slice(-MAX_START_OVERS);
   return () => keep(store, {branch: store.branch, life: store.room.life, actions: [], startOvers});
 }

@@ -25,6 +25,7 @@ const storyAction = (id, shortcut, keys, enabled, run) => ({
 function mayPress({playhead, connection, story, hands}, type) {
   const {player, roomPlayer} = playhead;
   if (type !== 'back' && story?.awaitsAnswers) return 'story.why.asking';
+  if (type === 'back' && hands?.marks.length && playhead.mayDrive) return 'hands.why.marked';
   if (type === 'back' && hands?.actionBehind && connection.state === 'open') return true;
   if (type === 'next' && playhead.arrangement?.length && playhead.mayDrive) return true;
   if (!player?.beat || (type !== 'back' && player.state.name === 'ended')) return 'story.why.none';
@@ -41,6 +42,9 @@ function isStoppedInStory({arrangement, player, roomPlayer}) {
   return arrangement && isOwn && player?.beat?.narrations && !(player.isLast && player.hasMoved);
 }
 
+/** Whether Back has led to the story of an action before the room's own. @param {Ctx['playhead']} playhead */
+const isInEarlierAction = ({player, roomPlayer}) => player !== roomPlayer && Boolean(player?.origin);
+
 /** Next, Back or the result. Time then goes on, also in a room that was paused, unless it was stopped for an arrangement.
  * @param {string} id @param {string[]} keys @param {'next'|'back'|'skip'} type */
 const playerAction = (id, keys, type) =>
@@ -53,8 +57,9 @@ const playerAction = (id, keys, type) =>
       if (type === 'back' && hands?.actionBehind) return void (await hands.goBack());
       if (type !== 'back' && playhead.arrangement?.length && playhead.mayDrive) return void (await playhead.play());
       if (type === 'next' && isStoppedInStory(playhead)) return playhead.player?.send({type: 'step'});
+      const onlyMoves = type === 'back' || (type === 'next' && isInEarlierAction(playhead));
       await playhead.player?.press(type);
-      if (type === 'back' && playhead.arrangement) return;
+      if (onlyMoves && playhead.arrangement) return;
       if (playhead.localPlayer && playhead.arrangement) return void (await playhead.goOn?.());
       if (!playhead.following || playhead.playing) return;
       const leadsOnly = !playhead.mayDrive && playhead.roomPlayer?.mayLead; // a teacher, while a student drives

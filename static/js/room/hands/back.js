@@ -29,7 +29,7 @@ const sentencesOf = beat =>
 const actionAfter = ({store}, {seq}) => loggedActions(store).find(it => it.origin && it.seq > seq);
 
 /** @param {Ctx} ctx @param {LoggedAction} action @param {import('./telling.js').Telling} telling
- * @param {{index: number, isBack: boolean}} [position] */
+ * @param {{index: number, isBack: boolean}} position */
 function play(ctx, action, telling, position) {
   const onEnd = () => goOnAfter(ctx, action).catch(() => returnToRoom(ctx));
   playTelling(ctx, telling, {...position, origin: action.origin, stays: true, onEnd});
@@ -45,11 +45,11 @@ async function goOnAfter(ctx, action) {
     return returnToRoom(ctx);
   }
   const telling = await cutTelling(ctx, [next], {next: actionAfter(ctx, next)});
-  if (telling.size) play(ctx, next, telling);
+  if (telling.size) play(ctx, next, telling, {index: 0, isBack: Boolean(ctx.playhead.arrangement)});
   else await goOnAfter(ctx, next);
 }
 
-/** *Go on* in the past has ended the arrangement, but has left the room paused. @param {Ctx} ctx */
+/** Ends the replay, and shows the room again. The room's clock restarts, unless *Pause* is still in force. @param {Ctx} ctx */
 function returnToRoom({playhead}) {
   playhead.follow();
   if (playhead.mayDrive && !playhead.playing && !playhead.arrangement) playhead.transport('play');

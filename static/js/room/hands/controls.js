@@ -37,6 +37,8 @@ class Controls {
     this.bar = h('div', {class: 'hands'}, [this.pause, this.clear, this.share]);
     this.hint = h('p', {class: 'hands-hint'});
     inHeader('.top-right').append(this.undo);
+    this.drawUndo();
+    ctx.playhead.changed({transport: true}); // the top bar makes room for Undo now, and not at the first press
     addEventListener('keydown', e => this.onKey(e), {signal: ctx.signal});
   }
 
@@ -89,7 +91,7 @@ class Controls {
   drawButtons(mode) {
     const {hands} = this;
     const {offersGoOn} = hands;
-    const {actions, i18n, layers} = this.ctx;
+    const {i18n, layers} = this.ctx;
     const words = i18n.t(offersGoOn ? 'time.go' : 'actions.time.pause');
     hide(this.bar, this.isOnDesk ? !hands.isOffered : !layers.isQuiet && mode !== 'arranging');
     replace(this.pause, words, () => [icon(offersGoOn ? 'play' : 'pause'), words]);
@@ -98,6 +100,11 @@ class Controls {
     text(this.clear, i18n.t('hands.clear'));
     hide(this.share, !this.isAtResult);
     text(this.share, i18n.t('actions.export'));
+    this.drawUndo();
+  }
+
+  drawUndo() {
+    const {actions, i18n} = this.ctx;
     const [may, name] = [actions.enabled('hands.undo'), i18n.t('hands.undo')];
     replace(this.undo, name, () => [icon('back2'), h('span', {}, [name])]);
     set(this.undo, {'aria-disabled': may !== true, 'aria-label': name, title: may === true ? 'Ctrl+Z' : i18n.t(may)});
@@ -116,7 +123,8 @@ class Controls {
   }
 }
 
-/** What the lesson has under way gets its story, so that Next leads to a later moment.
+/** Opens a detour from a lesson: stops time, and repeats the touch that the learner made there. It also loads the story of the
+ * messages that are in flight, so that Next can step to a later moment.
  * @param {Ctx} ctx @param {[string, unknown?]} touch */
 async function beginDetour(ctx, touch) {
   await ctx.actions.run('time.stop');

@@ -18,7 +18,7 @@ import {
   tellsStories,
 } from '../actions/common.js';
 import {loggedActions} from '../actions/action-log.js';
-import {executable, isArrangement, isTimer, toggled, withoutOvertaken} from './marks.js';
+import {executable, isCompound, isSameMarks, isTimer, toggled, withoutOvertaken} from './marks.js';
 import {factsOf, modeOf} from './mode.js';
 import {mayTakeBack, originAt, takeBack} from './undo.js';
 
@@ -186,10 +186,10 @@ export class Hands {
       : [];
     if (!marks.length) return void (await this.resume());
     if (!marks.some(isTimer)) marks.push(...this.dueTimers);
-    return giveArrangement(ctx, marks, {isArranged: isArrangement(marks), interrupts: this.interrupted});
+    return giveArrangement(ctx, marks, {isArranged: isCompound(marks), interrupts: this.interrupted});
   }
 
-  /** Goes on with nothing arranged. A lecture's screen plays without the room. */
+  /** *Go on* without any marks: ends the pause. A replay or a lecture's screen is played by this page, so the room's clock stays off. */
   async resume() {
     const {playhead, connection} = this.ctx;
     const {player, localPlayer, following, arrangement, mayDrive} = playhead;
@@ -208,6 +208,8 @@ export class Hands {
     return this.inTurn(async () => {
       const {store, playhead} = this.ctx;
       while (playhead.telling) await new Promise(resolve => playhead.later(() => resolve(null), ANSWER_CHECK_MS));
+      // A touch that never reached the room has changed nothing.
+      while (this.earlier.length && isSameMarks(this.earlier[this.earlier.length - 1], this.marks)) this.earlier.pop();
       if (this.earlier.length || mayTakeBack(store) !== true)
         return void (await this.arrange(this.earlier.pop() ?? []));
       await takeBack(this.ctx);
@@ -215,7 +217,8 @@ export class Hands {
     });
   }
 
-  /** The action to which Back leads from the first sentence of a story, or from no story. A class would not be taken along. */
+  /** The earlier action whose story Back would open now. It is undefined while Back only moves within the story on screen, and
+   * in a class, because the other screens could not follow a replay on this page. */
   get actionBehind() {
     const {store, playhead, showing} = this.ctx;
     const {player, roomPlayer, telling} = playhead;

@@ -9,11 +9,15 @@ export const isOfMessage = ({kind}) => ['drop', 'hold', 'release', 'message'].in
 /** @param {Mark} mark */
 export const isTimer = ({kind}) => kind === 'timer';
 
-/** Whether the marks of an action are more than one fault or request. Its story then opens with all of them. @param {Mark[]} marks */
-export const isArrangement = marks => marks.length > 1 || marks.some(isOfMessage);
+/** Whether an arrangement is more than a single button could do: it has several marks, or one on a message. Its story then
+ * opens with all of them. @param {Mark[]} marks */
+export const isCompound = marks => marks.length > 1 || marks.some(isOfMessage);
 
-/** A lone action is gone after Undo. An arrangement returns, without the request that has sent it off. @param {Mark[]} marks */
-export const marksAfterUndo = marks => (isArrangement(marks) ? marks.filter(({kind}) => kind !== 'request') : []);
+/** A lone action is gone after Undo. A compound one returns as marks, without the request that has sent it off. @param {Mark[]} marks */
+export const marksAfterUndo = marks => (isCompound(marks) ? marks.filter(({kind}) => kind !== 'request') : []);
+
+/** @param {Mark[]} marks @param {Mark[]} others */
+export const isSameMarks = (marks, others) => `${marks.map(it => it.commands)}` === `${others.map(it => it.commands)}`;
 
 /** A second touch takes the first one back. A thing has one mark, so another kind of touch replaces it.
  * @param {Mark[]} marks @param {Mark} mark */

@@ -57,15 +57,17 @@ export function originAt(actions, time) {
 }
 
 /** Returns to what *Start over* has left. The room keeps a private branch as the parent of the fresh one, and a fork of its
- * last moment shows it again. So does a fork of the shared branch, whose faults the live room has repaired meanwhile.
+ * last moment shows it again. So does a fork of the shared branch, whose faults and marks the live room has removed meanwhile.
  * @param {Ctx} ctx @param {StartOver} startOver */
 async function takeBackStartOver(ctx, {at, isPrivate, actions, tab, marks}) {
   const {store, connection, hands, page} = ctx;
-  const forks = isPrivate || (store.isPrivate && actions.length > 0 && !page.deviceRoom);
+  const hasOwnWork = actions.length > 0 || Boolean(marks?.length);
+  const forks = isPrivate || (store.isPrivate && hasOwnWork && !page.deviceRoom);
   if (forks) await connection.send({type: 'fork', at});
   else if (store.isPrivate) await leaveCopy(ctx);
   else await carefully(ctx, options => connection.send({type: 'switch', branch: at.branch, ...options}));
   undoStartOver(store, forks ? store.branch : at.branch);
   await turnTo(ctx, tab);
-  if (forks) await (marks ? hands?.arrange(marks) : ctx.playhead.transport('play'));
+  if (marks && (forks || marks.length)) await hands?.arrange(marks);
+  else if (forks) await ctx.playhead.transport('play');
 }
