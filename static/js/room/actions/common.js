@@ -1,6 +1,5 @@
 /** What all actions share: may this person act, and how a command leaves for the shown moment. */
 
-import {announce} from '../../core/announcer.js';
 import {bringFocusAlong} from '../../core/focus.js';
 import {horizonOf} from '../../core/horizon.js';
 import {session} from '../../core/page.js';
@@ -262,7 +261,6 @@ export async function branchOff(ctx, at = moment(ctx)) {
   const {store} = ctx;
   const hasMoved = await takeCopy(ctx, {type: 'fork', at});
   if (!store.isPrivate) await store.until(() => store.isPrivate);
-  if (!hasMoved) announce(ctx.i18n.t('invitation.own')); // the top bar shows it
   return hasMoved;
 }
 

@@ -1,7 +1,6 @@
 /** Moves a room's page between the server and the same application on this device. There, too, the visitor's copy is a private
  * branch, so the rest of the page treats both alike. */
 
-import {announce} from '../../core/announcer.js';
 import {BASE} from '../../core/base.js';
 import {ROOM, device} from '../../core/program/device.js';
 import {Refused} from '../../core/refused.js';
@@ -31,7 +30,6 @@ export async function moveToDevice(ctx, request) {
   const isOtherRun = page.room === LIVE && request.type === 'fork';
   const message = i18n.t(isOtherRun ? 'branched.device' : 'invitation.own');
   if (isOtherRun || showing.names.join() !== shown) throw new Refused({code: 'cancelled', message});
-  announce(message);
 }
 
 /** @param {Ctx} ctx @param {string} room on this device @param {CopyRequest} request */

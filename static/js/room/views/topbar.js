@@ -38,6 +38,7 @@ export class TopBar {
     this.back = offer('chip back', 'branch.fork', [icon('back2'), h('span')]);
     this.ownName = h('summary', {class: 'quiet'});
     this.ownText = h('p');
+    this.ownNews = h('span', {class: 'hidden', 'data-announce': ''});
     this.leave = button('button small', run('branch.fork'));
     const card = h('div', {class: 'card'}, [this.ownText, this.leave]);
     this.own = h('details', {class: 'own-copy', hidden: true}, [this.ownName, card]);
@@ -65,7 +66,7 @@ export class TopBar {
       this.summary,
     ]);
     left.addEventListener('focusout', () => left.scrollTo(0, 0)); // the focus brings its hidden second row into view
-    root.prepend(this.skip, this.skipOn, this.access);
+    root.prepend(this.skip, this.skipOn, this.access, this.ownNews);
     inHeader('.top-where').after(left);
     inHeader('.top-right').append(
       this.state,
@@ -224,6 +225,7 @@ export class TopBar {
     const {store, layers} = this.ctx;
     hide(this.own, !store.isPrivate || !layers.hasQuiet || !layers.isFolded);
     if (this.own.hidden) this.own.removeAttribute('open');
+    text(this.ownNews, store.isPrivate ? t('invitation.own') : '');
     text(this.ownName, t('stage.own'));
     text(this.ownText, t('stage.own.text'));
     text(this.leave, t('actions.fork.on'));
