@@ -162,18 +162,20 @@ class Audience:
 
     def show(self, viewer: Viewer, branch: Branch) -> None:
         """Show a viewer that branch instead of the one that it sees, and show it to those who watch this
-        viewer, too. A private branch that is left is deleted."""
+        viewer, too. A private branch that is left is deleted, unless it is kept for Undo."""
         viewer.host = None
         self._show(viewer, branch)
         for guest in [other for other in self.viewers.values() if other.host is viewer]:
             self._show(guest, branch)
 
     def _show(self, viewer: Viewer, branch: Branch) -> None:
-        self.branch_shown_to(viewer).watchers.pop(viewer.id, None)
+        shown = self.branch_shown_to(viewer)
+        shown.watchers.pop(viewer.id, None)
+        is_kept = shown.left_by is not None
         branch.catch_up()
         left, viewer.private = viewer.private, branch.id if branch.private else None
         branch.watchers[viewer.id] = viewer
-        if left is not None:
+        if left is not None and not is_kept:
             self._tree.forget(left)
         self._tell_branches(viewer)
         viewer.push(branch.transport_message())

@@ -52,6 +52,8 @@ class Branch:
         self.speed: float = parent.speed if parent else _limit_speed(timeline.base_speed)
         self.tempo = Tempo()
         self.story: Story | None = None
+        self.left_by: str | None = None
+        """The tab that has left this copy, and may still undo that."""
         self.arrangement: tuple[wire.Mark, ...] | None = None
         """What a driver has marked while time stands. It ends when time goes on."""
         self.undo_floor: int = min(parent.undo_floor, fork_seq) if parent else 0

@@ -64,14 +64,18 @@ class Branching:
     def fork(self, at: wire.At, private: bool, keeping: Viewer | None) -> Branch:
         """Return a new branch that is not in the tree yet, so that a refusal later leaves nothing behind."""
         at = self.tree.locate(at)
-        parent = self.tree.visible(at.branch, keeping.private if keeping else None)
+        left, own = self.tree.get(at.branch), keeping.private if keeping else None
+        is_return = bool(left and keeping and private and left.left_by == keeping.author)
+        parent = self.tree.visible(at.branch, at.branch if is_return else own)
         if at.seq > parent.timeline.head:
             raise Refused("not-yet", seq=at.seq, head=parent.timeline.head)
         if private and keeping is not None:
             make_way_for_copy(self.tree, keeping, self.settings.max_copies)
         else:
             self.tree.make_way(parent)
-        return self.tree.fork(parent, at.seq, at.time, private)
+        branch = self.tree.fork(parent, at.seq, at.time, private)
+        parent.left_by = None
+        return branch
 
     def fork_for(self, viewer: Viewer, request: wire.Fork) -> dict[str, Any]:
         """Begin a branch for this viewer alone, or one that everybody is shown and that stands still."""
@@ -102,7 +106,14 @@ class Branching:
         self.keep()
         self.audience.tell_branches()
 
-    def leave_copy(self, viewer: Viewer) -> dict[str, Any]:
+    def leave_copy(self, viewer: Viewer, keeps: bool = False) -> dict[str, Any]:
+        """Show the room's branch again. Of the copies that one tab has left, only the latest is kept."""
+        if keeps and viewer.private is not None and viewer.host is None:
+            for earlier in [it for it in self.tree if it.left_by == viewer.author]:
+                earlier.left_by = None
+                if self.tree.get(earlier.id):
+                    self.tree.forget(earlier.id)
+            self.audience.branch_shown_to(viewer).left_by = viewer.author
         if viewer.private is not None or viewer.host is not None:
             self.audience.show(viewer, self.tree.current)
         return {"branch": self.tree.current.id, "seq": self.tree.current.timeline.head}

@@ -249,7 +249,7 @@ class Room:
                     self._must_drive(viewer)
                 return self.branching.fork_for(viewer, request)
             case wire.Return():
-                return self.branching.leave_copy(viewer)
+                return self.branching.leave_copy(viewer, request.keep)
             case wire.StartOver():
                 return self._start_over(viewer, request.everybody)
             case wire.Show(services=services, paced=paced, background=background):

@@ -132,6 +132,8 @@ class Fork(msgspec.Struct, tag="fork", forbid_unknown_fields=True):
 
 class Return(msgspec.Struct, tag="return", forbid_unknown_fields=True):
     id: Id
+    keep: bool = False
+    """Whether the copy waits, as after a lost connection, so that this tab can fork it again."""
 
 
 class StartOver(msgspec.Struct, tag="start-over", forbid_unknown_fields=True):

@@ -58,7 +58,7 @@ def test_a_first_press_adds_one_sign_and_moves_nothing(open_page, size, font_px)
         expect(page.locator(".to-summary")).to_be_in_viewport(ratio=1)
 
 
-def test_the_sign_explains_the_copy_before_it_is_left(open_page):
+def test_leaving_the_copy_takes_two_presses_and_can_be_undone(open_page):
     page = open_page("/live?show=raft", PHONE, script=STEP_PACE)
     Hands(page).press("crash-leader")
     sign, leave = page.locator(".own-copy summary"), page.locator(".own-copy button")
@@ -72,6 +72,10 @@ def test_the_sign_explains_the_copy_before_it_is_left(open_page):
     leave.click()
     expect(sign).to_be_hidden()
     expect(page.locator(".node.crashed")).to_have_count(0)
+    page.reload()
+    page.locator(".undo").click()
+    expect(sign).to_be_visible()
+    expect(page.locator(".node.crashed")).to_have_count(1)
 
 
 @pytest.mark.slow

@@ -2,6 +2,7 @@
 
 import pytest
 
+from app.rooms import wire
 from app.sim.errors import Refused
 from tests.judge.runs import LIVE
 from tests.judge.test_hands import live_room
@@ -233,3 +234,21 @@ def test_undo_passes_over_a_touch_that_the_room_never_got(browser, monkeypatch):
         it.run("node.click", "n3")
     it.run("hands.undo")
     assert shown_branch(it).arrangement == ()
+
+
+def test_leaving_ones_copy_is_undone_and_only_the_latest_is_kept(browser):
+    room = live_room()
+    it = Experimenter(Visitor(room, browser, "2pc", drives=False, speed="double"))
+    browser.draw(ask="asQuietRoom")
+    for node in ("n2", "n3"):
+        it.do(("node.click", node))
+        it.begin(("branch.fork", None))
+        assert (crashed(it), shown_branch(it).private, len(room.tree.copies())) == ([], False, 1)
+    [copy] = room.tree.copies()
+    at = wire.At(copy.id, copy.timeline.head, copy.timeline.time)
+    stranger = room.audience.join(wire.Hello(wire.VERSION), "en", lambda _: None, trusted=False)
+    with pytest.raises(Refused):
+        room.ask(stranger, wire.Fork(1, at=at))
+    for left in (["n3"], []):
+        it.begin(("hands.undo", None))
+        assert (crashed(it), shown_branch(it).private) == (left, True)

@@ -207,6 +207,32 @@ def test_an_action_says_so_when_the_player_cannot_be_fetched(browsers: list[Brow
     assert driver.notices == ["Not connected right now"]
 
 
+def test_a_press_that_is_lost_in_a_stall_is_reported_after_the_reconnect(browsers: list[Browser]) -> None:
+    world = gather(browsers, "alone")
+    [driver] = world.tabs
+    driver.stall(3)
+    driver.do("press", "Write a value")
+    world.run(2)
+    driver.lose_connection(3)
+    world.run(1)
+    driver.notices.clear()
+    world.run(12)
+    assert [notice.startswith("The connection broke") for notice in driver.notices] == [True]
+
+
+def test_a_pause_in_a_stall_holds_across_the_reconnect(browsers: list[Browser]) -> None:
+    world = gather(browsers, "alone")
+    [driver] = world.tabs
+    crash_leader(driver)
+    driver.stall(3)
+    driver.do("time.stop")
+    world.run(2)
+    index = driver.screen.index
+    driver.lose_connection(3)
+    world.run(15)
+    assert (driver.screen.index, world.branch.arrangement) == (index, ())
+
+
 def test_a_drivers_dead_socket_is_not_somebody_who_waits(browsers: list[Browser]) -> None:
     world = gather(browsers, "alone", pace="wait")
     [driver] = world.tabs

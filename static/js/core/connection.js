@@ -53,6 +53,9 @@ export class Connection extends Emitter {
     this.state = 'connecting';
     /** @type {Refusal|null} */ this.error = null;
     this.kept = true;
+    /** The ids of the unanswered requests that come from a press. @type {Set<string>} */ this.presses = new Set();
+    /** Whether there was one when the connection broke. The page resets this when it has said so. */
+    this.hasLostPress = false;
     /** @type {Line|null} */ this.socket = null;
     this.failures = 0;
     /** The other way, while it is tried beside a socket that has not opened. @type {Line|null} */ this.rival = null;
@@ -255,6 +258,7 @@ export class Connection extends Emitter {
   answer(id) {
     const request = this.waiting.get(id);
     this.waiting.delete(id);
+    this.presses.delete(id);
     return request;
   }
 
@@ -262,6 +266,8 @@ export class Connection extends Emitter {
     this.watchdog.stop();
     this.stopWaiting();
     this.socket = null;
+    if (this.presses.size) this.hasLostPress = true;
+    this.presses.clear();
     for (const {reject} of this.waiting.values()) reject(new Refused({code: 'offline', message: ''}));
     this.waiting.clear();
     if (this.state === 'failed') return;
@@ -322,6 +328,7 @@ export class Connection extends Emitter {
     }
     const id = String(this.nextId++);
     if (!this.silentMs) this.heard = performance.now();
+    if (PRESSES.has(message.type)) this.presses.add(id);
     return new Promise((resolve, reject) => {
       this.waiting.set(id, {resolve, reject});
       this.socket?.send(JSON.stringify({...message, id}));
@@ -343,3 +350,5 @@ export class Connection extends Emitter {
 
 /** A hello comes too late where hundreds come at once, or a phone has other things to do. */
 const TRANSIENT = new Set(['no-hello', 'slow', 'too-many-tokens', 'restarting', 'shutting-down']);
+
+const PRESSES = new Set(['command', 'fork', 'undo', 'start-over', 'return']);

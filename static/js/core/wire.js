@@ -45,7 +45,7 @@
  * @property {{at?: At, private?: boolean}} fork
  * @property {{marks: Mark[]|null}} arrange
  * @property {{at: At, marks: Mark[], careful?: boolean}} undo
- * @property {{}} return
+ * @property {{keep?: boolean}} return
  * @property {{everybody?: boolean}} start-over
  * @property {{commands: string[], after?: number}} will
  * @property {{services: string[], paced?: boolean, background?: boolean, picture?: string, rests?: boolean,

@@ -89,6 +89,10 @@ export function sayWhatIsAwaited(ctx, notice) {
   const lacksPlayer = ctx.narrator?.lacksPlayer && ctx.store.transport.story?.holds;
   const key = line || (lacksPlayer ? 'stage.awaits.server' : playhead.roomPlayer?.awaited);
   notice.keep(key ? i18n.t(key) : '');
+  if (!line && connection.hasLostPress) {
+    connection.hasLostPress = false;
+    ctx.actions.notice(i18n.t('actions.lost'));
+  }
   document.body.classList.toggle('is-cut-off', Boolean(line));
   playhead.later(() => sayWhatIsAwaited(ctx, notice), WAIT_CHECK_MS);
 }

@@ -50,7 +50,7 @@ export function keepActions(store, actions, branch = store.branch, from = branch
   keep(store, {branch, life: store.room?.life, actions: actions.slice(-MAX_ACTIONS), startOvers});
 }
 
-/** Remembers what a *Start over* is about to leave. @param {Ctx} ctx @param {Tab} tab
+/** Remembers what *Start over* or *Back to the room* is about to leave. @param {Ctx} ctx @param {Tab} tab
  * @returns {() => void} to be called when the fresh cluster is on screen */
 export function logStartOver({store, playhead}, {names, picture}) {
   const {branch, head, now, isPrivate, room} = store;
@@ -62,11 +62,11 @@ export function logStartOver({store, playhead}, {names, picture}) {
   return () => keep(store, {branch: store.branch, life: store.room.life, actions: [], startOvers});
 }
 
-/** The latest *Start over*, if there is still a way back. A private branch always has one to the shared room.
+/** The latest *Start over*, if there is still a way back. There always is between one's own copy and the shared room.
  * @param {Ctx['store']} store */
 export function lastStartOver(store) {
   const last = logOf(store)?.startOvers?.at(-1);
-  const isKept = store.branches?.some(({id}) => id === last?.at.branch) || (store.isPrivate && !last?.isPrivate);
+  const isKept = store.branches?.some(({id}) => id === last?.at.branch) || store.isPrivate !== last?.isPrivate;
   return isKept ? last : undefined;
 }
 

@@ -38,9 +38,9 @@ async function moveOnce(ctx, request) {
   }
 }
 
-/** Deletes the copy, and shows the shared room again. @param {Ctx} ctx */
-export async function leaveCopy(ctx) {
-  await ctx.connection.send({type: 'return'});
+/** Shows the shared room again. @param {Ctx} ctx @param {boolean} [keep] whether the room keeps the copy for Undo */
+export async function leaveCopy(ctx, keep) {
+  await ctx.connection.send({type: 'return', keep});
   if (ctx.page.deviceRoom) (await loadDevice()).moveToServer(ctx);
 }
 

@@ -80,6 +80,15 @@ function toggle(playhead, {hands, layers}) {
 /** @param {Ctx} ctx @returns {true|string} */
 const isOnline = ctx => (ctx.connection.state === 'open' ? true : 'actions.why.offline');
 
+/** Undo takes this back like *Start over*, except from a copy on this device. A class has its own ways back. @param {Ctx} ctx */
+async function goBackToRoom(ctx) {
+  if (!ctx.layers.hasQuiet || ctx.page.deviceRoom) return leaveCopy(ctx);
+  const log = logStartOver(ctx, ctx.showing);
+  await leaveCopy(ctx, true);
+  log();
+  ctx.playhead.changed({transport: true});
+}
+
 const fork = {
   id: 'branch.fork',
   label: 'actions.fork',
@@ -88,7 +97,7 @@ const fork = {
   group: 'time',
   enabled: isOnline,
   run: (/** @type {Ctx} */ ctx) =>
-    ctx.store.isPrivate ? leaveCopy(ctx) : takeCopy(ctx, {type: 'fork', at: moment(ctx)}),
+    ctx.store.isPrivate ? goBackToRoom(ctx) : takeCopy(ctx, {type: 'fork', at: moment(ctx)}),
 };
 
 /** A fresh cluster. Where others use the room, the server makes its branch a private one. */

@@ -3,7 +3,7 @@
 import {failAsOffline} from '../../core/refused.js';
 import {firstRefusal, mayAct} from '../actions/common.js';
 import {Hands} from './hands.js';
-import {mayTakeBack} from './undo.js';
+import {mayTakeBack, returnsToCopy} from './undo.js';
 
 /** @import {Action, Ctx} from '../../types.js' */
 
@@ -34,6 +34,7 @@ export function addHands(ctx) {
   const mayUndo = () => {
     if (ctx.story?.waits) return 'actions.why.unknown';
     if (ctx.story?.awaitsAnswers) return 'story.why.asking';
+    if (returnsToCopy(ctx.store) && ctx.connection.state === 'open') return true;
     return firstRefusal(
       hands.earlier.length + hands.marks.length + ctx.playhead.pending.length > 0 || mayTakeBack(ctx.store),
       mayAct(ctx),

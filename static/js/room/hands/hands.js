@@ -27,7 +27,7 @@ import {mayTakeBack, originAt, takeBack} from './undo.js';
 
 /** A released message takes this long for the rest of its way. */
 const RELEASE = '10ms';
-/** Undo waits for an action that is still on its way, and looks this often. */
+/** How often the page checks whether an action has been answered, or the connection is back. */
 const ANSWER_CHECK_MS = 30;
 
 export class Hands {
@@ -83,12 +83,31 @@ export class Hands {
     playhead.changed({hand: true, transport: true});
     try {
       if (!playhead.mayDrive) await (this.copying ??= this.takeStoppedCopy());
-      return await ctx.connection.send({type: 'arrange', marks});
+      return await this.sendMarks(marks);
     } finally {
       this.copying = null;
       if (playhead.draft === marks) playhead.draft = null;
       playhead.changed({hand: true, transport: true});
     }
+  }
+
+  /** If the connection breaks first, the picture stays stopped, and the marks are sent again. @param {Mark[]} marks */
+  async sendMarks(marks) {
+    const {connection, playhead} = this.ctx;
+    const send = () => connection.send({type: 'arrange', marks});
+    try {
+      return await send();
+    } catch (/** @type {any} */ error) {
+      if (error?.code !== 'offline') throw error;
+      const {branch} = this.ctx.store;
+      while (connection.state === 'reconnecting') await this.waitBriefly();
+      if (playhead.draft !== marks || this.ctx.store.branch !== branch) throw error;
+      return send();
+    }
+  }
+
+  waitBriefly() {
+    return new Promise(resolve => this.ctx.playhead.later(() => resolve(null), ANSWER_CHECK_MS));
   }
 
   /** Both messages leave together, or the copy would run on for a round trip. */
@@ -207,7 +226,7 @@ export class Hands {
   undo() {
     return this.inTurn(async () => {
       const {store, playhead} = this.ctx;
-      while (playhead.telling) await new Promise(resolve => playhead.later(() => resolve(null), ANSWER_CHECK_MS));
+      while (playhead.telling) await this.waitBriefly();
       // A touch that never reached the room has changed nothing.
       while (this.earlier.length && isSameMarks(this.earlier[this.earlier.length - 1], this.marks)) this.earlier.pop();
       if (this.earlier.length || mayTakeBack(store) !== true)

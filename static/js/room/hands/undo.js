@@ -10,10 +10,15 @@ import {turnTo} from './tabs.js';
 /** @import {LoggedAction, StartOver} from '../actions/action-log.js' */
 /** @import {Origin} from '../../figure/story/types.js' */
 
+/** Whether Undo leads from the shared room back to one's own copy, which a viewer may do too. @param {Ctx['store']} store */
+export const returnsToCopy = store =>
+  !store.isPrivate && !loggedActions(store).length && Boolean(lastStartOver(store)?.isPrivate);
+
 /** True, or the key of the reason why nothing can be taken back. @param {Ctx['store']} store @returns {true|string} */
 export function mayTakeBack(store) {
   const last = loggedActions(store).at(-1);
   if (!last && !lastStartOver(store)) return 'hands.why.nothing';
+  if (returnsToCopy(store)) return true;
   if ((last?.seq ?? 0) < (store.transport.undoFloor ?? 0)) return 'errors.not-yours-to-undo';
   return last && last.seq < store.oldest ? 'stage.trimmed' : true;
 }
@@ -45,7 +50,10 @@ async function takeBackAction(ctx) {
     return undoing;
   });
   keepActions(store, earlier, done.branch, from);
-  if (!showing.names.includes(tab[0]) || showing.picture !== tab[1]) showing.choose(...tab);
+  if (!showing.names.includes(tab[0]) || showing.picture !== tab[1]) {
+    showing.choose(...tab);
+    ctx.actions.notice(ctx.i18n.t('hands.undone.here'));
+  }
   if (interrupted && interrupted.after <= store.head) playhead.roomPlayer?.reopen(interrupted, time);
 }
 

@@ -220,14 +220,14 @@ export class TopBar {
     this.label(this.pair, words);
   }
 
-  /** In the quiet view, a private branch says that it is one. The way back deletes it, so that takes a second press. @param {I18n['t']} t */
+  /** In the quiet view, a private branch says that it is one. The way back takes a second press, so a stray tap changes nothing. @param {I18n['t']} t */
   drawOwnCopy(t) {
-    const {store, layers} = this.ctx;
+    const {store, layers, page} = this.ctx;
     hide(this.own, !store.isPrivate || !layers.hasQuiet || !layers.isFolded);
     if (this.own.hidden) this.own.removeAttribute('open');
     text(this.ownNews, store.isPrivate ? t('invitation.own') : '');
     text(this.ownName, t('stage.own'));
-    text(this.ownText, t('stage.own.text'));
+    text(this.ownText, `${t('stage.own.text')} ${page.deviceRoom ? t('stage.own.device') : ''}`);
     text(this.leave, t('actions.fork.on'));
   }
 
