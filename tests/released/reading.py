@@ -82,7 +82,8 @@ def read_room(served: Served, room: str, *private: str, **more: Any) -> Json:
         past = now | {"seq": max(1, head // 2), "beside": beside, "from": 0, "to": 1000, "link": True}
         for path in reading_routes(ROOM):
             present = {"seq": head} if path.endswith("/history") else {}
-            for values in (now | present | more, past):
+            own = {"service": next(iter(described["services"]))} if path.endswith("/excerpt") else {}
+            for values in (now | present | own | more, past | own):
                 answer = read(served.http, path, values)
                 if not answer.is_success:
                     is_trimmed = answer.json()["code"] in ("history-trimmed", "journal-forgotten")

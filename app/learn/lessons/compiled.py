@@ -7,7 +7,7 @@ from __future__ import annotations
 from typing import Any
 
 from app.learn.lessons.check import minutes
-from app.learn.lessons.lesson import TOPICS, ZNODE_FIELDS, Challenge, Lesson, Step
+from app.learn.lessons.lesson import ONLY_IF_NAMED, TOPICS, ZNODE_FIELDS, Challenge, Lesson, Step
 from app.learn.lessons.runner import Run, Span, play_solution
 from app.learn.lessons.terms import assumed_terms, known_messages
 from app.learn.lessons.words import StepTexts, parts, resolve_reference, spoken_text
@@ -131,7 +131,7 @@ def _step(lesson: Lesson, span: Span) -> dict[str, Any]:
 def direction_of(lesson: Lesson, span: Span) -> dict[str, Any]:
     """Return what the figure shows during a step, as static/js/figure/beats.js reads it."""
     step = span.step
-    topics = TOPICS if step.topics is None else step.topics
+    topics = [it for it in TOPICS if it not in ONLY_IF_NAMED] if step.topics is None else step.topics
     return {
         "focus": _objects(lesson, step.focus),
         "panel": step.panel,

@@ -48,7 +48,9 @@ HIDEABLE = ("board", "phases", "clients", "timers", "roles", "others", "messages
 MOST_IN_A_ROW = 5
 """A quorum store with up to this many servers can hide its ring too, and then stands in a row."""
 MOST_LANES = 4
-ZNODE_FIELDS = ("version", "cZxid", "mZxid", "pZxid", "cversion", "numChildren")
+ONLY_IF_NAMED = ("cversion", "numChildren")
+"""The topics that a step without `topics` does not print."""
+ZNODE_FIELDS = ("version", "cZxid", "mZxid", "pZxid", *ONLY_IF_NAMED)
 TOPICS = (
     "era", "order", "followers", "state", "key", "reason", "promise", "choice", "arrival",
     "watermark", "flush", "epoch", "isr", "controller", "lock", "servers", "session", "stat", *ZNODE_FIELDS,
@@ -193,7 +195,7 @@ class Step(Strict):
     """The parts of the figure that are not shown. Without it, those that were hidden before."""
     beat: list[Beat] = Field(default_factory=list, max_length=6)
     topics: list[str] | None = Field(default=None, max_length=len(TOPICS))
-    """The side facts that are printed. Without it, all of them."""
+    """The side facts that are printed. Without it, all but `ONLY_IF_NAMED`."""
     stress: Stress = Field(default_factory=Stress)
     lanes: Lanes | None = None
 
