@@ -105,7 +105,7 @@ def test_a_pasted_link_is_held_to_both_endings(open_page, served):
 def test_the_teachers_own_question_is_asked_in_the_plan_and_on_the_spot(open_page, served):
     own = {"text": {"en": "Who leads?"}, "choices": [{"en": "n2"}, {"en": "n4"}], "truth": "0"}
     part = {"kind": "experiment", "minutes": 5, "moment": SAMPLES["posed"]["packed"]}
-    held = on_plan(open_page, served, part | own | {"explanation": {"en": "It has x=8."}}, part)
+    held = on_plan(open_page, served, part | own | {"explanation": {"en": "It has x=8."}}, part, END)
     lead, wall = held.lead, held.projector(script=QUIET)
     lead.keyboard.press("PageDown")
     for label in ("Next sentence", "Next sentence", "Let the class predict"):

@@ -45,8 +45,7 @@ def test_a_class_predicts_with_a_clicker(open_page, served):
     expect(lead.locator(".k-count")).to_contain_text("1 of 1")
     expect(ada.get_by_role("button", name="自己动手")).to_have_count(0)
     ada.get_by_role("button", name="举手").click()
-    expect(lead.locator(".k-hands")).to_be_visible()
-    expect(lead.get_by_role("button", name="Raised hands: 1.")).to_be_in_viewport(ratio=1)
+    expect(lead.locator(".k-hands")).to_be_in_viewport(ratio=1)
     expect_quiet(lead)
     for key in (" ", ">", "."):
         lead.keyboard.press(key)

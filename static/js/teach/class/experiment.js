@@ -6,6 +6,8 @@ import {inLanguage} from './agenda.js';
 
 /** @import {Desk} from './desk.js' */
 
+const [CATCH_UP_CHECK_MS, MAX_CATCH_UP_MS] = [30, 5000];
+
 /** What was done for a story, in an order that does not depend on the touches.
  * @param {import('../../types.js').Ctx['store']} store @param {import('../../figure/story/types.js').Origin} origin */
 export function commandsOf(store, {actions: [action]}) {
@@ -25,6 +27,22 @@ export function isAsPlanned({ctx: {playhead, store}, model: {everybody, screen}}
     seq === experiment.seq && String(commands) === String(experiment.commands.toSorted());
   if (arrangement?.length) return isPose(store.head, arrangement.flatMap(mark => mark.commands).sort());
   return Boolean(origin && isPose(origin.since, commandsOf(store, origin)));
+}
+
+/** The class and the room have a socket each, so the pose's screen can come before its marks. @param {Desk} desk */
+export function awaitsMarks({ctx: {playhead, store}, model: {everybody, screen}}) {
+  const isAtPose = screen.kind === 'experiment' && !everybody.detour && !everybody.ended;
+  return isAtPose && !playhead.arrangement && store.head <= (screen.experiment?.seq ?? 0);
+}
+
+/** Marks are given at the moment on screen, and one for a message that is not there yet is left out. So a quick press waits for the
+ * picture. @param {Desk} desk */
+export async function reachPose(desk) {
+  const {playhead, store} = desk.ctx;
+  const isBehind = () => playhead.shown.seq < store.head || playhead.shown.time < store.now;
+  const deadline = playhead.wall() + MAX_CATCH_UP_MS;
+  while (isAsPlanned(desk) && playhead.following && isBehind() && playhead.wall() < deadline)
+    await new Promise(resolve => playhead.later(() => resolve(null), CATCH_UP_CHECK_MS));
 }
 
 /** The experiment's title, until a question takes its place. @param {Desk} desk */

@@ -11,6 +11,7 @@ import {withWaitNotice} from '../../core/loading.js';
 import {setupOf} from '../../learn/lesson/setup.js';
 import {playerOf} from '../../room/actions/common.js';
 import {PrivateLink} from './link.js';
+import {awaitsMarks} from './experiment.js';
 import {grid} from './grid.js';
 import {onTheirWay} from './flying.js';
 import {freeAnswers} from './freeanswers.js';
@@ -147,6 +148,7 @@ export class LeadView {
     const {ctx, model, stage} = this.desk;
     if (way === 'next' && model.clip && model.screen.kind === 'lead-up' && stage?.player.due)
       return 'class.story.coming';
+    if (way === 'next' && stage && awaitsMarks(this.desk)) return 'class.story.coming';
     return stage && this.predicting && storyPress(storyState(ctx, model, this.predicting), way);
   }
 

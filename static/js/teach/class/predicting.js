@@ -4,7 +4,7 @@
 import {bodyOf} from '../../core/events.js';
 import {predictionFor, wordsIn} from '../../figure/story/prediction.js';
 import {experiment, onService, playerOf} from '../../room/actions/common.js';
-import {commandsOf, isAsPlanned} from './experiment.js';
+import {commandsOf, isAsPlanned, reachPose} from './experiment.js';
 import {linkOfStory} from './story-link.js';
 import {hasToldFate} from './story-press.js';
 import {shownSentence} from './turns.js';
@@ -195,6 +195,7 @@ export class Predicting {
     let isAsked = false;
     const send = async () => {
       if (this.marks.length) {
+        await reachPose(desk);
         await ctx.hands?.goOn();
         await (await playerOf(ctx)).request;
       }
