@@ -131,6 +131,7 @@ def test_the_first_challenge_says_nothing_of_the_log(open_page: OpenPage, served
     play(page, "@n1 n4 n5")
     said = " ".join(page.evaluate("[...captions]"))
     assert "remains leader" in said
+    expect(page.locator(".lm-said")).to_contain_text("Click a machine")
     assert not re.search("index|entr|commit|voter", said)
 
 
@@ -183,3 +184,10 @@ def test_try_it_without_a_connection_says_so_until_the_next_screen(open_page: Op
         expect(page.locator(".l-problem")).to_contain_text("server cannot be reached")
         go_on()
         expect(page.locator(".l-problem")).to_have_count(0)
+
+
+@pytest.mark.slow
+def test_a_beginners_challenge_prints_each_balance_once(open_page: OpenPage, served: Served) -> None:
+    page = open_page(address_of(served, "transfer/spoil"), (664, 390), motion="reduce")
+    play(page)
+    expect(page.locator('[data-label-of="n3"] text', has_text="7500")).to_have_count(1)

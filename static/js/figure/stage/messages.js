@@ -179,7 +179,8 @@ export class Messages {
     const wordy = isStep ? wordedIn(all, shot, view, id => playing && pills.has(id)) : calm;
     const needsSample = lessonRests && !followed && !box.bare && wordy.every(({dead}) => dead && !isStep);
     if (needsSample) wordy.push(...sampleOf(figures, m => this.wordsOf(m)));
-    wordy.push(...figures.filter(({id}) => id === shot?.message));
+    const hasWords = (/** @type {Figure} */ {m, words, glyph}) => words || glyph.card || this.wordsOf(m);
+    wordy.push(...figures.filter(figure => figure.id === shot?.message && hasWords(figure)));
     const rest = playing || !wordy.length ? '' : JSON.stringify([time, shot?.isArranging || written()]);
     const isSame =
       wordy.length === said.length && wordy.every(({m, stop}, i) => m === said[i].m && stop === said[i].stop);

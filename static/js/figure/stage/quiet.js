@@ -135,7 +135,7 @@ export function quietNode(model, id, shot, board) {
   const isCrowned = hasCrowns && model.standing === 'leads' && model.status === 'up';
   const words =
     isLabelled && !(leavesLead && isCrowned) ? [model.roleText, labelled && !leavesLead && model.eraText] : [];
-  const balance = board ? '' : model.balance;
+  const balance = board || model.value === model.balance ? '' : model.balance;
   const roleText = [balance, ...words, model.causeText].filter(Boolean).join(' · ');
   const timer = timers === 'none' ? -1 : model.timer;
   const isUnexplained = labelled && !board && isBoardAside;

@@ -364,7 +364,19 @@ export class Played extends Aside {
       return html`<b class="la-met">${t(verdict.refused && !this.isExam ? 'lesson.moves.held' : 'lesson.challenge.done')}</b>${this.ctx.i18n.gap}${this.words(rules.done)}${this.finding ? [this.ctx.i18n.gap, this.finding] : nothing}`;
     if (verdict.remark) return this.words(rules.remarks[verdict.remark]);
     const isSpent = verdict.given >= (rules.most ?? Infinity);
-    return verdict.back ? verdict.problem || t(isSpent ? 'lesson.moves.spent' : 'lesson.challenge.lost') : nothing;
+    if (verdict.back) return verdict.problem || t(isSpent ? 'lesson.moves.spent' : 'lesson.challenge.lost');
+    return this.needsClick ? this.howToClick() : nothing;
+  }
+
+  /** Whether its buttons are used up, and a click leads on. */
+  get needsClick() {
+    const {moves, click} = this.rules;
+    return this.state === 'open' && moves.length > 0 && !this.offered.length && click.some(id => this.clickOn(id));
+  }
+
+  /** The moves that have a button now. */
+  get offered() {
+    return this.mayMove ? this.rules.moves.filter(({id}) => this.verdict.moves?.includes(id) ?? true) : [];
   }
 
   /** A round says it in its task. */
@@ -386,11 +398,10 @@ export class Played extends Aside {
 
   /** Buttons change only between stories, unless the moment matters. */
   moves() {
-    const {t, rules, verdict, turns} = this;
+    const {t, rules, verdict, turns, offered} = this;
     const {stepped, paused} = rules;
     if (!turns || (this.busy && verdict.back)) return nothing; // the verdict is still that of the lost attempt
     if (turns.isTelling && !this.ctx.story?.isStepped) return nothing;
-    const offered = this.mayMove ? rules.moves.filter(({id}) => verdict.moves?.includes(id) ?? true) : [];
     const isOnlyTyped = rules.shell.length > 0 && !rules.click.length && !paused;
     const hasNothingElse = !offered.length && !rules.click.some(id => this.clickOn(id)) && !rules.shell.length;
     const hasBegun = verdict.given > 0 && !isOnlyTyped && (paused || !this.lesson.round);
