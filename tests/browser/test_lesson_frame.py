@@ -113,7 +113,7 @@ def test_a_drag_is_a_move_where_a_challenge_allows_cuts(open_page: OpenPage, ser
 def test_a_server_that_has_missed_the_decision_is_seen_to_ask(open_page: OpenPage, served: Served) -> None:
     page = open_page(address_of(served, "paxos-parliament/absent"), PHONE, motion="reduce", script=STEP_PACE)
     play(page)
-    assert play(page, "@n5") == "open"
+    assert play(page, "@n4 @n5") == "open"  # meanwhile, the last Chosen has missed n5
     expect(page.locator(".lm button")).to_have_text(["Let n5 ask the others"])
     page.locator('[data-move="ask"]').click()
     sentence = page.locator(".caption-words:visible")

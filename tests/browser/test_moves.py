@@ -50,7 +50,7 @@ PRESSES = {
     "ordered-delivery/queue": "lunch hold pizza",
     "own-writes/mend": "token read",
     "paxos-duel/again": "@n2 n3 write",
-    "paxos-parliament/absent": "@n5 ask",
+    "paxos-parliament/absent": "@n5",
     "paxos-safe/save-red": "@n3 propose",
     "pbft/two": "n1 n2 c1 c2",
     "pigeons/stale": "n1 write read",
