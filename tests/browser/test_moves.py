@@ -172,7 +172,9 @@ def test_a_double_tap_is_one_press(open_page: OpenPage, served: Served) -> None:
 def test_a_restart_is_not_told_as_a_crash(open_page: OpenPage, served: Served) -> None:
     page = open_page(address_of(served, "raft-survive/rescue"), motion="reduce")
     play(page, "@n1 @n1")
-    assert "n1 restarts" in page.locator(".caption-words").inner_text()
+    expect(page.locator('.node.up[data-node="n1"]')).to_be_visible()
+    said = page.locator(".caption-words").inner_text()
+    assert not said or "n1 restarts" in said  # where no story has a sentence, a challenge says nothing
 
 
 @pytest.mark.slow
