@@ -8,6 +8,7 @@ from playwright.sync_api import Page, expect
 
 from app.sim.trace import encode
 from app.texts import catalogue
+from app.web.experiment_links import read_experiment
 from tests.browser.hands import STEP_PACE, Hands
 from tests.browser.pages import QUIET, from_menu
 from tests.browser.sizes import LAPTOP, PHONE
@@ -84,8 +85,14 @@ def test_a_question_waits_at_its_marks_and_can_be_read_again_and_changed(author,
     read_to_pose(reader)
     assert page.url.endswith(link[link.index("#") :])
     page.reload()
-    read_to_pose(reader)
+    expect(reader.caption).to_have_text(BEGINNING[0])
+    page.locator('.trail [data-action="story.result"]').click()
+    page.keyboard.press(".")  # at the last sentence, Next must not let the room run past the marks
+    expect(reader.caption).to_have_text(QUESTION)
     (room,) = set(served.hub.rooms) - rooms
+    pose = read_experiment(link.partition("#e=")[2]).pose
+    assert served.hub.rooms[room].tree.current.timeline.time == pose.time
+    expect(page.locator('.trail [data-action="story.back"]')).to_be_visible()
 
     reader.touch(reader.pause)
     expect(page.locator(".ask-first")).to_contain_text("survive")

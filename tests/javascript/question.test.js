@@ -18,8 +18,8 @@ const words = sentence => sentence && i18n.t(sentence.key, sentence.params);
 
 const QUESTIONS = [
   [['crash n1', 'drop #3', 'drop #4'], '“Store” reaches only n2, and n1 crashes'],
-  [['drop #3', 'drop #4', 'crash n2'], '“Store” from n1 to n3, n4 is lost, and n2 crashes'],
-  [['drop #3', 'drop #4', 'hold #2'], '“Store” from n1 to n3, n4 is lost, and “Store” from n1 to n2 is held back'],
+  [['drop #3', 'drop #4', 'crash n2'], '“Store” from n1 to n3 and n4 is lost, and n2 crashes'],
+  [['drop #3', 'drop #4', 'hold #2'], '“Store” from n1 to n3 and n4 is lost, and “Store” from n1 to n2 is held back'],
   [['timeout n2 election on raft', 'crash n1', 'crash n3'], 'n1, n3 crash, and n2 times out first'],
   [['partition n1 n2 n3 | n4', 'request c1 put x 8 at n4 on raft'], 'n4 is cut off, and c1 writes x=8'],
   [['join c2 on zookeeper', `tell c2 ask '{"op":"create","path":"/a"}' on zookeeper`], 'c2 sends “create /a”'],

@@ -71,6 +71,7 @@ function makeActions(ctx) {
   actions.report = id => reportResult(ctx, id);
   sayWhatIsAwaited(ctx, notice);
   ctx.playhead.transport = (action, value) => {
+    if (action === 'play' && ctx.linked?.comingPose) return Promise.resolve(); // the room waits for a link's marks
     const {services} = ctx.playhead;
     const wanted = action === 'speed' ? {speed: value} : {action, ...(services.length ? {services} : {})};
     return ctx.connection.send({type: 'transport', ...wanted}).catch(e => actions.notice(actions.explain(e)));

@@ -120,7 +120,14 @@ function ofMessages(view, commands, crashing) {
     !(isCutting || m.held || touched.some(({id}) => id === m.id)) &&
     isEqual(m.fields.entries, like.fields.entries);
   const members = Object.keys(view.nodes).filter(id => !view.nodes[id].client);
-  return [...ofLosses(lost, {view, members}, arrives), ...ofOtherMessages(touched)];
+  return [...ofLosses(lost, {view, members}, arrives), ...ofOtherMessages(touched)].map(withClosedList);
+}
+
+/** In “reaches only n2, n3, and n1 crashes”, n1 would seem to be reached. @param {Clause} clause @returns {Clause} */
+function withClosedList({phrase, params}) {
+  const {dst} = params;
+  if (!Array.isArray(dst) || dst.length < 2) return {phrase, params};
+  return {phrase, params: {...params, dst: clause('list', {nodes: dst.slice(0, -1), node: dst.at(-1)})}};
 }
 
 /** @param {string[]} words of one command, without its service @returns {Clause} */

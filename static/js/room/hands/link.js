@@ -47,6 +47,7 @@ export class Linked {
     /** Whether the experiment on screen is the link's, and whether the room is as the link has made it. */
     this.isSame = this.isUntouched = false;
     this.title = '';
+    this.question = {of: '', text: ''};
     /** The telling that is under way. A later one replaces it. @type {object|null} */ this.telling = null;
     this.heading = new Heading(ctx.i18n, () => this.tellAgain());
   }
@@ -59,17 +60,27 @@ export class Linked {
   draw() {
     const {ctx, shared} = this;
     const {store, i18n, playhead, story} = ctx;
-    if (playhead.telling) return; // an action is between the marks and the log
+    if (playhead.telling || playhead.roomPlayer?.isPreparing) return; // an action is on its way into the log
     const [actions, pose] = [loggedActions(store), poseOnScreen(ctx)];
     const isSame = signatureOf(actions, pose) === this.signature;
     this.showAddress(isSame, isSame && store.branch === this.room.branch && actions.length === shared.actions.length);
     if (story) story.isPosed = isSame && Boolean(shared.pose);
-    const question = questionOf(ctx, actions, pose);
-    const ours = question ? i18n.t(question.key, question.params) : i18n.t('whatif.open');
+    const ours = this.questionOf(actions, pose);
     this.heading.draw(this.ownWords || ours, Boolean(this.ownWords));
     const title = this.ownWords ? i18n.t('whatif.quoted', {title: this.ownWords}) : ours;
     if (title !== this.title) playhead.changed({transport: true}); // the header names the page
     this.title = title;
+  }
+
+  /** It is worded once, because that reads views far from the one on screen.
+   * @param {LoggedAction[]} actions @param {LoggedAction|null} pose */
+  questionOf(actions, pose) {
+    const {i18n, lens} = this.ctx;
+    const of = [signatureOf(actions, pose), Boolean(actions.at(-1)?.origin), i18n.lang(), lens.service].join();
+    if (this.question.of === of && this.question.text) return this.question.text;
+    const sentence = questionOf(this.ctx, actions, pose);
+    this.question = {of, text: sentence ? i18n.t(sentence.key, sentence.params) : ''};
+    return this.question.text;
   }
 
   /** @param {boolean} isSame @param {boolean} isUntouched */

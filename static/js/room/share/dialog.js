@@ -6,7 +6,11 @@ import {sourceOnScreen} from './experiment.js';
 /** @param {import('../../types.js').Ctx} ctx */
 export async function mountShare(ctx) {
   const dialog = await makeDialog(ctx.i18n);
-  const open = async () => dialog.open(await sourceOnScreen(ctx));
+  const open = () =>
+    sourceOnScreen(ctx).then(
+      source => dialog.open(source),
+      error => ctx.actions.notice(ctx.actions.explain(error)),
+    );
   return {
     dialog: dialog.dialog,
     /** @param {any} _shown @param {import('../../types.js').Changed} changed */

@@ -1,6 +1,6 @@
 /** The question above a shared experiment. An author's own words are quoted, so that nobody takes them for ours. */
 
-import {button, h, icon, replace, set, text} from '../../core/dom.js';
+import {button, h, hide, icon, replace, set, text} from '../../core/dom.js';
 
 export class Heading {
   /** @param {import('../../types.js').I18n} i18n @param {() => unknown} again tells the experiment from its start */
@@ -17,6 +17,7 @@ export class Heading {
   /** @param {string} title @param {boolean} isAuthors */
   draw(title, isAuthors) {
     const {t} = this.i18n;
+    hide(this.root, !title);
     const by = t('whatif.author');
     replace(this.words, `${isAuthors && by} ${title}`, () =>
       isAuthors ? [h('small', {}, [by]), h('q', {dir: 'auto'}, [title])] : [title],
