@@ -37,6 +37,7 @@ from tests.browser.conftest import PATIENCE_MS, WIDE, complains
 from tests.browser.deploying import CHANGED, NEW_VERSION, deploy_changed_word
 from tests.browser.levels import press_move
 from tests.browser.moves import play
+from tests.browser.pages import from_menu
 from tests.browser.shop import make, rest
 from tests.released.stored import HERE
 from tests.serving import PlainServer
@@ -594,7 +595,6 @@ def test_an_experiments_link_waits_at_its_marks_also_after_a_reload_and_is_share
         if not is_last:
             page.reload()
     page.locator(".hands .pause").click()
-    page.locator(".ask-first .quiet").click()
-    page.locator('.trail [data-action="story.result"]').click()
-    page.locator(".hands .share").click()
+    expect(page.locator(".node.crashed")).to_have_count(1)
+    from_menu(page, "Share")
     expect(page.locator("dialog textarea[readonly]")).to_have_value(re.compile(r"/below/open\?show=raft#e="))
