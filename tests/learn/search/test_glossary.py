@@ -11,7 +11,7 @@ from tests.sweeping import for_each
 
 MAX_ANSWER = 500
 """Characters. A result of the search shows the whole answer."""
-ON_THE_STAGE = {"a-server-s-name", "a-client-s-name", "apple", "crown", "storerequest", "fetchrequest"}
+ON_THE_STAGE = {"a-server-s-name", "a-client-s-name", "apple", "crown", "storerequest"}
 """What lessons introduce of our own picture, and not of the field."""
 
 
