@@ -68,7 +68,7 @@ def test_a_question_can_hide_only_parts_of_the_figure(folder):
 def test_a_step_without_topics_shows_all_of_them_and_bold_timers(folder):
     rewrite(folder / "lesson.toml", r"^(topics|stress) = .*\n", "")
     for step in steps_of(folder).values():
-        assert (*step["topics"], *step["fields"]) == TOPICS
+        assert (*step["topics"], *step["fields"], "cversion", "numChildren") == TOPICS
         assert all(it["stress"]["caption"] == ["timers"] for it in (step, *step["beats"]))
 
 
