@@ -81,6 +81,21 @@ for (const [name, [frame, top, type]] of Object.entries(RINGS))
         );
     });
 
+    test(`timers' targets lie on no link of their server: ${name}, ${count} nodes`, () => {
+      for (const id of ids)
+        for (const other of ids.filter(it => it !== id)) {
+          const [from, to, spot] = [box.nodes[id], box.nodes[other], timerSpot(box, id)];
+          const length = Math.hypot(to.x - from.x, to.y - from.y);
+          const [ux, uy, dx, dy] = [
+            (to.x - from.x) / length,
+            (to.y - from.y) / length,
+            spot.x - from.x,
+            spot.y - from.y,
+          ];
+          assert.ok(dx * ux + dy * uy < 0 || Math.abs(dx * uy - dy * ux) >= 16, `${id} to ${other}`);
+        }
+    });
+
     test(`a client has room for its request and its answer: ${name}, ${count} nodes`, () => {
       const {lines, left, right} = box.clients.c1.label;
       assert.equal(lines, 2);

@@ -11,6 +11,8 @@ const TIMER_PX = 22,
   ICON_PX = 14;
 /** The directions in which a target is tried, in sixteenths of a turn from the one that leaves the ring. */
 const TURNS = [0, 1, -1, 2, -2, 3, -3, 4, -4, 5, -5, 6, -6, 7, -7, 8];
+/** Where no direction is free, they are tried again this much further out. */
+const FURTHER_PX = [0, 14];
 
 /** Where words and slots may stand. @param {Layout} box @returns {import('./labels.js').Area[]} */
 function wordAreas({nodes, clients, type, strip, w, h}) {
@@ -26,15 +28,24 @@ const discsIn = ({nodes, clients, r, clientR}) => [
   ...Object.values(clients).map(({x, y}) => ({x, y, r: clientR})),
 ];
 
+/** The places at which messages between a server and the others pass its timer's possible places. @param {Layout} box @param {string} id */
+function linksAt({nodes, r}, id) {
+  const {x, y} = nodes[id];
+  const angles = Object.keys(nodes).flatMap(to => (to === id ? [] : Math.atan2(nodes[to].y - y, nodes[to].x - x)));
+  return angles.map(to => ({x: x + (r + TIMER_PX) * Math.cos(to), y: y + (r + TIMER_PX) * Math.sin(to), r: TIMER_PX}));
+}
+
 /** A timer's target stands as far outside the ring as it can without covering anything. Its place depends only on the
  * layout, so that it does not move from under the pointer. @param {Layout} box @param {string} id */
 export function timerSpot(box, id) {
   const {x, y, angle} = box.nodes[id];
-  const [areas, discs, away] = [wordAreas(box), discsIn(box), box.r + TIMER_PX];
-  const spots = TURNS.map(n => angle + (n * Math.PI) / 8).map(to => ({
-    x: x + away * Math.cos(to),
-    y: y + away * Math.sin(to),
-  }));
+  const [areas, discs, away] = [wordAreas(box), [...discsIn(box), ...linksAt(box, id)], box.r + TIMER_PX];
+  const spots = FURTHER_PX.flatMap(further =>
+    TURNS.map(n => angle + (n * Math.PI) / 8).map(to => ({
+      x: x + (away + further) * Math.cos(to),
+      y: y + (away + further) * Math.sin(to),
+    })),
+  );
   const clearance = (/** @type {{x: number, y: number}} */ spot) =>
     Math.min(
       ...[ICON_PX, spot.x, box.w - spot.x, spot.y - box.top, box.h - spot.y],
