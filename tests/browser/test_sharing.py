@@ -154,6 +154,22 @@ def test_a_questions_frame_ends_at_its_marks_in_the_readers_language(author, ope
     assert (len(said), said[-1][:2]) == (3, "假设")
 
 
+@pytest.mark.slow
+def test_earlier_tabs_are_announced_or_left_out(author, read):
+    page = author.page
+    author.go()
+    page.get_by_role("button", name="Paxos", exact=True).click()
+    page.get_by_role("button", name="Try to change it").click()
+    expect(author.caption).to_contain_text("c1")
+    from_menu(page, "Share")
+    title, both = page.locator("dialog [name=title]"), link_in(page)
+    expect(title).to_have_value(re.compile("^First another protocol"))
+    page.get_by_label(TEXTS["share.last-tab"]).check()
+    expect(title).to_have_value(re.compile("^What if .*c1 proposes"))
+    expect(page.locator("dialog textarea[readonly]")).not_to_have_value(both)
+    expect(read(link_in(page)).caption).to_contain_text("red")
+
+
 def test_a_cut_link_says_so(open_page):
     page = open_page("/open?show=raft#e=400.ZZBBbsMgEEX3", ready=False)
     expect(page.locator("#opening")).to_have_text(TEXTS["errors.link-cut"])

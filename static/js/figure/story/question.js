@@ -27,7 +27,13 @@ const clause = (name, params = {}) => ({phrase: `whatif.${name}`, params});
 const joined = (name, clauses) => clauses.reduce((a, b) => clause(name, {a, b}));
 
 /** @param {Clause} [all] */
-const asked = all => (all ? {key: 'whatif.question', params: {all}} : null);
+const asked = (all, key = 'whatif.question') => (all ? {key, params: {all}} : null);
+
+/** The actions since the last one on another protocol's tab. @param {LoggedAction[]} actions @param {LoggedAction|null} [pose] */
+export function onLastTab(actions, pose) {
+  const [service] = (pose ?? actions.at(-1))?.tab ?? [];
+  return actions.slice(1 + actions.findLastIndex(({tab}) => tab[0] !== service));
+}
 
 /** The question of marks that wait at a moment. @param {View} view @param {LoggedAction['marks']} marks */
 export function questionOfMarks(view, marks) {
@@ -52,7 +58,8 @@ export function questionOf({store}, actions, pose) {
     isNamed = commands.some(text => messageIn(view, text)) && (action.origin?.actions.length ?? 2) > 1;
   }
   const wholes = parts.map(part => joined('and', part));
-  return asked(wholes.length ? joined('then', wholes) : undefined);
+  const key = onLastTab(actions, pose).length < actions.length ? 'whatif.question.later' : undefined;
+  return asked(wholes.length ? joined('then', wholes) : undefined, key);
 }
 
 /** Fetches the events and the texts that `questionOf` needs. @param {Pick<Ctx, 'store'|'i18n'>} ctx @param {LoggedAction[]} actions */

@@ -71,6 +71,8 @@ export class ShareDialog {
   async open(source) {
     this.forget();
     this.source = source;
+    /** As it was opened, before any choice. */
+    this.whole = source;
     this.range = {from: source.from, to: source.to};
     if (source.tells) this.how.heading = true;
     /** What the field of the title begins with. */
@@ -101,6 +103,16 @@ export class ShareDialog {
     if (!source) return;
     Object.assign(this, {source, frame: '', said: null});
     this.rewording = this.findLink(source);
+  }
+
+  /** The author's own title stays. @param {boolean} isLastTab */
+  chooseTabs(isLastTab) {
+    const {title, question} = /** @type {Source} */ (this.source);
+    const words = title === question ? '' : title;
+    this.source = (isLastTab ? this.whole?.lastTab : this.whole) ?? null;
+    this.reword(words);
+    this.typed = words || this.source?.question;
+    this.render();
   }
 
   close() {
@@ -150,6 +162,12 @@ export class ShareDialog {
     return `${home}/embed/${queryText(query)}${run}`;
   }
 
+  /** A picture cannot take its reader's language, so by default it has this page's.
+   * @param {string} film its kind @param {Record<string, string>} more */
+  filmAddress(film, more) {
+    return this.address({film, act: '0', lang: this.how.lang || this.i18n.lang(), ...more}, BASE);
+  }
+
   get size() {
     return SIZES[/** @type {keyof SIZES} */ (this.how.size)];
   }
@@ -177,7 +195,7 @@ export class ShareDialog {
 
   /** The first moment, as SVG. */
   async still(size = this.size) {
-    const made = await this.making.make('svg', await this.address({film: 'svg', first: '1', act: '0'}, BASE), size);
+    const made = await this.making.make('svg', await this.filmAddress('svg', {first: '1'}), size);
     return made?.text() ?? '';
   }
 
@@ -217,7 +235,7 @@ export class ShareDialog {
   /** @param {string} kind */
   async savePicture(kind) {
     await this.tape;
-    const address = await this.address({film: kind, loop: '', act: '0'}, BASE);
+    const address = await this.filmAddress(kind, {loop: ''});
     const blob = await this.making.make(kind, address, this.size);
     if (blob) saveFile(blob, `${this.file}.${blob.type.includes('mp4') ? 'mp4' : kind}`);
   }
@@ -268,7 +286,13 @@ export class ShareDialog {
     };
     return html`<label class="sh-title">${this.i18n.t('share.own-title')}
       <textarea name="title" rows="2" maxlength=${MAX_TITLE_LENGTH} placeholder=${question} .value=${this.typed} @keydown=${onKey}
-        @input=${(/** @type {any} */ e) => this.reword(e.target.value)}></textarea></label>`;
+        @input=${(/** @type {any} */ e) => this.reword(e.target.value)}></textarea></label>
+      ${
+        this.whole?.lastTab
+          ? html`<p class="sh-row"><label><input type="checkbox" @change=${(/** @type {any} */ e) => this.chooseTabs(e.target.checked)}>
+            ${this.i18n.t('share.last-tab')}</label></p>`
+          : nothing
+      }`;
   }
 
   /** @param {Source} source */

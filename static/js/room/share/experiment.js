@@ -9,7 +9,7 @@ import {VERSION} from '../../figure/player/tape.js';
 import {loadShipped} from '../../figure/story/library.js';
 import {endOf} from '../../figure/story/motion.js';
 import {planOf} from '../../figure/story/plan.js';
-import {loadQuestion, questionOf} from '../../figure/story/question.js';
+import {loadQuestion, onLastTab, questionOf} from '../../figure/story/question.js';
 import {lookAhead} from '../../figure/story/sources.js';
 import {readJournal, roomSource, withTree} from '../../pages/share/sources.js';
 import {loggedActions} from '../actions/action-log.js';
@@ -50,7 +50,10 @@ export async function sourceOnScreen(ctx) {
   const experiment = experimentOnScreen(ctx);
   const {actions, pose} = experiment;
   const isTold = pose || (actions.some(it => it.origin) && (ctx.playhead.playing || ctx.layers.isQuiet));
-  return isTold && !addressWithCode ? experimentSource(ctx, experiment) : roomSource(ctx);
+  if (!isTold || addressWithCode) return roomSource(ctx);
+  const [whole, latest] = [await experimentSource(ctx, experiment), onLastTab(actions, pose)];
+  const isMixed = latest.length < actions.length && (pose || latest.some(it => it.origin));
+  return isMixed ? {...whole, lastTab: await experimentSource(ctx, {...experiment, actions: latest})} : whole;
 }
 
 /** The address of the experiment on screen. @param {Ctx} ctx */
