@@ -222,14 +222,14 @@ def preview_of(**asked: str) -> dict[str, float]:
 
 def test_a_preview_has_the_whole_figure_in_large_type() -> None:
     words = preview_of(lesson="raft-replication", moment="away")
-    assert "index 1" in words
+    assert {"term 1", "x=5"} <= set(words)
     assert any("committed" in it for it in words if len(it) < 15)
     assert min(words.values()) >= 18
 
 
 def test_beside_a_question_a_preview_shows_the_cells_and_no_conclusion() -> None:
     asked = preview_of(lesson="raft-replication", moment="answer")
-    assert {"index 1", "x=5"} <= set(asked)
+    assert {"term 1", "x=5"} <= set(asked)
     assert not [it for it in asked if re.search(r"← committed|cop(y|ies)$|^Write x=5", it)]
 
 

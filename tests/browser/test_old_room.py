@@ -1,4 +1,4 @@
-"""The live room when it is old: it rests, it is renewed, and its boards keep their last transfer or ballot."""
+"""An old live room rests, is renewed, and its boards keep their last transfer or ballot."""
 
 from contextlib import contextmanager
 

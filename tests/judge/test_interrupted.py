@@ -141,7 +141,7 @@ TRANSFER = "request c1 transfer 10 at n1"
 
 def test_an_early_abort_is_not_called_safe_while_the_coordinator_can_still_commit(direct):
     keys = story_of(direct, "3pc", "timeout n2 decision", TRANSFER, 47_000)
-    assert (keys[0], keys[-1]) == ("commit.timeout-aborts", "commit.mixed")
+    assert (*keys[:2], keys[-1]) == ("ask.timeout", "commit.timeout-aborts", "commit.mixed")
 
 
 @pytest.mark.parametrize(
