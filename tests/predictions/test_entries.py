@@ -1,4 +1,4 @@
-"""Where a fault puts an entry at stake, the question is about that entry, unless luck decides."""
+"""Where a fault puts an entry at stake, the question is about that entry."""
 
 import pytest
 
@@ -32,6 +32,16 @@ def test_the_key_holds_whoever_wins(ask, service, steps, reason):
     assert endings_of(line, asked) == {asked["truth"]}
 
 
-@pytest.mark.parametrize("service", LOGS)
-def test_an_entry_on_one_follower_is_not_asked_about(ask, service):
-    assert question(ask, service, *reaching(1), "crash {0}")[1]["key"] == "leader"
+@pytest.mark.parametrize("service", ["raft", "multi-paxos"])
+@pytest.mark.parametrize("is_arranged", [False, True])
+def test_an_entry_on_one_follower_can_end_either_way(ask, service, is_arranged):
+    *write, first, second, third = reaching(1)
+    line, names = prepared(service, *write, *([] if is_arranged else [first, second, third]))
+    commands = [first, second, third, "crash {0}"] if is_arranged else ["crash {0}"]
+    asked = ask(line, [it.format(*names) for it in commands])
+    assert (asked["truth"], asked["reason"]) == ("either", "survives.race")
+    assert endings_of(line, asked) == {"yes", "no"}
+
+
+def test_zab_is_not_asked_about_an_entry_on_one_follower(ask):
+    assert question(ask, "zab", *reaching(1), "crash {0}")[1]["key"] == "leader"

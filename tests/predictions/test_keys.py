@@ -73,6 +73,8 @@ def agrees(asked, endings):
     match asked["key"], asked["truth"]:
         case "electable" | "writable" | "wins", "yes":
             return "yes" in endings
+        case "survives", "either":
+            return endings == {"yes", "no"}
         case _, "either":
             return {"first", "second"} <= endings
         case _, "may-be-old":

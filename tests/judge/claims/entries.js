@@ -55,6 +55,7 @@ export const SURVIVALS = {
   'survives.overlap': ['yes', (p, pic) => electorate(pic).filter(id => !gets(p, pic, id)).length < majority(voters(pic).length)],
   'survives.winner-has': ['yes', (p, pic) => has(pic.state(p.node), p)],
   'survives.winner-lacks': ['no', (p, pic) => !has(pic.state(p.node), p) && electorate(pic).filter(id => !has(pic.state(id), p)).length >= majority(voters(pic).length)],
+  'survives.race': ['either', (p, pic) => p.lacking.length >= majority(voters(pic).length) && electorate(pic).some(id => gets(p, pic, id)) && p.lacking.every(id => electorate(pic).includes(id) && !gets(p, pic, id))],
   'survives.unseen': ['no', (p, pic) => !electorate(pic).some(id => has(pic.state(id), p))],
   'survives.replaced': ['no', (p, pic) => pic.count(s => isLater(s, p) && !has(s, p)) >= majority(voters(pic).length)],
 };

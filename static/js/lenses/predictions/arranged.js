@@ -44,6 +44,8 @@ function ofCandidate(scene, node) {
   if (!isCalm || !isUsual || !up.every(id => id === node || waits(id)) || backers.length < majority(voters))
     return null;
   const nodes = holdersOf(RAFT_LOG, scene, entry);
-  const survives = nodes.includes(node);
-  return given(question(entry, nodes, survives, survives ? 'winner-has' : 'winner-lacks', {node}), 'first', {node});
+  const asked = nodes.includes(node)
+    ? question(entry, nodes, 'yes', 'winner-has', {node})
+    : question(entry, nodes, 'no', 'winner-lacks', {node});
+  return given(asked, 'first', {node});
 }

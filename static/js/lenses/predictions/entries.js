@@ -1,22 +1,24 @@
-/** Whether a write's entry survives a fault or a repair, where that does not depend on who wins an election. */
+/** Whether a write's entry survives a fault or a repair, or whether that depends on the next election. */
 
 import {leaders} from '../../core/leaders.js';
 import {RAFT_LOG, SLOTS, ZAB_LOG, fateOf, holdersOf, nameOf, writesIn} from '../conclusions/entries.js';
 import {lastIndex} from '../situations/raft.js';
 import {votersOf} from '../situations/zab.js';
 import {isEqual} from '../stories/cues.js';
-import {given, largestSide, yesOrNo} from './cluster.js';
+import {given, largestSide} from './cluster.js';
 
 /** @import {Fields, Message} from '../../types.js' */
 /** @import {Experiment} from '../../figure/story/experiment.js' */
 /** @import {Entry, Log} from '../conclusions/entries.js' */
 /** @import {Scene} from '../situations/scene.js' */
+/** @typedef {'yes'|'no'|'either'} Answer */
 /**
  * @typedef {object} Replication
  * @property {Log} log
  * @property {(leader: Fields) => unknown} eraOf
  * @property {(m: Message, entry: Entry) => boolean} carries
  * @property {(m: Message, receiver: Fields, scene: Scene) => boolean} fits whether the receiver will store it
+ * @property {boolean} [isRace] whether the first majority to answer elects the leader. ZAB waits for better votes
  */
 
 /** @type {Replication} */
@@ -34,12 +36,14 @@ const ZAB = {
 const REPLICATIONS = {
   raft: {
     log: RAFT_LOG,
+    isRace: true,
     eraOf: s => s.currentTerm,
     carries: ({fields}, {place}) => fields.prevLogIndex < place && place <= fields.prevLogIndex + fields.entries.length,
     fits: ({fields}, s) => lastIndex(s) === fields.prevLogIndex && (s.log.at(-1)?.term ?? 0) === fields.prevLogTerm,
   },
   'multi-paxos': {
     log: SLOTS,
+    isRace: true,
     eraOf: s => s.ballot,
     carries: ({type, fields}, {place}) => type === 'Accept' && fields.slot === place,
     fits: () => true,
@@ -57,7 +61,7 @@ export function survival({before, scene, lens}) {
   const isBack = (/** @type {string} */ id) => side.includes(id) && before.reach(id, side).length < side.length;
   const writes = writesIn(log, scene);
   const doomed = writes.findLast(it => fateOf(log, scene, it) === 'lost' && holdersOf(log, scene, it).some(isBack));
-  if (doomed) return question(doomed, holdersOf(log, scene, doomed), false, 'replaced');
+  if (doomed) return question(doomed, holdersOf(log, scene, doomed), 'no', 'replaced');
   const entry = writes.at(-1);
   const isOpen = entry && side.every(id => log.verdictOf(scene.state(id), entry) === 'open');
   return isOpen && !side.some(isBack) ? ofOpenEntry(kind, before, scene, entry) : null;
@@ -77,18 +81,20 @@ function ofOpenEntry(kind, before, scene, entry) {
   const holders = holdersOf(kind.log, scene, entry);
   const nodes = scene.members.filter(id => holders.includes(id) || receivers.includes(id));
   const lacking = side.filter(id => !nodes.includes(id));
-  const ask = (/** @type {boolean} */ survives, /** @type {string} */ reason) =>
-    given(question(entry, nodes, survives, reason, {...counts, node: leader}), 'led', {node: leader});
-  if (side.includes(leader)) return ask(true, 'leader');
-  if (lacking.length < counts.need) return ask(true, 'overlap');
-  return lacking.length === side.length && !copies.length ? ask(false, 'unseen') : null;
+  const ask = (/** @type {Answer} */ truth, /** @type {string} */ reason) =>
+    given(question(entry, nodes, truth, reason, {...counts, node: leader, lacking}), 'led', {node: leader});
+  if (side.includes(leader)) return ask('yes', 'leader');
+  if (lacking.length < counts.need) return ask('yes', 'overlap');
+  if (lacking.length < side.length) return kind.isRace ? ask('either', 'race') : null;
+  return copies.length ? null : ask('no', 'unseen');
 }
 
-/** @param {Entry} entry @param {string[]} nodes that it reaches @param {boolean} survives @param {string} reason */
-export function question(entry, nodes, survives, reason, more = {}) {
+/** Every such question has all three choices, or their number would tell the answer.
+ * @param {Entry} entry @param {string[]} nodes that it reaches @param {Answer} truth @param {string} reason */
+export function question(entry, nodes, truth, reason, more = {}) {
   const params = {...entry, entry: nameOf(entry), nodes, ...more};
   return given(
-    yesOrNo('survives', survives, params, `survives.${reason}`),
+    {key: 'survives', params, choices: ['yes', 'no', 'either'], truth, reason: `survives.${reason}`},
     reason === 'replaced' ? 'stale' : 'entry',
     params,
   );
