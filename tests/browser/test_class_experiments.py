@@ -5,14 +5,23 @@ import json
 import pytest
 from playwright.sync_api import expect
 
+from tests.browser.conftest import Room
 from tests.browser.hands import Hands
-from tests.browser.held import Held, on_plan
+from tests.browser.held import Held, crash, on_plan, on_room
 from tests.browser.pages import QUIET
 from tests.browser.sizes import LAPTOP, PHONE
 from tests.released.stored import HERE
+from tests.teach.classes.test_plan import packed
 
 RELEASED = json.loads((HERE / "experiments-1.2.0.json").read_text(encoding="utf-8"))
 SAMPLES = json.loads((HERE / "experiment-links.json").read_text(encoding="utf-8"))
+ON_ONE_FOLLOWER = (
+    "359.XVBBboQwDLz3FVZ6NVKchBAOVZ_RA-IQQRArUWATqLa3fUj7uX1JDauqbGMl8kwczzhiOH2EjMRTVZEuLCokSYQm52wL"
+    "m1ONlTOSF0osTFlYjcoZ7VDuYRWVruAiMUy-hYZg6jqYRoi-WwT-Z8_rFNd35mM4ryEt29W8LnABd3jUxmmGZ2UoPwJ7BI5B"
+    "E33qYdScCnZQKW57byCwYkKikvtCIsWWd0ojoa5RMtDH-mrvzfldVm8j_TGsbR4ZNpBvzBxDSr9msiH4NkSBtn7QN8aWzuwU"
+    "GTbAR2a2rWokLh3XYUDx1vsFTh3crl9pmWKAy4u7Xb8hBt_0IfEHDZ8wGgQ_tjw27JIhvQqe5gcz"
+)
+"""In live Raft, x=8 reaches only n4, and the leader crashes."""
 END = {"kind": "slide", "minutes": 1, "text": {"en": "The end"}}
 PASTE = """text => {
   const clipboardData = new DataTransfer();
@@ -68,7 +77,7 @@ def test_a_pasted_link_is_held_to_both_endings(open_page, served):
             expect(page.locator(".k-experiment")).to_contain_text("Who has x=8?")
         press(lead, "Next sentence")
     expect(wall.locator(".plan-label").get_by_text("will crash")).to_be_visible()
-    Hands(lead).lose("→ n5")  # otherwise luck decides, and there is no ready question
+    Hands(lead).lose("→ n5")  # so that the chosen timer decides
     expect(wall.locator(".k-experiment")).to_have_count(0)  # its title is about another experiment
 
     for ending, timer in (("No", "n2"), ("Yes", "")):
@@ -86,7 +95,7 @@ def test_a_pasted_link_is_held_to_both_endings(open_page, served):
         expect(wall.locator(".k-why")).to_contain_text("wins")
         expect(wall.locator(".k-question > :not(.k-given)")).to_contain_text("Will the entry x=8 survive?")
         if timer:
-            lead.keyboard.press("Control+z")
+            lead.get_by_role("button", name="Undo, and try another ending").click()
             expect(wall.locator(".k-asked")).to_have_count(0)
             lead.locator(f'.timer-target[aria-label*="{timer}"]').click()
 
@@ -127,7 +136,6 @@ def test_the_teachers_own_question_is_asked_in_the_plan_and_on_the_spot(open_pag
     expect(caption(wall)).to_contain_text("c1 sends x=8")
     for label in ("Next sentence", "Next sentence", "Let the class predict"):
         press(lead, label)
-    lead.get_by_role("button", name="Ask your own").click()
     lead.get_by_label("Choices, one per line").fill("It survives\nIt is lost")
     lead.get_by_role("button", name="Ask", exact=True).click()
     expect(wall.locator(".k-question")).to_contain_text("n4 will time out first. What will happen?")
@@ -137,3 +145,71 @@ def test_the_teachers_own_question_is_asked_in_the_plan_and_on_the_spot(open_pag
     lead.get_by_role("button", name="Save").click()
     expect(wall.locator(".k-results .right")).to_contain_text("It survives")
     assert all(it.link.startswith("/open?show=raft#e=") for it in held.session.state.questions)
+
+
+def to_the_pose(open_page, served, moment):
+    held = on_plan(open_page, served, {"kind": "experiment", "minutes": 5, "moment": moment}, END)
+    wall = held.projector(script=QUIET)
+    held.lead.keyboard.press("PageDown")
+    for label in ("Next sentence", "Next sentence", "Let the class predict"):
+        press(held.lead, label)
+    return held, wall
+
+
+def test_an_entry_on_one_follower_gets_a_vote(open_page, served):
+    held, wall = to_the_pose(open_page, served, ON_ONE_FOLLOWER)
+    expect(wall.locator(".k-question")).to_contain_text("Will the entry x=8 survive?")
+    press(held.lead, "Reveal votes")
+    run_to_its_end(held.lead, wall)
+    expect(wall.locator(".k-results .right")).to_contain_text("timing decides")
+    press(held.lead, "Explain why")
+    expect(wall.locator(".k-why")).to_contain_text("n1, n2")
+
+
+@pytest.mark.slow
+def test_without_a_ready_question_the_run_waits_for_the_teachers_own(open_page, served):
+    held, _ = to_the_pose(open_page, served, SAMPLES["posed"]["packed"])
+    choices = held.lead.get_by_label("Choices, one per line")
+    expect(choices).to_be_in_viewport()
+    assert len(held.branch.story.steps) == 1
+    said = caption(held.lead).inner_text()
+    press(held.lead, "Next sentence")
+    expect(caption(held.lead)).not_to_have_text(said)
+    expect(choices).to_have_count(0)
+
+
+@pytest.mark.slow
+def test_a_moments_answer_is_marked_after_its_run(open_page, served):
+    room = served.make(config={"services": ["raft"], "nodes": 3})
+    moment = packed(served.http.get(f"/api/rooms/{room['id']}/branches/b1/journal?seq=1").text)
+    words = {"text": {"en": "A leader?"}, "choices": [{"en": "One"}, {"en": "None"}], "truth": "0"}
+    held = on_plan(
+        open_page, served, {"kind": "question", "ask": "choices", "minutes": 2, "moment": moment} | words, END
+    )
+    lead, wall = held.lead, held.projector(script=QUIET)
+    lead.keyboard.press("PageDown")
+    press(lead, "Reveal votes")
+    expect(wall.locator(".node.leads")).to_have_count(1)
+    expect(wall.locator(".k-results")).to_be_visible()
+    assert not wall.locator(".k-results .right").count()
+    lead.keyboard.press("PageDown")
+    expect(wall.locator(".k-results .right")).to_contain_text("One")
+
+
+@pytest.mark.slow
+def test_a_students_link_from_an_improvised_class_opens_that_experiment(open_page, served):
+    held = on_room(open_page, Room(served, services=["raft"]), after=1_000_000)
+    lead, ada = held.lead, held.phone("Ada", script=QUIET)
+    lead.keyboard.press("PageDown")
+    crash(lead, "n2")
+    press(lead, "Let the class predict")
+    ada.get_by_role("button", name="No server").click()
+    expect(lead.locator(".k-count")).to_contain_text("1 of 1")
+    said = caption(lead).inner_text()
+    press(lead, "Reveal votes")
+    lead.get_by_role("button", name="End the class").click()
+    lead.locator(".danger").click()
+    link = ada.get_by_role("link", name="Watch the experiment again").get_attribute("href")
+    reader = open_page(link, PHONE, script=QUIET, motion="reduce")
+    expect(caption(reader)).to_have_text(said)
+    expect(reader.locator(".node.crashed")).to_contain_text("n2")

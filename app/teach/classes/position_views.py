@@ -162,4 +162,6 @@ def _label_of_screen(screen: Screen, at: Position) -> str:
         return "class.begin"
     if screen.part != at.screen.part:
         return "class.plan.next"
+    if screen.name == "reveal" and "runGoesOn" in at.screen.content:
+        return "class.step.reveal"
     return "class.next" if screen.step != at.screen.step else LABELS.get(screen.kind, "story.go")

@@ -103,7 +103,10 @@ def _question_screens(number: int, part: QuestionPart, title: dict[str, str]) ->
     why = replace(
         reveal, name="why", kind="explanation", words=reason, clip=reveal.clip and reveal.clip.at_rest
     )
-    return [vote, reveal, why] if reason else [vote, reveal]
+    screens = [vote, reveal, why] if reason else [vote, reveal]
+    if part.moment and part.truth is not None:  # a moment's run has no end, so a press marks the answer
+        screens.insert(1, replace(reveal, name="run", content={"runGoesOn": True}))
+    return screens
 
 
 def _picture(part: AnyPart, time: int) -> str:

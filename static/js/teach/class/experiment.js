@@ -53,3 +53,11 @@ export function experimentTitle(desk) {
   return html`<section class="card k-card k-experiment"><p class="k-eyebrow">${ctx.i18n.t('class.experiment')}</p>
     <h2 class="k-question">${inLanguage(model.screen.experiment.title, ctx.i18n)}</h2></section>`;
 }
+
+/** After an experiment's run, the desk offers its marks again. @param {import('./lead.js').LeadView} view */
+export function otherEnding(view) {
+  const {ctx, model} = view.desk;
+  const isOver = ['class.plan.next', ''].includes(view.nextLabel) && ctx.playhead.roomPlayer?.origin;
+  if (model.screen.kind !== 'experiment' || !model.everybody.detour || !isOver) return nothing;
+  return html`<p class="k-row">${view.button('class.experiment.again', () => ctx.actions.run('hands.undo'))}</p>`;
+}

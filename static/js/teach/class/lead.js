@@ -11,7 +11,7 @@ import {withWaitNotice} from '../../core/loading.js';
 import {setupOf} from '../../learn/lesson/setup.js';
 import {playerOf} from '../../room/actions/common.js';
 import {PrivateLink} from './link.js';
-import {awaitsMarks} from './experiment.js';
+import {awaitsMarks, otherEnding} from './experiment.js';
 import {grid} from './grid.js';
 import {onTheirWay} from './flying.js';
 import {freeAnswers} from './freeanswers.js';
@@ -57,6 +57,8 @@ export class LeadView {
     this.isBusy = false;
     this.kind = 'choices';
     this.open = '';
+    /** The story for which a press has opened the form of the lead's own question. */
+    this.offeredFor = '';
     this.sure = '';
     this.speech = new Speech();
     this.copyLabel = 'class.invite.copy';
@@ -101,6 +103,7 @@ export class LeadView {
   template() {
     const e = this.desk.model.everybody;
     if (!e) return nothing;
+    this.dropStaleOffer();
     const showsGrid = this.grid ?? (e.ended && this.hasResults && isWide());
     document.body.classList.toggle('quiet-desk', this.isQuiet);
     const isOnlyLobby = e.waits && !e.ended && !e.detour && !this.desk.ctx.layers.hasDetails;
@@ -140,7 +143,7 @@ export class LeadView {
     const playsAfterwards = poll && this.runDecides(poll);
     desk.follower?.guide?.take();
     await desk.reportErrors(withWaitNotice(this.presses.press(way, screen)));
-    if (playsAfterwards) this.playIfRevealed();
+    if (playsAfterwards || (poll && desk.model.screen.runGoesOn)) this.playIfRevealed();
   }
 
   /** @param {import('./press-queue.js').Way} way */
@@ -157,11 +160,29 @@ export class LeadView {
     const [press, {predicting}] = [this.storyPress(way), this];
     if (!press || !predicting) return undefined;
     if (press === 'class.story.coming') return () => false;
-    if (press === 'class.predict.ask') return async () => !(await predicting.ask());
+    if (press === 'class.predict.ask') return () => this.letPredict(predicting);
     if (press === 'class.predict.show') return () => predicting.demonstrate(predicting.demonstration);
     const {ctx, model, follower} = this.desk;
     const isLeadUp = model.clip && (press === 'story.go' || press === 'story.back');
     return () => (isLeadUp ? follower?.guide?.stepBeat(press === 'story.go' ? 1 : -1) : ctx.actions.run(press));
+  }
+
+  /** Only the marks' first sentence tells whether there is a ready question. Without one, the story waits there for the lead's own.
+   * @param {Predicting} predicting @returns {Promise<false>} presses that wait behind this one must not skip the vote */
+  async letPredict(predicting) {
+    if (!(await predicting.ask()) && predicting.hasNone && this.open !== 'ask') {
+      this.offeredFor = predicting.story;
+      await this.toggle('ask');
+    }
+    return false;
+  }
+
+  /** A form that a press has opened closes when its story goes on. */
+  dropStaleOffer() {
+    const {predicting} = this;
+    if (!this.offeredFor) return;
+    if (this.open === 'ask' && !(predicting?.hasNone && predicting.story === this.offeredFor)) this.open = '';
+    if (this.open !== 'ask') this.offeredFor = '';
   }
 
   /** The key of the text that says what Next does, or '' if nothing follows. */
@@ -196,7 +217,7 @@ export class LeadView {
     const isImprovised = e.detour && desk.model.screen.kind !== 'experiment';
     const isVoting = e.question && e.question.phase !== 'revealed';
     return html`${this.clicker()}${this.detail(() => waysOut(this))}${last}${link.qr ? link.template() : nothing}
-      ${desk.ctx.playhead.arrangement ? nothing : pausedNote(this)}${e.waits ? nothing : preview(this)}${this.noPrediction()}
+      ${desk.ctx.playhead.arrangement ? nothing : pausedNote(this)}${e.waits ? nothing : preview(this)}${this.noPrediction()}${otherEnding(this)}
       ${isVoting ? nothing : workingNote(this)}${e.waits ? joining(this) : nothing}${isImprovised ? this.detour() : nothing}
       ${hands(this)}${strays(this)}${solutionCard(desk)}${this.question()}${nodesVotes(desk)}${isImprovised ? nothing : this.lesson()}
       <div class="k-foot">${planCard(this)}${this.ask()}${this.isQuiet ? this.quietWaysOut() : nothing}
@@ -286,9 +307,9 @@ export class LeadView {
 
   noPrediction() {
     const {ctx, model} = this.desk;
-    if (model.question || this.open === 'ask' || !this.predicting?.hasNone) return nothing;
+    if (model.question || !this.predicting?.hasNone) return nothing;
     return html`<div class="k-head k-no-prediction"><span class="k-note" data-announce="story">${ctx.i18n.t('class.predict.unfair')}</span>
-      ${this.button('class.predict.own', () => this.toggle('ask'))}</div>`;
+      ${this.open === 'ask' ? nothing : this.button('class.predict.own', () => this.toggle('ask'))}</div>`;
   }
 
   /** Whether the answer to a question is seen when the live cluster runs on. @param {Question} q */

@@ -143,10 +143,10 @@ export class ClassModel extends Emitter {
     return {...asked, reveal: reveal?.[lang], whyNot: why?.map(it => it[lang]), outcome};
   }
 
-  /** Whether the screen's clip, or the room's story, is the run that answers a revealed question. */
+  /** Whether the screen's clip, its running cluster, or the room's story is the run that answers a revealed question. */
   get runAnswers() {
     const {phase, planned, predicts, step} = this.everybody.question ?? {};
-    return Boolean(phase === 'revealed' && (predicts || ((planned || step) && this.clip)));
+    return Boolean(phase === 'revealed' && (predicts || ((planned || step) && (this.clip || this.screen.runGoesOn))));
   }
 
   /** Whether that run is still being shown. The right answer is marked after it. */
