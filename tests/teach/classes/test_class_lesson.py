@@ -14,7 +14,7 @@ def test_no_step_of_any_lesson_says_anything_about_its_question_before_it_is_ans
     lessons = Shelf().course()
     line = Timeline(lessons[0].config)  # not looked at
     for lesson in lessons:
-        run = Run(lesson, line, [])
+        run = Run(lesson, line, [Span(step, begins, begins) for step in lesson.about.step])
         for step in lesson.about.step:
             if step.predict is None:
                 continue
