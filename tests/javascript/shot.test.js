@@ -79,6 +79,7 @@ test('only the subject has its role printed, and locks are one padlock', () => {
   const model = {status: 'up', standing: 'looks', roleText: 'candidate', eraText: 'term 2', signs};
   const [own, other] = ['n2', 'n4'].map(id => quietNode(model, id, shotOf(room({beat: BEAT}))));
   assert.deepEqual([own.roleText, other.roleText], ['candidate · term 2', '']);
+  assert.deepEqual([own.eraText, other.eraText], ['', 'term 2'], 'a ring without a board has each term once');
   assert.deepEqual(own.signs, [{sign: 'padlock', title: 'A'}]);
 });
 

@@ -142,7 +142,7 @@ export function quietNode(model, id, shot, board) {
   const hasMoney = shot.board === 'brief' && Boolean(board?.money);
   const hidden = hasMoney ? SAID_BY_LANES : isUnexplained ? OUTCOMES : [];
   const signs = withPadlock(model.signs.filter(({sign}) => !hidden.includes(sign)));
-  return {...model, timer, roleText, signs};
+  return {...model, timer, roleText, signs, eraText: words.includes(model.eraText) ? '' : model.eraText};
 }
 
 /** What it draws of a node in a lesson: a follower's role is left to its row on the board. In a narrow label the value

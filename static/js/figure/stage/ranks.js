@@ -5,7 +5,7 @@
 const BETWEEN = ' · ';
 
 /** The node with the forms of its label, longest first. Its role gives way to the lens's words.
- * @template {{status: string, roleText: string, causeText: string}} T
+ * @template {{status: string, roleText: string, causeText: string, eraText?: string}} T
  * @param {T} model as the quiet view draws it @param {QuietLabel|undefined} label
  * @param {{isCounted: boolean, hasBoard: boolean}} around isCounted: the slots count its votes
  * @returns {T & {labelForms?: string[]}} */
@@ -21,5 +21,6 @@ export function withQuietLabel(model, label, {isCounted, hasBoard}) {
     ...tallies.map(tally => [era, tally]),
     [era],
   ];
-  return {...model, labelForms: forms.map(words => words.filter(Boolean).join(BETWEEN))};
+  const labelForms = forms.map(words => words.filter(Boolean).join(BETWEEN));
+  return {...model, labelForms, eraText: era ? '' : model.eraText};
 }
