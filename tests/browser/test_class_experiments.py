@@ -1,6 +1,7 @@
 """An experiment's link is pasted into a plan, and held with a clicker, a wall and a phone."""
 
 import json
+import re
 
 import pytest
 from playwright.sync_api import expect
@@ -128,6 +129,9 @@ def test_the_teachers_own_question_is_asked_in_the_plan_and_on_the_spot(open_pag
     press(lead, "Next part")
     expect(caption(wall)).to_contain_text("c1 sends x=8")
     lead.keyboard.press("PageUp")
+    expect(wall.locator(".k-why")).to_have_text("It has x=8.")
+    expect(wall.locator(".node.crashed")).to_have_count(1)
+    lead.get_by_role("button", name="Undo, and try another ending").click()
     press(lead, "Let the class predict")
     expect(wall.locator(".k-results")).to_be_visible()  # it has kept its votes
     assert len(held.session.state.questions) == 1
@@ -213,3 +217,14 @@ def test_a_students_link_from_an_improvised_class_opens_that_experiment(open_pag
     reader = open_page(link, PHONE, script=QUIET, motion="reduce")
     expect(caption(reader)).to_have_text(said)
     expect(reader.locator(".node.crashed")).to_contain_text("n2")
+
+
+@pytest.mark.slow
+def test_a_pasted_link_fills_the_empty_experiment(open_page, served):
+    plan = {"version": 1, "title": {"en": "Mine"}, "parts": [END]}
+    key = served.http.post("/api/plans", json={"plan": plan}).json()["key"]
+    page = open_page(f"/plan#{key}", LAPTOP, ready=False, script=QUIET, motion="reduce")
+    page.get_by_role("button", name="Experiment").click()
+    page.evaluate(PASTE, f"{served.address}/open?show=raft#e={ON_ONE_FOLLOWER}")
+    expect(page.get_by_label("Title · English").last).to_have_value(re.compile("reaches only n4"))
+    expect(page.locator(".pl-part.pl-experiment")).to_have_count(1)

@@ -6,7 +6,7 @@ from typing import Any, Literal
 
 import msgspec
 
-from app.teach.classes.events import Ask
+from app.teach.classes.events import Ask, Improvise, Present
 from app.teach.classes.state import ClassState, Question
 
 Kind = Literal[
@@ -65,6 +65,15 @@ class Lecture(msgspec.Struct, frozen=True):
     screens: Screens
     services: tuple[str, ...] = ()
     """The protocols of all its parts. Pages fetch their lenses and texts in advance."""
+
+
+class Ending(msgspec.Struct, frozen=True):
+    """The end of an experiment's run, with its prediction, as the class has left it."""
+
+    screen: str
+    origin: Improvise
+    branch: str
+    question: Present
 
 
 def question_of(state: ClassState, screen: Screen) -> Question | None:

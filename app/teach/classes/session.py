@@ -56,7 +56,7 @@ from app.teach.classes.play import Inboxes, answering_node, answers_of, as_predi
 from app.teach.classes.practice.views import sheet_for
 from app.teach.classes.reduce import fold, reduce, unique_name
 from app.teach.classes.rules import Audience, find_person
-from app.teach.classes.screen import Lecture
+from app.teach.classes.screen import Ending, Lecture
 from app.teach.classes.state import ClassState
 from app.texts import Lang
 
@@ -96,6 +96,8 @@ class Session:
         """Held while the class goes to another screen."""
         self.lecture: Lecture | None = None
         """Unfolded when the first page asks for the class."""
+        self.ending: Ending | None = None
+        """Where Back leads after an experiment. It is not stored, so after a restart Back finds the pose."""
         self.judging: set[str] = set()
         """Students whose challenges are being replayed."""
         self.keeper = keeper

@@ -45,7 +45,7 @@ from app.teach.classes.position import Position, locate
 from app.teach.classes.presses import Effect, Remove, Show, Way, effect_of
 from app.teach.classes.questions import MOST_QUESTIONS
 from app.teach.classes.registry import Classes
-from app.teach.classes.screen import Lecture, Screen, question_of
+from app.teach.classes.screen import Ending, Lecture, Screen, question_of
 from app.teach.classes.session import Session, wall_milliseconds
 from app.teach.lecture.lesson_rooms import go_on
 from app.teach.lecture.minutes import minutes_of
@@ -181,8 +181,11 @@ class Conductor:
         session = self.session
         match effect:
             case Show():
+                left, session.ending = session.ending, _ending_at(at, session.room)
                 self._leave(at, effect.screen)
                 self._show(effect, supplies)
+                if left and effect.is_back and effect.screen.id == left.screen != at.screen.id:
+                    self._show_ending(left)
                 self._follow_votes(effect.screen)
             case Remove(comes_back):
                 session.say(LEAD, Withdraw(at.layer) if comes_back else Present())
@@ -212,6 +215,17 @@ class Conductor:
         elif room and screen.clip:
             _run_to(room, screen, supplies.run)
         session.say(LEAD, Move(screen.id, room.tree.current.id if room else "", show.is_back))
+
+    def _show_ending(self, ending: Ending) -> None:
+        """Go from an experiment's pose to the end of its run, unless the room has deleted that branch."""
+        session, room = self.session, self.session.room
+        if room and (branch := room.tree.get(ending.branch)):
+            room.tree.current.arrange(None)
+            branch.playing = False
+            branch.tell(None)
+            room.show_branch(branch)
+            session.say(LEAD, ending.origin)
+            session.say(LEAD, ending.question)
 
     def _leave(self, at: Position, screen: Screen) -> None:
         """End the detour, and whatever else would keep a page from showing the screen."""
@@ -270,6 +284,17 @@ class Conductor:
         words = ask.words.get(self.lang, ask)
         truth = None if ask.kind == "node" and ask.truth not in self.session.state.nodes else ask.truth
         return replace(ask, text=words.text, choices=words.choices, truth=truth)
+
+
+def _ending_at(at: Position, room: Room | None) -> Ending | None:
+    """Return the position if it is in an experiment whose run has answered a prediction."""
+    state, question = at.state, at.aside
+    if not (room and state.detour and question and at.screen.kind == "experiment"):
+        return None
+    if question.phase != "revealed" or question.awaits_run:
+        return None
+    shown = Present(question.id, explained=state.explained == question.id)
+    return Ending(at.screen.id, state.detour.origin, room.tree.current.id, shown)
 
 
 def _run_to(room: Room, screen: Screen, run: Run | None) -> None:

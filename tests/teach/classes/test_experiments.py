@@ -89,6 +89,7 @@ async def test_the_room_stands_at_the_pose_and_only_the_desk_knows_more(world):
     await world.restart()
     assert "crash n3" in marks_in(world)
     assert commands_in(world)[-1] == "request c1 put x 8 on raft"
+    assert all(it.timeline.head <= experiment_of(TOLD["moment"]).pose.seq for it in world.session.room.tree)
     assert world.desk.lecture["question"]["reason"] == {"en": "Its log is longer."}
     heard = json.dumps([it for device, it, _ in world.sent if device in (world.wall, *world.phones)])
     assert "Who leads?" not in heard
@@ -142,7 +143,11 @@ async def test_a_phone_gets_the_answer_only_after_the_run(world):
     answer = ("revealed", "0", False, "class.step.explain")
     assert seen() == answer
     await world.press()
-    assert seen() == ("revealed", "0", True, "class.plan.next")
+    reason, ending = ("revealed", "0", True, "class.plan.next"), commands_in(world)
+    assert seen() == reason
+    await world.press()
+    await world.press("back")
+    assert (seen(), commands_in(world), marks_in(world)) == (reason, ending, [])
     await world.press("back")
     assert seen() == answer
 

@@ -57,7 +57,7 @@ export function experimentTitle(desk) {
 /** After an experiment's run, the desk offers its marks again. @param {import('./lead.js').LeadView} view */
 export function otherEnding(view) {
   const {ctx, model} = view.desk;
-  const isOver = ['class.plan.next', ''].includes(view.nextLabel) && ctx.playhead.roomPlayer?.origin;
+  const isOver = ['class.plan.next', ''].includes(view.nextLabel) && ctx.actions.enabled('hands.undo') === true;
   if (model.screen.kind !== 'experiment' || !model.everybody.detour || !isOver) return nothing;
   return html`<p class="k-row">${view.button('class.experiment.again', () => ctx.actions.run('hands.undo'))}</p>`;
 }

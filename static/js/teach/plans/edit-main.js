@@ -175,14 +175,18 @@ class Editor {
     return kept;
   }
 
-  /** An experiment's link that is pasted outside the fields becomes a part. @param {ClipboardEvent} e */
+  /** An experiment's link that is pasted outside the fields goes to a part that waits for one, or becomes a part.
+   * @param {ClipboardEvent} e */
   async onPaste(e) {
     const text = e.clipboardData?.getData('text') ?? '';
     const isInField = /** @type {Element} */ (e.target).closest?.('input, textarea, dialog');
-    if (isInField || !linkIn(text) || !this.plan || this.plan.parts.length >= MAX_PARTS) return;
-    const part = fresh('experiment');
+    if (isInField || !linkIn(text) || !this.plan) return;
+    const empty = this.plan.parts.findLast((/** @type {any} */ it) => it.kind === 'experiment' && !it.moment);
+    if (!empty && this.plan.parts.length >= MAX_PARTS) return;
+    const part = empty ?? fresh('experiment');
     await takeLink(part, text);
-    this.add(part);
+    if (empty) this.onChange();
+    else this.add(part);
   }
 
   /** @param {object} part */
