@@ -170,6 +170,17 @@ def test_earlier_tabs_are_announced_or_left_out(author, read):
     expect(read(link_in(page)).caption).to_contain_text("red")
 
 
+def test_the_ending_is_not_painted_before_the_scripts_run(author, open_page, served):
+    author.go()
+    from_menu(author.page, "Share")
+    link = link_in(author.page)
+    page = open_page("/open", ready=False)
+    page.route(re.compile(r"room-main[^/]*\.js"), lambda route: route.fulfill(content_type="text/javascript"))
+    page.goto(link)
+    expect(page.locator(".first-picture")).to_have_count(1)
+    expect(page.locator(".first-picture")).to_be_hidden()
+
+
 def test_a_cut_link_says_so(open_page):
     page = open_page("/open?show=raft#e=400.ZZBBbsMgEEX3", ready=False)
     expect(page.locator("#opening")).to_have_text(TEXTS["errors.link-cut"])

@@ -7,14 +7,13 @@ import {inTab} from './keeping.js';
  * @typedef {import('./experiment-link.js').Link & {pathname: string, hash: string}} OpenedLink */
 /** @typedef {{touch?: [action: string, target?: unknown], experiment?: OpenedLink|null}} Handover */
 
+/** pages/theme.js reads it too, before the first paint. */
 const KEY = 'quorumscope.handover';
 const ROOM_OF_LINK = 'quorumscope.room-of-link';
 
 /** @param {string} address of the room @param {Handover} handover */
 export const handOver = (address, handover) =>
   inTab.write(KEY, {...handover, query: [...new URL(address, location.href).searchParams]});
-
-export const awaitsExperiment = () => Boolean(inTab.readJson(KEY)?.experiment);
 
 /** It counts once, and not in a room that was opened in another way. @returns {Handover} */
 export function takeHandover() {

@@ -10,6 +10,8 @@
     if (localStorage.getItem('quorumscope.went-on')) root.dataset.liveUsed = ''; // see site.css
     stored = localStorage.getItem('quorumscope.theme') || '';
     if (sessionStorage.getItem('quorumscope.branch.' + location.pathname.split('/').pop())) root.dataset.ownCopy = '';
+    var handover = /\/rooms\//.test(location.pathname) && JSON.parse(sessionStorage.getItem('quorumscope.handover') || 'null');
+    if (handover && handover.experiment) root.dataset.awaitsTelling = ''; // a link's room opens at the experiment's end
   } catch (error) { /* a browser that keeps nothing still has a system */ }
   if (hasDetails) root.dataset.details = '';
   root.dataset.theme = asked || stored || (matchMedia('(prefers-color-scheme: dark)').matches ? 'dark' : 'light');

@@ -103,6 +103,7 @@ function mountPicture(ctx) {
   // A reloaded page has only seconds to claim its ZooKeeper clients.
   if (session('joined', ctx.store.room.id)) import('./actions/hand.js').then(({handOf}) => handOf(ctx)).catch(() => {});
   const stages = mountStages(byId('stage'), ctx);
+  stages.isMuted = 'awaitsTelling' in document.documentElement.dataset; // until hands/controls.js has begun to tell the link
   ctx.playhead.addView(stages);
   return stages;
 }

@@ -1,13 +1,10 @@
 /** A room's own page. If the room was opened from a lesson, the lesson's challenge stands above it. */
 
 import {context, started} from '../room/room.js';
-import {awaitsExperiment} from '../core/handover.js';
 import {expectAction} from '../core/server.js';
 import {reloadsAfter} from '../core/loading.js';
 
 started.then(expectAction, () => {}); // room.js reports a failure
-
-document.body.classList.toggle('awaits-telling', awaitsExperiment()); // the room opens at the experiment's end
 
 const query = new URLSearchParams(location.search);
 if (query.has('lesson')) {

@@ -142,6 +142,10 @@ export async function mountHands(ctx, stages) {
   if (touch) beginDetour(ctx, touch).catch(() => {}); // it works without a story
   // Without its module, the link still opens its last moment.
   const telling = experiment && import('./link.js').then(m => m.tellLink(ctx, experiment));
-  Promise.allSettled([telling]).then(() => document.body.classList.remove('awaits-telling'));
+  Promise.allSettled([telling]).then(() => {
+    if (!('awaitsTelling' in document.documentElement.dataset)) return;
+    delete document.documentElement.dataset.awaitsTelling;
+    stages.isMuted = false;
+  });
   return controls;
 }
