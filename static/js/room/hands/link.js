@@ -112,11 +112,10 @@ export class Linked {
     const last = beats[beats.length - 1];
     if (last && !pose) await holdRoom(ctx, last);
     await turnTo(ctx, telling.get(beats[0]) ?? shown);
-    const onEnd = () => {
-      if (isSameTab(showing, telling.get(last))) turnTo(ctx, shown);
-      if (!pose) ctx.actions.notice(i18n.t('hands.link.yours'));
-    };
-    if (last) playTelling(ctx, telling, {onEnd});
+    if (last && !pose) last.waits = true; // the answer stays until the reader acts
+    const onEnd = () => void (isSameTab(showing, telling.get(last)) && turnTo(ctx, shown));
+    const onFinish = () => void (pose || ctx.actions.notice(i18n.t('hands.link.yours')));
+    if (last) playTelling(ctx, telling, {onEnd}, onFinish);
     else playhead.follow();
     this.afterwards(own, actions, pose).catch(error => ctx.actions.notice(ctx.actions.explain(error)));
   }

@@ -42,8 +42,9 @@ export async function cutTelling(ctx, actions, end) {
 }
 
 /** Changes the tab whenever the player comes to a beat of another one. A reader who has chosen a tab keeps it until then.
- * @param {Ctx} ctx @param {Telling} telling @param {Parameters<typeof replay>[2]} how */
-export function playTelling(ctx, telling, how) {
+ * @param {Ctx} ctx @param {Telling} telling @param {Parameters<typeof replay>[2]} how
+ * @param {() => void} [onFinish] called once, when the last beat has been read */
+export function playTelling(ctx, telling, how, onFinish) {
   const player = replay(ctx, [...telling.keys()], how);
   const {onChange} = player;
   const current = () => player.beat && telling.get(player.beat);
@@ -53,6 +54,9 @@ export function playTelling(ctx, telling, how) {
     if (tab && !isSameTab(tab, before)) turnTo(ctx, tab);
     before = tab;
     onChange(effects);
+    if (!player.isFinished) return;
+    onFinish?.();
+    onFinish = undefined;
   };
 }
 
