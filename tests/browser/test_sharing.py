@@ -170,6 +170,24 @@ def test_earlier_tabs_are_announced_or_left_out(author, read):
     expect(read(link_in(page)).caption).to_contain_text("red")
 
 
+@pytest.mark.slow
+def test_the_result_of_a_link_is_its_last_actions_and_stays(author, read):
+    author.go()
+    author.story()
+    author.press("restart")
+    author.begun()
+    ending = author.story()[-1]
+    from_menu(author.page, "Share")
+    reader = read(link_in(author.page))
+    expect(reader.caption).to_have_text(BEGINNING[0])
+    reader.page.locator('.trail [data-action="story.result"]').click()
+    expect(reader.caption).to_have_text(ending)
+    reader.page.get_by_text(catalogue("en", "hands")["hands.link.yours"]).wait_for()
+    expect(reader.caption).to_have_text(ending)
+    reader.press("write")
+    expect(reader.caption).to_contain_text("c1 sends")
+
+
 def test_the_ending_is_not_painted_before_the_scripts_run(author, open_page, served):
     author.go()
     from_menu(author.page, "Share")

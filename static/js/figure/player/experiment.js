@@ -1,7 +1,7 @@
 /** A recorded experiment is told as its link tells it: action by action, each on its own tab, and then the marks that wait. */
 
 import {endOf} from '../story/motion.js';
-import {beatsUntil, withLeadIn} from '../story/past.js';
+import {beatsUntil, withLeadIn, withoutWait} from '../story/past.js';
 import {planOf} from '../story/plan.js';
 import {questionOf, questionOfMarks} from '../story/question.js';
 import '../story/whole-library.js';
@@ -48,15 +48,6 @@ export function tellExperiment(ctx, {actions, pose}, put) {
   const question = questionOf(ctx, actions, pose);
   if (!beats.length) throw new Unplayable('damaged');
   return {beats, end: endOfBeats(ctx, beats), still, question: question ? i18n.t(question.key, question.params) : ''};
-}
-
-/** A room waits for a press before a client's retry. A film has nobody to press. @param {Beat} beat @returns {Beat} */
-function withoutWait(beat) {
-  const narrations = Object.entries(beat.narrations ?? {}).map(([name, it]) => [
-    name,
-    {...it, params: {...it.params, isBeforeRetry: false}},
-  ]);
-  return {...beat, narrations: Object.fromEntries(narrations)};
 }
 
 /** @param {Ctx} ctx @param {LoggedAction} pose @param {Beat} [before] @returns {Beat & Pick<TapeBeat, 'marks'>} */

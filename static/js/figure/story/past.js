@@ -12,6 +12,16 @@ export function withLeadIn(ctx, seq, origin, story) {
   return [...(setup ? leadIn(ctx, origin, setup, story.length) : []), ...story];
 }
 
+/** A room waits for a press before a client's retry. A film has nobody to press, and in a link only the last result is the answer.
+ * @param {Beat} beat @returns {Beat} */
+export function withoutWait(beat) {
+  const narrations = Object.entries(beat.narrations ?? {}).map(([name, it]) => [
+    name,
+    {...it, params: {...it.params, isBeforeRetry: false}},
+  ]);
+  return {...beat, narrations: Object.fromEntries(narrations)};
+}
+
 /** A story as far as it came by an event and a time. One that was interrupted has no result.
  * @param {Ctx} ctx @param {Origin} origin @param {number} seq @param {number} time @returns {Beat[]} */
 export function beatsUntil(ctx, origin, seq, time) {

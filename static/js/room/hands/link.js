@@ -107,7 +107,7 @@ export class Linked {
     this.comingPose = pose;
     if (playhead.arrangement) await connection.send({type: 'arrange', marks: null});
     else if (ctx.store.transport.playing) await playhead.transport('pause');
-    const telling = await cutTelling(ctx, actions, pose ? {next: pose} : {looksAhead: true});
+    const telling = await cutTelling(ctx, actions, {next: pose ?? undefined, looksAhead: !pose, passesRests: true});
     const beats = [...telling.keys()];
     const last = beats[beats.length - 1];
     if (last && !pose) await holdRoom(ctx, last);

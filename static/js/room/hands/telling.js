@@ -2,7 +2,7 @@
  * tab where it was done. A shared link (link.js) and Back (back.js) both use it. */
 
 import {WITH_TREE} from '../../core/showing.js';
-import {beatsUntil, withLeadIn} from '../../figure/story/past.js';
+import {beatsUntil, withLeadIn, withoutWait} from '../../figure/story/past.js';
 import {planOf} from '../../figure/story/plan.js';
 import {replay} from '../../figure/story/replay.js';
 import {lookAhead} from '../../figure/story/sources.js';
@@ -18,8 +18,9 @@ const MAX_STORY_EVENTS = 15_000;
 
 /** A story is cut for what is shown, so this turns to each action's tab.
  * @param {Ctx} ctx @param {LoggedAction[]} actions
- * @param {{next?: LoggedAction, looksAhead?: boolean}} end the action that comes after these. Without one, the last story ends
- *   at the room's present, unless it `looksAhead` @returns {Promise<Telling>} */
+ * @param {{next?: LoggedAction, looksAhead?: boolean, passesRests?: boolean}} end the action that comes after these. Without one, the last story ends
+ *   at the room's present, unless it `looksAhead`. With `passesRests`, no story that another action follows waits before a retry
+ * @returns {Promise<Telling>} */
 export async function cutTelling(ctx, actions, end) {
   const {store} = ctx;
   const shown = tabOnScreen(ctx);
@@ -36,7 +37,8 @@ export async function cutTelling(ctx, actions, end) {
     const story = isWhole
       ? planOf(ctx, origin, await lookAhead(ctx, Math.max(0, origin.horizon - store.now))).beats
       : beatsUntil(ctx, origin, lastSeq, next?.time ?? store.now);
-    for (const beat of withLeadIn(ctx, seq, origin, story)) telling.set(beat, tab);
+    const told = next && end.passesRests ? story.map(withoutWait) : story;
+    for (const beat of withLeadIn(ctx, seq, origin, told)) telling.set(beat, tab);
   }
   return telling;
 }
