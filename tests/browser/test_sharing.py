@@ -75,7 +75,7 @@ def saved(page: Page, button: str, to: Path) -> Path:
 
 def test_a_question_waits_at_its_marks_and_can_be_read_again_and_changed(author, read, served):
     expect(author.caption).to_have_text(QUESTION)
-    from_menu(author.page, "Share")
+    author.page.locator(".hands .share").click()
     link = link_in(author.page)
     rooms = set(served.hub.rooms)
 
@@ -173,6 +173,9 @@ def test_earlier_tabs_are_announced_or_left_out(author, read):
 @pytest.mark.slow
 def test_the_result_of_a_link_is_its_last_actions_and_stays(author, read):
     author.go()
+    author.page.locator('.trail [data-action="story.result"]').click()
+    expect(author.caption).to_have_text("x=8 was overwritten.")
+    expect(author.page.locator(".hands .share")).to_be_visible()
     author.story()
     author.press("restart")
     author.begun()

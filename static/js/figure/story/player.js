@@ -1,6 +1,7 @@
 /** The shell around the state machine (machine.js): it holds the state, reads the clock, and reports what has changed. */
 
 import {IDLE, factorOf, hasMoved, isLast, lengthMs, play} from './machine.js';
+import {restsBeforeRetry} from './motion.js';
 
 /** @import {Effect, Input, Pace, Reading} from './machine.js' */
 /** @import {Beat} from './types.js' */
@@ -80,6 +81,10 @@ export class Player {
   /** Whether it goes on by itself. */
   get isRunning() {
     return this.state.name === 'playing' || this.state.name === 'resting';
+  }
+  /** Whether it waits at a result that a client's retry will hide. */
+  get isBeforeRetry() {
+    return this.state.name === 'waiting' && restsBeforeRetry(this.state.beats[this.index]);
   }
   /** Whether the last beat has been played and read. */
   get isFinished() {

@@ -46,12 +46,15 @@ class Controls {
     return this.hands.collectsMarks;
   }
 
-  /** Whether the story of this tab's last action has come to its result. *Share* is offered there. */
-  get isAtResult() {
-    const {store, playhead, lens} = this.ctx;
+  /** *Share* is offered while marks stand, and where the story of this tab's last action has come to a result. */
+  get offersShare() {
+    const {store, playhead, lens, linked} = this.ctx;
     const {player, roomPlayer, telling} = playhead;
-    if (this.isOnDesk || this.hands.marks.length || telling || player !== roomPlayer || !roomPlayer) return false;
-    const isTelling = roomPlayer.isPreparing || (roomPlayer.hasOwnStory && !roomPlayer.hasResult(lens.service));
+    if (this.isOnDesk || telling) return false;
+    if (this.hands.marks.length) return true;
+    if (player !== roomPlayer || !roomPlayer) return Boolean(linked && (player?.isFinished || player?.isBeforeRetry));
+    const hasResult = roomPlayer.hasResult(lens.service) || roomPlayer.isBeforeRetry;
+    const isTelling = roomPlayer.isPreparing || (roomPlayer.hasOwnStory && !hasResult);
     return !isTelling && Boolean(loggedActions(store).at(-1)?.origin);
   }
 
@@ -98,7 +101,7 @@ class Controls {
     this.pause.classList.toggle('primary', offersGoOn && mode !== 'stepping' && !this.isOnDesk);
     hide(this.clear, !hands.marks.length);
     text(this.clear, i18n.t('hands.clear'));
-    hide(this.share, !this.isAtResult);
+    hide(this.share, !this.offersShare);
     text(this.share, i18n.t('actions.export'));
     this.drawUndo();
   }
