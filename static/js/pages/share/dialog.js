@@ -75,6 +75,7 @@ export class ShareDialog {
     this.whole = source;
     this.range = {from: source.from, to: source.to};
     if (source.tells) this.how.heading = true;
+    if (source.tells === 'pose') this.how.act = true; // only the link leads to the answer
     /** What the field of the title begins with. */
     this.typed = source.title;
     render(nothing, this.dialog); // the field and the fold keep nothing of the last time
