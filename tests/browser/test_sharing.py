@@ -149,7 +149,7 @@ def test_a_questions_frame_ends_at_its_marks_in_the_readers_language(author, ope
     page.get_by_role("button", name=TEXTS["share.frame"]).click()
     address = re.search(r'src="([^"]*)"', page.locator(".sh-frame").input_value())[1].replace("&amp;", "&")
     frame = open_page(address.removeprefix(served.address), (720, 450), locale="zh-CN")
-    expect(frame.locator(".e-title")).to_contain_text("n3 宕机，n4 最先超时，会怎样？")
+    expect(frame.locator(".e-title")).to_contain_text("n3 宕机，并且 n4 最先超时，会怎样？")
     said = sentences_of(frame)
     assert (len(said), said[-1][:2]) == (3, "假设")
     expect(frame.locator(".e-act")).to_have_attribute("href", link_in(page))

@@ -17,6 +17,7 @@ const marksOf = commands => commands.map(text => ({kind: 'command', target: '', 
 const words = sentence => sentence && i18n.t(sentence.key, sentence.params);
 
 const QUESTIONS = [
+  [['crash n1', 'drop #4'], '“Store” reaches only n2 and n3, and n1 crashes'],
   [['crash n1', 'drop #3', 'drop #4'], '“Store” reaches only n2, and n1 crashes'],
   [['drop #3', 'drop #4', 'crash n2'], '“Store” from n1 to n3 and n4 is lost, and n2 crashes'],
   [['drop #3', 'drop #4', 'hold #2'], '“Store” from n1 to n3 and n4 is lost, and “Store” from n1 to n2 is held back'],
