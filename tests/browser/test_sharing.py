@@ -203,6 +203,7 @@ def test_the_ending_is_not_painted_before_the_scripts_run(author, open_page, ser
     expect(page.locator(".first-picture")).to_be_hidden()
 
 
-def test_a_cut_link_says_so(open_page):
-    page = open_page("/open?show=raft#e=400.ZZBBbsMgEEX3", ready=False)
+@pytest.mark.parametrize("rest", ["#e=400.ZZBBbsMgEEX3", ""])
+def test_a_cut_link_says_so(open_page, rest):
+    page = open_page(f"/open?show=raft{rest}", ready=False)
     expect(page.locator("#opening")).to_have_text(TEXTS["errors.link-cut"])

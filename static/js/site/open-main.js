@@ -46,8 +46,9 @@ async function earlierRoom(link) {
 
 async function openLink() {
   const link = linkIn(location.href);
+  const isOfLink = link || /#|%23|[?&]show=/.test(location.href); // it may be cut before its data
   const journal = await journalOf(link).catch(({code}) => {
-    throw new Error(said.dataset[code === 'cut' || code === 'damaged' ? code : link ? 'cut' : 'failed']);
+    throw new Error(said.dataset[code === 'cut' || code === 'damaged' ? code : isOfLink ? 'cut' : 'failed']);
   });
   const {kind, packed, actions} = /** @type {NonNullable<typeof link>} */ (link);
   const hash = `#${kind}=${packed}${actions && `&a=${actions}`}`;
