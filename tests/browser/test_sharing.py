@@ -192,6 +192,25 @@ def test_the_result_of_a_link_is_its_last_actions_and_stays(author, read):
     expect(reader.caption).to_contain_text("c1 sends")
 
 
+@pytest.mark.slow
+def test_a_question_is_asked_again_from_the_start_and_keeps_its_heading_when_changed(author, read):
+    from_menu(author.page, "Share")
+    reader = read(link_in(author.page))
+    page, heading = reader.page, reader.page.locator(".what-if h2")
+    expect(reader.caption).to_have_text(BEGINNING[0])
+    reader.next.click()
+    expect(reader.caption).to_have_text(QUESTION)
+    reader.pause.click()
+    page.locator(".ask-first").wait_for()
+    page.get_by_role("button", name=TEXTS["whatif.again"]).click()
+    read_to_pose(reader)
+    reader.timer("n2")
+    page.wait_for_url(re.compile("/rooms/"))
+    changed = heading.inner_text()
+    page.reload()
+    expect(heading).to_have_text(changed)
+
+
 def test_the_ending_is_not_painted_before_the_scripts_run(author, open_page, served):
     author.go()
     from_menu(author.page, "Share")

@@ -10,6 +10,7 @@ import {inTab} from './keeping.js';
 /** pages/theme.js reads it too, before the first paint. */
 const KEY = 'quorumscope.handover';
 const ROOM_OF_LINK = 'quorumscope.room-of-link';
+const LINK_OF_ROOM = 'quorumscope.link-of-room';
 
 /** @param {string} address of the room @param {Handover} handover */
 export const handOver = (address, handover) =>
@@ -31,4 +32,13 @@ export const keepRoomOfLink = ({hash}, address) => inTab.write(ROOM_OF_LINK, {ha
 export function roomOfLink({hash}) {
   const kept = inTab.readJson(ROOM_OF_LINK);
   return kept?.hash === hash ? kept.address : '';
+}
+
+/** @param {string} room its id @param {OpenedLink} link that has made it */
+export const keepLinkOfRoom = (room, link) => inTab.write(LINK_OF_ROOM, {room, link});
+
+/** @param {string} room @returns {OpenedLink|null} */
+export function linkOfRoom(room) {
+  const kept = inTab.readJson(LINK_OF_ROOM);
+  return kept?.room === room ? kept.link : null;
 }

@@ -4,7 +4,7 @@ import {announce} from '../../core/announcer.js';
 import {button, h, hide, icon, replace, set, text} from '../../core/dom.js';
 import {inBrowser} from '../../core/keeping.js';
 import {isUndo} from '../../core/keys.js';
-import {takeHandover} from '../../core/handover.js';
+import {linkOfRoom, takeHandover} from '../../core/handover.js';
 import {tryStyles} from '../../core/styles.js';
 import {inHeader} from '../../pages/frame.js';
 import {loggedActions} from '../actions/action-log.js';
@@ -143,6 +143,8 @@ export async function mountHands(ctx, stages) {
   const controls = new Controls(ctx, stages);
   const {touch, experiment} = takeHandover();
   if (touch) beginDetour(ctx, touch).catch(() => {}); // it works without a story
+  const earlier = !experiment && linkOfRoom(ctx.store.room.id);
+  if (earlier) import('./link.js').then(m => m.keepHeading(ctx, earlier)).catch(() => {}); // it works without a heading
   // Without its module, the link still opens its last moment.
   const telling = experiment && import('./link.js').then(m => m.tellLink(ctx, experiment));
   Promise.allSettled([telling]).then(() => {

@@ -7,7 +7,7 @@
  */
 
 import {unpackExperiment} from '../../core/experiment-link.js';
-import {keepRoomOfLink} from '../../core/handover.js';
+import {keepLinkOfRoom, keepRoomOfLink} from '../../core/handover.js';
 import {unpackJournal} from '../../core/link.js';
 import {tryStyles} from '../../core/styles.js';
 import {endOf} from '../../figure/story/motion.js';
@@ -94,6 +94,7 @@ export class Linked {
   tellAgain() {
     const {ctx} = this;
     const pose = poseOnScreen(ctx);
+    if (this.isSame && this.shared.pose && !pose) return location.reload(); // the link asks its question again
     const actions = loggedActions(ctx.store).filter(({seq}) => seq < (pose?.seq ?? Infinity));
     return this.tell(actions, pose).catch(error => ctx.actions.notice(ctx.actions.explain(error)));
   }
@@ -147,9 +148,26 @@ async function read({kind, packed, actions}) {
   return {actions: JSON.parse(await unpackJournal(actions)), pose: null, title: '', isReworded: false};
 }
 
+/** @param {Ctx} ctx @param {OpenedLink} link @param {Shared} shared */
+function addLinked(ctx, link, shared) {
+  const linked = (ctx.linked = new Linked(ctx, link, shared));
+  ctx.playhead.addView(linked);
+  addEventListener('hashchange', () => location.reload(), {signal: ctx.signal}); // another link was pasted
+  return linked;
+}
+
+/** A reload of an experiment that the reader has changed tells nothing again, but keeps the heading.
+ * @param {Ctx} ctx @param {OpenedLink} link */
+export async function keepHeading(ctx, link) {
+  const [shared] = await Promise.all([read(link), loadQuestion(ctx, loggedActions(ctx.store)), tryStyles('what-if')]);
+  const linked = addLinked(ctx, link, shared);
+  linked.comingPose = null;
+  linked.room.branch = ''; // no branch is as the link has made it
+}
+
 /** @param {Ctx} ctx @param {OpenedLink} link */
 export async function tellLink(ctx, link) {
-  const {store, i18n, showing, lenses, playhead} = ctx;
+  const {store, i18n, showing, lenses} = ctx;
   const shown = tabOnScreen(ctx);
   try {
     const shared = await read(link);
@@ -160,10 +178,8 @@ export async function tellLink(ctx, link) {
     await Promise.all([playerOf(ctx), loadQuestion(ctx, actions), tryStyles('what-if')]);
     await showing.fetch([...names]);
     keepActions(store, actions);
-    const linked = (ctx.linked = new Linked(ctx, link, {...shared, actions}));
-    playhead.addView(linked);
-    addEventListener('hashchange', () => location.reload(), {signal: ctx.signal}); // another link was pasted
-    await linked.tell(actions, shared.pose);
+    keepLinkOfRoom(store.room.id, link);
+    await addLinked(ctx, link, {...shared, actions}).tell(actions, shared.pose);
     if (actions.length < shared.actions.length) ctx.actions.notice(i18n.t('hands.link.trimmed'));
   } catch {
     turnTo(ctx, shown);
