@@ -17,7 +17,6 @@ const marksOf = commands => commands.map(text => ({kind: 'command', target: '', 
 const words = sentence => sentence && i18n.t(sentence.key, sentence.params);
 
 const QUESTIONS = [
-  [['crash n1', 'drop #4'], '“Store” reaches only n2 and n3, and n1 crashes'],
   [['crash n1', 'drop #3', 'drop #4'], '“Store” reaches only n2, and n1 crashes'],
   [['drop #3', 'drop #4', 'crash n2'], '“Store” from n1 to n3 and n4 is lost, and n2 crashes'],
   [['drop #3', 'drop #4', 'hold #2'], '“Store” from n1 to n3 and n4 is lost, and “Store” from n1 to n2 is held back'],
@@ -31,6 +30,16 @@ test('marks are read back as a question', () => {
   for (const [commands, question] of QUESTIONS)
     assert.equal(words(questionOfMarks(view, marksOf(commands))), `What if ${question}?`);
   assert.equal(questionOfMarks(view, marksOf(['drop #99'])), null);
+});
+
+test('the list of those who are reached ends before the next clause', () => {
+  const five = {
+    ...view,
+    nodes: {...nodes, n5: {status: 'up'}},
+    messages: Object.fromEntries([2, 3, 4, 5].map(message)),
+  };
+  const question = words(questionOfMarks(five, marksOf(['crash n1', 'drop #4', 'drop #5'])));
+  assert.equal(question, 'What if “Store” reaches only n2 and n3, and n1 crashes?');
 });
 
 /** @param {...string} presses each with its commands */
