@@ -121,7 +121,7 @@ def test_the_link_the_file_and_the_still_tell_the_same_answer(author, read, serv
     page.get_by_label(TEXTS["share.paused"]).check()
     file = saved(page, TEXTS["share.file"], tmp_path / "run.html")
     still = re.sub(r"<[^>]*>", "", saved(page, "SVG", tmp_path / "still.svg").read_text(encoding="utf-8"))
-    assert all(words in still for words in ("safe?", "reaches only", "crashed"))
+    assert all(words in still for words in ("safe?", "reaches only", "crashed")), still[-600:]
     rooms = set(served.hub.rooms)
 
     reader = read(link_in(page))
@@ -152,7 +152,7 @@ def test_a_questions_frame_ends_at_its_marks_in_the_readers_language(author, ope
     expect(frame.locator(".e-title")).to_contain_text("n3 宕机，并且 n4 最先超时，会怎样？")
     said = sentences_of(frame)
     assert (len(said), said[-1][:2]) == (3, "假设")
-    expect(frame.locator(".e-act")).to_have_attribute("href", link_in(page))
+    expect(frame.locator(".e-act")).to_have_attribute("href", link_in(page).removeprefix(served.address))
 
 
 @pytest.mark.slow
@@ -178,8 +178,8 @@ def test_the_result_of_a_link_is_its_last_actions_and_stays(author, read):
     expect(author.caption).to_have_text("x=8 was overwritten.")
     expect(author.page.locator(".hands .share")).to_be_visible()
     author.story()
-    author.press("restart")
-    author.begun()
+    author.press("restart")  # the last answer is in flight, so this is a mark
+    author.go()
     ending = author.story()[-1]
     from_menu(author.page, "Share")
     reader = read(link_in(author.page))
