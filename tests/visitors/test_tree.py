@@ -138,11 +138,11 @@ def test_only_the_first_client_is_said_to_contact_zookeeper(browser: Browser) ->
 
 
 @pytest.mark.ci
-def test_the_third_hand_over_tells_only_its_cause_and_its_result(browser: Browser) -> None:
+def test_the_second_hand_over_tells_only_its_cause_and_its_result(browser: Browser) -> None:
     visitor = arrive(browser)
     assert [story(visitor, button("queue")) for _ in range(4)][-1] == "queued watches.before"
     told = [story(visitor, button("release")) for _ in range(3)]
-    assert told == ["released notified.deleted lock", "released notified.deleted lock", "released lock"]
+    assert told == ["released notified.deleted lock", "released lock", "released lock"]
 
 
 @pytest.mark.ci
