@@ -13,7 +13,7 @@ import {inTab} from '../../core/keeping.js';
  * @property {import('../../figure/story/types.js').Origin} [origin] of its story, if it had one
  */
 /** What the stages show. @typedef {{names: string[], picture: string}} Tab */
-/** What a *Start over* has left: a moment with the actions before it, the tab on screen, and the marks if time stood.
+/** The state just before a *Start over*, kept for Undo: the moment, its actions, the tab, and the marks if time stood.
  * @typedef {{at: import('../../core/wire.js').At, life?: string, actions: LoggedAction[], isPrivate: boolean, tab: Tab,
  *   marks: LoggedAction['marks']|null}} StartOver */
 /** `life` tells apart rooms of the same name. @typedef {{branch: string, life?: string, actions: LoggedAction[], startOvers?: StartOver[]}} Log */

@@ -89,7 +89,8 @@ class Controls {
     this.drawHint(part.stage, collectsMarks);
   }
 
-  /** With *Details*, the bar of time has Pause. While a story steps, and on a desk, Next is the main button.
+  /** With *Details*, these buttons show only while one arranges, because the time bar has its own Pause.
+   * *Go on* is not highlighted while a story waits for Next, or on a teacher's desk.
    * @param {import('./mode.js').Mode} mode */
   drawButtons(mode) {
     const {hands} = this;

@@ -27,7 +27,7 @@ import {originAt} from './undo.js';
 /** @import {LoggedAction} from '../actions/action-log.js' */
 /** @typedef {Pick<import('../../core/experiment-link.js').SharedExperiment, 'actions'|'pose'|'title'|'isReworded'>} Shared */
 
-/** Equal for an arrangement before and after *Go on*, and after Undo. @param {LoggedAction[]} actions @param {LoggedAction|null} pose */
+/** Identifies an experiment, whether its marks wait, were played, or came back with Undo. @param {LoggedAction[]} actions @param {LoggedAction|null} pose */
 function signatureOf(actions, pose) {
   const commandsOf = (/** @type {LoggedAction} */ {marks}) => marks.flatMap(mark => mark.commands).sort();
   return [...actions, ...(pose ? [pose] : [])].map(it => commandsOf(it).join() || it.seq).join('\n');
@@ -68,7 +68,7 @@ export class Linked {
     const ours = this.questionOf(actions, pose);
     this.heading.draw(this.ownWords || ours, Boolean(this.ownWords));
     const title = this.ownWords ? i18n.t('whatif.quoted', {title: this.ownWords}) : ours;
-    if (title !== this.title) playhead.changed({transport: true}); // the header names the page
+    if (title !== this.title) playhead.changed({transport: true}); // redraws the header, which shows the title
     this.title = title;
   }
 
@@ -94,7 +94,7 @@ export class Linked {
   tellAgain() {
     const {ctx} = this;
     const pose = poseOnScreen(ctx);
-    if (this.isSame && this.shared.pose && !pose) return location.reload(); // the link asks its question again
+    if (this.isSame && this.shared.pose && !pose) return location.reload(); // its marks were played, and must wait again
     const actions = loggedActions(ctx.store).filter(({seq}) => seq < (pose?.seq ?? Infinity));
     return this.tell(actions, pose).catch(error => ctx.actions.notice(ctx.actions.explain(error)));
   }

@@ -31,7 +31,7 @@ class Plans {
     return question && i18n.parts(question.key, question.params);
   }
 
-  /** A disc can move without any news, as when the tree is scrolled. */
+  /** Outlines are placed in every frame, because a disc also moves when the tree is scrolled. */
   get everyFrame() {
     return this.outlines.size > 0;
   }

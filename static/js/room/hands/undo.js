@@ -33,7 +33,8 @@ export async function takeBack(ctx) {
   playhead.changed({hand: true, transport: true});
 }
 
-/** The room forks at the moment before the action, and stands still there. It runs on if it was running by itself then.
+/** Forks the room just before the last action. Time runs on only if that action had no marks and interrupted no story,
+ * and the page is neither led nor stopped.
  * @param {Ctx} ctx */
 async function takeBackAction(ctx) {
   const {store, connection, showing, playhead, story, hands} = ctx;
@@ -43,12 +44,14 @@ async function takeBackAction(ctx) {
   const from = store.branch;
   const interrupted = originAt(earlier, time);
   const runsOn = !marks.length && !interrupted && !story?.led && hands?.mode !== 'stopped';
+  const isPaused = hands?.mode === 'arranging';
   const done = await carefully(ctx, options => {
     const at = {branch: from, seq, time};
     const undoing = connection.send({type: 'undo', at, marks: marksAfterUndo(marks), ...options});
-    if (runsOn) playhead.transport('play'); // sent together, or the picture would look stopped for a round trip
+    if (runsOn && !isPaused) playhead.transport('play'); // sent together, or the picture would stop for a round trip
     return undoing;
   });
+  if (runsOn && isPaused) playhead.transport('play'); // only now, because a refused Undo must not end a pause
   keepActions(store, earlier, done.branch, from);
   if (!showing.names.includes(tab[0]) || showing.picture !== tab[1]) {
     showing.choose(...tab);
