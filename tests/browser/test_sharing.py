@@ -121,7 +121,8 @@ def test_the_link_the_file_and_the_still_tell_the_same_answer(author, read, serv
     page.get_by_label(TEXTS["share.paused"]).check()
     file = saved(page, TEXTS["share.file"], tmp_path / "run.html")
     still = re.sub(r"<[^>]*>", "", saved(page, "SVG", tmp_path / "still.svg").read_text(encoding="utf-8"))
-    assert all(words in still for words in ("safe?", "reaches only", "crashed")), still[-600:]
+    assert all(words in still for words in ("safe?", "reaches only", "n3 crashes", "term 1"))
+    assert "term 2" not in still
     rooms = set(served.hub.rooms)
 
     reader = read(link_in(page))
