@@ -218,7 +218,7 @@ def test_a_watch_left_on_a_lagging_server_is_called_so(browser: Browser) -> None
     story(visitor, button("setting"))
     story(visitor, button("change"))
     told = []
-    for message in ("Call", "Proposal", "Ack"):
+    for message in ("Call", "Proposal", "Ack") * 3:
         write_until(visitor, message)
         told.append(story(visitor, button("change")))
     assert any("set watches.stale notified" in kinds for kinds in told), told
