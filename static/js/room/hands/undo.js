@@ -78,6 +78,7 @@ async function takeBackStartOver(ctx, {at, isPrivate, actions, tab, marks}) {
   else if (store.isPrivate) await leaveCopy(ctx);
   else await carefully(ctx, options => connection.send({type: 'switch', branch: at.branch, ...options}));
   undoStartOver(store, forks ? store.branch : at.branch);
+  ctx.actions.notice(ctx.i18n.t('hands.undone.left')); // replaces the notice about a fresh cluster
   await turnTo(ctx, tab);
   if (marks && (forks || marks.length)) await hands?.arrange(marks);
   else if (forks) await ctx.playhead.transport('play');
