@@ -72,7 +72,7 @@ export class Linked {
     this.title = title;
   }
 
-  /** It is worded once, because that reads views far from the one on screen.
+  /** The experiment's question. It is cached, because wording it reads views far from the one on screen.
    * @param {LoggedAction[]} actions @param {LoggedAction|null} pose */
   questionOf(actions, pose) {
     const {i18n, lens} = this.ctx;

@@ -36,7 +36,8 @@ const REFUSING = {
   resume: ['up', 'crashed'],
 };
 
-/** Leaves out what has happened to a node since it was marked, as by another driver. The room would refuse all marks for it.
+/** Removes commands that a node would now refuse, such as a crash after another driver has crashed it.
+ * One of them would make the room refuse the whole arrangement.
  * @param {Mark[]} marks @param {View} view */
 export function withoutOvertaken(marks, {nodes}) {
   /** @type {Set<string>} */ const changed = new Set();

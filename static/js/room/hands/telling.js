@@ -16,10 +16,10 @@ import {isSameTab, tabOnScreen, turnTo} from './tabs.js';
 /** No look-ahead has more events (app/rooms/story.py), so no story needs more of the past. */
 const MAX_STORY_EVENTS = 15_000;
 
-/** A story is cut for what is shown, so this turns to each action's tab.
+/** Builds the beats of these actions. Beats depend on the tab on screen, so it turns to each action's tab first.
  * @param {Ctx} ctx @param {LoggedAction[]} actions
- * @param {{next?: LoggedAction, looksAhead?: boolean, passesRests?: boolean}} end the action that comes after these. Without one, the last story ends
- *   at the room's present, unless it `looksAhead`. With `passesRests`, no story that another action follows waits before a retry
+ * @param {{next?: LoggedAction, looksAhead?: boolean, passesRests?: boolean}} end `next` is the action after these. Without it, the last story
+ *   ends at the room's present, or with `looksAhead` goes on. With `passesRests`, only the last story may wait before a retry
  * @returns {Promise<Telling>} */
 export async function cutTelling(ctx, actions, end) {
   const {store} = ctx;

@@ -33,8 +33,8 @@ export async function takeBack(ctx) {
   playhead.changed({hand: true, transport: true});
 }
 
-/** Forks the room just before the last action. Time runs on only if that action had no marks and interrupted no story,
- * and the page is neither led nor stopped.
+/** Forks the room just before the last action. Time then runs on, even after *Pause*, unless that action had marks or
+ * interrupted a story, the page belongs to a lesson or a class, or its mode is `stopped` (mode.js).
  * @param {Ctx} ctx */
 async function takeBackAction(ctx) {
   const {store, connection, showing, playhead, story, hands} = ctx;
