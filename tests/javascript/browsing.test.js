@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {Browsing} from '../../static/js/figure/tree/browsing.js';
+import {Browsing, browsingOf} from '../../static/js/figure/tree/browsing.js';
 import {matchesOf} from '../../static/js/figure/tree/search.js';
 import {versionOf, znodeAt} from '../../static/js/figure/tree/znodes.js';
 import {commandsIn} from '../../static/js/room/zookeeper/transcript.js';
@@ -14,6 +14,23 @@ test('a story opens its path, and closes no other', () => {
   browsing.follow(after(2, '/c/d'), 0);
   assert.deepEqual(browsing.wanted.at(-1), '/c/d');
   assert.ok(browsing.folds.isOpen({path: '/a', children: 5000}));
+});
+
+test('Start over forgets what a visitor has made of the tree, and Undo does not, even back to time 0', () => {
+  const branches = [
+    {id: 'b1', parent: null},
+    {id: 'b2', parent: 'b1'},
+  ];
+  const pinnedAfter = (branch, now) => {
+    let notify;
+    const store = {branch, now, branches, subscribe: listener => (notify = listener)};
+    const browsing = Object.assign(browsingOf({selection: {set() {}}, store}), {pinned: 'c1'});
+    notify('snapshot');
+    return browsing.pinned;
+  };
+  assert.equal(pinnedAfter('b1', 0), '');
+  assert.equal(pinnedAfter('b1', 500), 'c1');
+  assert.equal(pinnedAfter('b2', 0), 'c1');
 });
 
 test('a busy client never takes the view from a visitor, but a new story does', () => {

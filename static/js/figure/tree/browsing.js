@@ -67,14 +67,18 @@ export class Browsing {
 /** @type {WeakMap<object, Browsing>} */
 const pages = new WeakMap();
 
-/** A snapshot of time 0 is another cluster, as after *Start over*, so all choices then go back to their defaults. @param {Ctx} ctx */
+/** As after *Start over*. Undo can also return to time 0, but in a branch that has a parent. @param {Ctx['store']} store */
+const isNewCluster = ({now, isRecording, branch, branches}) =>
+  now === 0 && !isRecording && !branches.find(({id}) => id === branch)?.parent;
+
+/** In a new cluster, all choices go back to their defaults. @param {Ctx} ctx */
 export function browsingOf({selection, store}) {
   const known = pages.get(selection);
   if (known) return known;
   const browsing = new Browsing();
   pages.set(selection, browsing);
   store.subscribe(what => {
-    if (what !== 'snapshot' || store.now > 0 || store.isRecording) return;
+    if (what !== 'snapshot' || !isNewCluster(store)) return;
     Object.assign(browsing, new Browsing());
     selection.set({copy: '', opened: ''});
   });
