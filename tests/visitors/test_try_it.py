@@ -295,6 +295,14 @@ def test_an_answer_is_not_given_to_the_question_of_the_lesson(browser):
     assert not any("concurrent" in said for said in visitor.said)
 
 
+def test_the_button_for_a_retry_calls_a_customer_by_name(browser):
+    visitor = try_it(browser, "raft-partition", "election")
+    visitor.room.tree.current.playing = True
+    accept(visitor, "heal")
+    visitor.look_for(1)
+    assert visitor.page.suggested == "Let Anna try again"
+
+
 def test_a_client_with_a_long_time_out_can_try_again_now(browser):
     visitor = try_it(browser, "raft-replication", "request")
     visitor.room.tree.current.playing = True

@@ -7,6 +7,9 @@ import {bodyOf} from './events.js';
 /** The kinds of texts whose second part names a service. */
 const SPOKEN = new Set(['rule', 'message', 'quorum', 'situation', 'pill', 'board']);
 
+/** The customers of the lessons and the clients of NWR have names. @param {string} id @param {Ctx['i18n']} i18n */
+export const clientName = (id, i18n) => (i18n.has(`role.client.${id}`) ? i18n.t(`role.client.${id}`) : id);
+
 /** The lens whose words a catalogue key belongs to: `rule.zab.commit` is ZAB's. @param {Ctx} ctx @param {string} key */
 function speaker(ctx, key) {
   const [kind, words] = key.split('.', 2);

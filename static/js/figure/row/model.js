@@ -1,5 +1,6 @@
 /** From the facts to what the row shows, in words and tones, without any geometry. */
 
+import {clientName} from '../../core/words.js';
 import {FIRST_VALUE, versionNumber} from '../../lenses/policies.js';
 import {replaces, valuesOf} from '../../lenses/versions.js';
 import {READER, WRITER, roleOf} from '../roles.js';
@@ -108,9 +109,6 @@ function clientsOf(facts, i18n, aims) {
   });
 }
 
-/** @param {string} id @param {I18n} i18n */
-const nameOf = (id, i18n) => (i18n.has(`role.client.${id}`) ? i18n.t(`role.client.${id}`) : id);
-
 /** A client's own W or R. @param {Facts} facts @param {string} id @param {Side} side @returns {number} */
 const levelOf = ({scene, settings, policy}, id, side) =>
   (!policy && scene.view.nodes[id]?.services[scene.lens.client].state[side]) || settings[side];
@@ -120,8 +118,8 @@ const idleClient = (facts, id, side, i18n) => ({
   ...{id, side, at: (facts.scene.members.length - 1) / 2},
   title:
     side === 'w' && facts.isReset
-      ? say(i18n, 'put.ok', {client: nameOf(id, i18n), value: FIRST_VALUE})
-      : nameOf(id, i18n),
+      ? say(i18n, 'put.ok', {client: clientName(id, i18n), value: FIRST_VALUE})
+      : clientName(id, i18n),
   sub: facts.scene.lens.isUnconcluded ? '' : say(i18n, 'first', {need: levelOf(facts, id, side)}),
   tone: side === 'w' ? 'new' : 'read',
 });
@@ -131,7 +129,7 @@ function clientOf(facts, request, side, i18n) {
   const {client, op, key, outcome, server, quorum, phase} = request;
   const value = op === 'put' ? request.value : (request.result ?? '∅');
   const need = request.level || facts.settings[side];
-  const params = {client: nameOf(client, i18n), key, value, need, have: quorum.length};
+  const params = {client: clientName(client, i18n), key, value, need, have: quorum.length};
   const isStale = request === facts.read && facts.missed;
   const isOlder = request === facts.read && !isStale && facts.isOlder;
   const tone = side === 'r' ? 'read' : toneOf(facts, request) === 'rival' ? 'rival' : 'new';

@@ -3,6 +3,7 @@
 import {bringFocusAlong} from '../../core/focus.js';
 import {horizonOf} from '../../core/horizon.js';
 import {session} from '../../core/page.js';
+import {clientName} from '../../core/words.js';
 import {loadShipped} from '../../figure/story/library.js';
 import {logAction, logStory} from './action-log.js';
 import {takeCopy} from './own-copy.js';
@@ -211,10 +212,11 @@ async function send(ctx, text, more, at) {
     const hasStory = more.hold && !ctx.story?.events && (playhead.playing || ctx.story?.hasMoves);
     ctx.commentary?.tellCommand(done.seq, Boolean(hasStory));
     if (at && !more.also && hasExperiments(ctx) && !actsForClass(ctx)) tellOfBranch(ctx, at.branch).catch(() => {}); // the command counts without it
-    const client = text.split(' ')[1];
-    if (done.answered === 0) ctx.actions.notice(ctx.i18n.t('actions.no-answer', {client}));
+    const tell = (/** @type {string} */ key) =>
+      ctx.actions.notice(ctx.i18n.t(key, {client: clientName(text.split(' ')[1], ctx.i18n)}));
+    if (done.answered === 0) tell('actions.no-answer');
     else if (!(more.hold && playhead.playing) && ctx.store.event(done.seq)?.why.some(([rule]) => rule === 'queued'))
-      ctx.actions.notice(ctx.i18n.t('actions.queued', {client}));
+      tell('actions.queued');
     return done;
   } finally {
     settle();
