@@ -218,6 +218,8 @@ class WorkQueue:
         self._threads = ThreadPoolExecutor(len(workers), "work")
         self._pieces: dict[bytes, Piece] = {}
         """All that wait or are being computed, the oldest first."""
+        self._computing: set[asyncio.Future[Any]] = set()
+        """What the workers are busy with, also for visitors who have left."""
         self._turns: Counter[str] = Counter()
         """How many pieces of each waiting address have been begun."""
         self._answers = AnswersKept[bytes](KEPT_BYTES)
@@ -303,9 +305,11 @@ class WorkQueue:
         if ending := self._ending.pop(id(worker), None):
             ending.cancel()
         doing = asyncio.get_running_loop().run_in_executor(self._threads, worker.compute, piece.work)
+        self._computing.add(doing)
         doing.add_done_callback(lambda done: self._finish(piece, worker, done))
 
     def _finish(self, piece: Piece, worker: Worker, done: asyncio.Future[Any]) -> None:
+        self._computing.remove(done)
         self._forget(piece)
         if not self._pieces:
             self._turns.clear()
@@ -338,6 +342,8 @@ class WorkQueue:
         for piece in self._pieces.values():
             piece.answer.cancel()
         self._pieces.clear()
+        for doing in self._computing:
+            doing.cancel()  # a killed worker raises, and the event loop may end before `_finish` takes that
         self._threads.shutdown(wait=False, cancel_futures=True)
         for worker in self._workers:
             (worker.end if worker in self._idle_workers else worker.kill)()

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import asyncio
+import gc
 import json
 import pickle
 import subprocess
@@ -106,7 +107,7 @@ async def test_a_queue_keeps_so_many_bytes_of_answers(monkeypatch: pytest.Monkey
     assert queue.real._answers.bytes == 40
 
 
-async def test_an_address_has_one_process_and_each_has_its_turn(queue: Queue) -> None:
+async def test_an_address_has_one_process_and_each_has_its_turn() -> None:
     queue = Queue(3)
     for n in range(4):
         queue.add(f"greedy {n}", "greedy")
@@ -119,6 +120,7 @@ async def test_an_address_has_one_process_and_each_has_its_turn(queue: Queue) ->
     assert queue.asked[2] == "late", "who had no turn yet comes first"
     await queue.answer("small")
     await until(lambda: queue.asked[3:] == ["greedy 1"])
+    queue.real.close()
 
 
 async def test_classes_come_first_and_have_a_process_of_their_own(queue: Queue) -> None:
@@ -165,6 +167,36 @@ async def test_an_idle_process_ends(queue: Queue, monkeypatch: pytest.MonkeyPatc
     queue.add("a")
     await queue.answer("a")
     await until(lambda: queue.workers[1].ended)
+
+
+def run_one_iteration(loop: asyncio.AbstractEventLoop) -> None:
+    loop.call_soon(loop.stop)
+    loop.run_forever()
+
+
+@pytest.mark.parametrize("has_left", [False, True], ids=["awaited", "abandoned"])
+@pytest.mark.parametrize("iterations", [0, 1, 2])
+def test_work_that_closing_kills_is_not_logged_as_an_error(iterations: int, has_left: bool) -> None:
+    """The event loop may end at any point between a worker's failure and the callback that takes it."""
+    logged = []
+
+    async def add_and_close() -> None:
+        queue = Queue(1)
+        piece = queue.add("running")
+        wait_until(lambda: queue.asked == ["running"])
+        if has_left:
+            queue.real.leave(piece)
+        queue.real.close()
+        queue.real._threads.shutdown(wait=True)
+
+    with closing(asyncio.new_event_loop()) as loop:
+        loop.set_exception_handler(lambda _, context: logged.append(context["message"]))
+        task = loop.create_task(add_and_close())
+        for _ in range(1 + iterations):
+            run_one_iteration(loop)
+        task.result()
+    gc.collect()
+    assert logged == []
 
 
 SEARCH = {"what": "non-linearizable", "nodes": 9, "n": 9, "w": 1, "r": 9}
