@@ -8,6 +8,7 @@ import {I18n} from '../../static/js/core/i18n.js';
 import {baseLens} from '../../static/js/lenses/base.js';
 import raft from '../../static/js/lenses/raft.js';
 import {teachWords} from '../../static/js/core/words.js';
+import {partsOf} from '../../static/js/figure/stage/wording.js';
 
 test('phases and outcomes are said in the reader’s language, and what people write stays as it is', async () => {
   const read = file => JSON.parse(readFileSync(new URL(`../../static/i18n/zh/${file}.json`, import.meta.url), 'utf8'));
@@ -41,6 +42,52 @@ test('a key that is named after a client does not refer to that client', () => {
   const i18n = new I18n('en', {load: async () => ({})});
   teachWords({i18n, lens: {reference: () => ''}, playhead: {shown: {view: {nodes: {bob: {client: true}}}}}});
   assert.deepEqual([i18n.classify('client', 'bob'), i18n.classify('key', 'bob')], ['client', '']);
+});
+
+/** A page with the server n1 and the customers of the lessons. */
+async function withCustomers(more = {}) {
+  const read = file => JSON.parse(readFileSync(new URL(`../../static/i18n/en/${file}.json`, import.meta.url), 'utf8'));
+  const i18n = new I18n('en', {
+    load: async () => ({...read('client'), ...read('panels'), ...read('actions'), ...more}),
+  });
+  await i18n.ready();
+  const lens = {say: (_name, value) => String(value), reference: () => ''};
+  const view = {nodes: {n1: {}, c1: {client: true}, anna: {client: true}, bob: {client: true}}};
+  const ctx = {i18n, lens, lenses: {all: new Map()}, store: {services: {}}, playhead: {shown: {view}}};
+  teachWords(ctx);
+  return ctx;
+}
+
+const textOf = parts => parts.map(part => part.text).join('');
+
+test('every sentence calls a customer by name, alone or in a list', async () => {
+  const {i18n} = await withCustomers({wait: '{clients} wait for {node}.'});
+  assert.equal(i18n.t('actions.no-answer', {client: 'bob'}), 'Bob is still waiting for an answer.');
+  const params = {clients: ['anna', 'bob', 'c1'], node: 'n1'};
+  assert.equal(i18n.t('wait', params), 'Anna, Bob, c1 wait for n1.');
+  assert.equal(textOf(i18n.parts('wait', params)), 'Anna, Bob, c1 wait for n1.');
+});
+
+test('stored text that equals the id of a customer stays as it is', async () => {
+  const {i18n} = await withCustomers({put: '{client} writes {key} = {value}.'});
+  const params = {client: 'bob', key: 'bob', value: 'anna'};
+  assert.equal(i18n.t('put', params), 'Bob writes bob = anna.');
+  assert.equal(textOf(i18n.parts('put', params)), 'Bob writes bob = anna.');
+});
+
+test('the sentence of an event names a customer, and still refers to that client', async () => {
+  const ctx = await withCustomers({'rule.raft.reply': '{node} replies to {client}.'});
+  const network = state => ({kind: 'network', body: [{groups: [], cut: [], rules: [], ...state}]});
+  const sentences = [
+    partsOf(ctx, {node: 'n1', service: 'raft'}, [['reply', {client: 'bob'}]]),
+    partsOf(ctx, {kind: 'restart', node: 'bob'}, []),
+    partsOf(ctx, network({groups: [['n1', 'bob'], ['c1']]}), []),
+    partsOf(ctx, network({cut: [['bob', 'n1']]}), []),
+    partsOf(ctx, network({rules: ['hold every * n1 -> bob']}), []),
+  ];
+  for (const parts of sentences) {
+    assert.equal(parts.find(part => part.ref?.value === 'bob')?.text, 'Bob', textOf(parts));
+  }
 });
 
 test('a word suits its number', async () => {

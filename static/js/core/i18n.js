@@ -190,7 +190,7 @@ export class I18n extends Emitter {
     if (!isList(value)) return [{text: this.word(name, value, key), ref: {kind, value}}];
     return (kind === 'node' ? inShort(value) : value).flatMap((/** @type {any} */ item, /** @type {number} */ i) => [
       ...(i ? [{text: this.comma}] : []),
-      {text: String(item), ref: {kind, value: item}},
+      {text: kind === 'client' ? this.say(name, item, key) : String(item), ref: {kind, value: item}},
     ]);
   }
 

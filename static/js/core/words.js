@@ -7,6 +7,9 @@ import {bodyOf} from './events.js';
 /** The kinds of texts whose second part names a service. */
 const SPOKEN = new Set(['rule', 'message', 'quorum', 'situation', 'pill', 'board']);
 
+/** Parameters that hold what users have stored. It is said as it is, even if a client has that name. */
+const STORED = new Set(['key', 'keys', 'value', 'values', 'result']);
+
 /** The customers of the lessons and the clients of NWR have names. @param {string} id @param {Ctx['i18n']} i18n */
 export const clientName = (id, i18n) => (i18n.has(`role.client.${id}`) ? i18n.t(`role.client.${id}`) : id);
 
@@ -29,6 +32,7 @@ export function teachWords(ctx) {
       return i18n.t('stage.board.read', {key: value.key});
     if (value?.wordsOf) return messageWords(ctx, value.wordsOf) || value.type;
     if (value?.nameOf) return shortServiceName(ctx, value.nameOf);
+    if (!STORED.has(name) && i18n.classify(name, value, key) === 'client') return clientName(value, i18n);
     const own = `note.${key.split('.')[1]}.${name}.${value}`; // a protocol's own word: a phase, an outcome
     return typeof value === 'string' && i18n.has(own) ? i18n.t(own) : speaker(ctx, key).say(name, value, i18n);
   };

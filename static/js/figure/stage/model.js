@@ -1,6 +1,6 @@
 /** From a view to what the figures show: the one place where the stage asks the lens about state. */
 
-import {statusWord} from '../../core/words.js';
+import {clientName, statusWord} from '../../core/words.js';
 import {roleAt} from '../board/heads.js';
 import {wordsOf} from '../board/shapes.js';
 import {lastOutput} from '../../lenses/output.js';
@@ -229,9 +229,8 @@ export function clientModel(ctx, view, id, time) {
   const note = own ?? outputNote(ctx, state, id);
   const watches = node.status === 'up' ? (lens.watches?.(state, i18n) ?? []) : [];
   const watching = watches.length ? i18n.t('stage.client.watches', {paths: watches.join(', ')}) : '';
-  const name = `role.client.${id}`; // who has one in the lessons
   return {
-    name: i18n.has?.(name) ? i18n.t(name) : id,
+    name: clientName(id, i18n),
     status: node.status,
     asked: pendingVerb(ctx, id),
     waiting: patienceOf(lens, node, time),

@@ -1,6 +1,7 @@
 /** What an event says, in the viewer's language: the rules that fired, or else a plain sentence of its kind. */
 
 import {bodyOf} from '../../core/events.js';
+import {clientName} from '../../core/words.js';
 import {slowLinks} from './links.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
@@ -41,7 +42,8 @@ function whichMessage(ctx, id) {
 }
 
 /** As its pill says it: `“heartbeat” n1 → n2`. @param {Ctx} ctx @param {any} m */
-export const messageInWords = ({lenses, i18n}, m) => `“${lenses.of(m.service).pill(m, i18n)}” ${m.src} → ${m.dst}`;
+export const messageInWords = ({lenses, i18n}, m) =>
+  `“${lenses.of(m.service).pill(m, i18n)}” ${clientName(m.src, i18n)} → ${clientName(m.dst, i18n)}`;
 
 /** @param {Ctx} ctx @param {Event} event @returns {string} one sentence of the event's kind */
 export function plainSentence(ctx, event) {
@@ -64,15 +66,18 @@ function variant(event) {
 /** @param {Ctx} ctx @param {import('../../types.js').NetworkState} state */
 function networkSentence(ctx, state) {
   const {t} = ctx.i18n;
+  const named = (/** @type {string[]} */ ids) => ids.map(id => clientName(id, ctx.i18n));
   if (state.groups.length) {
-    return t('panels.did.network.split', {groups: state.groups.map(group => group.join(' ')).join(' | ')});
+    return t('panels.did.network.split', {groups: state.groups.map(group => named(group).join(' ')).join(' | ')});
   }
   if (state.manual) return t('panels.did.network.manual');
-  if (state.cut.length) return t('panels.did.network.cut', {links: state.cut.map(l => l.join(' → ')).join(', ')});
+  if (state.cut.length) {
+    return t('panels.did.network.cut', {links: state.cut.map(link => named(link).join(' → ')).join(', ')});
+  }
   if (!state.rules.length) return state.slow?.length ? slowSentence(ctx, state) : t('panels.did.network.whole');
-  const waits = state.rules.map(rule => /^hold every .* -> (\w+)/.exec(rule)?.[1]); // `hold every Prepare * -> n2 on paxos`
+  const waits = state.rules.map(rule => /^hold every .* -> (\w+)/.exec(rule)?.[1] ?? ''); // `hold every Prepare * -> n2 on paxos`
   return waits.every(Boolean)
-    ? t('panels.did.network.waits', {nodes: [...new Set(waits)].sort().join(', ')})
+    ? t('panels.did.network.waits', {nodes: named([...new Set(waits)].sort()).join(', ')})
     : t('panels.did.network.rules');
 }
 
@@ -82,7 +87,10 @@ const MOST_LINKS = 3;
 function slowSentence({i18n}, state) {
   const slow = slowLinks(state);
   if (slow.length > MOST_LINKS) return i18n.t('panels.did.network.slow.many', {count: slow.length});
-  const links = slow.map(({src, dst, both, micros}) => `${src} ${both ? '↔' : '→'} ${dst} (${i18n.span(micros)})`);
+  const links = slow.map(
+    ({src, dst, both, micros}) =>
+      `${clientName(src, i18n)} ${both ? '↔' : '→'} ${clientName(dst, i18n)} (${i18n.span(micros)})`,
+  );
   return i18n.t('panels.did.network.slow', {links: links.join(', ')});
 }
 

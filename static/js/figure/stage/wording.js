@@ -4,7 +4,7 @@
 
 import {bodyOf} from '../../core/events.js';
 import {WITH_TREE} from '../../core/showing.js';
-import {serviceName} from '../../core/words.js';
+import {clientName, serviceName} from '../../core/words.js';
 import {eraNumber, eraLook, namedHue} from '../../lenses/values.js';
 import {situationsOf} from '../../lenses/situations/scene.js';
 import {plainSentence} from './sentences.js';
@@ -44,23 +44,18 @@ function sentenceParts(ctx, {key, params, about, event: seq}, view) {
     return null;
   }
   const told = about ? situationsOf(view, ctx.lens).find(one => one.about === about) : {key, params};
-  return told ? ctx.i18n.parts(told.key, told.params).map(part => asOnStage(part, ctx)) : null;
-}
-
-/** The customers of the lessons have names. @param {any} part @param {Ctx} ctx */
-function asOnStage(part, {i18n}) {
-  const name = `role.client.${part.ref?.value}`;
-  return part.ref?.kind === 'client' && i18n.has(name) ? {...part, text: i18n.t(name)} : part;
+  return told ? ctx.i18n.parts(told.key, told.params) : null;
 }
 
 /** An event that gives no reason still says what happened. @param {Ctx} ctx @param {TraceEvent} event */
 function plainParts(ctx, event) {
   const {i18n} = ctx;
-  const names = Object.keys(ctx.playhead.shown.view?.nodes ?? {});
+  const ids = Object.keys(ctx.playhead.shown.view?.nodes ?? {});
   const said = `${plainSentence(ctx, event)} ${brokenHow(event, i18n)}`.trim();
-  return splitAtNames(said, names).map(part =>
-    part.name ? {text: part.text, ref: {kind: i18n.classify('node', part.name), value: part.name}} : part,
-  );
+  return said.split(/([A-Za-z][\w-]*)/).map(text => {
+    const id = ids.find(it => it === text || clientName(it, i18n) === text);
+    return id ? {text, ref: {kind: i18n.classify('node', id), value: id}} : {text};
+  });
 }
 
 /** How a law was broken, where its catalogue entry tells. @param {TraceEvent} event @param {import('../../types.js').Ctx['i18n']} i18n */
@@ -69,13 +64,6 @@ function brokenHow(event, i18n) {
   const {law, data} = bodyOf.violation(event);
   const key = `law.${law}.broken`;
   return i18n.has(key) ? i18n.t(key, data) : '';
-}
-
-/** The text in pieces, the names of endpoints by themselves. @param {string} text @param {string[]} names
- *  @returns {{text: string, name?: string}[]} */
-function splitAtNames(text, names) {
-  const known = new Set(names);
-  return text.split(/([A-Za-z][\w-]*)/).map(piece => (known.has(piece) ? {text: piece, name: piece} : {text: piece}));
 }
 
 /** Where the words of an event can be read up: sections of papers, and the event's number.

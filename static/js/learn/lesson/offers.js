@@ -1,5 +1,6 @@
 /** What a challenge's large buttons and forms ask the cluster. A room's own requests, such as x=1, are no part of its story. */
 
+import {clientName} from '../../core/words.js';
 import {invitation} from '../../lenses/invitations.js';
 import {ASKS} from '../../room/actions/common.js';
 
@@ -45,9 +46,9 @@ export class Offers {
   /** As the stage names the client and the message. @param {Asked} asked */
   inWords({client, op, key, value}) {
     const {i18n} = this.ctx;
-    const [name, words] = [`role.client.${client}`, `pill.client.ClientRequest.${op}`];
+    const words = `pill.client.ClientRequest.${op}`;
     return {
-      who: i18n.has(name) ? i18n.t(name) : client,
+      who: clientName(client, i18n),
       what: i18n.has(words) ? i18n.t(words, {key, value}) : [op, key, value].filter(Boolean).join(' '),
     };
   }

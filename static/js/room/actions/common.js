@@ -3,7 +3,6 @@
 import {bringFocusAlong} from '../../core/focus.js';
 import {horizonOf} from '../../core/horizon.js';
 import {session} from '../../core/page.js';
-import {clientName} from '../../core/words.js';
 import {loadShipped} from '../../figure/story/library.js';
 import {logAction, logStory} from './action-log.js';
 import {takeCopy} from './own-copy.js';
@@ -212,11 +211,10 @@ async function send(ctx, text, more, at) {
     const hasStory = more.hold && !ctx.story?.events && (playhead.playing || ctx.story?.hasMoves);
     ctx.commentary?.tellCommand(done.seq, Boolean(hasStory));
     if (at && !more.also && hasExperiments(ctx) && !actsForClass(ctx)) tellOfBranch(ctx, at.branch).catch(() => {}); // the command counts without it
-    const tell = (/** @type {string} */ key) =>
-      ctx.actions.notice(ctx.i18n.t(key, {client: clientName(text.split(' ')[1], ctx.i18n)}));
-    if (done.answered === 0) tell('actions.no-answer');
+    const client = text.split(' ')[1];
+    if (done.answered === 0) ctx.actions.notice(ctx.i18n.t('actions.no-answer', {client}));
     else if (!(more.hold && playhead.playing) && ctx.store.event(done.seq)?.why.some(([rule]) => rule === 'queued'))
-      tell('actions.queued');
+      ctx.actions.notice(ctx.i18n.t('actions.queued', {client}));
     return done;
   } finally {
     settle();

@@ -1,7 +1,6 @@
 /** A lesson's clients retry only after a long time, so that no retry disturbs its steps. In a detour, a button's request would
  * then wait behind an old one, or at a crashed server, although the service works. */
 
-import {clientName} from '../../core/words.js';
 import {invitation} from '../../lenses/invitations.js';
 import {isStuck} from '../../lenses/situations/scene.js';
 import {PLACES, isRepair} from './places.js';
@@ -47,7 +46,7 @@ function strandedClient({view}, lens) {
 
 /** Once a story has left a client waiting although the service works, a button lets it try again. That takes a free place,
  * or else the last one that is no repair. @param {Invitation[]} row @param {Ctx} ctx @param {ClusterNow} now */
-export function withRetry(row, {i18n, lens, playhead, store}, now) {
+export function withRetry(row, {lens, playhead, store}, now) {
   const player = playhead.roomPlayer;
   const isOver =
     player?.openAction?.branch === store.branch && !player.isPreparing && (!player.hasOwnStory || player.isLast);
@@ -56,9 +55,7 @@ export function withRetry(row, {i18n, lens, playhead, store}, now) {
     const client = strandedClient(s, lens);
     return client ? [retryCommand(client, lens, s.on)] : 'invitation.retry.needless';
   };
-  const retry = invitation('retry', 'ask', run, {
-    params: s => ({client: clientName(strandedClient(s, lens) ?? '', i18n)}),
-  });
+  const retry = invitation('retry', 'ask', run, {params: s => ({client: strandedClient(s, lens)})});
   const place = row.length < PLACES ? row.length : row.findLastIndex(({name}) => !isRepair(name));
   return row.toSpliced(place, 1, retry);
 }
