@@ -123,7 +123,7 @@ class Audience:
     def _branch_to_resume(self, viewer: Viewer, resume: wire.Resume | None) -> Branch:
         """Return the branch that a returning viewer was on, or the room's current one. The name of a private
         branch cannot be guessed, so a viewer who knows it is its owner."""
-        branch = self._tree.get(resume.branch) if resume else None
+        branch = next((it for it in self._tree if resume and resume.branch in (it.id, it.undone)), None)
         if branch is not None and branch.private:
             viewer.private = branch.id
             return branch

@@ -54,6 +54,8 @@ class Branch:
         self.story: Story | None = None
         self.left_by: str | None = None
         """The tab that has left this copy, and may still undo that."""
+        self.undone: str | None = None
+        """The branch that Undo has deleted for this one. A page that has missed the answer asks for that."""
         self.arrangement: tuple[wire.Mark, ...] | None = None
         """What a driver has marked while time stands. It ends when time goes on."""
         self.undo_floor: int = min(parent.undo_floor, fork_seq) if parent else 0

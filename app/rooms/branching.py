@@ -50,6 +50,7 @@ class Branching:
         branch.arrange(request.marks)
         done = self.enter(branch, viewer)  # pages take the new branch's past from its parent
         if frees:
+            branch.undone = left.id
             self.tree.remove(left)
             self.audience.tell_branches(viewer if left.private else None)
         return done

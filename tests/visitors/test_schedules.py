@@ -311,6 +311,37 @@ def test_a_command_whose_answer_was_lost_has_its_story(browsers: list[Browser]) 
     assert driver.screen.count > 2
 
 
+def crashed_for(tab: Tab) -> set[str]:
+    nodes = tab.world.room.tree.get(tab.screen.branch).timeline.view()["nodes"]
+    return {name for name, node in nodes.items() if node["status"] == "crashed"}
+
+
+@pytest.mark.parametrize("has_arrived", [True, False], ids=["answer lost", "request lost"])
+@pytest.mark.parametrize("role", ["driver", "viewer"])
+def test_an_experiment_outlasts_a_connection_that_breaks_during_undo(
+    browsers: list[Browser], role: str, has_arrived: bool
+) -> None:
+    world = make_world(browsers, "raft", 7, SETTLED_US)
+    tab = world.open(role, 0.4, "double")
+    begin(world)
+    first, second, *_ = having(world, "follower")
+    for follower in (first, second):
+        tab.do("node.click", follower)
+        world.run(40)
+    assert crashed_for(tab) == {first, second}
+    before = {branch.id for branch in world.room.tree}
+    tab.do("hands.undo")
+    world.step()
+    if has_arrived:
+        world.run_until(lambda: {branch.id for branch in world.room.tree} != before)
+    tab.lose_connection(1)
+    world.run(10)
+    assert crashed_for(tab) == ({first} if has_arrived else {first, second})
+    tab.do("hands.undo")
+    world.run(5)
+    assert crashed_for(tab) == (set() if has_arrived else {first})
+
+
 def test_a_crash_after_next_and_back_has_its_own_story(browsers: list[Browser]) -> None:
     world = gather(browsers, "alone")
     [driver] = world.tabs

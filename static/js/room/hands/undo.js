@@ -50,6 +50,9 @@ async function takeBackAction(ctx) {
     const undoing = connection.send({type: 'undo', at, marks: marksAfterUndo(marks), ...options});
     if (runsOn && !isPaused) playhead.transport('play'); // sent together, or the picture would stop for a round trip
     return undoing;
+  }).catch(error => {
+    if (error?.code === 'offline') keepLogIfUndone(ctx, earlier, seq);
+    throw error;
   });
   if (runsOn && isPaused) playhead.transport('play'); // only now, because a refused Undo must not end a pause
   keepActions(store, earlier, done.branch, from);
@@ -58,6 +61,23 @@ async function takeBackAction(ctx) {
     ctx.actions.notice(ctx.i18n.t('hands.undone.here'));
   }
   if (interrupted && interrupted.after <= store.head) playhead.roomPlayer?.reopen(interrupted, time);
+}
+
+/** The connection broke before Undo was answered. If the page comes back to the branch that Undo has made, the log moves there.
+ * @param {Ctx} ctx @param {LoggedAction[]} earlier the actions that remain @param {number} seq where Undo forks */
+function keepLogIfUndone({store, connection, playhead, signal}, earlier, seq) {
+  const {branch: from, branches: known, isPrivate, room} = store;
+  const unsubscribe = connection.subscribe(state => {
+    if (state !== 'open') return;
+    unsubscribe();
+    const shown = store.branches.find(({id}) => id === store.branch);
+    const isNew =
+      store.room.life === room.life && store.isPrivate === isPrivate && !known.some(({id}) => id === store.branch);
+    const isOwn = shown?.parent === from ? shown.forkSeq === seq : !store.branches.some(({id}) => id === from);
+    if (!isNew || !isOwn) return;
+    keepActions(store, earlier, store.branch, from);
+    playhead.changed({hand: true, transport: true});
+  }, signal);
 }
 
 /** The origin of the last action's story, if that story is still under way at a time.
