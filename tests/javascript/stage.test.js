@@ -311,7 +311,11 @@ test('a tree of znodes grows from its root, a parent in the middle of its childr
 });
 
 test('a client whose transfer was aborted wears no tick', () => {
-  const ctx = {lens: tcc(baseLens('tcc', {client: 'client'})), selection: {get: () => ({})}, i18n: {t: key => key}};
+  const ctx = {
+    lens: tcc(baseLens('tcc', {client: 'client'})),
+    selection: {get: () => ({})},
+    i18n: {t: key => key, has: () => false},
+  };
   const notes = ['committed', 'aborted'].map(result => {
     const client = {state: {answers: [{op: 'transfer', result}]}, timers: {}};
     return clientModel(ctx, {nodes: {c1: {status: 'up', services: {client}}}}, 'c1', 0).note;
