@@ -12,6 +12,7 @@ from tests.browser.held import CONTEXT, PLAYHEAD, Held, crash, on_plan, on_room
 from tests.browser.pages import QUIET
 from tests.browser.sizes import LAPTOP, PHONE
 from tests.released.stored import HERE
+from tests.serving import wait_until
 from tests.teach.classes.test_plan import packed
 
 RELEASED = json.loads((HERE / "experiments-1.2.0.json").read_text(encoding="utf-8"))
@@ -237,6 +238,7 @@ def test_without_a_ready_question_the_run_waits_for_the_teachers_own(open_page, 
     held, _ = to_the_pose(open_page, served, SAMPLES["posed"]["packed"])
     choices = held.lead.get_by_label("Choices, one per line")
     expect(choices).to_be_in_viewport()
+    wait_until(lambda: held.branch.story.steps)
     assert len(held.branch.story.steps) == 1
     said = caption(held.lead).inner_text()
     press(held.lead, "Next sentence")
