@@ -20,15 +20,20 @@ from tests.teach.classes.held import Browser
 FORMATS = sorted(
     (path.name.removesuffix(".db.gz") for path in HERE.glob("database-*.db.gz")), key=lambda it: (len(it), it)
 )
+SAMPLES = sampled(FORMATS, [FORMATS[0], FORMATS[-1]])
 OPENED_ON = datetime(2026, 12, 21, tzinfo=UTC)
 """A day on which nothing in the samples was old enough to be deleted."""
 
 
-@pytest.fixture(scope="module", params=sampled(FORMATS, [FORMATS[0], FORMATS[-1]]))
+def contents_of(sample: str) -> dict[str, Any]:
+    return json.loads((HERE / f"{sample}.json").read_text(encoding="utf-8"))
+
+
+@pytest.fixture(scope="module", params=SAMPLES)
 def opened(request, tmp_path_factory):
     """The served database, and what was in it."""
     with serving_sample(request.param, tmp_path_factory.mktemp("released"), OPENED_ON) as served:
-        yield served, json.loads((HERE / f"{request.param}.json").read_text(encoding="utf-8"))
+        yield served, contents_of(request.param)
 
 
 def told(room: Room) -> dict[str, Any]:
@@ -46,14 +51,16 @@ def told(room: Room) -> dict[str, Any]:
     }  # fmt: skip
 
 
-def test_every_room_is_at_the_moment_that_it_was_at(opened) -> None:
-    served, was = opened
-    for id, expected in was["rooms"].items():
-        room = served.work(served.hub.find(id))
-        found = served.inside(lambda room=room: told(room))
-        for branch in expected["branches"].values():
-            del branch["origin"], branch["journal"]  # how far back one can go depends on the keyframes
-        assert found == expected, id
+@pytest.mark.parametrize("sample", SAMPLES)
+def test_every_room_is_at_the_moment_that_it_was_at(sample, tmp_path) -> None:
+    """It has a server of its own, because other tests let the rooms run."""
+    with serving_sample(sample, tmp_path, OPENED_ON) as served:
+        for id, expected in contents_of(sample)["rooms"].items():
+            room = served.work(served.hub.find(id))
+            found = served.inside(lambda room=room: told(room))
+            for branch in expected["branches"].values():
+                del branch["origin"], branch["journal"]  # how far back one can go depends on the keyframes
+            assert found == expected, id
 
 
 def test_znodes_are_there(opened) -> None:
