@@ -148,6 +148,9 @@ function panelWhenSeen(root, ctx, load) {
     get everyFrame() {
       return view.everyFrame;
     },
+    get ticks() {
+      return view.ticks;
+    },
   };
 }
 
