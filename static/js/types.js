@@ -193,13 +193,15 @@
 /** @typedef {{question: Said, choices: Choice[], answer: string, chance: boolean, reveal: Said}} Predict */
 /** @typedef {{task: Said, hints: Said[], done: Said, dare: Said, allow: string[], most: number|null,
  *   solution: {when: string|null, after: string|null, do: string[]}[], paused: boolean,
- *   click: string[], moves: {id: string, do: string[], words: Said}[], stepped: boolean, remarks: Record<string, Said>, shell: string[], stride: number, isInShop?: boolean}} Challenge */
+ *   click: string[], moves: {id: string, do: string[], words: Said, isConditional?: boolean}[], stepped: boolean,
+ *   remarks: Record<string, Said>, missed?: Said, shell: string[], stride: number, isInShop?: boolean}} Challenge */
 /** @typedef {{id: string, start: {seq: number, time: number}, end: {seq: number, time: number}, speed: number, freeze: boolean, plain: boolean, letters: string[]|null,
  *   do: string[], focus: [string, string[]][], show: string[], panel: string|null, caption: Said, after: Said,
  *   notes: {en: string, zh: string}, predict: Predict|null, challenge: Challenge|null, hide: string[], beats: Passage[],
  *   concealed?: string[], picture?: string, topics?: string[], fields?: string[],
  *   lanes?: import('./figure/history/client-model.js').Lanes|null,
- *   stress?: Partial<Record<'question'|'caption'|'after'|'reveal', string[]>>}} Step */
+ *   stress?: Partial<Record<'question'|'caption'|'after'|'reveal', string[]>>,
+ *   stretches: Record<'start'|'rest', {seq: number, time: number}>[], planned: string[]}} Step */
 /** What an author has written for one beat of a step: from `start` on, these words are said.
  * @typedef {Pick<Step, 'start'|'focus'|'hide'|'caption'|'stress'>} Passage */
 
