@@ -7,6 +7,8 @@ from app.texts import full_catalogue
 from tests.browser.sizes import LAPTOP, viewport
 from tests.released.stored import CLASSES, serving_classes
 
+MAX_PRESSES = 60
+
 
 @pytest.fixture
 def stored(tmp_path, name):
@@ -68,3 +70,28 @@ def test_an_uploaded_lesson_goes_on_from_its_question(lead):
     expect(lead.locator(".k-question")).to_have_text("Who will lead?")
     lead.get_by_role("button", name="Reveal and play the run").click()
     expect(lead.locator(".k-caption:visible")).to_contain_text("sends RequestVote")
+
+
+@pytest.mark.parametrize(
+    ("name", "answer"),
+    [
+        ("experiment-lead-up", "timing decides"),
+        ("experiment-pose", "timing decides"),
+        ("experiment-vote", "timing decides"),
+        ("experiment-run", "timing decides"),
+        ("experiment-other-ending", "No"),
+    ],
+)
+def test_an_experiment_goes_on_to_its_answer(lead, name, answer):
+    """In Raft, x=8 reaches only n2, and the leader n3 crashes. In the other ending, n1 times out first."""
+    wall = lead.context.new_page()
+    wall.goto(lead.url.partition("/lead")[0] + "/projector")
+    wall.wait_for_selector(".informed .node", state="attached")
+    right = wall.locator(".k-results .right")
+    for _ in range(MAX_PRESSES):
+        if right.count():
+            break
+        lead.locator(".k-next .primary").click()
+        lead.wait_for_timeout(500)
+    expect(right).to_contain_text(answer)
+    expect(wall.locator(".node.crashed")).to_have_attribute("data-node", "n3")

@@ -6,9 +6,10 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.hands import STEP_PACE, Hands
+from tests.browser.held import CONTEXT
 from tests.browser.pages import QUIET
 from tests.browser.sizes import LAPTOP
-from tests.released.stored import HERE
+from tests.released.stored import EXPERIMENTS, HERE
 from tests.sweeping import sampled
 
 SHARED = json.loads((HERE / "experiments-1.2.0.json").read_text(encoding="utf-8"))
@@ -22,3 +23,50 @@ def test_a_link_tells_its_experiment(open_page, service):
         reader.next.click()  # the last answer is still in flight
         expect(reader.caption).to_contain_text(ending)
     expect(reader.page.locator(".what-if h2")).to_contain_text("What if")
+
+
+ENDINGS = {
+    "2pc": "Blocked",
+    "3pc": "n2 committed t2",
+    "paxos": "ballot stalls",
+    "multi-paxos": "x=8 has survived",
+    "raft": "x=8 has survived",
+    "raft-timer": "x=8 has survived",
+    "raft-other-ending": "x=8 was overwritten",
+    "zab": "1.7 has survived",
+    "znodes": "notifies c3",
+    "nwr": "bill=42 failed",
+    "nwr-stale-read": "read is stale",
+}
+"""What the stories of 1.3.0's links say. The wording may change, but not the outcome."""
+READ_ON = "void (document.querySelector('.trail .awaited, .ask-first button') && ctx.actions.run('story.go'))"
+
+
+def read_until(page, condition):
+    """Go on from each sentence that waits, and from a question, until the condition holds."""
+    page.wait_for_function(f"ctx => {condition} || {READ_ON}", arg=page.evaluate_handle(CONTEXT), polling=150)
+
+
+def go_on_from_the_marks(reader, pose):
+    page = reader.page
+    read_until(page, "(ctx.playhead.arrangement?.length && document.querySelector('.is-stopped'))")
+    assert page.evaluate(f"{CONTEXT}.playhead.arrangement.flatMap(it => it.commands)") == pose
+    reader.touch(reader.pause)
+    expect(page.locator(".is-stopped")).to_have_count(0)
+
+
+@pytest.mark.parametrize("name", sampled(EXPERIMENTS, ["raft-other-ending", "znodes-before"]))
+def test_a_link_of_any_tab_opens_whole_and_ends_as_it_did(open_page, served, name):
+    was = EXPERIMENTS[name]
+    page = open_page(was["link"], LAPTOP, ready=False, script=QUIET + STEP_PACE, motion="reduce")
+    reader = Hands(page)
+    expect(page.locator(".what-if h2")).to_contain_text(was["title"] if was["reworded"] else "What if")
+    assert page.evaluate(f"{CONTEXT}.linked.shared.actions.map(it => it.seq)") == [
+        it[0] for it in was["actions"]
+    ]
+    line = served.hub.rooms[page.evaluate(f"{CONTEXT}.store.room.id")].tree.current.timeline
+    assert served.inside(lambda: line.fork(was["seq"]).hash()) == was["hash"]
+    if was["pose"]:
+        go_on_from_the_marks(reader, was["pose"])
+    ending = ENDINGS[name.removesuffix("-before").removesuffix("-after")]
+    read_until(page, f"document.querySelector('.caption-words').textContent.includes({ending!r})")

@@ -96,3 +96,29 @@ def test_build_it_goes_on_where_it_was_left(open_page):
     page = opened(open_page, sample("2aa89f96"), "/lessons/build-it")
     page.wait_for_url("**/build-it?path=need-boss,need-two")
     expect(page.locator("[data-turn^=conflict]").first).to_be_visible()
+
+
+@pytest.mark.parametrize(
+    ("step", "verdict"),
+    sampled(
+        [
+            ("raft-election#timers", "wrong"),
+            ("raft-election#votes", "right"),
+            ("raft-election#crash", "chance"),
+            ("raft-election#same-moment", "wrong"),
+            ("consistency-models#inversion", "wrong"),
+        ],
+        1,
+    ),
+)
+def test_a_guess_of_1_3_0_keeps_its_verdict(open_page, served, step, verdict):
+    stored = json.loads((SAMPLES.parent / "wrong-guesses-1.3.0.json").read_text(encoding="utf-8"))
+    page = opened(open_page, stored, "/lessons")
+    expect(page.locator("[data-lesson=raft-election] .le-word")).to_contain_text("Continue")
+    page.goto(f"{served.address}/lessons/{step}")
+    page.wait_for_selector("body.ready .l-caption")
+    while not page.locator(".l-verdict").count():
+        assert page.url.endswith(step)
+        page.keyboard.press("ArrowRight")
+        page.wait_for_selector('#card:is([data-phase="playing"], [data-phase="done"])')
+    expect(page.locator(f".l-verdict.{verdict} .l-said")).to_be_visible()
