@@ -100,6 +100,8 @@ async def picture_of_room(request: Request, room: str, first: list[str], place: 
     there. Without a `place` it is the quiet figure. It is empty unless the room shows one ring first."""
     if len(first) != 1 or first == ["quorum"] or "picture" in request.query_params:
         return ""
+    if request.query_params.get("show", "") not in ("", first[0]):  # the page finds out what that name means
+        return ""
     found = await request.app.state.hub.find(room)
     pictures: FirstPictures = request.app.state.pictures
     quiet: Place = "quiet-phone" if place_of(request) == "phone" else "quiet-wide"

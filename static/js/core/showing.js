@@ -4,13 +4,14 @@
  */
 
 import {compactWindow} from './compact.js';
+import {WITH_TREE, asksForTree, serviceCalled} from './tab-names.js';
 
 /** @typedef {import('../types.js').Ctx} Ctx */
 
 const MOST = 2;
 
-/** The service that has a second picture, `tree` (figure/tree). */
-export const WITH_TREE = 'zookeeper';
+export {WITH_TREE};
+
 /** Earlier releases' links to the explorer and to the shell. */
 const EXPLORER_LINK = /\/live\/?\?show=zookeeper&open=(shell(,|%2C))?sheet(&lang=\w+)?(#|$)/;
 
@@ -32,8 +33,11 @@ export class Showing {
     this.ctx = ctx;
     /** @type {string[]} */
     this.names = new URLSearchParams(location.search).get('show')?.split(',') ?? [];
+    /** The first name in the address that the room has no tab for, or ''. */
+    this.unknown = '';
+    const isTree = /[?&]picture=tree\b/.test(location.search) || EXPLORER_LINK.test(location.href);
     /** `tree`, or '' for the ring. */
-    this.picture = /[?&]picture=tree\b/.test(location.search) || EXPLORER_LINK.test(location.href) ? 'tree' : '';
+    this.picture = isTree || asksForTree(this.names) ? 'tree' : '';
     this.ofLesson = new URLSearchParams(location.search).has('lesson');
     /** What stays in focus from that lesson. @type {[string, string[]][]} */ this.lessonFocus = [];
     /** Set once the page tells stories. @type {((names: string[]) => Promise<unknown>)|undefined} */
@@ -79,7 +83,9 @@ export class Showing {
   /** What the room runs is known, perhaps anew: what is shown stays shown as far as it exists. */
   settle() {
     const {lenses} = this.ctx;
-    const known = [...new Set(this.names)].filter(name => lenses.made.has(name)).slice(0, MOST);
+    const meant = this.names.map(name => (lenses.made.has(name) ? name : serviceCalled(name, lenses.names)));
+    const known = [...new Set(meant)].filter(name => name !== undefined).slice(0, MOST);
+    this.unknown ||= this.names.find((name, i) => name.trim() && !meant[i]) ?? '';
     this.names = known.length ? known : lenses.names.slice(0, 1);
     this.aim(this.names.includes(this.ctx.lens.service) ? this.ctx.lens.service : this.names[0]);
     document.body.classList.toggle(

@@ -10,7 +10,7 @@ import {Page, session} from '../core/page.js';
 import {Story} from '../core/story.js';
 import {Showing} from '../core/showing.js';
 import {findCopy} from './actions/own-copy.js';
-import {teachWords} from '../core/words.js';
+import {shortServiceName, teachWords} from '../core/words.js';
 import {makeContext} from '../figure/recording.js';
 import {mountStages} from '../figure/stages.js';
 import './actions/common.js'; // several parts that follow the picture need it, and each would bring its own
@@ -123,6 +123,16 @@ function noteTaps(stages) {
   return tapped;
 }
 
+const MAX_NAME_CHARS = 24;
+
+/** A class and a lesson choose the tab themselves. @param {Ctx} ctx */
+function reportUnknownTab(ctx) {
+  const {showing, layers, actions, i18n} = ctx;
+  if (!showing.unknown || layers.isLed) return;
+  const name = [...showing.unknown].slice(0, MAX_NAME_CHARS).join('');
+  actions.notice(i18n.t('stage.no-such-tab', {name, shown: shortServiceName(ctx, ctx.lens.service)}));
+}
+
 /** The part of a page that shows a room. The language, the texts and the theme outlast its rooms. */
 export class RoomFrame {
   /** @param {string} room the id of the first */
@@ -162,6 +172,7 @@ export class RoomFrame {
     // A challenge counts moves, and its task is not shown yet.
     for (const id of ctx.story?.waits ? [] : tapped)
       if (ctx.actions.enabled('node.click', id) === true) ctx.actions.run('node.click', id);
+    reportUnknownTab(ctx);
     const {error} = ctx.connection;
     if (error) ctx.actions.notice(ctx.actions.explain(error));
     return ctx;
