@@ -1,13 +1,15 @@
 /** What is stored about each kind of task. `clean` returns the usable part of data that may come from anywhere, and
  * of `{}` the record of a task that was not begun. `merge` adds a later result, or a file's record, to the one here. */
 
-import {INTERVAL_DAYS, MAX_POINTS, MAX_SEEN} from './mastery.js';
+import {DAY_MS, INTERVAL_DAYS, MAX_POINTS, MAX_SEEN} from './mastery.js';
 import {migrate} from './migrations.js';
 
-/** `again` has wrong predictions that earlier releases asked again. `earlierAnswer` is what was answered in a task of
+/** When a prediction is asked again (guesses.js): `round` counts the right answers since the last wrong one, and `due` is
+ * a day. @typedef {{round: number, due: number}} Again */
+/** `again` has an entry for each prediction that was answered. `earlierAnswer` is what was answered in a task of
  * the exam while an answer alone could count.
  * @typedef {{at: string, far: number, done: boolean, answers: Record<string, string>,
- *   again: Record<string, {round: number, due: number}>, earlierAnswer: string, revision: number}} Lesson */
+ *   again: Record<string, Again>, earlierAnswer: string, revision: number}} Lesson */
 /** `right`: the first verdict was right. `moves`: the fewest with which it was solved without the solution, or 0.
  * `proof`: the shortest such moves, which earlier releases did not store. `shown`: it was solved with the solution.
  * @typedef {{right: boolean, moves: number, shown: boolean, proof: string[]}} Level */
@@ -21,7 +23,7 @@ import {migrate} from './migrations.js';
 /** How many answers each wrong rule of a skill has fitted, and the last such question.
  * @typedef {{rules: Record<string, {count: number, seed: number, generator: number}>}} Mistakes */
 /** @typedef {{lesson: Lesson, challenge: {solved: boolean}, level: Level, lab: Lab, skill: import('./mastery.js').Skill,
- *   exam: {scores: Score[]}, plan: Plan, mistakes: Mistakes}} Records */
+ *   exam: {scores: Score[]}, plan: Plan, mistakes: Mistakes, topic: {again: Record<string, Again>}}} Records */
 
 const MAX_ENTRIES = 100;
 const MAX_SCORES = 20;
@@ -47,6 +49,20 @@ const table = (data, clean) =>
       .map(([name, value]) => [text(name), clean(value)]),
   );
 
+/** Earlier releases stored `due` in milliseconds. @param {any} data @returns {Record<string, Again>} */
+const cleanAgain = data =>
+  table(data, ({round, due}) => ({
+    round: count(round, INTERVAL_DAYS.length - 1),
+    due: count(due > MAX_COUNT ? Math.floor(due / DAY_MS) : due),
+  }));
+/** Of two entries for a prediction, the one that was answered on the later day stays.
+ * @param {Record<string, Again>} here @param {Record<string, Again>} added */
+function mergeAgain(here, added) {
+  const answeredOn = (/** @type {Again} */ {round, due}) => due - INTERVAL_DAYS[round];
+  const all = [...Object.entries(added), ...Object.entries(here)];
+  return Object.fromEntries(all.sort(([, a], [, b]) => answeredOn(a) - answeredOn(b)));
+}
+
 /** @type {{[K in keyof Records]: {clean: (data: any, name: string) => Records[K], merge: (here: Records[K], added: Records[K]) => Records[K]}}} */
 export const KINDS = {
   lesson: {
@@ -56,7 +72,7 @@ export const KINDS = {
         far: count(it.far),
         done: it.done === true,
         answers: table(it.answers, text),
-        again: table(it.again, ({round, due}) => ({round: count(round), due: Number(due) || 0})),
+        again: cleanAgain(it.again),
         earlierAnswer: text(it.earlierAnswer),
         revision: count(it.revision),
       }),
@@ -64,7 +80,7 @@ export const KINDS = {
       ...(here.at && here.far >= added.far ? here : added),
       done: here.done || added.done,
       answers: {...added.answers, ...here.answers},
-      again: {...added.again, ...here.again},
+      again: mergeAgain(here.again, added.again),
       earlierAnswer: here.earlierAnswer || added.earlierAnswer,
     }),
   },
@@ -166,5 +182,9 @@ export const KINDS = {
         [...Object.entries(added.rules), ...Object.entries(here.rules)].sort(([, a], [, b]) => a.count - b.count),
       ),
     }),
+  },
+  topic: {
+    clean: it => ({again: cleanAgain(it.again)}),
+    merge: (here, added) => ({again: mergeAgain(here.again, added.again)}),
   },
 };

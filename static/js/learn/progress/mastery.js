@@ -17,7 +17,7 @@ const ANSWERS_PER_DIFFICULTY = 3;
 export const MAX_SEEN = 300;
 export const MAX_COMPARED = 10;
 const VARIANTS = 100_000;
-const DAY_MS = 86_400_000;
+export const DAY_MS = 86_400_000;
 
 /** @type {Skill} */
 export const UNTOUCHED = {
