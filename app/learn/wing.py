@@ -70,7 +70,7 @@ class Learn(Wing):
 
         yield from workbench.static_answers()
         yield from starter_addresses()
-        yield lesson_pages.PATHS
+        yield from (lesson_pages.PATHS, lesson_pages.REVIEW)
         yield from search.STATIC_ANSWERS
         yield from lessons.static_answers(services.lessons)
         yield from invent.static_answers()

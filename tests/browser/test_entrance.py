@@ -28,7 +28,7 @@ def test_a_chapter_ends_with_its_corrections_and_the_front_page_continues_there(
     page.locator("#shell").click()
     page.reload()
     expect(page.locator("#shell-create")).to_be_visible()
-    for address, button in (("/", ".h-returning a"), ("/lessons", "main .primary")):
+    for address, button in (("/", ".h-returning a:visible"), ("/lessons", "main .primary")):
         page.goto(served.address + address)
         expect(page.locator(button)).to_have_attribute("href", following)
     page.locator("#forget").click()

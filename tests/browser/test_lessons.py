@@ -261,7 +261,7 @@ def test_a_challenge_with_moves_has_no_menus_and_leads_on_along_the_path(open_pa
     play(page, "n4")
     page.locator(".la-anew").click()
     assert play(page, "n4 n5 @n1 @n4 write") == "won"
-    expect(page.locator(".la-next")).to_have_attribute("href", "/lessons/transfer?path=short")
+    expect(page.locator(".la-next")).to_have_attribute("href", "/lessons/one-or-many#lesson.end")
 
 
 SHEET = "navigator.canShare = () => true; navigator.share = async it => { window.sent = it; };"
@@ -283,9 +283,8 @@ def test_on_a_small_phone_a_long_challenge_begins_without_scrolling(open_page: O
 
 
 @pytest.mark.slow
-def test_on_a_phone_nothing_covers_the_way_to_practice(open_page: OpenPage, served: Served) -> None:
-    first = served.http.get("/api/lessons").json()[0]["name"]
-    page = lesson(open_page, f"/lessons/{first}", size=PHONE)
+def test_on_a_phone_nothing_covers_the_way_to_practice(open_page: OpenPage) -> None:
+    page = lesson(open_page, "/lessons/pigeons", size=PHONE)
     in_header(page, "#steps li:last-child button").click()
     to_screen(page, "ending")
     above, button, below = (page.locator(it).bounding_box() for it in (".l-caption", "#practise", ".l-bar"))

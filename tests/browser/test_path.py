@@ -31,6 +31,7 @@ def test_a_path_opens_with_the_problem_leaves_out_steps_and_ends_with_the_rules(
     expect(page.locator(".l-path summary")).to_have_text(rules)
     expect(page.locator(".l-path .primary")).to_have_attribute("href", "/topics/3pc#predict")
     page.keyboard.press("Escape")
+    expect(page.locator("#to-challenge")).to_have_attribute("href", "#only-slow")
     page.locator("#left-out").click()
     expect(page.locator(".l-dot")).to_have_count(11)
     page.locator(".top-tools [href$='/lessons']").click()

@@ -17,9 +17,20 @@ A_DAY_LATER = """() => {
 }"""
 
 
+def with_progress(records):
+    """Return a script that stores these records, by their task ids, unless they are there."""
+    return "".join(
+        f"localStorage['quorumscope.progress.{id}'] ??= {json.dumps(json.dumps(it))};"
+        for id, it in records.items()
+    )
+
+
+AFTER_RAFT = with_progress({"lesson:raft-replication": {"far": 10}})
+
+
 def opened(open_page, path, **options):
     page = open_page(path, PHONE, ready=False, **options)
-    page.wait_for_selector(".pq-prompt:visible, #start")
+    page.wait_for_selector(".pq-prompt:visible, #start, #choice:visible")
     return page
 
 
@@ -57,7 +68,7 @@ def next_question(page):
 
 
 def test_a_wrong_rule_is_named_played_and_remembered(open_page, served):
-    page = opened(open_page, "/practice", script="Math.random = (n => () => (++n % 97) / 97)(0)")
+    page = opened(open_page, "/practice", script=AFTER_RAFT + "Math.random = (n => () => (++n % 97) / 97)(0)")
     answer(page, key_of(page, served)["mistakes"][0]["response"])
     expect(page.locator(".pq-verdict")).to_contain_text("You compared the lengths of the logs.")
     expect(page.locator(".pq-verdict")).to_be_focused()
@@ -134,7 +145,7 @@ def test_a_plan_with_no_question_to_spare_promises_no_mastery(open_page):
 
 @pytest.mark.slow
 def test_the_days_goal_ends_a_skill_until_tomorrow(open_page, served):
-    page = opened(open_page, "/practice")
+    page = opened(open_page, "/practice", script=AFTER_RAFT)
     for _ in range(5):
         expect(page.locator("#skill")).to_contain_text("Who can be elected?")
         answer(page, key_of(page, served)["response"])
@@ -143,7 +154,7 @@ def test_the_days_goal_ends_a_skill_until_tomorrow(open_page, served):
     expect(page.locator("[data-skill=raft-electable]")).to_contain_text("Due tomorrow")
     page.evaluate(A_DAY_LATER)
     page.goto(f"{served.address}/")
-    expect(page.get_by_role("link", name="Practice 1 skill is due for review today.")).to_be_in_viewport()
+    expect(page.get_by_role("link", name="Review 1 skill is due today.")).to_be_in_viewport()
     page.goto(f"{served.address}/practice?again")
     expect(page.locator("#plan")).to_have_text("Still needed for this skill today: 5 right answers")
     expect(page.locator("#skill")).to_contain_text("Who can be elected?")
@@ -278,7 +289,7 @@ def test_a_plan_for_an_exam_has_its_topics_and_its_session_goes_on_after_a_break
     first = page.locator("#skill").inner_text()
     answer(page, key_of(page, served)["response"])
     page.goto(f"{served.address}/")
-    expect(page.get_by_role("link", name="Practice Your exam is in 3 days")).to_be_visible()
+    expect(page.get_by_role("link", name="Review Your exam is in 3 days")).to_be_visible()
     page.goto(f"{served.address}/practice?later")
     expect(page.locator("#today")).to_contain_text(re.compile("1 of 10 answered.*Exam in 3 days", re.S))
     expect(page.locator("#skill")).to_contain_text("Paxos")

@@ -31,6 +31,8 @@ class Stop(Strict):
     zh: list[str]
     ending: dict[Lang, str] | None = None
     """What the path concludes, under the rules that follow this stop."""
+    optional: "Stop | None" = None
+    """A lesson that this one's ending offers. The path goes on after it as it does after this one."""
 
     def opening(self, lang: Lang) -> list[str]:
         """Return what is read before the lesson: a question, and the paragraphs that lead to it."""
@@ -87,6 +89,7 @@ def _summary(shelf: Shelf, path: Path, stop: Stop) -> dict[str, Any]:
         "last": max(map(lesson.about.step.index, steps), default=0),
         "title": {lang: lesson.texts[lang].title for lang in LANGS},
         "without": stop.without,
+        "optional": _optional(shelf, stop),
     }
 
 
@@ -106,24 +109,43 @@ def _minutes_around(path: Path, stop: Stop) -> float:
 
 def stops_at(shelf: Shelf, lesson: str) -> dict[str, dict[str, Any]]:
     """Return the lesson's stop on each path that has it, as static/js/learn/lesson/path.js reads it."""
+    found = {}
+    for name, path in offered_paths(shelf).items():
+        for stop in stops_of(path):
+            if stop.lesson == lesson:
+                found[name] = _stop_as_json(shelf, path, stop)
+            elif stop.optional and stop.optional.lesson == lesson:
+                own = {"follows": stop.lesson, **_own_parts(shelf, stop.optional)}
+                found[name] = _stop_as_json(shelf, path, stop) | own
+    return found
+
+
+def _own_parts(shelf: Shelf, stop: Stop) -> dict[str, Any]:
+    """Return the parts of a stop that do not depend on its place on the path."""
+    config = shelf.lesson(stop.lesson).config
     return {
-        name: _stop_as_json(shelf, path, stop)
-        for name, path in offered_paths(shelf).items()
-        for stop in stops_of(path)
-        if stop.lesson == lesson
+        "without": stop.without,
+        "opening": {lang: [parts(text, config) for text in stop.opening(lang)] for lang in LANGS},
+        "optional": _optional(shelf, stop),
     }
 
 
+def _optional(shelf: Shelf, stop: Stop) -> dict[str, Any] | None:
+    if stop.optional is None or stop.optional.lesson not in shelf.folders():
+        return None
+    lesson = shelf.lesson(stop.optional.lesson)
+    return {"lesson": lesson.name, "title": {lang: lesson.texts[lang].title for lang in LANGS}}
+
+
 def _stop_as_json(shelf: Shelf, path: Path, stop: Stop) -> dict[str, Any]:
-    stops, config = stops_of(path), shelf.lesson(stop.lesson).config
+    stops = stops_of(path)
     number = stops.index(stop) + 1
     chapter = next(chapters().get(id) for id, listed in path.items() if stop in listed)
     return {
         "number": number,
         "of": len(stops),
         "next": stops[number].lesson if number < len(stops) else "",
-        "without": stop.without,
-        "opening": {lang: [parts(text, config) for text in stop.opening(lang)] for lang in LANGS},
+        **_own_parts(shelf, stop),
         "closing": _closing(topic) if (topic := closing_topic(path, stop)) else None,
         "ending": stop.ending,
         "chapter": chapter and {"number": chapter.number, "title": chapter.title},

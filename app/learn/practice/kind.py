@@ -136,7 +136,7 @@ class Kind(Generic[G]):
     example: str
     """A short question as one types it. The instructions for an assistant show it."""
     lessons: Sequence[str]
-    """The lessons that end with "Practise this" for this kind. The first is the best introduction."""
+    """Lessons on its subject. They end with "Practise this" once it has been taught (`taught.py`)."""
     searches: bool = False
     """Whether `solve` is a search, which can take long on a typed question and so needs a process."""
     since: int = FIRST

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterator, Sequence
+from collections.abc import Iterator
 from contextlib import suppress
 from typing import Any
 
@@ -37,7 +37,6 @@ def overview() -> list[dict[str, Any]]:
             "topic": kind.topic,
             **{part: say(f"{kind.name}.{part}") for part in ("title", "called", "summary", "syntax")},
             "rules": [{"name": it.name, "title": say(f"{kind.name}.rule.{it.name}")} for it in kind.rules],
-            "lessons": kind.lessons,
             "starters": STARTER_VARIANTS * cycle_of(kind, LATEST),
             "generator": LATEST,
             "since": kind.since,
@@ -68,13 +67,6 @@ def starter_addresses() -> Iterator[str]:
     for name, kind in KINDS.items():
         for seed in range(STARTER_VARIANTS * cycle_of(kind, LATEST)):
             yield f"/api/practice/{name}/{seed}?generator={LATEST}"
-
-
-def skill_for(lesson: str, services: Sequence[str]) -> str:
-    """Return the kind that practises a lesson, or else one about its protocol, or else nothing."""
-    named = [(kind.lessons.index(lesson), name) for name, kind in KINDS.items() if lesson in kind.lessons]
-    related = (name for name, kind in KINDS.items() if kind.topic in services)
-    return min(named)[1] if named else next(related, "")
 
 
 def sheet(kind: str, source: int | str, version: int = FIRST) -> bytes:

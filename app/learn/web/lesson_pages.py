@@ -11,14 +11,16 @@ from app.learn.lessons import exam
 from app.learn.lessons.compiled import dare_text, lesson_as_json, lesson_summary, still_of
 from app.learn.lessons.lesson import PARTS
 from app.learn.lessons.paths import path_summaries, stops_at
-from app.learn.lessons.rounds import ROUNDS, listed_challenges
+from app.learn.lessons.remember import line_to_remember
+from app.learn.lessons.rounds import ALL_ROUNDS, ROUNDS, listed_challenges
 from app.learn.lessons.shelf import Shelf
 from app.learn.lessons.words import spoken_text
 from app.learn.topics.source import comparisons, topics
 from app.learn.web.first_picture import PictureOfLesson
-from app.learn.web.practice import practice_address, skills
+from app.learn.web.practice import skills
 from app.learn.web.shelf import AShelf, Name, address_after, explaining_lessons
 from app.learn.web.shop_page import shop_of
+from app.learn.web.taught import skills_after
 from app.pages.language import language
 from app.pages.link_previews import Card, card
 from app.pages.render import render
@@ -30,6 +32,7 @@ from protocols.registry import PROTOCOLS
 pages = APIRouter(include_in_schema=False)
 TEXTS = ("pages", "lessons")
 PATHS = "/paths.json"
+REVIEW = "/review.json"
 PRACTICE = ("zab-election", "zk-shell", "zk-drill", "zk-lock-shell", "zk-hdfs")
 """What the homework asks for, on a running cluster first."""
 PLAY = {
@@ -88,6 +91,21 @@ def offered_stops(shelf: AShelf) -> dict[str, Any]:
     return {name: [*chain(*path.values())] for name, path in path_summaries(shelf).items()}
 
 
+@pages.get(REVIEW)
+def predictions_to_review(shelf: AShelf) -> dict[str, dict[str, list[str]]]:
+    """Return the predictions that a review may ask again, by the kind and name of their record in the
+    learner's progress. A guess at what chance decides is never wrong."""
+    apart = {*exam.tasks(), *ALL_ROUNDS}
+    lessons = [it for it in shelf.course() if it.name not in apart and it.about.shop is None]
+    return {
+        "lesson": {
+            it.name: [step.id for step in it.about.step if step.predict and not step.predict.chance]
+            for it in lessons
+        },
+        "topic": {id: ["predict"] for id in topics()},
+    }
+
+
 @pages.get("/exam")
 def examination(request: Request, shelf: AShelf) -> Response:
     """Show the timed exam and the challenges. Only the visitor's browser knows the answers and results."""
@@ -138,9 +156,14 @@ def lesson_page(
         own=own, card=about, after=address_after(shelf, name), texts=texts_of(it["services"]) if it else "",
         contents="exam" if name in exam.tasks() else "lessons", play=PLAY.get(name, ""),
         begin=texts_of(it["services"], "picture") if it else "", picture=picture,
-        practice=practice_address(name, it["services"] if it and not shelf.lesson(name).about.plain else ()),
-        paths=stops_at(shelf, name),
+        ending=_ending(shelf, name) if it else {}, paths=stops_at(shelf, name),
     )  # fmt: skip
+
+
+def _ending(shelf: Shelf, name: str) -> dict[str, Any]:
+    """Return what static/js/learn/lesson/ending.js shows."""
+    lesson = shelf.lesson(name)
+    return {"remember": line_to_remember(lesson), "skills": skills_after(shelf, lesson)}
 
 
 def _card(request: Request, shelf: Shelf, it: dict[str, Any], challenge: str) -> Card:

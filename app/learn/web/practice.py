@@ -5,7 +5,6 @@ does a typed one, unless its kind searches: then it is solved in a process, as e
 The kinds are imported late, for a quick start.
 """
 
-from collections.abc import Sequence
 from typing import Annotated, Any
 
 from fastapi import APIRouter, Path, Request, Response
@@ -14,6 +13,8 @@ from msgspec.json import encode
 from pydantic import Field
 
 from app.learn.practice.versions import FIRST
+from app.learn.web.shelf import the_shelf
+from app.learn.web.taught import teaching_of
 from app.pages.render import render
 from app.pages.scripts import modules_of
 from app.sim.errors import Refused
@@ -66,13 +67,6 @@ def skills() -> list[dict[str, Any]]:
     return described
 
 
-def practice_address(lesson: str, services: Sequence[str]) -> str:
-    """Return the page on which a lesson is practised."""
-    from app.learn.practice.sheets import skill_for
-
-    return f"practice/{skill_for(lesson, services)}".removesuffix("/")
-
-
 @pages.get("/practice")
 def practice_page(request: Request) -> Response:
     """Show a question of the skill that is due, and all skills."""
@@ -104,8 +98,9 @@ def skill_page(request: Request, kind: Name) -> Response:
 
 def _page(request: Request, skill: dict[str, Any] | None, here: str = "") -> Response:
     modules = modules_of("learn/practice/main.js")
+    listed = [it | teaching_of(the_shelf(request), it["name"]) for it in skills()]
     return render(
-        request, "practice.html", later=TEXTS, modules=modules, skills=skills(), skill=skill, here_as=here
+        request, "practice.html", later=TEXTS, modules=modules, skills=listed, skill=skill, here_as=here
     )
 
 

@@ -5,7 +5,9 @@ from functools import cache
 
 import pytest
 
+from app.learn.lessons.lesson import HOME
 from app.learn.lessons.paths import closing_topic, offered_paths, path_summaries, paths, stops_at, stops_of
+from app.learn.lessons.remember import line_to_remember, lines_to_remember
 from app.learn.lessons.shelf import Shelf
 from app.learn.lessons.terms import key_of, pattern_of, places_of_explanation
 from app.learn.lessons.words import BOUND
@@ -63,6 +65,7 @@ def reading(path, lang):
             texts = texts_of(lesson, step, lang)
             texts.sort(key=lambda it: it[0] in ("reveal", "why", "task", "hints", "done"))  # under `after`
             yield from ((f"{stop.lesson}#{step.id}, {part}", text) for part, text in texts if text)
+        yield f"{stop.lesson}, ending", line_to_remember(lesson)[lang]
         if topic := closing_topic(paths()[path], stop):
             yield from ((f"{topic.id}, rules", rule.name[lang]) for rule in topic.rule.values())
 
@@ -124,6 +127,21 @@ def test_a_lesson_knows_what_follows_it_on_each_path():
     following = {path: stop["next"] for path, stop in stops_at(shelf(), "raft-partition").items()}
     assert following == {"short": "zk-purpose", "raft": ""}
     assert stops_at(shelf(), "saga") == {}
+
+
+@pytest.mark.parametrize("path", ["short", "zookeeper"])
+def test_after_an_optional_lesson_the_path_goes_on_as_it_would_have(path):
+    offering, optional = (stops_at(shelf(), it)[path] for it in ("2pc-blocks", "2pc-single-point"))
+    assert offering["optional"]["lesson"] == "2pc-single-point"
+    assert (optional["follows"], optional["optional"], optional["without"]) == ("2pc-blocks", None, [])
+    assert all(optional[key] == offering[key] for key in ("next", "closing", "notes"))
+
+
+def test_every_lesson_of_the_course_has_a_short_line_to_remember():
+    assert lines_to_remember().keys() == {it.parent.name for it in HOME.glob("*/lesson.toml")}
+    for name, line in lines_to_remember().items():
+        assert len(line["en"].split()) <= 24, name
+        assert len(line["zh"]) <= 60, name
 
 
 def test_a_site_offers_only_the_paths_that_it_has_whole():

@@ -10,7 +10,6 @@ import pytest
 import quorumscope
 from app.__main__ import main
 from app.learn.practice.registry import KINDS
-from app.learn.practice.sheets import skill_for
 from app.learn.practice.versions import LATEST, flags
 from app.learn.web import practice as routes
 from tests.serving import serving
@@ -115,8 +114,5 @@ def test_only_a_search_waits_for_a_process(monkeypatch, kind, in_process):
 
 
 @pytest.mark.ci
-def test_a_lesson_leads_to_its_skill(served):
-    assert 'data-practice="practice/raft-safe"' in served.http.get("/lessons/raft-figure-8").text
-    assert 'data-practice="practice"' in served.http.get("/lessons/one-or-many").text, "it teaches no Raft"
-    assert (skill_for("new", ["paxos"]), skill_for("pbft", ["pbft"])) == ("paxos-value", "")
+def test_an_unknown_skill_has_no_page(served):
     assert served.http.get("/practice/nothing").status_code == 404

@@ -13,7 +13,7 @@ import {namesOf} from '../../figure/stage/direction.js';
 import {showClocks} from './beside.js';
 import {keepingFocus} from './focus.js';
 import {Offers} from './offers.js';
-import {linkAfter, stepAfter} from './path.js';
+import {ENDING_HASH, linkAfter, stepAfter} from './path.js';
 import {ASSIGNED_QUERY, assigned} from '../progress/assigned.js';
 import {assignmentBar} from '../progress/barplace.js';
 import {progress} from '../progress/store.js';
@@ -320,9 +320,9 @@ export class Aside {
   nextLink() {
     const {t, lesson, isExam, group} = this;
     if (group || assigned) return nothing;
-    const next = isExam ? undefined : stepAfter(lesson, this.step.id);
-    if (next)
-      return html`<a class="button small primary la-next" href="${BASE}/lessons/${lesson.name}#${next.id}">${t('lesson.next')} <span aria-hidden="true">→</span></a>`;
+    const next = stepAfter(lesson, this.step.id);
+    if (!isExam)
+      return html`<a class="button small primary la-next" href="${BASE}/lessons/${lesson.name}${next ? `#${next.id}` : ENDING_HASH}">${t('lesson.next')} <span aria-hidden="true">→</span></a>`;
     const {href, key} = linkAfter(lesson.name, lesson.after, isExam);
     return html`<a class="button small primary la-next" href=${href}>${t(key)} <span aria-hidden="true">→</span></a>`;
   }

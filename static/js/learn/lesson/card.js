@@ -9,6 +9,7 @@ import {isStill} from '../../figure/beats.js';
 import {inLines, renderParts} from '../../figure/stage/words.js';
 import {Trail} from '../../figure/story/trail.js';
 import {inHeader, markOverflow} from '../../pages/frame.js';
+import {drawEnding} from './ending.js';
 import {keepingFocus} from './focus.js';
 import {linkAfter} from './path.js';
 import {COURSE_ADDRESS, assigned} from '../progress/assigned.js';
@@ -75,6 +76,11 @@ export class Card {
   /** In the exam an answer is a guess until its task was done. */
   get isExam() {
     return document.body.dataset.contents === 'exam';
+  }
+
+  /** Whether an answer cannot be taken back, and the run cannot be left for a room. */
+  get isFixed() {
+    return this.isExam;
   }
 
   /** @param {Said} words */
@@ -172,6 +178,11 @@ export class Card {
 
   get position() {
     return this.t('lesson.step', {at: this.navigation.place + 1, of: this.navigation.route.length});
+  }
+
+  /** The same in figures. */
+  get count() {
+    return `${this.navigation.place + 1} / ${this.navigation.route.length}`;
   }
 
   /** What is on the card, for listeners. */
@@ -282,7 +293,7 @@ export class Card {
     const {navigation, t} = this;
     const {word, say, said} = this.outcome;
     return html`<p class="l-verdict ${word}">${said}${say(word)}${
-      this.isExam
+      this.isFixed
         ? nothing
         : html`<button type="button" class="quiet l-quiet" data-announce="off" @click=${() => navigation.askAgain()}>${t('lesson.predict.change')}</button>`
     }</p>`;
@@ -319,21 +330,13 @@ export class Card {
     </section>`;
   }
 
-  /** Where the lesson is practised, what the path has left out, and the page on which one can go on playing. */
   ending() {
-    const {t} = this;
-    const {play, practice = 'practice'} = document.body.dataset;
-    const {without, lesson} = this.navigation;
-    const label = t(practice.includes('/') ? 'lessons.practise' : 'lessons.practise.any');
-    return html`<p class="l-caption" data-caption>${t('lesson.ending', {title: lesson.title[this.lang]})}</p>
-      <p class="l-buttons"><a class="button" id="practise" href="${BASE}/${practice}">${label}</a>
-        ${without.length ? html`<a class="button" id="left-out" href="#${without[0]}">${t('lesson.path.more', {count: without.length})}</a>` : nothing}</p>
-      ${play ? html`<p class="l-aside"><span>${t('lesson.beside')} <a href="${BASE}/${play}">${t(`pages.text.${play.split('#')[0]}`)}</a></span></p>` : nothing}`;
+    return drawEnding(this.navigation.lesson, this.navigation.without, this.ctx.i18n);
   }
 
   gameLink() {
     const {lesson, at} = this.navigation;
-    if (at || lesson.name !== AFTER_BUILD_IT) return nothing;
+    if (at || this.isFixed || lesson.name !== AFTER_BUILD_IT) return nothing;
     return html`<p class="l-aside"><a href="${BASE}/lessons/build-it">${this.t('lessons.build')}</a></p>`;
   }
 
@@ -389,7 +392,7 @@ export class Card {
 
   bar() {
     const {navigation, t} = this;
-    const {phase, at, lesson, route} = navigation;
+    const {phase, at, lesson} = navigation;
     const isOpenChallenge = navigation.sequel === 'challenge' && !isSolved(lesson.name, navigation.step.id);
     const guesses = this.isExam && isOpenChallenge && !isShown(lesson.name);
     const mayPeek = phase === 'ask' && !this.isExam;
@@ -406,9 +409,9 @@ export class Card {
         ${this.trail.draw(navigation.player, navigation.settings.speed, it => it === 'pace' || !isAtStart)}
         ${mayPeek ? html`<button type="button" class="quiet l-peek" @click=${() => navigation.peek()}><span class="whole-words">${t('lesson.predict.skip')}</span></button>` : this.playButton(moving)}
       </div>
-      <ol class="l-dots" role="list">${route.map(i => this.dot(lesson.steps[i], i))}</ol>
-      <span class="l-count" aria-hidden="true">${navigation.place + 1} / ${route.length}</span>
-      ${this.isExam ? nothing : html`<button type="button" class="button l-button l-leave" title=${t('lesson.leave.text')} aria-busy=${this.busy} @click=${() => this.leave(false)}>${t('lesson.leave')}</button>`}
+      <ol class="l-dots" role="list">${this.dots()}</ol>
+      <span class="l-count" aria-hidden="true">${this.count}</span>
+      ${this.isFixed ? nothing : html`<button type="button" class="button l-button l-leave" title=${t('lesson.leave.text')} aria-busy=${this.busy} @click=${() => this.leave(false)}>${t('lesson.leave')}</button>`}
       ${this.settings()}${this.moreButton()}
     </nav>`;
   }
@@ -443,6 +446,11 @@ export class Card {
     if (assigned)
       return html`<a class="button l-button l-next ${open ? '' : 'primary'}" id="next" href=${COURSE_ADDRESS}>${t('lesson.return.course')}</a>`;
     return html`<a class="button l-button l-next ${open ? '' : 'primary'}" id="next" href=${href}>${t(key)} <span aria-hidden="true">→</span></a>`;
+  }
+
+  dots() {
+    const {route, lesson} = this.navigation;
+    return route.map(i => this.dot(lesson.steps[i], i));
   }
 
   /** @param {import('../../types.js').Step} step @param {number} i @param {number} [number] to show */

@@ -16,12 +16,14 @@ import {brief, remember} from './own.js';
 import {Followed, latestCall} from './journey.js';
 import {takeLinkedBeat} from './linked-beat.js';
 import {Panel} from './panel.js';
-import {CLOSING_HASH, followPath} from './path.js';
+import {CLOSING_HASH, ENDING_HASH, followPath} from './path.js';
 import {assigned} from '../progress/assigned.js';
 import {assignmentBar} from '../progress/barplace.js';
+import {placeIn} from '../review/sequence.js';
 import {Navigation} from './navigation.js';
 import {fetchLesson, fetchWorld} from './source.js';
 import {mountSwap} from './swap.js';
+import {isTask} from './task.js';
 import {offerTouches} from './touches.js';
 import {Spotlight} from '../../figure/stage/spotlight.js';
 import {asTaught} from '../../figure/taught.js';
@@ -35,8 +37,9 @@ import {mountStages} from '../../figure/stages.js';
 
 const name = document.body.dataset.lesson ?? '';
 const own = document.body.dataset.own !== undefined;
-/** An assignment is the whole lesson, whichever path the tab has followed. */
-const stop = followPath(name, assigned ? {} : JSON.parse(document.body.dataset.paths ?? '{}'));
+const reviewPlace = isTask(name) ? null : placeIn(location.search);
+/** An assignment is the whole lesson, whichever path the tab has followed. A review leaves the path as it is. */
+const stop = reviewPlace ? null : followPath(name, assigned ? {} : JSON.parse(document.body.dataset.paths ?? '{}'));
 /** Where it was left, as long as the tab is open. */
 const LEFT = `quorumscope.lesson.${name}`;
 /** How often a lesson of one's own is asked for anew. */
@@ -63,6 +66,7 @@ class LessonPage {
     /** @type {Navigation|null} */ this.navigation = null;
     /** @type {Card|null} */ this.card = null;
     this.version = '';
+    this.isReview = false;
   }
 
   /** Builds everything; after a change of the lesson once more, at the same step. @param {Lesson} lesson */
@@ -105,9 +109,13 @@ class LessonPage {
       );
       turn();
     };
-    const navigation = (this.navigation = new Navigation(world, lesson, onChange, stop?.without));
+    const review =
+      reviewPlace &&
+      (await (await import('./review.js')).prepareReview(world, lesson, reviewPlace, byId('card'), onChange));
+    this.isReview = Boolean(review);
+    const navigation = (this.navigation = review?.navigation ?? new Navigation(world, lesson, onChange, stop?.without));
     Object.assign(journey, {turned: turn, hold: () => navigation.hold()});
-    this.card = new Card(byId('card'), world, navigation);
+    this.card = review?.card ?? new Card(byId('card'), world, navigation);
     offerTouches(world, this.card);
     const touch = (/** @type {string} */ id) =>
       navigation.phase === 'ask' && navigation.step.predict?.choices.some(c => c.id === id)
@@ -118,7 +126,7 @@ class LessonPage {
     byId('world').classList.toggle('names-services', lesson.services.length > 1 && !lesson.steps[0].plain);
     byId('world').classList.toggle('has-panels', lesson.steps.some(sharesStage));
     for (const view of [world.stages, mountSwap(world.stages), world.spotlight]) world.playhead.addView(view);
-    await this.toHash();
+    await (review ? review.navigation.begin() : this.toHash());
     navigation.showBeat(takeLinkedBeat(navigation.beats.length));
     document.body.classList.add('seen', 'ready');
   }
@@ -129,7 +137,8 @@ class LessonPage {
   toHash() {
     const {navigation} = this;
     if (!navigation) return undefined;
-    if (location.hash === CLOSING_HASH) return this.closeTopic(navigation);
+    if (this.isReview) return location.reload(); // its page is built for one step
+    if (location.hash === CLOSING_HASH || location.hash === ENDING_HASH) return this.showEnding(navigation);
     const id = location.hash.slice(1);
     const at = navigation.lesson.steps.findIndex(step => step.id === id);
     const left = inTab.readJson(LEFT);
@@ -145,18 +154,19 @@ class LessonPage {
     return navigation.showSequel('challenge');
   }
 
-  /** Shows the topic's rules over the last picture. @param {Navigation} navigation */
-  async closeTopic(navigation) {
+  /** Shows the last screen, and over it the topic's rules if the address asks for them. @param {Navigation} navigation */
+  async showEnding(navigation) {
+    const closing = location.hash === CLOSING_HASH && stop?.closing;
     navigation.go(navigation.last, 'end');
     navigation.showSequel('ending');
     history.replaceState(null, '', `#${navigation.step.id}`);
-    if (stop?.closing) (await pathDialog()).showClosing(this.i18n, stop, stop.closing);
+    if (closing) (await pathDialog()).showClosing(this.i18n, stop, closing);
   }
 
   /** Notes where this page is left: for a room and back, or to be loaded anew. */
   leave() {
     const {navigation, ctx} = this;
-    if (!navigation) return;
+    if (!navigation || this.isReview) return;
     const {step, phase, sequel} = navigation;
     inTab.write(LEFT, {step: step.id, sequel, seq: phase === 'done' ? step.end.seq : ctx?.playhead.meant.seq});
   }
@@ -252,7 +262,7 @@ function onKey(page, e) {
     Home: () => navigation.go(0, 'start'),
     End: () => navigation.go(navigation.last, 'start'),
     r: () => card?.replay(),
-    p: () => card?.leave(false),
+    p: () => page.isReview || card?.leave(false),
     l: () => page.switchLanguage(),
     t: () => byId('theme').click(),
     '?': () => card?.tellKeys(),

@@ -17,7 +17,11 @@ export function showOpening(i18n, stop) {
   const buttons = html`<button class="button primary" data-focus>${i18n.t('lesson.path.begin')} <span aria-hidden="true">→</span></button>`;
   const {chapter} = stop;
   const path = chapter ? `${chapter.number} ${chapter.title[i18n.lang()]}` : i18n.t(`lessons.path.${stop.path}`);
-  const place = i18n.t('lesson.path.place', {path, at: stop.number, of: stop.of});
+  const place = i18n.t(stop.follows ? 'lesson.path.place.optional' : 'lesson.path.place', {
+    path,
+    at: stop.number,
+    of: stop.of,
+  });
   show(place, plainText(question), body, buttons);
 }
 

@@ -9,16 +9,19 @@ import {rememberStop} from '../progress/paths.js';
 /** The rules with which a topic ends.
  * @typedef {{title: Words, address: string, rules: {name: Words, text: Words}[]}} Closing */
 /** A lesson on a path. `opening` has its question, and then paragraphs. `notes` is the address of the
- * notes of the chapter that it ends.
+ * notes of the chapter that it ends. An optional lesson has the place of the lesson that it `follows`.
  * @typedef {{path: string, lesson: string, number: number, of: number, next: string, without: string[],
  *   opening: Record<'en'|'zh', import('../../types.js').Said['en'][]>, closing: Closing|null, ending: Words|null,
- *   chapter: {number: string, title: Words}|null, notes: string}} Stop */
+ *   chapter: {number: string, title: Words}|null, notes: string, optional: {lesson: string, title: Words}|null,
+ *   follows?: string}} Stop */
 
 /** The fragment that shows a topic's rules. No step can have this id. */
 export const CLOSING_HASH = '#path.rules';
+/** The fragment that shows a lesson's last screen. */
+export const ENDING_HASH = '#lesson.end';
 
 /** @param {string} lesson @returns {Stop|null} */
-function stopAt(lesson) {
+export function stopAt(lesson) {
   const stop = JSON.parse(session('path', 'course') || '{}');
   return stop.lesson === lesson ? {without: [], ...stop} : null;
 }
@@ -29,7 +32,7 @@ export function followPath(lesson, stops) {
   const path = new URLSearchParams(location.search).get('path') ?? stopAt(lesson)?.path ?? '';
   if (Object.hasOwn(stops, path)) {
     session('path', 'course', JSON.stringify({...stops[path], path, lesson}));
-    rememberStop(path, lesson);
+    rememberStop(path, stops[path].follows ?? lesson);
   } else leavePath();
   return stopAt(lesson);
 }

@@ -9,7 +9,7 @@ export function offerTouches(ctx, card) {
   const {actions, playhead} = ctx;
   const isChoosingNode = () =>
     navigation.phase === 'ask' && navigation.step.predict?.choices.some(({id}) => playhead.shown.view?.nodes[id]);
-  const enabled = () => (!isChoosingNode() && !card.isExam && !ctx.away.isAway) || 'actions.why.unknown';
+  const enabled = () => (!isChoosingNode() && !card.isFixed && !ctx.away.isAway) || 'actions.why.unknown';
   const stop = () => navigation.player.isRunning && navigation.toggle();
 
   /** @param {[string, unknown]} touch */

@@ -17,11 +17,13 @@ import {
   questionsLeft,
   todaysSession,
 } from './session.js';
-import {recommended} from './skills.js';
+import {isInExam, recommended} from './skills.js';
 import {loadRun, loadSheet, nextSheet, startPython} from './source.js';
 import {progress} from '../progress/store.js';
+import {untaughtRules} from '../progress/taught.js';
+import {addressAfterPractice} from '../review/onward.js';
 
-/** @typedef {import('./source.js').Kind} Kind */
+/** @typedef {import('./source.js').TaughtKind} Kind */
 /** @typedef {import('./source.js').Sheet} Sheet */
 
 export class Drill {
@@ -32,11 +34,15 @@ export class Drill {
     this.chosen = chosen;
     this.i18n = i18n;
     this.changed = changed;
-    this.kind = chosen ?? recommended(kinds);
+    this.kind = chosen ?? recommended(kinds) ?? kinds[0];
+    /** The address at which the learner's lessons go on, or ''. */
+    this.onward = '';
     /** @type {Sheet|null} */ this.sheet = null;
     /** It is fetched while the verdict is read. @type {Promise<Sheet>|null} */ this.upcoming = null;
     this.isLoading = false;
-    if (!chosen && hasExam() && !todaysSession()) beginSession(kinds);
+    const isReview = new URLSearchParams(location.search).has('review');
+    if (!chosen && (hasExam() || (isReview && isDue(progress.of('skill', this.kind.name)))) && !todaysSession())
+      beginSession(kinds);
     /** Whether today's session chooses the questions. @type {boolean} */
     this.isInSession = questionsLeft(todaysSession()) > 0 && (history.state?.practice?.isInSession ?? !chosen);
     this.kind = this.planned ?? this.kind;
@@ -57,6 +63,11 @@ export class Drill {
     return this.isInSession ? nextInSession(this.kinds) : undefined;
   }
 
+  /** Whether the learner must choose a topic, because no skill is offered. */
+  get needsChoice() {
+    return !this.chosen && !this.sheet && !this.isLoading && !recommended(this.kinds);
+  }
+
   /** The question that waits for its answer. */
   get pending() {
     return this.view.verdict ? null : this.sheet;
@@ -66,6 +77,11 @@ export class Drill {
   async start() {
     const query = new URLSearchParams(location.search);
     const left = history.state?.practice;
+    addressAfterPractice().then(address => {
+      this.onward = address;
+      this.changed();
+    });
+    if (this.needsChoice && !left) return void startPython(this.kind);
     const kind = this.kinds.find(({name}) => name === left?.kind) ?? this.kind;
     const seed = left?.seed ?? (this.chosen && query.get('seed'));
     const generator = left ? left.generator : query.get('generator');
@@ -77,7 +93,7 @@ export class Drill {
 
   /** @param {Kind} kind */
   fetchFresh(kind) {
-    return nextSheet(kind, this.sheet?.fingerprint);
+    return nextSheet(kind, this.sheet?.fingerprint, isInExam(kind.name) ? [] : untaughtRules(kind));
   }
 
   /** @param {Sheet} sheet @param {import('./types.js').Response} response */
@@ -98,9 +114,8 @@ export class Drill {
   fetchNext() {
     const {planned} = this;
     if (planned) return this.fetchFresh(planned);
-    return this.fetchFresh(
-      this.chosen ?? (isDue(progress.of('skill', this.kind.name)) ? this.kind : recommended(this.kinds)),
-    );
+    const staysOn = isDue(progress.of('skill', this.kind.name));
+    return this.fetchFresh(this.chosen ?? (staysOn ? this.kind : (recommended(this.kinds) ?? this.kind)));
   }
 
   /** @param {Promise<Sheet>} coming */
@@ -189,12 +204,14 @@ export class Drill {
 
   actions() {
     const {t} = this.i18n;
-    const other = this.chosen && this.note === 'practice.note.goal' ? recommended(this.kinds) : this.kind;
+    const other = this.chosen && this.note === 'practice.note.goal' ? recommended(this.kinds) : undefined;
     const notes = [...this.mistakeNotes(), ...(this.note ? [t(this.note, todaysSession() ?? {})] : [])];
     const isOver = this.note === 'practice.note.session';
+    const leadsOn = Boolean(this.onward) && !hasExam() && (isOver || this.note === 'practice.note.goal');
     return html`${notes.map(note => html`<p class="pr-note">${note}</p>`)}
-      ${isOver ? html`<a class="button primary" href="${BASE}/practice/mistakes">${t('mistakes.headline')}</a>` : nothing}
-      <button type="button" class="button ${isOver ? '' : 'primary'}" id="next" @click=${() => this.next()}>${t(isOver ? 'practice.next.anyway' : 'practice.next')}</button>
-      ${other === this.kind ? nothing : html`<button type="button" class="button" @click=${() => this.next(other)}>${t('practice.next.skill', {title: other.title[this.i18n.lang()]})}</button>`}`;
+      ${leadsOn ? html`<a class="button primary" id="onward" href=${this.onward}>${t('practice.onward')}</a>` : nothing}
+      ${isOver ? html`<a class="button ${leadsOn ? '' : 'primary'}" href="${BASE}/practice/mistakes">${t('mistakes.headline')}</a>` : nothing}
+      <button type="button" class="button ${isOver || leadsOn ? '' : 'primary'}" id="next" @click=${() => this.next()}>${t(isOver ? 'practice.next.anyway' : 'practice.next')}</button>
+      ${!other || other === this.kind ? nothing : html`<button type="button" class="button" @click=${() => this.next(other)}>${t('practice.next.skill', {title: other.title[this.i18n.lang()]})}</button>`}`;
   }
 }

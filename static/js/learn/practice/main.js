@@ -5,12 +5,13 @@ import {COPY_KEYS, copy} from '../../core/clipboard.js';
 import {byId, enable, queryAll, startPage} from '../../pages/page.js';
 import {Drill} from './drill.js';
 import {advice, examLabel, todaysSession} from './session.js';
-import {drawSkills, plan} from './skills.js';
+import {drawSkills, plan, whereTaught} from './skills.js';
 import {addressOf, kindsOfPage} from './source.js';
 import {progress} from '../progress/store.js';
+import {isTaught} from '../progress/taught.js';
 import {warnOfLoss} from '../progress/warning.js';
 
-/** @param {'drill'|'own'|'planner'} id */
+/** @param {'drill'|'choice'|'own'|'planner'} id */
 function showSheet(id) {
   for (const sheet of queryAll('.pr-sheet')) sheet.hidden = sheet.id !== id;
 }
@@ -30,16 +31,34 @@ class PracticePage {
       this.drill.startSession();
     });
     byId('date').addEventListener('click', () => this.openPlanner());
-    byId('ask').addEventListener('click', () => this.openOwn());
+    for (const button of queryAll('#ask, #choice-ask')) button.addEventListener('click', () => this.openOwn());
     byId('back').addEventListener('click', () => this.closeOwn());
     byId('share').addEventListener('click', () => this.drill.sheet && this.share(addressOf(this.drill.sheet), 'link'));
     byId('own-share').addEventListener('click', async () => this.share((await this.editor()).address, 'own-link'));
     queryAll('.pr-tools button, #date').forEach(enable);
-    addEventListener('pageshow', () => this.draw());
-    addEventListener('storage', () => this.draw());
+    addEventListener('pageshow', () => this.catchUp());
+    addEventListener('storage', () => this.catchUp());
     addEventListener('hashchange', () => this.followLink());
     this.followLink();
     this.drill.start();
+    if (!byId('drill').hidden) this.showDrill();
+    if (!chosen && !this.drill.isInSession) this.offerReview();
+  }
+
+  async offerReview() {
+    if (!progress.names('lesson').length) return;
+    const {reviewCard} = await import('../review/card.js');
+    byId('today').before(await reviewCard(this.i18n, {needsPredictions: true}));
+  }
+
+  showDrill() {
+    showSheet(this.drill.needsChoice ? 'choice' : 'drill');
+  }
+
+  /** A lesson may have taught the first skill meanwhile. */
+  catchUp() {
+    if (!byId('choice').hidden && !this.drill.needsChoice) this.drill.start();
+    this.draw();
   }
 
   followLink() {
@@ -81,8 +100,9 @@ class PracticePage {
   closeOwn() {
     const path = location.pathname.startsWith(`${BASE}/practice/own`) ? `${BASE}/practice` : location.pathname;
     history.replaceState({...history.state, isOwn: false}, '', path + location.search);
-    showSheet('drill');
-    this.drill.view.focus();
+    this.showDrill();
+    if (this.drill.needsChoice) byId('choice-title').focus();
+    else this.drill.view.focus();
   }
 
   /** @param {string} address @param {string} place the id of the element that shows it */
@@ -94,10 +114,14 @@ class PracticePage {
   }
 
   draw() {
-    const {kind, sheet, isInSession} = this.drill;
+    const {kind, sheet, isInSession, onward} = this.drill;
     byId('skill').textContent = `${this.i18n.t(`practice.topic.${kind.topic}`)} · ${kind.title[this.i18n.lang()]}`;
     byId('plan').textContent =
       isInSession || (todaysSession() && !this.drill.chosen) ? '' : plan(progress.of('skill', kind.name), this.i18n);
+    if (!byId('choice').hidden) this.showDrill();
+    byId('untaught').replaceChildren(...(isTaught(kind) || isInSession ? [] : whereTaught(kind, this.i18n)));
+    for (const link of queryAll('.pr-onward')) Object.assign(link, {hidden: !onward, href: onward});
+    byId('begin').hidden = Boolean(onward);
     byId('share').hidden = !sheet;
     byId('link').textContent = '';
     drawSkills(this.kinds, this.i18n);

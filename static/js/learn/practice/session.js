@@ -3,9 +3,9 @@
 import {isDue, today} from '../progress/mastery.js';
 import {daysLeft, daysOf, nextSkill} from '../progress/plan.js';
 import {progress} from '../progress/store.js';
-import {byUrgency} from './skills.js';
+import {byUrgency, isInExam} from './skills.js';
 
-/** @typedef {import('./source.js').Kind} Kind */
+/** @typedef {import('./source.js').TaughtKind} Kind */
 /** @typedef {import('../progress/kinds.js').Session} Session */
 
 /** Without an exam, a session has the most urgent skills that are due. */
@@ -52,8 +52,7 @@ export function nextInSession(kinds) {
 }
 
 /** Whether an answer in this skill counts for today, also if the learner has chosen the skill. @param {string} name */
-export const isPlanned = name =>
-  Boolean(todaysSession()?.skills.includes(name)) || (hasExam() && storedPlan().skills.includes(name));
+export const isPlanned = name => Boolean(todaysSession()?.skills.includes(name)) || isInExam(name);
 
 /** Counts an answer, and returns whether it was the session's last. @param {string} name @param {boolean} isRight */
 export function countInSession(name, isRight) {

@@ -13,6 +13,9 @@ const LATEST_KEY = 'quorumscope.latest-stop';
 /** Paths share lessons, so their progress alone cannot say which path is followed. @param {string} path @param {string} lesson */
 export const rememberStop = (path, lesson) => inBrowser.write(LATEST_KEY, {path, lesson});
 
+/** The name of the path that was followed last, or ''. @returns {string} */
+export const latestPath = () => inBrowser.readJson(LATEST_KEY)?.path ?? '';
+
 /** @param {Stop} stop */
 export function isPassed({lesson, last}) {
   const {done, far} = progress.of('lesson', lesson);

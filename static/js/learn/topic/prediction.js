@@ -3,11 +3,13 @@
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {attempt} from '../../pages/page.js';
 import {linkAfterTopic} from '../lesson/path.js';
+import {noteGuess} from '../progress/guesses.js';
+import {linkAfterQuestion, placeIn} from '../review/sequence.js';
 
 /** @import {Words} from '../lesson/path.js' */
 /** @import {ExcerptPlayer} from './excerpt-player.js' */
 /** See app/learn/topics/source.py.
- * @typedef {{rule: string, at_ms: number, question: Words, choices: Words[], answer: number}} Asked */
+ * @typedef {{topic: string, rule: string, at_ms: number, question: Words, choices: Words[], answer: number}} Asked */
 
 export class Prediction {
   /** @type {number|null} */ guess = null;
@@ -18,7 +20,15 @@ export class Prediction {
     this.root = root;
     this.asked = asked;
     this.player = player;
-    this.onward = linkAfterTopic();
+    this.onward = {href: linkAfterTopic(), key: 'topics.predict.on'};
+    /** @type {import('../progress/guesses.js').Prediction} */
+    this.id = {kind: 'topic', name: asked.topic, id: 'predict'};
+  }
+
+  /** In a review, the link leads on through that, and not along the path. */
+  async followReview() {
+    const place = placeIn(location.search);
+    if (place) [this.onward] = await Promise.all([linkAfterQuestion(this.id, place), this.player.i18n.more('review')]);
   }
 
   /** The run ends here until the learner has guessed, so that no control can show the answer. */
@@ -37,6 +47,7 @@ export class Prediction {
     if (this.guess !== null) return;
     const {untilUs, player} = this;
     this.guess = index;
+    noteGuess(this.id, index === this.asked.answer);
     attempt(() => player.playOnFrom(untilUs), player.i18n);
   }
 
@@ -49,7 +60,7 @@ export class Prediction {
     render(
       html`<div role="group" aria-label=${t('topics.predict')}>${choices}</div>
         <p data-announce>${choices === nothing ? t('topics.predict.watch') : verdict}</p>
-        <a class="button ${this.isRevealed ? 'primary' : ''}" href=${onward}>${t(this.isRevealed ? 'topics.predict.on' : 'topics.predict.skip')}</a>`,
+        <a class="button ${this.isRevealed ? 'primary' : ''}" href=${onward.href}>${t(this.isRevealed ? onward.key : 'topics.predict.skip')}</a>`,
       this.root,
     );
   }

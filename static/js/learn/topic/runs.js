@@ -19,6 +19,7 @@ async function play({play: name = '', untilMs, victim = ''}, i18n, asked) {
   player.untilUs = untilMs ? Number(untilMs) * 1000 : Infinity;
   player.victim = victim;
   player.prediction = asked && new Prediction(byId('prediction'), asked, player);
+  await player.prediction?.followReview();
   player.touched = true;
   player.isWanted = dialog.open;
   await player.load(name);

@@ -1,13 +1,13 @@
-/** Leads a returning student to their courses, to their next lesson, and to the skills that are due in practice. */
+/** Leads a returning student to their courses, to today's review, and to their next lesson. */
 
 import {fetchJson} from '../../core/api.js';
 import {BASE} from '../../core/base.js';
 import {deadlineText} from '../../core/dates.js';
 import {h} from '../../core/dom.js';
 import {tryStyles} from '../../core/styles.js';
-import {isDue, today} from '../../learn/progress/mastery.js';
 import {currentPlace} from '../../learn/progress/paths.js';
 import {progress} from '../../learn/progress/store.js';
+import {reviewCard} from '../../learn/review/card.js';
 
 /** @typedef {import('../../core/i18n.js').I18n} I18n */
 /** @typedef {Record<string, import('../../learn/progress/paths.js').Path>} Paths */
@@ -26,15 +26,6 @@ function courseCard({title, url, open, next, live}, i18n) {
   return card(url, title, i18n.t(key, {count: open, day: deadlineText(next, i18n)}));
 }
 
-/** Empty if nothing is due, or today's session is done. @param {I18n} i18n */
-function practiceDue({t}) {
-  const {exam, session} = progress.of('plan', 'exam');
-  const count = progress.names('skill').filter(name => isDue(progress.of('skill', name))).length;
-  if (session.day === today() && session.asked.length >= session.of) return '';
-  if (exam > today()) return t('returning.exam', {count: exam - today()});
-  return count ? t('returning.skills', {count}) : '';
-}
-
 /** For a learner who is on no path, it leads to the contents. @param {Paths} paths @param {I18n} i18n */
 function lessonCard(paths, i18n) {
   const place = currentPlace(paths);
@@ -51,16 +42,14 @@ export async function mountReturning(i18n, hasCourse) {
   /** @type {Course[]} */ let courses = [];
   /** @type {Paths} */ let paths = {};
   const draw = () => {
-    const due = practiceDue(i18n);
-    const practice = due ? [card(`${BASE}/practice`, i18n.t('returning.practice'), due)] : [];
     const lessons = hasLessons() ? [lessonCard(paths, i18n)] : [];
-    root.replaceChildren(...courses.map(it => courseCard(it, i18n)), ...lessons, ...practice);
+    root.replaceChildren(...courses.map(it => courseCard(it, i18n)), review, ...lessons);
   };
   const load = async () => {
     if (hasCourse) courses = await fetchJson('/api/courses').catch(() => courses);
     if (hasLessons()) paths = await fetchJson('/paths.json').catch(() => paths);
   };
-  await Promise.all([i18n.more('returning'), tryStyles('returning'), load()]);
+  const [review] = await Promise.all([reviewCard(i18n), i18n.more('returning'), tryStyles('returning'), load()]);
   draw();
   document.getElementById('content')?.prepend(root);
   i18n.subscribe(draw);
