@@ -80,7 +80,10 @@ def mistakes_page(request: Request) -> Response:
 
     modules = modules_of("learn/practice/mistakes-main.js")
     described = to_builtins(wrong_rules())
-    return render(request, "mistakes.html", later=("pages", "practice"), modules=modules, skills=described)
+    return render(
+        request, "mistakes.html", later=("pages", "practice"), modules=modules, skills=described,
+        lessons=the_shelf(request).folders(),
+    )  # fmt: skip
 
 
 @pages.get("/practice/own")

@@ -1,5 +1,8 @@
 """Which lessons teach each skill, and what the pages are told about that."""
 
+import asyncio
+import re
+
 import pytest
 
 from app.learn.lessons.paths import paths, stops_of
@@ -8,6 +11,7 @@ from app.learn.practice.registry import KINDS
 from app.learn.practice.taught import TAUGHT, TAUGHT_LATER
 from app.learn.web.lesson_pages import predictions_to_review
 from app.learn.web.taught import skills_after, teaching_of
+from app.site import folder as site
 
 SHELF = Shelf()
 
@@ -50,3 +54,10 @@ def test_a_site_with_a_selection_names_and_reviews_only_its_own_lessons():
     lessons = predictions_to_review(shelf)["lesson"]
     assert lessons.keys() == {"zk-stale", "raft-election"}
     assert lessons["raft-election"] == ["timers", "votes", "same-moment"], "chance decides `crash`"
+
+
+@pytest.mark.ci
+def test_on_such_a_site_the_page_of_mistakes_links_only_to_its_own_lessons():
+    app = site.application(site.SiteOptions(only=["pigeons"]))
+    page = asyncio.run(site.ask(app, "GET", "/practice/mistakes", {"accept": "text/html"})).body.decode()
+    assert set(re.findall(r"/lessons/([\w-]+)#", page)) == {"pigeons"}
