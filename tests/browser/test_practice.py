@@ -295,7 +295,7 @@ def test_a_plan_for_an_exam_has_its_topics_and_its_session_goes_on_after_a_break
     expect(page.locator("#skill")).to_contain_text("Paxos")
     expect(page.locator("#skill")).not_to_have_text(first)
     for skill, answered in (("raft-safe", 1), ("paxos-value", 2)):  # Only Paxos is in the plan.
-        page.locator(f'[data-skill="{skill}"] a').click()
+        page.locator(f'[data-skill="{skill}"] .pr-topic a').click()
         page.wait_for_url(f"**/{skill}")
         page.wait_for_selector(".pq-submit")
         answer(page, key_of(page, served)["response"])
