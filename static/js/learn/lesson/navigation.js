@@ -6,6 +6,7 @@
  */
 
 import {Story} from '../../core/story.js';
+import {noteLessonGuess} from '../progress/guesses.js';
 import {progress} from '../progress/store.js';
 import {beatsOfStep, directionOf, indexAt, isStill} from '../../figure/beats.js';
 import {restMs} from '../../figure/story/machine.js';
@@ -265,6 +266,7 @@ export class Navigation {
     const {name} = this.lesson;
     if (!this.step.predict?.choices.some(c => c.id === choice) || (isTask(name) && this.answer)) return undefined;
     noteAnswer(name, this.step.id, choice);
+    if (!isTask(name)) noteLessonGuess(name, this.step, choice);
     if (progress.of('lesson', name).done) this.finish(); // it may be the answer that an assignment still lacks
     return this.phase === 'ask' && !isTask(name) ? this.play() : this.onChange();
   }
