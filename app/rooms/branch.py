@@ -150,7 +150,17 @@ class Branch:
         is_over = story.holds and story.has_expired(wall_seconds, self.watchers.values())
         if has_left or has_lost_controls or is_over:
             self.tell(None)
-        return story if self.is_held else None
+        return story if self.is_held and not story.is_behind else None
+
+    def outrun_story(self) -> None:
+        """Let the clock run on without the story, which goes on in the past. A page of an earlier release
+        reports no time, and cannot do that."""
+        story = self.story
+        if story is None or not story.holds or story.until is None:
+            self.tell(None)
+        elif not story.is_behind:
+            story.is_behind = True
+            self.show_transport()
 
     def note_departure(self, viewer: Viewer) -> None:
         self.watchers.pop(viewer.id, None)
@@ -173,6 +183,10 @@ class Branch:
     @property
     def is_held(self) -> bool:
         return self.story is not None and self.story.holds
+
+    @property
+    def has_outrun_story(self) -> bool:
+        return self.story is not None and self.story.is_behind
 
     def tell(self, story: Story | None) -> None:
         """Put that story in the place of the present one, and say so to all who watch."""
@@ -253,7 +267,8 @@ class Branch:
             events, self._unshown = self._unshown + events, []
         skipped, self._skipped = self._skipped, 0
         if self.watchers:
-            self.show(wire.batch(self.id, self.timeline.time, encode_events(events), skipped))
+            until = self.story.until if self.story is not None and self.story.is_behind else None
+            self.show(wire.batch(self.id, self.timeline.time, encode_events(events), skipped, until))
 
     def show_later(self, events: list[Event]) -> None:
         if self.watchers:

@@ -42,8 +42,13 @@ class Clock:
 
     @property
     def has_clients(self) -> bool:
-        """Return whether external clients are connected."""
+        """Return whether external clients are connected, or have left sessions that must still expire."""
         return any(clients.has_clients for clients in self.external)
+
+    def may_be_held(self, branch: Branch) -> bool:
+        """Return whether a branch can wait for a story, and a copy of it can tell its future."""
+        has_clients = branch is self._tree.current and any(clients.are_present for clients in self.external)
+        return branch.cluster.is_cheap_to_copy and not has_clients
 
     @property
     def is_waited_for(self) -> bool:

@@ -16,6 +16,11 @@ class ExternalClients(Protocol):
     def has_clients(self) -> bool: ...
 
     @property
+    def are_present(self) -> bool:
+        """Whether a client can act at any moment, so that the room can neither wait nor know its future. A
+        session that its client has left behind does not count."""
+
+    @property
     def is_connecting(self) -> bool:
         """Whether a client is trying to connect, also between two attempts. Its time-out runs in wall time,
         so the room runs at real time or faster."""

@@ -175,8 +175,8 @@ class Room:
     def tick(self, wall_seconds: float, show: bool = True) -> None:
         """Advance the room by so much wall time. With `show`, everybody is shown what has happened."""
         self._execute_wills()
-        if self.clock.has_clients:
-            self.tree.current.tell(None)  # real clients cannot wait
+        if any(clients.are_present for clients in self.clock.external):
+            self.tree.current.outrun_story()
         if self.audience.class_driver is None and self.tree.current.story is not None:
             self.tree.current.story.is_class = False  # the class has ended
         self.dramas.tick(wall_seconds)
@@ -404,9 +404,16 @@ class Room:
         return {"answered": answered}
 
     def external_command(self, command: Command, text: str | None = None) -> None:
-        """Execute a command of an external client on the room's branch. Viewers are shown it with the next
-        batch."""
+        """Execute a command that no viewer has given on the room's branch, and end its story. Viewers are
+        shown it with the next batch."""
         self._execute_on(self.tree.current, command, text)
+
+    def client_command(self, command: Command, text: str | None = None) -> None:
+        """Execute a real client's command in the same way, but leave a story that is under way."""
+        branch = self.tree.current
+        self.metrics.commands += 1
+        self._publish(branch, branch.timeline.execute(command, text), at_once=False)
+        branch.outrun_story()
 
     def _execute_on(self, branch: Branch, command: Command, text: str | None = None) -> None:
         self.metrics.commands += 1

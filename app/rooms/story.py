@@ -68,6 +68,9 @@ class Story:
     """The wall time for which other viewers have waited since the driver's last message."""
     by_student: bool = False
     """Whether a student has begun it for a class, so that the lead's page should take it over."""
+    is_behind: bool = False
+    """Whether it is told in the branch's past, because the branch cannot wait. It then holds the followers'
+    pictures at `until`, but not the clock."""
 
     @property
     def holds(self) -> bool:
@@ -84,7 +87,7 @@ class Story:
     def is_outdated_by(self, events: list[Event]) -> bool:
         """Return whether the last sentence of a story that has ended may be false after these events. It
         outlasts what remains of its own action, such as late replies, but not another election."""
-        services = self.steps[-1].beats if self.steps and self.until is not None else ()
+        services = self.steps[-1].beats if self.steps and self.until is not None and not self.holds else ()
         return any(election_marks(event) for event in events if event.service in services)
 
     def time_after(self, now: int, wall_seconds: float) -> int:
@@ -107,6 +110,8 @@ class Story:
         optional = {"until": self.until, "position": self.position, "origin": self.origin}
         if self.by_student:
             story["byStudent"] = True
+        if self.is_behind:
+            story["behind"] = True
         return story | {name: value for name, value in optional.items() if value is not None}
 
 

@@ -49,17 +49,20 @@ class Telling:
         self._follow(branch, time_of_sending(branch.timeline, wanted))
 
     def hold(self, viewer: Viewer, horizon: wire.Horizon | None, events: tuple[int, int]) -> dict[str, Any]:
-        """Give the clock to the viewer who has just acted, if it may look ahead. Return the fields that its
-        command's answer gains."""
+        """Begin the story of the viewer who has just acted. Return the fields that its command's answer
+        gains."""
         branch = self._audience.branch_shown_to(viewer)
-        may_look_ahead = self._may_look_ahead(viewer, branch)
-        if horizon is None or not may_look_ahead:
-            branch.tell(Story(viewer.id) if may_look_ahead else None)
+        line, may_tell = branch.timeline, self._may_tell(viewer, branch)
+        is_behind = not self._clock.may_be_held(branch)
+        if horizon is None or not may_tell:
+            branch.tell(Story(viewer.id) if may_tell and not is_behind else None)
             return {}
-        future, line = self._future(branch, horizon), branch.timeline
-        origin = wire.Origin(events[0] - 1, line.time, future["now"], (events,), line.head, future["settled"])
-        branch.tell(Story(viewer.id, until=line.time, origin=origin, is_class=self._leads_class(viewer)))
-        return {"ahead": future}
+        future = None if is_behind else self._future(branch, horizon)
+        end, settled = (future["now"], future["settled"]) if future else (line.time, 0)
+        origin = wire.Origin(events[0] - 1, line.time, end, (events,), line.head, settled)
+        is_class = self._leads_class(viewer)
+        branch.tell(Story(viewer.id, until=line.time, origin=origin, is_class=is_class, is_behind=is_behind))
+        return {"ahead": future} if future else {}
 
     def check(self, horizon: wire.Horizon | wire.Ahead) -> None:
         """Raise Refused if a look-ahead names a service that the room does not run."""
@@ -68,12 +71,17 @@ class Telling:
 
     def look_ahead(self, viewer: Viewer, request: wire.Ahead) -> dict[str, Any]:
         branch = self._branch_of(viewer)
+        if not self._clock.may_be_held(branch):
+            raise Refused("no-look-ahead")
         self.check(request)
         return self._future(branch, request)
 
     def tell(self, viewer: Viewer, request: wire.Tell) -> dict[str, Any]:
         """Go on with the viewer's story, take one over, or begin one where nobody else holds the clock."""
         branch = self._branch_of(viewer)
+        is_behind = branch.has_outrun_story or not self._clock.may_be_held(branch)
+        if is_behind and not branch.is_held:
+            raise Refused("no-look-ahead")
         if _is_overtaken(branch, viewer, request):
             raise Refused("story-overtaken")
         if len(encode(request.steps)) > MOST_STORY_BYTES:
@@ -83,15 +91,16 @@ class Telling:
         if request.until is not None:
             self._follow(branch, request.until)  # followers get the events before the sentence about them
         if not request.keep:
-            branch.tell(self._story_of(viewer, request))
+            branch.tell(self._story_of(viewer, request, is_behind))
         return {}
 
-    def _story_of(self, viewer: Viewer, request: wire.Tell) -> Story | None:
+    def _story_of(self, viewer: Viewer, request: wire.Tell, is_behind: bool) -> Story | None:
         if not request.steps and request.seconds <= 0:
             return None
         return Story(
             viewer.id, request.steps, request.count, request.seconds, request.until, request.position,
             request.origin, self._leads_class(viewer), by_student=self._is_driving_student(viewer),
+            is_behind=is_behind and request.seconds > 0,
         )  # fmt: skip
 
     def _follow(self, branch: Branch, time: int) -> None:
@@ -113,17 +122,15 @@ class Telling:
 
     def _branch_of(self, viewer: Viewer) -> Branch:
         branch = self._audience.branch_shown_to(viewer)
-        if not self._may_look_ahead(viewer, branch):
+        if not self._may_tell(viewer, branch):
             raise Refused("no-look-ahead")
         return branch
 
-    def _may_look_ahead(self, viewer: Viewer, branch: Branch) -> bool:
-        """Real clients and a student's program are not in the copy, and the future could answer the question
-        that a class is asked. A student who drives, or is in a private branch, could play it anyway."""
-        has_clients = branch is self._record.tree.current and self._clock.has_clients
+    def _may_tell(self, viewer: Viewer, branch: Branch) -> bool:
+        """Return False for a student, whose story could answer the question that the class is asked. One who
+        drives, or is in a private branch, could play it anyway."""
         is_student = viewer.seat not in ("", "lead") and not branch.private
-        may_know = not is_student or self._is_driving_student(viewer)
-        return branch.cluster.is_cheap_to_copy and not has_clients and may_know
+        return not is_student or self._is_driving_student(viewer)
 
 
 def _is_held_by(branch: Branch, viewer_id: str) -> bool:
@@ -138,4 +145,5 @@ def _is_overtaken(branch: Branch, viewer: Viewer, request: wire.Tell) -> bool:
     journal = branch.timeline.journal
     is_free = not branch.is_held and not request.keep
     may_hold = is_free or _is_held_by(branch, viewer.id) or _is_held_by(branch, request.resumes)
-    return not may_hold or (bool(journal) and journal[-1][0] >= request.after)
+    has_command = bool(journal) and journal[-1][0] >= request.after
+    return not may_hold or (has_command and not branch.has_outrun_story)  # others than clients would end it

@@ -306,10 +306,11 @@ def message(type: str, **fields: Any) -> str:
     return _encoder.encode({"type": type, **fields}).decode()
 
 
-def batch(branch: str, now: int, events_json: bytes, skipped: int = 0) -> str:
+def batch(branch: str, now: int, events_json: bytes, skipped: int = 0, until: int | None = None) -> str:
     """Return a batch of events as a message. The events are encoded already; the envelope is laid around
     them."""
     more = f',"skipped":{skipped}' if skipped else ""
+    more += "" if until is None else f',"until":{until}'
     return f'{{"type":"events","branch":"{branch}","now":{now},"events":{events_json.decode()}{more}}}'
 
 

@@ -140,7 +140,7 @@ class RoomGateway:
             raise TurnedAway("the database refuses the writes of this room")
         connection = ClientConnection(self, self._names.take(request.session, self._cluster), caller, server)
         try:
-            self.room.external_command(Join(client=connection.client, service=SERVICE))
+            self.room.client_command(Join(client=connection.client, service=SERVICE))
         except Refused as refused:
             raise TurnedAway(str(refused)) from None
         self._connections[connection.client] = connection
@@ -236,7 +236,7 @@ class RoomGateway:
         try:
             text = " ".join(["tell", connection.client, order, *args])
             check_length(text)  # the journal is read again
-            self.room.external_command(Tell(node=connection.client, order=order, args=args), text)
+            self.room.client_command(Tell(node=connection.client, order=order, args=args), text)
         except Refused:  # the machine is paused, or has given its server up
             self._break(connection)
         self._leave_when_quiet(connection)
@@ -244,7 +244,7 @@ class RoomGateway:
     def _remove_client(self, connection: ClientConnection) -> None:
         """Take the connection's client out of the room's cluster, unless a newer connection has it."""
         if self._connections.pop(connection.client, None) is connection:
-            self.room.external_command(Leave(client=connection.client))
+            self.room.client_command(Leave(client=connection.client))
 
     def _break(self, connection: ClientConnection) -> None:
         """Disconnect the client, because its connection in the room is over."""
@@ -356,8 +356,12 @@ class RoomGateway:
     # -- the room's time ---------------------------------------------------------------------------------
 
     @property
+    def are_present(self) -> bool:
+        return bool(self._connections) or self._arrivals.expects_visitor
+
+    @property
     def has_clients(self) -> bool:
-        if self._connections or self._arrivals.expects_visitor:
+        if self.are_present:
             return True
         self._sessions_left = {
             s: left for s, left in self._sessions_left.items() if not left.is_over(self._cluster.now)
@@ -427,7 +431,7 @@ class RoomGateway:
         """End it before its client hears so. In slow motion, its ephemeral znodes would stay for minutes."""
         if session in self._revoked:
             with suppress(Refused):  # there is no leader, or it has expired already
-                self.room.external_command(parse(f"tell leader expire {session:#x} on {SERVICE}"))
+                self.room.client_command(parse(f"tell leader expire {session:#x} on {SERVICE}"))
                 self._revoked.remove(session)
 
     def on_end(self) -> None:

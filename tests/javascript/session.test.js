@@ -11,6 +11,7 @@ const CALM = {
   isOnline: true,
   holder: 'nobody',
   hasFuture: true,
+  hasOutrun: false,
   isCommanding: false,
   isUnattended: false,
   mayStart: false,
@@ -117,11 +118,15 @@ test('a leap holds the clock until a time-out or a lost connection', () => {
     assert.equal(after(holding, input), 'releasing drop release');
 });
 
-test('a story from the past has no clock to let go, and gives way to any other', () => {
-  const behind = [request('action'), answer('behind')];
-  assert.equal(after(behind, room({hasFuture: false})), 'behind');
-  for (const input of [ENDED, room({holder: 'other'}), room({place: 'there'})])
-    assert.equal(after(behind, input), 'following drop');
+test('a story from the past needs no future, and ends with its place or its followers', () => {
+  const behind = [request('action'), answer('behind'), CONFIRMED];
+  const outrun = {holder: 'self', hasFuture: false, hasOutrun: true};
+  assert.equal(after(behind, room(outrun)), 'behind');
+  assert.equal(after(behind, ENDED), 'releasing drop release');
+  assert.equal(after(behind, OFFLINE), 'offline');
+  for (const more of [{holder: 'other'}, {place: 'there'}])
+    assert.equal(after(behind, room({...outrun, ...more})), 'following drop');
+  assert.match(after(LEADING, room(outrun)), /^requesting/);
 });
 
 test('after random inputs, only a request is played, and a free room leads back to following', () => {

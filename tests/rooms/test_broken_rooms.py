@@ -29,7 +29,7 @@ def raise_bug(*_: object, **__: object) -> None:
 class BrokenClients:
     """External clients of a room whose gateway has a bug."""
 
-    has_clients = is_connecting = waiting = True
+    has_clients = are_present = is_connecting = waiting = True
 
     def leap_until(self) -> int:
         raise Bug

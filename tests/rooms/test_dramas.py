@@ -188,7 +188,7 @@ def test_it_waits_as_long_as_something_is_broken(alone: Room) -> None:
 class RealClient:
     """Somebody who uses the cluster over a wire of his own."""
 
-    has_clients = True
+    has_clients = are_present = True
     is_connecting = waiting = False
 
     def on_events(self, events: object) -> None: ...

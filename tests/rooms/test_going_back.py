@@ -11,7 +11,7 @@ from tests.rooms.people import Person, join, make_room
 class RealClient:
     """One session, which has been told all that has happened until now."""
 
-    has_clients = True
+    has_clients = are_present = True
     is_connecting = waiting = is_ended = False
 
     def __init__(self, driver: Person) -> None:

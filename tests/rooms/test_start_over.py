@@ -40,7 +40,7 @@ def test_the_only_driver_gives_everybody_a_fresh_cluster_and_the_old_branch_stay
 
 SHARED: dict[str, Callable[[Room, Person], object]] = {
     "live": lambda room, _: setattr(room, "permanent", True),
-    "real clients": lambda room, _: room.clock.external.append(Mock(has_clients=False)),
+    "real clients": lambda room, _: room.clock.external.append(Mock(has_clients=False, are_present=False)),
     "second driver": lambda room, _: join(room, drives=True),
     "class": lambda room, _: room.audience.set_class_driver("lead"),
     "private already": lambda _, driver: driver.ask(wire.Fork(1)),

@@ -58,10 +58,13 @@ class Laws:
         self.restarts = 0
         self.is_restarted = False
         """Whether the room has had no story since a restart."""
+        self.was_outrun = False
         self.skipped_to = 0
         """The virtual time to which it had come by then. Up to there, a story goes on in its past."""
         self.held = (0, "", 0.0)
         """The room's time and its driver, and since when others have waited there for an idle driver."""
+        self.commanded_at: int | None = None
+        """The virtual time of the latest command since a restart."""
         self.furthest: dict[str, float] = {}
         """The latest time that a driver has shown of its own story, by branch."""
         for tab in world.tabs:
@@ -70,13 +73,17 @@ class Laws:
 
     def check(self) -> None:
         if self.restarts != self.world.restarts:
-            self.restarts, self.is_restarted = self.world.restarts, True
+            self.restarts, self.is_restarted, self.commanded_at = self.world.restarts, True, None
             for watch in self.watches.values():
                 watch.is_owed_story = False
         if self.world.branch.is_held:
             self.released_at = self.world.now
+        is_outrun = self.world.branch.has_outrun_story
         for tab, watch in self.watches.items():
+            if is_outrun and not self.was_outrun:  # the story is cut again, as after a lost connection
+                watch.well_since, watch.was_interrupted = self.world.now, True
             self._remember(tab, watch)
+        self.was_outrun = is_outrun
         for tab, watch in self.watches.items():
             self._require(not tab.screen.errors, tab, f"has thrown {tab.screen.errors}")
             self._require(not tab.screen.untrue, tab, f"says what is untrue: {tab.screen.untrue}")
@@ -84,6 +91,7 @@ class Laws:
             self._action_has_its_story(tab, watch)
             self._late_action_is_admitted(tab, watch)
             self._follower_shows_the_drivers_beat(tab, watch)
+            self._class_is_not_ahead_of_its_teacher(tab)
             self._waiting_is_explained(tab, watch)
             self._verdict_follows_the_result(tab, watch)
         self._absent_driver_lets_go()
@@ -111,7 +119,7 @@ class Laws:
             watch.clicked_on = [before]
         elif tab.action and tab.action[0] == "press":
             watch.clicked_on = []  # a button may wait for its moment
-        if screen.leads:
+        if screen.leads or (tab.role == "lead" and before.leads):
             self.furthest[screen.branch] = max(self.furthest.get(screen.branch, 0), screen.position)
 
     def _interruption_loses_nothing(self, tab: Tab, watch: Watch) -> None:
@@ -119,7 +127,8 @@ class Laws:
         now, screen, place = self.world.now, tab.screen, watch.place
         last_action = max([self.moved_at, *(it.acted_at for one, it in self.watches.items() if one.drives)])
         is_taken_over = any(other.screen.leads for other in self.watches if other is not tab)
-        if now - last_action < 1 or is_taken_over or self._may_be_overtaken(tab):
+        is_gone = self.is_restarted and self.world.program is not None  # the page says so
+        if now - last_action < 1 or is_taken_over or is_gone or self._may_be_overtaken(tab):
             watch.place = None
         elif screen.leads and screen.beat and screen.is_drawn:
             if place and place.beat != screen.beat:
@@ -144,6 +153,7 @@ class Laws:
         if self.is_restarted:
             self.is_restarted, self.skipped_to = False, self.world.branch.timeline.time
         if isinstance(request, wire.Command):
+            self.commanded_at = self.world.branch.timeline.time
             self.world.note(None, f"executes {request.text} at {self.world.branch.timeline.time}")
             self.watches[tab].is_owed_story = request.hold and tab.screen.has_player
             self._action_lands_where_it_was_seen(tab, request, done)
@@ -163,7 +173,9 @@ class Laws:
         if not watch.clicked_on or request.text.split()[0] not in ("crash", "restart"):
             return
         seen, line = watch.clicked_on.pop(), self.world.room.tree.get(done["branch"]).timeline
-        self._require(request.at is None or not seen.is_live, tab, "has begun a branch without going back")
+        is_arranged_in_past = request.also is not None and self.world.program is not None
+        is_past = not seen.is_live or is_arranged_in_past
+        self._require(request.at is None or is_past, tab, "has begun a branch without going back")
         rules = protocol_of(self.world.service).rules
         unseen = line.events(seen.seq + 1, done["seq"]) if seen.seq < done["seq"] else []
         marks = {
@@ -174,7 +186,7 @@ class Laws:
             is_undisturbed = (
                 seen.leads and self.world.branch.is_held and self.world.now - watch.well_since > 3
             )
-            is_undisturbed &= seen.time >= self.skipped_to
+            is_undisturbed &= seen.time >= self.skipped_to and self.world.program is None
             self._require(
                 not (is_alone and is_undisturbed), tab, f"acted at {line.time}, and saw {seen.time}"
             )
@@ -201,6 +213,19 @@ class Laws:
             is_led = driver.screen.leads and driver.screen.beat and self.world.branch.is_held
             if is_shared and is_led and has_arrived:
                 self._require(screen.beat == driver.screen.beat, tab, f"does not show {driver.screen.beat}")
+
+    def _class_is_not_ahead_of_its_teacher(self, tab: Tab) -> None:
+        """From a teacher's command to the end of its story, no other picture passes the teacher's. A restart
+        is the exception: the room does not store the story, and runs until the teacher is back."""
+        lead = next((it for it in self.watches if it.role == "lead"), None)
+        if lead is None or tab is lead or not tab.screen.is_drawn or tab.screen.branch != lead.screen.branch:
+            return
+        is_telling = lead.screen.leads or self.watches[lead].is_owed_story
+        if is_telling and self.commanded_at is not None and tab.screen.is_online and lead.is_well:
+            limit = max(self.furthest.get(tab.screen.branch, 0), self.commanded_at)
+            self._require(
+                tab.screen.time <= limit + 1, tab, f"is at {tab.screen.time}, and the teacher at {limit}"
+            )
 
     def _waiting_is_explained(self, tab: Tab, watch: Watch) -> None:
         now, screen = self.world.now, tab.screen

@@ -8,6 +8,7 @@ from random import Random
 from app.sim.config import ClusterConfig
 from tests.rooms.people import make_room
 from tests.visitors.laws import Laws
+from tests.visitors.programs import Program
 from tests.visitors.tabs import Tab, World
 from tests.visitors.visitors import Browser
 
@@ -17,6 +18,7 @@ CASTS = {
     "two drivers": ("driver", "driver", "viewer"),
     "class": ("lead", "wall", "phone"),
     "round": ("learner",),
+    "class and program": ("lead", "wall", "phone"),
 }
 PACES = ("read", "double", "wait")
 DELAYS = (0, 0.15, 0.4)
@@ -34,10 +36,15 @@ def gather(
     return begin(world)
 
 
-def make_world(browsers: Iterable[Browser], service: str, seed: int, settled_us: int) -> World:
-    room = make_room(ClusterConfig(services=[service], seed=seed))
+def make_world(
+    browsers: Iterable[Browser], service: str, seed: int, settled_us: int, has_program: bool = False
+) -> World:
+    services = [service, "zookeeper"] if has_program else [service]
+    room = make_room(ClusterConfig(services=services, seed=seed))
     room.tree.current.timeline.advance(settled_us)
-    return World(room, browsers, service, seed)
+    world = World(room, browsers, service, seed)
+    world.program = Program(world) if has_program else None
+    return world
 
 
 def begin(world: World) -> World:
@@ -50,12 +57,17 @@ def play(browsers: Iterable[Browser], cast: str, seed: int) -> World:
     """Play one schedule. At its end nothing is wrong any more, and every story must come to its end."""
     rng = Random(f"{cast} {seed}")
     service = rng.choice(("raft", "raft", "raft", "multi-paxos", "zab", "2pc"))
-    world = make_world(browsers, service, seed, SETTLED_US)
+    has_program = "program" in cast
+    world = make_world(
+        browsers, "raft" if has_program and service == "zab" else service, seed, SETTLED_US, has_program
+    )
     for role in CASTS[cast]:
         world.open(role, rng.choice(DELAYS), rng.choice(PACES))
     begin(world)
     for _ in range(MOVES):
         tab = rng.choice([*world.tabs, *(tab for tab in world.tabs if tab.drives)])
+        if world.program and rng.random() < 0.25:
+            (world.program.kill if world.program.runs else world.program.start)()
         (act if rng.random() < 0.7 else disturb)(tab, rng)
         world.run(rng.choice((0.1, 0.1, 0.2, 0.4, 0.6, 1, 2, 3, 6)))
     world.run_until(lambda: all(tab.is_well for tab in world.tabs))

@@ -41,6 +41,8 @@ class Page {
     Object.assign(this, mountParts(ctx, token, words => this.notices.push(words)));
     ctx.connection.changeWay = ctx.connection.raceLater = () => {}; // this network has no way but sockets
     ctx.connection.subscribe(() => ctx.playhead.changed({transport: true}));
+    const send = ctx.connection.send.bind(ctx.connection);
+    ctx.connection.send = ({careful: _, ...message}) => send(message); // this visitor agrees to every question
     const more = ctx.i18n.more.bind(ctx.i18n);
     ctx.i18n.more = name => (name === 'stories' ? around.fetch('player').then(() => more(name)) : more(name));
     ctx.playhead.addView({draw: shown => shown.view && this.loadPlayer()});
@@ -127,7 +129,9 @@ class Page {
     if (time < narration.from) return [`${narration.key}: its time has not come`];
     const first = store.history.locate(narration.from);
     const began = store.future || first.exact ? store.viewAt(store.seqAt(narration.from, false)) : null;
-    const hasPast = store.history.event(Math.max(1, Math.min(store.head, (began?.seq ?? 0) - RECENT_EVENTS)));
+    const last = Math.min(store.head, began?.seq ?? 0);
+    const oldest = Math.max(1, last - RECENT_EVENTS);
+    const hasPast = store.history.range(oldest, last).length > last - oldest; // a fork's first events come with no batch
     if (!began || !hasPast || !store.viewAt(seq)) return [];
     this.judge.standing = {beat: narration, began: new Picture(began, lens)};
     return this.judge.errorsIn(seq, narration);

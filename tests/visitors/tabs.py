@@ -144,6 +144,8 @@ class World:
         self.log: list[str] = []
         """What was done and shown, to be read when a law is broken."""
         self.restarts = 0
+        self.program: Any = None
+        """A real client, if the room has ZooKeeper (`programs.py`)."""
         self.after_frame: list[Callable[[], None]] = []
         self._browsers = iter(browsers)
 

@@ -54,6 +54,7 @@ def browsers() -> Iterator[list[Browser]]:
 def _without_wall_clock(monkeypatch: pytest.MonkeyPatch) -> None:
     """Each message draws a delay, so one that the wall clock holds back would change all later delays."""
     monkeypatch.setattr("app.rooms.audience.PEOPLE_EVERY", 0)
+    monkeypatch.setattr("app.zookeeper.arrivals.EXPECTED_BACK_SECONDS", 0)
 
 
 def having(world: World, role: str) -> list[str]:

@@ -157,7 +157,7 @@ class Inboxes:
     """The inboxes of played nodes. They hear what happens to these nodes, and let those messages go on that
     need no player."""
 
-    has_clients = is_connecting = waiting = False
+    has_clients = are_present = is_connecting = waiting = False
 
     def __init__(self, room: Room, played: Callable[[], set[str]], hold: Callable[[], None]) -> None:
         self._room = room

@@ -119,7 +119,7 @@ export class Playhead {
     this.detach();
     this.glide = null;
     this.pin = null;
-    this.time = this.store.now;
+    this.time = this.store.ledTo;
   }
 
   // -- players -----------------------------------------------------------------------------------------------
@@ -266,7 +266,8 @@ export class Playhead {
 
   /** The time to jump to for *Live*: slightly behind the room while it runs, to absorb network delay. */
   get nearNow() {
-    const {now, transport, tempo} = this.store;
+    const {now, ledTo, transport, tempo} = this.store;
+    if (ledTo < now) return ledTo;
     return transport.playing ? Math.max(0, tempo.virtual(tempo.even(now) - LAG * 1000 * transport.speed)) : now;
   }
   get isAtNow() {
@@ -284,7 +285,7 @@ export class Playhead {
   follow() {
     this.detach();
     Object.assign(this, {following: true, arriving: false, running: false, direction: 1, pin: null, glide: null});
-    this.time = Math.max(this.nearNow, Math.min(this.time, this.store.now)); // who stands nearer to now does not go back
+    this.time = Math.max(this.nearNow, Math.min(this.time, this.store.ledTo)); // who stands nearer to now does not go back
     this.changed({transport: true});
   }
 
@@ -292,7 +293,7 @@ export class Playhead {
   leave() {
     this.detach();
     if (this.following) this.localSpeed = this.store.transport.speed;
-    this.time = Math.min(this.time, this.store.now); // a driver's story is ahead of the room
+    this.time = Math.min(this.time, this.store.ledTo); // a driver's story is ahead of the room
     this.following = false;
     this.running = false;
     this.glide = null;
@@ -312,15 +313,16 @@ export class Playhead {
     this.leave();
     if (seq !== undefined) return this.seekSeq(seq, glide);
     this.pin = null;
-    this.time = Math.min(Math.max(0, time ?? 0), this.store.now);
-    if (this.time >= this.store.now) this.follow();
+    this.time = Math.min(Math.max(0, time ?? 0), this.store.ledTo);
+    if (this.time >= this.store.ledTo) this.follow();
     this.changed({time: true, transport: true, scrubbed: true});
   }
 
   /** @param {number} wanted @param {boolean} glide */
   async seekSeq(wanted, glide) {
     const {store} = this;
-    const seq = Math.max(Math.max(0, store.oldest - 1), Math.min(wanted, store.head));
+    const last = store.ledTo < store.now ? store.seqAt(store.ledTo) : store.head;
+    const seq = Math.max(Math.max(0, store.oldest - 1), Math.min(wanted, last));
     if (!store.viewAt(seq)) await store.ensure(seq);
     const view = store.viewAt(seq);
     if (!view || this.following) return;
@@ -387,7 +389,7 @@ export class Playhead {
   active() {
     const rests = this.following && this.store.transport.rests;
     if (this.glide || (this.playing && !rests) || this.localPlayer?.isRunning) return true;
-    if (this.following && !this.directed && this.time < this.store.now) return true;
+    if (this.following && !this.directed && this.time < this.store.ledTo) return true;
     return this.views.some(slot => Object.keys(slot.pending).length);
   }
 
@@ -400,6 +402,7 @@ export class Playhead {
       if (!this.clock.playing && this.time >= this.store.now) this.arriving = false;
       if (this.reduced() && !this.clock.playing) this.time = this.store.now;
       else this.moveWithRoom(wall, dt);
+      if (this.store.transport.story?.behind) this.time = this.store.ledTo;
     } else if (this.running) this.moveAlone(dt);
   }
 
@@ -429,7 +432,7 @@ export class Playhead {
       this.store.tempo.even(this.time) >= this.clock.estimate(this.wall()) - LAG * this.clock.rate
     ) {
       this.follow();
-    } else this.time = Math.min(this.time, this.store.now);
+    } else this.time = Math.min(this.time, this.store.ledTo);
   }
 
   /** @param {{seq: number, time: number}} where */

@@ -35,6 +35,8 @@ export class Store extends Emitter {
     /** @type {Branch[]} */ this.branches = [];
     this.branch = '';
     this.now = 0;
+    /** The time on the driver's screen, while the room has outrun that driver's story. */
+    this.toldUntil = 0;
     this.tempo = new Tempo();
     /** The look-ahead that a driver's story is played from. It answers for moments after the head, until a command contradicts it.
      * @type {import('../figure/story/future.js').Future|null} */
@@ -66,6 +68,11 @@ export class Store extends Emitter {
     return Boolean(this.branches.find(b => b.id === this.branch)?.private);
   }
 
+  /** The latest time that a follower may show: the room's, or the driver's if the room has outrun that driver's story. */
+  get ledTo() {
+    return this.transport.story?.behind ? Math.min(this.toldUntil, this.now) : this.now;
+  }
+
   get history() {
     let history = this.histories.get(this.branch);
     if (!history) this.histories.set(this.branch, (history = new History()));
@@ -95,6 +102,7 @@ export class Store extends Emitter {
   /** @param {Says['welcome']} m */
   on_welcome(m) {
     Object.assign(this, {room: m.room, instance: m.instance, you: m.you, people: m.people, transport: m.transport});
+    this.toldUntil = m.transport.story?.until ?? 0;
     this.setBranches(m.branches, m.branch);
     if (m.view) this.startAt(m.view, m.oldest, m.now, m.recent); // otherwise the missed events follow, with the time
     if (this.marking) this.marking = this.loadMarks();
@@ -133,6 +141,7 @@ export class Store extends Emitter {
     this.history.append(fresh);
     if (m.skipped && m.now > this.now) this.tempo.note(this.now, m.now, m.skipped);
     this.now = m.now;
+    this.toldUntil = m.until ?? this.toldUntil;
     this.notify('events');
   }
 
@@ -151,6 +160,7 @@ export class Store extends Emitter {
     this.earlyTransport = m.branch && m.branch !== this.branch ? m : null;
     if (this.earlyTransport) return;
     this.transport = m.transport;
+    this.toldUntil = m.transport.story?.until ?? 0;
     this.now = Math.max(this.now, m.transport.now);
     this.notify('transport');
   }

@@ -14,7 +14,7 @@
  * What the room says, by `type`.
  * @typedef {object} Says
  * @property {{room: Room, you: You, people: People, transport: Transport, branches: Branch[], branch: string, view?: View, oldest: number, now: number, recent?: WireEvent[], instance?: string}} welcome
- * @property {{branch: string, now: number, events: WireEvent[], skipped?: number}} events
+ * @property {{branch: string, now: number, events: WireEvent[], skipped?: number, until?: number}} events
  * @property {{branch: string, view: View, oldest: number, now: number, recent?: WireEvent[]}} snapshot
  * @property {{branch?: string, transport: Transport}} transport
  * @property {{branches: Branch[]}} branches

@@ -7,12 +7,11 @@ import {PATIENCE_MS} from '../../core/loading.js';
 import {session} from '../../core/page.js';
 import {readingTime} from '../../core/reading.js';
 import {BEGINNING_US, USUAL_POLICY} from '../../core/story.js';
-import {WORTH_TELLING, weightOf} from '../stage/weight.js';
-import {isOf} from '../../core/steps.js';
 import {Bookmark} from './bookmark.js';
 import {Familiar, GLANCE_MS} from './familiar.js';
 import {bringStoryIntoView} from './in-view.js';
 import {LastSentence} from './last-sentence.js';
+import {hasMovedOn} from './lateness.js';
 import {Lookout} from './lookout.js';
 import {endOf, msUntil} from './motion.js';
 import {replay} from './replay.js';
@@ -109,6 +108,7 @@ export class RoomPlayer extends StagePlayer {
       isOnline: connection.state === 'open',
       holder: this.holder,
       hasFuture: Boolean(store.future),
+      hasOutrun: Boolean(store.transport.story?.behind),
       isCommanding: Boolean(playhead.telling),
       isUnattended: this.reporter.isUnattended,
       mayStart: this.lookout.isDue(this.place) && isIdle && wantsStories,
@@ -153,7 +153,7 @@ export class RoomPlayer extends StagePlayer {
     if (!answer?.plan) return;
     const {plan, future = null, index = 0, elapsedMs, left} = answer;
     const {store, story} = this.ctx;
-    const waits = ((plan.isStuck && !story?.runsOn) || this.policy.waitsAtEnd()) && answer.outcome === 'leading';
+    const waits = (plan.isStuck && !story?.runsOn && answer.outcome === 'leading') || this.policy.waitsAtEnd();
     const lastSeq = future ? undefined : plan.origin.after; // a later command can have the time of the last beat
     const furthest = Math.max(0, (left?.shown.length ?? 0) - 1);
     const isUntold = !index && furthest < 1 && plan.beats.length > 1 && plan.origin.actions.length > 0;
@@ -228,7 +228,7 @@ export class RoomPlayer extends StagePlayer {
     Object.assign(this, {plan: null, mirrored: null, hasGoneBack: false});
     this.send({type: 'stop'});
     store.future = null;
-    if (playhead.following) playhead.time = Math.min(playhead.time, store.now);
+    if (playhead.following) playhead.time = Math.min(playhead.time, store.ledTo);
   }
 
   finish() {
@@ -256,7 +256,7 @@ export class RoomPlayer extends StagePlayer {
     else this.lastSentence = null;
     super.changed(effects);
     if (effects.includes('ended')) this.dispatch({type: 'ended'});
-    else if (effects.includes('moved') && this.session.name === 'leading') this.reporter.position();
+    else if (effects.includes('moved') && this.hasOwnStory) this.reporter.position();
   }
 
   // -- the stage ---------------------------------------------------------------------------------------------
@@ -303,19 +303,21 @@ export class RoomPlayer extends StagePlayer {
     const {time} = this;
     this.observe(true);
     if (this.isSuspended) this.tickedAt = this.now();
-    else super.tick(this.hasOwnStory ? Infinity : this.ctx.store.now);
+    else super.tick(this.hasOwnStory ? Infinity : this.ctx.store.ledTo);
     if (!this.isSuspended && !this.hasOwnStory) this.catchUp();
     this.noteSight();
-    if (this.session.name === 'leading') this.reporter.progress(this.time !== time);
+    if (this.hasOwnStory) this.reporter.progress(this.time !== time);
   }
 
   /** A follower that was hidden or away jumps to the driver's position, which is the time of a held room. It waits until that
    * time has advanced since the beat was announced. */
   catchUp() {
-    const {now, transport} = this.ctx.store;
+    const {ledTo, transport} = this.ctx.store;
     const {beats, index, elapsedMs: shownMs} = this.state;
-    if (!this.mirrored?.holds || this.mirrored !== transport.story || now <= transport.now) return;
-    const elapsedMs = msUntil(beats[index], now);
+    if (!this.mirrored?.holds || this.mirrored !== transport.story) return;
+    const announcedAt = (this.mirrored.behind ? this.mirrored.until : undefined) ?? transport.now;
+    if (ledTo <= announcedAt) return;
+    const elapsedMs = msUntil(beats[index], ledTo);
     if (elapsedMs - shownMs > MAX_LAG_MS) this.send({type: 'load', beats, index, elapsedMs});
   }
 
@@ -338,7 +340,7 @@ export class RoomPlayer extends StagePlayer {
     if (!directed) return null;
     const {store} = this.ctx;
     const isPast = this.hasGoneBack && directed.time < store.now;
-    const until = this.hasOwnStory ? directed.until : Math.min(directed.until, store.now);
+    const until = this.hasOwnStory ? directed.until : Math.min(directed.until, store.ledTo);
     const moves = !this.isSuspended && until > directed.time;
     return {
       ...directed,
@@ -435,8 +437,8 @@ export class RoomPlayer extends StagePlayer {
 
   /** Only the beats whose events have all come are replayed. A later command can have the time of the last one. */
   goBackAlone() {
-    const {now, head} = this.ctx.store;
-    const known = this.state.beats.filter(beat => endOf(beat) <= now);
+    const {ledTo, head} = this.ctx.store;
+    const known = this.state.beats.filter(beat => endOf(beat) <= ledTo);
     const beats = known.map(beat => ({...beat, waits: false, lastSeq: head}));
     const index = Math.max(0, Math.min(beats.length, this.index) - 1);
     if (beats.length) replay(this.ctx, beats, {index, isBack: true, origin: this.origin});
@@ -462,11 +464,9 @@ export class RoomPlayer extends StagePlayer {
   /** Whether a viewer's commands have met another situation than the one that the viewer saw.
    * @param {At} seen @param {Commands} commands */
   hasMissed(seen, {events: [first], branch}) {
-    const {store, playhead, lenses} = this.ctx;
-    const between = store.range(seen.seq + 1, first - 1).filter(event => isOf(event, playhead.services));
-    const isEarlier = (store.event(first)?.time ?? Infinity) < seen.time; // another command has ended the story
+    const isEarlier = (this.ctx.store.event(first)?.time ?? Infinity) < seen.time; // another command has ended the story
     if (seen.branch !== branch || isEarlier) return true;
-    return !this.lookout.isUneventful(seen.seq, first) && between.some(it => weightOf(it, lenses) >= WORTH_TELLING);
+    return !this.lookout.isUneventful(seen.seq, first) && hasMovedOn(this.ctx, seen.seq, first);
   }
 
   /** Plays beats from the past on this page alone. A story that this page leads waits meanwhile. @param {Beat[]} beats */
@@ -487,7 +487,7 @@ export class RoomPlayer extends StagePlayer {
 
   /** Followers play at the driver's pace, so they are told a new one. */
   paceChanged() {
-    if (this.session.name === 'leading') this.reporter.position();
+    if (this.hasOwnStory) this.reporter.position();
   }
 
   /** What is known of the story that is to be resumed: this tab's own, or else the room's.

@@ -8,7 +8,7 @@
  * | following  | shows the room's story, if there is one                                               |
  * | requesting | waits for the beats of a story                                                        |
  * | leading    | plays a story from its look-ahead, and the room follows                               |
- * | behind     | plays a story from the past, because the room cannot look ahead                       |
+ * | behind     | plays a story from the past, because the room cannot wait. Other pages follow it      |
  * | holding    | has stopped the room's clock for a command that is about to come                      |
  * | releasing  | has let go of the clock, and waits for the room to confirm that                       |
  * | offline    | has lost the connection in its own story, and keeps the position                      |
@@ -25,6 +25,7 @@
  * @property {'nobody'|'self'|'former'|'other'} holder of the clock. `former` is this tab before a reload, a reconnect
  *   or a restart of the server
  * @property {boolean} hasFuture whether the page's look-ahead still holds: no other command has come
+ * @property {boolean} hasOutrun whether the room runs on without its story, because real clients cannot wait
  * @property {boolean} isCommanding whether a command of this page is on its way
  * @property {boolean} isUnattended whether this page has sent the room nothing for a long time
  * @property {boolean} mayStart whether a story may begin by itself now
@@ -102,9 +103,9 @@ function onRoom(state, room) {
       if (state.purpose !== 'upcoming') return [state, []];
       return room.holder === 'other' ? follow(become(state, 'following'), room) : [state, [{type: 'mirror'}]];
     case 'leading':
-      return checkLead(state, room);
+      return room.hasOutrun && room.holder === 'self' ? request(state, 'resume') : checkLead(state, room);
     case 'behind':
-      return room.place === state.place && room.holder === 'nobody' ? [state, []] : giveUp(state);
+      return checkLead(state, {...room, hasFuture: true});
     case 'holding':
       return room.holder === 'former' ? giveUp(state) : [state, []];
     case 'offline':
@@ -114,7 +115,7 @@ function onRoom(state, room) {
 
 /** A release can be lost with the connection, so it is not waited for. @param {State} state @returns {State} */
 function disconnect(state) {
-  if (state.name === 'leading') return become(state, 'offline');
+  if (state.name === 'leading' || state.name === 'behind') return become(state, 'offline');
   return state.name === 'releasing' ? become(state, 'following') : state;
 }
 
@@ -151,10 +152,9 @@ function onAnswer(state, {outcome, place}) {
 
 /** Leaves the page's own story or request, and lets the room go on. @param {State} state @returns {Result} */
 function giveUp(state) {
-  const hasHeld = state.name !== 'behind' && !isLookingOut(state);
-  return hasHeld
-    ? [become(state, 'releasing'), [{type: 'drop'}, {type: 'release'}]]
-    : [become(state, 'following'), [{type: 'drop'}]];
+  return isLookingOut(state)
+    ? [become(state, 'following'), [{type: 'drop'}]]
+    : [become(state, 'releasing'), [{type: 'drop'}, {type: 'release'}]];
 }
 
 /** Whether it only asks what is about to happen. The room's story stays on screen meanwhile. @param {State} state */

@@ -143,18 +143,24 @@ async function action(player, {events, branch, ahead, setup, interrupts, isArran
 /** Where real clients are connected, the room runs on to the result while the picture stands. The story is cut from the past.
  * @param {RoomPlayer} player @param {Origin} origin @param {() => boolean} isWanted @returns {Promise<Answer>} */
 async function behind(player, origin, isWanted) {
-  const {ctx} = player;
-  const {store, connection, playhead} = ctx;
-  const [events] = origin.actions;
   player.send({type: 'load', beats: [{start: origin.began, segments: []}], isPaused: true});
-  const past = () => planOf(ctx, {...origin, horizon: store.now, after: store.head});
+  const plan = await planFromPast(player.ctx, origin, isWanted);
+  return plan ? {outcome: 'behind', plan} : NOTHING;
+}
+
+/** Hurries the room to a story's result, and cuts that story. @param {Ctx} ctx @param {Origin} origin
+ * @param {() => boolean} isWanted @returns {Promise<Plan|null>} */
+async function planFromPast(ctx, origin, isWanted) {
+  const {store, connection, playhead} = ctx;
+  const [events = [origin.since, origin.since]] = origin.actions;
+  const past = () => planOf(ctx, {...origin, horizon: store.now, after: store.head, settled: 0});
   const deadline = playhead.wall() + MAX_BEHIND_MS;
   const isLate = () => store.now > origin.began + horizonOf(ctx).span || playhead.wall() > deadline;
   // Failures are ignored. Without the first message the result comes later; without the second, the speed-up expires by itself.
   connection.send({type: 'experiment', events, speedup: MAX_SPEEDUP, unseen: true}).catch(() => {});
   await store.until(() => !isWanted() || !store.transport.playing || isLate() || !past().isOverdue);
   connection.send({type: 'experiment', events, over: true}).catch(() => {});
-  return isWanted() && store.transport.playing ? {outcome: 'behind', plan: past()} : NOTHING;
+  return isWanted() && store.transport.playing ? past() : null;
 }
 
 /** The story of what is about to happen by itself, if anything is.
@@ -197,18 +203,21 @@ async function skipToSettled({ctx, openAction, session: own, place}, future) {
 
 /** A story that was interrupted, cut again from its origin: after a reload, a lost connection or a restart of the server, or
  * taken over from another driver. A restarted room is ahead of it, so it goes on in the room's past.
- * @param {RoomPlayer} player @returns {Promise<Answer>} */
-async function resume(player) {
+ * @param {RoomPlayer} player @param {unknown} _ @param {() => boolean} isWanted @returns {Promise<Answer>} */
+async function resume(player, _, isWanted) {
   const {ctx} = player;
   const {store, showing} = ctx;
   const left = player.interrupted;
   if (!left) return NOTHING;
   const {origin, shown, count, index, time} = left;
   /** @type {Answer} */ const ended = index === count - 1 ? NOTHING : {outcome: 'lost'};
-  const isElsewhere = left.place !== player.place || (left.life && left.life !== store.room.life);
-  if (isElsewhere || store.now > origin.horizon + MAX_SPAN_US) return ended;
+  if (left.place !== player.place || (left.life && left.life !== store.room.life)) return ended;
+  if (store.transport.story?.behind) return (await resumeBehind(player, left, isWanted)) ?? ended;
+  if (store.now > origin.horizon + MAX_SPAN_US) return ended;
   const span = Math.max(0, Math.min(MAX_SPAN_US, origin.horizon - store.now));
-  const [future] = await Promise.all([lookAhead(ctx, span), showing.fetch(showing.names), fetchPast(store, origin)]);
+  const looking = lookAheadIfAllowed(ctx, span);
+  const [future] = await Promise.all([looking, showing.fetch(showing.names), fetchPast(store, origin)]);
+  if (!future) return ended;
   const isHeld = Boolean(store.transport.story?.holds);
   const hasCommand = store.history.range(origin.after + 1, store.head).some(({kind}) => kind === 'command');
   const isOvertaken = hasCommand && !(isHeld && store.transport.story?.origin?.after === origin.after);
@@ -222,6 +231,22 @@ async function resume(player) {
   if (first < 0) return ended;
   const position = {index: first, elapsedMs: msUntil(beats[first], now), left: now === time ? left : undefined};
   return {outcome: 'leading', plan: {...cut, beats}, future, ...position};
+}
+
+/** The same for a story that the room has outrun. If it was cut from a look-ahead, a real client has come meanwhile and may have
+ * changed the run, so all of its beats are cut again.
+ * @param {RoomPlayer} player @param {Mark} left @param {() => boolean} isWanted @returns {Promise<Answer|null>} */
+async function resumeBehind({ctx}, left, isWanted) {
+  const {store, showing} = ctx;
+  const {origin, shown, index, time} = left;
+  await Promise.all([showing.fetch(showing.names), fetchPast(store, origin)]);
+  if (!store.viewAt(origin.since)) return null;
+  const isWhole = shown.length > 0 && origin.horizon <= (store.event(origin.after + 1)?.time ?? store.now);
+  const plan = isWhole ? planOf(ctx, origin) : await planFromPast(ctx, origin, isWanted);
+  if (!plan?.beats.length) return null;
+  const {beats} = plan;
+  const first = beats.findIndex((beat, i) => i === beats.length - 1 || (i >= index && endOf(beat) >= time));
+  return {outcome: 'behind', plan, index: first, elapsedMs: msUntil(beats[first], time), left};
 }
 
 /** Takes the room to the first moment at which a condition holds, as far as it can see, and holds its clock there.

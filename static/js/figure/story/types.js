@@ -64,6 +64,6 @@
 /** A story as the room passes it on: the beats shown so far, of `count`. The driver's screen shows the beat `position` at
  * the time `until`. `teller` is that driver's id.
  * @typedef {{teller: string, steps: WireBeat[], count: number, holds: boolean, position?: number, until?: number,
- *   origin?: Origin}} RoomStory */
+ *   origin?: Origin, behind?: boolean}} RoomStory */
 
 export {};

@@ -231,7 +231,7 @@ async function finishOpenStory(ctx, lens, invitation) {
   if (!player || invitation.hitsOpenRequest || !isRequest(ctx, lens, invitation)) return;
   if (player.isPreparing) await player.request;
   const {plan} = player;
-  if (!plan || player.session.name !== 'leading' || !player.isRunning) return;
+  if (!plan || !player.hasOwnStory || !player.isRunning) return;
   if (!playhead.playing || !playhead.meant.live || player.ownPace === 'wait') return;
   const {result, upshot = result} = plan.stories[lens.service] ?? {};
   const place = plan.beats.findIndex(({narrations}) => narrations?.[lens.service] === upshot);
