@@ -9,8 +9,11 @@ from collections.abc import Callable
 from typing import Any
 
 from app.rooms import wire
+from app.rooms.actions import Actions, Left, author_of, count_shared
 from app.rooms.branch import Branch
+from app.rooms.copies import duplicate_copy, find_copy
 from app.rooms.record import Record
+from app.rooms.tree import PUBLIC_NAME
 from app.rooms.valve import Valve
 from app.rooms.viewer import Send, Viewer
 from app.settings import Settings
@@ -51,6 +54,9 @@ class Audience:
         """Whether no viewer is here, and none has left commands that are still to be given."""
         return not self.viewers and not self._wills
 
+    def is_alone(self, viewer: Viewer) -> bool:
+        return all(other.author == viewer.author for other in self.viewers.values())
+
     # -- coming and going ------------------------------------------------------------------------
 
     def join(self, hello: wire.Hello, lang: Lang, send: Send, trusted: bool, seat: str = "") -> Viewer:
@@ -60,7 +66,8 @@ class Audience:
             raise Refused("bad-version", version=hello.version, spoken=wire.VERSION)
         if hello.token is not None and not self._record.proves(hello.token):
             raise Refused("bad-token")
-        for former in [it for it in self.viewers.values() if hello.page and it.page == hello.page]:
+        pages = {hello.page, hello.replaces} - {""}
+        for former in [it for it in self.viewers.values() if it.page in pages]:
             former.send_away()  # its connection is dead, which a ping would show only much later
             self.leave(former)
         if len(self.viewers) >= self._settings.max_viewers:
@@ -68,19 +75,23 @@ class Audience:
         viewer = Viewer(f"v{next(self._numbers)}", lang, send, self.resync, self._valve)
         viewer.proved, viewer.seat = trusted or hello.token is not None, seat
         viewer.page, viewer.drives = hello.page, self._may_drive(viewer)
-        viewer.author = hello.tab or viewer.id
+        viewer.author = author_of(hello.tab) or f"{self._instance}-{viewer.id}"
         if hello.page:  # or background work would begin before its `show`, and end with it
             viewer.background = False
         self._tree.current.catch_up()
         resume = hello.resume
         if resume is not None and resume.life not in (None, self._record.life):
             resume = None  # the same names, but another history
-        branch = self._branch_to_resume(viewer, resume)
+        branch, new_tab = self._place(viewer, hello, resume)
         branch.end_abandoned_story(viewer)
         branch.wake()
         self.viewers[viewer.id] = viewer
         missed = self._missed_events(branch, resume)
-        viewer.push(self._welcome(viewer, branch, missed is None, hello.services))
+        more: dict[str, Any] = {"tab": new_tab} if new_tab else {}
+        if hello.actions:
+            viewer.actions = (branch.id, self.actions_of(viewer))
+            more["actions"] = [it.describe() for it in viewer.actions[1]]
+        viewer.push(self._welcome(viewer, branch, missed is None, hello.services, more))
         if missed is not None:
             viewer.push(missed)
         branch.watchers[viewer.id] = viewer
@@ -120,14 +131,22 @@ class Audience:
         self._record.touch()
         self._has_changed = True
 
-    def _branch_to_resume(self, viewer: Viewer, resume: wire.Resume | None) -> Branch:
-        """Return the branch that a returning viewer was on, or the room's current one. The name of a private
-        branch cannot be guessed, so a viewer who knows it is its owner."""
-        branch = next((it for it in self._tree if resume and resume.branch in (it.id, it.undone)), None)
-        if branch is not None and branch.private:
-            viewer.private = branch.id
-            return branch
-        return self._tree.current
+    def _place(self, viewer: Viewer, hello: wire.Hello, resume: wire.Resume | None) -> tuple[Branch, str]:
+        """Return the branch that a new viewer is shown, and a new secret if its tab duplicates one that is
+        here. Only on the room's branch do a driver's tabs stay one author."""
+        copy, new_tab = find_copy(self._tree, viewer.author, hello, resume.branch if resume else ""), ""
+        originals = [it for it in self.viewers.values() if hello.actions and it.author == viewer.author]
+        if originals and (copy is not None or not viewer.drives):
+            new_tab = secrets.token_urlsafe(18)
+            viewer.author = author_of(new_tab)
+        if copy is not None and any(it.private == copy.id for it in originals):
+            is_same_seat = all(it.seat == viewer.seat for it in originals)
+            copy = (
+                duplicate_copy(self._tree, copy, viewer, self._settings.max_copies) if is_same_seat else None
+            )
+        if copy is not None:
+            viewer.private, copy.owner = copy.id, copy.owner or viewer.author
+        return copy or self._tree.current, new_tab
 
     def _missed_events(self, branch: Branch, resume: wire.Resume | None) -> str | None:
         if resume is None or resume.branch != branch.id:
@@ -155,6 +174,25 @@ class Audience:
         private = self._tree.get(viewer.private) if viewer.private else None
         return private or self._tree.current
 
+    def actions_of(self, viewer: Viewer) -> Actions:
+        """Return a viewer's actions on the branch that they see, and the departures that can be undone. A
+        class's lead also has the actions of other devices, and of students who drive."""
+        branch = self.branch_shown_to(viewer)
+        has_all = viewer.seat == "lead" and not branch.private
+        own = (it for it in branch.actions if it.author == viewer.author or (has_all and not it.left))
+        return tuple(it for it in own if it.left is None or self._is_kept_for(viewer, it.left))
+
+    def _is_kept_for(self, viewer: Viewer, left: Left) -> bool:
+        """There is always a way from a copy to the room, but a branch may have been deleted since."""
+        if left.room_branch and self._tree.find(left.room_branch) is None:
+            return False
+        if PUBLIC_NAME.fullmatch(left.at.branch):
+            return bool(left.room_branch or viewer.private)
+        copy = self._tree.get(left.at.branch)
+        return copy is not None and (
+            copy.left_by == viewer.author or self._tree.leads_to(copy, viewer.private)
+        )
+
     def visit(self, viewer: Viewer, host: Viewer) -> None:
         """Show it what the host sees, wherever that one goes."""
         viewer.host = host
@@ -175,9 +213,14 @@ class Audience:
         branch.catch_up()
         left, viewer.private = viewer.private, branch.id if branch.private else None
         branch.watchers[viewer.id] = viewer
+        if shown.owner == viewer.author:
+            shown.owner = ""
+        if branch.private and viewer.host is None:
+            branch.owner = viewer.author
         if left is not None and not is_kept:
             self._tree.forget(left)
         self._tell_branches(viewer)
+        self._tell_actions(viewer)
         viewer.push(branch.transport_message())
         viewer.push(branch.snapshot_message())
 
@@ -190,6 +233,8 @@ class Audience:
         for viewer in followers:
             branch.watchers[viewer.id] = viewer
         self.tell_branches()
+        for viewer in followers:
+            self._tell_actions(viewer)
         branch.show_transport()
         branch.show(branch.snapshot_message())
 
@@ -200,6 +245,7 @@ class Audience:
         branch = self.branch_shown_to(viewer)
         viewer.push(self._people_message(viewer))
         self._tell_branches(viewer)
+        self._tell_actions(viewer, whole=True)
         viewer.push(branch.transport_message())
         viewer.push(branch.snapshot_message())
 
@@ -215,6 +261,22 @@ class Audience:
     def _tell_branches(self, viewer: Viewer) -> None:
         branches = self._tree.describe(viewer.private)
         viewer.push(wire.message("branches", branches=branches, branch=self.branch_shown_to(viewer).id))
+
+    def tell_actions(self, branch: Branch, author: str) -> None:
+        """Send what has changed in this author's actions to those who may read them."""
+        for viewer in branch.watchers.values():
+            if viewer.author == author or viewer.seat == "lead":
+                self._tell_actions(viewer)
+
+    def _tell_actions(self, viewer: Viewer, whole: bool = False) -> None:
+        if viewer.actions is None:
+            return
+        (name, sent), branch, actions = viewer.actions, self.branch_shown_to(viewer), self.actions_of(viewer)
+        kept = 0 if whole else count_shared(sent, actions)
+        if whole or kept < max(len(sent), len(actions)) or (actions and name != branch.id):
+            viewer.actions = (branch.id, actions)
+            added = [it.describe() for it in actions[kept:]]
+            viewer.push(wire.message("actions", branch=branch.id, kept=kept, actions=added))
 
     def tell_people(self) -> None:
         """Send everybody the number of people who are here, if that has changed; once a second at most."""
@@ -243,7 +305,9 @@ class Audience:
             self._last_picture = moment, {"view": line.view(), "recent": line.recent_events()}
         return self._last_picture[1]
 
-    def _welcome(self, viewer: Viewer, branch: Branch, with_view: bool, services: tuple[str, ...]) -> str:
+    def _welcome(
+        self, viewer: Viewer, branch: Branch, with_view: bool, services: tuple[str, ...], more: dict[str, Any]
+    ) -> str:
         return wire.message(
             "welcome",
             version=wire.VERSION,
@@ -257,4 +321,6 @@ class Audience:
             transport=branch.transport(),
             people=self.people(),
             **({"instance": self._instance} if viewer.page else {}),
+            **({"used": True} if viewer.page and self._tree.current.is_used else {}),
+            **more,
         )

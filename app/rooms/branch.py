@@ -2,10 +2,12 @@
 
 import math
 import time
-from collections.abc import Collection, Mapping
-from typing import Any, Literal
+from collections.abc import Collection, Mapping, Sequence
+from itertools import pairwise
+from typing import Any, Literal, NamedTuple
 
 from app.rooms import wire
+from app.rooms.actions import Action, Actions, inherited, within_limits
 from app.rooms.story import ABSENCE_SECONDS, Departure, Story
 from app.rooms.tempo import Tempo
 from app.rooms.viewer import Viewer
@@ -21,6 +23,16 @@ MAX = math.inf
 """Time leaps to the next event while a real client waits for something; else it goes on as in reality."""
 MOST_STEPPED = 4_000
 """Events after which a step ends, whatever it looks for."""
+
+
+class Control(NamedTuple):
+    """Who may undo and resume a branch, and the marks that wait there, as they are stored."""
+
+    owner: str
+    left_by: str | None
+    undo_floor: int
+    last_action: tuple[str, int]
+    arrangement: tuple[wire.Mark, ...] | None
 
 
 class Branch:
@@ -52,10 +64,13 @@ class Branch:
         self.speed: float = parent.speed if parent else _limit_speed(timeline.base_speed)
         self.tempo = Tempo()
         self.story: Story | None = None
+        self.actions: Actions = inherited(parent.actions, fork_seq) if parent else ()
+        self.owner = ""
+        """The tab that is on this copy, also while it has no connection."""
         self.left_by: str | None = None
         """The tab that has left this copy, and may still undo that."""
         self.undone: str | None = None
-        """The branch that Undo has deleted for this one. A page that has missed the answer asks for that."""
+        """The branch that Undo has deleted for this one. A client without a `tab` may still ask for that."""
         self.arrangement: tuple[wire.Mark, ...] | None = None
         """What a driver has marked while time stands. It ends when time goes on."""
         self.undo_floor: int = min(parent.undo_floor, fork_seq) if parent else 0
@@ -73,6 +88,11 @@ class Branch:
         self._snapshot: tuple[tuple[int, int, int], str] | None = None
 
     @property
+    def is_used(self) -> bool:
+        """Whether anybody has given a command here."""
+        return self._last_action[1] > 0
+
+    @property
     def last_author(self) -> str:
         return self._last_action[0]
 
@@ -85,6 +105,38 @@ class Branch:
         self.undo_floor = seq if author else head
         if former:
             self.show_transport()
+
+    def record(self, action: Action) -> None:
+        """Add an action, unless it continues the last one."""
+        if not any((it.author, it.id) == (action.author, action.id) for it in self.actions[-1:]):
+            self.actions = within_limits((*self.actions, action), self.timeline.oldest_event)
+
+    def has_executed(self, author: str, id: str, text: str) -> bool:
+        """Return whether that action has given this command already. Its answer may have been lost."""
+        action = next((it for it in reversed(self.actions) if (it.author, it.id) == (author, id)), None)
+        return action is not None and any(
+            seq >= action.seq and given == text for seq, _, given in self.timeline.journal
+        )
+
+    def adopt(self, author: str, past: Sequence[wire.PastAction]) -> None:
+        """Replace an author's actions by these. Raises Refused if anybody else has acted here."""
+        moments = [*(it.seq for it in past), self.timeline.head]
+        if any(a >= b for a, b in pairwise(moments)):
+            raise Refused("bad-message", detail="actions must be in order, and before the latest event")
+        if any(it.author != author for it in self.actions):
+            raise Refused("not-yours-to-undo")
+        actions = (
+            Action(f"past-{it.seq}", author, it.seq, it.time, it.tab, it.marks, it.origin) for it in past
+        )
+        self.actions = within_limits(actions, self.timeline.oldest_event)
+
+    @property
+    def control(self) -> Control:
+        return Control(self.owner, self.left_by, self.undo_floor, self._last_action, self.arrangement)
+
+    @control.setter
+    def control(self, stored: Control) -> None:
+        self.owner, self.left_by, self.undo_floor, self._last_action, self.arrangement = stored
 
     def arrange(self, marks: tuple[wire.Mark, ...] | None) -> None:
         if marks is not None or self.arrangement is not None:

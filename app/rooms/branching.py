@@ -1,4 +1,4 @@
-"""How viewers get from one branch of a room to another: forks, copies, Undo and *Start over*."""
+"""How viewers get from one branch of a room to another: forks, copies and Undo."""
 
 from __future__ import annotations
 
@@ -13,7 +13,6 @@ from app.rooms.branch import Branch
 from app.rooms.clock import Clock
 from app.rooms.copies import make_way_for_copy
 from app.rooms.record import Record
-from app.rooms.start_over import fresh_branch, fresh_for_everybody
 from app.rooms.tree import Tree
 from app.rooms.viewer import Viewer
 from app.settings import Settings
@@ -33,9 +32,9 @@ class Branching:
     def tree(self) -> Tree:
         return self.record.tree
 
-    def undo(self, viewer: Viewer, request: wire.Undo) -> dict[str, Any]:
+    def undo(self, viewer: Viewer, at: wire.At, request: wire.Undo) -> dict[str, Any]:
         """Go back to a moment, where time stands. The branch that is left is deleted unless it is needed."""
-        left, at = self.audience.branch_shown_to(viewer), request.at
+        left = self.audience.branch_shown_to(viewer)
         check_undo(left, at)
         if request.careful and not left.private:
             self.must_keep_sessions(left, at.seq)
@@ -54,13 +53,6 @@ class Branching:
             self.tree.remove(left)
             self.audience.tell_branches(viewer if left.private else None)
         return done
-
-    def start_over(self, viewer: Viewer, for_everybody: bool, is_live: bool) -> dict[str, Any]:
-        if for_everybody:
-            self.enter(fresh_for_everybody(self.record, self.audience, viewer, self.settings), viewer)
-            return self.leave_copy(viewer)
-        shared = is_live or bool(self.clock.external)
-        return self.enter(fresh_branch(self.record, self.audience, viewer, self.settings, shared), viewer)
 
     def fork(self, at: wire.At, private: bool, keeping: Viewer | None) -> Branch:
         """Return a new branch that is not in the tree yet, so that a refusal later leaves nothing behind."""
@@ -91,6 +83,8 @@ class Branching:
 
     def enter(self, branch: Branch, viewer: Viewer | None) -> dict[str, Any]:
         """Add a new branch, and show it to this viewer or, unless it is private, to everybody."""
+        if branch.private and viewer is not None:
+            branch.actions = tuple(it for it in branch.actions if it.author == viewer.author)
         self.tree.add(branch)
         self.keep()
         if branch.private and viewer is not None:

@@ -1,8 +1,11 @@
-"""How many own copies a room carries. A copy is one viewer's private branch, with the private ones that it
-came from. Copies count apart from the room's public branches."""
+"""Whose copy is whose, and how many a room carries. A copy is one viewer's private branch, with the private
+ones that it came from. Copies count apart from the room's public branches."""
 
 import time
 
+from msgspec.structs import replace
+
+from app.rooms import wire
 from app.rooms.branch import Branch
 from app.rooms.tree import Tree
 from app.rooms.viewer import Viewer
@@ -37,3 +40,30 @@ def make_way_for_copy(tree: Tree, viewer: Viewer, max_copies: int) -> None:
 
 def _is_only_used_by(copy: Branch, viewer: Viewer) -> bool:
     return [watcher for watcher in copy.watchers.values() if watcher.host is None] == [viewer]
+
+
+def find_copy(tree: Tree, author: str, hello: wire.Hello, resumed: str) -> Branch | None:
+    """Return the copy that a returning viewer is on. Its name changes with every fork, so a page may have
+    missed the latest one, and is found by its tab. Otherwise whoever knows the name may have the copy,
+    because that cannot be guessed; but one that its owner has left is closed to other tabs."""
+    owned = [it for it in tree if hello.actions and it.owner == author]
+    named = next((it for it in tree if it.private and resumed in (it.id, it.undone)), None)
+    if owned and named not in owned:
+        return next((it for it in reversed(owned) if not it.watchers), named)
+    if named is None or named.left_by is None or not hello.tab:
+        return named
+    return named if named.left_by == author and not hello.actions else None
+
+
+def duplicate_copy(tree: Tree, copy: Branch, viewer: Viewer, max_copies: int) -> Branch | None:
+    """Give a duplicated tab a fork of its original's copy, with the same actions and marks. Return None if
+    there is no place for it."""
+    try:
+        make_way_for_copy(tree, viewer, max_copies)
+    except Refused:
+        return None
+    twin = tree.fork(copy, copy.timeline.head, copy.timeline.time, private=True)
+    twin.parent, twin.arrangement = None, copy.arrangement  # neither copy may keep or delete the other
+    twin.actions = tuple(replace(it, author=viewer.author) for it in copy.actions)
+    tree.add(twin)
+    return twin

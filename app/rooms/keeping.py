@@ -17,6 +17,9 @@ import time
 from collections.abc import Callable
 from dataclasses import dataclass, field
 
+from msgspec.json import encode
+
+from app.rooms.actions import Actions, count_shared
 from app.rooms.branch import Branch
 from app.rooms.record import Record
 from app.rooms.tree import SPARE
@@ -50,11 +53,14 @@ ROOM = """INSERT INTO rooms (id, title, config, token, life, branch, made, used)
     config = excluded.config, token = excluded.token, life = excluded.life,
     branch = excluded.branch, made = excluded.made, used = excluded.used"""
 BRANCH = """INSERT INTO branches (room, id, parent, fork_seq, fork_time, private, playing, speed, whole,
-    origin, seq, time) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?) ON CONFLICT (room, id) DO UPDATE SET
-    fork_seq = excluded.fork_seq, fork_time = excluded.fork_time,
+    origin, control, seq, time) VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)
+    ON CONFLICT (room, id) DO UPDATE SET fork_seq = excluded.fork_seq, fork_time = excluded.fork_time,
     parent = excluded.parent, playing = excluded.playing, speed = excluded.speed, whole = excluded.whole,
-    origin = excluded.origin, seq = excluded.seq, time = excluded.time"""
+    origin = excluded.origin, control = excluded.control, seq = excluded.seq, time = excluded.time"""
 COMMAND = "INSERT INTO commands (room, branch, seq, time, text) VALUES (?, ?, ?, ?, ?)"
+ACTION = "INSERT INTO actions (room, branch, number, data) VALUES (?, ?, ?, ?)"
+OF_BRANCHES = ("commands", "keyframes", "actions")
+"""The tables whose rows belong to a branch."""
 KEYFRAME = "INSERT INTO keyframes (room, branch, seq, data) VALUES (?, ?, ?, ?)"
 
 Row = tuple[Value, ...]
@@ -78,6 +84,9 @@ class StoredBranch:
     """Where it runs: the moment up to which it may be shown. 0: it stands."""
     row: Row = ()
     next_keyframe: float = 0.0
+    actions: Actions = ()
+    first_action: int = 0
+    """The number of the first of them."""
 
 
 @dataclass
@@ -123,6 +132,8 @@ class Keeping:
         if kept is None:
             kept = self.branches[branch.id] = self._begin_branch(branch)
         self._store_commands(branch, kept)
+        if branch.actions is not kept.actions:
+            self._store_actions(branch, kept)
         events = branch.timeline.head - kept.bases[-1]
         much = events > EVENTS or kept.commands > COMMANDS or kept.journal_bytes > WRITTEN
         if much and time.monotonic() >= kept.next_keyframe:
@@ -163,6 +174,19 @@ class Keeping:
                 kept.commands += 1
                 kept.journal_bytes += len(text)
 
+    def _store_actions(self, branch: Branch, kept: StoredBranch) -> None:
+        """Write only what has changed, which is usually the last action, and the first one at the limit."""
+        where, actions = (self.record.id, branch.id), branch.actions
+        forgotten = next((i for i, it in enumerate(kept.actions) if actions and it is actions[0]), 0)
+        same = count_shared(kept.actions[forgotten:], actions)
+        first = kept.first_action + forgotten
+        if same < len(kept.actions):
+            sql = "DELETE FROM actions WHERE room = ? AND branch = ? AND (number < ? OR number >= ?)"
+            self._write_before_telling(sql, *where, first, first + same)
+        for number, action in enumerate(actions[same:], first + same):
+            self._write_before_telling(ACTION, *where, number, encode(action).decode())
+        kept.actions, kept.first_action = actions, first
+
     def _store_moment(self, branch: Branch, kept: StoredBranch) -> None:
         line, seq = branch.timeline, None
         in_time = False
@@ -176,7 +200,8 @@ class Keeping:
             seq, moment, kept.promised = line.head, line.time, 0
         row = (
             *(self.record.id, branch.id, branch.parent, branch.fork_seq, branch.fork_time, branch.private),
-            *(branch.playing, branch.speed, 0 in kept.bases, kept.origin, seq, moment),
+            *(branch.playing, branch.speed, 0 in kept.bases, kept.origin, encode(branch.control).decode()),
+            *(seq, moment),
         )
         if row != kept.row:
             if in_time and row[:-1] == kept.row[:-1]:
@@ -231,7 +256,8 @@ def _first_keyframe(branch: Branch) -> Simulation:
     """Return the moment from which a new branch of a long run is stored."""
     line = branch.timeline
     is_copy = branch.private and branch.id != SPARE
-    keyframe = line.keyframe_before(line.head - (0 if is_copy else PAST_EVENTS))
+    undoable = (it.seq for it in branch.actions if it.left is None and it.seq > line.head - EVENTS)
+    keyframe = line.keyframe_before(min([line.head - (0 if is_copy else PAST_EVENTS), *undoable]))
     if keyframe is None or weight_of([it for it in line.journal if it[0] >= keyframe.seq]) > WRITTEN:
         return line.sim.keyframe()
     return keyframe
@@ -252,13 +278,13 @@ def room_row(room: Record) -> Row:
 
 
 def forget_branch(database: Database, room: str, branch: str) -> None:
-    for table in ("commands", "keyframes"):
+    for table in OF_BRANCHES:
         database.write(f"DELETE FROM {table} WHERE room = ? AND branch = ?", room, branch)
     database.write("DELETE FROM branches WHERE room = ? AND id = ?", room, branch)
 
 
 def forget_room(database: Database, room: str) -> None:
-    for table in ("commands", "keyframes", "branches"):
+    for table in (*OF_BRANCHES, "branches"):
         database.write(f"DELETE FROM {table} WHERE room = ?", room)
     database.write("DELETE FROM rooms WHERE id = ?", room)
 
@@ -267,7 +293,7 @@ def set_aside(database: Database, room: str, life: str) -> str:
     """Move everything that is stored of a room to another id, and return that id. It is kept until it is
     forgotten as any room that nobody uses."""
     aside = f"{room}.{life}"
-    for table in ("commands", "keyframes", "branches"):
+    for table in (*OF_BRANCHES, "branches"):
         database.write(f"UPDATE {table} SET room = ? WHERE room = ?", aside, room)
     database.write("UPDATE rooms SET id = ? WHERE id = ?", aside, room)
     return aside

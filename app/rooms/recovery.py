@@ -20,7 +20,10 @@ from functools import partial
 from itertools import zip_longest
 from typing import Any
 
-from app.rooms.branch import Branch
+from msgspec.json import decode
+
+from app.rooms.actions import Action
+from app.rooms.branch import Branch, Control
 from app.rooms.keeping import StoredBranch, set_aside
 from app.rooms.record import Record, new_life_id
 from app.rooms.tree import Tree
@@ -58,6 +61,8 @@ class StoredRoom:
     branches: list[tuple[Any, ...]]
     commands: dict[str, Journal]
     keyframes: dict[str, Keyframes]
+    actions: dict[str, list[tuple[int, str]]]
+    """By branch, with their numbers."""
 
 
 @dataclass(frozen=True)
@@ -82,14 +87,19 @@ async def read_room(database: Database, id: str) -> StoredRoom | None:
         "SELECT branch, seq, data FROM keyframes WHERE room = ? ORDER BY branch, seq", id
     ):
         keyframes.setdefault(name, []).append((seq, data))
+    actions: dict[str, list[tuple[int, str]]] = {}
+    for name, number, data in await database.read(
+        "SELECT branch, number, data FROM actions WHERE room = ? ORDER BY branch, number", id
+    ):
+        actions.setdefault(name, []).append((number, data))
     branches = await database.read(
-        "SELECT id, parent, fork_seq, fork_time, private, playing, speed, whole, origin, seq, time"
+        "SELECT id, parent, fork_seq, fork_time, private, playing, speed, whole, origin, seq, time, control"
         " FROM branches WHERE room = ? ORDER BY rowid",
         id,
     )
     return StoredRoom(
         *(id, json.loads(title), json.loads(config), token, life, branch, made),
-        *(branches, commands, keyframes),
+        *(branches, commands, keyframes, actions),
     )
 
 
@@ -170,7 +180,7 @@ class _Branches:
         return tree, kept
 
     def _branch(self, row: tuple[Any, ...], made: dict[str, Branch]) -> tuple[Branch, StoredBranch]:
-        id, parent, fork_seq, fork_time, private, playing, speed, whole, origin, seq, time = row
+        id, parent, fork_seq, fork_time, private, playing, speed, whole, origin, seq, time, control = row
         commands = self.room.commands.get(id, [])
         bases = [0] * whole + [base for base, _ in self.keyframes.get(id, [])]
         above = made.get(parent)
@@ -187,7 +197,18 @@ class _Branches:
         since = [entry for entry in commands if entry[0] >= max(bases, default=0)]
         told = commands[-1][0] if commands else -1
         stored = StoredBranch(bases, told, len(since), weight_of(since), origin, weight_of(commands))
+        self._restore_actions(branch, stored, control)
         return branch, stored
+
+    def _restore_actions(self, branch: Branch, stored: StoredBranch, control: str | None) -> None:
+        """Earlier formats have stored no authors, so the commands of their branches cannot be undone."""
+        rows = self.room.actions.get(branch.id, [])
+        stored.actions = branch.actions = tuple(decode(data, type=Action) for _, data in rows)
+        stored.first_action = rows[0][0] if rows else 0
+        if control is not None:
+            branch.control = decode(control, type=Control)
+        elif branch.timeline.journal:
+            branch.note_action()
 
     def _sort_keyframes(self) -> None:
         """Separate the keyframes that lack data: they are for branches that have no other beginning."""

@@ -45,8 +45,8 @@ class Renewal:
             self._branching.keep()
 
     def renew(self, newcomer: str) -> None:
-        """Replace the shared branch by the spare, unless somebody would lose by that. `newcomer` is the name
-        of the arriving tab."""
+        """Replace the shared branch by the spare, unless somebody would lose by that. `newcomer` is the
+        arriving author."""
         self.note(())
         old, spare = self._tree.current, self._tree.spare
         if spare is None or not self._resting.is_idle(old) or _is_needed(old, newcomer):

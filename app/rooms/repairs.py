@@ -37,8 +37,10 @@ class Repairs:
         self._usual_link = build_link(record.config, "", "")
         self._audience = audience
         self._execute = execute
-        self._acted: set[str] = set()
-        """The viewers who have given commands."""
+        self._acted = {record.tree.current.last_author}
+        """The authors who have given commands."""
+        self._is_reloaded = True
+        """Whether nobody has acted since the room was loaded."""
         self._quiet = 0.0
         """Seconds since somebody acted, or since the last of those was here."""
         self._seconds_since_command = 0.0
@@ -47,14 +49,21 @@ class Repairs:
     def note(self, viewer: Viewer | None) -> None:
         """Remember that somebody acts, if that is known: what they do is theirs as long as they are here."""
         self._quiet = self._seconds_since_command = 0.0
+        self._is_reloaded = False
         if viewer is not None:
-            self._acted.add(viewer.id)
+            self._acted.add(viewer.author)
 
     def give_up(self, viewer: Viewer) -> None:
         """Begin to repair at once what only this viewer has broken: they have started over."""
-        if self._acted & self._audience.viewers.keys() == {viewer.id}:
+        if self._present_actors() == {viewer.author}:
             self._quiet = GONE
-        self._acted.discard(viewer.id)
+        self._acted.discard(viewer.author)
+
+    def _present_actors(self) -> set[str]:
+        """Return who is here of those who have acted. Marks from before a restart can be any driver's."""
+        has_old_marks = self._is_reloaded and self._tree.current.arrangement is not None
+        viewers = self._audience.viewers.values()
+        return {it.author for it in viewers if it.author in self._acted or (has_old_marks and it.drives)}
 
     @property
     def is_due(self) -> bool:
@@ -67,8 +76,7 @@ class Repairs:
     def tick(self, wall_seconds: float) -> bool:
         """Advance the time, and repair one thing if it is due. Return whether that was done."""
         self._seconds_since_command += wall_seconds
-        here = self._acted & self._audience.viewers.keys()
-        if here and self._seconds_since_command < FORGOTTEN:
+        if self._seconds_since_command < FORGOTTEN and self._present_actors():
             self._quiet = 0.0
             return False
         self._quiet += wall_seconds

@@ -9,6 +9,7 @@ from time import monotonic
 from typing import Any, Literal
 
 from app.rooms import wire
+from app.rooms.actions import Action, Left, author_of, count_shared, with_origin
 from app.rooms.answers import run_to_answer
 from app.rooms.arrangement import execute_all
 from app.rooms.audience import Audience
@@ -16,6 +17,7 @@ from app.rooms.branch import Branch
 from app.rooms.branching import Branching
 from app.rooms.bucket import Bucket
 from app.rooms.clock import Clock
+from app.rooms.departures import Departures
 from app.rooms.dramas import CopyDramas, Dramas
 from app.rooms.keeping import Keeping, StoredBranch
 from app.rooms.loads import Loads, has_live_script
@@ -72,6 +74,7 @@ class Room:
         self.loads = Loads(record, self._publish) if permanent else None
         self.telling = Telling(record, self.clock, self.audience, permanent)
         self.branching = Branching(record, self.audience, self.clock, settings, self.keep)
+        self.departures = Departures(self.branching)
         self.resting = Resting(self.tree, self.audience, self.clock)
         self.renewal = Renewal(record, self.resting, self.branching) if permanent else None
         self.keeping: Keeping | None = None
@@ -109,9 +112,6 @@ class Room:
         if stored is None:
             self.keeping.begin()
         else:
-            for branch in self.tree:
-                if branch.id in stored:
-                    branch.note_action()  # authors are not stored
             self.await_stories()
             self.keep()
 
@@ -137,8 +137,11 @@ class Room:
     def join(self, hello: wire.Hello, lang: Lang, send: Send, trusted: bool, seat: str = "") -> Viewer:
         """Add a viewer. A newcomer renews the live room, if that is due."""
         if self.renewal is not None and hello.resume is None:
-            self.renewal.renew(hello.tab)
-        return self.audience.join(hello, lang, send, trusted, seat)
+            self.renewal.renew(author_of(hello.tab))
+        viewer = self.audience.join(hello, lang, send, trusted, seat)
+        if viewer.private is not None:
+            self.keep()  # the copy may be new, or have a new owner
+        return viewer
 
     def leave(self, viewer: Viewer) -> None:
         self.metrics.behind += viewer.times_behind
@@ -232,10 +235,20 @@ class Room:
         try:
             return self._answer(viewer, request)
         finally:
+            self._note_story(self.audience.branch_shown_to(viewer))
             if not isinstance(request, wire.Tell | wire.Ahead):  # a page sends these by itself
                 self.audience.branch_shown_to(viewer).wake()
             if not isinstance(request, wire.Tell | wire.Ahead | wire.Show):  # `_publish` stores for them
                 self.keep()
+
+    def _note_story(self, branch: Branch) -> None:
+        """Record the origin of the last action's story."""
+        actions = with_origin(branch.actions, branch.story.origin if branch.story else None)
+        if actions is not branch.actions:
+            changed, branch.actions = actions[count_shared(actions, branch.actions)], actions
+            if self.keeping is not None:
+                self.keeping.store_branch(branch)
+            self.audience.tell_actions(branch, changed.author)
 
     def _answer(self, viewer: Viewer, request: wire.Request) -> dict[str, Any]:
         is_held_back = self.audience.is_predicting and viewer.seat != "lead"
@@ -249,9 +262,11 @@ class Room:
                     self._must_drive(viewer)
                 return self.branching.fork_for(viewer, request)
             case wire.Return():
-                return self.branching.leave_copy(viewer, request.keep)
+                return self.departures.return_to_room(viewer, request)
             case wire.StartOver():
-                return self._start_over(viewer, request.everybody)
+                return self._start_over(viewer, request)
+            case wire.Undo():
+                return self._undo(viewer, request)
             case wire.Show(services=services, paced=paced, background=background):
                 viewer.shown_services, viewer.paced, viewer.background = services, paced, background
                 viewer.picture, viewer.allows_rest = request.picture, request.rests
@@ -264,9 +279,8 @@ class Room:
 
     def _answer_driver(self, viewer: Viewer, request: wire.DriverRequest) -> dict[str, Any]:
         shown = self.audience.branch_shown_to(viewer)
-        sets_clock = isinstance(request, wire.Transport | wire.Arrange | wire.Undo)
-        if sets_clock and self.repairs is not None and viewer.private is None:
-            self.repairs.note(viewer)
+        if isinstance(request, wire.Transport | wire.Arrange):
+            self._hold_repairs(viewer)
         match request:
             case wire.Command():
                 return self._driver_command(viewer, request)
@@ -275,8 +289,8 @@ class Room:
             case wire.Arrange():
                 shown.arrange(request.marks)
                 return {"branch": shown.id, "seq": shown.timeline.head}
-            case wire.Undo():
-                return self.branching.undo(viewer, request)
+            case wire.Adopt():
+                return self._adopt(viewer, shown, request)
             case wire.Will(commands=commands, after=after):
                 viewer.will, viewer.grace = tuple((parse(text), text) for text in commands), after
                 return {}
@@ -288,23 +302,39 @@ class Room:
                 return self._experiment(shown, request)
 
     def _driver_command(self, viewer: Viewer, request: wire.Command) -> dict[str, Any]:
-        command = parse(request.text)
+        command, earlier = parse(request.text), [(parse(text), text) for text in request.before]
+        shown, at, press = self.audience.branch_shown_to(viewer), request.at, request.action
+        if press is not None and shown.has_executed(viewer.author, press.id, request.text):
+            return {"branch": shown.id, "seq": shown.timeline.head, "repeated": True}
+        self._prepare_command(viewer, request)
+        first = (at.seq if at else shown.timeline.head) + 1
+        done: dict[str, Any] = {}
+        for one, text in earlier:
+            done["before"] = (first, self._command(one, text, at, viewer, request.hold, press=press)["seq"])
+            at = None
+        if request.after is not None and at is None:
+            self.telling.skip(viewer, request.after)
+        own_first = (at.seq if at else self.audience.branch_shown_to(viewer).timeline.head) + 1
+        done |= self._command(command, request.text, at, viewer, request.hold, request.also, press)
+        if request.hold:
+            self._rest_loads(self.audience.branch_shown_to(viewer))
+            told = (own_first if request.after else first, done["seq"])
+            done |= {"first": own_first} | self.telling.hold(viewer, request.ahead, told)
+        return done | (self._run_to_answer(command, viewer) if request.answer else {})
+
+    def _prepare_command(self, viewer: Viewer, request: wire.Command) -> None:
+        """Refuse what would fail only later, and advance to the moment on the sender's screen."""
         if request.careful and request.at is not None and viewer.private is None:
             self.branching.must_keep_sessions(self.tree.visible(request.at.branch, None), request.at.seq)
         if request.ahead is not None:
             self.telling.check(request.ahead)
         if request.seen is not None:
             self.telling.reach(viewer, request.seen)
-        if request.after is not None and request.at is None:
-            self.telling.skip(viewer, request.after)
-        before = request.at.seq if request.at else self.audience.branch_shown_to(viewer).timeline.head
-        done = self._command(command, request.text, request.at, viewer, request.hold, request.also)
-        if request.hold:
-            self._rest_loads(self.audience.branch_shown_to(viewer))
-            done |= {"first": before + 1} | self.telling.hold(
-                viewer, request.ahead, (before + 1, done["seq"])
-            )
-        return done | (self._run_to_answer(command, viewer) if request.answer else {})
+
+    def _adopt(self, viewer: Viewer, branch: Branch, request: wire.Adopt) -> dict[str, Any]:
+        branch.adopt(viewer.author, request.actions)
+        self.audience.tell_actions(branch, viewer.author)
+        return {}
 
     def _experiment(self, branch: Branch, request: wire.Experiment) -> dict[str, Any]:
         """Begin an experiment, in place of any other, or end this one. All who watch are told."""
@@ -324,8 +354,31 @@ class Room:
         branch.show_transport()
         return {}
 
-    def _start_over(self, viewer: Viewer, for_everybody: bool) -> dict[str, Any]:
-        done = self.branching.start_over(viewer, for_everybody, self.permanent)
+    def _undo(self, viewer: Viewer, request: wire.Undo) -> dict[str, Any]:
+        """Go back to the moment that a request names, or take back the sender's last action."""
+        if (request.at is None) == (not request.action):
+            raise Refused("bad-message", detail="undo has either at or action")
+        target = request.at or self._before_last_action(viewer, request.action)
+        if isinstance(target, Left):
+            done = self.departures.undo(viewer, target, request.careful)
+        else:
+            self._must_drive(viewer)
+            done = self.branching.undo(viewer, target, request)
+        self._hold_repairs(viewer)
+        return done
+
+    def _before_last_action(self, viewer: Viewer, id: str) -> wire.At | Left:
+        last = next(reversed(self.audience.actions_of(viewer)), None)
+        if last is None or last.id != id or viewer.host is not None:
+            raise Refused("not-yours-to-undo")
+        return last.left or wire.At(self.audience.branch_shown_to(viewer).id, last.seq, last.time)
+
+    def _hold_repairs(self, viewer: Viewer) -> None:
+        if self.repairs is not None and viewer.drives and viewer.private is None:
+            self.repairs.note(viewer)
+
+    def _start_over(self, viewer: Viewer, request: wire.StartOver) -> dict[str, Any]:
+        done = self.departures.start_over(viewer, request, self.permanent)
         if self.repairs is not None:
             self.repairs.give_up(viewer)
         if self.loads is None and has_live_script(self.config):
@@ -359,6 +412,7 @@ class Room:
         viewer: Viewer | None,
         holds: bool = False,
         also: tuple[str, ...] | None = None,
+        press: wire.Press | None = None,
     ) -> dict[str, Any]:
         shown = self.audience.branch_shown_to(viewer) if viewer else self.tree.current
         at = at and self.tree.locate(at)
@@ -377,6 +431,7 @@ class Room:
         branch = (
             shown if at is None or self._is_now(shown, at) else self.branching.fork(at, shown.private, viewer)
         )
+        seq, time = branch.timeline.head, branch.timeline.time
         if also is None:
             events = branch.timeline.execute(command, text)
         else:
@@ -386,6 +441,9 @@ class Room:
         if branch is shown:
             self._publish(branch, events)
         branch.note_action(viewer.author if viewer else "")
+        if viewer is not None and press is not None and events:
+            branch.record(Action(press.id, viewer.author, seq, time, press.tab, press.marks))
+            self.audience.tell_actions(branch, viewer.author)
         if branch is not shown:
             return self.branching.enter(branch, viewer)
         if also is not None:

@@ -1,13 +1,19 @@
 """*Start over*: a fresh cluster as a new branch. The branch that is left stays, so that Undo can return."""
 
+from functools import cached_property
+
 from app.rooms.audience import Audience
 from app.rooms.branch import Branch
 from app.rooms.copies import make_way_for_copy
+from app.rooms.loads import LONGEST_SCRIPT_US, SETTLES_US
 from app.rooms.record import Record
 from app.rooms.viewer import Viewer
 from app.settings import Settings
+from app.sim.cluster import Cluster
+from app.sim.config import ClusterConfig
 from app.sim.errors import Refused
 from app.sim.timeline import Timeline
+from protocols.zookeeper.state import ZooKeeperState
 
 
 def fresh_branch(
@@ -40,3 +46,27 @@ def fresh_for_everybody(record: Record, audience: Audience, viewer: Viewer, sett
         raise Refused("not-driver")
     record.tree.make_way()
     return Branch(record.tree.next_name(), Timeline(record.config, settings.max_events))
+
+
+class OpeningZnodes:
+    """Tells the znodes that a room begins with from those that somebody has made."""
+
+    def __init__(self, config: ClusterConfig) -> None:
+        self._config = config
+
+    def count_others(self, cluster: Cluster) -> int:
+        paths = _paths_in(cluster)
+        return len(paths and paths - self._paths)
+
+    @cached_property
+    def _paths(self) -> set[str]:
+        line = Timeline(self._config)
+        while line.sim.next_step < len(self._config.script) and line.time < LONGEST_SCRIPT_US:
+            line.advance(line.time + SETTLES_US)
+        return _paths_in(line.sim.cluster)
+
+
+def _paths_in(cluster: Cluster) -> set[str]:
+    """Return the paths of the znodes that any server has."""
+    states = (process.state for machine in cluster.machines.values() for process in machine.processes)
+    return {path for state in states if isinstance(state, ZooKeeperState) for path, _ in state.tree.walk()}

@@ -111,6 +111,9 @@ class Tree:
         parents = {branch.parent for branch in self}
         return [it for it in self if it.private and (it.watchers or it.id not in parents)]
 
+    def leads_to(self, branch: Branch, name: str | None) -> bool:
+        return branch.id in self._line_of(name)
+
     def is_leaf(self, branch: Branch) -> bool:
         return all(other.parent != branch.id for other in self)
 

@@ -5,6 +5,7 @@ from collections.abc import Callable, Coroutine
 from functools import partial
 from typing import Any
 
+from app.rooms.actions import Actions
 from app.rooms.valve import Valve
 from app.sim.commands import Command
 from app.texts import Lang
@@ -27,7 +28,9 @@ class Viewer:
         self.id = id
         self.lang = lang
         self.author = id
-        """Whose its commands are, for Undo."""
+        """Whose its commands and copies are."""
+        self.actions: tuple[str, Actions] | None = None
+        """The branch and the actions that it was last sent. None if it has not asked for them."""
         self.page = ""
         """The secret from its `hello`."""
         self.drives = False

@@ -43,7 +43,11 @@ class Hello(msgspec.Struct, tag="hello", forbid_unknown_fields=True):
     page: Name = ""
     """A secret that the page has chosen. An earlier connection with the same one is closed."""
     tab: Name = ""
-    """A name that outlasts a reload. Commands under the same name count as one driver's."""
+    """A secret that outlasts a reload. Commands under the same one count as one driver's."""
+    actions: bool = False
+    """Whether the page is sent its tab's actions, and shown its tab's copy without naming it."""
+    replaces: Name = ""
+    """The `page` that this tab had before it was loaded again."""
 
 
 class Horizon(msgspec.Struct, forbid_unknown_fields=True):
@@ -61,6 +65,27 @@ class Sending(msgspec.Struct, forbid_unknown_fields=True):
     service: Name
     message: Name
     count: Count
+
+
+class Mark(msgspec.Struct, forbid_unknown_fields=True):
+    """One touch or press of an arrangement. The room passes it on and stores it, but does not execute it."""
+
+    kind: Name
+    target: Name
+    commands: Annotated[tuple[Annotated[str, msgspec.Meta(max_length=600)], ...], msgspec.Meta(max_length=24)]
+
+
+Marks = Annotated[tuple[Mark, ...], msgspec.Meta(max_length=48)]
+
+
+class Press(msgspec.Struct, forbid_unknown_fields=True):
+    """What the room records of a press. Consecutive commands with the same `id` are one action."""
+
+    id: Name
+    tab: tuple[Name, Name]
+    """The services on stage, joined by commas, and their picture."""
+    marks: Marks = ()
+    """Those with which it was given while time stood."""
 
 
 class Command(msgspec.Struct, tag="command", forbid_unknown_fields=True):
@@ -81,17 +106,9 @@ class Command(msgspec.Struct, tag="command", forbid_unknown_fields=True):
     """Whether to refuse a command in the past that would end the sessions of real clients."""
     also: Commands | None = None
     """The rest of an arrangement. All of it is executed or none, and time goes on."""
-
-
-class Mark(msgspec.Struct, forbid_unknown_fields=True):
-    """One touch or press of an arrangement. The room only passes it on."""
-
-    kind: Name
-    target: Name
-    commands: Annotated[tuple[Annotated[str, msgspec.Meta(max_length=600)], ...], msgspec.Meta(max_length=24)]
-
-
-Marks = Annotated[tuple[Mark, ...], msgspec.Meta(max_length=48)]
+    action: Press | None = None
+    before: Commands = ()
+    """Commands of the same press that come first. `at` and `seen` are theirs, and `after` follows them."""
 
 
 class Arrange(msgspec.Struct, tag="arrange", forbid_unknown_fields=True):
@@ -102,10 +119,12 @@ class Arrange(msgspec.Struct, tag="arrange", forbid_unknown_fields=True):
 
 class Undo(msgspec.Struct, tag="undo", forbid_unknown_fields=True):
     id: Id
-    at: At
+    at: At | None = None
     marks: Marks = ()
     careful: bool = False
     """As in a command."""
+    action: Name = ""
+    """In place of `at`: the id of the sender's last action."""
 
 
 class Transport(msgspec.Struct, tag="transport", forbid_unknown_fields=True):
@@ -134,12 +153,16 @@ class Return(msgspec.Struct, tag="return", forbid_unknown_fields=True):
     id: Id
     keep: bool = False
     """Whether the copy waits, as after a lost connection, so that this tab can fork it again."""
+    action: Press | None = None
 
 
 class StartOver(msgspec.Struct, tag="start-over", forbid_unknown_fields=True):
     id: Id
     everybody: bool = False
     """Whether a driver resets the room itself, although others use it."""
+    careful: bool = False
+    """With `everybody`: whether to refuse if that would end real clients' sessions or remove znodes."""
+    action: Press | None = None
 
 
 class Will(msgspec.Struct, tag="will", forbid_unknown_fields=True):
@@ -237,6 +260,21 @@ class Origin(msgspec.Struct, forbid_unknown_fields=True):
     """Whether its opening sentence lists the parts of an arrangement."""
 
 
+class PastAction(msgspec.Struct, forbid_unknown_fields=True):
+    seq: Count
+    time: Count
+    tab: tuple[Name, Name]
+    marks: Marks = ()
+    origin: Origin | None = None
+
+
+class Adopt(msgspec.Struct, tag="adopt", forbid_unknown_fields=True):
+    """Makes commands of the journal the sender's actions, as in a room that a link has made."""
+
+    id: Id
+    actions: Annotated[tuple[PastAction, ...], msgspec.Meta(max_length=1_000)]
+
+
 class Tell(msgspec.Struct, tag="tell", forbid_unknown_fields=True):
     id: Id
     steps: Annotated[tuple[Step, ...], msgspec.Meta(max_length=24)]
@@ -258,8 +296,8 @@ class Tell(msgspec.Struct, tag="tell", forbid_unknown_fields=True):
     """The branch that the sender's page shows. The room may have moved the sender to another meanwhile."""
 
 
-DriverRequest = Command | Transport | Will | Experiment | Ahead | Tell | Arrange | Undo
-Request = DriverRequest | Switch | Fork | Return | StartOver | Show
+DriverRequest = Command | Transport | Will | Experiment | Ahead | Tell | Arrange | Adopt
+Request = DriverRequest | Undo | Switch | Fork | Return | StartOver | Show
 _decoder: msgspec.json.Decoder[Hello | Request] = msgspec.json.Decoder(Hello | Request)
 _encoder = msgspec.json.Encoder()
 

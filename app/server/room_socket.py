@@ -54,6 +54,7 @@ class RoomVisit(Visit):
         if isinstance(request, wire.Command):
             request.text = as_meant(request.text)
             request.also = request.also and tuple(map(as_meant, request.also))
+            request.before = tuple(map(as_meant, request.before))
         done = self._room.ask(self.viewer, request)
         kept = {} if await self._room.valve.wait_until_durable() else {"kept": False}
         return wire.message("ok", id=request.id, **done, **kept)

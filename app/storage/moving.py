@@ -18,6 +18,7 @@ TABLES = {
     "branches": "rowid",
     "commands": "room, branch, seq",
     "keyframes": "room, branch, seq",
+    "actions": "room, branch, number",
     "class": "opened, id",
     "class_fact": "class, number",
     "zookeeper_sessions": "session",

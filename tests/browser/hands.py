@@ -3,7 +3,6 @@
 from playwright.sync_api import Locator, Page, expect
 
 from tests.browser.held import CONTEXT
-from tests.browser.pages import from_menu
 
 STEP_PACE = """localStorage['quorumscope.story'] ??= '{"speed": "wait"}';"""
 """A page's `script` with which no touch depends on how busy the machine is."""
@@ -11,6 +10,13 @@ SHOWN = """() => [document.querySelectorAll('.trail-marks .told').length,
   document.querySelectorAll('.trail-marks i').length, document.querySelector('.caption-words').textContent]"""
 RESTS = f"""last => {{ const [told, all, words] = ({SHOWN})();
   return words && (document.querySelector('.trail .awaited') || (all && told === all && words !== last)) }}"""
+
+
+def take_fresh_copy(page: Page) -> None:
+    """Do what *Start over* does where others are present. Alone, the button would reset every test's room."""
+    page.locator("body.ready").wait_for()
+    page.evaluate(f"{CONTEXT}.actions.run('branch.startOver', {CONTEXT}.showing)")
+    page.locator(".own-copy").wait_for()
 
 
 class Hands:
@@ -23,9 +29,7 @@ class Hands:
 
     def start_over(self) -> None:
         """Begin with a cluster of one's own, once that has its first data."""
-        button = self.page.locator(".start-over")
-        button.click() if button.is_visible() else from_menu(self.page, "Start over")
-        self.page.locator(".own-copy").wait_for()
+        take_fresh_copy(self.page)
         playhead = self.page.evaluate_handle(f"async () => {CONTEXT}.playhead")
         self.page.wait_for_function("playhead => playhead.shown.time > 1e6", arg=playhead)
 

@@ -9,6 +9,7 @@ import pytest
 from playwright.sync_api import Page, Route, expect
 
 from tests.browser.conftest import PHONE, OpenPage, Room
+from tests.browser.hands import take_fresh_copy
 from tests.browser.lasting import room_at
 from tests.browser.pages import (
     QUIET,
@@ -172,7 +173,7 @@ def test_ones_own_copy_says_so_and_leads_back(open_page: OpenPage, size: tuple[i
     expect(undo).to_be_visible()
     expect(back).to_be_hidden()
     places = [tab.bounding_box(), undo.bounding_box()]
-    page.locator(".start-over").click() if size == LAPTOP else from_menu(page, "Start over")
+    take_fresh_copy(page)
     expect(back).to_be_visible()
     assert [tab.bounding_box(), undo.bounding_box()] == places
     page.reload()
@@ -185,8 +186,7 @@ def test_ones_own_copy_says_so_and_leads_back(open_page: OpenPage, size: tuple[i
 @pytest.mark.slow
 def test_a_reloaded_own_copy_does_not_begin_with_the_shared_picture(open_page: OpenPage) -> None:
     page = open_page("/live?show=raft", script=QUIET)
-    page.get_by_role("button", name="Start over").click()
-    expect(page.locator(".own-copy")).to_be_visible()
+    take_fresh_copy(page)
     page.route("**/room-main*", lambda route: route.fulfill(body="", content_type="text/javascript"))
     page.reload()
     assert page.locator(".first-picture").count() == 1
@@ -252,7 +252,7 @@ def test_a_class_opens_on_what_its_teacher_sees(open_page: OpenPage, served: Ser
     page = open_quiet(open_page, room, "?show=3pc")
     page.keyboard.press("f")
     page.wait_for_selector(".chip.back:not([hidden])", state="attached")
-    page.get_by_role("button", name="Start over").click()
+    take_fresh_copy(page)
     expect(page.locator(".node.crashed")).to_have_count(0)
     from_menu(page, "Open a class")
     page.get_by_role("button", name="Begin").click()

@@ -9,6 +9,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.browser.conftest import OpenPage
+from tests.browser.hands import take_fresh_copy
 from tests.browser.lasting import Room, room_at
 from tests.browser.pages import QUIET, barriers
 from tests.browser.sizes import LAPTOP
@@ -175,13 +176,13 @@ def test_a_real_session_keeps_its_name_and_colour_and_a_copy_says_where_it_is(br
         expect(disc).to_have_attribute("class", colour)
         expect(row(page, "/mine")).to_have_accessible_name(re.compile(f"owned by {name}$"))
         page.locator(".zt-copy").select_option("n2")
-        page.evaluate("quorumscopeModules.get('js/room/room.js').context.actions.run('branch.startOver')")
+        take_fresh_copy(page)
         expect(page.locator(".zt-address")).to_have_text("Connect your program…")
         expect(page.locator(".zt-copy")).to_have_value("")
         page.locator(".zt-address").click()
         page.get_by_role("button", name="Go to the shared room").click()
         expect(row(page, "/mine")).to_be_visible()
-        page.get_by_role("button", name="Start the shared room afresh").click()
+        page.locator(".start-over").click()
         page.get_by_role("dialog").get_by_role("button", name="Start over").click()
         expect(row(page, "/mine")).to_have_count(0)
         expect(page.locator(".zt-address")).to_contain_text("127.0.0.1")

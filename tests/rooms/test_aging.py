@@ -3,6 +3,7 @@
 import pytest
 
 from app.rooms import keeping, renewal, wire
+from app.rooms.actions import author_of
 from app.rooms.hub import Hub
 from app.rooms.resting import AWAKE_SECONDS
 from app.rooms.room import Room
@@ -203,7 +204,7 @@ POSTPONERS = {
     "released page": lambda room, person: attend(person, rests=False),
     "real client": WAKERS["real client"],
     "author": lambda room, person: room.tree.current.note_action(person.viewer.author),
-    "author who reloads": lambda room, person: room.tree.current.note_action("newcomer"),
+    "author who reloads": lambda room, person: room.tree.current.note_action(author_of("newcomer")),
 }
 
 

@@ -228,9 +228,10 @@ async def test_closing_writes_what_was_asked_for_before_and_meanwhile(where: str
 ROWS = {
     "secrets": ("live-token", "x"),
     "rooms": ("r", '{"zh": "房间"}', "{}", b"\x00\xff", "life", "b1", 3, 1.5),
-    "branches": ("r", "b2", None, 0, 0, 1, 0, 0.02, 1, None, 2**52, 7),
+    "branches": ("r", "b2", None, 0, 0, 1, 0, 0.02, 1, None, 2**52, 7, '["", null, 0, ["", 0], null]'),
     "commands": ("r", "b2", 5, 2**52, "request c1 put x 'é\0'"),
     "keyframes": ("r", "b2", 9, bytes(range(256))),
+    "actions": ("r", "b2", 3, '{"id": "é"}'),
     "class": ("c", "ABCDEF", "r", "hash", "{}", "[]", 30, 2**41, 2**41, "", "plan", "k", 1, "w"),
     "class_fact": ("c", 1, '["p1", 0, {}]'),
     "plan": ("hash", "{}", 2**41),

@@ -5,13 +5,13 @@ from __future__ import annotations
 import asyncio
 from collections import deque
 from collections.abc import Callable
+from functools import partial
 from pathlib import Path
 from random import Random
 from tempfile import TemporaryDirectory
 from typing import Any, cast
 
 from app.rooms import wire
-from app.rooms.keeping import Keeping, StoredBranch
 from app.rooms.metrics import Metrics
 from app.rooms.recovery import RecoveredRoom, recover_room
 from app.rooms.room import Room
@@ -25,6 +25,7 @@ from tests.visitors.visitors import answer, chunk_at
 
 Packet = tuple[int, str, str | None]
 """The id of a socket or a request, what happens on it, and a text."""
+PRESSES = wire.Command | wire.Undo | wire.StartOver | wire.Return | wire.Fork | wire.Arrange
 
 
 class Server:
@@ -35,14 +36,21 @@ class Server:
         self.now = 0.0
         self.down_until = 0.0
         self._writes: list[tuple[Any, ...]] = []
-        self._keep({}).begin()
+        self.last_write, self.last_settled_write = 0, 0
+        room.keep_in(cast(Database, self))
+
+    def of(self, _room: str) -> Server:
+        return self
+
+    def listen(self, _on_settled: Callable[[], None]) -> None:
+        """Do nothing: no write is ever waited for."""
 
     def write(self, sql: str, *values: Any) -> int:
         self._writes.append((sql, *values))
         return 0
 
     def restart(self, seconds: float) -> None:
-        """Be killed, and come back after so long."""
+        """Be killed, and come back after so long, as the hub opens a stored room."""
         old = self.room
         with TemporaryDirectory() as folder:
             found = asyncio.run(self._recover(Path(folder) / "rooms.db"))
@@ -50,14 +58,8 @@ class Server:
         assert found.stored_branches is not None
         self.room = Room(found.record, old.settings, Metrics(), permanent=old.permanent)
         self.down_until = self.now + seconds
-        self.room.await_stories()
+        self.room.keep_in(cast(Database, self), found.stored_branches)
         self.room.audience.set_class_driver(old.audience.class_driver)
-        self._keep(found.stored_branches)
-
-    def _keep(self, stored: dict[str, StoredBranch]) -> Keeping:
-        room = self.room
-        room.keeping = Keeping(room.record, room.valve, room.clock.is_running, cast(Database, self), stored)
-        return room.keeping
 
     async def _recover(self, path: Path) -> RecoveredRoom | None:
         database = Sqlite(str(path))
@@ -77,9 +79,13 @@ class Link:
     def __init__(self, server: Server, seat: str, delay: float, rng: Random) -> None:
         self.server, self.seat, self.delay, self._rng = server, seat, delay, rng
         self.down_until = self.stalled_until = self.imports_fail_until = 0.0
-        self.refuses_until = 0.0
+        self._breaks_for = self.refuses_until = 0.0
         """Until then, the server refuses all messages for coming too fast."""
         self.on_answer: Callable[[wire.Request, str], None] = lambda request, text: None
+        self.on_request: list[Callable[[wire.Request, Callable[[], str]], str]] = []
+        """Each is given a request, and a function that lets the room answer it."""
+        self.viewer: Viewer | None = None
+        """The latest one."""
         self._up: deque[tuple[float, Packet]] = deque()
         self._down: deque[tuple[float, Packet]] = deque()
         self._sockets: dict[int, Viewer | None] = {}
@@ -103,6 +109,17 @@ class Link:
         self._up, self._down = deque(), deque((now, (id, "close", None)) for id in sorted(ids))
         self._sockets = {}
 
+    def lose_next_answer(self, seconds: float) -> None:
+        """Break just after the room has executed the next press."""
+
+        def around(request: wire.Request, respond: Callable[[], str]) -> str:
+            if isinstance(request, PRESSES):
+                self.on_request.remove(around)
+                self._breaks_for = seconds
+            return respond()
+
+        self.on_request.append(around)
+
     def unload(self) -> None:
         """Close the sockets of a page that is left."""
         for id in {*self._sockets, *(id for _, (id, what, _) in self._up if what == "open")}:
@@ -120,6 +137,9 @@ class Link:
                 self.server.room.leave(orphan[2])
         for packet in self._due(self._up):
             self._handle(*packet)
+        if self._breaks_for:
+            self.lose(self._breaks_for)
+            self._breaks_for = 0.0
         return self._due(self._down)
 
     def _arrival(self) -> float:
@@ -166,11 +186,14 @@ class Link:
 
         room = self.server.room
         if isinstance(request, wire.Hello):
-            self._sockets[id] = room.audience.join(request, "en", send, False, self.seat)
+            self._sockets[id] = self.viewer = room.join(request, "en", send, False, self.seat)
         elif self.server.now < self.refuses_until:
             refusal = body_of(Refused("too-fast", rate="20"), "en")
             self._reply(id, "message", wire.message("refused", id=request.id, **refusal))
         elif viewer := self._sockets[id]:
-            text = answer(room, viewer, request)
+            respond: Callable[[], str] = partial(answer, room, viewer, request)
+            for around in list(self.on_request):
+                respond = partial(around, request, respond)
+            text = respond()
             self._reply(id, "message", text)
             self.on_answer(request, text)

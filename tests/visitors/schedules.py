@@ -5,8 +5,10 @@ from __future__ import annotations
 from collections.abc import Iterable
 from random import Random
 
+from app.rooms.room import Room
 from app.sim.config import ClusterConfig
 from tests.rooms.people import make_room
+from tests.visitors.experiments import Experiments
 from tests.visitors.laws import Laws
 from tests.visitors.programs import Program
 from tests.visitors.tabs import Tab, World
@@ -20,6 +22,8 @@ CASTS = {
     "round": ("learner",),
     "class and program": ("lead", "wall", "phone"),
 }
+EXPERIMENTERS = {"laptop": ("driver",), "visitors": ("viewer", "viewer"), "both": ("driver", "viewer")}
+"""In the live room, each of these has a cluster of their own."""
 PACES = ("read", "double", "wait")
 DELAYS = (0, 0.15, 0.4)
 SETTLED_US = 1_000_000
@@ -37,10 +41,17 @@ def gather(
 
 
 def make_world(
-    browsers: Iterable[Browser], service: str, seed: int, settled_us: int, has_program: bool = False
+    browsers: Iterable[Browser],
+    service: str,
+    seed: int,
+    settled_us: int,
+    has_program: bool = False,
+    is_live: bool = False,
 ) -> World:
     services = [service, "zookeeper"] if has_program else [service]
     room = make_room(ClusterConfig(services=services, seed=seed))
+    if is_live:
+        room = Room(room.record, room.settings, room.metrics, room.token, permanent=True)
     room.tree.current.timeline.advance(settled_us)
     world = World(room, browsers, service, seed)
     world.program = Program(world) if has_program else None
@@ -74,6 +85,42 @@ def play(browsers: Iterable[Browser], cast: str, seed: int) -> World:
     world.run(7)
     finish(world)
     return world
+
+
+def play_experiments(browsers: Iterable[Browser], cast: str, seed: int) -> World:
+    """Play a schedule in which everybody arranges, undoes and starts over."""
+    rng = Random(f"{cast} {seed}")
+    world = make_world(
+        browsers, rng.choice(("raft", "raft", "multi-paxos", "2pc")), seed, SETTLED_US, is_live=True
+    )
+    for role in EXPERIMENTERS[cast]:
+        world.open(role, rng.choice(DELAYS), rng.choice(PACES))
+    law = Experiments(world)
+    world.run_until(lambda: all(tab.is_well for tab in world.tabs))
+    for _ in range(MOVES):
+        tab, chance = rng.choice(world.tabs), rng.random()
+        if chance < 0.1 and len(world.tabs) < 3 and law.may_duplicate(tab):
+            law.add(world.duplicate(tab), tab)
+            world.run_until(lambda: all(tab.is_well for tab in world.tabs))
+        elif chance < 0.75:
+            experiment(tab, rng)
+        else:
+            disturb(tab, rng)
+        world.run(rng.choice((0.1, 0.2, 0.4, 1, 2, 3, 7, 7)))
+    world.run_until(lambda: all(tab.is_well for tab in world.tabs))
+    world.run(7)
+    return world
+
+
+def experiment(tab: Tab, rng: Random) -> None:
+    if not tab.screen.is_drawn or tab.is_hidden:
+        return
+    if rng.random() < 0.25:
+        tab.link.lose_next_answer(rng.choice((0.5, 3)))
+    choices = [("node.click", rng.choice(tab.world.room.config.nodes))] * 4
+    choices += [("press", label) for label in tab.screen.buttons[:3]]
+    choices += [("hands.undo",)] * 4 + [("time.stop",), ("time.go",), ("story.back",), ("branch.startOver",)]
+    tab.do(*rng.choice(choices))
 
 
 def act(tab: Tab, rng: Random) -> None:

@@ -23,10 +23,11 @@ export class Surroundings {
     /** Its sockets and requests, by their id. */
     this.lines = new Map();
     this.listeners = [];
+    this.onLeaving = [];
     Object.assign(globalThis, {
       location: {search: `?show=${show}`, href: `http://room/?show=${show}`},
       history: {replaceState() {}},
-      addEventListener() {},
+      addEventListener: (name, listener) => name === 'pagehide' && this.onLeaving.push(listener),
       WebSocket: socketOf(this),
       fetch: url => this.fetch(url).then(() => ({status: 200})),
       setTimeout: (fn, ms = 0) => {
@@ -93,11 +94,12 @@ const socketOf = around =>
     }
   };
 
-/** A new tab has an empty sessionStorage. A reload keeps it. */
-export function openTab() {
-  const kept = new Map();
+/** A new tab has an empty sessionStorage, and a duplicated one a copy. A reload keeps it. @returns {Map<string, string>} */
+export function openTab(entries = []) {
+  const kept = new Map(entries);
   const value = {getItem: key => kept.get(key) ?? null, setItem: (key, text) => kept.set(key, text)};
   Object.defineProperty(globalThis, 'sessionStorage', {value, configurable: true});
+  return kept;
 }
 
 // Every tab has a large window.

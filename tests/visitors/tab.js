@@ -9,6 +9,7 @@ import {mountParts, soon} from './parts.js';
 import {Picture} from '../judge/picture.js';
 import {StoryJudge} from '../judge/stories.js';
 import {makeContext} from '../judge/theatre.js';
+import {session} from '../../static/js/core/page.js';
 import {readingTime} from '../../static/js/core/reading.js';
 import {Turns} from '../../static/js/learn/lesson/turns.js';
 import {playerOf} from '../../static/js/room/actions/common.js';
@@ -43,6 +44,9 @@ class Page {
     ctx.connection.subscribe(() => ctx.playhead.changed({transport: true}));
     const send = ctx.connection.send.bind(ctx.connection);
     ctx.connection.send = ({careful: _, ...message}) => send(message); // this visitor agrees to every question
+    ctx.connection.wanted = () => session('branch', 'room');
+    ctx.store.subscribe(() => ctx.store.branch && session('branch', 'room', ctx.store.isPrivate ? ctx.store.branch : ''));
+    ctx.layers.hasQuiet = !seat && !isRound;
     const more = ctx.i18n.more.bind(ctx.i18n);
     ctx.i18n.more = name => (name === 'stories' ? around.fetch('player').then(() => more(name)) : more(name));
     ctx.playhead.addView({draw: shown => shown.view && this.loadPlayer()});
@@ -89,7 +93,9 @@ class Page {
     around.clock.tick(ms);
     const seen = this.look();
     await soon();
-    return {...seen, sent: around.sent.splice(0), notices: this.notices.splice(0), errors: errors.splice(0)};
+    const sent = around.sent.splice(0);
+    const sentActions = sent.flatMap(([, what, text]) => (what === 'message' && JSON.parse(text).action?.id) || []);
+    return {...seen, sent, sent_actions: sentActions, notices: this.notices.splice(0), errors: errors.splice(0)};
   }
 
   look() {
@@ -117,6 +123,8 @@ class Page {
       position: player?.time ?? 0,
       awaits: this.awaits,
       verdicts: this.verdicts,
+      marks: playhead.arrangement?.flatMap(mark => mark.commands) ?? [],
+      may_undo: Boolean(this.ctx.hands) && this.ctx.actions.enabled('hands.undo') === true,
       buttons: enabled.map(({el}) => el.textContent),
       untrue: isDrawn && narration && caption && !shown.loading ? this.untrue(narration) : [],
     };
@@ -142,9 +150,15 @@ class Page {
 const RECENT_EVENTS = 60;
 
 /** @type {Page} */ let page;
+let storage;
 for await (const line of createInterface({input: process.stdin})) {
   const frame = JSON.parse(line);
-  if (frame.load?.isNewTab) openTab();
+  if (frame.ask) {
+    console.log(JSON.stringify([...storage]));
+    continue;
+  }
+  if (frame.load?.storage) storage = openTab(frame.load.storage);
+  else if (frame.load) for (const listener of page.around.onLeaving) listener();
   if (frame.load) page = await Page.load(frame.load);
   console.log(JSON.stringify(await page.frame(frame)));
 }

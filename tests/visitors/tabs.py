@@ -44,6 +44,9 @@ class Screen:
     """The sentence that says what the page waits for."""
     verdicts: int = 0
     """How many turns of a round have been judged."""
+    marks: list[str] = field(default_factory=list)
+    """The commands that wait for *Go on*."""
+    may_undo: bool = False
     buttons: list[str] = field(default_factory=list)
     notices: list[str] = field(default_factory=list)
     untrue: list[str] = field(default_factory=list)
@@ -61,8 +64,16 @@ class Tab:
     """`role` is `driver`, `viewer`, `learner` in a round, or `lead`, `wall` or `phone` in a class."""
 
     def __init__(
-        self, world: World, browser: Browser, role: str, delay: float, pace: str, hidden: float
+        self,
+        world: World,
+        browser: Browser,
+        role: str,
+        delay: float,
+        pace: str,
+        hidden: float,
+        kept: Any = (),
     ) -> None:
+        """`kept` is the sessionStorage that a duplicated tab begins with."""
         self.world, self.role, self.pace = world, role, pace
         self.name = f"{role} {len(world.tabs)}"
         self.link = Link(world.server, SEATS.get(role, ""), delay, world.rng)
@@ -72,7 +83,9 @@ class Tab:
         self.action: Control | None = None
         """What the visitor does in the next frame."""
         self._browser = browser
-        self._load(is_new_tab=True)
+        self.sent_actions: list[str] = []
+        """The ids of the presses that it has sent in this frame."""
+        self._load(list(kept))
 
     @property
     def drives(self) -> bool:
@@ -112,23 +125,29 @@ class Tab:
         self.world.note(self, f"reloads, and imports fail for {imports_fail} s")
         self.link.unload()
         self.link.imports_fail_until, self.hidden_until = self.world.now + imports_fail, 0
-        self._load(is_new_tab=False)
+        self._load(None)
+
+    def read_storage(self) -> Any:
+        return self._browser.draw(ask="storage")
 
     def begin_frame(self) -> None:
         heard = self.link.exchange()
         self._browser.begin(heard=heard, act=self.action, hidden=self.is_hidden, ms=FRAME * 1000)
 
-    def _load(self, is_new_tab: bool) -> None:
+    def _load(self, storage: list[Any] | None) -> None:
+        """A reload has no `storage`, because it keeps the tab's."""
+        self.has_loaded = True
         config = self.world.room.config
         page = {"services": describe_services(config), "config": {"speed": config.speed}}
         page |= {"show": self.world.service, "seat": self.link.seat, "story": {"speed": self.pace}}
         token = TOKEN if self.role in ("driver", "learner") else ""
-        page |= {"token": token, "isRound": self.role == "learner", "isNewTab": is_new_tab}
+        page |= {"token": token, "isRound": self.role == "learner", "storage": storage}
         self._browser.begin(load=page | {"isHidden": self.is_hidden}, hidden=self.is_hidden)
         self.finish_frame()
 
     def finish_frame(self) -> None:
         drawn = self._browser.finish()
+        self.sent_actions = drawn.pop("sent_actions")
         for id, what, *text in drawn.pop("sent"):
             self.link.send((id, what, text[0] if text else None))
         before, self.screen = self.screen, Screen(**drawn)
@@ -170,6 +189,12 @@ class World:
         self.tabs.append(Tab(self, next(self._browsers), role, delay, pace, hidden))
         return self.tabs[-1]
 
+    def duplicate(self, tab: Tab) -> Tab:
+        self.note(tab, "is duplicated")
+        twin = Tab(self, next(self._browsers), tab.role, tab.link.delay, tab.pace, 0, tab.read_storage())
+        self.tabs.append(twin)
+        return twin
+
     def restart_server(self, seconds: float) -> None:
         self.note(None, f"restarts in {seconds:.1f} s")
         for tab in self.tabs:
@@ -190,7 +215,7 @@ class World:
         for check in self.after_frame:
             check()
         for tab in self.tabs:
-            tab.action = None
+            tab.action, tab.has_loaded = None, False
 
     def run(self, seconds: float) -> None:
         for _ in range(round(seconds / FRAME)):

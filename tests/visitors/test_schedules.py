@@ -17,7 +17,16 @@ from app.sim.config import ClusterConfig
 from tests.rooms.people import TOKEN, make_room
 from tests.sweeping import sampled
 from tests.visitors.laws import LATE, MAX_HOLD_SECONDS, Laws
-from tests.visitors.schedules import CASTS, SETTLED_US, begin, gather, make_world, play
+from tests.visitors.schedules import (
+    CASTS,
+    EXPERIMENTERS,
+    SETTLED_US,
+    begin,
+    gather,
+    make_world,
+    play,
+    play_experiments,
+)
 from tests.visitors.tabs import Tab, World
 from tests.visitors.visitors import FRAME, Browser, browsing
 
@@ -42,6 +51,7 @@ RARE = [
     ("watched", 102),
 ]
 """Schedules with a race that the first seeds do not have."""
+RARE_MISHAPS = [("laptop", 20), ("visitors", 13), ("visitors", 19), ("visitors", 38), ("both", 33)]
 
 
 @pytest.fixture(scope="module")
@@ -91,6 +101,20 @@ def is_at_result(tab: Tab) -> bool:
 )
 def test_a_schedule_breaks_no_law(browsers: list[Browser], cast: str, seed: int) -> None:
     play(browsers, cast, seed)
+
+
+@pytest.mark.parametrize(
+    ("cast", "seed"),
+    sampled(
+        [*((cast, seed) for seed in range(12) for cast in EXPERIMENTERS), *RARE_MISHAPS],
+        [("laptop", 20), ("visitors", 11), ("both", 33)],
+    ),
+)
+def test_no_mishap_changes_an_experiment(browsers, monkeypatch, cast, seed):
+    monkeypatch.setattr(
+        "app.rooms.repairs.Repairs.is_due", False
+    )  # repairs are commands that no tab has given
+    play_experiments(browsers, cast, seed)
 
 
 def test_a_schedule_does_not_depend_on_the_speed_of_the_machine(browsers, monkeypatch):

@@ -196,7 +196,7 @@ class Visitor(Person):
             self.viewer = self.room.audience.join(request, "en", self.send, trusted=False)
             return
         if isinstance(request, wire.Command):
-            self.given += [request.text, *(request.also or ())]
+            self.given += [*request.before, request.text, *(request.also or ())]
         self.raw.append(answer(self.room, self.viewer, request))
 
 
@@ -211,5 +211,5 @@ def answer(room: Room, viewer: Viewer, request: wire.Request) -> str:
 def chunk_at(room: Room, url: str) -> dict[str, Any]:
     """Answer as the route of the history does."""
     [(branch, seq)] = re.findall(r"branches/([\w-]+)/history\?seq=(\d+)", url)
-    chunk = room.tree.get(branch).timeline.chunk(int(seq))
+    chunk = room.tree.visible(branch, branch).timeline.chunk(int(seq))
     return {"base": chunk.base, "events": json.loads(chunk.events_json), "complete": chunk.complete}

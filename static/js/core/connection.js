@@ -12,8 +12,11 @@ import {PING, Watchdog} from './watchdog.js';
 
 /** @import {Answer, Asks, At, Ok, Refusal, Says, Tagged} from './wire.js' */
 /** @typedef {WebSocket|import('./pipe.js').Pipe} Line */
+/** A press's request, and the branch that was shown. @typedef {{message: Tagged<Asks>, branch: string}} SentPress */
 
 const TAB_KEY = 'quorumscope.tab';
+/** Followed by an address: the page that this tab has last had there. A duplicated tab copies it, but that page is long gone. */
+const LEFT_PAGE_KEY = 'quorumscope.left-page.';
 const FIRST_WAIT = 500;
 const LONGEST_WAIT = 10000;
 /** A server that owes this page a message is said to stall after this time. */
@@ -40,7 +43,7 @@ export class Connection extends Emitter {
     this.services = services;
     /** A secret name of this page. By it, the room drops a connection whose loss it has not noticed. */
     this.page = crypto.getRandomValues(new Uint32Array(4)).join('-');
-    /** A name that outlasts a reload, so that Undo does too. */
+    /** A secret that outlasts a reload. By it, the room finds this tab's actions and its copy. */
     this.tab = inTab.read(TAB_KEY) || this.page;
     inTab.write(TAB_KEY, this.tab);
     this.wanted = wanted;
@@ -53,9 +56,10 @@ export class Connection extends Emitter {
     this.state = 'connecting';
     /** @type {Refusal|null} */ this.error = null;
     this.kept = true;
-    /** The ids of the unanswered requests that come from a press. @type {Set<string>} */ this.presses = new Set();
-    /** Whether there was one when the connection broke. The page resets this when it has said so. */
-    this.hasLostPress = false;
+    /** The unanswered requests that come from a press, by id. @type {Map<string, SentPress>} */ this.presses =
+      new Map();
+    /** Those that were unanswered when the connection broke, until the page has said what became of them. @type {SentPress[]} */
+    this.lostPresses = [];
     /** @type {Line|null} */ this.socket = null;
     this.failures = 0;
     /** The other way, while it is tried beside a socket that has not opened. @type {Line|null} */ this.rival = null;
@@ -79,9 +83,15 @@ export class Connection extends Emitter {
     document.addEventListener('resume', () => this.wakeUp(), {signal});
     addEventListener('online', () => this.wakeUp(), {signal});
     addEventListener('offline', () => this.cut(), {signal});
-    addEventListener('pagehide', () => this.socket?.close(), {signal});
+    addEventListener('pagehide', () => this.leave(), {signal});
     addEventListener('pageshow', event => event.persisted && this.wakeUp(), {signal});
     signal?.addEventListener('abort', () => this.close());
+  }
+
+  /** The room may not hear of this, so the tab's next page tells it. */
+  leave() {
+    if (this.store.room) inTab.write(LEFT_PAGE_KEY + this.url, this.page);
+    this.socket?.close();
   }
 
   /** Closes it for good. */
@@ -217,9 +227,8 @@ export class Connection extends Emitter {
     const resume = store.branch
       ? {branch: store.branch, seq: store.head, life: store.room?.life}
       : this.wanted() && {branch: this.wanted(), seq: Number.MAX_SAFE_INTEGER};
-    socket.send(
-      JSON.stringify({...hello, tab: this.tab, token: this.token() || undefined, resume: resume || undefined}),
-    );
+    const tab = {tab: this.tab, actions: true, replaces: inTab.read(LEFT_PAGE_KEY + this.url) || undefined};
+    socket.send(JSON.stringify({...hello, ...tab, token: this.token() || undefined, resume: resume || undefined}));
   }
 
   /** @param {Answer|{type: keyof Says|'class'|'deleted'}} message */
@@ -234,6 +243,7 @@ export class Connection extends Emitter {
     if (message.type === 'error') return this.fail(message);
     this.store.receive(message);
     if (message.type === 'welcome') {
+      if ('tab' in message) inTab.write(TAB_KEY, (this.tab = String(message.tab))); // this tab is a duplicate
       this.attempts = 0;
       this.become('open');
     }
@@ -266,7 +276,7 @@ export class Connection extends Emitter {
     this.watchdog.stop();
     this.stopWaiting();
     this.socket = null;
-    if (this.presses.size) this.hasLostPress = true;
+    this.lostPresses.push(...this.presses.values());
     this.presses.clear();
     for (const {reject} of this.waiting.values()) reject(new Refused({code: 'offline', message: ''}));
     this.waiting.clear();
@@ -328,7 +338,7 @@ export class Connection extends Emitter {
     }
     const id = String(this.nextId++);
     if (!this.silentMs) this.heard = performance.now();
-    if (PRESSES.has(message.type)) this.presses.add(id);
+    if (PRESSES.has(message.type)) this.presses.set(id, {message, branch: this.store.branch});
     return new Promise((resolve, reject) => {
       this.waiting.set(id, {resolve, reject});
       this.socket?.send(JSON.stringify({...message, id}));
@@ -337,13 +347,14 @@ export class Connection extends Emitter {
 
   /** @param {string} text @param {At} [at] @param {import('./wire.js').CommandOptions} [more] */
   async command(text, at, more = {}) {
-    const forbidden = this.forbids(text);
+    const texts = [...(more.before ?? []), text];
+    const forbidden = texts.map(it => this.forbids(it)).find(Boolean);
     if (forbidden) throw forbidden;
     if (!isFar(this.url)) import('./lasting.js').then(({keepForGood}) => keepForGood()); // this browser alone has the room
-    const onExecuted = this.watchCommand(text);
+    const watches = texts.map(it => this.watchCommand(it));
     const done = await this.send({type: 'command', text, ...(at && {at}), ...more});
     this.onCommand();
-    onExecuted();
+    for (const onExecuted of watches) onExecuted();
     return done;
   }
 }

@@ -11,7 +11,7 @@ import {History} from './history.js';
 import {Tempo} from './tempo.js';
 import {Emitter} from './emitter.js';
 
-/** @import {Recording, Says, WireEvent, WireMark} from './wire.js' */
+/** @import {RecordedAction, Recording, Says, WireEvent, WireMark} from './wire.js' */
 /** @import {Branch, Event as TraceEvent, Mark, View} from '../types.js' */
 
 /** Up to this event, a board fetches the history itself. */
@@ -34,6 +34,11 @@ export class Store extends Emitter {
     this.earlyTransport = null;
     /** @type {Branch[]} */ this.branches = [];
     this.branch = '';
+    /** This tab's actions on that branch. @type {RecordedAction[]} */ this.actions = [];
+    /** The list that the room has sent last. That of another branch comes just before its snapshot. */
+    this.heardActions = {branch: '', actions: this.actions};
+    /** Whether somebody had acted in the room when this page arrived. */
+    this.wasUsed = false;
     this.now = 0;
     /** The time on the driver's screen, while the room has outrun that driver's story. */
     this.toldUntil = 0;
@@ -97,13 +102,16 @@ export class Store extends Emitter {
     else if (m.type === 'transport') this.on_transport(m);
     else if (m.type === 'branches') this.on_branches(m);
     else if (m.type === 'people') this.on_people(m);
+    else if (m.type === 'actions') this.on_actions(m);
   }
 
   /** @param {Says['welcome']} m */
   on_welcome(m) {
     Object.assign(this, {room: m.room, instance: m.instance, you: m.you, people: m.people, transport: m.transport});
     this.toldUntil = m.transport.story?.until ?? 0;
+    if (!this.branch) this.wasUsed = Boolean(m.used);
     this.setBranches(m.branches, m.branch);
+    this.heardActions = {branch: m.branch, actions: (this.actions = m.actions ?? [])};
     if (m.view) this.startAt(m.view, m.oldest, m.now, m.recent); // otherwise the missed events follow, with the time
     if (this.marking) this.marking = this.loadMarks();
     this.notify('people');
@@ -182,11 +190,20 @@ export class Store extends Emitter {
     this.notify('people');
   }
 
+  /** The first `kept` actions of the list before stay. @param {Says['actions']} m */
+  on_actions({branch, kept, actions}) {
+    this.heardActions = {branch, actions: [...this.heardActions.actions.slice(0, kept), ...actions]};
+    if (branch !== this.branch) return;
+    this.actions = this.heardActions.actions;
+    this.notify('transport');
+  }
+
   /** @param {Branch[]} branches @param {string} branch */
   setBranches(branches, branch) {
     this.branches = branches;
     if (branch === this.branch) return;
     this.branch = branch;
+    this.actions = this.heardActions.branch === branch ? this.heardActions.actions : [];
     const born = branches.find(b => b.id === branch);
     this.excerpts?.inherit(born);
     if (this.histories.has(branch)) return;

@@ -1,6 +1,7 @@
 /** What a room's socket carries, and a recorded run, as types. docs/api.md says what each field means. */
 
 /** @import {Branch, Event, Fields, Kind, People, Room, Service, Transport, View, Why, You} from '../types.js' */
+/** @import {LoggedAction} from '../room/actions/action-log.js' */
 
 /** @typedef {[seq: number, time: number, kind: Kind, node: string, service: string, cause: number, body: Event['body'], patch: Event['patch'], why: Why[]]} WireEvent */
 /** @typedef {[seq: number, time: number, mark: string, node: string, service: string]} WireMark */
@@ -13,23 +14,26 @@
 /**
  * What the room says, by `type`.
  * @typedef {object} Says
- * @property {{room: Room, you: You, people: People, transport: Transport, branches: Branch[], branch: string, view?: View, oldest: number, now: number, recent?: WireEvent[], instance?: string}} welcome
+ * @property {{room: Room, you: You, people: People, transport: Transport, branches: Branch[], branch: string, view?: View, oldest: number, now: number, recent?: WireEvent[], instance?: string, used?: boolean, tab?: string, actions?: RecordedAction[]}} welcome
  * @property {{branch: string, now: number, events: WireEvent[], skipped?: number, until?: number}} events
  * @property {{branch: string, view: View, oldest: number, now: number, recent?: WireEvent[]}} snapshot
  * @property {{branch?: string, transport: Transport}} transport
  * @property {{branches: Branch[]}} branches
  * @property {{people: People, you?: You}} people
+ * @property {{branch: string, kept: number, actions: RecordedAction[]}} actions
  */
+/** With `left`, a press that has left a branch. @typedef {LoggedAction & {id: string, left?: boolean}} RecordedAction */
+/** @typedef {{id: string, tab: [string, string], marks?: Mark[]}} Press */
 /** @template T @typedef {{[K in keyof T]: {type: K} & T[K]}[keyof T]} Tagged */
 /** @typedef {{code: string, params?: Fields, message: string}} Refusal */
 /** A command's has the event that it has become, and a move's in a class its verdict.
  * @typedef {{id: string, kept?: boolean, branch: string, seq: number, answered?: number, verdict?: Fields, now?: number,
- *   events?: WireEvent[], news?: boolean, first?: number, ahead?: LookAhead}} Ok */
+ *   events?: WireEvent[], news?: boolean, first?: number, ahead?: LookAhead, before?: [number, number]}} Ok */
 /** @typedef {{seq: number, now: number, events: WireEvent[], news: boolean, settled?: number, calmUntil?: number}} LookAhead */
 /** `answer`: the room runs on until the client has its answer. `hold`: its clock waits for this page's story, and the answer
  * carries the look-ahead `ahead`. `seen`: the moment on screen, to which a room that follows this page advances first.
  * @typedef {{answer?: boolean, hold?: boolean, seen?: At, ahead?: Asks['ahead'], after?: Sending, careful?: boolean,
- *   also?: string[]}} CommandOptions */
+ *   also?: string[], before?: string[], action?: Press}} CommandOptions */
 /** One touch or press of an arrangement. Its `target` is a message's id, a timer's node or a button's name.
  * @typedef {{kind: 'drop'|'hold'|'release'|'message'|'timer'|'press'|'cut'|'command'|'request', target: string, commands: string[]}} Mark */
 /** The moment at which a service will have sent `count` more messages of a type.
@@ -44,9 +48,10 @@
  * @property {{branch: string, careful?: boolean}} switch
  * @property {{at?: At, private?: boolean}} fork
  * @property {{marks: Mark[]|null}} arrange
- * @property {{at: At, marks: Mark[], careful?: boolean}} undo
- * @property {{keep?: boolean}} return
- * @property {{everybody?: boolean}} start-over
+ * @property {{action: string, marks?: Mark[], careful?: boolean}} undo
+ * @property {{keep?: boolean, action?: Press}} return
+ * @property {{everybody?: boolean, careful?: boolean, action?: Press}} start-over
+ * @property {{actions: LoggedAction[]}} adopt
  * @property {{commands: string[], after?: number}} will
  * @property {{services: string[], paced?: boolean, background?: boolean, picture?: string, rests?: boolean,
  *   past?: boolean}} show

@@ -4,7 +4,7 @@ import {bringFocusAlong} from '../../core/focus.js';
 import {horizonOf} from '../../core/horizon.js';
 import {session} from '../../core/page.js';
 import {loadShipped} from '../../figure/story/library.js';
-import {logAction, logStory} from './action-log.js';
+import {newAction} from './action-log.js';
 import {takeCopy} from './own-copy.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
@@ -48,22 +48,7 @@ export async function command(ctx, text) {
   if (hands?.collectsMarks && ASKS.test(text) && !answer) return /** @type {Promise<Ok>} */ (hands.goOn([text]));
   if (hands?.collectsMarks && hasStory && !answer) return hands.toggle({kind: 'command', target: '', commands: [text]});
   if (hasStory && !answer) return experiment(ctx, [text]);
-  const [at, {head}] = [moment(ctx), ctx.store];
-  const done = await send(ctx, text, answer ? {answer} : {}, at);
-  logCommands(ctx, at ?? momentBefore(ctx, head, done), done);
-  return done;
-}
-
-/** The moment before a command that has landed in the present.
- * @param {Ctx} ctx @param {number} head when it was sent @param {Ok} done @returns {At|undefined} */
-function momentBefore({store}, head, {branch, seq, first}) {
-  const event = store.range(first ?? head + 1, seq).findLast(({kind}) => kind === 'command');
-  return event && {branch, seq: event.seq - 1, time: event.time};
-}
-
-/** @param {Ctx} ctx @param {At|undefined} at @param {Ok} done @param {Mark[]} [marks] */
-function logCommands(ctx, at, {branch}, marks = []) {
-  if (at) logAction(ctx, at, branch, marks);
+  return send(ctx, text, {action: newAction(ctx), ...(answer && {answer})}, moment(ctx));
 }
 
 const EXPERIMENTS = /^(?:(?:crash|restart|pause|resume|erase) \S+$|(?:partition|heal|cut|mend|request|timeout)\b)/;
@@ -83,7 +68,7 @@ function isWhatIf(ctx, text) {
   return (isDetour(ctx) || isFreeLoss) && isOfCluster && verb !== 'deliver' && !network(ctx).manual;
 }
 
-/** Gives commands that have one story together. The last one's answer carries the look-ahead, so a press costs one round trip.
+/** Gives commands that have one story together. They leave in one message, so all arrive or none, and its answer carries the look-ahead.
  * @param {Ctx} ctx @param {string[]} texts at least one
  * @param {object} [how]
  * @param {boolean} [how.hasWaited] whether the room has run on for their sake
@@ -92,25 +77,21 @@ function isWhatIf(ctx, text) {
  *   for the last `commands` commands, and the story begins there */
 export async function experiment(ctx, texts, {hasWaited, isUntimed, after} = {}) {
   const loading = claimPlayer(ctx);
-  const [at, {head}] = [moment(ctx), ctx.store];
+  const at = moment(ctx);
   const seen = at || !ctx.playhead.mayDrive ? undefined : seenMoment(ctx);
   const isAimed = !after && !ctx.playhead.telling; // else the commands follow others of this page, and cannot be late
-  /** @type {Promise<Ok>[]} */ const answers = [];
   const {commands = 1, ...sending} = after ?? {};
-  const also = texts.slice(texts.length - commands + 1);
-  const timed = after && {after: /** @type {typeof after} */ (sending), also: also.length ? also : undefined};
-  const sent = texts.slice(0, texts.length - also.length);
-  for (const [i, text] of sent.entries()) {
-    const isLast = i === sent.length - 1;
-    const held = loading && {hold: true, ahead: isLast ? horizonOf(ctx) : undefined};
-    answers.push(send(ctx, text, {...held, ...(isLast && timed)}, i ? null : at));
-    if (!i && !seen) await answers[0]; // the others belong on the branch that it starts
-  }
-  const all = await Promise.all(answers);
-  const [{first = 1}, done] = [all[0], all[all.length - 1]];
-  /** @type {[number, number]} */ const events = [(after && done.first) || first, done.seq];
-  /** @type {[number, number]|undefined} */ const setup = after && [first, all[all.length - 2].seq];
-  logCommands(ctx, at ?? momentBefore(ctx, head, all[0]), done);
+  const [before, [text, ...also]] = [texts.slice(0, -commands), texts.slice(-commands)];
+  /** @type {CommandOptions} */ const more = {action: newAction(ctx)};
+  if (before.length) more.before = before;
+  if (also.length) more.also = also;
+  if (after) more.after = /** @type {typeof after} */ (sending);
+  const done = await send(ctx, text, {...more, ...(loading && {hold: true, ahead: horizonOf(ctx)})}, at);
+  const setup = after && done.before;
+  /** @type {[number, number]} */ const events = [
+    (setup ? done.first : (done.before?.[0] ?? done.first)) ?? 1,
+    done.seq,
+  ];
   tell(ctx, loading, {...done, events, setup}, isAimed && !isUntimed ? seen : undefined, hasWaited);
   return done;
 }
@@ -123,9 +104,8 @@ export async function giveArrangement(ctx, marks, story) {
   const isBehindRoom = playhead.directed && (playhead.time < store.now || playhead.directed.seq < store.head);
   const at = moment(ctx) ?? (isBehindRoom ? seenMoment(ctx) : undefined);
   const [text, ...also] = marks.flatMap(mark => mark.commands);
-  const done = await send(ctx, text, {also, hold: true, ahead: horizonOf(ctx)}, at);
+  const done = await send(ctx, text, {also, action: newAction(ctx, marks), hold: true, ahead: horizonOf(ctx)}, at);
   const {first = 1} = done;
-  logCommands(ctx, at ?? momentBefore(ctx, 0, {...done, seq: first}), done, marks);
   tell(ctx, loading, {...done, ...story, events: [first, done.seq]});
   return done;
 }
@@ -139,12 +119,11 @@ function claimPlayer(ctx) {
 
 /** Plays the story of commands. If the player cannot be fetched, the room gets its clock back.
  * @param {Ctx} ctx @param {ReturnType<typeof claimPlayer>} loading @param {Commands} commands @param {At} [seen] */
-function tell({store, connection}, loading, commands, seen, hasWaited = false) {
+function tell({connection}, loading, commands, seen, hasWaited = false) {
   const {events, branch} = commands;
   loading?.then(
     async player => {
       await player.playAction(commands, seen, hasWaited);
-      if (player.openAction?.branch === store.branch) logStory(store, player.openAction.origin);
       focusStory();
     },
     () => connection.send({type: 'tell', steps: [], count: 0, after: events[1], seconds: 0, branch}).catch(() => {}),
@@ -199,13 +178,13 @@ export function tellsStories(ctx) {
 
 /** Sends a command; one given in the past starts a branch there. A picture that lags behind the room cuts to it.
  * @param {Ctx} ctx @param {string} text @param {CommandOptions} more
- * @param {At|null} [at] null for the later commands of a press, which follow the first wherever it has landed */
+ * @param {At} [at] */
 async function send(ctx, text, more, at) {
   const {playhead} = ctx;
-  const seen = at === undefined && playhead.directed ? {seen: seenMoment(ctx)} : {};
-  const settle = playhead.addPending(text);
+  const seen = !at && playhead.directed ? {seen: seenMoment(ctx)} : {};
+  const pending = [...(more.before ?? []), text].map(it => playhead.addPending(it));
   try {
-    const give = (options = {}) => ctx.connection.command(text, at ?? undefined, {...more, ...seen, ...options});
+    const give = (options = {}) => ctx.connection.command(text, at, {...more, ...seen, ...options});
     const done = await (at ? carefully(ctx, give) : give());
     playhead.cutTo(done.seq);
     const hasStory = more.hold && !ctx.story?.events && (playhead.playing || ctx.story?.hasMoves);
@@ -217,7 +196,7 @@ async function send(ctx, text, more, at) {
       ctx.actions.notice(ctx.i18n.t('actions.queued', {client}));
     return done;
   } finally {
-    settle();
+    for (const settle of pending) settle();
   }
 }
 
@@ -227,13 +206,13 @@ function actsForClass({store}) {
   return seat === 'lead' || (seat === 'student' && Boolean(store.people.inClass) && !store.isPrivate);
 }
 
-/** Sends a request that leaves the room's branch. If that would end the sessions of real clients, the driver is asked first.
+/** Sends a request that leaves the room's branch. If that would end real clients' sessions or remove znodes, the driver is asked first.
  * @template T @param {Ctx} ctx @param {(options: {careful?: boolean}) => Promise<T>} request */
 export async function carefully(ctx, request) {
   try {
     return await request({careful: true});
   } catch (/** @type {any} */ error) {
-    if (error?.code !== 'ends-sessions') throw error;
+    if (!['ends-sessions', 'removes-data'].includes(error?.code)) throw error;
     await (await import('./rewind-question.js')).confirmRewind(ctx, error);
     return request({});
   }

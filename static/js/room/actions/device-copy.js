@@ -33,12 +33,12 @@ export async function moveToDevice(ctx, request) {
 }
 
 /** @param {Ctx} ctx @param {string} room on this device @param {CopyRequest} request */
-async function enterCopy(ctx, room, {type}) {
+async function enterCopy(ctx, room, request) {
   const {store, connection, page} = ctx;
   pointAt(ctx, room);
   showAnew(ctx);
   await store.until(() => Boolean(store.branch));
-  await connection.send({type});
+  await connection.send(request.type === 'fork' ? {type: 'fork'} : request);
   const forkTime = store.now;
   await connection.send({type: 'transport', action: 'play'});
   await store.until(() => store.now > forkTime); // with its first tick, a fresh live room gets its leaders and data

@@ -5,7 +5,8 @@ import {isFar} from '../../core/server.js';
 import {session} from '../../core/page.js';
 
 /** @import {Ctx} from '../../types.js' */
-/** @typedef {{type: 'fork', at?: import('../../core/wire.js').At} | {type: 'start-over'}} CopyRequest */
+/** @import {Press} from '../../core/wire.js' */
+/** @typedef {{type: 'fork', at?: import('../../core/wire.js').At} | {type: 'start-over', action?: Press}} CopyRequest */
 
 const loadDevice = () => import('./device-copy.js');
 
@@ -38,10 +39,15 @@ async function moveOnce(ctx, request) {
   }
 }
 
-/** Shows the shared room again. @param {Ctx} ctx @param {boolean} [keep] whether the room keeps the copy for Undo */
-export async function leaveCopy(ctx, keep) {
-  await ctx.connection.send({type: 'return', keep});
-  if (ctx.page.deviceRoom) (await loadDevice()).moveToServer(ctx);
+/** Shows the shared room again. @param {Ctx} ctx @param {Press} [action] with it, the room keeps the copy for Undo */
+export async function leaveCopy(ctx, action) {
+  await ctx.connection.send({type: 'return', ...(action && {keep: true, action})});
+  await leaveDevice(ctx);
+}
+
+/** The shared branch of a room on this device stands for the server's room. @param {Ctx} ctx */
+export async function leaveDevice(ctx) {
+  if (ctx.page.deviceRoom && !ctx.store.isPrivate) (await loadDevice()).moveToServer(ctx);
 }
 
 /** Points a reloaded page at its copy on this device, if it had one. @param {Ctx} ctx */

@@ -6,7 +6,14 @@ import {makeSheet} from '../../core/sheet.js';
 import {openDialog} from '../../core/dialog.js';
 
 /** Rejects unless the driver agrees. @param {import('../../types.js').Ctx} ctx @param {Refused} refusal of the room */
-export const confirmRewind = (ctx, refusal) => confirm(ctx, 'branched.ask', () => ctx.actions.explain(refusal));
+export function confirmRewind(ctx, refusal) {
+  if (refusal.code === 'ends-sessions') return confirm(ctx, 'branched.ask', () => ctx.actions.explain(refusal));
+  const {i18n} = ctx;
+  const effects = ['znodes', 'sessions'].filter(name => refusal.params?.[name]);
+  return confirm(ctx, 'branched.alone', () =>
+    effects.map(name => i18n.t(`branched.alone.${name}`, {count: refusal.params?.[name]})).join(i18n.gap),
+  );
+}
 
 /** The same before the room is reset for everybody. @param {import('../../types.js').Ctx} ctx */
 export const confirmReset = ctx => confirm(ctx, 'branched.reset', () => ctx.i18n.t('branched.reset.effect'));

@@ -1,6 +1,6 @@
 /** Moving through time: play, step, scrub, pace, branches. None of these changes an outcome. */
 
-import {logStartOver} from './action-log.js';
+import {newDeparture} from './action-log.js';
 import {branchOff, carefully, moment} from './common.js';
 import {leaveCopy, takeCopy} from './own-copy.js';
 
@@ -81,13 +81,8 @@ function toggle(playhead, {hands, layers}) {
 const isOnline = ctx => (ctx.connection.state === 'open' ? true : 'actions.why.offline');
 
 /** Undo takes this back like *Start over*, except from a copy on this device. A class has its own ways back. @param {Ctx} ctx */
-async function goBackToRoom(ctx) {
-  if (!ctx.layers.hasQuiet || ctx.page.deviceRoom) return leaveCopy(ctx);
-  const log = logStartOver(ctx, ctx.showing);
-  await leaveCopy(ctx, true);
-  log();
-  ctx.playhead.changed({transport: true});
-}
+const goBackToRoom = ctx =>
+  leaveCopy(ctx, ctx.layers.hasQuiet && !ctx.page.deviceRoom ? newDeparture(ctx.showing) : undefined);
 
 const fork = {
   id: 'branch.fork',
@@ -100,7 +95,8 @@ const fork = {
     ctx.store.isPrivate ? goBackToRoom(ctx) : takeCopy(ctx, {type: 'fork', at: moment(ctx)}),
 };
 
-/** A fresh cluster. Where others use the room, the server makes its branch a private one. */
+/** A fresh cluster. For a driver who is alone, it is the room's, so that a connected program stays in sight. Otherwise, and for
+ * a comparison, the server makes it a private branch where others use the room. */
 const startOver = {
   id: 'branch.startOver',
   label: 'actions.start-over',
@@ -109,14 +105,18 @@ const startOver = {
   /** @param {Ctx} ctx @param {import('./action-log.js').Tab} [tab] to which Undo returns from a comparison */
   async run(ctx, tab) {
     const {selection, actions, i18n} = ctx;
-    const log = logStartOver(ctx, tab ?? ctx.showing);
-    await takeCopy(ctx, {type: 'start-over'});
-    log();
-    ctx.playhead.changed({transport: true});
+    const action = newDeparture(tab ?? ctx.showing);
+    if (!tab && isLoneDriver(ctx))
+      await carefully(ctx, options => ctx.connection.send({type: 'start-over', everybody: true, action, ...options}));
+    else await takeCopy(ctx, {type: 'start-over', action});
     selection.set({node: '', message: 0});
     actions.notice(i18n.t(tab ? 'actions.done.start-over.pair' : 'actions.done.start-over'));
   },
 };
+
+/** @param {Ctx} ctx */
+export const isLoneDriver = ({store: {you, people}, page}) =>
+  you.role === 'driver' && people.viewers === 1 && !people.inClass && !page.deviceRoom;
 
 /** Lets time go on, whoever has stopped it: a viewer of a paused room goes on in a private branch. */
 const resume = {

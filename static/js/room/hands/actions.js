@@ -1,10 +1,11 @@
 /** The actions of the hands, for pictures, buttons and keys. */
 
 import {failAsOffline} from '../../core/refused.js';
+import {newDeparture} from '../actions/action-log.js';
 import {firstRefusal, mayAct} from '../actions/common.js';
 import {Hands} from './hands.js';
 import {showOtherEnding} from './other-ending.js';
-import {mayTakeBack, returnsToCopy} from './undo.js';
+import {isAfterDeparture, mayTakeBack} from './undo.js';
 
 /** @import {Action, Ctx} from '../../types.js' */
 
@@ -13,14 +14,13 @@ const reset = {
   id: 'branch.reset',
   label: 'hands.reset',
   enabled(ctx) {
-    const {you, room, people} = ctx.store;
-    const isShared = room.id === 'live' || people.viewers > 1;
-    const may = you.role === 'driver' && isShared && !people.inClass && !ctx.page.deviceRoom;
+    const {you, people} = ctx.store;
+    const may = you.role === 'driver' && people.viewers > 1 && !people.inClass && !ctx.page.deviceRoom;
     return may ? mayAct(ctx) : 'actions.why.viewer';
   },
   async run(ctx) {
     await (await import('../actions/rewind-question.js').catch(failAsOffline)).confirmReset(ctx);
-    await ctx.connection.send({type: 'start-over', everybody: true});
+    await ctx.connection.send({type: 'start-over', everybody: true, action: newDeparture(ctx.showing)});
     ctx.actions.notice(ctx.i18n.t('actions.done.start-over'));
   },
 };
@@ -35,9 +35,9 @@ export function addHands(ctx) {
   const mayUndo = () => {
     if (ctx.story?.waits) return 'actions.why.unknown';
     if (ctx.story?.awaitsAnswers) return 'story.why.asking';
-    if (returnsToCopy(ctx.store) && ctx.connection.state === 'open') return true;
+    if (isAfterDeparture(ctx.store) && ctx.connection.state === 'open') return true;
     return firstRefusal(
-      hands.earlier.length + hands.marks.length + ctx.playhead.pending.length > 0 || mayTakeBack(ctx.store),
+      hands.earlier.length + hands.marks.length + ctx.connection.presses.size > 0 || mayTakeBack(ctx.store),
       mayAct(ctx),
     );
   };

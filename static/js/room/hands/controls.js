@@ -28,7 +28,7 @@ class Controls {
     this.targets = new Targets(ctx);
     this.isOnDesk = Boolean(document.body.dataset.seat);
     this.needsHint = !inBrowser.read(HINT_USED) && !this.isOnDesk;
-    this.wasArranging = false;
+    this.wasArranging = this.hasPressed = false;
     const control = (/** @type {string} */ look, /** @type {string} */ id) =>
       button(look, () => ctx.actions.run(id), [], {'data-action': id});
     this.pause = button('button small pause', () => this.togglePause());
@@ -36,7 +36,8 @@ class Controls {
     this.other = control('quiet', 'hands.other-ending');
     this.undo = control('quiet undo', 'hands.undo');
     this.share = button('quiet share', () => ctx.dialogs.exports());
-    this.bar = h('div', {class: 'hands'}, [this.pause, this.clear, this.other, this.share]);
+    this.clean = control('button small primary clean', 'branch.startOver');
+    this.bar = h('div', {class: 'hands'}, [this.pause, this.clean, this.clear, this.other, this.share]);
     this.hint = h('p', {class: 'hands-hint'});
     inHeader('.top-right').append(this.undo);
     this.drawUndo();
@@ -58,6 +59,14 @@ class Controls {
     const hasResult = roomPlayer.hasResult(lens.service) || roomPlayer.isBeforeRetry;
     const isTelling = roomPlayer.isPreparing || (roomPlayer.hasOwnStory && !hasResult);
     return !isTelling && Boolean(loggedActions(store).at(-1)?.origin);
+  }
+
+  /** A visitor who finds what somebody else has left behind is offered a cluster of their own, until their first press. */
+  get offersCleanStart() {
+    const {store, playhead, actions} = this.ctx;
+    const {driving, inClass} = store.people;
+    this.hasPressed ||= playhead.mayDrive || store.actions.length > 0;
+    return store.wasUsed && !this.hasPressed && !driving && !inClass && actions.enabled('branch.startOver') === true;
   }
 
   /** Where nothing can be arranged, it is a plain pause. */
@@ -102,6 +111,10 @@ class Controls {
     hide(this.bar, this.isOnDesk ? !hands.isOffered : !layers.isQuiet && mode !== 'arranging');
     replace(this.pause, words, () => [icon(offersGoOn ? 'play' : 'pause'), words]);
     this.pause.classList.toggle('primary', offersGoOn && mode !== 'stepping' && !this.isOnDesk);
+    const {offersCleanStart} = this;
+    if (offersCleanStart) this.pause.classList.remove('primary');
+    hide(this.clean, !offersCleanStart);
+    text(this.clean, i18n.t('hands.clean'));
     hide(this.clear, !hands.marks.length);
     text(this.clear, i18n.t('hands.clear'));
     const {offersShare} = this;

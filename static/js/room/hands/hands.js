@@ -20,6 +20,7 @@ import {
 import {loggedActions} from '../actions/action-log.js';
 import {executable, isCompound, isSameMarks, isTimer, toggled, withoutOvertaken} from './marks.js';
 import {factsOf, modeOf} from './mode.js';
+import {forgetTouches, keepTouches, restoreTouches} from './touches.js';
 import {mayTakeBack, originAt, takeBack} from './undo.js';
 
 /** @import {Ctx} from '../../types.js' */
@@ -41,8 +42,13 @@ export class Hands {
     /** The latest Undo, or Back to an earlier action. The next one waits for it. @type {Promise<unknown>} */
     this.returning = Promise.resolve();
     ctx.playhead.goOn = () => this.goOn();
+    const restore = () => (this.earlier = restoreTouches(ctx));
+    if (ctx.store.branch) restore();
+    else ctx.store.until(() => Boolean(ctx.store.branch)).then(restore);
     ctx.store.subscribe(() => {
-      if (!ctx.playhead.arrangement) Object.assign(this, {earlier: [], replacesTimers: false});
+      if (ctx.playhead.arrangement) return;
+      if (this.earlier.length) forgetTouches();
+      Object.assign(this, {earlier: [], replacesTimers: false});
     });
   }
 
@@ -81,11 +87,10 @@ export class Hands {
     playhead.arriving = true;
     if (playhead.localPlayer?.isRunning) playhead.localPlayer.send({type: 'pause'});
     playhead.changed({hand: true, transport: true});
+    keepTouches(ctx, this.earlier);
     try {
-      if (!playhead.mayDrive) await (this.copying ??= this.takeStoppedCopy());
       return await this.sendMarks(marks);
     } finally {
-      this.copying = null;
       if (playhead.draft === marks) playhead.draft = null;
       playhead.changed({hand: true, transport: true});
     }
@@ -93,16 +98,21 @@ export class Hands {
 
   /** If the connection breaks first, the picture stays stopped, and the marks are sent again. @param {Mark[]} marks */
   async sendMarks(marks) {
-    const {connection, playhead} = this.ctx;
-    const send = () => connection.send({type: 'arrange', marks});
-    try {
-      return await send();
-    } catch (/** @type {any} */ error) {
-      if (error?.code !== 'offline') throw error;
-      const {branch} = this.ctx.store;
-      while (connection.state === 'reconnecting') await this.waitBriefly();
-      if (playhead.draft !== marks || this.ctx.store.branch !== branch) throw error;
-      return send();
+    const {connection, playhead, store} = this.ctx;
+    let {branch} = store;
+    for (;;) {
+      const needsCopy = !playhead.mayDrive;
+      try {
+        if (needsCopy) await (this.copying ??= this.takeStoppedCopy().finally(() => (this.copying = null)));
+        branch = store.branch;
+        return await connection.send({type: 'arrange', marks});
+      } catch (/** @type {any} */ error) {
+        if (error?.code !== 'offline') throw error;
+        while (connection.state === 'reconnecting') await this.waitBriefly();
+        const isSamePlace = store.branch === branch || (needsCopy && store.isPrivate);
+        if (connection.state !== 'open' || playhead.draft !== marks || !isSamePlace) throw error;
+        connection.lostPresses = connection.lostPresses.filter(({message}) => message.type !== 'fork');
+      }
     }
   }
 
@@ -225,8 +235,8 @@ export class Hands {
   /** Takes back the last touch, or else the last action, or else what is left of the arrangement. */
   undo() {
     return this.inTurn(async () => {
-      const {store, playhead} = this.ctx;
-      while (playhead.telling) await this.waitBriefly();
+      const {store, playhead, connection} = this.ctx;
+      while (playhead.telling || connection.presses.size) await this.waitBriefly();
       // A touch that never reached the room has changed nothing.
       while (this.earlier.length && isSameMarks(this.earlier[this.earlier.length - 1], this.marks)) this.earlier.pop();
       if (this.earlier.length || mayTakeBack(store) !== true)

@@ -14,7 +14,7 @@ import {endOf} from '../../figure/story/motion.js';
 import {loadQuestion, questionOf} from '../../figure/story/question.js';
 import {toWire} from '../../figure/story/reporter.js';
 import {playerOf} from '../actions/common.js';
-import {keepActions, loggedActions} from '../actions/action-log.js';
+import {adoptActions, loggedActions} from '../actions/action-log.js';
 import {poseOnScreen} from '../share/experiment.js';
 import {Heading} from '../share/heading.js';
 import {isSameTab, tabOnScreen, turnTo} from './tabs.js';
@@ -177,7 +177,7 @@ export async function tellLink(ctx, link) {
     const names = new Set([...shown.names, ...actions.map(({tab}) => tab[0])]);
     await Promise.all([playerOf(ctx), loadQuestion(ctx, actions), tryStyles('what-if')]);
     await showing.fetch([...names]);
-    keepActions(store, actions);
+    await adoptActions(ctx, actions);
     keepLinkOfRoom(store.room.id, link);
     await addLinked(ctx, link, {...shared, actions}).tell(actions, shared.pose);
     if (actions.length < shared.actions.length) ctx.actions.notice(i18n.t('hands.link.trimmed'));

@@ -11,8 +11,8 @@ import {isAsPlanned} from './experiment.js';
 /** As in app/teach/classes/events/questions.py. */
 const MAX_LINK_CHARS = 20_000;
 
-/** The action of the story on stage, after the one that it interrupts. A student or another device may have given it, so this
- * tab's log need not have it. @param {Desk} desk @param {import('../../figure/story/types.js').Origin} origin @returns {LoggedAction[]} */
+/** The action of the story on stage, after the one that it interrupts. A lead is sent everybody's actions, but a
+ * command of a plan or over HTTP is none. @param {Desk} desk @param {import('../../figure/story/types.js').Origin} origin @returns {LoggedAction[]} */
 function actionsOf({ctx: {store, lens, showing}, model}, origin) {
   const log = loggedActions(store).filter(it => it.origin);
   const logged = log.find(it => it.origin?.since === origin.since);

@@ -1,0 +1,11 @@
+-- A branch records its actions, whose copy it is, and the marks that wait: see app/rooms/actions.py.
+
+CREATE TABLE actions (
+  room TEXT NOT NULL,
+  branch TEXT NOT NULL,
+  number BIGINT NOT NULL,        -- orders a branch's actions
+  data TEXT NOT NULL,            -- JSON
+  PRIMARY KEY (room, branch, number)
+);
+
+ALTER TABLE branches ADD COLUMN control TEXT;  -- JSON. NULL: an earlier format has stored the branch
