@@ -42,7 +42,7 @@ def test_start_over_resets_the_room_after_a_question_and_undo_brings_the_znodes_
         page = visit(f"{room.served.address}/live?show=znodes")
         start_over(page)
         dialog = page.get_by_role("dialog")
-        expect(dialog).to_contain_text(re.compile(r"znodes .* \(1\).*programs \(1\)"))
+        expect(dialog).to_contain_text(re.compile(r"1 znode .* 1 connected program"))
         dialog.get_by_role("button", name=TEXTS["branched.alone.yes"]).click()
         eventually(lambda: KazooState.LOST in states and zk.connected)
         assert not zk.retry(zk.exists, "/mine")

@@ -6,16 +6,20 @@
 import hashlib
 import json
 from datetime import UTC, datetime
+from functools import partial
 from typing import Any
 
 import pytest
 
+from app.rooms import wire
 from app.rooms.hub import LIVE
 from app.rooms.room import Room
 from app.teach.classes.results import attempts_of
 from tests.released.stored import HERE, serving_sample
+from tests.rooms.test_actions import MARK, Page
 from tests.sweeping import sampled
 from tests.teach.classes.held import Browser
+from tests.zookeeper.live import eventually
 
 FORMATS = sorted(
     (path.name.removesuffix(".db.gz") for path in HERE.glob("database-*.db.gz")), key=lambda it: (len(it), it)
@@ -215,3 +219,26 @@ def test_an_experiment_is_in_its_plan_and_beside_a_students_prediction(opened) -
         student.http.cookies.update(held["student"])
         answers = student.http.get(f"/api/{path}/mine").json()["answers"]
         assert [{"truth": it["truth"], "link": it["link"]} for it in answers] == held["answers"]
+
+
+def test_each_tab_has_its_actions_and_a_driver_can_undo_them(tmp_path) -> None:
+    stored = contents_of("database-13")["actions"]
+    with serving_sample("database-13", tmp_path, OPENED_ON) as served:
+        room = served.work(served.hub.find(stored["room"]))
+        room.token = stored["token"]
+        pages = {tab: served.inside(partial(Page, room, tab, "driver" in tab)) for tab in stored["tabs"]}
+        eventually(lambda: all(page.of("welcome") for page in pages.values()))
+        assert {tab: page.actions for tab, page in pages.items()} == stored["tabs"]
+        driver = pages["the-drivers-tab"]
+        assert driver.branch.arrangement == (MARK,)
+        for action in reversed(driver.actions):
+            served.inside(partial(driver.ask, wire.Undo(1, action=action["id"])))
+        assert driver.commands == ["crash n2"]
+
+
+def test_the_commands_of_an_earlier_format_cannot_be_undone(tmp_path) -> None:
+    with serving_sample("database-12", tmp_path, OPENED_ON) as served:
+        rooms = [served.work(served.hub.find(id)) for id in contents_of("database-12")["rooms"]]
+        used = [it.tree.current for it in rooms if it.tree.current.timeline.journal]
+        assert used
+        assert all(it.undo_floor > it.timeline.journal[-1][0] and not it.actions for it in used)
