@@ -114,6 +114,7 @@ def test_practice_waits_for_the_lesson_that_teaches_it(open_page, served):
     expect(page.locator("#choice")).to_be_visible()
     expect(page.locator("#drill")).to_be_hidden()
     expect(page.locator("[data-skill=raft-electable] .pr-taught a")).to_have_text("Raft: replicating the log")
+    expect(page.locator("#choice .primary:visible")).to_be_in_viewport(ratio=1)
     assert not barriers(page)
     page.locator("#choice").get_by_role("link", name="Paxos").click()
     expect(page.locator("#untaught")).to_contain_text("Paxos: why it is safe")
