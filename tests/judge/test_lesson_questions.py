@@ -61,7 +61,7 @@ def told(judge, moment, commands):
         ("kafka-leader watermark end", "partition n1 | n2 n3 zk", "kafka.two"),
         ("zk-hdfs edit end", "crash n3; crash n4; request c3 mkdir /a at n1", "hdfs.exited"),
         ("waiting-for-whom two-slow end", "request c1 put x 9; request c1 transfer 5", "differ"),
-        ("split-brain read end", "heal", "entry.lost"),
+        ("split-brain read end", "heal", "entry.discarded"),
         ("raft-partition majority end", "join c1; request c1 get x at n1", "old-leader.leads"),
         ("pbft lie end", "request c1 get x", "pbft.read"),
         ("zab-survive without start", "request c3 put x 7 at n3", "no-answer"),

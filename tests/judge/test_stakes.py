@@ -13,7 +13,6 @@ LOGS = ["raft", "multi-paxos", "zab"]
 WRITE = "request c1 put x 8 at {0}"
 CUT_OFF = "partition {0} {1} | {2} {3} {4}"
 KEPT = "x=8 has survived: the original entry is committed."
-OVERWRITTEN = "x=8 was overwritten. c1 sent it again."
 RETRIED = "c1 has sent x=8 again"
 
 
@@ -78,10 +77,18 @@ def test_the_first_timer_decides_about_an_entry_on_one_follower(judge):
     assert not any("waiting" in sentence for sentence in kept + lost)
 
 
-@pytest.mark.parametrize("service", ["raft", "zab"])
-def test_a_returning_leader_has_its_entry_overwritten(judge, service):
-    assert story(judge, service, CUT_OFF, WRITE, 3000, "heal")[-1] == OVERWRITTEN
-    assert story(judge, service, *reaching(0), "crash {0}", 3000, "restart {0}")[-1] == OVERWRITTEN
+@pytest.mark.parametrize(("service", "fate"), [("raft", "overwritten"), ("zab", "discarded")])
+def test_a_returning_leader_loses_its_entry(judge, service, fate):
+    """Raft uses the index again. ZAB never uses a zxid twice."""
+    ending = f"x=8 was {fate}. c1 sent it again."
+    assert story(judge, service, CUT_OFF, WRITE, 3000, "heal")[-1] == ending
+    assert story(judge, service, *reaching(0), "crash {0}", 3000, "restart {0}")[-1] == ending
+
+
+def test_an_entry_beyond_the_end_of_the_new_leaders_log_is_not_overwritten(judge):
+    writes = ["join c2", WRITE, 5, "request c2 put y 9 at {0}", 30, "pause c1", "pause c2"]
+    told = story(judge, "raft", CUT_OFF, *writes, 3000, "heal")
+    assert told[-2:] == ["x=8 was overwritten.", "y=9 was discarded."]
 
 
 @pytest.mark.parametrize("service", LOGS)

@@ -17,9 +17,23 @@ const isLater = (s, {era}) => (s.accepted ? !equal(s.promised, era) : (s.current
 const isReassigned = (p, past) => past.applied('assign-slot').filter(it => it.slot === p.place && equal(it.op, p.op)).length > 1;
 
 const wasDeleted = (p, pic, past) => pic.members.some(id => !has(pic.state(id), p) && past.hasBeen(id, s => has(s, p)));
-const isLost = (p, pic, past) => ({
+/** Whether a server has any entry at that index, slot or zxid. */
+function usesPlace(s, {place}) {
+  if ('currentEpoch' in s) return s.log.some(({zxid}) => zxid === place);
+  return place <= s.log.length + (s.snapshot?.lastIncludedIndex ?? 0);
+}
+const isReplaced = (p, pic) => pic.count(s => usesPlace(s, p) && !has(s, p)) > 0;
+const isOutdated = (p, pic, past) => ({
   'there has been a later leader': pic.count(s => isLater(s, p)) > 0,
   'it is not committed': !pic.count(s => hasCommitted(s, p)) || isReassigned(p, past),
+});
+const isDiscarded = (p, pic, past) => ({...isOutdated(p, pic, past), 'a log has lost it': wasDeleted(p, pic, past), 'nothing has its place': !isReplaced(p, pic)});
+const isResent = (p, pic) => ({
+  'a log has the request again': p.op.client === p.sender && pic.count(s => JSON.stringify([s.log, s.accepted]).includes(JSON.stringify(p.op))) > 0,
+});
+const isLost = (p, pic, past) => ({
+  ...isOutdated(p, pic, past),
+  'what was overwritten has another entry in its place': !p.isOverwritten || isReplaced(p, pic) || isReassigned(p, past),
   'a log has lost it, or else one still has it': (p.isOverwritten ? wasDeleted(p, pic, past) : holders(p, pic).length > 0) || isReassigned(p, past),
 });
 
@@ -31,10 +45,9 @@ export const ENTRIES = {
     'its client has sent it': p.op.client === p.sender,
     'the leader has just logged it': JSON.stringify([past.began.state(p.leader).log, past.began.state(p.leader).accepted]).includes(JSON.stringify(p.op)),
   }),
-  'entry.resent': (p, pic, past) => ({
-    ...isLost(p, pic, past),
-    'a log has the request again': p.op.client === p.sender && pic.count(s => JSON.stringify([s.log, s.accepted]).includes(JSON.stringify(p.op))) > 0,
-  }),
+  'entry.resent': (p, pic, past) => ({...isLost(p, pic, past), ...isResent(p, pic)}),
+  'entry.discarded': isDiscarded,
+  'entry.discarded.resent': (p, pic, past) => ({...isDiscarded(p, pic, past), ...isResent(p, pic)}),
 };
 
 const gets = (p, pic, id) =>

@@ -13,13 +13,14 @@ import {say} from './saying.js';
 /** @import {Run} from '../../figure/story/run.js' */
 /** @import {Scene} from '../situations/scene.js' */
 /** `place` is an index, a slot or a zxid, and `era` a term, a ballot or an epoch. @typedef {{place: number, era: any, op: Fields}} Entry */
-/** A `lost` entry can no longer be committed. Once no log has it, it is `overwritten`. @typedef {'open'|'kept'|'lost'|'overwritten'} Fate */
+/** A `lost` entry can no longer be committed. Once no log has it, it is `gone`. @typedef {'open'|'kept'|'lost'|'gone'} Fate */
 /**
  * @typedef {object} Log
  * @property {string} appends the rule by which a leader makes an entry
  * @property {(s: Fields) => Entry[]} entriesOf
  * @property {(a: Entry, b: Entry) => number} byAge
  * @property {(s: Fields, entry: Entry) => 'open'|'kept'|'lost'|'compacted'} verdictOf what one server knows of an entry
+ * @property {(s: Fields, entry: Entry) => boolean} hasReplaced whether a server has another entry in this one's place
  */
 
 /** A story ends with the fate of at most this many entries. */
@@ -46,6 +47,7 @@ export const RAFT_LOG = {
     if (place <= s.commitIndex) return term === era ? 'kept' : 'lost';
     return term > era ? 'lost' : 'open'; // terms never decrease along a log
   },
+  hasReplaced: (s, {place, era}) => place < firstIndex(s) || (s.log[place - firstIndex(s)]?.term ?? era) !== era,
 };
 
 /** @type {Log} */
@@ -60,6 +62,7 @@ export const SLOTS = {
     if (place > s.log.length) return 'open';
     return isSameRequest(s.log[place - 1], op) ? 'kept' : 'lost';
   },
+  hasReplaced: (s, {place}) => place <= s.log.length,
 };
 
 /** @type {Log} */
@@ -72,6 +75,7 @@ export const ZAB_LOG = {
     if (s.log.some((/** @type {Fields} */ it) => it.zxid === place)) return place <= s.committed ? 'kept' : 'open';
     return s.phase === 'broadcast' && s.currentEpoch > era ? 'lost' : 'open';
   },
+  hasReplaced: () => false, // a zxid contains its epoch, so no later leader uses it again
 };
 
 /** The distinct entries of clients' writes in these scenes, oldest first. @param {Log} log @param {...Scene} scenes */
@@ -96,7 +100,7 @@ export function fateOf(log, scene, entry) {
 }
 
 /** @param {Log} log @param {Scene} scene @param {Entry} entry */
-const lossOf = (log, scene, entry) => (holdersOf(log, scene, entry).length ? 'lost' : 'overwritten');
+const lossOf = (log, scene, entry) => (holdersOf(log, scene, entry).length ? 'lost' : 'gone');
 
 /** As sentences call it. @param {Entry} entry */
 export const nameOf = ({op, place}) => (op.body ? `zxid ${zxidText(place)}` : commandText(op));
@@ -132,17 +136,21 @@ function finalFate(log, run, entry) {
 /** @param {Log} log @param {Run} run @param {Entry} entry @param {Entry[]} writes */
 function lossSentence(log, run, entry, writes) {
   const fate = finalFate(log, run, entry);
-  const isLost = fate === 'lost' || fate === 'overwritten';
+  const isLost = fate === 'lost' || fate === 'gone';
   const was = fateOf(log, run.before, entry);
-  const isNews = was === 'open' || (was === 'lost' && fate === 'overwritten');
+  const isNews = was === 'open' || (was === 'lost' && fate === 'gone');
   if (!isLost || !isNews) return null;
-  const left = holdersOf(log, run.sceneAt(run.end), entry).length;
-  const isOverwritten = !left || [run.before, ...beforeWins(run)].some(at => holdersOf(log, at, entry).length > left);
+  const scene = run.sceneAt(run.end);
+  const left = holdersOf(log, scene, entry).length;
+  const isDeleted = !left || [run.before, ...beforeWins(run)].some(at => holdersOf(log, at, entry).length > left);
+  const isOverwritten = isDeleted && scene.members.some(id => log.hasReplaced(scene.state(id), entry));
+  const isDiscarded = isDeleted && !isOverwritten;
   const params = {...entry, entry: nameOf(entry), isOverwritten};
   const retry = writes.find(it => it !== entry && isSameRequest(it.op, entry.op));
-  if (!retry) return say('entry.lost', params);
+  if (!retry) return say(isDiscarded ? 'entry.discarded' : 'entry.lost', params);
   const [original, again] = [entry, retry].map(it => appending(log, run, it));
-  return say('entry.resent', {...params, sender: entry.op.client, original, retry: again});
+  const key = isDiscarded ? 'entry.discarded.resent' : 'entry.resent';
+  return say(key, {...params, sender: entry.op.client, original, retry: again});
 }
 
 /** When a leader appends an entry, and which; or undefined if that was before the run. @param {Log} log @param {Run} run @param {Entry} entry */

@@ -7,7 +7,13 @@ import {isAsPlanned} from './experiment.js';
 /** @import {Prediction} from '../../lenses/predictions/cluster.js' */
 
 /** By a sentence's key, what it answers to “Will the entry survive?”. @type {Record<string, string>} */
-const FATES = {'conclusion.entry.kept': 'yes', 'conclusion.entry.lost': 'no', 'conclusion.entry.resent': 'no'};
+const FATES = {
+  'conclusion.entry.kept': 'yes',
+  'conclusion.entry.lost': 'no',
+  'conclusion.entry.resent': 'no',
+  'conclusion.entry.discarded': 'no',
+  'conclusion.entry.discarded.resent': 'no',
+};
 
 /** The story is cut before it is told, so its ending is known when the question is asked.
  * @param {Desk['ctx']} ctx @param {Prediction} prediction */
