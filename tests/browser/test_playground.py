@@ -135,7 +135,7 @@ def test_a_late_copy_is_released_by_touches_and_undo_takes_moves_back(
     page.get_by_role("button", name="Go on").click()
     expect(values).to_have_text(["42", "42", "0", "0", "42"])
     page.get_by_role("button", name="Lower N").click()
-    expect(values).to_have_text(["0"] * 4)
+    expect(values).to_have_text(["42"] * 4)
     undo.click()
     expect(values).to_have_text(["42", "42", "0", "0", "42"])
     page.locator("[data-set='n3 n4']").click()

@@ -108,16 +108,64 @@ def test_the_first_press_uses_the_key_that_is_shown_and_keeps_its_value(player: 
 
 
 @pytest.mark.ci
-def test_each_key_keeps_its_value_while_another_is_shown(player: Player) -> None:
+def test_the_value_that_is_shown_outlasts_every_change_of_key(player: Player) -> None:
     player.move(write=["n1", "n2"])
     assert [it["version"] for it in player.row["servers"][:3]] == ["v2", "v2", "v1"]
-    assert "The key bill keeps its value" in player.move(settings={"n": 4})
+    assert "copies 42 to the key seats" in player.move(settings={"n": 4})
+    assert (player.values[:4], player.row["formula"]["w"]) == (["42"] * 4, 2)
     player.move(write=["n3", "n4"])
-    assert "has kept its value" in player.move(settings={"n": 3})
-    assert (player.row["settings"]["key"], player.values[:3]) == ("bill", ["42", "42", "7"])
-    assert "The key bill keeps its value" in player.move(settings={"sloppy": True})
-    player.move(settings={"n": 4, "sloppy": False})
-    assert player.values[:4] == ["0", "0", "42", "42"]
+    assert "copies 17 to the key bill" in player.move(settings={"n": 3})
+    assert (player.row["settings"]["key"], player.values[:3]) == ("bill", ["17"] * 3)
+    assert "copies 17" in player.move(settings={"sloppy": True})
+    assert "It has the same value" in player.move(settings={"sloppy": False})
+    player.move(settings={"n": 4})
+    assert player.values[:4] == ["17"] * 4
+
+
+@pytest.mark.parametrize("value", ["9", "it's"])
+def test_settings_before_the_first_write_keep_the_value_and_the_formula_follows(
+    player: Player, value: str
+) -> None:
+    player.act(control=("client.request", {"text": f'put bill "{value}"'}))
+    assert "copies" in player.move(settings={"n": 5})
+    player.move(settings={"w": 4})
+    assert (player.values, player.row["formula"]) == ([value] * 5, {"n": 5, "w": 4, "r": 2, "note": ""})
+
+
+def test_a_result_is_drawn_only_with_the_values_that_gave_it(player: Player) -> None:
+    player.move(settings={"n": 5}, write=["n1", "n2"])
+    player.move(read=["n4", "n5"])
+    assert player.row["clients"][1]["title"] == "Reader got 0: stale"
+    player.press("deliver-late")
+    reader = player.row["clients"][1]
+    assert (player.values, reader["title"], "request" in reader) == (["42"] * 5, "Reader", False)
+
+
+@pytest.mark.ci
+def test_another_clients_result_loses_its_lines_when_the_copies_change(player: Player) -> None:
+    visitor = player.visitor
+    for text in (
+        "tell c1 levels 1 1",
+        "hold every StoreRequest n1 -> *",
+        "request c1 put bill 9 at n1",
+        "request c1 get bill at n3",
+    ):
+        visitor.room.command(f"{text} on quorum", None)
+    assert visitor.look_until(lambda: "got" in player.row["clients"][-1]["title"], 90)
+    assert player.row["clients"][-1]["request"]["quorum"] == ["n3"]
+    for number in [number for number, it in player.line.sim.cluster.moved.items() if it.held]:
+        visitor.room.command(f"deliver #{number}", None)
+    assert visitor.look_until(lambda: player.values[:3] == ["9"] * 3, 90)
+    reader = player.row["clients"][-1]
+    assert (reader["title"], reader["sub"]) == ("c1 got 7: stale", "before the copies changed")
+    assert "request" not in reader
+
+
+def test_a_result_stays_while_its_servers_would_give_it_again(player: Player) -> None:
+    player.press("write")
+    player.move(read=["n2", "n3"])
+    player.press("deliver-late")
+    assert player.row["clients"][1]["title"] == "Reader got 42"
 
 
 @pytest.mark.ci
@@ -145,7 +193,7 @@ def test_a_finished_write_keeps_its_w_and_its_replicas(player: Player) -> None:
     assert (row["formula"]["w"], row["overlap"]) == (2, [])
     assert row["clients"][0]["request"]["quorum"] == ["n1", "n2"]
     player.move(settings={"n": 2})
-    assert player.values == ["∅", "0", "", "", ""]
+    assert player.values == ["∅", "42", "", "", ""]
 
 
 def test_each_cure_is_explained_and_tried_in_the_worst_case(player: Player) -> None:
@@ -155,8 +203,8 @@ def test_each_cure_is_explained_and_tried_in_the_worst_case(player: Player) -> N
     assert "the read overlaps the last confirmed write" in player.press("read")
     player.move(settings={"w": 2, "r": 2})
     assert [it["aim"] for it in player.row["clients"]] == [["n1", "n2"], ["n2", "n3"]]
-    assert "uses another key" in player.move(settings={"n": 4})
-    assert player.row["clients"][0]["title"] == "Writer wrote 0"
+    assert "Each N has its own key" in player.move(settings={"n": 4})
+    assert player.row["clients"][0]["title"] == "Writer wrote 42"
 
 
 def test_one_button_leads_through_the_four_limits(player: Player) -> None:

@@ -9,6 +9,13 @@ import {numberOf} from './versions.js';
 
 /** The playground gives this value to a key that has none, or that starts afresh. */
 export const FIRST_VALUE = '0';
+/** The values that a visitor's writes get. They are in no order, so that nobody takes a value for a version. */
+export const VALUES = ['42', '17', '85', '23', '64', '31', '96', '58', '12', '79'];
+
+/** Whether a write only gives a key its starting value: the first value, or on all replicas one that no visitor has written.
+ * @param {Fields} write */
+export const isStartingWrite = ({value, level, policy}) =>
+  value === FIRST_VALUE || (level === policy?.n && !VALUES.includes(value));
 
 /** The keys for settings other than the store's own. Among five servers, the named ones have their home on the first. */
 export const PLAYGROUND_KEYS = [

@@ -5,14 +5,16 @@ const allUse = (pic, wanted) => players(pic).length > 0 && players(pic).every(s 
 const uses = wanted => (params, pic) => ({'its clients are set so': allUse(pic, wanted(params))});
 
 const isStored = (key, pic) => pic.members.some(id => pic.state(id).store[key]?.length);
-const turns = sloppy => ({key, n, old}, pic) => ({
+const holds = (store, key, value) => store[key]?.some(it => it.value === value);
+const copies = sloppy => ({key, n, value}, pic) => ({
   'its clients are set so': allUse(pic, {key, n, sloppy}),
-  'the other key has a value': old !== key && isStored(old, pic),
+  'the key has that value': pic.count(({store}) => holds(store, key, value)) > 0,
+  'another key had it': pic.count(({store}) => Object.keys(store).some(it => it !== key && holds(store, it, value))) > 0,
 });
 
 export const PLAYGROUND = {
-  'playground.key.other': turns(false),
-  'playground.key.sloppy.other': turns(true),
+  'playground.key.copied': copies(false),
+  'playground.key.copied.sloppy': copies(true),
   'playground.key.back': ({key, n}, pic) => ({'its clients are set so': allUse(pic, {key, n}), 'it has a value': isStored(key, pic)}),
   'playground.key': uses(({key, n}) => ({key, n, sloppy: false})),
   'playground.key.sloppy': uses(({key, n}) => ({key, n, sloppy: true})),

@@ -1,7 +1,7 @@
 /** What the row is about: one key, with its last recorded write and read. */
 
 import {requestsOf, shownKey} from '../../lenses/boards/quorum.js';
-import {FIRST_VALUE, latestPolicy} from '../../lenses/policies.js';
+import {FIRST_VALUE, isStartingWrite, latestPolicy} from '../../lenses/policies.js';
 import {includes, levelsOf, missedBy, replaces, replicasInRow, valuesOf} from '../../lenses/versions.js';
 import {READER, RIVAL, WRITER, roleOf} from '../roles.js';
 
@@ -10,11 +10,11 @@ import {READER, RIVAL, WRITER, roleOf} from '../roles.js';
 /** @import {Scene} from '../../lenses/situations/scene.js' */
 /** @import {Version} from '../../lenses/versions.js' */
 
-/** Whether a request only prepares another: it gives a key its first value, or shows a writer what to replace.
+/** Whether a request only prepares another: it gives a key its starting value, or shows a writer what to replace.
  * @param {import('../../types.js').Fields} request */
-export const isPreparation = ({client, op, value}) =>
-  [WRITER, READER, RIVAL].includes(roleOf(client)) &&
-  (op === 'put' ? value === FIRST_VALUE : roleOf(client) !== READER);
+export const isPreparation = request =>
+  [WRITER, READER, RIVAL].includes(roleOf(request.client)) &&
+  (request.op === 'put' ? isStartingWrite(request) : roleOf(request.client) !== READER);
 
 export class Facts {
   /** @param {Scene} scene @param {boolean} [isInPlayground] where the room's own finished requests are no news */
@@ -35,11 +35,21 @@ export class Facts {
     this.requests = this.all.filter(it => it.asked >= since && !isPreparation(it));
     this.lastWrite = this.requests.findLast(({op}) => op === 'put');
     const last = this.requests.at(-1);
-    /** A read is drawn until the next write, or until the playground has another R. */
-    this.read = last?.op === 'get' && last.level === (this.policy?.r ?? last.level) ? last : undefined;
+    const isOver = last && this.policy && (last.level !== this.policy.r || this.isOvertaken(last));
+    /** A read is drawn until the next write; in the playground also until R, or what its servers hold, has changed. */
+    this.read = last?.op === 'get' && !isOver ? last : undefined;
     /** The confirmed write that this read has missed. @type {Request|undefined} */
     this.missed = this.read && missedBy(this.options, [{answers: this.all}], this.read);
     this.write = this.missed ?? (this.hasOutdatedFailure ? undefined : this.lastWrite);
+  }
+
+  /** Whether the servers that answered a read would now give another result. @param {Request} request */
+  isOvertaken({op, outcome, quorum, versions}) {
+    if (op !== 'get' || outcome !== 'ok') return false;
+    const held = quorum.flatMap((/** @type {string} */ id) => this.versionsAt(id));
+    const covers = (/** @type {Version[]} */ have, /** @type {Version[]} */ wanted) =>
+      wanted.every(it => includes(this.options, have, it));
+    return !covers(versions, held) || !covers(held, versions);
   }
 
   /** Whether the last write has failed with a W that its client no longer uses. Its arcs could pass for a success. */
@@ -55,13 +65,13 @@ export class Facts {
     return values.size === 1 && this.all.every(({outcome}) => outcome);
   }
 
-  /** Whether the writer's last word was to give the key its first value. */
-  get isReset() {
+  /** The key's starting value, if the writer has written nothing since. @returns {string|undefined} */
+  get startingValue() {
     const last = this.all.findLast(({op}) => op === 'put');
-    return last?.outcome === 'ok' && isPreparation(last) && roleOf(last.client) === WRITER;
+    return last?.outcome === 'ok' && isPreparation(last) && roleOf(last.client) === WRITER ? last.value : undefined;
   }
 
-  /** When the key was last given its first value. A client forgets its oldest requests, so the copies count too. */
+  /** When the key was last given its starting value. A client forgets its oldest requests, so the copies count too. */
   lastReset() {
     const asked = this.all.filter(it => it.op === 'put' && isPreparation(it)).map(it => it.asked);
     return Math.max(0, ...asked, ...this.stored.filter(it => it.value === FIRST_VALUE).map(it => it.stamp.at));

@@ -42,7 +42,7 @@ export function modelOf(facts, i18n, aims) {
   return {
     servers: scene.members.map(id => serverOf(facts, id, i18n)),
     clients,
-    overlap: read?.quorum.filter(id => written.includes(id)) ?? [],
+    overlap: read && !facts.isOvertaken(read) ? read.quorum.filter(id => written.includes(id)) : [],
     late: lateOf(facts, i18n),
     formula: scene.lens.isUnconcluded ? undefined : formulaOf(facts, i18n),
   };
@@ -117,8 +117,8 @@ const levelOf = ({scene, settings, policy}, id, side) =>
 const idleClient = (facts, id, side, i18n) => ({
   ...{id, side, at: (facts.scene.members.length - 1) / 2},
   title:
-    side === 'w' && facts.isReset
-      ? say(i18n, 'put.ok', {client: clientName(id, i18n), value: FIRST_VALUE})
+    side === 'w' && facts.startingValue !== undefined
+      ? say(i18n, 'put.ok', {client: clientName(id, i18n), value: facts.startingValue})
       : clientName(id, i18n),
   sub: facts.scene.lens.isUnconcluded ? '' : say(i18n, 'first', {need: levelOf(facts, id, side)}),
   tone: side === 'w' ? 'new' : 'read',
@@ -135,9 +135,11 @@ function clientOf(facts, request, side, i18n) {
   const tone = side === 'r' ? 'read' : toneOf(facts, request) === 'rival' ? 'rival' : 'new';
   const ending = isStale ? '.stale' : outcome ? `.${outcome}` : '';
   const asksAll = phase !== 'ask' && outcome !== 'time-out' && (side === 'w' || facts.options.ask === 'all');
+  const title = say(i18n, outcome === 'time-out' ? outcome : op + ending, params);
+  const named = {id: client, side, at: facts.scene.members.indexOf(server), title};
+  if (facts.isOvertaken(request)) return {...named, sub: say(i18n, 'get.overtaken'), tone: isStale ? 'bad' : tone};
   return {
-    ...{id: client, side, at: facts.scene.members.indexOf(server)},
-    title: say(i18n, outcome === 'time-out' ? outcome : op + ending, params),
+    ...named,
     sub: say(i18n, isOlder ? 'get.older' : outcome === 'failed' ? 'few' : 'first', params),
     tone: isStale || isOlder ? 'bad' : outcome && outcome !== 'ok' ? 'failed' : tone,
     request: {server, quorum, tone, asked: [...new Set([...(asksAll ? facts.replicas : []), ...quorum])]},

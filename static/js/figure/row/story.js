@@ -3,6 +3,7 @@
 
 import {bodyOf} from '../../core/events.js';
 import {ofNetwork} from '../../lenses/conclusions/network.js';
+import {FIRST_VALUE} from '../../lenses/policies.js';
 import {cue} from '../../lenses/stories/cues.js';
 import {finish} from '../story/director.js';
 import {Run} from '../story/run.js';
@@ -28,9 +29,11 @@ export function retold(story, lens, stretch, reader) {
   if (!after.policy || hitsServer || run.before.waiting.some(({s}) => s.policy)) return story;
   const request = after.requests.find(({asked}) => asked >= run.began);
   const next = reader.suggestions(after);
-  if (request) return ofRequest({...story, next: [...next, ...story.next]}, run, [before, after], request, reader);
+  const copied = copying(run, before, after);
+  if (request && !copied.length)
+    return ofRequest({...story, next: [...next, ...story.next]}, run, [before, after], request, reader);
   const rest = hasNewCuts(run) ? [] : [...settings(run, before, after), ...arrivals(run, before)];
-  const prepared = preparation(run, before, after);
+  const prepared = [...copied, ...preparation(run, before, after)];
   const isOnlyRead = prepared[0]?.key === 'beat.playground.reads-first'; // it has made the new settings hold
   const cues = (
     isOnlyRead ? [...rest.map(it => ({...it, to: prepared[0].from})), ...prepared] : [...prepared, ...rest]
@@ -77,15 +80,28 @@ function kindOf(op, {write, settings: {n, r}}) {
 /** @param {Run} run */
 const hasNewCuts = run => String([...run.sceneAt(run.began).cut]) !== String([...run.before.cut]);
 
-/** One sentence for the requests that come first, at the moment when they are over. Where the picture turns to another key,
- * it says that the last one's value is still there. @param {Run} run @param {Facts} before @param {Facts} after @returns {Cue[]} */
+/** The sentence of a move that takes the value shown to another key, at the moment when the last copy is stored.
+ * @param {Run} run @param {Facts} before @param {Facts} after @returns {Cue[]} */
+function copying(run, before, {all, settings: {key, n, sloppy}}) {
+  const last = all.at(-1);
+  const isOrdered = !run.events.some(({kind}) => kind === 'request'); // the visitor's own writes are requests
+  if (key === before.settings.key || !isOrdered || last?.op !== 'put' || last.outcome !== 'ok') return [];
+  if (last.asked < run.began || last.value !== before.newest.at(-1)?.value) return [];
+  const stores = run.events.filter(e => e.kind === 'deliver' && bodyOf.deliver(e).type === 'StoreRequest');
+  const time = Math.max(last.answered, stores.at(-1)?.time ?? 0);
+  const params = {client: last.client, key, n, value: last.value};
+  return cue({time}, 'prepare', `playground.key.copied${sloppy ? '.sloppy' : ''}`, params, {isSummary: true});
+}
+
+/** One sentence for the requests that come first, at the moment when they are over.
+ * @param {Run} run @param {Facts} before @param {Facts} after @returns {Cue[]} */
 function preparation(run, before, {all, settings: {key, n, sloppy}}) {
   const last = all.findLast(it => it.asked >= run.began && it.outcome && isPreparation(it));
-  if (!last) return [];
+  if (!last || (last.op === 'put' && last.value !== FIRST_VALUE)) return [];
   const old = before.settings.key;
-  const fresh = `key${sloppy ? '.sloppy' : ''}${old !== key && before.stored.length ? '.other' : ''}`;
+  const fresh = `key${sloppy ? '.sloppy' : ''}`;
   const name = last.op === 'put' ? fresh : old === key ? 'reads-first' : 'key.back';
-  const params = {client: last.client, key, n, old};
+  const params = {client: last.client, key, n};
   return cue({time: last.answered}, 'prepare', `playground.${name}`, params, {isSummary: true});
 }
 

@@ -1,6 +1,6 @@
 /** The stories of a quorum store: a write, a read, and the repair of what a read has found out of date. */
 
-import {FIRST_VALUE, settingsOf} from '../policies.js';
+import {isStartingWrite, settingsOf} from '../policies.js';
 import {failedWriteIn, replicasOf} from '../situations/quorum.js';
 import {answerTo, asking, cue, flying, helpersIn, isSameRequest, requestIn, slotsOf} from './cues.js';
 
@@ -150,7 +150,7 @@ function meeting(run, {client, key}, reached, slots) {
   const write = writes.sort((a, b) => a.answered - b.answered).at(-1);
   const {n, sloppy} = settingsOf(run.sceneAt(reached.time), key);
   if (!write || sloppy) return []; // stand-ins promise no overlap
-  if (write.policy && write.value === FIRST_VALUE) return []; // the playground does not draw that write
+  if (write.policy && isStartingWrite(write)) return []; // the playground does not draw that write
   /** @type {string[]} */ const readers = reached.data.quorum;
   const nodes = readers.filter(id => write.quorum.includes(id)).sort();
   const kind = slots.need + write.level > n ? 'meets' : nodes.length ? 'meets.luck' : 'apart';

@@ -2,9 +2,10 @@
 
 import {READER, RIVAL, WRITER, roleOf} from '../../figure/roles.js';
 import {requestsOf} from '../../lenses/boards/quorum.js';
-import {FIRST_VALUE, PLAYGROUND_KEYS} from '../../lenses/policies.js';
+import {FIRST_VALUE, PLAYGROUND_KEYS, VALUES} from '../../lenses/policies.js';
 import {Scene} from '../../lenses/situations/scene.js';
-import {includes, preference, replicasInRow} from '../../lenses/versions.js';
+import {includes, preference, replicasInRow, valuesOf} from '../../lenses/versions.js';
+import {quoteWord} from '../actions/common.js';
 import {coordinatorOf} from './sets.js';
 
 /** @import {Fields} from '../../types.js' */
@@ -22,8 +23,6 @@ import {coordinatorOf} from './sets.js';
  */
 
 const ON = 'on quorum';
-/** In no order, so that nobody takes a value for a version. */
-const VALUES = ['42', '17', '85', '23', '64', '31', '96', '58', '12', '79'];
 
 /** Changing N or sloppiness under a key's copies would break the overlap, so each pair has a key of its own. For the store's
  * own pair that is the key which the room's clients have used last. The replicas of the others begin at the first server.
@@ -45,7 +44,7 @@ export function settingsAfter(facts, change) {
   return {key: keyFor(facts, n, isSloppy), n, w: Math.min(w, n), r: Math.min(r, n), sloppy: isSloppy, readRepair};
 }
 
-/** A key that has a value keeps it, unless the move says otherwise.
+/** A change of settings keeps the value that is shown, unless the move says otherwise.
  * @param {Facts} facts @param {Move} move @param {string[]} [departed] the clients that have left, whose names are used up
  * @returns {string[]|string} the commands, or the key of the reason why there are none */
 export function commandsFor(facts, move, departed = []) {
@@ -58,8 +57,17 @@ export function commandsFor(facts, move, departed = []) {
   const rival = move.isRival || script.find(RIVAL) ? script.client(RIVAL) : '';
   if (move.write) script.write(move.isRival ? rival : writer, move.write, resets);
   else if (move.read) script.read(reader, move.read, resets);
-  else if (resets || isOtherKey) script.turnToKey(writer, resets);
+  else if (move.resets || isOtherKey) script.turnToKey(writer, startingValue(facts, script, move));
   return script.texts.length ? script.texts : 'playground.why.same';
+}
+
+/** What the key of a move's settings must be given, or undefined if it has the value that is shown.
+ * @param {Facts} facts @param {Script} script @param {Move} move @returns {string|undefined} */
+function startingValue({newest, settings}, script, {resets}) {
+  const shown = newest.at(-1)?.value;
+  if (resets || shown === undefined) return FIRST_VALUE;
+  const hasIt = (/** @type {string} */ id) => valuesOf(script.versionsAt([id])) === shown;
+  return script.settings.key === settings.key || script.replicas.every(hasIt) ? undefined : shown;
 }
 
 /** Lets the late copies go on, except those that would cross a cut or meet a server that is down. @param {Facts} facts */
@@ -159,7 +167,7 @@ class Script {
       late.map(id => `StoreRequest ${server} -> ${id}`),
       ['StoreRequest', 'Fetched'],
     );
-    this.prepare(client, late[0] ?? server, resets);
+    this.prepare(client, late[0] ?? server, resets ? FIRST_VALUE : undefined);
     this.texts.push(`request ${client} put ${this.settings.key} ${this.nextValue()} at ${server} ${ON}`);
   }
 
@@ -170,31 +178,34 @@ class Script {
       late.map(id => `Fetched ${id} -> ${server}`),
       resets ? ['StoreRequest', 'Fetched'] : ['Fetched'],
     );
-    if (resets) this.prepare(client, late[0] ?? server, true);
+    if (resets) this.prepare(client, late[0] ?? server, FIRST_VALUE);
     this.texts.push(`request ${client} get ${this.settings.key} at ${server} ${ON}`);
   }
 
   /** The picture follows the latest request, so settings for another key need one. A read leaves the key's value alone.
-   * @param {string} client @param {boolean} resets */
-  turnToKey(client, resets) {
+   * @param {string} client @param {string} [value] with which the key starts */
+  turnToKey(client, value) {
     const reached = (/** @type {string} */ id) => this.scene.reach(id, this.replicas).length;
     const [server] = [...this.scene.up].sort((a, b) => reached(b) - reached(a));
     this.hold([], ['StoreRequest', 'Fetched']);
-    if (resets) return this.prepare(client, server, true);
+    if (value !== undefined) return this.prepare(client, server, value);
     this.tell(client, `route ${server}`);
     this.tell(client, `read ${this.settings.key} ${reached(server) || 1}`);
   }
 
   /** Queues what must come before a write: a read of what the client has not seen, or that would stay as a sibling, and
-   * the key's first value. @param {string} client @param {string} server one whose messages no rule holds @param {boolean} resets */
-  prepare(client, server, resets) {
-    const {key} = this.settings;
+   * the key's starting value. A value of the visitor's is drawn as a write, so it waits for W and not for all.
+   * @param {string} client @param {string} server one whose messages no rule holds @param {string} [value] */
+  prepare(client, server, value) {
+    const {key, w} = this.settings;
     const reached = this.scene.reach(server, this.replicas);
     const seen = this.stateOf(client)?.seen[key] ?? [];
     const hasNews = this.versionsAt(reached).some(it => !includes(this.options, seen, it));
-    if (hasNews || resets) this.tell(client, `route ${server}`);
+    if (hasNews || value !== undefined) this.tell(client, `route ${server}`);
     if (hasNews) this.tell(client, `read ${key} ${reached.length}`);
-    if (resets) this.tell(client, `write ${key} ${FIRST_VALUE} ${reached.length || 1}`);
+    if (value === undefined) return;
+    const level = Math.min(VALUES.includes(value) ? w : Infinity, reached.length || 1);
+    this.tell(client, `write ${key} ${quoteWord(value)} ${level}`);
   }
 
   /** @param {string[]} ids @returns {Version[]} */
