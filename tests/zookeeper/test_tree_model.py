@@ -309,6 +309,15 @@ def test_a_closed_session_is_named_as_the_cause_of_its_notification() -> None:
     assert run.followed()[-1]["caption"] == "beat.tree.closed.notified"
 
 
+@pytest.mark.parametrize(
+    "lines", [["quit"], ["create -e /a x", "close"], ["create -e /a", "get -w /a", "quit"]]
+)
+def test_a_new_session_ends_the_sentence_about_the_closed_one(lines: list[str]) -> None:
+    run = Run()
+    run.type("c1", "ls /", *lines, "connect")
+    assert run.followed()[-1]["caption"] == "beat.tree.opened"
+
+
 def test_the_client_that_sets_a_room_up_is_neither_told_of_nor_drawn() -> None:
     run = Run()
     run.do("join setup on zookeeper", "tell setup zk 'create /a'", "tell setup close")

@@ -164,6 +164,10 @@ const CLAIMS = {
       return node === id && past.sent(m => m.src === id && m.type === 'Call' && m.sent <= time && !isAnswered(m));
     }),
   ),
+  opened: each('it has a session, and has closed another', (id, _, pic) => {
+    const {session} = pic.asks(id);
+    return session > 0 && committed(pic).some(it => it.body.txn === 'closeSession' && it.cxid && it.session !== session);
+  }),
   moved: each('it has gone on there', (id, p, _, past) =>
     past.applied('session-goes-on').some(it => it.client === id && p.servers.includes(it.node)),
   ),

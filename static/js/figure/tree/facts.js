@@ -266,7 +266,9 @@ const RULES = {
   'session-established'(model, node, {server}, before) {
     const {session} = clientIn(before, node);
     const moved = session ? fact(model, 'moved', model.owners[session]?.name ?? node, {servers: [server]}) : [];
-    return [...moved, ...droppedWrite(model, node, before)];
+    const hasClosed = !session && model.recent.some(({kind, who}) => kind.startsWith('closed') && who[0] === node);
+    const opened = hasClosed ? fact(model, 'opened', node, {}, {isCause: true}) : [];
+    return [...moved, ...opened, ...droppedWrite(model, node, before)];
   },
   'client-hangs-up'(model, node, {client}, before) {
     const {session} = before.view.nodes[node].services[SERVICE].state.clients[client] ?? {};
