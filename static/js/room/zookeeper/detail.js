@@ -17,7 +17,8 @@ import {
   zxidText,
   textOf,
 } from '../../figure/zookeeper-values.js';
-import {branchOff} from '../actions/common.js';
+import {branchOff, tellsStories} from '../actions/common.js';
+import {MAX_SKIP_MS, expiryOf, skipToExpiry} from './expiry.js';
 import {UNWATCH_REQUEST} from './watching.js';
 
 /** @import {I18n} from '../../types.js' */
@@ -52,7 +53,7 @@ export function detail(explorer) {
     return html`<h3 class="z-path">${path}</h3><p class="p-empty">${t(explorer.server ? 'zk.nothere' : 'zk.nothere.ensemble', {node: explorer.server})}</p>
     ${answer.side === 'there' ? html`<p class="p-aside">${t('zk.only.there')}</p>` : nothing}`;
   return html`<h3 class="z-path">${crumbs(explorer, path)}</h3>
-    <p class="z-what">${describeZnode(explorer, node)}</p>
+    <p class="z-what">${describeZnode(explorer, node)}</p>${skipButton(explorer, node, path)}
     ${answer.side === 'here' || answer.side === 'differs' ? html`<p class="z-lag behind">${t(`zk.side.${answer.side}.text`)}</p>` : nothing}
     ${data(explorer, node)}
     ${actions(explorer, node, path)}
@@ -71,7 +72,7 @@ export function briefDetail(explorer) {
   const watch = explorer.watching.kindsAt(path).length ? 'unwatch' : 'watch';
   const ids = ['edit', 'create', watch, ...(path === '/' ? [] : [node.numChildren ? 'deleteall' : 'delete'])];
   return html`<h3 class="z-path">${path}</h3>
-    ${explorer.isBesideTree ? html`<p class="z-what">${describeZnode(explorer, node)}</p>` : nothing}
+    ${explorer.isBesideTree ? html`<p class="z-what">${describeZnode(explorer, node)}</p>${skipButton(explorer, node, path)}` : nothing}
     ${words ? html`<pre class="z-data" tabindex="0" aria-label=${t('zk.data')}>${words}</pre>` : nothing}
     <div class="z-actions">${ids.map(id => actionButton(explorer, id, node, path))}</div>
     ${explorer.isBesideTree ? stat(explorer, node) : nothing}`;
@@ -116,11 +117,32 @@ function crumbs(explorer, path) {
 function describeZnode(explorer, node) {
   const {t} = explorer.ctx.i18n;
   const owner = node.ephemeralOwner ? ownerOf(explorer.ctx, explorer.view, node.ephemeralOwner) : '';
-  const text = t(`zk.what.${node.kinds[0]}`, {
-    owner: owner || hex(node.ephemeralOwner),
-    left: node.ttlLeft === null || node.ttlLeft === undefined ? '–' : `${(node.ttlLeft / 1000).toFixed(1)} s`,
-  });
+  const text = node.ttl
+    ? describeTtl(explorer, node)
+    : t(`zk.what.${node.kinds[0]}`, {owner: owner || hex(node.ephemeralOwner)});
   return html`${node.ephemeralOwner ? html`<span class="z-kind ephemeral ${colourOf(node.ephemeralOwner)}" aria-hidden="true"></span> ` : nothing}${withTerms(text, explorer.ctx.i18n)}`;
+}
+
+/** The time left is that of the moment shown: the znode is only fetched again when the tree changes. Hundredths of a second
+ * are seen to pass in slow motion. @param {Explorer} explorer @param {any} node */
+function describeTtl({ctx, shown}, node) {
+  const {t} = ctx.i18n;
+  const expiry = expiryOf(node);
+  if (expiry === undefined) return t('zk.what.ttl.parent');
+  const leftUs = expiry - (shown?.time ?? 0);
+  return leftUs > 0
+    ? t('zk.what.ttl', {left: `${(Math.ceil(leftUs / 1e4) / 100).toFixed(2)} s`})
+    : t('zk.what.ttl.over');
+}
+
+/** @param {Explorer} explorer @param {any} node @param {string} path */
+function skipButton({ctx, hand}, node, path) {
+  const expiry = expiryOf(node);
+  if (expiry === undefined || hand.mayTry() !== true || !tellsStories(ctx)) return nothing;
+  const leftMs = (expiry - ctx.store.now) / 1000;
+  if (leftMs <= 0 || leftMs > MAX_SKIP_MS) return nothing;
+  const skip = () => skipToExpiry(ctx, path, expiry).catch(error => ctx.actions.notice(ctx.actions.explain(error)));
+  return html`<div class="z-actions"><button type="button" class="button small z-skip" @click=${skip}>${ctx.i18n.t('zk.ttl.skip')}</button></div>`;
 }
 
 /** The usual three, and the rest under *More*. @param {Explorer} explorer @param {any} node @param {string} path */

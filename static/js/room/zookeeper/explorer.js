@@ -58,6 +58,11 @@ export class Explorer {
     this.revealed = '';
   }
 
+  /** A TTL znode's time passes without events. */
+  get ticks() {
+    return Boolean(this.source.answer?.node?.ttl);
+  }
+
   get base() {
     return znodesUrl(this.ctx);
   }
