@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from collections.abc import Sequence
 from typing import NamedTuple
 from urllib.parse import urlencode
 
@@ -41,10 +42,22 @@ def experiment_card(request: Request, show: str) -> Card:
     names = [name for name in show.partition("#")[0].split(",")[:2] if name in PROTOCOLS]
     protocols = " / ".join(title_and_summary("protocol", name, lang)[0] for name in names)
     title = sentence("server.experiment" if names else "server.experiment.any", {"protocol": protocols}, lang)
-    found = card(
-        request, "protocol", names[0] if names else "raft", title, texts(lang)["server.experiment.text"]
-    )
-    return found._replace(address="", oembed="")
+    return _card_of_unseen_run(request, names, title, texts(lang)["server.experiment.text"])
+
+
+def room_card(request: Request, title: str, shown: Sequence[str]) -> Card:
+    """Return the preview of a room that opens on these protocols. It names no address either, because a
+    driver's link has its token in the fragment."""
+    said = texts(language(request))
+    names = [name for name in shown if name in PROTOCOLS]
+    return _card_of_unseen_run(request, names, title or said["server.room"], said["server.room.text"])
+
+
+def _card_of_unseen_run(request: Request, protocols: Sequence[str], title: str, text: str) -> Card:
+    """Return a preview with a picture of the first protocol's usual run. The picture has no sentence, which
+    would be about another run than the link's."""
+    query = {"protocol": protocols[0] if protocols else "raft", "lang": language(request), "caption": "false"}
+    return Card(title, text, "", f"{public_address(request)}/embed/picture.png?{urlencode(query)}", "")
 
 
 def title_and_summary(kind: str, name: str, lang: Lang) -> tuple[str, str]:

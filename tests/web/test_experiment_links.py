@@ -3,6 +3,7 @@
 import hashlib
 import json
 import re
+from xml.etree.ElementTree import fromstring
 
 import msgspec
 import pytest
@@ -87,3 +88,14 @@ def test_a_chats_preview_names_the_protocol_and_no_address_without_the_experimen
     assert title in card["title"]
     assert "url" not in card
     assert "/embed/picture.png?protocol=" in card["image"]
+    assert card["image"].endswith("caption=false")
+
+
+@pytest.mark.ci
+def test_a_picture_can_be_had_without_its_sentence(served):
+    told, silent = (
+        served.http.get(f"/embed/picture.svg?protocol=raft{it}").text for it in ("", "&caption=false")
+    )
+    sentence = "".join(fromstring(told)[-1].itertext())
+    assert len(sentence.split()) > 3
+    assert sentence not in "".join(fromstring(silent).itertext())

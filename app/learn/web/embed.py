@@ -72,10 +72,12 @@ async def still(
     at: Annotated[str, Query(max_length=40)] = "",
     challenge: Annotated[str, Query(max_length=40)] = "",
     theme: Theme = "light",
+    caption: bool = True,
 ) -> Response:
     """Return a moment as a picture, which pages of any site may show."""
     asked, lang = StillAddress(lesson, scenario, protocol, at, challenge), language(request)
-    data = await draw(request, draw_picture, await find_lesson(shelf, lesson), asked, lang, theme, kind)
+    lessons = await find_lesson(shelf, lesson)
+    data = await draw(request, draw_picture, lessons, asked, lang, theme, kind, caption)
     response = cached_response(request, data, TYPES[kind])
     response.headers["Cross-Origin-Resource-Policy"] = "cross-origin"
     return response

@@ -67,13 +67,19 @@ class Still(NamedTuple):
 
 
 def draw_picture(
-    lessons: Lessons, asked: StillAddress, lang: Lang, theme: Theme, kind: Literal["svg", "png"]
+    lessons: Lessons,
+    asked: StillAddress,
+    lang: Lang,
+    theme: Theme,
+    kind: Literal["svg", "png"],
+    has_caption: bool = True,
 ) -> bytes:
     """Draw the moment that was asked for, or else one halfway through. Raises Refused if there is none."""
     if svg := _of_shop(lessons, asked, lang, theme):
         return png(svg) if kind == "png" else svg.encode()
     it = _still(lessons, asked)
-    svg = picture(it.moment, lang, theme, SIZE, said=it.caption[lang] if it.caption else None, part=it.part)
+    said = it.caption[lang] if it.caption else None
+    svg = picture(it.moment, lang, theme, SIZE, has_caption, said, it.part)
     return png(svg, SHARP) if kind == "png" else svg.encode()
 
 
