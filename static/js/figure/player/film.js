@@ -6,6 +6,7 @@
 import {Gif} from './gif.js';
 import {drawingOf, paint} from './picture.js';
 import {withPlainStyles} from './plain.js';
+import {PausingRecorder} from './recorder.js';
 
 /** @typedef {import('./frame.js').Frame} Frame */
 /** @typedef {(part: number) => void} Told */
@@ -16,6 +17,8 @@ const GIF = 10,
 const CALM = 200;
 /** In ms: the last picture stands so long. */
 const END = 3000;
+/** A video's last sentence stands at least this long. */
+const LAST_SENTENCE_MS = 5000;
 /** What a browser's problem is that records none, or an empty one: see pages/share/dialog.js. */
 const NO_VIDEO = 'novideo';
 
@@ -137,23 +140,32 @@ async function video(frame, clock, canvas, told) {
   const done = new Promise(resolve => {
     recorder.onstop = resolve;
   });
-  recorder.start();
-  let last = performance.now(),
-    painted = '';
-  while (!frame.show.isOver) {
-    await new Promise(next => setTimeout(next, Math.max(0, 1000 / VIDEO - (performance.now() - last))));
-    const now = performance.now();
-    await clock.advance(now - last);
-    turnMotions(clock);
-    last = now;
-    const drawing = drawingOf(frame);
-    if (drawing.text !== painted) await paint(drawing, canvas);
-    painted = drawing.text;
-    told(frame.show.reachedMs / frame.show.durationMs);
-  }
-  await new Promise(over => setTimeout(over, END / 2));
-  recorder.stop();
+  const recording = new PausingRecorder(recorder);
+  await record(frame, clock, canvas, recording, told).finally(() => recording.stop());
   await done;
   if (!parts.some(({size}) => size)) throw new Error(NO_VIDEO);
   return new Blob(parts, {type});
+}
+
+/** Plays the film on the canvas in real time, until its last sentence has stood long enough.
+ * @param {Frame} frame @param {FilmClock} clock @param {HTMLCanvasElement} canvas @param {PausingRecorder} recording @param {Told} told */
+async function record(frame, clock, canvas, recording, told) {
+  const {show} = frame;
+  const pen = /** @type {CanvasRenderingContext2D} */ (canvas.getContext('2d'));
+  let painted = '';
+  let endMs = Infinity;
+  let lastBeganMs = 0;
+  while (clock.now < endMs) {
+    const wasLast = show.isLast;
+    await clock.advance((await recording.reach(clock.now + 1000 / VIDEO)) - clock.now);
+    turnMotions(clock);
+    if (!wasLast) lastBeganMs = clock.now;
+    if (show.isOver) endMs = Math.min(endMs, Math.max(clock.now + END / 2, lastBeganMs + LAST_SENTENCE_MS));
+    const drawing = drawingOf(frame);
+    // A canvas yields a frame only when it is drawn on, and a video ends with its last frame.
+    if (drawing.text === painted) pen.drawImage(canvas, 0, 0);
+    else await paint(drawing, canvas);
+    painted = drawing.text;
+    told(show.reachedMs / show.durationMs);
+  }
 }
