@@ -16,7 +16,7 @@ from PIL import Image, ImageSequence
 import quorumscope
 from app.__main__ import main
 from app.learn.web.stills import Lessons, StillAddress, draw_picture
-from app.pictures.painted import _look_for_fonts
+from app.pictures.painted import _look_for_fonts, png
 from app.pictures.picture import Moment, Size, Word, _balance_lines, picture
 from app.pictures.styles import resolve_variables
 from app.sim.previews import preview, scenario_run
@@ -115,6 +115,15 @@ def test_a_picture_says_what_its_scenario_says_however_long_that_is() -> None:
     for size in ((800, 500), (300, 200)):
         assert said in words(run.svg(crash, size=size))
     assert "n1 宕机。" in words(run.svg("250ms", lang="zh"))
+
+
+@pytest.mark.parametrize("sign", ["\x02", "\x0c", "\uffff"])
+def test_a_character_that_xml_forbids_is_dropped_from_values_and_sentences(sign: str) -> None:
+    run = json.loads(preview("raft").replace(b'"key":"', b'"key":"' + json.dumps(sign)[1:-1].encode()))
+    said = [Word(f"Fig{sign}ure\ud800 8 🙂", "")]
+    svg = picture(Moment(run, run["events"][-1][0], "raft"), said=said)
+    assert "".join(fromstring(svg)[-1].itertext()) == "Figure 8 🙂"
+    assert png(svg).startswith(b"\x89PNG")
 
 
 @pytest.mark.needs("rsvg-convert")

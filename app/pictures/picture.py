@@ -12,6 +12,7 @@ from typing import TYPE_CHECKING, Any, Literal, NamedTuple
 from app.bundles.module import closure, functions, loader, without_server
 from app.pictures.styles import FONTS, Values, resolve_variables, with_plain_attributes
 from app.resources import STATIC
+from app.sim.xml_text import without_forbidden
 from app.texts import Lang, catalogue, picture_texts
 from protocols.registry import PROTOCOLS
 
@@ -246,7 +247,7 @@ def _write(root: Element, words: Iterable[Word], variables: Values, size: Size) 
     """Write the words into the picture. Three lines have room; what would be longer has smaller letters."""
     from xml.etree.ElementTree import SubElement
 
-    letters, words = _letters(size), [*words]
+    letters, words = _letters(size), [Word(without_forbidden(it.text), it.look) for it in words]
     while len(lines := _balance_lines(words, size.width * WIDEST / letters)) > 3:
         letters *= 0.95
     high = letters * (2 + (len(lines) - 1) * 1.4)

@@ -9,6 +9,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from app.resources import STATIC
+from app.sim.xml_text import without_forbidden
 
 if TYPE_CHECKING:  # loaded with the first picture, and never in a visitor's browser
     from xml.etree.ElementTree import Element
@@ -49,7 +50,7 @@ def with_plain_attributes(drawing: str, theme: str | None, *sheets: Path) -> tup
 
     page = Element("html", {"data-theme": theme or ""})
     stage = SubElement(SubElement(page, "body"), "div", {"class": "stage"})
-    stage.append(fromstring(drawing))
+    stage.append(fromstring(without_forbidden(drawing)))
     root = _wrap_page(page)
     matcher = _matcher((*SHEETS, *sheets) if theme else (*SHEETS[1:], *sheets))
     resolve = resolve_variables if theme else _resolve_known

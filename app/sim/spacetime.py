@@ -13,7 +13,8 @@ from typing import Any
 from app.sim.errors import sentence
 from app.sim.events import Sent, ended_by
 from app.sim.trace import Event
-from app.sim.transcript import reasons, xml
+from app.sim.transcript import reasons
+from app.sim.xml_text import escaped
 from protocols.registry import protocol_of
 
 LEFT, TOP, ROW, BOTTOM, RIGHT = 64, 44, 56, 46, 24
@@ -46,7 +47,7 @@ def spacetime_svg(events: list[Event], nodes: list[str], start: int, end: int, l
     count = max(1, min(ceil((end - start) / (SCALE * WIDE)), int(PAGE * width / height)))
     length = ceil((end - start) / count)
     rows = [Row(nodes, since, since + length, lang) for since in range(start, end, length)]
-    title = xml(sentence("panels.spacetime.title", {}, lang))
+    title = escaped(sentence("panels.spacetime.title", {}, lang))
     drawn = [
         f'<svg xmlns="http://www.w3.org/2000/svg" lang="{lang}" role="img" width="{width}" '
         f'height="{height * len(rows)}" viewBox="0 0 {width} {height * len(rows)}">',
@@ -79,7 +80,7 @@ class Row:
         one."""
         yield from self._axis()
         for name, y in self.row.items():
-            yield f'<text x="{LEFT - 12}" y="{y + 4}" text-anchor="end">{xml(name)}</text>'
+            yield f'<text x="{LEFT - 12}" y="{y + 4}" text-anchor="end">{escaped(name)}</text>'
         yield f'<svg x="{LEFT - EDGE}" width="{WIDE + 2 * EDGE}" height="{self.height}" '
         yield f'viewBox="{LEFT - EDGE} 0 {WIDE + 2 * EDGE} {self.height}">'
         yield from self._life_lines(events)
@@ -137,7 +138,7 @@ class Row:
             share = min(1.0, (end - e.time) / max(1, arrives - e.time))
         x2, y2 = self.x_of(end), round(y1 + (y2 - y1) * share, 1)
         css = ' class="lost"' if lost else ""
-        label = xml(f"#{e.seq} {kind} {e.node} → {dst}")
+        label = escaped(f"#{e.seq} {kind} {e.node} → {dst}")
         yield (
             f'<line{css} stroke="{colour(e.service, kind)}" x1="{self.x_of(e.time)}" y1="{y1}" '
             f'x2="{x2}" y2="{y2}">'
@@ -160,7 +161,7 @@ class Row:
     def _dot(self, e: Event, css: str, r: int, told: str) -> str:
         return (
             f'<circle class="{css}" cx="{self.x_of(e.time)}" cy="{self.row[e.node]}" r="{r}">'
-            f"<title>{xml(told)}</title></circle>"
+            f"<title>{escaped(told)}</title></circle>"
         )
 
 

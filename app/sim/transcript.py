@@ -2,7 +2,6 @@
 
 from __future__ import annotations
 
-import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 
@@ -139,9 +138,3 @@ def word(value: Any, lang: str, name: str = "", protocol: str = "") -> str:
     if protocol and name in STATES and isinstance(value, str):
         return texts(lang).get(f"note.{protocol}.{name}.{value}", value)
     return str(value)
-
-
-def xml(text: str) -> str:
-    """Text for XML: no markup, no control characters."""
-    text = re.sub(r"[\x00-\x08\x0b\x0c\x0e-\x1f]", "", text)
-    return text.replace("&", "&amp;").replace("<", "&lt;").replace(">", "&gt;").replace('"', "&quot;")

@@ -9,6 +9,7 @@ from collections.abc import Collection, Sequence
 from contextlib import suppress
 
 from app.sim.errors import Refused
+from app.sim.xml_text import without_forbidden
 from app.teach.classes.export import Table
 from app.teach.classes.workbook import workbook
 from app.teach.courses.sheet_formulas import Place, with_values
@@ -36,8 +37,9 @@ def with_cells(
 def _changed_xlsx(data: bytes, cells: Cells, names: Collection[Place]) -> bytes:
     book, out = open_xlsx(data), io.BytesIO()
     for (sheet, row, column), value in cells.items():
+        writable = without_forbidden(value) if isinstance(value, str) else value
         try:
-            book[sheet].cell(row, column + 1).value = value
+            book[sheet].cell(row, column + 1).value = writable
         except AttributeError:
             raise Refused("marks-merged", row=row) from None
     book.save(out)

@@ -80,6 +80,11 @@ def test_a_formula_keeps_its_value_unless_the_marks_may_change_it(formula, befor
     assert file.uncomputed == 2 + (after is None)
 
 
+def test_a_title_loses_the_characters_that_a_workbook_cannot_hold():
+    column = OutsideColumn("exam", "Ex\x02am\uffff", 100, {"ada": 85})
+    assert cell_in(filled_sheet(xlsx({}), STUDENTS, column, None).data, "E1") == "Exam"
+
+
 def test_a_new_column_does_not_replace_formulas_that_have_no_value():
     once = filled_sheet(xlsx({"E2": ("=C2+D2", 10)}), STUDENTS, EXAM, 3).data
     twice = filled_sheet(once, STUDENTS, EXAM, None).data

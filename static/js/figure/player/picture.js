@@ -4,6 +4,7 @@
  */
 
 import {svg} from '../../core/dom.js';
+import {withoutForbidden} from '../../core/xml-text.js';
 import {drawMessages} from '../stills/still.js';
 
 const WORDS = '.e-title, .e-words p, .caption-words, .caption-source, .stage-name';
@@ -36,7 +37,7 @@ export function drawingOf({ctx, picture}) {
     if (!stage.picture) drawMessages(stage.messages, g);
   }
   for (const el of picture.querySelectorAll(WORDS)) for (const line of lettering(el)) write(line, left, top, root);
-  return {text: new XMLSerializer().serializeToString(root), width, height};
+  return {text: withoutForbidden(new XMLSerializer().serializeToString(root)), width, height};
 }
 
 /** With what the browser moves where it is now. @param {Element} picture */
