@@ -65,6 +65,8 @@ export class Playhead {
     this.pending = [];
     /** This page's arrangement, until the room has confirmed it. @type {import('./wire.js').Mark[]|null} */
     this.draft = null;
+    /** Set by a room's hands. @type {(marks: import('./wire.js').Mark[]) => boolean} */
+    this.isOfOtherTab = () => false;
     /** Ends an arrangement, and lets time go on. @type {(() => Promise<unknown>)|null} */ this.goOn = null;
     this.time = 0;
     /** @type {number|null} the exact event, where several share a time */
@@ -167,9 +169,10 @@ export class Playhead {
   get playing() {
     return this.following ? this.store.transport.playing && !this.draft : this.running;
   }
-  /** What has been marked since a driver stopped time, or null. */
+  /** What has been marked since a driver stopped time, or null. On another tab than their own, time stands without the marks. */
   get arrangement() {
-    return this.draft ?? this.store.transport.arrangement ?? null;
+    const marks = this.draft ?? this.store.transport.arrangement ?? null;
+    return marks && this.isOfOtherTab(marks) ? [] : marks;
   }
   get atHead() {
     return this.following || this.meant.seq >= this.store.head;

@@ -11,11 +11,11 @@ import {keepLinkOfRoom, keepRoomOfLink} from '../../core/handover.js';
 import {unpackJournal} from '../../core/link.js';
 import {tryStyles} from '../../core/styles.js';
 import {endOf} from '../../figure/story/motion.js';
-import {loadQuestion, questionOf} from '../../figure/story/question.js';
+import {actionsToTell, loadQuestion, questionOf} from '../../figure/story/question.js';
 import {toWire} from '../../figure/story/reporter.js';
 import {playerOf} from '../actions/common.js';
 import {adoptActions, loggedActions} from '../actions/action-log.js';
-import {poseOnScreen} from '../share/experiment.js';
+import {isOnStage, poseOnScreen} from '../share/experiment.js';
 import {Heading} from '../share/heading.js';
 import {isSameTab, tabOnScreen, turnTo} from './tabs.js';
 import {cutTelling, playTelling} from './telling.js';
@@ -65,9 +65,10 @@ export class Linked {
     const isSame = signatureOf(actions, pose) === this.signature;
     this.showAddress(isSame, isSame && store.branch === this.room.branch && actions.length === shared.actions.length);
     if (story) story.isPosed = isSame && Boolean(shared.pose);
-    const ours = this.questionOf(actions, pose);
-    this.heading.draw(this.ownWords || ours, Boolean(this.ownWords));
-    const title = this.ownWords ? i18n.t('whatif.quoted', {title: this.ownWords}) : ours;
+    const isAskedHere = [...actionsToTell(ctx, actions, pose), pose ?? undefined].some(it => isOnStage(ctx, it));
+    const [authors, ours] = isAskedHere ? [this.ownWords, this.questionOf(actions, pose)] : ['', ''];
+    this.heading.draw(authors || ours, Boolean(authors));
+    const title = authors ? i18n.t('whatif.quoted', {title: authors}) : ours;
     if (title !== this.title) playhead.changed({transport: true}); // redraws the header, which shows the title
     this.title = title;
   }

@@ -13,6 +13,16 @@ export const isTimer = ({kind}) => kind === 'timer';
  * opens with all of them. @param {Mark[]} marks */
 export const isCompound = marks => marks.length > 1 || marks.some(isOfMessage);
 
+/** The services whose messages or timers are marked. Crashes and cuts hit all services, so they name none. Nor does a typed
+ * command, which may be given on any tab. @param {Mark[]} marks @param {(id: number) => string|undefined} serviceOfMessage */
+export function servicesOf(marks, serviceOfMessage) {
+  const commands = marks.filter(({kind}) => kind !== 'command').flatMap(mark => mark.commands);
+  return commands.flatMap(text => {
+    const id = /^\w+ #(\d+)/.exec(text)?.[1];
+    return (id ? serviceOfMessage(Number(id)) : / on ([\w-]+)$/.exec(text)?.[1]) || [];
+  });
+}
+
 /** A lone action is gone after Undo. A compound one returns as marks, without the request that has sent it off. @param {Mark[]} marks */
 export const marksAfterUndo = marks => (isCompound(marks) ? marks.filter(({kind}) => kind !== 'request') : []);
 

@@ -5,6 +5,7 @@ import {experimentUrl, MAX_TITLE_LENGTH, packExperiment} from '../../core/experi
 import {decodeEvent} from '../../core/reduce.js';
 import {addressWithCode} from '../../core/server.js';
 import {WITH_TREE} from '../../core/showing.js';
+import {withoutForbidden} from '../../core/xml-text.js';
 import {VERSION} from '../../figure/player/tape.js';
 import {loadShipped} from '../../figure/story/library.js';
 import {endOf} from '../../figure/story/motion.js';
@@ -44,12 +45,17 @@ export function experimentOnScreen(ctx) {
   return {actions: loggedActions(store).filter(it => it.seq < until.seq), pose, until};
 }
 
-/** What *Share* offers. With *Details*, a picture that stands still without marks is shared as it is.
+/** Whether the stages show the tab on which an action was done. @param {Ctx} ctx @param {LoggedAction} [action] */
+export const isOnStage = ({showing}, action) => showing.names.some(name => name === action?.tab[0]);
+
+/** What *Share* offers. A picture without marks is shared as it is if the latest story belongs to another tab, or if it stands
+ * still with *Details*.
  * @param {Ctx} ctx @returns {Promise<Source>} */
 export async function sourceOnScreen(ctx) {
   const experiment = experimentOnScreen(ctx);
   const {actions, pose} = experiment;
-  const isTold = pose || (actions.some(it => it.origin) && (ctx.playhead.playing || ctx.layers.isQuiet));
+  const latest = actions.findLast(it => it.origin);
+  const isTold = pose || (isOnStage(ctx, latest) && (ctx.playhead.playing || ctx.layers.isQuiet));
   if (!isTold || addressWithCode) return roomSource(ctx);
   return experimentSource(ctx, experiment);
 }
@@ -71,7 +77,7 @@ async function experimentSource(ctx, done) {
   const recording = once(async () => record(ctx, await withExactPose(ctx, experiment)));
   /** @param {string} words @returns {Source} */
   const reword = words => {
-    const title = clipped(words.replace(/\s+/g, ' ').trim()) || question;
+    const title = clipped(withoutForbidden(words.replace(/\s+/g, ' ')).trim()) || question;
     const isReworded = title !== question;
     const link = async () => {
       const packed = await packExperiment({...(await journal()), actions, title, isReworded});
