@@ -153,10 +153,9 @@ def test_a_first_step_is_not_told_before_it_has_been_played(open_page: OpenPage,
 
 @pytest.mark.slow
 def test_two_stages_stand_beside_the_leads_column(open_page: OpenPage, served: Served) -> None:
-    taught = on_lesson(open_page, served, "three-phases")
+    taught = on_lesson(open_page, served, "split-brain")
     lead = taught.lead
     taught.begin()
-    lead.get_by_role("button", name="Next step").click()
     expect(lead.locator(".stage-name:visible")).to_have_count(2)
     stage, column = lead.locator(".stage-area").bounding_box(), lead.locator("#class").bounding_box()
     assert stage

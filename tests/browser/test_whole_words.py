@@ -3,7 +3,7 @@
 from pathlib import Path
 
 import pytest
-from playwright.sync_api import expect
+from playwright.sync_api import Route, expect
 
 from tests.browser.conftest import PHONE, OpenPage
 from tests.browser.lasting import room_at
@@ -59,7 +59,14 @@ def test_in_a_round_on_a_phone(open_page: OpenPage, served: Served) -> None:
 
 
 def test_the_labels_of_two_small_rings_stand_at_their_own_nodes(open_page: OpenPage) -> None:
+    def side_by_side(route: Route) -> None:
+        given = route.fetch().json()
+        route.fulfill(json=given | {"steps": [it | {"show": ["2pc", "3pc"]} for it in given["steps"]]})
+
     page = lesson(open_page, "/lessons/3pc-partition#healed", size=PHONE)
+    page.route("**/api/lessons/3pc-partition", side_by_side)
+    page.reload()
+    page.wait_for_selector("body.ready .stage svg")
     at_rest(page, DRAWN)
     beside = page.locator('.stage :is([data-label-of="n2"], [data-label-of="n4"]) .role')
     expect(beside).to_have_count(4)

@@ -4,31 +4,38 @@ import './document.js';
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {beatsOfStep, directionOf} from '../../static/js/figure/beats.js';
+import {beatsOfLines} from '../../static/js/figure/player/lines.js';
+import {lessonTape} from '../../static/js/figure/player/tape.js';
 import {endOf} from '../../static/js/figure/story/motion.js';
 import {directedNode, quietClient} from '../../static/js/figure/stage/quiet.js';
 import {linesOfStep} from '../../static/js/learn/lesson/printed.js';
 import {sparingBoard} from '../../static/js/lenses/boards/sparing.js';
 
-const TIMES = [0, 10, 20, 20, 30];
-const store = {seqAt: time => TIMES.findLastIndex(it => it <= time)};
-const at = seq => ({seq, time: TIMES[seq]});
-const stepOf = (after, ...starts) => ({
-  start: at(0),
-  end: at(4),
-  after: {en: after},
-  beats: starts.map(seq => ({start: at(seq)})),
+const at = seq => ({seq, time: 10 * seq});
+const stepOf = after => ({start: at(0), end: at(4), after: {en: after}, beats: []});
+const stale = {
+  ...stepOf(['It is stale.']),
+  ...{id: 'stale', speed: 0.02, focus: [], hide: [], show: [], caption: {en: ['It answers.']}},
+  predict: {question: {en: ['What does it get?']}, reveal: {en: ['The old value.']}},
+  planned: ['restart n5'],
+  stretches: [
+    {start: at(0), rest: {seq: 1, time: 19}},
+    {start: {seq: 1, time: 19}, rest: {seq: 2, time: 29}},
+  ],
+};
+const restOf = beat => ({seq: beat.lastSeq, time: endOf(beat)});
+
+test('a lesson and a frame rest where the step says, and an explanation stays at the last rest', () => {
+  const [first, last] = stale.stretches.map(it => it.rest);
+  assert.deepEqual(beatsOfStep(stale).map(restOf), [first, last]);
+  const {lines, run} = lessonTape('zab', {}, {events: [], view: {}}, [stale]);
+  const framed = beatsOfLines(lines, last, (_, to) => [[to, 1]]);
+  assert.deepEqual([framed.map(restOf), run.now], [[at(0), first, last, last], last.time]);
 });
 
-const restsOf = step => beatsOfStep({...step, speed: 0.02}, store).map(it => ({seq: it.lastSeq, time: endOf(it)}));
-
-test('a beat rests before all that happens at the moment of the next sentence', () => {
-  const step = stepOf(['It is done.'], 3);
-  assert.deepEqual(restsOf(step), [{seq: 1, time: 19}, {seq: 3, time: 29}, at(4)]);
-});
-
-test('the last words rest at the end, and a beat without time never before its own event', () => {
-  const step = stepOf([], 2, 3);
-  assert.deepEqual(restsOf(step).slice(1), [at(3), at(4)]);
+test('only an open question has the marks of its faults', () => {
+  const planned = isAsked => directionOf(stale, stale, [], false, isAsked).planned;
+  assert.deepEqual([planned(true), planned(false)], [['restart n5'], undefined]);
 });
 
 test('timers are bold during the sentence that stresses them, in each language', () => {

@@ -9,6 +9,7 @@ from app.learn.lessons.lesson import FILE, Challenge, Lesson, read_lesson
 from app.learn.lessons.moves import unoffered_command
 from app.learn.lessons.reading import each_of, refusal_at
 from app.learn.lessons.runner import Run, Span, UndisturbedRun, Watch, run_lesson, try_solution
+from app.learn.lessons.shown import check_shows
 from app.learn.lessons.words import (
     LATIN,
     ChallengeTexts,
@@ -27,10 +28,10 @@ WATCH, THINK, TRY = 5.0, 12, 60
 """Seconds to watch a step, beside reading; for a prediction; for a challenge."""
 ONE_RENAMED = 2
 """Steps that differ between two files when one has another name in one of them."""
-MAY_BE_EMPTY = ("after", "notes", "challenge.dare")
+MAY_BE_EMPTY = ("after", "notes", "challenge.dare", "challenge.missed")
 ASIDE = (
     "notes", "predict.why", "challenge.hints", "challenge.dare", "challenge.moves", "challenge.remarks",
-    "challenge.shop",
+    "challenge.missed", "challenge.shop",
 )  # fmt: skip
 
 
@@ -176,6 +177,7 @@ def check_run(run: Run) -> Iterator[Refused]:
         yield from _still(run, span)
         yield from _pace(run, span)
         yield from _beats(file, span)
+        yield from check_shows(run, span)
         yield from _challenge(file, run, span)
     if set(run.broken_laws) != set(run.lesson.about.breaks):
         broken = ", ".join(run.broken_laws) or "–"
@@ -246,6 +248,9 @@ def _challenge(file: Path, run: Run, span: Span) -> Iterator[Refused]:
     elif not tried.is_met:
         what = Refused("lesson-goal-false", within=span.step.challenge.within, seen=tried.values_seen)
         yield refusal_at(file, "challenge.solution", what, span.step.id)
+    elif not tried.is_shown:
+        what = Refused("lesson-shows-won", within=span.step.challenge.within)
+        yield refusal_at(file, "challenge.shows", what, span.step.id)
 
 
 def seconds_played(run: Run, span: Span) -> float:

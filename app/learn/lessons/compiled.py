@@ -4,11 +4,13 @@ and what came true. `docs/reference/lessons.md` describes it.
 
 from __future__ import annotations
 
+from dataclasses import asdict
 from typing import Any
 
+from app.learn.lessons import exam
 from app.learn.lessons.check import minutes
 from app.learn.lessons.lesson import ONLY_IF_NAMED, TOPICS, ZNODE_FIELDS, Challenge, Lesson, Step
-from app.learn.lessons.runner import Run, Span, play_solution
+from app.learn.lessons.runner import Moment, Run, Span, play_solution
 from app.learn.lessons.terms import assumed_terms, known_messages
 from app.learn.lessons.words import StepTexts, parts, resolve_reference, spoken_text
 from app.sim.describe import describe_services
@@ -20,6 +22,8 @@ from app.texts import LANGS, Lang, catalogue
 
 WATCHED, SEEN = 6_000_000, 1_500_000
 """Microseconds for which somebody watches a run that is left alone, and a goal that is reached."""
+OF_MACHINES = ("crash", "restart", "pause", "resume")
+OF_NETWORK = ("partition", "cut", "mend", "heal")
 
 
 def lesson_summary(lesson: Lesson) -> dict[str, Any]:
@@ -55,7 +59,7 @@ def lesson_as_json(run: Run) -> dict[str, Any]:
         "breaks": run.broken_laws,
         "plain": lesson.about.plain,
         "terms": [] if lesson.is_custom else assumed_terms(lesson),
-        "steps": [_step(lesson, span) | {"lanes": lanes_of(run, span.step)} for span in run.spans],
+        "steps": [_step(run, span) for span in run.spans],
         "shop": lesson.about.shop is not None,
     }
 
@@ -105,8 +109,8 @@ def _branch_after_step(run: Run, span: Span, line: Timeline) -> bytes:
     return encode(fields)
 
 
-def _step(lesson: Lesson, span: Span) -> dict[str, Any]:
-    step = span.step
+def _step(run: Run, span: Span) -> dict[str, Any]:
+    lesson, step = run.lesson, span.step
     texts = {lang: lesson.texts[lang].step[step.id] for lang in LANGS}
     compiled: dict[str, Any] = {
         "id": step.id,
@@ -125,7 +129,32 @@ def _step(lesson: Lesson, span: Span) -> dict[str, Any]:
         "predict": _predict(lesson, span, texts),
         "challenge": _challenge(lesson, step.challenge, texts),
     }
-    return compiled | {"picture": picture_of(compiled)}
+    return compiled | {
+        "picture": picture_of(compiled),
+        "lanes": lanes_of(run, step),
+        "stretches": [*map(asdict, span.stretches)],
+        "planned": planned_in(run, span),
+    }
+
+
+def planned_in(run: Run, span: Span) -> list[str]:
+    """Return the faults and repairs that a step's question announces, as commands with the machines' names.
+    A timer that is made to run out is left out, and so is an exam's solution: they give the answer away."""
+    step = span.step
+    if step.predict is None or not step.do or run.lesson.name in exam.tasks():
+        return []
+    events = run.line.events(span.start.seq + 1, span.end.seq)
+    commands = {it.seq for it in events if it.kind == "command"}
+    machines = {it.node: it.kind for it in events if it.kind in OF_MACHINES and it.cause in commands}
+    network = [text for text in step.do if text.split()[0] in OF_NETWORK]
+    if "heal" in network and not _is_cut(run, span.start):  # it only ends rules that drop messages
+        network.remove("heal")
+    return [f"{verb} {name}" for name, verb in machines.items()] + network
+
+
+def _is_cut(run: Run, moment: Moment) -> bool:
+    network = plain_view(run.line.simulation_at(moment.seq, moment.time))["network"]
+    return bool(network["groups"] or network["cut"])
 
 
 def direction_of(lesson: Lesson, span: Span) -> dict[str, Any]:
@@ -246,7 +275,12 @@ def _challenge(
         "paused": challenge.paused or "deliver" in challenge.allow,
         "click": challenge.click,
         "moves": [
-            {"id": name, "do": move.do, "words": _text_in_pieces(lesson, texts, f"challenge.moves.{name}")}
+            {
+                "id": name,
+                "do": move.do,
+                "words": _text_in_pieces(lesson, texts, f"challenge.moves.{name}"),
+                "isConditional": move.if_ is not None,
+            }
             for name, move in challenge.moves.items()
         ],
         "stepped": challenge.stepped,
@@ -255,6 +289,7 @@ def _challenge(
         },
         "shell": challenge.shell,
         "stride": micros(challenge.stride or "0ms"),
+        "missed": _text_in_pieces(lesson, texts, "challenge.missed"),
     }
 
 

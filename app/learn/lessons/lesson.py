@@ -111,6 +111,8 @@ class Challenge(Strict):
     stride: SpanText | None = None
     """The time that passes at one press, without a story: for moments that lie between a story's beats."""
     shop: ShopRules | None = None
+    shows: str | None = None
+    """What is true in the picture of a win. Time passes after the goal until it is, for at most `within`."""
 
     @property
     def has_moves(self) -> bool:
@@ -151,8 +153,17 @@ class Beat(Strict):
     focus: list[str] | None = Field(default=None, max_length=12)
     hide: list[str] | None = None
     stress: list[str] = Field(default_factory=list, max_length=12)
+    shows: str | None = None
+    """What is true in the picture on which its sentence rests."""
 
     _lists = field_validator("focus", "hide", "stress", mode="before")(_as_list)
+
+
+class Shows(Strict):
+    """What is true in the picture on which each of a step's own sentences rests."""
+
+    caption: str | None = None
+    after: str | None = None
 
 
 class Stress(Strict):
@@ -198,8 +209,21 @@ class Step(Strict):
     """The side facts that are printed. Without it, all but `ONLY_IF_NAMED`."""
     stress: Stress = Field(default_factory=Stress)
     lanes: Lanes | None = None
+    shows: Shows = Field(default_factory=Shows)
 
     _lists = field_validator("do", "focus", "show", "hide", "topics", mode="before")(_as_list)
+
+    @field_validator("shows", mode="before")
+    @classmethod
+    def _of_caption(cls, value: Any) -> Any:
+        """Turn a single condition into the caption's."""
+        return {"caption": value} if isinstance(value, str) else value
+
+    @property
+    def conditions_shown(self) -> dict[str, str | None]:
+        """The `shows` of the caption, of each beat and of `after`, in this order and by their keys."""
+        beats = {f"beat.{number}.shows": it.shows for number, it in enumerate(self.beat, start=1)}
+        return {"shows.caption": self.shows.caption, **beats, "shows.after": self.shows.after}
 
 
 class About(Strict):
@@ -235,6 +259,10 @@ class Lesson:
         """Return the step named `id`. Raises Refused when there is none of that name."""
         find(id, [step.id for step in self.about.step], "unknown-step", lesson=self.name)
         return next(step for step in self.about.step if step.id == id)
+
+    def has_after(self, step: Step) -> bool:
+        texts = self.texts["en"].step.get(step.id)
+        return bool(texts and texts.after)
 
     def speed_of(self, step: Step) -> float:
         return float(Fraction(step.speed)) if step.speed else self.config.speed
@@ -396,6 +424,10 @@ def _check_direction(file: Path, step: Step, config: ClusterConfig, check: Check
     for prefix, beat in beats.items():
         with found.collect_at(file, f"{prefix}when", step.id):
             check(beat.when)
+    for key, condition in step.conditions_shown.items():
+        with found.collect_at(file, key, step.id):
+            if condition is not None:
+                check(condition)
     with found.collect_at(file, "topics", step.id):
         for topic in step.topics or ():
             find(topic, TOPICS, "lesson-topic")
@@ -412,7 +444,7 @@ def _check_challenge(file: Path, step: Step, config: ClusterConfig, check: Check
     assert challenge is not None
     with found.collect_at(file, "challenge.goal", step.id):
         check(challenge.goal)
-    for key in ("lost", "refused"):
+    for key in ("lost", "refused", "shows"):
         with found.collect_at(file, f"challenge.{key}", step.id):
             if condition := getattr(challenge, key):
                 check(condition)

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from app.learn.lessons.runner import PATIENCE, Run, Span, Watch
+from app.learn.lessons.runner import PATIENCE, Run, Span, UndisturbedRun, Watch
 from app.sim.config_parts import Step
 from app.sim.evaluation import holds
 from app.sim.grammar import parse
@@ -18,6 +18,11 @@ def offered_moves(watch: Watch) -> list[str]:
 def remark_on(watch: Watch) -> str:
     """Return the name of the first remark that is true where the attempt stands, or ""."""
     return next((name for name, when in watch.challenge.remarks.items() if _is_true(when, watch)), "")
+
+
+def until_remark(watch: Watch) -> UndisturbedRun:
+    """Return how the attempt goes on without another command, until one of the remarks is true."""
+    return UndisturbedRun(watch, lambda it, *state: any(holds(when, *state) for when in it.remarks.values()))
 
 
 def _is_true(condition: str, watch: Watch) -> bool:

@@ -7,15 +7,18 @@ computed once; nobody who watches waits for it.
 from __future__ import annotations
 
 import time
-from collections.abc import Iterator
+from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field
-from functools import cached_property
+from functools import cached_property, partial
+from itertools import chain
 from math import inf
 from typing import Any
 
 from app.learn.lessons.clean_record import with_witnesses, witnesses
 from app.learn.lessons.lesson import FILE, Challenge, Lesson, Step, broken_rule
 from app.learn.lessons.reading import add_place_to_refusals
+from app.learn.lessons.rests import Moment as Moment
+from app.learn.lessons.rests import Stretch, find_rests, stretches_of
 from app.learn.lessons.struck import reaches_goal, without_rule
 from app.sim.cluster import Cluster
 from app.sim.config_parts import Expectation
@@ -36,14 +39,6 @@ MOST_EVENTS = 12_000
 
 
 @dataclass(frozen=True)
-class Moment:
-    """The moment after event `seq`, at `time`."""
-
-    seq: int
-    time: int
-
-
-@dataclass(frozen=True)
 class Span:
     """A step as it was run: from the end of the one before it to its own."""
 
@@ -54,6 +49,15 @@ class Span:
     """Of its prediction's choices, which came true."""
     beats: list[Moment] = field(default_factory=list)
     """Where its beats begin. Those whose condition did not come true in time are missing."""
+    rests: list[Moment] = field(default_factory=list)
+    """Where the picture rests under the caption, each beat, and `after` if the step has those words."""
+
+    @property
+    def stretches(self) -> list[Stretch]:
+        """What plays under each of these sentences. If the step takes no time, they all stand at its end."""
+        if self.start.time == self.end.time:
+            return [Stretch(self.end, self.end) for _ in self.rests]
+        return stretches_of([self.start, *self.beats, self.end], self.rests)
 
     @property
     def answer(self) -> str:
@@ -112,17 +116,28 @@ class _Runner:
         with add_place_to_refusals(self.file, "do", step.id):
             for text in step.do:
                 self.counts.add(self.line.execute(text))
+        moments: list[Moment] = []
         beats: list[Moment] = []
+        conditions = {index: it for index, it in enumerate(step.conditions_shown.values()) if it}
+        shown: dict[int, set[Moment]] = {index: set() for index in conditions}
         with add_place_to_refusals(self.file, "until", step.id):
-            for moment in self._wait(step.until) if step.until is not None else ():
+            for moment in chain(
+                [self._current_moment()], () if step.until is None else self._wait(step.until)
+            ):
                 coming = step.beat[len(beats) :]
-                if coming and holds(coming[0].when, self.line.sim.cluster, self.counts):
+                if moments and coming and self._holds(coming[0].when):
                     beats.append(moment)
-        truths = {}
-        if step.predict:
-            for choice, condition in step.predict.choices.items():
-                truths[choice] = holds(condition, self.line.sim.cluster, self.counts)
-        return Span(step, start, self._current_moment(), truths, beats)
+                moments.append(moment)
+                for index, condition in conditions.items():
+                    if self._holds(condition):
+                        shown[index].add(moment)
+        choices = step.predict.choices if step.predict else {}
+        truths = {choice: self._holds(condition) for choice, condition in choices.items()}
+        rests = find_rests(moments, beats, self.lesson.has_after(step), shown)
+        return Span(step, start, moments[-1], truths, beats, rests)
+
+    def _holds(self, condition: str) -> bool:
+        return holds(condition, self.line.sim.cluster, self.counts)
 
     def _current_moment(self) -> Moment:
         return Moment(self.line.head, self.line.time)
@@ -169,6 +184,11 @@ def is_met(challenge: Challenge, cluster: Cluster, counts: Counts) -> bool:
     return any(holds(text, cluster, counts) for text in (challenge.goal, challenge.refused) if text)
 
 
+def is_shown(challenge: Challenge, cluster: Cluster, counts: Counts) -> bool:
+    """Return whether a challenge that has been met can rest on this picture."""
+    return challenge.shows is None or holds(challenge.shows, cluster, counts)
+
+
 class Watch:
     """Follows a branch in which somebody tries a challenge: was its goal ever true?
 
@@ -184,6 +204,8 @@ class Watch:
         self.journal = [entry for entry in run.line.journal if entry[0] < span.end.seq]
         self.sim, self.counts = run.at_end_of(span)
         self.reached: Moment | None = None
+        self.rest: Moment | None = None
+        """Where the picture of a win stands: at the goal, or later where the challenge's `shows` is true."""
         self.refused = False
         self.commands_given = 0
         self.lost_after: int | None = None
@@ -249,6 +271,9 @@ class Watch:
         if self.reached is None and is_met(self.challenge, self.sim.cluster, self.counts):
             self.reached = Moment(self.sim.seq, self.sim.now)
             self.refused = not holds(self.challenge.goal, self.sim.cluster, self.counts)
+            self._ahead = None
+        if self.reached and self.rest is None and is_shown(self.challenge, self.sim.cluster, self.counts):
+            self.rest = Moment(self.sim.seq, self.sim.now)
         is_lost = self.challenge.lost is not None and holds(
             self.challenge.lost, self.sim.cluster, self.counts
         )
@@ -281,16 +306,17 @@ class Watch:
         return commands - 1 if self.undisturbed().reaches_goal(seconds) is False else None
 
     def undisturbed(self) -> UndisturbedRun:
-        """Return how the run goes on after the latest command, if no other follows."""
-        self._ahead = self._ahead or UndisturbedRun(self)
+        """Return how the run goes on after the latest command, if no other follows: to the goal, or after a
+        win to the challenge's `shows`."""
+        self._ahead = self._ahead or UndisturbedRun(self, is_shown if self.reached else is_met)
         return self._ahead
 
 
 class UndisturbedRun:
     """A watched run that goes on without further commands, for as long as the solution may take."""
 
-    def __init__(self, watch: Watch) -> None:
-        self._challenge = watch.challenge
+    def __init__(self, watch: Watch, goal: Callable[[Challenge, Cluster, Counts], bool] = is_met) -> None:
+        self._is_there = partial(goal, watch.challenge)
         self._sim, self._counts = watch.sim.copy(), watch.counts.copy()
         self._until = watch.sim.now + micros(watch.challenge.within)
         self._reached: bool | None = None
@@ -309,7 +335,7 @@ class UndisturbedRun:
                 self._reached = False
                 break
             self._counts.add(self._sim.take())
-            if is_met(self._challenge, self._sim.cluster, self._counts):
+            if self._is_there(self._sim.cluster, self._counts):
                 self._reached = True
             elif time.thread_time() > until:
                 break
@@ -330,6 +356,8 @@ class SolutionTrial:
     commands: int
     was_lost: bool
     """Whether the goal was called out of reach on the way."""
+    is_shown: bool
+    """Whether the challenge's `shows` has come true after the goal."""
 
 
 def try_solution(run: Run, span: Span) -> SolutionTrial:
@@ -344,20 +372,22 @@ def try_solution(run: Run, span: Span) -> SolutionTrial:
     seen = str(what_is_there(Expectation(that=challenge.goal), sim.cluster, watch.counts))
     commands = sum(len(part.do) for part in challenge.solution)
     left = len(challenge.solution) - sim.next_step
-    return SolutionTrial(before, watch.reached is not None, refused, left, seen, commands, lost)
+    shown = bool(watch.rest or (watch.reached and watch.undisturbed().reaches_goal()))
+    return SolutionTrial(before, watch.reached is not None, refused, left, seen, commands, lost, shown)
 
 
 def play_solution(run: Run, span: Span) -> Timeline:
-    """Return the run continued from the step's end with the author's solution, until the goal is reached."""
+    """Return the run continued from the step's end with the author's solution, to the picture of its win."""
     watch = Watch(run, span.step)
     line = run.line.fork(span.end.seq, span.end.time)
     _script_solution(line.sim, watch)
     watch.counts.add(line.advance(line.time))
-    while not is_met(watch.challenge, line.sim.cluster, watch.counts):
-        made = line.step()
-        if not made or line.time > span.end.time + PATIENCE:
-            break
-        watch.counts.add(made)
+    for is_there in (is_met, is_shown):
+        while not is_there(watch.challenge, line.sim.cluster, watch.counts):
+            made = line.step()
+            if not made or line.time > span.end.time + PATIENCE:
+                return line
+            watch.counts.add(made)
     return line
 
 

@@ -14,7 +14,8 @@ import msgspec
 
 from app.learn.lessons.check import check
 from app.learn.lessons.compiled import recording
-from app.learn.lessons.lesson import Lesson, read_lesson
+from app.learn.lessons.lesson import Lesson, Step, read_lesson
+from app.learn.lessons.rests import find_rests
 from app.learn.lessons.runner import Moment, Run, Span
 from app.learn.lessons.zipped import unzip_lesson
 from app.sim.config import read_journal_config
@@ -29,13 +30,14 @@ MOST_BYTES = 6_000_000
 
 
 class KeptSpan(msgspec.Struct, array_like=True):
-    """The span of a step: where it begins and ends, which choices came true, and where its beats begin.
-    Moments are (seq, time)."""
+    """The span of a step: where it begins and ends, which choices came true, where its beats begin, and where
+    its sentences rest. Moments are (seq, time)."""
 
     start: tuple[int, int]
     end: tuple[int, int]
     truths: dict[str, bool]
     beats: list[tuple[int, int]] = msgspec.field(default_factory=list)
+    rests: list[tuple[int, int]] = msgspec.field(default_factory=list)
 
 
 class StoredLesson(msgspec.Struct):
@@ -76,15 +78,18 @@ def _encode_lesson(run: Run) -> str:
         files={path.name: read_text(path) for path in lesson.folder.iterdir()},
         config=lesson.config.model_dump(mode="json", by_alias=True),
         journal=line.journal,
-        spans=[
-            KeptSpan(astuple(s.start), astuple(s.end), s.truths, [*map(astuple, s.beats)]) for s in run.spans
-        ],
+        spans=[*map(_kept, run.spans)],
     )
     begun = process_time()
     assert _replayed(kept, lesson).line.hash() == line.hash()
     if process_time() - begun > MOST_SECONDS or len(recording(run)) > MOST_BYTES:
         raise Refused("too-much-work")
     return msgspec.json.encode(kept).decode()
+
+
+def _kept(span: Span) -> KeptSpan:
+    beats, rests = [*map(astuple, span.beats)], [*map(astuple, span.rests)]
+    return KeptSpan(astuple(span.start), astuple(span.end), span.truths, beats, rests)
 
 
 def lesson_of(name: str, text: str) -> Lesson:
@@ -102,8 +107,16 @@ def run_of(lesson: Lesson, text: str) -> Run:
 
 def _replayed(kept: StoredLesson, lesson: Lesson) -> Run:
     line = Timeline.replay(lesson.config, kept.journal, *kept.spans[-1].end)
-    spans = [
-        Span(step, Moment(*span.start), Moment(*span.end), span.truths, [Moment(*it) for it in span.beats])
-        for step, span in zip(lesson.about.step, kept.spans, strict=True)
-    ]
+    spans = [_restored(lesson, line, *pair) for pair in zip(lesson.about.step, kept.spans, strict=True)]
     return Run(lesson, line, spans)
+
+
+def _restored(lesson: Lesson, line: Timeline, step: Step, kept: KeptSpan) -> Span:
+    """Return the step's span. Up to release 1.3, no rests were stored, so they are found in the trace."""
+    start, end = Moment(*kept.start), Moment(*kept.end)
+    beats, rests = [Moment(*it) for it in kept.beats], [Moment(*it) for it in kept.rests]
+    if not rests:
+        events = line.events(start.seq + 1, end.seq) if start.seq < end.seq else []
+        last_by_time = {start.time: start} | {it.time: Moment(it.seq, it.time) for it in events}
+        rests = find_rests(sorted({*last_by_time.values(), *beats, end}), beats, lesson.has_after(step), {})
+    return Span(step, start, end, kept.truths, beats, rests)

@@ -30,6 +30,7 @@ WIDEST = {
     "title": 26, "summary": 120, "caption": 84, "after": 84, "question": 84, "choices": 46, "reveal": 150,
     "why": 110, "task": 110, "hints": 110, "done": 110, "dare": 40, "notes": 700, "beats": 84,
     "moves": 26, "remarks": 110, "rule": 30, "settings": 14, "solved": 110, "struck": 110, "stamps": 9,
+    "missed": 110,
 }  # fmt: skip
 """In Chinese characters. A caption of so many is four lines on a projector of 1024 by 768."""
 
@@ -52,6 +53,8 @@ class ChallengeTexts(Strict):
     moves: dict[str, str] = Field(default_factory=dict)
     remarks: dict[str, str] = Field(default_factory=dict)
     shop: ShopTexts = Field(default_factory=ShopTexts)
+    missed: str = ""
+    """Why a lost attempt has missed the goal, where no remark says it."""
 
 
 class StepTexts(Strict):
@@ -75,7 +78,7 @@ class StepTexts(Strict):
             found |= {f"predict.why.{k}": v for k, v in self.predict.why.items()}
         if self.challenge:
             found |= {"challenge.task": self.challenge.task, "challenge.done": self.challenge.done}
-            found["challenge.dare"] = self.challenge.dare
+            found |= {"challenge.dare": self.challenge.dare, "challenge.missed": self.challenge.missed}
             found |= {f"challenge.hints.{i}": text for i, text in enumerate(self.challenge.hints, start=1)}
             found |= {f"challenge.moves.{k}": v for k, v in self.challenge.moves.items()}
             found |= {f"challenge.remarks.{k}": v for k, v in self.challenge.remarks.items()}

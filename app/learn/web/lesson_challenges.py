@@ -6,8 +6,8 @@ from weakref import WeakKeyDictionary
 
 from fastapi import APIRouter, Path, Query, Request
 
-from app.learn.lessons.moves import offered_moves, remark_on
-from app.learn.lessons.runner import Moment, Verdict, Watch
+from app.learn.lessons.moves import offered_moves, remark_on, until_remark
+from app.learn.lessons.runner import Moment, UndisturbedRun, Verdict, Watch
 from app.learn.lessons.shelf import Shelf
 from app.learn.lessons.visitors_lessons import NAMED
 from app.learn.tasks.challenge import judge
@@ -51,7 +51,9 @@ class ChallengeResult(Strict):
     moment from which it can. `again` are the laws that the lesson had broken and that are broken again, by
     their ids. `refused` is true where the goal cannot be met at all, and a node has shown
     why. For a challenge with moves of its own, `moves` names those that are offered now, `remark` what is
-    said of the attempt, and `coming` is the time at which it will be met without another command."""
+    said of the attempt, and `coming` is the time at which it will be met without another command. `rest`
+    is the picture of a win. If that is still to come, `coming` is its time. When the commands are used up in
+    vain, `explained` is the time at which a remark will be true."""
 
     reached: bool
     seq: int
@@ -64,6 +66,8 @@ class ChallengeResult(Strict):
     moves: list[str] | None = None
     remark: str = ""
     coming: int | None = None
+    rest: At | None = None
+    explained: int | None = None
 
 
 @router.get("/{name}/steps/{step}/verdict")
@@ -112,14 +116,23 @@ async def judged(shelf: Shelf, name: str, step: str, branch: Branch, lang: Lang)
 async def _offers(watch: Watch) -> dict[str, Any]:
     """Return the fields that only a challenge with moves of its own has."""
     offers: dict[str, Any] = {"moves": offered_moves(watch), "remark": remark_on(watch)}
-    if watch.reached or not watch.commands_given:
+    if watch.rest:
+        return offers | {"rest": At(seq=watch.rest.seq, time=watch.rest.time)}
+    if not watch.commands_given:
         return offers
-    ahead = watch.undisturbed()
+    offers["coming"] = await _time_of_goal(watch.undisturbed())
+    is_spent = watch.commands_given == watch.challenge.most and not (watch.reached or offers["coming"])
+    if is_spent and watch.challenge.remarks and not offers["remark"]:
+        offers["explained"] = await _time_of_goal(until_remark(watch))
+    return offers
+
+
+async def _time_of_goal(ahead: UndisturbedRun) -> int | None:
     for _ in range(MOST_SLICES):
         if ahead.reaches_goal(SLICE) is not None:
             break
         await asyncio.sleep(0)
-    return offers | {"coming": ahead.time if ahead.reaches_goal(0) else None}
+    return ahead.time if ahead.reaches_goal(0) else None
 
 
 async def follow_in_slices(watch: Watch, line: Timeline) -> None:

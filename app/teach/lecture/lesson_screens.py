@@ -11,7 +11,7 @@ from urllib.parse import urlencode
 from msgspec.structs import replace
 
 from app.learn.lessons import exam
-from app.learn.lessons.compiled import picture_of
+from app.learn.lessons.compiled import picture_of, planned_in
 from app.learn.lessons.lesson import Lesson
 from app.learn.lessons.runner import Moment, Run, Span
 from app.learn.lessons.words import parts, spoken_text
@@ -133,23 +133,14 @@ class _Step:
         passages = [step, *step["beats"]]
         if step["after"]["en"]:
             stress = {"caption": step["stress"].get("after", [])}
-            passages.append(passages[-1] | {"start": step["end"], "caption": step["after"], "stress": stress})
+            passages.append(passages[-1] | {"caption": step["after"], "stress": stress})
+        sentences = [*zip(passages, span.stretches, strict=True)]
         if span.start.time == span.end.time:
-            passages = [passages[-1] | {"start": step["end"]}]
-        starts = [Moment(**it["start"]) for it in passages]
-        ends = [*map(self._just_before, starts, starts[1:]), span.end]
-        for index, passage in enumerate(passages):
+            sentences = sentences[-1:]
+        for index, (passage, stretch) in enumerate(sentences):
             shown = {key: passage[key] for key in ("caption", "focus", "hide")}
             shown["stress"] = {"caption": passage["stress"].get("caption", [])}
-            yield self._screen(str(index), "sentence", self._clip(starts[index], ends[index]), shown)
-
-    def _just_before(self, start: Moment, following: Moment) -> Moment:
-        """Return the last moment before the next sentence's event, which could make this sentence false."""
-        if following.time == start.time:
-            return following
-        events = self._run.line.events(start.seq + 1, following.seq)
-        seq = max((it.seq for it in events if it.time < following.time), default=start.seq)
-        return Moment(seq, following.time - 1)
+            yield self._screen(str(index), "sentence", self._clip(stretch.start, stretch.rest), shown)
 
     # -- the vote --------------------------------------------------------------------------------------------
 
@@ -159,6 +150,7 @@ class _Step:
             "caption": {lang: [text] for lang, text in predict["question"].items()},
             "stress": {"question": self._step["stress"].get("question", [])},
             "predict": {},
+            "planned": planned_in(self._run, self._span),
         }
         if ask.kind == "message":  # which is tapped on the ring
             shown["picture"] = ""

@@ -48,9 +48,9 @@ function withCrashes(view, isDown) {
 export const plannedNetwork = ({playhead}, network) => commandsOf(playhead).reduce(networkAfter, network);
 
 /** The network to draw. A cut stays in the picture while its repair is only marked. @param {Ctx} ctx @param {NetworkState} network */
-export function pendingNetwork({playhead}, network) {
+export function pendingNetwork({playhead, direction}, network) {
   const isDrawn = (/** @type {string} */ text) => Boolean(playhead.telling) || !/^(heal|mend)\b/.test(text);
-  return commandsOf(playhead).filter(isDrawn).reduce(networkAfter, network);
+  return [...commandsOf(playhead), ...(direction?.planned ?? [])].filter(isDrawn).reduce(networkAfter, network);
 }
 
 /** @param {NetworkState} network @param {string} command @returns {NetworkState} */

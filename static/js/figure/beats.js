@@ -2,7 +2,6 @@
 
 /** @import {Passage, Said} from '../types.js' */
 /** A class's steps have another kind of question. @typedef {Omit<import('../types.js').Step, 'predict'>} Step */
-/** @typedef {{seq: number, time: number}} Moment */
 /** @typedef {import('./story/types.js').Beat & {passage: Passage, words: Said, firstSeq: number, lastSeq: number}} StepBeat */
 
 /** With one of these in focus, the other nodes and clients are dimmed. */
@@ -11,34 +10,33 @@ const DIMMING = ['node', 'client', 'link'];
 /** @param {Step} step @param {number} seq @returns {Passage} */
 export const passageAt = (step, seq) => step.beats.findLast(({start}) => start.seq <= seq) ?? step;
 
-/** The last moment before the next sentence's event, which could make this one false.
- * @param {Moment} start of a sentence @param {Moment} next @param {{seqAt: (time: number) => number}} store @returns {Moment} */
-const justBefore = (start, next, store) =>
-  next.time > start.time ? {seq: store.seqAt(next.time - 1), time: next.time - 1} : next;
-
 /** A step that would take longer than this at its own speed is played faster. */
 const MAX_STEP_SECONDS = 10;
 
 /** Whether no time passes in a step. @param {Pick<Step, 'start'|'end'>} step */
 export const isStill = ({start, end}) => start.time === end.time;
 
-/** A step's sentences as beats. Each rests just before the event of the next one. A still step has only its last words.
- * @param {Step} step @param {{seqAt: (time: number) => number}} store @returns {StepBeat[]} */
-export function beatsOfStep(step, store) {
-  const {start, end, after} = step;
-  const speed = Math.max(step.speed, (end.time - start.time) / 1e6 / MAX_STEP_SECONDS);
+/** A step's sentences, each with the stretch of the run that plays under it (app/learn/lessons/rests.py). @param {Step} step */
+export function sentencesOf(step) {
   const passages = [step, ...step.beats];
-  const sentences = [
-    ...passages.map(passage => ({passage, from: passage.start, words: passage.caption})),
-    ...(after.en?.length ? [{passage: passages[passages.length - 1], from: end, words: after}] : []),
-  ];
-  const beats = sentences.map(({passage, from, words}, i) => {
-    const next = sentences[i + 1]?.from;
-    const rest = next ? justBefore(from, next, store) : end;
-    /** @type {StepBeat['segments']} */ const segments = rest.time > from.time ? [[rest.time, speed]] : [];
-    return {passage, words, start: from.time, segments, firstSeq: from.seq, lastSeq: rest.seq};
+  return step.stretches.map((stretch, i) => ({
+    ...stretch,
+    passage: passages[Math.min(i, passages.length - 1)],
+    words: passages[i]?.caption ?? step.after,
+  }));
+}
+
+/** Where a step's last sentence and all that explains it rest. `shows` can put that before the end. @param {Step} step */
+export const lastRest = ({stretches}) => stretches[stretches.length - 1].rest;
+
+/** A step's sentences as beats. A still step has only its last words. @param {Step} step @returns {StepBeat[]} */
+export function beatsOfStep(step) {
+  const speed = Math.max(step.speed, (step.end.time - step.start.time) / 1e6 / MAX_STEP_SECONDS);
+  const beats = sentencesOf(step).map(({passage, words, start, rest}) => {
+    /** @type {StepBeat['segments']} */ const segments = rest.time > start.time ? [[rest.time, speed]] : [];
+    return {passage, words, start: start.time, segments, firstSeq: start.seq, lastSeq: rest.seq};
   });
-  return isStill(step) ? [{...beats[beats.length - 1], firstSeq: end.seq}] : beats;
+  return isStill(step) ? beats.slice(-1) : beats;
 }
 
 /** The index of the beat that is about an event. @param {StepBeat[]} beats @param {number} seq */
@@ -76,6 +74,7 @@ export function directionOf(step, beat, words, isOver, isAsked = false) {
     hide: isAsked ? [...hide, ...(step.concealed ?? [])] : hide,
     asks: 'predict' in step && Boolean(step.predict),
     isAsked,
+    planned: isAsked ? step.planned : undefined,
     namesTimers: stressed.includes('timers'),
     topics: step.topics,
     fields: step.fields,

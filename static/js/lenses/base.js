@@ -188,10 +188,12 @@ const REFERENCES = {
   result: 'value',
 };
 
-/** Keys that say more of a client's message than its type does. @param {import('../types.js').Message} m */
-function clientKeys({type, fields}) {
+/** Keys that say more of a client's message than its type does.
+ * @param {import('../types.js').Message & {op?: string}} m `op` is the operation that a reply answers */
+function clientKeys({type, fields, op}) {
   if (type === 'ClientRequest') return [`${type}.${fields.command?.op}`];
-  return type === 'ClientReply' && !(fields.result ?? fields.leader) ? [`${type}.${fields.status}.bare`] : [];
+  if (type !== 'ClientReply' || (fields.result ?? fields.leader)) return [];
+  return [`${type}.${fields.status}.bare.${op}`, `${type}.${fields.status}.bare`];
 }
 
 /** @param {Service} described */

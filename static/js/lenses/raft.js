@@ -33,14 +33,13 @@ export default base => ({
   limits,
   compacted,
 
-  /** What the state machine answered last: the key that the newest applied command touched. */
-  centre(s) {
-    for (let i = s.lastApplied ?? 0; i > compacted(s); i--) {
-      const command = s.log[i - 1 - compacted(s)]?.command;
-      if (command?.key && command.op !== 'get') return `${command.key}=${s.data?.[command.key] ?? '–'}`;
-    }
-    const [key] = compacted(s) ? Object.keys(s.data ?? {}).slice(-1) : [];
-    return key ? `${key}=${s.data[key]}` : '';
+  centre: executedValue,
+  /** Those who know no log yet are told what a server has stored, so its value is the last one on its disk. */
+  plain: {
+    centre(s) {
+      const {command} = s.log?.findLast((/** @type {any} */ it) => it.command?.key && it.command.op !== 'get') ?? {};
+      return command?.op === 'put' ? `${command.key}=${command.value}` : executedValue(s);
+    },
   },
 
   facts(count, seed, i18n, {nodes}) {
@@ -198,3 +197,13 @@ const isVoteRequest = m => m.type === 'RequestVote' || m.type === 'PreVote';
 
 /** @param {Message} m */
 const isVoteReply = m => m.type === 'RequestVoteReply' || m.type === 'PreVoteReply';
+
+/** What the state machine answered last: the key that the newest applied command touched. @param {any} s */
+function executedValue(s) {
+  for (let i = s.lastApplied ?? 0; i > compacted(s); i--) {
+    const command = s.log[i - 1 - compacted(s)]?.command;
+    if (command?.key && command.op !== 'get') return `${command.key}=${s.data?.[command.key] ?? '–'}`;
+  }
+  const [key] = compacted(s) ? Object.keys(s.data ?? {}).slice(-1) : [];
+  return key ? `${key}=${s.data[key]}` : '';
+}

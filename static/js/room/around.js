@@ -265,10 +265,10 @@ function hands(stage, ctx) {
   );
 }
 
-/** From when time is first stopped, on every page that watches the room. @param {Stages} stage @param {Ctx} ctx */
+/** From when time is first stopped or a lesson's question announces a fault, on every page that watches the room. @param {Stages} stage @param {Ctx} ctx */
 function plans(stage, ctx) {
   const load = () => import('./hands/plans.js').then(m => m.mountPlans(ctx, stage));
-  return new Later(ctx, load, () => Boolean(ctx.playhead.arrangement));
+  return new Later(ctx, load, () => Boolean(ctx.playhead.arrangement || ctx.direction?.planned?.length));
 }
 
 /** From when *Ask me first* is first on. @param {Ctx} ctx */

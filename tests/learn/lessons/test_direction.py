@@ -42,7 +42,7 @@ def test_parts_stay_hidden_until_a_step_or_beat_says_otherwise(folder):
 
 def test_the_run_is_the_same_without_direction(folder):
     directed = recording(check(folder)[0])
-    rewrite(folder / "lesson.toml", r"^(\[\[step\.beat\]\]\nwhen|hide|focus|topics|stress) = .*\n", "")
+    rewrite(folder / "lesson.toml", r"^(\[\[step\.beat\]\]\nwhen|hide|focus|topics|stress|shows) = .*\n", "")
     assert recording(check(folder)[0]) == directed
 
 

@@ -156,8 +156,8 @@ async def test_the_votes_of_a_game_decide_its_next_screen(world):
 BEATS = """
 const {beatsOfStep} = await import(process.argv[1]);
 const lessons = JSON.parse((await import('node:fs')).readFileSync(0));
-console.log(JSON.stringify(lessons.map(([steps, times]) => steps
-  .flatMap(step => beatsOfStep(step, {seqAt: time => times.findLastIndex(it => it <= time) + 1}))
+console.log(JSON.stringify(lessons.map(steps => steps
+  .flatMap(beatsOfStep)
   .map(it => [it.words, it.firstSeq, it.lastSeq, it.segments[0]?.[0] ?? it.start]))));
 """
 
@@ -165,9 +165,7 @@ console.log(JSON.stringify(lessons.map(([steps, times]) => steps
 @pytest.mark.slow
 def test_a_class_has_the_beats_of_a_reader_and_every_solution_meets_its_goal():
     runs = [SHELF.run(it.name) for it in SHELF.course()]
-    lessons = [
-        (lesson_as_json(it)["steps"], [e.time for e in it.line.events(1, it.line.head)]) for it in runs
-    ]
+    lessons = [lesson_as_json(it)["steps"] for it in runs]
     command = ["node", "--input-type=module", "-e", BEATS, (STATIC / "js/figure/beats.js").as_uri()]
     read = json.loads(subprocess.check_output(command, input=json.dumps(lessons).encode()))
     for run, beats in zip(runs, read, strict=True):

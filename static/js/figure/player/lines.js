@@ -28,13 +28,14 @@ export async function loadTeller(i18n) {
   return module.tellExperiment;
 }
 
-/** Each line is a beat, which rests just before the next one. @param {Line[]} lines @param {Moment} end
+/** Each line is a beat, which rests where its lesson says, or else just before the next one. @param {Line[]} lines @param {Moment} end
  * @param {(line: Line, to: number) => Segment[]} segmentsOf its movement up to a later time @returns {TapeBeat[]} */
 export const beatsOfLines = (lines, end, segmentsOf) =>
   lines.map((line, i) => {
     const {seq, time} = lines[i + 1] ?? {seq: end.seq + 1, time: end.time + 1};
-    const segments = time - 1 > line.time ? segmentsOf(line, time - 1) : [];
-    return {...line, start: line.time, segments, firstSeq: line.seq, lastSeq: Math.max(line.seq, seq - 1)};
+    const {rest = {seq: Math.max(line.seq, seq - 1), time: time - 1}} = line;
+    const segments = rest.time > line.time ? segmentsOf(line, rest.time) : [];
+    return {...line, start: line.time, segments, firstSeq: line.seq, lastSeq: rest.seq};
   });
 
 /** Each beat plays at its line's speed, or slower if the movement would end before the line's reading time.

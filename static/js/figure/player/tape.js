@@ -6,14 +6,14 @@
 
 import {unpackJournal} from '../../core/link.js';
 import {decodeEvent, reduce} from '../../core/reduce.js';
-import {directionOf} from '../beats.js';
+import {directionOf, lastRest, sentencesOf} from '../beats.js';
 
 /** @import {Parts, Said, Step} from '../../types.js' */
 /** @typedef {import('../../core/wire.js').Recording} Recording */
 /** From here on time goes by at this `speed`, once the words are read.
  * @typedef {{seq: number, time: number, speed: number, words: Said|null, focus: [string, string[]][], show: string[], step?: string, panel?: string|null,
- *   direction?: import('../stage/direction.js').Direction, taught?: import('../taught.js').Taught, asks?: boolean}} Line The
- *   optional fields are those of a lesson */
+ *   direction?: import('../stage/direction.js').Direction, taught?: import('../taught.js').Taught, asks?: boolean,
+ *   rest?: {seq: number, time: number}}} Line The optional fields are those of a lesson */
 /** In an experiment, `marks` wait on the stage, and `picture` is drawn in place of ZooKeeper's ring.
  * @typedef {Line & import('../story/types.js').Beat & {marks?: import('../../core/wire.js').Mark[], picture?: string}} TapeBeat */
 /** `how` holds what a link's query says: `loop`, `lang`, `theme`, and `to`, if the end was chosen; in `show` the services on stage; in `act` the page where one takes over. `first` was said before this stretch of a run.
@@ -49,21 +49,22 @@ export async function unpackTape(packed) {
 /** A step asks, plays, and says what came of it. @param {Step[]} steps @returns {Line[]} */
 const linesOfLesson = steps =>
   steps.flatMap(step => {
-    const {predict, beats} = step;
-    const last = {...(beats.at(-1) ?? step), start: step.end};
+    const {predict, beats, start} = step;
+    const last = lastRest(step);
     return [
-      ...lineOf(step, step, predict?.question).map(line => ({...line, asks: true})),
-      ...[step, ...beats].flatMap(beat => lineOf(step, beat, beat.caption)),
-      ...[step.after, predict?.reveal].flatMap(words => lineOf(step, last, words)),
+      ...lineOf(step, step, predict?.question, start, start).map(line => ({...line, asks: true})),
+      ...sentencesOf(step).flatMap(it => lineOf(step, it.passage, it.words, it.start, it.rest)),
+      ...lineOf(step, beats.at(-1) ?? step, predict?.reveal, last, last),
     ];
   });
 
-/** None without words. @param {Step} step @param {import('../../types.js').Passage} beat @param {Said|undefined} words @returns {Line[]} */
-function lineOf(step, beat, words) {
+/** None without words. @param {Step} step @param {import('../../types.js').Passage} beat @param {Said|undefined} words
+ * @param {{seq: number, time: number}} start @param {Line['rest']} [rest] @returns {Line[]} */
+function lineOf(step, beat, words, start, rest) {
   if (!words?.en.length) return [];
   const {id, speed, show, plain, letters} = step;
   const direction = directionOf(step, beat, words.en, false);
-  return [{...beat.start, speed, words, focus: beat.focus, show, step: id, direction, taught: {plain, letters}}];
+  return [{...start, rest, speed, words, focus: beat.focus, show, step: id, direction, taught: {plain, letters}}];
 }
 
 /** @param {Recording} run @returns {Line[]} */
@@ -138,7 +139,7 @@ export function stepsFrom(steps, from, to) {
 /** @param {string} name @param {{en: string, zh: string}} title @param {Recording} run @param {Step[]} steps @returns {Tape} */
 export function lessonTape(name, title, run, steps) {
   const address = `/lessons/${encodeURIComponent(name)}#${steps[0].id}`;
-  const shown = {...stretch(run, steps[0].start, steps[steps.length - 1].end), speed: steps[0].speed};
+  const shown = {...stretch(run, steps[0].start, lastRest(steps[steps.length - 1])), speed: steps[0].speed};
   return {quorumscope: VERSION, title, run: shown, lines: linesOfLesson(steps), how: {act: address}};
 }
 
@@ -152,7 +153,7 @@ export function challengeTape(name, title, run, step) {
     quorumscope: VERSION,
     title,
     run: {...run, view: {...run.view, time: end.time}},
-    lines: lineOf(step, {...(beats.at(-1) ?? step), start: end, focus: [], stress: {}}, challenge.dare),
+    lines: lineOf(step, {...(beats.at(-1) ?? step), focus: [], stress: {}}, challenge.dare, end),
     how: {act: address},
   };
 }

@@ -13,6 +13,7 @@ import {selectorOf} from '../board/names.js';
  * @property {boolean} [prefersBoard] where there is room for only one part
  * @property {boolean} [asks] whether the step has a question. A protocol without a brief board then keeps all its words
  * @property {boolean} [isAsked] whether that question is open, so that no message is left out which its answer may depend on
+ * @property {string[]} [planned] the commands of the faults and repairs that the open question announces, to be drawn as marks
  * @property {boolean} [namesTimers] whether the sentence stresses the timers
  * @property {string[]} [topics] the side facts that the step declares: `TOPICS` in app/learn/lessons/lesson.py
  * @property {boolean} [hasShell] whether the clients' terminals stand beside the stage

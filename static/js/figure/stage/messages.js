@@ -364,7 +364,12 @@ export class Messages {
     if (this.box?.own) return this.box.own.wordsOf(m);
     const {lens, i18n, store} = this.ctx;
     const {small, reply, ok} = this.lookOf(m);
-    return lens.pill({...m, isRoutine: small, ...(reply && !ok && {rules: rulesBehind(m, store)})}, i18n);
+    const request = reply && ok && requestOf(m, store);
+    const known = {
+      ...(request && {op: request.fields.command?.op}),
+      ...(reply && !ok && {rules: rulesBehind(m, store)}),
+    };
+    return lens.pill({...m, isRoutine: small, ...known}, i18n);
   }
 
   /** A yes to a heartbeat says as little as the heartbeat. @param {Message} m @returns {MessageLook} */

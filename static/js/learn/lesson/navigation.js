@@ -8,7 +8,7 @@
 import {Story} from '../../core/story.js';
 import {noteLessonGuess} from '../progress/guesses.js';
 import {progress} from '../progress/store.js';
-import {beatsOfStep, directionOf, indexAt, isStill} from '../../figure/beats.js';
+import {beatsOfStep, directionOf, indexAt, isStill, lastRest} from '../../figure/beats.js';
 import {restMs} from '../../figure/story/machine.js';
 import {msUntil} from '../../figure/story/motion.js';
 import {StagePlayer} from '../../figure/story/stage-player.js';
@@ -39,7 +39,8 @@ export class Navigation {
     this.sequel = '';
     /** The step that was last recorded in the learner's progress, and whether it was done. */
     this.noted = '';
-    this.beats = beatsOfStep(this.step, ctx.store);
+    /** @type {Promise<unknown>|undefined} */ this.plans = undefined;
+    this.beats = beatsOfStep(this.step);
     this.player = new StagePlayer(ctx, {
       pace: () => (document.querySelector('dialog[open]') ? 'wait' : this.settings.pace), // words stay behind a dialog
       onChange: effects => this.playerChanged(effects),
@@ -145,7 +146,7 @@ export class Navigation {
     if (this.without.includes(step.id)) this.without = []; // a link to such a step opens the whole lesson
     const isAsked = where !== 'end' && this.isAsked;
     this.awaits = isAsked ? 'ask' : where === 'start' && !isStill(step) ? 'ready' : '';
-    const beats = (this.beats = beatsOfStep(step, ctx.store));
+    const beats = (this.beats = beatsOfStep(step));
     const [index, elapsedMs] = where === 'end' ? [beats.length - 1, restMs(beats[beats.length - 1])] : [0, 0];
     this.showServices();
     this.player.send({
@@ -245,14 +246,14 @@ export class Navigation {
   nudge(n) {
     const {step, ctx} = this;
     if (this.phase === 'ask' || ctx.away.isAway) return undefined;
-    return this.standAt(Math.max(step.start.seq, Math.min(step.end.seq, ctx.playhead.meant.seq + n)), true);
+    return this.standAt(Math.max(step.start.seq, Math.min(lastRest(step).seq, ctx.playhead.meant.seq + n)), true);
   }
 
   /** @param {number} seq @param {boolean} glide */
   standAt(seq, glide) {
     const {playhead, store} = this.ctx;
     const {time} = playhead;
-    const isEnd = seq >= this.step.end.seq && !isStill(this.step);
+    const isEnd = seq >= lastRest(this.step).seq && !isStill(this.step);
     const index = isEnd ? this.beats.length - 1 : indexAt(this.beats, seq);
     const elapsedMs = isEnd ? restMs(this.beats[index]) : msUntil(this.beats[index], store.viewAt(seq)?.time ?? 0);
     this.awaits = isEnd ? '' : 'ready';
@@ -307,10 +308,20 @@ export class Navigation {
       effects.includes('ended') && !step.freeze && !this.isLast && !this.sequels.length && player.pace() !== 'wait';
     if (leadsOn) return this.go(this.route[this.place + 1], 'play');
     this.ctx.spotlight.aim({...this.direction, hasShell: step.panel === 'shell'});
+    if (step.planned.length) this.showPlans();
     const place = `${step.id} ${phase === 'done'}`;
     if (place !== this.noted) this.note();
     this.noted = place;
     return this.onChange();
+  }
+
+  /** The marks of a question's faults are fetched when the first step has some. Without them, the words still say it. */
+  showPlans() {
+    const {ctx} = this;
+    this.plans ??= import('../../room/hands/plans.js')
+      .then(async ({mountPlans}) => ctx.playhead.addView(await mountPlans(ctx, ctx.stages)))
+      .then(() => ctx.playhead.changed({all: true}))
+      .catch(() => (this.plans = undefined));
   }
 
   /** What the stage shows. An explanation keeps the evidence that the step's last sentence has pointed at. */

@@ -5,7 +5,7 @@ import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {focusPart} from '../../core/focus.js';
 import {inLines} from '../../figure/stage/words.js';
 import {bringStoryIntoView} from '../../figure/story/in-view.js';
-import {playerOf} from '../../room/actions/common.js';
+import {moment, playerOf} from '../../room/actions/common.js';
 import {loadRoomStyles} from '../../core/styles.js';
 import {loadPanel} from '../../room/panels/fetched.js';
 import {assigned} from '../progress/assigned.js';
@@ -64,6 +64,15 @@ export class Played extends Aside {
   }
   get isLost() {
     return this.isJudged && Boolean(this.verdict.back);
+  }
+  /** Whether a win is shown at the goal, since what follows can erase it. A shell's last answer comes later, and so does the
+   * result of a refusal and of a round. */
+  get restsAtGoal() {
+    return !this.rules.shell.length && !this.verdict.refused && !this.lesson.round;
+  }
+  /** The picture of the win, and the time at which a lost attempt will show why it is lost. */
+  get ending() {
+    return /** @type {{rest?: {seq: number, time: number}|null, explained?: number|null}} */ (this.verdict);
   }
   get hasTree() {
     return ['znodes', 'shell'].includes(this.step.panel ?? '');
@@ -173,7 +182,7 @@ export class Played extends Aside {
     const {story} = this.ctx;
     if (this.busy) return;
     const {most, stepped, paused} = this.rules;
-    this.verdict = {...this.verdict, given: this.verdict.given + commands.length};
+    this.verdict = {...this.verdict, given: this.verdict.given + commands.length, coming: null};
     this.followUps = 0;
     this.settlesAt = stepped || paused || this.lesson.round ? 0 : this.ctx.store.now + SETTLE_US;
     if (story) story.isStepped = stepped && this.verdict.given < (most ?? Infinity);
@@ -225,14 +234,16 @@ export class Played extends Aside {
     return this.guarded(async () => {
       if (this.problem) this.settlesAt = 0; // the move was refused
       if (await this.tellWayToGoal(turn)) return;
-      await this.turns?.leapTo(this.settlesAt);
+      if (!this.verdict.reached) await this.turns?.leapTo(this.settlesAt);
       if (!this.rules.paused) await this.awaitAnswers();
       await this.look();
       if (turn !== this.turns?.turn) return;
-      if (this.verdict.coming) await this.turns?.leapTo(this.verdict.coming).then(() => this.look());
+      const due = this.verdict.coming ?? this.ending.explained;
+      if (due) await this.turns?.leapTo(due).then(() => this.look());
       if (turn !== this.turns?.turn) return;
       this.isJudged = true;
       this.isWon = this.isDone;
+      if (this.isWon && this.restsAtGoal && this.ending.rest) await this.turns?.standAt(this.ending.rest);
       if (this.isLost && ++this.failures >= FAILURES_BEFORE_HINT) this.showHints(this.rules.hints.length);
       if (this.isWon && this.lesson.round) keepRun(this.lesson.name);
       if (this.isWon) await this.count();
@@ -312,11 +323,15 @@ export class Played extends Aside {
   /** Where a story waits at every beat, each may have other moves. */
   drawFrame() {
     this.drawCaption();
+    if (this.restsAtGoal && !this.busy)
+      this.turns?.endStoryAfter(this.ending.rest?.time ?? this.verdict.coming ?? Infinity);
     const beat = this.busy ? '' : (this.turns?.restsAt ?? '');
     if (beat === this.beat) return;
     this.beat = beat;
     delete this.bar.dataset.rests;
-    if (!beat || !this.ctx.story?.isStepped) return;
+    if (!this.ctx.story?.isStepped) return;
+    this.draw();
+    if (!beat) return;
     this.guarded(() => this.look()).then(() => {
       if (beat === this.beat) this.bar.dataset.rests = '';
       this.draw();
@@ -364,6 +379,7 @@ export class Played extends Aside {
       return html`<b class="la-met">${t(verdict.refused && !this.isExam ? 'lesson.moves.held' : 'lesson.challenge.done')}</b>${this.ctx.i18n.gap}${this.words(rules.done)}${this.finding ? [this.ctx.i18n.gap, this.finding] : nothing}`;
     if (verdict.remark) return this.words(rules.remarks[verdict.remark]);
     const isSpent = verdict.given >= (rules.most ?? Infinity);
+    if (verdict.back && !verdict.problem && rules.missed?.en.length) return this.words(rules.missed);
     if (verdict.back) return verdict.problem || t(isSpent ? 'lesson.moves.spent' : 'lesson.challenge.lost');
     return this.needsClick ? this.howToClick() : nothing;
   }
@@ -377,6 +393,13 @@ export class Played extends Aside {
   /** The moves that have a button now. */
   get offered() {
     return this.mayMove ? this.rules.moves.filter(({id}) => this.verdict.moves?.includes(id) ?? true) : [];
+  }
+
+  /** Whether a move's condition was checked at another moment than the one on screen: the message that it drops may have
+   * arrived. @param {Challenge['moves'][0]} move */
+  isStale({isConditional}) {
+    const isChecked = 'rests' in this.bar.dataset && !moment(this.ctx);
+    return Boolean(isConditional && (this.turns?.isTelling || this.turns?.hasStory) && !isChecked);
   }
 
   /** A round says it in its task. */
@@ -407,7 +430,7 @@ export class Played extends Aside {
     const hasBegun = verdict.given > 0 && !isOnlyTyped && (paused || !this.lesson.round);
     const waits = stepped || rules.stride > 0 || hasNothingElse || (hasBegun && !turns.isIdle);
     return html`${waits ? large(stepped ? 'primary lm-on' : 'lm-on', t(stepped ? 'lesson.moves.step' : 'lesson.moves.wait'), () => this.goOn()) : nothing}
-      ${offered.map(it => html`<button type="button" class="button large" data-move=${it.id} @click=${() => this.move(it.do)}><span class="whole-words">${this.words(it.words)}</span></button>`)}
+      ${offered.map(it => html`<button type="button" class="button large" data-move=${it.id} aria-disabled=${this.isStale(it)} @click=${() => this.isStale(it) || this.move(it.do)}><span class="whole-words">${this.words(it.words)}</span></button>`)}
       ${this.isExam ? large('la-claim', t('lesson.exam.impossible'), () => this.concede()) : nothing}`;
   }
 

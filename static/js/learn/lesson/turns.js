@@ -81,6 +81,19 @@ export class Turns {
     }
   }
 
+  /** Ends the story at the first beat that begins after this virtual time. @param {number} time */
+  endStoryAfter(time) {
+    const {player} = this;
+    if (this.isTelling && !this.pending && player.hasOwnStory && player.index && (player.beat?.start ?? 0) > time)
+      player.cancel();
+  }
+
+  /** Shows a moment that has passed. The room stays where it is. @param {{seq: number, time: number}} at */
+  standAt({seq}) {
+    this.player.cancel();
+    return this.ctx.playhead.seek({seq});
+  }
+
   /** Goes back to an earlier moment, in a new branch. @param {{seq: number, time: number}} at */
   async returnTo(at) {
     const {connection, store} = this.ctx;

@@ -1,5 +1,5 @@
 /** Draws the marks of machines and links as plans: the picture stays as it is, and a dashed label says what will happen. All
- * who watch the room see them, and read their question in the caption. */
+ * who watch the room see them, and read their question in the caption. A lesson's question has the same marks. */
 
 import {h, text} from '../../core/dom.js';
 import {markOf, pendingVerb} from '../../core/pending.js';
@@ -37,8 +37,9 @@ class Plans {
   }
 
   draw() {
-    const {playhead, i18n} = this.ctx;
-    const commands = playhead.telling ? [] : (playhead.arrangement ?? []).flatMap(mark => mark.commands);
+    const {playhead, i18n, direction} = this.ctx;
+    const marked = playhead.telling ? [] : (playhead.arrangement ?? []).flatMap(mark => mark.commands);
+    const commands = [...marked, ...(direction?.planned ?? [])];
     const verbs = OF_NETWORK.filter(verb => commands.some(it => it.split(' ')[0] === verb));
     this.stages.root.dataset.plans = verbs.join(' ');
     text(this.network, verbs.map(verb => i18n.t(`hands.plan.${verb}`)).join(' · '));
@@ -48,7 +49,8 @@ class Plans {
   /** What will happen to a machine, or ''. A page that arranges marks the timer's own target instead. @param {string} id */
   planOf(id) {
     const {ctx} = this;
-    const [, verb = ''] = pendingVerb(ctx, id).split('plan-');
+    const announced = ctx.direction?.planned?.findLast(it => it.split(' ').slice(1).join() === id)?.split(' ')[0];
+    const [, verb = announced] = pendingVerb(ctx, id).split('plan-');
     return verb || (!ctx.hands?.isOffered && markOf(ctx, id) === 'timer' ? 'timer' : '');
   }
 

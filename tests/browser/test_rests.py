@@ -1,0 +1,81 @@
+"""A lesson's picture agrees with its sentence, its question and its challenge's verdict."""
+
+import pytest
+from playwright.sync_api import expect
+
+from tests.browser.conftest import PHONE, OpenPage
+from tests.browser.held import on_lesson
+from tests.browser.moves import address_of, play
+from tests.browser.test_lessons import lesson, to_the_end
+from tests.serving import Served
+
+MARK = ".plan .plan-label"
+
+
+def test_a_question_marks_a_restart_until_it_is_answered(open_page: OpenPage) -> None:
+    page = lesson(open_page, "/lessons/zab-recovery#trunc", size=PHONE)
+    expect(page.locator(MARK)).to_have_text("will restart")
+    page.locator(".l-choice").first.click()
+    expect(page.locator(MARK)).to_have_count(0)
+
+
+@pytest.mark.slow
+def test_a_class_sees_the_mark_at_its_vote(open_page: OpenPage, served: Served) -> None:
+    taught = on_lesson(open_page, served, "zab-recovery", "trunc")
+    wall = taught.projector()
+    taught.lead.keyboard.press("PageDown")
+    expect(wall.locator(MARK)).to_have_text("will restart")
+
+
+def test_a_stale_read_rests_on_a_server_that_lacks_the_value(open_page: OpenPage) -> None:
+    page = lesson(open_page, "/lessons/zab-broadcast#stale", size=PHONE)
+    page.locator('.l-choice[data-choice="new"]').click()
+    page.wait_for_selector('#card[data-phase="playing"]')
+    to_the_end(page)
+    for name, count in (("n1", 2), ("n2", 1)):  # both have it in their logs, and n1 also in its label
+        expect(page.locator(f'[data-label-of="{name}"] text:visible', has_text="x=1")).to_have_count(count)
+    expect(page.locator("#stage svg text", has_text="no value").first).to_be_visible()
+
+
+@pytest.mark.slow
+def test_all_that_have_stored_a_write_are_drawn_with_it(open_page: OpenPage, served: Served) -> None:
+    page = open_page(address_of(served, "one-or-many/grow"), motion="reduce")
+    assert play(page, "n4 n5 @n1 @n2 write") == "won"
+    for name in ("n3", "n4", "n5"):
+        expect(page.locator(f'[data-label-of="{name}"]')).to_contain_text("y=9")
+
+
+@pytest.mark.slow
+def test_a_win_stays_where_a_participant_is_blocked(open_page: OpenPage, served: Served) -> None:
+    page = open_page(address_of(served, "2pc-lost-commit/one-message"), motion="reduce")
+    assert play(page, "> > > commit") == "won"
+    expect(page.locator("#stage svg text", has_text="voted yes")).to_have_count(1)
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(
+    ("challenge", "presses", "reason"),
+    [
+        ("3pc-partition/only-slow", "slow", "n1 has missed the vote of n4"),
+        ("raft-partition/depose", "followers", "n3 still reaches a majority"),
+    ],
+)
+def test_a_lost_challenge_says_why(
+    open_page: OpenPage, served: Served, challenge: str, presses: str, reason: str
+) -> None:
+    page = open_page(address_of(served, challenge), motion="reduce")
+    assert play(page, presses) == "lost"
+    expect(page.locator(".lm-said")).to_contain_text(reason)
+
+
+@pytest.mark.slow
+def test_a_message_can_be_dropped_only_at_the_rest_at_which_it_flies(
+    open_page: OpenPage, served: Served
+) -> None:
+    page = open_page(address_of(served, "two-phases/one-message"))
+    play(page, ">")
+    page.locator(".lm-on").click()
+    page.wait_for_selector('[data-move="prepare"][aria-disabled="true"]')
+    page.reload()
+    page.locator('[data-move][aria-disabled="false"]').click()
+    assert play(page) == "won", page.locator(".lm").inner_text()
