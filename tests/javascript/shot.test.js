@@ -97,7 +97,7 @@ test('without a board a disc says its balance, and keeps its outcome between sto
 
 test('on a phone, lanes take the place of the slots, and the ring gets their room', () => {
   const stage = {w: 390, h: 480, top: 8, type: 14};
-  const {ring} = divideQuiet(stage, 5, '', true, true);
+  const {ring} = divideQuiet(stage, 5, '', {isHigher: true, showsAnswers: true});
   const [box, usual] = [ring, {w: ring.w, h: ring.h}].map(it => quietLayout(it, FIVE, ['c1'], stage.top, stage.type));
   const count = it => slotShapes({label: 'yes', node: 'n1', need: 4, names: []}, it, i18n).shapes.length;
   assert.deepEqual([count(box), count(usual)], [0, 1]);
@@ -105,7 +105,7 @@ test('on a phone, lanes take the place of the slots, and the ring gets their roo
 });
 
 test('on a wall, lanes with money are as wide as on a phone', () => {
-  const {board} = divideQuiet({w: 1400, h: 860, top: 40, type: 31}, 5, '', true, true);
+  const {board} = divideQuiet({w: 1400, h: 860, top: 40, type: 31}, 5, '', {isHigher: true, showsAnswers: true});
   assert.ok((board.right - board.left) / 31 > 27);
 });
 
@@ -119,7 +119,7 @@ test('slots are on the stage, and clear of discs, of their node’s role and of 
   for (const stage of STAGES)
     for (const rows of [0, 5, 6])
       for (const node of FIVE) {
-        const {ring} = divideQuiet(stage, rows, '', true);
+        const {ring} = divideQuiet(stage, rows, '', null);
         const box = quietLayout(ring, FIVE, ['c1'], stage.top, stage.type);
         const lines = FIVE.flatMap(src => FIVE.flatMap(dst => line(box, src, dst) ?? []));
         const dots = lines.flatMap(l => Array.from({length: 41}, (_, i) => along(l, i / 40)));

@@ -87,7 +87,7 @@ function faultsIn(frame, known, ctx, seen) {
   if (judged.has(facts)) return [];
   judged.add(facts);
   const ofStages = Object.entries(STAGES).flatMap(([name, stage]) => {
-    const area = divideQuiet(stage, brief.rows.length, 'board', true).board;
+    const area = divideQuiet(stage, brief.rows.length, 'board', null).board;
     if (!area) return [];
     const {shapes, grid} = boardShapes(brief, area, stage.type, i18n);
     const wrong = grid.rows.filter(({row}) => row.title !== '…').flatMap(({row, others}) =>

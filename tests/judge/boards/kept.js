@@ -22,7 +22,7 @@ function viewsOf(board, stage, {lens, i18n}) {
   return [
     ['Details', board, usual],
     lens.compactBoard && ['a lesson', sparingBoard(namingFirst(board), [], [], []), usual],
-    lens.compactBoard === 'brief' && ['a room', briefBoard(board, i18n, true), divideQuiet(stage, count, 'board', true).board],
+    lens.compactBoard === 'brief' && ['a room', briefBoard(board, i18n, true), divideQuiet(stage, count, 'board', null).board],
   ].filter(Boolean);
 }
 

@@ -55,7 +55,7 @@ function claims(frame) {
 
 function faultsInLayout({board}, i18n) {
   return Object.entries(STAGES).flatMap(([name, stage]) => {
-    const area = divideQuiet(stage, board.rows.length, '', true, true).board;
+    const area = divideQuiet(stage, board.rows.length, '', {isHigher: true, showsAnswers: true}).board;
     const {shapes} = boardShapes(briefBoard(board, i18n), area, stage.type, i18n);
     const money = shapes.filter(([, {key}]) => key === 'money');
     const drawn = JSON.stringify(money);

@@ -52,7 +52,7 @@ function claimsOfPaxos(frame, ctx, ballots) {
   const columns = board.columns.filter(({key}) => ballots.has(key));
   const source = followed?.thread.source;
   const isDrawn = stage => {
-    const area = divideQuiet(stage, board.rows.length, '', true, true).board;
+    const area = divideQuiet(stage, board.rows.length, '', {isHigher: true, showsAnswers: true}).board;
     const {grid, shapes} = boardShapes(board, area, stage.type, ctx.i18n);
     return grid.columns.some(({column}) => column.key === source) && JSON.stringify(shapes).includes('thread adopted');
   };

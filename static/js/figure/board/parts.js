@@ -1,5 +1,6 @@
 /** How a stage is divided between the ring and the board: pure geometry. Lengths are in em of the figure's type. */
 
+/** @import {Needs} from './needs.js' */
 /** @typedef {{left: number, right: number, top: number, bottom: number}} Area */
 /** `isCounted`: the board in sight shows who has answered. @typedef {{w: number, h: number, isCounted?: boolean}} RingPart */
 /** `ring` begins at the stage's left edge. With the board alone, messages fly in the `gutter`. `spare` is the
@@ -71,13 +72,12 @@ export function divide(room, rows, part, hasButtons = false, isSlim = false) {
 
 /** In the quiet view a board has no strip of phases, so its area begins that much higher than what is drawn. A brief one
  * leaves most of the stage to the ring, which stays if both do not fit.
- * @param {Room} room @param {number} rows @param {string} part @param {boolean} isBrief
- * @param {boolean} [isHigher] whether it gets one more row, for coins or a second title, if ring and board still fit then
- * @param {boolean} [isCounted] whether it then shows who has answered @returns {Parts} */
-export function divideQuiet(room, rows, part, isBrief, isHigher = false, isCounted = isHigher) {
-  if (!isBrief || !rows) return divide(room, rows, part);
-  const higher = isHigher ? divideBrief(room, rows + 1, part, WIDE_BRIEF_EM) : undefined;
-  if (higher?.ring && higher.board) return {...higher, ring: {...higher.ring, isCounted}};
+ * A board that asks for one more row gets it, if ring and board still fit then.
+ * @param {Room} room @param {number} rows @param {string} part @param {Needs|null} needs @returns {Parts} */
+export function divideQuiet(room, rows, part, needs) {
+  if (!rows) return divide(room, rows, part);
+  const higher = needs?.isHigher ? divideBrief(room, rows + 1, part, WIDE_BRIEF_EM) : undefined;
+  if (higher?.ring && higher.board) return {...higher, ring: {...higher.ring, isCounted: needs?.showsAnswers}};
   return divideBrief(room, rows, part, BRIEF_EM);
 }
 
@@ -102,17 +102,10 @@ function divideBrief(room, rows, part, widthEm) {
 
 /** A lesson's ring has the same place beside a brief board as beside a panel. Its frame is low, so the ring may be small.
  * Therefore it also takes the room of a hidden board under it.
- * @param {Room} room @param {number} rows @param {string} part
- * @param {{isHigher: boolean, isCounted: boolean, hidesBoard: boolean}} options see `divideQuiet` @returns {Parts} */
-export function divideStep(room, rows, part, {isHigher, isCounted, hidesBoard}) {
-  const parts = divideQuiet(
-    {...room, ringEm: STEP_RING_EM, ringShare: RING_SHARE},
-    rows,
-    part,
-    true,
-    isHigher,
-    isCounted,
-  );
+ * @param {Room} room @param {number} rows @param {string} part @param {Needs|null} needs @param {boolean} hidesBoard
+ * @returns {Parts} */
+export function divideStep(room, rows, part, needs, hidesBoard) {
+  const parts = divideQuiet({...room, ringEm: STEP_RING_EM, ringShare: RING_SHARE}, rows, part, needs);
   if (hidesBoard && parts.ring?.w === room.w) return onePart(room, 0, 'ring');
   return parts.ring && parts.board ? parts : (divideSideways(room, rows) ?? parts);
 }

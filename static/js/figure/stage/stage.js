@@ -7,11 +7,12 @@ import {leaders, serversOf} from '../../core/leaders.js';
 import {h, hide, icon, set, svg, text} from '../../core/dom.js';
 import {noteSpacing} from '../../core/widths.js';
 import {BoardFigure} from '../board/board.js';
-import {abovePanel, besidePanel, divide, divideQuiet, divideSideways, divideStep} from '../board/parts.js';
+import {needsOf} from '../board/needs.js';
 import {drawShapes} from '../board/shapes.js';
-import {columnLayout} from './column.js';
 import {effects, Fading} from './effects.js';
-import {layout, ringDashes, seatingOrder} from './layout.js';
+import {readFrame} from './frame.js';
+import {ringDashes} from './layout.js';
+import {layOutStage} from './layouts.js';
 import {Links, seatClients} from './links.js';
 import {pendingNetwork, withPendingCrashes} from '../../core/pending.js';
 import {inFocus, measures} from './measures.js';
@@ -19,7 +20,7 @@ import {Messages} from './messages.js';
 import {clientModel, nodeModel, patienceOf, ringOf} from './model.js';
 import {ClientFigure, NodeFigure} from './nodes.js';
 import {Pointing} from './pointing.js';
-import {directedNode, quietClient, quietLayout, quietNode, quietSeating, STRIP_EM} from './quiet.js';
+import {directedNode, quietClient, quietNode} from './quiet.js';
 import {withQuietLabel} from './ranks.js';
 import {readingOf} from './reading.js';
 import {shotOf} from './shot.js';
@@ -27,7 +28,7 @@ import {shownStanding} from '../../lenses/boards/brief.js';
 import {Sides} from './sides.js';
 import {slotShapes} from './slots.js';
 import {clientsOnStage, stepNode} from './step.js';
-import {clientsIn, light} from './direction.js';
+import {light} from './direction.js';
 import {Tree} from './tree.js';
 import {Waits} from './waits.js';
 
@@ -40,10 +41,6 @@ const PAUSE = 40,
 const TURNS = 170;
 /** In wall ms: so often what is said of time is written anew, where only that goes on. */
 const WORDS = 250;
-/** A lesson's ring that is lower keeps no room for slots. */
-const SLOTTED_EM = 15;
-/** The few words of the quiet view are larger by this factor, less a constant that keeps a phone's small. */
-const QUIET_TYPE = 1.22;
 
 /** Nothing but time has gone on. @param {Shown} shown @param {Changed} changed */
 const flows = ({playing}, changed) =>
@@ -381,63 +378,23 @@ export class Stage {
   layOut(w, h, nodes, clients) {
     const style = getComputedStyle(this.root);
     noteSpacing(style);
-    const asked = (/** @type {string} */ name) => style.getPropertyValue(`--stage-${name}`).trim();
-    const number = (/** @type {string} */ name) => parseFloat(asked(name)) || 0;
-    const [top, bare, height] = [number('top'), number('bare') > 0, h - number('bottom')];
-    const type = Math.round(Math.max(number('type') || 16, Math.min(w / 86, (height - top) / 27)));
-    const {shot} = this;
+    const frame = readFrame(style, w, h);
+    const {shot, shown, ctx} = this;
     if (this.row) {
+      const {h: height, top, type} = frame.room;
       this.parts = {ring: {w, h: height}, board: null, canSwap: false};
       return this.row.layOut({left: 0, top, w, h: height - top}, type);
     }
-    const hidesBoard = shot.hidden.includes('board');
-    const isReplaced = hidesBoard && shot.hasPanel;
-    const rows = this.ctx.lens.board && !bare && !isReplaced ? nodes.length : 0;
-    const {kind = '', money, reach} = (this.shown && this.board.read(this.shown)?.board) ?? {};
-    const whole = {w, h: height, top, type, ringEm: number('ring') || undefined};
-    const labelsValues = this.ctx.lens.isValuesOnly && !rows; // the quiet ring has no room for them
-    const isBrief = shot.board === 'brief';
-    const isCounted = money?.hasTrays || kind === 'ballots';
-    const isHigher = isCounted || Boolean(reach);
-    if (shot.isQuiet && !shot.isDirected && !labelsValues) {
-      const beside = asked('beside') && kind !== 'replicas' ? divideSideways(whole, rows) : null;
-      const room = {...whole, type: beside || shot.board === 'whole' ? type : Math.round(QUIET_TYPE * type - 1.5)};
-      const part = this.part || asked('quiet-part');
-      this.parts = beside ?? divideQuiet(room, rows, part, isBrief, isHigher, isCounted);
-      if (this.parts.ring) return quietLayout(this.parts.ring, nodes, quietSeating(clients, shot.lit), top, room.type);
-    }
-    const part = hidesBoard ? 'ring' : this.part || asked('part');
-    const isStep = isBrief && shot.isDirected;
-    this.parts = isStep
-      ? divideStep(whole, rows, part, {isHigher, isCounted, hidesBoard})
-      : divide(whole, rows, part, kind === 'replicas', shot.hidden.includes('logs'));
-    if (asked('panel')) this.parts = besidePanel(whole, rows, number('panel') * h);
-    else if (asked('above')) this.parts = abovePanel(whole, rows, part, h);
-    const {ring, board, gutter} = this.parts;
-    const wanted = [...clientsIn(shot), ...(shot.subject ?? [])].filter(id => clients.includes(id)); // a gutter has room for few
-    const seated = [...new Set([...wanted, ...clients.filter(id => id === this.asker), ...clients])];
-    const groups = this.shown?.view?.network.groups ?? [];
-    if (board && gutter) return columnLayout(board, gutter, nodes, seated, type, kind, groups);
-    const alone = !board && !shot.hasPanel && !asked('above');
-    const tall = isStep || ((!board || hidesBoard) && !isReplaced);
-    const {w: wide = w, h: high = height} = ring ?? {};
-    const isUnder = board && board.left < wide;
-    const mayCount = isStep && (rows > 0 || isReplaced) && !(isUnder && isCounted); // a panel leaves the ring its size
-    const forSlots = mayCount && high - top > SLOTTED_EM * type ? STRIP_EM * type : 0;
-    const strip = isStep ? forSlots && high - forSlots / 2 : undefined;
-    const options = {scale: number('scale') || 1, top, bare, type, alone, tall, strip, isQuiet: shot.isQuiet};
-    const placed = (ids = clients, crowded = false) => layout(wide, high - forSlots, nodes, ids, {...options, crowded});
-    let box = placed();
-    if (box.more && (shot.since !== undefined || shot.subject)) {
-      const [usual, crowded] = [false, true].map(is => {
-        const seats = clients.length - (placed(clients, is).more?.ids.size ?? 0);
-        return placed(seatingOrder(clients, wanted, seats), is);
-      });
-      const missing = (/** @type {typeof box} */ {more}) => wanted.filter(id => more?.ids.has(id)).length;
-      box = (!alone && !crowded.more) || missing(crowded) < missing(usual) ? crowded : usual;
-    }
-    const settled = shot.partitions ? seatClients(box, this.ctx.store, shot.partitions) : box;
-    return {...settled, leavesSlots: isStep && !forSlots};
+    const {name, parts, box} = layOutStage({
+      frame,
+      shot,
+      cast: {nodes, clients, asker: this.asker, groups: shown?.view?.network.groups ?? []},
+      board: ctx.lens.board ? needsOf(shown && this.board.read(shown)?.board) : null,
+      isValuesOnly: Boolean(ctx.lens.isValuesOnly),
+      chosen: this.part,
+    });
+    this.parts = parts;
+    return shot.partitions && parts.ring && name !== 'quiet' ? seatClients(box, ctx.store, shot.partitions) : box;
   }
 
   /** While a lesson hides the board, the ring keeps its size and stands in the middle. So do the few who are left of it.

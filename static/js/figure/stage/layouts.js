@@ -1,0 +1,165 @@
+/**
+ * The stage's layouts, as a pure function from a frame, a shot and a cast to the places of ring, board and nodes.
+ *
+ * | layout | for | the ring |
+ * |---|---|---|
+ * | quiet | a story in the quiet view | has large discs. The board stands beside or under it |
+ * | beside-panel | a lesson or class with a panel in the board's place | is as large as beside a board |
+ * | above-panel | a narrow lesson that has panels | keeps its size, also in steps without one |
+ * | step | a lesson's step with a brief board | may be small, and keeps room for slots |
+ * | whole | *Details*, and everything else | has all labels |
+ *
+ * Where only the board has room, the nodes stand in a column beside it.
+ */
+
+import {abovePanel, besidePanel, divide, divideQuiet, divideSideways, divideStep} from '../board/parts.js';
+import {columnLayout} from './column.js';
+import {clientsIn} from './direction.js';
+import {layout, seatingOrder} from './layout.js';
+import {quietLayout, quietSeating, STRIP_EM} from './quiet.js';
+
+/** @import {Needs} from '../board/needs.js' */
+/** @import {Parts} from '../board/parts.js' */
+/** @import {Frame} from './frame.js' */
+/** @import {Layout} from './layout.js' */
+/** @import {Shot} from './shot.js' */
+/**
+ * @typedef {object} Cast
+ * @property {string[]} nodes
+ * @property {string[]} clients
+ * @property {string} asker the client whose request is followed, or ''
+ * @property {string[][]} groups the sides of a partition
+ */
+/**
+ * @typedef {object} Staging
+ * @property {Frame} frame
+ * @property {Shot} shot
+ * @property {Cast} cast
+ * @property {Needs|null} board null if the protocol has none
+ * @property {boolean} isValuesOnly whether the ring must label each node with its value where no board does
+ * @property {string} chosen 'board' or 'ring', if the viewer has chosen one
+ */
+/** @typedef {{name: string, parts: Parts, box: Layout & {leavesSlots?: boolean}}} LaidOut */
+
+/** A lesson's ring that is lower keeps no room for slots. */
+const SLOTTED_EM = 15;
+/** The few words of the quiet view are larger by this factor, less a constant that keeps a phone's small. */
+const QUIET_TYPE = 1.22;
+
+/** @param {Staging} staging @returns {LaidOut} */
+export function layOutStage(staging) {
+  const quiet = isQuiet(staging) ? quietOrNone(staging) : null;
+  if (quiet) return quiet;
+  const name = nameOf(staging);
+  const parts = DIVISIONS[name](staging);
+  const {board, gutter} = parts;
+  const box = board && gutter ? columnBeside(board, gutter, staging) : ringIn(parts, staging);
+  return {name, parts, box};
+}
+
+/** @param {Staging} staging */
+const isQuiet = staging =>
+  staging.shot.isQuiet && !staging.shot.isDirected && (!staging.isValuesOnly || rowsOf(staging) > 0);
+
+/** @param {Staging} staging */
+function nameOf({frame, shot}) {
+  if (frame.panelTop !== null) return 'beside-panel';
+  if (frame.hasPanelBelow) return 'above-panel';
+  return isStep(shot) ? 'step' : 'whole';
+}
+
+/** @param {Shot} shot */
+const isStep = shot => shot.board === 'brief' && shot.isDirected;
+/** @param {Shot} shot */
+const hidesBoard = shot => shot.hidden.includes('board');
+/** @param {Shot} shot */
+const hasPanelForBoard = shot => hidesBoard(shot) && shot.hasPanel;
+
+/** The rows that the board gets; 0 without one. @param {Staging} staging */
+const rowsOf = ({board, frame, shot, cast}) =>
+  board && !frame.isBare && !hasPanelForBoard(shot) ? cast.nodes.length : 0;
+
+/** What stays where ring and board do not both fit. @param {Staging} staging */
+const partOf = ({shot, chosen, frame}) => (hidesBoard(shot) ? 'ring' : chosen || frame.part);
+
+/** @type {Record<ReturnType<typeof nameOf>, (staging: Staging) => Parts>} */
+const DIVISIONS = {
+  'beside-panel': it => besidePanel(it.frame.room, rowsOf(it), it.frame.panelTop ?? 0),
+  'above-panel': it => abovePanel(it.frame.room, rowsOf(it), partOf(it), it.frame.wholeHeight),
+  step: it => divideStep(it.frame.room, rowsOf(it), partOf(it), it.board, hidesBoard(it.shot)),
+  whole: it => divide(it.frame.room, rowsOf(it), partOf(it), it.board?.hasButtons, it.shot.hidden.includes('logs')),
+};
+
+/** Null where the board takes the whole stage. @param {Staging} staging @returns {LaidOut|null} */
+function quietOrNone(staging) {
+  const {frame, shot, cast, board, chosen} = staging;
+  const rows = rowsOf(staging);
+  const sideways = frame.isSideways && !board?.hasButtons ? divideSideways(frame.room, rows) : null;
+  const {top, type: usual} = frame.room;
+  const type = sideways || shot.board === 'whole' ? usual : Math.round(QUIET_TYPE * usual - 1.5);
+  const [room, part] = [{...frame.room, type}, chosen || frame.quietPart];
+  const parts = sideways ?? (shot.board === 'brief' ? divideQuiet(room, rows, part, board) : divide(room, rows, part));
+  if (!parts.ring) return null;
+  return {
+    name: 'quiet',
+    parts,
+    box: quietLayout(parts.ring, cast.nodes, quietSeating(cast.clients, shot.lit), top, type),
+  };
+}
+
+/** The clients that the picture or its sentence is about. @param {Staging} staging */
+const wantedClients = ({shot, cast}) =>
+  [...clientsIn(shot), ...(shot.subject ?? [])].filter(id => cast.clients.includes(id));
+
+/** A gutter has room for few clients, so those that matter come first.
+ * @param {NonNullable<Parts['board']>} area @param {NonNullable<Parts['gutter']>} gutter @param {Staging} staging */
+function columnBeside(area, gutter, staging) {
+  const {nodes, clients, asker, groups} = staging.cast;
+  const seated = [...new Set([...wantedClients(staging), ...clients.filter(id => id === asker), ...clients])];
+  return columnLayout(area, gutter, nodes, seated, staging.frame.room.type, staging.board?.kind ?? '', groups);
+}
+
+/** The height under a step's ring that is kept for slots. A panel leaves the ring its size.
+ * @param {Parts} parts @param {Staging} staging */
+function slotsHeight({ring, board}, staging) {
+  const {shot, frame} = staging;
+  const {w, h, top, type} = frame.room;
+  const hasAnswersUnder = board && board.left < (ring?.w ?? w) && staging.board?.showsAnswers;
+  const mayCount = isStep(shot) && (rowsOf(staging) > 0 || hasPanelForBoard(shot)) && !hasAnswersUnder;
+  return mayCount && (ring?.h ?? h) - top > SLOTTED_EM * type ? STRIP_EM * type : 0;
+}
+
+/** @param {Parts} parts @param {Staging} staging @returns {LaidOut['box']} */
+function ringIn(parts, staging) {
+  const {frame, shot, cast} = staging;
+  const {w, h} = parts.ring ?? frame.room;
+  const forSlots = slotsHeight(parts, staging);
+  const options = {
+    scale: frame.scale,
+    top: frame.room.top,
+    type: frame.room.type,
+    bare: frame.isBare,
+    alone: !parts.board && !shot.hasPanel && !frame.hasPanelBelow,
+    tall: isStep(shot) || ((!parts.board || hidesBoard(shot)) && !hasPanelForBoard(shot)),
+    strip: isStep(shot) ? forSlots && h - forSlots / 2 : undefined,
+    isQuiet: shot.isQuiet,
+  };
+  /** @param {string[]} clients @param {boolean} crowded */
+  const place = (clients, crowded) => layout(w, h - forSlots, cast.nodes, clients, {...options, crowded});
+  const usual = place(cast.clients, false);
+  const isAboutSome = shot.since !== undefined || Boolean(shot.subject);
+  const box = usual.more && isAboutSome ? seatWanted(place, staging, options.alone) : usual;
+  return {...box, leavesSlots: isStep(shot) && !forSlots};
+}
+
+/** Where not all clients have a seat, those that matter get one, in a crowded ring if that helps.
+ * @param {(clients: string[], crowded: boolean) => Layout} place @param {Staging} staging @param {boolean} isAlone */
+function seatWanted(place, staging, isAlone) {
+  const [{clients}, wanted] = [staging.cast, wantedClients(staging)];
+  const [usual, crowded] = [false, true].map(isCrowded => {
+    const seats = clients.length - (place(clients, isCrowded).more?.ids.size ?? 0);
+    return place(seatingOrder(clients, wanted, seats), isCrowded);
+  });
+  const missing = (/** @type {Layout} */ {more}) => wanted.filter(id => more?.ids.has(id)).length;
+  return (!isAlone && !crowded.more) || missing(crowded) < missing(usual) ? crowded : usual;
+}

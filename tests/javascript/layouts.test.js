@@ -1,0 +1,53 @@
+/** The stage's layouts, without a page. */
+
+import assert from 'node:assert/strict';
+import test from 'node:test';
+
+import '../judge/page.js';
+import {needsOf} from '../../static/js/figure/board/needs.js';
+import {readFrame} from '../../static/js/figure/stage/frame.js';
+import {layOutStage} from '../../static/js/figure/stage/layouts.js';
+import {chooser} from './chooser.js';
+
+const NODES = ['n1', 'n2', 'n3', 'n4', 'n5'];
+const QUIET = {isQuiet: true, isDirected: false, board: 'brief', hidden: [], focus: []};
+const STEP = {...QUIET, isDirected: true};
+
+function staging({size = [1366, 480], asked = {}, shot = QUIET, board = {kind: 'logs'}, chosen = ''} = {}) {
+  const frame = readFrame({getPropertyValue: name => asked[name.replace('--stage-', '')] ?? ''}, ...size);
+  const cast = {nodes: NODES, clients: ['c1'], asker: '', groups: []};
+  return {frame, shot, cast, board: needsOf(board), isValuesOnly: false, chosen};
+}
+
+test('the shot and the page choose the layout', () => {
+  const nameOf = how => layOutStage(staging(how)).name;
+  assert.equal(nameOf({}), 'quiet');
+  assert.equal(nameOf({shot: STEP}), 'step');
+  assert.equal(nameOf({shot: {...QUIET, isQuiet: false, board: 'whole'}}), 'whole');
+  assert.equal(nameOf({shot: STEP, asked: {panel: '0'}}), 'beside-panel');
+  assert.equal(nameOf({shot: STEP, asked: {above: 'panel'}, size: [390, 460]}), 'above-panel');
+});
+
+test('a board gets the space that it asks for', () => {
+  const widthOf = board => {
+    const {left, right} = layOutStage(staging({board, size: [1000, 480]})).parts.board;
+    return right - left;
+  };
+  assert.ok(widthOf({kind: 'ballots'}) > widthOf({kind: 'logs'}));
+  assert.equal(widthOf({kind: 'lanes', money: {hasTrays: true}}), widthOf({kind: 'ballots'}));
+});
+
+test('in every frame, each server is on the stage, and within the ring’s part', () => {
+  for (let seed = 1; seed <= 500; seed++) {
+    const choose = chooser(seed);
+    const size = [choose([320, 390, 664, 800, 1366, 1920]), choose([260, 340, 460, 600, 900])];
+    const shot = choose([QUIET, STEP, {...QUIET, isQuiet: false, board: 'whole'}]);
+    const given = staging({size, shot, board: {kind: choose(['logs', 'ballots'])}, chosen: choose(['', 'board'])});
+    const {box, parts} = layOutStage(given);
+    assert.deepEqual(layOutStage(given), layOutStage(structuredClone(given)));
+    for (const {x, y} of NODES.map(id => box.nodes[id])) {
+      assert.ok(x > 0 && x < size[0] && y > 0 && y < size[1], `seed ${seed}`);
+      if (parts.ring) assert.ok(x < parts.ring.w && y < parts.ring.h, `seed ${seed}`);
+    }
+  }
+});
