@@ -20,6 +20,7 @@ import {
 import {loggedActions} from '../actions/action-log.js';
 import {executable, isCompound, isSameMarks, isTimer, toggled, withoutOvertaken} from './marks.js';
 import {factsOf, modeOf} from './mode.js';
+import {isOfOtherTab} from './tabs.js';
 import {forgetTouches, keepTouches, restoreTouches} from './touches.js';
 import {mayTakeBack, originAt, takeBack} from './undo.js';
 
@@ -42,6 +43,7 @@ export class Hands {
     /** The latest Undo, or Back to an earlier action. The next one waits for it. @type {Promise<unknown>} */
     this.returning = Promise.resolve();
     ctx.playhead.goOn = () => this.goOn();
+    ctx.playhead.isOfOtherTab = marks => isOfOtherTab(ctx, marks);
     const restore = () => (this.earlier = restoreTouches(ctx));
     if (ctx.store.branch) restore();
     else ctx.store.until(() => Boolean(ctx.store.branch)).then(restore);
