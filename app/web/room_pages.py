@@ -10,7 +10,7 @@ from starlette.responses import Response
 from app.pages.caching import KEEP
 from app.pages.first_picture import place_of
 from app.pages.language import language
-from app.pages.link_previews import card, experiment_card, title_and_summary
+from app.pages.link_previews import card, experiment_card, room_card, title_and_summary
 from app.pages.program import program_archive, program_name
 from app.pages.render import render
 from app.pages.scripts import lenses_of, modules_of
@@ -129,7 +129,7 @@ def _room_page(
     return render(
         request, "room.html", room_id=id, title=title, modules=modules, then=rest, first=" ".join(first),
         lenses=" ".join(lenses), texts=texts, begin=texts_of(first, "picture") if first else "",
-        program=program, picture=picture,
+        program=program, picture=picture, card=room_card(request, title, first) if id else None,
     )  # fmt: skip
 
 
