@@ -28,10 +28,19 @@ export function unconcluded(lens) {
   return less;
 }
 
-/** Before a question may be asked: the whole picture, but it does not say which side has a majority. @param {Lens} lens @returns {Lens} */
+/** Before a question may be asked: the whole picture, without its forecasts. It does not say which side has a majority,
+ * which reads would be stale, or which entries will be cut. @param {Lens} lens @returns {Lens} */
 export function uncounted(lens) {
-  const less = countless.get(lens) ?? {...lens, hidesCounts: true};
-  countless.set(lens, less);
+  let less = countless.get(lens);
+  if (!less) {
+    const board = lens.board?.bind(lens);
+    less = {
+      ...lens,
+      hidesCounts: true,
+      board: board ? (...args) => withoutForecast(board(...args)) : null,
+    };
+    countless.set(lens, less);
+  }
   return less;
 }
 

@@ -128,7 +128,8 @@ export function board(moment, followed) {
   const hasFailed = read?.outcome ? read.outcome !== 'ok' : read?.isRefused;
   const said = !read || hasFailed ? undefined : verdict(moment, read, write, Boolean(missed));
   /** @type {Note|undefined} */
-  const warning = w + r <= options.n ? {text: say(moment, 'may-miss'), tone: 'muted'} : undefined;
+  const warning =
+    w + r <= options.n && !moment.lens.hidesCounts ? {text: say(moment, 'may-miss'), tone: 'muted'} : undefined;
   const used = usedLevels(moment, {w: write?.level, r: read?.level}, {w, r});
   const remark = (missed || lit ? said : undefined) ?? warning ?? said;
   let hasGap = false;

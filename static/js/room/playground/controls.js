@@ -79,20 +79,20 @@ export class Controls {
     for (const el of this.root.querySelectorAll('button')) el.disabled = !mayPlay;
   }
 
-  /** Beside an open question, it does not say which reads are stale. @param {Facts} facts @param {Model} model */
+  /** Before a vote and beside its question, it does not say which reads are stale. @param {Facts} facts @param {Model} model */
   drawStrip(facts, {servers}) {
     const {scene, settings, replicas, read} = facts;
     const {t} = this.playground.ctx.i18n;
-    const {isUnconcluded} = scene.lens;
+    const {hidesCounts} = scene.lens;
     const sets = allSets(scene, replicas, settings.r);
     const possible = sets.filter(ids => coordinatorOf(scene, ids));
-    const stale = possible.filter(ids => !isUnconcluded && facts.wouldBeStale(ids));
+    const stale = possible.filter(ids => !hidesCounts && facts.wouldBeStale(ids));
     const count = t(`playground.count${possible.length ? '' : '.none'}`, {
       stale: stale.length,
       of: possible.length,
       ...settings,
     });
-    text(this.count, isUnconcluded ? '' : count);
+    text(this.count, hidesCounts ? '' : count);
     replace(this.strip, sets.join(' '), () => sets.map(ids => this.setButton(ids, replicas)));
     for (const [i, ids] of sets.entries()) {
       const el = this.strip.children[i];

@@ -3,7 +3,7 @@
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {tryStyles} from '../../core/styles.js';
 import {predictionFor, wordsOf} from '../../figure/story/prediction.js';
-import {unconcluded} from '../../figure/unconcluded.js';
+import {unconcluded, uncounted} from '../../figure/unconcluded.js';
 
 /** @import {Ctx} from '../../types.js' */
 /** @import {Prediction} from '../../lenses/predictions/cluster.js' */
@@ -23,8 +23,17 @@ class AskFirst {
     const {story, lenses, i18n} = ctx;
     if (story) story.predict = origin => (story.asksFirst || story.isPosed ? predictionFor(ctx, origin) : null);
     const usual = lenses.onStage;
-    lenses.onStage = lens => (this.open && this.answer < 0 ? unconcluded(usual(lens)) : usual(lens));
+    lenses.onStage = lens => {
+      if (this.open && this.answer < 0) return unconcluded(usual(lens));
+      return this.isQuestionComing ? uncounted(usual(lens)) : usual(lens);
+    };
     i18n.subscribe(() => this.render());
+  }
+
+  /** A shared link asks its question when its marks are played. */
+  get isQuestionComing() {
+    const {story, linked, playhead} = this.ctx;
+    return Boolean(story?.isPosed && (linked?.comingPose || playhead.arrangement?.length));
   }
 
   draw() {

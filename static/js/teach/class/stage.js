@@ -58,6 +58,7 @@ export class ClassStage {
       true,
     );
     ctx.playhead.addView({draw: () => model.role === 'student' && model.everybody.plays && desk.draw()}); // the nodes' inboxes
+    ctx.playhead.addView({draw: (_, {hand, transport}) => (hand || transport) && this.chooseLens()}, true); // marks came or went
     ctx.playhead.addView({
       draw: (_, {hand, transport}) => (hand || transport) && model.screen.experiment && desk.draw(),
     }); // its title
@@ -82,6 +83,13 @@ export class ClassStage {
     const {story} = this.ctx.store.transport;
     if (!story?.holds || this.desk.showsOwnCluster) return false;
     return !story.steps.length || (story.steps.length === 1 && story.count > 1 && story.origin?.actions.length !== 0);
+  }
+
+  /** Whether the class watches an experiment being set up: a plan's lead-up or pose, or marks that wait. */
+  get isPosing() {
+    const {screen, everybody} = this.desk.model;
+    if (everybody.ended || this.desk.showsOwnCluster) return false;
+    return Boolean((screen.experiment && !everybody.detour) || this.ctx.playhead.arrangement?.length);
   }
 
   get isStoryRunning() {
@@ -139,7 +147,7 @@ export class ClassStage {
     const {question, screen} = this.desk.model;
     const isAtVote = screen.kind === 'vote' && Boolean(lessonView?.step) && !question?.step;
     const asks = isAtVote || (question ? question.phase !== 'revealed' : false);
-    const mayAsk = this.isStoryUntold && !question?.predicts;
+    const mayAsk = (this.isStoryUntold || this.isPosing) && !question?.predicts;
     const key = `${screen.id} ${asks} ${mayAsk}`;
     if (key === this.lensKey) return;
     this.lensKey = key;
