@@ -86,6 +86,10 @@ def test_from_a_new_course_to_its_marks_on_another_laptop(open_page: OpenPage, s
         assert ada.post(f"{api}/assignments/{work['id']}/attempts", json=answer).json()["right"]
 
     laptop = open_page("/teach", ready=False)
+    expect(laptop.locator("#empty summary")).to_be_visible()
+    expect(laptop.locator("#other-name")).to_be_hidden()
+    laptop.locator("#empty summary").click()
+    expect(laptop.locator("#other-name")).to_be_visible()
     expect(laptop.locator("#empty")).to_contain_text("There are no accounts")
     laptop.get_by_label("Your private link").fill(note)
     laptop.keyboard.press("Enter")
@@ -220,6 +224,7 @@ def test_a_plan_made_under_the_computers_other_name_is_one_link_away(
     page.locator(".pl-link").wait_for()
     page.evaluate("localStorage.clear()")  # the cookie alone lists the plan
     page.goto(f"{served.address}/teach")
+    page.locator("#empty summary").click()
     page.get_by_role("link", name="at localhost").click()
     expect(page.get_by_role("link", name="My class")).to_be_visible()
     expect(page.locator("#other-name")).to_have_count(0)

@@ -113,9 +113,11 @@ class TeachPage extends TeacherPage {
       ${this.button(known ? 'teach.loose.add' : 'teach.loose.link', add, 'primary')}</div>`;
   }
 
+  /** Most who see an empty page are new, so the way back to earlier work is folded. */
   whyEmpty() {
-    return html`<section class="card tc-card" id="empty"><h2>${this.t('teach.empty')}</h2>${this.otherName()}<p>${this.t('teach.empty.text')}</p>
-      ${this.pasteForm('teach.link', 'teach.paste.open')}<p class="tc-note">${this.t('teach.empty.lost')}</p></section>`;
+    return html`<details id="empty"><summary>${this.t('teach.empty')}</summary>
+      <div class="card tc-card"><p>${this.t('teach.empty.text')}</p>${this.pasteForm('teach.link', 'teach.paste.open')}
+        ${this.otherName()}<p class="tc-note">${this.t('teach.empty.lost')}</p></div></details>`;
   }
 
   /** On the server's own computer: a link to this page under its other name. */
