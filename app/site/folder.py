@@ -11,6 +11,7 @@ import re
 from collections.abc import AsyncIterator, Collection, Iterable
 from functools import cache
 from hashlib import blake2b
+from html import escape
 from pathlib import Path
 from typing import NamedTuple, cast
 
@@ -60,6 +61,7 @@ from app.web.room_pages import any_room
 from protocols.registry import PROTOCOLS, clients
 
 LINK = re.compile(rf'(?:href|src)="{BASE}(/[^"#?]*)')
+LESSON_LINK = re.compile(rf'<a\b([^>]*\bhref="{BASE}/lessons/([\w-]+)["#?/][^>]*)>(.*?)</a>', re.DOTALL)
 FILES = ("/static/", "/i18n/")
 PART = re.compile(r"\?(?:picture|services)=[\w,-]*")
 """Which texts a page asks a server for. Here one file has them all, and is fetched once."""
@@ -257,7 +259,7 @@ async def write_pages(
         if address.endswith(".png"):
             _write_picture(folder / file_of(address, lang).parent, answer.body)
             continue
-        html = answer.body.decode()
+        html = with_chosen_lessons(answer.body.decode(), app.state.lessons.only)
         found = {link for link in LINK.findall(html) if not link.startswith(FILES)} - known
         waiting += [] if only else sorted(found)
         known |= found
@@ -268,6 +270,24 @@ async def write_pages(
         if names.home:
             await write_card(app, html, folder, names.home, address, lang)
         yield address
+
+
+def with_chosen_lessons(html: str, only: Collection[str] | None) -> str:
+    """Return the page without links to lessons that the site leaves out. A link in a sentence keeps its
+    words, and one with a label of its own is removed. Scripts find the selection in `data-lessons`."""
+    if only is None:
+        return html
+    left_out = Shelf().folders().keys() - set(only)
+
+    def unlinked(link: re.Match[str]) -> str:
+        attributes, lesson, words = link.groups()
+        if lesson not in left_out:
+            return link[0]
+        return "" if "data-t=" in attributes else words
+
+    return LESSON_LINK.sub(unlinked, html).replace(
+        "<html ", f'<html data-lessons="{escape(" ".join(only))}" ', 1
+    )
 
 
 def _write_picture(to: Path, data: bytes) -> None:

@@ -18,6 +18,7 @@ from app.site.folder import (
     Names,
     SiteOptions,
     application,
+    with_chosen_lessons,
     with_relative_addresses,
     write_missing,
     write_pages,
@@ -121,6 +122,25 @@ def test_a_site_that_knows_its_address_tells_others_what_it_is(tmp_path: Path) -
         assert "site.invalid" not in page
     assert all(address.startswith("/quorum/") for address in re.findall('(?:href|src)="([^"]+)', missing))
     assert "<title>404 · Our course</title>" in missing
+
+
+@pytest.mark.ci
+def test_a_site_with_one_lesson_has_every_page_that_it_links_to(tmp_path: Path) -> None:
+    app = application(SiteOptions(only=["raft-election"]))
+
+    async def write() -> list[str]:
+        return [it async for it in write_pages(app, tmp_path, "en", Names("program.xz", ""))]
+
+    assert {"/lessons/raft-election", "/practice/mistakes"} <= set(asyncio.run(write()))
+    assert not (tmp_path / "lessons/2pc-blocks").exists()
+
+
+def test_links_to_lessons_that_are_left_out_are_removed() -> None:
+    kept = f'<a href="{BASE}/lessons/cap#cut">CAP</a> <a href="{BASE}/lessons/break-it">Break it</a>'
+    sentence = f'See <a class="x" href="{BASE}/lessons/2pc-blocks#lock">2PC</a>.'
+    button = f'<a href="{BASE}/lessons/saga" data-t="mistakes.lesson">The lesson</a>'
+    page = with_chosen_lessons(f"<html lang=en>{kept}{sentence}{button}", ["cap"])
+    assert page == f'<html data-lessons="cap" lang=en>{kept}See 2PC.'
 
 
 @pytest.mark.parametrize(

@@ -37,6 +37,10 @@ const NONE = {id: '', label: {en: '', zh: ''}};
 const SHORT_WINDOW_PX = 520;
 const PLAY = html`<span aria-hidden="true">▶\uFE0E</span>`;
 
+/** A static site may have only some lessons. @param {string} address a lesson's name, perhaps with `#STEP` */
+const isOffered = address =>
+  document.documentElement.dataset.lessons?.split(' ').includes(address.split('#')[0]) ?? true;
+
 export class QuestionView {
   /** @param {HTMLElement} root @param {Settings} settings */
   constructor(root, settings) {
@@ -373,7 +377,7 @@ export class QuestionView {
       const perhaps = html`<b>${t('practice.perhaps', {rule: this.say(name)})}</b> `;
       return html`<p class="pq-diagnosis">${key.mistakes.length > 1 ? perhaps : nothing}${this.say(diagnosis)}</p>
         <div class="pq-options">${this.playButton(rule, 'practice.play.rule', which)}
-          <a class="button" href="${BASE}/lessons/${lesson}">${t('practice.lesson')}${which}</a></div>`;
+          ${isOffered(lesson) ? html`<a class="button" href="${BASE}/lessons/${lesson}">${t('practice.lesson')}${which}</a>` : nothing}</div>`;
     };
     return html`<div class="pq-verdict ${this.keyOnly ? '' : outcome}" tabindex="-1" role="group" aria-label=${t('practice.said.verdict')}>
       ${this.keyOnly && outcome !== 'undecided' ? nothing : html`<p class="pq-outcome"><b>${t(`practice.${this.unanswered ? 'unanswered' : outcome}`)}</b> ${key.mistakes.length > 1 ? t('practice.several', {count: key.mistakes.length}) : ''}</p>`}
