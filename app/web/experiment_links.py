@@ -5,8 +5,9 @@ from __future__ import annotations
 import re
 import zlib
 from base64 import urlsafe_b64decode
+from collections.abc import Callable
 from itertools import accumulate
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, TypeVar
 
 import msgspec
 
@@ -18,6 +19,8 @@ from app.web.rooms import Journal
 MAX_TITLE_LENGTH = 160
 MAX_UNPACKED_BYTES = 4_000_000
 PACKED = re.compile(r"([0-9]{1,8})\.([A-Za-z0-9_-]*)")
+
+T = TypeVar("T")
 
 
 class Action(NamedTuple):
@@ -62,8 +65,23 @@ def is_experiment(packed: str) -> bool:
     return PACKED.fullmatch(packed) is not None
 
 
+class Size(NamedTuple):
+    characters: int
+    """Of the unpacked text."""
+    actions: int
+
+
 def read_experiment(packed: str) -> SharedExperiment:
     """Read what follows `#e=`. Raises Refused if it is cut or damaged."""
+    return _parsed(packed, _read)
+
+
+def size_of(packed: str) -> Size:
+    """Measure what follows `#e=`, which is much quicker than reading it. Raises Refused."""
+    return _parsed(packed, _measure)
+
+
+def _parsed(packed: str, parse: Callable[[str, str], T]) -> T:
     found = PACKED.fullmatch(packed)
     if found is None:
         raise Refused("link-damaged")
@@ -71,7 +89,7 @@ def read_experiment(packed: str) -> SharedExperiment:
     if len(data) < length:
         raise Refused("link-cut")
     try:
-        return _read(*_inflate(data[:length]).split("\n"))
+        return parse(*_inflate(data[:length]).split("\n"))
     except (ValueError, TypeError, IndexError, zlib.error, msgspec.DecodeError, Refused):
         raise Refused("link-damaged") from None
 
@@ -79,6 +97,12 @@ def read_experiment(packed: str) -> SharedExperiment:
 def _inflate(data: str) -> str:
     deflated = urlsafe_b64decode(data + "=" * (-len(data) % 4))
     return zlib.decompressobj(-15).decompress(deflated, MAX_UNPACKED_BYTES).decode()
+
+
+def _measure(config: str, rest: str) -> Size:
+    check_message(rest)
+    rows = msgspec.json.decode(rest, type=list[msgspec.Raw])[3]
+    return Size(len(config) + len(rest), len(msgspec.json.decode(rows, type=list[msgspec.Raw])))
 
 
 def _read(config: str, rest: str) -> SharedExperiment:

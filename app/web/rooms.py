@@ -149,12 +149,17 @@ async def _play_up_to(config: ClusterConfig, time: int | None, hub: Hub, request
 
 async def _replay(config: ClusterConfig, journal: Journal, hub: Hub, request: Request | None) -> Timeline:
     """Replay a journal, which takes seconds for a long run."""
+    check_journal(config, journal, hub)
+    moment = (config, journal.commands, journal.seq, journal.time, hub.settings.max_events)
+    return await take_turn(request, lambda check: Timeline.replay(*moment, check))
+
+
+def check_journal(config: ClusterConfig, journal: Journal, hub: Hub) -> None:
+    """Raise Refused if this server would not begin to replay the journal."""
     hub.check_size(config)
     check_length(journal.seq, hub)
     if any(seq > journal.seq for seq, _, _ in journal.commands):
         raise Refused("journal-order", seq=journal.seq)
-    moment = (config, journal.commands, journal.seq, journal.time, hub.settings.max_events)
-    return await take_turn(request, lambda check: Timeline.replay(*moment, check))
 
 
 def check_length(seq: int, hub: Hub) -> None:

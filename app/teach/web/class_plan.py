@@ -7,11 +7,12 @@ from itertools import takewhile
 from typing import Any
 from urllib.parse import urlencode
 
+from fastapi import Request
+
 from app.learn.lessons.shelf import Shelf
 from app.learn.lessons.words import spoken_text
 from app.learn.tasks.challenge import challenge_id
 from app.rooms.hub import Hub
-from app.sim.config import read_journal_config
 from app.sim.errors import Refused
 from app.teach.classes.events import LEAD, SERVER, Planned, Reach
 from app.teach.classes.images import Images
@@ -36,7 +37,6 @@ from app.teach.lecture import lesson_rooms
 from app.teach.lecture.experiments import experiment_of
 from app.teach.lecture.lesson_screens import hideable_in
 from app.teach.lecture.part_rooms import (
-    LARGEST_MOMENTS,
     enter_part,
     question_time,
     read_moment,
@@ -46,28 +46,21 @@ from app.teach.lecture.part_rooms import (
     unzip_moment,
 )
 from app.teach.lecture.screens import title_of
+from app.teach.web.plan_links import check_runs, check_sizes, naming_part
 from app.texts import LANGS, Lang
-from app.web.rooms import check_length
 
 
 def check_plan(plan: Plan, shelf: Shelf) -> None:
     """Raise Refused if this server cannot hold the plan. The error names the first part that it cannot hold,
     and why."""
-    left = LARGEST_MOMENTS
+    check_sizes(plan)
     for number, part in enumerate(plan.parts, 1):
-        try:
+        with naming_part(number):
             _check_part(part, shelf)
             if isinstance(part, QuestionPart | ExplorePart) and part.moment:
-                left -= len(moment := unzip_moment(part.moment))
-                if left < 0:
-                    raise Refused("plan-moments", limit=LARGEST_MOMENTS)
-                read_moment(moment)
+                read_moment(unzip_moment(part.moment))
             if isinstance(part, ExperimentPart):
-                left -= len(experiment_of(part.moment).journal.model_dump_json())
-                if left < 0:
-                    raise Refused("plan-moments", limit=LARGEST_MOMENTS)
-        except Refused as refused:
-            raise Refused("plan-part", number=number, what=refused) from None
+                experiment_of(part.moment)
 
 
 def _check_part(part: AnyPart, shelf: Shelf) -> None:
@@ -95,22 +88,17 @@ def _check_part(part: AnyPart, shelf: Shelf) -> None:
             pass
 
 
-async def check_resources(plan: Plan, hub: Hub, images: Images) -> None:
-    """Raise Refused if an image of the plan is not on this server, or a run is too large for it. Call
-    `check_plan` first."""
+async def check_resources(plan: Plan, hub: Hub, images: Images, request: Request) -> None:
+    """Raise Refused if an image of the plan is not on this server, or a run is too large for it or
+    cannot run. Call `check_plan` first."""
     stored = await images.sizes(plan.images)
     for number, part in enumerate(plan.parts, 1):
-        try:
+        with naming_part(number):
             if isinstance(part, SlidePart) and part.image and part.image not in stored:
                 raise Refused("unknown-image")
             if isinstance(part, ScenarioPart | QuestionPart) and part.toml:
                 hub.check_size((await asyncio.to_thread(scenario_of, part)).config)
-            if isinstance(part, ExperimentPart):
-                journal = (await asyncio.to_thread(experiment_of, part.moment)).journal
-                hub.check_size(read_journal_config(journal.config))
-                check_length(journal.seq, hub)
-        except Refused as refused:
-            raise Refused("plan-part", number=number, what=refused) from None
+    await check_runs(plan, hub, request)
 
 
 # -- going through it ----------------------------------------------------------------------------------------

@@ -180,7 +180,7 @@ async def open_class(
     if plan:
         shelf = request.app.state.lessons
         await asyncio.to_thread(class_plan.check_plan, plan, shelf)
-        await class_plan.check_resources(plan, hub, Images(request.app.state.database))
+        await class_plan.check_resources(plan, hub, Images(request.app.state.database), request)
         session, token = await class_plan.open_planned(classes, hub, shelf, plan, plan_id=stored)
     elif new.lesson:
         await asyncio.to_thread(request.app.state.lessons.lesson, new.lesson, True)

@@ -24,6 +24,7 @@ from app.teach.courses.teachers import add_item
 from app.teach.lecture.part_rooms import question_runs
 from app.teach.web.class_plan import check_plan, check_resources, outline
 from app.teach.web.course_access import Now, known_teacher, plan_id
+from app.teach.web.plan_links import check_runs
 from app.teach.web.teacher import new_teacher
 from app.texts import LANGS, Lang
 from app.visitors import address
@@ -102,6 +103,7 @@ async def keep(
     """Keep a plan under a new private link, see docs/reference/classes.md#plans. It is added to the teacher's
     link, whose cookie a browser gets with its first plan."""
     hub.check_new_room(address(request), "teaching")
+    await check_runs(plan, hub, request)
     db = request.app.state.database
     teacher = await known_teacher(request) or (await new_teacher(request, response, now))[0]
     return KeptPlan(key=await plans.add(plan, lambda id: add_item(db, teacher.id, "plan", id)))
@@ -141,7 +143,7 @@ async def change(
         plan, others = merged.plan, {"plan": msgspec.to_builtins(merged.plan), "origins": merged.origins}
     try:
         await asyncio.to_thread(check_plan, plan, shelf)
-        await check_resources(plan, hub, plans.images)
+        await check_resources(plan, hub, plans.images, request)
     except Refused as refused:
         return ChangedPlan(lacks=refused.message(language(request)), part=refused.params["number"], **others)
     return ChangedPlan(lacks="", **others)

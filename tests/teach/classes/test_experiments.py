@@ -10,6 +10,7 @@ from app.teach.classes.views import answers_of
 from app.teach.lecture.experiments import experiment_of, experiment_screens
 from app.teach.web.class_plan import agenda, check_plan
 from tests.released.stored import HERE
+from tests.serving import serving
 from tests.teach.classes.lecture_world import SHELF, plan_of
 from tests.teach.classes.test_lecture import POLL, held_on
 
@@ -76,6 +77,59 @@ def test_a_plan_says_what_its_experiment_lacks(fields, code):
     with pytest.raises(Refused) as refusal:
         check_plan(plan_of(TOLD | fields), SHELF)
     assert Refused(code).message("en") in refusal.value.message("en")
+
+
+def test_a_plan_counts_the_actions_of_all_links_before_it_reads_one(monkeypatch):
+    monkeypatch.setattr("app.web.experiment_links._read", None)
+    links = [packed([[9, 9, "crash n1"], [9, 9, ""]], [[0, "raft", "", []]] * 900, str(n)) for n in range(17)]
+    with pytest.raises(Refused) as refusal:
+        check_plan(plan_of(*({"kind": "experiment", "moment": it} for it in links)), SHELF)
+    assert refusal.value.message("en") == f"Part 3: {Refused('plan-actions', limit=2000).message('en')}"
+
+
+def test_a_plan_counts_what_follows_a_pose_too():
+    link = packed([[9, 9, "crash n1"], [9, 9, ""]], [], title="x" * 1_500_000)
+    with pytest.raises(Refused, match="Part 3: The moments"):
+        check_plan(plan_of(*[{"kind": "experiment", "moment": link}] * 3), SHELF)
+
+
+def journal_with(text):
+    journal = {"config": {"services": ["raft"]}, "commands": [[50, 0, text]], "seq": 60, "time": 0}
+    return pack(json.dumps(journal).encode())
+
+
+@pytest.mark.parametrize(
+    "part",
+    [
+        {"kind": "experiment", "moment": packed([[50, 0, "crash n9"], [5, 1, "crash n1"], [5, 0, ""]], [])},
+        {"kind": "experiment", "moment": packed([[50, 0, "drop #99999"], [5, 0, ""]], [])},
+        {"kind": "experiment", "moment": packed([[50, 0, "dance"], [5, 0, ""]], [])},
+        {"kind": "explore", "moment": journal_with("crash n9"), "text": {"en": "Look"}},
+    ],
+    ids=["lead-up", "pose", "no command", "moment"],
+)
+def test_a_link_whose_commands_cannot_run_is_refused_when_it_is_pasted(part):
+    good = {"version": 1, "title": {"en": "Mine"}, "parts": [SLIDE | {"minutes": 1}, TOLD | {"minutes": 1}]}
+    bad = good | {"parts": [*good["parts"], part | {"minutes": 1}]}
+    with serving(live=False) as served:
+        key = served.http.post("/api/plans", json={"plan": good}).json()["key"]
+        changed = served.http.post(
+            "/api/plan", json={"plan": bad}, headers={"Authorization": f"Bearer {key}"}
+        )
+        assert changed.json()["part"] == 3
+        assert changed.json()["lacks"].startswith("Part 3: This link’s commands cannot run")
+        for route in ("/api/plans", "/api/classes"):
+            assert served.http.post(route, json={"plan": bad}).json()["params"]["number"] == 3
+
+
+def test_marks_may_be_in_an_order_that_only_the_page_makes_work():
+    marks = [["node", "n1", "crash n1"], ["timer", "n1", "timeout n1 election"]]
+    rest = json.dumps([[50], [0], [""], [], [0, "raft", "", marks], "", 0])
+    data = pack(f'{{"services":["raft"]}}\n{rest}'.encode())
+    part = {"kind": "experiment", "minutes": 1, "moment": f"{len(data)}.{data}z"}
+    with serving(live=False) as served:
+        plan = {"version": 1, "title": {"en": "Mine"}, "parts": [part]}
+        assert served.http.post("/api/plans", json={"plan": plan}).status_code == 201
 
 
 def test_the_agenda_does_not_tell_the_question():
