@@ -35,8 +35,21 @@ class Interface(NamedTuple):
         return self.is_point_to_point or is_named_so or ip_address(self.address) in PROXY_RANGE
 
 
-def own_address() -> str:
-    """Return the address that a phone in the same room most likely reaches. Raises NoNetwork."""
+def own_address(chosen: str = "") -> str:
+    """Return the address that a phone in the same room most likely reaches, or the `chosen` one while this
+    computer has it. Raises NoNetwork."""
+    addresses = [it.address for it in ranked_interfaces()]
+    if addresses:
+        return chosen if chosen in addresses else addresses[0]
+    raise NoNetwork(
+        "This computer’s address in the network cannot be found. Connect it to a network, or name "
+        "the address: --network 192.168.1.20"
+    )
+
+
+def ranked_interfaces() -> list[Interface]:
+    """Return the interfaces, the likeliest for phones first. That is a guess: Windows may call a VPN
+    "Ethernet 2"."""
     routed = source_address(ELSEWHERE)
 
     def rank(it: Interface) -> tuple[bool, ...]:
@@ -44,12 +57,7 @@ def own_address() -> str:
         is_for_guests = is_other and GUESTS_NAME.search(it.name) is not None
         return is_for_guests, ip_address(it.address).is_link_local, it.is_tunnel, is_other
 
-    if best := min(interfaces(), key=rank, default=None):
-        return best.address
-    raise NoNetwork(
-        "This computer’s address in the network cannot be found. Connect it to a network, or name "
-        "the address: --network 192.168.1.20"
-    )
+    return sorted(interfaces(), key=rank)
 
 
 def interfaces() -> list[Interface]:

@@ -101,7 +101,7 @@ def start_of_links(connection: HTTPConnection) -> str:
     an address that was found, and not named, is found again whenever its own user asks."""
     state = connection.app.state
     if state.open_hosts and from_this_machine(connection):
-        host = _reachable_host(state.open_hosts)
+        host = _reachable_host(state.open_hosts, state.chosen_host)
         state.settings = state.settings.model_copy(
             update={"public_url": host and f"http://{host}:{state.port}"}
         )
@@ -109,10 +109,10 @@ def start_of_links(connection: HTTPConnection) -> str:
     return known
 
 
-def _reachable_host(open_hosts: set[str]) -> str:
+def _reachable_host(open_hosts: set[str], chosen: str) -> str:
     """Return this computer's address in the network, or "" if it has none at which the server listens."""
     try:
-        host = own_address()
+        host = own_address(chosen)
     except NoNetwork:
         return ""
     return host if host in open_hosts or open_hosts.intersection(EVERYWHERE) else ""

@@ -71,6 +71,8 @@ class Services(State):
         self.port = settings.port
         self.open_hosts: set[str] = set()
         """Where the server listens for phones, if links follow this computer's address in the network."""
+        self.chosen_host = ""
+        """The one of this computer's addresses that a class's lead has picked for phones."""
 
     @asynccontextmanager
     async def running(self, jobs: Sequence[Job] = ()) -> AsyncIterator[None]:

@@ -1,8 +1,12 @@
 """What the lead of a class sets up: a private link for another computer, and the way in for phones."""
 
-from fastapi import APIRouter, BackgroundTasks, Request, Response
+from typing import Annotated
 
-from app.own_address import NoNetwork, own_address
+from fastapi import APIRouter, BackgroundTasks, Request, Response
+from pydantic import Field
+
+from app.own_address import NoNetwork, own_address, ranked_interfaces
+from app.settings import EVERYWHERE
 from app.sim.errors import Refused
 from app.teach.classes.registry import lead_cookie
 from app.teach.web.class_access import Led, Owned, SomeClasses, set_cookie
@@ -36,20 +40,48 @@ async def new_link(
     return with_qr_code(f"{public_address(request)}/class/{session.id}/lead#lead={token}")
 
 
+class WayIn(Strict):
+    host: Annotated[str, Field(max_length=15, description="One of `networks`, instead of the likeliest.")] = (
+        ""
+    )
+
+
+class Network(Strict):
+    name: str
+    host: str
+
+
 class Opened(Strict):
     address: str
+    networks: list[Network]
+    """This computer's addresses, the likeliest first. Empty if its operator has named the address."""
 
 
 @router.post("/classes/{id}/network")
-async def open_to_network(session: Led, request: Request) -> Opened:
+async def open_to_network(session: Led, request: Request, way: WayIn | None = None) -> Opened:
     """For the lead, on the server's own machine: lets phones and other computers of its network in, until the
     server ends or the computer changes its network. `address` is what links begin with from then on."""
     state = request.app.state
     if not from_this_machine(request) or state.handover is not None:
         raise Refused("network-elsewhere")
-    if not start_of_links(request):
-        try:
-            await state.listen_also(own_address())
-        except (NoNetwork, OSError):
-            raise Refused("no-network") from None
-    return Opened(address=public_address(request))
+    is_open = bool(start_of_links(request))
+    if is_open and not state.open_hosts:  # its operator has named the address
+        return Opened(address=public_address(request), networks=[])
+    networks = [Network(name=it.name, host=it.address) for it in ranked_interfaces()]
+    chosen = way.host if way else ""
+    if chosen and chosen not in [it.host for it in networks]:
+        raise Refused("network-gone")
+    if chosen or not is_open:
+        await _listen_for_phones(request, chosen or state.chosen_host)
+    return Opened(address=public_address(request), networks=networks)
+
+
+async def _listen_for_phones(request: Request, chosen: str) -> None:
+    state = request.app.state
+    try:
+        host = own_address(chosen)
+        if not state.open_hosts.intersection([host, *EVERYWHERE]):
+            await state.listen_also(host)
+    except (NoNetwork, OSError):
+        raise Refused("no-network") from None
+    state.chosen_host = chosen

@@ -57,7 +57,7 @@ def test_the_lead_lets_phones_in_from_the_servers_own_computer(monkeypatch: pyte
         refused = held.lead.http.post(f"/api/classes/{held.id}/network", json={}, headers=strange)
         assert refused.json()["code"] == "network-elsewhere"
         for _ in range(2):  # it is open already the second time
-            assert held.lead.post(f"classes/{held.id}/network", 200) == {"address": there}
+            assert held.lead.post(f"classes/{held.id}/network", 200)["address"] == there
         assert httpx.get(f"{there}/join?id={held.id}", timeout=PATIENCE).status_code == 200
         assert held.lead.post(f"classes/{held.id}/link")["url"].startswith(there)
 
@@ -66,6 +66,29 @@ def test_the_lead_lets_phones_in_from_the_servers_own_computer(monkeypatch: pyte
         there = held.lead.post(f"classes/{held.id}/network", 200)["address"]
         assert "127.0.0.3" in there
         assert httpx.get(f"{there}/join?id={held.id}", timeout=PATIENCE).status_code == 200
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="elsewhere the loopback has one address")
+def test_the_lead_chooses_another_address_than_a_vpns(monkeypatch: pytest.MonkeyPatch) -> None:
+    networks = [Interface("Wi-Fi", "127.0.0.2"), Interface("Ethernet 2", "127.0.0.3")]
+    monkeypatch.setattr("app.own_address.interfaces", lambda: networks)
+    monkeypatch.setattr("app.own_address.source_address", lambda _: "127.0.0.3")
+    with serving() as served:
+        held = Class(served)
+        route = f"classes/{held.id}/network"
+        guessed = held.lead.post(route, 200)
+        assert "127.0.0.3" in guessed["address"]
+        assert [it["name"] for it in guessed["networks"]] == ["Ethernet 2", "Wi-Fi"]
+        assert held.lead.post(route, 422, host="127.0.0.4")["code"] == "network-gone"
+        there = held.lead.post(route, 200, host="127.0.0.2")["address"]
+        assert "127.0.0.2" in there
+        assert httpx.get(f"{there}/join?id={held.id}", timeout=PATIENCE).status_code == 200
+        assert held.lead.post(route, 200)["address"] == there
+        assert held.lead.post(f"classes/{held.id}/link")["url"].startswith(there)
+        assert held.lead.post(route, 200, host="127.0.0.3")["address"] == guessed["address"]
+        held.lead.post(route, 200, host="127.0.0.2")
+        del networks[0]  # the laptop has left that network
+        assert held.lead.post(route, 200)["address"] == guessed["address"]
 
 
 def test_the_wall_shows_who_comes_until_the_class_begins() -> None:

@@ -7,6 +7,7 @@ import {COPY_KEYS, copy} from '../../core/clipboard.js';
 import {nameOf} from './model.js';
 import {storyboardButton} from './preview.js';
 import {heldNames} from './moderation.js';
+import {phoneHelp} from './phone-help.js';
 import {isLocal, isPrivate, letPhonesIn} from './waysin.js';
 
 /** @typedef {import('./lead.js').LeadView} LeadView */
@@ -24,7 +25,7 @@ export function deskLobby(view) {
   const privateLink = link.template();
   return html`<section class="card k-card k-top k-desk-lobby" aria-labelledby="k-lobby"><h2 id="k-lobby">${title[i18n.lang()] || Object.values(title)[0]}</h2>
       <p>${t('class.at')} <b>${desk.join}</b></p><p class="k-code" translate="no">${code}</p>${localNote(desk)}
-      <div class="k-row">${wayInButtons(view)}</div>${view.clicker()}
+      <div class="k-row">${wayInButtons(view)}</div>${helpForPhones(view)}${view.clicker()}
       <p class="k-people"><b>${t('class.here', {count: here})}</b></p>${arrivals(desk)}${heldNames(view)}</section>
     <details class="k-lobby-more"><summary>${t('class.lobby.more')}</summary>${joinLink(view)}
       <p class="k-row">${storyboardButton(view)}${view.button('class.frame', () => view.share())}${privateLink === nothing ? view.button('class.link.new', () => link.renew()) : nothing}</p>
@@ -55,8 +56,11 @@ export function joining(view) {
 /** @param {LeadView} view */
 function waysIn(view) {
   return html`${localNote(view.desk)}
-    <div class="k-row">${wayInButtons(view)}${view.button('class.frame', () => view.share(), 'quiet')}</div>${joinLink(view)}`;
+    <div class="k-row">${wayInButtons(view)}${view.button('class.frame', () => view.share(), 'quiet')}</div>${helpForPhones(view)}${joinLink(view)}`;
 }
+
+/** @param {LeadView} view */
+const helpForPhones = view => phoneHelp(view.desk, join => showNewAddress(view, join));
 
 /** @param {Desk} desk */
 const localNote = ({ctx, join}) =>

@@ -5,6 +5,7 @@ import {html} from '../../../vendor/lit-html/lit-html.js';
 import {fetchJson} from '../../core/api.js';
 
 /** @import {Desk} from './desk.js' */
+/** @typedef {{name: string, host: string}} Network one of the addresses of the server's computer */
 
 /** Other pages of this browser hear of it when phones are let in: the wall is one of them. */
 const news = globalThis.BroadcastChannel && new BroadcastChannel('quorumscope.network');
@@ -16,18 +17,25 @@ export const isLocal = join => /^(localhost|127\.\d+\.\d+\.\d+|\[::1\])(:|\/)/.t
 export const isPrivate = join =>
   isLocal(join) || /^((10\.\d+|192\.168|169\.254|172\.(1[6-9]|2\d|3[01]))\.\d+\.\d+|[^/:]+\.local)(:|\/)/.test(join);
 
-/** On a wall. @param {{ctx: import('../../types.js').Ctx, join: string, id: string}} desk @param {number} size in pixels */
+/** On a wall. The picture's address changes with `join`, so that it is fetched again.
+ * @param {{ctx: import('../../types.js').Ctx, join: string, id: string}} desk @param {number} size in pixels */
 export function waysIn({ctx, join, id}, size) {
   const {t} = ctx.i18n;
   return isLocal(join)
     ? html`<p class="k-no-way">${t('class.at.local.wall')}</p>`
-    : html`<img class="k-qr" src=${`${BASE}/api/classes/${id}/qr.svg`} alt=${t('class.qr')} width=${size} height=${size}>`;
+    : html`<img class="k-qr" src=${`${BASE}/api/classes/${id}/qr.svg?for=${encodeURIComponent(join)}`} alt=${t('class.qr')} width=${size} height=${size}>`;
 }
 
+/** Without a `host`, it changes nothing once phones are let in. @param {string} id the class's @param {string} [host]
+ * @returns {Promise<{address: string, networks: Network[]}>} */
+export const askForNetwork = (id, host) =>
+  fetchJson(`/api/classes/${id}/network`, {method: 'POST', body: JSON.stringify({host})});
+
 /** Makes the server listen to the network, which changes all links for others.
- * @param {Pick<Desk, 'id'|'reportErrors'>} desk @param {(join: string) => void} onOpened */
-export function letPhonesIn(desk, onOpened) {
-  const opening = fetchJson(`/api/classes/${desk.id}/network`, {method: 'POST', body: '{}'}).then(({address}) => {
+ * @param {Pick<Desk, 'id'|'reportErrors'>} desk @param {(join: string) => void} onOpened
+ * @param {string} [host] one of the computer's addresses, instead of the likeliest */
+export function letPhonesIn(desk, onOpened, host) {
+  const opening = askForNetwork(desk.id, host).then(({address}) => {
     const join = `${address.split('://')[1]}/join`;
     document.documentElement.dataset.home = address;
     news?.postMessage(join);
