@@ -170,3 +170,10 @@ def test_a_won_challenge_leads_to_the_line_to_remember(open_page):
     page.locator(".la-next").click()
     expect(page.locator(".l-caption")).to_contain_text(lines_to_remember()["one-or-many"]["en"])
     expect(page.locator("a#next")).to_have_attribute("href", "/lessons/transfer?path=short")
+
+
+@pytest.mark.slow
+def test_with_nothing_due_the_front_page_keeps_no_room_for_the_card(open_page):
+    script = with_progress({"skill:quorum": {"answered": 1, "due": 999_999}})
+    page = open_page("/", PHONE, ready=False, script=script)
+    expect(page.locator(".h-returning")).to_have_css("display", "none")
