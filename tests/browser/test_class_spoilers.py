@@ -11,7 +11,7 @@ from tests.browser.test_class_experiments import END, caption, forward, press, r
 from tests.browser.test_released_experiments import read_until
 from tests.released.stored import EXPERIMENTS
 
-FORECASTS = ("stale", "can miss")
+FORECASTS = ("stale", "can miss", "W + R")
 
 
 def says_nothing_of_stale_reads(*pages):

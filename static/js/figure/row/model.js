@@ -44,7 +44,7 @@ export function modelOf(facts, i18n, aims) {
     clients,
     overlap: read && !facts.isOvertaken(read) ? read.quorum.filter(id => written.includes(id)) : [],
     late: lateOf(facts, i18n),
-    formula: scene.lens.isUnconcluded ? undefined : formulaOf(facts, i18n),
+    formula: scene.lens.hidesCounts ? undefined : formulaOf(facts, i18n),
   };
 }
 
