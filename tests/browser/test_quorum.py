@@ -19,6 +19,9 @@ FORMULA = "#q-first .row-formula"
 
 def calculator(open_page: OpenPage, query: str = "", **options: Any) -> Page:
     page = open_page(f"/quorum{query}", ready=False, **options)
+    for fold in reversed(page.locator("main details:not([open]) > summary:has(h2)").all()):
+        fold.click()
+    page.evaluate("scrollTo(0, 0)")
     page.wait_for_selector(COMPUTED)
     return page
 

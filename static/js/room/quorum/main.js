@@ -1,9 +1,17 @@
 /** Quorum NWR: the calculator. */
 
-import {mountPage} from '../../pages/page.js';
+import {byId, mountPage} from '../../pages/page.js';
+import {startFolds} from '../../pages/unfold.js';
 import {Calculator} from './calculator.js';
 import {Finder} from './find.js';
 import {liveAddress} from './settings.js';
+
+/** The settings that the folded part about delays holds. A link that has one of them opens it. */
+const OF_DELAYS = ['fit', 't', 'ownW', 'ownArs'];
+
+const query = new URLSearchParams(location.search);
+if (OF_DELAYS.some(name => query.has(name))) byId('q-delays').setAttribute('open', '');
+startFolds();
 
 mountPage(page => {
   const calculator = new Calculator(page.i18n);
