@@ -21,8 +21,6 @@ class FirstRound(NamedTuple):
     """A challenge that is played on the front page."""
 
     shop: Shop
-    contents: str
-    """The address of the page that lists all rounds."""
     card: Card
 
 

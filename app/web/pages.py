@@ -15,8 +15,6 @@ from app.quorum.published import FITS, PUBLISHED, TOLERANCES
 from app.rooms.hub import LIVE
 from app.sim.scenario import catalogue
 from app.sim.subject import picture_of_run
-from app.texts import LANGS
-from app.texts import catalogue as texts
 from app.visitors import has_course_cookie
 from app.web import compare
 from app.web.protocols import scenarios_about, summary_of
@@ -32,16 +30,9 @@ async def home(request: Request) -> Response:
     way_in: WayIn = await asyncio.to_thread(request.app.state.way_in, request)
     return render(
         request, "home.html", later=("pages",), modules=modules_of("site/home/main.js"),
-        protocols=_names_of_protocols(), first_lesson=way_in.lesson, round=way_in.round,
+        first_lesson=way_in.lesson, round=way_in.round,
         card=way_in.round and way_in.round.card, has_course=has_course_cookie(request),
     )  # fmt: skip
-
-
-def _names_of_protocols() -> dict[str, dict[str, str]]:
-    """Return what each protocol is called in each language."""
-    return {
-        name: {lang: texts(lang).get(f"protocol.{name}", name) for lang in LANGS} for name in compare.names()
-    }
 
 
 @router.get("/protocols")

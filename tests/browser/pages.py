@@ -199,6 +199,19 @@ def from_menu(page: Page, name: str) -> None:
     page.locator(".site-menu").get_by_role("button", name=name, exact=True).click()
 
 
+def switch_details(page: Page) -> None:
+    """Press the menu's switch *Details*."""
+    in_header(page, ".menu-own .details").click()
+
+
+def open_class(page: Page) -> None:
+    """Press *Open a class*. A narrow window has it in the title's list."""
+    page.wait_for_selector(".open-class:enabled", state="attached")
+    if not page.locator(".top-end .open-class").is_visible():
+        page.locator(".places > summary").click()
+    page.locator(".open-class:visible").click()
+
+
 def in_header(page: Page, selector: str) -> Locator:
     """Return a control of the header. On a phone, this opens the list that holds it."""
     control = page.locator(selector).first

@@ -71,15 +71,6 @@ def test_a_page_opens_silently_and_shows_its_focus_at_400_percent(open_page, pat
 
 
 @pytest.mark.slow
-def test_escape_closes_the_list_under_the_pointer(open_page):
-    page = opened(open_page, "/tools")
-    page.locator(".h-row > li > a").first.hover()
-    expect(page.locator(".h-row .h-list").first).to_be_visible()
-    page.keyboard.press("Escape")
-    expect(page.locator(".h-row .h-list").first).to_be_hidden()
-
-
-@pytest.mark.slow
 @pytest.mark.parametrize("path", ["/cap", "/practice/rules/three-and-two"])
 def test_every_figure_has_its_table_and_answers_the_key(open_page, path):
     page = opened(open_page, path)

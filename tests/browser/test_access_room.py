@@ -26,7 +26,7 @@ def test_single_keys_work_at_the_figure_until_they_are_switched_off(
     page = open_page(room_at(served, 600).driver, script=LISTENING)
     press(page, "4")
     expect(page.locator('.node[data-node="n4"]')).to_be_focused()
-    page.get_by_role("button", name="Help").focus()
+    page.locator(".menu-button").focus()
     press(page, "c", "5", "Alt+w")
     wait_to_hear(page, "n1: leader, term 1. n1, n2, n3, n4, n5 are up.")
     page.locator('.node[data-node="n3"]').focus()

@@ -42,7 +42,7 @@ def answer(page: Page, served: Served, id: str, right: bool = True) -> None:
 def test_from_the_front_page_to_a_link_and_to_results(open_page: OpenPage, served: Served) -> None:
     teacher = open_page("/", ready=False)
     teacher.get_by_role("link", name="Teach", exact=True).first.click()
-    teacher.locator(".h-near").get_by_role("link", name="Set homework").click()
+    teacher.locator(".top-near").get_by_role("link", name="Set homework").click()
     expect(teacher.get_by_text("This is practice, not a proctored test.")).to_be_visible()
     teacher.get_by_text("Who can be elected?").click()
     teacher.get_by_role("button", name="Get the link").click()

@@ -7,7 +7,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.held import on_plan, on_room
-from tests.browser.pages import dress
+from tests.browser.pages import dress, switch_details
 from tests.browser.sizes import LAPTOP, PROJECTOR
 
 pytestmark = pytest.mark.slow
@@ -16,7 +16,7 @@ pytestmark = pytest.mark.slow
 @pytest.fixture
 def held(open_page, make_room):
     held = on_room(open_page, make_room())
-    held.lead.get_by_role("switch", name="Details").click()
+    switch_details(held.lead)
     held.lead.get_by_role("button", name="Practise").wait_for()
     return held
 

@@ -8,9 +8,8 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import OpenPage, Room
 from tests.browser.held import PLAYHEAD, Held, crash, on_room
-from tests.browser.pages import QUIET, barriers
+from tests.browser.pages import QUIET, barriers, open_class
 from tests.browser.test_classes import ask
-from tests.browser.test_quiet import from_menu
 from tests.limits import report_over
 from tests.serving import Served
 
@@ -120,7 +119,7 @@ def test_a_class_that_was_left_open_keeps_nobody_from_opening_one(
     room = make_room()
     first = on_room(open_page, room)
     page = open_page(room.driver, script=QUIET)
-    from_menu(page, "Open a class")
+    open_class(page)
     page.locator(".k-desk-lobby").wait_for()
     assert Held(open_page, room.served, page).session.room is not first.session.room
     assert not first.session.state.ended

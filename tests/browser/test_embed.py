@@ -13,7 +13,7 @@ from playwright.sync_api import Browser, Page, expect
 
 import quorumscope
 from tests.browser.conftest import OpenPage, complains
-from tests.browser.pages import at_rest, drawn
+from tests.browser.pages import at_rest, drawn, from_menu
 from tests.browser.sizes import LAPTOP
 from tests.serving import Served, hosting, serving
 
@@ -31,7 +31,7 @@ def test_a_frame_that_was_shared_plays_in_a_page_of_another_origin(
     browser: Browser, served: Served, open_page: OpenPage, tmp_path: Path
 ) -> None:
     lesson = open_page("/lessons/raft-election", script="delete Navigator.prototype.clipboard;")
-    lesson.get_by_role("button", name="Share").click()
+    from_menu(lesson, "Share")
     lesson.locator("select[name=from]").select_option("votes")
     lesson.get_by_role("button", name="Copy the frame").click()
     frame = lesson.locator(".sh-frame").input_value()
@@ -127,7 +127,7 @@ def test_a_rooms_frame_brings_its_picture_along(
     """No server knows what stands behind the # of its address."""
     made = served.make(scenario="10-leader-crash", time=600_000)
     room = open_page(f"{made['url']}?open=tools", script="delete Navigator.prototype.clipboard;")
-    room.get_by_role("button", name="Share", exact=True).click()
+    from_menu(room, "Share")
     room.get_by_role("button", name="Copy the frame").click()
     (tmp_path / "blog.html").write_text(room.locator(".sh-frame").input_value(), encoding="utf-8")
     for scripts in (True, False):
@@ -145,7 +145,7 @@ def test_a_rooms_frame_brings_its_picture_along(
 def test_a_picture_that_was_saved_is_the_same_elsewhere(open_page: OpenPage, tmp_path: Path) -> None:
     """librsvg knows no variables: with them, all would be black."""
     lesson = open_page("/lessons/raft-election")
-    lesson.get_by_role("button", name="Share").click()
+    from_menu(lesson, "Share")
     with lesson.expect_download() as saved:
         lesson.get_by_role("button", name="SVG", exact=True).click()
     file = tmp_path / "moment.svg"
@@ -161,7 +161,7 @@ def test_markdown_leads_to_the_moment_of_its_picture_and_who_records_no_video_is
 ) -> None:
     lacks = "delete Navigator.prototype.clipboard; delete globalThis.MediaRecorder;"
     lesson = open_page("/lessons/raft-election", script=lacks)
-    lesson.get_by_role("button", name="Share").click()
+    from_menu(lesson, "Share")
     lesson.locator("select[name=to]").select_option("votes")
     with lesson.expect_download() as saved:
         lesson.get_by_role("button", name="Markdown").click()
@@ -180,7 +180,7 @@ def test_pictures_are_made_where_the_public_address_is_not_reached(browser: Brow
         made = served.make(scenario="10-leader-crash", time=600_000)
         page = browser.new_page(locale="en-GB")
         page.goto(f"{served.address}{made['url']}?open=tools")
-        page.get_by_role("button", name="Share", exact=True).click()
+        from_menu(page, "Share")
         page.get_by_role("button", name="Copy the frame").click()
         expect(page.locator(".sh-frame")).to_have_value(
             re.compile(r'src="https://quorum.example.org/embed/#run=.* url\(data:image/svg')

@@ -136,15 +136,15 @@ def test_it_fits_has_no_barriers_and_speaks_both_languages_in_place(open_page: O
 
 @pytest.mark.slow
 def test_on_a_phone_one_button_leads_to_all_pages(open_page: OpenPage) -> None:
-    page = open_page("/compare", PHONE, ready=False, has_touch=True)
+    page = open_page("/glossary", PHONE, ready=False, has_touch=True)
     expect(page.locator("#theme")).to_be_enabled()
-    wide = {a.get_attribute("href") for a in page.locator(".h-row > li > a").all()}
-    expect(page.locator(".h-row")).to_be_hidden()
-    page.locator(".site-menu summary").tap()
-    links = page.locator(".site-menu a")
+    wide = {a.get_attribute("href") for a in page.locator(".top-links .quiet, .top-near a").all()}
+    expect(page.locator(".top-parts")).to_be_hidden()
+    page.locator(".places summary").tap()
+    links = page.locator(".places a")
     assert {a.get_attribute("href") for a in links.all()} > wide
     page.keyboard.press("Escape")
     expect(links.first).to_be_hidden()
-    page.locator(".site-menu summary").tap()
+    page.locator(".places summary").tap()
     page.get_by_role("link", name="Bug museum").tap()
     page.wait_for_url("**/museum")

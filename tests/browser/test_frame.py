@@ -1,41 +1,20 @@
-"""The header that games, lessons and rooms share. tests/browser/test_phones.py sweeps the other parts."""
+"""The frame that games, lessons and rooms share. tests/browser/test_phones.py sweeps the other parts."""
 
 from __future__ import annotations
 
 import pytest
 from playwright.sync_api import expect
 
-from app.pages.navigation import ENTRANCES
 from app.teach.classes.events import LEAD, Ask
-from app.texts import full_catalogue
 from tests.browser.conftest import OpenPage
 from tests.browser.held import on_room
 from tests.browser.lasting import quiet, room_at
-from tests.browser.pages import barriers, drawn, dress, from_menu, in_header
+from tests.browser.pages import drawn, dress, from_menu, in_header
 from tests.browser.phone import Phone
 from tests.browser.shop import rest, touch
 from tests.browser.sizes import LAPTOP, PHONE, PHONES, SIDEWAYS, SMALL_PHONE, Size
 from tests.browser.test_phones import NEXT, open_phone
 from tests.serving import Served
-from tests.sweeping import sampled
-
-PAGES = ("/", "/lessons/shop-split", "/lessons/build-it", "/lessons/raft-election", "/live", "/glossary")
-
-
-@pytest.mark.parametrize("path", sampled(PAGES, ["/lessons/raft-election", "/live"]))
-def test_the_menu_leads_to_the_five_parts_in_the_pages_language(open_page: OpenPage, path: str) -> None:
-    page = open_page(path, PHONE, ready=False, motion="reduce")
-    page.wait_for_selector("#language:enabled, .lens-tab", state="attached")
-    page.locator(".menu-button").press("Enter")
-    links = page.locator(".site-parts a")
-    addresses = ["/", *(pages[0].address for pages in ENTRANCES.values())]
-    assert [it.get_attribute("href") for it in links.all()] == addresses
-    page.keyboard.press("ArrowDown")
-    expect(links.first).to_be_focused()
-    assert barriers(page, context="header") == []
-    page.get_by_role("button", name="中文").press("Enter")
-    expect(links.nth(1)).to_have_text(full_catalogue("zh")["pages.part.learn"])
-    expect(links.first).to_be_hidden()
 
 
 def test_the_front_pages_game_is_in_one_piece(open_page: OpenPage) -> None:
@@ -43,17 +22,17 @@ def test_the_front_pages_game_is_in_one_piece(open_page: OpenPage) -> None:
     rest(page)
     for size in (LAPTOP, *PHONES):
         dress(page, size)
-        button, links = (page.locator(it).bounding_box() for it in ('[data-do="crash"]', ".sp-ways-in"))
+        button, links = (page.locator(it).bounding_box() for it in ('[data-do="crash"]', ".h-start"))
         assert button["y"] + button["height"] <= min(links["y"], size[1]), size
 
 
 def test_the_rounds_open_from_the_header_and_a_press_beside_them_is_no_move(open_page: OpenPage) -> None:
     page = open_page("/lessons/shop-close", SIDEWAYS, ready=False, motion="reduce")
-    expect(page.locator(".site-menu #language")).to_be_enabled()
+    expect(page.locator("#language")).to_be_enabled()
     dress(page, LAPTOP)
-    expect(page.locator("#language")).to_be_visible()
+    expect(page.locator('.topbar > .top-tools [data-do="restart"]')).to_be_visible()
     expect(in_header(page, "#places [aria-current]")).to_have_attribute("href", "/lessons/shop-close")
-    touch(page, "n3")
+    touch(page, "n2")
     expect(page.locator("#places")).to_be_hidden()
     expect(page.locator('[data-do="undo"]')).to_be_disabled()
     in_header(page, '#places [href$="shop-keys"]').click()
@@ -121,7 +100,7 @@ def test_a_long_list_of_answers_closes_the_menu_and_visibly_goes_on(
     choices = tuple(f"{it}: {'a rather long answer ' * 5}" for it in range(6))
     served.inside(lambda: held.session.say(LEAD, Ask("choices", "Which one?", choices)))
     expect(page.locator("#class[data-more] .k-way")).to_have_count(6)
-    expect(page.locator(".site-parts")).to_be_hidden()
+    expect(page.locator(".menu-site")).to_be_hidden()
     drawn(page)
     page.locator("#class").evaluate("el => el.scrollTo(0, el.scrollHeight)")
     expect(page.locator("[data-more]")).to_have_count(0)

@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from app.texts import catalogue
 from tests.browser.hands import STEP_PACE, Hands
 from tests.browser.held import on_lesson
-from tests.browser.pages import QUIET, from_menu
+from tests.browser.pages import QUIET, from_menu, switch_details
 from tests.browser.sizes import LAPTOP, PHONE
 
 TEXTS = catalogue("en", "hands", "branched")
@@ -179,7 +179,7 @@ def test_a_detour_that_begins_too_early_can_step_on(open_page):
 def test_the_wall_shows_what_the_desk_arranges(open_page, served):
     held = on_lesson(open_page, served, "raft-election", "heartbeats")
     lead, wall = held.lead, held.projector_beside_lead()
-    lead.get_by_role("switch", name="Details").click()
+    switch_details(lead)
     lead.keyboard.press("PageDown")
     expect(wall.locator(".k-caption")).to_be_visible()
     held.together(lead, wall)
@@ -206,7 +206,8 @@ def test_a_driver_is_asked_before_the_room_is_reset_for_everybody(open_page, ser
     page = open_page(f"/rooms/{room['id']}#driver={room['token']}", LAPTOP, script=QUIET)
     Hands(page).server("n1")
     crashed = viewer.locator('.node.crashed[data-node="n1"]')
+    page.keyboard.press("o")
     for answer, left in (("branched.ask.no", 1), ("branched.reset.yes", 0)):
-        from_menu(page, TEXTS["hands.reset"])
+        page.locator(".tools").get_by_role("button", name=TEXTS["hands.reset"]).click()
         page.get_by_role("dialog").get_by_role("button", name=TEXTS[answer]).click()
         expect(crashed).to_have_count(left)

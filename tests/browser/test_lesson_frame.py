@@ -10,7 +10,7 @@ from tests.browser.conftest import OpenPage
 from tests.browser.hands import STEP_PACE
 from tests.browser.held import on_lesson
 from tests.browser.moves import address_of, play
-from tests.browser.pages import dress
+from tests.browser.pages import dress, switch_details
 from tests.browser.test_lessons import lesson
 from tests.serving import Served, serving
 from tests.walk.people import People
@@ -92,7 +92,7 @@ def test_try_it_is_quiet_and_has_details(open_page: OpenPage) -> None:
     page.locator(".l-leave").click()
     page.wait_for_selector("body.ready.is-quiet .la-back")
     expect(page.locator("#transport")).to_be_hidden()
-    page.locator(".topbar .details").click()
+    switch_details(page)
     expect(page.locator("#transport")).to_be_visible()
 
 

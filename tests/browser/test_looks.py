@@ -10,7 +10,7 @@ from playwright.sync_api import Browser, Page, expect
 
 from tests.browser.conftest import PHONE, PROJECTOR, WIDE, OpenPage, Room
 from tests.browser.lasting import kept_open, room_at
-from tests.browser.pages import Pages, barriers, choose, drawn, dress, open_layers, settled
+from tests.browser.pages import Pages, barriers, choose, drawn, dress, open_layers, settled, switch_details
 from tests.serving import Served
 
 MakeRoom = Callable[..., Room]
@@ -127,8 +127,8 @@ def test_language_and_theme_come_from_the_browser_and_what_is_chosen_is_remember
     open_layers(page)
     left = page.evaluate("""() => ['.topbar', '.transport', '.stage-area', '.panel-head']
         .map(part => document.querySelector(part))
-        .flatMap(e => e.innerText.split('\\n')).filter(t => /[a-z]{4,}/.test(t.replace(/Quorumscope/g,
-          '').replace(document.body.dataset.room, '')))""")
+        .flatMap(e => e.innerText.split('\\n')).filter(t => /[a-z]{4,}/.test(t.replace(
+          /Quorumscope|Paxos|Znodes/g, '').replace(document.body.dataset.room, '')))""")
     assert left == []
     page.keyboard.press("l")
     english = re.compile("follower|candidate|leader")
@@ -324,7 +324,7 @@ def test_where_a_browser_stores_nothing_a_room_works_and_says_so(browser: Browse
         first = page.locator('[data-node="n1"] .body').bounding_box()
         is_clear = said["y"] > first["y"] + first["height"] or said["y"] + said["height"] < first["y"]
         assert is_clear, "it hides no node at the top"
-        page.get_by_role("switch").click()
+        switch_details(page)
         page.locator(".clock").wait_for(state="attached")
         drawn(page)
     page.context.close()

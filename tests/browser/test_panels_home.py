@@ -19,10 +19,10 @@ SHORT = 'protocol = "raft"\ntitle = "Short"\nnodes = 3\n'
 def test_the_front_page_leads_to_the_live_cluster_and_to_the_course(open_page: OpenPage) -> None:
     """Its round of *Break it* is in test_shop_game.py."""
     page = open_page("/", ready=False)
-    lesson = page.get_by_role("link", name="Take the first lesson")
-    expect(lesson).to_have_attribute("href", "/lessons/one-or-many?path=short")
-    page.get_by_role("link", name="Enter the live cluster").click()
-    page.wait_for_url("**/live")
+    expect(page.locator(".h-entrance h2")).to_have_text(["Learn", "Practice", "Teach", "NWR calculator"])
+    expect(page.locator(".h-entrance a").first).to_have_attribute("href", "/lessons")
+    page.get_by_role("link", name="Raft", exact=True).click()
+    page.wait_for_url("**/live?show=raft")
     page.wait_for_selector(".ready .node")
 
 

@@ -53,7 +53,7 @@ def test_a_page_is_whole_in_both_languages(open_page: OpenPage, path: str) -> No
     dress(page, SMALLEST)
     fits_and_has_no_space_after_a_chinese_stop(page)
 
-    in_header(page, "#language").click()
+    in_header(page, ".menu-site .to-language").click()
     expect(page.locator("html")).to_have_attribute("lang", "en")
     expect(page.locator("h1")).not_to_have_text(title)
     expect(page.locator("main")).not_to_contain_text(CHINESE, use_inner_text=True)
@@ -101,9 +101,9 @@ def the_keyboard_reaches_every_way_in(page: Page) -> None:
     unreachable = page.evaluate("""() => [...document.querySelectorAll('[data-open], nav a, summary')]
         .filter(e => e.tabIndex < 0 && e.getAttribute('aria-hidden') !== 'true').map(e => e.outerHTML)""")
     assert unreachable == []
-    page.locator(".h-row > li > a").first.focus()
+    page.locator(".top-parts a").first.focus()
     page.keyboard.press("Tab")
-    second = page.locator(".h-row > li > a").nth(1).get_attribute("href")
+    second = page.locator(".top-parts a").nth(1).get_attribute("href")
     assert page.evaluate("document.activeElement.getAttribute('href')") == second
 
 

@@ -29,7 +29,7 @@ WAITING = QUIET + "localStorage['quorumscope.lesson-waits'] = 'on';"
 TABS = {
     "Raft": "raft",
     "ZAB": "zookeeper",
-    "ZooKeeper": "zookeeper",
+    "Znodes": "zookeeper",
     "NWR": "quorum",
     "Multi-Paxos": "multi-paxos",
     "Paxos": "paxos",
@@ -120,13 +120,13 @@ def test_a_tab(open_page: OpenPage, served: Served, name: str, size: Size, lang:
     phone.tap(f'.lens-tab:text-is("{name}")')
     expect(page.locator("#where")).to_have_text(name)
     page.wait_for_selector(f'.invitation[data-action^="invitation.{TABS[name]}."]')
-    page.wait_for_selector(".zt-znode" if name == "ZooKeeper" else ".stage-svg:not(.awaits-lens) .node")
+    page.wait_for_selector(".zt-znode" if name == "Znodes" else ".stage-svg:not(.awaits-lens) .node")
     phone.look()
     for place in (1, 3):
         phone.tap(f'.invitation:nth-child({place})[aria-disabled="false"]')
         page.wait_for_selector(f'{NEXT}[aria-disabled="false"]')
         read_story(phone)
-        if name != "ZooKeeper":
+        if name != "Znodes":
             expect(page.locator(".stage .node:visible")).to_have_count(5)
             values = page.locator(".stage .row[role=img]" if name == "NWR" else ".stage .board")
             expect(values.first).to_be_in_viewport(ratio=0.99)

@@ -6,7 +6,7 @@ from playwright.sync_api import expect
 from tests.browser.conftest import Room
 from tests.browser.hands import Hands
 from tests.browser.held import CONTEXT, PLAYHEAD, crash, on_lesson, on_room, tell_to_the_end
-from tests.browser.pages import QUIET, at_rest, choose, from_menu
+from tests.browser.pages import QUIET, at_rest, choose, from_menu, switch_details
 from tests.browser.sizes import LAPTOP, viewport
 from tests.browser.spoken import LISTENING, wait_to_hear
 from tests.limits import report_over
@@ -19,7 +19,7 @@ CONTROLS = """() => [...document.querySelectorAll('a[href], button, input, selec
 
 def quieten(lead):
     lead.set_viewport_size(viewport(LAPTOP))
-    lead.get_by_role("switch", name="Details").click()
+    switch_details(lead)
 
 
 def expect_quiet(lead):

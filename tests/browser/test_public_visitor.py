@@ -27,7 +27,7 @@ EARLIER = (
     "heal",
 )
 """What a driver has done, on every tab."""
-SERVICES = {"ZAB": "zookeeper", "NWR": "quorum"}
+SERVICES = {"Znodes": "zookeeper", "ZAB": "zookeeper", "NWR": "quorum"}
 """Of the tabs that are not named after theirs."""
 WRITER = ".row-client.w"
 """NWR has its result in the picture, and a hint in the caption."""
@@ -65,7 +65,7 @@ def expect_to_read(place: Locator, words: str) -> None:
 JOURNEYS = [
     ("Raft", PHONE, "Crash the leader", r"n\d is the new leader"),
     ("ZAB", LAPTOP, "Crash the leader", r"n\d leads epoch|c1 reconnects to n\d"),
-    ("ZooKeeper", LAPTOP, "Queue for the lock", "gets the lock"),
+    ("Znodes", LAPTOP, "Queue for the lock", "gets the lock"),
     ("NWR", PHONE, "Write a value", r"wrote \d+"),
     ("Multi-Paxos", LAPTOP, "Write a value", "It is committed"),
     ("Paxos", PHONE, "Propose in a new instance", r"has chosen \w+ for good"),
@@ -79,7 +79,9 @@ def test_a_press_is_told_to_its_end_in_an_own_copy(
     open_page: OpenPage, served: Served, tab: str, size: Size, button: str, result: str
 ) -> None:
     page = open_page("/live", size, script=QUIET)
-    in_header(page, f'.lens-tab:text-is("{tab}")').click()
+    in_header(page, f'.lens-tab:text-is("{tab.removeprefix("Multi-")}")').click()
+    if tab == "Multi-Paxos":
+        page.locator(".to-variant").click()
     of_tab = page.locator(f'[data-action^="invitation.{SERVICES.get(tab, tab.lower())}."]')
     page.get_by_role("button", name=re.compile(f"^{button}")).and_(of_tab).click()
     skip_to_result(page)

@@ -10,6 +10,7 @@ from playwright.sync_api import Page, Route, expect
 
 from tests.browser.conftest import PHONE, OpenPage, Room
 from tests.browser.hands import take_fresh_copy
+from tests.browser.held import CONTEXT
 from tests.browser.lasting import room_at
 from tests.browser.pages import (
     QUIET,
@@ -17,10 +18,11 @@ from tests.browser.pages import (
     choose_tab,
     drawn,
     dress,
-    from_menu,
     in_header,
+    open_class,
     settled,
     skip_to_result,
+    switch_details,
 )
 from tests.browser.sizes import LAPTOP
 from tests.browser.test_zookeeper import CALM, row
@@ -29,9 +31,9 @@ from tests.serving import Served
 
 CONTROLS = """[...document.querySelectorAll('a[href], button, input, select, summary')]
   .filter(el => el.checkVisibility({visibilityProperty: true}) && el.offsetWidth > 2)
-  .filter(el => !el.closest('.caption'))
+  .filter(el => !el.closest('.caption, .brand, .top-parts'))
   .map(el => el.ariaLabel ?? el.textContent)"""
-"""Without those of the trail of beats, which are four."""
+"""Without the header's links, and those of the trail of beats, which are four."""
 LOADED = "performance.getEntriesByType('resource').map(file => file.name).join(' ')"
 CUT_OFF = """[...document.querySelectorAll(
   '.topbar :is(button, .chip, .own-copy):not(.until-focused, .own-copy *)')].filter(el => {
@@ -46,6 +48,12 @@ def open_quiet(open_page: OpenPage, room: Room, query: str = "", **options: Any)
     return open_page(address, **{"size": LAPTOP, "script": QUIET} | options)
 
 
+def side_by_side(page: Page) -> None:
+    """Open that dialog over the quiet view. Its button is among the tools of *Details*."""
+    page.wait_for_selector(".ready")
+    page.evaluate(f"{CONTEXT}.actions.run('page.compare')")
+
+
 def zookeeper(served: Served) -> Room:
     return room_at(served, 2500, playing=True, speed=1, services=["zookeeper"], nodes=3, options=CALM)
 
@@ -55,13 +63,13 @@ def test_a_room_begins_quiet_and_details_are_remembered(open_page: OpenPage) -> 
     expect(page.locator(".invitation").first).to_be_visible()
     report_over(17, "controls", page.evaluate(CONTROLS))
     assert not re.search("transport|details|panels", page.evaluate(LOADED))
-    switch = page.get_by_role("switch", name="Details")
-    switch.click()
+    switch = page.locator(".site-menu").get_by_role("switch", name="Details", include_hidden=True)
+    switch_details(page)
     expect(page.locator(".clock")).to_be_visible()
     page.reload()
     expect(page.locator(".clock")).to_be_visible()
     expect(switch).to_be_checked()
-    switch.click()
+    switch_details(page)
     expect(page.locator(".clock")).to_be_hidden()
     page.reload()
     expect(switch).not_to_be_checked()
@@ -75,9 +83,9 @@ def test_a_link_opens_details_for_this_visit(
     room = room_at(served, 600)
     page = open_quiet(open_page, room, f"?open={name}")
     expect(page.locator(shown)).to_be_visible()
-    expect(page.get_by_role("switch")).to_be_checked()
+    expect(page.locator(".site-menu .details")).to_be_checked()
     page.goto(served.address + room.viewer)
-    expect(page.get_by_role("switch")).not_to_be_checked()
+    expect(page.locator(".site-menu .details")).not_to_be_checked()
 
 
 PLACES = """[...document.querySelectorAll('.stage [data-node]')].map(el => {
@@ -114,13 +122,13 @@ def test_keys_work_in_the_quiet_view_and_a_pause_has_its_button(open_page: OpenP
     expect(page.locator('.crashed[data-node="n2"]')).to_be_visible()
     page.keyboard.press("p")
     expect(page.locator("#panel-node")).to_be_visible()
-    expect(page.get_by_role("switch")).not_to_be_checked()
+    expect(page.locator(".site-menu .details")).not_to_be_checked()
     page.keyboard.press("d")
     expect(page.locator("#spacetime")).to_be_visible()
     page.keyboard.press("v")
     expect(page.locator("#spacetime")).to_be_hidden()
     page.locator(".menu-button").press("Enter")
-    expect(page.get_by_role("link", name="Learn")).to_have_attribute("href", "/lessons")
+    expect(page.get_by_role("link", name="Summary")).to_have_attribute("href", "/topics/raft")
     assert barriers(page) == []
     page.keyboard.press("Escape")
     expect(page.locator(".menu-button")).to_be_focused()
@@ -254,7 +262,7 @@ def test_a_class_opens_on_what_its_teacher_sees(open_page: OpenPage, served: Ser
     page.wait_for_selector(".chip.back:not([hidden])", state="attached")
     take_fresh_copy(page)
     expect(page.locator(".node.crashed")).to_have_count(0)
-    from_menu(page, "Open a class")
+    open_class(page)
     page.get_by_role("button", name="Begin").click()
     expect(page.locator(".stage-box")).to_have_attribute("data-service", "3pc")
     expect(page.locator('.node[data-node="n1"]:not(.crashed)')).to_be_visible()
@@ -268,7 +276,7 @@ def test_a_class_is_ended_without_scrolling_and_leads_back(
 ) -> None:
     room = room_at(served, 600)
     page = open_quiet(open_page, room, size=size)
-    from_menu(page, "Open a class")
+    open_class(page)
     expect(page.get_by_role("button", name="Begin")).to_be_visible()
     expect(page.get_by_role("button", name="End the class")).to_be_in_viewport(ratio=1)
     for name in ("End the class", "Yes"):
@@ -286,7 +294,7 @@ def test_a_room_that_a_class_has_paused_leads_back_to_it_and_can_be_played(
 ) -> None:
     room = room_at(served, 600)
     page = open_quiet(open_page, room)
-    from_menu(page, "Open a class")
+    open_class(page)
     page.get_by_role("button", name="Begin").click()
     expect(page.locator(".invitation").first).to_be_visible()
     lead = page.url.partition("?")[0]
@@ -303,7 +311,7 @@ def test_side_by_side_begins_with_a_question_and_each_side_has_its_choice(
     open_page: OpenPage, served: Served
 ) -> None:
     page = open_quiet(open_page, room_at(served, 600, services=["raft", "2pc", "3pc"]))
-    from_menu(page, "Side by side")
+    side_by_side(page)
     expect(page.locator(".questions button")).to_have_text(["2PC or 3PC?"])
     page.get_by_role("button", name="2PC or 3PC?").click()
     expect(page).to_have_url(re.compile("show=2pc,3pc"))
@@ -332,7 +340,7 @@ def test_a_question_begins_on_an_undisturbed_cluster(
     else:
         room.command(before)
     drawn(page)
-    from_menu(page, "Side by side")
+    side_by_side(page)
     page.get_by_role("button", name="2PC or 3PC?").click()
     expect(page.get_by_role("button", name="Crash the coordinator after")).to_have_count(
         1
@@ -349,7 +357,7 @@ def test_a_comparison_keeps_ones_znodes(open_page: OpenPage, served: Served) -> 
     page.get_by_role("button", name="Create a znode", exact=True).click()
     skip_to_result(page)
     expect(page.locator(".caption-words")).to_contain_text("was created")
-    from_menu(page, "Side by side")
+    side_by_side(page)
     page.get_by_role("button", name="Raft or ZAB?").click()
     page.get_by_role("button", name="Send to both").click()
     expect(page.locator(".race")).to_be_visible()
@@ -368,7 +376,7 @@ def test_heal_gives_up_its_place_under_a_resting_mouse(open_page: OpenPage, serv
 @pytest.mark.slow
 def test_on_a_phone_the_two_choices_of_a_pair_share_a_line(open_page: OpenPage, served: Served) -> None:
     page = open_quiet(open_page, room_at(served, 600, services=["raft", "zookeeper"]), size=PHONE)
-    from_menu(page, "Side by side")
+    side_by_side(page)
     left, right = (page.locator(".any-pair select").nth(side).bounding_box() for side in (0, 1))
     assert left["y"] == right["y"]
 
@@ -445,7 +453,7 @@ def test_no_word_of_the_replicas_is_cut_off_beside_the_panel(open_page: OpenPage
             dress(page, (width, 768))
             expect(page.locator(".board-control.on text")).to_have_text("Release")
             assert "…" not in "".join(page.locator("svg .board text").all_text_contents()), width
-        page.get_by_role("switch").click()
+        switch_details(page)
         expect(page.locator(".clock")).to_be_visible(visible=opens)
 
 
@@ -488,7 +496,7 @@ def test_a_story_has_no_hint_beside_it(open_page: OpenPage, served: Served) -> N
 @pytest.mark.slow
 def test_a_teacher_on_a_phone_has_a_figure_that_can_be_tapped(open_page: OpenPage, served: Served) -> None:
     page = open_quiet(open_page, room_at(served, 600), size=PHONE)
-    from_menu(page, "Open a class")
+    open_class(page)
     page.get_by_role("button", name="Begin").click()
     expect(page.locator(".lead-page.informed .invitation").first).to_be_in_viewport(ratio=1)
     page.wait_for_function("() => document.querySelector('.node .body').getBoundingClientRect().width >= 32")
@@ -520,7 +528,7 @@ def test_details_add_a_messages_real_name(open_page: OpenPage, served: Served) -
     page = open_quiet(open_page, room, script=QUIET + PAINTED)
     page.wait_for_function("() => painted.join().includes('vote for me')")
     assert "RequestVote" not in page.evaluate("painted.join()")
-    page.get_by_role("switch").click()
+    switch_details(page)
     page.wait_for_function("() => painted.join().includes('RequestVote')")
 
 

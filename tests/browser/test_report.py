@@ -120,7 +120,7 @@ def test_a_setting_says_where_reports_go_and_nothing_goes_by_itself(open_page: O
         page.goto(f"{other.address}/lessons/raft-election")
         sent: list[str] = []
         page.context.on("request", lambda it: it.method == "GET" or sent.append(it.url))
-        page.get_by_role("button", name="Report a mistake").click()
+        from_menu(page, "Report a mistake")
         page.locator("dialog.report textarea").press_sequentially("Typo")
         draft = page.get_by_role("link", name="Write to course@example.org").get_attribute("href")
         assert parse_qs(urlsplit(str(draft)).query)["body"] == [report_of(page)[0].replace("\n", "\r\n")]

@@ -15,7 +15,7 @@ from tests.serving import serving
 from tests.sweeping import sampled
 
 FRAME = """() => [...document.querySelectorAll(
-    '.lens-tab, .to-summary, .start-over, .undo, .hands .pause, .invitation:nth-child(-n+3)')]
+    '.lens-tab, .top-parts, .open-class, .start-over, .undo, .hands .pause, .invitation:nth-child(-n+3)')]
   .map(el => [el.classList[1], el.checkVisibility({visibilityProperty: true}),
               ...['x', 'y', 'width'].map(side => Math.round(el.getBoundingClientRect()[side]))])"""
 UNFIT = """() => [...document.querySelectorAll('.invitation, .hands .pause, .undo')].filter(el => {
@@ -58,7 +58,7 @@ def test_a_first_press_adds_one_sign_and_moves_nothing(open_page, size, font_px)
     expect(page.locator(".notice")).to_be_empty()
     expect(page.locator(".own-copy summary")).to_be_in_viewport(ratio=1)
     if (size, font_px) == (LAPTOP, 16):
-        expect(page.locator(".to-summary")).to_be_in_viewport(ratio=1)
+        expect(page.locator(".top-end .open-class")).to_be_in_viewport(ratio=1)
 
 
 def test_leaving_the_copy_takes_two_presses_and_can_be_undone(open_page):

@@ -171,16 +171,6 @@ def test_the_next_page_takes_the_stored_index_unless_a_document_has_changed(open
 
 
 @pytest.mark.slow
-def test_the_front_page_has_five_entrances_and_leads_to_the_znode_explorer(open_page):
-    page = open_page("/", PHONE, ready=False)
-    expect(page.locator(".h-entrance h2")).to_have_text(
-        ["Learn", "Practice", "Live cluster", "Teach", "Tools"]
-    )
-    page.locator(".h-entrance").get_by_role("link", name="Znode explorer").click()
-    expect(page.get_by_role("treeitem", name="/zookeeper")).to_be_visible()
-
-
-@pytest.mark.slow
 def test_a_path_leads_from_lesson_to_lesson(open_page):
     page = open_page("/lessons", ready=False)
     expect(page.locator("[data-path=short] .le-left")).to_contain_text("lessons")
@@ -193,6 +183,6 @@ def test_a_path_leads_from_lesson_to_lesson(open_page):
     page.keyboard.press("End")
     to_screen(page, "ending")
     expect(page.locator("a#next")).to_have_attribute("href", "/lessons/transfer?path=short")
-    page.get_by_role("link", name="All lessons").click()
+    page.locator(".top-crumb").click()
     expect(page.locator("[data-path=short] [data-stop=one-or-many]")).to_have_class("done")
     expect(page.locator("[data-path=short] .le-go")).to_have_text("Continue")

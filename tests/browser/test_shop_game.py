@@ -58,7 +58,7 @@ def test_the_front_page_is_played_without_a_room_or_a_page_load(open_page: OpenP
     page.wait_for_selector('#shop[data-state="telling"] [data-do="next"]')
     click(page, "next")
     expect(page.locator("h1:visible")).to_have_text("Round 2 of 7")
-    expect(page.locator("#topbar").get_by_role("link", name="Live cluster")).to_be_visible()
+    expect(page.locator("#topbar").get_by_role("link", name="Raft", exact=True)).to_be_visible()
     page.go_back()
     expect(page.locator("#shop")).to_have_attribute("data-state", "won")
     page.go_back()

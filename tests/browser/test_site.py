@@ -37,7 +37,7 @@ from tests.browser.conftest import PATIENCE_MS, WIDE, complains
 from tests.browser.deploying import CHANGED, NEW_VERSION, deploy_changed_word
 from tests.browser.levels import press_move
 from tests.browser.moves import play
-from tests.browser.pages import from_menu
+from tests.browser.pages import from_menu, in_header
 from tests.browser.shop import make, rest
 from tests.released.stored import HERE
 from tests.serving import PlainServer
@@ -505,7 +505,7 @@ def test_the_front_pages_round_is_played_without_the_program(visit: Open, host: 
     assert rest(page) == "open"
     make(page, "crash n2")
     assert (rest(page), documents) == ("won", [])
-    expect(page.locator(".site-parts a").first).to_have_js_property("pathname", "/below/")
+    expect(page.locator(".brand")).to_have_js_property("pathname", "/below/")
     page.reload()
     assert rest(page) == "won"
     page.get_by_role("button", name="Next round").click()
@@ -551,7 +551,7 @@ def test_an_open_page_loads_a_new_deployment_and_keeps_its_place(
         rest(page)
         host.serve(deploy_changed_word(root / "below", tmp_path / "below").parent)
         with page.expect_event("load"):
-            page.locator('[data-do="report"]').click()
+            in_header(page, '[data-do="report"]').click()
         rest(page)
         make(page, "crash n2")
         assert (rest(page), errors) == ("won", [])

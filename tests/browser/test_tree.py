@@ -43,7 +43,7 @@ def test_a_visitor_types_opens_a_znode_and_sees_how_the_servers_agreed(
 ) -> None:
     page = open_page(forgetful_room(served, 2500, playing=True).viewer, LAPTOP, script=QUIET)
     expect(page.locator(".to-summary")).to_have_attribute("href", "/topics/zab")
-    page.get_by_role("button", name="ZooKeeper", exact=True).click()
+    page.get_by_role("button", name="Znodes", exact=True).click()
     expect(page.locator(".to-summary")).to_have_attribute("href", "/topics/zookeeper")
     expect(znode(page, "/old")).to_contain_text("kept")
     page.locator('[data-opens="shell"]').click()
@@ -96,7 +96,7 @@ def test_the_guides_program_queues_and_a_killed_holder_hands_over(browser: Brows
 
 @pytest.mark.slow
 @pytest.mark.parametrize(
-    ("query", "tab"), [("show=zookeeper", "ZAB"), ("show=zookeeper&open=sheet", "ZooKeeper")]
+    ("query", "tab"), [("show=zookeeper", "ZAB"), ("show=zookeeper&open=sheet", "Znodes")]
 )
 def test_released_links_open_what_they_meant(open_page: OpenPage, query: str, tab: str) -> None:
     expect(open_page(f"/live?{query}", LAPTOP, script=QUIET).locator(".lens-tab.on")).to_have_text(tab)

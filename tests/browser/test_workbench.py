@@ -13,7 +13,7 @@ import pytest
 from playwright.sync_api import Browser, Page, expect
 
 from tests.browser.conftest import PATIENCE_MS, PHONE, WIDE, OpenPage, complains
-from tests.browser.pages import at_rest
+from tests.browser.pages import at_rest, from_menu
 from tests.browser.sizes import LAPTOP
 from tests.serving import Served
 
@@ -183,7 +183,7 @@ def test_what_is_sent_to_others_runs_when_they_want_it(workbench: Workbench, ope
     with workbench.begin("ring") as page:
         change(page, 's.value = "token"', 's.value = "token"\n        print("mine")', "[data-bench=link]")
         expect(page).to_have_url(re.compile("#code="))
-        page.get_by_role("button", name="Share", exact=True).click()
+        from_menu(page, "Share")
         expect(page.locator(".p-export textarea")).to_have_value(re.compile("/workbench#code="))
         page.keyboard.press("Escape")
         own = page.context.new_page()

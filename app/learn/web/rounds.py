@@ -32,7 +32,7 @@ def _first_round(request: Request, shelf: Shelf) -> FirstRound | None:
     dare = dare_text(lesson, lesson.texts[lang].step[step], lang)
     preview = card(request, "lesson", FIRST_ROUND, dare, shop.task[lang], step)
     home = preview._replace(address=f"{public_address(request)}/?lang={lang}")
-    return FirstRound(shop, f"/lessons/{LAST_CARD}", home)
+    return FirstRound(shop, home)
 
 
 @pages.get(f"/lessons/{LAST_CARD}")

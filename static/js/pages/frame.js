@@ -1,6 +1,6 @@
-/** The frame of the games, lessons, rooms and classes (templates/_frame.html, css/frame.css). */
+/** The header of every page, and the frame of the games, lessons, rooms and classes (templates/_frame.html). */
 
-import {compactWindow} from '../core/compact.js';
+import {compactWindow, narrowWindow} from '../core/compact.js';
 
 const ENTRIES = 'summary, a[href], button:enabled, select';
 const LEAST_TYPE_PX = 12;
@@ -13,7 +13,7 @@ export function mountFrame(signal) {
   for (const drop of document.querySelectorAll('.drop')) mountDrop(/** @type {HTMLDetailsElement} */ (drop));
   const onEscape = (/** @type {KeyboardEvent} */ e) => e.key === 'Escape' && closeDrops() && e.stopPropagation();
   addEventListener('keydown', onEscape, {capture: true, signal});
-  if (inHeader('.top-tools')) foldInto(inHeader('.menu-tools'), inHeader('.top-tools'), signal);
+  if (inHeader('.top-tools')) foldInto(inHeader('.menu-own'), inHeader('.top-tools'), signal, narrowWindow());
 }
 
 export function openPlaces() {
@@ -49,14 +49,14 @@ function moveByArrow(drop, e) {
   /** @type {HTMLElement} */ (entries.at(next % entries.length)).focus();
 }
 
-/** In a compact window, `part` moves into one of the header's lists.
+/** While `query` matches, `part` moves into one of the header's lists.
  * @param {Element} list @param {Element} part @param {AbortSignal} [signal] */
-export function foldInto(list, part, signal) {
+export function foldInto(list, part, signal, query = compactWindow()) {
   const home = document.createComment('');
   part.before(home);
-  const move = () => (compactWindow().matches ? list.append(part) : home.after(part));
-  compactWindow().addEventListener('change', move, {signal});
-  if (compactWindow().matches) move();
+  const move = () => (query.matches ? list.append(part) : home.after(part));
+  query.addEventListener('change', move, {signal});
+  if (query.matches) move();
 }
 
 /** A phone draws no scroll bar at rest, so a box with more below its edge says so. Call it after each drawing.

@@ -39,7 +39,7 @@ export function wordsOf(page) {
 export function relabel(i18n, title) {
   if (title) entitle(i18n.t(title));
   for (const el of queryAll('[data-t]')) el.textContent = i18n.t(el.dataset.t ?? '');
-  document.getElementById('language')?.setAttribute('lang', i18n.lang() === 'zh' ? 'en' : 'zh-CN');
+  for (const el of queryAll('.to-language')) el.setAttribute('lang', i18n.lang() === 'zh' ? 'en' : 'zh-CN');
   for (const el of queryAll('[data-en]')) el.textContent = el.dataset[i18n.lang()] ?? '';
   for (const el of queryAll('[data-label]')) {
     const words = i18n.t(el.dataset.label ?? '');
@@ -54,25 +54,26 @@ export function keepLabels(i18n, title) {
   i18n.subscribe(() => relabel(i18n, title));
 }
 
-/** The search, and the buttons for language and theme. @param {{page: import('../core/page.js').Page}} ctx */
+/** The header: its lists, the search, and the buttons for language, theme and a class. @param {{page: import('../core/page.js').Page}} ctx */
 export function mountSwitches({page}) {
   mountFrame();
-  dismissHoveredByEscape();
   mountSearch(page.ctx.i18n);
   const openSettings = async () => (await import('./access.js')).openAccessSettings(page.ctx.i18n);
   document.getElementById('access')?.addEventListener('click', openSettings);
-  byId('language').addEventListener('click', () => page.nextLang());
+  for (const button of queryAll('.to-language')) button.addEventListener('click', () => page.nextLang());
   byId('theme').addEventListener('click', () => page.nextTheme());
-  for (const name of ['language', 'theme']) enable(byId(name));
+  for (const button of queryAll('.open-class')) mountClassButton(button, page.ctx.i18n);
+  queryAll('.to-language, #theme, .open-class').forEach(enable);
 }
 
-/** The list that opens under the pointer covers the page, which matters to somebody who magnifies it. */
-function dismissHoveredByEscape() {
-  document.addEventListener('keydown', e => {
-    const entrance = e.key === 'Escape' && document.querySelector('.h-row > li:hover');
-    if (!entrance) return;
-    entrance.classList.add('dismissed');
-    entrance.addEventListener('pointerleave', () => entrance.classList.remove('dismissed'), {once: true});
+/** @param {HTMLElement} button @param {I18n} i18n */
+function mountClassButton(button, i18n) {
+  button.addEventListener('click', async () => {
+    if (button.hasAttribute('aria-busy')) return;
+    button.setAttribute('aria-busy', 'true');
+    await import('./open-class.js')
+      .then(m => m.openFreshClass(i18n))
+      .finally(() => button.removeAttribute('aria-busy'));
   });
 }
 

@@ -49,6 +49,12 @@ class Overlay {
     this.facts = h('p', {class: 'facts'});
     this.hint = h('p', {class: 'facts hint'});
     this.banner = h('div', {class: 'banner', hidden: true});
+    this.automatic = h('button', {
+      class: 'chip',
+      type: 'button',
+      hidden: true,
+      onclick: () => ctx.actions.run('network.manual'),
+    });
     this.past = h('button', {
       class: 'chip past',
       type: 'button',
@@ -71,7 +77,7 @@ class Overlay {
     });
     root.append(
       h('div', {class: 'stage-top'}, [
-        h('div', {class: 'stage-top-left'}, [this.laws, this.earlier, this.banner, this.toClass]),
+        h('div', {class: 'stage-top-left'}, [this.laws, this.earlier, this.banner, this.automatic, this.toClass]),
         h('div', {class: 'stage-top-right'}, [
           h('div', {class: 'facts-row'}, [this.facts, this.hint, this.beside, this.past, this.resume]),
         ]),
@@ -217,6 +223,8 @@ class Overlay {
     const isCrowded = rules.length > FEW && this.root.clientWidth < NARROW_PX; // they would cover the board
     words.push(...(isCrowded ? [t('stage.rule.many')] : rules));
     hide(this.banner, !words.length);
+    hide(this.automatic, !network.manual || !this.ctx.layers?.hasQuiet || !this.isQuiet); // *Details* has it among the tools
+    if (network.manual) text(this.automatic, t('actions.manual.on'));
     replace(this.banner, words.join('\n'), () => words.map(word => h('span', {}, [word])));
   }
 

@@ -57,14 +57,18 @@ export function head(panel) {
     ${button(panel, 'undo', t('shop.undo'), {type: 'undo'}, 'quiet', !isBegun(panel.state))}`;
 }
 
-/** What a phone has in its menu. @param {Panel} panel */
+/** What a narrow window has in its menu. @param {Panel} panel */
 export function more(panel) {
   if (panel.isFront) return nothing;
   const {t} = panel.i18n;
   return html`${button(panel, 'restart', t('shop.again'), {type: 'again'}, 'quiet', !isBegun(panel.state))}
-    ${leadsOn(panel) ? button(panel, 'skip', t('shop.skip'), {type: 'next'}, 'quiet') : nothing}
-    <button type="button" class="quiet" data-do="report" aria-haspopup="dialog" aria-label=${t('shop.report')} title=${t('shop.report')} @click=${panel.report}>
-      <svg class="icon" viewBox="0 0 20 20" aria-hidden="true"><path class="line" d="M5 17V3.5h10.5L13 7.2l2.5 3.8H5"></path></svg></button>`;
+    ${leadsOn(panel) ? button(panel, 'skip', t('shop.skip'), {type: 'next'}, 'quiet') : nothing}`;
+}
+
+/** The menu's entry for a mistake. @param {Panel} panel */
+export function reportEntry({isFront, i18n, report}) {
+  if (isFront) return nothing;
+  return html`<button type="button" class="quiet" data-do="report" aria-haspopup="dialog" @click=${report}>${i18n.t('shop.report')}</button>`;
 }
 
 /** @param {Panel} panel */

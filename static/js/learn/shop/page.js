@@ -16,7 +16,7 @@ import {keepingFocus} from '../lesson/focus.js';
 import {takeLinkedBeat} from '../lesson/linked-beat.js';
 import {assigned} from '../progress/assigned.js';
 import {isSameRound, openingOf, pageAddress, turnAddress} from './address.js';
-import {breakable, head, isChoosing, more, roundName, ruleCard, tools, waysOn} from './controls.js';
+import {breakable, head, isChoosing, more, reportEntry, roundName, ruleCard, tools, waysOn} from './controls.js';
 import {begin, decide, hasCard, isLoop} from './game.js';
 import {writeAddress} from './history.js';
 import {pressableIn, targetsOf} from './moves.js';
@@ -340,7 +340,9 @@ export class ShopPage {
     render(roundName(panel), inHeader('.top-name'));
     render(head(panel), inHeader('.top-right'));
     render(more(panel), inHeader('.sp-more'));
-    inHeader('.places').hidden = this.isAlone || !round.number;
+    render(reportEntry(panel), inHeader('.sp-report'));
+    document.getElementById('topbar')?.classList.toggle('titled', !panel.isFront);
+    inHeader('#places').hidden = this.isAlone || !round.number;
     inHeader('#places [aria-current]')?.removeAttribute('aria-current');
     inHeader(`[data-lesson-name="${round.lesson}"]`)?.setAttribute('aria-current', 'true');
   }

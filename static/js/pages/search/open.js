@@ -29,6 +29,7 @@ async function openSearch(i18n, e) {
 /** @param {import('../../core/i18n.js').I18n} i18n @param {AbortSignal} [signal] ends it */
 export function mountSearch(i18n, signal) {
   if (!HAS_SEARCH) return;
-  document.getElementById('search')?.addEventListener('click', e => e.ctrlKey || e.metaKey || openSearch(i18n, e));
+  for (const link of /** @type {NodeListOf<HTMLElement>} */ (document.querySelectorAll('.to-search')))
+    link.addEventListener('click', e => e.ctrlKey || e.metaKey || openSearch(i18n, e));
   addEventListener('keydown', e => opensSearch(e) && openSearch(i18n, e), {signal});
 }

@@ -109,9 +109,10 @@ const details = {
   enabled: (/** @type {Ctx} */ ctx) => (ctx.layers.hasSwitch ? /** @type {true} */ (true) : 'actions.why.unknown'),
 };
 
-/** While a class is held in a room, its usual drivers are viewers. They can still open a class of their own. @param {Ctx} ctx */
+/** While a class is held in a room, its usual drivers are viewers. They can still open a class of their own. A viewer of the
+ * live room gets a fresh cluster, as on every other page. @param {Ctx} ctx */
 const mayTeach = ({page, store}) =>
-  store.you.role === 'driver' || (store.people.inClass && (page.token || store.room.id === 'live'));
+  store.you.role === 'driver' || store.room.id === 'live' || (store.people.inClass && page.token);
 
 /** The room, or a copy of it, becomes a class's: its driver leads it. */
 const teach = {

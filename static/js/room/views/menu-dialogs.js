@@ -1,13 +1,11 @@
 /** The menus of what is on the stage, and the forms that open over it: fetched when somebody comes near. */
 
-import {inHeader} from '../../pages/frame.js';
 import {nodeActions} from '../actions/node.js';
 import {BranchesDialog} from './branches.js';
 import {Menu} from './menu.js';
 import {clientMenu, linkMenu, messageMenu, nodeMenu, onlyAllowed, orderMenu} from './menu-contents.js';
 import {PairDialog} from './pairs.js';
 import {PartitionDialog} from './partition.js';
-import {roomMenu} from './room-menu.js';
 
 /** @import {Stages} from '../../figure/stages.js' */
 /** @typedef {import('../../types.js').Ctx} Ctx */
@@ -45,7 +43,7 @@ export function makeDialogs(stageRoot, ctx, stage) {
     partition: () => partition.open(),
     branches: () => branches.open(),
     pairs: () => pairs.open(),
-    room: () => inHeader('.menu-own').replaceChildren(...roomMenu(ctx)),
+    room() {},
     close,
   };
 }

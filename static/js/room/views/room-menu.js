@@ -1,67 +1,64 @@
-/** A room's entries in the site's menu: how the story is told, what else can be done with the room, and how the page looks. */
+/** A room's entries in the header's menu. The tools for experts are behind *Details* (transport.js). */
 
-import {HAS_SEARCH} from '../../core/base.js';
-import {button, h, set} from '../../core/dom.js';
-import {network} from '../actions/common.js';
+import {compactWindow} from '../../core/compact.js';
+import {button, h, hide, set, text} from '../../core/dom.js';
+import {inHeader} from '../../pages/frame.js';
 import {summaryAddress} from './summary.js';
 
-/** @import {Action, Ctx} from '../../types.js' */
+/** @import {Ctx} from '../../types.js' */
 
-/** @type {Record<string, string>} */
-const LABELS = {'story.events': 'story.level.events'};
+/** The action of each entry that every page's menu has. */
+const OF_SITE = {'#language': 'page.language', '#theme': 'page.theme', '#help': 'page.help'};
 
-/** @param {Ctx} ctx @returns {HTMLElement[]} */
-export function roomMenu(ctx) {
-  const ofPage = [...(HAS_SEARCH ? ['search'] : []), 'language', 'theme', 'help', 'report'];
-  const ofRoom = ctx.layers.hasQuiet ? [storyEntries(ctx), roomEntries(ctx)] : [entry(ctx, 'page.export')];
-  return [ofPage.flatMap(name => entry(ctx, `page.${name}`)), ...ofRoom]
-    .filter(entries => entries.length)
-    .map(entries => h('div', {class: 'menu-group'}, entries));
-}
+export class RoomMenu {
+  /** @param {Ctx} ctx */
+  constructor(ctx) {
+    this.ctx = ctx;
+    const entry = (/** @type {string} */ id, look = 'quiet') => button(look, () => ctx.actions.run(id), [h('span')]);
+    /** By the ids of their actions. */
+    this.entries = {
+      'page.details': entry('page.details', 'quiet details'),
+      'branch.startOver': entry('branch.startOver'),
+      'story.ask': entry('story.ask'),
+      'page.export': entry('page.export'),
+      'page.report': entry('page.report'),
+    };
+    for (const id of /** @type {const} */ (['page.details', 'story.ask']))
+      this.entries[id].append(h('i', {class: 'switch'}));
+    set(this.entries['page.details'], {role: 'switch', 'aria-checked': ctx.layers.hasDetails});
+    this.summary = h('a', {class: 'quiet to-summary'});
+    inHeader('.menu-own').append(...Object.values(this.entries));
+    this.entries['page.report'].before(this.summary);
+    for (const [selector, id] of Object.entries(OF_SITE)) {
+      inHeader(selector).addEventListener('click', () => ctx.actions.run(id));
+      inHeader(selector).removeAttribute('disabled');
+    }
+    const menu = /** @type {HTMLDetailsElement} */ (inHeader('.site-menu'));
+    menu.addEventListener('toggle', () => menu.open && ctx.dialogs.room());
+    if (menu.open) queueMicrotask(() => ctx.dialogs.room()); // it opens without a script
+  }
 
-/** None for an action that is not possible now. @param {Ctx} ctx @param {string} id @param {string} [label] @returns {HTMLElement[]} */
-function entry({actions, i18n}, id, label) {
-  if (actions.enabled(id) !== true) return [];
-  const action = /** @type {Action} */ (actions.get(id));
-  const key = action.shortcut ? [h('kbd', {'aria-hidden': 'true'}, [action.shortcut])] : [];
-  return [button('quiet', () => actions.run(id), [h('span', {}, [i18n.t(label ?? action.label)]), ...key])];
-}
+  draw() {
+    const {ctx, entries, summary} = this;
+    const {actions, i18n, layers} = ctx;
+    for (const [id, el] of Object.entries(entries)) {
+      hide(el, !this.isOffered(id));
+      text(el.firstChild, i18n.t(actions.get(id)?.label ?? ''));
+    }
+    set(entries['page.details'], {'aria-checked': layers.hasDetails});
+    set(entries['story.ask'], {'aria-pressed': Boolean(ctx.story?.asksFirst)});
+    const href = layers.hasQuiet ? summaryAddress(ctx) : '';
+    hide(summary, !href);
+    set(summary, {href});
+    text(summary, i18n.t('stage.summary'));
+    set(inHeader('#language'), {lang: i18n.lang() === 'zh' ? 'en' : 'zh-CN'});
+  }
 
-/** @param {Ctx} ctx */
-function storyEntries(ctx) {
-  const {playhead, story, layers, hands} = ctx;
-  const settings = {
-    'story.pace': playhead.wantsPace,
-    'story.ask': story?.asksFirst,
-    'story.background': ctx.showing.hasBackground,
-    'story.events': story?.events,
-  };
-  return [
-    ...entry(
-      ctx,
-      'time.toggle',
-      playhead.playing && !(layers.isFolded && hands?.offersGoOn) ? 'actions.time.pause' : undefined,
-    ),
-    ...Object.entries(settings).flatMap(([id, isOn]) =>
-      entry(ctx, id, LABELS[id]).map(el => set(el, {'aria-pressed': Boolean(isOn)})),
-    ),
-  ];
-}
-
-/** @param {Ctx} ctx */
-function roomEntries(ctx) {
-  const {showing, store, i18n} = ctx;
-  const href = summaryAddress(ctx);
-  return [
-    ...entry(ctx, 'network.heal'),
-    ...(network(ctx).manual ? entry(ctx, 'network.manual', 'actions.manual.on') : []),
-    ...(store.isPrivate ? entry(ctx, 'branch.fork', 'actions.fork.on') : []),
-    ...(showing.pair && !showing.isByTurns ? [] : entry(ctx, 'page.compare')),
-    ...(showing.pair ? entry(ctx, 'page.pair', 'actions.pair.off') : []),
-    ...entry(ctx, 'page.export'),
-    ...(document.querySelector('.start-over')?.clientWidth ? [] : entry(ctx, 'branch.startOver')),
-    ...entry(ctx, 'branch.reset'),
-    ...entry(ctx, 'page.class'),
-    ...(href ? [h('a', {class: 'quiet', href}, [i18n.t('stage.summary')])] : []),
-  ];
+  /** On a phone, *Start over* is here, away from Undo. @param {string} id */
+  isOffered(id) {
+    const {actions, layers} = this.ctx;
+    if (id === 'branch.startOver' && !compactWindow().matches) return false;
+    if (id === 'story.ask' && !layers.hasQuiet) return false;
+    return actions.enabled(id) === true;
+  }
 }

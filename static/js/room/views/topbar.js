@@ -1,30 +1,36 @@
-/** The top bar's living parts: what the room is, who is here, whether the line is up, and how the page looks. */
+/** The top bar's living parts: what the room is, who is here, and whether the line is up. */
 
-import {HAS_SEARCH, entitle} from '../../core/base.js';
-import {compactWindow} from '../../core/compact.js';
-import {serviceName, shortServiceName} from '../../core/words.js';
+import {BASE, entitle} from '../../core/base.js';
+import {compactWindow, narrowWindow} from '../../core/compact.js';
+import {shortServiceName} from '../../core/words.js';
 import {button, h, hide, icon, replace, set, text} from '../../core/dom.js';
 import {leaveFocusOnClick} from '../../core/keys.js';
 import {isHere} from '../../core/server.js';
-import {WITH_TREE} from '../../core/showing.js';
+import {WITH_ROW} from '../../figure/lenses.js';
 import {foldInto, inHeader, mountFrame} from '../../pages/frame.js';
-import {summaryAddress} from './summary.js';
+import {LensTabs} from './lens-tabs.js';
+import {RoomMenu} from './room-menu.js';
 
 /** @import {Changed, Ctx, I18n} from '../../types.js' */
 
-const STEPS = ['tight-1', 'tight-2', 'tight-3', 'tight-4', 'tight-5'];
+const STEPS = ['tight-1', 'tight-2', 'tight-3'];
+/** A title that has less room than this says nothing. */
+const LEAST_TITLE_PX = 200;
 
 export class TopBar {
   /** @param {HTMLElement} root @param {Ctx} ctx */
   constructor(root, ctx) {
     this.ctx = ctx;
-    this.lenses = h('div', {class: 'lens-tabs', role: 'group'});
-    this.tabs = '';
+    this.tabs = new LensTabs(ctx);
+    this.menu = new RoomMenu(ctx);
     const run = (/** @type {string} */ id) => () => ctx.actions.run(id);
     /** A button that is hidden until its action makes sense. @param {string} className @param {string} id @param {Node[]} [inside] */
     const offer = (className, id, inside) => button(className, run(id), inside, {hidden: true, 'data-action': id});
     this.pair = button('quiet lens-tab pairing', () => ctx.actions.run(this.pairAction), [icon('pair'), h('span')]);
-    this.summary = h('a', {class: 'quiet to-summary', hidden: true}, [icon('page'), h('span')]);
+    this.calculator = h('a', {class: 'quiet to-calculator', href: `${BASE}/quorum`, hidden: true}, [
+      h('span'),
+      h('span'),
+    ]);
     this.root = root;
     /** What the bar was last fitted for. */
     this.fitted = '';
@@ -34,7 +40,12 @@ export class TopBar {
     this.state = h('span', {class: 'chip state', 'data-announce': 'story', hidden: true});
     this.role = h('span', {class: 'chip role'});
     this.room = h('span', {class: 'chip room'});
-    this.teach = offer('quiet plain teach', 'page.class');
+    /** One in the bar, and one in the title's list. */
+    this.teach = /** @type {HTMLElement[]} */ ([...root.querySelectorAll('.open-class')]);
+    for (const el of this.teach) {
+      el.addEventListener('click', run('page.class'));
+      el.removeAttribute('disabled');
+    }
     this.back = offer('chip back', 'branch.fork', [icon('back2'), h('span')]);
     this.ownName = h('summary', {class: 'quiet'});
     this.ownText = h('p');
@@ -44,53 +55,29 @@ export class TopBar {
     this.own = h('details', {class: 'own-copy', hidden: true}, [this.ownName, card]);
     closeWhenLeft(this.own, ctx.signal);
     this.people = h('span', {class: 'chip people', hidden: true});
-    this.share = button('quiet plain', () => ctx.dialogs.exports(), [icon('share')]);
-    this.search = h('button', {type: 'button', class: 'quiet plain', id: 'search', hidden: !HAS_SEARCH}, [
-      icon('search'),
-    ]);
-    this.language = button('quiet plain', run('page.language'));
-    this.theme = button('quiet plain', run('page.theme'));
-    this.help = button('quiet plain', run('page.help'), [icon('help')]);
     this.panel = button('quiet plain panel-toggle', run('page.panel'), [icon('panel')]);
     this.startOver = offer('quiet start-over', 'branch.startOver', [icon('undo'), h('span')]);
-    this.details = offer('quiet details', 'page.details', [h('span'), h('i', {class: 'switch'})]);
-    set(this.details, {role: 'switch'});
     this.skip = h('a', {class: 'button until-focused', href: '#stage', onclick: skipToStage});
     this.skipOn = h('a', {class: 'button until-focused', href: '#invitations', onclick: skipToActions});
     this.access = button('button until-focused', () => ctx.dialogs.access(), [], {'aria-haspopup': 'dialog'});
-    const left = h('div', {class: 'top-left', 'data-keys': true}, [
-      this.lenses,
-      this.pair,
-      this.about,
-      this.title,
-      this.summary,
-    ]);
-    left.addEventListener('focusout', () => left.scrollTo(0, 0)); // the focus brings its hidden second row into view
+    const offers = h('div', {class: 'top-offers'}, [this.pair, this.tabs.variant]);
+    const left = h('div', {class: 'top-left', 'data-keys': true}, [this.tabs.root, offers, this.title, this.about]);
     root.prepend(this.skip, this.skipOn, this.access, this.ownNews);
-    inHeader('.top-where').after(left);
+    // The tabs stand where the links to them were: before the three parts of the site.
+    inHeader('.top-links').insertBefore(left, inHeader('.top-parts'));
     inHeader('.top-right').append(
       this.state,
+      this.calculator,
       this.back,
       this.own,
       this.role,
       this.room,
       this.people,
-      this.teach,
-      this.search,
-      this.share,
-      this.language,
-      this.theme,
-      this.help,
       this.panel,
       this.startOver,
     );
-    inHeader('.top-tools').append(this.details);
-    this.name = inHeader('.top-name');
-    const menu = /** @type {HTMLDetailsElement} */ (inHeader('.site-menu'));
-    menu.addEventListener('toggle', () => (menu.open ? ctx.dialogs.room() : inHeader('.menu-own').replaceChildren()));
-    if (menu.open) queueMicrotask(() => ctx.dialogs.room()); // it opens without a script
     mountFrame(ctx.signal);
-    foldInto(inHeader('#places'), left, ctx.signal);
+    foldInto(inHeader('#places'), left, ctx.signal, narrowWindow());
     leaveFocusOnClick(root);
     ctx.connection.subscribe(() => this.draw());
   }
@@ -104,12 +91,12 @@ export class TopBar {
 
   /** @param {import('../../types.js').Shown} [_shown] @param {Changed} [changed] */
   draw(_shown, changed = {all: true}) {
-    const {store, i18n, page} = this.ctx;
+    const {store, i18n} = this.ctx;
     const {t} = i18n;
     if (!store.room || Object.keys(changed).every(what => what === 'seq' || what === 'events')) return; // it tells nothing of the run
     this.drawState(t);
-    this.drawLenses();
-    this.drawSummary(t);
+    this.drawTabs(t);
+    this.menu.draw();
     this.drawPairing(t);
     this.drawOwnCopy(t);
     const title = this.ctx.linked?.title || titleOf(store.room.title, i18n.lang());
@@ -131,41 +118,34 @@ export class TopBar {
     set(this.room, {title: here ? t('stage.device.text') : ''});
     hide(this.people, store.people.viewers < 2);
     text(this.people, t('stage.people', {count: store.people.viewers}));
-    hide(this.teach, this.ctx.actions.enabled('page.class') !== true);
-    text(this.teach, t('actions.class'));
+    for (const el of this.teach) hide(el, this.ctx.actions.enabled('page.class') !== true);
     text(this.skip, t('actions.skip'));
     text(this.skipOn, t('actions.skip.actions'));
     text(this.access, t('actions.access'));
-    this.label(this.search, t('actions.search'));
-    this.label(this.share, t('actions.export'));
-    text(this.language, i18n.lang() === 'zh' ? 'EN' : '中文');
-    this.label(this.language, t('actions.language'));
-    replace(this.theme, page.theme, () => [
-      icon({light: 'moon', dark: 'contrast', projector: 'sun'}[/** @type {'light'} */ (page.theme)] ?? 'moon'),
-    ]);
-    this.label(this.theme, t('actions.theme'));
-    this.label(this.help, t('actions.help'));
     this.label(this.panel, t('actions.panel'));
     set(this.panel, {'aria-expanded': this.ctx.layers.has('panel')});
-    this.drawSwitches(t);
+    hide(this.startOver, !this.ctx.layers.hasQuiet);
+    text(this.startOver.lastChild, t('actions.start-over'));
+    this.label(this.startOver, t('actions.start-over'));
     for (const el of this.root.querySelectorAll('[data-en]')) text(el, el.getAttribute(`data-${i18n.lang()}`) ?? '');
     this.fit();
   }
 
-  /** @param {I18n['t']} t */
-  drawSwitches(t) {
-    const {hasQuiet, hasSwitch, hasDetails} = this.ctx.layers;
-    hide(this.startOver, !hasQuiet);
-    hide(this.details, !hasSwitch);
-    text(this.startOver.lastChild, t('actions.start-over'));
-    this.label(this.startOver, t('actions.start-over'));
-    text(this.details.firstChild, t('actions.details'));
-    set(this.details, {'aria-checked': hasDetails});
+  /** The tabs, and the way from NWR's to its calculator. @param {I18n['t']} t */
+  drawTabs(t) {
+    const {root, tabs, calculator} = this;
+    const {showing, layers} = this.ctx;
+    tabs.draw();
+    root.classList.toggle('has-tabs', tabs.isWhole);
+    root.classList.toggle('titled', !tabs.isWhole || layers.inClass);
+    hide(calculator, !layers.hasQuiet || showing.names.join() !== WITH_ROW);
+    text(calculator.firstChild, t('stage.calculator'));
+    text(calculator.lastChild, t('stage.calculator.short'));
   }
 
-  /** Gives up words and buttons step by step (`tight-1` to `tight-5` in the styles), until no protocol's name is cut off. */
+  /** Gives up words and buttons step by step (`tight-1` to `tight-3` in the styles), until no tab is cut off. */
   fit() {
-    const {root, lenses, pair} = this;
+    const {root, tabs, title} = this;
     const state = () => [
       innerWidth,
       root.textContent,
@@ -174,9 +154,10 @@ export class TopBar {
     ];
     if (this.fitted === state().join()) return;
     this.fitted = state().join();
-    const isInBar = () => pair.offsetWidth && !pair.classList.contains('offer');
     const isCut = () =>
-      lenses.scrollWidth > lenses.clientWidth + 1 || (isInBar() && pair.offsetTop > lenses.offsetTop + 20);
+      root.scrollWidth > root.clientWidth ||
+      tabs.root.scrollWidth > tabs.root.clientWidth + 1 ||
+      title.clientWidth < Math.min(title.scrollWidth, LEAST_TITLE_PX);
     root.classList.remove(...STEPS);
     for (const step of STEPS) if (!compactWindow().matches && isCut()) root.classList.add(step);
   }
@@ -195,26 +176,17 @@ export class TopBar {
     ]);
   }
 
-  /** The link from the open tab to its topic's page. @param {I18n['t']} t */
-  drawSummary(t) {
-    const {ctx, summary} = this;
-    const href = summaryAddress(ctx);
-    hide(summary, !href || ctx.showing.pair || ctx.showing.ofLesson);
-    set(summary, {href});
-    text(summary.lastChild, t('stage.summary'));
-    this.label(summary, t('stage.summary.of', {name: this.lenses.querySelector('.on')?.textContent ?? ''}));
-  }
-
   /** The way into side by side, or out of it. @param {I18n['t']} t */
   drawPairing(t) {
     const {ctx, pairAction} = this;
-    const {showing, actions} = ctx;
+    const {showing, actions, layers} = ctx;
     const isOffer = pairAction === 'page.compareOwn';
     const words = isOffer
       ? t('actions.pair.with', {other: shortServiceName(ctx, showing.usualPair[1] ?? '')})
       : t(showing.pair ? 'actions.pair.off' : 'actions.pair');
     this.pair.classList.toggle('offer', isOffer);
-    hide(this.pair, actions.enabled(pairAction) !== true);
+    const isAmongTools = layers.hasQuiet && !isOffer && !showing.pair;
+    hide(this.pair, isAmongTools || actions.enabled(pairAction) !== true);
     set(this.pair, {'aria-pressed': String(showing.pair)});
     text(this.pair.lastChild, words);
     this.label(this.pair, words);
@@ -229,51 +201,6 @@ export class TopBar {
     text(this.ownName, t('stage.own'));
     text(this.ownText, `${t('stage.own.text')} ${page.deviceRoom ? t('stage.own.device') : ''}`);
     text(this.leave, t('actions.fork.on'));
-  }
-
-  /** A tab for each service. ZooKeeper has two: ZAB's ring, and its tree. */
-  drawLenses() {
-    const {ctx} = this;
-    const {lens, lenses, showing, i18n} = ctx;
-    const key = [lens.service, ...lenses.names, '|', ...showing.names, showing.picture, i18n.lang()].join();
-    if (key === this.tabs) return;
-    this.tabs = key;
-    const tabs = lenses.names.flatMap(name => {
-      if (name !== WITH_TREE) return [[name, shortServiceName(ctx, name), '']];
-      return [
-        [name, lenses.names.includes('zab') ? shortServiceName(ctx, name) : 'ZAB', ''],
-        [name, 'ZooKeeper', 'tree'],
-      ];
-    });
-    const tab = (/** @type {string[]} */ [name, label, picture]) => {
-      const isShown = showing.names.includes(name) && showing.picture === picture;
-      return button(
-        `quiet lens-tab${isShown ? ' on' : ''}`,
-        () =>
-          ctx.story?.awaitsAnswers ? ctx.actions.notice(i18n.t('story.why.asking')) : showing.choose(name, picture),
-        [label],
-        {
-          'aria-pressed': String(isShown),
-          'aria-current': isShown && name === lens.service ? 'true' : null,
-          title: picture ? null : serviceName(ctx, name),
-          onpointerenter: () => Promise.all([showing.fetch([name]), picture && lenses.loadTree(ctx)]),
-        },
-      );
-    };
-    this.lenses.setAttribute('aria-label', i18n.t('stage.lenses'));
-    const focused = [...this.lenses.children].indexOf(document.activeElement);
-    this.lenses.replaceChildren(
-      ...(tabs.length > 1
-        ? tabs.map(tab)
-        : [h('span', {class: 'quiet lens-tab on'}, [serviceName(ctx, lens.service)])]),
-    );
-    const others = [...this.lenses.querySelectorAll('button.on:not([aria-current])')];
-    this.name.replaceChildren(
-      (this.lenses.querySelector('[aria-current]') ?? this.lenses.firstChild).textContent,
-      ...others.map(other => h('small', {}, [` · ${other.textContent}`])),
-    );
-    this.lenses.children[focused]?.focus();
-    this.lenses.querySelector('.on')?.scrollIntoView({block: 'nearest', inline: 'nearest'});
   }
 
   /** @param {I18n['t']} t */

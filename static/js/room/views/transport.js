@@ -27,6 +27,25 @@ const TOOLS = /** @type {[string, string][]} */ ([
   ['branch.fork', 'fork'],
 ]);
 
+/** Only a room's own page has these, and only while they are possible. */
+const ROOM_TOOLS = /** @type {[string, string][]} */ ([
+  ['page.compare', 'pair'],
+  ['story.pace', 'story'],
+  ['story.events', 'forward'],
+  ['story.background', 'network'],
+  ['branch.reset', 'undo'],
+]);
+
+/** Whether each tool that is a switch is on. @type {Record<string, (ctx: Ctx, shown: Shown) => unknown>} */
+const SWITCHES = {
+  'network.manual': (_, {view}) => view?.network.manual,
+  'story.pace': ({playhead}) => playhead.wantsPace,
+  'story.events': ({story}) => story?.events,
+  'story.background': ({showing}) => showing.hasBackground,
+};
+
+const LAYERS = ['page.panel', 'page.diagram', 'page.tools'];
+
 const TOP = 315;
 
 export class Transport {
@@ -41,7 +60,9 @@ export class Transport {
     this.reached = h('span');
     this.clock = h('p', {class: 'clock', 'aria-hidden': 'true'}, [this.time, this.reached]);
     this.pace = this.makePace();
-    const tools = TOOLS.map(([id, name]) => this.button(id, name, 'quiet tool', true));
+    const tools = [...TOOLS, ...(ctx.layers.hasQuiet ? ROOM_TOOLS : [])].map(([id, name]) =>
+      this.button(id, name, 'quiet tool', true),
+    );
     const worded = (/** @type {string} */ name) => [icon(name), h('span', {class: 'tool-label'})];
     this.branches = button('quiet tool branches', () => ctx.actions.run('page.branches'), worded('branch'));
     set(this.branches, {'aria-haspopup': 'dialog'});
@@ -50,7 +71,7 @@ export class Transport {
       h('div', {class: 'steps'}, steps),
       this.clock,
       this.pace,
-      this.button('story.pace', 'story', 'round told'),
+      ...(ctx.layers.hasQuiet ? [] : [this.button('story.pace', 'story', 'round told')]),
     ]);
     const line = h('div', {class: 'scrub-row'});
     this.tools = h('div', {class: 'tools', role: 'group', tabindex: -1}, [...tools, this.branches, this.link]);
@@ -135,29 +156,34 @@ export class Transport {
   /** @param {string} id @param {any} el @param {any} label @param {Shown} shown @param {I18n['t']} t */
   drawButton(id, el, label, shown, t) {
     const {ctx} = this;
-    const enabled = ctx.actions.enabled(id);
-    const action = /** @type {import('../../types.js').Action} */ (ctx.actions.get(id));
-    const layer = id.startsWith('page.') && ctx.layers.has(id.slice(5));
-    const told = id === 'story.pace' && ctx.playhead.wantsPace;
-    const on =
-      told || (id === 'network.manual' && shown.view?.network.manual) || (id === 'branch.fork' && ctx.store.isPrivate);
-    const key =
-      on && !told ? `${action.label}.on` : id === 'time.toggle' && shown.playing ? 'actions.time.pause' : action.label;
+    const action = ctx.actions.get(id); // the hands add theirs later
+    const enabled = action ? ctx.actions.enabled(id) : 'actions.why.unknown';
+    if (label && ROOM_TOOLS.some(([tool]) => tool === id)) hide(el, enabled !== true);
+    if (!action) return;
+    const on = id === 'branch.fork' ? ctx.store.isPrivate : Boolean(SWITCHES[id]?.(ctx, shown));
+    const key = labelOf(action, on, shown);
     const hint = action.shortcut ? ` (${action.shortcut})` : '';
     set(el, {
       'aria-disabled': enabled !== true,
       'aria-label': t(key),
       title: enabled === true ? t(key) + hint : `${t(key)}: ${t(enabled)}`,
     });
-    el.classList.toggle('on', Boolean(on));
-    if (id.startsWith('page.')) set(el, {'aria-expanded': layer});
-    if (id === 'network.manual' || id === 'story.pace') set(el, {'aria-pressed': Boolean(on)});
+    el.classList.toggle('on', on);
+    if (LAYERS.includes(id)) set(el, {'aria-expanded': ctx.layers.has(id.slice('page.'.length))});
+    if (id in SWITCHES) set(el, {'aria-pressed': on});
     if (label) text(label, t(key));
     if (id !== 'time.toggle') return;
     const name = shown.playing ? 'pause' : 'play';
     set(el, {'data-icon': name});
     replace(el, name, () => [icon(name)]);
   }
+}
+
+/** The key of a button's words. @param {import('../../types.js').Action} action @param {boolean} isOn @param {Shown} shown */
+function labelOf({id, label}, isOn, shown) {
+  if (id === 'time.toggle' && shown.playing) return 'actions.time.pause';
+  if (id === 'story.events') return 'story.level.events';
+  return isOn && !id.startsWith('story.') ? `${label}.on` : label;
 }
 
 /** A round pace when one is near. @param {number} speed */

@@ -1,0 +1,91 @@
+/** The header's tabs in a room: one for each service. ZooKeeper has two: ZAB's ring, and its tree. */
+
+import {button, h, hide, text} from '../../core/dom.js';
+import {WITH_TREE} from '../../core/showing.js';
+import {serviceName, shortServiceName} from '../../core/words.js';
+import {inHeader} from '../../pages/frame.js';
+
+/** @import {Ctx} from '../../types.js' */
+/** @typedef {{service: string, label: string, picture: string}} Tab */
+
+/** The live room's services, in the order of the header's links (`TABS` in app/pages/navigation.py). */
+const OF_SITE = ['2pc', '3pc', 'paxos', 'multi-paxos', 'raft', WITH_TREE, 'quorum'];
+/** Where room is short, this service is an offer of that one's tab. */
+const VARIANT = {service: 'multi-paxos', of: 'paxos'};
+
+export class LensTabs {
+  /** @param {Ctx} ctx */
+  constructor(ctx) {
+    this.ctx = ctx;
+    this.root = h('div', {class: 'lens-tabs', role: 'group'});
+    this.variant = button('quiet offer to-variant', () => this.choose(VARIANT.service, ''));
+    this.drawn = '';
+  }
+
+  /** Whether the room runs all that the header links to. Its tabs then take the links' place. */
+  get isWhole() {
+    return OF_SITE.every(name => this.ctx.lenses.names.includes(name));
+  }
+
+  /** @returns {Tab[]} */
+  tabs() {
+    const {ctx} = this;
+    const {names} = ctx.lenses;
+    return (this.isWhole ? [...new Set([...OF_SITE, ...names])] : names).flatMap(service => {
+      const tab = {service, label: shortServiceName(ctx, service), picture: ''};
+      if (service !== WITH_TREE) return [tab];
+      return [names.includes('zab') ? tab : {...tab, label: 'ZAB'}, {service, label: 'Znodes', picture: 'tree'}];
+    });
+  }
+
+  /** @param {string} service @param {string} picture */
+  choose(service, picture) {
+    const {story, actions, i18n, showing} = this.ctx;
+    if (story?.awaitsAnswers) actions.notice(i18n.t('story.why.asking'));
+    else showing.choose(service, picture);
+  }
+
+  /** @param {Tab} tab */
+  button({service, label, picture}) {
+    const {ctx} = this;
+    const {showing, lenses, lens} = ctx;
+    const isShown = showing.names.includes(service) && showing.picture === picture;
+    const isVariant = this.isWhole && service === VARIANT.service;
+    const look = `quiet lens-tab${isShown ? ' on' : ''}${isVariant ? ' variant' : ''}`;
+    return button(look, () => this.choose(service, picture), [label], {
+      'aria-pressed': String(isShown),
+      'aria-current': isShown && service === lens.service ? 'true' : null,
+      title: picture ? null : serviceName(ctx, service),
+      onpointerenter: () => Promise.all([showing.fetch([service]), picture && lenses.loadTree(ctx)]),
+    });
+  }
+
+  draw() {
+    const {ctx, root} = this;
+    const {lens, lenses, showing, i18n} = ctx;
+    const key = [lens.service, ...lenses.names, '|', ...showing.names, showing.picture, i18n.lang()].join();
+    if (key === this.drawn) return;
+    this.drawn = key;
+    const tabs = this.tabs();
+    const hadOffer = document.activeElement === this.variant;
+    const focused = [...root.children].indexOf(document.activeElement);
+    root.setAttribute('aria-label', i18n.t('stage.lenses'));
+    const onlyName = h('span', {class: 'quiet lens-tab on'}, [serviceName(ctx, lens.service)]);
+    root.replaceChildren(...(tabs.length > 1 ? tabs.map(tab => this.button(tab)) : [onlyName]));
+    hide(this.variant, !this.isWhole || showing.names.join() !== VARIANT.of);
+    text(this.variant, i18n.t('actions.variant', {name: shortServiceName(ctx, VARIANT.service)}));
+    this.drawName();
+    (hadOffer ? root.querySelector('.on') : root.children[focused])?.focus();
+    root.querySelector('.on')?.scrollIntoView({block: 'nearest', inline: 'nearest'});
+  }
+
+  /** In a narrow window, the open tab's name opens the list of all. */
+  drawName() {
+    const {root} = this;
+    const others = [...root.querySelectorAll('button.on:not([aria-current])')];
+    inHeader('.top-name').replaceChildren(
+      (root.querySelector('[aria-current]') ?? root.firstChild).textContent,
+      ...others.map(other => h('small', {}, [` · ${other.textContent}`])),
+    );
+  }
+}
