@@ -34,7 +34,7 @@ def test_a_path_opens_with_the_problem_leaves_out_steps_and_ends_with_the_rules(
     expect(page.locator("#to-challenge")).to_have_attribute("href", "#only-slow")
     page.locator("#left-out").click()
     expect(page.locator(".l-dot")).to_have_count(11)
-    page.locator(".top-tools [href$='/lessons']").click()
+    page.locator(".top-crumb").click()
     expect(page.locator("[data-stop='3pc-partition']")).to_have_class("done")
     expect(page.locator("[data-lesson='3pc-partition'].done")).to_have_count(0)
 

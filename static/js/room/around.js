@@ -181,7 +181,6 @@ function dialogs(stage, ctx) {
     room() {
       const captions = [...document.querySelectorAll('.caption-words')].filter(el => el.getClientRects().length);
       seen = {...ctx.playhead.meant, sentence: captions.map(el => el.textContent).join(' ')};
-      return open('room')();
     },
     report: () =>
       import('./report.js')

@@ -43,7 +43,6 @@ export function makeDialogs(stageRoot, ctx, stage) {
     partition: () => partition.open(),
     branches: () => branches.open(),
     pairs: () => pairs.open(),
-    room() {},
     close,
   };
 }
