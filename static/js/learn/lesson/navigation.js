@@ -308,14 +308,14 @@ export class Navigation {
       effects.includes('ended') && !step.freeze && !this.isLast && !this.sequels.length && player.pace() !== 'wait';
     if (leadsOn) return this.go(this.route[this.place + 1], 'play');
     this.ctx.spotlight.aim({...this.direction, hasShell: step.panel === 'shell'});
-    if (step.planned.length) this.showPlans();
+    if ([step, this.lesson.steps[this.route[this.place + 1]]].some(it => it?.planned.length)) this.showPlans();
     const place = `${step.id} ${phase === 'done'}`;
     if (place !== this.noted) this.note();
     this.noted = place;
     return this.onChange();
   }
 
-  /** The marks of a question's faults are fetched when the first step has some. Without them, the words still say it. */
+  /** The marks of a question's faults are fetched one step before the first is needed. Without them, the words still say it. */
   showPlans() {
     const {ctx} = this;
     this.plans ??= import('../../room/hands/plans.js')

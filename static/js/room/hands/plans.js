@@ -11,6 +11,9 @@ import {questionOfMarks} from '../../figure/story/question.js';
 
 const OF_NETWORK = ['partition', 'cut', 'mend', 'heal'];
 
+/** @param {string[]} commands */
+const networkVerbs = commands => OF_NETWORK.filter(verb => commands.some(it => it.split(' ')[0] === verb));
+
 class Plans {
   /** @param {Ctx} ctx @param {Stages} stages */
   constructor(ctx, stages) {
@@ -40,9 +43,9 @@ class Plans {
     const {playhead, i18n, direction} = this.ctx;
     const marked = playhead.telling ? [] : (playhead.arrangement ?? []).flatMap(mark => mark.commands);
     const commands = [...marked, ...(direction?.planned ?? [])];
-    const verbs = OF_NETWORK.filter(verb => commands.some(it => it.split(' ')[0] === verb));
-    this.stages.root.dataset.plans = verbs.join(' ');
-    text(this.network, verbs.map(verb => i18n.t(`hands.plan.${verb}`)).join(' · '));
+    this.stages.root.dataset.plans = networkVerbs(commands).join(' ');
+    const labels = networkVerbs(marked).map(verb => i18n.t(`hands.plan.${verb}`)); // a lesson's question says it itself
+    text(this.network, labels.join(' · '));
     this.drawMachines(commands.length ? [...this.stages.root.querySelectorAll('[data-node]')] : []);
   }
 
