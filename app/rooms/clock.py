@@ -20,6 +20,9 @@ LEAP_EVENTS = 100  # at speed `max`, between two looks at what else there is to 
 MANY_BRANCHES, COPY_TICK_SECONDS = 40, 0.09
 """In a room with more branches, a private one advances in steps of at least this wall time. Pages stay 150 ms
 behind, so they still move evenly."""
+MAX_LEAD_US = 20_000_000
+"""A branch that is this far ahead of a class's story gives up real time. Otherwise its history would lose the
+story within a minute, while the class is still voting."""
 
 
 class Publish(Protocol):
@@ -93,7 +96,8 @@ class Clock:
         get real time. A speed that somebody has chosen holds for viewers of the tree too."""
         used = branch is self._tree.current and self.has_clients
         is_unwatched = all(viewer.picture and branch.has_usual_speed for viewer in branch.watchers.values())
-        hurried = used and (is_unwatched or any(clients.is_connecting for clients in self.external))
+        may_race = is_unwatched and not _is_far_ahead_of_class(branch)
+        hurried = used and (may_race or any(clients.is_connecting for clients in self.external))
         limit, at_least = self._settings.events_per_tick, REALTIME if hurried else SLOWEST
         self._run(branch, lambda: branch.advance(wall_seconds, limit, at_least), show)
 
@@ -113,3 +117,10 @@ class Clock:
     def _stop(self, branch: Branch) -> None:
         branch.playing = False
         self._on_stopped(branch)
+
+
+def _is_far_ahead_of_class(branch: Branch) -> bool:
+    story = branch.story
+    if story is None or not story.is_class or not story.is_behind or story.until is None:
+        return False
+    return branch.timeline.time - story.until > MAX_LEAD_US

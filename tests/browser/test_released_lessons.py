@@ -30,7 +30,7 @@ def page(browser, tmp_path):
 
 
 def test_each_step_opens_with_its_sentence(page):
-    lesson = UPLOADED["every-key"]
+    lesson = UPLOADED["1.2.0"]["every-key"]
     for step in lesson["steps"]:
         page.goto(f"/lessons/{lesson['name']}#{step['id']}")
         said = step["predict"]["question"] if step["predict"] else step["caption"]
@@ -38,6 +38,6 @@ def test_each_step_opens_with_its_sentence(page):
 
 
 def test_the_shop_has_its_task_and_settings(page):
-    page.goto(f"/lessons/{UPLOADED['every-shop-key']['name']}")
+    page.goto(f"/lessons/{UPLOADED['1.2.0']['every-shop-key']['name']}")
     expect(page.locator("main")).to_contain_text("sell it to both Anna and Bob", use_inner_text=True)
     expect(page.get_by_text("Slow post")).to_be_visible()

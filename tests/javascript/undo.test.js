@@ -5,7 +5,7 @@ import {registerHooks} from 'node:module';
 import test from 'node:test';
 
 import '../judge/page.js';
-import {fateOf, loggedActions} from '../../static/js/room/actions/action-log.js';
+import {fatesOf, loggedActions} from '../../static/js/room/actions/action-log.js';
 import {command} from '../../static/js/room/actions/common.js';
 import {Hands} from '../../static/js/room/hands/hands.js';
 import {mayTakeBack} from '../../static/js/room/hands/undo.js';
@@ -55,13 +55,13 @@ test('an action in the past is given there', async () => {
 });
 
 test("the room's record says what has become of a press whose answer was lost", () => {
-  const fate = (message, branch = 'b1') => fateOf({message, branch}, page().ctx.store);
+  const fate = (message, branch = 'b1') => fatesOf([{message, branch}], page().ctx.store)[0];
   for (const type of ['command', 'start-over'])
     assert.deepEqual([fate({type, action: {id: 'a30'}}), fate({type, action: {id: 'new'}}, 'b0')], ['arrived', 'lost']);
   assert.deepEqual([fate({type: 'undo', action: 'a30'}), fate({type: 'undo', action: 'a40'})], ['lost', 'arrived']);
   assert.deepEqual(
     [fate({type: 'fork'}), fate({type: 'fork'}, 'b0'), fate({type: 'command'})],
-    ['lost', 'arrived', 'unknown'],
+    ['lost', 'unknown', 'unknown'],
   );
 });
 

@@ -45,6 +45,9 @@ class Server:
     def listen(self, _on_settled: Callable[[], None]) -> None:
         """Do nothing: no write is ever waited for."""
 
+    def is_stored(self, _write: int) -> bool:
+        return True
+
     def write(self, sql: str, *values: Any) -> int:
         self._writes.append((sql, *values))
         return 0

@@ -97,3 +97,28 @@ def test_a_crash_that_meets_another_cluster_than_the_picture_says_so(browsers):
     driver.do("node.click", having(world, "leader")[0])
     world.run(2)
     assert [it for it in driver.notices if LATE in it]
+
+
+def test_a_paused_story_outlasts_the_arrival_of_a_program(browsers):
+    world = with_program(browsers, "alone", pace="read", runs=False)
+    [driver] = world.tabs
+    crash_leader(driver, until_index=0)
+    driver.do("time.stop")
+    world.run(1)
+    before = driver.screen.caption
+    world.program.start()
+    world.run(5)
+    assert (driver.screen.caption, driver.notices) == (before, [])
+    driver.do("time.go")
+    world.run_until(lambda: is_at_result(driver))
+
+
+def test_a_room_in_real_time_does_not_run_away_from_a_class(browsers, monkeypatch):
+    monkeypatch.setattr("app.rooms.clock.MAX_LEAD_US", 2_000_000)
+    world = with_program(browsers, "class")
+    crash_leader(world.tabs[0], until_index=0)
+    world.run(5)
+    for viewer in world.room.audience.viewers.values():
+        viewer.picture = "tree"
+    world.run(6)
+    assert 2_000_000 < world.branch.timeline.time - world.tabs[0].screen.time < 3_000_000

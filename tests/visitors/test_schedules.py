@@ -534,3 +534,14 @@ def test_a_tab_without_the_story_does_not_point_to_its_controls(browsers: list[B
     second = world.open(CASTS["two drivers"][1])
     world.run_until(lambda: second.is_well and "driver" in second.screen.awaits)
     assert "›" not in second.screen.awaits
+
+
+def test_a_visitor_is_told_of_a_first_press_that_has_only_made_the_copy(browsers):
+    world = make_world(browsers, "raft", 7, SETTLED_US)
+    visitor = world.open("viewer", 0.15)
+    world.run_until(lambda: visitor.is_well and visitor.screen.buttons)
+    visitor.link.lose_next_answer(1)
+    visitor.do("press", "Write a value")
+    world.run(5)
+    assert visitor.screen.branch.startswith("p")
+    assert [it for it in visitor.notices if it.startswith("The connection broke")]

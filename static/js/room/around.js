@@ -1,6 +1,6 @@
 /** What stands around the stage: bars, panels, diagram, menus, sheets and keys. Fetched when the first picture is there. */
 
-import {fateOf} from './actions/action-log.js';
+import {fatesOf} from './actions/action-log.js';
 import {roomActions} from './actions/all.js';
 import {playerOf, tellsStories} from './actions/common.js';
 import {reportResult} from './actions/results.js';
@@ -91,7 +91,7 @@ export function sayWhatIsAwaited(ctx, notice) {
   const lacksPlayer = ctx.narrator?.lacksPlayer && ctx.store.transport.story?.holds;
   const key = line || (lacksPlayer ? 'stage.awaits.server' : playhead.roomPlayer?.awaited);
   notice.keep(key ? i18n.t(key) : '');
-  const fates = line ? [] : connection.lostPresses.splice(0).map(press => fateOf(press, ctx.store));
+  const fates = line ? [] : fatesOf(connection.lostPresses.splice(0), ctx.store);
   if (fates.includes('lost')) ctx.actions.notice(i18n.t('actions.lost.unheard'));
   else if (fates.includes('unknown')) ctx.actions.notice(i18n.t('actions.lost'));
   document.body.classList.toggle('is-cut-off', Boolean(line));

@@ -103,12 +103,13 @@ export class RoomPlayer extends StagePlayer {
     const isWatching = isFrame || (document.hidden && store.people.viewers === 1 && store.now < BEGINNING_US);
     const isIdle = isWatching && this.session.name === 'following' && playhead.playing && !playhead.telling;
     const wantsStories = playhead.mayDrive && playhead.paced && !story?.led && !narrator?.isGreeting;
+    const [behind, playing] = [store.transport.story?.behind, store.transport.playing];
     const room = {
       place: this.place,
       isOnline: connection.state === 'open',
       holder: this.holder,
-      hasFuture: Boolean(store.future),
-      hasOutrun: Boolean(store.transport.story?.behind),
+      hasFuture: Boolean(store.future || behind),
+      hasOutrun: Boolean(behind && playing), // a paused room cannot run on to the result, so the story waits as it is
       isCommanding: Boolean(playhead.telling),
       isUnattended: this.reporter.isUnattended,
       mayStart: this.lookout.isDue(this.place) && isIdle && wantsStories,

@@ -65,9 +65,9 @@ function farSpanOf({store, lens}, {stories}) {
 const extentOf = ({now, seq, settled}) => ({horizon: now, after: seq, settled});
 
 /** Fetches the part of a story's past that the page does not hold. @param {Ctx['store']} store @param {Origin} origin */
-function fetchPast(store, {since, actions}) {
+function fetchPast(store, {since, actions}, last = store.head) {
   const first = Math.max(1, store.oldest, Math.min(since, ...actions.map(([seq]) => seq - 1)));
-  return store.ensureRange(first, store.head);
+  return store.ensureRange(first, last);
 }
 
 /** Whether the request that a story follows comes to an end. In a lesson, a client may wait for ever. @param {Plan} plan */
@@ -239,9 +239,10 @@ async function resume(player, _, isWanted) {
 async function resumeBehind({ctx}, left, isWanted) {
   const {store, showing} = ctx;
   const {origin, shown, index, time} = left;
-  await Promise.all([showing.fetch(showing.names), fetchPast(store, origin)]);
+  await Promise.all([showing.fetch(showing.names), fetchPast(store, origin, origin.after + 1)]); // the room may be far ahead
   if (!store.viewAt(origin.since)) return null;
   const isWhole = shown.length > 0 && origin.horizon <= (store.event(origin.after + 1)?.time ?? store.now);
+  if (!isWhole) await fetchPast(store, origin);
   const plan = isWhole ? planOf(ctx, origin) : await planFromPast(ctx, origin, isWanted);
   if (!plan?.beats.length) return null;
   const {beats} = plan;

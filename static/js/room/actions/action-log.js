@@ -41,15 +41,21 @@ export function adoptActions({connection}, actions) {
   return connection.send({type: 'adopt', actions: past});
 }
 
-/** What has become of a press whose answer was lost, once the page is back.
- * @param {import('../../core/connection.js').SentPress} press @param {Ctx['store']} store @returns {'arrived'|'lost'|'unknown'} */
-export function fateOf({message, branch}, store) {
+/** What has become of the presses whose answers were lost, once the page is back. A visitor's fork is only the first half of a
+ * press, so it counts only if no command has followed it.
+ * @param {import('../../core/connection.js').SentPress[]} presses @param {Ctx['store']} store */
+export const fatesOf = (presses, store) =>
+  presses.filter(({message}, i) => message.type !== 'fork' || i === presses.length - 1).map(it => fateOf(it, store));
+
+/** * @param {import('../../core/connection.js').SentPress} press @param {Ctx['store']} store @returns {'arrived'|'lost'|'unknown'} */
+function fateOf({message, branch}, store) {
   const isRecorded = (/** @type {string} */ id) => store.actions.some(action => action.id === id);
   if (message.type === 'undo') return isRecorded(message.action) ? 'lost' : 'arrived';
   if ('action' in message && typeof message.action === 'object')
     return isRecorded(message.action.id) ? 'arrived' : 'lost';
   if (message.type === 'command') return 'unknown';
-  return store.branch === branch ? 'lost' : 'arrived';
+  if (store.branch === branch) return 'lost';
+  return message.type === 'fork' ? 'unknown' : 'arrived';
 }
 
 const newId = () => crypto.getRandomValues(new Uint32Array(2)).join('-');

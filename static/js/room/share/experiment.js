@@ -48,14 +48,14 @@ export function experimentOnScreen(ctx) {
 /** Whether the stages show the tab on which an action was done. @param {Ctx} ctx @param {LoggedAction} [action] */
 export const isOnStage = ({showing}, action) => showing.names.some(name => name === action?.tab[0]);
 
-/** What *Share* offers. A picture without marks is shared as it is if the latest story belongs to another tab, or if it stands
- * still with *Details*.
+/** What *Share* offers. A picture without marks is shared as it is while marks wait on another tab, or if it stands still
+ * with *Details*.
  * @param {Ctx} ctx @returns {Promise<Source>} */
 export async function sourceOnScreen(ctx) {
   const experiment = experimentOnScreen(ctx);
   const {actions, pose} = experiment;
-  const latest = actions.findLast(it => it.origin);
-  const isTold = pose || (isOnStage(ctx, latest) && (ctx.playhead.playing || ctx.layers.isQuiet));
+  const hasPast = actions.some(it => it.origin) && !ctx.store.transport.arrangement?.length;
+  const isTold = pose || (hasPast && (ctx.playhead.playing || ctx.layers.isQuiet));
   if (!isTold || addressWithCode) return roomSource(ctx);
   return experimentSource(ctx, experiment);
 }
