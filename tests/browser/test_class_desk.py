@@ -78,7 +78,7 @@ def test_the_wall_shows_the_shell_and_the_chosen_znode(open_page, make_room):
     lead, wall = held.lead, held.projector()
     lead.set_viewport_size(viewport(LAPTOP))
     held.begin()
-    lead.get_by_role("button", name="Znodes", exact=True).click()
+    lead.locator(".lens-tabs").get_by_role("button", name="Znodes").click()
     click(lead, "class.paused.run")
     lead.locator("[data-opens=shell]").click()
     lead.locator("#z-line").fill("create /a <b>x</b>")

@@ -111,7 +111,7 @@ def test_other_protocols_have_invitations_of_their_own(open_page: OpenPage, serv
     page.wait_for_selector(".node.leads")
     accept(page, "Create a znode")
     eventually(lambda: "/hello-" in room.served.http.get(znodes).text)
-    page.get_by_role("button", name="Znodes", exact=True).click()
+    page.locator(".lens-tabs").get_by_role("button", name="Znodes").click()
     accept(page, "Queue for the lock")
     eventually(lambda: "/lock" in room.served.http.get(znodes).text)
     page.get_by_role("button", name="NWR", exact=True).click()

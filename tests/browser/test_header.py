@@ -88,7 +88,7 @@ def test_the_rooms_menu_is_short(open_page: OpenPage, size: Size, count: int) ->
 def test_the_tools_for_experts_are_behind_details(open_page: OpenPage) -> None:
     page = open_page("/live?open=tools", LAPTOP)
     tools = page.locator(".tools")
-    for key in ("story.pace", "story.level.events", "story.background"):
+    for key in ("actions.pace", "story.level.events", "story.background"):
         switch = tools.get_by_role("button", name=TEXTS[key])
         was_on = switch.get_attribute("aria-pressed") == "true"
         for is_on in (not was_on, was_on):

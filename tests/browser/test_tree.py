@@ -43,7 +43,7 @@ def test_a_visitor_types_opens_a_znode_and_sees_how_the_servers_agreed(
 ) -> None:
     page = open_page(forgetful_room(served, 2500, playing=True).viewer, LAPTOP, script=QUIET)
     expect(page.locator(".to-summary")).to_have_attribute("href", "/topics/zab")
-    page.get_by_role("button", name="Znodes", exact=True).click()
+    page.locator(".lens-tabs").get_by_role("button", name="Znodes").click()
     expect(page.locator(".to-summary")).to_have_attribute("href", "/topics/zookeeper")
     expect(znode(page, "/old")).to_contain_text("kept")
     page.locator('[data-opens="shell"]').click()

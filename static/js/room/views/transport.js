@@ -183,6 +183,7 @@ export class Transport {
 function labelOf({id, label}, isOn, shown) {
   if (id === 'time.toggle' && shown.playing) return 'actions.time.pause';
   if (id === 'story.events') return 'story.level.events';
+  if (id === 'story.pace') return 'actions.pace';
   return isOn && !id.startsWith('story.') ? `${label}.on` : label;
 }
 
