@@ -258,7 +258,7 @@ def test_a_predictions_vote_survives_page_up_and_a_reload(open_page, served):
 
 
 def test_the_last_walls_after_two_protocols_side_by_side(open_page, served):
-    part = {"kind": "lesson", "minutes": 5, "lesson": "three-phases", "to": "back"}
+    part = {"kind": "lesson", "minutes": 5, "lesson": "split-brain", "to": "agreed"}
     held = on_plan(open_page, served, part, {"kind": "voices", "minutes": 1})
     lead, wall = held.lead, held.projector()
     held.begin()

@@ -57,7 +57,7 @@ def run_of(lesson):
     return run_lesson(read_lesson(HOME / lesson))
 
 
-def try_it(browser, lesson, step=None, picture="", share=1):
+def try_it(browser, lesson, step=None, picture="", share=1, show=()):
     """Return a visitor who has left the lesson where a step ends, by default the first, or after
     a share of its time."""
     run, settings = run_of(lesson), Settings()
@@ -69,7 +69,7 @@ def try_it(browser, lesson, step=None, picture="", share=1):
         line = line.fork(sum(event.time <= time for event in line.events(1, line.head)), time)
     room = Room(Record.begin("r", {}, line, TOKEN, settings.max_branches), settings, Metrics(), TOKEN)
     room.tree.current.playing = False
-    shown = ",".join(span.step.show or config.services[:1])
+    shown = ",".join(show or span.step.show or config.services[:1])
     visitor = Visitor(room, browser, shown + (picture and f"&picture={picture}"), led=True)
     assert not picture or visitor.look_until(lambda: "tree-queue" in visitor.page.names.values(), 2000)
     browser.draw(ask="leaveLesson", step={"plain": run.lesson.about.plain})
@@ -164,7 +164,7 @@ def test_a_client_joins_where_the_lesson_has_none(browser):
 
 
 def test_a_timed_crash_hits_the_transfer_that_the_lesson_has_just_sent(browser):
-    visitor = try_it(browser, "three-phases", "second", share=0.3)
+    visitor = try_it(browser, "three-phases", "second", share=0.3, show=("2pc", "3pc"))
     assert accept(visitor, "crash-after-votes").commands == ["crash n1"]
     assert visitor.look_until(lambda: "conclusion.commit.blocked" in browser.draw(ask="beats"), 30)
 
