@@ -128,7 +128,7 @@ def test_a_scenario_is_found_by_its_protocol_and_words(open_page: OpenPage, serv
     protocol = lead.get_by_role("combobox", name="Protocol")
     expect(protocol).to_have_value("raft")
     protocol.select_option("2pc")
-    lead.get_by_label("Search").fill("votes NO")
+    lead.get_by_role("searchbox", name="Search").fill("votes NO")
     found = lead.locator(".pl-shelf button")
     expect(found.filter(has_text="One votes no")).to_be_visible()
     expect(found.first.locator(".h-still circle").first).to_be_visible()
