@@ -85,7 +85,9 @@ def test_any_server_answers_for_a_room(two: list[Served]) -> None:
     for way in (path, f"{path}/branches/b1/trace.json", made["url"]):
         answers = [server.http.get(way) for server in two]
         assert answers[0].status_code == answers[1].status_code == 200
-        assert len({"".join(PICTURE.sub("", answer.text).split()) for answer in answers}) == 1
+        # A page's preview names the address that was asked.
+        texts = [it.text.replace(server.address, "") for server, it in zip(two, answers, strict=True)]
+        assert len({"".join(PICTURE.sub("", text).split()) for text in texts}) == 1
         assert answers[0].headers["content-type"] == answers[1].headers["content-type"]
     assert made["id"] not in there.hub.rooms
     assert [server.http.get("/api/rooms/nowhere").status_code for server in two] == [404, 404]
