@@ -25,7 +25,7 @@ def test_in_a_lesson(open_page):
 
 def test_in_the_text_of_a_lesson(served):
     text = served.http.get("/lessons/zab-election/text").text
-    assert text.index("Its history is older") < text.index("The newest history comes first, and")
+    assert text.index("Its history is older") < text.index("The newest history comes first:")
 
 
 @pytest.mark.slow

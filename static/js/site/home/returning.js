@@ -51,7 +51,9 @@ export async function mountReturning(i18n, hasCourse) {
   };
   const [review] = await Promise.all([reviewCard(i18n), i18n.more('returning'), tryStyles('returning'), load()]);
   draw();
-  document.getElementById('content')?.prepend(root);
+  const main = document.getElementById('content');
+  main?.prepend(root);
+  new ResizeObserver(() => main?.style.setProperty('--cards', `${root.offsetHeight}px`)).observe(root);
   i18n.subscribe(draw);
   addEventListener('pageshow', ({persisted}) => persisted && load().then(draw));
 }
