@@ -166,9 +166,9 @@ def test_without_a_live_room_a_link_opens_a_room_of_its_own(open_page: OpenPage)
         expect(page.locator(".stage-box")).to_have_attribute("data-service", "3pc")
 
 
-def test_a_returning_students_card_leaves_the_tabs_in_sight(open_page):
+def test_a_returning_students_card_leaves_the_tabs_in_sight(open_page, served):
     page = open_page("/lessons/raft-election#votes", PHONE, motion="reduce")
     page.wait_for_function("Object.keys(localStorage).some(key => key.includes('lesson:raft-election'))")
-    page.goto("/")
+    page.goto(served.address)
     expect(page.locator(".h-returning a:visible")).to_be_in_viewport()
     expect(page.locator("main").get_by_role("link", name="NWR", exact=True)).to_be_in_viewport(ratio=1)
