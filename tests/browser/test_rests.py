@@ -20,6 +20,11 @@ def test_a_question_marks_a_restart_until_it_is_answered(open_page: OpenPage) ->
     expect(page.locator(MARK)).to_have_count(0)
 
 
+def test_a_server_that_has_never_run_is_marked_to_start(open_page: OpenPage) -> None:
+    page = lesson(open_page, "/lessons/zab-election#second", size=PHONE)
+    expect(page.locator(MARK)).to_have_text("will start")
+
+
 @pytest.mark.slow
 def test_a_class_sees_the_mark_at_its_vote(open_page: OpenPage, served: Served) -> None:
     taught = on_lesson(open_page, served, "zab-recovery", "trunc")

@@ -54,6 +54,8 @@ class Plans {
     const {ctx} = this;
     const announced = ctx.direction?.planned?.findLast(it => it.split(' ').slice(1).join() === id)?.split(' ')[0];
     const [, verb = announced] = pendingVerb(ctx, id).split('plan-');
+    const node = ctx.playhead.shown.view?.nodes[id];
+    if (verb === 'restart' && node && ctx.lens.crashedKey?.(node) === 'role.unstarted') return 'start';
     return verb || (!ctx.hands?.isOffered && markOf(ctx, id) === 'timer' ? 'timer' : '');
   }
 
