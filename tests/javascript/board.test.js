@@ -130,6 +130,13 @@ test('in a lesson, a request left over from an earlier step yields to what this 
   assert.equal(followed(open('no-op')), 'old');
 });
 
+test("a lesson's board does not go back to a settled transaction when its coordinator crashes", () => {
+  const settled = at => open('t1', {client: 'c1', at, about: {txn: 't1', isSettled: true}});
+  const latest = open('t2', {client: 'c2', about: {txn: 't2'}});
+  const {operation} = new Following().choose(momentOf(settled(0), latest), 0, true, momentOf(settled(2), latest));
+  assert.equal(operation.key, 't2');
+});
+
 test('of two requests, a lesson follows that of the client in its focus', () => {
   const moment = momentOf(open('first', {client: 'c1'}), open('second', {client: 'c3'}));
   const chosen = [[], ['c3'], ['c4']].map(clients => new Following().choose(moment, 0, false, null, clients));

@@ -52,6 +52,11 @@ function preferring(ranks, all, clients) {
  * @param {Operation[]} all oldest first */
 const withoutEarlierTransactions = all => all.filter(one => !one.about?.txn || one === all.at(-1));
 
+/** In a lesson's step, an earlier one counts unless its participants had all decided before. Its phases cannot tell that: they
+ * look open again when its coordinator crashes. @param {Operation[]} all @param {Operation[]} before the step */
+const withoutSettledTransactions = (all, before) =>
+  all.filter(one => one === all.at(-1) || !before.some(({key, about}) => key === one.key && about?.isSettled));
+
 export class Following {
   constructor() {
     this.key = '';
@@ -68,8 +73,8 @@ export class Following {
   choose(moment, now, playing, start = null, clients = [], told = [], named = '') {
     const operations = moment.lens.operations(moment);
     const relevant = operations.filter(({client}) => !client || !told.length || told.includes(client));
-    const all = start ? relevant : withoutEarlierTransactions(relevant);
     const before = start?.lens.operations(start) ?? null;
+    const all = before ? withoutSettledTransactions(relevant, before) : withoutEarlierTransactions(relevant);
     const usual = all.map(one => rankOf(one, moment, before));
     const ranks = preferring(usual, all, clients);
     const best = Math.max(OVER, ...ranks);

@@ -9,9 +9,10 @@ import {MAX_PREDICTIONS, PRACTICE_ADDRESS, addressOf, fetchAskable, practiceToda
 /** @import {I18n} from '../../core/i18n.js' */
 /** @import {Askable} from '../progress/guesses.js' */
 
-/** @param {number} count of the predictions @param {I18n} i18n @returns {string} '' if nothing is due */
+/** @param {number} count of the predictions that are due @param {I18n} i18n @returns {string} '' if nothing is due */
 function sentence(count, {t}) {
   const {daysToExam, skills} = practiceToday();
+  if (count > MAX_PREDICTIONS) return t('review.first', {count: MAX_PREDICTIONS, of: count});
   if (count) return t(daysToExam ? 'review.both.exam' : skills ? 'review.both' : 'review.guesses', {count, skills});
   if (daysToExam) return t('review.exam', {count: daysToExam});
   return skills ? t('review.skills', {count: skills}) : '';
@@ -34,8 +35,9 @@ export async function reviewCard(i18n, {needsPredictions = false} = {}) {
   const [askable] = await Promise.all([fetchAskable(), i18n.more('review'), tryStyles('review')]);
   const card = h('a', {class: 'card review-card'});
   const draw = () => {
-    const due = duePredictions(askable).slice(0, MAX_PREDICTIONS);
-    const text = needsPredictions && !due.length ? '' : sentence(due.length, i18n);
+    const all = duePredictions(askable);
+    const due = all.slice(0, MAX_PREDICTIONS);
+    const text = needsPredictions && !due.length ? '' : sentence(all.length, i18n);
     card.hidden = !text;
     card.setAttribute('href', due.length ? addressOf(due[0], {number: 1, of: due.length}) : PRACTICE_ADDRESS);
     card.replaceChildren(

@@ -164,7 +164,7 @@ export function operations(moment) {
         title: moment.i18n.t('board.money.title', {txn}),
         client,
         serial,
-        about: {txn},
+        about: {txn, isSettled: tx.participants.every(id => tx.outcome(id))},
         ...phasesOf(tx, t),
       };
     });
