@@ -296,13 +296,14 @@ async def test_everything_moves_from_one_to_the_other(
 ) -> None:
     source, target = (an_empty(kind, request) for kind in kinds)
     columns = "room, id, parent, fork_seq, fork_time, private, playing, speed, whole, seq, time, origin"
+    columns += ", control"
     async with opened(source) as db:
         for table, row in ROWS.items():
             into = f"{table} ({columns})" if table == "branches" else table
             db.write(f"INSERT INTO {into} VALUES ({', '.join('?' * len(row))})", *row)
         older = list(ROWS["branches"])
         older[1] = "b1"
-        db.write(f"INSERT INTO branches ({columns}) VALUES ({', '.join('?' * 12)})", *older)
+        db.write(f"INSERT INTO branches ({columns}) VALUES ({', '.join('?' * len(older))})", *older)
     assert await move(source, target) == {table: 1 + (table == "branches") for table in TABLES}
     async with opened(target) as db:
         for table, row in ROWS.items():

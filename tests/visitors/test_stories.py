@@ -479,7 +479,7 @@ def test_only_the_visitor_acts_unless_background_clients_are_chosen(browser: Bro
 
 @pytest.mark.parametrize("service", ["raft,zookeeper", "raft,multi-paxos", "multi-paxos,raft"])
 def test_background_clients_that_stop_are_no_part_of_a_press(browser: Browser, service: str) -> None:
-    """The room stops them after the first command of a press, here between the crashes of two leaders."""
+    """The room stops them just after the commands of a press, here the crashes of two leaders."""
     visitor = arrive(browser, service, background=True)
     while not any(
         it["state"].get("load") for it in line_of(visitor).view()["nodes"]["c1"]["services"].values()
@@ -490,7 +490,7 @@ def test_background_clients_that_stop_are_no_part_of_a_press(browser: Browser, s
     given = len(journal)
     visitor.look("Crash the leader")
     visitor.look_for(2)
-    assert [text.split()[0] for *_, text in journal[given:]] == ["crash", "load", "load", "crash"]
+    assert [text.split()[0] for *_, text in journal[given:]] == ["crash", "crash", "load", "load"]
     assert all("ask.order" not in beat for beat in browser.draw(ask="beats"))
 
 
