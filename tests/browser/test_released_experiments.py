@@ -39,7 +39,10 @@ ENDINGS = {
     "nwr-stale-read": "read is stale",
 }
 """What the stories of 1.3.0's links say. The wording may change, but not the outcome."""
-READ_ON = "void (document.querySelector('.trail .awaited, .ask-first button') && ctx.actions.run('story.go'))"
+READ_ON = """void (ctx.playhead.presented > (window.pressedAt ?? 0)
+  && document.querySelector('.trail .awaited, .ask-first button')
+  && (window.pressedAt = ctx.playhead.wall()) && ctx.actions.run('story.go'))"""
+"""It presses once for each picture, because a second press would pass a sentence that was never drawn."""
 
 
 def read_until(page, condition):
