@@ -110,7 +110,8 @@ class Lab:
             max_queue=None,
             open_timeout=PATIENCE,
         ) as it:
-            await it.send(json.dumps({"type": "hello", "version": 1, "token": token, "page": token_hex()}))
+            secrets = {"token": token, "page": token_hex(), "tab": token_hex()}
+            await it.send(json.dumps({"type": "hello", "version": 1, "actions": True} | secrets))
             socket = Socket(it)
             await socket.ask("show", services=["raft"], background=False, rests=True)
             yield socket
@@ -154,7 +155,8 @@ class Lab:
 
     async def press(self, socket: Socket, began: float, commands: tuple[str, ...]) -> None:
         for text in commands:
-            done = await socket.ask("command", text=text, hold=True, ahead=HORIZON)
+            action = {"id": token_hex(8), "tab": ["raft", ""]}
+            done = await socket.ask("command", text=text, hold=True, ahead=HORIZON, action=action)
             self.note(began, done)
             if "ahead" in done:
                 await socket.play_story(done)

@@ -58,7 +58,8 @@ class Departures:
             return
         line, room = shown.timeline, self._tree.current
         replaced = room.id if not arrival.private and arrival is not room else ""
-        left = Left(wire.At(shown.id, line.head, line.time), shown.arrangement, replaced)
+        marks = None if shown.private or not viewer.drives else shown.arrangement  # a copy keeps its own
+        left = Left(wire.At(shown.id, line.head, line.time), marks, replaced)
         there = arrival.timeline
         arrival.record(Action(press.id, viewer.author, there.head, there.time, press.tab, left=left))
 
@@ -104,7 +105,7 @@ def _has_own_work(viewer: Viewer, shared: Branch, left: Left) -> bool:
     """Return whether the viewer had acted or arranged there, at a moment that the branch still has."""
     has_acted = any(it.author == viewer.author and it.left is None for it in shared.actions)
     is_kept = shared.timeline.oldest_event <= left.at.seq <= shared.timeline.head
-    return is_kept and (has_acted or bool(viewer.drives and left.marks))
+    return is_kept and (has_acted or bool(left.marks))
 
 
 def _reopened(branch: Branch) -> Branch:
