@@ -25,6 +25,15 @@ class Plans {
     this.outlines = new Map();
     stages.root.append(this.root);
     if (ctx.narrator) ctx.narrator.readMarks = view => this.question(view);
+    for (const type of /** @type {const} */ (['transitionrun', 'transitionend', 'transitioncancel']))
+      stages.root.addEventListener(type, event => this.onSlide(event));
+  }
+
+  /** A lesson's stage slides to its place without drawing frames, so outlines wait until it is there. @param {TransitionEvent} event */
+  onSlide({propertyName, target}) {
+    if (propertyName !== 'translate' || !(target instanceof Element) || !target.matches('.stage')) return;
+    this.root.style.visibility = target.getAnimations().length ? 'hidden' : '';
+    this.draw();
   }
 
   /** @param {import('../../types.js').View} view */
