@@ -8,6 +8,7 @@ from playwright.sync_api import expect
 from app.learn.practice.instructions import instructions
 from app.learn.practice.registry import KINDS
 from tests.browser.sizes import LAPTOP, PHONE, viewport
+from tests.browser.test_practice import AFTER_RAFT
 from tests.learn.practice.test_guesses import MISREAD
 
 UNREAD = "Some of the text wasn’t recognised"
@@ -363,7 +364,7 @@ def test_an_answer_names_its_subject_and_no_list_looks_like_a_vector(open_page):
 
 @pytest.mark.slow
 def test_going_back_to_practice_survives_a_reload(open_page):
-    page = open_page("/practice/own", PHONE, ready=False)
+    page = open_page("/practice/own", PHONE, ready=False, script=AFTER_RAFT)
     page.locator("#back").click()
     page.wait_for_selector(".pq-submit")
     page.reload()
