@@ -64,7 +64,7 @@ class Laws:
         self.held = (0, "", 0.0)
         """The room's time and its driver, and since when others have waited there for an idle driver."""
         self.commanded_at: int | None = None
-        """The virtual time of the latest command since a restart."""
+        """The virtual time of the command whose story is under way, unless a restart has interrupted that."""
         self.furthest: dict[str, float] = {}
         """The latest time that a driver has shown of its own story, by branch."""
         for tab in world.tabs:
@@ -78,6 +78,8 @@ class Laws:
                 watch.is_owed_story = False
         if self.world.branch.is_held:
             self.released_at = self.world.now
+        else:
+            self.commanded_at = None
         is_outrun = self.world.branch.has_outrun_story
         for tab, watch in self.watches.items():
             if is_outrun and not self.was_outrun:  # the story is cut again, as after a lost connection

@@ -369,7 +369,7 @@ def test_a_proposal_that_a_new_leaders_snapshot_replaces_is_told(browser: Browse
     it.visitor.room.tree.current.playing = True
     it.do(("node.click", "n2"))
     it.do("heal")
-    check(it, "conclusion.elected.zab", "conclusion.entry.lost")
+    check(it, "conclusion.elected.zab", "conclusion.entry.discarded")
 
 
 @pytest.mark.slow
