@@ -8,7 +8,7 @@ from app.learn.topics.source import topics
 from app.texts import catalogue
 from tests.browser.held import on_lesson, on_plan
 from tests.browser.moves import to_screen
-from tests.browser.pages import barriers
+from tests.browser.pages import barriers, from_menu
 from tests.browser.test_lessons import lesson
 
 
@@ -82,6 +82,6 @@ def test_a_lesson_that_cannot_be_loaded_keeps_saying_so(browser, served):
         page.route("**/api/lessons/two-phases", lambda route: route.fulfill(status=500))
         page.goto(f"{served.address}/lessons/two-phases")
         expect(page.locator("#opening")).not_to_have_text(catalogue("en", "lessons")["lesson.loading"])
-        page.get_by_text("中文", exact=True).click()
+        from_menu(page, "中文")
         expect(page.locator("#title")).to_contain_text("提交")
         assert page.inner_text("#opening") != catalogue("zh", "lessons")["lesson.loading"]

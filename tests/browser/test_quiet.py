@@ -183,7 +183,7 @@ def test_ones_own_copy_says_so_and_leads_back(open_page: OpenPage, size: tuple[i
     places = [tab.bounding_box(), undo.bounding_box()]
     take_fresh_copy(page)
     expect(back).to_be_visible()
-    assert [tab.bounding_box(), undo.bounding_box()] == places
+    assert [tab.bounding_box(), undo.bounding_box()] == [pytest.approx(it, abs=0.1) for it in places]
     page.reload()
     back.press("Enter")
     page.keyboard.press("Tab")
