@@ -210,6 +210,7 @@ def test_side_by_side_the_stuck_protocol_is_blamed_on_its_own_stage(
 @pytest.mark.slow
 def test_side_by_side_keeps_the_protocol_that_was_shown(open_page: OpenPage, make_room: MakeRoom) -> None:
     page = open_page(make_room(services=["raft", "2pc", "3pc"], speed=0.1).driver, motion="reduce")
+    page.locator('[data-action="page.tools"]').click()
     for name, shown in [
         ("2PC", "2pc"),
         ("Side by side", "2pc"),

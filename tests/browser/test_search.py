@@ -126,12 +126,12 @@ def test_terms_are_found_while_the_rest_is_on_its_way_and_the_query_is_kept(open
     page = open_page("/tools", ready=False)
     held = []
     page.route("**/search/questions.json", lambda route: held.append(route))
-    page.locator("#theme:enabled").wait_for()
+    page.locator("#theme:enabled").wait_for(state="attached")
     page.keyboard.type("/whats a term")
     expect(page.locator(".se-status")).to_contain_text("Only terms are available so far")
     page.locator(".se-result[href$='#term-term']").click()
     page.locator("#filter:enabled").wait_for()
-    page.locator("#theme:enabled").wait_for()  # from then on the page hears keys
+    page.locator("#theme:enabled").wait_for(state="attached")  # from then on the page hears keys
     page.keyboard.press("/")
     expect(page.locator("#search-field")).to_have_value("whats a term")
 
