@@ -68,7 +68,9 @@ def test_a_narrow_window_has_the_links_in_a_list_in_the_pages_language(
     page = started(open_page, path, NARROWEST)
     assert page.evaluate("[topbar.offsetHeight, topbar.scrollWidth]") == [44, NARROWEST[0]]
     from_menu(page, "中文")
-    page.locator(".menu-button" if path == "/" else ".places > summary").press("Enter")
+    opener = page.locator(".menu-button" if path == "/" else ".places > summary")
+    expect(opener).to_be_visible()  # a room's title comes with its first picture
+    opener.press("Enter")
     entries = page.locator(".drop[open] .quiet:visible")
     expect(entries.filter(has_text=full_catalogue("zh")["pages.part.teach"])).to_have_count(1)
     assert {*SEVEN, "Multi-Paxos", "首页", "开课"} <= {*entries.all_inner_texts()}
