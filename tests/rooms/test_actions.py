@@ -199,6 +199,18 @@ def test_a_duplicated_tab_gets_a_fork_and_a_reloaded_one_does_not():
     )
 
 
+async def test_a_duplicated_tab_keeps_its_fork_over_a_restart_without_a_press(tmp_path):
+    async with server(tmp_path / "rooms.db") as first:
+        room = first.make()
+        twin = Page(room, "a", on=a_visitor(room).branch.id)
+        await first.safe()
+        tab, fork = twin.of("welcome")[0]["tab"], twin.branch.id
+    async with server(tmp_path / "rooms.db") as second:
+        back = Page(await second.hub.find(room.id), tab, on=fork)
+        await second.safe()
+        assert (back.branch.id, back.commands) == (fork, ["crash n1"])
+
+
 async def test_actions_marks_and_copies_outlast_a_restart(tmp_path, monkeypatch):
     monkeypatch.setattr(actions, "MAX_ACTIONS", 3)
     async with server(tmp_path / "rooms.db") as first:
