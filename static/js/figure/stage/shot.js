@@ -52,6 +52,9 @@ import {endpointsOf, litBy, namesOf, presentIn} from './direction.js';
  * @property {string[]} [subject] those whom the sentence is about, where all have full contrast
  * @property {string} txn the transaction that the board follows, or ''
  * @property {{label: string, node: string, need: number, names: string[]}|null} slots with those who have answered by now
+ * @property {import('../../lenses/stakes/types.js').Stake|null} [stake] the thing at stake, with each server's tag
+ * @property {import('../story/types.js').Band|null} [band] the majority that has decided
+ * @property {string[]} [unheard] the servers all of whose messages are lost
  */
 
 const COPIES = 'beat.slots.copies';

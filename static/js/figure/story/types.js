@@ -22,6 +22,9 @@
 /** Slots that fill to a quorum. A name counts from its time on. `label` is a key of the catalogues, filled with `node`.
  * @typedef {{label: string, node: string, need: number, names: [name: string, time: number][]}} Slots */
 
+/** The majority that has decided. `label` is a key of the catalogues, filled with `node`.
+ * @typedef {{label: string, node: string, members: string[]}} Band */
+
 /** Cells of the board, each by its row and the key of its column. @typedef {[node: string, column: string][]} Cells */
 
 /**
@@ -44,6 +47,8 @@
  * @property {number} [event] the event whose own words are its sentence
  * @property {boolean} [isSummary] whether it sums up repetitions, which the picture skips
  * @property {number} [lastSeq] in a recording, the last event that it may show: the next action can have the same time
+ * @property {Band} [band] without it, the slots give the band once they are full
+ * @property {import('../../lenses/stakes/types.js').Named} [stake] what the tags follow. Without it, that follows from `client` and `txn`
  */
 
 /** A narration as a protocol's story proposes it; the director fills in the rest. A minor one is left out of a long story,

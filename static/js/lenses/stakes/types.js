@@ -1,0 +1,35 @@
+/** The thing at stake, and what each server has of it: plain data, which figure/stage draws as tags. */
+
+/** @import {Fields, View} from '../../types.js' */
+
+/**
+ * What one server has of it, by that server's own state.
+ * @typedef {object} Tag
+ * @property {string} text
+ * @property {'stored'|'final'|'aborted'|'removed'} look dashed; filled, because the server knows that it is committed; an
+ *   outline; struck out
+ * @property {string} colour the name of a token of static/css/tokens.css
+ * @property {string} said all of it in words, without the server's name: “x=8: stored, not known to be committed”
+ */
+
+/**
+ * @typedef {object} Stake
+ * @property {string} name as its tags spell it: `x=8`, or a transaction's `t1`. Empty where they name rival values
+ * @property {Record<string, Tag>} tags by server. One that has nothing of it has none
+ * @property {Record<string, string>} [balances] by server, such as “A 3000”
+ * @property {{place: number, era: number, op: Fields}} [entry] of a log: its index, slot or zxid, its term or epoch, and its command
+ * @property {import('../../figure/story/types.js').Cells} [cells] the cells of a board of logs that hold that entry
+ */
+
+/** What a sentence names as at stake: an entry by its `place` and `era`, or by its command `op`; a transaction; an instance.
+ * @typedef {{place?: number, era?: any, op?: Fields, client?: string, txn?: string, decree?: number}} Named */
+
+/**
+ * What a lens gets besides the moment, to find the thing at stake.
+ * @typedef {object} Leads
+ * @property {Named} named
+ * @property {View} opening the cluster just after the latest action, or at the start of a lesson's step
+ * @property {View[]} earlier moments since then. What a server had in one of them and lacks now is struck out
+ */
+
+export {};
