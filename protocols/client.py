@@ -3,11 +3,15 @@
 The client does not know who leads. It asks a server; one that does not lead names the leader it knows, and
 the client goes there; one that is silent is given up after a time-out, and the next is asked. A retried
 operation keeps its serial number, so that it takes effect once (dissertation, section 6.3).
+
+A *patient* client does not give up a silent server by itself, so that people can see what becomes of its
+first try. Once somebody lets its `retry` timer run out, it goes on like any other until it is answered.
 """
 
 from __future__ import annotations
 
 from collections.abc import Mapping
+from fnmatch import fnmatchcase
 from typing import Any
 
 import msgspec
@@ -19,6 +23,8 @@ from protocols.traced import digest64
 
 ANSWERS_KEPT = 20
 """The number of latest answers in the state. The trace has all."""
+PATIENT_TIMEOUT = Span(600_000_000)
+"""How long a patient client waits for the answer to its first try."""
 
 RULES = {
     "issue": Rule("Raft §8"),
@@ -91,6 +97,8 @@ class Patience(msgspec.Struct, frozen=True, rename="camel", forbid_unknown_field
 class ClientOptions(Patience, frozen=True, rename="camel", forbid_unknown_fields=True):
     knows: dict[str, tuple[str, ...]] = {}
     """The only servers that a client asks by itself, `{c1: (n1,)}`. It still goes to a leader they name."""
+    patient: tuple[str, ...] = ()
+    """The patient clients. In a name, `*` stands for any text. A steady load is never patient."""
 
 
 class Client(PersistentRequester[ClientState, ClientOptions]):
@@ -111,8 +119,35 @@ class Client(PersistentRequester[ClientState, ClientOptions]):
         """The servers that the client may ask while nobody has named a leader."""
         return self.options.knows.get(self.me) or self.members
 
+    @property
+    def is_patient(self) -> bool:
+        return any(fnmatchcase(self.me, pattern) for pattern in self.options.patient)
+
     def initial(self, durable: Mapping[str, Any]) -> ClientState:
         return ClientState(server=self.known_servers[0])
+
+    # --- a patient client ---------------------------------------------------------------------------------
+
+    def issue(self, s: ClientState, command: Command, out: Effects) -> None:
+        super().issue(s, command, out)
+        if self.is_patient:
+            out.set_timer("retry", PATIENT_TIMEOUT)
+
+    def set_load(self, s: ClientState, every: int, out: Effects) -> None:
+        super().set_load(s, every, out)
+        if every and s.pending is not None:
+            self.end_patience(out)
+
+    def on_load_timeout(self, s: ClientState, out: Effects) -> None:
+        was_free = s.pending is None
+        super().on_load_timeout(s, out)
+        if was_free:
+            self.end_patience(out)
+
+    def end_patience(self, out: Effects) -> None:
+        """Retry the pending operation after the usual time-out."""
+        if self.is_patient:
+            out.set_timer("retry", self.options.timeout)
 
     # --- what comes back ----------------------------------------------------------------------------------
 
@@ -124,7 +159,10 @@ class Client(PersistentRequester[ClientState, ClientOptions]):
         elif m.leader is not None and m.leader != src:
             out.explain("redirected", server=src, leader=m.leader)
             s.server = m.leader
-            self.ask(s, out)
+            if self.is_patient:
+                self.send_pending(s, out)  # the timer runs on, whether it is long or short
+            else:
+                self.ask(s, out)
         else:
             out.explain("no-leader-yet", server=src)  # the retry asks the next one
             out.set_timer("retry", self.options.backoff)

@@ -67,8 +67,11 @@ class PersistentRequester(Requester[S, Options]):
         self.ask(s, out)
 
     def ask(self, s: Any, out: Effects) -> None:
-        s.attempts += 1
         out.set_timer("retry", self.options.timeout)
+        self.send_pending(s, out)
+
+    def send_pending(self, s: Any, out: Effects) -> None:
+        s.attempts += 1
         out.send(s.server, self.asks(s.pending))
 
     def finish(self, s: Any, server: str, result: str | None, out: Effects) -> None:

@@ -7,7 +7,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Sequence
 
-from app.rooms.countdowns import countdowns, has_expiry
+from app.rooms.countdowns import countdowns, has_expiry, patient_waits
 from app.rooms.tempo import is_news
 from app.sim.simulation import Simulation
 from app.sim.timeline import Timeline
@@ -61,8 +61,9 @@ def _last_news(events: Sequence[Event], services: Collection[str]) -> Event | No
 def _has_nothing_pending(sim: Simulation, until: int) -> bool:
     cluster = sim.cluster
     clients = (machine for machine in cluster.machines.values() if machine.is_client)
+    waiting = {p.index for p in patient_waits(cluster)}
     return (
-        not any(p.timers for client in clients for p in client.processes)
+        not any(p.timers and p.index not in waiting for client in clients for p in client.processes)
         and all(due - began < CALM_US or due > until for began, due in countdowns(cluster))
         and not has_expiry(cluster)
     )

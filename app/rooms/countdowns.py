@@ -6,7 +6,8 @@ from collections.abc import Iterator
 
 from app.sim.cluster import FOREVER, Cluster
 from app.sim.events import Sent
-from app.sim.process import UP
+from app.sim.process import UP, Process
+from protocols.client import PATIENT_TIMEOUT
 from protocols.zookeeper.client_state import ClientState
 from protocols.zookeeper.state import ZooKeeperState
 
@@ -20,6 +21,15 @@ def countdowns(cluster: Cluster) -> Iterator[tuple[int, int]]:
         moved = cluster.moved.get(message)
         if not (moved and moved.held):
             yield sent.time, moved.arrives if moved else Sent(*sent.body).arrives
+
+
+def patient_waits(cluster: Cluster) -> Iterator[Process]:
+    """Yield the side of each patient client that waits for somebody to let it try again."""
+    for machine in cluster.machines.values():
+        for process in machine.processes:
+            due, _, set_at = process.timers.get("retry", (0, 0, 0))
+            if machine.is_client and due - set_at >= PATIENT_TIMEOUT.low:
+                yield process
 
 
 def has_expiry(cluster: Cluster) -> bool:

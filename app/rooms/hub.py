@@ -208,11 +208,13 @@ class Hub:
 
     async def _reopen(self, room: Room, database: Database) -> Room:
         """Open a permanent room as it was left. It begins anew if the database does not have it, has it
-        with another seed, or has it untouched with another script. One transaction then replaces it."""
+        with another seed, or has it untouched with another script or other options. One transaction then
+        replaces it."""
         found = await self._recover_room(room.id, database)
         if found is None or found.record.config.seed != room.config.seed:
             return self.open(room, None, database)
-        is_outdated = found.record.config.script != room.config.script
+        stored = found.record.config
+        is_outdated = (stored.script, stored.options) != (room.config.script, room.config.options)
         if is_outdated and found.stored_branches is not None and await is_untouched(database, room.id):
             return self.open(room, None, database)
         record = replace(found.record, title=room.record.title, token_hash=room.record.token_hash)

@@ -1,7 +1,8 @@
 """Repairs the room that is there for everybody, once whoever broke something in it has gone.
 
 An operator would do the same, one thing after the other. The commands are ordinary ones, so they stand in the
-journal, and whoever looks sees them. Data and sessions stay. Dead clients that had joined leave.
+journal, and whoever looks sees them. Data and sessions stay. Dead clients that had joined leave,
+and patient ones try again.
 """
 
 from __future__ import annotations
@@ -10,6 +11,7 @@ from collections.abc import Callable, Iterator
 from contextlib import suppress
 
 from app.rooms.audience import Audience
+from app.rooms.countdowns import patient_waits
 from app.rooms.record import Record
 from app.rooms.viewer import Viewer
 from app.sim.build import build_link
@@ -130,6 +132,7 @@ class Repairs:
             if machine.rate != 1:
                 yield f"clock {machine.name} 1"
         yield from _releases(cluster)
+        yield from (f"timeout {p.machine.name} retry on {p.service}" for p in patient_waits(cluster))
 
 
 def _is_dead(client: Machine) -> bool:

@@ -82,3 +82,6 @@ FROZEN: dict[str, dict[str, Any]] = {
         "source": "",
     }
 }
+FROZEN["live-2"] = FROZEN["live-1"] | {
+    "options": FROZEN["live-1"]["options"] | {"client": {"patient": ["c*"]}}
+}

@@ -1,9 +1,18 @@
-/** How the buttons adapt to a cluster that a class or a lesson has prepared, and that was not made for them. */
+/** How the buttons adapt to patient clients, and to a cluster that a class or a lesson has prepared and that was not made for them. */
 
 import {crashLeader, duringFaults, requestInvitation, writeToOldLeader} from '../../lenses/invitations.js';
 import {isStuck} from '../../lenses/situations/scene.js';
 import {isDetour, isTryIt} from './common.js';
-import {isDormant, withoutLongWait} from './patient-clients.js';
+import {
+  USUAL_TIMEOUT_US,
+  hasPatientClients,
+  isDormant,
+  isStoryOver,
+  isStranded,
+  toRunningServer,
+  waitsInVain,
+  withoutLongWait,
+} from './patient-clients.js';
 import {PLACES} from './places.js';
 
 /** @import {ClusterNow, Ctx, Invitation, Invitations, Lens, View} from '../../types.js' */
@@ -50,11 +59,40 @@ const IN_TRY_IT = {
   needsReadiness: false, // what a lesson has left open may never finish
 };
 
-/** @param {Ctx} ctx */
-export const policyOf = ctx => (isTryIt(ctx) ? IN_TRY_IT : isDetour(ctx) ? IN_CLASS : IN_ROOM);
+/** With this many clients waiting, no further one joins: the first tries again, and then makes the new request. */
+const MAX_WAITING_CLIENTS = 3;
+
+/** While a client waits in vain, another one asks, so that a retry stays a press of its own. While no service works, requests
+ * queue up. @param {Ctx} ctx @returns {ButtonPolicy} */
+function withPatientClients(ctx) {
+  const leastUs = isStoryOver(ctx) ? 0 : USUAL_TIMEOUT_US;
+  /** @type {ButtonPolicy['ignores']} */
+  const isHeldUp = (view, lens, client) => isStranded(view, lens, client, leastUs);
+  return {
+    ...IN_ROOM,
+    ignores: (view, lens, client) => waitsInVain(view, lens, client, leastUs),
+    clientOf(clients, view, lenses) {
+      const own = clients.filter(id => /^c\d+$/.test(id) && lenses.every(it => view?.nodes[id].services[it.client]));
+      const free = own.find(id => !lenses.some(lens => isHeldUp(view, lens, id)));
+      const mayJoin = view && own.length > 0 && own.length < MAX_WAITING_CLIENTS;
+      return free ?? (mayJoin ? newClientName(view.nodes) : (own[0] ?? ''));
+    },
+    commandsOf: (texts, now, lens) =>
+      withClient(texts, now).flatMap(text =>
+        (isHeldUp(now.view, lens, text.split(' ')[1]) ? withoutLongWait : toRunningServer)(text, now, lens),
+      ),
+  };
+}
+
+/** @param {Ctx} ctx @param {Lens[]} lenses of the services that are asked */
+export function policyOf(ctx, lenses) {
+  if (isTryIt(ctx)) return IN_TRY_IT;
+  if (lenses.some(lens => hasPatientClients(ctx, lens))) return withPatientClients(ctx);
+  return isDetour(ctx) ? IN_CLASS : IN_ROOM;
+}
 
 /** @param {View|null} view @param {Lens} lens @param {string} client */
-export const isAsking = (view, lens, client) => Boolean(view?.nodes[client].services[lens.client]?.state.pending);
+export const isAsking = (view, lens, client) => Boolean(view?.nodes[client]?.services[lens.client]?.state.pending);
 
 /** @param {View|null} view @param {string} client */
 const isSending = (view, client) => Object.values(view?.messages ?? {}).some(({src, held}) => src === client && !held);

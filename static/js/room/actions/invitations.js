@@ -10,7 +10,7 @@ import {isStuck} from '../../lenses/situations/scene.js';
 import {rowOfBoth} from './both.js';
 import {ASKS, branchOff, experiment, isDetour, mayAct, onService, playerOf, tellsStories} from './common.js';
 import {isAsking, policyOf} from './detour.js';
-import {withRetry} from './patient-clients.js';
+import {hasPatientClients, withRetry} from './patient-clients.js';
 import {PLACES, isPossible, isRepair, kindOf, labelOf, rowOf} from './places.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
@@ -28,8 +28,9 @@ function clusterNow(ctx, lens, view) {
   const state = (/** @type {string} */ id) => nodes[id]?.services[lens.service]?.state ?? {};
   const on = onService(ctx, lens.service);
   const clients = Object.keys(nodes).filter(id => nodes[id].client && nodes[id].status === 'up');
-  const policy = policyOf(ctx);
-  const client = policy.clientOf(clients, view, sidesOf(ctx) ?? [lens]);
+  const asked = sidesOf(ctx) ?? [lens];
+  const policy = policyOf(ctx, asked);
+  const client = policy.clientOf(clients, view, asked);
   const {groups = [], cut = [], rules = []} = view?.network ?? {};
   const {serial = 0, waiting = []} = nodes[client]?.services[lens.client]?.state ?? {};
   const requests = serial + waiting.length + pendingRequests(ctx, client);
@@ -95,7 +96,9 @@ function suggestion(ctx, list, now) {
   const useful = list.filter(
     one => isPossible(one, now) && (isRepair(one.name) || !(one.isFutile?.(now) ?? isDown(lens, now))),
   );
-  const named = ['retry', ...wanted].map(name => useful.find(one => one.name === name || one.name === `${name}-all`));
+  const named = [...wanted.filter(isRepair), 'retry', ...wanted].map(name =>
+    useful.find(one => one.name === name || one.name === `${name}-all`),
+  );
   return (named.find(Boolean) ?? useful.find(({name}) => isRepair(name)))?.name ?? '';
 }
 
@@ -131,10 +134,11 @@ function fitting(ctx, now) {
     lens,
     sees: (/** @type {ClusterNow} */ {view}) => clusterNow(ctx, lens, view),
   }));
+  const lenses = sidesOf(ctx) ?? [ctx.lens];
   const row = sides
     ? rowOfBoth(sides, now)
-    : rowOf(policyOf(ctx).invitationsOf(ctx.lenses.onStage(ctx.lens), now), now);
-  return isDetour(ctx) ? withRetry(row, ctx, now) : row;
+    : rowOf(policyOf(ctx, lenses).invitationsOf(ctx.lenses.onStage(ctx.lens), now), now);
+  return isDetour(ctx) || lenses.some(lens => hasPatientClients(ctx, lens)) ? withRetry(row, ctx, now, lenses) : row;
 }
 
 /** @param {Lens} lens @param {Invitation} invitation */
@@ -217,7 +221,11 @@ export function commandsOf(ctx, lens, invitation) {
   const onlyAsks = [invitation.run(clusterNow(ctx, lens, view))].flat().every(text => ASKS.test(text));
   const now = clusterNow(ctx, lens, view && onlyAsks ? withPlannedCrashes(ctx, view) : view);
   const found = invitation.run(now);
-  return typeof found === 'string' ? found : policyOf(ctx).commandsOf(found, now, lens);
+  if (typeof found === 'string') return found;
+  return (sidesOf(ctx) ?? [lens]).reduce(
+    (texts, side) => policyOf(ctx, [side]).commandsOf(texts, clusterNow(ctx, side, now.view), side),
+    found,
+  );
 }
 
 /** @param {Ctx} ctx */
@@ -260,7 +268,7 @@ async function untilReady(ctx, lens, invitation) {
   const [player] = await Promise.all([playerOf(ctx).catch(failAsOffline), keepPlaying(ctx)]);
   if (!(await player.leapTo(isDue))) return 'never';
   const view = viewToActOn(ctx);
-  const goesOn = isDue(view) || !policyOf(ctx).needsReadiness;
+  const goesOn = isDue(view) || !policyOf(ctx, [lens]).needsReadiness;
   if (!goesOn || !isPossible(invitation, clusterNow(ctx, lens, view))) player.cancel();
   if (!goesOn) ctx.actions.notice(ctx.i18n.t('invitation.busy'));
   return goesOn ? 'later' : 'never';
