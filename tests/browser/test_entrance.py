@@ -21,8 +21,8 @@ def test_a_chapter_ends_with_its_corrections_and_the_front_page_continues_there(
     expect(page.locator("[data-stop].done")).to_have_attribute("data-stop", "zk-sessions")
     assert not barriers(page)
     page.locator("#claim-numbered-globally a").click()
-    expect(page.locator("#player[data-run='47-zk-counter-per-parent']")).to_be_visible()
-    page.keyboard.press("Escape")
+    expect(page.locator(".run-frame [src*='=47-zk-counter-per-parent']")).to_be_visible()
+    page.locator("#claim-numbered-globally a").click()
     following = "/lessons/zk-watches?path=zookeeper"
     expect(page.locator("[open] > * > .ch-next")).to_have_attribute("href", following)
     page.locator("#shell").click()

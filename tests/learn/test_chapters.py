@@ -62,7 +62,7 @@ def test_each_wrong_claim_is_corrected_in_the_course_or_on_its_topic_with_its_ru
         for claim in (it for it in claims() if it.id in ids):
             entry = page.partition(f'id="claim-{claim.id}"')[2].partition("</dd>")[0]
             assert claim.correction["zh"] in entry
-            assert (f'data-play="{claim.run}"' in entry) == bool(claim.run)
+            assert (f'scenario={claim.run}&amp;say=1" data-plays' in entry) == bool(claim.run)
 
 
 def test_a_topic_is_the_index_to_all_that_is_about_it(served):

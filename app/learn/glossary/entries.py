@@ -124,7 +124,8 @@ def written_forms() -> dict[str, str]:
 
 def glossary(shelf: Shelf) -> list[dict[str, Any]]:
     """Return the terms as pages need them, each with its `questions` and `claims`. `step` and `run` are
-    `{href, title}`, or None if this server has no such lesson or the entry has no such link."""
+    `{href, title, plays}`, or None if this server has no such lesson or the entry has no such link. Of the
+    two, at most one `plays` below the entry: the run, or else a step that a frame can show."""
     lessons = {lesson.name: lesson for lesson in shelf.course()}
     declared = {key_of(term): place for term, place in places_of_explanation().items()}
 
@@ -137,11 +138,15 @@ def glossary(shelf: Shelf) -> list[dict[str, Any]]:
         if place and not lesson.is_custom:
             step = lesson.about.step[place.step].id
         title = {lang: lesson.texts[lang].title for lang in LANGS}
-        if any(it.id == step and it.challenge and not (it.predict or it.do) for it in lesson.about.step):
+        is_challenge = any(
+            it.id == step and it.challenge and not (it.predict or it.do) for it in lesson.about.step
+        )
+        if is_challenge:
             title = {
                 lang: full_catalogue(lang)["glossary.challenge"].format(title=title[lang]) for lang in LANGS
             }
-        return {"href": f"/lessons/{lesson.name}#{step}", "title": title}
+        plays = bool(step) and not (entry.run or is_challenge or lesson.about.shop)
+        return {"href": f"/lessons/{lesson.name}#{step}", "title": title, "plays": plays}
 
     def with_links(entry: Entry) -> dict[str, Any]:
         cited = [sources()[id].model_dump() for id in entry.sources]
@@ -164,4 +169,4 @@ def _run_link(entry: Entry) -> dict[str, Any] | None:
     title = dict(scenario.title)
     if scenario.folder == "museum":  # its title is a wrong rule
         title = {lang: full_catalogue(lang)["glossary.bug"].format(title=title[lang]) for lang in LANGS}
-    return {"href": f"/open?scenario={entry.run}", "title": title}
+    return {"href": f"/open?scenario={entry.run}&say=1", "title": title, "plays": True}

@@ -30,16 +30,22 @@ def term_document(term: dict[str, Any]) -> Document:
 
 def question_document(question: dict[str, Any], term: dict[str, Any]) -> Document:
     href, title = addresses()[question["id"]], question["question"]
-    return Document("question", href, title, [question["answer"]], place=term["name"], links=_links(question))
+    links, plays = _links(question), _played(question)
+    return Document("question", href, title, [question["answer"]], term["name"], links=links, plays=plays)
 
 
 def claim_document(claim: dict[str, Any], term: dict[str, Any]) -> Document:
     href, title = addresses()[claim["id"]], claim["claim"]
-    return Document("claim", href, title, [claim["correction"]], place=term["name"], links=_links(claim))
+    links, plays = _links(claim), _played(claim)
+    return Document("claim", href, title, [claim["correction"]], term["name"], links=links, plays=plays)
 
 
 def _links(entry: dict[str, Any]) -> list[str]:
-    return [link["href"] for link in (entry["step"], entry["run"]) if link]
+    return [link["href"].removesuffix("&say=1") for link in (entry["step"], entry["run"]) if link]
+
+
+def _played(entry: dict[str, Any]) -> str:
+    return next((link["href"] for link in (entry["step"], entry["run"]) if link and link["plays"]), "")
 
 
 def summary_documents() -> Iterator[Document]:

@@ -39,6 +39,8 @@ class Document(msgspec.Struct, omit_defaults=True):
     """The address of its small still (app/pages/moments.py)."""
     in_course: bool = False
     """Whether a step belongs to a lesson of the ZooKeeper course."""
+    plays: str = ""
+    """The address of the run or step that plays below an answer when it is opened."""
 
 
 def in_both(text: Callable[[Lang], str]) -> Words:

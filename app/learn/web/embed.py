@@ -41,13 +41,14 @@ async def frame(
     protocol: Name = "",
     start: Annotated[str, Query(alias="from", max_length=40)] = "",
     challenge: Annotated[str, Query(max_length=40)] = "",
+    wants_still: Annotated[str, Query(alias="still", max_length=40)] = "1",
 ) -> Response:
     """Show the player, which finds in the page's own address what to play. Until it does, or without scripts,
-    the page has a picture of how the run begins."""
+    the page has a picture of how the run begins. With `still=0` it does not wait for that picture."""
     asked = StillAddress(lesson, scenario, protocol, start, challenge)
     still = (
         await wait_for(_first_picture(request, shelf, asked), request.app.state.pictures.patience)
-        if any(asked[:3])
+        if any(asked[:3]) and wants_still != "0"
         else ""
     )
     return render(

@@ -8,7 +8,8 @@ export async function makeSheet(className, styles) {
   await Promise.all(styles.map(name => loadStyles(name)));
   const dialog = Object.assign(document.createElement('dialog'), {className: `card ${className}`});
   dialog.addEventListener('keydown', e => e.stopPropagation());
-  dialog.addEventListener('click', ({target, clientX: x, clientY: y}) => {
+  dialog.addEventListener('click', ({target, clientX: x, clientY: y, defaultPrevented}) => {
+    if (defaultPrevented) return;
     const {left, right, top, bottom} = dialog.getBoundingClientRect();
     const isBeside = target === dialog && (x < left || x > right || y < top || y > bottom);
     if (isBeside || /** @type {Element} */ (target).closest('a')) dialog.close();

@@ -1,6 +1,6 @@
 /**
  * `/embed/`: what somebody has put into a page of their own. It plays a recorded run and nothing else; no room is opened for it.
- * `?lesson=NAME&from=STEP&to=STEP`, `?lesson=NAME&challenge=STEP`, `?lesson=NAME&solution=STEP`, `?scenario=NAME&from=SECONDS&to=SECONDS`, `?protocol=NAME`, or a run of any room in `#run=`.
+ * `?lesson=NAME&from=STEP&to=STEP`, `?lesson=NAME&challenge=STEP`, `?lesson=NAME&solution=STEP`, `?scenario=NAME&from=SECONDS&to=SECONDS`, `?scenario=NAME&say=N`, `?protocol=NAME`, or a run of any room in `#run=`.
  */
 
 import {BASE} from '../core/base.js';
@@ -13,6 +13,7 @@ import {
   atSpeed,
   challengeTape,
   lessonTape,
+  linesOfRun,
   scenarioTape,
   solutionTape,
   stepsFrom,
@@ -58,7 +59,8 @@ async function scenario(name) {
     how.title ? fetchJson('/api/scenarios') : [],
   ]);
   const title = known.find((/** @type {any} */ one) => one.name === name)?.title ?? {en: name, zh: name};
-  return scenarioTape(name, title, run, seconds(how.from), seconds(how.to));
+  const said = linesOfRun(run)[Number(how.say) - 1];
+  return scenarioTape(name, title, run, seconds(how.from) ?? (said && said.time / 1e6), seconds(how.to));
 }
 
 /** The beginning of what a protocol's first room shows. @param {string} name @returns {Promise<Tape>} */

@@ -1,7 +1,8 @@
-/** The glossary's page, which can be filtered by any name of a term. */
+/** The glossary's page, which can be filtered by any name of a term. An opened answer plays its run. */
 
 import {BASE, homeAddress} from '../core/base.js';
 import {byId, enable, mountPage, queryAll} from '../pages/page.js';
+import {closeRun, openRun, toggleRun} from '../pages/run-frame.js';
 
 const field = /** @type {HTMLInputElement} */ (byId('filter'));
 
@@ -13,6 +14,7 @@ const plain = text =>
     .replace(/[\s_-]/g, '');
 
 function filter() {
+  closeRun();
   const wanted = plain(field.value);
   for (const term of queryAll('.gl-term')) {
     const names = [...term.querySelectorAll('h3, .gl-names')].map(el => el.textContent).join('·');
@@ -23,6 +25,31 @@ function filter() {
   byId('none')
     .querySelector('a')
     ?.setAttribute('href', `${BASE}/search?${new URLSearchParams({q: field.value})}`);
+}
+
+/** @param {Element} entry @returns {HTMLAnchorElement|null} */
+const runLinkOf = entry => entry.querySelector('[data-plays]');
+
+/** A run follows its answer or correction. That of a term stands beside it, above its questions. @param {Element} link */
+function placeOfRun(link) {
+  const entry = /** @type {Element} */ (link.parentElement?.parentElement);
+  return entry.matches('details, .gl-claims div') ? /** @type {Element} */ (entry.querySelector('p')) : entry;
+}
+
+/** @param {Element} entry an answer or a claim */
+function playRunOf(entry) {
+  const link = runLinkOf(entry);
+  if (link) openRun(link, placeOfRun(link));
+}
+
+function mountRuns() {
+  for (const answer of queryAll('.gl-questions details')) {
+    answer.addEventListener('toggle', () => (answer.hasAttribute('open') ? playRunOf(answer) : closeRun(answer)));
+  }
+  for (const link of /** @type {HTMLAnchorElement[]} */ (queryAll('[data-plays]'))) {
+    link.setAttribute('aria-expanded', 'false');
+    link.addEventListener('click', click => toggleRun(click, link, placeOfRun(link)));
+  }
 }
 
 /** @param {string} entry the id of an entry that is no longer at its address */
@@ -36,11 +63,13 @@ function showLinked() {
   const linked = document.getElementById(id);
   const moved = linked ? null : successorOf(id.replace(/^(term|question)-/, ''));
   if (moved) return location.replace(`#${moved.id}`);
-  if (linked instanceof HTMLDetailsElement) linked.open = true;
-  if (!linked?.closest('[hidden]')) return;
-  field.value = '';
-  filter();
-  linked.scrollIntoView();
+  if (linked?.closest('[hidden]')) {
+    field.value = '';
+    filter();
+    linked.scrollIntoView();
+  }
+  if (linked instanceof HTMLDetailsElement && !linked.open) linked.open = true;
+  else if (linked?.matches('details, .gl-claims > li')) playRunOf(linked);
 }
 
 /** @param {Element} entry a term, a question or a claim @param {'en'|'zh'} lang */
@@ -57,6 +86,7 @@ field.addEventListener('keydown', e => {
   if (e.key === 'Enter' && !byId('none').hidden) byId('none').querySelector('a')?.click();
 });
 addEventListener('hashchange', showLinked);
+mountRuns();
 showLinked();
 enable(field);
 mountPage(({i18n}) => {

@@ -67,7 +67,7 @@ def test_links_lead_to_steps_that_exist():
 
 def test_a_link_to_a_known_bug_says_that_it_is_one():
     runs = [it["run"] for term in glossary(Shelf()) for it in term["questions"] if it["run"]]
-    titles = {run["title"]["en"] for run in runs if run["href"].endswith("=length-only-log-check")}
+    titles = {run["title"]["en"] for run in runs if run["href"].endswith("=length-only-log-check&say=1")}
     assert titles == {"The bug “The longer log wins”"}
 
 

@@ -162,7 +162,7 @@ export class Frame {
     };
     render(
       html`${controls(show, this.i18n, 'e-play', show)}${this.ctx.stages.parts.map(({stage}) => stage.swap)}
-      ${this.act ? html`<a class="e-act" href=${this.placeToTakeOver} target="_blank" rel="noopener" @pointerdown=${aim} @keydown=${aim}>${t('embed.act')}<span aria-hidden="true"> ↗</span></a>` : nothing}`,
+      ${this.act ? html`<a class="e-act" href=${this.placeToTakeOver} target="_blank" rel="noopener" @pointerdown=${aim} @keydown=${aim} @click=${aim}>${t('embed.act')}<span aria-hidden="true"> ↗</span></a>` : nothing}`,
       this.bar,
     );
   }

@@ -1,7 +1,8 @@
-/** Links to runs play in a dialog, so that readers keep their place (templates/_play.html). */
+/** Links to runs play in a dialog, and those of corrections below their text, so that readers keep their place (templates/_play.html). */
 
 import {openDialog} from '../../core/dialog.js';
 import {attempt, byId, queryAll} from '../../pages/page.js';
+import {toggleRun} from '../../pages/run-frame.js';
 
 /** @typedef {import('../../core/i18n.js').I18n} I18n */
 /** @typedef {import('./prediction.js').Asked} Asked */
@@ -53,6 +54,10 @@ function playOnClick(link, i18n) {
 /** @param {import('../../pages/page.js').PageCtx} ctx */
 export function mountRuns({i18n, playhead}) {
   for (const link of queryAll('[data-play]')) playOnClick(link, i18n);
+  for (const link of /** @type {HTMLAnchorElement[]} */ (queryAll('[data-plays]'))) {
+    link.setAttribute('aria-expanded', 'false');
+    link.addEventListener('click', click => toggleRun(click, link, link));
+  }
   dialog.addEventListener('close', () => player?.hold());
   playhead.changed = what => player?.ctx?.playhead.changed(what);
   if (location.hash === '#predict') openPrediction(i18n);

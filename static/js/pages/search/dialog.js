@@ -2,6 +2,7 @@
 
 import {openDialog} from '../../core/dialog.js';
 import {session} from '../../core/page.js';
+import {closeRun} from '../run-frame.js';
 import {Finder} from './finder.js';
 import {makeSheet} from '../../core/sheet.js';
 
@@ -16,9 +17,10 @@ let made;
 /** @param {import('../../core/i18n.js').I18n} i18n */
 export async function searchDialog(i18n) {
   if (made) return made;
-  const [dialog] = await Promise.all([makeSheet('se-dialog', ['stills', 'search']), i18n.more('search')]);
+  const [dialog] = await Promise.all([makeSheet('se-dialog', ['stills', 'search', 'run-frame']), i18n.more('search')]);
   const root = dialog.appendChild(document.createElement('div'));
   const finder = new Finder(root, i18n, {limit: MAX_RESULTS, close: () => dialog.close(), changed: lastQuery});
+  dialog.addEventListener('close', () => closeRun(dialog));
   made = {
     open(typed) {
       dialog.setAttribute('aria-label', i18n.t('search.headline'));

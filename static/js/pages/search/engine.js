@@ -10,7 +10,8 @@ import {Tokenizer, isHint, isTerm, unitsOf} from './tokens.js';
 
 /** @typedef {{en?: string, zh?: string}} Words */
 /** @typedef {{kind: string, href: string, title: Words, passages: Words[], place?: Words, names?: string[], phrasings?: string[],
- *   links?: string[], step?: number, moments?: number, only?: string, picture?: string, in_course?: boolean}} Doc */
+ *   links?: string[], step?: number, moments?: number, only?: string, picture?: string, in_course?: boolean,
+ *   plays?: string}} Doc */
 /** `marks` are the ranges of `text` that match. @typedef {{doc: Doc, href: string, text: string, marks: [number, number][]}} Result */
 /** `corrected` is the query that was used, if its spelling was changed. @typedef {{corrected: string, good: boolean, results: Result[], nearest: Doc[]}} Answer */
 /** @import {Ranked, Weights} from './ranking.js' */

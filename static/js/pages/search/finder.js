@@ -1,8 +1,10 @@
 /** The field and its results, in the dialog and on the search's page. */
 
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
+import {repeat} from '../../../vendor/lit-html/directives/repeat.js';
 import {live} from '../../../vendor/lit-html/directives/live.js';
 import {BASE} from '../../core/base.js';
+import {closeRun} from '../run-frame.js';
 import {MAX_QUERY_LENGTH, inLanguage} from './engine.js';
 import {loadEngine} from './loading.js';
 import {resultItem} from './result.js';
@@ -35,6 +37,7 @@ export class Finder {
 
   /** @param {string} query */
   search(query) {
+    closeRun(this.root);
     this.query = query;
     this.options.changed?.(query);
     if (this.state === 'idle' || this.state === 'failed') this.load();
@@ -93,7 +96,11 @@ export class Finder {
       <p class="se-status" data-announce>${this.status(answer)}</p>
       ${this.query.trim() ? nothing : this.examples()}
       ${isWeak ? this.nearest(answer.nearest) : nothing}
-      <ol class="se-results" role="list">${results.map(result => resultItem(result, this.i18n))}</ol>
+      <ol class="se-results" role="list">${repeat(
+        results,
+        ({doc}) => doc,
+        result => resultItem(result, this.i18n),
+      )}</ol>
       ${close && results.length ? html`<p class="se-offers"><a href=${`${BASE}/search?${new URLSearchParams({q: this.query})}`} target=${LINK_TARGET}>${t('search.all')}</a></p>` : nothing}`,
       this.root,
     );

@@ -1,8 +1,10 @@
-/** One result of the search: a link with a picture, a title and the passage that matches. */
+/** One result of the search: a link with a picture, a title and the passage that matches. An answer or a scenario
+ * plays its run below itself, and any other result leads to its page. */
 
-import {html} from '../../../vendor/lit-html/lit-html.js';
+import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {BASE} from '../../core/base.js';
 import {smallStill} from '../../figure/stills/small.js';
+import {toggleRun} from '../run-frame.js';
 import {inLanguage} from './engine.js';
 import {LINK_TARGET} from '../../core/sheet.js';
 
@@ -11,6 +13,7 @@ const EXCERPT = 300;
 const LEAD_IN = 60;
 
 const PAGE_ICON = 'M5 2.5h7l3.5 3.5v11.5H5zM12 2.5V6h3.5M7.5 10h5.5M7.5 13h5.5';
+const PLAY_ICON = 'M10 2.8a7.2 7.2 0 1 0 .01 0M8.2 6.9v6.2l5-3.1z';
 /** For what has no run to draw. @type {Record<string, string>} */
 const ICONS = {
   term: 'M10 5.5C8 4 5.5 3.8 2.5 4.2v11c3-.4 5.5-.2 7.5 1.3 2-1.5 4.5-1.7 7.5-1.3v-11C14.5 3.8 12 4 10 5.5v11',
@@ -31,16 +34,19 @@ export function resultItem({doc, href, text, marks}, i18n) {
   const lang = i18n.lang();
   const picture = doc.picture
     ? smallStill(doc.picture)
-    : html`<svg class="icon" viewBox="0 0 20 20"><path class="line" d=${ICONS[doc.kind] ?? PAGE_ICON}></path></svg>`;
+    : html`<svg class="icon" viewBox="0 0 20 20"><path class="line" d=${doc.plays ? PLAY_ICON : (ICONS[doc.kind] ?? PAGE_ICON)}></path></svg>`;
   const title = inLanguage(doc.title, lang);
   const place = doc.kind === 'term' ? inLanguage(doc.title, lang === 'en' ? 'zh' : 'en') : inLanguage(doc.place, lang);
   const kind = i18n.t(`search.kind.${doc.kind}`, {step: doc.step});
   const isWrong = WRONG_RULES.includes(doc.kind);
   const facts = [isWrong ? '' : kind, place === title ? '' : place];
-  return html`<li><a class="se-result" href=${BASE + href} target=${LINK_TARGET}>
+  const run = href.startsWith('/open?scenario=') ? href : doc.plays;
+  const play = (/** @type {any} */ click) => toggleRun(click, click.currentTarget, click.currentTarget, BASE + run);
+  return html`<li><a class="se-result" href=${BASE + href} target=${LINK_TARGET} aria-expanded=${run ? 'false' : nothing} @click=${run ? play : null}>
     <span class="se-picture" aria-hidden="true">${picture}</span>
     <span><b>${isWrong ? i18n.t('search.wrong-rule', {kind, title}) : title}</b> <small>${facts.filter(Boolean).join(' · ')}</small>
-      <span class="se-text">${excerpt(text, marks, WHOLE.includes(doc.kind) ? Infinity : EXCERPT)}</span></span></a></li>`;
+      <span class="se-text">${excerpt(text, marks, WHOLE.includes(doc.kind) ? Infinity : EXCERPT)}</span></span></a>
+    ${doc.plays ? html`<a class="se-source" href=${BASE + href} target=${LINK_TARGET}>${i18n.t('search.in-glossary')}</a>` : nothing}</li>`;
 }
 
 /** @param {string} text @param {[number, number][]} marks ranges, which may overlap @param {number} length */
