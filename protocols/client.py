@@ -15,9 +15,10 @@ from fnmatch import fnmatchcase
 from typing import Any
 
 import msgspec
+from msgspec.structs import astuple
 
 from protocols.actor import Effects, Impossible, Message, Rule, Span, State, Volatile
-from protocols.key_value import Command
+from protocols.key_value import Command, SecondTry
 from protocols.requester import PersistentRequester
 from protocols.traced import digest64
 
@@ -106,7 +107,7 @@ class Client(PersistentRequester[ClientState, ClientOptions]):
 
     asks = ClientRequest
     messages = (ClientReply,)
-    timers = ("retry", "load")
+    timers = ("retry", "load", "backoff")
 
     @classmethod
     def check(cls, members: tuple[str, ...], options: ClientOptions) -> None:
@@ -132,6 +133,11 @@ class Client(PersistentRequester[ClientState, ClientOptions]):
         super().issue(s, command, out)
         if self.is_patient:
             out.set_timer("retry", PATIENT_TIMEOUT)
+
+    def finish(self, s: ClientState, server: str, result: str | None, out: Effects) -> None:
+        if self.is_patient:
+            out.cancel_timer("backoff")
+        super().finish(s, server, result, out)
 
     def set_load(self, s: ClientState, every: int, out: Effects) -> None:
         super().set_load(s, every, out)
@@ -165,15 +171,27 @@ class Client(PersistentRequester[ClientState, ClientOptions]):
                 self.ask(s, out)
         else:
             out.explain("no-leader-yet", server=src)  # the retry asks the next one
-            out.set_timer("retry", self.options.backoff)
+            out.set_timer("backoff" if self.is_patient else "retry", self.options.backoff)
 
     def on_retry_timeout(self, s: ClientState, out: Effects) -> None:
         if s.pending is not None:
-            silent, s.server = s.server, self.next_server(s)
-            out.explain("retry", silent=silent, server=s.server, serial=s.serial)
+            if self.is_patient:
+                s.pending = SecondTry(*astuple(s.pending))
+                out.cancel_timer("backoff")
+            self.change_server(s, out)
             self.ask(s, out)
 
+    def on_backoff_timeout(self, s: ClientState, out: Effects) -> None:
+        """No server has taken the request, so a patient client goes on with the same try."""
+        if s.pending is not None:
+            self.change_server(s, out)
+            self.send_pending(s, out)
+
     # --- helpers ------------------------------------------------------------------------------------------
+
+    def change_server(self, s: ClientState, out: Effects) -> None:
+        silent, s.server = s.server, self.next_server(s)
+        out.explain("retry", silent=silent, server=s.server, serial=s.serial)
 
     def next_server(self, s: ClientState) -> str:
         """Choose another server at random (section 8). If the client took them in turn, it might never leave

@@ -23,6 +23,21 @@ class Command(msgspec.Struct, frozen=True, gc=False, rename="camel"):
     client: str = ""
     serial: int = 0
 
+    def is_same_request(self, other: object) -> bool:
+        """Return whether `other` is this command, or another try of it."""
+        if not isinstance(other, Command):
+            return False
+        return self == other or (
+            self.serial > 0 and (self.client, self.serial) == (other.client, other.serial)
+        )
+
+
+class SecondTry(Command, frozen=True, gc=False, rename="camel"):
+    """A command that a patient client sends again. `again` only lets pictures tell it from the first try.
+    Servers ignore that field, and know the request by its client and serial number."""
+
+    again: bool = True
+
 
 class Session(msgspec.Struct, frozen=True, gc=False, rename="camel"):
     """The last command of a client that was executed, and its result."""

@@ -432,7 +432,8 @@ class MultiPaxos(Actor[MultiPaxosState, MultiPaxosOptions]):
 
     def slot_of(self, s: MultiPaxosState, c: Command) -> int | None:
         """Return the slot in which a command is proposed, or chosen but not executed yet, or None."""
-        return next((slot for slot, v in (*s.proposals.items(), *s.chosen.items()) if v == c), None)
+        values = (*s.proposals.items(), *s.chosen.items())
+        return next((slot for slot, value in values if c.is_same_request(value)), None)
 
     def answer_node(self, s: MultiPaxosState, to: str, m: Message, out: Effects) -> None:
         """Send `m`; what goes to this very node is handled at once."""

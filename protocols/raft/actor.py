@@ -155,7 +155,7 @@ class Raft(StableLeader, Snapshots, Erased, Autopilot, Addresses, Membership, Tr
         elif session is not None and session.serial >= c.serial:
             out.explain("already-executed", client=src, serial=c.serial)
             out.send(src, ClientReply(c.serial, "ok", session.result))
-        elif any(s.log.entry(i).command == c for i in s.waiting):
+        elif any(c.is_same_request(s.log.entry(i).command) for i in s.waiting):
             out.explain("already-in-log", client=src, serial=c.serial)
         elif self.is_query(c):
             self.query(s, src, c, out)

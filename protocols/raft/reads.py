@@ -42,7 +42,7 @@ class Reads(Server):
         return c.op == "get" and self.options.reads != "log"
 
     def query(self, s: RaftState, client: str, c: Command, out: Effects) -> None:
-        if any(r.command == c for r in s.reads):
+        if any(c.is_same_request(r.command) for r in s.reads):
             out.explain("already-waiting", client=client, serial=c.serial)
         elif s.leased and self.has_committed_own(s):
             out.explain("read-leased", client=client, op=c)

@@ -7,7 +7,7 @@
 import {askedOfService} from './asked.js';
 import {plainBoard} from './boards/plain.js';
 import {ordinary} from './invitations.js';
-import {commandText, eraNumber, shortText} from './values.js';
+import {commandText, eraNumber, shortText, tryMark} from './values.js';
 
 /** @typedef {import('../types.js').Lens} Lens */
 /** @typedef {import('../types.js').Service} Service */
@@ -102,7 +102,7 @@ export function baseLens(service, described, clients = {}) {
       const names = [...clientKeys(m), this.messageKey(m), m.type];
       const keys = [described.words ?? service, 'client'].flatMap(words => names.map(name => `pill.${words}.${name}`));
       const key = keys.find(one => i18n.has(one));
-      return key ? i18n.t(key, {...m.fields.command, ...this.messageParams(m)}) : m.type;
+      return key ? i18n.t(key, {...m.fields.command, ...this.messageParams(m)}) + tryMark(m.fields.command) : m.type;
     },
 
     board: plainBoard,

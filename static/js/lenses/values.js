@@ -5,13 +5,17 @@ export function commandText(c) {
   if (!c) return '∅';
   if (typeof c !== 'object') return String(c);
   if (c.voters) return configurationText(c);
-  if (c.op === 'put') return `${c.key}=${c.value}`;
-  if (c.op === 'add') return `${c.key}+${c.value}`;
+  if (c.op === 'put') return `${c.key}=${c.value}${tryMark(c)}`;
+  if (c.op === 'add') return `${c.key}+${c.value}${tryMark(c)}`;
   if (c.op === 'get') return `${c.key}?`;
   if (c.op === 'delete') return `${c.key}×`;
   if (c.op === 'transfer' && c.value < 0) return `transfer ${-c.value} B→A`;
   return [c.op, c.key, c.value].filter(Boolean).join(' ');
 }
+
+/** What tells a write's second try from its first, which is another entry with the same value. A transfer's second try
+ * has its own transaction instead. @param {any} c */
+export const tryMark = c => (c?.again && ['put', 'add'].includes(c.op) ? '\u00a0(2)' : '');
 
 /** Who votes, as a set; the old voters, too, while both must agree; learners in brackets. @param {any} c @returns {string} */
 function configurationText(c) {

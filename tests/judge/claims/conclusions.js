@@ -27,6 +27,7 @@ const requested = kind => ({client, op}, _, past) => ({
 const answerTo = ({client, op, serial = op.serial}, past) => applied(past, 'answered', {node: client}).findLast(it => it.op.serial === serial);
 const gets = result => (p, _, past) => ({'the client has got that': answerTo(p, past)?.result === (result ?? p.result)});
 const isAnswered = (p, _, past) => ({'the client has its answer': Boolean(answerTo(p, past))});
+const isKnownAgain = fired('already-executed already-in-log already-proposed already-answered already-running', ({server, client, op}) => ({node: server, client, serial: op.serial}));
 const ofNode = ({node}) => ({node});
 const ofClient = ({client}) => ({node: client});
 const ofServer = ({server}) => ({node: server});
@@ -44,6 +45,8 @@ const OPENINGS = {
   'ask.pay': requested('pay'),
   'ask.order-given': requested('order'),
   'ask.retry': fired('retry', ({client, server}) => ({node: client, server})),
+  'ask.second-try': fired('retry', ({client, op}) => ({node: client, serial: op.serial})),
+  'ask.second-try.named': fired('retry', ({client, op}) => ({node: client, serial: op.serial})),
   'ask.queued': fired('queued', ofClient),
   'ask.order': befell('order', 'request', 'timeout'),
   'ask.order.named': befell('order', 'request'),
@@ -127,6 +130,10 @@ const LEADERS = {
   'read.local': fired('read-locally', ofServer),
   'elected.majority-back': (_, pic) => ({'a majority can talk': pic.most(voters(pic)) >= majority(voters(pic).length)}),
   'majority.no-reads': (_, pic) => ({'no server serves': pic.running.every(({s}) => s.phase !== 'broadcast')}),
+  duplicate: all(isKnownAgain, ({client, op}, pic) => ({
+    'no log has it twice': pic.all.every(({s}) => s.log.filter(it => matches(it?.command ?? it ?? {}, {client, serial: op.serial})).length <= 1),
+  })),
+  'duplicate.transfer': all(isKnownAgain, (p, pic, past) => gets(p.isCommitted ? 'committed' : 'aborted')(p, pic, past)),
   'committed.earlier'({server, client, op, serial = op.serial}, _, {began}) {
     const {log, commitIndex, currentTerm, snapshot} = began.state(server);
     const committed = log.slice(0, commitIndex - (snapshot?.lastIncludedIndex ?? 0));

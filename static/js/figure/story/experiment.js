@@ -9,6 +9,7 @@ import {conclusionsOf} from './own.js';
 import {ofNetwork} from '../../lenses/conclusions/network.js';
 import {noAnswer, plainAnswer, present, say, saysStuck, standingRules} from '../../lenses/conclusions/saying.js';
 import {Scene, limitsOf} from '../../lenses/situations/scene.js';
+import {recognised, secondTry} from '../../lenses/situations/second-try.js';
 import {isEqual} from '../../lenses/stories/cues.js';
 
 /** @typedef {import('../../types.js').Event} TraceEvent */
@@ -117,7 +118,7 @@ export class Experiment {
   get retry() {
     const client =
       this.asks.find(({kind, why}) => kind === 'timeout' && why.some(([rule]) => rule === 'retry'))?.node ?? '';
-    const op = this.clientIn(this.before, client).pending;
+    const op = client && this.clientIn(this.after, client).pending;
     return op ? {client, op, serial: op.serial} : null;
   }
 
@@ -189,6 +190,7 @@ export class Experiment {
     const [mishap = this.mishap] = !asks.length && mishaps.length === faults.length ? mishaps : [];
     if (mishap) return say(`ask.${mishap.verb}`, {src: mishap.message.src, dst: mishap.message.dst});
     if (request && asks.at(-1)?.why.some(([rule]) => rule === 'queued')) return say('ask.queued', request);
+    if (request?.op.again) return secondTry(request);
     if (request && this.retry)
       return say('ask.retry', {...request, server: this.clientIn(this.scene, request.client).server});
     const own = this.conclusions.question?.(this);
@@ -235,7 +237,8 @@ export class Experiment {
   /** What its own request or order has come to, or null. */
   get result() {
     if (this.outcome) return this.outcome.sentences;
-    return this.request ? this.conclusions.request(this) : (this.conclusions.order?.(this) ?? null);
+    if (!this.request) return this.conclusions.order?.(this) ?? null;
+    return recognised(this, this.answer) ?? this.conclusions.request(this);
   }
 
   /** Whether something was asked, by these commands or before them, that has no result yet. @returns {boolean} */

@@ -16,7 +16,7 @@ function transactionOf(experiment) {
     .find(({node, data}) => node === request?.client && data.op.serial === request.serial);
   const begins = experiment
     .all('begin')
-    .filter(({data, time}) => data.client === request?.client && issue && time >= issue.time);
+    .filter(({data, time}) => data.client === request?.client && (issue ? time >= issue.time : request?.op.again));
   return begins.at(-1)?.data.txn ?? trapped(experiment) ?? '';
 }
 

@@ -85,6 +85,7 @@ export function commit(run) {
   const retries = run.all('begin').flatMap(one => retrying(new Transaction(run, one.data.txn), one));
   const retry = retries.find(one => one.txn === txn);
   if (retry && result.length) return onBoard([{...retry, to: result[0].from}, ...result]); // the usual rounds share a beat
+  if (retry && run.conclusion[0]?.outcome === 'commits') return onBoard([{...retry, to: run.end}]);
   const cues = [
     ...forgetting(it),
     ...voting(it),

@@ -58,6 +58,7 @@ export const isEqual = (a, b) => JSON.stringify(a) === JSON.stringify(b);
  * @param {Run} run @param {Fields} op @param {string} key of the first sentence @param {Fields} params
  * @param {number} [taken] when a server has taken the request, if any has @returns {Cue[]} */
 export function asking(run, op, key, params, taken) {
+  if (op.again && run.asked?.retry) return []; // the story's opening has told it
   const {client} = op;
   const sent = run.sent.filter(m => m.src === client && isSameRequest(m.fields.command, op));
   const isFresh = run.all('issue').some(({data}) => isSameRequest(data.op, op));

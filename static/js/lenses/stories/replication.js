@@ -1,6 +1,7 @@
 /** How a leader replicates a client's write: the same course in Raft, Multi-Paxos and ZAB, each in its own words. */
 
 import {answeredKey, committedKey, impliesMajority, majority} from '../situations/leaders.js';
+import {recognised} from '../situations/second-try.js';
 import {answerTo, asking, cue, flying, helpersIn, isSameRequest, requestIn, slotsOf} from './cues.js';
 
 /** @import {Fields} from '../../types.js' */
@@ -56,8 +57,9 @@ export function write(run, kind, voters) {
   const params = {server, client, op, need: majority(voters), of: voters.length};
   const replying = {message: reply?.id, to: answer?.time, slots: commit && slots};
   const key = committedKey(run.sceneAt((reply ?? answer)?.time ?? 0), server, op, voters);
+  const outcome = recognised(run, answer) ?? {key: `conclusion.${key}`, params};
   const result = impliesMajority(op, run.lens)
-    ? cue(reply ?? answer, 'commit', `conclusion.${key}`, params, replying)
+    ? cue(reply ?? answer, 'commit', outcome.key, outcome.params, replying)
     : answered;
   return [...asked, ...[...cues, ...result].map(one => ({...one, client, board: true}))];
 }
