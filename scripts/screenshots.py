@@ -95,7 +95,7 @@ def take_what_if(browser: Browser, served: Served, name: str, locale: str) -> Im
     for target in (*lost, page.locator(".node.leads .name"), timer):
         film.touch(target)
     arranged = film.pictures[-1]
-    film.touch(page.locator(".hands .pause"))
+    film.touch(page.locator(".forward-button"))
     film.wait(STORY_S)
     page.close()
     film.save(name)

@@ -6,10 +6,11 @@ from tests.browser.held import CONTEXT
 
 STEP_PACE = """localStorage['quorumscope.story'] ??= '{"speed": "wait"}';"""
 """A page's `script` with which no touch depends on how busy the machine is."""
+GO_ON = '.forward-button:is([data-action="time.go"], [data-action="time.resume"])'
 SHOWN = """() => [document.querySelectorAll('.trail-marks .told').length,
   document.querySelectorAll('.trail-marks i').length, document.querySelector('.caption-words').textContent]"""
 RESTS = f"""last => {{ const [told, all, words] = ({SHOWN})();
-  return words && (document.querySelector('.trail .awaited') || (all && told === all && words !== last)) }}"""
+  return words && (document.querySelector('.awaited') || (all && told === all && words !== last)) }}"""
 
 
 def take_fresh_copy(page: Page) -> None:
@@ -24,7 +25,7 @@ class Hands:
         self.page, self.touches = page, 0
         self.caption = page.locator(".caption-words")
         self.pause = page.locator(".hands .pause")
-        self.next = page.locator('.trail [data-action="story.go"]')
+        self.next = page.locator(".forward-button")
         self.pause.wait_for()
 
     def start_over(self) -> None:
@@ -55,7 +56,7 @@ class Hands:
     def stop_at(self, words: str) -> None:
         """Read on until a sentence rests on such a message. At reading pace, that takes one touch."""
         while True:
-            self.page.locator(".trail .awaited").wait_for()
+            self.page.locator(".forward-button.awaited").wait_for()
             self.page.evaluate("new Promise(requestAnimationFrame)")
             if self.message(words).count():
                 self.touches += 1
@@ -76,12 +77,14 @@ class Hands:
         self.touch(self.page.locator(f'.node[data-node="{node}"] .name'))
 
     def timer(self, node: str) -> None:
+        if not self.page.locator(".is-stopped").count():
+            self.stop()  # clocks appear only then
         target = self.page.locator(f'.timer-target[aria-label*="{node}"]')
         self.touch(target)
         expect(target).to_have_attribute("aria-pressed", "true")
 
     def go(self) -> None:
-        self.touch(self.pause)
+        self.touch(self.next)
         expect(self.page.locator(".is-stopped")).to_have_count(0)
         self.begun()
 

@@ -120,10 +120,10 @@ def test_arrows_on_the_trail_move_by_beats(open_page: OpenPage, served: Served) 
     expect(told).to_have_count(1)
     expect(page.locator('[data-action="story.go"]')).to_have_class(re.compile("awaited"))
     expect(back).to_be_focused()
-    expect(page.locator(".hands .pause.primary")).to_be_visible()
+    expect(page.locator(".hands .pause")).to_have_attribute("aria-pressed", "false")
 
 
 def test_magnified_the_way_out_of_a_pause_is_in_sight(open_page: OpenPage, served: Served) -> None:
     page = open_quiet(open_page, room_at(served, 600), size=LAPTOP)
     page.locator(".invitation").first.evaluate("el => el.scrollIntoView({block: 'end'})")
-    expect(page.locator(".hands .pause.primary")).to_be_in_viewport(ratio=0.9)
+    expect(page.locator(GO_ON)).to_be_in_viewport(ratio=0.9)

@@ -101,7 +101,7 @@ def test_the_wall_names_the_chosen_timer_and_a_driver_has_the_large_buttons(open
     held.begin()
     expect(lead.get_by_role("button", name="Paxos", exact=True)).to_be_visible()
     click(lead, "class.paused.run")
-    lead.locator(".hands .pause:not(:has-text('Go on'))").click()
+    lead.locator(".hands .pause[aria-pressed=false]").click()
     lead.locator(".timer-target").first.click()
     expect(wall.locator(".plan .plan-label")).to_have_text(TEXTS["hands.plan.timer"])
     click(lead, "hands.clear")

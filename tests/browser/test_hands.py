@@ -138,7 +138,7 @@ def test_a_touch_near_a_moving_message_only_stops_time(enter):
     hands.press("write")
     expect(hands.caption).to_contain_text("replicates")
     hands.touch(page.locator(".stage-svg .ring"))
-    expect(hands.pause).to_have_text(TEXTS["time.go"])
+    expect(hands.next).to_have_text(TEXTS["time.go"])
     expect(page.locator(".hands-hint")).to_have_text(TEXTS["hands.hint.lose"])
     marked = page.locator('.message-target[aria-pressed="true"]')
     expect(marked).to_have_count(0)

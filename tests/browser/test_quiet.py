@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Page, Route, expect
 
 from tests.browser.conftest import PHONE, OpenPage, Room
-from tests.browser.hands import take_fresh_copy
+from tests.browser.hands import GO_ON, take_fresh_copy
 from tests.browser.held import CONTEXT
 from tests.browser.lasting import room_at
 from tests.browser.pages import (
@@ -115,7 +115,7 @@ def test_the_logs_are_there_from_the_start_and_no_node_moves(
 @pytest.mark.slow
 def test_keys_work_in_the_quiet_view_and_a_pause_has_its_button(open_page: OpenPage, served: Served) -> None:
     page = open_quiet(open_page, room_at(served, 600))
-    expect(page.locator(".hands .pause.primary")).to_be_visible()
+    expect(page.locator(GO_ON)).to_be_visible()
     assert barriers(page) == []
     for key in "2c":
         page.keyboard.press(key)
@@ -299,8 +299,8 @@ def test_a_room_that_a_class_has_paused_leads_back_to_it_and_can_be_played(
     expect(page.locator(".invitation").first).to_be_visible()
     lead = page.url.partition("?")[0]
     page.goto(served.address + room.viewer)
-    page.locator(".hands .pause.primary").click()
-    expect(page.locator(".hands .pause.primary")).to_be_hidden()
+    page.locator(GO_ON).click()
+    expect(page.locator(GO_ON)).to_be_hidden()
     assert not served.hub.rooms[room.id].tree.current.playing
     page.get_by_role("link", name="Your class is still open").click()
     expect(page).to_have_url(lead)

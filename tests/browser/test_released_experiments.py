@@ -40,7 +40,7 @@ ENDINGS = {
 }
 """What the stories of 1.3.0's links say. The wording may change, but not the outcome."""
 READ_ON = """void (ctx.playhead.presented > (window.pressedAt ?? 0)
-  && document.querySelector('.trail .awaited, .ask-first button')
+  && document.querySelector('.forward-button.awaited, .ask-first button')
   && (window.pressedAt = ctx.playhead.wall()) && ctx.actions.run('story.go'))"""
 """It presses once for each picture, because a second press would pass a sentence that was never drawn."""
 
@@ -54,7 +54,7 @@ def go_on_from_the_marks(reader, pose):
     page = reader.page
     read_until(page, "(ctx.playhead.arrangement?.length && document.querySelector('.is-stopped'))")
     assert page.evaluate(f"{CONTEXT}.playhead.arrangement.flatMap(it => it.commands)") == pose
-    reader.touch(reader.pause)
+    reader.touch(reader.next)
     expect(page.locator(".is-stopped")).to_have_count(0)
 
 

@@ -35,6 +35,7 @@ from app.site.turns import write_turns
 from protocols.registry import PROTOCOLS
 from tests.browser.conftest import PATIENCE_MS, WIDE, complains
 from tests.browser.deploying import CHANGED, NEW_VERSION, deploy_changed_word
+from tests.browser.hands import GO_ON
 from tests.browser.levels import press_move
 from tests.browser.moves import play
 from tests.browser.pages import from_menu, in_header
@@ -325,11 +326,11 @@ def test_who_saves_data_loads_at_the_first_command_which_hits_the_moment_on_scre
     with page.expect_worker():
         page.get_by_role("button", name="Crash the leader").click()
     expect(page.locator(".site-said")).to_be_visible()
-    expect(page.locator(".hands .pause.primary")).to_be_hidden()
+    expect(page.locator(GO_ON)).to_be_hidden()
     expect(page.locator(".site-said")).to_be_hidden(timeout=START_MS)
     page.get_by_text("Leader n3 is down").first.wait_for()
     expect(page.get_by_text("y=2")).to_have_count(0)
-    expect(page.locator(".hands .pause.primary")).to_be_hidden()
+    expect(page.locator(GO_ON)).to_be_hidden()
 
 
 HELD_BACK = """

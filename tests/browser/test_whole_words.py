@@ -49,9 +49,9 @@ def test_in_a_round_on_a_phone(open_page: OpenPage, served: Served) -> None:
     play(page)
     for move, words in (("leader", "The partition leaves"), ("anna", "replicates it to followers")):
         page.locator(f'[data-move="{move}"]').click()
-        page.locator(".trail-button.awaited").wait_for()
+        page.locator(".awaited").wait_for()
         while words not in page.locator(".caption-words").inner_text():
-            page.locator(".trail-button.awaited").click()
+            page.locator(".awaited").click()
             at_rest(page, DRAWN)
         at_rest(page, DRAWN)
         assert page.evaluate(CLASHES) == []

@@ -204,8 +204,7 @@ def test_what_is_sent_to_others_runs_when_they_want_it(workbench: Workbench, ope
 def test_the_first_protocol_is_broken_and_the_story_waits_for_its_reader(workbench: Workbench) -> None:
     with workbench.begin("ring") as page:
         judge, words, go = (
-            page.locator(name)
-            for name in ("[data-bench=judge]", ".caption-words", '.trail [data-action="story.go"]')
+            page.locator(name) for name in ("[data-bench=judge]", ".caption-words", ".forward-button")
         )
         page.set_viewport_size({"width": PHONE[0], "height": PHONE[1]})
         page.get_by_role("button", name="Code", exact=True).click()

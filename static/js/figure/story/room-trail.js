@@ -1,20 +1,22 @@
-/** The trail under a room's caption, with the name of the present phase. Its controls are the room's actions. */
+/** The trail under a room's caption, with the name of the present phase, and the forward button beside it. Its controls are the room's actions. */
 
 import {h, hide, text} from '../../core/dom.js';
 import {BEAT_KEYS} from '../../core/keys.js';
+import {Forward} from './forward.js';
 import {ACTIONS, Trail} from './trail.js';
 
 export class RoomTrail {
   /** @param {HTMLElement} root @param {import('../../types.js').Ctx} ctx */
   constructor(root, ctx) {
     this.ctx = ctx;
-    this.trail = new Trail(ctx.i18n, ['back', 'marks', 'next', 'skip', 'pace'], it => ctx.actions.run(ACTIONS[it]));
+    this.trail = new Trail(ctx.i18n, ['back', 'marks', 'skip', 'pace'], it => ctx.actions.run(ACTIONS[it]));
     this.phase = h('span', {class: 'trail-phase', 'aria-hidden': 'true'});
     this.root = this.trail.root;
     this.root.append(this.phase);
-    this.root.addEventListener('keydown', (/** @type {KeyboardEvent} */ e) => this.key(e));
+    this.forward = new Forward(ctx);
+    for (const el of [this.root, this.forward.root]) el.addEventListener('keydown', (/** @type {KeyboardEvent} */ e) => this.key(e));
     hide(this.root, true);
-    root.append(this.root);
+    root.append(this.root, this.forward.root);
   }
 
   /** On the trail, the arrow keys move by sentences also where they otherwise move by events. @param {KeyboardEvent} e */
@@ -34,6 +36,7 @@ export class RoomTrail {
     const isComing = roomPlayer?.isPreparing || playhead.telling || roomPlayer?.holder !== 'nobody';
     // Between two stories it stays, and so does the keyboard's focus.
     if (player?.beat || !playhead.following || !isComing) hide(this.root, !isShown);
+    this.forward.draw(!this.root.hidden, lens.service === (showing.told ?? showing.names)[0]);
     if (!player || !isShown) return Boolean(isHere);
     const phase = player.narrationOf(lens.service)?.phase;
     text(this.phase, phase && !showing.pair ? i18n.t(phase) : '');

@@ -6,7 +6,7 @@ import {button, h, icon, replace, set, text} from '../../core/dom.js';
 
 /** The key of each control's name, which is also the id of its action in a room. */
 export const ACTIONS = {back: 'story.back', next: 'story.go', skip: 'story.result', pace: 'story.speed'};
-const ICONS = {back: 'back', next: 'forward', skip: 'result'};
+const ICONS = {back: 'back', next: 'forward'};
 
 export class Trail {
   /** @param {import('../../types.js').I18n} i18n @param {(Control|'marks')[]} parts in their order
@@ -17,7 +17,7 @@ export class Trail {
     /** @type {Map<Control, HTMLElement>} */ this.buttons = new Map();
     const elements = parts.map(part => {
       if (part === 'marks') return this.marks;
-      const children = part === 'pace' ? [] : [icon(ICONS[part])];
+      const children = part === 'back' || part === 'next' ? [icon(ICONS[part])] : [];
       const el = button('trail-button', () => press(part), children, {'data-action': ACTIONS[part]});
       this.buttons.set(part, el);
       return el;
@@ -37,9 +37,11 @@ export class Trail {
       'aria-hidden': !count,
     });
     for (const [control, el] of this.buttons) {
-      const title = t(control === 'pace' ? `story.speed.${pace}` : ACTIONS[control]);
-      if (control === 'pace') text(el, t(`story.speed.${pace}.short`));
-      const label = control === 'pace' ? `${el.textContent} ${title}` : title;
+      const key = control === 'pace' ? `story.speed.${pace}` : ACTIONS[control];
+      const title = t(key);
+      const hasWords = !(control in ICONS);
+      if (hasWords) text(el, t(`${key}.short`));
+      const label = hasWords ? `${el.textContent} ${title}` : title;
       set(el, {'aria-label': label, title, 'aria-disabled': !isEnabled(control)});
     }
     this.buttons

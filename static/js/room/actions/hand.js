@@ -110,7 +110,7 @@ export class Hand {
     const name = await this.client();
     const several = onService(this.ctx, SERVICE);
     const text = `tell ${name} ${order} ${quoteWord(argument)}${several}`;
-    const joinsMarks = this.ctx.hands?.mode === 'arranging';
+    const joinsMarks = this.ctx.hands?.mode === 'arranging' || this.ctx.playhead.player?.state.isBack;
     if (isWatched && !joinsMarks && !this.ctx.showing.picture && hasExperiments(this.ctx) && this.isIdle(name))
       return {name, ...(await experiment(this.ctx, [text]))};
     return {name, ...(await command(this.ctx, text))};

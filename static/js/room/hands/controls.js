@@ -1,4 +1,4 @@
-/** The controls of the hands: Pause and Go on beside the player, Undo in the header, the targets, and one hint. */
+/** The controls of the hands: Pause beside the forward button, Undo in the header, the targets, and one hint. */
 
 import {announce} from '../../core/announcer.js';
 import {button, h, hide, icon, replace, set, text} from '../../core/dom.js';
@@ -11,7 +11,7 @@ import {loggedActions} from '../actions/action-log.js';
 import {playerOf} from '../actions/common.js';
 import {addHands} from './actions.js';
 import {isOfMessage} from './marks.js';
-import {otherMarks} from './other-ending.js';
+import {leaveSpaceToStory} from './space.js';
 import {Targets} from './targets.js';
 
 /** @import {Ctx} from '../../types.js' */
@@ -31,18 +31,18 @@ class Controls {
     this.wasArranging = this.hasPressed = false;
     const control = (/** @type {string} */ look, /** @type {string} */ id) =>
       button(look, () => ctx.actions.run(id), [], {'data-action': id});
-    this.pause = button('button small pause', () => this.togglePause());
+    this.pause = button('button pause', () => this.togglePause());
     this.clear = control('quiet', 'hands.clear');
-    this.other = control('quiet', 'hands.other-ending');
     this.undo = control('quiet undo', 'hands.undo');
     this.share = button('quiet share', () => ctx.dialogs.exports());
-    this.clean = control('button small primary clean', 'branch.startOver');
-    this.bar = h('div', {class: 'hands'}, [this.pause, this.clean, this.clear, this.other, this.share]);
+    this.clean = control('button primary clean', 'branch.startOver');
+    this.bar = h('div', {class: 'hands'}, [this.pause, this.clean, this.clear, this.share]);
     this.hint = h('p', {class: 'hands-hint'});
     inHeader('.top-right').append(this.undo);
     this.drawUndo();
     ctx.playhead.changed({transport: true}); // the top bar makes room for Undo now, and not at the first press
     addEventListener('keydown', e => this.onKey(e), {signal: ctx.signal});
+    leaveSpaceToStory(ctx);
   }
 
   get everyFrame() {
@@ -69,10 +69,10 @@ class Controls {
     return store.wasUsed && !this.hasPressed && !driving && !inClass && actions.enabled('branch.startOver') === true;
   }
 
-  /** Where nothing can be arranged, it is a plain pause. */
+  /** A second press ends the pause. Where nothing can be arranged, it is a plain pause. */
   togglePause() {
-    const [go, stop] = this.hands.isOffered ? ['time.go', 'time.stop'] : ['time.resume', 'time.toggle'];
-    return this.ctx.actions.run(this.hands.offersGoOn ? go : stop);
+    const {hands, actions} = this.ctx;
+    return actions.run(hands?.resumeAction || (hands?.isOffered ? 'time.stop' : 'time.toggle'));
   }
 
   /** @param {KeyboardEvent} e */
@@ -95,32 +95,25 @@ class Controls {
     stages.root.classList.toggle('is-stopped', isArranging);
     if (isArranging && !this.wasArranging && ctx.playhead.arrangement) announce(ctx.i18n.t('hands.stopped'));
     this.wasArranging = isArranging;
-    this.targets.draw(collectsMarks && hands.offersGoOn ? part.stage : undefined);
+    this.targets.draw(collectsMarks && hands.offersGoOn ? part.stage : undefined, isArranging);
     this.drawButtons(mode);
     this.drawHint(part.stage, collectsMarks);
   }
 
   /** With *Details*, these buttons show only while one arranges, because the time bar has its own Pause.
-   * *Go on* is not highlighted while a story waits for Next, or on a teacher's desk.
    * @param {import('./mode.js').Mode} mode */
   drawButtons(mode) {
-    const {hands} = this;
-    const {offersGoOn} = hands;
-    const {i18n, layers, playhead} = this.ctx;
-    const words = i18n.t(offersGoOn ? 'time.go' : 'actions.time.pause');
+    const {hands, offersCleanStart} = this;
+    const {i18n, layers} = this.ctx;
+    const name = i18n.t('actions.time.pause');
     hide(this.bar, this.isOnDesk ? !hands.isOffered : !layers.isQuiet && mode !== 'arranging');
-    replace(this.pause, words, () => [icon(offersGoOn ? 'play' : 'pause'), words]);
-    this.pause.classList.toggle('primary', offersGoOn && mode !== 'stepping' && !this.isOnDesk);
-    const {offersCleanStart} = this;
-    if (offersCleanStart) this.pause.classList.remove('primary');
+    replace(this.pause, name, () => [icon('pause'), h('span', {}, [name])]);
+    set(this.pause, {'aria-label': name, 'aria-pressed': String(Boolean(hands.resumeAction))});
     hide(this.clean, !offersCleanStart);
     text(this.clean, i18n.t('hands.clean'));
     hide(this.clear, !hands.marks.length);
     text(this.clear, i18n.t('hands.clear'));
-    const {offersShare} = this;
-    hide(this.other, !offersShare || hands.marks.length > 0 || !otherMarks(this.ctx, playhead.roomPlayer?.prediction));
-    text(this.other, i18n.t('hands.other-ending'));
-    hide(this.share, !offersShare);
+    hide(this.share, !this.offersShare);
     text(this.share, i18n.t('actions.export'));
     this.drawUndo();
   }

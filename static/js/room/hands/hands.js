@@ -20,6 +20,7 @@ import {
 import {loggedActions} from '../actions/action-log.js';
 import {executable, isCompound, isSameMarks, isTimer, toggled, withoutOvertaken} from './marks.js';
 import {factsOf, modeOf} from './mode.js';
+import {otherMarks} from './other-ending.js';
 import {isOfOtherTab} from './tabs.js';
 import {forgetTouches, keepTouches, restoreTouches} from './touches.js';
 import {mayTakeBack, originAt, takeBack} from './undo.js';
@@ -71,10 +72,25 @@ export class Hands {
     return ['stepping', 'arranging'].includes(this.mode);
   }
 
-  /** Whether the main button says *Go on*, and not *Pause*. A lecture's screen stands still by itself, so on the teacher's desk
-   * *Pause* is there until an arrangement begins. */
+  /** Whether Space goes on, and does not pause. A lecture's screen stands still by itself, so on the teacher's desk it pauses
+   * until an arrangement begins. */
   get offersGoOn() {
     return document.body.dataset.seat ? this.mode === 'arranging' : this.mode !== 'running';
+  }
+
+  /** The action of the forward button while somebody has stopped time, or ''. With *Details*, the time bar has its own Play. */
+  get resumeAction() {
+    const {mode} = this;
+    if (mode !== 'arranging' && (mode !== 'stopped' || !this.ctx.layers.isFolded)) return '';
+    return this.isOffered ? 'time.go' : 'time.resume';
+  }
+
+  /** The words that offer the other ending of the story on screen, if it has one. A class has its own button for it. */
+  get otherEnding() {
+    const {ctx} = this;
+    const {telling, roomPlayer} = ctx.playhead;
+    if (document.body.dataset.seat || telling || roomPlayer?.isPreparing) return undefined;
+    return otherMarks(ctx, roomPlayer?.prediction) && {key: 'hands.other-ending'};
   }
 
   get marks() {
@@ -224,9 +240,7 @@ export class Hands {
   async resume() {
     const {playhead, connection} = this.ctx;
     const {player, localPlayer, following, arrangement, mayDrive} = playhead;
-    const {isPausedInStory, awaitsNext} = factsOf(this.ctx, true);
-    const waits = awaitsNext || (isPausedInStory && player?.state.isBack);
-    if (localPlayer || waits) player?.send({type: 'resume'});
+    if (localPlayer || factsOf(this.ctx, true).awaitsNext) player?.send({type: 'resume'});
     if (following) return void (await playhead.transport('play'));
     if (arrangement && mayDrive) await connection.send({type: 'arrange', marks: null});
     if (!localPlayer) await playhead.play();

@@ -4,8 +4,8 @@
  * | mode      | time                                                   | a fault        | a request                   |
  * |-----------|--------------------------------------------------------|----------------|-----------------------------|
  * | running   | goes on by itself                                      | is given       | is given                    |
- * | stepping  | waits for Next between two sentences of a story        | becomes a mark | joins the marks and goes on |
- * | arranging | was stopped by Pause, Back, Undo or a mark             | becomes a mark | joins the marks and goes on |
+ * | stepping  | waits for Next in a story, also after Back             | becomes a mark | joins the marks and goes on |
+ * | arranging | was stopped by Pause, Undo or a mark                   | becomes a mark | joins the marks and goes on |
  * | stopped   | is paused outside a story, or where no mark is allowed | is given       | is given                    |
  */
 
@@ -18,8 +18,8 @@
  * @property {boolean} isCommanding whether a command of this page is on its way to the room
  * @property {boolean} isPlaying whether the room's clock, or this page's replay, is switched on
  * @property {boolean} hasArrangement whether the room holds a list of marks, which may be empty
- * @property {boolean} isPausedInStory whether a story was paused, or Back has led to its sentence
- * @property {boolean} awaitsNext whether a story waits for Next, and has more to tell
+ * @property {boolean} isPausedInStory whether a story was paused
+ * @property {boolean} awaitsNext whether a story waits for Next and has more to tell, or Back has led to its sentence
  */
 
 /** @param {Facts} facts @returns {Mode} */
@@ -42,7 +42,7 @@ export function factsOf({playhead, layers}, allowsMarks) {
     isCommanding: Boolean(playhead.telling),
     isPlaying: playing,
     hasArrangement: Boolean(playhead.arrangement),
-    isPausedInStory: isPaused || Boolean(story?.state.isBack),
-    awaitsNext: story?.state.name === 'waiting' && !(story.isLast && story.hasMoved),
+    isPausedInStory: isPaused,
+    awaitsNext: story?.state.name === 'waiting' && (story.state.isBack || !(story.isLast && story.hasMoved)),
   };
 }

@@ -18,9 +18,10 @@ export class Targets {
     /** @type {Map<string|number, HTMLElement>} */ this.buttons = new Map();
   }
 
-  /** @param {Stage} [stage] none while time runs */
-  draw(stage) {
-    const targets = stage?.box && !stage.picture ? [...this.messagesOn(stage), ...this.timersOn(stage)] : [];
+  /** @param {Stage} [stage] none while time runs @param {boolean} [hasTimers] only after *Pause* or a first mark */
+  draw(stage, hasTimers) {
+    const targets =
+      stage?.box && !stage.picture ? [...this.messagesOn(stage), ...(hasTimers ? this.timersOn(stage) : [])] : [];
     if (stage && this.root.parentNode !== stage.root) stage.root.append(this.root);
     for (const [id, el] of this.buttons) {
       if (targets.some(it => it.id === id)) continue;
