@@ -8,6 +8,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import OpenPage
+from tests.browser.hands import GO_ON
 from tests.browser.lasting import quiet, room_at
 from tests.browser.moves import address_of, play
 from tests.browser.spoken import LISTENING, spoken, wait_to_hear
