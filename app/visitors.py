@@ -13,6 +13,8 @@ from app.sim.wellformed import decode_utf8
 FORWARDED = ("forwarded", "x-forwarded-for", "x-forwarded-host", "x-real-ip", "via", "cf-connecting-ip")
 COURSE_COOKIE = "qs-course-"
 """With a course's id, it names the cookie of a student."""
+SEAT_COOKIE = "qs-seat-"
+"""With a class's id, it names the cookie of a student's seat."""
 LOCAL_NAMES = ("localhost", "127.0.0.1", "::1")
 
 
@@ -81,6 +83,11 @@ def check_address(connection: HTTPConnection) -> None:
 def has_course_cookie(connection: HTTPConnection) -> bool:
     """Return whether the visitor may be a student of a course, so that a page should ask for the courses."""
     return any(name.startswith(COURSE_COOKIE) for name in connection.cookies)
+
+
+def has_seat_cookie(connection: HTTPConnection) -> bool:
+    """Return whether the visitor may have joined a class, so that a page should ask for the classes."""
+    return any(name.startswith(SEAT_COOKIE) for name in connection.cookies)
 
 
 def prefix(connection: HTTPConnection) -> str:

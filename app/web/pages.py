@@ -15,7 +15,7 @@ from app.quorum.published import FITS, PUBLISHED, TOLERANCES
 from app.rooms.hub import LIVE
 from app.sim.scenario import catalogue
 from app.sim.subject import picture_of_run
-from app.visitors import has_course_cookie
+from app.visitors import has_course_cookie, has_seat_cookie
 from app.web import compare
 from app.web.protocols import scenarios_about, summary_of
 from app.web.room_pages import room_of
@@ -32,6 +32,7 @@ async def home(request: Request) -> Response:
         request, "home.html", later=("pages",), modules=modules_of("site/home/main.js"),
         first_lesson=way_in.lesson, round=way_in.round,
         card=way_in.round and way_in.round.card, has_course=has_course_cookie(request),
+        has_seat=has_seat_cookie(request),
     )  # fmt: skip
 
 

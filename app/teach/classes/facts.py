@@ -16,6 +16,7 @@ from app.teach.classes.events import (
     Record,
     Release,
     TimeUp,
+    Watched,
     Went,
     Withhold,
 )
@@ -49,17 +50,20 @@ class _Stored(msgspec.Struct, frozen=True, array_like=True, omit_defaults=True):
     added: Event | None = None
     moderated: bool = False
     moderation: Release | Withhold | Moderate | None = None
+    watched: Watched | None = None
+    """Added to format 13 in the same way."""
 
 
 def pack(fact: Fact) -> bytes:
     added = fact.event if isinstance(fact.event, ADDED_TO_FORMAT) else None
     moderation = fact.event if isinstance(fact.event, MODERATION) else None
-    event = Went(LEAD) if added or moderation else fact.event
+    watched = fact.event if isinstance(fact.event, Watched) else None
+    event = Went(LEAD) if added or moderation or watched else fact.event
     return msgspec.json.encode(
-        _Stored(fact.by, fact.at, event, fact.present, added, fact.moderated, moderation)
+        _Stored(fact.by, fact.at, event, fact.present, added, fact.moderated, moderation, watched)
     )
 
 
 def unpack(data: bytes) -> Fact:
     it = msgspec.json.decode(data, type=_Stored)
-    return Fact(it.by, it.at, it.moderation or it.added or it.event, it.present, it.moderated)
+    return Fact(it.by, it.at, it.watched or it.moderation or it.added or it.event, it.present, it.moderated)

@@ -188,7 +188,8 @@ AnyPart = (
 class Plan(msgspec.Struct, frozen=True, forbid_unknown_fields=True, omit_defaults=True):
     version: Literal[1]
     title: Texts
-    parts: Annotated[tuple[AnyPart, ...], msgspec.Meta(min_length=1, max_length=MOST_PARTS)]
+    parts: Annotated[tuple[AnyPart, ...], msgspec.Meta(max_length=MOST_PARTS)]
+    """A new plan has none, and no class can follow it yet."""
     home: Annotated[int, msgspec.Meta(ge=0, le=90)] = 7
     """Days after the class in which a challenge that is met at home still counts."""
 

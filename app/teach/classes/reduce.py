@@ -18,7 +18,8 @@ import app.teach.classes.homework.rules
 import app.teach.classes.merging
 import app.teach.classes.more_time
 import app.teach.classes.questions
-import app.teach.classes.results  # noqa: F401
+import app.teach.classes.results
+import app.teach.classes.watched  # noqa: F401
 from app.learn.tasks.free_answers import comparison_key
 from app.sim.errors import Refused
 from app.teach.classes.events import (
@@ -79,6 +80,7 @@ from app.teach.classes.events import (
     Try,
     Unlink,
     Warn,
+    Watched,
     Went,
     Withdraw,
     Withhold,
@@ -95,10 +97,10 @@ MINUTE = 60_000
 BY_THE_LEAD = (
     Begin, Ask, Close, Again, Reveal, Group, Cover, Dismiss, Lock, Back, HandOver, TakeBack, Hide, Remove,
     Lower, Settle, Share, Devices, Play, End, Homework, Resume, Reopen, Merge, Assign, Pose, Demonstrate,
-    Extend, TimeUp, Explain, Release, Withhold, Moderate, Move, Present, Withdraw, Warn, Revise,
+    Extend, TimeUp, Explain, Release, Withhold, Moderate, Move, Present, Withdraw, Warn, Revise, Watched,
 )  # fmt: skip
 BY_THE_SERVER = (Join, Came, Went, Planned, Reach, Decide, Relink, Unlink, Deal, Erase)
-AFTER_THE_END = (Came, Went, Homework, Relink, Unlink, Merge, Assign, Extend, Erase, Settle)
+AFTER_THE_END = (Came, Went, Homework, Relink, Unlink, Merge, Assign, Extend, Erase, Settle, Watched)
 DURING_HOMEWORK = (Join, Attempted, Rename, Lock, Remove)
 BEGINNINGS = (Begin, Ask, Pose, Play, HandOver, Share)
 """With the first of them people no longer wait for each other."""

@@ -26,6 +26,7 @@ from app.teach.classes.nicknames import nickname
 from app.teach.classes.practice.dealer import Compute, Dealer
 from app.teach.classes.session import Session, wall_milliseconds
 from app.texts import Lang
+from app.visitors import SEAT_COOKIE
 
 log = logging.getLogger("quorumscope.classes")
 T = TypeVar("T")
@@ -45,7 +46,7 @@ MAX_COOKIE_DAYS = 399
 
 
 def seat_cookie(id: str) -> str:
-    return f"qs-seat-{id}"
+    return SEAT_COOKIE + id
 
 
 def lead_cookie(id: str) -> str:
@@ -304,6 +305,13 @@ class Classes:
             if it.class_facts.id in added
             or hmac.compare_digest(digest(cookies[lead_cookie(it.class_facts.id)]), it.class_facts.lead)
         ]
+
+    async def joined_by(self, cookies: Mapping[str, str]) -> list[ClassSummary]:
+        """Return the classes for which these cookies name a seat, the latest first. Whether that seat is
+        still theirs is checked when the class is opened."""
+        ids = [name.removeprefix(SEAT_COOKIE) for name in cookies if name.startswith(SEAT_COOKIE)]
+        ids = [id for id in ids if id.isalnum()][-MAX_LISTED_CLASSES:]
+        return await self._keeper.summaries(ids) if ids else []
 
     def student_of(self, session: Session, cookies: Mapping[str, str]) -> str:
         return self.student_with(session, cookies.get(seat_cookie(session.id), ""))

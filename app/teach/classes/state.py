@@ -10,7 +10,7 @@ import msgspec
 from msgspec.structs import replace
 
 from app.learn.tasks.attempt import Attempt, is_complete
-from app.teach.classes.events import AnswerOutcome, Assign, Improvise, Move, Place, Pose, Variant
+from app.teach.classes.events import AnswerOutcome, Assign, Improvise, Move, Place, Pose, Variant, Watched
 from app.teach.classes.plan import AnyPart, LessonPart, Plan, QuestionPart, shows_cluster
 from app.teach.classes.wording import Kind, Wordings
 from app.texts import Lang
@@ -323,6 +323,8 @@ class ClassState(msgspec.Struct, frozen=True):
     """Why the last press has not moved the class."""
     sole_part: AnyPart | None = None
     """In a class on one lesson: that lesson with the lead's notes and hidden steps."""
+    watched: tuple[Watched, ...] = ()
+    """The experiments that the class has seen to their ends."""
 
     @property
     def parts(self) -> tuple[AnyPart, ...]:

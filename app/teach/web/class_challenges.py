@@ -14,6 +14,7 @@ from app.sim.errors import Refused
 from app.teach.classes.events import Attempted
 from app.teach.classes.session import Session, wall_milliseconds
 from app.teach.classes.views import answers_of
+from app.teach.classes.watched import experiments_of
 from app.teach.lecture.lesson_rooms import explanation_of
 from app.teach.web import class_plan
 from app.teach.web.class_access import AClass, AStudent
@@ -92,13 +93,14 @@ async def _replay_for_student(
 
 @router.get("/classes/{id}/mine")
 async def mine(request: Request, session: AClass, student: AStudent) -> dict[str, Any]:
-    """For a student: gives what it has of the class afterwards, `{answers, lessons, until}`. These are its
-    last answer to each question, the class's lessons with their challenges and those it has met, and until
-    when one that is met at home counts."""
+    """For a student: gives what it has of the class afterwards, `{answers, lessons, until, experiments}`.
+    These are its last answer to each question, the class's lessons with their challenges and those it has
+    met, until when one that is met at home counts, and each experiment that the class has seen."""
     state, shelf = session.state, request.app.state.lessons
     lessons = await asyncio.to_thread(class_plan.homework, state, shelf, student)
     answers = await asyncio.to_thread(answers_of, state, student, lambda q: explanation_of(state, q, shelf))
-    return {"answers": answers, "lessons": lessons, "until": state.deadline_of(student)}
+    until = state.deadline_of(student)
+    return {"answers": answers, "lessons": lessons, "until": until, "experiments": experiments_of(state)}
 
 
 @router.post("/classes/{id}/home")

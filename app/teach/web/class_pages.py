@@ -24,7 +24,7 @@ from app.teach.web.class_access import (
 from app.teach.web.course_joining import student_address
 from app.teach.web.homework_pages import practice_page, results_page
 from app.texts import texts_of
-from app.visitors import has_course_cookie, public_address
+from app.visitors import has_course_cookie, has_seat_cookie, public_address
 from app.web.dependencies import the_hub
 from app.web.room_pages import picture_of_room
 
@@ -44,6 +44,7 @@ async def join_page(
     return render(
         request, "join.html", later=("pages", "join"), modules=modules_of("teach/join-main.js"),
         texts=texts_of([], "picture"), code=code, id=id, has_course=has_course_cookie(request),
+        has_seat=has_seat_cookie(request),
     )  # fmt: skip
 
 

@@ -109,6 +109,8 @@ async def open_planned(
 ) -> tuple[Session, str]:
     """Open a class at the first part of its plan, with the cluster paused until the class begins. Return the
     class's session and the lead's token. `plan_id` names the stored plan that this is."""
+    if not plan.parts:
+        raise Refused("plan-empty")
     await asyncio.to_thread(check_plan, plan, shelf)
     room = await room_of(hub, shelf, plan.parts[0])
     title: dict[str, str] = {

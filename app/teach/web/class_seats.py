@@ -8,12 +8,12 @@ from app.sim.errors import Refused
 from app.teach.classes.registry import seat_cookie
 from app.teach.classes.session import Session
 from app.teach.courses.course import find_course
-from app.teach.web.class_access import AClass, AStudent, Owned, SomeClasses, set_cookie
+from app.teach.web.class_access import AClass, AStudent, Owned, SomeClasses, private_json, set_cookie
 from app.teach.web.class_lead_link import PrivateLink, with_qr_code
 from app.teach.web.classes import Proof
 from app.teach.web.course_access import known_student, the_database
 from app.teach.web.course_students import personal_link
-from app.visitors import address, public_address
+from app.visitors import address, prefix, public_address
 from app.web.dependencies import AHub
 
 router = APIRouter(prefix="/api", tags=["classes"])
@@ -21,6 +21,19 @@ router = APIRouter(prefix="/api", tags=["classes"])
 
 def _personal_link(request: Request, session: Session, proof: str) -> PrivateLink:
     return with_qr_code(f"{public_address(request)}/class/{session.id}#seat={proof}")
+
+
+@router.get("/seats")
+async def joined_classes(request: Request, classes: SomeClasses) -> Response:
+    """List the classes that this browser has joined, the latest first: `[{url, title, opened, ended}…]`.
+    Those of a course are left to the course's page."""
+    joined = [it for it in await classes.joined_by(request.cookies) if not it.class_facts.course]
+    return private_json([
+        {"url": f"{prefix(request)}/class/{facts.id}", "title": facts.title, "opened": facts.opened}
+        | {"ended": it.ended}
+        for it in joined
+        for facts in [it.class_facts]
+    ])  # fmt: skip
 
 
 @router.post("/classes/{id}/seat/link")

@@ -138,5 +138,6 @@ startPage(ctx => {
   takesCookies();
   mountChoice(i18n);
   if (byId('courses')) import('./student/courses.js').then(({offerCourses}) => offerCourses(byId('courses'), i18n));
+  if (byId('joined')) import('./student/classes.js').then(({offerClasses}) => offerClasses(byId('joined'), i18n));
   for (const button of /** @type {HTMLButtonElement[]} */ (queryAll('button[disabled]'))) button.disabled = false; // from now on they answer
 });

@@ -80,13 +80,14 @@ from app.teach.classes.events.questions import (
     Reopen,
     Reveal,
     TimeUp,
+    Watched,
 )
 
 Said = (
     Ask | Close | Again | Reveal | Group | Cover | Dismiss | Lock | Back | HandOver | TakeBack
     | Rename | Hide | Remove | Lower | Settle | Share | Devices | Play | End | Place | Answer | Hand
     | Write | Vote | Try | Follow | Claim | Begin | Homework | Improvise | Resume | Record | Reopen | Merge
-    | Respond | Extend | Explain | Release | Withhold | Moderate
+    | Respond | Extend | Explain | Release | Withhold | Moderate | Watched
 )  # fmt: skip
 """What may come over a socket."""
 
@@ -103,5 +104,5 @@ __all__ = [
     "Lock", "Lower", "Merge", "Moderate", "Move", "Place", "Planned", "Play", "Pose", "Practice", "Present",
     "Prove", "Reach", "Record", "Release", "Relink", "Remove", "Rename", "Reopen", "Respond", "Responded",
     "Resume", "Reveal", "Revise", "Rules", "Said", "Settle", "Share", "Solve", "TakeBack", "TimeUp", "Try",
-    "Unlink", "Variant", "Vote", "Warn", "Went", "Withdraw", "Withhold", "Write",
+    "Unlink", "Variant", "Vote", "Warn", "Watched", "Went", "Withdraw", "Withhold", "Write",
 ]  # fmt: skip

@@ -56,6 +56,16 @@ class Ask(Base, frozen=True, tag="ask", omit_defaults=True):
     """The command of a timer that gives a plan's experiment its other ending."""
 
 
+class Watched(Base, frozen=True, tag="watched", omit_defaults=True):
+    """The class has seen a `story` to its end. Students find its `title` and `link` afterwards.
+    `is_other` marks the other ending of the one before it."""
+
+    story: Text
+    title: Texts
+    link: Link
+    is_other: bool = False
+
+
 class Close(Base, frozen=True, tag="close"):
     """The lead closes the question: it takes answers only from students with more time."""
 

@@ -19,6 +19,8 @@ const TAPE = '<script type="text/plain" id="tape">',
   STILL = '<figure class="still">';
 /** Whether no other computer reaches our links. */
 const isLocal = () => /^https?:\/\/(localhost|127\.|\[::1\])/.test(homeAddress());
+/** A static site has no classes, and its header does not offer one. */
+const hasClasses = () => Boolean(document.querySelector('.open-class'));
 const SIZES = {small: [480, 300], middle: [720, 450], large: [960, 600]};
 /** In pixels: under the picture of a frame. */
 const BAR = 38;
@@ -316,6 +318,7 @@ export class ShareDialog {
       name = `share.link.${tells ?? kind}`;
     return html`<li><div><h3>${t(name)}</h3><p>${t(agenda || tells ? `${name}.text` : 'share.link.text')}</p></div>
       ${this.said?.problem ? nothing : html`<button class="button small primary" data-focus ?disabled=${!this.url} @click=${() => this.copyLink()}>${t('share.link.copy')}</button>`}
+      ${tells && this.url && hasClasses() ? html`<a class="button small" href=${`${BASE}/plans${new URL(this.url).hash}`} target="_blank">${t('share.plan')}</a>` : nothing}
       ${this.saying('link')}
       ${this.url ? html`<textarea readonly rows="2" spellcheck="false" aria-label=${t(name)} .value=${this.url} @focus=${select}></textarea>` : nothing}</li>`;
   }

@@ -15,8 +15,13 @@ const MOVED = ['#make', '#own'];
 async function welcomeBack(i18n) {
   const keys = orElse(() => Object.keys(localStorage), []);
   const hasCourse = 'course' in document.body.dataset || keys.includes('quorumscope.course');
-  if (hasCourse || keys.some(key => /^quorumscope\.(progress\.(skill|plan|lesson)|practice|lessons)/.test(key)))
-    (await import('./returning.js')).mountReturning(i18n, hasCourse);
+  const hasJoined = 'joined' in document.body.dataset;
+  if (
+    hasCourse ||
+    hasJoined ||
+    keys.some(key => /^quorumscope\.(progress\.(skill|plan|lesson)|practice|lessons)/.test(key))
+  )
+    (await import('./returning.js')).mountReturning(i18n, hasCourse, hasJoined);
 }
 
 function start() {

@@ -1,4 +1,4 @@
-/** Leads a returning student to their courses, to today's review, and to their next lesson. */
+/** Leads a returning student to their courses, to their latest class, to today's review, and to their next lesson. */
 
 import {fetchJson} from '../../core/api.js';
 import {BASE} from '../../core/base.js';
@@ -8,9 +8,11 @@ import {tryStyles} from '../../core/styles.js';
 import {currentPlace} from '../../learn/progress/paths.js';
 import {progress} from '../../learn/progress/store.js';
 import {reviewCard} from '../../learn/review/card.js';
+import {loadJoined, wordsOfJoined} from '../../pages/joined.js';
 
 /** @typedef {import('../../core/i18n.js').I18n} I18n */
 /** @typedef {Record<string, import('../../learn/progress/paths.js').Path>} Paths */
+/** @typedef {import('../../pages/joined.js').JoinedClass} JoinedClass */
 /** `open` counts the tasks to do, and `next` is the first date. @typedef {{title: string, url: string, open: number, next: number, live: string}} Course */
 
 /** @param {string} href @param {string} title @param {string} text */
@@ -26,6 +28,12 @@ function courseCard({title, url, open, next, live}, i18n) {
   return card(url, title, i18n.t(key, {count: open, day: deadlineText(next, i18n)}));
 }
 
+/** @param {JoinedClass} joined @param {I18n} i18n */
+function classCard(joined, i18n) {
+  const {name, text} = wordsOfJoined(joined, i18n);
+  return card(joined.url, name, text);
+}
+
 /** For a learner who is on no path, it leads to the contents. @param {Paths} paths @param {I18n} i18n */
 function lessonCard(paths, i18n) {
   const place = currentPlace(paths);
@@ -36,17 +44,24 @@ function lessonCard(paths, i18n) {
 
 const hasLessons = () => progress.names('lesson').some(name => progress.of('lesson', name).at);
 
-/** @param {I18n} i18n @param {boolean} hasCourse */
-export async function mountReturning(i18n, hasCourse) {
+/** @param {I18n} i18n @param {boolean} hasCourse @param {boolean} hasJoined a class */
+export async function mountReturning(i18n, hasCourse, hasJoined) {
   const root = h('div', {class: 'h-returning'});
   /** @type {Course[]} */ let courses = [];
+  /** @type {JoinedClass[]} */ let joined = [];
   /** @type {Paths} */ let paths = {};
   const draw = () => {
     const lessons = hasLessons() ? [lessonCard(paths, i18n)] : [];
-    root.replaceChildren(...courses.map(it => courseCard(it, i18n)), review, ...lessons);
+    root.replaceChildren(
+      ...courses.map(it => courseCard(it, i18n)),
+      ...joined.map(it => classCard(it, i18n)),
+      review,
+      ...lessons,
+    );
   };
   const load = async () => {
     if (hasCourse) courses = await fetchJson('/api/courses').catch(() => courses);
+    if (hasJoined) joined = (await loadJoined()).slice(0, 1);
     if (hasLessons()) paths = await fetchJson('/paths.json').catch(() => paths);
   };
   const [review] = await Promise.all([reviewCard(i18n), i18n.more('returning'), tryStyles('returning'), load()]);

@@ -1,21 +1,23 @@
-/** A student's page when the class is over: its answers, the lessons, and the challenges to finish at home. */
+/** A student's page when the class is over: the experiments, its answers, the lessons, and the challenges to finish at home. */
 
 import {BASE} from '../../core/base.js';
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {fetchJson} from '../../core/api.js';
 import {openHomework} from '../../learn/lesson/source.js';
 import {deadlineText} from '../../core/dates.js';
+import {inLanguage} from './agenda.js';
 import {inOwnLanguage, inWords} from './model.js';
 import {SeatLink} from './seatlink.js';
 
 /** @import {Desk} from './desk.js' */
+/** @typedef {{title: Record<string, string>, link: string, isOther: boolean}} Watched */
 
 export class Home {
   /** @param {Desk} desk @param {string} id of the class */
   constructor(desk, id) {
     this.desk = desk;
     this.id = id;
-    /** @type {{answers: any[], lessons: any[], until: number}|null} */ this.mine = null;
+    /** @type {{answers: any[], lessons: any[], until: number, experiments: Watched[]}|null} */ this.mine = null;
     this.asked = false;
     this.link = new SeatLink(desk, 'seat/link');
   }
@@ -49,10 +51,21 @@ export class Home {
       ${coursePage ? html`<p class="k-row"><a class="button primary" href=${coursePage}>${t('class.to-course')}</a></p>` : nothing}
       <p class="k-note">${t('class.seat.yours', {name: you?.name})}</p>${this.link.template()}</section>`;
     if (!this.mine) return over;
-    const {answers, lessons} = this.mine;
+    const {answers, experiments, lessons} = this.mine;
     const homework = everybody.skills || lessons.length ? this.homework(lessons) : nothing;
-    return html`${everybody.skills ? [homework, over] : [over, homework]}
+    return html`${everybody.skills ? [homework, over] : [over, homework]}${this.experiments(experiments)}
       ${answers.length ? html`<section class="card k-card k-mine" aria-labelledby="k-mine"><h2 id="k-mine">${t('class.mine')}</h2><ol>${answers.map(q => this.answer(q))}</ol></section>` : nothing}`;
+  }
+
+  /** @param {Watched[]} watched */
+  experiments(watched) {
+    const {i18n} = this.desk.ctx;
+    const item = (/** @type {Watched} */ {title, link, isOther}) =>
+      html`<li>${isOther ? html`<span class="k-note">${i18n.t('class.experiment.is-other')}</span><br>` : nothing}
+        ${link ? html`<a href=${BASE + link}>${inLanguage(title, i18n)}</a>` : inLanguage(title, i18n)}</li>`;
+    if (!watched.length) return nothing;
+    return html`<section class="card k-card k-mine k-watched" aria-labelledby="k-watched"><h2 id="k-watched">${i18n.t('class.mine.experiments')}</h2>
+      <ol>${watched.map(item)}</ol></section>`;
   }
 
   /** The skills and the challenges. @param {any[]} lessons */

@@ -2,11 +2,13 @@
  * the explanation. */
 
 import {bodyOf} from '../../core/events.js';
-import {predictionFor, wordsIn} from '../../figure/story/prediction.js';
+import {shortServiceName} from '../../core/words.js';
+import {predictionFor, standaloneText, wordsOf} from '../../figure/story/prediction.js';
 import {experiment, onService, playerOf} from '../../room/actions/common.js';
 import {endingsOf} from './endings.js';
 import {commandsOf, isAsPlanned, reachPose} from './experiment.js';
-import {linkOfStory} from './story-link.js';
+import {inBothLanguages} from './languages.js';
+import {Minutes} from './minutes.js';
 import {hasToldFate} from './story-press.js';
 import {shownSentence} from './turns.js';
 
@@ -15,10 +17,19 @@ import {shownSentence} from './turns.js';
 
 /** The prediction that a retry does not count for. */
 const OF_ENTRY = 'survives';
-const LANGS = /** @type {const} */ (['en', 'zh']);
 
 /** A short name for a text of any length. @param {string} text */
 const digest = text => [...text].reduce((sum, char) => (Math.imul(sum, 31) + char.charCodeAt(0)) >>> 0, 0);
+
+/** The words that a class keeps. They are read without the picture, too. @param {Prediction} prediction @param {import('../../types.js').Ctx} ctx */
+export function wordsForClass(prediction, ctx) {
+  const {i18n, lens} = ctx;
+  const text = i18n.t('predict.in', {
+    protocol: shortServiceName(ctx, lens.service),
+    text: standaloneText(prediction, i18n),
+  });
+  return {...wordsOf(prediction, i18n), text};
+}
 
 export class Predicting {
   /** @param {import('./desk.js').Desk} desk */
@@ -33,6 +44,7 @@ export class Predicting {
     this.isAsking = false;
     /** The id of the last question whose run has been reported as over. */
     this.answered = '';
+    this.minutes = new Minutes(desk, this);
     const draw = () => {
       this.dismissIfLeft();
       this.answerAtEnd();
@@ -60,13 +72,24 @@ export class Predicting {
     return asked?.key?.split('\n')[3] === OF_ENTRY && hasToldFate(ctx.playhead.roomPlayer);
   }
 
+  /** Whether the story on stage shows its last sentence. */
+  get isAtEnd() {
+    const player = this.desk.ctx.playhead.roomPlayer;
+    return Boolean(player?.beat && (player.isLast || this.isAtFate));
+  }
+
+  /** Whether the story on stage is the other ending of an experiment. */
+  get isOtherEnding() {
+    return Boolean(this.desk.model.screen.experiment?.isOther);
+  }
+
   /** The server keeps the answer from the class until the story's last sentence has been played. */
   answerAtEnd() {
     const {ctx, line, model} = this.desk;
     const {id, awaitsRun} = model.everybody.question ?? {};
     const player = ctx.playhead.roomPlayer;
     if (!id || !awaitsRun || id === this.answered || line.state !== 'open' || ctx.store.isPrivate) return;
-    if (!player?.beat || !(player.isLast || this.isAtFate) || !(player.hasMoved || player.isFinished)) return;
+    if (!this.isAtEnd || !(player?.hasMoved || player?.isFinished)) return;
     this.answered = id;
     line.say('reveal').catch(({code}) => {
       if (code === 'offline') this.answered = ''; // otherwise another device was first
@@ -216,7 +239,7 @@ export class Predicting {
   /** @param {Prediction} prediction @returns {Promise<Ask>} */
   async inWords(prediction) {
     const {i18n} = this.desk.ctx;
-    const [en, zh] = await Promise.all(LANGS.map(lang => wordsIn(prediction, lang, i18n)));
+    const {en, zh} = await inBothLanguages(this.desk.ctx, speaking => wordsForClass(prediction, speaking));
     const words = {en: {text: en.text, choices: en.choices}, zh: {text: zh.text, choices: zh.choices}};
     const truth = String(prediction.choices.indexOf(prediction.truth));
     const reason = {en: en.reason, zh: zh.reason};
@@ -225,7 +248,7 @@ export class Predicting {
 
   /** @param {Ask} question @returns {Promise<Ask>} */
   async aboutStory(question) {
-    return {...question, predicts: true, key: this.key, link: await linkOfStory(this.desk)};
+    return {...question, predicts: true, key: this.key, link: (await this.minutes.record)?.link};
   }
 
   // -- a question that its story would not answer ------------------------------------------------------------

@@ -14,6 +14,7 @@ import {Unreadable} from '../../core/unreadable.js';
 import {announce} from '../../core/announcer.js';
 import {lacksDescription} from '../description.js';
 import {focusOn, keepingFocus} from '../focus.js';
+import {takeLinkFor} from './adding.js';
 import {PlanDraft} from './draft.js';
 import {Dragging} from './dragging.js';
 import {takeLink} from './experiment.js';
@@ -125,6 +126,7 @@ class Editor {
       remember(this.key, this.plan.title);
       await this.offerLessons();
       [this.classes] = await Promise.all([loadClasses(this.key), this.loadPreviews()]);
+      await this.addExperiment(takeLinkFor(this.key));
     });
   }
 
@@ -175,12 +177,15 @@ class Editor {
     return kept;
   }
 
-  /** An experiment's link that is pasted outside the fields goes to a part that waits for one, or becomes a part.
-   * @param {ClipboardEvent} e */
-  async onPaste(e) {
-    const text = e.clipboardData?.getData('text') ?? '';
+  /** @param {ClipboardEvent} e */
+  onPaste(e) {
     const isInField = /** @type {Element} */ (e.target).closest?.('input, textarea, dialog');
-    if (isInField || !linkIn(text) || !this.plan) return;
+    if (!isInField) this.addExperiment(e.clipboardData?.getData('text') ?? '');
+  }
+
+  /** The experiment whose link is in the text goes to a part that waits for one, or becomes a part. @param {string} text */
+  async addExperiment(text) {
+    if (!linkIn(text) || !this.plan) return;
     const empty = this.plan.parts.findLast((/** @type {any} */ it) => it.kind === 'experiment' && !it.moment);
     if (!empty && this.plan.parts.length >= MAX_PARTS) return;
     const part = empty ?? fresh('experiment');
@@ -244,7 +249,11 @@ class Editor {
     if (to >= 0) this.plan.parts.splice(to, 0, part);
     this.onChange();
     announce(this.i18n.t(to < 0 ? 'plan.removed' : 'plan.moved', {number: from + 1, to: to + 1}));
-    if (to < 0) focusOn(this.cardOf(this.plan.parts[from] ?? this.plan.parts.at(-1))?.querySelector('h2'));
+    if (to < 0)
+      focusOn(
+        this.cardOf(this.plan.parts[from] ?? this.plan.parts.at(-1))?.querySelector('h2') ??
+          this.root.querySelector('.pl-add button'),
+      );
   }
 
   async showStoryboard() {
@@ -306,8 +315,8 @@ class Editor {
             html`<label class="h-field">${t(`plan.title.${lang}`)}<input type="text" maxlength="100" .value=${live(title[lang] ?? '')} @input=${this.edits(value => (title[lang] = value))}></label>`,
         )}</div>
         ${this.strip()}
-        <div class="pl-tools"><button type="button" class="button primary" @click=${async () => (await this.save()) && this.runAndReport(() => openClassWithPlan(this.plan, this.key))}>${t('plans.teach')}</button>
-          <button type="button" class="button" @click=${async () => (await this.save()) && this.runAndReport(() => this.showStoryboard())}>${t('class.storyboard')}</button>
+        <div class="pl-tools"><button type="button" class="button primary" ?disabled=${!parts.length} @click=${async () => (await this.save()) && this.runAndReport(() => openClassWithPlan(this.plan, this.key))}>${t('plans.teach')}</button>
+          <button type="button" class="button" ?disabled=${!parts.length} @click=${async () => (await this.save()) && this.runAndReport(() => this.showStoryboard())}>${t('class.storyboard')}</button>
           <button type="button" class="button" @click=${() => this.runAndReport(() => this.download())}>${t('plan.file')}</button>
           <button type="button" class="button" @click=${() => this.copyPlan()}>${t('plan.copy')}</button>
           ${this.remove()}</div>
@@ -382,7 +391,7 @@ class Editor {
           <input type="number" min="1" max=${length} .value=${live(String(n + 1))} aria-label=${t('plan.position', {number: n + 1})} title=${t('plan.position', {number: n + 1})} @change=${moveTo}></div><span>${t(part.hidden ? 'plan.hidden' : 'plan.begins', {minutes: begins})}</span>
         <label><input type="number" min="1" max="240" .value=${live(String(part.minutes))} @input=${this.edits(value => (part.minutes = Number(value)))} aria-label=${t('plan.minutes', {number: n + 1})}> ${t('plan.min')}</label></div>
       <div class="pl-what"><h2 aria-label="${n + 1}. ${t(`plan.kind.${part.kind}`)}">${t(`plan.kind.${part.kind}`)}</h2>${this.form.template(part)}${this.lacking === part ? html`<p class="pl-said">${t('plan.lacks', {what: this.lacks})}</p>` : nothing}${this.problemAt === part ? this.problemHere(part) : nothing}</div>
-      <div class="pl-moves">${tool('↑', 'plan.up', n - 1, n === 0)}${tool('↓', 'plan.down', n + 1, n === length - 1)}${tool('✕', 'plan.remove', -1, length === 1)}</div></li>`;
+      <div class="pl-moves">${tool('↑', 'plan.up', n - 1, n === 0)}${tool('↓', 'plan.down', n + 1, n === length - 1)}${tool('✕', 'plan.remove', -1, false)}</div></li>`;
   }
 
   copyPlan() {

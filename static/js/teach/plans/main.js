@@ -4,9 +4,10 @@ import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {pickedFile, readTextFile} from '../../core/textfile.js';
 import {Unreadable} from '../../core/unreadable.js';
 import {attempt, byId, mountPage, queryAll} from '../../pages/page.js';
+import {offerPlansForLink} from './adding.js';
 import {storePlanFile} from './images.js';
 import {changeCopy, copyOf, currentPlan, returnToOriginal} from './ready.js';
-import {addressOf, storePlan, openClassWithPlan} from './storage.js';
+import {addressOf, emptyPlan, storePlan, openClassWithPlan} from './storage.js';
 import {mountShares} from '../../pages/share/buttons.js';
 
 /** @type {any} */ let i18n;
@@ -24,12 +25,6 @@ const openFile = file =>
     if (/^image\/|^application\/pdf$/.test(file.type)) throw new Unreadable('plan-is-slide', {path: file.name});
     location.href = addressOf(await storePlanFile(await readTextFile(file)));
   }, i18n);
-
-const fresh = () => ({
-  version: 1,
-  title: {en: 'My class', zh: '我的课'},
-  parts: [{kind: 'lesson', minutes: 12, lesson: 'raft-election'}],
-});
 
 /** Says on a ready plan's card that its buttons use the teacher's copy. @param {HTMLElement} card @param {any} ready */
 function drawCopy(card, ready) {
@@ -68,7 +63,7 @@ function offerPlan(card) {
 }
 
 function listen() {
-  byId('new').addEventListener('click', () => copyPlan(fresh()));
+  byId('new').addEventListener('click', () => copyPlan(emptyPlan()));
   byId('file').addEventListener('change', e => openFile(pickedFile(e)));
   for (const card of queryAll('article[data-plan]')) offerPlan(card);
   for (const el of queryAll('main [disabled]')) el.removeAttribute('disabled'); // from now on they answer
@@ -78,4 +73,5 @@ mountPage(ctx => {
   ({i18n} = ctx);
   listen();
   mountShares(i18n);
+  attempt(() => offerPlansForLink(i18n), i18n);
 });

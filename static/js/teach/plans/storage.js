@@ -43,6 +43,8 @@ const bearer = key => ({Authorization: `Bearer ${key}`});
 /** @param {string} key */
 export const addressOf = key => `${BASE}/plan#${key}`;
 
+export const emptyPlan = () => ({version: 1, title: {en: 'My class', zh: '我的课'}, parts: []});
+
 /** Under a new link. @param {any} plan @returns {Promise<string>} its key */
 export const storePlan = async plan => (await postJson('/api/plans', {plan})).key;
 

@@ -1,0 +1,43 @@
+/** The desk tells the server of every story that the class has seen to its end. Students find them afterwards (home.js). */
+
+import {recordOfStory} from './story-link.js';
+
+export class Minutes {
+  /** @param {import('./desk.js').Desk} desk @param {import('./predicting.js').Predicting} predicting */
+  constructor(desk, predicting) {
+    this.desk = desk;
+    this.predicting = predicting;
+    /** The story on stage. Its record is made when it begins, because the next press after its end may delete its branch.
+     * @type {{story: string, record: ReturnType<typeof recordOfStory>, isReported: boolean}|null} */
+    this.current = null;
+    desk.ctx.playhead.addView({everyFrame: true, draw: () => this.follow()});
+  }
+
+  /** The title and link of the story on stage, or undefined without one. */
+  get record() {
+    const {ctx, model} = this.desk;
+    const {origin, isPreparing} = ctx.playhead.roomPlayer ?? {};
+    const isOfClass = !ctx.store.isPrivate && !model.everybody.plays && !model.everybody.waits;
+    if (!origin?.actions.length || isPreparing || !isOfClass || !ctx.store.event(origin.after)) return undefined;
+    const story = `${model.everybody.plan?.at ?? 0} ${this.predicting.story}`;
+    if (story !== this.current?.story) {
+      const record = recordOfStory(this.desk, origin).catch(() => ({title: {}, link: ''})); // offline: the class goes on
+      this.current = {story, record, isReported: false};
+    }
+    return this.current.record;
+  }
+
+  async follow() {
+    const {line, model} = this.desk;
+    if (model.everybody.ended || !this.record) return;
+    const {current, predicting} = this;
+    if (!current || current.isReported || !predicting.isAtEnd || line.state !== 'open') return;
+    current.isReported = true;
+    const {isOtherEnding} = predicting;
+    const {title, link} = await current.record;
+    if (!title.en) return;
+    await line
+      .say('watched', {story: current.story, title, link, is_other: isOtherEnding})
+      .catch(({code}) => (current.isReported = code !== 'offline'));
+  }
+}

@@ -1,0 +1,67 @@
+"""What a student has of the experiments afterwards, and the way back to the class."""
+
+import json
+
+import msgspec
+
+from app.teach.classes.events import LEAD, Watched, Went
+from app.teach.classes.facts import Fact, pack, unpack
+from app.teach.classes.watched import experiments_of
+from tests.serving import serving
+from tests.teach.classes.test_experiments import LINK, PREDICTION, SLIDE, TOLD
+from tests.teach.classes.test_lecture import held_on
+
+FIRST = {"story": "0 a", "title": {"en": "What if?", "zh": "会怎样？"}, "link": LINK}
+
+
+@held_on(TOLD, SLIDE)
+async def test_each_story_is_kept_once_and_outlasts_a_restart(world):
+    for fields in (FIRST, FIRST | {"story": "0 b", "is_other": True}, FIRST):
+        await world.say(world.desk, "watched", **fields)
+    await world.restart()
+    assert experiments_of(world.state) == [
+        {"title": FIRST["title"], "link": LINK, "isOther": is_other} for is_other in (False, True)
+    ]
+
+
+@held_on(TOLD, SLIDE)
+async def test_no_ending_is_given_out_during_a_prediction(world):
+    await world.say(world.desk, "watched", **FIRST)
+    await world.say(world.desk, "ask", **PREDICTION)
+    assert not experiments_of(world.state)
+    await world.say(world.desk, "reveal")
+    assert not experiments_of(world.state)
+    await world.say(world.desk, "reveal")
+    assert experiments_of(world.state)
+
+
+@held_on(SLIDE)
+async def test_only_the_lead_adds_one_and_its_link_stays_on_this_server(world):
+    for device, link in ((world.phones[0], LINK), (world.desk, "//example.org/open#e=1")):
+        assert (await world.say(device, "watched", **FIRST | {"link": link}))["type"] == "refused"
+    assert not world.state.watched
+
+
+def test_a_version_without_them_reads_an_event_that_changes_nothing():
+    fact = Fact(LEAD, 1, Watched(**FIRST))
+    assert unpack(pack(fact)) == fact
+    assert msgspec.convert(json.loads(pack(fact))[2], Went) == Went(LEAD)
+
+
+def test_a_browser_is_told_only_the_classes_that_it_has_joined():
+    with serving(live=False) as served:
+        plans = [{"version": 1, "title": {"en": it}, "parts": [SLIDE | {"minutes": 1}]} for it in "AB"]
+        first, _ = (served.http.post("/api/classes", json={"plan": it}).json() for it in plans)
+        assert served.http.get("/api/seats").json() == []
+        served.http.post("/api/join", json={"id": first["id"], "name": "Ada"})
+        assert [(it["url"], it["title"]["en"]) for it in served.http.get("/api/seats").json()] == [
+            (f"/class/{first['id']}", "A")
+        ]
+
+
+def test_an_empty_plan_is_kept_but_opens_no_class():
+    plan = {"version": 1, "title": {"en": "Mine"}, "parts": []}
+    with serving(live=False) as served:
+        assert served.http.post("/api/plans", json={"plan": plan}).status_code == 201
+        assert served.http.post("/api/plans/storyboard", json={"plan": plan}).json()["parts"] == []
+        assert served.http.post("/api/classes", json={"plan": plan}).json()["code"] == "plan-empty"
