@@ -53,7 +53,9 @@ export class OrderJudge {
 
   ofTurns(told, events) {
     const isTold = ({node, time}) => told.some(({from, params, subject}) => from === time && [params.node, params.leader, ...subject].includes(node));
-    return broken('the story', {'it tells each change of leader': events.filter(e => this.isTurn(e)).every(isTold)});
+    // In ZAB the votes decide before the winner leads.
+    const isElected = ({node, time}) => told.findLast(({from, phase}) => from < time && phase === 'beat.phase.leader')?.params.leader === node;
+    return broken('the story', {'it tells each change of leader': events.filter(e => this.isTurn(e)).every(e => isTold(e) || (isElected(e) && dataOf(e, 'established')))});
   }
 }
 

@@ -4,6 +4,7 @@ import {messageOf} from '../../static/js/core/reduce.js';
 import {AFTERMATH} from './claims/aftermath.js';
 import {ARRANGED} from './claims/arranged.js';
 import {BEATS} from './claims/beats.js';
+import {BRIEF} from './claims/brief.js';
 import {ofComparison} from './claims/comparison.js';
 import {CONCLUSIONS} from './claims/conclusions.js';
 import {ENTRIES} from './claims/entries.js';
@@ -15,7 +16,7 @@ const MEMORY_EVENTS = 6000;
 
 /** That a story has no result says nothing about the run. */
 const NO_FACT = {unsettled: () => ({})};
-const CLAIMS = {...BEATS, ...CONCLUSIONS, ...AFTERMATH, ...ARRANGED, ...ENTRIES, ...TREE, ...NO_FACT};
+const CLAIMS = {...BEATS, ...BRIEF, ...CONCLUSIONS, ...AFTERMATH, ...ARRANGED, ...ENTRIES, ...TREE, ...NO_FACT};
 
 /** What a beat or a conclusion claims. @param {string} key */
 export const storyClaimsOf = key => CLAIMS[key.replace(/^(beat|conclusion)\./, '')];

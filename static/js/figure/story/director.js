@@ -27,6 +27,7 @@ import {Run} from './run.js';
  * @property {number} end the time of that conclusion
  * @property {Experiment} [action] the commands with which it begins
  * @property {Experiment} [asked] the request or order that it is about
+ * @property {boolean} [isBrief] whether it goes straight to what becomes of a write
  * @property {boolean} [isFamiliar] whether the page has shown all of its kinds of beats before
  * @property {Narration[]} [passable] if set, familiar beats are hastened, and these lose their sentences (familiar.js)
  * @property {boolean} [isStuck] whether nothing more comes of it without a repair
@@ -56,16 +57,19 @@ export function direct(lens, stretch, experiment, isArranged = false) {
   const {question, time, conclusion, isOverdue, answer} = follow(experiment, whole, settled);
   const {asked} = experiment;
   const outcome = asked && outcomeOf(asked, whole, settled);
-  const run = new Run(lens, {...stretch, end: isState(conclusion) ? Math.max(time, settled) : time}, conclusion, asked);
+  const until = isState(conclusion) ? Math.max(time, settled) : time;
+  const run = new Run(lens, {...ofAction(stretch, lens), end: until}, conclusion, asked);
   const own = ownStory(run);
   const isUntold = (/** @type {Sentence} */ one) =>
-    !own?.some(cue => cue.key === one.key || (one === outcome?.sentences[0] && tells(cue, outcome)));
+    !own?.some(cue => [cue.key, cue.covers].includes(one.key) || (one === outcome?.sentences[0] && tells(cue, outcome)));
   const early = conclusion.filter(one => answer.time < run.end && answer.sentences.some(it => isEqual(one, it)));
   const answers = early
     .filter(isUntold)
     .map(({key, params}) => ({from: answer.time, key, params, phase: 'result', txn: params.txn}));
   const told = withLosses([...(own ?? plainStory(run)), ...answers], run, experiment);
-  const middle = withLooseEnds(withSurprises(told, run, experiment.began), run, asked);
+  const all = withLooseEnds(withSurprises(told, run, experiment.began), run, asked);
+  const isBrief = all.some(cue => cue.isBrief);
+  const middle = isBrief ? toThePoint(all, experiment) : all;
   const end = Math.min(run.end, Math.max(time, ...middle.map(({from, to = from}) => to + 1)));
   // A protocol's first cue says what was asked. That a timer was made to run out, it says only of a candidate's.
   const saysAction = experiment.asks.length > 0 && (!experiment.isTimeout || middle[0]?.phase === 'candidate');
@@ -98,6 +102,7 @@ export function direct(lens, stretch, experiment, isArranged = false) {
     action: experiment,
     asked,
     isOverdue,
+    isBrief,
     next: [...next, ...(experiment.asks.length ? REPAIRS : ['still', lens.invitations.ask.name])],
     isStuck: next.some(name => REPAIRS.includes(name)) || conclusion.some(({needsRepair}) => needsRepair),
   };
@@ -110,17 +115,18 @@ export function direct(lens, stretch, experiment, isArranged = false) {
  */
 export function withSequel(story, lens, stretch, most) {
   const {settled = 0, began} = stretch;
-  const whole = new Run(lens, {...stretch, end: settled});
+  const whole = new Run(lens, {...(story.action ? ofAction(stretch, lens) : stretch), end: settled});
   const beats = [...story.beats];
   const result = beats.at(-1);
   for (let time = Math.max(result?.to ?? began, story.end); time < settled; ) {
     const run = whole.part(time, settled);
-    const cues = withLooseEnds(
+    const all = withLooseEnds(
       withLosses(unprovoked(run, MOST_CUES), whole, story.action, time),
       run,
       story.asked,
       beats,
     );
+    const cues = story.isBrief || all.some(cue => cue.isBrief) ? toThePoint(all) : all;
     if (!cues.length) break;
     const more = finish(cues, run, beats.length);
     if (beats.length + more.length > most) return {...story, beats, result, isComplete: false};
@@ -130,6 +136,21 @@ export function withSequel(story, lens, stretch, most) {
   const answered = story.asked?.outcome?.time ?? 0;
   const upshot = beats.slice(story.beats.length).findLast(({from}) => from <= answered);
   return {...story, beats, result, upshot, isComplete: true};
+}
+
+/** Without a look-ahead a story may end before the write's fate, and with a seeded bug the steps are its point.
+ * @param {Stretch} stretch @param {Lens} lens @returns {Stretch} */
+const ofAction = (stretch, {described, hidesLaws}) => ({
+  ...stretch,
+  mayBeBrief: Boolean(stretch.settled) && !described.mutant && !hidesLaws,
+});
+
+/** Leaves out the housekeeping. Where an action has touched a sender's last messages, its opening says which arrive.
+ * @param {Cue[]} cues @param {Experiment} [action] */
+function toThePoint(cues, action) {
+  const senders = action?.mishaps.map(({message}) => message.src) ?? [];
+  const isInOpening = (/** @type {Cue} */ {params}) => params.cause && senders.includes(params.src[0]);
+  return cues.filter(cue => !cue.isMinor && !cue.isDetail && !isInOpening(cue));
 }
 
 /** Whether a conclusion says how the cluster stands, and not what has just happened. Only situations have a weight.
@@ -260,7 +281,7 @@ function shortened(all, told) {
  * @param {Cue[]} all @param {Run} run @param {number} [told] the number of beats before these @returns {Narration[]} */
 export function finish(all, run, told = 0) {
   const cues = shortened(all, told);
-  return cues.map(({isMinor, isDetail, cause, from, to = from, message = 0, timers = false, ...cue}, i) => ({
+  return cues.map(({isMinor, isDetail, isBrief, covers, cause, from, to = from, message = 0, timers = false, ...cue}, i) => ({
     ...{...cue, from, message, timers},
     to: Math.max(from, Math.min(to, (cues[i + 1]?.from ?? run.end + 1) - 1)),
     phase: `beat.phase.${cue.phase}`,

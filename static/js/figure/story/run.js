@@ -7,16 +7,18 @@ import {Scene} from '../../lenses/situations/scene.js';
 
 /** @import {Event as TraceEvent, Fields, Lens, Sentence, View} from '../../types.js' */
 /** The events after `before`, from `began` up to `end`. The cluster has `settled` at some time in it, if that is known.
- * @typedef {{before: View, events: TraceEvent[], began: number, end: number, settled?: number}} Stretch */
+ * @typedef {{before: View, events: TraceEvent[], began: number, end: number, settled?: number, mayBeBrief?: boolean}} Stretch */
 /** A rule that a node has applied. @typedef {{rule: string, node: string, data: Fields, time: number}} Applied */
 /** @typedef {{id: number, src: string, time: number} & ReturnType<typeof bodyOf.send>} Sent */
 
 export class Run {
   /** @param {Lens} lens @param {Stretch} stretch @param {Sentence[]} [conclusion] the result of an action, if it ends with that
    * @param {import('./experiment.js').Experiment} [asked] the request or order that its story is about */
-  constructor(lens, {before, events, began, end}, conclusion, asked) {
+  constructor(lens, {before, events, began, end, mayBeBrief = false}, conclusion, asked) {
     this.asked = asked;
     this.lens = lens;
+    /** Whether its story may go straight to what becomes of a write. */
+    this.mayBeBrief = mayBeBrief;
     this.before = new Scene(before, lens);
     this.began = began;
     this.end = end;
@@ -59,7 +61,7 @@ export class Run {
   /** The part after one time, up to another. @param {number} began @param {number} end */
   part(began, end) {
     const events = this.events.filter(({time}) => time > began);
-    return new Run(this.lens, {before: this.sceneAt(began).view, events, began, end});
+    return new Run(this.lens, {before: this.sceneAt(began).view, events, began, end, mayBeBrief: this.mayBeBrief});
   }
 
   /** The first group of messages of that kind that a node sends at one moment, from a time on.

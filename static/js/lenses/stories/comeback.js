@@ -56,7 +56,9 @@ function yielding(run, end) {
   const more = {cause: arriving(run, end)};
   if (term > led + 1 && !scene.members.some(showsWinner))
     return cue(end, 'leader', 'yields.disturbed', {node, term}, more);
-  return cue(end, 'leader', reason ? YIELDS[reason.rule] : 'yields', {node}, more);
+  const key = reason ? YIELDS[reason.rule] : 'yields';
+  const covers = reason?.rule === 'quorum-lost' ? 'conclusion.elected.cut-off' : undefined;
+  return cue(end, 'leader', key, {node}, {...more, covers});
 }
 
 /** @param {Run} run @param {Applied} truncated @param {boolean} isYielding whether it stops leading at that moment @returns {Cue[]} */
@@ -102,7 +104,7 @@ function catchingUp(run) {
     const lacked = without(missed, logIn(run.sceneAt(caught.time - 1), node));
     const cells = cellsOf(node, without(has, without(has, lacked)));
     const check = failedCheck(run, offer).slice(0, isSnapshot ? 1 : 2); // a compacted log has no place to back up to
-    const more = {board: true, cells, isMinor: !check.length, cause: arriving(run, caught)};
+    const more = {board: true, cells, isMinor: !check.length, isDetail: true, cause: arriving(run, caught)};
     return [...check, ...cue(caught, 'repair', 'catches-up', {node, leader, isSnapshot}, more)];
   }
   return [];

@@ -1,10 +1,12 @@
 /** The stories of Raft and Multi-Paxos: an election, a write, and a server that comes back. ZAB shares the last two. */
 
 import {entryAt} from '../boards/logs.js';
+import {RAFT_LOG, SLOTS} from '../conclusions/entries.js';
 import {votersOf} from '../situations/raft.js';
+import {everyElection} from './brief-elections.js';
 import {comeback} from './comeback.js';
 import {answerTo, cue, isSameRequest, requestIn} from './cues.js';
-import {ballotElection, everyElection, raftElection} from './elections.js';
+import {ballotElection, raftElection, reporterOf} from './elections.js';
 import {cellsOf, logIn} from './logs.js';
 import {write} from './replication.js';
 
@@ -45,23 +47,17 @@ const MULTI_PAXOS = {
 
 /** @param {Run} run @returns {Cue[]} */
 export function raft(run) {
-  const elections = everyElection(run, 'become-leader', raftElection);
-  const request = write(run, RAFT, votersOf(run.before, answerTo(run, requestIn(run))?.data.server));
-  // In a story that is too long, the client's retry gives way to the race of the timers.
-  const hasRace = elections.some(({phase}) => phase === 'timeout');
   return [
-    ...elections,
+    ...everyElection(run, {wins: 'become-leader', tell: raftElection, log: RAFT_LOG}),
     ...run.all('commit').flatMap(commit => inherited(run, commit)),
-    ...request.map(one =>
-      hasRace && one.phase === 'request' && one.from > run.began ? {...one, isDetail: true} : one,
-    ),
+    ...write(run, RAFT, votersOf(run.before, answerTo(run, requestIn(run))?.data.server)),
     ...comeback(run),
   ];
 }
 
 /** @param {Run} run @returns {Cue[]} */
 export const multiPaxos = run => [
-  ...everyElection(run, 'become-leader', ballotElection),
+  ...everyElection(run, {wins: 'become-leader', tell: ballotElection, log: SLOTS, reporterOf}),
   ...write(run, MULTI_PAXOS, run.before.members),
   ...comeback(run),
   ...run
@@ -93,7 +89,8 @@ function inherited(run, commit) {
   const old = entries.filter(({era, label}) => era < data.term && !/^[∅{]|\?$/.test(label)); // no no-op, membership or read
   if (!old.length || entries.at(-1)?.era !== data.term) return [];
   const value = old[old.length - 1].label;
-  return cue(commit, 'commit', 'raft.inherits', {leader, value}, {cells: cellsOf(leader, entries), board: true});
+  const more = {cells: cellsOf(leader, entries), board: true, isDetail: true};
+  return cue(commit, 'commit', 'raft.inherits', {leader, value}, more);
 }
 
 /** The consistency check, with the entries that it compares (Raft, §5.3). The first entry of a log has none before it, and

@@ -181,6 +181,36 @@ function preparing(run, own, isDuel, slots) {
   return cue(isDuel && !previous ? undefined : (requests[0] ?? own), 'prepare', key, params, more);
 }
 
+/** Why the loser of a duel drops its value: the winner's ballot is higher. @param {Run} run @param {Applied} chosen @returns {Cue[]} */
+function givingUp(run, chosen) {
+  const lost = run.all('abandon').findLast(({time, data}) => time < chosen.time && isEqual(data.higher, chosen.data.ballot));
+  if (!lost || run.by(lost.node, 'prepare', lost.time).length) return [];
+  const {node, time, data} = lost;
+  const {wanted: value} = run.sceneAt(time).state(node);
+  const cells = [cellOf(node, data.ballot), cellOf(node, data.higher)];
+  return value && value !== chosen.data.value ? cue(lost, 'promise', 'paxos.gives-up', {node, value, ...data}, {cells}) : [];
+}
+
+/** Whether a server knows what a ballot's instance has chosen. @param {Run['before']} scene @param {any} ballot */
+const wasLearned = (scene, ballot) =>
+  scene.members.map(id => scene.state(id)).some(s => s.learned && decreeOf(s.promised) === decreeOf(ballot));
+
+/** While one accepted value is at stake, phase 1 is one beat: does the majority that promises have it?
+ * @param {Run} run @param {Applied} picked @param {Slots} slots @returns {Cue[]} */
+function briefPhaseOne(run, picked, slots) {
+  const {node, time, data} = picked;
+  const scene = run.sceneAt(time - 1);
+  const holders = scene.members.filter(id => {
+    const {accepted} = scene.state(id);
+    return accepted && decreeOf(accepted.ballot) === decreeOf(data.ballot);
+  });
+  const [value, ...others] = new Set(holders.map(id => scene.state(id).accepted.value));
+  if (!run.mayBeBrief || !value || others.length || wasLearned(run.before, data.ballot)) return [];
+  const [report] = reportsTo(run, picked);
+  const params = {node, value, ...(report ? {holder: report.id} : {own: data.value})};
+  return cue(picked, 'promise', `paxos.promised.${report ? 'reported' : 'without'}`, params, {slots, isBrief: true});
+}
+
 /** Both phases of one ballot. @param {Run} run @param {Applied|undefined} own its beginning @param {Applied|undefined} chosen
  * @param {boolean} isDuel whether a rival has been introduced @returns {Cue[]} */
 function ballot(run, own, chosen, isDuel) {
@@ -199,14 +229,18 @@ function ballot(run, own, chosen, isDuel) {
   const isWrong = picked?.rule === 'adopt' && reportsTo(run, picked).at(0)?.value !== picked.data.value; // a seeded bug
   const key = isWrong ? 'paxos.adopt.lower' : `paxos.${picked?.rule}`;
   const isLong = isDuel && (report.length > 1 || run.by(node, 'prepare').length > 1);
-  const isLeftToResult = isLong && run.isConcluded && chosen?.time === run.end;
+  const brief = isDuel || !picked ? [] : briefPhaseOne(run, picked, promised);
+  const yielded = isDuel && chosen ? givingUp(run, chosen) : [];
+  const isOverruled = picked?.rule === 'adopt' && requestIn(run) && wasLearned(run.before, ballot);
+  const isLeftToResult = run.isConcluded && (brief.length > 0 || isOverruled || (isLong && chosen?.time === run.end));
   // Only an earlier story has said that this instance is new, so its value could seem to replace a final one.
   const isResumed = decreeOf(ballot) > 0 && picked?.rule !== 'adopt' && !isNewInstance(run.before, ballot);
   const result = {value: chosen?.data.value, need, of: chosen?.data.of, ...(isResumed && {isResumed})};
   const txn = `${decreeOf(ballot)} ${node}`; // the board stays with this ballot, whatever a rival begins meanwhile
-  return [
+  const steps = [
     ...(own ? preparing(run, own, isDuel, promised) : []),
-    ...(report.length ? report : promising(run, ballot, promised)),
+    ...yielded,
+    ...(report.length || yielded.length ? report : promising(run, ballot, promised)),
     ...cue(
       accepts[0] ?? picked,
       'accept',
@@ -214,6 +248,9 @@ function ballot(run, own, chosen, isDuel) {
       {node, value: picked?.data.value},
       {...flying(accepts, helpersIn(slots)), slots},
     ),
+  ];
+  return [
+    ...(brief.length ? brief : steps),
     ...cue(isLeftToResult ? undefined : chosen, 'chosen', 'paxos.chosen', result, {slots}),
   ].map(one => ({...one, txn}));
 }

@@ -2,13 +2,15 @@
 
 import {endedBy} from '../../core/events.js';
 import {zxidText} from '../boards/zxids.js';
+import {ZAB_LOG} from '../conclusions/entries.js';
 import {SEQUENTIAL, WRITES, shortPrefix} from '../requests.js';
 import {majority} from '../situations/leaders.js';
 import {votersOf} from '../situations/zab.js';
 import {holderOf, ownerOf} from '../situations/zookeeper.js';
+import {everyElection} from './brief-elections.js';
 import {comeback} from './comeback.js';
 import {cue, flying, helpersIn, nodesOf, slotsOf} from './cues.js';
-import {candidaciesOf, everyElection} from './elections.js';
+import {candidaciesOf} from './elections.js';
 import {cellsOf, lastCells, logIn} from './logs.js';
 import {replication, write} from './replication.js';
 
@@ -31,6 +33,7 @@ export const BROADCAST = {
     cue(commit, 'commit', 'zookeeper.commits', params, {
       ...flying(run.wave(commit, 'Commit'), helpersIn(slots)),
       slots,
+      isDetail: true,
     }),
 };
 
@@ -55,7 +58,7 @@ export const zookeeper = run => [
 ];
 
 /** @param {Run} run */
-const elections = run => [...lastProposal(run), ...lostFollowers(run), ...everyElection(run, 'established', election)];
+const elections = run => [...lastProposal(run), ...lostFollowers(run), ...everyElection(run, {wins: 'established', tell: election, log: ZAB_LOG, decided})];
 
 /** A crashed leader's proposal reaches one follower, because its other copies were dropped. It is told in place of a straggler.
  * @param {Run} run @returns {Cue[]} */
@@ -109,7 +112,7 @@ function election(run, won) {
     {epoch, quorum, of} = won.data;
   const failed = failedElection(run, won);
   const looks = ofVoters(run, 'look-for-leader', won).find(({time}) => time > (failed?.time ?? -1));
-  const stepsDown = looks && run.by(looks.node, 'quorum-lost', looks.time, looks.time).length > 0; // that has its own beat
+  const stepsDown = run.all('quorum-lost').some(({time}) => looks && time >= looks.time && time < won.time); // that has its own beat
   const better = comparison(run, won, looks?.time ?? 0);
   const syncs = run.by(leader, 'epoch-quorum', 0, won.time).at(-1);
   const counted = run.by(leader, 'leader-acknowledged', syncs?.time, won.time);
@@ -135,16 +138,25 @@ function election(run, won) {
   ];
 }
 
+/** The votes decide before the followers get the winner's history, which hides who had a write.
+ * @param {Run} run @param {Applied} won */
+function decided(run, {node: leader, time}) {
+  const over = run.by(leader, 'election-over', 0, time).at(-1);
+  if (over?.data.leader !== leader) return undefined;
+  const voters = [...new Set([leader, ...over.data.quorum])];
+  return {time: over.time, slots: slotsOf('votes', leader, majority(votersOf(run.before)), [], '', voters)};
+}
+
 /** Why a server in the winner's reach has lost, although it still leads or would win the comparison.
  * @param {Run} run @param {Applied} won @returns {Cue[]} */
 function absentFavourite(run, {node: leader, time}) {
-  const decided = run.by(leader, 'election-over', 0, time).at(-1);
-  if (!decided) return [];
-  const scene = run.sceneAt(decided.time - 1);
+  const over = run.by(leader, 'election-over', 0, time).at(-1);
+  if (!over) return [];
+  const scene = run.sceneAt(over.time - 1);
   const rivals = scene.reach(leader, votersOf(scene));
   const leading = rivals.find(id => scene.state(id).role === 'leading');
   const node = leading ?? rivals.find(id => lead(scene, id, leader) > 0);
-  return node ? cue(decided, 'votes', leading ? 'zab.absent' : 'zab.too-late', {node, leader}) : [];
+  return node ? cue(over, 'votes', leading ? 'zab.absent' : 'zab.too-late', {node, leader}) : [];
 }
 
 /** Positive if one server beats the other in an election. @param {Run['before']} scene @param {string} one @param {string} other */
@@ -261,7 +273,7 @@ function reconnection(run) {
   const {node: client, data} = holder ?? resumed.at(-1) ?? {};
   const clients = nodesOf(resumed).sort();
   const key = `zookeeper.reconnects${holder ? '.lock' : clients.length > 1 ? '.several' : ''}`;
-  return cue(holder ?? resumed.at(-1), 'repair', key, {client, clients, server: data?.server});
+  return cue(holder ?? resumed.at(-1), 'repair', key, {client, clients, server: data?.server}, {isDetail: !holder});
 }
 
 /** A change of the tree. Opening and closing a session are proposals too, but nobody has asked for those.
