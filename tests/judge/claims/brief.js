@@ -26,12 +26,24 @@ const elects = (leader, past, beat) => ({
   'all in it back that server': bandOf(beat).every(id => backs(id, leader, past)),
 });
 const leads = ({leader}, past, beat) => ({...elects(leader, past, beat), 'it has won': ['leader', 'leading'].includes(past.began.state(leader).role)});
+/** The term of the last entry that a new leader has brought along, or in ZAB its epoch. */
+const lastEra = s => s.currentEpoch ?? s.log.findLast(({term}) => term < s.currentTerm)?.term ?? s.snapshot.lastIncludedTerm;
 const promiseOf = (past, node, id) => past.began.state(node).promises[id];
 
 /** By key, without its first part. */
 export const BRIEF = {
   'elects.holder': (p, _, past, beat) => ({...leads(p, past, beat), 'it has the entry': has(past.began.state(p.leader), p)}),
   'elects.without': (p, _, past, beat) => ({...leads(p, past, beat), 'none in the band has the entry': !bandOf(beat).some(id => has(past.began.state(id), p))}),
+  'elects.newer': (p, _, past, beat) => ({
+    ...leads(p, past, beat),
+    'it lacks the entry': !has(past.began.state(p.leader), p),
+    'its log ends in a later term or epoch': lastEra(past.began.state(p.leader)) > p.era,
+  }),
+  'elects.outranked'(p, _, past, beat) {
+    const {log, chosen, proposals} = past.began.state(p.leader);
+    const value = log[p.place - 1] ?? chosen[p.place] ?? proposals[p.place];
+    return {...leads(p, past, beat), 'it has another value there': Boolean(value) && !equal(value, p.op)};
+  },
   'elects.reported': (p, _, past, beat) => ({
     ...leads(p, past, beat),
     'one in the band has reported it': bandOf(beat).includes(p.node) && equal(promiseOf(past, p.leader, p.node)[p.place]?.value, p.op),

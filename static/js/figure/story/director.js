@@ -61,7 +61,9 @@ export function direct(lens, stretch, experiment, isArranged = false) {
   const run = new Run(lens, {...ofAction(stretch, lens), end: until}, conclusion, asked);
   const own = ownStory(run);
   const isUntold = (/** @type {Sentence} */ one) =>
-    !own?.some(cue => [cue.key, cue.covers].includes(one.key) || (one === outcome?.sentences[0] && tells(cue, outcome)));
+    !own?.some(
+      cue => [cue.key, cue.covers].includes(one.key) || (one === outcome?.sentences[0] && tells(cue, outcome)),
+    );
   const early = conclusion.filter(one => answer.time < run.end && answer.sentences.some(it => isEqual(one, it)));
   const answers = early
     .filter(isUntold)
@@ -281,13 +283,15 @@ function shortened(all, told) {
  * @param {Cue[]} all @param {Run} run @param {number} [told] the number of beats before these @returns {Narration[]} */
 export function finish(all, run, told = 0) {
   const cues = shortened(all, told);
-  return cues.map(({isMinor, isDetail, isBrief, covers, cause, from, to = from, message = 0, timers = false, ...cue}, i) => ({
-    ...{...cue, from, message, timers},
-    to: Math.max(from, Math.min(to, (cues[i + 1]?.from ?? run.end + 1) - 1)),
-    phase: `beat.phase.${cue.phase}`,
-    subject: subjectOf(cues[i], run),
-    board: cues.slice(0, i + 1).some(({board}) => board),
-  }));
+  return cues.map(
+    ({isMinor, isDetail, isBrief, covers, cause, from, to = from, message = 0, timers = false, ...cue}, i) => ({
+      ...{...cue, from, message, timers},
+      to: Math.max(from, Math.min(to, (cues[i + 1]?.from ?? run.end + 1) - 1)),
+      phase: `beat.phase.${cue.phase}`,
+      subject: subjectOf(cues[i], run),
+      board: cues.slice(0, i + 1).some(({board}) => board),
+    }),
+  );
 }
 
 /** The nodes that a cue is about: those that it names, its message's sender and receiver, and those that fill its slots. @param {Cue} cue @param {Run} run */

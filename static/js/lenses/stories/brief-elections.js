@@ -35,7 +35,6 @@ function briefly(run, kind, won, cues) {
   const entry = entryAtStake(run, kind.log, {node: won.node, time: decision.time});
   if (!entry) return isAboutRequest(run) ? [{...result, isBrief: true}] : undefined;
   const verdict = verdictOn(run, kind, won, decision, entry);
-  if (!verdict) return undefined;
   const {place, era, op} = entry;
   const params = {leader: won.node, entry: nameOf(entry), place, era, op, node: verdict.node};
   const more = {slots: decision.slots, client: op.client, board: true, covers: result.key, isBrief: true};
@@ -61,15 +60,15 @@ function entryAtStake(run, log, {node: winner, time}) {
   return writes.find(isAsked) ?? writes.findLast(isUndecided);
 }
 
-/** Undefined where a voter has the entry, but the winner does not take it: that needs the rules of the whole election.
- * @param {Run} run @param {Elections} kind @param {Applied} won @param {Decision} decision @param {Entry} entry */
+/** @param {Run} run @param {Elections} kind @param {Applied} won @param {Decision} decision @param {Entry} entry */
 function verdictOn(run, {log, reporterOf}, won, {time, slots}, entry) {
   const node = reporterOf?.(run, won, entry);
   if (node) return {name: 'reported', node};
-  const holders = holdersOf(log, run.sceneAt(time), entry);
+  const scene = run.sceneAt(time);
+  const holders = holdersOf(log, scene, entry);
   if (!slots.names.some(([id]) => holders.includes(id))) return {name: 'without'};
-  const isKept = log.verdictOf(run.sceneAt(time).state(won.node), entry) === 'kept';
-  return holders.includes(won.node) && (!reporterOf || isKept) ? {name: 'holder'} : undefined;
+  if (!reporterOf) return {name: holders.includes(won.node) ? 'holder' : 'newer'};
+  return {name: log.verdictOf(scene.state(won.node), entry) === 'kept' ? 'holder' : 'outranked'};
 }
 
 /** A visitor who has chosen a server's timer is told why that server does not win.

@@ -183,12 +183,16 @@ function preparing(run, own, isDuel, slots) {
 
 /** Why the loser of a duel drops its value: the winner's ballot is higher. @param {Run} run @param {Applied} chosen @returns {Cue[]} */
 function givingUp(run, chosen) {
-  const lost = run.all('abandon').findLast(({time, data}) => time < chosen.time && isEqual(data.higher, chosen.data.ballot));
+  const lost = run
+    .all('abandon')
+    .findLast(({time, data}) => time < chosen.time && isEqual(data.higher, chosen.data.ballot));
   if (!lost || run.by(lost.node, 'prepare', lost.time).length) return [];
   const {node, time, data} = lost;
   const {wanted: value} = run.sceneAt(time).state(node);
   const cells = [cellOf(node, data.ballot), cellOf(node, data.higher)];
-  return value && value !== chosen.data.value ? cue(lost, 'promise', 'paxos.gives-up', {node, value, ...data}, {cells}) : [];
+  return value && value !== chosen.data.value
+    ? cue(lost, 'promise', 'paxos.gives-up', {node, value, ...data}, {cells})
+    : [];
 }
 
 /** Whether a server knows what a ballot's instance has chosen. @param {Run['before']} scene @param {any} ballot */

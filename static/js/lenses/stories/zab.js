@@ -58,7 +58,11 @@ export const zookeeper = run => [
 ];
 
 /** @param {Run} run */
-const elections = run => [...lastProposal(run), ...lostFollowers(run), ...everyElection(run, {wins: 'established', tell: election, log: ZAB_LOG, decided})];
+const elections = run => [
+  ...lastProposal(run),
+  ...lostFollowers(run),
+  ...everyElection(run, {wins: 'established', tell: election, log: ZAB_LOG, decided}),
+];
 
 /** A crashed leader's proposal reaches one follower, because its other copies were dropped. It is told in place of a straggler.
  * @param {Run} run @returns {Cue[]} */
