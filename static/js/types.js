@@ -410,6 +410,7 @@
  * @property {(scene: import('./lenses/situations/scene.js').Scene, op: Fields) => Sentence|null} [fate] what has become of a request that has no answer
  * @property {Conclusions['fate']} [unreported] used where there is no `fate`
  * @property {(asked: import('./figure/story/experiment.js').Experiment, run: import('./figure/story/run.js').Run) => import('./figure/story/types.js').Cue[]} [earlier] how earlier requests end, where clients take orders
+ * @property {(run: import('./figure/story/run.js').Run, won: import('./figure/story/run.js').Applied, cues: import('./figure/story/types.js').Cue[]) => import('./figure/story/types.js').Cue[]|undefined} [election] what stands for an election's cues while a write is at stake
  * @property {(run: import('./figure/story/run.js').Run) => Sentence[]} [stake] what has become of the things at stake, once the cluster has settled
  */
 /** All that is true now, the most urgent first; null where there is nothing to say. @typedef {Told|null|(Told|null)[]} Situations */

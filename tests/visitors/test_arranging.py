@@ -114,7 +114,7 @@ def test_entries_are_not_said_to_reach_a_follower_that_rejects_them(browser):
     it.lose("AppendEntries", lagging)
     it.run("timer.touch", new)
     it.run("time.go")
-    while it.rest() and "is the new leader" not in it.visitor.page.caption:
+    while it.rest() and it.visitor.page.beat != "beat.elects.holder":
         it.run("story.go")
     it.run("time.stop")
     it.lose("AppendEntries", *(f"{new} {name}" for name in (old, *others)))

@@ -1,4 +1,4 @@
-"""The fact that decides an election gets a beat: ZAB's zxid, and the race of Raft's timers."""
+"""The fact that decides an election gets a beat: the write that the winner has, or the race of Raft's timers."""
 
 import pytest
 
@@ -20,9 +20,7 @@ def interrupt_write(it):
     old, *followers = it.servers
     it.do("interrupt-write")
     assert it.servers[0] != max(followers), it.visitor.said
-    told = [key for key in it.beats if "zab." in key or "proposal" in key]
-    assert told[:2] == ["conclusion.ask.leader.proposal", "beat.zab.only"], it.beats
-    assert "beat.zab.better.zxid" in told, it.beats
+    assert it.beats[it.beats.index("conclusion.ask.leader.proposal") + 1] == "beat.elects.holder", it.beats
     assert "conclusion.entry.kept" in it.beats, it.beats
     state = it.line.view()["nodes"][old]["services"][it.visitor.service]["state"]
     assert state["log"][-1]["command"].get("body", {"txn": "create"})["txn"] == "create"
@@ -51,12 +49,13 @@ def test_the_live_room_has_that_button(browser):
     ("fault", "beat"),
     [("crash-leader", "beat.copies"), ("cut", "beat.copies"), ("crash-leader", "conclusion.committed")],
 )
-def test_timers_race_when_the_leader_is_hit_in_mid_write(browser, fault, beat):
+def test_an_election_is_one_beat_when_the_leader_is_hit_in_mid_write(browser, fault, beat):
     it = live(browser, "raft")
     it.begin("write")
     watch_until(it.visitor, beat)
     it.do(fault)
-    assert next(key for key in it.beats if key.startswith("beat.raft.")) == "beat.raft.race", it.beats
+    [election] = [key for key in it.beats if key.startswith(("beat.raft.", "beat.elects."))]
+    assert election.startswith("beat.elects."), it.beats
     check(it)
 
 

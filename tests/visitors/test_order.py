@@ -52,7 +52,7 @@ def check(browser: Browser, visitor: Visitor) -> None:
 
 
 INTERRUPTIONS = [
-    ("paxos", "overrule", "paxos.chosen", "propose"),
+    ("paxos", "overrule", "paxos.adopt", "propose"),
     ("raft", "write", "beat.copies", "write"),
     ("quorum", "write", "quorum.copies", "read"),
     ("zookeeper", "cut", "ask.cut-off", "old-leader"),

@@ -119,7 +119,7 @@ def test_an_answer_is_told_when_it_arrives_and_not_after_the_election(browser: B
     visitor.look("Create a znode")
     watch_until(visitor, "zookeeper.commits")
     visitor.look_for(1)
-    assert_in_order(after_fault(visitor, "crash", "n5"), "was created", "newest history", "leads epoch 2")
+    assert_in_order(after_fault(visitor, "crash", "n5"), "was created", "elects n4, and n4 has")
 
 
 def test_an_attempt_at_a_crashed_server_fails(browser: Browser) -> None:

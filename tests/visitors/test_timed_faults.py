@@ -20,7 +20,7 @@ def browser():
     [
         ("3pc", "cut-at-precommit", "conclusion.commit.mixed"),
         ("3pc", "crash-after-precommit", "beat.commit.timeout-commits.safe"),
-        ("multi-paxos", "interrupt-write", "beat.multi-paxos.again"),
+        ("multi-paxos", "interrupt-write", "beat.elects.reported"),
     ],
 )
 def test_the_request_and_its_fault_leave_together(browser, service, button, point):
@@ -29,7 +29,7 @@ def test_the_request_and_its_fault_leave_together(browser, service, button, poin
     visitor.look(next(label for label, name in visitor.page.names.items() if name == button))
     assert len(visitor.given) == 2
     it.watch()
-    assert it.beats[0] in ("beat.commit.yes", "beat.multi-paxos.accepts")
+    assert it.beats[0] in ("beat.commit.yes", "beat.multi-paxos.proposes")
     assert point in it.beats
     check(it)
 

@@ -4,6 +4,7 @@ import {bodyOf} from '../../core/events.js';
 import {reduce} from '../../core/reduce.js';
 import {countWhile} from '../../core/sorted.js';
 import {Scene} from '../../lenses/situations/scene.js';
+import {conclusionsOf} from './own.js';
 
 /** @import {Event as TraceEvent, Fields, Lens, Sentence, View} from '../../types.js' */
 /** The events after `before`, from `began` up to `end`. The cluster has `settled` at some time in it, if that is known.
@@ -50,6 +51,12 @@ export class Run {
    * @template T @param {T[]} list @returns {T|undefined} */
   pick(list) {
     return list.at(this.isConcluded ? -1 : 0);
+  }
+
+  /** What stands for an election's cues while a write is at stake. Undefined for a plain election.
+   * @param {Applied} won @param {import('./types.js').Cue[]} cues */
+  briefElection(won, cues) {
+    return this.mayBeBrief ? conclusionsOf(this.lens).election?.(this, won, cues) : undefined;
   }
 
   /** The scene after all events up to and including that time. @param {number} time */

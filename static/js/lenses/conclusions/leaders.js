@@ -17,6 +17,7 @@ import {doLogsConflict, electedKey, lastIndex, twoMemberships, votersOf as raftV
 import {absent, withSlots} from '../situations/telling.js';
 import {votersOf as zabVoters} from '../situations/zab.js';
 import {isEqual, isSameRequest} from '../stories/cues.js';
+import {briefElection} from './brief-election.js';
 import {RAFT_LOG, SLOTS, ZAB_LOG, entryFates} from './entries.js';
 import {afterOrder, noAnswer, nothingRuns, plainAnswer, present, say, stuck, whatWorks} from './saying.js';
 import {isHello, isLock, locked, written} from './znode-requests.js';
@@ -45,6 +46,7 @@ const count = (scene, ...sentence) => countingVoters(scene, say(...sentence));
 /** @param {Kind} kind @returns {Partial<Conclusions>} */
 const withLeader = kind => ({
   question: experiment => opening(experiment, kind),
+  election: (run, won, cues) => briefElection(kind.log, run, won, cues),
   fault: experiment => afterFault(experiment, kind),
   order: experiment => (experiment.isTimeout ? afterTimeout(experiment, kind) : afterOrder(experiment)),
   request: experiment => answer(experiment, kind),

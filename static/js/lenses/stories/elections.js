@@ -10,6 +10,18 @@ import {lastCells} from './logs.js';
 /** @import {Cue, Slots} from '../../figure/story/types.js' */
 /** @import {Applied, Run} from '../../figure/story/run.js' */
 
+/** The wins to tell in full: the one that is an action's result, and otherwise all. @param {Run} run @param {string} rule */
+export const electionsIn = (run, rule) => run.all(rule).slice(run.isConcluded ? -1 : 0);
+
+/** Every election of a run. One that is soon superseded gets only its result.
+ * @param {Run} run @param {string} rule @param {(run: Run, won: Applied) => Cue[]} tell */
+export const everyElection = (run, rule, tell) =>
+  run.all(rule).flatMap(won => {
+    const cues = tell(run, won);
+    const isTold = (/** @type {Cue} */ {phase}) => phase === 'leader' || electionsIn(run, rule).includes(won);
+    return run.briefElection(won, cues) ?? cues.filter(isTold);
+  });
+
 /** The candidacies before a win and after the previous one, on the winner's side of the network.
  * @param {Run} run @param {string} rule @param {Applied} won */
 export function candidaciesOf(run, rule, won) {
@@ -225,16 +237,9 @@ function unreported(run, won) {
 /** @param {string} id @param {number} slot @returns {[string, string]} */
 const cellAt = (id, slot) => [id, String(slot)];
 
-/** An acceptor whose promise makes the new leader propose an entry again.
- * @param {Run} run @param {Applied} won @param {import('../conclusions/entries.js').Entry} entry */
-export function reporterOf(run, won, {place, op}) {
-  const adopted = run.by(won.node, 'adopt', won.time, won.time).find(({data}) => data.slot === place);
-  return isSameRequest(adopted?.data.op, op) ? reportersOf(run, won, adopted).at(-1) : undefined;
-}
-
 /** The acceptors whose promises have brought a value that the new leader adopts.
- * @param {Run} run @param {Applied} won @param {Applied|undefined} adopted */
-function reportersOf(run, {node, time}, adopted) {
+ * @param {Run} run @param {{node: string, time: number}} won @param {Applied|undefined} adopted */
+export function reportersOf(run, {node, time}, adopted) {
   const {promises = {}} = run.sceneAt(time).state(node);
   const {slot, highest} = adopted?.data ?? {};
   return Object.keys(promises).filter(id => adopted && isEqual(promises[id][slot]?.ballot, highest));

@@ -1,12 +1,10 @@
 /** The stories of Raft and Multi-Paxos: an election, a write, and a server that comes back. ZAB shares the last two. */
 
 import {entryAt} from '../boards/logs.js';
-import {RAFT_LOG, SLOTS} from '../conclusions/entries.js';
 import {votersOf} from '../situations/raft.js';
-import {everyElection} from './brief-elections.js';
 import {comeback} from './comeback.js';
 import {answerTo, cue, isSameRequest, requestIn} from './cues.js';
-import {ballotElection, raftElection, reporterOf} from './elections.js';
+import {ballotElection, everyElection, raftElection} from './elections.js';
 import {cellsOf, logIn} from './logs.js';
 import {write} from './replication.js';
 
@@ -48,7 +46,7 @@ const MULTI_PAXOS = {
 /** @param {Run} run @returns {Cue[]} */
 export function raft(run) {
   return [
-    ...everyElection(run, {wins: 'become-leader', tell: raftElection, log: RAFT_LOG}),
+    ...everyElection(run, 'become-leader', raftElection),
     ...run.all('commit').flatMap(commit => inherited(run, commit)),
     ...write(run, RAFT, votersOf(run.before, answerTo(run, requestIn(run))?.data.server)),
     ...comeback(run),
@@ -57,7 +55,7 @@ export function raft(run) {
 
 /** @param {Run} run @returns {Cue[]} */
 export const multiPaxos = run => [
-  ...everyElection(run, {wins: 'become-leader', tell: ballotElection, log: SLOTS, reporterOf}),
+  ...everyElection(run, 'become-leader', ballotElection),
   ...write(run, MULTI_PAXOS, run.before.members),
   ...comeback(run),
   ...run

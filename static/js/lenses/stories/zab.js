@@ -2,15 +2,13 @@
 
 import {endedBy} from '../../core/events.js';
 import {zxidText} from '../boards/zxids.js';
-import {ZAB_LOG} from '../conclusions/entries.js';
 import {SEQUENTIAL, WRITES, shortPrefix} from '../requests.js';
 import {majority} from '../situations/leaders.js';
 import {votersOf} from '../situations/zab.js';
 import {holderOf, ownerOf} from '../situations/zookeeper.js';
-import {everyElection} from './brief-elections.js';
 import {comeback} from './comeback.js';
 import {cue, flying, helpersIn, nodesOf, slotsOf} from './cues.js';
-import {candidaciesOf} from './elections.js';
+import {candidaciesOf, everyElection} from './elections.js';
 import {cellsOf, lastCells, logIn} from './logs.js';
 import {replication, write} from './replication.js';
 
@@ -61,7 +59,7 @@ export const zookeeper = run => [
 const elections = run => [
   ...lastProposal(run),
   ...lostFollowers(run),
-  ...everyElection(run, {wins: 'established', tell: election, log: ZAB_LOG, decided}),
+  ...everyElection(run, 'established', election),
 ];
 
 /** A crashed leader's proposal reaches one follower, because its other copies were dropped. It is told in place of a straggler.
@@ -140,15 +138,6 @@ function election(run, won) {
     ...cue(syncs, 'sync', 'zab.syncs', {leader, epoch}, history),
     ...cue(won, 'leader', 'conclusion.elected.zab', {leader, need: quorum.length, of, era: epoch}, {slots}),
   ];
-}
-
-/** The votes decide before the followers get the winner's history, which hides who had a write.
- * @param {Run} run @param {Applied} won */
-function decided(run, {node: leader, time}) {
-  const over = run.by(leader, 'election-over', 0, time).at(-1);
-  if (over?.data.leader !== leader) return undefined;
-  const voters = [...new Set([leader, ...over.data.quorum])];
-  return {time: over.time, slots: slotsOf('votes', leader, majority(votersOf(run.before)), [], '', voters)};
 }
 
 /** Why a server in the winner's reach has lost, although it still leads or would win the comparison.

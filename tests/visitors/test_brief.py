@@ -1,0 +1,75 @@
+"""While a write is at stake, a story goes straight to its answer. The judge checks every frame."""
+
+from itertools import product
+
+import pytest
+
+from tests.sweeping import sampled
+from tests.visitors.test_settling import after, check, live
+from tests.visitors.visitors import browsing
+from tests.visitors.what_ifs import arranged, watched
+
+pytestmark = pytest.mark.ci
+
+HOUSEKEEPING = ("beat.catches-up", "beat.raft.", "beat.zab.", "beat.straggler.", "beat.zookeeper.reconnects")
+CASES = [*product(("raft", "zab", "multi-paxos"), (0, 1, 2))]
+
+
+@pytest.fixture(scope="module")
+def browser():
+    with browsing() as running:
+        yield running
+
+
+@pytest.mark.parametrize(("service", "reached"), sampled(CASES, [("raft", 1), ("zab", 0), ("multi-paxos", 2)]))
+def test_the_election_is_one_beat_after_the_opening(browser, service, reached):
+    it = arranged(browser, service, reached)
+    opening, election, *rest = watched(it.visitor, ("time.go", None)).beats
+    assert opening == "beat.arranged"
+    endings = [{"without"}, {"without", "holder", "reported"}, {"holder", "reported"}][reached]
+    assert election.removeprefix("beat.elects.") in endings
+    assert not [key for key in rest if key.startswith((*HOUSEKEEPING, "conclusion.elected"))]
+    assert it.visitor.untrue == {}
+
+
+@pytest.mark.parametrize("service", ["raft", "zab", "multi-paxos"])
+def test_an_election_after_a_finished_write_has_all_its_steps(browser, service):
+    it = live(browser, service)
+    it.do(next(iter(it.visitor.page.names.values())))
+    it.do("crash-leader")
+    assert not [key for key in it.beats if key.startswith("beat.elects.")]
+    assert it.beats.index(f"conclusion.elected.{service}") >= 3
+
+
+def test_a_chosen_timer_that_does_not_win_is_told_why(browser):
+    it = arranged(browser, "raft", 2)
+    it.run("timer.touch", max(it.servers[1:]))
+    beats = watched(it.visitor, ("time.go", None)).beats
+    assert beats[1:3] == ["beat.raft.refuses.shorter", "beat.elects.holder"]
+    assert it.visitor.untrue == {}
+
+
+def test_a_voter_can_have_the_write_that_a_newer_log_overwrites(browser):
+    it = live(browser, "raft")
+    for button in ("cut", "old-leader", "crash-leader", "heal"):
+        it.do(button)
+    assert it.beats.index("beat.elects.newer") < it.beats.index("beat.truncates")
+    check(it)
+
+
+@pytest.mark.parametrize(("drops", "ending"), [("n3 n4 n5", "without"), ("n2 n3", "reported")])
+def test_phase_one_of_paxos_is_one_beat_while_a_value_is_open(browser, drops, ending):
+    rules = [f"drop every Accept n1 -> {node}" for node in drops.split()]
+    unheard = ["drop every Accepted * -> n1", "tell n1 propose red", 30_000, "crash n1", "crash n2", "heal"]
+    it = after(browser, "paxos", [*rules, *unheard])
+    it.do("overrule")
+    assert it.beats[1:2] == [f"beat.paxos.promised.{ending}"], it.beats
+    assert len(it.beats) == 3
+    check(it)
+
+
+def test_the_loser_of_a_duel_is_told_why_it_gives_up(browser):
+    it = live(browser, "paxos")
+    it.do("duel")
+    assert it.beats[1] == "beat.paxos.gives-up"
+    check(it)
