@@ -21,7 +21,9 @@ def browser():
         yield running
 
 
-@pytest.mark.parametrize(("service", "reached"), sampled(CASES, [("raft", 1), ("zab", 0), ("multi-paxos", 2)]))
+@pytest.mark.parametrize(
+    ("service", "reached"), sampled(CASES, [("raft", 1), ("zab", 0), ("multi-paxos", 2)])
+)
 def test_the_election_is_one_beat_after_the_opening(browser, service, reached):
     it = arranged(browser, service, reached)
     opening, election, *rest = watched(it.visitor, ("time.go", None)).beats
@@ -60,8 +62,8 @@ def test_a_voter_can_have_the_write_that_a_newer_log_overwrites(browser):
 @pytest.mark.parametrize(("drops", "ending"), [("n3 n4 n5", "without"), ("n2 n3", "reported")])
 def test_phase_one_of_paxos_is_one_beat_while_a_value_is_open(browser, drops, ending):
     rules = [f"drop every Accept n1 -> {node}" for node in drops.split()]
-    unheard = ["drop every Accepted * -> n1", "tell n1 propose red", 30_000, "crash n1", "crash n2", "heal"]
-    it = after(browser, "paxos", [*rules, *unheard])
+    faults = ["drop every Accepted * -> n1", "tell n1 propose red", 30_000, "crash n1", "crash n2", "heal"]
+    it = after(browser, "paxos", [*rules, *faults], nodes=5)
     it.do("overrule")
     assert it.beats[1:2] == [f"beat.paxos.promised.{ending}"], it.beats
     assert len(it.beats) == 3

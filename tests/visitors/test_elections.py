@@ -1,4 +1,4 @@
-"""The fact that decides an election gets a beat: the write that the winner has, or the race of Raft's timers."""
+"""The fact that decides an election gets a beat: who has the write, or the race of the timers."""
 
 import pytest
 

@@ -56,11 +56,7 @@ export const zookeeper = run => [
 ];
 
 /** @param {Run} run */
-const elections = run => [
-  ...lastProposal(run),
-  ...lostFollowers(run),
-  ...everyElection(run, 'established', election),
-];
+const elections = run => [...lastProposal(run), ...lostFollowers(run), ...everyElection(run, 'established', election)];
 
 /** A crashed leader's proposal reaches one follower, because its other copies were dropped. It is told in place of a straggler.
  * @param {Run} run @returns {Cue[]} */
