@@ -5,7 +5,7 @@ from itertools import product
 import pytest
 
 from tests.sweeping import sampled
-from tests.visitors.test_settling import after, check, live
+from tests.visitors.test_settling import check, live
 from tests.visitors.visitors import browsing
 from tests.visitors.what_ifs import arranged, watched
 
@@ -59,14 +59,13 @@ def test_a_voter_can_have_the_write_that_a_newer_log_overwrites(browser):
     check(it)
 
 
-@pytest.mark.parametrize(("drops", "ending"), [("n3 n4 n5", "without"), ("n2 n3", "reported")])
-def test_phase_one_of_paxos_is_one_beat_while_a_value_is_open(browser, drops, ending):
-    rules = [f"drop every Accept n1 -> {node}" for node in drops.split()]
-    faults = ["drop every Accepted * -> n1", "tell n1 propose red", 30_000, "crash n1", "crash n2", "heal"]
-    it = after(browser, "paxos", [*rules, *faults], nodes=5)
-    it.do("overrule")
-    assert it.beats[1:2] == [f"beat.paxos.promised.{ending}"], it.beats
-    assert len(it.beats) == 3
+@pytest.mark.parametrize(("reached", "ending"), [(0, "without"), (2, "reported")])
+def test_phase_one_of_paxos_is_one_beat_while_a_value_is_open(browser, reached, ending):
+    it = arranged(browser, "paxos", reached)
+    watched(it.visitor, ("time.go", None))
+    it.do("still")
+    assert it.beats[-2] == f"beat.paxos.promised.{ending}", it.visitor.said
+    assert len(it.beats) <= 4
     check(it)
 
 

@@ -14,7 +14,8 @@ export class RoomTrail {
     this.root = this.trail.root;
     this.root.append(this.phase);
     this.forward = new Forward(ctx);
-    for (const el of [this.root, this.forward.root]) el.addEventListener('keydown', (/** @type {KeyboardEvent} */ e) => this.key(e));
+    for (const el of [this.root, this.forward.root])
+      el.addEventListener('keydown', (/** @type {KeyboardEvent} */ e) => this.key(e));
     hide(this.root, true);
     root.append(this.root, this.forward.root);
   }
