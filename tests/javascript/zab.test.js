@@ -91,9 +91,9 @@ test('messages say what they carry, however long the path', () => {
     assert.doesNotMatch(shortPath(time), /#/);
   const sequential = path => requestText({op: 'create', flags: 2, path}, {has: () => false});
   assert.deepEqual(['/hello-', '/lock/100000186001-1-lock-', '/q/'].map(sequential), [
-    'create /hello',
-    'create lock',
-    'create /q/',
+    'create /hello#N',
+    'create lock#N',
+    'create /q/#N',
   ]);
 });
 

@@ -54,7 +54,7 @@ POINTS = {
         "Crash the leader": ["compare last entries", "once per term"],
     },
     "zookeeper": {
-        "Create a znode": ["/hello.", "zxid 1.7", "PROPOSAL", "ACK", "COMMIT", "/hello#1 was created"],
+        "Create a znode": ["/hello#N.", "zxid 1.7", "PROPOSAL", "ACK", "COMMIT", "/hello#1 was created"],
         "Crash the leader": ["epoch first, then last zxid", "higher ID", "epoch 2 and now rejects"],
     },
     "paxos": {

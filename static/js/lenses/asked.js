@@ -1,6 +1,6 @@
 /** A client's request and its answer, in the two short lines that stand at its disc. */
 
-import {requestText, shortPath} from './requests.js';
+import {SEQUENTIAL, requestText, shortPath, shortPrefix} from './requests.js';
 import {shortText, valueInk} from './values.js';
 
 /** @import {Fields, I18n, Lens, Why} from '../types.js' */
@@ -8,7 +8,8 @@ import {shortText, valueInk} from './values.js';
 /** Each line has its longest form first. With `unknown`, the client has given up, and the request may still take effect.
  * @typedef {{request: Phrase[], answer: Phrase[], outcome: 'waiting'|'confirmed'|'refused'|'unknown', isPlain?: boolean}} Asked
  *   isPlain: the answer says no more than the outcome */
-/** A client's state at the latest action, and the rules that it has applied since. @typedef {{before: Fields, rules: Why[]}} Since */
+/** A client's state at the latest action, and since then the rules that it has applied and the fields of its messages.
+ * @typedef {{before: Fields, rules: Why[], sent?: Fields[]}} Since */
 
 /** @param {...string} texts @returns {Phrase[]} */
 const forms = (...texts) => texts.map(text => [{text}]);
@@ -61,16 +62,20 @@ export function askedOfService(lens, {pending, answers}, {rules}, i18n) {
 
 /** Of a client of ZooKeeper, which forgets a request when that is answered, or when its connection ends.
  * @param {Fields} state @param {Since} since @param {I18n} i18n @returns {Asked|null} */
-export function askedOfZooKeeper(state, {rules, before}, i18n) {
+export function askedOfZooKeeper(state, {rules, before, sent = []}, i18n) {
   /** @type {(operation: Fields, outcome: Asked['outcome']) => Asked} */
-  const of = ({op, path}, outcome) =>
-    plainly(forms(requestText({op, path}, i18n), path ? shortPath(path) : op), outcome, i18n);
+  const of = ({op, path, flags}, outcome) => {
+    const short = path ? (flags & SEQUENTIAL ? shortPrefix : shortPath)(path) : op;
+    return plainly(forms(requestText({op, path, flags}, i18n), short), outcome, i18n);
+  };
   const [open, earlier] = [state, before].map(openOperation);
   if (open) return of(open, 'waiting');
   const [rule, {request = '', error = ''} = {}] = rules.findLast(isOfRequest) ?? [];
   if (!rule) return earlier ? of(earlier, 'unknown') : null;
-  const [op, ...path] = request.split(' ');
-  return of({op, path: path.join(' ')}, rule === 'client-asks' ? 'unknown' : error === 'OK' ? 'confirmed' : 'refused');
+  const [op, ...words] = request.split(' ');
+  const path = words.join(' ');
+  const flags = [earlier, ...sent.map(it => it.operation)].findLast(it => it?.path === path)?.flags;
+  return of({op, path, flags}, rule === 'client-asks' ? 'unknown' : error === 'OK' ? 'confirmed' : 'refused');
 }
 
 /** Requests with a negative xid only restore watches and logins. @param {Fields} state */

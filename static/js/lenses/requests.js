@@ -74,8 +74,8 @@ const VERBS = {
 /** The flag of a znode whose name is yet to get its number. */
 export const SEQUENTIAL = 2;
 
-/** Spelled as it will be with its number. @param {string} path */
-export const shortPrefix = path => shortPath(`${path}0000000000`).replace(/#0$/, '') || shortPath(path);
+/** Spelled as it will be, with N for its number: `/hello#N`. @param {string} path */
+export const shortPrefix = path => shortPath(`${path}0000000000`).replace(/#0$/, '#N');
 
 /** `create /app`, of an operation or of a transaction's body. @param {any} what @param {import('../types.js').I18n} i18n */
 export function requestText(what, i18n) {

@@ -2,6 +2,7 @@
 
 import {askedOfZooKeeper} from './asked.js';
 import {board, zxidText} from './boards/zab.js';
+import {entryText} from './boards/logs.js';
 import {operations} from './boards/zookeeper.js';
 import {crashLeader, cut, invitation, invitations, toOldLeader} from './invitations.js';
 import {EVENTS, SEQUENCE_NUMBER, clipped, errorName, requestText, shortPath} from './requests.js';
@@ -24,7 +25,7 @@ export default plain => {
         moment,
         followed,
         command => requestText(command?.body, moment.i18n),
-        command => subjectOf(command?.body, moment.i18n),
+        command => ({bare: entryText(command, moment.i18n), isRoutine: OF_SESSIONS.includes(command?.body?.txn)}),
       ),
     operations,
     answersLate: true,
@@ -226,11 +227,7 @@ function operationText(op) {
   return op.path ? `${name} ${op.path}` : name;
 }
 
-/** What a transaction creates, or that it is about a session; else ''. @param {any} body @param {import('../types.js').I18n} i18n */
-function subjectOf(body, {t}) {
-  if (body?.txn === 'create') return shortPath(body.path);
-  return body?.txn === 'createSession' || body?.txn === 'closeSession' ? t('board.zab.card.session') : '';
-}
+const OF_SESSIONS = ['createSession', 'closeSession'];
 
 /** A transaction in a log's cell, which has room for a sign and a few letters. @param {any} command */
 function txnText(command) {

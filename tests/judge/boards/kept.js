@@ -39,8 +39,8 @@ function marksIn(shapes, column = '') {
 }
 
 /** A value that is too long for its cell keeps its beginning. */
-const says = ({text, brief = text, bare = text, besideMargin = text}, words) =>
-  Boolean(words) && [text, brief, bare, besideMargin].some(it => words.startsWith(it) || it.startsWith(words.split('…')[0]));
+const says = ({text, brief = text, bare = text}, words) =>
+  Boolean(words) && [text, brief, bare].some(it => words.startsWith(it) || it.startsWith(words.split('…')[0]));
 
 function lossesInRow({id, cells, status}, marks, saysItsEnd) {
   const blocks = marks.filter(({key}) => cells[key]?.isCompacted);

@@ -6,6 +6,7 @@ import {svg} from '../../core/dom.js';
 import {briefBoard, withoutRemarks, withoutTally} from '../../lenses/boards/brief.js';
 import {MOST_COLUMNS} from '../../lenses/boards/logs.js';
 import {Moment} from '../../lenses/boards/moment.js';
+import {paleBoard} from '../../lenses/boards/pale.js';
 import {pointedBoard} from '../../lenses/boards/pointed.js';
 import {slotsOf} from '../../lenses/boards/slots.js';
 import {sparingBoard} from '../../lenses/boards/sparing.js';
@@ -116,7 +117,8 @@ export class BoardFigure {
     const told = whole && shot?.leavesRemarks ? withoutTally(withoutRemarks(whole), counted) : whole;
     const plain = told && area && (isBrief ? briefBoard(told, i18n, shot.isBoardAside) : told);
     const pointed = plain && isBrief && shot.isStep ? pointedBoard(plain, told, shot) : plain;
-    const board = pointed && told && shot?.cells ? withLitCells(pointed, told, shot) : pointed;
+    const lit = pointed && told && shot?.cells ? withLitCells(pointed, told, shot) : pointed;
+    const board = lit?.isBrief && shot ? paleBoard(lit, shot) : lit;
     const phases =
       found && area && shot?.hasPhases !== false
         ? phaseShapes(found.operation, found.isPale, area, type, phasesIn(shot?.outlined ?? []))

@@ -17,10 +17,10 @@ const isCrashed = ({status}) => status === 'crashed';
 /** Each column is a group, so that it slides as a whole. @param {Grid} grid @param {Board} board @returns {Shape[]} */
 export function columnShapes(grid, {kind, isBrief, isSparing}) {
   const hasDisks = kind === 'logs' || kind === 'ballots';
-  const {type, card, top, foot, feet, bottom} = grid;
+  const {type, card, top, foot, bottom} = grid;
   return grid.columns.map(({column, x, width}, i) => {
     const place = {x: width / 2, room: width - 0.3 * type, type};
-    const said = column.foot && {...column.foot, sub: feet > 1 ? column.foot.sub : ''};
+    const said = column.foot && fittingFoot(column.foot, place.room, grid);
     const end = said ? foot + (said.sub ? 1.95 : 0.72) * type : bottom + 1; // above the words that are not its own
     const from = Math.max(card.top + 4, top - 0.9 * type); // under what spans the columns
     const band = {y: from, width, height: end - from, rx: 0.5 * type};
@@ -30,12 +30,12 @@ export function columnShapes(grid, {kind, isBrief, isSparing}) {
       'g',
       {
         key: column.key,
-        class: 'column',
+        class: column.isFaded ? 'column faded' : 'column',
         'data-key': column.key,
         'data-title': column.title,
         transform: `translate(${x} 0)`,
       },
-      ['rect', {...band, class: column.lit && !column.wish ? 'band lit' : 'band'}],
+      ['rect', {...band, class: column.lit && (column.hasBand ?? true) ? 'band lit' : 'band'}],
       ['g', {}, ...lineShapes({text: title, tone: 'muted'}, {...place, y: top})],
       ['g', {}, ...(said ? lineShapes(said, {...place, y: foot + (said.sub ? 0.6 * type : 0)}) : [])],
       [
@@ -52,6 +52,13 @@ export function columnShapes(grid, {kind, isBrief, isSparing}) {
     ];
   });
 }
+
+/** @param {import('../../lenses/boards/types.js').Note} foot @param {number} room @param {Grid} grid */
+const fittingFoot = (foot, room, {type, feet}) => ({
+  ...foot,
+  text: foot.short && textWidth(foot.text, type) > room ? foot.short : foot.text,
+  sub: feet > 1 ? foot.sub : '',
+});
 
 /** Where a row's cell stands in a column, if it has one. A snapshot is drawn in its last column, and reaches back over the others.
  * @param {import('../../lenses/boards/types.js').Row} row @param {Grid['columns']} columns @param {number} i */
@@ -84,8 +91,20 @@ function cellShape(id, cell, {x, y, width}, {type, height: row, isTall}, {isBrie
   const sub = isTall ? fitting(cell.sub) : '';
   const words = {text: fitText(text, type, room), sub}; // a value without its last clause would be another value
   const colour = cell.colour || 'era-0';
-  const hue = `var(--${colour})`; // as attributes: the pages' policy allows no inline styles
-  const look = `board-cell moves ${cell.look}${cell.lit ? ' lit' : ''}${colour.startsWith('era-') ? ' pale' : ''}${cell.isFaded ? ' faded' : ''}${isDown ? ' down' : ''}`;
+  const paint = cell.paint ?? colour;
+  const hue = `var(--${paint})`; // as attributes: the pages' policy allows no inline styles
+  const states = {
+    lit: cell.lit,
+    pale: paint.startsWith('era-'),
+    faded: cell.isFaded,
+    'at-stake': cell.isAtStake,
+    down: isDown,
+  };
+  const look = [
+    'board-cell moves',
+    cell.look,
+    ...Object.entries(states).flatMap(([name, is]) => (is ? name : [])),
+  ].join(' ');
   const box = {x: x + 0.2 * type, y: y - height / 2, width: width - 0.4 * type, height, rx: 0.45 * type};
   return [
     'g',
@@ -167,11 +186,13 @@ function ruleShape({rows, columns, middles, height}, x, end) {
  * columns' feet, and to that word if it is grey. @param {Board} board @param {Grid} grid
  * @returns {(Shape|null)[]} */
 export function footShapes({line, remark, isBrief}, grid) {
-  const {columns, card, foot, feet, type, bottom} = grid;
+  const {columns, folds, card, foot, feet, type, bottom} = grid;
   const left = card.left + 0.6 * type;
   const beside = Math.max(left, ...columns.map(one => one.x + one.width)) + textWidth(remark?.text ?? '', type) + type;
   const right = Math.min(card.right - 0.6 * type, isBrief && !remark?.sub ? beside : Infinity);
-  const after = columns.find(({column}) => column.key === line?.after);
+  const after =
+    columns.find(({column}) => column.key === line?.after) ?? folds.find(({last}) => line && last === line.after);
+  const isFaded = isBrief && after && (!('column' in after) || after.column.isFaded);
   const x = after ? after.x + after.width : 0;
   const whole = [remark?.text, remark?.sub].filter(Boolean).join(' ');
   const taken = Math.max(left, x, ...columns.map(one => (one.column.foot ? one.x + one.width : 0)));
@@ -190,7 +211,7 @@ export function footShapes({line, remark, isBrief}, grid) {
   /** @type {Shape} */
   const rule = [
     'g',
-    {class: 'column', transform: `translate(${x} 0)`},
+    {class: isFaded ? 'column faded' : 'column', transform: `translate(${x} 0)`},
     ruleShape(grid, x, bottom + (word ? 1.2 * type : 0)),
     ...lineShapes({text: word, tone: 'good'}, {...place, x: -0.5 * type, room: x - left}),
   ];

@@ -7,8 +7,8 @@ import {textWidth} from '../../core/widths.js';
 /** @import {Grid} from './grid.js' */
 /** @import {Shape} from './shapes.js' */
 /** @typedef {{column: Column, x: number, width: number}} Placed */
-/** Neighbouring columns that are not shown. `counts` has the number of their cells, by row.
- * @typedef {{counts: Record<string, number>, x: number, width: number}} Fold */
+/** Neighbouring columns that are not shown. `counts` has the number of their cells, by row, and `last` is the last one's key.
+ * @typedef {{counts: Record<string, number>, last?: string, x: number, width: number}} Fold */
 
 const PADDING_EM = 0.9;
 
@@ -66,11 +66,11 @@ export function withDigest(board, shown) {
   };
 }
 
-/** Those that words name, the lit one, one that is preferred or has a remark in colour, and then the newest. A table of
- * state is read from the left. @param {Board} board @param {Placed[]} all */
+/** Those that words name, the lit one, one that is preferred or has a remark in colour, then the newest, and routine last.
+ * A table of state is read from the left. @param {Board} board @param {Placed[]} all */
 function byImportance({kind}, all) {
-  const rank = (/** @type {Placed} */ {column: {named, lit, foot, isPreferred, isNeeded}}) =>
-    named ? 4 : lit ? 3 : isNeeded ? 2 : foot?.ink || isPreferred ? 1 : 0;
+  const rank = (/** @type {Placed} */ {column: {named, lit, foot, isPreferred, isNeeded, isRoutine}}) =>
+    named ? 4 : lit ? 3 : isNeeded ? 2 : foot?.ink || isPreferred ? 1 : isRoutine ? -1 : 0;
   return (kind === 'state' ? [...all] : [...all].reverse()).sort((a, b) => rank(b) - rank(a));
 }
 
@@ -88,7 +88,10 @@ function withFolds({rows, kind}, all, shown, type) {
     });
     const most = Math.max(0, ...counts.map(([, count]) => count));
     const width = textWidth(foldWords(most), type) + PADDING_EM * type;
-    return [...(most ? [{counts: Object.fromEntries(counts), x: 0, width}] : []), ...kept.slice(i, i + 1)];
+    return [
+      ...(most ? [{counts: Object.fromEntries(counts), last: hidden.at(-1)?.column.key, x: 0, width}] : []),
+      ...kept.slice(i, i + 1),
+    ];
   });
 }
 

@@ -53,7 +53,7 @@ export function laneShapes(board, grid, i18n) {
     ...lanes.folds.map(place => foldMark(place, grid, at)),
     ...lanes.rounds.flatMap(({key, out, back}, i) => [
       ...line(`${key} out`, out, at.x(2 * i), at),
-      ...line(`${key} back`, back, at.x(2 * i + 1), at),
+      ...line(`${key} back`, back, at.x(2 * i + 1), at, i === lanes.present),
     ]),
     ...lanes.tucked.flatMap(({key, place, marks}) => line(`${key} back`, marks, at.x(place), at)),
     ...(loss ? [lossShape(loss, grid, at)] : []),
@@ -131,7 +131,7 @@ function headings({rounds, present}, {free, rows, top, type}, {width}) {
 /** With its word, where that fits between two lines. @param {LaneSpan} span @param {number} index @param {FoldedLanes} lanes
  * @param {Grid} grid @param {Measures} at @param {LaneWord} [taken] @returns {Shape[]} */
 function bar({id, look, from, to, text}, index, lanes, {rows, type}, at, taken) {
-  const {rounds, spans} = lanes;
+  const {rounds, spans, present} = lanes;
   const y = at.y.get(id);
   const [left, right] = [at.x(from), at.x(to)];
   if (y === undefined || right <= left) return [];
@@ -149,7 +149,8 @@ function bar({id, look, from, to, text}, index, lanes, {rows, type}, at, taken) 
   const ends = [...crossing.map(x => x - at.radius), right];
   const gap = starts.findIndex((x, i) => ends[i] - x >= textWidth(text, type) + 2);
   const box = {x: left, y: y - height / 2, width: right - left, height, rx: Math.min(height / 4, (right - left) / 2)};
-  const shapes = [shape('rect', key, `lane-span ${look}`, box)];
+  const isPresent = present >= 0 && Math.floor(from / 2) === present;
+  const shapes = [shape('rect', key, `lane-span ${look}${isPresent ? ' present' : ''}`, box)];
   if (!text || gap < 0 || height < 1.15 * type) return shapes;
   const place = {
     x: Math.min(starts[gap] + 0.3 * type + textWidth(text, type) / 2, (starts[gap] + ends[gap]) / 2),
@@ -193,8 +194,8 @@ const lossShape = ({id, text, left}, {type}, at) =>
   shape('text', 'loss', 'lane-word bad', {x: left, y: at.y.get(id), 'font-size': type}, text);
 
 /** One line for all messages: solid as far as one has arrived. @param {string} key @param {Record<string, LaneMark>} marks @param {number} x
- * @param {Measures} at @returns {Shape[]} */
-function line(key, marks, x, at) {
+ * @param {Measures} at @param {boolean} [isPresent] whether its round is lit @returns {Shape[]} */
+function line(key, marks, x, at, isPresent) {
   const all = Object.entries(marks).flatMap(([id, mark]) =>
     at.y.has(id) ? [{...mark, id, y: Number(at.y.get(id))}] : [],
   );
@@ -215,7 +216,7 @@ function line(key, marks, x, at) {
       const marks = isLostReply
         ? lostReply(mark, {x, y, r: at.radius}, y > (all.find(it => it.sign === 'to')?.y ?? -Infinity))
         : [markShape(mark, {x, y, r: at.radius}, y < source)];
-      return shape('g', `${key} ${mark.id}`, 'lane-at', {}, ...marks);
+      return shape('g', `${key} ${mark.id}`, isPresent ? 'lane-at present' : 'lane-at', {}, ...marks);
     }),
   ];
 }

@@ -1,5 +1,7 @@
 /** What a client has asked and what it was told, in the quiet view. An answer stays until the next action. */
 
+import {bodyOf} from '../../core/events.js';
+
 /** @import {Ctx, Event, View} from '../../types.js' */
 
 /** The sign on the client's rim. @type {Record<string, string>} */
@@ -17,7 +19,7 @@ function sinceLastAction(store, view) {
   if (!since) {
     const all = store.range(store.oldest, view.seq);
     const at = all.findLastIndex(({kind}) => kind === 'command');
-    const events = all.slice(at + 1).filter(({node, why}) => why.length && view.nodes[node]?.client);
+    const events = all.slice(at + 1).filter(({node}) => view.nodes[node]?.client);
     const requests = all.filter(({why}) => why.some(([rule]) => rule === 'issue'));
     known.set(view, (since = {action: all[at], events, requests}));
   }
@@ -41,6 +43,7 @@ export function askedBy({lens, store, i18n}, view, id) {
   const stateIn = (/** @type {View|null|undefined} */ at) => at?.nodes[id]?.services[lens.client]?.state ?? {};
   if (action && !viewsAt.has(action)) viewsAt.set(action, store.viewAt(action.seq));
   const rules = events.flatMap(({node, service, why}) => (node === id && service === lens.client ? why : []));
-  const asked = lens.asked(stateIn(view), {rules, before: stateIn(action && viewsAt.get(action))}, i18n);
+  const sent = events.flatMap(e => (e.node === id && e.kind === 'send' ? bodyOf.send(e).fields : []));
+  const asked = lens.asked(stateIn(view), {rules, sent, before: stateIn(action && viewsAt.get(action))}, i18n);
   return asked && {...asked, sign: SIGNS[asked.outcome]};
 }

@@ -51,7 +51,7 @@ const around = (x, y, w, h, rx) => ({x: x - w / 2, y: y - h / 2, width: w, heigh
 export function pillShapes(look, pill, x = 0, y = 0, lost = false) {
   const {lines, w, h, type, pale} = pill;
   const fields = lost ? [] : fieldsOf(pill);
-  const box = around(x, y, w, h, (fields.length ? 0.3 : 0.85) * type);
+  const box = around(x, y, w, h, (fields.length || pill.isTag ? 0.4 : 0.85) * type);
   const hollow = look.reply || lost || pale;
   const on = `var(--${look.color}-edge, ${PAPER})`;
   const font = {fill: pale ? MUTED : hollow ? INK : on, 'font-size': type, 'font-weight': 600, 'text-anchor': 'middle'};

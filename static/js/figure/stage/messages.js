@@ -12,6 +12,7 @@ import {markOf} from '../../core/pending.js';
 import {share} from '../../core/reduce.js';
 import {cardWords} from './cards.js';
 import {quietColour} from './cargo.js';
+import {carriesStake, withoutLostCopies} from './carried.js';
 import {wayBetween} from './detours.js';
 import {endOf, Fading, isResent, messageBeforeDrop, requestOf, rulesBehind} from './effects.js';
 import {Flights} from './flights.js';
@@ -176,7 +177,7 @@ export class Messages {
     const lessonRests = shot?.since !== undefined && !playing && !shot.isArranging;
     const isStep = shot?.isStep && !shot.isArranging;
     const calm = lessonRests && !measures(this.ctx, 'losses') ? calmed(all) : all;
-    const wordy = isStep ? wordedIn(all, shot, view, id => playing && pills.has(id)) : calm;
+    const wordy = isStep ? wordedIn(all, shot, view, id => playing && pills.has(id)) : withoutLostCopies(calm);
     const needsSample = lessonRests && !followed && !box.bare && wordy.every(({dead}) => dead && !isStep);
     if (needsSample) wordy.push(...sampleOf(figures, m => this.wordsOf(m)));
     const hasWords = (/** @type {Figure} */ {m, words, glyph}) => words || glyph.card || this.wordsOf(m);
@@ -185,26 +186,7 @@ export class Messages {
     const isSame =
       wordy.length === said.length && wordy.every(({m, stop}, i) => m === said[i].m && stop === said[i].stop);
     if (!isSame || this.txn !== this.plan.txn || (rest && rest !== this.plan.rest)) {
-      const now = wordy.map(({m, l, words, glyph: {reply, color, card}, at, stop, x, y, left, dead}) => ({
-        ...{
-          m,
-          l,
-          reply,
-          color,
-          at,
-          stop,
-          dead,
-          isMain: m.id === shot?.message && !shot.isArranging,
-          pale: !words && m.id !== shot?.message,
-        },
-        isOfWave: shot?.isQuiet && shot.since !== undefined,
-        isTouchable: shot?.isArranging || Boolean(shot?.lost),
-        words:
-          card && this.hasCards && (isStep || m.id === shot?.message)
-            ? cardWords(card)
-            : withType(withTransaction(words || this.wordsOf(m), m, this.txn), shot?.namesMessages ? m.type : ''),
-        ...{dot: m.held && at < stop ? along(l, stop) : {x, y}, fades: left < (playing ? 0.6 : 0.3)},
-      }));
+      const now = wordy.map(figure => this.saidBy(figure, playing));
       const around = now.length
         ? {
             written: [...written(), ...(this.restsWithTargets ? timerSpots(this.ctx, box) : [])],
@@ -224,6 +206,25 @@ export class Messages {
       figure.pill = this.plan.pills.get(figure.id);
       if (figure.pill) figure.centre = placeAt(figure.pill, figure.at);
     }
+  }
+
+  /** In a story, a message that carries the thing at stake looks like its tag.
+   * @param {Figure} figure @param {boolean} playing @returns {import('./pills.js').Said} */
+  saidBy({m, l, words, glyph: {reply, color, card}, at, stop, x, y, left, dead}, playing) {
+    const {shot} = this.ctx;
+    const [isBeats, isArranging] = [m.id === shot?.message, shot?.isArranging];
+    const tag = shot?.isQuiet && !shot.isDirected && !reply && carriesStake(m, shot.stake) ? shot.stake?.name : '';
+    const isCard = card && this.hasCards && (isBeats || (shot?.isStep && !isArranging));
+    const own = withType(withTransaction(words || this.wordsOf(m), m, this.txn), shot?.namesMessages ? m.type : '');
+    return {
+      ...{m, l, reply, color, at, stop, dead, isTag: Boolean(tag), words: isCard ? cardWords(card) : tag || own},
+      isMain: isBeats && !isArranging,
+      pale: !words && !isBeats,
+      isOfWave: shot?.isQuiet && shot.since !== undefined,
+      isTouchable: isArranging || Boolean(shot?.lost),
+      dot: m.held && at < stop ? along(l, stop) : {x, y},
+      fades: left < (playing ? 0.6 : 0.3),
+    };
   }
 
   /** Whether timers can be touched now, or when the present sentence waits. */

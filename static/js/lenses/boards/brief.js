@@ -78,7 +78,9 @@ const namesIn = ({rows}, key) => [...new Set(rows.flatMap(({cells}) => cells[key
 function logs(board, {t}, isAside) {
   const cellsOf = (/** @type {string} */ key) => board.rows.flatMap(({cells}) => cells[key] ?? []);
   const isCommand = (/** @type {BoardCell} */ {text, look}) => look !== 'hollow' && text !== t('stage.board.no-op');
-  const commands = board.columns.filter(({key}) => cellsOf(key).some(isCommand));
+  const commands = board.columns.filter(({key, lit}) =>
+    cellsOf(key).some(it => isCommand(it) && (lit || !it.isRoutine)),
+  );
   const latest = commands.find(({lit}) => lit) ?? commands.at(-1);
   const isIdle = isAside && latest && cellsOf(latest.key).length === board.rows.length;
   const named = board.columns.filter(it => it.named);
@@ -93,7 +95,7 @@ function logs(board, {t}, isAside) {
   const brief = withCells(board, (cell, key) => {
     const term = cell.look !== 'hollow' && cell.colour !== usual(key)?.colour && conflicts(key) ? cell.sub : '';
     const second = board.entryName ? (namesIn(board, key).length > 1 ? cell.name : '') : term;
-    const text = (board.margin && cell.besideMargin) || cell.text;
+    const text = cell.bare ?? cell.text;
     const said = saying(cell, text, cell.look === 'hollow' ? cell.sub : second); // a snapshot's values
     return isFollowed(key) || conflicts(key) ? {...said, lit: false} : faded(said);
   });
@@ -112,19 +114,25 @@ function logs(board, {t}, isAside) {
       short: '',
       foot: undefined,
       isPreferred: column === latest,
+      hasConflict: conflicts(column.key),
+      isRoutine: !conflicts(column.key) && cellsOf(column.key).every(it => it.isRoutine && it.look === 'solid'),
     })),
   };
 }
 
+/** The least width of a ballot's column, with the room for its thread. */
+const BALLOT_EM = 6.4;
+
 /** A cell holds only the accepted value, because beads and threads say what is reported. Ballots that no longer matter fade.
  * @param {Board} board @returns {Board} */
 function ballots(board) {
-  const columns = board.columns.map(({brief, ...column}) => ({...column, ...brief}));
+  const columns = board.columns.map(({brief, ...column}) => ({...column, ...brief, hasBand: false}));
   const matter = columns
     .filter(it => it.named || it.lit || it.isNeeded || it.isPreferred || it.foot?.ink)
     .map(({key}) => key);
   const hasWishes = columns.some(it => it.wish);
-  return withCells({...board, columns, hasWishes}, (cell, key) => {
+  const even = hasWishes && {isSqueezed: true, leastEm: BALLOT_EM}; // so that a column stays where it is when its words change
+  return withCells({...board, columns, hasWishes, ...even}, (cell, key) => {
     if (cell.look === 'none') return null;
     const plain = cell.bare && cell.look === 'hollow' ? {...cell, colour: undefined, ink: undefined} : cell;
     const said = saying(plain, cell.bare ?? cell.brief ?? cell.text);

@@ -1,6 +1,7 @@
 /** The board of logs, from a lens's answers about entries. A protocol adds its notes, and says what is lit. */
 
-import {eraLook} from '../values.js';
+import {requestText, shortPath} from '../requests.js';
+import {commandText, eraLook} from '../values.js';
 
 /** @import {Cell, I18n} from '../../types.js' */
 /** @import {Scene} from '../situations/scene.js' */
@@ -15,6 +16,26 @@ export function commandWords(label, {t}) {
   if (label === '∅') return t('stage.board.no-op');
   const [, key, sign] = /^(\S+)([?×])$/.exec(label) ?? [];
   return key ? t(sign === '?' ? 'stage.board.read' : 'stage.board.delete', {key}) : label;
+}
+
+/** The most characters of a key or a value on a tag. */
+const MAX_KEY_CHARS = 8,
+  MAX_VALUE_CHARS = 8;
+
+/** @param {unknown} value @param {number} most */
+function shortened(value, most) {
+  const characters = [...String(value)];
+  return characters.length > most ? `${characters.slice(0, most - 1).join('')}…` : characters.join('');
+}
+
+/** An entry as its tag, its message and the brief board spell it: `x=8`, or the path of a new znode.
+ * @param {any} command @param {I18n} i18n */
+export function entryText(command, i18n) {
+  const {body, op, key, value} = command ?? {};
+  if (body) return body.txn === 'create' ? shortPath(body.path) : requestText(body, i18n);
+  const short =
+    op === 'put' ? {op, key: shortened(key, MAX_KEY_CHARS), value: shortened(value, MAX_VALUE_CHARS)} : command;
+  return commandWords(commandText(short), i18n);
 }
 
 /** Of entries that have left a log without being executed. @param {string[]} entries their words @param {I18n} i18n
@@ -76,6 +97,7 @@ function logOf(moment, id) {
     held: lens.isUnconcluded ? '' : heldIn(s.snapshot),
     last: first + entries.length - 1,
     at: (/** @type {number} */ index) => cellOf(index - first),
+    commandAt: (/** @type {number} */ index) => entries[index - first]?.command,
   };
 }
 
@@ -141,5 +163,9 @@ function cellsAt(log, index, second, i18n) {
   const text = commandWords(cell.longLabel ?? cell.label, i18n);
   const sub = second(cell);
   const look = cell.committed ? 'solid' : 'dashed';
-  return [[index, {text, sub, brief: sub ? `${text} · ${sub}` : text, look, colour: `era-${eraLook(cell.era)}`}]];
+  const command = log.commandAt(index);
+  const bare = command?.op === 'put' && text === commandText(command) ? {bare: entryText(command, i18n)} : {};
+  return [
+    [index, {text, sub, ...bare, brief: sub ? `${text} · ${sub}` : text, look, colour: `era-${eraLook(cell.era)}`}],
+  ];
 }

@@ -1,9 +1,9 @@
 /** The board and the phases of Paxos: a column for each ballot of the present decree, and the steps of each ballot. */
 
 import {acceptorsOf, compare, decreeOf} from '../situations/paxos.js';
-import {valueInk} from '../values.js';
+import {shortText, valueInk} from '../values.js';
 import {pollsOf, presentDecree} from './ballots.js';
-import {sourceOf, threadOf, wishOf} from './wishes.js';
+import {reportedIn, threadOf, wishOf} from './wishes.js';
 
 /** @import {Answer, Poll} from './ballots.js' */
 /** @import {Moment} from './moment.js' */
@@ -51,24 +51,28 @@ export function board(moment, followed) {
   const decree = presentDecree(moment);
   const decisive = all.findLast(poll => chosenIn(moment, poll) !== undefined);
   const main = all.find(poll => poll.key === followed?.about?.poll) ?? all.at(-1);
-  const source = main && sourceOf(main, all);
-  const polls = all.filter((poll, i) => i >= all.length - SHOWN_BALLOTS || poll === decisive || poll === source);
+  const compared = main ? reportedIn(main, all) : [];
+  const polls = all.filter(
+    (poll, i) => i >= all.length - SHOWN_BALLOTS || poll === decisive || compared.includes(poll),
+  );
   const lit = polls.find(poll => poll.key === followed?.about?.poll);
   const hasGap = moment.missing > 0 && all.length > 0 && (all[0].ballot.round > 1 || all.some(({isWhole}) => !isWhole));
   return {
     kind: 'ballots',
     about: {decree},
+    title: decree ? say(moment, 'decree.short', {decree: decree + 1}) : '',
     columns: polls.map(poll => ({
       key: poll.key,
       title: say(moment, 'column', {round: poll.ballot.round, node: poll.ballot.node}),
       lit: poll === lit,
       foot: foot(moment, poll, hasGap),
       brief: {
-        ...(decree > 0 && {title: say(moment, 'column.later', {instance: decree + 1, ballot: poll.ballot})}),
+        ...(decree > 0 && {title: shortText(poll.ballot)}),
+        short: shortText(poll.ballot),
         wish: wishOf(poll.wanted, poll.value, moment.i18n),
         thread: poll === main || isActive(moment, poll) ? threadOf(poll, all, poll === main) : undefined,
         foot: fate(moment, poll, all, hasGap),
-        isNeeded: poll === main || poll === source,
+        isNeeded: poll === main || compared.includes(poll),
         isPreferred: isActive(moment, poll),
       },
     })),
@@ -208,15 +212,17 @@ function fate(moment, poll, polls, hasGap) {
   if (chosen !== undefined) {
     const isAgain = polls.find(it => chosenIn(moment, it) === chosen) !== poll;
     const text = isAgain ? say(moment, 'chosen.again') : (foot(moment, poll, hasGap)?.text ?? '');
-    return {text, ink: valueInk(chosen)};
+    return {text, short: say(moment, 'chosen.short'), ink: valueInk(chosen)};
   }
-  if (isActive(moment, poll))
-    return poll.value === undefined
-      ? {text: say(moment, 'heard', {have: poll.promises.size, need})}
-      : {text: say(moment, 'votes', {have: votesFor(poll, poll.value), need})};
+  if (isActive(moment, poll)) {
+    const [key, have] =
+      poll.value === undefined ? ['heard', poll.promises.size] : ['votes', votesFor(poll, poll.value)];
+    const isTally = moment.flying.some(({fields}) => fields.ballot && !compare(fields.ballot, poll.ballot));
+    return {text: say(moment, key, {have, need}), short: say(moment, 'count.short', {have, need}), isTally};
+  }
   const refusals = Object.values(poll.answers).flatMap(({refusedFor}) => refusedFor ?? []);
   const [rival] = refusals.filter(({node}) => node !== poll.ballot.node).sort(compare);
-  if (rival) return {text: say(moment, 'outbid', {ballot: rival}), tone: 'bad'};
+  if (rival) return {text: say(moment, 'outbid', {ballot: rival}), short: say(moment, 'outbid.short'), tone: 'bad'};
   return poll.isWhole ? {text: say(moment, 'unchosen'), tone: 'muted'} : undefined;
 }
 

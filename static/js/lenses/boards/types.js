@@ -7,7 +7,7 @@
 
 /** One or two short lines; `ink` is a colour for the first. A remark that `isKey` only explains a look, so the table omits it.
  * A lesson prints a line with a `topic` or `subTopic` only in a step that speaks of that: see figure/beats.js.
- * One that `isTally` counts a candidate's votes or promises, and one that `isOfNode` stands in a lesson whenever its node is named.
+ * One that `isTally` counts votes or promises that are still coming in, and one that `isOfNode` stands in a lesson whenever its node is named.
  * A remark is `short` where it shares its line.
  * @typedef {{text: string, sub?: string, tone?: Tone, ink?: string, isKey?: boolean, topic?: string, subTopic?: string,
  *   isTally?: boolean, isOfNode?: boolean, short?: string}} Note */
@@ -18,17 +18,19 @@
  * @property {string} text
  * @property {string} [sub] a second line, left out where rows are low
  * @property {string} [brief] the one line for low rows, if `text` alone would say too little
- * @property {string} [bare] on a brief board of ballots, whose other marks say the rest
+ * @property {string} [bare] on a brief board: an entry as its tag spells it; of a ballot, what the other marks leave to say
  * @property {string} [short] in place of both lines in a squeezed column that is too narrow for `text`
- * @property {'solid'|'dashed'|'hollow'|'doomed'|'none'} look settled; not known to be settled; an outline; about to be
- *   removed; words alone
+ * @property {'solid'|'dashed'|'hollow'|'doomed'|'removed'|'none'} look settled; not known to be settled; an outline; about
+ *   to be removed; struck out; words alone
  * @property {string} [said] what its look means, for the table; '' if its words say that. In logs the default speaks of commits
  * @property {string} [colour]
  * @property {string} [ink] the colour of its first line
  * @property {boolean} [lit] it is what we follow
  * @property {boolean} [isCompacted] a snapshot has replaced it. Neighbours of this kind are drawn as one block
  * @property {string} [name] its entry's own name, on a board with an `entryName`
- * @property {string} [besideMargin] in place of `text` while a margin takes the columns' room
+ * @property {boolean} [isRoutine] it changes no data, such as the start of a session
+ * @property {boolean} [isAtStake] it holds what the tags follow
+ * @property {string} [paint] on a pale board, in place of `colour`
  * @property {number} [balance] the balance of an account that its first line shows
  * @property {boolean} [isMarked] its text ends with a sign that the board's remark explains
  * @property {boolean} [isFaded] on a brief board: it is not what the story is about, so its colour is pale
@@ -58,6 +60,10 @@
  * @property {Phrase[]} [wish] under the title: the longest form that fits
  * @property {Thread} [thread]
  * @property {boolean} [isNeeded] it is never folded
+ * @property {boolean} [isRoutine] it is folded first
+ * @property {boolean} [hasConflict] on a brief board: logs differ here
+ * @property {boolean} [hasBand] false if it has no tint while it is lit
+ * @property {boolean} [isFaded] its title and foot have no weight
  */
 
 /** Words in one line, each with its colour. @typedef {{text: string, ink?: string, isStruck?: boolean}[]} Phrase */
@@ -126,6 +132,7 @@
  * @property {Margin} [margin] on a brief board it stands at the end of the rows, in place of the notes
  * @property {string} [entryName] what the `name` of its cells is called. A brief board has these names over its columns, in
  *   place of eras, and in the cells only where logs have diverged
+ * @property {(place: number) => string} [nameAt] that name, of an entry that no log has
  */
 
 /**

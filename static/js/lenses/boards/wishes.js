@@ -7,6 +7,9 @@ import {valueInk} from '../values.js';
 /** @import {Poll} from './ballots.js' */
 /** @import {Phrase, Thread} from './types.js' */
 
+/** A phone has room for this many ballots beside the one that compares them. */
+const MAX_COMPARED = 3;
+
 /** A proposer's wish, struck out once it has adopted another value.
  * @param {string|null|undefined} wanted null if it only asks what is chosen; undefined if that is no longer known
  * @param {string|null|undefined} value what it proposes, once it has picked that @param {I18n} i18n
@@ -35,6 +38,13 @@ function reporters(poll) {
   const isHighest = (/** @type {string} */ id) =>
     all.every(other => compare(reportedBallot(poll, id), reportedBallot(poll, other)) >= 0);
   return all.filter(isHighest).sort((a, b) => Number(a === ballot.node) - Number(b === ballot.node));
+}
+
+/** The ballots that a proposer compares: those that its promises report, the highest last. @param {Poll} poll @param {Poll[]} polls */
+export function reportedIn(poll, polls) {
+  const ids = Object.keys(poll.answers).filter(id => poll.answers[id].reports !== undefined);
+  const reported = polls.filter(({ballot}) => ids.some(id => !compare(ballot, reportedBallot(poll, id))));
+  return reported.filter((it, i) => i >= reported.length - MAX_COMPARED || it === sourceOf(poll, polls));
 }
 
 /** The ballot from which one has taken its value. @param {Poll} poll @param {Poll[]} polls */

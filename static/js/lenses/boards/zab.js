@@ -31,8 +31,8 @@ export function operations(moment) {
 
 /** @param {Moment} moment @param {Operation|null} followed
  * @param {(command: any) => string} [words] for a transaction, in place of its label
- * @param {(command: any) => string} [fewerWords] the same beside the cards @returns {Board} */
-export function board(moment, followed, words, fewerWords) {
+ * @param {(command: any) => Partial<BoardCell>} [briefly] what a brief board makes of it @returns {Board} */
+export function board(moment, followed, words, briefly) {
   const {t} = moment.i18n;
   const leader = leaderOf(moment);
   const states = moment.members.map(id => moment.state(id));
@@ -69,7 +69,7 @@ export function board(moment, followed, words, fewerWords) {
       const look = doomed.includes(txn) ? 'doomed' : row.cells[key].look;
       const lit = isCompared && Boolean(followed?.election) && txn === s.log.at(-1);
       const names = {text, sub: t('board.zab.zxid', {zxid}), brief: `${text} · ${zxid}`, name: zxid};
-      return [[key, {...row.cells[key], ...names, besideMargin: fewerWords?.(txn.command), look, lit}]];
+      return [[key, {...row.cells[key], ...names, ...briefly?.(txn.command), look, lit}]];
     };
     const last = s.log?.at(-1)?.zxid ?? s.snapshot?.zxid ?? 0;
     const dropped = droppedNote(
@@ -101,6 +101,7 @@ export function board(moment, followed, words, fewerWords) {
     {
       ...withCards({...logs, rows}, moment),
       entryName: 'zxid',
+      nameAt: zxidText,
       notes,
       hasGap: mayLackCommit(moment),
       hasSideNotes: !rows.some(({id}) => moment.up.includes(id) && moment.state(id).role === 'looking'),

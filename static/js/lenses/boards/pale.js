@@ -1,0 +1,85 @@
+/** A brief board keeps all its data, but has colour and weight only for the thing at stake and for what the sentence names. */
+
+/** @import {Stake} from '../stakes/types.js' */
+/** @import {Board, BoardCell, Column} from './types.js' */
+/** @typedef {{stake?: Stake|null, isStep?: boolean, topics?: string[]}} Emphasis the parts of a shot that decide this */
+
+const GREY = 'era-0';
+/** The key of the column for an entry that its logs no longer have. */
+export const REMOVED = 'removed';
+
+/** @param {Board} board a brief one, with its lit cells @param {Emphasis} shot @returns {Board} */
+export function paleBoard(board, shot) {
+  if (board.kind === 'ballots') return paleBallots(board, shot);
+  if (board.kind !== 'logs') return board;
+  return shot.topics?.includes('era') ? board : withRemoved(paleLogs(board, shot), shot.stake); // such a step needs the terms' colours
+}
+
+/** @param {Board} board @param {(cell: BoardCell, id: string, key: string) => BoardCell} change @returns {Board} */
+const withCells = (board, change) => ({
+  ...board,
+  rows: board.rows.map(row => ({
+    ...row,
+    cells: Object.fromEntries(Object.entries(row.cells).map(([key, cell]) => [key, change(cell, row.id, key)])),
+  })),
+});
+
+/** @param {BoardCell} cell @returns {BoardCell} */
+const greyed = cell => ({...cell, isFaded: true, paint: GREY});
+
+/** The entry at stake looks like its tag, and needs no band. It needs a frame only where it is compared with other entries.
+ * Without a thing at stake, conflicts and the request that is followed keep their colour.
+ * @param {Board} board @param {Emphasis} shot @returns {Board} */
+function paleLogs(board, {stake, isStep}) {
+  const isAtStake = (/** @type {string} */ id, /** @type {string} */ key) =>
+    Boolean(stake?.cells?.some(([node, column]) => node === id && column === key));
+  const isCompared = board.rows.some(({id, cells}) =>
+    Object.keys(cells).some(key => cells[key].lit && !isAtStake(id, key)),
+  );
+  /** @type {(cell: BoardCell, key: string) => boolean} */
+  const isNamed = (cell, key) => {
+    const column = board.columns.find(it => it.key === key);
+    if (cell.lit || cell.look === 'doomed' || column?.named) return true;
+    return isStep || (!stake && Boolean(column?.lit || column?.hasConflict));
+  };
+  const pale = withCells(board, (cell, id, key) => {
+    if (!isAtStake(id, key)) return isNamed(cell, key) && !cell.isFaded ? cell : greyed(cell);
+    return {...cell, isFaded: false, isAtStake: true, paint: stake?.tags[id]?.colour, lit: cell.lit && isCompared};
+  });
+  const columns = board.columns.map(column => {
+    const cells = pale.rows.flatMap(row => row.cells[column.key] ?? []);
+    const isNeeded = column.isNeeded || cells.some(it => it.isAtStake || it.lit);
+    return {...column, isNeeded, hasBand: false, isFaded: cells.every(it => it.isFaded)};
+  });
+  return {...pale, columns};
+}
+
+/** An entry that has left a log stays in its row for as long as its tag does, struck out.
+ * @param {Board} board @param {Stake|null} [stake] @returns {Board} */
+function withRemoved(board, stake) {
+  const rows = board.rows.map(row => {
+    const tag = stake?.tags[row.id];
+    if (tag?.look !== 'removed') return row;
+    /** @type {BoardCell} */ const cell = {text: tag.text, look: 'removed', colour: tag.colour};
+    return {...row, cells: {...row.cells, [REMOVED]: cell}};
+  });
+  if (!stake?.entry || !rows.some(({cells}) => cells[REMOVED])) return board;
+  const title = board.nameAt?.(stake.entry.place) ?? '';
+  return {...board, rows, columns: [...board.columns, {key: REMOVED, title, isNeeded: true}]};
+}
+
+/** Accepted values keep their colour in the ballots that matter. A count of answers waits until none is on its way, because
+ * the cells would show more. @param {Board} board @param {Emphasis} shot @returns {Board} */
+function paleBallots(board, {isStep}) {
+  const pale = withCells(board, cell =>
+    cell.isFaded || (cell.look !== 'solid' && cell.look !== 'doomed' && !cell.ink) ? greyed(cell) : cell,
+  );
+  /** @param {Column} column */
+  const footOf = ({foot, named}) => (foot?.isTally && !(isStep && named) ? undefined : foot);
+  const columns = board.columns.map(column => ({
+    ...column,
+    foot: footOf(column),
+    isFaded: !column.named && !column.lit && !column.isNeeded && !column.foot?.ink,
+  }));
+  return {...pale, columns};
+}
