@@ -25,7 +25,7 @@ export default plain => {
         moment,
         followed,
         command => requestText(command?.body, moment.i18n),
-        command => ({bare: entryText(command, moment.i18n), isRoutine: OF_SESSIONS.includes(command?.body?.txn)}),
+        command => briefCell(command, moment.i18n),
       ),
     operations,
     answersLate: true,
@@ -227,7 +227,12 @@ function operationText(op) {
   return op.path ? `${name} ${op.path}` : name;
 }
 
-const OF_SESSIONS = ['createSession', 'closeSession'];
+/** A transaction on the brief board. Where its path does not fit, the name stays. @param {any} command @param {import('../types.js').I18n} i18n */
+function briefCell(command, i18n) {
+  const [bare, txn] = [entryText(command, i18n), command?.body?.txn];
+  const short = txn === 'create' ? bare.replace(/^.+\//, '…/') : bare;
+  return {bare, ...(short !== bare && {short}), isRoutine: txn === 'createSession' || txn === 'closeSession'};
+}
 
 /** A transaction in a log's cell, which has room for a sign and a few letters. @param {any} command */
 function txnText(command) {

@@ -12,28 +12,27 @@ const MOVEMENT_MS = 350;
 /** A familiar sentence that is shown stays for this long. */
 export const GLANCE_MS = 800;
 
-/** @param {Beat} beat */
-const narrationOf = beat => Object.values(beat.narrations ?? {})[0];
-
 export class Familiar {
   keys = new Set(session('read', 'sentences').split(' ').filter(Boolean));
   shown = {key: '', since: 0};
 
   /** @param {string} key of the sentence on screen, or '' @param {number} now the wall time in ms
-   * @param {Beat[]} finished the story, once its last sentence is on screen. Whoever has skipped it does not want to wait
-   *   for it the next time either, so all its sentences count */
-  note(key, now, finished) {
+   * @param {boolean} isResult a story's last sentence stays until the viewer is done with it, so it counts at once */
+  note(key, now, isResult) {
     if (key !== this.shown.key) this.shown = {key, since: now};
-    const isRead = finished.length > 0 || now - this.shown.since >= READ_MS;
-    const keys = [key, ...finished.map(beat => narrationOf(beat)?.key)].filter(it => it && !this.keys.has(it));
-    if (!isRead || !keys.length) return;
-    this.keys = new Set([...this.keys, ...keys]);
-    session('read', 'sentences', [...this.keys].join(' '));
+    if (!key || this.keys.has(key) || (!isResult && now - this.shown.since < READ_MS)) return;
+    session('read', 'sentences', [...this.keys.add(key)].join(' '));
+  }
+
+  /** Whoever has skipped to a story's end does not want to wait for its sentences the next time either.
+   * @param {Beat[]} beats @param {number} now */
+  noteAll(beats, now) {
+    for (const {narrations = {}} of beats) this.note(Object.values(narrations)[0]?.key ?? '', now, true);
   }
 
   /** @param {Beat} beat @param {Narration[]} passable the sentences that can go unsaid @returns {Beat} */
   hastened(beat, passable) {
-    const narration = narrationOf(beat);
+    const [narration] = Object.values(beat.narrations ?? {});
     if (!this.keys.has(narration?.key)) return beat;
     const factor = Math.max(1, movementMs(beat) / MOVEMENT_MS);
     return {

@@ -327,7 +327,8 @@ export class RoomPlayer extends StagePlayer {
     const {sight, ctx} = this;
     const {time} = ctx.playhead.shown;
     const shown = ctx.showing.names.map(name => /** @type {const} */ ([name, this.narrationOf(name)]));
-    this.familiar.note(shown[0]?.[1]?.key ?? '', this.now(), this.isLast ? this.state.beats : []);
+    if (this.isLast) this.familiar.noteAll(this.state.beats, this.now());
+    this.familiar.note(shown[0]?.[1]?.key ?? '', this.now(), this.isLast);
     const sentences = shown.map(([, it]) => it && it.key + it.from).join();
     if (sentences !== sight.sentences) {
       const texts = shown.map(([name, it]) => (it && this.textOf(name, it)) || '');

@@ -55,7 +55,7 @@ export function briefBoard(board, i18n, isAside = false) {
 }
 
 /** @param {Board} board @param {(cell: BoardCell, key: string, id: string) => BoardCell|null} change */
-const withCells = (board, change) => ({
+export const withCells = (board, change) => ({
   ...board,
   rows: board.rows.map(row => {
     const cells = Object.entries(row.cells).map(([key, cell]) => [key, change(cell, key, row.id)]);
@@ -92,6 +92,8 @@ function logs(board, {t}, isAside) {
   const isOther = ({look, text, colour}, key) =>
     look !== 'hollow' && (text !== usual(key)?.text || (!board.hasSlots && colour !== usual(key)?.colour));
   const conflicts = (/** @type {string} */ key) => cellsOf(key).some(it => it.look === 'doomed' || isOther(it, key));
+  const isRoutine = (/** @type {string} */ key) =>
+    usual(key)?.look === 'solid' && !conflicts(key) && board.rows.every(({cells}) => cells[key]?.isRoutine);
   const brief = withCells(board, (cell, key) => {
     const term = cell.look !== 'hollow' && cell.colour !== usual(key)?.colour && conflicts(key) ? cell.sub : '';
     const second = board.entryName ? (namesIn(board, key).length > 1 ? cell.name : '') : term;
@@ -115,7 +117,7 @@ function logs(board, {t}, isAside) {
       foot: undefined,
       isPreferred: column === latest,
       hasConflict: conflicts(column.key),
-      isRoutine: !conflicts(column.key) && cellsOf(column.key).every(it => it.isRoutine && it.look === 'solid'),
+      isRoutine: isRoutine(column.key),
     })),
   };
 }

@@ -182,7 +182,14 @@ function cellsOf(moment, row, {columns}) {
     const cell = row.cells[slot];
     if (!cell) return {text: say(moment, 'hole'), look: 'hollow'};
     if (cell.look === 'solid' || slot in s.chosen)
-      return {text: cell.text, bare: cell.bare, sub: say(moment, 'chosen'), said: '', look: 'solid', colour: 'era-chosen'};
+      return {
+        text: cell.text,
+        bare: cell.bare,
+        sub: say(moment, 'chosen'),
+        said: '',
+        look: 'solid',
+        colour: 'era-chosen',
+      };
     const sub = say(moment, 'ballot', {ballot: s.accepted[slot].ballot});
     return {...cell, sub, said: say(moment, 'unchosen'), brief: `${cell.text} · ${sub}`};
   };

@@ -1,34 +1,36 @@
 /** A brief board keeps all its data, but has colour and weight only for the thing at stake and for what the sentence names. */
 
+import {withCells} from './brief.js';
+
 /** @import {Stake} from '../stakes/types.js' */
 /** @import {Board, BoardCell, Column} from './types.js' */
 /** @typedef {{stake?: Stake|null, isStep?: boolean, topics?: string[]}} Emphasis the parts of a shot that decide this */
 
-const GREY = 'era-0';
 /** The key of the column for an entry that its logs no longer have. */
-export const REMOVED = 'removed';
+const REMOVED = 'removed';
 
-/** @param {Board} board a brief one, with its lit cells @param {Emphasis} shot @returns {Board} */
+/** A lesson's step about terms keeps their colours. @param {Board} board a brief one, with its lit cells @param {Emphasis} shot
+ * @returns {Board} */
 export function paleBoard(board, shot) {
   if (board.kind === 'ballots') return paleBallots(board, shot);
-  if (board.kind !== 'logs') return board;
-  return shot.topics?.includes('era') ? board : withRemoved(paleLogs(board, shot), shot.stake); // such a step needs the terms' colours
+  if (board.kind === 'lanes')
+    return withCells(board, cell => (cell.look === 'dashed' && !cell.lit ? greyed(cell) : cell));
+  if (board.kind !== 'logs' || shot.topics?.includes('era')) return board;
+  return withRemoved(paleLogs(shot.isStep ? board : withUnlitRoutine(board), shot), shot.stake);
 }
 
-/** @param {Board} board @param {(cell: BoardCell, id: string, key: string) => BoardCell} change @returns {Board} */
-const withCells = (board, change) => ({
-  ...board,
-  rows: board.rows.map(row => ({
-    ...row,
-    cells: Object.fromEntries(Object.entries(row.cells).map(([key, cell]) => [key, change(cell, row.id, key)])),
-  })),
-});
-
 /** @param {BoardCell} cell @returns {BoardCell} */
-const greyed = cell => ({...cell, isFaded: true, paint: GREY});
+const greyed = cell => ({...cell, isFaded: true, paint: 'era-0'});
 
-/** The entry at stake looks like its tag, and needs no band. It needs a frame only where it is compared with other entries.
- * Without a thing at stake, conflicts and the request that is followed keep their colour.
+/** Routine that all logs have decides nothing, so it leaves its room to the last writes. @param {Board} board @returns {Board} */
+function withUnlitRoutine(board) {
+  const columns = board.columns.map(column => (column.isRoutine ? {...column, lit: false} : column));
+  const isRoutine = (/** @type {string} */ key) => columns.some(it => it.key === key && it.isRoutine);
+  return withCells({...board, columns}, (cell, key) => (isRoutine(key) ? {...cell, lit: false} : cell));
+}
+
+/** The entry at stake looks like its tag, and needs a frame only where it is compared with other entries. Without a thing at
+ * stake, conflicts and the request that is followed keep their colour.
  * @param {Board} board @param {Emphasis} shot @returns {Board} */
 function paleLogs(board, {stake, isStep}) {
   const isAtStake = (/** @type {string} */ id, /** @type {string} */ key) =>
@@ -42,9 +44,15 @@ function paleLogs(board, {stake, isStep}) {
     if (cell.lit || cell.look === 'doomed' || column?.named) return true;
     return isStep || (!stake && Boolean(column?.lit || column?.hasConflict));
   };
-  const pale = withCells(board, (cell, id, key) => {
+  const pale = withCells(board, (cell, key, id) => {
     if (!isAtStake(id, key)) return isNamed(cell, key) && !cell.isFaded ? cell : greyed(cell);
-    return {...cell, isFaded: false, isAtStake: true, paint: stake?.tags[id]?.colour, lit: cell.lit && isCompared};
+    return {
+      ...cell,
+      isFaded: false,
+      isAtStake: true,
+      paint: stake?.tags[id]?.colour,
+      lit: cell.lit && (isCompared || isStep),
+    };
   });
   const columns = board.columns.map(column => {
     const cells = pale.rows.flatMap(row => row.cells[column.key] ?? []);
@@ -68,12 +76,12 @@ function withRemoved(board, stake) {
   return {...board, rows, columns: [...board.columns, {key: REMOVED, title, isNeeded: true}]};
 }
 
-/** Accepted values keep their colour in the ballots that matter. A count of answers waits until none is on its way, because
+/** Values keep their colour in the ballots that matter. A count of answers waits until none is on its way, because
  * the cells would show more. @param {Board} board @param {Emphasis} shot @returns {Board} */
 function paleBallots(board, {isStep}) {
-  const pale = withCells(board, cell =>
-    cell.isFaded || (cell.look !== 'solid' && cell.look !== 'doomed' && !cell.ink) ? greyed(cell) : cell,
-  );
+  const stands = (/** @type {BoardCell} */ {look, ink}) =>
+    look === 'solid' || look === 'doomed' || (ink && ink !== 'muted');
+  const pale = withCells(board, cell => (cell.lit || (stands(cell) && !cell.isFaded) ? cell : greyed(cell)));
   /** @param {Column} column */
   const footOf = ({foot, named}) => (foot?.isTally && !(isStep && named) ? undefined : foot);
   const columns = board.columns.map(column => ({

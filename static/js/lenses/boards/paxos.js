@@ -90,7 +90,7 @@ export function board(moment, followed) {
     hasGap,
     spoken: main ? adoption(moment, main) : [],
     remark: remark(moment, polls, lit),
-    advice: decree ? {text: say(moment, 'decree.earlier'), tone: 'muted'} : undefined,
+    advice: decree && polls.length < 2 ? {text: say(moment, 'decree.earlier'), tone: 'muted'} : undefined,
     digest: moment.lens.isUnconcluded ? digestOf(moment, all) : undefined,
   };
 }

@@ -19,7 +19,7 @@
  * @property {string} [sub] a second line, left out where rows are low
  * @property {string} [brief] the one line for low rows, if `text` alone would say too little
  * @property {string} [bare] on a brief board: an entry as its tag spells it; of a ballot, what the other marks leave to say
- * @property {string} [short] in place of both lines in a squeezed column that is too narrow for `text`
+ * @property {string} [short] in place of both lines in a column that is too narrow for `text`
  * @property {'solid'|'dashed'|'hollow'|'doomed'|'removed'|'none'} look settled; not known to be settled; an outline; about
  *   to be removed; struck out; words alone
  * @property {string} [said] what its look means, for the table; '' if its words say that. In logs the default speaks of commits
