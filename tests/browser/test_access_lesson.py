@@ -50,7 +50,7 @@ def test_beats_that_follow_by_themselves_are_spoken_or_wait(open_page: OpenPage)
     page.keyboard.press("a")
     wait_to_hear(page, "None of them has voted")
     page.get_by_label("Wait after each sentence").press("Space")
-    expect(page.locator("#next")).to_contain_text("Continue")
+    expect(page.locator("#next")).to_contain_text("Next")
     assert card(page) == "playing"
 
 
@@ -110,7 +110,7 @@ def test_at_400_percent_a_sentence_is_seen_with_its_picture_and_a_question_takes
     open_page: OpenPage,
 ) -> None:
     page = lesson(open_page, size=MAGNIFIED)
-    for key in ("Tab", "Enter", "Enter"):  # the skip link, and then Continue
+    for key in ("Tab", "Enter", "Enter"):  # the skip link, and then Next
         page.keyboard.press(key)
     expect(page.locator(".l-choices")).to_be_focused()
     expect(page.locator(".l-caption")).to_be_in_viewport(ratio=0.95)

@@ -95,7 +95,7 @@ def test_there_and_back_and_in_the_middle_also_where_a_browser_translates(open_p
     page.keyboard.press("ArrowLeft")  # one sentence, and it stays there
     expect(page.locator(".l-caption")).not_to_have_text(last)
     expect(page.locator(".l-count")).to_have_text("3 / 9")
-    expect(page.locator("#next")).to_contain_text("Continue")
+    expect(page.locator("#next")).to_contain_text("Next")
     page.keyboard.press("PageUp")
     shows(page, "n3", "candidate")
     page.keyboard.press(".")

@@ -2,7 +2,7 @@
 
 import {html, nothing, render} from '../../vendor/lit-html/lit-html.js';
 import {COPY_KEYS, copy} from './clipboard.js';
-import {openAudibly} from './dialog.js';
+import {openDialog} from './dialog.js';
 import {I18n, loadCatalogue} from './i18n.js';
 import {isMail, publicLink, reportText, sendingAddress} from './report-text.js';
 import {makeSheet} from './sheet.js';
@@ -47,7 +47,7 @@ class ReportDialog {
     this.draw();
     this.field.value = text;
     this.field.setSelectionRange(text.indexOf('\n'), text.indexOf('\n'));
-    openAudibly(dialog);
+    openDialog(dialog);
   }
 
   onInput() {

@@ -56,7 +56,8 @@ class Part {
   get words() {
     const captions = [document.querySelector('[data-caption]'), this.box.querySelector('.caption-words')];
     const shown = captions.find(words => words?.getClientRects().length);
-    return shown ? spokenText(shown) : '';
+    if (!shown?.hasAttribute('aria-hidden')) return shown ? spokenText(shown) : '';
+    return getComputedStyle(shown).visibility === 'hidden' ? '' : (shown.textContent ?? ''); // the narrator's has a plain twin
   }
 
   remove() {

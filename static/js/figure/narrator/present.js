@@ -5,6 +5,9 @@ import {leaders} from '../../core/leaders.js';
 import {serviceName, roleAndEra} from '../../core/words.js';
 import {summaryOf} from '../board/summary.js';
 import {presentIn} from '../stage/direction.js';
+import {clientModel} from '../stage/model.js';
+import {moneyLine} from '../stage/reading.js';
+import {textOf} from './floor.js';
 
 /** @import {Ctx, Shown, View} from '../../types.js' */
 /** @import {Board, Operation} from '../../lenses/boards/types.js' */
@@ -12,25 +15,46 @@ import {presentIn} from '../stage/direction.js';
 /** @param {Ctx} ctx of that stage @param {Shown} shown
  * @param {{board: Board, operation: Operation|null}|null} found its board, and the operation that this follows
  * @param {string} caption @returns {string} */
-export function presentInWords(ctx, {view, playing, live}, found, caption) {
+export function presentInWords(ctx, {view, time, playing, live}, found, caption) {
   if (!view) return '';
   const {i18n, lens, story, direction} = ctx;
   const shows = (/** @type {string} */ part) => !direction?.hide?.includes(part);
   const setsTime = story && !document.body.matches('[data-seat="student"]:not(.exploring)'); // else the teacher does
+  const money = shows('board') && found?.board.money;
   return [
+    ...question(ctx, view),
     i18n.t('access.now.protocol', {protocol: serviceName(ctx, lens.service)}),
     ...(shows('roles') ? leading(ctx, view) : []),
     ...statuses(ctx, view),
     ...cuts(ctx, view),
     ...brokenLaws(ctx, view),
     found?.operation && shows('phases') && shows('board') ? phase(ctx, found.operation) : '',
+    ...[...(money ? [moneyLine(money, i18n.t)] : []), ...requests(ctx, view, time)].map(words => sentence(ctx, words)),
     ...(found && shows('board') ? summaryOf(found.board, i18n) : []),
-    caption,
+    ctx.playhead.arrangement?.length ? '' : caption,
     setsTime && !playing ? i18n.t('story.said.paused') : '',
     setsTime && !live ? i18n.t('access.now.past') : '',
   ]
     .filter(Boolean)
     .join(' ');
+}
+
+/** @param {Ctx} ctx @param {string} words */
+const sentence = ({i18n}, words) => i18n.t('access.board.sentence', {words});
+
+/** The marks that wait, or else the question of the link that is being read. @param {Ctx} ctx @param {View} view */
+function question({playhead, narrator, linked, i18n}, view) {
+  const count = playhead.arrangement?.length;
+  if (!count) return [linked?.title];
+  return [i18n.t('access.now.marks', {count}), textOf(narrator?.readMarks?.(view) ?? [])];
+}
+
+/** What the labels of the clients say of their requests. @param {Ctx} ctx @param {View} view @param {number} time */
+function requests(ctx, view, time) {
+  const clients = Object.keys(view.nodes).filter(
+    id => view.nodes[id].client && ctx.shot?.present?.includes(id) !== false,
+  );
+  return clients.map(id => clientModel(ctx, view, id, time)).flatMap(({request, aria}) => (request ? aria : []));
 }
 
 /** @param {Ctx} ctx @param {View} view */
@@ -76,7 +100,9 @@ function brokenLaws(ctx, view) {
 }
 
 /** @param {Ctx} ctx @param {Operation} operation */
-function phase({i18n: {t}}, {title, steps, at, failed}) {
+function phase({i18n: {t}}, {title, steps, at, failed, isUndecided}) {
   const step = steps[failed ? Math.min(at, steps.length - 1) : at] ?? t('access.now.phase.over');
-  return t(failed ? 'access.now.phase.failed' : 'access.now.phase', {title, step});
+  if (!failed) return t('access.now.phase', {title, step});
+  if (at >= steps.length) return t('access.now.phase.failed', {title, step});
+  return t(`access.now.phase.${isUndecided ? 'undecided' : 'stopped'}`, {title, step}); // it may still succeed
 }

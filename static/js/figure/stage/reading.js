@@ -49,7 +49,7 @@ function sideLines({lens, i18n: {t}}, view) {
 }
 
 /** @param {import('../../lenses/boards/types.js').Money} money @param {Ctx['i18n']['t']} t */
-function moneyLine({accounts, notes}, t) {
+export function moneyLine({accounts, notes}, t) {
   const balances = accounts.map(it => t(it.isLocked ? 'board.money.locked' : 'board.money.has', it));
   return [...balances, ...notes.map(({text}) => text)].join('; ');
 }

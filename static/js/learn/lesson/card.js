@@ -400,7 +400,7 @@ export class Card {
     const moving = phase === 'playing' && navigation.player.state.name !== 'waiting';
     const isAtStart =
       at === 0 && !navigation.player.index && !navigation.sequel && (phase === 'ready' || isStill(navigation.step));
-    const main = phase === 'ready' ? 'lesson.play' : moving ? 'lesson.skip' : on;
+    const main = phase === 'ready' ? 'lesson.play' : on;
     const over = navigation.isOver || this.isGuess;
     // The way on comes first, so that it is one Tab away from the words and the choices.
     return html`<nav class="l-bar frame-controls" aria-label=${t('lesson.steps')}>

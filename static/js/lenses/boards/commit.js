@@ -180,7 +180,7 @@ function requestOf(tx) {
 }
 
 /** The phases that it has reached, then those that are to come. @param {Transaction} tx @param {Words} t
- * @returns {Pick<Operation, 'steps'|'at'|'failed'|'setback'>} */
+ * @returns {Pick<Operation, 'steps'|'at'|'failed'|'setback'|'isUndecided'>} */
 function phasesOf(tx, t) {
   const {moment, coordinator, participants, hasThreePhases} = tx;
   const decided = tx.outcome(coordinator);
@@ -214,7 +214,8 @@ function phasesOf(tx, t) {
   const lacksVotes = counted(tx, 'yes', true) < participants.length || tx.last('votes-missing');
   const setback = lacksVotes ? steps.indexOf(votes) : undefined;
   if (end.isOver) return {steps, setback, at: steps.length, failed: !end.isGood};
-  return {steps, setback, at: shown.findLastIndex(([, isReached]) => isReached), failed: tx.blocked.length > 0};
+  const at = shown.findLastIndex(([, isReached]) => isReached);
+  return {steps, setback, at, failed: tx.blocked.length > 0, isUndecided: !decided && !knowing.length};
 }
 
 /** Where the coordinator's table has the answers that lead to a record, and the rule that counts one. */

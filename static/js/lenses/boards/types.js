@@ -214,6 +214,7 @@
  * @property {number} [serial] the number of that client's request
  * @property {import('../../types.js').Fields} [about] for the lens itself: its board is told which operation we follow
  * @property {number} [setback] the index of a phase that ended without success, although the operation went on
+ * @property {boolean} [isUndecided] of a transaction: no machine has logged its outcome
  */
 
 export {};

@@ -1,6 +1,5 @@
 /** The controls of the hands: Pause beside the forward button, Undo in the header, the targets, and one hint. */
 
-import {announce} from '../../core/announcer.js';
 import {button, h, hide, icon, replace, set, text} from '../../core/dom.js';
 import {inBrowser} from '../../core/keeping.js';
 import {isUndo} from '../../core/keys.js';
@@ -12,6 +11,7 @@ import {playerOf} from '../actions/common.js';
 import {addHands} from './actions.js';
 import {isOfMessage} from './marks.js';
 import {leaveSpaceToStory} from './space.js';
+import {ExperimentSpeech} from './speech.js';
 import {Targets} from './targets.js';
 
 /** @import {Ctx} from '../../types.js' */
@@ -28,7 +28,8 @@ class Controls {
     this.targets = new Targets(ctx);
     this.isOnDesk = Boolean(document.body.dataset.seat);
     this.needsHint = !inBrowser.read(HINT_USED) && !this.isOnDesk;
-    this.wasArranging = this.hasPressed = false;
+    this.speech = new ExperimentSpeech(ctx);
+    this.hasPressed = false;
     const control = (/** @type {string} */ look, /** @type {string} */ id) =>
       button(look, () => ctx.actions.run(id), [], {'data-action': id});
     this.pause = button('button pause', () => this.togglePause());
@@ -93,11 +94,19 @@ class Controls {
       part.box.append(this.hint);
     }
     stages.root.classList.toggle('is-stopped', isArranging);
-    if (isArranging && !this.wasArranging && ctx.playhead.arrangement) announce(ctx.i18n.t('hands.stopped'));
-    this.wasArranging = isArranging;
+    const focused = document.activeElement;
+    const hasFocus = this.targets.root.contains(focused) || part.caption?.foot.contains(focused);
+    this.speech.draw();
     this.targets.draw(collectsMarks && hands.offersGoOn ? part.stage : undefined, isArranging);
     this.drawButtons(mode);
     this.drawHint(part.stage, collectsMarks);
+    if (hasFocus && (!focused?.isConnected || focused.closest('[hidden]'))) this.takeFocus();
+  }
+
+  /** A control that goes away leaves the keyboard's focus in the row. */
+  takeFocus() {
+    const forward = /** @type {HTMLElement|null} */ (this.stages.root.querySelector('.forward-button:not([hidden])'));
+    (forward ?? this.pause).focus({preventScroll: true});
   }
 
   /** With *Details*, these buttons show only while one arranges, because the time bar has its own Pause.

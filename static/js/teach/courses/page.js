@@ -4,7 +4,7 @@ import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {announce, skipShown} from '../../core/announcer.js';
 import {sentenceOf} from '../../core/api.js';
 import {COPY_KEYS, copy} from '../../core/clipboard.js';
-import {focusDialog, openAudibly} from '../../core/dialog.js';
+import {focusDialog, openDialog} from '../../core/dialog.js';
 import {Unreadable} from '../../core/unreadable.js';
 import {byId, mountPage} from '../../pages/page.js';
 import {focusOn, keepingFocus} from '../focus.js';
@@ -120,7 +120,7 @@ export class TeacherPage {
     render(nothing, this.dialog); // fields must not keep what was typed for the sheet before
     render(this.dialogTemplate(), this.dialog);
     if (this.dialog.open) focusDialog(this.dialog);
-    else openAudibly(this.dialog);
+    else openDialog(this.dialog);
     this.dialog.scrollTo(0, 0);
   }
 
