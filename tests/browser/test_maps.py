@@ -55,6 +55,6 @@ def test_a_lesson_plays_the_way_on_its_stage_and_then_goes_on(open_page: OpenPag
     expect(blocked).to_have_attribute("aria-current", "true")
     expect(page.locator("#stage .node[data-node]")).to_have_count(3)
     expect(page.locator("#stage .node[data-node].crashed")).to_have_count(1)
-    page.get_by_role("button", name="Continue").click()
+    page.get_by_role("button", name="Next", exact=True).click()
     expect(page.locator("#stage .node[data-node]")).to_have_count(4)
     expect(page.locator("#stage .node[data-node].crashed")).to_have_count(0)

@@ -85,7 +85,8 @@ export class Hands {
     return this.isOffered ? 'time.go' : 'time.resume';
   }
 
-  /** The words that offer the other ending of the story on screen, if it has one. A class has its own button for it. */
+  /** The words that offer the other ending of the story on screen, if it has one. A class has its own button for it.
+   * @returns {import('../../figure/story/forward.js').Words|undefined} */
   get otherEnding() {
     const {ctx} = this;
     const {telling, roomPlayer} = ctx.playhead;
