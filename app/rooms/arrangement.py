@@ -19,13 +19,19 @@ MAX_LANDING_US, MAX_LANDING_EVENTS = 100_000, 2_000
 """How long a chosen timer waits for the last messages of crashed machines."""
 
 
-def execute_all(branch: Branch, texts: Sequence[str]) -> list[Event]:
-    """Execute all commands, or raise Refused and change nothing. Timers come last."""
+def parse_all(texts: Sequence[str]) -> list[tuple[Command, str]]:
+    """Return each command with its text. Raise Refused if an arrangement cannot hold one."""
     commands = [(parse(text), text) for text in texts]
     for command, text in commands:
         multiplies = isinstance(command, OnMessage) and command.verb == "duplicate" and command.id is None
         if multiplies or isinstance(command, SetSpeed):
             raise Refused("bad-message", detail=f"an arrangement cannot hold: {text}")
+    return commands
+
+
+def execute_all(branch: Branch, texts: Sequence[str]) -> list[Event]:
+    """Execute all commands, or raise Refused and change nothing. Timers come last."""
+    commands = parse_all(texts)
     if not branch.cluster.is_cheap_to_copy:
         raise Refused("no-look-ahead")
     timers = [(it, text) for it, text in commands if isinstance(it, Timeout)]

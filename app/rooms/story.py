@@ -7,7 +7,7 @@ and reports the time on its screen. No outcome depends on either.
 from __future__ import annotations
 
 import math
-from collections.abc import Collection
+from collections.abc import Collection, Sequence
 from contextlib import redirect_stdout, suppress
 from dataclasses import dataclass
 from typing import Any
@@ -139,15 +139,19 @@ def time_of_sending(line: Timeline, wanted: wire.Sending) -> int:
 
 
 def look_ahead(
-    line: Timeline, services: Collection[str], span: int, until_calm: bool = False
+    line: Timeline,
+    services: Collection[str],
+    span: int,
+    until_calm: bool = False,
+    given: Sequence[Event] = (),
 ) -> dict[str, Any]:
     """Return what these services, the machines and the network will do if nobody interferes, and when
-    all services will have settled."""
+    all services will have settled. The events that were `given` just before come first."""
     future, is_calm = _future_of(line, span, until_calm)
     end = line.time + span
     is_whole = is_calm and is_silent(future, services, end)  # the rest of the span has none of their events
     coming = future.take()
-    events = [event for event in coming if not event.service or event.service in services]
+    events = [event for event in (*given, *coming) if not event.service or event.service in services]
     return {
         "seq": line.head,
         "now": end if is_whole else future.now,

@@ -11,6 +11,7 @@ from app.rooms.clock import Clock
 from app.rooms.record import Record
 from app.rooms.story import MOST_EVENTS_AHEAD, Story, look_ahead, time_of_sending
 from app.rooms.viewer import Viewer
+from app.rooms.what_if import look_ahead_of_copy
 from app.sim.errors import Refused, find
 from app.sim.trace import encode
 from protocols.registry import client_of
@@ -74,7 +75,9 @@ class Telling:
         if not self._clock.may_be_held(branch):
             raise Refused("no-look-ahead")
         self.check(request)
-        return self._future(branch, request)
+        if request.at is None and not request.commands:
+            return self._future(branch, request)
+        return look_ahead_of_copy(branch, request, self._with_clients(request))
 
     def tell(self, viewer: Viewer, request: wire.Tell) -> dict[str, Any]:
         """Go on with the viewer's story, take one over, or begin one where nobody else holds the clock."""
@@ -109,10 +112,12 @@ class Telling:
         self._clock.run_to(branch, min(time, branch.timeline.time + wire.MAX_SPAN_US), MOST_EVENTS_AHEAD)
 
     def _future(self, branch: Branch, horizon: wire.Horizon | wire.Ahead) -> dict[str, Any]:
-        sides = (client_of(service, self._record.config.services) for service in horizon.services)
         branch.catch_up()
         until_calm = horizon.calm and self._is_live and branch.private
-        return look_ahead(branch.timeline, {*horizon.services, *sides}, horizon.span, until_calm)
+        return look_ahead(branch.timeline, self._with_clients(horizon), horizon.span, until_calm)
+
+    def _with_clients(self, horizon: wire.Horizon | wire.Ahead) -> set[str]:
+        return {*horizon.services, *(client_of(it, self._record.config.services) for it in horizon.services)}
 
     def _leads_class(self, viewer: Viewer) -> bool:
         return viewer.seat == "lead" and self._audience.class_driver is not None

@@ -202,6 +202,9 @@ class Ahead(msgspec.Struct, tag="ahead", forbid_unknown_fields=True):
     """Virtual microseconds."""
     calm: bool = False
     """As in a horizon."""
+    at: At | None = None
+    """A past moment of the branch. The answer is then about a copy that gets `commands` there."""
+    commands: Commands = ()
 
 
 class Slots(msgspec.Struct, forbid_unknown_fields=True):
@@ -209,6 +212,12 @@ class Slots(msgspec.Struct, forbid_unknown_fields=True):
     node: Name
     need: Annotated[int, msgspec.Meta(ge=0, le=1_000)]
     names: tuple[tuple[Name, Count], ...]
+
+
+class Band(msgspec.Struct, forbid_unknown_fields=True):
+    label: Name
+    node: Name
+    members: tuple[Name, ...]
 
 
 class Beat(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=True):
@@ -230,6 +239,7 @@ class Beat(msgspec.Struct, forbid_unknown_fields=True, omit_defaults=True):
     event: Count = 0
     is_summary: bool = msgspec.field(default=False, name="isSummary")
     cells: tuple[tuple[Name, Name], ...] = ()
+    band: Band | None = None
 
 
 class Step(msgspec.Struct, forbid_unknown_fields=True):

@@ -246,6 +246,7 @@
  * @property {string} [outcome] how it is summed up side by side: `comparison.outcome.NAME`
  * @property {boolean} [isSummary] it sums up repetitions, which the picture skips
  * @property {import('./figure/story/types.js').Slots} [slots] who is left of the quorum that it speaks of
+ * @property {import('./figure/story/types.js').Band} [band] the majority that has decided
  */
 /** A moment at a node, for what depends on more than its state.
  * @typedef {{view: View, id: string, time: number, i18n: I18n}} Here */
@@ -412,7 +413,10 @@
  * @property {(asked: import('./figure/story/experiment.js').Experiment, run: import('./figure/story/run.js').Run) => import('./figure/story/types.js').Cue[]} [earlier] how earlier requests end, where clients take orders
  * @property {(run: import('./figure/story/run.js').Run, won: import('./figure/story/run.js').Applied, cues: import('./figure/story/types.js').Cue[]) => import('./figure/story/types.js').Cue[]|undefined} [election] what stands for an election's cues while a write is at stake
  * @property {(run: import('./figure/story/run.js').Run) => Sentence[]} [stake] what has become of the things at stake, once the cluster has settled
+ * @property {(experiment: import('./figure/story/experiment.js').Experiment) => Answer|null} [answer] what follows by rule from the moment after its commands (lenses/conclusions/answers)
+ * @property {(answer: any, run: import('./figure/story/run.js').Run) => Sentence|null} [inWords] the last sentence of its story
  */
+/** @typedef {import('./lenses/conclusions/answers/majorities.js').Survival} Answer */
 /** All that is true now, the most urgent first; null where there is nothing to say. @typedef {Told|null|(Told|null)[]} Situations */
 /** Those for each situation, and what the service is asked for. @typedef {Record<'calm'|'crashed'|'cut'|'paused'|'lying', Invitation[]> & {ask: Invitation, oldLeader?: Invitation, slowed?: Invitation[], inLesson?: Invitation[], small?: Invitation[], takeTurns?: boolean}} Invitations */
 

@@ -12,7 +12,11 @@ export class Picture {
     this.up = this.members.filter(id => this.runs(id));
     this.all = this.members.map(id => ({id, s: this.state(id)}));
     this.running = this.all.filter(({id}) => this.runs(id));
-    this.cut = new Set(view.network.cut.flatMap(([a, b]) => [`${a} ${b}`, `${b} ${a}`]));
+    const isMajority = /^(raft|multi-paxos|paxos|zab|zookeeper)$/.test(lens.service);
+    const isMute = id => ['', ` on ${lens.service}`].some(on => view.network.rules?.includes(`drop every * ${id} -> *${on}`));
+    this.unheard = isMajority ? this.members.filter(isMute) : [];
+    const muted = this.unheard.flatMap(id => Object.keys(view.nodes).flatMap(other => (other === id ? [] : [[id, other]])));
+    this.cut = new Set([...view.network.cut, ...muted].flatMap(([a, b]) => [`${a} ${b}`, `${b} ${a}`]));
   }
   runs(id) {
     return this.view.nodes[id]?.status === 'up';

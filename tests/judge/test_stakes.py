@@ -12,7 +12,7 @@ pytestmark = pytest.mark.ci
 LOGS = ["raft", "multi-paxos", "zab"]
 WRITE = "request c1 put x 8 at {0}"
 CUT_OFF = "partition {0} {1} | {2} {3} {4}"
-KEPT = "x=8 has survived: the original entry is committed."
+CERTAIN = "x=8 was certain to survive"
 RETRIED = "c1 has sent x=8 again"
 
 
@@ -57,14 +57,18 @@ def before_retry(told):
 @pytest.mark.parametrize("service", LOGS)
 @pytest.mark.parametrize("count", [2, 4])
 def test_an_entry_that_a_majority_has_survives(judge, service, count):
-    assert story(judge, service, *reaching(count), "crash {0}")[-1] == KEPT
+    assert story(judge, service, *reaching(count), "crash {0}")[-1].startswith(
+        f"{CERTAIN}. It had reached {count + 1} of 5"
+    )
 
 
 @pytest.mark.parametrize("service", LOGS)
 def test_a_retry_does_not_pass_for_the_entry_of_a_crashed_leader(judge, service):
     """In Multi-Paxos, the entry's slot is open until the retry takes it."""
     verdict = before_retry(story(judge, service, *reaching(0), "crash {0}"))
-    assert ("still has x=8" if service == "multi-paxos" else "x=8 was lost with the old leader") in verdict
+    assert (
+        "certain to take its place" if service == "multi-paxos" else "x=8 was certain to be lost"
+    ) in verdict
 
 
 def test_the_first_timer_decides_about_an_entry_on_one_follower(judge):
@@ -72,15 +76,15 @@ def test_the_first_timer_decides_about_an_entry_on_one_follower(judge):
         story(judge, "raft", *reaching(1), "crash {0}", 30, f"timeout {first} election")
         for first in ("{1}", "{2}")
     )
-    assert (kept[-1], before_retry(lost)) == (KEPT, "x=8 was overwritten.")
-    assert all("so c1 gets" in sentence for sentence in (kept[-2], lost[-1]))
+    assert kept[-1].startswith("This time x=8 survives")
+    assert before_retry(lost).startswith("This time x=8 is lost")
+    assert lost[-1] == "x=8 was overwritten. c1 sent it again."
     assert not any("waiting" in sentence for sentence in kept + lost)
 
 
-@pytest.mark.parametrize(("service", "fate"), [("raft", "overwritten"), ("zab", "discarded")])
-def test_a_returning_leader_loses_its_entry(judge, service, fate):
-    """Raft uses the index again. ZAB never uses a zxid twice."""
-    ending = f"x=8 was {fate}. c1 sent it again."
+@pytest.mark.parametrize("service", ["raft", "zab"])
+def test_a_returning_leader_loses_its_entry(judge, service):
+    ending = "x=8 was certain to be lost, because a later leader had already committed without it."
     assert story(judge, service, CUT_OFF, WRITE, 3000, "heal")[-1] == ending
     assert story(judge, service, *reaching(0), "crash {0}", 3000, "restart {0}")[-1] == ending
 
@@ -94,7 +98,7 @@ def test_an_entry_beyond_the_end_of_the_new_leaders_log_is_not_overwritten(judge
 @pytest.mark.parametrize("service", LOGS)
 def test_an_entry_that_is_not_at_stake_gets_no_sentence(judge, service):
     assert "x=8" not in " ".join(story(judge, service, WRITE, 500, "crash {0}"))
-    assert KEPT not in story(judge, service, WRITE, 25, "crash {1}")
+    assert story(judge, service, WRITE, 25, "crash {1}")[-1].startswith(f"{CERTAIN}, because")
 
 
 @pytest.mark.parametrize("service", LOGS)

@@ -43,5 +43,7 @@ def test_an_entry_on_one_follower_can_end_either_way(ask, service, is_arranged):
     assert endings_of(line, asked) == {"yes", "no"}
 
 
-def test_zab_is_not_asked_about_an_entry_on_one_follower(ask):
-    assert question(ask, "zab", *reaching(1), "crash {0}")[1]["key"] == "leader"
+def test_zab_is_asked_too_because_any_server_may_be_slow(ask):
+    _, asked = question(ask, "zab", *reaching(1), "crash {0}")
+    assert asked["truth"] == "either"
+    assert "Any server may be slow" in asked["words"]["text"]

@@ -23,6 +23,10 @@ import {Messages} from '../../static/js/figure/stage/messages.js';
 import {flyingMessages} from '../../static/js/figure/stage/model.js';
 import {relevantOf} from '../../static/js/figure/stage/relevant.js';
 import {restsBeforeRetry} from '../../static/js/figure/story/motion.js';
+import {loggedActions} from '../../static/js/room/actions/action-log.js';
+import '../../static/js/room/hands/endings.js'; // or it would load between two pictures
+import {otherEndingOf} from '../../static/js/room/hands/other-ending.js';
+import {loadQuestion, questionOf} from '../../static/js/figure/story/question.js';
 import {predictionFor} from '../../static/js/figure/story/prediction.js';
 import {shotOf} from '../../static/js/figure/stage/shot.js';
 import {briefBoard} from '../../static/js/lenses/boards/brief.js';
@@ -185,12 +189,26 @@ const asQuietRoom = ({layers}) => Boolean(Object.assign(layers, {hasQuiet: true,
 const mode = ({hands}) => hands.mode;
 const prediction = ctx => predictionFor(ctx, ctx.playhead.roomPlayer.plan.origin)?.truth ?? '';
 
+/** The words of the button for the other ending, or ''. */
+function otherEnding(ctx) {
+  const {key, params} = otherEndingOf(ctx) ?? {};
+  return key ? ctx.i18n.t(key, params) : '';
+}
+
+/** The title of the experiment. */
+async function title(ctx) {
+  const actions = loggedActions(ctx.store);
+  await loadQuestion(ctx, actions);
+  const {key, params} = questionOf(ctx, actions);
+  return ctx.i18n.t(key, params);
+}
+
 /** What has been told at the wrong moment since this was first asked. */
 const misplaced = ctx => [...(visitor.order ??= new OrderJudge(ctx)).wrong];
 
 /** @type {Visitor} */ let visitor;
 /** What is asked of the page besides a picture. */
-const ANSWERS = {brief, ...tryIt, beats, why, controls, look, copies, cost, blocked, figure, journey, misplaced, touchable, waits, timers, mode, isAtRest, tab, asQuietRoom, prediction};
+const ANSWERS = {brief, ...tryIt, beats, why, controls, look, copies, cost, blocked, figure, journey, misplaced, touchable, waits, timers, mode, isAtRest, tab, asQuietRoom, prediction, otherEnding, title};
 for await (const line of createInterface({input: process.stdin})) {
   const frame = JSON.parse(line);
   if (frame.enter) visitor = await Visitor.enter(frame.enter, frame.show);

@@ -28,14 +28,14 @@
 /** @typedef {{code: string, params?: Fields, message: string}} Refusal */
 /** A command's has the event that it has become, and a move's in a class its verdict.
  * @typedef {{id: string, kept?: boolean, branch: string, seq: number, answered?: number, verdict?: Fields, now?: number,
- *   events?: WireEvent[], news?: boolean, first?: number, ahead?: LookAhead, before?: [number, number]}} Ok */
+ *   events?: WireEvent[], news?: boolean, settled?: number, first?: number, ahead?: LookAhead, before?: [number, number]}} Ok */
 /** @typedef {{seq: number, now: number, events: WireEvent[], news: boolean, settled?: number, calmUntil?: number}} LookAhead */
 /** `answer`: the room runs on until the client has its answer. `hold`: its clock waits for this page's story, and the answer
  * carries the look-ahead `ahead`. `seen`: the moment on screen, to which a room that follows this page advances first.
  * @typedef {{answer?: boolean, hold?: boolean, seen?: At, ahead?: Asks['ahead'], after?: Sending, careful?: boolean,
  *   also?: string[], before?: string[], action?: Press}} CommandOptions */
 /** One touch or press of an arrangement. Its `target` is a message's id, a timer's node or a button's name.
- * @typedef {{kind: 'drop'|'hold'|'release'|'message'|'timer'|'press'|'cut'|'command'|'request', target: string, commands: string[]}} Mark */
+ * @typedef {{kind: 'drop'|'hold'|'release'|'message'|'timer'|'press'|'ending'|'cut'|'command'|'request', target: string, commands: string[]}} Mark */
 /** The moment at which a service will have sent `count` more messages of a type.
  * @typedef {{service: string, message: string, count: number}} Sending */
 /** What both a room and a class answer. @typedef {Tagged<{ok: Ok, refused: Refusal & {id: string}, error: Refusal}>} Answer */
@@ -56,7 +56,7 @@
  * @property {{services: string[], paced?: boolean, background?: boolean, picture?: string, rests?: boolean,
  *   past?: boolean}} show
  * @property {{events: number[], speedup?: number, over?: boolean, unseen?: boolean}} experiment
- * @property {{services: string[], span: number, calm?: boolean}} ahead
+ * @property {{services: string[], span: number, calm?: boolean, at?: At, commands?: string[]}} ahead
  * @property {{steps: import('../figure/story/types.js').WireBeat[], count: number, after: number, seconds: number, until?: number,
  *   position?: number, origin?: import('../figure/story/types.js').Origin, keep?: boolean, resumes?: string,
  *   branch?: string}} tell

@@ -27,6 +27,8 @@ const CLAUSES = {
   nobody: (p, pic, past) => !receivers(p, pic, past).length,
   lost: hit('drop'),
   unheard: ({src, dst}, _, past) => src.every(id => wasHit(past, 'drop', id, dst)),
+  'unheard.all': ({nodes}, pic) => nodes.every(id => pic.unheard.includes(id)),
+  heard: ({nodes}, pic) => !nodes.some(id => pic.unheard.includes(id)),
   hold: hit('hold'),
   release: hit('reschedule'),
   delay: hit('reschedule'),
@@ -50,6 +52,8 @@ const isDeaf = ({old}, pic) => ({
 
 export const ARRANGED = {
   answer: ({server, client}, _, past, {message}) => ({'it has sent that': past.sent(m => m.id === message && m.src === server && m.dst === client)}),
+  'ask.unheard': ({nodes}, pic) => ({'nobody hears them': same(nodes, pic.unheard)}),
+  'ask.heard': (p, pic) => ({'they are heard': CLAUSES.heard(p, pic)}),
   deaf: isDeaf,
   'deaf.asked': isDeaf,
   'deaf.leads': (p, pic) => ({...isDeaf(p, pic), 'the others follow it': pic.up.every(id => id === p.old || pic.state(id).leaderId === p.old)}),

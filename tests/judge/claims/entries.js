@@ -6,7 +6,8 @@ import {voters} from './leaders.js';
 const equal = (a, b) => JSON.stringify(a) === JSON.stringify(b);
 
 /** Whether a server has this very entry. In Multi-Paxos, a later leader adopts it under its own ballot. */
-function has(s, {place, era, op}) {
+function has(s, {place, era, op, value}) {
+  if (value) return s.accepted?.value === value;
   if (s.accepted) return equal(place <= s.log.length ? s.log[place - 1] : s.accepted[place]?.value, op);
   if ('currentEpoch' in s) return s.log.some(({zxid}) => zxid === place);
   return s.log?.[place - 1 - (s.snapshot?.lastIncludedIndex ?? 0)]?.term === era;
@@ -37,10 +38,52 @@ const isLost = (p, pic, past) => ({
   'a log has lost it, or else one still has it': (p.isOverwritten ? wasDeleted(p, pic, past) : holders(p, pic).length > 0) || isReassigned(p, past),
 });
 
+/** A value of Paxos is chosen once a majority has accepted it in one ballot. */
+const chosenIn = pic =>
+  pic.all.find(({s}) => s.accepted && pic.count(it => equal(it.accepted, s.accepted)) >= majority(pic.members.length))?.s.accepted.value ??
+  pic.all.find(({s}) => s.learned && pic.all.every(it => (it.s.promised.decree ?? 0) <= (s.promised.decree ?? 0)))?.s.learned;
+const hadIt = (p, pic, past, id) => has(pic.state(id), p) || past.hasBeen(id, s => has(s, p));
+
+/** Whether it is certain, test_answers.py checks with copies of the run. */
+function hasEnded(p, pic, past) {
+  if (p.value) return {'that is what is chosen': p.ending === (!chosenIn(pic) ? 'open' : chosenIn(pic) === p.value ? 'yes' : 'no')};
+  const isCommitted = pic.count(s => hasCommitted(s, p)) > 0;
+  return p.ending === 'no' ? isOutdated(p, pic, past) : {'it is committed if it has survived': isCommitted === (p.ending === 'yes')};
+}
+const answer = (endings, more = () => ({})) => (p, pic, past, beat) => ({
+  'it ends so': endings.split(' ').includes(p.ending),
+  ...hasEnded(p, pic, past),
+  ...more(p, pic, past, beat),
+});
+const areGone = (p, pic) => ({'they are in no majority': !p.nodes.some(id => electorate(pic).includes(id))});
+const isLeft = (p, pic) => electorate(pic).length === p.count;
+const wasRace = (p, pic, past) => ({'they have had it': p.holders.every(id => hadIt(p, pic, past, id))});
+
+const ANSWERS = {
+  'answer.leader': answer('yes', (p, pic) => ({'it reaches a majority': electorate(pic).includes(p.node)})),
+  'answer.overlap': answer('yes open', (p, pic, past) => ({
+    'so many have had it': p.count === p.nodes.length && p.nodes.every(id => hadIt(p, pic, past, id)),
+    'the others are no majority': p.of === voters(pic).length && p.need === majority(p.of) && p.of - p.count < p.need,
+  })),
+  'answer.overlap.left': answer('yes open', (p, pic, past) => ({
+    ...wasRace(p, pic, past),
+    'so many are left': isLeft(p, pic) || pic.unheard.length > 0,
+    'the others are no majority': p.count - p.holders.length < majority(voters(pic).length),
+  })),
+  'answer.unseen': answer('no', areGone),
+  'answer.unseen.open': answer('open', (p, pic) => ({...areGone(p, pic), 'only they have it': same(p.nodes, holders(p, pic))})),
+  'answer.replaced': answer('no'),
+  'answer.race.kept': answer('yes', (p, pic, past, {band}) => ({...wasRace(p, pic, past), 'the band has them': p.holders.every(id => band.members.includes(id))})),
+  'answer.race.lost': answer('no', (p, pic, past, {band}) => ({...wasRace(p, pic, past), 'the band lacks them': !p.holders.some(id => band.members.includes(id))})),
+  'answer.race.open': answer('open', wasRace),
+};
+
 export const ENTRIES = {
+  ...ANSWERS,
   'entry.kept': (p, pic, past) => ({'that entry is committed': pic.count(s => hasCommitted(s, p)) > 0, 'it is no retry': !isReassigned(p, past)}),
   'entry.open': (p, pic) => ({'they have it': p.nodes.every(id => has(pic.state(id), p)), 'none has committed it': !pic.count(s => hasCommitted(s, p))}),
   'entry.lost': isLost,
+  'entry.replaced': (p, pic, past) => ({...isOutdated(p, pic, past), 'another entry has its place': isReplaced(p, pic)}),
   'entry.retried': (p, _, past) => ({
     'its client has sent it': p.op.client === p.sender,
     'the leader has just logged it': JSON.stringify([past.began.state(p.leader).log, past.began.state(p.leader).accepted]).includes(JSON.stringify(p.op)),
@@ -51,12 +94,15 @@ export const ENTRIES = {
 };
 
 const gets = (p, pic, id) =>
-  has(pic.state(id), p) || Object.values(pic.view.messages).some(m => m.dst === id && JSON.stringify(m.fields).includes(JSON.stringify(p.op)));
+  has(pic.state(id), p) || Object.values(pic.view.messages).some(m => m.dst === id && (p.value ? m.type === 'Accept' && m.fields.value === p.value : JSON.stringify(m.fields).includes(JSON.stringify(p.op))));
 const electorate = pic => pic.up.filter(id => voters(pic).includes(id) && pic.near(id, voters(pic)).length >= majority(voters(pic).length));
 
 /** By `predict.given.KEY`. */
 export const GIVEN_ENTRY = {
   entry: (p, pic) => p.nodes.every(id => gets(p, pic, id)) && holders(p, pic).every(id => p.nodes.includes(id)),
+  reaches: (p, pic) => p.nodes.every(id => gets(p, pic, id)),
+  proposed: (p, pic) => pic.count(s => s.accepted?.value === p.value && s.accepted.ballot.node === p.node) > 0 || pic.before.state(p.node).value === p.value,
+  unheard: (p, pic) => same(p.nodes, pic.unheard),
   stale: (p, pic) => same(p.nodes, holders(p, pic)) && pic.count(s => isLater(s, p)) > 0,
   first: (p, pic) => pic.state(p.node).role === 'candidate',
   led: (p, {before, lens}) => lens.standing(before.state(p.node)) === 'leads',

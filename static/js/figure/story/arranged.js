@@ -42,6 +42,7 @@ export function arrangedOpening(experiment, run) {
     ...ofLosses(lost, run.before, arrives),
     ...ofOtherMessages(touched),
     ...ofMachines(experiment),
+    ...ofSilence(experiment),
     ...ofRequests(experiment),
     ...ofNetwork(experiment),
   ];
@@ -117,12 +118,23 @@ function ofRequests({asks, request}) {
   return [...(request ? [clause('request', request)] : []), ...(nodes.length ? [clause('order', {nodes})] : [])];
 }
 
+/** Alone, it keeps its usual sentence. @param {Experiment} experiment */
+function ofSilence({before, after, faults, asks, timers}) {
+  const nodes = after.unheard.filter(id => !before.unheard.includes(id));
+  return nodes.length && nodes.length < faults.length + asks.length + timers.length
+    ? [clause('unheard.all', {nodes})]
+    : [];
+}
+
 /** Alone, a change of the network keeps its usual sentence. @param {Experiment} experiment */
 function ofNetwork({faults, asks, timers, after, before}) {
   const changes = faults.filter(({kind}) => kind === 'network');
   if (!changes.length || changes.length === faults.length + asks.length + timers.length) return [];
-  const {sides, cut} = after;
-  if (!cut.size) return before.cut.size ? [clause('heal')] : [];
+  const {sides, cut} = after.withAllHeard;
+  const back = before.unheard.filter(id => !after.unheard.includes(id));
+  if (String([...cut]) === String([...before.withAllHeard.cut]))
+    return back.length ? [clause('heard', {nodes: back})] : [];
+  if (!cut.size) return [clause('heal')];
   const isSplit = sides?.length === 2 && !after.hasOneWayCut;
   return [isSplit ? clause('cut-off', {nodes: [...sides].sort((a, b) => a.length - b.length)[0]}) : clause('cut')];
 }

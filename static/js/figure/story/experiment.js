@@ -6,7 +6,7 @@
 import {ENDS, FAULTS, bodyOf} from '../../core/events.js';
 import {reduce} from '../../core/reduce.js';
 import {conclusionsOf} from './own.js';
-import {ofNetwork} from '../../lenses/conclusions/network.js';
+import {ofNetwork, ofSilence} from '../../lenses/conclusions/network.js';
 import {noAnswer, plainAnswer, present, say, saysStuck, standingRules} from '../../lenses/conclusions/saying.js';
 import {Scene, limitsOf} from '../../lenses/situations/scene.js';
 import {recognised, secondTry} from '../../lenses/situations/second-try.js';
@@ -202,8 +202,11 @@ export class Experiment {
     if (asks.length) return say('ask.order.named', {nodes, order: bodyOf.order(asks[0]).text});
     const [{kind, node}] = faults;
     if (kind === 'byzantine' && this.scene.view.nodes[node].byzantine === 'silent') return say('ask.mute', {node});
-    const hasSameCuts = String([...this.before.cut]) === String([...this.scene.cut]);
-    if (kind === 'network') return hasSameCuts && !this.isHealing ? say('ask.network') : ofNetwork(this.scene);
+    const hasSameCuts = String(this.before.view.network.cut) === String(this.scene.view.network.cut);
+    const silence = kind === 'network' && hasSameCuts && ofSilence(this.before, this.scene);
+    if (silence) return silence;
+    if (kind === 'network')
+      return hasSameCuts && !this.isHealing ? say('ask.network') : ofNetwork(this.scene.withAllHeard);
     const hit = [...new Set(faults.map(e => e.node))];
     if (kind === 'restart') return this.ofRestart(this.restarted);
     const {members, view} = this.scene;

@@ -12,6 +12,12 @@ export const endOf = ({start, segments}) => segments.at(-1)?.[0] ?? start;
  * @param {Beat} beat */
 export const restsBeforeRetry = ({narrations = {}}) => Object.values(narrations).some(it => it.params.isBeforeRetry);
 
+/** The sentence that gives an experiment's answer, of the last action that has one. @param {Beat[]} beats */
+export const answerIn = beats =>
+  beats
+    .flatMap(({narrations = {}}) => Object.values(narrations))
+    .findLast(({params}) => params.ending && !params.isPrevious);
+
 /** The wall time that a beat takes to reach a virtual time. @param {Beat} beat @param {number} time */
 export const msUntil = ({start, segments}, time) =>
   segments.reduce(

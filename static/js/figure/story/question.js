@@ -1,6 +1,7 @@
 /** The question that an experiment asks, such as: What if “store x=8” reaches only n2, and n3 crashes? It is read from the
  * commands alone, so it is the same before and after they are given, and it says nothing of the ending. */
 
+import {silencedBy} from '../../lenses/situations/unheard.js';
 import {isEqual} from '../../lenses/stories/cues.js';
 import {READER, RIVAL, WRITER, roleOf} from '../roles.js';
 import {clauseWith, ofLosses, ofOtherMessages, withoutCopies} from './arranged.js';
@@ -53,9 +54,8 @@ export function questionOf({store}, actions, pose) {
   /** @type {{clauses: Clause[], service: string}[]} */ const parts = [];
   let isNamed = false;
   for (const action of all.reverse()) {
-    const view = store.viewAt(action.seq);
+    const {view, commands} = momentOf(store, action);
     if (!view) break;
-    const commands = commandsOf(store, action);
     const later = parts.flatMap(it => it.clauses);
     const isStillSet = (/** @type {Clause} */ {phrase}) => phrase !== LEVELS || later[0]?.phrase !== LEVELS;
     // A request is not said again before the loss of its messages.
@@ -109,19 +109,40 @@ function commandsOf(store, {seq, origin, marks}) {
   return events.filter(({kind}) => kind === 'command').map(({body}) => body[0]);
 }
 
+/** An action's commands, and the view that they meet. If a button loses messages of its own request, those say what was asked.
+ * @param {Ctx['store']} store @param {LoggedAction} action */
+function momentOf(store, action) {
+  const {seq, origin} = action;
+  const view = origin && origin.since > seq ? store.viewAt(origin.since) : null;
+  const commands = view && origin ? commandsOf(store, {...action, seq: origin.since}) : [];
+  return view && commands.some(text => messageIn(view, text))
+    ? {view, commands}
+    : {view: store.viewAt(seq), commands: commandsOf(store, action)};
+}
+
 /** Whether they do more than make requests. @param {string[]} commands */
 const hasFault = commands => commands.some(text => !['request', 'tell', ...UNSAID].includes(text.split(' ')[0]));
 
 /** @param {View} view @param {string} text @returns {Message|undefined} */
-const messageIn = ({messages}, text) => messages[/^\w+ #(\d+)/.exec(text)?.[1] ?? ''];
+function messageIn({messages}, text) {
+  const [verb, type, src, , dst] = text.split(' ');
+  if (type?.startsWith('#')) return messages[type.slice(1)];
+  return verb in OF_MESSAGES
+    ? Object.values(messages).find(m => m.type === type && m.src === src && m.dst === dst)
+    : undefined;
+}
 
 /** Messages come first and timers last, as they are executed. @param {View} view @param {string[]} commands @returns {Clause[]} */
 function clausesOf(view, commands) {
   if (commands.some(isOfPlayground)) return ofMove(view, commands);
-  const words = commands.filter(text => !/^\w+ #/.test(text)).map(text => text.replace(/ on [\w-]+$/, '').split(' '));
+  const unheard = commands.flatMap(text => silencedBy(text) || []);
+  const isSaid = (/** @type {string} */ text) =>
+    !silencedBy(text) && !/^\w+ #|^delay ClientRequest /.test(text) && !messageIn(view, text);
+  const words = commands.filter(isSaid).map(text => text.replace(/ on [\w-]+$/, '').split(' '));
   const nodesOf = (/** @type {string} */ verb) => [...new Set(words.filter(it => it[0] === verb).map(it => it[1]))];
   const others = words.flatMap(it => {
     const [verb] = it;
+    if (verb === 'allow' && it[2] === '*' && it[5] === '*') return clauseWith('arranged.heard', {nodes: [it[3]]});
     if (OF_MACHINES.includes(verb) && it.length === 2) return clauseWith(`arranged.${verb}`, {nodes: nodesOf(verb)});
     return verb === 'timeout' || UNSAID.includes(verb) ? [] : clauseOf(it);
   });
@@ -129,6 +150,7 @@ function clausesOf(view, commands) {
   return [
     ...ofMessages(view, commands, nodesOf('crash')),
     ...others.filter((it, i) => !others.slice(0, i).some(earlier => isEqual(earlier, it))),
+    ...(unheard.length ? [clauseWith('arranged.unheard.all', {nodes: unheard})] : []),
     ...(timers.length ? [clause('timeout', {nodes: timers})] : []),
   ];
 }

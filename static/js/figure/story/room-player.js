@@ -13,7 +13,7 @@ import {bringStoryIntoView} from './in-view.js';
 import {LastSentence} from './last-sentence.js';
 import {hasMovedOn} from './lateness.js';
 import {Lookout} from './lookout.js';
-import {endOf, msUntil} from './motion.js';
+import {answerIn, endOf, msUntil} from './motion.js';
 import {replay} from './replay.js';
 import {restBefore} from './rests.js';
 import {RoomTrail} from './room-trail.js';
@@ -154,7 +154,9 @@ export class RoomPlayer extends StagePlayer {
     if (!answer?.plan) return;
     const {plan, future = null, index = 0, elapsedMs, left} = answer;
     const {store, story} = this.ctx;
-    const waits = (plan.isStuck && !story?.runsOn && answer.outcome === 'leading') || this.policy.waitsAtEnd();
+    const isAnswered = Boolean(answerIn(plan.beats.slice(-1)));
+    const waits =
+      ((plan.isStuck || isAnswered) && !story?.runsOn && answer.outcome === 'leading') || this.policy.waitsAtEnd();
     const lastSeq = future ? undefined : plan.origin.after; // a later command can have the time of the last beat
     const furthest = Math.max(0, (left?.shown.length ?? 0) - 1);
     const isUntold = !index && furthest < 1 && plan.beats.length > 1 && plan.origin.actions.length > 0;

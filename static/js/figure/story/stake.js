@@ -1,5 +1,6 @@
-/** Ends an action's story with what has become of the thing at stake, such as a log entry. */
+/** Ends an action's story with its answer (lenses/conclusions/answers), or else with what has become of the things at stake. */
 
+import {present} from '../../lenses/conclusions/saying.js';
 import {MOST_BEATS, finish} from './director.js';
 import {conclusionsOf} from './own.js';
 import {Run} from './run.js';
@@ -13,34 +14,41 @@ import {Run} from './run.js';
 const ATTEMPT = ['request', 'copy', 'confirm'].map(name => `beat.phase.${name}`);
 
 /** @param {WholeStory} story @param {Lens} lens @param {Stretch} stretch
- * @param {boolean} mayRest whether the story may wait before a retry. Side by side it does not @returns {WholeStory} */
-export function withStake(story, lens, stretch, mayRest) {
-  const {stake} = conclusionsOf(lens);
-  const last = story.beats.at(-1);
-  if (!stake || !last || !story.conclusion.length || !story.isComplete || !stretch.settled || lens.hidesLaws)
-    return story;
+ * @param {boolean} isAlone false side by side, where the comparison is the answer, and nothing waits before a retry @returns {WholeStory} */
+export function withStake(story, lens, stretch, isAlone) {
+  const {stake, answer: answerOf, inWords} = conclusionsOf(lens);
+  const {action, beats: all} = story;
+  const last = all.at(-1);
+  if (!last || !story.conclusion.length || !story.isComplete || !stretch.settled || lens.hidesLaws) return story;
+  const answer = isAlone && action ? answerOf?.(action) : null;
+  if (!stake && !answer) return story;
   const runUntil = (/** @type {number} */ end) => new Run(lens, {...stretch, end}, story.conclusion, story.asked);
   const run = runUntil(Math.max(last.to, stretch.settled));
-  const fates = stake(run) ?? [];
-  if (!fates.length) return story;
-  const retried = mayRest ? fates.find(({params}) => params.retry) : undefined;
-  const before = retried && runUntil(retried.params.retry.time - 1);
-  const verdict = before && stake(before)?.find(({params}) => params.place === retried.params.place);
-  if (!verdict) return ending(story, withoutComeback(story, fates.length), told(fates, run));
-  const beats = withRest(story.beats, told([verdict], before, {isBeforeRetry: true}), retried, run);
-  const isFinal = verdict.params.isOverwritten !== undefined && beats.at(-1) === last;
-  return ending(story, beats, told(isFinal ? fates.filter(it => it !== retried) : fates, run));
+  const fates = stake?.(run) ?? [];
+  const retried = isAlone ? fates.find(({params}) => params.retry) : undefined;
+  const before = retried ? runUntil(retried.params.retry.time - 1) : run;
+  const said = answer && inWords?.(answer, before);
+  const isOf = (/** @type {Sentence} */ one) => (/** @type {Sentence} */ it) => it.params.place === one.params.place;
+  const more = {since: stretch.before.seq};
+  const verdict = retried && [...present(said), ...(stake?.(before) ?? [])].find(isOf(retried));
+  if (retried && verdict) {
+    const beats = withRest(all, told([verdict], before, {...more, isBeforeRetry: true}), retried, run);
+    return ending(story, beats, told(fates, run));
+  }
+  const closing = said && !retried ? [...fates.filter(it => !isOf(said)(it)), said] : fates;
+  return closing.length ? ending(story, withoutComeback(story, closing.length), told(closing, run, more)) : story;
 }
 
 /** @param {Sentence[]} sentences @param {Run} run at whose end they are told */
 const told = (sentences, run, more = {}) =>
   finish(
-    sentences.map(({key, params}) => ({
+    sentences.map(({key, params, band}) => ({
       from: run.end,
       key,
       params: {...params, ...more},
       phase: 'result',
       board: true,
+      ...(band && {band}),
     })),
     run,
   );

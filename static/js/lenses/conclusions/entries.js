@@ -60,7 +60,8 @@ export const SLOTS = {
   byAge: (a, b) => compare(a.era, b.era) || a.place - b.place,
   verdictOf(s, {place, op}) {
     if (place > s.log.length) return 'open';
-    return isSameRequest(s.log[place - 1], op) ? 'kept' : 'lost';
+    const chosen = s.log[place - 1];
+    return isSameRequest(chosen, op) && chosen.again === op.again ? 'kept' : 'lost';
   },
   hasReplaced: (s, {place}) => place <= s.log.length,
 };
@@ -122,7 +123,7 @@ const beforeWins = run => run.all('become-leader', 'established').map(({time}) =
 
 /** In Multi-Paxos a retry can get the same slot, and only the rule that assigns it tells it from the original.
  * @param {Log} log @param {Run} run @param {Entry} entry */
-function finalFate(log, run, entry) {
+export function finalFate(log, run, entry) {
   const scene = run.sceneAt(run.end);
   const fate = fateOf(log, scene, entry);
   const isReassigned = run
@@ -147,7 +148,8 @@ function lossSentence(log, run, entry, writes) {
   const isDiscarded = isDeleted && !isOverwritten;
   const params = {...entry, entry: nameOf(entry), isOverwritten};
   const retry = writes.find(it => it !== entry && isSameRequest(it.op, entry.op));
-  if (!retry) return say(isDiscarded ? 'entry.discarded' : 'entry.lost', params);
+  if (retry?.op.again && retry.place === entry.place) return say('entry.replaced', {...params, other: nameOf(retry)});
+  if (!retry || retry.op.again) return say(isDiscarded ? 'entry.discarded' : 'entry.lost', params);
   const [original, again] = [entry, retry].map(it => appending(log, run, it));
   const key = isDiscarded ? 'entry.discarded.resent' : 'entry.resent';
   return say(key, {...params, sender: entry.op.client, original, retry: again});

@@ -2,6 +2,7 @@
 
 import {bodyOf} from '../../core/events.js';
 import {leaders} from '../../core/leaders.js';
+import {ofEntries} from './answers/entries.js';
 import {
   canCommit,
   committedKey,
@@ -56,6 +57,7 @@ const withLeader = kind => ({
       ? null
       : (deafLeader(scene) ?? present(say('no-leader'), lacksOneMajority(scene, ...leaders(scene.view, lens)))),
   stake: run => entryFates(kind.log, run),
+  ...ofEntries,
 });
 
 /** Whether a server's messages reach others, while none of theirs reach it. @param {Scene} scene @param {string} id */
@@ -80,7 +82,13 @@ function opening(experiment, kind) {
   if (asks.length || !leader || leaderOf(scene, kind)) return null;
   if (faults[0].kind === 'crash' && faults[0].node === leader) return leaderCrash(experiment, leader);
   const voters = kind.voters(scene);
-  if (faults[0].kind !== 'network' || scene.hasOneWayCut || !voters.includes(leader) || noMajority(scene, kind))
+  if (
+    faults[0].kind !== 'network' ||
+    scene.hasOneWayCut ||
+    scene.unheard.length ||
+    !voters.includes(leader) ||
+    noMajority(scene, kind)
+  )
     return null;
   return count(scene, 'ask.cut-off', {leader, have: scene.reach(leader, voters).length, of: voters.length});
 }

@@ -16,3 +16,11 @@ export function ofNetwork({sides, cut, view: {network}}) {
   if (cut.size === 2) return say('ask.cut.link', {src, dst});
   return say(sides && sides.length > 2 ? 'ask.cut' : 'ask.cut.some');
 }
+
+/** Says who is no longer heard, or is heard again; or null.
+ * @param {import('../situations/scene.js').Scene} before @param {import('../situations/scene.js').Scene} scene */
+export function ofSilence(before, {unheard}) {
+  const back = before.unheard.filter(id => !unheard.includes(id));
+  if (back.length) return say('ask.heard', {nodes: back});
+  return unheard.length > before.unheard.length ? say('ask.unheard', {nodes: unheard}) : null;
+}

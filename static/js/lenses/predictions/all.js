@@ -2,6 +2,7 @@
 
 import {commit, ofLostVote} from './commit.js';
 import {ofArrangement} from './arranged.js';
+import {survival} from './entries.js';
 import {led, raft, zookeeper} from './leaders.js';
 import {paxos} from './paxos.js';
 import {quorum} from './quorum.js';
@@ -12,6 +13,8 @@ export const SHIPPED = {commit, led, paxos, quorum, raft, zookeeper};
  * @returns {import('./cluster.js').Prediction|null} null where luck decides, or the lens has no questions */
 export function predictionOf(experiment) {
   const {mishap, mishaps, timers, asks, faults} = experiment;
+  const answer = experiment.conclusions.answer?.(experiment);
+  if (answer) return survival(answer);
   if (mishap) return ofLostVote(experiment); // no other question is about a single message
   if (mishaps.length || timers.length) return ofArrangement(experiment);
   if (![...asks, ...faults].some(event => isInPicture(event, experiment))) return null;

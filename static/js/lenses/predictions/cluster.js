@@ -1,7 +1,9 @@
 /** What the predictions of several protocols need to know of a cluster. */
 
+import {inFlight} from '../conclusions/answers/plain.js';
 import {majorityIn} from '../situations/leaders.js';
 
+export {inFlight, isOrdinary, isPlain, trapped} from '../conclusions/answers/plain.js';
 export {majorityIn as largestSide};
 
 /** @import {Scene} from '../situations/scene.js' */
@@ -10,9 +12,8 @@ export {majorityIn as largestSide};
  * A question about how a story will end. Its key follows from the picture by the protocol's rules, whatever the timers and
  * delays. The texts are `predict.KEY`, `predict.choice.CHOICE` and `predict.why.REASON`, all filled with `params`.
  * Where it is about something that nobody is doing, `demonstration` is a command that does it. The page adds `protocol`, a name.
- * Where an election decides, `rivals` are two groups of servers, and the ending depends on which of them has the new leader.
  * @typedef {{key: string, params: import('../../types.js').Fields, choices: string[], truth: string, reason: string,
- *   circumstances?: Circumstance[], demonstration?: string, protocol?: string, rivals?: string[][]}} Prediction
+ *   circumstances?: Circumstance[], demonstration?: string, protocol?: string}} Prediction
  */
 /** A fact of the picture. Its text is `predict.given.KEY`. @typedef {{key: string, params: import('../../types.js').Fields}} Circumstance */
 
@@ -29,29 +30,6 @@ export const given = (prediction, key, params = {}) => ({
   ...prediction,
   circumstances: [...(prediction.circumstances ?? []), {key, params}],
 });
-
-/** Whether the servers follow the protocol unless they have crashed, and no link is cut in one direction only.
- * @param {Scene} scene */
-export function isOrdinary({view: {network, nodes}, members, lens, cut}) {
-  const isOneWay = network.cut.some(([a, b]) => !cut.has(`${b} ${a}`) || !members.includes(a));
-  const isOdd = Object.values(nodes).some(it => it.status === 'paused' || it.byzantine || it.clock !== 1);
-  return !isOneWay && !isOdd && !network.manual && !lens.described.mutant;
-}
-
-/** Whether all that is wrong is crashes and a clean partition of the servers, so that reasoning about sides is sound.
- * @param {Scene} scene @param {string[]} [rules] standing rules that the caller reasons about
- * @param {number} [harmlessUs] a link that is no slower than this changes no outcome */
-export function isPlain(scene, rules = [], harmlessUs = 0) {
-  const {sides, view} = scene;
-  const isSlow = view.network.slow?.some(([, , us]) => us > harmlessUs);
-  return Boolean(sides) && isOrdinary(scene) && !isSlow && view.network.rules.every(rule => rules.includes(rule));
-}
-
-/** The service's messages in flight, of these types. @param {Scene} scene @param {...string} types */
-export const inFlight = ({flying}, ...types) => flying.filter(m => types.includes(m.type));
-
-/** Whether a machine is set to crash at its next write to disk. @param {Scene} scene */
-export const trapped = ({view, members}) => members.filter(id => view.nodes[id].trap);
 
 /** The sides of a partition, else the links that are cut. @param {Scene} scene @returns {Circumstance[]} */
 function cutsIn(scene) {
@@ -80,7 +58,8 @@ export function circumstancesOf({before, scene, asks}, {params, circumstances: o
   const all = [
     ...(restarted.length ? [{key: 'restarted', params: {nodes: restarted}}] : []),
     ...(down.length ? [{key: params.of ? 'down' : 'crashed', params: {nodes: down, of: members.length}}] : []),
-    ...cutsIn(scene),
+    ...cutsIn(scene.withAllHeard),
+    ...(scene.unheard.length ? [{key: 'unheard', params: {nodes: scene.unheard}}] : []),
     ...(requests.length === 1 ? requests.map(requestIn) : []),
     ...own,
   ];

@@ -1,35 +1,14 @@
 /** Predictions for the protocols that have a leader: Raft, Multi-Paxos, ZAB and ZooKeeper. */
 
 import {leaders} from '../../core/leaders.js';
-import {byMajority, inFlight, isPlain, largestSide, trapped, yesOrNo} from './cluster.js';
-import {survival} from './entries.js';
+import {isUsual} from '../conclusions/answers/entries.js';
+import {byMajority, inFlight, largestSide, yesOrNo} from './cluster.js';
 import {votersOf} from '../situations/zab.js';
 import {compareLogs} from '../situations/raft.js';
 
 /** @import {Experiment} from '../../figure/story/experiment.js' */
 /** @import {Scene} from '../situations/scene.js' */
 /** @import {Prediction} from './cluster.js' */
-
-/** Whether every server but ZAB's observers votes, and a write needs a majority of them. @param {Scene} scene */
-function allVote(scene) {
-  const {lens} = scene;
-  const {acknowledge = 'majority', removeDeadAfter} = lens.described.options;
-  const states = scene.up.map(id => scene.state(id));
-  const isWhole = votersOf(scene).every(id => lens.isVoter?.(id, states) ?? true);
-  const isJoint = states.some(s => s.configuration?.oldVoters?.length); // the old voters need a majority too
-  return isWhole && !isJoint && acknowledge === 'majority' && !removeDeadAfter;
-}
-
-/** A delay in µs with which a round trip ends well before a server gives its leader up. @param {Scene} scene */
-function harmlessDelay({lens}) {
-  const {electionTimeout, tick, syncLimit = 1} = lens.described.options;
-  const [, ms = 0] = /^([\d.]+)ms/.exec(electionTimeout ?? tick ?? '') ?? [];
-  return (1000 * Number(ms) * syncLimit) / 3;
-}
-
-/** @param {Scene} scene @param {string[]} [rules] that do no harm */
-const isUsual = (scene, rules) =>
-  isPlain(scene, rules, harmlessDelay(scene)) && allVote(scene) && !trapped(scene).length;
 
 /** The scene without its observers. @param {Scene} scene @returns {Scene} */
 function amongVoters(scene) {
@@ -84,20 +63,8 @@ function afterRequest({scene, request}) {
     : byMajority('write', scene, 'write.yes');
 }
 
-/** The question about an entry that a fault puts at stake, or null. Rules do no harm outside the majority.
- * @param {Experiment} experiment */
-function ofEntry(experiment) {
-  const {scene, asks} = experiment;
-  const {side} = largestSide(scene);
-  const isFree = side.every(id => scene.reachFreely(id, side).length === side.length);
-  return !asks.length && isFree && isUsual(scene, scene.view.network.rules) ? survival(experiment) : null;
-}
-
 /** @param {Experiment} experiment */
-export const led = experiment => ofEntry(experiment) ?? ofCluster(experiment);
-
-/** @param {Experiment} experiment */
-function ofCluster(experiment) {
+export function led(experiment) {
   if (!isUsual(experiment.scene)) return null;
   if (hasObservers(experiment.scene)) return withObservers(experiment);
   return experiment.asks.length ? afterRequest(experiment) : afterFault(experiment);
@@ -109,8 +76,7 @@ function ofCluster(experiment) {
 export function zookeeper(experiment) {
   const {scene, asks, faults} = experiment;
   if (faults.some(({node}) => node && !scene.members.includes(node))) return null;
-  const atStake = ofEntry(experiment);
-  if (atStake || !isUsual(scene)) return atStake;
+  if (!isUsual(scene)) return null;
   if (hasObservers(scene)) return withObservers(experiment);
   if (!asks.length) return afterFault(experiment);
   return settledLeader(scene) && largestSide(scene).isMajority ? null : byMajority('majority', scene);
@@ -132,7 +98,5 @@ function electable(scene) {
 /** @param {Experiment} experiment */
 export function raft(experiment) {
   const {asks, scene} = experiment;
-  const atStake = ofEntry(experiment);
-  if (atStake) return atStake;
-  return (!asks.length && isUsual(scene) && electable(scene)) || ofCluster(experiment);
+  return (!asks.length && isUsual(scene) && electable(scene)) || led(experiment);
 }

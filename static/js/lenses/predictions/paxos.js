@@ -1,7 +1,8 @@
 /** Predictions for Paxos: which value is chosen in the latest instance. */
 
+import {isUsual} from '../conclusions/answers/values.js';
 import {compare, decreeOf} from '../situations/paxos.js';
-import {byMajority, given, inFlight, isPlain, largestSide, trapped, yesOrNo} from './cluster.js';
+import {byMajority, given, inFlight, isPlain, largestSide, yesOrNo} from './cluster.js';
 
 /** @import {Scene} from '../situations/scene.js' */
 /** @import {Prediction} from './cluster.js' */
@@ -135,9 +136,7 @@ function afterFault(before, scene) {
 
 /** @param {import('../../figure/story/experiment.js').Experiment} experiment */
 export function paxos({before, scene, asks}) {
-  const {proposers, acceptors, learners, distinguishedProposer} = scene.lens.described.options;
-  if (trapped(scene).length || proposers || acceptors || learners || distinguishedProposer) return null;
-  if (scene.up.some(id => scene.isWriting(id))) return null; // its Accepts are not in the picture yet
+  if (!isUsual(scene)) return null;
   if (asks.length) return isPlain(scene) ? afterProposal(scene) : null;
   if (!isPlain(scene, scene.view.network.rules)) return null;
   const mayRulesDecide = !isPlain(scene) && largestSide(scene).isMajority;

@@ -9,6 +9,7 @@
 
 import {serversOf} from '../../core/leaders.js';
 import {TROUBLE, stuckIn, tell} from './telling.js';
+import {unheardIn} from './unheard.js';
 
 /** A view as one protocol sees it: who runs, who reaches whom, who waits for an answer. */
 export class Scene {
@@ -18,7 +19,12 @@ export class Scene {
     this.lens = lens;
     this.members = serversOf(view, lens);
     this.up = this.members.filter(id => view.nodes[id].status === 'up');
-    this.cut = new Set(view.network.cut.map(link => link.join(' ')));
+    /** The servers whose messages are all dropped. They count as cut off. */
+    this.unheard = unheardIn(view, lens.service);
+    const muted = this.unheard.flatMap(src =>
+      Object.keys(view.nodes).flatMap(dst => (dst === src ? [] : `${src} ${dst}`)),
+    );
+    this.cut = new Set([...view.network.cut.map(link => link.join(' ')), ...muted]);
   }
 
   /** @param {string} id @returns {Record<string, any>} */
@@ -37,6 +43,12 @@ export class Scene {
     const distinct = new Map(members.map(a => members.filter(b => this.talk(a, b))).map(side => [String(side), side]));
     const sides = [...distinct.values()];
     return sides.flat().length === members.length ? sides : null;
+  }
+
+  /** The same moment without standing rules. */
+  get withAllHeard() {
+    const {view, lens} = this;
+    return new Scene({...view, network: {...view.network, rules: []}}, lens);
   }
 
   /** Whether a link is cut in one direction only. */

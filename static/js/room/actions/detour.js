@@ -2,6 +2,7 @@
 
 import {crashLeader, duringFaults, requestInvitation, writeToOldLeader} from '../../lenses/invitations.js';
 import {isStuck} from '../../lenses/situations/scene.js';
+import {silencedBy} from '../../lenses/situations/unheard.js';
 import {isDetour, isTryIt} from './common.js';
 import {
   USUAL_TIMEOUT_US,
@@ -33,6 +34,7 @@ const IN_ROOM = {
   invitationsOf: forRoom,
   commandsOf: texts => texts,
   healsRules: ({playhead}, {service}) =>
+    playhead.shown.view?.network.rules.some(rule => silencedBy(rule, service)) ||
     playhead.roomPlayer?.openAction?.stories[service]?.conclusion.some(({next}) => next === 'heal'),
   needsReadiness: true,
 };

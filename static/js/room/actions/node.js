@@ -1,6 +1,7 @@
 /** What can be done to a machine, and to a client. The target is its name. */
 
 import {failAsOffline} from '../../core/refused.js';
+import {SILENCEABLE, silence, silencedBy} from '../../lenses/situations/unheard.js';
 import {
   branchOff,
   firstRefusal,
@@ -107,6 +108,29 @@ const deafen = {
     return experiment(ctx, commands);
   },
 };
+
+/** Whether nobody hears a server on this tab. @param {Ctx} ctx @param {string} id */
+const isUnheard = (ctx, id) => network(ctx).rules.some(rule => silencedBy(rule, ctx.lens.service) === id);
+
+/** A server still receives and stores, but all that it sends on this tab is lost; or the repair of that.
+ * @param {'silence'|'hear'} name */
+const hearing = name => ({
+  id: `node.${name}`,
+  label: `actions.${name}`,
+  group: 'node',
+  enabled: (/** @type {Ctx} */ ctx, /** @type {string} */ id) =>
+    firstRefusal(
+      mayTry(ctx),
+      (SILENCEABLE.includes(ctx.lens.service) && isUnheard(ctx, id) === (name === 'hear')) || 'actions.why.unknown',
+    ),
+  async run(/** @type {Ctx} */ ctx, /** @type {string} */ id) {
+    const rule = network(ctx).rules.find(it => silencedBy(it, ctx.lens.service) === id);
+    const commands = [rule ? rule.replace('drop', 'allow') : silence(id, onService(ctx, ctx.lens.service))];
+    if (ctx.hands?.collectsMarks) return ctx.hands.toggle({kind: 'cut', target: `from ${id}`, commands});
+    if (!ctx.playhead.mayDrive) await branchOff(ctx);
+    return experiment(ctx, commands);
+  },
+});
 
 /** @param {Ctx} ctx @param {string} id @param {number} rate @returns {true|string} */
 function clockIsNot(ctx, id, rate) {
@@ -263,6 +287,8 @@ export const nodeActions = [
   onMachine('node.erase', 'actions.erase', ['crashed'], id => `erase ${id}`, {done: 'actions.done.erase'}),
   cutOff,
   deafen,
+  hearing('silence'),
+  hearing('hear'),
   onMachine('node.pause', 'actions.pause', ['up'], id => `pause ${id}`),
   onMachine('node.resume', 'actions.resume', ['paused'], id => `resume ${id}`),
   timeout,

@@ -60,7 +60,7 @@ export function addHands(ctx) {
       id: 'hands.other-ending',
       label: 'hands.other-ending',
       enabled: mayUndo,
-      run: () => showOtherEnding(ctx, ctx.playhead.roomPlayer?.prediction),
+      run: () => showOtherEnding(ctx),
     },
     reset,
   ];

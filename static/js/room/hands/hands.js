@@ -20,7 +20,7 @@ import {
 import {loggedActions} from '../actions/action-log.js';
 import {executable, isCompound, isSameMarks, isTimer, toggled, withoutOvertaken} from './marks.js';
 import {factsOf, modeOf} from './mode.js';
-import {otherMarks} from './other-ending.js';
+import {otherEndingOf} from './other-ending.js';
 import {isOfOtherTab} from './tabs.js';
 import {forgetTouches, keepTouches, restoreTouches} from './touches.js';
 import {mayTakeBack, originAt, takeBack} from './undo.js';
@@ -91,7 +91,7 @@ export class Hands {
     const {ctx} = this;
     const {telling, roomPlayer} = ctx.playhead;
     if (document.body.dataset.seat || telling || roomPlayer?.isPreparing) return undefined;
-    return otherMarks(ctx, roomPlayer?.prediction) && {key: 'hands.other-ending'};
+    return otherEndingOf(ctx);
   }
 
   get marks() {

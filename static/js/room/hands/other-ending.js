@@ -1,41 +1,58 @@
-/** Where timing decides an election, the same marks with another server's timer lead to the other ending. */
+/** At an experiment's answer, one press gives the same action again while nobody hears some servers. endings.js finds them. */
 
-import {leaders} from '../../core/leaders.js';
+import {failAsOffline} from '../../core/refused.js';
+import {answerIn} from '../../figure/story/motion.js';
 import {loggedActions} from '../actions/action-log.js';
-import {onService} from '../actions/common.js';
-import {isTimer} from './marks.js';
 
 /** @import {Ctx} from '../../types.js' */
-/** @import {Mark} from '../../core/wire.js' */
-/** @import {Prediction} from '../../lenses/predictions/cluster.js' */
+/** @import {OtherEnding} from './endings.js' */
 
-/** The last action's marks, with the timer of a server whose group has lost the election on screen. Undefined until one has won.
- * @param {Ctx} ctx @param {Prediction|null} [prediction] about that action @returns {Mark[]|undefined} */
-export function otherMarks(ctx, prediction) {
-  const {store, playhead, lens} = ctx;
-  const {rivals} = prediction ?? {};
-  const {marks = [], seq = 0} = loggedActions(store).at(-1) ?? {};
-  const {view} = playhead.shown;
-  if (!rivals || !marks.length || !view) return undefined;
-  const elected = leaders(view, lens);
-  const losers = rivals.filter(ids => !ids.some(id => elected.includes(id)));
-  const id = losers.length === 1 && losers[0][0];
-  const service = id && store.viewAt(seq)?.nodes[id].services[lens.service];
-  const timer = service && lens.ring(service.state, service.timers);
-  if (!id || !timer) return undefined;
-  const commands = [`timeout ${id} ${timer}${onService(ctx, lens.service)}`];
-  return [...marks.filter(mark => !isTimer(mark)), {kind: 'timer', target: id, commands}];
+/** What has been found for the last action. @type {WeakMap<Ctx['store'], {of: string, ending?: OtherEnding}>} */
+const found = new WeakMap();
+
+/** The other ending that is offered now: the last action's answer is on screen, and a copy of the run has confirmed it.
+ * `key` and `params` are the words of its button. @param {Ctx} ctx @returns {OtherEnding|undefined} */
+export function otherEndingOf(ctx) {
+  const {store, playhead, hands, lens} = ctx;
+  const {player} = playhead;
+  const {origin, tab} = loggedActions(store).at(-1) ?? {};
+  const answer = player && answerIn(player.state.beats);
+  if (!answer || !origin || tab?.[0] !== lens.service || answer.params.since !== origin.since) return undefined;
+  if (!hands || !playhead.mayDrive || playhead.telling) return undefined;
+  const of = `${store.room.id} ${store.branch} ${origin.actions[0]}`;
+  if (found.get(store)?.of !== of) search(ctx, of, origin, answer.params.ending);
+  const isTold = player.state.beats.slice(0, player.index + 1).some(beat => answerIn([beat]));
+  return isTold && !hands.marks.length ? found.get(store)?.ending : undefined;
 }
 
-/** Takes the last action back, and gives it again with those marks. @param {Ctx} ctx @param {Prediction|null} [prediction] */
-export async function showOtherEnding(ctx, prediction) {
-  const {hands, playhead, store, story} = ctx;
-  const marks = otherMarks(ctx, prediction);
-  if (!hands || !marks) return;
-  await hands.undo();
-  // Marks are checked against the picture, and Undo opens the interrupted story again. Both must have arrived.
-  while (playhead.shown.seq > store.head || playhead.roomPlayer?.isPreparing) await hands.waitBriefly();
-  await hands.arrange(marks);
-  if (story) story.isPosed = false; // a link's question is not asked again
-  await hands.goOn();
+/** @param {Ctx} ctx @param {string} of @param {import('../../figure/story/types.js').Origin} origin @param {string} shown */
+async function search(ctx, of, origin, shown) {
+  const {store, playhead} = ctx;
+  /** @type {{of: string, ending?: OtherEnding}} */ const entry = {of};
+  found.set(store, entry);
+  try {
+    [entry.ending] = await (await import('./endings.js').catch(failAsOffline)).otherEndings(ctx, origin, shown);
+    playhead.changed({hand: true, transport: true});
+  } catch (/** @type {any} */ error) {
+    if (!error?.code) throw error;
+    if (error.code === 'offline') playhead.later(() => found.get(store) === entry && found.delete(store), RETRY_MS);
+  }
+}
+
+const RETRY_MS = 2000;
+
+/** Whether the last action is itself an other ending. @param {Ctx} ctx */
+export const isOtherEnding = ({store}) =>
+  Boolean(
+    loggedActions(store)
+      .at(-1)
+      ?.marks.some(({kind}) => kind === 'ending'),
+  );
+
+/** Takes the last action back, and gives it again for its other ending. @param {Ctx} ctx */
+export async function showOtherEnding(ctx) {
+  const ending = otherEndingOf(ctx);
+  if (!ending) return;
+  delete found.get(ctx.store)?.ending; // a second press has nothing to take back
+  await (await import('./endings.js').catch(failAsOffline)).repeatFor(ctx, ending);
 }

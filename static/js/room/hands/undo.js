@@ -23,25 +23,25 @@ export function mayTakeBack(store) {
   return last.seq < store.oldest ? 'stage.trimmed' : true;
 }
 
-/** @param {Ctx} ctx */
-export async function takeBack(ctx) {
+/** @param {Ctx} ctx @param {import('../../core/wire.js').Mark[]} [instead] marks that wait in the action's place */
+export async function takeBack(ctx, instead) {
   const {store, selection, playhead} = ctx;
   const last = store.actions[store.actions.length - 1];
-  await (last.left ? takeBackDeparture : takeBackAction)(ctx, last);
+  await (last.left ? takeBackDeparture(ctx, last) : takeBackAction(ctx, last, instead));
   selection.set({node: '', message: 0});
   playhead.changed({hand: true, transport: true});
 }
 
 /** The room forks just before the action. Time then runs on, even after *Pause*, unless that action had marks or
  * interrupted a story, the page belongs to a lesson or a class, or its mode is `stopped` (mode.js).
- * @param {Ctx} ctx @param {RecordedAction} action */
-async function takeBackAction(ctx, {id, time, marks, tab}) {
+ * @param {Ctx} ctx @param {RecordedAction} action @param {import('../../core/wire.js').Mark[]} [instead] */
+async function takeBackAction(ctx, {id, time, marks, tab}, instead) {
   const {store, connection, showing, playhead, story, hands} = ctx;
   const interrupted = originAt(loggedActions(store).slice(0, -1), time);
-  const runsOn = !marks.length && !interrupted && !story?.led && hands?.mode !== 'stopped';
+  const runsOn = !instead && !marks.length && !interrupted && !story?.led && hands?.mode !== 'stopped';
   const isPaused = hands?.mode === 'arranging';
   await carefully(ctx, options => {
-    const undoing = connection.send({type: 'undo', action: id, marks: marksAfterUndo(marks), ...options});
+    const undoing = connection.send({type: 'undo', action: id, marks: instead ?? marksAfterUndo(marks), ...options});
     if (runsOn && !isPaused) playhead.transport('play'); // sent together, or the picture would stop for a round trip
     return undoing;
   });

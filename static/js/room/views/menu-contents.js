@@ -43,6 +43,9 @@ export function nodeMenu(ctx, id, position) {
   const entries = [
     ...(position ? [...why, ...power] : [...power, ...why]),
     ...(hasPageCache ? entriesFor(id, 'node.powerloss') : []),
+    ...['node.silence', 'node.hear']
+      .filter(name => node?.status === 'up' && ctx.actions.enabled(name, id) === true)
+      .map(name => ({id: name, target: id, params: {node: id}})),
     {id: 'dialog.request', target: {at: id}, label: 'stage.menu.ask'},
   ];
   const more = [

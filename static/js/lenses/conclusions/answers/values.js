@@ -1,0 +1,84 @@
+/** The answer about a value of Paxos that some acceptors have, and that a fault puts at stake. */
+
+import {inFlight, isPlain, trapped} from './plain.js';
+import {majorityIn} from '../../situations/leaders.js';
+import {compare, decreeOf, isSameBallot, latestIn} from '../../situations/paxos.js';
+import {hasFreeMajority, survivalInWords, survivalOf} from './majorities.js';
+
+/** @import {Scene} from '../../situations/scene.js' */
+/** @import {Survival} from './majorities.js' */
+/** What an acceptor reports in its next promise. @typedef {{id: string, ballot: any, value: string}} Report */
+
+/** No timer begins a ballot that overtakes an Accept which arrives within this time. */
+const SOON_US = 75_000;
+
+/** Whether all servers have all roles, and nothing hidden is about to happen. The Accepts of a server that writes to its disk are
+ * not in the picture yet. @param {Scene} scene */
+export function isUsual(scene) {
+  const {proposers, acceptors, learners, distinguishedProposer} = scene.lens.described.options;
+  const hasRoles = proposers || acceptors || learners || distinguishedProposer;
+  return !hasRoles && !trapped(scene).length && !scene.up.some(id => scene.isWriting(id));
+}
+
+/** The reports of the latest instance once the Accepts in flight have arrived, the highest ballot first.
+ * @param {Scene} scene @returns {Report[]} */
+function reportsIn(scene) {
+  const {up, view, members} = scene;
+  const decree = Math.max(...members.map(id => decreeOf(scene.state(id).promised)));
+  const coming = inFlight(scene, 'Prepare', 'Accept').filter(
+    ({src, dst, held}) =>
+      !held && up.includes(dst) && !view.network.cut.some(link => link[0] === src && link[1] === dst),
+  );
+  const reports = members.flatMap(id => {
+    let {promised, accepted} = scene.state(id);
+    for (const {type, fields} of coming.filter(m => m.dst === id).sort((a, b) => a.arrives - b.arrives))
+      if (compare(fields.ballot, promised) >= 0)
+        [promised, accepted] = [fields.ballot, type === 'Accept' ? fields : accepted];
+    return accepted && decreeOf(accepted.ballot) === decree
+      ? [{id, ballot: accepted.ballot, value: accepted.value}]
+      : [];
+  });
+  return reports.sort((a, b) => compare(b.ballot, a.ballot));
+}
+
+/** About the value with the highest ballot, unless a server of the majority knows the choice.
+ * @param {import('../../../figure/story/experiment.js').Experiment} experiment @returns {Survival|null} */
+function answer({before, after: scene, faults}) {
+  const {members, view} = scene;
+  if (!faults.length || !isUsual(scene) || !isPlain(scene, view.network.rules) || !hasFreeMajority(scene, members))
+    return null;
+  const {side} = majorityIn(scene);
+  const reports = reportsIn(scene);
+  const isKnown = latestIn(scene).servers.some(({id, s}) => side.includes(id) && s.learned);
+  if (!reports.length || isKnown || inFlight(scene, 'Accept').some(m => !m.held && m.arrives > view.time + SOON_US))
+    return null;
+  const [{value, ballot}] = reports;
+  const {node} = ballot;
+  // A holder that is heard decides only if no other value has a higher ballot.
+  const rival = reports.find(it => it.value !== value && side.includes(it.id));
+  const [own, outbid] = [1, -1].map(sign =>
+    reports.filter(it => it.value === value && sign * (rival ? compare(it.ballot, rival.ballot) : 1) > 0),
+  );
+  const isAt = (/** @type {Scene} */ at, /** @type {string} */ id) =>
+    at.state(id).phase === 'accept' && isSameBallot(at.state(id).ballot, ballot);
+  const isBusy = (/** @type {Scene} */ at) => at.up.some(id => at.state(id).phase !== 'idle' && !isAt(at, id));
+  const isLed = side.includes(node) && isAt(scene, node) && !isBusy(scene) && !inFlight(scene, 'ClientRequest').length;
+  const write = {value, entry: value, node, nodes: own.map(({id}) => id).sort()};
+  const found = survivalOf(scene, members, write, isLed);
+  const isChosen = reports.filter(it => isSameBallot(it.ballot, ballot)).length >= found.params.need;
+  const isOverridden = inFlight(scene, 'Accept').some(m => m.fields.value !== value);
+  // Promises that another proposer has collected may be older than these reports.
+  const isUnsure = isBusy(before) || isOverridden || outbid.length > 0;
+  return isUnsure && !isChosen ? null : found;
+}
+
+/** @param {Survival} found @param {import('../../../figure/story/run.js').Run} run */
+function inWords(found, run) {
+  const scene = run.sceneAt(run.end);
+  const {value} = latestIn(scene);
+  const first = found.reason === 'leader' ? undefined : run.all('adopt', 'free').find(({data}) => data.value === value);
+  const band = first && {label: 'beat.slots.promises', node: first.node, members: first.data.quorum};
+  return survivalInWords(found, !value ? 'open' : value === found.params.value ? 'yes' : 'no', band);
+}
+
+export const ofValues = {answer, inWords};
