@@ -13,7 +13,8 @@ from functools import cached_property, lru_cache
 from pathlib import Path
 from typing import TYPE_CHECKING
 
-from app.bundles.syntax import FUNCTIONS, find_nodes, minify, parse_code
+from app.bundles.names import shorten_names
+from app.bundles.syntax import FUNCTIONS, declared_by, find_nodes, minify, parse_code
 from app.resources import STATIC
 
 if TYPE_CHECKING:
@@ -58,10 +59,10 @@ class Module:
 
     @cached_property
     def function(self) -> str:
-        """`function_text` without comments and needless white space."""
+        """`function_text` with short local names, and without comments and needless white space."""
         if self.name.startswith(SHORT):
             return self.function_text
-        return minify(self.function_text.encode()).decode()
+        return minify(shorten_names(self.function_text.encode())).decode()
 
 
 def module(name: str, find: Find = in_static) -> Module:
@@ -246,20 +247,7 @@ def _declared_names(node: Node) -> list[str]:
     if name is not None:
         return [_text(name)]
     patterns = (it.named_children[0] for it in node.named_children if it.type == "variable_declarator")
-    return [name for pattern in patterns for name in _names_in(pattern)]
-
-
-def _names_in(pattern: Node) -> Iterator[str]:
-    """Yield the names that a pattern declares, without those that its default values use."""
-    if pattern.type in ("identifier", "shorthand_property_identifier_pattern"):
-        yield _text(pattern)
-    elif pattern.type in ("assignment_pattern", "object_assignment_pattern"):
-        yield from _names_in(pattern.named_children[0])
-    elif pattern.type == "pair_pattern":
-        yield from _names_in(pattern.named_children[1])
-    else:
-        for part in pattern.named_children:
-            yield from _names_in(part)
+    return [_text(name) for pattern in patterns for name in declared_by(pattern)]
 
 
 def _at_top(node: Node) -> bool:

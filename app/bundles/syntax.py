@@ -71,6 +71,19 @@ def find_nodes(root: Node, query: str) -> list[Node]:
     return sorted(nodes, key=lambda node: node.start_byte)
 
 
+def declared_by(pattern: Node) -> Iterator[Node]:
+    """Yield the names that a pattern declares, without those that its default values use."""
+    if pattern.type in ("identifier", "shorthand_property_identifier_pattern"):
+        yield pattern
+    elif pattern.type in ("assignment_pattern", "object_assignment_pattern"):
+        yield from declared_by(pattern.named_children[0])
+    elif pattern.type == "pair_pattern":
+        yield from declared_by(pattern.named_children[-1])
+    else:
+        for part in pattern.named_children:
+            yield from declared_by(part)
+
+
 def minify(code: bytes) -> bytes:
     """Return the same program without comments and needless white space, and with shorter spellings.
 
