@@ -316,6 +316,7 @@
  * @property {(experiment: import('./figure/story/experiment.js').Experiment, shipped: typeof import('./lenses/predictions/all.js').SHIPPED) => import('./lenses/predictions/cluster.js').Prediction|null} [prediction] what can be asked before a story goes on
  * @property {boolean} [isUnconcluded] beside an open question, where the stage draws no conclusions
  * @property {boolean} [hidesCounts] of the servers that can reach each other, until that question is answered
+ * @property {(moment: Moment, leads: import('./lenses/stakes/types.js').Leads) => import('./lenses/stakes/types.js').Stake|null} [stake] what each server has of the thing at stake
  * @property {(moment: Moment) => Operation[]} operations those that are open or have just ended, oldest first
  * @property {(event: Event) => Quorum|null} quorum
  * @property {boolean} [endsWithoutClients] without a client it is a run that is over, and nothing can be done in it

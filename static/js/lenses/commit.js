@@ -7,6 +7,7 @@ import {crashLeader, cut, duringFaults, faultDuring, invitation, invitations} fr
 import {isReady, refusal, refusalLook, sayAccount, transferPill, transferring} from './money.js';
 import {situation} from './situations/commit.js';
 import {limits} from './situations/transactions.js';
+import {commitStake} from './stakes/commit.js';
 
 /** @import {ClusterNow, Invitation, Lens} from '../types.js' */
 /** @typedef {Record<string, any>} State */
@@ -48,6 +49,7 @@ export function commitLens(base, tags, asks) {
     situation,
     limits,
     board,
+    stake: commitStake,
     operations,
     decides: true,
     stateAbout: (s, {txn}) => ({...s, followed: txn}),

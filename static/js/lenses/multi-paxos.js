@@ -5,6 +5,7 @@ import {board, operations} from './boards/multi-paxos.js';
 import {crashLeader, faultDuring, write} from './invitations.js';
 import {majorityLimits} from './situations/leaders.js';
 import {situation} from './situations/multi-paxos.js';
+import {slotStake} from './stakes/slots.js';
 import {commandText, eraNumber, shortText} from './values.js';
 
 /** @typedef {Record<string, any>} State */
@@ -25,6 +26,7 @@ export default base => ({
   compactBoard: 'brief',
   situation,
   board,
+  stake: slotStake,
   operations,
   limits: majorityLimits,
   invitations: {

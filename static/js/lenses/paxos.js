@@ -4,6 +4,7 @@ import {board, operations} from './boards/paxos.js';
 import {wishOf} from './boards/wishes.js';
 import {requestInvitation, cut, duringFaults, invitation, invitations} from './invitations.js';
 import {decreeOf, limits, situation} from './situations/paxos.js';
+import {paxosStake} from './stakes/paxos.js';
 import {COLOUR_WORDS, eraNumber, namedHue, shortText, valueHue, valueInk} from './values.js';
 
 /** @import {ClusterNow} from '../types.js' */
@@ -20,6 +21,7 @@ export default base => ({
   situation,
   limits,
   board,
+  stake: paxosStake,
   operations,
   decides: true,
   voters: states => base.described.options?.acceptors?.length || states.length,

@@ -2,6 +2,7 @@
 
 import {board, operations} from './boards/raft.js';
 import {limits, situation, compacted} from './situations/raft.js';
+import {logStake} from './stakes/logs.js';
 import {candidateHue, commandText} from './values.js';
 
 /** @typedef {import('../types.js').Message} Message */
@@ -29,6 +30,7 @@ export default base => ({
   compactBoard: 'brief',
   situation,
   board,
+  stake: logStake,
   operations,
   limits,
   compacted,

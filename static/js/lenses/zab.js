@@ -5,6 +5,7 @@ import {COUNTERS} from './boards/zab-phases.js';
 import {board, epochOf, operations, zxidText} from './boards/zab.js';
 import {write} from './invitations.js';
 import {limits, situation} from './situations/zab.js';
+import {logStake} from './stakes/logs.js';
 import {candidateHue, commandText, mapValues} from './values.js';
 import {interruptWrite} from './zab-invitations.js';
 
@@ -22,6 +23,7 @@ export default base => ({
   crashedKey: ({since, services}) =>
     since === 0 && services[base.service]?.state.acceptedEpoch === 0 ? 'role.unstarted' : '',
   board,
+  stake: (moment, leads) => logStake(moment, leads, ({zxid}) => ({place: zxid})),
   operations,
   limits,
   invitations: {...base.invitations, calm: [...base.invitations.calm, interruptWrite(write, s => !s.pending)]},

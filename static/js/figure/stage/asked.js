@@ -11,6 +11,8 @@ const SIGNS = {waiting: 'blocked', confirmed: 'done', refused: 'undone', unknown
 const known = new WeakMap();
 /** @type {WeakMap<Event, View|null>} */
 const viewsAt = new WeakMap();
+/** @type {WeakMap<Event, View>} */
+const viewsAfter = new WeakMap();
 
 /** The latest command, what clients have done since, and all their requests, as far as the page still has it.
  * @param {Ctx['store']} store @param {View} view */
@@ -24,6 +26,15 @@ function sinceLastAction(store, view) {
     known.set(view, (since = {action: all[at], events, requests}));
   }
   return since;
+}
+
+/** The cluster when all that the latest command does at once has been done. @param {Ctx['store']} store @param {View} view */
+export function viewAfterAction(store, view) {
+  const {action} = sinceLastAction(store, view);
+  if (!action || view.time === action.time) return action ? view : null;
+  const after = viewsAfter.get(action) ?? store.viewAt(store.seqAt(action.time, false));
+  if (after) viewsAfter.set(action, after);
+  return after;
 }
 
 /** A step's board follows one transfer. A client that still waits for an earlier one would seem to wait for this one.

@@ -1,26 +1,37 @@
-/** Anna's and Bob's faces on their discs. */
+/** A client's face, as in the shop. It shows whether the client waits, and what it was told. */
 
 import {replace, svg} from '../../core/dom.js';
 import {textWidth} from '../../core/widths.js';
-import {hasFace, HEAD_RADIUS, head} from '../faces.js';
+import {HEAD_RADIUS, head} from '../faces.js';
 import {at, shape, toElement} from '../sketch.js';
 
 /** @type {Record<string, import('../faces.js').Mood>} */
-const MOODS = {crashed: 'out', paused: 'asleep'};
+const MOODS = {
+  crashed: 'out',
+  paused: 'asleep',
+  waiting: 'waiting',
+  confirmed: 'glad',
+  refused: 'sad',
+  unknown: 'worried',
+};
 
 export class Bust {
   /** @param {string} id of a client @param {Element} parent */
   constructor(id, parent) {
     this.id = id;
-    this.root = hasFace(id) ? svg('g', {class: 'bust'}, parent) : null;
+    this.root = svg('g', {class: 'bust'}, parent);
   }
 
   /** Draws the head over a plate for the name, and returns the attributes that put the name there.
-   * @param {{status: string, waiting: number}} model @param {string} name @param {number} r the disc's radius
+   * @param {{status: string, waiting: number, hasFace?: boolean, request?: {outcome: string}|null}} model
+   * @param {string} name @param {number} r the disc's radius
    * @param {number} type the smallest size of text */
-  draw({status, waiting}, name, r, type) {
-    if (!this.root) return {};
-    const mood = MOODS[status] ?? (waiting >= 0 ? 'waiting' : 'calm');
+  draw({status, waiting, hasFace, request}, name, r, type) {
+    if (!hasFace) {
+      replace(this.root, '', () => []);
+      return {y: 0};
+    }
+    const mood = MOODS[status] ?? MOODS[request?.outcome ?? ''] ?? (waiting >= 0 ? 'waiting' : 'calm');
     const [width, height] = [textWidth(name, type) + 0.3 * type, 1.15 * type];
     const top = r - 0.75 * height;
     replace(this.root, `${mood} ${name} ${r} ${type}`, () => [

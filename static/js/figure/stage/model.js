@@ -6,6 +6,7 @@ import {wordsOf} from '../board/shapes.js';
 import {lastOutput} from '../../lenses/output.js';
 import {shortPath} from '../../lenses/requests.js';
 import {candidateHue, shortText} from '../../lenses/values.js';
+import {hasFace} from '../faces.js';
 import {askedBy, isOfEarlierTransfer} from './asked.js';
 import {inFocus, measureOfClient} from './measures.js';
 import {markOf, pendingVerb} from '../../core/pending.js';
@@ -242,6 +243,7 @@ export function clientModel(ctx, view, id, time) {
     measure,
     told,
     request,
+    hasFace: hasFace(id) || isRoomPicture(ctx),
     chosen: ctx.selection.get().node === id,
     isRunning: isRunning(ctx),
     aria: [i18n.t(note ? 'stage.client.aria' : 'stage.client.name', {client: id, note}), watching, measure[0]]

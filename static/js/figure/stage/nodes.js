@@ -11,6 +11,7 @@ import {Bust} from './bust.js';
 import {areaOf, WANTED_EM} from './labels.js';
 import {jolt, land} from './motion.js';
 import {Signs, Words} from './notes.js';
+import {tagShapes, tagType} from './tag.js';
 
 /** @typedef {import('./layout.js').Layout} Layout */
 
@@ -61,8 +62,11 @@ export class NodeFigure {
     this.timer = svg('circle', {class: 'timer', pathLength: 100}, this.root);
     this.border = svg('circle', {class: 'border'}, this.root);
     this.name = svg('text', {class: 'name'}, this.root);
+    this.balance = svg('text', {class: 'balance'}, this.root);
     this.badge = svg('path', {class: 'badge'}, this.root);
     this.signs = new Signs(this.root);
+    this.tag = svg('g', {'aria-hidden': 'true'}, this.root);
+    /** Where its tag stands. @type {import('./tracks.js').Taken[]} */ this.tagged = [];
     this.label = svg('g', {class: 'label', 'data-label-of': id, 'aria-hidden': 'true'}, parent);
     this.words = new Words(this.label, ['role', 'state']);
     /** How far its ring is drawn. */
@@ -76,12 +80,16 @@ export class NodeFigure {
     this.label.remove();
   }
 
+  get written() {
+    return [...this.words.written, ...this.tagged];
+  }
+
   /** Where it stands and how large. @param {Layout} box */
   place(box) {
     const {x, y, label} = box.nodes[this.id];
     const {r, type, column} = box;
     const scale = r / USUAL_RADIUS_PX;
-    const {words, size} = nameIn(this.id, r, type);
+    const {words} = nameIn(this.id, r, type);
     this.box = box;
     this.isNamed = words === this.id;
     set(this.root, {transform: `translate(${x} ${y})`});
@@ -89,7 +97,6 @@ export class NodeFigure {
     set(this.selected, {r: r + (7 + over / 2) * scale});
     for (const circle of [this.track, this.timer]) set(circle, {r: r + rim * scale, 'stroke-width': width * scale});
     text(this.name, words);
-    set(this.name, {'font-size': size});
     set(this.badge, {transform: `translate(0 ${-r - (over * scale) / 2}) scale(${box.isQuiet ? 1.3 * scale : scale})`});
     this.words.place(column ? undefined : label, type);
   }
@@ -111,9 +118,24 @@ export class NodeFigure {
     this.drawTimer(model.timer, turns);
     this.drawMoments(model, r);
     this.drawLabel(model);
+    this.drawTag(model, Boolean(badge));
     const signs = [...statusSigns(model.status), ...(column ? [] : model.signs)];
     this.signs.draw(signs.slice(0, model.mostSigns), r, model.isLively && Boolean(this.was));
     this.react(model, r);
+  }
+
+  /** Its tag, and the balance under its name. @param {any} model @param {boolean} hasCrown */
+  drawTag(model, hasCrown) {
+    const box = /** @type {Layout} */ (this.box);
+    const {shapes, written} = tagShapes(box, this.id, box.column ? {} : model, hasCrown);
+    drawShapes(this.tag, shapes, false);
+    this.tagged = written;
+    const {account = ''} = model;
+    const small = Math.min(tagType(box), Math.max(MIN_TYPE_PX, 0.42 * box.r));
+    text(this.balance, account);
+    set(this.balance, {y: 0.25 * small, 'font-size': small});
+    const usual = {y: 0, 'font-size': nameIn(this.id, box.r, box.type).size};
+    set(this.name, account ? {y: -0.85 * small, 'font-size': small} : usual);
   }
 
   /** A crash jolts it as soon as somebody asks for one, and a crown lands. @param {any} model @param {number} r */
@@ -221,6 +243,10 @@ export class ClientFigure {
     this.root.remove();
   }
 
+  get written() {
+    return this.words.written;
+  }
+
   /** @param {Layout} box */
   place(box) {
     const place = box.clients[this.id];
@@ -241,7 +267,7 @@ export class ClientFigure {
     text(this.name, words);
     set(this.name, {'font-size': size, ...this.bust.draw(model, words, r, type)});
     set(this.root, {
-      class: `client ${model.status}${model.chosen ? ' chosen' : ''}${model.asked ? ` told-${model.asked}` : ''}`,
+      class: `client ${model.status}${model.hasFace ? ' faced' : ''}${model.chosen ? ' chosen' : ''}${model.asked ? ` told-${model.asked}` : ''}`,
       ...nameOf(this, model, model.status),
     });
     this.drawTimer(model.waiting);
@@ -253,11 +279,12 @@ export class ClientFigure {
       APPLES.has(kind) ? [appleShape(kind === 'none' ? 'hollow' : kind, 0, 0, 0.056 * r)] : [],
       false,
     );
-    const sign = request?.sign ?? (kind === 'locks' ? 'lock' : kind === 'watches' || model.watching ? 'watches' : '');
-    this.signs.draw([...statusSigns(model.status), ...(sign && !column ? [{sign, title: model.watching}] : [])], r);
     if (request) this.drawRequest(request);
     else if (model.isSilent) this.words.draw([]);
     else this.drawLabel(model, words === model.name);
+    const other = kind === 'locks' ? 'lock' : kind === 'watches' || model.watching ? 'watches' : '';
+    const sign = request && this.written.length < 2 ? request.sign : other; // a second line says the same
+    this.signs.draw([...statusSigns(model.status), ...(sign && !column ? [{sign, title: model.watching}] : [])], r);
     set(this.bubble, {d: request ? bubbleAround(this.words, r, w) : ''});
   }
 

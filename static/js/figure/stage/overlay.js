@@ -153,7 +153,10 @@ class Overlay {
     hide(this.laws, !alarm && (this.isQuiet || !laws.length || (broken.length > 0 && !stuck)));
     this.laws.classList.toggle('stuck', Boolean(stuck) && !alarm);
     const word = alarm
-      ? i18n.t('stage.laws.broken', {law: this.nameOf(alarm[0]), seq: alarm[1]})
+      ? i18n.t(this.isQuiet ? 'stage.laws.broken.brief' : 'stage.laws.broken', {
+          law: this.nameOf(alarm[0]),
+          seq: alarm[1],
+        })
       : i18n.t(`stage.laws.${stuck || (laws.length === 1 ? 'one' : 'hold')}`, {count: laws.length});
     replace(this.laws, word, () => [icon(alarm ? 'close' : stuck ? 'abort' : 'laws'), h('span', {}, [word])]);
   }

@@ -5,6 +5,7 @@
 
 import {leaders} from '../../core/leaders.js';
 import {hasBriefSteps} from '../../lenses/boards/brief.js';
+import {bandOf, stakeOf, unheardIn} from './at-stake.js';
 import {causesOf} from './causes.js';
 import {endpointsOf, litBy, namesOf, presentIn} from './direction.js';
 
@@ -60,8 +61,24 @@ import {endpointsOf, litBy, namesOf, presentIn} from './direction.js';
 const COPIES = 'beat.slots.copies';
 
 /** @param {Ctx} ctx of one stage @param {Partial<Shown>} [shown] @param {Shot} [before] the shot of the previous frame
- * @returns {Shot} */
-export function shotOf(ctx, shown = {}, before) {
+ * @param {import('../../types.js').Fields} [about] what the board follows @returns {Shot} */
+export function shotOf(ctx, shown = {}, before, about) {
+  const shot = framing(ctx, shown, before);
+  const {view} = shown;
+  if (!view) return shot;
+  const unheard = unheardIn(view, ctx.lens.service);
+  if (!hasTags(shot, ctx.lens)) return {...shot, unheard};
+  const beat = shot.isStep ? undefined : ctx.narrator?.narrationOf(ctx.lens.service);
+  const band = shot.isArranging ? null : (beat?.band ?? bandOf(shot.slots));
+  return {...shot, unheard, band, stake: stakeOf(ctx, view, beat, {since: shot.since, about})};
+}
+
+/** Tags repeat what the board knows, so a lesson that withholds the board has none. @param {Shot} shot @param {Ctx['lens']} lens */
+const hasTags = ({board, hidden}, lens) =>
+  board === 'brief' && hasBriefSteps(lens) && !hidden.includes('board') && !hidden.includes('logs');
+
+/** All but the thing at stake. @param {Ctx} ctx @param {Partial<Shown>} shown @param {Shot} [before] @returns {Shot} */
+function framing(ctx, shown, before) {
   const {direction, pointed} = ctx;
   const {focus = ctx.showing?.lessonFocus ?? [], named = [], hide = [], since, hasPanel = false} = direction ?? {};
   const beat = ctx.narrator?.narrationOf(ctx.lens.service);

@@ -9,6 +9,8 @@ import {noteSpacing} from '../../core/widths.js';
 import {BoardFigure} from '../board/board.js';
 import {needsOf} from '../board/needs.js';
 import {drawShapes} from '../board/shapes.js';
+import {bandOf} from './at-stake.js';
+import {bandShapes} from './band.js';
 import {effects, Fading} from './effects.js';
 import {readFrame} from './frame.js';
 import {ringDashes} from './layout.js';
@@ -27,7 +29,9 @@ import {shotOf} from './shot.js';
 import {shownStanding} from '../../lenses/boards/brief.js';
 import {Sides} from './sides.js';
 import {slotShapes} from './slots.js';
+import {bandWords} from './stake-words.js';
 import {clientsOnStage, stepNode} from './step.js';
+import {withTag} from './tagged.js';
 import {light} from './direction.js';
 import {Tree} from './tree.js';
 import {Waits} from './waits.js';
@@ -64,6 +68,7 @@ export class Stage {
     this.everyFrame = true;
     this.svg = svg('svg', {class: 'stage-svg', role: 'group'}, root);
     this.ring = svg('circle', {class: 'ring', 'aria-hidden': 'true'}, this.svg);
+    this.band = svg('g', {class: 'majority', 'aria-hidden': 'true'}, this.svg);
     const open = (/** @type {string} */ id) => this.pointing.openMenu({kind: 'node', id});
     this.board = new BoardFigure(this.svg, root, ctx, {open, readingOf});
     this.tree = new Tree(this.svg);
@@ -135,7 +140,7 @@ export class Stage {
     if (!shown.view || this.drawPicture(shown, changed) || this.staysAsItIs(shown, changed)) return;
     this.shown = shown;
     const {box, shot: before} = this;
-    this.shot = shotOf(this.ctx, shown, box ? before : undefined);
+    this.shot = shotOf(this.ctx, shown, box ? before : undefined, this.about);
     const names = `${Object.keys(shown.view.nodes)} ${Boolean(this.ctx.lens.board)} ${serversOf(shown.view, this.ctx.lens)} ${this.readRow(shown.view)} ${this.shot.isStep && this.clientsOf(shown.view)}`;
     const isNewView =
       (box?.column && this.whole.view?.network.groups.join('|') !== shown.view.network.groups.join('|')) ||
@@ -228,11 +233,7 @@ export class Stage {
     const labelled = [...this.figures.values()].filter(
       figure => !absent.includes(figure.id) && !(hidesRoles && figure instanceof NodeFigure),
     );
-    const parts = [
-      this.sides,
-      ...(this.parts.ring ? [this.waitsFor, this.tree] : []),
-      ...labelled.map(({words}) => words),
-    ];
+    const parts = [this.sides, ...(this.parts.ring ? [this.waitsFor, this.tree] : []), ...labelled];
     return [...parts, this.links].flatMap(part => part.written).concat(this.slotsWritten, this.box.own?.written ?? []);
   }
 
@@ -248,15 +249,15 @@ export class Stage {
 
   /** All that does not fly. @param {Shown} shown @param {boolean} turns whether timers' rings go on */
   drawFigures(shown, turns) {
-    const {ctx, box, shot, isLively} = this;
+    const {ctx, box, isLively} = this;
     if (!shown.view) return;
     const recent = (this.recent = effects(shown, ctx.store, ctx.lens, this.fading));
     this.fadeOn(shown);
-    const found = shot.repeated || ctx.lens.stateAbout ? this.board.read(shown) : null;
+    const found = this.readBoard(shown);
+    const {shot} = this;
     const board = found?.board;
     const hasBoard = Boolean(this.parts.board) && !shot.hidden.includes('board');
     const inSight = hasBoard ? board : undefined;
-    this.about = ctx.lens.stateAbout ? board?.about : undefined;
     this.messages.txn = this.about?.txn ?? '';
     this.messages.hasCards = shot.board === 'brief' && hasBoard && (!shot.isStep || Boolean(board?.margin));
     const tally = this.row ? null : slotsIn(shot, found, hasBoard);
@@ -272,7 +273,7 @@ export class Stage {
         const around = {board: inSight, note, hasBoard, ledEras, isCounted: counted === id};
         const standing = shownStanding(model.standing, shot);
         const drawn = shot.isQuiet ? {...this.quietened(model, id, around), standing, isLively} : model;
-        figure.draw(this.row?.nodeModel(drawn, id) ?? drawn, turns);
+        figure.draw(this.row?.nodeModel(drawn, id) ?? withTag(drawn, id, shot, ctx.i18n), turns);
       } else {
         const model = quietClient(clientModel(ctx, shown.view, id, shown.time), id, shot);
         figure.draw(box.own?.clientModel(model) ?? model);
@@ -280,8 +281,9 @@ export class Stage {
     }
     this.row?.draw();
     drawShapes(this.slots, slots.shapes, isLively);
-    this.slotsWritten = slots.written;
+    this.slotsWritten = [...slots.written, ...this.drawBand()];
     set(this.svg, {'data-timers': shot.timers});
+    this.svg.toggleAttribute('data-tagged', Boolean(shot.band || Object.keys(shot.stake?.tags ?? {}).length));
     this.svg.toggleAttribute('data-directed', shot.isDirected && (shot.board !== 'brief' || Boolean(ctx.pointed)));
     this.drawRing();
     this.waitsFor.draw(box, waiting, !(shot.board === 'brief' && inSight?.money));
@@ -290,8 +292,29 @@ export class Stage {
     const isTimed = !(shot.isDirected || shot.labelled) || measures(ctx, 'delays');
     const healed = shot.causes?.healed;
     this.links.draw(box, network, this.hovered, {i18n: ctx.i18n, isTimed, absent: this.absent(), healed});
-    const labels = [...this.figures.values()].flatMap(({words}) => words.written);
-    this.sides.draw(box, withPendingCrashes(ctx, shown.view), network.groups, ctx, [...labels, ...slots.written]);
+    const labels = [...this.figures.values()].flatMap(({written}) => written);
+    this.sides.draw(box, withPendingCrashes(ctx, shown.view), network.groups, ctx, [...labels, ...this.slotsWritten]);
+  }
+
+  /** The board, where the ring depends on it: the tags follow its transaction, and a lesson's band its slots. @param {Shown} shown */
+  readBoard(shown) {
+    const {ctx, shot} = this;
+    const found = shot.repeated || ctx.lens.stateAbout ? this.board.read(shown) : null;
+    const before = this.about;
+    this.about = ctx.lens.stateAbout ? found?.board.about : undefined;
+    if (this.about?.txn !== before?.txn) this.shot = {...shot, stake: shotOf(ctx, shown, shot, this.about).stake};
+    if (shot.isStep && shot.band === null && !shot.hidesSlots) this.shot = {...this.shot, band: bandOf(found?.slots)};
+    return found;
+  }
+
+  /** @returns {import('./tracks.js').Taken[]} where its words stand */
+  drawBand() {
+    const {band, present} = this.shot;
+    const tags = [...this.figures].map(([id, figure]) => [id, figure instanceof NodeFigure ? figure.tagged : []]);
+    const words = band ? bandWords(band, this.ctx.i18n) : '';
+    const {shapes, written} = bandShapes(present ? null : band, this.box, words, Object.fromEntries(tags));
+    drawShapes(this.band, shapes, this.isLively);
+    return written;
   }
 
   /** What a quiet ring draws of a node. @param {ReturnType<typeof nodeModel>} model @param {string} id

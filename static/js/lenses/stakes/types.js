@@ -21,15 +21,15 @@
  * @property {import('../../figure/story/types.js').Cells} [cells] the cells of a board of logs that hold that entry
  */
 
-/** What a sentence names as at stake: an entry by its `place` and `era`, or by its command `op`; a transaction; an instance.
- * @typedef {{place?: number, era?: any, op?: Fields, client?: string, txn?: string, decree?: number}} Named */
+/** What a sentence names as at stake: an entry by its `place`, its command `op` or its `client`; or a transaction.
+ * @typedef {{place?: number, era?: any, op?: Fields, client?: string, txn?: string}} Named */
 
 /**
  * What a lens gets besides the moment, to find the thing at stake.
  * @typedef {object} Leads
  * @property {Named} named
- * @property {View} opening the cluster just after the latest action, or at the start of a lesson's step
- * @property {View[]} earlier moments since then. What a server had in one of them and lacks now is struck out
+ * @property {View|null} opening the cluster just after the latest action, if the page has that
+ * @property {View[]} earlier some moments of the story so far. What a server had in one of them and lacks now is struck out
  */
 
 export {};

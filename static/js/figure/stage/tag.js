@@ -1,0 +1,52 @@
+/** The tag at the foot of a server, and the words over one that nobody hears. */
+
+import {fitText, textWidth} from '../../core/widths.js';
+
+/** @import {Shape} from '../board/shapes.js' */
+/** @import {Layout} from './layout.js' */
+/** @import {Taken} from './tracks.js' */
+
+const LEAST_TYPE_PX = 12;
+
+/** The size of the words on a disc's tag. @param {Layout} box */
+export const tagType = ({r, type}) => Math.max(LEAST_TYPE_PX, Math.min(type, 0.5 * r));
+
+/** Where a server's tag stands on the stage, and its words as far as they fit. @param {Layout} box @param {string} id
+ * @param {string} whole @returns {Taken & {text: string}} */
+export function tagPlace(box, id, whole) {
+  const [{x, y}, type] = [box.nodes[id], tagType(box)];
+  const others = Object.values(box.nodes).filter(it => it !== box.nodes[id] && Math.abs(it.y - y) < 2 * type);
+  const text = fitText(whole, type, Math.min(10 * type, ...others.map(it => Math.abs(it.x - x) - type)));
+  const [w, h] = [textWidth(text, type) + 0.7 * type, 1.45 * type];
+  const middle = Math.max(w / 2 + 1, Math.min(box.w - w / 2 - 1, x));
+  return {text, x: middle, y: y + Math.max(box.r, 0.4 * box.r + type), w, h, r: 0};
+}
+
+/** Around the disc's middle. @param {Layout} box @param {string} id
+ * @param {{tag?: import('../../lenses/stakes/types.js').Tag, unheard?: string}} model @param {boolean} hasCrown
+ * @returns {{shapes: Shape[], written: Taken[]}} */
+export function tagShapes(box, id, {tag, unheard}, hasCrown) {
+  const [{x, y}, type] = [box.nodes[id], tagType(box)];
+  /** @type {Shape[]} */ const shapes = [];
+  /** @type {Taken[]} */ const written = [];
+  if (tag) {
+    const place = tagPlace(box, id, tag.text);
+    const {w, h} = place;
+    const transform = `translate(${place.x - x} ${place.y - y})`;
+    shapes.push([
+      'g',
+      {key: 'tag', class: `stake-tag ${tag.look}`, color: `var(--${tag.colour})`, transform},
+      ['rect', {x: -w / 2, y: -h / 2, width: w, height: h, rx: 0.45 * type, 'stroke-width': 0.115 * type}],
+      ['text', {'font-size': type}, place.text],
+    ]);
+    written.push(place);
+  }
+  if (unheard) {
+    const w = textWidth(unheard, type);
+    const middle = Math.max(w / 2 + 1, Math.min(box.w - w / 2 - 1, x));
+    const over = Math.max(0.6 * type, y - (hasCrown ? 1.85 : 1.25) * box.r - 0.6 * type);
+    shapes.push(['text', {key: 'unheard', class: 'unheard', x: middle - x, y: over - y, 'font-size': type}, unheard]);
+    written.push({x: middle, y: over, w, h: type, r: -1});
+  }
+  return {shapes, written};
+}

@@ -1,0 +1,23 @@
+/** What a tag adds to a server's figure, and the words and signs that it makes unnecessary. */
+
+/** @import {Shot} from './shot.js' */
+
+const BETWEEN = ' · ';
+
+/** A lesson keeps its ticks, because its sentences speak of them.
+ * @param {any} model as it would be drawn without a tag @param {string} id @param {Shot} shot @param {import('../../types.js').I18n} i18n */
+export function withTag(model, id, {stake, unheard: silenced, isStep}, i18n) {
+  const tag = stake?.tags[id];
+  const account = stake?.balances?.[id]?.includes(BETWEEN) ? '' : stake?.balances?.[id]; // a disc has room for one
+  const unheard = silenced?.includes(id) && model.status !== 'crashed' ? i18n.t('stage.tag.unheard') : '';
+  if (!tag && !account && !unheard) return model;
+  const isNew = (/** @type {string} */ words) => words !== tag?.text && words !== account;
+  const isDecided = !isStep && (tag?.look === 'final' || tag?.look === 'aborted');
+  return {
+    ...{...model, tag, account, unheard},
+    roleText: model.roleText.split(BETWEEN).filter(isNew).join(BETWEEN),
+    facts: model.facts?.filter(isNew),
+    signs: model.signs.filter((/** @type {{sign: string}} */ {sign}) => !isDecided || !sign.endsWith('done')),
+    aria: [model.aria, tag?.said, unheard].filter(Boolean).join(', '),
+  };
+}
