@@ -36,7 +36,7 @@ export class Bust {
     const top = r - 0.75 * height;
     replace(this.root, `${mood} ${name} ${r} ${type}`, () => [
       toElement(shape('rect', {class: 'body', x: -width / 2, y: top, width, height, rx: height / 2})),
-      toElement(at(0, top - 0.66 * r, head(this.id, mood), (0.7 * r) / HEAD_RADIUS)),
+      toElement(at(0, top - 0.76 * r, head(this.id, mood), (0.8 * r) / HEAD_RADIUS)),
     ]);
     return {y: top + height / 2, 'font-size': type};
   }

@@ -3,6 +3,7 @@
 import {serversOf} from '../../core/leaders.js';
 import {flyingMessages, ringOf} from './model.js';
 import {strengthOf} from './sides.js';
+import {stakeLines} from './stake-words.js';
 import {sidesOf, withHead} from '../board/heads.js';
 import {laneLines, messageLines, phaseLines} from '../board/lists.js';
 import {describeBoard, joined, STATE, TIMER} from '../board/table.js';
@@ -90,7 +91,7 @@ export function readingOf(ctx, {view, time, playing}, found, held = '') {
     caption: t(drawn ? `stage.board.${board.kind}` : 'stage.table.nodes'),
     table: drawn || state || timer ? describeBoard(board, t, {state, timer}) : null,
     lists: {
-      remarks: {title: '', lines: [...new Set([...marks, ...remarkLines(board, t)])]},
+      remarks: {title: '', lines: [...new Set([...stakeLines(shot, i18n), ...marks, ...remarkLines(board, t)])]},
       phases: {title: operation ? operation.title : '', lines: operation ? phaseLines(operation, t) : []},
       lanes: {title: t('stage.table.lanes'), lines: board.lanes ? laneLines(board.lanes, t) : []},
       sides: {title: t('stage.table.sides'), lines: sideLines(ctx, view)},

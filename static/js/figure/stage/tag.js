@@ -1,19 +1,21 @@
 /** The tag at the foot of a server, and the words over one that nobody hears. */
 
 import {fitText, textWidth} from '../../core/widths.js';
+import {areaOf} from './labels.js';
 
 /** @import {Shape} from '../board/shapes.js' */
 /** @import {Layout} from './layout.js' */
 /** @import {Taken} from './tracks.js' */
 
 const LEAST_TYPE_PX = 12;
+const USUAL_LETTERS = 8;
 
 /** The size of the words on a disc's tag. @param {Layout} box */
 export const tagType = ({r, type}) => Math.max(LEAST_TYPE_PX, Math.min(type, 0.5 * r));
 
 /** Where a server's tag stands on the stage, and its words as far as they fit. @param {Layout} box @param {string} id
  * @param {string} whole @returns {Taken & {text: string}} */
-export function tagPlace(box, id, whole) {
+function tagPlace(box, id, whole) {
   const [{x, y}, type] = [box.nodes[id], tagType(box)];
   const others = Object.values(box.nodes).filter(it => it !== box.nodes[id] && Math.abs(it.y - y) < 2 * type);
   const text = fitText(whole, type, Math.min(10 * type, ...others.map(it => Math.abs(it.x - x) - type)));
@@ -21,6 +23,9 @@ export function tagPlace(box, id, whole) {
   const middle = Math.max(w / 2 + 1, Math.min(box.w - w / 2 - 1, x));
   return {text, x: middle, y: y + Math.max(box.r, 0.4 * box.r + type), w, h, r: 0};
 }
+
+/** Where a usual tag stands, whether the server has one now or not. @param {Layout} box @param {string} id */
+export const tagArea = (box, id) => areaOf(tagPlace(box, id, 'x'.repeat(USUAL_LETTERS)));
 
 /** Around the disc's middle. @param {Layout} box @param {string} id
  * @param {{tag?: import('../../lenses/stakes/types.js').Tag, unheard?: string}} model @param {boolean} hasCrown

@@ -2,6 +2,7 @@
 
 import {discsOf, distanceTo} from './labels.js';
 import {SLOT_ROWS_EM} from './slots.js';
+import {tagArea} from './tag.js';
 
 /** @import {Ctx, Message} from '../../types.js' */
 /** @import {Layout} from './layout.js' */
@@ -39,7 +40,8 @@ function linksAt({nodes, r}, id) {
  * layout, so that it does not move from under the pointer. @param {Layout} box @param {string} id */
 export function timerSpot(box, id) {
   const {x, y, angle} = box.nodes[id];
-  const [areas, discs, away] = [wordAreas(box), [...discsIn(box), ...linksAt(box, id)], box.r + TIMER_PX];
+  const tags = box.isQuiet ? Object.keys(box.nodes).map(one => tagArea(box, one)) : [];
+  const [areas, discs, away] = [[...wordAreas(box), ...tags], [...discsIn(box), ...linksAt(box, id)], box.r + TIMER_PX];
   const spots = FURTHER_PX.flatMap(further =>
     TURNS.map(n => angle + (n * Math.PI) / 8).map(to => ({
       x: x + (away + further) * Math.cos(to),
