@@ -30,7 +30,7 @@ export class Scrutiny {
     this.readNumber = makeReader(texts, /^(stage\.era|board\.zookeeper\.znodes|note\..*\.(ballot|promised|view|battle|number))/);
     this.readNote = makeReader(texts, /^stage\.client\.(asks|got|told|refused|reads|read|read\.nothing)$/);
     this.readMeasure = makeReader(texts, /^stage\.client\.(took|so-far|connected)$/);
-    this.readLaws = makeReader(texts, /^stage\.laws\.(one|hold|stuck.*|impaired.*|broken)$/);
+    this.readLaws = makeReader(texts, /^stage\.laws\.(one|hold|stuck.*|impaired.*|broken.*)$/);
     this.readFacts = makeReader(texts, /^(stage\.facts|(note|board)\..*\.facts)/);
   }
 
@@ -122,6 +122,7 @@ export class Scrutiny {
   errorsInChips(laws, facts, pic, judged) {
     const broken = judged.filter(law => pic.view.laws[law]);
     const isHindered = () => !broken.length && hasFault(pic);
+    const isBroken = ({law}) => broken.some(one => [law, law.replace(/ \(.*\)$/, '')].includes(this.texts[`law.${one}`]));
     const holds = {
       'stage.laws.one': () => !broken.length && judged.length === 1,
       'stage.laws.hold': ({count}) => !broken.length && judged.length === Number(count),
@@ -130,7 +131,8 @@ export class Scrutiny {
       'stage.laws.stuck.ricart-agrawala': isHindered,
       'stage.laws.impaired': isHindered,
       'stage.laws.impaired.quorum': isHindered,
-      'stage.laws.broken': ({law}) => broken.some(one => [law, law.replace(/ \(.*\)$/, '')].includes(this.texts[`law.${one}`])),
+      'stage.laws.broken': isBroken,
+      'stage.laws.broken.brief': isBroken,
     };
     const lawful = !laws || this.read(this.readLaws(laws), holds, (is, params) => is(params));
     const counted = this.readFacts(facts).map(({params}) => params);

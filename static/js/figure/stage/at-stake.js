@@ -18,8 +18,10 @@ export function bandOf(slots) {
 }
 
 /** The servers that a standing rule silences. @param {View} view @param {string} service */
-export const unheardIn = ({network, nodes}, service) =>
-  Object.keys(nodes).filter(id => network.rules?.includes(`drop every * ${id} -> * on ${service}`));
+export const unheardIn = ({network}, service) =>
+  (network.rules ?? []).flatMap(
+    rule => new RegExp(`^drop every \\* (\\w+) -> \\* on ${service}$`).exec(rule)?.[1] ?? [],
+  );
 
 /** @type {WeakMap<Narration, View>} */
 const viewsBefore = new WeakMap();

@@ -34,7 +34,7 @@ export function entryText(command, i18n) {
   const {body, op, key, value} = command ?? {};
   if (body) return body.txn === 'create' ? shortPath(body.path) : requestText(body, i18n);
   const short =
-    op === 'put' ? {op, key: shortened(key, MAX_KEY_CHARS), value: shortened(value, MAX_VALUE_CHARS)} : command;
+    op === 'put' ? {...command, key: shortened(key, MAX_KEY_CHARS), value: shortened(value, MAX_VALUE_CHARS)} : command;
   return commandWords(commandText(short), i18n);
 }
 

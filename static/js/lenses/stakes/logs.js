@@ -1,11 +1,9 @@
 /** The write at stake in Raft, Multi-Paxos and ZAB, and what each server's log has of it. */
 
-import {commandWords} from '../boards/logs.js';
-import {clipped, requestText, shortPath} from '../requests.js';
+import {entryText} from '../boards/logs.js';
 import {Scene} from '../situations/scene.js';
-import {commandText} from '../values.js';
 
-/** @import {Fields, I18n} from '../../types.js' */
+/** @import {Fields} from '../../types.js' */
 /** @import {Moment} from '../boards/moment.js' */
 /** @import {Leads, Named, Stake, Tag} from './types.js' */
 /** An entry in the log of the server `id`, and its column on the board. A retry has the same `op` in another place or era.
@@ -27,12 +25,6 @@ const isWrite = op => Boolean(op?.body ? op.body.path : op?.serial && op.op !== 
 const isSame = (a, b) => a.place === b.place && a.era === b.era && requestOf(a.op) === requestOf(b.op);
 /** @param {Copy} a @param {Copy} b */
 const byAge = (a, b) => a.era - b.era || a.place - b.place;
-
-/** A write as its tag spells it. @param {Fields} op @param {I18n} i18n */
-export function writeWords(op, i18n) {
-  if (!op.body) return clipped(commandWords(commandText(op), i18n));
-  return op.body.txn === 'create' ? shortPath(op.body.path) : requestText(op.body, i18n);
-}
 
 /** The logs of all servers at one moment. */
 class Logs {
@@ -124,8 +116,7 @@ export function logStake(moment, {named, opening, earlier}, read = () => ({})) {
   const entry = followed(all, named);
   if (!entry) return null;
   const isRetry = all.some(logs => logs.tries(entry).some(it => byAge(it, entry) < 0));
-  const words = writeWords(entry.op, i18n);
-  const name = isRetry ? i18n.t('stage.tag.retry', {name: words}) : words;
+  const name = entryText(isRetry ? {...entry.op, again: true} : entry.op, i18n);
   const [copies, ...past] = all.map(logs => logs.copies(entry));
   const isCommitted = [copies, ...past].flat().some(it => it.isCommitted);
   const compacting = all[0].compacting(entry);
