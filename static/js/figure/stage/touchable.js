@@ -41,7 +41,7 @@ function linksAt({nodes, r}, id) {
 export function timerSpot(box, id) {
   const {x, y, angle} = box.nodes[id];
   const tags = box.isQuiet ? Object.keys(box.nodes).map(one => tagArea(box, one)) : [];
-  const [areas, discs, away] = [[...wordAreas(box), ...tags], [...discsIn(box), ...linksAt(box, id)], box.r + TIMER_PX];
+  const [areas, discs, away] = [wordAreas(box), [...discsIn(box), ...linksAt(box, id)], box.r + TIMER_PX];
   const spots = FURTHER_PX.flatMap(further =>
     TURNS.map(n => angle + (n * Math.PI) / 8).map(to => ({
       x: x + (away + further) * Math.cos(to),
@@ -55,7 +55,9 @@ export function timerSpot(box, id) {
       ...discs.map(disc => Math.hypot(disc.x - spot.x, disc.y - spot.y) - disc.r),
     );
   const clear = spots.map(clearance);
-  return spots[clear.indexOf(Math.max(...clear))];
+  const best = spots.filter((_, i) => clear[i] === Math.max(...clear));
+  const offTags = best.map(spot => Math.min(ICON_PX, ...tags.map(tag => distanceTo(spot, tag))));
+  return best[offTags.indexOf(Math.max(...offTags))];
 }
 
 /** @param {Pick<Ctx, 'hands'>} ctx @param {Layout} box */
