@@ -33,6 +33,7 @@ from app.sim.config_parts import (
 )
 from app.sim.errors import Refused, find
 from app.sim.frozen import FROZEN
+from app.sim.references import TOPICS, kind_of
 from app.sim.starts import check_laws
 from app.sim.units import span
 from protocols import edition
@@ -289,6 +290,10 @@ def check_step(config: ClusterConfig, number: int, step: Step, fields: Names, to
             check_command(config, command)
         if step.when is not None:
             check_condition(step.when, fields, told)
+        for name in step.point or ():
+            kind_of(name, config)
+        for topic in step.topics or ():
+            find(topic, TOPICS, "lesson-topic")
     except Refused as refused:
         raise Refused("in-step", number=number, what=refused) from None
 

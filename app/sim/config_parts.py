@@ -13,6 +13,8 @@ from pydantic import (
     ConfigDict,
     Field,
     PlainSerializer,
+    SerializerFunctionWrapHandler,
+    model_serializer,
     model_validator,
 )
 from pydantic_core import PydanticCustomError
@@ -84,6 +86,10 @@ class DiskConfig(Strict):
     latency: SpanText | None = None
 
 
+POINTING = ("point", "topics")
+"""The keys of a step that only direct the picture."""
+
+
 class Step(Strict):
     """A step of a script: when its moment has come, its commands are executed, in order."""
 
@@ -94,6 +100,18 @@ class Step(Strict):
     refused: Literal[True] | str | None = None
     """Its commands are expected to be refused: for whatever reason, or with this code."""
     say: dict[str, str] | None = None
+    point: list[str] | None = Field(default=None, max_length=40)
+    """What `say` points at in the picture (app/sim/references.py). It has no effect on the run."""
+    topics: list[str] | None = Field(default=None, max_length=40)
+    """The side facts that the picture prints meanwhile."""
+
+    @model_serializer(mode="wrap")
+    def _without_unused_keys(self, serialize: SerializerFunctionWrapHandler):  # type: ignore[no-untyped-def]
+        """Keep a step that points at nothing as earlier releases wrote it, and can read it. A return type
+        would replace the step's schema."""
+        return {
+            key: value for key, value in serialize(self).items() if value is not None or key not in POINTING
+        }
 
     @cached_property
     def commands(self) -> tuple[Command, ...]:
@@ -107,6 +125,8 @@ class Step(Strict):
         for text in (self.at, self.after):
             if text is not None:
                 micros(text)
+        if not self.say and (self.point is not None or self.topics is not None):
+            raise Refused("point-without-say")
         if self.refused is not None and not self.do:
             raise Refused("refused-nothing")
         if isinstance(self.refused, str):

@@ -8,6 +8,7 @@ from functools import lru_cache
 from typing import Any
 
 from app.sim.config import ClusterConfig
+from app.sim.config_parts import POINTING
 from app.sim.describe import describe_services
 from app.sim.expectations import end_of
 from app.sim.scenario import famous, shipped_scenario
@@ -104,4 +105,6 @@ def _run(config: ClusterConfig, until: int, most: int) -> bytes:
     }
     if picture := picture_of_run(config):
         fields["picture"] = picture
+    if any(step.point is not None for step in config.script):
+        fields["script"] = [step.model_dump(include={"say", *POINTING}) for step in config.script if step.say]
     return encode(fields)

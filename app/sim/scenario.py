@@ -17,6 +17,7 @@ from typing import Any
 from app.resources import SCENARIOS
 from app.sim.conditions import compile_condition
 from app.sim.config import ADDRESS, ClusterConfig, read_config
+from app.sim.config_parts import POINTING
 from app.sim.errors import Refused, find
 from app.sim.expectations import end_of
 from app.sim.files import PIPE, parse_toml, read_text
@@ -146,12 +147,13 @@ def _steps(values: dict[str, Any]) -> list[Any]:
 
 
 def _step(given: Any, number: int) -> dict[str, Any]:
-    """Return a step in its full form. `do` and `say` may be one string; `say` may be one language."""
+    """Return a step in its full form. Each list may be one string, and so may `say`, or be one language."""
     if not isinstance(given, dict):
         raise Refused("config-value", where=f"step.{number}", what="[[step]]")
     step: dict[str, Any] = dict(given)
-    if isinstance(step.get("do"), str):
-        step["do"] = [step["do"]]
+    for key in ("do", *POINTING):
+        if isinstance(step.get(key), str):
+            step[key] = [step[key]]
     if "say" in step:
         step["say"] = dict(_words(step, "say", ""))
     return step

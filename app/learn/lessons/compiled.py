@@ -9,12 +9,13 @@ from typing import Any
 
 from app.learn.lessons import exam
 from app.learn.lessons.check import minutes
-from app.learn.lessons.lesson import ONLY_IF_NAMED, TOPICS, ZNODE_FIELDS, Challenge, Lesson, Step
+from app.learn.lessons.lesson import Challenge, Lesson, Step
 from app.learn.lessons.runner import Moment, Run, Span, play_solution
 from app.learn.lessons.terms import assumed_terms, known_messages
 from app.learn.lessons.words import StepTexts, parts, resolve_reference, spoken_text
 from app.sim.describe import describe_services
 from app.sim.errors import Refused
+from app.sim.references import ONLY_IF_NAMED, TOPICS, ZNODE_FIELDS
 from app.sim.timeline import Timeline, origin_view, plain_view
 from app.sim.trace import encode
 from app.sim.units import micros

@@ -28,6 +28,7 @@ from app.sim.config_parts import Step as ScriptStep
 from app.sim.errors import Refused, find
 from app.sim.grammar import USAGE
 from app.sim.possible import condition_checker
+from app.sim.references import TOPICS
 from app.sim.scenario import read_values
 from app.sim.units import micros
 from app.texts import LANGS, Lang
@@ -48,14 +49,6 @@ HIDEABLE = ("board", "phases", "clients", "timers", "roles", "others", "messages
 MOST_IN_A_ROW = 5
 """A quorum store with up to this many servers can hide its ring too, and then stands in a row."""
 MOST_LANES = 4
-ONLY_IF_NAMED = ("cversion", "numChildren")
-"""The topics that a step without `topics` does not print."""
-ZNODE_FIELDS = ("version", "cZxid", "mZxid", "pZxid", *ONLY_IF_NAMED)
-TOPICS = (
-    "era", "order", "followers", "state", "key", "reason", "promise", "choice", "arrival",
-    "watermark", "flush", "epoch", "isr", "controller", "lock", "servers", "session", "stat", *ZNODE_FIELDS,
-)  # fmt: skip
-"""The side facts that a board or a panel prints only if the step asks for them."""
 STRESSABLE = re.compile(r"timers|[0-9]{1,6}( [0-9]{1,6})+")
 """What a sentence can stress: the timers, or a vector timestamp."""
 CLUSTER = (

@@ -11,17 +11,14 @@ from pydantic import Field
 from app.learn.lessons.shop import ShopTexts
 from app.sim.config import ClusterConfig
 from app.sim.config_parts import Strict
-from app.sim.errors import Refused, find
+from app.sim.errors import Refused
+from app.sim.references import kind_of
 
 Part = str | tuple[str, str, list[str]]
 """Plain words, or words, their kind (`node` `client` `link` `message` `era` `board` `measure` `strong`) and
 what they name."""
 
 BOUND = re.compile(r"\[([^\]\n]+)\]\(([^()\[\]\n]+)\)|\*\*([^*\n]+)\*\*")
-ON_BOARD = re.compile(r"column \S.*|phase [1-9]|commit line|remark|note (\S+)|(\S+) at \S.*")
-"""What a board shows. The groups are the node whose row it is in."""
-MEASURES = ("times", "delays", "votes", "losses", "connections", "timers")
-"""What the figure adds while it is in focus: static/js/figure/stage/measures.js."""
 LEFT = re.compile(r"\]\(|\*\*|\[[^\]\n]*$")
 """What is left of markup that was begun and not finished."""
 LATIN = 0.53
@@ -98,31 +95,10 @@ def resolve_reference(refs: str, config: ClusterConfig) -> tuple[str, list[str]]
     """Return what an author's reference means: its kind, and the names in it. Raises Refused when it means
     nothing, or things of several kinds."""
     names = [name.strip() for name in refs.split(",")]
-    kinds = {_kind(name, config) for name in names}
+    kinds = {kind_of(name, config) for name in names}
     if len(kinds) > 1:
         raise Refused("lesson-mixed", name=refs)
     return kinds.pop(), names
-
-
-def _kind(name: str, config: ClusterConfig) -> str:
-    if name in config.nodes:
-        return "node"
-    if name in config.clients or re.fullmatch(r"k\d+", name):
-        return "client"
-    if name in MEASURES:
-        return "measure"
-    if "->" in name:
-        for end in name.split("->"):
-            find(end.strip(), (*config.nodes, *config.clients), "unknown-node")
-        return "link"
-    if re.fullmatch(r"era \d{1,6}", name):
-        return "era"
-    if on_board := ON_BOARD.fullmatch(name):
-        if row := on_board[1] or on_board[2]:
-            find(row, config.nodes, "unknown-node")
-        return "board"
-    find(name, [*config.nodes, *config.clients, *config.message_types], "lesson-bound")
-    return "message"
 
 
 def parts(text: str, config: ClusterConfig) -> list[Part]:

@@ -9,6 +9,7 @@ import {lasts} from '../core/keeping.js';
 import {ANYWHERE, AT_FIGURE, isShellOpen, isShortcut, keyOf} from '../core/keys.js';
 import {failAtStart} from '../core/loading.js';
 import {mountSearch} from '../pages/search/open.js';
+import {hasPointers} from '../figure/stage/direction.js';
 import {Notice} from '../figure/stage/notice.js';
 import {mountOverlay} from '../figure/stage/overlay.js';
 import {TopBar} from './views/topbar.js';
@@ -55,6 +56,7 @@ export function mountAround(stage, ctx) {
     plans(stage, ctx),
     askFirst(ctx),
     turns(ctx),
+    scenarioPointers(ctx),
     ...panels,
   ];
   for (const view of views) ctx.playhead.addView(view);
@@ -284,6 +286,12 @@ function askFirst(ctx) {
 function turns(ctx) {
   const load = () => Promise.all([import('./views/turns.js'), playerOf(ctx)]).then(([m, it]) => new m.Turns(ctx, it));
   return new Later(ctx, load, () => ctx.showing.isByTurns);
+}
+
+/** In the room of a scenario whose sentences point at things. @param {Ctx} ctx */
+function scenarioPointers(ctx) {
+  const load = () => import('./views/scenario-pointers.js').then(m => m.mountScenarioPointers(ctx));
+  return new Later(ctx, load, () => hasPointers(ctx.store.room?.config?.script));
 }
 
 /** The space-time diagram, from when it is first opened. @param {HTMLElement} root @param {Ctx} ctx */

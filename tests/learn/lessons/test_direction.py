@@ -7,7 +7,8 @@ import pytest
 
 from app.learn.lessons.check import check
 from app.learn.lessons.compiled import lesson_as_json, recording
-from app.learn.lessons.lesson import HOME, TOPICS
+from app.learn.lessons.lesson import HOME
+from app.sim.references import TOPICS
 
 
 @pytest.fixture

@@ -31,7 +31,11 @@ import {Unplayable, endOf, fromStart, isSilent, linesOfRun} from './tape.js';
 export class Frame {
   /** @param {HTMLElement} root @param {Tape} tape @param {{i18n: I18n, lenses: Lenses, clock?: Clock, director?: Director, teller?: Teller}} given
    *   with a `clock` where time is not the wall's, a `director` for a tape without words, and a `teller` for an experiment */
-  constructor(root, {title, run, lines, first, how, experiment}, {i18n, lenses, clock, director, teller}) {
+  constructor(
+    root,
+    {title, run, lines, first, start: begins, how, experiment},
+    {i18n, lenses, clock, director, teller},
+  ) {
     this.i18n = i18n;
     this.act = how.act ?? '';
     this.how = how;
@@ -49,7 +53,7 @@ export class Frame {
       playable(title.en, run, lenses, i18n, clock)
     ));
     const {store, playhead} = ctx;
-    const start = {seq: run.view.seq, time: run.view.time},
+    const start = begins ?? {seq: run.view.seq, time: run.view.time},
       end = lines || how.to ? {seq: store.head, time: run.now} : endOf(run);
     this.silent = isSilent({run, lines, first, experiment});
     Object.assign(ctx, {hasOwnWords: !this.silent, isQuiet: true});
@@ -73,7 +77,13 @@ export class Frame {
     if (experiment?.isReworded) heading.replaceChildren(h('i', {}, [i18n.t('whatif.quoted', {title: name})]));
     else if (told?.question) heading.replaceChildren(told.question);
     ctx.spotlight = new Spotlight(ctx, stages);
-    const said = fromStart(lines ?? linesOfRun(run), start, run.speed, first ?? null);
+    const said = fromStart(
+      lines ?? linesOfRun(run).filter(({seq}) => seq > start.seq),
+      start,
+      run.speed,
+      first ?? null,
+      run,
+    );
     const cut = () =>
       director && this.silent
         ? directedBeats(ctx, director, start, end, run.speed)

@@ -5,8 +5,11 @@
  */
 
 import {unpackJournal} from '../../core/link.js';
+import {plainText} from '../../core/reading.js';
 import {decodeEvent, reduce} from '../../core/reduce.js';
 import {directionOf, lastRest, sentencesOf} from '../beats.js';
+import {directionOfSentence} from '../pointers.js';
+import {hasPointers} from '../stage/direction.js';
 
 /** @import {Parts, Said, Step} from '../../types.js' */
 /** @typedef {import('../../core/wire.js').Recording} Recording */
@@ -17,7 +20,8 @@ import {directionOf, lastRest, sentencesOf} from '../beats.js';
 /** In an experiment, `marks` wait on the stage, and `picture` is drawn in place of ZooKeeper's ring.
  * @typedef {Line & import('../story/types.js').Beat & {marks?: import('../../core/wire.js').Mark[], picture?: string}} TapeBeat */
 /** `how` holds what a link's query says: `loop`, `lang`, `theme`, and `to`, if the end was chosen; in `show` the services on stage; in `act` the page where one takes over. `first` was said before this stretch of a run.
- * @typedef {{quorumscope: number, title: {en: string, zh: string}, run: Recording, lines?: Line[], first?: Said|null, how: Record<string, string>,
+ * It is played from `start`, or else from the run's first moment.
+ * @typedef {{quorumscope: number, title: {en: string, zh: string}, run: Recording, lines?: Line[], first?: Said|null, start?: {seq: number, time: number}, how: Record<string, string>,
  *   experiment?: Pick<import('../../core/experiment-link.js').SharedExperiment, 'actions'|'pose'|'isReworded'> & {hasPlayground?: boolean}}} Tape */
 
 export const VERSION = 1;
@@ -67,8 +71,12 @@ function lineOf(step, beat, words, start, rest) {
   return [{...start, rest, speed, words, focus: beat.focus, show, step: id, direction, taught: {plain, letters}}];
 }
 
+/** @param {Pick<Recording, 'script'|'view'>} run @param {Record<string, string>} words @param {number} seq */
+const pointersOf = ({script = [], view}, words, seq) =>
+  hasPointers(script) ? {direction: directionOfSentence(script, words, seq, view)} : {};
+
 /** @param {Recording} run @returns {Line[]} */
-export function linesOfRun({events, view, speed}) {
+export function linesOfRun({events, view, speed, script}) {
   /** @param {string} text @returns {Parts} */
   const parts = text =>
     text
@@ -84,6 +92,7 @@ export function linesOfRun({events, view, speed}) {
       words: {en: parts(words.en), zh: parts(words.zh)},
       focus: [],
       show: [],
+      ...pointersOf({script, view}, words, seq),
     }));
 }
 
@@ -112,9 +121,13 @@ export function atSpeed(tape, factor) {
 /** @param {{seq: number, time: number}} at @param {number} speed @returns {Line} */
 export const silentLine = (at, speed) => ({...at, speed, words: null, focus: [], show: []});
 
-/** The beginning is a line too. @param {Line[]} lines @param {{seq: number, time: number}} start @param {number} speed @param {Said|null} words @returns {Line[]} */
-export const fromStart = (lines, start, speed, words) =>
-  lines[0]?.seq === start.seq ? lines : [{...silentLine(start, speed), words}, ...lines];
+/** The beginning is a line too. @param {Line[]} lines @param {{seq: number, time: number}} start @param {number} speed
+ * @param {Said|null} words @param {Recording} [run] whose script may direct that line @returns {Line[]} */
+export function fromStart(lines, start, speed, words, run) {
+  if (lines[0]?.seq === start.seq) return lines;
+  const pointers = run && pointersOf(run, {en: plainText(words?.en ?? [])}, start.seq);
+  return [{...silentLine(start, speed), words, ...pointers}, ...lines];
+}
 
 /** A stretch of a run, by itself. @param {Recording} run @param {{seq: number, time: number}} from @param {{seq: number, time: number}} to @returns {Recording} */
 export function stretch(run, from, to) {
@@ -178,7 +191,8 @@ export function scenarioTape(name, title, run, from, to) {
   return {
     quorumscope: VERSION,
     title,
-    run: stretch(run, start, end),
+    run: stretch(run, run.view, end), // a board needs earlier events, too
+    start,
     first: said?.words,
     how: {act: address, to: 'end'},
   };

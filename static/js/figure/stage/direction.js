@@ -17,6 +17,7 @@ import {selectorOf} from '../board/names.js';
  * @property {boolean} [namesTimers] whether the sentence stresses the timers
  * @property {string[]} [topics] the side facts that the step declares: `TOPICS` in app/learn/lessons/lesson.py
  * @property {boolean} [hasShell] whether the clients' terminals stand beside the stage
+ * @property {boolean} [keepsRoomLayout] of a scenario in a room, so that nothing moves when somebody interferes
  * @property {boolean} [isLecture] whether a class sees it: its panels then keep to names and verdicts, also during a question
  * @property {string[]} [vectors] the vector timestamps that the sentence stresses
  * @property {string} [picture] `tree`, or '' for the ring. Without it, as in a class's detour, the picture stays
@@ -27,6 +28,10 @@ import {selectorOf} from '../board/names.js';
 
 /** @param {Objects} objects @param {string} wanted */
 export const namesOf = (objects, wanted) => objects.flatMap(([kind, names]) => (kind === wanted ? names : []));
+
+/** Whether a scenario has the room's picture, because its sentences point at things.
+ * @param {import('../../core/wire.js').ScriptStep[]|undefined} script */
+export const hasPointers = script => Boolean(script?.some(({point}) => point));
 
 /** @param {string} link */
 export const ends = link => link.split('->').map(end => end.trim());

@@ -59,7 +59,9 @@ export function layOutStage(staging) {
 
 /** @param {Staging} staging */
 const isQuiet = staging =>
-  staging.shot.isQuiet && !staging.shot.isDirected && (!staging.isValuesOnly || rowsOf(staging) > 0);
+  staging.shot.isQuiet &&
+  (!staging.shot.isDirected || Boolean(staging.shot.keepsRoomLayout)) &&
+  (!staging.isValuesOnly || rowsOf(staging) > 0);
 
 /** @param {Staging} staging */
 function nameOf({frame, shot}) {

@@ -7,7 +7,7 @@ import {leaders} from '../../core/leaders.js';
 import {hasBriefSteps} from '../../lenses/boards/brief.js';
 import {bandOf, stakeOf, unheardIn} from './at-stake.js';
 import {causesOf} from './causes.js';
-import {endpointsOf, litBy, namesOf, presentIn} from './direction.js';
+import {endpointsOf, hasPointers, litBy, namesOf, presentIn} from './direction.js';
 
 /** @import {Ctx, Shown} from '../../types.js' */
 /** @import {Objects} from './direction.js' */
@@ -16,6 +16,7 @@ import {endpointsOf, litBy, namesOf, presentIn} from './direction.js';
  * @property {boolean} isQuiet large discs and few words. The text forms stay complete
  * @property {boolean} isDirected by a lesson
  * @property {boolean} [isStep] whether it is a lesson's step with the room's picture: see step.js
+ * @property {boolean} [keepsRoomLayout] whether such a step is laid out as a room's stories are
  * @property {boolean} [hidesSlots] whether such a step withholds them
  * @property {number|undefined} since the event at which a lesson's step began
  * @property {string[][][]} [partitions] those that a prepared run is known to make; absent where anything may come
@@ -175,6 +176,7 @@ function directedParts(direction, ctx, shown) {
     return {
       ...common,
       isStep: true,
+      keepsRoomLayout: direction.keepsRoomLayout,
       board: 'brief',
       repeated: endpointsOf(objects),
       hidesSlots: hide.includes('phases') || hide.includes('board'),
@@ -198,7 +200,9 @@ function directedParts(direction, ctx, shown) {
 function quietParts(ctx, {view, time = 0, playing}, beat, before) {
   const {lens, narrator, store, story} = ctx;
   const isScripted = Boolean(store.room?.config?.scenario);
-  const isBrief = lens.compactBoard === 'brief' && (!isScripted || Boolean(narrator?.script));
+  const isBrief =
+    lens.compactBoard === 'brief' &&
+    (!isScripted || Boolean(narrator?.script) || hasPointers(store.room?.config?.script));
   const board = isBrief ? 'brief' : 'whole';
   const isManual = Boolean(view?.network.manual); // one chooses messages by their words
   // Who pauses a room between stories may want to pick any message.
