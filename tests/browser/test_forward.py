@@ -1,0 +1,159 @@
+"""The row under a story's sentence, and an experiment without eyes or a mouse."""
+
+import pytest
+from playwright.sync_api import Page, expect
+
+from app.texts import catalogue
+from tests.browser.hands import STEP_PACE, Hands
+from tests.browser.held import CONTEXT
+from tests.browser.pages import QUIET, at_rest
+from tests.browser.sizes import PHONE
+from tests.browser.spoken import LISTENING, spoken, wait_to_hear
+
+TEXTS = catalogue("en", "hands")
+SHORT_LAPTOP = (1366, 640)
+ROW = ".caption-foot button:visible, .invitation"
+FRAME = """[document.querySelector('.caption-words').textContent,
+  [...document.querySelectorAll('.message-target')].map(it => it.ariaLabel).sort(),
+  document.querySelector('.stage-box .stage svg').textContent,
+  document.querySelectorAll('.timer-target, .is-stopped, .chip.past:not([hidden])').length]"""
+
+
+@pytest.fixture
+def enter(open_page):
+    def enter(service="raft", size=SHORT_LAPTOP, script=STEP_PACE, **options) -> Hands:
+        script = QUIET + LISTENING + script
+        hands = Hands(open_page(f"/live?show={service}", size, script=script, motion="reduce", **options))
+        hands.start_over()
+        return hands
+
+    return enter
+
+
+def boxes(page: Page, selector: str) -> list[dict[str, float]]:
+    return page.locator(selector).evaluate_all("all => all.map(it => it.getBoundingClientRect().toJSON())")
+
+
+def situation(page: Page) -> str:
+    page.keyboard.press("Alt+w")
+    page.wait_for_function("spoken.some(line => / (is|are) (up|down)\\./.test(line))")
+    return " ".join(spoken(page))
+
+
+def test_a_laptop_has_one_row_with_one_filled_button(enter):
+    hands = enter()
+    page = hands.page
+    pause = hands.pause.bounding_box()
+    hands.press("write")
+    hands.stop_at("store x")
+    hands.lose("→ n1")
+    expect(hands.next).to_have_text(TEXTS["time.go"])
+    row = sorted(boxes(page, ROW), key=lambda it: it["left"])
+    assert len({round(it["top"] + it["height"] / 2) for it in row}) == 1
+    assert all(a["right"] <= b["left"] for a, b in zip(row, row[1:], strict=False))
+    assert boxes(page, ".caption-words")[0]["bottom"] + 4 <= min(it["top"] for it in row)
+    assert hands.pause.bounding_box() == pause
+    page.mouse.move(0, 0)
+    colours = page.locator(ROW).evaluate_all("all => all.map(it => getComputedStyle(it).backgroundColor)")
+    assert colours.count(hands.next.evaluate("it => getComputedStyle(it).backgroundColor")) == 1
+
+
+def test_on_a_phone_forward_and_pause_are_large_and_stay_in_place(enter):
+    hands = enter(size=PHONE, has_touch=True)
+    hands.press("write")
+    hands.stop_at("store x")
+    before = boxes(hands.page, ".forward-button, .pause")
+    hands.lose("→ n1")
+    expect(hands.next).to_have_text(TEXTS["time.go"])
+    assert boxes(hands.page, ".forward-button, .pause") == before
+    assert before[0]["width"] >= 120
+    for box in boxes(hands.page, ROW):
+        assert min(box["width"], box["height"]) >= 44
+        assert 0 <= box["left"] < box["right"] <= PHONE[0]
+
+
+@pytest.mark.parametrize("service", ["raft", "2pc", "paxos"])
+def test_back_shows_the_frame_as_it_was_until_pause(enter, service):
+    hands = enter(service)
+    page = hands.page
+    page.locator(".invitation").first.click()
+    frames = []
+    for _ in range(3):
+        page.locator(".awaited").wait_for()
+        frames.append(at_rest(page, FRAME, 3))
+        hands.read_on()
+    for frame in reversed(frames):
+        page.locator('[data-action="story.back"]').click()
+        assert at_rest(page, FRAME, 3) == frame
+        assert frame[-1] == 0
+    expect(hands.next).to_have_text(TEXTS["story.next"])
+    hands.stop()
+    expect(hands.next).to_have_text(TEXTS["time.go"])
+
+
+def test_a_touch_after_back_makes_a_mark_and_brings_the_clocks(enter):
+    hands = enter()
+    hands.press("write")
+    hands.stop_at("store x")
+    hands.read_on()
+    hands.page.locator('[data-action="story.back"]').click()
+    at_rest(hands.page, FRAME, 3)
+    hands.lose("→ n1")
+    expect(hands.page.locator(".timer-target")).to_have_count(4)  # the leader has none
+    expect(hands.page.locator(".is-stopped")).to_have_count(1)
+
+
+def test_space_stops_time_on_the_button_that_began_the_story(enter):
+    hands = enter(script="")
+    page = hands.page
+    page.locator(".invitation").first.press("Enter")
+    page.locator(".trail-marks .told").first.wait_for()
+    page.keyboard.press("Space")
+    expect(hands.pause).to_have_attribute("aria-pressed", "true")
+    page.keyboard.press("Space")
+    expect(hands.pause).to_have_attribute("aria-pressed", "false")
+    hands.pause.press("Enter")
+    hands.next.press("Enter")
+    expect(hands.pause).to_have_attribute("aria-pressed", "false")
+    page.keyboard.press("Space")
+    expect(hands.pause).to_have_attribute("aria-pressed", "true")
+    assert page.evaluate(f"{CONTEXT}.store.actions.filter(it => it.origin).length") == 1
+    crash = page.get_by_role("button", name="Crash the leader")
+    crash.press("Space")  # it still presses any other button
+    expect(page.locator(".plan")).to_have_count(1)
+
+
+def test_an_experiment_is_posed_and_its_link_is_read_by_ear(enter, open_page, served):
+    hands = enter()
+    page = hands.page
+    page.locator(".invitation").first.press("Enter")
+    hands.stop_at("store x")
+    hands.message("→ n1").press("Enter")
+    wait_to_hear(page, "What if ")
+    page.locator('[data-action="hands.clear"]').press("Enter")
+    wait_to_hear(page, TEXTS["hands.cleared"])
+    expect(hands.next).to_be_focused()
+    for link in ("→ n1", "→ n4", "→ n5"):
+        hands.message(link).press("Enter")
+    page.locator('.node[data-node="n3"]').press("c")
+    question = "What if “store x=8” reaches only n2, and n3 crashes?"
+    wait_to_hear(page, question)
+    assert f"4 marks wait for Go on. {question}" in situation(page)
+
+    page.locator(".hands .share").press("Enter")
+    link = page.locator("dialog textarea[readonly]").input_value().removeprefix(served.address)
+    page.close()
+    reader = open_page(link, SHORT_LAPTOP, script=QUIET + LISTENING + STEP_PACE, motion="reduce")
+    wait_to_hear(reader, question)
+    assert situation(reader).count(question) > 1
+
+
+def test_a_blocked_transfer_is_undecided_and_has_its_accounts(enter):
+    hands = enter("2pc")
+    hands.page.get_by_role("button", name="Crash the coordinator").press("Enter")
+    last = hands.story()[-1]
+    wait_to_hear(hands.page, last)
+    hands.page.evaluate("spoken.length = 0")
+    said = situation(hands.page)
+    for words in ("is undecided", "Account A has 4000, and is locked", "Account B has 6000", "waiting", last):
+        assert words in said
