@@ -46,6 +46,9 @@ class Orca:
         else:
             self._do("key", key)
 
+    def hear(self, pattern: str) -> None:
+        _wait_to_hear(self._log, pattern)
+
     def _do(self, *commands: str) -> None:
         subprocess.run(["xdotool", *commands], env=self._env, check=True, timeout=START)
 

@@ -113,6 +113,7 @@ def test_space_stops_time_on_the_button_that_began_the_story(enter):
     page.keyboard.press("Space")
     expect(hands.pause).to_have_attribute("aria-pressed", "false")
     hands.pause.press("Enter")
+    expect(hands.next).to_have_text(TEXTS["time.go"])
     hands.next.press("Enter")
     expect(hands.pause).to_have_attribute("aria-pressed", "false")
     page.keyboard.press("Space")
