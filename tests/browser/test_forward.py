@@ -34,9 +34,9 @@ def boxes(page: Page, selector: str) -> list[dict[str, float]]:
     return page.locator(selector).evaluate_all("all => all.map(it => it.getBoundingClientRect().toJSON())")
 
 
-def situation(page: Page) -> str:
+def situation(page: Page, heard: str = " are up.") -> str:
     page.keyboard.press("Alt+w")
-    page.wait_for_function("spoken.some(line => / (is|are) (up|down)\\./.test(line))")
+    wait_to_hear(page, heard)
     return " ".join(spoken(page))
 
 
@@ -155,6 +155,6 @@ def test_a_blocked_transfer_is_undecided_and_has_its_accounts(enter):
     last = hands.story()[-1]
     wait_to_hear(hands.page, last)
     hands.page.evaluate("spoken.length = 0")
-    said = situation(hands.page)
+    said = situation(hands.page, "n1 is down.")
     for words in ("is undecided", "Account A has 4000, and is locked", "Account B has 6000", "waiting", last):
         assert words in said
