@@ -419,7 +419,7 @@
  */
 /** @typedef {import('./lenses/conclusions/answers/majorities.js').Survival} Answer */
 /** All that is true now, the most urgent first; null where there is nothing to say. @typedef {Told|null|(Told|null)[]} Situations */
-/** Those for each situation, and what the service is asked for. @typedef {Record<'calm'|'crashed'|'cut'|'paused'|'lying', Invitation[]> & {ask: Invitation, oldLeader?: Invitation, slowed?: Invitation[], inLesson?: Invitation[], small?: Invitation[], takeTurns?: boolean}} Invitations */
+/** Those for each situation, and what the service is asked for. @typedef {Record<'calm'|'crashed'|'cut'|'paused'|'lying', Invitation[]> & {ask: Invitation, oldLeader?: Invitation, slowed?: Invitation[], inLesson?: Invitation[], small?: Invitation[], takeTurns?: boolean, areInterchangeable?: boolean}} Invitations */
 
 /** What a lens's file exports as its default. @typedef {(base: Lens) => Lens} MakeLens */
 

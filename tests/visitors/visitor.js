@@ -13,6 +13,7 @@ import {mountParts, soon} from './parts.js';
 import * as tryIt from './try-it.js';
 import {sends} from '../../static/js/core/events.js';
 import {playerOf} from '../../static/js/room/actions/common.js';
+import {askedAfter} from '../../static/js/room/actions/invitations.js';
 import '../../static/js/figure/story/room-player.js'; // or it would take some frames to load
 import '../../static/js/figure/story/why.js';
 import '../../static/js/room/actions/compare.js';
@@ -160,7 +161,7 @@ const journey = ({store}) =>
 const cost = (ctx, {after}) => new Race(null, ctx, () => after).figures(ctx.lens.service, ctx.playhead.shown);
 
 /** What the table of a race says of who is blocked. */
-const blocked = ctx => cost(ctx, {after: visitor.invitations.askedAfter}).at(-1);
+const blocked = ctx => cost(ctx, {after: askedAfter(ctx)}).at(-1);
 
 /** The keys of the beats on all stages. */
 const beats = ({showing, narrator}) => showing.names.map(name => narrator.narrationOf(name)?.key);

@@ -143,7 +143,7 @@ export function commitLens(base, tags, asks) {
       };
     },
     refuses: result => result !== 'committed',
-    invitations: invitations([transfer, ...faults], transfer),
+    invitations: {...invitations([transfer, ...faults], transfer), areInterchangeable: true},
 
     messageKey: m => (m.type === 'Vote' ? `Vote.${m.fields.yes ? 'yes' : 'no'}` : base.messageKey(m)),
     messageParams: m => ({...base.messageParams(m), amount: Math.abs(m.fields.amount)}),

@@ -15,6 +15,7 @@
 
 /** The room keeps no more (app/rooms/actions.py). */
 const MAX_ACTIONS = 1000;
+const MAX_ID_CHARACTERS = 64;
 
 /** @type {WeakMap<Ctx['store']['actions'], LoggedAction[]>} */ const logs = new WeakMap();
 
@@ -25,12 +26,18 @@ export function loggedActions({actions}) {
   return log;
 }
 
-/** What the room is to record of a press that gives commands. @param {Ctx} ctx @param {Mark[]} [marks] @returns {Press} */
-export const newAction = ({lens, showing}, marks = []) => ({
-  id: newId(),
+/** What the room is to record of a press that gives commands. A large button's name becomes the end of the id.
+ * @param {Ctx} ctx @param {Mark[]} [marks] @param {string} [button] @returns {Press} */
+export const newAction = ({lens, showing}, marks = [], button = '') => ({
+  id: button ? `${newId()}/${button}`.slice(0, MAX_ID_CHARACTERS) : newId(),
   tab: [lens?.service ?? '', showing?.picture ?? ''],
   marks: marks.filter(fitsRoom),
 });
+
+/** The name of the large button that has given an action, also while time stood; or ''.
+ * @param {import('../../core/wire.js').RecordedAction} action */
+export const buttonOf = ({id, marks}) =>
+  id.split('/')[1] ?? marks.findLast(({kind}) => kind === 'press' || kind === 'request')?.target ?? '';
 
 /** The same for *Start over* or *Back to the room*. @param {Tab} tab to which Undo returns @returns {Press} */
 export const newDeparture = ({names, picture}) => ({id: newId(), tab: [names.join(), picture]});

@@ -28,8 +28,8 @@ export function rowOfBoth(sides, now) {
 
 /** Both sides' commands. Where they differ in how they break something, the first side's way counts.
  * @param {Invitation[]} pair @param {Side[]} sides @returns {Invitation} */
-function together(pair, sides) {
-  const [{then}] = pair;
+export function together(pair, sides) {
+  const [{then, after}] = pair;
   const holds =
     (/** @type {(one: Invitation, now: ClusterNow) => unknown} */ test) => (/** @type {ClusterNow} */ now) =>
       pair.every((one, i) => test(one, sides[i].sees(now)));
@@ -39,7 +39,9 @@ function together(pair, sides) {
       const [first, second] = pair.map((one, i) => one.run(sides[i].sees(now)));
       if (typeof first === 'string') return first;
       if (typeof second === 'string') return second;
-      const commands = [...first.map(text => withTrapOf(second, text)), ...second.filter(text => ASKS.test(text))];
+      const place = after && first.length > 1 ? first.length - 1 : first.length; // a timed fault stays the last command
+      const asks = second.filter(text => ASKS.test(text));
+      const commands = first.map(text => withTrapOf(second, text)).toSpliced(place, 0, ...asks);
       return withWriteOf(sides[1].lens.isStore ? second : first, commands);
     },
     isReady: holds((one, now) => one.isReady?.(now) ?? true),

@@ -72,17 +72,18 @@ function isWhatIf(ctx, text) {
  * @param {Ctx} ctx @param {string[]} texts at least one
  * @param {object} [how]
  * @param {boolean} [how.hasWaited] whether the room has run on for their sake
+ * @param {string} [how.button] the name of the large button that gives them
  * @param {boolean} [how.isUntimed] whether their moment does not matter
  * @param {import('../../core/wire.js').Sending & {commands?: number}} [how.after] the room skips to that moment for the last command, or
  *   for the last `commands` commands, and the story begins there */
-export async function experiment(ctx, texts, {hasWaited, isUntimed, after} = {}) {
+export async function experiment(ctx, texts, {hasWaited, isUntimed, after, button} = {}) {
   const loading = claimPlayer(ctx);
   const at = moment(ctx);
   const seen = at || !ctx.playhead.mayDrive ? undefined : seenMoment(ctx);
   const isAimed = !after && !ctx.playhead.telling; // else the commands follow others of this page, and cannot be late
   const {commands = 1, ...sending} = after ?? {};
   const [before, [text, ...also]] = [texts.slice(0, -commands), texts.slice(-commands)];
-  /** @type {CommandOptions} */ const more = {action: newAction(ctx)};
+  /** @type {CommandOptions} */ const more = {action: newAction(ctx, [], button)};
   if (before.length) more.before = before;
   if (also.length) more.also = also;
   if (after) more.after = /** @type {typeof after} */ (sending);

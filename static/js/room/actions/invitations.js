@@ -72,6 +72,9 @@ function clusterNow(ctx, lens, view) {
 const sidesOf = ({lenses, showing: {pair, names}}) =>
   pair && names.every(name => lenses.has(name)) ? names.map(name => lenses.of(name)) : undefined;
 
+/** @param {Ctx} ctx @param {Lens} lens @returns {import('./both.js').Side} */
+export const sideOf = (ctx, lens) => ({lens, sees: ({view}) => clusterNow(ctx, lens, view)});
+
 /** The view that a command given now would meet: the picture's, unless the room is ahead of it. @param {Ctx} ctx */
 function viewToActOn({playhead, store, hands}) {
   const {live, seq, view} = playhead.resolve();
@@ -96,7 +99,8 @@ function suggestion(ctx, list, now) {
   const useful = list.filter(
     one => isPossible(one, now) && (isRepair(one.name) || !(one.isFutile?.(now) ?? isDown(lens, now))),
   );
-  const named = [...wanted.filter(isRepair), 'retry', ...wanted].map(name =>
+  const order = wanted.some(isRepair) ? [...wanted, 'retry'] : ['retry', ...wanted];
+  const named = order.map(name =>
     useful.find(one => one.name === name || one.name === `${name}-all`),
   );
   return (named.find(Boolean) ?? useful.find(({name}) => isRepair(name)))?.name ?? '';
@@ -130,10 +134,7 @@ function invited(ctx, now, most) {
 
 /** @param {Ctx} ctx @param {ClusterNow} now @returns {Invitation[]} */
 function fitting(ctx, now) {
-  const sides = sidesOf(ctx)?.map(lens => ({
-    lens,
-    sees: (/** @type {ClusterNow} */ {view}) => clusterNow(ctx, lens, view),
-  }));
+  const sides = sidesOf(ctx)?.map(lens => sideOf(ctx, lens));
   const lenses = sidesOf(ctx) ?? [ctx.lens];
   const row = sides
     ? rowOfBoth(sides, now)
@@ -144,9 +145,8 @@ function fitting(ctx, now) {
 /** @param {Lens} lens @param {Invitation} invitation */
 export const invitationId = (lens, {name}) => `invitation.${lens.service}.${name}`;
 
-/** @param {Lens} lens @param {Invitation} invitation @param {() => void} asks called before a service is asked for something
- * @returns {import('../../types.js').Action} */
-export function toAction(lens, invitation, asks) {
+/** @param {Lens} lens @param {Invitation} invitation @returns {import('../../types.js').Action} */
+export function toAction(lens, invitation) {
   return {
     id: invitationId(lens, invitation),
     label: labelOf(invitation.name, lens.invitations),
@@ -158,7 +158,7 @@ export function toAction(lens, invitation, asks) {
       return typeof found === 'string' ? found : true;
     },
     run(ctx) {
-      const go = () => press(ctx, lens, invitation, asks);
+      const go = () => press(ctx, lens, invitation);
       if (!tellsStories(ctx) || !isRequest(ctx, lens, invitation)) return go();
       const done = lastRequests.get(ctx.store)?.then(go, go) ?? go();
       lastRequests.set(ctx.store, done);
@@ -167,15 +167,22 @@ export function toAction(lens, invitation, asks) {
   };
 }
 
+/** @type {WeakMap<Ctx['store'], number>} */ const askings = new WeakMap();
+
+/** The event after which a button last asked for something. A drama that the room plays by itself does not count. @param {Ctx} ctx */
+export const askedAfter = ({store}) => askings.get(store) ?? Infinity;
+
+/** @param {Ctx} ctx */
+const noteAsking = ({playhead, store}) => askings.set(store, playhead.meant.live ? store.head : playhead.meant.seq);
+
 /** A page's latest press that makes a request. The next waits until the room has answered it.
  * @type {WeakMap<Ctx['store'], Promise<unknown>>} */
 const lastRequests = new WeakMap();
 
-/** @param {Ctx} ctx @param {Lens} lens @param {Invitation} invitation @param {() => void} asks */
-async function press(ctx, lens, invitation, asks) {
+/** @param {Ctx} ctx @param {Lens} lens @param {Invitation} invitation */
+async function press(ctx, lens, invitation) {
   if (mayAct(ctx) !== true) await branchOff(ctx);
-  if (ctx.hands?.collectsMarks && !needsTime(ctx, lens, invitation))
-    return pressWhileTimeStands(ctx, lens, invitation, asks);
+  if (ctx.hands?.collectsMarks && !needsTime(ctx, lens, invitation)) return pressWhileTimeStands(ctx, lens, invitation);
   if (ctx.hands?.marks.length) await ctx.hands.goOn();
   await finishOpenStory(ctx, lens, invitation);
   const readiness = await untilReady(ctx, lens, invitation);
@@ -183,11 +190,12 @@ async function press(ctx, lens, invitation, asks) {
   const now = clusterNow(ctx, lens, viewToActOn(ctx));
   const found = commandsOf(ctx, lens, invitation);
   if (typeof found === 'string') return ctx.actions.notice(ctx.i18n.t(found));
-  if (found.some(text => ASKS.test(text))) asks();
+  if (found.some(text => ASKS.test(text))) noteAsking(ctx);
   const after = invitation.run(now).length > 1 ? invitation.after?.(now) : undefined;
   await experiment(ctx, found, {
     hasWaited: readiness === 'later',
     isUntimed: invitation.isUntimed,
+    button: invitation.name,
     after: after && {...after, service: lens.service},
   });
   await keepPlaying(ctx);
@@ -203,14 +211,14 @@ function needsTime(ctx, lens, invitation) {
 }
 
 /** A fault becomes a mark. A request joins the marks, and time goes on.
- * @param {Ctx} ctx @param {Lens} lens @param {Invitation} invitation @param {() => void} asks */
-async function pressWhileTimeStands(ctx, lens, invitation, asks) {
+ * @param {Ctx} ctx @param {Lens} lens @param {Invitation} invitation */
+async function pressWhileTimeStands(ctx, lens, invitation) {
   const commands = commandsOf(ctx, lens, invitation);
   if (typeof commands === 'string') return ctx.actions.notice(ctx.i18n.t(commands));
   if (!isRequest(ctx, lens, invitation))
     return void (await ctx.hands?.toggle({kind: 'press', target: invitation.name, commands}));
-  asks();
-  await ctx.hands?.goOn(commands);
+  noteAsking(ctx);
+  await ctx.hands?.goOn(commands, invitation.name);
 }
 
 /** The commands that a press gives now, or the key of the reason why it cannot. A request avoids a server whose crash is

@@ -100,7 +100,8 @@ const compareOwn = {
     showing.ownPair && !showing.pair ? /** @type {true} */ (true) : 'actions.why.unknown',
   async run(/** @type {Ctx} */ ctx) {
     const {ownPair = []} = ctx.showing;
-    (await import('./compare.js').catch(failAsOffline)).compareAfresh(ctx, ownPair);
+    const {compareAfresh} = await import('./compare.js').catch(failAsOffline);
+    await compareAfresh(ctx, ownPair);
   },
 };
 

@@ -2,7 +2,7 @@
  * such clients, and so has the live room. A button's request must then not wait behind an old one, or at a crashed server. */
 
 import {invitation} from '../../lenses/invitations.js';
-import {isStuck} from '../../lenses/situations/scene.js';
+import {Scene, isStuck} from '../../lenses/situations/scene.js';
 import {PLACES, isRepair} from './places.js';
 
 /** @import {ClusterNow, Ctx, Invitation, Lens, View} from '../../types.js' */
@@ -26,7 +26,7 @@ function waitsLong(view, lens, client, timer) {
   return Boolean(view && state?.pending && (timers?.[timer]?.[1] ?? 0) - view.time > MAX_WAIT_US);
 }
 
-/** Sends a request to a running server that its client can reach. Any other command stays as it is.
+/** Sends a request to a running server that its client can reach, on the latest leader's side of a cut. Any other command stays as it is.
  * @param {string} text @param {ClusterNow} now @param {Lens} lens */
 export function toRunningServer(text, {view, up, members, leader, on, state}, lens) {
   const [verb, client] = text.split(' ');
@@ -35,7 +35,9 @@ export function toRunningServer(text, {view, up, members, leader, on, state}, le
   const reached = up.filter(id => !view?.network.cut.some(link => link.includes(id) && link.includes(client)));
   const member = reached.find(id => !lens.isOutsider?.(id, members.map(state)));
   const server = reached.includes(leader) ? leader : lens.majority(members.length) ? member : '';
-  const isLost = !reached.includes(known || members[0]) && !waitsLong(view, lens, client, 'retry');
+  const usual = known || members[0];
+  const isApart = view && server === leader && usual !== leader && !new Scene(view, lens).talk(usual, leader);
+  const isLost = (!reached.includes(usual) || isApart) && !waitsLong(view, lens, client, 'retry');
   return server && isLost ? `${text.slice(0, text.length - on.length)} at ${server}${on}` : text;
 }
 

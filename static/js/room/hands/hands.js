@@ -220,15 +220,16 @@ export class Hands {
     return isWithin ? marks.filter(mark => isTimer(mark) && this.timerOf(mark.target)) : [];
   }
 
-  /** Gives all marks as one action, and lets time go on. @param {string[]} [request] the commands of a request that joins them */
-  async goOn(request) {
+  /** Gives all marks as one action, and lets time go on. @param {string[]} [request] the commands of a request that joins them
+   * @param {string} [button] the name of the large button that makes that request */
+  async goOn(request, button = '') {
     const {ctx} = this;
     const {playhead} = ctx;
     await this.copying;
     if (playhead.telling || !playhead.shown.view) return undefined;
     if (!playhead.mayDrive && (playhead.following || request)) await branchOff(ctx);
     const {view} = playhead.shown;
-    /** @type {Mark[]} */ const joining = request ? [{kind: 'request', target: '', commands: request}] : [];
+    /** @type {Mark[]} */ const joining = request ? [{kind: 'request', target: button, commands: request}] : [];
     const marks = playhead.mayDrive
       ? executable(withoutOvertaken([...this.marks, ...joining], view), withPlannedCrashes(ctx, view))
       : [];

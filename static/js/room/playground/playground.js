@@ -144,7 +144,7 @@ export class Playground extends ToldPlayground {
   play(moveAt) {
     const {actions, lenses} = this.ctx;
     const button = this.button('move', 'ask', facts => this.commands(facts, moveAt(facts)));
-    const action = toAction(lenses.of(WITH_ROW), {...button, isUntimed: true}, () => {});
+    const action = toAction(lenses.of(WITH_ROW), {...button, isUntimed: true});
     actions.add(action);
     return actions.run(action.id);
   }

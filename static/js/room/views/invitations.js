@@ -1,6 +1,6 @@
 /** The invitations: the buttons under the picture that fit what is on it and what is going on. */
 
-import {invitationId, offered, toAction} from '../actions/invitations.js';
+import {askedAfter, invitationId, offered, toAction} from '../actions/invitations.js';
 import {compactWindow} from '../../core/compact.js';
 import {h, hide, icon, set, text} from '../../core/dom.js';
 import {wordsOnLines} from '../../core/linebreaks.js';
@@ -23,8 +23,6 @@ class Invitations {
     this.table = h('table', {class: 'race'});
     /** Fetched when two first stand side by side; null meanwhile. @type {import('./race.js').Race|null|undefined} */
     this.race = undefined;
-    /** The event after which a button last asked for something. A drama that the room plays by itself does not count. */
-    this.askedAfter = Infinity;
     this.heading = h('h2', {class: 'hidden'});
     root.append(this.heading, this.list, this.table);
   }
@@ -36,7 +34,7 @@ class Invitations {
     const {list, suggested, params} = offered(ctx);
     for (const [i, one] of list.entries())
       this.fill(buttons[i] ?? this.addButton(), one, i18n.t(this.labelKey(one), params(one)));
-    for (const one of lens.invitations.small ?? []) actions.add(toAction(lens, one, () => {})); // its picture has their buttons
+    for (const one of lens.invitations.small ?? []) actions.add(toAction(lens, one)); // its picture has their buttons
     while (buttons.length > list.length && !this.isHeld(buttons[buttons.length - 1])) buttons.pop()?.el.remove();
     set(this.list, {'data-places': lens.invitations.calm.length});
     this.list.classList.toggle('outdated', ctx.lenses.isLoading(ctx.showing.names));
@@ -63,13 +61,8 @@ class Invitations {
   async fetchRace() {
     this.race = null;
     const [{Race}] = await Promise.all([import('./race.js'), this.ctx.i18n.more('race')]);
-    this.race = new Race(this.table, this.ctx, () => this.askedAfter);
+    this.race = new Race(this.table, this.ctx, () => askedAfter(this.ctx));
     this.ctx.playhead.changed({all: true});
-  }
-
-  noteAsking() {
-    const {playhead, store} = this.ctx;
-    this.askedAfter = playhead.meant.live ? store.head : playhead.meant.seq;
   }
 
   addButton() {
@@ -120,7 +113,7 @@ class Invitations {
     const isSameTab = lenses.length === button.lenses.length && lenses.every((one, i) => one === button.lenses[i]);
     const isHeld = kind !== button.kind && this.isHeld(button, invitation.name);
     if (isSameTab && isHeld) return;
-    actions.add(toAction(lens, invitation, () => this.noteAsking())); // a fault can change what one of the same name does
+    actions.add(toAction(lens, invitation)); // a fault can change what one of the same name does
     if (isSameTab && id === button.id && label === button.label) return;
     Object.assign(button, {id, kind, label, lenses});
     set(button.el, {'data-action': id});
