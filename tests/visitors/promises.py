@@ -114,6 +114,7 @@ PROMISES: dict[str, Callable[[Facts], Any]] = {
     "speed-up": lambda f: not f.view["network"].get("slow"),
     "power-loss": lambda f: f.view["nodes"][f.target].get("how") == "power",
     "produce|consume": lambda f: f.is_asked,
+    "retry": lambda f: f.applied("retry", node=f.target) and f.target in f.pressed.label,
     "overrule": lambda f: f.is_asked and not f.applied("free"),
     "luck": lambda f: f.applied("found", node=f.target),
     "write|read|still|transfer|propose|create|lock|mkdir|attack|pay|pay-100|take-snapshot|enter": lambda f: (
@@ -268,6 +269,7 @@ CLAIMS: dict[str, Callable[[Any, Facts], Any]] = {
         len(f.state(p["node"], f.pressed.before)["log"]) - len(f.state(p["node"])["log"]) <= p["count"]
         and f.view["nodes"][p["node"]].get("how") == "power"
     ),
+    r"duplicate(\.transfer)?": lambda p, f: not f.applied("accept-command", "assign-slot", "begin"),
     r"kafka\.elected": lambda p, f: f.applied("leads", node=p["node"]) and not f.applied("elect-unclean"),
     r"kafka\.joined(\.cut)?": lambda p, f: {*p["nodes"]} <= {*f.state(p["node"])["isr"]},
     r"kafka\.left": lambda p, f: f.led(p["node"]) and not {*p["nodes"]} & {*f.state(p["node"])["isr"]},

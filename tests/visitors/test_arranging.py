@@ -20,8 +20,8 @@ def browser():
         yield running
 
 
-def asking(browser, service: str, until: str = "") -> Arranger:
-    it = Arranger(browser, service)
+def asking(browser, service: str, until: str = "", **story: object) -> Arranger:
+    it = Arranger(browser, service, **story)
     it.begin(next(iter(it.visitor.page.names.values())))
     if until:
         it.stop_at(until)
@@ -41,7 +41,7 @@ def test_undo_and_another_timer_give_the_other_ending(browser):
     assert (it.beats[-1], it.ask("prediction")) == ("conclusion.entry.kept", "yes")
     it.run("hands.undo")
     it.run("timer.touch", others[0])
-    assert "x=8 was overwritten. c1 has sent x=8 again" in it.finish()
+    assert "x=8 was overwritten." in it.finish()
     assert it.ask("prediction") == "no"
 
 
@@ -70,7 +70,7 @@ def test_hidden_copies_are_lost_too(browser):
     ("service", "type", "receiver", "beat"),
     [
         ("raft", "AppendEntries", "n4", "beat.resent"),
-        ("raft", "ClientReply", "c1", "beat.ask.again"),
+        ("raft", "ClientReply", "c1", "conclusion.waits"),
         ("2pc", "Commit", "n3", "beat.resent"),
         ("zookeeper", "Proposal", "n2", "beat.stalls"),
         ("zookeeper", "Reply", "c1", "beat.arranged"),

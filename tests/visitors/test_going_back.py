@@ -10,7 +10,7 @@ from tests.sweeping import sampled
 from tests.visitors.arranger import Arranger
 from tests.visitors.sequences import Experimenter, standing
 from tests.visitors.test_arranging import asking
-from tests.visitors.test_stories import arrive
+from tests.visitors.test_stories import arrive, room_that_retries
 from tests.visitors.visitors import Visitor, browsing
 
 pytestmark = pytest.mark.ci
@@ -150,7 +150,7 @@ def test_back_leads_to_the_action_before_an_undone_one(browser):
 
 
 def test_a_story_rests_before_a_retry_and_a_press_goes_on(browser):
-    it = asking(browser, "raft", "AppendEntries")
+    it = asking(browser, "raft", "AppendEntries", room=room_that_retries())
     leader, *followers = it.servers
     it.lose("AppendEntries", *followers)
     it.run("node.click", leader)

@@ -8,13 +8,10 @@ from random import Random
 
 import pytest
 
-from app.sim.config import read_journal_config
 from app.sim.timeline import Timeline
-from tests.rooms.people import make_room
 from tests.sweeping import sampled
 from tests.visitors.sequences import Experimenter
-from tests.visitors.test_invitations import SETTLED
-from tests.visitors.test_stories import arrive
+from tests.visitors.test_stories import arrive, room_that_retries
 from tests.visitors.visitors import Browser, Visitor, browsing
 from tests.visitors.walk import REPAIRS, possible
 
@@ -135,12 +132,7 @@ def test_a_page_that_arrives_later_can_let_the_client_try_again(browser):
 
 
 def test_a_room_of_an_earlier_release_retries_by_itself(browser):
-    room = make_room(read_journal_config({"frozen": "live-1"}))
-    room.tree.current.timeline.advance(SETTLED)
-    for service in ("raft", "quorum"):
-        room.command(f"load c1 off on {service}", None)
-    it = Experimenter(Visitor(room, browser, "2pc", speed="double"))
-    it.visitor.look_for(1)
+    it = Experimenter(arrive(browser, "2pc", room_that_retries(), speed="double"))
     it.do("crash-after-votes")
     it.do("restart")
     assert waiting(it) == []
@@ -163,6 +155,7 @@ def test_after_any_presses_the_buttons_get_every_client_its_answer(browser, show
             it.do(name)
         elif crashed := [name for name, node in it.line.view()["nodes"].items() if node["status"] != "up"]:
             it.do(("node.restart", crashed[0]))
+    it.visitor.look_until(lambda: not waiting(it), 30)  # side by side, a queued request has the next story
     assert (waiting(it), it.visitor.untrue) == ([], {}), it.visitor.given
 
 
@@ -173,7 +166,8 @@ def compare(it: Experimenter) -> list[str]:
     """Press *Compare*, and return the commands of the new branch."""
     it.visitor._browser.draw(ask="asQuietRoom")
     it.begin(("page.compareOwn", None))
-    it.visitor.look_until(lambda: it.visitor.page.beat.startswith("comparison."), 60)
+    it.visitor.look_for(2)
+    it.watch()
     return [text for *_, text in it.line.journal if not text.startswith("load ")]
 
 
@@ -199,7 +193,7 @@ TRANSFERS = ["request c1 transfer 1000 on 2pc", "request c1 transfer 1000 on 3pc
 def test_compare_presses_the_last_button_on_both(browser, service, presses, commands):
     it = after(browser, service, *presses)
     assert sorted(compare(it)) == sorted(commands)
-    assert it.visitor.page.beat.startswith("comparison."), it.visitor.said
+    assert all(key.startswith(("comparison.", "conclusion.")) for key in browser.draw(ask="beats"))
     assert it.visitor.untrue == {}
 
 

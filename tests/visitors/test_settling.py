@@ -134,6 +134,7 @@ def test_a_retry_is_told_as_a_new_transaction(browser: Browser) -> None:
     it = live(browser, "3pc")
     it.do("crash-after-votes")
     it.do(("node.restart", "n1"))
+    it.do("retry")
     assert "beat.commit.retry" in it.beats
     check(it)
 

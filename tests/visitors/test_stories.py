@@ -10,6 +10,8 @@ from random import Random
 import pytest
 
 from app.rooms.loads import RELEASED_SCRIPTS
+from app.rooms.room import Room
+from app.sim.config import read_journal_config
 from tests.judge.runs import LIVE
 from tests.judge.test_hands import live_room
 from tests.limits import report_over
@@ -27,8 +29,13 @@ def browser() -> Iterator[Browser]:
         yield running
 
 
-def arrive(browser: Browser, service: str, **story: object) -> Visitor:
-    visitor = Visitor(live_room(), browser, service, **story)
+def room_that_retries() -> Room:
+    """The live room of earlier releases, whose clients are not patient."""
+    return live_room(options=read_journal_config({"frozen": "live-1"}).options)
+
+
+def arrive(browser: Browser, service: str, room: Room | None = None, **story: object) -> Visitor:
+    visitor = Visitor(room or live_room(), browser, service, **story)
     visitor.look_for(1)
     return visitor
 
@@ -263,11 +270,11 @@ def test_the_judge_catches_a_sentence_under_which_the_run_goes_on(
     browser: Browser, service: str, story, beat: str
 ) -> None:
     """A replica that is repaired, votes that are cast, and a retry that is committed each get a beat."""
-    visitor = arrive(browser, service)
+    visitor = arrive(browser, service, room_that_retries())
     story(visitor)
     assert visitor.untrue == {}
 
-    visitor = arrive(browser, service)
+    visitor = arrive(browser, service, room_that_retries())
     browser.draw(stuck=beat)
     story(visitor)
     assert any(error.startswith(beat) for error in visitor.untrue), visitor.said

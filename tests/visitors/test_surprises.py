@@ -9,6 +9,7 @@ import pytest
 
 from tests.judge.test_hands import live_room
 from tests.visitors.test_invitations import SETTLED
+from tests.visitors.test_stories import room_that_retries
 from tests.visitors.visitors import Browser, Visitor, browsing
 from tests.visitors.walk import press
 
@@ -64,7 +65,8 @@ def test_a_write_that_timers_had_to_repeat_has_only_a_least_cost(browser: Browse
 @pytest.mark.parametrize(("service", "commits"), [("2pc", False), ("3pc", True)])
 def test_after_a_restart_no_retry_commits_untold(browser: Browser, service: str, commits: bool) -> None:
     """In this run of 2PC, the retry meets the locks of the blocked transfer, and is aborted with it."""
-    visitor = arrive(browser, service)
+    visitor = Visitor(room_that_retries(), browser, service)
+    visitor.look_for(1)
     visitor.look_for(0.4)
     press(visitor, "Crash the coordinator after the votes")
     visitor.look_for(0.5)

@@ -100,9 +100,7 @@ function suggestion(ctx, list, now) {
     one => isPossible(one, now) && (isRepair(one.name) || !(one.isFutile?.(now) ?? isDown(lens, now))),
   );
   const order = wanted.some(isRepair) ? [...wanted, 'retry'] : ['retry', ...wanted];
-  const named = order.map(name =>
-    useful.find(one => one.name === name || one.name === `${name}-all`),
-  );
+  const named = order.map(name => useful.find(one => one.name === name || one.name === `${name}-all`));
   return (named.find(Boolean) ?? useful.find(({name}) => isRepair(name)))?.name ?? '';
 }
 
