@@ -11,7 +11,7 @@ from tests.browser.hands import Hands
 from tests.browser.held import CONTEXT, PLAYHEAD, Held, crash, on_plan, on_room
 from tests.browser.pages import QUIET
 from tests.browser.sizes import LAPTOP, PHONE
-from tests.released.stored import HERE
+from tests.released.stored import EXPERIMENTS, HERE
 from tests.serving import wait_until
 from tests.teach.classes.test_plan import packed
 
@@ -56,6 +56,14 @@ def run_to_its_end(lead, wall):
         expect(caption(lead)).not_to_have_text(said)
 
 
+def read_to_the_end(lead):
+    expect(forward(lead)).to_have_text("Next sentence")
+    while forward(lead).count() and forward(lead).inner_text() == "Next sentence":
+        said = caption(lead).inner_text()
+        lead.keyboard.press("PageDown")
+        expect(caption(lead)).not_to_have_text(said)
+
+
 def paste_into_plan(open_page, served, link):
     plan = {"version": 1, "title": {"en": "Mine"}, "parts": [END]}
     key = served.http.post("/api/plans", json={"plan": plan}).json()["key"]
@@ -63,6 +71,7 @@ def paste_into_plan(open_page, served, link):
     lead.locator(".pl-part").wait_for()
     lead.evaluate(PASTE, f"Look at this: {served.address}{link}.")
     lead.locator(".pl-experiment").get_by_label("Title · English").fill("Who has x=8?")
+    expect(lead.locator(".pl-experiment .pl-said").first).to_be_visible()
     lead.get_by_role("button", name="Move part 2 up").click()
     lead.get_by_role("button", name="Teach it now").click()
     lead.wait_for_selector(".informed .node", state="attached")
@@ -91,11 +100,11 @@ def test_a_pasted_link_is_held_to_both_endings(open_page, served):
         run_to_its_end(lead, wall)
         expect(wall.locator(".k-results .right")).to_contain_text(ending)
         expect(ada.locator(".k-verdict")).to_have_text("Right" if ending == "Yes" else "Not quite")
-        expect(caption(wall)).to_contain_text("has survived" if ending == "Yes" else "was overwritten")
+        expect(caption(wall)).to_contain_text("survives" if ending == "Yes" else "is lost")
         assert not wall.locator(".k-why").count()
         press(lead, "Explain why")
         expect(wall.locator(".k-why")).to_contain_text("wins")
-        expect(wall.locator(".k-question > :not(.k-given)")).to_contain_text("Will the entry x=8 survive?")
+        expect(wall.locator(".k-question > :not(.k-given)")).to_contain_text("Will x=8 survive?")
         if timer:
             lead.get_by_role("button", name="Undo, and try another ending").click()
             expect(wall.locator(".k-asked")).to_have_count(0)
@@ -139,8 +148,9 @@ def test_the_teachers_own_question_is_asked_in_the_plan_and_on_the_spot(open_pag
     lead.get_by_role("button", name="Storyboard").click()
     lead.locator('[data-screen="1/before/0"]').get_by_role("button", name="Go here").click()
     expect(caption(wall)).to_contain_text("c1 sends x=8")
-    for label in ("Next sentence", "Next sentence", "Let the class predict"):
+    for label in ("Next sentence", "Next sentence", "Go on"):
         press(lead, label)
+    lead.get_by_role("button", name="Ask your own").click()
     expect(lead.get_by_label("The question")).to_have_value(re.compile("What will happen"))
     lead.get_by_label("Choices, one per line").fill("It survives\nIt is lost")
     lead.get_by_role("button", name="Ask", exact=True).click()
@@ -151,15 +161,6 @@ def test_the_teachers_own_question_is_asked_in_the_plan_and_on_the_spot(open_pag
     lead.get_by_role("button", name="Save").click()
     expect(wall.locator(".k-results .right")).to_contain_text("It survives")
     assert all(it.link.startswith("/open?show=raft#e=") for it in held.session.state.questions)
-
-
-def to_the_pose(open_page, served, moment):
-    held = on_plan(open_page, served, {"kind": "experiment", "minutes": 5, "moment": moment}, END)
-    wall = held.projector(script=QUIET)
-    held.lead.keyboard.press("PageDown")
-    for label in ("Next sentence", "Next sentence", "Let the class predict"):
-        press(held.lead, label)
-    return held, wall
 
 
 def vote_and_run(held, wall, ada, answer):
@@ -188,25 +189,25 @@ def test_where_timing_decides_a_clicker_reaches_both_endings(open_page, served):
         press(lead, "Next sentence")
     expect(lead.locator(".client .note")).to_contain_text("waiting")  # whole, at the frame's edge
     vote_and_run(held, wall, ada, 0)
-    expect(caption(wall)).to_contain_text("x=8 has survived")
+    expect(caption(wall)).to_contain_text("x=8 survives")
     expect(wall.locator(".k-results .right")).to_contain_text("timing decides")
     expect(ada.locator(".k-verdict.this-run")).to_be_visible()
     press(lead, "Explain why")
     expect(wall.locator(".k-why")).to_contain_text("n1, n2")
 
-    press(lead, "Try the other ending")
-    expect(caption(wall)).to_contain_text("n1 times out first")
+    press(lead, "What if nobody hears n4?")
+    expect(caption(wall)).to_contain_text("nobody hears n4")
+    expect(ada.locator(".k-experiment")).to_contain_text("另一种结局")
+    expect(forward(lead)).to_have_text("Next sentence")
     lead.keyboard.press("PageUp")
     expect(wall.locator(".k-why")).to_contain_text("n1, n2")
     lead.keyboard.press("PageUp")
-    expect(wall.locator(".k-why")).to_have_count(0)
-    expect(caption(wall)).to_have_count(0)  # its story is gone, and the last event says nothing of it
+    expect(caption(wall)).to_contain_text("x=8 survives")
     press(lead, "Explain why")
-    press(lead, "Try the other ending")
-    vote_and_run(held, wall, ada, 1)
-    expect(caption(wall)).to_contain_text("x=8 was overwritten")
-    expect(ada.locator(".k-verdict.right")).to_be_visible()
-    press(lead, "Explain why")
+    press(lead, "What if nobody hears n4?")
+    read_to_the_end(lead)
+    expect(caption(wall)).to_contain_text("x=8 is lost")  # and not the retry that follows
+    assert len(held.session.state.questions) == 1
     expect(forward(lead)).to_have_text("Next part")
 
     lead.evaluate(f"{PLAYHEAD}.roomPlayer.reporter.last.wall = -Infinity")  # as after a long explanation
@@ -216,6 +217,7 @@ def test_where_timing_decides_a_clicker_reaches_both_endings(open_page, served):
     lead.wait_for_function(f"{PLAYHEAD}.roomPlayer.session.name == 'following'")
     assert "Others were waiting" not in lead.content()
     assert "Challenges" not in wall.locator("#class").inner_text()
+    expect(ada.locator(".k-watched li")).to_contain_text(["只到达 n4", "另一种结局"])
 
 
 @pytest.mark.slow
@@ -234,16 +236,19 @@ def test_a_scenario_has_the_rooms_drawing_and_no_panel_covers_next(open_page, se
 
 
 @pytest.mark.slow
-def test_without_a_ready_question_the_run_waits_for_the_teachers_own(open_page, served):
-    held, _ = to_the_pose(open_page, served, SAMPLES["posed"]["packed"])
-    choices = held.lead.get_by_label("Choices, one per line")
-    expect(choices).to_be_in_viewport()
+def test_without_a_ready_question_no_vote_is_offered(open_page, served):
+    moment = EXPERIMENTS["nwr-before"]["link"].partition("#e=")[2]
+    held = on_plan(open_page, served, {"kind": "experiment", "minutes": 5, "moment": moment}, END)
+    lead = held.lead
+    lead.keyboard.press("PageDown")
+    lead.get_by_role("button", name="Storyboard").click()
+    lead.locator('[data-screen="0/pose"]').get_by_role("button", name="Go here").click()
+    press(lead, "Go on")
+    expect(lead.get_by_role("button", name="Ask your own")).to_be_visible()
     wait_until(lambda: held.branch.story.steps)
     assert len(held.branch.story.steps) == 1
-    said = caption(held.lead).inner_text()
-    press(held.lead, "Next sentence")
-    expect(caption(held.lead)).not_to_have_text(said)
-    expect(choices).to_have_count(0)
+    read_to_the_end(lead)
+    assert not held.session.state.questions
 
 
 @pytest.mark.slow
@@ -283,8 +288,7 @@ def test_a_students_link_from_an_improvised_class_opens_that_experiment(open_pag
     expect(reader.locator(".node.crashed")).to_contain_text("n2")
 
 
-@pytest.mark.slow
-def test_a_pasted_link_fills_the_empty_experiment(open_page, served):
+def test_a_pasted_link_fills_the_empty_experiment_and_shows_its_key(open_page, served):
     plan = {"version": 1, "title": {"en": "Mine"}, "parts": [END]}
     key = served.http.post("/api/plans", json={"plan": plan}).json()["key"]
     page = open_page(f"/plan#{key}", LAPTOP, ready=False, script=QUIET, motion="reduce")
@@ -292,3 +296,5 @@ def test_a_pasted_link_fills_the_empty_experiment(open_page, served):
     page.evaluate(PASTE, f"{served.address}/open?show=raft#e={ON_ONE_FOLLOWER}")
     expect(page.get_by_label("Title · English").last).to_have_value(re.compile("reaches only n4"))
     expect(page.locator(".pl-part.pl-experiment")).to_have_count(1)
+    expect(page.locator(".pl-ready p").first).to_contain_text("Will x=8 survive?")
+    expect(page.locator(".pl-ready .right")).to_contain_text("timing decides")

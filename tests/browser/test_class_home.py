@@ -6,20 +6,12 @@ from tests.browser.conftest import Room
 from tests.browser.held import Held, crash, on_room
 from tests.browser.pages import QUIET
 from tests.browser.sizes import LAPTOP, PHONE
-from tests.browser.test_class_experiments import ON_ONE_FOLLOWER, caption, forward, press
+from tests.browser.test_class_experiments import ON_ONE_FOLLOWER, caption, forward, press, read_to_the_end
 
 
 def end_class(lead):
     lead.get_by_role("button", name="End the class").click()
     lead.locator(".danger").click()
-
-
-def read_to_the_end(lead):
-    expect(forward(lead)).to_have_text("Next sentence")
-    while forward(lead).count() and forward(lead).inner_text() == "Next sentence":
-        said = caption(lead).inner_text()
-        lead.keyboard.press("PageDown")
-        expect(caption(lead)).not_to_have_text(said)
 
 
 def test_share_adds_an_experiment_to_a_new_plan_and_then_to_the_same(open_page, served):
@@ -60,8 +52,8 @@ def test_a_student_finds_the_class_and_an_experiment_without_a_vote_in_chinese(o
         ada.get_by_role("link", name="你的答案").click()
         links = ada.locator(".k-watched a")
         expect(links).to_have_count(2)
-    expect(links.last).to_contain_text("n2 崩溃")
-    expect(links.last).to_contain_text("n3 崩溃")
+    expect(links.last).to_contain_text("n2 宕机")
+    expect(links.last).to_contain_text("n3 宕机")
     reader = open_page(links.last.get_attribute("href"), PHONE, script=QUIET, motion="reduce")
     expect(caption(reader)).to_contain_text("n2")
     expect(reader.locator(".node.crashed")).to_have_count(1)

@@ -82,9 +82,10 @@ def test_ask_me_first(open_page, served):
     page.get_by_role("button", name="Crash the leader").click()
     expect(page.locator(".ask-first")).to_contain_text("Who will lead a majority now?")
     page.get_by_role("button", name="No server").click()
+    expect(page.locator(".ask-first")).to_be_hidden()
+    page.locator('.trail [data-action="story.result"]').click()
     expect(page.locator(".ask-first")).to_contain_text("The answer is “Another server”.")
-    page.keyboard.press("Enter")
-    expect(page.locator(".caption-words:visible")).to_contain_text("timer")
+    page.locator(".ask-first").get_by_role("button", name="Close").click()
     expect(page.locator(".ask-first")).to_be_hidden()
 
 

@@ -75,9 +75,11 @@ test('a story takes the presses between its ends, unless a question covers it', 
   assert.deepEqual(both({}), [null, 'story.go']);
   assert.deepEqual(both({offersPrediction: true}), [null, 'class.predict.ask']);
   assert.deepEqual(both({isArranging: true}), [null, 'time.go']);
-  assert.deepEqual(both({isArranging: true, hasMarks: true}), [null, 'class.predict.ask']);
+  assert.deepEqual(both({isArranging: true, offersMarks: true}), [null, 'class.predict.ask']);
   assert.deepEqual(both({index: 2}), ['story.back', null]);
   assert.deepEqual(both({index: 1, isCovered: true}), [null, null]);
+  assert.deepEqual(both({index: 2, isCovered: true, offersOtherEnding: true}), [null, 'hands.other-ending']);
+  assert.deepEqual(both({hasFirstEnding: true}), ['first-ending', 'story.go']);
   assert.deepEqual(both({count: 0}), [null, null]);
   assert.deepEqual(both({isComing: true}), ['class.story.coming', 'class.story.coming']);
 });

@@ -53,7 +53,7 @@ class Ask(Base, frozen=True, tag="ask", omit_defaults=True):
     outcome: Value | None = None
     """Where timing decides: the answer that this run shows. Students get it with the right answer."""
     other: Timeout = ""
-    """The command of a timer that gives a plan's experiment its other ending."""
+    """Only from release 1.3.0: the command of a timer that gives a plan's experiment its other ending."""
 
 
 class Watched(Base, frozen=True, tag="watched", omit_defaults=True):

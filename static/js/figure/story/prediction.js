@@ -1,14 +1,12 @@
 /** The question that can be asked at the first beat of an action's story, and its words. */
 
 import {commandOf} from '../../core/events.js';
-import {I18n} from '../../core/i18n.js';
-import {shortServiceName} from '../../core/words.js';
 import {predictionOf} from '../../lenses/predictions/all.js';
 import {circumstancesOf} from '../../lenses/predictions/cluster.js';
 import {Experiment} from './experiment.js';
 import './whole-library.js';
 
-/** @import {Ctx, Lens, View} from '../../types.js' */
+/** @import {Ctx, I18n, Lens, View} from '../../types.js' */
 /** @import {Prediction} from '../../lenses/predictions/cluster.js' */
 
 /** @param {Lens} lens @param {View} before @param {import('../../types.js').Event[]} events of the commands @param {View} after */
@@ -34,7 +32,7 @@ export function predictionFor(ctx, {actions: [action]}) {
   const [before, after] = [store.viewAt(action[0] - 1), store.viewAt(action[1])];
   const [service] = showing.names;
   const prediction = before && after && predict(lenses.of(service), before, store.range(...action), after);
-  return prediction ? {...prediction, protocol: shortServiceName(ctx, service)} : null;
+  return prediction ?? null;
 }
 
 /** @param {Prediction} prediction @param {Pick<I18n, 't'>} i18n with the texts `predictions` */
@@ -49,14 +47,4 @@ export const wordsOf = ({key, params, choices, reason}, {t}) => ({
 export function standaloneText(prediction, i18n) {
   const sentences = (prediction.circumstances ?? []).map(({key, params}) => i18n.t(`predict.given.${key}`, params));
   return [...sentences, wordsOf(prediction, i18n).text].join(i18n.gap);
-}
-
-/** The words that a class keeps, in a language that the page need not have loaded.
- * @param {Prediction} prediction @param {'en'|'zh'} lang
- * @param {I18n} page its texts, of which only the way to load them is used */
-export async function wordsIn(prediction, lang, page) {
-  const i18n = new I18n(lang, {load: async () => page.load(lang, 'predictions')});
-  await i18n.ready();
-  const text = i18n.t('predict.in', {protocol: prediction.protocol, text: standaloneText(prediction, i18n)});
-  return {...wordsOf(prediction, i18n), text};
 }

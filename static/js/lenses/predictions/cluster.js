@@ -11,9 +11,9 @@ export {majorityIn as largestSide};
 /**
  * A question about how a story will end. Its key follows from the picture by the protocol's rules, whatever the timers and
  * delays. The texts are `predict.KEY`, `predict.choice.CHOICE` and `predict.why.REASON`, all filled with `params`.
- * Where it is about something that nobody is doing, `demonstration` is a command that does it. The page adds `protocol`, a name.
+ * Where it is about something that nobody is doing, `demonstration` is a command that does it.
  * @typedef {{key: string, params: import('../../types.js').Fields, choices: string[], truth: string, reason: string,
- *   circumstances?: Circumstance[], demonstration?: string, protocol?: string}} Prediction
+ *   circumstances?: Circumstance[], demonstration?: string}} Prediction
  */
 /** A fact of the picture. Its text is `predict.given.KEY`. @typedef {{key: string, params: import('../../types.js').Fields}} Circumstance */
 

@@ -1,6 +1,7 @@
 /**
  * The reader's page of a shared experiment. The room has replayed the whole journal, so the stories are cut from its past.
- * After them the link's marks are arranged, or else the cluster is handed to the reader.
+ * After them the link's marks are arranged, or else the cluster is handed to the reader. An experiment that has an answer is
+ * asked about first, whether it was shared before or after *Go on* (views/ask-first.js).
  *
  * While the experiment on screen is the link's, the address bar shows the link. Until the reader acts, opening it again in
  * this tab leads to the same room (site/open-main.js).
@@ -10,7 +11,8 @@ import {unpackExperiment} from '../../core/experiment-link.js';
 import {keepLinkOfRoom, keepRoomOfLink} from '../../core/handover.js';
 import {unpackJournal} from '../../core/link.js';
 import {tryStyles} from '../../core/styles.js';
-import {endOf} from '../../figure/story/motion.js';
+import {answerIn, endOf} from '../../figure/story/motion.js';
+import {predictionFor} from '../../figure/story/prediction.js';
 import {actionsToTell, loadQuestion, questionOf} from '../../figure/story/question.js';
 import {toWire} from '../../figure/story/reporter.js';
 import {playerOf} from '../actions/common.js';
@@ -25,12 +27,22 @@ import {originAt} from './undo.js';
 /** @import {OpenedLink} from '../../core/handover.js' */
 /** @import {Beat} from '../../figure/story/types.js' */
 /** @import {LoggedAction} from '../actions/action-log.js' */
+/** @import {Prediction} from '../../lenses/predictions/cluster.js' */
 /** @typedef {Pick<import('../../core/experiment-link.js').SharedExperiment, 'actions'|'pose'|'title'|'isReworded'>} Shared */
 
 /** Identifies an experiment, whether its marks wait, were played, or came back with Undo. @param {LoggedAction[]} actions @param {LoggedAction|null} pose */
 function signatureOf(actions, pose) {
   const commandsOf = (/** @type {LoggedAction} */ {marks}) => marks.flatMap(mark => mark.commands).sort();
   return [...actions, ...(pose ? [pose] : [])].map(it => commandsOf(it).join() || it.seq).join('\n');
+}
+
+/** The question of the last action, if its story has an answer, with the beat at which that story begins. Only the beats of
+ * earlier actions end at an event. @param {Ctx} ctx @param {Beat[]} beats @param {LoggedAction} [action] */
+function voteIn(ctx, beats, action) {
+  const {origin} = action ?? {};
+  const first = beats.findIndex(({start, lastSeq}) => lastSeq === undefined && origin && start >= origin.began);
+  const prediction = origin && first >= 0 && answerIn(beats.slice(first + 1)) && predictionFor(ctx, origin);
+  return prediction ? {prediction, beat: beats[first], isPassed: false} : null;
 }
 
 export class Linked {
@@ -49,12 +61,33 @@ export class Linked {
     this.title = '';
     this.question = {of: '', text: ''};
     /** The telling that is under way. A later one replaces it. @type {object|null} */ this.telling = null;
+    /** Of that telling. @type {ReturnType<typeof voteIn>} */ this.vote = null;
     this.heading = new Heading(ctx.i18n, () => this.tellAgain());
   }
 
   /** The author's own title, while it still is that of the experiment on screen. */
   get ownWords() {
     return this.isSame && this.shared.isReworded ? this.shared.title : '';
+  }
+
+  /** How many beats the telling on stage is past its vote, or undefined if it has none to come. */
+  get beatsPastVote() {
+    const {vote} = this;
+    const {player} = this.ctx.playhead;
+    const index = vote && player ? player.state.beats.indexOf(vote.beat) : -1;
+    if (!vote || !player || index < 0) return undefined;
+    vote.isPassed ||= player.index > index;
+    return vote.isPassed ? undefined : player.index - index;
+  }
+
+  /** The question of a link that was shared after *Go on*, while the telling waits for it. @returns {Prediction|undefined} */
+  get openPrediction() {
+    return this.beatsPastVote === 0 ? this.vote?.prediction : undefined;
+  }
+
+  /** Whether the picture leads up to a question, and so must not count towards its answer. */
+  get isQuestionComing() {
+    return Boolean(this.comingPose || this.ctx.playhead.arrangement?.length || this.beatsPastVote);
   }
 
   draw() {
@@ -64,7 +97,7 @@ export class Linked {
     const [actions, pose] = [loggedActions(store), poseOnScreen(ctx)];
     const isSame = signatureOf(actions, pose) === this.signature;
     this.showAddress(isSame, isSame && store.branch === this.room.branch && actions.length === shared.actions.length);
-    if (story) story.isPosed = isSame && Boolean(shared.pose);
+    if (story) story.isPosed = isSame && Boolean(shared.pose || this.vote);
     const isAskedHere = [...actionsToTell(ctx, actions, pose), pose ?? undefined].some(it => isOnStage(ctx, it));
     const [authors, ours] = isAskedHere ? [this.ownWords, this.questionOf(actions, pose)] : ['', ''];
     this.heading.draw(authors || ours, Boolean(authors));
@@ -112,6 +145,8 @@ export class Linked {
     const telling = await cutTelling(ctx, actions, {next: pose ?? undefined, looksAhead: !pose, passesRests: true});
     const beats = [...telling.keys()];
     const last = beats[beats.length - 1];
+    this.vote = pose ? null : voteIn(ctx, beats, actions.at(-1));
+    if (this.vote) this.vote.beat.waits = true;
     if (last && !pose) await holdRoom(ctx, last);
     await turnTo(ctx, telling.get(beats[0]) ?? shown);
     if (last && !pose) last.waits = true; // the answer stays until the reader acts

@@ -1,17 +1,22 @@
-/** *Ask me first*: at a story's first beat, a question about its end takes the place of the large buttons. */
+/** *Ask me first*, and a shared link's question. At a story's first beat, a question about its end takes the place of the large
+ * buttons. The verdict comes there too, once the story has shown the answer. */
 
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {tryStyles} from '../../core/styles.js';
+import {answerIn} from '../../figure/story/motion.js';
 import {predictionFor, wordsOf} from '../../figure/story/prediction.js';
 import {unconcluded, uncounted} from '../../figure/unconcluded.js';
 
 /** @import {Ctx} from '../../types.js' */
 /** @import {Prediction} from '../../lenses/predictions/cluster.js' */
+/** The viewer's `choice`, as an index, about a `story`. It is `judged` once that story has come to its answer, and `isExplained`
+ * if the story itself says why.
+ * @typedef {{prediction: Prediction, choice: number, story: unknown, isJudged: boolean, isExplained: boolean}} Guess */
 
 class AskFirst {
   everyFrame = true;
   /** The question on screen. @type {Prediction|null} */ open = null;
-  /** The index of the viewer's answer to it, or -1. */ answer = -1;
+  /** @type {Guess|null} */ guess = null;
   /** Where the focus was when the question came. @type {Element|null} */ opener = null;
 
   /** @param {HTMLElement} buttons @param {Ctx} ctx */
@@ -24,58 +29,78 @@ class AskFirst {
     if (story) story.predict = origin => (story.asksFirst || story.isPosed ? predictionFor(ctx, origin) : null);
     const usual = lenses.onStage;
     lenses.onStage = lens => {
-      if (this.open && this.answer < 0) return unconcluded(usual(lens));
-      return this.isQuestionComing ? uncounted(usual(lens)) : usual(lens);
+      if (this.open) return unconcluded(usual(lens));
+      return story?.isPosed && ctx.linked?.isQuestionComing ? uncounted(usual(lens)) : usual(lens);
     };
     i18n.subscribe(() => this.render());
   }
 
-  /** A shared link asks its question when its marks are played. */
-  get isQuestionComing() {
-    const {story, linked, playhead} = this.ctx;
-    return Boolean(story?.isPosed && (linked?.comingPose || playhead.arrangement?.length));
+  /** What tells the story on stage from others. A room's story is cut again after a lost connection, so its beats cannot. */
+  get story() {
+    const {player, roomPlayer} = this.ctx.playhead;
+    return player && player === roomPlayer ? `${roomPlayer.place} ${player.origin?.after}` : player;
   }
 
   draw() {
-    const open = this.ctx.playhead.roomPlayer?.openPrediction ?? null;
-    if (open === this.open) return;
+    const {playhead, linked} = this.ctx;
+    const open = linked?.openPrediction ?? playhead.roomPlayer?.openPrediction ?? null;
+    if (open !== this.open) this.show(open, open ? null : this.guess);
+    if (this.guess && !open) this.followStory(this.guess);
+  }
+
+  /** A verdict outlasts its story, until the viewer does something else. @param {Guess} guess */
+  followStory(guess) {
+    const {player, telling, arrangement} = this.ctx.playhead;
+    const isSame = guess.story === this.story;
+    if (guess.isJudged ? telling || arrangement || (!isSame && player?.beat) : telling) return this.show(null, null);
+    if (guess.isJudged || !isSame || !player?.beat) return;
+    const {beats} = player.state;
+    const hasAnswer = Boolean(answerIn(beats.slice(0, player.index + 1)));
+    if ((hasAnswer || player.isLast) && player.hasMoved)
+      this.show(null, {...guess, isJudged: true, isExplained: hasAnswer});
+  }
+
+  /** @param {Prediction} prediction @param {number} choice */
+  choose(prediction, choice) {
+    this.guess = {prediction, choice, story: this.story, isJudged: false, isExplained: false};
+    this.ctx.actions.run('story.go');
+  }
+
+  /** Only a question takes the focus. @param {Prediction|null} open @param {Guess|null} guess */
+  show(open, guess) {
     const hadFocus = this.root.contains(document.activeElement);
     if (open && !hadFocus) this.opener = document.activeElement;
-    Object.assign(this, {open, answer: -1});
-    this.update();
-    if (!open && hadFocus) /** @type {HTMLElement|null} */ (this.opener)?.focus({preventScroll: true});
-  }
-
-  /** @param {number} index */
-  choose(index) {
-    this.answer = index;
-    this.update();
-  }
-
-  update() {
-    this.buttons.classList.toggle('is-asking', Boolean(this.open));
+    Object.assign(this, {open, guess});
+    this.buttons.classList.toggle('is-asking', Boolean(open));
+    this.buttons.classList.toggle('has-verdict', Boolean(guess?.isJudged));
     this.render();
-    this.root.querySelector('button')?.focus({preventScroll: true});
+    const focused = open ? this.root.querySelector('button') : hadFocus && this.opener;
+    if (focused instanceof HTMLElement) focused.focus({preventScroll: true});
     this.ctx.playhead.changed({all: true});
   }
 
   render() {
-    render(this.open ? this.template(this.open) : nothing, this.root);
+    const {open, guess} = this;
+    render(open ? this.question(open) : guess?.isJudged ? this.verdict(guess) : nothing, this.root);
   }
 
   /** @param {Prediction} prediction */
-  template(prediction) {
+  question(prediction) {
     const {i18n, actions} = this.ctx;
-    const {text, choices, reason} = wordsOf(prediction, i18n);
-    const goOn = (/** @type {string} */ key, /** @type {string} */ style) =>
-      html`<button type="button" class=${style} @click=${() => actions.run('story.go')}>${i18n.t(key)}</button>`;
-    if (this.answer < 0)
-      return html`<p data-announce><b>${text}</b></p>
-        <div>${choices.map((choice, i) => html`<button type="button" class="button" @click=${() => this.choose(i)}>${choice}</button>`)}${goOn('predict.skip', 'quiet')}</div>`;
+    const {text, choices} = wordsOf(prediction, i18n);
+    return html`<p data-announce><b>${text}</b></p>
+      <div>${choices.map((choice, i) => html`<button type="button" class="button" @click=${() => this.choose(prediction, i)}>${choice}</button>`)}<button type="button" class="quiet" @click=${() => actions.run('story.go')}>${i18n.t('predict.skip')}</button></div>`;
+  }
+
+  /** @param {Guess} guess */
+  verdict({prediction, choice, isExplained}) {
+    const {i18n} = this.ctx;
+    const {t, gap} = i18n;
+    const {choices, reason} = wordsOf(prediction, i18n);
     const truth = prediction.choices.indexOf(prediction.truth);
-    const verdict = i18n.t(this.answer === truth ? 'predict.right' : 'predict.wrong', {answer: choices[truth]});
-    const yours = this.answer === truth ? '' : i18n.t('predict.yours', {answer: choices[this.answer]}) + i18n.gap;
-    return html`<p data-announce>${yours}<b>${verdict}</b>${i18n.gap}${reason}</p><div>${goOn('predict.watch', 'button primary')}</div>`;
+    const verdict = t(choice === truth ? 'predict.right' : 'predict.wrong', {answer: choices[truth]});
+    return html`<p data-announce>${t('predict.yours', {answer: choices[choice]})}${gap}<b>${verdict}</b>${isExplained ? '' : gap + reason}</p>
+      <button type="button" class="quiet" aria-label=${t('predict.close')} @click=${() => this.show(null, null)}>✕</button>`;
   }
 }
 

@@ -1,41 +1,101 @@
-/** Where timing decides a prediction: how the story on stage ends, and which timer leads to the opposite. */
+/** How the story on stage ends, and the presses that lead to its other ending and back. */
 
-import {onService} from '../../room/actions/common.js';
-import {isAsPlanned} from './experiment.js';
+import {answerIn} from '../../figure/story/motion.js';
+import {loggedActions} from '../../room/actions/action-log.js';
+import {playerOf} from '../../room/actions/common.js';
+import {otherEndingOf} from '../../room/hands/other-ending.js';
+import {commandsOf, isAsPlanned, reachPose, silencesAnybody} from './experiment.js';
 
 /** @import {Desk} from './desk.js' */
-/** @import {Prediction} from '../../lenses/predictions/cluster.js' */
 
-/** By a sentence's key, what it answers to “Will the entry survive?”. @type {Record<string, string>} */
-const FATES = {
-  'conclusion.entry.kept': 'yes',
-  'conclusion.entry.lost': 'no',
-  'conclusion.entry.resent': 'no',
-  'conclusion.entry.discarded': 'no',
-  'conclusion.entry.discarded.resent': 'no',
-};
-
-/** The story is cut before it is told, so its ending is known when the question is asked.
- * @param {Desk['ctx']} ctx @param {Prediction} prediction */
-function fateInStory({lens, playhead}, prediction) {
-  const narrations = (playhead.roomPlayer?.state.beats ?? []).flatMap(beat => beat.narrations?.[lens.service] ?? []);
-  const verdict = narrations.find(({key, params}) => key in FATES && params.place === prediction.params.place);
-  return verdict && FATES[verdict.key];
+/** Where timing decides: the choice that this run shows. The story is cut before it is told, so that is known at the question.
+ * @param {Desk} desk @param {import('../../lenses/predictions/cluster.js').Prediction|null} prediction */
+export function outcomeOf({ctx: {playhead}}, prediction) {
+  const answer = prediction?.truth === 'either' && answerIn(playhead.roomPlayer?.state.beats ?? []);
+  const index = answer ? prediction.choices.indexOf(answer.params.ending) : -1;
+  return index < 0 ? undefined : String(index);
 }
 
-/** The fields `outcome` and `other` of the event `ask`. Only a plan's experiment has a pose to try the other ending from.
- * @param {Desk} desk @param {Prediction|null} prediction @returns {{outcome?: string, other?: string}} */
-export function endingsOf(desk, prediction) {
-  const {ctx, model} = desk;
-  const {lens, store} = ctx;
-  const fate = prediction?.truth === 'either' && fateInStory(ctx, prediction);
-  if (!prediction || !fate) return {};
-  const outcome = String(prediction.choices.indexOf(fate));
-  const {experiment, kind} = model.screen;
-  const [holders = [], lacking = []] = prediction.rivals ?? [];
-  const [id] = fate === 'yes' ? lacking : holders;
-  if (!id || !experiment || kind !== 'experiment' || !isAsPlanned(desk)) return {outcome};
-  const service = store.viewAt(experiment.seq)?.nodes[id].services[lens.service];
-  const timer = service && lens.ring(service.state, service.timers);
-  return timer ? {outcome, other: `timeout ${id} ${timer}${onService(ctx, lens.service)}`} : {outcome};
+/** The other ending repeats an action with a mark of its own. That of a large button has no marks, and differs from a plain
+ * *Nobody hears it* by the button's commands. A plan's link may be an other ending itself, and is then asked about.
+ * @param {Desk} desk */
+export function isOtherEnding(desk) {
+  const {playhead, store} = desk.ctx;
+  const origin = playhead.roomPlayer?.origin;
+  if (!origin || isAsPlanned(desk)) return false;
+  const {marks = []} = loggedActions(store).findLast(it => it.origin?.since === origin.since) ?? {};
+  if (marks.length) return marks.some(({kind}) => kind === 'ending');
+  const commands = commandsOf(store, origin);
+  return silencesAnybody(commands) && !commands.every(text => silencesAnybody([text]));
+}
+
+/** The marks of a plan's pose come within this time. */
+const MAX_POSE_MS = 5000;
+
+export class Endings {
+  /** @param {Desk} desk @param {import('./predicting.js').Predicting} predicting */
+  constructor(desk, predicting) {
+    this.desk = desk;
+    this.predicting = predicting;
+    /** Whether an action is being given again. Its marks come back for a moment, and no press may ask about them. */
+    this.isRepeating = false;
+  }
+
+  /** The words of the press that plays the other ending, once the class has had the answer and its reason. A class of release
+   * 1.3.0 may have its own, as a second pose with a timer. */
+  get offered() {
+    const {ctx, model} = this.desk;
+    const {everybody, lead, screen} = model;
+    const {question} = everybody;
+    const ending = otherEndingOf(ctx); // asked early, so that its copy has been run when the story ends
+    const isAnswered = question?.predicts && question.phase === 'revealed' && !question.awaitsRun;
+    const isDue = !question || (isAnswered && (question.explained || !Object.keys(question.explanation ?? {}).length));
+    const hasSecondPose = screen.experiment?.isOther || lead.lecture?.label === 'class.experiment.other';
+    const isHeldUp = hasSecondPose || lead.lecture?.hasWithdrawn || ctx.store.isPrivate;
+    return isDue && !isHeldUp && this.predicting.isAtEnd ? ending : undefined;
+  }
+
+  /** Whether Back, at the story's first sentence, leads to the first ending. Only a plan has the marks to give again. */
+  get hasFirst() {
+    const {screen, question} = this.desk.model;
+    return screen.kind === 'experiment' && !question && isOtherEnding(this.desk);
+  }
+
+  showOther() {
+    return this.repeat(() => this.desk.ctx.actions.run('hands.other-ending'));
+  }
+
+  /** The first ending's branch is gone, so it is run again, to its result and explanation.
+   * @param {(way: 'next'|'back') => Promise<unknown>} press goes straight to the server */
+  showFirst(press) {
+    const {desk, predicting} = this;
+    const {ctx, model} = desk;
+    return this.repeat(async () => {
+      await press('back');
+      const deadline = ctx.playhead.wall() + MAX_POSE_MS;
+      while (!(predicting.marks.length && isAsPlanned(desk)) && ctx.playhead.wall() < deadline)
+        await ctx.hands?.waitBriefly();
+      await reachPose(desk);
+      await ctx.hands?.goOn();
+      await (await playerOf(ctx)).request;
+      const {asked} = predicting;
+      const wasAnswered = asked?.phase === 'revealed';
+      if (wasAnswered) await desk.line.say('reopen', {question: asked.id, votes: false});
+      await ctx.actions.run('story.result');
+      if (wasAnswered && model.lead.lecture?.label === 'class.step.explain') await press('next');
+    });
+  }
+
+  /** @param {() => unknown} give @returns {Promise<false>} presses that have waited meanwhile do not count */
+  async repeat(give) {
+    const {desk} = this;
+    const giveAndTell = async () => {
+      await give();
+      await (await playerOf(desk.ctx)).request;
+    };
+    this.isRepeating = true;
+    await desk.reportErrors(giveAndTell()).finally(() => (this.isRepeating = false));
+    desk.draw();
+    return false;
+  }
 }

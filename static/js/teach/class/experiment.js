@@ -2,6 +2,7 @@
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {bodyOf} from '../../core/events.js';
+import {silencedBy} from '../../lenses/situations/unheard.js';
 import {titleOf} from './experiment-title.js';
 
 /** @import {Desk} from './desk.js' */
@@ -14,6 +15,9 @@ export function commandsOf(store, {actions: [action]}) {
   const events = action ? store.range(...action).filter(({kind}) => kind === 'command') : [];
   return events.map(event => bodyOf.command(event).text).sort();
 }
+
+/** @param {string[]} commands */
+export const silencesAnybody = commands => commands.some(text => silencedBy(text));
 
 /** Whether the stage shows the plan's experiment, and not one that the teacher has made of it. @param {Desk} desk */
 export function isAsPlanned({ctx: {playhead, store}, model: {everybody, screen}}) {
@@ -45,15 +49,18 @@ export async function reachPose(desk) {
     await new Promise(resolve => playhead.later(() => resolve(null), CATCH_UP_CHECK_MS));
 }
 
-/** The experiment's title, until a question takes its place. @param {Desk} desk */
+/** The experiment's title, or that of its other ending, until a question takes its place. @param {Desk} desk */
 export function experimentTitle(desk) {
   const {ctx, model} = desk;
-  if (!model.screen.experiment || model.everybody.ended || model.question || desk.showsOwnCluster || !isAsPlanned(desk))
-    return nothing;
   const {experiment} = model.screen;
+  if (!experiment || model.everybody.ended || model.question || desk.showsOwnCluster) return nothing;
+  const origin = ctx.playhead.roomPlayer?.origin;
+  const isPlanned = isAsPlanned(desk);
+  if (!isPlanned && !(origin?.since === experiment.seq && silencesAnybody(commandsOf(ctx.store, origin))))
+    return nothing;
   const {t} = ctx.i18n;
   return html`<section class="card k-card k-experiment"><p class="k-eyebrow">${t('class.experiment')}</p>
-    <h2 class="k-question">${experiment.isOther ? t('class.experiment.is-other') : titleOf(desk, experiment)}</h2></section>`;
+    <h2 class="k-question">${experiment.isOther || !isPlanned ? t('class.experiment.is-other') : titleOf(desk, experiment)}</h2></section>`;
 }
 
 /** After an experiment's last run, the desk offers its marks again, for an ending of the teacher's choice. @param {import('./lead.js').LeadView} view */

@@ -11,7 +11,7 @@ import {withWaitNotice} from '../../core/loading.js';
 import {setupOf} from '../../learn/lesson/setup.js';
 import {playerOf} from '../../room/actions/common.js';
 import {PrivateLink} from './link.js';
-import {awaitsMarks, otherEnding} from './experiment.js';
+import {awaitsMarks, otherEnding, reachPose} from './experiment.js';
 import {grid} from './grid.js';
 import {onTheirWay} from './flying.js';
 import {freeAnswers} from './freeanswers.js';
@@ -57,8 +57,6 @@ export class LeadView {
     this.isBusy = false;
     this.kind = 'choices';
     this.open = '';
-    /** The story for which a press has opened the form of the lead's own question. */
-    this.offeredFor = '';
     this.sure = '';
     this.speech = new Speech();
     this.copyLabel = 'class.invite.copy';
@@ -103,7 +101,6 @@ export class LeadView {
   template() {
     const e = this.desk.model.everybody;
     if (!e) return nothing;
-    this.dropStaleOffer();
     const showsGrid = this.grid ?? (e.ended && this.hasResults && isWide());
     document.body.classList.toggle('quiet-desk', this.isQuiet);
     const isOnlyLobby = e.waits && !e.ended && !e.detour && !this.desk.ctx.layers.hasDetails;
@@ -160,29 +157,14 @@ export class LeadView {
     const [press, {predicting}] = [this.storyPress(way), this];
     if (!press || !predicting) return undefined;
     if (press === 'class.story.coming') return () => false;
-    if (press === 'class.predict.ask') return () => this.letPredict(predicting);
+    if (press === 'class.predict.ask') return () => predicting.ask().then(() => false); // no waiting press may skip the vote
+    if (press === 'hands.other-ending') return () => predicting.endings.showOther();
+    if (press === 'first-ending') return () => predicting.endings.showFirst(way => this.presses.toServer(way));
     if (press === 'class.predict.show') return () => predicting.demonstrate(predicting.demonstration);
     const {ctx, model, follower} = this.desk;
+    if (press === 'time.go') return () => reachPose(this.desk).then(() => ctx.actions.run(press));
     const isLeadUp = model.clip && (press === 'story.go' || press === 'story.back');
     return () => (isLeadUp ? follower?.guide?.stepBeat(press === 'story.go' ? 1 : -1) : ctx.actions.run(press));
-  }
-
-  /** Only the marks' first sentence tells whether there is a ready question. Without one, the story waits there for the lead's own.
-   * @param {Predicting} predicting @returns {Promise<false>} presses that wait behind this one must not skip the vote */
-  async letPredict(predicting) {
-    if (!(await predicting.ask()) && predicting.hasNone && this.open !== 'ask') {
-      this.offeredFor = predicting.story;
-      await this.toggle('ask');
-    }
-    return false;
-  }
-
-  /** A form that a press has opened closes when its story goes on. */
-  dropStaleOffer() {
-    const {predicting} = this;
-    if (!this.offeredFor) return;
-    if (this.open === 'ask' && !(predicting?.hasNone && predicting.story === this.offeredFor)) this.open = '';
-    if (this.open !== 'ask') this.offeredFor = '';
   }
 
   /** The key of the text that says what Next does, or '' if nothing follows. */
@@ -274,9 +256,10 @@ export class LeadView {
     return phrases ? html`<p class="k-note k-setup">${t('detour.setup', {phrases})}</p>` : nothing;
   }
 
-  /** @param {string} key @param {() => any} run @param {string} [style] @param {boolean} [off] */
-  button(key, run, style = '', off = false) {
-    return html`<button type="button" class="button ${style}" aria-disabled=${off ? 'true' : nothing} @click=${off ? nothing : run}>${this.desk.ctx.i18n.t(key)}</button>`;
+  /** @param {string|import('../../types.js').Sentence} words or their key @param {() => any} run @param {string} [style] @param {boolean} [off] */
+  button(words, run, style = '', off = false) {
+    const {key, params} = typeof words === 'string' ? {key: words, params: {}} : words;
+    return html`<button type="button" class="button ${style}" aria-disabled=${off ? 'true' : nothing} @click=${off ? nothing : run}>${this.desk.ctx.i18n.t(key, params)}</button>`;
   }
 
   /** A link and a frame for a page of the course. */
@@ -299,8 +282,9 @@ export class LeadView {
       screen.kind === 'lobby' && !everybody.detour
         ? nothing
         : this.button('class.clicker.back', () => this.press('back'));
+    const words = (label === 'hands.other-ending' && this.predicting?.endings.offered) || label;
     const next = label
-      ? this.button(label, () => this.press('next'), 'primary', label === 'class.story.coming')
+      ? this.button(words, () => this.press('next'), 'primary', label === 'class.story.coming')
       : html`<span class="k-no-next"></span>`; // or Back would grow under the finger
     return html`<div class="k-next">${back}${next}</div>`;
   }

@@ -5,10 +5,11 @@ import {bodyOf} from '../../core/events.js';
 import {shortServiceName} from '../../core/words.js';
 import {predictionFor, standaloneText, wordsOf} from '../../figure/story/prediction.js';
 import {experiment, onService, playerOf} from '../../room/actions/common.js';
-import {endingsOf} from './endings.js';
+import {Endings, isOtherEnding, outcomeOf} from './endings.js';
 import {commandsOf, isAsPlanned, reachPose} from './experiment.js';
 import {inBothLanguages} from './languages.js';
-import {Minutes} from './minutes.js';
+import {haveQuestion} from './marks-question.js';
+import {Watched} from './watched.js';
 import {hasToldFate} from './story-press.js';
 import {shownSentence} from './turns.js';
 
@@ -44,7 +45,8 @@ export class Predicting {
     this.isAsking = false;
     /** The id of the last question whose run has been reported as over. */
     this.answered = '';
-    this.minutes = new Minutes(desk, this);
+    this.endings = new Endings(desk, this);
+    this.watched = new Watched(desk, this);
     const draw = () => {
       this.dismissIfLeft();
       this.answerAtEnd();
@@ -65,22 +67,18 @@ export class Predicting {
       line.say('dismiss').catch(() => {}); // another device was first
   }
 
-  /** Whether the run has answered a question about an entry, and so ends before the client's retry. */
+  /** Whether the run has answered a question about an entry, or shown its other ending, and so ends before the client's retry. */
   get isAtFate() {
     const {ctx, model} = this.desk;
     const asked = model.lead.questions.find(({id}) => id === model.question?.id);
-    return asked?.key?.split('\n')[3] === OF_ENTRY && hasToldFate(ctx.playhead.roomPlayer);
+    const isAboutEntry = asked?.key?.split('\n')[3] === OF_ENTRY || isOtherEnding(this.desk);
+    return isAboutEntry && hasToldFate(ctx.playhead.roomPlayer);
   }
 
   /** Whether the story on stage shows its last sentence. */
   get isAtEnd() {
     const player = this.desk.ctx.playhead.roomPlayer;
     return Boolean(player?.beat && (player.isLast || this.isAtFate));
-  }
-
-  /** Whether the story on stage is the other ending of an experiment. */
-  get isOtherEnding() {
-    return Boolean(this.desk.model.screen.experiment?.isOther);
   }
 
   /** The server keeps the answer from the class until the story's last sentence has been played. */
@@ -110,6 +108,13 @@ export class Predicting {
   get marks() {
     const {ctx, model} = this.desk;
     return ctx.hands?.isOffered && !ctx.store.isPrivate && !model.everybody.plays ? ctx.hands.marks : [];
+  }
+
+  /** Whether the next press can ask about those marks; undefined while that is being found out. */
+  get marksHaveQuestion() {
+    const {desk, marks} = this;
+    if (!marks.length || this.isAsking || this.endings.isRepeating) return false;
+    return Boolean(isAsPlanned(desk) && desk.model.lead.lecture?.question) || haveQuestion(desk, marks);
   }
 
   /** Of the class's story, while that waits at its first sentence. */
@@ -142,7 +147,7 @@ export class Predicting {
         this.desk.draw();
       });
     }
-    return this.isDemonstration(origin) ? null : this.cached.prediction;
+    return this.showsKnownAnswer(origin) ? null : this.cached.prediction;
   }
 
   /** The question that the teacher has written for the plan's experiment, unless that has been changed. @returns {Ask|null} */
@@ -178,7 +183,7 @@ export class Predicting {
   /** Whether the story waits at its first sentence, where a question would be offered, and there is none. */
   get hasNone() {
     const {origin} = this;
-    return Boolean(origin && !this.prediction && !this.planned && !this.isDemonstration(origin));
+    return Boolean(origin && !this.prediction && !this.planned && !this.showsKnownAnswer(origin));
   }
 
   /** What the lead's own question begins as, where it is about a story. */
@@ -198,8 +203,8 @@ export class Predicting {
       if (!this.origin) return null;
       if (asked) return ['reopen', {question: asked.id, votes: asked.phase !== 'revealed'}];
       const question = planned ?? (prediction && (await this.inWords(prediction)));
-      const {outcome, other} = endingsOf(this.desk, prediction);
-      return question && ['ask', await this.aboutStory({...question, ...(planned ? {} : {outcome}), other})];
+      const outcome = planned ? undefined : outcomeOf(this.desk, prediction);
+      return question && ['ask', await this.aboutStory({...question, outcome})];
     });
   }
 
@@ -248,7 +253,12 @@ export class Predicting {
 
   /** @param {Ask} question @returns {Promise<Ask>} */
   async aboutStory(question) {
-    return {...question, predicts: true, key: this.key, link: (await this.minutes.record)?.link};
+    return {...question, predicts: true, key: this.key, link: (await this.watched.record)?.link};
+  }
+
+  /** Such a story is not asked about again. @param {import('../../figure/story/types.js').Origin} origin */
+  showsKnownAnswer(origin) {
+    return this.isDemonstration(origin) || isOtherEnding(this.desk);
   }
 
   // -- a question that its story would not answer ------------------------------------------------------------

@@ -47,9 +47,14 @@ export class PressQueue {
     if (!lecture || model.everybody.ended) return false;
     const inStory = this.inStory(way);
     if (inStory) return (await inStory()) !== false;
-    const isTaken = await this.deliver({way, screen, turn: lecture.turn});
+    const isTaken = await this.toServer(way, screen);
     const {lacksAnswers, working} = model.lead.lecture ?? lecture;
     return isTaken && !model.everybody.warning && (way === 'back' || !(lacksAnswers || working.length));
+  }
+
+  /** @param {Way} way */
+  toServer(way, screen = '') {
+    return this.deliver({way, screen, turn: this.line.model.lead.lecture?.turn ?? 0});
   }
 
   /** Sends a press again after a lost connection. If the second copy is stale, the first has usually arrived.

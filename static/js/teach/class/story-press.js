@@ -5,16 +5,18 @@
  * @typedef {object} StoryState
  * @property {boolean} isComing whether the lead's command, or its story, is on its way
  * @property {boolean} [isArranging] whether the lead has stopped time to arrange something
- * @property {boolean} [hasMarks] whether something is arranged, so that the class can predict its end
+ * @property {boolean} [offersMarks] whether something is arranged whose end the class can predict
  * @property {boolean} isCovered whether a question or its explanation comes first
  * @property {boolean} offersPrediction
  * @property {boolean} offersDemonstration
+ * @property {boolean} [offersOtherEnding]
+ * @property {boolean} [hasFirstEnding] whether this is an other ending, from which Back leads to the first
  * @property {number} index of the sentence on screen
  * @property {number} count of the sentences, or 0 without a story
  */
 
-/** Each is also the key of its button's text.
- * @typedef {'class.story.coming'|'class.predict.ask'|'class.predict.show'|'time.go'|'story.go'|'story.back'} StoryPress */
+/** Each that leads forward is also the key of its button's text, except that the other ending has words of its own.
+ * @typedef {'class.story.coming'|'class.predict.ask'|'class.predict.show'|'time.go'|'story.go'|'story.back'|'hands.other-ending'|'first-ending'} StoryPress */
 
 /** Whether a story has said what became of the entry at stake. The client's retry, which follows, would seem to contradict that.
  * @param {import('../../figure/story/player.js').Player|null} [player] */
@@ -25,10 +27,12 @@ export const hasToldFate = player =>
 
 /** @param {StoryState} story @param {import('./press-queue.js').Way} way @returns {StoryPress|null} null if the server decides */
 export function storyPress(story, way) {
+  if (way === 'next' && story.offersOtherEnding && !story.isComing) return 'hands.other-ending';
   if (story.isCovered || (way !== 'next' && way !== 'back')) return null;
   if (story.isComing) return 'class.story.coming';
-  if (way === 'back') return story.index > 0 ? 'story.back' : null;
-  if (story.hasMarks) return 'class.predict.ask';
+  if (way === 'back' && story.index > 0) return 'story.back';
+  if (way === 'back') return story.hasFirstEnding ? 'first-ending' : null;
+  if (story.offersMarks) return 'class.predict.ask';
   if (story.isArranging) return 'time.go';
   if (story.offersPrediction) return 'class.predict.ask';
   if (story.offersDemonstration) return 'class.predict.show';
@@ -47,15 +51,23 @@ export function storyState(
   const {index = 0, count = 0} = (isStory && player) || {};
   const isOwnPoll = Boolean(lead.lecture?.isAside) && !question?.predicts;
   const isExplained = Boolean(question?.predicts && question.explained && !predicting.marks.length);
+  const {endings, marksHaveQuestion: offersMarks} = predicting;
   return {
     isComing: Boolean(
-      telling || predicting.isAsking || awaitsDetour || (roomPlayer?.isPreparing ?? store.transport.story?.holds),
+      telling ||
+        predicting.isAsking ||
+        endings.isRepeating ||
+        offersMarks === undefined ||
+        awaitsDetour ||
+        (roomPlayer?.isPreparing ?? store.transport.story?.holds),
     ),
     isArranging: Boolean(playhead.arrangement && hands?.isOffered),
-    hasMarks: predicting.marks.length > 0,
+    offersMarks: Boolean(offersMarks),
     isCovered: isOwnPoll || isPredicting || isExplained || Boolean(lead.lecture?.hasWithdrawn),
     offersPrediction: !clip && predicting.isOffered,
     offersDemonstration: Boolean(predicting.demonstration),
+    offersOtherEnding: !clip && Boolean(endings.offered),
+    hasFirstEnding: endings.hasFirst,
     index,
     count: predicting.isAtFate ? index + 1 : count,
   };

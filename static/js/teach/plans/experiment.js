@@ -8,6 +8,10 @@ import {packJournal, unpackJournal} from '../../core/link.js';
 
 /** @import {PartForm} from './part.js' */
 
+const PACKED = /^\d+\.[\w-]*$/;
+/** After this time, the next drawing asks again for a question that could not be fetched. */
+const RETRY_MS = 5000;
+
 /** The experiment in a pasted text, in today's format. Anything else stays as it is, and the server says what is wrong with it.
  * @param {string} text */
 async function packedIn(text) {
@@ -47,10 +51,40 @@ export function experimentFields(form, part) {
     await takeLink(part, e.target.value);
     form.changed();
   };
-  const link = /^\d+\.[\w-]*$/.test(part.moment ?? '') ? experimentUrl(location.origin + BASE, part.moment, '') : '';
+  const link = PACKED.test(part.moment ?? '') ? experimentUrl(location.origin + BASE, part.moment, '') : '';
   return html`<label class="h-field">${t('plan.experiment.link')}<input type="text" placeholder=${t('plan.experiment.how')} .value=${live(link || part.moment || '')} @input=${set}></label>
     ${link ? html`<a class="quiet" href=${link} target="_blank" rel="noopener">${t('plan.moment.look')}</a>` : nothing}
     ${form.words((part.title ??= {}), 'plan.experiment.title')}${ownQuestion(form, part)}`;
+}
+
+/** By link: what words its question, null if it has none, or undefined while that is unknown.
+ * @type {Map<string, (() => import('./ready-question.js').ReadyQuestion)|null|undefined>} */
+const questions = new Map();
+
+/** @param {PartForm} form @param {string} moment */
+async function findQuestion(form, moment) {
+  questions.set(moment, undefined);
+  try {
+    const {loadReadyQuestion} = await import('./ready-question.js');
+    questions.set(moment, await loadReadyQuestion(moment, form.i18n));
+    form.editor.draw();
+  } catch (/** @type {any} */ error) {
+    if (!error?.code || error.code === 'too-busy') setTimeout(() => questions.delete(moment), RETRY_MS); // saving says what is wrong with a link
+  }
+}
+
+/** What the class will be asked, with the right choice marked. @param {PartForm} form @param {string} [moment] */
+function readyQuestion(form, moment = '') {
+  const {t} = form.i18n;
+  if (PACKED.test(moment) && !questions.has(moment)) findQuestion(form, moment);
+  const word = questions.get(moment);
+  if (!word) return word === null ? html`<p class="pl-said">${t('plan.experiment.text')}</p>` : nothing;
+  const {text, choices, truth, reason} = word();
+  const item = (/** @type {string} */ choice, /** @type {number} */ i) =>
+    i === truth
+      ? html`<li class="right">${choice} <span role="img" aria-label=${t('class.question.right')}>✓</span></li>`
+      : html`<li>${choice}</li>`;
+  return html`<div class="pl-ready"><p>${text}</p><ul>${choices.map(item)}</ul><p class="pl-said">${reason}</p></div>`;
 }
 
 /** @param {PartForm} form @param {any} part */
@@ -62,8 +96,7 @@ function ownQuestion(form, part) {
     form.changed();
   };
   const toggle = html`<button type="button" class="quiet" @click=${turn}>${t(part.choices ? 'plan.experiment.ours' : 'plan.experiment.own')}</button>`;
-  if (!part.choices)
-    return html`<p class="pl-said">${t('plan.experiment.text')}</p><div class="pl-tools">${toggle}</div>`;
+  if (!part.choices) return html`${readyQuestion(form, part.moment)}<div class="pl-tools">${toggle}</div>`;
   return html`${form.words((part.text ??= {}), 'class.ask.text')}${form.choices(part)}${form.truth(part)}
     ${form.words((part.explanation ??= {}), 'plan.explanation')}<div class="pl-tools">${toggle}</div>`;
 }

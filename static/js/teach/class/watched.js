@@ -1,8 +1,9 @@
 /** The desk tells the server of every story that the class has seen to its end. Students find them afterwards (home.js). */
 
+import {isOtherEnding} from './endings.js';
 import {recordOfStory} from './story-link.js';
 
-export class Minutes {
+export class Watched {
   /** @param {import('./desk.js').Desk} desk @param {import('./predicting.js').Predicting} predicting */
   constructor(desk, predicting) {
     this.desk = desk;
@@ -33,11 +34,11 @@ export class Minutes {
     const {current, predicting} = this;
     if (!current || current.isReported || !predicting.isAtEnd || line.state !== 'open') return;
     current.isReported = true;
-    const {isOtherEnding} = predicting;
+    const isOther = isOtherEnding(this.desk) || Boolean(model.screen.experiment?.isOther);
     const {title, link} = await current.record;
     if (!title.en) return;
     await line
-      .say('watched', {story: current.story, title, link, is_other: isOtherEnding})
+      .say('watched', {story: current.story, title, link, is_other: isOther})
       .catch(({code}) => (current.isReported = code !== 'offline'));
   }
 }
