@@ -417,7 +417,7 @@
  * @property {(experiment: import('./figure/story/experiment.js').Experiment) => Answer|null} [answer] what follows by rule from the moment after its commands (lenses/conclusions/answers)
  * @property {(answer: any, run: import('./figure/story/run.js').Run) => Sentence|null} [inWords] the last sentence of its story
  */
-/** @typedef {import('./lenses/conclusions/answers/majorities.js').Survival} Answer */
+/** @typedef {import('./lenses/conclusions/answers/majorities.js').Survival|import('./lenses/conclusions/answers/transfers.js').Outcome} Answer */
 /** All that is true now, the most urgent first; null where there is nothing to say. @typedef {Told|null|(Told|null)[]} Situations */
 /** Those for each situation, and what the service is asked for. @typedef {Record<'calm'|'crashed'|'cut'|'paused'|'lying', Invitation[]> & {ask: Invitation, oldLeader?: Invitation, slowed?: Invitation[], inLesson?: Invitation[], small?: Invitation[], takeTurns?: boolean, areInterchangeable?: boolean}} Invitations */
 

@@ -8,6 +8,7 @@ import {BRIEF} from './claims/brief.js';
 import {ofComparison} from './claims/comparison.js';
 import {CONCLUSIONS} from './claims/conclusions.js';
 import {ENTRIES} from './claims/entries.js';
+import {OUTCOMES} from './claims/outcomes.js';
 import {TREE} from './claims/tree.js';
 import {Picture} from './picture.js';
 
@@ -16,7 +17,7 @@ const MEMORY_EVENTS = 6000;
 
 /** That a story has no result says nothing about the run. */
 const NO_FACT = {unsettled: () => ({})};
-const CLAIMS = {...BEATS, ...BRIEF, ...CONCLUSIONS, ...AFTERMATH, ...ARRANGED, ...ENTRIES, ...TREE, ...NO_FACT};
+const CLAIMS = {...BEATS, ...BRIEF, ...CONCLUSIONS, ...AFTERMATH, ...ARRANGED, ...ENTRIES, ...OUTCOMES, ...TREE, ...NO_FACT};
 
 /** What a beat or a conclusion claims. @param {string} key */
 export const storyClaimsOf = key => CLAIMS[key.replace(/^(beat|conclusion)\./, '')];

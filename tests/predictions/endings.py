@@ -7,6 +7,7 @@ from app.sim.grammar import parse
 from protocols.paxos.ballot import decree_of
 
 SPAN_US = 3_000_000
+LANDING_US = 100_000
 
 
 class Ending:
@@ -60,7 +61,8 @@ class Ending:
 
     def leaders_with_majority(self):
         self.run()
-        leaders = [name for name in self.up if self.leadership(name) is not None]
+        unheard = [rule.split()[3] for rule in self.sim.cluster.network.rules if " every * " in rule]
+        leaders = [name for name in self.up if self.leadership(name) is not None and name not in unheard]
         voters = [
             it
             for it in self.nodes
@@ -81,17 +83,38 @@ class Ending:
         return yes_if(self.leaders_with_majority())
 
     def survives(self):
-        """The clients are paused, so that no retry stands in for the entry."""
+        """The clients are paused, so that no retry stands in for the write. Paxos and Multi-Paxos get a rival."""
         clients = self.sim.config.clients
         self.give(*(text for it in clients for text in (f"pause {it}", f"drop * {it} -> * if any")))
+        if self.service == "paxos":
+            return yes_if(self._chosen_against_rival() == self.params["value"])
         (leader,) = self.leaders_with_majority()
-        log, place, op = list(self.state(leader).log), self.params["place"], self.params["op"]
-        if self.service == "raft":
-            return yes_if(any(it.term == self.params["era"] for it in log[place - 1 : place]))
+        place, op = self.params["place"], self.params["op"]
         if self.service == "multi-paxos":
-            request = op["client"], op["serial"]
-            return yes_if(any(it and (it.client, it.serial) == request for it in log[place - 1 : place]))
-        return yes_if(any(it.zxid == place for it in log))
+            self.give("join rival", f"request rival put y 0 at {leader}")
+            self.run()
+            value = list(self.state(leader).log)[place - 1]
+            return yes_if(value and (value.client, value.serial) == (op["client"], op["serial"]))
+        state = self.state(leader)
+        if self.service != "raft":
+            return yes_if(any(it.zxid == place for it in state.log))
+        place -= state.snapshot.last_included_index if state.snapshot else 0
+        if place < 1:  # a snapshot has it, or whatever has replaced it
+            return yes_if(state.sessions[op["client"]].serial >= op["serial"])
+        return yes_if(any(it.term == self.params["era"] for it in list(state.log)[place - 1 : place]))
+
+    def _chosen_against_rival(self):
+        """Return the value of the latest instance, once each server that does not know it has proposed another."""
+        decree = max(decree_of(self.state(name).promised) for name in self.nodes)
+        self.sim.advance(self.sim.now + LANDING_US)
+        for name in self.up:
+            if self.state(name).learned is None:
+                self.give(f"tell {name} propose late")
+                self.sim.advance(self.sim.now + self.span // 10)
+        self.run()
+        current = [self.state(it) for it in self.nodes if decree_of(self.state(it).promised) == decree]
+        (value,) = {s.learned for s in current if s.learned}
+        return value
 
     def electable(self):
         winners = [node for rule, node, _ in self.run() if rule == "become-leader"]
@@ -153,10 +176,10 @@ class Ending:
         return next(data["value"] for rule, _, data in self.run() if rule in ("free", "adopt"))
 
     def outcome(self):
-        ended = {txn for s in self.before.values() for txn in getattr(s, "in_doubt", ())}
+        ended = {self.params["txn"]} - {""}
         named = [(rule, data["txn"]) for rule, _, data in self.run() if "txn" in data]
         begun = [txn for rule, txn in named if rule == "begin" or rule.startswith("vote")]
-        (txn,) = ended or begun[:1] or list(self.before[self.nodes[0]].states)[-1:]
+        (txn,) = ended or begun[:1]
         states = {self.state(name).states.get(txn) for name in self.up} - {None}
         names = {frozenset("c"): "commit", frozenset("a"): "abort", frozenset("ac"): "split"}
         return names.get(frozenset(states), "blocked")

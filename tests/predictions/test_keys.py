@@ -24,7 +24,7 @@ QUESTIONS = {
     "raft": {"survives", "leader", "majority", "confirms", "write", "electable"},
     "zookeeper": {"survives", "leader", "majority"},
     "multi-paxos": {"survives", "leader", "majority", "confirms", "write"},
-    "paxos": {"value", "proposal", "wins", "replaced", "adopts"},
+    "paxos": {"survives", "value", "proposal", "wins", "replaced", "adopts"},
     "2pc": {"outcome", "commits", "learns"},
     "3pc": {"outcome", "commits"},
     "quorum": {"stores", "writable", "read"},
@@ -288,7 +288,7 @@ def test_a_read_that_is_cut_off_from_the_newest_value_does_not_blame_timing(ask)
     ("cooperative", "before", "faults", "reasons"),
     [
         (False, [], ["cut n1 -- n3"], {"learns.no", "commits.no"}),
-        (False, [], ["crash n2", "crash n4"], {"learns.coordinator", "commits.no", "missing"}),
+        (False, [], ["crash n2", "crash n4"], {"all-yes", "logged.commit", "missing"}),
         (False, [], ["crash n1", "restart n1"], {"logged.abort", "logged.commit"}),
         (False, ["drop every Commit n1 -> n3"], ["crash n1"], {"learns.no"}),
         (True, [], ["crash n1"], {"consults.no", "commits.no"}),
@@ -374,7 +374,7 @@ def test_what_a_new_ballot_must_propose_is_asked_while_messages_are_dropped(ask,
         ("raft", ["partition n1 n2 | n3 n4 n5"], "A partition separates n1, n2 from the rest."),
         ("raft", ["partition n1 n2 | n3 | n4 n5"], "The network is split: n1 n2; n3; n4 n5."),
         ("2pc", ["request c1 transfer 5"], "c1 requests a transfer."),
-        ("2pc", ["tell n2 refuse", "request c1 transfer 5"], "n2 will vote no."),
+        ("2pc", ["tell n2 refuse", "request c1 transfer 5"], "n2 votes no."),
         ("3pc", ["request c1 transfer 9000"], "The account has 5000 and must pay 9000."),
         ("quorum", ["request c1 put x 1 at n4"], "With W = 2, will n4 confirm"),
         ("2pc", ["crash n1 before save", "request c1 transfer 5"], "n1 will crash once the votes are in"),
@@ -448,7 +448,7 @@ def test_a_question_says_that_the_coordinator_has_restarted(ask):
 @pytest.mark.slow
 @pytest.mark.parametrize("latency", [None, "10ms"])
 @pytest.mark.parametrize("service", ["2pc", "3pc", "paxos", "quorum"])
-def test_of_single_messages_only_a_lost_vote_is_asked_about(ask, service, latency):
+def test_the_key_about_a_single_message_holds(ask, service, latency):
     start, asked_about = Timeline(config_of(service, latency=latency)), set()
     start.execute(
         "request c1 " + {"paxos": "propose red", "quorum": "put x 1"}.get(service, "transfer 10 at n1")
@@ -463,7 +463,7 @@ def test_of_single_messages_only_a_lost_vote_is_asked_about(ask, service, latenc
                 if asked := ask(line, [f"{verb} #{number}"]):
                     assert endings_of(line, asked) == {asked["truth"]}, (time, earlier, verb, message)
                     asked_about.add(message["type"])
-    assert asked_about == {"2pc": {"Prepare", "Vote"}, "3pc": {"CanCommit", "Vote"}}.get(service, set())
+    assert asked_about >= {"2pc": {"Vote", "Commit"}, "3pc": {"Vote", "PreCommit"}}.get(service, set())
 
 
 @pytest.mark.parametrize("command", ["timeout n2 silence", "link n1 -- n2 loss 1"])
@@ -481,16 +481,15 @@ def in_transfer(service, span):
 
 
 @pytest.mark.parametrize("service", ["2pc", "3pc"])
-def test_an_order_to_vote_no_is_asked_about_until_the_vote(ask, service):
+def test_an_order_to_vote_no_counts_until_the_vote(ask, service):
     asked = ask(line := in_transfer(service, 27_000), ["tell n2 refuse"])
     assert endings_of(line, asked) == {asked["truth"]} == {"abort"}
-    assert ask(in_transfer(service, 47_000), ["tell n2 refuse"]) is None
+    assert ask(in_transfer(service, 47_000), ["tell n2 refuse"])["truth"] == "commit"
 
 
-@pytest.mark.parametrize(
-    ("fault", "is_said"), [("cut n1 -- n2", True), ("partition n2 | n1 n3 n4 n5", False)]
-)
-def test_a_question_names_the_rule_where_asking_the_others_would_help(ask, fault, is_said):
-    asked = ask(in_transfer("2pc", 47_000), [fault])
-    assert asked["key"] == "learns"
-    assert any(it["key"] == "asks-coordinator" for it in asked["circumstances"]) == is_said
+def test_a_question_names_the_rule_where_asking_the_others_would_help(ask):
+    asked = ask(in_transfer("2pc", 47_000), ["cut n1 -- n2"])
+    assert "Participants do not ask each other." in asked["words"]["kept"]
+    asked = ask(in_transfer("2pc", 67_000), [*(f"drop Commit n1 -> {it}" for it in NODES[2:]), "crash n1"])
+    assert (asked["truth"], asked["reason"]) == ("blocked", "blocked.peer")
+    assert "if participants ask only the coordinator" in asked["words"]["text"]

@@ -29,19 +29,21 @@ const coordinator = pic => pic.option('coordinator') || pic.members[0];
 const participants = pic => pic.members.filter(id => id !== coordinator(pic));
 const isAway = (pic, id) => !pic.near(coordinator(pic)).includes(id);
 const isWhole = (_, pic) => !pic.members.some(id => isAway(pic, id));
-const txnOf = ({before}) => before.running.flatMap(({s}) => s.inDoubt ?? [])[0] ?? Object.keys(before.state(coordinator(before)).states).at(-1);
+const txnOf = ({before}) => before.all.flatMap(({s}) => s.inDoubt ?? [])[0] ?? flying(before, 'Prepare|CanCommit')[0]?.fields.txn ?? Object.keys(before.state(coordinator(before)).states).at(-1);
 const hasLogged = (pic, id, kind) => pic.state(id).log.some(it => it.kind === kind && it.txn === txnOf(pic));
 const gets = (pic, id, kind, type) => hasLogged(pic, id, kind) || flying(pic, type).some(m => m.dst === id && m.fields.txn === txnOf(pic));
 const getsPreCommit = (pic, id) => gets(pic, id, 'precommit', 'PreCommit');
 const getsDecision = (pic, id) => gets(pic, id, 'commit', 'Commit|DoCommit') || gets(pic, id, 'abort', 'Abort');
-const allGet = getsIt => (_, pic) => participants(pic).every(id => getsIt(pic, id));
+const allGet = getsIt => (_, pic) => participants(pic).filter(id => pic.runs(id)).every(id => getsIt(pic, id));
 const lack = getsIt => (p, pic) => !p.nodes.some(id => getsIt(pic, id));
 const isLost = (_, pic) => !pic.runs(coordinator(pic)) || Boolean(pic.view.nodes[coordinator(pic)].trap);
-const refuse = (p, pic) => p.nodes.every(id => pic.state(id).refusing);
-const wasSaving = (_, pic) => down(pic).every(id => !hasLogged(pic, id, 'yes'));
+const refuse = (p, pic) => p.nodes.every(id => pic.state(id).refusing || hasLogged(pic, id, 'abort'));
+const willVote = (pic, id) => flying(pic, 'Prepare|CanCommit|Vote').some(m => m.src === id || m.dst === id);
+const isCounted = (pic, id) => pic.state(coordinator(pic)).transactions[txnOf(pic)]?.yes.includes(id) || flying(pic, 'Vote').some(m => m.src === id) || (willVote(pic, id) && !isAway(pic, id));
 const isInDoubt = (pic, id) => pic.state(id).inDoubt?.length > 0;
 const doubted = pic => pic.running.flatMap(({s}) => s.inDoubt ?? [])[0];
-const hasCommit = (_, pic) => pic.state(coordinator(pic)).log.some(it => it.kind === 'commit' && it.txn === doubted(pic));
+const hasCommit = (_, pic) => hasLogged(pic, coordinator(pic), 'commit');
+const isBlocked = (p, pic) => !pic.option('cooperative') && (isLost(p, pic) || p.nodes.every(id => isAway(pic, id)));
 const not = claim => (...given) => !claim(...given);
 
 const keyOf = pic => flying(pic, 'QuorumRequest')[0].fields.command.key;
@@ -74,14 +76,10 @@ export const GIVEN = {
   untold: lack(getsDecision),
   unprepared: lack(getsPreCommit),
   funds: (p, pic) => p.balance < p.amount && pic.count(s => Object.values(s.accounts ?? {}).includes(p.balance)) > 0,
-  asked: (_, pic) => flying(pic, 'Prepare|CanCommit').length > 0,
-  uncounted: lack((pic, id) => pic.state(coordinator(pic)).transactions[txnOf(pic)].yes.includes(id)),
-  unsaved: wasSaving,
-  voted: allGet((pic, id) => hasLogged(pic, id, 'yes')),
-  'sent.w': allGet((pic, id) => hasLogged(pic, id, 'yes') && !getsPreCommit(pic, id) && !getsDecision(pic, id)),
+  uncounted: lack(isCounted),
+  counted: allGet(isCounted),
+  yes: (p, pic) => p.nodes.every(id => hasLogged(pic, id, 'yes') || willVote(pic, id)),
   'sent.p': allGet(getsPreCommit),
-  'sent.c': (_, pic) => participants(pic).some(id => gets(pic, id, 'commit', 'Commit|DoCommit')),
-  'sent.a': (_, pic) => participants(pic).some(id => gets(pic, id, 'abort', 'Abort')),
   'logged.commit': hasCommit,
   'logged.abort': not(hasCommit),
   replicas: (p, pic) => same(p.nodes, replicas(pic, p.key)),
@@ -116,13 +114,12 @@ export const REASONS = {
   'adopts.other': ['no', (p, pic) => reports(pic, p.nodes).at(-1).value === p.other],
   'commits.yes': ['yes', isWhole],
   'commits.no': ['no', (p, pic) => p.nodes.every(id => isAway(pic, id))],
-  'all-yes': ['commit', (p, pic) => isWhole(p, pic) && !pic.count(s => s.refusing)],
+  'all-yes': ['commit', (p, pic) => (isWhole(p, pic) && !pic.count(s => s.refusing)) || allGet((pic, id) => hasLogged(pic, id, 'yes') || willVote(pic, id))(p, pic)],
   missing: ['abort', lack((pic, id) => flying(pic, 'Vote').some(m => m.src === id))],
   refusing: ['abort', refuse],
-  uncovered: ['abort', isWhole],
-  unsaved: ['abort', wasSaving],
-  voted: ['commit', (p, pic) => p.nodes.every(id => hasLogged(pic, id, 'yes'))],
-  blocked: ['blocked', (p, pic) => isLost(p, pic) && !pic.option('cooperative')],
+  uncovered: ['abort', (p, pic) => p.nodes.every(id => Object.keys(pic.state(id).accounts).length)],
+  blocked: ['blocked', isBlocked],
+  'blocked.peer': ['blocked', (p, pic) => isBlocked(p, pic) && pic.runs(p.peer) && !p.nodes.includes(p.peer)],
   'learns.no': ['no', (p, pic) => !pic.near(p.node).includes(p.coordinator) && !pic.option('cooperative')],
   'consults.no': ['no', (p, pic) => pic.near(p.node).every(id => isInDoubt(pic, id))],
   'learns.coordinator': ['yes', (p, pic) => p.source === coordinator(pic) && pic.runs(p.source)],
@@ -130,12 +127,10 @@ export const REASONS = {
   'learns.unvoted': ['yes', (p, pic) => !pic.state(p.source).log.some(it => it.txn === doubted(pic))],
   'logged.commit': ['commit', hasCommit],
   'logged.abort': ['abort', not(hasCommit)],
-  told: ['commit abort', allGet(getsDecision)],
+  told: ['commit abort', allGet((pic, id) => getsDecision(pic, id) || !hasLogged(pic, id, 'yes'))],
   'alone.commit': ['commit', allGet(getsPreCommit)],
   'alone.abort': ['abort', (p, pic) => isLost(p, pic) && !flying(pic, 'PreCommit').length],
-  split: ['split', (_, pic) => new Set(participants(pic).map(id => getsPreCommit(pic, id))).size > 1],
-  'parted.split': ['split', lack(getsPreCommit)],
-  'parted.commit': ['commit', allGet(getsPreCommit)],
+  split: ['split', (p, pic) => !p.aborted.some(id => getsPreCommit(pic, id))],
   'stores.yes': ['yes', (p, pic) => p.have >= p.need && p.have <= pic.most(replicas(pic, p.key))],
   'stores.no': ['no', p => p.have < p.need],
   new: ['new', (p, pic) => oldOnes(p, pic) < p.need],

@@ -35,6 +35,7 @@ export function withStake(story, lens, stretch, isAlone) {
     const beats = withRest(all, told([verdict], before, {...more, isBeforeRetry: true}), retried, run);
     return ending(story, beats, told(fates, run));
   }
+  if (said?.params.txn) return withOutcome(story, told([said], run, more));
   const closing = said && !retried ? [...fates.filter(it => !isOf(said)(it)), said] : fates;
   return closing.length ? ending(story, withoutComeback(story, closing.length), told(closing, run, more)) : story;
 }
@@ -48,6 +49,7 @@ const told = (sentences, run, more = {}) =>
       params: {...params, ...more},
       phase: 'result',
       board: true,
+      txn: params.txn,
       ...(band && {band}),
     })),
     run,
@@ -63,6 +65,24 @@ function ending(story, beats, fates) {
     result: same(story.result),
     upshot: fates.at(-1) ?? same(story.upshot),
   };
+}
+
+/** The answer about a transfer takes the place of the last sentences that only say how it has ended.
+ * @param {WholeStory} story @param {Narration[]} answer @returns {WholeStory} */
+function withOutcome(story, [answer]) {
+  const {beats, conclusion} = story;
+  const isEnding = (/** @type {Narration} */ {key, params}) =>
+    params.txn === answer.txn && conclusion.some(it => it.key === key);
+  const count =
+    1 +
+    Math.max(
+      0,
+      beats.findLastIndex(it => !isEnding(it)),
+    );
+  const {from, to, client} = beats[count] ?? answer;
+  const last = {...answer, from, to, client};
+  const told = ending(story, beats.slice(0, count), [last]);
+  return {...told, result: told.result ?? last};
 }
 
 /** A retry leaves the board as if the entry had survived. So the story rests just before a leader appends it, and says what

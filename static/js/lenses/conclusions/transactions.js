@@ -3,6 +3,7 @@
 import {cutOffClients} from '../situations/telling.js';
 import {coordinatorOf, doubting, downWithout, outcomesOf} from '../situations/transactions.js';
 import {nodesOf} from '../stories/cues.js';
+import {ofTransfers} from './answers/transfers.js';
 import {afterOrder, noAnswer, plainAnswer, present, say, standingRules, stuck, whatWorks} from './saying.js';
 
 /** @typedef {import('../../figure/story/experiment.js').Experiment} Experiment */
@@ -90,6 +91,7 @@ function transactionFor(scene, {client, serial}) {
 
 /** @type {Conclusions} */
 export const commit = {
+  ...ofTransfers,
   transactionOf,
   question(experiment) {
     const txn = awaited(experiment);

@@ -1,7 +1,6 @@
 /** Asks a lens what can be predicted of an experiment. Only pages that ask such questions load this. */
 
-import {commit, ofLostVote} from './commit.js';
-import {ofArrangement} from './arranged.js';
+import {commit, outcome} from './commit.js';
 import {survival} from './entries.js';
 import {led, raft, zookeeper} from './leaders.js';
 import {paxos} from './paxos.js';
@@ -12,11 +11,10 @@ export const SHIPPED = {commit, led, paxos, quorum, raft, zookeeper};
 /** @param {import('../../figure/story/experiment.js').Experiment} experiment as it stands right after its commands
  * @returns {import('./cluster.js').Prediction|null} null where luck decides, or the lens has no questions */
 export function predictionOf(experiment) {
-  const {mishap, mishaps, timers, asks, faults} = experiment;
+  const {mishaps, timers, asks, faults} = experiment;
   const answer = experiment.conclusions.answer?.(experiment);
-  if (answer) return survival(answer);
-  if (mishap) return ofLostVote(experiment); // no other question is about a single message
-  if (mishaps.length || timers.length) return ofArrangement(experiment);
+  if (answer) return 'sides' in answer ? survival(answer) : outcome(answer, experiment);
+  if (mishaps.length || timers.length) return null; // no other question is about single messages or timers
   if (![...asks, ...faults].some(event => isInPicture(event, experiment))) return null;
   return experiment.lens.prediction?.(experiment, SHIPPED) || null;
 }

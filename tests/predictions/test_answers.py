@@ -1,0 +1,112 @@
+"""The answer about a write is checked with one copy of the run for each smallest majority, in which nobody
+hears the other servers. A write that is lost there stays lost when all are heard again under another leader."""
+
+from itertools import combinations, product
+from random import Random
+
+import pytest
+
+from app.sim.config import read_config
+from app.sim.evaluation import leader
+from app.sim.timeline import Timeline
+from tests.predictions.endings import Ending
+from tests.sweeping import sampled
+
+pytestmark = pytest.mark.ci
+
+CARRIERS = {"raft": "AppendEntries", "zab": "Proposal", "multi-paxos": "Accept", "paxos": "Accept"}
+FAULTS = ("crash", "two crashes", "partition", "silence")
+
+
+def under_way(service, size, seed):
+    """Return a run in which the copies of a write have just left, and its servers, their sender first."""
+    line = Timeline(read_config({"services": [service], "nodes": size, "clients": 1, "seed": seed}))
+    line.advance(1_500_000)
+    sender = "n1" if service == "paxos" else leader(line.sim.cluster).machine.name
+    line.execute("tell n1 propose red" if service == "paxos" else f"request c1 put x 8 at {sender}")
+
+    def has_left():
+        copies = (it for it in line.view()["messages"].values() if it["type"] == CARRIERS[service])
+        return any(it["fields"].get("entries", True) for it in copies)
+
+    while not has_left():
+        line.advance(line.time + 1_000)
+    others = [name for name in line.config.nodes if name != sender]
+    Random(seed).shuffle(others)
+    return line, [sender, *others]
+
+
+def arrangement(service, names, reached, fault):
+    """Return the commands by which the write reaches so many others, and the servers that are left."""
+    sender, *others = names
+    losses = [f"drop {CARRIERS[service]} {sender} -> {name}" for name in others[reached:]]
+    gone = [sender, others[0]] if fault in ("two crashes", "partition") and len(names) > 3 else [sender]
+    left = [name for name in names if name not in gone]
+    faults = {
+        "partition": [f"partition {' '.join(gone)} | {' '.join(left)}"],
+        "silence": [f"drop every * {sender} -> *"],
+    }
+    return losses + faults.get(fault, [f"crash {name}" for name in gone]), left
+
+
+def heard_only(line, asked, majority):
+    unheard = [name for name in line.config.nodes if name not in majority]
+    silences = [f"drop every * {name} -> *" for name in unheard]
+    return Ending(line.sim, line.config.services[0], asked["params"], silences)
+
+
+def under_another_leader(ending, holders):
+    """Return how it ends once all run and are heard, and those that had the write have tried to lead."""
+    ending.give("heal", *(f"restart {name}" for name in ending.nodes))
+    ending.give(*(f"timeout {name} election" for name in holders))
+    if ending.service != "paxos":
+        (old,) = ending.leaders_with_majority()
+        ending.give(f"crash {old}")
+    return ending.survives()
+
+
+@pytest.mark.parametrize(
+    ("service", "size", "fault"),
+    sampled(
+        [*product(CARRIERS, (3, 5, 7), FAULTS)],
+        [
+            ("raft", 5, "crash"),
+            ("zab", 3, "silence"),
+            ("multi-paxos", 5, "partition"),
+            ("paxos", 7, "two crashes"),
+        ],
+    ),
+)
+def test_the_answer_holds_for_every_majority(ask, service, size, fault):
+    need, truths = size // 2 + 1, set()
+    for reached in range(size):
+        line, names = under_way(service, size, seed=reached + 1)
+        commands, left = arrangement(service, names, reached, fault)
+        if fault == "partition":  # it would take the copies along
+            *losses, cut = commands
+            for text in losses:
+                line.execute(text)
+            line.advance(line.time + 25_000)
+            commands = [cut]
+        asked = ask(line, commands)
+        assert asked["key"] == "survives", commands
+        holders, endings = asked["params"]["nodes"], set()
+        for majority in combinations(left, need):
+            ending = heard_only(line, asked, majority)
+            endings.add(found := ending.survives())
+            assert (found == "yes") == any(name in holders for name in majority), (commands, majority)
+            if found == "no":
+                assert under_another_leader(ending, holders) == "no", (commands, majority)
+        assert endings == ({"yes", "no"} if asked["truth"] == "either" else {asked["truth"]}), commands
+        truths.add(asked["truth"])
+    assert truths == {"yes", "no", *["either"] * (len(left) > need)}
+
+
+@pytest.mark.parametrize("service", CARRIERS)
+def test_silence_leaves_one_ending(ask, service):
+    for unheard, truth in (1, "no"), (2, "yes"):
+        line, names = under_way(service, 5, seed=1)
+        commands, _ = arrangement(service, names, 1, "crash")
+        asked = ask(line, [*commands, f"drop every * {names[unheard]} -> * on {service}"])
+        assert asked["truth"] == truth
+        assert f"Nobody hears {names[unheard]}." in asked["words"]["kept"]
