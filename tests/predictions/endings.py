@@ -83,7 +83,7 @@ class Ending:
         return yes_if(self.leaders_with_majority())
 
     def survives(self):
-        """The clients are paused, so that no retry stands in for the write. Paxos and Multi-Paxos get a rival."""
+        """Clients are paused, so that no retry stands in for the write. Both kinds of Paxos get a rival."""
         clients = self.sim.config.clients
         self.give(*(text for it in clients for text in (f"pause {it}", f"drop * {it} -> * if any")))
         if self.service == "paxos":
@@ -104,7 +104,7 @@ class Ending:
         return yes_if(any(it.term == self.params["era"] for it in list(state.log)[place - 1 : place]))
 
     def _chosen_against_rival(self):
-        """Return the value of the latest instance, once each server that does not know it has proposed another."""
+        """Return the latest instance's value, once each server that does not know it has proposed."""
         decree = max(decree_of(self.state(name).promised) for name in self.nodes)
         self.sim.advance(self.sim.now + LANDING_US)
         for name in self.up:

@@ -1,5 +1,5 @@
 """The answer about a write is checked with one copy of the run for each smallest majority, in which nobody
-hears the other servers. A write that is lost there stays lost when all are heard again under another leader."""
+hears the other servers. What is lost there stays lost when all are heard again under another leader."""
 
 from itertools import combinations, product
 from random import Random

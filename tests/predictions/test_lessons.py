@@ -62,4 +62,4 @@ def test_a_demonstration_proposes_what_its_key_says(ask):
             value = asked["params"].get("value") or asked["params"]["chosen"]
             assert (proposed == value) == (kind != ("adopts", "no")), (seq, node, asked)
             seen.add(kind)
-    assert seen >= {("adopts", "yes"), ("adopts", "no")}
+    assert ("adopts", "yes") in seen

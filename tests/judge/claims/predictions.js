@@ -31,7 +31,7 @@ const isAway = (pic, id) => !pic.near(coordinator(pic)).includes(id);
 const isWhole = (_, pic) => !pic.members.some(id => isAway(pic, id));
 const txnOf = ({before}) => before.all.flatMap(({s}) => s.inDoubt ?? [])[0] ?? flying(before, 'Prepare|CanCommit')[0]?.fields.txn ?? Object.keys(before.state(coordinator(before)).states).at(-1);
 const hasLogged = (pic, id, kind) => pic.state(id).log.some(it => it.kind === kind && it.txn === txnOf(pic));
-const gets = (pic, id, kind, type) => hasLogged(pic, id, kind) || flying(pic, type).some(m => m.dst === id && m.fields.txn === txnOf(pic));
+const gets = (pic, id, kind, type) => hasLogged(pic, id, kind) || flying(pic, type).some(m => m.dst === id && m.fields.txn === txnOf(pic) && !pic.cut.has(`${m.src} ${id}`));
 const getsPreCommit = (pic, id) => gets(pic, id, 'precommit', 'PreCommit');
 const getsDecision = (pic, id) => gets(pic, id, 'commit', 'Commit|DoCommit') || gets(pic, id, 'abort', 'Abort');
 const allGet = getsIt => (_, pic) => participants(pic).filter(id => pic.runs(id)).every(id => getsIt(pic, id));
