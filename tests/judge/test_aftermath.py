@@ -43,9 +43,9 @@ def story(judge, service, script, **config):
         ("paxos", f"{RED}; crash n2; restart n2", "ask.restart.accepted paxos.unaware"),
         ("paxos", f"{RED}; crash n2; restart n2; timeout n2 learn", "paxos.prepares.inquires"),
         ("raft", f"{WRITE}; 200; pause n1; 2000; resume n1", "yields"),
-        ("2pc", f"{TRANSFER}; 50; crash n2; 300; restart n2", "commit.learned.committed"),
+        ("2pc", f"{TRANSFER}; 50; crash n2; 300; restart n2", "answer.logged.commit"),
         ("3pc", f"{TRANSFER}; 50; crash n2; 900; restart n2", "commit.learned.committed"),
-        ("2pc", f"pause n2; {TRANSFER}; 2000; resume n2", "commit.learned.aborted"),
+        ("2pc", f"pause n2; {TRANSFER}; 2000; resume n2", "answer.logged.abort"),
         ("paxos", f"{RED}; partition n4 | n1 n2 n3; {RED}; request c1 propose b at n4", "paxos.earlier"),
         ("quorum", "drop every QuorumReply * -> *; crash n1; restart n1", "rules"),
         ("quorum", "drop every QuorumReply * -> *; request c1 get x", "quorum.time-out"),
@@ -61,7 +61,7 @@ def story(judge, service, script, **config):
         (
             "2pc",
             f"{TRANSFER}; 50; crash n2; 99; crash n1; restart n2",
-            "ask.restart.in-doubt commit.blocked.peer",
+            "ask.restart.in-doubt answer.blocked.peer",
         ),
         ("2pc", f"{TRANSFER}; 50; crash n1; crash n2; 50; restart n1", "commit.aborted.some"),
         ("3pc", f"{TRANSFER}; 90; {ALL_DOWN}; 50; restart n2", "commit.blocked.restarted"),
@@ -170,7 +170,7 @@ def test_a_write_is_counted_among_the_voters_of_its_own_leader(judge):
 
 @pytest.mark.parametrize(
     ("meanwhile", "key"),
-    [("1", "entry.kept"), ("drop Proposal n4 -> *", "entry.lost"), ("500", "elected.majority-back")],
+    [("1", "answer.overlap"), ("drop Proposal n4 -> *", "answer.unseen"), ("500", "elected.majority-back")],
 )
 def test_zab_tells_what_became_of_a_write_when_its_majority_returns(judge, meanwhile, key):
     script = f"2000; crash n1; request c1 put x 1 at n4; 25; {meanwhile}; crash n4; 2000; restart n1"

@@ -108,7 +108,7 @@ def test_a_split_is_shown_with_its_sentence_after_many_later_transfers(browser):
     for _ in range(3):
         it.do("still")
     it.do("heal")
-    assert it.beats[-1] == "conclusion.commit.mixed"
+    assert it.beats[-1] == "conclusion.answer.split"
     assert board_in(browser)["about"] == split
 
 

@@ -65,7 +65,7 @@ def test_a_lagging_server_loses_despite_its_higher_id(judge):
 
 def test_an_acknowledged_entry_is_not_committed_a_second_time(judge):
     told = sentences(judge.judge(Detour("raft-survive", "write", "end", "crash n1")))
-    assert "entry.kept" in told
+    assert "answer.overlap" in told
 
 
 def test_a_failed_write_is_kept_only_where_reads_look(judge):
@@ -97,7 +97,7 @@ def test_a_decision_that_is_resent_in_vain_does_not_follow_the_next_transfer(jud
 
 def test_a_deleted_entry_that_was_retried_is_said_to_be_sent_again(judge):
     told = story(judge, "raft", "partition n1 n2 | n3 n4 n5", "request c1 put x 8 at n1", 3000, "heal")
-    assert told["entry.resent"]["op"]["value"] == "8"
+    assert told["answer.replaced"]["isResent"]
 
 
 def test_a_heal_says_that_it_completes_an_earlier_transfer(judge):

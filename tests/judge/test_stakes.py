@@ -84,7 +84,7 @@ def test_the_first_timer_decides_about_an_entry_on_one_follower(judge):
 
 @pytest.mark.parametrize("service", ["raft", "zab"])
 def test_a_returning_leader_loses_its_entry(judge, service):
-    ending = "x=8 was certain to be lost, because a later leader had already committed without it."
+    ending = "The first try of x=8 was certain to be lost, because a later leader had already committed without it."
     assert story(judge, service, CUT_OFF, WRITE, 3000, "heal")[-1] == ending
     assert story(judge, service, *reaching(0), "crash {0}", 3000, "restart {0}")[-1] == ending
 
@@ -115,7 +115,7 @@ def test_a_lost_vote_aborts_the_same_transfer(judge):
     told = story(judge, "2pc", transfer, 500, transfer, 50, "drop Vote n3 -> n1")
     assert told[0] == "A message from n3 to n1 is lost."
     assert told[1].startswith("No vote arrived from n3")
-    assert told[2].startswith("Transfer t2 is aborted")
+    assert told[2].startswith("The transfer was certain to abort, because n1 could get no vote from n3")
 
 
 def test_the_beat_of_a_no_has_its_rule(judge):

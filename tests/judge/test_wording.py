@@ -53,7 +53,7 @@ def judge():
         ("quorum", f"{CUT}; request c1 put x 1 at n4", "quorum.silent"),
         ("saga", f"crash n3; {TRANSFER}", "transfer.unfinished"),
         ("multi-paxos", f"crash n4; {WRITE}; 50; crash n1", "multi-paxos.chosen"),
-        ("2pc", f"{TRANSFER}; 70; {CUT}", "commit.blocked.committed"),
+        ("2pc", f"{TRANSFER}; 70; {CUT}", "answer.blocked"),
         ("3pc", f"{TRANSFER}; 70; {CUT}; 3000; crash n1; heal", "commit.mixed"),
         (
             "paxos",
@@ -72,7 +72,7 @@ def test_a_story_has_the_sentences_of_what_happened(judge, service, script, expe
 def test_of_two_deleted_entries_neither_seems_lost(judge):
     writes = "; ".join(f"request c1 put x {value} at n1; 3000" for value in (2, 3))
     told = story(judge, "raft", f"{WRITE}; 200; partition n1 | n2 n3 n4; {writes}; heal")
-    assert told.count("entry.resent") == 2
+    assert told[-2:] == ["entry.resent", "answer.replaced"]
 
 
 def test_no_vote_is_split_in_a_term_that_is_over(judge):
@@ -107,7 +107,7 @@ def test_a_lone_voter_is_named_instead_of_counted(judge):
     ("detour", "key"),
     [
         (Detour("base", "down", "end", "request c1 put x 14 at n1"), "quorum.stored.stand-ins"),
-        (Detour("2pc-blocks", "log", "start", "crash n2"), "commit.learned.committed"),
+        (Detour("2pc-blocks", "log", "start", "crash n2"), "answer.voted"),
         (Detour("snapshot", "marker", "end", "partition n1 | n2 n3"), "snapshot.lost"),
         (Detour("two-crashes", "says-no", "end", "partition n1 | n2 n3 n4"), "commit.informs"),
     ],

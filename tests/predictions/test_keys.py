@@ -350,11 +350,11 @@ BLUE_AT_ONE = ["crash n1", "drop every Promise n2 -> n3", "drop every Accept n3 
 @pytest.mark.parametrize(
     ("steps", "victims", "reason"),
     [
-        ([RED_AT_TWO], ["n1"], "adopts.none"),
-        ([RED_AT_TWO], ["n1", "n2"], "adopts.none"),
+        ([RED_AT_TWO], ["n1"], "survives.race"),
+        ([RED_AT_TWO], ["n1", "n2"], "survives.unseen"),
         ([RED_AT_TWO], ["n3"], "adopts.yes"),
         ([RED_AT_TWO, BLUE_AT_ONE], ["n2"], "adopts.yes"),
-        ([RED_AT_TWO, BLUE_AT_ONE], ["n3"], "adopts.other"),
+        ([RED_AT_TWO, BLUE_AT_ONE], ["n3"], "survives.unseen"),
         ([RED_AT_TWO, BLUE_AT_ONE], ["n4", "n5"], "minority"),
     ],
 )
@@ -439,7 +439,7 @@ def test_a_question_says_that_the_coordinator_has_restarted(ask):
     asked = ask(line, ["restart n1"])
     assert (
         asked["words"]["kept"]
-        == "n1 has just restarted. n1 has no commit on its disk. How will this transfer end? "
+        == "n1 has just restarted. n1 has no commit on its disk. How will this transfer end, if participants ask only the coordinator? "
         "A retry does not count."
     )
     assert asked["truth"] == "abort"

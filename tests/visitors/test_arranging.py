@@ -38,10 +38,10 @@ def test_undo_and_another_timer_give_the_other_ending(browser):
     it.run("timer.touch", holder)
     assert it.line.head == before
     assert it.finish().startswith(f"“store x=8” reaches only {holder}; {leader} crashes")
-    assert (it.beats[-1], it.ask("prediction")) == ("conclusion.entry.kept", "yes")
+    assert (it.beats[-1], it.ask("prediction")) == ("conclusion.answer.race.kept", "yes")
     it.run("hands.undo")
     it.run("timer.touch", others[0])
-    assert "x=8 was overwritten." in it.finish()
+    assert "This time x=8 is lost" in it.finish()
     assert it.ask("prediction") == "no"
 
 
@@ -62,7 +62,7 @@ def test_hidden_copies_are_lost_too(browser):
     it.visitor.look_for(0.5)
     it.lose("AppendEntries", *followers)
     it.run("node.click", leader)
-    assert "x=8 was lost" in it.finish()
+    assert "x=8 was certain to be lost" in it.finish()
     assert sum(text.startswith("drop") for text in it.visitor.given) >= 8
 
 
@@ -87,7 +87,7 @@ def test_a_proposal_that_stalls_a_majority_ends_with_its_fate(browser):
     it = asking(browser, "zookeeper", "Proposal")
     it.lose("Proposal", "n1", "n2", "n3")
     it.finish()
-    assert it.beats[-1] == "conclusion.entry.kept"
+    assert it.beats[-1] == "conclusion.answer.race.kept"
 
 
 def test_a_commit_that_reaches_one_follower_ends_with_its_fate(browser):
@@ -95,7 +95,7 @@ def test_a_commit_that_reaches_one_follower_ends_with_its_fate(browser):
     it.lose("Commit", "n1", "n2", "n3")
     it.run("node.click", "n5")
     it.finish()
-    assert it.beats[-1] == "conclusion.entry.kept"
+    assert it.beats[-1] == "conclusion.answer.overlap"
 
 
 def test_a_lost_answer_ends_with_its_request(browser):

@@ -75,7 +75,7 @@ def test_a_lost_vote_has_its_story_in_the_live_room(browser):
     it.visitor.look_for(0.5)
     vote = next(m for m in it.line.view()["messages"].values() if m["type"] == "Vote")
     it.do(("message.drop", vote["id"]))
-    assert it.beats == ["conclusion.ask.drop", "beat.commit.abort.silent", "conclusion.commit.aborted"]
+    assert it.beats == ["conclusion.ask.drop", "beat.commit.abort.silent", "conclusion.answer.missing"]
 
 
 def test_a_skipped_write_is_summed_up_by_its_answer_and_not_by_its_first_attempt(browser):

@@ -374,10 +374,10 @@ def test_acting_after_back_starts_a_branch(browser: Browser) -> None:
 @pytest.mark.parametrize(
     ("service", "beat", "result"),
     [
-        ("2pc", "commit.yes", "commit.blocked"),
+        ("2pc", "commit.yes", "answer.blocked"),
         ("2pc", "commit.commit.votes", "committed"),
-        ("3pc", "commit.yes", "commit.alone.aborted"),
-        ("3pc", "commit.precommit", "commit.alone.committed"),
+        ("3pc", "commit.yes", "answer.alone.abort"),
+        ("3pc", "commit.precommit", "answer.alone.commit"),
     ],
 )
 def test_a_crash_hits_the_moment_that_is_shown(
@@ -401,7 +401,7 @@ def test_a_cut_at_precommit_splits_the_decision_of_3pc(browser: Browser) -> None
     watch_until(visitor, "commit.precommit")
     visitor.look_for(1.5)
     visitor.look(control=("network.partition", [["n1", "n2", "n3"], ["n4", "n5"]]))
-    watch_until(visitor, "commit.mixed")
+    watch_until(visitor, "answer.split")
     assert visitor.untrue == {}
 
 
@@ -437,7 +437,7 @@ def test_the_crash_after_the_votes_hits_the_transfer_that_is_shown(browser, serv
     visitor.look("Crash the coordinator after the votes")
     visitor.look_for(30)
     assert visitor.given[asked:] == ["crash n1"]
-    results = {"2pc": "conclusion.commit.blocked", "3pc": "conclusion.commit.alone"}
+    results = {"2pc": "conclusion.answer.blocked", "3pc": "conclusion.answer.alone"}
     for side, told in zip(service.split(","), browser.draw(ask="beats"), strict=True):
         assert told.startswith(results[side]), "two actions that overlap are not compared"
     assert visitor.untrue == {}

@@ -89,7 +89,7 @@ def test_acting_in_the_past_says_where_the_old_future_is(browser: Browser) -> No
     assert visitor.look_until(lambda: "“Branch 2 of 2”" in "".join(visitor.page.notices), patience=2)
 
 
-@pytest.mark.parametrize(("service", "result"), [("2pc", "blocked"), ("3pc", "abort without n1")])
+@pytest.mark.parametrize(("service", "result"), [("2pc", "blocked"), ("3pc", "aborts without n1")])
 def test_a_crash_that_hits_an_earlier_transfer_is_told_of_that_one(
     browser: Browser, monkeypatch: pytest.MonkeyPatch, service: str, result: str
 ) -> None:

@@ -18,7 +18,7 @@ def browser():
 @pytest.mark.parametrize(
     ("service", "button", "point"),
     [
-        ("3pc", "cut-at-precommit", "conclusion.commit.mixed"),
+        ("3pc", "cut-at-precommit", "conclusion.answer.split"),
         ("3pc", "crash-after-precommit", "beat.commit.timeout-commits.safe"),
         ("multi-paxos", "interrupt-write", "beat.elects.reported"),
     ],
@@ -49,7 +49,7 @@ def test_the_next_transfer_is_set_apart_from_one_that_breaks_a_law(browser):
     watch_until(it.visitor, "ask.cut.side")
     it.visitor.look()  # the buttons follow in the next frame
     it.do("still")
-    assert it.beats[:2] == ["conclusion.commit.mixed", "beat.commit.ask"]
+    assert it.beats[:2] == ["conclusion.answer.split", "beat.commit.ask"]
     check(it)
 
 

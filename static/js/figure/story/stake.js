@@ -28,15 +28,15 @@ export function withStake(story, lens, stretch, isAlone) {
   const retried = isAlone ? fates.find(({params}) => params.retry) : undefined;
   const before = retried ? runUntil(retried.params.retry.time - 1) : run;
   const said = answer && inWords?.(answer, before);
-  const isOf = (/** @type {Sentence} */ one) => (/** @type {Sentence} */ it) => it.params.place === one.params.place;
   const more = {since: stretch.before.seq};
-  const verdict = retried && [...present(said), ...(stake?.(before) ?? [])].find(isOf(retried));
+  const verdict =
+    retried && [...present(said), ...(stake?.(before) ?? [])].find(({params}) => params.place === retried.params.place);
   if (retried && verdict) {
     const beats = withRest(all, told([verdict], before, {...more, isBeforeRetry: true}), retried, run);
     return ending(story, beats, told(fates, run));
   }
   if (said?.params.txn) return withOutcome(story, told([said], run, more));
-  const closing = said && !retried ? [...fates.filter(it => !isOf(said)(it)), said] : fates;
+  const closing = said && !retried ? inPlaceOfFate(fates, said) : fates;
   return closing.length ? ending(story, withoutComeback(story, closing.length), told(closing, run, more)) : story;
 }
 
@@ -65,6 +65,16 @@ function ending(story, beats, fates) {
     result: same(story.result),
     upshot: fates.at(-1) ?? same(story.upshot),
   };
+}
+
+/** The answer comes last, and replaces the sentence about its entry. An earlier retry looks the same on the board.
+ * @param {Sentence[]} fates @param {Sentence} answer @returns {Sentence[]} */
+function inPlaceOfFate(fates, answer) {
+  const own = fates.find(({params}) => params.place === answer.params.place);
+  return [
+    ...fates.filter(it => it !== own),
+    {...answer, params: {...answer.params, isResent: Boolean(own?.params.sender)}},
+  ];
 }
 
 /** The answer about a transfer takes the place of the last sentences that only say how it has ended.
