@@ -438,8 +438,8 @@ def test_a_question_says_that_the_coordinator_has_restarted(ask):
     line = settled("2pc", (["crash n1 before save", "request c1 transfer 5"], 200_000))
     asked = ask(line, ["restart n1"])
     assert (
-        asked["words"]["kept"]
-        == "n1 has just restarted. n1 has no commit on its disk. How will this transfer end, if participants ask only the coordinator? "
+        asked["words"]["kept"] == "n1 has just restarted. n1 has no commit on its disk. "
+        "How will this transfer end, if participants ask only the coordinator? "
         "A retry does not count."
     )
     assert asked["truth"] == "abort"

@@ -35,9 +35,29 @@ export function withStake(story, lens, stretch, isAlone) {
     const beats = withRest(all, told([verdict], before, {...more, isBeforeRetry: true}), retried, run);
     return ending(story, beats, told(fates, run));
   }
-  if (said?.params.txn) return withOutcome(story, told([said], run, more));
-  const closing = said && !retried ? inPlaceOfFate(fates, said) : fates;
-  return closing.length ? ending(story, withoutComeback(story, closing.length), told(closing, run, more)) : story;
+  if (!said || retried)
+    return fates.length ? ending(story, withoutComeback(story, fates.length), told(fates, run)) : story;
+  const closing = told(inPlaceOfFate(fates, said), run, more);
+  const beats = withoutComeback(story, closing.length);
+  const count = beats.findLastIndex((it, i) => !i || !isReplaced(it, said, story, run)) + 1;
+  // A transfer's ending is a state, which is told as soon as it holds.
+  const {from, to, client} = (said.params.txn && beats[count]) || closing[0];
+  const whole = ending(
+    story,
+    beats.slice(0, count),
+    closing.map(it => ({...it, from, to, client})),
+  );
+  return {...whole, result: whole.result ?? whole.upshot};
+}
+
+/** Whether the answer makes one of the last sentences needless: it says how the same transfer or instance has ended, or only that
+ * a client has not learned the outcome. @param {Narration} beat @param {Sentence} answer @param {WholeStory} story @param {Run} run */
+function isReplaced({key, params, phase}, answer, {conclusion}, run) {
+  const own = conclusion.find(it => it.key === key);
+  if (answer.params.txn) return Boolean(own) && params.txn === answer.params.txn;
+  const waits = run.sceneAt(run.end).waiting.some(({client}) => client === params.client);
+  const isOfInstance = own && answer.params.value && !params.client;
+  return phase.endsWith('result') && (waits || own?.outcome === 'unretried' || Boolean(isOfInstance));
 }
 
 /** @param {Sentence[]} sentences @param {Run} run at whose end they are told */
@@ -75,24 +95,6 @@ function inPlaceOfFate(fates, answer) {
     ...fates.filter(it => it !== own),
     {...answer, params: {...answer.params, isResent: Boolean(own?.params.sender)}},
   ];
-}
-
-/** The answer about a transfer takes the place of the last sentences that only say how it has ended.
- * @param {WholeStory} story @param {Narration[]} answer @returns {WholeStory} */
-function withOutcome(story, [answer]) {
-  const {beats, conclusion} = story;
-  const isEnding = (/** @type {Narration} */ {key, params}) =>
-    params.txn === answer.txn && conclusion.some(it => it.key === key);
-  const count =
-    1 +
-    Math.max(
-      0,
-      beats.findLastIndex(it => !isEnding(it)),
-    );
-  const {from, to, client} = beats[count] ?? answer;
-  const last = {...answer, from, to, client};
-  const told = ending(story, beats.slice(0, count), [last]);
-  return {...told, result: told.result ?? last};
 }
 
 /** A retry leaves the board as if the entry had survived. So the story rests just before a leader appends it, and says what

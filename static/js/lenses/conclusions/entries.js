@@ -4,6 +4,7 @@
  */
 
 import {epochOf, zxidText} from '../boards/zxids.js';
+import {shortPath} from '../requests.js';
 import {compare} from '../situations/paxos.js';
 import {isSameRequest} from '../stories/cues.js';
 import {commandText} from '../values.js';
@@ -103,8 +104,11 @@ export function fateOf(log, scene, entry) {
 /** @param {Log} log @param {Scene} scene @param {Entry} entry */
 const lossOf = (log, scene, entry) => (holdersOf(log, scene, entry).length ? 'lost' : 'gone');
 
-/** As sentences call it. @param {Entry} entry */
-export const nameOf = ({op, place}) => (op.body ? `zxid ${zxidText(place)}` : commandText(op));
+/** As sentences call it. A new znode has its name, as on its tag. @param {Entry} entry */
+export function nameOf({op, place}) {
+  if (!op.body) return commandText(op);
+  return op.body.txn === 'create' ? shortPath(op.body.path) : `zxid ${zxidText(place)}`;
+}
 
 /** The fates of the entries that were at stake in a run. @param {Log} log @param {Run} run @returns {Sentence[]} */
 export function entryFates(log, run) {

@@ -1,0 +1,111 @@
+"""An experiment ends on its answer, and one press leads to each other ending. The judge checks every frame."""
+
+import pytest
+
+from app.rooms import wire
+from app.sim.errors import Refused
+from tests.visitors.arranger import Arranger
+from tests.visitors.visitors import browsing
+from tests.visitors.what_ifs import CARRIERS, arranged, watched
+
+pytestmark = pytest.mark.ci
+
+OTHER_ENDING = ("hands.other-ending", None)
+
+
+@pytest.fixture(scope="module")
+def browser():
+    with browsing() as running:
+        yield running
+
+
+def offer(it: Arranger) -> str:
+    it.visitor.look_for(0.5)
+    return it.ask("otherEnding")
+
+
+def all_endings(it: Arranger) -> list[str]:
+    """Go on, and take each other ending that is offered. Return the last sentence of each story."""
+    stories = [watched(it.visitor, ("time.go", None))]
+    while words := offer(it):
+        stories.append(watched(it.visitor, OTHER_ENDING))
+        assert it.ask("title").endswith(words.removeprefix("What if "))
+        assert len(stories) <= 3
+    assert it.visitor.untrue == {}
+    return [story.beats[-1].removeprefix("conclusion.answer.") for story in stories]
+
+
+@pytest.mark.parametrize("service", CARRIERS)
+def test_a_write_on_one_other_server_gets_both_endings(browser, service):
+    endings = all_endings(arranged(browser, service, reached=1))
+    assert {"race.kept", "race.lost"} <= set(endings) <= {"race.kept", "race.lost", "race.open"}
+
+
+@pytest.mark.parametrize("service", CARRIERS)
+def test_a_safe_write_survives_again(browser, service):
+    assert all_endings(arranged(browser, service, reached=2)) == ["overlap", "overlap"]
+
+
+@pytest.mark.parametrize("service", ["raft", "paxos"])
+def test_a_write_that_reaches_no_other_server_has_one_ending(browser, service):
+    [ending] = all_endings(arranged(browser, service, reached=0))
+    assert ending.startswith("unseen")
+
+
+def test_the_other_ending_is_offered_only_at_the_answer_and_undone_like_any_action(browser):
+    it = arranged(browser, "raft", reached=1)
+    it.run("time.go")
+    assert offer(it) == ""
+    it.run("story.result")
+    assert offer(it).startswith("What if nobody hears n")
+    assert it.line.view()["network"]["rules"] == [], "only a copy has been tried"
+    watched(it.visitor, OTHER_ENDING)
+    assert len(it.line.view()["network"]["rules"]) == 1
+    it.run("hands.undo")
+    assert (it.ask("mode"), it.line.view()["network"]["rules"]) == ("arranging", [])
+
+
+def test_a_large_button_has_an_other_ending_too(browser):
+    it = Arranger(browser, "zab")
+    it.run("story.speed", "read")
+    it.do("interrupt-write")
+    assert offer(it) == "What if nobody hears n2?"
+    story = watched(it.visitor, OTHER_ENDING)
+    assert story.said[-1].startswith("This time /hello#1 is lost")
+    assert it.ask("title").endswith("reaches only n2, and n5 crashes, and nobody hears n2?")
+    assert it.visitor.untrue == {}
+
+
+@pytest.mark.parametrize("service", CARRIERS)
+@pytest.mark.parametrize("repair", ["node.hear", "heal"])
+def test_a_server_that_nobody_hears_is_heard_again(browser, service, repair):
+    it = Arranger(browser, service)
+    it.run("story.speed", "read")
+    first = it.servers[0]
+    story = watched(it.visitor, ("node.silence", first))
+    assert story.said[0] == f"From now on, all messages from {first} are lost."
+    assert any(key.startswith("conclusion.elected") for key in story.beats) == (service != "paxos")
+    assert "heal" in it.visitor.page.names.values()
+    it.do("heal" if repair == "heal" else (repair, first))
+    assert it.line.view()["network"]["rules"] == []
+    assert it.visitor.untrue == {}
+    print(story.said, it.visitor.said[-5:])
+
+
+@pytest.mark.parametrize(
+    ("later", "commands"),
+    [
+        (0, ("crash n9",)),
+        (0, ("speed 2",)),
+        (0, ("no such command",)),
+        (10_000_000, ("crash n1",)),
+        (None, ("crash n1",)),
+    ],
+)
+def test_a_copy_is_refused_what_the_room_would_be(browser, later, commands):
+    it = Arranger(browser, "raft")
+    room, line = it.visitor.room, it.line
+    branch = room.audience.branch_shown_to(it.visitor.viewer).id
+    at = None if later is None else wire.At(branch, line.head, line.time + later)
+    with pytest.raises(Refused):
+        room.ask(it.visitor.viewer, wire.Ahead(1, ("raft",), 1_000, at=at, commands=commands))
