@@ -77,3 +77,29 @@ test('of a transcript, only the commands run', () => {
   ])
     assert.deepEqual(commandsIn(text).commands, commands);
 });
+
+const QUEUE = [0, 1, 2].map(n => `/election/n-000000000${n}`);
+/** A tree with /config, and a queue of these ephemeral znodes. */
+const treeOf = paths =>
+  versionOf(9, [
+    ...['/', '/config', '/election'].map(path => znodeAt(path)),
+    ...paths.map((path, i) => znodeAt(path, {owner: i + 1, czxid: i + 1})),
+  ]);
+
+test('a story about a znode of a queue also shows the next one, before and after its deletion', () => {
+  for (const left of [QUEUE, QUEUE.slice(1)]) {
+    const browsing = new Browsing();
+    browsing.follow({...after(1, QUEUE[0]), tree: treeOf(left)}, 1);
+    assert.deepEqual([...new Set(browsing.wanted)], [QUEUE[1], QUEUE[0]]);
+  }
+});
+
+test('a visitor who arrives between stories sees what clients use, until the first touch', () => {
+  const model = {recent: [], tree: treeOf(QUEUE), watches: [{path: '/config'}]};
+  const browsing = new Browsing();
+  browsing.follow(model, 1);
+  assert.deepEqual(browsing.wanted, ['/config', ...QUEUE]);
+  browsing.hold(2);
+  browsing.follow(model, 3);
+  assert.deepEqual(browsing.wanted, []);
+});

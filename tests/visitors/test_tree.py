@@ -161,6 +161,19 @@ def test_the_second_hand_over_tells_only_its_cause_and_its_result(browser: Brows
 
 
 @pytest.mark.ci
+def test_the_second_hand_over_is_short_after_the_first_was_skipped(browser: Browser) -> None:
+    visitor = arrive(browser, speed="read")
+    for _ in range(3):
+        story(visitor, button("queue"))
+    earlier = visitor.page.action
+    visitor.look(control=button("release"))
+    assert visitor.look_until(lambda: visitor.page.action not in (None, earlier), 10)
+    visitor.look(control=("story.skip", None))
+    assert visitor.look_until(lambda: visitor.page.is_over, 2)
+    assert seconds_of(visitor, button("release")) < 2
+
+
+@pytest.mark.ci
 def test_nobody_waits_for_a_sentence_that_was_read_before(browser: Browser) -> None:
     visitor = arrive(browser, nodes=5, speed="read")
     assert [seconds_of(visitor, button("queue")) for _ in range(4)][-1] < 2

@@ -30,6 +30,10 @@ import {otherEndingOf} from '../../static/js/room/hands/other-ending.js';
 import {loadQuestion, questionOf} from '../../static/js/figure/story/question.js';
 import {predictionFor} from '../../static/js/figure/story/prediction.js';
 import {shotOf} from '../../static/js/figure/stage/shot.js';
+import {boardShapes} from '../../static/js/figure/board/draw.js';
+import {boardForShot} from '../../static/js/figure/board/for-shot.js';
+import {needsOf} from '../../static/js/figure/board/needs.js';
+import {divideQuiet} from '../../static/js/figure/board/parts.js';
 import {briefBoard} from '../../static/js/lenses/boards/brief.js';
 import {Moment} from '../../static/js/lenses/boards/moment.js';
 import {Scene} from '../../static/js/lenses/situations/scene.js';
@@ -153,6 +157,18 @@ function figure(ctx) {
 /** The same board in the quiet view. */
 const brief = ctx => briefBoard(figure(ctx).board, ctx.i18n);
 
+/** What the quiet board draws on a laptop and on a phone: its title, and its columns that are not folded. */
+function drawn(ctx) {
+  const [shot, {board: whole}] = [shotOf(ctx, ctx.playhead.shown), figure(ctx)];
+  const board = boardForShot(whole, shot, ctx.i18n, true);
+  return [{w: 1366, h: 500, top: 40, type: 18}, {w: 390, h: 460, top: 34, type: 14}].map(stage => {
+    const area = divideQuiet(stage, board.rows.length, 'ring', needsOf(board)).board;
+    const {grid} = boardShapes(board, area, stage.type, ctx.i18n);
+    const cellsOf = key => Object.fromEntries(board.rows.flatMap(({id, cells}) => (cells[key] ? [[id, cells[key]]] : [])));
+    return {title: board.title, columns: grid.columns.map(({column}) => ({...column, cells: cellsOf(column.key)}))};
+  });
+}
+
 /** The journey of the latest *Create a znode*. */
 const journey = ({store}) =>
   journeyOf(store, store.range(1, store.head).findLast(e => sends(e, 'Call') && e.body[2].operation.path === '/hello-').seq);
@@ -209,7 +225,7 @@ const misplaced = ctx => [...(visitor.order ??= new OrderJudge(ctx)).wrong];
 
 /** @type {Visitor} */ let visitor;
 /** What is asked of the page besides a picture. */
-const ANSWERS = {brief, ...tryIt, beats, why, controls, look, copies, cost, blocked, figure, journey, misplaced, touchable, waits, timers, mode, isAtRest, tab, asQuietRoom, prediction, otherEnding, title};
+const ANSWERS = {brief, drawn, ...tryIt, beats, why, controls, look, copies, cost, blocked, figure, journey, misplaced, touchable, waits, timers, mode, isAtRest, tab, asQuietRoom, prediction, otherEnding, title};
 for await (const line of createInterface({input: process.stdin})) {
   const frame = JSON.parse(line);
   if (frame.enter) visitor = await Visitor.enter(frame.enter, frame.show);

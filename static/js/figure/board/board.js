@@ -3,19 +3,15 @@
 
 import {isAnnouncing} from '../../core/announcer.js';
 import {svg} from '../../core/dom.js';
-import {briefBoard, withoutRemarks, withoutTally} from '../../lenses/boards/brief.js';
 import {MOST_COLUMNS} from '../../lenses/boards/logs.js';
 import {Moment} from '../../lenses/boards/moment.js';
-import {paleBoard} from '../../lenses/boards/pale.js';
-import {pointedBoard} from '../../lenses/boards/pointed.js';
 import {slotsOf} from '../../lenses/boards/slots.js';
-import {sparingBoard} from '../../lenses/boards/sparing.js';
 import {isNamed, namesNotes, phasesIn} from './names.js';
 import {CloseUp} from './closeup.js';
 import {boardShapes} from './draw.js';
 import {Following} from './following.js';
+import {boardForShot} from './for-shot.js';
 import {withHead} from './heads.js';
-import {withLitCells} from './lighting.js';
 import {phaseShapes} from './phases.js';
 import {drawShapes} from './shapes.js';
 import {BoardText} from './text.js';
@@ -108,17 +104,7 @@ export class BoardFigure {
   /** @param {NonNullable<BoardFigure['last']>} last @param {boolean} moves */
   drawPicture({found, parts: {board: area, ring}, type}, moves) {
     const {i18n, shot} = this.ctx;
-    const isBrief = ring && shot?.board === 'brief';
-    const whole =
-      found && (shot?.board === 'sparing' || (shot?.isStep && !ring))
-        ? sparingBoard(found.board, shot.repeated ?? [], shot.outlined, shot.topics)
-        : found?.board;
-    const counted = ring ? shot?.slots?.node : undefined;
-    const told = whole && shot?.leavesRemarks ? withoutTally(withoutRemarks(whole), counted) : whole;
-    const plain = told && area && (isBrief ? briefBoard(told, i18n, shot.isBoardAside) : told);
-    const pointed = plain && isBrief && shot.isStep ? pointedBoard(plain, told, shot) : plain;
-    const lit = pointed && told && shot?.cells ? withLitCells(pointed, told, shot) : pointed;
-    const board = lit?.isBrief && shot ? paleBoard(lit, shot) : lit;
+    const board = found && area && boardForShot(found.board, shot, i18n, Boolean(ring));
     const phases =
       found && area && shot?.hasPhases !== false
         ? phaseShapes(found.operation, found.isPale, area, type, phasesIn(shot?.outlined ?? []))

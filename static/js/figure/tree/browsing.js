@@ -1,8 +1,10 @@
 /** What a visitor has made of the tree on this page, and what the run may change of that. It outlasts a change of tabs. */
 
+import {parentOf} from '../zookeeper-values.js';
 import {Folds} from './listing.js';
 import {nameOfSession} from './model.js';
-import {pathsOf, znodesOf} from './znodes.js';
+import {indexOf} from './rows.js';
+import {numberOf, pathsOf, queueAt, znodesOf} from './znodes.js';
 
 /** @import {Ctx} from '../../types.js' */
 /** @import {Model} from './model.js' */
@@ -11,6 +13,15 @@ import {pathsOf, znodesOf} from './znodes.js';
 const NEW_STORY_MS = 10_000;
 /** The facts that are about a znode's children. */
 const ABOUT_CHILDREN = ['listed', 'watches.child'];
+
+/** The znode that waits behind this one in a queue, also if this one has been deleted. @param {Model} model @param {string} path */
+function successorOf({tree}, path) {
+  const queue = numberOf(path) ? queueAt(znodesOf(tree), parentOf(path)) : [];
+  return queue.find(it => numberOf(it.path) > numberOf(path))?.path ?? [];
+}
+
+/** The znodes that clients watch or own, the latest owned one last. @param {Model} model */
+const pathsInUse = ({tree, watches}) => [...watches.map(({path}) => path), ...indexOf(znodesOf(tree)).owned];
 
 export class Browsing {
   folds = new Folds();
@@ -36,10 +47,12 @@ export class Browsing {
     this.wanted = paths;
   }
 
-  /** Reveals what a new fact and its cause are about, unless the visitor holds the view. @param {Model} model @param {number} nowMs */
-  follow({recent}, nowMs) {
-    const facts = recent.filter(({paths}) => paths.length);
+  /** Reveals what a new fact and its cause are about, and who is next in their queue, unless the visitor holds the view.
+   * A visitor who arrives between stories sees the znodes that are in use. @param {Model} model @param {number} nowMs */
+  follow(model, nowMs) {
+    const facts = model.recent.filter(({paths}) => paths.length);
     const fact = facts.at(-1);
+    if (!fact && !this.lastActiveMs && !this.wanted.length) this.beginAt(pathsInUse(model));
     const id = `${fact?.time} ${fact?.kind} ${fact?.paths[0]}`;
     if (!fact || id === this.lastFact) return;
     if (nowMs - this.lastActiveMs > NEW_STORY_MS) this.isHeld = false;
@@ -47,7 +60,13 @@ export class Browsing {
     if (this.isHeld) return;
     this.pinned = '';
     if (ABOUT_CHILDREN.includes(fact.kind)) this.folds.set(fact.paths[0], true);
-    this.reveal([facts.findLast(({isCause}) => isCause) ?? fact, fact].map(({paths}) => paths[0]));
+    const paths = [facts.findLast(({isCause}) => isCause) ?? fact, fact].map(({paths}) => paths[0]);
+    this.reveal([...paths.flatMap(path => successorOf(model, path)), ...paths]);
+  }
+
+  /** Large folders stay folded. @param {string[]} paths */
+  beginAt(paths) {
+    if (paths.length) this.wanted = paths;
   }
 
   /** The latest znode that a client has created since the last call, or ''. @param {Model} model @param {string} [client] */
