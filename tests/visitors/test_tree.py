@@ -168,7 +168,7 @@ def test_the_second_hand_over_is_short_after_the_first_was_skipped(browser: Brow
     earlier = visitor.page.action
     visitor.look(control=button("release"))
     assert visitor.look_until(lambda: visitor.page.action not in (None, earlier), 10)
-    visitor.look(control=("story.skip", None))
+    visitor.look(control=("story.result", None))
     assert visitor.look_until(lambda: visitor.page.is_over, 2)
     assert seconds_of(visitor, button("release")) < 2
 

@@ -159,8 +159,8 @@ const brief = ctx => briefBoard(figure(ctx).board, ctx.i18n);
 
 /** What the quiet board draws on a laptop and on a phone: its title, and its columns that are not folded. */
 function drawn(ctx) {
-  const [shot, {board: whole}] = [shotOf(ctx, ctx.playhead.shown), figure(ctx)];
-  const board = boardForShot(whole, shot, ctx.i18n, true);
+  const quiet = Object.create(ctx, {layers: {value: {isQuiet: true}}});
+  const board = boardForShot(figure(quiet).board, shotOf(quiet, ctx.playhead.shown), ctx.i18n, true);
   return [{w: 1366, h: 500, top: 40, type: 18}, {w: 390, h: 460, top: 34, type: 14}].map(stage => {
     const area = divideQuiet(stage, board.rows.length, 'ring', needsOf(board)).board;
     const {grid} = boardShapes(board, area, stage.type, ctx.i18n);

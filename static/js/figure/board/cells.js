@@ -190,8 +190,10 @@ export function footShapes({line, remark, isBrief}, grid) {
   const left = card.left + 0.6 * type;
   const beside = Math.max(left, ...columns.map(one => one.x + one.width)) + textWidth(remark?.text ?? '', type) + type;
   const right = Math.min(card.right - 0.6 * type, isBrief && !remark?.sub ? beside : Infinity);
+  const hasLogEnds = grid.rows.some(({row}) => endsEarlier(row, columns)); // whose words stand over the folds
   const after =
-    columns.find(({column}) => column.key === line?.after) ?? folds.find(({last}) => line && last === line.after);
+    columns.find(({column}) => column.key === line?.after) ??
+    folds.find(({last}) => line && !hasLogEnds && last === line.after);
   const isFaded = isBrief && after && (!('column' in after) || after.column.isFaded);
   const x = after ? after.x + after.width : 0;
   const whole = [remark?.text, remark?.sub].filter(Boolean).join(' ');

@@ -10,9 +10,8 @@ import {MAX_FRAME_MS} from '../../core/frame-timing.js';
 import {leaders} from '../../core/leaders.js';
 import {markOf} from '../../core/pending.js';
 import {share} from '../../core/reduce.js';
-import {cardWords} from './cards.js';
 import {quietColour} from './cargo.js';
-import {carriesStake, withoutLostCopies} from './carried.js';
+import {crossPlace, saidBy, withoutLostCopies} from './said.js';
 import {wayBetween} from './detours.js';
 import {endOf, Fading, isResent, messageBeforeDrop, requestOf, rulesBehind} from './effects.js';
 import {Flights} from './flights.js';
@@ -21,13 +20,13 @@ import {lostFigures} from './lost.js';
 import {inFocus, measures} from './measures.js';
 import {flyingMessages, isRoomPicture} from './model.js';
 import {isIdle} from './weight.js';
-import {calmed, MOST_READ, planPills, sampleOf, withTransaction, withType} from './pills.js';
+import {calmed, MOST_READ, planPills, sampleOf} from './pills.js';
 import {relevantOf} from './relevant.js';
 import {boundsOf, Sheet} from './sheet.js';
 import {Stamps} from './stamps.js';
 import {wordedIn} from './step.js';
 import {timerSpots} from './touchable.js';
-import {along, clearOf, crownsOf, dotAt, freePlace, lengthOf, placeAt} from './tracks.js';
+import {clearOf, crownsOf, dotAt, freePlace, lengthOf, placeAt} from './tracks.js';
 import {drawTrails, measureTrails} from './trails.js';
 import {isSeparated, wallAt, wallsOf} from './wall.js';
 
@@ -177,16 +176,18 @@ export class Messages {
     const lessonRests = shot?.since !== undefined && !playing && !shot.isArranging;
     const isStep = shot?.isStep && !shot.isArranging;
     const calm = lessonRests && !measures(this.ctx, 'losses') ? calmed(all) : all;
-    const wordy = isStep ? wordedIn(all, shot, view, id => playing && pills.has(id)) : withoutLostCopies(calm);
-    const needsSample = lessonRests && !followed && !box.bare && wordy.every(({dead}) => dead && !isStep);
-    if (needsSample) wordy.push(...sampleOf(figures, m => this.wordsOf(m)));
+    const worded = isStep ? wordedIn(all, shot, view, id => playing && pills.has(id)) : calm;
+    const needsSample = lessonRests && !followed && !box.bare && worded.every(({dead}) => dead && !isStep);
+    if (needsSample) worded.push(...sampleOf(figures, m => this.wordsOf(m)));
     const hasWords = (/** @type {Figure} */ {m, words, glyph}) => words || glyph.card || this.wordsOf(m);
-    wordy.push(...figures.filter(figure => figure.id === shot?.message && hasWords(figure)));
+    worded.push(...figures.filter(figure => figure.id === shot?.message && hasWords(figure)));
+    const wordy = shot?.isArranging || shot?.lost ? withoutLostCopies(worded) : worded;
+    for (const one of worded) if (one.mark === 'drop' && !wordy.includes(one)) Object.assign(one, crossPlace(one));
     const rest = playing || !wordy.length ? '' : JSON.stringify([time, shot?.isArranging || written()]);
     const isSame =
       wordy.length === said.length && wordy.every(({m, stop}, i) => m === said[i].m && stop === said[i].stop);
     if (!isSame || this.txn !== this.plan.txn || (rest && rest !== this.plan.rest)) {
-      const now = wordy.map(figure => this.saidBy(figure, playing));
+      const now = wordy.map(figure => saidBy(figure, this, playing));
       const around = now.length
         ? {
             written: [...written(), ...(this.restsWithTargets ? timerSpots(this.ctx, box) : [])],
@@ -206,25 +207,6 @@ export class Messages {
       figure.pill = this.plan.pills.get(figure.id);
       if (figure.pill) figure.centre = placeAt(figure.pill, figure.at);
     }
-  }
-
-  /** In a story, a message that carries the thing at stake looks like its tag.
-   * @param {Figure} figure @param {boolean} playing @returns {import('./pills.js').Said} */
-  saidBy({m, l, words, glyph: {reply, color, card}, at, stop, x, y, left, dead}, playing) {
-    const {shot} = this.ctx;
-    const [isBeats, isArranging] = [m.id === shot?.message, shot?.isArranging];
-    const tag = shot?.isQuiet && !shot.isDirected && !reply && carriesStake(m, shot.stake) ? shot.stake?.name : '';
-    const isCard = card && this.hasCards && (isBeats || (shot?.isStep && !isArranging));
-    const own = withType(withTransaction(words || this.wordsOf(m), m, this.txn), shot?.namesMessages ? m.type : '');
-    return {
-      ...{m, l, reply, color, at, stop, dead, isTag: Boolean(tag), words: isCard ? cardWords(card) : tag || own},
-      isMain: isBeats && !isArranging,
-      pale: !words && !isBeats,
-      isOfWave: shot?.isQuiet && shot.since !== undefined,
-      isTouchable: isArranging || Boolean(shot?.lost),
-      dot: m.held && at < stop ? along(l, stop) : {x, y},
-      fades: left < (playing ? 0.6 : 0.3),
-    };
   }
 
   /** Whether timers can be touched now, or when the present sentence waits. */

@@ -22,10 +22,11 @@ export function commandWords(label, {t}) {
 const MAX_KEY_CHARS = 8,
   MAX_VALUE_CHARS = 8;
 
-/** @param {unknown} value @param {number} most */
+/** Without its middle, because values often differ only at their ends. @param {unknown} value @param {number} most */
 function shortened(value, most) {
   const characters = [...String(value)];
-  return characters.length > most ? `${characters.slice(0, most - 1).join('')}…` : characters.join('');
+  if (characters.length > most) characters.splice(most / 2, characters.length - most + 1, '…');
+  return characters.join('');
 }
 
 /** An entry as its tag, its message and the brief board spell it: `x=8`, or the path of a new znode.

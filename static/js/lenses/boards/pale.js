@@ -30,7 +30,7 @@ function withUnlitRoutine(board) {
 }
 
 /** The entry at stake looks like its tag, and needs a frame only where it is compared with other entries. Without a thing at
- * stake, conflicts and the request that is followed keep their colour.
+ * stake, conflicts keep their colour, and so does the request that is followed, until all know its outcome.
  * @param {Board} board @param {Emphasis} shot @returns {Board} */
 function paleLogs(board, {stake, isStep}) {
   const isAtStake = (/** @type {string} */ id, /** @type {string} */ key) =>
@@ -42,17 +42,14 @@ function paleLogs(board, {stake, isStep}) {
   const isNamed = (cell, key) => {
     const column = board.columns.find(it => it.key === key);
     if (cell.lit || cell.look === 'doomed' || column?.named) return true;
-    return isStep || (!stake && Boolean(column?.lit || column?.hasConflict));
+    const isOpen = column?.lit && board.rows.some(({cells}) => cells[key]?.look !== 'solid');
+    return isStep || (!stake && Boolean(isOpen || column?.hasConflict));
   };
   const pale = withCells(board, (cell, key, id) => {
     if (!isAtStake(id, key)) return isNamed(cell, key) && !cell.isFaded ? cell : greyed(cell);
-    return {
-      ...cell,
-      isFaded: false,
-      isAtStake: true,
-      paint: stake?.tags[id]?.colour,
-      lit: cell.lit && (isCompared || isStep),
-    };
+    const {text = cell.text, colour: paint} = stake?.tags[id] ?? {};
+    const words = {text, brief: cell.brief?.replace(cell.text, () => text)}; // a second try has its own name
+    return {...cell, ...words, paint, isFaded: false, isAtStake: true, lit: cell.lit && (isCompared || isStep)};
   });
   const columns = board.columns.map(column => {
     const cells = pale.rows.flatMap(row => row.cells[column.key] ?? []);

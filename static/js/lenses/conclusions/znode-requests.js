@@ -1,6 +1,7 @@
 /** What comes of a ZooKeeper client's write, or of its request for the lock. */
 
-import {SEQUENCE_NUMBER, WRITES, errorName, shortPath} from '../requests.js';
+import {bodyOf, sends} from '../../core/events.js';
+import {SEQUENCE_NUMBER, SEQUENTIAL, WRITES, errorName, shortPath, shortPrefix} from '../requests.js';
 import {majority} from '../situations/leaders.js';
 import {votersOf} from '../situations/zab.js';
 import {say} from './saying.js';
@@ -50,6 +51,13 @@ function laterAnswers(experiment, client, mine) {
   return answers.slice(Math.min(requests.length, answers.filter(({time}) => time < broken).length) + unsent.length);
 }
 
+/** A sequential znode is spelled as in the picture. @param {string} request @param {Experiment} experiment */
+function spelled(request, {events}) {
+  const calls = events.flatMap(e => (sends(e, 'Call') ? bodyOf.send(e).fields.operation : []));
+  const numbered = calls.find(it => it?.flags & SEQUENTIAL && request.endsWith(` ${it.path}`));
+  return numbered ? `create ${shortPrefix(numbered.path)}` : request;
+}
+
 /** What has come of a write, from a button, the explorer or the shell. @param {Experiment} experiment @param {string} client
  * @param {Mine} mine @param {string} leaderId */
 export function written(experiment, client, mine, leaderId) {
@@ -64,7 +72,7 @@ export function written(experiment, client, mine, leaderId) {
   if (!asked) return isLineOver ? say('zookeeper.unchanged', {client}) : null;
   if (!answer)
     return mine('server-silent').length || mine('server-hung-up').length
-      ? lost(experiment, client, asked, leaderId)
+      ? lost(experiment, client, spelled(asked, experiment), leaderId)
       : null;
   const {request, error, zxid} = answer.data;
   const log = scene.members.flatMap(id => scene.state(id).log ?? []);
