@@ -1,11 +1,13 @@
-"""Seconds on the wall from the press of each button under the picture to its conclusion, in the room in which
-most people meet each protocol. Pages and rooms share a clock, so a busy machine changes nothing."""
+"""Seconds on the wall from the press of each button under the picture to its story's last sentence, in the
+room in which most people meet each protocol; and from *Go on* to an experiment's answer, and to its other
+endings. Pages and rooms share a clock, so a busy machine changes nothing."""
 
 from __future__ import annotations
 
 import sys
 from collections import defaultdict
 from collections.abc import Iterator
+from itertools import product
 from statistics import median
 
 from benchmarks.measure import Ratio
@@ -13,10 +15,12 @@ from protocols.registry import PROTOCOLS
 from tests.visitors.test_invitations import SETTLED, enter
 from tests.visitors.visitors import Browser, Visitor, browsing
 from tests.visitors.walk import Pressed, possible, press, walk
+from tests.visitors.what_ifs import CARRIERS, arranged, other_ending, watched
 
 VISITS = 7
 """Each begins a little later than the one before, so that timers and other work stand differently."""
 CONCLUSION_SECONDS, SILENCE_SECONDS = 25.0, 1.5
+ANSWER_SECONDS, OTHER_ENDING_SECONDS = 20.0, 15.0
 LEADER_SECONDS = {"raft": 14.0, "multi-paxos": 14.0}
 LONG_ELECTION_SECONDS = 20.0
 """At reading pace: for a split vote, and for the elections of other protocols."""
@@ -36,7 +40,7 @@ def presses(browser: Browser, service: str) -> dict[str, list[Pressed]]:
     """Return what came of each button in several visits, by the name of its invitation."""
     found: dict[str, list[Pressed]] = defaultdict(list)
     for visitor in visitors(browser, service):
-        for pressed in walk(visitor):
+        for pressed in walk(visitor, to_the_end=True):
             found[pressed.name].append(pressed)
     return found
 
@@ -78,6 +82,20 @@ def election(service: str, crashes: list[Pressed]) -> list[Ratio]:
     ]
 
 
+def experiments(browser: Browser, service: str) -> list[Ratio]:
+    """Let a write reach none, one or two other servers, and crash its sender. Then play the other endings."""
+    answers, endings = [], []
+    for visit, reached in product(range(VISITS), (0, 1, 2)):
+        it = arranged(browser, service, reached, room_seconds=visit * 0.7)
+        answers.append(watched(it.visitor, "time.go").seconds)
+        while story := other_ending(it):
+            endings.append(story.seconds)
+    return [
+        ratio(f"from Go on to the answer in {service}", answers, ANSWER_SECONDS),
+        ratio(f"to the other ending in {service}", endings, OTHER_ENDING_SECONDS),
+    ]
+
+
 def report(services: list[str] | None = None) -> list[Ratio]:
     ratios = []
     with browsing() as browser:
@@ -87,7 +105,11 @@ def report(services: list[str] | None = None) -> list[Ratio]:
                 ratios += election(service, leader_crashes(browser, service))
             for name, done in found.items():
                 seconds = [it.seconds for it in done]
-                ratios.append(ratio(f"to the conclusion of {name} in {service}", seconds, CONCLUSION_SECONDS))
+                ratios.append(
+                    ratio(f"to the last sentence of {name} in {service}", seconds, CONCLUSION_SECONDS)
+                )
+            if service in CARRIERS:
+                ratios += experiments(browser, service)
             silences = [it.longest_silence for done in found.values() for it in done]
             ratios.append(
                 ratio(f"with nothing new before a conclusion in {service}", silences, SILENCE_SECONDS)

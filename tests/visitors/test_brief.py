@@ -26,7 +26,7 @@ def browser():
 )
 def test_the_election_is_one_beat_after_the_opening(browser, service, reached):
     it = arranged(browser, service, reached)
-    opening, election, *rest = watched(it.visitor, ("time.go", None)).beats
+    opening, election, *rest = watched(it.visitor, "time.go").beats
     assert opening == "beat.arranged"
     endings = [{"without"}, {"without", "holder", "reported"}, {"holder", "reported"}][reached]
     assert election.removeprefix("beat.elects.") in endings
@@ -46,7 +46,7 @@ def test_an_election_after_a_finished_write_has_all_its_steps(browser, service):
 def test_a_chosen_timer_that_does_not_win_is_told_why(browser):
     it = arranged(browser, "raft", 2)
     it.run("timer.touch", max(it.servers[1:]))
-    beats = watched(it.visitor, ("time.go", None)).beats
+    beats = watched(it.visitor, "time.go").beats
     assert beats[1:3] == ["beat.raft.refuses.shorter", "beat.elects.holder"]
     assert it.visitor.untrue == {}
 
@@ -62,7 +62,7 @@ def test_a_voter_can_have_the_write_that_a_newer_log_overwrites(browser):
 @pytest.mark.parametrize(("reached", "ending"), [(0, "without"), (2, "reported")])
 def test_phase_one_of_paxos_is_one_beat_while_a_value_is_open(browser, reached, ending):
     it = arranged(browser, "paxos", reached)
-    watched(it.visitor, ("time.go", None))
+    watched(it.visitor, "time.go")
     it.do("still")
     assert it.beats[-2] == f"beat.paxos.promised.{ending}", it.visitor.said
     assert len(it.beats) <= 4

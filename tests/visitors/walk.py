@@ -56,8 +56,9 @@ class Pressed:
         return f"{self.service}: {self.label} {self.commands}, {self.seconds:.1f} s: {said}"
 
 
-def walk(visitor: Visitor) -> list[Pressed]:
-    """Press each button once, and repair what is broken, until there is nothing new."""
+def walk(visitor: Visitor, to_the_end: bool = False) -> list[Pressed]:
+    """Press each button once, and repair what is broken, until there is nothing new. `to_the_end`: watch and
+    time each story up to its last sentence, and not only to its conclusion."""
     done: list[Pressed] = []
     while len(done) < MOST_PRESSES:
         offered = possible(visitor)
@@ -66,7 +67,11 @@ def walk(visitor: Visitor) -> list[Pressed]:
         labels = new or [label for label, name in offered.items() if name in REPAIRS]
         if not labels:
             break
+        began, said = visitor.seconds, len(visitor.said)
         done.append(press(visitor, labels[0]))
+        if to_the_end and done[-1].conclusion:
+            visitor.look_until(lambda: visitor.page.is_over, PATIENCE_SECONDS)
+            done[-1].seconds, done[-1].said = visitor.seconds - began, visitor.said[said:]
         if done[-1].name == "still" and any("old" in it["params"] for it in done[-1].conclusion):
             visitor.look_until(lambda: visitor.page.is_over)  # the client goes on from the old leader
     return done

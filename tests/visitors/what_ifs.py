@@ -5,10 +5,11 @@ from __future__ import annotations
 from dataclasses import dataclass
 
 from tests.visitors.arranger import Arranger
-from tests.visitors.visitors import Browser, Control, Visitor
+from tests.visitors.visitors import Browser, Visitor
 
 CARRIERS = {"raft": "AppendEntries", "zab": "Proposal", "multi-paxos": "Accept", "paxos": "Accept"}
 """The message that carries a write, by protocol."""
+OPENING = "beat.arranged"
 PATIENCE_SECONDS = 90
 
 
@@ -37,21 +38,25 @@ def arranged(browser: Browser, service: str, reached: int, room_seconds: float =
     return it
 
 
-def watched(visitor: Visitor, control: Control) -> Story:
-    """Use a control, and watch its story to the end at reading pace."""
-    began, earlier = visitor.seconds, visitor.page.action
-    story = Story(0, [], [])
+def watched(visitor: Visitor, action: str) -> Story:
+    """Send an arrangement off, and watch its story to the end at reading pace."""
+    began, story = visitor.seconds, Story(0, [], [])
 
     def is_over() -> bool:
         page = visitor.page
-        if page.action in (None, earlier):
-            return False
         if page.beat and [page.caption] != story.said[-1:]:
             story.beats.append(page.beat)
             story.said.append(page.caption)
         return page.is_over
 
-    visitor.look(control=control)
+    visitor.look(control=(action, None))
+    assert visitor.look_until(lambda: visitor.page.beat.startswith(OPENING), PATIENCE_SECONDS), visitor.said
     assert visitor.look_until(is_over, PATIENCE_SECONDS), visitor.said
     story.seconds = visitor.seconds - began
     return story
+
+
+def other_ending(it: Arranger) -> Story | None:
+    """Press for the other ending, if one is offered, and watch it."""
+    it.visitor.look_for(1)
+    return watched(it.visitor, "hands.other-ending") if it.ask("otherEnding") else None

@@ -12,6 +12,7 @@ import {plainStory} from '../../lenses/stories/any.js';
 import {isEqual, transactionIn} from '../../lenses/stories/cues.js';
 import {afterLosses} from '../../lenses/stories/losses.js';
 import {arrangedOpening} from './arranged.js';
+import {allowingBrevity, withoutHousekeeping} from './brief.js';
 import {isAnswer, tells, unanswered, withLooseEnds} from './loose-ends.js';
 import {Run} from './run.js';
 
@@ -58,7 +59,7 @@ export function direct(lens, stretch, experiment, isArranged = false) {
   const {asked} = experiment;
   const outcome = asked && outcomeOf(asked, whole, settled);
   const until = isState(conclusion) ? Math.max(time, settled) : time;
-  const run = new Run(lens, {...ofAction(stretch, lens), end: until}, conclusion, asked);
+  const run = new Run(lens, {...allowingBrevity(stretch, lens), end: until}, conclusion, asked);
   const own = ownStory(run);
   const isUntold = (/** @type {Sentence} */ one) =>
     !own?.some(
@@ -71,7 +72,7 @@ export function direct(lens, stretch, experiment, isArranged = false) {
   const told = withLosses([...(own ?? plainStory(run)), ...answers], run, experiment);
   const all = withLooseEnds(withSurprises(told, run, experiment.began), run, asked);
   const isBrief = all.some(cue => cue.isBrief);
-  const middle = isBrief ? toThePoint(all, experiment) : all;
+  const middle = isBrief ? withoutHousekeeping(all, experiment) : all;
   const end = Math.min(run.end, Math.max(time, ...middle.map(({from, to = from}) => to + 1)));
   // A protocol's first cue says what was asked. That a timer was made to run out, it says only of a candidate's.
   const saysAction = experiment.asks.length > 0 && (!experiment.isTimeout || middle[0]?.phase === 'candidate');
@@ -117,7 +118,7 @@ export function direct(lens, stretch, experiment, isArranged = false) {
  */
 export function withSequel(story, lens, stretch, most) {
   const {settled = 0, began} = stretch;
-  const whole = new Run(lens, {...(story.action ? ofAction(stretch, lens) : stretch), end: settled});
+  const whole = new Run(lens, {...(story.action ? allowingBrevity(stretch, lens) : stretch), end: settled});
   const beats = [...story.beats];
   const result = beats.at(-1);
   for (let time = Math.max(result?.to ?? began, story.end); time < settled; ) {
@@ -128,7 +129,7 @@ export function withSequel(story, lens, stretch, most) {
       story.asked,
       beats,
     );
-    const cues = story.isBrief || all.some(cue => cue.isBrief) ? toThePoint(all) : all;
+    const cues = story.isBrief || all.some(cue => cue.isBrief) ? withoutHousekeeping(all) : all;
     if (!cues.length) break;
     const more = finish(cues, run, beats.length);
     if (beats.length + more.length > most) return {...story, beats, result, isComplete: false};
@@ -138,21 +139,6 @@ export function withSequel(story, lens, stretch, most) {
   const answered = story.asked?.outcome?.time ?? 0;
   const upshot = beats.slice(story.beats.length).findLast(({from}) => from <= answered);
   return {...story, beats, result, upshot, isComplete: true};
-}
-
-/** Without a look-ahead a story may end before the write's fate, and with a seeded bug the steps are its point.
- * @param {Stretch} stretch @param {Lens} lens @returns {Stretch} */
-const ofAction = (stretch, {described, hidesLaws}) => ({
-  ...stretch,
-  mayBeBrief: Boolean(stretch.settled) && !described.mutant && !hidesLaws,
-});
-
-/** Leaves out the housekeeping. Where an action has touched a sender's last messages, its opening says which arrive.
- * @param {Cue[]} cues @param {Experiment} [action] */
-function toThePoint(cues, action) {
-  const senders = action?.mishaps.map(({message}) => message.src) ?? [];
-  const isInOpening = (/** @type {Cue} */ {params}) => params.cause && senders.includes(params.src[0]);
-  return cues.filter(cue => !cue.isMinor && !cue.isDetail && !isInOpening(cue));
 }
 
 /** Whether a conclusion says how the cluster stands, and not what has just happened. Only situations have a weight.

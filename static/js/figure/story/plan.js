@@ -5,6 +5,7 @@ import {reduce} from '../../core/reduce.js';
 import {COMPARISON} from '../../core/showing.js';
 import {openShellWrites} from '../../lenses/stories/earlier-writes.js';
 import {Scene} from '../../lenses/situations/scene.js';
+import {straightToAnswer} from './brief.js';
 import {MOST_BEATS, direct, withSequel} from './director.js';
 import {Experiment} from './experiment.js';
 import {comparisonOf} from './library.js';
@@ -116,7 +117,7 @@ export function planOf({store, lenses, showing, story}, origin, future, compares
       // A challenge follows no earlier request, so a lost answer would be concluded with the state of the servers.
       const own = direct(it, stretch, story?.hasMoves && action?.hitsAnswer ? undefined : action, origin.arranged);
       const isPair = Boolean(showing.pair);
-      return withStake(withSequel(own, it, stretch, maxBeatsOf(own, isPair)), it, stretch, !isPair);
+      return straightToAnswer(withStake(withSequel(own, it, stretch, maxBeatsOf(own, isPair)), it, stretch, !isPair));
     };
     return {name, lens, story: lens.direct?.(stretch, actions.length > 0, usual) ?? usual(lens)};
   });

@@ -1,0 +1,42 @@
+/** While a write is at stake, a story goes straight from the action to the election, and from there to its answer. */
+
+import {isSameRequest} from '../../lenses/stories/cues.js';
+
+/** @import {Lens} from '../../types.js' */
+/** @import {WholeStory} from './director.js' */
+/** @import {Experiment} from './experiment.js' */
+/** @import {Stretch} from './run.js' */
+/** @import {Cue, Narration} from './types.js' */
+
+/** The phases that an answer makes needless: a request that the opening has named, and how the logs are repaired. */
+const IMPLIED = ['request', 'repair'].map(name => `beat.phase.${name}`);
+
+/** Without a look-ahead a story may end before the write's fate, and with a seeded bug the steps are its point.
+ * @param {Stretch} stretch of an action @param {Lens} lens @returns {Stretch} */
+export const allowingBrevity = (stretch, {described, hidesLaws}) => ({
+  ...stretch,
+  mayBeBrief: Boolean(stretch.settled) && !described.mutant && !hidesLaws,
+});
+
+/** Where an action has touched a sender's last messages, its opening says which of them arrive.
+ * @param {Cue[]} cues @param {Experiment} [action] */
+export function withoutHousekeeping(cues, action) {
+  const senders = action?.mishaps.map(({message}) => message.src) ?? [];
+  const isInOpening = (/** @type {Cue} */ {params}) => params.cause && senders.includes(params.src[0]);
+  return cues.filter(cue => !cue.isMinor && !cue.isDetail && !isInOpening(cue));
+}
+
+/** Leaves out what a story's answer says better. The stage shows that a client has no reply, and the board a rival's write.
+ * @param {WholeStory} story @returns {WholeStory} */
+export function straightToAnswer(story) {
+  const answer = story.beats.at(-1);
+  if (!story.isBrief || !answer?.params.ending) return story;
+  const isRemark = (/** @type {Narration} */ {phase, params, from}) =>
+    phase === answer.phase && from >= story.end && !params.place;
+  const isOfRival = (/** @type {Narration} */ {params: {op}}) =>
+    story.action?.request && isSameRequest(op, story.action.request) && !isSameRequest(op, answer.params.op);
+  const isNeedless = (/** @type {Narration} */ beat) =>
+    IMPLIED.includes(beat.phase) || isRemark(beat) || isOfRival(beat);
+  const beats = story.beats.filter((beat, i) => !i || beat === answer || !isNeedless(beat));
+  return {...story, beats, result: beats.find(beat => beat === story.result) ?? answer};
+}
