@@ -23,7 +23,13 @@ export const allowingBrevity = (stretch, {described, hidesLaws}) => ({
 export function withoutHousekeeping(cues, action) {
   const senders = action?.mishaps.map(({message}) => message.src) ?? [];
   const isInOpening = (/** @type {Cue} */ {params}) => params.cause && senders.includes(params.src[0]);
-  return cues.filter(cue => !cue.isMinor && !cue.isDetail && !isInOpening(cue));
+  return cues.filter(cue => !cue.isMinor && !cue.isDetail && !cue.isRoutine && !isInOpening(cue));
+}
+
+/** What is worth telling after a story's result. @param {Cue[]} cues @param {import('./director.js').Story} story */
+export function inSequel(cues, {isBrief, conclusion}) {
+  if (isBrief || cues.some(cue => cue.isBrief)) return withoutHousekeeping(cues);
+  return conclusion.some(({isElection}) => isElection) ? cues.filter(({isRoutine}) => !isRoutine) : cues;
 }
 
 /** Leaves out what a story's answer says better. The stage shows that a client has no reply, and the board a rival's write.

@@ -12,7 +12,7 @@ import {plainStory} from '../../lenses/stories/any.js';
 import {isEqual, transactionIn} from '../../lenses/stories/cues.js';
 import {afterLosses} from '../../lenses/stories/losses.js';
 import {arrangedOpening} from './arranged.js';
-import {allowingBrevity, withoutHousekeeping} from './brief.js';
+import {allowingBrevity, inSequel, withoutHousekeeping} from './brief.js';
 import {isAnswer, tells, unanswered, withLooseEnds} from './loose-ends.js';
 import {Run} from './run.js';
 
@@ -40,7 +40,7 @@ import {Run} from './run.js';
  * @typedef {Story & {isComplete: boolean, result?: Narration, upshot?: Narration}} WholeStory */
 
 /** A story with more than the usual number of beats loses its minor ones, and with more than the most also its details. */
-const USUAL_BEATS = 6;
+export const USUAL_BEATS = 6;
 export const MOST_BEATS = 8;
 /** After the last sentence of a scenario's script, the picture runs on for this virtual time. */
 const AFTER_SENTENCE_US = 250_000;
@@ -129,7 +129,7 @@ export function withSequel(story, lens, stretch, most) {
       story.asked,
       beats,
     );
-    const cues = story.isBrief || all.some(cue => cue.isBrief) ? withoutHousekeeping(all) : all;
+    const cues = inSequel(all, story);
     if (!cues.length) break;
     const more = finish(cues, run, beats.length);
     if (beats.length + more.length > most) return {...story, beats, result, isComplete: false};
@@ -270,7 +270,10 @@ function shortened(all, told) {
 export function finish(all, run, told = 0) {
   const cues = shortened(all, told);
   return cues.map(
-    ({isMinor, isDetail, isBrief, covers, cause, from, to = from, message = 0, timers = false, ...cue}, i) => ({
+    (
+      {isMinor, isDetail, isBrief, isRoutine, covers, cause, from, to = from, message = 0, timers = false, ...cue},
+      i,
+    ) => ({
       ...{...cue, from, message, timers},
       to: Math.max(from, Math.min(to, (cues[i + 1]?.from ?? run.end + 1) - 1)),
       phase: `beat.phase.${cue.phase}`,

@@ -6,7 +6,7 @@ import {COMPARISON} from '../../core/showing.js';
 import {openShellWrites} from '../../lenses/stories/earlier-writes.js';
 import {Scene} from '../../lenses/situations/scene.js';
 import {straightToAnswer} from './brief.js';
-import {MOST_BEATS, direct, withSequel} from './director.js';
+import {USUAL_BEATS, direct, withSequel} from './director.js';
 import {Experiment} from './experiment.js';
 import {comparisonOf} from './library.js';
 import {endOf} from './motion.js';
@@ -76,7 +76,7 @@ export function leadIn(ctx, {since, began}, setup, following) {
   const beats = request
     ? planOf(ctx, {...request, actions: [], horizon: began, after: since}, undefined, false).beats
     : [];
-  const count = following + LEAD_IN_BEATS > MOST_BEATS ? 1 : LEAD_IN_BEATS;
+  const count = following + LEAD_IN_BEATS > USUAL_BEATS ? 1 : LEAD_IN_BEATS;
   return beats.slice(-count).map((beat, i) => ({...(i ? beat : fromItsSentence(beat)), lastSeq: since}));
 }
 

@@ -54,9 +54,10 @@
 /** A narration as a protocol's story proposes it; the director fills in the rest. A minor one is left out of a long story,
  * and all details out of a very long one. If it comes first, the story's opening shows the message that is its `cause`.
  * One that `isBrief` stands for a whole election while a write is at stake, and its story has no minor cues and no details.
+ * A routine one is left out of such a story too, and after any election.
  * It can make the conclusion with the key `covers` needless.
  * @typedef {Pick<Narration, 'from'|'key'|'params'|'phase'> & Partial<Narration> & {isMinor?: boolean, isDetail?: boolean,
- *   cause?: Partial<Narration>, isBrief?: boolean, covers?: string}} Cue */
+ *   cause?: Partial<Narration>, isBrief?: boolean, isRoutine?: boolean, covers?: string}} Cue */
 
 /** The stretch of trace that a story is cut from: the events after `since`, up to the time `horizon`. Those after the event
  * `after` came from a look-ahead. `actions` has the first and last event of the story's commands, and then of the earlier

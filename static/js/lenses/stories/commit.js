@@ -86,10 +86,11 @@ export function commit(run) {
   const retry = retries.find(one => one.txn === txn);
   if (retry && result.length) return onBoard([{...retry, to: result[0].from}, ...result]); // the usual rounds share a beat
   if (retry && run.conclusion[0]?.outcome === 'commits') return onBoard([{...retry, to: run.end}]);
+  // After an action's result, the usual rounds of a further transfer are beside the point.
+  const isMinor = run.mayBeBrief && !run.isConcluded && ['votes', 'acked'].includes(reasonToCommit(it));
   const cues = [
     ...forgetting(it),
-    ...voting(it),
-    ...deciding(it),
+    ...[...voting(it), ...deciding(it)].map(one => (isMinor ? {...one, isMinor} : one)),
     ...withoutCoordinator(it),
     ...informing(it),
     ...result,

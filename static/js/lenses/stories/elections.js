@@ -47,12 +47,13 @@ export function raftElection(run, won) {
   const elected = electedKey(run.sceneAt(won.time).state(node));
   const key = split.at(-1)?.params.term === term - 1 ? 'raft.asks.again' : 'raft.asks';
   const requests = flying(run.wave(own, 'RequestVote'), helpersIn(slots));
+  const isLong = run.mayBeBrief && split.length > 0 && run.conclusion.length > 1;
   return [
     ...race(run, candidacies[0]),
     ...split,
     ...(own && of > 1 ? cue(own, 'candidate', key, {node, term}, {...requests, slots}) : []),
     ...(refusal ? refusing(run, refusal, candidacies, own) : []),
-    ...voting(run, won, inTerm, slots),
+    ...(isLong ? [] : voting(run, won, inTerm, slots)),
     ...cue(won, 'leader', `conclusion.${elected}`, {leader: node, need: quorum.length, of, era: term}, {slots}),
   ];
 }
