@@ -7,11 +7,10 @@ import pytest
 from tests.sweeping import sampled
 from tests.visitors.test_settling import check, live
 from tests.visitors.visitors import browsing
-from tests.visitors.what_ifs import arranged, watched
+from tests.visitors.what_ifs import arranged, other_ending, watched
 
 pytestmark = pytest.mark.ci
 
-HOUSEKEEPING = ("beat.catches-up", "beat.raft.", "beat.zab.", "beat.straggler.", "beat.zookeeper.reconnects")
 CASES = [*product(("raft", "zab", "multi-paxos"), (0, 1, 2))]
 
 
@@ -24,13 +23,13 @@ def browser():
 @pytest.mark.parametrize(
     ("service", "reached"), sampled(CASES, [("raft", 1), ("zab", 0), ("multi-paxos", 2)])
 )
-def test_the_election_is_one_beat_after_the_opening(browser, service, reached):
+def test_the_election_is_the_only_beat_between_opening_and_answer(browser, service, reached):
     it = arranged(browser, service, reached)
-    opening, election, *rest = watched(it.visitor, "time.go").beats
+    opening, election, answer = watched(it.visitor, "time.go").beats
     assert opening == "beat.arranged"
     endings = [{"without"}, {"without", "holder", "reported"}, {"holder", "reported"}][reached]
     assert election.removeprefix("beat.elects.") in endings
-    assert not [key for key in rest if key.startswith((*HOUSEKEEPING, "conclusion.elected"))]
+    assert answer.startswith("conclusion.answer.")
     assert it.visitor.untrue == {}
 
 
@@ -41,6 +40,22 @@ def test_an_election_after_a_finished_write_has_all_its_steps(browser, service):
     it.do("crash-leader")
     assert not [key for key in it.beats if key.startswith("beat.elects.")]
     assert it.beats.index(f"conclusion.elected.{service}") >= 3
+
+
+@pytest.mark.parametrize(("service", "reached"), sampled([*CASES[1::3], ("paxos", 1)], [("multi-paxos", 1)]))
+def test_each_other_ending_has_an_opening_a_majority_and_an_answer(browser, service, reached):
+    it = arranged(browser, service, reached)
+    watched(it.visitor, "time.go")
+    stories = [*iter(lambda: other_ending(it), None)]
+    assert {len(story.beats) for story in stories} == {3}, it.visitor.said
+    assert it.visitor.untrue == {}
+
+
+def test_an_election_is_not_followed_by_a_reconnect(browser):
+    it = live(browser, "zookeeper")
+    it.do("create")
+    it.do("crash-leader")
+    assert it.beats[-1] == "conclusion.elected.zab"
 
 
 def test_a_chosen_timer_that_does_not_win_is_told_why(browser):
