@@ -21,7 +21,7 @@ def interrupt_write(it):
     it.do("interrupt-write")
     assert it.servers[0] != max(followers), it.visitor.said
     assert it.beats[it.beats.index("conclusion.ask.leader.proposal") + 1] == "beat.elects.holder", it.beats
-    assert "conclusion.entry.kept" in it.beats, it.beats
+    assert it.beats[-1] in ("conclusion.answer.overlap", "conclusion.answer.race.kept"), it.beats
     state = it.line.view()["nodes"][old]["services"][it.visitor.service]["state"]
     assert state["log"][-1]["command"].get("body", {"txn": "create"})["txn"] == "create"
     assert not it.line.view()["network"]["rules"]

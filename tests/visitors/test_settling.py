@@ -92,12 +92,12 @@ def test_that_message_is_told_also_if_its_sender_is_back(browser: Browser) -> No
     check(it)
 
 
-def test_an_entry_of_an_earlier_term_is_committed_by_the_leaders_own(browser: Browser) -> None:
+def test_an_entry_of_an_earlier_term_is_not_said_to_be_committed_by_its_copies(browser: Browser) -> None:
     it = live(browser, "raft")
     it.begin("write")
     watch_until(it.visitor, "beat.copies")
     it.do("crash-leader")
-    assert "beat.raft.inherits" in it.beats
+    assert "beat.elects.holder" in it.beats
     assert "conclusion.committed" not in it.beats
     check(it)
 

@@ -29,7 +29,7 @@ def test_the_request_and_its_fault_leave_together(browser, service, button, poin
     visitor.look(next(label for label, name in visitor.page.names.items() if name == button))
     assert len(visitor.given) == 2
     it.watch()
-    assert it.beats[0] in ("beat.commit.yes", "beat.multi-paxos.proposes")
+    assert it.beats[0] in ("beat.commit.yes", "beat.commit.precommit", "beat.multi-paxos.proposes")
     assert point in it.beats
     check(it)
 

@@ -8,8 +8,8 @@ import {isSameRequest} from '../../lenses/stories/cues.js';
 /** @import {Stretch} from './run.js' */
 /** @import {Cue, Narration} from './types.js' */
 
-/** The phases that an answer makes needless: a request that the opening has named, and how the logs are repaired. */
-const IMPLIED = ['request', 'repair'].map(name => `beat.phase.${name}`);
+/** The phases that an answer makes needless: how requests travel, and how the logs are repaired and committed. */
+const IMPLIED = ['request', 'repair', 'commit'].map(name => `beat.phase.${name}`);
 
 /** Without a look-ahead a story may end before the write's fate, and with a seeded bug the steps are its point.
  * @param {Stretch} stretch of an action @param {Lens} lens @returns {Stretch} */
@@ -39,10 +39,10 @@ export function straightToAnswer(story) {
   if (!story.isBrief || !answer?.params.ending) return story;
   const isRemark = (/** @type {Narration} */ {phase, params, from}) =>
     phase === answer.phase && from >= story.end && !params.place;
-  const isOfRival = (/** @type {Narration} */ {params: {op}}) =>
-    story.action?.request && isSameRequest(op, story.action.request) && !isSameRequest(op, answer.params.op);
+  const isReply = (/** @type {Narration} */ {phase, params}) =>
+    phase === 'beat.phase.commit' && params.client && isSameRequest(params.op, answer.params.op);
   const isNeedless = (/** @type {Narration} */ beat) =>
-    IMPLIED.includes(beat.phase) || isRemark(beat) || isOfRival(beat);
+    (IMPLIED.includes(beat.phase) && !isReply(beat)) || isRemark(beat);
   const beats = story.beats.filter((beat, i) => !i || beat === answer || !isNeedless(beat));
   return {...story, beats, result: beats.find(beat => beat === story.result) ?? answer};
 }

@@ -87,8 +87,7 @@ function inherited(run, commit) {
   const old = entries.filter(({era, label}) => era < data.term && !/^[∅{]|\?$/.test(label)); // no no-op, membership or read
   if (!old.length || entries.at(-1)?.era !== data.term) return [];
   const value = old[old.length - 1].label;
-  const more = {cells: cellsOf(leader, entries), board: true, isDetail: true};
-  return cue(commit, 'commit', 'raft.inherits', {leader, value}, more);
+  return cue(commit, 'commit', 'raft.inherits', {leader, value}, {cells: cellsOf(leader, entries), board: true});
 }
 
 /** The consistency check, with the entries that it compares (Raft, §5.3). The first entry of a log has none before it, and
