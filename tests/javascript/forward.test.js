@@ -6,8 +6,8 @@ import {factsOf, modeOf} from '../../static/js/room/hands/mode.js';
 const otherEnding = {key: 'hands.other-ending', params: {node: 'n2'}};
 const story = {resume: '', hasStory: true, isAtEnd: false};
 
-test('the forward button offers the other ending only after the last sentence, and while time runs', () => {
-  assert.equal(forwardOf({...story, otherEnding}).action, 'story.go');
+test('the forward button offers the other ending unless time has been stopped', () => {
+  assert.equal(forwardOf(story).action, 'story.go');
   assert.equal(forwardOf({...story, otherEnding, isAtEnd: true, resume: 'time.go'}).action, 'time.go');
   assert.deepEqual(forwardOf({...story, otherEnding, isAtEnd: true}), {
     ...otherEnding,

@@ -7,6 +7,7 @@ import {summaryOf} from '../board/summary.js';
 import {presentIn} from '../stage/direction.js';
 import {clientModel} from '../stage/model.js';
 import {moneyLine} from '../stage/reading.js';
+import {stakeLines} from '../stage/stake-words.js';
 import {textOf} from './floor.js';
 
 /** @import {Ctx, Shown, View} from '../../types.js' */
@@ -21,6 +22,8 @@ export function presentInWords(ctx, {view, time, playing, live}, found, caption)
   const shows = (/** @type {string} */ part) => !direction?.hide?.includes(part);
   const setsTime = story && !document.body.matches('[data-seat="student"]:not(.exploring)'); // else the teacher does
   const money = shows('board') && found?.board.money;
+  const accounts = money ? [moneyLine(money, i18n.t)] : [];
+  const glance = [...stakeLines(ctx.shot, i18n), ...accounts, ...requests(ctx, view, time)];
   return [
     ...question(ctx, view),
     i18n.t('access.now.protocol', {protocol: serviceName(ctx, lens.service)}),
@@ -29,7 +32,7 @@ export function presentInWords(ctx, {view, time, playing, live}, found, caption)
     ...cuts(ctx, view),
     ...brokenLaws(ctx, view),
     found?.operation && shows('phases') && shows('board') ? phase(ctx, found.operation) : '',
-    ...[...(money ? [moneyLine(money, i18n.t)] : []), ...requests(ctx, view, time)].map(words => sentence(ctx, words)),
+    ...glance.map(words => i18n.t('access.board.sentence', {words})),
     ...(found && shows('board') ? summaryOf(found.board, i18n) : []),
     ctx.playhead.arrangement?.length ? '' : caption,
     setsTime && !playing ? i18n.t('story.said.paused') : '',
@@ -38,9 +41,6 @@ export function presentInWords(ctx, {view, time, playing, live}, found, caption)
     .filter(Boolean)
     .join(' ');
 }
-
-/** @param {Ctx} ctx @param {string} words */
-const sentence = ({i18n}, words) => i18n.t('access.board.sentence', {words});
 
 /** The marks that wait, or else the question of the link that is being read. @param {Ctx} ctx @param {View} view */
 function question({playhead, narrator, linked, i18n}, view) {

@@ -15,14 +15,14 @@ const OTHER_ENDING = 'hands.other-ending';
  * @property {string} resume the action that lets time go on, or '' unless somebody has stopped it
  * @property {boolean} hasStory whether a story's trail is shown
  * @property {boolean} isAtEnd whether its last sentence is on screen, and the picture has stopped moving
- * @property {Words} [otherEnding]
+ * @property {Words} [otherEnding] while the picture rests on an experiment's answer, which in an older room a retry may follow
  */
 
 /** What the button offers. It never repairs or shares anything. @param {Facts} facts @returns {Offer|undefined} */
 export function forwardOf({resume, hasStory, isAtEnd, otherEnding}) {
   if (resume) return {action: resume, key: 'time.go', isMain: true};
   if (!hasStory) return undefined;
-  if (isAtEnd && otherEnding) return {...otherEnding, action: OTHER_ENDING, isMain: true};
+  if (otherEnding) return {...otherEnding, action: OTHER_ENDING, isMain: true};
   return {action: 'story.go', key: 'story.next', isMain: !isAtEnd};
 }
 
@@ -56,8 +56,7 @@ export class Forward {
     const {player} = playhead;
     const isAtEnd = !player?.beat || (player.isLast && player.hasMoved);
     const resume = (mayResume && hands?.resumeAction) || '';
-    const otherEnding = hasStory && isAtEnd && !resume ? hands?.otherEnding : undefined;
-    const offer = forwardOf({resume, hasStory, isAtEnd, otherEnding});
+    const offer = forwardOf({resume, hasStory, isAtEnd, otherEnding: hands?.otherEnding});
     hide(this.root, !offer);
     if (!offer) return;
     this.action = offer.action;

@@ -89,8 +89,8 @@ export class Hands {
    * @returns {import('../../figure/story/forward.js').Words|undefined} */
   get otherEnding() {
     const {ctx} = this;
-    const {telling, roomPlayer} = ctx.playhead;
-    if (document.body.dataset.seat || telling || roomPlayer?.isPreparing) return undefined;
+    const {telling, player, roomPlayer} = ctx.playhead;
+    if (document.body.dataset.seat || telling || roomPlayer?.isPreparing || !player?.hasMoved) return undefined;
     return otherEndingOf(ctx);
   }
 
