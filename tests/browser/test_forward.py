@@ -6,7 +6,7 @@ from playwright.sync_api import Page, expect
 from app.texts import catalogue
 from tests.browser.hands import STEP_PACE, Hands
 from tests.browser.held import CONTEXT
-from tests.browser.pages import QUIET, at_rest
+from tests.browser.pages import QUIET, at_rest, dress
 from tests.browser.sizes import PHONE
 from tests.browser.spoken import LISTENING, spoken, wait_to_hear
 
@@ -139,7 +139,9 @@ def test_an_experiment_is_posed_and_its_link_is_read_by_ear(enter, open_page, se
     page.locator('.node[data-node="n3"]').press("c")
     question = "What if “store x=8” reaches only n2, and n3 crashes?"
     wait_to_hear(page, question)
-    assert f"4 marks wait for Go on. {question}" in situation(page)
+    said = situation(page)
+    assert f"4 marks wait for Go on. {question}" in said
+    assert "n3: has x=8" in said
 
     page.locator(".hands .share").press("Enter")
     link = page.locator("dialog textarea[readonly]").input_value().removeprefix(served.address)
@@ -147,6 +149,30 @@ def test_an_experiment_is_posed_and_its_link_is_read_by_ear(enter, open_page, se
     reader = open_page(link, SHORT_LAPTOP, script=QUIET + LISTENING + STEP_PACE, motion="reduce")
     wait_to_hear(reader, question)
     assert situation(reader).count(question) > 1
+
+
+def test_quick_presses_of_next_stop_at_the_answer(enter):
+    hands = enter()
+    page = hands.page
+    hands.press("write")
+    hands.stop_at("n3 → n2")
+    for link in ("→ n1", "→ n4", "→ n5"):
+        hands.message(link).press("Enter")
+    page.locator('.node[data-node="n3"]').press("c")
+    hands.go()
+    answer = hands.story()[-1]
+    expect(hands.next).to_have_attribute("data-action", "hands.other-ending")
+    wait_to_hear(page, hands.next.inner_text())
+    dress(page, (320, 568))
+    assert hands.next.bounding_box()["height"] == 44
+    playhead = page.evaluate_handle(f"{CONTEXT}.playhead")
+    playhead.evaluate("it => { window.wall = it.wall; it.wall = () => 0 }")  # just after the last press
+    hands.next.press("Enter")
+    expect(hands.next).to_have_attribute("aria-disabled", "true")
+    expect(hands.caption).to_have_text(answer)
+    playhead.evaluate("it => { it.wall = wall }")
+    hands.next.click()
+    expect(hands.caption).to_contain_text("nobody hears")
 
 
 def test_a_blocked_transfer_is_undecided_and_has_its_accounts(enter):

@@ -60,7 +60,10 @@ export function addHands(ctx) {
       id: 'hands.other-ending',
       label: 'hands.other-ending',
       enabled: mayUndo,
-      run: () => showOtherEnding(ctx),
+      run() {
+        hands.isRepeating = true;
+        return showOtherEnding(ctx).finally(() => (hands.isRepeating = false));
+      },
     },
     reset,
   ];

@@ -40,6 +40,8 @@ export class Hands {
     /** The arrangement before each touch, for Undo. @type {Mark[][]} */ this.earlier = [];
     /** Whether the marked timers have come back with Undo, so that the next choice replaces them. */
     this.replacesTimers = false;
+    /** Whether the last action is being given again for its other ending. Time then stands only for a moment. */
+    this.isRepeating = false;
     /** The private branch that a viewer is waiting for. @type {Promise<unknown>|null} */ this.copying = null;
     /** The latest Undo, or Back to an earlier action. The next one waits for it. @type {Promise<unknown>} */
     this.returning = Promise.resolve();

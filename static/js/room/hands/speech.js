@@ -16,6 +16,7 @@ export class ExperimentSpeech {
   draw() {
     const {playhead, linked, narrator, hands, i18n} = this.ctx;
     const {arrangement, telling, shown} = playhead;
+    if (hands?.isRepeating) return;
     if (linked?.title && !this.said.link) this.sayIfNew('link', linked.title);
     const question = shown.view && narrator?.readMarks?.(shown.view);
     const hadMarks = Boolean(this.said.marks);
