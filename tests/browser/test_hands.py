@@ -36,19 +36,38 @@ def open_shared(hands: Hands, open_page, served) -> Hands:
     return Hands(open_page(link.removeprefix(served.address), LAPTOP, script=QUIET + STEP_PACE))
 
 
+def test_one_press_shows_the_other_ending_also_to_a_reader(enter, open_page, served):
+    hands = enter(motion="reduce")
+    hands.press("write")
+    hands.stop_at("store x")
+    hands.lose("→ n1", "→ n4", "→ n5")
+    hands.server("n3")
+    hands.go()
+    first = hands.story()[-1]
+    for one in open_shared(hands, open_page, served), hands:
+        hands.page.keyboard.press("Escape")
+        assert one is hands or one.story()[-1] == first
+        expect(one.next).to_contain_text("What if nobody hears n")
+        one.next.click()
+        expect(one.caption).to_contain_text("nobody hears n")
+        assert {"x=8 is lost" in it for it in (first, one.story()[-1])} == {True, False}
+        expect(one.next).not_to_contain_text("What if")
+
+
 def test_a_phone_gets_both_endings_across_a_reload_and_shares_one(enter, open_page, served):
     hands = enter(size=PHONE, has_touch=True, motion="reduce")
     reach_only_n2(hands)
     hands.timer("n2")
     hands.go()
-    assert "x=8 has survived" in hands.story()[-1]
+    assert "This time x=8 survives" in hands.story()[-1]
     hands.page.reload()
     expect(hands.page.locator(".undo")).to_be_enabled()
     hands.undo()
     hands.timer("n4")
     hands.go()
     story = hands.story()
-    assert (story[-3], hands.touches) == ("x=8 was overwritten.", 8 + 3)
+    assert "This time x=8 is lost" in story[-1]
+    assert hands.touches == 8 + 3
 
     reader = open_shared(hands, open_page, served)
     assert reader.story() == ["c1 sends x=8 to n3.", "n3 logs x=8 and replicates it to followers.", *story]
@@ -100,9 +119,9 @@ def test_a_link_tells_no_prevented_arrival_and_starts_over_quietly(enter, open_p
 
 
 SITUATIONS = [
-    ("raft", "press write; stop_at store x; lose → n1, → n2, → n4, → n5; server n3; go", "x=8 was lost"),
-    ("raft", "press write; stop_at store x; lose → n1, → n4; server n3; timer n4; go", "x=8 has survived"),
-    ("raft", "press write; stop_at → c1; server n3; go", "x=8 has survived"),
+    ("raft", "press write; stop_at store x; lose → n1, → n2, → n4, → n5; server n3; go", "to be lost"),
+    ("raft", "press write; stop_at store x; lose → n1, → n4; server n3; timer n4; go", "certain to survive"),
+    ("raft", "press write; stop_at → c1; server n3; go", "certain to survive"),
     ("raft", "stop; server n3; timer n1; timer n2; go; stop_at vote for; lose n1 → n4, n2 → n5; go",
      "is split"),
     ("zookeeper", "press create; stop_at n5 → n2; lose → n1, → n2, → n3, → n4; server n5; go; story; "
@@ -110,14 +129,14 @@ SITUATIONS = [
     ("paxos", "press propose; stop_at accept red; lose → n3, → n4, → n5; server n1; server n3; "
      "press overrule; begun",
      "red, so it is chosen"),
-    ("paxos", "press propose; stop_at accept red; lose → n4, → n5; server n1; go", "so it is chosen"),
-    ("2pc", "press transfer; stop_at I vote; lose n2 →; go", "is aborted"),
+    ("paxos", "press propose; stop_at accept red; lose → n4, → n5; server n1; go", "certain to survive"),
+    ("2pc", "press transfer; stop_at I vote; lose n2 →; go", "certain to abort"),
     ("2pc", "press transfer; stop_at commit the; lose → n3, → n4, → n5; server n1; go",
-     "Blocked: n3, n4, n5"),
-    ("3pc", "press transfer; stop_at pre-commit; server n1; go", "commit without n1"),
+     "n3, n4, n5 are certain to stay blocked"),
+    ("3pc", "press transfer; stop_at pre-commit; server n1; go", "commits even without n1"),
     ("3pc", "press transfer; stop_at pre-commit; lose → n2, → n3, → n4, → n5; server n1; go",
-     "abort without n1"),
-    ("3pc", "press transfer; stop_at pre-commit; lose → n3, → n4; server n1; go", "is inconsistent"),
+     "aborts without n1"),
+    ("3pc", "press transfer; stop_at pre-commit; lose → n3, → n4; server n1; go", "split was certain"),
 ]  # fmt: skip
 
 

@@ -26,14 +26,14 @@ def test_a_link_tells_its_experiment(open_page, service):
 
 
 ENDINGS = {
-    "2pc": "Blocked",
-    "3pc": "n2 committed t2",
-    "paxos": "ballot stalls",
-    "multi-paxos": "x=8 has survived",
-    "raft": "x=8 has survived",
-    "raft-timer": "x=8 has survived",
-    "raft-other-ending": "x=8 was overwritten",
-    "zab": "1.7 has survived",
+    "2pc": "stay blocked",
+    "3pc": "n2 committed",
+    "paxos": "red can still end either way",
+    "multi-paxos": "x=8 survives",
+    "raft": "x=8 survives",
+    "raft-timer": "x=8 survives",
+    "raft-other-ending": "x=8 is lost",
+    "zab": "/hello#1 survives",
     "znodes": "notifies c3",
     "nwr": "bill=42 failed",
     "nwr-stale-read": "read is stale",

@@ -1,4 +1,4 @@
-"""An experiment ends on its answer, and one press leads to each other ending. The judge checks every frame."""
+"""An experiment ends on its answer, and one press leads to each other ending. Every frame is judged."""
 
 import pytest
 
@@ -26,13 +26,15 @@ def offer(it: Arranger) -> str:
 
 def all_endings(it: Arranger) -> list[str]:
     """Go on, and take each other ending that is offered. Return the last sentence of each story."""
-    stories = [watched(it.visitor, ("time.go", None))]
+    it.do(("time.go", None))
+    endings = [it.beats[-1]]
     while words := offer(it):
-        stories.append(watched(it.visitor, OTHER_ENDING))
+        it.do(OTHER_ENDING)
+        endings.append(it.beats[-1])
         assert it.ask("title").endswith(words.removeprefix("What if "))
-        assert len(stories) <= 3
+        assert len(endings) <= 3
     assert it.visitor.untrue == {}
-    return [story.beats[-1].removeprefix("conclusion.answer.") for story in stories]
+    return [key.removeprefix("conclusion.answer.") for key in endings]
 
 
 @pytest.mark.parametrize("service", CARRIERS)
@@ -76,8 +78,10 @@ def test_a_large_button_has_an_other_ending_too(browser):
     assert it.visitor.untrue == {}
 
 
-@pytest.mark.parametrize("service", CARRIERS)
-@pytest.mark.parametrize("repair", ["node.hear", "heal"])
+@pytest.mark.parametrize(
+    ("service", "repair"),
+    [("raft", "node.hear"), ("zookeeper", "heal"), ("multi-paxos", "heal"), ("paxos", "node.hear")],
+)
 def test_a_server_that_nobody_hears_is_heard_again(browser, service, repair):
     it = Arranger(browser, service)
     it.run("story.speed", "read")
@@ -89,7 +93,6 @@ def test_a_server_that_nobody_hears_is_heard_again(browser, service, repair):
     it.do("heal" if repair == "heal" else (repair, first))
     assert it.line.view()["network"]["rules"] == []
     assert it.visitor.untrue == {}
-    print(story.said, it.visitor.said[-5:])
 
 
 @pytest.mark.parametrize(

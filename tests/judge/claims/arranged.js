@@ -35,6 +35,7 @@ const CLAUSES = {
   duplicate: ({src, dst}, pic) => dst.every(id => inFlight(pic).filter(m => m.src === src && m.dst === id).length > 1),
   timeout: ({nodes}, pic) => nodes.every(id => pic.runs(id)),
   request: ({client}, pic, past) => befell('request')({nodes: [client]}, pic, past),
+  propose: ({nodes: [id], value}, pic) => pic.state(id).wanted === value,
   heal: (_, pic) => !pic.cut.size,
   cut: (_, pic) => pic.cut.size > 0,
   'cut-off': ({nodes}, pic) => nodes.every(a => pic.members.every(b => nodes.includes(b) || !pic.runs(b) || pic.cut.has(`${a} ${b}`))),

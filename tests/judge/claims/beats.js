@@ -279,7 +279,7 @@ export const BEATS = {
   'yields.truncates': (p, pic, past, beat) => ({...BEATS.yields(p, pic, past, beat), ...deletes(p, pic, past)}),
   'catches-up': ({node, leader}, pic, past, {from, cells = []}) => ({
     'that one leads': leads(past.began, leader),
-    'it hears the leader': pic.near(node).includes(leader),
+    'it hears the leader': pic.near(node).includes(leader) || pic.unheard.includes(node),
     'what it gets is lit': cells.length > 0 || past.applied('install-snapshot', 'receive-snap').some(it => it.node === node && it.time === from),
     'it lacked what is lit': cells.every(([id, column]) => columnsOf(past.before(), id).get(column)?.label !== columnsOf(past.began, id).get(column)?.label),
   }),

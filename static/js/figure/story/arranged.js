@@ -113,9 +113,11 @@ const ofMachines = ({faults, timers}) =>
   });
 
 /** @param {Experiment} experiment */
-function ofRequests({asks, request}) {
+function ofRequests({asks, request, after}) {
   const nodes = distinct(asks.filter(({kind}) => kind === 'order').map(({node}) => node));
-  return [...(request ? [clause('request', request)] : []), ...(nodes.length ? [clause('order', {nodes})] : [])];
+  const value = nodes.length === 1 && after.state(nodes[0]).wanted;
+  const orders = nodes.length ? [clause(value ? 'propose' : 'order', {nodes, value})] : [];
+  return [...(request ? [clause('request', request)] : []), ...orders];
 }
 
 /** Alone, it keeps its usual sentence. @param {Experiment} experiment */
