@@ -1,12 +1,14 @@
 """The row under a story's sentence, and an experiment without eyes or a mouse."""
 
+from itertools import pairwise
+
 import pytest
 from playwright.sync_api import Page, expect
 
 from app.texts import catalogue
 from tests.browser.hands import STEP_PACE, Hands
 from tests.browser.held import CONTEXT
-from tests.browser.pages import QUIET, at_rest, dress
+from tests.browser.pages import QUIET, at_rest, dress, switch_details
 from tests.browser.sizes import PHONE
 from tests.browser.spoken import LISTENING, spoken, wait_to_hear
 
@@ -50,7 +52,7 @@ def test_a_laptop_has_one_row_with_one_filled_button(enter):
     expect(hands.next).to_have_text(TEXTS["time.go"])
     row = sorted(boxes(page, ROW), key=lambda it: it["left"])
     assert len({round(it["top"] + it["height"] / 2) for it in row}) == 1
-    assert all(a["right"] <= b["left"] for a, b in zip(row, row[1:], strict=False))
+    assert all(a["right"] <= b["left"] for a, b in pairwise(row))
     assert boxes(page, ".caption-words")[0]["bottom"] + 4 <= min(it["top"] for it in row)
     assert hands.pause.bounding_box() == pause
     page.mouse.move(0, 0)
@@ -101,6 +103,20 @@ def test_a_touch_after_back_makes_a_mark_and_brings_the_clocks(enter):
     hands.lose("→ n1")
     expect(hands.page.locator(".timer-target")).to_have_count(4)  # the leader has none
     expect(hands.page.locator(".is-stopped")).to_have_count(1)
+
+
+def test_with_details_back_brings_pause_and_stays_in_place(enter):
+    hands = enter()
+    switch_details(hands.page)
+    hands.page.keyboard.press("Escape")
+    hands.press("write")
+    hands.page.locator(".awaited").wait_for()
+    back = hands.page.locator('[data-action="story.back"]')
+    before = back.bounding_box()
+    expect(hands.pause).to_be_hidden()
+    back.click()
+    expect(hands.pause).to_be_visible()
+    assert back.bounding_box() == before
 
 
 def test_space_stops_time_on_the_button_that_began_the_story(enter):

@@ -70,7 +70,7 @@ function mayToggle(ctx) {
 
 /** Pauses or plays. A story that Back has stopped counts as paused. @param {Ctx['playhead']} playhead @param {Ctx} ctx */
 function toggle(playhead, {hands, layers}) {
-  const isLikeMainButton = hands && (layers.isFolded || hands.mode === 'arranging');
+  const isLikeMainButton = hands && (layers.isFolded || hands.mode === 'arranging' || playhead.player?.state.isBack);
   if (isLikeMainButton && hands?.collectsMarks && hands.offersGoOn) return hands.goOn();
   if (isLikeMainButton && hands?.isOffered && playhead.playing && playhead.mayDrive) return hands.arrange();
   const hasContinued = playhead.following && playhead.roomPlayer?.continueAfterBack();

@@ -109,20 +109,23 @@ class Controls {
     (forward ?? this.pause).focus({preventScroll: true});
   }
 
-  /** With *Details*, these buttons show only while one arranges, because the time bar has its own Pause.
+  /** With *Details*, these buttons show only after Back and while one arranges, because the time bar has its own Pause.
    * @param {import('./mode.js').Mode} mode */
   drawButtons(mode) {
     const {hands, offersCleanStart} = this;
-    const {i18n, layers} = this.ctx;
+    const {i18n, layers, playhead} = this.ctx;
+    const isShown = this.isOnDesk
+      ? hands.isOffered
+      : layers.isQuiet || mode === 'arranging' || playhead.player?.state.isBack;
     const name = i18n.t('actions.time.pause');
-    hide(this.bar, this.isOnDesk ? !hands.isOffered : !layers.isQuiet && mode !== 'arranging');
+    hide(this.bar, !isShown);
     replace(this.pause, name, () => [icon('pause'), h('span', {}, [name])]);
     set(this.pause, {'aria-label': name, 'aria-pressed': String(Boolean(hands.resumeAction))});
     hide(this.clean, !offersCleanStart);
     text(this.clean, i18n.t('hands.clean'));
     hide(this.clear, !hands.marks.length);
     text(this.clear, i18n.t('hands.clear'));
-    hide(this.share, !this.offersShare);
+    hide(this.share, !isShown || !this.offersShare);
     text(this.share, i18n.t('actions.export'));
     this.drawUndo();
   }
