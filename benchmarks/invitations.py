@@ -17,7 +17,7 @@ from tests.visitors.visitors import Browser, Visitor, browsing
 from tests.visitors.walk import Pressed, possible, press, walk
 from tests.visitors.what_ifs import CARRIERS, arranged, other_ending, watched
 
-VISITS = 7
+VISITS, EXPERIMENT_VISITS = 7, 2
 """Each begins a little later than the one before, so that timers and other work stand differently."""
 CONCLUSION_SECONDS, SILENCE_SECONDS = 25.0, 1.5
 ANSWER_SECONDS, OTHER_ENDING_SECONDS = 20.0, 15.0
@@ -85,7 +85,7 @@ def election(service: str, crashes: list[Pressed]) -> list[Ratio]:
 def experiments(browser: Browser, service: str) -> list[Ratio]:
     """Let a write reach none, one or two other servers, and crash its sender. Then play the other endings."""
     answers, endings = [], []
-    for visit, reached in product(range(VISITS), (0, 1, 2)):
+    for visit, reached in product(range(EXPERIMENT_VISITS), (0, 1, 2)):
         it = arranged(browser, service, reached, room_seconds=visit * 0.7)
         answers.append(watched(it.visitor, "time.go").seconds)
         while story := other_ending(it):

@@ -1,4 +1,4 @@
-"""A module with short local names does what it did before."""
+"""A module with short names does what it did before."""
 
 import json
 from pathlib import Path
@@ -43,9 +43,9 @@ def test_each_program_gives_the_same(tmp_path: Path) -> None:
 @pytest.mark.parametrize(
     ("code", "wanted"),
     [
-        ("function total(prices){return prices.length}", "function total(e){return e.length}"),
-        ("const f=(store,count)=>({store,size:count})", "const f=(store,e)=>({store,size:e})"),
+        ("function total(all){return all}return{total}", "function total(e){return e}return{total}"),
+        ("const f=(store,count)=>({store,size:count})", "const ZZ=(store,e)=>({store,size:e})"),
     ],
 )
-def test_only_local_variables_are_renamed(code: str, wanted: str) -> None:
+def test_what_names_a_property_is_not_renamed(code: str, wanted: str) -> None:
     assert shorten_names(f"()=>{{{code}}}".encode()).decode() == f"()=>{{{wanted}}}"

@@ -59,7 +59,7 @@ class Module:
 
     @cached_property
     def function(self) -> str:
-        """`function_text` with short local names, and without comments and needless white space."""
+        """`function_text` with short names, and without comments and needless white space."""
         if self.name.startswith(SHORT):
             return self.function_text
         return minify(shorten_names(self.function_text.encode())).decode()

@@ -1,7 +1,7 @@
-"""Gives the local variables of JavaScript short names, which saves a twelfth of what a page loads.
+"""Gives the variables of JavaScript short names, which saves a tenth of the scripts that a page loads.
 
-A module's own names stay, so a stack trace still names its functions. So does a variable that also names a
-property, as in `{store}`.
+A variable that also names a property, as in `{store}`, keeps its name. So do a module's imports and exports,
+which a stack trace therefore still shows.
 """
 
 from __future__ import annotations
@@ -43,9 +43,9 @@ class Scope:
         """Return the scope of that variable. The outermost one has the global names."""
         return self if name in self.variables or self.parent is None else self.parent.declaring(name)
 
-    def locals(self) -> list[list[Node]]:
+    def renamable(self) -> list[list[Node]]:
         """Return the places of each variable that can be renamed."""
-        variables = self.variables.values() if self.depth > MODULE_DEPTH else ()
+        variables = self.variables.values() if self.parent else ()
         return [places for places in variables if not any(it.type in SHORTHANDS for it in places)]
 
 
@@ -94,7 +94,7 @@ def _pattern_of(node: Node) -> Node | None:
 
 
 def _kept_names(scope: Scope) -> Iterator[bytes | None]:
-    renamed = {places[0].text for places in scope.locals()}
+    renamed = {places[0].text for places in scope.renamable()}
     yield from scope.variables.keys() - renamed
     for child in scope.children:
         yield from _kept_names(child)
@@ -102,8 +102,12 @@ def _kept_names(scope: Scope) -> Iterator[bytes | None]:
 
 def _renamings(scope: Scope, free: list[bytes], used: int) -> Iterator[tuple[int, int, bytes]]:
     """Yield bytes from and to, and their new name. The scopes around have `used` so many of the free ones."""
-    variables = scope.locals()
+    variables = scope.renamable()
     for number, places in enumerate(variables, used):
-        yield from ((it.start_byte, it.end_byte, free[number]) for it in places)
+        # A module's own variables leave the shortest names to its functions, which then look alike.
+        name = free[-1 - number] if scope.depth == MODULE_DEPTH else free[number]
+        yield from ((it.start_byte, it.end_byte, name) for it in places)
+    if scope.depth != MODULE_DEPTH:
+        used += len(variables)
     for child in scope.children:
-        yield from _renamings(child, free, used + len(variables))
+        yield from _renamings(child, free, used)
