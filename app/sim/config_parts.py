@@ -86,7 +86,7 @@ class DiskConfig(Strict):
     latency: SpanText | None = None
 
 
-POINTING = ("point", "topics")
+POINTING = ("point", "topics", "rest")
 """The keys of a step that only direct the picture."""
 
 
@@ -104,6 +104,8 @@ class Step(Strict):
     """What `say` points at in the picture (app/sim/references.py). It has no effect on the run."""
     topics: list[str] | None = Field(default=None, max_length=40)
     """The side facts that the picture prints meanwhile."""
+    rest: str | None = None
+    """How long after `say` a frame's picture rests, if that is before the next sentence."""
 
     @model_serializer(mode="wrap")
     def _without_unused_keys(self, serialize: SerializerFunctionWrapHandler):  # type: ignore[no-untyped-def]
@@ -122,10 +124,10 @@ class Step(Strict):
     def _has_one_moment(self) -> Step:
         if sum(x is not None for x in (self.at, self.after, self.when)) != 1:
             raise Refused("step-moment")
-        for text in (self.at, self.after):
+        for text in (self.at, self.after, self.rest):
             if text is not None:
                 micros(text)
-        if not self.say and (self.point is not None or self.topics is not None):
+        if not self.say and any(getattr(self, key) is not None for key in POINTING):
             raise Refused("point-without-say")
         if self.refused is not None and not self.do:
             raise Refused("refused-nothing")

@@ -105,6 +105,9 @@ def _run(config: ClusterConfig, until: int, most: int) -> bytes:
     }
     if picture := picture_of_run(config):
         fields["picture"] = picture
-    if any(step.point is not None for step in config.script):
-        fields["script"] = [step.model_dump(include={"say", *POINTING}) for step in config.script if step.say]
+    needed = {PROTOCOLS[service].needs for service in config.services}
+    if len(compared := [service for service in config.services if service not in needed]) == 2:
+        fields["pair"] = compared
+    if directing := [step for step in config.script if step.point is not None or step.topics or step.rest]:
+        fields["script"] = [step.model_dump(include={"say", *POINTING}) for step in directing]
     return encode(fields)

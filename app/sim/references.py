@@ -9,7 +9,7 @@ from app.sim.errors import find
 
 ON_BOARD = re.compile(r"column \S.*|phase [1-9]|commit line|remark|note (\S+)|(\S+) at \S.*")
 """What a board shows. The groups are the node whose row it is in."""
-MEASURES = ("times", "delays", "votes", "losses", "connections", "timers")
+MEASURES = ("times", "delays", "votes", "losses", "connections", "timers", "machines")
 """What the figure adds while it is in focus: static/js/figure/stage/measures.js."""
 ONLY_IF_NAMED = ("cversion", "numChildren")
 """The topics that a step without `topics` does not print."""

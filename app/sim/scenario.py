@@ -17,7 +17,6 @@ from typing import Any
 from app.resources import SCENARIOS
 from app.sim.conditions import compile_condition
 from app.sim.config import ADDRESS, ClusterConfig, read_config
-from app.sim.config_parts import POINTING
 from app.sim.errors import Refused, find
 from app.sim.expectations import end_of
 from app.sim.files import PIPE, parse_toml, read_text
@@ -151,7 +150,7 @@ def _step(given: Any, number: int) -> dict[str, Any]:
     if not isinstance(given, dict):
         raise Refused("config-value", where=f"step.{number}", what="[[step]]")
     step: dict[str, Any] = dict(given)
-    for key in ("do", *POINTING):
+    for key in ("do", "point", "topics"):
         if isinstance(step.get(key), str):
             step[key] = [step[key]]
     if "say" in step:

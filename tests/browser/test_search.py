@@ -92,7 +92,8 @@ def test_a_question_finds_its_answer_which_opens_unfolded_beside_its_term(open_p
 @pytest.mark.slow
 def test_a_link_to_a_term_that_has_become_a_question_still_opens_it(open_page):
     page = open_page("/glossary#term-odd-number", ready=False)
-    expect(page.locator("details[open]#question-odd-number")).to_be_in_viewport(ratio=1)
+    for part in ("summary", ".run-frame"):
+        expect(page.locator(f"details[open]#question-odd-number > {part}")).to_be_in_viewport(ratio=1)
 
 
 @pytest.mark.slow

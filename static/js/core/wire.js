@@ -10,8 +10,8 @@
 /** The last four fields are those of runs that an outage, a map or a lesson gives.
  * @typedef {{services: Record<string, Service>, view: View, events: WireEvent[], now: number, speed: number, config?: Fields,
  *   marks?: WireMark[], room?: Fields, journal?: string, passed?: [number, number][], picture?: string, outline?: any,
- *   script?: ScriptStep[]}} Recording */
-/** Of a scenario's step, what its sentence points at. @typedef {{say?: Record<string, string>|null, point?: string[], topics?: string[]}} ScriptStep */
+ *   script?: ScriptStep[], pair?: string[]}} Recording */
+/** Of a scenario's step, what its sentence points at. @typedef {{say?: Record<string, string>|null, point?: string[], topics?: string[], rest?: string}} ScriptStep */
 
 /**
  * What the room says, by `type`.

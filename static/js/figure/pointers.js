@@ -4,10 +4,26 @@
 /** @import {View} from '../types.js' */
 /** @import {Direction, Objects} from './stage/direction.js' */
 
-const MEASURES = ['times', 'delays', 'votes', 'losses', 'connections', 'timers'];
+const MEASURES = ['times', 'delays', 'votes', 'losses', 'connections', 'timers', 'machines'];
 
-/** What a recording needs of a script. @param {ScriptStep[]} script @returns {ScriptStep[]} */
-export const sentencesOf = script => script.flatMap(({say, point, topics}) => (say ? {say, point, topics} : []));
+/** @type {Record<string, number>} */
+const MICROSECONDS = {us: 1, µs: 1, ms: 1e3, s: 1e6, min: 6e7, h: 3.6e9};
+
+/** What a recording needs of a script, if anything. @param {ScriptStep[]} [script] */
+export function directingSteps(script = []) {
+  const steps = script.filter(({point, topics, rest}) => point || topics || rest);
+  return steps.length ? steps.map(({say, point, topics, rest}) => ({say, point, topics, rest})) : undefined;
+}
+
+/** @param {ScriptStep[]} script @param {Record<string, string>} words */
+const stepOf = (script, words) => script.find(({say}) => say?.en === words.en);
+
+/** How many µs after its sentence the picture rests; Infinity if its step does not say.
+ * @param {ScriptStep[]} script @param {Record<string, string>} words */
+export function restAfter(script, words) {
+  const [, amount, unit] = /^\s*([\d.]+)\s*(us|µs|ms|s|min|h)\s*$/.exec(stepOf(script, words)?.rest ?? '') ?? [];
+  return unit ? Math.round(Number(amount) * MICROSECONDS[unit]) : Infinity;
+}
 
 /** As `kind_of` in app/sim/references.py, which has checked the name. @param {string} name @param {View} view */
 function kindOf(name, {nodes}) {
@@ -19,17 +35,21 @@ function kindOf(name, {nodes}) {
   return name === 'remark' || name.includes(' ') ? 'board' : 'message';
 }
 
+/** The number of the log's column that a name means or lies in, or NaN. @param {string} name */
+const columnOf = name => Number(/^(?:column|\S+ at) (\d+)$/.exec(name)?.[1]);
+
 /** The servers and clients that a sentence names are pointed at without being listed.
  * @param {ScriptStep[]} script @param {Record<string, string>} words of a `say` event
  * @param {number} since the event at which the sentence's stretch of the run begins @param {View} view @returns {Direction} */
 export function directionOfSentence(script, words, since, view) {
-  const {point = [], topics = []} = script.find(({say}) => say?.en === words.en) ?? {};
+  const {point = [], topics = []} = stepOf(script, words) ?? {};
   const spoken = words.en.match(/[A-Za-z][\w-]*/g)?.filter(word => Object.hasOwn(view.nodes, word)) ?? [];
   /** @type {Objects} */ const objects = [...new Set([...spoken, ...point])].map(name => [kindOf(name, view), [name]]);
   return {
-    focus: objects.filter(([kind]) => kind === 'measure'),
+    focus: objects.filter(([kind, [name]]) => kind === 'measure' || (kind === 'client' && point.includes(name))),
     named: objects.filter(([kind]) => kind !== 'measure'),
     namesTimers: point.includes('timers'),
+    tagged: {column: point.map(columnOf).find(Boolean)},
     topics,
     since,
   };

@@ -78,7 +78,7 @@ export class Frame {
     else if (told?.question) heading.replaceChildren(told.question);
     ctx.spotlight = new Spotlight(ctx, stages);
     const said = fromStart(
-      lines ?? linesOfRun(run).filter(({seq}) => seq > start.seq),
+      lines ?? linesOfRun(run).filter(({time}) => !begins || time > start.time),
       start,
       run.speed,
       first ?? null,

@@ -46,10 +46,12 @@ export const steadyBeats = ({i18n}, lines, end) =>
     return [[to, Math.min(speed, (to - time) / (1000 * Math.max(1, readMs)))]];
   });
 
-/** Timed as a room times its beats: slow while messages fly, quick in between. @param {Ctx} ctx @param {Line[]} lines @param {Moment} end */
+/** Timed as a room times its beats: slow while messages fly, quick in between. The last one plays to the end.
+ * @param {Ctx} ctx @param {Line[]} lines @param {Moment} end */
 export function scriptedBeats(ctx, lines, end) {
   const flights = flightsOf(ctx, lines[0], end);
-  return beatsOfLines(lines, end, ({seq, time, speed}, to) => {
+  const toEnd = lines.map((line, i) => (i + 1 < lines.length ? line : {...line, rest: undefined}));
+  return beatsOfLines(toEnd, end, ({seq, time, speed}, to) => {
     const narration = /** @type {Narration} */ ({from: time, to, event: seq || 1});
     return beatsOf({all: [narration]}, time, flights, speed)[0].segments;
   });

@@ -8,7 +8,7 @@ import {unpackJournal} from '../../core/link.js';
 import {plainText} from '../../core/reading.js';
 import {decodeEvent, reduce} from '../../core/reduce.js';
 import {directionOf, lastRest, sentencesOf} from '../beats.js';
-import {directionOfSentence} from '../pointers.js';
+import {directionOfSentence, restAfter} from '../pointers.js';
 import {hasPointers} from '../stage/direction.js';
 
 /** @import {Parts, Said, Step} from '../../types.js' */
@@ -75,25 +75,34 @@ function lineOf(step, beat, words, start, rest) {
 const pointersOf = ({script = [], view}, words, seq) =>
   hasPointers(script) ? {direction: directionOfSentence(script, words, seq, view)} : {};
 
-/** @param {Recording} run @returns {Line[]} */
-export function linesOfRun({events, view, speed, script}) {
+/** The last event up to a time. @param {Pick<Recording, 'events'|'view'>} run @param {number} time */
+const upTo = ({events, view}, time) => ({seq: events.findLast(event => event[1] <= time)?.[0] ?? view.seq, time});
+
+/** Where a sentence rests before the next one is said, the next one begins there. @param {Recording} run @returns {Line[]} */
+export function linesOfRun(run) {
+  const {events, view, speed, now, script = []} = run;
   /** @param {string} text @returns {Parts} */
   const parts = text =>
     text
       .split(/([A-Za-z][\w-]*)/)
       .filter(Boolean)
       .map(word => (word in view.nodes ? [word, view.nodes[word].client ? 'client' : 'node', [word]] : word));
-  return events
-    .filter(([, , kind]) => kind === 'say')
-    .map(([seq, time, , , , , [words]]) => ({
-      seq,
-      time,
-      speed,
-      words: {en: parts(words.en), zh: parts(words.zh)},
-      focus: [],
-      show: [],
-      ...pointersOf({script, view}, words, seq),
-    }));
+  const said = events.filter(([, , kind]) => kind === 'say');
+  const rests = said.map(([, time, , , , , [words]], i) => {
+    const until = time + restAfter(script, words);
+    return until < (said[i + 1]?.[1] ?? now) ? upTo(run, until) : undefined;
+  });
+  return said.map(([seq, time, , , , , [words]], i) => {
+    const before = rests[i - 1];
+    const start = before ? {seq: before.seq, time: before.time + 1} : {seq, time};
+    const both = {en: parts(words.en), zh: parts(words.zh)};
+    return {
+      ...silentLine(start, speed),
+      words: both,
+      ...(rests[i] && {rest: rests[i]}),
+      ...pointersOf(run, words, start.seq),
+    };
+  });
 }
 
 const TURNS = new Set(['crash', 'restart', 'network', 'violation', 'say']);
@@ -124,7 +133,7 @@ export const silentLine = (at, speed) => ({...at, speed, words: null, focus: [],
 /** The beginning is a line too. @param {Line[]} lines @param {{seq: number, time: number}} start @param {number} speed
  * @param {Said|null} words @param {Recording} [run] whose script may direct that line @returns {Line[]} */
 export function fromStart(lines, start, speed, words, run) {
-  if (lines[0]?.seq === start.seq) return lines;
+  if (lines[0]?.seq === start.seq && !(run?.script && lines[0].time > start.time)) return lines;
   const pointers = run && pointersOf(run, {en: plainText(words?.en ?? [])}, start.seq);
   return [{...silentLine(start, speed), words, ...pointers}, ...lines];
 }
@@ -182,11 +191,13 @@ export function solutionTape(title, run, step) {
 /** From one time to another, in seconds; it begins with the first thing that the scenario says. @param {string} name @param {{en: string, zh: string}} title
  * @param {Recording} run @param {number} [from] @param {number} [to] @returns {Tape} */
 export function scenarioTape(name, title, run, from, to) {
-  const upTo = (/** @type {number} */ time) => ({seq: run.events.findLast(event => event[1] <= time)?.[0] ?? 0, time});
-  const start = upTo(from === undefined ? (linesOfRun(run)[0]?.time ?? 0) : Math.round(from * 1e6));
-  const end = to === undefined ? endOf(run) : upTo(Math.min(run.now, Math.round(to * 1e6)));
+  const lines = linesOfRun(run);
+  const start = upTo(run, from === undefined ? (lines[0]?.time ?? 0) : Math.round(from * 1e6));
+  const rest = lines.at(-1)?.rest;
+  const ending = rest && rest.time >= start.time ? rest : endOf(run);
+  const end = to === undefined ? ending : upTo(run, Math.min(run.now, Math.round(to * 1e6)));
   if (start.time < 0 || start.time > end.time) throw new Unplayable('moment');
-  const said = linesOfRun(run).findLast(({seq}) => seq <= start.seq);
+  const said = lines.findLast(({time}) => time <= start.time);
   const address = `/open?scenario=${encodeURIComponent(name)}`;
   return {
     quorumscope: VERSION,
@@ -194,6 +205,6 @@ export function scenarioTape(name, title, run, from, to) {
     run: stretch(run, run.view, end), // a board needs earlier events, too
     start,
     first: said?.words,
-    how: {act: address, to: 'end'},
+    how: {act: address, to: 'end', ...(run.pair && {show: run.pair.join()})},
   };
 }

@@ -49,13 +49,20 @@ const latest = new WeakMap();
 /** @param {Ctx} ctx @param {View} view @param {Narration|undefined} beat
  * @param {{since?: number, about?: Fields}} more the event at which a lesson's step began, and what the board follows */
 export function stakeOf(ctx, view, beat, {since, about}) {
-  const {lens, i18n, store} = ctx;
+  const {lens, i18n, store, direction} = ctx;
   if (!lens.stake) return null;
   const opening = viewAfterAction(store, view);
-  const inputs = [lens, i18n.lang, opening, beat, since, about?.txn];
+  const inputs = [lens, i18n.lang, opening, beat, since, about?.txn, direction];
   const known = latest.get(view);
   if (known?.inputs.every((it, i) => it === inputs[i])) return known.stake;
-  const named = {op: beat?.params.op, client: beat?.client, txn: beat?.txn, ...about, ...beat?.stake};
+  const named = {
+    op: beat?.params.op,
+    client: beat?.client,
+    txn: beat?.txn,
+    ...about,
+    ...beat?.stake,
+    ...direction?.tagged,
+  };
   const earlier = earlierViews(ctx, opening, beat, since).filter(({seq}) => seq <= view.seq);
   const stake = lens.stake(new Moment(view, lens, view.time, i18n, store), {named, opening, earlier}) ?? null;
   latest.set(view, {inputs, stake});

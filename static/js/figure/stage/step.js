@@ -31,6 +31,7 @@ export function stepNode(model, id, shot, {board, note, ledEras, isCounted}) {
     ? isNamed && isUsual && !model.balance
     : !board || (hasLogs ? topics.includes('state') : isNamed);
   const facts = [
+    ...(namesOf(shot.focus, 'measure').includes('machines') ? model.machineFacts : []),
     isNoted && !board && !note?.isTally ? note?.text : '',
     quietLabel?.era || (hasEra && !isSaid ? eraText : ''),
     isCounted || (isNoted && board) ? '' : quietLabel?.votes?.[0],

@@ -90,13 +90,14 @@ function reasonFor(entry, opening) {
 
 /** The entry that the tags follow. A write that no log has yet has none. @param {Logs[]} all the present first, the opening last
  * @param {Named} named */
-function followed(all, {place, op, client}) {
+function followed(all, {place, op, client, column}) {
   const [now, opening] = [all[0], all[all.length - 1]];
   const entries = all
     .flatMap(logs => logs.writes((_, behind) => behind < TAIL_ENTRIES))
     .sort((a, b) => byAge(b, a))
     .filter((it, i, sorted) => !i || !isSame(it, sorted[i - 1]));
   if (place) return entries.findLast(it => it.place === place);
+  if (column) return entries.findLast(it => it.column === column);
   const request = [op, now.clients.find(({id}) => id === client)?.pending].find(isWrite);
   const isOf = (/** @type {Copy} */ it, /** @type {Fields} */ one) => requestOf(it.op) === requestOf(one);
   const ranked = entries

@@ -22,7 +22,7 @@
  */
 
 /** What a sentence names as at stake: an entry by its `place`, its command `op` or its `client`; or a transaction.
- * @typedef {{place?: number, era?: any, op?: Fields, client?: string, txn?: string}} Named */
+ * @typedef {{place?: number, era?: any, op?: Fields, client?: string, txn?: string, column?: number}} Named */
 
 /**
  * What a lens gets besides the moment, to find the thing at stake.

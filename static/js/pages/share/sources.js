@@ -6,8 +6,7 @@ import {momentBefore} from '../../core/moments.js';
 import {Refused} from '../../core/refused.js';
 import {addressWithCode, ask} from '../../core/server.js';
 import {lessonTape, scenarioTape, stepsFrom, VERSION} from '../../figure/player/tape.js';
-import {sentencesOf} from '../../figure/pointers.js';
-import {hasPointers} from '../../figure/stage/direction.js';
+import {directingSteps} from '../../figure/pointers.js';
 import {fetchJson} from '../../core/api.js';
 import {moment} from '../../figure/format.js';
 import {momentUrl, packJournal} from '../../core/link.js';
@@ -124,7 +123,7 @@ export function roomSource(ctx, {seq, time} = ctx.playhead.meant) {
       ); // nobody can take over what is forgotten
       /** @type {Tape['run']} */
       const run = await readRecording(store, Number(first) * 1e6, Number(last) * 1e6);
-      if (hasPointers(room.config?.script)) run.script = sentencesOf(room.config.script);
+      run.script = directingSteps(room.config?.script);
       return {
         quorumscope: VERSION,
         title: {en: title, zh: title, ...room.title},
