@@ -18,6 +18,7 @@ class Invitations {
     /** The action of the button that was pressed last. */ this.pressed = '';
     /** @type {Button[]} */ this.buttons = [];
     /** The one under the mouse, which does not become one of another kind. @type {Button|null} */ this.aimed = null;
+    /** The action to which the mouse has been moved since the last press, or ''. */ this.approached = '';
     /** The latest press, where each must see what the one before has done. */ this.turn = Promise.resolve();
     this.list = h('div', {class: 'invitation-list'});
     this.table = h('table', {class: 'race'});
@@ -82,6 +83,7 @@ class Invitations {
   /** @param {Button|null} button */
   aim(button) {
     this.aimed = button;
+    this.approached = button?.id ?? '';
     this.ctx.playhead.changed({transport: true});
   }
 
@@ -90,15 +92,18 @@ class Invitations {
   press(id, clicks = 1) {
     if (clicks > 1 && id !== this.pressed) return;
     this.pressed = id;
+    this.approached = '';
     const {actions, lens} = this.ctx;
     const run = () => actions.run(id);
     return lens.invitations.takeTurns ? (this.turn = this.turn.then(run, run)) : run();
   }
 
   /** The one under the mouse stays until it has been pressed and has nothing left to do. For a repair, either is enough.
+   * A retry comes at a story's end, so it also replaces a button on which the mouse has only been left.
    * @param {Button} button @param {string} [next] the name of what would take its place */
   isHeld(button, next = '') {
     if (button !== this.aimed) return false;
+    if (next === 'retry') return button.id === this.approached;
     const isUnused = ![button.id, `${button.id}-all`].includes(this.pressed), // *Restart all* passes through *Restart n2*
       isPossible = this.ctx.actions.enabled(button.id) === true;
     return isRepair(next) ? isUnused && isPossible : isUnused || isPossible;
