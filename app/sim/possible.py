@@ -22,6 +22,7 @@ from app.sim.config import ClusterConfig, joining, names_of_counts, vocabulary
 from app.sim.errors import Refused
 from app.sim.process import CRASHED, PAUSED, UP
 from protocols.actor import State
+from protocols.key_value import SecondTry
 from protocols.registry import client_of, protocol_of
 from protocols.shared_list import SharedList
 
@@ -120,6 +121,11 @@ def is_open_text(text: str, node: ast.expr, types: Scope) -> bool:
 # --- types --------------------------------------------------------------------------------------------------
 
 
+def _has_variants(struct: type) -> bool:
+    """A second try is none: its only field of its own is a label."""
+    return any(it is not SecondTry for it in struct.__subclasses__())
+
+
 def alternatives(kind: Type) -> Iterable[Type]:
     """Yield each type that a value of this type may have, with unions taken apart."""
     if isinstance(kind, inspect.Metadata):
@@ -130,7 +136,7 @@ def alternatives(kind: Type) -> Iterable[Type]:
     elif isinstance(kind, inspect.CustomType) and issubclass(kind.cls, SharedList):
         (item,) = get_args(vars(kind.cls)["__orig_bases__"][0])
         yield inspect.VarTupleType(type_of_hint(item))
-    elif isinstance(kind, inspect.StructType) and (get_origin(kind.cls) or kind.cls).__subclasses__():
+    elif isinstance(kind, inspect.StructType) and _has_variants(get_origin(kind.cls) or kind.cls):
         yield ANYTHING  # one of those, with fields of its own
     else:
         yield kind

@@ -119,7 +119,17 @@ def test_another_client_writes_while_the_first_waits(browser, service):
     it.do("still")
     assert [data["op"]["client"] for data in rules(it.line, "answered", head)] == ["c2"]
     assert not rules(it.line, "retry", head)
+    assert len(it.line.view()["nodes"]["c2"]["services"]) == 1
     assert "retry" in offered(it)
+
+
+def test_another_client_also_writes_while_time_stands_before_the_first_has_waited_long(browser):
+    it = after(browser, "raft", "cut")
+    it.begin("old-leader")
+    assert it.visitor.look_until(lambda: it.visitor.page.beat == "beat.raft.checks", 30)
+    it.begin(("time.stop", None))
+    it.do("still")
+    assert it.visitor.given[-1].startswith("request c2 put x")
 
 
 def test_a_page_that_arrives_later_can_let_the_client_try_again(browser):

@@ -64,7 +64,7 @@ def walk(visitor: Visitor, to_the_end: bool = False) -> list[Pressed]:
         offered = possible(visitor)
         tried = {pressed.name for pressed in done} | {*REPAIRS}
         new = [label for label, name in offered.items() if name not in tried]
-        labels = new or [label for label, name in offered.items() if name in REPAIRS]
+        labels = new or [label for label, name in offered.items() if name in (*REPAIRS, "retry")]
         if not labels:
             break
         began, said = visitor.seconds, len(visitor.said)

@@ -20,12 +20,13 @@ export async function compareAfresh(ctx, pair) {
   await actions.run('branch.startOver', {names, picture});
   if (store.branch === left) return;
   await showing.fetchLenses(pair);
+  const presses = lastPresses(
+    recorded,
+    pair.map(name => ctx.lenses.of(name)),
+  );
+  if (presses.length) actions.notice(ctx.i18n.t('actions.done.start-over.again'));
   try {
-    for (const pressed of lastPresses(
-      recorded,
-      pair.map(name => ctx.lenses.of(name)),
-    ))
-      await pressOnBoth(ctx, pressed);
+    for (const pressed of presses) await pressOnBoth(ctx, pressed);
   } catch (error) {
     actions.notice(actions.explain(error));
   }

@@ -5,11 +5,10 @@ import {isStuck} from '../../lenses/situations/scene.js';
 import {silencedBy} from '../../lenses/situations/unheard.js';
 import {isDetour, isTryIt} from './common.js';
 import {
-  USUAL_TIMEOUT_US,
   hasPatientClients,
   isDormant,
-  isStoryOver,
   isStranded,
+  leastDelayUs,
   toRunningServer,
   waitsInVain,
   withoutLongWait,
@@ -67,12 +66,11 @@ const MAX_WAITING_CLIENTS = 3;
 /** While a client waits in vain, another one asks, so that a retry stays a press of its own. While no service works, requests
  * queue up. @param {Ctx} ctx @returns {ButtonPolicy} */
 function withPatientClients(ctx) {
-  const leastUs = isStoryOver(ctx) ? 0 : USUAL_TIMEOUT_US;
   /** @type {ButtonPolicy['ignores']} */
-  const isHeldUp = (view, lens, client) => isStranded(view, lens, client, leastUs);
+  const isHeldUp = (view, lens, client) => isStranded(view, lens, client, leastDelayUs(ctx, view, lens, client));
   return {
     ...IN_ROOM,
-    ignores: (view, lens, client) => waitsInVain(view, lens, client, leastUs),
+    ignores: (view, lens, client) => waitsInVain(view, lens, client, leastDelayUs(ctx, view, lens, client)),
     clientOf(clients, view, lenses) {
       const own = clients.filter(id => /^c\d+$/.test(id) && lenses.every(it => view?.nodes[id].services[it.client]));
       const free = own.find(id => !lenses.some(lens => isHeldUp(view, lens, id)));
@@ -80,7 +78,7 @@ function withPatientClients(ctx) {
       return free ?? (mayJoin ? newClientName(view.nodes) : (own[0] ?? ''));
     },
     commandsOf: (texts, now, lens) =>
-      withClient(texts, now).flatMap(text =>
+      withClient(texts, now, ctx.showing.pair ? '' : now.on).flatMap(text =>
         (isHeldUp(now.view, lens, text.split(' ')[1]) ? withoutLongWait : toRunningServer)(text, now, lens),
       ),
   };
@@ -103,10 +101,11 @@ const isSending = (view, client) => Object.values(view?.messages ?? {}).some(({s
 const newClientName = nodes =>
   `c${1 + Math.max(0, ...Object.keys(nodes).map(id => Number(/^c(\d+)$/.exec(id)?.[1] ?? 0)))}`;
 
-/** Lets the client join that these commands need. @param {string[]} texts @param {ClusterNow} now */
-function withClient(texts, {view, client}) {
+/** Lets the client join that these commands need. @param {string[]} texts @param {ClusterNow} now
+ * @param {string} [on] keeps it off the tabs of other services */
+function withClient(texts, {view, client}, on = '') {
   const first = texts.find(text => text.split(' ')[1] === client);
-  return !first || first.startsWith('join ') || view?.nodes[client] ? texts : [`join ${client}`, ...texts];
+  return !first || first.startsWith('join ') || view?.nodes[client] ? texts : [`join ${client}${on}`, ...texts];
 }
 
 /** The key that the buttons' client has used last, or else another client. @param {ClusterNow} now @returns {string} */
@@ -134,7 +133,9 @@ const byNearClient = (one, lens) => ({
     if (!view || !cutOff) return 'actions.why.none-cut-off';
     const isNear = (/** @type {string} */ id) =>
       !view.network.cut.some(link => link.includes(id) && link.includes(cutOff));
-    const running = Object.keys(view.nodes).filter(id => view.nodes[id].client && view.nodes[id].status === 'up');
+    const running = Object.keys(view.nodes).filter(
+      id => view.nodes[id].services[lens.client] && view.nodes[id].status === 'up',
+    );
     const client = running.find(id => isNear(id) && !isAsking(view, lens, id)) ?? newClientName(view.nodes);
     const texts = one.run({...now, client});
     return typeof texts === 'string' ? texts : withClient(texts, {...now, client});

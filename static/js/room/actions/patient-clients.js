@@ -1,6 +1,7 @@
 /** A patient client retries only when a button lets it, so that no retry hides what has become of its first try. Lessons have
  * such clients, and so has the live room. A button's request must then not wait behind an old one, or at a crashed server. */
 
+import {leaders} from '../../core/leaders.js';
 import {invitation} from '../../lenses/invitations.js';
 import {Scene, isStuck} from '../../lenses/situations/scene.js';
 import {PLACES, isRepair} from './places.js';
@@ -10,7 +11,7 @@ import {PLACES, isRepair} from './places.js';
 /** No story waits for a retry that is further away. */
 const MAX_WAIT_US = 4_000_000;
 /** Any other client would have retried after this time. */
-export const USUAL_TIMEOUT_US = 400_000;
+const USUAL_TIMEOUT_US = 400_000;
 
 /** Whether the room's configuration makes this service's clients patient. A lesson gives them long time-outs instead.
  * @param {Ctx} ctx @param {Lens} lens */
@@ -26,6 +27,13 @@ function waitsLong(view, lens, client, timer) {
   return Boolean(view && state?.pending && (timers?.[timer]?.[1] ?? 0) - view.time > MAX_WAIT_US);
 }
 
+/** Whether a server is down, or apart from the latest leader. @param {View|null} view @param {Lens} lens @param {string} server */
+function isOutOfService(view, lens, server) {
+  if (!view) return false;
+  const [leader = server] = leaders(view, lens);
+  return view.nodes[server]?.status !== 'up' || !new Scene(view, lens).talk(server, leader);
+}
+
 /** Sends a request to a running server that its client can reach, on the latest leader's side of a cut. Any other command stays as it is.
  * @param {string} text @param {ClusterNow} now @param {Lens} lens */
 export function toRunningServer(text, {view, up, members, leader, on, state}, lens) {
@@ -36,8 +44,8 @@ export function toRunningServer(text, {view, up, members, leader, on, state}, le
   const member = reached.find(id => !lens.isOutsider?.(id, members.map(state)));
   const server = reached.includes(leader) ? leader : lens.majority(members.length) ? member : '';
   const usual = known || members[0];
-  const isApart = view && server === leader && usual !== leader && !new Scene(view, lens).talk(usual, leader);
-  const isLost = (!reached.includes(usual) || isApart) && !waitsLong(view, lens, client, 'retry');
+  const isUseless = !reached.includes(usual) || (server === leader && isOutOfService(view, lens, usual));
+  const isLost = isUseless && !waitsLong(view, lens, client, 'retry');
   return server && isLost ? `${text.slice(0, text.length - on.length)} at ${server}${on}` : text;
 }
 
@@ -61,12 +69,19 @@ export function waitsInVain(view, lens, client, leastUs) {
   return view.time - asked >= leastUs && !own.some(({src, dst}) => src === client || dst === client);
 }
 
-/** The same, although the service works. @param {View|null} view @param {Lens} lens @param {string} client @param {number} leastUs */
+/** How long a client must have waited before a button's request is left to another. @param {Ctx} ctx @param {View|null} view
+ * @param {Lens} lens @param {string} client */
+export function leastDelayUs(ctx, view, lens, client) {
+  if (!waitsLong(view, lens, client, 'retry') || isStoryOver(ctx)) return 0;
+  return isOutOfService(view, lens, view?.nodes[client].services[lens.client].state.server) ? 0 : USUAL_TIMEOUT_US;
+}
+
+/** Whether a client waits in vain, although the service works. @param {View|null} view @param {Lens} lens @param {string} client @param {number} leastUs */
 export const isStranded = (view, lens, client, leastUs) =>
   Boolean(view && waitsInVain(view, lens, client, leastUs) && !isStuck(view, lens));
 
 /** Whether the picture shows the end of an action's story, after which nothing more comes of a request. @param {Ctx} ctx */
-export function isStoryOver({playhead: {player, roomPlayer}, store}) {
+function isStoryOver({playhead: {player, roomPlayer}, store}) {
   if (roomPlayer?.isPreparing) return false;
   return player?.count ? player.isLast && player.hasMoved : roomPlayer?.openAction?.branch === store.branch;
 }
