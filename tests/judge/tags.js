@@ -1,0 +1,136 @@
+/** Checks the tags of a run after each of its events. It reads the servers' state itself, and asks no lens what that means. */
+
+import './page.js';
+import {readFileSync} from 'node:fs';
+import {decodeEvent, reduce} from '../../static/js/core/reduce.js';
+import {countWhile} from '../../static/js/core/sorted.js';
+import {shotOf} from '../../static/js/figure/stage/shot.js';
+import {broken} from './judge.js';
+import {Picture} from './picture.js';
+import {Clock, makeContext} from './theatre.js';
+
+const isOf = (op, request) => op?.client === request.client && op?.session === request.session && op?.serial === request.serial && op?.cxid === request.cxid;
+
+/** What a server has in an entry's place: its command, whether it knows that to be committed, and its term. */
+const PLACES = {
+  raft(s, place) {
+    const before = s.snapshot?.lastIncludedIndex ?? 0;
+    const entry = s.log[place - before - 1];
+    return {isCompacted: place <= before, op: entry?.command, era: entry?.term, isKnown: place <= s.commitIndex};
+  },
+  zab: (s, place) => ({
+    isCompacted: place <= s.snapshot?.zxid,
+    op: s.log.find(({zxid}) => zxid === place)?.command,
+    isKnown: place <= s.committed,
+  }),
+  'multi-paxos'(s, place) {
+    const isKnown = place <= s.log.length || place in s.chosen;
+    return {isKnown, op: isKnown ? (s.log[place - 1] ?? s.chosen[place]) : s.accepted[place]?.value};
+  },
+};
+
+/** @param {any} stake @param {Picture} pic @param {{asked: any, committed: Set<string>}} run the write that was asked for last */
+function ofLogs(stake, pic, {asked, committed}) {
+  const {service} = pic.lens;
+  const logged = ({s}) => [...s.log.map(it => it?.command ?? it), ...Object.values(s.accepted ?? {}).map(it => it.value)];
+  const isLogged = asked && pic.all.some(server => logged(server).some(op => isOf(op, asked)));
+  const follows = {'they follow the write that was asked for': !isLogged || (stake && isOf(stake.entry.op, asked))};
+  if (!stake) return broken('the tags', follows);
+  const {place, era, op} = stake.entry;
+  const isRetried = service === 'multi-paxos' && pic.retried.has(`${op.client} ${op.serial}`); // then one slot can have both tries
+  const key = JSON.stringify(stake.entry);
+  const held = pic.all.map(({id, s}) => {
+    const at = PLACES[service](s, place);
+    const has = isOf(at.op, op) && (at.era ?? era) === era;
+    if (has && at.isKnown) committed.add(key);
+    return {id, has, ...at};
+  });
+  return held.flatMap(({id, has, isKnown, isCompacted}) => {
+    const {look, text} = stake.tags[id] ?? {};
+    return broken(`${id}'s tag`, {
+      ...follows,
+      'it names the write': !look || text.startsWith(`${op.key}=${op.value}`),
+      'a server that has the entry has a tag': !has || isRetried || look === (isKnown ? 'final' : 'stored'),
+      'a dashed one is stored, and not known to be committed': look !== 'stored' || (has && !isKnown),
+      'a filled one is known to be committed': look !== 'final' || (has ? isKnown : isCompacted && committed.has(key)),
+      'one that is struck out is gone': look !== 'removed' || !has || isRetried,
+    });
+  });
+}
+
+/** What a participant's tag says in each of the textbook's states. */
+const WORDS = {w: ['locked'], p: ['ready'], b: ['will abort'], c: ['committed'], a: ['aborted', 'voted no']};
+const STATES = {start: 'w', yes: 'w', precommit: 'p', preabort: 'b', commit: 'c', abort: 'a'};
+
+function ofTransfer({name: txn, tags, balances}, pic) {
+  const [coordinator, ...participants] = pic.members;
+  const isOpen = pic.all.some(({s}) => s.inDoubt?.includes(Object.keys(pic.state(coordinator).states ?? {}).at(-1)));
+  const ofTag = ({id, s}) => {
+    const {text, look} = tags[id] ?? {};
+    const isDown = pic.view.nodes[id].status === 'crashed';
+    const isWriting = pic.view.nodes[id].services[pic.lens.service].busyUntil > 0;
+    const state = isDown ? STATES[s.log.findLast(r => r.txn === txn && r.kind in STATES)?.kind] : s.states[txn];
+    const isUndecided = id === coordinator && (state === 'w' || (!state && isDown));
+    return broken(`${id}'s tag`, {
+      'it says its state': isWriting || (isUndecided ? ['no decision'] : (WORDS[state] ?? [undefined])).includes(text),
+      'only a commit is filled': look !== 'final' || state === 'c',
+      'who voted no has not voted yes': text !== 'voted no' || !s.log.some(r => r.txn === txn && r.kind === 'yes'),
+    });
+  };
+  const ofBalance = (account, i) => {
+    const {accounts, locks} = pic.state(participants[i]);
+    const isFree = pic.runs(participants[i]) && !locks[account];
+    return broken(account, {'its disc has its balance': !isFree || balances[participants[i]] === `${account} ${accounts[account]}`});
+  };
+  return [...broken('the tags', {'an open transfer has them': txn || !isOpen}), ...(txn ? pic.all.flatMap(ofTag) : []), ...['A', 'B'].flatMap(ofBalance)];
+}
+
+function ofValues(stake, pic) {
+  const instanceOf = ({promised}) => promised?.decree ?? 0;
+  const latest = Math.max(...pic.all.map(({s}) => instanceOf(s)));
+  return pic.all.flatMap(({id, s}) => {
+    const {text, look} = stake?.tags[id] ?? {};
+    const value = instanceOf(s) === latest ? (s.accepted?.value ?? s.learned ?? undefined) : undefined;
+    return broken(`${id}'s tag`, {
+      'it names what was accepted': text === value,
+      'it is filled once that is learned': !value || (look === 'final') === (s.learned === value),
+    });
+  });
+}
+
+const CHECKS = {'2pc': ofTransfer, '3pc': ofTransfer, paxos: ofValues};
+
+/** What a shot reads of a store. */
+function storeOf(events, views) {
+  const upTo = seq => countWhile(events, event => event.seq <= seq);
+  return {
+    oldest: 1,
+    transport: {},
+    range: (first, last) => events.slice(upTo(first - 1), upTo(last)),
+    viewAt: seq => views[upTo(seq)],
+    seqAt: time => views[countWhile(events, event => event.time <= time)].seq,
+  };
+}
+
+const given = JSON.parse(readFileSync(0, 'utf8'));
+const events = given.events.map(decodeEvent);
+const views = [given.view];
+for (const event of events) views.push(reduce(views.at(-1), event));
+const {lens, i18n} = await makeContext({...given, config: {}}, 'en', new Clock());
+const ctx = {lens, i18n, store: storeOf(events, views), layers: {isQuiet: true}};
+const run = {asked: null, committed: new Set()};
+const [untrue, looks, assigned, retried] = [[], new Set(), new Set(), new Set()];
+events.forEach((event, i) => {
+  const view = views[i + 1];
+  if (event.kind === 'command') run.asked = null;
+  for (const [rule, {op}] of event.why) {
+    if (rule === 'issue' && event.kind === 'request') run.asked = op;
+    if (rule === 'assign-slot') (assigned.has(`${op.client} ${op.serial}`) ? retried : assigned).add(`${op.client} ${op.serial}`);
+  }
+  if (events[i + 1]?.time === event.time) return; // no frame shows half a moment
+  const {stake} = shotOf(ctx, {view, time: view.time});
+  const errors = (CHECKS[lens.service] ?? ofLogs)(stake, Object.assign(new Picture(view, lens), {retried}), run);
+  untrue.push(...errors.map(error => `event ${event.seq}: ${error}`));
+  for (const {look} of Object.values(stake?.tags ?? {})) looks.add(look);
+});
+console.log(JSON.stringify({untrue: untrue.slice(0, 10), looks: [...looks]}));
