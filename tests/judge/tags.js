@@ -72,7 +72,7 @@ function ofTransfer({name: txn, tags, balances}, pic) {
     const state = isDown ? STATES[s.log.findLast(r => r.txn === txn && r.kind in STATES)?.kind] : s.states[txn];
     const isUndecided = id === coordinator && (state === 'w' || (!state && isDown));
     return broken(`${id}'s tag`, {
-      'it says its state': isWriting || (isUndecided ? ['no decision'] : (WORDS[state] ?? [undefined])).includes(text),
+      [`it says its state, ${state}`]: isWriting || (isUndecided ? ['no decision'] : (WORDS[state] ?? [undefined])).includes(text),
       'only a commit is filled': look !== 'final' || state === 'c',
       'who voted no has not voted yes': text !== 'voted no' || !s.log.some(r => r.txn === txn && r.kind === 'yes'),
     });

@@ -55,11 +55,15 @@ def faulty_run(service: str, seed: int) -> Timeline:
         give(request(service, number, rng), most_ms=120)
         give(fault(rng), fault(rng), most_ms=900)
         if rng.random() < 0.7:
-            give("heal", *(f"{verb} {node}" for verb in ("restart", "resume") for node in NODES), most_ms=1200)
+            give(
+                "heal", *(f"{verb} {node}" for verb in ("restart", "resume") for node in NODES), most_ms=1200
+            )
     return line
 
 
-@pytest.mark.parametrize(("service", "seed"), sampled([*product(SERVICES, range(8))], [*product(SERVICES, [1])]))
+@pytest.mark.parametrize(
+    ("service", "seed"), sampled([*product(SERVICES, range(8))], [*product(SERVICES, [1])])
+)
 def test_tags_are_true_under_random_faults(service: str, seed: int) -> None:
     line = faulty_run(service, seed)
     run = {"show": service, "services": describe_services(line.config), "view": origin_view(line.config)}

@@ -1,4 +1,4 @@
-/** The parts of a shot that tell a story without its sentence: the thing at stake, the majority that has decided, and who is not heard. */
+/** The parts of a shot that tell a story without its sentence: the thing at stake, and the majority that has decided. */
 
 import {Moment} from '../../lenses/boards/moment.js';
 import {viewAfterAction} from './asked.js';
@@ -16,12 +16,6 @@ export function bandOf(slots) {
   const isDecided = slots && DECIDING.test(slots.label) && slots.need > 1 && slots.names.length >= slots.need;
   return isDecided ? {label: slots.label, node: slots.node, members: slots.names} : null;
 }
-
-/** The servers that a standing rule silences. @param {View} view @param {string} service */
-export const unheardIn = ({network}, service) =>
-  (network.rules ?? []).flatMap(
-    rule => new RegExp(`^drop every \\* (\\w+) -> \\* on ${service}$`).exec(rule)?.[1] ?? [],
-  );
 
 /** @type {WeakMap<Narration, View>} */
 const viewsBefore = new WeakMap();

@@ -1,4 +1,5 @@
-/** The band around the majority that has decided. Where it would touch another server, each member is marked by itself. */
+/** The band around the majority that has decided. It narrows to stay clear of other servers and their tags.
+ * Where that is not enough, each member is marked by itself. */
 
 import {textWidth} from '../../core/widths.js';
 import {areaOf, distanceTo} from './labels.js';
@@ -9,8 +10,10 @@ import {tagType} from './tag.js';
 /** @import {Taken} from './tracks.js' */
 /** @import {Point} from './wall.js' */
 
-/** How far it reaches from a member's middle, in radii of a disc. */
-const REACH = 1.42;
+/** In radii of a disc: how far it reaches around a member; how far between two, the widest first; and how far it stays from others. */
+const REACH = 1.42,
+  WAISTS = [REACH, 1, 0.6, 0.3],
+  GAP = 0.4;
 /** Among more servers, a band always passes too near to one that it leaves out. */
 const MOST_SERVERS = 5;
 /** An edge is tried at this many points. */
@@ -20,16 +23,17 @@ const EDGE_POINTS = 24;
 const between = (a, b, share) => ({x: a.x + share * (b.x - a.x), y: a.y + share * (b.y - a.y)});
 
 /** The centres of the discs stand on a circle, so a band through some of them can reach another only with an edge.
- * @param {Layout} box @param {Point[]} corners @param {Point[]} others @param {Taken[]} tags of those others */
-function isClear({r}, corners, others, tags) {
+ * @param {Layout} box @param {Point[]} corners @param {Point[]} others @param {Taken[]} tags of those others
+ * @returns {number} from the edges to the nearest of these, in radii */
+function clearance({r}, corners, others, tags) {
   const edges = corners.flatMap((a, i) =>
     Array.from({length: EDGE_POINTS}, (_, k) => between(a, corners[(i + 1) % corners.length], k / EDGE_POINTS)),
   );
-  return edges.every(
-    at =>
-      others.every(({x, y}) => Math.hypot(x - at.x, y - at.y) > (REACH + 1.05) * r) &&
-      tags.every(tag => distanceTo(at, areaOf(tag)) > REACH * r),
-  );
+  const gaps = edges.flatMap(at => [
+    ...others.map(({x, y}) => Math.hypot(x - at.x, y - at.y) - r),
+    ...tags.map(tag => distanceTo(at, areaOf(tag))),
+  ]);
+  return Math.min(...gaps) / r;
 }
 
 /** The middle of the band, or else the nearest place towards the ring's middle at which the words cover no disc and no tag.
@@ -52,21 +56,26 @@ export function bandShapes(band, box, words, tags) {
   const others = ids.filter(id => !members.includes(id));
   const [corners, outside] = [members, others].map(some => some.map(id => box.nodes[id]));
   const theirTags = others.flatMap(id => tags[id] ?? []);
-  const isWhole = ids.length <= MOST_SERVERS && isClear(box, corners, outside, theirTags);
+  const free = ids.length <= MOST_SERVERS ? clearance(box, corners, outside, theirTags) : 0;
+  const waist = WAISTS.find(it => it + GAP <= free);
+  const isWhole = waist !== undefined;
   const points = corners.map(({x, y}) => `${x} ${y}`);
-  const d = isWhole ? `M${points.join('L')}Z` : points.map(at => `M${at}h0`).join('');
+  /** @type {[d: string, radii: number][]} */
+  const parts = [[points.map(at => `M${at}h0`).join(''), REACH]];
+  if (isWhole) parts.push([`M${points.join('L')}Z`, waist]);
+  const paths = (/** @type {string} */ look, /** @type {number} */ less) =>
+    parts.map(([d, radii]) => ['path', {class: look, d, 'stroke-width': 2 * (radii * box.r - less)}]);
   const type = tagType(box);
   const mean = (/** @type {'x'|'y'} */ axis) => corners.reduce((sum, at) => sum + at[axis], 0) / corners.length;
   const middle = isWhole ? {x: mean('x'), y: mean('y')} : {x: box.cx, y: box.cy};
   const place = wordsPlace(box, middle, {w: textWidth(words, type), h: type}, Object.values(tags).flat());
-  const width = 2 * REACH * box.r;
   return {
     shapes: [
       [
         'g',
         {key: `${members}`, class: isWhole ? 'whole' : 'apart'},
-        ['path', {class: 'edge', d, 'stroke-width': width}],
-        ['path', {d, 'stroke-width': width - 3}],
+        ...paths('edge', 0),
+        ...paths('', 1.5),
         place ? ['text', {x: place.x, y: place.y, 'font-size': type}, words] : null,
       ],
     ],

@@ -61,8 +61,8 @@ export class NodeFigure {
     this.track = svg('circle', {class: 'timer-track'}, this.root);
     this.timer = svg('circle', {class: 'timer', pathLength: 100}, this.root);
     this.border = svg('circle', {class: 'border'}, this.root);
-    this.name = svg('text', {class: 'name'}, this.root);
     this.balance = svg('text', {class: 'balance'}, this.root);
+    this.name = svg('text', {class: 'name'}, this.root);
     this.badge = svg('path', {class: 'badge'}, this.root);
     this.signs = new Signs(this.root);
     this.tag = svg('g', {'aria-hidden': 'true'}, this.root);

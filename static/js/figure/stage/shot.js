@@ -5,7 +5,8 @@
 
 import {leaders} from '../../core/leaders.js';
 import {hasBriefSteps} from '../../lenses/boards/brief.js';
-import {bandOf, stakeOf, unheardIn} from './at-stake.js';
+import {unheardIn} from '../../lenses/situations/unheard.js';
+import {bandOf, stakeOf} from './at-stake.js';
 import {causesOf} from './causes.js';
 import {endpointsOf, hasPointers, litBy, namesOf, presentIn} from './direction.js';
 

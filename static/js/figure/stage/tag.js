@@ -43,6 +43,9 @@ export function tagShapes(box, id, {tag, unheard}, hasCrown) {
       {key: 'tag', class: `stake-tag ${tag.look}`, color: `var(--${tag.colour})`, transform},
       ['rect', {x: -w / 2, y: -h / 2, width: w, height: h, rx: 0.45 * type, 'stroke-width': 0.115 * type}],
       ['text', {'font-size': type}, place.text],
+      tag.look === 'removed'
+        ? ['path', {d: `M${-w / 2} ${0.3 * h}L${w / 2} ${-0.3 * h}`, 'stroke-width': 0.14 * type}]
+        : null,
     ]);
     written.push(place);
   }
@@ -50,7 +53,7 @@ export function tagShapes(box, id, {tag, unheard}, hasCrown) {
     const w = textWidth(unheard, type);
     const middle = Math.max(w / 2 + 1, Math.min(box.w - w / 2 - 1, x));
     const over = Math.max(0.6 * type, y - (hasCrown ? 1.85 : 1.25) * box.r - 0.6 * type);
-    shapes.push(['text', {key: 'unheard', class: 'unheard', x: middle - x, y: over - y, 'font-size': type}, unheard]);
+    shapes.push(['text', {key: 'unheard', class: 'not-heard', x: middle - x, y: over - y, 'font-size': type}, unheard]);
     written.push({x: middle, y: over, w, h: type, r: -1});
   }
   return {shapes, written};

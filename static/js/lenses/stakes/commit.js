@@ -42,7 +42,8 @@ function tagOf(tx, id, kind) {
   const {moment, txn} = tx;
   const [usual, look, colour] = TAGS[kind];
   const hasRefused = kind === 'abort' && tx.rules.some(({rule, node}) => node === id && REFUSALS.includes(rule));
-  const isUnlocked = kind === 'yes' && !Object.values(moment.state(id).locks ?? {}).includes(txn);
+  const isDown = moment.view.nodes[id].status === 'crashed'; // it takes its locks again when it restarts
+  const isUnlocked = kind === 'yes' && !isDown && !Object.values(moment.state(id).locks ?? {}).includes(txn);
   const text = moment.i18n.t(hasRefused ? 'stage.tag.refused' : isUnlocked ? 'board.commit.saved.yes' : usual);
   return {text, look, colour, said: moment.i18n.t('stage.tag.transfer', {txn, state: text})};
 }

@@ -82,6 +82,7 @@ class Plans {
         outlines.get(disc) ?? root.appendChild(h('div', {class: 'plan'}, [h('span', {class: 'plan-label'})]));
       outlines.set(disc, outline);
       unused.delete(disc);
+      outline.classList.toggle('is-tagged', figure.querySelector('.stake-tag') !== null);
       text(outline.firstChild, ctx.i18n.t(`hands.plan.${verb}`));
       const box = {left: left - frame.left, top: top - frame.top, width, height};
       for (const [name, px] of Object.entries(box)) outline.style.setProperty(name, `${px}px`);
