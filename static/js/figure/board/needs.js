@@ -5,6 +5,7 @@
  * @property {boolean} isHigher whether a brief board wants one more row, for coins or a second title
  * @property {boolean} showsAnswers whether it shows who has answered, so that the ring needs no slots
  * @property {boolean} hasButtons whether its rows must be high enough for a finger
+ * @property {boolean} [hasCoins] whether it has coins, which stay under a ring that is alone
  * @property {string} kind by which the gutter beside a lone board is drawn
  */
 
@@ -12,5 +13,11 @@
 export function needsOf(board) {
   const {kind = '', money, reach} = board ?? {};
   const showsAnswers = Boolean(money?.hasTrays) || kind === 'ballots';
-  return {isHigher: showsAnswers || Boolean(reach), showsAnswers, hasButtons: kind === 'replicas', kind};
+  return {
+    isHigher: showsAnswers || Boolean(reach),
+    showsAnswers,
+    hasButtons: kind === 'replicas',
+    hasCoins: money?.hasTrays,
+    kind,
+  };
 }

@@ -46,7 +46,7 @@ export function stakeOf(ctx, view, beat, {since, about}) {
   const {lens, i18n, store, direction} = ctx;
   if (!lens.stake) return null;
   const opening = viewAfterAction(store, view);
-  const inputs = [lens, i18n.lang, opening, beat, since, about?.txn, direction];
+  const inputs = [lens, i18n.lang(), opening, beat, since, about?.txn, direction];
   const known = latest.get(view);
   if (known?.inputs.every((it, i) => it === inputs[i])) return known.stake;
   const named = {

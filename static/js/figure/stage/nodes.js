@@ -127,10 +127,10 @@ export class NodeFigure {
   /** Its tag, and the balance under its name. @param {any} model @param {boolean} hasCrown */
   drawTag(model, hasCrown) {
     const box = /** @type {Layout} */ (this.box);
-    const {shapes, written} = tagShapes(box, this.id, box.column ? {} : model, hasCrown);
+    const {account = '', tag} = box.column ? {} : model; // in a column, its row says that
+    const {shapes, written} = tagShapes(box, this.id, {tag, unheard: model.unheard}, hasCrown);
     drawShapes(this.tag, shapes, false);
     this.tagged = written;
-    const {account = ''} = model;
     const small = Math.min(tagType(box), Math.max(MIN_TYPE_PX, 0.42 * box.r));
     text(this.balance, account);
     set(this.balance, {y: 0.25 * small, 'font-size': small});

@@ -3,6 +3,7 @@
  * do, and whether we look at the past. The quiet view has only what is wrong, and the way out of it.
  */
 
+import {silencedBy, unheardIn} from '../../lenses/situations/unheard.js';
 import {BASE} from '../../core/base.js';
 import {inBrowser} from '../../core/keeping.js';
 import {serversOf} from '../../core/leaders.js';
@@ -219,8 +220,10 @@ class Overlay {
       this.ctx.showing.names.includes(/ on (\S+)$/.exec(rule)?.[1] ?? this.ctx.lens.service);
     // A challenge's buttons deliver what is held, and leave the rule in force.
     const isDelivered = this.ctx.story?.hasMoves && !Object.values(messages).some(m => m.held);
+    const unheard = unheardIn(/** @type {import('../../types.js').View} */ (view), this.ctx.lens.service);
     const rules = network.rules
       .filter(rule => !this.ctx.lenses.playground?.drawsRule(rule))
+      .filter(rule => !this.isQuiet || this.ctx.showing.picture || !unheard.includes(silencedBy(rule))) // the ring marks that server
       .filter(rule => isShown(rule) && !(isDelivered && rule.startsWith('hold ')))
       .map(rule => ruleInWords(rule, this.ctx));
     const isCrowded = rules.length > FEW && this.root.clientWidth < NARROW_PX; // they would cover the board
