@@ -374,7 +374,7 @@ def test_a_client_asks_and_is_answered(page: Page, room: Room) -> None:
 
 
 def centre_of_client(page: Page) -> tuple[float, float]:
-    box = page.locator(".client .body").bounding_box()
+    box = page.locator(".client > .body").bounding_box()
     assert box
     return box["x"] + box["width"] / 2, box["y"] + box["height"] / 2
 

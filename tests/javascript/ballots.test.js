@@ -63,7 +63,7 @@ test('in a caption, a value that is named after a colour wears it', () => {
   const looks = parts => colouredWords(parts, lens).flatMap(word => word.getAttribute?.('class').trim() ?? []);
   const values = ['blue', 'Purple', '红色', 'olive-tax'].map(value => ({text: value, ref: {kind: 'value', value}}));
   assert.deepEqual(looks(values), ['word forward', 'word discover', 'word propose', 'word value']);
-  assert.deepEqual(looks([{text: 'Accept is answered with green'}]), ['word propose', 'word commit']);
+  assert.deepEqual(looks([{text: 'Accept is answered with green'}]), ['word propose', 'word vote']);
 });
 
 test('a proposer must take a value only if that is the highest report', () => {

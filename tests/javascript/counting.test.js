@@ -22,7 +22,12 @@ const [ASKED, COMMITTED, CRASHED] = [185_000, 225_000, 231_500];
 test('the slots of copies fill only with servers that have the entry', () => {
   const stretch = {before: viewAt(ASKED), events: between(ASKED, COMMITTED), began: ASKED, end: COMMITTED};
   const beat = direct(lens, stretch).beats.findLast(({slots}) => slots);
-  const room = {lens, layers: {isQuiet: true}, narrator: {narrationOf: () => beat}, store: {range: () => []}};
+  const room = {
+    lens: {...lens, stake: undefined},
+    layers: {isQuiet: true},
+    narrator: {narrationOf: () => beat},
+    store: {},
+  };
   assert.deepEqual(shotOf(room, {view: viewAt(COMMITTED), time: COMMITTED}).slots.names, ['n1', 'n5']);
 });
 

@@ -1,7 +1,7 @@
 /** What Paxos's board and phases claim. The board reads rules; this reads messages and changes of state. */
 
 const nameOf = ({round, node, decree = 0}) => `${decree} ${round} ${node}`;
-const INKS = {red: 'propose', blue: 'forward', purple: 'discover', green: 'commit', gold: 'ack-line'};
+const INKS = {red: 'propose', blue: 'forward', purple: 'discover', green: 'vote', gold: 'ack-line'};
 
 /** Each node's acceptances in order, without one that a crash undid before anybody was told. */
 function acceptancesOf(events) {

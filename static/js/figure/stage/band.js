@@ -36,7 +36,7 @@ function clearance({r}, corners, others, tags) {
   return Math.min(...gaps) / r;
 }
 
-/** The middle of the band, or else the nearest place towards the ring's middle at which the words cover no disc and no tag.
+/** The middle of the band, or else the nearest place towards the ring's middle at which the words cover nothing.
  * @param {Layout} box @param {Point} middle @param {{w: number, h: number}} size @param {Taken[]} taken @returns {Taken|undefined} */
 function wordsPlace({cx, cy, r, nodes}, middle, size, taken) {
   const isFree = (/** @type {Taken} */ it) =>
@@ -48,8 +48,8 @@ function wordsPlace({cx, cy, r, nodes}, middle, size, taken) {
 }
 
 /** @param {import('../story/types.js').Band|null|undefined} band @param {Layout} box @param {string} words
- * @param {Record<string, Taken[]>} tags by server @returns {{shapes: Shape[], written: Taken[]}} */
-export function bandShapes(band, box, words, tags) {
+ * @param {Record<string, Taken[]>} tags by server @param {Taken[]} labels @returns {{shapes: Shape[], written: Taken[]}} */
+export function bandShapes(band, box, words, tags, labels) {
   const ids = Object.keys(box.nodes);
   const members = ids.filter(id => band?.members.includes(id));
   if (!members.length || !box.ring || box.column) return {shapes: [], written: []};
@@ -68,7 +68,10 @@ export function bandShapes(band, box, words, tags) {
   const type = tagType(box);
   const mean = (/** @type {'x'|'y'} */ axis) => corners.reduce((sum, at) => sum + at[axis], 0) / corners.length;
   const middle = isWhole ? {x: mean('x'), y: mean('y')} : {x: box.cx, y: box.cy};
-  const place = wordsPlace(box, middle, {w: textWidth(words, type), h: type}, Object.values(tags).flat());
+  const place = wordsPlace(box, middle, {w: textWidth(words, type), h: type}, [
+    ...Object.values(tags).flat(),
+    ...labels,
+  ]);
   return {
     shapes: [
       [

@@ -315,7 +315,8 @@ export class Stage {
     const {band, present} = this.shot;
     const tags = [...this.figures].map(([id, figure]) => [id, figure instanceof NodeFigure ? figure.tagged : []]);
     const words = band ? bandWords(band, this.ctx.i18n) : '';
-    const {shapes, written} = bandShapes(present ? null : band, this.box, words, Object.fromEntries(tags));
+    const labels = [...this.figures.values()].flatMap(figure => figure.words.written);
+    const {shapes, written} = bandShapes(present ? null : band, this.box, words, Object.fromEntries(tags), labels);
     drawShapes(this.band, shapes, this.isLively);
     return written;
   }

@@ -37,11 +37,13 @@ export function tagShapes(box, id, {tag, unheard}, hasCrown) {
   if (tag) {
     const place = tagPlace(box, id, tag.text);
     const {w, h} = place;
+    const plate = {x: -w / 2, y: -h / 2, width: w, height: h, rx: 0.45 * type};
     const transform = `translate(${place.x - x} ${place.y - y})`;
     shapes.push([
       'g',
       {key: 'tag', class: `stake-tag ${tag.look}`, color: `var(--${tag.colour})`, transform},
-      ['rect', {x: -w / 2, y: -h / 2, width: w, height: h, rx: 0.45 * type, 'stroke-width': 0.115 * type}],
+      ['rect', plate],
+      ['rect', {...plate, class: 'tint', 'stroke-width': 0.115 * type}],
       ['text', {'font-size': type}, place.text],
       tag.look === 'removed'
         ? ['path', {d: `M${-w / 2} ${0.3 * h}L${w / 2} ${-0.3 * h}`, 'stroke-width': 0.14 * type}]
