@@ -246,11 +246,13 @@ def test_a_preview_of_a_first_lesson_has_no_terms_or_logs() -> None:
     assert not [it for it in preview_of(lesson="one-or-many") if re.match(r"(term|index) \d", it)]
 
 
-@pytest.mark.parametrize(("lesson", "heads"), [("the-shop", 1), ("raft-replication", 0)])
-def test_only_anna_and_bob_have_faces_on_the_stage(lesson: str, heads: int) -> None:
+@pytest.mark.parametrize(
+    ("lesson", "heads"), [("the-shop", [1, 1, 0, 0]), ("raft-replication", [0, 0, 0, 1])]
+)
+def test_clients_have_the_faces_of_the_shop(lesson: str, heads: list[int]) -> None:
     svg = draw_picture(Lessons(), StillAddress(lesson), "en", "light", "svg").decode()
     skins = [svg.count(f'fill="{colour}"') for colour in ("#f6cfae", "#c68e63", "#a8734f", "#efc39c")]
-    assert skins == [heads, heads, 0, 0]
+    assert skins == heads
 
 
 @pytest.mark.parametrize(("time", "has_board"), [("1ms", False), ("1s", True)])

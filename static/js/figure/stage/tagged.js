@@ -16,6 +16,7 @@ export function withTag(model, id, {stake, unheard: silenced, isStep}, i18n) {
   return {
     ...{...model, tag, account, unheard},
     roleText: model.roleText.split(BETWEEN).filter(isNew).join(BETWEEN),
+    flash: tag && model.waitsFor ? 0 : model.flash, // a blocked server times out again and again
     facts: model.facts?.filter(isNew),
     signs: model.signs.filter((/** @type {{sign: string}} */ {sign}) => !isDecided || !sign.endsWith('done')),
     aria: [model.aria, tag?.said, unheard].filter(Boolean).join(', '),
