@@ -19,6 +19,7 @@ const GROUNDS = {
   'a command has arranged it': 'ask.byzantine ask.refuse ask.after-votes lies',
   'what a node does not know': 'generals.exchange kafka.error paxos.adopted multi-paxos.again commit.asks',
   'a permission that is on record': 'tree.acl',
+  'tests/predictions/test_answers.py runs every majority': 'answer.race.open',
   '3PC’s termination rule': 'commit.takes-over',
 };
 

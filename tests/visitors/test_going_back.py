@@ -158,13 +158,14 @@ def test_a_story_rests_before_a_retry_and_a_press_goes_on(browser):
     for action in ("story.speed", "time.go", "story.result"):
         it.run(action)
     it.visitor.look_for(10)
-    assert (it.visitor.page.caption, it.ask("mode")) == ("x=8 was lost with the old leader.", "stepping")
+    assert "x=8 was certain to be lost" in it.visitor.page.caption
+    assert it.ask("mode") == "stepping"
     nodes = it.line.view()["nodes"]
     assert not [
         name for name in followers if "'value': '8'" in str(nodes[name]["services"]["raft"]["state"]["log"])
     ]
     it.do(("time.go", None))
-    assert it.beats == ["conclusion.entry.retried", "conclusion.committed"]
+    assert it.beats == ["conclusion.entry.retried", "conclusion.committed", "conclusion.entry.resent"]
 
 
 def test_each_next_has_a_sentence_of_its_own(browser):

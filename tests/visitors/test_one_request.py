@@ -56,7 +56,7 @@ def test_a_fault_hits_the_open_request(browser):
     it = live(browser, "raft")
     interrupt(it, "beat.copies")
     it.do("crash-leader")
-    assert it.beats[-1] == "conclusion.entry.kept"
+    assert it.beats[-1] == "conclusion.answer.overlap"
 
 
 def test_a_stuck_request_blocks_no_other(browser):

@@ -5,8 +5,10 @@ import pytest
 from app.rooms import wire
 from app.sim.errors import Refused
 from tests.visitors.arranger import Arranger
+from tests.visitors.test_arranging import asking
+from tests.visitors.test_stories import room_that_retries
 from tests.visitors.visitors import browsing
-from tests.visitors.what_ifs import CARRIERS, arranged, watched
+from tests.visitors.what_ifs import CARRIERS, arranged
 
 pytestmark = pytest.mark.ci
 
@@ -61,10 +63,22 @@ def test_the_other_ending_is_offered_only_at_the_answer_and_undone_like_any_acti
     it.run("story.result")
     assert offer(it).startswith("What if nobody hears n")
     assert it.line.view()["network"]["rules"] == [], "only a copy has been tried"
-    watched(it.visitor, OTHER_ENDING)
+    it.do(OTHER_ENDING)
     assert len(it.line.view()["network"]["rules"]) == 1
     it.run("hands.undo")
     assert (it.ask("mode"), it.line.view()["network"]["rules"]) == ("arranging", [])
+
+
+def test_quick_presses_of_next_do_not_pass_the_answer_before_a_retry(browser):
+    it = asking(browser, "raft", "AppendEntries", room=room_that_retries())
+    leader, *followers = it.servers
+    it.lose("AppendEntries", *followers)
+    it.run("node.click", leader)
+    it.run("time.go")
+    while not it.visitor.page.is_over:
+        it.visitor.look(control=("story.go", None))
+    assert any("x=8 was certain to be lost" in sentence for sentence in it.visitor.said)
+    assert it.visitor.said[-1].endswith("c1 sent it again.")
 
 
 def test_a_large_button_has_an_other_ending_too(browser):
@@ -72,8 +86,8 @@ def test_a_large_button_has_an_other_ending_too(browser):
     it.run("story.speed", "read")
     it.do("interrupt-write")
     assert offer(it) == "What if nobody hears n2?"
-    story = watched(it.visitor, OTHER_ENDING)
-    assert story.said[-1].startswith("This time /hello#1 is lost")
+    it.do(OTHER_ENDING)
+    assert it.visitor.said[-1].startswith("This time /hello#1 is lost")
     assert it.ask("title").endswith("reaches only n2, and n5 crashes, and nobody hears n2?")
     assert it.visitor.untrue == {}
 
@@ -86,9 +100,9 @@ def test_a_server_that_nobody_hears_is_heard_again(browser, service, repair):
     it = Arranger(browser, service)
     it.run("story.speed", "read")
     first = it.servers[0]
-    story = watched(it.visitor, ("node.silence", first))
-    assert story.said[0] == f"From now on, all messages from {first} are lost."
-    assert any(key.startswith("conclusion.elected") for key in story.beats) == (service != "paxos")
+    it.do(("node.silence", first))
+    assert f"From now on, all messages from {first} are lost." in it.visitor.said
+    assert any(key.startswith("conclusion.elected") for key in it.beats) == (service != "paxos")
     assert "heal" in it.visitor.page.names.values()
     it.do("heal" if repair == "heal" else (repair, first))
     assert it.line.view()["network"]["rules"] == []

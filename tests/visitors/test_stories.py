@@ -114,13 +114,18 @@ def test_each_sentence_is_true_after_a_fault_at_each_beat_of_a_request(browser, 
 @pytest.mark.parametrize(
     ("service", "beat", "fault", "ending"),
     [
-        ("2pc", 3, FAULTS[1], ["n1 writes the commit", "committed, but n3 is not running"]),
-        ("2pc", 3, FAULTS[4], ["cannot decide alone", "Blocked"]),
+        (
+            "2pc",
+            3,
+            FAULTS[1],
+            ["n1 writes the commit", "certain to commit, because all had voted yes. n3 is down"],
+        ),
+        ("2pc", 3, FAULTS[4], ["cannot decide alone", "certain to stay blocked"]),
         ("raft", 3, FAULTS[4], ["n3, n4 are cut off", "It is committed"]),
         ("zookeeper", 2, FAULTS[2], ["elects n4, and n4 has", "survive"]),
         ("zookeeper", 3, FAULTS[2], ["elects n4, and n4 has", "survive"]),
         ("paxos", 1, FAULTS[0], ["sent before it crashed", "its ballot stalls"]),
-        ("paxos", 3, FAULTS[0], ["sent before it crashed", "it is chosen, whether or not n1 has found out"]),
+        ("paxos", 3, FAULTS[0], ["sent before it crashed", "certain to survive"]),
     ],
 )
 def test_an_interrupted_request_ends_with_what_became_of_it(browser, service, beat, fault, ending) -> None:

@@ -132,7 +132,8 @@ function resultIndex({beats, index}, passesRests = false) {
   return rest < 0 ? beats.length - 1 : rest;
 }
 
-/** Next goes on by one sentence. On the last one it first completes the movement, so that nobody misses the result.
+/** Next goes on by one sentence. On the last one, and on an answer before a retry, it first completes the movement, so that
+ * nobody misses the result.
  * @param {State} state @returns {Result} */
 function onNext(state) {
   if (state.name === 'ended') return [state, []];
@@ -141,6 +142,7 @@ function onNext(state) {
   if (isAtMidway(state) && (isLast(state) || hasMoreToSay))
     return enter(state, state.index, midwayMs(beat, MIDWAY_US), 0);
   if (state.isBack && !hasMoved(state) && !isAtMidway(state)) return enter(state, state.index, 0);
+  if (restsBeforeRetry(beat) && !hasMoved(state)) return enterAtRest(state, state.index);
   if (isLast(state)) return hasMoved(state) ? [ended(state), ['ended']] : enterAtRest(state, state.index);
   return state.name === 'paused' ? enterAtRest(state, state.index + 1) : enter(state, state.index + 1, 0);
 }

@@ -12,7 +12,7 @@ export const SHIPPED = {commit, led, paxos, quorum, raft, zookeeper};
  * @returns {import('./cluster.js').Prediction|null} null where luck decides, or the lens has no questions */
 export function predictionOf(experiment) {
   const {mishaps, timers, asks, faults} = experiment;
-  const answer = experiment.conclusions.answer?.(experiment);
+  const answer = experiment.lens.prediction && experiment.conclusions.answer?.(experiment);
   if (answer) return 'sides' in answer ? survival(answer) : outcome(answer, experiment);
   if (mishaps.length || timers.length) return null; // no other question is about single messages or timers
   if (![...asks, ...faults].some(event => isInPicture(event, experiment))) return null;
