@@ -24,7 +24,8 @@ def cells_of(board: Board) -> list[dict[str, Any]]:
 
 
 def coloured(board: Board) -> set[str]:
-    return {cell["text"] for cell in cells_of(board) if not cell.get("isFaded")}
+    """Return the cells that have colour although the sentence does not name them."""
+    return {cell["text"] for cell in cells_of(board) if not (cell.get("isFaded") or cell.get("lit"))}
 
 
 def boards_during(visitor: Visitor, browser: Browser, name: str) -> list[Board]:
