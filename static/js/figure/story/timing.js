@@ -12,7 +12,7 @@ import {MIDWAY_US, endOf} from './motion.js';
 const SILENCE_S = 0.5;
 /** In a beat that is about running timers, the silence may take this many wall seconds. */
 const TIMERS_S = 2.7;
-/** The messages of a beat fly for at most this many wall seconds. */
+/** The messages of a beat fly for at most this many wall seconds. Longer flights cost processor time, and delay the next sentence. */
 const MESSAGES_S = 1.7;
 /** The limit in wall seconds for a beat that covers many rounds of messages, such as one that a scenario describes. */
 const ROUNDS_S = 6;

@@ -47,6 +47,7 @@ export function briefBoard(board, i18n, isAside = false) {
     ...row,
     title: '',
     sub: '',
+    standing: '', // the ring has the crown
     earlier: earlier === i18n.t('stage.board.empty') ? '' : earlier,
   }));
   const remark = board.advice && {...board.advice, tone: board.advice.tone ?? 'muted'};

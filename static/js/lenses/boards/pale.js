@@ -43,7 +43,7 @@ function paleLogs(board, {stake, isStep}) {
     const column = board.columns.find(it => it.key === key);
     if (cell.lit || cell.look === 'doomed' || column?.named) return true;
     const isOpen = column?.lit && board.rows.some(({cells}) => cells[key]?.look !== 'solid');
-    return isStep || (!stake && Boolean(isOpen || column?.hasConflict));
+    return Boolean(stake ? isStep && column?.hasConflict : isStep || isOpen || column?.hasConflict);
   };
   const pale = withCells(board, (cell, key, id) => {
     if (!isAtStake(id, key)) return isNamed(cell, key) && !cell.isFaded ? cell : greyed(cell);
