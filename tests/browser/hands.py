@@ -65,7 +65,8 @@ class Hands:
 
     def read_on(self) -> None:
         before = self.page.evaluate(SHOWN)
-        self.next.click()
+        skip = self.page.locator(".is-asking .ask-first .quiet")  # a question lies over the forward button
+        (skip if skip.count() else self.next).click()
         self.page.wait_for_function(f"before => String(({SHOWN})()) !== String(before)", arg=before)
 
     def lose(self, *links: str) -> None:

@@ -101,7 +101,7 @@ def test_a_question_waits_at_its_marks_and_can_be_read_again_and_changed(author,
     expect(heading).to_contain_text("n2 times out first")
     assert f"/rooms/{room}" in page.url
     reader.go()
-    assert "x=8 has survived" in " ".join(reader.story())
+    assert re.search("x=8 .*surviv", reader.story()[-1])
     page.locator(".hands .share").click()
     expect(page.locator("dialog [name=title]")).to_have_value(re.compile("n2 times out first"))
 
@@ -113,7 +113,7 @@ def test_the_link_the_file_and_the_still_tell_the_same_answer(author, read, serv
     story = [*BEGINNING, *author.story()]
     page.locator(".hands .share").click()
     assert len(link_in(page).replace(served.address, "https://quorum.example.org")) <= MAX_LINK_LENGTH
-    expect(page.locator("dialog .button:visible")).to_have_text(["✕", TEXTS["share.link.copy"]])
+    expect(page.locator("dialog .button:visible")).to_have_text(["✕", TEXTS["share.link.copy"], TEXTS["share.plan"]])
     before, title = link_in(page), "Is <b>x=8</b> safe?"
     page.locator("dialog [name=title]").fill(title)
     expect(page.locator("dialog textarea[readonly]")).not_to_have_value(before)
@@ -179,31 +179,6 @@ def test_requests_on_two_tabs_are_both_told_and_a_question_stands_alone(open_pag
     expect(read(link_in(page)).caption).to_contain_text("transfer")
 
 
-def test_a_reader_who_is_told_that_timing_decides_gets_the_other_ending(author, read):
-    author.page.locator('.timer-target[aria-pressed="true"]').click()
-    from_menu(author.page, "Share")
-    reader = read(link_in(author.page), PHONE, has_touch=True)
-    author.page.close()
-    page, other = reader.page, reader.page.locator('[data-action="hands.other-ending"]')
-    expect(reader.caption).to_have_text(BEGINNING[0])
-    reader.next.click()
-    expect(page.locator(".plan")).to_have_count(1)
-    expect(reader.caption).to_have_text("What if “store x=8” reaches only n2, and n3 crashes?")
-    expect(page.locator(".ask-first")).to_be_attached()
-    reader.pause.tap()
-    page.get_by_role("button", name="timing decides").click()
-    expect(other).to_be_hidden()
-    page.locator(".ask-first .primary").click()
-    first = " ".join(reader.story())
-    pause = reader.pause.bounding_box()
-    assert pause["x"] + pause["width"] <= PHONE[0]
-    other.tap()
-    expect(reader.caption).to_contain_text("will time out first")
-    second = " ".join(reader.story())
-    assert {"x=8 has survived" in it for it in (first, second)} == {True, False}
-    assert {"x=8 was overwritten" in it for it in (first, second)} == {True, False}
-
-
 @pytest.mark.parametrize(
     ("tab", "presses", "picture"),
     [
@@ -252,7 +227,7 @@ def test_a_tab_with_its_own_picture_has_it_in_every_form(open_page, served, tmp_
 def test_the_result_of_a_link_is_its_last_actions_and_stays(author, read):
     author.go()
     author.page.locator('.trail [data-action="story.result"]').click()
-    expect(author.caption).to_have_text("x=8 was overwritten.")
+    expect(author.caption).to_contain_text("lost")
     expect(author.page.locator(".hands .share")).to_be_visible()
     author.story()
     author.press("restart")
@@ -268,7 +243,7 @@ def test_the_result_of_a_link_is_its_last_actions_and_stays(author, read):
     reader.page.get_by_text(catalogue("en", "hands")["hands.link.yours"]).wait_for()
     expect(reader.caption).to_have_text(ending)
     reader.press("write")
-    expect(reader.caption).to_contain_text("c1 sends")
+    expect(reader.caption).to_contain_text(" sends ")
 
 
 @pytest.mark.slow
