@@ -24,6 +24,7 @@ def test_the_verdict_comes_with_the_answer_and_not_before(open_page, name):
     expect(page.locator(".node.leads:not(.crashed)")).to_have_count(0)
     card.get_by_role("button", name="No", exact=True).click()
     expect(card).to_be_hidden()
+    expect(reader.next).to_be_focused()
     read_until(page, "document.querySelector('.has-verdict')")
     expect(reader.caption).to_contain_text("x=8 survives")
     expect(card).to_contain_text("You said “No”. The answer is “Either")

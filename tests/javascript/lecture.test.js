@@ -80,6 +80,7 @@ test('a story takes the presses between its ends, unless a question covers it', 
   assert.deepEqual(both({index: 1, isCovered: true}), [null, null]);
   assert.deepEqual(both({index: 2, isCovered: true, offersOtherEnding: true}), [null, 'hands.other-ending']);
   assert.deepEqual(both({hasFirstEnding: true}), ['first-ending', 'story.go']);
+  assert.deepEqual(both({index: 2, isNearAnswer: true}), ['story.back', 'class.story.coming']);
   assert.deepEqual(both({count: 0}), [null, null]);
   assert.deepEqual(both({isComing: true}), ['class.story.coming', 'class.story.coming']);
 });

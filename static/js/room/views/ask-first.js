@@ -17,7 +17,6 @@ class AskFirst {
   everyFrame = true;
   /** The question on screen. @type {Prediction|null} */ open = null;
   /** @type {Guess|null} */ guess = null;
-  /** Where the focus was when the question came. @type {Element|null} */ opener = null;
 
   /** @param {HTMLElement} buttons @param {Ctx} ctx */
   constructor(buttons, ctx) {
@@ -66,15 +65,14 @@ class AskFirst {
     this.ctx.actions.run('story.go');
   }
 
-  /** Only a question takes the focus. @param {Prediction|null} open @param {Guess|null} guess */
+  /** Only a question takes the focus, and it hands it to the forward button. @param {Prediction|null} open @param {Guess|null} guess */
   show(open, guess) {
     const hadFocus = this.root.contains(document.activeElement);
-    if (open && !hadFocus) this.opener = document.activeElement;
     Object.assign(this, {open, guess});
     this.buttons.classList.toggle('is-asking', Boolean(open));
     this.buttons.classList.toggle('has-verdict', Boolean(guess?.isJudged));
     this.render();
-    const focused = open ? this.root.querySelector('button') : hadFocus && this.opener;
+    const focused = open ? this.root.querySelector('button') : hadFocus && document.querySelector('.stage-box.focus .forward-button');
     if (focused instanceof HTMLElement) focused.focus({preventScroll: true});
     this.ctx.playhead.changed({all: true});
   }

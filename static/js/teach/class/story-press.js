@@ -1,6 +1,8 @@
 /** The presses that belong to the story of a detour. The driver's page cuts that story, and the room keeps its position, so
  * the class's server cannot decide them. */
 
+import {answerIn} from '../../figure/story/motion.js';
+
 /**
  * @typedef {object} StoryState
  * @property {boolean} isComing whether the lead's command, or its story, is on its way
@@ -11,6 +13,7 @@
  * @property {boolean} offersDemonstration
  * @property {boolean} [offersOtherEnding]
  * @property {boolean} [hasFirstEnding] whether this is an other ending, from which Back leads to the first
+ * @property {boolean} [isNearAnswer] whether the picture is on its way to the sentence with the answer, which no press may skip
  * @property {number} index of the sentence on screen
  * @property {number} count of the sentences, or 0 without a story
  */
@@ -25,8 +28,13 @@ export const hasToldFate = player =>
     Object.values(narrations).some(({params}) => params.isBeforeRetry),
   );
 
+/** @param {import('../../figure/story/room-player.js').RoomPlayer|null} [player] */
+const isNearAnswer = player =>
+  Boolean(player?.beat && player.state.name === 'playing' && !player.isSuspended && answerIn([player.beat]));
+
 /** @param {StoryState} story @param {import('./press-queue.js').Way} way @returns {StoryPress|null} null if the server decides */
 export function storyPress(story, way) {
+  if (way === 'next' && story.isNearAnswer) return 'class.story.coming';
   if (way === 'next' && story.offersOtherEnding && !story.isComing) return 'hands.other-ending';
   if (story.isCovered || (way !== 'next' && way !== 'back')) return null;
   if (story.isComing) return 'class.story.coming';
@@ -68,6 +76,7 @@ export function storyState(
     offersDemonstration: Boolean(predicting.demonstration),
     offersOtherEnding: !clip && Boolean(endings.offered),
     hasFirstEnding: endings.hasFirst,
+    isNearAnswer: isNearAnswer(roomPlayer),
     index,
     count: predicting.isAtFate ? index + 1 : count,
   };
