@@ -113,7 +113,9 @@ def test_the_link_the_file_and_the_still_tell_the_same_answer(author, read, serv
     story = [*BEGINNING, *author.story()]
     page.locator(".hands .share").click()
     assert len(link_in(page).replace(served.address, "https://quorum.example.org")) <= MAX_LINK_LENGTH
-    expect(page.locator("dialog .button:visible")).to_have_text(["✕", TEXTS["share.link.copy"], TEXTS["share.plan"]])
+    expect(page.locator("dialog .button:visible")).to_have_text(
+        ["✕", TEXTS["share.link.copy"], TEXTS["share.plan"]]
+    )
     before, title = link_in(page), "Is <b>x=8</b> safe?"
     page.locator("dialog [name=title]").fill(title)
     expect(page.locator("dialog textarea[readonly]")).not_to_have_value(before)

@@ -72,7 +72,9 @@ class AskFirst {
     this.buttons.classList.toggle('is-asking', Boolean(open));
     this.buttons.classList.toggle('has-verdict', Boolean(guess?.isJudged));
     this.render();
-    const focused = open ? this.root.querySelector('button') : hadFocus && document.querySelector('.stage-box.focus .forward-button');
+    const focused = open
+      ? this.root.querySelector('button')
+      : hadFocus && document.querySelector('.stage-box.focus .forward-button');
     if (focused instanceof HTMLElement) focused.focus({preventScroll: true});
     this.ctx.playhead.changed({all: true});
   }
