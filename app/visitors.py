@@ -14,7 +14,7 @@ FORWARDED = ("forwarded", "x-forwarded-for", "x-forwarded-host", "x-real-ip", "v
 COURSE_COOKIE = "qs-course-"
 """With a course's id, it names the cookie of a student."""
 SEAT_COOKIE = "qs-seat-"
-"""With a class's id, it names the cookie of a student's seat."""
+"""With a class's id, it names the cookie of a student's seat, as in app/teach/classes/registry.py."""
 LOCAL_NAMES = ("localhost", "127.0.0.1", "::1")
 
 

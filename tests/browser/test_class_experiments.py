@@ -110,6 +110,8 @@ def test_a_pasted_link_is_held_to_both_endings(open_page, served):
             expect(wall.locator(".k-asked")).to_have_count(0)
             lead.locator(f'.timer-target[aria-label*="{timer}"]').click()
 
+    press(lead, "What if nobody hears n2?")
+    read_to_the_end(lead)
     press(lead, "Next part")
     expect(wall.locator(".k-board")).to_contain_text("The end")
 

@@ -26,7 +26,6 @@ from app.teach.classes.nicknames import nickname
 from app.teach.classes.practice.dealer import Compute, Dealer
 from app.teach.classes.session import Session, wall_milliseconds
 from app.texts import Lang
-from app.visitors import SEAT_COOKIE
 
 log = logging.getLogger("quorumscope.classes")
 T = TypeVar("T")
@@ -46,7 +45,7 @@ MAX_COOKIE_DAYS = 399
 
 
 def seat_cookie(id: str) -> str:
-    return SEAT_COOKIE + id
+    return f"qs-seat-{id}"
 
 
 def lead_cookie(id: str) -> str:
@@ -309,7 +308,7 @@ class Classes:
     async def joined_by(self, cookies: Mapping[str, str]) -> list[ClassSummary]:
         """Return the classes for which these cookies name a seat, the latest first. Whether that seat is
         still theirs is checked when the class is opened."""
-        ids = [name.removeprefix(SEAT_COOKIE) for name in cookies if name.startswith(SEAT_COOKIE)]
+        ids = [name.removeprefix(seat_cookie("")) for name in cookies if name.startswith(seat_cookie(""))]
         ids = [id for id in ids if id.isalnum()][-MAX_LISTED_CLASSES:]
         return await self._keeper.summaries(ids) if ids else []
 

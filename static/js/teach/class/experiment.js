@@ -63,10 +63,12 @@ export function experimentTitle(desk) {
     <h2 class="k-question">${experiment.isOther || !isPlanned ? t('class.experiment.is-other') : titleOf(desk, experiment)}</h2></section>`;
 }
 
-/** After an experiment's last run, the desk offers its marks again, for an ending of the teacher's choice. @param {import('./lead.js').LeadView} view */
+/** After an experiment's run, the desk offers its marks again, for an ending of the teacher's choice. @param {import('./lead.js').LeadView} view */
 export function otherEnding(view) {
   const {ctx, model} = view.desk;
-  const isOver = ['class.plan.next', ''].includes(view.nextLabel) && ctx.actions.enabled('hands.undo') === true;
+  const isOver =
+    ['class.plan.next', 'hands.other-ending', ''].includes(view.nextLabel) &&
+    ctx.actions.enabled('hands.undo') === true;
   if (model.screen.kind !== 'experiment' || !model.everybody.detour || !isOver) return nothing;
   return html`<p class="k-row">${view.button('class.experiment.again', () => ctx.actions.run('hands.undo'))}</p>`;
 }

@@ -4,16 +4,13 @@ import {decodeEvent, reduce} from '../../core/reduce.js';
 import {horizonOf} from '../../core/horizon.js';
 import {predict} from '../../figure/story/prediction.js';
 import {moment} from '../../room/actions/common.js';
-import {isOfMessage, isTimer} from '../../room/hands/marks.js';
+import {isOfMessage} from '../../room/hands/marks.js';
 import {isAsPlanned} from './experiment.js';
 
 /** @import {Desk} from './desk.js' */
 /** @import {Mark} from '../../core/wire.js' */
 
 /** @type {WeakMap<Desk['ctx'], {of: string, hasQuestion?: boolean}>} */ const tried = new WeakMap();
-
-/** The order in which *Go on* gives them. @param {Mark} mark */
-const rankOf = mark => (isOfMessage(mark) ? 0 : isTimer(mark) ? 2 : 1);
 
 /** @param {Desk} desk @param {string[]} commands */
 async function tryInCopy(desk, commands) {
@@ -34,7 +31,9 @@ async function tryInCopy(desk, commands) {
  * @param {Desk} desk @param {Mark[]} marks @returns {boolean|undefined} */
 export function haveQuestion(desk, marks) {
   const {ctx} = desk;
-  const commands = marks.toSorted((a, b) => rankOf(a) - rankOf(b)).flatMap(mark => mark.commands);
+  const commands = [...marks.filter(isOfMessage), ...marks.filter(it => !isOfMessage(it))].flatMap(
+    mark => mark.commands,
+  );
   const of = [ctx.store.branch, ctx.store.head, ctx.lens.service, ...commands].join('\n');
   if (tried.get(ctx)?.of !== of) {
     /** @type {{of: string, hasQuestion?: boolean}} */ const trial = {of};
