@@ -122,8 +122,9 @@ def is_open_text(text: str, node: ast.expr, types: Scope) -> bool:
 
 
 def _has_variants(struct: type) -> bool:
-    """A second try is none: its only field of its own is a label."""
-    return any(it is not SecondTry for it in struct.__subclasses__())
+    """Return whether a struct has subclasses, apart from a second try, which only adds a label."""
+    subclasses: list[type] = struct.__subclasses__()
+    return any(it is not SecondTry for it in subclasses)
 
 
 def alternatives(kind: Type) -> Iterable[Type]:
