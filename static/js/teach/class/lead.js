@@ -20,6 +20,7 @@ import {deskLobby, joining, strays} from './joining.js';
 import {adoptStudentsStories, letRun, pausedNote} from './pacing.js';
 import {planCard} from './leadagenda.js';
 import {leadLines} from './leadspeech.js';
+import {pendingTrial} from './marks-question.js';
 import {moderationButton} from './moderation.js';
 import {slowdown, workingNote} from './moretime.js';
 import {answerCount, explanation, questionText, results} from './question.js';
@@ -156,7 +157,9 @@ export class LeadView {
   inStory(way) {
     const [press, {predicting}] = [this.storyPress(way), this];
     if (!press || !predicting) return undefined;
-    if (press === 'class.story.coming') return () => false;
+    // A press that comes right after a mark waits until it is known what it does.
+    if (press === 'class.story.coming')
+      return () => pendingTrial(this.desk)?.then(() => this.inStory(way)?.() ?? false) ?? false;
     if (press === 'class.predict.ask') return () => predicting.ask().then(() => false); // no waiting press may skip the vote
     if (press === 'hands.other-ending') return () => predicting.endings.showOther();
     if (press === 'first-ending') return () => predicting.endings.showFirst(way => this.presses.toServer(way));

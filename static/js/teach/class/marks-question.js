@@ -10,7 +10,9 @@ import {isAsPlanned} from './experiment.js';
 /** @import {Desk} from './desk.js' */
 /** @import {Mark} from '../../core/wire.js' */
 
-/** @type {WeakMap<Desk['ctx'], {of: string, hasQuestion?: boolean}>} */ const tried = new WeakMap();
+/** @typedef {{of: string, hasQuestion?: boolean, pending?: Promise<void>}} Trial */
+
+/** @type {WeakMap<Desk['ctx'], Trial>} */ const tried = new WeakMap();
 
 /** @param {Desk} desk @param {string[]} commands */
 async function tryInCopy(desk, commands) {
@@ -36,14 +38,17 @@ export function haveQuestion(desk, marks) {
   );
   const of = [ctx.store.branch, ctx.store.head, ctx.lens.service, ...commands].join('\n');
   if (tried.get(ctx)?.of !== of) {
-    /** @type {{of: string, hasQuestion?: boolean}} */ const trial = {of};
+    /** @type {Trial} */ const trial = {of};
     tried.set(ctx, trial);
-    tryInCopy(desk, commands)
+    trial.pending = tryInCopy(desk, commands)
       .catch(() => false)
       .then(hasQuestion => {
-        trial.hasQuestion = hasQuestion;
+        Object.assign(trial, {hasQuestion, pending: undefined});
         desk.draw();
       });
   }
   return tried.get(ctx)?.hasQuestion;
 }
+
+/** Resolves when the room has answered, or is undefined if it has. @param {Desk} desk */
+export const pendingTrial = ({ctx}) => tried.get(ctx)?.pending;
