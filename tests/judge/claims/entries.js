@@ -99,7 +99,7 @@ const electorate = pic => pic.up.filter(id => voters(pic).includes(id) && pic.ne
 
 /** By `predict.given.KEY`. */
 export const GIVEN_ENTRY = {
-  entry: (p, pic) => p.nodes.every(id => gets(p, pic, id)) && holders(p, pic).every(id => p.nodes.includes(id)),
+  entry: (p, pic) => p.nodes.every(id => gets(p, pic, id)) && holders(p, pic).every(id => p.nodes.includes(id) || !voters(pic).includes(id)),
   reaches: (p, pic) => p.nodes.every(id => gets(p, pic, id)),
   proposed: (p, pic) => pic.count(s => s.accepted?.value === p.value && s.accepted.ballot.node === p.node) > 0 || pic.before.state(p.node).value === p.value,
   unheard: (p, pic) => same(p.nodes, pic.unheard),

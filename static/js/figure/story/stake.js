@@ -20,7 +20,7 @@ export function withStake(story, lens, stretch, isAlone) {
   const {action, beats: all} = story;
   const last = all.at(-1);
   if (!last || !story.conclusion.length || !story.isComplete || !stretch.settled || lens.hidesLaws) return story;
-  const answer = isAlone && action ? answerOf?.(action) : null;
+  const answer = isAlone && action && lens.prediction ? answerOf?.(action) : null;
   if (!stake && !answer) return story;
   const runUntil = (/** @type {number} */ end) => new Run(lens, {...stretch, end}, story.conclusion, story.asked);
   const run = runUntil(Math.max(last.to, stretch.settled));
@@ -39,7 +39,7 @@ export function withStake(story, lens, stretch, isAlone) {
     return fates.length ? ending(story, withoutComeback(story, fates.length), told(fates, run)) : story;
   const closing = told(inPlaceOfFate(fates, said), run, more);
   const beats = withoutComeback(story, closing.length);
-  const count = beats.findLastIndex((it, i) => !i || !isReplaced(it, said, story, run)) + 1;
+  const count = beats.findLastIndex((it, i) => !i || !isReplaced(it, said, story)) + 1;
   // A transfer's ending is a state, which is told as soon as it holds.
   const {from, to, client} = (said.params.txn && beats[count]) || closing[0];
   const whole = ending(
@@ -50,14 +50,12 @@ export function withStake(story, lens, stretch, isAlone) {
   return {...whole, result: whole.result ?? whole.upshot};
 }
 
-/** Whether the answer makes one of the last sentences needless: it says how the same transfer or instance has ended, or only that
- * a client has not learned the outcome. @param {Narration} beat @param {Sentence} answer @param {WholeStory} story @param {Run} run */
-function isReplaced({key, params, phase}, answer, {conclusion}, run) {
+/** Whether one of the last sentences only says how the answer's own transfer, or its instance of Paxos, has ended.
+ * @param {Narration} beat @param {Sentence} answer @param {WholeStory} story */
+function isReplaced({key, params}, answer, {conclusion}) {
   const own = conclusion.find(it => it.key === key);
   if (answer.params.txn) return Boolean(own) && params.txn === answer.params.txn;
-  const waits = run.sceneAt(run.end).waiting.some(({client}) => client === params.client);
-  const isOfInstance = own && answer.params.value && !params.client;
-  return phase.endsWith('result') && (waits || own?.outcome === 'unretried' || Boolean(isOfInstance));
+  return Boolean(own && answer.params.value && !own.isStatus && !params.client);
 }
 
 /** @param {Sentence[]} sentences @param {Run} run at whose end they are told */

@@ -143,7 +143,7 @@ function reachedBy(kind, scene, entry) {
   const receivers = copies.filter(isSure).map(({dst}) => dst);
   const isUnsure = copies.some(({dst}) => !receivers.includes(dst)) && !kind.stalls;
   const isLate = copies.some(m => !receivers.includes(m.dst) && m.arrives > view.time + ELECTION_US);
-  return isUnsure || isLate ? null : scene.members.filter(id => holders.includes(id) || receivers.includes(id));
+  return isUnsure || isLate ? null : votersOf(scene).filter(id => holders.includes(id) || receivers.includes(id));
 }
 
 /** In Raft, a candidate that is sure to win decides a race. Any other early timer leaves it without an answer.

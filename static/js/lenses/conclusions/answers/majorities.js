@@ -34,7 +34,7 @@ export const isRace = ({holders, lacking, need}) => holders.length > 0 && lackin
  * @param {Fields & {nodes: string[]}} write @param {boolean} isLed whether its leader is still at work @returns {Survival} */
 export function survivalOf(scene, voters, write, isLed) {
   const {holders, lacking, need} = sidesIn(scene, voters, write.nodes);
-  const params = {...write, ...majorityIn(scene, voters).counts, lacking};
+  const params = {...write, ...majorityIn(scene, voters).counts, lacking, voters: voters.length < scene.members.length};
   const facts = {params, sides: sidesIn(scene.withAllHeard, voters, write.nodes)};
   if (isLed) return {...facts, truth: 'yes', reason: 'leader'};
   if (lacking.length < need) return {...facts, truth: 'yes', reason: 'overlap'};
