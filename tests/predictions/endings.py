@@ -107,7 +107,7 @@ class Ending:
         """Return the latest instance's value, once each server that does not know it has proposed."""
         decree = max(decree_of(self.state(name).promised) for name in self.nodes)
         self.sim.advance(self.sim.now + LANDING_US)
-        for name in self.up:
+        for name in reversed(self.up):
             if self.state(name).learned is None:
                 self.give(f"tell {name} propose late")
                 self.sim.advance(self.sim.now + self.span // 10)

@@ -315,7 +315,7 @@ def test_whether_a_participant_in_doubt_learns_the_decision(ask, cooperative, be
 @pytest.mark.parametrize(
     ("fault", "reasons"),
     [
-        (["crash n1"], {"orphan", "survives.overlap", "majority"}),
+        (["crash n1"], {"survives.unsent", "survives.overlap", "majority"}),
         (["crash n2", "crash n3"], {"free", "wins.yes", "survives.leader", "chosen", "majority"}),
         (["partition n1 n2 | n3 n4 n5"], {"wins.no", "survives.unseen", "survives.overlap", "majority"}),
         (["crash n2", "crash n3", "crash n4"], {"wins.no", "chosen", "minority"}),

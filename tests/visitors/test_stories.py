@@ -124,7 +124,7 @@ def test_each_sentence_is_true_after_a_fault_at_each_beat_of_a_request(browser, 
         ("raft", 3, FAULTS[4], ["n3, n4 are cut off", "It is committed"]),
         ("zookeeper", 2, FAULTS[2], ["elects n4, and n4 has", "survive"]),
         ("zookeeper", 3, FAULTS[2], ["elects n4, and n4 has", "survive"]),
-        ("paxos", 1, FAULTS[0], ["sent before it crashed", "its ballot stalls"]),
+        ("paxos", 1, FAULTS[0], ["sent before it crashed", "crashed before any server had accepted it"]),
         ("paxos", 3, FAULTS[0], ["sent before it crashed", "certain to survive"]),
     ],
 )

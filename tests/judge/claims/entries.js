@@ -40,7 +40,7 @@ const isLost = (p, pic, past) => ({
 
 /** A value of Paxos is chosen once a majority has accepted it in one ballot. */
 const chosenIn = pic =>
-  pic.all.find(({s}) => s.accepted && pic.count(it => equal(it.accepted, s.accepted)) >= majority(pic.members.length))?.s.accepted.value ??
+  pic.all.find(({s}) => s.accepted && pic.all.every(it => (it.s.promised.decree ?? 0) <= (s.accepted.ballot.decree ?? 0)) && pic.count(it => equal(it.accepted, s.accepted)) >= majority(pic.members.length))?.s.accepted.value ??
   pic.all.find(({s}) => s.learned && pic.all.every(it => (it.s.promised.decree ?? 0) <= (s.promised.decree ?? 0)))?.s.learned;
 const hadIt = (p, pic, past, id) => has(pic.state(id), p) || past.hasBeen(id, s => has(s, p));
 
@@ -55,6 +55,7 @@ const answer = (endings, more = () => ({})) => (p, pic, past, beat) => ({
   ...hasEnded(p, pic, past),
   ...more(p, pic, past, beat),
 });
+const isCurrent = (pic, id) => pic.all.every(({s}) => (s.promised.decree ?? 0) <= (pic.state(id).accepted.ballot.decree ?? 0));
 const areGone = (p, pic) => ({'they are in no majority': !p.nodes.some(id => electorate(pic).includes(id))});
 const isLeft = (p, pic) => electorate(pic).length === p.count;
 const wasRace = (p, pic, past) => ({'they have had it': p.holders.every(id => hadIt(p, pic, past, id))});
@@ -72,6 +73,7 @@ const ANSWERS = {
   })),
   'answer.unseen': answer('no', areGone),
   'answer.unseen.open': answer('open', (p, pic) => ({...areGone(p, pic), 'only they have it': same(p.nodes, holders(p, pic))})),
+  'answer.unsent': answer('no open', (p, pic) => ({'its proposer is down': !pic.runs(p.node), 'no other server has it': !holders(p, pic).some(id => id !== p.node && isCurrent(pic, id))})),
   'answer.replaced': answer('no'),
   'answer.race.kept': answer('yes', (p, pic, past, {band}) => ({...wasRace(p, pic, past), 'the band has them': p.holders.every(id => band.members.includes(id))})),
   'answer.race.lost': answer('no', (p, pic, past, {band}) => ({...wasRace(p, pic, past), 'the band lacks them': !p.holders.some(id => band.members.includes(id))})),
@@ -101,7 +103,8 @@ const electorate = pic => pic.up.filter(id => voters(pic).includes(id) && pic.ne
 export const GIVEN_ENTRY = {
   entry: (p, pic) => p.nodes.every(id => gets(p, pic, id)) && holders(p, pic).every(id => p.nodes.includes(id) || !voters(pic).includes(id)),
   reaches: (p, pic) => p.nodes.every(id => gets(p, pic, id)),
-  proposed: (p, pic) => pic.count(s => s.accepted?.value === p.value && s.accepted.ballot.node === p.node) > 0 || pic.before.state(p.node).value === p.value,
+  unaccepted: (p, pic) => !holders(p, pic).some(id => isCurrent(pic, id)),
+  proposed: (p, pic) => pic.count(s => s.accepted?.value === p.value && s.accepted.ballot.node === p.node) > 0 || [pic.before.state(p.node).value, pic.before.state(p.node).wanted].includes(p.value),
   unheard: (p, pic) => same(p.nodes, pic.unheard),
   stale: (p, pic) => same(p.nodes, holders(p, pic)) && pic.count(s => isLater(s, p)) > 0,
   first: (p, pic) => pic.state(p.node).role === 'candidate',
@@ -115,6 +118,7 @@ export const SURVIVALS = {
   'survives.winner-has': ['yes', (p, pic) => has(pic.state(p.node), p)],
   'survives.winner-lacks': ['no', (p, pic) => !has(pic.state(p.node), p) && electorate(pic).filter(id => !has(pic.state(id), p)).length >= majority(voters(pic).length)],
   'survives.race': ['either', (p, pic) => p.lacking.length >= majority(voters(pic).length) && electorate(pic).some(id => gets(p, pic, id)) && p.lacking.every(id => electorate(pic).includes(id) && !gets(p, pic, id))],
+  'survives.unsent': ['no', (p, pic) => !pic.runs(p.node)],
   'survives.unseen': ['no', (p, pic) => !electorate(pic).some(id => has(pic.state(id), p))],
   'survives.replaced': ['no', (p, pic) => pic.count(s => isLater(s, p) && !has(s, p)) >= majority(voters(pic).length)],
 };

@@ -41,6 +41,13 @@ function rivalsIn({asks, after}) {
   return {first, wanted: after.state(first).wanted, second, other: after.state(second).wanted};
 }
 
+/** Whether either of two proposers could have won: both reach a majority, and no value was there before. @param {Experiment} experiment */
+function isRace({asks, after}) {
+  const acceptors = acceptorsOf(after);
+  const isFree = latestIn(after).acceptors.every(({s}) => !s.accepted) && !after.view.network.rules.length;
+  return isFree && asks.every(({node}) => after.reach(node, acceptors).length >= majority(acceptors));
+}
+
 /** What is left of a proposal whose only proposer has crashed, once its messages have arrived.
  * @param {Experiment} experiment @param {string} node */
 function orphaned({scene}, node) {
@@ -133,7 +140,11 @@ export const paxos = {
     if (!isChoiceFinal(scene)) return say('paxos.learned', chosen, 'overrule');
     if (asks.length < 2)
       return say(isNew(experiment) ? 'paxos.decree' : 'paxos.final', chosen, 'overrule', {outcome: 'majority'});
-    return say(`paxos.${duelOf(experiment)}`, {...chosen, ...rivalsIn(experiment)}, 'overrule');
+    return say(
+      `paxos.${duelOf(experiment)}`,
+      {...chosen, ...rivalsIn(experiment), isRace: isRace(experiment)},
+      'overrule',
+    );
   },
   fault(experiment) {
     const {before, scene, interrupted} = experiment;

@@ -8,7 +8,7 @@ export function survival({truth, reason, params}) {
   const isValue = 'value' in params;
   const asked = {key: 'survives', params: {...params, isValue}, choices: ['yes', 'no', 'either'], truth};
   const where = isValue ? 'reaches' : reason === 'replaced' ? 'stale' : 'entry';
-  const question = given({...asked, reason: `survives.${reason}`}, where, params);
+  const question = given({...asked, reason: `survives.${reason}`}, reason === 'unsent' ? 'unaccepted' : where, params);
   if (reason === 'replaced' || !params.node) return question;
   return given(question, reason.startsWith('winner') ? 'first' : isValue ? 'proposed' : 'led', params);
 }

@@ -13,7 +13,7 @@ import {majorityIn} from '../../situations/leaders.js';
  * Whether a write survives, whichever server is slow, as long as nothing else fails or is repaired.
  * @typedef {object} Survival
  * @property {'yes'|'no'|'either'} truth
- * @property {'leader'|'overlap'|'unseen'|'race'|'replaced'|'winner-has'|'winner-lacks'} reason
+ * @property {'leader'|'overlap'|'unseen'|'unsent'|'race'|'replaced'|'winner-has'|'winner-lacks'} reason
  * @property {Fields} params the write and its name `entry`, the `nodes` that it reaches, the counts, and its leader `node`
  * @property {Sides} sides with all servers heard. If the write can end either way then, silence or a timer has only chosen one way
  */
@@ -61,7 +61,7 @@ export function survivalInWords(answer, ending, band) {
 function wordingOf({truth, reason, params, sides}, ending, quorum) {
   const {nodes, need, of} = params;
   if (reason === 'leader') return ending === 'yes' && !quorum.length ? ['leader'] : null;
-  if (reason === 'replaced') return ['replaced'];
+  if (reason === 'replaced' || reason === 'unsent') return [reason];
   if (isRace(sides)) return ofRace(sides, ending, quorum);
   if (truth === 'no') return [ending === 'open' ? 'unseen.open' : 'unseen'];
   if (of - nodes.length < need) return ['overlap', {count: nodes.length}];

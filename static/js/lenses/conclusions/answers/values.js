@@ -20,11 +20,17 @@ export function isUsual(scene) {
   return !hasRoles && !trapped(scene).length && !scene.up.some(id => scene.isWriting(id));
 }
 
+/** A proposer that has crashed may be the only one that has begun it. @param {Scene} scene */
+const latestDecree = scene => Math.max(...scene.members.map(id => decreeOf(scene.state(id).promised)));
+
+/** @param {Scene} scene @param {string} id */
+const isCurrent = (scene, id) => decreeOf(scene.state(id).promised) === latestDecree(scene);
+
 /** The reports of the latest instance once the Accepts in flight have arrived, the highest ballot first.
  * @param {Scene} scene @returns {Report[]} */
 function reportsIn(scene) {
   const {up, view, members} = scene;
-  const decree = Math.max(...members.map(id => decreeOf(scene.state(id).promised)));
+  const decree = latestDecree(scene);
   const coming = inFlight(scene, 'Prepare', 'Accept').filter(
     ({src, dst, held}) =>
       !held && up.includes(dst) && !view.network.cut.some(link => link[0] === src && link[1] === dst),
@@ -49,9 +55,9 @@ function answer({before, after: scene, faults}) {
     return null;
   const {side} = majorityIn(scene);
   const reports = reportsIn(scene);
-  const isKnown = latestIn(scene).servers.some(({id, s}) => side.includes(id) && s.learned);
-  if (!reports.length || isKnown || inFlight(scene, 'Accept').some(m => !m.held && m.arrives > view.time + SOON_US))
-    return null;
+  const isKnown = side.some(id => isCurrent(scene, id) && scene.state(id).learned);
+  if (!reports.length && !isKnown) return ofOrphan(before, scene);
+  if (isKnown || inFlight(scene, 'Accept').some(m => !m.held && m.arrives > view.time + SOON_US)) return null;
   const [{value, ballot}] = reports;
   const {node} = ballot;
   // A holder that is heard decides only if no other value has a higher ballot.
@@ -72,10 +78,19 @@ function answer({before, after: scene, faults}) {
   return isUnsure && !isChosen ? null : found;
 }
 
+/** The value of a lone proposer that has crashed in phase 1. @param {Scene} before @param {Scene} scene @returns {Survival|null} */
+function ofOrphan(before, scene) {
+  const [node = '', ...rivals] = before.up.filter(id => before.state(id).phase !== 'idle');
+  const value = before.state(node).wanted;
+  if (!value || rivals.length || scene.view.nodes[node].status !== 'crashed') return null;
+  if (inFlight(scene, 'Accept', 'ClientRequest').length) return null;
+  return {...survivalOf(scene, scene.members, {value, entry: value, node, nodes: []}, false), reason: 'unsent'};
+}
+
 /** @param {Survival} found @param {import('../../../figure/story/run.js').Run} run */
 function inWords(found, run) {
   const scene = run.sceneAt(run.end);
-  const {value} = latestIn(scene);
+  const value = scene.up.some(id => isCurrent(scene, id)) ? latestIn(scene).value : undefined;
   const first = found.reason === 'leader' ? undefined : run.all('adopt', 'free').find(({data}) => data.value === value);
   const band = first && {label: 'beat.slots.promises', node: first.node, members: first.data.quorum};
   return survivalInWords(found, !value ? 'open' : value === found.params.value ? 'yes' : 'no', band);
