@@ -67,7 +67,7 @@ def test_a_duel_in_a_minority_fails_for_lack_of_a_majority(judge):
 @pytest.mark.parametrize(
     ("detour", "key"),
     [
-        (Detour("paxos-duel", "half", "end", "crash n1"), "answer.race.kept"),
+        (Detour("paxos-duel", "half", "end", "crash n1"), "answer.overlap"),
         (Detour("paxos-safe", "red", "end", "heal"), "waits"),
         (Detour("paxos-safe", "too-low", "end", "crash n2"), "waits"),
         (Detour("paxos-duel", "two", "end", "partition n1 n2 c1 | n3 n4 n5 c2 c3 c4"), "waits"),

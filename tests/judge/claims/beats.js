@@ -26,9 +26,9 @@ const asks = ({client, server}, pic, past) => ({
   'it still waits': Boolean(pic.asks(client).pending),
 });
 const elected = ({leader, need, of}, pic) => ({'it leads': leads(pic, leader), 'that is a majority': need === majority(of)});
-const isCandidate = ({node, term}, pic) => ({
+const isCandidate = ({node, term}, pic, {began}) => ({
   'it is a candidate in that term': pic.state(node).role === 'candidate' && pic.state(node).currentTerm === term,
-  'no other has voted for it': pic.count((s, id) => id !== node && !pic.unheard.includes(id) && s.votedFor === node && s.currentTerm === term) === 0,
+  'no other had voted for it': began.count((s, id) => id !== node && s.votedFor === node && s.currentTerm === term) === 0,
 });
 const lastEntry = ({log, snapshot}) => ({term: log.at(-1)?.term ?? snapshot?.lastIncludedTerm ?? 0, index: (snapshot?.lastIncludedIndex ?? 0) + log.length});
 const isNewer = (a, b) => (a.term - b.term || a.index - b.index) > 0;
