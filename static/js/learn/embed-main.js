@@ -87,6 +87,14 @@ function withSafeLinks(tape, i18n) {
   return {...atSpeed(tape, how.speed), title, how: {...tape.how, ...how, act: here ? BASE + act : ''}};
 }
 
+/** @param {Lenses} lenses which load those of the tape's services */
+async function findWithLenses(lenses) {
+  const tape = await find();
+  const offered = (document.body.dataset.lenses ?? '').split(' ');
+  await lenses.load(offered.filter(name => name in tape.run.services).join(' '));
+  return tape;
+}
+
 async function start() {
   const {lang} = how,
     root = document.documentElement;
@@ -94,25 +102,17 @@ async function start() {
   root.lang = wanted === 'zh' ? 'zh-CN' : 'en';
   const i18n = new I18n(wanted);
   for (const name of ['embed', 'player']) i18n.extras.add(name);
-  const found = find();
+  const lenses = new Lenses();
+  const found = findWithLenses(lenses);
   found.catch(() => {}); // what is wrong is said when there are words
   await i18n.ready();
-  const lenses = new Lenses(),
-    making = how.film ? await import('../figure/player/film.js') : null;
+  const making = how.film ? await import('../figure/player/film.js') : null;
   const clock = making ? new making.FilmClock() : undefined;
   document.body.classList.toggle('filming', Boolean(making));
   document.body.classList.toggle('dared', Boolean(how.challenge));
   const frame = await openFrame(
     i18n,
-    found.then(async tape => {
-      await lenses.load(
-        (document.body.dataset.lenses ?? '')
-          .split(' ')
-          .filter(name => name in tape.run.services)
-          .join(' '),
-      );
-      return {tape: withSafeLinks(tape, i18n), lenses};
-    }),
+    found.then(tape => ({tape: withSafeLinks(tape, i18n), lenses})),
     clock,
   );
   document.body.classList.toggle('clear', how.background === 'none'); // until now a picture may be seen through it

@@ -62,7 +62,7 @@ export function nodeModel(ctx, view, id, time, box, recent, about) {
     balance: lens.balance?.(state, here),
     timer: timesOut ? 1 : ringOf(lens, node, time),
     busy: service.busyUntil > time,
-    machineFacts: down ? [] : [clockText(node, i18n), service.busyUntil > time ? i18n.t('stage.writing') : ''],
+    machineFacts: down ? [] : [clockText(node, i18n), service.busyUntil > time ? i18n.t('stage.status.writing') : ''],
     flash: flashOf(ctx, id, recent),
     chosen: timesOut || ctx.selection.get().node === id,
     isFallen: Boolean(ctx.shot?.hasCrowns && causes?.fallen.includes(id)),

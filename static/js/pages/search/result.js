@@ -40,7 +40,7 @@ export function resultItem({doc, href, text, marks}, i18n) {
   const kind = i18n.t(`search.kind.${doc.kind}`, {step: doc.step});
   const isWrong = WRONG_RULES.includes(doc.kind);
   const facts = [isWrong ? '' : kind, place === title ? '' : place];
-  const run = href.startsWith('/open?scenario=') ? href : doc.plays;
+  const run = href.includes('?scenario=') ? href : doc.plays;
   const play = (/** @type {any} */ click) => toggleRun(click, click.currentTarget, click.currentTarget, BASE + run);
   return html`<li><a class="se-result" href=${BASE + href} target=${LINK_TARGET} aria-expanded=${run ? 'false' : nothing} @click=${run ? play : null}>
     <span class="se-picture" aria-hidden="true">${picture}</span>
