@@ -26,7 +26,7 @@ const asks = ({client, server}, pic, past) => ({
   'it still waits': Boolean(pic.asks(client).pending),
 });
 const elected = ({leader, need, of}, pic) => ({'it leads': leads(pic, leader), 'that is a majority': need === majority(of)});
-const isCandidate = ({node, term}, pic, {began}) => ({
+const isCandidate = ({node, term}, pic, {began = pic} = {}) => ({
   'it is a candidate in that term': pic.state(node).role === 'candidate' && pic.state(node).currentTerm === term,
   'no other had voted for it': began.count((s, id) => id !== node && s.votedFor === node && s.currentTerm === term) === 0,
 });
