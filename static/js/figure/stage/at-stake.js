@@ -46,7 +46,7 @@ export function stakeOf(ctx, view, beat, {since, about}) {
   const {lens, i18n, store, direction} = ctx;
   if (!lens.stake) return null;
   const start = since === undefined ? null : store.viewAt(since); // a still has only the latest events
-  const opening = viewAfterAction(store, view) ?? start;
+  const opening = viewAfterAction(store, view) ?? (beat ? viewBefore(store, beat) : start);
   const inputs = [lens, i18n.lang(), opening, beat, since, about?.txn, direction];
   const known = latest.get(view);
   if (known?.inputs.every((it, i) => it === inputs[i])) return known.stake;
