@@ -17,11 +17,14 @@ function isUntouched({store, playhead, narrator}, seq) {
   return !hasActed && !playhead.arrangement && !narrator?.script?.isSuspended;
 }
 
-/** None with *Details*, or under ZooKeeper's tree, which a direction would take out of the viewer's hands.
+/** None with *Details*; under ZooKeeper's tree, which a direction would take out of the viewer's hands; or beside a question,
+ * whose picture must give nothing away.
  * @param {Ctx} ctx @param {Shown} shown @returns {Direction|undefined} */
 function directionAt(ctx, {view, seq}) {
   const {store, layers, lenses, narrator} = ctx;
   if (!view || !layers.isQuiet || lenses.picture || !isUntouched(ctx, seq)) return undefined;
+  const {isUnconcluded, hidesCounts} = lenses.onStage(ctx.lens);
+  if (isUnconcluded || hidesCounts) return undefined;
   const said = store.range(Math.max(1, seq - LOOK_BACK_EVENTS), seq).findLast(({kind}) => kind === 'say');
   const isSpoken = said && narrator?.script?.sentence !== '';
   const words = isSpoken ? bodyOf.say(said).words : {en: ''};
