@@ -569,7 +569,7 @@ def test_no_tick_of_an_earlier_transfer_stands_beside_an_abort(open_page: OpenPa
     ]
     room = room_at(served, 600, playing=True, services=["3pc"], nodes=5, clients=1, script=script)
     page = open_quiet(open_page, room)
-    for label, result in (("Transfer 1000", "is aborted"), ("Heal the network", "are up and connected")):
+    for label, result in (("Transfer 1000", "to abort"), ("Heal the network", "are up and connected")):
         page.get_by_role("button", name=label, exact=True).click()
         skip_to_result(page)
         expect(page.locator(".caption-words")).to_contain_text(result)

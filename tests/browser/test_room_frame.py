@@ -100,7 +100,7 @@ def test_the_result_of_the_previous_press_says_so(open_page):
     hands.page.get_by_role("button", name="Let one vote no").click()
     expect(hands.caption).to_contain_text("n1")
     hands.press("transfer")
-    expect(hands.caption).to_contain_text("Previously: Transfer t2 is aborted")
+    expect(hands.caption).to_contain_text("Previously: The transfer was certain to abort")
     client = hands.page.locator(".client .note").first
     expect(client).to_contain_text("1000")
     expect(client).not_to_contain_text(

@@ -182,8 +182,8 @@ def test_a_lock_is_taken_and_given_up_in_different_words(browser: Browser) -> No
 @pytest.mark.parametrize(
     ("service", "votes", "fault", "result"),
     [
-        ("2pc", "commit.yes", FAULTS[1], "committed, but n3 is not running"),
-        ("3pc", "commit.commit.acked", FAULTS[4], "without n1 instead"),
+        ("2pc", "commit.yes", FAULTS[1], "all had voted yes. n3 is down"),
+        ("3pc", "commit.commit.acked", FAULTS[4], "was certain to commit"),
     ],
 )
 def test_a_fault_in_a_transfer_that_one_has_not_asked_for_ends_with_its_outcome(
@@ -380,7 +380,7 @@ def test_acting_after_back_starts_a_branch(browser: Browser) -> None:
     ("service", "beat", "result"),
     [
         ("2pc", "commit.yes", "answer.blocked"),
-        ("2pc", "commit.commit.votes", "committed"),
+        ("2pc", "commit.commit.votes", "answer.told"),
         ("3pc", "commit.yes", "answer.alone.abort"),
         ("3pc", "commit.precommit", "answer.alone.commit"),
     ],
