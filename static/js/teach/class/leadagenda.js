@@ -31,7 +31,7 @@ export function planCard(view) {
   if (!desk.isLecture || !lecture) return nothing;
   const {t} = ctx.i18n;
   const step = !model.everybody.detour && model.screen.step;
-  const maySkip = plan && lecture.hasNextPart && lecture.label !== 'class.plan.next';
+  const maySkip = plan && lecture.hasNextPart && view.nextLabel !== 'class.plan.next';
   const mayImprovise =
     plan?.begun && desk.layout['no-cluster'] && !model.screen.scene && model.question?.phase !== 'open';
   return html`<div class="k-plan">
