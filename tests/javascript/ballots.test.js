@@ -126,3 +126,10 @@ test('promises are counted only when none is on its way', () => {
   assert.equal(comparedOnPhone([]).at(-1).foot.text, 'heard 1, needs 3');
   assert.equal(comparedOnPhone(['Promise']).at(-1).foot, undefined);
 });
+
+test('in a caption, a ballot of Paxos has no colour that could pass for a value', () => {
+  const parts = [{text: '1.n1', ref: {kind: 'era', value: first}}];
+  const lookIn = one => colouredWords(parts, one)[0].getAttribute('class');
+  assert.doesNotMatch(lookIn(lens), /era-\d/);
+  assert.match(lookIn(multiPaxos(baseLens('multi-paxos', {}))), /era-1/);
+});

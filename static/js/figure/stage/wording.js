@@ -86,7 +86,7 @@ export function colouredWords(parts, lens) {
   /** @type {{text: string, look?: string}[]} */
   const words = parts.flatMap(({text, ref}) => {
     if (ref?.kind === 'client' && lens.hueOf) return [{text, look: lens.hueOf(text)}];
-    if (ref) return [{text, look: (ref.kind === 'value' && namedHue(text)) || `${ref.kind} ${eraClass(ref)}`}];
+    if (ref) return [{text, look: (ref.kind === 'value' && namedHue(text)) || `${ref.kind} ${eraClass(ref, lens)}`}];
     return text
       .split(lens.wordPattern)
       .map((/** @type {string} */ piece) => ({text: piece, look: lens.wordColour(piece)}));
@@ -98,8 +98,8 @@ export function colouredWords(parts, lens) {
   });
 }
 
-/** @param {{kind: string, value: any}} ref */
-function eraClass(ref) {
-  const number = ref.kind === 'era' ? eraNumber(ref.value) : 0;
+/** Where colours stand for values, as in Paxos, a ballot has none. @param {{kind: string, value: any}} ref @param {Lens} lens */
+function eraClass(ref, lens) {
+  const number = ref.kind === 'era' && !lens.quietDisc ? eraNumber(ref.value) : 0;
   return number ? `era-${eraLook(number)}` : '';
 }
