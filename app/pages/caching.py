@@ -18,7 +18,7 @@ from starlette.staticfiles import NotModifiedResponse, StaticFiles
 from starlette.types import Scope
 
 from app.custom_protocols.shelf import lens_of
-from app.pages.encodings import accepts_gzip
+from app.pages.encodings import compressed
 from app.pages.file_versions import StaticFilesVersion, static_version
 from app.work.threads import OneAtATime
 
@@ -111,9 +111,10 @@ def _file_from_memory(request: Request, path: str, changed: int, caching: dict[s
         "Vary": "Accept-Encoding",
     }
     media_type = _type_of(path)
-    if packed is None or not accepts_gzip(request.headers):
+    if packed is None:
         return Response(data, 200, headers, media_type)
-    return Response(packed, 200, headers | {"Content-Encoding": "gzip"}, media_type)
+    data, encoding = compressed(request.headers, data, packed, media_type)
+    return Response(data, 200, headers | encoding, media_type)
 
 
 @lru_cache(maxsize=1024)
@@ -140,6 +141,7 @@ def cached_response(
     headers = REVALIDATE | {"ETag": tag} | headers
     if same:
         return Response(b"", 304, headers, media_type)
-    if packed is not None and accepts_gzip(request.headers):
-        data, headers = packed, headers | {"Content-Encoding": "gzip", "Vary": "Accept-Encoding"}
+    if packed is not None:
+        data, encoding = compressed(request.headers, data, packed, media_type)
+        headers |= encoding | {"Vary": "Accept-Encoding"}
     return Response(data, 200, headers, media_type)

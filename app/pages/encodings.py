@@ -1,11 +1,24 @@
 """Which compressions a request accepts (RFC 9110, section 12.5.3)."""
 
+import gzip
 import re
-from collections.abc import Iterable
+from collections.abc import Callable, Iterable
+from contextlib import suppress
+from functools import lru_cache, partial
 
 from starlette.datastructures import Headers
 
 WEIGHT = re.compile(r"q=(0(\.\d*)?|1(\.0*)?)")
+MAX_BROTLI_JSON_BYTES = 40_000
+"""Brotli takes about a millisecond for each kilobyte, once. This is enough for the texts of a room."""
+
+ENCODINGS: dict[str, Callable[[bytes], bytes]] = {"gzip": partial(gzip.compress, compresslevel=9, mtime=0)}
+"""The compressions on offer, the best first."""
+with suppress(ImportError):  # the extra `brotli`
+    import brotli
+
+    # Quality 11 saves another 2 %, and more than doubles the time for which the first visitor waits.
+    ENCODINGS = {"br": partial(brotli.compress, quality=10), **ENCODINGS}
 
 
 def accepted_encodings(headers: Headers, offered: Iterable[str]) -> list[str]:
@@ -17,8 +30,19 @@ def accepted_encodings(headers: Headers, offered: Iterable[str]) -> list[str]:
     return sorted(allowed, key=lambda name: -wanted[name])
 
 
-def accepts_gzip(headers: Headers) -> bool:
-    return bool(accepted_encodings(headers, ["gzip"]))
+def compressed(
+    headers: Headers, data: bytes, gzipped: bytes, media_type: str
+) -> tuple[bytes, dict[str, str]]:
+    """Return the data as the request accepts it best, and the header that says how it is compressed."""
+    is_small_json = media_type == "application/json" and len(data) <= MAX_BROTLI_JSON_BYTES
+    for name in accepted_encodings(headers, ENCODINGS if is_small_json else ["gzip"]):
+        return gzipped if name == "gzip" else _compress(name, data), {"Content-Encoding": name}
+    return data, {}
+
+
+@lru_cache(maxsize=256)
+def _compress(encoding: str, data: bytes) -> bytes:
+    return ENCODINGS[encoding](data)
 
 
 def _weights(header: str) -> dict[str, float]:

@@ -1,10 +1,5 @@
 """Serves static/ with the joined scripts of pages (app/bundles), made when a page first asks for them."""
 
-import gzip
-from collections.abc import Callable
-from contextlib import suppress
-from functools import partial
-
 from starlette.requests import Request
 from starlette.responses import Response
 from starlette.types import Scope
@@ -12,7 +7,7 @@ from starlette.types import Scope
 from app.bundles.pages import FOLDER, bundle_at
 from app.custom_protocols.shelf import lens_of
 from app.pages.caching import EDITION, KEEP, LENS, REVALIDATE, PageFiles
-from app.pages.encodings import accepted_encodings
+from app.pages.encodings import ENCODINGS, accepted_encodings
 from app.pages.file_versions import static_version
 from app.pages.scripts import file_of
 from app.work.answers_kept import AnswersKept
@@ -21,14 +16,6 @@ from app.work.threads import OneAtATime
 KEPT_BYTES = 60_000_000
 _join = OneAtATime()
 _made = AnswersKept[bytes](KEPT_BYTES)
-
-ENCODINGS: dict[str, Callable[[bytes], bytes]] = {"gzip": partial(gzip.compress, compresslevel=9, mtime=0)}
-"""The compressions on offer, the best first."""
-with suppress(ImportError):  # the extra `brotli`
-    import brotli
-
-    # Quality 11 saves another 2 %, and more than doubles the time for which the first visitor waits.
-    ENCODINGS = {"br": partial(brotli.compress, quality=10), **ENCODINGS}
 
 
 class StaticFiles(PageFiles):

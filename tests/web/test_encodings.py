@@ -71,3 +71,12 @@ def test_a_compressed_download_is_not_continued_with_uncompressed_bytes(served: 
     for accepted, status in (("identity", 206), ("gzip", 200)):
         resume = {"Range": "bytes=100-", "If-Range": get(served, LARGE_FILE, accepted).headers["etag"]}
         assert get(served, LARGE_FILE, accepted, **resume).status_code == status
+
+
+@pytest.mark.parametrize("address", ["/i18n/en.json?picture=raft", "/static/i18n/en/later/stories.json"])
+def test_the_texts_of_a_room_come_with_brotli(served: Served, address: str) -> None:
+    small, plain = (
+        served.http.get(address, headers={"Accept-Encoding": it}) for it in ("gzip, br", "identity")
+    )
+    assert small.headers["content-encoding"] == "br"
+    assert small.json() == plain.json()

@@ -47,11 +47,12 @@ export function raftElection(run, won) {
   const elected = electedKey(run.sceneAt(won.time).state(node));
   const key = split.at(-1)?.params.term === term - 1 ? 'raft.asks.again' : 'raft.asks';
   const requests = flying(run.wave(own, 'RequestVote'), helpersIn(slots));
-  // A split vote, and then a remark on the result, leave no time for the usual steps.
-  const isLong = run.mayBeBrief && split.length > 0 && run.conclusion.length > 1;
+  // A split vote leaves no time for the usual steps, least of all before a remark on the result.
+  const hasRemark = run.mayBeBrief && run.conclusion.length > 1;
+  const isLong = run.mayBeBrief && split.length > (hasRemark ? 0 : 1);
   return [
     ...race(run, candidacies[0]),
-    ...split.filter(({isMinor}) => !(isLong && isMinor)),
+    ...split.filter(({isMinor}) => !(hasRemark && isMinor)),
     ...(own && of > 1 ? cue(own, 'candidate', key, {node, term}, {...requests, slots}) : []),
     ...(refusal ? refusing(run, refusal, candidacies, own) : []),
     ...(isLong ? [] : voting(run, won, inTerm, slots)),
