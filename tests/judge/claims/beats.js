@@ -199,7 +199,7 @@ export const BEATS = {
   'ask.in-doubt': ({coordinator}, pic) => ({'it runs': pic.runs(coordinator)}),
 
   'raft.asks': isFirstTry,
-  'raft.asks.again': isCandidate,
+  'raft.asks.again': ({node, term}, pic) => ({'it is a candidate in that term': pic.state(node).role === 'candidate' && pic.state(node).currentTerm === term}), // its votes may have no beat
   'raft.race': (_, pic, past, {from, to}) => ({
     'a timer runs': pic.up.some(id => pic.view.nodes[id].services[pic.lens.service].timers.election),
     'none runs out before the picture rests': !past.applied('start-election', 'start-pre-vote').some(({time}) => time >= from && time <= to),

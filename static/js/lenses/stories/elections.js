@@ -49,7 +49,7 @@ export function raftElection(run, won) {
   const requests = flying(run.wave(own, 'RequestVote'), helpersIn(slots));
   // A split vote leaves no time for the usual steps, least of all before a remark on the result.
   const hasRemark = run.mayBeBrief && run.conclusion.length > 1;
-  const isLong = run.mayBeBrief && split.length > (hasRemark ? 0 : 1);
+  const isLong = run.mayBeBrief && key === 'raft.asks.again' && split.length > (hasRemark ? 0 : 1);
   return [
     ...race(run, candidacies[0]),
     ...split.filter(({isMinor}) => !(hasRemark && isMinor)),
