@@ -192,7 +192,7 @@ def test_a_restarted_journal_node_does_not_count_for_a_write(judge):
 def test_a_later_election_does_not_change_how_a_write_was_committed(judge):
     script = "timeout n1 election; 200; partition n4 | n1 n2 n3; 2000; request c1 put x 1 at n1; 55; heal"
     told = story(judge, "raft", script)
-    assert {"committed", "elected.raft"} <= set(told)
+    assert {"committed", "elects.holder"} <= set(told)
     assert "committed.earlier" not in told
 
 

@@ -43,18 +43,19 @@ def judge():
         ),
         ("tell n1 propose red; 500; tell n1 propose gold", "paxos.prepares.next", {"value": "gold"}),
         ("tell n1 propose red; 95; partition n1 | n2 n3 n4 n5", "paxos.unaware", {"value": "red"}),
-        (f"{ALONE}; crash n1", "multi-paxos.unreported", {"slot": 1}),
+        (f"{ALONE}; crash n1", "elects.without", {"place": 1}),
         (f"{ALONE}; 1000; request c2 put x 2 at n2; 2000; heal", "multi-paxos.replaced", {"node": "n1"}),
         (
             "request c2 put y 1 at n1; 30; pause c2; request c1 put x 1 at n1; 25; crash n1",
-            "multi-paxos.again",
-            {"slot": 2},
+            "elects.reported",
+            {"place": 2},
         ),
     ],
 )
 def test_a_value_is_accounted_for(judge, script, key, params):
     steps = [int(step) if step.isdigit() else step for step in script.split("; ")]
-    told = story(judge, key.partition(".")[0], *steps, clients=2, network={"delay": "20ms"})
+    service = key.partition(".")[0].replace("elects", "multi-paxos")
+    told = story(judge, service, *steps, clients=2, network={"delay": "20ms"})
     assert params.items() <= told[key].items()
 
 

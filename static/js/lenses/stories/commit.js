@@ -90,7 +90,7 @@ export function commit(run) {
   const isMinor = run.mayBeBrief && !run.isConcluded && ['votes', 'acked'].includes(reasonToCommit(it));
   const cues = [
     ...forgetting(it),
-    ...[...voting(it), ...deciding(it)].map(one => (isMinor ? {...one, isMinor} : one)),
+    ...[...voting(it), ...deciding(it)].map(one => (isMinor && one.phase !== 'prepare' ? {...one, isMinor} : one)),
     ...withoutCoordinator(it),
     ...informing(it),
     ...result,

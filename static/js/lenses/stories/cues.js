@@ -76,7 +76,10 @@ export function asking(run, op, key, params, taken) {
   return [
     ...tell(first, key),
     ...tell(across, 'ask.redirected'),
-    ...tell(last, isRedirected ? 'ask.redirected' : 'ask.again'),
+    ...tell(last, isRedirected ? 'ask.redirected' : 'ask.again').map(one => ({
+      ...one,
+      isDetail: !isRedirected && one.from > run.began,
+    })),
   ];
 }
 

@@ -43,7 +43,7 @@ export function write(run, kind, voters) {
     op.op === 'get' ? 'quorum.ask' : 'ask',
     {op, key: op.key},
     isTakenThere ? taken.time : answer?.time,
-  ).map(one => ({...one, isDetail: one.from > run.began}));
+  );
   const answered = cue(answer, 'result', `conclusion.${answeredKey(answer?.data ?? {})}`, {
     ...answer?.data,
     client,

@@ -262,7 +262,13 @@ function reconnection(run) {
   const {node: client, data} = holder ?? resumed.at(-1) ?? {};
   const clients = nodesOf(resumed).sort();
   const key = `zookeeper.reconnects${holder ? '.lock' : clients.length > 1 ? '.several' : ''}`;
-  return cue(holder ?? resumed.at(-1), 'repair', key, {client, clients, server: data?.server}, {isRoutine: !holder});
+  return cue(
+    holder ?? resumed.at(-1),
+    'repair',
+    key,
+    {client, clients, server: data?.server},
+    {isRoutine: !holder && clients.length < 2},
+  );
 }
 
 /** A change of the tree. Opening and closing a session are proposals too, but nobody has asked for those.

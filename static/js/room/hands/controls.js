@@ -5,7 +5,6 @@ import {inBrowser} from '../../core/keeping.js';
 import {isUndo} from '../../core/keys.js';
 import {linkOfRoom, takeHandover} from '../../core/handover.js';
 import {tryStyles} from '../../core/styles.js';
-import {inHeader} from '../../pages/frame.js';
 import {loggedActions} from '../actions/action-log.js';
 import {playerOf} from '../actions/common.js';
 import {addHands} from './actions.js';
@@ -39,7 +38,7 @@ class Controls {
     this.clean = control('button primary clean', 'branch.startOver');
     this.bar = h('div', {class: 'hands'}, [this.pause, this.clean, this.clear, this.share]);
     this.hint = h('p', {class: 'hands-hint'});
-    inHeader('.top-right').append(this.undo);
+    document.querySelector('header .top-right')?.append(this.undo);
     this.drawUndo();
     ctx.playhead.changed({transport: true}); // the top bar makes room for Undo now, and not at the first press
     addEventListener('keydown', e => this.onKey(e), {signal: ctx.signal});
