@@ -163,6 +163,7 @@ export class Linked {
     const {playhead, store, hands} = ctx;
     const {branch} = store;
     await new Promise(resolve => playhead.addView({draw: () => playhead.following && resolve(null)}));
+    await hands?.returning.catch(() => {}); // the other ending begins with an Undo, whose marks a `play` would drop
     if (this.telling !== telling) return;
     const isOvertaken = playhead.arrangement?.length || playhead.telling || store.branch !== branch;
     this.comingPose = null;
