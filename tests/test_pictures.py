@@ -71,6 +71,17 @@ def test_no_line_of_a_caption_has_a_word_alone() -> None:
     assert min(map(len, lines)) > 20
 
 
+def test_no_line_of_a_caption_begins_with_a_full_stop() -> None:
+    lines = _balance_lines([Word("甲乙丙", "bold"), Word("。丁戊", "")], 3)
+    assert [line[0].text for line in lines] == ["甲", "丁"]
+
+
+def test_a_disc_of_paxos_has_the_colour_of_its_accepted_value() -> None:
+    svg = draw_picture(Lessons(), StillAddress(lesson="paxos-safe"), "en", "light", "svg")
+    discs = fromstring(svg).iter(f"{SVG}circle")
+    assert len({it.get("color") for it in discs if it.get("fill") == "currentColor"}) == 2
+
+
 def test_themes_and_sizes() -> None:
     it = moment(scenario_run("10-leader-crash"), "raft")
     light, dark = (picture(it, theme=theme) for theme in ("light", "dark"))

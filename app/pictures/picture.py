@@ -274,6 +274,10 @@ def _look(word: Word, variables: Values) -> dict[str, str]:
     return {"font-weight": "700", "fill": colour}
 
 
+CLOSING = "，。；：！？、”）"
+"""No line begins with one of these."""
+
+
 def _balance_lines(words: list[Word], widest: float) -> list[list[Word]]:
     """Return the words in lines as narrow as so many lines can be: no line has one word alone if others could
     spare some."""
@@ -290,7 +294,7 @@ def _lines(words: Iterable[Word], widest: float) -> Iterable[list[Word]]:
     for word in words:
         for piece in _pieces(word.text):
             width = sum(1.0 if letter > "⺀" else 0.53 for letter in piece)
-            if used + width > widest and line:
+            if used + width > widest and line and piece[0] not in CLOSING:
                 yield line
                 line, used, piece = [], 0.0, piece.lstrip()
             line.append(Word(piece, word.look))
@@ -303,7 +307,7 @@ def _pieces(text: str) -> list[str]:
     """Chinese may be broken behind each character, other text before a space."""
     pieces: list[str] = []
     for letter in text:
-        if not pieces or letter == " " or (letter > "⺀" and letter not in "，。；：！？、”）"):
+        if not pieces or letter == " " or (letter > "⺀" and letter not in CLOSING):
             pieces.append(letter)
         else:
             pieces[-1] += letter

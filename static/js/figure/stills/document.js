@@ -41,7 +41,7 @@ class Element {
     /** @type {Map<string, string>} */ this.attributes = new Map();
     /** @type {any[]} */ this.childNodes = [];
     /** @type {any} */ this.parentNode = null;
-    this.style = {setProperty() {}};
+    this.style = {fill: '', setProperty() {}};
     this.dataset = new Proxy(
       {},
       {
@@ -184,8 +184,12 @@ class Element {
     return nothing;
   }
 
+  /** A page forbids styles in its markup, so a fill of its own is written as a colour, for stage.css to fill it with. */
   toString() {
-    const attributes = [...this.attributes].map(([name, value]) => ` ${name}="${escapeMarkup(value)}"`).join('');
+    const filled = this.style.fill ? Object.entries({color: this.style.fill, 'data-filled': ''}) : [];
+    const attributes = [...this.attributes, ...filled]
+      .map(([name, value]) => ` ${name}="${escapeMarkup(value)}"`)
+      .join('');
     return `<${this.tag}${attributes}>${this.childNodes.join('')}</${this.tag}>`;
   }
 }
