@@ -580,17 +580,19 @@ def test_no_tick_of_an_earlier_transfer_stands_beside_an_abort(open_page: OpenPa
 
 @pytest.mark.slow
 @pytest.mark.parametrize("alone", ["n3", "n4"])
-def test_the_words_of_a_side_keep_clear_of_the_slots(open_page: OpenPage, served: Served, alone: str) -> None:
+def test_the_words_of_a_side_keep_clear_of_the_band(open_page: OpenPage, served: Served, alone: str) -> None:
     others = " ".join(name for name in ("n1", "n2", "n3", "n4", "n5") if name != alone)
     script = [{"at": "0ms", "do": [f"partition {alone} | {others}"]}]
     room = room_at(served, 900, playing=True, nodes=5, clients=1, script=script)
     page = open_quiet(open_page, room, size=PHONE)
     page.get_by_role("button", name="Write a value", exact=True).click()
     skip_to_result(page)
-    expect(page.locator(".slots .full")).to_be_visible()
+    expect(page.locator(".majority text")).to_be_visible()
     settled(page)
-    side, slots = (page.locator(it).bounding_box() for it in (".side-words.few", ".slots .full > text"))
-    assert side["y"] + side["height"] <= slots["y"]
+    side, band = (page.locator(it).bounding_box() for it in (".side-words.few", ".majority text"))
+    axes = (("x", "width"), ("y", "height"))
+    assert any(a[at] + a[long] <= b[at] for at, long in axes for a, b in ((side, band), (band, side)))
+    expect(page.locator(".slots .full, .side-words.enough")).to_have_count(0)
 
 
 @pytest.mark.slow

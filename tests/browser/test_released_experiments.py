@@ -59,7 +59,7 @@ def go_on_from_the_marks(reader, pose):
     expect(page.locator(".is-stopped")).to_have_count(0)
 
 
-@pytest.mark.parametrize("name", sampled(EXPERIMENTS, ["raft-other-ending", "znodes-before"]))
+@pytest.mark.parametrize("name", sampled(EXPERIMENTS, ["raft-other-ending", "znodes-before", "zab-after"]))
 def test_a_link_of_any_tab_opens_whole_and_ends_as_it_did(open_page, served, name):
     was = EXPERIMENTS[name]
     page = open_page(was["link"], LAPTOP, ready=False, script=QUIET + STEP_PACE, motion="reduce")
@@ -74,3 +74,5 @@ def test_a_link_of_any_tab_opens_whole_and_ends_as_it_did(open_page, served, nam
         go_on_from_the_marks(reader, was["pose"])
     ending = ENDINGS[name.removesuffix("-before").removesuffix("-after")]
     read_until(page, f"document.querySelector('.caption-words').textContent.includes({ending!r})")
+    if not name.startswith(("znodes", "nwr")):
+        expect(page.locator(".stake-tag").first).to_be_visible()

@@ -6,10 +6,11 @@ import {test} from 'node:test';
 import {bandOf} from '../../static/js/figure/stage/at-stake.js';
 import {bandShapes} from '../../static/js/figure/stage/band.js';
 import {layOutStage} from '../../static/js/figure/stage/layouts.js';
-import {quietLayout} from '../../static/js/figure/stage/quiet.js';
+import {quietLayout, quietNode} from '../../static/js/figure/stage/quiet.js';
 import {shotOf} from '../../static/js/figure/stage/shot.js';
 import {stakeLines} from '../../static/js/figure/stage/stake-words.js';
 import {tagShapes} from '../../static/js/figure/stage/tag.js';
+import {withTag} from '../../static/js/figure/stage/tagged.js';
 import {awayFrom} from '../../static/js/figure/stage/tracks.js';
 import {baseLens} from '../../static/js/lenses/base.js';
 import {Moment} from '../../static/js/lenses/boards/moment.js';
@@ -101,6 +102,27 @@ test('the text form has the tags, the band and who is not heard', () => {
 test('only full slots of a decision give a band', () => {
   assert.equal(bandOf({label: 'beat.slots.votes', node: 'n2', need: 3, names: ['n2', 'n3']}), null);
   assert.equal(bandOf({label: 'beat.slots.majority', node: '', need: 2, names: ['n2', 'n3']}), null);
+});
+
+const tagged = (look, isStep = false) => ({isStep, stake: {tags: {n1: {text: 'ready', look}}}});
+
+test('an open tag takes in the padlock, and no other sign comes in its place', () => {
+  const model = {roleText: '', mostSigns: 1, signs: [{sign: 'padlock'}, {sign: 'blocked'}]};
+  const [open, ended] = ['stored', 'aborted'].map(look => withTag(model, 'n1', tagged(look), i18n));
+  assert.deepEqual([open.tag.isLocked, open.signs], [true, []]);
+  assert.deepEqual([ended.tag.isLocked, ended.signs], [false, [{sign: 'padlock'}]]);
+});
+
+test('only a lesson writes “crashed” beside a grey tag', () => {
+  const model = {roleText: 'stage.status.crashed', signs: []};
+  const roles = [false, true].map(isStep => withTag(model, 'n1', tagged('stored', isStep), i18n).roleText);
+  assert.deepEqual(roles, ['', model.roleText]);
+});
+
+test('a crown has no word beside a band or an outcome', () => {
+  const model = {standing: 'leads', status: 'up', roleText: 'coordinator', signs: []};
+  const roleIn = shot => quietNode(model, 'n1', {labelled: ['n1'], hasCrowns: true, ...shot}).roleText;
+  assert.deepEqual([tagged('stored'), tagged('final'), {band: {}}].map(roleIn), ['coordinator', '', '']);
 });
 
 const namesOf = count => Array.from({length: count}, (_, i) => `n${i + 1}`);

@@ -17,6 +17,9 @@ export function bandOf(slots) {
   return isDecided ? {label: slots.label, node: slots.node, members: slots.names} : null;
 }
 
+/** @param {Band|null|undefined} a @param {Band|null} b */
+export const isSameMajority = (a, b) => Boolean(a && b && a.label === b.label && a.node === b.node);
+
 /** @type {WeakMap<Narration, View>} */
 const viewsBefore = new WeakMap();
 

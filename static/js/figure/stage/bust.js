@@ -32,7 +32,7 @@ export class Bust {
       return {y: 0};
     }
     const mood = MOODS[status] ?? MOODS[request?.outcome ?? ''] ?? (waiting >= 0 ? 'waiting' : 'calm');
-    const [width, height] = [textWidth(name, type) + 0.3 * type, 1.15 * type];
+    const [width, height] = [Math.max(1.5 * r, textWidth(name, type) + 0.3 * type), 1.15 * type];
     const top = r - 0.75 * height;
     replace(this.root, `${mood} ${name} ${r} ${type}`, () => [
       toElement(shape('rect', {class: 'body', x: -width / 2, y: top, width, height, rx: height / 2})),

@@ -131,7 +131,7 @@ export class NodeFigure {
     const {shapes, written} = tagShapes(box, this.id, {tag, unheard: model.unheard}, hasCrown);
     drawShapes(this.tag, shapes, false);
     this.tagged = written;
-    const small = Math.min(tagType(box), Math.max(MIN_TYPE_PX, 0.42 * box.r));
+    const small = tagType(box, 0.42);
     text(this.balance, account);
     set(this.balance, {y: 0.25 * small, 'font-size': small});
     const usual = {y: 0, 'font-size': nameIn(this.id, box.r, box.type).size};
@@ -209,7 +209,7 @@ const BAD_NEWS = new Set(['stale', 'undone']);
 /** What a read has brought. */
 const APPLES = new Set(['fresh', 'stale', 'none']);
 
-/** An outline around a client's words, tied to its disc, so that a server's label near them is not read as their next line.
+/** A pale ground for a client's words, tied to its disc, so that a server's label near them is not read as their next line.
  * @param {Words} words @param {number} r the disc's radius @param {number} w the ring's width */
 function bubbleAround({written, origin, type}, r, w) {
   if (!written.length) return '';

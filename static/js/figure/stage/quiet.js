@@ -131,7 +131,8 @@ export function withPadlock(signs) {
   return [...(lock ? [{...lock, sign: 'padlock'}] : []), ...signs.filter(({sign}) => sign !== 'lock')];
 }
 
-/** What the quiet view draws of a node. Following is not worth a word, and nor is a crown in the story of a write.
+/** What the quiet view draws of a node. Following is not worth a word, and nor is a crown in the story of a write, or
+ * beside a band or an outcome.
  * Without a board, it has its balance, and between stories also the outcome of the last transfer.
  * @param {ReturnType<typeof import('./model.js').nodeModel>} model @param {string} id @param {Shot} shot
  * @param {import('../../lenses/boards/types.js').Board} [board] if one is in sight */
@@ -139,8 +140,9 @@ export function quietNode(model, id, shot, board) {
   const {labelled, timers, leavesLead, hasCrowns, isBoardAside = model.balance === undefined} = shot;
   const isLabelled = !labelled || (labelled.includes(id) && (model.standing !== 'follows' || model.status !== 'up'));
   const isCrowned = hasCrowns && model.standing === 'leads' && model.status === 'up';
-  const words =
-    isLabelled && !(leavesLead && isCrowned) ? [model.roleText, labelled && !leavesLead && model.eraText] : [];
+  const look = shot.stake?.tags[id]?.look;
+  const role = isCrowned && (shot.band || look === 'final' || look === 'aborted') ? '' : model.roleText;
+  const words = isLabelled && !(leavesLead && isCrowned) ? [role, labelled && !leavesLead && model.eraText] : [];
   const balance = board || model.value === model.balance ? '' : model.balance;
   const roleText = [balance, ...words, model.causeText].filter(Boolean).join(' · ');
   const timer = timers === 'none' ? -1 : model.timer;

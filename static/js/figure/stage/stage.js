@@ -9,7 +9,7 @@ import {noteSpacing} from '../../core/widths.js';
 import {BoardFigure} from '../board/board.js';
 import {needsOf} from '../board/needs.js';
 import {drawShapes} from '../board/shapes.js';
-import {bandOf} from './at-stake.js';
+import {bandOf, isSameMajority} from './at-stake.js';
 import {bandShapes} from './band.js';
 import {effects, Fading} from './effects.js';
 import {readFrame} from './frame.js';
@@ -282,9 +282,8 @@ export class Stage {
       }
     }
     this.row?.draw();
-    drawShapes(this.slots, slots.shapes, isLively);
     drawShapes(this.purse, purseShapes(board?.money, box), false);
-    this.slotsWritten = [...slots.written, ...this.drawBand()];
+    this.drawMajority(slots, tally);
     set(this.svg, {'data-timers': shot.timers});
     this.svg.toggleAttribute('data-tagged', Boolean(shot.band || Object.keys(shot.stake?.tags ?? {}).length));
     this.svg.toggleAttribute('data-directed', shot.isDirected && (shot.board !== 'brief' || Boolean(ctx.pointed)));
@@ -310,15 +309,18 @@ export class Stage {
     return found;
   }
 
-  /** @returns {import('./tracks.js').Taken[]} where its words stand */
-  drawBand() {
-    const {band, present} = this.shot;
+  /** In a story, the band takes the place of the slots that it repeats. A lesson's sentence may point at them.
+   * @param {ReturnType<typeof slotShapes>} slots @param {ReturnType<typeof slotsIn>} tally what they count */
+  drawMajority(slots, tally) {
+    const {band, present, isStep} = this.shot;
     const tags = [...this.figures].map(([id, figure]) => [id, figure instanceof NodeFigure ? figure.tagged : []]);
     const words = band ? bandWords(band, this.ctx.i18n) : '';
     const labels = [...this.figures.values()].flatMap(figure => figure.words.written);
     const {shapes, written} = bandShapes(present ? null : band, this.box, words, Object.fromEntries(tags), labels);
     drawShapes(this.band, shapes, this.isLively);
-    return written;
+    const isRepeated = !isStep && written.length > 0 && isSameMajority(band, bandOf(tally));
+    drawShapes(this.slots, isRepeated ? [] : slots.shapes, this.isLively);
+    this.slotsWritten = isRepeated ? written : [...slots.written, ...written];
   }
 
   /** What a quiet ring draws of a node. @param {ReturnType<typeof nodeModel>} model @param {string} id

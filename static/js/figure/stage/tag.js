@@ -1,25 +1,29 @@
 /** The tag at the foot of a server, and the words over one that nobody hears. */
 
 import {fitText, textWidth} from '../../core/widths.js';
+import {PADLOCK} from '../board/padlock.js';
 import {areaOf} from './labels.js';
 
 /** @import {Shape} from '../board/shapes.js' */
 /** @import {Layout} from './layout.js' */
 /** @import {Taken} from './tracks.js' */
 
-const LEAST_TYPE_PX = 12;
+const LEAST_TYPE_PX = 12,
+  LEAST_ON_WALL_PX = 24;
+const PADLOCK_EM = 0.85;
 const USUAL_LETTERS = 8;
 
-/** The size of the words on a disc's tag. @param {Layout} box */
-export const tagType = ({r, type}) => Math.max(LEAST_TYPE_PX, Math.min(type, 0.5 * r));
+/** The size of the words on a disc's tag. @param {Layout} box @param {number} [radii] the size that suits the disc */
+export const tagType = ({r, type}, radii = 0.5) =>
+  Math.max(type < LEAST_ON_WALL_PX ? LEAST_TYPE_PX : LEAST_ON_WALL_PX, Math.min(type, radii * r));
 
 /** Where a server's tag stands on the stage, and its words as far as they fit. @param {Layout} box @param {string} id
- * @param {string} whole @returns {Taken & {text: string}} */
-function tagPlace(box, id, whole) {
+ * @param {string} whole @param {number} [more] the width of a sign before them @returns {Taken & {text: string}} */
+function tagPlace(box, id, whole, more = 0) {
   const [{x, y}, type] = [box.nodes[id], tagType(box)];
   const others = Object.values(box.nodes).filter(it => it !== box.nodes[id] && Math.abs(it.y - y) < 2 * type);
-  const text = fitText(whole, type, Math.min(10 * type, ...others.map(it => Math.abs(it.x - x) - type)));
-  const [w, h] = [textWidth(text, type) + 0.7 * type, 1.45 * type];
+  const text = fitText(whole, type, Math.min(10 * type, ...others.map(it => Math.abs(it.x - x) - type)) - more);
+  const [w, h] = [textWidth(text, type) + more + 0.7 * type, 1.45 * type];
   const middle = Math.max(w / 2 + 1, Math.min(box.w - w / 2 - 1, x));
   return {text, x: middle, y: y + Math.max(box.r, 0.4 * box.r + type), w, h, r: 0};
 }
@@ -28,14 +32,15 @@ function tagPlace(box, id, whole) {
 export const tagArea = (box, id) => areaOf(tagPlace(box, id, 'x'.repeat(USUAL_LETTERS)));
 
 /** Around the disc's middle. @param {Layout} box @param {string} id
- * @param {{tag?: import('../../lenses/stakes/types.js').Tag, unheard?: string}} model @param {boolean} hasCrown
+ * @param {{tag?: import('../../lenses/stakes/types.js').Tag & {isLocked?: boolean}, unheard?: string}} model @param {boolean} hasCrown
  * @returns {{shapes: Shape[], written: Taken[]}} */
 export function tagShapes(box, id, {tag, unheard}, hasCrown) {
   const [{x, y}, type] = [box.nodes[id], tagType(box)];
   /** @type {Shape[]} */ const shapes = [];
   /** @type {Taken[]} */ const written = [];
   if (tag) {
-    const place = tagPlace(box, id, tag.text);
+    const lock = tag.isLocked ? PADLOCK_EM * type : 0;
+    const place = tagPlace(box, id, tag.text, lock);
     const {w, h} = place;
     const plate = {x: -w / 2, y: -h / 2, width: w, height: h, rx: 0.45 * type};
     const transform = `translate(${place.x - x} ${place.y - y})`;
@@ -44,9 +49,12 @@ export function tagShapes(box, id, {tag, unheard}, hasCrown) {
       {key: 'tag', class: `stake-tag ${tag.look}`, color: `var(--${tag.colour})`, transform},
       ['rect', plate],
       ['rect', {...plate, class: 'tint', 'stroke-width': 0.115 * type}],
-      ['text', {'font-size': type}, place.text],
+      ['text', {x: lock / 2, 'font-size': type}, place.text],
+      lock
+        ? ['path', {class: 'padlock', d: PADLOCK, transform: `translate(${0.65 * type - w / 2} 0) scale(${type / 38})`}]
+        : null,
       tag.look === 'removed'
-        ? ['path', {d: `M${-w / 2} ${0.3 * h}L${w / 2} ${-0.3 * h}`, 'stroke-width': 0.14 * type}]
+        ? ['path', {class: 'strike', d: `M${-w / 2} ${0.3 * h}L${w / 2} ${-0.3 * h}`, 'stroke-width': 0.14 * type}]
         : null,
     ]);
     written.push(place);

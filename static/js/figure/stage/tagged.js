@@ -4,21 +4,26 @@
 
 const BETWEEN = ' · ';
 
-/** A lesson keeps its ticks, because its sentences speak of them.
+/** An open tag takes in the padlock, and a grey one needs no “crashed” beside its cross. A lesson keeps that word and its ticks,
+ * because its sentences speak of them.
  * @param {any} model as it would be drawn without a tag @param {string} id @param {Shot} shot @param {import('../../types.js').I18n} i18n */
 export function withTag(model, id, {stake, unheard: silenced, isStep}, i18n) {
   const tag = stake?.tags[id];
   const account = stake?.balances?.[id]?.includes(BETWEEN) ? '' : stake?.balances?.[id]; // a disc has room for one
   const unheard = silenced?.includes(id) && model.status !== 'crashed' ? i18n.t('stage.tag.unheard') : '';
   if (!tag && !account && !unheard) return model;
-  const isNew = (/** @type {string} */ words) => words !== tag?.text && words !== account;
+  const said = [tag?.text, account, tag && !isStep && i18n.t('stage.status.crashed')];
+  const isNew = (/** @type {string} */ words) => !said.includes(words);
   const isDecided = !isStep && (tag?.look === 'final' || tag?.look === 'aborted');
+  /** @type {{sign: string}[]} */
+  const signs = model.signs.slice(0, model.mostSigns);
+  const isLocked = tag?.look === 'stored' && signs.some(({sign}) => sign === 'padlock');
   return {
-    ...{...model, tag, account, unheard},
+    ...{...model, tag: tag && {...tag, isLocked}, account, unheard},
     roleText: model.roleText.split(BETWEEN).filter(isNew).join(BETWEEN),
     flash: tag && model.waitsFor ? 0 : model.flash, // a blocked server times out again and again
     facts: model.facts?.filter(isNew),
-    signs: model.signs.filter((/** @type {{sign: string}} */ {sign}) => !isDecided || !sign.endsWith('done')),
+    signs: signs.filter(({sign}) => !(isDecided && sign.endsWith('done')) && !(isLocked && sign === 'padlock')),
     aria: [model.aria, tag?.said, unheard].filter(Boolean).join(', '),
   };
 }
