@@ -38,13 +38,12 @@ export function withStake(story, lens, stretch, isAlone) {
   if (!said || retried)
     return fates.length ? ending(story, withoutComeback(story, fates.length), told(fates, run)) : story;
   const closing = told(inPlaceOfFate(fates, said), run, more);
-  const beats = withoutComeback(story, closing.length);
-  const count = beats.findLastIndex((it, i) => !i || !isReplaced(it, said, story)) + 1;
+  const count = all.findLastIndex((it, i) => !i || !isReplaced(it, said, story)) + 1;
   // A transfer's ending is a state, which is told as soon as it holds.
-  const {from, to, client} = (said.params.txn && beats[count]) || closing[0];
+  const {from, to, client} = (said.params.txn && all[count]) || closing[0];
   const whole = ending(
     story,
-    beats.slice(0, count),
+    withoutComeback({...story, beats: all.slice(0, count)}, closing.length),
     closing.map(it => ({...it, from, to, client})),
   );
   return {...whole, result: whole.result ?? whole.upshot};
