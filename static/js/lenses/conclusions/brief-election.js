@@ -1,7 +1,6 @@
 /** While a write is at stake, an election is one beat. It shows the majority that decides, and says whether that has the write. */
 
-import {majority} from '../situations/leaders.js';
-import {votersOf} from '../situations/zab.js';
+import {majority, withoutObservers} from '../situations/leaders.js';
 import {cue, isSameRequest, slotsOf} from '../stories/cues.js';
 import {reportersOf} from '../stories/elections.js';
 import {SLOTS, fateOf, holdersOf, nameOf, writesIn} from './entries.js';
@@ -31,7 +30,7 @@ function endOfVote(run, {node, time}) {
   const over = run.by(node, 'election-over', 0, time).at(-1);
   if (over?.data.leader !== node) return undefined;
   const voters = [...new Set([node, ...over.data.quorum])];
-  return {node, time: over.time, slots: slotsOf('votes', node, majority(votersOf(run.before)), [], '', voters)};
+  return {node, time: over.time, slots: slotsOf('votes', node, majority(withoutObservers(run.before)), [], '', voters)};
 }
 
 /** @param {Run} run */

@@ -5,7 +5,7 @@
 
 import {epochOf, zxidText} from '../boards/zxids.js';
 import {shortPath} from '../requests.js';
-import {compare} from '../situations/paxos.js';
+import {compare} from '../situations/ballots.js';
 import {isSameRequest} from '../stories/cues.js';
 import {commandText} from '../values.js';
 import {say} from './saying.js';

@@ -123,6 +123,10 @@ function rivals(old, fresh, reach, of, need) {
 /** Then no timer runs out, even if they are too few to commit. @param {Scene} scene @param {{id: string}[]} leaders */
 export const allHearALeader = (scene, leaders) => scene.up.every(id => leaders.some(one => scene.talk(one.id, id)));
 
+/** The voters of a protocol whose membership is fixed. @param {Scene} scene */
+export const withoutObservers = ({members, lens}) =>
+  members.filter(id => !lens.described.options?.observers?.includes(id));
+
 /** @param {string[]} voters */
 export const majority = voters => Math.floor(voters.length / 2) + 1;
 

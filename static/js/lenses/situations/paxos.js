@@ -1,7 +1,10 @@
 /** What is going on in single-decree Paxos, the most urgent first. */
 
+import {compare, decreeOf} from './ballots.js';
 import {lackOfMajority, majority, majorityIn} from './leaders.js';
 import {CALM, TROUBLE, TURN, WORK, absent, atRest, stuckIn, tell, withSlots} from './telling.js';
+
+export {compare, decreeOf};
 
 /** @typedef {import('./scene.js').Scene} Scene */
 /** @typedef {{id: string, s: Record<string, any>}} Server */
@@ -66,13 +69,6 @@ function withoutMajority(scene, key, count) {
 
 /** @param {any} value */
 const isSaid = value => value !== null && value !== undefined;
-
-/** @param {any} ballot */
-export const decreeOf = ballot => ballot?.decree ?? 0;
-
-/** Negative if the first is the lower one. @param {any} a @param {any} b */
-export const compare = (a, b) =>
-  decreeOf(a) - decreeOf(b) || a.round - b.round || Number(a.node > b.node) - Number(a.node < b.node);
 
 /** Whether a majority has promised more than this proposer's ballot. @param {Scene} scene @param {string} node */
 export function isOutbid(scene, node) {

@@ -1,6 +1,14 @@
 /** What is going on in a ZooKeeper ensemble (ZAB), the most urgent first. */
 
-import {countingVoters, leaderGone, leadership, majority, majorityLimits, withoutSome} from './leaders.js';
+import {
+  countingVoters,
+  leaderGone,
+  leadership,
+  majority,
+  majorityLimits,
+  withoutObservers,
+  withoutSome,
+} from './leaders.js';
 import {CALM, TURN, WORK, tell} from './telling.js';
 
 /** @typedef {import('./scene.js').Scene} Scene */
@@ -10,8 +18,7 @@ const COUNTERS = 2 ** 32;
 /** So many of the latest committed transactions are still told of, to whoever has not read it. */
 const STILL = 4;
 
-/** All but the observers. @param {Scene} scene */
-export const votersOf = ({members, lens}) => members.filter(id => !lens.described.options?.observers?.includes(id));
+export const votersOf = withoutObservers;
 
 /** @param {Scene} scene @returns {(import('../../types.js').Told|null)[]} */
 export const situation = scene => situations(scene).map(told => countingVoters(scene, told));

@@ -1,0 +1,8 @@
+/** The order of ballots in Paxos and Multi-Paxos. */
+
+/** @param {any} ballot */
+export const decreeOf = ballot => ballot?.decree ?? 0;
+
+/** Negative if the first is the lower one. @param {any} a @param {any} b */
+export const compare = (a, b) =>
+  decreeOf(a) - decreeOf(b) || a.round - b.round || Number(a.node > b.node) - Number(a.node < b.node);
