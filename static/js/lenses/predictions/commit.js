@@ -36,10 +36,11 @@ function howFar(scene, {txn, stage, states, counted, refusing, funds}) {
     return [...fact('yes', are('w')), ...refusal, ...votes, ...fact('trap', trapped(scene))];
   }
   if (stage === 'p') return are('w').length ? fact('unprepared', are('w')) : [{key: 'sent.p', params: {}}];
+  const isBeyondReach = (/** @type {string} */ id) => !runs || !scene.talk(node, id);
   const logged = {key: stage === 'c' ? 'logged.commit' : 'logged.abort', params: {node}};
   return [
     logged,
-    ...fact('untold', are('wp')),
+    ...fact('untold', are('wp').filter(isBeyondReach)),
     ...(hasThreePhases(scene) && stage === 'c' ? fact('unprepared', are('w')) : []),
   ];
 }
