@@ -71,8 +71,7 @@ def test_a_phone_gets_both_endings_across_a_reload_and_shares_one(enter, open_pa
 
     reader = open_shared(hands, open_page, served)
     assert reader.story() == ["c1 sends x=8 to n3.", "n3 logs x=8 and replicates it to followers.", *story]
-    reader.next.click()  # the last answer is still in flight
-    reader.page.get_by_text(TEXTS["hands.link.yours"]).wait_for()
+    expect(reader.next).to_contain_text("What if nobody hears")
     reader.undo()
     expect(reader.page.locator('.message-target[aria-pressed="true"]')).to_have_count(3)
 

@@ -13,7 +13,11 @@ from tests.released.stored import EXPERIMENTS, HERE
 from tests.sweeping import sampled
 
 SHARED = json.loads((HERE / "experiments-1.2.0.json").read_text(encoding="utf-8"))
-REWORDED = {"x=8 has survived": "survive", "Blocked: n3, n4, n5": "n3, n4, n5 are certain to stay blocked"}
+REWORDED = {
+    "x=8 has survived": "survive",
+    "Blocked: n3, n4, n5": "n3, n4, n5 are certain to stay blocked",
+    "red is chosen": "red was certain to survive",
+}
 
 
 @pytest.mark.parametrize("service", sampled(SHARED, 1))

@@ -294,8 +294,8 @@ def test_a_second_driver_is_told_how_to_take_over(browsers: list[Browser]) -> No
     first, second, viewer = world.tabs
     crash_leader(first, until_index=0)
     world.run(8)
-    assert "›" in second.screen.awaits
-    assert "›" not in viewer.screen.awaits
+    assert "Press Next" in second.screen.awaits
+    assert "Press Next" not in viewer.screen.awaits
     second.do("story.go")
     world.run(1)
     assert (second.screen.leads, second.screen.index) == (True, 1)

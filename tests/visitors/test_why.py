@@ -45,7 +45,8 @@ def test_a_crown_is_explained_by_its_election_whatever_came_later(browser: Brows
     press(visitor, f"Restart {old}")
     first, *rest = ask_why(visitor, browser, "crown", new)
     assert f"{old} crashes" in first
-    assert rest == crash.said[1:]
+    # After a split vote, the room saves time by leaving out the votes. The explanation has them.
+    assert [it for it in rest if "also requests votes" not in it] == crash.said[1:]
 
 
 @pytest.mark.parametrize(

@@ -12,7 +12,7 @@ const marksOf = ({out, back}) => [...Object.values(out), ...Object.values(back)]
 /** Every clock is drawn, clear of the other marks of its lane. So is the first round in which something went wrong. */
 export function keepsCauses({board: {lanes}, members}) {
   const shapes = laneShapes({isBrief: true, lanes}, gridOf(members), {t: () => 'lost'});
-  const drawn = shapes.filter(([, it]) => it.class === 'lane-at').map(([, {key}, [, {transform}]]) => {
+  const drawn = shapes.filter(([, it]) => it.class.startsWith('lane-at')).map(([, {key}, [, {transform}]]) => {
     const [x, y] = transform.match(/-?[\d.]+/g).map(Number);
     return {key, x, y};
   });
