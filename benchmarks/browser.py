@@ -104,7 +104,7 @@ def cost_of_stories(page: Page) -> tuple[float, float]:
 
     def watch() -> None:
         for name in ("Crash the leader", "Write a value"):
-            page.get_by_role("button", name=name).click()
+            page.get_by_role("button", name=name, exact=True).click()
             for last_mark in (":not(.told)", ".told"):
                 found = f"() => !!document.querySelector('.trail-marks i:last-child{last_mark}')"
                 page.wait_for_function(found, polling=500, timeout=90_000)

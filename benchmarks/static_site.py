@@ -124,7 +124,7 @@ def first_press(page: Page, host: Host) -> Ratio:
     page.goto(f"http://127.0.0.1:{host.server_port}/live/")
     page.locator(".ready .invitation").first.wait_for()
     page.wait_for_timeout(OPENING_STORY_MS)
-    page.locator(".invitation", has_text="Crash the leader").click()
+    page.locator(".invitation[data-action$=crash-leader]").click()
     began = time.monotonic()
     page.locator(".site-said").wait_for()
     page.locator("body:not(:has(.site-said)) .node.crashed").wait_for(timeout=120_000)

@@ -7,9 +7,10 @@ and reports the time on its screen. No outcome depends on either.
 from __future__ import annotations
 
 import math
-from collections.abc import Collection, Sequence
+from collections.abc import Collection, Iterable, Sequence
 from contextlib import redirect_stdout, suppress
 from dataclasses import dataclass
+from itertools import dropwhile
 from typing import Any
 
 from msgspec import Raw
@@ -131,7 +132,10 @@ def _future_of(line: Timeline, span: int, until_calm: bool = False) -> tuple[Sim
 def time_of_sending(line: Timeline, wanted: wire.Sending) -> int:
     """Return when these messages will have been sent. Raise Refused unless that is soon."""
     future, _ = _future_of(line, MAX_SKIP_US)
-    sends = (e for e in future.take() if e.kind == "send" and e.service == wanted.service)
+    events: Iterable[Event] = (e for e in future.take() if e.service == wanted.service)
+    if wanted.rule:
+        events = dropwhile(lambda e: all(rule != wanted.rule for rule, _ in e.why), events)
+    sends = (e for e in events if e.kind == "send")
     times = [line.time, *(e.time for e in sends if Sent(*e.body).type == wanted.message)]
     if wanted.count >= len(times):
         raise Refused("not-sent", name=wanted.message)

@@ -65,6 +65,8 @@ class Sending(msgspec.Struct, forbid_unknown_fields=True):
     service: Name
     message: Name
     count: Count
+    rule: Name | None = None
+    """If given, the count begins when the service applies this rule."""
 
 
 class Mark(msgspec.Struct, forbid_unknown_fields=True):

@@ -386,7 +386,8 @@
  * @property {(now: ClusterNow) => string[]|string} run the commands it stands for, or the key of the reason why not now
  * @property {{when: (now: ClusterNow) => boolean, run: (now: ClusterNow) => string[]}} [then] what follows
  *   its request, and when
- * @property {(now: ClusterNow) => {message: string, count: number, commands?: number}} [after] the last of several commands is
+ * @property {boolean} [isArranged] whether its story opens with one sentence about all its faults
+ * @property {(now: ClusterNow) => {message: string, count: number, rule?: string, commands?: number}} [after] the last of several commands is
  *   given when the service has sent `count` messages of that type; `commands` is the number of last commands given together
  * @property {(now: ClusterNow) => boolean} [isReady] its precondition: the room runs on until that holds, and then the commands are given
  * @property {(now: ClusterNow) => Fields} [params] what fills its label
@@ -419,7 +420,8 @@
  */
 /** @typedef {import('./lenses/conclusions/answers/majorities.js').Survival|import('./lenses/conclusions/answers/transfers.js').Outcome} Answer */
 /** All that is true now, the most urgent first; null where there is nothing to say. @typedef {Told|null|(Told|null)[]} Situations */
-/** Those for each situation, and what the service is asked for. @typedef {Record<'calm'|'crashed'|'cut'|'paused'|'lying', Invitation[]> & {ask: Invitation, oldLeader?: Invitation, slowed?: Invitation[], inLesson?: Invitation[], small?: Invitation[], takeTurns?: boolean, areInterchangeable?: boolean}} Invitations */
+/** Those for each situation, and what the service is asked for. Outside lessons and classes, `whatIf` comes last in `calm`.
+ * @typedef {Record<'calm'|'crashed'|'cut'|'paused'|'lying', Invitation[]> & {ask: Invitation, oldLeader?: Invitation, whatIf?: Invitation, slowed?: Invitation[], inLesson?: Invitation[], small?: Invitation[], takeTurns?: boolean, areInterchangeable?: boolean}} Invitations */
 
 /** What a lens's file exports as its default. @typedef {(base: Lens) => Lens} MakeLens */
 

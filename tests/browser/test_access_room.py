@@ -53,7 +53,7 @@ def test_an_idle_room_is_silent_and_a_crash_is_told_to_its_conclusion(
     page, viewer = (open_page(address, script=LISTENING) for address in (room.driver, room.viewer))
     page.wait_for_function("() => parseFloat(document.querySelector('.clock b')?.textContent) > 2")
     assert spoken(page) == []
-    page.get_by_role("button", name="Crash the leader").press("Enter")
+    page.get_by_role("button", name="Crash the leader", exact=True).press("Enter")
     for listener in (page, viewer):
         wait_to_hear(listener, "n1 crashes")
         listener.wait_for_function(r"() => /n[2-5][^.]* lead/.test(spoken.join(' '))")

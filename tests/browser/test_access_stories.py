@@ -31,7 +31,7 @@ def test_at_400_percent_a_story_is_seen_with_its_picture(open_page: OpenPage, se
     room = room_at(served, 600, playing=True, speed=0.1)
     quiet(room)
     page = open_page(room.driver, size=LAPTOP)
-    page.get_by_role("button", name="Crash the leader").press("Enter")
+    page.get_by_role("button", name="Crash the leader", exact=True).press("Enter")
     expect_story_in_window(page, "is down")
     expect_story_in_window(page, "asks for votes")
 
@@ -113,7 +113,7 @@ def test_a_request_is_spoken_once(open_page: OpenPage, served: Served) -> None:
 
 def test_arrows_on_the_trail_move_by_beats(open_page: OpenPage, served: Served) -> None:
     page = open_quiet(open_page, room_at(served, 600), size=LAPTOP)
-    page.get_by_role("button", name="Crash the leader").press("Enter")
+    page.get_by_role("button", name="Crash the leader", exact=True).press("Enter")
     told = page.locator(".trail-marks .told")
     expect(told.nth(1)).to_be_attached()
     back = page.locator('[data-action="story.back"]')

@@ -109,7 +109,7 @@ def test_the_lobby_has_the_code_the_names_and_begin(open_page: OpenPage, served:
     lead.get_by_text("Links and more").click()
     expect(lead.locator(".k-link input:visible")).to_have_value(re.compile("#lead="))
     held.begin()
-    expect(lead.get_by_role("button", name="Crash the leader")).to_be_visible()
+    expect(lead.get_by_role("button", name="Crash the leader", exact=True)).to_be_visible()
 
 
 @pytest.mark.slow

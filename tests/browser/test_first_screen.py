@@ -32,7 +32,9 @@ def test_rafts_invitations_follow_what_goes_on(open_page: OpenPage, served: Serv
     room = room_at(served, 600, playing=True, speed=0.1)
     quiet(room)
     page = open_page(room.driver, motion="reduce")
-    expect(page.locator(".invitation")).to_have_text(["Write a value", "Cut the network", "Crash the leader"])
+    expect(page.locator(".invitation")).to_have_text(
+        ["Write a value", "Cut the network", "Crash the leader", "Write, and crash the leader"]
+    )
     page.wait_for_selector(".node.leads")
     accept(page, "Write a value")
     expect(page.locator(".client .note")).to_have_text(re.compile(r"x=\d"))

@@ -135,7 +135,7 @@ def test_space_stops_time_on_the_button_that_began_the_story(enter):
     page.keyboard.press("Space")
     expect(hands.pause).to_have_attribute("aria-pressed", "true")
     assert page.evaluate(f"{CONTEXT}.store.actions.filter(it => it.origin).length") == 1
-    crash = page.get_by_role("button", name="Crash the leader")
+    crash = page.get_by_role("button", name="Crash the leader", exact=True)
     crash.press("Space")  # it still presses any other button
     expect(page.locator(".plan")).to_have_count(1)
 

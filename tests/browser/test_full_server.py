@@ -118,10 +118,10 @@ def test_an_own_copy_runs_on_this_device_and_leads_back(pages: Pages, room: str)
         page.locator(".own-copy button").click()
         expect(crashed).to_have_count(0)
         wait_until(lambda: served.hub.viewers == 1)
-        page.locator(".invitation", has_text="Crash the leader").click()
+        page.locator(".invitation[data-action$=crash-leader]").click()
         if room == "live":
             expect(page.get_by_text(FRESH)).to_be_visible()
-            page.locator(".invitation", has_text="Crash the leader").click()
+            page.locator(".invitation[data-action$=crash-leader]").click()
         expect(crashed).to_have_count(1)
         pages.give_back(page)
 
@@ -131,7 +131,7 @@ def test_the_first_of_several_hasty_presses_starts_the_copy(pages: Pages) -> Non
     with serving(max_copies=0, live_loopback_drives=False) as served:
         id = served.make(protocol="raft", time=1_000_000)["id"]
         page = visit(pages, f"{served.address}/rooms/{id}", QUIET)
-        expect(page.locator(".ready .invitation", has_text="Crash the leader")).to_be_enabled()
+        expect(page.locator(".ready .invitation[data-action$=crash-leader]")).to_be_enabled()
         page.locator(".invitation").evaluate_all("all => [2, 0, 1, 0].forEach(i => all[i].click())")
         expect(page.locator(".node.crashed")).to_have_count(1, timeout=START_MS)
         expect(page.locator(".caption-words")).to_contain_text("leader")

@@ -18,7 +18,7 @@ def test_share_offers_the_file_and_a_fresh_start(pages):
             served.inside(lambda: line.advance(line.time + 1_000_000))
         page = pages.take(LAPTOP, "", "light", "reduce", locale="en-GB")
         page.goto(f"{served.address}/live")
-        page.locator(".ready .invitation", has_text="Crash the leader").click()
+        page.locator(".ready .invitation[data-action$=crash-leader]").click()
         expect(page.locator(".node.crashed")).to_have_count(1)
         skip_to_result(page)
         expect(page.locator(".node.leads:not(.crashed)")).to_have_count(1)

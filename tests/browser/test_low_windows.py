@@ -30,7 +30,7 @@ def expect_in_every_window(page: Page, *selectors: str) -> None:
 
 
 def crash_and_hold(page: Page) -> None:
-    page.get_by_role("button", name="Crash the leader").click()
+    page.get_by_role("button", name="Crash the leader", exact=True).click()
     page.locator('[data-action="story.result"]:visible').wait_for()
     page.keyboard.press("Space")
 

@@ -47,7 +47,7 @@ def test_a_forgotten_page_rests_follows_a_renewal_and_still_takes_a_press(pages)
         wait_until(lambda: tree.current.timeline.time > stood)
         with served.enter():
             wait_until(lambda: tree.current.id == "b1-2")
-        page.locator(".invitation", has_text="Crash the leader").click()
+        page.locator(".invitation[data-action$=crash-leader]").click()
         expect(page.locator("body:has(.own-copy:not([hidden])) .node.crashed")).to_have_count(1)
 
 

@@ -79,7 +79,7 @@ def test_ask_me_first(open_page, served):
     page = open_page(f"/rooms/{room['id']}#driver={room['token']}", LAPTOP, script=QUIET, motion="reduce")
     from_menu(page, "Ask me first")
     page.locator(".ask-first").wait_for(state="attached")
-    page.get_by_role("button", name="Crash the leader").click()
+    page.get_by_role("button", name="Crash the leader", exact=True).click()
     expect(page.locator(".ask-first")).to_contain_text("Who will lead a majority now?")
     page.get_by_role("button", name="No server").click()
     expect(page.locator(".ask-first")).to_be_hidden()
@@ -241,7 +241,7 @@ def test_a_detour_counts_a_candidates_votes_once(open_page, served):
     room.id, room.token = made["id"], made["token"]
     held = on_room(open_page, room)
     lead, wall = held.lead, held.projector(script=QUIET)
-    lead.get_by_role("button", name="Crash the leader").click()
+    lead.get_by_role("button", name="Crash the leader", exact=True).click()
     expect(lead.get_by_role("button", name="Let the class predict").first).to_be_visible()
     lead.locator('[data-action="story.go"]').click()
     expect(lead.locator("#stage .stage-svg")).to_contain_text("has 1 vote")  # with Details

@@ -462,7 +462,7 @@ def test_at_400_percent_the_focus_follows_a_story_out_of_sight_of_its_button(
     open_page: OpenPage, served: Served
 ) -> None:
     page = open_quiet(open_page, room_at(served, 600, playing=True, speed=0.1), size=(342, 192))
-    page.get_by_role("button", name="Crash the leader").press("Enter")
+    page.get_by_role("button", name="Crash the leader", exact=True).press("Enter")
     expect(page.locator(".caption")).to_be_focused()
     expect(page.locator(".caption")).to_be_in_viewport()
     expect(page.locator(".trail-marks")).to_be_visible()
@@ -505,7 +505,7 @@ def test_a_teacher_on_a_phone_has_a_figure_that_can_be_tapped(open_page: OpenPag
 @pytest.mark.slow
 def test_a_story_comes_to_its_result_with_reduced_motion(open_page: OpenPage, served: Served) -> None:
     page = open_quiet(open_page, room_at(served, 400), motion="reduce")
-    page.get_by_role("button", name="Crash the leader").click()
+    page.get_by_role("button", name="Crash the leader", exact=True).click()
     expect(page.locator(".caption-words")).to_contain_text("is the new leader")
 
 

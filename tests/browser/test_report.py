@@ -63,7 +63,7 @@ def test_a_lesson_is_reported_at_its_sentence(open_page: OpenPage) -> None:
 def test_a_story_is_reported_without_its_room(open_page: OpenPage, served: Served) -> None:
     room = room_at(served, 1000, playing=True, services=["raft"], nodes=5)
     page = open_page(room.driver.replace("#", "?key=SECRET#"), script=QUIET)
-    page.get_by_role("button", name="Crash the leader").click()
+    page.get_by_role("button", name="Crash the leader", exact=True).click()
     expect(page.locator(".node.crashed")).to_have_count(1)
     skip_to_result(page)
     page.keyboard.press("ArrowLeft")

@@ -15,7 +15,7 @@ from tests.serving import serving
 from tests.sweeping import sampled
 
 FRAME = """() => [...document.querySelectorAll(
-    '.lens-tab, .top-parts, .open-class, .start-over, .undo, .hands .pause, .invitation:nth-child(-n+3)')]
+    '.lens-tab, .top-parts, .open-class, .start-over, .undo, .hands .pause, .invitation')]
   .map(el => [el.classList[1], el.checkVisibility({visibilityProperty: true}),
               ...['x', 'y', 'width'].map(side => Math.round(el.getBoundingClientRect()[side]))])"""
 UNFIT = """() => [...document.querySelectorAll('.invitation, .hands .pause, .undo')].filter(el => {
@@ -47,7 +47,7 @@ def test_a_first_press_adds_one_sign_and_moves_nothing(open_page, size, font_px)
     set_default_font(page, font_px)
     page.reload()
     hands = Hands(page)
-    expect(page.locator(".invitation")).to_have_count(3)
+    expect(page.locator(".invitation")).to_have_count(4)
     drawn(page)
     before = page.evaluate(FRAME)
     hands.press("crash-leader")

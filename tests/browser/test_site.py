@@ -324,7 +324,7 @@ def test_who_saves_data_loads_at_the_first_command_which_hits_the_moment_on_scre
     page.get_by_text("c1 sends x=5").first.wait_for()
     assert not large_files(host)
     with page.expect_worker():
-        page.get_by_role("button", name="Crash the leader").click()
+        page.get_by_role("button", name="Crash the leader", exact=True).click()
     expect(page.locator(".site-said")).to_be_visible()
     expect(page.locator(GO_ON)).to_be_hidden()
     expect(page.locator(".site-said")).to_be_hidden(timeout=START_MS)

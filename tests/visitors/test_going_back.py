@@ -178,7 +178,7 @@ def test_each_next_has_a_sentence_of_its_own(browser):
 @pytest.mark.parametrize("service", ["zookeeper", "multi-paxos"])
 def test_a_crash_in_a_write_is_told_in_eight_beats(browser, service):
     it = Arranger(browser, service)
-    assert "has survived" in sentences_of(it, "interrupt-write")[-1]
+    assert "survives" in sentences_of(it, "interrupt-write")[-1]
     assert it.visitor.page.step[1] <= 8
 
 

@@ -420,9 +420,9 @@ def test_buttons_keep_their_places(browser: Browser) -> None:
     for label, names in [
         ("Crash the leader", ["still", "cut", "restart", "crash-more"]),
         ("Crash one more", ["still", "cut", "restart-all", "crash-more"]),
-        ("Restart all", ["write", "cut", "crash-leader"]),
+        ("Restart all", ["write", "cut", "crash-leader", "interrupt-write"]),
         ("Cut the network", ["still", "heal", "crash-leader", "old-leader"]),
-        ("Heal the network", ["write", "cut", "crash-leader"]),
+        ("Heal the network", ["write", "cut", "crash-leader", "interrupt-write"]),
     ]:
         press(visitor, label)
         assert list(possible(visitor).values()) == names
@@ -468,4 +468,4 @@ def test_a_spent_restart_does_not_stay_under_the_mouse(browser: Browser, crashes
     restart = [label for label in possible(visitor) if label.startswith("Restart")][-1]
     visitor.aim_at(restart)
     press(visitor, restart)
-    assert list(visitor.page.buttons) == ["Write a value", "Cut the network", "Crash the leader"]
+    assert list(visitor.page.names.values()) == ["write", "cut", "crash-leader", "interrupt-write"]

@@ -81,7 +81,35 @@ def test_quick_presses_of_next_do_not_pass_the_answer_before_a_retry(browser):
     assert it.visitor.said[-1].endswith("c1 sent it again.")
 
 
-def test_a_large_button_has_an_other_ending_too(browser):
+@pytest.mark.parametrize(
+    ("service", "button"),
+    [("raft", "interrupt-write"), ("multi-paxos", "interrupt-write"), ("paxos", "interrupt-proposal")],
+)
+def test_a_large_button_leads_to_both_endings(browser, service, button):
+    it = Arranger(browser, service)
+    assert "cut" in it.visitor.page.names.values()
+    it.run("story.speed", "read")
+    it.do(button)
+    endings = [it.beats[-1]]
+    while offer(it) and len(endings) < 4:
+        it.do(OTHER_ENDING)
+        assert it.beats[0] == "beat.arranged", "the request is not told again"
+        endings.append(it.beats[-1])
+    assert {"conclusion.answer.race.kept", "conclusion.answer.race.lost"} <= set(endings)
+    assert it.visitor.untrue == {}
+
+
+def test_a_write_is_named_although_a_heartbeat_is_lost_with_it(browser):
+    it = Arranger(browser, "raft")
+    it.run("story.speed", "read")
+    it.visitor.look_for(0.47)
+    it.do("interrupt-write")
+    lost = [e for e in it.line.events(1, it.line.head) if (e.kind, e.service) == ("drop", "raft")]
+    assert sum(e.body[1] == "command" for e in lost) > 3, "no heartbeat was in flight"
+    assert it.ask("title").startswith("What if “store x=8” reaches only")
+
+
+def test_the_other_ending_of_a_large_button_has_its_title(browser):
     it = Arranger(browser, "zab")
     it.run("story.speed", "read")
     it.do("interrupt-write")

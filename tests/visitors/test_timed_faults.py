@@ -27,9 +27,9 @@ def test_the_request_and_its_fault_leave_together(browser, service, button, poin
     it = live(browser, service)
     visitor = it.visitor
     visitor.look(next(label for label, name in visitor.page.names.items() if name == button))
-    assert len(visitor.given) == 2
+    assert [text.split()[0] for text in visitor.given[:2]] in (["request", "crash"], ["request", "partition"])
     it.watch()
-    assert it.beats[0] in ("beat.commit.yes", "beat.commit.precommit", "beat.multi-paxos.proposes")
+    assert it.beats[0] in ("beat.commit.yes", "beat.commit.precommit", "beat.ask")
     assert point in it.beats
     check(it)
 

@@ -39,7 +39,7 @@
 /** One touch or press of an arrangement. Its `target` is a message's id, a timer's node or a button's name.
  * @typedef {{kind: 'drop'|'hold'|'release'|'message'|'timer'|'press'|'ending'|'cut'|'command'|'request', target: string, commands: string[]}} Mark */
 /** The moment at which a service will have sent `count` more messages of a type.
- * @typedef {{service: string, message: string, count: number}} Sending */
+ * @typedef {{service: string, message: string, count: number, rule?: string}} Sending */
 /** What both a room and a class answer. @typedef {Tagged<{ok: Ok, refused: Refusal & {id: string}, error: Refusal}>} Answer */
 
 /**

@@ -2,6 +2,7 @@
 
 import {commandWords} from './boards/logs.js';
 import {board, operations} from './boards/multi-paxos.js';
+import {interruptAccept} from './interruptions.js';
 import {crashLeader, faultDuring, write} from './invitations.js';
 import {majorityLimits} from './situations/leaders.js';
 import {situation} from './situations/multi-paxos.js';
@@ -32,6 +33,7 @@ export default base => ({
   invitations: {
     ...base.invitations,
     calm: [...base.invitations.calm, interruptWrite],
+    whatIf: interruptAccept,
     crashed: base.invitations.crashed.filter(({name}) => name !== 'crash-more'), // no place is free for it
   },
 

@@ -2,6 +2,7 @@
 
 import {board, operations} from './boards/paxos.js';
 import {wishOf} from './boards/wishes.js';
+import {crashReachingOne} from './interruptions.js';
 import {requestInvitation, cut, duringFaults, invitation, invitations} from './invitations.js';
 import {decreeOf, limits, situation} from './situations/paxos.js';
 import {paxosStake} from './stakes/paxos.js';
@@ -90,7 +91,7 @@ export default base => ({
     value: m.fields.value ?? m.fields.accepted?.value,
   }),
 
-  invitations: invitations([propose, duringFaults(overrule), duringFaults(duel), cut], propose),
+  invitations: {...invitations([propose, duringFaults(overrule), duringFaults(duel), cut], propose), whatIf: interrupt},
 
   weight: (rule, data) => WEIGHTS[rule] ?? base.weight(rule, data),
   reference: name => REFERENCES[name] ?? base.reference(name),
@@ -220,6 +221,29 @@ const duel = invitation(
     return [ready[0], ready.at(-1)].map((id, i) => `tell ${id} propose ${unusedColours(s)[i]}${s.on}`);
   },
   {isReady: isSettled},
+);
+
+/** The acceptors other than the proposer that is interrupted. @param {ClusterNow} s */
+const otherAcceptors = s => s.up.filter(id => id !== readyProposers(s)[0] && s.state(id).roles?.includes('acceptor'));
+/** The value reaches only one other acceptor, so it can end either way. */
+const interrupt = invitation(
+  'interrupt-proposal',
+  'close',
+  s => {
+    const [id] = readyProposers(s);
+    const isAlone = proposersOf(s).length < 2 || !otherAcceptors(s).length;
+    if (isAlone || s.options.distinguishedProposer) return 'actions.why.one-proposer';
+    if (!id) return 'actions.why.proposing';
+    return [
+      `tell ${id} propose ${unusedColours(s)[0]}${s.on}`,
+      ...crashReachingOne(id, 'Accept', otherAcceptors(s), s.on),
+    ];
+  },
+  {
+    isReady: isSettled,
+    isArranged: true,
+    after: s => ({message: 'Accept', count: 1, commands: otherAcceptors(s).length}),
+  },
 );
 
 /** @param {string} value @param {import('../types.js').I18n} i18n */

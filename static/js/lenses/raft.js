@@ -1,6 +1,7 @@
 /** How Raft is drawn: all that the pages know of Raft's fields, messages and rules by name. */
 
 import {board, operations} from './boards/raft.js';
+import {interruptAppend} from './interruptions.js';
 import {limits, situation, compacted} from './situations/raft.js';
 import {logStake} from './stakes/logs.js';
 import {candidateHue, commandText} from './values.js';
@@ -29,6 +30,7 @@ export default base => ({
   prediction: (experiment, shipped) => shipped.raft(experiment),
   compactBoard: 'brief',
   situation,
+  invitations: {...base.invitations, whatIf: interruptAppend},
   board,
   stake: logStake,
   operations,

@@ -5,6 +5,7 @@ import raft from './raft.js';
 /** @type {import('../types.js').MakeLens} */
 export default base => ({
   ...raft(base),
+  invitations: base.invitations,
   situation: undefined,
   limits: undefined,
   story: undefined,

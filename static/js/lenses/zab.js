@@ -7,7 +7,7 @@ import {write} from './invitations.js';
 import {limits, situation} from './situations/zab.js';
 import {logStake} from './stakes/logs.js';
 import {candidateHue, commandText, mapValues} from './values.js';
-import {interruptWrite} from './zab-invitations.js';
+import {interruptProposal} from './interruptions.js';
 
 /** @typedef {import('../types.js').Message} Message */
 /** @typedef {Record<string, any>} State */
@@ -26,7 +26,7 @@ export default base => ({
   stake: (moment, leads) => logStake(moment, leads, ({zxid}) => ({place: zxid})),
   operations,
   limits,
-  invitations: {...base.invitations, calm: [...base.invitations.calm, interruptWrite(write, s => !s.pending)]},
+  invitations: {...base.invitations, calm: [...base.invitations.calm, interruptProposal(write, s => !s.pending)]},
 
   voters: states => states.length - (base.described.options?.observers?.length ?? 0),
   isVoter: id => !base.described.options?.observers?.includes(id),

@@ -8,7 +8,7 @@ import {crashLeader, cut, invitation, invitations, toOldLeader} from './invitati
 import {EVENTS, SEQUENCE_NUMBER, clipped, errorName, requestText, shortPath} from './requests.js';
 import {aheadOf, situation} from './situations/zookeeper.js';
 import {watchedBy, watchesInUse} from './watches.js';
-import {interruptWrite} from './zab-invitations.js';
+import {interruptProposal} from './interruptions.js';
 import zab from './zab.js';
 
 /** @type {import('../types.js').MakeLens} */
@@ -129,7 +129,7 @@ const create = invitation('create', 'ask', s =>
   s.client ? [`tell ${s.client} ${HELLO}${s.on}`] : 'actions.why.no-client',
 );
 /** A client without a session opens one first, which is a proposal too. */
-const interruptCreate = interruptWrite(
+const interruptCreate = interruptProposal(
   create,
   s => s.phase !== 'connecting' && s.phase !== 'waiting' && !s.requests?.length && !s.unsent?.length,
   s => (s.session && s.phase !== 'closed' ? 0 : 1),

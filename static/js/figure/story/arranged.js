@@ -56,11 +56,15 @@ export function arrangedOpening(experiment, run) {
   return {from: began, key: 'beat.arranged', params, phase: 'fault', ...shown};
 }
 
-/** @param {Experiment['mishaps']} mishaps */
+/** @param {Message} a @param {Message} b */
+const isCopy = (a, b) => a.src === b.src && a.dst === b.dst && a.type === b.type;
+
+/** One for each link and type. The last one sent stands for the others, because a heartbeat may be ahead of a write.
+ * @param {Experiment['mishaps']} mishaps */
 export const withoutCopies = mishaps =>
   mishaps.filter(
-    ({message: m}, i) =>
-      !mishaps.slice(0, i).some(({message: it}) => it.src === m.src && it.dst === m.dst && it.type === m.type),
+    one =>
+      one === mishaps.filter(it => isCopy(it.message, one.message)).sort((a, b) => b.message.sent - a.message.sent)[0],
   );
 
 /** @param {Message[]} messages @param {(m: Message) => string} keyOf */

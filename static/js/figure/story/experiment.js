@@ -207,7 +207,7 @@ export class Experiment {
     if (silence) return silence;
     if (kind === 'network')
       return hasSameCuts && !this.isHealing ? say('ask.network') : ofNetwork(this.scene.withAllHeard);
-    const hit = [...new Set(faults.map(e => e.node))];
+    const hit = [...new Set(faults.flatMap(e => e.node || []))];
     if (kind === 'restart') return this.ofRestart(this.restarted);
     const {members, view} = this.scene;
     const down =

@@ -128,7 +128,7 @@ function messageIn({messages}, text) {
   const [verb, type, src, , dst] = text.split(' ');
   if (type?.startsWith('#')) return messages[type.slice(1)];
   return verb in OF_MESSAGES
-    ? Object.values(messages).find(m => m.type === type && m.src === src && m.dst === dst)
+    ? Object.values(messages).findLast(m => m.type === type && m.src === src && m.dst === dst)
     : undefined;
 }
 

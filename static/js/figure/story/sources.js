@@ -17,10 +17,10 @@ import {MAX_INTERRUPTED, firstTime, interruptions, leadIn, originOf, planOf, res
  * @typedef {{outcome: 'leading'|'behind', plan: Plan, future?: Future, index?: number, elapsedMs?: number, left?: Mark}
  *   | {outcome: 'holding'|'nothing'|'lost', plan?: undefined}} Answer */
 /** Commands that the room has executed: their first and last event, their branch, and the look-ahead that came with them.
- * `setup` has the events of a request that the same press has made for them to interrupt. An arrangement names the earlier
- * commands that it `interrupts`, because it may have left their branch.
+ * `setup` has the events of a request that the same press has made for them to interrupt; `isRepeat` leaves them untold.
+ * An arrangement names the earlier commands that it `interrupts`, because it may have left their branch.
  * @typedef {{events: [number, number], branch: string, ahead?: LookAhead, setup?: [number, number],
- *   interrupts?: Origin['actions'], isArranged?: boolean}} Commands */
+ *   interrupts?: Origin['actions'], isArranged?: boolean, isRepeat?: boolean}} Commands */
 
 /** @type {Answer} */ const NOTHING = {outcome: 'nothing'};
 
@@ -98,7 +98,7 @@ function skippedResult({openAction, ctx: {store, showing}}, first) {
 
 /** The story of commands that this page has given.
  * @param {RoomPlayer} player @param {Commands} commands @param {() => boolean} isWanted @returns {Promise<Answer>} */
-async function action(player, {events, branch, ahead, setup, interrupts, isArranged}, isWanted) {
+async function action(player, {events, branch, ahead, setup, interrupts, isArranged, isRepeat}, isWanted) {
   const {ctx} = player;
   const {store, showing} = ctx;
   await when(store, () => !isWanted() || (store.branch === branch && store.head >= (ahead?.seq ?? events[1])));
@@ -122,7 +122,7 @@ async function action(player, {events, branch, ahead, setup, interrupts, isArran
   const opening = untoldOpening(player, origin);
   const leadFor = (/** @type {Plan} */ {beats}) => [
     ...(skipped.length && isAskedFirst() ? [] : skipped),
-    ...(setup && !isAskedFirst() ? leadIn(ctx, origin, setup, beats.length) : opening),
+    ...(setup && !isRepeat && !isAskedFirst() ? leadIn(ctx, origin, setup, beats.length) : opening),
   ];
   const cut = (/** @type {Future} */ future) => {
     const planFrom = (/** @type {Origin} */ it) => planOf(ctx, {...it, ...extentOf(future)}, future);

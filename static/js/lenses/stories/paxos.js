@@ -12,7 +12,8 @@ import {promising} from './elections.js';
 /** @param {Run} run @returns {Cue[]} */
 export function paxos(run) {
   const [chosen] = run.all('chosen');
-  if (!chosen && !run.isConcluded) return [];
+  const leadsToFault = run.all('free', 'adopt').at(-1)?.time === run.end; // see `leadIn` in figure/story/plan.js
+  if (!chosen && !run.isConcluded && !leadsToFault) return [];
   // A failed ballot of an earlier instance, which nobody has asked for, would pass for one of the instance on the board.
   const oldest = chosen || run.asked ? 0 : latestInstance(run.before);
   // Rivals in a minority outbid each other too, but that is not why they fail.

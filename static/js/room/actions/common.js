@@ -73,10 +73,12 @@ function isWhatIf(ctx, text) {
  * @param {object} [how]
  * @param {boolean} [how.hasWaited] whether the room has run on for their sake
  * @param {string} [how.button] the name of the large button that gives them
+ * @param {boolean} [how.isArranged] whether their story opens with one sentence about all of them
+ * @param {boolean} [how.isRepeat] whether the steps before `after` have just been told
  * @param {boolean} [how.isUntimed] whether their moment does not matter
  * @param {import('../../core/wire.js').Sending & {commands?: number}} [how.after] the room skips to that moment for the last command, or
  *   for the last `commands` commands, and the story begins there */
-export async function experiment(ctx, texts, {hasWaited, isUntimed, after, button} = {}) {
+export async function experiment(ctx, texts, {hasWaited, isUntimed, after, button, ...story} = {}) {
   const loading = claimPlayer(ctx);
   const at = moment(ctx);
   const seen = at || !ctx.playhead.mayDrive ? undefined : seenMoment(ctx);
@@ -93,7 +95,7 @@ export async function experiment(ctx, texts, {hasWaited, isUntimed, after, butto
     (setup ? done.first : (done.before?.[0] ?? done.first)) ?? 1,
     done.seq,
   ];
-  tell(ctx, loading, {...done, events, setup}, isAimed && !isUntimed ? seen : undefined, hasWaited);
+  tell(ctx, loading, {...done, ...story, events, setup}, isAimed && !isUntimed ? seen : undefined, hasWaited);
   return done;
 }
 

@@ -11,7 +11,7 @@ import {rowOfBoth} from './both.js';
 import {ASKS, branchOff, experiment, isDetour, mayAct, onService, playerOf, tellsStories} from './common.js';
 import {isAsking, policyOf} from './detour.js';
 import {hasPatientClients, withRetry} from './patient-clients.js';
-import {PLACES, isPossible, isRepair, kindOf, labelOf, rowOf} from './places.js';
+import {PLACES, isPossible, isRepair, kindOf, labelOf, rowOf, withWhatIf} from './places.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
 /** @typedef {import('../../types.js').ClusterNow} ClusterNow */
@@ -81,13 +81,15 @@ function viewToActOn({playhead, store, hands}) {
   return live && seq < store.head && !hands?.collectsMarks ? store.viewAt(store.head) : view;
 }
 
-/** Those that fit what is going on, with the one that is the natural next question, and what fills their labels. @param {Ctx} ctx
- * @returns {{list: Invitation[], suggested: string, params: (one: Invitation) => Record<string, any>}} */
+/** Those that fit what is going on, with the one that is the natural next question, and what fills their labels.
+ * `places` counts the usual ones. @param {Ctx} ctx
+ * @returns {{list: Invitation[], places: number, suggested: string, params: (one: Invitation) => Record<string, any>}} */
 export function offered(ctx) {
   const now = clusterNow(ctx, ctx.lens, ctx.playhead.shown.view);
   const own = ctx.offers?.invitations ?? [];
-  const list = [...invited(ctx, now, PLACES - own.length), ...own];
-  return {list, suggested: suggestion(ctx, list, now), params: one => one.params?.(now) ?? {}};
+  const list = [...invited(ctx, now, own.length), ...own];
+  const places = Math.min(invitationsOf(ctx, now).calm.length, PLACES);
+  return {list, places, suggested: suggestion(ctx, list, now), params: one => one.params?.(now) ?? {}};
 }
 
 /** The name of the button that is the natural next question, or ''. A request that would get no answer is none.
@@ -117,13 +119,15 @@ function mayGive(ctx, one, now) {
 }
 
 /** Those that fit what is going on. Where a challenge rules some out, others take their places.
- * @param {Ctx} ctx @param {ClusterNow} now @param {number} most @returns {Invitation[]} */
-function invited(ctx, now, most) {
+ * @param {Ctx} ctx @param {ClusterNow} now @param {number} taken how many places a challenge's own buttons have
+ * @returns {Invitation[]} */
+function invited(ctx, now, taken) {
   const {invitations, endsWithoutClients} = ctx.lens;
   if (endsWithoutClients && !now.client) return [];
   const list = fitting(ctx, now);
   const may = (/** @type {Invitation} */ one) => mayGive(ctx, one, now);
-  if (list.every(may) && list.length <= most) return list;
+  const most = PLACES - taken;
+  if (list.every(may) && (!taken || list.length <= most)) return list;
   const {calm, crashed, cut} = invitations;
   const allowed = [...list, ...calm, ...crashed, ...cut].filter(one => isPossible(one, now) && may(one));
   const kinds = allowed.map(({name}) => kindOf(name, invitations));
@@ -134,10 +138,14 @@ function invited(ctx, now, most) {
 function fitting(ctx, now) {
   const sides = sidesOf(ctx)?.map(lens => sideOf(ctx, lens));
   const lenses = sidesOf(ctx) ?? [ctx.lens];
-  const row = sides
-    ? rowOfBoth(sides, now)
-    : rowOf(policyOf(ctx, lenses).invitationsOf(ctx.lenses.onStage(ctx.lens), now), now);
+  const row = sides ? rowOfBoth(sides, now) : rowOf(invitationsOf(ctx, now), now);
   return isDetour(ctx) || lenses.some(lens => hasPatientClients(ctx, lens)) ? withRetry(row, ctx, now, lenses) : row;
+}
+
+/** Those of one service. Lessons, challenges and classes pose their own "what if". @param {Ctx} ctx @param {ClusterNow} now */
+function invitationsOf(ctx, now) {
+  const all = policyOf(ctx, [ctx.lens]).invitationsOf(ctx.lenses.onStage(ctx.lens), now);
+  return ctx.offers || ctx.showing.ofLesson || ctx.store.people.inClass ? all : withWhatIf(all);
 }
 
 /** @param {Lens} lens @param {Invitation} invitation */
@@ -193,6 +201,7 @@ async function press(ctx, lens, invitation) {
   await experiment(ctx, found, {
     hasWaited: readiness === 'later',
     isUntimed: invitation.isUntimed,
+    isArranged: invitation.isArranged,
     button: invitation.name,
     after: after && {...after, service: lens.service},
   });

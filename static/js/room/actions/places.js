@@ -7,6 +7,13 @@ import {REPAIRS, crashOne, cut, restartAll, restarts} from '../../lenses/invitat
 /** How many buttons fit under the picture. */
 export const PLACES = 4;
 
+/** The lens's "what if" joins the usual invitations, in the place of one with its name. Only it may take a fifth place.
+ * @param {Invitations} all @returns {Invitations} */
+export function withWhatIf(all) {
+  const {calm, whatIf} = all;
+  return whatIf ? {...all, calm: [...calm.filter(({name}) => name !== whatIf.name).slice(0, PLACES), whatIf]} : all;
+}
+
 /** The kind of fault that each repair ends. @type {Record<string, string>} */
 const ENDS = {restart: 'crash', 'restart-all': 'crash', resume: 'pause', heal: 'cut'};
 
@@ -32,7 +39,7 @@ const NEEDS_REPAIR = 'actions.why.needs-repair';
 export function rowOf(all, now) {
   const forFaults = invitationsForFaults(all, now);
   const usual = (now.slow.length && all.slowed) || all.calm;
-  const row = usual.slice(0, PLACES).map(one => standIn(one, forFaults, all, now));
+  const row = usual.filter((one, i) => i < PLACES || one === all.whatIf).map(one => standIn(one, forFaults, all, now));
   const others = forFaults.filter(({name}) => !row.some(one => one.name === name));
   const rank = (/** @type {Invitation} */ {name}) => (isRepair(name) ? 0 : kindOf(name, all) === 'crash' ? 2 : 1);
   for (const one of others.sort((a, b) => rank(a) - rank(b))) {

@@ -136,7 +136,8 @@ export async function repeatFor(ctx, {commands: added}) {
   while (playhead.shown.seq > store.head || playhead.roomPlayer?.isPreparing) await hands.waitBriefly();
   if (story) story.isPosed = false; // a link's question is not asked again
   if (!after) return void (await hands.goOn());
-  await experiment(ctx, [...setup, ...kept, ...added], {after: {...after, commands: kept.length + added.length}});
+  const commands = kept.length + added.length;
+  await experiment(ctx, [...setup, ...kept, ...added], {after: {...after, commands}, isArranged: true, isRepeat: true});
   if (!playhead.playing) await playhead.play();
 }
 

@@ -32,12 +32,12 @@ class Invitations {
   draw(shown) {
     const {ctx, buttons} = this;
     const {lens, i18n, actions} = ctx;
-    const {list, suggested, params} = offered(ctx);
+    const {list, places, suggested, params} = offered(ctx);
     for (const [i, one] of list.entries())
       this.fill(buttons[i] ?? this.addButton(), one, i18n.t(this.labelKey(one), params(one)));
     for (const one of lens.invitations.small ?? []) actions.add(toAction(lens, one)); // its picture has their buttons
     while (buttons.length > list.length && !this.isHeld(buttons[buttons.length - 1])) buttons.pop()?.el.remove();
-    set(this.list, {'data-places': lens.invitations.calm.length});
+    set(this.list, {'data-places': places});
     this.list.classList.toggle('outdated', ctx.lenses.isLoading(ctx.showing.names));
     text(this.heading, i18n.t('invitation'));
     hide(this.table, !ctx.showing.pair || (ctx.layers?.isFolded && !this.pressed.endsWith('.race')));
