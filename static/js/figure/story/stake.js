@@ -114,7 +114,9 @@ function withRest(beats, verdict, {params}, run) {
  * place for the step before the fault (`leadIn` in plan.js). @param {WholeStory} story @param {number} added beats */
 function withoutComeback({beats, action, result}, added) {
   if (beats.length + added + Number(Boolean(action?.interrupted)) <= MOST_BEATS) return beats;
-  const firstSending = action?.asks.length ? beats.find(({phase}) => phase === 'beat.phase.request') : undefined;
+  const firstSending = action?.asks.length
+    ? beats.find(({phase, key}) => phase === 'beat.phase.request' && key.startsWith('beat.'))
+    : undefined;
   const isComeback = (/** @type {Narration} */ it) =>
     it.params.client && ['beat.phase.request', 'beat.phase.repair'].includes(it.phase);
   return beats.filter(it => [beats[0], firstSending, result].includes(it) || !isComeback(it));
