@@ -207,6 +207,14 @@ def test_compare_presses_the_last_button_on_both(browser, service, presses, comm
     assert it.visitor.untrue == {}
 
 
+@pytest.mark.parametrize("button", ["cut-at-precommit", "crash-after-precommit"])
+def test_a_fault_at_precommit_is_compared_too(browser, button):
+    it = after(browser, "3pc", button)
+    compare(it)
+    assert "comparison.differ" in browser.draw(ask="beats")
+    assert it.visitor.untrue == {}
+
+
 def test_compare_does_not_press_a_button_that_was_undone(browser):
     it = after(browser, "2pc", "transfer", "crash-after-votes")
     it.begin(("hands.undo", None))

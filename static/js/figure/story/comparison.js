@@ -25,7 +25,7 @@ export function compare(sides, stretch) {
   const end = Math.max(...sides.map(({story}) => Math.max(story.end, story.beats.at(-1)?.to ?? 0)));
   const told = {...stretch, events: stretch.events.filter(({time}) => time <= end)};
   const after = told.events.reduce(reduce, told.before);
-  if (!sides.every(({lens}) => wasSettled(lens, told.before, after))) return undefined;
+  if (!sides.every(side => wasSettled(side.lens, beginningOf(side) ?? told.before, after))) return undefined;
   const outcomes = outcomesOf(sides, after);
   if (outcomes.includes('')) return undefined;
   const byDelays = outcomes.every(name => SUCCESSES.includes(name)) && compareDelays(sides, told);
@@ -37,6 +37,10 @@ export function compare(sides, stretch) {
     params: {left, right, outcome, other},
   };
 }
+
+/** Where two protocols take the same steps, a fault and the request that it interrupts are one experiment. @param {Side} side */
+const beginningOf = ({lens, story}) =>
+  lens.invitations.areInterchangeable ? story.action?.interrupted?.before.view : undefined;
 
 /** Whether nothing was under way before the action, or only what has waited for this repair.
  * @param {Lens} lens @param {View} before @param {View} after */
