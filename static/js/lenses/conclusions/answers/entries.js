@@ -3,10 +3,9 @@
 import {leaders} from '../../../core/leaders.js';
 import {RAFT_LOG, SLOTS, ZAB_LOG, fateOf, finalFate, holdersOf, nameOf, writesIn} from '../entries.js';
 import {isPlain, trapped} from './plain.js';
-import {majority, majorityIn} from '../../situations/leaders.js';
-import {compare} from '../../situations/paxos.js';
+import {majority, majorityIn, withoutObservers} from '../../situations/leaders.js';
+import {compare} from '../../situations/ballots.js';
 import {compareLogs, lastIndex} from '../../situations/raft.js';
-import {votersOf} from '../../situations/zab.js';
 import {hasFreeMajority, survivalInWords, survivalOf} from './majorities.js';
 
 /** @import {Fields, Message} from '../../../types.js' */
@@ -70,7 +69,7 @@ function allVote(scene) {
   const {lens} = scene;
   const {acknowledge = 'majority', removeDeadAfter} = lens.described.options;
   const states = scene.up.map(id => scene.state(id));
-  const isWhole = votersOf(scene).every(id => lens.isVoter?.(id, states) ?? true);
+  const isWhole = withoutObservers(scene).every(id => lens.isVoter?.(id, states) ?? true);
   const isJoint = states.some(s => s.configuration?.oldVoters?.length); // the old voters need a majority too
   return isWhole && !isJoint && acknowledge === 'majority' && !removeDeadAfter;
 }
@@ -90,7 +89,7 @@ export const isUsual = (scene, rules) =>
  * @param {Experiment} experiment @returns {Survival|null} */
 function answer({before, after: scene, faults, timers, lens}) {
   const kind = REPLICATIONS[lens.service];
-  const voters = votersOf(scene);
+  const voters = withoutObservers(scene);
   if (!kind || !faults.length || !isUsual(scene, scene.view.network.rules) || !hasFreeMajority(scene, voters))
     return null;
   const {log} = kind;
@@ -110,7 +109,7 @@ function answer({before, after: scene, faults, timers, lens}) {
 
 /** @param {Replication} kind @param {Scene} before @param {Scene} scene @param {Entry} entry */
 function ofOpenEntry(kind, before, scene, entry) {
-  const voters = votersOf(scene);
+  const voters = withoutObservers(scene);
   const {side, counts} = majorityIn(scene, voters);
   const later = scene.members.filter(id => kind.isLater(before.state(id), entry));
   const nodes = reachedBy(kind, scene, entry);
@@ -143,7 +142,9 @@ function reachedBy(kind, scene, entry) {
   const receivers = copies.filter(isSure).map(({dst}) => dst);
   const isUnsure = copies.some(({dst}) => !receivers.includes(dst)) && !kind.stalls;
   const isLate = copies.some(m => !receivers.includes(m.dst) && m.arrives > view.time + ELECTION_US);
-  return isUnsure || isLate ? null : votersOf(scene).filter(id => holders.includes(id) || receivers.includes(id));
+  return isUnsure || isLate
+    ? null
+    : withoutObservers(scene).filter(id => holders.includes(id) || receivers.includes(id));
 }
 
 /** In Raft, a candidate that is sure to win decides a race. Any other early timer leaves it without an answer.
