@@ -160,6 +160,7 @@ class Element {
   cloneNode(deep) {
     const copy = new Element(this.tag);
     copy.attributes = new Map(this.attributes);
+    copy.style.fill = this.style.fill;
     if (deep) copy.append(...this.childNodes.map(child => child.cloneNode(true)));
     return copy;
   }
