@@ -70,7 +70,7 @@ def test_zab_shows_its_last_writes_and_folds_sessions_also_in_an_election(browse
 
 def test_a_discarded_entry_is_struck_out_under_the_last_sentence(browser: Browser) -> None:
     it = arranged(browser, "zab", reached=0)
-    watched(it.visitor, ("time.go", None))
+    watched(it.visitor, "time.go")
     for board in boards_during(it.visitor, browser, "restart")[-2:]:
         assert [cell["look"] for cell in board["columns"][-1]["cells"].values()] == ["removed"]
 
