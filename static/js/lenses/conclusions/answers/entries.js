@@ -10,6 +10,7 @@ import {hasFreeMajority, survivalInWords, survivalOf} from './majorities.js';
 
 /** @import {Fields, Message} from '../../../types.js' */
 /** @import {Experiment} from '../../../figure/story/experiment.js' */
+/** @import {Run} from '../../../figure/story/run.js' */
 /** @import {Entry, Log} from '../entries.js' */
 /** @import {Scene} from '../../situations/scene.js' */
 /** @import {Survival} from './majorities.js' */
@@ -174,12 +175,19 @@ function isSureToWin(scene, node) {
   return isCalm && isAlone && !checkQuorum && noOp !== false && backers.length >= majority(members);
 }
 
-/** @param {Survival} found @param {import('../../../figure/story/run.js').Run} run */
+/** A leader can be replaced before it has committed anything. The next majority then only confirms what an earlier one decided.
+ * @param {Run} run @param {string[]} holders @param {boolean} isKept */
+function decidingElection(run, holders, isKept) {
+  const wins = run.all('become-leader', 'established');
+  return wins.findLast(({data}) => holders.some(id => data.quorum.includes(id)) === isKept) ?? wins.at(-1);
+}
+
+/** @param {Survival} found @param {Run} run */
 function inWords(found, run) {
   const {log, band: label} = REPLICATIONS[run.lens.service];
   const fate = finalFate(log, run, /** @type {Entry} */ (found.params));
   if (!fate || (fate === 'open' && log !== SLOTS)) return null; // only in Multi-Paxos can a new leader leave it open
-  const win = run.all('become-leader', 'established').at(-1);
+  const win = decidingElection(run, found.sides.holders, fate === 'kept');
   const band = win && found.reason !== 'replaced' ? {label, node: win.node, members: win.data.quorum} : undefined;
   return survivalInWords(found, fate === 'kept' ? 'yes' : fate === 'open' ? 'open' : 'no', band);
 }
