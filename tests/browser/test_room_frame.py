@@ -54,7 +54,10 @@ def test_a_first_press_adds_one_sign_and_moves_nothing(open_page, size, font_px)
     hands.begun()
     expect(page.locator(".invitation")).to_have_count(4)
     drawn(page)
-    assert (page.evaluate(FRAME), page.evaluate(UNFIT)) == (before, [])
+    for now, was in zip(page.evaluate(FRAME), before, strict=True):
+        assert now[:2] == was[:2]
+        assert now[2:] == pytest.approx(was[2:], abs=1), now  # a half pixel is rounded either way
+    assert page.evaluate(UNFIT) == []
     expect(page.locator(".notice")).to_be_empty()
     expect(page.locator(".own-copy summary")).to_be_in_viewport(ratio=1)
     if (size, font_px) == (LAPTOP, 16):

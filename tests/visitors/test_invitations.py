@@ -318,7 +318,7 @@ def test_a_clients_retry_is_told(browser: Browser) -> None:
     press(visitor, "Write a value")
     press(visitor, "Cut the network")
     visitor.look("Write a value")
-    assert visitor.look_until(lambda: "and tries again" in visitor.page.caption, patience=25)
+    assert visitor.look_until(lambda: "and tries again" in visitor.page.caption, patience=40)
 
 
 def test_a_heal_says_what_became_of_the_old_leaders_entry(browser: Browser) -> None:
