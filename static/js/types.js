@@ -416,6 +416,7 @@
  * @property {(run: import('./figure/story/run.js').Run, won: import('./figure/story/run.js').Applied, cues: import('./figure/story/types.js').Cue[]) => import('./figure/story/types.js').Cue[]|undefined} [election] what stands for an election's cues while a write is at stake
  * @property {(run: import('./figure/story/run.js').Run) => Sentence[]} [stake] what has become of the things at stake, once the cluster has settled
  * @property {(experiment: import('./figure/story/experiment.js').Experiment) => Answer|null} [answer] what follows by rule from the moment after its commands (lenses/conclusions/answers)
+ * @property {(run: import('./figure/story/run.js').Run) => Sentence|null} [undecided] the last sentence about a write that is left without a majority
  * @property {(answer: any, run: import('./figure/story/run.js').Run) => Sentence|null} [inWords] the last sentence of its story
  */
 /** @typedef {import('./lenses/conclusions/answers/majorities.js').Survival|import('./lenses/conclusions/answers/transfers.js').Outcome} Answer */

@@ -193,7 +193,9 @@ CLAIMS: dict[str, Callable[[Any, Facts], Any]] = {
     "still-leads": lambda p, f: leads(p, f) and set(p["nodes"]) == set(f.members) - set(f.reach(p["leader"])),
     "rejoined": lambda p, f: leads(p, f) and all(f.state(n)["leaderId"] == p["leader"] for n in p["nodes"]),
     r"rejoined\.surplus": lambda p, f: f.state(p["node"])["leaderId"] == p["leader"],
-    "committed": lambda p, f: f.answer(p)["server"] == p["server"] and p["need"] == f.majority,
+    r"committed(\.second-try)?": lambda p, f: (
+        f.answer(p)["server"] == p["server"] and p["need"] == f.majority
+    ),
     r"zookeeper\.created": lambda p, f: any(p["path"] in it["op"] for it in f.applied("apply", result="OK")),
     r"zookeeper\.(lost\.change|unknown)": lambda p, f: f.applied(
         "server-silent", "server-hung-up", node=p["client"]

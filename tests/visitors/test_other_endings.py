@@ -56,6 +56,26 @@ def test_a_write_that_reaches_no_other_server_has_one_ending(browser, service):
     assert ending.startswith("unseen")
 
 
+@pytest.mark.parametrize("service", CARRIERS)
+@pytest.mark.parametrize(("reached", "key"), [(1, "undecided"), (2, "undecided.stored")])
+def test_without_a_majority_the_story_ends_on_its_write(browser, service, reached, key):
+    it = arranged(browser, service, reached)
+    sender = next(m["src"] for m in it.ask("touchable") if m["type"] == CARRIERS[service])
+    for name in [name for name in it.line.config.nodes if name != sender][-2:]:
+        it.run("node.click", name)
+    assert all_endings(it) == [f"conclusion.{key}"]
+
+
+def test_a_transfers_answer_names_a_participant_that_is_down(browser):
+    it = Arranger(browser, "3pc")
+    it.begin("transfer")
+    it.stop_at("PreCommit")
+    it.lose("PreCommit", "n2", "n4", "n5")
+    for name in ("n1", "n3"):
+        it.run("node.click", name)
+    assert it.finish().endswith("the abort was certain. n3 is down, and has yet to find out.")
+
+
 def test_the_other_ending_is_offered_only_at_the_answer_and_undone_like_any_action(browser):
     it = arranged(browser, "raft", reached=1)
     it.run("time.go")

@@ -290,6 +290,14 @@ export const BEATS = {
     return {'both majorities have it': [voters, oldVoters].every(group => group.filter(id => holds(pic.state(id), op)).length >= majority(group.length))};
   },
   'committed.in-time': (p, pic) => ({...BEATS.committed(p, pic), 'it no longer reaches all': pic.near(p.server, pic.members).length < pic.members.length}),
+  'committed.second-try': (p, pic) => ({
+    ...BEATS.committed(p, pic),
+    'it is a second try': Boolean(p.op.again),
+    'the server has not committed the first': !pic.state(p.server).log.slice(0, pic.state(p.server).commitIndex).some(it => {
+      const {client, serial, again} = it?.command ?? it ?? {};
+      return client === p.op.client && serial === p.op.serial && !again;
+    }),
+  }),
   'committed.sent': ({server}, pic) => ({'it is down': !pic.runs(server)}),
   committed: ({op, need}, pic) => ({'a majority has it': pic.count(s => holds(s, op) || s.snapshot?.lastIncludedIndex > 0 || s.snapshot?.sessions?.[op.client]?.serial >= op.serial) >= need}),
   'kafka.retry.known': resends(true, 0),

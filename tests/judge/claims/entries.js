@@ -80,8 +80,16 @@ const ANSWERS = {
   'answer.race.open': answer('open', wasRace),
 };
 
+const lacksMajority = (p, pic) => ({
+  'no majority is left': !electorate(pic).length,
+  'exactly they have it': same(p.nodes, holders(p, pic).filter(id => !p.value || isCurrent(pic, id))),
+  'no server knows that it is decided': !pic.count(s => (p.value ? s.learned === p.value && pic.all.every(it => (it.s.promised.decree ?? 0) <= (s.promised.decree ?? 0)) : hasCommitted(s, p))),
+});
+
 export const ENTRIES = {
   ...ANSWERS,
+  undecided: (p, pic) => ({...lacksMajority(p, pic), 'they are no majority': p.nodes.length < majority(voters(pic).length)}),
+  'undecided.stored': (p, pic) => ({...lacksMajority(p, pic), 'they are so many': p.count === p.nodes.length && p.of === voters(pic).length}),
   'entry.kept': (p, pic, past) => ({'that entry is committed': pic.count(s => hasCommitted(s, p)) > 0, 'it is no retry': !isReassigned(p, past)}),
   'entry.open': (p, pic) => ({'they have it': p.nodes.every(id => has(pic.state(id), p)), 'none has committed it': !pic.count(s => hasCommitted(s, p))}),
   'entry.lost': isLost,

@@ -17,6 +17,8 @@ const isBlocked = (p, pic) => ({
   'they ask nobody else': !pic.option('cooperative'),
 });
 
+const areUnaware = (p, pic) => ({'they are down, and undecided': !p.nodes.some(id => pic.runs(id) || has(p, pic, id, 'commit') || has(p, pic, id, 'abort'))});
+
 export const OUTCOMES = {
   'answer.blocked': isBlocked,
   'answer.blocked.peer': (p, pic) => ({
@@ -33,6 +35,8 @@ export const OUTCOMES = {
   'answer.told': (p, pic) => ({...(p.isCommit ? isCommitted : isAborted)(p, pic), 'the coordinator has decided so': has(p, pic, p.coordinator, p.isCommit ? 'commit' : 'abort')}),
   'answer.alone.commit': (p, pic) => ({...isCommitted(p, pic), 'they had preCommit': running(p, pic).every(id => has(p, pic, id, 'precommit'))}),
   'answer.alone.abort': (p, pic) => ({...isAborted(p, pic), 'none had preCommit': !running(p, pic).some(id => has(p, pic, id, 'precommit'))}),
+  'answer.alone.commit.down': (p, pic) => ({...OUTCOMES['answer.alone.commit'](p, pic), ...areUnaware(p, pic)}),
+  'answer.alone.abort.down': (p, pic) => ({...OUTCOMES['answer.alone.abort'](p, pic), ...areUnaware(p, pic)}),
   'answer.split': (p, pic) => ({
     'they have aborted without preCommit': p.aborted.every(id => has(p, pic, id, 'abort') && !has(p, pic, id, 'precommit')),
     'the others have committed': p.committed.every(id => has(p, pic, id, 'commit')),

@@ -132,6 +132,9 @@ function messageIn({messages}, text) {
     : undefined;
 }
 
+/** Whether a command lets a client send its request again. @param {string[]} words */
+const isRetry = ([verb, node, timer]) => verb === 'timeout' && timer === 'retry' && /^c\d+$/.test(node);
+
 /** Messages come first and timers last, as they are executed. @param {View} view @param {string[]} commands @returns {Clause[]} */
 function clausesOf(view, commands) {
   if (commands.some(isOfPlayground)) return ofMove(view, commands);
@@ -144,9 +147,10 @@ function clausesOf(view, commands) {
     const [verb] = it;
     if (verb === 'allow' && it[2] === '*' && it[5] === '*') return clauseWith('arranged.heard', {nodes: [it[3]]});
     if (OF_MACHINES.includes(verb) && it.length === 2) return clauseWith(`arranged.${verb}`, {nodes: nodesOf(verb)});
+    if (isRetry(it)) return clause('retry', {node: it[1]});
     return verb === 'timeout' || UNSAID.includes(verb) ? [] : clauseOf(it);
   });
-  const timers = nodesOf('timeout');
+  const timers = nodesOf('timeout').filter(id => !words.some(it => it[1] === id && isRetry(it)));
   return [
     ...ofMessages(view, commands, nodesOf('crash')),
     ...others.filter((it, i) => !others.slice(0, i).some(earlier => isEqual(earlier, it))),

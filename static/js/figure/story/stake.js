@@ -16,15 +16,17 @@ const ATTEMPT = ['request', 'copy', 'confirm'].map(name => `beat.phase.${name}`)
 /** @param {WholeStory} story @param {Lens} lens @param {Stretch} stretch
  * @param {boolean} isAlone false side by side, where the comparison is the answer, and nothing waits before a retry @returns {WholeStory} */
 export function withStake(story, lens, stretch, isAlone) {
-  const {stake, answer: answerOf, inWords} = conclusionsOf(lens);
+  const {stake, answer: answerOf, inWords, undecided} = conclusionsOf(lens);
   const {action, beats: all} = story;
   const last = all.at(-1);
   if (!last || !story.conclusion.length || !story.isComplete || !stretch.settled || lens.hidesLaws) return story;
   const answer = isAlone && action && lens.prediction ? answerOf?.(action) : null;
-  if (!stake && !answer) return story;
+  if (!stake && !answer && !undecided) return story;
   const runUntil = (/** @type {number} */ end) => new Run(lens, {...stretch, end}, story.conclusion, story.asked);
   const run = runUntil(Math.max(last.to, stretch.settled));
   const fates = stake?.(run) ?? [];
+  if (isAlone && action?.faults.length && !answer && !fates.length && !lens.described.mutant)
+    fates.push(...present(undecided?.(run)));
   const retried = isAlone ? fates.find(({params}) => params.retry) : undefined;
   const before = retried ? runUntil(retried.params.retry.time - 1) : run;
   const said = answer && inWords?.(answer, before);
@@ -115,7 +117,7 @@ function withRest(beats, verdict, {params}, run) {
 function withoutComeback({beats, action, result}, added) {
   if (beats.length + added + Number(Boolean(action?.interrupted)) <= MOST_BEATS) return beats;
   const firstSending = action?.asks.length
-    ? beats.find(({phase, key}) => phase === 'beat.phase.request' && key.startsWith('beat.'))
+    ? beats.find(({phase, message}) => phase === 'beat.phase.request' && message)
     : undefined;
   const isComeback = (/** @type {Narration} */ it) =>
     it.params.client && ['beat.phase.request', 'beat.phase.repair'].includes(it.phase);

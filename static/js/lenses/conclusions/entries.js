@@ -6,9 +6,10 @@
 import {epochOf, zxidText} from '../boards/zxids.js';
 import {shortPath} from '../requests.js';
 import {compare} from '../situations/ballots.js';
-import {isSameRequest} from '../stories/cues.js';
+import {isEqual, isSameRequest} from '../stories/cues.js';
 import {commandText} from '../values.js';
 import {say} from './saying.js';
+import {withoutMajority} from './undecided.js';
 
 /** @import {Fields, Sentence} from '../../types.js' */
 /** @import {Run} from '../../figure/story/run.js' */
@@ -120,6 +121,18 @@ export function entryFates(log, run) {
   const losses = atStake.flatMap(entry => lossSentence(log, run, entry, writes) ?? []);
   if (losses.length) return losses.slice(-MAX_ENTRIES);
   return atStake.flatMap(entry => survivalSentence(log, run, entry) ?? []).slice(-1);
+}
+
+/** The latest write, if a run has left it open for lack of a majority. @param {Log} log @param {Run} run */
+export function undecidedEntry(log, run) {
+  const scene = run.sceneAt(run.end);
+  const writes = writesIn(log, scene);
+  const entry = writes.at(-1);
+  if (!entry || [run.before, scene].some(at => fateOf(log, at, entry) !== 'open')) return null;
+  // Multi-Paxos proposes the same write again in later ballots.
+  const copies = writes.filter(it => it.place === entry.place && log === SLOTS && isEqual(it.op, entry.op));
+  const holders = [entry, ...copies].flatMap(it => holdersOf(log, scene, it));
+  return withoutMajority(run, {...entry, entry: nameOf(entry)}, [...new Set(holders)].sort());
 }
 
 /** The scenes just before a new leader takes over. @param {Run} run */

@@ -17,7 +17,7 @@ import {doLogsConflict, electedKey, lastIndex, twoMemberships, votersOf as raftV
 import {absent, withSlots} from '../situations/telling.js';
 import {isEqual, isSameRequest} from '../stories/cues.js';
 import {briefElection} from './brief-election.js';
-import {RAFT_LOG, SLOTS, entryFates} from './entries.js';
+import {RAFT_LOG, SLOTS, entryFates, undecidedEntry} from './entries.js';
 import {afterOrder, noAnswer, nothingRuns, plainAnswer, present, say, stuck, whatWorks} from './saying.js';
 
 /** @import {Conclusions, Sentence} from '../../types.js' */
@@ -54,6 +54,7 @@ export const withLeader = kind => ({
       ? null
       : (deafLeader(scene) ?? present(say('no-leader'), lacksOneMajority(scene, ...leaders(scene.view, lens)))),
   stake: run => entryFates(kind.log, run),
+  undecided: run => undecidedEntry(kind.log, run),
   ...ofEntries,
 });
 

@@ -141,7 +141,10 @@ export function committedKey(scene, server, {client, serial} = {}, voters = scen
   if (entry && entry.term < currentTerm) return 'committed.earlier';
   if (entry && isStoredJointly(scene, log, entry)) return 'committed.joint';
   const leads = scene.up.includes(server) && scene.lens.standing(scene.state(server)) === 'leads';
-  return leads && scene.reach(server, voters).length < majority(voters) ? 'committed.in-time' : 'committed';
+  if (leads && scene.reach(server, voters).length < majority(voters)) return 'committed.in-time';
+  const commands = log.map((/** @type {any} */ it) => it?.command ?? it); // Multi-Paxos's log has bare commands
+  const first = client && commands.find((/** @type {any} */ it) => it?.client === client && it.serial === serial);
+  return first?.again ? 'committed.second-try' : 'committed';
 }
 
 /** Whether an entry was logged under joint consensus, and both majorities have it.

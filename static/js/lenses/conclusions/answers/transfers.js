@@ -195,9 +195,11 @@ function inWords({truth, reason, params, progress}, run) {
   if (ending !== truth || !states.length || (!progress.txn && reason === 'all-yes')) return null;
   const down = participantsOf(scene).filter(id => !scene.up.includes(id) && scene.state(id).states?.[txn] !== 'c');
   const isLeftOut = down.length > 0 && ['all-yes', 'logged.commit'].includes(reason);
-  return say(`answer.${isLeftOut ? 'voted' : reason}`, {
+  const unaware = reason.startsWith('alone.') ? down.filter(id => scene.state(id).states?.[txn] !== 'a') : [];
+  return say(`answer.${isLeftOut ? 'voted' : reason}${unaware.length ? '.down' : ''}`, {
     ...params,
     ...(isLeftOut && {nodes: down}),
+    ...(unaware.length && {nodes: unaware}),
     txn,
     truth,
     ending,
