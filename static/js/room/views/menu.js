@@ -138,6 +138,8 @@ export class Menu {
     const beside = [
       [x + away, y - mh / 2],
       [x - away - mw, y - mh / 2],
+      [x + away, y - mh / 3],
+      [x - away - mw, y - mh / 3],
       [x + away, y - away / 2],
       [x - away - mw, y - away / 2],
       [x + away, y + away / 2 - mh],
