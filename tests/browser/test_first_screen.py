@@ -264,7 +264,7 @@ def test_a_nodes_menu_is_short_and_covers_nobody(open_page: OpenPage, served: Se
     for node in "12345":
         page.keyboard.press(node)
         page.keyboard.press("Enter")
-        expect(page.get_by_role("menuitem")).to_have_count(4)
+        expect(page.get_by_role("menuitem")).to_have_count(5)
         assert page.evaluate(COVERED) == 0, node
         page.keyboard.press("Escape")
 

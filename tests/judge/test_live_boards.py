@@ -7,6 +7,7 @@ import pytest
 from tests.sweeping import sampled
 from tests.visitors.test_figure import arrive
 from tests.visitors.test_settling import after, check, live
+from tests.visitors.test_stories import room_that_retries
 from tests.visitors.visitors import Visitor, browsing
 from tests.visitors.walk import press
 
@@ -88,7 +89,7 @@ def test_a_request_that_cannot_begin_leaves_a_split_on_the_board(browser):
 
 @pytest.mark.slow
 def test_the_board_returns_to_a_blocked_transfer_and_keeps_its_beginning(browser):
-    it = live(browser, "2pc")
+    it = live(browser, "2pc", room_that_retries())  # so that later transfers take the board
     it.do("crash-after-votes")
     blocked = board_in(browser)["about"]
     for name in ("cut", "restart", "still"):
@@ -108,7 +109,7 @@ def test_a_split_is_shown_with_its_sentence_after_many_later_transfers(browser):
     for _ in range(3):
         it.do("still")
     it.do("heal")
-    assert it.beats[-1] == "conclusion.answer.split"
+    assert it.beats[-1] == "conclusion.commit.mixed"
     assert board_in(browser)["about"] == split
 
 

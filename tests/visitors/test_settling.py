@@ -7,6 +7,7 @@ from itertools import product
 
 import pytest
 
+from app.rooms.room import Room
 from app.sim.config import read_config
 from tests.judge.runs import LIVE
 from tests.rooms.people import make_room
@@ -22,8 +23,8 @@ def browser() -> Iterator[Browser]:
         yield running
 
 
-def live(browser: Browser, service: str) -> Experimenter:
-    return Experimenter(arrive(browser, service, speed="double"))
+def live(browser: Browser, service: str, room: Room | None = None) -> Experimenter:
+    return Experimenter(arrive(browser, service, room, speed="double"))
 
 
 def after(browser: Browser, service: str, commands: list[str | int], **config: object) -> Experimenter:
