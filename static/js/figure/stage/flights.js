@@ -133,9 +133,9 @@ export class Flights {
   }
 
   /** @param {Figure} figure @param {Pill} pill */
-  makePill({glyph, l}, pill) {
+  makePill({glyph, l, isOrphan}, pill) {
     const way = svg('svg', {class: 'route'});
-    drawShapes(route(glyph, pill), way);
+    drawShapes(route(glyph, pill, isOrphan), way);
     this.root.prepend(way);
     this.routes.set(pill, way);
     const el = this.root.appendChild(h('div', {class: 'said'}));

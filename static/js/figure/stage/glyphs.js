@@ -2,7 +2,7 @@
 
 import {svg} from '../../core/dom.js';
 import {fieldsOf} from './cards.js';
-import {directionAt, pointsOf} from './tracks.js';
+import {directionAt, offWords, pointsOf} from './tracks.js';
 
 /** @import {MessageLook} from '../../types.js' */
 /** @typedef {import('./messages.js').Figure} Figure */
@@ -110,28 +110,32 @@ function nose(look, {l, w, h, type}, x, y) {
 }
 
 /** The whole way of a message that has words, from its sender along its track to an arrowhead; fainter if it is pale or will not get there.
- * @param {MessageLook} look @param {Pill} pill @returns {Shape[]} */
-export function route(look, pill) {
+ * @param {MessageLook} look @param {Pill} pill @param {boolean} [isOrphan] its sender is down, and must not seem to send
+ * @returns {Shape[]} */
+export function route(look, pill, isOrphan) {
   const {l, m, a, b, stop, type, tie, pale} = pill;
   const opacity = pale || (stop < 1 && !m.held) ? FAINT : 1;
   const colour = lineColour(look);
   const [start, end] = l.rims ?? [l.x1, l.x2];
-  const between = l.rims || l.via || tie ? cornersOf(l) : [a.x, a.y, b.x, b.y];
+  const isOwnWay = !(l.rims || l.via || tie);
+  const between = isOwnWay ? [a.x, a.y, b.x, b.y] : cornersOf(l);
+  const from = !isOwnWay ? {x: start, y: l.y1} : isOrphan ? b : offWords(pill, {x: start, y: l.y1}, a);
+  const to = isOwnWay ? offWords(pill, {x: end, y: l.y2}, b) : {x: end, y: l.y2};
   return [
-    path([start, l.y1, ...between, end, l.y2], colour, 1.8, 0.6 * opacity),
-    path(arrowhead(end, l.y2, l.rims ? {ux: 1, uy: 0} : wayOn(pill), type / 2), colour, 2, opacity),
+    path([from.x, from.y, ...between.slice(from === b ? 2 : 0), to.x, to.y], colour, 1.8, 0.6 * opacity),
+    path(arrowhead(to.x, to.y, l.rims ? {ux: 1, uy: 0} : wayOn(pill), type / 2), colour, 2, opacity),
     ...(tie ? [path([a.x, a.y, tie.x, tie.y], colour, 1.2), ...dot(look, 0.42 * type, tie.x, tie.y)] : []),
   ];
 }
 
 /** Which way a dot goes, for a picture that stands still; one of few says to whom, also if it is lost. @param {Figure} figure @returns {Shape[]} */
-export function heading({x, y, r, l, m, glyph, aims, stop, dead, doomed, isPlain}) {
+export function heading({x, y, r, l, m, glyph, aims, stop, dead, doomed, isPlain, isOrphan}) {
   const colour = lineColour(glyph);
   const [tipX, tipY] = [x + l.ux * (r + 6), y + l.uy * (r + 6)];
   const isLost = dead || doomed;
   if (!aims) return isLost || isPlain ? [] : [path(arrowhead(tipX, tipY, l, 4.5), colour, 1.6, glyph.small ? 0.4 : 1)];
   const [start, end] = l.rims ?? [l.x1, l.x2];
-  const from = isLost ? [start, l.y1, l.x1, l.y1] : [x + l.ux * r, y + l.uy * r];
+  const from = isLost && !isOrphan ? [start, l.y1, l.x1, l.y1] : [x + l.ux * r, y + l.uy * r];
   const part = ((x - l.x1) * l.ux + (y - l.y1) * l.uy) / Math.hypot(l.x2 - l.x1, l.y2 - l.y1);
   const way = l.via ? cornersOf(l, isLost ? 0 : part) : [...from, l.x2, l.y2, end, l.y2];
   const opacity = isLost || (stop < 1 && !m.held) ? FAINT : 1;
@@ -152,12 +156,15 @@ export function outline({x, y, r, pill, centre}, chosen) {
   return [['rect', {...box, fill: 'none', ...line}]];
 }
 
+/** It grows with a wall's large dots. @param {number} r a dot's radius */
+export const crossReach = r => Math.max(5, 3 * (r - 6));
+
 /** Where one was lost. A heartbeat leaves a quiet mark, a pill has the cross on its corner. @param {Figure} figure @returns {Shape[]} */
 export function cross({glyph, pill, centre, l, ...figure}) {
   const {x, y} = pill
     ? {x: centre.x + (l.ux < 0 ? -1 : 1) * (pill.w / 2 + 1), y: centre.y + (l.uy < 0 ? -1 : 1) * (pill.h / 2 - 3)}
     : figure;
-  const s = glyph.small ? 3 : Math.max(5, 3 * (figure.r - 6)); // it grows with a wall's large dots
+  const s = glyph.small ? 3 : crossReach(figure.r);
   const points = [x - s, y - s, x + s, y + s, x, y, x + s, y - s, x - s, y + s];
   if (glyph.small) return [path(points, MUTED, 1.5, 0.6)];
   const width = Math.max(2.8, 0.4 * s);

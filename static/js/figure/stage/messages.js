@@ -11,12 +11,12 @@ import {leaders} from '../../core/leaders.js';
 import {markOf} from '../../core/pending.js';
 import {share} from '../../core/reduce.js';
 import {quietColour} from './cargo.js';
-import {crossPlace, saidBy, withoutLostCopies} from './said.js';
+import {crossPlace, saidBy, toldOfLosses, withoutLostCopies} from './said.js';
 import {wayBetween} from './detours.js';
 import {endOf, Fading, isResent, messageBeforeDrop, requestOf, rulesBehind} from './effects.js';
 import {Flights} from './flights.js';
 import {cross, heading, lineColour, outline, route, spoken} from './glyphs.js';
-import {lostFigures} from './lost.js';
+import {clearCrosses, isOrphan, lostFigures} from './lost.js';
 import {inFocus, measures} from './measures.js';
 import {flyingMessages, isRoomPicture} from './model.js';
 import {isIdle} from './weight.js';
@@ -37,11 +37,11 @@ import {isSeparated, wallAt, wallsOf} from './wall.js';
  *   what goes the same way in one colour has one trail, as long as the farthest of them has come */
 /** @typedef {{m: Message, id: number, l: Line, glyph: MessageLook, image: ImageBitmap, trail: Trail, r: number,
  *   at: number, waiting: boolean, stands: boolean, x: number, y: number, words: string, stop: number, head: number, aims?: boolean, pill?: Pill,
- *   centre: {x: number, y: number}, left: number, dead: boolean, doomed?: boolean, isPast?: boolean, isPlain?: boolean, mark?: string}} Figure stands: at a partition's wall; stop: the share of its line
+ *   centre: {x: number, y: number}, left: number, dead: boolean, doomed?: boolean, isPast?: boolean, isPlain?: boolean, isOrphan?: boolean, mark?: string}} Figure stands: at a partition's wall; stop: the share of its line
  *   at which it ends; head: the share at which its dot sets out, apart from others; aims: its dot's
  *   way is drawn to the end; centre: its pill's; dead: it was lost here, and fades until nothing is `left`;
  *   doomed: it is dropped but still flies, and the picture stands still; isPast: it has been delivered; isPlain: its dot has no tip;
- *   mark: what is arranged for it */
+ *   isOrphan: its sender is down; mark: what is arranged for it */
 /** @typedef {import('./pills.js').Pill} Pill */
 
 /** So many are drawn on whole pixels: at half the cost, and no eye follows a single one. */
@@ -118,8 +118,9 @@ export class Messages {
     this.figures = moving.filter(figure => kept.has(figure) || (this.box?.row && figure.m.held));
     const gone = (this.gone = lost.filter(figure => kept.has(figure)));
     const words = shown.playing || this.box?.column ? [] : written();
-    this.makeWay(shown, written);
+    const taken = this.makeWay(shown, written);
     this.placePills([...this.figures, ...gone], shown, written);
+    if (taken) clearCrosses([...this.figures, ...gone], taken);
     const fly = playhead.canGlide && !playhead.reduced() && this.onlyFly(shown, gone);
     const flying = fly ? [...this.figures, ...this.leavingSoon(shown)] : this.figures;
     const trails = measureTrails([...this.trails.values()], this.box?.isQuiet ? [] : flying.filter(({pill}) => !pill));
@@ -138,7 +139,8 @@ export class Messages {
     this.sheet.turn(boundsOf(all));
     pen.imageSmoothingEnabled = drawn.length < CROWD;
     if (!fly) drawTrails(pen, trails);
-    for (const one of all) if (one.pill) this.stamps.paint(pen, route(one.glyph, one.pill), this.opacityOf(one));
+    for (const one of all)
+      if (one.pill) this.stamps.paint(pen, route(one.glyph, one.pill, one.isOrphan), this.opacityOf(one));
     for (const figure of all) if (!figure.pill) this.drawHeading(figure, shown);
     for (const {x, y, w, h} of words) pen.clearRect(x - w / 2 - 1, y - h / 2 - 1, w && w + 2, h + 2); // lines pass behind words
     for (const figure of all) if (!figure.pill) this.drawDot(figure);
@@ -146,13 +148,18 @@ export class Messages {
     return undefined;
   }
 
-  /** Dots that stand still keep clear of words and crowns.
+  /** Dots that stand still keep clear of words and crowns, which it returns. In a story, those that a cut will stop are crosses.
    * @param {import('../../types.js').Shown} shown @param {() => import('./tracks.js').Taken[]} written */
   makeWay({playing, time, view}, written) {
     const {box, ctx} = this;
-    if (!box || box.column || !view || (playing && time < (ctx.shot?.restsAt ?? Infinity))) return;
+    if (!box || box.column || !view || (playing && time < (ctx.shot?.restsAt ?? Infinity))) return null;
     const taken = [...written(), ...crownsOf(box, leaders(view, ctx.lens))];
-    for (const figure of this.figures) if (!figure.m.held) Object.assign(figure, clearOf(taken, figure));
+    const isStory = isRoomPicture(ctx) && ctx.shot?.message && !ctx.shot.isDirected && !ctx.shot.isArranging;
+    for (const figure of this.figures.filter(({m}) => !m.held)) {
+      figure.doomed ||= Boolean(isStory) && figure.stop < 1;
+      Object.assign(figure, clearOf(taken, figure));
+    }
+    return taken;
   }
 
   /** Plans anew only when the messages that have words change, or a picture that stands still does.
@@ -181,7 +188,7 @@ export class Messages {
     if (needsSample) worded.push(...sampleOf(figures, m => this.wordsOf(m)));
     const hasWords = (/** @type {Figure} */ {m, words, glyph}) => words || glyph.card || this.wordsOf(m);
     worded.push(...figures.filter(figure => figure.id === shot?.message && hasWords(figure)));
-    const wordy = shot?.isArranging || shot?.lost ? withoutLostCopies(worded) : worded;
+    const wordy = shot?.isArranging ? withoutLostCopies(worded) : shot?.lost ? toldOfLosses(worded) : worded;
     for (const one of worded) if (one.mark === 'drop' && !wordy.includes(one)) Object.assign(one, crossPlace(one));
     const rest = playing || !wordy.length ? '' : JSON.stringify([time, shot?.isArranging || written()]);
     const isSame =
@@ -202,6 +209,7 @@ export class Messages {
         txn: this.txn,
       };
     }
+    for (const figure of worded) if (shot?.lost && figure.dead) figure.aims = true;
     for (const figure of wordy) {
       figure.aims = !playing && wordy.length <= MOST_READ && (figure.dead || figure.at < 0.85);
       figure.pill = this.plan.pills.get(figure.id);
@@ -225,7 +233,7 @@ export class Messages {
       !ctx.selection.get().message &&
       !ctx.journey?.messages &&
       gone.every(one => one.dead && !one.pill) &&
-      !figures.some(({m, l, pill}) => m.held || (l.via && !pill))
+      !figures.some(({m, l, pill, doomed}) => m.held || doomed || (l.via && !pill))
     );
   }
 
@@ -266,7 +274,7 @@ export class Messages {
       const figure = this.figureOf(m);
       if (!figure || this.box?.own?.isSpent(m)) continue;
       const mark = markOf(this.ctx, m.id);
-      Object.assign(figure, {pill: undefined, mark, doomed: mark === 'drop'});
+      Object.assign(figure, {pill: undefined, mark, doomed: mark === 'drop', isOrphan: isOrphan(this.ctx, shown, m)});
       this.move(figure, shown.time, 0);
       figures.push(figure);
       if (m.held || figure.waiting) still.push(figure);

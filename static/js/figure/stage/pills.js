@@ -28,7 +28,7 @@ import {
  *   pale: it has words only as a sample of the routine messages; isMain: it is the one of its beat;
  *   isOfWave: its copies stay dots, and are not counted; isTouchable: they are not counted either, because a touch hits only one;
  *   isTag: it has the words and the shape of a tag */
-/** @typedef {Said & Size & {a: Point, b: Point, start: number, end: number, copies: number[], tie?: Point}} Pill it goes from a to b while its
+/** @typedef {Said & Size & {a: Point, b: Point, start: number, end: number, copies: number[], tie?: Point, written?: Taken[]}} Pill it goes from a to b while its
  *   message goes from the share `start` to `end`; copies: the other messages for which it speaks; tie: where it
  *   has no room near its line, it stands apart, tied to this point of it */
 /** @typedef {{written?: Taken[], walls?: Room['walls'], rests?: boolean}} Around written: the other words on the stage */
@@ -69,7 +69,9 @@ export function planPills(said, box, before = new Map(), {written = [], walls = 
     other.fill();
     if (other.flaws() < plan.flaws()) plan = other;
   }
-  return plan.withTracks(before);
+  const pills = plan.withTracks(before);
+  for (const pill of pills.values()) pill.written = written;
+  return pills;
 }
 
 /** Where a lesson rests with only routine messages in flight, one says what they are: of those that will arrive, a
@@ -156,7 +158,7 @@ class Plan {
     for (const pill of splits) this.split([pill]);
   }
 
-  /** One pill for all of them: near a line, or else apart, or else with its first clause only.
+  /** One pill for all of them: near a line, or else apart, or else with only its first clause, or what it asks for.
    * @param {Said[]} same @param {Set<Said>} shared those that may stay dots */
   speakFor(same, shared) {
     const [{words}] = same;
@@ -171,6 +173,7 @@ class Plan {
       words,
       words.split(BEFORE_TYPE)[0],
       words.split(BEFORE_TYPE)[0].split(/[,;] |[，；]/)[0],
+      same[0].reply ? words : words.replace(/^.+: /, ''),
     ])) {
       if (tries.some(({one, copies, room}) => this.seat(one, text, copies, room))) return;
       if (mayStandApart && this.seatApart(tries[0].one, text, tries[0].copies, tries[0].room)) return;

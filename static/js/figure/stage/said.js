@@ -24,6 +24,14 @@ export function withoutLostCopies(figures) {
   return figures.filter(one => !isLost(one) || !figures.some(it => !isLost(it) && isSameWave(it, one)));
 }
 
+/** A sentence that tells losses names what is left of a broadcast, and else the lost messages. Those have the words.
+ * @template {Worded} T @param {T[]} figures */
+export function toldOfLosses(figures) {
+  const lost = figures.filter(({dead, doomed}) => dead || doomed);
+  const isOfBroadcast = lost.some(one => lost.some(it => it !== one && it.m.src === one.m.src));
+  return lost.length && !isOfBroadcast ? lost : withoutLostCopies(figures);
+}
+
 /** A marked message's cross stands where its words stood, so that a second touch finds it.
  * @param {Pick<Figure, 'l'|'centre'|'stop'|'x'|'y'>} figure */
 export function crossPlace({l, centre, stop, x, y}) {

@@ -19,6 +19,8 @@ const LONGEST_EM = 17,
 const CROSSING_EM = 6;
 /** How far along its line a standing dot makes way for words, least first. */
 const NUDGES_PX = [0, 8, -8, 16, -16, 24, -24, 32, -32, 40, -40, 48, -48];
+/** So far from its ends, an arrow stops short of words. */
+const END_EM = 2;
 /** The number of directions in which a place away from the line is sought. */
 const DIRECTIONS = 20;
 /** A curve is drawn as this many straight pieces. */
@@ -124,14 +126,27 @@ export function hasRoom({box, taken, walls}, {l, m, stop}, centre, {w, h}) {
 export const crownsOf = ({nodes, r}, ids) =>
   ids.flatMap(id => (nodes[id] ? [{x: nodes[id].x, y: nodes[id].y - 1.45 * r, w: 1.15 * r, h: 0.75 * r, r: 0}] : []));
 
+/** Whether some words come this near to a point. @param {Taken[]} words @param {Point} point @param {number} px */
+export const covers = (words, {x, y}, px) =>
+  words.some(it => Math.abs(x - it.x) <= it.w / 2 + px && Math.abs(y - it.y) <= it.h / 2 + px);
+
 /** The nearest place on its line at which a dot covers no words; where it is, if there is none near.
  * @param {Taken[]} words @param {Point & {r: number, l: Line}} dot @returns {Point} */
 export function clearOf(words, {x, y, r, l}) {
   const far = (x - l.x1) * l.ux + (y - l.y1) * l.uy;
-  const isClear = (/** @type {Point} */ at) =>
-    words.every(it => Math.abs(at.x - it.x) > it.w / 2 + r || Math.abs(at.y - it.y) > it.h / 2 + r);
   const places = NUDGES_PX.filter(px => !px || (far + px > r && far + px < lengthOf(l) - r));
-  return places.map(px => ahead({x, y}, l, px)).find(isClear) ?? {x, y};
+  return places.map(px => ahead({x, y}, l, px)).find(at => !covers(words, at, r)) ?? {x, y};
+}
+
+/** An end of a pill's arrow, moved towards the pill until it has passed the words at that end, such as a tag.
+ * @param {Pill} pill @param {Point} end @param {Point} centre */
+export function offWords({written = [], type}, end, centre) {
+  const far = distance(end, centre) || 1;
+  for (let px = Math.min(far, END_EM * type); px > 0; px--) {
+    const point = mix(end, centre, px / far);
+    if (covers(written, point, 2)) return point;
+  }
+  return end;
 }
 
 /** Whether the segments ab and cd cross. @param {Point} a @param {Point} b @param {Point} c @param {Point} d */
