@@ -22,6 +22,8 @@ const USUAL_RADIUS_PX = 32;
 /** The word for a crash shrinks this far before it is left out. */
 const SMALL_EM = 0.85,
   MIN_TYPE_PX = 12;
+/** To fit into its disc, a balance is narrowed to this share of its width at most. */
+const LEAST_WIDTH = 0.8;
 /** The size of a value that has its label to itself. */
 const LARGE_EM = 1.6;
 
@@ -133,7 +135,9 @@ export class NodeFigure {
     this.tagged = written;
     const small = tagType(box, 0.42);
     text(this.balance, account);
-    set(this.balance, {y: 0.25 * small, 'font-size': small});
+    const wide = textWidth(account, small);
+    const narrowed = Math.max(LEAST_WIDTH, Math.min(1, (1.75 * box.r) / wide));
+    set(this.balance, {y: 0.25 * small, 'font-size': small, transform: `scale(${narrowed} 1)`});
     const usual = {y: 0, 'font-size': nameIn(this.id, box.r, box.type).size};
     set(this.name, account ? {y: -0.85 * small, 'font-size': small} : usual);
   }

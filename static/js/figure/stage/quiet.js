@@ -22,9 +22,9 @@ const LIFTS_EM = [1.4, 2.3, 3.1, 3.9, 4.7, 0.6];
 /** The clients in the lower corners stand this much farther out, beyond the words of the lowest nodes. */
 const LOWER_CLIENTS_EM = 5;
 /** From a client's middle to the nearest node, so that its words have room under it. */
-const CLIENT_WORDS_EM = 4;
+const CLIENT_WORDS_EM = 3.7;
 /** From a client's middle to the frame's edge, so that the box of its words is whole. */
-const CLIENT_EDGE_EM = 2.4;
+const CLIENT_EDGE_EM = 2.7;
 const MARGIN_PX = 6;
 /** The signs of how a transaction has ended. They are drawn only if the board or a story says which one that is. */
 const OUTCOMES = ['done', 'undone'];

@@ -71,6 +71,6 @@ function placesOf({w, h, cx, cy, ring, type, strip, nodes}, node, need, wide) {
     y: label.bottom + em * type,
     w: width,
   });
-  const [row, caption] = [length, wide].map((width, i) => line(width, SLOT_ROWS_EM[i].middle));
-  return {r, row, caption};
+  const [row, under] = [length, Math.max(length, wide)].map((width, i) => line(width, SLOT_ROWS_EM[i].middle));
+  return {r, row, caption: {...under, w: wide}};
 }
