@@ -113,6 +113,20 @@ test('an open tag takes in the padlock, and no other sign comes in its place', (
   assert.deepEqual([ended.tag.isLocked, ended.signs], [false, [{sign: 'padlock'}]]);
 });
 
+test('a story has no halo beside tags or a band, and no colour for votes that it does not count', () => {
+  const model = {roleText: '', signs: [], flash: 0.3, backs: 'purple'};
+  const drawn = shot => withTag(model, 'n2', shot, i18n);
+  const stake = {name: 'x=8', tags: {}, entry: {}};
+  assert.deepEqual(
+    [{}, {band: {}}, {stake}].map(shot => drawn(shot).flash),
+    [0.3, 0, 0],
+  );
+  assert.deepEqual(
+    [{stake}, {stake, slots: {}}].map(shot => drawn(shot).backs),
+    ['', 'purple'],
+  );
+});
+
 test('only a lesson writes “crashed” beside a grey tag', () => {
   const model = {roleText: 'stage.status.crashed', signs: []};
   const roles = [false, true].map(isStep => withTag(model, 'n1', tagged('stored', isStep), i18n).roleText);

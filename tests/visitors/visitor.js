@@ -169,6 +169,9 @@ function drawn(ctx) {
   });
 }
 
+/** What the quiet ring shows. */
+const shot = ctx => shotOf(Object.create(ctx, {layers: {value: {isQuiet: true}}}), ctx.playhead.shown);
+
 /** The journey of the latest *Create a znode*. */
 const journey = ({store}) =>
   journeyOf(store, store.range(1, store.head).findLast(e => sends(e, 'Call') && e.body[2].operation.path === '/hello-').seq);
@@ -225,7 +228,7 @@ const misplaced = ctx => [...(visitor.order ??= new OrderJudge(ctx)).wrong];
 
 /** @type {Visitor} */ let visitor;
 /** What is asked of the page besides a picture. */
-const ANSWERS = {brief, drawn, ...tryIt, beats, why, controls, look, copies, cost, blocked, figure, journey, misplaced, touchable, waits, timers, mode, isAtRest, tab, asQuietRoom, prediction, otherEnding, title};
+const ANSWERS = {brief, drawn, shot, ...tryIt, beats, why, controls, look, copies, cost, blocked, figure, journey, misplaced, touchable, waits, timers, mode, isAtRest, tab, asQuietRoom, prediction, otherEnding, title};
 for await (const line of createInterface({input: process.stdin})) {
   const frame = JSON.parse(line);
   if (frame.enter) visitor = await Visitor.enter(frame.enter, frame.show);

@@ -22,6 +22,10 @@ const successes = past => [...past.applied('answered').filter(it => it.result !=
 const failures = past => [...past.applied('failed'), ...past.applied('answered').filter(it => it.result === 'aborted'), ...past.applied('answer-to').filter(it => it.error !== 'OK')];
 
 export const AFTERMATH = {
+  'commit.ready': ({nodes, src}, pic, past, {txn}) => ({
+    'they have it': nodes.every(id => past.applied('prepared').some(it => it.node === id && it.txn === txn)),
+    'its sender is down': !pic.runs(src[0]),
+  }),
   'earlier.answered': endsNow((past, {result}) => past.applied('answered').filter(it => it.result === result)),
   'earlier.ended': endsNow((past, {isDone}) => (isDone ? successes : failures)(past)),
   'transfer.promised': ({client, txn, coordinator}, pic, past) => ({

@@ -18,6 +18,7 @@ export function stakeLines(shot, i18n) {
   return [
     ...[...new Set(tags.map(([, {said}]) => said))].map(said => line(holding(said), said)),
     ...(band ? [line(band.members, bandWords(band, i18n))] : []),
+    ...(stake?.missing ? [line(stake.missing, i18n.t('stage.tag.missing'))] : []),
     ...(unheard.length ? [line(unheard, i18n.t('stage.tag.unheard'))] : []),
   ];
 }

@@ -10,7 +10,10 @@ import {areaOf} from './labels.js';
 
 const LEAST_TYPE_PX = 12,
   LEAST_ON_WALL_PX = 24;
-const PADLOCK_EM = 0.85;
+const PADLOCK_EM = 0.85,
+  CLOCK_EM = 1.15;
+/** An alarm clock, as on the board, about 22 wide around the origin. */
+const CLOCK = 'M0-8a8 8 0 1 0 .1 0M0-4v5h4M-10-6l4-4M10-6l-4-4M-6 7l-2 3M6 7l2 3';
 const USUAL_LETTERS = 8;
 
 /** The size of the words on a disc's tag. @param {Layout} box @param {number} [radii] the size that suits the disc */
@@ -39,8 +42,8 @@ export function tagShapes(box, id, {tag, unheard}, hasCrown) {
   /** @type {Shape[]} */ const shapes = [];
   /** @type {Taken[]} */ const written = [];
   if (tag) {
-    const lock = tag.isLocked ? PADLOCK_EM * type : 0;
-    const place = tagPlace(box, id, tag.text, lock);
+    const sign = tag.isLocked ? PADLOCK_EM * type : tag.isTimedOut ? CLOCK_EM * type : 0;
+    const place = tagPlace(box, id, tag.text, sign);
     const {w, h} = place;
     const plate = {x: -w / 2, y: -h / 2, width: w, height: h, rx: 0.45 * type};
     const transform = `translate(${place.x - x} ${place.y - y})`;
@@ -49,8 +52,11 @@ export function tagShapes(box, id, {tag, unheard}, hasCrown) {
       {key: 'tag', class: `stake-tag ${tag.look}`, color: `var(--${tag.colour})`, transform},
       ['rect', plate],
       ['rect', {...plate, class: 'tint', 'stroke-width': 0.115 * type}],
-      ['text', {x: lock / 2, 'font-size': type}, place.text],
-      lock
+      ['text', {x: sign / 2, 'font-size': type}, place.text],
+      tag.isTimedOut
+        ? ['path', {class: 'timed-out', d: CLOCK, transform: `translate(${0.8 * type - w / 2} 0) scale(${type / 22})`}]
+        : null,
+      tag.isLocked
         ? ['path', {class: 'padlock', d: PADLOCK, transform: `translate(${0.65 * type - w / 2} 0) scale(${type / 38})`}]
         : null,
       tag.look === 'removed'

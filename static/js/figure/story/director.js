@@ -4,7 +4,7 @@
  * It lasts until the cluster has settled, which the look-ahead says (app/rooms/settling.py).
  */
 
-import {FAULTS, bodyOf} from '../../core/events.js';
+import {FAULTS, bodyOf, endedBy} from '../../core/events.js';
 import {ownStory} from './own.js';
 import {saysStuck} from '../../lenses/conclusions/saying.js';
 import {REPAIRS} from '../../lenses/invitations.js';
@@ -93,6 +93,7 @@ export function direct(lens, stretch, experiment, isArranged = false) {
     .filter(one => isUntold(one) && !early.includes(one) && !(one.isAllWell && hasOwnEnding))
     .map(({key, params, isSummary, slots}) => ({...ending, key, params, isSummary, slots, txn: params.txn ?? txn}));
   const next = conclusion.flatMap(one => one.next || []);
+  for (const cue of closing) if (cue.key === 'conclusion.old-leader.leads') cue.slots = tallyOf(middle, cue.params.old);
   const ended = (/** @type {Cue[]} */ last) => finish([...opening, ...fitting(middle), ...last], whole);
   const beats = ended(closing);
   // One beat too many: the story does without a last remark that only adds to its result.
@@ -190,9 +191,13 @@ function outcomeOf(asked, run, settled) {
  * stands still, so that a second fault hits the same moment.
  * @param {Sentence} question @param {Experiment} experiment
  * @param {Pick<Cue, 'from'|'cause'>} first what comes of it first @returns {Cue} */
-function openingOf({key, params}, {given, asks, interrupted, mishap}, {from, cause}) {
+function openingOf({key, params}, {given, asks, interrupted, mishap, events, before}, {from, cause}) {
   const {txn} = params;
   if (mishap) return {from: given, key, params, phase: 'fault', txn, message: mishap.id};
+  const lostIds = events.flatMap(e =>
+    e.kind === 'drop' && before.view.messages[endedBy(e)]?.fields.txn ? endedBy(e) : [],
+  );
+  if (interrupted && lostIds.length && key === 'conclusion.ask.cut.side') params = {...params, lostIds};
   const until = interrupted ? given : from;
   const timers = !asks.length && until > given && !cause?.message;
   return {from: given, to: until - 1, key, params, phase: asks.length ? 'request' : 'fault', timers, txn, ...cause};
@@ -245,6 +250,9 @@ export const eventCue = ({time, seq}, phase) => ({
   event: seq,
   board: phase !== 'fault',
 });
+
+/** The latest slots of a node, for a sentence that says why they stay unfilled. @param {Cue[]} cues @param {string} node */
+const tallyOf = (cues, node) => cues.findLast(({slots}) => slots?.node === node)?.slots;
 
 /** @param {Cue[]} cues */
 const inOrder = cues => cues.sort((a, b) => a.from - b.from);

@@ -26,10 +26,11 @@ export function briefElection(log, run, won, cues) {
 
 /** A ZAB leader wins its vote some time before it leads. By then its followers have its history, which hides who had a write.
  * @param {Run} run @param {Applied} won @returns {Decision|undefined} */
-function endOfVote(run, {node, time}) {
+function endOfVote(run, {node, time, data}) {
   const over = run.by(node, 'election-over', 0, time).at(-1);
   if (over?.data.leader !== node) return undefined;
-  const voters = [...new Set([node, ...over.data.quorum])];
+  const staying = data.quorum.filter((/** @type {string} */ id) => over.data.quorum.includes(id)); // the story ends on those
+  const voters = [...new Set([node, ...staying, ...over.data.quorum])];
   return {node, time: over.time, slots: slotsOf('votes', node, majority(withoutObservers(run.before)), [], '', voters)};
 }
 

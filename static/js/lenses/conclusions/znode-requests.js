@@ -1,6 +1,5 @@
 /** What comes of a ZooKeeper client's write, or of its request for the lock. */
 
-import {bodyOf, sends} from '../../core/events.js';
 import {SEQUENCE_NUMBER, SEQUENTIAL, WRITES, errorName, shortPath, shortPrefix} from '../requests.js';
 import {majority} from '../situations/leaders.js';
 import {votersOf} from '../situations/zab.js';
@@ -51,9 +50,10 @@ function laterAnswers(experiment, client, mine) {
   return answers.slice(Math.min(requests.length, answers.filter(({time}) => time < broken).length) + unsent.length);
 }
 
-/** A sequential znode is spelled as in the picture. @param {string} request @param {Experiment} experiment */
-function spelled(request, {events}) {
-  const calls = events.flatMap(e => (sends(e, 'Call') ? bodyOf.send(e).fields.operation : []));
+/** A sequential znode is spelled as in the picture. @param {string} request @param {Experiment} experiment @param {string} client */
+function spelled(request, experiment, client) {
+  const {requests = [], unsent = []} = experiment.clientIn(experiment.after, client);
+  const calls = [...requests, ...unsent].map(({operation}) => operation);
   const numbered = calls.find(it => it?.flags & SEQUENTIAL && request.endsWith(` ${it.path}`));
   return numbered ? `create ${shortPrefix(numbered.path)}` : request;
 }
@@ -72,7 +72,7 @@ export function written(experiment, client, mine, leaderId) {
   if (!asked) return isLineOver ? say('zookeeper.unchanged', {client}) : null;
   if (!answer)
     return mine('server-silent').length || mine('server-hung-up').length
-      ? lost(experiment, client, spelled(asked, experiment), leaderId)
+      ? lost(experiment, client, spelled(asked, experiment, client), leaderId)
       : null;
   const {request, error, zxid} = answer.data;
   const log = scene.members.flatMap(id => scene.state(id).log ?? []);

@@ -21,6 +21,9 @@ const TAGS = {
 /** The rules by which a participant votes no. */
 const REFUSALS = ['vote-no-refused', 'vote-no-balance', 'lock-timeout', 'missed-decision'];
 
+/** The rules by which a node decides because its time has run out. */
+const TIMEOUTS = ['votes-missing', 'acks-missing', 'timeout-commits', 'timeout-aborts'];
+
 /** Whether all nodes that have heard of it have the same outcome. @param {Scene} scene @param {string} txn */
 function isSettled(scene, txn) {
   const logs = scene.members.map(id => scene.state(id).log?.filter((/** @type {Fields} */ r) => r.txn === txn) ?? []);
@@ -45,7 +48,9 @@ function tagOf(tx, id, kind) {
   const isDown = moment.view.nodes[id].status === 'crashed'; // it takes its locks again when it restarts
   const isUnlocked = kind === 'yes' && !isDown && !Object.values(moment.state(id).locks ?? {}).includes(txn);
   const text = moment.i18n.t(hasRefused ? 'stage.tag.refused' : isUnlocked ? 'board.commit.saved.yes' : usual);
-  return {text, look, colour, said: moment.i18n.t('stage.tag.transfer', {txn, state: text})};
+  const isTimedOut = look !== 'stored' && tx.rules.some(({rule, node}) => node === id && TIMEOUTS.includes(rule));
+  const said = moment.i18n.t(isTimedOut ? 'stage.tag.timed-out' : 'stage.tag.transfer', {txn, state: text});
+  return {text, look, colour, said, isTimedOut};
 }
 
 /** @param {Moment} moment @param {Leads} leads @returns {Stake} */
@@ -60,5 +65,6 @@ export function commitStake(moment, {named, opening}) {
     const kind = lastKind(tx, id);
     return kind ? [[id, tagOf(tx, id, kind)]] : [];
   });
-  return {...stake, name: txn, tags: Object.fromEntries(tags)};
+  const missing = tx.rules.find(({rule}) => rule === 'votes-missing')?.missing;
+  return {...stake, name: txn, tags: Object.fromEntries(tags), missing};
 }

@@ -231,10 +231,23 @@ function withoutCoordinator(it) {
     ...cue(hasDecided ? undefined : crash, 'fault', 'commit.crash', {coordinator}, {timers: true, to: run.end}),
     ...cue(ask, 'timeout', 'commit.asks', {node: ask?.src}, flying(ask ? [ask] : [])),
     ...cue(guess, 'timeout', 'commit.guesses', {node: guess?.node, txn: it.txn}),
+    ...gettingReady(it),
     ...timingOut(it, 'timeout-commits'),
     ...timingOut(it, 'timeout-aborts'),
     ...takingOver(it),
   ];
+}
+
+/** A crashed coordinator's preCommit arrives. It is told in place of a straggler, so that the picture rests on who has it.
+ * @param {Transaction} it @returns {Cue[]} */
+function gettingReady(it) {
+  const {run, coordinator} = it;
+  const ready = it.all('prepared');
+  const last = ready.at(-1);
+  if (!last || !it.has('timeout-commits') || run.sceneAt(ready[0].time).up.includes(coordinator)) return [];
+  const [{time}] = it.all('timeout-commits');
+  const params = {nodes: nodesOf(ready), src: [coordinator], cause: 'crashed'};
+  return cue(last, 'precommit', 'commit.ready', params, {timers: true, to: Math.floor((last.time + time) / 2)});
 }
 
 /** An elected coordinator decides by the states that it has collected. @param {Transaction} it @returns {Cue[]} */
