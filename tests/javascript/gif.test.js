@@ -49,6 +49,13 @@ test('a GIF holds only the part that changes, in its place', async () => {
   ]);
 });
 
+test('a last sentence over a still picture keeps its reading time', async () => {
+  const gif = new Gif(WIDTH, HEIGHT);
+  gif.add(picture(300, 200), 100);
+  gif.stand(4900);
+  assert.equal(framesOf(new Uint8Array(await gif.finish(3000).arrayBuffer()))[0].delay, 5000);
+});
+
 test('what changes too little to be seen waits until it has changed more', async () => {
   const gif = new Gif(WIDTH, HEIGHT);
   const data = picture(0, 0);

@@ -98,9 +98,9 @@ export class Gif {
     this.last = null;
   }
 
-  /** The last frame stands for so many ms. @param {number} ms */
+  /** The last frame stands for at least so many ms. @param {number} ms */
   finish(ms) {
-    if (this.last) this.last.delay = ms;
+    if (this.last) this.last.delay = Math.max(this.last.delay, ms);
     this.write();
     this.encoder.finish();
     return new Blob([this.encoder.bytes()], {type: 'image/gif'});

@@ -29,8 +29,11 @@ const FOR_PAGES = /^(class|role|tabindex|style|inert|lang|data-.*|aria-.*|domina
 
 /** @param {string} text a drawing with a sheet of its own @returns {string} */
 export function withPlainStyles(text) {
-  const parsed = new DOMParser().parseFromString(text.replace(/<style>.*?<\/style>/s, ''), 'image/svg+xml'); // this page has the same sheet
-  const root = document.importNode(parsed.documentElement, true);
+  // This page has the same sheet, and its content security policy lets only a script set an element's style.
+  const unstyled = text.replace(/<style>.*?<\/style>/s, '').replace(/(<[^<>]*) style="/g, '$1 data-style="');
+  const root = document.importNode(new DOMParser().parseFromString(unstyled, 'image/svg+xml').documentElement, true);
+  const styled = /** @type {NodeListOf<SVGElement>} */ (root.querySelectorAll('[data-style]'));
+  for (const el of styled) el.style.cssText = el.dataset.style ?? '';
   document.body.append(root);
   for (const motion of root.getAnimations({subtree: true})) motion.finish(); // new cells would land once more
   const {fontFamily} = getComputedStyle(root),

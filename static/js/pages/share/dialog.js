@@ -13,6 +13,7 @@ import {packJournal} from '../../core/link.js';
 import {Making} from './making.js';
 
 /** @typedef {import('./sources.js').Source} Source */
+/** A `button`'s work, and the part of the dialog that has it. @typedef {{what: string, button: string, work: () => Promise<any>}} Job */
 
 /** Where app/pictures/player.py leaves room for what is packed. */
 const TAPE = '<script type="text/plain" id="tape">',
@@ -42,7 +43,10 @@ export class ShareDialog {
     this.dialog = document.createElement('dialog');
     this.dialog.className = 'p-export';
     this.dialog.addEventListener('click', e => e.target === this.dialog && this.dialog.close());
-    this.dialog.addEventListener('close', () => this.making.stop());
+    this.dialog.addEventListener('close', () => {
+      this.jobs.splice(1);
+      this.making.stop();
+    });
     document.body.append(this.dialog);
     this.making = new Making(() => this.render());
     this.how = {
@@ -58,8 +62,8 @@ export class ShareDialog {
     };
     /** @type {Source|null} */ this.source = null;
     /** Resolves when the link has the title that was typed last. @type {Promise<void>|null} */ this.rewording = null;
-    /** The part of the dialog whose button is at work, or ''. */
-    this.working = '';
+    /** What has been pressed. The first is at work. @type {Job[]} */
+    this.jobs = [];
     this.forget();
   }
 
@@ -234,18 +238,19 @@ export class ShareDialog {
     return Boolean(blob);
   }
 
-  /** One thing is made at a time. Its progress, and whatever goes wrong, is shown where it was asked for.
-   * @param {string} what @param {() => Promise<any>} work */
-  async try(what, work) {
-    if (this.working) return;
-    Object.assign(this, {said: null, working: what});
-    this.render();
-    try {
-      await work();
-    } catch (error) {
-      this.said = {what, key: problemOf(error)};
+  /** Things are made one at a time, in the order of the presses; a double click makes one. The progress, and whatever goes
+   * wrong, is shown where it was asked for. @param {string} what @param {Job['work']} work */
+  async try(what, work, button = what) {
+    const {jobs} = this;
+    if (jobs.some(it => it.button === button)) return;
+    if (jobs.push({what, button, work}) > 1) return this.render();
+    this.said = null;
+    while (jobs.length) {
+      const [job] = jobs;
+      this.render();
+      await job.work().catch(error => (this.said = {what: job.what, key: problemOf(error)}));
+      jobs.shift();
     }
-    this.working = '';
     this.render();
   }
 
@@ -291,7 +296,7 @@ export class ShareDialog {
           ${
             plays && !this.isTooLong
               ? html`<button class="button small" ?disabled=${!this.url} @click=${() => this.try('markdown', () => this.copyMarkdown())}>Markdown</button>
-          <button class="button small" @click=${() => this.try('frame', () => this.saveFile())}>${t('share.file')}</button>`
+          <button class="button small" @click=${() => this.try('frame', () => this.saveFile(), 'file')}>${t('share.file')}</button>`
               : nothing
           }</span>
           ${this.saying('frame')}${this.saying('markdown')}
@@ -300,7 +305,7 @@ export class ShareDialog {
         ${
           plays
             ? html`<li><div><h3>${t('share.picture')}</h3><p>${t(source.tells ? 'share.picture.experiment' : 'share.picture.text')}</p></div>
-          <span class="sh-buttons">${PICTURES.map(kind => html`<button class="button small" @click=${() => this.try('picture', () => this.savePicture(kind))}>${t(`share.${kind}`)}</button>`)}</span>
+          <span class="sh-buttons">${PICTURES.map(kind => html`<button class="button small" @click=${() => this.try('picture', () => this.savePicture(kind), kind)}>${t(`share.${kind}`)}</button>`)}</span>
           ${this.saying('picture')}</li>`
             : nothing
         }
@@ -348,7 +353,8 @@ export class ShareDialog {
       source,
       i18n: {t},
     } = this;
-    if (this.working === what) return this.making.template(t);
+    const place = this.jobs.findIndex(it => it.what === what);
+    if (place >= 0) return this.making.template(t, place > 0);
     if (said?.what !== what) return nothing;
     const failed = !['copied', 'select'].includes(said.key);
     const key = failed ? `share.${said.key}` : `share.${what}.${said.key}${what === 'link' && source?.of ? '.of' : ''}`;

@@ -48,9 +48,11 @@ export class Making {
     this.settle(null);
   }
 
-  /** The bar has no value until a film has said how far it is. @param {I18n['t']} t */
-  template(t) {
-    const {frame, part} = this;
+  /** The bar has no value until a film has said how far it is.
+   * @param {I18n['t']} t @param {boolean} isQueued whether something else is being made first */
+  template(t, isQueued) {
+    const {part} = this;
+    const frame = !isQueued && this.frame;
     const stop = html`<button class="button small" @click=${() => this.stop()}>${t('share.stop')}</button>`;
     return html`<span class="sh-making"><progress max="1" value=${(frame && part) || nothing} aria-label=${t('share.making')}></progress>
       ${frame ? stop : nothing}</span>${frame ? html`<div class="sh-preview">${frame}</div>` : nothing}`;

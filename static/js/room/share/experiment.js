@@ -159,12 +159,28 @@ async function record(ctx, experiment) {
   const known = [...store.history.range(start + 1, store.head), ...ahead.filter(({seq}) => seq > store.head)];
   const next = loggedActions(store).find(({seq}) => seq >= until.seq);
   const lastSeq = pose?.seq ?? next?.seq ?? Infinity;
-  const events = known.filter(({seq, time}) => time <= now && seq <= lastSeq).map(event => Object.values(event));
+  const lensesTold = [...showing.names, ...all.map(({tab}) => tab[0])].map(name => lenses.of(name));
+  const events = rowsFor(
+    lensesTold.flatMap(({service, client, hears}) => [service, client, hears]),
+    known.filter(({seq, time}) => time <= now && seq <= lastSeq),
+  );
   const {services, transport} = store;
   const run = /** @type {any} */ ({services, view: store.viewAt(start), events, now, speed: transport.speed});
   const hasTree = all.some(({tab: [service, picture]}) => service === WITH_TREE && picture);
   const told = {actions, pose, hasPlayground: Boolean(lenses.playground?.fitsRun)};
   return {run: hasTree ? await withTree(store, run) : run, show: showing.names.join(), ...told};
+}
+
+/** The events as a recording has them. The routine of the other services is most of a live room's trace, and would not fit a
+ * frame's address. Only its numbers and times are kept, because a trace has no gaps.
+ * @param {(string|undefined)[]} services that are told @param {import('../../types.js').Event[]} events */
+function rowsFor(services, events) {
+  const commands = new Set(events.filter(({kind}) => kind === 'command').map(({seq}) => seq));
+  return events.map(event => {
+    const {seq, time, service, cause} = event;
+    const isTold = !service || services.includes(service) || commands.has(cause) || commands.has(seq);
+    return isTold ? Object.values(event) : [seq, time, 'untold', '', service, 0, [], [], []];
+  });
 }
 
 /** The event before an action, or before an earlier one that it has interrupted. @param {LoggedAction} action */
