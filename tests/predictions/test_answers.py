@@ -102,6 +102,28 @@ def test_the_answer_holds_for_every_majority(ask, service, size, fault):
     assert truths == {"yes", "no", *["either"] * (len(left) > need)}
 
 
+@pytest.mark.parametrize("order", ["tell {} propose gold", "request c1 propose gold at {}"])
+@pytest.mark.parametrize(
+    ("reached", "proposer", "truth"), [(0, 1, "no"), (1, 1, "yes"), (1, 2, "either"), (2, 3, None)]
+)
+def test_a_later_proposal_puts_a_value_at_stake(ask, order, reached, proposer, truth):
+    """A value that is chosen has another question."""
+    line, names = under_way("paxos", 5, seed=1)
+    commands, left = arrangement("paxos", names, reached, "crash")
+    for text in commands:
+        line.execute(text)
+    line.advance(line.time + 300_000)
+    asked = ask(line, [order.format(names[proposer])])
+    assert (asked["truth"] if asked["key"] == "survives" else None) == truth
+    if truth:
+        majorities = [it for it in combinations(left, 3) if names[proposer] in it]
+        endings = {heard_only(line, asked, it) for it in majorities}
+        for ending in endings:
+            ending.run()
+        chosen = {ending.state(names[proposer]).learned for ending in endings}
+        assert chosen == {"yes": {"red"}, "no": {"gold"}, "either": {"red", "gold"}}[truth]
+
+
 @pytest.mark.parametrize("service", CARRIERS)
 def test_silence_leaves_one_ending(ask, service):
     for unheard, truth in (1, "no"), (2, "yes"):

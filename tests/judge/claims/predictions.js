@@ -96,6 +96,7 @@ const LEADERS = {
 /** By `predict.why.KEY`: the answers that it can explain, and what it says of the picture. */
 export const REASONS = {
   ...SURVIVALS,
+  'survives.proposer': ['yes', (p, pic) => reports(pic, [p.proposer]).at(-1)?.value === p.value || flying(pic, 'Accept').some(m => m.dst === p.proposer)],
   ...LEADERS,
   ...Object.fromEntries(Object.entries(LEADERS).map(([key, claim]) => [`${key}.voters`, claim])),
   'electable.yes': ['yes', (p, pic) => supporters(p, pic) === p.have && isEnough(p)],

@@ -1,4 +1,4 @@
-/** The answer about a log entry that a fault or a repair puts at stake, in Raft, Multi-Paxos and ZAB. */
+/** The answer about a log entry that a fault, a repair or a chosen timer puts at stake, in Raft, Multi-Paxos and ZAB. */
 
 import {leaders} from '../../../core/leaders.js';
 import {RAFT_LOG, SLOTS, ZAB_LOG, fateOf, finalFate, holdersOf, nameOf, writesIn} from '../entries.js';
@@ -91,8 +91,8 @@ export const isUsual = (scene, rules) =>
 function answer({before, after: scene, faults, timers, lens}) {
   const kind = REPLICATIONS[lens.service];
   const voters = withoutObservers(scene);
-  if (!kind || !faults.length || !isUsual(scene, scene.view.network.rules) || !hasFreeMajority(scene, voters))
-    return null;
+  const isTouched = faults.length > 0 || timers.length > 0;
+  if (!kind || !isTouched || !isUsual(scene, scene.view.network.rules) || !hasFreeMajority(scene, voters)) return null;
   const {log} = kind;
   const {side} = majorityIn(scene, voters);
   const isBack = (/** @type {string} */ id) => side.includes(id) && before.reach(id, side).length < side.length;

@@ -13,7 +13,7 @@ import {majorityIn} from '../../situations/leaders.js';
  * Whether a write survives, whichever server is slow, as long as nothing else fails or is repaired.
  * @typedef {object} Survival
  * @property {'yes'|'no'|'either'} truth
- * @property {'leader'|'overlap'|'unseen'|'unsent'|'race'|'replaced'|'winner-has'|'winner-lacks'} reason
+ * @property {'leader'|'overlap'|'unseen'|'unsent'|'race'|'replaced'|'winner-has'|'winner-lacks'|'proposer'} reason
  * @property {Fields} params the write and its name `entry`, the `nodes` that it reaches, the counts, and its leader `node`
  * @property {Sides} sides with all servers heard. If the write can end either way then, silence or a timer has only chosen one way
  */

@@ -1,4 +1,4 @@
-/** The answer about a value of Paxos that some acceptors have, and that a fault puts at stake. */
+/** The answer about a value of Paxos that some acceptors have, and that a fault or a rival's proposal puts at stake. */
 
 import {inFlight, isPlain, trapped} from './plain.js';
 import {majorityIn} from '../../situations/leaders.js';
@@ -51,12 +51,11 @@ function reportsIn(scene) {
  * @param {import('../../../figure/story/experiment.js').Experiment} experiment @returns {Survival|null} */
 function answer({before, after: scene, faults}) {
   const {members, view} = scene;
-  if (!faults.length || !isUsual(scene) || !isPlain(scene, view.network.rules) || !hasFreeMajority(scene, members))
-    return null;
+  if (!isUsual(scene) || !isPlain(scene, view.network.rules) || !hasFreeMajority(scene, members)) return null;
   const {side} = majorityIn(scene);
   const reports = reportsIn(scene);
   const isKnown = side.some(id => isCurrent(scene, id) && scene.state(id).learned);
-  if (!reports.length && !isKnown) return ofOrphan(before, scene);
+  if (!reports.length && !isKnown) return faults.length ? ofOrphan(before, scene) : null;
   if (isKnown || inFlight(scene, 'Accept').some(m => !m.held && m.arrives > view.time + SOON_US)) return null;
   const [{value, ballot}] = reports;
   const {node} = ballot;
@@ -75,7 +74,30 @@ function answer({before, after: scene, faults}) {
   const isOverridden = inFlight(scene, 'Accept').some(m => m.fields.value !== value);
   // Promises that another proposer has collected may be older than these reports.
   const isUnsure = isBusy(before) || isOverridden || outbid.length > 0;
-  return isUnsure && !isChosen ? null : found;
+  const next = nextProposal(scene);
+  const isRivalled = next && next.value !== value && side.includes(next.node) && !isChosen && !isBusy(before);
+  if ((isUnsure && !isChosen) || !(faults.length || isRivalled)) return null;
+  return isRivalled ? withProposer(found, next.node) : found;
+}
+
+/** The only proposal that is under way or about to begin. @param {Scene} scene @returns {{node: string, value: string}|undefined} */
+function nextProposal(scene) {
+  const proposers = scene.up.filter(id => scene.state(id).phase !== 'idle');
+  const all = [
+    ...proposers.map(node => ({node, value: scene.state(node).wanted})),
+    ...inFlight(scene, 'ClientRequest').map(m => ({node: m.dst, value: m.fields.command.value})),
+  ];
+  return all.length === 1 && !inFlight(scene, 'ClientRequest')[0]?.held ? all[0] : undefined;
+}
+
+/** A proposer counts its own promise first, so one that has the value keeps it. One that lacks it is named last, because the
+ * other ending silences the first. @param {Survival} found @param {string} node @returns {Survival} */
+function withProposer(found, node) {
+  const {truth, params, sides} = found;
+  if (truth === 'either' && sides.holders.includes(node))
+    return {...found, truth: 'yes', reason: 'proposer', params: {...params, proposer: node}};
+  const lacking = sides.lacking.toSorted((a, b) => Number(a === node) - Number(b === node));
+  return {...found, sides: {...sides, lacking}};
 }
 
 /** The value of a lone proposer that has crashed in phase 1. @param {Scene} before @param {Scene} scene @returns {Survival|null} */
