@@ -106,7 +106,7 @@ def test_a_pasted_link_is_held_to_both_endings(open_page, served):
         expect(wall.locator(".k-why")).to_contain_text("wins")
         expect(wall.locator(".k-question > :not(.k-given)")).to_contain_text("Will x=8 survive?")
         if timer:
-            lead.get_by_role("button", name="Undo, and try another ending").click()
+            lead.get_by_role("button", name="Undo, and change the marks").click()
             expect(wall.locator(".k-asked")).to_have_count(0)
             lead.locator(f'.timer-target[aria-label*="{timer}"]').click()
 
@@ -144,8 +144,8 @@ def test_the_teachers_own_question_is_asked_in_the_plan_and_on_the_spot(open_pag
     lead.keyboard.press("PageUp")
     expect(wall.locator(".k-why")).to_have_text("It has x=8.")
     expect(wall.locator(".node.crashed")).to_have_count(1)
-    lead.get_by_role("button", name="Undo, and try another ending").click()
-    press(lead, "Let the class predict")
+    lead.get_by_role("button", name="Undo, and change the marks").click()
+    press(lead, "Show the same run again")
     expect(wall.locator(".k-results")).to_be_visible()  # it has kept its votes
     assert len(held.session.state.questions) == 1
     lead.get_by_role("button", name="Storyboard").click()

@@ -12,6 +12,7 @@ from app.web.experiment_links import read_experiment
 from tests.browser.hands import STEP_PACE, Hands
 from tests.browser.pages import QUIET, from_menu
 from tests.browser.sizes import LAPTOP, PHONE
+from tests.browser.test_class_endings import LINKS
 
 TEXTS = catalogue("en", "share", "whatif")
 QUESTION = "What if “store x=8” reaches only n2, and n3 crashes, and n4 times out first?"
@@ -124,7 +125,7 @@ def test_the_link_the_file_and_the_still_tell_the_same_answer(author, read, serv
     file = saved(page, TEXTS["share.file"], tmp_path / "run.html")
     drawing = saved(page, "SVG", tmp_path / "still.svg").read_text(encoding="utf-8")
     still = re.sub(r"<[^>]*>", "", drawing)
-    assert all(words in still for words in ("safe?", "reaches only", "n3 crashes", "crashed", "term 1"))
+    assert all(words in still for words in ("safe?", "reaches only", "n3 crashes", "term 1"))
     assert "term 2" not in still
     assert drawing.count("textLength") == drawing.count('lengthAdjust="spacingAndGlyphs"') > 0
     rooms = set(served.hub.rooms)
@@ -158,6 +159,21 @@ def test_a_questions_frame_ends_at_its_marks_in_the_readers_language(author, ope
     said = sentences_of(frame)
     assert (len(said), said[-1][:2]) == (3, "假设")
     expect(frame.locator(".e-act")).to_have_attribute("href", link_in(page).removeprefix(served.address))
+
+
+@pytest.mark.slow
+def test_a_whole_run_fits_a_frame_and_a_press_meanwhile_waits_its_turn(open_page, served):
+    link = f"/open?show=raft#e={LINKS['raft: a timer as an action of its own']}"
+    page = open_page(link, LAPTOP, script=QUIET + STEP_PACE, motion="reduce")
+    story = Hands(page).story()
+    from_menu(page, "Share")
+    page.get_by_text(TEXTS["share.more"]).click()
+    page.get_by_label(TEXTS["share.paused"]).check()
+    buttons = [page.get_by_role("button", name=it, exact=True) for it in (TEXTS["share.frame"], "PNG")]
+    with page.expect_download():
+        page.evaluate("all => all.forEach(it => it.click())", [it.element_handle() for it in buttons])
+    address = re.search(r'src="([^"]*)"', page.locator(".sh-frame").input_value())[1].replace("&amp;", "&")
+    assert sentences_of(open_page(address.removeprefix(served.address), (720, 450))) == story
 
 
 @pytest.mark.slow

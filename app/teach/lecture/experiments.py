@@ -21,6 +21,8 @@ from app.web.rooms import Journal
 
 MAX_LEAD_UPS = 12
 """Earlier actions have happened already when the part begins."""
+MAX_MARKS = 48
+"""As in `wire.Marks`."""
 
 
 class Experiment(NamedTuple):
@@ -49,7 +51,11 @@ def experiment_of(moment: str) -> Experiment:
         earlier = [*actions[:-1], *setup]
     else:
         pose, earlier = _last_commands(shared.journal, config.services[0]), []
-    if not pose.marks or pose.seq > shared.journal.seq or pose.tab[0] not in config.services:
+    if (
+        not 0 < len(pose.marks) <= MAX_MARKS
+        or pose.seq > shared.journal.seq
+        or pose.tab[0] not in config.services
+    ):
         raise Refused("plan-experiment")
     commands = [it for it in shared.journal.commands if it[0] < pose.seq]
     journal = shared.journal.model_copy(update={"commands": commands, "seq": pose.seq, "time": pose.time})
@@ -67,8 +73,12 @@ def _pose_of(action: Action, journal: Journal) -> tuple[Action, list[Action]]:
     since = first - 1
     texts = [text for seq, _, text in journal.commands if since <= seq < last]
     is_marked = sorted(text for mark in action.marks for text in mark.commands) == sorted(texts)
-    pose = Action(since, origin["began"], action.marks if is_marked else _marks_of(texts), action.tab, None)
+    # A story opens with all that was arranged only if that is several marks.
+    presses = [[text] for text in texts] if origin.get("arranged") else [texts]
+    marks = action.marks if is_marked else tuple(mark for it in presses for mark in _marks_of(it))
+    pose = Action(since, origin["began"], marks, action.tab, None)
     request = {"since": action.seq, "began": action.time, "horizon": pose.time, "after": since}
+    request["settled"] = origin["settled"]  # it is still open at the pose
     setup = [it for it in others if action.seq < it[0] <= since][:1]
     return pose, [action._replace(origin=request | {"actions": setup})] if setup else []
 

@@ -55,6 +55,9 @@ export class Story {
     /** Finds that question. It is set by the part of the page that asks it.
      * @type {((origin: import('../figure/story/types.js').Origin) => import('../lenses/predictions/cluster.js').Prediction|null)|null} */
     this.predict = null;
+    /** In a class, the plan's experiment: the actions that lead up to it, and whether the stage shows it unchanged.
+     * @type {(() => {before: import('../room/actions/action-log.js').LoggedAction[], isOnStage: boolean})|null} */
+    this.planned = null;
     this.policy = USUAL_POLICY;
     /** Whether a class is answering it, so that the story must not go on. */
     this.awaitsAnswers = false;

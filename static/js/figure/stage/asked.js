@@ -28,10 +28,12 @@ function sinceLastAction(store, view) {
   return since;
 }
 
-/** The cluster when all that the latest command does at once has been done. @param {Ctx['store']} store @param {View} view */
+/** The cluster when all that the latest command does at once has been done. A class may have no events before its marks.
+ * @param {Ctx['store']} store @param {View} view */
 export function viewAfterAction(store, view) {
   const {action} = sinceLastAction(store, view);
-  if (!action || view.time === action.time) return action ? view : null;
+  if (!action) return store.transport?.arrangement?.length ? view : null;
+  if (view.time === action.time) return view;
   const after = viewsAfter.get(action) ?? store.viewAt(store.seqAt(action.time, false));
   if (after) viewsAfter.set(action, after);
   return after;

@@ -41,7 +41,7 @@ const isChoice = text => Boolean(silencedBy(text)) || text.startsWith('timeout '
 /** Those that the action's story has yet to show, and that a copy of the run confirms.
  * @param {Ctx} ctx @param {Origin} origin @param {string} shown how its story ends @returns {Promise<OtherEnding[]>} */
 export async function otherEndings(ctx, origin, shown) {
-  const {store, lens} = ctx;
+  const {store, lens, story} = ctx;
   const [[first, last]] = origin.actions;
   await store.ensureRange(first - 1, last);
   const before = store.viewAt(first - 1);
@@ -50,10 +50,13 @@ export async function otherEndings(ctx, origin, shown) {
   if (!action || !answer || !('sides' in answer)) return [];
   const own = commandsIn(store, first, last);
   const kept = own.filter(text => !isChoice(text));
-  const rivals = action.asks.length ? [[]] : rivalsOf(ctx, action, answer);
+  const hasRival = action.asks.length > 0 && !action.isTimeout && answer.reason !== 'proposer'; // that one will not be heard
+  const rivals = hasRival ? [[]] : rivalsOf(ctx, action, answer);
   const confirmed = [];
   const isSilenced = own.some(text => silencedBy(text));
-  for (const [ending, nodes] of candidatesOf(answer, shown, isSilenced, NEEDS_RIVAL.includes(lens.service))) {
+  const isFirst = Boolean(story?.isPosed || story?.planned?.().isOnStage); // a link may have only its author's other ending
+  const lacksOne = isFirst || (NEEDS_RIVAL.includes(lens.service) && shown === 'no'); // its first story may have chosen nothing
+  for (const [ending, nodes] of candidatesOf(answer, shown, isSilenced, lacksOne)) {
     const silences = nodes.map(id => silence(id, onService(ctx, lens.service)));
     for (const commands of rivals.map(rival => [...silences, ...rival])) {
       if ((await endingInCopy(ctx, action, [...kept, ...commands])) !== ending) continue;
@@ -66,8 +69,8 @@ export async function otherEndings(ctx, origin, shown) {
 
 /** The endings to show, each with the servers that nobody hears for it. A safe write survives again without one that has it.
  * @param {Survival} answer @param {string} shown @param {boolean} isSilenced whether the action is an other ending already
- * @param {boolean} needsRival @returns {['yes'|'no', string[]][]} */
-function candidatesOf({reason, sides}, shown, isSilenced, needsRival) {
+ * @param {boolean} lacksOne whether even so an ending may not have been seen @returns {['yes'|'no', string[]][]} */
+function candidatesOf({reason, sides}, shown, isSilenced, lacksOne) {
   const {holders, lacking, need} = sides;
   if (reason === 'leader' || reason === 'replaced' || !holders.length) return [];
   if (!isRace(sides))
@@ -77,8 +80,7 @@ function candidatesOf({reason, sides}, shown, isSilenced, needsRival) {
     ['no', holders],
     ['yes', lacking.slice(0, lacking.length - need + 1)],
   ];
-  if (isSilenced) return needsRival && shown === 'no' ? [keep] : []; // its first story may have chosen nothing
-  return [lose, keep].filter(([ending]) => ending !== shown);
+  return isSilenced && !lacksOne ? [] : [lose, keep].filter(([ending]) => ending !== shown);
 }
 
 /** The ways to bring in another value, through a server that is heard in every ending.

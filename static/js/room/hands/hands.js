@@ -199,10 +199,11 @@ export class Hands {
     return this.change(toggled(kept, {kind: 'timer', target: id, commands}));
   }
 
-  /** The logged actions before the moment on screen. */
+  /** The actions before the moment on screen. Those that lead up to a plan's experiment are in nobody's log. */
   get pastActions() {
-    const {store, playhead} = this.ctx;
-    return loggedActions(store).filter(({seq}) => seq < playhead.shown.seq);
+    const {store, playhead, story} = this.ctx;
+    const {before = []} = story?.planned?.() ?? {};
+    return [...before, ...loggedActions(store)].filter(({seq}) => seq < playhead.shown.seq);
   }
 
   /** The first and last event of each earlier action whose story has no result yet at the moment on screen. */

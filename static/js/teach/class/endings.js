@@ -39,6 +39,9 @@ export class Endings {
     this.predicting = predicting;
     /** Whether an action is being given again. Its marks come back for a moment, and no press may ask about them. */
     this.isRepeating = false;
+    const {ctx, model} = desk;
+    if (ctx.story)
+      ctx.story.planned = () => ({before: model.screen.experiment?.before ?? [], isOnStage: isAsPlanned(desk)});
   }
 
   /** The words of the press that plays the other ending, once the class has had the answer and its reason. A class of release

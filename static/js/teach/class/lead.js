@@ -285,7 +285,7 @@ export class LeadView {
       screen.kind === 'lobby' && !everybody.detour
         ? nothing
         : this.button('class.clicker.back', () => this.press('back'));
-    const words = (label === 'hands.other-ending' && this.predicting?.endings.offered) || label;
+    const words = this.predicting?.wordsFor(label) ?? label;
     const next = label
       ? this.button(words, () => this.press('next'), 'primary', label === 'class.story.coming')
       : html`<span class="k-no-next"></span>`; // or Back would grow under the finger

@@ -22,6 +22,9 @@ const OF_ENTRY = 'survives';
 /** A short name for a text of any length. @param {string} text */
 const digest = text => [...text].reduce((sum, char) => (Math.imul(sum, 31) + char.charCodeAt(0)) >>> 0, 0);
 
+/** @param {number} seq the event before its commands @param {number} time @param {string[]} commands sorted */
+const nameOfStory = (seq, time, commands) => `${seq} ${time} ${digest(commands.join('\n'))}`;
+
 /** The words that a class keeps. They are read without the picture, too. @param {Prediction} prediction @param {import('../../types.js').Ctx} ctx */
 export function wordsForClass(prediction, ctx) {
   const {i18n, lens} = ctx;
@@ -128,7 +131,17 @@ export class Predicting {
   get story() {
     const {playhead, store} = this.desk.ctx;
     const origin = playhead.roomPlayer?.origin;
-    return origin ? `${origin.since} ${origin.began} ${digest(commandsOf(store, origin).join('\n'))}` : '';
+    return origin ? nameOfStory(origin.since, origin.began, commandsOf(store, origin)) : '';
+  }
+
+  /** Whether the class has already had the vote about the marks that wait. They keep it. */
+  get hasVoted() {
+    const {ctx, model} = this.desk;
+    const {seq, time} = ctx.playhead.shown;
+    const story = nameOfStory(seq, time, this.marks.flatMap(mark => mark.commands).sort());
+    return model.lead.questions.some(
+      ({key, phase}) => key?.startsWith(`${this.scope}\n${story}\n`) && phase === 'revealed',
+    );
   }
 
   /** Our question about the room's story. It follows from the room and the class alone, so all devices agree.
@@ -184,6 +197,12 @@ export class Predicting {
   get hasNone() {
     const {origin} = this;
     return Boolean(origin && !this.prediction && !this.planned && !this.showsKnownAnswer(origin));
+  }
+
+  /** What the forward button says. @param {string} press its label */
+  wordsFor(press) {
+    if (press === 'class.predict.ask' && this.hasVoted) return 'class.predict.again';
+    return (press === 'hands.other-ending' && this.endings.offered) || press;
   }
 
   /** What the lead's own question begins as, where it is about a story. */

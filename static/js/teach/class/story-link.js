@@ -45,13 +45,9 @@ async function leadUpTo(store, log, own) {
 async function actionsOf({ctx: {store, lens, showing}, model}, origin) {
   const log = loggedActions(store).filter(it => it.origin);
   /** @type {LoggedAction} */
-  const own = log.find(it => it.origin?.since === origin.since) ?? {
-    seq: origin.since,
-    time: origin.began,
-    marks: [],
-    tab: [lens.service, showing.picture],
-    origin,
-  };
+  const unlogged = {seq: origin.since, time: origin.began, marks: [], tab: [lens.service, showing.picture]};
+  // Until the room has heard of the story, its own origin lacks what was arranged, and what that has interrupted.
+  const own = {...(log.find(it => it.origin?.since === origin.since) ?? unlogged), origin};
   const {experiment} = model.screen;
   if (!experiment) return leadUpTo(store, log, own);
   return [...[...experiment.before, ...log].filter(({seq}) => seq < own.seq), own];

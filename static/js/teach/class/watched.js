@@ -17,9 +17,10 @@ export class Watched {
   /** The title and link of the story on stage, or undefined without one. */
   get record() {
     const {ctx, model} = this.desk;
-    const {origin, isPreparing} = ctx.playhead.roomPlayer ?? {};
+    const {origin, isPreparing, beat} = ctx.playhead.roomPlayer ?? {};
     const isOfClass = !ctx.store.isPrivate && !model.everybody.plays && !model.everybody.waits;
-    if (!origin?.actions.length || isPreparing || !isOfClass || !ctx.store.event(origin.after)) return undefined;
+    if (!origin?.actions.length || isPreparing || !beat || !isOfClass || !ctx.store.event(origin.after))
+      return undefined;
     const story = `${model.everybody.plan?.at ?? 0} ${this.predicting.story}`;
     if (story !== this.current?.story) {
       const record = recordOfStory(this.desk, origin).catch(() => ({title: {}, link: ''})); // offline: the class goes on
