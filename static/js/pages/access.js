@@ -10,8 +10,9 @@ import {makeSheet} from '../core/sheet.js';
 
 /** @type {Promise<HTMLDialogElement>|null} */ let sheet = null;
 
-/** Opens the settings on any page. It fetches its own words and styles. @param {I18n} i18n */
-export async function openAccessSettings(i18n) {
+/** Opens the settings on any page. It fetches its own words and styles. @param {I18n} i18n
+ * @param {boolean} [hasExperiments] whether to say how one is posed */
+export async function openAccessSettings(i18n, hasExperiments) {
   sheet ??= makeSheet('sheet access', ['sheets']).catch(error => {
     sheet = null;
     throw error;
@@ -21,6 +22,7 @@ export async function openAccessSettings(i18n) {
   const close = button('quiet plain', () => dialog.close(), ['✕'], {'aria-label': t('access.close')});
   dialog.setAttribute('aria-label', t('access.title'));
   dialog.replaceChildren(h('header', {}, [h('h2', {}, [t('access.title')]), close]), ...settings(i18n));
+  if (hasExperiments) dialog.append(h('p', {class: 'lead'}, [t('access.experiment')]));
   openDialog(dialog);
 }
 
@@ -38,5 +40,6 @@ function settings({t}) {
     h('fieldset', {}, [h('legend', {}, [t('access.level')]), ...levels]),
     choice({type: 'checkbox', checked: hasSingleKeys(), onchange}, 'access.keys'),
     h('p', {class: 'lead'}, [t('access.situation')]),
+    h('p', {class: 'lead'}, [t('access.mode')]),
   ];
 }

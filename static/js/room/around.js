@@ -114,6 +114,9 @@ function placeOfKey({id, group}, key) {
  * @param {Ctx} ctx @param {KeyboardEvent} e */
 const isArrowOfStory = ({layers, playhead}, e) => !e.shiftKey && layers.isQuiet && Boolean(playhead.player?.beat);
 
+/** A screen reader reads on with these keys, and the quiet view shows no speed. @param {Ctx} ctx @param {string} key */
+const isArrowOfReader = ({layers}, key) => layers.isFolded && ['ArrowUp', 'ArrowDown'].includes(key);
+
 /** @type {Record<string, string>} */
 const STORY_ARROWS = {ArrowLeft: 'story.back', ArrowRight: 'story.go'};
 
@@ -122,7 +125,7 @@ function onKey(ctx, e) {
   const key = keyOf(e);
   if (isShellOpen() && /^[a-z]$/i.test(key) && isShortcut(e, AT_FIGURE_OR_PANEL)) return byId('z-line').focus(); // and is typed there
   const action = (isArrowOfStory(ctx, e) && ctx.actions.get(STORY_ARROWS[e.key])) || ctx.actions.forKey(e);
-  if (!action || !isShortcut(e, placeOfKey(action, key))) return;
+  if (!action || isArrowOfReader(ctx, key) || !isShortcut(e, placeOfKey(action, key))) return;
   if (e.key === 'Enter' && ctx.actions.enabled(action.id) !== true) return; // a screen reader sends it from any text
   e.preventDefault();
   ctx.actions.run(action.id, action.id === 'page.select' ? key : undefined);
@@ -190,7 +193,7 @@ function dialogs(stage, ctx) {
         .catch(() => ctx.actions.notice(ctx.i18n.t('actions.why.offline'))),
     access: () =>
       import('../pages/access.js')
-        .then(m => m.openAccessSettings(ctx.i18n))
+        .then(m => m.openAccessSettings(ctx.i18n, Boolean(ctx.hands && ctx.layers.isFolded)))
         .catch(() => ctx.actions.notice(ctx.i18n.t('actions.why.offline'))),
     help: () => help(made => made.toggle()),
     exports: (/** @type {any[]} */ ...how) => sheet(made => made.open(...how)),

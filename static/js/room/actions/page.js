@@ -2,6 +2,8 @@
 
 import {failAsOffline} from '../../core/refused.js';
 import {addressWithCode, isHere} from '../../core/server.js';
+import {flyingMessages} from '../../figure/stage/model.js';
+import {isCopyOf} from '../../figure/stage/touchable.js';
 import {members, message} from './common.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
@@ -21,6 +23,14 @@ const select = {
   },
 };
 
+/** The messages of the protocol on stage. Where a mark hits all copies of one, they count once. @param {Ctx} ctx */
+function messagesOnStage(ctx) {
+  const {view} = ctx.playhead.shown;
+  const all = view ? flyingMessages(ctx, view) : [];
+  if (!ctx.hands?.collectsMarks) return all;
+  return all.filter(m => !all.some(other => other.id < m.id && isCopyOf(ctx, m, other)));
+}
+
 const nextMessage = {
   id: 'page.message',
   label: 'actions.next-message',
@@ -28,12 +38,11 @@ const nextMessage = {
   keys: ['m', 'M'],
   group: 'page',
   /** @param {Ctx} ctx @returns {true|string} */
-  enabled: ctx => (Object.keys(ctx.playhead.shown.view?.messages ?? {}).length ? true : 'actions.why.no-message'),
-  /** The next message in flight becomes the selected one. @param {Ctx} ctx */
+  enabled: ctx => (messagesOnStage(ctx).length ? true : 'actions.why.no-message'),
+  /** The next message in flight becomes the selected one. In the quiet view, time stops as at a touch. @param {Ctx} ctx */
   run(ctx) {
-    const ids = Object.keys(ctx.playhead.shown.view?.messages ?? {})
-      .map(Number)
-      .sort((a, b) => a - b);
+    if (ctx.layers.isFolded && ctx.hands?.isOffered && ctx.hands.mode === 'running') ctx.actions.run('time.stop');
+    const ids = messagesOnStage(ctx).map(({id}) => id);
     const after = ids.find(id => id > ctx.selection.get().message) ?? ids[0] ?? 0;
     ctx.selection.set({message: after});
   },

@@ -3,7 +3,7 @@
 
 import {announce} from '../../core/announcer.js';
 import {describe, messageInWords} from '../../figure/stage/sentences.js';
-import {message} from './common.js';
+import {message, tellsStories} from './common.js';
 
 /** @typedef {import('../../types.js').Ctx} Ctx */
 
@@ -47,11 +47,25 @@ function focusNode({selection, layers}) {
   if (!layers.isCovering) /** @type {SVGElement|null} */ (figure)?.focus();
 }
 
+/** The stage takes the focus, so that Enter opens the selected message. @param {Ctx} ctx */
+function focusStage({i18n}) {
+  const stage = /** @type {HTMLElement} */ (document.getElementById('stage'));
+  Object.assign(stage, {role: 'group', ariaLabel: i18n.t('stage.aria')});
+  stage.focus({preventScroll: true});
+}
+
+/** Nothing in the quiet view shows that a chosen speed has switched stories off. @param {Ctx} ctx @param {string} id */
+const hasLostStories = (ctx, id) =>
+  ['time.slower', 'time.faster', 'time.toggle'].includes(id) &&
+  Boolean(ctx.hands && ctx.layers.isFolded && !ctx.story?.led) &&
+  !tellsStories(ctx);
+
 /** A focused button whose own name or state has changed says that itself. @param {Ctx} ctx @param {string} id */
 export function reportResult(ctx, id) {
-  if (id === 'page.message') document.getElementById('stage')?.focus({preventScroll: true}); // so that Enter opens it
+  if (id === 'page.message') focusStage(ctx);
   if (id === 'page.select') focusNode(ctx);
   else if (id === 'hands.undo') announce(ctx.i18n.t(ctx.hands?.collectsMarks ? 'hands.undone' : 'hands.undone.runs'));
   else if (MOVES.includes(id)) ctx.commentary?.tellPosition();
   else if (id in RESULTS && document.activeElement?.getAttribute('data-action') !== id) announce(RESULTS[id](ctx));
+  if (hasLostStories(ctx, id)) ctx.actions.notice(ctx.i18n.t('hands.untold'));
 }

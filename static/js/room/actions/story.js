@@ -2,6 +2,7 @@
 
 import {momentBefore} from '../../core/moments.js';
 import {branchOff, mayTry} from './common.js';
+import {hasChosenSpeed, returnToStories} from './time.js';
 
 /** @import {Ctx} from '../../types.js' */
 
@@ -93,13 +94,11 @@ export const storyActions = [
     ['g', 'G'],
     ctx => (ctx.story.led ? 'story.why.led' : true),
     ctx => {
-      ctx.story.paced = !ctx.playhead.wantsPace;
+      ctx.story.paced = !ctx.playhead.wantsPace || hasChosenSpeed(ctx);
       ctx.story.keep();
-      ctx.playhead.setPaced(ctx.story.paced);
-      if (!ctx.story.paced) ctx.playhead.roomPlayer?.cancel();
-      const usual = ctx.store.room.config.speed;
-      const wasChosen = ctx.playhead.following && ctx.playhead.mayDrive && ctx.playhead.speed !== usual;
-      if (ctx.story.paced && wasChosen) ctx.playhead.ask(usual);
+      if (ctx.story.paced) return returnToStories(ctx);
+      ctx.playhead.setPaced(false);
+      return void ctx.playhead.roomPlayer?.cancel();
     },
   ),
   playerAction('go', ['.', 'PageDown'], 'next'),

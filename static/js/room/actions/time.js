@@ -16,6 +16,15 @@ function nextSpeed(ctx, n) {
   return [...SPEEDS].reverse().find(s => s < now * 0.99) ?? SPEEDS[0];
 }
 
+/** @param {Ctx} ctx */
+export const hasChosenSpeed = ({playhead}) => playhead.mayDrive && !playhead.hasUsualSpeed;
+
+/** Gives up a speed that somebody has chosen, at which the room tells no stories. @param {Ctx} ctx */
+export async function returnToStories(ctx) {
+  ctx.playhead.setPaced(true);
+  if (hasChosenSpeed(ctx)) await ctx.playhead.ask(ctx.store.room.config.speed);
+}
+
 /** @param {Ctx} ctx @returns {true|string} */
 const mayGoBack = ctx =>
   ctx.playhead.shown.seq > Math.max(0, ctx.store.oldest - 1)
@@ -109,6 +118,7 @@ const startOver = {
     if (!tab && isLoneDriver(ctx))
       await carefully(ctx, options => ctx.connection.send({type: 'start-over', everybody: true, action, ...options}));
     else await takeCopy(ctx, {type: 'start-over', action});
+    if (ctx.layers.isFolded && ctx.story?.paced) await returnToStories(ctx);
     selection.set({node: '', message: 0});
     actions.notice(i18n.t(tab ? 'actions.done.start-over.pair' : 'actions.done.start-over'));
   },
@@ -160,10 +170,10 @@ export const timeActions = [
     ({playhead}) => (playhead.isAtNow ? 'actions.why.live' : true),
     p => p.follow(),
   ),
-  timeAction('slower', 'slower', '↓', ['ArrowDown', '-'], mayChangePace(-1), (p, ctx) =>
+  timeAction('slower', 'slower', '−', ['ArrowDown', '-'], mayChangePace(-1), (p, ctx) =>
     p.setSpeed(nextSpeed(ctx, -1)),
   ),
-  timeAction('faster', 'faster', '↑', ['ArrowUp', '+', '='], mayChangePace(1), (p, ctx) =>
+  timeAction('faster', 'faster', '+', ['ArrowUp', '+', '='], mayChangePace(1), (p, ctx) =>
     p.setSpeed(nextSpeed(ctx, 1)),
   ),
   resume,

@@ -36,6 +36,8 @@ class Controls {
     this.undo = control('quiet undo', 'hands.undo');
     this.share = button('quiet share', () => ctx.dialogs.exports());
     this.clean = control('button primary clean', 'branch.startOver');
+    /** The trail has the pace too, but only once a story runs. */
+    this.waits = button('button until-focused', () => this.toggleWaiting());
     this.bar = h('div', {class: 'hands'}, [this.pause, this.clean, this.clear, this.share]);
     this.hint = h('p', {class: 'hands-hint'});
     document.querySelector('header .top-right')?.append(this.undo);
@@ -75,6 +77,13 @@ class Controls {
     return actions.run(hands?.resumeAction || (hands?.isOffered ? 'time.stop' : 'time.toggle'));
   }
 
+  toggleWaiting() {
+    const {story, playhead} = this.ctx;
+    story?.changeSpeed(story.speed === 'wait' ? 'read' : 'wait');
+    playhead.roomPlayer?.paceChanged();
+    playhead.changed({all: true});
+  }
+
   /** @param {KeyboardEvent} e */
   onKey(e) {
     if (!isUndo(e) || document.querySelector('dialog[open]')) return;
@@ -90,13 +99,13 @@ class Controls {
     const isArranging = mode === 'arranging';
     if (this.hint.parentNode !== part.box) {
       part.caption?.foot.append(this.bar);
-      part.box.append(this.hint);
+      part.box.append(this.hint, this.waits);
     }
     stages.root.classList.toggle('is-stopped', isArranging);
     const focused = document.activeElement;
     const hasFocus = this.targets.root.contains(focused) || part.caption?.foot.contains(focused);
-    this.speech.draw();
     this.targets.draw(collectsMarks && hands.offersGoOn ? part.stage : undefined, isArranging);
+    this.speech.draw(this.targets.messageCount);
     this.drawButtons(mode);
     this.drawHint(part.stage, collectsMarks);
     if (hasFocus && (!focused?.isConnected || focused.closest('[hidden]'))) this.takeFocus();
@@ -112,7 +121,7 @@ class Controls {
    * @param {import('./mode.js').Mode} mode */
   drawButtons(mode) {
     const {hands, offersCleanStart} = this;
-    const {i18n, layers, playhead} = this.ctx;
+    const {i18n, layers, playhead, story} = this.ctx;
     const isShown = this.isOnDesk
       ? hands.isOffered
       : layers.isQuiet || mode === 'arranging' || playhead.player?.state.isBack;
@@ -120,6 +129,9 @@ class Controls {
     hide(this.bar, !isShown);
     replace(this.pause, name, () => [icon('pause'), h('span', {}, [name])]);
     set(this.pause, {'aria-label': name, 'aria-pressed': String(Boolean(hands.resumeAction))});
+    hide(this.waits, this.isOnDesk || !layers.isQuiet);
+    text(this.waits, i18n.t('hands.waits'));
+    set(this.waits, {'aria-pressed': String(story?.speed === 'wait')});
     hide(this.clean, !offersCleanStart);
     text(this.clean, i18n.t('hands.clean'));
     hide(this.clear, !hands.marks.length);

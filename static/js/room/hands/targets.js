@@ -18,6 +18,10 @@ export class Targets {
     /** @type {Map<string|number, HTMLElement>} */ this.buttons = new Map();
   }
 
+  get messageCount() {
+    return [...this.buttons.keys()].filter(id => typeof id === 'number').length;
+  }
+
   /** @param {Stage} [stage] none while time runs @param {boolean} [hasTimers] only after *Pause* or a first mark */
   draw(stage, hasTimers) {
     const targets =

@@ -20,9 +20,10 @@ export function mountHelp(ctx) {
     if (dialog.open) show();
   };
   const open = async () => {
-    await Promise.all(['help', 'pages'].map(texts => ctx.i18n.more(texts).catch(() => {}))); // offline, the keys are better than nothing
+    await Promise.all(['help', 'pages', 'access'].map(texts => ctx.i18n.more(texts).catch(() => {}))); // offline, the keys are better than nothing
     show();
     dialog.setAttribute('aria-label', ctx.i18n.t('help.title'));
+    dialog.setAttribute('aria-describedby', 'help-lead'); // without a description, Orca reads the whole sheet in one breath
     openDialog(dialog);
     dialog.scrollTop = 0;
   };
@@ -34,13 +35,13 @@ function sheet(ctx, close) {
   const {t} = ctx.i18n;
   return html`<header><h2>${t('help.title')}</h2>
       <button class="button small" @click=${close} aria-label=${t('panels.close')}>✕</button></header>
-    <p class="p-help-lead">${t('help.lead')}</p>
+    <p class="p-help-lead" id="help-lead">${t('help.lead')}</p>
     ${document.getElementById('invitations') ? html`<p>${t('help.deeper')}</p>` : nothing}
     <p><button type="button" class="button small" aria-haspopup="dialog" @click=${() => ctx.dialogs.access()}>${t('actions.access')}</button></p>
     ${otherPages(ctx)}${toNumbers(ctx)}
     <section aria-label=${t('help.picture')}><h3>${t('help.picture')}</h3>
       <dl class="p-grammar">${LEGEND.map(
-        ([key, drawing]) => html`<div><dt>${drawing}<b>${t(`help.${key}`)}</b></dt>
+        ([key, drawing]) => html`<div><dt>${drawing}<b>${t(`help.${key}`)}</b> </dt>
         <dd>${t(`help.${key}.text`)}</dd></div>`,
       )}</dl></section>
     ${kinds(ctx)}
@@ -49,7 +50,8 @@ function sheet(ctx, close) {
         .list()
         .filter(a => a.shortcut)
         .map(a => keyRow(a.shortcut ?? '', t(a.label)))}
-        ${EXTRA.map(([keys, label]) => keyRow(keys, t(label)))}</dl></section>
+        ${EXTRA.map(([keys, label]) => keyRow(keys, t(label)))}</dl>
+      <p>${t('access.mode')} ${ctx.hands && ctx.layers.isFolded ? t('access.experiment') : nothing}</p></section>
     <section aria-label=${t('help.pointer')}><h3>${t('help.pointer')}</h3>
       <ul class="p-pointer">${['click', 'menu', 'message', 'drag', 'past'].map(key => html`<li>${t(`help.pointer.${key}`)}</li>`)}</ul></section>`;
 }
@@ -60,7 +62,7 @@ function otherPages({i18n: {t}}) {
     .split(' ')
     .filter(Boolean)
     .map(page => page.split(/=(.*)/));
-  return html`<nav class="p-help-more" aria-label=${t('pages.nav')}>${pages.map(([name, address]) => html`<a href=${BASE + address}>${t(`pages.nav.${name}`)}</a>`)}</nav>`;
+  return html`<nav class="p-help-more" aria-label=${t('pages.nav')}>${pages.map(([name, address]) => html`<a href=${BASE + address}>${t(`pages.nav.${name}`)}</a> `)}</nav>`;
 }
 
 /** Where a quorum store runs, its numbers can be tried out on it. @param {Ctx} ctx */
@@ -99,6 +101,6 @@ const EXTRA = [
 
 /** @param {string} keys @param {string} words */
 function keyRow(keys, words) {
-  const caps = keys.split(' ').map(key => (key === '–' ? ' – ' : html`<kbd>${key}</kbd>`));
+  const caps = keys.split(' ').map(key => (key === '–' ? ' – ' : html`<kbd>${key}</kbd> `));
   return html`<div><dt>${caps}</dt><dd>${words}</dd></div>`;
 }

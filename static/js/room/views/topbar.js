@@ -59,7 +59,7 @@ export class TopBar {
     this.startOver = offer('quiet start-over', 'branch.startOver', [icon('undo'), h('span')]);
     this.skip = h('a', {class: 'button until-focused', href: '#stage', onclick: skipToStage});
     this.skipOn = h('a', {class: 'button until-focused', href: '#invitations', onclick: skipToActions});
-    this.access = button('button until-focused', () => ctx.dialogs.access(), [], {'aria-haspopup': 'dialog'});
+    this.access = button('button until-focused', () => ctx.dialogs.access()); // with aria-haspopup, Orca would arrive in focus mode
     const offers = h('div', {class: 'top-offers'}, [this.pair, this.tabs.variant]);
     const left = h('div', {class: 'top-left', 'data-keys': true}, [this.tabs.root, offers, this.title, this.about]);
     root.prepend(this.skip, this.skipOn, this.access, this.ownNews);

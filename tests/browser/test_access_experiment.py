@@ -1,0 +1,125 @@
+"""A newcomer with a screen reader poses an experiment in the live room."""
+
+import re
+
+import pytest
+from playwright.sync_api import Locator, Page, expect
+
+from app.texts import catalogue
+from tests.browser.hands import STEP_PACE, Hands
+from tests.browser.held import CONTEXT
+from tests.browser.pages import QUIET
+from tests.browser.spoken import LISTENING, spoken, wait_to_hear
+
+TEXTS = catalogue("en", "hands")
+QUESTION = "What if “store x=8” reaches only n2, and n3 crashes?"
+IS_OFFERED = f"wanted => {CONTEXT}.hands.isOffered === wanted"
+
+
+@pytest.fixture
+def enter(open_page):
+    def enter(script: str = "") -> Hands:
+        hands = Hands(
+            open_page("/live?show=raft", (1366, 640), script=QUIET + LISTENING + script, motion="reduce")
+        )
+        hands.start_over()
+        return hands
+
+    return enter
+
+
+def tab_and_enter(page: Page, target: Locator, key: str = "Tab") -> None:
+    expect(target).to_be_visible()
+    for _ in range(25):
+        if target.evaluate("it => it === document.activeElement"):
+            return page.keyboard.press("Enter")
+        page.keyboard.press(key)
+    raise AssertionError(f"{key} does not reach {target}")
+
+
+def choose(page: Page, action: str) -> None:
+    page.locator(f'[role="menu"] [data-action="{action}"]').press("Enter")
+
+
+def hear_the_answer(hands: Hands) -> None:
+    wait_to_hear(hands.page, QUESTION)
+    hands.next.press("Enter")
+    hands.begun()
+    wait_to_hear(hands.page, "Playing.")
+    wait_to_hear(hands.page, hands.story()[-1])
+    wait_to_hear(hands.page, "The forward button now offers: What if nobody hears")
+    expect(hands.page.locator(".hands .share")).to_be_visible()
+
+
+def test_tab_and_enter_pose_an_experiment(enter):
+    hands = enter()
+    page = hands.page
+    hands.pause.focus()
+    waits = page.get_by_role("button", name=TEXTS["hands.waits"])
+    tab_and_enter(page, waits)
+    expect(waits).to_have_attribute("aria-pressed", "true")
+    expect(waits).to_be_in_viewport(ratio=1)
+    tab_and_enter(page, page.get_by_role("button", name="Write a value"))
+    hands.stop_at("store x")
+    wait_to_hear(page, hands.caption.text_content() or "")
+    wait_to_hear(page, TEXTS["hands.rests.messages"])
+    for link in ("→ n5", "→ n4", "→ n1"):
+        tab_and_enter(page, hands.message(f"store x=8” n3 {link}"), "Shift+Tab")
+    tab_and_enter(page, page.locator('.node[data-node="n3"]'), "Shift+Tab")
+    page.get_by_role("menuitem", name="Crash").first.press("Enter")
+    hear_the_answer(hands)
+
+
+def test_m_and_the_menu_pose_the_same_experiment_after_reading_with_the_arrows(enter):
+    hands = enter(STEP_PACE)
+    page = hands.page
+    for key in ("ArrowDown", "ArrowDown", "ArrowUp"):
+        page.keyboard.press(key)
+    assert page.evaluate(IS_OFFERED, True)
+    hands.press("write")
+    hands.stop_at("store x")
+    left = {"n1", "n4", "n5"}
+    for _ in range(20):
+        page.keyboard.press("m")
+        chosen = page.evaluate(f"{CONTEXT}.playhead.shown.view.messages[{CONTEXT}.selection.get().message]")
+        assert chosen["service"] == "raft"
+        expect(page.locator(":focus")).to_have_accessible_name("The cluster")
+        if chosen["dst"] in left and chosen["fields"].get("entries"):
+            left.remove(chosen["dst"])
+            page.keyboard.press("Enter")
+            choose(page, "message.drop")
+        if not left:
+            break
+    page.get_by_role("button", name="Crash the leader", exact=True).press("Enter")
+    hear_the_answer(hands)
+
+
+def test_a_chosen_speed_says_what_it_costs_and_can_be_given_up(enter):
+    page = enter().page
+    for way_back in (lambda: page.keyboard.press("g"), page.locator(".start-over").click):
+        page.keyboard.press("-")
+        page.wait_for_function(IS_OFFERED, arg=False)
+        wait_to_hear(page, TEXTS["hands.untold"])
+        way_back()
+        page.wait_for_function(IS_OFFERED, arg=True)
+
+
+def test_a_request_in_a_pause_says_that_time_goes_on(enter):
+    hands = enter()
+    hands.pause.press("Enter")
+    wait_to_hear(hands.page, TEXTS["hands.stopped"])
+    assert "Playing." not in " ".join(spoken(hands.page))
+    hands.press("write")
+    wait_to_hear(hands.page, "Playing.")
+
+
+def test_the_help_keeps_its_words_apart_and_tells_the_way(enter):
+    page = enter().page
+    expect(page.get_by_role("button", name="Screen reader and keys")).not_to_have_attribute(
+        "aria-haspopup", "dialog"
+    )
+    page.keyboard.press("?")
+    sheet = page.locator("dialog.p-help")
+    expect(sheet).to_have_accessible_description(re.compile("^This is the real protocol"))
+    for words in ("Lessons ZooKeeper course", "M Next message", "Ctrl Z Undo", TEXTS["hands.waits"]):
+        expect(sheet).to_contain_text(words)
