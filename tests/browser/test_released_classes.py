@@ -95,3 +95,13 @@ def test_an_experiment_goes_on_to_its_answer(lead, name, answer):
         lead.wait_for_timeout(500)
     expect(right).to_contain_text(answer)
     expect(wall.locator(".node.crashed")).to_have_attribute("data-node", "n3")
+
+
+@pytest.mark.parametrize("name", ["watched-both-endings"])
+def test_a_class_at_its_other_ending_goes_on_to_the_next_part(lead):
+    expect(lead.locator(".node.crashed")).to_have_attribute("data-node", "n3")
+    expect(lead.locator(".node.leads:not(.crashed)")).to_have_attribute("data-node", "n5")
+    expect(lead.locator(".k-next .primary")).to_have_text("Next part")
+    lead.keyboard.press("PageDown")
+    expect(lead.locator(".node.crashed")).to_have_count(0)
+    expect(lead.get_by_text("The end").locator("visible=true").first).to_be_visible()

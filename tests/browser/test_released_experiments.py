@@ -42,8 +42,15 @@ ENDINGS = {
     "znodes": "notifies c3",
     "nwr": "bill=42 failed",
     "nwr-stale-read": "read is stale",
+    "raft-patient": "x=8 survives",
+    "raft-unheard": "x=8 survives",
+    "raft-retry": "x=8 is applied only once",
+    "zab-unheard": "/hello#1 is lost",
+    "multi-paxos-unheard": "x=8 is lost",
+    "paxos-unheard": "So n5 proposes green",
+    "2pc-retry": "The transfer is complete",
 }
-"""What the stories of 1.3.0's links say. The wording may change, but not the outcome."""
+"""What the stories of the links since 1.3.0 say. The wording may change, but not the outcome."""
 READ_ON = """void (ctx.playhead.presented > (window.pressedAt ?? 0)
   && document.querySelector('.forward-button.awaited, .ask-first button')
   && (window.pressedAt = ctx.playhead.wall()) && ctx.actions.run('story.go'))"""

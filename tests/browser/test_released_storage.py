@@ -8,6 +8,7 @@ from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import OpenPage
 from tests.browser.shop import rest
+from tests.browser.test_review import A_DAY_LATER
 from tests.serving import Served
 from tests.sweeping import sampled
 
@@ -122,3 +123,11 @@ def test_a_guess_of_1_3_0_keeps_its_verdict(open_page, served, step, verdict):
         page.keyboard.press("ArrowRight")
         page.wait_for_selector('#card:is([data-phase="playing"], [data-phase="done"])')
     expect(page.locator(f".l-verdict.{verdict} .l-said")).to_be_visible()
+
+
+def test_the_wrong_guesses_of_1_4_0_come_back_for_a_review(open_page):
+    """One is a lesson's and one a topic's. A third guess was right."""
+    page = opened(open_page, sample("1.4.0"), "/healthz")
+    page.evaluate(A_DAY_LATER)
+    page.goto(page.url.replace("/healthz", "/"))
+    expect(page.locator(".review-card")).to_contain_text("2 questions that you got wrong")

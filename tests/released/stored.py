@@ -16,6 +16,7 @@ DAYS = {
     "e7eb4c04": datetime(2026, 12, 31, 19, 46, tzinfo=UTC),
     "1.2.0": datetime(2027, 1, 3, 9, 37, tzinfo=UTC),
     "1.3.0": datetime(2027, 1, 4, 21, 0, tzinfo=UTC),
+    "1.4.0": datetime(2027, 1, 5, 9, 40, tzinfo=UTC),
 }
 """When the server of each release stopped."""
 CLASSES = {
@@ -24,7 +25,11 @@ CLASSES = {
     for name, was in json.loads((HERE / f"classes-{release}.json").read_text(encoding="utf-8")).items()
 }
 """Classes that were held in a browser, by what they stood in when their server stopped."""
-EXPERIMENTS = json.loads((HERE / "experiments-1.3.0.json").read_text(encoding="utf-8"))
+EXPERIMENTS = {
+    name: was
+    for release in ("1.3.0", "1.4.0")
+    for name, was in json.loads((HERE / f"experiments-{release}.json").read_text(encoding="utf-8")).items()
+}
 """Links of every tab, shared before and after *Go on*. Each of the `actions` is an event and its commands."""
 
 

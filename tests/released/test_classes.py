@@ -3,6 +3,7 @@
 import pytest
 
 from tests.released.stored import CLASSES, serving_classes
+from tests.released.test_programs import lost
 from tests.teach.classes.held import Browser
 
 pytestmark = pytest.mark.ci
@@ -30,3 +31,12 @@ def test_a_student_comes_back_to_the_same_screen_and_the_teacher_has_all_votes(s
     lead.post(f"classes/{was['id']}/lead", 204, token=was["token"])
     answers = lead.http.get(f"/api/classes/{was['id']}/answers.json").json()
     assert [question["votes"] for question in answers["questions"]] == was["votes"]
+
+
+@pytest.mark.parametrize("name", ["watched-both-endings"])
+def test_a_phone_remembers_its_class_and_finds_what_it_has_watched(served, name):
+    was, student = CLASSES[name], Browser(served)
+    student.http.cookies.update(was["student"])
+    assert list(lost(was["seats"], student.http.get("/api/seats").json())) == []
+    mine = student.http.get(f"/api/classes/{was['id']}/mine").json()
+    assert list(lost(was["watched"], mine["experiments"])) == []

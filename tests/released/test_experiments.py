@@ -1,4 +1,4 @@
-"""The experiments that 1.3.0 has shared, and has stored in a plan, keep their runs, marks and screens.
+"""The experiments that releases have shared, and have stored in a plan, keep their runs, marks and screens.
 
 tests/browser/test_released_experiments.py plays them. The plan is in `classes-1.3.0.db.gz`.
 """

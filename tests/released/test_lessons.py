@@ -14,7 +14,7 @@ from tests.released.test_programs import lost
 
 UPLOADED = {
     release: json.loads(gzip.decompress((HERE / f"lessons-{release}.json.gz").read_bytes()))
-    for release in ("1.2.0", "1.3.0")
+    for release in ("1.2.0", "1.3.0", "1.4.0")
 }
 
 

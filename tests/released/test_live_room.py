@@ -3,14 +3,18 @@
 import json
 from base64 import b64decode
 from datetime import UTC, datetime
+from functools import partial
 
 import pytest
 
 from app.sim.grammar import parse
 from tests.released.stored import HERE, serving_sample
+from tests.released.test_programs import lost
+from tests.rooms.test_actions import Page
+from tests.zookeeper.live import eventually
 
 
-@pytest.fixture(params=["live-2aa89f96", "live-1.2.0", "live-1.3.0"])
+@pytest.fixture(params=["live-2aa89f96", "live-1.2.0", "live-1.3.0", "live-1.4.0"])
 def sample(request):
     return request.param
 
@@ -47,6 +51,21 @@ def test_a_visitor_goes_on_in_their_own_copy(served, stored):
     (own,) = (name for name, was in stored["branches"].items() if was["private"])
     with served.enter(resume={"branch": own, "seq": 0}) as visitor:
         assert visitor.ask("command", text="restart n2")["branch"] == own
+
+
+@pytest.mark.parametrize("sample", ["live-1.4.0"])
+@pytest.mark.parametrize(
+    ("who", "last_before"),
+    [("driver", "tell z1 zk-typed 'create /config/db primary' on zookeeper"), ("visitor", "crash n2")],
+)
+def test_a_tab_has_its_actions_and_undo_takes_back_exactly_one(served, stored, who, last_before):
+    was = stored["tabs"][who]
+    page = served.inside(partial(Page, served.hub.rooms["live"], was["tab"], drives=who == "driver"))
+    eventually(lambda: page.of("welcome"))
+    assert list(lost(was["actions"], page.actions)) == []
+    assert page.commands[-1] != last_before
+    served.inside(page.undo)
+    assert page.commands[-1] == last_before
 
 
 def test_a_key_gets_another_n_on_the_stored_cluster(served):
