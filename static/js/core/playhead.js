@@ -63,6 +63,8 @@ export class Playhead {
     this.isRead = false;
     /** The commands that the server has not answered yet. The picture shows whom they are for. @type {string[]} */
     this.pending = [];
+    /** How many stories are on their way that begin earlier than the room now stands. The picture waits for them. */
+    this.awaitedStories = 0;
     /** This page's arrangement, until the room has confirmed it. @type {import('./wire.js').Mark[]|null} */
     this.draft = null;
     /** Set by a room's hands. @type {(marks: import('./wire.js').Mark[]) => boolean} */
@@ -263,7 +265,8 @@ export class Playhead {
    * @param {number} seq the event that it has become */
   cutTo(seq) {
     this.arriving = false;
-    if (this.following && !this.directed) this.time = Math.max(this.time, this.store.event(seq)?.time ?? 0);
+    if (this.following && !this.directed && !this.awaitedStories)
+      this.time = Math.max(this.time, this.store.event(seq)?.time ?? 0);
     this.changed({hand: true});
   }
 
@@ -402,6 +405,7 @@ export class Playhead {
       this.time = timeInGlide(this.glide, wall);
       if (this.time === this.glide.to) this.glide = null;
     } else if (this.following) {
+      if (this.awaitedStories) return;
       if (!this.clock.playing && this.time >= this.store.now) this.arriving = false;
       if (this.reduced() && !this.clock.playing) this.time = this.store.now;
       else this.moveWithRoom(wall, dt);

@@ -149,8 +149,9 @@ export class Commentary {
   }
 
   /** Says what one's own command did. @param {number} last its last event
-   * @param {boolean} [hasStory] whether a story follows, whose first beat says what was requested */
-  tellCommand(last, hasStory = false) {
+   * @param {boolean} [hasStory] whether a story follows, whose first beat says what was requested
+   * @param {boolean} [isTimed] whether it is a fault that the story tells in its turn, after the request */
+  tellCommand(last, hasStory = false, isTimed = false) {
     const recent = this.ctx.store.range(Math.max(1, last - MOST_EVENTS), last);
     const [command, ...all] = recent.slice(recent.findLastIndex(event => event.kind === 'command'));
     if (command?.kind !== 'command' || isReportedElsewhere(commandOf(command))) return;
@@ -159,7 +160,7 @@ export class Commentary {
     const event = faults[0] ?? effects.find(({why}) => why.length) ?? effects[0];
     this.isDisturbed = true;
     for (const told of event ? [event, ...faults] : []) this.own.add(told);
-    this.awaitsOpening = hasStory && event?.kind === 'request';
+    this.awaitsOpening = hasStory && (isTimed || event?.kind === 'request');
     if (!this.awaitsOpening) this.tell(this.sentence(event ?? command), 'result');
   }
 

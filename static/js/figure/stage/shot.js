@@ -104,7 +104,7 @@ function framing(ctx, shown, before) {
     ...{message: beat?.message ?? 0, wordsOthers: true, client: beat?.client ?? '', txn: beat?.txn ?? ''},
     cells: beat?.cells,
     isArranging: Boolean(ctx.playhead?.arrangement || ctx.hands?.mode === 'arranging'),
-    lost: beat?.params?.lostIds,
+    lost: lostIn(ctx, beat),
     early: beat?.params?.earlyIds,
   };
   if (!(ctx.layers ?? ctx).isQuiet)
@@ -123,6 +123,13 @@ function framing(ctx, shown, before) {
   return isImprovised(ctx) && quiet.board !== 'brief' && !shown.view?.network.manual
     ? improvised(quiet, ctx.lens)
     : quiet;
+}
+
+/** The messages whose loss a sentence tells. The sentence stays while the next beat sets out, but that picture is no longer
+ * about them. @param {Ctx} ctx @param {import('../story/types.js').Narration} [narration] @returns {number[]|undefined} */
+function lostIn({playhead, lens}, narration) {
+  const coming = playhead?.directed && playhead.player?.beat?.narrations?.[lens.service];
+  return coming && coming.from > playhead.time ? undefined : narration?.params?.lostIds;
 }
 
 /** Whether a class follows a lesson or a scenario. @param {Ctx} ctx */
@@ -227,7 +234,7 @@ function quietParts(ctx, {view, time = 0, playing}, beat, before) {
   const answered = slots?.names.flatMap(([name, at]) => (at <= time ? [name] : [])) ?? [];
   const names = view && slots?.label === COPIES ? holders(answered, slots.node, beat.client, view, lens) : answered;
   return {
-    ...{isQuiet: true, board, wordsOthers: isManual || Boolean(beat.params?.lostIds), restsAt},
+    ...{isQuiet: true, board, wordsOthers: isManual || Boolean(lostIn(ctx, beat)), restsAt},
     isFreeText: Boolean(beat.event || beat.about || lens.isUnconcluded || lens.hidesCounts), // a prediction can depend on any
     isBoardAside: !beat.board,
     leavesLead: isBrief && beat.board && (lens.isLeaderless || (isWrite && leaders(view, lens).length < 2)),

@@ -89,14 +89,29 @@ export async function experiment(ctx, texts, {hasWaited, isUntimed, after, butto
   if (before.length) more.before = before;
   if (also.length) more.also = also;
   if (after) more.after = /** @type {typeof after} */ (sending);
-  const done = await send(ctx, text, {...more, ...(loading && {hold: true, ahead: horizonOf(ctx)})}, at);
+  const release = holdPicture(ctx, Boolean(after && loading));
+  const sent = send(ctx, text, {...more, ...(loading && {hold: true, ahead: horizonOf(ctx)})}, at);
+  sent.catch(release);
+  const done = await sent;
   const setup = after && done.before;
   /** @type {[number, number]} */ const events = [
     (setup ? done.first : (done.before?.[0] ?? done.first)) ?? 1,
     done.seq,
   ];
-  tell(ctx, loading, {...done, ...story, events, setup}, isAimed && !isUntimed ? seen : undefined, hasWaited);
+  const aim = isAimed && !isUntimed ? seen : undefined;
+  tell(ctx, loading, {...done, ...story, events, setup}, aim, hasWaited)?.finally(release);
   return done;
+}
+
+/** The room skips to a timed fault, but its story begins with the request. A picture that followed the room would show the fault
+ * first. @param {Ctx} ctx @param {boolean} isNeeded @returns {() => void} lets it go on */
+function holdPicture({playhead}, isNeeded) {
+  if (!isNeeded) return () => {};
+  playhead.awaitedStories++;
+  return () => {
+    playhead.awaitedStories--;
+    playhead.changed({time: true});
+  };
 }
 
 /** Gives an arrangement's commands as one action, at exactly the moment on screen.
@@ -124,7 +139,7 @@ function claimPlayer(ctx) {
  * @param {Ctx} ctx @param {ReturnType<typeof claimPlayer>} loading @param {Commands} commands @param {At} [seen] */
 function tell({connection}, loading, commands, seen, hasWaited = false) {
   const {events, branch} = commands;
-  loading?.then(
+  return loading?.then(
     async player => {
       await player.playAction(commands, seen, hasWaited);
       focusStory();
@@ -185,13 +200,15 @@ export function tellsStories(ctx) {
 async function send(ctx, text, more, at) {
   const {playhead} = ctx;
   const seen = !at && playhead.directed ? {seen: seenMoment(ctx)} : {};
-  const pending = [...(more.before ?? []), text].map(it => playhead.addPending(it));
+  const pending = [...(more.before ?? []), ...(more.after && more.before ? [] : [text])].map(it =>
+    playhead.addPending(it),
+  );
   try {
     const give = (options = {}) => ctx.connection.command(text, at, {...more, ...seen, ...options});
     const done = await (at ? carefully(ctx, give) : give());
     playhead.cutTo(done.seq);
     const hasStory = more.hold && !ctx.story?.events && (playhead.playing || ctx.story?.hasMoves);
-    ctx.commentary?.tellCommand(done.seq, Boolean(hasStory));
+    ctx.commentary?.tellCommand(done.seq, Boolean(hasStory), Boolean(more.after));
     if (at && !more.also && hasExperiments(ctx) && !actsForClass(ctx)) tellOfBranch(ctx, at.branch).catch(() => {}); // the command counts without it
     const client = text.split(' ')[1];
     if (done.answered === 0) ctx.actions.notice(ctx.i18n.t('actions.no-answer', {client}));
