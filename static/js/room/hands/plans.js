@@ -14,6 +14,13 @@ const OF_NETWORK = ['partition', 'cut', 'mend', 'heal'];
 /** @param {string[]} commands */
 const networkVerbs = commands => OF_NETWORK.filter(verb => commands.some(it => it.split(' ')[0] === verb));
 
+/** Whether most other machines of its picture stand to its right. @param {Element} figure */
+function isOnLeft(figure) {
+  const {right} = (figure.querySelector('.body') ?? figure).getBoundingClientRect();
+  const discs = [...(figure.closest('svg')?.querySelectorAll('.node .body') ?? [])];
+  return 2 * discs.filter(it => it.getBoundingClientRect().left > right).length >= discs.length;
+}
+
 class Plans {
   /** @param {Ctx} ctx @param {Stages} stages */
   constructor(ctx, stages) {
@@ -83,6 +90,7 @@ class Plans {
       outlines.set(disc, outline);
       unused.delete(disc);
       outline.classList.toggle('is-tagged', figure.querySelector('.stake-tag') !== null);
+      outline.classList.toggle('is-left', isOnLeft(figure));
       text(outline.firstChild, ctx.i18n.t(`hands.plan.${verb}`));
       const box = {left: left - frame.left, top: top - frame.top, width, height};
       for (const [name, px] of Object.entries(box)) outline.style.setProperty(name, `${px}px`);
