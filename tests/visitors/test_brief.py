@@ -4,6 +4,7 @@ from itertools import product
 
 import pytest
 
+from tests.judge.test_hands import live_room
 from tests.sweeping import sampled
 from tests.visitors.test_settling import check, live
 from tests.visitors.visitors import browsing
@@ -89,3 +90,16 @@ def test_the_loser_of_a_duel_is_told_why_it_gives_up(browser):
     it.do("duel")
     assert it.beats[1] == "beat.paxos.gives-up"
     check(it)
+
+
+def test_a_loser_that_tries_again_is_told_why_too(browser):
+    reasons = set()
+    for seed in range(5):
+        it = live(browser, "paxos", live_room(seed=seed))
+        it.visitor.look_for(2)
+        it.do("duel")
+        told = {"beat.paxos.gives-up", "beat.paxos.chosen.binds", "beat.paxos.adopt"} & set(it.beats)
+        assert told, it.visitor.said
+        reasons |= told
+        check(it)
+    assert "beat.paxos.chosen.binds" in reasons

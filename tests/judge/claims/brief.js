@@ -60,6 +60,11 @@ export const BRIEF = {
     'another has accepted it': past.began.all.some(({s}) => s.accepted?.value === value),
     'it proposes its own': past.began.state(node).value === own && past.began.state(node).wanted === own,
   }),
+  'paxos.chosen.binds': ({value, need, loser, wanted}, pic, past) => ({
+    'a majority has accepted it': pic.count(s => s.accepted?.value === value) >= need,
+    'the loser wanted another': past.began.state(loser).wanted === wanted && wanted !== value,
+    'nobody learns that one': !pic.count(s => s.learned === wanted && s.accepted?.value === wanted),
+  }),
   'paxos.gives-up': ({node, value, ballot, higher}, pic, past) => ({
     'that ballot is promised': past.began.all.some(({s}) => equal(s.promised, higher)),
     'its own is lower': equal(past.began.state(node).ballot, ballot) && (ballot.round - higher.round || ballot.node.localeCompare(higher.node)) < 0,

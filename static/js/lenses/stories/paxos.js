@@ -196,6 +196,17 @@ function givingUp(run, chosen) {
     : [];
 }
 
+/** The rival that still tries for another value when one is chosen. A seeded bug or an erased disk could let it succeed.
+ * @param {Run} run @param {Applied} chosen */
+function loserAt(run, {time, data}) {
+  const scene = run.sceneAt(time);
+  const {mutant, laws} = scene.lens.described;
+  if (mutant || laws.some(law => scene.view.laws[law])) return undefined;
+  const isTrying = (/** @type {any} */ s) => s.phase !== 'idle' && decreeOf(s.ballot) === decreeOf(data.ballot);
+  const loser = scene.up.find(id => isTrying(scene.state(id)) && (scene.state(id).wanted ?? data.value) !== data.value);
+  return loser && loser !== data.ballot.node ? {loser, wanted: scene.state(loser).wanted} : undefined;
+}
+
 /** Whether a server knows what a ballot's instance has chosen. @param {Run['before']} scene @param {any} ballot */
 const wasLearned = (scene, ballot) =>
   scene.members.map(id => scene.state(id)).some(s => s.learned && decreeOf(s.promised) === decreeOf(ballot));
@@ -236,12 +247,15 @@ function ballot(run, own, chosen, isDuel) {
   const isLong = isDuel && (report.length > 1 || run.by(node, 'prepare').length > 1);
   const brief = isDuel || !picked ? [] : briefPhaseOne(run, picked, promised);
   const yielded = isDuel && chosen ? givingUp(run, chosen) : [];
+  const bound = isDuel && chosen && !yielded.length && !report.length ? loserAt(run, chosen) : undefined;
   const isOverruled = picked?.rule === 'adopt' && requestIn(run) && wasLearned(run.before, ballot);
-  const isLeftToResult = run.isConcluded && (brief.length > 0 || isOverruled || (isLong && chosen?.time === run.end));
+  const isLeftToResult =
+    run.isConcluded && !bound && (brief.length > 0 || isOverruled || (isLong && chosen?.time === run.end));
   // Only an earlier story has said that this instance is new, so its value could seem to replace a final one.
   const isResumed = decreeOf(ballot) > 0 && picked?.rule !== 'adopt' && !isNewInstance(run.before, ballot);
   const result = {value: chosen?.data.value, need, of: chosen?.data.of, ...(isResumed && {isResumed})};
   const txn = `${decreeOf(ballot)} ${node}`; // the board stays with this ballot, whatever a rival begins meanwhile
+  const chosenKey = bound ? 'paxos.chosen.binds' : 'paxos.chosen';
   const steps = [
     ...(own ? preparing(run, own, isDuel, promised) : []),
     ...yielded,
@@ -256,7 +270,7 @@ function ballot(run, own, chosen, isDuel) {
   ];
   return [
     ...(brief.length ? brief : steps),
-    ...cue(isLeftToResult ? undefined : chosen, 'chosen', 'paxos.chosen', result, {slots}),
+    ...cue(isLeftToResult ? undefined : chosen, 'chosen', chosenKey, {...result, ...bound}, {slots}),
   ].map(one => ({...one, txn}));
 }
 
