@@ -131,4 +131,4 @@ def test_silence_leaves_one_ending(ask, service):
         commands, _ = arrangement(service, names, 1, "crash")
         asked = ask(line, [*commands, f"drop every * {names[unheard]} -> * on {service}"])
         assert asked["truth"] == truth
-        assert f"Nobody hears {names[unheard]}." in asked["words"]["kept"]
+        assert f"if nobody hears {names[unheard]}?" in asked["words"]["kept"]

@@ -439,8 +439,8 @@ def test_a_question_says_that_the_coordinator_has_restarted(ask):
     asked = ask(line, ["restart n1"])
     assert (
         asked["words"]["kept"] == "n1 has just restarted. n1 has no commit on its disk. "
-        "How will this transfer end, if participants ask only the coordinator? "
-        "A retry does not count."
+        "How will this transfer end for the participants, if they ask only the coordinator? "
+        "Assume no further repair or retry."
     )
     assert asked["truth"] == "abort"
 

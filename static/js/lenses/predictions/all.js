@@ -13,7 +13,7 @@ export const SHIPPED = {commit, led, paxos, quorum, raft, zookeeper};
 export function predictionOf(experiment) {
   const {mishaps, timers, asks, faults} = experiment;
   const answer = experiment.lens.prediction && experiment.conclusions.answer?.(experiment);
-  if (answer) return 'sides' in answer ? survival(answer) : outcome(answer, experiment);
+  if (answer) return 'sides' in answer ? survival(answer, experiment.after.unheard) : outcome(answer, experiment);
   if (mishaps.length || timers.length) return null; // no other question is about single messages or timers
   if (![...asks, ...faults].some(event => isInPicture(event, experiment))) return null;
   return experiment.lens.prediction?.(experiment, SHIPPED) || null;
