@@ -1,7 +1,7 @@
 /** Asks a lens what can be predicted of an experiment. Only pages that ask such questions load this. */
 
-import {commit, outcome} from './commit.js';
-import {survival} from './entries.js';
+import {ofArrangement} from './arranged.js';
+import {commit} from './commit.js';
 import {led, raft, zookeeper} from './leaders.js';
 import {paxos} from './paxos.js';
 import {quorum} from './quorum.js';
@@ -12,8 +12,8 @@ export const SHIPPED = {commit, led, paxos, quorum, raft, zookeeper};
  * @returns {import('./cluster.js').Prediction|null} null where luck decides, or the lens has no questions */
 export function predictionOf(experiment) {
   const {mishaps, timers, asks, faults} = experiment;
-  const answer = experiment.lens.prediction && experiment.conclusions.answer?.(experiment);
-  if (answer) return 'sides' in answer ? survival(answer, experiment.after.unheard) : outcome(answer, experiment);
+  const answered = experiment.lens.prediction && ofArrangement(experiment);
+  if (answered) return answered;
   if (mishaps.length || timers.length) return null; // no other question is about single messages or timers
   if (![...asks, ...faults].some(event => isInPicture(event, experiment))) return null;
   return experiment.lens.prediction?.(experiment, SHIPPED) || null;

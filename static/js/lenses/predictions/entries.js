@@ -1,12 +1,13 @@
 /** The question whether a write survives. Its key is the experiment's answer (lenses/conclusions/answers). */
 
+import {nameOf} from '../conclusions/entries.js';
 import {given} from './cluster.js';
 
 /** Every such question has all three choices, or their number would tell the answer.
- * @param {import('../conclusions/answers/majorities.js').Survival} answer
+ * @param {{truth: string, reason: string, params: import('../../types.js').Fields}} answer
  * @param {string[]} unheard the question names them, because it has another answer without them
  * @returns {import('./cluster.js').Prediction} */
-export function survival({truth, reason, params}, unheard) {
+function askingOf({truth, reason, params}, unheard) {
   const isValue = 'value' in params;
   const silence = {isSilenced: unheard.length > 0, silenced: unheard.length ? unheard : ''};
   const asked = {key: 'survives', params: {...params, ...silence, isValue}, choices: ['yes', 'no', 'either'], truth};
@@ -15,3 +16,16 @@ export function survival({truth, reason, params}, unheard) {
   if (reason === 'replaced' || !params.node) return question;
   return given(question, reason.startsWith('winner') ? 'first' : isValue ? 'proposed' : 'led', params);
 }
+
+/** The question about the write that an experiment puts at stake, or null.
+ * @param {import('../../figure/story/experiment.js').Experiment} experiment */
+export function survival(experiment) {
+  const answer = experiment.conclusions.answer?.(experiment);
+  return answer && 'sides' in answer ? askingOf(answer, experiment.after.unheard) : null;
+}
+
+/** The same question with a custom lens's own answer.
+ * @param {import('../conclusions/entries.js').Entry} entry @param {string[]} nodes that it reaches
+ * @param {string} truth @param {string} reason */
+export const question = (entry, nodes, truth, reason, more = {}) =>
+  askingOf({truth, reason, params: {...entry, entry: nameOf(entry), nodes, ...more}}, []);

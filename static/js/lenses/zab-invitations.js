@@ -1,0 +1,3 @@
+/** The released name of ZAB's *Write, and crash the leader*, for custom lenses. */
+
+export {interruptProposal as interruptWrite} from './interruptions.js';
