@@ -4,6 +4,7 @@ import pytest
 
 from app.rooms import wire
 from app.sim.errors import Refused
+from tests.judge.test_hands import live_room
 from tests.visitors.arranger import Arranger
 from tests.visitors.test_arranging import asking
 from tests.visitors.test_stories import room_that_retries
@@ -174,3 +175,18 @@ def test_a_copy_is_refused_what_the_room_would_be(browser, later, commands):
     at = None if later is None else wire.At(branch, line.head, line.time + later)
     with pytest.raises(Refused):
         room.ask(it.visitor.viewer, wire.Ahead(1, ("raft",), 1_000, at=at, commands=commands))
+
+
+def test_a_rival_does_not_overtake_the_value_that_it_is_to_meet(browser):
+    for seed in range(8):
+        it = Arranger(browser, "paxos", room=live_room(seed=seed))
+        it.run("story.speed", "double")
+        it.do("interrupt-proposal")
+        endings = [it.beats[-1]]
+        while offer(it) and len(endings) < 4:
+            it.do(OTHER_ENDING)
+            endings.append(it.beats[-1])
+        assert sorted(endings) == [f"conclusion.answer.race.{key}" for key in ("kept", "lost", "open")], seed
+        assert not any("All nodes agree" in sentence for sentence in it.visitor.said), "of the moment between"
+        assert "delay" not in it.ask("title")
+        assert it.visitor.untrue == {}

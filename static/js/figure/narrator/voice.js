@@ -84,7 +84,8 @@ export class Voice {
     const narration = narrator.narrationOf(ctx.lens.service);
     const parts = narration && view && !loading && partsOfNarration(ctx, narration, view);
     const isHeld = ctx.store.transport.story?.holds && (narration || !roomPlayer?.beat) && !narrator.lacksPlayer;
-    const isComing = isHeld || roomPlayer?.isPreparing || (telling && floor.speech.kind === 'beat');
+    const isAskedFor = (telling || ctx.hands?.isRepeating) && floor.speech.kind === 'beat';
+    const isComing = isHeld || roomPlayer?.isPreparing || isAskedFor;
     if (!parts && !(following && isComing)) return false;
     floor.say({kind: 'beat', parts: parts || [], source: ''});
     floor.topic = narration && parts ? `${narration.from} ${narration.key} ${narration.event}` : '';

@@ -140,7 +140,7 @@ function clausesOf(view, commands) {
   if (commands.some(isOfPlayground)) return ofMove(view, commands);
   const unheard = commands.flatMap(text => silencedBy(text) || []);
   const isSaid = (/** @type {string} */ text) =>
-    !silencedBy(text) && !/^\w+ #|^delay ClientRequest /.test(text) && !messageIn(view, text);
+    !silencedBy(text) && !/^\w+ #|^delay (ClientRequest|Prepare) /.test(text) && !messageIn(view, text);
   const words = commands.filter(isSaid).map(text => text.replace(/ on [\w-]+$/, '').split(' '));
   const nodesOf = (/** @type {string} */ verb) => [...new Set(words.filter(it => it[0] === verb).map(it => it[1]))];
   const others = words.flatMap(it => {

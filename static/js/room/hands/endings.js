@@ -92,7 +92,9 @@ function rivalsOf(ctx, {after, lens}, {sides, params}) {
   if (lens.service === 'paxos') {
     const used = after.members.map(id => after.state(id).accepted?.value);
     const value = ['green', 'gold', 'purple'].find(it => it !== params.value && !used.includes(it));
-    return [[`tell ${server} propose ${value}${on}`]];
+    const proposal = `tell ${server} propose ${value}${on}`;
+    const later = sides.holders.filter(id => id !== server).map(id => `delay Prepare ${server} -> ${id}${on} 20ms`);
+    return [[proposal], [proposal, ...later]]; // its Prepare must not overtake the value on the way to a holder
   }
   const numbers = Object.keys(after.view.nodes).map(id => Number(/^c(\d+)$/.exec(id)?.[1] ?? 0));
   const client = `c${1 + Math.max(...numbers)}`;

@@ -71,6 +71,7 @@ function answer({before, after: scene, faults}) {
   const write = {value, entry: value, node, nodes: own.map(({id}) => id).sort()};
   const found = survivalOf(scene, members, write, isLed);
   const isChosen = reports.filter(it => isSameBallot(it.ballot, ballot)).length >= found.params.need;
+  if (!isChosen && isOvertaken(scene, value, write.nodes)) return null;
   const isOverridden = inFlight(scene, 'Accept').some(m => m.fields.value !== value);
   // Promises that another proposer has collected may be older than these reports.
   const isUnsure = isBusy(before) || isOverridden || outbid.length > 0;
@@ -79,6 +80,18 @@ function answer({before, after: scene, faults}) {
   if ((isUnsure && !isChosen) || !(faults.length || isRivalled)) return null;
   return isRivalled ? withProposer(found, next.node) : found;
 }
+
+/** Whether a higher Prepare happens to reach an acceptor just before the value does. That is luck, and no rule's doing.
+ * @param {Scene} scene @param {string} value @param {string[]} holders */
+const isOvertaken = (scene, value, holders) =>
+  inFlight(scene, 'Accept').some(
+    ({dst, fields, held}) =>
+      !held &&
+      fields.value === value &&
+      !holders.includes(dst) &&
+      compare(fields.ballot, scene.state(dst).promised) >= 0 &&
+      inFlight(scene, 'Prepare').some(m => m.dst === dst && compare(m.fields.ballot, fields.ballot) > 0),
+  );
 
 /** The only proposal that is under way or about to begin. @param {Scene} scene @returns {{node: string, value: string}|undefined} */
 function nextProposal(scene) {
