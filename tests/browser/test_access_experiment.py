@@ -1,6 +1,7 @@
 """A newcomer with a screen reader poses an experiment in the live room."""
 
 import re
+from urllib.request import urlopen
 
 import pytest
 from playwright.sync_api import Locator, Page, expect
@@ -10,6 +11,9 @@ from tests.browser.hands import STEP_PACE, Hands
 from tests.browser.held import CONTEXT
 from tests.browser.pages import QUIET
 from tests.browser.spoken import LISTENING, spoken, wait_to_hear
+from tests.browser.test_link_order import OTHER_ENDING
+from tests.browser.test_released_experiments import read_until
+from tests.released.stored import EXPERIMENTS
 
 TEXTS = catalogue("en", "hands")
 QUESTION = "What if “store x=8” reaches only n2, and n3 crashes?"
@@ -123,3 +127,78 @@ def test_the_help_keeps_its_words_apart_and_tells_the_way(enter):
     expect(sheet).to_have_accessible_description(re.compile("^This is the real protocol"))
     for words in ("Lessons ZooKeeper course", "M Next message", "Ctrl Z Undo", TEXTS["hands.waits"]):
         expect(sheet).to_contain_text(words)
+
+
+def hear_the_situation(page: Page) -> str:
+    page.evaluate("spoken.length = 0")
+    page.keyboard.press("Alt+w")
+    wait_to_hear(page, "Raft.")
+    return " ".join(spoken(page))
+
+
+def ask_for_the_other_ending(hands: Hands) -> str:
+    """Return the question of the new experiment."""
+    page = hands.page
+    wait_to_hear(page, "now offers")
+    expect(page.locator(OTHER_ENDING)).to_have_attribute("aria-disabled", "false")
+    question = f"{QUESTION[:-1]}, and {hands.next.inner_text().removeprefix('What if ')}"
+    page.evaluate("spoken.length = 0")
+    hands.next.press("Enter")
+    wait_to_hear(page, "; nobody hears")
+    assert spoken(page)[0].startswith(question)
+    assert "rule" not in " ".join(spoken(page))
+    expect(hands.next).to_be_focused()
+    return question
+
+
+def test_the_other_ending_of_a_button_has_its_own_question_also_in_a_link(enter, open_page, served):
+    hands = enter(STEP_PACE)
+    page = hands.page
+    page.get_by_role("button", name="Write, and crash the leader").press("Enter")
+    hands.story()
+    first = ask_for_the_other_ending(hands)
+    hands.story()
+    page.evaluate("globalThis.focused = []; addEventListener('focusin', e => focused.push(e.target.tagName))")
+    page.locator(".hands .share").press("Enter")
+    dialog = page.get_by_role("dialog", name="Share", exact=True)
+    expect(dialog).to_have_accessible_description(re.compile("^It tells what you did"))
+    expect(dialog.get_by_role("button", name="Copy the link")).to_be_focused()
+    assert "DIALOG" not in page.evaluate("focused")  # Orca would read all of it in one breath
+    link = dialog.locator("textarea[readonly]").input_value().removeprefix(served.address)
+    page.close()
+
+    page = open_page(link, (1366, 640), ready=False, script=QUIET + LISTENING + STEP_PACE, motion="reduce")
+    reader = Hands(page)
+    read_until(page, "document.querySelector('.is-asking')")
+    page.get_by_role("group", name="Will x=8 survive?").get_by_role("button", name="No", exact=True).click()
+    read_until(page, "document.querySelector('.has-verdict')")
+    second = ask_for_the_other_ending(reader)
+    assert second != first
+    expect(page.locator(".what-if h2")).to_have_text(second)
+    expect(page).to_have_title(f"{second} · Quorumscope")
+    assert "#e=" not in page.url
+    assert hear_the_situation(page).startswith(second)
+
+
+def test_a_link_is_heard_in_order_and_ends_in_the_present(open_page):
+    link = EXPERIMENTS["raft-after"]["link"]
+    page = open_page(link, (1366, 640), ready=False, script=QUIET + LISTENING, motion="reduce")
+    wait_to_hear(page, "Will x=8 survive?")
+    expect(page.get_by_role("group", name="Will x=8 survive?").locator(":focus")).to_have_text("Yes")
+    page.wait_for_function("ctx => ctx.hands.mode === 'stepping'", arg=page.evaluate_handle(CONTEXT))
+    page.wait_for_timeout(1000)  # a hint would have been announced by now
+    assert "Press Next" not in " ".join(spoken(page))
+    page.keyboard.press("Enter")
+    for words in ("You said", "now offers", TEXTS["hands.link.yours"]):
+        wait_to_hear(page, words)
+    assert re.search("x=8 survives.*You said.*now offers", " ".join(spoken(page)))
+    situation = hear_the_situation(page)
+    assert "earlier point" not in situation
+    assert "Write x=8:" not in situation  # the quiet view draws no phases
+
+
+def test_a_room_begins_with_a_link_before_its_scripts_run(served):
+    """Orca starts at the first control, and in focus mode if that is the menu."""
+    with urlopen(f"{served.address}/live") as answer:
+        controls = re.findall("<(a|button|summary)[ >]", answer.read().decode())
+    assert controls[0] == "a"

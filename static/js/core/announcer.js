@@ -50,6 +50,7 @@ class Announcer {
     this.count = 0;
     this.lastText = '';
     /** @type {string[]} */ this.waiting = [];
+    /** What to do next. It follows all else that is spoken with it. @type {string[]} */ this.hints = [];
     /** The text that each marked element had when it was last looked at. @type {WeakMap<Element, string>} */
     this.seen = new WeakMap();
     this.lang = document.documentElement.lang;
@@ -63,9 +64,9 @@ class Announcer {
   }
 
   /** @param {string} text @param {Level} level */
-  add(text, level) {
+  add(text, level, queue = this.waiting) {
     if (!text || LEVELS.indexOf(level) > LEVELS.indexOf(chosenLevel())) return;
-    this.waiting.push(text);
+    queue.push(text);
     this.schedule();
   }
 
@@ -92,7 +93,7 @@ class Announcer {
 
   speak() {
     const recent = performance.now() < this.spokenAt + REPEAT_MS && this.lastText;
-    const text = [...new Set(this.waiting.splice(0))].join(' ');
+    const text = [...new Set([...this.waiting.splice(0), ...this.hints.splice(0)])].join(' ');
     if (!text || recent === text) return;
     const line = Object.assign(document.createElement('p'), {textContent: text});
     this.channels[this.count++ % CHANNELS].append(line);
@@ -122,7 +123,8 @@ export const startAnnouncer = () => (announcer ??= new Announcer());
 
 /** Orca drops an announcement that comes with over 50 other changes, so what can wait does. */
 export const isAnnouncing = () =>
-  Boolean(announcer?.waiting.length) || performance.now() < (announcer?.spokenAt ?? -Infinity) + BATCH_MS;
+  Boolean(announcer?.waiting.length || announcer?.hints.length) ||
+  performance.now() < (announcer?.spokenAt ?? -Infinity) + BATCH_MS;
 
 /** While a page changes much, announcements wait, and marked text that is gone again by the end is not spoken.
  * @param {boolean} isHeld */
@@ -137,3 +139,6 @@ export const skipShown = () => void startAnnouncer().changedElements();
 
 /** @param {string} text @param {Level} [level] */
 export const announce = (text, level = 'result') => startAnnouncer().add(text, level);
+
+/** Says what the reader can do next, after the news that comes with it. @param {string} text @param {Level} [level] */
+export const announceHint = (text, level = 'result') => startAnnouncer().add(text, level, startAnnouncer().hints);

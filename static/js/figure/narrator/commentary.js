@@ -50,7 +50,7 @@ export class Commentary {
     this.turnUntil = this.busyUntil = 0;
     /** By service, the beat that was announced last. @type {Map<string, string>} */
     this.beats = new Map();
-    /** Whether the next beat of one's own story stands for the request that began it. */
+    /** Whether the next beat of one's own story stands for the request or the other ending that began it. */
     this.awaitsOpening = false;
     this.isMuted = false;
   }
@@ -160,7 +160,7 @@ export class Commentary {
     const event = faults[0] ?? effects.find(({why}) => why.length) ?? effects[0];
     this.isDisturbed = true;
     for (const told of event ? [event, ...faults] : []) this.own.add(told);
-    this.awaitsOpening = hasStory && (isTimed || event?.kind === 'request');
+    this.awaitsOpening = hasStory && (isTimed || event?.kind === 'request' || Boolean(this.ctx.hands?.isRepeating));
     if (!this.awaitsOpening) this.tell(this.sentence(event ?? command), 'result');
   }
 

@@ -23,6 +23,7 @@ export function presentInWords(ctx, {view, time, playing, live}, found, caption)
   const setsTime = story && !document.body.matches('[data-seat="student"]:not(.exploring)'); // else the teacher does
   const money = shows('board') && found?.board.money;
   const accounts = money ? [moneyLine(money, i18n.t)] : [];
+  const hasPhases = shows('phases') && shows('board') && ctx.shot?.hasPhases !== false;
   const glance = [...stakeLines(ctx.shot, i18n), ...accounts, ...requests(ctx, view, time)];
   return [
     ...question(ctx, view),
@@ -31,12 +32,12 @@ export function presentInWords(ctx, {view, time, playing, live}, found, caption)
     ...statuses(ctx, view),
     ...cuts(ctx, view),
     ...brokenLaws(ctx, view),
-    found?.operation && shows('phases') && shows('board') ? phase(ctx, found.operation) : '',
+    found?.operation && hasPhases ? phase(ctx, found.operation) : '',
     ...glance.map(words => i18n.t('access.board.sentence', {words})),
     ...(found && shows('board') ? summaryOf(found.board, i18n) : []),
     ctx.playhead.arrangement?.length ? '' : caption,
     setsTime && !playing ? i18n.t('story.said.paused') : '',
-    setsTime && !live ? i18n.t('access.now.past') : '',
+    setsTime && !live && !ctx.linked?.isAtEnd ? i18n.t('access.now.past') : '',
   ]
     .filter(Boolean)
     .join(' ');

@@ -31,6 +31,7 @@ export class RoomTrail {
   /** @returns {boolean} whether there is a story */
   draw() {
     const {i18n, actions, showing, story, lens, playhead, hands} = this.ctx;
+    if (hands?.isRepeating) return !this.root.hidden; // the button that was pressed keeps its place, and the focus
     const {player, roomPlayer} = playhead;
     const isHere = player?.isOnThisTab || Boolean(hands?.actionBehind); // after Undo, Back leads to the action before
     const isShown = isHere && lens.service === (showing.told ?? showing.names)[0];

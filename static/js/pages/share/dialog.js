@@ -42,6 +42,8 @@ export class ShareDialog {
     this.i18n = i18n;
     this.dialog = document.createElement('dialog');
     this.dialog.className = 'p-export';
+    this.dialog.setAttribute('aria-labelledby', 'share-heading');
+    this.dialog.setAttribute('aria-describedby', 'share-lead');
     this.dialog.addEventListener('click', e => e.target === this.dialog && this.dialog.close());
     this.dialog.addEventListener('close', () => {
       this.jobs.splice(1);
@@ -88,7 +90,7 @@ export class ShareDialog {
     this.render();
     openDialog(this.dialog);
     await this.findLink(source);
-    if (document.activeElement === this.dialog) focusDialog(this.dialog); // the link can be copied now
+    if (document.activeElement?.id === 'share-heading') focusDialog(this.dialog); // the link can be copied now
   }
 
   /** @param {Source} source */
@@ -264,7 +266,8 @@ export class ShareDialog {
   template(source) {
     const {t} = this.i18n;
     const link = this.isTooLong ? this.insteadOfLink(source) : this.linkRow(source);
-    return html`<header><h2>${t('share.title')}</h2>
+    // Until the link is there, the heading has the focus. Orca reads a dialog that has it in one breath.
+    return html`<header><h2 id="share-heading" tabindex="-1" ?data-focus=${!this.url && !this.isTooLong}>${t('share.title')}</h2>
         <button class="button small" @click=${() => this.close()} aria-label=${t('panels.close')}>✕</button></header>
       ${
         source.tells
@@ -321,7 +324,7 @@ export class ShareDialog {
   linkRow({tells, kind, agenda}) {
     const {t} = this.i18n,
       name = `share.link.${tells ?? kind}`;
-    return html`<li><div><h3>${t(name)}</h3><p>${t(agenda || tells ? `${name}.text` : 'share.link.text')}</p></div>
+    return html`<li><div><h3>${t(name)}</h3><p id="share-lead">${t(agenda || tells ? `${name}.text` : 'share.link.text')}</p></div>
       ${this.said?.problem ? nothing : html`<button class="button small primary" data-focus ?disabled=${!this.url} @click=${() => this.copyLink()}>${t('share.link.copy')}</button>`}
       ${tells && this.url && hasClasses() ? html`<a class="button small" href=${`${BASE}/plans${new URL(this.url).hash}`} target="_blank">${t('share.plan')}</a>` : nothing}
       ${this.saying('link')}
@@ -340,7 +343,7 @@ export class ShareDialog {
       this.close();
       startOver?.();
     };
-    return html`<li><div><h3 data-announce>${t('share.too-long')}</h3><p>${t(advice)}</p></div>
+    return html`<li><div><h3 data-announce>${t('share.too-long')}</h3><p id="share-lead">${t(advice)}</p></div>
       <span class="sh-buttons"><button class="button small primary" data-focus @click=${() => this.try('link', () => this.saveFile())}>${t('share.file')}</button>
       ${startOver ? html`<button class="button small" @click=${begin}>${t('actions.start-over')}</button>` : nothing}</span>
       ${this.saying('link')}</li>`;

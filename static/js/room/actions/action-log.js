@@ -48,6 +48,10 @@ export function adoptActions({connection}, actions) {
   return connection.send({type: 'adopt', actions: past});
 }
 
+/** Whether an action was given on this page, and not adopted from a link (app/rooms/branch.py).
+ * @param {import('../../core/wire.js').RecordedAction} action */
+export const isPressedHere = ({id, left}) => !left && !id.startsWith('past-');
+
 /** What has become of the presses whose answers were lost, once the page is back. A visitor's fork is only the first half of a
  * press, so it counts only if no command has followed it.
  * @param {import('../../core/connection.js').SentPress[]} presses @param {Ctx['store']} store */

@@ -60,9 +60,13 @@ export function addHands(ctx) {
       id: 'hands.other-ending',
       label: 'hands.other-ending',
       enabled: mayUndo,
-      run() {
+      async run() {
+        if (hands.isRepeating) return;
         hands.isRepeating = true;
-        return showOtherEnding(ctx).finally(() => (hands.isRepeating = false));
+        await showOtherEnding(ctx).finally(() => {
+          Object.assign(hands, {isRepeating: false, repeatedQuestion: ''});
+          ctx.playhead.changed({hand: true, transport: true});
+        });
       },
     },
     reset,

@@ -8,6 +8,7 @@ import {horizonOf} from '../../core/horizon.js';
 import {decodeEvent} from '../../core/reduce.js';
 import {clauseWith} from '../../figure/story/arranged.js';
 import {Experiment} from '../../figure/story/experiment.js';
+import {questionOfMarks} from '../../figure/story/question.js';
 import {Run} from '../../figure/story/run.js';
 import {isRace} from '../../lenses/conclusions/answers/majorities.js';
 import {silence, silencedBy} from '../../lenses/situations/unheard.js';
@@ -121,10 +122,10 @@ async function endingInCopy(ctx, {lens, before: {view: before}, events: [{time: 
 /** Takes the last action back, and gives it again at the same moment. It is then an ordinary action.
  * @param {Ctx} ctx @param {OtherEnding} ending */
 export async function repeatFor(ctx, {commands: added}) {
-  const {hands, playhead, store, story} = ctx;
+  const {hands, playhead, store, story, i18n} = ctx;
   const {seq, marks = [], origin} = loggedActions(store).at(-1) ?? {};
   if (!hands || !origin || seq === undefined) return;
-  await store.ensureRange(seq, origin.actions[0][1]);
+  await Promise.all([store.ensureRange(seq, origin.actions[0][1]), i18n.more('whatif')]);
   const kept = commandsIn(store, ...origin.actions[0]).filter(text => !isChoice(text));
   const setup = commandsIn(store, seq + 1, origin.since);
   const after = setup.length ? sendingAfter(ctx, seq, origin.since) : undefined;
@@ -134,6 +135,9 @@ export async function repeatFor(ctx, {commands: added}) {
     : [{kind: 'command', target: '', commands: kept}];
   /** @type {Mark[]} */
   const again = [...own.filter(mark => mark.commands.length), {kind: 'ending', target: '', commands: added}];
+  const view = store.viewAt(origin.since);
+  const question = view && questionOfMarks(view, again);
+  hands.repeatedQuestion = question ? i18n.t(question.key, question.params) : ''; // after Undo, its messages have no names
   playhead.follow(); // a link's story is told from the past
   await hands.inTurn(() => takeBack(ctx, after ? [] : again));
   // Marks are checked against the picture, and Undo opens the interrupted story again. Both must have arrived.

@@ -42,6 +42,8 @@ export class Hands {
     this.replacesTimers = false;
     /** Whether the last action is being given again for its other ending. Time then stands only for a moment. */
     this.isRepeating = false;
+    /** Meanwhile, the question of the new experiment. */
+    this.repeatedQuestion = '';
     /** The private branch that a viewer is waiting for. @type {Promise<unknown>|null} */ this.copying = null;
     /** The latest Undo, or Back to an earlier action. The next one waits for it. @type {Promise<unknown>} */
     this.returning = Promise.resolve();

@@ -16,7 +16,7 @@ import {predictionFor} from '../../figure/story/prediction.js';
 import {actionsToTell, loadQuestion, questionOf} from '../../figure/story/question.js';
 import {toWire} from '../../figure/story/reporter.js';
 import {playerOf} from '../actions/common.js';
-import {adoptActions, loggedActions} from '../actions/action-log.js';
+import {adoptActions, isPressedHere, loggedActions} from '../actions/action-log.js';
 import {isOnStage, poseOnScreen} from '../share/experiment.js';
 import {Heading} from '../share/heading.js';
 import {isSameTab, tabOnScreen, turnTo} from './tabs.js';
@@ -62,6 +62,7 @@ export class Linked {
     this.question = {of: '', text: ''};
     /** The telling that is under way. A later one replaces it. @type {object|null} */ this.telling = null;
     /** Of that telling. @type {ReturnType<typeof voteIn>} */ this.vote = null;
+    /** Its last beat, at which the cluster becomes the reader's. @type {Beat|undefined} */ this.last = undefined;
     this.heading = new Heading(ctx.i18n, () => this.tellAgain());
   }
 
@@ -85,6 +86,11 @@ export class Linked {
     return this.beatsPastVote === 0 ? this.vote?.prediction : undefined;
   }
 
+  /** Whether the telling has come to the room's present, although it is played from the past. */
+  get isAtEnd() {
+    return Boolean(this.last) && this.ctx.playhead.player?.beat === this.last;
+  }
+
   /** Whether the picture leads up to a question, and so must not count towards its answer. */
   get isQuestionComing() {
     return Boolean(this.comingPose || this.ctx.playhead.arrangement?.length || this.beatsPastVote);
@@ -95,7 +101,9 @@ export class Linked {
     const {store, i18n, playhead, story} = ctx;
     if (playhead.telling || playhead.roomPlayer?.isPreparing) return; // an action is on its way into the log
     const [actions, pose] = [loggedActions(store), poseOnScreen(ctx)];
-    const isSame = signatureOf(actions, pose) === this.signature;
+    // Of an action without marks, the signature has only the moment, at which the reader may have done something else.
+    const isReplaced = store.actions.some(it => isPressedHere(it) && !it.marks.length);
+    const isSame = !isReplaced && signatureOf(actions, pose) === this.signature;
     this.showAddress(isSame, isSame && store.branch === this.room.branch && actions.length === shared.actions.length);
     if (story) story.isPosed = isSame && Boolean(shared.pose || this.vote);
     const isAskedHere = [...actionsToTell(ctx, actions, pose), pose ?? undefined].some(it => isOnStage(ctx, it));
@@ -109,8 +117,9 @@ export class Linked {
   /** The experiment's question. It is cached, because wording it reads views far from the one on screen.
    * @param {LoggedAction[]} actions @param {LoggedAction|null} pose */
   questionOf(actions, pose) {
-    const {i18n, lens} = this.ctx;
-    const of = [signatureOf(actions, pose), Boolean(actions.at(-1)?.origin), i18n.lang(), lens.service].join();
+    const {i18n, lens, store} = this.ctx;
+    const {id, origin} = store.actions.findLast(({left}) => !left) ?? {};
+    const of = [signatureOf(actions, pose), id, Boolean(origin), i18n.lang(), lens.service].join();
     if (this.question.of === of && this.question.text) return this.question.text;
     const sentence = questionOf(this.ctx, actions, pose);
     this.question = {of, text: sentence ? i18n.t(sentence.key, sentence.params) : ''};
@@ -144,7 +153,7 @@ export class Linked {
     else if (ctx.store.transport.playing) await playhead.transport('pause');
     const telling = await cutTelling(ctx, actions, {next: pose ?? undefined, looksAhead: !pose, passesRests: true});
     const beats = [...telling.keys()];
-    const last = beats[beats.length - 1];
+    const last = (this.last = beats[beats.length - 1]);
     this.vote = pose ? null : voteIn(ctx, beats, actions.at(-1));
     if (this.vote) this.vote.beat.waits = true;
     if (last && !pose) await holdRoom(ctx, last);

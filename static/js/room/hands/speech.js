@@ -1,10 +1,13 @@
 /** What a screen reader is told of an experiment: that time stands or goes on, the question of its marks or its link, and its
  * other ending. */
 
-import {announce} from '../../core/announcer.js';
+import {announce, announceHint, holdAnnouncements} from '../../core/announcer.js';
 import {textOf} from '../../figure/narrator/floor.js';
 
 /** @import {Ctx} from '../../types.js' */
+
+/** The picture of another ending has been drawn by then. Orca drops what is announced among so many changes. */
+const REDRAWN_MS = 1200;
 
 export class ExperimentSpeech {
   /** @param {Ctx} ctx */
@@ -18,6 +21,7 @@ export class ExperimentSpeech {
   draw(messages) {
     const {playhead, linked, narrator, hands, i18n} = this.ctx;
     const {arrangement, telling, shown} = playhead;
+    this.introduceRepeat(hands?.repeatedQuestion ?? '');
     if (hands?.isRepeating) return;
     if (linked?.title && !this.said.link) this.sayIfNew('link', linked.title);
     const question = shown.view && narrator?.readMarks?.(shown.view);
@@ -26,16 +30,25 @@ export class ExperimentSpeech {
     this.sayIfNew('pause', arrangement ? i18n.t('hands.stopped') : '');
     this.sayIfNew('marks', question ? textOf(question) : '');
     if (hadMarks && arrangement?.length === 0 && !telling) announce(i18n.t('hands.cleared'));
-    const waits = hands?.mode === 'stepping';
+    const isAsking = linked?.openPrediction ?? playhead.roomPlayer?.openPrediction;
+    const waits = hands?.mode === 'stepping' && !isAsking;
     const rest = waits ? i18n.t(messages ? 'hands.rests.messages' : 'hands.rests') : '';
-    this.sayIfNew('rest', rest, 'story');
+    this.sayIfNew('rest', rest, words => announceHint(words, 'story'));
     const ending = hands?.otherEnding;
-    this.sayIfNew('ending', ending ? i18n.t('hands.offers', {words: i18n.t(ending.key, ending.params)}) : '');
+    const offer = ending ? i18n.t('hands.offers', {words: i18n.t(ending.key, ending.params)}) : '';
+    this.sayIfNew('ending', offer, announceHint);
   }
 
-  /** @param {string} topic @param {string} words @param {import('../../core/announcer.js').Level} [level] */
-  sayIfNew(topic, words, level) {
-    if (words && words !== this.said[topic]) announce(words, level);
+  /** @param {string} question of the other ending that is being set up, or '' */
+  introduceRepeat(question) {
+    if (question) holdAnnouncements(true);
+    else if (this.said.repeat) setTimeout(() => holdAnnouncements(false), REDRAWN_MS);
+    this.sayIfNew('repeat', question);
+  }
+
+  /** @param {string} topic @param {string} words @param {(words: string) => void} [say] */
+  sayIfNew(topic, words, say = announce) {
+    if (words && words !== this.said[topic]) say(words);
     this.said[topic] = words;
   }
 }

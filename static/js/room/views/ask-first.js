@@ -88,8 +88,8 @@ class AskFirst {
   question(prediction) {
     const {i18n, actions} = this.ctx;
     const {text, choices} = wordsOf(prediction, i18n);
-    return html`<p data-announce><b>${text}</b></p>
-      <div>${choices.map((choice, i) => html`<button type="button" class="button" @click=${() => this.choose(prediction, i)}>${choice}</button>`)}<button type="button" class="quiet" @click=${() => actions.run('story.go')}>${i18n.t('predict.skip')}</button></div>`;
+    return html`<p id="asked-first" data-announce><b>${text}</b></p>
+      <div role="group" aria-labelledby="asked-first">${choices.map((choice, i) => html`<button type="button" class="button" @click=${() => this.choose(prediction, i)}>${choice}</button>`)}<button type="button" class="quiet" @click=${() => actions.run('story.go')}>${i18n.t('predict.skip')}</button></div>`;
   }
 
   /** @param {Guess} guess */

@@ -57,12 +57,12 @@ export class TopBar {
     this.people = h('span', {class: 'chip people', hidden: true});
     this.panel = button('quiet plain panel-toggle', run('page.panel'), [icon('panel')]);
     this.startOver = offer('quiet start-over', 'branch.startOver', [icon('undo'), h('span')]);
-    this.skip = h('a', {class: 'button until-focused', href: '#stage', onclick: skipToStage});
+    this.skip = skipLinkIn(root);
     this.skipOn = h('a', {class: 'button until-focused', href: '#invitations', onclick: skipToActions});
     this.access = button('button until-focused', () => ctx.dialogs.access()); // with aria-haspopup, Orca would arrive in focus mode
     const offers = h('div', {class: 'top-offers'}, [this.pair, this.tabs.variant]);
     const left = h('div', {class: 'top-left', 'data-keys': true}, [this.tabs.root, offers, this.title, this.about]);
-    root.prepend(this.skip, this.skipOn, this.access, this.ownNews);
+    this.skip.after(this.skipOn, this.access, this.ownNews);
     // The tabs stand where the links to them were: before the three parts of the site.
     inHeader('.top-links').insertBefore(left, inHeader('.top-parts'));
     inHeader('.top-right').append(
@@ -236,6 +236,15 @@ function closeWhenLeft(details, signal) {
     details.removeAttribute('open');
     details.querySelector('summary')?.focus();
   });
+}
+
+/** A room's page comes with this link, and a screen reader may already stand on it. A lesson's has none. @param {HTMLElement} root */
+function skipLinkIn(root) {
+  const link =
+    root.querySelector('a[href="#stage"]') ??
+    root.insertBefore(h('a', {class: 'button until-focused', href: '#stage'}), root.firstChild);
+  link.addEventListener('click', skipToStage);
+  return link;
 }
 
 /** The address keeps its fragment. @param {Event} e */
