@@ -170,7 +170,7 @@ def test_the_other_ending_of_a_button_has_its_own_question_also_in_a_link(enter,
     page = open_page(link, (1366, 640), ready=False, script=QUIET + LISTENING + STEP_PACE, motion="reduce")
     reader = Hands(page)
     read_until(page, "document.querySelector('.is-asking')")
-    page.get_by_role("group", name="Will x=8 survive?").get_by_role("button", name="No", exact=True).click()
+    page.locator(".ask-first button").first.click()
     read_until(page, "document.querySelector('.has-verdict')")
     second = ask_for_the_other_ending(reader)
     assert second != first
