@@ -80,7 +80,8 @@ def test_phase_one_of_paxos_is_one_beat_while_a_value_is_open(browser, reached, 
     it = arranged(browser, "paxos", reached)
     watched(it.visitor, "time.go")
     it.do("still")
-    assert it.beats[-2] == f"beat.paxos.promised.{ending}", it.visitor.said
+    steps = [key for key in it.beats if key.startswith("beat.")]
+    assert steps[-1] == f"beat.paxos.promised.{ending}", it.visitor.said
     assert len(it.beats) <= 4
     check(it)
 

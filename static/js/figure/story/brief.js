@@ -32,13 +32,16 @@ export function inSequel(cues, {isBrief, conclusion}) {
   return conclusion.some(({isElection}) => isElection) ? cues.filter(({isRoutine}) => !isRoutine) : cues;
 }
 
+/** Whether a sentence says what a client of Paxos gets for its proposal. @param {Narration['params']} params */
+const isToldToProposer = ({client, wanted}) => Boolean(client && wanted);
+
 /** Leaves out what a story's answer says better. The stage shows that a client has no reply, and the board a rival's write.
  * @param {WholeStory} story @returns {WholeStory} */
 export function straightToAnswer(story) {
   const answer = story.beats.at(-1);
   if (!story.isBrief || !answer?.params.ending) return story;
   const isRemark = (/** @type {Narration} */ {phase, params, from}) =>
-    phase === answer.phase && from >= story.end && !params.place;
+    phase === answer.phase && from >= story.end && !params.place && !isToldToProposer(params);
   const isReply = (/** @type {Narration} */ {phase, params}) =>
     phase === 'beat.phase.commit' && params.client && isSameRequest(params.op, answer.params.op);
   const isNeedless = (/** @type {Narration} */ beat) =>
