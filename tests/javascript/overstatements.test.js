@@ -1,6 +1,7 @@
 /** A situation is chosen from one view and by a few facts. Its words may not claim more than those. */
 
 import assert from 'node:assert/strict';
+import {readFileSync} from 'node:fs';
 import test from 'node:test';
 
 import {catalogue} from '../judge/theatre.js';
@@ -34,4 +35,17 @@ test('other keys may have other replicas, so what fails names its key', () => {
 
 test('a participant that decides alone tells nobody', () => {
   for (const text of ['commit.telling', 'commit.undoing'].flatMap(texts)) assert.doesNotMatch(text, /announces|通知/);
+});
+
+test('a client that is told of an expiry may have come back at once, to a cluster that was reset', () => {
+  for (const lang of ['en', 'zh']) {
+    const later = name =>
+      JSON.parse(readFileSync(new URL(`../../static/i18n/${lang}/later/${name}.json`, import.meta.url)));
+    assert.doesNotMatch(later('tree')['beat.tree.learns'], /late|晚/);
+    assert.doesNotMatch(later('stories')['beat.zookeeper.returns-late'], /late|晚/);
+  }
+});
+
+test('a side without a majority still commits what a majority has acknowledged', () => {
+  for (const lang of ['en', 'zh']) assert.doesNotMatch(catalogue(lang)['stage.side.few'], /commit|提交/);
 });
