@@ -26,7 +26,7 @@ await i18n.ready();
 /** The board of the latest operation, and each node's state as the ring tells it. */
 function shown(lens, states, {crashed = '', messages = {}} = {}) {
   const nodes = Object.entries(states).map(([id, state]) => {
-    const client = id.startsWith('c');
+    const client = !id.startsWith('n');
     const services = {[client ? lens.client : lens.service]: {state, timers: {}}};
     return [id, {client, status: id === crashed ? 'crashed' : 'up', since: 0, services}];
   });
@@ -69,6 +69,21 @@ test('a read that has failed has not met the write', () => {
     assert.equal(told('ok').text, 'The two quorums overlap at n1, n2.');
     assert.equal(told('failed'), undefined);
   }
+});
+
+test('the read with which the playground turns to a key is not on the board', () => {
+  const store = {x: version('1'), y: version('a')};
+  const read = {op: 'get', key: 'x', serial: 1, outcome: 'ok', level: 3, quorum: ['n1', 'n2', 'n3'], asked: 3};
+  const boardAfter = (client, key) => {
+    const clients = {c1: {answers: [put('x', '1')]}, [client]: {answers: [{...read, key, versions: store[key]}]}};
+    return shown(storeOf(3), {n1: {store}, n2: {store}, n3: {store}, ...clients}).board;
+  };
+  const marked = ({rows}, column) => rows.filter(({cells}) => cells[column]).map(({id}) => id);
+  assert.deepEqual(marked(boardAfter('Reader', 'x'), 'r'), read.quorum);
+  const same = boardAfter('Writer', 'x');
+  assert.deepEqual([marked(same, 'w'), marked(same, 'r'), same.remark], [['n1', 'n2'], [], undefined]);
+  const other = boardAfter('Writer', 'y');
+  assert.deepEqual([other.about.key, marked(other, 'w')], ['y', []]);
 });
 
 test('replicas show the key of the board, and shards their own', () => {

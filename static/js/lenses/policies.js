@@ -1,6 +1,7 @@
 /** A client of the quorum store can give one key its own N, sloppiness and read repair (protocols/quorum/policy.py). The
  * playground's clients do, and they choose who answers first with standing rules that last for one request. */
 
+import {READER, RIVAL, WRITER, roleOf} from '../core/roles.js';
 import {Scene} from './situations/scene.js';
 import {numberOf} from './versions.js';
 
@@ -16,6 +17,12 @@ export const VALUES = ['42', '17', '85', '23', '64', '31', '96', '58', '12', '79
  * @param {Fields} write */
 export const isStartingWrite = ({value, level, policy}) =>
   value === FIRST_VALUE || (level === policy?.n && !VALUES.includes(value));
+
+/** Whether a request only prepares another: it gives a key its starting value, or shows a writer what to replace.
+ * @param {Fields} request */
+export const isPreparation = request =>
+  [WRITER, READER, RIVAL].includes(roleOf(request.client)) &&
+  (request.op === 'put' ? isStartingWrite(request) : roleOf(request.client) !== READER);
 
 /** The keys for settings other than the store's own. Among five servers, the named ones have their home on the first. */
 export const PLAYGROUND_KEYS = [

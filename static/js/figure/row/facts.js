@@ -1,20 +1,14 @@
 /** What the row is about: one key, with its last recorded write and read. */
 
 import {requestsOf, shownKey} from '../../lenses/boards/quorum.js';
-import {FIRST_VALUE, isStartingWrite, latestPolicy} from '../../lenses/policies.js';
+import {FIRST_VALUE, isPreparation, latestPolicy} from '../../lenses/policies.js';
 import {includes, levelsOf, missedBy, replaces, replicasInRow, valuesOf} from '../../lenses/versions.js';
-import {READER, RIVAL, WRITER, roleOf} from '../roles.js';
+import {WRITER, roleOf} from '../../core/roles.js';
 
 /** @import {Request} from '../../lenses/boards/quorum.js' */
 /** @import {Settings} from '../../lenses/policies.js' */
 /** @import {Scene} from '../../lenses/situations/scene.js' */
 /** @import {Version} from '../../lenses/versions.js' */
-
-/** Whether a request only prepares another: it gives a key its starting value, or shows a writer what to replace.
- * @param {import('../../types.js').Fields} request */
-export const isPreparation = request =>
-  [WRITER, READER, RIVAL].includes(roleOf(request.client)) &&
-  (request.op === 'put' ? isStartingWrite(request) : roleOf(request.client) !== READER);
 
 export class Facts {
   /** @param {Scene} scene @param {boolean} [isInPlayground] where the room's own finished requests are no news */

@@ -3,7 +3,7 @@
 import {clientName} from '../../core/words.js';
 import {FIRST_VALUE, versionNumber} from '../../lenses/policies.js';
 import {replaces, valuesOf} from '../../lenses/versions.js';
-import {READER, WRITER, roleOf} from '../roles.js';
+import {READER, WRITER, roleOf} from '../../core/roles.js';
 
 /** @import {I18n} from '../../types.js' */
 /** @import {Request} from '../../lenses/boards/quorum.js' */

@@ -2,7 +2,7 @@
 
 import {isLateRule, latestPolicy} from '../../lenses/policies.js';
 import {WITH_ROW} from '../lenses.js';
-import {READER, RIVAL, WRITER} from '../roles.js';
+import {READER, RIVAL, WRITER} from '../../core/roles.js';
 import {retold} from './story.js';
 
 /** @import {Ctx, Lens} from '../../types.js' */

@@ -7,7 +7,8 @@ import {FIRST_VALUE} from '../../lenses/policies.js';
 import {cue} from '../../lenses/stories/cues.js';
 import {finish} from '../story/director.js';
 import {Run} from '../story/run.js';
-import {Facts, isPreparation} from './facts.js';
+import {isPreparation} from '../../lenses/policies.js';
+import {Facts} from './facts.js';
 
 /** @import {Lens} from '../../types.js' */
 /** @import {WholeStory} from '../story/director.js' */

@@ -3,7 +3,7 @@
 
 import {silencedBy} from '../../lenses/situations/unheard.js';
 import {isEqual} from '../../lenses/stories/cues.js';
-import {READER, RIVAL, WRITER, roleOf} from '../roles.js';
+import {READER, RIVAL, WRITER, roleOf} from '../../core/roles.js';
 import {clauseWith, ofLosses, ofOtherMessages, withoutCopies} from './arranged.js';
 
 /** @import {Ctx, Fields, Message, View} from '../../types.js' */

@@ -1,7 +1,7 @@
 /** The quorum store's board: what each replica has of one key, and who took part in its last write and read. */
 
 import {bodyOf} from '../../core/events.js';
-import {latestPolicy, versionNumber} from '../policies.js';
+import {isPreparation, latestPolicy, versionNumber} from '../policies.js';
 import {levelsOf, missedBy, preference, replaces, slowRule, valuesOf} from '../versions.js';
 
 export {slowRule};
@@ -64,9 +64,19 @@ function underWay(moment, {command, level, server, at, policy}) {
   };
 }
 
+/** A read that the playground makes for its own needs, and that the visitor has not asked for. @param {Request} request */
+const isOwnRead = request => request.op === 'get' && isPreparation(request);
+
+/** Such a read is left out, but it turns the board to its key. @param {Scene} moment */
+function shownRequests(moment) {
+  const all = requestsOf(moment);
+  const [turn] = all.slice(-1).filter(isOwnRead);
+  return all.filter(one => !isOwnRead(one) && (!turn || one.key === turn.key));
+}
+
 /** What each client waits for, and what it was told last. @param {Moment} moment @returns {Operation[]} */
 export function operations(moment) {
-  const all = requestsOf(moment);
+  const all = shownRequests(moment);
   const last = new Map(all.filter(one => one.outcome).map(one => [one.client, one]));
   return all.filter(one => !one.outcome || last.get(one.client) === one).map(one => operationOf(moment, one));
 }
@@ -115,7 +125,7 @@ export const shownKey = (scene, subject = requestsOf(scene).at(-1)) =>
 /** @param {Moment} moment @param {Operation|null} [followed] @returns {Board} */
 export function board(moment, followed) {
   const options = optionsOf(moment);
-  const all = requestsOf(moment);
+  const all = shownRequests(moment);
   const lit = all.find(one => one.client === followed?.client && one.serial === followed.serial);
   const subject = lit ?? all.at(-1);
   const key = shownKey(moment, subject);

@@ -1,6 +1,6 @@
 /** The commands that carry out a move in the playground. They are all given at one moment, so a move is one action. */
 
-import {READER, RIVAL, WRITER, roleOf} from '../../figure/roles.js';
+import {READER, RIVAL, WRITER, roleOf} from '../../core/roles.js';
 import {requestsOf} from '../../lenses/boards/quorum.js';
 import {FIRST_VALUE, PLAYGROUND_KEYS, VALUES} from '../../lenses/policies.js';
 import {Scene} from '../../lenses/situations/scene.js';

@@ -1,7 +1,7 @@
 /** Four things that W + R > N does not prevent, as moves to try. The next move follows from the cluster alone, so it is
  * also right after Undo, a reload, or a visitor's own moves. */
 
-import {WRITER, roleOf} from '../../figure/roles.js';
+import {WRITER, roleOf} from '../../core/roles.js';
 import {allSets, coordinatorOf} from './sets.js';
 
 /** @import {Facts} from '../../figure/row/facts.js' */

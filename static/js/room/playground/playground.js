@@ -3,7 +3,7 @@
 
 import {loadStyles} from '../../core/styles.js';
 import {WITH_ROW} from '../../figure/lenses.js';
-import {RIVAL, roleOf} from '../../figure/roles.js';
+import {RIVAL, roleOf} from '../../core/roles.js';
 import {Facts} from '../../figure/row/facts.js';
 import {ToldPlayground} from '../../figure/row/playground.js';
 import {MOST_SERVERS} from '../../figure/row/row.js';
