@@ -65,13 +65,22 @@ export const switchSingleKeys = on => settings.write(KEY, on ? 'on' : 'off');
 /** @param {KeyboardEvent} e */
 export const isTyped = e => Boolean(/** @type {Element} */ (e.target).closest(TYPED_INTO));
 
+let dialogsOnTheirWay = 0;
+
+/** What is typed while a dialog loads is meant for that dialog, so no character is a shortcut until then.
+ * @template T @param {Promise<T>} opening @returns {Promise<T>} */
+export function withoutShortcuts(opening) {
+  dialogsOnTheirWay++;
+  return opening.finally(() => dialogsOnTheirWay--);
+}
+
 /** @param {KeyboardEvent} e @param {string} [place] a selector: where the focus must be, if anything has it */
 export function isShortcut(e, place = AT_FIGURE) {
   const target = /** @type {Element} */ (e.target);
   if (e.ctrlKey || e.metaKey || e.altKey || e.defaultPrevented) return false;
   if (isTyped(e) || document.querySelector('dialog[open]') || isUsedBy(target, e.key)) return false;
   const isInPlace = target === document.body || Boolean(target.closest(place));
-  if (keyOf(e).length === 1) return isInPlace && hasSingleKeys();
+  if (keyOf(e).length === 1) return isInPlace && hasSingleKeys() && !dialogsOnTheirWay;
   return isInPlace || !SCROLLING.includes(e.key);
 }
 

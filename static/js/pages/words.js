@@ -2,6 +2,7 @@
 
 import {entitle} from '../core/base.js';
 import {I18n} from '../core/i18n.js';
+import {withoutShortcuts} from '../core/keys.js';
 import {mountFrame} from './frame.js';
 import {mountSearch} from './search/open.js';
 
@@ -58,7 +59,7 @@ export function keepLabels(i18n, title) {
 export function mountSwitches({page}) {
   mountFrame();
   mountSearch(page.ctx.i18n);
-  const openSettings = async () => (await import('./access.js')).openAccessSettings(page.ctx.i18n);
+  const openSettings = () => withoutShortcuts(import('./access.js').then(m => m.openAccessSettings(page.ctx.i18n)));
   document.getElementById('access')?.addEventListener('click', openSettings);
   for (const button of queryAll('.to-language')) button.addEventListener('click', () => page.nextLang());
   byId('theme').addEventListener('click', () => page.nextTheme());

@@ -6,7 +6,7 @@ import {playerOf, tellsStories} from './actions/common.js';
 import {reportResult} from './actions/results.js';
 import {Actions} from '../core/actions.js';
 import {lasts} from '../core/keeping.js';
-import {ANYWHERE, AT_FIGURE, isShellOpen, isShortcut, keyOf} from '../core/keys.js';
+import {ANYWHERE, AT_FIGURE, isShellOpen, isShortcut, keyOf, withoutShortcuts} from '../core/keys.js';
 import {failAtStart} from '../core/loading.js';
 import {mountSearch} from '../pages/search/open.js';
 import {hasPointers} from '../figure/stage/direction.js';
@@ -178,6 +178,8 @@ function dialogs(stage, ctx) {
       const before = closed;
       return menu(made => before === closed && made[name](...how));
     };
+  const opening = (/** @type {Promise<unknown>} */ dialog) =>
+    withoutShortcuts(dialog).catch(() => ctx.actions.notice(ctx.i18n.t('actions.why.offline')));
   const opened = ['node', 'message', 'link', 'client', 'request', 'order', 'partition', 'branches', 'pairs'];
   // The story goes on behind the menu, so a report is about what was seen when the menu opened.
   let seen = {sentence: '', seq: 0, time: 0};
@@ -187,14 +189,13 @@ function dialogs(stage, ctx) {
       const captions = [...document.querySelectorAll('.caption-words')].filter(el => el.getClientRects().length);
       seen = {...ctx.playhead.meant, sentence: captions.map(el => el.textContent).join(' ')};
     },
-    report: () =>
-      import('./report.js')
-        .then(m => m.reportInRoom(ctx, seen))
-        .catch(() => ctx.actions.notice(ctx.i18n.t('actions.why.offline'))),
+    report: () => opening(import('./report.js').then(m => m.reportInRoom(ctx, seen))),
     access: () =>
-      import('../pages/access.js')
-        .then(m => m.openAccessSettings(ctx.i18n, Boolean(ctx.hands && ctx.layers.isFolded)))
-        .catch(() => ctx.actions.notice(ctx.i18n.t('actions.why.offline'))),
+      opening(
+        import('../pages/access.js').then(m =>
+          m.openAccessSettings(ctx.i18n, Boolean(ctx.hands && ctx.layers.isFolded)),
+        ),
+      ),
     help: () => help(made => made.toggle()),
     exports: (/** @type {any[]} */ ...how) => sheet(made => made.open(...how)),
     copyLink: (/** @type {any[]} */ ...how) => sheet(made => made.link(...how)),
@@ -216,10 +217,12 @@ function whenAsked(ctx, load) {
       return made;
     });
   return act =>
-    (view ??= mounted()).then(act, () => {
-      view = null;
-      ctx.actions.notice(ctx.i18n.t('actions.why.offline'));
-    });
+    withoutShortcuts(
+      (view ??= mounted()).then(act, () => {
+        view = null;
+        ctx.actions.notice(ctx.i18n.t('actions.why.offline'));
+      }),
+    );
 }
 
 /** The transport bar, from when it is first seen: the quiet view and a student's page have none. @param {HTMLElement} root @param {Ctx} ctx */

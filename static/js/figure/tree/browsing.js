@@ -30,7 +30,8 @@ export class Browsing {
   /** The paths that are kept in view, the most important last. @type {string[]} */ wanted = [];
   /** A client that the visitor has asked to see. */ pinned = '';
   /** Whether the quiet view's panel has all of a znode's tools. */ hasTools = false;
-  /** Whether the panel, once it has loaded, is to open the form for a new znode. */ wantsNewZnode = false;
+  /** Asks the panel to open the form for a new znode once it has loaded, and is called then. @type {(() => void)|null} */
+  onNewZnodeForm = null;
   /** Whether the visitor has scrolled or folded since their last action. */ isHeld = false;
   lastActiveMs = 0;
   lastFact = '';

@@ -20,8 +20,8 @@ function lastWrite({tree}) {
   return [...version.znodes.values()].reduce((last, {mzxid, pzxid}) => Math.max(last, mzxid, pzxid), 0);
 }
 
-/** Keys are kept for a shell that is still loading for no longer than this. */
-const SHELL_LOADS_MS = 15_000;
+/** Keys are kept for a panel that is still loading for no longer than this. */
+const PANEL_LOADS_MS = 15_000;
 
 /** The shell's prompt as soon as it is drawn, or null. @returns {Promise<HTMLInputElement|null>} */
 const shellField = () =>
@@ -34,8 +34,17 @@ const shellField = () =>
     const changes = new MutationObserver(() => find() && finish());
     changes.observe(document.body, {childList: true, subtree: true});
     if (find()) finish();
-    else setTimeout(finish, SHELL_LOADS_MS);
+    else setTimeout(finish, PANEL_LOADS_MS);
   });
+
+/** Into the form for a new znode, if it is open. @param {string} name */
+function typeName(name) {
+  const field = /** @type {HTMLInputElement|null} */ (document.querySelector('.z-form[open] input[data-focus]'));
+  if (!field || !name) return;
+  field.focus();
+  field.value = name;
+  field.dispatchEvent(new Event('input'));
+}
 
 export class Controls {
   /** @param {HTMLElement} root @param {HTMLElement} sheet which has the drawing @param {Ctx} ctx */
@@ -95,9 +104,16 @@ export class Controls {
     if (who.length) actions.notice(i18n.t('tree.copied', {who}));
   }
 
-  openNewZnode() {
-    Object.assign(browsingOf(this.ctx), {hasTools: false, wantsNewZnode: true});
-    this.open('znodes');
+  async openNewZnode() {
+    const browsing = browsingOf(this.ctx);
+    if (browsing.onNewZnodeForm) return this.open('znodes');
+    const release = holdKeys();
+    await new Promise(resolve => {
+      Object.assign(browsing, {hasTools: false, onNewZnodeForm: resolve});
+      this.open('znodes').catch(resolve);
+      setTimeout(resolve, PANEL_LOADS_MS);
+    });
+    typeName(release());
   }
 
   openTools() {

@@ -2,6 +2,7 @@
 
 import {spokenText} from '../../core/announcer.js';
 import {BASE} from '../../core/base.js';
+import {withoutShortcuts} from '../../core/keys.js';
 import {plainText} from '../../core/reading.js';
 import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {ICONS} from '../../core/dom.js';
@@ -430,7 +431,7 @@ export class Card {
     const {navigation, t} = this;
     const wait = (/** @type {{target: HTMLInputElement}} */ e) =>
       navigation.changePace(e.target.checked ? 'wait' : 'read');
-    const open = async () => (await import('../../pages/access.js')).openAccessSettings(this.ctx.i18n);
+    const open = () => withoutShortcuts(import('../../pages/access.js').then(m => m.openAccessSettings(this.ctx.i18n)));
     return html`<div class="l-settings">
       <label><input type="checkbox" .checked=${navigation.settings.speed === 'wait'} @change=${wait}> ${t('lesson.waits')}</label>
       <button type="button" class="quiet" @click=${() => this.tellKeys()}>${t('lesson.keys')}</button>

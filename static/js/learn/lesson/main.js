@@ -4,7 +4,7 @@ import {announce, spokenText} from '../../core/announcer.js';
 import {homeAddress, entitle} from '../../core/base.js';
 import {I18n} from '../../core/i18n.js';
 import {inTab} from '../../core/keeping.js';
-import {BEAT_KEYS, isShortcut, keyOf, leaveFocusOnClick, pageScrolls} from '../../core/keys.js';
+import {BEAT_KEYS, isShortcut, keyOf, leaveFocusOnClick, pageScrolls, withoutShortcuts} from '../../core/keys.js';
 import {isStill} from '../../figure/beats.js';
 import {Lenses} from '../../figure/lenses.js';
 import {failAtStart, reloadsAfter} from '../../core/loading.js';
@@ -182,7 +182,7 @@ class LessonPage {
     const sentence = queryAll('#card :is(.l-caption, .l-choice, .l-verdict, .l-solved)').map(spokenText).join(' ');
     const beat = navigation.phase === 'ask' ? '' : `?beat=${navigation.player.index + 1}`;
     const link = `${homeAddress()}/lessons/${encodeURIComponent(name)}${beat}#${navigation.step.id}`;
-    await (await import('../../core/report.js')).openReport(i18n.lang(), sentence, link);
+    await withoutShortcuts(import('../../core/report.js').then(m => m.openReport(i18n.lang(), sentence, link)));
   }
 
   /** Takes away what a pointed word has lit, and the list of keys. */

@@ -2,6 +2,7 @@
 
 import {Refused} from '../../core/refused.js';
 import {button, h} from '../../core/dom.js';
+import {withoutShortcuts} from '../../core/keys.js';
 import {makeSheet} from '../../core/sheet.js';
 import {openDialog} from '../../core/dialog.js';
 
@@ -20,7 +21,7 @@ export const confirmReset = ctx => confirm(ctx, 'branched.reset', () => ctx.i18n
 
 /** @param {import('../../types.js').Ctx} ctx @param {string} key of the question @param {() => string} effect */
 async function confirm({i18n}, key, effect) {
-  const [dialog] = await Promise.all([makeSheet('sheet rewind', ['sheets']), i18n.more('branched')]);
+  const [dialog] = await withoutShortcuts(Promise.all([makeSheet('sheet rewind', ['sheets']), i18n.more('branched')]));
   const {t} = i18n;
   dialog.setAttribute('aria-label', t(key));
   dialog.setAttribute('aria-describedby', 'rewind-effect');

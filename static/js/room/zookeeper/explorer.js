@@ -99,9 +99,10 @@ export class Explorer {
     this.want(shown);
     render(this.panel(), this.root);
     this.goToCreatedZnode();
-    if (this.browsing.wantsNewZnode) {
-      this.browsing.wantsNewZnode = false;
-      askForNewZnode(this);
+    const {onNewZnodeForm} = this.browsing;
+    if (onNewZnodeForm) {
+      this.browsing.onNewZnodeForm = null;
+      askForNewZnode(this).finally(onNewZnodeForm);
     }
     return this.tree?.draw();
   }
