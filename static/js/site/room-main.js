@@ -3,6 +3,12 @@
 import {context, started} from '../room/room.js';
 import {expectAction} from '../core/server.js';
 import {reloadsAfter} from '../core/loading.js';
+// Two of the parts that a room fetches later import each of these. From here, they are downloaded only once.
+import '../core/cutoff.js';
+import '../figure/story/motion.js';
+import '../lenses/conclusions/saying.js';
+import '../lenses/situations/second-try.js';
+import '../lenses/stories/cues.js';
 
 started.then(expectAction, () => {}); // room.js reports a failure
 
