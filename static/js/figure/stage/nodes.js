@@ -136,8 +136,11 @@ export class NodeFigure {
     const small = tagType(box, 0.42);
     text(this.balance, account);
     const wide = textWidth(account, small);
-    const narrowed = Math.max(LEAST_WIDTH, Math.min(1, (1.75 * box.r) / wide));
-    set(this.balance, {y: 0.25 * small, 'font-size': small, transform: `scale(${narrowed} 1)`});
+    const room = Math.max(LEAST_WIDTH * wide, 1.75 * box.r);
+    set(this.balance, {y: 0.25 * small, 'font-size': small});
+    for (const [name, value] of Object.entries({textLength: room.toFixed(1), lengthAdjust: 'spacingAndGlyphs'}))
+      if (wide > room) this.balance.setAttribute(name, value);
+      else this.balance.removeAttribute(name);
     const usual = {y: 0, 'font-size': nameIn(this.id, box.r, box.type).size};
     set(this.name, account ? {y: -0.85 * small, 'font-size': small} : usual);
   }
