@@ -3,6 +3,7 @@
 import {bringFocusAlong} from '../../core/focus.js';
 import {horizonOf} from '../../core/horizon.js';
 import {session} from '../../core/page.js';
+import {withoutShortcuts} from '../../core/keys.js';
 import {loadShipped} from '../../figure/story/library.js';
 import {newAction} from './action-log.js';
 import {takeCopy} from './own-copy.js';
@@ -233,7 +234,7 @@ export async function carefully(ctx, request) {
     return await request({careful: true});
   } catch (/** @type {any} */ error) {
     if (!['ends-sessions', 'removes-data'].includes(error?.code)) throw error;
-    await (await import('./rewind-question.js')).confirmRewind(ctx, error);
+    await (await withoutShortcuts(import('./rewind-question.js'))).confirmRewind(ctx, error);
     return request({});
   }
 }

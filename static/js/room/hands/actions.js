@@ -1,5 +1,6 @@
 /** The actions of the hands, for pictures, buttons and keys. */
 
+import {withoutShortcuts} from '../../core/keys.js';
 import {failAsOffline} from '../../core/refused.js';
 import {newDeparture} from '../actions/action-log.js';
 import {firstRefusal, mayAct} from '../actions/common.js';
@@ -19,7 +20,7 @@ const reset = {
     return may ? mayAct(ctx) : 'actions.why.viewer';
   },
   async run(ctx) {
-    await (await import('../actions/rewind-question.js').catch(failAsOffline)).confirmReset(ctx);
+    await (await withoutShortcuts(import('../actions/rewind-question.js')).catch(failAsOffline)).confirmReset(ctx);
     await ctx.connection.send({type: 'start-over', everybody: true, action: newDeparture(ctx.showing)});
     ctx.actions.notice(ctx.i18n.t('actions.done.start-over'));
   },
