@@ -43,6 +43,8 @@ def luck(asked):
     for node in NODES:
         yield slowed([node])
         yield [*slowed([it for it in NODES if it != node]), f"clock {node} 1.2"]
+    if (asked["key"], asked["truth"]) == ("survives", "either"):  # ZAB waits a while for better votes
+        yield [f"link {it} -> * delay 900ms..900ms" for it in asked["params"]["nodes"]]
     if asked["key"] == "electable":
         yield [f"timeout {asked['params']['node']} election"]
     if asked["key"] == "value":
@@ -137,14 +139,17 @@ def questions_in(ask, service, seed):
 
 
 @pytest.mark.parametrize(
-    ("service", "seed"), sampled([(it, seed) for seed in range(6) for it in LIVE], [(it, 0) for it in LIVE])
+    ("service", "seed"),
+    sampled(
+        [(it, seed) for seed in range(6) for it in LIVE], [*((it, 0) for it in LIVE), ("multi-paxos", 3)]
+    ),
 )
 def test_a_key_holds_whatever_the_timers_and_delays(ask, service, seed):
     keys = []
     for line, asked, commands in questions_in(ask, service, seed):
         keys.append(asked["key"])
         assert asked["truth"] in asked["choices"]
-        assert not re.search(r"[{}]|predict\.|undefined", str([*asked["words"].values()]))
+        assert not re.search(r"[{}]|–\?|predict\.|undefined", str([*asked["words"].values()]))
         endings = endings_of(line, asked)
         assert agrees(asked, endings), (commands, asked, endings, line.journal)
     assert keys

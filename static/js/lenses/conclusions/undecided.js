@@ -2,6 +2,7 @@
 
 import {majorityIn, withoutObservers} from '../situations/leaders.js';
 import {isStuck} from '../situations/scene.js';
+import {allVote} from './answers/plain.js';
 import {say} from './saying.js';
 
 /** @import {Fields, Sentence} from '../../types.js' */
@@ -15,7 +16,7 @@ export function withoutMajority(run, write, holders) {
   const voters = withoutObservers(scene);
   const {isMajority, counts} = majorityIn(scene, voters);
   const isNews = !isMajority && isStuck(scene.view, run.lens) && majorityIn(run.before, voters).isMajority;
-  if (!isNews || !holders.length || voters.length < scene.members.length) return null;
+  if (!isNews || !holders.length || voters.length < scene.members.length || !allVote(scene)) return null;
   const params = {...write, ...counts, nodes: holders, count: holders.length};
   return say(holders.length < counts.need ? 'undecided' : 'undecided.stored', params);
 }

@@ -2,7 +2,7 @@
 
 import {leaders} from '../../../core/leaders.js';
 import {RAFT_LOG, SLOTS, ZAB_LOG, fateOf, finalFate, holdersOf, nameOf, writesIn} from '../entries.js';
-import {isPlain, trapped} from './plain.js';
+import {allVote, isPlain, trapped} from './plain.js';
 import {majority, majorityIn, withoutObservers} from '../../situations/leaders.js';
 import {compare} from '../../situations/ballots.js';
 import {compareLogs, lastIndex} from '../../situations/raft.js';
@@ -65,16 +65,6 @@ const REPLICATIONS = {
   zookeeper: ZAB,
 };
 
-/** Whether every server but ZAB's observers votes, and a write needs a majority of them. @param {Scene} scene */
-function allVote(scene) {
-  const {lens} = scene;
-  const {acknowledge = 'majority', removeDeadAfter} = lens.described.options;
-  const states = scene.up.map(id => scene.state(id));
-  const isWhole = withoutObservers(scene).every(id => lens.isVoter?.(id, states) ?? true);
-  const isJoint = states.some(s => s.configuration?.oldVoters?.length); // the old voters need a majority too
-  return isWhole && !isJoint && acknowledge === 'majority' && !removeDeadAfter;
-}
-
 /** A delay in µs with which a round trip ends well before a server gives its leader up. @param {Scene} scene */
 function harmlessDelay({lens}) {
   const {electionTimeout, tick, syncLimit = 1} = lens.described.options;
@@ -105,6 +95,9 @@ function answer({before, after: scene, faults, timers, lens}) {
   const entry = writes.at(-1);
   const unaware = side.filter(id => entry && log.verdictOf(scene.state(id), entry) === 'open');
   const found = entry && 2 * unaware.length > side.length ? ofOpenEntry(kind, before, scene, entry) : null;
+  // A server that returns has waited long, so its election could overtake the copies in flight.
+  const isOnItsWay = entry && found?.params.nodes.length > holdersOf(log, scene, entry).length;
+  if (isOnItsWay && side.some(isBack)) return null;
   return found && timers.length ? withCandidate(found, scene, timers) : found;
 }
 
@@ -187,6 +180,7 @@ function inWords(found, run) {
   const {log, band: label} = REPLICATIONS[run.lens.service];
   const fate = finalFate(log, run, /** @type {Entry} */ (found.params));
   if (!fate || (fate === 'open' && log !== SLOTS)) return null; // only in Multi-Paxos can a new leader leave it open
+  if (!allVote(run.sceneAt(run.end))) return null; // the voters have changed meanwhile
   const win = decidingElection(run, found.sides.holders, fate === 'kept');
   const band = win && found.reason !== 'replaced' ? {label, node: win.node, members: win.data.quorum} : undefined;
   return survivalInWords(found, fate === 'kept' ? 'yes' : fate === 'open' ? 'open' : 'no', band);

@@ -1,5 +1,6 @@
 /** When reasoning about crashes and the sides of a partition is sound. */
 
+import {withoutObservers} from '../../situations/leaders.js';
 import {silencedBy} from '../../situations/unheard.js';
 
 /** @import {Scene} from '../../situations/scene.js' */
@@ -27,3 +28,13 @@ export const inFlight = ({flying}, ...types) => flying.filter(m => types.include
 
 /** Whether a machine is set to crash at its next write to disk. @param {Scene} scene */
 export const trapped = ({view, members}) => members.filter(id => view.nodes[id].trap);
+
+/** Whether every server but ZAB's observers votes, and a write needs a majority of them. @param {Scene} scene */
+export function allVote(scene) {
+  const {lens} = scene;
+  const {acknowledge = 'majority', removeDeadAfter} = lens.described.options;
+  const states = scene.up.map(id => scene.state(id));
+  const isWhole = withoutObservers(scene).every(id => lens.isVoter?.(id, states) ?? true);
+  const isJoint = states.some(s => s.configuration?.oldVoters?.length); // the old voters need a majority too
+  return isWhole && !isJoint && acknowledge === 'majority' && !removeDeadAfter;
+}
