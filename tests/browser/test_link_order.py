@@ -4,6 +4,7 @@ import pytest
 from playwright.sync_api import expect
 
 from tests.browser.hands import STEP_PACE, Hands
+from tests.browser.held import CONTEXT
 from tests.browser.pages import QUIET
 from tests.browser.sizes import PHONE
 from tests.browser.test_released_experiments import read_until
@@ -12,9 +13,15 @@ from tests.released.stored import EXPERIMENTS
 OTHER_ENDING = '.forward-button[data-action="hands.other-ending"]'
 
 
+def opened(open_page, name, pace=STEP_PACE):
+    page = open_page(EXPERIMENTS[name]["link"], PHONE, ready=False, script=QUIET + pace, motion="reduce")
+    expect(page.locator(".what-if h2")).to_contain_text("What if")
+    return page
+
+
 @pytest.mark.parametrize("name", ["raft-before", "raft-after"])
 def test_the_verdict_comes_with_the_answer_and_not_before(open_page, name):
-    page = open_page(EXPERIMENTS[name]["link"], PHONE, ready=False, script=QUIET + STEP_PACE, motion="reduce")
+    page = opened(open_page, name)
     reader, card = Hands(page), page.locator(".ask-first")
     if EXPERIMENTS[name]["pose"]:
         read_until(page, "document.querySelector('.is-stopped')")
@@ -33,3 +40,13 @@ def test_the_verdict_comes_with_the_answer_and_not_before(open_page, name):
     expect(card).to_be_hidden()
     read_until(page, "document.querySelector('.caption-words').textContent.includes('x=8 is lost')")
     expect(card).to_be_hidden()
+
+
+@pytest.mark.slow
+def test_the_question_waits_while_marks_can_be_made(open_page):
+    page = opened(open_page, "raft-after", pace="")
+    page.locator(".is-asking").wait_for()
+    page.evaluate(f"{CONTEXT}.actions.run('time.stop')")  # as a touch of a message does
+    expect(page.locator(".ask-first")).to_be_hidden()
+    Hands(page).next.click()
+    expect(page.locator(".ask-first")).to_contain_text("Will x=8 survive?")

@@ -52,7 +52,8 @@ ENDINGS = {
 }
 """What the stories of the links since 1.3.0 say. The wording may change, but not the outcome."""
 READ_ON = """void (ctx.playhead.presented > (window.pressedAt ?? 0)
-  && document.querySelector('.forward-button.awaited, .ask-first button')
+  && document.querySelector(
+    ctx.linked?.openPrediction ? '.is-asking' : '.forward-button.awaited, .ask-first button')
   && (window.pressedAt = ctx.playhead.wall()) && ctx.actions.run('story.go'))"""
 """It presses once for each picture, because a second press would pass a sentence that was never drawn."""
 

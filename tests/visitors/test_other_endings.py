@@ -136,7 +136,7 @@ def test_the_other_ending_of_a_large_button_has_its_title(browser):
     it.do("interrupt-write")
     assert offer(it) == "What if nobody hears n2?"
     it.do(OTHER_ENDING)
-    assert it.visitor.said[-1].startswith("This time /hello#1 is lost")
+    assert it.visitor.said[-1].startswith("Inevitably, /hello#1 is lost")
     assert it.ask("title").endswith("reaches only n2, and n5 crashes, and nobody hears n2?")
     assert it.visitor.untrue == {}
 

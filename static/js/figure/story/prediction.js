@@ -37,7 +37,7 @@ export function predictionFor(ctx, {actions: [action]}) {
 
 /** @param {Prediction} prediction @param {Pick<I18n, 't'>} i18n with the texts `predictions` */
 export const wordsOf = ({key, params, choices, reason}, {t}) => ({
-  text: t(`predict.${key}`, params),
+  text: t(params.unheard?.length ? `predict.${key}.unheard` : `predict.${key}`, params),
   choices: choices.map(choice => t(`predict.choice.${choice}`, params)),
   reason: t(`predict.why.${reason}`, params),
 });

@@ -59,7 +59,7 @@ export function circumstancesOf({before, scene, asks}, {params, circumstances: o
     ...(restarted.length ? [{key: 'restarted', params: {nodes: restarted}}] : []),
     ...(down.length ? [{key: params.of ? 'down' : 'crashed', params: {nodes: down, of: members.length}}] : []),
     ...cutsIn(scene.withAllHeard),
-    ...(scene.unheard.length && !params.isSilenced ? [{key: 'unheard', params: {nodes: scene.unheard}}] : []),
+    ...(scene.unheard.length && !params.unheard ? [{key: 'unheard', params: {nodes: scene.unheard}}] : []),
     ...(requests.length === 1 ? requests.map(requestIn) : []),
     ...own,
   ];

@@ -42,7 +42,8 @@ class AskFirst {
 
   draw() {
     const {playhead, linked} = this.ctx;
-    const open = linked?.openPrediction ?? playhead.roomPlayer?.openPrediction ?? null;
+    const asked = linked?.openPrediction ?? playhead.roomPlayer?.openPrediction ?? null;
+    const open = playhead.arrangement ? null : asked; // marks would make it another experiment
     if (open !== this.open) this.show(open, open ? null : this.guess);
     if (this.guess && !open) this.followStory(this.guess);
   }

@@ -54,7 +54,9 @@ export function survivalInWords(answer, ending, band) {
   const {truth, params} = answer;
   const [key, more] = wordingOf(answer, ending, band?.members ?? []) ?? [];
   const isContrary = ending !== 'open' && truth !== 'either' && ending !== truth;
-  return key && !isContrary ? say(`answer.${key}`, {...params, ...more, truth, ending}, '', {band}) : null;
+  return key && !isContrary
+    ? say(`answer.${key}`, {...params, ...more, truth, ending, isLuck: truth === 'either'}, '', {band})
+    : null;
 }
 
 /** @param {Survival} answer @param {Ending} ending @param {string[]} quorum @returns {[string, Fields?]|null} */
