@@ -373,7 +373,10 @@ def test_a_server_that_stands_still_or_is_killed_loses_its_rooms_and_nothing_els
             time_goes_by()
             assert patiently(lambda: told(second, made[1]["id"])) == []
             assert told(second, room) == expected
-            assert patiently(lambda: told(second, "live")) == [], "which has come by itself"
+            live = patiently(
+                lambda: told(second, "live")
+            )  # it has come by itself, and may have rested its load
+            assert [text for text in live if not text.startswith("load ")] == []
 
 
 @pytest.mark.slow

@@ -177,6 +177,8 @@ CLAIMS: dict[str, Callable[[Any, Facts], Any]] = {
     r"elected\.(raft|multi-paxos|zab)": lambda p, f: leads(p, f),
     r"elected\.(cut-off|two)": lambda p, f: len(f.reach(p["old"])) == p["have"] < f.majority,
     r"elected\.majority-back": lambda p, f: f.pressed.name in ("restart", "restart-all", "heal"),
+    r"paxos\.orphan": lambda p, f: p["node"] not in f.up,
+    r"paxos\.orphan\.chosen": lambda p, f: p["node"] not in f.up and f.applied("accept", value=p["value"]),
     r"paxos\.orphans": lambda p, f: not {*p["nodes"]} & {*f.up},
     r"snapshot\.waits": lambda p, f: p["to"] not in f.up,
     r"paxos\.undecided": lambda p, f: not f.applied("chosen"),
@@ -193,7 +195,7 @@ CLAIMS: dict[str, Callable[[Any, Facts], Any]] = {
     "still-leads": lambda p, f: leads(p, f) and set(p["nodes"]) == set(f.members) - set(f.reach(p["leader"])),
     "rejoined": lambda p, f: leads(p, f) and all(f.state(n)["leaderId"] == p["leader"] for n in p["nodes"]),
     r"rejoined\.surplus": lambda p, f: f.state(p["node"])["leaderId"] == p["leader"],
-    r"committed(\.second-try)?": lambda p, f: (
+    r"committed(\.second-try|\.earlier)?": lambda p, f: (
         f.answer(p)["server"] == p["server"] and p["need"] == f.majority
     ),
     r"zookeeper\.created": lambda p, f: any(p["path"] in it["op"] for it in f.applied("apply", result="OK")),

@@ -75,6 +75,9 @@ def repeat(room: Room, commands: list[str]) -> None:
 def watch_play(visitor: Visitor) -> None:
     """See the room begin to play by itself, as soon as nothing else goes on."""
     room = visitor.room
+    visitor.look_until(lambda: visitor.page.is_over)
+    if room.tree.current.is_held:  # a story waits at its answer
+        visitor.look(control=("story.go", None))
     room.dramas.tick(SILENCE)
     given = len(journal(room))
     assert visitor.look_until(lambda: len(journal(room)) > given, patience=300), "the room plays nothing"
