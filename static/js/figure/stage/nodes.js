@@ -138,9 +138,8 @@ export class NodeFigure {
     const wide = textWidth(account, small);
     const room = Math.max(LEAST_WIDTH * wide, 1.75 * box.r);
     set(this.balance, {y: 0.25 * small, 'font-size': small});
-    for (const [name, value] of Object.entries({textLength: room.toFixed(1), lengthAdjust: 'spacingAndGlyphs'}))
-      if (wide > room) this.balance.setAttribute(name, value);
-      else this.balance.removeAttribute(name);
+    if (wide > room || this.balance.getAttribute('textLength'))
+      set(this.balance, {textLength: Math.min(wide, room), lengthAdjust: 'spacingAndGlyphs'});
     const usual = {y: 0, 'font-size': nameIn(this.id, box.r, box.type).size};
     set(this.name, account ? {y: -0.85 * small, 'font-size': small} : usual);
   }
