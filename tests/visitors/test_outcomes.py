@@ -8,7 +8,7 @@ import pytest
 
 from tests.visitors.sequences import Experimenter
 from tests.visitors.test_settling import after, live
-from tests.visitors.test_stories import stop_time, watch_until
+from tests.visitors.test_stories import room_that_retries, stop_time, watch_until
 from tests.visitors.test_tree import arrive, button, story, write_until
 from tests.visitors.test_try_it import accept, try_it
 from tests.visitors.visitors import Browser, browsing
@@ -65,7 +65,7 @@ def test_the_first_of_two_creates_is_told(browser: Browser, crashes: bool, key: 
 
 @pytest.mark.slow
 def test_a_retry_beside_the_blocked_transfer_is_told(browser: Browser) -> None:
-    it = live(browser, "2pc")
+    it = live(browser, "2pc", room_that_retries())
     it.do("crash-after-votes")
     it.do(("node.restart", "n1"))
     check(it, "beat.commit.retry", "beat.earlier.transfer")
@@ -81,13 +81,13 @@ def test_a_press_that_skips_ahead_tells_what_has_finished(browser: Browser) -> N
 
 @pytest.mark.slow
 def test_a_skipped_retry_does_not_pass_for_the_first_attempt(browser: Browser) -> None:
-    it = live(browser, "2pc")
+    it = live(browser, "2pc", room_that_retries())
     interrupt(it, "commit.prepare")
     it.begin(("node.crash", "n1"))
     it.begin(("node.restart", "n1"))
     watch_until(it.visitor, "commit.yes")
     it.do(request(it))
-    check(it, "conclusion.commit.learned.aborted", "beat.commit.ask")
+    check(it, "conclusion.answer.logged.abort", "beat.commit.ask")
 
 
 @pytest.mark.slow
@@ -125,7 +125,7 @@ def test_a_read_whose_answer_is_on_its_way_gets_its_value_told(browser: Browser)
 
 @pytest.mark.slow
 def test_a_commit_without_an_answer_is_told_after_a_further_fault(browser: Browser) -> None:
-    it = live(browser, "3pc")
+    it = live(browser, "3pc", room_that_retries())
     it.begin("crash-after-precommit")
     watch_until(it.visitor, "timeout-commits.safe")
     it.visitor.look_for(0.5)
@@ -369,7 +369,7 @@ def test_a_proposal_that_a_new_leaders_snapshot_replaces_is_told(browser: Browse
     it.visitor.room.tree.current.playing = True
     it.do(("node.click", "n2"))
     it.do("heal")
-    check(it, "conclusion.elected.zab", "conclusion.entry.discarded")
+    check(it, "beat.elects.newer", "conclusion.entry.discarded")
 
 
 @pytest.mark.slow

@@ -39,7 +39,7 @@ def test_a_crash_changes_only_the_button_that_crashes(browser: Browser, service:
     crash(visitor, "n2")
     last_crash = [label for label in before if label.startswith("Crash")][-1:]
     expected = ["Restart n2" if label in last_crash else label for label in before]
-    if service == "zookeeper":  # its fourth button crashes too
+    if service in ("raft", "zookeeper"):  # their fourth button crashes too
         expected[3] = "Crash one more"
     assert list(visitor.page.buttons)[: len(before)] == expected
     check(press(visitor, CUT))

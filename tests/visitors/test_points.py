@@ -67,11 +67,11 @@ POINTS = {
     },
     "2pc": {
         "Transfer 1000": ["writes its vote to disk", "writes the commit decision to disk"],
-        "Crash the coordinator after the votes": ["cannot decide alone", "Blocked"],
+        "Crash the coordinator after the votes": ["cannot decide alone", "certain to stay blocked"],
     },
     "3pc": {
         "Transfer 1000": ["an extra round"],
-        "Crash the coordinator after the votes": ["safe here", "Had preCommit reached only some"],
+        "Crash the coordinator after the votes": ["safe here", "certain to abort", "instead of blocking"],
     },
     "quorum": {
         "Write a value": ["W = 2"],
