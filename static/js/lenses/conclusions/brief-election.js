@@ -58,7 +58,9 @@ function entryAtStake(log, run, {node, time}) {
 function verdictOn(log, run, decision, entry) {
   const {node: winner, time, slots} = decision;
   const scene = run.sceneAt(time);
-  const holders = holdersOf(log, scene, entry);
+  const isCopy = (/** @type {Entry} */ it) => it.place === entry.place && isSameRequest(it.op, entry.op); // of any ballot
+  const hasCopy = (/** @type {string} */ id) => log.entriesOf(scene.state(id)).some(isCopy);
+  const holders = log === SLOTS ? scene.members.filter(hasCopy) : holdersOf(log, scene, entry);
   const adopted = run
     .by(winner, 'adopt', time, time)
     .find(({data}) => data.slot === entry.place && isSameRequest(data.op, entry.op));
