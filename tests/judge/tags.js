@@ -64,7 +64,9 @@ const STATES = {start: 'w', yes: 'w', precommit: 'p', preabort: 'b', commit: 'c'
 
 function ofTransfer({name: txn, tags, balances}, pic) {
   const [coordinator, ...participants] = pic.members;
-  const isOpen = pic.all.some(({s}) => s.inDoubt?.includes(Object.keys(pic.state(coordinator).states ?? {}).at(-1)));
+  const known = pic.all.flatMap(({s}) => [...Object.keys(s.states ?? {}), ...s.log.map(r => r.txn)]); // a restarted coordinator may lack the latest
+  const latest = known.filter(Boolean).sort((a, b) => a.localeCompare(b, 'en', {numeric: true})).at(-1);
+  const isOpen = latest === Object.keys(pic.state(coordinator).states ?? {}).at(-1) && pic.all.some(({s}) => s.inDoubt?.includes(latest));
   const ofTag = ({id, s}) => {
     const {text, look} = tags[id] ?? {};
     const isDown = pic.view.nodes[id].status === 'crashed';

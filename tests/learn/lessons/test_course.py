@@ -30,7 +30,7 @@ def test_a_lesson_of_the_course_is_right(folder) -> None:  # type: ignore[no-unt
     assert run is not None
     assert run.lesson.about.part, "the course has parts"
     least, most = TAKE.get(folder.name, (3, 7))
-    assert least <= minutes(run.lesson) <= most
+    assert least <= round(minutes(run.lesson), 1) <= most
     for lang in LANGS:
         texts = run.lesson.texts[lang]
         for span in run.spans:
