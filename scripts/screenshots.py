@@ -24,10 +24,11 @@ from tests.serving import Served, serving  # noqa: E402
 
 FLAGS = ("--no-sandbox", "--disable-gpu", "--disable-quic", "--no-first-run", "--hide-scrollbars")
 WIDTH, HEIGHT = 1366, 768
-ROOM: ViewportSize = {"width": 1000, "height": 640}
+ROOM: ViewportSize = {"width": WIDTH, "height": 640}
+GAP = 4
 SEED = 3
 FRAME_MS, READING_MS = 100, 8_000
-ARRIVAL_S, STORY_S = 20, 20
+ARRIVAL_S, STORY_S = 5, 16
 
 TURN_MOTIONS = """ms => document.getAnimations().forEach(motion => {
   motion.pause();
@@ -38,16 +39,15 @@ TURN_MOTIONS = """ms => document.getAnimations().forEach(motion => {
 
 
 class Film:
-    """A room whose page and server go on from picture to picture, so that a busy machine drops none."""
+    """The live room. Page and server go on from picture to picture, so that a busy machine drops none."""
 
     def __init__(self, browser: Browser, served: Served, locale: str) -> None:
-        made = served.make(config={"services": ["raft"], "seed": SEED})
-        self.served, self.room = served, served.hub.rooms[made["id"]]
+        self.served, self.room = served, served.hub.rooms["live"]
         self.tick = self.room.tick
         self.room.tick = lambda wall_seconds, show=True: None  # type: ignore[method-assign]
         self.page = browser.new_page(viewport=ROOM, locale=locale, color_scheme="light")
         self.page.clock.install(time=0)
-        self.page.goto(f"{served.address}{made['url']}#driver={made['token']}")
+        self.page.goto(f"{served.address}/live?show=raft")
         self.page.wait_for_selector(".ready .node")
         self.page.wait_for_load_state("networkidle")
         self.page.clock.pause_at(self.page.evaluate("Date.now()") / 1000 + 5)
@@ -73,7 +73,8 @@ class Film:
         strip = Image.new("RGB", (ROOM["width"], ROOM["height"] * len(samples)))
         for i, sample in enumerate(samples):
             strip.paste(sample, (0, i * sample.height))
-        palette = strip.quantize(255, Image.Quantize.MAXCOVERAGE, kmeans=1)
+        sparse = strip.resize((strip.width // 4, strip.height // 4), Image.Resampling.NEAREST)
+        palette = sparse.quantize(255, Image.Quantize.MAXCOVERAGE, kmeans=100)
         first, *rest = (it.quantize(palette=palette, dither=Image.Dither.NONE) for it in self.pictures)
         first.save(IMAGES / name, save_all=True, append_images=rest, duration=FRAME_MS, loop=0)
         print(f"docs/images/{name}")
@@ -100,6 +101,23 @@ def take_what_if(browser: Browser, served: Served, name: str, locale: str) -> Im
     page.close()
     film.save(name)
     return arranged
+
+
+def take_endings(browser: Browser, name: str, locale: str) -> None:
+    """The last frames of *Write, and crash the leader* and of its other ending, one above the other."""
+    both = Image.new("RGB", (ROOM["width"], 2 * ROOM["height"] + GAP), "grey")
+    with serving() as served:
+        film = Film(browser, served, locale)
+        film.wait(ARRIVAL_S, is_taken=False)
+        for i, action in enumerate(("invitation.raft.interrupt-write", "hands.other-ending")):
+            film.touch(film.page.locator(f'[data-action="{action}"]'))
+            film.page.mouse.move(0, 0)
+            film.wait(2 * STORY_S, is_taken=False)
+            film.wait(FRAME_MS / 1000)
+            both.paste(film.pictures[-1], (0, i * (ROOM["height"] + GAP)))
+        film.page.close()
+    both.save(IMAGES / name, optimize=True)
+    print(f"docs/images/{name}")
 
 
 def take_thread(browser: Browser, name: str, locale: str) -> None:
@@ -175,10 +193,13 @@ def take_tree(browser: Browser, served: Served, name: str, locale: str) -> None:
 
 def pictures(browser: Browser, served: Served) -> None:
     take_what_if(browser, served, "room.gif", "en-GB").save(IMAGES / "live-room.png", optimize=True)
-    take_what_if(browser, served, "room-zh.gif", "zh-CN")
+    with serving() as unused:
+        take_what_if(browser, unused, "room-zh.gif", "zh-CN")
     take_practice(browser, served)
     take_thread(browser, "thread.png", "en-GB")
     take_thread(browser, "thread-zh.png", "zh-CN")
+    take_endings(browser, "endings.png", "en-GB")
+    take_endings(browser, "endings-zh.png", "zh-CN")
     for name, take in {"break-it": take_round, "build-it": take_build, "tree": take_tree}.items():
         take(browser, served, f"{name}.png", "en-GB")
         take(browser, served, f"{name}-zh.png", "zh-CN")
