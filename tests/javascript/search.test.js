@@ -227,12 +227,11 @@ test('a text has each term once, as a whole word, and the longest name counts', 
 test('a slow follower and a repeated ballot get their own answers, in both languages', () => {
   for (const [query, lang, id] of [
     ['what happens when a ZooKeeper follower is slow?', 'en', 'zk-slow-follower'],
+    ['zookeeper follower falls behind', 'en', 'zk-slow-follower'],
     ['ZooKeeper 的跟随者很慢会怎样', 'zh', 'zk-slow-follower'],
     ['What if a ZooKeeper follower dies?', 'en', 'zk-follower-crash'],
     ['why must ballots be unique?', 'en', 'ballot-reuse'],
     ['提案编号为什么必须唯一', 'zh', 'ballot-reuse'],
   ])
     assert.equal(search(query, lang).results[0].href, question(id), query);
-  const both = search('zookeeper follower falls behind', 'en').results.slice(0, 2);
-  assert.deepEqual(both.map(it => it.href).sort(), ['zk-slow-follower', 'zk-staleness-bound'].map(question));
 });
