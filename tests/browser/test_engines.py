@@ -130,8 +130,11 @@ def test_a_question_is_searched_and_its_answer_unfolds(engine: Engine, served: S
     engine.open(f"{served.address}/search?q={quote('zk为啥要奇数台')}")
     wait_for(engine, "document.querySelector('[data-state=ready] .se-result[href$=odd-number]')")
     engine.open(f"{served.address}/glossary#question-odd-number")
-    box = "document.querySelector('details[open]#question-odd-number').getBoundingClientRect()"
-    wait_for(engine, f"{box}.top >= 0 && {box}.bottom <= innerHeight")
+    answer, run = (
+        f"document.querySelector('details[open]#question-odd-number{it}')?.getBoundingClientRect()"
+        for it in ("", " iframe")
+    )
+    wait_for(engine, f"{answer}.top >= 0 && {run}.bottom <= innerHeight")
 
 
 @pytest.mark.slow

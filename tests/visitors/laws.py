@@ -123,6 +123,9 @@ class Laws:
             watch.clicked_on = []  # a button may wait for its moment
         if screen.leads or (tab.role == "lead" and before.leads):
             self.furthest[screen.branch] = max(self.furthest.get(screen.branch, 0), screen.position)
+        elif tab is self.driver and screen.beat:  # a skip can end a story before its last beat is drawn
+            begins = int(screen.beat.split()[-1])
+            self.furthest[screen.branch] = max(self.furthest.get(screen.branch, 0), begins)
 
     def _interruption_loses_nothing(self, tab: Tab, watch: Watch) -> None:
         """A driver's story goes on beat by beat until its last, unless somebody moves the room on."""
