@@ -242,7 +242,7 @@ def test_a_create_behind_a_lost_one_is_answered_after_the_outage(browser: Browse
     assert any(said.startswith("n2, n3, n4 ") for said in it.visitor.said)
     it.do(request(it))
     it.do("restart-all")
-    check(it, "conclusion.zookeeper.created")
+    check(it, "conclusion.zookeeper.created", "conclusion.answer.race.kept")
 
 
 @pytest.mark.slow

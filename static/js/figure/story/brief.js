@@ -35,6 +35,13 @@ export function inSequel(cues, {isBrief, conclusion}) {
 /** Whether a sentence says what a client of Paxos gets for its proposal. @param {Narration['params']} params */
 const isToldToProposer = ({client, wanted}) => Boolean(client && wanted);
 
+/** Whether a beat says that the request of the story has succeeded, while its answer is about another write.
+ * @param {Narration} beat @param {Narration} answer @param {WholeStory} story */
+const isOtherSuccess = ({key, params}, answer, {conclusion}) =>
+  Boolean(params.client) &&
+  conclusion.some(it => it.key === key && it.outcome === 'majority') &&
+  !isSameRequest(params.op, answer.params.op);
+
 /** Leaves out what a story's answer says better. The stage shows that a client has no reply, and the board a rival's write.
  * @param {WholeStory} story @returns {WholeStory} */
 export function straightToAnswer(story) {
@@ -45,7 +52,7 @@ export function straightToAnswer(story) {
   const isReply = (/** @type {Narration} */ {phase, params}) =>
     phase === 'beat.phase.commit' && params.client && isSameRequest(params.op, answer.params.op);
   const isNeedless = (/** @type {Narration} */ beat) =>
-    (IMPLIED.includes(beat.phase) && !isReply(beat)) || isRemark(beat);
+    (IMPLIED.includes(beat.phase) && !isReply(beat)) || (isRemark(beat) && !isOtherSuccess(beat, answer, story));
   const beats = story.beats.filter((beat, i) => !i || beat === answer || !isNeedless(beat));
   return {...story, beats, result: beats.find(beat => beat === story.result) ?? answer};
 }
