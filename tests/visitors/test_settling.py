@@ -13,7 +13,7 @@ from tests.judge.runs import LIVE
 from tests.rooms.people import make_room
 from tests.sweeping import sampled
 from tests.visitors.sequences import Experimenter, run_sequence
-from tests.visitors.test_stories import NODES, arrive, stop_time, watch_until
+from tests.visitors.test_stories import NODES, arrive, room_that_retries, stop_time, watch_until
 from tests.visitors.visitors import Browser, Visitor, browsing
 
 
@@ -171,7 +171,7 @@ def test_a_store_without_x_is_asked_for_a_key_that_it_has(browser: Browser) -> N
 
 @pytest.mark.parametrize("service", sampled(["zookeeper", "raft", "multi-paxos"], 1))
 def test_a_leader_can_be_asked_as_soon_as_it_is_cut_off(browser: Browser, service: str) -> None:
-    it = live(browser, service)
+    it = live(browser, service, room_that_retries())
     it.begin("cut")
     stop_time(it.visitor)
     it.do("old-leader")
