@@ -127,7 +127,7 @@ SITUATIONS = [
      "press restart; begun", "n5 discards"),
     ("paxos", "press propose; stop_at accept red; lose → n3, → n4, → n5; server n1; server n3; "
      "press overrule; begun",
-     "red, so it is chosen"),
+     "red was certain to survive"),
     ("paxos", "press propose; stop_at accept red; lose → n4, → n5; server n1; go", "certain to survive"),
     ("2pc", "press transfer; stop_at I vote; lose n2 →; go", "certain to abort"),
     ("2pc", "press transfer; stop_at commit the; lose → n3, → n4, → n5; server n1; go",

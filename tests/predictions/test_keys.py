@@ -497,4 +497,4 @@ def test_a_question_names_the_rule_where_asking_the_others_would_help(ask):
     assert "Participants do not ask each other." in asked["words"]["kept"]
     asked = ask(in_transfer("2pc", 67_000), [*(f"drop Commit n1 -> {it}" for it in NODES[2:]), "crash n1"])
     assert (asked["truth"], asked["reason"]) == ("blocked", "blocked.peer")
-    assert "if participants ask only the coordinator" in asked["words"]["text"]
+    assert "if they ask only the coordinator" in asked["words"]["text"]
