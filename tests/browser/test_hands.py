@@ -49,7 +49,7 @@ def test_one_press_shows_the_other_ending_also_to_a_reader(enter, open_page, ser
         assert one is hands or one.story()[-1] == first
         expect(one.next).to_contain_text("What if nobody hears n")
         one.next.click()
-        expect(one.caption).to_contain_text("nobody hears n")
+        expect(one.caption).to_contain_text("; nobody hears n")  # the story, after its question
         assert {"x=8 is lost" in it for it in (first, one.story()[-1])} == {True, False}
         expect(one.next).not_to_contain_text("What if")
 

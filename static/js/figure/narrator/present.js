@@ -23,7 +23,8 @@ export function presentInWords(ctx, {view, time, playing, live}, found, caption)
   const setsTime = story && !document.body.matches('[data-seat="student"]:not(.exploring)'); // else the teacher does
   const money = shows('board') && found?.board.money;
   const accounts = money ? [moneyLine(money, i18n.t)] : [];
-  const hasPhases = shows('phases') && shows('board') && ctx.shot?.hasPhases !== false;
+  const isStuck = found?.operation?.failed && found.operation.isUndecided; // that is news also where no phases are drawn
+  const saysPhase = shows('phases') && shows('board') && (ctx.shot?.hasPhases !== false || isStuck);
   const glance = [...stakeLines(ctx.shot, i18n), ...accounts, ...requests(ctx, view, time)];
   return [
     ...question(ctx, view),
@@ -32,7 +33,7 @@ export function presentInWords(ctx, {view, time, playing, live}, found, caption)
     ...statuses(ctx, view),
     ...cuts(ctx, view),
     ...brokenLaws(ctx, view),
-    found?.operation && hasPhases ? phase(ctx, found.operation) : '',
+    found?.operation && saysPhase ? phase(ctx, found.operation) : '',
     ...glance.map(words => i18n.t('access.board.sentence', {words})),
     ...(found && shows('board') ? summaryOf(found.board, i18n) : []),
     ctx.playhead.arrangement?.length ? '' : caption,
