@@ -98,7 +98,7 @@ export class Gif {
     this.last = null;
   }
 
-  /** The last frame stands for at least so many ms. @param {number} ms */
+  /** @param {number} ms the least time for which the last frame stands */
   finish(ms) {
     if (this.last) this.last.delay = Math.max(this.last.delay, ms);
     this.write();

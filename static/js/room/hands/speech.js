@@ -6,7 +6,7 @@ import {textOf} from '../../figure/narrator/floor.js';
 
 /** @import {Ctx} from '../../types.js' */
 
-/** The picture of another ending has been drawn by then. Orca drops what is announced among so many changes. */
+/** The picture of another ending has been drawn by then. Orca drops announcements while over 50 changes wait. */
 const REDRAWN_MS = 1200;
 
 export class ExperimentSpeech {
