@@ -30,7 +30,9 @@ function endOfVote(run, {node, time, data}) {
   const over = run.by(node, 'election-over', 0, time).at(-1);
   if (over?.data.leader !== node) return undefined;
   const staying = data.quorum.filter((/** @type {string} */ id) => over.data.quorum.includes(id)); // the story ends on those
-  const voters = [...new Set([node, ...staying, ...over.data.quorum])];
+  // While the winner waits for a better vote, a late one can replace one that it has counted. It wins all the same.
+  const counted = run.by(node, 'quorum-of-votes', 0, over.time).at(-1)?.data.quorum ?? [];
+  const voters = [...new Set([node, ...staying, ...over.data.quorum, ...counted])];
   return {node, time: over.time, slots: slotsOf('votes', node, majority(withoutObservers(run.before)), [], '', voters)};
 }
 
