@@ -58,6 +58,7 @@ export function withDigest(board, shown) {
   const cellsOf = (/** @type {string} */ id) => digest.cells[id] && {digest: digest.cells[id]};
   return {
     ...board,
+    isSqueezed: false,
     columns: [
       {key: 'digest', title: digest.title, named: true, isNeeded: true},
       ...columns.map(column => ({...column, isNeeded: false})),
@@ -66,11 +67,11 @@ export function withDigest(board, shown) {
   };
 }
 
-/** Those that words name, the lit one, one that is preferred or has a remark in colour, then the newest, and routine last.
- * A table of state is read from the left. @param {Board} board @param {Placed[]} all */
+/** The digest, those that words name, the lit one, one that is preferred or has a remark in colour, then the newest, and
+ * routine last. A table of state is read from the left. @param {Board} board @param {Placed[]} all */
 function byImportance({kind}, all) {
-  const rank = (/** @type {Placed} */ {column: {named, lit, foot, isPreferred, isNeeded, isRoutine}}) =>
-    named ? 4 : lit ? 3 : isNeeded ? 2 : foot?.ink || isPreferred ? 1 : isRoutine ? -1 : 0;
+  const rank = (/** @type {Placed} */ {column: {key, named, lit, foot, isPreferred, isNeeded, isRoutine}}) =>
+    key === 'digest' ? 5 : named ? 4 : lit ? 3 : isNeeded ? 2 : foot?.ink || isPreferred ? 1 : isRoutine ? -1 : 0;
   return (kind === 'state' ? [...all] : [...all].reverse()).sort((a, b) => rank(b) - rank(a));
 }
 

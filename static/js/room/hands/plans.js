@@ -14,11 +14,15 @@ const OF_NETWORK = ['partition', 'cut', 'mend', 'heal'];
 /** @param {string[]} commands */
 const networkVerbs = commands => OF_NETWORK.filter(verb => commands.some(it => it.split(' ')[0] === verb));
 
-/** Whether most other machines of its picture stand to its right. @param {Element} figure */
-function isOnLeft(figure) {
-  const {right} = (figure.querySelector('.body') ?? figure).getBoundingClientRect();
+/** Whether most other machines of its picture stand to its right, and whether none stands below it. @param {Element} figure */
+function placeOf(figure) {
+  const {left, width, bottom} = (figure.querySelector('.body') ?? figure).getBoundingClientRect();
   const discs = [...(figure.closest('svg')?.querySelectorAll('.node .body') ?? [])];
-  return 2 * discs.filter(it => it.getBoundingClientRect().left > right).length >= discs.length;
+  const boxes = discs.map(it => it.getBoundingClientRect());
+  return {
+    isLeft: 2 * boxes.filter(it => it.left > left + width / 2).length >= boxes.length,
+    isLow: boxes.every(it => it.top < bottom),
+  };
 }
 
 class Plans {
@@ -90,7 +94,9 @@ class Plans {
       outlines.set(disc, outline);
       unused.delete(disc);
       outline.classList.toggle('is-tagged', figure.querySelector('.stake-tag') !== null);
-      outline.classList.toggle('is-left', isOnLeft(figure));
+      const {isLeft, isLow} = placeOf(figure);
+      outline.classList.toggle('is-left', isLeft);
+      outline.classList.toggle('is-low', isLow);
       text(outline.firstChild, ctx.i18n.t(`hands.plan.${verb}`));
       const box = {left: left - frame.left, top: top - frame.top, width, height};
       for (const [name, px] of Object.entries(box)) outline.style.setProperty(name, `${px}px`);
