@@ -108,8 +108,8 @@ def test_a_predicted_election_is_shown_though_the_lessons_timers_are_long(open_p
     ("step", "victim", "question", "ending"),
     [
         ("paxos-parliament/promise", "n2", "Can n1 still get blue chosen?", "c1 learns that blue is chosen"),
-        ("paxos-parliament/promise", "n1", "a new proposal", "its ballot stalls. Another server"),
-        ("paxos-parliament/accept", "n1", "a new proposal", "so it is chosen, whether or not n1 has found"),
+        ("paxos-parliament/promise", "n1", "Will blue survive", "blue was certain to be lost"),
+        ("paxos-parliament/accept", "n1", "Will blue survive", "blue was certain to survive"),
         ("paxos-duel/duel", "n1", "a new proposal", "c2 "),
         ("paxos-duel/duel", "n5", "a new proposal", "c1 "),
     ],
@@ -309,13 +309,14 @@ def test_the_ballot_that_was_asked_about_is_played_next(open_page, served):
     expect(lead.locator(".k-next .primary")).to_have_text("Next sentence")
     expect(lead.locator(".k-no-prediction")).to_have_count(0)
     lead.keyboard.press("PageDown")
-    expect(lead.locator(".caption-words:visible")).to_contain_text("reports that it accepted red")
+    expect(lead.locator(".caption-words:visible")).to_contain_text("n2 reports red, so n5 must propose it")
     tell_to_the_end(lead)
 
     lead.get_by_role("button", name="Back to the lesson").first.click()
     expect(lead.locator(".k-caption")).to_contain_text("Next, n3 wants blue.")
     tell_to_propose(lead, "n5", "green")
-    expect(lead.locator(".k-no-prediction")).to_be_visible()  # it no longer counts as the demonstration
+    predict_and_reveal(lead)  # it no longer counts as the demonstration, so it gets a question
+    expect(lead.locator(".k-question")).to_contain_text("Will red survive the next proposal?")
 
 
 @pytest.mark.slow

@@ -2,6 +2,7 @@
 
 import {nameOf} from '../conclusions/entries.js';
 import {given, inFlight} from './cluster.js';
+import {withBallot} from './paxos.js';
 
 /** Every such question has all three choices, or their number would tell the answer.
  * @param {{truth: string, reason: string, params: import('../../types.js').Fields}} answer
@@ -23,8 +24,15 @@ export function survival(experiment) {
   if (!answer || !('sides' in answer)) return null;
   const {after} = experiment;
   const isRacing = inFlight(after, 'Accept').length > 0 && inFlight(after, 'Prepare').length > 0;
-  return askingOf(answer, {unheard: after.unheard, isRacing: isRacing && 'value' in answer.params});
+  const isValue = 'value' in answer.params;
+  const asked = askingOf(answer, {unheard: after.unheard, isRacing: isRacing && isValue});
+  return isValue && lacksNextProposal(answer, after) ? {...asked, ...withBallot(after)} : asked;
 }
+
+/** Whether a value of Paxos is safe, and no other ending would show a proposal that adopts it, because no server can be spared.
+ * @param {import('../conclusions/answers/majorities.js').Survival} answer @param {import('../situations/scene.js').Scene} scene */
+const lacksNextProposal = ({truth, sides: {holders, lacking, need}}, scene) =>
+  truth === 'yes' && holders.length + lacking.length === need && !inFlight(scene, 'Accept').length;
 
 /** The same question with a custom lens's own answer.
  * @param {import('../conclusions/entries.js').Entry} entry @param {string[]} nodes that it reaches

@@ -76,7 +76,7 @@ function preparerIn(scene) {
 }
 
 /** A new ballot that wants another value, unless one is under way or about to be announced. @param {Scene} scene */
-function withBallot(scene) {
+export function withBallot(scene) {
   const {isCurrent, states} = instanceOf(scene);
   const {side, isMajority} = largestSide(scene);
   const node = side.findLast(id => isCurrent(id) && !scene.state(id).learned);
