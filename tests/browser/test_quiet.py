@@ -345,7 +345,8 @@ def test_a_question_begins_on_an_undisturbed_cluster(
     expect(page.get_by_role("button", name="Crash the coordinator after")).to_have_count(
         1
     )  # 3PC alone has two
-    expect(page.get_by_text("starting with a fresh cluster.").first).to_be_visible(visible=starts_over)
+    notice = "pressed on both, in a fresh cluster." if before == "Transfer" else "with a fresh cluster."
+    expect(page.get_by_text(notice).first).to_be_visible(visible=starts_over)
     assert served.hub.rooms[room.id].tree.current.id == ("b2" if starts_over else "b1")
 
 
@@ -465,7 +466,7 @@ def test_at_400_percent_the_focus_follows_a_story_out_of_sight_of_its_button(
     page.get_by_role("button", name="Crash the leader", exact=True).press("Enter")
     expect(page.locator(".caption")).to_be_focused()
     expect(page.locator(".caption")).to_be_in_viewport()
-    expect(page.locator(".trail-marks")).to_be_visible()
+    expect(page.locator(".trail-button").first).to_be_visible()
     page.keyboard.press("Tab")
     expect(page.locator(".trail-button:focus")).to_be_in_viewport()
 
@@ -651,5 +652,5 @@ def test_a_tab_shows_no_other_words_while_its_lens_is_on_its_way(open_page: Open
     assert stage.locator("text:not(.name):visible").all_text_contents() == []
     expect(page.locator(".invitation:visible")).to_have_count(0)
     held[0].continue_()
-    expect(page.locator(".invitation:visible")).to_have_count(4)
+    expect(page.locator(".invitation:visible")).to_have_count(5)
     expect(page.locator(".awaits-lens")).to_have_count(0)

@@ -442,9 +442,14 @@ def test_the_crash_after_the_votes_hits_the_transfer_that_is_shown(browser, serv
     visitor.look("Crash the coordinator after the votes")
     visitor.look_for(30)
     assert visitor.given[asked:] == ["crash n1"]
-    results = {"2pc": "conclusion.answer.blocked", "3pc": "conclusion.answer.alone"}
-    for side, told in zip(service.split(","), browser.draw(ask="beats"), strict=True):
-        assert told.startswith(results[side]), "two actions that overlap are not compared"
+    results = {
+        "2pc": "conclusion.answer.blocked",
+        "3pc": "conclusion.answer.alone",
+        "2pc,3pc": "comparison.differ",
+    }
+    assert browser.draw(ask="beats")[0].startswith(results[service])
+    if "," in service:
+        assert re.match("2PC blocks participants .* while 3PC aborts", visitor.said[-1])
     assert visitor.untrue == {}
 
 
