@@ -264,12 +264,13 @@ function fitting(cues) {
   return cues.filter(cue => kept.includes(cue));
 }
 
-/** Leaves minor cues out of a long story, and details out of a very long one. A sequel keeps its last cue.
+/** Leaves minor cues out of a long story, and details out of a very long one. A sequel keeps its last cue, and a
+ * detail stays if it comes last: without it, the picture would stop short of the result.
  * @param {Cue[]} all @param {number} told the number of beats before these */
 function shortened(all, told) {
   const optional = told ? all.slice(0, -1) : all;
   const spare = optional.filter(({isMinor}) => isMinor).slice(0, Math.max(0, told + all.length - USUAL_BEATS));
-  if (told + all.length - spare.length > MOST_BEATS) spare.push(...optional.filter(({isDetail}) => isDetail));
+  if (told + all.length - spare.length > MOST_BEATS) spare.push(...all.slice(0, -1).filter(({isDetail}) => isDetail));
   return all.filter(cue => !spare.includes(cue));
 }
 
