@@ -103,7 +103,7 @@ def test_a_frame_fits_on_paper_that_is_narrower_than_the_screen(open_page: OpenP
     };"""
     frame = open_page("/embed/?scenario=10-leader-crash&paused=1", size=(720, 450), script=once)
     expect(frame.locator(".ready .stage-svg .node").first).to_be_visible()
-    frame.wait_for_function("document.querySelector('.stages').style.length")
+    frame.wait_for_function("() => document.querySelector('.stages').style.length")
     frame.evaluate("new Promise(drawn => { requestAnimationFrame(drawn); requestAnimationFrame = () => 0; })")
     frame.set_viewport_size({"width": 500, "height": 450})
     frame.emulate_media(media="print")
@@ -210,7 +210,7 @@ def test_a_deck_keeps_its_keys_and_moves_the_run(browser: Browser, served: Serve
     page.evaluate(tell, "play")
     shown.get_by_role("button", name="Pause").click()
     expect(shown.get_by_role("button", name="Play")).to_be_visible()
-    page.wait_for_function("document.hasFocus() && document.activeElement === document.body")
+    page.wait_for_function("() => document.hasFocus() && document.activeElement === document.body")
     page.keyboard.press("ArrowRight")
     page.keyboard.press("Escape")
     expect(page.locator("#keys")).to_have_text("ArrowRight Escape")

@@ -43,7 +43,7 @@ def test_no_letter_is_a_shortcut_while_a_dialog_loads(open_page: OpenPage, serve
     assert type_while_nothing_loads(page, f"{CONTEXT}.dialogs.help()", "t") == []
     expect(page.locator("dialog[open]")).to_be_visible()
     page.keyboard.press("Escape")
-    page.wait_for_function("!document.activeElement.closest('dialog')")
+    page.wait_for_function("() => !document.activeElement.closest('dialog')")
     page.keyboard.type("t")
     assert len(page.evaluate("ran")) == 1
 
