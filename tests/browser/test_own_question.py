@@ -36,6 +36,7 @@ def confirmation(page):
 
 def confirm(page):
     page.get_by_label("I’ve checked the board against my question").check()
+    expect(page.locator("pq-diagram:not(:defined)")).to_have_count(0)  # nobody confirms an unseen board
     confirmation(page).click()
 
 

@@ -84,9 +84,11 @@ def test_a_question_finds_its_answer_which_opens_unfolded_beside_its_term(open_p
     page = open_page("/search?q=why does nobody use three phase commit in production", PHONE, ready=False)
     answer = page.locator(f"{RESULTS}[href*='#question-']").first
     text = answer.locator(".se-text").inner_text()
-    page.locator(f".se-source[href='{answer.get_attribute('href')}']").click()
+    answer.click()  # it plays in place, and offers its entry
+    page.locator(".se-source:visible").click()
     expect(page.locator(".gl-term details[open] > p").first).to_have_text(text)
-    expect(page.locator(".gl-term details[open]")).to_be_in_viewport(ratio=1)
+    expect(page.locator(".gl-term details[open] > .run-frame")).to_be_in_viewport(ratio=1)
+    expect(page.locator(".gl-term details[open] > p").first).to_be_in_viewport(ratio=0.5)  # both don't fit
 
 
 @pytest.mark.slow
