@@ -12,7 +12,7 @@ from protocols.actor import Actor, Rule, State, snake_case
 from protocols.byzantine import SILENT, Lie
 from protocols.chart import Chart
 from protocols.cost import Costs
-from protocols.drama import Drama
+from protocols.demo import Demo
 from protocols.law import Law
 from protocols.model import Model
 from protocols.playing import Inbox, PlayerAnswer
@@ -40,12 +40,12 @@ class Protocol:
     inbox: Inbox = field(default_factory=Inbox)
     """Which of these messages wait for no student after all."""
     room: Mapping[str, Any] = field(default_factory=dict)
-    """The room that pages open for it, as in a scenario file. Without a script, its drama is played there, or
+    """The room that pages open for it, as in a scenario file. Without a script, its demo is played there, or
     a client works steadily."""
     beside: str = ""
     """The service that its clients' side works with on the same machine. What one sends to its own machine
     reaches the other."""
-    drama: Drama | None = None
+    demo: Demo | None = None
     """What it plays while somebody looks, where nothing else makes it work."""
     trials: tuple[Trial, ...] = (Trial(),)
     """How it is put to the test: where it promises its laws, and what is done to it there."""

@@ -14,8 +14,8 @@ from app.rooms.branch import Branch
 from app.rooms.copies import duplicate_copy, find_copy
 from app.rooms.record import Record
 from app.rooms.tree import PUBLIC_NAME
-from app.rooms.valve import Valve
 from app.rooms.viewer import Send, Viewer
+from app.rooms.write_barrier import WriteBarrier
 from app.settings import Settings
 from app.sim.errors import Refused
 from app.sim.timeline import Timeline
@@ -25,7 +25,7 @@ PEOPLE_EVERY = 1.0  # seconds between two messages that say how many are here
 
 
 class Audience:
-    def __init__(self, record: Record, settings: Settings, valve: Valve) -> None:
+    def __init__(self, record: Record, settings: Settings, barrier: WriteBarrier) -> None:
         self.viewers: dict[str, Viewer] = {}
         self.class_driver: str | None = None
         """Seat of the class that controls this room; None when no class is held."""
@@ -38,7 +38,7 @@ class Audience:
         self._record = record
         self._tree = record.tree
         self._settings = settings
-        self._valve = valve
+        self._barrier = barrier
         self._numbers = itertools.count(1)
         self._instance = secrets.token_hex(4)
         """Tells pages when the room has been loaded again, because stories are not stored."""
@@ -72,7 +72,7 @@ class Audience:
             self.leave(former)
         if len(self.viewers) >= self._settings.max_viewers:
             raise Refused("room-full", limit=self._settings.max_viewers)
-        viewer = Viewer(f"v{next(self._numbers)}", lang, send, self.resync, self._valve)
+        viewer = Viewer(f"v{next(self._numbers)}", lang, send, self.resync, self._barrier)
         viewer.proved, viewer.seat = trusted or hello.token is not None, seat
         viewer.page, viewer.drives = hello.page, self._may_drive(viewer)
         viewer.author = author_of(hello.tab) or f"{self._instance}-{viewer.id}"

@@ -8,7 +8,7 @@ from typing import Any, Literal, NamedTuple
 
 from app.rooms import wire
 from app.rooms.actions import Action, Actions, inherited, within_limits
-from app.rooms.story import ABSENCE_SECONDS, Departure, Story
+from app.rooms.story import ABSENCE_SECONDS, Disconnect, Story
 from app.rooms.tempo import Tempo
 from app.rooms.viewer import Viewer
 from app.sim.cluster import Cluster
@@ -218,17 +218,17 @@ class Branch:
         self.watchers.pop(viewer.id, None)
         self.last_used = time.monotonic()
         if self.story is not None and self.story.teller == viewer.id:
-            self.story.departure = Departure(viewer.page, self.last_used)
+            self.story.disconnect = Disconnect(viewer.page, self.last_used)
 
     def end_abandoned_story(self, newcomer: Viewer) -> None:
         """Count the whole absence of a story's driver against it when somebody else comes, because an empty
         room gets no ticks. Only its owner comes to a private branch."""
         story = self.story
-        if story is None or story.departure is None or story.is_class or self.private:
+        if story is None or story.disconnect is None or story.is_class or self.private:
             return
-        if newcomer.page and newcomer.page == story.departure.page:
+        if newcomer.page and newcomer.page == story.disconnect.page:
             return
-        story.awaited_seconds = max(story.awaited_seconds, time.monotonic() - story.departure.wall_time)
+        story.awaited_seconds = max(story.awaited_seconds, time.monotonic() - story.disconnect.wall_time)
         if story.awaited_seconds > ABSENCE_SECONDS:
             self.tell(None)
 

@@ -54,16 +54,16 @@ class Branching:
             self.audience.tell_branches(viewer if left.private else None)
         return done
 
-    def fork(self, at: wire.At, private: bool, keeping: Viewer | None) -> Branch:
+    def fork(self, at: wire.At, private: bool, viewer: Viewer | None) -> Branch:
         """Return a new branch that is not in the tree yet, so that a refusal later leaves nothing behind."""
         at = self.tree.locate(at)
-        left, own = self.tree.get(at.branch), keeping.private if keeping else None
-        is_return = bool(left and keeping and private and left.left_by == keeping.author)
+        left, own = self.tree.get(at.branch), viewer.private if viewer else None
+        is_return = bool(left and viewer and private and left.left_by == viewer.author)
         parent = self.tree.visible(at.branch, at.branch if is_return else own)
         if at.seq > parent.timeline.head:
             raise Refused("not-yet", seq=at.seq, head=parent.timeline.head)
-        if private and keeping is not None:
-            make_way_for_copy(self.tree, keeping, self.settings.max_copies)
+        if private and viewer is not None:
+            make_way_for_copy(self.tree, viewer, self.settings.max_copies)
         else:
             self.tree.make_way(parent)
         branch = self.tree.fork(parent, at.seq, at.time, private)
@@ -77,7 +77,7 @@ class Branching:
             at = None  # a press has crossed the renewal of the branch, and lands in the new present
         private = request.private or shown.private
         line = shown.timeline
-        branch = self.fork(at or wire.At(shown.id, line.head, line.time), private=private, keeping=viewer)
+        branch = self.fork(at or wire.At(shown.id, line.head, line.time), private=private, viewer=viewer)
         branch.playing = branch.playing and private
         return self.enter(branch, viewer)
 

@@ -15,8 +15,8 @@ from typing import Literal
 
 from app.keep_running import LastingTask
 from app.rooms.bucket import MOST, Buckets
-from app.rooms.keeping import StoredBranch, forget_room
 from app.rooms.metrics import Metrics
+from app.rooms.persistence import StoredBranch, forget_room
 from app.rooms.record import Record
 from app.rooms.recovery import RecoveredRoom, is_untouched, old_rooms, recover_room
 from app.rooms.room import Room
@@ -104,7 +104,7 @@ class Hub:
         """Wait until a new room is stored. Return False while the disk refuses. If this raises, nobody will
         hear of the room, so it gives up its place."""
         try:
-            return await room.valve.keep_unless_disk_refuses()
+            return await room.barrier.keep_unless_disk_refuses()
         except (NotKept, Unavailable):
             self.discard(room)
             raise
@@ -373,7 +373,7 @@ class Hub:
         if room.active:
             if not room.is_broken:
                 room.tick(wall_seconds, show)
-        elif room.keeping is not None and room.keeping.has_running_branch and not room.is_broken:
+        elif room.persistence is not None and room.persistence.has_running_branch and not room.is_broken:
             room.keep()  # it stands, since everybody has gone
         elif self._is_abandoned(room):
             self._sleep(room)
@@ -392,7 +392,7 @@ class Hub:
     def _may_sleep(self, room: Room) -> bool:
         """Return whether the room may sleep: not the live one, nor one that a class is held in, nor any while
         its writes are refused, because it could not be woken."""
-        troubled = room.keeping is not None and bool(room.keeping.database.trouble)
+        troubled = room.persistence is not None and bool(room.persistence.database.trouble)
         return not (room.permanent or room.audience.class_driver is not None or troubled)
 
     def _is_abandoned(self, room: Room) -> bool:

@@ -12,8 +12,8 @@ from contextlib import suppress
 from app.resources import SCENARIOS
 from app.rooms.branch import Branch
 from app.rooms.clock import Publish
+from app.rooms.cooldown import Cooldown
 from app.rooms.record import Record
-from app.rooms.rest import Rest
 from app.sim.commands import Load
 from app.sim.config import ClusterConfig
 from app.sim.config_parts import Step
@@ -61,30 +61,30 @@ class Loads:
         self._publish = publish
         commands = (parse(text) for step in record.config.script for text in step.do)
         self._scripted = [command for command in commands if isinstance(command, Load) and command.service]
-        self._rest = Rest()
+        self._cooldown = Cooldown()
         current = self._tree.current
         self._resting = {it.service for it in self._scripted if not self._interval(current, it)}
         """The services whose load is to begin again. After a restart of the server: all that are off."""
 
     def rest(self, branch: Branch) -> None:
         if branch is self._tree.current:
-            self._rest.begin()
+            self._cooldown.begin()
         self._stop(branch)
 
     def stay_off(self) -> None:
         """Let loads that are off rest as they do after a command."""
         if self._resting:
-            self._rest.begin()
+            self._cooldown.begin()
 
     def tick(self, wall_seconds: float) -> None:
         """Stop or continue the loads. One that somebody has set to another interval is left alone."""
-        self._rest.tick(self._tree.current, wall_seconds)
+        self._cooldown.tick(self._tree.current, wall_seconds)
         for branch in self._tree:
             if branch.is_held or not (branch.watchers or (branch is self._tree.current and branch.playing)):
                 continue
             if not branch.wants_background:
                 self._quieten(branch)
-            elif branch is self._tree.current and self._rest.lasts:
+            elif branch is self._tree.current and self._cooldown.is_active:
                 self._stop(branch)
             elif self._has_begun(branch):
                 self._continue(branch)

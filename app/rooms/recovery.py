@@ -1,4 +1,4 @@
-"""How a room comes back: its branches are computed again from what `keeping` wrote down.
+"""How a room comes back: its branches are computed again from what `persistence.py` wrote down.
 
 Whatever made its history then makes it now (`docs/storage.md`, editions). Where that fails all the same, a
 branch goes as far as it can be computed; then the room gets a new life, so that no page goes on in a history
@@ -24,7 +24,7 @@ from msgspec.json import decode
 
 from app.rooms.actions import Action
 from app.rooms.branch import Branch, Control
-from app.rooms.keeping import StoredBranch, set_aside
+from app.rooms.persistence import StoredBranch, set_aside
 from app.rooms.record import Record, new_life_id
 from app.rooms.tree import Tree
 from app.settings import Settings

@@ -10,27 +10,27 @@ from typing import Any, Literal
 
 from app.rooms import wire
 from app.rooms.actions import Action, Left, author_of, count_shared, with_origin
-from app.rooms.answers import run_to_answer
 from app.rooms.arrangement import execute_all
 from app.rooms.audience import Audience
 from app.rooms.branch import Branch
 from app.rooms.branching import Branching
 from app.rooms.bucket import Bucket
 from app.rooms.clock import Clock
+from app.rooms.demos import CopyDemos, Demos
 from app.rooms.departures import Departures
-from app.rooms.dramas import CopyDramas, Dramas
-from app.rooms.keeping import Keeping, StoredBranch
 from app.rooms.loads import Loads, has_live_script
 from app.rooms.metrics import Metrics
+from app.rooms.persistence import Persistence, StoredBranch
 from app.rooms.record import Record
 from app.rooms.renewal import Renewal
 from app.rooms.repairs import Repairs
 from app.rooms.resting import AWAKE_SECONDS, Resting
+from app.rooms.run_to_answer import run_to_answer
 from app.rooms.story import Story
-from app.rooms.telling import Telling
+from app.rooms.story_control import StoryControl
 from app.rooms.tempo import Experiment
-from app.rooms.valve import Valve
 from app.rooms.viewer import Send, Viewer
+from app.rooms.write_barrier import WriteBarrier
 from app.settings import Settings
 from app.sim.commands import Command, OnMessage, Request, SetSpeed, Tell
 from app.sim.errors import Refused, find
@@ -65,19 +65,19 @@ class Room:
         self.metrics = metrics
         self.token = token
         self.permanent = permanent
-        self.valve = Valve()
-        self.audience = Audience(record, settings, self.valve)
+        self.barrier = WriteBarrier()
+        self.audience = Audience(record, settings, self.barrier)
         self.clock = Clock(record, settings, self._publish, self._on_branch_stopped)
-        self.dramas = Dramas(record, self.clock, self.audience, self.external_command, permanent)
-        self.copy_dramas = CopyDramas(record, self.clock, self.audience, self._execute_on, permanent)
+        self.demos = Demos(record, self.clock, self.audience, self.external_command, permanent)
+        self.copy_demos = CopyDemos(record, self.clock, self.audience, self._execute_on, permanent)
         self.repairs = Repairs(record, self.audience, self.external_command) if permanent else None
         self.loads = Loads(record, self._publish) if permanent else None
-        self.telling = Telling(record, self.clock, self.audience, permanent)
+        self.stories = StoryControl(record, self.clock, self.audience, permanent)
         self.branching = Branching(record, self.audience, self.clock, settings, self.keep)
         self.departures = Departures(self.branching)
         self.resting = Resting(self.tree, self.audience, self.clock)
         self.renewal = Renewal(record, self.resting, self.branching) if permanent else None
-        self.keeping: Keeping | None = None
+        self.persistence: Persistence | None = None
         self.http_bucket = Bucket(settings.message_rate, settings.message_burst)
         self.wake_pump: Callable[[], None] = lambda: None
         """An external client has asked for something: called so that the pump looks here at once."""
@@ -107,10 +107,12 @@ class Room:
     def keep_in(self, database: Database, stored: dict[str, StoredBranch] | None = None) -> None:
         """Write it to that database from now on. `stored` is what is there of it already."""
         database = database.of(self.id)
-        self.valve.wait_for(database)
-        self.keeping = Keeping(self.record, self.valve, self.clock.is_running, database, stored or {})
+        self.barrier.wait_for(database)
+        self.persistence = Persistence(
+            self.record, self.barrier, self.clock.is_running, database, stored or {}
+        )
         if stored is None:
-            self.keeping.begin()
+            self.persistence.begin()
         else:
             self.await_stories()
             self.keep()
@@ -119,18 +121,18 @@ class Room:
         """Give no commands of its own for a while. They would end a story that was under way before the
         room was loaded again, and whose driver is about to come back."""
         if self.tree.current.timeline.journal:
-            self.dramas.be_silent()
+            self.demos.be_silent()
             if self.loads is not None:
                 self.loads.stay_off()
 
     def keep(self) -> None:
-        if self.keeping is not None:
-            self.keeping.store_changes()
+        if self.persistence is not None:
+            self.persistence.store_changes()
 
     def end(self) -> None:
         for clients in self.clock.external:
             clients.on_end()
-        self.valve.close()
+        self.barrier.close()
 
     # -- people ----------------------------------------------------------------------------------
 
@@ -182,8 +184,8 @@ class Room:
             self.tree.current.outrun_story()
         if self.audience.class_driver is None and self.tree.current.story is not None:
             self.tree.current.story.is_class = False  # the class has ended
-        self.dramas.tick(wall_seconds)
-        self.copy_dramas.tick(wall_seconds)
+        self.demos.tick(wall_seconds)
+        self.copy_demos.tick(wall_seconds)
         if self.loads is not None and self.audience.class_driver is None:
             self.loads.tick(wall_seconds)
         if self.repairs is not None and self.repairs.tick(wall_seconds):
@@ -205,8 +207,8 @@ class Room:
     def _publish(self, branch: Branch, events: list[Event], at_once: bool = True) -> None:
         self.metrics.events += len(events)
         self.metrics.batches += 1
-        if self.keeping is not None:
-            self.keeping.store_branch(branch)
+        if self.persistence is not None:
+            self.persistence.store_branch(branch)
         if at_once:
             branch.show_events(events)
         else:
@@ -246,8 +248,8 @@ class Room:
         actions = with_origin(branch.actions, branch.story.origin if branch.story else None)
         if actions is not branch.actions:
             changed, branch.actions = actions[count_shared(actions, branch.actions)], actions
-            if self.keeping is not None:
-                self.keeping.store_branch(branch)
+            if self.persistence is not None:
+                self.persistence.store_branch(branch)
             self.audience.tell_actions(branch, changed.author)
 
     def _answer(self, viewer: Viewer, request: wire.Request) -> dict[str, Any]:
@@ -273,7 +275,7 @@ class Room:
                 viewer.reads_until = monotonic() + AWAKE_SECONDS if request.past else 0.0
                 return {}
             case _:
-                if not self.telling.is_pacing_class(viewer, request):
+                if not self.stories.is_pacing_class(viewer, request):
                     self._must_drive(viewer)
                 return self._answer_driver(viewer, request)
 
@@ -295,9 +297,9 @@ class Room:
                 viewer.will, viewer.grace = tuple((parse(text), text) for text in commands), after
                 return {}
             case wire.Ahead():
-                return self.telling.look_ahead(viewer, request)
+                return self.stories.look_ahead(viewer, request)
             case wire.Tell():
-                return self.telling.tell(viewer, request)
+                return self.stories.tell(viewer, request)
             case wire.Experiment():
                 return self._experiment(shown, request)
 
@@ -313,13 +315,13 @@ class Room:
             done["before"] = (first, self._command(one, text, at, viewer, request.hold, press=press)["seq"])
             at = None
         if request.after is not None and at is None:
-            self.telling.skip(viewer, request.after)
+            self.stories.skip(viewer, request.after)
         own_first = (at.seq if at else self.audience.branch_shown_to(viewer).timeline.head) + 1
         done |= self._command(command, request.text, at, viewer, request.hold, request.also, press)
         if request.hold:
             self._rest_loads(self.audience.branch_shown_to(viewer))
             told = (own_first if request.after else first, done["seq"])
-            done |= {"first": own_first} | self.telling.hold(viewer, request.ahead, told)
+            done |= {"first": own_first} | self.stories.hold(viewer, request.ahead, told)
         return done | (self._run_to_answer(command, viewer) if request.answer else {})
 
     def _prepare_command(self, viewer: Viewer, request: wire.Command) -> None:
@@ -327,9 +329,9 @@ class Room:
         if request.careful and request.at is not None and viewer.private is None:
             self.branching.must_keep_sessions(self.tree.visible(request.at.branch, None), request.at.seq)
         if request.ahead is not None:
-            self.telling.check(request.ahead)
+            self.stories.check(request.ahead)
         if request.seen is not None:
-            self.telling.reach(viewer, request.seen)
+            self.stories.reach(viewer, request.seen)
 
     def _adopt(self, viewer: Viewer, branch: Branch, request: wire.Adopt) -> dict[str, Any]:
         branch.adopt(viewer.author, request.actions)
@@ -343,7 +345,7 @@ class Room:
             if not first <= last <= branch.timeline.head:
                 raise Refused("not-yet", seq=max(first, last), head=branch.timeline.head)
             if branch is self.tree.current:
-                self.dramas.be_silent()
+                self.demos.be_silent()
             self._rest_loads(branch)
             crashes = (e.time for e in branch.timeline.events(last, last) if e.kind == "crash")
             branch.tempo.begin(
@@ -422,10 +424,10 @@ class Room:
         if isinstance(command, SetSpeed) and also is None:
             return self._set_speed(shown, command.speed)
         if shown is self.tree.current:
-            self.dramas.be_silent()
+            self.demos.be_silent()
             if self.repairs is not None:
                 self.repairs.note(viewer)
-        self.copy_dramas.be_silent(shown)
+        self.copy_demos.be_silent(shown)
         coming = Story(viewer.id) if holds and viewer else None
         # A command in the past begins a branch, and the old future stays. A refused one makes no branch.
         branch = (

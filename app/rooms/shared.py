@@ -9,7 +9,7 @@ from collections.abc import Awaitable, Callable, Iterator
 from contextlib import contextmanager, suppress
 
 from app.rooms.hub import LIVE, Hub
-from app.rooms.keeping import StoredBranch, forget_room
+from app.rooms.persistence import StoredBranch, forget_room
 from app.rooms.recovery import old_rooms
 from app.rooms.room import Room
 from app.settings import Settings

@@ -39,7 +39,7 @@ ABSENCE_SECONDS = 19.0
 
 
 @dataclass(frozen=True)
-class Departure:
+class Disconnect:
     """Which page has left in mid-story, and when."""
 
     page: str
@@ -64,7 +64,7 @@ class Story:
     origin: wire.Origin | None = None
     is_class: bool = False
     """Whether its driver leads a class, and so may hold it for any time."""
-    departure: Departure | None = None
+    disconnect: Disconnect | None = None
     awaited_seconds: float = 0.0
     """The wall time for which other viewers have waited since the driver's last message."""
     by_student: bool = False

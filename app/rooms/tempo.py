@@ -66,7 +66,7 @@ class Experiment:
         return max(self.least_speedup, 2 ** ((self.seconds - PATIENT_SECONDS) / DOUBLING_SECONDS))
 
 
-class Action(NamedTuple):
+class BusySpan(NamedTuple):
     """A stretch of virtual time that is worth watching."""
 
     start: int
@@ -83,7 +83,7 @@ class Scout:
         self._services = services
         self._commands = line.journal[-1:]
         self._sent = {id: sent.time for id, sent in line.sim.cluster.in_flight.items()}
-        self._actions: deque[Action] = deque()
+        self._busy_spans: deque[BusySpan] = deque()
         self._elections: list[int] = []
         """The times at which an election is won."""
         self.known_until = line.time
@@ -92,16 +92,18 @@ class Scout:
         """Return whether its findings still hold: nobody has given a command, or turned to other services."""
         return self._commands == line.journal[-1:] and self._services == services
 
-    def next_action(self, now: int) -> Action | None:
+    def next_busy_span(self, now: int) -> BusySpan | None:
         """Return what is going on now, or else what comes first; None if nothing is known to come."""
-        while self._actions and self._actions[0].end <= now:
-            self._actions.popleft()
+        while self._busy_spans and self._busy_spans[0].end <= now:
+            self._busy_spans.popleft()
         needed = (
-            max(self._actions[0].end + LONGEST_FLIGHT_US, now + ELECTION_US) if self._actions else FOREVER
+            max(self._busy_spans[0].end + LONGEST_FLIGHT_US, now + ELECTION_US)
+            if self._busy_spans
+            else FOREVER
         )
         if self.known_until < needed:
             self._run_ahead(now + HORIZON_US)
-        return self._actions[0] if self._actions else None
+        return self._busy_spans[0] if self._busy_spans else None
 
     def sees_election(self, now: int) -> bool:
         """Return whether an election is about to be won."""
@@ -138,9 +140,9 @@ class Scout:
             return
         sent = self._sent[Delivered(*event.body).id] if event.kind == "deliver" else event.time
         start = max(sent, event.time - LONGEST_FLIGHT_US)
-        while self._actions and self._actions[-1].end >= start:
-            start = min(start, self._actions.pop().start)
-        self._actions.append(Action(start, event.time))
+        while self._busy_spans and self._busy_spans[-1].end >= start:
+            start = min(start, self._busy_spans.pop().start)
+        self._busy_spans.append(BusySpan(start, event.time))
 
 
 def election_marks(event: Event) -> list[str]:
@@ -206,13 +208,13 @@ class Tempo:
         scout = self._scout_for(line, services)
         if scout is None:
             return 0
-        action = scout.next_action(line.time)
-        if action is not None and action.start <= line.time:
-            self._silent_since = action.end
+        span = scout.next_busy_span(line.time)
+        if span is not None and span.start <= line.time:
+            self._silent_since = span.end
             return 0
-        if self.experiment is None and action is None:  # there is nothing to wait for
+        if self.experiment is None and span is None:  # there is nothing to wait for
             return 0
-        end = min(action.start if action else FOREVER, scout.known_until)
+        end = min(span.start if span else FOREVER, scout.known_until)
         racing = max(usual * LEAST_SPEEDUP, (end - self._silent_since) / 1e6 / SILENCE_SECONDS)
         braking = (end - line.time) / 1e6 / max(BRAKE_SECONDS, wall_seconds)
         return min(racing, braking)

@@ -6,7 +6,7 @@ from functools import partial
 from typing import Any
 
 from app.rooms.actions import Actions
-from app.rooms.valve import Valve
+from app.rooms.write_barrier import WriteBarrier
 from app.sim.commands import Command
 from app.texts import Lang
 
@@ -23,7 +23,12 @@ class Viewer:
     """
 
     def __init__(
-        self, id: str, lang: Lang, send: Send, resync: Callable[["Viewer"], None], valve: Valve | None = None
+        self,
+        id: str,
+        lang: Lang,
+        send: Send,
+        resync: Callable[["Viewer"], None],
+        barrier: WriteBarrier | None = None,
     ) -> None:
         self.id = id
         self.lang = lang
@@ -63,11 +68,11 @@ class Viewer:
         self.times_behind = 0
         self._send = send
         self._resync = resync
-        self._valve = valve or Valve()
+        self._barrier = barrier or WriteBarrier()
         self._catching_up: asyncio.Task[None] | None = None
 
     def push(self, text: str) -> None:
-        self._valve.run_when_durable(partial(self._send_now, text))
+        self._barrier.run_when_durable(partial(self._send_now, text))
 
     def _send_now(self, text: str) -> None:
         if self.is_behind or self.has_left:

@@ -179,7 +179,7 @@ class Show(msgspec.Struct, tag="show", forbid_unknown_fields=True):
     services: Annotated[tuple[Name, ...], msgspec.Meta(max_length=24)]
     paced: bool | None = None
     background: bool | None = None
-    """Whether the room's own clients and dramas are wanted; None leaves that to others."""
+    """Whether the room's own clients and demos are wanted; None leaves that to others."""
     picture: Name = ""
     """`tree` while the page shows ZooKeeper's tree in place of the ring."""
     rests: bool = False

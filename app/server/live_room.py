@@ -43,9 +43,9 @@ def make_live(hub: Hub, time: int = BEGUN) -> Room:
 async def gateway_of(room: Room, client_ports: ClientPorts) -> RoomGateway:
     """Return the gateway to the room's ensemble, with the sessions that it had."""
     gateway = client_ports.gateway(room)
-    if room.keeping is not None:
+    if room.persistence is not None:
         gateway.on_branch_changed()  # the branch has come back from the database
-        await gateway.keep_in(room.keeping.database)
+        await gateway.keep_in(room.persistence.database)
     return gateway
 
 

@@ -56,7 +56,7 @@ class RoomVisit(Visit):
             request.also = request.also and tuple(map(as_meant, request.also))
             request.before = tuple(map(as_meant, request.before))
         done = self._room.ask(self.viewer, request)
-        kept = {} if await self._room.valve.wait_until_durable() else {"kept": False}
+        kept = {} if await self._room.barrier.wait_until_durable() else {"kept": False}
         return wire.message("ok", id=request.id, **done, **kept)
 
     def leave(self) -> None:

@@ -35,10 +35,10 @@ def first_config(service: str) -> ClusterConfig:
 
 
 def first_room(service: str) -> ClusterConfig:
-    """Return the configuration of a protocol's first room, where people watch. If the protocol has a drama,
-    the drama begins at once, because it shows more than steady work does."""
+    """Return the configuration of a protocol's first room, where people watch. If the protocol has a demo,
+    the demo begins at once, because it shows more than steady work does."""
     protocol = PROTOCOLS[service]
-    return _cluster([service], protocol.room) if protocol.drama else first_config(service)
+    return _cluster([service], protocol.room) if protocol.demo else first_config(service)
 
 
 def takes_load(service: str) -> bool:

@@ -187,4 +187,4 @@ async def command(room: MyRoom, new: NewCommand) -> Done:
     past, a new branch starts at that moment."""
     at = wire.At(new.at.branch, new.at.seq, new.at.time) if new.at else None
     done = room.command(as_meant(new.text), at)
-    return Done(**done, kept=await room.valve.wait_until_durable())
+    return Done(**done, kept=await room.barrier.wait_until_durable())

@@ -101,7 +101,7 @@ class RoomGateway:
         database.write("DELETE FROM zookeeper_sessions WHERE life <> ?", life)
 
         def keep(session: int, given: bytes, inner: bytes, branch: str) -> None:
-            self.room.valve.needed_write = database.write(KEPT, str(session), given, inner, branch, life)
+            self.room.barrier.needed_write = database.write(KEPT, str(session), given, inner, branch, life)
 
         def drop(session: int) -> None:
             database.write("DELETE FROM zookeeper_sessions WHERE session = ?", str(session))
@@ -136,7 +136,7 @@ class RoomGateway:
         self.room.wake_pump()
 
     def connect(self, server: str, request: ConnectRequest, address: str, caller: Caller) -> ClientConnection:
-        if self.room.valve.is_refused(self.room.valve.needed_write):
+        if self.room.barrier.is_refused(self.room.barrier.needed_write):
             raise TurnedAway("the database refuses the writes of this room")
         connection = ClientConnection(self, self._names.take(request.session, self._cluster), caller, server)
         try:
@@ -329,14 +329,14 @@ class RoomGateway:
     def _tell_when_durable(self, connection: ClientConnection, said: Said) -> None:
         """Send an answer to the client once no crash can undo the writes that it depends on. ZooKeeper's
         protocol cannot say `kept: false`, so if they are refused, the client loses its connection."""
-        valve = self.room.valve
-        needed = valve.needed_write
+        barrier = self.room.barrier
+        needed = barrier.needed_write
 
         def tell() -> None:
             if connection.caller is not None:
-                connection.caller.receive(Disconnect(1, 0) if valve.is_refused(needed) else said)
+                connection.caller.receive(Disconnect(1, 0) if barrier.is_refused(needed) else said)
 
-        valve.run_when_durable(tell)
+        barrier.run_when_durable(tell)
 
     def _answer_new_connection(self, connection: ClientConnection, said: Connected) -> Connected:
         """Return the server's answer to a new connection, with a password of the client's own in place of the

@@ -1,7 +1,7 @@
 """A chat whose messages are delivered in no, FIFO, causal or total order. Begin with `actor.py`."""
 
 from protocols.broadcast.actor import ChatOptions, ChatState, Member
-from protocols.broadcast.drama import DRAMA
+from protocols.broadcast.demo import DEMO
 from protocols.broadcast.laws import LAWS
 from protocols.broadcast.mutants import MUTANTS
 from protocols.broadcast.rules import RULES
@@ -16,7 +16,7 @@ PROTOCOL = Protocol(
     LAWS,
     MUTANTS,
     room={"nodes": 3, "clients": 0},
-    drama=DRAMA,
+    demo=DEMO,
     trials=TRIALS,
 )
 

@@ -2,7 +2,7 @@
 
 from protocols.byzantine_generals.actor import General, GeneralOptions, GeneralState
 from protocols.byzantine_generals.costs import COSTS
-from protocols.byzantine_generals.drama import DRAMA
+from protocols.byzantine_generals.demo import DEMO
 from protocols.byzantine_generals.laws import LAWS
 from protocols.byzantine_generals.lies import LIES
 from protocols.byzantine_generals.messages import Order
@@ -21,7 +21,7 @@ PROTOCOL = Protocol(
     costs=COSTS,
     need="traitors",
     room={"nodes": 4},
-    drama=DRAMA,
+    demo=DEMO,
     lies=LIES,
     forgives=True,
     trials=TRIALS,

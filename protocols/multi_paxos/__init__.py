@@ -1,6 +1,6 @@
 """Multi-Paxos: a replicated log. Begin with `actor.py`."""
 
-from protocols.drama import of_leaders
+from protocols.demo import of_leaders
 from protocols.multi_paxos.actor import MultiPaxos, MultiPaxosOptions, MultiPaxosState
 from protocols.multi_paxos.costs import COSTS
 from protocols.multi_paxos.laws import LAWS
@@ -32,7 +32,7 @@ PROTOCOL = Protocol(
     need="log",
     answers=ANSWERS,
     inbox=INBOX,
-    drama=of_leaders("multi-paxos"),
+    demo=of_leaders("multi-paxos"),
     trials=TRIALS,
 )
 

@@ -3,7 +3,7 @@
 from protocols.paxos.actor import Acceptance, Paxos, PaxosOptions, PaxosState
 from protocols.paxos.chart import CHART
 from protocols.paxos.costs import COSTS
-from protocols.paxos.drama import DRAMA
+from protocols.paxos.demo import DEMO
 from protocols.paxos.laws import LAWS
 from protocols.paxos.messages import Accept, Accepted, Chosen, Inquire, Nack, Prepare, Promise, Proposal
 from protocols.paxos.mutants import MUTANTS
@@ -24,7 +24,7 @@ PROTOCOL = Protocol(
     need="value",
     answers=ANSWERS,
     inbox=INBOX,
-    drama=DRAMA,
+    demo=DEMO,
     trials=TRIALS,
     chart=CHART,
     variants=VARIANTS,

@@ -4,7 +4,7 @@ from protocols.pbft.actor import Pbft
 from protocols.pbft.client import RULES as CLIENT_RULES
 from protocols.pbft.client import PbftClient, PbftClientOptions, PbftClientState
 from protocols.pbft.costs import COSTS
-from protocols.pbft.drama import DRAMA
+from protocols.pbft.demo import DEMO
 from protocols.pbft.laws import CLIENT_LAWS, LAWS
 from protocols.pbft.lies import LIES
 from protocols.pbft.mutants import MUTANTS
@@ -24,7 +24,7 @@ PROTOCOL = Protocol(
     costs=COSTS,
     need="traitors",
     room={"nodes": 4, "speed": 0.04},
-    drama=DRAMA,
+    demo=DEMO,
     trials=TRIALS,
     lies=LIES,
     forgives=True,

@@ -2,7 +2,7 @@
 
 from protocols.cost import Costs, Formula
 from protocols.proof_of_work.actor import Miner, MinerOptions, MinerState
-from protocols.proof_of_work.drama import DRAMA
+from protocols.proof_of_work.demo import DEMO
 from protocols.proof_of_work.laws import LAWS
 from protocols.proof_of_work.mutants import MUTANTS
 from protocols.proof_of_work.rules import RULES
@@ -22,7 +22,7 @@ PROTOCOL = Protocol(
     MUTANTS,
     costs=COSTS,
     need="open",
-    drama=DRAMA,
+    demo=DEMO,
     room={"speed": 0.05},
     trials=TRIALS,
 )

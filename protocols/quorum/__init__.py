@@ -5,7 +5,7 @@ from protocols.quorum.actor import Quorum
 from protocols.quorum.client import QuorumClient
 from protocols.quorum.client_state import QuorumClientOptions, QuorumClientState
 from protocols.quorum.costs import COSTS
-from protocols.quorum.drama import DRAMA
+from protocols.quorum.demo import DEMO
 from protocols.quorum.laws import LAWS
 from protocols.quorum.mutants import MUTANTS
 from protocols.quorum.order_laws import CLIENT_LAWS
@@ -26,7 +26,7 @@ PROTOCOL = Protocol(
     costs=COSTS,
     need="writable",
     answers=ANSWERS,
-    drama=DRAMA,
+    demo=DEMO,
     trials=TRIALS,
     variants=VARIANTS,
 )

@@ -1,7 +1,7 @@
 """Raft, from its messages to its seeded bugs; `actor.py` says what is where."""
 
 from protocols.byzantine import LIES
-from protocols.drama import of_leaders
+from protocols.demo import of_leaders
 from protocols.protocol import Protocol
 from protocols.raft.actor import Raft
 from protocols.raft.costs import COSTS
@@ -37,7 +37,7 @@ PROTOCOL = Protocol(
     answers=ANSWERS,
     inbox=INBOX,
     lies=LIES,
-    drama=of_leaders("raft"),
+    demo=of_leaders("raft"),
     trials=TRIALS,
     variants=VARIANTS,
 )

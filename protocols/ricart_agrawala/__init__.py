@@ -3,7 +3,7 @@
 from protocols.cost import Costs, Formula
 from protocols.protocol import Protocol
 from protocols.ricart_agrawala.actor import Mutex, MutexOptions, MutexState
-from protocols.ricart_agrawala.drama import DRAMA
+from protocols.ricart_agrawala.demo import DEMO
 from protocols.ricart_agrawala.laws import LAWS
 from protocols.ricart_agrawala.mutants import MUTANTS
 from protocols.ricart_agrawala.rules import RULES
@@ -20,7 +20,7 @@ PROTOCOL = Protocol(
     LAWS,
     MUTANTS,
     costs=COSTS,
-    drama=DRAMA,
+    demo=DEMO,
     room={
         "nodes": 4,
         "clients": 0,

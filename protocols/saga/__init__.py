@@ -1,6 +1,6 @@
 """Sagas. Begin with `actor.py`; what they share with TCC is in `compensation/`."""
 
-from protocols.atomic_commit.drama import drama
+from protocols.atomic_commit.demo import demo
 from protocols.cost import Costs, Formula
 from protocols.protocol import Protocol
 from protocols.saga.actor import SagaNode, SagaOptions, SagaState
@@ -20,7 +20,7 @@ PROTOCOL = Protocol(
     MUTANTS,
     costs=COSTS,
     need="steps",
-    drama=drama("saga"),
+    demo=demo("saga"),
     trials=TRIALS,
 )
 

@@ -2,7 +2,7 @@
 
 from protocols.protocol import Protocol
 from protocols.snapshot.actor import BankOptions, BankState, Branch
-from protocols.snapshot.drama import DRAMA
+from protocols.snapshot.demo import DEMO
 from protocols.snapshot.laws import LAWS
 from protocols.snapshot.mutants import MUTANTS
 from protocols.snapshot.rules import RULES
@@ -16,7 +16,7 @@ PROTOCOL = Protocol(
     LAWS,
     MUTANTS,
     room={"nodes": 3, "clients": 0},
-    drama=DRAMA,
+    demo=DEMO,
     trials=TRIALS,
 )
 

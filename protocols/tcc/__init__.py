@@ -1,6 +1,6 @@
 """Try, Confirm, Cancel. Begin with `actor.py`; what it shares with Saga is in `compensation/`."""
 
-from protocols.atomic_commit.drama import drama
+from protocols.atomic_commit.demo import demo
 from protocols.cost import Costs, Formula
 from protocols.protocol import Protocol
 from protocols.tcc.actor import Tcc, TccOptions, TccState
@@ -20,7 +20,7 @@ PROTOCOL = Protocol(
     MUTANTS,
     costs=COSTS,
     need="unlocked",
-    drama=drama("tcc"),
+    demo=demo("tcc"),
     trials=TRIALS,
 )
 

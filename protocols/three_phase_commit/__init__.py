@@ -1,7 +1,7 @@
 """Three-phase commit. Begin with `actor.py`; what it shares with 2PC is in `atomic_commit/`."""
 
 from protocols.atomic_commit.chart import chart
-from protocols.atomic_commit.drama import drama
+from protocols.atomic_commit.demo import demo
 from protocols.atomic_commit.laws import laws_of
 from protocols.atomic_commit.playing import INBOX
 from protocols.protocol import Protocol
@@ -37,7 +37,7 @@ PROTOCOL = Protocol(
     need="nonblocking",
     answers=ANSWERS,
     inbox=INBOX,
-    drama=drama("3pc"),
+    demo=demo("3pc"),
     trials=TRIALS,
     chart=chart("vote", "ack", "decision"),
     variants=VARIANTS,

@@ -1,7 +1,7 @@
 """Two-phase commit. Begin with `actor.py`; what it shares with 3PC is in `atomic_commit/`."""
 
 from protocols.atomic_commit.chart import chart
-from protocols.atomic_commit.drama import drama
+from protocols.atomic_commit.demo import demo
 from protocols.atomic_commit.laws import laws_of
 from protocols.atomic_commit.playing import INBOX
 from protocols.protocol import Protocol
@@ -25,7 +25,7 @@ PROTOCOL = Protocol(
     need="transaction",
     answers=ANSWERS,
     inbox=INBOX,
-    drama=drama("2pc"),
+    demo=demo("2pc"),
     trials=TRIALS,
     chart=chart("vote", "decision"),
     variants=VARIANTS,

@@ -3,7 +3,7 @@
 from protocols.protocol import Protocol
 from protocols.zab.actor import StoreState, Zab
 from protocols.zab.costs import COSTS
-from protocols.zab.drama import DRAMA
+from protocols.zab.demo import DEMO
 from protocols.zab.laws import LAWS
 from protocols.zab.mutants import MUTANTS
 from protocols.zab.playing import ANSWERS, INBOX
@@ -23,7 +23,7 @@ PROTOCOL = Protocol(
     need="primary",
     answers=ANSWERS,
     inbox=INBOX,
-    drama=DRAMA,
+    demo=DEMO,
     trials=TRIALS,
     variants=VARIANTS,
 )

@@ -4,7 +4,7 @@ from protocols.protocol import Protocol
 from protocols.zab.costs import COSTS
 from protocols.zookeeper.actor import ZooKeeper
 from protocols.zookeeper.client_state import ClientOptions, ClientState
-from protocols.zookeeper.drama import DRAMA
+from protocols.zookeeper.demo import DEMO
 from protocols.zookeeper.laws import CLIENT_LAWS, LAWS
 from protocols.zookeeper.mutants import MUTANTS
 from protocols.zookeeper.playing import ANSWERS, INBOX
@@ -25,7 +25,7 @@ PROTOCOL = Protocol(
     need="coordination",
     answers=ANSWERS,
     inbox=INBOX,
-    drama=DRAMA,
+    demo=DEMO,
     room={
         "clients": 2,
         "script": [

@@ -11,7 +11,7 @@ from protocols.trial import Trial
 
 RELEASED = {
     Trial: "options faults traitors requests orders nodes clients linearizable client_options",
-    Protocol: "actor state options rules laws mutants client costs need answers inbox room beside drama "
+    Protocol: "actor state options rules laws mutants client costs need answers inbox room beside demo "
     "trials lies forgives",
 }
 

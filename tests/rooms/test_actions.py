@@ -13,7 +13,7 @@ from app.server.live_room import make_live
 from app.settings import Settings
 from app.sim.errors import Refused
 from tests.rooms.people import TOKEN, Person, make_room
-from tests.rooms.test_keeping import server
+from tests.rooms.test_persistence import server
 
 pytestmark = pytest.mark.anyio
 MARK = wire.Mark("command", "", ("crash n4",))

@@ -2,7 +2,7 @@
 
 import pytest
 
-from app.rooms import keeping, renewal, wire
+from app.rooms import persistence, renewal, wire
 from app.rooms.actions import author_of
 from app.rooms.hub import Hub
 from app.rooms.resting import AWAKE_SECONDS
@@ -13,9 +13,9 @@ from app.sim.config import ClusterConfig
 from app.sim.errors import Refused
 from app.sim.timeline import Timeline
 from tests.rooms.people import TOKEN, Person, make_room
-from tests.rooms.test_dramas import RealClient
-from tests.rooms.test_keeping import Server
+from tests.rooms.test_demos import RealClient
 from tests.rooms.test_live_opening import holds
+from tests.rooms.test_persistence import Server
 
 pytestmark = [pytest.mark.anyio, pytest.mark.ci]
 ROUTINE = 1_000
@@ -100,7 +100,7 @@ async def test_loads_are_off_for_real_clients_whom_nobody_watches(room):
     assert texts(line_of(room)) == ["load c1 off on raft", "load c1 off on quorum"]
 
 
-async def test_a_visitor_has_loads_and_dramas_in_a_copy(room):
+async def test_a_visitor_has_loads_and_demos_in_a_copy(room):
     visitor = arrive(room)
     copy = room.tree.get(visitor.ask(wire.Fork(1))["branch"])
     attend(visitor, ("2pc",), background=True)
@@ -314,8 +314,8 @@ def last_transfer(room: Room) -> list[str]:
 @pytest.mark.parametrize("rounds", [3, pytest.param(150, marks=pytest.mark.slow)])
 async def test_a_transfer_outlasts_a_drivers_lock_queue_and_a_restart(tmp_path, monkeypatch, rounds):
     if rounds < 100:
-        monkeypatch.setattr(keeping, "EVENTS", 500)
-        monkeypatch.setattr(keeping, "SHARE", float("inf"))
+        monkeypatch.setattr(persistence, "EVENTS", 500)
+        monkeypatch.setattr(persistence, "SHARE", float("inf"))
     limit = 2_000 if rounds < 100 else 100_000
     running, room = await started(tmp_path / "q.db", max_events=limit)
     driver = arrive(room, drives=True)
@@ -338,8 +338,8 @@ async def test_a_transfer_outlasts_a_drivers_lock_queue_and_a_restart(tmp_path, 
 async def test_the_moment_and_the_names_are_found_again_after_a_restart(tmp_path, monkeypatch, is_trimmed):
     chosen = {"max_events": 2_000} if is_trimmed else {}
     if is_trimmed:
-        monkeypatch.setattr(keeping, "EVENTS", 1_000)
-        monkeypatch.setattr(keeping, "SHARE", float("inf"))
+        monkeypatch.setattr(persistence, "EVENTS", 1_000)
+        monkeypatch.setattr(persistence, "SHARE", float("inf"))
     running, room = await started(tmp_path / "q.db", **chosen)
     watcher = aged(room, "request c1 put x 9 on raft")
     wait(room, 120 * is_trimmed, watcher)

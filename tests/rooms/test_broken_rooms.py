@@ -53,8 +53,8 @@ def break_will_at_once(room: Room, monkeypatch: pytest.MonkeyPatch) -> None:
     break_will(room, monkeypatch, after=0)
 
 
-def break_drama(room: Room, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(room.dramas, "_protocols_to_play", raise_bug)
+def break_demo(room: Room, monkeypatch: pytest.MonkeyPatch) -> None:
+    monkeypatch.setattr(room.demos, "_protocols_to_play", raise_bug)
 
 
 def break_publishing(room: Room, monkeypatch: pytest.MonkeyPatch) -> None:
@@ -82,7 +82,7 @@ BREAKS = [
     *(
         break_will,
         break_will_at_once,
-        break_drama,
+        break_demo,
         break_publishing,
         break_people,
         break_clients,
@@ -130,7 +130,7 @@ async def test_whoever_comes_later_is_told_too_and_the_driver_can_go_on(
 ) -> None:
     async with two_rooms() as (_, viewer, _other):
         with monkeypatch.context() as broken:
-            break_drama(viewer.room, broken)
+            break_demo(viewer.room, broken)
             await until(lambda: viewer.of("transport"))
         driver = join(viewer.room, drives=True)
         assert driver.of("welcome")[0]["transport"]["failed"]

@@ -9,7 +9,7 @@ from pathlib import Path
 import pytest
 
 from app.resources import SCENARIOS
-from app.rooms import keeping, wire
+from app.rooms import persistence, wire
 from app.rooms.hub import Hub
 from app.server.live_room import make_live
 from app.settings import Settings
@@ -22,7 +22,7 @@ from app.storage.needed import ROOM, need, release
 from app.teach.classes.rooms import fresh_cluster
 from tests.released.stored import HERE
 from tests.rooms.people import TOKEN, join, make_room
-from tests.rooms.test_keeping import Server
+from tests.rooms.test_persistence import Server
 
 pytestmark = pytest.mark.anyio
 LIVE = read_file(SCENARIOS / "live.toml").config
@@ -148,11 +148,11 @@ def command_in_a_branch_that_was_left(running, room):
 def commands_that_are_forgotten(running, room):
     with pytest.MonkeyPatch.context() as patch:
         for name in ("COMMANDS", "LINKED"):
-            patch.setattr(keeping, name, 0)
-        patch.setattr(keeping, "SHARE", float("inf"))
+            patch.setattr(persistence, name, 0)
+        patch.setattr(persistence, "SHARE", float("inf"))
         for text in ("crash n1", "load c1 400ms on raft", "load c1 off on raft", "load c1 1s on raft"):
             room.command(text, None)
-    assert room.keeping.branches["b1"].origin
+    assert room.persistence.branches["b1"].origin
 
 
 def held_class(running, room):

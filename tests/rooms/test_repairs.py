@@ -5,7 +5,7 @@ import json
 import pytest
 
 from app.rooms import wire
-from app.rooms.dramas import is_undisturbed
+from app.rooms.demos import is_undisturbed
 from app.rooms.metrics import Metrics
 from app.rooms.record import Record
 from app.rooms.repairs import FORGOTTEN, GONE

@@ -10,7 +10,7 @@ from app.rooms import wire
 from app.rooms.room import Room
 from app.sim.timeline import Timeline
 from tests.rooms.people import Person, join, make_room
-from tests.rooms.test_keeping import server
+from tests.rooms.test_persistence import server
 
 pytestmark = pytest.mark.anyio
 START_OVER = wire.decode('{"type": "start-over", "id": 1}')

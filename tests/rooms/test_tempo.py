@@ -6,7 +6,7 @@ import pytest
 
 from app.resources import SCENARIOS
 from app.rooms import wire
-from app.rooms.rest import REST_SECONDS
+from app.rooms.cooldown import COOLDOWN_SECONDS
 from app.rooms.room import Room
 from app.rooms.tempo import LONGEST_EXPERIMENT_SECONDS
 from app.sim.config import read_config
@@ -14,7 +14,7 @@ from app.sim.errors import Refused
 from app.sim.scenario import read_file
 from app.sim.timeline import Timeline
 from tests.rooms.people import Person, join, make_room
-from tests.rooms.test_dramas import room_of
+from tests.rooms.test_demos import room_of
 
 TICK = 0.05
 USUAL_US = 1000
@@ -207,7 +207,7 @@ def test_the_live_rooms_load_rests_while_somebody_experiments() -> None:
     person = watch(room, paced=None)
     person.say("load c1 300ms on raft")
     person.ask(wire.Experiment(1, experiment(person, "request c1 put x 1 on quorum"), over=True))
-    steps(room, REST_SECONDS - 1)
+    steps(room, COOLDOWN_SECONDS - 1)
     assert intervals() == [300_000, 0]
     steps(room, 2)
     assert intervals() == [300_000, 400_000]

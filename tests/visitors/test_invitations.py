@@ -78,7 +78,7 @@ def watch_play(visitor: Visitor) -> None:
     visitor.look_until(lambda: visitor.page.is_over)
     if room.tree.current.is_held:  # a story waits at its answer
         visitor.look(control=("story.go", None))
-    room.dramas.tick(SILENCE)
+    room.demos.tick(SILENCE)
     given = len(journal(room))
     assert visitor.look_until(lambda: len(journal(room)) > given, patience=300), "the room plays nothing"
     visitor.look_for(ACT)
@@ -103,7 +103,7 @@ def test_every_invitation_works_for_every_visitor(browser: Browser, service: str
         visitor = Visitor(room, browser, service, background=True)
         follow_all(visitor)
         commands = visitor.given
-        if PROTOCOLS[service].drama and service not in WORK_STEADILY:
+        if PROTOCOLS[service].demo and service not in WORK_STEADILY:
             watch_play(visitor)
         visitor.leave()
 
@@ -436,7 +436,7 @@ def test_whoever_comes_to_the_empty_live_room_sees_an_election(browser: Browser,
     line = room.tree.current.timeline
     line.advance(SETTLED)
     for now, expected in [(0, 1), (5, 0), (5 + SILENCE, 1)]:
-        monkeypatch.setattr("app.rooms.opening.monotonic", lambda now=now: now)
+        monkeypatch.setattr("app.rooms.opening_election.monotonic", lambda now=now: now)
         head = line.head
         visitor = Visitor(room, browser, "raft", background=True)
         visitor.look_for(15)
@@ -452,7 +452,7 @@ def test_switching_background_clients_on_is_no_arrival(browser: Browser) -> None
     Visitor(room, browser, "raft").look_for(1)
     for viewer in room.tree.current.watchers.values():
         viewer.background = True
-    room.dramas.tick(0.1)
+    room.demos.tick(0.1)
     assert not [text for text in journal(room) if text.startswith("timeout")]
 
 

@@ -120,7 +120,7 @@ def test_no_mishap_changes_an_experiment(browsers, monkeypatch, cast, seed):
 def test_a_schedule_does_not_depend_on_the_speed_of_the_machine(browsers, monkeypatch):
     usual = play(browsers, "two drivers", 8).log
     racing = SimpleNamespace(monotonic=lambda: 100 * time.monotonic(), time=time.time)
-    for module in ("audience", "branch", "bucket", "keeping"):
+    for module in ("audience", "branch", "bucket", "persistence"):
         monkeypatch.setattr(f"app.rooms.{module}.time", racing)
     assert play(browsers, "two drivers", 8).log == usual
 

@@ -86,7 +86,7 @@ async def verdict(
     lesson had broken are broken again, and how."""
     where = await hub.find(room)
     where.record.touch()
-    where.dramas.be_silent()  # nothing goes on by itself while that is asked
+    where.demos.be_silent()  # nothing goes on by itself while that is asked
     found = where.tree.get(branch)
     if found is None:
         raise Refused("unknown-branch", branch=branch)

@@ -215,7 +215,7 @@ class Session:
         kept = await keep_unless_disk_refuses(self.keeper.database, self.keeper.database.last_write)
         if self.room is None or self.state.ended:
             return kept
-        return await self.room.valve.keep_unless_disk_refuses() and kept
+        return await self.room.barrier.keep_unless_disk_refuses() and kept
 
     async def change(self, by: str, event: Event) -> None:
         """Change the class by an event, and wait until that is committed. Raises Refused or NotKept."""

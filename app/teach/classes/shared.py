@@ -28,7 +28,7 @@ class SharedClasses(Classes):
                 await self._find_room(room)
 
     def _keeper_for(self, room: Room) -> Keeper:
-        return Keeper(room.keeping.database) if room.keeping else super()._keeper_for(room)
+        return Keeper(room.persistence.database) if room.persistence else super()._keeper_for(room)
 
     def _add(self, session: Session) -> None:
         super()._add(session)

@@ -175,7 +175,7 @@ export function toAction(lens, invitation) {
 
 /** @type {WeakMap<Ctx['store'], number>} */ const askings = new WeakMap();
 
-/** The event after which a button last asked for something. A drama that the room plays by itself does not count. @param {Ctx} ctx */
+/** The event after which a button last asked for something. A demo that the room plays by itself does not count. @param {Ctx} ctx */
 export const askedAfter = ({store}) => askings.get(store) ?? Infinity;
 
 /** @param {Ctx} ctx */

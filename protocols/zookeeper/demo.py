@@ -4,7 +4,7 @@ What they create goes with their programs. The containers above it are swept onc
 child; those that never had one are deleted. `$client` keeps its session: people use that client, too.
 """
 
-from protocols.drama import Drama, Step
+from protocols.demo import Demo, Step
 
 HOME = "/stage"
 CONTAINER = (
@@ -26,7 +26,7 @@ def scene(place: str, one: str, other: str) -> list[Step]:
     ]
 
 
-DRAMA = Drama(
+DEMO = Demo(
     acts=(
         [(0, CONTAINER % HOME), *scene("lock", "lock @ 200", "lock @ 60")],
         scene("group", "member @ 300", "member @ 100"),

@@ -1,10 +1,10 @@
 """What ZAB plays: values are written, and now and then a follower loses its leader and comes back."""
 
-from protocols.drama import PENDING, WORDS, Drama, write_to
+from protocols.demo import PENDING, WORDS, Demo, write_to
 
 WRITE = write_to("zab")
 
-DRAMA = Drama(
+DEMO = Demo(
     acts=([(0, WRITE)], [(0, "timeout $a silence on zab"), (30, WRITE)], [(0, WRITE)]),
     words=WORDS,
     guest=True,

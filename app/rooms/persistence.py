@@ -23,7 +23,7 @@ from app.rooms.actions import Actions, count_shared
 from app.rooms.branch import Branch
 from app.rooms.record import Record
 from app.rooms.tree import SPARE
-from app.rooms.valve import Valve
+from app.rooms.write_barrier import WriteBarrier
 from app.sim.excerpts import cut_excerpts
 from app.sim.keyframe import Unreadable, check, freeze, with_excerpts
 from app.sim.simulation import Simulation
@@ -90,11 +90,11 @@ class StoredBranch:
 
 
 @dataclass
-class Keeping:
-    """A keeper that writes one room down. Called after each change, it finds out by itself what is new."""
+class Persistence:
+    """Stores one room. Called after each change, it finds out by itself what is new."""
 
     record: Record
-    valve: Valve
+    barrier: WriteBarrier
     is_running: Callable[[Branch], bool]
     """Whether that branch's time goes by now."""
     database: Database
@@ -123,7 +123,7 @@ class Keeping:
         row = room_row(self.record)
         if row != self.row:
             self.row = row
-            self._write_before_telling(ROOM, *row)
+            self._write_behind_barrier(ROOM, *row)
         for branch in present.values():
             self.store_branch(branch)
 
@@ -142,9 +142,9 @@ class Keeping:
 
     # -- inside --------------------------------------------------------------------------------------
 
-    def _write_before_telling(self, sql: str, *values: Value) -> None:
+    def _write_behind_barrier(self, sql: str, *values: Value) -> None:
         """Write this, and hold back what viewers are told from now on until it is durable."""
-        self.valve.needed_write = self.database.write(sql, *values)
+        self.barrier.needed_write = self.database.write(sql, *values)
 
     def _begin_branch(self, branch: Branch) -> StoredBranch:
         """Begin to store a branch. One with little behind it is stored as its commands; any other begins with
@@ -167,7 +167,7 @@ class Keeping:
                 break
             new.append(entry)
         for seq, moment, text in reversed(new):
-            self._write_before_telling(COMMAND, self.record.id, branch.id, seq, moment, text)
+            self._write_behind_barrier(COMMAND, self.record.id, branch.id, seq, moment, text)
             kept.last_command = seq
             kept.weight += len(text)
             if seq >= kept.bases[-1]:
@@ -182,9 +182,9 @@ class Keeping:
         first = kept.first_action + forgotten
         if same < len(kept.actions):
             sql = "DELETE FROM actions WHERE room = ? AND branch = ? AND (number < ? OR number >= ?)"
-            self._write_before_telling(sql, *where, first, first + same)
+            self._write_behind_barrier(sql, *where, first, first + same)
         for number, action in enumerate(actions[same:], first + same):
-            self._write_before_telling(ACTION, *where, number, encode(action).decode())
+            self._write_behind_barrier(ACTION, *where, number, encode(action).decode())
         kept.actions, kept.first_action = actions, first
 
     def _store_moment(self, branch: Branch, kept: StoredBranch) -> None:
@@ -207,7 +207,7 @@ class Keeping:
             if in_time and row[:-1] == kept.row[:-1]:
                 self.database.write(BRANCH, *row)  # nobody has to wait for it yet
             else:
-                self._write_before_telling(BRANCH, *row)
+                self._write_behind_barrier(BRANCH, *row)
             kept.row = row
 
     def _begin_at_keyframe(self, branch: Branch, kept: StoredBranch) -> None:

@@ -1,10 +1,10 @@
 """What PBFT plays: writes, and now and then one replica lies, a backup or the primary."""
 
-from protocols.drama import WORDS, Drama, write_to
+from protocols.demo import WORDS, Demo, write_to
 
 WRITE = write_to("pbft")
 
-DRAMA = Drama(
+DEMO = Demo(
     acts=(
         [(0, WRITE)],
         [(0, "byzantine n3 alters"), (10, WRITE), (500, "byzantine n3 off")],

@@ -1,8 +1,8 @@
 """What Paxos plays: one decree after the other, proposed by one node, or by two that collide."""
 
-from protocols.drama import Drama
+from protocols.demo import Demo
 
-DRAMA = Drama(
+DEMO = Demo(
     acts=(
         [(0, "tell $a propose $one")],
         [(0, "tell $a propose $one"), (48, "tell $b propose $other")],

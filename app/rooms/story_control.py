@@ -20,7 +20,7 @@ MOST_STORY_BYTES = 65_536
 """Every step sends the story so far to all who watch."""
 
 
-class Telling:
+class StoryControl:
     """Every method is for a viewer who drives the branch that it sees, or who leads its class."""
 
     def __init__(self, record: Record, clock: Clock, audience: Audience, is_live: bool = False) -> None:

@@ -1,4 +1,4 @@
-"""Nobody is told what a crash could take back: what is said after a write waits until the write is safe."""
+"""Holds back a room's messages until its writes are durable: a crash must not undo what was sent."""
 
 from __future__ import annotations
 
@@ -8,8 +8,8 @@ from collections.abc import Callable
 from app.storage.database import Database, keep_unless_disk_refuses
 
 
-class Valve:
-    """A valve that holds back what a room sends until the writes that it rests on are durable. The order
+class WriteBarrier:
+    """Holds back what a room sends until the writes that it rests on are durable. The order
     stays; without a database nothing waits."""
 
     def __init__(self) -> None:

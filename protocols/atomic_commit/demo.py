@@ -1,13 +1,13 @@
 """What 2PC and 3PC play: money goes to and fro between A and B, and not everybody agrees each time."""
 
-from protocols.drama import Drama
+from protocols.demo import Demo
 
 
-def drama(service: str) -> Drama:
+def demo(service: str) -> Demo:
     def transfer(amount: int) -> str:
         return f"request $guest transfer {amount} on {service}"
 
-    return Drama(
+    return Demo(
         acts=(
             [(0, transfer(1000))],
             [(0, f"tell $a refuse on {service}"), (0, transfer(500))],

@@ -1,4 +1,4 @@
-"""A drama: what a protocol plays where it has nothing else to do, while somebody looks at it."""
+"""A demo: what a protocol plays where it has nothing else to do, while somebody looks at it."""
 
 from __future__ import annotations
 
@@ -14,7 +14,7 @@ PENDING = "$side.pending is not none"
 
 
 @dataclass(frozen=True)
-class Drama:
+class Demo:
     """Acts that are played one after the other, round and round, with other nodes and other words each time.
 
     In a command `$a` and `$b` are two servers, `$client` is a client and `$guest` another one; any other
@@ -60,12 +60,12 @@ def write_to(service: str) -> str:
 WORDS = {"key": ("x", "y", "z"), "value": ("5", "2", "7", "3", "9")}
 
 
-def of_leaders(service: str) -> Drama:
-    """Return a drama in which values are written, and now and then another node wants to lead, or two at
+def of_leaders(service: str) -> Demo:
+    """Return a demo in which values are written, and now and then another node wants to lead, or two at
     once."""
     write = write_to(service)
     stand, rival = (f"timeout ${node} election on {service}" for node in "ab")
-    return Drama(
+    return Demo(
         acts=(
             [(0, write)],
             [(0, write)],

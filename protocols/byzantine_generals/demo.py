@@ -1,10 +1,10 @@
 """What the generals play: orders, and each time somebody else lies."""
 
-from protocols.drama import Drama
+from protocols.demo import Demo
 
 ON = "on byzantine-generals"
 
-DRAMA = Drama(
+DEMO = Demo(
     acts=(
         [(0, f"request $client order attack {ON}")],
         [(0, "byzantine n3 alters"), (10, f"request $client order attack {ON}"), (400, "byzantine n3 off")],

@@ -1,4 +1,4 @@
-"""What goes on in a room by itself: the drama of each protocol that somebody looks at (`protocols/drama.py`).
+"""What goes on in a room by itself: the demo of each protocol that somebody looks at (`protocols/demo.py`).
 
 Its commands are ordinary ones, so they stand in the journal like anybody's. People come
 first: it is silent while somebody acts and as long as something is crashed, cut off or held, and it rests
@@ -16,9 +16,9 @@ from functools import partial
 from app.rooms.audience import Audience
 from app.rooms.branch import MAX, Branch
 from app.rooms.clock import Clock
-from app.rooms.opening import Opening
+from app.rooms.cooldown import Cooldown
+from app.rooms.opening_election import OpeningElection
 from app.rooms.record import Record
-from app.rooms.rest import Rest
 from app.sim.cluster import Cluster
 from app.sim.commands import Command, Load
 from app.sim.errors import Refused
@@ -26,7 +26,7 @@ from app.sim.evaluation import Counts, holds
 from app.sim.execute.clients import free_name
 from app.sim.grammar import parse
 from app.sim.process import UP
-from protocols.drama import Drama, Step, fill_template
+from protocols.demo import Demo, Step, fill_template
 from protocols.registry import PROTOCOLS, client_of
 
 FIRST, PAUSE, LOOK = 1.0, 12.0, 1.0
@@ -37,10 +37,10 @@ GUEST = "guest"
 
 @dataclass
 class Play:
-    """The drama of one protocol, as far as it has come."""
+    """The demo of one protocol, as far as it has come."""
 
     service: str
-    drama: Drama
+    demo: Demo
     acts: int = 0
     steps: deque[Step] = field(default_factory=deque)
     """What is still to come of the present act: commands, and the virtual time at which each is due."""
@@ -49,9 +49,9 @@ class Play:
     """The last act was over when it was last looked at."""
 
 
-class Dramas:
-    """The dramas of a room's own branch, or of one `copy`. `execute` gives a command there; `live`: the room
-    is there for everybody. Nothing here is stored: after a restart each drama begins with its first act."""
+class Demos:
+    """The demos of a room's own branch, or of one `copy`. `execute` gives a command there; `live`: the room
+    is there for everybody. Nothing here is stored: after a restart each demo begins with its first act."""
 
     def __init__(
         self,
@@ -71,23 +71,23 @@ class Dramas:
         orders = [parse(text) for step in record.config.script for text in step.do]
         self._loaded_services = {order.service for order in orders if isinstance(order, Load)}
         """Protocols for which the script sets a client to work."""
-        self._opening = Opening() if live and copy is None else None
-        self._rest = Rest()
+        self._opening = OpeningElection() if live and copy is None else None
+        self._cooldown = Cooldown()
         self._plays: dict[str, Play] = {}
         self._branch: Branch | None = None
 
     def be_silent(self) -> None:
-        """Interrupt all dramas, because somebody acts."""
-        self._rest.begin()
+        """Interrupt all demos, because somebody acts."""
+        self._cooldown.begin()
         for play in self._plays.values():
             play.steps.clear()
 
     def tick(self, wall_seconds: float) -> None:
-        """Advance the dramas by so much time for those who look."""
+        """Advance the demos by so much time for those who look."""
         branch = self._copy or self._tree.current
         if branch is not self._branch:
             self._branch, self._plays = branch, {}
-        self._rest.tick(branch, wall_seconds)
+        self._cooldown.tick(branch, wall_seconds)
         if branch.is_held:  # a story is not interrupted, but it counts as the pause between two acts
             for play in self._plays.values():
                 play.seconds_left -= wall_seconds
@@ -97,7 +97,7 @@ class Dramas:
             return
         if (
             election
-            and not self._rest.lasts
+            and not self._cooldown.is_active
             and not self._clock.has_clients
             and is_undisturbed(self._cluster)
         ):
@@ -105,14 +105,14 @@ class Dramas:
         wanted = self._protocols_to_play(branch)
         for service in [service for service in self._plays if service not in wanted]:
             self._end(self._plays.pop(service))
-        for service, drama in wanted.items():
-            play = self._plays.setdefault(service, Play(service, drama))
+        for service, demo in wanted.items():
+            play = self._plays.setdefault(service, Play(service, demo))
             self._go_on(play, branch.timeline.time, wall_seconds)
 
     # -- inside --------------------------------------------------------------------------------------
 
-    def _protocols_to_play(self, branch: Branch) -> dict[str, Drama]:
-        """Return the dramas of the protocols that people look at and that have nothing to do by themselves.
+    def _protocols_to_play(self, branch: Branch) -> dict[str, Demo]:
+        """Return the demos of the protocols that people look at and that have nothing to do by themselves.
         There are none for protocols side by side: these are in a race, where nothing should happen but what
         is sent to both."""
         if any(len(viewer.shown_services) > 1 for viewer in branch.watchers.values()):
@@ -124,9 +124,9 @@ class Dramas:
         if self._config.script and not self._is_live:
             return {}
         idle = [name for name in self._config.services if name in shown and name not in self._loaded_services]
-        found = ((service, PROTOCOLS[service].drama) for service in idle)
+        found = ((service, PROTOCOLS[service].demo) for service in idle)
         return {
-            name: drama for name, drama in found if drama and (self._config.clients or not drama.needs_client)
+            name: demo for name, demo in found if demo and (self._config.clients or not demo.needs_client)
         }
 
     def _go_on(self, play: Play, now: int, wall_seconds: float) -> None:
@@ -135,7 +135,7 @@ class Dramas:
                 self._execute_next(play.steps.popleft()[1])
             return
         play.seconds_left -= wall_seconds
-        if self._rest.lasts or play.seconds_left > 0:
+        if self._cooldown.is_active or play.seconds_left > 0:
             return
         over = is_undisturbed(self._cluster) and not self._is_busy(play)
         if over and play.has_ended:
@@ -145,16 +145,16 @@ class Dramas:
 
     def _begin(self, play: Play, now: int) -> None:
         play.has_ended = False
-        if play.drama.guest and self._guest(play.service) is None:
+        if play.demo.guest and self._guest(play.service) is None:
             self._execute_next(f"join {free_name(self._cluster, f'{GUEST}1')} on {play.service}")
-        steps = play.drama.act(play.acts, self._config.nodes, self._clients(play.service))
+        steps = play.demo.act(play.acts, self._config.nodes, self._clients(play.service))
         play.steps.extend((now + after * 1000, text) for after, text in steps)
         play.acts += 1
         self._go_on(play, now, 0)
 
     def _end(self, play: Play) -> None:
         if play.acts:
-            for text in play.drama.ending:
+            for text in play.demo.ending:
                 self._execute_next(fill_template(text, **self._clients(play.service)))
 
     def _execute_next(self, text: str) -> None:
@@ -167,7 +167,7 @@ class Dramas:
         return any(
             holds(fill_template(condition, side=f'{client}["{side}"]'), self._cluster, Counts())
             for client in self._clients_with(side)
-            for condition in ("$side.load > 0", play.drama.busy)
+            for condition in ("$side.load > 0", play.demo.busy)
         )
 
     @property
@@ -179,7 +179,7 @@ class Dramas:
         return {"client": first, "guest": self._guest(service) or first}
 
     def _guest(self, service: str) -> str | None:
-        """Return the client that has joined for the drama of this protocol, or None if there is none."""
+        """Return the client that has joined for the demo of this protocol, or None if there is none."""
         clients = self._clients_with(self._side(service))
         return next((name for name in clients if name.startswith(GUEST)), None)
 
@@ -193,15 +193,15 @@ class Dramas:
 
 
 @dataclass
-class CopyDramas:
-    """The dramas of those private branches whose viewers have asked for background work."""
+class CopyDemos:
+    """The demos of those private branches whose viewers have asked for background work."""
 
     record: Record
     clock: Clock
     audience: Audience
     execute: Callable[[Branch, Command], None]
     live: bool
-    by_branch: dict[Branch, Dramas] = field(default_factory=dict)
+    by_branch: dict[Branch, Demos] = field(default_factory=dict)
 
     def be_silent(self, branch: Branch) -> None:
         if branch in self.by_branch:
@@ -214,14 +214,14 @@ class CopyDramas:
             for branch in watched
             if branch in self.by_branch or True in branch.background_wishes
         }
-        for dramas in self.by_branch.values():
-            dramas.tick(wall_seconds)
+        for demos in self.by_branch.values():
+            demos.tick(wall_seconds)
 
-    def _begin(self, copy: Branch) -> Dramas:
-        dramas = Dramas(self.record, self.clock, self.audience, partial(self.execute, copy), self.live, copy)
+    def _begin(self, copy: Branch) -> Demos:
+        demos = Demos(self.record, self.clock, self.audience, partial(self.execute, copy), self.live, copy)
         if copy.story is not None:
-            dramas.be_silent()
-        return dramas
+            demos.be_silent()
+        return demos
 
 
 def is_undisturbed(cluster: Cluster) -> bool:

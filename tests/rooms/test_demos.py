@@ -6,17 +6,17 @@ import pytest
 
 from app.resources import SCENARIOS
 from app.rooms import wire
-from app.rooms.dramas import PAUSE
+from app.rooms.cooldown import COOLDOWN_SECONDS
+from app.rooms.demos import PAUSE
 from app.rooms.metrics import Metrics
 from app.rooms.record import Record
-from app.rooms.rest import REST_SECONDS
 from app.rooms.room import Room
 from app.settings import Settings
 from app.sim.config import ClusterConfig
 from app.sim.previews import first_room
 from app.sim.scenario import read_file
 from app.sim.timeline import Timeline
-from protocols.drama import Drama
+from protocols.demo import Demo
 from protocols.registry import PROTOCOLS
 from tests.rooms.people import TOKEN, Person, join
 from tests.sweeping import sampled
@@ -72,16 +72,16 @@ def given(room: Room) -> list[str]:
     return [text for _, _, text in room.tree.current.timeline.journal]
 
 
-def test_every_protocol_has_a_drama() -> None:
-    assert {name for name, protocol in PROTOCOLS.items() if protocol.drama} == set(DECIDES)
+def test_every_protocol_has_a_demo() -> None:
+    assert {name for name, protocol in PROTOCOLS.items() if protocol.demo} == set(DECIDES)
 
 
 def test_each_server_has_its_turn_in_every_act() -> None:
     for acts, servers in product(range(1, 7), range(2, 8)):
-        drama = Drama(acts=[[(0, "$a $b")]] * acts)
+        demo = Demo(acts=[[(0, "$a $b")]] * acts)
         names = [str(n) for n in range(servers)]
         for act in range(acts):
-            rounds = [drama.act(act + acts * number, names, {}) for number in range(servers)]
+            rounds = [demo.act(act + acts * number, names, {}) for number in range(servers)]
             pairs = [command.split() for steps in rounds for _, command in steps]
             assert {a for a, _ in pairs} == {b for _, b in pairs} == set(names)
             assert all(a != b for a, b in pairs)
@@ -90,10 +90,10 @@ def test_each_server_has_its_turn_in_every_act() -> None:
 @pytest.mark.parametrize("service", sampled(DECIDES, 3))
 def test_it_decides_again_and_again_and_leaves_nothing_behind(service: str) -> None:
     services = list(dict.fromkeys(["raft", service]))
-    room, drama = room_of(ClusterConfig(services=services)), PROTOCOLS[service].drama
+    room, demo = room_of(ClusterConfig(services=services)), PROTOCOLS[service].demo
     person, line = look(room, service), room.tree.current.timeline
-    assert drama is not None
-    most = sum(len(act) for act in drama.acts) * ACTS // len(drama.acts)
+    assert demo is not None
+    most = sum(len(act) for act in demo.acts) * ACTS // len(demo.acts)
     decided = [line.time]
     while len(given(room)) < most:
         before = line.head
@@ -149,13 +149,13 @@ def test_whoever_acts_has_the_room_to_himself_for_a_while(alone: Room) -> None:
     pass_time(alone, 2)
     assert given(alone) == ["join guest1 on 2pc", "request guest1 transfer 1000 on 2pc"]
     person.say("request c1 transfer 1")
-    pass_time(alone, REST_SECONDS - 1)
+    pass_time(alone, COOLDOWN_SECONDS - 1)
     assert len(given(alone)) == 3
     pass_time(alone, 3 + PAUSE)
     assert len(given(alone)) > 3
 
 
-def test_what_a_person_asks_for_waits_behind_no_request_of_a_drama() -> None:
+def test_what_a_person_asks_for_waits_behind_no_request_of_a_demo() -> None:
     for service in ("raft", "zab", "quorum", "multi-paxos", "2pc", "3pc"):
         room = room_of(ClusterConfig(services=[service], seed=3))
         person = look(room, service)
@@ -178,10 +178,10 @@ def test_it_waits_as_long_as_something_is_broken(alone: Room) -> None:
     ):
         person.say(breaks)
         before = len(given(alone))
-        pass_time(alone, 2 * REST_SECONDS)
+        pass_time(alone, 2 * COOLDOWN_SECONDS)
         assert len(given(alone)) == before
         person.say(mends)
-        pass_time(alone, REST_SECONDS + 3 + PAUSE)
+        pass_time(alone, COOLDOWN_SECONDS + 3 + PAUSE)
         assert len(given(alone)) > before + 1
 
 
@@ -227,5 +227,5 @@ def test_a_room_that_has_something_to_do_is_left_alone(work: dict[str, object]) 
     own = [] if work else ["load c1 400ms"]
     for text in own:
         person.say(text)
-    pass_time(room, REST_SECONDS + 20)
+    pass_time(room, COOLDOWN_SECONDS + 20)
     assert given(room) == own

@@ -8,7 +8,7 @@ from typing import Any
 
 import pytest
 
-from app.rooms import keeping, recovery, wire
+from app.rooms import persistence, recovery, wire
 from app.rooms.hub import Hub
 from app.rooms.room import Room
 from app.settings import Settings
@@ -155,7 +155,7 @@ async def test_a_running_branch_comes_back_no_earlier_than_anybody_saw_it(tmp_pa
     async with server(tmp_path / "q.db") as second:
         line = (await second.hub.find(room.id)).tree.current.timeline
         assert line.time >= now
-        assert line.time - now <= 2 * keeping.AHEAD * 0.02 * 1_000_000
+        assert line.time - now <= 2 * persistence.AHEAD * 0.02 * 1_000_000
         assert lines(line.events(1, seen.head)) == lines(seen.events(1, seen.head)), (
             "what was seen is a beginning of it"
         )
@@ -177,7 +177,7 @@ async def test_nobody_hears_of_a_command_before_it_is_safe(tmp_path: Path) -> No
         assert not driver.raw
         assert not watcher.raw
         assert not late.raw
-        assert await room.valve.wait_until_durable()
+        assert await room.barrier.wait_until_durable()
         assert "crash n2" in watcher.raw[0]
         assert late.of("welcome")[0]["view"]["nodes"]["n2"]["status"] == "crashed"
 
@@ -212,9 +212,9 @@ async def test_a_long_run_comes_back_from_a_keyframe(
     linked: int, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     """With all its commands, as long as a link may hold them."""
-    monkeypatch.setattr(keeping, "LINKED", linked)
-    monkeypatch.setattr(keeping, "EVENTS", 400)
-    monkeypatch.setattr(keeping, "SHARE", 1e9)
+    monkeypatch.setattr(persistence, "LINKED", linked)
+    monkeypatch.setattr(persistence, "EVENTS", 400)
+    monkeypatch.setattr(persistence, "SHARE", 1e9)
     async with server(tmp_path / "q.db") as first:
         room = await long_run(first)
         line, life = room.tree.current.timeline, room.record.life
@@ -252,9 +252,9 @@ async def test_a_long_run_comes_back_from_a_keyframe(
 
 
 async def test_long_commands_are_forgotten_sooner(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> None:
-    monkeypatch.setattr(keeping, "LINKED", 0)
-    monkeypatch.setattr(keeping, "WRITTEN", 200)
-    monkeypatch.setattr(keeping, "SHARE", 1e9)
+    monkeypatch.setattr(persistence, "LINKED", 0)
+    monkeypatch.setattr(persistence, "WRITTEN", 200)
+    monkeypatch.setattr(persistence, "SHARE", 1e9)
     async with server(tmp_path / "q.db") as first:
         room = first.make()
         driver = join(room, drives=True)
@@ -263,7 +263,7 @@ async def test_long_commands_are_forgotten_sooner(tmp_path: Path, monkeypatch: p
             room.tick(0.05)
         await first.safe()
         ((commands,),) = await first.database.read("SELECT count(*) FROM commands")
-        assert room.tree.current.timeline.head < keeping.EVENTS
+        assert room.tree.current.timeline.head < persistence.EVENTS
         assert 0 < commands <= 20, "what came before the last two keyframes is not needed"
 
 
@@ -271,17 +271,17 @@ async def test_a_keyframe_that_is_not_the_branch_is_never_relied_on(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch, caplog: pytest.LogCaptureFixture
 ) -> None:
     """It is told, and everything comes back from the commands."""
-    monkeypatch.setattr(keeping, "LINKED", 0)
-    monkeypatch.setattr(keeping, "EVENTS", 400)
-    monkeypatch.setattr(keeping, "SHARE", 1e9)
-    freeze = keeping.freeze
+    monkeypatch.setattr(persistence, "LINKED", 0)
+    monkeypatch.setattr(persistence, "EVENTS", 400)
+    monkeypatch.setattr(persistence, "SHARE", 1e9)
+    freeze = persistence.freeze
 
     def forgetful(sim: Simulation) -> bytes:
         twin = sim.copy()
         twin.cluster.processes[0].state.commit_index = 0
         return freeze(twin)
 
-    monkeypatch.setattr(keeping, "freeze", forgetful)
+    monkeypatch.setattr(persistence, "freeze", forgetful)
     async with server(tmp_path / "q.db") as first:
         room = await long_run(first)
         before = pictures(room)

@@ -15,7 +15,7 @@ EMPTY_SECONDS = 60.0
 """The wall time for which nobody must have looked: reloading the page causes no election."""
 
 
-class Opening:
+class OpeningElection:
     def __init__(self) -> None:
         self._looked_at = -math.inf
         """By the system's clock, because an empty room gets no ticks."""
