@@ -7,7 +7,7 @@ import msgspec
 import pytest
 
 from app.sim.errors import Refused
-from app.sim.examine import run_scenario
+from app.sim.expectations import run_scenario
 from app.sim.scenario import load_scenario
 from app.sim.source import source_map
 from app.sim.timeline import Timeline

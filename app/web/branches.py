@@ -17,13 +17,11 @@ from app.sim.trace import Event, encode
 from app.texts import Lang
 from app.web.dependencies import LAST, PROBLEMS, ABranch, AHub, ARoom, Seq, json_bytes
 from app.web.room_models import (
-    ANY_OBJECT,
     BranchJournal,
     HistoryChunk,
     NetworkLinks,
     ServiceExcerpt,
     TraceFile,
-    also_described_as,
 )
 from app.web.rooms import check_length
 from app.work.queue import draw
@@ -81,13 +79,7 @@ async def marks(branch: ABranch, service: bool = False) -> Response:
     return json_bytes(msgspec.json.encode(found))
 
 
-@router.get(
-    "/rooms/{room}/branches/{branch}/links",
-    response_model=NetworkLinks,
-    responses=also_described_as(
-        {"type": "object", "additionalProperties": {"type": "array", "items": ANY_OBJECT}}
-    ),
-)
+@router.get("/rooms/{room}/branches/{branch}/links", response_model=NetworkLinks)
 async def links(branch: ABranch) -> Response:
     """Tells how long messages take between the servers now, whatever people have done to the lines.
     `delays` has those of single types of message. Delays are written as in a configuration."""

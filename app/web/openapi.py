@@ -1,4 +1,4 @@
-"""Completes `/api/openapi.json`: earlier names of schemas, refusals, and answers that are files."""
+"""Completes `/api/openapi.json`: refusals, and answers that are files."""
 
 from pathlib import PurePosixPath
 from typing import Any
@@ -7,16 +7,6 @@ from fastapi import FastAPI
 
 from app.web.dependencies import Problem
 
-EARLIER_NAMES = {
-    "At": "At-Input",
-    "Moment": "At-Input",
-    "OnShelf": "ProtocolSummary",
-    "Through": "StepTarget",
-    "Verdict": "ChallengeResult",
-    "Watching": "WatchedStudent",
-    "Where": "BranchMoment",
-}
-"""What releases before 492d1f10 called a schema, and its name now."""
 FILE_TYPES = {
     ".csv": "text/csv",
     ".svg": "image/svg+xml",
@@ -35,9 +25,6 @@ class Application(FastAPI):
     def openapi(self) -> dict[str, Any]:
         described = super().openapi()
         schemas = described.setdefault("components", {}).setdefault("schemas", {})
-        for earlier, name in EARLIER_NAMES.items():
-            if name in schemas:
-                schemas.setdefault(earlier, schemas[name] | {"title": earlier, "deprecated": True})
         problem = schemas.setdefault("Problem", Problem.model_json_schema())
         if "HTTPValidationError" in schemas:  # FastAPI's name for a 422, which is a refusal like any other
             schemas["HTTPValidationError"]["properties"] |= problem["properties"]

@@ -19,13 +19,6 @@ class Answer(BaseModel):
     model_config = ConfigDict(extra="allow", alias_generator=to_camel)
 
 
-def also_described_as(schema: dict[str, Any]) -> dict[int | str, dict[str, Any]]:
-    """Return the `responses` of a route that keeps the schema of earlier releases beside its model."""
-    return {200: {"content": {"application/json": {"schema": schema}}}}
-
-
-ANY_OBJECT = {"type": "object", "additionalProperties": True}
-
 # --- a room -------------------------------------------------------------------------------------------------
 
 

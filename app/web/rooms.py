@@ -16,7 +16,7 @@ from app.sim.trace import encode
 from app.texts import LANGS
 from app.visitors import address
 from app.web.dependencies import LAST, PROBLEMS, AHub, ARoom, MyRoom, SomePorts, Strict, json_bytes, not_kept
-from app.web.room_models import ANY_OBJECT, RoomDescription, also_described_as
+from app.web.room_models import RoomDescription
 from app.web.room_titles import title_of
 from app.work.queue import read_text, take_turn
 from app.zookeeper.client_ports import for_real_clients
@@ -168,7 +168,7 @@ def check_length(seq: int, hub: Hub) -> None:
         raise Refused("journal-too-long", seq=seq, limit=limit)
 
 
-@router.get("/rooms/{room}", response_model=RoomDescription, responses=also_described_as(ANY_OBJECT))
+@router.get("/rooms/{room}", response_model=RoomDescription)
 async def describe_room(room: ARoom) -> Response:
     """Describe a room: its cluster, its branches, its people, and how fast its virtual time passes."""
     shown = room.tree.current

@@ -29,7 +29,7 @@ CHECKS: dict[str, Callable[[Any, Any], Any]] = {
     "pattern": lambda value, pattern: re.search(pattern, value),
 }
 STRUCTURE = {"$ref", "anyOf", "type", "properties", "additionalProperties", "items", "prefixItems"}
-ANNOTATIONS = {"title", "description", "default", "deprecated"}
+ANNOTATIONS = {"title", "description", "default", "examples"}
 
 
 def mismatches(value: Any, schema: Json | bool, named: Json, where: str = "") -> Iterator[str]:

@@ -8,7 +8,8 @@ from typing import Any
 
 import httpx
 
-from tests.released.interfaces import http_interface
+from app.server.application import create_app
+from app.settings import Settings
 from tests.released.json_schema import Json, mismatches
 from tests.serving import Served
 
@@ -18,7 +19,8 @@ MAY_GROW = ("RoomTransport", "RoomStory")
 
 @cache
 def description() -> Json:
-    described = http_interface()
+    whole = create_app(Settings(live=False)).openapi()
+    described = {"paths": whole["paths"], "schemas": whole["components"]["schemas"]}
     for name, schema in described["schemas"].items():
         if "properties" in schema and name not in MAY_GROW:
             schema["additionalProperties"] = False
