@@ -5,7 +5,9 @@
 
 import gzip
 import json
+from collections.abc import Iterator
 from pathlib import Path
+from typing import Any
 
 from tests.released.programs import command, digests
 
@@ -13,6 +15,18 @@ FILES = Path(__file__).with_name("first")
 FOUND = json.loads(gzip.decompress(Path(__file__).with_name("programs-1.json.gz").read_bytes()))[
     "command line"
 ]
+
+
+def lost(then: Any, now: Any, where: str = "") -> Iterator[str]:
+    """What is no longer there, or something else. Objects may have more keys."""
+    if isinstance(then, dict) and isinstance(now, dict):
+        for key, value in then.items():
+            yield from lost(value, now[key], f"{where}/{key}") if key in now else [f"{where}/{key} is gone"]
+    elif isinstance(then, list) and isinstance(now, list) and len(then) == len(now):
+        for number, (old, new) in enumerate(zip(then, now, strict=True)):
+            yield from lost(old, new, f"{where}/{number}")
+    elif then != now:
+        yield f"{where} was {str(then)[:300]}, and is {str(now)[:300]}"
 
 
 def test_a_scenario_that_names_the_first_edition_runs_as_it_did_then(tmp_path: Path) -> None:
@@ -28,10 +42,7 @@ def test_without_an_edition_it_meets_its_expectations() -> None:
 
 def test_a_history_gets_the_same_verdict() -> None:
     code, printed = command("check-history", str(FILES / "history.jsonl"), "--json", "--limit", "1000")
-    code_then, verdict_then = FOUND["check-history"]
-    assert code == code_then
-    (refusal,), (refusal_then,) = json.loads(printed)["refusals"], verdict_then["refusals"]
-    assert refusal["core"] == refusal_then["core"]
+    assert list(lost(FOUND["check-history"], [code, json.loads(printed)])) == []
 
 
 def test_a_lesson_passes_its_check() -> None:
