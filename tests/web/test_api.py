@@ -62,8 +62,8 @@ def test_a_request_may_be_a_file_in_an_old_encoding(served: Served) -> None:
 
     made = post(SCENARIO, "gbk")
     assert served.hub.rooms[made.json()["id"]].record.title["zh"] == "崩溃"
-    refused = post(SCENARIO.replace("A crash", "Clé").replace("崩溃", "Clé"), "cp1252")
-    assert (refused.status_code, refused.json()["params"]["encoding"]) == (422, "Windows-1252")
+    made = post(SCENARIO.replace("A crash", "Clé").replace("崩溃", "Clé"), "cp1252")
+    assert served.hub.rooms[made.json()["id"]].record.title["en"] == "Clé"
 
 
 def test_a_room_from_a_configuration(served: Served) -> None:
