@@ -54,6 +54,6 @@ def test_the_folders_within_a_layer_or_wing_form_no_cycle() -> None:
     folders: dict[str, set[str]] = {}
     for file, imports in graph().items():
         here, *others = ("/".join(it.parent.parts[:2]) for it in (file, *imports))
-        if "/" in here:
+        if "/" in here and not here.startswith("lenses/"):
             folders.setdefault(here, set()).update(set(others) - {here})
     fail_on_circle(folders)

@@ -5,8 +5,8 @@
  * Use them as `@typedef {import('./types.js').View} View`, or inline.
  */
 
-/** @import {Moment} from './lenses/boards/moment.js' */
-/** @import {Board, Operation} from './lenses/boards/types.js' */
+/** @import {Moment} from './lenses/shared/boards/moment.js' */
+/** @import {Board, Operation} from './lenses/shared/boards/types.js' */
 
 /** @typedef {Record<string, any>} Fields */
 
@@ -293,9 +293,9 @@
  * @property {(state: Fields, here: Here) => NodeSign[]} signs
  * @property {(state: Fields, here: Here) => {key: string, apples: {kind: string, label: string}[], parcels: string[], marks: string, title: string}} [apples] the versions that it has, in place of a value
  * @property {(state: Fields, here: Here) => {kind: string, label: string, note: string}|null} [told] what a client was told last
- * @property {(state: Fields, since: import('./lenses/asked.js').Since, i18n: I18n) => import('./lenses/asked.js').Asked|null} asked
+ * @property {(state: Fields, since: import('./lenses/shared/asked.js').Since, i18n: I18n) => import('./lenses/shared/asked.js').Asked|null} asked
  *   a client's request and its answer
- * @property {(state: Fields, here: Here) => {backs: string, isHollow: boolean, wish: import('./lenses/boards/types.js').Phrase[], value?: string, signs?: NodeSign[]}} [quietDisc]
+ * @property {(state: Fields, here: Here) => {backs: string, isHollow: boolean, wish: import('./lenses/shared/boards/types.js').Phrase[], value?: string, signs?: NodeSign[]}} [quietDisc]
  *   in the quiet view: a disc's colour, whether it is only an outline, and the words that it carries in place of its role
  * @property {(result: string|null) => boolean} refuses whether this answer says that nothing came of what a client asked
  * @property {(message: Message) => MessageLook} message
@@ -313,21 +313,21 @@
  * @property {(message: Message, i18n: I18n) => string} describeMessage
  * @property {(message: Message, i18n: I18n) => string} pill the two to four words that it carries in flight
  * @property {((moment: Moment, followed: Operation|null) => Board)|null} board what each machine holds; null for the ring alone
- * @property {(experiment: import('./figure/story/experiment.js').Experiment, shipped: typeof import('./lenses/predictions/all.js').SHIPPED) => import('./lenses/predictions/cluster.js').Prediction|null} [prediction] what can be asked before a story goes on
+ * @property {(experiment: import('./figure/story/experiment.js').Experiment, shipped: typeof import('./lenses/shared/predictions/any.js').SHIPPED) => import('./lenses/shared/predictions/cluster.js').Prediction|null} [prediction] what can be asked before a story goes on
  * @property {boolean} [isUnconcluded] beside an open question, where the stage draws no conclusions
  * @property {boolean} [hidesCounts] of the servers that can reach each other, until that question is answered
- * @property {(moment: Moment, leads: import('./lenses/stakes/types.js').Leads) => import('./lenses/stakes/types.js').Stake|null} [stake] what each server has of the thing at stake
+ * @property {(moment: Moment, leads: import('./lenses/shared/stake-types.js').Leads) => import('./lenses/shared/stake-types.js').Stake|null} [stake] what each server has of the thing at stake
  * @property {(moment: Moment) => Operation[]} operations those that are open or have just ended, oldest first
  * @property {(event: Event) => Quorum|null} quorum
  * @property {boolean} [endsWithoutClients] without a client it is a run that is over, and nothing can be done in it
- * @property {(scene: import('./lenses/situations/scene.js').Scene) => Situations} [situation] what is going on, and why
- * @property {(scene: import('./lenses/situations/scene.js').Scene) => Told|null} [limits] what no longer works while nodes are down or cut off
+ * @property {(scene: import('./lenses/shared/scene.js').Scene) => Situations} [situation] what is going on, and why
+ * @property {(scene: import('./lenses/shared/scene.js').Scene) => Told|null} [limits] what no longer works while nodes are down or cut off
  * @property {(view: View, answer: Fields) => boolean} [isStale] whether a read has missed a write that was over before it
  * @property {(state: Fields, i18n?: I18n) => string[]} [watches] the paths that a client watches; with `i18n`, in words
  * @property {Partial<Lens>} [plain] what differs in a lesson that shows values only
  * @property {(state: Fields, about: Fields) => Fields} [stateAbout] the state as the ring tells it, given the board's `about`
  * @property {(state: Fields, here: Here) => Holding|null} [holding] what is drawn in its middle in place of the value
- * @property {(view: View) => import('./lenses/blocks.js').BlockTree} [tree] what is drawn in the middle of the ring: a tree of blocks
+ * @property {(view: View) => import('./lenses/proof-of-work/blocks.js').BlockTree} [tree] what is drawn in the middle of the ring: a tree of blocks
  * @property {(state: Fields, here: Here) => string} [balance] the money that a quiet ring prints beside it while no board is in sight
  * @property {(view: View) => Insider[]} [inside] who is in the critical section, on a plain board
  * @property {(state: Fields, here: Here) => string} [waitsFor] the silent node without which this one can do nothing, or ''
@@ -402,15 +402,15 @@
  * @typedef {(experiment: import('./figure/story/experiment.js').Experiment) => Sentence|Sentence[]|null} Conclude
  * @typedef {object} Conclusions
  * @property {(experiment: import('./figure/story/experiment.js').Experiment) => string} [transactionOf] the one that its request has begun, or ''
- * @property {(scene: import('./lenses/situations/scene.js').Scene, op: Fields) => string} [transactionFor] the last one that is logged for any request, or ''
+ * @property {(scene: import('./lenses/shared/scene.js').Scene, op: Fields) => string} [transactionFor] the last one that is logged for any request, or ''
  * @property {(experiment: import('./figure/story/experiment.js').Experiment) => Sentence|null} [question] what to watch for
  * @property {Conclude} fault after a crash, a partition or a repair
  * @property {Conclude} request after a client's request
  * @property {Conclude} [order] after an order to a node
  * @property {Conclude} [obstacle] why a request or an order cannot succeed, however long one waits
  * @property {Conclude} [impasse] what is still missing when the look-ahead ends
- * @property {(scene: import('./lenses/situations/scene.js').Scene, node: string) => Sentence|null} [recovered] what a restarted node has found on its disk
- * @property {(scene: import('./lenses/situations/scene.js').Scene, op: Fields) => Sentence|null} [fate] what has become of a request that has no answer
+ * @property {(scene: import('./lenses/shared/scene.js').Scene, node: string) => Sentence|null} [recovered] what a restarted node has found on its disk
+ * @property {(scene: import('./lenses/shared/scene.js').Scene, op: Fields) => Sentence|null} [fate] what has become of a request that has no answer
  * @property {Conclusions['fate']} [unreported] used where there is no `fate`
  * @property {(asked: import('./figure/story/experiment.js').Experiment, run: import('./figure/story/run.js').Run) => import('./figure/story/types.js').Cue[]} [earlier] how earlier requests end, where clients take orders
  * @property {(run: import('./figure/story/run.js').Run, won: import('./figure/story/run.js').Applied, cues: import('./figure/story/types.js').Cue[]) => import('./figure/story/types.js').Cue[]|undefined} [election] what stands for an election's cues while a write is at stake
@@ -419,7 +419,7 @@
  * @property {(run: import('./figure/story/run.js').Run) => Sentence|null} [undecided] the last sentence about a write that is left without a majority
  * @property {(answer: any, run: import('./figure/story/run.js').Run) => Sentence|null} [inWords] the last sentence of its story
  */
-/** @typedef {import('./lenses/conclusions/answers/majorities.js').Survival|import('./lenses/conclusions/answers/transfers.js').Outcome} Answer */
+/** @typedef {import('./lenses/shared/conclusions/majorities.js').Survival|import('./lenses/atomic-commit/answer.js').Outcome} Answer */
 /** All that is true now, the most urgent first; null where there is nothing to say. @typedef {Told|null|(Told|null)[]} Situations */
 /** Those for each situation, and what the service is asked for. Outside lessons and classes, `whatIf` comes last in `calm`.
  * @typedef {Record<'calm'|'crashed'|'cut'|'paused'|'lying', Invitation[]> & {ask: Invitation, oldLeader?: Invitation, whatIf?: Invitation, slowed?: Invitation[], inLesson?: Invitation[], small?: Invitation[], takeTurns?: boolean, areInterchangeable?: boolean}} Invitations */

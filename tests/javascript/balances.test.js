@@ -6,7 +6,7 @@ import {catalogue} from '../judge/theatre.js';
 import {I18n} from '../../static/js/core/i18n.js';
 import commit from '../../static/js/lenses/2pc.js';
 import {baseLens} from '../../static/js/lenses/base.js';
-import {Moment} from '../../static/js/lenses/boards/moment.js';
+import {Moment} from '../../static/js/lenses/shared/boards/moment.js';
 
 const lens = commit(baseLens('2pc', {options: {balance: 5000}}));
 const i18n = new I18n('en', {load: async () => catalogue('en')});

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 
-import {isUndone, treeOf} from '../../static/js/lenses/blocks.js';
+import {isUndone, treeOf} from '../../static/js/lenses/proof-of-work/blocks.js';
 import {rowsOf} from '../../static/js/figure/stage/tree.js';
 
 const block = (id, parent, height, miner, to) => ({

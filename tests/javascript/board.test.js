@@ -10,10 +10,10 @@ import {isNamed} from '../../static/js/figure/board/names.js';
 import {presentIn} from '../../static/js/figure/stage/direction.js';
 import {sidesOf} from '../../static/js/figure/board/heads.js';
 import {baseLens} from '../../static/js/lenses/base.js';
-import {Moment} from '../../static/js/lenses/boards/moment.js';
-import {operations as multiPaxosOperations} from '../../static/js/lenses/boards/multi-paxos.js';
-import {operations as raftOperations} from '../../static/js/lenses/boards/raft.js';
-import {board as replicas} from '../../static/js/lenses/boards/quorum.js';
+import {Moment} from '../../static/js/lenses/shared/boards/moment.js';
+import {operations as multiPaxosOperations} from '../../static/js/lenses/multi-paxos/board.js';
+import {operations as raftOperations} from '../../static/js/lenses/raft/board.js';
+import {board as replicas} from '../../static/js/lenses/quorum/board.js';
 import quorumLens from '../../static/js/lenses/quorum.js';
 import raftLens from '../../static/js/lenses/raft.js';
 

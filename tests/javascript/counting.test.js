@@ -7,7 +7,7 @@ import {decodeEvent, reduce} from '../../static/js/core/reduce.js';
 import {shotOf} from '../../static/js/figure/stage/shot.js';
 import {direct} from '../../static/js/figure/story/director.js';
 import {baseLens} from '../../static/js/lenses/base.js';
-import {Moment} from '../../static/js/lenses/boards/moment.js';
+import {Moment} from '../../static/js/lenses/shared/boards/moment.js';
 import raftLens from '../../static/js/lenses/raft.js';
 import {told} from './told.js';
 

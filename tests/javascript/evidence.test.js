@@ -11,11 +11,11 @@ import {unconcluded} from '../../static/js/figure/unconcluded.js';
 import twoPhases from '../../static/js/lenses/2pc.js';
 import threePhases from '../../static/js/lenses/3pc.js';
 import {baseLens} from '../../static/js/lenses/base.js';
-import {Moment} from '../../static/js/lenses/boards/moment.js';
+import {Moment} from '../../static/js/lenses/shared/boards/moment.js';
 import paxos from '../../static/js/lenses/paxos.js';
 import quorum from '../../static/js/lenses/quorum.js';
 import saga from '../../static/js/lenses/saga.js';
-import {Scene} from '../../static/js/lenses/situations/scene.js';
+import {Scene} from '../../static/js/lenses/shared/scene.js';
 import tcc from '../../static/js/lenses/tcc.js';
 import {isDormant} from '../../static/js/room/actions/patient-clients.js';
 

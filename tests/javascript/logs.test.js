@@ -6,8 +6,8 @@ import {boardShapes} from '../../static/js/figure/board/draw.js';
 import {namesNotes, phasesIn} from '../../static/js/figure/board/names.js';
 import {phaseShapes} from '../../static/js/figure/board/phases.js';
 import {baseLens} from '../../static/js/lenses/base.js';
-import {Moment} from '../../static/js/lenses/boards/moment.js';
-import {sparingBoard} from '../../static/js/lenses/boards/sparing.js';
+import {Moment} from '../../static/js/lenses/shared/boards/moment.js';
+import {sparingBoard} from '../../static/js/lenses/shared/boards/sparing.js';
 import raftLens from '../../static/js/lenses/raft.js';
 
 const lens = raftLens(baseLens('raft', {}));

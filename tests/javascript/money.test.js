@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {refusal, transferring} from '../../static/js/lenses/money.js';
+import {refusal, transferring} from '../../static/js/lenses/shared/transactions/money.js';
 
 /** @param {any} A @param {boolean} [refusing] @returns {any} */
 const cluster = (A, refusing = false) => ({

@@ -10,7 +10,7 @@ import {distanceTo} from '../../static/js/figure/stage/labels.js';
 import {quietLayout} from '../../static/js/figure/stage/quiet.js';
 import {slotShapes} from '../../static/js/figure/stage/slots.js';
 import {timerSpot} from '../../static/js/figure/stage/touchable.js';
-import {askedOfService, askedOfZooKeeper} from '../../static/js/lenses/asked.js';
+import {askedOfService, askedOfZooKeeper} from '../../static/js/lenses/shared/asked.js';
 import {baseLens} from '../../static/js/lenses/base.js';
 
 const i18n = new I18n('en', {load: async () => catalogue('en')});

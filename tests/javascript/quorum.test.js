@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import test from 'node:test';
 
-import {quorum as conclusions} from '../../static/js/lenses/conclusions/quorum.js';
+import {quorum as conclusions} from '../../static/js/lenses/quorum/conclusions.js';
 import {preference} from '../../static/js/lenses/quorum.js';
 import {FITS, quantileIn, readDistribution} from '../../static/js/room/quorum/distributions.js';
 import {available, probabilityOfMissing, overlap} from '../../static/js/room/quorum/formulas.js';

@@ -9,7 +9,7 @@ import {lessonTape} from '../../static/js/figure/player/tape.js';
 import {endOf} from '../../static/js/figure/story/motion.js';
 import {directedNode, quietClient} from '../../static/js/figure/stage/quiet.js';
 import {linesOfStep} from '../../static/js/learn/lesson/printed.js';
-import {sparingBoard} from '../../static/js/lenses/boards/sparing.js';
+import {sparingBoard} from '../../static/js/lenses/shared/boards/sparing.js';
 
 const at = seq => ({seq, time: 10 * seq});
 const stepOf = after => ({start: at(0), end: at(4), after: {en: after}, beats: []});

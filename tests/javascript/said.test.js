@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
 import {carriesStake, crossPlace, withoutLostCopies} from '../../static/js/figure/stage/said.js';
-import {entryText} from '../../static/js/lenses/boards/logs.js';
+import {entryText} from '../../static/js/lenses/shared/boards/logs.js';
 
 const wave = (...lost) =>
   ['n1', 'n2', 'n4', 'n5'].map(dst => ({m: {src: 'n3', dst}, words: 'store x=8', doomed: lost.includes(dst)}));

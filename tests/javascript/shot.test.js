@@ -11,7 +11,7 @@ import {quietLayout, quietNode} from '../../static/js/figure/stage/quiet.js';
 import {shotOf} from '../../static/js/figure/stage/shot.js';
 import {slotShapes} from '../../static/js/figure/stage/slots.js';
 import {along} from '../../static/js/figure/stage/tracks.js';
-import {briefBoard} from '../../static/js/lenses/boards/brief.js';
+import {briefBoard} from '../../static/js/lenses/shared/boards/brief.js';
 
 const FIVE = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const i18n = {t: key => ({'stage.board.no-op': 'no-op', votes: 'votes for n2'})[key] ?? key};

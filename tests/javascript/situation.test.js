@@ -7,7 +7,7 @@ import {test} from 'node:test';
 import {decodeEvent, reduce} from '../../static/js/core/reduce.js';
 import {valuesOnly} from '../../static/js/figure/valuesonly.js';
 import {baseLens} from '../../static/js/lenses/base.js';
-import {isStuck, situationOf, situationsOf} from '../../static/js/lenses/situations/scene.js';
+import {isStuck, situationOf, situationsOf} from '../../static/js/lenses/shared/scene.js';
 import {told as runs} from './told.js';
 
 /** The views after each event of a recorded scenario, and the lens of its first service. @param {string} name */
@@ -296,7 +296,7 @@ test('a coordinator whose disk was erased does not know what it has committed', 
 });
 
 test('of two requests with one number, the first node goes first, also before the tenth', async () => {
-  const {situation} = await import('../../static/js/lenses/situations/mutex.js');
+  const {situation} = await import('../../static/js/lenses/ricart-agrawala/situations.js');
   const members = Array.from({length: 12}, (_, at) => `n${at + 1}`);
   const wants = ['n2', 'n10'];
   const state = id => ({number: wants.includes(id) ? 7 : 0, replies: []});
@@ -333,7 +333,7 @@ test('of a cancelled transaction nobody is asked any more once all have let go',
 });
 
 test('who has lied in a battle is not loyal to it, also after it has become honest', async () => {
-  const {situation} = await import('../../static/js/lenses/situations/generals.js');
+  const {situation} = await import('../../static/js/lenses/byzantine-generals/situations.js');
   const general = (decision, heard, role = 'lieutenant') => ({battle: 1, role, decision, heard});
   const states = {
     n1: general('attack', {}, 'commander'),

@@ -6,7 +6,7 @@ import test from 'node:test';
 
 import {I18n} from '../../static/js/core/i18n.js';
 import {baseLens} from '../../static/js/lenses/base.js';
-import {Moment} from '../../static/js/lenses/boards/moment.js';
+import {Moment} from '../../static/js/lenses/shared/boards/moment.js';
 import multiPaxos from '../../static/js/lenses/multi-paxos.js';
 
 const read = name => JSON.parse(readFileSync(new URL(`../../static/i18n/en/${name}.json`, import.meta.url), 'utf8'));

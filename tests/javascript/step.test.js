@@ -9,9 +9,9 @@ import {shotOf} from '../../static/js/figure/stage/shot.js';
 import {clientsOnStage, stepNode, wordedIn} from '../../static/js/figure/stage/step.js';
 import {rulesBehind} from '../../static/js/figure/stage/effects.js';
 import {unconcluded} from '../../static/js/figure/unconcluded.js';
-import {briefBoard} from '../../static/js/lenses/boards/brief.js';
-import {pointedBoard} from '../../static/js/lenses/boards/pointed.js';
-import {slotsOf} from '../../static/js/lenses/boards/slots.js';
+import {briefBoard} from '../../static/js/lenses/shared/boards/brief.js';
+import {pointedBoard} from '../../static/js/lenses/shared/boards/pointed.js';
+import {slotsOf} from '../../static/js/lenses/shared/boards/slots.js';
 
 const i18n = {t: key => key, has: key => key === 'role.client.anna'};
 const shotIn = (direction, lens = {compactBoard: 'brief'}) =>

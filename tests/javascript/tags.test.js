@@ -13,7 +13,7 @@ import {tagShapes} from '../../static/js/figure/stage/tag.js';
 import {withTag} from '../../static/js/figure/stage/tagged.js';
 import {awayFrom} from '../../static/js/figure/stage/tracks.js';
 import {baseLens} from '../../static/js/lenses/base.js';
-import {Moment} from '../../static/js/lenses/boards/moment.js';
+import {Moment} from '../../static/js/lenses/shared/boards/moment.js';
 import raft from '../../static/js/lenses/raft.js';
 
 const lens = raft(baseLens('raft', {}));

@@ -2,10 +2,10 @@
 
 import assert from 'node:assert/strict';
 import {test} from 'node:test';
-import {limits as ofPaxos} from '../../static/js/lenses/situations/paxos.js';
-import {limits as ofQuorums} from '../../static/js/lenses/situations/quorum.js';
-import {Scene} from '../../static/js/lenses/situations/scene.js';
-import {limits as ofTransfers} from '../../static/js/lenses/situations/transactions.js';
+import {limits as ofPaxos} from '../../static/js/lenses/paxos/situations.js';
+import {limits as ofQuorums} from '../../static/js/lenses/quorum/situations.js';
+import {Scene} from '../../static/js/lenses/shared/scene.js';
+import {limits as ofTransfers} from '../../static/js/lenses/shared/transactions/situations.js';
 
 const IDS = ['n1', 'n2', 'n3', 'n4', 'n5'];
 const lens = {service: 's', described: {}};

@@ -11,7 +11,7 @@ import {partsOfNarration} from '../../static/js/figure/stage/wording.js';
 import {advance, modelOf} from '../../static/js/figure/tree/model.js';
 import {storyOf} from '../../static/js/figure/tree/story.js';
 import {valuesOnly} from '../../static/js/figure/valuesonly.js';
-import {Scene, limitsOf, situationOf} from '../../static/js/lenses/situations/scene.js';
+import {Scene, limitsOf, situationOf} from '../../static/js/lenses/shared/scene.js';
 import {ofComparison} from './claims/comparison.js';
 import {LASTING} from './claims/lasting.js';
 import {PROBED, Probes, ofLimits} from './claims/probed.js';

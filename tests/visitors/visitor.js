@@ -34,10 +34,10 @@ import {boardShapes} from '../../static/js/figure/board/draw.js';
 import {boardForShot} from '../../static/js/figure/board/for-shot.js';
 import {needsOf} from '../../static/js/figure/board/needs.js';
 import {divideQuiet} from '../../static/js/figure/board/parts.js';
-import {briefBoard} from '../../static/js/lenses/boards/brief.js';
-import {Moment} from '../../static/js/lenses/boards/moment.js';
-import {Scene} from '../../static/js/lenses/situations/scene.js';
-import {thingsOf} from '../../static/js/lenses/stories/things.js';
+import {briefBoard} from '../../static/js/lenses/shared/boards/brief.js';
+import {Moment} from '../../static/js/lenses/shared/boards/moment.js';
+import {Scene} from '../../static/js/lenses/shared/scene.js';
+import {thingsOf} from '../../static/js/lenses/shared/stories/things.js';
 import {Race} from '../../static/js/room/views/race.js';
 import {journeyOf} from '../../static/js/room/zookeeper/journey.js';
 

@@ -1,4 +1,4 @@
-"""A question's board: the data of static/js/lenses/boards/types.js, with its words in both languages.
+"""A question's board: the data of static/js/lenses/shared/boards/types.js, with its words in both languages.
 
 Pages draw it with the figure's renderer, paper as a table, and a run is a sequence of them (`frames.py`).
 """

@@ -53,7 +53,7 @@ export class Story {
     /** Whether it asks so on this occasion, because a link has posed the experiment. */
     this.isPosed = false;
     /** Finds that question. It is set by the part of the page that asks it.
-     * @type {((origin: import('../figure/story/types.js').Origin) => import('../lenses/predictions/cluster.js').Prediction|null)|null} */
+     * @type {((origin: import('../figure/story/types.js').Origin) => import('../lenses/shared/predictions/cluster.js').Prediction|null)|null} */
     this.predict = null;
     /** In a class, the plan's experiment: the actions that lead up to it, and whether the stage shows it unchanged.
      * @type {(() => {before: import('../room/actions/action-log.js').LoggedAction[], isOnStage: boolean})|null} */

@@ -4,7 +4,7 @@ import {withoutForecast} from './unconcluded.js';
 import {valuesOnly} from './valuesonly.js';
 
 /** @import {I18n, Lens, Message} from '../types.js' */
-/** @import {Board} from '../lenses/boards/types.js' */
+/** @import {Board} from '../lenses/shared/boards/types.js' */
 /** What has been explained in a step: `letters` are the messages that have been named, or null for all. @typedef {{plain: boolean, letters: string[]|null, hide?: string[]}} Taught */
 
 /** Roles, timers and votes are left. A vote's reason is about the logs. @param {Board} board @returns {Board} */
@@ -59,5 +59,5 @@ export function asTaught(now) {
 }
 
 /** The reason for a vote speaks of logs. A muted vote only says that it has not arrived.
- * @param {import('../lenses/boards/types.js').Note} note */
+ * @param {import('../lenses/shared/boards/types.js').Note} note */
 const withoutReason = note => (note.tone === 'muted' ? note : {...note, sub: ''});

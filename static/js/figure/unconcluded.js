@@ -1,7 +1,7 @@
 /** A stage beside an open question: it shows what the machines hold, and leaves the conclusions to whoever answers. */
 
 /** @import {Lens} from '../types.js' */
-/** @import {Board, Row} from '../lenses/boards/types.js' */
+/** @import {Board, Row} from '../lenses/shared/boards/types.js' */
 
 /** @type {WeakMap<Lens, Lens>} */
 const made = new WeakMap();
@@ -44,7 +44,7 @@ export function uncounted(lens) {
   return less;
 }
 
-/** @param {Lens} lens @param {import('../lenses/boards/moment.js').Moment} moment */
+/** @param {Lens} lens @param {import('../lenses/shared/boards/moment.js').Moment} moment */
 const electionOf = (lens, moment) => lens.operations(moment).find(({election, at}) => election && !at) ?? null;
 
 /** The room for notes stays, so that nothing jumps when they come back. Timers are facts, and stay.

@@ -1,10 +1,10 @@
 /** A stage for those who know no protocol yet: values, and who leads. Terms, logs, timers, votes, majorities, disks and the board come with the lessons that explain them. */
 
-import {situationsOf} from '../lenses/situations/scene.js';
+import {situationsOf} from '../lenses/shared/scene.js';
 import {CALM, atRest, tell} from '../lenses/situations/telling.js';
 
 /** @typedef {import('../types.js').Lens} Lens */
-/** @typedef {import('../lenses/boards/types.js').Board} Board */
+/** @typedef {import('../lenses/shared/boards/types.js').Board} Board */
 
 /** @type {WeakMap<Lens, Lens>} */
 const made = new WeakMap();
@@ -60,7 +60,7 @@ const PLAIN_SITUATIONS = {
 };
 
 /** What goes on, as far as it is more urgent than that all is calm.
- * @param {Lens} lens @param {import('../lenses/situations/scene.js').Scene} scene */
+ * @param {Lens} lens @param {import('../lenses/shared/scene.js').Scene} scene */
 function plainSituations(lens, scene) {
   if (lens.voters?.(scene.members.map(id => scene.state(id))) === 1) return []; // the sentences speak of other servers
   const all = situationsOf(scene.view, lens);

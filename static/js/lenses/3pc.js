@@ -1,6 +1,6 @@
 /** How 3PC is drawn. */
 
-import {commitLens} from './commit.js';
+import {commitLens} from './atomic-commit/lens.js';
 
 /** @type {import('../types.js').MakeLens} */
 export default base =>

@@ -4,8 +4,8 @@
  * call each other through `this`, so one that is replaced is heard everywhere.
  */
 
-import {askedOfService} from './asked.js';
-import {plainBoard} from './boards/plain.js';
+import {askedOfService} from './shared/asked.js';
+import {plainBoard} from './shared/boards/plain.js';
 import {ordinary} from './invitations.js';
 import {commandText, eraNumber, shortText, tryMark} from './values.js';
 

@@ -1,9 +1,9 @@
-/** How the chat is drawn. Its board and phases are in boards/broadcast.js. */
+/** How the chat is drawn. Its board and phases are in broadcast/board.js. */
 
-import {board, operations} from './boards/broadcast.js';
-import {conclusions} from './conclusions/broadcast.js';
+import {board, operations} from './broadcast/board.js';
+import {conclusions} from './broadcast/conclusions.js';
 import {duringFaults, invitation, invitations, pauseOne} from './invitations.js';
-import {limits, situation} from './situations/broadcast.js';
+import {limits, situation} from './broadcast/situations.js';
 import {candidateHue} from './values.js';
 
 /** @import {ClusterNow} from '../types.js' */

@@ -1,8 +1,8 @@
 /** How the generals are drawn: each wears the colour of what he has decided. */
 
-import {ORDERS, board, operations} from './boards/byzantine-generals.js';
+import {ORDERS, board, operations} from './byzantine-generals/board.js';
 import {firstLie, invitations, lastFollower, requestInvitation} from './invitations.js';
-import {limits, situation} from './situations/generals.js';
+import {limits, situation} from './byzantine-generals/situations.js';
 
 /** The colours of the two orders, among those of eras. @type {Record<string, number>} */
 const COLOURS = {attack: 2, retreat: 5};

@@ -1,9 +1,9 @@
 /** How HDFS is drawn: the active NameNode leads, JournalNodes have a log, and everybody wears the epoch that counts for it. */
 
-import {board, editWords, keeps, operations} from './boards/hdfs.js';
+import {board, editWords, keeps, operations} from './hdfs/board.js';
 import {crashLeader, duringFaults, invitation, invitations, requestInvitation} from './invitations.js';
-import {controlledBy, limits, situation} from './situations/hdfs.js';
-import {clientOf, znodesOf} from './situations/zookeeper.js';
+import {controlledBy, limits, situation} from './hdfs/situations.js';
+import {clientOf, znodesOf} from './zookeeper/situations.js';
 
 /** @typedef {Record<string, any>} State */
 

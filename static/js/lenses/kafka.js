@@ -1,13 +1,13 @@
 /** How Kafka is drawn: one leader, followers that are in sync or not, and ZooKeeper beside them. */
 
-import {board, eraOf, placeOf, watermarkOf} from './boards/kafka.js';
-import {operations} from './boards/kafka-phases.js';
-import {conclusions} from './conclusions/kafka.js';
+import {board, eraOf, placeOf, watermarkOf} from './kafka/board.js';
+import {operations} from './kafka/phases.js';
+import {conclusions} from './kafka/conclusions.js';
 import {crashLeader, duringFaults, invitation, invitations, requestInvitation} from './invitations.js';
-import {decodeState, isErrorCode, listed, partitionOf, stateWrite} from './partition.js';
-import {limits, situation} from './situations/kafka.js';
-import {Scene} from './situations/scene.js';
-import {story} from './stories/kafka.js';
+import {decodeState, isErrorCode, listed, partitionOf, stateWrite} from './kafka/partition.js';
+import {limits, situation} from './kafka/situations.js';
+import {Scene} from './shared/scene.js';
+import {story} from './kafka/story.js';
 
 /** @import {ClusterNow, Fields} from '../types.js' */
 

@@ -1,12 +1,12 @@
 /** How Multi-Paxos is drawn: its slots as the log, chosen ones first, then what was accepted beyond them, and holes. */
 
-import {commandWords} from './boards/logs.js';
-import {board, operations} from './boards/multi-paxos.js';
-import {interruptAccept} from './interruptions.js';
+import {commandWords} from './shared/boards/logs.js';
+import {board, operations} from './multi-paxos/board.js';
+import {interruptAccept} from './shared/interruptions.js';
 import {crashLeader, faultDuring, write} from './invitations.js';
-import {majorityLimits} from './situations/leaders.js';
-import {situation} from './situations/multi-paxos.js';
-import {slotStake} from './stakes/slots.js';
+import {majorityLimits} from './shared/leaders/situations.js';
+import {situation} from './multi-paxos/situations.js';
+import {slotStake} from './multi-paxos/stake.js';
 import {commandText, eraNumber, shortText} from './values.js';
 
 /** @typedef {Record<string, any>} State */

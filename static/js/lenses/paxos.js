@@ -1,11 +1,11 @@
 /** How single-decree Paxos is drawn: an acceptor by its promise and what it accepted, a proposer by its ballot, anybody by what it learned. */
 
-import {board, operations} from './boards/paxos.js';
-import {wishOf} from './boards/wishes.js';
-import {crashReachingOne} from './interruptions.js';
+import {board, operations} from './paxos/board.js';
+import {wishOf} from './paxos/wishes.js';
+import {crashReachingOne} from './shared/interruptions.js';
 import {requestInvitation, cut, duringFaults, invitation, invitations} from './invitations.js';
-import {decreeOf, limits, situation} from './situations/paxos.js';
-import {paxosStake} from './stakes/paxos.js';
+import {decreeOf, limits, situation} from './paxos/situations.js';
+import {paxosStake} from './paxos/stake.js';
 import {COLOUR_WORDS, eraNumber, namedHue, shortText, valueHue, valueInk} from './values.js';
 
 /** @import {ClusterNow} from '../types.js' */

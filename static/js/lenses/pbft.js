@@ -1,8 +1,8 @@
 /** How PBFT is drawn: three phases by number, the primary of the view, and what the latest request left in the store. */
 
-import {ORDERS, board, operations, orderWords} from './boards/pbft.js';
+import {ORDERS, board, operations, orderWords} from './pbft/board.js';
 import {firstLie, invitations, lastFollower, write} from './invitations.js';
-import {limits, need, situation} from './situations/pbft.js';
+import {limits, need, situation} from './pbft/situations.js';
 import {commandText, mapValues, orderHue} from './values.js';
 
 /** @typedef {Record<string, any>} State */

@@ -1,9 +1,9 @@
 /** How miners are drawn: each block has its own colour, in the tree and on the board. */
 
-import {colour, isUndone, treeOf} from './blocks.js';
-import {board, operations} from './boards/proof-of-work.js';
+import {colour, isUndone, treeOf} from './proof-of-work/blocks.js';
+import {board, operations} from './proof-of-work/board.js';
 import {requestInvitation, crashOne, cut, duringFaults, invitation, invitations} from './invitations.js';
-import {limits, situation} from './situations/proof-of-work.js';
+import {limits, situation} from './proof-of-work/situations.js';
 
 /** @param {Record<string, any>} s */
 const tip = s => s.chain?.at(-1);

@@ -1,17 +1,26 @@
 /** How the quorum store is drawn. What each replica holds is on its board. */
 
-import {commandWords} from './boards/logs.js';
-import {board, isSlow, operations, shownKey} from './boards/quorum.js';
+import {commandWords} from './shared/boards/logs.js';
+import {board, isSlow, operations, shownKey} from './quorum/board.js';
 import {crashOne, cut, duringFaults, invitation, invitations, requestInvitation} from './invitations.js';
-import {focused, latestPolicy} from './policies.js';
-import {limits, situation} from './situations/quorum.js';
-import {clockOf, isOneForAll, levelsOf, missedBy, preference, replaces, unusedValue, valuesOf} from './versions.js';
+import {focused, latestPolicy} from './quorum/policies.js';
+import {limits, situation} from './quorum/situations.js';
+import {
+  clockOf,
+  isOneForAll,
+  levelsOf,
+  missedBy,
+  preference,
+  replaces,
+  unusedValue,
+  valuesOf,
+} from './quorum/versions.js';
 import {mapValues} from './values.js';
 
 export {levelsOf, preference};
 
 /** @import {View} from '../types.js' */
-/** @import {Version} from './versions.js' */
+/** @import {Version} from './quorum/versions.js' */
 
 /** @type {import('../types.js').MakeLens} */
 export default base => {

@@ -1,9 +1,9 @@
 /** How Raft is drawn: all that the pages know of Raft's fields, messages and rules by name. */
 
-import {board, operations} from './boards/raft.js';
-import {interruptAppend} from './interruptions.js';
-import {limits, situation, compacted} from './situations/raft.js';
-import {logStake} from './stakes/logs.js';
+import {board, operations} from './raft/board.js';
+import {interruptAppend} from './shared/interruptions.js';
+import {limits, situation, compacted} from './raft/situations.js';
+import {logStake} from './shared/leaders/stake.js';
 import {candidateHue, commandText} from './values.js';
 
 /** @typedef {import('../types.js').Message} Message */

@@ -1,8 +1,8 @@
-/** How mutual exclusion is drawn. Its board and phases are in boards/mutex.js. */
+/** How mutual exclusion is drawn. Its board and phases are in ricart-agrawala/board.js. */
 
-import {board, operations} from './boards/mutex.js';
+import {board, operations} from './ricart-agrawala/board.js';
 import {invitation, invitations, pauseOne} from './invitations.js';
-import {limits, situation} from './situations/mutex.js';
+import {limits, situation} from './ricart-agrawala/situations.js';
 import {candidateHue} from './values.js';
 
 /** So many of those that want nothing yet ask to enter. @param {number} count @returns {import('../types.js').Invitation['run']} */

@@ -1,8 +1,8 @@
 /** How a saga is drawn: balances that everybody sees, and what became of each participant's step. */
 
-import board from './boards/saga.js';
-import {compensationLens, partIn, withoutEcho} from './compensation.js';
-import {saga as situation} from './situations/compensation.js';
+import board from './saga/board.js';
+import {compensationLens, partIn, withoutEcho} from './shared/compensation/lens.js';
+import {saga as situation} from './shared/compensation/situations.js';
 
 /** That a step was taken back, or its account is free again. */
 const ANSWERS = ['Compensated', 'Released'];

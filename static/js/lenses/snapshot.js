@@ -1,8 +1,8 @@
-/** How the bank is drawn. Its board and phases are in boards/snapshot.js. */
+/** How the bank is drawn. Its board and phases are in snapshot/board.js. */
 
-import {board, operations} from './boards/snapshot.js';
+import {board, operations} from './snapshot/board.js';
 import {duringFaults, invitation, invitations, pauseOne} from './invitations.js';
-import {limits, situation} from './situations/snapshot.js';
+import {limits, situation} from './snapshot/situations.js';
 
 /** @typedef {Record<string, any>} State */
 

@@ -1,8 +1,8 @@
-/** How TCC is drawn. Its board and phases are in boards/tcc.js. */
+/** How TCC is drawn. Its board and phases are in tcc/board.js. */
 
-import board from './boards/tcc.js';
-import {compensationLens, partIn, withoutEcho} from './compensation.js';
-import {tcc as situation} from './situations/compensation.js';
+import board from './tcc/board.js';
+import {compensationLens, partIn, withoutEcho} from './shared/compensation/lens.js';
+import {tcc as situation} from './shared/compensation/situations.js';
 
 /** What came of a reservation. @type {Record<string, import('../types.js').NodeSign['sign']>} */
 const OUTCOMES = {committed: 'done', 'rolled-back': 'back', suspended: 'undone'};

@@ -1,13 +1,13 @@
 /** How ZAB is drawn: votes as they change, phases, zxids as epoch and counter, the colours of a broadcast. */
 
-import {cardOf} from './boards/zab-cards.js';
-import {COUNTERS} from './boards/zab-phases.js';
-import {board, epochOf, operations, zxidText} from './boards/zab.js';
+import {cardOf} from './zab/cards.js';
+import {COUNTERS} from './zab/phases.js';
+import {board, epochOf, operations, zxidText} from './zab/board.js';
 import {write} from './invitations.js';
-import {limits, situation} from './situations/zab.js';
-import {logStake} from './stakes/logs.js';
+import {limits, situation} from './zab/situations.js';
+import {logStake} from './shared/leaders/stake.js';
 import {candidateHue, commandText, mapValues} from './values.js';
-import {interruptProposal} from './interruptions.js';
+import {interruptProposal} from './shared/interruptions.js';
 
 /** @typedef {import('../types.js').Message} Message */
 /** @typedef {Record<string, any>} State */

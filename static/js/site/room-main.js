@@ -7,7 +7,7 @@ import {reloadsAfter} from '../core/loading.js';
 import '../core/cutoff.js';
 import '../figure/story/motion.js';
 import '../lenses/conclusions/saying.js';
-import '../lenses/situations/second-try.js';
+import '../lenses/shared/second-try.js';
 import '../lenses/stories/cues.js';
 
 started.then(expectAction, () => {}); // room.js reports a failure

@@ -7,7 +7,7 @@ import {messageOf} from '../../../static/js/core/reduce.js';
 import {boardShapes} from '../../../static/js/figure/board/draw.js';
 import {divideQuiet} from '../../../static/js/figure/board/parts.js';
 import {readingOf} from '../../../static/js/figure/stage/reading.js';
-import {briefBoard} from '../../../static/js/lenses/boards/brief.js';
+import {briefBoard} from '../../../static/js/lenses/shared/boards/brief.js';
 import {Clock, makeContext} from '../theatre.js';
 import {frameOf} from './frame.js';
 import {faultsOf} from './shapes.js';

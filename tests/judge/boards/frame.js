@@ -2,7 +2,7 @@
 
 import {Following} from '../../../static/js/figure/board/following.js';
 import {withHead} from '../../../static/js/figure/board/heads.js';
-import {Moment} from '../../../static/js/lenses/boards/moment.js';
+import {Moment} from '../../../static/js/lenses/shared/boards/moment.js';
 
 /** `operations` are all that the lens lists, `operation` is the one that is followed, `events` the whole trace so far.
  * The lens knows only the last `known` of them. */

@@ -3,8 +3,8 @@
 
 import {boardShapes} from '../../../static/js/figure/board/draw.js';
 import {divide, divideQuiet} from '../../../static/js/figure/board/parts.js';
-import {briefBoard} from '../../../static/js/lenses/boards/brief.js';
-import {sparingBoard} from '../../../static/js/lenses/boards/sparing.js';
+import {briefBoard} from '../../../static/js/lenses/shared/boards/brief.js';
+import {sparingBoard} from '../../../static/js/lenses/shared/boards/sparing.js';
 
 const STAGES = {
   laptop: {w: 1366, h: 456, top: 50, type: 16},

@@ -3,8 +3,8 @@
 import '../page.js';
 import {readFileSync} from 'node:fs';
 import {Following} from '../../../static/js/figure/board/following.js';
-import {pollsOf} from '../../../static/js/lenses/boards/ballots.js';
-import {Moment} from '../../../static/js/lenses/boards/moment.js';
+import {pollsOf} from '../../../static/js/lenses/paxos/ballots.js';
+import {Moment} from '../../../static/js/lenses/shared/boards/moment.js';
 import {Clock, makeContext} from '../theatre.js';
 
 const MOMENTS = 60;

@@ -4,7 +4,7 @@ import '../page.js';
 import {readFileSync} from 'node:fs';
 import {boardShapes} from '../../../static/js/figure/board/draw.js';
 import {divideQuiet} from '../../../static/js/figure/board/parts.js';
-import {briefBoard} from '../../../static/js/lenses/boards/brief.js';
+import {briefBoard} from '../../../static/js/lenses/shared/boards/brief.js';
 import {Clock, makeContext} from '../theatre.js';
 import {frameOf} from './frame.js';
 import {faultsOf} from './shapes.js';

@@ -5,7 +5,7 @@ import {readFileSync} from 'node:fs';
 import {boardShapes} from '../../../static/js/figure/board/draw.js';
 import {divideQuiet} from '../../../static/js/figure/board/parts.js';
 import {askedBy} from '../../../static/js/figure/stage/asked.js';
-import {briefBoard} from '../../../static/js/lenses/boards/brief.js';
+import {briefBoard} from '../../../static/js/lenses/shared/boards/brief.js';
 import {valueInk} from '../../../static/js/lenses/values.js';
 import {Clock, makeContext} from '../theatre.js';
 import {frameOf} from './frame.js';

@@ -5,7 +5,7 @@
 
 import {broken} from '../judge.js';
 import {majority, same} from '../picture.js';
-import {preference} from '../../../static/js/lenses/versions.js';
+import {preference} from '../../../static/js/lenses/quorum/versions.js';
 import {GIVEN_ENTRY, SURVIVALS} from './entries.js';
 import {voters} from './leaders.js';
 

@@ -1,6 +1,6 @@
 /** What sentences claim about what still works. The simulator decides that: see ../probes.py. */
 
-import {preference} from '../../../static/js/lenses/versions.js';
+import {preference} from '../../../static/js/lenses/quorum/versions.js';
 
 export class Probes {
   constructor(outcomes, pic) {

@@ -3,9 +3,9 @@
 
 import {isAnnouncing} from '../../core/announcer.js';
 import {svg} from '../../core/dom.js';
-import {MOST_COLUMNS} from '../../lenses/boards/logs.js';
-import {Moment} from '../../lenses/boards/moment.js';
-import {slotsOf} from '../../lenses/boards/slots.js';
+import {MOST_COLUMNS} from '../../lenses/shared/boards/logs.js';
+import {Moment} from '../../lenses/shared/boards/moment.js';
+import {slotsOf} from '../../lenses/shared/boards/slots.js';
 import {isNamed, namesNotes, phasesIn} from './names.js';
 import {CloseUp} from './closeup.js';
 import {boardShapes} from './draw.js';
@@ -26,7 +26,7 @@ const SUMMED_COLUMNS = 500;
 /** To close a gap, a page fetches the history up to this many events back. */
 const MOST_FETCHED_EVENTS = 8000;
 
-/** @param {import('../../lenses/boards/types.js').Board} board */
+/** @param {import('../../lenses/shared/boards/types.js').Board} board */
 const withoutControls = ({advice, ...board}) => ({
   ...board,
   columns: board.columns.map(({controls, ...column}) => column),
@@ -143,7 +143,7 @@ export class BoardFigure {
   }
 
   /** The drawing on which the focused cell is outlined: a close-up, or else the stage's board.
-   * @param {import('../../lenses/boards/types.js').Board|undefined} board @param {number} type */
+   * @param {import('../../lenses/shared/boards/types.js').Board|undefined} board @param {number} type */
   drawnForReader(board, type) {
     const {ctx, grid, closeUp} = this;
     const {table} = this.text;

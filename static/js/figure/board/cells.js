@@ -4,14 +4,14 @@ import {fitClauses, fitText, textWidth} from '../../core/widths.js';
 import {endsEarlier} from './folds.js';
 import {lineShapes} from './shapes.js';
 
-/** @import {Board, BoardCell} from '../../lenses/boards/types.js' */
+/** @import {Board, BoardCell} from '../../lenses/shared/boards/types.js' */
 /** @import {Grid} from './grid.js' */
 /** @import {Shape} from './shapes.js' */
 
 /** From a cell's border to its frame. */
 const FRAME_PX = 3;
 
-/** @param {import('../../lenses/boards/types.js').Row & {status?: string}} row */
+/** @param {import('../../lenses/shared/boards/types.js').Row & {status?: string}} row */
 const isCrashed = ({status}) => status === 'crashed';
 
 /** Each column is a group, so that it slides as a whole. @param {Grid} grid @param {Board} board @returns {Shape[]} */
@@ -53,7 +53,7 @@ export function columnShapes(grid, {kind, isBrief, isSparing}) {
   });
 }
 
-/** @param {import('../../lenses/boards/types.js').Note} foot @param {number} room @param {Grid} grid */
+/** @param {import('../../lenses/shared/boards/types.js').Note} foot @param {number} room @param {Grid} grid */
 const fittingFoot = (foot, room, {type, feet}) => ({
   ...foot,
   text: foot.short && textWidth(foot.text, type) > room ? foot.short : foot.text,
@@ -61,7 +61,7 @@ const fittingFoot = (foot, room, {type, feet}) => ({
 });
 
 /** Where a row's cell stands in a column, if it has one. A snapshot is drawn in its last column, and reaches back over the others.
- * @param {import('../../lenses/boards/types.js').Row} row @param {Grid['columns']} columns @param {number} i */
+ * @param {import('../../lenses/shared/boards/types.js').Row} row @param {Grid['columns']} columns @param {number} i */
 function spanOf({cells}, columns, i) {
   const isCompacted = (/** @type {number} */ at) => cells[columns[at]?.column.key]?.isCompacted;
   if (!cells[columns[i].column.key] || (isCompacted(i) && isCompacted(i + 1))) return null;

@@ -7,7 +7,7 @@ import {ABOVE_CARD_EM} from './parts.js';
 import {drawShapes} from './shapes.js';
 import {HEAD, joined} from './table.js';
 
-/** @import {Board} from '../../lenses/boards/types.js' */
+/** @import {Board} from '../../lenses/shared/boards/types.js' */
 /** @import {LiveTable} from './livetable.js' */
 
 /** In em: the highest window that has a close-up, the height of the words, and the least height of the board without

@@ -8,7 +8,7 @@ import {cutShapes, headShapes} from './heads.js';
 import {painters} from './painters.js';
 import {lineShapes} from './shapes.js';
 
-/** @import {Board, BoardCell} from '../../lenses/boards/types.js' */
+/** @import {Board, BoardCell} from '../../lenses/shared/boards/types.js' */
 /** @import {Grid} from './grid.js' */
 /** @import {Shape} from './shapes.js' */
 

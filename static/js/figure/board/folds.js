@@ -3,7 +3,7 @@
 
 import {textWidth} from '../../core/widths.js';
 
-/** @import {Board, Column} from '../../lenses/boards/types.js' */
+/** @import {Board, Column} from '../../lenses/shared/boards/types.js' */
 /** @import {Grid} from './grid.js' */
 /** @import {Shape} from './shapes.js' */
 /** @typedef {{column: Column, x: number, width: number}} Placed */
@@ -96,7 +96,7 @@ function withFolds({rows, kind}, all, shown, type) {
   });
 }
 
-/** Whether a row says where its log ends, in place of cells and marks. @param {import('../../lenses/boards/types.js').Row} row
+/** Whether a row says where its log ends, in place of cells and marks. @param {import('../../lenses/shared/boards/types.js').Row} row
  * @param {Placed[]} columns */
 export const endsEarlier = ({earlier, cells}, columns) =>
   Boolean(earlier) && columns.length > 0 && !columns.some(({column}) => cells[column.key]);

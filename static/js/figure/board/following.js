@@ -2,8 +2,8 @@
  * finished, else a request left over from an earlier step, else the oldest open one. Outside a lesson's step, an
  * earlier transaction is followed only while the caption speaks of it. */
 
-/** @import {Moment} from '../../lenses/boards/moment.js' */
-/** @import {Operation} from '../../lenses/boards/types.js' */
+/** @import {Moment} from '../../lenses/shared/boards/moment.js' */
+/** @import {Operation} from '../../lenses/shared/boards/types.js' */
 
 /** How long a result stays before something else is followed, in wall ms. */
 const RESULT_MS = 2500;

@@ -1,12 +1,12 @@
 /** The board that a shot asks for: a lens's whole board, with fewer words and less colour in the quiet view. */
 
-import {briefBoard, withoutRemarks, withoutTally} from '../../lenses/boards/brief.js';
-import {paleBoard} from '../../lenses/boards/pale.js';
-import {pointedBoard} from '../../lenses/boards/pointed.js';
-import {sparingBoard} from '../../lenses/boards/sparing.js';
+import {briefBoard, withoutRemarks, withoutTally} from '../../lenses/shared/boards/brief.js';
+import {paleBoard} from '../../lenses/shared/boards/pale.js';
+import {pointedBoard} from '../../lenses/shared/boards/pointed.js';
+import {sparingBoard} from '../../lenses/shared/boards/sparing.js';
 import {withLitCells} from './lighting.js';
 
-/** @import {Board} from '../../lenses/boards/types.js' */
+/** @import {Board} from '../../lenses/shared/boards/types.js' */
 
 /** @param {Board} given @param {import('../stage/shot.js').Shot|undefined} shot @param {import('../../types.js').I18n} i18n
  * @param {boolean} hasRing whether the ring is in sight @returns {Board} */

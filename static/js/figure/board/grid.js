@@ -5,7 +5,7 @@ import {foldedColumns} from './folds.js';
 import {ABOVE_CARD_EM, MOST_ROWS} from './parts.js';
 import {wordsOf} from './shapes.js';
 
-/** @import {Board, Column, Row} from '../../lenses/boards/types.js' */
+/** @import {Board, Column, Row} from '../../lenses/shared/boards/types.js' */
 /** @import {Area} from './parts.js' */
 /** @import {Fold, Placed} from './folds.js' */
 /** @typedef {ReturnType<typeof gridOf>} Grid */

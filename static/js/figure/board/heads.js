@@ -1,6 +1,6 @@
 /** The head of each row: the node's disc, its role and term, and on which side of a partition it is. */
 
-import {shownStanding} from '../../lenses/boards/brief.js';
+import {shownStanding} from '../../lenses/shared/boards/brief.js';
 import {roleWord, statusWord} from '../../core/words.js';
 import {nameIn, textWidth} from '../../core/widths.js';
 import {pendingNetwork, withPendingCrashes} from '../../core/pending.js';
@@ -8,7 +8,7 @@ import {TWO_LINE_HEAD_EM} from './grid.js';
 import {lineShapes, REGULAR} from './shapes.js';
 
 /** @import {Ctx, View} from '../../types.js' */
-/** @import {Row} from '../../lenses/boards/types.js' */
+/** @import {Row} from '../../lenses/shared/boards/types.js' */
 /** @import {Grid} from './grid.js' */
 /** @import {Shape} from './shapes.js' */
 /** `side` is its side of a partition, from 1; else 0. @typedef {Row & {status: string, standing: string, side: number}} HeadedRow */

@@ -1,6 +1,6 @@
 /** Which part a small picture shows when nobody directs it: the board once the machines hold something, and else the ring. */
 
-import {Moment} from '../../lenses/boards/moment.js';
+import {Moment} from '../../lenses/shared/boards/moment.js';
 
 /** @param {import('../../types.js').Ctx} ctx @param {number} seq of the last event that the picture will show */
 export function holdsAnything({store, lens, i18n}, seq) {

@@ -1,6 +1,6 @@
 /** Which rounds of the lanes are drawn where not all fit. A transaction keeps those that explain its outcome. */
 
-/** @import {LaneMark, Lanes, Round} from '../../lenses/boards/types.js' */
+/** @import {LaneMark, Lanes, Round} from '../../lenses/shared/boards/types.js' */
 /**
  * @typedef {object} Folds
  * @property {{key: string, place: number, marks: Record<string, LaneMark>}[]} tucked the marks of rounds without a

@@ -7,7 +7,7 @@
 import {textWidth} from '../../core/widths.js';
 import {foldedLanes} from './lane-folds.js';
 
-/** @import {Board, LaneArrow, LaneMark, LaneSpan, Lanes} from '../../lenses/boards/types.js' */
+/** @import {Board, LaneArrow, LaneMark, LaneSpan, Lanes} from '../../lenses/shared/boards/types.js' */
 /** @import {I18n} from '../../types.js' */
 /** @import {Shape} from './shapes.js' */
 /** @import {Grid} from './grid.js' */

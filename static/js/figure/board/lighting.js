@@ -1,6 +1,6 @@
 /** Gives full contrast to the cells that a beat is about. */
 
-/** @import {Board, BoardCell} from '../../lenses/boards/types.js' */
+/** @import {Board, BoardCell} from '../../lenses/shared/boards/types.js' */
 /** @import {Shot} from '../stage/shot.js' */
 
 /** Lit entries of logs have their term again, because that is what beats compare; a zxid stands over its column already.

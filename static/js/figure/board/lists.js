@@ -2,7 +2,7 @@
 
 import {joined} from './table.js';
 
-/** @import {LaneMark, Lanes, Operation, Round} from '../../lenses/boards/types.js' */
+/** @import {LaneMark, Lanes, Operation, Round} from '../../lenses/shared/boards/types.js' */
 /** @import {I18n, Lens, Message} from '../../types.js' */
 /** @typedef {I18n['t']} Translate */
 /** A line with its place in time, and its rank among those of that place. @typedef {[place: number, rank: number, words: string]} Timed */

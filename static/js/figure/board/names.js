@@ -25,7 +25,7 @@ function selectorOnBoard(name) {
 }
 
 /** Whether a lesson's words name a note, or its step speaks of what the notes in the logs' rows are about.
- * @param {{outlined: string[], topics?: string[]}} shot @param {import('../../lenses/boards/types.js').Row[]} rows */
+ * @param {{outlined: string[], topics?: string[]}} shot @param {import('../../lenses/shared/boards/types.js').Row[]} rows */
 export const namesNotes = ({outlined, topics = []}, rows) =>
   outlined.some(name => name.startsWith('note ')) ||
   rows.some(({note}) => note?.topic && [note.topic, note.subTopic].some(it => it && topics.includes(it)));

@@ -9,7 +9,7 @@
  * @property {string} kind by which the gutter beside a lone board is drawn
  */
 
-/** @param {import('../../lenses/boards/types.js').Board} [board] @returns {Needs} */
+/** @param {import('../../lenses/shared/boards/types.js').Board} [board] @returns {Needs} */
 export function needsOf(board) {
   const {kind = '', money, reach} = board ?? {};
   const showsAnswers = Boolean(money?.hasTrays) || kind === 'ballots';

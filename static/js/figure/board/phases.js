@@ -4,7 +4,7 @@ import {textWidth} from '../../core/widths.js';
 import {STRIP_EM} from './grid.js';
 import {lineShapes} from './shapes.js';
 
-/** @import {Operation} from '../../lenses/boards/types.js' */
+/** @import {Operation} from '../../lenses/shared/boards/types.js' */
 /** @import {Area} from './parts.js' */
 /** @import {Shape} from './shapes.js' */
 

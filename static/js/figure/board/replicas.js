@@ -4,7 +4,7 @@ import {fitClauses, textWidth} from '../../core/widths.js';
 import {appleShape} from './apples.js';
 import {lineShapes} from './shapes.js';
 
-/** @import {Board, BoardCell, Column, Control} from '../../lenses/boards/types.js' */
+/** @import {Board, BoardCell, Column, Control} from '../../lenses/shared/boards/types.js' */
 /** @import {Grid} from './grid.js' */
 /** @import {Shape} from './shapes.js' */
 /** `y` is the middle. @typedef {{x: number, y: number, width: number, height: number}} Place */

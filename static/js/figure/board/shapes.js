@@ -69,7 +69,7 @@ export function lineShapes({text: first, sub = '', tone = '', ink}, {x, y, room,
   ]);
 }
 
-/** @typedef {import('../../lenses/boards/types.js').Phrase} Phrase */
+/** @typedef {import('../../lenses/shared/boards/types.js').Phrase} Phrase */
 
 /** @param {Phrase} phrase */
 export const wordsOf = phrase => phrase.map(({text}) => text).join(' ');

@@ -3,7 +3,7 @@
 import {withDigest} from './folds.js';
 import {describeBoard, joined} from './table.js';
 
-/** @import {Board, BoardCell, Row} from '../../lenses/boards/types.js' */
+/** @import {Board, BoardCell, Row} from '../../lenses/shared/boards/types.js' */
 /** @import {I18n} from '../../types.js' */
 /** What a row of logs holds, by position. An entry that is only in its snapshot is null. @typedef {Map<number, BoardCell|null>} Log */
 

@@ -2,7 +2,7 @@
 
 import {h} from '../../core/dom.js';
 
-/** @import {Board, BoardCell, Column, Row} from '../../lenses/boards/types.js' */
+/** @import {Board, BoardCell, Column, Row} from '../../lenses/shared/boards/types.js' */
 /** @typedef {import('../../types.js').I18n['t']} Translate */
 /** `rows` and `columns` are keys; the first of each is the head. @typedef {{rows: string[], columns: string[], cells: string[][]}} Table */
 /** A column with what it says of each row. @typedef {{key: string, title: string, of: (row: Row) => string, foot?: string}} Said */

@@ -9,7 +9,7 @@ import {LiveTable} from './livetable.js';
 import {painters} from './painters.js';
 import {FOOT, HEAD, NOTE, STATE, tableRows} from './table.js';
 
-/** @import {Board} from '../../lenses/boards/types.js' */
+/** @import {Board} from '../../lenses/shared/boards/types.js' */
 /** @import {Grid} from './grid.js' */
 /** @import {Place} from './livetable.js' */
 /** @typedef {{caption: string, table: import('./table.js').Table|null, lists: Record<string, {title: string, lines: string[]}>}} Reading */

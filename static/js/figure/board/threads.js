@@ -4,7 +4,7 @@
 import {textWidth} from '../../core/widths.js';
 import {fittingPhrase, lineShapes, phraseShapes, wordsOf} from './shapes.js';
 
-/** @import {Board, Thread} from '../../lenses/boards/types.js' */
+/** @import {Board, Thread} from '../../lenses/shared/boards/types.js' */
 /** @import {Grid} from './grid.js' */
 /** @import {Shape} from './shapes.js' */
 

@@ -4,7 +4,7 @@ import {textWidth} from '../../core/widths.js';
 import {PADLOCK} from './padlock.js';
 import {lineShapes} from './shapes.js';
 
-/** @import {Money} from '../../lenses/boards/types.js' */
+/** @import {Money} from '../../lenses/shared/boards/types.js' */
 /** @import {Grid} from './grid.js' */
 /** @import {Shape} from './shapes.js' */
 

@@ -2,8 +2,8 @@
  * usual stage, which keeps drawing the discs, the messages and the network. */
 
 import {set, svg} from '../../core/dom.js';
-import {requestsOf} from '../../lenses/boards/quorum.js';
-import {Scene} from '../../lenses/situations/scene.js';
+import {requestsOf} from '../../lenses/quorum/board.js';
+import {Scene} from '../../lenses/shared/scene.js';
 import {drawShapes} from '../board/shapes.js';
 import {overlapping} from './bars.js';
 import {LanesLayout} from './client-layout.js';

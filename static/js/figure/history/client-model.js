@@ -1,13 +1,13 @@
 /** What a lesson's lanes show of a quorum store, in words and tones, without any geometry. */
 
-import {requestsOf, shownKey} from '../../lenses/boards/quorum.js';
-import {valuesOf} from '../../lenses/versions.js';
+import {requestsOf, shownKey} from '../../lenses/quorum/board.js';
+import {valuesOf} from '../../lenses/quorum/versions.js';
 import {layOut} from './bars.js';
 import {isWrite, verdictOf} from './verdict.js';
 
 /** @import {I18n} from '../../types.js' */
-/** @import {Request} from '../../lenses/boards/quorum.js' */
-/** @import {Scene} from '../../lenses/situations/scene.js' */
+/** @import {Request} from '../../lenses/quorum/board.js' */
+/** @import {Scene} from '../../lenses/shared/scene.js' */
 /** @import {Model, Step} from './verdict.js' */
 /** What a step of a lesson declares. `since` is a virtual time. @typedef {{since: number, model: Model|null}} Lanes */
 /** `rank` is its place in the order that explains all answers, from 1.

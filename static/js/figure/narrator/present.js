@@ -11,7 +11,7 @@ import {stakeLines} from '../stage/stake-words.js';
 import {textOf} from './floor.js';
 
 /** @import {Ctx, Shown, View} from '../../types.js' */
-/** @import {Board, Operation} from '../../lenses/boards/types.js' */
+/** @import {Board, Operation} from '../../lenses/shared/boards/types.js' */
 
 /** @param {Ctx} ctx of that stage @param {Shown} shown
  * @param {{board: Board, operation: Operation|null}|null} found its board, and the operation that this follows

@@ -4,7 +4,7 @@
  */
 
 import {serviceName} from '../../core/words.js';
-import {situationsOf} from '../../lenses/situations/scene.js';
+import {situationsOf} from '../../lenses/shared/scene.js';
 import {KIND_WEIGHT} from '../stage/weight.js';
 
 /** @typedef {import('../../types.js').Shown} Shown */

@@ -12,7 +12,7 @@
 import {lawsOnStage} from '../../core/laws.js';
 import {serversOf} from '../../core/leaders.js';
 import {serviceName} from '../../core/words.js';
-import {situationOf} from '../../lenses/situations/scene.js';
+import {situationOf} from '../../lenses/shared/scene.js';
 import {WORTH_TELLING, weightOf} from '../stage/weight.js';
 import {partsOfNarration} from '../stage/wording.js';
 import {Asides} from './asides.js';

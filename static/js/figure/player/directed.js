@@ -1,7 +1,7 @@
 /** A recording without sentences of its own is directed once, as a room would tell it: story after story, up to its end. */
 
 import {bodyOf, commandOf} from '../../core/events.js';
-import {situationOf} from '../../lenses/situations/scene.js';
+import {situationOf} from '../../lenses/shared/scene.js';
 import {Experiment} from '../story/experiment.js';
 import {originOf, planOf} from '../story/plan.js';
 import {flightsOf} from '../story/timing.js';

@@ -1,14 +1,14 @@
 /** What the row is about: one key, with its last recorded write and read. */
 
-import {requestsOf, shownKey} from '../../lenses/boards/quorum.js';
-import {FIRST_VALUE, isPreparation, latestPolicy} from '../../lenses/policies.js';
-import {includes, levelsOf, missedBy, replaces, replicasInRow, valuesOf} from '../../lenses/versions.js';
+import {requestsOf, shownKey} from '../../lenses/quorum/board.js';
+import {FIRST_VALUE, isPreparation, latestPolicy} from '../../lenses/quorum/policies.js';
+import {includes, levelsOf, missedBy, replaces, replicasInRow, valuesOf} from '../../lenses/quorum/versions.js';
 import {WRITER, roleOf} from '../../core/roles.js';
 
-/** @import {Request} from '../../lenses/boards/quorum.js' */
-/** @import {Settings} from '../../lenses/policies.js' */
-/** @import {Scene} from '../../lenses/situations/scene.js' */
-/** @import {Version} from '../../lenses/versions.js' */
+/** @import {Request} from '../../lenses/quorum/board.js' */
+/** @import {Settings} from '../../lenses/quorum/policies.js' */
+/** @import {Scene} from '../../lenses/shared/scene.js' */
+/** @import {Version} from '../../lenses/quorum/versions.js' */
 
 export class Facts {
   /** @param {Scene} scene @param {boolean} [isInPlayground] where the room's own finished requests are no news */

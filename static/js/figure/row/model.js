@@ -1,13 +1,13 @@
 /** From the facts to what the row shows, in words and tones, without any geometry. */
 
 import {clientName} from '../../core/words.js';
-import {FIRST_VALUE, versionNumber} from '../../lenses/policies.js';
-import {replaces, valuesOf} from '../../lenses/versions.js';
+import {FIRST_VALUE, versionNumber} from '../../lenses/quorum/policies.js';
+import {replaces, valuesOf} from '../../lenses/quorum/versions.js';
 import {READER, WRITER, roleOf} from '../../core/roles.js';
 
 /** @import {I18n} from '../../types.js' */
-/** @import {Request} from '../../lenses/boards/quorum.js' */
-/** @import {Version} from '../../lenses/versions.js' */
+/** @import {Request} from '../../lenses/quorum/board.js' */
+/** @import {Version} from '../../lenses/quorum/versions.js' */
 /** @import {Facts} from './facts.js' */
 /** Writers stand above the servers, and readers below. @typedef {'w'|'r'} Side */
 /** @typedef {{id: string, value: string, version: string, tone: string, isDown: boolean, side?: string}} Server */

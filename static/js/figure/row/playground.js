@@ -1,6 +1,6 @@
 /** The NWR playground as it is told and drawn, in a room or from a recording. room/playground adds what a visitor can do. */
 
-import {isLateRule, latestPolicy} from '../../lenses/policies.js';
+import {isLateRule, latestPolicy} from '../../lenses/quorum/policies.js';
 import {WITH_ROW} from '../lenses.js';
 import {READER, RIVAL, WRITER} from '../../core/roles.js';
 import {retold} from './story.js';

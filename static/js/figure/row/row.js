@@ -3,7 +3,7 @@
 
 import {set, svg} from '../../core/dom.js';
 import {serversOf} from '../../core/leaders.js';
-import {Scene} from '../../lenses/situations/scene.js';
+import {Scene} from '../../lenses/shared/scene.js';
 import {drawShapes} from '../board/shapes.js';
 import {measureOfClient} from '../stage/measures.js';
 import {Facts} from './facts.js';

@@ -2,12 +2,12 @@
  * only prepares a request is skipped, and a request that has been explained once is told briefly. */
 
 import {bodyOf} from '../../core/events.js';
-import {ofNetwork} from '../../lenses/conclusions/network.js';
-import {FIRST_VALUE} from '../../lenses/policies.js';
+import {ofNetwork} from '../../lenses/shared/conclusions/network.js';
+import {FIRST_VALUE} from '../../lenses/quorum/policies.js';
 import {cue} from '../../lenses/stories/cues.js';
 import {finish} from '../story/director.js';
 import {Run} from '../story/run.js';
-import {isPreparation} from '../../lenses/policies.js';
+import {isPreparation} from '../../lenses/quorum/policies.js';
 import {Facts} from './facts.js';
 
 /** @import {Lens} from '../../types.js' */

@@ -49,7 +49,7 @@ export function isOfEarlierTransfer({lens, store, shot}, view, id) {
 }
 
 /** @param {Ctx} ctx @param {View} view @param {string} id a client
- * @returns {(import('../../lenses/asked.js').Asked & {sign: string})|null} */
+ * @returns {(import('../../lenses/shared/asked.js').Asked & {sign: string})|null} */
 export function askedBy({lens, store, i18n}, view, id) {
   if (view.nodes[id].status === 'crashed') return null;
   const {action, events} = sinceLastAction(store, view);

@@ -1,10 +1,10 @@
 /** The parts of a shot that tell a story without its sentence: the thing at stake, and the majority that has decided. */
 
-import {Moment} from '../../lenses/boards/moment.js';
+import {Moment} from '../../lenses/shared/boards/moment.js';
 import {viewAfterAction} from './asked.js';
 
 /** @import {Ctx, Fields, View} from '../../types.js' */
-/** @import {Stake} from '../../lenses/stakes/types.js' */
+/** @import {Stake} from '../../lenses/shared/stake-types.js' */
 /** @import {Band, Narration} from '../story/types.js' */
 /** @import {Shot} from './shot.js' */
 

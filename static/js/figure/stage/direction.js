@@ -18,7 +18,7 @@ import {selectorOf} from '../board/names.js';
  * @property {string[]} [topics] the side facts that the step declares: `TOPICS` in app/learn/lessons/lesson.py
  * @property {boolean} [hasShell] whether the clients' terminals stand beside the stage
  * @property {boolean} [keepsRoomLayout] of a scenario in a room, so that nothing moves when somebody interferes
- * @property {import('../../lenses/stakes/types.js').Named} [tagged] what the tags follow
+ * @property {import('../../lenses/shared/stake-types.js').Named} [tagged] what the tags follow
  * @property {boolean} [isLecture] whether a class sees it: its panels then keep to names and verdicts, also during a question
  * @property {string[]} [vectors] the vector timestamps that the sentence stresses
  * @property {string} [picture] `tree`, or '' for the ring. Without it, as in a class's detour, the picture stays

@@ -1,6 +1,6 @@
 /** Whether a service still takes writes. That its laws hold says nothing about that. */
 
-import {Scene, limitsOf} from '../../lenses/situations/scene.js';
+import {Scene, limitsOf} from '../../lenses/shared/scene.js';
 
 /** @import {Lens, View} from '../../types.js' */
 

@@ -3,8 +3,8 @@
 import {clientName, statusWord} from '../../core/words.js';
 import {roleAt} from '../board/heads.js';
 import {wordsOf} from '../board/shapes.js';
-import {lastOutput} from '../../lenses/output.js';
-import {shortPath} from '../../lenses/requests.js';
+import {lastOutput} from '../../lenses/zookeeper/output.js';
+import {shortPath} from '../../lenses/zab/requests.js';
 import {candidateHue, shortText} from '../../lenses/values.js';
 import {hasFace} from '../faces.js';
 import {askedBy, isOfEarlierTransfer} from './asked.js';

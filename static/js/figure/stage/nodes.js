@@ -177,7 +177,7 @@ export class NodeFigure {
   }
 
   /** In a single line the facts go before the role, but not before a wish.
-   * @param {string|import('../../lenses/boards/types.js').Phrase} role @param {string[]} facts */
+   * @param {string|import('../../lenses/shared/boards/types.js').Phrase} role @param {string[]} facts */
   linesOf(role, facts) {
     const {words} = this;
     const said = words.join(facts);
@@ -295,7 +295,7 @@ export class ClientFigure {
   }
 
   /** A single line has the answer, unless the sign on the rim says all of that. Such an answer is never cut short.
-   * @param {import('../../lenses/asked.js').Asked} asked */
+   * @param {import('../../lenses/shared/asked.js').Asked} asked */
   drawRequest({request, answer, isPlain}) {
     const {words} = this;
     const lines = words.label?.lines === 1 && !isPlain ? [answer] : [request, answer];

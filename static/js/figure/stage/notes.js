@@ -9,7 +9,7 @@ import {drawShapes, fittingPhrase, spanShapes, wordsOf} from '../board/shapes.js
 
 /** @typedef {import('./labels.js').Label} Label */
 
-/** @typedef {import('../../lenses/boards/types.js').Phrase} Phrase */
+/** @typedef {import('../../lenses/shared/boards/types.js').Phrase} Phrase */
 
 /** @param {Element} element a line @param {Phrase} phrase */
 function drawPhrase(element, phrase) {

@@ -3,7 +3,7 @@
  * do, and whether we look at the past. The quiet view has only what is wrong, and the way out of it.
  */
 
-import {silencedBy, unheardIn} from '../../lenses/situations/unheard.js';
+import {silencedBy, unheardIn} from '../../lenses/shared/unheard.js';
 import {BASE} from '../../core/base.js';
 import {inBrowser} from '../../core/keeping.js';
 import {serversOf} from '../../core/leaders.js';
@@ -305,7 +305,7 @@ class Overlay {
   }
 }
 
-/** @param {import('../../lenses/boards/types.js').Operation|null} [operation] */
+/** @param {import('../../lenses/shared/boards/types.js').Operation|null} [operation] */
 const hasSucceeded = operation =>
   Boolean(operation && !operation.failed && !operation.election && operation.at >= operation.steps.length);
 

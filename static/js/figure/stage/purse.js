@@ -9,7 +9,7 @@ export const PURSE_EM = 3.7;
 /** At its left stands the button that shows the board. */
 const BUTTON_PX = 40;
 
-/** @param {import('../../lenses/boards/types.js').Money|undefined} money
+/** @param {import('../../lenses/shared/boards/types.js').Money|undefined} money
  * @param {import('./layout.js').Layout & {hasPurse?: boolean}} box @returns {Shape[]} */
 export function purseShapes(money, {w, h, type, hasPurse}) {
   if (!money || !hasPurse) return [];

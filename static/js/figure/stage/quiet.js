@@ -135,7 +135,7 @@ export function withPadlock(signs) {
  * beside a band or an outcome.
  * Without a board, it has its balance, and between stories also the outcome of the last transfer.
  * @param {ReturnType<typeof import('./model.js').nodeModel>} model @param {string} id @param {Shot} shot
- * @param {import('../../lenses/boards/types.js').Board} [board] if one is in sight */
+ * @param {import('../../lenses/shared/boards/types.js').Board} [board] if one is in sight */
 export function quietNode(model, id, shot, board) {
   const {labelled, timers, leavesLead, hasCrowns, isBoardAside = model.balance === undefined} = shot;
   const isLabelled = !labelled || (labelled.includes(id) && (model.standing !== 'follows' || model.status !== 'up'));
@@ -156,7 +156,7 @@ export function quietNode(model, id, shot, board) {
 /** What it draws of a node in a lesson: a follower's role is left to its row on the board. In a narrow label the value
  * goes before the term, unless the step is about terms.
  * @param {ReturnType<typeof import('./model.js').nodeModel>} model @param {string} id @param {Shot} shot
- * @param {import('../../lenses/boards/types.js').Board} [board] if one is in sight */
+ * @param {import('../../lenses/shared/boards/types.js').Board} [board] if one is in sight */
 export function directedNode(model, id, {repeated, leavesEras, topics}, board) {
   const isUsual = model.standing === 'follows' && model.status === 'up';
   const row = board?.rows.find(it => it.id === id);

@@ -9,7 +9,7 @@ import {laneLines, messageLines, phaseLines} from '../board/lists.js';
 import {describeBoard, joined, STATE, TIMER} from '../board/table.js';
 
 /** @import {Ctx, Shown, View} from '../../types.js' */
-/** @import {Board, Operation, Row} from '../../lenses/boards/types.js' */
+/** @import {Board, Operation, Row} from '../../lenses/shared/boards/types.js' */
 /** @import {Reading} from '../board/text.js' */
 
 /** While time runs, timers and messages change faster than anybody can read them.
@@ -49,7 +49,7 @@ function sideLines({lens, i18n: {t}}, view) {
   });
 }
 
-/** @param {import('../../lenses/boards/types.js').Money} money @param {Ctx['i18n']['t']} t */
+/** @param {import('../../lenses/shared/boards/types.js').Money} money @param {Ctx['i18n']['t']} t */
 export function moneyLine({accounts, notes}, t) {
   const balances = accounts.map(it => t(it.isLocked ? 'board.money.locked' : 'board.money.has', it));
   return [...balances, ...notes.map(({text}) => text)].join('; ');

@@ -5,7 +5,7 @@ import {withTransaction, withType} from './pills.js';
 import {along, lengthOf} from './tracks.js';
 
 /** @import {Message} from '../../types.js' */
-/** @import {Stake} from '../../lenses/stakes/types.js' */
+/** @import {Stake} from '../../lenses/shared/stake-types.js' */
 /** @import {Figure} from './messages.js' */
 /** @typedef {Pick<Figure, 'm'|'words'|'dead'|'doomed'>} Worded */
 

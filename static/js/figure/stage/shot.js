@@ -4,8 +4,8 @@
  */
 
 import {leaders} from '../../core/leaders.js';
-import {hasBriefSteps} from '../../lenses/boards/brief.js';
-import {unheardIn} from '../../lenses/situations/unheard.js';
+import {hasBriefSteps} from '../../lenses/shared/boards/brief.js';
+import {unheardIn} from '../../lenses/shared/unheard.js';
 import {bandOf, stakeOf} from './at-stake.js';
 import {causesOf} from './causes.js';
 import {endpointsOf, hasPointers, litBy, namesOf, presentIn} from './direction.js';
@@ -55,7 +55,7 @@ import {endpointsOf, hasPointers, litBy, namesOf, presentIn} from './direction.j
  * @property {string[]} [subject] those whom the sentence is about, where all have full contrast
  * @property {string} txn the transaction that the board follows, or ''
  * @property {{label: string, node: string, need: number, names: string[]}|null} slots with those who have answered by now
- * @property {import('../../lenses/stakes/types.js').Stake|null} [stake] the thing at stake, with each server's tag
+ * @property {import('../../lenses/shared/stake-types.js').Stake|null} [stake] the thing at stake, with each server's tag
  * @property {import('../story/types.js').Band|null} [band] the majority that has decided
  * @property {string[]} [unheard] the servers all of whose messages are lost
  */

@@ -2,8 +2,8 @@
 
 import {svg, text} from '../../core/dom.js';
 import {textWidth} from '../../core/widths.js';
-import {textsFor} from '../../lenses/guarantees.js';
-import {Scene} from '../../lenses/situations/scene.js';
+import {textsFor} from '../../lenses/shared/guarantees.js';
+import {Scene} from '../../lenses/shared/scene.js';
 import {areaOf, discsOf, distanceTo, LINE_EM, usualPart} from './labels.js';
 import {sidesOf} from '../board/heads.js';
 import {measures, timersKey} from './measures.js';

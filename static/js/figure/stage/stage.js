@@ -27,7 +27,7 @@ import {directedNode, quietClient, quietNode} from './quiet.js';
 import {withQuietLabel} from './ranks.js';
 import {readingOf} from './reading.js';
 import {shotOf} from './shot.js';
-import {shownStanding} from '../../lenses/boards/brief.js';
+import {shownStanding} from '../../lenses/shared/boards/brief.js';
 import {Sides} from './sides.js';
 import {slotShapes} from './slots.js';
 import {bandWords} from './stake-words.js';

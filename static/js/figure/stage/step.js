@@ -3,7 +3,7 @@
 import {endpointsOf, namesOf} from './direction.js';
 import {SAID_BY_LANES, withPadlock} from './quiet.js';
 
-/** @import {Board, Note} from '../../lenses/boards/types.js' */
+/** @import {Board, Note} from '../../lenses/shared/boards/types.js' */
 /** @import {View} from '../../types.js' */
 /** @import {Figure} from './messages.js' */
 /** @import {Shot} from './shot.js' */

@@ -35,7 +35,7 @@ function tagPlace(box, id, whole, more = 0) {
 export const tagArea = (box, id) => areaOf(tagPlace(box, id, 'x'.repeat(USUAL_LETTERS)));
 
 /** Around the disc's middle. @param {Layout} box @param {string} id
- * @param {{tag?: import('../../lenses/stakes/types.js').Tag & {isLocked?: boolean}, unheard?: string}} model @param {boolean} hasCrown
+ * @param {{tag?: import('../../lenses/shared/stake-types.js').Tag & {isLocked?: boolean}, unheard?: string}} model @param {boolean} hasCrown
  * @returns {{shapes: Shape[], written: Taken[]}} */
 export function tagShapes(box, id, {tag, unheard}, hasCrown) {
   const [{x, y}, type] = [box.nodes[id], tagType(box)];

@@ -5,7 +5,7 @@ import {eraLook} from '../../lenses/values.js';
 import {nameIn, fitText} from '../../core/widths.js';
 
 /** @typedef {import('./layout.js').Layout} Layout */
-/** @typedef {import('../../lenses/blocks.js').Block} Block */
+/** @typedef {import('../../lenses/proof-of-work/blocks.js').Block} Block */
 /** @typedef {{x: number, y: number}} Spot */
 
 /** In the size of a block: from one to the next, and from branch to branch. */
@@ -30,7 +30,7 @@ export class Tree {
     this.written = [];
   }
 
-  /** @param {Layout} box @param {import('../../lenses/blocks.js').BlockTree|null} tree */
+  /** @param {Layout} box @param {import('../../lenses/proof-of-work/blocks.js').BlockTree|null} tree */
   draw(box, tree) {
     if (!tree || box.ring - box.r < 2.5 * box.type || box.bare) return this.clear();
     const key = JSON.stringify([box.w, box.h, box.ring, tree]);

@@ -6,7 +6,7 @@ import {bodyOf} from '../../core/events.js';
 import {WITH_TREE} from '../../core/showing.js';
 import {clientName, serviceName} from '../../core/words.js';
 import {eraNumber, eraLook, namedHue} from '../../lenses/values.js';
-import {situationsOf} from '../../lenses/situations/scene.js';
+import {situationsOf} from '../../lenses/shared/scene.js';
 import {plainSentence} from './sentences.js';
 import {reasonsToTell} from './weight.js';
 import {h} from '../../core/dom.js';

@@ -6,7 +6,7 @@ import {onPress} from '../../core/dom.js';
 import {bodyOf} from '../../core/events.js';
 import {pieces, withoutBreaks} from '../../core/linebreaks.js';
 import {splitAtTerms, termButton} from '../../core/terms.js';
-import {hasBriefSteps} from '../../lenses/boards/brief.js';
+import {hasBriefSteps} from '../../lenses/shared/boards/brief.js';
 import {quietColour} from './cargo.js';
 import {eraNumber, eraLook} from '../../lenses/values.js';
 

@@ -5,7 +5,7 @@ import {h} from '../../core/dom.js';
 import {I18n} from '../../core/i18n.js';
 import {Lenses} from '../lenses.js';
 import {teachWords} from '../../core/words.js';
-import {hasBriefSteps} from '../../lenses/boards/brief.js';
+import {hasBriefSteps} from '../../lenses/shared/boards/brief.js';
 import {playable} from '../recording.js';
 import {valuesOnly} from '../valuesonly.js';
 import {unconcluded} from '../unconcluded.js';

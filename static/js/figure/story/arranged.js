@@ -2,7 +2,7 @@
 
 import {bodyOf} from '../../core/events.js';
 import {natural} from '../../core/i18n.js';
-import {bringsSame, wordsOf} from '../../lenses/stories/losses.js';
+import {bringsSame, wordsOf} from '../../lenses/shared/stories/losses.js';
 
 /** @import {Fields, Message} from '../../types.js' */
 /** @import {Experiment} from './experiment.js' */

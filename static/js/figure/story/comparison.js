@@ -3,9 +3,9 @@
 import {leaders, serversOf} from '../../core/leaders.js';
 import {reduce} from '../../core/reduce.js';
 import {crashLeader} from '../../lenses/invitations.js';
-import {Scene, isStuck, limitsOf} from '../../lenses/situations/scene.js';
+import {Scene, isStuck, limitsOf} from '../../lenses/shared/scene.js';
 import {CALM} from '../../lenses/situations/telling.js';
-import {isAnyInDoubt} from '../../lenses/situations/transactions.js';
+import {isAnyInDoubt} from '../../lenses/shared/transactions/situations.js';
 import {Tally} from './tally.js';
 
 /** @import {Lens, View} from '../../types.js' */

@@ -6,10 +6,10 @@
 import {ENDS, FAULTS, bodyOf} from '../../core/events.js';
 import {reduce} from '../../core/reduce.js';
 import {conclusionsOf} from './own.js';
-import {ofNetwork, ofSilence} from '../../lenses/conclusions/network.js';
+import {ofNetwork, ofSilence} from '../../lenses/shared/conclusions/network.js';
 import {noAnswer, plainAnswer, present, say, saysStuck, standingRules} from '../../lenses/conclusions/saying.js';
-import {Scene, limitsOf} from '../../lenses/situations/scene.js';
-import {recognised, secondTry} from '../../lenses/situations/second-try.js';
+import {Scene, limitsOf} from '../../lenses/shared/scene.js';
+import {recognised, secondTry} from '../../lenses/shared/second-try.js';
 import {isEqual} from '../../lenses/stories/cues.js';
 
 /** @typedef {import('../../types.js').Event} TraceEvent */

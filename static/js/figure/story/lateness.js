@@ -1,7 +1,7 @@
 /** Whether a press had another effect than its picture promised, because the room was further on than that picture. */
 
 import {isOf} from '../../core/steps.js';
-import {Scene} from '../../lenses/situations/scene.js';
+import {Scene} from '../../lenses/shared/scene.js';
 import {WORTH_TELLING, weightOf} from '../stage/weight.js';
 
 /** @import {Ctx, Event as TraceEvent} from '../../types.js' */

@@ -3,7 +3,7 @@
 import {ENDS} from '../../core/events.js';
 import {conclusionsOf} from './own.js';
 import {say} from '../../lenses/conclusions/saying.js';
-import {isStuck} from '../../lenses/situations/scene.js';
+import {isStuck} from '../../lenses/shared/scene.js';
 import {cue, isSameRequest} from '../../lenses/stories/cues.js';
 import {stragglers} from './stragglers.js';
 

@@ -1,7 +1,7 @@
 /** A lens's own story and conclusions. While those cannot be fetched, it is told as a lens that has none. */
 
-import {conclusionsFrom} from '../../lenses/conclusions/any.js';
-import {storyFrom} from '../../lenses/stories/any.js';
+import {conclusionsFrom} from '../../lenses/shared/conclusions/any.js';
+import {storyFrom} from '../../lenses/shared/stories/any.js';
 import {shippedFor} from './library.js';
 
 /** @param {import('./run.js').Run} run */

@@ -3,8 +3,8 @@
 import {cutOffLeader} from '../../core/cutoff.js';
 import {reduce} from '../../core/reduce.js';
 import {COMPARISON} from '../../core/showing.js';
-import {openShellWrites} from '../../lenses/stories/earlier-writes.js';
-import {Scene} from '../../lenses/situations/scene.js';
+import {openShellWrites} from '../../lenses/zookeeper/earlier-writes.js';
+import {Scene} from '../../lenses/shared/scene.js';
 import {straightToAnswer} from './brief.js';
 import {USUAL_BEATS, direct, withSequel} from './director.js';
 import {Experiment} from './experiment.js';

@@ -1,13 +1,13 @@
 /** The question that can be asked at the first beat of an action's story, and its words. */
 
 import {commandOf} from '../../core/events.js';
-import {predictionOf} from '../../lenses/predictions/all.js';
-import {circumstancesOf} from '../../lenses/predictions/cluster.js';
+import {predictionOf} from '../../lenses/shared/predictions/any.js';
+import {circumstancesOf} from '../../lenses/shared/predictions/cluster.js';
 import {Experiment} from './experiment.js';
 import './whole-library.js';
 
 /** @import {Ctx, I18n, Lens, View} from '../../types.js' */
-/** @import {Prediction} from '../../lenses/predictions/cluster.js' */
+/** @import {Prediction} from '../../lenses/shared/predictions/cluster.js' */
 
 /** @param {Lens} lens @param {View} before @param {import('../../types.js').Event[]} events of the commands @param {View} after */
 export function predict(lens, before, events, after) {

@@ -1,7 +1,7 @@
 /** The question that an experiment asks, such as: What if “store x=8” reaches only n2, and n3 crashes? It is read from the
  * commands alone, so it is the same before and after they are given, and it says nothing of the ending. */
 
-import {silencedBy} from '../../lenses/situations/unheard.js';
+import {silencedBy} from '../../lenses/shared/unheard.js';
 import {isEqual} from '../../lenses/stories/cues.js';
 import {READER, RIVAL, WRITER, roleOf} from '../../core/roles.js';
 import {clauseWith, ofLosses, ofOtherMessages, withoutCopies} from './arranged.js';

@@ -61,7 +61,7 @@ export class RoomPlayer extends StagePlayer {
     /** Resolves when the latest request has ended, with whether its answer was used. */
     this.request = Promise.resolve(false);
     /** What can be asked at the first beat of this page's story, if the page asks such questions.
-     * @type {import('../../lenses/predictions/cluster.js').Prediction|null} */
+     * @type {import('../../lenses/shared/predictions/cluster.js').Prediction|null} */
     this.prediction = null;
     ctx.store.subscribe(() => this.observe(false));
     ctx.connection.subscribe(() => this.observe(false));

@@ -3,7 +3,7 @@
 import {bodyOf} from '../../core/events.js';
 import {reduce} from '../../core/reduce.js';
 import {countWhile} from '../../core/sorted.js';
-import {Scene} from '../../lenses/situations/scene.js';
+import {Scene} from '../../lenses/shared/scene.js';
 import {conclusionsOf} from './own.js';
 
 /** @import {Event as TraceEvent, Fields, Lens, Sentence, View} from '../../types.js' */

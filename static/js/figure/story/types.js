@@ -48,7 +48,7 @@
  * @property {boolean} [isSummary] whether it sums up repetitions, which the picture skips
  * @property {number} [lastSeq] in a recording, the last event that it may show: the next action can have the same time
  * @property {Band} [band] without it, the slots give the band once they are full
- * @property {import('../../lenses/stakes/types.js').Named} [stake] what the tags follow. Without it, that follows from `client` and `txn`
+ * @property {import('../../lenses/shared/stake-types.js').Named} [stake] what the tags follow. Without it, that follows from `client` and `txn`
  */
 
 /** A narration as a protocol's story proposes it; the director fills in the rest. A minor one is left out of a long story,

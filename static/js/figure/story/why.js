@@ -1,14 +1,14 @@
 /** Why? Finds where the trace made a crown, an entry or a lock, and tells that stretch again as a story. */
 
 import {FAULTS} from '../../core/events.js';
-import {Scene} from '../../lenses/situations/scene.js';
+import {Scene} from '../../lenses/shared/scene.js';
 import {eventCue, finish} from './director.js';
 import {ownStory} from './own.js';
 import {Run} from './run.js';
 import {beatsOf, flightsIn} from './timing.js';
 
 /** @import {Ctx, Event as TraceEvent, Lens} from '../../types.js' */
-/** @import {Thing} from '../../lenses/stories/things.js' */
+/** @import {Thing} from '../../lenses/shared/stories/things.js' */
 /** @import {Cue} from './types.js' */
 
 /** In virtual µs: how far the story reaches to either side of the event that made the thing. */

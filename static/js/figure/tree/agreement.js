@@ -1,8 +1,8 @@
 /** *How they agreed*: the last write again, as ZAB's story on the ring. */
 
-import {votersOf} from '../../lenses/situations/zab.js';
-import {replication} from '../../lenses/stories/replication.js';
-import {BROADCAST} from '../../lenses/stories/zab.js';
+import {votersOf} from '../../lenses/zab/situations.js';
+import {replication} from '../../lenses/shared/leaders/replication.js';
+import {BROADCAST} from '../../lenses/zab/story.js';
 import {finish} from '../story/director.js';
 import {replay} from '../story/replay.js';
 import {Run} from '../story/run.js';
@@ -15,7 +15,7 @@ import {shortPath} from './spelling.js';
 
 /** The beats of a transaction's broadcast, or none if the trace no longer has it. @param {Ctx} ctx @param {number} zxid */
 async function agreementOn({store, lens, lenses}, zxid) {
-  const isThere = (/** @type {import('../../lenses/situations/scene.js').Scene} */ scene) =>
+  const isThere = (/** @type {import('../../lenses/shared/scene.js').Scene} */ scene) =>
     scene.members.some(id => scene.state(id).log?.at(-1)?.zxid >= zxid);
   const made = await makingOf(store, lens, /** @type {any} */ ({isThere}), store.head);
   const before = made && store.viewAt(made.seq - 1);

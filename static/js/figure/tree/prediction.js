@@ -1,6 +1,6 @@
 /** What a class can predict when a client leaves a lock's queue: who gets the lock, and who is notified. */
 
-import {isPlain} from '../../lenses/predictions/cluster.js';
+import {isPlain} from '../../lenses/shared/predictions/cluster.js';
 import {parentOf} from '../zookeeper-values.js';
 import {clientsIn} from './clients.js';
 import {isBusy, leaderIn, recipesIn, servingIn} from './ensemble.js';
@@ -33,7 +33,7 @@ const releasesSoon = (model, name) =>
   );
 
 /** @param {Model} model before the commands @param {import('../story/experiment.js').Experiment} experiment
- * @returns {import('../../lenses/predictions/cluster.js').Prediction|null} */
+ * @returns {import('../../lenses/shared/predictions/cluster.js').Prediction|null} */
 export function predictionIn(model, experiment) {
   const {before, asks, faults} = experiment;
   if (!experiment.isRelevant) return null;

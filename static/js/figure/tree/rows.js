@@ -1,6 +1,6 @@
 /** Which znodes a picture shows that nobody scrolls: those of the story first. The rest are counted at their parents. */
 
-import {watchesInUse} from '../../lenses/watches.js';
+import {watchesInUse} from '../../lenses/zookeeper/watches.js';
 import {parentOf} from '../zookeeper-values.js';
 import {isPersonal} from './clients.js';
 import {clientIn} from './facts.js';

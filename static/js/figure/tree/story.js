@@ -2,7 +2,7 @@
 
 import {FAULTS} from '../../core/events.js';
 import {isOf} from '../../core/steps.js';
-import {isStuck} from '../../lenses/situations/scene.js';
+import {isStuck} from '../../lenses/shared/scene.js';
 import {TROUBLE, WORK} from '../../lenses/situations/telling.js';
 import {parentOf, serversOf} from '../zookeeper-values.js';
 import {clientsIn} from './clients.js';

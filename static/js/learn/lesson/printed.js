@@ -1,6 +1,6 @@
 /** Which of a client's lines its terminal shows in a step. */
 
-import {PROMPT} from '../../lenses/output.js';
+import {PROMPT} from '../../lenses/zookeeper/output.js';
 
 /** @typedef {{number: number, text: string}} Line */
 /** @typedef {Pick<import('../../figure/stage/direction.js').Direction, 'fields'|'topics'>} Subjects */

@@ -3,8 +3,8 @@
 import {shortText} from '../../lenses/values.js';
 
 /** @import {Lens} from '../../types.js' */
-/** @import {Moment} from '../../lenses/boards/moment.js' */
-/** @import {Note} from '../../lenses/boards/types.js' */
+/** @import {Moment} from '../../lenses/shared/boards/moment.js' */
+/** @import {Note} from '../../lenses/shared/boards/types.js' */
 
 /** These boards say themselves what is on disk. */
 const WITH_DISKS = new Set(['lanes', 'replicas']);

@@ -4,7 +4,7 @@ import {Pointing} from '../../figure/stage/pointing.js';
 import {Stage} from '../../figure/stage/stage.js';
 import {unconcluded} from '../../figure/unconcluded.js';
 import {decodeEvent} from '../../core/reduce.js';
-import {withoutGuarantees} from '../../lenses/guarantees.js';
+import {withoutGuarantees} from '../../lenses/shared/guarantees.js';
 import {withFacts} from './facts.js';
 
 /** @import {Ctx, Event as TraceEvent} from '../../types.js' */

@@ -13,7 +13,7 @@ import {cellWords, columnWords, inLanguage, joined, noteWords, rowWords} from '.
 /** @import {Shape} from '../../figure/board/shapes.js' */
 /** @import {I18n} from '../../types.js' */
 /** @import {Pen} from './pictures.js' */
-/** @import {Board} from '../../lenses/boards/types.js' */
+/** @import {Board} from '../../lenses/shared/boards/types.js' */
 /** @import {AskedBoard, AskedCell} from './types.js' */
 
 /** The unit of the drawing. The page scales it, within the limits of `.pq-board`. */

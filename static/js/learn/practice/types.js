@@ -15,7 +15,7 @@
 /** @typedef {{type: 'diagram', processes: Process[], arrows?: Arrow[], spans?: Span[], cut?: number[], explorable?: boolean, caption?: Text}} Diagram */
 /** @typedef {Bars|Listings|Diagram|{type: 'rows'|'cards', caption?: Text}} Picture */
 
-/** @import {Board, BoardCell, Row} from '../../lenses/boards/types.js' */
+/** @import {Board, BoardCell, Row} from '../../lenses/shared/boards/types.js' */
 /** @typedef {BoardCell & {id?: string, said?: string, means?: string}} AskedCell */
 /** A board of app/learn/practice/board.py, once its texts are in one language.
  * @typedef {Omit<Board, 'rows'> & {corner?: string, holds?: string, rows: (Omit<Row, 'cells'> & {cells: Record<string, AskedCell>, status?: string, side?: number})[]}} AskedBoard */

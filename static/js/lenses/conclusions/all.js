@@ -1,12 +1,12 @@
 /** The conclusions of all protocols. A room loads only those of the protocols that it shows (figure/story/library.js). */
 
-import {conclusionsFrom, ownOrdersOnly} from './any.js';
-import {multiPaxos, raft, zab} from './leaders.js';
-import {generals, hdfs, mutex, pbft, proofOfWork, snapshot} from './others.js';
-import {paxos} from './paxos.js';
-import {quorum} from './quorum.js';
-import {commit, saga, tcc} from './transactions.js';
-import {zookeeper} from './zookeeper.js';
+import {conclusionsFrom, ownOrdersOnly} from '../shared/conclusions/any.js';
+import {multiPaxos, raft, zab} from '../zab/conclusions.js';
+import {generals, hdfs, mutex, pbft, proofOfWork, snapshot} from '../shared/conclusions/others.js';
+import {paxos} from '../paxos/conclusions.js';
+import {quorum} from '../quorum/conclusions.js';
+import {commit, saga, tcc} from '../atomic-commit/conclusions.js';
+import {zookeeper} from '../zookeeper/conclusions.js';
 
 /** A lens is handed these and does not import them, because a page loads them only with its first story. */
 export const SHIPPED = {

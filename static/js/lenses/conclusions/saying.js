@@ -1,7 +1,7 @@
 /** What the conclusions of all protocols share. */
 
-import {answeredKey} from '../situations/leaders.js';
-import {limitsOf} from '../situations/scene.js';
+import {answeredKey} from '../shared/leaders/situations.js';
+import {limitsOf} from '../shared/scene.js';
 import {absent} from '../situations/telling.js';
 
 /** @typedef {import('../../figure/story/experiment.js').Experiment} Experiment */

@@ -1,7 +1,7 @@
 /** What the lenses of Raft and Multi-Paxos are handed. */
 
-import * as concluded from '../conclusions/with-leader.js';
-import {multiPaxos, raft} from '../stories/leaders.js';
+import * as concluded from '../shared/leaders/conclusions.js';
+import {multiPaxos, raft} from '../shared/leaders/story.js';
 
 export const stories = {multiPaxos, raft};
 export const conclusions = {multiPaxos: concluded.multiPaxos, raft: concluded.raft};

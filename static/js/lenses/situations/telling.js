@@ -28,7 +28,7 @@ export const tellOn = (about, told) => ({...told, about});
 export const stuckIn = told => ({...told, isStuck: true});
 
 /** That some clients are cut off from the servers that still work, or null.
- * @param {import('./scene.js').Scene} scene @param {string[]} servers @param {number} [need] how many of them a client must hear
+ * @param {import('../shared/scene.js').Scene} scene @param {string[]} servers @param {number} [need] how many of them a client must hear
  * @returns {Told|null} */
 export function cutOffClients(scene, servers, need = 1) {
   const clients = scene.clients.filter(id => servers.filter(server => scene.talk(id, server)).length < need);
@@ -50,7 +50,7 @@ export function withSlots(sentence, label, need, left, node = left[0]) {
   return {...sentence, slots: {label: `beat.slots.${label}`, node, need, names}};
 }
 
-/** The nodes that do not run, or are outside the largest group in which all hear each other. @param {import('./scene.js').Scene} scene */
+/** The nodes that do not run, or are outside the largest group in which all hear each other. @param {import('../shared/scene.js').Scene} scene */
 export function absent(scene) {
   const joinIfHeard = (/** @type {string[]} */ group, /** @type {string} */ id) =>
     !group.includes(id) && group.every(other => scene.talk(id, other)) ? group.concat(id) : group;
@@ -61,7 +61,7 @@ export function absent(scene) {
 
 /**
  * While nothing is under way: what no longer works, and otherwise what the protocol says.
- * @param {import('./scene.js').Scene} scene @param {Told} told
+ * @param {import('../shared/scene.js').Scene} scene @param {Told} told
  */
 export function atRest(scene, told) {
   const {members, up, lens} = scene;

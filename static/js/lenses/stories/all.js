@@ -1,12 +1,12 @@
 /** The stories of all protocols. A room loads only those of the protocols that it shows (figure/story/library.js). */
 
-import {plainStory, storyFrom} from './any.js';
-import {commit} from './commit.js';
-import {hdfs} from './hdfs.js';
-import {multiPaxos, raft} from './leaders.js';
-import {paxos} from './paxos.js';
-import {quorum} from './quorum.js';
-import {zab, zookeeper} from './zab.js';
+import {plainStory, storyFrom} from '../shared/stories/any.js';
+import {commit} from '../atomic-commit/story.js';
+import {hdfs} from '../hdfs/story.js';
+import {multiPaxos, raft} from '../shared/leaders/story.js';
+import {paxos} from '../paxos/story.js';
+import {quorum} from '../quorum/story.js';
+import {zab, zookeeper} from '../zab/story.js';
 
 export {plainStory};
 

@@ -1,8 +1,8 @@
 /** How the buttons adapt to patient clients, and to a cluster that a class or a lesson has prepared and that was not made for them. */
 
 import {crashLeader, duringFaults, requestInvitation, writeToOldLeader} from '../../lenses/invitations.js';
-import {isStuck} from '../../lenses/situations/scene.js';
-import {silencedBy} from '../../lenses/situations/unheard.js';
+import {isStuck} from '../../lenses/shared/scene.js';
+import {silencedBy} from '../../lenses/shared/unheard.js';
 import {isDetour, isTryIt} from './common.js';
 import {
   hasPatientClients,

@@ -6,7 +6,7 @@ import {failAsOffline} from '../../core/refused.js';
 import {leaders, serversOf} from '../../core/leaders.js';
 import {cutOffLeader} from '../../core/cutoff.js';
 import {pendingRequests, withPlannedCrashes} from '../../core/pending.js';
-import {isStuck} from '../../lenses/situations/scene.js';
+import {isStuck} from '../../lenses/shared/scene.js';
 import {rowOfBoth} from './both.js';
 import {ASKS, branchOff, experiment, isDetour, mayAct, onService, playerOf, tellsStories} from './common.js';
 import {isAsking, policyOf} from './detour.js';

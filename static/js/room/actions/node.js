@@ -1,7 +1,7 @@
 /** What can be done to a machine, and to a client. The target is its name. */
 
 import {failAsOffline} from '../../core/refused.js';
-import {SILENCEABLE, silence, silencedBy} from '../../lenses/situations/unheard.js';
+import {SILENCEABLE, silence, silencedBy} from '../../lenses/shared/unheard.js';
 import {
   branchOff,
   firstRefusal,
@@ -263,7 +263,7 @@ const why = {
   label: 'why',
   group: 'node',
   enabled: () => true,
-  async run(/** @type {Ctx} */ ctx, /** @type {import('../../lenses/stories/things.js').Thing} */ thing) {
+  async run(/** @type {Ctx} */ ctx, /** @type {import('../../lenses/shared/stories/things.js').Thing} */ thing) {
     const [{explain}, player] = await Promise.all([import('../../figure/story/why.js'), playerOf(ctx)]).catch(
       failAsOffline,
     );

@@ -3,7 +3,7 @@
 
 import {leaders} from '../../core/leaders.js';
 import {invitation} from '../../lenses/invitations.js';
-import {Scene, isStuck} from '../../lenses/situations/scene.js';
+import {Scene, isStuck} from '../../lenses/shared/scene.js';
 import {PLACES, isRepair} from './places.js';
 
 /** @import {ClusterNow, Ctx, Invitation, Lens, View} from '../../types.js' */

@@ -10,8 +10,8 @@ import {clauseWith} from '../../figure/story/arranged.js';
 import {Experiment} from '../../figure/story/experiment.js';
 import {questionOfMarks} from '../../figure/story/question.js';
 import {Run} from '../../figure/story/run.js';
-import {isRace} from '../../lenses/conclusions/answers/majorities.js';
-import {silence, silencedBy} from '../../lenses/situations/unheard.js';
+import {isRace} from '../../lenses/shared/conclusions/majorities.js';
+import {silence, silencedBy} from '../../lenses/shared/unheard.js';
 import {loggedActions} from '../actions/action-log.js';
 import {experiment, onService} from '../actions/common.js';
 import {isTimer} from './marks.js';
@@ -20,7 +20,7 @@ import {takeBack} from './undo.js';
 /** @import {Ctx, Fields, View} from '../../types.js' */
 /** @import {Mark} from '../../core/wire.js' */
 /** @import {Origin} from '../../figure/story/types.js' */
-/** @import {Sides, Survival} from '../../lenses/conclusions/answers/majorities.js' */
+/** @import {Sides, Survival} from '../../lenses/shared/conclusions/majorities.js' */
 /** `commands` are added to those of the action. `key` and `params` ask for it.
  * @typedef {{key: string, params: Fields, ending: 'yes'|'no', commands: string[]}} OtherEnding */
 

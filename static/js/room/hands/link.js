@@ -27,7 +27,7 @@ import {originAt} from './undo.js';
 /** @import {OpenedLink} from '../../core/handover.js' */
 /** @import {Beat} from '../../figure/story/types.js' */
 /** @import {LoggedAction} from '../actions/action-log.js' */
-/** @import {Prediction} from '../../lenses/predictions/cluster.js' */
+/** @import {Prediction} from '../../lenses/shared/predictions/cluster.js' */
 /** @typedef {Pick<import('../../core/experiment-link.js').SharedExperiment, 'actions'|'pose'|'title'|'isReworded'>} Shared */
 
 /** Identifies an experiment, whether its marks wait, were played, or came back with Undo. @param {LoggedAction[]} actions @param {LoggedAction|null} pose */

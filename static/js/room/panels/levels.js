@@ -4,7 +4,7 @@ import {html, render} from '../../../vendor/lit-html/lit-html.js';
 import {branchOff, mayAct} from '../actions/common.js';
 import {setLevels} from '../actions/replicas.js';
 import {BASE} from '../../core/base.js';
-import {levelsOf} from '../../lenses/versions.js';
+import {levelsOf} from '../../lenses/quorum/versions.js';
 import {SERVERS, beginnings} from '../playground/limits.js';
 import {CLASSICS} from '../quorum/formulas.js';
 import {whileVisible} from './visible.js';

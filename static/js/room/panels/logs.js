@@ -9,8 +9,8 @@ import {MOST_ROWS} from '../../figure/board/parts.js';
 import {drawShapes} from '../../figure/board/shapes.js';
 import {describeBoard} from '../../figure/board/table.js';
 import {inCommonColumns} from '../../figure/columns.js';
-import {logsBoard} from '../../lenses/boards/logs.js';
-import {Moment} from '../../lenses/boards/moment.js';
+import {logsBoard} from '../../lenses/shared/boards/logs.js';
+import {Moment} from '../../lenses/shared/boards/moment.js';
 import {whileVisible} from './visible.js';
 
 /** @import {Ctx, Shown} from '../../types.js' */
@@ -38,7 +38,7 @@ function boardWithMarks(ctx, moment) {
     const [text = '', sub = ''] = marks.map(({key, index}) => `${key} ${index}`);
     return withHead({...row, note: {text, sub}}, moment.view, ctx);
   });
-  /** @type {import('../../lenses/boards/types.js').Board} */
+  /** @type {import('../../lenses/shared/boards/types.js').Board} */
   const board = {kind: 'logs', columns, line, rows: marked, ...(keys.size ? {notes: '', notesEm: MARKS_EM} : {})};
   return {board, keys: [...keys]};
 }
@@ -89,7 +89,7 @@ class LogsTab {
     replace(this.legend, String(legend), () => legend.map(words => h('p', {}, [words])));
   }
 
-  /** @param {import('../../lenses/boards/types.js').Board} board */
+  /** @param {import('../../lenses/shared/boards/types.js').Board} board */
   drawBoard(board) {
     const {i18n} = this.ctx;
     const width = this.body.clientWidth;

@@ -1,17 +1,17 @@
 /** The commands that carry out a move in the playground. They are all given at one moment, so a move is one action. */
 
 import {READER, RIVAL, WRITER, roleOf} from '../../core/roles.js';
-import {requestsOf} from '../../lenses/boards/quorum.js';
-import {FIRST_VALUE, PLAYGROUND_KEYS, VALUES} from '../../lenses/policies.js';
-import {Scene} from '../../lenses/situations/scene.js';
-import {includes, preference, replicasInRow, valuesOf} from '../../lenses/versions.js';
+import {requestsOf} from '../../lenses/quorum/board.js';
+import {FIRST_VALUE, PLAYGROUND_KEYS, VALUES} from '../../lenses/quorum/policies.js';
+import {Scene} from '../../lenses/shared/scene.js';
+import {includes, preference, replicasInRow, valuesOf} from '../../lenses/quorum/versions.js';
 import {quoteWord} from '../actions/common.js';
 import {coordinatorOf} from './sets.js';
 
 /** @import {Fields} from '../../types.js' */
 /** @import {Facts} from '../../figure/row/facts.js' */
-/** @import {Settings} from '../../lenses/policies.js' */
-/** @import {Version} from '../../lenses/versions.js' */
+/** @import {Settings} from '../../lenses/quorum/policies.js' */
+/** @import {Version} from '../../lenses/quorum/versions.js' */
 /**
  * @typedef {object} Move
  * @property {Partial<Settings>} [settings]

@@ -8,7 +8,7 @@ import {Facts} from '../../figure/row/facts.js';
 import {ToldPlayground} from '../../figure/row/playground.js';
 import {MOST_SERVERS} from '../../figure/row/row.js';
 import {duringFaults, invitation} from '../../lenses/invitations.js';
-import {Scene} from '../../lenses/situations/scene.js';
+import {Scene} from '../../lenses/shared/scene.js';
 import {toAction} from '../actions/invitations.js';
 import {commandsFor, deliveries} from './commands.js';
 import {Controls} from './controls.js';

@@ -1,6 +1,6 @@
 /** The sets of replicas that can be the first to answer a request. */
 
-/** @import {Scene} from '../../lenses/situations/scene.js' */
+/** @import {Scene} from '../../lenses/shared/scene.js' */
 
 /** @param {string[]} ids @param {number} size @returns {string[][]} */
 function subsets(ids, size) {

@@ -8,7 +8,7 @@ import {predictionFor, wordsOf} from '../../figure/story/prediction.js';
 import {unconcluded, uncounted} from '../../figure/unconcluded.js';
 
 /** @import {Ctx} from '../../types.js' */
-/** @import {Prediction} from '../../lenses/predictions/cluster.js' */
+/** @import {Prediction} from '../../lenses/shared/predictions/cluster.js' */
 /** The viewer's `choice`, as an index, about a `story`. It is `judged` once that story has come to its answer, and `isExplained`
  * if the story itself says why.
  * @typedef {{prediction: Prediction, choice: number, story: unknown, isJudged: boolean, isExplained: boolean}} Guess */

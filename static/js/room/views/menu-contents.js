@@ -1,9 +1,9 @@
 /** What the menus offer for a node, a message, a client and a link. */
 
 import {messageInWords} from '../../figure/stage/sentences.js';
-import {commandWords} from '../../lenses/boards/logs.js';
-import {Scene} from '../../lenses/situations/scene.js';
-import {thingsOf} from '../../lenses/stories/things.js';
+import {commandWords} from '../../lenses/shared/boards/logs.js';
+import {Scene} from '../../lenses/shared/scene.js';
+import {thingsOf} from '../../lenses/shared/stories/things.js';
 import {clients, members, quoteWord} from '../actions/common.js';
 import {runningTimers} from '../actions/node.js';
 import {h} from '../../core/dom.js';

@@ -9,7 +9,7 @@ import {commandsOf, isAsPlanned, reachPose, silencesAnybody} from './experiment.
 /** @import {Desk} from './desk.js' */
 
 /** Where timing decides: the choice that this run shows. The story is cut before it is told, so that is known at the question.
- * @param {Desk} desk @param {import('../../lenses/predictions/cluster.js').Prediction|null} prediction */
+ * @param {Desk} desk @param {import('../../lenses/shared/predictions/cluster.js').Prediction|null} prediction */
 export function outcomeOf({ctx: {playhead}}, prediction) {
   const answer = prediction?.truth === 'either' && answerIn(playhead.roomPlayer?.state.beats ?? []);
   const index = answer ? prediction.choices.indexOf(answer.params.ending) : -1;

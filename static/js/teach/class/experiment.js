@@ -2,7 +2,7 @@
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {bodyOf} from '../../core/events.js';
-import {silencedBy} from '../../lenses/situations/unheard.js';
+import {silencedBy} from '../../lenses/shared/unheard.js';
 import {titleOf} from './experiment-title.js';
 
 /** @import {Desk} from './desk.js' */

@@ -5,7 +5,7 @@ import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {nameOf} from './model.js';
 import {predictions} from './predict.js';
 import {ballotOf, wayText} from './teams.js';
-import {Moment} from '../../lenses/boards/moment.js';
+import {Moment} from '../../lenses/shared/boards/moment.js';
 
 /** @import {Desk} from './desk.js' */
 /** @import {Message, View} from '../../types.js' */

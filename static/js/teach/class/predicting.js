@@ -13,7 +13,7 @@ import {Watched} from './watched.js';
 import {hasToldFate} from './story-press.js';
 import {shownSentence} from './turns.js';
 
-/** @import {Prediction} from '../../lenses/predictions/cluster.js' */
+/** @import {Prediction} from '../../lenses/shared/predictions/cluster.js' */
 /** The fields of the event `ask`. @typedef {Record<string, unknown>} Ask */
 
 /** The prediction that a retry does not count for. */

@@ -6,7 +6,7 @@ import {announce} from '../../core/announcer.js';
 import {BASE} from '../../core/base.js';
 import {pageScrolls} from '../../core/keys.js';
 import {bringStoryIntoView} from '../../figure/story/in-view.js';
-import {Moment} from '../../lenses/boards/moment.js';
+import {Moment} from '../../lenses/shared/boards/moment.js';
 import {closeDrops, markOverflow} from '../../pages/frame.js';
 import {focusOn, isWriting} from '../focus.js';
 import {checkRequiredOnSubmit} from '../required.js';

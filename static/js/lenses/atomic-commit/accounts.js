@@ -1,0 +1,106 @@
+/** Where the money of 2PC and 3PC is now, according to the logs of the two participants that hold A and B. */
+
+import {outcomeIn} from './transaction.js';
+
+/** @import {Fields} from '../../types.js' */
+/** @import {Money, Note} from '../shared/boards/types.js' */
+/** @import {Transaction} from './transaction.js' */
+/** @typedef {ReturnType<typeof accountAt>} Account */
+
+/** The opening total is this many coins. */
+const COINS = 10;
+/** How a coin looks that lies in no tray, in one, or in both. */
+const LOOKS_BY_TRAYS = /** @type {const} */ (['lost', 'held', 'extra']);
+/** A board with more rows has no room for the trays. */
+const MOST_ROWS_WITH_TRAYS = 7;
+
+/** The trays show the present, whichever transfer the lanes follow. @param {Transaction} tx @returns {Money|undefined} */
+export function moneyOf(tx) {
+  const {moment, participants} = tx;
+  const opening = moment.lens.described.options?.balance;
+  if (!participants.length || typeof opening !== 'number') return undefined;
+  const [a, b] = ['A', 'B'].map((name, i) => accountAt(tx, participants[i] ?? participants[0], name, opening));
+  const open = openTransfer(a, b);
+  const missing = 2 * opening - a.balance - b.balance - (open?.gap ?? 0);
+  const hasTrays = opening > 0 && moment.members.length <= MOST_ROWS_WITH_TRAYS;
+  return {
+    accounts: [a, b].map(({id, name, balance, isLocked}) => ({id, name, balance, isLocked})),
+    notes: notesOn(tx, missing, open),
+    hasTrays,
+    coins: hasTrays ? coinsOf(a, b, open, (2 * opening) / COINS) : undefined,
+  };
+}
+
+/** What a disc says of its accounts where there is no board: “A 4000”, or '' for a node without one.
+ * @param {import('../../types.js').Lens} lens @param {Fields} state @param {import('../../types.js').Here} here */
+export function balanceWords({described: {options}}, state, {view, id}) {
+  const members = Object.keys(view.nodes).filter(name => !view.nodes[name].client);
+  const participants = members.filter(name => name !== (options?.coordinator || members[0]));
+  const names = ['A', 'B'].filter((_, i) => id === (participants[i] ?? participants[0]));
+  return names.map(name => `${name} ${ledgerOf(state, name, options?.balance).balance}`).join(' · ');
+}
+
+/** A participant changes its account at the yes vote, but money moves only with the commit.
+ * @param {{log?: Fields[], checkpoint?: Fields}} state @param {string} name @param {number} opening */
+function ledgerOf({log = [], checkpoint}, name, opening) {
+  const outcome = (/** @type {string} */ txn) => outcomeIn(log.filter(r => r.txn === txn));
+  const updates = log.flatMap(({txn, updates = []}) =>
+    updates.filter((/** @type {Fields} */ it) => it.account === name).map((/** @type {Fields} */ it) => ({...it, txn})),
+  );
+  const doubt = updates.find(({txn}) => !outcome(txn));
+  const last = updates.findLast(({txn}) => outcome(txn) === 'commit');
+  /** @type {number} */ const balance = last?.after ?? checkpoint?.accounts[name] ?? opening;
+  return {balance, doubt, outcome};
+}
+
+/** A crashed participant takes its locks again when it restarts.
+ * @param {Transaction} tx @param {string} id @param {string} name @param {number} opening */
+function accountAt({moment}, id, name, opening) {
+  const ledger = ledgerOf(moment.state(id), name, opening);
+  const isCrashed = moment.view.nodes[id].status === 'crashed';
+  return {id, name, ...ledger, isLocked: Boolean(isCrashed ? ledger.doubt : moment.state(id).locks?.[name])};
+}
+
+/** The transfer that is in doubt. If the other account has committed it, it explains a `gap` in the total: a positive one
+ * if the payer has. @param {Account} a @param {Account} b */
+function openTransfer(a, b) {
+  const transfers = [a, b].flatMap(({doubt}, i) => {
+    if (!doubt || doubt.after === doubt.before) return [];
+    const [own, other] = i ? [b, a] : [a, b];
+    const change = doubt.after - doubt.before;
+    const [payer, payee] = change < 0 ? [own, other] : [other, own];
+    return [{payer, payee, amount: Math.abs(change), gap: other.outcome(doubt.txn) === 'commit' ? change : 0}];
+  });
+  return transfers.find(({gap}) => gap) ?? transfers.at(0);
+}
+
+/** @param {Transaction} tx @param {number} missing @param {ReturnType<typeof openTransfer>} open @returns {Note[]} */
+function notesOn({moment: {i18n}, isMixed}, missing, open) {
+  /** @type {Note[]} */ const notes = [];
+  if (missing) {
+    const text = i18n.t(`board.money.${missing > 0 ? 'lost' : 'extra'}`, {amount: Math.abs(missing)});
+    notes.push({text, tone: 'bad'});
+  } else if (isMixed) notes.push({text: i18n.t('board.commit.step.mixed'), tone: 'bad'});
+  if (open) {
+    const key = open.gap > 0 ? 'owed' : open.gap < 0 ? 'owes' : 'moving';
+    notes.push({text: i18n.t(`board.money.${key}`, {amount: open.amount, from: open.payer.name, to: open.payee.name})});
+  }
+  return notes;
+}
+
+/** A's coins are counted from the left, and B's from the right. Amounts that are no whole coins get none.
+ * @param {Account} a @param {Account} b @param {ReturnType<typeof openTransfer>} open @param {number} worth of a coin
+ * @returns {Money['coins']} */
+function coinsOf(a, b, open, worth) {
+  const [left, right, moving] = [a.balance, b.balance, open?.amount ?? 0].map(amount => amount / worth);
+  if (![left, right, moving].every(count => Number.isInteger(count) && count >= 0 && count <= COINS)) return undefined;
+  // Counted from the payer's edge, the coins in doubt are the last in its tray, or the first behind it once it has paid.
+  const kept = open?.payer === a ? left : right;
+  const first = open && open.gap > 0 ? kept : kept - moving;
+  const looks = Array.from({length: COINS}, (_, i) => {
+    const place = open?.payer === a ? i : COINS - 1 - i;
+    const trays = Number(i < left) + Number(i >= COINS - right);
+    return place >= first && place < first + moving ? 'open' : LOOKS_BY_TRAYS[trays];
+  });
+  return {looks, left, right};
+}

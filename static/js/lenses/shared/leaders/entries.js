@@ -1,0 +1,205 @@
+/**
+ * What becomes of a write's log entry in Raft, Multi-Paxos and ZAB. An entry is known by its place and by the term, ballot or
+ * epoch in which it was made. A client's retry is another entry, so its success says nothing about the first.
+ */
+
+import {epochOf, zxidText} from '../../zab/zxids.js';
+import {shortPath} from '../../zab/requests.js';
+import {compare} from '../ballot-order.js';
+import {isEqual, isSameRequest} from '../../stories/cues.js';
+import {commandText} from '../../values.js';
+import {say} from '../../conclusions/saying.js';
+import {withoutMajority} from '../conclusions/undecided.js';
+
+/** @import {Fields, Sentence} from '../../../types.js' */
+/** @import {Run} from '../../../figure/story/run.js' */
+/** @import {Scene} from '../scene.js' */
+/** `place` is an index, a slot or a zxid, and `era` a term, a ballot or an epoch. @typedef {{place: number, era: any, op: Fields}} Entry */
+/** A `lost` entry can no longer be committed. Once no log has it, it is `gone`. @typedef {'open'|'kept'|'lost'|'gone'} Fate */
+/**
+ * @typedef {object} Log
+ * @property {string} appends the rule by which a leader makes an entry
+ * @property {(s: Fields) => Entry[]} entriesOf
+ * @property {(a: Entry, b: Entry) => number} byAge
+ * @property {(s: Fields, entry: Entry) => 'open'|'kept'|'lost'|'compacted'} verdictOf what one server knows of an entry
+ * @property {(s: Fields, entry: Entry) => boolean} hasReplaced whether a server has another entry in this one's place
+ */
+
+/** A story ends with the fate of at most this many entries. */
+const MAX_ENTRIES = 2;
+/** Only the end of a long log can be at stake. */
+const TAIL_ENTRIES = 16;
+
+/** @param {Fields} s */
+const firstIndex = s => (s.snapshot?.lastIncludedIndex ?? 0) + 1;
+
+/** @type {Log} */
+export const RAFT_LOG = {
+  appends: 'accept-command',
+  entriesOf: s =>
+    s.log.map((/** @type {Fields} */ it, /** @type {number} */ i) => ({
+      place: firstIndex(s) + i,
+      era: it.term,
+      op: it.command,
+    })),
+  byAge: (a, b) => a.era - b.era || a.place - b.place,
+  verdictOf(s, {place, era}) {
+    if (place < firstIndex(s)) return 'compacted';
+    const term = s.log[Math.min(place, s.commitIndex) - firstIndex(s)]?.term;
+    if (place <= s.commitIndex) return term === era ? 'kept' : 'lost';
+    return term > era ? 'lost' : 'open'; // terms never decrease along a log
+  },
+  hasReplaced: (s, {place, era}) => place < firstIndex(s) || (s.log[place - firstIndex(s)]?.term ?? era) !== era,
+};
+
+/** @type {Log} */
+export const SLOTS = {
+  appends: 'assign-slot',
+  entriesOf: s =>
+    Object.entries(s.accepted)
+      .map(([slot, {ballot, value}]) => ({place: Number(slot), era: ballot, op: value}))
+      .filter(entry => SLOTS.verdictOf(s, entry) !== 'lost'),
+  byAge: (a, b) => compare(a.era, b.era) || a.place - b.place,
+  verdictOf(s, {place, op}) {
+    if (place > s.log.length) return 'open';
+    const chosen = s.log[place - 1];
+    return isSameRequest(chosen, op) && chosen.again === op.again ? 'kept' : 'lost';
+  },
+  hasReplaced: (s, {place}) => place <= s.log.length,
+};
+
+/** @type {Log} */
+export const ZAB_LOG = {
+  appends: 'propose',
+  entriesOf: s => s.log.map((/** @type {Fields} */ it) => ({place: it.zxid, era: epochOf(it.zxid), op: it.command})),
+  byAge: (a, b) => a.place - b.place,
+  verdictOf(s, {place, era}) {
+    if (place <= s.snapshot?.zxid) return 'compacted';
+    if (s.log.some((/** @type {Fields} */ it) => it.zxid === place)) return place <= s.committed ? 'kept' : 'open';
+    return s.phase === 'broadcast' && s.currentEpoch > era ? 'lost' : 'open';
+  },
+  hasReplaced: () => false, // a zxid contains its epoch, so no later leader uses it again
+};
+
+/** The distinct entries of clients' writes in these scenes, oldest first. @param {Log} log @param {...Scene} scenes */
+export function writesIn(log, ...scenes) {
+  const entries = scenes.flatMap(scene =>
+    scene.members.flatMap(id => log.entriesOf(scene.state(id)).slice(-TAIL_ENTRIES)),
+  );
+  const writes = entries.filter(({op}) => op?.op === 'put' || op?.body?.path).sort(log.byAge);
+  return writes.filter((entry, i) => !i || log.byAge(entry, writes[i - 1]));
+}
+
+/** @param {Log} log @param {Scene} scene @param {Entry} entry */
+export const holdersOf = (log, scene, entry) =>
+  scene.members.filter(id => log.entriesOf(scene.state(id)).some(it => !log.byAge(it, entry)));
+
+/** Undefined if only a snapshot could tell. @param {Log} log @param {Scene} scene @param {Entry} entry @returns {Fate|undefined} */
+export function fateOf(log, scene, entry) {
+  const verdicts = scene.members.map(id => log.verdictOf(scene.state(id), entry));
+  if (verdicts.includes('kept')) return 'kept';
+  if (verdicts.includes('lost')) return lossOf(log, scene, entry);
+  return verdicts.includes('compacted') ? undefined : 'open';
+}
+
+/** @param {Log} log @param {Scene} scene @param {Entry} entry */
+const lossOf = (log, scene, entry) => (holdersOf(log, scene, entry).length ? 'lost' : 'gone');
+
+/** As sentences call it. A new znode has its name, as on its tag. @param {Entry} entry */
+export function nameOf({op, place}) {
+  if (!op.body) return commandText(op);
+  return op.body.txn === 'create' ? shortPath(op.body.path) : `zxid ${zxidText(place)}`;
+}
+
+/** The fates of the entries that were at stake in a run. @param {Log} log @param {Run} run @returns {Sentence[]} */
+export function entryFates(log, run) {
+  const scenes = [...run.all(log.appends).map(({time}) => time), run.end].map(time => run.sceneAt(time));
+  const writes = writesIn(log, run.before, ...scenes);
+  const isRetry = (/** @type {Entry} */ entry) =>
+    writes.some(it => isSameRequest(it.op, entry.op) && log.byAge(it, entry) < 0);
+  const atStake = writes.filter(entry => !isRetry(entry));
+  const losses = atStake.flatMap(entry => lossSentence(log, run, entry, writes) ?? []);
+  if (losses.length) return losses.slice(-MAX_ENTRIES);
+  return atStake.flatMap(entry => survivalSentence(log, run, entry) ?? []).slice(-1);
+}
+
+/** The latest write, if a run has left it open for lack of a majority. @param {Log} log @param {Run} run */
+export function undecidedEntry(log, run) {
+  const scene = run.sceneAt(run.end);
+  const writes = writesIn(log, scene);
+  const entry = writes.at(-1);
+  if (!entry || [run.before, scene].some(at => fateOf(log, at, entry) !== 'open')) return null;
+  // Multi-Paxos proposes the same write again in later ballots.
+  const copies = writes.filter(it => it.place === entry.place && log === SLOTS && isEqual(it.op, entry.op));
+  const holders = [entry, ...copies].flatMap(it => holdersOf(log, scene, it));
+  return withoutMajority(run, {...entry, entry: nameOf(entry)}, [...new Set(holders)].sort());
+}
+
+/** The scenes just before a new leader takes over. @param {Run} run */
+const beforeWins = run => run.all('become-leader', 'established').map(({time}) => run.sceneAt(time - 1));
+
+/** In Multi-Paxos a retry can get the same slot, and only the rule that assigns it tells it from the original.
+ * @param {Log} log @param {Run} run @param {Entry} entry */
+export function finalFate(log, run, entry) {
+  const scene = run.sceneAt(run.end);
+  const fate = fateOf(log, scene, entry);
+  const isReassigned = run
+    .all(SLOTS.appends)
+    .some(
+      ({node, time, data}) => data.slot === entry.place && compare(run.sceneAt(time).state(node).ballot, entry.era) > 0,
+    );
+  return fate === 'kept' && isReassigned ? lossOf(log, scene, entry) : fate;
+}
+
+/** @param {Log} log @param {Run} run @param {Entry} entry @param {Entry[]} writes */
+function lossSentence(log, run, entry, writes) {
+  const fate = finalFate(log, run, entry);
+  const isLost = fate === 'lost' || fate === 'gone';
+  const was = fateOf(log, run.before, entry);
+  const isNews = was === 'open' || (was === 'lost' && fate === 'gone');
+  if (!isLost || !isNews) return null;
+  const scene = run.sceneAt(run.end);
+  const left = holdersOf(log, scene, entry).length;
+  const isDeleted = !left || [run.before, ...beforeWins(run)].some(at => holdersOf(log, at, entry).length > left);
+  const isOverwritten = isDeleted && scene.members.some(id => log.hasReplaced(scene.state(id), entry));
+  const isDiscarded = isDeleted && !isOverwritten;
+  const params = {...entry, entry: nameOf(entry), isOverwritten};
+  const retry = writes.find(it => it !== entry && isSameRequest(it.op, entry.op));
+  if (retry?.op.again && retry.place === entry.place) return say('entry.replaced', {...params, other: nameOf(retry)});
+  if (!retry || retry.op.again) return say(isDiscarded ? 'entry.discarded' : 'entry.lost', params);
+  const [original, again] = [entry, retry].map(it => appending(log, run, it));
+  const key = isDiscarded ? 'entry.discarded.resent' : 'entry.resent';
+  return say(key, {...params, sender: entry.op.client, original, retry: again});
+}
+
+/** When a leader appends an entry, and which; or undefined if that was before the run. @param {Log} log @param {Run} run @param {Entry} entry */
+function appending(log, run, entry) {
+  const has = (/** @type {string} */ node, /** @type {number} */ time) =>
+    holdersOf(log, run.sceneAt(time), entry).includes(node);
+  const found = run
+    .all(log.appends)
+    .find(({node, time}) => time > run.began && has(node, time) && !has(node, time - 1));
+  return found && {time: found.time, node: found.node};
+}
+
+/** Whether most running servers do not know the entry's fate.
+ * @param {Log} log @param {Scene} scene @param {Entry} entry */
+const isInDoubt = (log, scene, entry) =>
+  2 * scene.up.filter(id => log.verdictOf(scene.state(id), entry) === 'open').length > scene.up.length;
+
+/** An entry that is not lost is news after a change of leader, or if it is committed without an answer to its client.
+ * @param {Log} log @param {Run} run @param {Entry} entry */
+function survivalSentence(log, run, entry) {
+  const scene = run.sceneAt(run.end);
+  const params = {...entry, entry: nameOf(entry)};
+  const wasInDoubt = isInDoubt(log, run.before, entry);
+  const isInherited = beforeWins(run).some(
+    at => holdersOf(log, at, entry).length && (wasInDoubt || fateOf(log, at, entry) !== 'kept'),
+  );
+  const isAwaited = scene.waiting.some(({s}) => isSameRequest(s.pending, entry.op));
+  const fate = finalFate(log, run, entry);
+  const isUnreported = isAwaited && fateOf(log, run.before, entry) !== 'kept';
+  if (fate === 'kept' && (isInherited || isUnreported)) return say('entry.kept', params);
+  const nodes = holdersOf(log, scene, entry);
+  return fate === 'open' && isInherited && nodes.length ? say('entry.open', {...params, nodes}) : null;
+}
