@@ -36,10 +36,10 @@ def from_this_machine(connection: HTTPConnection) -> bool:
     if any(header in connection.headers for header in FORWARDED):
         return False
     host = host_in(connection.headers.get("host", ""))
-    return host in LOCAL_NAMES and _is_loopback(connection.client.host if connection.client else "")
+    return host in LOCAL_NAMES and is_loopback(connection.client.host if connection.client else "")
 
 
-def _is_loopback(address: str) -> bool:
+def is_loopback(address: str) -> bool:
     try:
         ip = ip_address(address)
     except ValueError:
@@ -63,12 +63,28 @@ def stranger(connection: HTTPConnection, settings: Settings) -> Refused | None:
     page is asking."""
     called = connection.headers.get("host", "")
     host = host_in(called)
-    known = (*settings.allowed_hosts, *LOCAL_NAMES) if settings.allowed_hosts else (host,)
-    if host is None or host not in known:
+    if host is None or not _answers_to(host, settings, connection):
         return Refused("bad-host", host=called[:80] if host is None else host[:80])
     if not origin_allowed(connection, settings.allowed_origins):
         return Refused("bad-origin", origin=connection.headers["origin"][:80])
     return None
+
+
+def _answers_to(host: str, settings: Settings, connection: HTTPConnection) -> bool:
+    """Return whether a request may call this server by that name.
+
+    A foreign page can point its own name at 127.0.0.1 (DNS rebinding), so a server that listens only there
+    refuses unknown names. A server that other computers reach cannot know what they call it.
+    """
+    public = (urlsplit(url).hostname for url in (settings.public_url, *settings.allowed_origins) if url)
+    if _is_local_name(host) or host in map(str.lower, settings.allowed_hosts) or host in public:
+        return True
+    arrived_at, *_ = connection.scope.get("server") or ("",)
+    return not settings.allowed_hosts and not (_is_local_name(settings.host) and is_loopback(arrived_at))
+
+
+def _is_local_name(host: str) -> bool:
+    return host.rpartition(".")[2] == "localhost" or is_loopback(host)
 
 
 def check_address(connection: HTTPConnection) -> None:

@@ -81,6 +81,20 @@ def test_wrong_tokens_are_slowed_down_and_who_drives_already_is_not_locked_out()
             assert member.ended()[0]["code"] == "too-many-tokens"
 
 
+def test_a_server_on_loopback_answers_only_to_this_machines_names():
+    def statuses(served, *hosts):
+        return {served.http.get("/healthz", headers={"Host": it}).status_code for it in hosts}
+
+    with serving(live=False) as served:
+        assert statuses(served, "localhost:1", "a.localhost", "127.0.0.2", "[::1]:8000") == {200}
+        assert statuses(served, "school.example", "localhost.example", "127.0.0.1.example") == {421}
+        refusal = served.http.post("/api/classes", json={"fresh": True}, headers={"Host": "school.example"})
+        assert "QUORUMSCOPE_ALLOWED_HOSTS" in refusal.json()["message"]
+    with serving(live=False, public_url="https://School.example") as served:
+        assert statuses(served, "school.example") == {200}
+        assert statuses(served, "other.example") == {421}
+
+
 def test_a_name_that_is_not_ours_is_not_answered() -> None:
     with serving(allowed_hosts="quorum.example") as served:
 

@@ -189,9 +189,12 @@ def test_who_comes_through_a_proxy_needs_the_link(served: Served, headers: dict[
         assert member.hear("welcome")["you"]["role"] == "driver"
 
 
-def test_a_foreign_name_that_leads_here_does_not_drive(served: Served) -> None:
+def test_a_foreign_name_that_leads_here_does_not_drive() -> None:
     """A page elsewhere may point a name of its own at 127.0.0.1: Host gives it away."""
-    with _by_hand(served, "live", "Host: evil.example", "Origin: http://evil.example") as raw:
+    with (
+        serving(allowed_hosts="evil.example") as served,
+        _by_hand(served, "live", "Host: evil.example", "Origin: http://evil.example") as raw,
+    ):
         welcome = json.loads(next(_texts(raw)))
     assert welcome["you"]["role"] == "viewer"
 

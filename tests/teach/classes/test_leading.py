@@ -53,7 +53,7 @@ def test_the_lead_lets_phones_in_from_the_servers_own_computer(monkeypatch: pyte
         with pytest.raises(httpx.ConnectError):
             httpx.get(f"{there}/healthz", timeout=PATIENCE)
         assert Browser(served).post(f"classes/{held.id}/network", 403)["code"] == "class-lead"
-        strange = {"Host": "quorumscope.example"}
+        strange = {"X-Forwarded-For": "192.0.2.7"}
         refused = held.lead.http.post(f"/api/classes/{held.id}/network", json={}, headers=strange)
         assert refused.json()["code"] == "network-elsewhere"
         for _ in range(2):  # it is open already the second time
