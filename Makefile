@@ -49,6 +49,9 @@ $(VENV)/.stamp-dev: requirements-dev.lock $(VENV)/.stamp-run
 	@$(PIP) $(LOCKED) requirements-dev.lock
 	@touch $@
 
+# A checkout has its own database. The installed program has one in the user's data folder.
+run class: export QUORUMSCOPE_DATABASE ?= .quorumscope/quorumscope.db
+
 run: setup
 	@exec $(BIN)/quorumscope serve
 

@@ -26,6 +26,15 @@ EVERYWHERE = ("0.0.0.0", "::")
 """Where one listens to other computers, too, and cannot know what they call this one."""
 ORIGIN = re.compile(r"https?://(\*\.)?[\w.-]+(:\d+)?")
 REPORT_DESTINATION = r"mailto:[^\s@?#]+@[\w.-]+(\?[^\s#]*)?|https?://[\w.-]+(:\d{1,5})?([/?][^\s#]*)?"
+LOCAL_DATABASE = ".quorumscope/quorumscope.db"
+
+
+def default_database() -> str:
+    """Return the database in the starting folder if there is one, and otherwise the user's."""
+    from platformdirs import user_data_path  # a browser's Python does not have it
+
+    local = Path(LOCAL_DATABASE)
+    return str(local if local.exists() else user_data_path("quorumscope", appauthor=False) / local.name)
 
 
 class Settings(BaseSettings):
@@ -51,7 +60,8 @@ class Settings(BaseSettings):
     allowed_hosts: Annotated[list[str], NoDecode] = Field(
         default_factory=list,
         description="Names, separated by commas, that requests can have in Host, besides those of this "
-        "machine. If it is empty, every name is accepted.",
+        "machine, of the public URL and of the allowed origins. If it is empty, a server that other "
+        "computers can reach accepts every name.",
     )
     embedded_by: Annotated[list[str], NoDecode] = Field(
         default_factory=lambda: ["*"],
@@ -102,11 +112,12 @@ class Settings(BaseSettings):
     )
 
     database: str = Field(
-        default=".quorumscope/quorumscope.db",
+        default_factory=default_database,
         min_length=1,
-        description="File in which rooms are stored; the server creates it. `:memory:` stores nothing "
-        "beyond the end of the server, and `postgresql://USER:PASSWORD@HOST/NAME` uses "
-        "PostgreSQL.",
+        description="File in which everything is stored; the server creates it. Without this setting, it is "
+        "`.quorumscope/quorumscope.db` if the starting folder has that, and otherwise in the user's data "
+        "folder. `:memory:` stores nothing beyond the end of the server, and "
+        "`postgresql://USER:PASSWORD@HOST/NAME` uses PostgreSQL.",
     )
     address: str = Field(
         default="",

@@ -19,7 +19,7 @@ from pydantic import SecretStr
 from pydantic.fields import FieldInfo
 
 from app.server.application import create_app
-from app.settings import PREFIX, Settings
+from app.settings import PREFIX, Settings, default_database
 from app.sim.describe import choices, options_as_written
 from app.teach.classes.events import Place, Said
 from app.texts import given_catalogue
@@ -169,6 +169,8 @@ def settings() -> str:
 
 
 def usual(field: FieldInfo) -> str:
+    if field.default_factory is default_database:
+        return "[a file](storage.md#where-the-database-is)"
     value = field.get_default(call_default_factory=True)
     if isinstance(value, SecretStr):
         return "a random one"

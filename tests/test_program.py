@@ -10,16 +10,18 @@ import socket
 import subprocess
 import sys
 from collections.abc import Iterator, Mapping
-from contextlib import ExitStack, contextmanager
+from contextlib import ExitStack, closing, contextmanager
 from functools import partial
 from pathlib import Path
 from urllib.request import urlopen
 
 import pytest
+from platformdirs import user_data_path
 
 from app.__main__ import COMMANDS, main
 from app.server import local_network
 from app.settings import Settings
+from app.storage.file import connect
 from app.terminal import suit_terminal
 from tests.serving import PATIENCE, Member, read_answer, serving, wait_until
 from tests.sweeping import sampled
@@ -112,11 +114,13 @@ def test_links_begin_with_the_address_that_people_know() -> None:
     with program(environment=os.environ | everywhere) as running:
         assert running.stdout is not None
         assert "name it with QUORUMSCOPE_PUBLIC_URL" in [*printed(running), running.stdout.readline()][2]
+        assert "Nothing is stored" in running.stdout.readline()
         assert "connect to 127.0.0.1:" in running.stdout.readline()
     known = {"QUORUMSCOPE_PUBLIC_URL": "https://quorum.example.org/"}
     with program(environment=os.environ | everywhere | known) as running:
         assert running.stdout is not None
         assert "https://quorum.example.org/live#driver=" in printed(running)[1]
+        running.stdout.readline()
         assert "connect to quorum.example.org:" in running.stdout.readline()
 
 
@@ -252,21 +256,47 @@ def test_a_named_file_that_cannot_be_used_is_one_sentence(
     assert said.out == ""
     unusable, damaged = said.err.splitlines()
     assert unusable.startswith(
-        f"Rooms cannot be kept in {tmp_path}/notes/q.db: file exists. Name another file"
+        f"Nothing can be stored in {tmp_path}/notes/q.db: file exists. Name another file"
     )
     assert damaged.startswith(".quorumscope/quorumscope.db is damaged, or no database at all")
 
 
+def test_a_second_server_on_the_default_database_refuses_to_start(tmp_path, monkeypatch, capsys):
+    monkeypatch.delenv("QUORUMSCOPE_DATABASE")
+    monkeypatch.chdir(tmp_path)
+    with closing(connect(".quorumscope/quorumscope.db")):
+        assert main(["serve", "--port", "0"]) == 1
+    said = capsys.readouterr()
+    assert said.out == ""
+    assert said.err.startswith(
+        "Nothing can be stored in .quorumscope/quorumscope.db: another server uses it."
+    )
+    assert "QUORUMSCOPE_DATABASE" in said.err
+
+
+def test_the_default_database_is_the_users_unless_the_folder_has_one(tmp_path, monkeypatch):
+    monkeypatch.delenv("QUORUMSCOPE_DATABASE")
+    found = {}
+    for name in ("first", "second", "old"):
+        (tmp_path / name / ".quorumscope").mkdir(parents=True)  # `logs --follow` makes this folder, too
+        monkeypatch.chdir(tmp_path / name)
+        if name == "old":
+            Path(".quorumscope/quorumscope.db").touch()
+        found[name] = Path(Settings().database).absolute()
+    assert found["first"] == found["second"] == user_data_path("quorumscope", False) / "quorumscope.db"
+    assert found["old"] == tmp_path / "old/.quorumscope/quorumscope.db"
+
+
 @pytest.mark.ci
-def test_where_nothing_can_be_kept_and_nobody_asked_for_it_it_runs_without(tmp_path: Path) -> None:
-    (tmp_path / ".quorumscope").write_text("")
+@pytest.mark.skipif(sys.platform != "linux", reason="only there does a variable move the data folder")
+def test_the_start_names_the_database(tmp_path):
     environment = {k: v for k, v in os.environ.items() if k != "QUORUMSCOPE_DATABASE"}
-    with program(cwd=tmp_path, environment=environment) as running:
-        assert printed(running)[0].startswith("Quorumscope is at http://")
-        running.send_signal(signal.SIGTERM)
-        running.wait(PATIENCE)
-        assert running.stderr is not None
-        assert running.stderr.read().endswith(":memory: to keep nothing. This server keeps nothing.\n")
+    with program(
+        cwd=tmp_path, environment=environment | {"XDG_DATA_HOME": str(tmp_path / "data")}
+    ) as running:
+        file = tmp_path / "data/quorumscope/quorumscope.db"
+        assert [*printed(running), running.stdout.readline()][2] == f"Data is stored in {file}\n"
+        assert file.exists()
 
 
 def test_whoever_reads_the_first_lines_only_gets_no_traceback() -> None:

@@ -106,7 +106,7 @@ def _serve(settings: Settings, given: argparse.Namespace) -> int:
         return complain("Several workers need a PostgreSQL database: see docs/deployment.md.", 2)
     follows_network = False
     try:
-        settings = _keeping(settings)
+        settings = _with_stored_token(settings)
         if given.worker is not None:
             return _work(settings, *given.worker)
         if given.network is None:
@@ -133,6 +133,7 @@ def _print_addresses(settings: Settings, sock: socket, is_for_class: bool) -> No
     network's plain HTTP address, a page could not keep the screen awake either."""
     from app.server.uvicorn_server import address_of
     from app.settings import EVERYWHERE
+    from app.storage.opening import where_stored
 
     host = sock.getsockname()[0]
     address = public = settings.public_url or address_of(sock) + settings.prefix
@@ -146,6 +147,7 @@ def _print_addresses(settings: Settings, sock: socket, is_for_class: bool) -> No
         print(f"Students join at {settings.start_of_links}/join")
     if settings.host in EVERYWHERE and not settings.public_url:
         print("Other computers know this one by another address: name it with QUORUMSCOPE_PUBLIC_URL.")
+    print(where_stored(settings.database))
     sys.stdout.flush()
 
 
@@ -189,22 +191,14 @@ def _allow_connections(settings: Settings) -> None:
         )
 
 
-def _keeping(settings: Settings) -> Settings:
-    """Return the settings with a database that can be used, and with the live room's token from it unless one
-    is set. Raises CannotKeep if the file was named by the user, or if it holds data that could be harmed; a
-    default file that cannot be used is replaced by one in memory."""
+def _with_stored_token(settings: Settings) -> Settings:
+    """Return the settings with the live room's token from the database, unless one is set. Raises CannotKeep
+    if the database cannot be used."""
     from pydantic import SecretStr
 
-    from app.storage.file import MEMORY, CannotKeep
     from app.storage.opening import secret
 
-    try:
-        token = secret(settings.database, "live-token")
-    except CannotKeep as error:
-        if "database" in settings.model_fields_set or not error.passing:
-            raise
-        complain(f"{error} This server keeps nothing.", 0)
-        return settings.model_copy(update={"database": MEMORY})
+    token = secret(settings.database, "live-token")
     if "live_token" in settings.model_fields_set:
         return settings
     return settings.model_copy(update={"live_token": SecretStr(token)})

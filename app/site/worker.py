@@ -90,6 +90,7 @@ def make() -> FastAPI:
 
 
 settings = SiteSettings(
+    database=":memory:",
     live=False,
     zookeeper=False,
     max_lessons=0,

@@ -14,15 +14,11 @@ OURS = 0x51534350
 """SQLite's `application_id` of our files: QSCP."""
 MIGRATIONS = Path(__file__).parent / "migrations"
 ELSEWHERE = "Name another file with QUORUMSCOPE_DATABASE, or :memory: to keep nothing."
+IN_USE = "Use that server, stop it, or name another file with QUORUMSCOPE_DATABASE."
 
 
 class CannotKeep(Exception):
-    """One sentence that says why the file cannot be used. With `passing`, it holds no data of ours that could
-    come to harm: a server that was not told to use this very file may go on without."""
-
-    def __init__(self, sentence: str, passing: bool) -> None:
-        super().__init__(sentence)
-        self.passing = passing
+    """One sentence that says why the file cannot be used."""
 
 
 def connect(path: str, image: bytes = b"") -> sqlite3.Connection:
@@ -31,8 +27,7 @@ def connect(path: str, image: bytes = b"") -> sqlite3.Connection:
     if "://" in path:
         raise CannotKeep(
             f"There is no way to keep rooms in {path.partition('://')[0]}://…: name a file, or "
-            "postgresql://USER:PASSWORD@HOST/NAME.",
-            passing=False,
+            "postgresql://USER:PASSWORD@HOST/NAME."
         )
     try:
         if path != MEMORY:
@@ -89,22 +84,20 @@ def _check(db: sqlite3.Connection, path: str) -> None:
         raise _damaged_file(path)
     tables = db.execute("SELECT count(*) FROM sqlite_schema").fetchone()[0]
     if tables and db.execute("PRAGMA application_id").fetchone()[0] != OURS:
-        raise CannotKeep(f"{path} is the database of another program. {ELSEWHERE}", passing=False)
+        raise CannotKeep(f"{path} is the database of another program. {ELSEWHERE}")
     found, known = version(db), len(migrations())
     if found > known:
         raise CannotKeep(
             f"{path} was written by a newer Quorumscope (its tables are of version {found}, this one knows "
             f"{known}): nothing in it was touched. Run that version, or name another file with "
-            "QUORUMSCOPE_DATABASE.",
-            passing=False,
+            "QUORUMSCOPE_DATABASE."
         )
 
 
 def _damaged_file(path: str) -> CannotKeep:
     return CannotKeep(
         f"{path} is damaged, or no database at all: nothing in it was touched. Put a copy in its place, move "
-        "it away to begin with an empty one, or name another file with QUORUMSCOPE_DATABASE.",
-        passing=False,
+        "it away to begin with an empty one, or name another file with QUORUMSCOPE_DATABASE."
     )
 
 
@@ -112,7 +105,8 @@ def _cannot_keep_in_file(path: str, error: OSError | sqlite3.Error) -> CannotKee
     name = getattr(error, "sqlite_errorname", "") or ""
     if name.startswith(("SQLITE_CORRUPT", "SQLITE_NOTADB")):
         return _damaged_file(path)
-    return CannotKeep(f"Rooms cannot be kept in {path}: {reason(error)}. {ELSEWHERE}", passing=True)
+    way_out = IN_USE if name.startswith("SQLITE_BUSY") else ELSEWHERE
+    return CannotKeep(f"Nothing can be stored in {path}: {reason(error)}. {way_out}")
 
 
 def reason(error: Exception) -> str:

@@ -144,13 +144,13 @@ async def move(source: str, target: str) -> dict[str, int]:
 
 
 def _cannot_copy(why: str) -> CannotKeep:
-    return CannotKeep(f"Nothing was copied, for {why}", passing=False)
+    return CannotKeep(f"Nothing was copied, for {why}")
 
 
 def check_source(source: str) -> None:
     """Raise CannotKeep if the source is a file that is not there, because opening it would make it."""
     if not remote.is_remote(source) and not Path(source).is_file():
-        raise CannotKeep(f"There is no file {source}.", passing=False)
+        raise CannotKeep(f"There is no file {source}.")
 
 
 def columns_of_tables() -> dict[str, list[str]]:

@@ -100,7 +100,7 @@ async def connect(url: str, most: int = 8) -> asyncpg.Pool[Any]:
     try:
         import asyncpg
     except ImportError:
-        raise CannotKeep(f"PostgreSQL needs its driver: {command_to_add('asyncpg')}", passing=False) from None
+        raise CannotKeep(f"PostgreSQL needs its driver: {command_to_add('asyncpg')}") from None
     pool = None
     try:
         if await changes_between_transactions(url, **settings(url)):
@@ -128,7 +128,7 @@ def _cannot_keep_at_url(url: str, error: Exception) -> CannotKeep:
 
 
 def _cannot_keep(why: str) -> CannotKeep:
-    return CannotKeep(f"{why} Name another database with QUORUMSCOPE_DATABASE.", passing=False)
+    return CannotKeep(f"{why} Name another database with QUORUMSCOPE_DATABASE.")
 
 
 async def _bring_up_to_date(db: Any, url: str) -> None:

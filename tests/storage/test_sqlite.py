@@ -228,7 +228,6 @@ def test_a_damaged_file_is_refused_and_not_touched(tmp_path: Path, content: byte
     path.write_bytes(content)
     error = refused(path)
     assert "is damaged, or no database at all: nothing in it was touched" in str(error)
-    assert not error.passing
     assert path.read_bytes() == content
 
 
@@ -269,7 +268,6 @@ def test_a_file_that_is_not_ours_is_not_touched(done: str, why: str, tmp_path: P
     before = path.read_bytes()
     error = refused(path)
     assert why in str(error)
-    assert not error.passing
     assert path.read_bytes() == before
 
 
@@ -282,7 +280,6 @@ def test_a_place_that_cannot_be_written_to(tmp_path: Path) -> None:
     ):
         error = refused(path)
         assert why in str(error)
-        assert error.passing
 
 
 def test_a_second_server_is_told_of_the_first(tmp_path: Path) -> None:
@@ -292,7 +289,6 @@ def test_a_second_server_is_told_of_the_first(tmp_path: Path) -> None:
     finally:
         first.close()
     assert "another server uses it" in str(error)
-    assert error.passing
     connect(str(tmp_path / "q.db")).close()
 
 
