@@ -5,10 +5,11 @@ from __future__ import annotations
 import argparse
 import json
 import sys
+from math import ceil, log10
 from typing import Any
 
 from app.quorum.estimates import Estimates
-from app.quorum.formulas import available, check, overlap, probability_of_missing
+from app.quorum.formulas import available, check, overlap, probability_of_missing, unavailable
 from app.quorum.published import FITS, PUBLISHED, Fit, N
 from app.quorum.wars import Trials
 from app.sim.errors import Refused
@@ -88,6 +89,7 @@ def figures(args: argparse.Namespace) -> dict[str, Any]:
         "n": n, "w": w, "r": r, "p": args.p, "k": args.k, "trials": trials,
         "overlap": overlap(n, w, r),
         "availability": {"reads": available(n, r, args.p), "writes": available(n, w, args.p)},
+        "unavailability": {"reads": unavailable(n, r, args.p), "writes": unavailable(n, w, args.p)},
         "may_fail": {"reads": n - r, "writes": n - w, "data": w - 1},
         "missed": probability_of_missing(n, w, r, args.k),
         "latency": {"percentiles": PERCENTS, "reads": reads, "writes": writes},
@@ -113,20 +115,39 @@ def verdict_lines(f: dict[str, Any]) -> list[str]:
         else "a read can miss every replica that has the newest write"
     )
     times = [
-        f"{name:<6} {'  '.join(f'{p:g} %: {ms:.2f} ms' for p, ms in zip(PERCENTS, values, strict=True))}"
+        f"{name:<6} "
+        + "  ".join(f"{p:g} %: {_milliseconds(ms)} ms" for p, ms in zip(PERCENTS, values, strict=True))
         for name, values in (("reads", f["latency"]["reads"]), ("writes", f["latency"]["writes"]))
     ]
+    is_in_doubt = over <= 0 and f["stale"] in (0, 1)
+    stale = f"in {'every' if f['stale'] else 'no'} trial" if is_in_doubt else _percent(f["stale"], digits=4)
     kind = "conditional trials" if f["conditional"] else "trials"
     return [
         f"N = {n}, W = {w}, R = {r}: R + W = {r + w} {'>' if over > 0 else '<='} {n}: {verdict}",
         f"available, each node down with probability {f['p']:g}: "
-        f"reads {100 * f['availability']['reads']:.6g} %, writes {100 * f['availability']['writes']:.6g} %",
+        f"reads {_percent(f['availability']['reads'])}, writes {_percent(f['availability']['writes'])}",
         "may fail without losing: " + ", ".join(f"{what} {count}" for what, count in f["may_fail"].items()),
-        f"misses the last {f['k']} writes when nothing spreads: {100 * f['missed']:.6g} %",
+        f"misses the last {f['k']} writes when nothing spreads: {_percent(f['missed'])}",
         *times,
-        f"stale right after the write: {100 * f['stale']:.4g} %; "
-        f"99.9 % fresh within {f['fresh_within']:.2f} ms ({f['trials']:,} {kind})",
+        f"stale right after the write: {stale}; "
+        f"99.9 % fresh within {_milliseconds(f['fresh_within'])} ms ({f['trials']:,} {kind})",
     ]
+
+
+def _percent(probability: float, digits: int = 6) -> str:
+    """Return a percentage with so many digits, or more near 100 %. Only a certainty is 0 % or 100 %."""
+    if probability in (0, 1):
+        return f"{100 * probability:g} %"
+    if probability < 1e-300:
+        return "< 1e-298 %"
+    if probability > 1 - 1e-10:
+        return "> 99.99999999 %"
+    return f"{100 * probability:.{max(digits, 1 + ceil(-log10(1 - probability)))}g} %"
+
+
+def _milliseconds(ms: float) -> str:
+    """Return a time with two decimals, or with more if those would make it 0."""
+    return f"{ms:.2g}" if 0 < ms < 0.01 else f"{ms:.2f}"
 
 
 def table(trials: int | None, seed: int) -> list[str]:

@@ -2,7 +2,8 @@
 
 from __future__ import annotations
 
-from math import comb
+from fractions import Fraction
+from math import comb, nextafter
 
 from app.sim.errors import Refused
 
@@ -26,10 +27,29 @@ def overlap(n: int, w: int, r: int) -> int:
 def available(n: int, level: int, p: float) -> float:
     """Return the probability that at least `level` of `n` nodes are up, each of which is down with
     probability `p`."""
-    return sum(comb(n, i) * (1 - p) ** i * p ** (n - i) for i in range(level, n + 1))
+    return _as_float(_exactly_available(n, level, p))
+
+
+def unavailable(n: int, level: int, p: float) -> float:
+    """Return the probability that fewer are up. `1 - available(…)` would lose the digits of a small one."""
+    return _as_float(1 - _exactly_available(n, level, p))
+
+
+def _exactly_available(n: int, level: int, p: float) -> Fraction:
+    down, whole = p.as_integer_ratio()
+    ways = sum(comb(n, i) * (whole - down) ** i * down ** (n - i) for i in range(level, n + 1))
+    return Fraction(ways, whole**n)
+
+
+def _as_float(probability: Fraction) -> float:
+    """Round a probability so that only a certainty becomes 0 or 1."""
+    if probability in (0, 1):
+        return float(probability)
+    return min(max(float(probability), nextafter(0, 1)), nextafter(1, 0))
 
 
 def probability_of_missing(n: int, w: int, r: int, k: int = 1) -> float:
     """Return the probability that a read of R random replicas sees none of the last `k` writes, when each is
-    on W random replicas and spreads no further (PBS, section 3.1)."""
-    return float((comb(n - w, r) / comb(n, r)) ** k)
+    on W random replicas and spreads no further (PBS, section 3.1). It is 0 only if quorums overlap."""
+    once = comb(n - w, r) / comb(n, r)
+    return max(once**k, nextafter(0, 1)) if once else 0.0

@@ -44,7 +44,7 @@ def test_each_link_opens_and_times_with_which_no_leader_lasts_are_said(
     page = calculator(open_page, "/outage#%")
     expect(page.locator(".o-answer")).to_contain_text("for 1.")
     page.get_by_role("slider", name="Slow disks").press("End")
-    expect(page.locator(".o-answer")).to_contain_text("never produce a stable leader")
+    expect(page.locator(".o-answer")).to_contain_text("produce no stable leader")
     expect(page.locator("#o-curve")).to_be_hidden()
     expect(page.locator("#o-tiles")).to_be_empty()
     page.evaluate("location.hash = 'consul'")  # as if another link was pasted into the address

@@ -9,7 +9,7 @@ import pytest
 from playwright.sync_api import Page, expect
 
 from tests.browser.conftest import PHONE, PROJECTOR, WIDE, OpenPage, Room
-from tests.browser.pages import barriers, check_looks
+from tests.browser.pages import QUIET, barriers, check_looks
 from tests.browser.sizes import LAPTOP
 from tests.serving import Served
 
@@ -54,6 +54,25 @@ def test_the_words_and_the_picture_follow_the_settings(open_page: OpenPage) -> N
     expect(page.locator("#q-classics")).to_contain_text("a single crashed replica blocks all writes")
     page.get_by_role("button", name="Try ZooKeeper").click()
     page.wait_for_url("**/quorum?n=5&w=3&r=1")
+
+
+def test_a_rare_outage_is_not_called_impossible(open_page: OpenPage) -> None:
+    page = calculator(open_page, "?n=9&w=1&r=1&p=0.001")
+    assert figure(page, "available-reads") == "> 99.99999999 %"
+    expect(page.locator("#q-tiles")).to_contain_text("less than a millisecond")
+
+
+def test_a_rooms_setting_goes_to_the_calculator_and_back(open_page: OpenPage, served: Served) -> None:
+    page = open_page(Room(served, services=["quorum", "raft"], nodes=5).driver, script=QUIET)
+    for name, shown in (("Lower W", "W=1"), ("Raise N", "N=4"), ("Raise R", "R=3")):
+        page.get_by_role("button", name=name).click()
+        expect(page.locator(".pg-steppers")).to_contain_text(shown)
+    page.locator(".to-calculator").click()
+    expect(page.locator("#q-first .pg-stepper b")).to_have_text(["N=4", "W=1", "R=3"])
+    page.locator("#q-first").get_by_role("button", name="Raise N").click()
+    page.locator(".top-tabs:visible").get_by_role("link", name="NWR").click()
+    page.wait_for_url("**/rooms/**")
+    expect(page.locator(".playground .pg-stepper b")).to_have_text(["N=5", "W=1", "R=3"])
 
 
 @pytest.mark.parametrize("size", [LAPTOP, PHONE], ids=["laptop", "phone"])

@@ -11,12 +11,12 @@ import {
   amdahl,
   anyLost,
   availability,
+  chainDown,
   copiesLost,
   fastest,
   gunther,
-  availabilityInRow,
   nines,
-  sideBySide,
+  odds,
   stripeLost,
 } from '../../static/js/learn/foundations/measures.js';
 import {operations, tally} from '../../static/js/learn/foundations/tally.js';
@@ -127,15 +127,23 @@ test('scalability by Amdahl and by Gunther', () => {
 
 test('availability in a row and side by side', () => {
   near(
-    availabilityInRow(0.9, 3),
+    1 - chainDown(0.1, 1, 3),
     chance(3, 0.1, down => down === 0),
   );
   near(
-    sideBySide(0.9, 3),
+    1 - chainDown(0.1, 3, 1),
     chance(3, 0.1, down => down < 3),
   );
   near(availability(99, 1), 0.99);
-  near(nines(0.999), 3);
+  near(nines(0.001), 3);
+});
+
+test('what is very likely or very rare is not rounded to a certainty', () => {
+  near(chainDown(1e-6, 4, 30) * 1e24, 30);
+  assert.deepEqual(
+    [anyLost(20, 0.5), anyLost(1000, 0.5), 1].map(p => odds(p).text),
+    ['99.999905 %', '> 99.99999999 %', '100 %'],
+  );
 });
 
 test('throughput, latency and concurrency are those of the run', () => {

@@ -6,8 +6,14 @@ import test from 'node:test';
 import {quorum as conclusions} from '../../static/js/lenses/quorum/conclusions.js';
 import {preference} from '../../static/js/lenses/quorum.js';
 import {FITS, quantileIn, readDistribution} from '../../static/js/room/quorum/distributions.js';
-import {available, probabilityOfMissing, overlap} from '../../static/js/room/quorum/formulas.js';
-import {outage} from '../../static/js/room/quorum/numbers.js';
+import {
+  available,
+  minutesAYear,
+  probabilityOfMissing,
+  overlap,
+  unavailable,
+} from '../../static/js/room/quorum/formulas.js';
+import {bareMilliseconds, outage, percent, percentOfTrials, time} from '../../static/js/room/quorum/numbers.js';
 import {judged} from '../../static/js/room/quorum/tolerance.js';
 import {BLOCK, outcomes, summary, Wars} from '../../static/js/room/quorum/wars.js';
 import {near, subsets} from './near.js';
@@ -77,6 +83,35 @@ test("the ring is the store's", () => {
 test('an outage that no clock would show is not said to last no time', () => {
   const inWords = [1, 0.01, 1e-9].map(minutes => Object.values(outage(minutes)).join(' '));
   assert.deepEqual(inWords, ['minutes 1.0', 'seconds 0.600', 'hardly ']);
+});
+
+test('only a certainty is 0 %, 100 % or never', () => {
+  for (const p of [0, 1e-300, 1e-40, 1e-9, 0.0001, 0.001, 0.5, 0.999, 1 - 1e-15, 1])
+    for (let n = 1; n <= 9; n++)
+      for (let level = 1; level <= n; level++) {
+        const down = unavailable(n, level, p);
+        const words = percent(available(n, level, p), down);
+        const said = [words === '100 %', outage(minutesAYear(down)).unit === 'never', words === '0 %'];
+        assert.deepEqual(said, [p === 0, p === 0, p === 1], `${level} of ${n} at ${p}: ${words}`);
+        assert.match(words, /^([<>] )?[\d.]+ %$/);
+        near(available(n, level, p) + down, 1);
+        if (n >= 4) assert.equal(percent(probabilityOfMissing(n, level, 4, 10)) === '0 %', level + 4 > n);
+      }
+});
+
+test('small figures keep the digits that matter, or are bounds', () => {
+  assert.deepEqual(
+    [0.5, 0.1, 0.999702, 1e-9, 1e-21].map(p => percent(p)),
+    ['50 %', '10 %', '99.97 %', '0.0000001 %', '< 0.00000001 %'],
+  );
+  assert.deepEqual(
+    [0, 1e-5, 1].map(share => percentOfTrials(share, 100_000)),
+    ['< 0.003 %', '0.001 %', '> 99.997 %'],
+  );
+  assert.deepEqual(
+    [time(0), time(0.00123), bareMilliseconds(0), bareMilliseconds(0.004)],
+    ['0 ms', '0.0012 ms', '0.00', '0.004'],
+  );
 });
 
 test('a stale read is called stale, even if its value is from a write that failed', () => {

@@ -192,6 +192,32 @@ def test_the_program_says_it(capsys: pytest.CaptureFixture[str]) -> None:
 
 
 @pytest.mark.parametrize(
+    ("words", "expected"),
+    [
+        ("--n 9 --w 1 --r 7 --p 0.001", "reads 99.9999916 %, writes > 99.99999999 %"),
+        ("--p 0", "reads 100 %, writes 100 %"),
+        ("--n 99 --w 99 --r 99 --p 0.9999999", "reads < 1e-298 %"),
+        ("--w 1 --r 1 --k 100000", "spreads: < 1e-298 %"),
+        ("--w 1 --r 1 --write 0.001ms --rest 0.002ms", "after the write: in no trial"),
+        ("--write 0.001ms --rest 0.002ms", "writes 50 %: 0.003 ms"),
+        ("--w 2 --r 2", "after the write: 0 %"),
+    ],
+)
+def test_the_program_rounds_nothing_to_a_certainty(
+    capsys: pytest.CaptureFixture[str], words: str, expected: str
+) -> None:
+    assert main(["quorum", "--trials", "10", *words.split()]) == 0
+    assert expected in capsys.readouterr().out
+
+
+def test_its_json_has_the_digits_of_a_rare_outage(capsys: pytest.CaptureFixture[str]) -> None:
+    assert main(["quorum", "--n", "9", "--w", "1", "--p", "0.001", "--trials", "10", "--json"]) == 0
+    found = json.loads(capsys.readouterr().out)
+    assert found["availability"]["writes"] < 1
+    assert found["unavailability"]["writes"] == pytest.approx(1e-27, rel=1e-9, abs=0)
+
+
+@pytest.mark.parametrize(
     ("words", "sentence"),
     [
         (["--w", "4"], "W cannot be “4”. It must be a whole number from 1 to N = 3."),

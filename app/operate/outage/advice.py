@@ -3,6 +3,7 @@ then, and how long a healthy leader may be silent before the others replace it."
 
 from __future__ import annotations
 
+from math import ceil
 from typing import Any
 
 import msgspec
@@ -68,7 +69,7 @@ def try_choice(choice: Choice) -> Choice:
     found = crash_leaders(setup, SEEDS)
     over = sorted(outage.answered for outage in found.outages if outage.answered is not None)
     hours = found.observed / 3.6e9
-    lost = round(found.lost / hours) if hours else 0
+    lost = ceil(found.lost / hours) if hours else 0
     if 2 * len(over) < len(found.outages) + found.leaderless:
         return msgspec.structs.replace(choice, lost=lost)
     return msgspec.structs.replace(

@@ -283,8 +283,8 @@ export class Calculator {
       html`<div class="q-tile ${key}"><dt>${t(`outage.${key}`)}</dt><dd class="q-three">${(/** @type {const} */ (['median', 'most', 'worst'])).map(which => html`<span><b>${time(curve[which])}</b>${t(`outage.${which}`)}</span>`)}</dd></div>`;
     const hours = found.observed / 3.6e9;
     return html`${three('led', led)}${three('answered', answered)}
-      <div class="q-tile"><dt>${t('outage.healthy')}</dt><dd>${found.lost ? t('outage.healthy.lost', {count: Math.round(found.lost / hours)}) : t('outage.healthy.kept')}
-        <span class="q-small">${t('outage.healthy.observed', {time: time(found.observed / 1000)})}${found.paused ? html`<br>${t('outage.healthy.paused', {pause: time(this.pause).replace(/\.0+ /, ' '), share: Math.round((100 * found.replaced) / found.paused)})}` : nothing}</span></dd></div>
+      <div class="q-tile"><dt>${t('outage.healthy')}</dt><dd>${found.lost ? t('outage.healthy.lost', {count: Math.ceil(found.lost / hours)}) : t('outage.healthy.kept')}
+        <span class="q-small">${t('outage.healthy.observed', {time: time(found.observed / 1000)})}${found.paused ? html`<br>${t('outage.healthy.paused', {pause: time(this.pause).replace(/\.0+ /, ' '), count: found.replaced, of: found.paused})}` : nothing}</span></dd></div>
       <div class="q-tile"><dt>${t('outage.cut')}</dt><dd class="o-cuts">${this.sites()}</dd></div>`;
   }
 

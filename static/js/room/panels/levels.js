@@ -3,9 +3,9 @@
 import {html, render} from '../../../vendor/lit-html/lit-html.js';
 import {branchOff, mayAct} from '../actions/common.js';
 import {setLevels} from '../actions/replicas.js';
-import {BASE} from '../../core/base.js';
 import {levelsOf} from '../../lenses/quorum/versions.js';
 import {SERVERS, beginnings} from '../playground/limits.js';
+import {calculatorAddress} from '../quorum/addresses.js';
 import {CLASSICS} from '../quorum/formulas.js';
 import {whileVisible} from './visible.js';
 
@@ -31,7 +31,6 @@ function panel(ctx, now) {
   const {t} = ctx.i18n;
   const {n, w, r} = now;
   const meets = w + r > n;
-  const query = `n=${n}&w=${w}&r=${r}&room=${ctx.store.room?.id ?? ''}`;
   return html`<p class="p-lead ${meets ? 'good' : 'bad'}">${t(meets ? 'panels.levels.meet' : 'panels.levels.miss', {sum: w + r, w, r, n})}</p>
       <p class="p-levels-known">${Object.entries(CLASSICS).map(([name, levels]) => {
         const chosen = levels(n);
@@ -40,7 +39,7 @@ function panel(ctx, now) {
       })}</p>
       <p class="p-aside">${t('panels.levels.next')}</p>
       ${limits(ctx)}
-      <p><a class="p-link" href="${BASE}/quorum?${query}">${t('panels.levels.calculator')}</a></p>`;
+      <p><a class="p-link" href="${calculatorAddress(now, ctx.store.room.id)}">${t('panels.levels.calculator')}</a></p>`;
 }
 
 /** @param {Ctx} ctx */

@@ -139,19 +139,22 @@ export class Controls {
     else playground.play(it => ({settings: {[name]: !settingsAfter(it)[name]}}));
   }
 
-  /** Applies `?nwr=3,2,2` once, as soon as the room takes presses. */
+  /** Applies `?nwr=3,2,2` once, as soon as the room takes presses. A room that has these numbers stays as it is. */
   followLink() {
     const {playhead, store} = this.playground.ctx;
     const url = new URL(location.href);
     const setting = url.searchParams.get('nwr');
     if (setting === null) return;
-    if (!document.body.classList.contains('ready')) return void playhead.later(() => this.followLink(), READY_CHECK_MS);
+    const {view} = playhead.shown;
+    if (!view || !document.body.classList.contains('ready'))
+      return void playhead.later(() => this.followLink(), READY_CHECK_MS);
     const [, n, w, r] = /^([1-9]),([1-9]),([1-9])$/.exec(setting)?.map(Number) ?? [];
     const servers = store.room.config.nodes.length;
     url.searchParams.delete('nwr');
     history.replaceState(null, '', url);
-    if (n <= servers && w <= n && r <= n)
+    if (!(n <= servers && w <= n && r <= n)) return this.refuse('link', {servers});
+    const now = this.playground.factsAt(view).settings;
+    if (n !== now.n || w !== now.w || r !== now.r)
       this.playground.play(() => ({settings: {n, w, r, sloppy: false, readRepair: false}}));
-    else this.refuse('link', {servers});
   }
 }

@@ -10,6 +10,7 @@ import {MOST_SERVERS} from '../../figure/row/row.js';
 import {duringFaults, invitation} from '../../lenses/invitations.js';
 import {Scene} from '../../lenses/shared/scene.js';
 import {toAction} from '../actions/invitations.js';
+import {calculatorAddress} from '../quorum/addresses.js';
 import {commandsFor, deliveries} from './commands.js';
 import {Controls} from './controls.js';
 import {SERVERS, isUnderWay, nextTry} from './limits.js';
@@ -80,6 +81,11 @@ export class Playground extends ToldPlayground {
     const facts = this.known.get(view) ?? new Facts(new Scene(view, this.ctx.lenses.of(WITH_ROW)));
     this.known.set(view, facts);
     return facts;
+  }
+
+  /** The calculator with the N, W and R of a moment. @param {View} view */
+  calculatorAt(view) {
+    return calculatorAddress(this.factsAt(view).settings, this.ctx.store.room.id);
   }
 
   /** Who is to answer first: those chosen last, or the nearest that can. @param {Facts} facts @param {Side} side @returns {Aim} */

@@ -4,9 +4,10 @@ import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {queryAll, byId} from '../../pages/page.js';
 import {freshChart, latencyChart, valueAt} from './charts.js';
 import {Unreadable} from '../../core/unreadable.js';
-import {CLASSICS, available, mayFail, minutesAYear, probabilityOfMissing} from './formulas.js';
-import {outage, percent, time} from './numbers.js';
+import {CLASSICS, available, mayFail, minutesAYear, probabilityOfMissing, unavailable} from './formulas.js';
+import {outage, percent, percentOfTrials, time} from './numbers.js';
 import {steppersOf} from '../playground/stepper.js';
+import {liveAddress, tabAddress} from './addresses.js';
 import {Card, sets} from './card.js';
 import {comparison} from './comparison.js';
 import {MOST_NODES, NAMES, SYSTEMS, fitOf, fromLink, parseValue, toLink} from './settings.js';
@@ -183,10 +184,18 @@ export class Calculator {
     byId('q-compare').textContent = t(shown.length < 2 ? 'quorum.compare' : 'quorum.compare.end');
     for (const [i, setting] of shown.entries()) this.cards[i].draw(setting, this.room);
     for (const stepper of this.steppers) stepper.draw(this.settings, MOST_NODES, t);
+    this.linkTabs();
     byId('q-writes').textContent = t(2 * w > n ? 'quorum.writes.meet' : 'quorum.writes.miss');
     render(this.tiles(), byId('q-tiles'));
     render(this.classics(), byId('q-classics'));
     render(this.systems(), byId('q-systems'));
+  }
+
+  /** If the visitor has come from a room, the header's NWR tab leads back there with the setting. */
+  linkTabs() {
+    if (!this.namedRoom) return;
+    const address = liveAddress(this.settings, this.namedRoom) || tabAddress(this.namedRoom);
+    for (const tab of queryAll('.top-tabs a[href*="show=quorum"]')) tab.setAttribute('href', address);
   }
 
   tiles() {
@@ -196,10 +205,10 @@ export class Calculator {
     } = this;
     const failing = mayFail(n, w, r);
     const tile = (/** @type {string} */ name, /** @type {number} */ level) => {
-      const up = available(n, level, p);
-      const {unit, count} = outage(minutesAYear(up));
-      return html`<div class="q-tile"><dt>${t(`quorum.available.${name}`)}</dt><dd data-figure=${`available-${name}`}>${percent(up)}</dd>
-        <dd class="q-small">${up === 1 ? t('quorum.down.never') : t(`quorum.down.${unit}`, {count})}</dd></div>`;
+      const down = unavailable(n, level, p);
+      const {unit, count} = outage(minutesAYear(down));
+      return html`<div class="q-tile"><dt>${t(`quorum.available.${name}`)}</dt><dd data-figure=${`available-${name}`}>${percent(available(n, level, p), down)}</dd>
+        <dd class="q-small">${t(`quorum.down.${unit}`, {count})}</dd></div>`;
     };
     return html`${tile('reads', r)}${tile('writes', w)}
       <div class="q-tile"><dt>${t('quorum.may-fail')}</dt>
@@ -256,17 +265,21 @@ export class Calculator {
     const curve = /** @type {import('./charts.js').Point[]} */ (summary.curve);
     const end = curve[curve.length - 1][0];
     const at = Math.min(this.settings.t, end);
-    const stale = 1 - valueAt(curve, at);
+    const {w, r} = this.settings;
+    const mustOverlap = w + r > sets(this.settings).up.length;
+    const inWords = (/** @type {number} */ share) =>
+      mustOverlap ? percent(share) : percentOfTrials(share, summary.trials);
+    const fresh = valueAt(curve, at);
     const unsure = (summary.tails.t.to - summary.tails.t.from) / 2;
     const params = {
       at: time(at),
-      stale: percent(stale),
+      stale: inWords(1 - fresh),
       within: time(summary.within),
-      once: percent(1 - summary.atOnce),
+      once: inWords(1 - summary.atOnce),
     };
     return html`<p class="q-figures"><span><b data-figure="stale">${params.once}</b> ${t('quorum.stale.once')}</span>
         <span><b data-figure="within">${params.within}${unsure > 0 ? html` <small>± ${Number(unsure.toPrecision(2))} ms</small>` : nothing}</b> ${t('quorum.stale.within')}</span></p>
-      ${freshChart({width, curve, at, label: t('quorum.stale.chart', params), axis: t('quorum.stale.axis')})}
+      ${freshChart({width, curve, at, value: inWords(fresh), label: t('quorum.stale.chart', params), axis: t('quorum.stale.axis')})}
       <label class="q-at"><span>${t('quorum.stale.at', params)}</span>
         <input type="range" min="0" max="1000" .value=${String(Math.round((at / end) * 1000))} aria-valuetext=${params.at}
           @input=${(/** @type {any} */ e) => this.change({t: Number(((end * e.target.valueAsNumber) / 1000).toPrecision(3))})}></label>`;

@@ -6,8 +6,9 @@ import {drawShapes} from '../../figure/board/shapes.js';
 import {RowLayout} from '../../figure/row/layout.js';
 import {formulaText, shapesOver, shapesUnder} from '../../figure/row/shapes.js';
 import {steppersOf} from '../playground/stepper.js';
+import {liveAddress} from './addresses.js';
 import {choose, overlap} from './formulas.js';
-import {MOST_NODES, liveAddress} from './settings.js';
+import {MOST_NODES} from './settings.js';
 
 /** @import {I18n} from '../../types.js' */
 /** @import {Client, Model} from '../../figure/row/model.js' */

@@ -1,8 +1,8 @@
 /** Curves over time, drawn at the size they are shown at, so that their words stay readable on a phone. */
 
-import {html, nothing, svg} from '../../../vendor/lit-html/lit-html.js';
+import {html, svg} from '../../../vendor/lit-html/lit-html.js';
 import {nextRoundNumber} from './wars.js';
-import {percent, roundTime} from './numbers.js';
+import {roundTime} from './numbers.js';
 
 /** @typedef {[number, number]} Point */
 /** @typedef {{class: string, name: string, points: Point[]}} Line */
@@ -11,8 +11,9 @@ import {percent, roundTime} from './numbers.js';
 const HEIGHT = 250;
 
 /** The share of fresh reads by the time since the write.
- * @param {{width: number, curve: Point[], at: number|null, label: string, axis: string}} what */
-export function freshChart({width, curve, at, label, axis}) {
+ * @param {{width: number, curve: Point[], at: number, value: string, label: string, axis: string}} what
+ *   `value` is written at the time `at` */
+export function freshChart({width, curve, at, value, label, axis}) {
   const end = curve[curve.length - 1][0];
   const worst = curve[0][1];
   const floor = worst > 0.9 ? 0.9 : worst > 0.5 ? 0.5 : 0;
@@ -28,7 +29,7 @@ export function freshChart({width, curve, at, label, axis}) {
     <text class="q-axis" x=${frame.right} y=${HEIGHT - 4} text-anchor="end">${axis}</text>
     <path class="q-area" d="${path(frame, curve)} V${frame.bottom} H${frame.left} Z"></path>
     <path class="q-line fresh" d=${path(frame, curve)}></path>
-    ${at !== null && at <= end ? marker(frame, at, valueAt(curve, at)) : nothing}
+    ${marker(frame, at, valueAt(curve, at), value)}
   </svg>`;
 }
 
@@ -88,15 +89,16 @@ const upright = (
 const path = (frame, points) =>
   `M${points.map(([t, v]) => `${frame.x(t).toFixed(1)} ${frame.y(v).toFixed(1)}`).join(' L')}`;
 
-/** @param {Frame} frame @param {number} t @param {number} v */
+/** @param {Frame} frame @param {number} t @param {number} v @param {string} words */
 const marker = (
   frame,
   t,
   v,
+  words,
 ) => svg`<line class="q-mark" x1=${frame.x(t)} x2=${frame.x(t)} y1=${frame.top} y2=${frame.bottom}></line>
   <circle class="q-point" cx=${frame.x(t)} cy=${frame.y(v)} r="6"></circle>
   <text class="q-value" x=${frame.x(t) + (frame.x(t) > frame.right - 90 ? -10 : 10)} y=${Math.min(frame.y(v) + 22, frame.bottom - 8)}
-    text-anchor=${frame.x(t) > frame.right - 90 ? 'end' : 'start'}>${percent(v)}</text>`;
+    text-anchor=${frame.x(t) > frame.right - 90 ? 'end' : 'start'}>${words}</text>`;
 
 /** A line's name at its upper end, the faster one's to the left. @param {Frame} frame @param {Line} line */
 function lineLabel(frame, {class: kind, name, points}) {

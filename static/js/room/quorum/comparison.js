@@ -1,7 +1,7 @@
 /** Two settings in one table. */
 
 import {html} from '../../../vendor/lit-html/lit-html.js';
-import {available, probabilityOfMissing} from './formulas.js';
+import {available, probabilityOfMissing, unavailable} from './formulas.js';
 import {percent, time} from './numbers.js';
 
 /** A setting, and its trials if they are done.
@@ -12,8 +12,8 @@ const ROWS = {
   'quorum.compare.stale': ({n, w, r}) => percent(probabilityOfMissing(n, w, r)),
   'quorum.compare.writes': ({n, w}) => n - w,
   'quorum.compare.reads': ({n, r}) => n - r,
-  'quorum.available.writes': ({n, w, p}) => percent(available(n, w, p)),
-  'quorum.available.reads': ({n, r, p}) => percent(available(n, r, p)),
+  'quorum.available.writes': ({n, w, p}) => percent(available(n, w, p), unavailable(n, w, p)),
+  'quorum.available.reads': ({n, r, p}) => percent(available(n, r, p), unavailable(n, r, p)),
   'quorum.compare.write-time': ({summary}) => summary && time(summary.writes[0]),
   'quorum.compare.read-time': ({summary}) => summary && time(summary.reads[0]),
 };

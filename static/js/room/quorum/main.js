@@ -2,9 +2,9 @@
 
 import {byId, mountPage} from '../../pages/page.js';
 import {startFolds} from '../../pages/unfold.js';
+import {liveAddress} from './addresses.js';
 import {Calculator} from './calculator.js';
 import {Finder} from './find.js';
-import {liveAddress} from './settings.js';
 
 /** The settings that the folded part about delays holds. A link that has one of them opens it. */
 const OF_DELAYS = ['fit', 't', 'ownW', 'ownArs'];

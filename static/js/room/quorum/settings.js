@@ -1,6 +1,5 @@
 /** What the calculator is set to, in the page's address and out of it. What cannot be is refused, with a sentence. */
 
-import {BASE} from '../../core/base.js';
 import {Unreadable} from '../../core/unreadable.js';
 import {FITS, readDistribution} from './distributions.js';
 
@@ -9,8 +8,6 @@ import {FITS, readDistribution} from './distributions.js';
 /** @typedef {'n'|'w'|'r'|'p'|'k'|'fit'|'ownW'|'ownArs'|'down'|'t'|'vs'} Name */
 
 export const MOST_NODES = 9;
-/** The live cluster has this many servers. */
-const MOST_LIVE = 5;
 const MOST_WRITES = 10;
 
 /** @type {Settings} */
@@ -49,12 +46,6 @@ function secondSetting(text, now) {
   const [first, w = '', ...rest] = text.split(',');
   const n = parseValue('n', first, now);
   return [n, parseValue('w', w, {...now, n}), parseValue('r', rest.join(), {...now, n})];
-}
-
-/** The NWR tab of a room with a setting, or '' if there is none. @param {{n: number, w: number, r: number}} setting @param {string} room */
-export function liveAddress({n, w, r}, room) {
-  const page = room === 'live' ? 'live' : `rooms/${encodeURIComponent(room)}`;
-  return room && n <= MOST_LIVE ? `${BASE}/${page}?show=quorum&nwr=${n},${w},${r}` : '';
 }
 
 /** From 1 on. @param {string} text @param {number} most @param {string} code of the refusal @param {object} params of its sentence */

@@ -93,7 +93,9 @@ export class TopBar {
   draw(_shown, changed = {all: true}) {
     const {store, i18n} = this.ctx;
     const {t} = i18n;
-    if (!store.room || Object.keys(changed).every(what => what === 'seq' || what === 'events')) return; // it tells nothing of the run
+    if (!store.room) return;
+    this.linkCalculator();
+    if (Object.keys(changed).every(what => what === 'seq' || what === 'events')) return; // it tells nothing of the run
     this.drawState(t);
     this.drawTabs(t);
     this.menu.draw();
@@ -141,6 +143,15 @@ export class TopBar {
     hide(calculator, !layers.hasQuiet || showing.names.join() !== WITH_ROW);
     text(calculator.firstChild, t('stage.calculator'));
     text(calculator.lastChild, t('stage.calculator.short'));
+  }
+
+  /** The calculator opens with the N, W and R that are shown. */
+  linkCalculator() {
+    const {lenses, playhead, showing} = this.ctx;
+    const {view} = playhead.shown;
+    const playground = /** @type {import('../playground/playground.js').Playground|undefined} */ (lenses.playground);
+    if (view && playground && showing.names.join() === WITH_ROW)
+      set(this.calculator, {href: playground.calculatorAt(view)});
   }
 
   /** Gives up words and buttons step by step (`tight-1` to `tight-3` in the styles), until no tab is cut off. */
