@@ -3,7 +3,6 @@ own. Those that visitors have brought are in no list."""
 
 from __future__ import annotations
 
-from collections import OrderedDict
 from collections.abc import Collection
 from dataclasses import dataclass, field
 from functools import cache
@@ -16,9 +15,6 @@ from app.learn.lessons.runner import Run, run_lesson
 from app.learn.lessons.visitors_lessons import NAMED, VisitorsLessons
 from app.sim.errors import Refused
 
-KEPT = 60
-"""Lessons whose runs are kept; one that is asked for again is otherwise run again."""
-
 
 @dataclass
 class Shelf:
@@ -30,7 +26,7 @@ class Shelf:
     only: Collection[str] | None = None
     """A selection by name; else there are all."""
     _lessons: dict[Path, Lesson] = field(default_factory=dict)
-    _runs: OrderedDict[tuple[Path, str], Run] = field(default_factory=OrderedDict)
+    _runs: dict[Path, Run] = field(default_factory=dict)
     _running: Lock = field(default_factory=Lock)
     _reading: Lock = field(default_factory=Lock)
 
@@ -41,6 +37,11 @@ class Shelf:
         if self.folder is not None:
             found |= {folder.name: (folder, True) for folder in _lessons_in(self.folder)}
         return {name: it for name, it in found.items() if self.only is None or name in self.only}
+
+    def is_shipped(self, name: str) -> bool:
+        """Return whether the lesson of that name comes with the program."""
+        _, is_own = self.folders().get(name, (None, True))
+        return not is_own
 
     def lesson(self, name: str, anew: bool = False) -> Lesson:
         """Return the lesson of that name. With `anew`, it is for another class. Raises Refused if there is
@@ -62,17 +63,19 @@ class Shelf:
 
     def run(self, name: str) -> Run:
         """Return the run of the lesson of that name. Raises Refused when `lesson` does, or when a step never
-        ends."""
+        ends. One lesson runs at a time, but a run that is kept waits for none."""
         if self.visitors_lessons and NAMED.fullmatch(name):
             return self.visitors_lessons.run(name)
-        with self._running:
-            lesson = self.lesson(name)
-            key = (lesson.folder, lesson.version)
-            run = self._runs.pop(key, None) or run_lesson(lesson)
-            self._runs[key] = run
-            if len(self._runs) > KEPT:
-                self._runs.popitem(last=False)
+        lesson = self.lesson(name)
+        if run := self._kept_run(lesson):
             return run
+        with self._running:
+            run = self._runs[lesson.folder] = self._kept_run(lesson) or run_lesson(lesson)
+            return run
+
+    def _kept_run(self, lesson: Lesson) -> Run | None:
+        run = self._runs.get(lesson.folder)
+        return run if run and run.lesson.version == lesson.version else None
 
     def course(self) -> list[Lesson]:
         """Return all lessons without mistakes in the order of the course, then the exam, the rounds of

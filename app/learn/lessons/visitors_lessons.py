@@ -59,6 +59,7 @@ class VisitorsLessons:
         self._loop: asyncio.AbstractEventLoop
         self._recent: OrderedDict[str, _LessonInUse] = OrderedDict()
         self._reading = Lock()
+        self._running = Lock()
 
     def begin(self) -> None:
         """Remember the event loop that the database uses. Call this on that loop."""
@@ -123,9 +124,10 @@ class VisitorsLessons:
     def run(self, name: str) -> Run:
         """Run the lesson, unless that was done before. One lesson runs at a time. Raises Refused."""
         ready = self._read_lesson(name)
-        with self._reading:
-            ready.run = ready.run or run_of(ready.lesson, ready.text)
-            return ready.run
+        if ready.run is None:
+            with self._running:
+                ready.run = ready.run or run_of(ready.lesson, ready.text)
+        return ready.run
 
     def _read_lesson(self, name: str, anew: bool = False) -> _LessonInUse:
         text = asyncio.run_coroutine_threadsafe(self.text(name, anew), self._loop).result()
