@@ -29,7 +29,7 @@ def test_the_lead_picks_the_network_of_the_phones(open_page, served):
     expect(lobby).to_contain_text("10.8.0.2")
     before = code.get_attribute("src")
     lead.get_by_text("Phones can’t connect?").click()
-    for word in ("firewall", "WSL"):
+    for word in ("WSL", "Hyper-V firewall"):
         expect(lobby).to_contain_text(word)
     wifi = lead.get_by_role("button", name="Wi-Fi · 192.168.1.20")
     wifi.click()
