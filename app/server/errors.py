@@ -51,6 +51,7 @@ STATUS = {
     "class-name-taken": 409,
     "course-number-taken": 409,
     "class-lead": 403,
+    "lesson-in-class": 403,
     "network-elsewhere": 403,
     "class-driver": 403,
     "too-many-codes": 429,

@@ -32,8 +32,10 @@ class Teach(Wing):
 
     def install(self, services: Services) -> None:
         from app.teach.services import install_classes
+        from app.teach.web.lesson_keys import refuse_students_ahead
 
         install_classes(services)
+        services.own_lesson_checks.append(refuse_students_ahead)
 
     def running(self, services: Services) -> AbstractAsyncContextManager[None]:
         from app.teach.services import running_classes

@@ -45,7 +45,7 @@ class Page {
       }
       applyLayout() {}
       enterRoom() {
-        this.model.screen.lesson = ''; // a lesson's view needs elements
+        this.model.screen.hasLesson = false; // a lesson's view needs elements
         super.enterRoom(ctx);
       }
     }

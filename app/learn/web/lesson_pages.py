@@ -18,7 +18,7 @@ from app.learn.lessons.words import spoken_text
 from app.learn.topics.source import comparisons, topics
 from app.learn.web.first_picture import PictureOfLesson
 from app.learn.web.practice import skills
-from app.learn.web.shelf import AShelf, Name, address_after, explaining_lessons
+from app.learn.web.shelf import AShelf, LessonName, address_after, explaining_lessons
 from app.learn.web.shop_page import shop_of
 from app.learn.web.taught import skills_after
 from app.pages.language import language
@@ -129,7 +129,7 @@ def homework(request: Request, shelf: AShelf) -> Response:
 def lesson_page(
     request: Request,
     shelf: AShelf,
-    name: Name,
+    name: LessonName,
     picture: PictureOfLesson,
     challenge: Annotated[str, Query(max_length=40)] = "",
 ) -> Response:
@@ -194,7 +194,7 @@ def end_of_part(
 
 
 @pages.get("/lessons/{name}/text")
-def lesson_text(request: Request, shelf: AShelf, name: Name) -> Response:
+def lesson_text(request: Request, shelf: AShelf, name: LessonName) -> Response:
     """Show the whole lesson as a text to read or print, without motion."""
     it = lesson_as_json(shelf.run(name))
     lenses = lenses_of(it["services"])

@@ -15,7 +15,7 @@ from app.learn.lessons.rounds import ALL_ROUNDS
 from app.learn.lessons.runner import Run, Span
 from app.learn.lessons.shelf import Shelf
 from app.learn.web.first_picture import find_lesson
-from app.learn.web.shelf import AShelf, Name, address_after, rounds_on
+from app.learn.web.shelf import AShelf, LessonName, Name, address_after, rounds_on
 from app.learn.web.stills import draw_small_stills
 from app.pages.caching import cached_response
 from app.sim.describe import describe_services
@@ -60,7 +60,7 @@ def lessons(shelf: AShelf) -> list[dict[str, Any]]:
 
 
 @router.get("/{name}")
-def lesson(request: Request, shelf: AShelf, name: Name) -> Response:
+def lesson(request: Request, shelf: AShelf, name: LessonName) -> Response:
     """Return a lesson: its steps with their spans, words, questions and what came true, see
     docs/reference/lessons.md#what-programs-are-told."""
     told = lesson_as_json(shelf.run(name)) | {"after": address_after(shelf, name)} | _as_round(shelf, name)
@@ -75,7 +75,7 @@ def _as_round(shelf: Shelf, name: str) -> dict[str, Any]:
 
 
 @router.get("/{name}/stills", include_in_schema=False)
-async def lesson_stills(request: Request, shelf: AShelf, name: Name) -> Response:
+async def lesson_stills(request: Request, shelf: AShelf, name: LessonName) -> Response:
     """Return the small stills of one of this server's own lessons. The others are in static/stills."""
     sheet = await draw(request, draw_small_stills, await find_lesson(shelf, name), name)
     return cached_response(request, sheet, "application/json")
@@ -85,7 +85,7 @@ async def lesson_stills(request: Request, shelf: AShelf, name: Name) -> Response
 def lesson_recording(
     request: Request,
     shelf: AShelf,
-    name: Name,
+    name: LessonName,
     after: Annotated[str, Query(max_length=40)] = "",
     solved: Annotated[str, Query(max_length=40)] = "",
 ) -> Response:
@@ -115,7 +115,7 @@ async def play(
     request: Request,
     shelf: AShelf,
     hub: AHub,
-    name: Name,
+    name: LessonName,
     at: Playing,
     group: Annotated[str, Query(alias="class", max_length=20)] = "",
 ) -> MadeRoom | Response:
@@ -156,7 +156,7 @@ def _commands_before(run: Run, seq: int) -> Commands:
 
 
 @router.get("/{name}/moment")
-def moment(request: Request, shelf: AShelf, name: Name, at: Annotated[Playing, Query()]) -> Response:
+def moment(request: Request, shelf: AShelf, name: LessonName, at: Annotated[Playing, Query()]) -> Response:
     """Return the moment at which a room of the lesson would begin, for a room on the visitor's own device
     when this server has no place for one: `make` is what the room is made from, and `room` and `run` are its
     picture until it is there."""

@@ -23,12 +23,13 @@ LAST_CARD = "break-it"
 
 
 def install_shelf(services: Services) -> None:
-    """Add `lessons` to the services, with their rooms."""
+    """Add `lessons` to the services, with their rooms. Other wings may add to `own_lesson_checks`."""
     settings = services.settings
     brought = VisitorsLessons(services.database, settings.max_lessons) if settings.max_lessons else None
     shelf = services.lessons = Shelf(settings.lessons, brought)
     if settings.lessons not in (None, SITE_LESSONS) and not settings.lessons.is_dir():
         log.warning("There is no folder %s yet: its lessons are read once it is there.", settings.lessons)
+    services.own_lesson_checks = []
     services.fixed_rooms[PREFIX] = partial(exhibit, shelf, settings)
 
 
@@ -48,6 +49,17 @@ def the_shelf(request: Request) -> Shelf:
 
 AShelf = Annotated[Shelf, Depends(the_shelf)]
 Name = Annotated[str, Path(max_length=60)]
+
+
+async def readable_lesson(request: Request, shelf: AShelf, name: Name) -> str:
+    """Return a lesson's name. Raises Refused if it is a teacher's own, and this visitor must wait for it."""
+    if not shelf.is_shipped(name):
+        for check in request.app.state.own_lesson_checks:
+            await check(request, name)
+    return name
+
+
+LessonName = Annotated[str, Depends(readable_lesson)]
 
 
 def rounds_on(shelf: Shelf, beside: str = "") -> list[str]:

@@ -37,7 +37,7 @@ def view_of_screen(at: Position) -> dict[str, Any]:
         "kind": screen.kind,
         "visit": state.visit,
         "isBack": state.position is None or state.position.is_back,
-        "lesson": state.lesson,
+        "hasLesson": bool(state.lesson),
         "branch": at.branch,
         "clip": screen.clip,
         "taught": _taught(at),
@@ -70,6 +70,7 @@ def view_for_desk(at: Position, now: int) -> dict[str, Any]:
     return {
         "turn": state.turn,
         "part": screen.part,
+        "lesson": state.lesson,
         "label": _label(effect, at, now),
         "next": _preview_of(following, state.parts) if following else None,
         "reveals": reveals(effect, at),

@@ -27,7 +27,7 @@ from app.teach.classes.events import (
 )
 from app.teach.classes.plan import QuestionPart, question_by_language
 from app.teach.classes.rules import Audience, apply
-from app.teach.classes.state import ClassState, Person, Question, WrittenQuestion
+from app.teach.classes.state import ClassState, Question, WrittenQuestion
 from app.texts import Lang
 
 MOST_QUESTIONS, MOST_WRITTEN, MOST_UNANSWERED = 200, 500, 5
@@ -64,13 +64,6 @@ def add_question(state: ClassState, question: Question) -> ClassState:
     return replace(state, questions=(*state.questions, question)).with_question(count)
 
 
-def _called_back(state: ClassState, question: Question) -> dict[str, Person]:
-    """Return the students who must stop exploring for a prediction, as following."""
-    return {
-        p.id: replace(p, follows=True) for p in state.people.values() if question.predicts and not p.follows
-    }
-
-
 @apply.register
 def _(event: Ask, state: ClassState, by: str, at: int) -> tuple[ClassState, Audience]:
     choices = tuple(" ".join(choice.split()) for choice in event.choices)
@@ -86,9 +79,7 @@ def _(event: Ask, state: ClassState, by: str, at: int) -> tuple[ClassState, Audi
         question = replace(question, truth=_parse_answer(state, question, event.truth))
     if event.outcome is not None:
         question = replace(question, outcome=_parse_answer(state, question, event.outcome))
-    strayed = _called_back(state, question)
-    state = add_question(replace(state, people=state.people | strayed), question)
-    return state, Audience(public=True, at_once=True, people=tuple(strayed))
+    return add_question(state, question), Audience(public=True, at_once=True)
 
 
 @apply.register
@@ -150,8 +141,7 @@ def _(event: Reopen, state: ClassState, by: str, at: int) -> tuple[ClassState, A
     if event.votes:
         if state.questions[index].practice and state.questions[index].phase == "revealed":
             raise Refused("class-practice-again")
-        people = state.people | _called_back(state, state.questions[index])
-        state = change_question(replace(state, people=people), phase="open", reopened=at, was_revealed=False)
+        state = change_question(state, phase="open", reopened=at, was_revealed=False)
     return state, Audience(public=True, at_once=True, people=tuple(state.people))
 
 

@@ -124,6 +124,9 @@ def _apply_fact(state: ClassState, fact: Fact) -> tuple[ClassState, Audience]:
     if fact.present:
         state = state.with_attendance(fact.present, fact.at)
     applied, told = apply(fact.event, state, fact.by, fact.at)
+    if applied.is_predicting and not state.is_predicting:
+        applied, called = apply(Back(), applied, LEAD, fact.at)
+        told = replace(called, people=(*told.people, *called.people))
     state = count_turn(state, moderate(state, applied, fact))
     if not state.begun and (isinstance(fact.event, BEGINNINGS) or (state.progress and state.progress.at > 0)):
         state = replace(state, begun=fact.at)

@@ -272,7 +272,7 @@ class Session:
         if self.room is None:
             return
         self.room.audience.set_class_driver(None if self.state.ended else self.state.driver or LEAD)
-        self.room.audience.is_predicting = self.state.is_predicting and not self.state.ended
+        self.room.audience.is_predicting = self.state.is_predicting
         self._listen(self.room)
         left = before.played_nodes - self.state.played_nodes if before else set()
         for node in sorted(left):

@@ -11,7 +11,7 @@ from msgspec.structs import replace
 
 from app.learn.tasks.attempt import Attempt, is_complete
 from app.teach.classes.events import AnswerOutcome, Assign, Improvise, Move, Place, Pose, Variant, Watched
-from app.teach.classes.plan import AnyPart, LessonPart, Plan, QuestionPart, shows_cluster
+from app.teach.classes.plan import AnyPart, ExplorePart, LessonPart, Plan, QuestionPart, shows_cluster
 from app.teach.classes.wording import Kind, Wordings
 from app.texts import Lang
 
@@ -402,8 +402,17 @@ class ClassState(msgspec.Struct, frozen=True):
 
     @property
     def is_predicting(self) -> bool:
-        """Whether the run would give away the answer to the question on the screens."""
-        return bool(self.question and self.question.predicts and self.question.phase != "revealed")
+        """Whether a copy of the run would give away the answer to the question on the screens, so that
+        students must not explore."""
+        question = self.question
+        if question is None or question.phase == "revealed" or question.practice or self.ended:
+            return False
+        part = self.progress.part if self.progress else None
+        has_run = question.planned and isinstance(part, QuestionPart) and (part.moment or part.has_scenario)
+        if question.predicts or question.step or has_run:
+            return True
+        is_about_cluster = question.kind in ("node", "message") and not isinstance(part, ExplorePart)
+        return is_about_cluster and question.phase == "open"
 
     def with_question(self, index: int | None) -> ClassState:
         """Return the class with that question on the screens, or with none."""

@@ -51,6 +51,7 @@ def view_for_all(state: ClassState) -> dict[str, Any]:
         "plan": _progress(state.progress) if state.progress else None,
         "shared": _shared_questions(state) if state.shares else None,
         "cluster": state.shows_cluster,
+        "mayExplore": not state.is_predicting,
         "detour": msgspec.structs.asdict(state.detour.origin) if state.detour else None,
         "days": state.home_days,
         "skills": len(state.skills),

@@ -228,14 +228,28 @@ def _challenge(run: Run, span: Span, texts: dict[Lang, StepTexts]) -> dict[str, 
         for name, move in challenge.moves.items()
     ]
     paused = challenge.paused or "deliver" in challenge.allow
+    name = _name_for_students(run, span)
     return {
+        "lesson": name,
         "task": task,
         "paused": paused,
         "moves": moves,
         "click": challenge.click,
-        "isInShop": challenge.shop is not None,
+        "isInShop": bool(challenge.shop and name),
         "shell": challenge.shell,
     }
+
+
+def _name_for_students(run: Run, span: Span) -> str:
+    """Return the lesson's name, with which a page judges a challenge on its own device or opens the shop.
+    The name of a teacher's own lesson leads to all its keys and notes, so only the shop gets it, and only if
+    no later step has any."""
+    lesson, step = run.lesson, span.step
+    if not lesson.is_custom:
+        return lesson.name
+    later = lesson.about.step[lesson.about.step.index(step) + 1 :]
+    has_secrets = any(it.predict or lesson.texts[lang].step[it.id].notes for it in later for lang in LANGS)
+    return lesson.name if step.challenge and step.challenge.shop and not has_secrets else ""
 
 
 def _predict(span: Span, texts: dict[Lang, StepTexts], leads: bool, over: bool) -> dict[str, Any] | None:

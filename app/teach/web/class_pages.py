@@ -87,7 +87,7 @@ async def _page(request: Request, session: Session, role: str) -> Response:
         first=" ".join(lenses[:1]), texts=texts_of(services),
         join=public_address(request).partition("://")[2] + "/join",
         begin=texts_of(lenses[:1], "picture"), picture=picture, is_secret=is_secret,
-        days=f"{hub.settings.class_days:g}", lesson=state.lesson,
+        days=f"{hub.settings.class_days:g}", lesson=bool(state.lesson),
         planned=state.progress is not None, program=await program_name(),
         course_id=session.class_facts.course, assistant=role == LEAD and await assists(request, session),
         course=role == LEAD and await has_course(request, session),

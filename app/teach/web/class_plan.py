@@ -184,12 +184,11 @@ def agenda(plan: Plan, shelf: Shelf) -> list[dict[str, Any]]:
 def picture(plan: Plan, shelf: Shelf) -> str:
     """Return what a frame plays beside the agenda, as the query of the frame's address. That is the plan's
     first scenario or lesson, whichever comes first. A lesson is played up to its first question, and one that
-    begins with a question is left out."""
-    for part in plan.parts:
+    begins with a question is left out. So is a teacher's own lesson, because its name leads to its keys."""
+    for part in (it for it in plan.parts if not it.hidden):
         if isinstance(part, ScenarioPart) and not part.toml:
             return urlencode({"scenario": part.scenario})
-        if isinstance(part, LessonPart):
-            lesson = shelf.lesson(part.lesson)
+        if isinstance(part, LessonPart) and not (lesson := shelf.lesson(part.lesson)).is_custom:
             steps = [lesson.step(id) for id in lesson_rooms.steps_between(lesson, part)]
             told = list(takewhile(lambda step: not step.predict, steps))
             if told:
@@ -235,9 +234,12 @@ def challenges_with_solvers(state: ClassState, shelf: Shelf, among: list[str]) -
 
 
 def homework(state: ClassState, shelf: Shelf, student: str) -> list[dict[str, Any]]:
-    """Return the lessons to go through again, with their challenges and those that the student has met."""
+    """Return the lessons to go through again, with their challenges and those that the student has met. A
+    teacher's own lesson is listed only after the class, because its name leads to its keys."""
     found = []
     for name, steps in challenges(state, shelf).items():
+        if shelf.lesson(name).is_custom and not state.ended:
+            continue
         title = {lang: texts.title for lang, texts in shelf.lesson(name).texts.items()}
         done = [step for step in steps if is_solved(state, student, name, step)]
         found.append({"name": name, "title": title, "challenges": steps, "met": done})

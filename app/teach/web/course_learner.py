@@ -177,20 +177,21 @@ def _asked(state: ClassState, q: Question, shelf: Shelf, base: str) -> dict[str,
 def _review(
     state: ClassState, title: dict[str, str], shelf: Shelf, settings: Settings, base: str
 ) -> dict[str, Any]:
-    """Return the slides up to the last part that the class came to, and its clusters. A lesson leads to its
-    own page, which tells the story of the run."""
+    """Return the slides up to the last part that the class came to, and its clusters, without hidden parts.
+    A lesson leads to its own page, which tells the story of the run."""
     progress = state.progress
     if progress is None:
         url = f"{base}/lessons/{state.lesson}" if state.lesson else settings.address_of_room(state.room)
         return {"slides": [], "runs": [{"title": title, "url": url}]}
     parts, lines = progress.plan.parts, outline(progress.plan, shelf)
-    shown = parts if state.alone else parts[: max([progress.at, *progress.rooms]) + 1]
+    reached = parts if state.alone else parts[: max([progress.at, *progress.rooms]) + 1]
+    shown = {number: part for number, part in enumerate(reached) if not part.hidden}
     runs = []
-    for number, part in enumerate(shown):
+    for number, part in shown.items():
         if isinstance(part, LessonPart):
             url = f"{base}/lessons/{part.lesson}" + f"#{part.first}" * bool(part.first)
             runs.append({"title": lines[number]["title"], "url": url})
         elif number in progress.rooms and brings_stage(part):
             url = settings.address_of_room(progress.rooms[number])
             runs.append({"title": lines[number]["title"] or title, "url": url})
-    return {"slides": [view_of_slide(part) for part in shown if isinstance(part, SlidePart)], "runs": runs}
+    return {"slides": [view_of_slide(it) for it in shown.values() if isinstance(it, SlidePart)], "runs": runs}

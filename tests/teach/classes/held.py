@@ -33,6 +33,18 @@ class Browser:
     def talk(self, id: str, role: str) -> Talk:
         return Talk(self, id, role)
 
+    def jump(self, id: str, screen: str | int) -> None:
+        """The lead takes the class to a screen, or to the first one of a part."""
+        if isinstance(screen, int):
+            screen = self.screens(id, screen)[0]
+        with self.talk(id, "lead") as desk:
+            done = desk.ask("press", way="jump", turn=desk.hear("lead")["lecture"]["turn"], screen=screen)
+            assert done.get("stale") is False, done
+
+    def screens(self, id: str, part: int = 0) -> list[str]:
+        parts = self.http.get(f"/api/classes/{id}/storyboard").json()["parts"]
+        return [it["id"] for it in parts[part]["screens"]]
+
     def watch(self, room: str, role: str = "student") -> Member:
         return Member(self.served.address, f"{room}?as={role}", headers=self.headers)
 

@@ -182,9 +182,10 @@ def test_a_student_who_was_absent_gets_the_slides_and_runs_of_a_class_once_it_ha
     ada, key = term.student(), {"Authorization": f"Bearer {term.teacher.post('plans', plan=PLAN)['key']}"}
     image = served.http.post("/api/plan/images", json=as_body(picture()), headers=key).json()["id"]
     parts = [{"kind": "slide", "image": image}, {"kind": "scenario", "scenario": "60-figure-8"}]
+    parts.insert(1, {"kind": "slide", "text": {"en": "The solution"}, "hidden": True})
     parts.append({"kind": "slide", "text": {"en": "Not reached"}})
     held = term.open_class(PLAN | {"parts": [part | {"minutes": 5} for part in parts]})
-    term.teacher.post(f"classes/{held}/parts/1", 204)
+    term.teacher.jump(held, 2)
     path = f"{term.path}/classes/{held}/review"
     get(ada.browser, path, 404)
     term.end_class(held)

@@ -66,11 +66,11 @@ export class Trial {
 
   /** @param {string} step */
   async ask(step) {
-    const {ctx, follower, model} = this.desk;
+    const {ctx, follower} = this.desk;
     const {store} = ctx;
     if (!follower?.isAlone || (follower.device && !isHere(store.room.id))) return; // the class's room is still shown
     try {
-      const own = await follower.device?.tried(store, model.screen.lesson, step);
+      const own = await follower.device?.tried(store, this.step?.challenge?.lesson ?? '', step);
       if (own) Object.assign(this, {problem: own.problem, way: own.back, again: own.again, offered: own.moves});
       if (own && !own.journal) return;
       const body = own ? `{"journal":${own.journal}}` : JSON.stringify({branch: store.branch});

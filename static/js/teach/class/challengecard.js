@@ -27,9 +27,9 @@ export class ChallengeCard {
     const {desk} = this;
     const {start, step} = desk.trial;
     if (!step?.challenge) return;
-    const {isInShop} = step.challenge;
+    const {isInShop, lesson} = step.challenge;
     await Promise.all([isInShop || desk.follower?.explore(start), desk.say('try', {step: step.id})]);
-    if (isInShop) location.assign(shopAddress(desk.model.screen.lesson, step.id, desk.id));
+    if (isInShop) location.assign(shopAddress(lesson, step.id, desk.id));
     else this.focusFirstMove();
   }
 

@@ -208,7 +208,7 @@ export class Desk {
   applyLayout() {
     const {body} = document;
     for (const [name, isOn] of Object.entries(this.layout)) body.classList.toggle(name, isOn);
-    body.toggleAttribute('data-lesson', Boolean(this.model.screen.lesson));
+    body.toggleAttribute('data-lesson', Boolean(this.model.screen.hasLesson));
   }
 
   template() {

@@ -17,29 +17,20 @@ export function show({connection, playhead}, room) {
 }
 
 /** Whether a challenge of a lesson is met in the room that is shown here, as the program here says; `journal` of the run up to then.
+ * A teacher's own lesson has no name here, so the server alone judges it.
  * @param {import('../../types.js').Ctx['store']} store @param {string} lesson @param {string} step @returns {Promise<{problem: string, back: any, again: Record<string, number>, moves: string[]|null, journal: string}>} */
 export async function tried(store, lesson, step) {
   const {branch, room, head, now} = store;
+  const unjudged = {reached: true, problem: '', back: null, again: null, moves: null, seq: head, time: now};
   const query = new URLSearchParams({room: room.id, branch});
-  try {
-    const {reached, problem, back, again, moves, seq, time} = await device.json(
-      `/api/lessons/${encodeURIComponent(lesson)}/steps/${step}/verdict?${query}`,
-    );
-    return {
-      problem,
-      back,
-      again: again ?? {},
-      moves,
-      journal: reached ? await journalOf(store, {branch, seq, time}) : '',
-    };
-  } catch (error) {
-    if (/** @type {any} */ (error).code !== 'unknown-lesson') throw error;
-    return {
-      problem: '',
-      back: null,
-      again: {},
-      moves: null,
-      journal: await journalOf(store, {branch, seq: head, time: now}),
-    }; // one of the server's own: it judges alone
-  }
+  const {reached, problem, back, again, moves, seq, time} = lesson
+    ? await device.json(`/api/lessons/${encodeURIComponent(lesson)}/steps/${step}/verdict?${query}`)
+    : unjudged;
+  return {
+    problem,
+    back,
+    again: again ?? {},
+    moves,
+    journal: reached ? await journalOf(store, {branch, seq, time}) : '',
+  };
 }

@@ -190,7 +190,8 @@ export class Follower {
     this.followed = this.screenKey;
     this.model.subscribe(what => this.onChange(what), ctx.signal);
     ctx.store.subscribe(what => this.onRoom(what), ctx.signal);
-    if (!this.exploring) this.goTo(this.model.place);
+    if (this.exploring) this.returnForVote();
+    else this.goTo(this.model.place);
   }
 
   /** Changes whenever the class goes to a screen, or leaves its clip for a detour. */
@@ -223,6 +224,7 @@ export class Follower {
       this.goTo(this.model.place);
     if (what === 'you' && this.model.you && this.exploring) this.called(this.model.you.follows);
     if (what !== 'class') return;
+    this.returnForVote();
     if (this.followed !== this.screenKey) this.followScreen();
     if (this.model.drives) this.takeControls();
     else if (this.driving) this.returnToLead();
@@ -232,6 +234,11 @@ export class Follower {
   called(follows) {
     if (!follows) this.told ||= !this.returning;
     else if (this.told) this.returnToLead(false);
+  }
+
+  /** A copy of the run would give the answer away, also one that was on its way when the vote began. */
+  returnForVote() {
+    if (this.exploring && !this.model.everybody.mayExplore) this.returnToLead();
   }
 
   /** Whoever has the controls goes on from where the class is. */
@@ -251,7 +258,7 @@ export class Follower {
     const {actions, connection} = this.ctx;
     if (this.starting) return;
     this.refused = '';
-    if (this.model.isPredicting) return actions.notice(actions.explain({code: 'class-predicting'}));
+    if (!this.model.everybody.mayExplore) return actions.notice(actions.explain({code: 'class-predicting'}));
     this.starting = true;
     try {
       if (this.model.everybody.devices) await this.exploreHere(at);
@@ -260,6 +267,7 @@ export class Follower {
           .send({type: 'fork', at})
           .catch(error => (error.code === 'too-many-branches' ? this.exploreHere(at) : Promise.reject(error)));
       this.stray();
+      this.returnForVote();
     } catch (error) {
       this.refused = actions.explain(error);
     }
@@ -348,7 +356,7 @@ export class Follower {
     Object.assign(showing, {names: known, picture});
     showing.aim(known[0]);
     showing.onChange();
-    if (!this.model.screen.lesson) announce(known.map(name => serviceName(this.ctx, name)).join(', '), 'story');
+    if (!this.model.screen.hasLesson) announce(known.map(name => serviceName(this.ctx, name)).join(', '), 'story');
   }
 
   /** There, as far as the room has told us of it by now. */

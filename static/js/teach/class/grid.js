@@ -37,7 +37,7 @@ function questionColumns({ctx: {i18n}, model}) {
  * @returns {Column[]} */
 function challengeColumns({agenda, ctx: {i18n}, model, trial}, challenges) {
   const {ended} = model.everybody;
-  const current = model.screen.lesson;
+  const current = model.lead.lecture?.lesson;
   const reached = challenges.filter(({part}) => ended || part <= (agenda.plan?.at ?? 0));
   return reached.map(({lesson, step, title, task}, i) => {
     const isIn = (/** @type {string[]} */ names) => names.includes(step) || names.includes(`${lesson}/${step}`);

@@ -168,7 +168,7 @@ export class ClassModel extends Emitter {
     return this.role === 'lead' ? Boolean(this.everybody) && !this.everybody.driver : this.drives;
   }
 
-  /** Whether the class predicts how the story ends. Until the reveal, the story waits and nobody explores. */
+  /** Whether the class predicts how the story ends. Until the reveal, the story waits. */
   get isPredicting() {
     return Boolean(this.question?.predicts) && this.question?.phase !== 'revealed';
   }

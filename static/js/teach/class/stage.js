@@ -20,7 +20,7 @@ export class ClassStage {
     this.desk = desk;
     this.ctx = ctx;
     this.player = new ScreenPlayer(desk);
-    this.lessonView = model.screen.lesson ? new LessonView(desk, this.player) : null;
+    this.lessonView = model.screen.hasLesson ? new LessonView(desk, this.player) : null;
     this.script = ctx.store.room.config.scenario ? new ScriptCaption(ctx) : null;
     const guide = model.role === 'projector' ? null : new Guide(ctx, line, this.player);
     this.follower = new Follower(ctx, line, guide, this.player, () => desk.draw());

@@ -324,7 +324,7 @@ export class StudentView {
   explore() {
     const {agenda, ctx, follower, model, trial} = this.desk;
     const {start} = trial;
-    if (model.isPredicting || model.screen.scene) return nothing;
+    if (!model.everybody.mayExplore || model.screen.scene) return nothing;
     const due = start || (agenda.plan?.kind === 'explore' && !model.question);
     const go = () => (start ? this.challenge.begin() : follower?.explore().then(bringStoryIntoView));
     return html`<button type="button" class="button ${due ? 'primary' : ''}" @click=${go}>${ctx.i18n.t(start ? 'class.challenge.start' : 'class.plan.explore')}</button>`;

@@ -31,7 +31,7 @@
  *   visit?: number|null, beat?: number|null, shell?: string, znode?: string}} Place */
 /** @typedef {Question & {practice: Round}} Practised */
 /** A lesson's step, reduced to one screen. The reasons come with the explanation.
- * @typedef {Omit<LessonStep, 'predict'> & {predict?: {reveal?: Text, why?: Text[], outcome?: string}, breaks: string[],
+ * @typedef {Omit<LessonStep, 'predict'> & {challenge?: {lesson: string}|null, predict?: {reveal?: Text, why?: Text[], outcome?: string}, breaks: string[],
  *   partitions?: string[][][]}} Step */
 /** @typedef {{start: number, end: number, speed: number, firstSeq?: number, lastSeq?: number}} Clip */
 /** A screen in the preview and the storyboard.
@@ -39,7 +39,7 @@
  *   truth: string|null, picture: string, slide: Fields|null, note: string, authorNotes: Record<string, string>,
  *   switch: string, isHidden: boolean, scene?: any, hasCluster?: boolean}} Card */
 /** What only the lead knows of the position: see `view_for_desk` in app/teach/classes/position_views.py.
- * @typedef {{turn: number, part: number, label: string, next: Card|null, reveals: boolean, lacksAnswers: boolean, isAside: boolean, hasWithdrawn: boolean, hasNextPart: boolean,
+ * @typedef {{turn: number, part: number, lesson: string, label: string, next: Card|null, reveals: boolean, lacksAnswers: boolean, isAside: boolean, hasWithdrawn: boolean, hasNextPart: boolean,
  *   step: {at: number, of: number}|null, title: Text, authorNotes: Text, note: string, explanation: Text, working: (number|null)[],
  *   minutesBefore: number, laterPicture: string, question: Fields|null}} Lecture */
 /** A plan's experiment, which waits after the event `seq` for its `commands`. A lead-up tells an `action`, one of those
@@ -52,7 +52,7 @@
  * @property {{id: string, code: string, title: Text, room: string, now: number, here: number, seats: number, following: number, hands: number, solved: Counts, solvedAway: Counts, waits: boolean,
  *   lead: boolean, led: number, locked: boolean, devices: boolean, ended: boolean, alone: boolean, until: number, plays: boolean, nodes: string[],
  *   teams: Counts|null, players: Record<string, Named>, driver: Named|null, question: Question|null, plan: Progress|null,
- *   shared: Written[]|null, cluster: boolean, detour: (At & {playing: boolean, beat: number|null})|null, days: number, skills: number,
+ *   shared: Written[]|null, cluster: boolean, mayExplore: boolean, detour: (At & {playing: boolean, beat: number|null})|null, days: number, skills: number,
  *   countsChallenges: boolean, hasLessons: boolean, moderates: boolean, warning: string, screenFollows?: boolean, ballots: Ballot[], ways: Record<string, Record<string, string[]>>}} class
  * @property {Named & {hand: boolean, follows: boolean, node: string, solved: string, removed: boolean, merged: boolean,
  *   answer: {question: string, round: number, value: string}|null, first: string|null, response: {question: string, value: Response}|null,
@@ -63,7 +63,7 @@
  * @property {Fields} slide
  * @property {{id: string, question: Exercise, diff: Fields|null, response: Response|null, key: Key|null}} sheet
  * @property {{people: Named[]}} arrived
- * @property {{id: string, kind: string, visit: number, isBack: boolean, lesson: string, branch: string, clip: Clip|null, step?: Step,
+ * @property {{id: string, kind: string, visit: number, isBack: boolean, hasLesson: boolean, branch: string, clip: Clip|null, step?: Step,
  *   taught?: Pick<Step, 'plain'|'letters'|'hide'|'show'|'picture'>, runGoesOn?: boolean, text?: Text, scene?: any,
  *   experiment?: Experiment}} screen
  * @property {{}} deleted
