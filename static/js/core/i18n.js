@@ -155,7 +155,8 @@ export class I18n extends Emitter {
   /** What is not here yet is fetched, and said as soon as it has come. @param {string} key */
   pattern(key) {
     const text = this.text(key);
-    if (text !== undefined || this.extent === 'all') return text ?? key;
+    if (text !== undefined) return text;
+    if (this.extent === 'all') return this.language in this.catalogues ? missingText(key) : '';
     this.complete();
     return '';
   }
@@ -244,6 +245,13 @@ export class I18n extends Emitter {
     if (us >= 1e3) return `${trim(us / 1e3)} ms`;
     return `${Math.round(us)} µs`;
   }
+}
+
+/** Reports a key that has no text, which fails any browser test. The page shows the key's last name as words.
+ * @param {string} key */
+function missingText(key) {
+  console.error(`No text for the key ${key}`);
+  return String(key).replace(/^.*\./, '').replaceAll('-', ' ');
 }
 
 /** A ballot on the wire is an array too: [3, "n1"]. @param {any} value @returns {boolean} */
