@@ -57,6 +57,12 @@ export class AssignmentEditor {
     this.original = JSON.stringify(this.body);
   }
 
+  /** What `Object.assign` needs to bring a new editor of the same assignment to this state. */
+  get typed() {
+    const {assignment, title, week, opens, due, entries, seen, original} = this;
+    return {assignment, title, week, opens, due, entries, seen, original};
+  }
+
   get body() {
     const {assignment} = this;
     // The field has no seconds, and to drop them would count as an earlier date.

@@ -3,6 +3,7 @@
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {Problem, fetchJson, postJson} from '../../core/api.js';
 import {BASE, entitle} from '../../core/base.js';
+import {inTab} from '../../core/keeping.js';
 import {mergeFields} from './merge-fields.js';
 import {poll} from '../polling.js';
 import {AssignmentEditor} from './assignment-editor.js';
@@ -22,6 +23,7 @@ import {datedWeeks, findUnfinished, weeksView} from './weeks.js';
 /** @import {Assignment, Course, Marks, Proposal, Task, Teacher, Weeks} from './wire.js' */
 
 const REFRESH_MS = 30_000;
+const UNSAVED = 'quorumscope.unsaved-assignment.';
 const NO_ACCESS = ['course-staff', 'unknown-course'];
 /** Students change what these show, so each is loaded again when it is opened. */
 const ABOUT_STUDENTS = ['marks', 'students'];
@@ -87,9 +89,12 @@ export class CoursePage extends TeacherPage {
     const token = takeToken('assistant');
     if (token) await this.post('enter', {token});
     await this.load();
+    await this.restoreEditor();
+    addEventListener('pagehide', () => this.keepEditor());
+    document.addEventListener('visibilitychange', () => this.keepEditor());
     if (location.hash === '#new-assignment' && this.isTeacher) {
       history.replaceState(null, '', '#assignments');
-      await this.loadEditor(null);
+      if (!this.editor) await this.loadEditor(null);
     }
     addEventListener('hashchange', () => {
       this.draw();
@@ -177,6 +182,18 @@ export class CoursePage extends TeacherPage {
   async loadEditor(assignment, proposal) {
     this.shippedTasks ??= await fetchJson('/api/tasks');
     this.editor = new AssignmentEditor(this, this.shippedTasks ?? [], assignment, proposal);
+  }
+
+  /** The tab keeps an unsaved assignment, so that it survives a reload. Students get it only when it is saved. */
+  keepEditor() {
+    inTab.write(UNSAVED + this.id, this.editor?.isChanged ? this.editor.typed : null);
+  }
+
+  async restoreEditor() {
+    const typed = inTab.readJson(UNSAVED + this.id);
+    if (!typed || !this.isTeacher) return;
+    await this.loadEditor(typed.assignment);
+    Object.assign(this.editor ?? {}, typed);
   }
 
   draw() {

@@ -33,6 +33,17 @@ export class TeacherPage {
     /** The place of a press that came while other work was being done. */
     this.tooEarlyAt = '';
     this.copied = {url: '', label: ''};
+    /** The form that has been typed in since it was last saved. @type {Element|null} */ this.unsavedForm = null;
+    addEventListener('input', e => this.onTyping(/** @type {Element} */ (e.target).closest('form:not(#editor)')));
+    addEventListener('beforeunload', e => this.unsavedForm?.isConnected && !this.isBusy && e.preventDefault());
+  }
+
+  /** "Saved" must not stand beside a field that has changed since. @param {Element|null} form */
+  onTyping(form) {
+    this.unsavedForm = form ?? this.unsavedForm;
+    if (!form || !this.done.text) return;
+    this.done = {place: '', text: ''};
+    this.draw();
   }
 
   /** Reads the page's address and loads what it shows. */
@@ -62,6 +73,7 @@ export class TeacherPage {
     document.body.classList.add('tc-busy');
     try {
       await work();
+      this.unsavedForm = null;
     } catch (error) {
       this.problem.text = error instanceof Unreadable ? error.textIn(this.i18n) : sentenceOf(error, this.i18n);
     }

@@ -123,9 +123,11 @@ class Editor {
   open() {
     return this.runAndReport(async () => {
       this.draft = new PlanDraft(this.key, await load(this.key));
+      const isRestored = this.draft.isUnsaved;
       remember(this.key, this.plan.title);
       await this.offerLessons();
       [this.classes] = await Promise.all([loadClasses(this.key), this.loadPreviews()]);
+      if (isRestored) this.onChange();
       await this.addExperiment(takeLinkFor(this.key));
     });
   }
@@ -145,6 +147,7 @@ class Editor {
     clearTimeout(this.timer);
     this.timer = window.setTimeout(() => this.save(), PATIENCE);
     this.isUnsaved = true;
+    this.draft?.keep();
     this.saved = '';
     this.draw();
   }
@@ -398,6 +401,7 @@ class Editor {
     return this.runAndReport(async () => {
       location.href = addressOf(await storePlan(this.plan));
       this.isUnsaved = false;
+      this.draft?.discard();
       location.reload();
     });
   }

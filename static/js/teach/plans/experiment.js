@@ -8,7 +8,7 @@ import {packJournal, unpackJournal} from '../../core/link.js';
 
 /** @import {PartForm} from './part.js' */
 
-const PACKED = /^\d+\.[\w-]*$/;
+export const PACKED = /^\d+\.[\w-]*$/;
 /** After this time, the next drawing asks again for a question that could not be fetched. */
 const RETRY_MS = 5000;
 
@@ -97,6 +97,6 @@ function ownQuestion(form, part) {
   };
   const toggle = html`<button type="button" class="quiet" @click=${turn}>${t(part.choices ? 'plan.experiment.ours' : 'plan.experiment.own')}</button>`;
   if (!part.choices) return html`${readyQuestion(form, part.moment)}<div class="pl-tools">${toggle}</div>`;
-  return html`${form.words((part.text ??= {}), 'class.ask.text')}${form.choices(part)}${form.truth(part)}
+  return html`${form.words((part.text ??= {}), 'class.ask.text')}${form.choices(part)}
     ${form.words((part.explanation ??= {}), 'plan.explanation')}<div class="pl-tools">${toggle}</div>`;
 }

@@ -4,7 +4,8 @@ import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {live} from '../../../vendor/lit-html/directives/live.js';
 import {BASE} from '../../core/base.js';
 import {pickedFile, readTextFile} from '../../core/textfile.js';
-import {experimentFields, momentIn} from './experiment.js';
+import {choiceFields} from './choices.js';
+import {PACKED, experimentFields, momentIn} from './experiment.js';
 import {PracticeFields} from './practice.js';
 import {ScenarioChooser} from './scenarios.js';
 import {slideFields} from './slide.js';
@@ -40,6 +41,17 @@ export function fresh(kind) {
 function setField(part, key, value) {
   if (value) part[key] = value;
   else delete part[key];
+}
+
+/** The answers that a question had under each way of answering. @type {WeakMap<object, Record<string, object>>} */
+const setAside = new WeakMap();
+
+/** Going back to an earlier way of answering brings its choices and its key back. @param {any} part @param {string} ask */
+function setAsk(part, ask) {
+  /** @type {Record<string, object>} */
+  const answers = {...setAside.get(part), [part.ask]: {choices: part.choices, truth: part.truth}};
+  setAside.set(part, answers);
+  Object.assign(part, {ask, choices: ask === 'choices' ? [{}, {}] : undefined, truth: undefined}, answers[ask]);
 }
 
 /** @typedef {object} Editor what the fields need of the page
@@ -164,48 +176,30 @@ export class PartForm {
     const kinds = ASKS.map(name => [name, t(`class.kind.${name}`)]);
     return html`${this.words(part.text, 'class.ask.text')}
       <div class="pl-two">${this.choice('plan.answers', kinds, part.ask, value => {
-        part.ask = value;
-        setField(part, 'truth', '');
-        if (value === 'choices') part.choices = [{}, {}];
-        else delete part.choices;
+        setAsk(part, value);
       })}${this.truth(part)}</div>
       ${part.ask === 'choices' ? this.choices(part) : nothing}${this.words((part.explanation ??= {}), 'plan.explanation')}${this.run(part)}`;
   }
 
-  /** One a line, in the same order in both languages. @param {any} part */
+  /** @param {any} part */
   choices(part) {
-    const {t} = this.i18n;
-    const set = (/** @type {'en'|'zh'} */ lang) => (/** @type {any} */ e) => {
-      const lines = e.target.value.trimEnd().split('\n');
-      const others = LANGS.filter(other => other !== lang);
-      const count = Math.max(
-        lines.length,
-        ...others.map(other => part.choices.filter((/** @type {any} */ c) => c[other]).length),
-      );
-      part.choices = Array.from({length: count}, (_, i) => {
-        const {[lang]: _old, ...rest} = part.choices[i] ?? {};
-        return lines[i]?.trim() ? {...rest, [lang]: lines[i]} : rest;
-      });
-      this.changed();
-    };
-    return html`<div class="pl-two">${LANGS.map(
-      lang => html`<label class="h-field">${t('class.ask.choices')} · ${t(`plan.lang.${lang}`)}<textarea rows="4" lang=${lang}
-      .value=${part.choices
-        .map((/** @type {any} */ c) => c[lang] ?? '')
-        .join('\n')
-        .trimEnd()} @change=${set(lang)}></textarea></label>`,
-    )}</div>`;
+    return choiceFields(this, part, LANGS);
+  }
+
+  /** @param {string} label @param {string} lang */
+  labelIn(label, lang) {
+    return `${label} · ${this.i18n.t(`plan.lang.${lang}`)}`;
+  }
+
+  /** A listener for the field of a text in one language. @param {Record<string, string>} texts @param {string} lang */
+  writes(texts, lang) {
+    return this.editor.edits(value => setField(texts, lang, value));
   }
 
   /** @param {any} part */
   truth(part) {
     const {t} = this.i18n;
-    const lang = this.i18n.lang();
-    const none = ['', t('plan.truth.none')];
-    if (part.ask === 'choices' || part.kind === 'experiment') {
-      const said = /** @type {any[]} */ (part.choices).map((c, i) => [`${i}`, c[lang] || c.en || c.zh || `${i + 1}`]);
-      return this.choice('plan.truth', [none, ...said], part.truth ?? '', value => setField(part, 'truth', value));
-    }
+    if (part.ask === 'choices') return nothing;
     return html`<label class="h-field">${t('plan.truth')}<input type="text" maxlength="64" placeholder=${t('plan.truth.none')} .value=${live(part.truth ?? '')}
       @input=${this.editor.edits(value => setField(part, 'truth', value.trim()))}></label>`;
   }
@@ -217,8 +211,8 @@ export class PartForm {
       setField(part, 'moment', await momentIn(e.target.value));
       this.changed();
     };
-    const link = part.moment ? `${location.origin}${BASE}/open#j=${part.moment}` : '';
-    return html`<label class="h-field">${t('plan.moment')}<input type="text" placeholder=${t(part.kind === 'question' && part.ask !== 'node' ? 'plan.moment.no-picture' : 'plan.moment.none')} .value=${live(link)} @change=${set}></label>
+    const link = PACKED.test(part.moment ?? '') ? `${location.origin}${BASE}/open#j=${part.moment}` : '';
+    return html`<label class="h-field">${t('plan.moment')}<input type="text" placeholder=${t(part.kind === 'question' && part.ask !== 'node' ? 'plan.moment.no-picture' : 'plan.moment.none')} .value=${live(link || part.moment || '')} @input=${set}></label>
       ${link ? html`<a class="quiet" href=${link} target="_blank" rel="noopener">${t('plan.moment.look')}</a>` : nothing}`;
   }
 }

@@ -43,7 +43,7 @@ export function planSource(plan, changes, store) {
 
 /** @param {I18n} i18n @param {Source} source */
 export async function openStoryboard(i18n, source) {
-  const [board] = await Promise.all([source.load(), i18n.more('storyboard', 'class')]);
+  const [board] = await Promise.all([source.load(), i18n.more('storyboard', 'class', 'plans')]);
   const dialog = await makeSheet('storyboard', ['slides', 'storyboard']);
   if (document.querySelector('.storyboard[open]'))
     dialog.remove(); // after a double click
@@ -207,10 +207,8 @@ class Storyboard {
   /** @param {Part} part @param {number} number */
   part(part, number) {
     const {t} = this.i18n;
-    const hasTitle = ['lesson', 'practice', 'build'].includes(part.kind); // the others say it in their screen
-    const title =
-      (hasTitle && translated(part.title, this.i18n)) ||
-      t(`class.screen.${part.screens.find(it => it.kind !== 'lead-up')?.kind}`);
+    const hasTitle = ['lesson', 'scenario', 'practice', 'build'].includes(part.kind); // the others say it in their screen
+    const title = (hasTitle && translated(part.title, this.i18n)) || t(`plan.kind.${part.kind}`);
     const steps = stepsOf(part.screens);
     const ids = steps.map(([{step}]) => step).filter(Boolean);
     return html`<section class="sb-part"><h3>${this.tick(number, '', part.isHidden, `${number + 1}. ${title}`)} <small>${t(part.isHidden || part.estimate === part.minutes ? 'storyboard.minutes' : 'storyboard.estimate', part)}</small></h3>
