@@ -132,15 +132,35 @@ class Settings(BaseSettings):
         description="With several servers: time without a sign of life after which other servers take over "
         "a server's rooms.",
     )
-    keep_days: float = Field(
-        default=30.0,
+    keep_days: float | None = Field(
+        default=None,
         gt=0,
-        description="Days after which an unused room is deleted, unless a class needs it.",
+        description="Days after which an unused room is deleted, unless a class needs it. Without it, rooms "
+        "stay.",
+    )
+    class_days: float | None = Field(
+        default=None,
+        ge=0,
+        description="Days after which a class is deleted, with its questions, answers and names. They count "
+        "from its end, or from the date until which homework counts. Without it, only its lead deletes it.",
+    )
+    course_days: float | None = Field(
+        default=None,
+        ge=60,
+        description="Days from a course's end after which it is deleted, with its classes and marks. It is "
+        "at least 60, because homework can be due that late. Without it, only its teacher deletes it.",
+    )
+    plan_days: float | None = Field(
+        default=None,
+        gt=0,
+        description="Days after which a plan that nobody opens is deleted, unless a course has it. Without "
+        "it, only its owner deletes it.",
     )
     max_kept_rooms: int = Field(
-        default=2000,
+        default=10_000,
         ge=1,
-        description="Sleeping rooms in the file. If there are more, the oldest are deleted.",
+        description="Sleeping rooms in the file, besides those of classes. If there are more, those without "
+        "a command are deleted. If all have commands, new rooms run in their visitors' browsers.",
     )
 
     lessons: Path | None = Field(
@@ -257,14 +277,10 @@ class Settings(BaseSettings):
     max_image_megabytes: int = Field(
         default=1_000, ge=0, description="Size of all images of slides together. 0 turns uploads off."
     )
-    max_classes: int = Field(default=50, ge=1, description="Classes that are held at the same time.")
-    max_seats: int = Field(default=600, ge=1, description="Seats of one class.")
-    class_days: float = Field(
-        default=30.0,
-        ge=0,
-        description="Days for which a class is kept, with its questions, answers and names. They count from"
-        " its end, or from the date until which homework counts.",
+    max_classes: int = Field(
+        default=50, ge=1, description="Classes that are held at the same time, with at least one open page."
     )
+    max_seats: int = Field(default=600, ge=1, description="Seats of one class.")
 
     ticks_per_second: int = Field(default=20, ge=1, le=60, description="Batches of events a second.")
     events_per_tick: int = Field(

@@ -9,6 +9,11 @@ x-server: &server
     PGPASSWORD: ${POSTGRES_PASSWORD:?choose one}
     QUORUMSCOPE_PUBLIC_URL: ${PUBLIC_URL:-}
     QUORUMSCOPE_TRUSTED_PROXIES: ${SUBNET:-10.213.7}.0/24,${TLS_PROXY:-127.0.0.1}
+    # Days after which rooms, classes, courses and plans are deleted. Without them, only their owners delete them.
+    QUORUMSCOPE_KEEP_DAYS: "30"
+    QUORUMSCOPE_CLASS_DAYS: "30"
+    QUORUMSCOPE_COURSE_DAYS: "90"
+    QUORUMSCOPE_PLAN_DAYS: "800"
     QUORUMSCOPE_METRICS: "true"
     QUORUMSCOPE_ZOOKEEPER: "false"   # its ports are not published
   depends_on:

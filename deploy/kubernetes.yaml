@@ -28,6 +28,11 @@ spec:
             - { name: QUORUMSCOPE_PUBLIC_URL, value: "https://quorum.example.org" }
             - { name: QUORUMSCOPE_TRUSTED_PROXIES, value: "*" }    # the ingress
             - { name: QUORUMSCOPE_ZOOKEEPER, value: "false" }      # every pod could use its ports
+            # Days after which rooms, classes, courses and plans are deleted. Without them, only their owners delete them.
+            - { name: QUORUMSCOPE_KEEP_DAYS, value: "30" }
+            - { name: QUORUMSCOPE_CLASS_DAYS, value: "30" }
+            - { name: QUORUMSCOPE_COURSE_DAYS, value: "90" }
+            - { name: QUORUMSCOPE_PLAN_DAYS, value: "800" }
           ports: [{ containerPort: 8000 }]
           livenessProbe: { httpGet: { path: /healthz, port: 8000 } }
           readinessProbe: { httpGet: { path: /readyz, port: 8000 } }

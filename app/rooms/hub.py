@@ -20,6 +20,7 @@ from app.rooms.persistence import StoredBranch, forget_room
 from app.rooms.record import Record
 from app.rooms.recovery import RecoveredRoom, is_untouched, old_rooms, recover_room
 from app.rooms.room import Room
+from app.rooms.shares import Shares
 from app.settings import Settings
 from app.sim.config import ClusterConfig
 from app.sim.errors import Refused
@@ -52,6 +53,9 @@ class Hub:
         self._one_at_a_time = asyncio.Semaphore(1)
         self._database: Database | None = None
         self._tidied_at = 0.0
+        self._touched_rooms = 0
+        """Sleeping rooms that hold somebody's work, when they were last counted."""
+        self.shares = Shares()
         per_minute = settings.rooms_per_minute
         self._new_rooms = Buckets(per_minute / 60, max(1, int(per_minute)))
         self._wrong_tokens = Buckets(WRONG_A_SECOND, WRONG_AT_ONCE)
@@ -146,10 +150,13 @@ class Hub:
             raise Refused("too-many-nodes", nodes=len(config.nodes), limit=self.settings.max_nodes)
 
     def check_new_room(self, address: str, budget: Literal["rooms", "classes", "teaching"] = "rooms") -> None:
-        """Refuse an address that makes more rooms a minute than it may. Each `budget` counts separately,
-        because a teacher shares an address with the students."""
+        """Refuse an address that makes more rooms a minute than it may, and a visitor's room that could not
+        be stored. Each `budget` counts separately, because a teacher shares an address with the students."""
         if not self._new_rooms.bucket_of(f"{budget} {address}").take():
             raise Refused("too-many-new-rooms", limit=int(self.settings.rooms_per_minute))
+        if budget == "rooms":
+            limit = self.settings.max_kept_rooms
+            self.shares.take(address, Refused("too-many-rooms", limit=limit), self._touched_rooms, limit)
 
     def may_drive(self, room: Room, token: str | None, address: str) -> bool:
         """Return whether that token drives that room. An address from which many wrong ones came may not try
@@ -253,9 +260,13 @@ class Hub:
 
     async def _forget_old(self, since: float) -> None:
         assert self._database is not None
-        for id in await old_rooms(self._database, self.asleep, since, self.settings.max_kept_rooms):
+        for id in await self._old_rooms(self._database, self.asleep, since):
             self.asleep.discard(id)
             forget_room(self._database.of(id), id)
+
+    async def _old_rooms(self, database: Database, asleep: set[str], since: float) -> list[str]:
+        old, self._touched_rooms = await old_rooms(database, asleep, since, self.settings.max_kept_rooms)
+        return old
 
     def _sleep(self, room: Room) -> None:
         """Close a room that nobody uses. Where there is a database, it can come back."""
@@ -278,14 +289,15 @@ class Hub:
         self._sleep(min(idle, key=lambda room: room.record.last_used))
 
     def _tidy(self) -> None:
-        """Delete the sleeping rooms that nobody has used for long, and the oldest of too many."""
+        """Delete the sleeping rooms that have expired, and untouched ones where there are too many."""
         self._tidied_at = time.monotonic()
         if self._database is not None:
             self._tidying = asyncio.create_task(self._try_to_forget_old())
 
     async def _try_to_forget_old(self) -> None:
+        days = self.settings.keep_days
         with contextlib.suppress(Unavailable):  # there is another time
-            await self._forget_old(time.time() - self.settings.keep_days * 86_400)
+            await self._forget_old(0 if days is None else time.time() - days * 86_400)
 
     # -- time ------------------------------------------------------------------------------------
 

@@ -36,6 +36,12 @@ from app.storage.database import Database
 
 log = logging.getLogger("quorumscope.rooms")
 
+IS_TOUCHED = (
+    "(EXISTS (SELECT 1 FROM branches WHERE room = rooms.id AND origin > 0)"
+    " OR EXISTS (SELECT 1 FROM commands WHERE room = rooms.id AND substr(text, 1, 5) <> 'load '))"
+)
+"""Whether a room has a command, or has lost its oldest ones. The live room gives `load` by itself."""
+
 HISTORY_SECONDS = 1.0
 """Of computing, spent for the sake of history alone: a branch that needs more to get from an earlier
 beginning to its latest keyframe begins there."""
@@ -103,25 +109,28 @@ async def read_room(database: Database, id: str) -> StoredRoom | None:
     )
 
 
-async def old_rooms(database: Database, asleep: set[str], since: float, most: int) -> list[str]:
-    """Return the sleeping rooms that have not been used since then and that no class needs, and the oldest of
-    more than `most`; of those that classes need last."""
+async def old_rooms(database: Database, asleep: set[str], since: float, most: int) -> tuple[list[str], int]:
+    """Return the sleeping rooms to delete, and how many stay because they hold somebody's work.
+
+    A room goes if it has not been used since then, or if it is untouched and more than `most` sleep. The
+    rooms of classes stay, and are not counted.
+    """
     rows = await database.read(
-        "SELECT id, used, id IN (SELECT id FROM needed WHERE what = 'room') AS kept FROM rooms"
-        " ORDER BY kept DESC, used DESC"
+        f"SELECT id, used, {IS_TOUCHED} AS touched FROM rooms"
+        " WHERE id NOT IN (SELECT id FROM needed WHERE what = 'room') ORDER BY touched DESC, used DESC"
     )
-    sleeping = [(id, used, kept) for id, used, kept in rows if id in asleep]
-    return [id for n, (id, used, kept) in enumerate(sleeping) if n >= most or (used < since and not kept)]
+    expired = [id for id, used, _ in rows if id in asleep and used < since]
+    others = [(id, touched) for id, used, touched in rows if id in asleep and used >= since]
+    surplus = [id for id, touched in others[most:] if not touched]
+    return expired + surplus, sum(touched for _, touched in others)
 
 
 async def is_untouched(database: Database, id: str) -> bool:
-    """Return whether nothing of anybody's is in a stored room: no class needs it, and each branch has all its
-    commands, none of which is other than `load`. The live room gives those itself."""
+    """Return whether nothing of anybody's is in a stored room, and no class needs it."""
     return not await database.read(
         "SELECT 1 FROM needed WHERE what = 'room' AND id = ?"
-        " UNION ALL SELECT 1 FROM branches WHERE room = ? AND origin > 0"
-        " UNION ALL SELECT 1 FROM commands WHERE room = ? AND substr(text, 1, 5) <> 'load ' LIMIT 1",
-        *(id, id, id),
+        f" UNION ALL SELECT 1 FROM rooms WHERE id = ? AND {IS_TOUCHED}",
+        *(id, id),
     )
 
 

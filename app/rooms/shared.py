@@ -10,7 +10,6 @@ from contextlib import contextmanager, suppress
 
 from app.rooms.hub import LIVE, Hub
 from app.rooms.persistence import StoredBranch, forget_room
-from app.rooms.recovery import old_rooms
 from app.rooms.room import Room
 from app.settings import Settings
 from app.sim.errors import Refused
@@ -158,7 +157,7 @@ class SharedHub(Hub):
     async def _forget_old(self, since: float) -> None:
         assert self._database is not None
         nobodys = {id for (id,) in await self._database.read(NOBODYS)} - {LIVE}
-        for id in await old_rooms(self._database, nobodys, since, self.settings.max_kept_rooms):
+        for id in await self._old_rooms(self._database, nobodys, since):
             try:
                 held = await self.leases.claim(id)
             except HeldElsewhere:

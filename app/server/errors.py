@@ -80,6 +80,8 @@ STATUS = {
     "too-fast": 429,
     "too-many-tokens": 429,
     "too-many-new-rooms": 429,
+    "address-share": 429,
+    "too-many-plans": 503,
     "too-many-rooms": 503,
     "server-full": 503,
     "not-kept": 503,

@@ -6,8 +6,9 @@ import asyncio
 import logging
 import time
 from abc import ABC, abstractmethod
-from collections.abc import Coroutine
-from contextlib import suppress
+from collections import Counter
+from collections.abc import Coroutine, Iterator
+from contextlib import contextmanager, suppress
 from functools import partial
 from typing import Any, Generic, Literal, Protocol, TypeVar, cast
 
@@ -20,13 +21,14 @@ from app.pages.language import language
 from app.rooms import wire
 from app.rooms.bucket import Bucket
 from app.rooms.hub import Hub
+from app.rooms.shares import exceeds_share, holder_of
 from app.rooms.viewer import Send as SendText
 from app.rooms.viewer import Viewer
 from app.server.errors import body_of, status_of
 from app.sim.errors import Refused
 from app.storage.database import HeldElsewhere, Unavailable
 from app.texts import Lang, pick
-from app.visitors import stranger
+from app.visitors import address, stranger
 
 log = logging.getLogger("quorumscope.socket")
 
@@ -102,6 +104,7 @@ class Socket(ABC, Generic[H]):
         self._hub = hub
         self._settings = hub.settings
         self._closing: set[asyncio.Future[None]] = set()
+        self._connections: Counter[str] = Counter()
 
     @abstractmethod
     async def locate(self, socket: WebSocket) -> None:
@@ -129,13 +132,26 @@ class Socket(ABC, Generic[H]):
             return cast(Coroutine[Any, Any, None], send({"type": "websocket.send", "text": text}))
 
         try:
-            await self._serve(socket, lang, say)
+            with self._counted(holder_of(address(socket))):
+                await self._serve(socket, lang, say)
         except ViewerGone:
             pass
         except HeldElsewhere:
             await self._send_away(socket)
         except Fatal as fatal:
             await self._give_up(socket, fatal, lang)
+
+    @contextmanager
+    def _counted(self, holder: str) -> Iterator[None]:
+        """Count a connection while it is open. Raises Fatal if its address has had its share."""
+        limit = self._settings.max_connections
+        if exceeds_share(holder, self._connections[holder], self._connections.total(), limit):
+            raise Fatal(Refused("server-full", limit=limit))
+        self._connections[holder] += 1
+        try:
+            yield
+        finally:
+            self._connections -= Counter([holder])
 
     async def _serve(self, socket: WebSocket, lang: Lang, say: SendText) -> None:
         try:

@@ -73,7 +73,7 @@ async def running_classes(services: Services) -> AsyncIterator[None]:
             )
         await services.classes.start()
         stack.push_async_callback(services.classes.stop)
-        deleting = partial(keep_deleting, services.database, services.classes)
+        deleting = partial(keep_deleting, services.database, services.classes, services.settings)
         task = LastingTask("The task that deletes courses", deleting)
         task.start()
         stack.push_async_callback(task.stop)

@@ -19,6 +19,7 @@ from threading import Lock
 from app.learn.lessons.lesson import Lesson
 from app.learn.lessons.runner import Run
 from app.learn.lessons.submitted import lesson_of, run_of
+from app.rooms.shares import Shares
 from app.sim.errors import Refused
 from app.storage.database import Database, keep
 from app.storage.digest import digest
@@ -26,8 +27,6 @@ from app.storage.needed import drop_withdrawn
 
 NAMED = re.compile("own-[a-z2-7]{20}")
 DAY = 24 * 3_600_000
-KEPT_DAYS = 800
-"""How long a lesson is kept that nobody opens."""
 READY = 20
 """Lessons whose runs stay in memory."""
 
@@ -65,13 +64,10 @@ class VisitorsLessons:
         """Remember the event loop that the database uses. Call this on that loop."""
         self._loop = asyncio.get_running_loop()
 
-    async def check_room(self) -> None:
-        """Raise Refused when there is no room for another lesson. Lessons that nobody has opened for
-        KEPT_DAYS are deleted first; one that people open makes way for nobody."""
-        self._db.write("DELETE FROM lesson WHERE used < ?", _now_ms() - KEPT_DAYS * DAY)
+    async def take_place(self, shares: Shares, address: str) -> None:
+        """Raise Refused if that address may not store another lesson. No lesson makes way for another."""
         ((count,),) = await self._db.read("SELECT count(*) FROM lesson")
-        if count >= self._most:
-            raise Refused("lessons-full", limit=self._most)
+        shares.take(address, Refused("lessons-full", limit=self._most), count, self._most)
 
     async def add(self, text: str) -> str:
         """Store a lesson, and return its key when the lesson is on the disk."""

@@ -58,7 +58,7 @@ async def keep(new: NewLesson, key: Key, given: SomeGiven, hub: AHub, request: R
     docs/lessons.md#without-a-shell. With `Authorization: Bearer KEY` it is the new version of the lesson that
     has this key. If the lesson has mistakes, `params.problems` lists all of them: `[{en, zh}…]`."""
     hub.check_new_room(address(request), "teaching")
-    await (given.text(name_of(key)) if key else given.check_room())
+    await (given.text(name_of(key)) if key else given.take_place(hub.shares, address(request)))
     text, problems = await compute(request, examine, new.zip)
     if problems:
         told = [{lang: problem.message(lang) for lang in LANGS} for problem in problems]

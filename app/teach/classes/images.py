@@ -4,7 +4,7 @@ or a class that has not ended shows it."""
 from __future__ import annotations
 
 import hashlib
-from collections.abc import Collection
+from collections.abc import Callable, Collection
 
 from app.sim.errors import Refused
 from app.storage.database import Database, keep
@@ -29,14 +29,14 @@ class Images:
     def __init__(self, database: Database) -> None:
         self._db = database
 
-    async def add(self, plan: str, data: bytes, max_server_bytes: int) -> str:
-        """Store an image for a plan, and return its id. Raises Refused beyond one of the three limits."""
+    async def add(self, plan: str, data: bytes, take_bytes: Callable[[int, int], None]) -> str:
+        """Store an image for a plan, and return its id. Raises Refused beyond the limit of an image or a
+        plan. `take_bytes(used, new)` checks the server's limit."""
         media_type, id = media_type_of(data), hashlib.sha256(data).hexdigest()
         stored = await self._sizes_of_plan(plan)
         _check_plan_size(stored | {id: len(data)})
         ((used,),) = await self._db.read("SELECT coalesce(sum(size), 0) FROM image WHERE id <> ?", id)
-        if used + len(data) > max_server_bytes:
-            raise Refused("images-full", limit=max_server_bytes // MB)
+        take_bytes(used, len(data))
         self._db.write(
             "INSERT INTO image VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING", id, media_type, len(data), data
         )

@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import json
-from collections.abc import Iterator, Sequence
+from collections.abc import Collection, Iterator, Sequence
 from typing import Literal
 
 import msgspec
@@ -123,13 +123,14 @@ class Keeper:
             self._db.write(change, pack(fact).decode(), id, number)
         return self._db.purge("class_fact")
 
-    async def role_of(self, c: ClassFacts, teacher: str, assistant: str) -> Role:
-        """Return what a teacher's token, or that of a course's assistants, makes somebody in the class."""
+    async def role_of(self, c: ClassFacts, teachers: Collection[str], assistant: str) -> Role:
+        """Return what teachers' tokens, or that of a course's assistants, make somebody in the class."""
         owns = (
-            "SELECT 1 FROM teacher WHERE key = ? AND (id IN (SELECT teacher FROM course WHERE id = ?)"
+            f"SELECT 1 FROM teacher WHERE key IN ({', '.join('?' * len(teachers))})"
+            " AND (id IN (SELECT teacher FROM course WHERE id = ?)"
             " OR id IN (SELECT teacher FROM teacher_item WHERE what = 'class' AND teacher_item.id = ?))"
         )
-        if teacher and await self._home.read(owns, digest(teacher), c.course, c.id):
+        if teachers and await self._home.read(owns, *map(digest, teachers), c.course, c.id):
             return "teacher"
         assists = "SELECT 1 FROM course WHERE id = ? AND assistant = ?"
         return (

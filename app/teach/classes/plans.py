@@ -17,9 +17,6 @@ from app.teach.classes.plan import Plan, read_plan
 from app.teach.classes.plan_merge import Merged, Side, merge_plans
 from app.teach.classes.session import wall_milliseconds
 
-DAY = 24 * 3_600_000
-KEPT_DAYS, MOST_PLANS = 800, 20_000
-"""How long a plan is kept that nobody opens, and how many there may be: beyond them the oldest goes."""
 MAX_MERGES = 20
 
 
@@ -37,16 +34,11 @@ class Plans:
         key = secrets.token_urlsafe(18)
         self.insert(digest(key), plan)
         added(digest(key))
-        await keep(self._db, self.images.drop_orphans())
+        await keep(self._db, self._db.last_write)
         return key
 
     def insert(self, id: str, plan: Plan) -> None:
-        """Write a new plan, and make room for it."""
-        self._db.write("DELETE FROM plan WHERE used < ?", wall_milliseconds() - KEPT_DAYS * DAY)
-        self._db.write(
-            "DELETE FROM plan WHERE id IN (SELECT id FROM plan ORDER BY used DESC LIMIT 1000 OFFSET ?)",
-            MOST_PLANS - 1,
-        )
+        """Write a new plan. The caller waits for the database."""
         text = msgspec.json.encode(plan).decode()
         self._db.write("INSERT INTO plan VALUES (?, ?, ?)", id, text, wall_milliseconds())
         self.images.update(id, set(), plan.images)
@@ -97,3 +89,15 @@ class Plans:
         """Delete a plan with its images."""
         self._db.write("DELETE FROM plan WHERE id = ?", id)
         await keep(self._db, self.images.drop_orphans())
+
+    async def forget_unopened(self, since: int) -> int:
+        """Delete the plans that nobody has opened since then and that no course has. Return their number."""
+        unused = (
+            "FROM plan WHERE used < ?"
+            " AND NOT EXISTS (SELECT 1 FROM course_term WHERE term LIKE '%' || plan.id || '%')"
+        )
+        ((count,),) = await self._db.read(f"SELECT count(*) {unused}", since)
+        if count:
+            self._db.write(f"DELETE {unused}", since)
+            await keep(self._db, self.images.drop_orphans())
+        return int(count)

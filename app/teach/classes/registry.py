@@ -20,6 +20,7 @@ from app.settings import Settings
 from app.sim.errors import Refused
 from app.storage.database import Database, HeldElsewhere, NotKept, Unavailable
 from app.storage.digest import digest
+from app.teach.classes import places
 from app.teach.classes.events import LEAD, PROJECTOR, SERVER, End, Relink
 from app.teach.classes.keeping import ClassFacts, ClassSummary, Keeper, Role
 from app.teach.classes.nicknames import nickname
@@ -40,6 +41,8 @@ WRONG_AT_ONCE, WRONG_A_SECOND = 60, 0.5
 """Wrong codes from one address."""
 MAX_LISTED_CLASSES = 200
 TEACHER_COOKIE = "qs-teacher"
+"""Begins the name of a teacher's cookie. Up to 1.4.0, it was the whole name."""
+MAX_TEACHER_COOKIES = 50
 MAX_COOKIE_DAYS = 399
 """Browsers keep no cookie for more than 400 days."""
 
@@ -50,6 +53,17 @@ def seat_cookie(id: str) -> str:
 
 def lead_cookie(id: str) -> str:
     return f"qs-lead-{id}"
+
+
+def teacher_cookie(token: str) -> str:
+    """Return a name for this token alone. All servers on one host get the same cookies, whatever their port
+    and database, so a fixed name would let one server replace another's."""
+    return f"{TEACHER_COOKIE}-{digest(token)[:10]}"
+
+
+def teacher_cookies(cookies: Mapping[str, str]) -> dict[str, str]:
+    """Return the teachers' tokens by their cookies' names. Some may belong to other servers."""
+    return dict([it for it in cookies.items() if it[0].startswith(TEACHER_COOKIE)][-MAX_TEACHER_COOKIES:])
 
 
 def assistant_cookie(course: str) -> str:
@@ -105,10 +119,11 @@ class Classes:
                 log.exception("The room of class %s does not come back.", session.id)
 
     async def _bring_room(self, session: Session) -> None:
-        """Restore the room of a class from before the server's start, at the latest when somebody wants
-        something there."""
+        """Restore the room of a class that is paused, or from before the server's start, at the latest when
+        somebody wants something there."""
         if session.room is None and not session.state.ended:
             with contextlib.suppress(Refused):  # forgotten meanwhile: the class goes on without
+                self._make_way()
                 room = await self._find_room(session.state.room)
                 session.room = session.room or room
                 session.begin()
@@ -145,10 +160,9 @@ class Classes:
         """Open a class in a room. Return the class, and the token of its private link, which nobody will see
         again: a new one, unless one is given. `plan` is the id of the stored plan that it follows. The
         caller waits for it within `discarding_on_failure`."""
-        held = [s for s in self.sessions.values() if not s.state.ended]
-        if any(s.room is room for s in held):
+        if any(s.state.room == room.id and not s.state.ended for s in self.sessions.values()):
             raise Refused("class-exists")
-        if len(held) >= self._settings.max_classes:
+        if not self._make_way():
             raise Refused("too-many-classes", limit=self._settings.max_classes)
         token = token or secrets.token_urlsafe(24)
         id = "".join(secrets.choice(LETTERS.lower()) for _ in range(ID))
@@ -164,6 +178,13 @@ class Classes:
         self._add(session)
         keeper.open(opened)
         return session, token
+
+    def _make_way(self) -> bool:
+        return places.make_way(self.sessions.values(), self._settings.max_classes)
+
+    def check_share(self, holder: str) -> None:
+        """Raise Refused if the classes of that address take its share of the places."""
+        places.check_share(self.sessions.values(), holder, self._settings.max_classes)
 
     @contextlib.contextmanager
     def discarding_on_failure(self, session: Session) -> Iterator[None]:
@@ -204,9 +225,12 @@ class Classes:
         if self._codes.get(session.class_facts.code) == session.id:
             del self._codes[session.class_facts.code]
 
-    def check_connections(self) -> None:
+    def check_connections(self, session: Session) -> None:
+        """Raise Refused if there is no place for another page of that class."""
+        if not session.links and not session.state.ended:
+            self.check_share(session.opener)
         most = self._settings.max_connections
-        if sum(len(session.links) for session in self.sessions.values()) >= most:
+        if sum(len(it.links) for it in self.sessions.values()) >= most:
             raise Refused("server-full", limit=most)
 
     # -- finding ---------------------------------------------------------------------------------------------
@@ -292,7 +316,7 @@ class Classes:
         if self.seat_of(session, cookies) == LEAD:
             return "teacher"
         assistant = cookies.get(assistant_cookie(session.class_facts.course), "")
-        return await self._keeper.role_of(session.class_facts, cookies.get(TEACHER_COOKIE, ""), assistant)
+        return await self._keeper.role_of(session.class_facts, teacher_cookies(cookies).values(), assistant)
 
     async def led_by(self, cookies: Mapping[str, str], added: Sequence[str] = ()) -> list[ClassSummary]:
         """Return the classes whose own links these cookies have, and those of `added`, the latest first."""
@@ -362,19 +386,27 @@ class Classes:
             await asyncio.sleep(600)
 
     def days(self, session: Session) -> float:
-        """Return for how many days a class is kept after its end: as the setting says, once nothing that is
-        done at home counts any more."""
-        if session.class_facts.course:
+        """Return for how many days the cookies of a class last: as long as the class is kept, if they can."""
+        days, state = self._settings.class_days, session.state
+        if session.class_facts.course or days is None:
             return MAX_COOKIE_DAYS
-        state = session.state
         latest = (state.last_deadline - state.over) / DAY if state.ended else 0
-        return max(state.home_days, latest) + self._settings.class_days
+        return max(state.home_days, latest) + days
 
-    def kept_until(self, session: Session) -> float:
-        return max(session.last_used, session.state.last_deadline) + self._settings.class_days * DAY
+    def kept_until(self, session: Session) -> float | None:
+        """Return when the class is deleted, or None if only its lead or its course deletes it."""
+        days = self._settings.class_days
+        if session.class_facts.course or days is None:
+            return None
+        return max(session.last_used, session.state.last_deadline) + days * DAY
 
     def has_expired(self, session: Session, at: int) -> bool:
-        return not session.class_facts.course and at > self.kept_until(session)
+        until = self.kept_until(session)
+        return until is not None and at > until
+
+    async def _forget_expired(self, session: Session) -> None:
+        await self.forget(session)
+        log.warning("Class %s is deleted, as QUORUMSCOPE_CLASS_DAYS says.", session.id)
 
     async def sweep(self, at: int) -> None:
         """End the classes where nobody is any more, and delete those that are older than the setting says."""
@@ -393,4 +425,4 @@ class Classes:
                 session.say(LEAD, End())
             session.last_used = at
         if session.state.ended and self.has_expired(session, at):
-            await self.forget(session)
+            await self._forget_expired(session)

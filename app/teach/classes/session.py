@@ -87,6 +87,10 @@ class Session:
         self.state = opened.first_state()
         self.addresses: set[str] = set()
         """From where people have come: whoever types a wrong code there locks nobody out of this class."""
+        self.opener = ""
+        """The address that opened the class, as `holder_of` names it. It is not stored."""
+        self.is_paused = False
+        """Whether the class has given up its room, to make way for another class."""
         self.links: dict[str, Viewer] = {}
         self.on_room_change: Callable[[Room], None] = lambda room: None
         """Told of the room to which the class goes."""
@@ -121,7 +125,13 @@ class Session:
     def begin(self) -> None:
         """Make the room obey the class from now on."""
         if not self.state.ended and self.room is not None:
+            self.is_paused = False
             self._settle()
+
+    def pause(self) -> None:
+        """Give up the room, so that it may sleep."""
+        self._leave_room()
+        self.room, self.is_paused = None, True
 
     def move(self, room: Room, reach: Reach) -> None:
         """Move the class to a part of the plan, which may be in another room. The one that it leaves obeys

@@ -20,6 +20,8 @@ class SharedClasses(Classes):
     async def locate(self, id: str, code: str = "") -> None:
         """Find the class with that id or code. Raises Elsewhere where another server holds it."""
         code = self.normalise_code(code)
+        if (session := self.sessions.get(id)) and session.is_paused:
+            await self._bring_room(session)
         if id in self.sessions or (code and code in self._codes):
             return
         room = await self._keeper.room_of("id", id) if id else await self._keeper.room_of("code", code)
@@ -58,7 +60,7 @@ class SharedClasses(Classes):
 
     def has_class_of(self, room: str) -> bool:
         """Return whether a class that began in that room is still held, there or in another room."""
-        return any(not session.state.ended for session in self._classes_in(room))
+        return any(not (it.state.ended or it.is_paused) for it in self._classes_in(room))
 
     def _classes_in(self, room: str) -> list[Session]:
         return [session for session in self.sessions.values() if session.class_facts.room == room]
@@ -66,8 +68,13 @@ class SharedClasses(Classes):
     # -- the end -----------------------------------------------------------------------------------------
 
     async def sweep(self, at: int) -> None:
-        """Forget classes that are too old, also those whose room no server runs."""
-        old = at - round(self._settings.class_days * DAY) - FORGOTTEN
+        if self._settings.class_days is not None:
+            await self._forget_unheld(at, self._settings.class_days)
+        await super().sweep(at)
+
+    async def _forget_unheld(self, at: int, days: float) -> None:
+        """Delete the expired classes whose room no server runs."""
+        old = at - round(days * DAY) - FORGOTTEN
         try:
             unused = await self._keeper.unused_since(old)
         except HeldElsewhere:  # the database is away: there is another time
@@ -78,5 +85,4 @@ class SharedClasses(Classes):
             for session in self._classes_in(room):
                 if self.has_expired(session, at - FORGOTTEN) and not session.links:
                     with suppress(NotKept, HeldElsewhere):
-                        await self.forget(session)
-        await super().sweep(at)
+                        await self._forget_expired(session)

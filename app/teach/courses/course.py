@@ -20,10 +20,8 @@ ID_LENGTH = 10
 MAX_TITLE_CHARS = 80
 MAX_DAYS = 700
 """From today to the end of a course, which may be the copy for next year."""
-KEPT_DAYS = 90
-"""After the end of a course."""
 WARNING_DAYS = 30
-MAX_COURSES_PER_TEACHER, MAX_COURSES = 100, 10_000
+MAX_COURSES_PER_TEACHER = 100
 COLUMNS = "id, code, teacher, assistant, secret, title, ends, locked"
 
 
@@ -39,19 +37,16 @@ class Course(msgspec.Struct, frozen=True):
     ends: int
     locked: int
 
-    @property
-    def kept(self) -> int:
-        """The time at which it is deleted."""
-        return self.ends + KEPT_DAYS * DAY
+    def kept_until(self, days: float | None) -> int | None:
+        """Return when the course is deleted, if the server keeps courses for `days` after their end."""
+        return None if days is None else self.ends + round(days * DAY)
 
-    def describe(self, now: int) -> dict[str, Any]:
+    def describe(self, now: int, days: float | None) -> dict[str, Any]:
         """Return it without its secrets. It is `expiring` from `WARNING_DAYS` before it is deleted."""
         about = {"id": self.id, "code": self.code, "title": self.title, "locked": bool(self.locked)}
-        return about | {
-            "ends": self.ends,
-            "kept": self.kept,
-            "expiring": now > self.kept - WARNING_DAYS * DAY,
-        }
+        kept = self.kept_until(days)
+        is_expiring = kept is not None and now > kept - WARNING_DAYS * DAY
+        return about | {"ends": self.ends, "kept": kept, "expiring": is_expiring}
 
 
 def new_id() -> str:
@@ -98,15 +93,12 @@ async def courses_of_teacher(db: Database, teacher: str) -> list[Course]:
     return await _where(db, "teacher = ?", teacher)
 
 
-async def expired_courses(db: Database, now: int) -> list[Course]:
-    return await _where(db, "ends < ?", now - KEPT_DAYS * DAY)
+async def courses_ended_before(db: Database, time: int) -> list[Course]:
+    return await _where(db, "ends < ?", time)
 
 
 async def new_course(db: Database, teacher: str, title: str, ends: int) -> Course:
-    """Return a course with a free code, which is not stored yet. Raises Refused beyond the limits."""
-    ((count,),) = await db.read("SELECT count(*) FROM course")
-    if count >= MAX_COURSES:
-        raise Refused("too-many-courses", limit=MAX_COURSES)
+    """Return a course with a free code, not yet stored. Raises Refused if the teacher has too many."""
     if len(await courses_of_teacher(db, teacher)) >= MAX_COURSES_PER_TEACHER:
         raise Refused("too-many-courses", limit=MAX_COURSES_PER_TEACHER)
     while True:

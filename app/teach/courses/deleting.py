@@ -8,15 +8,21 @@ from __future__ import annotations
 
 import asyncio
 import itertools
+import logging
 from contextlib import suppress
 
+from app.settings import Settings
 from app.storage.database import Database, HeldElsewhere, NotKept, keep
 from app.teach.classes.erasing import erase
+from app.teach.classes.plans import Plans
 from app.teach.classes.registry import Classes
 from app.teach.classes.session import wall_milliseconds
-from app.teach.courses.course import expired_courses
+from app.teach.classes.state import DAY
+from app.teach.courses.course import courses_ended_before
 from app.teach.courses.seats import BY_HAND, unlink
 from app.teach.courses.teachers import drop_unused_teachers
+
+log = logging.getLogger("quorumscope.courses")
 
 CHECK_SECONDS = 10.0
 CHECKS_PER_SWEEP = 360
@@ -78,18 +84,23 @@ async def erase_from_classes(db: Database, classes: Classes) -> None:
             await keep(db, db.write("DELETE FROM class_erasure WHERE class = ? AND person = ?", id, person))
 
 
-async def sweep(db: Database, classes: Classes, now: int) -> None:
-    """Delete the courses whose time is over, and the links that nobody uses."""
-    for course in await expired_courses(db, now):
-        await delete_course(db, classes, course.id)
+async def sweep(db: Database, classes: Classes, settings: Settings, now: int) -> None:
+    """Delete the courses and plans whose time the operator has limited, and the links that open nothing."""
+    if settings.course_days is not None:
+        for course in await courses_ended_before(db, now - round(settings.course_days * DAY)):
+            await delete_course(db, classes, course.id)
+            log.warning("Course %s is deleted, as QUORUMSCOPE_COURSE_DAYS says.", course.id)
+    days = settings.plan_days
+    if days is not None and (count := await Plans(db).forget_unopened(now - round(days * DAY))):
+        log.warning("%d plans are deleted, as QUORUMSCOPE_PLAN_DAYS says.", count)
     if await db.read("SELECT 1 FROM teacher LIMIT 1"):
         await keep(db, drop_unused_teachers(db, now))
 
 
-async def keep_deleting(db: Database, classes: Classes) -> None:
+async def keep_deleting(db: Database, classes: Classes, settings: Settings) -> None:
     for check in itertools.count(1):
         await asyncio.sleep(CHECK_SECONDS)
         with suppress(HeldElsewhere, NotKept):  # the database is away: there is another time
             await erase_from_classes(db, classes)
             if check % CHECKS_PER_SWEEP == 1:
-                await sweep(db, classes, wall_milliseconds())
+                await sweep(db, classes, settings, wall_milliseconds())

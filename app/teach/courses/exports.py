@@ -24,7 +24,9 @@ from app.teach.courses.students import Student
 from app.teach.courses.weeks import term_of
 
 
-async def export_course(db: Database, classes: Classes, course: Course, now: int) -> dict[str, Any]:
+async def export_course(
+    db: Database, classes: Classes, course: Course, now: int, days: float | None
+) -> dict[str, Any]:
     records = await records_of(db, course.id, now)
     query = "SELECT student, assignment, attempt FROM course_attempt WHERE course = ? ORDER BY at, number"
     attempts = [
@@ -36,7 +38,7 @@ async def export_course(db: Database, classes: Classes, course: Course, now: int
         for it in records.classes
         if (state := await state_of(db, classes, it.id))
     ]
-    return course.describe(now) | {
+    return course.describe(now, days) | {
         "assignments": records.assignments,
         "marks": await asyncio.to_thread(marks_of, records, now),
         "attempts": attempts,

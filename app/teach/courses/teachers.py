@@ -13,7 +13,7 @@ from app.teach.classes.state import DAY
 from app.teach.courses.course import new_id
 
 KEPT_DAYS = 800
-"""For which the link of a teacher without courses lasts unused, as a plan does."""
+"""For which an unused link lasts that opens no course, class or plan."""
 OWN_PLAN = "~"
 """Before a plan's id, it stands for the plan's key in a browser that has the teacher's link."""
 Item = Literal["class", "plan"]
@@ -88,10 +88,10 @@ async def teachers_of(db: Database, name: str) -> list[str]:
 
 
 def drop_unused_teachers(db: Database, now: int) -> int:
-    """Delete the links that nobody uses, and the entries for classes and plans that are gone."""
-    unused = "DELETE FROM teacher WHERE used < ? AND id NOT IN (SELECT teacher FROM course)"
-    db.write(unused, now - KEPT_DAYS * DAY)
+    """Delete the entries for classes and plans that are gone, and the unused links that open nothing."""
+    db.write("DELETE FROM teacher_item WHERE id NOT IN (SELECT id FROM class UNION ALL SELECT id FROM plan)")
     return db.write(
-        "DELETE FROM teacher_item WHERE teacher NOT IN (SELECT id FROM teacher)"
-        " OR id NOT IN (SELECT id FROM class UNION ALL SELECT id FROM plan)"
+        "DELETE FROM teacher WHERE used < ?"
+        " AND id NOT IN (SELECT teacher FROM course UNION ALL SELECT teacher FROM teacher_item)",
+        now - KEPT_DAYS * DAY,
     )

@@ -107,7 +107,7 @@ class ClassSocket(Socket[Hello]):
         await conductor.lecture()
         session = self._classes.get(id)  # it may have been deleted meanwhile
         seat = self._seat(session, hello.role, role, socket)
-        self._classes.check_connections()
+        self._classes.check_connections(session)
         viewer = session.enter(seat, lang, say)
         if socket.client is not None and seat != PROJECTOR:
             session.addresses.add(socket.client.host)

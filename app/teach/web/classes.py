@@ -10,6 +10,7 @@ from pydantic import Field
 from app.pages.language import language
 from app.rooms.hub import LIVE, Hub
 from app.rooms.room import Room
+from app.rooms.shares import holder_of
 from app.sim.errors import Refused
 from app.teach.classes.events import LEAD, End
 from app.teach.classes.images import Images
@@ -169,6 +170,8 @@ async def open_class(
     or a `fresh` cluster, which anybody may do. The answer also sets the lead's cookie, see
     docs/reference/classes.md."""
     hub.check_new_room(address(request), "classes")
+    opener = holder_of(address(request))
+    classes.check_share(opener)
     teacher = await known_teacher(request)
     course = await staffed_course(request, new.course) if new.course else None
     plan, stored = await _plan_of(request, new)
@@ -189,6 +192,7 @@ async def open_class(
     else:
         room = await _room_of(request, hub, new, authorization.partition(" ")[2].strip())
         session, token = classes.open(room)
+    session.opener = opener
     if course:
         begin_in_course(classes, session, course)
         if week:

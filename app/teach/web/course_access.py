@@ -9,7 +9,13 @@ from app.sim.errors import Refused
 from app.storage.database import Database
 from app.storage.digest import digest
 from app.teach.classes.keeping import Role
-from app.teach.classes.registry import MAX_COOKIE_DAYS, TEACHER_COOKIE, assistant_cookie, seat_cookie
+from app.teach.classes.registry import (
+    MAX_COOKIE_DAYS,
+    assistant_cookie,
+    seat_cookie,
+    teacher_cookie,
+    teacher_cookies,
+)
 from app.teach.classes.session import wall_milliseconds
 from app.teach.courses.assignments import Assignment, find_assignment
 from app.teach.courses.course import Course, find_course
@@ -18,6 +24,7 @@ from app.teach.courses.students import Student, student_with
 from app.teach.courses.teachers import OWN_PLAN, Teacher, has_plan, teacher_with
 from app.teach.web.class_access import delete_cookie, set_cookie
 from app.visitors import COURSE_COOKIE
+from app.web.dependencies import the_hub
 
 MAX_LISTED_COURSES = 50
 Id = Annotated[str, Path(max_length=20)]
@@ -30,6 +37,11 @@ def the_database(request: Request) -> Database:
 
 ADatabase = Annotated[Database, Depends(the_database)]
 Now = Annotated[int, Depends(wall_milliseconds)]
+
+
+def course_days(request: Request) -> float | None:
+    """Return for how many days after its end a course is kept, or None for no limit."""
+    return the_hub(request).settings.course_days
 
 
 def student_cookie(course: str) -> str:
@@ -48,8 +60,29 @@ def ids_in_cookies(request: Request, prefix: str) -> list[str]:
 # -- teachers and assistants ---------------------------------------------------------------------------------
 
 
+async def teacher_and_token(request: Request) -> tuple[Teacher | None, str]:
+    """Return the teacher of this browser, and the token that proves it."""
+    for token in reversed(teacher_cookies(request.cookies).values()):
+        if teacher := await teacher_with(the_database(request), token):
+            return teacher, token
+    return None, ""
+
+
 async def known_teacher(request: Request) -> Teacher | None:
-    return await teacher_with(the_database(request), request.cookies.get(TEACHER_COOKIE, ""))
+    return (await teacher_and_token(request))[0]
+
+
+async def forget_teacher(request: Request, response: Response, keep: str = "") -> None:
+    """Delete this browser's cookies for teachers of this server. Those of other servers stay."""
+    for name, token in teacher_cookies(request.cookies).items():
+        if name != keep and await teacher_with(the_database(request), token):
+            delete_cookie(request, response, name)
+
+
+async def become_teacher(request: Request, response: Response, token: str) -> None:
+    """Give this browser a teacher's cookie, in place of the one that it had for this server."""
+    await forget_teacher(request, response, keep=teacher_cookie(token))
+    remember(request, response, teacher_cookie(token), token)
 
 
 async def require_teacher(request: Request) -> Teacher:

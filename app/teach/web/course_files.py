@@ -34,6 +34,7 @@ from app.teach.web.class_results import download
 from app.teach.web.course_access import ADatabase, Now, Taught, the_database
 from app.teach.web.course_weeks import Ahead, TermStart, Zone, describe_plan
 from app.teach.web.courses import MadeCourse, Title
+from app.teach.web.limits import take_course, take_plans
 from app.teach.web.teacher import teacher_or_new
 from app.texts import Lang
 from app.visitors import address, prefix
@@ -105,6 +106,8 @@ async def _create(
     ends = content.ends + EMPTY_COURSE_DAYS * DAY * is_empty
     if not now < ends <= now + MAX_DAYS * DAY:
         raise Refused("course-first-day", days=MAX_DAYS)
+    await take_course(request)
+    await take_plans(request, len(content.plans))
     teacher, _ = await teacher_or_new(request, response, now)
     course = await new_course(db, teacher.id, title, ends)
     await keep(db, store_content(db, course, content, now))

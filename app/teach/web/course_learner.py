@@ -33,6 +33,7 @@ from app.teach.web.course_access import (
     Id,
     Now,
     Staffed,
+    course_days,
     ids_in_cookies,
     known_student,
     remember,
@@ -73,7 +74,10 @@ async def _page_of(
     request: Request, db: Database, course: Course, it: Student | None, now: int
 ) -> dict[str, Any]:
     classes = await classes_of(db, course.id, now)
-    about = course.describe(now) | {"has_roster": await has_roster(db, course.id), "you": it}
+    about = course.describe(now, course_days(request)) | {
+        "has_roster": await has_roster(db, course.id),
+        "you": it,
+    }
     del about["code"]
     if it is None:
         return about | {"live": "", "assignments": [], "classes": []}

@@ -42,7 +42,7 @@ from app.teach.courses.students import matches_among, students_of
 from app.teach.courses.tables import marks_table
 from app.teach.web.class_access import SomeClasses, private_json
 from app.teach.web.class_results import XLSX, ReadersZone, download
-from app.teach.web.course_access import ADatabase, Now, Staffed, Taught
+from app.teach.web.course_access import ADatabase, Now, Staffed, Taught, course_days
 from app.teach.web.course_students import Column, Named
 from app.texts import LANGS, Lang, full_catalogue
 from app.web.dependencies import Strict
@@ -178,9 +178,13 @@ def _json_file(name: str, data: object) -> Response:
 
 
 @router.get("/export")
-async def course_export(db: ADatabase, course: Taught, classes: SomeClasses, now: Now) -> Response:
+async def course_export(
+    request: Request, db: ADatabase, course: Taught, classes: SomeClasses, now: Now
+) -> Response:
     """For the teacher: gives all that is stored of the course and its classes, without secrets."""
-    return _json_file(f"course-{course.code}", await export_course(db, classes, course, now))
+    return _json_file(
+        f"course-{course.code}", await export_course(db, classes, course, now, course_days(request))
+    )
 
 
 @router.get("/students/{student}/export")

@@ -36,10 +36,12 @@ from app.teach.web.course_access import (
     Staffed,
     Taught,
     become_student,
+    course_days,
     is_assistant_token,
     remember,
     role_in,
 )
+from app.teach.web.limits import take_course
 from app.teach.web.teacher import hang_up_leads, teacher_or_new
 from app.visitors import address, prefix, public_address
 from app.web.dependencies import LAST, AHub, Strict
@@ -78,6 +80,7 @@ async def make_course(
     title = read_title(new.title)
     check_end(new.ends, now)
     hub.check_new_room(address(request), "teaching")
+    await take_course(request)
     teacher, _ = await teacher_or_new(request, response, now)
     course = await new_course(db, teacher.id, title, new.ends)
     await keep(db, add_course(db, course))
@@ -94,7 +97,7 @@ async def get_course(request: Request, db: ADatabase, course: Staffed, shelf: AS
         own = {student: due for (student, id), due in extensions.items() if id == it.id}
         return it.describe(shelf.folder) | {"begun": begun.get(it.id, 0), "extensions": own}
 
-    return private_json(course.describe(now) | {
+    return private_json(course.describe(now, course_days(request)) | {
         "role": await role_in(request, course),
         "join": with_qr_code(f"{public_address(request)}/course/{course.id}").model_dump(),
         "has_assistants": bool(course.assistant),

@@ -163,13 +163,13 @@ async def set_homework(
 
 
 @router.get("/classes/{id}/homework/results")
-async def homework_results(session: Led, classes: SomeClasses, shelf: AShelf) -> Response:
+async def homework_results(session: Led, classes: SomeClasses, shelf: AShelf, hub: AHub) -> Response:
     """For the lead: gives each student's score and progress in each skill, who has solved each challenge, and
     the misconceptions, the commonest first."""
     state, course = session.state, session.class_facts.course
-    kept = (
-        (await find_course(session.keeper.database, course)).kept if course else classes.kept_until(session)
-    )
+    kept = classes.kept_until(session)
+    if course:
+        kept = (await find_course(session.keeper.database, course)).kept_until(hub.settings.course_days)
     about: dict[str, Any] = {
         "code": session.class_facts.code,
         "open": state.is_open(wall_milliseconds()),

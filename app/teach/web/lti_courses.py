@@ -16,7 +16,6 @@ from app.pages.language import language
 from app.sim.errors import Refused
 from app.storage.database import Database, keep
 from app.teach.classes.nicknames import nickname
-from app.teach.classes.registry import TEACHER_COOKIE
 from app.teach.classes.session import wall_milliseconds
 from app.teach.classes.wording import one_line
 from app.teach.courses.assignments import assignments_of, find_assignment
@@ -34,7 +33,7 @@ from app.teach.courses.platforms import (
 )
 from app.teach.courses.students import MAX_NAME_CHARS, new_student
 from app.teach.courses.teachers import teacher_with
-from app.teach.web.course_access import become_student, remember, the_database
+from app.teach.web.course_access import become_student, become_teacher, known_teacher, the_database
 from app.visitors import address, prefix
 from app.web.dependencies import Strict, the_hub
 
@@ -54,7 +53,7 @@ class CourseChoice(Strict):
 async def _linkable(request: Request, context: str, token: str) -> list[Course]:
     """Return the courses that are bound to the platform's, and the teacher's own. Raises Refused."""
     db = the_database(request)
-    teacher = await teacher_with(db, token or request.cookies.get(TEACHER_COOKIE, ""))
+    teacher = await (teacher_with(db, token) if token else known_teacher(request))
     if token and teacher is None:
         the_hub(request).count_wrong_token(address(request))
         raise Refused("teacher-link")
@@ -93,7 +92,7 @@ async def bind_link(request: Request, response: Response, tool: Tool, choice: Co
     await bind_course(request, link.context, choice)
     await keep(db, store_link(db, link))
     if choice.teacher:
-        remember(request, response, TEACHER_COOKIE, choice.teacher)
+        await become_teacher(request, response, choice.teacher)
     return f"{prefix(request)}/course/{choice.course}/lead"
 
 

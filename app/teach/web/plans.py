@@ -1,6 +1,7 @@
 """Plans of classes over HTTP: the ready ones, those under a private link, and their pages."""
 
 import asyncio
+from functools import partial
 from typing import Annotated, Any, Literal
 
 import msgspec
@@ -15,7 +16,6 @@ from app.pages.render import render
 from app.pages.scripts import modules_of
 from app.sim.errors import Refused
 from app.sim.scenario import catalogue
-from app.teach.classes.images import MB
 from app.teach.classes.plan import Plan, SlidePart, check_plan_file, read_plan, ready_groups, ready_plans
 from app.teach.classes.plan_merge import Side
 from app.teach.classes.plans import Plans
@@ -24,6 +24,7 @@ from app.teach.courses.teachers import add_item
 from app.teach.lecture.part_rooms import question_runs
 from app.teach.web.class_plan import check_plan, check_resources, outline
 from app.teach.web.course_access import Now, known_teacher, plan_id
+from app.teach.web.limits import take_image, take_plans
 from app.teach.web.plan_links import check_runs
 from app.teach.web.teacher import new_teacher
 from app.texts import LANGS, Lang
@@ -104,6 +105,7 @@ async def keep(
     link, whose cookie a browser gets with its first plan."""
     hub.check_new_room(address(request), "teaching")
     await check_runs(plan, hub, request)
+    await take_plans(request, 1)
     db = request.app.state.database
     teacher = await known_teacher(request) or (await new_teacher(request, response, now))[0]
     return KeptPlan(key=await plans.add(plan, lambda id: add_item(db, teacher.id, "plan", id)))
@@ -166,10 +168,10 @@ async def slide_previews(id: PlanId, plans: SomePlans, response: Response) -> di
 
 
 @router.post("/plan/images", status_code=201)
-async def add_image(id: PlanId, image: NewImage, plans: SomePlans, hub: AHub) -> StoredImage:
+async def add_image(id: PlanId, image: NewImage, plans: SomePlans, request: Request) -> StoredImage:
     """Store an image for the slides of the plan whose key is in `Authorization: Bearer KEY`."""
     await plans.find_by_id(id)
-    return StoredImage(id=await plans.images.add(id, image.data, hub.settings.max_image_megabytes * MB))
+    return StoredImage(id=await plans.images.add(id, image.data, partial(take_image, request)))
 
 
 @router.get("/images/{id}", responses={200: {"content": {"image/*": {}}}})

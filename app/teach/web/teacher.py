@@ -9,7 +9,7 @@ from pydantic import Field
 from app.sim.errors import Refused
 from app.storage.database import Database, keep
 from app.teach.classes.plans import Plans
-from app.teach.classes.registry import TEACHER_COOKIE, Classes, assistant_cookie, lead_cookie
+from app.teach.classes.registry import Classes, assistant_cookie, lead_cookie, teacher_cookie
 from app.teach.courses import teachers
 from app.teach.courses.course import Course, courses_of_teacher, courses_with_ids, new_token
 from app.teach.courses.students import count_people
@@ -21,11 +21,15 @@ from app.teach.web.course_access import (
     ADatabase,
     ATeacher,
     Now,
+    become_teacher,
+    course_days,
+    forget_teacher,
     ids_in_cookies,
     known_teacher,
     plan_id,
     remember,
     role_in,
+    teacher_and_token,
     the_database,
 )
 from app.visitors import address, public_address
@@ -50,8 +54,9 @@ def _link(request: Request, token: str) -> PrivateLink:
 
 async def teacher_or_new(request: Request, response: Response, now: int) -> tuple[Teacher, str]:
     """Return this browser's teacher and token."""
-    if teacher := await known_teacher(request):
-        return teacher, request.cookies[TEACHER_COOKIE]
+    teacher, token = await teacher_and_token(request)
+    if teacher:
+        return teacher, token
     the_hub(request).check_new_room(address(request), "teaching")
     return await new_teacher(request, response, now)
 
@@ -64,7 +69,7 @@ async def new_teacher(request: Request, response: Response, now: int) -> tuple[T
     for it in led:
         teachers.add_item(db, teacher.id, "class", it.class_facts.id)
     await keep(db, db.last_write)
-    remember(request, response, TEACHER_COOKIE, token)
+    await become_teacher(request, response, token)
     return teacher, token
 
 
@@ -76,9 +81,10 @@ async def hang_up_leads(classes: Classes, ids: Collection[str]) -> None:
 
 @router.get("")
 async def teacher_home(request: Request, db: ADatabase, classes: SomeClasses, now: Now) -> Response:
-    """List what this browser teaches, `{known, saved, courses, classes, plans}`. `known` says whether it has
-    a teacher's link. A class that is not `added` to that link is led by this browser alone."""
-    teacher = await known_teacher(request)
+    """List what this browser teaches, `{known, saved, course_days, plan_days, courses, classes, plans}`.
+    `known` says whether it has a teacher's link. The days are the server's settings, or null. A class that is
+    not `added` to that link is led by this browser alone."""
+    teacher, token = await teacher_and_token(request)
     own = await courses_of_teacher(db, teacher.id) if teacher else []
     assisted = await courses_with_ids(db, ids_in_cookies(request, assistant_cookie("")))
     courses = [await _describe_course(request, db, it, now) for it in dict.fromkeys([*own, *assisted])]
@@ -87,6 +93,8 @@ async def teacher_home(request: Request, db: ADatabase, classes: SomeClasses, no
     response = private_json({
         "known": teacher is not None,
         "saved": bool(teacher and teacher.saved),
+        "course_days": course_days(request),
+        "plan_days": the_hub(request).settings.plan_days,
         "courses": [it for it in courses if it["role"]],
         "classes": [
             describe_class(request, it).model_dump()
@@ -97,12 +105,12 @@ async def teacher_home(request: Request, db: ADatabase, classes: SomeClasses, no
     })  # fmt: skip
     if teacher:
         teachers.mark_used(db, teacher.id, now)
-        remember(request, response, TEACHER_COOKIE, request.cookies[TEACHER_COOKIE])
+        await become_teacher(request, response, token)
     return response
 
 
 async def _describe_course(request: Request, db: Database, course: Course, now: int) -> dict[str, Any]:
-    return course.describe(now) | {
+    return course.describe(now, course_days(request)) | {
         "students": await count_people(db, course.id),
         "role": await role_in(request, course),
     }
@@ -131,7 +139,7 @@ async def enter_as_teacher(
         hub.count_wrong_token(address(request))
         raise Refused("teacher-link")
     teachers.mark_saved(db, teacher.id)  # whoever opens the link has it
-    remember(request, response, TEACHER_COOKIE, proof.token)
+    await become_teacher(request, response, proof.token)
 
 
 @router.post("/leave", status_code=204)
@@ -140,7 +148,8 @@ async def leave_as_teacher(request: Request, response: Response, db: ADatabase) 
     teacher = await known_teacher(request)
     classes = await teachers.class_ids_of(db, teacher.id) if teacher else []
     assisted = ids_in_cookies(request, assistant_cookie(""))
-    for name in (TEACHER_COOKIE, *map(lead_cookie, classes), *map(assistant_cookie, assisted)):
+    await forget_teacher(request, response)
+    for name in (*map(lead_cookie, classes), *map(assistant_cookie, assisted)):
         if name in request.cookies:
             delete_cookie(request, response, name)
 
@@ -151,8 +160,9 @@ async def new_teacher_link(
 ) -> PrivateLink:
     """Replace the teacher's link. The old one ends on every other device."""
     token, ids = new_token(), await teachers.class_ids_of(db, teacher.id)
+    await forget_teacher(request, response)  # while its token still opens something
     await keep(db, teachers.replace_token(db, teacher.id, token))
-    remember(request, response, TEACHER_COOKIE, token)
+    remember(request, response, teacher_cookie(token), token)
     after.add_task(hang_up_leads, the_classes(request), ids)
     return _link(request, token)
 

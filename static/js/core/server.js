@@ -52,7 +52,7 @@ export const placeFor = (what, asked) =>
   site && PROGRAM ? site.place(typeof what === 'string' ? JSON.parse(what) : what, asked) : null;
 
 /** What a server answers that has no place for another room. */
-const FULL = new Set(['too-many-rooms', 'too-many-new-rooms']);
+const FULL = new Set(['too-many-rooms', 'too-many-new-rooms', 'address-share']);
 
 /** Whether this device can do what the server has refused. @param {any} refused */
 export const mayBeHere = refused => Boolean(FULL.has(refused.code) && globalThis.WebAssembly);

@@ -12,7 +12,7 @@ from tests.teach.classes.held import Class, MakeClass
 
 @pytest.fixture(scope="module")
 def served() -> Iterator[Served]:
-    with serving(rooms_per_minute=10_000, max_rooms=1_000, max_classes=1_000) as running:
+    with serving(rooms_per_minute=10_000, max_rooms=1_000, max_classes=1_000, class_days=30) as running:
         yield running
 
 

@@ -545,4 +545,6 @@ def test_so_many_classes_and_projectors(
         assert second.ended()[0]["code"] == "class-projectors"
     few = served.classes._settings.model_copy(update={"max_classes": 1})
     monkeypatch.setattr(served.classes, "_settings", few)
-    assert Browser(served).post("classes", status=503, lesson="raft-election")["code"] == "too-many-classes"
+    with held.lead.talk(held.id, "lead") as desk:
+        desk.hear("class")
+        assert Browser(served).post("classes", 503, lesson="raft-election")["code"] == "too-many-classes"

@@ -65,7 +65,7 @@ def test_a_course_and_its_classes_stay_until_ninety_days_after_its_end(served):
     assert kept == term.get()["ends"] + 90 * DAY
     for now, status in ((kept, 200), (kept + 1, 404)):
         served.work(served.classes.sweep(now))
-        served.work(deleting.sweep(served.database, served.classes, now))
+        served.work(deleting.sweep(served.database, served.classes, served.hub.settings, now))
         term.get("", status)
         get(term.teacher, f"classes/{held}/answers.json", status)
 
@@ -80,7 +80,7 @@ def test_the_operator_issues_a_new_link(tmp_path):
         command = [sys.executable, "-m", "app", "teacher-link", file, code]
         return subprocess.run(command, cwd=ROOT, capture_output=True, text=True, check=False)
 
-    assert issue("AAAAAAA").stderr == "No teacher has a course or a class with the code AAAAAAA.\n"
+    assert issue("AAAAAAA").stderr == "No course or class has the code AAAAAAA.\n"
     token = issue(term.code.lower()).stdout.strip().rpartition("#key=")[2]
     with serving(database=file, live=False) as served:
         term.teacher.http.base_url = served.address
@@ -187,8 +187,8 @@ def test_a_course_moves_to_postgresql_and_any_server_answers_for_it(tmp_path, po
         patiently(lambda: is_absent("Bob", get(term.teacher, f"classes/{held}/answers.json")))
         assert term.delete() == 204
         patiently(lambda: get(term.teacher, f"classes/{held}/answers.json", 404))
-        there.work(deleting.sweep(there.database, there.classes, in_days(1_000)))
-        assert not get(term.teacher, "teacher")["known"]
+        there.work(deleting.sweep(there.database, there.classes, there.hub.settings, in_days(1_000)))
+        assert get(term.teacher, "teacher")["plans"]
 
 
 def is_absent(name, exported):

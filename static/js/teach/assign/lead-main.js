@@ -154,7 +154,7 @@ export class LeadPage extends HomeworkPage {
     const label = this.about.hadClass ? 'class.after.delete' : 'assignment.delete';
     return html`<section class="card a-card"><h2>${t('assignment.downloads')}</h2>
       <div class="a-row">${downloadLinks(this.id, this.i18n)}</div>
-      <p class="a-note">${t('assignment.kept', {day: dateText(this.results.kept, this.i18n)})}</p>
+      <p class="a-note">${this.results.kept ? t('assignment.kept', {day: dateText(this.results.kept, this.i18n)}) : t('assignment.stays')}</p>
       <div class="a-row">${this.ifSure(label, t('class.after.delete.sure'), () => this.reportErrors(this.delete()))}</div></section>`;
   }
 }

@@ -111,8 +111,10 @@ export function downloads(view) {
   const {desk} = view;
   const {ctx, model} = desk;
   const {t} = ctx.i18n;
+  const alone = desk.days ? 'class.after.kept' : 'class.after.stays';
+  const keeping = coursePage() ? 'class.after.course' : alone;
   return html`<details class="card k-card k-after" ?open=${model.everybody.ended}><summary><h2>${t('class.after')}</h2></summary>
     <p class="k-row">${downloadLinks(desk.id, ctx.i18n)}${view.button('class.after.run', () => ctx.dialogs.exports())}</p>
     ${document.body.dataset.assistant ? nothing : view.ifSure('class.after.delete', () => desk.forget())}
-    <p class="k-note">${t(coursePage() ? 'class.after.course' : 'class.after.kept', {days: model.everybody.days + Number(desk.days)})}</p></details>`;
+    <p class="k-note">${t(keeping, {days: model.everybody.days + Number(desk.days)})}</p></details>`;
 }

@@ -230,7 +230,7 @@ export class CoursePage extends TeacherPage {
 
   expiryWarning() {
     const {t, course} = this;
-    if (!course.expiring) return nothing;
+    if (!course.expiring || !course.kept) return nothing;
     return html`<div class="tc-notice" id="expiring"><p><b>${t('teach.expiring', {day: dayText(course.kept, this.i18n)})}</b>${this.i18n.gap}${t('teach.expiring.text')}</p>
       ${this.isTeacher ? html`<div class="tc-row">${copyButton(this, 'primary')}${fileButton(this)}${exportLink(this)}</div>` : nothing}</div>`;
   }

@@ -17,7 +17,7 @@ export const exportLink = page =>
 /** @param {CoursePage} page */
 export function settingsView(page) {
   const {t, course} = page;
-  const kept = html`<p>${t('teach.data.kept', {day: dayText(course.kept, page.i18n)})}</p>`;
+  const kept = html`<p>${course.kept ? t('teach.data.kept', {day: dayText(course.kept, page.i18n)}) : t('teach.data.stays')}</p>`;
   if (!page.isTeacher)
     return html`<section class="card tc-card"><h2>${t('teach.assistant')}</h2><p>${t('teach.assistants.text')}</p>${kept}</section>`;
   const stored = () => ({title: page.course.title, ends: localDay(page.course.ends)});

@@ -54,7 +54,7 @@ class TeachPage extends TeacherPage {
   }
 
   /** @param {Teacher} teacher */
-  courses({courses}) {
+  courses({courses, course_days}) {
     const {t} = this;
     const item = (/** @type {ListedCourse} */ {id, title, ends, code, students, role}) => {
       const facts = [
@@ -67,7 +67,13 @@ class TeachPage extends TeacherPage {
     };
     return html`<section class="card tc-card" id="courses"><div class="tc-row tc-apart"><h2>${t('teach.courses')}</h2>
         ${this.button('teach.course.new', () => askForCourse(this, this.readyCourses))}</div>
-      ${courses.length ? html`<ul class="tc-list" role="list">${courses.map(item)}</ul>` : html`<p class="tc-note">${t('teach.courses.text')}</p>`}</section>`;
+      ${courses.length ? html`<ul class="tc-list" role="list">${courses.map(item)}</ul>` : html`<p class="tc-note">${t('teach.courses.text')}</p>`}
+      ${this.period('teach.courses.kept', course_days)}</section>`;
+  }
+
+  /** Says when the server deletes something by age, if its operator has set that. @param {string} key @param {number|null} [days] */
+  period(key, days) {
+    return days ? html`<p class="tc-note">${this.t(key, {days})}</p>` : nothing;
   }
 
   /** @param {Teacher} teacher */
@@ -95,7 +101,7 @@ class TeachPage extends TeacherPage {
     return html`<section class="card tc-card" id="plans"><div class="tc-row tc-apart"><h2>${t('teach.plans')}</h2>
         <a class="button" href="${BASE}/plans">${t('teach.plan.new')}</a></div>
       ${plans.length ? html`<ul class="tc-list" role="list">${plans.map(item)}</ul>` : html`<p class="tc-note">${t('teach.plans.text')}</p>${this.otherName()}`}
-      ${this.problemAt('plans')}</section>`;
+      ${this.period('teach.plans.kept', this.teacher?.plan_days)}${this.problemAt('plans')}</section>`;
   }
 
   /** What would be lost with this browser. @param {Teacher} teacher */

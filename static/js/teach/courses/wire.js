@@ -6,7 +6,7 @@
 /** @typedef {{id: string, title: string, ends: number, code: string, students: number, role: Role}} ListedCourse */
 /** @typedef {{id: string, code: string, url: string, title: Texts, opened: number, students: number, ended: boolean, course: string, added: boolean}} LedClass */
 /** @typedef {{key: string, title: Texts}} ListedPlan */
-/** @typedef {{known: boolean, saved: boolean, courses: ListedCourse[], classes: LedClass[], plans: ListedPlan[]}} Teacher */
+/** @typedef {{known: boolean, saved: boolean, course_days: number|null, plan_days: number|null, courses: ListedCourse[], classes: LedClass[], plans: ListedPlan[]}} Teacher */
 
 /** @typedef {'teacher'|'assistant'} Role */
 /** @typedef {{ask: 'choices'|'number'|'text', text: string, choices?: string[], truth?: string|null, explanation?: string, hide_key?: boolean}} Question */
@@ -21,7 +21,7 @@
  * @property {number} ends
  * @property {string} code
  * @property {boolean} locked
- * @property {number} kept when its data is deleted
+ * @property {number|null} kept when its data is deleted, if the server limits that
  * @property {boolean} expiring
  * @property {Role} role
  * @property {Link} join

@@ -92,7 +92,7 @@ export class Membership {
       ${this.link.template()}
       <div class="a-row"><button type="button" class="button" aria-expanded=${this.isLeaving} @click=${toggle}>${t('mycourse.leave')}</button></div>
       ${this.isLeaving ? this.leaveForm() : nothing}
-      <p class="a-note">${t('mycourse.kept', {day: dateText(kept, page.i18n)})}</p></section>`;
+      <p class="a-note">${kept ? t('mycourse.kept', {day: dateText(kept, page.i18n)}) : t('mycourse.stays')}</p></section>`;
   }
 
   leaveForm() {
