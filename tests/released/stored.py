@@ -35,7 +35,7 @@ EXPERIMENTS = {
 
 @contextmanager
 def serving_sample(name, folder, day, **settings):
-    """Classes and rooms are deleted by age, so the wall clock runs on from a fixed day."""
+    """Classes end and deadlines pass, so the wall clock runs on from a fixed day."""
     file = folder / "q.db"
     file.write_bytes(gzip.decompress((HERE / f"{name}.db.gz").read_bytes()))
     now = time.time
