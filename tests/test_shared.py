@@ -24,6 +24,7 @@ from tests.postgresql import Postgresql
 from tests.proxies import running_nginx
 from tests.serving import PATIENCE, Member, Served, http_client, serving, wait_until
 from tests.storage.cable import Cable
+from tests.teach.classes.held import Browser
 from tests.test_killed import LOAD, ROOT, Process, five_free_ports, process
 
 COME_AGAIN = 1012
@@ -270,8 +271,9 @@ def test_a_server_that_ends_hands_its_rooms_over(postgresql: Postgresql) -> None
                     assert member.ask("command", text=f"request c1 put x {n}")["type"] == "ok"
                 parts = [{"kind": "scenario", "minutes": 5, "scenario": "10-leader-crash"}] * 2
                 plan = {"version": 1, "title": {"en": "Two rooms"}, "parts": parts}
-                held = ends.http.post("/api/classes", json={"plan": plan}).json()["id"]
-                assert ends.http.post(f"/api/classes/{held}/parts/1").status_code == 204
+                lead = Browser(ends)
+                held = lead.post("classes", plan=plan)["id"]
+                lead.jump(held, 1)
                 first, second = (f(ends.classes.sessions[held]) for f in (began, now_in))
                 assert first != second
                 ends.end()

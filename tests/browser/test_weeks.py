@@ -225,7 +225,7 @@ def test_a_week_that_ran_out_of_time_says_so_and_goes_on(open_page: OpenPage, se
     term = Term.from_file(served, "consensus")
     held = term.teacher.post("classes", course=term.id, week=term.weeks()[1]["id"])["id"]
     term.student().attend()
-    term.teacher.post(f"classes/{held}/parts/0", 204)
+    term.teacher.jump(held, 0)
     term.end_class(held)
     page = open_page(term.post("/assistants", 201)["url"].removeprefix(served.address), ready=False)
     week = page.locator(".tc-week").last

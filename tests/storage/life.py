@@ -112,12 +112,13 @@ class Life:
         answer = ada.http.post("/api/join", json={"id": id, "name": "Ada"})
         self._note("class: seat", answer, lambda again, _: state_of(again, id).people["p1"].name == "Ada")
 
-        def is_in_its_room(again: Served, _: Any) -> bool:
+        def is_in_its_room(again: Served) -> bool:
             state = state_of(again, id)
             return state.progress.at == 1 and again.http.get(f"/api/rooms/{state.room}").is_success
 
-        self._note("class: part", lead.http.post(f"/api/classes/{id}/parts/1"), is_in_its_room)
         with lead.talk(id, "lead") as desk, ada.talk(id, "student") as phone:
+            said = desk.ask("press", way="jump", screen="1/scenario", turn=0)
+            self._promise("class: part", said, is_in_its_room)
             said = desk.does("ask", kind="choices", text="Who?", choices=["a", "b"])
             self._promise("class: question", said, lambda again: state_of(again, id).questions)
             said = phone.does("answer", question="q1", value="1")

@@ -8,27 +8,17 @@ from app.teach.classes.events import (
     LEAD,
     Came,
     Event,
-    Explain,
-    Extend,
-    Late,
     Moderate,
     Place,
     Record,
     Release,
-    TimeUp,
     Watched,
     Went,
     Withhold,
 )
 
-FLEETING = (Came, Place, Record, Explain)
+FLEETING = (Came, Place, Record)
 """What is true only while somebody is there; never stored."""
-
-ADDED_TO_FORMAT = (Extend, Late, TimeUp)
-"""Events that the first version of database format 8 does not know. They are stored in a field that it
-ignores, beside an event that changes nothing, so it can still open the class."""
-MODERATION = (Release, Withhold, Moderate)
-"""The same for the first version of format 10, in a further field."""
 
 
 class Fact(msgspec.Struct, frozen=True):
@@ -43,25 +33,27 @@ class Fact(msgspec.Struct, frozen=True):
 
 
 class _Stored(msgspec.Struct, frozen=True, array_like=True, omit_defaults=True):
+    """An event that was new to its database format has a field of its own, beside an `event` that changes
+    nothing, so that servers of that format could still read the class."""
+
     by: str
     at: int
     event: Event
     present: tuple[str, ...] = ()
     added: Event | None = None
+    """Of format 8."""
     moderated: bool = False
     moderation: Release | Withhold | Moderate | None = None
+    """Of format 10."""
     watched: Watched | None = None
-    """Added to format 13 in the same way."""
+    """Of format 13, and the only one that is still written."""
 
 
 def pack(fact: Fact) -> bytes:
-    added = fact.event if isinstance(fact.event, ADDED_TO_FORMAT) else None
-    moderation = fact.event if isinstance(fact.event, MODERATION) else None
     watched = fact.event if isinstance(fact.event, Watched) else None
-    event = Went(LEAD) if added or moderation or watched else fact.event
-    return msgspec.json.encode(
-        _Stored(fact.by, fact.at, event, fact.present, added, fact.moderated, moderation, watched)
-    )
+    event = Went(LEAD) if watched else fact.event
+    stored = _Stored(fact.by, fact.at, event, fact.present, moderated=fact.moderated, watched=watched)
+    return msgspec.json.encode(stored)
 
 
 def unpack(data: bytes) -> Fact:

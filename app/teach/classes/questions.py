@@ -16,7 +16,6 @@ from app.teach.classes.events import (
     Close,
     Cover,
     Dismiss,
-    Explain,
     Group,
     Reopen,
     Reveal,
@@ -119,14 +118,6 @@ def _(event: Reveal, state: ClassState, by: str, at: int) -> tuple[ClassState, A
     awaits_run = question.awaits_run and not is_revealed
     state = change_question(state, phase="revealed", truth=truth, awaits_run=awaits_run)
     return state, Audience(public=True, at_once=True, people=people)
-
-
-@apply.register
-def _(event: Explain, state: ClassState, by: str, at: int) -> tuple[ClassState, Audience]:
-    question = _open_question(state)
-    if question.phase != "revealed":
-        raise Refused("class-other-question")
-    return replace(state, explained=question.id if event.on else ""), Audience(public=True, at_once=True)
 
 
 @apply.register

@@ -43,7 +43,6 @@ from app.teach.classes.events import (
     Dismiss,
     End,
     Erase,
-    Explain,
     Extend,
     Follow,
     Group,
@@ -97,7 +96,7 @@ MINUTE = 60_000
 BY_THE_LEAD = (
     Begin, Ask, Close, Again, Reveal, Group, Cover, Dismiss, Lock, Back, HandOver, TakeBack, Hide, Remove,
     Lower, Settle, Share, Devices, Play, End, Homework, Resume, Reopen, Merge, Assign, Pose, Demonstrate,
-    Extend, TimeUp, Explain, Release, Withhold, Moderate, Move, Present, Withdraw, Warn, Revise, Watched,
+    Extend, TimeUp, Release, Withhold, Moderate, Move, Present, Withdraw, Warn, Revise, Watched,
 )  # fmt: skip
 BY_THE_SERVER = (Join, Came, Went, Planned, Reach, Decide, Relink, Unlink, Deal, Erase)
 AFTER_THE_END = (Came, Went, Homework, Relink, Unlink, Merge, Assign, Extend, Erase, Settle, Watched)

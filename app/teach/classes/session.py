@@ -12,7 +12,6 @@ import contextlib
 import itertools
 import time
 from collections.abc import Callable, Container, Iterable, Iterator
-from typing import Any
 
 from msgspec.structs import replace
 
@@ -415,10 +414,10 @@ class Session:
         if leads := self._lead_pages():
             self._push(leads, messages.to_lead(self.state, self.room, self.lecture, wall_milliseconds()))
 
-    def _message_to_all(self, **more: object) -> str:
+    def _message_to_all(self) -> str:
         facts, ways = self.class_facts, ways_of(self.played_services())
         about = {"id": facts.id, "code": facts.code, "title": facts.title, "led": self.last_led}
-        return messages.to_all(self.state, self.room, **about, **more, now=wall_milliseconds(), ways=ways)
+        return messages.to_all(self.state, self.room, **about, now=wall_milliseconds(), ways=ways)
 
     def _send_new_screen(self) -> None:
         if (screen := messages.screen(self.state, self.room, self.lecture)) != self._screen_sent:
@@ -441,10 +440,9 @@ class Session:
         if slide := messages.slide(self.state):
             link.push(slide)
         self._show_sheet(link)
-        screen = messages.screen(self.state, self.room, self.lecture)
-        link.push(self._message_to_all(screenFollows=bool(screen)))  # released clients expect this one first
-        if screen:
+        if screen := messages.screen(self.state, self.room, self.lecture):
             link.push(screen)
+        link.push(self._message_to_all())
         if link.seat in self.state.people:
             link.push(messages.to_person(self.state, link.seat))
         if link.seat == LEAD:
@@ -462,12 +460,6 @@ class Session:
         question = self.state.question
         if question and (sheet := sheet_for(question, link.seat, question.phase == "revealed")):
             link.push(wire.message("sheet", **sheet))
-
-    def tell_step(self, step: dict[str, Any]) -> None:
-        """Send everybody but the lead the step of the lesson that the class has come to."""
-        self._push(
-            (link for link in self.links.values() if link.seat != LEAD), wire.message("step", step=step)
-        )
 
     async def hang_up(self, seat: str = LEAD) -> None:
         """Disconnect all pages of a seat, so that they reconnect with the link that holds now."""

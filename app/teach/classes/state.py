@@ -435,13 +435,6 @@ class ClassState(msgspec.Struct, frozen=True):
         return (asked.id, len(asked.votes)) if asked and asked.phase == "open" else None
 
     @property
-    def revealed_steps(self) -> set[str]:
-        """Steps of the lesson whose question has been answered for everybody."""
-        stage = self.progress.stage if self.progress else 0
-        here = [q for q in self.questions if q.step and q.part == stage]
-        return {q.step for q in here if q.phase == "revealed"}
-
-    @property
     def students(self) -> list[Person]:
         """Everybody who has had a seat, each once."""
         return [p for p in self.people.values() if not p.merged_into]

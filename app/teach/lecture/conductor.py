@@ -133,14 +133,6 @@ class Conductor:
                 session.say(LEAD, Revise(number, parts[number]))
                 session.lecture = lecture
 
-    async def note_step(self, step: str, has_ended: bool) -> None:
-        """Store the position after a program has moved the room to a step by HTTP."""
-        at, room = await self.position(), self.session.room
-        own = [it for it in at.screens if (it.part, it.step) == (at.screen.part, step)]
-        played = [it for it in own if it.kind in ("sentence", "challenge")]
-        if own and room:
-            self.session.say(LEAD, Move((played[-1] if has_ended else own[0]).id, room.tree.current.id, True))
-
     def _restore_marks(self, lecture: Lecture) -> None:
         """Put up an experiment's marks after a restart, because a room does not store its arrangement."""
         state, room = self.session.state, self.session.room

@@ -22,7 +22,8 @@ from app.teach.classes.events import Ask
 from app.teach.classes.plan import LessonPart
 from app.teach.classes.screen import Clip, Kind, Screen
 from app.teach.classes.wording import LONGEST_CHOICE, LONGEST_TEXT, MOST_CHOICES, Wording
-from app.teach.lecture.lesson_rooms import Advance, step_of, steps_between
+from app.teach.lecture.lesson_rooms import steps_between
+from app.teach.lecture.lesson_steps import step_of
 from app.teach.lecture.solutions import solved_run
 from app.texts import LANGS
 
@@ -64,7 +65,7 @@ class _Step:
         self._number, self._part, self._run, self._span = number, part, run, span
         self._id = span.step.id
         self._partitions = _partitions(run.lesson)
-        self._step = step_of(run, span, True, Advance())
+        self._step = step_of(run, span)
         self._speed = max(self._step["speed"], (span.end.time - span.start.time) / 1e6 / MAX_STEP_SECONDS)
 
     def title(self) -> Screen:

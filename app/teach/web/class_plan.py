@@ -14,7 +14,7 @@ from app.learn.lessons.words import spoken_text
 from app.learn.tasks.challenge import challenge_id
 from app.rooms.hub import Hub
 from app.sim.errors import Refused
-from app.teach.classes.events import LEAD, SERVER, Planned, Reach
+from app.teach.classes.events import SERVER, Planned, Reach
 from app.teach.classes.images import Images
 from app.teach.classes.plan import (
     AnyPart,
@@ -28,7 +28,7 @@ from app.teach.classes.plan import (
     SlidePart,
 )
 from app.teach.classes.practice.dealer import check_practice
-from app.teach.classes.questions import check_planned, planned_question
+from app.teach.classes.questions import check_planned
 from app.teach.classes.registry import Classes
 from app.teach.classes.session import Session
 from app.teach.classes.slides import view_of_slide
@@ -37,17 +37,15 @@ from app.teach.lecture import lesson_rooms
 from app.teach.lecture.experiments import experiment_of
 from app.teach.lecture.lesson_screens import hideable_in
 from app.teach.lecture.part_rooms import (
-    enter_part,
     question_time,
     read_moment,
-    room_for_part,
     room_of,
     scenario_of,
     unzip_moment,
 )
 from app.teach.lecture.screens import title_of
 from app.teach.web.plan_links import check_runs, check_sizes, naming_part
-from app.texts import LANGS, Lang
+from app.texts import LANGS
 
 
 def check_plan(plan: Plan, shelf: Shelf) -> None:
@@ -120,24 +118,6 @@ async def open_planned(
     session.say(SERVER, Planned(plan))
     session.move(room, Reach(0, 0, room.id, tuple(room.config.nodes)))
     return session, token
-
-
-async def go_to_part(
-    classes: Classes, session: Session, hub: Hub, shelf: Shelf, number: int, lang: Lang
-) -> None:
-    """Move the class to a part of its plan. A room where it has been before is as it was left. Raises
-    Refused."""
-    progress = session.state.progress
-    if progress is None or not 0 <= number < len(progress.plan.parts):
-        raise Refused("plan-no-part", number=number + 1)
-    session.check_storable(in_lecture=True)
-    async with session.moving:
-        enter_part(session, progress, number, await room_for_part(hub, shelf, progress, number))
-        part = progress.plan.parts[number]
-        if isinstance(part, QuestionPart) and session.state.planned_question(number) is None:
-            session.say(LEAD, planned_question(part, lang, session.state.nodes))
-        if isinstance(part, PracticePart) and session.state.planned_question(number) is None:
-            await classes.dealer_of(session).start(part, planned=True)
 
 
 # -- told ----------------------------------------------------------------------------------------------------

@@ -2,12 +2,12 @@
 
 from app.teach.web import (
     class_challenges,
+    class_desk,
     class_lead_link,
     class_pages,
     class_practice,
     class_results,
     class_seats,
-    class_steps,
     class_stills,
     classes,
     course_assignments,
@@ -38,7 +38,7 @@ from app.teach.web import (
 
 ROUTERS = (
     classes.router,
-    class_steps.router,
+    class_desk.router,
     storyboards.router,
     class_stills.router,
     class_challenges.router,

@@ -75,6 +75,7 @@ class Student:
         self.public: dict[str, Any] = {}
         self.place: dict[str, Any] = {}
         self.lecture: dict[str, Any] = {}
+        self.screen: dict[str, Any] = {}
         self.sheet: dict[str, Any] = {}
         self.places: dict[float, float] = {}
         self.answered: asyncio.Event = asyncio.Event()
@@ -105,6 +106,8 @@ class Student:
                 self.public = message
             elif message["type"] == "lead":
                 self.lecture = message["lecture"]
+            elif message["type"] == "screen":
+                self.screen = message
             elif message["type"] == "sheet":
                 self.sheet = message
             elif message["type"] == "place":

@@ -262,7 +262,7 @@ def test_a_phone_that_slept_has_its_seat_its_answer_and_its_node(a_class: MakeCl
         with ada.talk(held.id, "student") as again:
             you = again.hear("you")
             assert (you["node"], you["answer"]["value"]) == ("n2", "n3")
-            assert again.seen[0]["type"] == "class"
+            assert [it["type"] for it in again.seen] == ["screen", "class", "you"]
 
 
 def test_without_a_lead_the_class_goes_on(a_class: MakeClass) -> None:
@@ -301,6 +301,8 @@ def test_a_whole_class_may_explore_at_once(served: Served) -> None:
 
 # --- a lesson ---
 
+CHALLENGE = "0/moment/0"
+
 
 def test_a_class_on_a_lesson_gives_only_the_lead_its_answers(served: Served) -> None:
     """Before the class has come to them, no student's browser has the answer, nor the run that shows it."""
@@ -308,79 +310,39 @@ def test_a_class_on_a_lesson_gives_only_the_lead_its_answers(served: Served) -> 
     made = lead.post("classes", lesson="2pc-blocks")
     ada.post("join", code=made["code"])
 
-    def steps(browser: Browser) -> list[dict[str, Any]]:
-        found: list[dict[str, Any]] = browser.http.get(f"/api/classes/{made['id']}/lesson").json()
-        return found
-
-    all_ = steps(lead)
-    asked = next(step for step in all_ if step["predict"])
-    assert asked["predict"]["truth"] in "012"
-    assert set(asked["predict"]["choices"][0]) == {"en", "zh"}
-    assert any(step["notes"]["zh"] for step in all_)
-    way = f"classes/{made['id']}/steps/{asked['id']}"
+    id, vote = made["id"], next(it for it in lead.screens(made["id"]) if it.endswith("/vote"))
+    lead.jump(id, vote)
     with (
-        ada.watch(served.classes.get(made["id"]).class_facts.room) as phone,
-        ada.talk(made["id"], "student") as page,
+        ada.watch(served.classes.get(id).class_facts.room) as phone,
+        ada.talk(id, "student") as page,
+        lead.talk(id, "lead") as desk,
     ):
-        page.hear("class")
-        welcome = phone.hear("welcome")
-        assert (welcome["view"]["seq"], welcome["now"]) == (all_[0]["start"]["seq"], all_[0]["start"]["time"])
-        assert welcome["transport"]["playing"] is False
-        assert asked["id"] not in [step["id"] for step in steps(ada)]
-        assert ada.post(way, 403, end=True)["code"] == "class-lead"
-        lead.post(way, 200, end=False)
-        told = page.hear("step")["step"]
-        assert told["predict"]["question"]["zh"]
-        assert not any((told["predict"].get("truth"), told["predict"]["reveal"], told["after"]))
-        assert phone.hear("events")["events"][-1][0] == asked["start"]["seq"]
-        assert lead.post(way, 200, end=True)["seq"] == asked["end"]["seq"]
-        assert page.hear("step")["step"]["predict"]["reveal"]["en"]
-        assert not any(step["notes"] for step in steps(ada))
+        clip, question = page.hear("screen")["clip"], page.hear("class")["question"]
+        assert phone.hear("welcome")["view"]["seq"] == clip["firstSeq"] == clip["lastSeq"]
+        assert question["words"]["zh"]
+        assert "truth" not in question
+        assert desk.hear("lead")["questions"][0]["truth"] in "012"
     assert lead.post("classes", 404, lesson="no-such")["code"] == "unknown-lesson"
-
-
-def test_who_plays_a_step_ends_its_vote_first(served: Served) -> None:
-    """Its events answer the question. To go back to its beginning ends nothing."""
-    lead, ada = Browser(served), Browser(served)
-    made = lead.post("classes", lesson="2pc-blocks")
-    ada.post("join", code=made["code"])
-    step = next(s for s in lead.http.get(f"/api/classes/{made['id']}/lesson").json() if s["predict"])
-    way = f"classes/{made['id']}/steps/{step['id']}"
-    lead.post(way, 200, end=False)
-    with lead.talk(made["id"], "lead") as desk, ada.talk(made["id"], "student") as page:
-        desk.does("ask", kind="choices", text="What now?", choices=["a", "b"], step=step["id"])
-        lead.post(way, 200, end=False)
-        assert page.does("answer", question="q1", value="0")["type"] == "ok"
-        lead.post(way, 200, end=True)
-        assert page.does("answer", question="q1", value="1")["code"] == "class-closed"
-        heard = [message["type"] for message in page.seen]
-        closed = next(
-            i for i, m in enumerate(page.seen) if (m.get("question") or {}).get("phase") == "closed"
-        )
-        assert closed < len(heard) - 1 - heard[::-1].index("step"), "before anybody is told how it goes on"
 
 
 def test_the_lesson_goes_on_whatever_was_done_to_the_cluster(served: Served) -> None:
     lead = Browser(served)
-    made = lead.post("classes", lesson="2pc-blocks")
-    steps = lead.http.get(f"/api/classes/{made['id']}/lesson").json()
-    way = f"classes/{made['id']}/steps/"
-    lead.post(way + steps[0]["id"], 200, end=True)
-    room = served.hub.rooms[served.classes.get(made["id"]).class_facts.room]
+    id = lead.post("classes", lesson="2pc-blocks")["id"]
+    first, *_, last = (it for it in lead.screens(id) if it.endswith("/0"))
+    lead.jump(id, first)
+    room = served.hub.rooms[served.classes.get(id).class_facts.room]
     served.inside(lambda: room.command("crash n1", None))
-    there = lead.post(way + steps[1]["id"], 200, end=True)
-    assert there == {"branch": "b2", "seq": steps[1]["end"]["seq"]}
-    assert lead.post(way + steps[0]["id"], 200, end=True)["branch"] == "b2"
-    line = room.tree.current.timeline
-    assert (line.head, line.time) == (there["seq"], steps[1]["end"]["time"]), "the run is not played twice"
-    assert lead.post(way + "no-such", 404, end=True)["code"] == "unknown-step"
+    lead.jump(id, last)
+    there = ("b2", room.tree.current.timeline.head)
+    lead.jump(id, first)
+    assert (room.tree.current.id, room.tree.current.timeline.head) == there, "the run is not played twice"
 
 
 def test_who_has_met_a_challenge_is_for_the_server_to_judge(served: Served) -> None:
     lead, ada = Browser(served), Browser(served)
     made = lead.post("classes", lesson="2pc-blocks")
     ada.post("join", code=made["code"])
-    lead.post(f"classes/{made['id']}/steps/moment", 200, end=True)
+    lead.jump(made["id"], CHALLENGE)
     session = served.classes.get(made["id"])
     room = session.room
     assert room
@@ -407,7 +369,7 @@ def test_a_challenge_that_is_met_on_a_students_own_device_is_replayed_and_counte
     lead, ada = Browser(served), Browser(served)
     made = lead.post("classes", lesson="2pc-blocks")
     ada.post("join", code=made["code"])
-    lead.post(f"classes/{made['id']}/steps/moment", 200, end=True)
+    lead.jump(made["id"], CHALLENGE)
     room = served.classes.get(made["id"]).room
     assert room
     line = room.tree.current.timeline.fork(room.tree.current.timeline.head)

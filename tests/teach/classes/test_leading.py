@@ -104,11 +104,10 @@ def test_the_wall_shows_who_comes_until_the_class_begins() -> None:
             assert lead.does("release", people=["p1", "p2"])["type"] == "ok"
             while [p["name"] for p in wall.hear("arrived")["people"]] != ["Eve", "Ada"]:
                 pass
-            assert phone.does("begin")["code"] == "class-not-yours"
             assert lead.does("hide", person="p2", on=True)["type"] == "ok"
             while [p["name"] for p in wall.hear("arrived")["people"]] != ["", "Ada"]:
                 pass
-            assert lead.does("begin")["type"] == "ok"
+            assert lead.ask("press", way="next", turn=0)["type"] == "ok"
             wall.until("class", waits=False)
             assert not any(message["type"] == "arrived" for message in phone.seen), "it is for walls"
 
@@ -124,7 +123,7 @@ def test_a_plan_that_begins_with_a_question_asks_it_when_everybody_is_here() -> 
             assert session.room is not None
             branch = session.room.tree.current
             assert (session.state.waits, session.state.question, branch.playing) == (True, None, False)
-            lead.post(f"classes/{made['id']}/parts/0", 204)
+            lead.jump(made["id"], 0)
             assert (session.state.waits, branch.playing) == (False, first is scenario)  # a vote stops the run
             assert bool(session.state.question) is (first is question)
             assert session.state.progress is not None

@@ -104,7 +104,8 @@ def test_without_moderation_only_new_words_pass():
     it.say(e.LEAD, e.Moderate(False), e.Share(True))
     it.say("p1", e.Write("kind"))
     assert [w["text"] for w in view_for_all(it.state)["shared"]] == ["kind"]
-    assert b"moderate" not in msgspec.json.encode([msgspec.json.decode(fact)[:5] for fact in it.stored])
+    of_format_10 = [e.LEAD, 1, e.Went(e.LEAD), [], None, False, e.Moderate(False)]
+    assert unpack(msgspec.json.encode(of_format_10)).event == e.Moderate(False)
 
 
 def test_a_class_of_an_earlier_release_shows_what_it_has_shown():

@@ -86,9 +86,8 @@ def test_merged_seats_keep_the_longer_time(percent: int, kept: int) -> None:
 
 
 @for_each("event", [Extend("p1", 200), Late(Answer("q1", "1")), TimeUp()])
-def test_a_version_without_more_time_reads_its_facts_as_changing_nothing(event: Event) -> None:
-    stored = pack(Fact(LEAD, 5, event))
-    assert msgspec.json.decode(stored)[:4] == [LEAD, 5, msgspec.to_builtins(Went(LEAD)), []]
+def test_the_facts_of_format_8_are_read_from_their_own_field(event: Event) -> None:
+    stored = msgspec.json.encode([LEAD, 5, Went(LEAD), [], event])
     assert unpack(stored) == Fact(LEAD, 5, event)
 
 
@@ -110,8 +109,8 @@ def test_playing_a_step_to_its_end_closes_the_vote_for_everybody(served: Served)
     ada.post("join", id=id, name="Ada")
     with lead.talk(id, "lead") as leading, ada.talk(id, "student") as phone:
         leading.does("extend", person="p1", percent=0)
-        leading.does("ask", **WHICH)
-        lead.post(f"classes/{id}/steps/votes", 200, end=True)
+        lead.jump(id, "0/votes/vote")
+        lead.jump(id, "0/votes/0")
         assert phone.does("answer", question="q1", value="0")["code"] == "class-closed"
 
 

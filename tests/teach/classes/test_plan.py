@@ -112,34 +112,31 @@ def test_one_class_goes_through_all_of_its_plan_and_a_restart(tmp_path: Path) ->
     with serving(database=str(tmp_path / "db")) as first:
         lead, ada = Browser(first), Browser(first)
         made = lead.post("classes", plan=a_plan())
-        way = f"classes/{made['id']}"
         ada.post("join", code=made["code"], name="Ada")
         session = first.classes.get(made["id"])
-        steps = [step["id"] for step in lead.http.get(f"/api/{way}/lesson").json()]
-        assert steps == ["ask", "vote", "crash"]
+        steps = dict.fromkeys(it.split("/")[1] for it in lead.screens(made["id"]))
+        assert list(steps) == ["ask", "vote", "crash"]
         with lead.talk(made["id"], "lead"), ada.talk(made["id"], "student") as page:
             at_lesson = page.hear("class")["room"]
-            assert ada.post(f"{way}/parts/1", 403)["code"] == "class-lead"
-            lead.post(f"{way}/parts/1", 204)
+            lead.jump(made["id"], 1)
             asked = page.until("class", room=at_lesson)
             while asked["question"] is None:
                 asked = page.hear("class")
             assert asked["question"]["words"]["zh"] == {"text": "谁？", "choices": ["一个", "全部"]}
             assert page.does("answer", question="q1", value="1")["type"] == "ok"
-            lead.post(f"{way}/parts/2", 204)
+            lead.jump(made["id"], 2)
             there = page.hear("class")
             while there["room"] == at_lesson:
                 there = page.hear("class")
             assert (there["question"], there["plan"]["at"]) == (None, 2)
             assert first.hub.rooms[at_lesson].audience.class_driver is None
-            assert lead.post(f"{way}/parts/4", 404)["code"] == "plan-no-part"
     with serving(database=str(tmp_path / "db")) as second:
         lead.served = ada.served = second
         session = second.classes.get(made["id"])
         assert session.state.room == there["room"]
         assert session.state.questions[0].answers == {"p1": "1"}
         lead.http.base_url = second.address
-        lead.post(f"{way}/parts/0", 204)
+        lead.jump(made["id"], 0)
         assert session.state.room == at_lesson, "as it was left"
 
 
@@ -209,7 +206,7 @@ def test_a_question_has_the_picture_of_any_moment(served: Served) -> None:
     journal = served.http.get(f"/api/rooms/{room.id}/branches/b1/journal?seq={line.head}").text
     lead = Browser(served)
     made = lead.post("classes", plan=a_plan(PARTS[0], PARTS[1] | {"moment": packed(journal)}))
-    lead.post(f"classes/{made['id']}/parts/1", 204)
+    lead.jump(made["id"], 1)
     shown = served.hub.rooms[served.classes.get(made["id"]).state.room].tree.current
     assert (shown.timeline.view()["nodes"]["n2"]["status"], shown.playing) == ("crashed", False)
 
@@ -259,7 +256,7 @@ def test_a_room_lives_as_long_as_the_class_that_needs_it(tmp_path: Path) -> None
         lead = Browser(first)
         parts = [{"kind": "lesson", "minutes": 9, "lesson": name} for name in ("2pc-blocks", "raft-election")]
         made = lead.post("classes", plan=a_plan(*parts))
-        lead.post(f"classes/{made['id']}/parts/1", 204)
+        lead.jump(made["id"], 1)
         first.make()
     with serving(database=file, live=False, keep_days=1e-9) as second:
 

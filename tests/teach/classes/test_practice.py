@@ -333,7 +333,7 @@ def test_a_plan_starts_its_round_once_and_names_a_wrong_part(served):
     id = lead.post("classes", plan=plan(part, {"kind": "break", "minutes": 5}))["id"]
     assert served.classes.get(id).state.questions == ()
     for number in (0, 1, 0):
-        lead.post(f"classes/{id}/parts/{number}", 204)
+        lead.jump(id, number)
     state = served.classes.get(id).state
     assert (len(state.questions), state.question.planned, state.shows_cluster) == (1, True, False)
 

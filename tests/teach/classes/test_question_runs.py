@@ -74,13 +74,13 @@ def test_every_shipped_question_has_a_run_and_an_explanation() -> None:
 def test_the_run_of_a_shipped_question_ends_as_its_answer_says(served: Served, name: str) -> None:
     lead, part = Browser(served), QUESTIONS[name]
     id = lead.post("classes", plan=a_plan(msgspec.to_builtins(part)))["id"]
-    lead.post(f"classes/{id}/parts/0", 204)
+    lead.jump(id, 0)
     session = served.classes.get(id)
     assert session.room
     branch = session.room.tree.current
     assert part.truth not in true_answers(branch, ANSWERS[name]), "the picture gives nothing away"
     assert all(event.kind != "say" for event in branch.timeline.events(1, branch.timeline.head))
-    lead.post(f"classes/{id}/run", 200)
+    lead.jump(id, "0/reveal")
     assert true_answers(branch, ANSWERS[name]) == [part.truth]
     assert not branch.playing
     assert session.state.vote is None, "nobody answers after seeing the run"
@@ -98,16 +98,14 @@ def test_a_questions_run_is_for_that_question_alone(served: Served) -> None:
     lesson_room = session.state.room
 
     def go(number: int) -> dict[str, Any]:
-        lead.post(f"classes/{id}/parts/{number}", 204)
+        lead.jump(id, number)
         return view_for_all(session.state)
 
     without_run = go(1)
     assert (without_run["cluster"], "explanation" in without_run["question"]) == (False, False)
-    assert lead.post(f"classes/{id}/run", 422)["code"] == "class-no-run"
     assert go(2)["cluster"]
     assert session.room
     assert (session.room.config.services, session.room.tree.current.timeline.time) == (["2pc"], 5_000)
-    assert Browser(served).post(f"classes/{id}/run", 403)["code"] == "class-lead"
     assert (go(3)["cluster"], session.state.room) == (True, lesson_room)
     assert go(1)["question"]["id"] == "q1", "a class that goes back finds the question again"
     with lead.talk(id, "lead") as desk:

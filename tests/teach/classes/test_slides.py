@@ -17,7 +17,7 @@ from tests.serving import Served, serving
 from tests.sweeping import for_each
 from tests.teach.classes.held import Browser
 from tests.teach.classes.images import as_body, picture
-from tests.teach.classes.test_plan import PARTS, a_plan
+from tests.teach.classes.test_plan import a_plan
 
 
 def slide(**fields: Any) -> dict[str, Any]:
@@ -182,21 +182,22 @@ def test_an_empty_slide_and_too_many_parts_are_refused(served: Served) -> None:
 
 def test_pages_get_only_the_current_slide_and_a_hidden_cluster_waits(served: Served) -> None:
     lead, ada = Browser(served), Browser(served)
-    parts = [PARTS[2], slide(text={"en": "One"}), slide(text={"en": "Two"}, cluster=True)]
+    running = {"kind": "scenario", "minutes": 5, "toml": 'protocol = "raft"'}
+    parts = [running, slide(text={"en": "One"}), slide(text={"en": "Two"}, cluster=True)]
     made = lead.post("classes", plan=a_plan(*parts, {"kind": "break", "minutes": 10}))
     session = served.classes.get(made["id"])
     ada.post("join", code=made["code"])
-    lead.post(f"classes/{session.id}/parts/0", 204)
+    lead.jump(session.id, 0)
     assert session.room
     assert session.room.tree.current.playing
-    lead.post(f"classes/{session.id}/parts/1", 204)
+    lead.jump(session.id, 1)
     assert not session.room.tree.current.playing
     with ada.talk(session.id, "student") as page:
         assert page.hear("slide")["text"] == {"en": [element("p", "One")]}
         assert page.hear("class")["cluster"] is False
-        lead.post(f"classes/{session.id}/parts/2", 204)
+        lead.jump(session.id, 2)
         assert page.hear("slide")["part"] == 2
         page.until("class", cluster=True)
-        lead.post(f"classes/{session.id}/parts/3", 204)
+        lead.jump(session.id, 3)
         assert page.until("class", cluster=False)["plan"]["kind"] == "break"
     assert "One" not in served.http.get(f"/embed/classes/{session.id}").text

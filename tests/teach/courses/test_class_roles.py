@@ -12,7 +12,7 @@ from tests.teach.courses.test_roles import EVERYBODY, STAFF, STUDENT, TEACHER, b
 NAME = SKILL.partition(":")[2]
 NOBODY = set()
 ROUTES = [
-    *((f"GET /{path}", EVERYBODY, None) for path in ("qr.svg", "lesson", "homework", "practice/level")),
+    *((f"GET /{path}", EVERYBODY, None) for path in ("qr.svg", "homework", "practice/level")),
     *((f"GET /{path}", EVERYBODY, None) for path in ("due", "practice/run?name=proof")),
     *(
         (f"GET /{path}", STAFF, None)
@@ -24,10 +24,8 @@ ROUTES = [
     ("GET /room.svg?service=raft&seq=0&time=0", STAFF, None),
     ("POST /storyboard", STAFF, {"part": 0}),
     ("GET /practice/sheet?question=q1&person=p1", STAFF, None),
-    *((f"POST /{path}", STAFF, {}) for path in ("end", "run", "watch", "practice/repeat", "practice/play")),
+    *((f"POST /{path}", STAFF, {}) for path in ("end", "watch", "practice/repeat", "practice/play")),
     *((f"POST /{path}", STAFF, {"skill": "none"}) for path in ("practice", "practice/prepare")),
-    ("POST /parts/0", STAFF, None),
-    ("POST /steps/one", STAFF, {"end": True}),
     ("POST /network", STAFF, None),
     ("POST /homework", TEACHER, {"skills": [NAME], "due": in_days(5)}),
     ("POST /homework/roster", STAFF, {"action": "rename", "person": "p2", "name": "Robert"}),

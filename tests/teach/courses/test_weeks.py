@@ -146,7 +146,7 @@ def test_the_wall_has_the_homework_of_the_week_that_was_held_also_when_that_is_c
     term = Term.from_file(served, "distributed-systems")
     week = term.weeks()[5]
     early = term.teacher.post("classes", course=term.id, week=week["id"])["id"]
-    term.teacher.post(f"classes/{early}/parts/0", 204)
+    term.teacher.jump(early, 0)
     for id in (early, term.teacher.post("classes", course=term.id, continues=early)["id"]):
         due = get(term.teacher, f"classes/{id}/due")
         assert (due["assignments"][0]["title"], due["reading"]) == ("Raft", week["reading"])

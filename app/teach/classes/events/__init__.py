@@ -74,7 +74,6 @@ from app.teach.classes.events.questions import (
     Close,
     Cover,
     Dismiss,
-    Explain,
     Group,
     Late,
     Reopen,
@@ -86,20 +85,20 @@ from app.teach.classes.events.questions import (
 Said = (
     Ask | Close | Again | Reveal | Group | Cover | Dismiss | Lock | Back | HandOver | TakeBack
     | Rename | Hide | Remove | Lower | Settle | Share | Devices | Play | End | Place | Answer | Hand
-    | Write | Vote | Try | Follow | Claim | Begin | Homework | Improvise | Resume | Record | Reopen | Merge
-    | Respond | Extend | Explain | Release | Withhold | Moderate | Watched
+    | Write | Vote | Try | Follow | Claim | Homework | Improvise | Record | Reopen | Merge
+    | Respond | Extend | Release | Withhold | Moderate | Watched
 )  # fmt: skip
 """What may come over a socket."""
 
 Event = (
     Said | Practice | Former | Join | Came | Went | Planned | Reach | Begin | Cast | Decide | Relink | Assign
-    | Attempted | Late | TimeUp | Erase | Unlink | Move | Present | Withdraw | Warn | Revise
+    | Attempted | Late | TimeUp | Erase | Unlink | Move | Present | Withdraw | Warn | Revise | Resume
 )  # fmt: skip
 
 __all__ = [
     "LEAD", "LONGEST_NAME", "NO_LIMIT", "PROJECTOR", "SERVER", "Again", "Answer", "AnswerOutcome", "Ask",
     "Assign", "Attempted", "Back", "Base", "Begin", "Came", "Cast", "Claim", "Close", "Cover", "Deal",
-    "Decide", "Demonstrate", "Devices", "Dismiss", "End", "Erase", "Event", "Explain", "Extend", "Follow",
+    "Decide", "Demonstrate", "Devices", "Dismiss", "End", "Erase", "Event", "Extend", "Follow",
     "Former", "Graded", "Group", "Hand", "HandOver", "Hide", "Homework", "Improvise", "Join", "Late",
     "Lock", "Lower", "Merge", "Moderate", "Move", "Place", "Planned", "Play", "Pose", "Practice", "Present",
     "Prove", "Reach", "Record", "Release", "Relink", "Remove", "Rename", "Reopen", "Respond", "Responded",

@@ -30,8 +30,7 @@ class Reach(Base, frozen=True, tag="part"):
 
 
 class Begin(Base, frozen=True, tag="begin"):
-    """The class begins: the wall shows the cluster, and the time of a plan counts from now on. The first step
-    of a lesson begins a class, too."""
+    """The class begins: the wall shows the cluster, and the time of a plan counts from now on."""
 
 
 class Move(Base, frozen=True, tag="move", omit_defaults=True):
@@ -95,7 +94,6 @@ class Place(Base, frozen=True, tag="place"):
     speed: Annotated[float, msgspec.Meta(gt=0, le=1)] = 0.02
     direction: Literal[1, -1] = 1
     services: Annotated[tuple[Name, ...], msgspec.Meta(max_length=2)] = ()
-    step: Name = ""
     beat: Annotated[int, msgspec.Meta(ge=0, le=100)] | None = None
     visit: Count | None = None
     """The `visit` of the screen on which the driver moved the picture. Pages ignore the place of another."""

@@ -81,12 +81,6 @@ class Reveal(Base, frozen=True, tag="reveal"):
     truth: Value | None = None
 
 
-class Explain(Base, frozen=True, tag="explain"):
-    """The lead shows why the revealed answer is right, or the results again. This is not stored."""
-
-    on: bool
-
-
 class Reopen(Base, frozen=True, tag="reopen", omit_defaults=True):
     """The lead asks a `question` of this part again, also after its reveal. The answers so far stay.
     Without `votes`, it only comes back to the screens as it was."""
@@ -115,7 +109,7 @@ class Dismiss(Base, frozen=True, tag="dismiss"):
 
 
 class TimeUp(Base, frozen=True, tag="time-up"):
-    """The closed vote ends for students with more time, too."""
+    """Only in stored classes: the closed vote ends for students with more time, too."""
 
 
 class Answer(Base, frozen=True, tag="answer"):

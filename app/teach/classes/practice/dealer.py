@@ -110,9 +110,9 @@ class Dealer:
         self._announced = None if part.level else replace(part, own=True)
         self.wake()
 
-    async def start(self, part: PracticePart, follows: str = "", planned: bool = False) -> None:
+    async def start(self, part: PracticePart, follows: str = "") -> None:
         """Start a round. Raises Refused."""
-        self._session.say(LEAD, await self.prepare(part, follows, planned))
+        self._session.say(LEAD, await self.prepare(part, follows))
 
     async def prepare(self, part: PracticePart, follows: str = "", planned: bool = False) -> Pose:
         """Return the event that starts a round. Raises Refused."""

@@ -25,11 +25,10 @@ export class ClassLine extends Connection {
     socket.send(JSON.stringify({type: 'hello', version: 1, role: this.role, lang: this.lang()}));
   }
 
-  /** The first thing it hears is the class as it stands. @param {Parameters<Connection['receive']>[0]} message */
+  /** The line is open once it has heard the class as it stands. @param {Parameters<Connection['receive']>[0]} message */
   receive(message) {
-    const bringsClass = message.type === 'class' || Boolean(this.model.heldBack);
     super.receive(message);
-    if (bringsClass && !this.model.heldBack && this.state !== 'open') {
+    if (message.type === 'class' && this.state !== 'open') {
       this.attempts = 0;
       this.become('open');
     }

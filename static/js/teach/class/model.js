@@ -21,7 +21,6 @@ export class ClassModel extends Emitter {
     /** It takes effect together with the message `class` that follows it. @type {Says['screen']} */
     this.screen = /** @type {any} */ (null);
     this.announcedScreen = this.screen;
-    /** A connection's first `class`, until its screen has come. @type {Message|null} */ this.heldBack = null;
     /** @type {Says['place']|null} */ this.lastPlace = null;
     /** Who came last, for a wall while people join. @type {Named[]} */ this.arrived = [];
     /** The slide that the class came to last. @type {Says['slide']|null} */ this.slide = null;
@@ -54,10 +53,6 @@ export class ClassModel extends Emitter {
   /** @param {Message} message */
   receive(message) {
     const {type} = message;
-    if (type === 'class' && message.screenFollows) {
-      this.heldBack = {...message, screenFollows: false};
-      return;
-    }
     if (type === 'class') {
       this.screen = this.announcedScreen;
       this.everybody = message;
@@ -73,10 +68,6 @@ export class ClassModel extends Emitter {
     else if (type === 'screen') this.announcedScreen = message;
     else if (type === 'deleted') this.deleted = true;
     this.notify(type);
-    const {heldBack} = this;
-    if (type !== 'screen' || !heldBack) return;
-    this.heldBack = null;
-    this.receive(heldBack);
   }
 
   /** Of the students who are here, or have solved the step's challenge and left, how many have solved it. @param {string} step */

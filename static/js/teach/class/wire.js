@@ -53,7 +53,7 @@
  *   lead: boolean, led: number, locked: boolean, devices: boolean, ended: boolean, alone: boolean, until: number, plays: boolean, nodes: string[],
  *   teams: Counts|null, players: Record<string, Named>, driver: Named|null, question: Question|null, plan: Progress|null,
  *   shared: Written[]|null, cluster: boolean, mayExplore: boolean, detour: (At & {playing: boolean, beat: number|null})|null, days: number, skills: number,
- *   countsChallenges: boolean, hasLessons: boolean, moderates: boolean, warning: string, screenFollows?: boolean, ballots: Ballot[], ways: Record<string, Record<string, string[]>>}} class
+ *   countsChallenges: boolean, hasLessons: boolean, moderates: boolean, warning: string, ballots: Ballot[], ways: Record<string, Record<string, string[]>>}} class
  * @property {Named & {hand: boolean, follows: boolean, node: string, solved: string, removed: boolean, merged: boolean,
  *   answer: {question: string, round: number, value: string}|null, first: string|null, response: {question: string, value: Response}|null,
  *   written: {id: number, text: string, done: boolean}[], wants: number[], said: Record<number, string>, predicted: number, foresaw: number,
