@@ -231,7 +231,7 @@ def _read_a_plan(served: Served) -> set[str]:
     ada.post("join", code=made["code"], name="Ada")
     with lead.talk(made["id"], "lead") as desk, ada.talk(made["id"], "student"):
         for part in range(len(plan["parts"])):
-            lead.post(f"classes/{made['id']}/parts/{part}", 204)
+            lead.jump(made["id"], part)
             answered |= read_class(served, made["id"], lead, ada)
         assert desk.does("end")["type"] == "ok"
     return answered | read_class(served, made["id"], lead, ada)

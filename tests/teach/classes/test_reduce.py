@@ -324,14 +324,10 @@ def test_a_question_comes_back_as_it_was() -> None:
 
 def test_the_lead_explains_a_revealed_answer_until_it_is_asked_again() -> None:
     state = after(a_class("p1"), (LEAD, "ask", WHICH))
-    assert refusal(state, LEAD, "explain", on=True) == "class-other-question"
-    state = after(state, (LEAD, "reveal", {}))
-    assert refusal(state, "p1", "explain", on=True) == "class-not-yours"
-    state = after(state, (LEAD, "explain", {"on": True}))
+    state = after(state, (LEAD, "reveal", {}), (LEAD, "present", {"question": "q1", "explained": True}))
     assert view_for_all(state)["question"]["explained"]
-    for then in (("explain", {"on": False}), ("reopen", {"question": "q1"}), ("ask", WHICH)):
-        reveal = [] if then[0] == "explain" else [(LEAD, "reveal", {})]
-        assert not view_for_all(after(state, (LEAD, *then), *reveal))["question"]["explained"]
+    for then in (("reopen", {"question": "q1"}), ("ask", WHICH)):
+        assert not view_for_all(after(state, (LEAD, *then), (LEAD, "reveal", {})))["question"]["explained"]
 
 
 def test_what_is_right_may_become_known_after_the_reveal() -> None:

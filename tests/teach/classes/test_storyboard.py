@@ -1,7 +1,5 @@
 """A class's storyboard, its continuation and its changes of room, over real connections."""
 
-import json
-
 import pytest
 
 from app.teach.classes.plan import READY
@@ -73,21 +71,6 @@ def test_a_socket_enters_another_room_without_its_rights_in_the_first(served):
 def test_a_step_about_znodes_is_drawn_as_their_tree(served):
     asked = {"lesson": "zk-lock", "step": "all-watch", "screen": "0"}
     assert "lock" in served.http.get("/api/plans/still.svg", params=asked).raise_for_status().text
-
-
-@pytest.mark.parametrize("step", ["votes", "heartbeats", "crash"])
-def test_the_lessons_route_gives_a_student_no_sentence_before_its_screen(served, opened, step):
-    lead, made = opened
-    student, path = Browser(served), f"/api/classes/{made['id']}/lesson"
-    student.post("join", code=made["code"], name="Ada")
-    jump(lead, made, f"1/{step}/0")
-    screens = served.classes.get(made["id"]).lecture.screens
-    sentences = [it for it in screens if it.kind == "sentence"]
-    for screen in (it for it in sentences if it.step == step):
-        jump(lead, made, screen.id)
-        told = json.dumps(student.http.get(path).json())
-        known = [it.id for it in sentences if json.dumps(it.content["step"]["caption"]["en"]) in told]
-        assert known[-1] == screen.id
 
 
 @pytest.mark.ci

@@ -83,45 +83,16 @@ class Phone(Student):
 
 
 class Lead(Phone):
-    """The one key that does whatever comes next, as in static/js/teach/class/lead.js."""
-
     def __init__(self, port: int, id: str) -> None:
         super().__init__(port, id, "lead")
-        self.part = -1
-        self.steps: list[dict[str, Any]] = []
-        """Of the lesson of that part, those to come."""
-
-    async def post(self, path: str, **body: Any) -> None:
-        await http(self.port, f"/api/classes/{self.id}/{path}", body, self.cookie)
 
     async def next(self) -> None:
-        question, plan = self.public["question"], self.public["plan"]
-        if question and question["phase"] != "revealed":
-            if question["step"]:
-                await self.post(f"steps/{question['step']}", end=True)
-            await self.say(type="reveal")
-            return
-        if plan["at"] != self.part:
-            _, text = await http(self.port, f"/api/classes/{self.id}/lesson", None, self.cookie)
-            self.part, self.steps = plan["at"], json.loads(text) if plan["kind"] == "lesson" else []
-        if self.steps:
-            await self.step(self.steps.pop(0))
-            return
-        await self.post(f"parts/{plan['at'] + 1}")
-        await until(lambda: self.public["plan"]["at"] > plan["at"])
-
-    async def step(self, step: dict[str, Any]) -> None:
-        if self.public["question"]:
-            await self.say(type="dismiss")
-        predict = step["predict"]
-        await self.post(f"steps/{step['id']}", end=not predict)
-        moment = step["start" if predict else "end"] | {"branch": step["branch"], "live": False}
-        self.place = moment | {"services": step["show"], "step": step["id"]}
-        await self.say(type="place", **self.place)
-        if predict:
-            words = [choice["en"] for choice in predict["choices"]]
-            asked = {"text": predict["question"]["en"], "choices": words, "step": step["id"]}
-            await self.say(type="ask", kind="choices", **asked)
+        """The clicker's key."""
+        await until(lambda: self.lecture)
+        turn = self.lecture["turn"]
+        answer = await self.ask("press", way="next", turn=turn)
+        assert answer["type"] == "ok", answer
+        await until(lambda: self.lecture["turn"] != turn)
 
 
 class Room(Phone):
@@ -178,20 +149,15 @@ class Pages:
         for page in (self.lead, self.wall, *self.phones):
             await page.locator(".ready .node").first.wait_for()
 
-    def _where(self) -> tuple[Any, ...]:
-        told, place = self.member.public, self.member.place
-        question = told["question"] or {}
-        return told["plan"]["at"], question.get("id"), question.get("phase"), place.get("step")
-
     async def next(self) -> None:
         """One key of the lead's, once the page can do something with it: in each room it is loaded anew."""
-        before = self._where()
+        before = self.member.lecture["turn"]
         here = f"body[data-room='{self.member.public['room']}']"
-        while self._where() == before:
+        while self.member.lecture["turn"] == before:
             await self.lead.locator(f"{here} .k-next button").wait_for(state="attached")
             await self.lead.keyboard.press("x")
             with suppress(AssertionError):
-                await until(lambda: self._where() != before, 60)
+                await until(lambda: self.member.lecture["turn"] != before, 60)
 
     async def answer(self) -> None:
         asked = self.member.public["question"]
@@ -225,6 +191,7 @@ class WholeClass:
 
     async def open(self) -> None:
         plan = json.loads(PLAN.read_text(encoding="utf-8"))
+        plan["parts"] = [it | {"hide": []} if "hide" in it else it for it in plan["parts"]]
         head, text = await http(self.port, "/api/classes", {"plan": plan})
         self.made = json.loads(text)
         self.lead = Lead(self.port, self.made["id"])
@@ -351,7 +318,7 @@ class WholeClass:
                     await self.pages.answer()
                 if len(asked) == 3:
                     await self.falls_asleep(self.students[-1])
-            elif lead.place.get("step") == CHALLENGE[1] and not self.solvers:
+            elif lead.screen["kind"] == "challenge" and not self.solvers:
                 await self.solved()
             if lead.public["plan"]["at"] != part:
                 await self.all(Phone.back, self.asleep)
