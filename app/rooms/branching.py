@@ -7,7 +7,7 @@ from dataclasses import dataclass
 from typing import Any
 
 from app.rooms import wire
-from app.rooms.arrangement import check_undo, is_disposable
+from app.rooms.arrangement import is_disposable
 from app.rooms.audience import Audience
 from app.rooms.branch import Branch
 from app.rooms.clock import Clock
@@ -35,7 +35,8 @@ class Branching:
     def undo(self, viewer: Viewer, at: wire.At, request: wire.Undo) -> dict[str, Any]:
         """Go back to a moment, where time stands. The branch that is left is deleted unless it is needed."""
         left = self.audience.branch_shown_to(viewer)
-        check_undo(left, at)
+        if at.seq < left.undo_floor:  # that would take back what somebody else has done
+            raise Refused("not-yours-to-undo")
         if request.careful and not left.private:
             self.must_keep_sessions(left, at.seq)
         is_classes = self.audience.class_driver is not None and not left.private

@@ -305,10 +305,20 @@ class Room:
 
     def _driver_command(self, viewer: Viewer, request: wire.Command) -> dict[str, Any]:
         command, earlier = parse(request.text), [(parse(text), text) for text in request.before]
-        shown, at, press = self.audience.branch_shown_to(viewer), request.at, request.action
+        shown, press = self.audience.branch_shown_to(viewer), request.action
         if press is not None and shown.has_executed(viewer.author, press.id, request.text):
             return {"branch": shown.id, "seq": shown.timeline.head, "repeated": True}
         self._prepare_command(viewer, request)
+        try:
+            return self._execute_press(viewer, request, command, earlier)
+        except Refused:
+            self.stories.cancel_unbegun(viewer)
+            raise
+
+    def _execute_press(
+        self, viewer: Viewer, request: wire.Command, command: Command, earlier: list[tuple[Command, str]]
+    ) -> dict[str, Any]:
+        shown, at, press = self.audience.branch_shown_to(viewer), request.at, request.action
         first = (at.seq if at else shown.timeline.head) + 1
         done: dict[str, Any] = {}
         for one, text in earlier:
@@ -318,7 +328,7 @@ class Room:
             self.stories.skip(viewer, request.after)
         own_first = (at.seq if at else self.audience.branch_shown_to(viewer).timeline.head) + 1
         done |= self._command(command, request.text, at, viewer, request.hold, request.also, press)
-        if request.hold:
+        if request.hold and request.ahead is not None:
             self._rest_loads(self.audience.branch_shown_to(viewer))
             told = (own_first if request.after else first, done["seq"])
             done |= {"first": own_first} | self.stories.hold(viewer, request.ahead, told)
@@ -357,10 +367,8 @@ class Room:
         return {}
 
     def _undo(self, viewer: Viewer, request: wire.Undo) -> dict[str, Any]:
-        """Go back to the moment that a request names, or take back the sender's last action."""
-        if (request.at is None) == (not request.action):
-            raise Refused("bad-message", detail="undo has either at or action")
-        target = request.at or self._before_last_action(viewer, request.action)
+        """Take back the sender's last action."""
+        target = self._before_last_action(viewer, request.action)
         if isinstance(target, Left):
             done = self.departures.undo(viewer, target, request.careful)
         else:
@@ -428,7 +436,6 @@ class Room:
             if self.repairs is not None:
                 self.repairs.note(viewer)
         self.copy_demos.be_silent(shown)
-        coming = Story(viewer.id) if holds and viewer else None
         # A command in the past begins a branch, and the old future stays. A refused one makes no branch.
         branch = (
             shown if at is None or self._is_now(shown, at) else self.branching.fork(at, shown.private, viewer)
@@ -439,6 +446,7 @@ class Room:
         else:
             events = execute_all(branch, (text, *also))
             shown.arrangement, branch.playing = None, True
+        coming = Story(viewer.id, branch.timeline.time) if holds and viewer else None
         branch.tell(coming)  # first, or another sentence would stand over these events
         if branch is shown:
             self._publish(branch, events)

@@ -59,7 +59,7 @@
  *   past?: boolean}} show
  * @property {{events: number[], speedup?: number, over?: boolean, unseen?: boolean}} experiment
  * @property {{services: string[], span: number, calm?: boolean, at?: At, commands?: string[]}} ahead
- * @property {{steps: import('../figure/story/types.js').WireBeat[], count: number, after: number, seconds: number, until?: number,
+ * @property {{steps: import('../figure/story/types.js').WireBeat[], count: number, after: number, seconds: number, until: number,
  *   position?: number, origin?: import('../figure/story/types.js').Origin, keep?: boolean, resumes?: string,
  *   branch?: string}} tell
  * @property {{event: {type: string}}} say only of a class
