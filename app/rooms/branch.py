@@ -33,6 +33,8 @@ class Control(NamedTuple):
     undo_floor: int
     last_action: tuple[str, int]
     arrangement: tuple[wire.Mark, ...] | None
+    config: str = ""
+    """The branch's configuration, if it is not the room's."""
 
 
 class Branch:
@@ -136,7 +138,7 @@ class Branch:
 
     @control.setter
     def control(self, stored: Control) -> None:
-        self.owner, self.left_by, self.undo_floor, self._last_action, self.arrangement = stored
+        self.owner, self.left_by, self.undo_floor, self._last_action, self.arrangement, _ = stored
 
     def arrange(self, marks: tuple[wire.Mark, ...] | None) -> None:
         if marks is not None or self.arrangement is not None:

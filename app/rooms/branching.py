@@ -11,7 +11,7 @@ from app.rooms.arrangement import is_disposable
 from app.rooms.audience import Audience
 from app.rooms.branch import Branch
 from app.rooms.clock import Clock
-from app.rooms.copies import make_way_for_copy
+from app.rooms.copies import make_way_for_copy, make_way_for_experiment
 from app.rooms.record import Record
 from app.rooms.tree import Tree
 from app.rooms.viewer import Viewer
@@ -93,6 +93,23 @@ class Branching:
         else:
             self.make_current(branch)
         return {"branch": branch.id, "seq": branch.timeline.head}
+
+    def move_experiment(self, author: str) -> None:
+        """Move an author's actions and marks from the room's branch to a copy of it, because the room is
+        about to change without them. Their tab is shown the copy, now or when it comes back."""
+        room = self.tree.current
+        own = tuple(it for it in room.actions if it.author == author)
+        has_work = room.arrangement or any(it.left is None for it in own)
+        if not has_work or any(it.owner == author for it in self.tree):
+            return
+        make_way_for_experiment(self.tree, self.settings.max_copies)
+        copy = self.tree.fork(room, room.timeline.head, room.timeline.time, private=True)
+        copy.owner, copy.actions, copy.arrangement = author, own, room.arrangement
+        room.actions = tuple(it for it in room.actions if it.author != author or it.left)
+        self.tree.add(copy)
+        self.keep()
+        for viewer in [it for it in room.watchers.values() if it.author == author]:
+            self.audience.show(viewer, copy)
 
     def replace_current(self, branch: Branch) -> None:
         """Make a fork of the room's branch the room's, and delete the one that it came from."""

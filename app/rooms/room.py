@@ -70,10 +70,10 @@ class Room:
         self.clock = Clock(record, settings, self._publish, self._on_branch_stopped)
         self.demos = Demos(record, self.clock, self.audience, self.external_command, permanent)
         self.copy_demos = CopyDemos(record, self.clock, self.audience, self._execute_on, permanent)
-        self.repairs = Repairs(record, self.audience, self.external_command) if permanent else None
         self.loads = Loads(record, self._publish) if permanent else None
         self.stories = StoryControl(record, self.clock, self.audience, permanent)
         self.branching = Branching(record, self.audience, self.clock, settings, self.keep)
+        self.repairs = Repairs(self.branching, self.external_command) if permanent else None
         self.departures = Departures(self.branching)
         self.resting = Resting(self.tree, self.audience, self.clock)
         self.renewal = Renewal(record, self.resting, self.branching) if permanent else None
@@ -137,11 +137,14 @@ class Room:
     # -- people ----------------------------------------------------------------------------------
 
     def join(self, hello: wire.Hello, lang: Lang, send: Send, trusted: bool, seat: str = "") -> Viewer:
-        """Add a viewer. A newcomer renews the live room, if that is due."""
+        """Add a viewer. A newcomer renews the live room, and a visitor has it repaired, if that is due."""
+        is_visitor = not trusted and hello.token is None
+        if is_visitor and self.repairs is not None and self.repairs.prepare_for_visitor():
+            self._settle()
         if self.renewal is not None and hello.resume is None:
             self.renewal.renew(author_of(hello.tab))
         viewer = self.audience.join(hello, lang, send, trusted, seat)
-        if viewer.private is not None:
+        if viewer.private is not None or (hello.tab and viewer.author != author_of(hello.tab)):
             self.keep()  # the copy may be new, or have a new owner
         return viewer
 

@@ -64,9 +64,14 @@ class Sending(msgspec.Struct, forbid_unknown_fields=True):
 
     service: Name
     message: Name
+    """The type, or `*` for any."""
     count: Count
     rule: Name | None = None
     """If given, the count begins when the service applies this rule."""
+    sender: Name = ""
+    """If given, only this node's messages count."""
+    beside: Name = ""
+    """Another service that is waited for too, if it gets as far."""
 
 
 class Mark(msgspec.Struct, forbid_unknown_fields=True):
