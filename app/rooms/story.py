@@ -109,19 +109,21 @@ def time_of_sending(line: Timeline, wanted: wire.Sending) -> int:
     """Return when these messages will have been sent. Raise Refused unless that is soon."""
     future, _ = _future_of(line, MAX_SKIP_US)
     coming = future.take()
-    own, other = (_times_of_sending(coming, it, wanted, line.time) for it in (wanted.service, wanted.beside))
+    own, other = (_times_of_sending(coming, it, wanted, line) for it in (wanted.service, wanted.beside))
     if wanted.count >= len(own):
         raise Refused("not-sent", name=wanted.message)
     return max(times[wanted.count] for times in (own, other) if wanted.count < len(times))
 
 
-def _times_of_sending(coming: list[Event], service: str, wanted: wire.Sending, now: int) -> list[int]:
+def _times_of_sending(coming: list[Event], service: str, wanted: wire.Sending, line: Timeline) -> list[int]:
     """Return when a service has sent no such message yet, when one, when two, and so on."""
     events: Iterable[Event] = (e for e in coming if e.service == service)
     if wanted.rule:
         events = dropwhile(lambda e: all(rule != wanted.rule for rule, _ in e.why), events)
-    sends = (e for e in events if e.kind == "send" and wanted.sender in ("", e.node))
-    return [now, *(e.time for e in sends if wanted.message in ("*", Sent(*e.body).type))]
+    sends = ((e.time, Sent(*e.body)) for e in events if e.kind == "send" and wanted.sender in ("", e.node))
+    if wanted.message == "*":
+        return [line.time, *(time for time, sent in sends if sent.dst in line.config.nodes)]
+    return [line.time, *(time for time, sent in sends if sent.type == wanted.message)]
 
 
 def look_ahead(

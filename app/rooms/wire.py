@@ -64,7 +64,7 @@ class Sending(msgspec.Struct, forbid_unknown_fields=True):
 
     service: Name
     message: Name
-    """The type, or `*` for any."""
+    """The type, or `*` for any message to a server."""
     count: Count
     rule: Name | None = None
     """If given, the count begins when the service applies this rule."""
