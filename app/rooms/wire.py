@@ -64,14 +64,9 @@ class Sending(msgspec.Struct, forbid_unknown_fields=True):
 
     service: Name
     message: Name
-    """The type, or `*` for any message to a server."""
     count: Count
     rule: Name | None = None
     """If given, the count begins when the service applies this rule."""
-    sender: Name = ""
-    """If given, only this node's messages count."""
-    beside: Name = ""
-    """Another service that is waited for too, if it gets as far."""
 
 
 class Mark(msgspec.Struct, forbid_unknown_fields=True):
@@ -106,7 +101,7 @@ class Command(msgspec.Struct, tag="command", forbid_unknown_fields=True):
     seen: At | None = None
     """The moment on the sender's screen. A room that follows the sender's story advances to it first."""
     ahead: Horizon | None = None
-    """The look-ahead that the answer is to carry. `hold` needs one."""
+    """With `hold`: the look-ahead that the answer is to carry."""
     after: Sending | None = None
     """The branch skips to that moment first."""
     careful: bool = False
@@ -117,10 +112,6 @@ class Command(msgspec.Struct, tag="command", forbid_unknown_fields=True):
     before: Commands = ()
     """Commands of the same press that come first. `at` and `seen` are theirs, and `after` follows them."""
 
-    def __post_init__(self) -> None:
-        if self.hold and self.ahead is None:
-            raise ValueError("hold needs ahead")
-
 
 class Arrange(msgspec.Struct, tag="arrange", forbid_unknown_fields=True):
     id: Id
@@ -130,11 +121,12 @@ class Arrange(msgspec.Struct, tag="arrange", forbid_unknown_fields=True):
 
 class Undo(msgspec.Struct, tag="undo", forbid_unknown_fields=True):
     id: Id
-    action: Name
-    """The id of the sender's last action."""
+    at: At | None = None
     marks: Marks = ()
     careful: bool = False
     """As in a command."""
+    action: Name = ""
+    """In place of `at`: the id of the sender's last action."""
 
 
 class Transport(msgspec.Struct, tag="transport", forbid_unknown_fields=True):
@@ -155,6 +147,8 @@ class Fork(msgspec.Struct, tag="fork", forbid_unknown_fields=True):
     id: Id
     at: At | None = None
     private: bool = True
+    young: bool = False
+    """Ignored. Pages of 1.2.0 send it."""
 
 
 class Return(msgspec.Struct, tag="return", forbid_unknown_fields=True):
@@ -255,7 +249,7 @@ class Step(msgspec.Struct, forbid_unknown_fields=True):
     legs: Annotated[
         tuple[tuple[Count, Annotated[float, msgspec.Meta(ge=1e-6, le=100)]], ...], msgspec.Meta(max_length=32)
     ]
-    """From `start` on: up to which virtual time the picture runs at which speed."""
+    """From `start` on: up to which virtual time the branch runs at which speed."""
     beats: Annotated[dict[Name, Beat], msgspec.Meta(max_length=2)]
     """By service."""
 
@@ -300,8 +294,8 @@ class Tell(msgspec.Struct, tag="tell", forbid_unknown_fields=True):
     after: Count
     """The event from which the sender has looked ahead."""
     seconds: Annotated[float, msgspec.Meta(ge=0, le=600)]
-    """With 0 the sender lets go of the clock, and with more it holds it."""
-    until: Count
+    """For how long the sender holds the clock, unless there is an `until`. With 0 it lets go."""
+    until: Count | None = None
     """The virtual time on the sender's screen. The branch advances to it, and no further."""
     position: Annotated[int, msgspec.Meta(ge=0, le=24)] | None = None
     """The index of the step on the sender's screen; without it, the last."""
@@ -360,6 +354,11 @@ def id_of(text: str) -> int | str | None:
 
 def message(type: str, **fields: Any) -> str:
     return _encoder.encode({"type": type, **fields}).decode()
+
+
+def with_fields(text: str, **fields: Any) -> str:
+    """Return an encoded message with further fields at its end."""
+    return f"{text[:-1]},{_encoder.encode(fields).decode()[1:]}"
 
 
 def batch(branch: str, now: int, events_json: bytes, skipped: int = 0, until: int | None = None) -> str:

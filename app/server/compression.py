@@ -1,7 +1,8 @@
 """`permessage-deflate` (RFC 7692) for many viewers who get the same messages, as an extension of websockets.
 
 The stock extension compresses every message for every viewer. This one compresses only large messages, each
-by itself, so that one result serves all viewers.
+by itself, so that one result serves all viewers. So it does for messages that differ only near their end,
+as the welcomes of a class that enters a room.
 """
 
 import zlib
@@ -15,6 +16,8 @@ from websockets.typing import ExtensionParameter
 
 LARGE_BYTES = 1_000
 """A longer message is compressed: a room's first one, but few of those that follow."""
+TAIL_BYTES = 1_024
+"""At the end of a message, between this many bytes and twice as many are compressed apart from the rest."""
 
 
 class SharedDeflateFactory(ServerPerMessageDeflateFactory):
@@ -42,12 +45,18 @@ class SharedDeflate(Extension):
 
     def encode(self, frame: Frame) -> Frame:
         if len(frame.data) > LARGE_BYTES and self._compresses and frame.opcode is Opcode.TEXT and frame.fin:
-            return Frame(Opcode.TEXT, _deflate(bytes(frame.data)), rsv1=True)
+            return Frame(Opcode.TEXT, _deflate_message(bytes(frame.data)), rsv1=True)
         return frame
 
 
-@lru_cache(maxsize=4)
-def _deflate(message: bytes) -> bytes:
+def _deflate_message(message: bytes) -> bytes:
     """Compress a message as section 7.2.1 says: without the last four bytes of the empty block at its end."""
+    cut = max(0, len(message) // TAIL_BYTES - 1) * TAIL_BYTES
+    return b"".join(_deflate(part) for part in (message[:cut], message[cut:]) if part)[:-4]
+
+
+@lru_cache(maxsize=8)
+def _deflate(data: bytes) -> bytes:
+    """Return blocks that end on a byte and are not the last ones, so that others can follow them."""
     compressor = zlib.compressobj(wbits=-zlib.MAX_WBITS)
-    return (compressor.compress(message) + compressor.flush(zlib.Z_SYNC_FLUSH))[:-4]
+    return compressor.compress(data) + compressor.flush(zlib.Z_SYNC_FLUSH)

@@ -4,6 +4,7 @@ import gc
 import json
 import socket
 import time
+import zlib
 from collections.abc import Iterator
 from contextlib import suppress
 from typing import Any, cast
@@ -17,6 +18,7 @@ from websockets.sync.client import connect
 
 from app.rooms.wire import id_of
 from app.server import socket as web_socket
+from app.server.compression import _deflate, _deflate_message
 from app.server.socket import LONG, SHARE, rest_after
 from app.sim.wellformed import MOST_PARTS
 from tests.serving import LIVE_TOKEN, PATIENCE, Member, Served, serving
@@ -26,7 +28,7 @@ def test_welcome_holds_everything_to_begin_with(served: Served) -> None:
     made = served.make(config={"seed": 5})
     with served.enter(made["id"], token=made["token"], lang="zh") as member:
         welcome = member.hear("welcome")
-    assert list(welcome) == [
+    assert set(welcome) == {
         *(
             "type",
             "version",
@@ -41,7 +43,7 @@ def test_welcome_holds_everything_to_begin_with(served: Served) -> None:
             "transport",
             "people",
         )
-    ]
+    }
     assert welcome["room"]["id"] == made["id"]
     assert welcome["room"]["mine"] is True
     assert set(welcome["room"]) == {"id", "life", "title", "config", "services", "mine"}
@@ -563,3 +565,15 @@ def test_a_room_s_first_message_is_compressed_and_what_follows_is_not(served: Se
         assert 4 * len(frames[0].data) < len(welcome)
         assert not frames[1].rsv1
         assert bytes(frames[1].data).decode() == after
+
+
+@pytest.mark.parametrize("size", [1_001, 2_047, 2_048, 2_049, 50_000])
+def test_messages_that_differ_at_their_ends_share_their_compression(size):
+    shared = json.dumps(list(range(size))).encode()[: size - 1]
+    packed = [_deflate_message(shared + bytes([last])) for last in b"ab"]
+    assert [zlib.decompressobj(-15).decompress(it + b"\0\0\xff\xff") for it in packed] == [
+        shared + b"a",
+        shared + b"b",
+    ]
+    if size >= 2_048:
+        assert packed[0].startswith(_deflate(shared[: (size // 1_024 - 1) * 1_024]))
