@@ -1,4 +1,4 @@
-"""How long a class takes to go to a part in another room: for a crowd of sockets, and for a distant phone."""
+"""How long a class takes to change its room: for a crowd of sockets, and for a distant phone."""
 
 from __future__ import annotations
 
@@ -25,6 +25,12 @@ DELAY = 0.15
 """Seconds each way, between the server and the phone or the lead."""
 LESSONS = {"raft-election": "raft", "two-phases": "2pc", "zab-election": "zab", "three-phases": "3pc"}
 PARTS = [{"kind": "lesson", "minutes": 5, "lesson": name} for name in LESSONS]
+PRESSES = [
+    *(("next-part", service) for service in list(LESSONS.values())[1:]),
+    *(("live", "raft"), ("return", "3pc"), ("live", "paxos"), ("return", "3pc")),
+]
+"""Each with the protocol that it leads to."""
+WAYS = {"next-part": "the next part", "live": "a tab of the live cluster", "return": "the plan again"}
 HELLO = {"type": "hello", "version": 1}
 
 
@@ -43,32 +49,33 @@ async def _open_class(port: int) -> tuple[Student, str]:
 
 async def _changes(
     lead: Student, arrivals: Callable[[str], list[Awaitable[Any]]], delay: float = 0
-) -> list[float]:
-    """Go through the parts, and return the seconds from each press to each arrival at its protocol. A press
-    takes `delay` to reach the server."""
+) -> dict[str, list[float]]:
+    """Make the `PRESSES`, and return by their way the seconds to each arrival at its protocol. A press takes
+    `delay` to reach the server."""
 
     async def timed(arrival: Awaitable[Any], pressed: float) -> float:
         await arrival
         return time.monotonic() - pressed
 
-    seconds: list[float] = []
-    for service in list(LESSONS.values())[1:]:
+    seconds: dict[str, list[float]] = {way: [] for way in WAYS}
+    for way, service in PRESSES:
         await asyncio.sleep(5)
         pressed = time.monotonic()
         arriving = asyncio.gather(*(timed(it, pressed) for it in arrivals(service)))
         await asyncio.sleep(delay)
-        await lead.ask("press", way="next-part", turn=lead.lecture["turn"])
-        seconds += await arriving
+        await lead.ask("press", way=way, turn=lead.lecture["turn"], screen=service * (way == "live"))
+        seconds[way] += await arriving
     return seconds
 
 
-async def _crowd(port: int) -> list[float]:
+async def _crowd(port: int) -> dict[str, list[float]]:
     lead, code = await _open_class(port)
 
     async def welcomed(socket: ClientConnection, message: dict[str, Any]) -> None:
         await socket.send(json.dumps(message))
-        while (answer := json.loads(await socket.recv()))["type"] != "welcome":
-            assert answer["type"] not in ("refused", "error"), answer
+        # Only the type is read: 500 phones do not share the server's processors.
+        while not (answer := await socket.recv(decode=False)).startswith(b'{"type":"welcome"'):
+            assert not answer.startswith((b'{"type":"refused"', b'{"type":"error"')), answer
 
     async def follow(student: Student, socket: ClientConnection) -> None:
         await student.changed_room.wait()
@@ -94,7 +101,7 @@ async def _delay(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> 
     later(DELAY, writer.close)
 
 
-async def _phone(port: int) -> list[float]:
+async def _phone(port: int) -> dict[str, list[float]]:
     lead, _ = await _open_class(port)
 
     async def relay(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
@@ -116,10 +123,11 @@ async def _phone(port: int) -> list[float]:
 def report() -> list[Ratio]:
     with tempfile.TemporaryDirectory() as folder, a_server(Path(folder) / "db") as (_, port):
         phone, crowd = asyncio.run(_phone(port)), asyncio.run(_crowd(port))
-    each = ", ".join(f"{it:.2f}" for it in phone)
-    return [
-        Ratio(
-            "seconds to the next part's picture, 150 ms each way", statistics.median(phone), 1, False, each
-        ),
-        Ratio(f"p99 of the seconds until {STUDENTS} are in the next part's room", p99(crowd), None, False),
-    ]
+    ratios = []
+    for way, where in WAYS.items():
+        each, goal = ", ".join(f"{it:.2f}" for it in phone[way]), None if way == "next-part" else 0.5
+        ratios += [
+            Ratio(f"seconds to {where}, 150 ms each way", statistics.median(phone[way]), 1, False, each),
+            Ratio(f"p99 of the seconds until {STUDENTS} are in {where}", p99(crowd[way]), goal, False),
+        ]
+    return ratios

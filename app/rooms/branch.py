@@ -33,8 +33,6 @@ class Control(NamedTuple):
     undo_floor: int
     last_action: tuple[str, int]
     arrangement: tuple[wire.Mark, ...] | None
-    config: str = ""
-    """The branch's configuration, if it is not the room's."""
 
 
 class Branch:
@@ -138,7 +136,7 @@ class Branch:
 
     @control.setter
     def control(self, stored: Control) -> None:
-        self.owner, self.left_by, self.undo_floor, self._last_action, self.arrangement, _ = stored
+        self.owner, self.left_by, self.undo_floor, self._last_action, self.arrangement = stored
 
     def arrange(self, marks: tuple[wire.Mark, ...] | None) -> None:
         if marks is not None or self.arrangement is not None:
@@ -175,9 +173,8 @@ class Branch:
     def advance(self, wall_seconds: float, max_events: int, at_least: float = SLOWEST) -> list[Event]:
         """Virtual time goes on by what the wall clock did; what a busy tick could not do is not owed."""
         self.last_used, self.arrangement = time.monotonic(), None
-        self._end_story_if_over(wall_seconds)
-        if self.is_held and not self.has_outrun_story:
-            return self.timeline.advance(self.timeline.time, max_events)
+        if story := self._holding_story(wall_seconds):
+            return self.timeline.advance(story.time_after(self.timeline.time, wall_seconds), max_events)
         if self.tempo.count(wall_seconds):
             self.show_transport()
         usual, before = min(max(self.speed, at_least), REALTIME), self.timeline.time
@@ -193,23 +190,25 @@ class Branch:
             self.note_skipped(self.timeline.time - before, wall_seconds)
         return events
 
-    def _end_story_if_over(self, wall_seconds: float) -> None:
-        """Count the wall time of a tick, and end a story whose driver is gone, silent or no longer drives."""
+    def _holding_story(self, wall_seconds: float) -> Story | None:
+        """Count the wall time of a tick, and return the story that holds the clock, if there is one."""
         story = self.story
         if story is None:
-            return
+            return None
         teller = self.watchers.get(story.teller)
-        has_left = teller is None and not story.holds
+        has_left = teller is None and not (story.holds and story.until is not None)
         needs_controls = not (self.private or story.is_class or story.by_student)  # a class's lead goes on
         has_lost_controls = teller is not None and needs_controls and not teller.drives
         is_over = story.holds and story.has_expired(wall_seconds, self.watchers.values())
         if has_left or has_lost_controls or is_over:
             self.tell(None)
+        return story if self.is_held and not story.is_behind else None
 
     def outrun_story(self) -> None:
-        """Let the clock run on without the story, which goes on in the past."""
+        """Let the clock run on without the story, which goes on in the past. A page of an earlier release
+        reports no time, and cannot do that."""
         story = self.story
-        if story is None or not story.holds:
+        if story is None or not story.holds or story.until is None:
             self.tell(None)
         elif not story.is_behind:
             story.is_behind = True

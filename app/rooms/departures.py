@@ -25,7 +25,7 @@ class Departures:
         if request.everybody:
             if request.careful and viewer.drives:
                 self._must_remove_nothing()
-            fresh = fresh_for_everybody(self._record, self._audience, viewer, branching.settings)
+            fresh = fresh_for_everybody(self._record, self._audience, viewer, branching.settings, is_live)
         else:
             is_shared = is_live or bool(self._clock.external)
             fresh = fresh_branch(self._record, self._audience, viewer, branching.settings, is_shared)
@@ -73,7 +73,7 @@ class Departures:
         """Make the former branch the room's. A lone driver may do so also after a program has written."""
         room = self._tree.current
         is_untouched = room.undo_floor == 0 and room.last_author in ("", viewer.author)
-        if not viewer.drives or self._audience.class_driver is not None:
+        if not viewer.drives or self._audience.class_driver not in (None, "lead"):
             raise Refused("not-driver")
         if not is_untouched and not self._audience.is_alone(viewer):
             raise Refused("not-yours-to-undo")

@@ -15,6 +15,9 @@ from app.sim.errors import Refused
 from app.sim.timeline import Timeline
 from protocols.zookeeper.state import ZooKeeperState
 
+OPENING_US = 1_500_000
+"""By this virtual time, a new live cluster has answered the requests of its script."""
+
 
 def fresh_branch(
     record: Record, audience: Audience, viewer: Viewer, settings: Settings, shared: bool
@@ -40,12 +43,18 @@ def fresh_branch(
     return branch
 
 
-def fresh_for_everybody(record: Record, audience: Audience, viewer: Viewer, settings: Settings) -> Branch:
-    """Return such a branch for the room. Raises Refused unless the viewer drives it, outside a class."""
-    if not viewer.drives or audience.class_driver is not None:
+def fresh_for_everybody(
+    record: Record, audience: Audience, viewer: Viewer, settings: Settings, is_live: bool
+) -> Branch:
+    """Return such a branch for the room. Raises Refused unless the viewer drives it, in a class as its
+    lead. A class tells no opening story, so its cluster has elected its leaders already."""
+    if not viewer.drives or audience.class_driver not in (None, "lead"):
         raise Refused("not-driver")
     record.tree.make_way()
-    return Branch(record.tree.next_name(), Timeline(record.config, settings.max_events))
+    timeline = Timeline(record.config, settings.max_events)
+    if audience.class_driver is not None and (is_live or record.config.scenario is None):
+        timeline.advance(OPENING_US)
+    return Branch(record.tree.next_name(), timeline)
 
 
 class OpeningZnodes:

@@ -40,7 +40,6 @@ class RoomStory(Answer):
     steps: list[dict[str, Any]]
     count: int
     holds: bool
-    until: int
 
 
 class RoomTransport(Answer):

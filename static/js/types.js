@@ -456,6 +456,7 @@
  * @property {import('./figure/narrator/commentary.js').Commentary} [commentary] what is announced of the stages
  * @property {import('./learn/lesson/offers.js').Offers} [offers] what buttons and forms ask for, in a challenge
  * @property {AbortSignal} [signal] aborted when the room is disposed of
+ * @property {(service: string, picture: string) => boolean} [takesTab] whether the page uses a press on that tab, in place of showing it
  * @property {(kind: string, id: string) => boolean} [takesPick] whether the page uses a click on that object, in place of its menu
  * @property {() => boolean} [asksForNode] whether a click on a node answers a question, in a class
  * @property {Record<string, string>} [players] who plays each node, in a class

@@ -111,7 +111,7 @@ def test_each_screen_shows_what_belongs_to_the_part(open_page: OpenPage, served:
         lead.get_by_text("The class or the lesson sets the pace")
     ).to_be_visible()  # though the stage is not
 
-    lead.get_by_role("button", name="Show the cluster").click()
+    lead.locator("#topbar").get_by_role("link", name="Raft").first.click()
     expect(wall.locator('[data-node="n1"]')).to_be_visible()
     lead.get_by_role("button", name="Back to the plan").click()
     expect(wall.locator(".k-board h1")).to_be_visible()

@@ -2,7 +2,6 @@
 
 import asyncio
 import json
-from itertools import count
 from typing import Any
 
 from app.rooms import wire
@@ -15,7 +14,6 @@ from app.sim.config import ClusterConfig
 from app.sim.timeline import Timeline
 
 TOKEN = "the-driver-token"
-_numbers = count(1)
 
 
 def make_room(config: ClusterConfig | None = None, **settings: Any) -> Room:
@@ -53,12 +51,6 @@ class Person:
 
     def say(self, text: str, at: wire.At | None = None) -> dict[str, Any]:
         return self.ask(wire.Command(1, text, at))
-
-    def act(self, text: str) -> str:
-        """Give a command as an action, and return the id with which it can be undone."""
-        id = f"action {next(_numbers)}"
-        self.ask(wire.Command(1, text, action=wire.Press(id, ("raft", ""))))
-        return id
 
     def stall(self) -> None:
         self._open.clear()

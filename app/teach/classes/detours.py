@@ -1,19 +1,20 @@
-"""Improvising: the driver leaves the lesson or the plan to try something on the cluster, and returns."""
+"""Improvising: the driver leaves the lesson or the plan to try something on the cluster, and returns. That is
+either the screen's own cluster, in a detour, or the class's live cluster."""
 
 from __future__ import annotations
 
 from msgspec.structs import replace
 
-from app.teach.classes.events import Improvise, Resume
+from app.teach.classes.events import GoLive, Improvise, Resume
 from app.teach.classes.rules import Audience, apply
-from app.teach.classes.state import DETOUR, ClassState, Detour
+from app.teach.classes.state import DETOUR, LIVE_CLUSTER, ClassState, Detour
 
 
 @apply.register
 def _(event: Improvise, state: ClassState, by: str, at: int) -> tuple[ClassState, Audience]:
     """Remember where the class left its course. A prepared question leaves the screens meanwhile, because
     the picture is no longer the one that it asks about."""
-    if state.detour is not None:
+    if state.detour is not None or state.is_live:
         return state, Audience(lead=False)
     question = state.question
     state = replace(state, withdrawn={key: id for key, id in state.withdrawn.items() if key != DETOUR})
@@ -30,3 +31,18 @@ def _(event: Resume, state: ClassState, by: str, at: int) -> tuple[ClassState, A
         return state, Audience(lead=False)
     state = replace(state.with_question(state.detour.question), detour=None)
     return state, Audience(public=True, at_once=True, people=tuple(state.people) if state.showing else ())
+
+
+@apply.register
+def _(event: GoLive, state: ClassState, by: str, at: int) -> tuple[ClassState, Audience]:
+    """Take everybody to the live cluster. The position stays, and so do its answers and solved challenges."""
+    state = replace(
+        state.in_room(event.room, event.nodes).with_question(None),
+        live_room=event.room,
+        live_tab=event.tab,
+        lesson="",
+        shares=False,
+        visit=state.visit + 1,
+        withdrawn={key: id for key, id in state.withdrawn.items() if key != LIVE_CLUSTER},
+    )
+    return state, Audience(public=True, at_once=True, people=tuple(state.people))

@@ -11,10 +11,11 @@ import msgspec
 from app.storage.database import Database
 from app.storage.digest import digest
 from app.storage.needed import IMAGE, LESSON, ROOM, need, release, release_images
-from app.teach.classes.events import End, Planned, Reach
+from app.teach.classes.events import End, GoLive, Planned, Reach
 from app.teach.classes.facts import Fact, pack, unpack
-from app.teach.classes.plan import LessonPart
-from app.teach.classes.state import ClassState
+from app.teach.classes.plan import LessonPart, Plan
+from app.teach.classes.state import ClassState, Progress
+from app.texts import LANGS
 
 SELDOM = 10_000
 """Milliseconds between two notes that a class is used: its facts say it, too."""
@@ -42,7 +43,11 @@ class ClassFacts(msgspec.Struct, frozen=True):
     """The course that it belongs to, and with which it is deleted. A class can be moved into one later."""
 
     def first_state(self) -> ClassState:
-        return ClassState(self.nodes, self.seats, self.room, self.lesson)
+        """Return the class before its facts. Its plan is empty, or its lesson, until `Planned` brings one."""
+        parts = (LessonPart(self.lesson, minutes=0),) if self.lesson else ()
+        plan = Plan(1, {lang: self.title[lang] for lang in LANGS if lang in self.title}, parts, home=0)
+        progress = Progress(plan, rooms={0: self.room})
+        return ClassState(self.nodes, self.seats, self.room, self.lesson, progress)
 
 
 class ClassSummary(msgspec.Struct, frozen=True):
@@ -99,7 +104,7 @@ class Keeper:
             case End():
                 self._db.write("UPDATE class SET ended = 1 WHERE id = ?", id)
                 release_images(self._db, id)
-            case Reach(room=room):
+            case Reach(room=room) | GoLive(room=room):
                 self.follow(room)
                 need(self._db, id, ROOM, room)
             case _:

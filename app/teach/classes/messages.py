@@ -48,7 +48,7 @@ def screen(state: ClassState, room: Room | None, lecture: Lecture | None) -> str
 def slide(state: ClassState) -> str:
     """Return the message with the slide that the class is at, or "" in another part."""
     progress = state.progress
-    if progress is None or not isinstance(progress.part, SlidePart) or state.ended:
+    if not isinstance(progress.part, SlidePart) or state.is_live or state.ended:
         return ""
     if progress.part.hidden and not progress.begun:
         return ""

@@ -23,7 +23,7 @@ def _cursor(state: ClassState) -> tuple[object, ...]:
     vote = q and (q.id, q.phase, len(q.votes), q.practice and q.practice.playing)
     # A prediction with a reason goes on to that, whether or not its answer has appeared meanwhile.
     ending = q and q.predicts and (q.id == state.explained if q.reason else q.awaits_run)
-    return state.visit, state.progress and state.progress.at, state.detour is None, vote, ending
+    return state.visit, state.progress.at, state.detour is None, vote, ending
 
 
 @apply.register
@@ -61,7 +61,5 @@ def _(event: Warn, state: ClassState, by: str, at: int) -> tuple[ClassState, Aud
 
 @apply.register
 def _(event: Revise, state: ClassState, by: str, at: int) -> tuple[ClassState, Audience]:
-    if state.progress is None:
-        return replace(state, sole_part=event.part), EVERYBODY
     plan = state.progress.plan.with_part(event.number, event.part)
     return replace(state, progress=replace(state.progress, plan=plan)), EVERYBODY

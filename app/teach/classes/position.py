@@ -10,7 +10,7 @@ from msgspec.structs import replace
 from app.rooms.room import Room
 from app.teach.classes.events import Improvise
 from app.teach.classes.screen import Screen, Screens, question_of
-from app.teach.classes.state import DETOUR, ClassState, Question
+from app.teach.classes.state import DETOUR, LIVE_CLUSTER, ClassState, Question
 
 
 @dataclass(frozen=True)
@@ -38,11 +38,19 @@ class Position:
     def aside(self) -> Question | None:
         """The question on the screens, if the lead has asked it on the spot."""
         question = self.state.question
-        return None if question is question_of(self.state, self.screen) else question
+        is_prepared = not self.state.is_live and question is question_of(self.state, self.screen)
+        return None if is_prepared else question
+
+    @property
+    def returns_to(self) -> Screen | None:
+        """Where the class goes on after the live cluster. That is never the lobby."""
+        return self.following if self.screen.kind == "lobby" else self.screen
 
     @property
     def layer(self) -> str:
-        """What a question of the lead's lies on: the detour, or else the screen."""
+        """What a question of the lead's lies on: the live cluster, the detour, or else the screen."""
+        if self.state.is_live:
+            return LIVE_CLUSTER
         return DETOUR if self.state.detour else self.screen.id
 
     @property
@@ -100,9 +108,9 @@ def _moment_of(room: Room | None) -> Improvise:
 
 
 def _derive(screens: Screens, state: ClassState, moment: Improvise) -> Screen:
-    if not (state.progress or state).begun:
+    if not state.progress.begun:
         return screens[0]
-    of_part = [it for it in screens if it.part == (state.progress.at if state.progress else 0)]
+    of_part = [it for it in screens if it.part == state.progress.at]
     if found := _screen_of_question(of_part, state) or _sentence_at(of_part, moment):
         return found
     return next((it for it in of_part if it.clip or it.kind != "lobby"), of_part[0])

@@ -31,7 +31,8 @@ LABELS = {
 
 
 def view_of_screen(at: Position) -> dict[str, Any]:
-    screen, state = at.screen, at.state
+    state = at.state
+    screen = _live_screen(at) if state.is_live else at.screen
     return {
         "id": screen.id,
         "kind": screen.kind,
@@ -40,14 +41,19 @@ def view_of_screen(at: Position) -> dict[str, Any]:
         "hasLesson": bool(state.lesson),
         "branch": at.branch,
         "clip": screen.clip,
-        "taught": _taught(at),
+        "taught": None if state.is_live else _taught(at),
         **screen.content,
     }
 
 
+def _live_screen(at: Position) -> Screen:
+    service, _, picture = at.state.live_tab.partition("/")
+    return Screen(at.screen.part, "live", "cluster", content={"tab": {"show": [service], "picture": picture}})
+
+
 def _taught(at: Position) -> dict[str, Any] | None:
     """Return how much a lesson has explained, for a part that goes on with that lesson's cluster."""
-    stage = at.state.progress.stage if at.state.progress else 0
+    stage = at.state.progress.stage
     steps = [it.content["step"] for it in at.screens if it.part == stage < at.screen.part and it.step]
     return {key: steps[-1][key] for key in ("plain", "letters", "hide", "show", "picture")} if steps else None
 
@@ -86,7 +92,7 @@ def view_for_desk(at: Position, now: int) -> dict[str, Any]:
         "working": time_left(at, now) if is_closed or state.warning == "working" else [],
         "minutesBefore": sum(it.shown_minutes for it in state.parts[: screen.part]),
         "laterPicture": next((it.picture for it in at.later[1:] if it.picture and not it.is_hidden), ""),
-        "question": _own_question(state.parts[screen.part]) if screen.name == "pose" else None,
+        "question": _own_question(state.parts[screen.part]) if screen.name == "pose" and state.part else None,
     }
 
 
@@ -158,7 +164,9 @@ def _label_of_reveal(effect: Effect, at: Position) -> str:
 
 
 def _label_of_screen(screen: Screen, at: Position) -> str:
-    if at.state.detour and screen is at.screen:
+    if at.state.is_live and not at.state.parts:
+        return "class.live.back"
+    if at.layer != at.screen.id and screen is at.screen:
         return "class.detour.lesson" if "step" in screen.content else "class.detour.plan"
     if at.screen.kind == "lobby":
         return "class.begin"

@@ -1,7 +1,7 @@
 """What a press does, as a pure function of the position.
 
-A position has up to three layers: a question of the lead's own, on a detour, on a screen. A press goes to the
-top one.
+A position has up to three layers: a question of the lead's own, on a detour or the live cluster, on a screen.
+A press goes to the top one.
 """
 
 from __future__ import annotations
@@ -12,11 +12,12 @@ from typing import Literal
 from app.sim.errors import Refused
 from app.teach.classes.events import NO_LIMIT, Close, Demonstrate, Present, Reveal, Warn
 from app.teach.classes.more_time import may_answer_late
+from app.teach.classes.plan import ExplorePart
 from app.teach.classes.position import Position, can_show
 from app.teach.classes.screen import Screen
 from app.teach.classes.state import ClassState, Person
 
-Way = Literal["next", "back", "jump", "next-part", "reveal", "ask-again", "dismiss", "return"]
+Way = Literal["next", "back", "jump", "next-part", "reveal", "ask-again", "dismiss", "return", "live"]
 """`next` and `back` are a clicker's keys. The others are buttons of the desk."""
 USUAL_PERCENT = 100
 MINUTE_MS = 60_000
@@ -39,11 +40,19 @@ class Remove:
     comes_back: bool = False
 
 
-Effect = Show | Remove | Reveal | Close | Warn | Present | Demonstrate | None
+@dataclass(frozen=True)
+class ShowLive:
+    """Go to a tab of the class's live cluster."""
+
+    tab: str
+
+
+Effect = Show | ShowLive | Remove | Reveal | Close | Warn | Present | Demonstrate | None
 
 
 def effect_of(way: Way, at: Position, now: int, target: str = "") -> Effect:
-    """Return what a press does. Raises Refused for a jump to a screen that does not exist."""
+    """Return what a press does. `target` is the screen of a jump, or the tab of `live`. Raises Refused if
+    there is no such screen."""
     match way:
         case "next":
             return _unless_waiting(forward(at), at, now)
@@ -62,7 +71,14 @@ def effect_of(way: Way, at: Position, now: int, target: str = "") -> Effect:
         case "dismiss":
             return Remove() if at.aside else None
         case "return":
-            return Show(at.screen, is_back=True) if at.state.detour else None
+            return _return(at)
+        case "live":
+            return None if at.state.is_live else ShowLive(target)
+
+
+def _return(at: Position) -> Effect:
+    screen = at.returns_to if at.state.is_live else at.screen
+    return Show(screen, is_back=screen is at.screen) if screen and at.layer != at.screen.id else None
 
 
 def forward(at: Position) -> Effect:
@@ -80,8 +96,9 @@ def forward(at: Position) -> Effect:
         return Reveal()
     if at.aside and not (state.detour and at.aside.predicts):  # a prediction ends with its detour
         return Remove()
-    returns = state.detour and at.screen.kind != "experiment"  # whose run is its detour
-    if returns or (at.screen.kind == "vote" and question is None):
+    if state.is_live or (state.detour and at.screen.kind != "experiment"):  # whose run is its detour
+        return _return(at)
+    if at.screen.kind == "vote" and question is None:
         return Show(at.screen, is_back=True)
     return Show(at.following) if at.following else None
 
@@ -93,8 +110,7 @@ def backward(at: Position) -> Effect:
         return Present(aside.id, before_reveal=at.state.explained != aside.id)
     if aside and not (aside.predicts and aside.was_revealed and at.state.detour):
         return Remove(comes_back=not aside.reason or aside.was_revealed)
-    screen = at.screen if at.state.detour else at.preceding
-    return Show(screen, is_back=True) if screen else None
+    return _return(at) or (Show(at.preceding, is_back=True) if at.preceding else None)
 
 
 def next_part(at: Position) -> Screen | None:
@@ -173,7 +189,8 @@ def _works_until(at: Position, person: Person, now: int) -> int | None:
         return None if state.vote or percent == NO_LIMIT else question.closed + extra
     if person.follows:
         return 0
-    if at.screen.kind == "explore" and state.progress:
-        length = state.progress.part.minutes * MINUTE_MS * percent // USUAL_PERCENT
+    if isinstance(state.part, ExplorePart):
+        length = state.part.minutes * MINUTE_MS * percent // USUAL_PERCENT
         return None if percent == NO_LIMIT else state.progress.since + length
-    return None if at.screen.kind == "challenge" and person.solved != at.screen.step else 0
+    is_trying = at.screen.kind == "challenge" and not state.is_live and person.solved != at.screen.step
+    return None if is_trying else 0

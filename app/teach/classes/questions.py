@@ -50,7 +50,7 @@ def change_question(state: ClassState, **changes: Any) -> ClassState:
 
 def _is_planned(state: ClassState, event: Ask) -> bool:
     """Return whether this is the question of the part of the plan that the class is in."""
-    part = state.progress.part if state.progress else None
+    part = state.part
     return isinstance(part, QuestionPart) and not event.step and event.words == question_by_language(part)
 
 
@@ -59,7 +59,7 @@ def add_question(state: ClassState, question: Question) -> ClassState:
     count = len(state.questions)
     if count >= MOST_QUESTIONS:
         raise Refused("class-questions", limit=MOST_QUESTIONS)
-    question = replace(question, id=f"q{count + 1}", part=state.progress.at if state.progress else 0)
+    question = replace(question, id=f"q{count + 1}", part=state.progress.at)
     return replace(state, questions=(*state.questions, question)).with_question(count)
 
 
@@ -123,7 +123,7 @@ def _(event: Reveal, state: ClassState, by: str, at: int) -> tuple[ClassState, A
 @apply.register
 def _(event: Reopen, state: ClassState, by: str, at: int) -> tuple[ClassState, Audience]:
     """Put a question back on the screens, and let its last vote go on."""
-    part = state.progress.at if state.progress else 0
+    part = state.progress.at
     found = (i for i, q in enumerate(state.questions) if q.id == event.question and q.part == part)
     index = next(found, None)
     if index is None:

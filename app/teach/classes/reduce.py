@@ -45,6 +45,7 @@ from app.teach.classes.events import (
     Erase,
     Extend,
     Follow,
+    GoLive,
     Group,
     Hand,
     HandOver,
@@ -98,10 +99,10 @@ BY_THE_LEAD = (
     Lower, Settle, Share, Devices, Play, End, Homework, Resume, Reopen, Merge, Assign, Pose, Demonstrate,
     Extend, TimeUp, Release, Withhold, Moderate, Move, Present, Withdraw, Warn, Revise, Watched,
 )  # fmt: skip
-BY_THE_SERVER = (Join, Came, Went, Planned, Reach, Decide, Relink, Unlink, Deal, Erase)
+BY_THE_SERVER = (Join, Came, Went, Planned, Reach, Decide, Relink, Unlink, Deal, Erase, GoLive)
 AFTER_THE_END = (Came, Went, Homework, Relink, Unlink, Merge, Assign, Extend, Erase, Settle, Watched)
 DURING_HOMEWORK = (Join, Attempted, Rename, Lock, Remove)
-BEGINNINGS = (Begin, Ask, Pose, Play, HandOver, Share)
+BEGINNINGS = (Begin, Ask, Pose, Play, HandOver, Share, GoLive)
 """With the first of them people no longer wait for each other."""
 
 
@@ -127,8 +128,8 @@ def _apply_fact(state: ClassState, fact: Fact) -> tuple[ClassState, Audience]:
         applied, called = apply(Back(), applied, LEAD, fact.at)
         told = replace(called, people=(*told.people, *called.people))
     state = count_turn(state, moderate(state, applied, fact))
-    if not state.begun and (isinstance(fact.event, BEGINNINGS) or (state.progress and state.progress.at > 0)):
-        state = replace(state, begun=fact.at)
+    if not state.begun and (isinstance(fact.event, BEGINNINGS) or state.progress.at > 0):
+        state = replace(state if state.progress.is_timed else _with_clock(state, fact.at), begun=fact.at)
     person = state.people.get(fact.by)
     return (with_changed_person(state, person, last=fact.at) if person and not state.ended else state), told
 
@@ -286,40 +287,26 @@ def _(event: Homework, state: ClassState, by: str, at: int) -> tuple[ClassState,
 
 @apply.register
 def _(event: Planned, state: ClassState, by: str, at: int) -> tuple[ClassState, Audience]:
-    return replace(state, progress=Progress(event.plan)), Audience()
+    return replace(state, progress=Progress(event.plan), was_planned=True), Audience()
 
 
 @apply.register
 def _(event: Reach, state: ClassState, by: str, at: int) -> tuple[ClassState, Audience]:
-    """Move the class to a part of the plan. All students follow the lead again; in another room, nobody
-    drives or plays a node, and the place shown in the last one is forgotten."""
+    """Move the class to a part of the plan, or from its live cluster back to the room of an empty plan."""
     progress = state.progress
-    if progress is None or event.number >= len(progress.plan.parts):
+    if event.number >= max(1, len(progress.plan.parts)):
         raise Refused("plan-no-part", number=event.number + 1)
+    if event.room != progress.rooms.get(progress.stage, state.room):
+        state = replace(state, people={id: replace(p, solved="", tries="") for id, p in state.people.items()})
     rooms = progress.rooms | {event.stage: event.room}
     begun = _start_of_part(progress, event.number, at)
     left = (max(0, at - progress.since) if progress.begun else 0, progress.record_microseconds)
     visited = progress.visited | {progress.at: left}
     spent, record = visited.get(event.number, (0, 0))
     progress = Progress(progress.plan, event.number, event.stage, at - spent, begun, rooms, record, visited)
-    people = {id: replace(p, follows=True) for id, p in state.people.items()}
-    state = replace(state, people=people)
-    if event.room != state.room:
-        people = {id: replace(p, node="", solved="", tries="") for id, p in people.items()}
-        state = replace(
-            state,
-            people=people,
-            driver="",
-            plays=False,
-            teams=False,
-            ballots=(),
-            place=None,
-            nodes=event.nodes,
-        )
     state = replace(
-        state,
+        state.in_room(event.room, event.nodes),
         progress=progress,
-        room=event.room,
         lesson=progress.lesson.lesson if progress.lesson else "",
         shares=isinstance(progress.part, VoicesPart),
         detour=None,
@@ -343,16 +330,19 @@ def _start_of_part(progress: Progress, number: int, at: int) -> int:
 
 @apply.register
 def _(event: Begin, state: ClassState, by: str, at: int) -> tuple[ClassState, Audience]:
+    return _with_clock(state, at), Audience(public=True, at_once=True)
+
+
+def _with_clock(state: ClassState, at: int) -> ClassState:
+    """Return the class with its plan's time counting, from `at` unless it counts already."""
     progress = state.progress
-    if progress is not None and not progress.begun:
-        state = replace(state, progress=replace(progress, since=at, begun=at))
-    return state, Audience(public=True, at_once=True)
+    return state if progress.begun else replace(state, progress=replace(progress, since=at, begun=at))
 
 
 @apply.register
 def _(event: Record, state: ClassState, by: str, at: int) -> tuple[ClassState, Audience]:
     progress = state.progress
-    if progress is None or event.microseconds <= progress.record_microseconds:
+    if event.microseconds <= progress.record_microseconds:
         return state, Audience(lead=False)
     progress = replace(progress, record_microseconds=event.microseconds)
     return replace(state, progress=progress), Audience(public=True)

@@ -72,8 +72,8 @@ def assistant_cookie(course: str) -> str:
 
 def _rooms_of(session: Session) -> set[str]:
     """Return all rooms that the class has been in. A slow page can enter one that it has left meanwhile."""
-    progress = session.state.progress
-    return {session.state.room, *(progress.rooms.values() if progress else ())}
+    state = session.state
+    return {state.room, state.live_room, *state.progress.rooms.values()}
 
 
 class Classes:
@@ -202,7 +202,7 @@ class Classes:
         if code:
             del self._codes[facts.code]
         session.class_facts = replace(facts, course=course, code=code or facts.code)
-        session.keeper.move_to_course(session.class_facts, progress.plan.images if progress else set())
+        session.keeper.move_to_course(session.class_facts, progress.plan.images)
 
     def _keeper_for(self, room: Room) -> Keeper:
         return self._keeper.of(room.id)

@@ -26,7 +26,10 @@ def _(
             fields = asdict(event)
             attempted = Attempted(Attempt(f"skill:{fields.pop('skill')}", at, **fields))
         case Solve(step, lesson):
-            solved, own_room = challenge_id(lesson or state.lesson, step), bool(lesson) and not state.progress
+            solved, own_room = (
+                challenge_id(lesson or state.lesson, step),
+                bool(lesson) and not state.was_planned,
+            )
             attempted = Attempted(Attempt(solved, at, True, True, own_room=own_room))
         case Prove(question, moves):
             attempted = Attempted(Attempt(task, at, True, True, moves=moves), question)
@@ -56,13 +59,15 @@ def response_of(practice: Round | None, person: str) -> dict[str, list[str]] | N
 
 def solved_challenges(state: ClassState, person: Person) -> dict[str, bool]:
     """Return whether each solved challenge was solved at home, by `LESSON/STEP`, or by `STEP` alone if that
-    was in the room of a class without a plan."""
+    was in the room of a class that was not opened on a plan."""
     solved = [it for task, them in person.attempts.items() if task.startswith("challenge:") for it in them]
     found: dict[str, tuple[str, bool]] = {}
     for attempt in sorted(solved, key=lambda it: it.at):
         at_home = state.ended and attempt.at > state.over
         name = (
-            attempt.name if at_home or attempt.own_room or state.progress else attempt.name.partition("/")[2]
+            attempt.name
+            if at_home or attempt.own_room or state.was_planned
+            else attempt.name.partition("/")[2]
         )
         found.setdefault(attempt.task, (name, at_home))
     return dict(found.values())

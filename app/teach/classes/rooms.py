@@ -1,19 +1,35 @@
-"""The rooms of classes that have no lesson or plan."""
+"""A class's live cluster, and the room of a class whose plan is empty."""
+
+from functools import cache
 
 from app.resources import SCENARIOS
-from app.rooms.hub import Hub
+from app.rooms.hub import LIVE, Hub
 from app.rooms.room import Room
+from app.rooms.start_over import OPENING_US
+from app.sim.config import ClusterConfig
 from app.sim.config_parts import Step
 from app.sim.scenario import read_file
 from app.texts import LANGS, catalogue
 
-SETTLED_US = 1_500_000
-"""By this virtual time, a new live cluster has answered the requests of its script."""
+
+@cache
+def live_config() -> ClusterConfig:
+    return read_file(SCENARIOS / "live.toml").config
+
+
+def is_live_tab(tab: str) -> bool:
+    return tab in live_config().services or tab == "zookeeper/tree"
+
+
+def live_room_with_clients(hub: Hub) -> Room | None:
+    """Return the server's live room if a class should adopt it: it has real clients, and no class yet."""
+    room = hub.rooms.get(LIVE)
+    return room if room and not is_needed_by_others(room) else None
 
 
 def fresh_cluster(hub: Hub) -> Room:
     """Make a room like the live one, but without its steady load: only what the class does happens."""
-    live = read_file(SCENARIOS / "live.toml").config
+    live = live_config()
     script = [
         Step.model_validate(
             step.model_dump(exclude_unset=True) | {"do": [it for it in step.do if not it.startswith("load ")]}
@@ -23,7 +39,7 @@ def fresh_cluster(hub: Hub) -> Room:
     timeline = hub.timeline(
         live.model_copy(update={"seed": hub.settings.live_seed, "scenario": None, "script": script})
     )
-    timeline.advance(SETTLED_US)
+    timeline.advance(OPENING_US)
     return hub.add({lang: catalogue(lang)["server.live"] for lang in LANGS}, timeline)
 
 

@@ -35,6 +35,7 @@ from app.teach.classes.events import (
     End,
     Erase,
     Event,
+    GoLive,
     HandOver,
     Join,
     Merge,
@@ -113,6 +114,7 @@ class Session:
         self._due: asyncio.TimerHandle | None = None
         self._attendance_due: asyncio.TimerHandle | None = None
         self._inboxes: Inboxes | None = None
+        self._adopted: Room | None = None
 
     def restore(self, kept: StoredClass) -> None:
         """Restore the class as it was when the last fact was kept; nobody is here yet."""
@@ -130,17 +132,26 @@ class Session:
     def pause(self) -> None:
         """Give up the room, so that it may sleep."""
         self._leave_room()
+        self._release_adopted()
         self.room, self.is_paused = None, True
 
-    def move(self, room: Room, reach: Reach) -> None:
-        """Move the class to a part of the plan, which may be in another room. The one that it leaves obeys
-        its own driver again."""
+    def move(self, room: Room, reach: Reach | GoLive) -> None:
+        """Move the class to a part of the plan or to its live cluster. A room that it leaves obeys its own
+        driver again, except the server's live room, which stays the class's until its end."""
         if room is not self.room:
             self._leave_room()
+            if self.room is not None and self.room.permanent:
+                self.room.audience.set_class_driver(LEAD)
+                self._adopted = self.room
             self.room = room
         self.say(SERVER, reach)
         self.on_room_change(room)
         self.begin()
+
+    def _release_adopted(self) -> None:
+        if self._adopted is not None:
+            self._adopted.audience.set_class_driver(None)
+            self._adopted = None
 
     def _leave_room(self) -> None:
         if self.room is None or self.state.ended:
@@ -262,6 +273,8 @@ class Session:
                     self._message_to_all(),
                 )
                 self._arm()
+        if isinstance(event, End):
+            self._release_adopted()
         if isinstance(event, Remove):
             self._close(event.person)
         is_new_rule = isinstance(event, Claim | Play | HandOver | TakeBack | Remove | Erase | Merge | End)
@@ -489,6 +502,7 @@ class Session:
         self._push(self.links.values(), text)
         self.links.clear()
         self._leave_room()
+        self._release_adopted()
         self.state = replace(self.state, ended=True)  # what is said from now on is refused, not kept
         if self._due is not None:
             self._due.cancel()

@@ -16,7 +16,8 @@ from app.teach.classes.wording import Kind, Wordings
 from app.texts import Lang
 
 DAY = 24 * 3_600_000
-DETOUR = "detour"
+DETOUR, LIVE_CLUSTER = "detour", "live"
+"""The layers that can lie on a screen."""
 
 
 class Person(msgspec.Struct, frozen=True):
@@ -227,8 +228,8 @@ class Progress(msgspec.Struct, frozen=True):
     """The position of a class in its plan."""
 
     plan: Plan
-    at: int = -1
-    """The part that it is in; none yet."""
+    at: int = 0
+    """The part that it is in."""
     stage: int = 0
     """The part whose lesson, scenario or moment is on the stage: this one, or one before it."""
     since: int = 0
@@ -243,12 +244,18 @@ class Progress(msgspec.Struct, frozen=True):
     """The milliseconds spent and the record of each part that it has left. They go on if it returns."""
 
     @property
-    def part(self) -> AnyPart:
-        return self.plan.parts[self.at]
+    def part(self) -> AnyPart | None:
+        """None if the plan is empty."""
+        return self.plan.parts[self.at] if self.plan.parts else None
+
+    @property
+    def is_timed(self) -> bool:
+        """Whether the plan has minutes. One without has no clock of its own, and begins with its class."""
+        return any(part.minutes for part in self.plan.parts)
 
     @property
     def lesson(self) -> LessonPart | None:
-        shown = self.plan.parts[self.stage]
+        shown = self.plan.parts[self.stage] if self.plan.parts else None
         return shown if isinstance(shown, LessonPart) else None
 
 
@@ -268,9 +275,14 @@ class ClassState(msgspec.Struct, frozen=True):
     room: str = ""
     """Where it is held now."""
     lesson: str = ""
-    """On which lesson, if on one."""
-    progress: Progress | None = None
-    """Where it follows a plan."""
+    """The lesson whose cluster is on the stage, if any."""
+    progress: Progress = msgspec.field(default_factory=lambda: Progress(Plan(1, {}, (), home=0)))
+    was_planned: bool = False
+    """Whether it was opened on a plan. Otherwise exports name a challenge without its lesson."""
+    live_room: str = ""
+    """The room of the class's live cluster, once it has been there,"""
+    live_tab: str = ""
+    """and the tab at which it arrived last."""
     people: dict[str, Person] = {}
     questions: tuple[Question, ...] = ()
     showing: bool = False
@@ -318,20 +330,25 @@ class ClassState(msgspec.Struct, frozen=True):
     turn: int = 0
     """Counts all changes that decide what a press does. A press names the turn that its sender saw."""
     withdrawn: dict[str, str] = {}
-    """The lead's own questions that Back has taken away, by the id of their screen, or by `DETOUR`."""
+    """The lead's own questions that Back has taken away, by the id of their screen, or by their layer."""
     warning: str = ""
     """Why the last press has not moved the class."""
-    sole_part: AnyPart | None = None
-    """In a class on one lesson: that lesson with the lead's notes and hidden steps."""
     watched: tuple[Watched, ...] = ()
     """The experiments that the class has seen to their ends."""
 
     @property
     def parts(self) -> tuple[AnyPart, ...]:
-        """The parts of the plan. A class on a lesson has one, and a class on a room has none."""
-        if self.progress:
-            return self.progress.plan.parts
-        return (self.sole_part or LessonPart(self.lesson, minutes=1),) if self.lesson else ()
+        return self.progress.plan.parts
+
+    @property
+    def is_live(self) -> bool:
+        """Whether the class has left its screen for its live cluster."""
+        return bool(self.live_room) and self.room == self.live_room
+
+    @property
+    def part(self) -> AnyPart | None:
+        """The part on the screens. There is none on the live cluster, or if the plan is empty."""
+        return None if self.is_live else self.progress.part
 
     @property
     def skills(self) -> tuple[str, ...]:
@@ -341,9 +358,7 @@ class ClassState(msgspec.Struct, frozen=True):
     @property
     def lessons(self) -> list[str]:
         """The lessons that the class is held on, each once."""
-        if self.progress is None:
-            return [self.lesson] if self.lesson else []
-        return list(dict.fromkeys(it.lesson for it in self.progress.plan.parts if isinstance(it, LessonPart)))
+        return list(dict.fromkeys(it.lesson for it in self.parts if isinstance(it, LessonPart)))
 
     @property
     def counts_challenges(self) -> bool:
@@ -353,7 +368,7 @@ class ClassState(msgspec.Struct, frozen=True):
     @property
     def is_only_homework(self) -> bool:
         """Whether it was opened as homework, without a class before it."""
-        return self.alone and bool(self.skills) and not (self.begun or self.progress or self.lesson)
+        return self.alone and bool(self.skills) and not (self.begun or self.parts)
 
     @property
     def home_days(self) -> int:
@@ -362,13 +377,13 @@ class ClassState(msgspec.Struct, frozen=True):
             return -((self.over - self.due) // DAY)
         if self.homework_days is not None:
             return self.homework_days
-        return self.progress.plan.home if self.progress else 0
+        return self.progress.plan.home
 
     @property
     def home_until(self) -> int:
         if self.due:
             return self.due
-        return self.over + self.home_days * DAY if self.progress or self.home_days else 0
+        return self.over + self.home_days * DAY if self.home_days else 0
 
     def deadline_of(self, person: str) -> int:
         return max(self.home_until, self.people[person].due if person in self.people else 0)
@@ -387,17 +402,17 @@ class ClassState(msgspec.Struct, frozen=True):
         """Whether the screens show the cluster, and not only a slide, a question or a break."""
         if self.question and self.question.practice and not self.ended:
             return False
-        if self.progress is None or self.ended or self.detour or self.plays or self.driver:
+        if self.part is None or self.ended or self.detour or self.plays or self.driver:
             return True
         asks_about_it = self.question is not None and self.question.kind in ("node", "message")
-        return asks_about_it or shows_cluster(self.progress.part)
+        return asks_about_it or shows_cluster(self.part)
 
     def planned_question(self, part: int) -> int | None:
         """Return the index of the plan's question in that part, or None if it has not been asked."""
         return next((i for i, q in enumerate(self.questions) if q.planned and q.part == part), None)
 
     def explanation_of(self, question: Question) -> dict[Lang, str]:
-        part = self.progress.plan.parts[question.part] if self.progress and question.planned else None
+        part = self.parts[question.part] if question.planned else None
         return part.explanation if isinstance(part, QuestionPart) else question.reason
 
     @property
@@ -407,12 +422,21 @@ class ClassState(msgspec.Struct, frozen=True):
         question = self.question
         if question is None or question.phase == "revealed" or question.practice or self.ended:
             return False
-        part = self.progress.part if self.progress else None
+        part = self.part
         has_run = question.planned and isinstance(part, QuestionPart) and (part.moment or part.has_scenario)
         if question.predicts or question.step or has_run:
             return True
         is_about_cluster = question.kind in ("node", "message") and not isinstance(part, ExplorePart)
         return is_about_cluster and question.phase == "open"
+
+    def in_room(self, room: str, nodes: tuple[str, ...]) -> ClassState:
+        """Return the class in that room, with all students following the lead. If it is another room, nobody
+        drives or plays a node, and the place shown in the last one is forgotten."""
+        if room == self.room:
+            return replace(self, people={id: replace(p, follows=True) for id, p in self.people.items()})
+        people = {id: replace(p, follows=True, node="") for id, p in self.people.items()}
+        state = replace(self, room=room, nodes=nodes, people=people, place=None)
+        return replace(state, driver="", plays=False, teams=False, ballots=())
 
     def with_question(self, index: int | None) -> ClassState:
         """Return the class with that question on the screens, or with none."""

@@ -10,7 +10,7 @@ import msgspec
 from msgspec.structs import replace
 
 from app.teach.classes.ballots import said_by
-from app.teach.classes.plan import BreakPart, ExplorePart, QuestionPart, VoicesPart
+from app.teach.classes.plan import AnyPart, BreakPart, ExplorePart, QuestionPart, VoicesPart
 from app.teach.classes.practice.views import diagnoses_of, result_of_round, sheet_for, view_of_round
 from app.teach.classes.released import response_of, solved_at_home, solved_challenges
 from app.teach.classes.state import ClassState, Person, Progress, Question
@@ -48,7 +48,8 @@ def view_for_all(state: ClassState) -> dict[str, Any]:
         "players": {p.node: _view_of_person(p) for p in state.people.values() if p.node},
         "driver": _view_of_person(state.people[state.driver]) if state.driver else None,
         "question": _question(state, state.question, here) if state.question else None,
-        "plan": _progress(state.progress) if state.progress else None,
+        "plan": _progress(state.progress, state.part) if state.part else None,
+        "isLive": state.is_live,
         "shared": _shared_questions(state) if state.shares else None,
         "cluster": state.shows_cluster,
         "mayExplore": not state.is_predicting,
@@ -77,8 +78,7 @@ def _without_removed(state: ClassState) -> ClassState:
     return replace(state, questions=tuple(map(counted, state.questions))) if removed else state
 
 
-def _progress(progress: Progress) -> dict[str, Any]:
-    part = progress.part
+def _progress(progress: Progress, part: AnyPart) -> dict[str, Any]:
     text = part.text if isinstance(part, ExplorePart | VoicesPart | BreakPart) else {}
     return {
         "at": progress.at,

@@ -56,8 +56,7 @@ def report_of(state: ClassState) -> Report:
 
 def _topic_of(state: ClassState, question: Question) -> str:
     """Return the lesson in or after which a question was asked."""
-    parts = state.progress.plan.parts[: question.part + 1] if state.progress else ()
-    lessons = [it.lesson for it in parts if isinstance(it, LessonPart)] if parts else state.lessons
+    lessons = [it.lesson for it in state.parts[: question.part + 1] if isinstance(it, LessonPart)]
     return f"lesson:{lessons[-1]}" if lessons else ""
 
 

@@ -20,6 +20,7 @@ from app.teach.classes.events import (
     Ask,
     Back,
     Begin,
+    GoLive,
     Improvise,
     Move,
     Pose,
@@ -42,9 +43,10 @@ from app.teach.classes.plan import (
     ScenarioPart,
 )
 from app.teach.classes.position import Position, locate
-from app.teach.classes.presses import Effect, Remove, Show, Way, effect_of
+from app.teach.classes.presses import Effect, Remove, Show, ShowLive, Way, effect_of
 from app.teach.classes.questions import MOST_QUESTIONS
 from app.teach.classes.registry import Classes
+from app.teach.classes.rooms import fresh_cluster, is_live_tab, live_config, live_room_with_clients
 from app.teach.classes.screen import Ending, Lecture, Screen, question_of
 from app.teach.classes.session import Session, wall_milliseconds
 from app.teach.lecture.lesson_rooms import go_on
@@ -60,7 +62,7 @@ from app.teach.lecture.part_rooms import (
 from app.teach.lecture.scenario_screens import play_scenario
 from app.teach.lecture.screens import screens_of, unfold
 from app.teach.lecture.solutions import solved_run
-from app.texts import LANGS, Lang
+from app.texts import Lang
 
 
 @dataclass
@@ -68,7 +70,7 @@ class Supplies:
     """What a screen needs that takes time to make."""
 
     room: Room | None = None
-    """Only if the class enters a part."""
+    """Only if the class enters a part, or its live cluster."""
     run: Run | None = None
     pose: Pose | None = None
 
@@ -82,6 +84,8 @@ class Conductor:
     hub: Hub
     shelf: Shelf
     lang: Lang
+    drives_live_room: bool = False
+    """Whether the lead may drive the server's live room, so that the class can adopt it."""
 
     async def lecture(self) -> Lecture:
         """Return the class's lecture, which is unfolded when it is first needed."""
@@ -105,7 +109,7 @@ class Conductor:
                 return False
             at = await self.position()
             effect = effect_of(way, at, wall_milliseconds(), target)
-            supplies = await self._fetch(effect.screen) if isinstance(effect, Show) else Supplies()
+            supplies = await self._supplies_for(effect)
             if not self._is_at(turn):
                 return False
             with session.batch():
@@ -113,15 +117,15 @@ class Conductor:
         return True
 
     async def plan(self) -> Plan:
-        """Return the class's plan. A class on a lesson has one of that lesson alone. Raises Refused."""
-        state, title = self.session.state, self.session.class_facts.title
-        if state.progress:
-            return state.progress.plan
-        if not state.parts:
+        """Return the class's plan, with minutes for a lesson that has none. Raises Refused if it is empty."""
+        progress = self.session.state.progress
+        if not progress.plan.parts:
             raise Refused("plan-no-part", number=1)
-        minutes = await asyncio.to_thread(minutes_of, replace(state.parts[0], hidden=False), self.shelf)
-        part = replace(state.parts[0], minutes=max(1, min(minutes, MAX_PART_MINUTES)))
-        return Plan(1, {lang: title[lang] for lang in LANGS}, (part,), home=0)
+        if progress.is_timed:
+            return progress.plan
+        (part,) = progress.plan.parts
+        minutes = await asyncio.to_thread(minutes_of, replace(part, hidden=False), self.shelf)
+        return progress.plan.with_part(0, replace(part, minutes=max(1, min(minutes, MAX_PART_MINUTES))))
 
     async def revise(self, number: int, edit: Callable[[Plan], Plan]) -> None:
         """Change a part of the plan. The class stays at its screen, also if that is hidden now."""
@@ -138,7 +142,7 @@ class Conductor:
         state, room = self.session.state, self.session.room
         screen = locate(lecture.screens, state, room).screen
         part = state.parts[screen.part] if screen.kind == "experiment" else None
-        if room and isinstance(part, ExperimentPart) and not (state.detour or state.ended):
+        if room and isinstance(part, ExperimentPart) and not (state.detour or state.is_live or state.ended):
             stand_at_pose(room, part, screen)
 
     def _is_at(self, turn: int) -> bool:
@@ -153,6 +157,25 @@ class Conductor:
             )
         )
 
+    async def _supplies_for(self, effect: Effect) -> Supplies:
+        match effect:
+            case Show(screen):
+                return await self._fetch(screen)
+            case ShowLive(tab) if is_live_tab(tab):
+                return Supplies(await self._live_room())
+            case ShowLive(tab):
+                raise Refused("class-no-screen", name=tab)
+        return Supplies()
+
+    async def _live_room(self) -> Room:
+        """Return the class's live cluster as it was left. The first time, that is a clean one, unless the
+        lead has real clients in the server's live room."""
+        if self.session.state.live_room:
+            with suppress(Refused):  # it has been deleted
+                return await self.hub.find(self.session.state.live_room)
+        adopted = live_room_with_clients(self.hub) if self.drives_live_room else None
+        return adopted or fresh_cluster(self.hub)
+
     async def _fetch(self, screen: Screen) -> Supplies:
         state, supplies = self.session.state, Supplies()
         part, progress = state.parts[screen.part] if state.parts else None, state.progress
@@ -165,7 +188,8 @@ class Conductor:
             supplies.run = await asyncio.to_thread(self.shelf.run, part.lesson)
             if screen.kind == "solution":
                 supplies.run = await asyncio.to_thread(solved_run, supplies.run, screen.step)
-        if progress and screen.kind != "lobby" and (screen.part != progress.at or not progress.begun):
+        enters_part = part and screen.kind != "lobby" and (screen.part != progress.at or not progress.begun)
+        if enters_part or state.is_live:
             supplies.room = await room_for_part(self.hub, self.shelf, progress, screen.part)
         return supplies
 
@@ -180,19 +204,35 @@ class Conductor:
                 left = session.endings.get(effect.screen.id)
                 if left and effect.is_back and effect.screen is not at.screen:
                     self._show_ending(left)
+                if at.state.is_live and (own := session.state.withdrawn.get(effect.screen.id)):
+                    session.say(LEAD, Present(own))
                 self._follow_votes(effect.screen)
+            case ShowLive(tab) if supplies.room:
+                self._go_live(at, tab, supplies.room)
             case Remove(comes_back):
                 session.say(LEAD, Withdraw(at.layer) if comes_back else Present())
-                if not session.state.detour:
+                if at.layer == at.screen.id:
                     self._present(at.screen)
-            case None:
+            case None | ShowLive():
                 pass
             case _:
                 session.say(LEAD, effect)
 
+    def _go_live(self, at: Position, tab: str, live: Room) -> None:
+        """End a detour, and store the screen and the lead's own question, to which the class will return."""
+        session = self.session
+        if at.aside and not at.aside.predicts:
+            session.say(LEAD, Withdraw(at.screen.id))
+        if session.state.detour:
+            self._leave(at, at.screen)
+        for seat in (LEAD, PROJECTOR):
+            session.watch("", seat)
+        session.say(LEAD, Move(at.screen.id, at.branch, True))
+        session.move(live, GoLive(live.id, tuple(live.config.nodes), tab))
+
     def _show(self, show: Show, supplies: Supplies) -> None:
         session, screen = self.session, show.screen
-        if supplies.room and session.state.progress:
+        if supplies.room:
             enter_part(session, session.state.progress, screen.part, supplies.room)
         if not session.state.begun and screen.kind != "lobby":
             session.say(LEAD, Begin())
@@ -224,6 +264,8 @@ class Conductor:
     def _leave(self, at: Position, screen: Screen) -> None:
         """End the detour, and whatever else would keep a page from showing the screen."""
         session, state = self.session, self.session.state
+        if state.is_live:  # that cluster stays as it is
+            return
         if state.driver and (state.detour or screen.clip or screen.kind == "experiment"):
             session.say(LEAD, TakeBack())
         if state.detour:
@@ -304,4 +346,4 @@ def _services(parts: Sequence[AnyPart], shelf: Shelf) -> tuple[str, ...]:
     for part in parts:
         with suppress(Refused):  # its lesson has been deleted
             found += services_of(part, shelf)
-    return tuple(dict.fromkeys(found))
+    return tuple(dict.fromkeys([*found, *live_config().services]))

@@ -105,10 +105,10 @@ def go_on(room: Room, run: Run, moment: Moment) -> Branch:
 
 def explanation_of(state: ClassState, question: Question, shelf: Shelf) -> dict[Lang, str]:
     """Return why a question's answer is right. The class does not store that for a lesson's question."""
-    part = state.progress.plan.parts[question.part] if state.progress else None
-    name = part.lesson if isinstance(part, LessonPart) else "" if part else state.lesson
-    if question.step and name:
+    part = state.parts[question.part] if question.step and state.parts else None
+    if isinstance(part, LessonPart):
         with suppress(Refused):  # the lesson is no longer on the shelf
-            steps = {lang: it.step.get(question.step) for lang, it in shelf.lesson(name).texts.items()}
+            texts = shelf.lesson(part.lesson).texts
+            steps = {lang: it.step.get(question.step) for lang, it in texts.items()}
             return {lang: spoken_text(it.predict.reveal) for lang, it in steps.items() if it and it.predict}
     return state.explanation_of(question)

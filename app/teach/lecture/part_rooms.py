@@ -33,6 +33,7 @@ from app.teach.classes.plan import (
     ScenarioPart,
     shows_cluster,
 )
+from app.teach.classes.rooms import fresh_cluster
 from app.teach.classes.screen import Screen
 from app.teach.classes.session import Session
 from app.teach.classes.state import Progress
@@ -96,7 +97,7 @@ def question_time(part: QuestionPart) -> int:
 def stage_of(plan: Plan, number: int) -> int:
     """Return the number of the part whose cluster the class has in part `number`: that part, or one before
     it. A question's scenario is for that question alone."""
-    if _has_scenario(plan.parts[number]):
+    if not plan.parts or _has_scenario(plan.parts[number]):
         return number
     shown = [n for n in range(number + 1) if n == number or not plan.parts[n].hidden]
     brings = [n for n in shown if brings_stage(plan.parts[n])]
@@ -176,14 +177,16 @@ async def room_for_part(hub: Hub, shelf: Shelf, progress: Progress, number: int)
     if stage in progress.rooms:
         with suppress(Refused):  # it has been deleted
             return await hub.find(progress.rooms[stage])
-    return await room_of(hub, shelf, progress.plan.parts[stage])
+    return (
+        await room_of(hub, shelf, progress.plan.parts[stage]) if progress.plan.parts else fresh_cluster(hub)
+    )
 
 
 def enter_part(session: Session, progress: Progress, number: int, room: Room) -> None:
     """Move the class to a part of its plan, and start a cluster that runs by itself."""
     stage = stage_of(progress.plan, number)
-    source, branch = progress.plan.parts[stage], room.tree.current
-    if plays(source) and shows_cluster(progress.plan.parts[number]):
+    parts, branch = progress.plan.parts, room.tree.current
+    if parts and plays(parts[stage]) and shows_cluster(parts[number]):
         branch.playing = True
         branch.show_transport()
     if not progress.begun and number == 0:  # a class that leaves out its first part is on time, too

@@ -23,12 +23,9 @@ class WatchedStudent(Strict):
 
 @router.get("/classes/{id}/plan")
 async def plan(request: Request, session: Led) -> list[dict[str, Any]]:
-    """For the lead: gives the parts of the class's plan, `[{kind, minutes, title, challenges}…]`, none
-    without a plan. `challenges` has those of a lesson, with the number of the step."""
-    progress = session.state.progress
-    if progress is None:
-        return []
-    return await asyncio.to_thread(class_plan.outline, progress.plan, request.app.state.lessons)
+    """For the lead: gives the parts of the class's plan, `[{kind, minutes, title, challenges}…]`.
+    `challenges` has those of a lesson, with the number of the step."""
+    return await asyncio.to_thread(class_plan.outline, session.state.progress.plan, request.app.state.lessons)
 
 
 @router.get("/classes/{id}/challenges")

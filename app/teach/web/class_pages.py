@@ -89,7 +89,7 @@ async def _page(request: Request, session: Session, role: str) -> Response:
         begin=texts_of(lenses[:1], "picture"), picture=picture, is_secret=is_secret,
         days="" if hub.settings.class_days is None else f"{hub.settings.class_days:g}",
         lesson=bool(state.lesson),
-        planned=state.progress is not None, program=await program_name(),
+        planned=bool(state.parts), has_buttons=state.part is None, program=await program_name(),
         course_id=session.class_facts.course, assistant=role == LEAD and await assists(request, session),
         course=role == LEAD and await has_course(request, session),
         scores=role == LEAD and await sends_scores(request, session), cluster=state.shows_cluster,

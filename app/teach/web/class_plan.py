@@ -30,6 +30,7 @@ from app.teach.classes.plan import (
 from app.teach.classes.practice.dealer import check_practice
 from app.teach.classes.questions import check_planned
 from app.teach.classes.registry import Classes
+from app.teach.classes.rooms import fresh_cluster
 from app.teach.classes.session import Session
 from app.teach.classes.slides import view_of_slide
 from app.teach.classes.state import ClassState
@@ -107,10 +108,8 @@ async def open_planned(
 ) -> tuple[Session, str]:
     """Open a class at the first part of its plan, with the cluster paused until the class begins. Return the
     class's session and the lead's token. `plan_id` names the stored plan that this is."""
-    if not plan.parts:
-        raise Refused("plan-empty")
     await asyncio.to_thread(check_plan, plan, shelf)
-    room = await room_of(hub, shelf, plan.parts[0])
+    room = await room_of(hub, shelf, plan.parts[0]) if plan.parts else fresh_cluster(hub)
     title: dict[str, str] = {
         lang: plan.title.get(lang) or next(filter(None, plan.title.values())) for lang in LANGS
     }
@@ -184,7 +183,7 @@ def challenges(state: ClassState, shelf: Shelf) -> dict[str, list[str]]:
 
 def challenge_list(state: ClassState, shelf: Shelf) -> list[dict[str, Any]]:
     """Return all challenges of the class in their order, each with the first part that has its lesson."""
-    parts = state.progress.plan.parts if state.progress else ()
+    parts = state.parts
     found = []
     for name, steps in challenges(state, shelf).items():
         texts = shelf.lesson(name).texts

@@ -7,6 +7,7 @@ from starlette.websockets import WebSocket
 
 from app.rooms import wire
 from app.rooms.hub import Hub
+from app.rooms.shared import SharedHub
 from app.rooms.viewer import Send, Viewer
 from app.server.socket import Socket, Visit
 from app.sim.errors import Refused
@@ -19,6 +20,7 @@ from app.teach.classes.session import Session
 from app.teach.courses.rights import check_role
 from app.teach.lecture.conductor import Conductor
 from app.texts import Lang
+from app.visitors import from_this_machine
 
 
 class Hello(msgspec.Struct, tag="hello", forbid_unknown_fields=True):
@@ -41,7 +43,8 @@ class Act(msgspec.Struct, tag="act", forbid_unknown_fields=True):
 
 
 class Press(msgspec.Struct, tag="press", forbid_unknown_fields=True):
-    """The lead moves the class. `turn` is the position that the sender saw, and `screen` where to jump."""
+    """The lead moves the class. `turn` is the position that the sender saw, and `screen` where to jump, or
+    the tab of the live cluster."""
 
     id: wire.Id
     way: Way
@@ -103,7 +106,11 @@ class ClassSocket(Socket[Hello]):
         role = (
             await self._classes.role_of(self._classes.get(id), socket.cookies) if hello.role == LEAD else ""
         )
-        conductor = Conductor(self._classes.get(id), self._classes, self._hub, socket.app.state.lessons, lang)
+        drives = self._settings.live_loopback_drives and from_this_machine(socket)
+        conductor = Conductor(
+            self._classes.get(id), self._classes, self._hub, socket.app.state.lessons, lang,
+            drives_live_room=drives and not isinstance(self._hub, SharedHub),
+        )  # fmt: skip
         await conductor.lecture()
         session = self._classes.get(id)  # it may have been deleted meanwhile
         seat = self._seat(session, hello.role, role, socket)

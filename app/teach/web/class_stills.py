@@ -69,7 +69,7 @@ async def _run_of(conductor: Conductor, screen: Screen) -> Timeline:
     plan, progress = await conductor.plan(), conductor.session.state.progress
     stage = stage_of(plan, screen.part)
     part = plan.parts[stage]
-    if progress and stage in progress.rooms and not screen.clip:
+    if stage in progress.rooms and not screen.clip:
         return (await conductor.hub.find(progress.rooms[stage])).tree.current.timeline
     if isinstance(part, LessonPart):
         return await begin_lesson(

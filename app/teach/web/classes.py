@@ -75,7 +75,11 @@ class NewClass(Strict):
     ] = ""
     fresh: Annotated[bool, Field(description="The class gets a new cluster like the live room's.")] = False
     may_copy: Annotated[
-        bool, Field(description="The class gets a copy of `room` if that has a class, or is the live room.")
+        bool,
+        Field(
+            description="The class gets a copy of `room` if that has a class. In place of the live room it "
+            "gets a `fresh` cluster, unless that room has real clients and no class."
+        ),
     ] = False
 
 
@@ -152,7 +156,10 @@ async def _room_of(request: Request, hub: Hub, new: NewClass, token: str) -> Roo
     trusted = room.id == LIVE and hub.settings.live_loopback_drives and from_this_machine(request)
     if not trusted and not hub.may_drive(room, token, address(request)):
         raise Refused("class-driver")
-    if new.branch or (new.may_copy and is_needed_by_others(room)):
+    is_needed = new.may_copy and is_needed_by_others(room)
+    if is_needed and room.id == LIVE and not new.branch:
+        return fresh_cluster(hub)
+    if new.branch or is_needed:
         return copy_of(hub, room, new.branch or room.tree.current.id)
     return room
 
@@ -180,7 +187,7 @@ async def open_class(
         plan = await _continued(request, new.continues, plan)
         if course and not week:
             week = (await weeks_of_classes(the_database(request), course.id)).get(new.continues, "")
-    if plan:
+    if plan is not None:
         shelf = request.app.state.lessons
         await asyncio.to_thread(class_plan.check_plan, plan, shelf)
         await class_plan.check_resources(plan, hub, Images(request.app.state.database), request)

@@ -184,9 +184,8 @@ def _review(
     """Return the slides up to the last part that the class came to, and its clusters, without hidden parts.
     A lesson leads to its own page, which tells the story of the run."""
     progress = state.progress
-    if progress is None:
-        url = f"{base}/lessons/{state.lesson}" if state.lesson else settings.address_of_room(state.room)
-        return {"slides": [], "runs": [{"title": title, "url": url}]}
+    if not state.parts:
+        return {"slides": [], "runs": [{"title": title, "url": settings.address_of_room(progress.rooms[0])}]}
     parts, lines = progress.plan.parts, outline(progress.plan, shelf)
     reached = parts if state.alone else parts[: max([progress.at, *progress.rooms]) + 1]
     shown = {number: part for number, part in enumerate(reached) if not part.hidden}

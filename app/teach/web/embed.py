@@ -8,10 +8,9 @@ from starlette.responses import Response
 from app.learn.web.shelf import AShelf
 from app.pages.render import render
 from app.sim.errors import Refused
-from app.teach.classes.plan import LessonPart, Plan, ready_plans
+from app.teach.classes.plan import Plan, ready_plans
 from app.teach.web.class_access import AClass
 from app.teach.web.class_plan import agenda, picture
-from app.texts import LANGS
 
 pages = APIRouter(prefix="/embed", include_in_schema=False)
 
@@ -29,11 +28,7 @@ def of_class(request: Request, shelf: AShelf, session: AClass) -> Response:
     """Show the agenda of a class, and the way into the class. Whoever has a seat finds in the class what is
     left to do at home."""
     state = session.state
-    if state.progress:
-        shown = state.progress.plan
-    else:
-        parts = (LessonPart(minutes=1, lesson=state.lesson),) if state.lesson else ()
-        shown = Plan(version=1, title={lang: session.class_facts.title[lang] for lang in LANGS}, parts=parts)
+    shown = state.progress.plan
     if state.ended:
         return _agenda(request, shelf, shown, "over", f"/class/{session.id}")
     return _agenda(request, shelf, shown, "class", f"/join?id={session.id}")

@@ -43,6 +43,8 @@ export class Layers {
     const named = wish?.filter(name => ALL.includes(name));
     /** Whether the page is a room of its own, with a quiet view. Of a class, only the figure has one. The workbench shows everything. */
     this.hasQuiet = 'quiet' in document.body.dataset && !this.isLed;
+    /** Whether this page leads a class whose cluster it may start over now. */
+    this.mayResetClass = () => false;
     /** A lesson's *Try it* has the quiet view, too. */
     this.isTryIt = query.has('lesson') && !query.has('challenge');
     this.hasSwitch = this.hasQuiet || this.inClass || this.isTryIt;

@@ -32,7 +32,7 @@ class Schedule:
         weights = {
             self.go_on: 30, self.press_any: 8, self.deliver: 30, self.answer: 14, self.repeat: 3,
             self.poll: 1, self.detour: 1.5, self.reload: 2, self.restart: 0.5, self.back_and_forth: 3,
-            self.jump: 0.5,
+            self.jump: 0.5, self.visit_live_cluster: 1,
         }  # fmt: skip
         for _ in range(MAX_STEPS):
             await self.rng.choices(list(weights), list(weights.values()))[0]()
@@ -73,6 +73,20 @@ class Schedule:
         await self._settle()
         with suppress(Refused):
             await self.world.improvise(f"crash {self.rng.choice(self.world.state.nodes)}")
+
+    async def visit_live_cluster(self):
+        """Whatever happens there, the class comes back to its screen, with all answers."""
+        await self._settle()
+        world, screen = self.world, self.world.position.screen
+        await world.press("live", self.rng.choice(["raft", "zookeeper/tree"]))
+        assert {it.knows["screen"]["kind"] for it in world.devices} == {"cluster"}
+        await self.rng.choice([self.poll, world.restart, self.answer])()
+        for device in world.devices:
+            while device.outbox:
+                await self._deliver(device)
+        await world.press("return")
+        assert not world.state.is_live
+        assert world.position.screen.id == screen.id or screen.kind == "lobby"
 
     async def jump(self):
         await self._settle()

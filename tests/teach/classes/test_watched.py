@@ -59,9 +59,10 @@ def test_a_browser_is_told_only_the_classes_that_it_has_joined():
         ]
 
 
-def test_an_empty_plan_is_kept_but_opens_no_class():
+def test_an_empty_plan_is_kept_and_opens_a_class_on_a_live_cluster():
     plan = {"version": 1, "title": {"en": "Mine"}, "parts": []}
     with serving(live=False) as served:
         assert served.http.post("/api/plans", json={"plan": plan}).status_code == 201
         assert served.http.post("/api/plans/storyboard", json={"plan": plan}).json()["parts"] == []
-        assert served.http.post("/api/classes", json={"plan": plan}).json()["code"] == "plan-empty"
+        session = served.classes.get(served.http.post("/api/classes", json={"plan": plan}).json()["id"])
+        assert (session.class_facts.title["en"], len(session.room.config.services)) == ("Mine", 7)

@@ -6,6 +6,7 @@ A class is the fold (app/teach/classes/reduce.py) of its facts, so they are all 
 from app.teach.classes.events.base import LEAD, LONGEST_NAME, NO_LIMIT, PROJECTOR, SERVER, Base
 from app.teach.classes.events.lecture import (
     Begin,
+    GoLive,
     Improvise,
     Move,
     Place,
@@ -93,15 +94,17 @@ Said = (
 Event = (
     Said | Practice | Former | Join | Came | Went | Planned | Reach | Begin | Cast | Decide | Relink | Assign
     | Attempted | Late | TimeUp | Erase | Unlink | Move | Present | Withdraw | Warn | Revise | Resume
+    | GoLive
 )  # fmt: skip
 
 __all__ = [
     "LEAD", "LONGEST_NAME", "NO_LIMIT", "PROJECTOR", "SERVER", "Again", "Answer", "AnswerOutcome", "Ask",
     "Assign", "Attempted", "Back", "Base", "Begin", "Came", "Cast", "Claim", "Close", "Cover", "Deal",
     "Decide", "Demonstrate", "Devices", "Dismiss", "End", "Erase", "Event", "Extend", "Follow",
-    "Former", "Graded", "Group", "Hand", "HandOver", "Hide", "Homework", "Improvise", "Join", "Late",
-    "Lock", "Lower", "Merge", "Moderate", "Move", "Place", "Planned", "Play", "Pose", "Practice", "Present",
-    "Prove", "Reach", "Record", "Release", "Relink", "Remove", "Rename", "Reopen", "Respond", "Responded",
-    "Resume", "Reveal", "Revise", "Rules", "Said", "Settle", "Share", "Solve", "TakeBack", "TimeUp", "Try",
-    "Unlink", "Variant", "Vote", "Warn", "Watched", "Went", "Withdraw", "Withhold", "Write",
+    "Former", "GoLive", "Graded", "Group", "Hand", "HandOver", "Hide", "Homework", "Improvise", "Join",
+    "Late", "Lock", "Lower", "Merge", "Moderate", "Move", "Place", "Planned", "Play", "Pose", "Practice",
+    "Present", "Prove", "Reach", "Record", "Release", "Relink", "Remove", "Rename", "Reopen", "Respond",
+    "Responded", "Resume", "Reveal", "Revise", "Rules", "Said", "Settle", "Share", "Solve", "TakeBack",
+    "TimeUp", "Try", "Unlink", "Variant", "Vote", "Warn", "Watched", "Went", "Withdraw", "Withhold",
+    "Write",
 ]  # fmt: skip

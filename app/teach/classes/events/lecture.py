@@ -79,6 +79,15 @@ class Improvise(Base, frozen=True, tag="improvise"):
     """Which sentence of the lesson's step was shown. Several can share one moment."""
 
 
+class GoLive(Base, frozen=True, tag="go-live"):
+    """The class leaves its screen for a tab of its live cluster. A `Reach` takes it back."""
+
+    room: Name
+    nodes: tuple[Name, ...]
+    tab: str
+    """A service, or `zookeeper/tree`."""
+
+
 class Resume(Base, frozen=True, tag="resume"):
     """The lead ends the improvisation. The screens show the slide or the question again."""
 

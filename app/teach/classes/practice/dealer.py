@@ -204,7 +204,7 @@ class Dealer:
     def _planned(self) -> list[PracticePart]:
         """Return the rounds of this part and the next that have not begun."""
         state = self._session.state
-        at = state.progress.at if state.progress else 0
+        at = state.progress.at
         near = [it for n, it in enumerate(state.parts[at : at + 2], at) if state.planned_question(n) is None]
         return [it for it in near if isinstance(it, PracticePart) and not state.ended]
 

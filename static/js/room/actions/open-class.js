@@ -1,4 +1,4 @@
-/** A class, one click away: the room's driver opens it on what they see, and leads it from here on. */
+/** A class, one click away: the room's driver opens it on what they see, or from the live room on a clean cluster. */
 
 import {postJson} from '../../core/api.js';
 
@@ -8,7 +8,11 @@ export async function openClass(ctx) {
   const {page, showing, store} = ctx;
   /** @type {Record<string, string>} */
   const headers = page.token ? {Authorization: `Bearer ${page.token}`} : {};
-  const seen = {room: store.room.id, branch: store.isPrivate ? store.branch : '', may_copy: true};
+  const seen = {
+    room: store.room.id,
+    branch: store.isPrivate && store.room.id !== 'live' ? store.branch : '',
+    may_copy: true,
+  };
   // While the live room has a class, a page cannot know whether its visitor would drive there.
   const {url, token} = await postJson('/api/classes', seen, headers).catch(error =>
     error.code === 'class-driver' && seen.room === 'live'

@@ -110,12 +110,13 @@ const startOver = {
   id: 'branch.startOver',
   label: 'actions.start-over',
   group: 'time',
-  enabled: (/** @type {Ctx} */ ctx) => (ctx.layers.hasQuiet ? isOnline(ctx) : 'actions.why.unknown'),
+  enabled: (/** @type {Ctx} */ ctx) =>
+    ctx.layers.hasQuiet || ctx.layers.mayResetClass() ? isOnline(ctx) : 'actions.why.unknown',
   /** @param {Ctx} ctx @param {import('./action-log.js').Tab} [tab] to which Undo returns from a comparison */
   async run(ctx, tab) {
     const {selection, actions, i18n} = ctx;
     const action = newDeparture(tab ?? ctx.showing);
-    if (!tab && isLoneDriver(ctx))
+    if (!tab && (isLoneDriver(ctx) || ctx.layers.mayResetClass()))
       await carefully(ctx, options => ctx.connection.send({type: 'start-over', everybody: true, action, ...options}));
     else await takeCopy(ctx, {type: 'start-over', action});
     if (ctx.layers.isFolded && ctx.story?.paced) await returnToStories(ctx);

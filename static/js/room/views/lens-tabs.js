@@ -41,6 +41,7 @@ export class LensTabs {
   /** @param {string} service @param {string} picture */
   choose(service, picture) {
     const {story, actions, i18n, showing} = this.ctx;
+    if (this.isWhole && this.ctx.takesTab?.(service, picture)) return;
     if (story?.awaitsAnswers) actions.notice(i18n.t('story.why.asking'));
     else showing.choose(service, picture);
   }

@@ -126,7 +126,7 @@ export class TopBar {
     text(this.access, t('actions.access'));
     this.label(this.panel, t('actions.panel'));
     set(this.panel, {'aria-expanded': this.ctx.layers.has('panel')});
-    hide(this.startOver, !this.ctx.layers.hasQuiet);
+    hide(this.startOver, !this.ctx.layers.hasQuiet && !this.ctx.layers.mayResetClass());
     text(this.startOver.lastChild, t('actions.start-over'));
     this.label(this.startOver, t('actions.start-over'));
     for (const el of this.root.querySelectorAll('[data-en]')) text(el, el.getAttribute(`data-${i18n.lang()}`) ?? '');

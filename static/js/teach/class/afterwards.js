@@ -49,9 +49,9 @@ const coursePage = () => (document.body.dataset.coursePage ? `${document.body.da
 
 /** The room from which the class was opened. A lesson or a plan came from none.
  * @param {import('./desk.js').Desk} desk */
-function clusterPage({isLecture, model}) {
+function clusterPage({hasParts, model}) {
   const query = new URLSearchParams(location.search);
-  const from = query.get('from') ?? (isLecture ? 'live' : model.everybody.room);
+  const from = query.get('from') ?? (hasParts ? 'live' : model.everybody.room);
   const show = query.get('show');
   return `${BASE}/${from === 'live' ? from : `rooms/${encodeURIComponent(from)}`}${show ? `?${new URLSearchParams({show})}` : ''}`;
 }

@@ -35,14 +35,14 @@ export class Agenda {
     /** @type {Stopwatch|null} once a part has asked for it */ this.stopwatch = null;
   }
 
-  /** Where the class is in its plan; null where it has none. */
+  /** Where the class is in its plan; null if that is empty, and on the live cluster. */
   get plan() {
     return this.desk.model.everybody?.plan ?? null;
   }
 
   /** The class goes through the steps of this page's lesson now. */
   get teaches() {
-    return !this.plan || this.plan.kind === 'lesson';
+    return this.plan?.kind === 'lesson';
   }
 
   /** Milliseconds that the part has lasted, by the server's clock; none while the class waits for its first step. */

@@ -32,10 +32,10 @@ class Clicker {
 
   /** @param {KeyboardEvent} e */
   onKey(e) {
-    const {cluster, detour} = this.desk.model.everybody ?? {};
+    const {cluster, detour, plan} = this.desk.model.everybody ?? {};
     const isSlide = cluster === false || this.desk.model.role === 'projector';
     const way = (isSlide ? SLIDE_MOVES : MOVES)[keyOf(e)];
-    const isPrepared = this.desk.isLecture && !detour; // elsewhere, these keys are the room's
+    const isPrepared = Boolean(plan) && !detour; // elsewhere, these keys are the room's
     const blanks = BLANKING.includes(keyOf(e)) && (isSlide || isPrepared || this.isBlank);
     if (!(way || blanks) || !isShortcut(e)) return;
     e.preventDefault();

@@ -8,6 +8,7 @@ import {Agenda} from './agenda.js';
 import {Trial} from './challenge.js';
 import {layoutOf, showsControls} from './layout.js';
 import {ClassLine} from './line.js';
+import {keepLinksInClass} from './links.js';
 import {ClassStage} from './stage.js';
 import {classPolicy} from './story-policy.js';
 
@@ -16,13 +17,13 @@ const LATE = 2000;
 /** In ms: a page fetches what practice needs between these times after its start, so that not all phones do when it begins. */
 const [PRELOAD_FROM, PRELOAD_UNTIL] = [10_000, 40_000];
 
-const {class: id = '', seat: role = 'student', join = '', days = '', lesson = '', planned = ''} = document.body.dataset;
+const {class: id = '', seat: role = 'student', join = '', days = '', planned = ''} = document.body.dataset;
 const root = /** @type {HTMLElement} */ (document.getElementById('class'));
 
 /** @typedef {{link: string, problem: string}} Arrival the lead's private link, or why a personal link was refused */
 
 /** The lead's, a student's or the wall's part of the page.
- * @typedef {{template(): ReturnType<typeof html>|typeof nothing, turns?: import('./turns.js').Turns, enterRoom?(): void, forgetSeat?(): void, fit?(): void, speak?(): void, press?(way: 'next'|'back'): void}} PageView */
+ * @typedef {{template(): ReturnType<typeof html>|typeof nothing, turns?: import('./turns.js').Turns, leaveRoom?(): void, enterRoom?(): void, forgetSeat?(): void, fit?(): void, speak?(): void, press?(way: 'next'|'back'): void}} PageView */
 /** @typedef {{new (desk: Desk): PageView}} ViewClass */
 
 /** What the page's parts share. */
@@ -37,8 +38,8 @@ export class Desk {
     this.join = join;
     this.days = days;
     this.id = id;
-    /** Whether the class follows a plan or a lesson, and is not just held in a room. */
-    this.isLecture = Boolean(planned || lesson);
+    /** Whether the class's plan has any parts. */
+    this.hasParts = Boolean(planned);
     this.link = link;
     this.problem = problem;
     /** @type {import('./board.js').Board|null} */ this.board = null;
@@ -66,8 +67,11 @@ export class Desk {
     });
     frame.i18n.subscribe(() => this.draw());
     line.open();
-    if (planned) frame.prefetch();
-    if (this.isLecture) this.loadBoard();
+    if (this.hasParts) {
+      frame.prefetch();
+      this.loadBoard();
+    }
+    keepLinksInClass(root);
     setInterval(() => this.dependsOnTime && this.draw(), 1000);
     setTimeout(() => this.loadPractice(), PRELOAD_FROM + Math.random() * (PRELOAD_UNTIL - PRELOAD_FROM));
   }
@@ -93,6 +97,7 @@ export class Desk {
 
   async changeRoom() {
     this.stage = null;
+    this.view.leaveRoom?.();
     const ctx = await this.frame.replace(this.model.everybody.room);
     if (ctx) this.enterRoom(ctx);
   }
@@ -145,8 +150,8 @@ export class Desk {
 
   /** Whether a command of the driver's leaves something prepared, to which the class will return. */
   get hasDetours() {
-    const {ended, plays} = this.model.everybody;
-    return this.isLecture && !ended && !plays;
+    const {ended, plan, plays} = this.model.everybody;
+    return Boolean(plan) && !ended && !plays;
   }
 
   /** A student explores on this page, or it watches one who does. */
@@ -157,7 +162,7 @@ export class Desk {
   /** Whether the page can change without a message: it has a clock, or waits for the lead to come back. */
   get dependsOnTime() {
     const {question, lead, ended} = this.model.everybody ?? {};
-    return this.isLecture || question?.phase === 'closed' || (lead === false && !ended);
+    return this.hasParts || question?.phase === 'closed' || (lead === false && !ended);
   }
 
   /** The room as it stands now, wherever this page looks. */

@@ -89,6 +89,3 @@ function ownClockStarter({ctx: {playhead, store}, model, trial}) {
     if (!playhead.playing) playhead.play();
   };
 }
-
-/** Shows the cluster in place of a slide, a break or a question. @param {Desk} desk */
-export const showCluster = desk => desk.say('improvise', originOf(desk));

@@ -12,7 +12,10 @@ const [SETTLED_MS, LONGEST_MS] = [900, 3000];
 const LOOK_EVERY_MS = 100;
 
 /** @param {Desk} desk */
-export const detourInWords = ({agenda, ctx}) => ctx.i18n.t(agenda.teaches ? 'class.aside.lesson' : 'class.aside.plan');
+export const detourInWords = ({agenda, ctx, model}) => {
+  if (model.everybody.isLive) return ctx.i18n.t('class.aside.live');
+  return ctx.i18n.t(agenda.teaches ? 'class.aside.lesson' : 'class.aside.plan');
+};
 
 /** @param {Desk} desk */
 const returnInWords = ({agenda, ctx}) =>
@@ -30,9 +33,10 @@ export class DetourSpeech {
 
   /** @param {Desk} desk @returns {boolean} whether the class has just returned */
   tell(desk) {
-    const {detour, ended} = desk.model.everybody;
-    if (Boolean(detour) === this.isInDetour) return false;
-    this.isInDetour = Boolean(detour);
+    const {ended, isLive} = desk.model.everybody;
+    const detour = isLive || Boolean(desk.model.everybody.detour);
+    if (detour === this.isInDetour) return false;
+    this.isInDetour = detour;
     if (ended) return false;
     if (this.timer) this.release();
     holdAnnouncements(true);

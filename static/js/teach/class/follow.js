@@ -336,7 +336,7 @@ export class Follower {
   /** @param {Place|null} place without one, to the screen's clip or the live room @param {'moving'|'resting'} [how] */
   goTo(place, how = 'resting') {
     const {clip, screen} = this.model;
-    const step = screen.step ?? screen.experiment ?? screen.taught;
+    const step = screen.step ?? screen.experiment ?? screen.taught ?? screen.tab;
     const moved = isByHand(place) ? place : null;
     const services = moved?.services ?? step?.show;
     this.pending = moved;

@@ -49,7 +49,7 @@ export function hands(view) {
   const button = (/** @type {string} */ key, /** @type {string} */ event, fields = {}) =>
     view.button(key, () => desk.say(event, fields), 'quiet');
   const hand = (/** @type {any} */ p) => html`<li><span>${raised} <b>${p.name}</b></span>
-    <span class="k-does" role="group" aria-label=${p.name}>${view.isQuiet && desk.isLecture ? nothing : button('class.roster.give', 'hand-over', {person: p.id})}${view.isQuiet && up.length > 1 ? nothing : button('class.roster.lower', 'lower', {person: p.id})}</span></li>`;
+    <span class="k-does" role="group" aria-label=${p.name}>${view.isQuiet && desk.agenda.plan ? nothing : button('class.roster.give', 'hand-over', {person: p.id})}${view.isQuiet && up.length > 1 ? nothing : button('class.roster.lower', 'lower', {person: p.id})}</span></li>`;
   const settle = (/** @type {any} */ w) => {
     if (shared && !ended && !w.released) return button('class.discard', 'settle', {written: w.id});
     return view.isQuiet && w !== written[0] ? nothing : button('class.settle', 'settle', {written: w.id});

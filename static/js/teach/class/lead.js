@@ -20,6 +20,7 @@ import {deskLobby, joining, strays} from './joining.js';
 import {adoptStudentsStories, letRun, pausedNote} from './pacing.js';
 import {planCard} from './leadagenda.js';
 import {leadLines} from './leadspeech.js';
+import {connectTabs, placeLargeButtons} from './live-cluster.js';
 import {pendingTrial} from './marks-question.js';
 import {moderationButton} from './moderation.js';
 import {slowdown, workingNote} from './moretime.js';
@@ -83,12 +84,17 @@ export class LeadView {
     );
   }
 
+  leaveRoom() {
+    placeLargeButtons(this.desk);
+  }
+
   enterRoom() {
     const {desk} = this;
     const {ctx} = desk;
     inBrowser.write(`quorumscope.class.${ctx.store.room.id}`, desk.id); // the room's own page leads back here
     this.predicting = new Predicting(desk);
-    if (desk.isLecture) ctx.i18n.more('detour').catch(() => {}); // offline: the desk does without that line
+    connectTabs(this);
+    if (desk.hasParts) ctx.i18n.more('detour').catch(() => {}); // offline: the desk does without that line
     // The player also resumes a story that this tab has led.
     playerOf(ctx).then(
       player => adoptStudentsStories(desk, player),
@@ -134,7 +140,7 @@ export class LeadView {
     this.goOnAtReadingPace();
   }
 
-  /** @param {import('./press-queue.js').Way} way @param {string} [screen] the id to jump to */
+  /** @param {import('./press-queue.js').Way} way @param {string} [screen] the id to jump to, or the tab of the live cluster */
   async press(way, screen) {
     const {desk} = this;
     const poll = way === 'next' && desk.model.question?.phase !== 'revealed' && desk.model.question;
@@ -219,7 +225,7 @@ export class LeadView {
 
   afterClass() {
     this.scrollToCurrentStep();
-    if (this.desk.isLecture) this.rest ??= new Rest(this);
+    if (this.desk.hasParts) this.rest ??= new Rest(this);
     return html`${waysOut(this)}${this.rest?.template()}${this.link.template()}${homework(this)}${rankedQuestions(this)}${hands(this)}${this.roster.template()}`;
   }
 
@@ -323,6 +329,7 @@ export class LeadView {
     const {t} = ctx.i18n;
     const {note, authorNotes} = model.lead.lecture ?? {};
     const notes = [note, authorNotes?.[ctx.i18n.lang()]].filter(Boolean).join('\n');
+    if (model.everybody.isLive) return nothing;
     const waits = model.everybody.waits && model.screen.step;
     return html`${waits ? html`<p class="k-note">${t('class.lesson.text')}</p>` : nothing}
       ${trial.step ? html`<section class="card k-card k-lesson">${this.challenge(trial.step)}</section>` : nothing}
@@ -403,7 +410,7 @@ export class LeadView {
     if (this.open !== 'ask' && this.isQuiet && model.question && model.question.phase !== 'revealed') return nothing;
     if (this.open !== 'ask' && this.isQuiet && !model.question && this.predicting?.hasNone) return nothing;
     if (this.open !== 'ask')
-      return html`<div class="k-row k-open">${this.button('class.ask', () => this.toggle('ask'), this.nextLabel || this.desk.isLecture || this.isQuiet ? '' : 'primary')}
+      return html`<div class="k-row k-open">${this.button('class.ask', () => this.toggle('ask'), this.nextLabel || this.desk.hasParts || this.isQuiet ? '' : 'primary')}
         ${this.detail(() => this.button('class.practice.open', () => this.chooser.open()))}</div>`;
     const send = async (/** @type {Event} */ e) => {
       e.preventDefault();

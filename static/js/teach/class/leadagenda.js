@@ -2,7 +2,6 @@
 
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
 import {MINUTE, clock, titleOf} from './agenda.js';
-import {showCluster} from './detour.js';
 import {storyboardButton} from './preview.js';
 
 /** @typedef {import('./lead.js').LeadView} LeadView */
@@ -22,24 +21,30 @@ function timeOf({desk: {agenda, ctx}}, plan, minutesBefore) {
   return html`<span class="k-time ${late > 0 ? 'over' : ''}">${t('class.plan.time', {spent: clock(spent), minutes: plan.minutes})} · ${pace}</span>`;
 }
 
-/** A class on a single lesson has only its steps. @param {LeadView} view */
+/** The way back from the live cluster, unless the next press takes it anyway. @param {LeadView} view @param {string} label of
+ * what the server would do next */
+function returnButton(view, label) {
+  const isNext = view.nextLabel === label && !view.desk.model.question;
+  const key = view.desk.hasParts ? 'class.detour.plan' : 'class.live.back';
+  return isNext ? nothing : view.button(key, () => view.press('return'));
+}
+
+/** @param {LeadView} view */
 export function planCard(view) {
   const {desk} = view;
   const {agenda, ctx, model} = desk;
   const {plan} = agenda;
   const {lecture} = model.lead;
-  if (!desk.isLecture || !lecture) return nothing;
+  if (lecture && model.everybody.isLive) return html`${returnButton(view, lecture.label)}${storyboardButton(view)}`;
+  if (!plan || !lecture) return nothing;
   const {t} = ctx.i18n;
   const step = !model.everybody.detour && model.screen.step;
-  const maySkip = plan && lecture.hasNextPart && view.nextLabel !== 'class.plan.next';
-  const mayImprovise =
-    plan?.begun && desk.layout['no-cluster'] && !model.screen.scene && model.question?.phase !== 'open';
+  const maySkip = lecture.hasNextPart && view.nextLabel !== 'class.plan.next';
   return html`<div class="k-plan">
-      ${plan ? html`<h2 id="k-plan">${t('class.plan.part', {at: plan.at + 1, of: plan.of})}</h2>` : nothing}
+      ${plan.of > 1 ? html`<h2 id="k-plan">${t('class.plan.part', {at: plan.at + 1, of: plan.of})}</h2>` : nothing}
       ${step ? html`<h2 id="k-lesson">${lecture.step ? t('class.step', lecture.step) : t('class.lesson')}</h2>` : nothing}
-      ${plan ? timeOf(view, plan, lecture.minutesBefore) : nothing}
-      ${!plan || model.question || (agenda.teaches && plan.begun) ? nothing : html`<p class="k-part">${titleOf({kind: plan.kind, title: lecture.title}, ctx.i18n)}</p>`}
-      ${!plan || plan.begun ? nothing : html`<p class="k-keys">${t('class.plan.key')}</p>`}</div>
-    ${storyboardButton(view)}${maySkip ? view.button('class.plan.next', () => view.press('next-part')) : nothing}
-    ${mayImprovise ? view.button('class.detour.begin', () => showCluster(desk)) : nothing}`;
+      ${plan.whole ? timeOf(view, plan, lecture.minutesBefore) : nothing}
+      ${model.question || (agenda.teaches && (plan.begun || !plan.whole)) ? nothing : html`<p class="k-part">${titleOf({kind: plan.kind, title: lecture.title}, ctx.i18n)}</p>`}
+      ${plan.begun || !plan.whole ? nothing : html`<p class="k-keys">${t('class.plan.key')}</p>`}</div>
+    ${storyboardButton(view)}${maySkip ? view.button('class.plan.next', () => view.press('next-part')) : nothing}`;
 }

@@ -43,13 +43,14 @@ function placeLines({agenda, ctx: {i18n}, model}) {
   const {plan} = agenda;
   const {lecture} = model.lead;
   /** @type {Line[]} */ const lines = [];
-  if (plan && lecture) {
+  if (plan && plan.of > 1 && lecture) {
     const title = ['lesson', 'scenario'].includes(plan.kind) && inLanguage(lecture.title, i18n);
     lines.push([`at ${lecture.part}`, () => [i18n.t('class.plan.part', {at: lecture.part + 1, of: plan.of}), title]]);
   }
-  const step = lecture?.step;
+  const step = plan && lecture?.step;
   if (step) lines.push([`step ${step.at}`, () => [i18n.t('class.step', step)]]);
   if (model.everybody.detour) lines.push(['detour', () => [i18n.t('class.detour')]]);
+  if (model.everybody.isLive) lines.push(['live', () => [i18n.t('class.aside.live')]]);
   return lines;
 }
 

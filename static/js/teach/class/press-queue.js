@@ -2,7 +2,7 @@
  * repeated, or that another device has overtaken. */
 
 /** As in app/teach/classes/presses.py.
- * @typedef {'next'|'back'|'jump'|'next-part'|'reveal'|'ask-again'|'dismiss'|'return'} Way */
+ * @typedef {'next'|'back'|'jump'|'next-part'|'reveal'|'ask-again'|'dismiss'|'return'|'live'} Way */
 
 /** A press waits this long for a connection. After that, nobody expects anything to come of it. */
 const EXPIRY_MS = 10_000;

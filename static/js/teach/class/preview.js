@@ -45,5 +45,5 @@ export function storyboardButton(view) {
       jump: ended ? undefined : id => view.press('jump', id),
     });
   };
-  return desk.isLecture ? view.button('class.storyboard', () => desk.reportErrors(open())) : nothing;
+  return desk.hasParts ? view.button('class.storyboard', () => desk.reportErrors(open())) : nothing;
 }

@@ -51,7 +51,7 @@
  * @typedef {object} Says
  * @property {{id: string, code: string, title: Text, room: string, now: number, here: number, seats: number, following: number, hands: number, solved: Counts, solvedAway: Counts, waits: boolean,
  *   lead: boolean, led: number, locked: boolean, devices: boolean, ended: boolean, alone: boolean, until: number, plays: boolean, nodes: string[],
- *   teams: Counts|null, players: Record<string, Named>, driver: Named|null, question: Question|null, plan: Progress|null,
+ *   teams: Counts|null, players: Record<string, Named>, driver: Named|null, question: Question|null, plan: Progress|null, isLive: boolean,
  *   shared: Written[]|null, cluster: boolean, mayExplore: boolean, detour: (At & {playing: boolean, beat: number|null})|null, days: number, skills: number,
  *   countsChallenges: boolean, hasLessons: boolean, moderates: boolean, warning: string, ballots: Ballot[], ways: Record<string, Record<string, string[]>>}} class
  * @property {Named & {hand: boolean, follows: boolean, node: string, solved: string, removed: boolean, merged: boolean,
@@ -65,7 +65,7 @@
  * @property {{people: Named[]}} arrived
  * @property {{id: string, kind: string, visit: number, isBack: boolean, hasLesson: boolean, branch: string, clip: Clip|null, step?: Step,
  *   taught?: Pick<Step, 'plain'|'letters'|'hide'|'show'|'picture'>, runGoesOn?: boolean, text?: Text, scene?: any,
- *   experiment?: Experiment}} screen
+ *   experiment?: Experiment, tab?: {show: string[], picture: string}}} screen
  * @property {{}} deleted
  */
 /** @typedef {Tagged<Says>} Message */
