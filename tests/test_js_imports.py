@@ -32,6 +32,14 @@ def graph() -> dict[PurePosixPath, set[PurePosixPath]]:
     return found
 
 
+def folder_of(file: PurePosixPath) -> str:
+    """Return the folder within a layer or wing. Those that hold a documented module of the lenses count as
+    `lenses/shared`."""
+    folder = "/".join(file.parent.parts[:2])
+    is_documented = folder in ("lenses/conclusions", "lenses/situations", "lenses/stories")
+    return "lenses/shared" if is_documented else folder
+
+
 def test_every_folder_has_its_place_in_the_graph() -> None:
     assert {file.parts[0] for file in graph()} == set(MAY_IMPORT)
     assert [file.name for file in (STATIC / "js").glob("*.js")] == ["types.js"]
@@ -53,7 +61,19 @@ def test_the_folders_within_a_layer_or_wing_form_no_cycle() -> None:
     """The files that lie directly in a layer are left out: they are both shared parts and entries."""
     folders: dict[str, set[str]] = {}
     for file, imports in graph().items():
-        here, *others = ("/".join(it.parent.parts[:2]) for it in (file, *imports))
-        if "/" in here and not here.startswith("lenses/"):
+        here, *others = (folder_of(it) for it in (file, *imports))
+        if "/" in here:
             folders.setdefault(here, set()).update(set(others) - {here})
     fail_on_circle(folders)
+
+
+def test_a_protocols_folder_imports_only_what_is_shared_or_what_it_builds_on() -> None:
+    """Otherwise a page that shows one protocol would load another."""
+    edges = {(folder_of(file), folder_of(other)) for file, imports in graph().items() for other in imports}
+    between = {
+        (here, there)
+        for here, there in edges
+        if here.startswith("lenses/") and there.startswith("lenses/") and there not in (here, "lenses/shared")
+        if here != "lenses/shipped"
+    }
+    assert between == {("lenses/zookeeper", "lenses/zab")}

@@ -225,8 +225,8 @@
 /** How a node takes part, which is what its border shows. @typedef {'follows'|'looks'|'leads'|'holds'|'observes'} Standing */
 /** A node that uses what only one at a time may use. @typedef {{id: string, era: number, hue: string}} Insider */
 /** @typedef {{members: string[], of: number, key: string, data: Fields}} Quorum */
-/** What a node holds, in its middle; `locked` by a client of that name, or true. @typedef {{label: string, value: string, locked: boolean|string, title: string,
- * tree?: import('./lenses/growth.js').Twig[]}} Holding `tree`: drawn in place of the value */
+/** What a node holds, in its middle; `locked` by a client of that name, or true.
+ * @typedef {{label: string, value: string, locked: boolean|string, title: string}} Holding */
 /** What is going on: a text and what fills it. `weight` 0 nothing new to 3 trouble; it goes on as long as `about` is the same.
  * @typedef {{key: string, params: Fields, weight: number, about: string, isStuck?: boolean, isImpaired?: boolean, isResult?: boolean, unserved?: string[], topic?: string, invitesCrash?: boolean, isReadOnce?: boolean}} Told
  * `isStuck`: no write can succeed; `isImpaired`: some cannot, such as those of the `unserved` clients; `isResult`: an operation has ended with it;
@@ -301,8 +301,8 @@
  * @property {(message: Message) => MessageLook} message
  * @property {(message: Message, cause: Event) => boolean} [isIdle] whether it says nothing new, given the event that sent it
  * @property {string} [hears] another service whose messages its stage shows too
- * @property {(run: import('./figure/story/run.js').Run, shipped: typeof import('./lenses/stories/all.js').SHIPPED) => import('./figure/story/types.js').Cue[]|undefined} [story] the sentences of a stretch of trace
- * @property {Partial<Conclusions>|((shipped: typeof import('./lenses/conclusions/all.js').SHIPPED) => Partial<Conclusions>)} [conclusions] what comes of an experiment
+ * @property {(run: import('./figure/story/run.js').Run, shipped: import('./figure/story/library.js').Handed<'story'> & {plain: typeof import('./lenses/shared/stories/any.js').plainStory}) => import('./figure/story/types.js').Cue[]|undefined} [story] the sentences of a stretch of trace
+ * @property {Partial<Conclusions>|((shipped: import('./figure/story/library.js').Handed<'conclusions'>) => Partial<Conclusions>)} [conclusions] what comes of an experiment
  * @property {Record<string, {en?: string, zh?: string}>} [texts] by key, where the catalogues have none
  * @property {'sparing'|'brief'} [compactBoard] `sparing`: a lesson may leave out repeated facts; `brief`: the quiet view may also leave out notes and heads
  * @property {boolean} [isLeaderless] any server is in charge of a request for a moment, and none wears a crown
@@ -313,7 +313,7 @@
  * @property {(message: Message, i18n: I18n) => string} describeMessage
  * @property {(message: Message, i18n: I18n) => string} pill the two to four words that it carries in flight
  * @property {((moment: Moment, followed: Operation|null) => Board)|null} board what each machine holds; null for the ring alone
- * @property {(experiment: import('./figure/story/experiment.js').Experiment, shipped: typeof import('./lenses/shared/predictions/any.js').SHIPPED) => import('./lenses/shared/predictions/cluster.js').Prediction|null} [prediction] what can be asked before a story goes on
+ * @property {(experiment: import('./figure/story/experiment.js').Experiment, shipped: import('./figure/story/library.js').Handed<'prediction'>) => import('./lenses/shared/predictions/cluster.js').Prediction|null} [prediction] what can be asked before a story goes on
  * @property {boolean} [isUnconcluded] beside an open question, where the stage draws no conclusions
  * @property {boolean} [hidesCounts] of the servers that can reach each other, until that question is answered
  * @property {(moment: Moment, leads: import('./lenses/shared/stake-types.js').Leads) => import('./lenses/shared/stake-types.js').Stake|null} [stake] what each server has of the thing at stake
@@ -398,7 +398,7 @@
  */
 
 /**
- * What comes of an experiment in one protocol (lenses/conclusions). Each is asked with every picture, and gives null while it is open.
+ * What comes of an experiment in one protocol, as in lenses/raft/conclusions.js. Each is asked with every picture, and gives null while it is open.
  * @typedef {(experiment: import('./figure/story/experiment.js').Experiment) => Sentence|Sentence[]|null} Conclude
  * @typedef {object} Conclusions
  * @property {(experiment: import('./figure/story/experiment.js').Experiment) => string} [transactionOf] the one that its request has begun, or ''

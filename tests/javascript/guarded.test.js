@@ -1,14 +1,12 @@
-/** A lens that fails is replaced by the standard one, and what released lenses import is still exported. */
+/** A lens that fails is replaced by the standard one. */
 
 import assert from 'node:assert/strict';
-import {readFileSync} from 'node:fs';
 import test from 'node:test';
 
 import {guarded} from '../../static/js/figure/guarded.js';
 import {baseLens} from '../../static/js/lenses/base.js';
 import {cut, invitation, invitations} from '../../static/js/lenses/invitations.js';
 
-const LENSES = new URL('../../static/js/lenses/', import.meta.url);
 const STATE = {role: 'leader', value: 'x', turn: 3};
 const base = baseLens('mine', /** @type {any} */ ({groups: [['volatile', Object.keys(STATE)]]}));
 
@@ -21,17 +19,6 @@ function guard(make) {
 const broken = () => {
   throw new Error('broken');
 };
-
-test('every export that the README calls public exists', async () => {
-  const section = readFileSync(new URL('README.md', LENSES), 'utf8')
-    .split('## What a lens can import')[1]
-    .split('\n## ')[0];
-  const rows = [...section.matchAll(/^\| `([\w/-]+\.js)`[^|]*\|([^|]+)\|/gm)];
-  assert.ok(rows.length >= 10);
-  for (const [, file, names] of rows)
-    for (const [, name] of names.matchAll(/`(\w+)`/g))
-      assert.ok(name in (await import(new URL(file, LENSES).href)), `${name} of ${file}`);
-});
 
 test('a sound lens answers, also through `this`', () => {
   const [lens, errors] = guard(() => ({...base, role: () => 'candidate'}));

@@ -5,7 +5,6 @@ import test from 'node:test';
 
 import {nodeActions} from '../../static/js/room/actions/node.js';
 import {baseLens} from '../../static/js/lenses/base.js';
-import {growth} from '../../static/js/lenses/growth.js';
 import hdfs from '../../static/js/lenses/hdfs.js';
 import tcc from '../../static/js/lenses/tcc.js';
 import {gestures, splitByLine} from '../../static/js/figure/stage/gestures.js';
@@ -291,23 +290,6 @@ test('a quorum is any rule that names its members', () => {
   assert.deepEqual([members, of, key], [['n1', 'n2'], 3, 'quorum.p.won']);
   assert.equal(lens.quorum({service: 'q', why}), null);
   assert.equal(lens.quorum({service: 'p', why: []}), null);
-});
-
-test('a tree of znodes grows from its root, a parent in the middle of its children, and never out of its node', () => {
-  const znodes = (...paths) => paths.map(path => ({path, owner: path.endsWith('!') ? 7 : 0}));
-  assert.deepEqual(
-    growth([]).map(({x, y}) => [x, y]),
-    [[0, 0]],
-  );
-  const [root, app, ...locks] = growth(znodes('/app', '/app/b!', '/app/a'));
-  assert.deepEqual([root.up, app.up, locks.every(({up}) => up === app)], [null, root, true]);
-  assert.deepEqual([app.y, ...locks.map(({y}) => y)], [0, -1, 1]);
-  assert.deepEqual(
-    locks.map(({owned}) => owned),
-    [false, true],
-  );
-  const crowd = growth(znodes(...Array.from({length: 50}, (_, i) => `/q/${i}`)));
-  assert.ok(crowd.length < 10 && crowd.every(({x, y}) => x <= 1 && Math.abs(y) <= 1));
 });
 
 test('a client whose transfer was aborted wears no tick', () => {

@@ -11,7 +11,7 @@ import {rulesBehind} from '../../static/js/figure/stage/effects.js';
 import {unconcluded} from '../../static/js/figure/unconcluded.js';
 import {briefBoard} from '../../static/js/lenses/shared/boards/brief.js';
 import {pointedBoard} from '../../static/js/lenses/shared/boards/pointed.js';
-import {slotsOf} from '../../static/js/lenses/shared/boards/slots.js';
+import {slotsOf} from '../../static/js/lenses/shipped/slots.js';
 
 const i18n = {t: key => key, has: key => key === 'role.client.anna'};
 const shotIn = (direction, lens = {compactBoard: 'brief'}) =>

@@ -9,8 +9,8 @@ import {labelsOf} from '../../static/js/figure/tree/words.js';
 import {EMPTY} from '../../static/js/figure/tree/znodes.js';
 import {baseLens} from '../../static/js/lenses/base.js';
 import {Moment} from '../../static/js/lenses/shared/boards/moment.js';
-import {zookeeper as conclusions} from '../../static/js/lenses/zab/conclusions.js';
-import {requestText, shortPath} from '../../static/js/lenses/zab/requests.js';
+import {ofRequests as conclusions} from '../../static/js/lenses/zookeeper/outcomes.js';
+import {requestText, shortPath} from '../../static/js/lenses/shared/znode-requests.js';
 import zab from '../../static/js/lenses/zab.js';
 import zookeeper from '../../static/js/lenses/zookeeper.js';
 

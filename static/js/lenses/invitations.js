@@ -68,8 +68,7 @@ const honest = invitation('honest', 'heal', s =>
 /** The last node that runs and does not lead. @param {ClusterNow} s */
 export const lastFollower = s => s.up.findLast(id => id !== s.leader);
 /** Makes a node lie before a request is sent. @param {string|undefined} id @param {string} lie @param {string[]|string} asked */
-export const withLiar = (id, lie, asked) =>
-  typeof asked === 'string' || !id ? asked : [`byzantine ${id} ${lie}`, ...asked];
+const withLiar = (id, lie, asked) => (typeof asked === 'string' || !id ? asked : [`byzantine ${id} ${lie}`, ...asked]);
 /** Makes the first liar, also while nodes are down or cut off.
  * @param {string} name @param {string} icon @param {Invitation} ask @param {string} lie
  * @param {(s: ClusterNow) => string|undefined} who */

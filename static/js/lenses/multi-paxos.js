@@ -1,12 +1,12 @@
 /** How Multi-Paxos is drawn: its slots as the log, chosen ones first, then what was accepted beyond them, and holes. */
 
-import {commandWords} from './shared/boards/logs.js';
-import {board, operations} from './multi-paxos/board.js';
-import {interruptAccept} from './shared/interruptions.js';
 import {crashLeader, faultDuring, write} from './invitations.js';
-import {majorityLimits} from './shared/leaders/situations.js';
+import {board, operations} from './multi-paxos/board.js';
 import {situation} from './multi-paxos/situations.js';
 import {slotStake} from './multi-paxos/stake.js';
+import {commandWords} from './shared/boards/logs.js';
+import {interruptAccept} from './shared/interruptions.js';
+import {majorityLimits} from './shared/leaders/situations.js';
 import {commandText, eraNumber, shortText} from './values.js';
 
 /** @typedef {Record<string, any>} State */
@@ -23,7 +23,7 @@ export default base => ({
   ...base,
   story: (run, shipped) => shipped.multiPaxos(run),
   conclusions: shipped => shipped.multiPaxos,
-  prediction: (experiment, shipped) => shipped.led(experiment),
+  prediction: (experiment, shipped) => shipped.multiPaxos(experiment),
   compactBoard: 'brief',
   situation,
   board,

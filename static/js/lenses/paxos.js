@@ -1,11 +1,12 @@
 /** How single-decree Paxos is drawn: an acceptor by its promise and what it accepted, a proposer by its ballot, anybody by what it learned. */
 
+import {cut, duringFaults, invitation, invitations, requestInvitation} from './invitations.js';
 import {board, operations} from './paxos/board.js';
-import {wishOf} from './paxos/wishes.js';
-import {crashReachingOne} from './shared/interruptions.js';
-import {requestInvitation, cut, duringFaults, invitation, invitations} from './invitations.js';
-import {decreeOf, limits, situation} from './paxos/situations.js';
+import {limits, situation} from './paxos/situations.js';
 import {paxosStake} from './paxos/stake.js';
+import {wishOf} from './paxos/wishes.js';
+import {decreeOf} from './shared/ballot-order.js';
+import {crashReachingOne} from './shared/interruptions.js';
 import {COLOUR_WORDS, eraNumber, namedHue, shortText, valueHue, valueInk} from './values.js';
 
 /** @import {ClusterNow} from '../types.js' */

@@ -1,13 +1,13 @@
 /** How ZAB is drawn: votes as they change, phases, zxids as epoch and counter, the colours of a broadcast. */
 
-import {cardOf} from './zab/cards.js';
-import {COUNTERS} from './zab/phases.js';
-import {board, epochOf, operations, zxidText} from './zab/board.js';
 import {write} from './invitations.js';
-import {limits, situation} from './zab/situations.js';
-import {logStake} from './shared/leaders/stake.js';
-import {candidateHue, commandText, mapValues} from './values.js';
 import {interruptProposal} from './shared/interruptions.js';
+import {logStake} from './shared/leaders/stake.js';
+import {COUNTERS, epochOf, zxidText} from './shared/zxids.js';
+import {candidateHue, commandText, mapValues} from './values.js';
+import {board, operations} from './zab/board.js';
+import {cardOf} from './zab/cards.js';
+import {limits, situation} from './zab/situations.js';
 
 /** @typedef {import('../types.js').Message} Message */
 /** @typedef {Record<string, any>} State */
@@ -17,7 +17,7 @@ export default base => ({
   ...base,
   story: (run, shipped) => shipped.zab(run),
   conclusions: shipped => shipped.zab,
-  prediction: (experiment, shipped) => shipped.led(experiment),
+  prediction: (experiment, shipped) => shipped.zab(experiment),
   compactBoard: 'brief',
   situation,
   crashedKey: ({since, services}) =>

@@ -1,14 +1,15 @@
 /** How ZooKeeper is drawn: the ensemble is ZAB's; what comes on top are znodes, clients' sessions, and what clients are told. */
 
-import {askedOfZooKeeper} from './shared/asked.js';
-import {board, zxidText} from './zab/board.js';
-import {entryText} from './shared/boards/logs.js';
-import {operations} from './zookeeper/board.js';
 import {crashLeader, cut, invitation, invitations, toOldLeader} from './invitations.js';
-import {EVENTS, SEQUENCE_NUMBER, clipped, errorName, requestText, shortPath} from './zab/requests.js';
+import {askedOfZooKeeper} from './shared/asked.js';
+import {entryText} from './shared/boards/logs.js';
+import {interruptProposal} from './shared/interruptions.js';
+import {EVENTS, SEQUENCE_NUMBER, clipped, errorName, requestText, shortPath} from './shared/znode-requests.js';
+import {zxidText} from './shared/zxids.js';
+import {board} from './zab/board.js';
+import {operations} from './zookeeper/board.js';
 import {aheadOf, situation} from './zookeeper/situations.js';
 import {watchedBy, watchesInUse} from './zookeeper/watches.js';
-import {interruptProposal} from './shared/interruptions.js';
 import zab from './zab.js';
 
 /** @type {import('../types.js').MakeLens} */

@@ -5,7 +5,7 @@ import {isAnnouncing} from '../../core/announcer.js';
 import {svg} from '../../core/dom.js';
 import {MOST_COLUMNS} from '../../lenses/shared/boards/logs.js';
 import {Moment} from '../../lenses/shared/boards/moment.js';
-import {slotsOf} from '../../lenses/shared/boards/slots.js';
+import {slotsOf} from '../../lenses/shipped/slots.js';
 import {isNamed, namesNotes, phasesIn} from './names.js';
 import {CloseUp} from './closeup.js';
 import {boardShapes} from './draw.js';

@@ -4,7 +4,7 @@ import {clientName, statusWord} from '../../core/words.js';
 import {roleAt} from '../board/heads.js';
 import {wordsOf} from '../board/shapes.js';
 import {lastOutput} from '../../lenses/zookeeper/output.js';
-import {shortPath} from '../../lenses/zab/requests.js';
+import {shortPath} from '../../lenses/shared/znode-requests.js';
 import {candidateHue, shortText} from '../../lenses/values.js';
 import {hasFace} from '../faces.js';
 import {askedBy, isOfEarlierTransfer} from './asked.js';
@@ -108,8 +108,8 @@ function backedHue(lens, view, state) {
 const byzantineSigns = ({byzantine}, i18n) =>
   byzantine ? [{sign: 'lies', title: i18n.t('stage.lies', {lie: i18n.t(`stage.lie.${byzantine}`)})}] : [];
 
-/** An account and its balance; a tree has no short words. @param {import('../../types.js').Holding|null} holding */
-const holdingText = holding => (holding && !holding.tree ? `${holding.label} ${holding.value}`.trim() : '');
+/** An account and its balance. @param {import('../../types.js').Holding|null} holding */
+const holdingText = holding => (holding ? `${holding.label} ${holding.value}`.trim() : '');
 
 /** Everything about a node that the picture shows, in words. @param {Ctx} ctx @param {Here} here @param {string[]} words
  *  @param {any} state @param {import('../../types.js').NodeLine[]} lines @param {import('../../types.js').NodeSign[]} signs @param {boolean} down */

@@ -1,6 +1,6 @@
 /**
  * The director cuts a stretch of trace into beats. It is pure, and it knows the end: an action's story opens with what was
- * done, goes on as its protocol tells it (lenses/stories), and closes with the conclusion (lenses/conclusions).
+ * done, goes on as its protocol tells it (the lens's `story`), and closes with the conclusion (its `conclusions`).
  * It lasts until the cluster has settled, which the look-ahead says (app/rooms/settling.py).
  */
 

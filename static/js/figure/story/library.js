@@ -1,27 +1,23 @@
-/** The shipped stories and conclusions that a page has loaded. A tab of the live room loads its own. Any other lens may be a
- * custom one, which can ask for any of them, so it loads all. The comparison of two sides comes with the second. */
+/** The shipped stories, conclusions and predictions that a page has loaded. The comparison of two sides comes with the second. */
 
-/** @typedef {{stories: object, conclusions: object}} Shipped */
+import {partsOf} from '../lens-parts.js';
+
+/** @typedef {typeof import('../../lenses/shipped/later.js')} Shipped by protocol */
+/** @typedef {'story'|'conclusions'|'prediction'} Member */
+/** What a member of a lens is handed: that member of each protocol.
+ * @template {Member} M @typedef {{[P in keyof Shipped]: Shipped[P] extends Record<M, infer It> ? It : undefined}} Handed */
 /** @typedef {typeof import('./comparison.js').compare} Compare */
 
-/** The file in lenses/shipped that has all that a service's lens asks for. */
-const FILES = new Map([
-  ['raft', 'leaders'],
-  ['multi-paxos', 'leaders'],
-  ['zab', 'zab'],
-  ['zookeeper', 'zab'],
-  ['paxos', 'paxos'],
-  ['2pc', 'commit'],
-  ['3pc', 'commit'],
-  ['quorum', 'quorum'],
-]);
-
-/** @type {Map<string, Shipped>} by service */ const loaded = new Map();
+/** @type {Map<string, Partial<Shipped>>} by service */ const loaded = new Map();
 /** @type {Shipped|undefined} */ let all;
 /** @type {Compare|undefined} */ let compare;
 
-/** @param {string} service @returns {Shipped|undefined} undefined until they are loaded */
-export const shippedFor = service => all ?? loaded.get(service);
+/** What this member of a service's lens is handed. Undefined until it is loaded. @param {string} service @param {Member} member */
+export function shippedFor(service, member) {
+  /** @type {[string, Partial<Record<Member, unknown>>][]} */
+  const protocols = Object.entries(all ?? loaded.get(service) ?? {});
+  return protocols.length ? Object.fromEntries(protocols.map(([name, it]) => [name, it[member]])) : undefined;
+}
 
 /** Undefined until it is loaded. @param {Parameters<Compare>} given */
 export const comparisonOf = (...given) => compare?.(...given);
@@ -34,11 +30,10 @@ export function handToAll(shipped, comparison) {
 /** @param {string[]} services those that are shown together */
 export async function loadShipped(services) {
   const comparison = services.length > 1 && !compare && import('./comparison.js').then(m => (compare = m.compare));
-  await Promise.all([comparison, ...services.filter(name => !shippedFor(name)).map(load)]);
+  await Promise.all([comparison, ...services.filter(name => !all && !loaded.has(name)).map(load)]);
 }
 
 /** @param {string} service */
 async function load(service) {
-  const file = FILES.get(service) ?? 'all';
-  loaded.set(service, await import(`../../lenses/shipped/${file}.js`));
+  loaded.set(service, await import(`../../lenses/${partsOf(service).folder}/later.js`));
 }

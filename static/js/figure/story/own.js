@@ -6,12 +6,12 @@ import {shippedFor} from './library.js';
 
 /** @param {import('./run.js').Run} run */
 export function ownStory(run) {
-  const shipped = shippedFor(run.lens.service);
-  return shipped && storyFrom(run, shipped.stories);
+  const shipped = shippedFor(run.lens.service, 'story');
+  return shipped && storyFrom(run, shipped);
 }
 
 /** @param {import('../../types.js').Lens} lens */
 export function conclusionsOf(lens) {
-  const shipped = shippedFor(lens.service);
-  return conclusionsFrom(shipped ? lens : {...lens, conclusions: undefined}, shipped?.conclusions);
+  const shipped = shippedFor(lens.service, 'conclusions');
+  return conclusionsFrom(shipped ? lens : {...lens, conclusions: undefined}, shipped);
 }

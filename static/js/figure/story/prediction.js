@@ -1,9 +1,10 @@
 /** The question that can be asked at the first beat of an action's story, and its words. */
 
 import {commandOf} from '../../core/events.js';
-import {predictionOf} from '../../lenses/shared/predictions/any.js';
-import {circumstancesOf} from '../../lenses/shared/predictions/cluster.js';
+import {predictionOf} from '../../lenses/shipped/prediction.js';
+import {circumstancesOf} from '../../lenses/shared/predictions/circumstances.js';
 import {Experiment} from './experiment.js';
+import {shippedFor} from './library.js';
 import './whole-library.js';
 
 /** @import {Ctx, I18n, Lens, View} from '../../types.js' */
@@ -13,7 +14,7 @@ import './whole-library.js';
 export function predict(lens, before, events, after) {
   const experiment = new Experiment(lens, before, events);
   experiment.advance(events, after, after.time);
-  const prediction = predictionOf(experiment);
+  const prediction = predictionOf(experiment, shippedFor(lens.service, 'prediction'));
   return prediction && {...prediction, circumstances: circumstancesOf(experiment, prediction)};
 }
 

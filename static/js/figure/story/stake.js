@@ -1,4 +1,4 @@
-/** Ends an action's story with its answer (lenses/conclusions/answers), or else with what has become of the things at stake. */
+/** Ends an action's story with its answer (`Conclusions.answer`), or else with what has become of the things at stake. */
 
 import {present} from '../../lenses/conclusions/saying.js';
 import {MOST_BEATS, finish} from './director.js';

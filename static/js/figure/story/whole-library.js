@@ -1,7 +1,7 @@
-/** Importing this loads the stories and conclusions of all protocols, for a page that has no tabs to load them with. */
+/** Importing this loads the stories, conclusions and predictions of all protocols, for a page that has no tabs to load them with. */
 
-import {conclusions, stories} from '../../lenses/shipped/all.js';
+import * as shipped from '../../lenses/shipped/later.js';
 import {compare} from './comparison.js';
 import {handToAll} from './library.js';
 
-handToAll({stories, conclusions}, compare);
+handToAll(shipped, compare);

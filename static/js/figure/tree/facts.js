@@ -2,7 +2,7 @@
 
 import {bodyOf} from '../../core/events.js';
 import {natural} from '../../core/i18n.js';
-import {WRITES, errorName} from '../../lenses/zab/requests.js';
+import {WRITES, errorName} from '../../lenses/shared/znode-requests.js';
 import {SERVICE, firstNameOf, nameOf, parentOf, serversOf, stateOf} from '../zookeeper-values.js';
 import {claimIn, isCut, leaderIn, recipesIn, servingIn} from './ensemble.js';
 import {dataText, shortPath} from './spelling.js';

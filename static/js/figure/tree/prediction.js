@@ -1,6 +1,6 @@
 /** What a class can predict when a client leaves a lock's queue: who gets the lock, and who is notified. */
 
-import {isPlain} from '../../lenses/shared/predictions/cluster.js';
+import {isPlain} from '../../lenses/shared/conclusions/plain.js';
 import {parentOf} from '../zookeeper-values.js';
 import {clientsIn} from './clients.js';
 import {isBusy, leaderIn, recipesIn, servingIn} from './ensemble.js';

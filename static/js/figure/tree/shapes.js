@@ -6,7 +6,7 @@ import {SERVICE, firstNameOf, parentOf} from '../zookeeper-values.js';
 import {leaderIn, timeLeft} from './ensemble.js';
 import {hueOf} from './hues.js';
 import {FOLD_EM, indentOf} from './layout.js';
-import {EVENTS} from '../../lenses/zab/requests.js';
+import {EVENTS} from '../../lenses/shared/znode-requests.js';
 import {describeClient, describeUnseated, describeZnode, isCutOff, labelsOf, standingOf} from './words.js';
 
 /** @import {Fields, I18n} from '../../types.js' */

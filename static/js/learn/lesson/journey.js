@@ -2,7 +2,7 @@
 
 import {bodyOf, sends} from '../../core/events.js';
 import {html, nothing} from '../../../vendor/lit-html/lit-html.js';
-import {WRITES} from '../../lenses/zab/requests.js';
+import {WRITES} from '../../lenses/shared/znode-requests.js';
 
 /** The latest write that a client has asked for by then, else its latest read; 0 for none: the event by which it left.
  * @param {import('../../types.js').Ctx['store']} store @param {number} seq */

@@ -1,43 +1,13 @@
-/** What comes of an experiment with transactions: 2PC, 3PC, TCC and sagas. */
+/** What comes of an experiment in 2PC and 3PC. */
 
-import {cutOffClients} from '../situations/telling.js';
+import {afterOrder, plainAnswer, present, say, standingRules, stuck, whatWorks} from '../conclusions/saying.js';
+import {firstOf, plainAbort, question, transactionOf, undelivered} from '../shared/transactions/conclusions.js';
 import {coordinatorOf, doubting, downWithout, outcomesOf} from '../shared/transactions/situations.js';
 import {nodesOf} from '../stories/cues.js';
 import {ofTransfers} from './answer.js';
-import {
-  afterOrder,
-  noAnswer,
-  plainAnswer,
-  present,
-  say,
-  standingRules,
-  stuck,
-  whatWorks,
-} from '../conclusions/saying.js';
 
 /** @typedef {import('../../figure/story/experiment.js').Experiment} Experiment */
 /** @typedef {Partial<import('../../types.js').Conclusions>} Conclusions */
-
-/** The transaction that the coordinator has begun for the request, or ''. @param {Experiment} experiment @returns {string} */
-function transactionOf(experiment) {
-  const {request} = experiment;
-  const issue = experiment
-    .all('issue')
-    .find(({node, data}) => node === request?.client && data.op.serial === request.serial);
-  const begins = experiment
-    .all('begin')
-    .filter(({data, time}) => data.client === request?.client && (issue ? time >= issue.time : request?.op.again));
-  return begins.at(-1)?.data.txn ?? trapped(experiment) ?? '';
-}
-
-/** A transaction that got ahead of the request, and took the crash that was meant for it.
- * @param {Experiment} experiment @returns {string|undefined} */
-function trapped(experiment) {
-  const {setsTrap, scene, before} = experiment;
-  const coordinator = coordinatorOf(scene);
-  if (!setsTrap || scene.up.includes(coordinator)) return undefined;
-  return experiment.all('begin').at(-1)?.data.txn ?? Object.keys(before.state(coordinator).transactions ?? {}).at(-1);
-}
 
 /** What is said of a transaction that some have committed and others aborted, or null.
  * @param {Experiment} experiment @param {string} txn */
@@ -62,36 +32,6 @@ function endedInPart({scene}, txn, ending) {
   return nodes.length ? say(`commit.${ending}.some`, {txn, nodes}, 'restart', {outcome: OUTCOMES[ending]}) : null;
 }
 
-/** @param {string} txn */
-const plainAbort = txn => say('commit.aborted', {txn}, '', {outcome: 'aborts'});
-
-/** The first of these rules that was applied to a transaction. @param {Experiment} experiment @param {string} txn @param {...string} rules */
-const firstOf = (experiment, txn, ...rules) => experiment.all(...rules).find(({data}) => data.txn === txn);
-
-/** That a request cannot reach the running coordinator, whatever else is broken; or null. @param {Experiment} experiment */
-function undelivered(experiment) {
-  const {scene, request} = experiment;
-  const coordinator = coordinatorOf(scene);
-  if (!request || transactionOf(experiment) || !scene.up.includes(coordinator)) return null;
-  const why = cutOffClients(scene, [coordinator]);
-  return why?.unserved?.includes(request.client) ? [noAnswer(request), why] : null;
-}
-
-/** @param {Experiment} experiment */
-function question({request, asks, faults: [fault], setsTrap, scene, before}) {
-  const refuses = asks.find(
-    ({kind, node}) => kind === 'order' && scene.state(node).refusing && !before.state(node).refusing,
-  );
-  if (refuses && !setsTrap) return say('ask.refuse', {node: refuses.node});
-  if (!request)
-    return fault?.kind === 'crash' && fault.node === coordinatorOf(scene)
-      ? say('ask.coordinator', {coordinator: fault.node})
-      : null;
-  return setsTrap ? say('ask.after-votes', {coordinator: coordinatorOf(scene)}) : say('ask.transfer', request);
-}
-
-// -- 2PC and 3PC ----------------------------------------------------------------------------------------------
-
 /** @type {NonNullable<Conclusions['transactionFor']>} */
 function transactionFor(scene, {client, serial}) {
   const {log = []} = scene.state(coordinatorOf(scene));
@@ -99,7 +39,7 @@ function transactionFor(scene, {client, serial}) {
 }
 
 /** @type {Conclusions} */
-export const commit = {
+export const conclusions = {
   ...ofTransfers,
   transactionOf,
   question(experiment) {
@@ -296,85 +236,3 @@ function blocked(scene, txn, nodes) {
 
 /** In virtual µs: a transaction of which no running participant knows by then has not reached them. */
 const UNHEARD_US = 200_000;
-
-// -- TCC and sagas --------------------------------------------------------------------------------------------
-
-/** Of more open transactions, only the oldest are told. */
-const MAX_RESUMED = 3;
-
-/** @param {string} name @param {string} table where the coordinator has the transactions that are not over
- * @param {(experiment: Experiment, txn: string) => import('../../types.js').Sentence} failed @returns {Conclusions} */
-const compensating = (name, table, failed) => ({
-  transactionOf,
-  question,
-  request(experiment) {
-    const txn = transactionOf(experiment),
-      {scene, answer} = experiment;
-    const coordinator = coordinatorOf(scene);
-    const isOver = !scene.state(coordinator)[table]?.[txn];
-    if (!isOver && !scene.up.includes(coordinator)) return abandoned(scene, name, txn);
-    if (!txn || !answer) return plainAnswer(experiment);
-    if (!isOver && !scene.lens.limits?.(scene)?.isStuck) return null;
-    if (answer.data.result !== 'committed')
-      return [{...failed(experiment, txn), outcome: 'aborts'}, ...unfinished(scene, table, txn)];
-    if (isOver) return say(`${name}.done`, {txn, of: scene.members.length - 1}, '', {outcome: 'commits'});
-    return say('transfer.promised', {txn, coordinator, client: answer.node});
-  },
-  obstacle(experiment) {
-    const why = hasLastWords(experiment.scene) ? null : stuck(experiment);
-    return undelivered(experiment) ?? (why && [why, unfinished(experiment.scene, table)].flat());
-  },
-  fault(experiment) {
-    const {scene, before} = experiment;
-    const coordinator = coordinatorOf(scene);
-    const recovered = experiment.all('recovered', 'recovered-undecided', 'recovered-decided')[0]?.data.txn;
-    const open = before.state(coordinator)[table] ?? {};
-    const txn = recovered ?? Object.keys(open)[0];
-    const isAbandoned = before.up.includes(coordinator) && !scene.up.includes(coordinator);
-    if (txn && isAbandoned) return abandoned(scene, name, txn);
-    if (!txn || scene.lens.limits?.(scene)?.isStuck) return [whatWorks(experiment), ...unfinished(scene, table)];
-    const resumed = [...new Set([txn, ...Object.keys(open)])].slice(0, MAX_RESUMED);
-    if (resumed.some(one => one in scene.state(coordinator)[table])) return null;
-    return resumed.map(one => {
-      if (firstOf(experiment, one, 'recovered-undecided')) return failed(experiment, one);
-      const isUndone = open[one]?.phase === 'cancelling' || firstOf(experiment, one, 'undone', 'cancel-all');
-      return say(isUndone ? 'resumed.undone' : 'resumed.done', {txn: one, coordinator});
-    });
-  },
-});
-
-/** Whether messages of a stopped coordinator are still on their way. @param {Experiment['scene']} scene */
-const hasLastWords = scene =>
-  scene.flying.some(({src, held}) => src === coordinatorOf(scene) && !held && !scene.up.includes(src));
-
-/** What a stopped coordinator leaves of a transaction. Its last messages can still end one of TCC.
- * @param {Experiment['scene']} scene @param {string} name @param {string} txn */
-function abandoned(scene, name, txn) {
-  if (hasLastWords(scene)) return null;
-  const coordinator = coordinatorOf(scene);
-  const rows = scene.members.filter(id => id !== coordinator).map(id => scene.state(id).fence?.[txn]);
-  if (rows.some(row => !row || row === 'tried')) return say(`${name}.half-way`, {txn, coordinator}, 'restart');
-  return rows.includes('committed') ? say('tcc.done', {txn, of: rows.length}) : plainAbort(txn);
-}
-
-/** A running coordinator does not give up a transaction that it has begun.
- * @param {Experiment['scene']} scene @param {string} table @param {string} [told] only those before this one count */
-function unfinished(scene, table, told) {
-  const coordinator = coordinatorOf(scene);
-  const open = scene.up.includes(coordinator) ? Object.keys(scene.state(coordinator)[table] ?? {}) : [];
-  const txn = told ? open.slice(0, Math.max(0, open.indexOf(told))).at(0) : open.at(-1);
-  return txn ? [say('transfer.unfinished', {txn, coordinator}, '', {needsRepair: true})] : [];
-}
-
-export const tcc = compensating('tcc', 'transactions', (experiment, txn) => {
-  const restarted = firstOf(experiment, txn, 'recovered-undecided');
-  if (restarted) return say('tcc.undecided', {txn, coordinator: restarted.node});
-  const {participant, missing} = firstOf(experiment, txn, 'one-failed', 'no-answer')?.data ?? {};
-  return participant || missing ? say('tcc.cancelled', {txn, nodes: missing ?? [participant]}) : plainAbort(txn);
-});
-
-export const saga = compensating('saga', 'sagas', (experiment, txn) => {
-  const failed = firstOf(experiment, txn, 'failed')?.data;
-  if (!failed) return plainAbort(txn);
-  return say(failed.number > 1 ? 'saga.undone' : 'saga.refused', {...failed, node: failed.participant});
-});

@@ -1,7 +1,8 @@
 /** Predictions for 2PC once a participant is in doubt: whether it can still learn the decision. */
 
+import {inFlight} from '../shared/conclusions/plain.js';
+import {yesOrNo} from '../shared/predictions/cluster.js';
 import {doubting} from '../shared/transactions/situations.js';
-import {inFlight, yesOrNo} from '../shared/predictions/cluster.js';
 
 /** @import {Scene} from '../shared/scene.js' */
 
@@ -15,7 +16,7 @@ function informantsOf(scene, node, coordinator) {
 }
 
 /** Whether a standing rule could drop or hold a message of a server that runs. @param {Scene} scene */
-export const isHindered = ({view, members, up}) =>
+const isHindered = ({view, members, up}) =>
   view.network.rules.some(rule => !members.some(id => !up.includes(id) && rule.includes(` ${id} -> `)));
 
 /** The transaction about which running participants are in doubt, if it is only one and no operator has decided it.

@@ -1,8 +1,9 @@
 /** Predictions for 2PC and 3PC. How a transfer ends is the experiment's answer. Where there is none, something else is asked. */
 
-import {hasThreePhases} from './answer.js';
+import {inFlight, isOrdinary, isPlain, trapped} from '../shared/conclusions/plain.js';
+import {given, yesOrNo} from '../shared/predictions/cluster.js';
 import {coordinatorOf} from '../shared/transactions/situations.js';
-import {given, inFlight, isOrdinary, isPlain, trapped, yesOrNo} from '../shared/predictions/cluster.js';
+import {hasThreePhases} from './answer.js';
 import {doubtedIn, whetherItLearns} from './doubt.js';
 
 /** @import {Experiment} from '../../figure/story/experiment.js' */
@@ -45,18 +46,12 @@ function howFar(scene, {txn, stage, states, counted, refusing, funds}) {
   ];
 }
 
-/** A lost vote, or its lost request, aborts the transfer. @param {Experiment} experiment */
-export function ofLostVote(experiment) {
-  const answer = experiment.mishap && experiment.conclusions.answer?.(experiment);
-  return answer && 'progress' in answer && answer.reason === 'missing' ? outcome(answer, experiment) : null;
-}
-
 /** @param {Scene} scene @param {string} id */
 const isUndecided = (scene, id) =>
   Object.values(scene.state(id).states ?? {}).some(state => state !== 'c' && state !== 'a');
 
 /** What holds after a fault or a repair, whichever links are slow or cut. @param {Experiment} experiment */
-export function commit({scene, asks}) {
+export function prediction({scene, asks}) {
   if (asks.length || !isOrdinary(scene) || trapped(scene).length) return null;
   const coordinator = coordinatorOf(scene);
   const missing = scene.members.filter(id => !scene.up.includes(id) || !scene.talk(coordinator, id));

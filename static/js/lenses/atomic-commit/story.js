@@ -1,8 +1,8 @@
 /** The story of one transaction in 2PC or 3PC. */
 
-import {transactionNames} from './transaction.js';
 import {coordinatorOf, doubting, downWithout, outcomesOf} from '../shared/transactions/situations.js';
 import {asking, cue, flying, nodesOf, requestIn, slotsOf} from '../stories/cues.js';
+import {transactionNames} from './transaction.js';
 
 /** @import {Fields} from '../../types.js' */
 /** @import {Cue} from '../../figure/story/types.js' */
@@ -65,7 +65,7 @@ class Transaction {
 }
 
 /** @param {Run} run @returns {Cue[]} */
-export function commit(run) {
+export function story(run) {
   const {before} = run;
   const [inDoubt] = before.up.flatMap(id => before.state(id).inDoubt ?? []);
   const concluded = run.conclusion[0]?.params.txn;

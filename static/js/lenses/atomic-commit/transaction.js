@@ -18,7 +18,7 @@ export const outcomeIn = records => records.find(({kind}) => kind === 'commit' |
 const age = txn => (txn.includes('.') ? txn : `t0.${txn.slice(1)}`);
 
 /** Sorts transactions, oldest first. @param {string} a @param {string} b */
-export const byAge = (a, b) => natural(age(a), age(b));
+const byAge = (a, b) => natural(age(a), age(b));
 
 /** The transactions that some nodes have committed and others aborted, as far as the logs go back. @param {Fields[]} states */
 function splitIn(states) {

@@ -57,7 +57,7 @@ export function whatWorksAndLags(experiment, lagging) {
 }
 
 /** Healing ends the rules that hold messages, but delivers none. @param {Experiment} experiment */
-export function stillHeld({scene, isHealing}) {
+function stillHeld({scene, isHealing}) {
   const held = isHealing && scene.flying.findLast(m => m.held);
   return held ? say('still-held', {src: held.src, dst: held.dst}) : null;
 }

@@ -1,13 +1,13 @@
 /** The story of HDFS: edits, and the steps of a failover in the order in which they happen. */
 
-import {controlledBy} from './situations.js';
 import {cue} from '../stories/cues.js';
+import {controlledBy} from './situations.js';
 
 /** @import {Cue} from '../../figure/story/types.js' */
 /** @import {Run} from '../../figure/story/run.js' */
 
 /** @param {Run} run @param {Cue[]} situations of which only a client's edit is told @returns {Cue[]} */
-export function hdfs(run, situations) {
+export function story(run, situations) {
   const isEdit = (/** @type {Cue} */ {params}) => run.all('edit').some(({data}) => data.txid === params.txid);
   const isFenced = run.conclusion.some(({params}) => params.old);
   return [

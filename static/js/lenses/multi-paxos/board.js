@@ -1,10 +1,10 @@
 /** The board and the phases of Multi-Paxos: the slots, and in an election each timer and each promise with what it reports. */
 
-import {allHearALeader} from '../shared/leaders/situations.js';
-import {compare} from '../paxos/situations.js';
-import {commandText} from '../values.js';
+import {compare} from '../shared/ballot-order.js';
 import {commandWords, logsBoard} from '../shared/boards/logs.js';
 import {requestsOf} from '../shared/boards/numbered.js';
+import {allHearALeader} from '../shared/leaders/situations.js';
+import {commandText} from '../values.js';
 
 /** @import {Fields} from '../../types.js' */
 /** @import {Moment} from '../shared/boards/moment.js' */

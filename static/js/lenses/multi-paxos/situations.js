@@ -1,8 +1,8 @@
 /** What is going on in Multi-Paxos, the most urgent first. */
 
+import {isSameBallot} from '../shared/ballot-order.js';
 import {leaderless, leadership, majority, withoutSome} from '../shared/leaders/situations.js';
 import {CALM, TROUBLE, TURN, WORK, tell} from '../situations/telling.js';
-import {isSameBallot} from '../paxos/situations.js';
 
 /** @typedef {import('../shared/scene.js').Scene} Scene */
 /** @typedef {{id: string, s: Record<string, any>}} Server */

@@ -1,9 +1,10 @@
 /** The answer about a value of Paxos that some acceptors have, and that a fault or a rival's proposal puts at stake. */
 
+import {compare, decreeOf, isSameBallot} from '../shared/ballot-order.js';
+import {hasFreeMajority, survivalInWords, survivalOf} from '../shared/conclusions/majorities.js';
 import {inFlight, isPlain, trapped} from '../shared/conclusions/plain.js';
 import {majorityIn} from '../shared/leaders/situations.js';
-import {compare, decreeOf, isSameBallot, latestIn} from './situations.js';
-import {hasFreeMajority, survivalInWords, survivalOf} from '../shared/conclusions/majorities.js';
+import {latestIn} from './situations.js';
 
 /** @import {Scene} from '../shared/scene.js' */
 /** @import {Survival} from '../shared/conclusions/majorities.js' */

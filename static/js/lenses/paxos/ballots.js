@@ -1,6 +1,6 @@
 /** The ballots of the present decree of Paxos, and what each acceptor has done in each: from the states, and from the events before. */
 
-import {compare, decreeOf} from './situations.js';
+import {compare, decreeOf} from '../shared/ballot-order.js';
 import {shortText} from '../values.js';
 
 /** @import {Moment} from '../shared/boards/moment.js' */

@@ -1,8 +1,9 @@
 /** The board and the phases of Paxos: a column for each ballot of the present decree, and the steps of each ballot. */
 
-import {acceptorsOf, compare, decreeOf} from './situations.js';
+import {compare, decreeOf} from '../shared/ballot-order.js';
 import {shortText, valueInk} from '../values.js';
 import {pollsOf, presentDecree} from './ballots.js';
+import {acceptorsOf} from './situations.js';
 import {reportedIn, threadOf, wishOf} from './wishes.js';
 
 /** @import {Answer, Poll} from './ballots.js' */

@@ -1,11 +1,12 @@
-/** The conclusions that the lens of Paxos is handed. */
+/** What comes of an experiment in Paxos. */
 
-import {compare, latestIn} from './situations.js';
-import {ofValues} from './answer.js';
+import {compare} from '../shared/ballot-order.js';
 import {ownOrdersOnly} from '../shared/conclusions/any.js';
-import {paxos as ofProposals} from '../shared/conclusions/others.js';
-import {stalled} from './stall.js';
 import {withoutMajority} from '../shared/conclusions/undecided.js';
+import {ofValues} from './answer.js';
+import {ofProposals} from './proposals.js';
+import {latestIn} from './situations.js';
+import {stalled} from './stall.js';
 
 /** The value with the highest ballot, if a run has left it open for lack of a majority. @param {import('../../figure/story/run.js').Run} run */
 function undecided(run) {
@@ -18,4 +19,4 @@ function undecided(run) {
   return withoutMajority(run, {value, entry: value}, holders);
 }
 
-export const paxos = ownOrdersOnly({...ofProposals, ...ofValues, undecided, obstacle: stalled});
+export const conclusions = ownOrdersOnly({...ofProposals, ...ofValues, undecided, obstacle: stalled});

@@ -1,8 +1,10 @@
 /** Predictions for Paxos: which value is chosen in the latest instance. */
 
+import {compare, decreeOf} from '../shared/ballot-order.js';
+import {inFlight, isPlain} from '../shared/conclusions/plain.js';
+import {majorityIn} from '../shared/leaders/situations.js';
+import {byMajority, given, yesOrNo} from '../shared/predictions/cluster.js';
 import {isUsual} from './answer.js';
-import {compare, decreeOf} from './situations.js';
-import {byMajority, given, inFlight, isPlain, largestSide, yesOrNo} from '../shared/predictions/cluster.js';
 
 /** @import {Scene} from '../shared/scene.js' */
 /** @import {Prediction} from '../shared/predictions/cluster.js' */
@@ -19,7 +21,7 @@ function chosenIn(states, need) {
 /** @param {Scene} scene @param {string[]} values one or two @param {string} truth @param {string} reason @returns {Prediction} */
 const whichValue = (scene, [first, second], truth, reason) => ({
   ...{key: 'value', truth, reason},
-  params: {...largestSide(scene).counts, first, second, chosen: instanceOf(scene).chosen},
+  params: {...majorityIn(scene).counts, first, second, chosen: instanceOf(scene).chosen},
   circumstances: [...pastOf(scene), ...wishesIn(scene).map(params => ({key: 'wants', params}))],
   choices: second ? ['first', 'second', 'either', 'no-value'] : ['first', 'no-value'],
 });
@@ -51,7 +53,7 @@ const wishesIn = scene => [
 /** Where a value is accepted but not chosen, it depends on who answers first whether it is adopted. Then nothing is asked.
  * @param {Scene} scene */
 function afterProposal(scene) {
-  const {side, isMajority} = largestSide(scene);
+  const {side, isMajority} = majorityIn(scene);
   const {isCurrent, states, chosen} = instanceOf(scene);
   const requests = inFlight(scene, 'ClientRequest');
   const asked = [...proposersIn(scene), ...requests.map(m => m.dst)];
@@ -76,9 +78,9 @@ function preparerIn(scene) {
 }
 
 /** A new ballot that wants another value, unless one is under way or about to be announced. @param {Scene} scene */
-export function withBallot(scene) {
+function withBallot(scene) {
   const {isCurrent, states} = instanceOf(scene);
-  const {side, isMajority} = largestSide(scene);
+  const {side, isMajority} = majorityIn(scene);
   const node = side.findLast(id => isCurrent(id) && !scene.state(id).learned);
   const value = ['green', 'blue', 'gold'].find(colour => states.every(s => s.accepted?.value !== colour));
   const isCalm = !proposersIn(scene).length && !inFlight(scene, 'Chosen', 'ClientRequest').length;
@@ -89,7 +91,7 @@ export function withBallot(scene) {
  * could change that if it has another value, and a crashed proposer's is seen to arrive while the class answers.
  * @param {Scene} scene */
 function adoptionIn(scene) {
-  const {side, counts} = largestSide(scene);
+  const {side, counts} = majorityIn(scene);
   const {isCurrent} = instanceOf(scene);
   const reportOf = (/** @type {string} */ id) => (isCurrent(id) && scene.state(id).accepted) || null;
   const byBallot = (/** @type {string[]} */ ids) => [
@@ -128,17 +130,27 @@ function afterFault(before, scene) {
   const node = preparerIn(before);
   const first = node && before.state(node).wanted;
   if (!first) return usual;
-  const {counts, isMajority} = largestSide(scene);
+  const {counts, isMajority} = majorityIn(scene);
   if (!scene.up.includes(node)) return isMajority ? yesOrNo('proposal', true, {...counts, node}, 'orphan') : usual;
   const have = scene.reach(node).length;
   return yesOrNo('wins', have >= counts.need, {...counts, have, node, first});
 }
 
 /** @param {import('../../figure/story/experiment.js').Experiment} experiment */
-export function paxos({before, scene, asks}) {
+export function prediction({before, scene, asks}) {
   if (!isUsual(scene)) return null;
   if (asks.length) return isPlain(scene) ? afterProposal(scene) : null;
   if (!isPlain(scene, scene.view.network.rules)) return null;
-  const mayRulesDecide = !isPlain(scene) && largestSide(scene).isMajority;
+  const mayRulesDecide = !isPlain(scene) && majorityIn(scene).isMajority;
   return aboutSafety(scene) ?? (mayRulesDecide ? null : afterFault(before, scene));
 }
+
+/** Whether a value of Paxos is safe, and no other ending would show a proposal that adopts it, because no server can be spared.
+ * @param {import('../shared/conclusions/majorities.js').Survival} answer @param {import('../shared/scene.js').Scene} scene */
+const lacksNextProposal = ({truth, sides: {holders, lacking, need}}, scene) =>
+  truth === 'yes' && holders.length + lacking.length === need && !inFlight(scene, 'Accept').length;
+
+/** The command that shows such a proposal, for the question whether a value survives.
+ * @param {import('../shared/conclusions/majorities.js').Survival} answer @param {Scene} scene */
+export const demonstrationOf = (answer, scene) =>
+  'value' in answer.params && lacksNextProposal(answer, scene) ? withBallot(scene) : {};

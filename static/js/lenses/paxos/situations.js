@@ -1,10 +1,8 @@
 /** What is going on in single-decree Paxos, the most urgent first. */
 
-import {compare, decreeOf} from '../shared/ballot-order.js';
+import {compare, decreeOf, isSameBallot} from '../shared/ballot-order.js';
 import {lackOfMajority, majority, majorityIn} from '../shared/leaders/situations.js';
 import {CALM, TROUBLE, TURN, WORK, absent, atRest, stuckIn, tell, withSlots} from '../situations/telling.js';
-
-export {compare, decreeOf};
 
 /** @typedef {import('../shared/scene.js').Scene} Scene */
 /** @typedef {{id: string, s: Record<string, any>}} Server */
@@ -92,9 +90,6 @@ function chosenBy(acceptors) {
   const need = majority(acceptors.map(({id}) => id));
   return accepted.find(a => accepted.filter(b => isSameBallot(a.ballot, b.ballot)).length >= need)?.value;
 }
-
-/** @param {any} a @param {any} b */
-export const isSameBallot = (a, b) => a?.round === b?.round && a?.node === b?.node;
 
 /** @param {Scene} scene @param {Server[]} servers */
 function tellIdle(scene, servers) {

@@ -1,9 +1,9 @@
 /** The values at stake in Paxos: what each server has accepted in the present instance, and whether it knows that to be chosen. */
 
-import {presentDecree} from './ballots.js';
-import {clipped} from '../zab/requests.js';
-import {decreeOf} from './situations.js';
+import {decreeOf} from '../shared/ballot-order.js';
+import {clipped} from '../shared/znode-requests.js';
 import {valueInk} from '../values.js';
+import {presentDecree} from './ballots.js';
 
 /** @param {import('../shared/boards/moment.js').Moment} moment @returns {import('../shared/stake-types.js').Stake|null} */
 export function paxosStake(moment) {

@@ -1,16 +1,17 @@
 /** The story of one decree in Paxos. It follows the ballot that will be chosen, and gives a rival's one sentence. */
 
+import {compare, decreeOf} from '../shared/ballot-order.js';
+import {promisesTo} from '../shared/leaders/elections.js';
 import {majority} from '../shared/leaders/situations.js';
-import {acceptorsOf, compare, decreeOf} from './situations.js';
-import {shortText} from '../values.js';
 import {answerTo, asking, cue, flying, helpersIn, isEqual, requestIn, slotsOf} from '../stories/cues.js';
-import {promising} from '../shared/leaders/elections.js';
+import {shortText} from '../values.js';
+import {acceptorsOf} from './situations.js';
 
 /** @import {Cue, Slots} from '../../figure/story/types.js' */
 /** @import {Applied, Run} from '../../figure/story/run.js' */
 
 /** @param {Run} run @returns {Cue[]} */
-export function paxos(run) {
+export function story(run) {
   const [chosen] = run.all('chosen');
   const leadsToFault = run.all('free', 'adopt').at(-1)?.time === run.end; // see `leadIn` in figure/story/plan.js
   if (!chosen && !run.isConcluded && !leadsToFault) return [];
@@ -279,4 +280,11 @@ export function isOfEarlierInstance(scene, value) {
   const states = scene.members.map(id => scene.state(id));
   const latest = latestInstance(scene);
   return latest > 0 && !states.some(({accepted}) => accepted?.value === value && decreeOf(accepted.ballot) === latest);
+}
+
+/** The promises for a ballot of a single Paxos instance. @param {Run} run @param {any} ballot @param {Slots} slots */
+function promising(run, ballot, slots) {
+  const promises = promisesTo(run, ballot);
+  const more = {...flying(promises, helpersIn(slots)), slots, isMinor: true};
+  return cue(promises[0], 'promise', 'promises', {node: slots.node, ballot}, more);
 }

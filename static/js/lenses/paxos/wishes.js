@@ -1,6 +1,6 @@
 /** What each proposer of Paxos wanted, whose promises it counted, and which of them made it propose something else. */
 
-import {compare} from './situations.js';
+import {compare} from '../shared/ballot-order.js';
 import {valueInk} from '../values.js';
 
 /** @import {I18n} from '../../types.js' */
@@ -48,7 +48,7 @@ export function reportedIn(poll, polls) {
 }
 
 /** The ballot from which one has taken its value. @param {Poll} poll @param {Poll[]} polls */
-export function sourceOf(poll, polls) {
+function sourceOf(poll, polls) {
   const [id] = reporters(poll);
   return id ? polls.find(({ballot}) => !compare(ballot, reportedBallot(poll, id))) : undefined;
 }

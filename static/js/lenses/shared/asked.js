@@ -1,7 +1,7 @@
 /** A client's request and its answer, in the two short lines that stand at its disc. */
 
-import {SEQUENTIAL, requestText, shortPath, shortPrefix} from '../zab/requests.js';
 import {shortText, valueInk} from '../values.js';
+import {SEQUENTIAL, requestText, shortPath, shortPrefix} from './znode-requests.js';
 
 /** @import {Fields, I18n, Lens, Why} from '../../types.js' */
 /** @import {Phrase} from './boards/types.js' */

@@ -6,3 +6,6 @@ export const decreeOf = ballot => ballot?.decree ?? 0;
 /** Negative if the first is the lower one. @param {any} a @param {any} b */
 export const compare = (a, b) =>
   decreeOf(a) - decreeOf(b) || a.round - b.round || Number(a.node > b.node) - Number(a.node < b.node);
+
+/** @param {any} a @param {any} b */
+export const isSameBallot = (a, b) => a?.round === b?.round && a?.node === b?.node;

@@ -1,19 +1,17 @@
 /** ZAB's board: the logs, what will be cut from them, and on the way to a leader each vote with its reason. */
 
-import {votersOf} from './situations.js';
-import {commandText} from '../values.js';
 import {commandWords, droppedNote, logsBoard, withComparedKey} from '../shared/boards/logs.js';
+import {requestsOf} from '../shared/boards/numbered.js';
+import {epochOf, zxidText} from '../shared/zxids.js';
+import {commandText} from '../values.js';
 import {withCards} from './cards.js';
 import {hasSaved, leaderOf, operationsOf, voteOf} from './phases.js';
-import {requestsOf} from '../shared/boards/numbered.js';
-import {epochOf, zxidText} from './zxids.js';
+import {votersOf} from './situations.js';
 
 /** @import {Fields} from '../../types.js' */
 /** @import {Moment} from '../shared/boards/moment.js' */
 /** @import {Board, BoardCell, Note, Operation, Row} from '../shared/boards/types.js' */
 /** @typedef {{zxid: number, command: any}} Txn */
-
-export {epochOf, zxidText};
 
 /** With the writes of the key-value store: what each client waits for, or was answered last. @param {Moment} moment */
 export function operations(moment) {

@@ -1,9 +1,9 @@
 /** The end of ZAB's rows in the quiet view: a looking server's vote as a card, and then its way through the phases. */
 
+import {zxidText} from '../shared/zxids.js';
 import {candidateHue} from '../values.js';
 import {cardShapes, marginEm} from './card-shapes.js';
 import {hasSaved, voteOf} from './phases.js';
-import {zxidText} from './zxids.js';
 
 /** @import {Fields} from '../../types.js' */
 /** @import {Moment} from '../shared/boards/moment.js' */

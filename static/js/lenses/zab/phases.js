@@ -1,7 +1,7 @@
 /** The operations of ZAB and ZooKeeper: the way to a new leader, a server that joins one, and writes. */
 
+import {COUNTERS} from '../shared/zxids.js';
 import {votersOf} from './situations.js';
-import {COUNTERS} from './zxids.js';
 
 /** @import {Moment} from '../shared/boards/moment.js' */
 /** @import {Operation} from '../shared/boards/types.js' */
@@ -18,7 +18,6 @@ import {COUNTERS} from './zxids.js';
  * @property {string} [error] with which it has failed
  */
 
-export {COUNTERS};
 const PHASES = ['election', 'discovery', 'synchronization', 'broadcast'];
 
 /** The server that leads the latest epoch, or is about to; '' if none does. @param {Moment} moment */

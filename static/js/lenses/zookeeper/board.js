@@ -1,7 +1,7 @@
 /** The writes and reads of ZooKeeper's clients. The board and the phases of a write are ZAB's. */
 
 import {bodyOf, sends} from '../../core/events.js';
-import {WRITES, errorName, requestText} from '../zab/requests.js';
+import {WRITES, errorName, requestText} from '../shared/znode-requests.js';
 import {operationsOf} from '../zab/phases.js';
 
 /** @import {Moment} from '../shared/boards/moment.js' */

@@ -1,6 +1,6 @@
-/** The conclusions that ZooKeeper's lens is handed. */
+/** What comes of an experiment in ZooKeeper. */
 
 import {ownOrdersOnly} from '../shared/conclusions/any.js';
-import {zookeeper as ofSessions} from './sessions.js';
+import {ofSessions} from './sessions.js';
 
-export const zookeeper = ownOrdersOnly(ofSessions, ({asks, scene}) => scene.members.includes(asks[0]?.node));
+export const conclusions = ownOrdersOnly(ofSessions, ({asks, scene}) => scene.members.includes(asks[0]?.node));

@@ -1,6 +1,6 @@
 /** A ZooKeeper client sends a write without waiting for the one before. Each of those that were open gets its outcome told. */
 
-import {SEQUENTIAL, WRITES, shortPath, shortPrefix} from '../zab/requests.js';
+import {SEQUENTIAL, WRITES, shortPath, shortPrefix} from '../shared/znode-requests.js';
 import {cue} from '../stories/cues.js';
 
 /** @import {Event as TraceEvent, Fields, View} from '../../types.js' */

@@ -1,8 +1,8 @@
 /** What comes of the crash of a ZooKeeper client: its session expires, and its ephemeral znodes go with it. */
 
-import {earlierWrites} from './earlier-writes.js';
-import {zookeeper as servers} from '../zab/conclusions.js';
 import {say} from '../conclusions/saying.js';
+import {earlierWrites} from './earlier-writes.js';
+import {ofRequests as servers} from './outcomes.js';
 
 /** @typedef {import('../../figure/story/experiment.js').Experiment} Experiment */
 
@@ -33,7 +33,7 @@ function expired(experiment, {client, session}) {
 }
 
 /** @type {Partial<import('../../types.js').Conclusions>} */
-export const zookeeper = {
+export const ofSessions = {
   ...servers,
   earlier: earlierWrites,
   question(experiment) {

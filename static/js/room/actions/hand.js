@@ -5,7 +5,7 @@
 
 import {bodyOf, fieldsOf, sends} from '../../core/events.js';
 import {branchOff, command, experiment, hasExperiments, mayAct, newClient, onService, quoteWord} from './common.js';
-import {WRITES} from '../../lenses/zab/requests.js';
+import {WRITES} from '../../lenses/shared/znode-requests.js';
 import {session} from '../../core/page.js';
 import {SERVICE, clientService, clientsOf, hex} from '../../figure/zookeeper-values.js';
 

@@ -6,7 +6,7 @@
 
 import {bodyOf, fieldsOf, sends} from '../../core/events.js';
 import {SERVICE, hex} from '../../figure/zookeeper-values.js';
-import {WRITES} from '../../lenses/zab/requests.js';
+import {WRITES} from '../../lenses/shared/znode-requests.js';
 
 /** @import {Ctx, Event} from '../../types.js' */
 /** @typedef {{stage: string, seq: number, time: number, node: string, rules: string[]}} Stop */

@@ -6,7 +6,7 @@ import {html, nothing, render} from '../../../vendor/lit-html/lit-html.js';
 import {COPY_KEYS, copy} from '../../core/clipboard.js';
 import {insertedText} from '../../core/fields.js';
 import {handOf} from '../actions/hand.js';
-import {WRITES} from '../../lenses/zab/requests.js';
+import {WRITES} from '../../lenses/shared/znode-requests.js';
 import {stretch} from './journey.js';
 import {commandsIn, isTyped, withoutUsage} from './transcript.js';
 import {widenPanel} from './widen.js';

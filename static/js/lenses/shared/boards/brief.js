@@ -4,20 +4,14 @@
 /** @import {Board, BoardCell, Column} from './types.js' */
 
 /** @param {Lens} lens */
-export const hasBriefBoard = lens => lens.compactBoard === 'brief';
+const hasBriefBoard = lens => lens.compactBoard === 'brief';
 
 /** Whether a lesson's steps have the room's picture. A quorum store has a row of its own for them. @param {Lens} lens */
 export const hasBriefSteps = lens => hasBriefBoard(lens) && !lens.isStore && !lens.isValuesOnly;
 
-/** @param {Lens} lens */
-export const isLeaderless = lens => Boolean(lens.isLeaderless);
-
 /** How a node's standing is drawn. @param {string} standing @param {{hasCrowns: boolean}} [shot] */
 export const shownStanding = (standing, shot) =>
   standing === 'leads' && shot?.hasCrowns === false ? 'holds' : standing;
-
-/** The board of replicas has the controls for W and R. @param {Lens} lens */
-export const hasStandingBoard = lens => Boolean(lens.isStore);
 
 /** The first column with each result. Only a broken protocol has two. @param {Board} board */
 const resultColumns = ({columns}) =>

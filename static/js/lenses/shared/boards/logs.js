@@ -1,7 +1,7 @@
 /** The board of logs, from a lens's answers about entries. A protocol adds its notes, and says what is lit. */
 
-import {requestText, shortPath} from '../../zab/requests.js';
 import {commandText, eraLook} from '../../values.js';
+import {requestText, shortPath} from '../znode-requests.js';
 
 /** @import {Cell, I18n} from '../../../types.js' */
 /** @import {Scene} from '../scene.js' */

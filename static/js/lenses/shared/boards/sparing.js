@@ -2,9 +2,6 @@
 
 /** @import {Board, Note, Row} from './types.js' */
 
-/** @param {import('../../../types.js').Lens} lens */
-export const hasSparingBoard = lens => Boolean(lens.compactBoard);
-
 /** @param {Board} board whose rows have their heads @param {string[]} ids the nodes that are named
  * @param {string[]} parts the parts of the board that are named @param {string[]} topics of the step @returns {Board} */
 export function sparingBoard(board, ids, parts, topics = []) {

@@ -1,6 +1,7 @@
 /** Asks a lens what comes of an experiment. Where it has no answer, it gets what can be said of any protocol. */
 
 import {afterOrder, plainAnswer, stuck, whatWorks} from '../../conclusions/saying.js';
+import {situationsOf} from '../scene.js';
 
 /** @typedef {import('../../../types.js').Conclusions} Conclusions */
 /** @typedef {import('../../../figure/story/experiment.js').Experiment} Experiment */
@@ -32,3 +33,6 @@ export function conclusionsFrom({conclusions, fail}, shipped) {
     };
   return all;
 }
+
+/** The most urgent situation with this topic, or null. @param {Experiment['scene']} scene @param {string} topic */
+export const situationOn = ({view, lens}, topic) => situationsOf(view, lens).find(it => it.topic === topic) ?? null;

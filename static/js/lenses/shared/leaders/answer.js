@@ -1,12 +1,10 @@
 /** The answer about a log entry that a fault, a repair or a chosen timer puts at stake, in Raft, Multi-Paxos and ZAB. */
 
 import {leaders} from '../../../core/leaders.js';
-import {RAFT_LOG, SLOTS, ZAB_LOG, fateOf, finalFate, holdersOf, nameOf, writesIn} from './entries.js';
-import {allVote, isPlain, trapped} from '../conclusions/plain.js';
-import {majority, majorityIn, withoutObservers} from './situations.js';
-import {compare} from '../ballot-order.js';
-import {compareLogs, lastIndex} from '../../raft/situations.js';
 import {hasFreeMajority, survivalInWords, survivalOf} from '../conclusions/majorities.js';
+import {allVote, isPlain, trapped} from '../conclusions/plain.js';
+import {fateOf, finalFate, holdersOf, nameOf, writesIn} from './entries.js';
+import {majorityIn, withoutObservers} from './situations.js';
 
 /** @import {Fields, Message} from '../../../types.js' */
 /** @import {Experiment} from '../../../figure/story/experiment.js' */
@@ -15,7 +13,9 @@ import {hasFreeMajority, survivalInWords, survivalOf} from '../conclusions/major
 /** @import {Scene} from '../scene.js' */
 /** @import {Survival} from '../conclusions/majorities.js' */
 /**
- * @typedef {object} Replication
+ * How a protocol copies an entry to its servers.
+ * @typedef {object} Copying
+ * @property {string[]} services those that have answers. A custom protocol that borrows these conclusions may follow other rules
  * @property {Log} log
  * @property {string} band the words on the majority that makes a leader
  * @property {(s: Fields, entry: Entry) => boolean} isLater whether a server has heard of a term after the entry's
@@ -23,47 +23,11 @@ import {hasFreeMajority, survivalInWords, survivalOf} from '../conclusions/major
  * @property {(m: Message, entry: Entry) => boolean} carries
  * @property {(m: Message, receiver: Fields, scene: Scene) => boolean} fits whether the receiver will store it
  * @property {boolean} [stalls] whether a lost message is never sent again
+ * @property {(scene: Scene, node: string) => boolean} [isSureToWin] whether a server whose timer has just run out will lead
  */
 
 /** A request for votes, a vote and the first heartbeat take at most this long. So does any copy that no election can overtake. */
-const ELECTION_US = 75_000;
-
-/** @type {Replication} */
-const ZAB = {
-  log: ZAB_LOG,
-  band: 'beat.slots.synced',
-  stalls: true,
-  isLater: (s, {era}) => s.acceptedEpoch > era,
-  competes: (s, {era}) => s.currentEpoch > era,
-  carries: ({type, fields}, {place}) => type === 'Proposal' && fields.txn.zxid === place,
-  fits({src, dst, fields}, {links}, {flying}) {
-    const ahead = flying.filter(m => m.src === src && m.dst === dst && !m.held && m.fields.number < fields.number);
-    return links[src]?.received + ahead.length + 1 === fields.number;
-  },
-};
-
-/** By service. @type {Record<string, Replication>} */
-const REPLICATIONS = {
-  raft: {
-    log: RAFT_LOG,
-    band: 'beat.slots.votes',
-    isLater: (s, {era}) => s.currentTerm > era,
-    competes: (s, {era}) => s.log.at(-1)?.term > era,
-    carries: ({fields}, {place}) => fields.prevLogIndex < place && place <= fields.prevLogIndex + fields.entries.length,
-    fits: ({fields}, s) => lastIndex(s) === fields.prevLogIndex && (s.log.at(-1)?.term ?? 0) === fields.prevLogTerm,
-  },
-  'multi-paxos': {
-    log: SLOTS,
-    band: 'beat.slots.promises',
-    isLater: (s, {era}) => compare(s.promised, era) > 0,
-    competes: (s, {place, era}) =>
-      compare(s.accepted[place]?.ballot ?? era, era) !== 0 || (s.role === 'leader' && compare(s.ballot, era) > 0),
-    carries: ({type, fields}, {place}) => type === 'Accept' && fields.slot === place,
-    fits: () => true,
-  },
-  zab: ZAB,
-  zookeeper: ZAB,
-};
+export const ELECTION_US = 75_000;
 
 /** A delay in µs with which a round trip ends well before a server gives its leader up. @param {Scene} scene */
 function harmlessDelay({lens}) {
@@ -77,12 +41,12 @@ export const isUsual = (scene, rules) =>
   isPlain(scene, rules, harmlessDelay(scene)) && allVote(scene) && !trapped(scene).length;
 
 /** About an entry that a returning server will lose, or else the latest one, if most have yet to learn its fate.
- * @param {Experiment} experiment @returns {Survival|null} */
-function answer({before, after: scene, faults, timers, lens}) {
-  const kind = REPLICATIONS[lens.service];
+ * @param {Copying} kind @param {Experiment} experiment @returns {Survival|null} */
+export function survivalOfEntry(kind, {before, after: scene, faults, timers, lens}) {
+  if (!kind.services.includes(lens.service)) return null;
   const voters = withoutObservers(scene);
   const isTouched = faults.length > 0 || timers.length > 0;
-  if (!kind || !isTouched || !isUsual(scene, scene.view.network.rules) || !hasFreeMajority(scene, voters)) return null;
+  if (!isTouched || !isUsual(scene, scene.view.network.rules) || !hasFreeMajority(scene, voters)) return null;
   const {log} = kind;
   const {side} = majorityIn(scene, voters);
   const isBack = (/** @type {string} */ id) => side.includes(id) && before.reach(id, side).length < side.length;
@@ -98,10 +62,10 @@ function answer({before, after: scene, faults, timers, lens}) {
   // A server that returns has waited long, so its election could overtake the copies in flight.
   const isOnItsWay = entry && found?.params.nodes.length > holdersOf(log, scene, entry).length;
   if (isOnItsWay && side.some(isBack)) return null;
-  return found && timers.length ? withCandidate(found, scene, timers) : found;
+  return found && timers.length ? withCandidate(kind, found, scene, timers) : found;
 }
 
-/** @param {Replication} kind @param {Scene} before @param {Scene} scene @param {Entry} entry */
+/** @param {Copying} kind @param {Scene} before @param {Scene} scene @param {Entry} entry */
 function ofOpenEntry(kind, before, scene, entry) {
   const voters = withoutObservers(scene);
   const {side, counts} = majorityIn(scene, voters);
@@ -121,7 +85,7 @@ function ofOpenEntry(kind, before, scene, entry) {
 }
 
 /** The servers that have an entry or are about to store it, or null if an election could overtake a copy.
- * @param {Replication} kind @param {Scene} scene @param {Entry} entry */
+ * @param {Copying} kind @param {Scene} scene @param {Entry} entry */
 function reachedBy(kind, scene, entry) {
   const {up, view} = scene;
   const holders = holdersOf(kind.log, scene, entry);
@@ -142,30 +106,14 @@ function reachedBy(kind, scene, entry) {
 }
 
 /** In Raft, a candidate that is sure to win decides a race. Any other early timer leaves it without an answer.
- * @param {Survival} found @param {Scene} scene @param {Experiment['timers']} timers @returns {Survival|null} */
-function withCandidate(found, scene, [{node}, ...others]) {
+ * @param {Copying} kind @param {Survival} found @param {Scene} scene @param {Experiment['timers']} timers
+ * @returns {Survival|null} */
+function withCandidate(kind, found, scene, [{node}, ...others]) {
   if (found.truth !== 'either') return found;
-  if (scene.lens.service !== 'raft' || others.length || !isSureToWin(scene, node)) return null;
+  if (others.length || !kind.isSureToWin?.(scene, node)) return null;
   const has = found.params.nodes.includes(node);
   const params = {...found.params, node};
   return {...found, params, truth: has ? 'yes' : 'no', reason: has ? 'winner-has' : 'winner-lacks'};
-}
-
-/** @param {Scene} scene @param {string} node */
-function isSureToWin(scene, node) {
-  const {view, up, flying, lens, members} = scene;
-  const own = scene.state(node);
-  const waits = (/** @type {string} */ id) => {
-    const {state, timers} = view.nodes[id].services.raft;
-    return (
-      state.role === 'follower' && state.currentTerm < own.currentTerm && timers.election?.[1] > view.time + ELECTION_US
-    );
-  };
-  const isCalm = flying.every(m => (m.src === node && m.arrives <= view.time + ELECTION_US / 3) || !up.includes(m.dst));
-  const backers = scene.reach(node).filter(id => compareLogs(scene.state(id), own) <= 0);
-  const {checkQuorum, noOp} = lens.described.options;
-  const isAlone = own.role === 'candidate' && up.every(id => id === node || waits(id));
-  return isCalm && isAlone && !checkQuorum && noOp !== false && backers.length >= majority(members);
 }
 
 /** A leader can be replaced before it has committed anything. The next majority then only confirms what an earlier one decided.
@@ -175,15 +123,12 @@ function decidingElection(run, holders, isKept) {
   return wins.findLast(({data}) => holders.some(id => data.quorum.includes(id)) === isKept) ?? wins.at(-1);
 }
 
-/** @param {Survival} found @param {Run} run */
-function inWords(found, run) {
-  const {log, band: label} = REPLICATIONS[run.lens.service];
+/** @param {Copying} kind @param {Survival} found @param {Run} run */
+export function entryInWords({log, band: label}, found, run) {
   const fate = finalFate(log, run, /** @type {Entry} */ (found.params));
-  if (!fate || (fate === 'open' && log !== SLOTS)) return null; // only in Multi-Paxos can a new leader leave it open
+  if (!fate || (fate === 'open' && !log.reproposes)) return null; // only in Multi-Paxos can a new leader leave it open
   if (!allVote(run.sceneAt(run.end))) return null; // the voters have changed meanwhile
   const win = decidingElection(run, found.sides.holders, fate === 'kept');
   const band = win && found.reason !== 'replaced' ? {label, node: win.node, members: win.data.quorum} : undefined;
   return survivalInWords(found, fate === 'kept' ? 'yes' : fate === 'open' ? 'open' : 'no', band);
 }
-
-export const ofEntries = {answer, inWords};

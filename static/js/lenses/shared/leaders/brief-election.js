@@ -1,9 +1,9 @@
 /** While a write is at stake, an election is one beat. It shows the majority that decides, and says whether that has the write. */
 
-import {majority, withoutObservers} from './situations.js';
 import {cue, isSameRequest, slotsOf} from '../../stories/cues.js';
 import {reportersOf} from './elections.js';
-import {SLOTS, fateOf, holdersOf, nameOf, writesIn} from './entries.js';
+import {fateOf, holdersOf, nameOf, writesIn} from './entries.js';
+import {majority, withoutObservers} from './situations.js';
 
 /** @import {Cue, Slots} from '../../../figure/story/types.js' */
 /** @import {Applied, Run} from '../../../figure/story/run.js' */
@@ -62,13 +62,13 @@ function verdictOn(log, run, decision, entry) {
   const scene = run.sceneAt(time);
   const isCopy = (/** @type {Entry} */ it) => it.place === entry.place && isSameRequest(it.op, entry.op); // of any ballot
   const hasCopy = (/** @type {string} */ id) => log.entriesOf(scene.state(id)).some(isCopy);
-  const holders = log === SLOTS ? scene.members.filter(hasCopy) : holdersOf(log, scene, entry);
+  const holders = log.reproposes ? scene.members.filter(hasCopy) : holdersOf(log, scene, entry);
   const adopted = run
     .by(winner, 'adopt', time, time)
     .find(({data}) => data.slot === entry.place && isSameRequest(data.op, entry.op));
   if (adopted) return {name: 'reported', node: reportersOf(run, decision, adopted).at(-1)};
   if (!slots.names.some(([id]) => holders.includes(id))) return {name: 'without'};
-  if (log !== SLOTS) return {name: holders.includes(winner) ? 'holder' : 'newer'};
+  if (!log.reproposes) return {name: holders.includes(winner) ? 'holder' : 'newer'};
   return {name: log.verdictOf(scene.state(winner), entry) === 'kept' ? 'holder' : 'outranked'};
 }
 

@@ -1,7 +1,21 @@
-/** What comes of an experiment where a leader needs a majority, and its forms for Raft and Multi-Paxos. */
+/** What comes of an experiment where a leader needs a majority: in Raft, Multi-Paxos and ZAB. */
 
 import {leaders} from '../../../core/leaders.js';
-import {ofEntries} from './answer.js';
+import {
+  afterOrder,
+  noAnswer,
+  nothingRuns,
+  plainAnswer,
+  present,
+  say,
+  stuck,
+  whatWorks,
+} from '../../conclusions/saying.js';
+import {absent, withSlots} from '../../situations/telling.js';
+import {isEqual} from '../../stories/cues.js';
+import {entryInWords, survivalOfEntry} from './answer.js';
+import {briefElection} from './brief-election.js';
+import {entryFates, undecidedEntry} from './entries.js';
 import {
   canCommit,
   committedKey,
@@ -13,21 +27,6 @@ import {
   tellLack,
   withoutSome,
 } from './situations.js';
-import {doLogsConflict, electedKey, lastIndex, twoMemberships, votersOf as raftVoters} from '../../raft/situations.js';
-import {absent, withSlots} from '../../situations/telling.js';
-import {isEqual, isSameRequest} from '../../stories/cues.js';
-import {briefElection} from './brief-election.js';
-import {RAFT_LOG, SLOTS, entryFates, undecidedEntry} from './entries.js';
-import {
-  afterOrder,
-  noAnswer,
-  nothingRuns,
-  plainAnswer,
-  present,
-  say,
-  stuck,
-  whatWorks,
-} from '../../conclusions/saying.js';
 
 /** @import {Conclusions, Sentence} from '../../../types.js' */
 /** @typedef {import('../../../figure/story/experiment.js').Experiment} Experiment */
@@ -35,7 +34,7 @@ import {
 /** @typedef {Record<string, any>} State */
 /**
  * @typedef {object} Kind
- * @property {import('./entries.js').Log} log
+ * @property {import('./answer.js').Copying} copying
  * @property {string} election the outcome that says, side by side, how it elects
  * @property {(leader: State) => string} elected the key of an election's conclusion
  * @property {(scene: Scene, leader?: string) => string[]} voters
@@ -43,6 +42,7 @@ import {
  * @property {(s: State, leader: State, inbox: Scene['flying']) => boolean} isInStep whether a follower has all that its leader has committed
  * @property {(scene: Scene, src: string, dst: string) => boolean} [isBroken] whether a connection has lost a message, and will time out
  * @property {(s: State, leader: State) => boolean} [hasSurplus] whether a follower's log goes on after its leader's
+ * @property {(scene: Scene) => Sentence|null} [twoMemberships] that two leaders disagree about who votes
  * @property {(scene: Scene) => Sentence|null} [decided] what was decided unnoticed before the majority was lost
  * @property {(scene: Scene) => Sentence|null} [withoutMajority] what else stops then
  */
@@ -53,7 +53,7 @@ const count = (scene, ...sentence) => countingVoters(scene, say(...sentence));
 /** @param {Kind} kind @returns {Partial<Conclusions>} */
 export const withLeader = kind => ({
   question: experiment => opening(experiment, kind),
-  election: (run, won, cues) => briefElection(kind.log, run, won, cues),
+  election: (run, won, cues) => briefElection(kind.copying.log, run, won, cues),
   fault: experiment => afterFault(experiment, kind),
   order: experiment => (experiment.isTimeout ? afterTimeout(experiment, kind) : afterOrder(experiment)),
   request: experiment => answer(experiment, kind),
@@ -62,9 +62,10 @@ export const withLeader = kind => ({
     leaderOf(scene, kind)
       ? null
       : (deafLeader(scene) ?? present(say('no-leader'), lacksOneMajority(scene, ...leaders(scene.view, lens)))),
-  stake: run => entryFates(kind.log, run),
-  undecided: run => undecidedEntry(kind.log, run),
-  ...ofEntries,
+  stake: run => entryFates(kind.copying.log, run),
+  undecided: run => undecidedEntry(kind.copying.log, run),
+  answer: experiment => survivalOfEntry(kind.copying, experiment),
+  inWords: (found, run) => entryInWords(kind.copying, found, run),
 });
 
 /** Whether a server's messages reach others, while none of theirs reach it. @param {Scene} scene @param {string} id */
@@ -161,7 +162,7 @@ function obstacle(experiment, kind) {
 export function oldLeaderAsked({scene, before, asks, cutOff}, kind) {
   const old = asks[0]?.why.find(([rule]) => rule === 'issue' || (rule === 'client-connects' && asks.length > 1))?.[1]
     .server;
-  if (!scene.up.includes(old) || twoMemberships(scene)) return null;
+  if (!scene.up.includes(old) || kind.twoMemberships?.(scene)) return null;
   if (old !== cutOff && !leaders(scene.view, scene.lens).includes(old)) return null;
   const voters = scene.state(old).configuration?.voters ?? kind.voters(scene);
   const [had, have] = [before, scene].map(at => at.reach(old, voters).length);
@@ -231,7 +232,7 @@ function newLeader(experiment, kind, leader) {
   const [s, voters, old] = [scene.state(leader), kind.voters(scene), leaderOf(before, kind)];
   const params = {...followingOf(scene, leader, voters), old, era: kind.era(s)};
   const elected = say(kind.elected(s), params, '', {outcome: kind.election, isElection: true});
-  const split = twoMemberships(scene);
+  const split = kind.twoMemberships?.(scene);
   if (split) return [elected, split];
   const have = scene.reach(old, voters).length;
   if (!scene.up.includes(old) || have >= majority(voters))
@@ -289,50 +290,3 @@ function challengeWithin(scene, before, leader, voters) {
   });
   return Math.max(0, ...waits);
 }
-
-/** @type {Kind} */
-const RAFT = {
-  elected: electedKey,
-  log: RAFT_LOG,
-  election: 'elects.timer',
-  voters: raftVoters,
-  era: s => s.currentTerm,
-  isInStep: (s, leader) =>
-    s.currentTerm === leader.currentTerm && s.commitIndex >= leader.commitIndex && !doLogsConflict(s, leader),
-  hasSurplus: (s, leader) => lastIndex(s) > lastIndex(leader),
-};
-
-/** @type {Partial<Conclusions>} */
-export const raft = {
-  ...withLeader(RAFT),
-  recovered(scene, node) {
-    const s = scene.state(node);
-    if (s.currentTerm === 0 && !lastIndex(s)) return say('ask.restart.empty', {node});
-    const isIntact = scene.lens.era(s) > 0 && !scene.lens.described.mutant;
-    return isIntact && s.role === 'follower' ? say('ask.restart.raft', {node}) : null;
-  },
-};
-
-/** A value is chosen once a majority has accepted it in one ballot, even if no server finds out. @param {Scene} scene */
-function chosenUnnoticed(scene) {
-  const accepted = scene.members.flatMap(id => Object.entries(scene.state(id).accepted ?? {}));
-  const isChosen = (/** @type {State} */ op) =>
-    accepted
-      .filter(([, {value}]) => isSameRequest(value, op))
-      .map(([slot, {ballot}]) => `${slot} ${ballot.round} ${ballot.node}`)
-      .some((vote, _, all) => all.filter(it => it === vote).length >= majority(scene.members));
-  const op = scene.waiting.map(({s}) => s.pending).find(isChosen);
-  return op ? say('multi-paxos.chosen', {op}, '', {needsRepair: true}) : null;
-}
-
-export const multiPaxos = withLeader({
-  elected: () => 'elected.multi-paxos',
-  log: SLOTS,
-  election: 'elects.ballot',
-  voters: scene => scene.members,
-  era: s => s.ballot,
-  // A deposed leader's last heartbeat makes a server follow it again.
-  isInStep: (s, leader, inbox) =>
-    s.log.length >= leader.log.length && inbox.every(({type, src}) => type !== 'Heartbeat' || src === leader.leaderId),
-  decided: chosenUnnoticed,
-});

@@ -3,13 +3,13 @@
  * epoch in which it was made. A client's retry is another entry, so its success says nothing about the first.
  */
 
-import {epochOf, zxidText} from '../../zab/zxids.js';
-import {shortPath} from '../../zab/requests.js';
-import {compare} from '../ballot-order.js';
+import {say} from '../../conclusions/saying.js';
 import {isEqual, isSameRequest} from '../../stories/cues.js';
 import {commandText} from '../../values.js';
-import {say} from '../../conclusions/saying.js';
+import {compare} from '../ballot-order.js';
 import {withoutMajority} from '../conclusions/undecided.js';
+import {shortPath} from '../znode-requests.js';
+import {zxidText} from '../zxids.js';
 
 /** @import {Fields, Sentence} from '../../../types.js' */
 /** @import {Run} from '../../../figure/story/run.js' */
@@ -19,6 +19,7 @@ import {withoutMajority} from '../conclusions/undecided.js';
 /**
  * @typedef {object} Log
  * @property {string} appends the rule by which a leader makes an entry
+ * @property {boolean} [reproposes] whether a new leader proposes old entries again under its own ballot, as in Multi-Paxos
  * @property {(s: Fields) => Entry[]} entriesOf
  * @property {(a: Entry, b: Entry) => number} byAge
  * @property {(s: Fields, entry: Entry) => 'open'|'kept'|'lost'|'compacted'} verdictOf what one server knows of an entry
@@ -29,57 +30,6 @@ import {withoutMajority} from '../conclusions/undecided.js';
 const MAX_ENTRIES = 2;
 /** Only the end of a long log can be at stake. */
 const TAIL_ENTRIES = 16;
-
-/** @param {Fields} s */
-const firstIndex = s => (s.snapshot?.lastIncludedIndex ?? 0) + 1;
-
-/** @type {Log} */
-export const RAFT_LOG = {
-  appends: 'accept-command',
-  entriesOf: s =>
-    s.log.map((/** @type {Fields} */ it, /** @type {number} */ i) => ({
-      place: firstIndex(s) + i,
-      era: it.term,
-      op: it.command,
-    })),
-  byAge: (a, b) => a.era - b.era || a.place - b.place,
-  verdictOf(s, {place, era}) {
-    if (place < firstIndex(s)) return 'compacted';
-    const term = s.log[Math.min(place, s.commitIndex) - firstIndex(s)]?.term;
-    if (place <= s.commitIndex) return term === era ? 'kept' : 'lost';
-    return term > era ? 'lost' : 'open'; // terms never decrease along a log
-  },
-  hasReplaced: (s, {place, era}) => place < firstIndex(s) || (s.log[place - firstIndex(s)]?.term ?? era) !== era,
-};
-
-/** @type {Log} */
-export const SLOTS = {
-  appends: 'assign-slot',
-  entriesOf: s =>
-    Object.entries(s.accepted)
-      .map(([slot, {ballot, value}]) => ({place: Number(slot), era: ballot, op: value}))
-      .filter(entry => SLOTS.verdictOf(s, entry) !== 'lost'),
-  byAge: (a, b) => compare(a.era, b.era) || a.place - b.place,
-  verdictOf(s, {place, op}) {
-    if (place > s.log.length) return 'open';
-    const chosen = s.log[place - 1];
-    return isSameRequest(chosen, op) && chosen.again === op.again ? 'kept' : 'lost';
-  },
-  hasReplaced: (s, {place}) => place <= s.log.length,
-};
-
-/** @type {Log} */
-export const ZAB_LOG = {
-  appends: 'propose',
-  entriesOf: s => s.log.map((/** @type {Fields} */ it) => ({place: it.zxid, era: epochOf(it.zxid), op: it.command})),
-  byAge: (a, b) => a.place - b.place,
-  verdictOf(s, {place, era}) {
-    if (place <= s.snapshot?.zxid) return 'compacted';
-    if (s.log.some((/** @type {Fields} */ it) => it.zxid === place)) return place <= s.committed ? 'kept' : 'open';
-    return s.phase === 'broadcast' && s.currentEpoch > era ? 'lost' : 'open';
-  },
-  hasReplaced: () => false, // a zxid contains its epoch, so no later leader uses it again
-};
 
 /** The distinct entries of clients' writes in these scenes, oldest first. @param {Log} log @param {...Scene} scenes */
 export function writesIn(log, ...scenes) {
@@ -130,7 +80,7 @@ export function undecidedEntry(log, run) {
   const entry = writes.at(-1);
   if (!entry || [run.before, scene].some(at => fateOf(log, at, entry) !== 'open')) return null;
   // Multi-Paxos proposes the same write again in later ballots.
-  const copies = writes.filter(it => it.place === entry.place && log === SLOTS && isEqual(it.op, entry.op));
+  const copies = writes.filter(it => it.place === entry.place && log.reproposes && isEqual(it.op, entry.op));
   const holders = [entry, ...copies].flatMap(it => holdersOf(log, scene, it));
   return withoutMajority(run, {...entry, entry: nameOf(entry)}, [...new Set(holders)].sort());
 }
@@ -143,11 +93,14 @@ const beforeWins = run => run.all('become-leader', 'established').map(({time}) =
 export function finalFate(log, run, entry) {
   const scene = run.sceneAt(run.end);
   const fate = fateOf(log, scene, entry);
-  const isReassigned = run
-    .all(SLOTS.appends)
-    .some(
-      ({node, time, data}) => data.slot === entry.place && compare(run.sceneAt(time).state(node).ballot, entry.era) > 0,
-    );
+  const isReassigned =
+    log.reproposes &&
+    run
+      .all(log.appends)
+      .some(
+        ({node, time, data}) =>
+          data.slot === entry.place && compare(run.sceneAt(time).state(node).ballot, entry.era) > 0,
+      );
   return fate === 'kept' && isReassigned ? lossOf(log, scene, entry) : fate;
 }
 

@@ -1,10 +1,10 @@
 /** Predictions for the protocols that have a leader: Raft, Multi-Paxos, ZAB and ZooKeeper. */
 
 import {leaders} from '../../../core/leaders.js';
+import {inFlight} from '../conclusions/plain.js';
+import {byMajority, yesOrNo} from '../predictions/cluster.js';
 import {isUsual} from './answer.js';
-import {byMajority, inFlight, largestSide, yesOrNo} from '../predictions/cluster.js';
-import {votersOf} from '../../zab/situations.js';
-import {compareLogs} from '../../raft/situations.js';
+import {majorityIn, withoutObservers} from './situations.js';
 
 /** @import {Experiment} from '../../../figure/story/experiment.js' */
 /** @import {Scene} from '../scene.js' */
@@ -12,23 +12,23 @@ import {compareLogs} from '../../raft/situations.js';
 
 /** The scene without its observers. @param {Scene} scene @returns {Scene} */
 function amongVoters(scene) {
-  const members = votersOf(scene);
+  const members = withoutObservers(scene);
   return Object.assign(Object.create(scene), {members, up: scene.up.filter(id => members.includes(id))});
 }
 
 /** Where there are observers, the question is only about who leads, and its reason counts the voters.
  * @param {Experiment} experiment @returns {Prediction|null} */
-function withObservers({before, scene, faults, asks}) {
+export function withObservers({before, scene, faults, asks}) {
   if (asks.length) return null;
   const prediction = afterFault({before: amongVoters(before), scene: amongVoters(scene), faults});
   return {...prediction, reason: `${prediction.reason}.voters`};
 }
 
 /** @param {Scene} scene */
-const hasObservers = scene => votersOf(scene).length < scene.members.length;
+export const hasObservers = scene => withoutObservers(scene).length < scene.members.length;
 
 /** The leader, if the network is whole and all others that run follow it in its term. @param {Scene} scene */
-function settledLeader(scene) {
+export function settledLeader(scene) {
   const {lens} = scene;
   const [leader] = leaders(scene.view, lens);
   const follows = (/** @type {string} */ id) =>
@@ -40,8 +40,8 @@ function settledLeader(scene) {
 
 /** A repair can bring back a server with a later term, and then timing decides whether the leader stays.
  * @param {Pick<Experiment, 'before'|'scene'|'faults'>} experiment @returns {Prediction} */
-function afterFault({before, scene, faults}) {
-  const {side, isMajority, counts} = largestSide(scene);
+export function afterFault({before, scene, faults}) {
+  const {side, isMajority, counts} = majorityIn(scene);
   const node = faults.every(({kind}) => kind === 'crash' || kind === 'network') && settledLeader(before);
   if (!node) return byMajority('majority', scene);
   const truth = !isMajority ? 'no-leader' : side.includes(node) ? 'same-leader' : 'new-leader';
@@ -54,7 +54,7 @@ function afterFault({before, scene, faults}) {
 function afterRequest({scene, request}) {
   const [sent] = inFlight(scene, 'ClientRequest').filter(m => m.fields.command.serial === request?.serial);
   if (!sent || request?.op.op === 'get') return null;
-  const {isMajority, counts} = largestSide(scene);
+  const {isMajority, counts} = majorityIn(scene);
   const have = scene.reach(sent.dst).length;
   if (leaders(scene.view, scene.lens).includes(sent.dst) && have < counts.need)
     return yesOrNo('confirms', false, {...counts, have, node: sent.dst});
@@ -68,35 +68,4 @@ export function led(experiment) {
   if (!isUsual(experiment.scene)) return null;
   if (hasObservers(experiment.scene)) return withObservers(experiment);
   return experiment.asks.length ? afterRequest(experiment) : afterFault(experiment);
-}
-
-/** A ZooKeeper client may lose its connection and never hear the answer, so the question is about the servers.
- * While their leader is well, a request leaves nothing to ask.
- * @param {Experiment} experiment */
-export function zookeeper(experiment) {
-  const {scene, asks, faults} = experiment;
-  if (faults.some(({node}) => node && !scene.members.includes(node))) return null;
-  if (!isUsual(scene)) return null;
-  if (hasObservers(scene)) return withObservers(experiment);
-  if (!asks.length) return afterFault(experiment);
-  return settledLeader(scene) && largestSide(scene).isMajority ? null : byMajority('majority', scene);
-}
-
-/** Where an election is due and the logs differ: whether the server with the oldest log can win it. @param {Scene} scene */
-function electable(scene) {
-  const {side, isMajority, counts} = largestSide(scene);
-  const isDue = isMajority && !leaders(scene.view, scene.lens).some(id => side.includes(id));
-  const isOpen = inFlight(scene, 'RequestVote', 'RequestVoteReply', 'InstallSnapshot').length > 0;
-  const isGrowing = inFlight(scene, 'AppendEntries').some(m => m.fields.entries.length);
-  if (!isDue || isOpen || isGrowing || side.some(id => scene.state(id).role !== 'follower')) return null;
-  const compare = (/** @type {string} */ a, /** @type {string} */ b) => compareLogs(scene.state(a), scene.state(b));
-  const [node] = side.toSorted(compare);
-  const have = side.filter(id => compare(node, id) >= 0).length;
-  return have < side.length ? yesOrNo('electable', have >= counts.need, {...counts, have, node}) : null;
-}
-
-/** @param {Experiment} experiment */
-export function raft(experiment) {
-  const {asks, scene} = experiment;
-  return (!asks.length && isUsual(scene) && electable(scene)) || led(experiment);
 }

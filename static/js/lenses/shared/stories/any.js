@@ -1,8 +1,8 @@
 /** Asks a lens for its story. One without a story gets beats from the sentences that it has. */
 
-import {situationOf} from '../scene.js';
 import {WORK} from '../../situations/telling.js';
 import {transactionIn} from '../../stories/cues.js';
+import {situationOf} from '../scene.js';
 
 /** @import {Cue} from '../../../figure/story/types.js' */
 /** @import {Run} from '../../../figure/story/run.js' */
@@ -13,7 +13,7 @@ const LEAST_RULE_WEIGHT = 2;
 
 /** @param {Run} run @param {any} shipped the stories that its lens is handed @returns {Cue[]|undefined} */
 export function storyFrom(run, shipped) {
-  const cues = run.lens.story?.(run, shipped);
+  const cues = run.lens.story?.(run, {...shipped, plain: plainStory});
   if (!cues || (Array.isArray(cues) && cues.every(isCue))) return cues;
   run.lens.fail?.(new TypeError('story() must return a list of cues, each with from, key, params and phase'));
   return undefined;

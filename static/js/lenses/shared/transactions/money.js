@@ -38,8 +38,7 @@ export const refusalLook = ({type, fields}, says = true) =>
     : {ok: false, color: 'abort'};
 
 /** A negative amount goes from B to A. @param {number} amount */
-export const transferParams = amount =>
-  amount < 0 ? {amount: -amount, from: 'B', to: 'A'} : {amount, from: 'A', to: 'B'};
+const transferParams = amount => (amount < 0 ? {amount: -amount, from: 'B', to: 'A'} : {amount, from: 'A', to: 'B'});
 
 /** A message's words, with an amount that is never negative. @param {import('../../../types.js').Lens} base
  * @returns {import('../../../types.js').Lens['pill']} */

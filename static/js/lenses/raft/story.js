@@ -1,21 +1,18 @@
-/** The stories of Raft and Multi-Paxos: an election, a write, and a server that comes back. ZAB shares the last two. */
+/** The story of Raft: an election, a write, and a server that comes back. */
 
-import {entryAt} from '../boards/logs.js';
-import {votersOf} from '../../raft/situations.js';
-import {comeback} from './comeback.js';
-import {answerTo, cue, isSameRequest, requestIn} from '../../stories/cues.js';
-import {ballotElection, everyElection, raftElection} from './elections.js';
-import {cellsOf, logIn} from './logs.js';
-import {write} from './replication.js';
+import {entryAt} from '../shared/boards/logs.js';
+import {comeback} from '../shared/leaders/comeback.js';
+import {everyElection} from '../shared/leaders/elections.js';
+import {cellsOf, logIn} from '../shared/leaders/logs.js';
+import {write} from '../shared/leaders/replication.js';
+import {answerTo, cue, isSameRequest, requestIn} from '../stories/cues.js';
+import {raftElection} from './election.js';
+import {votersOf} from './situations.js';
 
-export {candidaciesOf, promising} from './elections.js';
-export {replication} from './replication.js';
-export {comeback, write};
-
-/** @import {Fields} from '../../../types.js' */
-/** @import {Cue} from '../../../figure/story/types.js' */
-/** @import {Applied, Run, Sent} from '../../../figure/story/run.js' */
-/** @import {Replication, Wording} from './replication.js' */
+/** @import {Fields} from '../../types.js' */
+/** @import {Cue} from '../../figure/story/types.js' */
+/** @import {Applied, Run, Sent} from '../../figure/story/run.js' */
+/** @import {Replication, Wording} from '../shared/leaders/replication.js' */
 
 /** @type {Replication} */
 const RAFT = {
@@ -30,50 +27,14 @@ const RAFT = {
   reads: {answer: 'read.logged', 'read-leased': 'read.leased', 'read-confirmed': 'read.confirmed'},
 };
 
-/** @type {Replication} */
-const MULTI_PAXOS = {
-  takes: 'assign-slot',
-  isCopy: ({type, fields}, {slot}) => type === 'Accept' && fields.slot === slot,
-  isConfirmation: ({type, fields}, {slot}) => type === 'Accepted' && fields.slot === slot,
-  counts: ['acceptance-counted', 'acceptor'],
-  commits: 'chosen',
-  covers: (data, {slot}) => data.slot === slot,
-  copies: 'multi-paxos.proposes',
-  confirms: () => ({key: 'multi-paxos.accepts'}),
-  params: ({slot}) => ({slot}),
-};
-
 /** @param {Run} run @returns {Cue[]} */
-export function raft(run) {
+export function story(run) {
   return [
     ...everyElection(run, 'become-leader', raftElection),
     ...run.all('commit').flatMap(commit => inherited(run, commit)),
     ...write(run, RAFT, votersOf(run.before, answerTo(run, requestIn(run))?.data.server)),
     ...comeback(run),
   ];
-}
-
-/** @param {Run} run @returns {Cue[]} */
-export const multiPaxos = run => [
-  ...everyElection(run, 'become-leader', ballotElection),
-  ...write(run, MULTI_PAXOS, run.before.members),
-  ...comeback(run),
-  ...run
-    .all('learned')
-    .flatMap(learned => replaced(run, learned))
-    .slice(0, 1),
-];
-
-/** The writes that a server had accepted for slots which have chosen other values.
- * @param {Run} run @param {Applied} learned @returns {Cue[]} */
-function replaced(run, learned) {
-  const {node, time} = learned;
-  const [old, {log}] = [time - 1, time].map(at => run.sceneAt(at).state(node));
-  return Object.entries(old.accepted)
-    .map(([slot, {value}]) => ({node, slot: Number(slot), op: value}))
-    .filter(({slot}) => slot > old.log.length && slot <= log.length)
-    .filter(({slot, op}) => op?.op === 'put' && !isSameRequest(log[slot - 1], op))
-    .flatMap(it => cue(learned, 'repair', 'multi-paxos.replaced', it, {cells: [[node, `${it.slot}`]], board: true}));
 }
 
 /** Copies never commit an entry of an earlier term: the leader's own entry after it does (Raft, §5.4.2 and figure 8). That is

@@ -1,10 +1,10 @@
 /** The slots of a lesson: whose answers a node has counted for the operation that is followed. A story brings its own. */
 
-import {votersOf} from '../../raft/situations.js';
+import {votersOf} from '../raft/situations.js';
 
-/** @import {Fields} from '../../../types.js' */
-/** @import {Moment} from './moment.js' */
-/** @import {Operation} from './types.js' */
+/** @import {Fields} from '../../types.js' */
+/** @import {Moment} from '../shared/boards/moment.js' */
+/** @import {Operation} from '../shared/boards/types.js' */
 /** @typedef {{label: string, node: string, need: number, names: string[]}} Slots */
 
 /** @param {string} label @param {string} node @param {number} need @param {string[]} names @returns {Slots} */

@@ -1,22 +1,27 @@
 /** What comes of a ZooKeeper client's write, or of its request for the lock. */
 
-import {SEQUENCE_NUMBER, SEQUENTIAL, WRITES, errorName, shortPath, shortPrefix} from './requests.js';
-import {majority} from '../shared/leaders/situations.js';
-import {votersOf} from './situations.js';
+import {bodyOf} from '../../core/events.js';
 import {say} from '../conclusions/saying.js';
+import {leaderOf, oldLeaderAsked} from '../shared/leaders/conclusions.js';
+import {entryFates} from '../shared/leaders/entries.js';
+import {majority} from '../shared/leaders/situations.js';
+import {SEQUENCE_NUMBER, SEQUENTIAL, WRITES, errorName, shortPath, shortPrefix} from '../shared/znode-requests.js';
+import {ZAB, conclusions as zab} from '../zab/conclusions.js';
+import {ZAB_LOG} from '../zab/log.js';
+import {votersOf} from '../zab/situations.js';
 
+/** @import {Conclusions} from '../../types.js' */
 /** @typedef {import('../../figure/story/experiment.js').Experiment} Experiment */
 /** @typedef {Record<string, any>} State */
 /** @typedef {(rule: string) => import('../../figure/story/experiment.js').Applied[]} Mine */
 
 /** @param {import('../../types.js').Event} ask */
-export const isLock = ({why}) => why.some(([rule, data]) => rule === 'program-begins' && data.name === 'lock');
+const isLock = ({why}) => why.some(([rule, data]) => rule === 'program-begins' && data.name === 'lock');
 /** Whether it is the request of *Create a znode*. @param {import('../../types.js').Event} ask */
-export const isHello = ({why}) =>
-  why.some(([rule, data]) => rule === 'client-asks' && data.request === 'create /hello-');
+const isHello = ({why}) => why.some(([rule, data]) => rule === 'client-asks' && data.request === 'create /hello-');
 
 /** By what the client's program says. @param {string} client @param {Mine} mine */
-export function locked(client, mine) {
+function locked(client, mine) {
   const said = mine('says').map(({data}) => data.text);
   if (said.some(text => text.endsWith('has the lock /lock'))) return say('zookeeper.locked', {client});
   if (said.some(text => text.includes(' waits for '))) return say('zookeeper.in-line', {client});
@@ -60,7 +65,7 @@ function spelled(request, experiment, client) {
 
 /** What has come of a write, from a button, the explorer or the shell. @param {Experiment} experiment @param {string} client
  * @param {Mine} mine @param {string} leaderId */
-export function written(experiment, client, mine, leaderId) {
+function written(experiment, client, mine, leaderId) {
   const {scene} = experiment;
   const writes = mine('client-asks').filter(({data}) => WRITES.has(data.request.split(' ')[0]));
   const atOnce = experiment.asks.flatMap(({why}) => why.map(([, data]) => data.request)); // a shell may send its write later
@@ -84,3 +89,26 @@ export function written(experiment, client, mine, leaderId) {
   const params = {client, request, path: body?.path, name, of: voters.length, need: majority(voters)};
   return say(body?.txn === 'create' ? 'zookeeper.created' : 'zookeeper.changed', params, '', {outcome: 'majority'});
 }
+
+/** @type {Partial<Conclusions>} */
+export const ofRequests = {
+  ...zab,
+  /** Its clients never retry, so a request's result says it all. After lost messages, that comes long before the end. */
+  stake(run) {
+    const hasLosses = run.events.some(e => e.kind === 'drop' && bodyOf.drop(e).reason === 'command');
+    return run.asked && !hasLosses ? [] : entryFates(ZAB_LOG, run);
+  },
+  question(experiment) {
+    const [ask] = experiment.asks;
+    if (!ask || oldLeaderAsked(experiment, ZAB)) return zab.question?.(experiment) ?? null;
+    if (isLock(ask)) return say('ask.lock', {client: ask.node});
+    return say(isHello(ask) ? 'ask.create' : 'ask.change', {client: ask.node});
+  },
+  order(experiment) {
+    const [ask] = experiment.asks;
+    const mine = (/** @type {string} */ rule) => experiment.all(rule).filter(({node}) => node === ask.node);
+    if (mine('session-expired').length) return say('zookeeper.expired', {client: ask.node}, '', {outcome: 'fails'});
+    if (oldLeaderAsked(experiment, ZAB) && !mine('answer-to').length) return null; // the obstacle is the result
+    return isLock(ask) ? locked(ask.node, mine) : written(experiment, ask.node, mine, leaderOf(experiment.scene, ZAB));
+  },
+};

@@ -1,0 +1,60 @@
+/** How the conclusions and the answers read Raft's log. */
+
+import {ELECTION_US} from '../shared/leaders/answer.js';
+import {majority} from '../shared/leaders/situations.js';
+import {compareLogs, lastIndex} from './situations.js';
+
+/** @import {Scene} from '../shared/scene.js' */
+/** @import {Fields} from '../../types.js' */
+/** @import {Log} from '../shared/leaders/entries.js' */
+
+/** @param {Fields} s */
+const firstIndex = s => (s.snapshot?.lastIncludedIndex ?? 0) + 1;
+
+/** @type {Log} */
+const RAFT_LOG = {
+  appends: 'accept-command',
+  entriesOf: s =>
+    s.log.map((/** @type {Fields} */ it, /** @type {number} */ i) => ({
+      place: firstIndex(s) + i,
+      era: it.term,
+      op: it.command,
+    })),
+  byAge: (a, b) => a.era - b.era || a.place - b.place,
+  verdictOf(s, {place, era}) {
+    if (place < firstIndex(s)) return 'compacted';
+    const term = s.log[Math.min(place, s.commitIndex) - firstIndex(s)]?.term;
+    if (place <= s.commitIndex) return term === era ? 'kept' : 'lost';
+    return term > era ? 'lost' : 'open'; // terms never decrease along a log
+  },
+  hasReplaced: (s, {place, era}) => place < firstIndex(s) || (s.log[place - firstIndex(s)]?.term ?? era) !== era,
+};
+
+/** @param {Scene} scene @param {string} node */
+function isSureToWin(scene, node) {
+  const {view, up, flying, lens, members} = scene;
+  const own = scene.state(node);
+  const waits = (/** @type {string} */ id) => {
+    const {state, timers} = view.nodes[id].services.raft;
+    return (
+      state.role === 'follower' && state.currentTerm < own.currentTerm && timers.election?.[1] > view.time + ELECTION_US
+    );
+  };
+  const isCalm = flying.every(m => (m.src === node && m.arrives <= view.time + ELECTION_US / 3) || !up.includes(m.dst));
+  const backers = scene.reach(node).filter(id => compareLogs(scene.state(id), own) <= 0);
+  const {checkQuorum, noOp} = lens.described.options;
+  const isAlone = own.role === 'candidate' && up.every(id => id === node || waits(id));
+  return isCalm && isAlone && !checkQuorum && noOp !== false && backers.length >= majority(members);
+}
+
+/** @type {import('../shared/leaders/answer.js').Copying} */
+export const COPYING = {
+  services: ['raft'],
+  log: RAFT_LOG,
+  band: 'beat.slots.votes',
+  isLater: (s, {era}) => s.currentTerm > era,
+  competes: (s, {era}) => s.log.at(-1)?.term > era,
+  carries: ({fields}, {place}) => fields.prevLogIndex < place && place <= fields.prevLogIndex + fields.entries.length,
+  fits: ({fields}, s) => lastIndex(s) === fields.prevLogIndex && (s.log.at(-1)?.term ?? 0) === fields.prevLogTerm,
+  isSureToWin,
+};
