@@ -12,7 +12,11 @@ class ModelPlayer extends Player {
   /** @param {HTMLElement} root @param {import('../types.js').Ctx['i18n']} i18n */
   constructor(root, i18n) {
     super(root, i18n, JSON.parse(root.dataset.play ?? '[]'), judged(root.dataset.law ?? '', i18n));
-    this.model = root.dataset.model ?? '';
+  }
+
+  /** It is read from the page, because the player's own constructor already draws the room's title. */
+  get model() {
+    return this.root.dataset.model;
   }
 
   /** @param {string} cure */
